@@ -11,12 +11,12 @@ import (
 
 // What was found has a section for each phase, in every format, and each move has its reason.
 func TestExploreTellsWhatItFinds(t *testing.T) {
-	for format, heading := range map[string]string{"html": `"title":"N-2 is elected in the same term as N-1"`, "table": "Section 2: N-2 is elected in the same term as N-1", "markdown": "## Section 2: N-2 is elected in the same term as N-1", "scenario": "  - title: N-2 is elected in the same term as N-1"} {
+	for format, heading := range map[string]string{"html": `"title":"N-3 is elected in the same term as N-1"`, "table": "Section 2: N-3 is elected in the same term as N-1", "markdown": "## Section 2: N-3 is elected in the same term as N-1", "scenario": "  - title: N-3 is elected in the same term as N-1"} {
 		out, errs, status := raftplay("", "explore", "-rules", "votesOncePerTerm=false", "-format", format)
 		if status != differs || !strings.Contains(out, heading) {
 			t.Errorf("%s: status %d\n%s", format, status, out)
 		}
-		for _, said := range []string{"Election Safety breaks in 6 moves, and no sooner", "\n2. N-2 is elected in the same term as N-1\n", "   Move 6. It breaks Election Safety: At most one leader"} {
+		for _, said := range []string{"Election Safety breaks in 6 moves, and no sooner", "\n2. N-3 is elected in the same term as N-1\n", "   Move 6. It breaks Election Safety: At most one leader"} {
 			if !strings.Contains(errs, said) {
 				t.Errorf("%s: it does not say %q:\n%s", format, said, errs)
 			}
@@ -31,7 +31,7 @@ func TestExploreWritesAScenario(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%v\n%s", err, source)
 	}
-	if last := s.Sections[len(s.Sections)-1]; last.Title != "N-2 is elected without N-1" || !strings.Contains(last.Prose, "Move 3. With it, this is so: N-2 is leader.") {
+	if last := s.Sections[len(s.Sections)-1]; last.Title != "N-2 is elected without N-3" || !strings.Contains(last.Prose, "Move 3. With it, this is so: N-2 is leader.") {
 		t.Errorf("%+v", last)
 	}
 }

@@ -159,7 +159,7 @@ func (s *search) first(is state, past history, seen *trace.State) {
 	}
 	begin := packed{}.pack(&is)
 	root := s.expander().sumOf(begin)
-	number, _ := s.visited[root.part()].add(root, way{parent: noParent})
-	begin.place(refTo(root.part(), number))
+	s.visited[root.part()].add(root)
+	begin.place(s.ways.add(way{}))
 	s.spare.add(&s.frontier, begin)
 }

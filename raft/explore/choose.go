@@ -30,11 +30,11 @@ func (c chooser) choose(s *search, all []packed) (kept []packed) {
 	s.each(all, func(is *state, words packed) {
 		group, sort := groupOf(is), s.sortOf(servers, is)
 		of := sorts[group]
-		if c.draws(sort, c.width/groups, len(of)) && c.draws(x.sumOf(words)[0], quotas[group], of[sort]) {
+		if c.draws(sort, c.width/groups, len(of)) && c.draws(x.sumOf(words).first, quotas[group], of[sort]) {
 			s.spare.add(&kept, words)
 		}
 	})
-	s.spare.put(all...)
+	s.spare = append(s.spare, all...)
 	return kept
 }
 

@@ -30,7 +30,7 @@ func TestTell(t *testing.T) {
 				9: "It is what was looked for: A client's command is removed from a log, whether it was committed or not.",
 			}},
 		"two votes in one term": {once, search(once, twoLeaders, Moves{Timeouts: 2}),
-			[]Phase{{"N-1 is elected without N-2", 3}, {"N-2 is elected in the same term as N-1", 3}},
+			[]Phase{{"N-1 is elected without N-3", 3}, {"N-3 is elected in the same term as N-1", 3}},
 			map[int]string{6: "It breaks Election Safety: At most one leader can be elected in a given term."}},
 		"a vote is forgotten": {forgetful, search(forgetful, twoLeaders, Moves{Timeouts: 2, Crashes: 1}),
 			[]Phase{{"N-1 is elected without N-3", 3}, {"N-2 crashes and starts again", 2}, {"N-3 is elected in the same term as N-1", 3}},

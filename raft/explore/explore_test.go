@@ -81,12 +81,9 @@ func sameActions(a, b []sim.Action) bool {
 
 // successors returns those that an expander has found.
 func (x *expander) successors() (all []packed) {
-	for _, out := range x.out {
-		for len(out) > 0 {
-			_, _, _, rest := out.successor()
-			all = append(all, out[:len(out)-len(rest)])
-			out = rest
-		}
+	states := x.out.states
+	for _, one := range x.out.successors {
+		all, states = append(all, states[:one.length]), states[one.length:]
 	}
 	return all
 }
@@ -106,9 +103,8 @@ func TestRenaming(t *testing.T) {
 		for _, words := range level {
 			x := s.expander()
 			x.read(words)
-			copy(x.sums, x.base)
 			own := x.base[0]
-			own[0] += uint64(x.used) * 0x9e3779b97f4a7c15
+			own.first += uint64(x.used) * 0x9e3779b97f4a7c15
 			if plain[own] {
 				continue
 			}
@@ -117,16 +113,12 @@ func TestRenaming(t *testing.T) {
 			for _, one := range x.base {
 				forms[one] = true
 			}
-			orbits[x.least(x.nothing, x.used)] = len(forms)
+			orbits[least(x.base, x.nothing, x.used)] = len(forms)
 			if depth == q.Bounds.Depth {
 				continue
 			}
 			x.expand()
-			x.sift()
-			for _, one := range x.successors() {
-				_, _, is, _ := one.successor()
-				next = append(next, is)
-			}
+			next = append(next, x.successors()...)
 		}
 		level = next
 	}

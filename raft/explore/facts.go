@@ -5,9 +5,11 @@ type fact struct {
 	in   input
 	rank uint32
 	*step
-	sums   []sum // that it adds to those of a state; nil until it is asked for
-	rests  bool  // the server stays as it was
-	beyond bool  // it is in no term any more that there may be, or has too long a log
+	sums     []sum    // that it adds to those of a state; nil until it is asked for
+	harmless bool     // it reaches no goal, and leaves the history as it is, in whichever state
+	rests    bool     // the server stays as it was
+	beyond   bool     // it is in no term any more that there may be, or has too long a log
+	last     *verdict // nil until it is judged
 }
 
 // facts are those of one server. They are few, and lie together.

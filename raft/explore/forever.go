@@ -60,8 +60,7 @@ func (w *watch) look(s *search, frontier []packed) []packed {
 		if w.comes(r) {
 			return
 		}
-		e := s.wayTo(is.at)
-		way := s.finding(found{at: e.parent, move: e.move})
+		way := s.finding(s.ways.to(is.at))
 		w.stuck = &Finding{Goal: still(r.now), Actions: way.Actions, Moves: way.Moves}
 	})
 	if w.stuck != nil {

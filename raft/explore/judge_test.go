@@ -76,14 +76,14 @@ func TestJudgeAgreesWithPackageCheck(t *testing.T) {
 			x := s.expander()
 			x.read(words)
 			x.expand()
-			x.sift()
 			next := x.successors()
 			if len(next) == 0 {
 				break
 			}
-			_, by, is, _ := next[chance.IntN(len(next))].successor()
+			chosen := chance.IntN(len(next))
+			by, is := x.out.successors[chosen].move, next[chosen]
 			var here Broken
-			for _, f := range x.found {
+			for _, f := range x.out.found {
 				if f.move == by {
 					here |= Broken(f.goals) // they are the invariants and the lemmas, in order
 				}

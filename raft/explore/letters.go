@@ -1,6 +1,10 @@
 package explore
 
-import "raftplay/raft"
+import (
+	"math/bits"
+
+	"raftplay/raft"
+)
 
 // terms are the highest one in which any server is, and that of all but one, who is in it.
 type terms struct {
@@ -80,17 +84,38 @@ func (x *expander) server(id raft.NodeID, is *server) *server {
 	return nil
 }
 
-// bury takes out of the sums the letters that are dead now that the i-th server has become another one. It returns their
-// places: of the first 64, there are hardly more.
-func (x *expander) bury(i int, is *server, k int, last raft.Term) (buried uint64) {
-	was := x.now[i]
-	settled := last != x.lastTerm(i, was, x.used) // that concerns all of them
-	if !settled && was.term == is.term && was.role == is.role {
-		return 0
-	}
+// mail is the places of those letters under way that go to somebody, and of those that come from there: of the first 64, there are hardly
+// more.
+type mail struct{ to, from uint64 }
+
+// sortMail finds out everybody's mail.
+func (x *expander) sortMail() {
+	clear(x.mail[:])
 	for at, l := range x.under {
-		if at != k && at < 64 && (settled || l.to == is.id || l.from == is.id && is.term >= last) && x.isDead(l, x.server(l.from, is), x.server(l.to, is), last) {
-			take(x.sums, x.world.sumsOfLetter(l))
+		x.mail[l.to].to |= 1 << at
+		x.mail[l.from].from |= 1 << at
+	}
+}
+
+// bury takes out of the sums the letters that are dead now that the i-th server has become another one. It returns their
+// places, which are among the first 64.
+func (x *expander) bury(i int, is *server, k int, last raft.Term) (buried uint64) {
+	was, concerned := x.now[i], x.mail[is.id].to
+	switch {
+	case last != x.lastTerm(i, was, x.used):
+		concerned = 1<<len(x.under) - 1
+	case was.term == is.term && was.role == is.role:
+		return 0
+	case is.term >= last:
+		concerned |= x.mail[is.id].from
+	}
+	if k >= 0 {
+		concerned &^= 1 << k
+	}
+	for ; concerned != 0; concerned &= concerned - 1 {
+		at := bits.TrailingZeros64(concerned)
+		if l := x.under[at]; x.isDead(l, x.server(l.from, is), x.server(l.to, is), last) {
+			take(x.changed(), x.world.sumsOfLetter(l))
 			buried |= 1 << at
 		}
 	}

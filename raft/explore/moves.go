@@ -112,8 +112,7 @@ func AsIn(actions []sim.Action) (m Moves, b Bounds) {
 // kind is a kind of move.
 type kind uint8
 
-// The kinds, in the order in which they are tried: of the shortest answers, the first is given. The first of
-// them are counted.
+// The kinds. The first of them are counted.
 const (
 	timeout kind = iota
 	heartbeat

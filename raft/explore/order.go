@@ -27,7 +27,7 @@ func (x *expander) sumsOfLetter(l, ahead *letter) []sum {
 	}
 	x.behind = x.behind[:0]
 	for i, other := range x.world.sumsOfLetter(ahead) {
-		x.behind = append(x.behind, sum{raft.Mix(own[i][0], other[0]), raft.Mix(other[1], own[i][1])})
+		x.behind = append(x.behind, sum{raft.Mix(own[i].first, other.first), raft.Mix(other.second, own[i].second)})
 	}
 	return x.behind
 }
@@ -36,24 +36,30 @@ func (x *expander) sumsOfLetter(l, ahead *letter) []sum {
 // one is that now.
 func (x *expander) remove(k int) {
 	gone := x.under[k]
-	take(x.sums, x.sumsOfLetter(gone, nil))
+	take(x.changed(), x.sumsOfLetter(gone, nil))
 	if !x.inOrder {
 		return
 	}
 	for _, next := range x.under[k+1:] {
 		if next.from == gone.from && next.to == gone.to {
-			take(x.sums, x.sumsOfLetter(next, gone))
-			add(x.sums, x.sumsOfLetter(next, nil))
+			take(x.changed(), x.sumsOfLetter(next, gone))
+			add(x.changed(), x.sumsOfLetter(next, nil))
 			return
 		}
 	}
 }
 
-// lay adds a letter that is sent, behind those under way and those sent before it.
-func (x *expander) lay(l *letter, before []*letter) {
-	ahead := x.ahead(before, l)
-	if ahead == nil {
-		ahead = x.ahead(x.under, l)
+// replace takes the k-th letter out of the sums, if k is not negative, and adds those that are sent: each behind those under way and
+// those sent before it.
+func (x *expander) replace(k int, sent []*letter) {
+	if k >= 0 {
+		x.remove(k)
 	}
-	add(x.sums, x.sumsOfLetter(l, ahead))
+	for at, l := range sent {
+		ahead := x.ahead(sent[:at], l)
+		if ahead == nil {
+			ahead = x.ahead(x.under, l)
+		}
+		add(x.changed(), x.sumsOfLetter(l, ahead))
+	}
 }

@@ -8,8 +8,10 @@
 // each other, unless the question says otherwise, and each server gets what is on its way to it whenever it will. So how
 // many moves something takes depends on that, and on the rules: with pipelining, say, fewer.
 //
-// Of the shortest answers it gives the first in the order of the moves, which is that of the kinds, of the servers, and
-// of the messages as they were sent. It is the same on every machine, however many processors search.
+// Of the shortest answers it gives the first in the order of the moves, as a dictionary has its words. In each state that order is: each
+// message, as they were sent (it is delivered, dropped, duplicated); what happens at each server by itself, from N-1 on (it starts, times
+// out, sends heartbeats, hands over, crashes, flushes, takes a snapshot); the client's requests; time passes. So what was begun is ended
+// before something else begins, and the answer is the same on every machine, however many processors search.
 //
 // [Tell] puts an answer into words. [Wander] looks by chance for what lies too deep for all that, and [Shorten] leaves out
 // of any way what is not needed. [Forever] finds out whether a leader can always be elected.
@@ -19,7 +21,6 @@ import (
 	"context"
 	"runtime"
 	"slices"
-	"sync"
 
 	"raftplay/raft"
 	"raftplay/raft/check"
@@ -40,7 +41,7 @@ type Question struct {
 	// Plain leaves out all reductions, and Without some: the search finds the same, and takes longer.
 	Plain   bool
 	Without Reduction
-	// Watch, if there is one, is told now and then how far the search is.
+	// Watch, if there is one, is told now and then how far the search is, and whenever it begins with another depth.
 	Watch func(Answer)
 	// Pause, if there is one, is called by each worker after some moves: others may have the processor then.
 	Pause func()
@@ -104,15 +105,15 @@ type Finding struct {
 // found is a move that reaches goals, from a state that was visited.
 type found struct {
 	goals uint32 // bit i is that of the i-th goal
-	at    ref
-	move  move
-	to    sum // the state, if it is what is so there that counts
+	way
+	to sum // the state, if it is what is so there that counts
 }
 
 // search is one search.
 type search struct {
 	world    *world
 	visited  [parts]visited
+	ways     ways
 	allowed  [counted]int
 	bounds   Bounds
 	inOrder  bool
@@ -143,13 +144,10 @@ type search struct {
 	from     *sim.Run // the same, with timers that run out when they are made to
 	pause    func()
 
-	frontier []packed         // states to go on from, in pieces
-	spare    pieces           // that were searched
-	outs     []*[parts]packed // room for what comes of a piece
+	frontier []packed // states to go on from, in pieces
+	spare    pieces   // that were searched
+	yields   []*yield // room for what comes of a piece
 }
-
-// round is how many pieces are searched before what was found is sorted in.
-const round = 32
 
 // Search answers a question. The error tells of one that cannot be asked. If ctx is done first, the answer has what
 // is known until then.
@@ -172,6 +170,7 @@ func (s *search) all(ctx context.Context, q Question) Answer {
 	experts := make([]*expander, workers)
 	for i := range experts {
 		experts[i] = s.expander()
+		experts[i].lately = make(lately, statesLately)
 	}
 	answer := Answer{States: 1}
 	if so := s.reachedBy(0, s.from.Journal().Last()); so != 0 {
@@ -180,28 +179,22 @@ func (s *search) all(ctx context.Context, q Question) Answer {
 	for answer.Depth < s.bounds.Depth && len(s.frontier) > 0 && s.open != 0 {
 		pieces := s.frontier
 		s.frontier = nil
-		var next [parts][]packed
 		for len(pieces) > 0 && (s.open != 0 || len(answer.Found) < s.most) {
-			n := min(round, len(pieces))
-			news, err := s.round(ctx, experts, pieces[:n], &next, &answer)
-			if err != nil {
+			if q.Watch != nil {
+				q.Watch(answer)
+			}
+			n := min(piecesInARound(answer.States), len(pieces))
+			if s.round(ctx, experts, pieces[:n], &answer) != nil {
 				if s.open != 0 {
 					answer.Ended = "time"
 				}
 				return answer
 			}
-			s.spare.put(pieces[:n]...)
 			pieces = pieces[n:]
-			if q.Watch != nil {
-				q.Watch(answer)
-			}
-			if answer.States += news; s.open != 0 && s.bounds.States > 0 && answer.States >= s.bounds.States {
+			if s.open != 0 && s.bounds.States > 0 && answer.States >= s.bounds.States {
 				answer.Ended = "memory"
 				return answer
 			}
-		}
-		for _, of := range next {
-			s.frontier = append(s.frontier, of...)
 		}
 		if q.choose != nil {
 			s.frontier = q.choose(s, s.frontier)
@@ -212,124 +205,6 @@ func (s *search) all(ctx context.Context, q Question) Answer {
 		answer.Ended = "depth"
 	}
 	return answer
-}
-
-// expander returns one that knows all that the search has met.
-func (s *search) expander() *expander {
-	names := len(s.world.order)
-	x := &expander{search: s, out: &[parts]packed{}, now: make(moment, s.size), base: make([]sum, names), sums: make([]sum, names), nothing: make([]sum, names)}
-	x.view = trace.NewState(s.size)
-	x.learn()
-	return x
-}
-
-// learn has the expander know all that the search has met.
-func (x *expander) learn() {
-	x.servers, x.letters, x.histories = x.world.servers.get(), x.world.letters.get(), x.world.histories.get()
-	x.facts = append(x.facts, make([]facts, len(x.servers)-len(x.facts))...)
-}
-
-// round expands some pieces side by side, and sorts in what is new. If ctx is done first, nothing comes of it.
-func (s *search) round(ctx context.Context, experts []*expander, pieces []packed, next *[parts][]packed, answer *Answer) (news int, err error) {
-	for len(s.outs) < len(pieces) {
-		s.outs = append(s.outs, &[parts]packed{})
-	}
-	outs, over := s.outs[:len(pieces)], s.open == 0
-	finds := make([][]found, len(pieces))
-	var todo sync.WaitGroup
-	jobs := make(chan int, len(pieces))
-	for i := range pieces {
-		jobs <- i
-	}
-	close(jobs)
-	for _, x := range experts {
-		x.learn()
-		todo.Go(func() {
-			for i := range jobs {
-				for part := range outs[i] {
-					outs[i][part] = outs[i][part][:0]
-				}
-				x.out, x.found = outs[i], nil
-				for states := pieces[i]; len(states) > 0; {
-					if s.pause(); ctx.Err() != nil {
-						return
-					}
-					states = x.read(states)
-					if x.expand(); len(x.tried) >= batch || x.looks { // what is found by looking keeps its place
-						x.sift()
-					}
-				}
-				x.sift()
-				finds[i] = x.found
-			}
-		})
-	}
-	todo.Wait()
-	if err := ctx.Err(); err != nil {
-		return 0, err
-	}
-	for _, x := range experts {
-		answer.Moves += x.moves
-		answer.Cut = answer.Cut || x.cut
-		x.moves = 0
-	}
-	for _, found := range finds {
-		for _, f := range found {
-			if f.goals&s.open == 0 && (len(answer.Found) >= s.most || f.to != sum{} && s.ends[f.to]) {
-				continue
-			}
-			s.ends[f.to] = true
-			s.reached(f.goals, answer, s.finding(f))
-		}
-	}
-	if over { // where it goes on from here makes no difference any more
-		return 0, nil
-	}
-	added := make([]int, parts)
-	lines := make(chan int, parts)
-	for part := range parts {
-		lines <- part
-	}
-	close(lines)
-	for range experts {
-		todo.Go(func() {
-			for part := range lines {
-				for _, out := range outs {
-					s.pause()
-					added[part] += s.sortIn(part, out[part], &next[part])
-				}
-			}
-		})
-	}
-	todo.Wait()
-	for _, n := range added {
-		news += n
-	}
-	return news, nil
-}
-
-// sortIn puts successors into their part of those visited, and what is new where the search goes on.
-func (s *search) sortIn(part int, out packed, next *[]packed) (added int) {
-	v := &s.visited[part]
-	var near nearness
-	for rest := out; len(rest) > 0; {
-		sum, _, _, others := rest.successor()
-		near.add(v, sum)
-		rest = others
-	}
-	near.bring()
-	for len(out) > 0 {
-		sum, by, is, rest := out.successor()
-		out = rest
-		number, isNew := v.add(sum, way{ref(is.word(0)), by})
-		if !isNew {
-			continue
-		}
-		added++
-		is.place(refTo(part, number))
-		s.spare.add(next, is)
-	}
-	return added
 }
 
 // reachedBy returns the goals that are reached by what a move has broken, or by what is so after it.
@@ -356,19 +231,3 @@ func (s *search) reached(goals uint32, answer *Answer, way Finding) {
 	}
 	s.open &^= goals
 }
-
-// way returns the moves that lead to a state and on from it.
-func (s *search) way(f found) (moves []move) {
-	moves = append(moves, f.move)
-	for at := f.at; ; {
-		e := s.wayTo(at)
-		if e.parent == noParent {
-			slices.Reverse(moves)
-			return moves
-		}
-		moves, at = append(moves, e.move), e.parent
-	}
-}
-
-// wayTo returns how a state was come to.
-func (s *search) wayTo(at ref) way { return s.visited[at.part()].way(at.number()) }

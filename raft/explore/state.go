@@ -1,7 +1,7 @@
 package explore
 
 import (
-	"sync"
+	"slices"
 
 	"raftplay/raft"
 )
@@ -14,19 +14,8 @@ type state struct {
 	by      turn
 	servers []uint32 // each plus one, and 0 for one that has not come yet
 	letters []uint32 // under way, in the order in which they were sent
+	lying   packed   // the same, where they were unpacked from
 }
-
-// ref says where a state stands among those visited: its part, and its number there.
-type ref uint32
-
-const (
-	parts    = 16 // of those visited, which are searched side by side
-	noParent = ^ref(0)
-)
-
-func refTo(part int, number uint32) ref { return ref(part)<<28 | ref(number) }
-func (r ref) part() int                 { return int(r >> 28) }
-func (r ref) number() uint32            { return uint32(r & (1<<28 - 1)) }
 
 // packed is states as they lie in memory, one after the other. Most numbers are small, and take two bytes.
 type packed []uint16
@@ -83,56 +72,46 @@ func (s *state) unpack(p packed, servers int) (rest packed) {
 	s.at, s.used = ref(p.word(0)), used(p.two(1))
 	s.by = turn{p.word(3), raft.NodeID(p[8] >> 12), int(p[8] & (1<<12 - 1))}
 	s.past, p = p[9:].next()
-	s.servers, s.letters = s.servers[:0], s.letters[:0]
-	var n, count uint32
-	for range servers {
-		n, p = p.next()
-		s.servers = append(s.servers, n)
-	}
-	for count, p = p.next(); count > 0; count-- {
-		n, p = p.next()
-		s.letters = append(s.letters, n)
-	}
-	return p
+	s.servers, p = p.numbers(s.servers, servers)
+	count, p := p.next()
+	s.letters, rest = p.numbers(s.letters, int(count))
+	s.lying = p[:len(p)-len(rest)]
+	return rest
 }
 
-// A successor lies behind its length, its sum and the move that leads to it. Where its own place will be stands that of
-// the state before it.
-const (
-	lengthAt  = 0
-	headAt    = 1
-	successAt = headAt + 2*5
-)
+// numbers takes so many, and puts them into room that is there.
+func (p packed) numbers(room []uint32, count int) (all []uint32, rest packed) {
+	all = slices.Grow(room[:0], count)[:count]
+	for i := range all {
+		all[i], p = p.next()
+	}
+	return all, p
+}
 
-// successor takes one.
-func (p packed) successor() (s sum, m move, is, rest packed) {
-	end := int(p[lengthAt])
-	head := p[headAt:]
-	return sum{head.two(0), head.two(2)}, move(head.word(4)), p[successAt:end], p[end:]
+// lettersBut adds the state's letters without the one that is gone, if that is not negative, and without a set of others.
+func (s *state) lettersBut(to packed, gone int, buried uint64) packed {
+	if buried == 0 && len(s.lying) == len(s.letters) { // as most of the time
+		return append(append(to, s.lying[:max(gone, 0)]...), s.lying[gone+1:]...)
+	}
+	for at, n := range s.letters {
+		if at != gone && buried&(1<<at) == 0 {
+			to = to.put(n)
+		}
+	}
+	return to
 }
 
 // place notes where the first state stands among those visited.
 func (p packed) place(at ref) { p[0], p[1] = uint16(at), uint16(at>>16) }
 
-// pieces are room for states. It can be used from any goroutine.
-type pieces struct {
-	mu    sync.Mutex
-	spare []packed
-}
+// pieces are room for states, to be used again.
+type pieces []packed
 
 const pieceLength = 1 << 13
 
-func (p *pieces) put(those ...packed) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.spare = append(p.spare, those...)
-}
-
 func (p *pieces) get() (empty packed) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if last := len(p.spare) - 1; last >= 0 {
-		empty, p.spare = p.spare[last][:0], p.spare[:last]
+	if last := len(*p) - 1; last >= 0 {
+		empty, *p = (*p)[last][:0], (*p)[:last]
 		return empty
 	}
 	return make(packed, 0, pieceLength)

@@ -38,11 +38,7 @@ func exactly(t *testing.T, q Question) int {
 			known[all] = true
 			x.read(words)
 			x.expand()
-			x.sift()
-			for _, one := range x.successors() {
-				_, _, is, _ := one.successor()
-				next = append(next, is)
-			}
+			next = append(next, x.successors()...)
 		}
 		level = next
 	}

@@ -32,9 +32,9 @@ func (x *expander) rank(s *server, in input) (rank uint32) {
 	for i, sum := range x.world.sumsOf(s) {
 		step := uint64(what)
 		if letter != nil {
-			step = letter[i][0]
+			step = letter[i].first
 		}
-		rank += uint32(raft.Mix(sum[0], step))
+		rank += uint32(raft.Mix(sum.first, step))
 	}
 	return rank
 }
@@ -47,7 +47,7 @@ func (x *expander) isInTurn(i int, did *fact, k int) bool {
 
 // turnOf returns the step of the i-th server as those that follow it see it, but for the letters.
 func (x *expander) turnOf(i int, did *fact) turn {
-	if !x.orders || did == nil || x.mayRest(did) {
+	if !x.orders || x.mayRest(did) {
 		return turn{}
 	}
 	return turn{rank: did.rank, node: raft.NodeID(i + 1)}

@@ -1,6 +1,12 @@
 package explore
 
-import "math/bits"
+import (
+	"math/bits"
+	"slices"
+)
+
+// parts is how many those visited have, in which states are looked up side by side.
+const parts = 16
 
 // visited is a part of the states that a search has been in: those whose sums end alike. Each takes at most 40 bytes,
 // with the way to it, and while there come to be more, too. What is needed no more is used again at once, and never left
@@ -11,78 +17,66 @@ type visited struct {
 	sums []sumPage
 	// homes is how many there are, over which second halves are spread evenly. Behind the last of them is more room, and
 	// the very last place is always free.
-	homes uint64
-	ways  []wayPage
-	len   uint32
-	pause func() // called now and then while it grows
-}
-
-// way is the last move to a state, and the state before it.
-type way struct {
-	parent ref
-	move   move
+	homes   uint64
+	len     uint32
+	pause   func()   // called now and then while it grows
+	fetched uint64   // is never read: it keeps the compiler from leaving out what fetch does
+	_       [64]byte // the next part is another worker's: see [apart]
 }
 
 const (
 	sumsPerPage = 1 << 12
-	waysPerPage = 1 << 10
 	behind      = 64 // places after the last home
 )
 
 // A page is a slice, and no array behind a pointer: before an array is used its beginning is looked at, which is far away.
-type (
-	sumPage []sum
-	wayPage []way
-)
-
-// way returns how a state was come to, by its number.
-func (v *visited) way(number uint32) way { return v.ways[number/waysPerPage][number%waysPerPage] }
+type sumPage []sum
 
 func (v *visited) at(place uint64) *sum { return &v.sums[place/sumsPerPage][place%sumsPerPage] }
 
 func (v *visited) home(s sum) uint64 {
-	home, _ := bits.Mul64(s[1], v.homes)
+	home, _ := bits.Mul64(s.second, v.homes)
 	return home
-}
-
-// nearness brings the places near where states can be, many at once: memory is slow, but it finds many things in the time of
-// one. So the places are worked out first, and then all are looked at in a loop that does nothing else.
-type nearness struct {
-	places [2 * batch]*sum
-	len    int
-	seen   uint64 // is never read: it keeps the compiler from leaving out the loop
 }
 
 // batch is how many states are looked up at once.
 const batch = 64
 
-// add adds a state that will be looked up.
-func (n *nearness) add(v *visited, s sum) {
-	if v.len == 0 {
-		return
-	}
-	home := v.home(s)
-	n.places[n.len], n.places[n.len+1] = v.at(home), v.at(home+3) // four lie side by side
-	n.len += 2
-	if n.len == len(n.places) {
-		n.bring()
+// sift adds states, and puts zero in the place of those that were visited before.
+func (v *visited) sift(sums []sum) {
+	for some := range slices.Chunk(sums, batch) {
+		v.fetch(some)
+		for i, s := range some {
+			if !v.add(s) {
+				some[i] = sum{}
+			}
+		}
 	}
 }
 
-// bring brings the places near that were added.
-func (n *nearness) bring() {
-	seen := uint64(0)
-	for _, place := range n.places[:n.len] {
-		seen += place[1]
+// fetch brings the places near where a batch of states can be: memory is slow, but it finds many things in the time of
+// one. So the places are worked out first, and then all are looked at in a loop that does nothing else.
+func (v *visited) fetch(sums []sum) {
+	if v.len == 0 {
+		return
 	}
-	n.seen, n.len = seen, 0
+	var places [2 * batch]*sum
+	for i, s := range sums {
+		home := v.home(s)
+		places[2*i], places[2*i+1] = v.at(home), v.at(home+3) // four lie side by side
+	}
+	fetched := uint64(0)
+	for _, place := range places[:2*len(sums)] {
+		fetched += place.second
+	}
+	v.fetched = fetched
 }
 
 // find returns where a state is, or would be.
 func (v *visited) find(s sum) (place uint64, known bool) {
 	for place = v.home(s); ; place++ {
 		is := v.at(place)
-		if is[1] > s[1] || is[1] == s[1] && is[0] >= s[0] || *is == (sum{}) {
+		if is.second > s.second || is.second == s.second && is.first >= s.first || *is == (sum{}) {
 			return place, *is == s
 		}
 	}
@@ -98,13 +92,13 @@ func (v *visited) has(s sum) bool {
 }
 
 // add adds a state, unless it was visited before.
-func (v *visited) add(s sum, by way) (number uint32, added bool) {
+func (v *visited) add(s sum) (added bool) {
 	if uint64(v.len) >= v.homes/5*4 {
 		v.grow()
 	}
 	place, known := v.find(s)
 	if known {
-		return 0, false
+		return false
 	}
 	for ; s != (sum{}); place++ { // those behind it move on
 		is := v.at(place)
@@ -113,12 +107,8 @@ func (v *visited) add(s sum, by way) (number uint32, added bool) {
 	if v.isFull() {
 		v.grow()
 	}
-	if v.len%waysPerPage == 0 {
-		v.ways = append(v.ways, make(wayPage, waysPerPage))
-	}
-	v.ways[v.len/waysPerPage][v.len%waysPerPage] = by
 	v.len++
-	return v.len - 1, true
+	return true
 }
 
 // isFull reports whether the last place is taken.
@@ -159,4 +149,20 @@ func (v *visited) grow() {
 	for len(v.sums) < pages || v.isFull() {
 		more()
 	}
+}
+
+// lately are the states that one worker has met last. Moves that do not know of each other lead to the same state soon after each
+// other: most look-ups end here, in memory that is near.
+type lately []sum
+
+const statesLately = 1 << 13
+
+// meets reports whether a state was met lately, as it is from now on. Without room, none was.
+func (l lately) meets(s sum) (again bool) {
+	if len(l) == 0 {
+		return false
+	}
+	last := &l[s.first%statesLately]
+	again, *last = *last == s, s
+	return again
 }

@@ -12,9 +12,10 @@ func TestStatesTakeLittleMemory(t *testing.T) {
 	var before, now runtime.MemStats
 	runtime.ReadMemStats(&before)
 	chance := rand.New(rand.NewPCG(1, 1))
-	v := visited{pause: func() {}}
+	v, w := visited{pause: func() {}}, ways{}
 	for n := range 300_000 {
-		v.add(sum{chance.Uint64(), chance.Uint64()}, way{})
+		v.add(sum{chance.Uint64(), chance.Uint64()})
+		w.add(way{})
 		if n < 50_000 || n%2_000 != 0 {
 			continue
 		}
@@ -29,23 +30,23 @@ func TestStatesTakeLittleMemory(t *testing.T) {
 func TestVisitedStatesAreKnown(t *testing.T) {
 	chance := rand.New(rand.NewPCG(2, 2))
 	some := func() sum { return sum{1 + chance.Uint64N(3), chance.Uint64N(1<<14)<<50 | chance.Uint64N(4)} }
-	numbers := map[sum]uint32{}
-	v := visited{pause: func() {}}
+	numbers := map[sum]ref{}
+	v, w := visited{pause: func() {}}, ways{}
 	for range 200_000 {
 		s, other := some(), some()
-		number, added := v.add(s, way{move: move(s[0] ^ s[1]>>40)})
+		added := v.add(s)
 		if _, known := numbers[s]; known == added {
 			t.Fatalf("%v is new: %v", s, added)
 		}
 		if added {
-			numbers[s] = number
+			numbers[s] = w.add(way{move: move(s.first ^ s.second>>40)})
 		}
 		if _, known := numbers[other]; v.has(other) != known {
 			t.Fatalf("%v is there: %v", other, !known)
 		}
 	}
 	for s, number := range numbers {
-		if v.way(number).move != move(s[0]^s[1]>>40) {
+		if w.to(number).move != move(s.first^s.second>>40) {
 			t.Fatalf("%v has another way", s)
 		}
 	}

@@ -2,15 +2,56 @@ package explore
 
 import (
 	"fmt"
+	"slices"
 
 	"raftplay/raft"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
 
-// finding returns the way to what was found as what somebody does who plays it by hand.
-func (s *search) finding(f found) Finding {
-	way := s.way(f)
+// ref is the number of a state, in the order in which they were visited: 0 is where the search begins.
+type ref uint32
+
+// way is the last move to a state, and the state before it.
+type way struct {
+	parent ref
+	move   move
+}
+
+// ways are those to all states that were visited. They lie in pages, which are never copied.
+type ways struct {
+	pages [][]way
+	len   ref
+}
+
+const waysPerPage = 1 << 10
+
+// add adds the way to one more state, and returns its number.
+func (w *ways) add(by way) ref {
+	if w.len%waysPerPage == 0 {
+		w.pages = append(w.pages, make([]way, waysPerPage))
+	}
+	w.pages[w.len/waysPerPage][w.len%waysPerPage] = by
+	w.len++
+	return w.len - 1
+}
+
+// to returns how a state was come to.
+func (w *ways) to(at ref) way { return w.pages[at/waysPerPage][at%waysPerPage] }
+
+// moves returns all of a way, from where the search begins.
+func (w *ways) moves(last way) []move {
+	all := []move{last.move}
+	for at := last.parent; at != 0; at = w.to(at).parent {
+		all = append(all, w.to(at).move)
+	}
+	slices.Reverse(all)
+	return all
+}
+
+// finding returns a way as what somebody does who plays it by hand.
+func (s *search) finding(last way) Finding {
+	way := s.ways.moves(last)
 	run, err := s.from.Fork(s.from.Journal().Len())
 	if err != nil {
 		panic(err) // its own end

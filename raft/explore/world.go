@@ -60,24 +60,27 @@ func (l *list[T]) add(one *T) uint32 {
 	return uint32(len(all) - 1)
 }
 
-// server is a server in one state.
+// server is a server in one state. What is looked at in every state comes first, and lies together.
 type server struct {
 	number  uint32
-	self    print // of everything that makes a difference
 	id      raft.NodeID
 	role    raft.Role
-	term    raft.Term
 	up      bool
-	gone    bool           // it has left for good, and handles nothing any more
-	node    engine.Server  // stepped no more: a copy is
-	reducer engine.Reducer // the same, nil if it is none
-	seen    engine.Observation
-	log     *prefix // all of it, whether a snapshot covers its beginning or not
-	own     uint64  // bit i: entry i+1 came from the leader of its own term, and not in a snapshot
+	gone    bool // it has left for good, and handles nothing any more
+	term    raft.Term
+	writes  input                 // that wait for its disk, as far as they are told apart
+	holds   uint64                // a hash of all that matters of it when the step of another one is judged
+	sums    atomic.Pointer[[]sum] // by renaming; nil until it is asked for
+	reducer engine.Reducer        // the node, nil if it is none
+	log     *prefix               // all of it, whether a snapshot covers its beginning or not
 
-	was  *server // and what happened, so that it came to be; nil at the beginning
-	by   input
-	sums atomic.Pointer[[]sum] // by renaming; nil until it is asked for
+	own  uint64        // bit i: entry i+1 came from the leader of its own term, and not in a snapshot
+	self print         // of everything that makes a difference
+	node engine.Server // stepped no more: a copy is
+	seen engine.Observation
+
+	was *server // and what happened, so that it came to be; nil at the beginning
+	by  input
 }
 
 // letter is a message that says one thing, however often it is sent.
@@ -129,7 +132,8 @@ func (w *world) keep(s *server) *server {
 	if known := w.byPrint[s.self]; known != nil {
 		return known
 	}
-	s.role, s.term = s.seen.Role, s.seen.CurrentTerm
+	s.role, s.term, s.writes = s.seen.Role, s.seen.CurrentTerm, input(min(s.seen.Disk.Writes, mostWrites))
+	s.holds = raft.Mix(raft.Mix(s.log.chain, s.own), uint64(s.stored())<<8|uint64(s.id))
 	s.number = w.servers.add(s)
 	w.byPrint[s.self] = s
 	return s
@@ -228,33 +232,6 @@ func (w *world) take(s *server, in input) *step {
 	did.judged = judged(s, did.next)
 	w.steps[at] = did
 	return did
-}
-
-// sum is added up over all parts of a state: those of the servers, of the letters under way, and
-// of what is remembered. So what one move changes is all that need be counted.
-type sum [2]uint64
-
-// part returns the part of those visited that a state belongs to.
-func (s sum) part() int { return int(s[1] & (parts - 1)) }
-
-// add adds to each of these sums one of those.
-func add(to, sums []sum) {
-	for i, s := range sums {
-		to[i][0] += s[0]
-		to[i][1] += s[1]
-	}
-}
-
-// take takes one of those from each of these sums.
-func take(from, sums []sum) {
-	for i, s := range sums {
-		from[i][0] -= s[0]
-		from[i][1] -= s[1]
-	}
-}
-
-func (p print) sum() sum {
-	return sum{raft.Mix(p[0], 0x6a09e667f3bcc908), raft.Mix(p[1], 0xbb67ae8584caa73b)}
 }
 
 // sumsOf returns what a server adds to a state's sums, by renaming: what the server adds that it

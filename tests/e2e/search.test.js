@@ -72,7 +72,7 @@ journey(
     await play.button(/^Next one, 1 of \d$/).waitFor()
     await isAccessible(play, 'an answer on a phone')
     await play.button('Play it').click()
-    await play.becomes(2, 'leader', 1)
+    await play.becomes(3, 'leader', 1)
     await play.page.getByRole('tab', { name: /^Rules.*invariants broken/ }).waitFor()
   },
 )
