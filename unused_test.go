@@ -22,6 +22,7 @@ var forTests = map[string]string{
 	"raft/engine.Replaying":    "implementations that cannot be copied: one in the tests of sim",
 	"scenarios.Player.Results": "tests of expectations",
 	"web.pacedWriter.Unwrap":   "net/http asks writers for what they wrap",
+	"web.guest.CloseWrite":     "net/http asks connections for it",
 }
 
 // declared returns the functions, methods, types, constants and variables of a

@@ -104,12 +104,15 @@ func (s *Server) embed(w http.ResponseWriter, r *http.Request) {
 // headers sets what every answer carries.
 func headers(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		h := w.Header()
-		h.Set("X-Content-Type-Options", "nosniff")
-		h.Set("Cross-Origin-Resource-Policy", "same-origin")
-		h.Set("Cache-Control", "no-cache")
+		usualHeaders(w.Header())
 		next.ServeHTTP(w, r)
 	})
+}
+
+func usualHeaders(h http.Header) {
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Cross-Origin-Resource-Policy", "same-origin")
+	h.Set("Cache-Control", "no-cache")
 }
 
 // documentHeaders sets what documents carry beyond that: nothing may be loaded from

@@ -6,7 +6,6 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
-	"net/netip"
 	"strings"
 	"testing"
 	"time"
@@ -117,46 +116,5 @@ func TestRequestsThatNeverEnd(t *testing.T) {
 	fmt.Fprintf(conn, "POST /api/sessions HTTP/1.1\r\nHost: %s\r\nContent-Length: 9\r\n\r\n{", s.http.Listener.Addr())
 	if answer, err := io.ReadAll(conn); err != nil || !strings.Contains(string(answer), "503 Service Unavailable") {
 		t.Errorf("the end of a request that is turned away is waited for: %s: %v", answer, err)
-	}
-}
-
-// caller is the server's end of a connection.
-type caller struct {
-	net.Conn
-	from   string
-	closed bool
-}
-
-func (c *caller) RemoteAddr() net.Addr {
-	return net.TCPAddrFromAddrPort(netip.MustParseAddrPort(c.from))
-}
-func (c *caller) Close() error { c.closed = true; return nil }
-
-// Without a proxy, one visitor cannot have all connections, though it asks for nothing by them.
-func TestConnectionsThatSayNothing(t *testing.T) {
-	s := newSite(t, nil)
-	comes := func(from string) *caller {
-		c := &caller{from: from}
-		s.CountConnection(c, http.StateNew)
-		return c
-	}
-	for range requestsAtOnce / 2 {
-		if comes("192.0.2.7:1").closed {
-			t.Fatal("a connection is closed before half of them are taken")
-		}
-	}
-	if refused := comes("192.0.2.7:1"); !refused.closed {
-		t.Error("one visitor has more than half of all connections")
-	} else {
-		s.CountConnection(refused, http.StateClosed)
-	}
-	if comes("192.0.2.8:1").closed || comes("127.0.0.1:1").closed {
-		t.Error("others are not let in")
-	}
-	for range 3 {
-		s.CountConnection(&caller{from: "192.0.2.7:1"}, http.StateClosed)
-	}
-	if comes("192.0.2.7:1").closed {
-		t.Error("where some have ended, there is no room for another")
 	}
 }

@@ -25,6 +25,11 @@ type pipes struct {
 	close func()
 }
 
+func newPipes() pipes {
+	over := make(chan struct{})
+	return pipes{make(chan net.Conn), over, sync.OnceFunc(func() { close(over) })}
+}
+
 func (p pipes) Accept() (net.Conn, error) {
 	select {
 	case conn := <-p.come:
@@ -49,8 +54,7 @@ func inSimulatedTime(t *testing.T, limit func(*api.Limits), test func(*testing.T
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		t.Cleanup(func() { time.Sleep(time.Second) }) // what packs the page rests after its work
-		over := make(chan struct{})
-		p := pipes{make(chan net.Conn), over, sync.OnceFunc(func() { close(over) })}
+		p := newPipes()
 		s := newSiteBehind(t, &httptest.Server{Listener: p, Config: &http.Server{}}, limit)
 		s.http.Client().Transport.(*http.Transport).DialContext = p.dial
 		test(t, s)

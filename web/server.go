@@ -67,7 +67,6 @@ type Server struct {
 	keeping     *httprate.RateLimiter // of links that the server keeps, in kilobytes
 	putting     singleflight.Group    // of links that are just being kept, by who asks
 	kept        *fair.Pool            // bytes of those that came since it started, by [server.Hub.Holder]
-	guests      *fair.Pool            // connections that are no live ones
 	requests    *fair.Pool            // under way
 	underWay    *fair.Pool            // bytes of requests and answers
 	connections *fair.Pool            // live ones
@@ -90,7 +89,7 @@ func New(o Options) (*Server, error) {
 		return nil, err
 	}
 	s := &Server{Options: o, assets: a, kept: fair.NewPool(store.BlobRoom), cards: sync.OnceValue(func() *asset { return newAsset("application/json", api.Encode(libraryCards())) }), library: libraryOf(o.Hub.Limits),
-		guests: fair.NewPool(requestsAtOnce), requests: fair.NewPool(requestsAtOnce), underWay: fair.NewPool(underWayBytes), connections: fair.NewPool(int64(o.Hub.Limits.Connections)),
+		requests: fair.NewPool(requestsAtOnce), underWay: fair.NewPool(underWayBytes), connections: fair.NewPool(int64(o.Hub.Limits.Connections)),
 		answers: fair.NewPace(sentPerSecond, sentAtOnce, answerPatience), frames: fair.NewPace(sentPerSecond, sentAtOnce, framePatience),
 		asks: fair.NewPace(asksPerSecond, asksAtOnce, framePatience), seldom: fair.NewPace(seldomPerSecond, seldomAtOnce, answerPatience),
 		knocks: fair.NewPace(knocksPerSecond, knocksAtOnce, answerPatience), classes: class.NewHall(o.Hub),
@@ -118,7 +117,7 @@ var compressed = middleware.Compress(5, "application/json", "application/yaml", 
 
 func (s *Server) routes() chi.Router {
 	r := chi.NewRouter()
-	r.Use(headers, s.logger, s.recoverer, clientAddress(s.BehindProxy), s.noticeProxy, s.Hosts.guard, middleware.GetHead, s.paced)
+	r.Use(headers, seeOut, s.logger, s.recoverer, clientAddress(s.BehindProxy), s.noticeProxy, s.Hosts.guard, middleware.GetHead, s.paced)
 	r.Get("/healthz", s.health)
 	r.Method(http.MethodGet, "/metrics", promhttp.HandlerFor(s.Metrics, promhttp.HandlerOpts{}))
 	r.Route("/api", func(r chi.Router) {

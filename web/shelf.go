@@ -99,6 +99,7 @@ func (s *Server) getShelf(w http.ResponseWriter, r *http.Request) {
 	if after, err := strconv.Atoi(r.URL.Query().Get("after")); err == nil {
 		ctx, cancel := context.WithTimeout(r.Context(), shelfPatience)
 		defer cancel()
+		standAside(r)
 		s.Shelf.Wait(ctx, after)
 	}
 	s.answer(w, r, func(context.Context, *server.Work) (*asset, error) {

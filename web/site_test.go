@@ -69,7 +69,7 @@ func newSiteBehind(t testing.TB, front *httptest.Server, limit func(*api.Limits)
 	if err != nil {
 		t.Fatal(err)
 	}
-	front.Config.Handler = s
+	front.Listener, front.Config.Handler, front.Config.ConnContext = s.Lobby(front.Listener), s, ConnContext
 	front.Start()
 	t.Cleanup(func() {
 		s.Hub.Close()

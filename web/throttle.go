@@ -43,6 +43,9 @@ type throttling struct {
 // Hijack hands the connection out.
 func (w throttling) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	conn, buffered, err := http.NewResponseController(w.ResponseWriter).Hijack()
+	if g, is := conn.(*guest); is {
+		conn = g.release()
+	}
 	if tcp, is := conn.(*net.TCPConn); is {
 		conn = throttled{tcp, rate.NewLimiter(readPerSecond, readAtOnce), w.wait}
 	}

@@ -1,8 +1,8 @@
 package web
 
 import (
+	"bytes"
 	"context"
-	"net"
 	"net/http"
 	"net/netip"
 	"strings"
@@ -33,12 +33,36 @@ func clientAddress(behindProxy bool) func(http.Handler) http.Handler {
 // withoutPort leaves of the addresses that are passed on the last one, without the port that some proxies add.
 func withoutPort(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		passed := strings.Join(r.Header.Values(forwardedFor), ",")
-		if at, err := netip.ParseAddrPort(strings.TrimSpace(passed[strings.LastIndexByte(passed, ',')+1:])); err == nil {
-			r.Header.Set(forwardedFor, at.Addr().String())
+		if at := lastAddress(strings.Join(r.Header.Values(forwardedFor), ",")); at.IsValid() {
+			r.Header.Set(forwardedFor, at.String())
 		}
 		next.ServeHTTP(w, r)
 	})
+}
+
+// lastAddress returns the last of some that have commas between them, and may have ports. It is not valid if there is none.
+func lastAddress(list string) netip.Addr {
+	last := strings.TrimSpace(list[strings.LastIndexByte(list, ',')+1:])
+	if at, err := netip.ParseAddrPort(last); err == nil {
+		return at.Addr().Unmap().WithZone("")
+	}
+	address, _ := netip.ParseAddr(last) // the address tells
+	return address.Unmap().WithZone("")
+}
+
+// forwardedIn returns the address that a proxy passes on in the head of a request. One that has no end tells none: the proxy's line
+// may come last.
+func forwardedIn(head []byte) netip.Addr {
+	var passed []byte
+	for line := range bytes.Lines(head) {
+		if string(line) == "\r\n" || string(line) == "\n" {
+			return lastAddress(string(passed))
+		}
+		if name, value, _ := bytes.Cut(line, []byte(":")); bytes.EqualFold(name, []byte(forwardedFor)) {
+			passed = value
+		}
+	}
+	return netip.Addr{}
 }
 
 // forwardedFor is the header in which a proxy passes on who asks.
@@ -86,24 +110,6 @@ func visitorAt(address netip.Addr) string {
 		return ""
 	}
 	return httprate.CanonicalizeIP(address.String())
-}
-
-// CountConnection is for [http.Server.ConnState]. It counts the connections of a visitor that wait for requests, or carry one: nobody
-// has all that the system allows. Behind a proxy all of them are the proxy's, and only requests are counted.
-func (s *Server) CountConnection(conn net.Conn, state http.ConnState) {
-	from, err := netip.ParseAddrPort(conn.RemoteAddr().String())
-	if s.BehindProxy || err != nil {
-		return
-	}
-	switch who := visitorAt(from.Addr().Unmap()); state {
-	case http.StateNew:
-		if s.guests.Take(who, 1) != nil {
-			s.guests.Add(who, 1) // until it is closed
-			conn.Close()
-		}
-	case http.StateHijacked, http.StateClosed:
-		s.guests.Add(who, -1)
-	}
 }
 
 // limiter lets each visitor have so much in a time.

@@ -11,7 +11,8 @@ import (
 // attacker is one visitor who does one thing as hard as possible.
 type attacker struct {
 	*visitor
-	class session // of somebody else: only its view key is known
+	class  session // of somebody else: only its view key is known
+	throng int     // connections of an attack by their number
 
 	mu   sync.Mutex
 	done []tally

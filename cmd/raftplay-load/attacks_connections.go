@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/binary"
 	"io"
-	"net"
 	"strings"
 	"time"
 )
@@ -122,9 +121,7 @@ func (a *attacker) churn(ctx context.Context) {
 		if a.tried(ctx, "connections", err) != nil {
 			return err
 		}
-		if tcp, is := l.NetConn().(*net.TCPConn); is {
-			_ = tcp.SetLinger(0) // its port is free again at once
-		}
+		freePortAtOnce(l.NetConn())
 		l.leave()
 		return nil
 	})

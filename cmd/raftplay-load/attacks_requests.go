@@ -40,17 +40,27 @@ const missing = 1000
 
 // send sends a request by hand and returns the connection.
 func (a *attacker) send(ctx context.Context, route, key, body string) (net.Conn, error) {
+	return a.say(ctx, a.head(route, key, len(body))+"\r\n"+body)
+}
+
+// head returns that of a request of whose body so many bytes will come, without the empty line that ends it.
+func (a *attacker) head(route, key string, body int) string {
+	head := &strings.Builder{}
+	fmt.Fprintf(head, "%s HTTP/1.1\r\nHost: %s\r\n", route, a.base.Host)
+	_ = a.headers(key).Write(head) // a builder takes everything
+	if body > 0 {
+		fmt.Fprintf(head, "Content-Type: application/json\r\nContent-Length: %d\r\n", body+missing)
+	}
+	return head.String()
+}
+
+// say returns a new connection by which something was sent.
+func (a *attacker) say(ctx context.Context, text string) (net.Conn, error) {
 	conn, err := (&net.Dialer{Timeout: patience}).DialContext(ctx, "tcp", a.base.Host)
 	if err != nil {
 		return nil, err
 	}
-	head := &strings.Builder{}
-	fmt.Fprintf(head, "%s HTTP/1.1\r\nHost: %s\r\n", route, a.base.Host)
-	_ = a.headers(key).Write(head) // a builder takes everything
-	if body != "" {
-		fmt.Fprintf(head, "Content-Type: application/json\r\nContent-Length: %d\r\n", len(body)+missing)
-	}
-	if _, err = io.WriteString(conn, head.String()+"\r\n"+body); err != nil {
+	if _, err = io.WriteString(conn, text); err != nil {
 		conn.Close()
 	}
 	return conn, err

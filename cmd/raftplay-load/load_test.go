@@ -96,7 +96,7 @@ func TestAttacksAttack(t *testing.T) {
 			continue
 		}
 		t.Run(attack.name, func(t *testing.T) {
-			a := &attacker{visitor: newVisitor(base, fmt.Sprint("203.0.113.", i)), class: *people.people[0].own}
+			a := &attacker{visitor: newVisitor(base, fmt.Sprint("203.0.113.", i)), class: *people.people[0].own, throng: 10}
 			ctx, end := context.WithCancel(t.Context())
 			go func() {
 				defer end()

@@ -187,7 +187,7 @@ func (o options) attackNow(ctx context.Context, in io.Reader, out io.Writer) err
 		_, _ = io.Copy(io.Discard, in) // however it ends
 		end()
 	}()
-	a := &attacker{visitor: newVisitor(o.base, attackerAddress)}
+	a := &attacker{throng: throng, visitor: newVisitor(o.base, attackerAddress)}
 	a.class.ID, a.class.ViewKey, _ = strings.Cut(o.class, ":")
 	chosen[0].do(a, ctx)
 	_, err = fmt.Fprintln(out, a)

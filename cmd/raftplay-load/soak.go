@@ -32,6 +32,9 @@ func (t trials) soak(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
+	if err := runIn(ctx, place{base: server.base}, people); err != nil {
+		return err
+	}
 	seen := make([][]float64, len(flat))
 	for range looks {
 		f := people.act(ctx, t.during/looks)
@@ -53,6 +56,16 @@ func (t trials) soak(ctx context.Context, out io.Writer) error {
 		if before, after, grows := grown(seen[i]); grows {
 			err = errors.Join(err, fmt.Errorf("the server has %.0f %s, and had %.0f: it grows", after, one.unit, before))
 		}
+	}
+	return err
+}
+
+// runIn has people use a server until it has collected its garbage twice: up to then it takes more and more memory, and is right to.
+func runIn(ctx context.Context, server place, people *crowd) error {
+	const collections = "go_gc_duration_seconds_count"
+	first, err := server.metric(collections)
+	for now := first; err == nil && now < first+2 && ctx.Err() == nil; now, err = server.metric(collections) {
+		people.act(ctx, time.Second)
 	}
 	return err
 }

@@ -14,6 +14,8 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"runtime"
+	"runtime/debug"
 	"strconv"
 	"strings"
 	"syscall"
@@ -217,6 +219,9 @@ func serve(ctx context.Context, o serveOptions, s streams) error {
 	if err != nil {
 		return err
 	}
+	if !site.Near {
+		defer runtime.KeepAlive(ballast())
+	}
 	httpServer := newHTTPServer(site, log)
 	address := "http://" + listener.Addr().String()
 	fmt.Fprintf(s.out, "Raftplay is at %s\nPress Ctrl+C to stop it.\n", address)
@@ -226,7 +231,7 @@ func serve(ctx context.Context, o serveOptions, s streams) error {
 		}
 	}
 	failed := make(chan error, 1)
-	go func() { failed <- httpServer.Serve(listener) }()
+	go func() { failed <- httpServer.Serve(site.Lobby(listener)) }()
 	go lookThrough(ctx, hub)
 	go o.prune(ctx, hub)
 	select {
@@ -242,6 +247,10 @@ func serve(ctx context.Context, o serveOptions, s streams) error {
 	site.Close(end)
 	return <-stopped
 }
+
+// ballast returns memory that is never used. Go collects garbage whenever there is as much of it as is in use, and has no setting for a
+// least amount: in a server that holds little, one visitor's requests would have everybody wait for that every second.
+func ballast() []byte { return make([]byte, min(128<<20, debug.SetMemoryLimit(-1)/12)) }
 
 // near reports whether nobody comes from another machine: the address is this one's own, and has no other name.
 func (o *serveOptions) near(at net.Addr) bool {
@@ -281,12 +290,12 @@ func (o *serveOptions) assets() fs.FS {
 func newHTTPServer(site *web.Server, log *slog.Logger) *http.Server {
 	return &http.Server{
 		Handler:           site,
-		ConnState:         site.CountConnection,
-		ReadHeaderTimeout: 10 * time.Second,
+		ConnContext:       web.ConnContext,
+		ReadHeaderTimeout: web.HeadWait,
 		ReadTimeout:       30 * time.Second,
 		WriteTimeout:      time.Minute,
 		IdleTimeout:       2 * time.Minute,
-		MaxHeaderBytes:    16 << 10,
+		MaxHeaderBytes:    web.HeadBytes,
 		ErrorLog:          slog.NewLogLogger(log.Handler(), slog.LevelDebug),
 	}
 }

@@ -1,5 +1,5 @@
 // Package fair shares what a server has among its visitors, so that nobody can spoil
-// it for the others: room in a [Pool], and time in a [Line].
+// it for the others: room in a [Pool], time in a [Line], speed at a [Pace], and the way in through a [Lobby].
 //
 // A visitor is a text that tells one from another, as an address. The visitor "" sits at the
 // machine itself and may have all of it.

@@ -175,9 +175,9 @@ func begin(kept keep.Store, n *network) (*site, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.http = &http.Server{Handler: s.web, ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelDebug)}
+	s.http = &http.Server{Handler: s.web, ConnContext: web.ConnContext, ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelDebug)}
 	go func() {
-		_ = s.http.Serve(l) // until it is closed
+		_ = s.http.Serve(s.web.Lobby(l)) // until it is closed
 		close(s.over)
 	}()
 	return s, nil
