@@ -25,9 +25,17 @@ export function everywhere(start) {
   other = start
 }
 
+/** What saves Chromium a tenth of its work: fewer processes, and no optimising of scripts whose page is gone in a second. */
+const THRIFTY = [
+  '--in-process-gpu',
+  '--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface', // the second is Playwright's, whose list this replaces
+  '--js-flags=--no-maglev --no-turbofan',
+]
+
 /** Each program is started once. @param {typeof BROWSER} program */
 function launch(program) {
-  const browser = browsers.get(program) ?? (other ? other() : chromium.launch(program))
+  const browser =
+    browsers.get(program) ?? (other ? other() : chromium.launch({ ...program, args: [...program.args, ...THRIFTY] }))
   browsers.set(program, browser)
   return browser
 }
