@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { after } from 'node:test'
-import { journey } from './site.js'
+import { begun, journey } from './site.js'
 import { serve } from './server.js'
 import { Wire } from './wire.js'
 
@@ -105,4 +105,32 @@ journey('an embed: 10 requests and 80 KB until the run stands, and nothing after
     await idle(play.page)
     assert.equal(wire.bytes, bytes, 'an embed asks for nothing more')
   }),
+)
+
+journey(
+  'on a slow line, a panel that is opened before its code has come is the same as when it is opened after',
+  async (visit, own) => {
+    const address = await begun(own, { scenario: 'first-election' })
+    for (const name of ['Scenario', 'Node', 'Message', 'Table', 'Rules', 'Search']) {
+      let letThrough = () => {}
+      const held = new Promise(resolve => (letThrough = () => resolve(null)))
+      const play = await visit({ viewport: { width: 390, height: 844 } }, address, async page => {
+        await page.route(/\/v\/(rest|seldom|settings)-.*\.js/, route => held.then(() => route.continue()))
+      })
+      const panel = play.page.getByRole('tabpanel', { name })
+      const shown = async () => {
+        await panel.locator('h2.unseen + :not(:empty)').waitFor()
+        return panel.ariaSnapshot()
+      }
+      await play.becomes(1, 'follower', 0)
+      await play.openPanel(name)
+      await panel.locator(':not(:defined)').waitFor({ state: 'attached' })
+      letThrough()
+      const early = await shown()
+      await whole(play.page)
+      await play.button('Close the panel').click()
+      await play.openPanel(name)
+      assert.equal(early, await shown())
+    }
+  },
 )

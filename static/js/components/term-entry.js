@@ -1,8 +1,9 @@
 // One entry of the glossary, beside the word that it explains. Escape closes it, and a click elsewhere or on the word again.
 
 import { h, patch } from './vdom.js'
-import { ENTRY, setGlossary } from './term.js'
-import { findTerms } from '../model/glossary.js'
+
+/** The id of the element that shows an entry. */
+export const ENTRY = 'term-entry'
 
 /** Between the word and its entry, and at least to the edge of the window, px. */
 const GAP = 6
@@ -20,8 +21,8 @@ entry.addEventListener('keydown', event => {
 })
 document.body.append(entry)
 
-/** @param {import('../model/glossary.js').Term} term @param {HTMLElement} word */
-function open({ name, says, section }, word) {
+/** Fills the element that a word is about to show. @param {import('../model/glossary.js').Term} term @param {HTMLElement} word */
+export function openEntry({ name, says, section }, word) {
   entry.setAttribute('aria-label', name)
   patch(entry, [
     h('p', null, h('strong', null, name), ' ', h('span', { class: 'small muted' }, section)),
@@ -46,5 +47,3 @@ function place(word) {
   entry.style.left = `${beside || Math.max(GAP, Math.min(at.left, innerWidth - room + GAP))}px`
   entry.style.top = `${Math.max(GAP, Math.min(top, innerHeight - height - GAP))}px`
 }
-
-setGlossary({ find: findTerms, open })

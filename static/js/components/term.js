@@ -1,22 +1,12 @@
-// Terms of art in a text: each opens its entry of the glossary where it stands, once the glossary is here.
+// Terms of art in a text: each opens its entry of the glossary where it stands.
 
 import { unbroken } from './names-whole.js'
+import { ENTRY, openEntry } from './term-entry.js'
 import { h } from './vdom.js'
+import { findTerms } from '../model/glossary.js'
 
 /** @typedef {import('./vdom.js').Child} Child */
 /** @typedef {import('../model/glossary.js').Term} Term */
-/** @typedef {{find: typeof import('../model/glossary.js').findTerms, open: (term: Term, at: HTMLElement) => void}} Glossary */
-
-/** The id of the element that shows an entry. */
-export const ENTRY = 'term-entry'
-
-/** @type {Glossary|undefined} */
-let glossary
-
-/** @param {Glossary} one */
-export function setGlossary(one) {
-  glossary = one
-}
 
 /**
  * @param {string} text
@@ -24,7 +14,7 @@ export function setGlossary(one) {
  * @returns {Child[]} the text, in which the first of each term can be opened
  */
 export function termed(text, seen) {
-  return (glossary?.find(text, seen) ?? [text]).map(piece =>
+  return findTerms(text, seen).map(piece =>
     typeof piece === 'string'
       ? unbroken(piece)
       : h(
@@ -33,7 +23,7 @@ export function termed(text, seen) {
             class: 'term-link',
             popovertarget: ENTRY,
             onclick: (/** @type {MouseEvent} */ event) =>
-              glossary?.open(piece.term, /** @type {HTMLElement} */ (event.currentTarget)),
+              openEntry(piece.term, /** @type {HTMLElement} */ (event.currentTarget)),
           },
           piece.text,
         ),
