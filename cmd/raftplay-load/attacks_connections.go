@@ -96,6 +96,8 @@ func (a *attacker) catchUps(ctx context.Context) {
 	crew(ctx, 100, func(int) error {
 		l, err := a.connect(ctx, s, s.Key, 0)
 		if err == nil {
+			// At one visitor's pace, none of a hundred may end in time.
+			a.count("readings begun", 1)
 			err = l.ask(map[string]any{"do": "name", "branch": 1, "name": "read"}) // the answer comes behind all events
 			l.leave()
 		}
