@@ -129,6 +129,7 @@ main('an election, a command, a dropped message and a crash with the keyboard al
   await keyboard.press('Enter')
   const request = play.handle('append request from N-1 to N-2, waiting')
   await request.waitFor()
+  await play.dialog.waitFor({ state: 'detached' }) // with the answer, which comes behind the events
   assert.ok(await play.focused(play.header(1)), 'focus returns to the header')
 
   await keyboard.press('ArrowDown')
@@ -144,3 +145,18 @@ main('an election, a command, a dropped message and a crash with the keyboard al
   await keyboard.press('x')
   await play.becomes(1, 'down', 1)
 })
+
+journey(
+  'who goes on at once after a dialog keeps the focus, though the browser tells of its end later',
+  async visit => {
+    const play = await visit()
+    await play.choose(1, 'Client command…')
+    await play.dialog.evaluate(dialog => {
+      const next = /** @type {HTMLElement} */ ([...document.querySelectorAll('.dg-header')].at(-1))
+      if (dialog instanceof HTMLDialogElement) dialog.close()
+      next.focus()
+    })
+    await play.page.locator('dialog').waitFor({ state: 'detached' })
+    assert.ok(await play.focused(play.header(3)))
+  },
+)

@@ -115,6 +115,8 @@ export class Dialog extends Part {
 
   #closed() {
     this.remove()
+    // The browser tells of it a frame later: a quick hand may be elsewhere by then.
+    if (document.activeElement !== document.body) return
     const opener = this.#opener
     if (opener instanceof HTMLElement && opener.isConnected) opener.focus()
   }
