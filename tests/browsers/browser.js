@@ -2,7 +2,8 @@
 // It answers as a browser of Playwright does, as far as the main journeys ask: both browsers are told the same ones.
 
 import assert from 'node:assert/strict'
-import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { readdirSync, statSync } from 'node:fs'
+import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import puppeteer from 'puppeteer-core'
@@ -116,13 +117,17 @@ class Page extends Found {
     if (event === 'request') this.tab.on('request', report)
   }
 
-  /** The file that is saved next. */
+  /** The file that is saved next. Until it is whole, Firefox has it as a part, and holds names for it with empty files. */
   async waitForEvent() {
     const { downloads } = this.context()
-    const before = await readdir(downloads)
+    const whole = () =>
+      readdirSync(downloads).filter(
+        one => !one.endsWith('.part') && statSync(path.join(downloads, one), { throwIfNoEntry: false })?.size,
+      )
+    const before = whole()
     const [name] = await soon(
-      async () => (await readdir(downloads)).filter(one => !before.includes(one)),
-      saved => saved.length === 1 && !saved[0].endsWith('.part'),
+      async () => whole().filter(one => !before.includes(one)),
+      saved => saved.length === 1,
       'a download',
     )
     return { suggestedFilename: () => name, path: async () => path.join(downloads, name) }
