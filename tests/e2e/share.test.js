@@ -278,3 +278,16 @@ journey(
   },
   { expected: /404/ },
 )
+
+journey('who goes on while a short link is made keeps the focus', async visit => {
+  const play = await visit()
+  await play.becomes(1, 'follower', 0)
+  await play.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await play.button('Share').click()
+  await play.says('The link is copied.')
+  const next = play.button('Copy Watch live')
+  await play.page.route('**/link', route => next.focus().then(() => route.continue()))
+  await play.button('Make a short link').press('Enter')
+  await play.says('The short link is copied.')
+  assert.ok(await play.focused(next))
+})

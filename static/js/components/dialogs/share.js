@@ -136,9 +136,16 @@ export class ShareDialog extends Dialog {
     return making ? 'Packing the run…' : ''
   }
 
+  /** Makes a link and copies it. Its button gets the focus, unless one has gone on meanwhile. @param {'link'|'short'} way */
+  async #offer(way) {
+    const asked = document.activeElement
+    await this.copy(way, this.#make(way === 'short'))
+    if (!this.byHand && [asked, document.body].includes(document.activeElement))
+      document.getElementById(`copy-${way}`)?.focus()
+  }
+
   async again() {
-    await this.copy('link', this.#make(false))
-    if (!this.byHand) document.getElementById('copy-link')?.focus()
+    await this.#offer('link')
   }
 
   /** Has the links made anew for another event. @param {import('../../app/sharing.js').Opens} opens */
@@ -154,8 +161,7 @@ export class ShareDialog extends Dialog {
   async shorten() {
     if (this.sharing.making) return
     this.copied = ''
-    await this.copy('short', this.#make(true))
-    if (!this.byHand) document.getElementById('copy-short')?.focus()
+    await this.#offer('short')
   }
 
   /** @param {boolean} large */
