@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/collectors"
 
 	"raftplay/server"
 	"raftplay/server/api"
@@ -32,6 +33,7 @@ func serve(t *testing.T) *url.URL {
 		t.Fatal(err)
 	}
 	registry := prometheus.NewRegistry()
+	registry.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	limits := api.DefaultLimits()
 	limits.Events, limits.Moves = 2000, 500
 	listening := httptest.NewUnstartedServer(nil)

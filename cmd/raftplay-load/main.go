@@ -33,7 +33,10 @@
 //	go run ./cmd/raftplay-load -against list
 //	go run ./cmd/raftplay-load -against policies,names -for 20s
 //	go run ./cmd/raftplay-load -against all
-//	go run ./cmd/raftplay-load -soak -for 3h
+//
+// Or people come and go at such a server for hours; it fails if anybody is turned away, or the server grows:
+//
+//	go run ./cmd/raftplay-load -soak -for 2h
 package main
 
 import (
@@ -99,7 +102,7 @@ func readOptions() (o options, err error) {
 		}
 	}
 	if o.during < 0 || o.during > 10*time.Minute && !o.soaks || o.during > 24*time.Hour || o.quiet <= 0 {
-		return o, errors.New("the times must be more than 0, and -for up to 10m")
+		return o, errors.New("the times must be more than 0, and -for up to 10m, or 24h with -soak")
 	}
 	if o.base, err = url.Parse(*address); err != nil {
 		return o, err

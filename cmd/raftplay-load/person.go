@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"regexp"
+	"time"
 )
 
 // person is somebody who does ordinary things, one after the other: in a playground
@@ -195,6 +196,21 @@ func (p *person) watch(ctx context.Context) error {
 		}
 		at = max(at, f.From+len(f.Events))
 	}
+	return nil
+}
+
+// forgetTab leaves the playground open in a page that nobody looks at, until the server says goodbye or ctx ends.
+func (p *person) forgetTab(ctx context.Context) error {
+	l, err := p.connect(ctx, p.own, p.own.Key, 0)
+	if err != nil {
+		return err
+	}
+	go func() {
+		defer l.leave()
+		for err := l.SetReadDeadline(time.Time{}); err == nil; {
+			_, err = l.next()
+		}
+	}()
 	return nil
 }
 
