@@ -188,12 +188,22 @@ func TestKilledServersLoseNothing(t *testing.T) {
 	})
 }
 
+// longEnough is the number of events after which a page begins another session: in hundreds of rounds one
+// would reach the limit of a run.
+const longEnough = 2000
+
 // killed kills servers that keep what they keep at one place.
 func killed(t *testing.T, program string, place ...string) {
 	t.Helper()
 	chance := rand.New(rand.NewPCG(1, 4))
 	pages := make([]page, 6)
+	var earlier []page
 	for round := range *kills {
+		for i, p := range pages {
+			if len(p.events) > longEnough {
+				earlier, pages[i] = append(earlier, p), page{}
+			}
+		}
 		server := launch(t, program, place...)
 		left := atomic.Int64{} // answers until the server is killed
 		left.Store(int64(chance.IntN(400)))
@@ -231,10 +241,22 @@ func killed(t *testing.T, program string, place ...string) {
 			return
 		}
 	}
+	allThere(t, launch(t, program, place...), append(earlier, pages...))
+}
+
+// allThere looks, after the last kill, at every session that there has been.
+func allThere(t *testing.T, server *process, pages []page) {
+	t.Helper()
+	defer server.kill(t)
 	total := 0
-	for i := range pages {
-		total += pages[i].actions
+	for i, p := range pages {
+		if err := p.check(server.address); err != nil {
+			t.Fatalf("in the end, session %d, after %d answers: %v", i, p.actions, err)
+		}
+		p.live.Close()
+		total += p.actions
 	}
+	t.Logf("%d answered changes in %d sessions have outlived %d kills", total, len(pages), *kills)
 	if total < 100 {
 		t.Errorf("only %d actions were answered: the test says little", total)
 	}
