@@ -46,7 +46,7 @@ func (r Run) encode2() ([]byte, error) {
 	w.num(5, uint64(r.Cursor))
 	list, err := encodeActions(r.Actions)
 	w.bytes(6, list)
-	return w.b, err
+	return w.b, errors.Join(eachHasAField(r.Config.Each), err)
 }
 
 // encodeActions returns actions, each its fields and a 0 behind them. An action's

@@ -1,6 +1,7 @@
 package link
 
 import (
+	"fmt"
 	"maps"
 	"math"
 	"slices"
@@ -75,6 +76,16 @@ func writeEach(w *fieldWriter, number uint64, each map[string]*sim.NodeSettings)
 			w.record(number, func(w *fieldWriter) { writeOwn(w, id, own) })
 		}
 	}
+}
+
+// eachHasAField returns an error for settings that [writeEach] would leave out.
+func eachHasAField(each map[string]*sim.NodeSettings) error {
+	for _, name := range slices.Sorted(maps.Keys(each)) {
+		if id, known := raft.NodeNamed(name); !known || name != id.String() || each[name] == nil {
+			return fmt.Errorf("there is no %.20q with settings of its own: nodes are called N-1 to N-%d", name, raft.MaxNodes)
+		}
+	}
+	return nil
 }
 
 func readEach(f *fieldReader, each *map[string]*sim.NodeSettings) {

@@ -177,6 +177,17 @@ func TestWordsHaveNumbers(t *testing.T) {
 	}
 }
 
+// Settings that no field can hold are not left out: the link would be that of another run.
+func TestSettingsOfNobodyAreNotPacked(t *testing.T) {
+	for name, own := range map[string]*sim.NodeSettings{"none": {}, "N-200": {}, "2": {}, "N-1": nil} {
+		r := everything()
+		r.Config.Each = map[string]*sim.NodeSettings{name: own}
+		if _, err := r.Pack(); err == nil || !strings.Contains(err.Error(), "there is no "+strconv.Quote(name)) {
+			t.Errorf("settings of %s: %v", name, err)
+		}
+	}
+}
+
 func wordsOf[T ~string](n names[T]) (words []string) {
 	for _, w := range n {
 		words = append(words, string(w))
