@@ -290,3 +290,43 @@ func TestSearchesArePausedAtAnyServer(t *testing.T) {
 		t.Errorf("it rests: %+v", on)
 	}
 }
+
+// Who asks for a session while it is being read for the same address, as neighbours in a lecture hall do, may have seen more at
+// another server than that reading has. They are not shown less.
+func TestWhoComesWhileASessionIsReadSeesAllThatWasDone(t *testing.T) {
+	for _, live := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			const hall = "192.0.2.1"
+			share := &keeptest.Share{Delay: func() { <-t.Context().Done() }}
+			here := start(t, hubs(t, 1, share)[0])
+			store := &overtaken{Store: share.Join()}
+			other := hubOf(api.DefaultLimits(), store)
+			defer other.Close()
+			look := func() (events int) {
+				there, err := other.Session(hall, here.ID)
+				if err != nil {
+					t.Error(err)
+					return 0
+				}
+				return there.view.Load().branches[0].length()
+			}
+			if live {
+				look()
+			}
+			arrives, sees := make(chan struct{}), make(chan int)
+			store.then = func() { <-arrives }
+			go look()
+			synctest.Wait()
+			done, err := attach(t, here, here.Key, nil).Do(campaignAt(3))
+			if err != nil {
+				t.Error(err)
+			}
+			go func() { sees <- look() }()
+			synctest.Wait()
+			close(arrives)
+			if events := <-sees; events != done.Length {
+				t.Errorf("in memory %v: %d events were done, and who comes after that sees %d", live, done.Length, events)
+			}
+		})
+	}
+}

@@ -17,9 +17,17 @@ import (
 const KeptBeside = "+"
 
 // Session returns the session with this id: a live one, or one that is kept, which
-// is taken up again as work of the visitor who asks, and counts as theirs.
+// is taken up again as work of the visitor who asks, and counts as theirs. It has every
+// change that any server had answered for when it was asked for.
 func (h *Hub) Session(who, id string) (*Session, error) {
-	s, err, _ := h.asking.Do(who+" "+id, func() (any, error) { return h.open(who, id) })
+	itself := false
+	open := func() (any, error) { itself = true; return h.open(who, id) }
+	s, err, _ := h.asking.Do(who+" "+id, open)
+	if err == nil && h.shared && !itself {
+		// What was under way may have read the store before something that this caller has seen at another
+		// server. The next reading begins after they came, whoever begins it.
+		s, err, _ = h.asking.Do(who+" "+id, open)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -31,11 +31,15 @@ var (
 // done, every page shows the same events, none twice and none missing, and one order of
 // all requests explains every answer.
 func TestNobodyNoticesMoreThanAPause(t *testing.T) {
-	for seed := *first; seed < *first+uint64(*schedules) && !t.Failed(); seed++ {
-		synctest.Test(t, func(t *testing.T) { play(t, seed) })
-		if t.Failed() {
-			t.Logf("again: go test ./tests/crowd -schedules 1 -seed %d", seed)
-		}
+	for seed := *first; seed < *first+uint64(*schedules); seed++ {
+		synctest.Test(t, func(t *testing.T) {
+			defer func() { // in here: a failure ends the test around it at once
+				if t.Failed() {
+					t.Logf("again, often, since Go chooses among goroutines that are ready: go test ./tests/crowd -run Pause -count 40 -schedules 1 -seed %d", seed)
+				}
+			}()
+			play(t, seed)
+		})
 	}
 }
 
