@@ -61,7 +61,7 @@ func (s *store) Get(id string) (blob []byte, err error) {
 		blob, err = s.blob(id)
 		return err
 	})
-	return blob, s.damageOr(err)
+	return blob, damageOr(err)
 }
 
 func (s *store) blob(id string) (blob []byte, err error) {

@@ -18,19 +18,19 @@ var errLost = errors.New("the data file was empty when the server started, thoug
 
 // misread returns the error of a row that was read: one that is not SQLite's tells that what
 // is there does not fit.
-func (s *store) misread(err error) error {
-	if err == nil || s.codeOf(err) != 0 {
+func misread(err error) error {
+	if err == nil || codeOf(err) != 0 {
 		return err
 	}
 	return fmt.Errorf("%w: %w", errMisread, err)
 }
 
 // isDamage reports whether an error says that what is in the file cannot be.
-func (s *store) isDamage(err error) bool {
+func isDamage(err error) bool {
 	if errors.Is(err, errMisread) {
 		return true
 	}
-	switch s.codeOf(err) {
+	switch codeOf(err) {
 	case sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB, sqlite3.SQLITE_CONSTRAINT:
 		return true
 	}
@@ -38,8 +38,8 @@ func (s *store) isDamage(err error) bool {
 }
 
 // damageOr returns a [Damage] in the place of an error that tells of one.
-func (s *store) damageOr(err error) error {
-	if s.isDamage(err) {
+func damageOr(err error) error {
+	if isDamage(err) {
 		return &Damage{}
 	}
 	return err

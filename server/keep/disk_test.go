@@ -1,31 +1,22 @@
-//go:build !race
-
-// Without the race detector, for which another SQLite would take minutes to compile.
-
 package keep
 
 import (
 	"database/sql"
-	"errors"
 	"fmt"
-	"io"
 	"math/rand/v2"
-	"path/filepath"
 	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
 
-	"github.com/ncruces/go-sqlite3"
-	_ "github.com/ncruces/go-sqlite3/driver" // another build of SQLite, whose files can be written in Go
-	"github.com/ncruces/go-sqlite3/vfs"
+	sqlite3 "modernc.org/sqlite/lib"
 )
 
 // disk is a disk that a test can make fail. What is written to it is there at once, but
 // outlives a power failure for certain only if it was synced.
 type disk struct {
 	t     testing.TB
-	name  string // under which SQLite knows it
+	dir   string // where SQLite finds it
 	mu    sync.Mutex
 	files map[string]*diskFile
 	calls int // so far
@@ -33,6 +24,14 @@ type disk struct {
 	// fault is asked before each call, counted from 1, and changes what it does.
 	fault func(call int, op op) fault
 }
+
+// sector is how many bytes a disk writes as one.
+const sector = 512
+
+// result is how a call ends, as a code of SQLite.
+type result = int32
+
+const succeeded result = sqlite3.SQLITE_OK
 
 // op is what a call does.
 type op string
@@ -90,27 +89,23 @@ var disks atomic.Int64
 
 // newDisk returns a disk with these files.
 func newDisk(t testing.TB, files map[string]*diskFile) *disk {
-	d := &disk{t: t, name: fmt.Sprint("disk", disks.Add(1)), files: files, fault: func(int, op) fault { return works }}
-	vfs.Register(d.name, d)
-	t.Cleanup(func() { vfs.Unregister(d.name) })
+	d := &disk{t: t, dir: fmt.Sprintf("/disk%d/", disks.Add(1)), files: files, fault: func(int, op) fault { return works }}
+	mounted.Store(d.dir, d)
+	t.Cleanup(func() { mounted.Delete(d.dir) })
 	return d
 }
 
 // open opens the store that is on the disk.
 func (d *disk) open(most int64) (*store, error) {
-	db, err := sql.Open("sqlite3", "file:/raftplay.db?vfs="+d.name)
+	vfs, err := vfsName()
 	if err != nil {
 		return nil, err
 	}
-	lock, err := sql.Open("sqlite3", ":memory:")
+	lock, err := sql.Open("sqlite", ":memory:")
 	if err != nil {
 		return nil, err
 	}
-	return openDB(db, place{lock: lock, codeOf: func(err error) int {
-		var code sqlite3.ErrorCode
-		errors.As(err, &code)
-		return int(code)
-	}}, most)
+	return open("file:"+d.dir+fileName+"?vfs="+vfs, place{lock: lock}, most)
 }
 
 // afterPowerFailure returns the disk as it may be found then: of what was not synced some
@@ -127,7 +122,6 @@ func (d *disk) afterPowerFailure(chance *rand.Rand) *disk {
 			case 0:
 				continue
 			case 1:
-				const sector = 512
 				if len(c.data) > sector {
 					from := chance.IntN(len(c.data)/sector) * sector
 					c.at, c.data = c.at+int64(from), c.data[from:from+sector]
@@ -152,91 +146,79 @@ func (d *disk) copied() *disk {
 }
 
 // call counts a call, and returns what goes wrong with it. The caller holds the lock.
-func (d *disk) call(op op) (fault, error) {
+func (d *disk) call(op op) (fault, result) {
 	d.calls++
 	switch f := d.fault(d.calls, op); f {
 	case fails:
-		return f, sqlite3.IOERR
+		return f, sqlite3.SQLITE_IOERR
 	case isFull:
 		if op == opWrite || op == opTruncate {
-			return f, sqlite3.FULL
+			return f, sqlite3.SQLITE_FULL
 		}
-		return works, nil
+		return works, succeeded
 	default:
-		return f, nil
+		return f, succeeded
 	}
 }
 
-func (d *disk) Open(name string, flags vfs.OpenFlag) (vfs.File, vfs.OpenFlag, error) {
+// file returns a file, which is made if it is missing.
+func (d *disk) file(name string) (*diskFile, result) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if _, err := d.call(opOpen); err != nil {
-		return nil, flags, err
+	if _, r := d.call(opOpen); r != succeeded {
+		return nil, r
 	}
 	f := d.files[name]
 	if f == nil {
 		f = &diskFile{}
 		d.files[name] = f
 	}
-	shared := vfs.NewSharedMemory(filepath.Join(d.t.TempDir(), "shm"), flags)
-	return &handle{d, f, shared}, flags, nil
+	return f, succeeded
 }
 
-func (d *disk) Delete(name string, _ bool) error {
+func (d *disk) remove(name string) result {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if _, err := d.call(opDelete); err != nil {
-		return err
+	if _, r := d.call(opDelete); r != succeeded {
+		return r
 	}
 	if d.files[name] == nil {
-		return sqlite3.IOERR_DELETE_NOENT
+		return sqlite3.SQLITE_IOERR_DELETE_NOENT
 	}
 	delete(d.files, name)
-	return nil
+	return succeeded
 }
 
-func (d *disk) Access(name string, _ vfs.AccessFlag) (bool, error) {
+func (d *disk) has(name string) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return d.files[name] != nil, nil
+	return d.files[name] != nil
 }
 
-func (d *disk) FullPathname(name string) (string, error) { return name, nil }
-
-// handle is an open file.
-type handle struct {
-	disk   *disk
-	file   *diskFile
-	shared vfs.SharedMemory
-}
-
-func (h *handle) ReadAt(p []byte, at int64) (int, error) {
+func (h *handle) read(p []byte, at int64) result {
 	h.disk.mu.Lock()
 	defer h.disk.mu.Unlock()
-	if _, err := h.disk.call(opRead); err != nil {
-		return 0, err
+	if _, r := h.disk.call(opRead); r != succeeded {
+		return r
 	}
-	if at >= int64(len(h.file.now)) {
-		return 0, io.EOF
+	if n := copy(p, h.file.now[min(at, int64(len(h.file.now))):]); n < len(p) {
+		clear(p[n:])
+		return sqlite3.SQLITE_IOERR_SHORT_READ
 	}
-	n := copy(p, h.file.now[at:])
-	if n < len(p) {
-		return n, io.EOF
-	}
-	return n, nil
+	return succeeded
 }
 
-func (h *handle) WriteAt(p []byte, at int64) (int, error) {
+func (h *handle) write(p []byte, at int64) result {
 	h.disk.mu.Lock()
 	defer h.disk.mu.Unlock()
-	f, err := h.disk.call(opWrite)
-	if err != nil {
-		return 0, err
+	f, r := h.disk.call(opWrite)
+	if r != succeeded {
+		return r
 	}
 	c := change{at: at, data: slices.Clone(p)}
 	switch f {
 	case lost:
-		return len(p), nil
+		return succeeded
 	case torn:
 		c.data = c.data[:len(p)/2]
 	case astray:
@@ -245,7 +227,7 @@ func (h *handle) WriteAt(p []byte, at int64) (int, error) {
 		c.data[len(p)/3] ^= 4
 	}
 	h.file.do(c)
-	return len(p), nil
+	return succeeded
 }
 
 func (f *diskFile) do(c change) {
@@ -253,44 +235,28 @@ func (f *diskFile) do(c change) {
 	f.unsynced = append(f.unsynced, c)
 }
 
-func (h *handle) Truncate(size int64) error {
+func (h *handle) truncate(size int64) result {
 	h.disk.mu.Lock()
 	defer h.disk.mu.Unlock()
-	if _, err := h.disk.call(opTruncate); err != nil {
-		return err
+	if _, r := h.disk.call(opTruncate); r != succeeded {
+		return r
 	}
 	h.file.do(change{size: size})
-	return nil
+	return succeeded
 }
 
-func (h *handle) Sync(vfs.SyncFlag) error {
+func (h *handle) sync() result {
 	h.disk.mu.Lock()
 	defer h.disk.mu.Unlock()
-	if _, err := h.disk.call(opSync); err != nil {
-		return err
+	if _, r := h.disk.call(opSync); r != succeeded {
+		return r
 	}
 	h.file.safe, h.file.unsynced = slices.Clone(h.file.now), nil
-	return nil
+	return succeeded
 }
 
-func (h *handle) Size() (int64, error) {
+func (h *handle) size() int64 {
 	h.disk.mu.Lock()
 	defer h.disk.mu.Unlock()
-	return int64(len(h.file.now)), nil
-}
-
-func (h *handle) Close() error {
-	if h.shared != nil {
-		return h.shared.Close()
-	}
-	return nil
-}
-
-func (h *handle) SharedMemory() vfs.SharedMemory   { return h.shared }
-func (h *handle) Lock(vfs.LockLevel) error         { return nil }
-func (h *handle) Unlock(vfs.LockLevel) error       { return nil }
-func (h *handle) CheckReservedLock() (bool, error) { return false, nil }
-func (h *handle) SectorSize() int                  { return 512 }
-func (h *handle) DeviceCharacteristics() vfs.DeviceCharacteristic {
-	return vfs.IOCAP_POWERSAFE_OVERWRITE
+	return int64(len(h.file.now))
 }

@@ -1,7 +1,3 @@
-//go:build !race
-
-// Without the race detector, for which another SQLite would take minutes to compile.
-
 package keep
 
 import (
@@ -288,7 +284,7 @@ func TestDisksThatFlipABit(t *testing.T) {
 	for seed := range 60 * *rounds {
 		chance := rand.New(rand.NewPCG(uint64(seed), 4))
 		d := whole.copied()
-		file := d.files["/raftplay.db"].now
+		file := d.files[fileName].now
 		at, bit := chance.IntN(len(file)), chance.IntN(8)
 		file[at] ^= 1 << bit
 		s, err := d.open(1 << 20)
@@ -296,7 +292,7 @@ func TestDisksThatFlipABit(t *testing.T) {
 			continue // it is said that the file is damaged
 		}
 		_, err = s.Prune(30 * 24 * time.Hour)
-		if err == nil || s.isDamage(err) {
+		if err == nil || isDamage(err) {
 			err = w.testify(s, true)
 		}
 		if err != nil {

@@ -26,7 +26,7 @@ const (
 // most are blobs. The error says why the directory cannot be used.
 func Open(dir string, most int64) (Store, error) {
 	if dir == "" {
-		return open(":memory:", place{codeOf: codeOf}, most)
+		return open(":memory:", place{}, most)
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("the data directory cannot be made: %w", err)
@@ -35,7 +35,7 @@ func Open(dir string, most int64) (Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	s, err := openFile(dir, place{lock: lock, codeOf: codeOf}, most)
+	s, err := openFile(dir, place{lock: lock}, most)
 	if err != nil {
 		return nil, errors.Join(err, lock.Close())
 	}
@@ -146,7 +146,6 @@ type place struct {
 	data   os.FileInfo
 	lost   bool // there was no data when it was opened, though there had been
 	recent *recent
-	codeOf func(error) int // SQLite's primary code for an error, 0 if it is not SQLite's
 }
 
 func open(name string, in place, most int64) (*store, error) {
@@ -154,11 +153,6 @@ func open(name string, in place, most int64) (*store, error) {
 	if err != nil {
 		return nil, err
 	}
-	return openDB(db, in, most)
-}
-
-// openDB opens the store in a database, which it closes.
-func openDB(db *sql.DB, in place, most int64) (_ *store, err error) {
 	s := &store{place: in, db: db, owner: rand.Text(), opened: time.Now(), scales: scales{most, map[string]int64{}, map[string]bool{}},
 		known: map[string]record{}, jobs: make(chan *job), closing: make(chan struct{}), closed: make(chan struct{})}
 	if s.conn, err = db.Conn(context.Background()); err == nil {

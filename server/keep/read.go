@@ -12,7 +12,7 @@ func (s *store) Read(id string, from int) (head []byte, entries [][]byte, err er
 	for !r.ended {
 		var after reader
 		if err := s.do(func() error { after = r; return after.some() }); err != nil {
-			return nil, nil, s.damageOr(err)
+			return nil, nil, damageOr(err)
 		}
 		r = after
 	}
@@ -52,7 +52,7 @@ func (r *reader) some() error {
 	switch {
 	case err == nil && r.next == began+readAtOnce:
 		return nil
-	case err != nil && !r.store.isDamage(err):
+	case err != nil && !isDamage(err):
 		return err
 	}
 	r.ended = true
@@ -81,7 +81,7 @@ func (r *reader) entriesFromHere() error {
 		var sum int64
 		var entry []byte
 		if err := rows.Scan(&at, &sum, &entry); err != nil {
-			return r.store.misread(err)
+			return misread(err)
 		}
 		if at != r.next || sum != sumOf(r.sum, r.id, at, entry) {
 			return nil

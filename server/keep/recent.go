@@ -108,7 +108,7 @@ func (s *store) believeRecent() error {
 		return err
 	}
 	for what, entries := range last {
-		if err := s.believe(what, entries); err != nil && !s.isDamage(err) { // which is told when it is opened
+		if err := s.believe(what, entries); err != nil && !isDamage(err) { // which is told when it is opened
 			return err
 		}
 	}

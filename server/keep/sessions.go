@@ -99,7 +99,7 @@ func (s *store) Append(id string, at int, entry []byte) error {
 // write does something that adds to a session. If its entries are not as they must be, nothing is added to it any more.
 func (s *store) write(id string, do func() error) error {
 	err := s.do(do)
-	if s.isDamage(err) {
+	if isDamage(err) {
 		s.spoiled.Store(id, true)
 		return &Damage{}
 	}

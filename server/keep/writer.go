@@ -258,7 +258,7 @@ func (s *store) find(text string, args []any, to ...any) error {
 	if errors.Is(err, sql.ErrNoRows) {
 		return ErrNone
 	}
-	return s.misread(err)
+	return misread(err)
 }
 
 // now returns for how long the store has been open in its life, each time more. Clocks that
