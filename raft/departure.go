@@ -29,16 +29,19 @@ func (d Rule) position() string {
 }
 
 // DepartsIn reports whether r has the switch in the position that Raft forbids.
-func (d Rule) DepartsIn(r Rules) bool {
-	return d.Instead != "" && d.On(r) == (d.Kind == Dialect)
-}
+func (d Rule) DepartsIn(r Rules) bool { return d.departs(&r) }
+
+func (d *Rule) departs(r *Rules) bool { return d.Instead != "" && *d.field(r) == (d.Kind == Dialect) }
+
+// Flip puts the switch of the rule in r into its other position.
+func (d Rule) Flip(r *Rules) { d.Set(r, !*d.field(r)) }
 
 // departuresIn returns the rules whose switch r has in the position that Raft
 // forbids, nil if there are none.
 func departuresIn(r Rules) []*Rule {
 	var out []*Rule
 	for i := range RuleList {
-		if RuleList[i].DepartsIn(r) {
+		if RuleList[i].departs(&r) {
 			out = append(out, &RuleList[i])
 		}
 	}
@@ -49,10 +52,10 @@ func departuresIn(r Rules) []*Rule {
 func (r *Rules) Digest() uint64 {
 	var h uint64
 	for i := range SizeList {
-		h = Mix(h, uint64(SizeList[i].In(*r)))
+		h = Mix(h, uint64(*SizeList[i].field(r)))
 	}
 	for i := range RuleList {
-		h = h<<1 ^ h>>63 ^ bit(RuleList[i].On(*r))*uint64(i+1)
+		h = h<<1 ^ h>>63 ^ bit(*RuleList[i].field(r))*uint64(i+1)
 	}
 	return Mix(h, 0)
 }

@@ -142,9 +142,17 @@ func New(o Options) *Node {
 
 // Clone returns an independent copy. Logs and state machines are shared until changed.
 func (n *Node) Clone() *Node {
-	c := *n
-	c.Log, c.StateMachine, c.out, c.room = n.Log.Clone(), n.StateMachine.Clone(), Output{}, 0
-	return &c
+	c := new(Node)
+	n.CloneInto(c)
+	return c
+}
+
+// CloneInto makes c an independent copy, in the memory that c has: its last output, of
+// which nobody may hold on to anything, is overwritten by its next.
+func (n *Node) CloneInto(c *Node) {
+	out := Output{Messages: c.out.Messages[:0], Notes: c.out.Notes[:0]}
+	*c = *n
+	c.Log, c.StateMachine, c.out, c.room = n.Log.Clone(), n.StateMachine.Clone(), out, 0
 }
 
 // Successor returns a copy that goes on in the node's place. From then on the

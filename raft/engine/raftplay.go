@@ -34,9 +34,13 @@ func (n node) Step(in *Input) *Output {
 	before := n.Node.Clone()
 	n.take(in)
 	out := n.Output()
+	lawful := before // which is needed no more if there is one such rule
+	if len(n.Departures) > 1 {
+		lawful = new(raft.Node)
+	}
 	for _, rule := range n.Departures {
-		lawful := before.Clone()
-		rule.Set(&lawful.Rules, !rule.On(lawful.Rules))
+		before.CloneInto(lawful)
+		rule.Flip(&lawful.Rules)
 		node{lawful}.take(in)
 		if lawful.Output(); !n.SameStep(lawful) {
 			n.Note(rule.Departure())
