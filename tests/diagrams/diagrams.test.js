@@ -11,7 +11,8 @@ import { chromium } from 'playwright-core'
 import { BINARY, BROWSER } from '../e2e/server.js'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
-const MERMAID = join(root, 'node_modules/mermaid/dist/mermaid.min.js')
+/** Mermaid's own build in one file, without mind maps, architecture diagrams and formulas. */
+const MERMAID = join(root, 'node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js')
 const HOSTILE = 'tests/diagrams/hostile.yaml'
 const scenarios = [
   ...['scenarios', 'scenarios/bugs'].flatMap(folder =>
@@ -32,6 +33,7 @@ const exported = (file, format) =>
 function plantUML(...options) {
   const { status, stdout, stderr, error } = spawnSync('plantuml', ['-charset', 'UTF-8', ...options], {
     encoding: 'utf8',
+    env: { ...process.env, JAVA_TOOL_OPTIONS: '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' }, // it ends before optimising pays
   })
   if (error) throw error
   return { status, said: stdout + stderr }
@@ -103,6 +105,7 @@ async function mermaid(all) {
             const drawn = new DOMParser().parseFromString(svg, 'image/svg+xml')
             if (drawn.querySelector('script, img, [onerror], [onload], a[href^=javascript]'))
               wrong.push(`${name}, diagram ${i + 1}: markup got in`)
+            if (svg.includes('Katex is not supported')) wrong.push(`${name}, diagram ${i + 1}: a formula got in`)
           } catch (error) {
             wrong.push(
               `${name}, diagram ${i + 1}: ${error instanceof Error ? error.message.split('\n').slice(0, 4).join(' / ') : error}`,
@@ -126,5 +129,6 @@ test('Mermaid reads the diagrams of every scenario, and draws every form of line
 
 test('a mistake in a diagram is noticed by Mermaid, with its scenario', async () => {
   const [first] = diagrams(exported('scenarios/first-election.yaml', 'mermaid'))
-  assert.match((await mermaid({ mistaken: [`${first}\nN1 ((( N2`] })).join(), /mistaken, diagram 1: /)
+  const wrong = await mermaid({ mistaken: [`${first}\nN1 ((( N2`, 'sequenceDiagram\nA->>B: $$x$$'] })
+  assert.match(wrong.join(), /mistaken, diagram 1: .*mistaken, diagram 2: a formula/)
 })

@@ -13,6 +13,7 @@ sections:
       - ask: { node: N-1, command: "set #1; 'x'&amp;\\n$%~|`*_{}[]()<>@!^=+" }
       - drain
       - ask: { node: N-1, command: 'set end end' }
+      - ask: { node: N-1, command: 'set formula $$x^2$$' }
       - ask: { node: N-1, command: 'set @startuml !include;/etc/passwd' }
       - ask: { node: N-1, command: 'set 漢字 😀é<u+0041>' }
       - drain
