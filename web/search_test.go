@@ -33,7 +33,7 @@ const endlessSearch = `{"branch":1,"moves":{"timeouts":9,"crashes":9,"heartbeats
 
 // Whoever watches a session can ask whether something can happen, and hears how far the search is before it is over.
 func TestSearch(t *testing.T) {
-	s := newSite(t, func(l *api.Limits) { l.SearchStates = 400_000 })
+	s := newSite(t, func(l *api.Limits) { l.SearchStates = 20_000 })
 	keys := s.start(`{"config":{"rules":{"votesOncePerTerm":false}}}`)
 	told := 0
 	lines, end := s.lines(t.Context(), keys, endlessSearch)

@@ -30,6 +30,7 @@ function mistakes(page, rules) {
   return page.evaluate(async only => {
     const { violations } = await /** @type {any} */ (window).axe.run(document, {
       resultTypes: ['violations'],
+      selectors: false, // to prepare them takes a tenth of the time, also where nothing is wrong
       ...(only && { runOnly: only }),
     })
     return violations.map(
@@ -37,7 +38,7 @@ function mistakes(page, rules) {
         `${rule.id}: ${rule.nodes
           .map(
             (/** @type {any} */ node) =>
-              `${node.target} (${node.any
+              `${node.html} (${node.any
                 .concat(node.all, node.none)
                 .map((/** @type {any} */ check) => check.message)
                 .join('; ')})`,

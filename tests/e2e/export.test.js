@@ -286,12 +286,14 @@ function differences(play, svg, png) {
     async ([drawing, pixels]) => {
       const drawn = new DOMParser().parseFromString(drawing, 'image/svg+xml').documentElement
       document.body.append(drawn)
-      const words = [...drawn.querySelectorAll('text')].map(text => {
-        const [word, all] = [text.getBoundingClientRect(), drawn.getBoundingClientRect()]
-        text.remove()
+      const texts = [...drawn.querySelectorAll('text')]
+      const all = drawn.getBoundingClientRect()
+      const words = texts.map(text => {
+        const word = text.getBoundingClientRect()
         return { x: word.x - all.x, y: word.y - all.y, width: word.width, height: word.height }
       })
       drawn.remove()
+      for (const text of texts) text.remove()
       const [theirs, ours] = await Promise.all(
         [
           `data:image/svg+xml,${encodeURIComponent(new XMLSerializer().serializeToString(drawn))}`,
@@ -313,8 +315,10 @@ function differences(play, svg, png) {
         return pen.getImageData(0, 0, width, height).data
       })
       let differ = 0
-      for (let i = 0; i < painted[0].length; i += 4)
-        if ([0, 1, 2].some(k => Math.abs(painted[0][i + k] - painted[1][i + k]) > 64)) differ++
+      const apart = (/** @type {number} */ at) => Math.abs(painted[0][at] - painted[1][at]) > 64
+      const [one, other] = painted.map(bytes => new Int32Array(bytes.buffer)) // nearly all pixels are the very same
+      for (let i = 0; i < width * height; i++)
+        if (one[i] !== other[i] && (apart(4 * i) || apart(4 * i + 1) || apart(4 * i + 2))) differ++
       return { width, height, differ }
     },
     /** @type {const} */ ([svg.toString(), png.toString('base64')]),

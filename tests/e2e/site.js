@@ -25,11 +25,11 @@ export function everywhere(start) {
   other = start
 }
 
-/** What saves Chromium a tenth of its work: fewer processes, and no optimising of scripts whose page is gone in a second. */
+/** What saves Chromium a tenth of its work and more: fewer processes, and neither optimising nor tidying up for a page that is gone in a second. */
 const THRIFTY = [
   '--in-process-gpu',
   '--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface', // the second is Playwright's, whose list this replaces
-  '--js-flags=--no-maglev --no-turbofan',
+  '--js-flags=--no-maglev --no-turbofan --min-semi-space-size=16 --initial-old-space-size=256 --single-threaded-gc --no-flush-bytecode --no-memory-reducer',
 ]
 
 /** Each program is started once. @param {typeof BROWSER} program */
@@ -82,13 +82,17 @@ export function main(name, walk, { expected, whole, fresh = false } = {}) {
     try {
       await walk(
         async (options = {}, address = fresh ? url : `${url}/#/new`, prepare) => {
-          const usual =
-            !other && !whole && !fresh && !prepare && address.startsWith(url) && !Object.keys(options).length
-          const visitor = (usual && gone.pop()) || (await arrive(browser, options, fresh, usual ? url : undefined))
+          const { viewport, colorScheme, ...wishes } = options // these two a page can have for itself
+          const usual = !other && !whole && !fresh && !prepare && address.startsWith(url) && !Object.keys(wishes).length
+          const visitor = usual
+            ? (gone.pop() ?? (await arrive(browser, {}, fresh, url)))
+            : await arrive(browser, options, fresh)
           visitors.push(visitor)
           visitor.host = new URL(address).host
           visitor.report = what => expected?.test(what) || trouble.push(what)
           const play = new Play(await visitor.context.newPage())
+          if (usual && viewport) await play.page.setViewportSize(viewport)
+          if (usual && colorScheme) await play.page.emulateMedia({ colorScheme })
           await prepare?.(play.page)
           await play.page.goto(address)
           return play

@@ -5,6 +5,7 @@ package museum
 
 import (
 	"bufio"
+	"bytes"
 	"compress/gzip"
 	"encoding/json"
 	"flag"
@@ -316,7 +317,10 @@ func compare(t *testing.T, was, now []json.RawMessage) string {
 func firstDifference(t *testing.T, was, now []json.RawMessage) int {
 	t.Helper()
 	for i := range max(len(was), len(now)) {
-		if i >= len(was) || i >= len(now) || !reflect.DeepEqual(happened(t, was[i]), happened(t, now[i])) {
+		if i >= len(was) || i >= len(now) {
+			return i + 1
+		}
+		if !bytes.Equal(was[i], now[i]) && !reflect.DeepEqual(happened(t, was[i]), happened(t, now[i])) {
 			return i + 1
 		}
 	}
