@@ -72,9 +72,27 @@ journey('axe: the past, a branch, and two side by side', async visit => {
   await isAccessible(play, 'a new branch')
   await play.button(/^branch /).click()
   await play.item('Compare with main').click()
-  await play.page.locator('#other').waitFor()
+  await play.page.locator('#other').getByText('first difference').waitFor()
   await isAccessible(play, 'side by side')
+
+  // On a busy machine a view is in the page for a while before it is drawn.
+  await play.button('Close').click()
+  await play.page.evaluate(drawNoMore)
+  await play.button('Cluster').click()
+  await play.button('Both').click()
+  await isAccessible(play, 'cluster, logs and diagram before they are drawn')
+  await play.button(/^branch /).click()
+  await play.item('Compare with main').click()
+  await play.page.locator('#other').waitFor()
+  await isAccessible(play, 'side by side before they are drawn')
+  assert.equal(await play.page.locator('.dg-header').count(), 0, 'they were not drawn')
 })
+
+/** Keeps frames, and their sizes, from the views that the page makes from now on. */
+function drawNoMore() {
+  window.requestAnimationFrame = () => 1
+  ResizeObserver.prototype.observe = () => {}
+}
 
 journey('axe: the gallery and a scenario', async (visit, site) => {
   const play = await visit({}, `${site.url}/#/gallery`)

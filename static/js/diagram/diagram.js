@@ -121,6 +121,7 @@ export class Diagram extends HTMLElement {
       this.#expanded = false
     }
     this.#model = model
+    this.#scroll.ariaLabel = model?.name ? `Sequence diagram of ${model.name}` : 'Sequence diagram'
     this.#drawSoon()
   }
 
@@ -188,7 +189,6 @@ export class Diagram extends HTMLElement {
     if (!model || !folding || !viewport.width) return
     const { rows } = folding
     const { journal, cursor } = model
-    this.#scroll.ariaLabel = model.name ? `Sequence diagram of ${model.name}` : 'Sequence diagram'
     const m = viewport.metrics(model, Math.max(0, this.#zoom), this.#coarse.matches)
     const follows = this.#following.begins(model)
     const kept = folding.update(model, this.#following.stays ? null : cursor, (viewport.top - TOP) / this.#row)

@@ -37,6 +37,8 @@ export class Overlay {
     this.follow.addEventListener('click', () => emit(this.follow, 'dg-follow', {}))
     this.#more.addEventListener('click', () => emit(this.#more, 'dg-expand', {}))
     this.#later.addEventListener('click', () => emit(this.#later, 'rp-seek', { seq: this.#view?.journal.length ?? 0 }))
+    // They have neither words nor a place until the diagram is drawn.
+    for (const part of [this.#now, this.#more, this.#mark, this.follow]) part.hidden = true
     body.append(this.#now, this.#more, this.#mark)
     this.body = body
   }
@@ -49,6 +51,7 @@ export class Overlay {
     const narrow = m.width < 600
     const clock = time && !(narrow && later) ? ` · ${Math.round(time)} ms` : ''
     const rest = `${later} later ${later === 1 ? 'event' : 'events'}`
+    this.#now.hidden = false
     this.#now.style.transform = `translateY(${scene.nowY}px)`
     this.#chip.textContent = later ? `event ${cursor}${clock}` : `now${clock}`
     const past = watching ? 'the past' : narrow ? 'acting here branches' : 'the past · acting here starts a branch'
