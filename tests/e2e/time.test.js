@@ -80,6 +80,26 @@ main(
   },
 )
 
+journey('two branches that change sides go on being drawn', async visit => {
+  const play = await visit()
+  await play.elect(1)
+  for (const node of [2, 3]) {
+    await play.page.keyboard.press('Home')
+    await play.choose(node, 'Time out')
+    await play.becomes(node, 'candidate', 1)
+  }
+  await play.button(/^branch /).click()
+  await play.item('Compare side by side…').click()
+  await play.dialog.getByRole('listitem').last().getByRole('button').click()
+  await play.page.locator('#other').getByRole('button', { name: 'N-2, candidate, term 1' }).waitFor()
+
+  await play.button(/^branch /).click()
+  await play.page.getByRole('menuitemradio', { name: /^main/ }).click()
+  await play.becomes(1, 'leader', 1)
+  await play.page.keyboard.press('Home')
+  await play.becomes(1, 'follower', 0)
+})
+
 journey(
   'why is N-1 the leader? The causes are listed, each leads to its event, and the diagram lights up',
   async visit => {

@@ -7,7 +7,7 @@
  * @typedef {import('./cluster-scene.js').ClusterScene} ClusterScene
  */
 import { handleName } from '../model/words.js'
-import { emit, html, measure, svg } from '../diagram/elements.js'
+import { atNextFrame, emit, html, measure, svg } from '../diagram/elements.js'
 import { watchGestures } from '../diagram/gestures.js'
 import { clusterScene, messagesAt } from './cluster-scene.js'
 import { drawBackdrop } from './draw-backdrop.js'
@@ -32,8 +32,8 @@ export class Cluster extends HTMLElement {
   #shown = null
   /** What the scene was made from. @type {unknown[]} */
   #made = []
-  #frame = 0
-  #resized = new ResizeObserver(() => this.#wake())
+  #drawSoon = atNextFrame(this, () => this.#draw())
+  #resized = new ResizeObserver(this.#drawSoon)
   #backdrop = svg('svg', { class: 'cl-backdrop', 'aria-hidden': 'true' })
   #ways = svg('svg', { class: 'cl-ways', 'aria-hidden': 'true' })
   #time = html('p', { class: 'cl-time', 'aria-hidden': 'true' })
@@ -62,25 +62,16 @@ export class Cluster extends HTMLElement {
 
   disconnectedCallback() {
     this.#resized.disconnect()
-    cancelAnimationFrame(this.#frame)
-    this.#frame = 0
   }
 
   /** @param {DiagramModel | null} model */
   set model(model) {
     this.#model = model
-    this.#wake()
+    this.#drawSoon()
   }
 
   get model() {
     return this.#model
-  }
-
-  #wake() {
-    this.#frame ||= requestAnimationFrame(() => {
-      this.#frame = 0
-      this.#draw()
-    })
   }
 
   #draw() {

@@ -9,7 +9,7 @@
  * @typedef {import('./log-events.js').Place} Place
  * @typedef {DiagramModel & {told?: number}} LogModel  told: the event that the caption tells of, else the cursor's
  */
-import { emit, html, measure } from '../diagram/elements.js'
+import { atNextFrame, emit, html, measure } from '../diagram/elements.js'
 import { standing } from '../model/membership.js'
 import { nodeName } from '../model/names.js'
 import { drawKey, drawTable } from './log-drawing.js'
@@ -20,7 +20,7 @@ import { watchCells } from './log-keys.js'
 export class LogGrid extends HTMLElement {
   /** @type {LogModel | null} */
   #model = null
-  #frame = 0
+  #drawSoon = atNextFrame(this, () => this.#draw())
   /** The index that was asked for, 0 for the end of the logs. */
   #from = 0
   #size = { width: 0, em: 0 }
@@ -62,8 +62,6 @@ export class LogGrid extends HTMLElement {
 
   disconnectedCallback() {
     this.#resized.disconnect()
-    cancelAnimationFrame(this.#frame)
-    this.#frame = 0
   }
 
   /** @param {LogModel | null} model */
@@ -73,10 +71,7 @@ export class LogGrid extends HTMLElement {
       this.#told.seq = -1
     }
     this.#model = model
-    this.#frame ||= requestAnimationFrame(() => {
-      this.#frame = 0
-      this.#draw()
-    })
+    this.#drawSoon()
   }
 
   get model() {

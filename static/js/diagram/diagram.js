@@ -24,7 +24,7 @@
  * @property {number} [mark]  an event at which two runs part
  */
 import { pending } from '../model/pending.js'
-import { emit, html } from './elements.js'
+import { atNextFrame, emit, html } from './elements.js'
 import { watchGestures } from './gestures.js'
 import { Handles } from './handles.js'
 import { FoldButtons } from './fold-buttons.js'
@@ -48,7 +48,7 @@ export class Diagram extends HTMLElement {
   #model = null
   #zoom = 0
   #expanded = false
-  #frame = 0
+  #drawSoon = atNextFrame(this, () => this.#draw(true))
   /** @type {Folding | null} */
   #folding = null
   /** @type {Scene | null} */
@@ -85,7 +85,6 @@ export class Diagram extends HTMLElement {
 
   disconnectedCallback() {
     this.#resized.disconnect()
-    cancelAnimationFrame(this.#frame)
   }
 
   #build() {
@@ -127,13 +126,6 @@ export class Diagram extends HTMLElement {
 
   get model() {
     return this.#model
-  }
-
-  #drawSoon() {
-    this.#frame ||= requestAnimationFrame(() => {
-      this.#frame = 0
-      this.#draw(true)
-    })
   }
 
   /** The zoom step: 0 is 100 %, those below are larger, up to 250 %, those above show more of the run. */

@@ -40,6 +40,20 @@ export function emit(from, type, detail) {
   from.dispatchEvent(new CustomEvent(type, { bubbles: true, composed: true, detail }))
 }
 
+/**
+ * How a view asks to be drawn: at the next frame, once however often it asks, if it is in the page then.
+ * @param {Element} view @param {() => void} draw @returns {() => void}
+ */
+export function atNextFrame(view, draw) {
+  let frame = 0
+  return () => {
+    frame ||= requestAnimationFrame(() => {
+      frame = 0
+      if (view.isConnected) draw()
+    })
+  }
+}
+
 /** @param {string} text @param {number} size @param {number} [weight] @returns {number} its width in the page's font */
 export function measure(text, size, weight = 400) {
   const font = `${weight} ${size}px ${family()}`
