@@ -59,7 +59,9 @@ journey(
 
     await lynx.button('Try it myself from here').click()
     await lynx.says('your own run')
+    const crashed = lynx.button(/^N-3, down/).first()
     await lynx.choose(3, 'Crash')
+    await crashed.waitFor()
     await lynx.page.goBack()
     await lynx.says('live, as on the stage')
     await lynx.button('Try it myself from here').click()
@@ -68,10 +70,7 @@ journey(
     await lynx.button('My runs').click()
     await lynx.page.getByRole('menuitem', { name: 'First election' }).last().click() // the older one
     await lynx.page.reload()
-    await lynx.page
-      .getByRole('button', { name: /^N-3, down/ })
-      .first()
-      .waitFor()
+    await crashed.waitFor()
     await other.button('Raise my hand').press('Enter')
     await teacher.says('1 hand')
     await teacher.button(/^Lynx$/).press('Enter')

@@ -111,7 +111,7 @@ journey(
     await chain.waitFor()
     const steps = chain.getByRole('listitem')
     assert.ok((await steps.count()) >= 3)
-    assert.ok((await play.diagram.locator('.lit').count()) > 0, 'the chain is lit in the diagram')
+    await play.diagram.locator('.lit').first().waitFor({ state: 'attached' })
     const first = Number((await steps.first().innerText()).match(/\d+/)?.[0])
     await steps.first().getByRole('button').click()
     await play.arrives(first)

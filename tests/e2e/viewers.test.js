@@ -14,7 +14,8 @@ journey('a viewer sees what happens as it happens, and may look into the past, b
   await owner.says('2 here')
   await owner.choose(1, 'Time out')
   await viewer.becomes(1, 'candidate', 1)
-  await viewer.waits(...(await owner.waiting()))
+  for (const one of [owner, viewer])
+    await one.waits('vote request from N-1 to N-2, waiting', 'vote request from N-1 to N-3, waiting')
 
   await viewer.header(1).click()
   assert.equal(await viewer.item('Crash').getAttribute('aria-disabled'), 'true')
