@@ -80,14 +80,30 @@ main(
   },
 )
 
-journey('two branches that change sides go on being drawn', async visit => {
-  const play = await visit()
+/** Elects N-1, and makes two branches of the same length: in one N-2 times out first, in the last N-3. @param {import('./play.js').Play} play */
+async function threeBranches(play) {
   await play.elect(1)
   for (const node of [2, 3]) {
     await play.page.keyboard.press('Home')
     await play.choose(node, 'Time out')
     await play.becomes(node, 'candidate', 1)
   }
+}
+
+journey('a screen reader is told of the branch on show, also if the one before was just as long', async visit => {
+  const play = await visit()
+  const told = play.diagram.getByRole('list', { name: 'Last events' }).getByRole('listitem').last()
+  await threeBranches(play)
+  await told.filter({ hasText: 'The election timer of N-3 runs out' }).waitFor()
+  await play.button(/^branch /).click()
+  await play.page.getByRole('menuitemradio').nth(1).click()
+  await play.becomes(2, 'candidate', 1)
+  await told.filter({ hasText: 'The election timer of N-2 runs out' }).waitFor()
+})
+
+journey('two branches that change sides go on being drawn', async visit => {
+  const play = await visit()
+  await threeBranches(play)
   await play.button(/^branch /).click()
   await play.item('Compare side by side…').click()
   await play.dialog.getByRole('listitem').last().getByRole('button').click()

@@ -15,15 +15,16 @@ export class Announcer {
   #list = html('ol', { 'aria-label': 'Last events', tabindex: -1 })
   #live = html('div', { 'aria-live': 'polite' })
   #timer = 0
-  #announced = -1
+  /** @type {{journal: Journal, cursor: number} | null} */
+  #announced = null
 
   root = html('div', { class: 'dg-announcer' }, this.#list, this.#live)
 
   /** @param {Journal} journal @param {number} cursor */
   update(journal, cursor) {
-    if (this.#announced === cursor) return
-    const first = this.#announced < 0
-    this.#announced = cursor
+    if (this.#announced?.journal === journal && this.#announced.cursor === cursor) return
+    const first = !this.#announced
+    this.#announced = { journal, cursor }
     clearTimeout(this.#timer)
     this.#timer = window.setTimeout(() => this.#announce(journal, cursor, first), first ? 0 : QUIET_MS)
   }
@@ -34,6 +35,8 @@ export class Announcer {
     const listed = events.filter(e => e.k !== 'send')
     this.#list.replaceChildren(...listed.map(e => html('li', { value: e.n }, eventSentence(e, journal))))
     const caption = captionAt(journal, cursor)
-    if (caption && !first) this.#live.textContent = `Event ${caption.seq}. ${caption.text}`
+    const words = caption && !first && `Event ${caption.seq}. ${caption.text}`
+    // In the editor every pause in typing brings another journal, mostly with the same end.
+    if (words && words !== this.#live.textContent) this.#live.textContent = words
   }
 }
