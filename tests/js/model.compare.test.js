@@ -39,6 +39,10 @@ test('where the decisions are the same, what is sent is told, and else what chan
   part({ c: [['vote', 0]] }, {}, 'N-1: vote becomes 0', 'N-1: does not')
 })
 
+test('votes are told by the names of nodes, not by the numbers that stand for them', () => {
+  part({ c: [['granted', 0b0110]] }, { c: [['vote', 3]] }, 'N-1: votes from N-1 and N-2', 'N-1: votes for N-3')
+})
+
 test('several decisions are told one after the other, and none where the runs differ in nothing that is told', () => {
   const late = ['vote-late', 1]
   part(

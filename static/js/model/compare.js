@@ -1,6 +1,7 @@
 // Two runs side by side: where they part, and in what.
 
 import { nodeName, requestName } from './names.js'
+import { changes } from './sentences.js'
 import { messageText, noteTexts } from './words.js'
 
 /** @typedef {import('./journal.js').Journal} Journal */
@@ -22,7 +23,7 @@ export function firstDifference(a, b) {
 
 /**
  * What a node does at an event of one run and not at that of another: what it decides, or else what it sends, or else
- * what changes.
+ * what changes: in a reader's words, and only where these are the same as the journal has it.
  * @param {Journal} here @param {Journal} there @param {number} seq
  * @returns {string} "N-2: vote rejected: its log ends at 0/t0, mine at 1/t1, §5.4.1"
  */
@@ -42,6 +43,7 @@ function readings(event) {
   return [
     noteTexts(event),
     (event.new ?? []).map(message => `sends ${messageText(message)}`),
+    changes(event),
     [
       ...(event.c ?? []).map(([field, value]) => `${field} becomes ${value}`),
       ...(event.done ?? []).map(([request]) => `remembers its answer to request ${requestName(request)}`),

@@ -124,7 +124,7 @@ function clockSentence(e) {
 }
 
 /** @param {Event} e @returns {string[]} the changes that a reader wants told */
-function changes(e) {
+export function changes(e) {
   if (e.k === 'start') return []
   const out = []
   for (const [field, value, peer] of e.c ?? []) {
