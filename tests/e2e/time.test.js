@@ -114,6 +114,10 @@ journey('two branches that change sides go on being drawn', async visit => {
   await play.becomes(1, 'leader', 1)
   await play.page.keyboard.press('Home')
   await play.becomes(1, 'follower', 0)
+
+  await play.page.setViewportSize({ width: 390, height: 844 })
+  await play.button('Gallery').waitFor({ state: 'detached' })
+  assert.equal(await play.button('Cluster').count(), 0, 'there is no choice of views, on a phone either')
 })
 
 journey(

@@ -138,7 +138,7 @@ class Stage extends Part {
       h(
         'div',
         { class: 'centre', key: 'centre' },
-        width === 'phone' && !lecture && viewSwitch(this.app),
+        width === 'phone' && !lecture && !compare && viewSwitch(this.app),
         views(this.app, branch),
         differenceNotice(this.app, branch, id => this.app.switchTo(id)),
         savedNotice(this.app.store),
