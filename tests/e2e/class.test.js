@@ -69,6 +69,7 @@ journey(
     await lynx.button('Back to the stage').click()
     await lynx.button('My runs').click()
     await lynx.page.getByRole('menuitem', { name: 'First election' }).last().click() // the older one
+    await crashed.waitFor()
     await lynx.page.reload()
     await crashed.waitFor()
     await other.button('Raise my hand').press('Enter')
