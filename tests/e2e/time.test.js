@@ -118,6 +118,11 @@ journey('two branches that change sides go on being drawn', async visit => {
   await play.page.setViewportSize({ width: 390, height: 844 })
   await play.button('Gallery').waitFor({ state: 'detached' })
   assert.equal(await play.button('Cluster').count(), 0, 'there is no choice of views, on a phone either')
+
+  await play.page.getByRole('banner').getByRole('button', { name: /main/ }).click()
+  await play.page.getByRole('menuitemradio', { name: /^branch 2/ }).click()
+  await play.page.locator('#other').waitFor({ state: 'detached' })
+  assert.equal(await play.button('Cluster').count(), 1, 'who goes to the branch beside has ended the comparison')
 })
 
 journey(

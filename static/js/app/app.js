@@ -184,10 +184,11 @@ export class App extends Viewer {
     )
   }
 
-  /** Shows another branch, at its end. @param {number} id */
+  /** Shows another branch, at its end. If it lay beside, the comparison is over. @param {number} id */
   switchTo(id) {
     this.playback.pause()
     this.looks++
+    if (id === this.store.view.compare) this.compareWith(0)
     this.store.set({ branch: id, follow: true, why: null, selection: this.#keptSelection() })
     this.store.set({ cursor: this.store.length })
   }
