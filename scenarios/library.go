@@ -13,12 +13,12 @@ import (
 //go:embed README.md
 var Format []byte
 
-//go:embed *.yaml *.table bugs/*.yaml bugs/*.table challenges/*.yaml challenges/*.table
+//go:embed */*.yaml */*.table
 var files embed.FS
 
 // shelves are the folders of the library, in the order in which it is read: the
 // lessons, then the deliberate bugs, then the challenges.
-var shelves = []string{".", "bugs", "challenges"}
+var shelves = []string{"lessons", "examples", "reference", "bugs", "challenges"}
 
 // List returns the names of the library's scenarios: each shelf in alphabetical
 // order, one after the other.

@@ -3,7 +3,7 @@ package static
 
 import "embed"
 
-//go:generate go run ./schema
+//go:generate go run ../cmd/genschema
 
 // Files are the files of the page.
 //

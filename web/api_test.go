@@ -26,6 +26,7 @@ import (
 	"raftplay/scenarios"
 	"raftplay/server/api"
 	"raftplay/server/search"
+	"raftplay/tests/testenv"
 )
 
 // The OpenAPI document has exactly the routes that the server has.
@@ -172,6 +173,7 @@ func TestVocabularyIsComplete(t *testing.T) {
 
 // Every scenario of the library is listed, can be read, and starts a session.
 func TestScenarios(t *testing.T) {
+	testenv.SkipIfShort(t)
 	s := newSite(t, nil)
 	var cards []scenarioCard
 	_, text := s.request(http.MethodGet, "/api/scenarios", "", nil)
@@ -274,6 +276,7 @@ func TestWrongBodies(t *testing.T) {
 
 // A run can be had in every format of package export, from either key.
 func TestExport(t *testing.T) {
+	testenv.SkipIfShort(t)
 	s := newSite(t, nil)
 	keys := s.start(`{"scenario":"first-election"}`)
 	p := s.open(keys.Session, keys.Key, nil)
@@ -338,6 +341,7 @@ func TestKindsOfAnswers(t *testing.T) {
 
 // An export is of the whole first branch, unless it is asked for another or for a section.
 func TestWhatIsExported(t *testing.T) {
+	testenv.SkipIfShort(t)
 	s := newSite(t, nil)
 	keys := s.start(`{"source":"title: T\nsections:\n  - title: One\n    steps: [campaign: N-1]\n  - title: Two\n    steps: [crash: N-2]\n"}`)
 	p := s.open(keys.Session, keys.Key, nil)

@@ -19,7 +19,7 @@ import (
 	"github.com/andybalholm/brotli"
 
 	"raftplay/server/api"
-	"raftplay/web/pack"
+	"raftplay/web/bundle"
 )
 
 // asset is something that is sent as it is.
@@ -47,7 +47,7 @@ func newAssets(from fs.FS, fresh, near bool) (*assets, error) {
 	if fresh {
 		return &assets{fresh: from}, nil
 	}
-	packed, err := pack.Page(from)
+	packed, err := bundle.Page(from)
 	if err != nil {
 		return nil, err
 	}
@@ -172,7 +172,7 @@ func (a *assets) serve(w http.ResponseWriter, r *http.Request, name string) {
 		writeProblem(w, http.StatusNotFound, api.NotFound, "this cannot be read")
 		return
 	}
-	if a.fresh == nil && strings.HasPrefix(name, pack.Kept) {
+	if a.fresh == nil && strings.HasPrefix(name, bundle.Kept) {
 		w.Header().Set("Cache-Control", forGood)
 	}
 	file.ServeHTTP(w, r)

@@ -3,9 +3,9 @@ package web
 import (
 	"context"
 
-	"raftplay/server"
 	"raftplay/server/api"
 	"raftplay/server/class"
+	"raftplay/server/session"
 )
 
 // inClass is who takes part in a class.
@@ -82,7 +82,7 @@ func (p inClass) readHandIn(text []byte) (class.Request, *class.Verdict, error) 
 		err = p.Check(class.Hands{HandIn: class.HandIn{Challenge: f.Challenge}})
 	}
 	if err == nil {
-		err = p.server.Hub.Work(context.Background(), p.who, func(work *server.Work) error {
+		err = p.server.Hub.Work(context.Background(), p.who, func(work *session.Work) error {
 			handIn, err = p.server.judge(work, f.Challenge, f.sharedRun)
 			return err
 		})

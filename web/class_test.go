@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"raftplay/server"
 	"raftplay/server/api"
+	"raftplay/server/session"
 )
 
 // A teacher leads, two students watch, one tries for themselves, and comes back after a lost connection.
@@ -278,7 +278,7 @@ func TestMembersCountForTheirClass(t *testing.T) {
 			t.Errorf("%q: status %d, want %d: %s", c.member, status, c.status, text)
 		}
 	}
-	if _, connected := s.connections.Used(server.ManyOf("203.0.113.7")); connected != 2 {
+	if _, connected := s.connections.Used(session.ManyOf("203.0.113.7")); connected != 2 {
 		t.Errorf("%d connections to runs of the class count for it, not 2", connected)
 	}
 }

@@ -10,9 +10,9 @@ import (
 	"github.com/go-chi/chi/v5"
 	"github.com/gorilla/websocket"
 
-	"raftplay/server"
 	"raftplay/server/api"
 	"raftplay/server/class"
+	"raftplay/server/session"
 )
 
 // sendBuffer is how many bytes the system may hold for a connection, about: a
@@ -67,7 +67,7 @@ func (s *Server) connect(w http.ResponseWriter, r *http.Request) {
 
 // withClassOf does something while the class is in memory in which a session began, and gives it the visitor as whom its members
 // count: so a teacher at another server hears how the session stands. Without a class, there is none.
-func (s *Server) withClassOf(session *server.Session, who string, do func(share string)) {
+func (s *Server) withClassOf(session *session.Session, who string, do func(share string)) {
 	if session.Class != "" && s.classes.Use(who, session.Class, func(c *class.Class) error { do(c.Share()); return nil }) == nil {
 		return
 	}
@@ -76,7 +76,7 @@ func (s *Server) withClassOf(session *server.Session, who string, do func(share 
 
 // inSession is who takes part in a session.
 type inSession struct {
-	*server.Participant
+	*session.Participant
 	server *Server
 	who    string
 }

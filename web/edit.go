@@ -5,9 +5,9 @@ import (
 	"net/http"
 
 	"raftplay/scenarios"
-	"raftplay/server"
 	"raftplay/server/api"
 	"raftplay/server/replay"
+	"raftplay/server/session"
 )
 
 // editRequest asks for the outline of a scenario's text, after an edit if one is given.
@@ -26,7 +26,7 @@ func (s *Server) edit(w http.ResponseWriter, r *http.Request) {
 	}
 	var answer large
 	if err == nil {
-		err = s.work(r.Context(), func(ctx context.Context, work *server.Work) error {
+		err = s.work(r.Context(), func(ctx context.Context, work *session.Work) error {
 			work.Reads(*asked.Source)
 			edited, err := replay.Edit(ctx, *asked.Source, asked.Edit, work.Limits())
 			if err == nil {

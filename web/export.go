@@ -9,9 +9,9 @@ import (
 	"strconv"
 
 	"raftplay/raft/export"
-	"raftplay/server"
 	"raftplay/server/api"
 	"raftplay/server/replay"
+	"raftplay/server/session"
 )
 
 // mediaTypes are the types of what is exported, by format; of the others it is text.
@@ -54,7 +54,7 @@ func (s *Server) exportOf(r *http.Request, format string) (answer large, err err
 	if format == "html" && section != 0 {
 		return answer, badRequest("a page has all sections: leave out section, and choose with cursor where it opens")
 	}
-	err = s.workIn(r, func(work *server.Work, session *server.Session, key string) error {
+	err = s.workIn(r, func(work *session.Work, session *session.Session, key string) error {
 		var write func(io.Writer) error
 		switch format {
 		case "html":
@@ -76,7 +76,7 @@ func (s *Server) exportOf(r *http.Request, format string) (answer large, err err
 }
 
 // handout returns what writes a branch as a page that needs no server, and opens at an event.
-func (s *Server) handout(work *server.Work, session *server.Session, key string, branch, cursor int) (func(io.Writer) error, error) {
+func (s *Server) handout(work *session.Work, session *session.Session, key string, branch, cursor int) (func(io.Writer) error, error) {
 	shared, err := session.Link(work, key, branch, cursor)
 	if err != nil {
 		return nil, err
@@ -94,7 +94,7 @@ func (s *Server) handout(work *server.Work, session *server.Session, key string,
 
 // document returns what writes a branch in a format, for people to read if it has at most so many
 // events.
-func document(work *server.Work, session *server.Session, key string, branch, section int, format string, most int) (func(io.Writer) error, error) {
+func document(work *session.Work, session *session.Session, key string, branch, section int, format string, most int) (func(io.Writer) error, error) {
 	doc, err := session.Document(work, key, branch)
 	if err != nil {
 		return nil, err

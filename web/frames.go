@@ -7,8 +7,8 @@ import (
 	"math"
 	"strconv"
 
-	"raftplay/server"
 	"raftplay/server/api"
+	"raftplay/server/session"
 )
 
 // envelope is what can be read of any frame.
@@ -81,11 +81,11 @@ func readHello(text []byte) (key string, have map[int]int, err error) {
 }
 
 // handleFrame has the session do what a frame asks for, and returns the answer.
-func (s *Server) handleFrame(p *server.Participant, who string, text []byte) any {
+func (s *Server) handleFrame(p *session.Participant, who string, text []byte) any {
 	var e envelope
-	var r server.Request
+	var r session.Request
 	var done api.Done
-	err := s.Hub.Work(context.Background(), who, func(*server.Work) (err error) { // a frame can be long
+	err := s.Hub.Work(context.Background(), who, func(*session.Work) (err error) { // a frame can be long
 		if e, err = readEnvelope(text); err == nil {
 			r, err = readRequest(e.Do, text)
 		}
@@ -102,20 +102,20 @@ func (s *Server) handleFrame(p *server.Participant, who string, text []byte) any
 }
 
 // readRequest reads what a frame asks a session for.
-func readRequest(do string, text []byte) (r server.Request, err error) {
+func readRequest(do string, text []byte) (r session.Request, err error) {
 	switch do {
 	case "act":
-		var act server.Act
-		if act, err = readFrame[server.Act](text); err == nil {
+		var act session.Act
+		if act, err = readFrame[session.Act](text); err == nil {
 			err = act.Check()
 		}
 		r = act
 	case "script":
-		r, err = readFrame[server.PlayScript](text)
+		r, err = readFrame[session.PlayScript](text)
 	case "replay":
-		r, err = readFrame[server.PlayAgain](text)
+		r, err = readFrame[session.PlayAgain](text)
 	case "name":
-		r, err = readFrame[server.NameBranch](text)
+		r, err = readFrame[session.NameBranch](text)
 	case "hello":
 		err = badRequest("hello was said already: open a new connection to say it again")
 	default:

@@ -12,13 +12,13 @@ import (
 	"testing"
 
 	"raftplay/raft/sim"
-	"raftplay/server"
 	"raftplay/server/api"
+	"raftplay/server/session"
 )
 
 // bystander is a session that nothing may happen to.
 type bystander struct {
-	session *server.Session
+	session *session.Session
 	before  string
 }
 

@@ -14,8 +14,8 @@ import (
 
 	"raftplay/raft/sim"
 	"raftplay/server/api"
-	"raftplay/server/keep"
 	"raftplay/server/link"
+	"raftplay/server/storage"
 )
 
 var update = flag.Bool("update", false, "write the server's sample frames anew")
@@ -223,14 +223,14 @@ func TestSampleFramesOfADifference(t *testing.T) {
 }
 
 // damagedStore is a store whose disk has lost the last two changes of every session.
-type damagedStore struct{ keep.Store }
+type damagedStore struct{ storage.Store }
 
 func (d damagedStore) Read(id string, from int) ([]byte, [][]byte, error) {
 	head, changes, err := d.Store.Read(id, from)
-	return head, changes, errors.Join(err, &keep.Damage{Lost: 2})
+	return head, changes, errors.Join(err, &storage.Damage{Lost: 2})
 }
 
-func (damagedStore) Get(string) ([]byte, error) { return nil, &keep.Damage{} }
+func (damagedStore) Get(string) ([]byte, error) { return nil, &storage.Damage{} }
 
 func TestSampleFrameOfDamage(t *testing.T) {
 	s := newSite(t, nil)

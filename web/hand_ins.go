@@ -6,15 +6,15 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"raftplay/server"
 	"raftplay/server/api"
 	"raftplay/server/class"
 	"raftplay/server/link"
 	"raftplay/server/script"
+	"raftplay/server/session"
 )
 
 // judge plays a run that somebody hands in, and judges it by the challenge as it is here.
-func (s *Server) judge(work *server.Work, challenge string, shared sharedRun) (h class.HandIn, err error) {
+func (s *Server) judge(work *session.Work, challenge string, shared sharedRun) (h class.HandIn, err error) {
 	scenario, err := s.load(challenge)
 	if err != nil {
 		return h, err

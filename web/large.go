@@ -10,8 +10,8 @@ import (
 	"strings"
 	"sync"
 
-	"raftplay/server"
 	"raftplay/server/api"
+	"raftplay/server/session"
 )
 
 // How many bytes of requests and answers may be under way; a small one always finds room.
@@ -73,7 +73,7 @@ func (l *large) Write(text []byte) (int, error) {
 }
 
 // made returns an answer that write writes, packed if its reader can unpack it.
-func made(work *server.Work, r *http.Request, write func(io.Writer) error) (large, error) {
+func made(work *session.Work, r *http.Request, write func(io.Writer) error) (large, error) {
 	answer := large{zipped: strings.Contains(r.Header.Get("Accept-Encoding"), "gzip")}
 	if !answer.zipped {
 		err := inPages(&answer, work, write)
@@ -96,7 +96,7 @@ var zips = sync.Pool{New: func() any {
 }}
 
 // inPages hands on what write writes, page by page.
-func inPages(to io.Writer, work *server.Work, write func(io.Writer) error) error {
+func inPages(to io.Writer, work *session.Work, write func(io.Writer) error) error {
 	w := bufio.NewWriterSize(pausing{to, work}, pauseAfter)
 	return errors.Join(write(w), w.Flush())
 }
@@ -104,7 +104,7 @@ func inPages(to io.Writer, work *server.Work, write func(io.Writer) error) error
 // pausing lets others go first after each page of what is written.
 type pausing struct {
 	to   io.Writer
-	work *server.Work
+	work *session.Work
 }
 
 func (p pausing) Write(text []byte) (int, error) {

@@ -10,10 +10,10 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"raftplay/scenarios"
-	"raftplay/server"
 	"raftplay/server/api"
 	"raftplay/server/link"
 	"raftplay/server/replay"
+	"raftplay/server/session"
 )
 
 // book is a scenario of the library, with the answers that are the same for everybody: each is
@@ -105,7 +105,7 @@ func (s *Server) playedScenario(w http.ResponseWriter, r *http.Request) {
 // with what is found out now; nil: it is played.
 func (s *Server) tell(w http.ResponseWriter, r *http.Request, same func(book) func() (*asset, error), own func(*scenarios.Scenario) (any, error)) {
 	name := chi.URLParam(r, "name")
-	s.answer(w, r, func(ctx context.Context, work *server.Work) (*asset, error) {
+	s.answer(w, r, func(ctx context.Context, work *session.Work) (*asset, error) {
 		if b, known := s.library[name]; known && s.own(name) == nil {
 			return same(b)()
 		}

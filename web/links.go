@@ -10,10 +10,10 @@ import (
 	"github.com/go-chi/chi/v5"
 	"github.com/go-chi/httprate"
 
-	"raftplay/server"
 	"raftplay/server/api"
-	"raftplay/server/keep"
 	"raftplay/server/link"
+	"raftplay/server/session"
+	"raftplay/server/storage"
 )
 
 // sharedRun names a shared run: by the link that carries it, or by the
@@ -48,9 +48,9 @@ func (s *Server) payloadOf(p sharedRun) (string, error) {
 func (s *Server) keptLink(id string) (payload string, err error) {
 	kept, err := s.Hub.Store.Get(id)
 	switch {
-	case errors.Is(err, keep.ErrNone):
+	case errors.Is(err, storage.ErrNone):
 		return "", api.Errorf(api.NotFound, "no run is kept here under this short link: see whether it was copied whole, and from this server")
-	case errors.As(err, new(*keep.Damage)):
+	case errors.As(err, new(*storage.Damage)):
 		s.Log.Error("a short link is damaged", "link", id)
 		return "", api.Errorf(api.Broken, "the server’s disk has damaged the run behind this short link: ask whoever made it for a new one, or for the long link")
 	case err != nil:
@@ -60,8 +60,8 @@ func (s *Server) keptLink(id string) (payload string, err error) {
 }
 
 // startRun starts a session that goes on from a shared run.
-func (s *Server) startRun(ctx context.Context, p sharedRun) (started *server.Session, cursor int, err error) {
-	err = s.work(ctx, func(_ context.Context, work *server.Work) error {
+func (s *Server) startRun(ctx context.Context, p sharedRun) (started *session.Session, cursor int, err error) {
+	err = s.work(ctx, func(_ context.Context, work *session.Work) error {
 		r, err := s.openShared(p)
 		if err == nil {
 			work.Reads(r.Source)
@@ -109,7 +109,7 @@ func (s *Server) makeLink(w http.ResponseWriter, r *http.Request) {
 
 // linkOf returns what carries the run, and whose words it leaves here.
 func (s *Server) linkOf(r *http.Request, asked linkRequest) (payload, stay string, err error) {
-	err = s.workIn(r, func(work *server.Work, session *server.Session, key string) error {
+	err = s.workIn(r, func(work *session.Work, session *session.Session, key string) error {
 		run, err := session.Link(work, key, asked.Branch, asked.Cursor)
 		if err != nil {
 			return err

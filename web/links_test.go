@@ -12,9 +12,9 @@ import (
 
 	"raftplay/raft/sim"
 	"raftplay/server/api"
-	"raftplay/server/keep"
 	"raftplay/server/link"
 	"raftplay/server/replay"
+	"raftplay/server/storage"
 )
 
 // ask sends a request and reads its answer into to.
@@ -128,9 +128,9 @@ func TestLinkOfTheLongestRun(t *testing.T) {
 }
 
 // fullStore keeps no links, and cannot read those that it has.
-type fullStore struct{ keep.Store }
+type fullStore struct{ storage.Store }
 
-func (fullStore) Put(string, []byte) error   { return keep.ErrFull }
+func (fullStore) Put(string, []byte) error   { return storage.ErrFull }
 func (fullStore) Get(string) ([]byte, error) { return nil, errors.New("the disk is slow") }
 
 // A server that has no room for a link gives the one that carries the run, and says so.

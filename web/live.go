@@ -11,8 +11,8 @@ import (
 	"github.com/gorilla/websocket"
 	"golang.org/x/time/rate"
 
-	"raftplay/server"
 	"raftplay/server/api"
+	"raftplay/server/session"
 )
 
 // answersWaiting is how many answers may wait for a connection that is slow to
@@ -124,7 +124,7 @@ func (c *conn) hello(enter entrance) bool {
 // closeCode tells why a participant was not let in.
 func closeCode(err error) int {
 	switch {
-	case errors.Is(err, server.ErrOver):
+	case errors.Is(err, session.ErrOver):
 		return api.CloseRestart
 	case api.CodeOf(err) == api.Rights:
 		return api.CloseNotAllowed

@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"raftplay/server/fair"
+	"raftplay/server/fairshare"
 )
 
 // A connection that the HTTP server has takes one or two goroutines and 30 KB, which the garbage collector goes through again and
@@ -40,8 +40,8 @@ const otherFiles = 512
 
 // lobby returns one where the system allows so many connections.
 func (s *Server) lobby(outside net.Listener, files int) *lobby {
-	l := &lobby{Listener: outside, proxied: s.BehindProxy, files: files, live: s.connections, guests: fair.NewPool(requestsAtOnce),
-		turns: fair.NewLobby(guestsInside, guestsPerSecond, guestPatience), surplus: make(chan surplus, min(max(files, 0), mostSurplus)), next: make(chan *guest), failed: make(chan error)}
+	l := &lobby{Listener: outside, proxied: s.BehindProxy, files: files, live: s.connections, guests: fairshare.NewPool(requestsAtOnce),
+		turns: fairshare.NewLobby(guestsInside, guestsPerSecond, guestPatience), surplus: make(chan surplus, min(max(files, 0), mostSurplus)), next: make(chan *guest), failed: make(chan error)}
 	l.open, l.shut = context.WithCancel(context.Background())
 	go l.receive()
 	go l.dismiss()
@@ -52,10 +52,10 @@ type lobby struct {
 	net.Listener
 	proxied bool
 	files   int
-	live    *fair.Pool
-	all     atomic.Int64 // connections that are no live ones
-	guests  *fair.Pool   // those of them that wait for their turn or have had it, by visitors
-	turns   *fair.Lobby
+	live    *fairshare.Pool
+	all     atomic.Int64    // connections that are no live ones
+	guests  *fairshare.Pool // those of them that wait for their turn or have had it, by visitors
+	turns   *fairshare.Lobby
 	surplus chan surplus // the oldest first
 	next    chan *guest
 	failed  chan error

@@ -12,7 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"raftplay/server/fair"
+	"raftplay/server/fairshare"
 )
 
 // The addresses of who wants everything, and of somebody else.
@@ -31,7 +31,7 @@ func beforeALobby(t *testing.T, files int, test func(*testing.T, street)) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				s := street{t: t, pipes: newPipes()}
-				s.lobby = (&Server{Options: Options{BehindProxy: proxied}, connections: fair.NewPool(1)}).lobby(s.pipes, files)
+				s.lobby = (&Server{Options: Options{BehindProxy: proxied}, connections: fairshare.NewPool(1)}).lobby(s.pipes, files)
 				front := &http.Server{ConnContext: ConnContext, Handler: seeOut(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 					if r.URL.Path == "/aside" {
 						standAside(r)

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"raftplay/server/api"
-	"raftplay/server/fair"
+	"raftplay/server/fairshare"
 )
 
 // What comes from one visitor and goes there, in bytes: in a second, and at once. A lecture hall that
@@ -55,7 +55,7 @@ func (s *Server) paced(next http.Handler) http.Handler {
 		if r.Header.Get("Upgrade") != "" {
 			cost = connectBytes
 		}
-		if s.answers.Wait(r.Context(), who, cost) == fair.ErrPace {
+		if s.answers.Wait(r.Context(), who, cost) == fairshare.ErrPace {
 			w.Header().Set("Retry-After", "10")
 			writeError(w, api.Errorf(api.Rate, "too much is asked for at once from your address: wait a moment"))
 			return

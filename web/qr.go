@@ -11,7 +11,7 @@ import (
 	"github.com/boombuler/barcode"
 	"github.com/boombuler/barcode/qr"
 
-	"raftplay/server"
+	"raftplay/server/session"
 )
 
 const (
@@ -24,7 +24,7 @@ func (s *Server) qrCode(w http.ResponseWriter, r *http.Request) {
 	text := r.URL.Query().Get("text")
 	svg, err := "", s.ownAddress(text)
 	if err == nil {
-		err = s.work(r.Context(), func(context.Context, *server.Work) error {
+		err = s.work(r.Context(), func(context.Context, *session.Work) error {
 			svg, err = qrSVG(text)
 			return err
 		})

@@ -4,9 +4,9 @@ import (
 	"context"
 	"net/http"
 
-	"raftplay/server"
 	"raftplay/server/link"
 	"raftplay/server/replay"
+	"raftplay/server/session"
 )
 
 // replayRequest asks for a run to be played: a shared one, or a scenario's.
@@ -36,7 +36,7 @@ func (s *Server) replayOf(r *http.Request, asked replayRequest) (answer large, e
 	if given(asked.Link != nil, asked.Run != nil, asked.Source != nil) != 1 {
 		return answer, badRequest("give a link, the id of a run, or the source of a scenario: one of them")
 	}
-	err = s.work(r.Context(), func(ctx context.Context, work *server.Work) error {
+	err = s.work(r.Context(), func(ctx context.Context, work *session.Work) error {
 		var played replay.Replay
 		if asked.Source != nil {
 			work.Reads(*asked.Source)

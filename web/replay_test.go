@@ -8,6 +8,7 @@ import (
 	"raftplay/scenarios"
 	"raftplay/server/api"
 	"raftplay/server/replay"
+	"raftplay/tests/testenv"
 )
 
 func (s *site) play(body any) replay.Replay {
@@ -44,6 +45,7 @@ func TestPlayLinks(t *testing.T) {
 // Every scenario of the library comes as it should when its text is played, and
 // so does the link of its session; every step has its place.
 func TestPlayScenarios(t *testing.T) {
+	testenv.SkipIfShort(t)
 	s := newSite(t, nil)
 	for _, name := range scenarios.List() {
 		text, err := scenarios.Source(name)

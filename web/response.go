@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"raftplay/scenarios"
-	"raftplay/server"
 	"raftplay/server/api"
+	"raftplay/server/session"
 )
 
 // problem is the body of an answer that tells of an error.
@@ -92,7 +92,7 @@ func (s *Server) readJSON(w http.ResponseWriter, r *http.Request, to any) error 
 	case err != nil:
 		return badRequest("the body cannot be read: %v", err)
 	}
-	return s.work(r.Context(), func(_ context.Context, work *server.Work) error {
+	return s.work(r.Context(), func(_ context.Context, work *session.Work) error {
 		work.Long(len(text) / quickBytes)
 		d := json.NewDecoder(bytes.NewReader(text))
 		d.DisallowUnknownFields()

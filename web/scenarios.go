@@ -7,9 +7,9 @@ import (
 	"sync"
 
 	"raftplay/scenarios"
-	"raftplay/server"
 	"raftplay/server/api"
 	"raftplay/server/budget"
+	"raftplay/server/session"
 )
 
 // scenarioCard is a scenario in the list of all.
@@ -37,7 +37,7 @@ func (s *Server) listScenarios(w http.ResponseWriter, r *http.Request) {
 		s.cards().ServeHTTP(w, r)
 		return
 	}
-	s.answer(w, r, func(context.Context, *server.Work) (*asset, error) {
+	s.answer(w, r, func(context.Context, *session.Work) (*asset, error) {
 		all, _ := s.Shelf.All()
 		cards := s.ownCards.of(all, s.Hub.Limits.Events)
 		if !s.OnlyShelf {

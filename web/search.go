@@ -6,9 +6,9 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"raftplay/server"
 	"raftplay/server/api"
 	"raftplay/server/search"
+	"raftplay/server/session"
 )
 
 // searchLine is one line of the answer to a question: how far the search is, and last what came of it.
@@ -20,11 +20,11 @@ type searchLine struct {
 
 // search finds out whether something can happen. It ends when its asker leaves.
 func (s *Server) search(w http.ResponseWriter, r *http.Request) {
-	var asked server.Search
+	var asked session.Search
 	err := s.readJSON(w, r, &asked)
 	lines := searchLines{ResponseController: http.NewResponseController(w), to: w, wait: s.Hub.Limits.WriteWait}
 	if err == nil {
-		err = s.workIn(r, func(work *server.Work, session *server.Session, key string) error {
+		err = s.workIn(r, func(work *session.Work, session *session.Session, key string) error {
 			answer, err := session.Search(r.Context(), work, key, asked, func(p search.Progress) { lines.write(searchLine{Progress: &p}) })
 			if err == nil {
 				lines.write(searchLine{Answer: &answer})

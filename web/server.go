@@ -18,11 +18,11 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"raftplay/scenarios"
-	"raftplay/server"
+	"raftplay/scenarios/watch"
 	"raftplay/server/api"
 	"raftplay/server/class"
-	"raftplay/server/fair"
-	"raftplay/server/shelf"
+	"raftplay/server/fairshare"
+	"raftplay/server/session"
 	"raftplay/web/handout"
 )
 
@@ -31,7 +31,7 @@ var openAPI []byte
 
 // Options are what a [Server] is made of.
 type Options struct {
-	Hub     *server.Hub
+	Hub     *session.Hub
 	Hosts   Hosts
 	Assets  fs.FS // the page
 	Fresh   bool  // read the page anew for each request, to work on it
@@ -45,7 +45,7 @@ type Options struct {
 	Near bool
 	// Shelf holds scenarios that the library lacks; nil if there are none. OnlyShelf: the
 	// gallery shows no others.
-	Shelf     *shelf.Shelf
+	Shelf     *watch.Shelf
 	OnlyShelf bool
 }
 
@@ -66,15 +66,15 @@ type Server struct {
 
 	keeping     *httprate.RateLimiter // of links that the server keeps, in kilobytes
 	putting     singleflight.Group    // of links that are just being kept, by who asks
-	kept        *fair.Pool            // bytes of those that came since it started, by [server.Hub.Holder]
-	requests    *fair.Pool            // under way
-	underWay    *fair.Pool            // bytes of requests and answers
-	connections *fair.Pool            // live ones
-	answers     *fair.Pace            // bytes that go out
-	frames      *fair.Pace
-	asks        *fair.Pace // what sessions are asked for
-	seldom      *fair.Pace // sessions that begin, and what is turned away
-	knocks      *fair.Pace // at the doors of classes
+	kept        *fairshare.Pool       // bytes of those that came since it started, by [session.Hub.Holder]
+	requests    *fairshare.Pool       // under way
+	underWay    *fairshare.Pool       // bytes of requests and answers
+	connections *fairshare.Pool       // live ones
+	answers     *fairshare.Pace       // bytes that go out
+	frames      *fairshare.Pace
+	asks        *fairshare.Pace // what sessions are asked for
+	seldom      *fairshare.Pace // sessions that begin, and what is turned away
+	knocks      *fairshare.Pace // at the doors of classes
 	classes     *class.Hall
 }
 
@@ -88,11 +88,11 @@ func New(o Options) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{Options: o, assets: a, kept: fair.NewPool(store.BlobRoom), cards: sync.OnceValue(func() *asset { return newAsset("application/json", api.Encode(libraryCards())) }), library: libraryOf(o.Hub.Limits),
-		requests: fair.NewPool(requestsAtOnce), underWay: fair.NewPool(underWayBytes), connections: fair.NewPool(int64(o.Hub.Limits.Connections)),
-		answers: fair.NewPace(sentPerSecond, sentAtOnce, answerPatience), frames: fair.NewPace(sentPerSecond, sentAtOnce, framePatience),
-		asks: fair.NewPace(asksPerSecond, asksAtOnce, framePatience), seldom: fair.NewPace(seldomPerSecond, seldomAtOnce, answerPatience),
-		knocks: fair.NewPace(knocksPerSecond, knocksAtOnce, answerPatience), classes: class.NewHall(o.Hub),
+	s := &Server{Options: o, assets: a, kept: fairshare.NewPool(store.BlobRoom), cards: sync.OnceValue(func() *asset { return newAsset("application/json", api.Encode(libraryCards())) }), library: libraryOf(o.Hub.Limits),
+		requests: fairshare.NewPool(requestsAtOnce), underWay: fairshare.NewPool(underWayBytes), connections: fairshare.NewPool(int64(o.Hub.Limits.Connections)),
+		answers: fairshare.NewPace(sentPerSecond, sentAtOnce, answerPatience), frames: fairshare.NewPace(sentPerSecond, sentAtOnce, framePatience),
+		asks: fairshare.NewPace(asksPerSecond, asksAtOnce, framePatience), seldom: fairshare.NewPace(seldomPerSecond, seldomAtOnce, answerPatience),
+		knocks: fairshare.NewPace(knocksPerSecond, knocksAtOnce, answerPatience), classes: class.NewHall(o.Hub),
 		keeping: limiter(keptPerHour, time.Hour, "the server keeps no more runs for your address within an hour: pass on the link that carries this one")}
 	s.handouts = func() (*handout.Maker, error) { return handout.New(o.Assets) }
 	if !o.Fresh {

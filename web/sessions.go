@@ -10,10 +10,10 @@ import (
 
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
-	"raftplay/server"
 	"raftplay/server/api"
 	"raftplay/server/link"
 	"raftplay/server/script"
+	"raftplay/server/session"
 )
 
 // sessionRequest asks for a session: from a scenario of the library, from the source
@@ -39,7 +39,7 @@ type sessionKeys struct {
 func (s *Server) startSession(w http.ResponseWriter, r *http.Request) {
 	var asked sessionRequest
 	err := s.readJSON(w, r, &asked)
-	var started *server.Session
+	var started *session.Session
 	var cursor *int
 	if err == nil && s.seldom.Wait(r.Context(), visitor(r.Context()), 1) != nil {
 		err = api.Errorf(api.Rate, "too many sessions begin at your address at once: wait a moment")
@@ -54,7 +54,7 @@ func (s *Server) startSession(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, http.StatusCreated, sessionKeys{started.ID, started.Key, started.ViewKey, cursor})
 }
 
-func (s *Server) start(ctx context.Context, asked sessionRequest) (started *server.Session, cursor *int, err error) {
+func (s *Server) start(ctx context.Context, asked sessionRequest) (started *session.Session, cursor *int, err error) {
 	if given(asked.Scenario != "", asked.Source != "", asked.Config != nil, asked.Link != nil, asked.Run != nil) > 1 {
 		return nil, nil, badRequest("give a scenario, the source of one, a configuration, a link, or the id of a run: one of them")
 	}
@@ -67,7 +67,7 @@ func (s *Server) start(ctx context.Context, asked sessionRequest) (started *serv
 	case asked.Scenario != "":
 		scenario, err = s.load(asked.Scenario)
 	case asked.Source != "":
-		err = s.work(ctx, func(_ context.Context, work *server.Work) error {
+		err = s.work(ctx, func(_ context.Context, work *session.Work) error {
 			work.Reads(asked.Source)
 			if scenario, err = scenarios.Parse("scenario.yaml", []byte(asked.Source)); err != nil {
 				return err
@@ -84,7 +84,7 @@ func (s *Server) start(ctx context.Context, asked sessionRequest) (started *serv
 		return started, &at, err
 	}
 	if err == nil {
-		err = s.work(ctx, func(_ context.Context, work *server.Work) error {
+		err = s.work(ctx, func(_ context.Context, work *session.Work) error {
 			started, err = s.Hub.StartScenario(work, scenario)
 			return err
 		})
@@ -93,8 +93,8 @@ func (s *Server) start(ctx context.Context, asked sessionRequest) (started *serv
 }
 
 // startWithin starts a session in which a scenario has been played up to a step: or as far as it can be played, or goes.
-func (s *Server) startWithin(ctx context.Context, scenario *scenarios.Scenario, section, step int) (started *server.Session, cursor int, err error) {
-	err = s.work(ctx, func(_ context.Context, work *server.Work) error {
+func (s *Server) startWithin(ctx context.Context, scenario *scenarios.Scenario, section, step int) (started *session.Session, cursor int, err error) {
+	err = s.work(ctx, func(_ context.Context, work *session.Work) error {
 		if err := s.Hub.Limits.Allow(scenario.Config, scenario.Actions()...); err != nil {
 			return err
 		}
@@ -115,7 +115,7 @@ func (s *Server) startWithin(ctx context.Context, scenario *scenarios.Scenario, 
 	return started, cursor, err
 }
 
-func (s *Server) startConfig(ctx context.Context, settings *sim.Settings) (started *server.Session, err error) {
+func (s *Server) startConfig(ctx context.Context, settings *sim.Settings) (started *session.Session, err error) {
 	if settings == nil {
 		settings = &sim.Settings{}
 	}
@@ -123,7 +123,7 @@ func (s *Server) startConfig(ctx context.Context, settings *sim.Settings) (start
 	if err != nil {
 		return nil, api.Errorf(api.Impossible, "%v", err)
 	}
-	err = s.work(ctx, func(_ context.Context, work *server.Work) error {
+	err = s.work(ctx, func(_ context.Context, work *session.Work) error {
 		started, err = s.Hub.Start(work, config)
 		return err
 	})
@@ -132,13 +132,13 @@ func (s *Server) startConfig(ctx context.Context, settings *sim.Settings) (start
 
 // in does something with the session that a request names, and the key that it carries. If the
 // session leaves memory at that moment, it is taken up again.
-func (s *Server) in(r *http.Request, do func(session *server.Session, key string) error) error {
+func (s *Server) in(r *http.Request, do func(sess *session.Session, key string) error) error {
 	for {
-		session, key, err := s.open(r)
+		sess, key, err := s.open(r)
 		if err == nil {
-			err = do(session, key)
+			err = do(sess, key)
 		}
-		if !errors.Is(err, server.ErrOver) || r.Context().Err() != nil {
+		if !errors.Is(err, session.ErrOver) || r.Context().Err() != nil {
 			return err
 		}
 	}
@@ -153,7 +153,7 @@ func bearer(r *http.Request) string {
 	return key
 }
 
-func (s *Server) open(r *http.Request) (*server.Session, string, error) {
+func (s *Server) open(r *http.Request) (*session.Session, string, error) {
 	key := bearer(r)
 	if key == "" {
 		return nil, "", api.Errorf(api.Rights, "the session's key is missing: send Authorization: Bearer KEY")
@@ -164,7 +164,7 @@ func (s *Server) open(r *http.Request) (*server.Session, string, error) {
 
 func (s *Server) sessionInfo(w http.ResponseWriter, r *http.Request) {
 	var info api.Session
-	err := s.in(r, func(session *server.Session, key string) (err error) {
+	err := s.in(r, func(session *session.Session, key string) (err error) {
 		info, err = session.Info(key)
 		return err
 	})
@@ -176,7 +176,7 @@ func (s *Server) sessionInfo(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *Server) deleteSession(w http.ResponseWriter, r *http.Request) {
-	err := s.in(r, (*server.Session).Delete)
+	err := s.in(r, (*session.Session).Delete)
 	if err != nil {
 		writeError(w, err)
 		return

@@ -8,25 +8,25 @@ import (
 	"time"
 
 	"raftplay/scenarios"
-	"raftplay/server"
+	"raftplay/scenarios/watch"
 	"raftplay/server/api"
 	"raftplay/server/link"
 	"raftplay/server/replay"
-	"raftplay/server/shelf"
+	"raftplay/server/session"
 )
 
 // ownCards are the cards of the scenarios on the shelf. Each is made once for each time
 // that its file is saved.
 type ownCards struct {
 	mu   sync.Mutex
-	made map[*shelf.Scenario]scenarioCard
+	made map[*watch.Scenario]scenarioCard
 }
 
 // of returns the cards of these scenarios, in their order.
-func (o *ownCards) of(all []*shelf.Scenario, events int) []scenarioCard {
+func (o *ownCards) of(all []*watch.Scenario, events int) []scenarioCard {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	made := map[*shelf.Scenario]scenarioCard{}
+	made := map[*watch.Scenario]scenarioCard{}
 	cards := make([]scenarioCard, len(all))
 	for i, one := range all {
 		card, known := o.made[one]
@@ -39,7 +39,7 @@ func (o *ownCards) of(all []*shelf.Scenario, events int) []scenarioCard {
 	return cards
 }
 
-func ownCard(one *shelf.Scenario, events int) scenarioCard {
+func ownCard(one *watch.Scenario, events int) scenarioCard {
 	card := scenarioCard{Name: one.Name, Title: one.File, Tags: []string{}, Sections: []string{}, Happens: []string{}}
 	if one.Parsed != nil {
 		card = cardOf(one.Parsed, events)
@@ -66,7 +66,7 @@ func (s *Server) load(name string) (*scenarios.Scenario, error) {
 }
 
 // own returns the scenario of the shelf that has this name, nil if none has.
-func (s *Server) own(name string) *shelf.Scenario {
+func (s *Server) own(name string) *watch.Scenario {
 	if s.Shelf == nil {
 		return nil
 	}
@@ -102,7 +102,7 @@ func (s *Server) getShelf(w http.ResponseWriter, r *http.Request) {
 		standAside(r)
 		s.Shelf.Wait(ctx, after)
 	}
-	s.answer(w, r, func(context.Context, *server.Work) (*asset, error) {
+	s.answer(w, r, func(context.Context, *session.Work) (*asset, error) {
 		all, edition := s.Shelf.All()
 		answer := shelfAnswer{edition, []ownScenario{}}
 		for _, one := range all {

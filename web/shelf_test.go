@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftplay/server/shelf"
+	"raftplay/scenarios/watch"
 )
 
 const ownLesson = "title: Own\nsections:\n  - title: One\n    steps: [timeout: N-1, drain]\n  - title: Two\n    steps: [crash: N-2]\n"
@@ -22,7 +22,7 @@ func (s *site) withShelf(files map[string]string) (dir string) {
 			s.t.Fatal(err)
 		}
 	}
-	opened, err := shelf.Open([]string{dir}, slog.New(slog.DiscardHandler))
+	opened, err := watch.Open([]string{dir}, slog.New(slog.DiscardHandler))
 	if err != nil {
 		s.t.Fatal(err)
 	}

@@ -15,9 +15,9 @@ import (
 	"github.com/gorilla/websocket"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"raftplay/server"
 	"raftplay/server/api"
-	"raftplay/server/keep"
+	"raftplay/server/session"
+	"raftplay/server/storage"
 )
 
 // guardTime bounds what a test waits for. It only runs out if the test fails.
@@ -54,12 +54,12 @@ func newSiteBehind(t testing.TB, front *httptest.Server, limit func(*api.Limits)
 	}
 	registry := prometheus.NewRegistry()
 	log := slog.New(slog.NewTextHandler(faults{t}, &slog.HandlerOptions{Level: slog.LevelError}))
-	store, err := keep.Open("", 64<<20)
+	store, err := storage.Open("", 64<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
 	s, err := New(Options{
-		Hub:   server.NewHub(limits, server.NewMetrics(registry), log, store),
+		Hub:   session.NewHub(limits, session.NewMetrics(registry), log, store),
 		Hosts: NewHosts(front.Listener.Addr(), []string{"raft.example.org"}),
 		Assets: fstest.MapFS{"embed.html": {Data: []byte("<!doctype html>embed")}, "index.html": {Data: []byte(`<!doctype html><script type="module" src="js/a.js"></script>` + strings.Repeat("<p>page</p>", 100))}, "js/a.js": {Data: []byte("a")},
 			"js/handout.js": {}, "css/handout.css": {}, "favicon.svg": {}},

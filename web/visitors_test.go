@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"raftplay/server/api"
-	"raftplay/server/keep"
+	"raftplay/server/storage"
 )
 
 // from sends a request as it comes from an address, with X-Forwarded-For.
@@ -108,7 +108,7 @@ func TestKeptLinksAreLimited(t *testing.T) {
 
 // narrow is a store that has room for so many bytes of links.
 type narrow struct {
-	keep.Store
+	storage.Store
 	room int64
 }
 
@@ -117,7 +117,7 @@ func (n *narrow) Put(id string, blob []byte) error {
 	return n.Store.Put(id, blob)
 }
 
-func (n *narrow) Stats() (keep.Stats, error) { return keep.Stats{BlobRoom: n.room}, nil }
+func (n *narrow) Stats() (storage.Stats, error) { return storage.Stats{BlobRoom: n.room}, nil }
 
 // However slowly somebody has links kept, there is as much room left for everybody else: also for those who come to other servers. The same link takes none again.
 func TestNobodyFillsTheRoomForLinks(t *testing.T) {

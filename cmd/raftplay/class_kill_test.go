@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/gorilla/websocket"
+
+	"raftplay/tests/testenv"
 )
 
 // student is one who joined a class and answers its question again and again.
@@ -84,6 +86,7 @@ func (s *student) attend(address, code string, answered func()) error {
 
 // A server that is killed at any moment has lost nobody who joined a class, and no answer.
 func TestKilledServersLoseNoAnswers(t *testing.T) {
+	testenv.SkipIfShort(t)
 	program, dir := executable(t), filepath.Join(t.TempDir(), "data")
 	chance := rand.New(rand.NewPCG(1, 5))
 	students := make([]student, 20)

@@ -7,11 +7,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftplay/tests/testenv"
 )
 
 // What a disk does to sessions is told to whoever opens them, with the way out: what is
 // whole can be looked at. Nothing vanishes silently, and nobody is asked to try again.
 func TestDamagedSessionsSaySo(t *testing.T) {
+	testenv.SkipIfShort(t)
 	program, dir := executable(t), filepath.Join(t.TempDir(), "data")
 	cases := []struct {
 		name, harm string

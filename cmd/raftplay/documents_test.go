@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"raftplay/scenarios"
+	"raftplay/tests/testenv"
 )
 
 // notRun are command lines of the documents and the helps that no test runs, with the reason.
@@ -67,6 +68,7 @@ func commandLines(t *testing.T) map[string]string {
 
 // Whoever copies a command line out of a document, or out of a help, gets what it says.
 func TestCommandLinesOfTheDocuments(t *testing.T) {
+	testenv.SkipIfShort(t)
 	program := executable(t)
 	document, _, _ := raftplay(lesson, "run", "-format", "rst", "-")
 	left := map[string]bool{}
@@ -167,6 +169,7 @@ var (
 // A run that a document links to is one of the library, under its title. A question that stands beside it, as in
 // “Who leads?”, is asked there, in the section that is named.
 func TestRunsOfTheDocumentsAreTheLibrarys(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for _, document := range []string{"README.md", "docs/teaching.md"} {
 		text, err := os.ReadFile("../../" + document)
 		if err != nil {

@@ -7,10 +7,12 @@ import (
 
 	"raftplay/raft"
 	"raftplay/scenarios"
+	"raftplay/tests/testenv"
 )
 
 // What was found has a section for each phase, in every format, and each move has its reason.
 func TestExploreTellsWhatItFinds(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for format, heading := range map[string]string{"html": `"title":"N-3 is elected in the same term as N-1"`, "table": "Section 2: N-3 is elected in the same term as N-1", "markdown": "## Section 2: N-3 is elected in the same term as N-1", "scenario": "  - title: N-3 is elected in the same term as N-1"} {
 		out, errs, status := raftplay("", "explore", "-rules", "votesOncePerTerm=false", "-format", format)
 		if status != differs || !strings.Contains(out, heading) {
@@ -26,6 +28,7 @@ func TestExploreTellsWhatItFinds(t *testing.T) {
 
 // What was found is a run like any other: it can be saved as a scenario, which plays it again.
 func TestExploreWritesAScenario(t *testing.T) {
+	testenv.SkipIfShort(t)
 	source, _, _ := raftplay("", "explore", "-from", "30", "-moves", "timeouts=1", "-goal", "{roles: {N-2: leader}}", "-format", "scenario", "leader-crash")
 	s, err := scenarios.Parse("found", []byte(source))
 	if err != nil {
@@ -38,6 +41,7 @@ func TestExploreWritesAScenario(t *testing.T) {
 
 // Whether a leader can always be elected is a question of its own.
 func TestExploreForever(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for _, c := range []struct {
 		rules  string
 		status int
@@ -55,6 +59,7 @@ func TestExploreForever(t *testing.T) {
 
 // What lies too deep to be found by trying everything is found by chance, and made short.
 func TestExploreGoesOnByChance(t *testing.T) {
+	testenv.SkipIfShort(t)
 	_, errs, status := raftplay("", "explore", "-rules", "commitsOwnTermOnly=false", "-goal", "Leader Completeness", "-moves", "timeouts=4,heartbeats=1", "-bounds", "terms=4", "-states", "150000")
 	if status != differs || !strings.Contains(errs, "Leader Completeness breaks in ") || !strings.Contains(errs, "none of them can be left out") {
 		t.Errorf("status %d\n%s", status, errs)
@@ -63,6 +68,7 @@ func TestExploreGoesOnByChance(t *testing.T) {
 
 // Each safety rule has its line: what breaks without it, and how soon, or how far it was tried, and with what.
 func TestExploreAllRules(t *testing.T) {
+	testenv.SkipIfShort(t)
 	out, errs, status := raftplay("", "explore", "-all-rules", "-states", "5000", "-deep", "0s")
 	if status != fine {
 		t.Fatalf("status %d: %s", status, errs)
@@ -82,6 +88,7 @@ func TestExploreAllRules(t *testing.T) {
 
 // What servers have decided on the way is told, and what they never did.
 func TestExploreTellsWhatItHasMet(t *testing.T) {
+	testenv.SkipIfShort(t)
 	_, errs, _ := raftplay("", "explore", "-coverage", "-moves", "timeouts=1")
 	if !regexp.MustCompile(`Met, in so many different steps of a server: .*\belected \(\d+\)`).MatchString(errs) || !regexp.MustCompile(`Never: .*\bjoint\b`).MatchString(errs) {
 		t.Error(errs)
@@ -90,6 +97,7 @@ func TestExploreTellsWhatItHasMet(t *testing.T) {
 
 // What means nothing is said, and not passed over.
 func TestExploreTurnsAway(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for why, args := range map[string][]string{
 		"-from is -5":                    {"-from", "-5", "leader-crash"},
 		"name the run":                   {"-from", "5"},
@@ -108,6 +116,7 @@ func TestExploreTurnsAway(t *testing.T) {
 
 // What a search was asked for is told, how far it got, and what its bounds have left out.
 func TestExploreTellsHowItEnds(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for says, c := range map[string]struct {
 		status int
 		args   []string

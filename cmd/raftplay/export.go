@@ -12,7 +12,7 @@ import (
 
 	"raftplay/raft/export"
 	"raftplay/scenarios"
-	"raftplay/server/picture"
+	"raftplay/web/render"
 )
 
 // exportFormats are those of the journal, and what else a run can be written as.
@@ -65,7 +65,7 @@ page: its diagrams are cut where sheets end.`,
 type exportOptions struct {
 	format, file string
 	at           string // where a page opens
-	picture      picture.Options
+	picture      render.Options
 }
 
 func exportRun(f *flag.FlagSet, parse func() error, s streams) (int, error) {
@@ -152,11 +152,11 @@ func (e *exportOptions) write(o outcome) ([]byte, error) {
 	case "html":
 		return handoutOf(o, e.at)
 	case "svg", "png":
-		svg, err := picture.SVG(o.document(), e.picture)
+		svg, err := render.SVG(o.document(), e.picture)
 		if err != nil || e.format == "svg" {
 			return svg, err
 		}
-		return picture.PNG(svg)
+		return render.PNG(svg)
 	}
 	return export.Export(e.format, o.document(), e.picture.Section)
 }

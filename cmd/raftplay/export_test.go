@@ -11,9 +11,11 @@ import (
 	"testing"
 
 	"raftplay/scenarios"
+	"raftplay/tests/testenv"
 )
 
 func TestExportWritesEveryFormatByItsEnding(t *testing.T) {
+	testenv.SkipIfShort(t)
 	dir := t.TempDir()
 	for ending, format := range map[string]string{
 		".txt": "table", ".table": "table", ".rst": "rst", ".json": "json", ".csv": "csv", ".puml": "puml", ".mmd": "mermaid", ".md": "markdown",
@@ -37,6 +39,7 @@ func TestExportWritesEveryFormatByItsEnding(t *testing.T) {
 }
 
 func TestExportedPictures(t *testing.T) {
+	testenv.SkipIfShort(t)
 	svg, errs, status := raftplay(lesson, "export", "-format", "svg", "-section", "2", "-theme", "dark", "-width", "600", "-legend", "-")
 	if status != fine || !strings.HasPrefix(svg, `<svg xmlns="http://www.w3.org/2000/svg" width="600"`) || !strings.Contains(svg, "2 · A command") {
 		t.Errorf("status %d, %q, %.200s", status, errs, svg)
@@ -53,6 +56,7 @@ func TestExportedPictures(t *testing.T) {
 
 // A page opens at the start, unless somebody wants it elsewhere.
 func TestExportedPagesOpenWhereTheyAreToldTo(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for at, cursor := range map[string]string{"": "0", "start": "0", "end": "33", "12": "12"} {
 		args := []string{"export", "-format", "html", "first-election"}
 		if at != "" {
@@ -67,6 +71,7 @@ func TestExportedPagesOpenWhereTheyAreToldTo(t *testing.T) {
 
 // A run comes back as a scenario that plays it again.
 func TestExportedScenarioIsTheRun(t *testing.T) {
+	testenv.SkipIfShort(t)
 	source, errs, status := raftplay("", "export", "-format", "scenario", "test_command_1")
 	if status != fine || errs != "" {
 		t.Fatalf("status %d, %q", status, errs)
@@ -83,6 +88,7 @@ func TestExportedScenarioIsTheRun(t *testing.T) {
 
 // What does not hold is told, and the run is written all the same.
 func TestExportOfARunThatIsNotAsExpected(t *testing.T) {
+	testenv.SkipIfShort(t)
 	out, errs, status := raftplay(strings.Replace(lesson, "leaders: N-1", "leaders: N-2", 1), "export", "-format", "csv", "-")
 	if status != differs || !strings.Contains(errs, "N-2") || !strings.Contains(out, "NEW ROLE") {
 		t.Errorf("status %d, %q", status, errs)
@@ -90,6 +96,7 @@ func TestExportOfARunThatIsNotAsExpected(t *testing.T) {
 }
 
 func TestExportRejects(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for _, c := range []struct {
 		args string
 		want string
@@ -125,6 +132,7 @@ func TestExportRejects(t *testing.T) {
 // The pictures in the README are what the export gives today. Make them anew with
 // the command that README.md names.
 func TestREADMEPicturesAreExports(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for _, theme := range []string{"light", "dark"} {
 		file := "../../docs/raftplay-" + theme + ".svg"
 		want, err := os.ReadFile(file)
@@ -140,6 +148,7 @@ func TestREADMEPicturesAreExports(t *testing.T) {
 
 // The Markdown of every run holds the diagrams that the format mermaid has, which Mermaid draws: tests/diagrams.
 func TestMarkdownHoldsTheDiagrams(t *testing.T) {
+	testenv.SkipIfShort(t)
 	title := regexp.MustCompile(`(?m)^ +title: .*\n`) // Markdown has headings
 	seen := 0
 	for _, name := range scenarios.List() {

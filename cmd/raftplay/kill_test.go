@@ -18,7 +18,8 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"raftplay/server/keep/postgres/postgrestest"
+	"raftplay/server/storage/postgres/postgrestest"
+	"raftplay/tests/testenv"
 )
 
 var kills = flag.Int("kills", 5, "kill the server so many times")
@@ -171,6 +172,7 @@ func (p *page) ask(request map[string]any) error {
 // started again, it has all the events, as they were, and goes on with the same
 // keys.
 func TestKilledServersLoseNothing(t *testing.T) {
+	testenv.SkipIfShort(t)
 	program := executable(t)
 	t.Run("directory", func(t *testing.T) {
 		dir := filepath.Join(t.TempDir(), "data")

@@ -9,6 +9,7 @@ import (
 
 	"raftplay/raft/export"
 	"raftplay/scenarios"
+	"raftplay/tests/testenv"
 )
 
 // TestMain has the tests be the program itself where they are called by its name: see executable.
@@ -154,6 +155,7 @@ func TestHelpShowsExamples(t *testing.T) {
 }
 
 func TestVerifyPlaysTheLibrary(t *testing.T) {
+	testenv.SkipIfShort(t)
 	out, _, status := raftplay("", "verify")
 	if status != fine || strings.Count(out, "ok ") != len(scenarios.List()) {
 		t.Errorf("status %d\n%s", status, out)
@@ -162,6 +164,7 @@ func TestVerifyPlaysTheLibrary(t *testing.T) {
 
 // A table that is written is compared from then on, row by row.
 func TestVerifyComparesTables(t *testing.T) {
+	testenv.SkipIfShort(t)
 	file := write(t, lesson)
 	if out, _, status := raftplay("", "verify", "-update", file); status != fine {
 		t.Fatalf("-update: status %d\n%s", status, out)
@@ -188,6 +191,7 @@ func TestVerifyComparesTables(t *testing.T) {
 }
 
 func TestVerifyTellsWhatIsNotAsExpected(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for wrong, says := range map[string]string{
 		"leaders: N-3":                  "N-3 leads, and no other; got leaders: N-1",
 		"violations: [Election Safety]": "Election Safety; got none",
@@ -214,6 +218,7 @@ steps:
 // A step that cannot be played does not hide what was wrong before it; the last rows
 // up to there say where the run stood.
 func TestVerifyTellsOfEverythingThatIsWrong(t *testing.T) {
+	testenv.SkipIfShort(t)
 	out, errs, status := raftplay("", "verify", write(t, stuck))
 	for _, want := range []string{
 		"lesson.yaml:5:23: expected after event 20: N-2 leads, and no other; got leaders: N-1\n",
@@ -273,6 +278,7 @@ func TestRunTellsOfBrokenInvariants(t *testing.T) {
 
 // Every run of the library is equal to the document that it is exported as.
 func TestVerifyAgainstADocument(t *testing.T) {
+	testenv.SkipIfShort(t)
 	document := filepath.Join(t.TempDir(), "document.rst")
 	for _, name := range scenarios.List() {
 		if _, errs, status := raftplay("", "export", "-o", document, name); status != fine {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
+	"raftplay/tests/testenv"
 )
 
 const bugs = "../../scenarios/bugs/"
@@ -41,6 +42,7 @@ func TestRunComparesRules(t *testing.T) {
 
 // Of every deliberate bug the comparison shows a decision that the rule makes another one.
 func TestEveryBugIsToldApart(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for _, rule := range raft.RuleList {
 		if rule.Kind != raft.Safety {
 			continue

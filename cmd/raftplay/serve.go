@@ -25,10 +25,10 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
 
-	"raftplay/server"
+	"raftplay/scenarios/watch"
 	"raftplay/server/api"
-	"raftplay/server/keep"
-	"raftplay/server/shelf"
+	"raftplay/server/session"
+	"raftplay/server/storage"
 	"raftplay/static"
 	"raftplay/web"
 )
@@ -155,11 +155,11 @@ func isFile(name string) bool {
 const pruneEvery = time.Minute
 
 // prune keeps the store within its limits until ctx is done.
-func (o *serveOptions) prune(ctx context.Context, hub *server.Hub) {
+func (o *serveOptions) prune(ctx context.Context, hub *session.Hub) {
 	tick := time.NewTicker(pruneEvery)
 	defer tick.Stop()
 	for {
-		if err := hub.Prune(time.Duration(o.limits.Kept)); err != nil && !errors.Is(err, keep.ErrClosed) {
+		if err := hub.Prune(time.Duration(o.limits.Kept)); err != nil && !errors.Is(err, storage.ErrClosed) {
 			hub.Log.Error("old sessions were not removed", "error", err)
 		}
 		select {
@@ -171,8 +171,8 @@ func (o *serveOptions) prune(ctx context.Context, hub *server.Hub) {
 }
 
 // lookThrough looks through everything that is kept, once, while others use it.
-func lookThrough(ctx context.Context, hub *server.Hub) {
-	if err := hub.Store.Check(ctx); err != nil && !errors.Is(err, keep.ErrClosed) {
+func lookThrough(ctx context.Context, hub *session.Hub) {
+	if err := hub.Store.Check(ctx); err != nil && !errors.Is(err, storage.ErrClosed) {
 		hub.Log.Error("what is kept is not whole", "error", err)
 	}
 }
@@ -183,10 +183,10 @@ func serve(ctx context.Context, o serveOptions, s streams) error {
 		return err
 	}
 	log := o.logger(s.err)
-	var own *shelf.Shelf
+	var own *watch.Shelf
 	if len(o.own) > 0 {
 		var err error
-		if own, err = shelf.Open(o.own, log); err != nil {
+		if own, err = watch.Open(o.own, log); err != nil {
 			return err
 		}
 		defer own.Close()
@@ -202,7 +202,7 @@ func serve(ctx context.Context, o serveOptions, s streams) error {
 	}
 	registry := prometheus.NewRegistry()
 	registry.MustRegister(reached(store), collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
-	hub := server.NewHub(o.limits, server.NewMetrics(registry), log, store)
+	hub := session.NewHub(o.limits, session.NewMetrics(registry), log, store)
 	defer hub.Close()
 	site, err := web.New(web.Options{
 		Hub:         hub,
@@ -259,7 +259,7 @@ func (o *serveOptions) near(at net.Addr) bool {
 }
 
 // firstPlace returns where in the page somebody begins who has named files or directories.
-func (o *serveOptions) firstPlace(own *shelf.Shelf) string {
+func (o *serveOptions) firstPlace(own *watch.Shelf) string {
 	if own == nil {
 		return "/"
 	}

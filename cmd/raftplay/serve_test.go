@@ -18,7 +18,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"raftplay/server/api"
-	"raftplay/server/keep"
+	"raftplay/server/storage"
 )
 
 // A server prints its address, serves the page and a session, and says goodbye.
@@ -131,7 +131,7 @@ func TestServeAtABusyAddress(t *testing.T) {
 // Two servers do not share a data directory.
 func TestServeNeedsItsOwnData(t *testing.T) {
 	dir := t.TempDir()
-	store, err := keep.Open(dir, 1<<20)
+	store, err := storage.Open(dir, 1<<20)
 	if err != nil {
 		t.Fatal(err)
 	}

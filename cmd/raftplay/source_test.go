@@ -12,6 +12,7 @@ import (
 	"raftplay/raft/sim/simtest"
 	"raftplay/scenarios"
 	"raftplay/server/link"
+	"raftplay/tests/testenv"
 )
 
 // carried returns the payload of a run of the library's scenario.
@@ -36,6 +37,7 @@ func carried(t *testing.T, name string) string {
 
 // A link prints what its run prints, in every format and however it is written.
 func TestRunTakesLinks(t *testing.T) {
+	testenv.SkipIfShort(t)
 	packed := carried(t, "first-election")
 	for _, format := range export.Formats {
 		want, _, _ := raftplay("", "run", "-format", format, "first-election")
@@ -59,6 +61,7 @@ func TestRunTakesAddressesOfScenarios(t *testing.T) {
 
 // A run without a scenario has no words of its own.
 func TestRunTakesLinksWithoutWords(t *testing.T) {
+	testenv.SkipIfShort(t)
 	run, err := sim.NewRun(sim.DefaultConfig())
 	if err != nil {
 		t.Fatal(err)
@@ -181,6 +184,7 @@ func TestLinksThatDiffer(t *testing.T) {
 
 // A scenario that names an engine is played, verified and written by it.
 func TestScenariosOfAnOlderEngine(t *testing.T) {
+	testenv.SkipIfShort(t)
 	newest := sim.EngineVersions[len(sim.EngineVersions)-1].Version
 	lesson := "title: T\nengine: " + newest + "\nprofile: production\nsteps:\n  - timeout: N-1\n  - drain\n  - expect: {leaders: N-1}\n"
 	want, _, _ := raftplay(lesson, "run", "-")

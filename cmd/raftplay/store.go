@@ -9,8 +9,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"raftplay/server/keep"
-	"raftplay/server/keep/postgres"
+	"raftplay/server/storage"
+	"raftplay/server/storage/postgres"
 )
 
 // The size of the store, in megabytes, if no flag gives it.
@@ -52,10 +52,10 @@ func (o *storeOptions) check() error {
 }
 
 // open opens the store.
-func (o *storeOptions) open() (keep.Store, error) {
+func (o *storeOptions) open() (storage.Store, error) {
 	most := int64(o.most) << 20
 	if o.shared == "" {
-		return keep.Open(o.data, most)
+		return storage.Open(o.data, most)
 	}
 	var password string
 	if o.password != "" {
@@ -75,7 +75,7 @@ func (o *storeOptions) open() (keep.Store, error) {
 }
 
 // reached is a metric that tells whether a store can be reached.
-func reached(store keep.Store) prometheus.Collector {
+func reached(store storage.Store) prometheus.Collector {
 	return prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "raftplay_store_reached", Help: "1 while the store can be reached, else 0."}, func() float64 {
 		if store.Away() != nil {
 			return 0

@@ -12,6 +12,7 @@ import (
 
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
+	"raftplay/tests/testenv"
 )
 
 // The verdicts of verify can be read by other programs, and say the same as its lines.
@@ -111,6 +112,7 @@ func TestWhatStandsAtTheCursor(t *testing.T) {
 
 // The scripts work in the shells that are here. Bash is everywhere.
 func TestCompletionInShells(t *testing.T) {
+	testenv.SkipIfShort(t)
 	program := executable(t)
 	for shell, ask := range map[string]string{
 		"bash": `COMP_WORDS=("$1" $2 "$3"); COMP_CWORD=$((${#COMP_WORDS[@]}-1)); _raftplay; printf '%s\n' "${COMPREPLY[@]}"`,

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftplay/server/modules"
+	"raftplay/web/render/jsvm"
 )
 
 var whyCommand = subcommand{
@@ -26,7 +26,7 @@ events that led there. An event is asked about for what it decided; the numbers 
 }
 
 // explain is the page's own "why?".
-var explain = modules.Function{Module: "js/model/causes.js", Call: `(journal, { target, upTo }, { why }) => why(journal, target, { upTo })`}
+var explain = jsvm.Function{Module: "js/model/causes.js", Call: `(journal, { target, upTo }, { why }) => why(journal, target, { upTo })`}
 
 // explanation is what it answers.
 type explanation struct {

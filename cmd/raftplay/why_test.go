@@ -3,10 +3,13 @@ package main
 import (
 	"strings"
 	"testing"
+
+	"raftplay/tests/testenv"
 )
 
 // The conclusion comes first, then the events that led there.
 func TestWhyTellsTheReasonAndTheChain(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for _, c := range []struct{ asked, because, last string }{
 		{"commit N-2/2", "Because N-1, the leader of term 1, has committed it: N-1 and N-2, 2 of 3, store it, and it is of the current term, §5.4.2.", "N-2 learns that entry 2 is committed."},
 		{"entry N-3/2", "Because N-1, the leader of term 1, has it there and sent it, §5.3.", "N-3 stores “set x 1” as entry 2"},

@@ -17,7 +17,7 @@ import (
 // same messages and states. What somebody may want back becomes a rule, which the
 // profiles of the older versions have as it was: off, if nothing is said. What was
 // a mistake is mended without a rule, and Mended says so. Then: an entry here, the
-// hashes of golden_test.go, and in tests/museum a new wing, and a verdict on every
+// hashes of golden_test.go, and in tests/compat a new wing, and a verdict on every
 // piece of the old ones that is no longer the same.
 type EngineVersion struct {
 	Version  string

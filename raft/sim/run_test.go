@@ -9,6 +9,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/trace"
+	"raftplay/tests/testenv"
 )
 
 // randomAction draws something to do; much of it is impossible, which is fine.
@@ -172,6 +173,7 @@ func journalBytes(run *Run) []byte {
 // The journal tells everything: folding it gives the cluster's own state after
 // every single event.
 func TestFoldEqualsClusterAfterEveryEvent(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for seed := range uint64(300) {
 		config := randomConfig(seed)
 		journal := trace.NewJournal(config.Nodes)
@@ -241,6 +243,7 @@ func TestRejectedActionChangesNothing(t *testing.T) {
 
 // A fork has the same past as its run, and its own future.
 func TestForkReachesAnyPositionAgain(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for seed := range uint64(60) {
 		run := randomRun(t, seed, 200)
 		r := seedOf(seed + 9)
@@ -356,6 +359,7 @@ func TestCloneIsIndependent(t *testing.T) {
 // there gives, although it shares with others what it can: logs that were cut and
 // grew again are not mistaken for logs that only grew.
 func TestSeekingEqualsFolding(t *testing.T) {
+	testenv.SkipIfShort(t)
 	for seed := range uint64(12) {
 		run := randomRun(t, seed, 100)
 		r := seedOf(seed + 5)

@@ -2,11 +2,11 @@ package api
 
 import (
 	"raftplay/raft/sim"
-	"raftplay/server/legible"
+	"raftplay/server/sanitize"
 )
 
 // CheckTexts returns an error that names a text of the actions that others could not read as
-// it is, see [legible.Line].
+// it is, see [sanitize.Line].
 func CheckTexts(actions ...sim.Action) error {
 	for _, a := range actions {
 		texts := []string{a.Title, a.Command}
@@ -16,7 +16,7 @@ func CheckTexts(actions ...sim.Action) error {
 			}
 		}
 		for _, text := range texts {
-			if text != "" && !legible.Line(text) {
+			if text != "" && !sanitize.Line(text) {
 				return Errorf(Impossible, "%+.100q has characters that nobody sees, or too many marks on a letter: write it without them", text)
 			}
 		}

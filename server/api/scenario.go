@@ -4,7 +4,7 @@ import (
 	"raftplay/raft/explore"
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
-	"raftplay/server/legible"
+	"raftplay/server/sanitize"
 )
 
 // Scenario is a scenario as the page shows it.
@@ -68,7 +68,7 @@ type Step struct {
 func list(texts []string) []string {
 	shown := make([]string, len(texts))
 	for i, text := range texts {
-		shown[i] = legible.Clean(text)
+		shown[i] = sanitize.Clean(text)
 	}
 	return shown
 }
@@ -76,7 +76,7 @@ func list(texts []string) []string {
 // ScenarioOf returns a scenario with all its sections, without its source, and without what
 // nobody sees in its words: others may read them.
 func ScenarioOf(s *scenarios.Scenario) *Scenario {
-	out := &Scenario{Name: s.Name, Title: legible.Clean(s.Title), About: legible.Clean(s.About), Tags: list(s.Tags),
+	out := &Scenario{Name: s.Name, Title: sanitize.Clean(s.Title), About: sanitize.Clean(s.About), Tags: list(s.Tags),
 		Nodes: s.Config.Nodes, Profile: s.Profile, Sections: []Section{}, Challenge: challengeOf(s), Find: findOf(s)}
 	if s.Engine != sim.Newest().Version {
 		out.Engine = s.Engine
@@ -85,9 +85,9 @@ func ScenarioOf(s *scenarios.Scenario) *Scenario {
 		out.Next = scenarios.ChallengeAfter(s.Name)
 	}
 	for _, from := range s.Sections {
-		to := Section{legible.Clean(from.Title), legible.Clean(from.Prose), list(from.Uses), list(from.Tests), []Step{}}
+		to := Section{sanitize.Clean(from.Title), sanitize.Clean(from.Prose), list(from.Uses), list(from.Tests), []Step{}}
 		for _, step := range from.Steps {
-			to.Steps = append(to.Steps, Step{legible.Clean(step.Text), step.Expect != nil, questionOf(step.Question)})
+			to.Steps = append(to.Steps, Step{sanitize.Clean(step.Text), step.Expect != nil, questionOf(step.Question)})
 		}
 		out.Sections = append(out.Sections, to)
 	}

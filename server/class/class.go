@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"raftplay/server/api"
-	"raftplay/server/fair"
-	"raftplay/server/keep"
+	"raftplay/server/fairshare"
+	"raftplay/server/storage"
 )
 
 // countedEvery is how often, at most, members hear that others came, went or answered, and the
@@ -30,7 +30,7 @@ type Class struct {
 	hall  *Hall
 	harm  string // what the disk has lost of it: nothing more can be kept
 	since time.Time
-	pace  *fair.Pace // of what each person has kept
+	pace  *fairshare.Pace // of what each person has kept
 
 	asked chan *request
 	moved chan struct{} // receives when another server may have changed the class
@@ -78,7 +78,7 @@ type count struct{ people, here, answered int }
 // asks for it first, until a teacher comes.
 func openClass(h *Hall, who, code string) (*Class, error) {
 	head, entries, err := h.Store.Read(storeID(code), 0)
-	var damage *keep.Damage
+	var damage *storage.Damage
 	switch {
 	case errors.As(err, &damage):
 		h.Log.Error("a class is damaged", "entries lost", damage.Lost, "entries left", len(entries))
@@ -86,7 +86,7 @@ func openClass(h *Hall, who, code string) (*Class, error) {
 		if head == nil {
 			return nil, api.Errorf(api.Broken, "the class is damaged: the server’s disk has lost its beginning, and nothing of it can be shown. Its teacher can open a new one")
 		}
-	case errors.Is(err, keep.ErrNone):
+	case errors.Is(err, storage.ErrNone):
 		return nil, errNoClass
 	case err != nil:
 		h.Log.Error("a class could not be read", "error", err)
@@ -96,7 +96,7 @@ func openClass(h *Hall, who, code string) (*Class, error) {
 	if err != nil {
 		return nil, api.Errorf(api.Broken, "what is kept of the class cannot be read: %v", err)
 	}
-	c := &Class{Code: code, hall: h, harm: harmOf(damage), since: time.Now(), pace: fair.NewPace(keptPerSecond, keptAtOnce, time.Minute), asked: make(chan *request, mostBatch), moved: make(chan struct{}, 1),
+	c := &Class{Code: code, hall: h, harm: harmOf(damage), since: time.Now(), pace: fairshare.NewPace(keptPerSecond, keptAtOnce, time.Minute), asked: make(chan *request, mostBatch), moved: make(chan struct{}, 1),
 		stop: make(chan struct{}), over: make(chan struct{}), members: map[*Member]struct{}{}}
 	state := newState(opening)
 	if err := c.read(state, entries); err != nil {
@@ -122,7 +122,7 @@ func openClass(h *Hall, who, code string) (*Class, error) {
 }
 
 // harmOf says to the members what is lost of the class, "" if nothing is.
-func harmOf(damage *keep.Damage) string {
+func harmOf(damage *storage.Damage) string {
 	if damage == nil {
 		return ""
 	}
@@ -141,7 +141,7 @@ func (c *Class) serve() {
 	for c.end.Load() == nil {
 		select {
 		case r := <-c.asked:
-			c.handle(keep.Gather(r, c.asked, mostBatch))
+			c.handle(storage.Gather(r, c.asked, mostBatch))
 		case <-tick.C:
 			if leaving := c.leaving; len(leaving) > 0 {
 				c.leaving, c.rewritten = nil, time.Time{}

@@ -12,15 +12,15 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"raftplay/server"
 	"raftplay/server/api"
-	"raftplay/server/keep"
-	"raftplay/server/keep/keeptest"
+	"raftplay/server/session"
+	"raftplay/server/storage"
+	"raftplay/server/storage/storagetest"
 )
 
 // faultyStore is a store that appends nothing once it is told so, and counts how often something was used or rewritten.
 type faultyStore struct {
-	keep.Store
+	storage.Store
 	fault    error
 	lost     int // of the entries of a class, the last ones; -1: the head, too
 	uses     atomic.Int32
@@ -38,9 +38,9 @@ func (f *faultyStore) Read(id string, from int) ([]byte, [][]byte, error) {
 	case err != nil || f.lost == 0:
 		return head, entries, err
 	case f.lost < 0:
-		return nil, nil, &keep.Damage{Lost: len(entries)}
+		return nil, nil, &storage.Damage{Lost: len(entries)}
 	}
-	return head, entries[:max(0, len(entries)-f.lost)], &keep.Damage{Lost: f.lost}
+	return head, entries[:max(0, len(entries)-f.lost)], &storage.Damage{Lost: f.lost}
 }
 
 func (f *faultyStore) Touch(ids ...string) error {
@@ -58,14 +58,14 @@ func (f *faultyStore) Append(id string, at int, entry []byte) error {
 // newHalls returns the halls of several servers that have one store.
 func newHalls(t *testing.T, n int) ([]*Hall, *faultyStore) {
 	t.Helper()
-	store, err := keep.Open("", 64<<20)
+	store, err := storage.Open("", 64<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
 	faulty := &faultyStore{Store: store}
 	halls := make([]*Hall, n)
 	for i := range halls {
-		hub := server.NewHub(api.DefaultLimits(), server.NewMetrics(prometheus.NewRegistry()), slog.New(slog.DiscardHandler), faulty)
+		hub := session.NewHub(api.DefaultLimits(), session.NewMetrics(prometheus.NewRegistry()), slog.New(slog.DiscardHandler), faulty)
 		t.Cleanup(hub.Close)
 		halls[i] = NewHall(hub)
 	}
@@ -132,15 +132,15 @@ func TestTwoServersKeepOneClass(t *testing.T) {
 // newNeighbours returns the halls of servers that share a store, and hear of each other.
 func newNeighbours(t *testing.T, n int) []*Hall {
 	t.Helper()
-	store, err := keep.Open("", 64<<20)
+	store, err := storage.Open("", 64<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { store.Close() })
-	share := &keeptest.Share{Store: store}
+	share := &storagetest.Share{Store: store}
 	halls := make([]*Hall, n)
 	for i := range halls {
-		hub := server.NewHub(api.DefaultLimits(), server.NewMetrics(prometheus.NewRegistry()), slog.New(slog.DiscardHandler), share.Join())
+		hub := session.NewHub(api.DefaultLimits(), session.NewMetrics(prometheus.NewRegistry()), slog.New(slog.DiscardHandler), share.Join())
 		t.Cleanup(hub.Close)
 		halls[i] = NewHall(hub)
 	}
@@ -445,7 +445,7 @@ func TestClassesThatAreKeptAsTheyWere(t *testing.T) {
 	halls, store := newHalls(t, 1)
 	code, _ := open(t, halls[0])
 	use(t, halls[0], code, func(c *Class) {
-		store.fault = keep.ErrConflict
+		store.fault = storage.ErrConflict
 		if _, err := c.Join("Lynx"); err == nil || !strings.Contains(err.Error(), "it was not done") {
 			t.Error(err)
 		}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"raftplay/server"
 	"raftplay/server/api"
+	"raftplay/server/session"
 )
 
 // deskView is what teachers see of people at one moment.
@@ -24,13 +24,13 @@ type seen struct {
 
 // glance is how somebody's own run stood when it was looked at last.
 type glance struct {
-	of     *Run          // nil if they are at the stage
-	here   server.Glance // in this server's memory
-	latest server.Glance // in that of any server
+	of     *Run           // nil if they are at the stage
+	here   session.Glance // in this server's memory
+	latest session.Glance // in that of any server
 }
 
 // take takes a glance that tells more than what is known.
-func (g *glance) take(other *server.Glance) {
+func (g *glance) take(other *session.Glance) {
 	if other.Newer(&g.latest) {
 		g.latest = *other
 	}

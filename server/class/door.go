@@ -4,8 +4,8 @@ import (
 	"crypto/rand"
 	"crypto/subtle"
 
-	"raftplay/server"
 	"raftplay/server/api"
+	"raftplay/server/session"
 )
 
 // Entrance is what anybody sees who has the code.
@@ -42,7 +42,7 @@ func (c *Class) Share() string { return *c.share.Load() }
 
 // countFor has what the members take of the server count for a visitor from now on.
 func (c *Class) countFor(who string) {
-	share := server.ManyOf(who)
+	share := session.ManyOf(who)
 	c.share.Store(&share)
 }
 

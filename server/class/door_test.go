@@ -3,7 +3,7 @@ package class
 import (
 	"testing"
 
-	"raftplay/server"
+	"raftplay/server/session"
 )
 
 // What a class takes of the server counts for its teacher, whoever was at its door before.
@@ -24,7 +24,7 @@ func TestAClassCountsForItsTeacher(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer m.Leave()
-		if m.Share() != server.ManyOf(who.share) {
+		if m.Share() != session.ManyOf(who.share) {
 			t.Errorf("after %s has come, it counts for %s, not %s", who.from, m.Share(), who.share)
 		}
 	}

@@ -10,14 +10,14 @@ import (
 
 	"golang.org/x/sync/singleflight"
 
-	"raftplay/server"
 	"raftplay/server/api"
-	"raftplay/server/keep"
+	"raftplay/server/session"
+	"raftplay/server/storage"
 )
 
 // Hall holds the classes that are in use on a server. It keeps them where the server keeps its sessions.
 type Hall struct {
-	*server.Hub
+	*session.Hub
 	shared bool // other servers can change classes, too
 
 	mu      sync.Mutex
@@ -36,7 +36,7 @@ type used struct {
 const restsFor = time.Minute
 
 // NewHall returns the hall of a server.
-func NewHall(hub *server.Hub) *Hall {
+func NewHall(hub *session.Hub) *Hall {
 	h := &Hall{Hub: hub, classes: map[string]*used{}}
 	h.shared = hub.Beside(h.hear)
 	return h
@@ -81,7 +81,7 @@ func CodeOf(typed string) string {
 }
 
 // storeID returns the id under which a class is kept. No session has one like it.
-func storeID(code string) string { return server.KeptBeside + "class-" + code }
+func storeID(code string) string { return session.KeptBeside + "class-" + code }
 
 // errNoClass is what a code that leads nowhere is answered with.
 var errNoClass = api.Errorf(api.NotFound, "there is no class with this code: it may be mistyped, or the class is over")
@@ -101,7 +101,7 @@ func (h *Hall) Open(who string, o Opening) (code, key string, err error) {
 	for {
 		code = newCode()
 		switch err := h.Store.Create(storeID(code), h.Holder(who), api.Encode(o)); {
-		case errors.Is(err, keep.ErrExists):
+		case errors.Is(err, storage.ErrExists):
 		case err != nil:
 			h.Log.Error("a class was not kept", "error", err)
 			return "", "", api.Errorf(api.Limit, "the server cannot keep a class now: try again later (%v)", err)

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"raftplay/server/api"
-	"raftplay/server/keep"
+	"raftplay/server/storage"
 )
 
 // mostBatch is how many requests are kept together at most.
@@ -50,10 +50,10 @@ func (c *Class) keep(was *State, batch []*request) (*State, error) {
 		switch err := c.append(entries); {
 		case len(entries) == 0:
 			return was, nil
-		case errors.Is(err, keep.ErrConflict): // another server serves the class, too
+		case errors.Is(err, storage.ErrConflict): // another server serves the class, too
 			known := c.entries
 			if was, err = c.readOn(was); err == nil && c.entries == known {
-				err = keep.ErrConflict // with nobody: the store has less than it had
+				err = storage.ErrConflict // with nobody: the store has less than it had
 				c.end.Store(&returned)
 			}
 			if err != nil {
@@ -61,7 +61,7 @@ func (c *Class) keep(was *State, batch []*request) (*State, error) {
 			}
 		case err != nil:
 			c.hall.Log.Error("a change of a class was not kept", "error", err)
-			if errors.Is(err, keep.ErrUnsure) {
+			if errors.Is(err, storage.ErrUnsure) {
 				c.hear()
 				return was, api.Errorf(api.Broken, "nobody knows whether it was done, because the store does not answer: look, and try again")
 			}
@@ -144,7 +144,7 @@ func (c *Class) readOn(was *State) (*State, error) {
 func (c *Class) follow() {
 	was := c.state.Load()
 	state, err := c.readOn(was)
-	if errors.Is(err, keep.ErrNone) {
+	if errors.Is(err, storage.ErrNone) {
 		c.end.Store(&closedForGood)
 		return
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"raftplay/server/api"
-	"raftplay/server/keep"
+	"raftplay/server/storage"
 )
 
 // Who leaves a class, or is removed, takes along what was kept of them. The journal is rewritten for that, which takes longer the more
@@ -44,7 +44,7 @@ func (c *Class) rewrite(entries []Entry) error {
 	case err != nil:
 		return err
 	case len(kept) != c.entries:
-		return keep.ErrConflict
+		return storage.ErrConflict
 	}
 	journal := make([][]Entry, len(kept), len(kept)+1)
 	for i, text := range kept {

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"raftplay/server"
 	"raftplay/server/api"
+	"raftplay/server/session"
 )
 
 // Several servers can serve a class. Once a second each tells the others who is connected to it, and, while a teacher is
@@ -23,7 +23,7 @@ type attendance struct {
 // ownRun is somebody's own run as a server has it in memory.
 type ownRun struct {
 	Session string `json:"session"`
-	server.Glance
+	session.Glance
 }
 
 // neighbours returns what the other servers have told last.

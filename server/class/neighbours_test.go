@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"raftplay/raft/sim"
-	"raftplay/server"
 	"raftplay/server/api"
-	"raftplay/server/keep"
+	"raftplay/server/session"
+	"raftplay/server/storage"
 )
 
 // member connects somebody to a class at a server.
@@ -69,8 +69,8 @@ func TestTheDeskSeesPeopleAtOtherServers(t *testing.T) {
 		}
 
 		// The run is at a third server, to which nobody else is connected.
-		var own *server.Session
-		if err := halls[2].Work(t.Context(), "", func(w *server.Work) error { own, err = halls[2].Start(w, sim.DefaultConfig()); return err }); err != nil {
+		var own *session.Session
+		if err := halls[2].Work(t.Context(), "", func(w *session.Work) error { own, err = halls[2].Start(w, sim.DefaultConfig()); return err }); err != nil {
 			t.Fatal(err)
 		}
 		actor, _, err := own.Join("", own.Key, nil)
@@ -82,7 +82,7 @@ func TestTheDeskSeesPeopleAtOtherServers(t *testing.T) {
 		}
 		use(t, halls[2], code, func(*Class) { // as whoever is connected to the run does
 			at := 3
-			if _, err := actor.Do(server.Act{Branch: 1, At: &at, Action: &sim.Action{Do: sim.Campaign, Node: 2}}); err != nil {
+			if _, err := actor.Do(session.Act{Branch: 1, At: &at, Action: &sim.Action{Do: sim.Campaign, Node: 2}}); err != nil {
 				t.Fatal(err)
 			}
 			time.Sleep(5 * countedEvery)
@@ -108,7 +108,7 @@ func TestTheDeskSeesPeopleAtOtherServers(t *testing.T) {
 		}
 
 		halls[1].Close()
-		time.Sleep(keep.MeetsFor + 2*countedEvery)
+		time.Sleep(storage.MeetsFor + 2*countedEvery)
 		if them, class := leads.sees(t); them.Here || class.Here != 0 {
 			t.Errorf("somebody is still at a server that has ended: %+v, %d people", them, class.Here)
 		}
@@ -118,7 +118,7 @@ func TestTheDeskSeesPeopleAtOtherServers(t *testing.T) {
 // A server whose clock is an hour off tells the same.
 func TestClocksOfOtherServers(t *testing.T) {
 	now := time.Now()
-	a := attendance{Now: now.Add(-time.Hour), Runs: map[int]ownRun{1: {"s", server.Glance{Acted: now.Add(-time.Hour - time.Minute)}}, 2: {}}}
+	a := attendance{Now: now.Add(-time.Hour), Runs: map[int]ownRun{1: {"s", session.Glance{Acted: now.Add(-time.Hour - time.Minute)}}, 2: {}}}
 	a.setClock(now)
 	if !a.Runs[1].Acted.Equal(now.Add(-time.Minute)) || !a.Runs[2].Acted.IsZero() {
 		t.Errorf("%+v", a.Runs)
@@ -129,7 +129,7 @@ func TestClocksOfOtherServers(t *testing.T) {
 func TestRunsThatWereLeft(t *testing.T) {
 	halls, _ := newHalls(t, 1)
 	c := &Class{hall: halls[0]}
-	c.others.Store(&[]attendance{{Runs: map[int]ownRun{1: {"before", server.Glance{Changes: 9, Look: &api.Look{}}}}}})
+	c.others.Store(&[]attendance{{Runs: map[int]ownRun{1: {"before", session.Glance{Changes: 9, Look: &api.Look{}}}}}})
 	for session, seen := range map[string]bool{"before": true, "next": false} {
 		c.glance(&State{People: []Person{{Own: &Run{Session: session}}}}, true)
 		if (c.looks[0].latest.Look != nil) != seen {

@@ -6,7 +6,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/server/api"
-	"raftplay/server/legible"
+	"raftplay/server/sanitize"
 )
 
 // Question is a question to the class, as it was asked. It has choices, or a node or a message is
@@ -99,7 +99,7 @@ func (q *Question) check() error {
 		if c.Right {
 			rights++
 		}
-		if c.Text = legible.Clean(c.Text); c.Text == "" {
+		if c.Text = sanitize.Clean(c.Text); c.Text == "" {
 			return api.Errorf(api.Impossible, "choice %d has no text", i+1)
 		}
 		texts = append(texts, &c.Text, &c.Why)
@@ -115,12 +115,12 @@ func (q *Question) check() error {
 		return api.Errorf(api.Impossible, "the question names a node or a message that cannot be")
 	}
 	for node, text := range q.Wrong {
-		text = legible.Clean(text)
+		text = sanitize.Clean(text)
 		texts = append(texts, &text)
 		q.Wrong[node] = text
 	}
 	for _, text := range texts {
-		if *text = legible.Clean(*text); utf8.RuneCountInString(*text) > mostWords {
+		if *text = sanitize.Clean(*text); utf8.RuneCountInString(*text) > mostWords {
 			return api.Errorf(api.Impossible, "a text of the question is longer than %d characters: %.40s…", mostWords, *text)
 		}
 	}

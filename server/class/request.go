@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 
 	"raftplay/server/api"
-	"raftplay/server/legible"
+	"raftplay/server/sanitize"
 )
 
 // Request asks a class for a change. Each has the form of the frame that asks for it.
@@ -59,7 +59,7 @@ const (
 // oneLine returns a text that others see, with single spaces, or an error if it cannot be one.
 func oneLine(what, text string, most int) (string, error) {
 	text = strings.Join(strings.Fields(text), " ")
-	if n := utf8.RuneCountInString(text); n < 1 || n > most || !legible.Line(text) {
+	if n := utf8.RuneCountInString(text); n < 1 || n > most || !sanitize.Line(text) {
 		return "", api.Errorf(api.Impossible, "%s has 1 to %d printable characters, and none that nobody sees", what, most)
 	}
 	return text, nil

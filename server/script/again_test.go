@@ -3,6 +3,7 @@ package script
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -96,7 +97,7 @@ func TestEveryBugIsPlayedAgainWithItsRule(t *testing.T) {
 // not possible, both end there.
 func TestEveryLessonIsPlayedAgainWithAnyRule(t *testing.T) {
 	stopped := 0
-	for _, file := range files(t, "*.yaml") {
+	for _, file := range slices.Concat(files(t, "lessons/*.yaml"), files(t, "examples/*.yaml"), files(t, "reference/*.yaml")) {
 		s := read(t, file)
 		was, err := played(t, s)
 		if err != nil {
@@ -123,7 +124,7 @@ func TestEveryLessonIsPlayedAgainWithAnyRule(t *testing.T) {
 // A run that left its scenario is played by the file's words up to there, and then by
 // what its messages are.
 func TestARunThatLeftItsScenarioIsPlayedAgain(t *testing.T) {
-	s := read(t, "../../scenarios/pre-vote.yaml")
+	s := read(t, "../../scenarios/examples/pre-vote.yaml")
 	whole, err := played(t, s)
 	if err != nil {
 		t.Fatal(err)
@@ -183,7 +184,7 @@ func TestAMessageIsTheOneOfItsTerm(t *testing.T) {
 
 // A run that gets too long under other rules ends, and says so.
 func TestARunThatGetsTooLongStops(t *testing.T) {
-	s := read(t, "../../scenarios/timers.yaml")
+	s := read(t, "../../scenarios/examples/timers.yaml")
 	was, err := played(t, s)
 	if err != nil {
 		t.Fatal(err)

@@ -15,7 +15,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 const MERMAID = join(root, 'node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js')
 const HOSTILE = 'tests/diagrams/hostile.yaml'
 const scenarios = [
-  ...['scenarios', 'scenarios/bugs'].flatMap(folder =>
+  ...['scenarios/lessons', 'scenarios/examples', 'scenarios/reference', 'scenarios/bugs'].flatMap(folder =>
     readdirSync(join(root, folder))
       .filter(file => file.endsWith('.yaml'))
       .map(file => `${folder}/${file}`),
@@ -55,7 +55,7 @@ test('PlantUML reads the diagrams of every scenario', () => {
 
 test('a mistake in a diagram is noticed by PlantUML, with its file', () => {
   const file = join(folder, 'mistaken.puml')
-  writeFileSync(file, exported('scenarios/first-election.yaml', 'puml').replace(/^N1 -> N2.*$/m, 'N1 ((( N2'))
+  writeFileSync(file, exported('scenarios/lessons/first-election.yaml', 'puml').replace(/^N1 -> N2.*$/m, 'N1 ((( N2'))
   assert.match(mistakes([file]), /mistaken\.puml/)
 })
 
@@ -128,7 +128,7 @@ test('Mermaid reads the diagrams of every scenario, and draws every form of line
 })
 
 test('a mistake in a diagram is noticed by Mermaid, with its scenario', async () => {
-  const [first] = diagrams(exported('scenarios/first-election.yaml', 'mermaid'))
+  const [first] = diagrams(exported('scenarios/lessons/first-election.yaml', 'mermaid'))
   const wrong = await mermaid({ mistaken: [`${first}\nN1 ((( N2`, 'sequenceDiagram\nA->>B: $$x$$'] })
   assert.match(wrong.join(), /mistaken, diagram 1: .*mistaken, diagram 2: a formula/)
 })

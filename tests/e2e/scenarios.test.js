@@ -77,7 +77,7 @@ for (const [name, title] of Object.entries(REFERENCES)) {
     await play.page.getByRole('button', { name: /^1 .*, done/ }).waitFor()
     await play.skipAll()
     assert.equal(await play.page.getByText('does not hold').count(), 0)
-    const table = await readFile(new URL(`../../scenarios/${name}.table`, import.meta.url), 'utf8')
+    const table = await readFile(new URL(`../../scenarios/reference/${name}.table`, import.meta.url), 'utf8')
     assert.deepEqual(await shown(play), golden(table))
   })
 }

@@ -41,7 +41,7 @@ test('a caption names its section, its reasons, and what to ask about', async ()
 
 test('what is committed is told with all that it brings along, and with both majorities of joint ones', async () => {
   const { journal } = await scenario(
-    readFileSync(new URL('../../scenarios/joint-consensus.yaml', import.meta.url), 'utf8'),
+    readFileSync(new URL('../../scenarios/examples/joint-consensus.yaml', import.meta.url), 'utf8'),
   )
   const told = journal.events().flatMap(e => captionOf(e, journal)?.text ?? [])
   assert.ok(told.includes('N-1 commits entry 1: 2 of 3 nodes have it, a majority.'))

@@ -15,7 +15,7 @@ const PAGE = mkdtempSync(join(tmpdir(), 'raftplay-page-'))
 after(() => rmSync(PAGE, { recursive: true }))
 
 cpSync(join(ROOT, 'static/js'), join(PAGE, 'js'), { recursive: true })
-execFileSync('go', ['run', '-tags', 'probe', './static/schema', join(PAGE, 'js/model')], { cwd: ROOT })
+execFileSync('go', ['run', '-tags', 'probe', './cmd/genschema', join(PAGE, 'js/model')], { cwd: ROOT })
 
 /** @param {string} file @returns {Promise<any>} a module of that page */
 const load = file => import(pathToFileURL(join(PAGE, 'js', file)).href)

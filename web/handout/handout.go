@@ -15,7 +15,7 @@ import (
 	"io/fs"
 
 	"raftplay/server/replay"
-	"raftplay/web/pack"
+	"raftplay/web/bundle"
 )
 
 //go:embed handout.html
@@ -35,7 +35,7 @@ type Maker struct {
 // New returns a maker whose handouts look as the page with these files does. The
 // error names the place in them that cannot be packed.
 func New(page fs.FS) (*Maker, error) {
-	script, style, err := pack.Inline(page, "js/handout.js", "css/handout.css")
+	script, style, err := bundle.Inline(page, "js/handout.js", "css/handout.css")
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,77 @@
+package session
+
+import (
+	"maps"
+	"testing"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"raftplay/raft/sim"
+	"raftplay/server/api"
+)
+
+// What a server counts is what has happened.
+func TestMetrics(t *testing.T) {
+	registry := prometheus.NewRegistry()
+	h := newHub(nil)
+	h.Metrics = NewMetrics(registry)
+	defer h.Close()
+	expect := func(when string, want map[string]float64) {
+		t.Helper()
+		families, err := registry.Gather()
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := map[string]float64{}
+		for _, family := range families {
+			for _, m := range family.GetMetric() { // each has a value of one of these kinds
+				if n := m.GetGauge().GetValue() + m.GetCounter().GetValue() + float64(m.GetHistogram().GetSampleCount()); n > 0 {
+					got[family.GetName()[len("raftplay_"):]] += n
+				}
+			}
+		}
+		delete(got, "stored_bytes")
+		if !maps.Equal(got, want) {
+			t.Errorf("%s: the metrics are\n%v, want\n%v", when, got, want)
+		}
+	}
+	used, other := start(t, h), start(t, h)
+	r := attach(t, used, used.Key, nil)
+	attach(t, used, used.ViewKey, nil).Leave()
+	if _, err := r.Do(campaignAt(3)); err != nil {
+		t.Fatal(err)
+	}
+	expect("after an action of 3 events", map[string]float64{"sessions": 2, "sessions_started_total": 2, "viewers": 1,
+		"events_kept": 9, "events_total": 3, "actions_total": 1, "append_seconds": 1})
+
+	if err := other.do(func() { panic("a bug") }); err == nil {
+		t.Error("what panicked is said to be done")
+	}
+	used.end(api.Ending{Code: api.CloseEnded, Why: "put away"})
+	<-used.over
+	<-other.over
+	expect("with nothing in memory", map[string]float64{"sessions_started_total": 2, "events_total": 3, "actions_total": 1, "append_seconds": 1,
+		"sessions_broken_total": 1, "sessions_put_away_total": 2})
+
+	if _, err := h.Session("", used.ID); err != nil {
+		t.Fatal(err)
+	}
+	if err := h.Store.Put("run", []byte("x")); err != nil {
+		t.Fatal(err)
+	}
+	if err := h.Prune(time.Hour); err != nil {
+		t.Fatal(err)
+	}
+	expect("taken up again", map[string]float64{"sessions_started_total": 2, "events_total": 3, "actions_total": 1, "append_seconds": 1,
+		"sessions_broken_total": 1, "sessions_put_away_total": 2, "sessions": 1, "events_kept": 6, "sessions_resumed_total": 1, "sessions_stored": 2, "links_stored": 1})
+
+	if err := h.Prune(0); err != nil { // nobody watches
+		t.Fatal(err)
+	}
+	if _, err := h.Start(nil, sim.DefaultConfig()); err != nil {
+		t.Fatal(err)
+	}
+	expect("pruned", map[string]float64{"sessions_started_total": 3, "events_total": 3, "actions_total": 1, "append_seconds": 1,
+		"sessions_broken_total": 1, "sessions_put_away_total": 2, "sessions": 2, "events_kept": 9, "sessions_resumed_total": 1, "links_stored": 1, "sessions_pruned_total": 2})
+}

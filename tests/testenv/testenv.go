@@ -1,0 +1,43 @@
+// Package testenv decides whether a test can run in the current environment.
+// It is imported only by tests and test helpers.
+package testenv
+
+import (
+	"os"
+	"os/exec"
+	"testing"
+)
+
+// requireTools names the environment variable that turns a missing tool into a
+// test failure. The check script sets it, so that no test is skipped unnoticed.
+const requireTools = "RAFTPLAY_REQUIRE_TOOLS"
+
+// SkipIfShort skips a slow test under go test -short. The check script also
+// passes -short to the race detector and to the 32-bit build, so a test that
+// looks for data races must not call SkipIfShort.
+func SkipIfShort(t testing.TB) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("skipping a slow test in -short mode")
+	}
+}
+
+// MissingTool ends a test that needs a program that is not installed. It skips
+// the test, or fails it if RAFTPLAY_REQUIRE_TOOLS is set. debianPackage names
+// the package that provides the program.
+func MissingTool(t testing.TB, program, debianPackage string) {
+	t.Helper()
+	end := t.Skipf
+	if os.Getenv(requireTools) != "" {
+		end = t.Fatalf
+	}
+	end("this test needs %s (apt-get install %s)", program, debianPackage)
+}
+
+// RequireTool calls [MissingTool] unless program is on the PATH.
+func RequireTool(t testing.TB, program, debianPackage string) {
+	t.Helper()
+	if _, err := exec.LookPath(program); err != nil {
+		MissingTool(t, program, debianPackage)
+	}
+}
