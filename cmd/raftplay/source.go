@@ -71,7 +71,7 @@ func find(name string, in io.Reader) (source, error) {
 	if shortLink.MatchString(name) {
 		return source{}, errors.New("this short link is kept by its server: open it in a browser, and copy the link that carries the run")
 	}
-	if session.MatchString(name) {
+	if sessionAddress.MatchString(name) {
 		return source{}, errors.New("this session is live on its server: open it in a browser, press Share, and copy the link that carries the run")
 	}
 	text, err := readFile(name)
@@ -95,10 +95,10 @@ func find(name string, in io.Reader) (source, error) {
 }
 
 var (
-	address   = regexp.MustCompile(`^\S*(?:#/r/|/embed(?:\?[^#\s]*)?#)(\S*?)(?:\?view=\w+)?$`)
-	shortLink = regexp.MustCompile(`^https?://\S*(?:/s/|#/k/|/embed(?:\?[^#\s]*)?#k/)\w+(?:\?view=\w+)?$`)
-	inGallery = regexp.MustCompile(`^https?://\S*#/scenario/([\w-]+)$`)
-	session   = regexp.MustCompile(`^https?://\S*#/s/\S+$`)
+	address        = regexp.MustCompile(`^\S*(?:#/r/|/embed(?:\?[^#\s]*)?#)(\S*?)(?:\?view=\w+)?$`)
+	shortLink      = regexp.MustCompile(`^https?://\S*(?:/s/|#/k/|/embed(?:\?[^#\s]*)?#k/)\w+(?:\?view=\w+)?$`)
+	inGallery      = regexp.MustCompile(`^https?://\S*#/scenario/([\w-]+)$`)
+	sessionAddress = regexp.MustCompile(`^https?://\S*#/s/\S+$`)
 )
 
 // payload returns what an address carries, if it is one that carries a run.

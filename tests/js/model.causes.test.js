@@ -228,7 +228,7 @@ test('every answer is closed: each event is there with its cause', async () => {
 
 /** A run of the library. @param {string} name */
 const library = async name =>
-  (await scenario(readFileSync(new URL(`../../scenarios/${name}.yaml`, import.meta.url), 'utf8'))).journal
+  (await scenario(readFileSync(new URL(`../../scenarios/lessons/${name}.yaml`, import.meta.url), 'utf8'))).journal
 
 test('the conclusion comes first: one sentence with the numbers and the rule', async () => {
   const run = await library('leader-crash')

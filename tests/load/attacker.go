@@ -11,8 +11,8 @@ import (
 // attacker is one visitor who does one thing as hard as possible.
 type attacker struct {
 	*visitor
-	class  session // of somebody else: only its view key is known
-	throng int     // connections of an attack by their number
+	class  liveSession // of somebody else: only its view key is known
+	throng int         // connections of an attack by their number
 
 	mu   sync.Mutex
 	done []tally
@@ -96,7 +96,7 @@ func (a *attacker) again(ctx context.Context, what string, do func() error) erro
 
 // playground starts a session with timers that run, and connects to it. What is to be
 // different from the default goes into config.
-func (a *attacker) playground(ctx context.Context, config map[string]any) (*session, *live, error) {
+func (a *attacker) playground(ctx context.Context, config map[string]any) (*liveSession, *live, error) {
 	s, err := a.start(ctx, running(config))
 	if err != nil {
 		return nil, nil, err
@@ -107,7 +107,7 @@ func (a *attacker) playground(ctx context.Context, config map[string]any) (*sess
 
 // grown returns a session whose run has at least so many events, or as many as the
 // server allows. Until there is one, it tries.
-func (a *attacker) grown(ctx context.Context, events int) *session {
+func (a *attacker) grown(ctx context.Context, events int) *liveSession {
 	for ctx.Err() == nil {
 		s, l, err := a.playground(ctx, nil)
 		if a.tried(ctx, "sessions", err) != nil {
@@ -120,5 +120,5 @@ func (a *attacker) grown(ctx context.Context, events int) *session {
 		}
 		return s
 	}
-	return &session{}
+	return &liveSession{}
 }

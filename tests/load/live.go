@@ -61,7 +61,7 @@ func lost(err error) bool {
 
 // connect opens a connection, as somebody who has so many events of the first branch
 // already. It ends with ctx.
-func (v *visitor) connect(ctx context.Context, s *session, key string, have int) (*live, error) {
+func (v *visitor) connect(ctx context.Context, s *liveSession, key string, have int) (*live, error) {
 	for {
 		l, err := v.dial(ctx, s.path("/live"))
 		if err != nil {

@@ -43,7 +43,7 @@ func (a *account) complain(format string, args ...any) {
 type page struct {
 	*visitor
 	*account
-	session *session
+	session *liveSession
 	key     string
 	live    *live
 	events  []uint64     // sums of all that it was shown, as they came

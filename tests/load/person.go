@@ -18,13 +18,13 @@ type person struct {
 	chance *rand.Rand
 	files  []string // of the page
 
-	own        *session // the playground
-	earlier    *session // the first playground that was left
+	own        *liveSession // the playground
+	earlier    *liveSession // the first playground that was left
 	ownLive    *live
 	lessonLive *live
-	class      *session // somebody's, to look at
-	stays      bool     // in the one playground, without lessons
-	gone       bool     // the connections are, since something went wrong
+	class      *liveSession // somebody's, to look at
+	stays      bool         // in the one playground, without lessons
+	gone       bool         // the connections are, since something went wrong
 }
 
 // deed is a thing that people do, and how often among a hundred.

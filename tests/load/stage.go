@@ -12,7 +12,7 @@ import (
 
 // stage is a session in which one acts and others watch.
 type stage struct {
-	*session
+	*liveSession
 	actor  *live
 	length int
 	done   chan frame // answers to the actor
@@ -24,7 +24,7 @@ type stage struct {
 
 func newStage(ctx context.Context, v *visitor) (*stage, error) {
 	s, err := v.start(ctx, running(nil))
-	return &stage{session: s, done: make(chan frame, 1), failed: make(chan error, 1)}, err
+	return &stage{liveSession: s, done: make(chan frame, 1), failed: make(chan error, 1)}, err
 }
 
 // join connects one who acts or watches, and notes from then on when events arrive.
@@ -33,7 +33,7 @@ func (s *stage) join(ctx context.Context, v *visitor, acts bool, arrived *figure
 	if acts {
 		key = s.Key
 	}
-	l, err := v.connect(ctx, s.session, key, 0)
+	l, err := v.connect(ctx, s.liveSession, key, 0)
 	if err != nil {
 		return err
 	}

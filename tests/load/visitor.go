@@ -140,13 +140,13 @@ func (v *visitor) get(ctx context.Context, path string) error {
 }
 
 // session is a live session, with its keys.
-type session struct {
+type liveSession struct {
 	ID      string `json:"session"`
 	Key     string `json:"key"`
 	ViewKey string `json:"viewKey"`
 }
 
-func (s *session) path(of string) string { return "/api/sessions/" + s.ID + of }
+func (s *liveSession) path(of string) string { return "/api/sessions/" + s.ID + of }
 
 // running is what a session begins from whose timers run; what else is to be different from the default goes into config.
 func running(config map[string]any) map[string]any {
@@ -156,7 +156,7 @@ func running(config map[string]any) map[string]any {
 }
 
 // start starts a session from what POST /api/sessions takes.
-func (v *visitor) start(ctx context.Context, from map[string]any) (*session, error) {
-	s := &session{}
+func (v *visitor) start(ctx context.Context, from map[string]any) (*liveSession, error) {
+	s := &liveSession{}
 	return s, v.ask(ctx, http.MethodPost, "/api/sessions", "", from, s)
 }

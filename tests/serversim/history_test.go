@@ -43,7 +43,7 @@ type branch struct {
 }
 
 // session is what a session is to those who ask.
-type session struct {
+type sessionRecord struct {
 	gone     bool
 	branches []branch
 }
@@ -69,19 +69,19 @@ func (h *history) note(who int, asked request, began int64, answer told) {
 const eventsOfAct = 3
 
 // after returns the session after a request, and what its sender is told, if it is done.
-func (s session) after(r request) (session, told, bool) {
+func (s sessionRecord) after(r request) (sessionRecord, told, bool) {
 	if s.gone {
 		return s, told{gone: true}, r.Do == "look" || r.Do == "delete"
 	}
 	if r.Branch > len(s.branches) {
 		return s, told{}, false
 	}
-	next := session{branches: slices.Clone(s.branches)}
+	next := sessionRecord{branches: slices.Clone(s.branches)}
 	switch r.Do {
 	case "look":
 		return s, told{branches: s.branches}, true
 	case "delete":
-		return session{gone: true}, told{}, true
+		return sessionRecord{gone: true}, told{}, true
 	case "name":
 		next.branches[r.Branch-1].name = r.Name
 		return next, told{branch: r.Branch, length: next.branches[r.Branch-1].length}, true
@@ -101,9 +101,9 @@ func (s session) after(r request) (session, told, bool) {
 
 // model says which histories one order explains.
 var model = (&porcupine.NondeterministicModel{
-	Init: func() []any { return []any{session{branches: []branch{{length: 3, name: "main"}}}} },
+	Init: func() []any { return []any{sessionRecord{branches: []branch{{length: 3, name: "main"}}}} },
 	Step: func(state, input, output any) []any {
-		s, answer := state.(session), output.(told)
+		s, answer := state.(sessionRecord), output.(told)
 		next, want, possible := s.after(input.(request))
 		switch {
 		case answer.refused:
@@ -122,7 +122,7 @@ var model = (&porcupine.NondeterministicModel{
 		return nil
 	},
 	Equal: func(a, b any) bool {
-		return a.(session).gone == b.(session).gone && slices.Equal(a.(session).branches, b.(session).branches)
+		return a.(sessionRecord).gone == b.(sessionRecord).gone && slices.Equal(a.(sessionRecord).branches, b.(sessionRecord).branches)
 	},
 }).ToModel()
 
