@@ -1,4 +1,4 @@
-# A small image: one static program, no shell, no other files.
+# Builds a minimal image that contains only the static raftplay binary.
 #   docker build -t raftplay .
 #   docker run --rm -p 127.0.0.1:8080:8080 --read-only -v raftplay-data:/data raftplay
 FROM golang:1.26 AS build
@@ -10,7 +10,7 @@ RUN mkdir /out/data
 
 FROM scratch
 COPY --from=build /out/raftplay /raftplay
-# The data file is all that the program writes.
+# The server writes only to /data.
 COPY --from=build --chown=65532:65532 --chmod=0700 /out/data /data
 VOLUME /data
 USER 65532:65532

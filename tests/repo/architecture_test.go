@@ -1,5 +1,4 @@
-// Package raftplay holds no code, only what is true of the repository as a whole.
-package raftplay
+package repo
 
 import (
 	"go/ast"
@@ -12,9 +11,8 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
-// rooms are the packages, and how far from the protocol each stands: a package
-// imports only those with a lower number.
-var rooms = map[string]int{
+// layers assigns each package a layer. A package may import only packages in lower layers.
+var layers = map[string]int{
 	"raft":             0,
 	"raft/trace":       1,
 	"raft/engine":      2,
@@ -42,10 +40,9 @@ var rooms = map[string]int{
 
 const module = "raftplay/"
 
-// load returns the packages that have code other than tests, by their rooms. What they
-// import from elsewhere is known as the compiler left it, without its code: to read that
-// takes ten times as long.
-var load = sync.OnceValues(func() (map[string]*packages.Package, error) {
+// loadPackages returns the module's non-test packages, keyed by directory. It reads dependencies
+// from compiler export data, which is ten times faster than parsing them.
+var loadPackages = sync.OnceValues(func() (map[string]*packages.Package, error) {
 	all, err := packages.Load(&packages.Config{Mode: packages.NeedName | packages.NeedFiles | packages.NeedImports |
 		packages.NeedTypes | packages.NeedTypesInfo | packages.NeedSyntax}, "./...")
 	if err != nil {
@@ -63,67 +60,63 @@ var load = sync.OnceValues(func() (map[string]*packages.Package, error) {
 	return loaded, nil
 })
 
-// Imports run one way, from the rooms that stand high to those below.
-func TestImportsRunOneWay(t *testing.T) {
-	loaded, err := load()
+func TestPackagesImportOnlyLowerLayers(t *testing.T) {
+	loaded, err := loadPackages()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for room, p := range loaded {
-		own, known := rooms[room]
+	for dir, p := range loaded {
+		layer, known := layers[dir]
 		if !known {
-			t.Errorf("%s has no place in the order of the rooms: give it one", room)
+			t.Errorf("%s has no layer: add it to the layers table", dir)
 		}
 		for path := range p.Imports {
 			other, ours := strings.CutPrefix(path, module)
-			if ours && rooms[other] >= own {
-				t.Errorf("%s imports %s, which does not stand below it", room, other)
+			if ours && layers[other] >= layer {
+				t.Errorf("%s imports %s, which is not in a lower layer", dir, other)
 			}
 		}
 	}
 	if loaded["raft/sim"] == nil {
-		t.Fatal("the simulation is missing: the wrong packages were looked at")
+		t.Fatal("raft/sim was not loaded, so the test checked the wrong packages")
 	}
 }
 
-// impure are packages whose use would make a run depend on more than its
-// configuration and its actions, or reach out of it. What begins with one of
-// them and a slash is impure too.
-var impure = []string{"time", "math/rand", "crypto/rand", "os", "io", "net", "sync", "context", "bufio", "log", "runtime", "syscall", "unsafe"}
+// impurePackages provide clocks, randomness, I/O or concurrency, any of which would make a run
+// nondeterministic. Their subpackages are impure too.
+var impurePackages = []string{"time", "math/rand", "crypto/rand", "os", "io", "net", "sync", "context", "bufio", "log", "runtime", "syscall", "unsafe"}
 
-// searches is the one package of the core that does several things at once: what it answers does not
-// depend on how many, and its tests hold that.
-const searches = module + "raft/explore"
+// modelChecker is the only core package that uses goroutines. Its own tests check that results do
+// not depend on the number of workers.
+const modelChecker = module + "raft/explore"
 
-// besides is what it needs for that.
-var besides = []string{"sync", "sync/atomic", "context", "runtime"}
+// modelCheckerImports are the impure packages that the model checker may import.
+var modelCheckerImports = []string{"sync", "sync/atomic", "context", "runtime"}
 
-// core returns the packages under raft.
-func core(t *testing.T) []*packages.Package {
+// corePackages returns raft and the packages below it.
+func corePackages(t *testing.T) []*packages.Package {
 	t.Helper()
-	loaded, err := load()
+	loaded, err := loadPackages()
 	if err != nil {
 		t.Fatal(err)
 	}
 	var found []*packages.Package
-	for room, p := range loaded {
-		if strings.HasPrefix(room+"/", "raft/") {
+	for dir, p := range loaded {
+		if strings.HasPrefix(dir+"/", "raft/") {
 			found = append(found, p)
 		}
 	}
 	if len(found) < 5 {
-		t.Fatalf("the core has %d packages: the wrong ones were looked at", len(found))
+		t.Fatalf("only %d core packages were loaded, so the test checked the wrong packages", len(found))
 	}
 	return found
 }
 
-// The core has no clock, no chance of its own, no input and output, and nothing
-// that runs beside it.
-func TestCoreImportsNothingImpure(t *testing.T) {
-	for _, p := range core(t) {
+func TestCoreImportsNoImpurePackages(t *testing.T) {
+	for _, p := range corePackages(t) {
 		for path := range p.Imports {
-			for _, bad := range impure {
-				if (path == bad || strings.HasPrefix(path, bad+"/")) && !(p.PkgPath == searches && slices.Contains(besides, path)) {
+			for _, bad := range impurePackages {
+				if (path == bad || strings.HasPrefix(path, bad+"/")) && !(p.PkgPath == modelChecker && slices.Contains(modelCheckerImports, path)) {
 					t.Errorf("%s imports %s", p.PkgPath, path)
 				}
 			}
@@ -131,28 +124,27 @@ func TestCoreImportsNothingImpure(t *testing.T) {
 	}
 }
 
-// The core does everything in one order: it starts no goroutine, selects from no
-// channels, and ranges over no map.
-func TestCoreHasOneOrder(t *testing.T) {
-	for _, p := range core(t) {
-		if p.PkgPath == searches {
+// The core must be deterministic, so it may not use goroutines, channels or map iteration.
+func TestCoreHasNoConcurrencyOrMapIteration(t *testing.T) {
+	for _, p := range corePackages(t) {
+		if p.PkgPath == modelChecker {
 			continue
 		}
-		complain := func(n ast.Node, what string) {
-			t.Errorf("%s: %s", p.Fset.Position(n.Pos()), what)
+		report := func(n ast.Node, problem string) {
+			t.Errorf("%s: %s", p.Fset.Position(n.Pos()), problem)
 		}
 		for _, file := range p.Syntax {
 			ast.Inspect(file, func(n ast.Node) bool {
 				switch n := n.(type) {
 				case *ast.GoStmt:
-					complain(n, "starts a goroutine")
+					report(n, "starts a goroutine")
 				case *ast.SelectStmt:
-					complain(n, "selects from channels in any order")
+					report(n, "uses select")
 				case *ast.ChanType:
-					complain(n, "uses a channel")
+					report(n, "uses a channel")
 				case *ast.RangeStmt:
 					if _, isMap := p.TypesInfo.TypeOf(n.X).Underlying().(*types.Map); isMap {
-						complain(n, "ranges over a map in any order")
+						report(n, "ranges over a map, whose order is random")
 					}
 				}
 				return true
@@ -161,34 +153,33 @@ func TestCoreHasOneOrder(t *testing.T) {
 	}
 }
 
-// Nothing but the engine knows how this repository's own servers are made: another
-// implementation can take their place.
-func TestOnlyTheEngineKnowsOurServers(t *testing.T) {
-	loaded, err := load()
+// Only raft/engine may use Raftplay's node type directly, so that another Raft implementation can
+// replace it.
+func TestOnlyPackageEngineUsesRaftNode(t *testing.T) {
+	loaded, err := loadPackages()
 	if err != nil {
 		t.Fatal(err)
 	}
-	own := []string{"Node", "State", "Log", "New", "Options"}
+	nodeTypes := []string{"Node", "State", "Log", "New", "Options"}
 	seen := 0
-	for room, p := range loaded {
+	for dir, p := range loaded {
 		for name, used := range p.TypesInfo.Uses {
-			if used.Pkg() == nil || used.Pkg().Path() != module+"raft" || !slices.Contains(own, used.Name()) || used.Parent() != used.Pkg().Scope() {
+			if used.Pkg() == nil || used.Pkg().Path() != module+"raft" || !slices.Contains(nodeTypes, used.Name()) || used.Parent() != used.Pkg().Scope() {
 				continue
 			}
-			switch seen++; room {
+			switch seen++; dir {
 			case "raft", "raft/engine":
 			default:
-				t.Errorf("%s: uses raft.%s, which is for raft/engine alone", p.Fset.Position(name.Pos()), used.Name())
+				t.Errorf("%s: uses raft.%s, which only raft/engine may use", p.Fset.Position(name.Pos()), used.Name())
 			}
 		}
 	}
 	if seen < 10 {
-		t.Fatalf("only %d uses were seen: the wrong ones were looked at", seen)
+		t.Fatalf("only %d uses were found, so the test checked the wrong packages", seen)
 	}
 }
 
-// What only tests, benchmarks and checks use is not in the program.
-func TestProgramHasNoTestDependencies(t *testing.T) {
+func TestBinaryHasNoTestDependencies(t *testing.T) {
 	program, err := packages.Load(&packages.Config{Mode: packages.NeedName | packages.NeedImports | packages.NeedDeps}, "./cmd/raftplay")
 	if err != nil {
 		t.Fatal(err)
@@ -196,12 +187,12 @@ func TestProgramHasNoTestDependencies(t *testing.T) {
 	found := map[string]bool{}
 	packages.Visit(program, nil, func(p *packages.Package) { found[p.PkgPath] = true })
 	if !found["raftplay/raft"] {
-		t.Fatal("the program does not contain the engine: the wrong packages were looked at")
+		t.Fatal("the binary does not depend on package raft, so the test checked the wrong packages")
 	}
 	for path := range found {
 		for _, bad := range []string{"go.etcd.io", "honnef.co", "golang.org/x/tools", "testing"} {
 			if path == bad || strings.HasPrefix(path, bad+"/") {
-				t.Errorf("the program contains %s", path)
+				t.Errorf("the binary depends on %s", path)
 			}
 		}
 	}

@@ -1,4 +1,4 @@
-package raftplay
+package repo
 
 import (
 	"io/fs"
@@ -12,11 +12,11 @@ import (
 var (
 	mdLink    = regexp.MustCompile(`\]\(([^)\s]+)\)`)
 	mdHeading = regexp.MustCompile(`(?m)^#+ (.*)$`)
-	mdBlock   = regexp.MustCompile("(?s)```.*?```|`[^`\n]*`")
+	mdCode    = regexp.MustCompile("(?s)```.*?```|`[^`\n]*`")
 )
 
-// anchor returns the name by which a link finds a heading.
-func anchor(heading string) string {
+// headingAnchor returns the URL fragment that GitHub generates for a Markdown heading.
+func headingAnchor(heading string) string {
 	var b strings.Builder
 	for _, c := range strings.ToLower(heading) {
 		switch {
@@ -29,8 +29,8 @@ func anchor(heading string) string {
 	return b.String()
 }
 
-// Every link of a document leads to a file that is there, and to a heading that it has.
-func TestLinksOfTheDocumentsLeadSomewhere(t *testing.T) {
+// Every relative link in a Markdown file must point to an existing file and heading.
+func TestMarkdownLinksResolve(t *testing.T) {
 	links := 0
 	err := filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
 		switch {
@@ -45,7 +45,7 @@ func TestLinksOfTheDocumentsLeadSomewhere(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		for _, found := range mdLink.FindAllStringSubmatch(mdBlock.ReplaceAllString(string(text), ""), -1) {
+		for _, found := range mdLink.FindAllStringSubmatch(mdCode.ReplaceAllString(string(text), ""), -1) {
 			if strings.Contains(found[1], "://") {
 				continue
 			}
@@ -55,12 +55,12 @@ func TestLinksOfTheDocumentsLeadSomewhere(t *testing.T) {
 			if file != "" {
 				to = filepath.Join(filepath.Dir(path), file)
 			}
-			there, err := os.ReadFile(to)
-			if info, lost := os.Stat(to); lost != nil || err != nil && !info.IsDir() {
-				t.Errorf("%s: %s leads nowhere", path, found[1])
+			target, err := os.ReadFile(to)
+			if info, statErr := os.Stat(to); statErr != nil || err != nil && !info.IsDir() {
+				t.Errorf("%s: broken link %s", path, found[1])
 				continue
 			}
-			if heading != "" && !hasHeading(string(there), heading) {
+			if heading != "" && !hasHeading(string(target), heading) {
 				t.Errorf("%s: %s has no heading #%s", path, to, heading)
 			}
 		}
@@ -70,28 +70,68 @@ func TestLinksOfTheDocumentsLeadSomewhere(t *testing.T) {
 		t.Fatal(err)
 	}
 	if links < 30 {
-		t.Errorf("only %d links were followed", links)
+		t.Errorf("only %d links were checked", links)
 	}
 }
 
 func hasHeading(text, wanted string) bool {
 	for _, heading := range mdHeading.FindAllStringSubmatch(text, -1) {
-		if anchor(heading[1]) == wanted {
+		if headingAnchor(heading[1]) == wanted {
 			return true
 		}
 	}
 	return false
 }
 
-// Whoever looks for something finds its package in the README.
-func TestREADMETellsWhatEachPackageIsFor(t *testing.T) {
-	readme, err := os.ReadFile("README.md")
+func TestArchitectureDocListsEveryPackage(t *testing.T) {
+	doc, err := os.ReadFile("docs/architecture.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for room := range rooms {
-		if !strings.HasSuffix(room, "test") && !strings.HasPrefix(room, "tests/") && !strings.Contains(string(readme), "`"+room+"`") {
-			t.Errorf("README.md does not tell what %s is for", room)
+	for dir := range layers {
+		if !strings.HasSuffix(dir, "test") && !strings.HasPrefix(dir, "tests/") && !strings.Contains(string(doc), "`"+dir+"`") {
+			t.Errorf("docs/architecture.md does not describe package %s", dir)
 		}
 	}
+}
+
+// walkthroughStep matches a numbered step in docs/architecture.md, which links to a file and lists
+// functions in that file.
+var walkthroughStep = regexp.MustCompile("(?m)^(\\d+)\\. \\[([^\\]]+)\\]\\(\\.\\./([^)]+)\\) (`[^`]+`(?:, `[^`]+`)*):")
+
+func TestWalkthroughNamesExistingFunctions(t *testing.T) {
+	text, err := os.ReadFile("docs/architecture.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	steps := walkthroughStep.FindAllStringSubmatch(string(text), -1)
+	if numbered := regexp.MustCompile(`(?m)^\d+\. `).FindAllString(string(text), -1); len(steps) != len(numbered) || len(steps) < 20 {
+		t.Fatalf("only %d of the %d numbered steps name a file and its functions", len(steps), len(numbered))
+	}
+	for _, h := range steps {
+		number, name, file, functions := h[1], h[2], h[3], h[4]
+		if name != file {
+			t.Errorf("step %s shows the path %s but links to %s", number, name, file)
+		}
+		code, err := os.ReadFile(file)
+		if err != nil {
+			t.Errorf("step %s: %v", number, err)
+			continue
+		}
+		for _, f := range strings.Split(functions, ", ") {
+			if f = strings.Trim(f, "`"); !declaresFunction(file, string(code), f) {
+				t.Errorf("step %s: %s does not declare %s", number, file, f)
+			}
+		}
+	}
+}
+
+// declaresFunction reports whether code, the contents of a Go or JavaScript file, declares a
+// function or method called name.
+func declaresFunction(file, code, name string) bool {
+	declaration := `(?m)^func (\([^)]*\) )?` + name + `[\[(]`
+	if strings.HasSuffix(file, ".js") {
+		declaration = `(?m)^(export )?(async )?function ` + name + `\(|^  (async |get |set )?` + name + `\(.*\) \{$`
+	}
+	return regexp.MustCompile(declaration).MatchString(code)
 }

@@ -1,4 +1,4 @@
-package raftplay
+package repo
 
 import (
 	"go/types"
@@ -10,49 +10,48 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
-// forTests are names that only tests, benchmarks and programs of the tests use, or
-// libraries by interfaces that they keep to themselves, each with its reason. Packages whose names end in test are for tests. Everything
-// else the program uses: what nothing uses, in ./check deadcode finds.
-var forTests = map[string]string{
-	"raft/sim.New":             "clusters without a journal, for searches and benchmarks",
-	"raft/trace.NotesOf":       "tests make events",
-	"raft.ProfileNamed":        "tests and benchmarks take a profile by its name",
-	"raft/sim.Cluster.Now":     "tests of the clock",
-	"raft/sim.Cluster.Observe": "tests look at servers",
-	"raft/engine.Replaying":    "implementations that cannot be copied: one in the tests of sim",
-	"scenarios.Player.Results": "tests of expectations",
-	"web.pacedWriter.Unwrap":   "net/http asks writers for what they wrap",
-	"web.guest.CloseWrite":     "net/http asks connections for it",
+// allowedUnused lists declarations that the program never calls directly, each with the reason that
+// it exists. Only tests or unexported library interfaces use them. The deadcode linter in ./check
+// finds code that not even tests use.
+var allowedUnused = map[string]string{
+	"raft/sim.New":             "benchmarks use clusters without a journal",
+	"raft/trace.NotesOf":       "tests construct events",
+	"raft.ProfileNamed":        "tests and benchmarks look up profiles by name",
+	"raft/sim.Cluster.Now":     "tests read the simulated clock",
+	"raft/sim.Cluster.Observe": "tests inspect nodes",
+	"raft/engine.Replaying":    "it wraps implementations that cannot be cloned, such as the one in the tests of sim",
+	"scenarios.Player.Results": "tests inspect the results of expectations",
+	"web.pacedWriter.Unwrap":   "net/http calls it to reach the underlying writer",
+	"web.guest.CloseWrite":     "net/http calls it to half-close a connection",
 }
 
-// declared returns the functions, methods, types, constants and variables of a
-// package, by their names.
-func declared(p *packages.Package) map[string]types.Object {
+// declarations returns the package-level objects and methods of p, keyed by qualified name.
+func declarations(p *packages.Package) map[string]types.Object {
 	found := map[string]types.Object{}
-	room := strings.TrimPrefix(p.PkgPath, module)
+	dir := strings.TrimPrefix(p.PkgPath, module)
 	for _, name := range p.Types.Scope().Names() {
 		o := p.Types.Scope().Lookup(name)
 		if name != "main" && name != "_" {
-			found[room+"."+name] = o
+			found[dir+"."+name] = o
 		}
 		named, isType := o.Type().(*types.Named)
 		if _, defines := o.(*types.TypeName); !defines || !isType {
 			continue
 		}
 		for m := range named.Methods() {
-			found[room+"."+name+"."+m.Name()] = m
+			found[dir+"."+name+"."+m.Name()] = m
 		}
 	}
 	return found
 }
 
-// interfaces returns all interfaces of the program and of what it imports itself, by the
-// names of their methods.
-func interfaces(loaded map[string]*packages.Package) map[string][]*types.Interface {
+// interfacesByMethod indexes the interfaces of the loaded packages and their direct imports by
+// method name.
+func interfacesByMethod(loaded map[string]*packages.Package) map[string][]*types.Interface {
 	found := map[string][]*types.Interface{}
 	packages.Visit(slices.Collect(maps.Values(loaded)), nil, func(p *packages.Package) {
 		if p.Types == nil {
-			return // nothing of ours imports it
+			return // The module does not import this package directly.
 		}
 		for _, name := range p.Types.Scope().Names() {
 			if _, defines := p.Types.Scope().Lookup(name).(*types.TypeName); !defines {
@@ -69,9 +68,8 @@ func interfaces(loaded map[string]*packages.Package) map[string][]*types.Interfa
 	return found
 }
 
-// Whatever is declared is used outside of tests, or has its reason.
-func TestNothingIsThereForTestsAlone(t *testing.T) {
-	loaded, err := load()
+func TestNoDeclarationIsUsedOnlyByTests(t *testing.T) {
+	loaded, err := loadPackages()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -84,48 +82,47 @@ func TestNothingIsThereForTestsAlone(t *testing.T) {
 			used[o] = true
 		}
 	}
-	known, having := interfaces(loaded), carriers(loaded)
+	known, receivers := interfacesByMethod(loaded), receiversByMethod(loaded)
 	listed := map[string]bool{}
 	for _, p := range loaded {
 		if strings.HasSuffix(p.Name, "test") {
 			continue
 		}
-		for name, o := range declared(p) {
-			if used[o] || fitsAny(having[o], known[o.Name()]) {
+		for name, o := range declarations(p) {
+			if used[o] || implementsAny(receivers[o], known[o.Name()]) {
 				continue
 			}
-			if listed[name] = true; forTests[name] == "" {
-				t.Errorf("%s: %s is used nowhere outside of tests: remove it, or give a reason", p.Fset.Position(o.Pos()), name)
+			if listed[name] = true; allowedUnused[name] == "" {
+				t.Errorf("%s: only tests use %s: remove it, or add it to allowedUnused", p.Fset.Position(o.Pos()), name)
 			}
 		}
 	}
-	for name := range forTests {
+	for name := range allowedUnused {
 		if !listed[name] {
-			t.Errorf("%s is used, or is gone: take it off the list", name)
+			t.Errorf("%s is now used or no longer exists: remove it from allowedUnused", name)
 		}
 	}
 }
 
-// carriers returns the types that have a method, their own or one of what they
-// embed.
-func carriers(loaded map[string]*packages.Package) map[types.Object][]types.Type {
+// receiversByMethod maps each method to the types that have it, directly or through embedding.
+func receiversByMethod(loaded map[string]*packages.Package) map[types.Object][]types.Type {
 	found := map[types.Object][]types.Type{}
 	for _, p := range loaded {
 		for _, name := range p.Types.Scope().Names() {
 			if _, defines := p.Types.Scope().Lookup(name).(*types.TypeName); !defines {
 				continue
 			}
-			carrier := types.NewPointer(p.Types.Scope().Lookup(name).Type())
-			for m := range types.NewMethodSet(carrier).Methods() {
-				found[m.Obj()] = append(found[m.Obj()], carrier)
+			receiver := types.NewPointer(p.Types.Scope().Lookup(name).Type())
+			for m := range types.NewMethodSet(receiver).Methods() {
+				found[m.Obj()] = append(found[m.Obj()], receiver)
 			}
 		}
 	}
 	return found
 }
 
-// fitsAny reports whether one of the types has all methods of one of the interfaces.
-func fitsAny(all []types.Type, interfaces []*types.Interface) bool {
+// implementsAny reports whether any type in all implements any of the interfaces.
+func implementsAny(all []types.Type, interfaces []*types.Interface) bool {
 	return slices.ContainsFunc(all, func(t types.Type) bool {
 		return slices.ContainsFunc(interfaces, func(i *types.Interface) bool { return types.Implements(t, i) })
 	})
