@@ -1,34 +1,34 @@
 # yaml-language-server: $schema=../schema.json
-title: Acknowledged, and not on disk
-about: |
-  Figure 2 wants persistent state on stable storage *before* a server replies. Disks are slow, and it is tempting
-  to reply first. Then a crash loses what was counted.
-tags: [bug, disks, crash]
+title: Acknowledging entries before fsync
+description: |
+  Figure 2 requires a node to write its persistent state to stable storage *before* it replies. Disks are slow, so
+  it is tempting to reply first. That gives up durability: a crash can lose an entry that the leader has already
+  counted.
+tags: [bug, durability, crash]
 profile: paper
 rules: {acksAfterFlush: false}
-disk: steps
+disk: buffered
 sections:
-  - title: x is 1
-    prose: |
-      The leader writes the entry to its disk, and sends it. N-2 replies at once, while its own write still waits.
-      Two of three, thinks N-1: committed.
-    uses: [log replication, slow disks]
+  - title: An early acknowledgment commits the entry
+    text: |
+      The leader writes the entry to its disk and sends it. N-2 acknowledges immediately, while its own write is
+      still pending. N-1 counts two of three and commits.
+    uses: [log replication, disk latency]
     steps:
       - timeout: N-1
       - drain
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - flush: N-1
       - drop: {from: N-1, to: N-3}
       - deliver: {from: N-1, to: N-2}
       - drain: {nodes: [N-1]}
       - expect:
-          answers: result x = 1
-          writes: {N-2: 1}
+          responses: result x = 1
+          pendingWrites: {N-2: 1}
   - title: N-2 crashes
-    prose: |
-      What waited for its disk is gone. N-1 is cut off, and nobody else has ever seen the entry. N-3 is elected
-      without it.
-    tests: [replies after the flush]
+    text: |
+      N-2 loses its pending write. N-1 is cut off, and no other node has the entry, so N-3 is elected without it.
+    tests: [replies wait for fsync]
     steps:
       - crash: N-2
       - restart: N-2

@@ -1,15 +1,16 @@
 # yaml-language-server: $schema=../schema.json
-title: Applied too soon
-about: |
-  Only committed entries are final. A server that applies an entry as soon as it has it may have to take back
-  what its state machine has already done, and its clients have already seen (§5.3).
-tags: [bug, log]
+title: Applying uncommitted entries
+description: |
+  Only committed entries are final. If a node applies an entry as soon as it receives it, the entry may later be
+  overwritten, after it has already changed the state machine and been seen by clients (§5.3).
+tags: [bug, replication]
 profile: paper
 rules: {appliesCommittedOnly: false}
 sections:
-  - title: Applied before anyone else has it
-    prose: |
-      N-1 is elected, appends its first entry and applies it. Then it is cut off, and the entry gets nowhere.
+  - title: The leader applies an unreplicated entry
+    text: |
+      N-1 is elected, appends its first entry and applies it. It is then cut off, so the entry reaches no other
+      node.
     uses: [leader election, network partition]
     tests: [only committed entries are applied]
     steps:
@@ -17,9 +18,10 @@ sections:
       - drain: {until: elected}
       - isolate: N-1
       - expect: {violations: none}
-  - title: Another entry in its place
-    prose: |
-      N-2 and N-3 elect N-2, which applies an entry 1 of its own. Two state machines have taken different first steps.
+  - title: A different entry at the same index
+    text: |
+      N-2 is elected with N-3's vote and applies its own entry 1. Two state machines have now applied different
+      entries at the same index.
     steps:
       - timeout: N-2
       - drain: {until: elected}

@@ -1,25 +1,26 @@
 # yaml-language-server: $schema=../schema.json
-title: Committed alone
-about: |
-  An entry is committed once a majority stores it (§5.3): then every later majority has a server that knows it.
-  This leader commits what only it has.
-tags: [bug, log]
+title: Committing without a majority
+description: |
+  An entry is committed once a majority stores it (§5.3), because every later quorum then includes a node that has
+  it. This leader commits entries that only it has.
+tags: [bug, replication]
 profile: paper
 rules: {commitNeedsMajority: false}
 sections:
-  - title: Too early
-    prose: |
-      N-1 is elected and appends the first entry of its term. No follower has stored it yet, and N-1 applies it.
+  - title: The leader commits alone
+    text: |
+      N-1 is elected and appends the first entry of its term. It commits and applies the entry before any follower
+      has stored it.
     uses: [leader election]
     tests: [commit rule]
     steps:
       - timeout: N-1
       - drain: {until: elected}
       - expect: {violations: none, commit: {N-1: 1}}
-  - title: Too late
-    prose: |
-      N-1 crashes. N-2 and N-3 have never heard of the entry and elect N-2. The new leader lacks it, and applies another entry in
-      its place at once.
+  - title: The next leader lacks the entry
+    text: |
+      N-1 crashes. N-2 and N-3 never received the entry, and they elect N-2. The new leader immediately applies a
+      different entry at the same index.
     steps:
       - crash: N-1
       - timeout: N-2

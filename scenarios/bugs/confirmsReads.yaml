@@ -1,36 +1,37 @@
 # yaml-language-server: $schema=../schema.json
-title: A leader that only thinks that it leads
-about: |
-  A read changes nothing, so it needs no entry in the log. But a leader that was cut off does not know whether
-  another one has been elected since. Before it answers, it has to ask a majority (§8, diss. §6.4). d-engine#381
-  and consul#54 are about that.
+title: Serving reads without confirming leadership
+description: |
+  A read changes nothing, so it needs no log entry. But a partitioned leader cannot know whether it has been
+  replaced. To avoid a stale read, it must confirm its leadership with a majority before responding (ReadIndex; §8,
+  dissertation §6.4). See d-engine#381 and consul#54 for real cases.
 tags: [bug, reads, partition]
 profile: paper
-rules: {confirmsReads: false, readsWithoutLog: true}
+rules: {confirmsReads: false, readIndex: true}
 sections:
-  - title: x is 1
-    prose: |
-      N-1 leads, and answers a read without any message: nobody else leads, so this time the answer is right.
-    uses: [leader election, reads without the log]
+  - title: A correct read
+    text: |
+      N-1 serves a read without contacting its followers. There is no other leader, so this time the result is
+      correct.
+    uses: [leader election, ReadIndex]
     steps:
       - timeout: N-1
       - drain
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - drain
-      - ask: {node: N-1, command: get x}
-      - expect: {answers: [result x = 1, result x = 1]}
-  - title: x is 2, and 1
-    prose: |
-      N-1 is cut off and hears of nothing. N-2 is elected, and x becomes 2. Who now asks N-1 gets an old value,
-      although somebody else was told the new one before.
-    tests: [a leader confirms that it leads before it answers a read]
+      - request: {node: N-1, command: get x}
+      - expect: {responses: [result x = 1, result x = 1]}
+  - title: A stale read
+    text: |
+      N-1 is cut off. N-2 is elected, and x becomes 2. A client that now reads from N-1 gets the old value, even
+      though the new one has already been acknowledged.
+    tests: [leadership is confirmed before a read]
     steps:
       - isolate: N-1
       - timeout: N-2
       - drain
-      - ask: {node: N-2, command: set x 2}
+      - request: {node: N-2, command: set x 2}
       - drain
-      - ask: {node: N-1, command: get x}
+      - request: {node: N-1, command: get x}
       - expect:
-          answers: [result x = 2, result x = 1]
+          responses: [result x = 2, result x = 1]
           violations: [Linearizable]

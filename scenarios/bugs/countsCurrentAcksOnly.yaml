@@ -1,28 +1,29 @@
 # yaml-language-server: $schema=../schema.json
-title: An acknowledgement from a former life
-about: |
-  A server can lead, lose its office and lead again. An acknowledgement of its first term may arrive in its
-  second one. It speaks of a log that no longer is, and must not be counted.
-tags: [bug, log]
+title: Counting acknowledgments from an earlier term
+description: |
+  A node can be leader, step down and be elected again. An acknowledgment from its earlier term may arrive during
+  the later one. That reply may refer to entries that have since been overwritten, so it must not be counted.
+tags: [bug, replication]
 profile: paper
 nodes: 5
 rules: {countsCurrentAcksOnly: false}
 sections:
-  - title: An acknowledgement is late
-    prose: |
-      N-1 leads term 1 and sends entries 1 and 2 to N-5 alone. N-5 acknowledges entry 2, and the answer is slow.
+  - title: An acknowledgment is delayed
+    text: |
+      N-1 is the leader of term 1, and its entries 1 and 2 reach only N-5. N-5 acknowledges entry 2, but the reply
+      is delayed.
     uses: [leader election, log replication]
     steps:
       - timeout: N-1
       - drain: {until: elected}
       - deliver: {from: N-1, to: N-5, type: AppendEntries}
       - deliver: {from: N-5, to: N-1, type: AppendEntriesReply}
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - deliver: {from: N-1, to: N-5, type: AppendEntries}
       - expect: {violations: none}
-  - title: Another leader in between
-    prose: |
-      N-2 leads term 2. N-1 hears from it and replaces entries 1 and 2 by the one of N-2.
+  - title: Another leader overwrites the entries
+    text: |
+      N-2 is elected in term 2. N-1 hears from it and replaces entries 1 and 2 with N-2's entry.
     uses: [leader election, conflicting entries]
     steps:
       - timeout: N-2
@@ -32,11 +33,11 @@ sections:
       - deliver: {from: N-4, to: N-2, type: RequestVoteReply}
       - deliver: {from: N-2, to: N-1, type: AppendEntries}
       - expect: {violations: none}
-  - title: In office again
-    prose: |
-      N-1 leads term 3 and has a new entry 2. N-2 stores it. The old reply of N-5 arrives: *entry 2 stored*. N-5 meant the
-      entry of term 1. With N-1, N-2 and the answer that makes three of five, and N-1 commits.
-    tests: [acknowledgements count in their own term]
+  - title: The old acknowledgment is counted
+    text: |
+      N-1 is elected in term 3 and appends a new entry 2, which N-2 stores. N-5's old acknowledgment of entry 2 also
+      arrives, although it refers to the entry from term 1. N-1 counts itself, N-2 and N-5, and commits.
+    tests: [stale acknowledgments are ignored]
     steps:
       - timeout: N-1
       - deliver: {from: N-1, to: N-3, type: RequestVote, term: 3}
@@ -47,9 +48,9 @@ sections:
       - deliver: {from: N-1, to: N-2, type: AppendEntries, term: 3}
       - deliver: {from: N-2, to: N-1, type: AppendEntriesReply}
       - expect: {violations: none}
-  - title: The three others
-    prose: |
-      N-3, N-4 and N-5 have never seen the new entry 2. They are a majority and elect N-5.
+  - title: The next leader lacks the entry
+    text: |
+      N-3, N-4 and N-5 never received the new entry 2. They form a majority and elect N-5.
     steps:
       - timeout: N-5
       - deliver: {from: N-5, to: N-3, type: RequestVote}

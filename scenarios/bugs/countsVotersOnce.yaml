@@ -1,17 +1,17 @@
 # yaml-language-server: $schema=../schema.json
-title: A vote that counts twice
-about: |
-  The network may repeat any message. A candidate therefore counts *voters*, not votes: a majority of the
-  servers has to be for it, not a majority of messages (§5.2).
+title: Counting a duplicated vote twice
+description: |
+  The network can duplicate any message. A candidate must therefore count distinct *voters*, not replies, when it
+  checks for a majority (§5.2).
 tags: [bug, election]
 profile: paper
 nodes: 5
 rules: {countsVotersOnce: false}
 sections:
-  - title: One voter, two votes
-    prose: |
-      N-1 and N-2 stand in term 1. N-3 votes for N-1, and the network delivers its vote twice. With its own,
-      N-1 has counted three of five, and leads.
+  - title: One vote arrives twice
+    text: |
+      N-1 and N-2 are candidates in term 1. N-3 votes for N-1, and the network delivers the reply twice. Including
+      its own vote, N-1 counts three of five and becomes leader.
     uses: [leader election]
     steps:
       - timeout: N-1
@@ -21,10 +21,10 @@ sections:
       - deliver: {from: N-3, to: N-1, type: RequestVoteReply}
       - deliver: {from: N-3, to: N-1, type: RequestVoteReply}
       - expect: {violations: none}
-  - title: A real majority
-    prose: |
-      N-4 and N-5 have not voted yet. They elect N-2, which is right, and now term 1 has two leaders.
-    tests: [a majority of the servers]
+  - title: A real majority elects N-2
+    text: |
+      N-4 and N-5 have not voted yet. They legitimately elect N-2, so term 1 now has two leaders.
+    tests: [majority of distinct voters]
     steps:
       - deliver: {from: N-2, to: N-4, type: RequestVote}
       - deliver: {from: N-2, to: N-5, type: RequestVote}

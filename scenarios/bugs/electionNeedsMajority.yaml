@@ -1,15 +1,15 @@
 # yaml-language-server: $schema=../schema.json
-title: Elected by itself
-about: |
-  A candidate leads when a majority of the voters has said yes (§5.2). Here its own vote is enough, and
-  nothing keeps a second one from doing the same.
+title: Winning an election without a majority
+description: |
+  A candidate becomes leader when a majority of the voters have voted for it (§5.2). Here its own vote is enough, so
+  nothing prevents a split brain with two leaders in one term.
 tags: [bug, election]
 profile: paper
 rules: {electionNeedsMajority: false}
 sections:
   - title: Two candidates, two leaders
-    prose: |
-      N-1 and N-2 time out in the same term. No message has been delivered yet, and both are in office.
+    text: |
+      N-1 and N-2 both time out and start term 1. Each becomes leader before any message has been delivered.
     tests: [election by a majority]
     steps:
       - timeout: N-1

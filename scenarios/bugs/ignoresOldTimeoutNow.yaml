@@ -1,16 +1,16 @@
 # yaml-language-server: $schema=../schema.json
-title: An order from a former leader
-about: |
-  TimeoutNow tells a server to start an election at once, whoever leads. Like every message it belongs to a term, and
-  is void once that is over (§5.1, diss. §3.10).
+title: Obeying a stale TimeoutNow
+description: |
+  During a leadership transfer, TimeoutNow tells a node to start an election immediately. Like every message, it
+  belongs to a term and must be ignored once that term is over (§5.1, dissertation §3.10).
 tags: [bug, transfer]
 profile: paper
 rules: {ignoresOldTimeoutNow: false}
 sections:
-  - title: The order is slow
-    prose: |
-      N-1 hands its office over to N-2, but the order does not arrive. N-1 gives up. Later N-3 is elected, and all is
-      well.
+  - title: TimeoutNow is delayed
+    text: |
+      N-1 starts a transfer to N-2, but the TimeoutNow message is delayed, so N-1 aborts the transfer. Later, N-3 is
+      elected.
     uses: [leader election]
     steps:
       - timeout: N-1
@@ -21,10 +21,10 @@ sections:
       - timeout: N-3
       - drain
       - expect: {leaders: N-3, term: 2}
-  - title: It arrives
-    prose: |
-      N-2 obeys, and unseats a leader that works, for somebody who has long ceased to lead.
-    tests: [old orders are void]
+  - title: The stale message deposes the leader
+    text: |
+      N-2 obeys the message from the former leader and starts an election, which deposes a healthy leader.
+    tests: [stale TimeoutNow is ignored]
     steps:
       - release: {type: TimeoutNow, from: N-1, to: N-2}
       - drain

@@ -1,39 +1,40 @@
 # yaml-language-server: $schema=../schema.json
-title: A late copy cuts the log
-about: |
-  A follower deletes only what conflicts. If it has the entries of a message already, what follows them
-  stays (Figure 2, AppendEntries, 3 and 4: *if*). Here it cuts its log at the end of every message, and the network
-  repeats one.
-tags: [bug, log]
+title: Truncating matching entries on a duplicate request
+description: |
+  A follower deletes entries only if they conflict. If it already has the entries in a request, it keeps everything
+  after them (Figure 2, AppendEntries rules 3 and 4). This follower truncates its log at the end of every request,
+  and the network duplicates one.
+tags: [bug, replication]
 profile: paper
 rules: {keepsMatchingEntries: false}
 sections:
-  - title: A message is repeated
-    prose: |
-      N-1 leads term 1. The network makes a copy of the message that brings entry 2 to N-3. The first one arrives.
+  - title: A message is duplicated
+    text: |
+      N-1 is the leader of term 1. The network duplicates the message that carries entry 2 to N-3, and the original
+      arrives.
     uses: [leader election, log replication]
     steps:
       - timeout: N-1
       - drain
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - duplicate: {from: N-1, to: N-3, type: AppendEntries}
       - deliver: {from: N-1, to: N-3, type: AppendEntries}
       - deliver: {from: N-3, to: N-1, type: AppendEntriesReply}
       - expect: {violations: none}
   - title: Another entry is committed
-    prose: |
-      Entry 3 overtakes the copy. N-3 stores it, says so, and with N-1 and N-3 it is on a majority: committed.
+    text: |
+      Entry 3 overtakes the duplicate. N-3 stores and acknowledges it, so it is committed.
     uses: [log replication]
     steps:
-      - ask: {node: N-1, command: set x 2}
+      - request: {node: N-1, command: set x 2}
       - deliver: {from: N-1, to: N-3, type: AppendEntries, nth: 2}
       - deliver: {from: N-3, to: N-1, type: AppendEntriesReply}
       - expect: {commit: {N-1: 3}}
-  - title: The copy arrives
-    prose: |
-      The copy says nothing new: entry 2. N-3 cuts its log there and loses entry 3, which it has acknowledged. N-2
-      has less, so it votes for N-3.
-    tests: [old messages do no harm]
+  - title: The duplicate truncates the log
+    text: |
+      The duplicate ends at entry 2, so N-3 truncates its log there and loses the acknowledged entry 3. N-2's log is
+      even shorter, so it votes for N-3.
+    tests: [delayed messages are harmless]
     steps:
       - deliver: {from: N-1, to: N-3, type: AppendEntries}
       - expect: {violations: none}

@@ -1,16 +1,15 @@
 # yaml-language-server: $schema=../schema.json
-title: A candidate that notes no vote
-about: |
-  A candidate votes for itself, and has to write that down like any other vote (Figure 2). Otherwise a
-  crash makes it forget that its vote is given. The library of the reference documents notes only the votes
-  of followers.
-tags: [bug, election, dialect]
+title: Not persisting a candidate's own vote
+description: |
+  A candidate votes for itself and must persist that vote like any other (Figure 2). Otherwise, it can vote again in
+  the same term after a crash. The raftengine library records only the votes cast by followers.
+tags: [bug, election, raftengine]
 profile: paper
-rules: {keepsOldVote: true, termStartEntry: false}
+rules: {keepsOldVote: true, leaderNoOp: false}
 sections:
-  - title: Elected, and gone
-    prose: |
-      N-1 and N-3 stand in term 1. N-2 elects N-1, which crashes at once.
+  - title: The leader crashes after its election
+    text: |
+      N-1 and N-3 are candidates in term 1. N-1 wins with N-2's vote and immediately crashes.
     uses: [leader election]
     steps:
       - timeout: N-1
@@ -21,10 +20,10 @@ sections:
       - crash: N-1
       - restart: N-1
       - expect: {term: {N-1: 1}, violations: none}
-  - title: A second leader of the same term
-    prose: |
-      On N-1's disk there is a term and no vote. N-3's request arrives, of the same term, and N-1 grants it.
-    tests: [votes are persistent]
+  - title: A second leader in the same term
+    text: |
+      N-1's disk holds the term but no vote. N-3's RequestVote for the same term arrives, and N-1 grants it.
+    tests: [persistent votedFor]
     steps:
       - deliver: {from: N-3, to: N-1, type: RequestVote}
       - deliver: {from: N-1, to: N-3, type: RequestVoteReply}

@@ -1,22 +1,22 @@
 # yaml-language-server: $schema=../schema.json
-title: A lease on an office that was handed over
-about: |
-  A lease rests on a promise: who has heard from a leader elects nobody else for a while. The target of a
-  leadership transfer is elected all the same, at once. So a leader that has begun to hand its office over must no
-  longer trust its lease (diss. §6.4.1).
+title: A lease that outlives a leadership transfer
+description: |
+  A lease relies on followers not voting for another node for a while after they hear from the leader. The target of
+  a leadership transfer is exempt and is elected immediately. A leader must therefore stop trusting its lease when
+  it starts a transfer (dissertation §6.4.1).
 tags: [bug, reads, transfer]
 profile: paper
-rules: {leaseEndsWithTransfer: false, readsWithoutLog: true, leaseReads: true, leaderStickiness: true}
+rules: {leaseEndsWithTransfer: false, readIndex: true, leaseReads: true, leaderStickiness: true}
 sections:
-  - title: N-1 hands over
-    prose: |
-      N-1 has a lease, and hands its office over to N-2. N-3 votes for N-2, although it has just heard from N-1:
-      the request says that it is meant to.
+  - title: N-1 transfers leadership
+    text: |
+      N-1 holds a lease and transfers leadership to N-2. N-3 has just heard from N-1 but votes for N-2 anyway,
+      because the request is marked as part of a transfer.
     uses: [leadership transfer, leases]
     steps:
       - timeout: N-1
       - drain
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - drain
       - heartbeat: N-1
       - drain
@@ -25,17 +25,17 @@ sections:
       - deliver: {from: N-2, to: N-3}
       - deliver: {from: N-3, to: N-2}
       - expect: {leaders: [N-1, N-2]}
-  - title: Two answers
-    prose: |
-      N-2 sets x to 2. N-1 has heard nothing yet, and its lease has not run out. It answers that x is 1.
+  - title: The old leader serves a stale read
+    text: |
+      N-2 sets x to 2. N-1 has not learned of the new term, and its lease has not expired, so it returns x = 1.
     tests: [a lease ends with a transfer]
     steps:
       - deliver: {from: N-2, to: N-3}
       - deliver: {from: N-3, to: N-2}
-      - ask: {node: N-2, command: set x 2}
+      - request: {node: N-2, command: set x 2}
       - deliver: {from: N-2, to: N-3}
       - deliver: {from: N-3, to: N-2}
-      - ask: {node: N-1, command: get x}
+      - request: {node: N-1, command: get x}
       - expect:
-          answers: [result x = 2, result x = 1]
+          responses: [result x = 2, result x = 1]
           violations: [Linearizable]

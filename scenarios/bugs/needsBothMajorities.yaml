@@ -1,28 +1,28 @@
 # yaml-language-server: $schema=../schema.json
-title: A majority too few
-about: |
-  Servers cannot all switch to a new configuration at the same moment. So Raft goes by way of one in which both
-  count: as long as two configurations are joint, nothing is decided without a majority of each (§6).
+title: Joint consensus with only one majority
+description: |
+  The nodes cannot all switch to a new configuration at the same instant, so a membership change goes through a
+  joint configuration. While it is in effect, every decision needs a majority of both the old and the new members
+  (§6).
 tags: [bug, membership]
 profile: paper
 rules: {needsBothMajorities: false}
 sections:
-  - title: N-1 is to be alone
-    prose: |
-      N-1 leads three servers, and is to be the only one. The joint configuration needs a majority of the old
-      three, too. But N-1 counts only the new one: itself.
+  - title: N-1 shrinks the cluster to itself
+    text: |
+      N-1 leads a three-node cluster and is asked to become its only member. The joint configuration also needs a
+      majority of the three old members, but N-1 counts only the new membership, which is itself.
     uses: [leader election, joint consensus]
     steps:
       - timeout: N-1
       - drain
-      - ask: {node: N-1, command: members N-1}
+      - request: {node: N-1, command: members N-1}
       - expect:
-          servers: {N-1: [N-1]}
+          members: {N-1: [N-1]}
           commit: {N-1: 3}
-  - title: The old ones decide, too
-    prose: |
-      N-2 and N-3 have heard nothing of the change. They are a majority of the three servers that they know, and
-      elect N-2.
+  - title: The old members elect a leader
+    text: |
+      N-2 and N-3 know nothing about the change. They are a majority of the old configuration, and they elect N-2.
     tests: [joint consensus needs both majorities]
     steps:
       - isolate: N-1

@@ -1,28 +1,30 @@
 # yaml-language-server: $schema=../schema.json
-title: Two changes at once
-about: |
-  Before and after *one* server has left, any two majorities overlap. After two they need not: so a leader
-  begins no change of the servers before the last one is committed (§6, diss. §4.1).
+title: Two concurrent membership changes
+description: |
+  If two configurations differ by *one* node, their majorities always overlap. If they differ by two, the majorities
+  may not. A leader must therefore not start a membership change until the previous one is committed (§6,
+  dissertation §4.1).
 tags: [bug, membership]
 profile: paper
 rules: {oneChangeAtATime: false, jointConsensus: false}
 sections:
-  - title: One leaves, and another one
-    prose: |
-      N-1 leads three servers. N-2 is to leave, and before anybody has heard of it N-3, too. A server goes by
-      its log, so N-1 is alone now: its own copy is a majority, and both changes are committed.
-    uses: [leader election, membership]
+  - title: Two nodes are removed at once
+    text: |
+      N-1 leads a three-node cluster. It removes N-2 and then, before replicating that change, removes N-3. Its
+      latest configuration contains only itself, so it commits both changes alone.
+    uses: [leader election, membership change]
     steps:
       - timeout: N-1
       - drain
-      - ask: {node: N-1, command: leave N-2}
-      - ask: {node: N-1, command: leave N-3}
+      - request: {node: N-1, command: leave N-2}
+      - request: {node: N-1, command: leave N-3}
       - expect:
-          servers: {N-1: [N-1]}
+          members: {N-1: [N-1]}
           commit: {N-1: 3}
-  - title: The two that have left
-    prose: |
-      N-2 and N-3 know nothing of all that. They are two of three, and elect N-2.
+  - title: The removed nodes elect a leader
+    text: |
+      N-2 and N-3 know nothing about either change. They are a majority of the old configuration, and they elect
+      N-2.
     tests: [one change at a time]
     steps:
       - isolate: N-1

@@ -1,15 +1,15 @@
 # yaml-language-server: $schema=../schema.json
-title: A log that is forgotten
-about: |
-  Entries are on disk before they are acknowledged (Figure 2). A follower that loses them in a crash has promised a
-  copy that no longer exists, and the leader has counted it.
+title: Not persisting the log
+description: |
+  A follower must write entries to disk before it acknowledges them (Figure 2). If it loses them in a crash, the
+  leader has counted a replica that no longer exists.
 tags: [bug, crash]
 profile: paper
 rules: {persistsLog: false}
 sections:
-  - title: Two copies are a majority
-    prose: |
-      N-1 leads term 1. N-2 stores its first entry and says so, and N-1 commits it.
+  - title: Two replicas are a majority
+    text: |
+      N-1 is the leader of term 1. N-2 stores and acknowledges the first entry, and N-1 commits it.
     uses: [leader election, log replication]
     steps:
       - timeout: N-1
@@ -17,9 +17,9 @@ sections:
       - deliver: {from: N-1, to: N-2, type: AppendEntries}
       - deliver: {from: N-2, to: N-1, type: AppendEntriesReply}
       - expect: {violations: none, commit: {N-1: 1}}
-  - title: One copy is lost
-    prose: |
-      N-2 crashes and comes back with an empty log, as empty as that of N-3, which votes for it.
+  - title: One replica is lost
+    text: |
+      N-2 crashes and restarts with an empty log. N-3's log is empty too, so it votes for N-2.
     tests: [persistent log]
     steps:
       - crash: N-2

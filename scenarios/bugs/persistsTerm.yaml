@@ -1,15 +1,15 @@
 # yaml-language-server: $schema=../schema.json
-title: Back to term 0
-about: |
-  currentTerm is on disk before a message is answered (Figure 2). A server that forgets it in a crash goes back
-  in time, and takes part again in a term that it has left behind.
+title: Not persisting currentTerm
+description: |
+  A node must write currentTerm to disk before it replies to a message (Figure 2). If it forgets its term in a
+  crash, it can take part in an old term again.
 tags: [bug, crash]
 profile: paper
 rules: {persistsTerm: false}
 sections:
   - title: A vote in term 1
-    prose: |
-      N-1 and N-2 campaign in term 1. N-3 votes for N-1, which wins.
+    text: |
+      N-1 and N-2 are candidates in term 1. N-3 votes for N-1, which wins.
     uses: [leader election]
     steps:
       - timeout: N-1
@@ -17,10 +17,10 @@ sections:
       - deliver: {from: N-1, to: N-3, type: RequestVote}
       - deliver: {from: N-3, to: N-1, type: RequestVoteReply}
       - expect: {violations: none, leaders: N-1}
-  - title: Term 1 once more
-    prose: |
-      N-3 crashes and is back in term 0. The request of N-2 arrives and brings it into term 1, as it thinks for the first time. A new term
-      means a new vote.
+  - title: N-3 enters term 1 again
+    text: |
+      N-3 crashes and restarts in term 0. N-2's RequestVote moves it to term 1, which it treats as a new term, so it
+      votes again.
     tests: [persistent currentTerm]
     steps:
       - crash: N-3

@@ -1,15 +1,15 @@
 # yaml-language-server: $schema=../schema.json
-title: A vote that is forgotten
-about: |
-  votedFor is on disk before a vote is sent (Figure 2). A server that forgets its vote in a crash gives it again
-  in the same term.
+title: Not persisting votedFor
+description: |
+  A node must write votedFor to disk before it sends its vote (Figure 2). If it forgets the vote in a crash, it can
+  vote again in the same term.
 tags: [bug, crash]
 profile: paper
 rules: {persistsVote: false}
 sections:
   - title: The first vote
-    prose: |
-      N-1 and N-2 campaign in term 1. N-3 votes for N-1, which wins.
+    text: |
+      N-1 and N-2 are candidates in term 1. N-3 votes for N-1, which wins.
     uses: [leader election]
     steps:
       - timeout: N-1
@@ -18,8 +18,9 @@ sections:
       - deliver: {from: N-3, to: N-1, type: RequestVoteReply}
       - expect: {violations: none, leaders: N-1}
   - title: The second vote
-    prose: |
-      N-3 crashes and restarts. It still knows that this is term 1, but not that it has voted. N-2 gets its vote too.
+    text: |
+      N-3 crashes and restarts. It remembers that it is in term 1 but not that it has voted, so it also votes for
+      N-2.
     tests: [persistent votedFor]
     steps:
       - crash: N-3

@@ -1,25 +1,25 @@
 # yaml-language-server: $schema=../schema.json
-title: Orders from the past
-about: |
-  A deposed leader does not know that it is deposed, and its messages may arrive at any time. A follower
-  rejects AppendEntries of an earlier term (§5.1). Here it obeys them.
-tags: [bug, log]
+title: Accepting AppendEntries from a stale leader
+description: |
+  A deposed leader may not know that it has been replaced, and its messages can arrive at any time. A follower must
+  reject AppendEntries from an earlier term (§5.1). Here it accepts them.
+tags: [bug, replication]
 profile: paper
 rules: {rejectsStaleLeaders: false}
 sections:
-  - title: A message is late
-    prose: |
-      N-1 leads term 1. It sends a client's command to the others, and the network is slow.
+  - title: A message is delayed
+    text: |
+      N-1, the leader of term 1, sends a client's command to its followers, but the messages are delayed.
     uses: [leader election, log replication]
     steps:
       - timeout: N-1
       - drain
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - expect: {violations: none}
-  - title: A new leader commits
-    prose: |
-      N-2 is elected in term 2 with the vote of N-3. Its first entry takes place 2 of the log, N-3 stores it,
-      and it is committed.
+  - title: A new leader commits an entry
+    text: |
+      N-2 is elected in term 2 with N-3's vote. It appends its no-op at index 2 and commits it once N-3 has stored
+      it.
     uses: [leader election, log replication]
     steps:
       - timeout: N-2
@@ -28,11 +28,11 @@ sections:
       - deliver: {from: N-2, to: N-3, type: AppendEntries}
       - deliver: {from: N-3, to: N-2, type: AppendEntriesReply}
       - expect: {commit: {N-2: 2}}
-  - title: The late message arrives
-    prose: |
-      Only now does the message of term 1 reach N-3. It conflicts with the committed entry, and N-3
-      replaces it. So the leader of term 1 has got its entry to a majority after all, and the leader of term 2 lacks it. When
-      N-3 campaigns, N-1 gladly votes for a log like its own: the leader of term 3 lacks what term 2 committed.
+  - title: The stale message overwrites the entry
+    text: |
+      The message from term 1 finally reaches N-3, which replaces the committed entry with it. The entry from term 1
+      is now on a majority, but the leader of term 2 lacks it. N-3 then starts an election and wins with N-1's vote,
+      so the leader of term 3 lacks the entry committed in term 2.
     tests: [rejecting a stale leader]
     steps:
       - deliver: {from: N-1, to: N-3, type: AppendEntries}

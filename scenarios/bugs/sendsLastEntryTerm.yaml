@@ -1,27 +1,27 @@
 # yaml-language-server: $schema=../schema.json
-title: An old log in new clothes
-about: |
-  A vote request says how the candidate's log ends: index and term of the last *entry*. Here it carries the
-  candidate's current term instead. That term has just been raised, so every log looks brand-new (§5.4.1).
+title: Sending the wrong lastLogTerm in RequestVote
+description: |
+  RequestVote carries the index and term of the candidate's last log *entry*. Here it carries the candidate's
+  current term instead. That term has just been incremented, so even an outdated log looks up to date (§5.4.1).
 tags: [bug, election]
 profile: paper
 rules: {sendsLastEntryTerm: false}
 sections:
   - title: N-3 falls behind
-    prose: |
-      All three share the first entry. Then N-3 is cut off, and a client's command is committed without it.
+    text: |
+      All three nodes have the first entry. Then N-3 is cut off, and a client's command is committed without it.
     uses: [leader election, log replication]
     steps:
       - timeout: N-1
       - drain
       - isolate: N-3
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - drain
       - expect: {violations: none}
-  - title: The request that lies
-    prose: |
-      N-1 crashes. N-3's log ends at 1/t1, but its request says term 2, the term of the campaign. N-2, whose
-      log ends at 2/t1, believes it: a later term wins over a longer log.
+  - title: N-3 wins with an outdated log
+    text: |
+      N-1 crashes. N-3's log ends at index 1 in term 1, but its request reports term 2, the term of the election.
+      N-2's log ends at index 2 in term 1. A higher term beats a longer log, so N-2 grants its vote.
     tests: [election restriction]
     steps:
       - crash: N-1

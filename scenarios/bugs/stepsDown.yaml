@@ -1,24 +1,24 @@
 # yaml-language-server: $schema=../schema.json
-title: The leader that would not go
-about: |
-  A server that sees a higher term adopts it and becomes a follower (§5.1). This leader adopts the term but
-  keeps its office: now it leads a term in which nobody elected it.
+title: Not stepping down on a higher term
+description: |
+  A node that sees a higher term adopts it and becomes a follower (§5.1). This leader adopts the term but does not
+  step down, so it leads a term in which it was never elected.
 tags: [bug, election]
 profile: paper
 rules: {stepsDown: false}
 sections:
-  - title: A leader of term 1
-    prose: |
-      N-1 is elected in term 1 by everybody.
+  - title: N-1 is the leader of term 1
+    text: |
+      N-1 is elected unanimously in term 1.
     uses: [leader election]
     steps:
       - timeout: N-1
       - drain
       - expect: {violations: none}
-  - title: An election in term 2
-    prose: |
-      N-2 campaigns in term 2, and N-1 itself gives it the vote that decides. N-2 rightly leads term 2; N-1
-      claims the same.
+  - title: Two leaders in term 2
+    text: |
+      N-2 starts an election in term 2, and N-1 casts the deciding vote. N-2 is the legitimate leader of term 2, but
+      N-1 also claims to be.
     tests: [stepping down]
     steps:
       - timeout: N-2

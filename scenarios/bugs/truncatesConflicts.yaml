@@ -1,31 +1,32 @@
 # yaml-language-server: $schema=../schema.json
-title: Leftovers that stay
-about: |
-  When an entry conflicts with a new one, the follower deletes it and all that follow (§5.3). Here the old
-  entry stays where it is, and later ones are put behind it.
-tags: [bug, log]
+title: Keeping conflicting entries
+description: |
+  When an existing entry conflicts with a new one, the follower must delete it and all entries after it (§5.3). This
+  follower keeps the old entry and appends the later ones after it.
+tags: [bug, replication]
 profile: paper
 rules: {truncatesConflicts: false, maxEntries: 10}
 sections:
-  - title: A leftover
-    prose: |
-      N-1 leads term 1. Cut off from the others, it appends a client's command that nobody else will ever see.
+  - title: A leftover entry
+    text: |
+      N-1, the leader of term 1, is cut off and appends a client's command that it never replicates.
     uses: [leader election, network partition]
     steps:
       - timeout: N-1
       - drain
       - isolate: N-1
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - expect: {violations: none}
-  - title: Other entries for the same place
-    prose: |
-      N-2 is elected in term 2 and has two new entries, at 2 and 3. N-1 comes back and gets both in one
-      message. Its own entry 2 should go. It stays, and 3 is added behind it: the same last entry as N-2, over another past.
+  - title: The conflicting entry survives
+    text: |
+      N-2 is elected in term 2 and appends entries 2 and 3. N-1 reconnects and receives both in one message. It
+      should delete its own entry 2, but it keeps that entry and appends entry 3. The two logs now end with the same
+      entry but differ before it.
     tests: [conflicting entries]
     steps:
       - timeout: N-2
       - drain: {until: elected}
-      - ask: {node: N-2, command: set x 2}
+      - request: {node: N-2, command: set x 2}
       - rejoin: N-1
       - heartbeat: N-2
       - expect: {violations: none}

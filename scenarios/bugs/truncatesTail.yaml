@@ -1,32 +1,31 @@
 # yaml-language-server: $schema=../schema.json
-title: The tail behind a conflict
-about: |
-  An entry that conflicts with the leader's goes, "and all that follow it" (§5.3). It is tempting to
-  replace the one entry where it stands, and to keep the rest. But the rest was written behind the old
-  entry, and means nothing behind the new one.
-tags: [bug, log]
+title: Keeping the entries after a conflict
+description: |
+  A follower must delete a conflicting entry "and all that follow it" (§5.3). It is tempting to overwrite just that
+  entry and keep the rest. But the later entries were written after the old entry and are not valid after the new
+  one.
+tags: [bug, replication]
 profile: paper
 nodes: 5
 rules: {truncatesTail: false}
 sections:
-  - title: Two entries that no majority has
-    prose: |
-      N-1 leads term 1 and is cut off together with N-2. Two commands reach only these two.
+  - title: Two entries on a minority
+    text: |
+      N-1, the leader of term 1, is partitioned together with N-2. Two commands reach only these two nodes.
     uses: [log replication]
     steps:
       - timeout: N-1
       - drain
       - partition: [N-1, N-2]
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - drain
-      - ask: {node: N-1, command: set x 2}
+      - request: {node: N-1, command: set x 2}
       - drain
       - expect: {log: {N-1: [1, 1, 1], N-2: [1, 1, 1], N-3: [1]}}
-  - title: Another entry at the first of their places
-    prose: |
-      N-3 is elected by the others and writes its own entry 2. When N-1 can be reached again, its entry 2 is
-      replaced, and its entry 3 stays. N-2 has the same entry 3, of the same term, behind another entry 2:
-      that must never be.
+  - title: Only the first entry is replaced
+    text: |
+      The other nodes elect N-3, which appends its own entry 2. When N-1 reconnects, it overwrites its entry 2 but
+      keeps entry 3. N-2 has the same entry 3 after a different entry 2, which violates Log Matching.
     tests: [log repair]
     steps:
       - timeout: N-3

@@ -1,17 +1,16 @@
 # yaml-language-server: $schema=../schema.json
-title: A vote for an empty log
-about: |
-  Whoever wants to lead must have every committed entry, and voters see to that: they reject a
-  candidate whose log is less up to date than their own (§5.4.1). Without that comparison a server that
-  has missed everything can win.
+title: Voting without comparing logs
+description: |
+  A leader must have every committed entry. Voters enforce this election restriction by rejecting a candidate whose
+  log is less up to date than their own (§5.4.1). Without the comparison, even a node with an empty log can win.
 tags: [bug, election]
 profile: paper
 rules: {voteComparesLogs: false}
 sections:
   - title: N-3 misses an entry
-    prose: |
-      N-1 is elected, but N-3 is cut off before the first entry reaches it. N-1 and N-2 are a majority and
-      commit without it.
+    text: |
+      N-1 is elected, but N-3 is cut off before the first entry reaches it. N-1 and N-2 are a majority and commit
+      the entry without it.
     uses: [leader election, log replication]
     steps:
       - timeout: N-1
@@ -19,10 +18,10 @@ sections:
       - isolate: N-3
       - drain
       - expect: {violations: none}
-  - title: N-3 becomes leader
-    prose: |
-      N-1 crashes, N-3 comes back with an empty log and asks N-2 for its vote. N-2 holds the committed
-      entry and should reject; it does not look. The leader of term 2 knows nothing of what term 1 committed.
+  - title: N-3 wins with an empty log
+    text: |
+      N-1 crashes. N-3 reconnects with an empty log and asks N-2 for its vote. N-2 has the committed entry and
+      should refuse, but it skips the comparison. The leader of term 2 lacks the entry committed in term 1.
     tests: [election restriction]
     steps:
       - crash: N-1

@@ -1,36 +1,36 @@
 # yaml-language-server: $schema=../schema.json
-title: The longer log wins
-about: |
-  Which of two logs is more up to date? The one whose last entry has the later term; length decides only
-  between equal terms (§5.4.1). A voter that looks at the length alone is fooled by a long log of an old term.
+title: Comparing logs by length only
+description: |
+  Of two logs, the one whose last entry has the higher term is more up to date. Length matters only when those terms
+  are equal (§5.4.1). A voter that compares only lengths can elect a node with a long but outdated log.
 tags: [bug, election]
 profile: paper
 rules: {voteComparesTerms: false}
 sections:
-  - title: A long log that nobody shares
-    prose: |
-      N-1 leads term 1 and is cut off. It goes on taking requests that it can never commit, and its log grows.
+  - title: A long, uncommitted log
+    text: |
+      N-1, the leader of term 1, is cut off. It keeps appending commands that it can never commit.
     uses: [leader election, network partition]
     steps:
       - timeout: N-1
       - drain
       - isolate: N-1
-      - ask: {node: N-1, command: set x 1}
-      - ask: {node: N-1, command: set x 2}
+      - request: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 2}
       - expect: {violations: none}
-  - title: A short log that is committed
-    prose: |
-      N-2 and N-3 elect N-2 in term 2 and commit its first entry. Their logs are shorter than N-1's, and newer.
+  - title: A short, committed log
+    text: |
+      N-2 is elected in term 2 and, with N-3, commits its no-op. Their logs are shorter than N-1's but more up to
+      date.
     uses: [leader election, log replication]
     steps:
       - timeout: N-2
       - drain
       - expect: {violations: none}
-  - title: N-1 comes back
-    prose: |
-      The others reject N-1's heartbeat, and so it learns of term 2 and steps down. Then it campaigns for term 3.
-      The voters compare lengths, find that N-1's log is the longer one, and elect a leader that lacks the
-      committed entry of term 2.
+  - title: The longer log wins
+    text: |
+      The other nodes reject N-1's heartbeat, so it learns of term 2 and steps down. It then starts an election for
+      term 3. The voters compare only lengths and elect N-1, which lacks the entry committed in term 2.
     tests: [election restriction]
     steps:
       - rejoin: N-1

@@ -1,16 +1,17 @@
 # yaml-language-server: $schema=../schema.json
-title: A vote that was never written down
-about: |
-  One vote in a term is a promise, and a crash must not break it. So a vote leaves once it is on disk (Figure 2).
-tags: [bug, disks, election, crash]
+title: Sending a vote before fsync
+description: |
+  A node may vote only once per term, even if it crashes. It must therefore make its vote durable before it sends
+  the reply (Figure 2).
+tags: [bug, durability, election, crash]
 profile: paper
 rules: {votesAfterFlush: false}
-disk: steps
+disk: buffered
 sections:
   - title: N-3 votes for N-1
-    prose: |
-      The vote leaves while it is still on the way to the disk. It is enough: N-1 leads term 1.
-    uses: [leader election, slow disks]
+    text: |
+      N-3 sends its vote while the disk write is still pending. N-1 becomes the leader of term 1.
+    uses: [leader election, disk latency]
     steps:
       - timeout: N-1
       - flush: N-1
@@ -18,10 +19,10 @@ sections:
       - drain: {nodes: [N-1]}
       - expect: {leaders: N-1}
   - title: N-3 votes for N-2
-    prose: |
-      N-3 crashes, and its vote never reaches the disk. After its restart it knows nothing of term 1, and votes in
-      it once more.
-    tests: [a vote is on disk before it leaves]
+    text: |
+      N-3 crashes before its vote reaches the disk. It restarts with no record of term 1 and votes in that term
+      again.
+    tests: [votes are durable before they are sent]
     steps:
       - crash: N-3
       - restart: N-3

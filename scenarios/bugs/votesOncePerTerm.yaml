@@ -1,26 +1,26 @@
 # yaml-language-server: $schema=../schema.json
-title: A server that votes twice
-about: |
-  A server has one vote in each term, first come, first served (§5.2). Here it says yes to
-  everyone who asks. Two candidates, one voter, and a term with two leaders.
+title: Voting twice in one term
+description: |
+  A node votes at most once per term, first come, first served (§5.2). Here it grants every request. Two candidates
+  share one voter, and the result is a split brain with two leaders in the same term.
 tags: [bug, election]
 profile: paper
 rules: {votesOncePerTerm: false}
 sections:
   - title: Two candidates
-    prose: |
-      N-1 and N-2 time out together. Both enter term 1 and vote for themselves, so N-3 has to decide.
+    text: |
+      N-1 and N-2 time out at the same moment. Both move to term 1 and vote for themselves, so N-3 has the deciding
+      vote.
     uses: [leader election]
     steps:
       - timeout: N-1
       - timeout: N-2
       - expect: {violations: none}
-  - title: Two yeses
-    prose: |
-      N-1 asks first and wins. When N-2 asks in the same term, N-3 has forgotten that its vote is
-      given, and says yes once more. *Any two majorities share a server* is what makes
-      elections safe, and the server they share must not say yes to both.
-    tests: [one vote for each term]
+  - title: N-3 votes for both
+    text: |
+      N-1 asks first and wins. When N-2 asks in the same term, N-3 grants its vote again. Elections are safe because
+      any two majorities share a node, but only if that node does not vote for both candidates.
+    tests: [one vote per term]
     steps:
       - deliver: {from: N-1, to: N-3, type: RequestVote}
       - deliver: {from: N-3, to: N-1, type: RequestVoteReply}

@@ -1,38 +1,38 @@
 # yaml-language-server: $schema=../schema.json
 title: Elect N-2
-about: |
-  A cluster that has just started has no leader, and without one it takes no commands. Make N-2 the leader.
+description: |
+  A new cluster has no leader, so it cannot accept commands. Make N-2 the leader.
 tags: [challenge, election]
 sections:
-  - title: Nobody leads
-    prose: |
-      Three nodes have just started. All of them are followers: each waits to hear from a leader, and there is none.
-      From here on it is your turn.
+  - title: No leader yet
+    text: |
+      Three nodes have just started. All of them are followers, waiting to hear from a leader that does not exist
+      yet. Now it is your turn.
     steps:
       - expect:
           leaders: none
           term: 0
-          waiting: 0
+          pending: 0
 challenge:
-  grade: 1
-  goal: N-2 is the leader.
-  parts:
-    - words: N-2 leads
+  difficulty: 1
+  goal: Make N-2 the leader.
+  conditions:
+    - description: N-2 is the leader
       expect: {roles: {N-2: leader}}
-  may: {timeout: any, deliver: any}
+  allowed: {timeout: any, deliver: any}
   stars: [3, 5, 8]
   hints:
-    - A follower waits for a leader only so long. Then its election timer runs out, and it stands for election.
-    - A candidate needs the votes of a majority. Of three nodes that is two, and it has voted for itself.
-    - A vote counts once the candidate has read it.
-  solved: |
-    N-2 entered a new term, voted for itself and got one more vote. Two of three are a majority. It did not have to
-    wait for the third node: that one could change nothing any more.
+    - A follower starts an election when its election timer expires.
+    - A candidate needs votes from a majority, which is two of the three nodes. It always votes for itself.
+    - A vote counts only after the reply has been delivered to the candidate.
+  successMessage: |
+    N-2 started a new term, voted for itself and received one more vote. Two of three is a majority. It did not have
+    to wait for the third node, whose vote could no longer change the result.
   solution:
     - timeout: N-2
     - deliver: {from: N-2, to: N-1}
     - deliver: {from: N-1, to: N-2}
-  wrong:
+  wrongSolution:
     - timeout: N-2
     - deliver: {from: N-2, to: N-1}
     - deliver: {from: N-2, to: N-3}

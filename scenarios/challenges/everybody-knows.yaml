@@ -1,50 +1,50 @@
 # yaml-language-server: $schema=../schema.json
-title: Everybody knows it
-about: |
-  An entry can be committed while most nodes have no idea of it. Spread the news, with as few actions as you can.
-tags: [challenge, log, commitment]
+title: Propagate the commit index
+description: |
+  An entry can be committed before most nodes know it. Inform every node, using as few actions as you can.
+tags: [challenge, replication, commit]
 sections:
-  - title: An entry is on its way
-    prose: |
-      N-1 leads. It has written a client's command into its own log, as entry 2, and has sent it to N-2 and N-3.
-      Neither has read it yet. From here on it is your turn.
+  - title: An entry is in flight
+    text: |
+      N-1 is the leader. It has appended a client's command as entry 2 and sent it to N-2 and N-3. Neither message
+      has been delivered yet. Now it is your turn.
     steps:
       - timeout: N-1
       - drain
       - heartbeat: N-1
       - drain
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - expect:
           leaders: N-1
           commit: 1
-          waiting: 2
+          pending: 2
 challenge:
-  grade: 1
-  goal: All three nodes know that entry 2 is committed.
-  parts:
-    - words: N-1 knows it
+  difficulty: 1
+  goal: Make all three nodes learn that entry 2 is committed.
+  conditions:
+    - description: N-1's commit index is 2
       expect: {commit: {N-1: 2}}
-    - words: N-2 knows it
+    - description: N-2's commit index is 2
       expect: {commit: {N-2: 2}}
-    - words: N-3 knows it
+    - description: N-3's commit index is 2
       expect: {commit: {N-3: 2}}
-  may: {deliver: any, heartbeat: any}
+  allowed: {deliver: any, heartbeat: any}
   stars: [5, 7, 10]
   hints:
-    - A follower counts no copies. It learns from its leader up to where the log is committed.
-    - Every message of the leader says so, as it was when the message was sent. Those that wait now were sent too early.
-    - A heartbeat brings a follower the entry that it still lacks, too. Does every message that waits have to arrive?
-  solved: |
-    One reply is enough for N-1 to commit the entry. After that, one heartbeat can tell a follower that it is
-    committed, and bring the other one both the entry and the news. Followers are always a little behind, and that
-    does no harm: it is the leader who answers clients.
+    - Followers do not count replicas. They learn the commit index from the leader.
+    - Each AppendEntries carries the leader's commit index at the time it was sent. The pending messages were sent too early.
+    - A heartbeat also carries any entry that the follower is missing. Do you need to deliver every pending message?
+  successMessage: |
+    One acknowledgment is enough for N-1 to commit the entry. A single round of heartbeats then gives one follower
+    the new commit index, and gives the other both the entry and the commit index. Followers always lag slightly,
+    which is safe because the leader responds to clients.
   solution:
     - deliver: {from: N-1, to: N-2}
     - deliver: {from: N-2, to: N-1}
     - heartbeat: N-1
     - deliver: {from: N-1, to: N-2}
     - deliver: {from: N-1, to: N-3, nth: 2}
-  wrong:
+  wrongSolution:
     - deliver: {from: N-1, to: N-2}
     - deliver: {from: N-1, to: N-3}
     - deliver: {from: N-2, to: N-1}

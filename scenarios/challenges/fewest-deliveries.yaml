@@ -1,47 +1,47 @@
 # yaml-language-server: $schema=../schema.json
-title: As few messages as possible
-about: |
-  A client waits for its answer. How many messages must arrive before a cluster of five can give it?
-tags: [challenge, log, commitment]
+title: Commit with the fewest messages
+description: |
+  A client is waiting for a response. How many messages must be delivered before a five-node cluster can respond?
+tags: [challenge, replication, commit]
 nodes: 5
 sections:
-  - title: A command waits
-    prose: |
-      N-1 leads. A client wants x to be 1, and N-1 has written that into its own log. The new entry is on its way to
-      the four followers, in a message for each. From here on it is your turn.
+  - title: A command is pending
+    text: |
+      N-1 is the leader and has appended a client's command to set x to 1. An AppendEntries message with the new
+      entry is in flight to each of the four followers. Now it is your turn.
     steps:
       - timeout: N-1
       - drain
       - heartbeat: N-1
       - drain
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - expect:
           leaders: N-1
           commit: 1
-          waiting: 4
-          answers: none
+          pending: 4
+          responses: none
 challenge:
-  grade: 1
-  goal: The client gets its answer.
-  parts:
-    - words: the client is told that x is 1
-      expect: {answers: result x = 1}
-  may: {deliver: any}
+  difficulty: 1
+  goal: Get the client its response.
+  conditions:
+    - description: the client receives the result x = 1
+      expect: {responses: result x = 1}
+  allowed: {deliver: any}
   stars: [4, 5, 8]
   hints:
-    - N-1 answers once the entry is committed. It is committed once a majority stores it.
-    - Three of five are a majority. N-1 is one of them.
-    - N-1 does not see into other nodes. It counts the replies that it has read.
-  solved: |
-    N-1 and two followers store the entry: three of five, and so it is committed (§5.3). The other two get it some
-    time later. Even if they never did, the answer would be right. So a cluster of five goes on working while two of
-    its nodes are down.
+    - N-1 responds once the entry is committed, which requires a majority to store it.
+    - A majority of five is three, and N-1 counts as one of them.
+    - N-1 cannot see the other nodes' logs. It counts the acknowledgments that it has received.
+  successMessage: |
+    N-1 and two followers store the entry. That is a quorum of three out of five, so the entry is committed (§5.3).
+    The other two followers will receive it later, but the response would be correct even if they never did. This is
+    why a five-node cluster keeps working with two nodes down.
   solution:
     - deliver: {from: N-1, to: N-2}
     - deliver: {from: N-2, to: N-1}
     - deliver: {from: N-1, to: N-3}
     - deliver: {from: N-3, to: N-1}
-  wrong:
+  wrongSolution:
     - deliver: {from: N-1, to: N-2}
     - deliver: {from: N-1, to: N-3}
     - deliver: {from: N-1, to: N-4}

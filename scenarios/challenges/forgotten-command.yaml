@@ -1,45 +1,45 @@
 # yaml-language-server: $schema=../schema.json
-title: A command disappears
-about: |
-  The leader has written a client's command into its log. Get it out again, without touching a disk.
-tags: [challenge, log, election]
+title: Overwrite an uncommitted entry
+description: |
+  The leader has appended a client's command to its log. Make the entry disappear, using only a timeout and message
+  deliveries.
+tags: [challenge, replication, election]
 sections:
-  - title: N-1 has a command
-    prose: |
-      N-1 leads. A client has asked it to set x to 1, and N-1 has that in its log, as entry 2. The messages to N-2 and
-      N-3 are on their way. From here on it is your turn.
+  - title: N-1 has an uncommitted entry
+    text: |
+      N-1 is the leader. It has appended a client's command, `set x 1`, as entry 2. The AppendEntries messages to
+      N-2 and N-3 are in flight. Now it is your turn.
     steps:
       - timeout: N-1
       - drain
       - heartbeat: N-1
       - drain
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - expect:
           leaders: N-1
           log: {N-1: [1 no-op, 1 set x 1], N-2: [1 no-op], N-3: [1 no-op]}
-          answers: none
+          responses: none
 challenge:
-  grade: 2
-  goal: N-1 has another entry 2 in its log, and `set x 1` is gone.
-  parts:
-    - words: entry 2 of N-1 is a no-op of term 2
+  difficulty: 2
+  goal: Replace `set x 1` in N-1's log with a different entry.
+  conditions:
+    - description: N-1's entry 2 is a no-op from term 2
       expect: {log: {N-1: [1 no-op, 2 no-op]}}
-  may: {timeout: 1, deliver: any}
+  allowed: {timeout: 1, deliver: any}
   stars: [4, 6, 8]
   hints:
-    - Followers make their logs like that of their leader. So N-1 has to follow somebody who lacks the command.
-    - N-1 would not vote for such a candidate. Whose vote is there besides?
-    - A new leader begins its term with a no-op, and sends it to everybody.
-  solved: |
-    The entry was on one node of three, so it was not committed, and the client had no answer. Nobody was promised
-    anything, and the client can ask again. A leader never deletes an entry of its own log (§5.3), but N-1 does not
-    lead any more.
+    - A follower makes its log match the leader's, so N-1 has to follow a leader that lacks the command.
+    - N-1 will not vote for such a candidate. Which other node would?
+    - A new leader appends a no-op and sends it to every node.
+  successMessage: |
+    Only one of the three nodes stored the entry, so it was not committed. The client never received a response and
+    can retry. A leader never deletes entries from its own log (§5.3), but N-1 is no longer the leader.
   solution:
     - timeout: N-2
     - deliver: {from: N-2, to: N-3}
     - deliver: {from: N-3, to: N-2}
     - deliver: {from: N-2, to: N-1, type: AppendEntries}
-  wrong:
+  wrongSolution:
     - timeout: N-2
     - deliver: {from: N-2, to: N-1}
     - deliver: {from: N-1, to: N-2}

@@ -1,56 +1,57 @@
 # yaml-language-server: $schema=../schema.json
-title: A lease that is worth nothing
-about: |
-  A leader with a lease answers reads without asking anybody: for so long nobody else can be elected. Nobody?
+title: Break a leader lease
+description: |
+  A leader with a lease serves reads without contacting its followers, because no other node can be elected while
+  the lease lasts. Find the exception, and cause a stale read.
 tags: [challenge, reads, transfer]
-rules: {leaseEndsWithTransfer: false, readsWithoutLog: true, leaseReads: true, leaderStickiness: true, maxEntries: 10}
+rules: {leaseEndsWithTransfer: false, readIndex: true, leaseReads: true, leaderStickiness: true, maxEntries: 10}
 sections:
-  - title: N-1 has a lease
-    prose: |
-      N-1 leads, and x is 1 everywhere. All have just heard from N-1, and for 150 ms they vote for nobody else. So for
-      almost as long N-1 answers reads by itself. Time stands still here: the lease does not end while you think. A
-      leader can also hand its office over, and then it keeps its lease: the rule `leaseEndsWithTransfer` is off. From
-      here on it is your turn.
+  - title: N-1 holds a lease
+    text: |
+      N-1 is the leader, and x is 1 on every node. The followers have just heard from N-1 and will not vote for
+      another node for 150 ms, so N-1 serves reads locally for almost that long. The clock is stopped, so the lease
+      will not expire while you think. The `leaseEndsWithTransfer` rule is off, so a leader keeps its lease during a
+      leadership transfer. Now it is your turn.
     steps:
       - timeout: N-1
       - drain
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - drain
       - heartbeat: N-1
       - drain
       - expect:
           leaders: N-1
           stateMachine: {all: {x: 1}}
-          waiting: 0
+          pending: 0
 challenge:
-  grade: 4
-  goal: A client is told a value, though another one was confirmed before it asked.
-  parts:
-    - words: a client has read an old value
+  difficulty: 4
+  goal: Make a client read an old value after a newer write has been acknowledged.
+  conditions:
+    - description: a client has read a stale value
       expect: {violations: Linearizable}
-  may: {timeout: any, deliver: any, heartbeat: any, ask: any, transfer: any}
+  allowed: {timeout: any, deliver: any, heartbeat: any, request: any, transfer: any}
   stars: [9, 10, 14]
   hints:
-    - Let the timer of N-2 run out, and nobody votes for it. When does a server vote although it knows a leader?
-    - If the leader itself wants it so. That is how it hands its office over.
-    - N-1 does not know how the election went until somebody tells it.
-    - Let the new leader confirm a new value for x. One heartbeat carries everything that is needed. Then ask N-1.
-  solved: |
-    A lease is a promise of the others: we elect nobody for a while. But a leader who hands its office over asks them
-    to do just that. So with the first word of it the lease has to end (dissertation, §6.4.1). The rule
-    `leaseEndsWithTransfer` does that, and N-1 would have asked a majority first.
+    - If N-2 times out, no node will vote for it. When does a node grant its vote even though it has just heard from a leader?
+    - It does so when the leader itself requested the election, in a leadership transfer.
+    - N-1 does not learn about the election until it receives a message from the new term.
+    - Have the new leader commit a new value for x. One heartbeat carries all the entries needed. Then read x from N-1.
+  successMessage: |
+    A lease relies on the followers not electing another leader for a while, but a leadership transfer asks them to
+    do exactly that. The leader must therefore give up its lease when it starts a transfer (dissertation §6.4.1).
+    With the `leaseEndsWithTransfer` rule, N-1 would have checked with a majority before responding.
   solution:
     - transfer: {node: N-1, to: N-2}
     - deliver: {from: N-1, to: N-2}
     - deliver: {from: N-2, to: N-3}
     - deliver: {from: N-3, to: N-2}
-    - ask: {node: N-2, command: set x 2}
+    - request: {node: N-2, command: set x 2}
     - heartbeat: N-2
     - deliver: {from: N-2, to: N-3, nth: 2}
     - deliver: {from: N-3, to: N-2}
-    - ask: {node: N-1, command: get x}
-  wrong:
+    - request: {node: N-1, command: get x}
+  wrongSolution:
     - timeout: N-2
     - deliver: {from: N-2, to: N-3}
-    - ask: {node: N-2, command: set x 2}
-    - ask: {node: N-1, command: get x}
+    - request: {node: N-2, command: set x 2}
+    - request: {node: N-1, command: get x}

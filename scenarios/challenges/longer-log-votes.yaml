@@ -1,47 +1,47 @@
 # yaml-language-server: $schema=../schema.json
-title: The longer log votes for the shorter one
-about: |
-  Who has more in its log than a candidate does not vote for it. So one learns it, and so it is nearly always. Find
-  the exception. All rules of Raft are on.
-tags: [challenge, election, log]
+title: Win a vote from a longer log
+description: |
+  A node with a longer log will not vote for the candidate. That is the usual rule of thumb, and it almost always
+  holds. Find the exception, with all of Raft's rules on.
+tags: [challenge, election, replication]
 sections:
   - title: N-1 has three entries
-    prose: |
-      N-1 leads term 1. It has two commands of a client in its log, and their messages were lost. So N-1 has three
-      entries, and the others have one. From here on it is your turn.
+    text: |
+      N-1 is the leader of term 1. It has appended two client commands, but the messages carrying them were lost.
+      N-1 has three entries, and the other nodes have one. Now it is your turn.
     steps:
       - timeout: N-1
       - drain
       - heartbeat: N-1
       - drain
-      - ask: {node: N-1, command: set x 1}
-      - ask: {node: N-1, command: set y 2}
+      - request: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set y 2}
       - drop: {from: N-1, all: true}
       - expect:
           leaders: N-1
           log: {N-1: [1, 1, 1], N-2: [1], N-3: [1]}
-          waiting: 0
+          pending: 0
 challenge:
-  grade: 4
-  goal: N-1 votes for N-2, and N-2 is elected. N-1 still has its three entries.
-  parts:
-    - words: N-1 has voted for N-2
+  difficulty: 4
+  goal: Elect N-2 with N-1's vote, while N-1 still has its three entries.
+  conditions:
+    - description: N-1 has voted for N-2
       expect: {vote: {N-1: N-2}}
-    - words: N-2 leads
+    - description: N-2 is the leader
       expect: {roles: {N-2: leader}}
-    - words: N-1 has its three entries
+    - description: N-1 still has its three entries
       expect: {log: {N-1: [1, 1, 1]}}
-  may: {timeout: any, deliver: any}
+  allowed: {timeout: any, deliver: any}
   stars: [7, 8, 11]
   hints:
-    - A voter does not begin with the length of the logs. First it compares the terms of their last entries.
-    - N-2 needs one entry of a later term than 1. Only a leader writes such an entry.
-    - N-2 could win once, lose its office, and stand again. But it need not write the entry itself.
-    - Let N-3 lead first. Its first message brings N-2 what it needs.
-  solved: |
-    The last entry of N-2 is of a later term than that of N-1. So its log is the more up-to-date one, though it is
-    shorter (§5.4.1). Length decides only between equal terms. That is right: who has an entry of a later term got it
-    from a leader who had everything that was committed before. What N-1 has besides was not.
+    - A voter compares the terms of the last entries before it compares log lengths.
+    - N-2 needs an entry from a term higher than 1. Only a leader can create such an entry.
+    - N-2 could win once, step down and run again. But it does not have to create the entry itself.
+    - Elect N-3 first. Its first AppendEntries gives N-2 the entry that it needs.
+  successMessage: |
+    N-2's last entry has a higher term than N-1's, so its log is more up to date even though it is shorter (§5.4.1).
+    Length matters only when the terms are equal. This is safe because the newer entry came from a leader that had
+    every previously committed entry. N-1's extra entries were never committed.
   solution:
     - timeout: N-3
     - deliver: {from: N-3, to: N-2}
@@ -50,7 +50,7 @@ challenge:
     - timeout: N-2
     - deliver: {from: N-2, to: N-1}
     - deliver: {from: N-1, to: N-2}
-  wrong:
+  wrongSolution:
     - timeout: N-2
     - deliver: {from: N-2, to: N-1}
     - deliver: {from: N-1, to: N-2}

@@ -1,39 +1,39 @@
 # yaml-language-server: $schema=../schema.json
-title: A vote that is not given
-about: |
-  Whoever is asked for a vote in a new cluster says yes. Find the shortest way to a no.
+title: Get a vote rejected
+description: |
+  In a fresh cluster, the first vote request is always granted. Find the shortest way to get one rejected.
 tags: [challenge, election]
 sections:
-  - title: Nobody leads
-    prose: |
-      Three nodes have just started, and all logs are empty. Nobody has voted yet. From here on it is your turn.
+  - title: No leader yet
+    text: |
+      Three nodes have just started. All logs are empty, and no node has voted. Now it is your turn.
     steps:
       - expect:
           leaders: none
           vote: none
-          waiting: 0
+          pending: 0
 challenge:
-  grade: 1
-  goal: A server is asked for its vote, and says no because it has given it away.
-  parts:
-    - words: a server says no, because it has voted in this term already
-      expect: {notes: vote-taken}
+  difficulty: 1
+  goal: Make a node reject a RequestVote because it has already voted.
+  conditions:
+    - description: a node rejects a candidate because it has already voted in this term
+      expect: {notes: already-voted}
       when: once
-  may: {timeout: any, deliver: any}
+  allowed: {timeout: any, deliver: any}
   stars: [3, 4, 7]
   hints:
-    - A server votes once in a term. For a no, two candidates must want its vote in the same term.
-    - Nothing keeps two nodes from losing patience at the same time.
-    - Who is the first to vote for a candidate?
-  solved: |
-    A candidate votes for itself before it asks anybody, so its vote is gone. And nobody votes twice in a term: that
-    is why two candidates can never both have a majority (§5.2). The price is that sometimes nobody has one. Then the
-    next term has to decide.
+    - A node votes once per term, so you need two candidates in the same term.
+    - Two nodes can time out at the same moment.
+    - Which node is always the first to vote for a candidate?
+  successMessage: |
+    A candidate votes for itself before it sends any requests, so its vote is already taken. Because no node votes
+    twice in a term, two candidates can never both win a majority (§5.2). The cost is that sometimes neither wins,
+    and the cluster needs another election.
   solution:
     - timeout: N-1
     - timeout: N-2
     - deliver: {from: N-1, to: N-2}
-  wrong:
+  wrongSolution:
     - timeout: N-1
     - deliver: {from: N-1, to: N-2}
     - deliver: {from: N-1, to: N-3}

@@ -1,19 +1,20 @@
 # yaml-language-server: $schema=../schema.json
-title: Yesterday's news
-about: |
-  A client may read what a leader knows. But is it still the leader? Let a client read a value that is no longer true.
+title: Cause a stale read
+description: |
+  A leader can serve reads from its own state machine, but only if it really is still the leader. Violate
+  linearizability by making a client read an outdated value.
 tags: [challenge, reads, partition]
-rules: {confirmsReads: false, readsWithoutLog: true, maxEntries: 10}
+rules: {confirmsReads: false, readIndex: true, maxEntries: 10}
 sections:
-  - title: N-1 is cut off
-    prose: |
-      N-1 leads, and x is 1 everywhere. Now N-1 is cut off from the others, and does not notice. Clients still reach
-      every node. Who leads answers a read at once, from its own state machine: it does not ask the others whether it
-      leads, for the rule `confirmsReads` is off. From here on it is your turn.
+  - title: N-1 is partitioned
+    text: |
+      N-1 is the leader, and x is 1 on every node. N-1 has just been cut off from the other nodes and has not
+      noticed. Clients can still reach every node. The `confirmsReads` rule is off, so a leader serves reads
+      immediately, without confirming that it is still the leader. Now it is your turn.
     steps:
       - timeout: N-1
       - drain
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - drain
       - heartbeat: N-1
       - drain
@@ -21,37 +22,36 @@ sections:
       - expect:
           leaders: N-1
           stateMachine: {all: {x: 1}}
-          waiting: 0
+          pending: 0
 challenge:
-  grade: 3
-  goal: A client is told a value, though another one was confirmed before it asked.
-  parts:
-    - words: a client has read an old value
+  difficulty: 3
+  goal: Make a client read an old value after a newer write has been acknowledged.
+  conditions:
+    - description: a client has read a stale value
       expect: {violations: Linearizable}
-  may: {timeout: any, deliver: any, heartbeat: any, ask: any}
+  allowed: {timeout: any, deliver: any, heartbeat: any, request: any}
   stars: [8, 9, 13]
   hints:
-    - As long as N-1 is the only leader, what it says is true. The value must change without it.
-    - Let N-2 win an election, and give it a new value for x. It is confirmed when the client gets its answer.
-    - A leader sends one message, and waits for the reply before it sends the next entry. A heartbeat carries
-      everything at once.
-    - Then ask N-1 what x is.
-  solved: |
-    N-1 meant well. It leads term 1, and knows of no later one. So a leader must make sure that it still leads before
-    it answers a read, and ask a majority (§8). With the rule `confirmsReads` N-1 would have waited for replies, and
-    told the client nothing rather than something old.
+    - As long as N-1 is the only leader, its value is current. The value has to change without its knowledge.
+    - Elect N-2 and send it a new value for x. The write is acknowledged when the client gets its response.
+    - The leader waits for each reply before it sends the next entry, but a heartbeat carries all missing entries at once.
+    - Then read x from N-1.
+  successMessage: |
+    N-1 was the leader of term 1 and did not know about term 2. This is why a leader must confirm its leadership
+    with a majority before it serves a read (§8). With the `confirmsReads` rule, N-1 would have waited for replies
+    instead of returning a stale value.
   solution:
     - timeout: N-2
     - deliver: {from: N-2, to: N-3}
     - deliver: {from: N-3, to: N-2}
-    - ask: {node: N-2, command: set x 2}
+    - request: {node: N-2, command: set x 2}
     - heartbeat: N-2
     - deliver: {from: N-2, to: N-3, nth: 2}
     - deliver: {from: N-3, to: N-2}
-    - ask: {node: N-1, command: get x}
-  wrong:
+    - request: {node: N-1, command: get x}
+  wrongSolution:
     - timeout: N-2
     - deliver: {from: N-2, to: N-3}
     - deliver: {from: N-3, to: N-2}
-    - ask: {node: N-2, command: set x 2}
-    - ask: {node: N-1, command: get x}
+    - request: {node: N-2, command: set x 2}
+    - request: {node: N-1, command: get x}

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../schema.json
-title: The leader gives up
-about: |
-  Nobody can dismiss a leader. Still there is a way to make it give up its office, and you need not crash anything.
+title: Make the leader step down
+description: |
+  Raft has no message that dismisses a leader, but you can still make one step down without crashing anything.
 tags: [challenge, election, terms]
 sections:
-  - title: N-1 leads
-    prose: |
-      N-1 was elected in term 1, and all logs are equal. Nothing is on its way. From here on it is your turn.
+  - title: N-1 is the leader
+    text: |
+      N-1 was elected in term 1. All logs are identical, and no messages are in flight. Now it is your turn.
     steps:
       - timeout: N-1
       - drain
@@ -15,27 +15,27 @@ sections:
       - expect:
           leaders: N-1
           commit: 1
-          waiting: 0
+          pending: 0
 challenge:
-  grade: 1
-  goal: N-1 does not lead any more. It is a follower.
-  parts:
-    - words: N-1 is a follower
+  difficulty: 1
+  goal: Turn N-1 into a follower.
+  conditions:
+    - description: N-1 is a follower
       expect: {roles: {N-1: follower}}
-  may: {timeout: any, deliver: any}
+  allowed: {timeout: any, deliver: any}
   stars: [2, 4, 7]
   hints:
-    - Every message names the term of its sender. A server that reads of a later term than its own believes it.
-    - Who else could enter a later term? A follower that loses patience does.
-    - The other node does not have to win its election.
-  solved: |
-    N-1 read of a later term and became a follower at once (§5.1). It did not ask whether anybody leads that term. If
-    nobody does, the cluster takes no commands until the next election. So a node that was cut off for a while can
-    unseat a leader who does its work well. The rule `preVote` is there to prevent that.
+    - Every message carries the sender's term. A node that sees a higher term than its own adopts it.
+    - A follower moves to a higher term when its election timer expires.
+    - The candidate does not have to win its election.
+  successMessage: |
+    N-1 saw a higher term and immediately became a follower (§5.1), without checking whether that term has a leader.
+    If it has none, the cluster accepts no commands until an election succeeds. A node that was partitioned for a
+    while can therefore depose a healthy leader. The `preVote` rule prevents this.
   solution:
     - timeout: N-3
     - deliver: {from: N-3, to: N-1}
-  wrong:
+  wrongSolution:
     - timeout: N-1
     - timeout: N-3
     - deliver: {from: N-3, to: N-2}

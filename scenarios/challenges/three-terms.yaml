@@ -1,38 +1,39 @@
 # yaml-language-server: $schema=../schema.json
-title: Three terms and no leader
-about: |
-  A term has at most one leader. It may also have none. Let three terms go by, and spoil the third one for everybody.
+title: Go three terms without a leader
+description: |
+  A term has at most one leader, and it may have none. Reach term 3 without electing a leader, and make sure that no
+  node can win that term.
 tags: [challenge, election, terms]
 sections:
-  - title: Nobody leads
-    prose: |
-      Three nodes have just started, in term 0. From here on it is your turn.
+  - title: No leader yet
+    text: |
+      Three nodes have just started in term 0. Now it is your turn.
     steps:
       - expect:
           leaders: none
           term: 0
-          waiting: 0
+          pending: 0
 challenge:
-  grade: 2
-  goal: All nodes are in term 3, and each has voted for itself there. Nobody has ever led.
-  parts:
-    - words: all nodes are in term 3
+  difficulty: 2
+  goal: Get every node to vote for itself in term 3, without ever electing a leader.
+  conditions:
+    - description: all nodes are in term 3
       expect: {term: 3}
-    - words: each has voted for itself
+    - description: each node has voted for itself
       expect: {vote: {N-1: N-1, N-2: N-2, N-3: N-3}}
-    - words: nobody ever leads
+    - description: no leader is ever elected
       expect: {leaders: some}
       when: never
-  may: {timeout: any, deliver: any}
+  allowed: {timeout: any, deliver: any}
   stars: [7, 8, 9]
   hints:
-    - A candidate whose timer runs out once more gives up its election, and begins another one in the next term.
-    - Three timeouts for each node will do. That makes nine, and it can be done with fewer.
-    - Who reads a request for its vote enters the term that the request names, and skips those between.
-  solved: |
-    Nobody can win term 3 any more: all votes are given. Terms are only numbers, and it does no harm that some have no
-    leader. It costs time, though. So each server draws its election timeout anew, within a range: sooner or later one
-    of them is alone for long enough to win (§5.2).
+    - When a candidate times out again, it abandons its election and starts another in the next term.
+    - Three timeouts per node would work, but that takes nine actions. You can do it in fewer.
+    - A node that receives a RequestVote jumps to the term of the request, skipping any terms in between.
+  successMessage: |
+    No node can win term 3, because every vote has been cast. Terms without a leader are safe, but they cost time,
+    and endless split votes would be a livelock. Each node therefore picks a new random election timeout every time,
+    so that one of them eventually gets enough of a head start to win (§5.2).
   solution:
     - timeout: N-1
     - timeout: N-1
@@ -41,7 +42,7 @@ challenge:
     - timeout: N-1
     - timeout: N-2
     - timeout: N-3
-  wrong:
+  wrongSolution:
     - timeout: N-1
     - timeout: N-1
     - timeout: N-1

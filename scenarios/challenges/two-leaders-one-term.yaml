@@ -1,36 +1,36 @@
 # yaml-language-server: $schema=../schema.json
-title: Two leaders in one term
-about: |
-  Two leaders at a time are harmless. Two leaders in one *term* must never be. Here they can: a server forgets its
-  vote when it restarts.
+title: Elect two leaders in one term
+description: |
+  Two leaders in different terms are harmless, but two leaders in the *same* term are a true split brain. Here that
+  is possible, because a node forgets its vote when it restarts.
 tags: [challenge, election, crash]
 rules: {persistsVote: false}
 sections:
-  - title: A short memory
-    prose: |
-      Three nodes have just started. A server keeps its term and its log on disk, but not its vote: the rule
-      `persistsVote` is off. From here on it is your turn.
+  - title: Votes are not persisted
+    text: |
+      Three nodes have just started. The `persistsVote` rule is off, so each node saves its term and its log to
+      disk, but not its vote. Now it is your turn.
     steps:
       - expect:
           leaders: none
           term: 0
-          waiting: 0
+          pending: 0
 challenge:
-  grade: 3
-  goal: Two nodes have been elected in the same term.
-  parts:
-    - words: a term has had two leaders
+  difficulty: 3
+  goal: Elect two leaders in the same term.
+  conditions:
+    - description: one term has had two leaders
       expect: {violations: Election Safety}
-  may: {timeout: any, deliver: any, crash: 1, restart: 1}
+  allowed: {timeout: any, deliver: any, crash: 1, restart: 1}
   stars: [8, 10, 14]
   hints:
-    - Both need two votes of three, in the same term. So somebody has to vote twice.
-    - A server that restarts knows its term, and believes that it has not voted there.
-    - Two nodes can stand for election at the same time. The third one decides, and decides again.
-  solved: |
-    One node has voted for both, with a crash between. Two leaders can now write different entries of the same term,
-    and nothing tells them apart. So a server has its vote on disk before it says yes (Figure 2). The promise of one
-    leader in a term rests on that small write.
+    - Both candidates need two of the three votes in the same term, so one node has to vote twice.
+    - A restarted node remembers its term but believes that it has not voted in it.
+    - Make two nodes candidates at the same time. The third node can vote for one, and later for the other.
+  successMessage: |
+    One node voted for both candidates, with a crash in between. The two leaders can now write different entries
+    with the same index and term, and the consistency check cannot tell them apart. This is why a node must persist
+    its vote before it replies (Figure 2). Election Safety depends on that one small write.
   solution:
     - timeout: N-1
     - timeout: N-3
@@ -40,7 +40,7 @@ challenge:
     - restart: N-2
     - deliver: {from: N-3, to: N-2}
     - deliver: {from: N-2, to: N-3, type: RequestVoteReply}
-  wrong:
+  wrongSolution:
     - timeout: N-1
     - timeout: N-3
     - deliver: {from: N-1, to: N-2}

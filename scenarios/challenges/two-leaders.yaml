@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../schema.json
-title: Two leaders at once
-about: |
-  Raft promises one leader in a *term*. It does not promise one leader at a *time*. Make two nodes lead at once, each
-  in a term of its own, and see why that is harmless.
+title: Have two leaders at once
+description: |
+  Raft guarantees at most one leader per *term*, not one leader at a *time*. Make two nodes leaders at once, in
+  different terms, and see why this is not a split brain.
 tags: [challenge, election, terms]
 sections:
-  - title: N-1 leads
-    prose: |
-      N-1 was elected in term 1, and all logs are equal. Nothing is on its way. From here on it is your turn.
+  - title: N-1 is the leader
+    text: |
+      N-1 was elected in term 1. All logs are identical, and no messages are in flight. Now it is your turn.
     steps:
       - timeout: N-1
       - drain
@@ -16,30 +16,31 @@ sections:
       - expect:
           leaders: N-1
           commit: 1
-          waiting: 0
+          pending: 0
 challenge:
-  grade: 2
-  goal: Two nodes lead at the same time, each in its own term.
-  parts:
-    - words: N-1 leads term 1
+  difficulty: 2
+  goal: Make two nodes leaders at the same time, in different terms.
+  conditions:
+    - description: N-1 is the leader of term 1
       expect: {roles: {N-1: leader}, term: {N-1: 1}}
-    - words: another node leads a later term, too
+    - description: another node is the leader of a later term
       expect: {leaders: at least 2}
-  may: {deliver: any, timeout: 2, isolate: 1, rejoin: 1}
+  allowed: {deliver: any, timeout: 2, isolate: 1, rejoin: 1}
   stars: [3, 5, 8]
-  race: 45
+  raceSeconds: 45
   hints:
-    - A leader that hears nothing does not learn that it has been replaced.
-    - A candidate needs two votes of three, and it has its own. Whose vote can it do without?
-    - A message that you do not deliver has not arrived. You need no cut for that.
-  solved: |
-    The new leader leads term 2, and N-1 still believes that it leads term 1. That is harmless: N-1 reaches no majority
-    any more, so it can commit nothing. The first message of term 2 that it reads makes it a follower.
+    - A leader that receives no messages never learns that it has been replaced.
+    - A candidate needs two of the three votes, including its own. Whose vote can it do without?
+    - You do not need a partition. Just leave some messages undelivered.
+  successMessage: |
+    The new leader is in term 2, while N-1 still thinks it is the leader of term 1. That is safe, because a majority
+    has moved on to term 2, so N-1 cannot commit anything. N-1 will step down as soon as it receives a message from
+    term 2.
   solution:
     - timeout: N-3
     - deliver: {from: N-3, to: N-2}
     - deliver: {from: N-2, to: N-3}
-  wrong:
+  wrongSolution:
     - timeout: N-3
     - deliver: {from: N-3, to: N-1}
     - deliver: {from: N-1, to: N-3}

@@ -1,17 +1,16 @@
 # yaml-language-server: $schema=../schema.json
-title: Check-quorum
-about: |
-  A leader that is cut off stays leader in its own eyes, and its clients wait
-  in vain. With *check-quorum* a leader looks, once per election timeout,
-  whether a majority has answered it lately, and steps down if not
-  (dissertation, §6.2).
+title: CheckQuorum
+description: |
+  A partitioned leader still believes that it is the leader, so its clients wait for responses that never come. With
+  *CheckQuorum*, the leader checks once per election timeout whether it has heard from a quorum, and steps down if
+  it has not (dissertation §6.2).
 tags: [election, partition, extensions]
 rules: {checkQuorum: true}
 sections:
-  - title: A leader with a majority
-    prose: |
-      N-1 leads. When its timer runs out, the others have answered: it stays in
-      office, and starts to count anew.
+  - title: The leader has a quorum
+    text: |
+      N-1 is the leader. When its timer expires, it has recently heard from both followers, so it remains leader and
+      starts a new check interval.
     tests: [quorum held]
     steps:
       - timeout: N-1
@@ -20,10 +19,10 @@ sections:
       - drain
       - timeout: N-1
       - expect: {leaders: N-1}
-  - title: A leader alone
-    prose: |
-      N-1 is cut off. Nobody answers its heartbeats. The next time its timer
-      runs out, it has heard from one of three voters, itself, and steps down.
+  - title: The leader loses its quorum
+    text: |
+      N-1 is cut off, and its heartbeats go unanswered. The next time its timer expires, it can count only itself
+      out of three voters, so it steps down.
     tests: [quorum lost]
     steps:
       - isolate: N-1
@@ -33,18 +32,17 @@ sections:
           leaders: none
           roles: {N-1: follower}
           term: 1
-  - title: A client that is told
-    prose: |
-      A client that asks N-1 now is not kept waiting: it is asked to retry, and
-      finds the new leader elsewhere.
+  - title: The client is told to retry
+    text: |
+      A client that contacts N-1 no longer hangs. N-1 tells it to retry, and the request succeeds at the new leader.
     tests: [retry]
     steps:
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - timeout: N-2
       - drain
-      - ask: {node: N-2, command: set x 1}
+      - request: {node: N-2, command: set x 1}
       - drain
       - expect:
-          answers: [retry, result x = 1]
+          responses: [retry, result x = 1]
           leaders: N-2
           violations: none

@@ -1,16 +1,15 @@
 # yaml-language-server: $schema=../schema.json
-title: A node that comes back too keen
-about: |
-  A node that hears nobody campaigns again and again, and its term grows with
-  every try. When it returns, the working leader meets that higher term and
-  must step down, although nothing was wrong with it.
+title: A rejoining node disrupts the leader
+description: |
+  A partitioned node starts one election after another, and its term increases each time. When it rejoins, its
+  higher term forces a healthy leader to step down.
 
-  The scenario `pre-vote` shows the cure.
+  The `pre-vote` scenario shows how to prevent this.
 tags: [election, partition]
 sections:
-  - title: Everything works
-    prose: |
-      N-1 leads, and all agree.
+  - title: A healthy cluster
+    text: |
+      N-1 is the leader, and all logs are identical.
     steps:
       - timeout: N-1
       - drain
@@ -19,10 +18,10 @@ sections:
       - expect:
           leaders: N-1
           commit: 1
-  - title: Alone, and trying
-    prose: |
-      N-3 is cut off. Its timer runs out three times, and each time it enters
-      a new term. Nobody hears its vote requests.
+  - title: The isolated node's term grows
+    text: |
+      N-3 is cut off. Its election timer expires three times, and each time it starts a new term. None of its
+      RequestVote messages arrive.
     steps:
       - isolate: N-3
       - timeout: N-3
@@ -31,11 +30,10 @@ sections:
       - expect:
           roles: {N-1: leader, N-2: follower, N-3: candidate}
           term: {N-1: 1, N-2: 1, N-3: 4}
-  - title: A leader falls
-    prose: |
-      N-3 is reachable again. The next heartbeat of N-1 meets term 4. A message
-      of a higher term ends every leadership (§5.1), so N-1 steps down and the
-      cluster needs another election.
+  - title: The leader steps down
+    text: |
+      N-3 reconnects and rejects N-1's next heartbeat with a reply that carries term 4. A leader that sees a higher
+      term must step down (§5.1), so the cluster needs another election.
     tests: [disruption]
     steps:
       - rejoin: N-3
@@ -44,9 +42,9 @@ sections:
       - expect:
           leaders: none
           term: {N-1: 4, N-3: 4}
-  - title: Starting over
-    prose: |
-      N-1 is elected anew. Nothing was lost but time.
+  - title: An unnecessary election
+    text: |
+      N-1 is elected again. No data was lost, but the cluster was unavailable until the election ended.
     steps:
       - timeout: N-1
       - drain

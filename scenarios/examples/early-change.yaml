@@ -1,20 +1,19 @@
 # yaml-language-server: $schema=../schema.json
-title: A change that has to wait
-about: |
-  If only one server comes or goes at a time, any majority before and any majority after have a server in
-  common, and no joint consensus is needed (dissertation §4.1). In July 2015 its author found a hole in that.
-  Two leaders, one after the other, can each begin a change of their own, and then two majorities may have
-  nobody in common.
+title: Why a new leader delays membership changes
+description: |
+  If nodes are added or removed one at a time, the old and new majorities always overlap, so joint consensus is not
+  needed (dissertation §4.1). In July 2015, Diego Ongaro reported a flaw in this argument: two successive leaders
+  can each start a different change, and then two majorities may have no node in common.
 
-  This is the same story with the rule that mends it. `commitsBeforeChanges` tells it without.
+  This scenario shows the fix. The `commitsBeforeConfigChange` scenario shows the bug.
 tags: [beyond, membership]
 nodes: 4
 rules: {jointConsensus: false}
 sections:
-  - title: N-1 counts to three
-    prose: |
-      N-1 leads four servers, and is to remove N-2. It is cut off, and the entry that says so reaches nobody. By
-      its own log there are three servers now. The others know of four.
+  - title: N-1 starts to remove N-2
+    text: |
+      N-1 leads a four-node cluster and is asked to remove N-2. It is cut off, so the new configuration entry
+      reaches no other node. N-1 now uses a three-node configuration, while the others still use the four-node one.
     uses: [leader election]
     steps:
       - timeout: N-1
@@ -22,42 +21,41 @@ sections:
       - heartbeat: N-1
       - drain
       - isolate: N-1
-      - ask: {node: N-1, command: leave N-2}
+      - request: {node: N-1, command: leave N-2}
       - drain
       - expect:
-          servers: {N-1: [N-1, N-3, N-4], N-2: [N-1, N-2, N-3, N-4]}
+          members: {N-1: [N-1, N-3, N-4], N-2: [N-1, N-2, N-3, N-4]}
           commit: {N-1: 1}
-  - title: N-2 is in a hurry
-    prose: |
-      N-2 is elected, and is asked at once to remove N-1. Of three servers two would be a majority, and N-1
-      could still find two of its three without meeting either of them. So N-2 says no, for now: nothing of
-      its own term is committed yet.
-    tests: [no change before an entry of the own term is committed]
+  - title: N-2 defers a second change
+    text: |
+      N-2 is elected and is immediately asked to remove N-1. Each leader would then need only two of its own three
+      nodes, and those two majorities might not overlap. N-2 tells the client to retry, because it has not yet
+      committed an entry from its own term.
+    tests: [membership changes wait for the leader's no-op]
     steps:
       - timeout: N-2
       - drain: {until: elected}
-      - ask: {node: N-2, command: leave N-1}
+      - request: {node: N-2, command: leave N-1}
       - expect:
           leaders: [N-1, N-2]
           notes: {N-2: nothing-committed-yet}
-          answers: retry
-  - title: First things first
-    prose: |
-      The entry with which N-2 began its term is stored by three of four, and committed. Whoever wants to be
-      elected from now on needs it, or has to do without three servers. The client asks again, and N-1 is
-      removed.
+          responses: retry
+  - title: N-2 commits its no-op first
+    text: |
+      Three of the four nodes store N-2's no-op, so it is committed. None of them will vote for a candidate that
+      lacks it. The client retries, and N-1 is removed.
     steps:
       - drain
-      - ask: {node: N-2, command: leave N-1}
+      - request: {node: N-2, command: leave N-1}
       - drain
       - expect:
-          answers: result servers N-2 N-3 N-4
-          servers: {N-2: [N-2, N-3, N-4]}
-  - title: N-1 counts again
-    prose: |
-      N-1 restarts, and wants to lead its three servers. One vote would be enough. But N-3 and N-4 have an entry
-      of term 2, and reject a log without one. They know of a later term now, and N-2 will have to be elected once
-      more: a nuisance, but no danger. `removed-server` tells what helps.
+          responses: result servers N-2 N-3 N-4
+          members: {N-2: [N-2, N-3, N-4]}
+  - title: N-1 cannot be elected
+    text: |
+      N-1 restarts and starts an election using its own three-node configuration. It needs only one more vote, but
+      N-3 and N-4 have entries from term 2 and reject it. Its higher term does force another election, which is
+      disruptive but safe. The `removed-server` scenario shows how to prevent that.
     tests: [leader completeness across a change]
     steps:
       - crash: N-1
@@ -69,6 +67,6 @@ sections:
       - timeout: N-1
       - drain
       - expect:
-          notes: {N-3: vote-log, N-4: vote-log}
+          notes: {N-3: vote-log-behind, N-4: vote-log-behind}
           never: {roles: {N-1: leader}}
           violations: none

@@ -1,69 +1,70 @@
 # yaml-language-server: $schema=../schema.json
-title: A new server
-about: |
-  A cluster of three becomes one of four, and goes on working meanwhile. The new server has an empty log. So
-  it first catches up, and only then gets a vote (§6, dissertation §4.2.1).
+title: Adding a node as a learner
+description: |
+  A membership change adds a fourth node while the cluster keeps serving requests. The new node has an empty log, so
+  it joins as a *learner*, or non-voter, and becomes a voter only after it has caught up (§6, dissertation §4.2.1).
 tags: [beyond, membership]
 rules: {jointConsensus: false}
 sections:
-  - title: Listen first
-    prose: |
-      N-4 is to join. The leader sends it the log, but does not count it yet: until N-4 has caught up, a
-      majority is two of three. With a vote at once it would be three of four, and N-4 could not help to form
-      one. The bug `catchesUpFirst` shows how that ends.
+  - title: The learner catches up
+    text: |
+      N-4 is being added. The leader replicates its log to N-4 but does not count it yet, so a majority is still two
+      of three. If N-4 became a voter immediately, a majority would be three of four before N-4 could help commit
+      anything. The `learnerCatchUp` scenario shows what can go wrong.
     uses: [leader election, log replication]
-    tests: [catching up]
+    tests: [catch-up]
     steps:
       - timeout: N-1
       - drain
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - drain
-      - ask: {node: N-1, command: join N-4}
+      - request: {node: N-1, command: join N-4}
       - expect:
-          notes: {N-1: catches-up}
-          servers: {N-1: [N-1, N-2, N-3]}
+          notes: {N-1: catch-up-started}
+          members: {N-1: [N-1, N-2, N-3]}
           log: {N-4: []}
-  - title: Then vote
-    prose: |
-      N-4 has the whole log. Now the leader appends an entry that names four servers. It is like any other
-      entry, with one exception: a server goes by it as soon as it is in its log, committed or not.
-    tests: [a configuration is an entry]
+  - title: The learner becomes a voter
+    text: |
+      N-4 has the whole log, so the leader appends a configuration entry that lists four nodes. It is replicated
+      like any other entry, with one difference: a node uses a configuration as soon as it is in its log, even
+      before it is committed.
+    tests: [configuration entries]
     steps:
       - drain
       - heartbeat: N-1
       - drain
       - expect:
-          answers: result servers N-1 N-2 N-3 N-4
-          servers: [N-1, N-2, N-3, N-4]
+          responses: result servers N-1 N-2 N-3 N-4
+          members: [N-1, N-2, N-3, N-4]
           log: [1 no-op, 1 set x 1, 1 servers N-1 N-2 N-3 N-4]
-  - title: A moving target
-    prose: |
-      While N-5 copies the log, the log grows. So there are rounds: each one brings what came during the last.
-      N-5 stands still for a moment, and the first round takes longer than an election timeout. What came
-      meanwhile may take long, too, so there is another round. That one is short, and N-5 gets its vote.
-    tests: [rounds of catching up]
+  - title: Catching up in rounds
+    text: |
+      The log keeps growing while N-5 catches up, so the leader works in rounds. Each round sends the entries that
+      arrived during the previous one. N-5 is paused briefly, so the first round takes longer than an election
+      timeout and the leader starts another. The second round is short, and N-5 becomes a voter.
+    tests: [catch-up rounds]
     steps:
-      - ask: {node: N-1, command: join N-5}
+      - request: {node: N-1, command: join N-5}
       - pause: N-5
-      - ask: {node: N-1, command: set x 2}
+      - request: {node: N-1, command: set x 2}
       - wait: 200
       - resume: N-5
       - drain
       - expect:
-          notes: {N-1: next-round}
-          answers: [result x = 2, result servers N-1 N-2 N-3 N-4 N-5]
-  - title: One that never comes
-    prose: |
-      N-6 is cut off as soon as it is started. After ten election timeouts the leader gives up, and says so.
-      The cluster is what it was, and only the client has waited.
-    tests: [a change that is given up]
+          notes: {N-1: catch-up-round}
+          responses: [result x = 2, result servers N-1 N-2 N-3 N-4 N-5]
+  - title: An unreachable learner
+    text: |
+      N-6 is cut off as soon as it starts. After ten election timeouts, the leader aborts the change and reports the
+      failure. The membership is unchanged, and only the client that requested the change had to wait.
+    tests: [aborted membership change]
     steps:
-      - ask: {node: N-1, command: join N-6}
+      - request: {node: N-1, command: join N-6}
       - isolate: N-6
       - wait: 1600
       - heartbeat: N-1
       - drain
       - expect:
-          answers: "rejected could not bring N-6 up to date: the servers stay as they are"
-          servers: {N-1: [N-1, N-2, N-3, N-4, N-5]}
+          responses: "rejected could not bring N-6 up to date: the servers stay as they are"
+          members: {N-1: [N-1, N-2, N-3, N-4, N-5]}
           violations: none

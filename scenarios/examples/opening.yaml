@@ -1,44 +1,45 @@
 # yaml-language-server: $schema=../schema.json
-title: Five servers, and nobody leads
-about: |
-  The first quarter of a second in the life of a cluster: one of five servers becomes
-  the leader. Time runs by itself here, slowed down.
+title: A five-node cluster elects a leader
+description: |
+  In the first quarter of a second after a cluster starts, one of its five nodes becomes the leader. The timers run
+  automatically here, in slow motion.
 tags: [basics, election]
 nodes: 5
-timers: {mode: running, election: 150-300, heartbeat: 50}
-links: {latency: 12-30}
+timers: {mode: running, electionTimeout: 150-300, heartbeatInterval: 50}
+network: {latency: 12-30}
 seed: 3
 sections:
-  - title: N-3’s timer runs out first, so it stands for election.
-    prose: |
-      Chance drew how long each waits. N-3 has heard from no leader: it enters term 1, votes for itself, and asks the others.
+  - title: N-3 times out first, so it starts an election.
+    text: |
+      Election timeouts are random. N-3 has not heard from a leader, so it starts term 1, votes for itself and
+      requests votes.
     steps:
       - timed: {until: {sent: RequestVote}}
       - expect: {roles: {N-3: candidate}}
-  - title: N-1 gives N-3 its vote.
-    prose: |
-      A server votes once in a term, for the first who asks. Nobody else can get this vote in term 1.
+  - title: N-1 votes for N-3.
+    text: |
+      A node votes once per term, first come, first served. No other candidate can get this vote in term 1.
     steps:
       - timed: {until: {handled: RequestVote}}
       - expect: {vote: {N-1: N-3}}
       - question:
-          words: Five servers. How many votes does N-3 need to lead?
+          prompt: There are five nodes. How many votes does N-3 need to win?
           choices:
-            - wrong: Two, because nobody else asks
-              why: Somebody else may ask a moment later, and get the other three votes. Then two would lead.
-            - right: Three
-              why: Three of five are a majority. Two majorities share a server, and a server votes once in a term.
-            - wrong: All five
-              why: Then one server that is down would keep everybody from having a leader.
-  - title: "N-3 has three of five votes. That is a majority: it leads term 1."
-    prose: |
-      Answers that are still missing no longer matter: nobody else can get three.
+            - incorrect: Two, because there is no other candidate
+              explanation: Another candidate could appear a moment later and get the other three votes. Then there would be two leaders.
+            - correct: Three
+              explanation: Three of five is a majority. Any two majorities share a node, and a node votes only once per term.
+            - incorrect: All five
+              explanation: Then a single failed node would block every election.
+  - title: N-3 has three of five votes, a majority, so it leads term 1.
+    text: |
+      The remaining replies no longer matter, because no other node can get three votes.
     steps:
       - timed: {until: elected}
       - expect: {leaders: N-3, term: {N-3: 1}}
-  - title: N-3 lets everyone know that it leads.
-    prose: |
-      It does so again and again. As long as its heartbeats arrive, no other timer runs out.
+  - title: N-3 announces that it is the leader.
+    text: |
+      It keeps sending heartbeats. As long as they arrive, no follower times out.
     steps:
       - wait: 34
-      - expect: {leaders: N-3, follows: N-3, term: 1, violations: none}
+      - expect: {leaders: N-3, leaderId: N-3, term: 1, violations: none}

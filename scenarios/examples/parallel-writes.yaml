@@ -1,46 +1,46 @@
 # yaml-language-server: $schema=../schema.json
-title: A leader that does not wait for itself
-about: |
-  A command needs two disks: the leader's, and that of a follower. If the leader writes first and sends then,
-  the client waits for both, one after the other. There is a way to write on both at the same time, and it is
-  safe (dissertation §10.2.1).
-tags: [beyond, disks]
-disk: steps
+title: Parallel disk writes on the leader
+description: |
+  To be committed, a command must be durable on two of the three disks. If the leader waits for its own fsync before
+  replicating, the client waits for two disk writes in a row. The leader can safely write to its disk in parallel
+  with the followers (dissertation §10.2.1).
+tags: [beyond, durability]
+disk: buffered
 sections:
-  - title: One after the other
-    prose: |
-      N-1 has taken `set x 1` into its log, and its disk is at work. Until that is done it sends nothing. Then
-      the followers' disks begin, and the client waits a second time.
+  - title: Sequential writes
+    text: |
+      N-1 has appended `set x 1` and is writing it to disk. It sends nothing until the write completes. Only then do
+      the followers start their writes, so the client waits twice.
     uses: [leader election, log replication]
     steps:
       - timeout: N-1
       - drain
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - expect:
-          writes: {N-1: 1, N-2: 0, N-3: 0}
-          waiting: 0
+          pendingWrites: {N-1: 1, N-2: 0, N-3: 0}
+          pending: 0
       - flush: N-1
       - drain
-      - expect: {answers: result x = 1}
-  - title: At the same time
-    prose: |
-      With the rule `writesInParallel` N-1 sends the entry at once. All three disks write. A leader may do
-      that because it makes no promise by sending: it only must not *count* itself before its own write is
-      done.
+      - expect: {responses: result x = 1}
+  - title: Parallel writes
+    text: |
+      With the `parallelLeaderWrite` rule, N-1 sends the entry immediately, and all three disks write at once. Sending
+      an entry is not an acknowledgment, so this is safe as long as the leader does not *count* itself until its own
+      write completes.
     tests: [the leader writes in parallel]
     steps:
-      - set: {node: N-1, rules: {writesInParallel: true}}
-      - ask: {node: N-1, command: set x 2}
+      - override: {node: N-1, rules: {parallelLeaderWrite: true}}
+      - request: {node: N-1, command: set x 2}
       - handle: N-2
       - handle: N-3
       - expect:
-          writes: 1
-          answers: none
-  - title: Overtaken
-    prose: |
-      The disks of N-2 and N-3 are faster. Two of three have the entry: that is a majority, even if the leader
-      is not one of them. It is committed, and the client has its answer, while N-1 still writes.
-    tests: [committed without the leader's disk]
+          pendingWrites: 1
+          responses: none
+  - title: The followers finish first
+    text: |
+      N-2 and N-3 finish their writes first. They form a majority even without the leader, so the entry is
+      committed. The client gets its response while N-1 is still writing.
+    tests: [commit before the leader's fsync]
     steps:
       - flush: N-2
       - flush: N-3
@@ -48,12 +48,12 @@ sections:
       - handle: N-1
       - expect:
           commit: {N-1: 3}
-          writes: {N-1: 1}
-          answers: result x = 2
-  - title: And if it crashes now?
-    prose: |
-      Then N-1 has lost an entry that it had committed itself. It is not lost to the cluster: N-2 and N-3 have
-      it, and nobody can be elected without one of them. N-1 gets it back.
+          pendingWrites: {N-1: 1}
+          responses: result x = 2
+  - title: The leader crashes before its fsync
+    text: |
+      N-1 crashes and loses an entry that it had committed. The cluster does not lose it: N-2 and N-3 have the
+      entry, and every election needs a vote from one of them. The new leader replicates the entry back to N-1.
     tests: [a leader loses its own write]
     steps:
       - crash: N-1

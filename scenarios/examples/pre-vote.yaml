@@ -1,17 +1,16 @@
 # yaml-language-server: $schema=../schema.json
 title: Pre-vote
-about: |
-  The cure for the trouble in `disruptive-server`: before a node enters a new
-  term, it asks whether it *could* win there (dissertation, §9.6). As long as
-  the others hear from a leader, or nobody answers, it cannot, and its term
-  stays what it is.
+description: |
+  Pre-vote (also written PreVote) prevents the problem shown in `disruptive-server`. Before a node increments its
+  term, it asks the others whether they *would* vote for it (dissertation §9.6). If they have recently heard from a
+  leader, or do not reply, the node's term stays the same.
 tags: [election, partition, extensions]
 rules: {preVote: true}
 sections:
-  - title: An election in two rounds
-    prose: |
-      N-1 asks for pre-votes first. Nobody's term changes by that. When N-2
-      agrees, N-1 enters term 1 and holds the real election.
+  - title: A two-phase election
+    text: |
+      N-1 first requests pre-votes, which does not change any node's term. When N-2 grants one, N-1 moves to term 1
+      and starts the real election.
     tests: [pre-vote]
     steps:
       - timeout: N-1
@@ -28,10 +27,9 @@ sections:
           term: {N-1: 1}
       - drain
       - expect: {leaders: N-1}
-  - title: Alone, and harmless
-    prose: |
-      N-3 is cut off and loses patience three times. It asks for pre-votes that
-      nobody hears, and stays in term 1.
+  - title: The isolated node stays in its term
+    text: |
+      N-3 is cut off and times out three times. None of its pre-vote requests arrive, so it stays in term 1.
     steps:
       - isolate: N-3
       - timeout: N-3
@@ -40,11 +38,10 @@ sections:
       - expect:
           roles: {N-3: pre-candidate}
           term: 1
-  - title: Back without a stir
-    prose: |
-      N-3 is reachable again and asks once more. N-1 leads and N-2 has just
-      heard from it, so both reject. The next heartbeat makes N-3 a follower.
-      The leader never noticed a thing.
+  - title: The node rejoins without disruption
+    text: |
+      N-3 reconnects and requests pre-votes again. Both nodes reject it, because N-1 is the leader and N-2 has
+      recently heard from N-1. The next heartbeat makes N-3 a follower again, and the leader is never interrupted.
     tests: [rejected pre-vote]
     steps:
       - rejoin: N-3
@@ -57,7 +54,7 @@ sections:
       - heartbeat: N-1
       - drain
       - expect:
-          follows: N-1
+          leaderId: N-1
           term: 1
           log: [1 no-op]
           violations: none

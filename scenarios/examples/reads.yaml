@@ -1,84 +1,83 @@
 # yaml-language-server: $schema=../schema.json
-title: To read is to ask who leads
-about: |
-  A command that only reads changes nothing, so why write it into the log? The leader could look into its
-  state machine and answer. The trouble is that it may no longer lead, and not know it. So it asks the others
-  first: not what x is, but whether they still follow (§8, dissertation §6.4).
+title: Linearizable reads (ReadIndex)
+description: |
+  A read changes nothing, so it does not need a log entry. But a leader that simply read its state machine might
+  have been replaced without knowing it, and a stale read would violate linearizability. With ReadIndex, the leader
+  first confirms with a quorum that it is still the leader (§8, dissertation §6.4).
 tags: [beyond, reads, clients]
-rules: {readsWithoutLog: true}
+rules: {readIndex: true}
 clients: 2
 sections:
-  - title: A question is no command
-    prose: |
-      One client sets x, another one wants to know it. N-1 knows the answer, and keeps it to itself until a
-      majority has replied to a heartbeat that was sent *after* the question. The log does not grow.
+  - title: A read bypasses the log
+    text: |
+      One client sets x, and another reads it. N-1 has the value but does not respond until a majority has
+      acknowledged a heartbeat sent *after* the read arrived. The log does not grow.
     uses: [leader election, log replication]
-    tests: [reads without the log]
+    tests: [ReadIndex]
     steps:
       - timeout: N-1
       - drain
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - drain
-      - ask: {node: N-1, client: C-2, command: get x}
-      - expect: {answers: {C-2: none}}
+      - request: {node: N-1, client: C-2, command: get x}
+      - expect: {responses: {C-2: none}}
       - drain
       - expect:
-          answers: {C-2: result x = 1}
+          responses: {C-2: result x = 1}
           log: [1 no-op, 1 set x 1]
-  - title: Many questions, one round
-    prose: |
-      Three more questions come while the heartbeats for another one are under way. They all share the next
-      round. So reads cost little, however many there are.
+  - title: Reads are batched
+    text: |
+      Three more reads arrive while the heartbeats for an earlier read are in flight. All three share the next round
+      of heartbeats, so each extra read costs very little.
     steps:
-      - ask: {node: N-1, client: C-2, command: get x}
-      - ask: {node: N-1, client: C-2, command: get x}
-      - ask: {node: N-1, client: C-2, command: get x}
-      - ask: {node: N-1, client: C-2, command: get x}
-      - expect: {waiting: {N-2: 1, N-3: 1}}
+      - request: {node: N-1, client: C-2, command: get x}
+      - request: {node: N-1, client: C-2, command: get x}
+      - request: {node: N-1, client: C-2, command: get x}
+      - request: {node: N-1, client: C-2, command: get x}
+      - expect: {pending: {N-2: 1, N-3: 1}}
       - drain
       - expect:
-          answers: {C-2: [result x = 1, result x = 1, result x = 1, result x = 1]}
-  - title: Nobody nods
-    prose: |
-      N-1 is cut off. The others elect N-2, and x becomes 2. N-1 has heard of nothing, and x is 1 for it. But
-      now nobody replies to its heartbeats, and so it says nothing. `confirmsReads` shows what it would say
-      without this rule.
-    tests: [a deposed leader does not answer]
+          responses: {C-2: [result x = 1, result x = 1, result x = 1, result x = 1]}
+  - title: A stale leader cannot confirm a read
+    text: |
+      N-1 is cut off. The other nodes elect N-2, and x becomes 2. N-1 still has x = 1, but its heartbeats go
+      unanswered, so it does not respond. The `confirmsReads` scenario shows what happens without this check.
+    tests: [a stale leader serves no reads]
     steps:
       - isolate: N-1
       - timeout: N-2
       - drain
-      - ask: {node: N-2, command: set x 2}
+      - request: {node: N-2, command: set x 2}
       - drain
-      - ask: {node: N-1, client: C-2, command: get x}
+      - request: {node: N-1, client: C-2, command: get x}
       - drain
       - expect:
           leaders: [N-1, N-2]
           stateMachine: {N-1: {x: 1}, N-2: {x: 2}}
-          answers: {C-2: none}
-  - title: Ask N-2
-    prose: |
-      N-1 is back, and learns that it has been deposed. It sends the client to N-2.
+          responses: {C-2: none}
+  - title: The client is redirected
+    text: |
+      N-1 reconnects, learns that it has been replaced and redirects the client to N-2.
     steps:
       - rejoin: N-1
       - heartbeat: N-2
       - drain
       - retry: {node: N-2, client: C-2}
       - drain
-      - expect: {answers: {C-2: [redirect N-2, result x = 2]}}
-  - title: New in office
-    prose: |
-      N-3 is elected, and is asked at once. It does lead, and it has every committed entry. But *which* ones
-      are committed a new leader learns only when one of its own term is. Until then questions wait.
-    tests: [reads wait for an entry of the leader's own term]
+      - expect: {responses: {C-2: [redirect N-2, result x = 2]}}
+  - title: A new leader waits for its no-op
+    text: |
+      N-3 is elected and immediately receives a read. It has every committed entry, but it cannot be sure *which*
+      entries are committed until it commits one from its own term. The read waits until then.
+    tests: [reads wait for the leader's no-op]
     steps:
       - timeout: N-3
       - drain: {until: elected}
-      - ask: {node: N-3, client: C-2, command: get x}
+      - request: {node: N-3, client: C-2, command: get x}
       - expect:
-          notes: {N-3: read-waits}
-          answers: {C-2: none}
+          notes: {N-3: read-deferred}
+          responses: {C-2: none}
       - drain
       - expect:
-          answers: {C-2: result x = 2}
+          responses: {C-2: result x = 2}
           violations: none

@@ -1,49 +1,50 @@
 # yaml-language-server: $schema=../schema.json
-title: On disk, or not at all
-about: |
-  Raft survives crashes because a server keeps three things on its disk: its term, its vote and its log
-  (Figure 2). They have to be there *before* it tells anybody. A disk takes its time, so here each write waits
-  until a step says that it is done: until the *flush*.
-tags: [beyond, disks, crash]
-disk: steps
+title: Durability and fsync
+description: |
+  Raft survives crashes because each node persists its term, its vote and its log (Figure 2). This state must be
+  durable *before* the node sends any message that depends on it. In this scenario, each disk write stays pending
+  until a *flush* step, which represents fsync, completes it.
+tags: [beyond, durability, crash]
+disk: buffered
 sections:
-  - title: A vote for itself
-    prose: |
-      N-1 stands for election, and votes for itself. Nobody hears of it yet: first the vote has to be on disk.
-      A candidate that crashed and forgot it could vote for another one in the same term.
-    tests: [a vote is on disk before it leaves]
+  - title: A candidate persists its vote
+    text: |
+      N-1 starts an election and votes for itself. It sends no RequestVote until that vote is on disk. Otherwise, it
+      could crash, forget the vote and vote for another candidate in the same term.
+    tests: [votes are durable before they are sent]
     steps:
       - timeout: N-1
       - expect:
-          writes: {N-1: 1}
-          waiting: 0
+          pendingWrites: {N-1: 1}
+          pending: 0
       - flush: N-1
       - drain
       - expect: {leaders: N-1}
-  - title: Two disks for one command
-    prose: |
-      The entry is on the disk of N-1, and N-2 and N-3 have got it. They are silent: their disks are still
-      writing. As soon as that of N-2 is done, two of three have it, and the client gets its answer.
+  - title: Followers acknowledge after fsync
+    text: |
+      The entry is on N-1's disk, and N-2 and N-3 have received it. They do not reply yet, because their writes are
+      still pending. Once N-2's write completes, the entry is durable on two of the three nodes, and the client gets
+      its response.
     uses: [log replication]
-    tests: [entries are acknowledged after the flush]
+    tests: [entries are acknowledged after fsync]
     steps:
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - flush: N-1
       - handle: N-2
       - handle: N-3
       - expect:
-          writes: {N-1: 0, N-2: 1, N-3: 1}
-          answers: none
+          pendingWrites: {N-1: 0, N-2: 1, N-3: 1}
+          responses: none
       - flush: N-2
       - drain: {nodes: [N-1]}
       - expect:
-          answers: result x = 1
-          writes: {N-3: 1}
-  - title: What a crash takes
-    prose: |
-      N-3 crashes while its disk is still writing, and the entry is gone. That hurts nobody: N-3 had not
-      promised it, so nobody had counted on it. The leader sends it once more.
-    tests: [a crash loses what is not flushed]
+          responses: result x = 1
+          pendingWrites: {N-3: 1}
+  - title: A crash loses an unsynced write
+    text: |
+      N-3 crashes before its write completes and loses the entry. That is safe, because N-3 had not acknowledged the
+      entry and the leader had not counted it. The leader sends it again.
+    tests: [a crash loses unsynced writes]
     steps:
       - crash: N-3
       - restart: N-3
@@ -51,26 +52,25 @@ sections:
       - heartbeat: N-1
       - drain
       - expect: {log: [1 no-op, 1 set x 1]}
-  - title: A disk that lies
-    prose: |
-      The disk of N-2 says *done*, and has it all in a cache that needs power. So N-2 replies too early, and
-      does not know it. `set x 2` counts as committed, and the client is told. Then the power fails, for N-1
-      too. N-2 is the first to come back, without the entry, and votes for N-3, which never had it. What was
-      promised is lost.
+  - title: A disk that ignores fsync
+    text: |
+      N-2's disk now reports a write as complete while it is still in a volatile cache, so N-2 acknowledges too
+      early. `set x 2` is committed, and the client gets its response. Then N-1 and N-2 lose power. N-2 restarts
+      first, without the entry, and votes for N-3, which never had it. A committed write is lost.
 
-      Raft cannot help it. It is built on the disk's word.
-    tests: [acknowledged before the flush]
+      Raft cannot prevent this, because it assumes that synced data survives a crash.
+    tests: [acknowledgment before fsync]
     steps:
-      - set: {node: N-2, rules: {acksAfterFlush: false}}
+      - override: {node: N-2, rules: {acksAfterFlush: false}}
       - isolate: N-3
-      - ask: {node: N-1, command: set x 2}
+      - request: {node: N-1, command: set x 2}
       - flush: N-1
       - handle: N-2
       - drain: {nodes: [N-1]}
       - expect:
-          departs: {N-2: acksAfterFlush}
+          deviations: {N-2: acksAfterFlush}
           during: section
-          answers: result x = 2
+          responses: result x = 2
       - crash: N-1
       - crash: N-2
       - restart: N-2

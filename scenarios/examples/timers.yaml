@@ -1,40 +1,38 @@
 # yaml-language-server: $schema=../schema.json
-title: Time flows
-about: |
-  In the other scenarios a hand fires every timer. Here the clock runs: every
-  node draws an election timeout between 150 and 300 ms, a leader sends a
-  heartbeat every 50 ms, and a message takes 5 to 15 ms.
+title: Election timeouts and heartbeats
+description: |
+  In most scenarios, timers are fired manually. Here they run in simulated time: each node picks a random election
+  timeout between 150 and 300 ms, the leader sends a heartbeat every 50 ms, and messages take 5 to 15 ms.
 
-  All draws come from the seed, so this run is the same every time. Change the
-  seed, and another node may win.
+  All random values come from the seed, so the run is the same every time. With a different seed, another node may
+  win.
 tags: [election, timers]
 nodes: 5
-timers: {mode: running, election: 150-300, heartbeat: 50}
-links: {latency: 5-15}
+timers: {mode: running, electionTimeout: 150-300, heartbeatInterval: 50}
+network: {latency: 5-15}
 seed: 3
 sections:
-  - title: Who is first?
-    prose: |
-      Nothing happens for a while. Then the first timer runs out, and the votes
-      are in before anyone else stirs.
+  - title: The shortest timeout wins
+    text: |
+      Nothing happens until the first election timer expires. That node collects its votes before any other node
+      times out.
     tests: [randomized timeouts]
     steps:
       - timed: {until: elected, count: 1000}
       - expect: {leaders: N-3}
-  - title: Heartbeats keep the peace
-    prose: |
-      For half a second the leader sends its heartbeats. Each one makes the
-      followers start their timers anew, so none of them campaigns.
+  - title: Heartbeats prevent elections
+    text: |
+      The leader sends heartbeats for half a second. Each heartbeat resets the followers' election timers, so none
+      of them starts an election.
     tests: [heartbeats]
     steps:
       - wait: 500
       - expect:
-          follows: N-3
+          leaderId: N-3
           commit: 1
-  - title: Silence
-    prose: |
-      The leader crashes. When the first follower has heard nothing for as long
-      as its timeout, there is an election again.
+  - title: The heartbeats stop
+    text: |
+      The leader crashes. The first follower to reach its election timeout starts a new election.
     tests: [election after a crash]
     steps:
       - crash: N-3

@@ -1,78 +1,78 @@
 # yaml-language-server: $schema=../schema.json
-title: The same request, asked again
-about: |
-  A client that hears nothing cannot know whether its command was applied. The leader may have crashed
-  before it took the command in, or after it had committed it. All that the client can do is ask again,
-  somebody else.
+title: Client retries and exactly-once semantics
+description: |
+  A client that gets no response cannot know whether its command was applied. The leader may have crashed before
+  receiving the command or after committing it. The client can only retry at another node.
 
-  So what if the command is "add 5 to x", and it was applied the first time? See how the servers tell a request
-  that comes twice from a wish that is meant twice (§8).
+  But "add 5 to x" is not idempotent: applying it twice gives the wrong result. See how request IDs let the nodes
+  tell a duplicate from a new, identical command (§8).
 tags: [clients]
 rules: {exactlyOnce: true}
 clients: 2
 sections:
   - title: A command is applied
-    prose: |
-      The client asks N-1 to add 5 to x. A majority stores the command, and N-1 commits and applies it: x is 5. N-1
-      sends the client its answer, and a heartbeat to the others.
+    text: |
+      The client asks N-1 to add 5 to x. A majority stores the command, and N-1 commits and applies it, so x is 5.
+      N-1 sends a response to the client and a heartbeat to each follower.
     uses: [leader election, log replication]
     steps:
       - timeout: N-1
       - drain
-      - ask: {node: N-1, command: add x 5, hold: answer}
+      - request: {node: N-1, command: add x 5, hold: response}
       - drain
       - heartbeat: N-1
-      - expect: {stateMachine: {N-1: {x: 5}}, answers: none, waiting: 3}
+      - expect: {stateMachine: {N-1: {x: 5}}, responses: none, pending: 3}
       - question:
-          words: Three messages are on their way. Without which one will the client not know that x is 5?
+          prompt: Three messages are in flight. Which one must arrive for the client to learn that x is 5?
           message: {to: client}
-          why: This is the answer. If it is lost, the work is done and the client does not know it.
-          wrong: That one is a heartbeat. If it is lost, the next one will do.
-  - title: N-1 crashes
-    prose: |
-      N-1 crashes, and its answer is lost. The heartbeats have arrived: N-2 and N-3 have applied the command as well.
+          explanation: This is the response. If it is lost, the command has taken effect but the client does not know it.
+          incorrect: That is a heartbeat. If it is lost, the next heartbeat carries the same information.
+  - title: The response is lost
+    text: |
+      N-1 crashes, and its response is lost. The heartbeats did arrive, so N-2 and N-3 have also applied the
+      command.
 
-      To the client this looks just as if nothing had been done. So it has to ask again.
+      The client cannot distinguish this from a request that never arrived, so it has to retry.
     steps:
       - drain
       - crash: N-1
       - drop: {to: client, all: true}
       - timeout: N-2
       - drain
-      - expect: {leaders: N-2, answers: none, stateMachine: {N-2: {x: 5}, N-3: {x: 5}}}
+      - expect: {leaders: N-2, responses: none, stateMachine: {N-2: {x: 5}, N-3: {x: 5}}}
       - question:
-          words: N-2 leads now, and x is 5. The client sends it the same request once more, "add 5 to x". What will x be?
+          prompt: N-2 is now the leader, and x is 5. The client retries the same request, "add 5 to x", at N-2. What will x be?
           choices:
-            - wrong: "10: the command is applied again"
-              why: That would be a mistake that the client could not even notice. It wanted to add 5 once.
-            - right: "5, as before"
-              why: Each request has a number, and the servers remember which ones were applied. N-2 knows this one.
-            - wrong: "5, because N-2 rejects the request"
-              why: Then the client would still have no answer, and would ask for ever.
-  - title: Asked again, at the next leader
-    prose: |
-      N-2 finds the request's number among those that were applied, and gives the answer that N-1 could not give.
-      Nothing is added a second time.
-    tests: [exactly once]
+            - incorrect: 10, because the command is applied again
+              explanation: The client meant to add 5 only once. Applying the command twice would silently corrupt its data.
+            - correct: 5, because N-2 returns the saved result
+              explanation: Each request has a unique ID, and every node records the IDs and results of the requests that it has applied. N-2 recognizes this one.
+            - incorrect: 5, because N-2 rejects the request
+              explanation: Then the client would still have no result and would retry forever.
+  - title: The new leader detects the duplicate
+    text: |
+      N-2 finds the request's ID among those it has already applied and returns the saved result. It does not apply
+      the command again.
+    tests: [exactly-once semantics]
     steps:
       - retry: N-2
       - drain
-      - expect: {answers: result x = 5, stateMachine: {N-2: {x: 5}}}
+      - expect: {responses: result x = 5, stateMachine: {N-2: {x: 5}}}
       - question:
-          words: Now a second client asks for "add 5 to x", too. What will x be?
+          prompt: Now a second client also sends "add 5 to x". What will x be?
           choices:
-            - wrong: "5: this command was applied already"
-              why: The words are the same, but not the request. What counts is who asks, and the number of the request.
-            - right: "10"
-              why: This is another client with a request of its own. It is meant to count as well.
-  - title: Another client, the same words
-    prose: |
-      The request of the second client has a number that N-2 has not seen. So it goes the usual way: into the log, to a
-      majority, and then into x.
+            - incorrect: 5, because this command was already applied
+              explanation: The command is the same, but the request is not. A request is identified by its client and its sequence number.
+            - correct: "10"
+              explanation: This is a new request from a different client, so it must be applied too.
+  - title: The same command from another client
+    text: |
+      N-2 has not seen the second client's request ID, so it appends, replicates and applies the command as usual.
 
-      (Play this lesson with the rule `exactlyOnce` off, and x goes wrong in the step before.)
-    tests: [exactly once]
+      (Replay this lesson with the `exactlyOnce` rule turned off, and the retry in the previous section adds 5 a
+      second time.)
+    tests: [exactly-once semantics]
     steps:
-      - ask: {node: N-2, client: C-2, command: add x 5}
+      - request: {node: N-2, client: C-2, command: add x 5}
       - drain
-      - expect: {answers: {C-2: result x = 10}, stateMachine: {N-2: {x: 10}}}
+      - expect: {responses: {C-2: result x = 10}, stateMachine: {N-2: {x: 10}}}

@@ -1,29 +1,28 @@
 # yaml-language-server: $schema=../schema.json
-title: First election
-about: |
-  Three nodes start. None of them leads, and none knows of a leader. One of
-  them loses patience first and asks the others for their votes.
+title: Leader election
+description: |
+  Three nodes start without a leader. The first node to reach its election timeout becomes a candidate and sends
+  RequestVote messages to the others.
 
-  Watch three things: the **term**, a number that only grows; the **vote**,
-  which a node gives once in a term; and the **majority**, two of three.
+  Watch three things: the **term**, a number that only increases; the **vote**, which each node grants at most once
+  per term; and the **majority**, or quorum, which is two of the three nodes.
 tags: [basics, election]
 sections:
-  - title: Everyone follows
-    prose: |
-      A node starts as a follower, in term 0, with an empty log. Followers only
-      answer; they never speak first. As long as nobody's patience ends, nothing
-      happens at all.
+  - title: All nodes start as followers
+    text: |
+      Each node starts as a follower in term 0, with an empty log. Followers are passive: they respond to requests
+      but never send their own. Nothing happens until a node reaches its *election timeout*, the longest it will
+      wait to hear from a leader.
     steps:
       - expect:
           roles: follower
           term: 0
           leaders: none
-          waiting: 0
-  - title: N-1 stands for election
-    prose: |
-      The election timer of N-1 runs out. N-1 enters a new term, becomes a
-      candidate, votes for itself and sends a vote request to both others
-      (§5.2). The requests are on their way; nobody has read them yet.
+          pending: 0
+  - title: N-1 becomes a candidate
+    text: |
+      N-1's election timer expires. N-1 increments its term, becomes a candidate, votes for itself and sends a
+      RequestVote message to the other two nodes (§5.2). Both requests are still in flight.
     tests: [election timeout, candidate]
     steps:
       - timeout: N-1
@@ -31,20 +30,20 @@ sections:
           roles: {N-1: candidate, N-2: follower, N-3: follower}
           term: {N-1: 1, N-2: 0, N-3: 0}
           vote: {N-1: N-1}
-          waiting: 2
+          pending: 2
       - question:
-          words: N-1 has voted for itself. How many of the other two have to vote for it before it leads?
+          prompt: N-1 has voted for itself. How many more votes does it need to become leader?
           choices:
-            - wrong: "None: nobody else stands for election"
-              why: Being the only candidate is not enough. A leader needs the votes of a majority, and N-1 has one of three.
-            - right: "One"
-              why: Two of three are a majority. Two majorities always share a node, which votes once in a term, so no second one can be elected in it.
-            - wrong: "Both"
-              why: A majority will do, and that is two of three. Else one node that is down would keep the others from ever electing anybody.
-  - title: N-2 reads the request
-    prose: |
-      The term in the request is later than N-2's own, so N-2 enters it. It has
-      not voted in that term, so it votes for N-1. Its reply is on the way.
+            - incorrect: None, because there is no other candidate
+              explanation: Being the only candidate is not enough. A candidate needs votes from a majority, and N-1 has only one vote out of three.
+            - correct: One
+              explanation: Two of three is a majority. Any two majorities share a node, and that node votes only once per term, so a term cannot have two leaders.
+            - incorrect: Two
+              explanation: A majority is enough, and that is two of three. If every vote were required, a single failed node would block every election.
+  - title: N-2 grants its vote
+    text: |
+      The request carries a higher term than N-2's, so N-2 moves to that term. It has not yet voted in term 1, so it
+      grants its vote to N-1. Its reply is now in flight.
     tests: [voting, majority]
     steps:
       - handle: N-2
@@ -52,41 +51,41 @@ sections:
           vote: {N-2: N-1}
           term: {N-2: 1}
       - question:
-          words: Which message makes N-1 the leader when it arrives?
+          prompt: Which message will make N-1 the leader when it arrives?
           message: {from: N-2, to: N-1}
-          why: It carries the vote of N-2. With its own, N-1 then has two of three.
-          wrong: That one only asks N-3 for its vote. It can arrive late or never, and N-1 leads all the same.
+          explanation: This reply carries N-2's vote. Together with its own vote, N-1 then has two of three.
+          incorrect: That message only asks N-3 for its vote. N-1 can win even if it arrives late or is lost.
       - deliver: {from: N-2, to: N-1}
       - expect:
           leaders: N-1
           roles: {N-3: follower}
           term: {N-3: 0}
       - question:
-          words: N-1 leads already. Only now N-3 reads the old request for its vote. What will it reply?
+          prompt: N-1 is already the leader when its RequestVote finally reaches N-3. How will N-3 respond?
           choices:
-            - wrong: "No: the election is over"
-              why: N-3 cannot know that. It judges by what it has itself, and it has not voted in term 1.
-            - right: "Yes: it has not voted in term 1"
-              why: The vote comes late and decides nothing. It does no harm either, for nobody else can get it.
-            - wrong: "Nothing, because nobody needs it"
-              why: A node replies to every request for a vote. It does not know how many others have replied.
-  - title: The leader makes itself known
-    prose: |
-      The new leader appends an entry of its own term, which holds no command,
-      and sends it to everyone. The message says who leads, too. Once a majority
-      stores an entry, it is *committed*: it can no longer be lost.
+            - incorrect: It rejects the request, because the election is over
+              explanation: N-3 cannot know that the election is over. It decides from its own state, and it has not voted in term 1.
+            - correct: It grants its vote, because it has not voted in term 1
+              explanation: The vote arrives too late to affect the result. It is also harmless, because it goes to the node that has already won.
+            - incorrect: It does not reply, because its vote is not needed
+              explanation: N-3 does not know how the other nodes have voted, so it replies as usual.
+  - title: The leader announces itself
+    text: |
+      The new leader appends a no-op, an entry without a command, and sends it to both followers in an AppendEntries
+      message. This message also tells them which node is the leader. Once a majority has stored the entry, it is
+      *committed* and can no longer be lost.
     uses: [log replication]
     steps:
       - drain
       - expect:
           vote: {N-3: N-1}
-          follows: N-1
+          leaderId: N-1
           log: [1 no-op]
       - question:
-          words: All three nodes store the entry now. Which of them knows that it is committed?
+          prompt: All three nodes now store the entry. Which node knows that it is committed?
           node: N-1
-          why: Both followers have told the leader that they store the entry. So it can count, and nobody else can.
-          wrong: It stores the entry, but it does not know who else does. It will hear of it from the leader, with the next message.
+          explanation: The followers send their acknowledgments to the leader, so only the leader knows that a majority stores the entry.
+          incorrect: That follower stores the entry but does not know which other nodes do. The leader's next message will tell it that the entry is committed.
       - heartbeat: N-1
       - expect:
           commit: {N-1: 1, N-2: 0, N-3: 0}

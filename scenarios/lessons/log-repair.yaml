@@ -1,94 +1,97 @@
 # yaml-language-server: $schema=../schema.json
-title: Two logs that differ
-about: |
-  Two leaders, one after the other, have written different things in the same places of their logs. Both logs look
-  whole. How does anybody notice? And who has to give way?
+title: Repairing conflicting logs
+description: |
+  Two successive leaders have written different entries at the same log indexes. How do the nodes detect the
+  conflict, and whose entries survive?
 
-  It takes a single question, asked again and again: "do we agree on the entry before this one?" (§5.3)
-tags: [log, recovery]
+  The AppendEntries consistency check answers both questions. The leader repeatedly asks, "Do we agree on the entry
+  before this one?" until the follower says yes (§5.3).
+tags: [replication, recovery]
 sections:
-  - title: N-1 writes for itself
-    prose: |
-      N-1 leads term 1 and is cut off. It does not notice, and takes two more commands. They stay with it alone.
+  - title: An isolated leader appends entries
+    text: |
+      N-1, the leader of term 1, is cut off from the other nodes. It does not notice and appends two more commands,
+      which it cannot replicate.
     uses: [leader election, log replication]
     steps:
       - timeout: N-1
       - drain
       - isolate: N-1
-      - ask: {node: N-1, command: set x 1}
-      - ask: {node: N-1, command: set x 2}
+      - request: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 2}
       - expect: {log: {N-1: [1 no-op, 1 set x 1, 1 set x 2], N-3: [1 no-op]}}
-  - title: The others write something else
-    prose: |
-      N-2 is elected in term 2. A command is committed there, in the same place where N-1 has another one. Then N-2
-      crashes, and N-1 is back. N-3 stands for election.
+  - title: The logs diverge
+    text: |
+      N-2 is elected in term 2 and commits different entries at the same indexes. Then N-2 crashes, N-1 reconnects
+      and N-3 starts an election.
     steps:
       - timeout: N-2
       - drain
-      - ask: {node: N-2, command: set x 7}
+      - request: {node: N-2, command: set x 7}
       - drain
       - crash: N-2
       - rejoin: N-1
       - expect:
           log: {N-1: [1 no-op, 1 set x 1, 1 set x 2], N-3: [1 no-op, 2 no-op, 2 set x 7]}
-          answers: result x = 7
+          responses: result x = 7
       - timeout: N-3
       - question:
-          words: N-3 has its own vote and needs one more. Who will give it?
+          prompt: N-3 has its own vote and needs one more. Which node will grant it?
           node: N-1
-          why: Both logs have three entries, and that of N-3 ends with the later term. So N-1 has to vote for it.
-          wrong:
-            N-2: It is down. Nobody who is down can vote.
-            N-3: It has voted for itself already, and has no second vote.
+          explanation: Both logs have three entries, but N-3's last entry has the higher term, so N-1 grants its vote.
+          incorrect:
+            N-2: N-2 is down, so it cannot vote.
+            N-3: N-3 has already voted for itself and has only one vote.
       - drain: {until: {elected: N-3}}
       - expect: {leaders: N-3, vote: {N-1: N-3}}
-  - title: "Do we agree?"
-    prose: |
-      N-3 leads now. It has added an entry 4, the no-op of its term, and sends it to N-1. The message says what comes
-      before it, too: "entry 3, of term 2".
+  - title: The consistency check
+    text: |
+      N-3 is now the leader. It appends a no-op at index 4 and sends it to N-1. The AppendEntries message also
+      identifies the preceding entry: index 3 (`prevLogIndex`), term 2 (`prevLogTerm`).
     tests: [consistency check]
     steps:
       - question:
-          words: N-1 has an entry 3, but of term 1. What will it reply?
+          prompt: N-1 has an entry at index 3, but it is from term 1. How will N-1 respond?
           choices:
-            - wrong: "Stored: it has an entry 3"
-              why: An entry 3 is not enough. Behind a different entry the rest would be different, too, and nobody would notice.
-            - right: "Rejected: that is another entry 3"
-              why: Number and term together say which entry is meant. If both are the same, the entries are, and so is all before them.
-            - wrong: "Rejected: term 1 came first"
-              why: Nobody keeps an entry for being older. N-1 only says that the two logs do not agree there.
+            - incorrect: It accepts, because it has an entry at index 3
+              explanation: The index alone is not enough. N-1 would append the new entry after different entries, and the conflict would go undetected.
+            - correct: It rejects, because its entry 3 is a different entry
+              explanation: An index and a term together identify an entry. If two logs agree on both, they are identical up to that entry. This is the Log Matching property.
+            - incorrect: It rejects, because entries from term 1 take priority
+              explanation: Older entries have no priority. The rejection only tells the leader that the two logs differ at that index.
       - deliver: {from: N-3, to: N-1, type: AppendEntries}
       - expect: {log: {N-1: [1, 1, 1]}, notes: {N-1: prev-conflict}}
       - question:
-          words: N-1 has rejected entry 4. What will N-3 try next?
+          prompt: N-1 has rejected entry 4. What will N-3 try next?
           choices:
-            - wrong: "The same message once more"
-              why: The reply would be the same for ever. Something has to change.
-            - wrong: "To delete the log of N-1 and send everything"
-              why: That would work, but a log can have millions of entries, and most of them agree.
-            - right: "The entry before it"
-              why: N-3 goes one step back, and asks about entry 2. It goes on like this until the two logs agree.
-  - title: The next try
-    prose: |
-      N-3 asks about entry 2 next. There the terms differ as well, so N-1 rejects again. The leader takes another step
-      back.
+            - incorrect: Send the same message again
+              explanation: N-1 would reject it again, so the leader would never make progress.
+            - incorrect: Erase N-1's log and send every entry
+              explanation: That would be wasteful. A log can hold millions of entries, and usually only the last few differ.
+            - correct: Retry one entry earlier
+              explanation: N-3 decrements nextIndex and checks entry 2. It keeps backing up until it finds an entry on which the logs agree.
+  - title: The leader backs up
+    text: |
+      N-3 checks entry 2 next. The terms differ there too, so N-1 rejects again and the leader backs up one more
+      entry.
     tests: [log repair]
     steps:
       - deliver: {from: N-1, to: N-3, type: AppendEntriesReply}
       - deliver: {from: N-3, to: N-1, type: AppendEntries}
       - deliver: {from: N-1, to: N-3, type: AppendEntriesReply}
-      - expect: {log: {N-1: [1, 1, 1]}, next: {N-3: {N-1: 2}}}
+      - expect: {log: {N-1: [1, 1, 1]}, nextIndex: {N-3: {N-1: 2}}}
       - question:
-          words: Both logs agree on entry 1. Each node has another entry 2, and only one can stay. Who has to give way?
+          prompt: The logs agree on entry 1 but conflict at index 2. Which node must delete its entry?
           node: N-1
-          why: The leader's log is the model. N-1 may delete its entries, for they were never committed.
-          wrong:
-            N-3: It leads. A leader never deletes or changes what is in its own log, it only adds to it.
-            N-2: It is down. What is on its disk stays as it is.
-  - title: Common ground
-    prose: |
-      N-3 sends its entry 2, "behind entry 1, of term 1". That fits. N-1 deletes its own entries 2 and 3 and stores the
-      new one. From here on it gets one entry after the other, until it has all that the leader has.
+          explanation: The leader's log is authoritative. N-1 can safely delete its conflicting entries, because they were never committed.
+          incorrect:
+            N-3: N-3 is the leader. A leader only appends to its log and never deletes or overwrites its own entries.
+            N-2: N-2 is down, so its log does not change.
+  - title: The follower truncates its log
+    text: |
+      N-3 sends entry 2 and says that it follows entry 1 from term 1. This time the check succeeds. N-1 deletes its
+      own entries 2 and 3 and appends the leader's entry. It then receives the remaining entries one at a time,
+      until the two logs are identical.
     tests: [log repair]
     steps:
       - deliver: {from: N-3, to: N-1, type: AppendEntries}

@@ -1,17 +1,17 @@
 # yaml-language-server: $schema=../schema.json
 title: Log replication
-about: |
-  How a command becomes permanent. Each node keeps its commands in a **log**, a
-  numbered list. The leader's log is the model, and the others copy it (§5.3).
+description: |
+  Each node stores commands in a **log**, a numbered list of entries. The leader's log is authoritative, and the
+  leader replicates it to the followers with AppendEntries messages (§5.3).
 
-  Watch what has to happen before the client gets its answer. A message is lost
-  on the way, too. Nobody notices much.
-tags: [basics, log]
+  Follow one command from the client's request until it is committed and applied on every node, even though a
+  message is lost along the way.
+tags: [basics, replication]
 sections:
-  - title: A leader in office
-    prose: |
-      N-1 is elected, and a heartbeat tells everyone that its first entry is
-      committed. That entry is a no-op: it does nothing.
+  - title: A stable leader
+    text: |
+      N-1 is elected and appends a no-op, an entry without a command. Its next heartbeat tells the followers that
+      this first entry is committed.
     uses: [leader election]
     steps:
       - timeout: N-1
@@ -22,77 +22,77 @@ sections:
           leaders: N-1
           log: [1 no-op]
           commit: 1
-  - title: A command arrives
-    prose: |
-      The client asks the leader to set `colour` to `blue`. The leader appends
-      the command to its log and sends it to both followers.
+  - title: The leader appends a command
+    text: |
+      A client asks the leader to set `colour` to `blue`. The leader appends the command to its log and sends the
+      new entry to both followers in AppendEntries messages.
     tests: [append]
     steps:
-      - ask: {node: N-1, command: set colour blue}
+      - request: {node: N-1, command: set colour blue}
       - expect:
           log: {N-1: [1 no-op, 1 set colour blue], N-2: [1 no-op], N-3: [1 no-op]}
           commit: 1
       - question:
-          words: The command is in the leader's log. When may the leader tell the client that it is done?
+          prompt: The command is in the leader's log. When can the leader report success to the client?
           choices:
-            - wrong: "Now: the leader has written it down"
-              why: If N-1 failed now, nobody else would know of the command. The client would have been promised something that is gone.
-            - right: "When one follower has stored it, too"
-              why: Then two of three have it, a majority. One node may fail, and the command is still there.
-            - wrong: "When both followers have stored it"
-              why: That would be safe, but too strict. One node that is down would stop all clients.
-  - title: On its way
-    prose: |
-      The leader applies nothing yet, and the client still waits. N-2 gets the
-      entry, stores it and replies.
+            - incorrect: Now, because the leader has stored it
+              explanation: If N-1 failed now, no other node would have the command. The client would have been told that a lost write had succeeded.
+            - correct: When one follower has also stored it
+              explanation: Then two of the three nodes, a majority, have the command. It survives the failure of any one node.
+            - incorrect: When both followers have stored it
+              explanation: That would be safe but too strict, because a single failed node would block every client.
+  - title: A follower stores the entry
+    text: |
+      The leader has not applied the command yet, and the client is still waiting. N-2 receives the entry, appends
+      it to its log and sends an acknowledgment.
     tests: [commitment]
     steps:
       - expect:
           stateMachine: {all: {}}
-          answers: none
+          responses: none
       - deliver: {from: N-1, to: N-2, type: AppendEntries}
       - question:
-          words: The client waits for its answer. Which message does the leader need for it?
+          prompt: Which message does the leader need before it can respond to the client?
           message: {from: N-2, to: N-1}
-          why: N-2 has stored the entry, but only this message tells the leader so.
-          wrong: That one takes the entry to N-3. The leader has a majority without N-3, as soon as it hears from N-2.
+          explanation: N-2 has stored the entry, but the leader does not know that until this acknowledgment arrives.
+          incorrect: That message carries the entry to N-3. The leader does not need N-3, because N-1 and N-2 already form a majority.
       - deliver: {from: N-2, to: N-1, type: AppendEntriesReply}
       - expect:
           commit: {N-1: 2}
-          answers: result colour = blue
-  - title: A message is lost
-    prose: |
-      The entry is *committed*. The leader has applied the command and answered
-      the client. Just now the network loses the message to N-3.
+          responses: result colour = blue
+  - title: The entry is committed
+    text: |
+      The entry is now *committed*. The leader has *applied* the command to its state machine, here a key-value
+      store, and responded to the client. Meanwhile, the network drops the message to N-3.
     steps:
       - drop: {from: N-1, to: N-3, type: AppendEntries}
       - expect:
           log: {N-2: [1 no-op, 1 set colour blue], N-3: [1 no-op]}
       - question:
-          words: N-2 stores the entry, N-3 does not. Which of the three nodes has applied the command by now?
+          prompt: N-2 stores the entry, but N-3 does not. Which node has applied the command so far?
           node: N-1
-          why: It alone knows that a majority stores the entry. What is not known to be committed is not applied.
-          wrong:
-            N-2: It stores the entry, but it does not know yet that it is committed. So it waits.
-            N-3: It has never got the entry.
+          explanation: Only the leader knows that a majority stores the entry. A node applies an entry only when it knows that the entry is committed.
+          incorrect:
+            N-2: N-2 stores the entry but does not yet know that it is committed, so it cannot apply it.
+            N-3: N-3 never received the entry.
       - heartbeat: N-1
       - expect:
           commit: {N-1: 2, N-2: 1, N-3: 1}
           stateMachine: {N-1: {colour: blue}, N-2: {}, N-3: {}}
       - question:
-          words: A majority has the entry, and the client has its answer. Does N-3 still get it?
+          prompt: A majority has the entry, and the client has its response. Will N-3 still receive the entry?
           choices:
-            - wrong: "No: a majority is enough"
-              why: It is enough for the client. But if N-3 stayed behind, the next failure could leave a single copy.
-            - wrong: "Only if N-3 asks for it"
-              why: N-3 does not know that it misses anything. Followers never ask.
-            - right: "Yes: the leader sends it again"
-              why: The leader knows how far each follower has come. It sends what is missing until everyone has everything.
-  - title: The rest follows
-    prose: |
-      The heartbeat to N-3 carries the missing entry. Both heartbeats say how
-      far the log is committed, too. So the followers apply the command as well.
-    tests: [retry, commit index of followers]
+            - incorrect: No, because a majority is enough
+              explanation: A majority is enough to respond to the client. But if N-3 stayed behind, the next failure could leave only one copy.
+            - incorrect: Only if N-3 asks for it
+              explanation: N-3 does not know that it is missing anything. Followers never request entries.
+            - correct: Yes, the leader sends it again
+              explanation: The leader tracks each follower's progress and retries until every follower has every entry.
+  - title: The followers catch up
+    text: |
+      The heartbeat to N-3 carries the missing entry. Both heartbeats also carry the leader's *commit index*, the
+      index of the last committed entry, so the followers apply the command too.
+    tests: [retry, follower commit index]
     steps:
       - drain
       - expect:

@@ -1,61 +1,63 @@
 # yaml-language-server: $schema=../schema.json
-title: A slow follower catches up
-about: |
-  One of three nodes is cut off for a while. The others go on without it. When it is back, it has to get what it
-  missed: completely, and in the right order.
+title: Catching up a slow follower
+description: |
+  One of three nodes is disconnected for a while, and the others continue without it. When it reconnects, it needs
+  every entry that it missed, in order.
 
-  Watch how little is needed for it.
-tags: [basics, log]
+  See how the leader uses heartbeats, matchIndex and nextIndex to bring the follower up to date.
+tags: [basics, replication]
 rules: {maxEntries: 10}
 sections:
-  - title: N-3 is cut off
-    prose: |
-      N-1 leads, and all logs are equal. Then N-3 loses its connection. The client knows nothing of it, and asks
-      for two more commands.
+  - title: N-3 is disconnected
+    text: |
+      N-1 is the leader, and all three logs are identical. Then N-3 loses its connection. The client, unaware of
+      this, sends two commands.
     uses: [leader election, log replication]
     steps:
       - timeout: N-1
       - drain
       - isolate: N-3
-      - ask: {node: N-1, command: set x 1}
-      - ask: {node: N-1, command: set y 2}
+      - request: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set y 2}
       - expect: {log: {N-1: [1 no-op, 1 set x 1, 1 set y 2], N-3: [1 no-op]}}
       - question:
-          words: N-3 cannot be reached. Will the client get its answers?
+          prompt: N-3 is unreachable. Will the client get its responses?
           choices:
-            - wrong: "No: the leader waits for N-3"
-              why: Then one broken cable would stop everything.
-            - right: "Yes: N-1 and N-2 are enough"
-              why: Two of three nodes store the commands. That is a majority.
-            - wrong: "Yes: a leader needs nobody"
-              why: A leader alone can promise nothing. Without N-2 the client would have to wait.
-  - title: Without N-3
-    prose: |
-      N-2 stores both commands, and the client has its answers. The log of N-3 stays as short as it was.
+            - incorrect: No, the leader waits for N-3
+              explanation: Then a single broken link would stop the whole cluster.
+            - correct: Yes, N-1 and N-2 are enough
+              explanation: Two of the three nodes will store the commands, and that is a majority.
+            - incorrect: Yes, the leader does not need any follower
+              explanation: A leader cannot commit on its own. If N-2 were also unreachable, the client would have to wait.
+  - title: The majority continues
+    text: |
+      N-2 stores both commands, so the leader commits them and responds to the client. N-3's log still has only one
+      entry.
     tests: [majority]
     steps:
       - drain
       - expect:
-          answers: [result x = 1, result y = 2]
+          responses: [result x = 1, result y = 2]
           log: {N-2: [1, 1, 1], N-3: [1]}
       - rejoin: N-3
       - question:
-          words: The connection of N-3 works again. What brings it the two commands?
+          prompt: N-3 is connected again. How will it get the two commands?
           choices:
-            - wrong: "N-3 notices the gap and asks for them"
-              why: It cannot notice. Its log has no gap, it only ends early.
-            - wrong: "The client sends them again"
-              why: The client has its answers. For the client the matter is closed.
-            - right: "The leader's next heartbeat"
-              why: A leader sends heartbeats all the time. Each one carries what the follower still lacks.
-  - title: N-3 is back
-    prose: |
-      The leader keeps a note for each follower: how far do our logs agree? For N-2 that is entry 3, for N-3 it is
-      entry 1. So the two heartbeats are not alike.
-    tests: [next index, match index]
+            - incorrect: N-3 notices the gap and requests them
+              explanation: N-3 cannot tell that anything is missing. Its log has no gap; it is just shorter than the leader's.
+            - incorrect: The client sends them again
+              explanation: The client already has its responses, so it has no reason to retry.
+            - correct: They arrive with the leader's next heartbeat
+              explanation: The leader sends AppendEntries at regular intervals and includes any entries that the follower is missing.
+  - title: N-3 catches up
+    text: |
+      For each follower, the leader records the last index at which their logs are known to match. This is the
+      follower's *matchIndex*: 3 for N-2 and 1 for N-3. The heartbeat to N-2 is therefore empty, while the one to
+      N-3 carries two entries.
+    tests: [nextIndex, matchIndex]
     steps:
       - heartbeat: N-1
-      - expect: {match: {N-1: {N-2: 3, N-3: 1}}}
+      - expect: {matchIndex: {N-1: {N-2: 3, N-3: 1}}}
       - deliver: {from: N-1, to: N-3}
       - expect:
           log: {N-3: [1 no-op, 1 set x 1, 1 set y 2]}
@@ -63,16 +65,17 @@ sections:
       - expect:
           log: [1 no-op, 1 set x 1, 1 set y 2]
           stateMachine: {all: {x: 1, y: 2}}
-  - title: A new leader knows less
-    prose: |
-      N-3 is cut off once more, and misses `set z 3`. Then it comes back, and N-1 crashes. N-2 is elected.
+  - title: A new leader has to guess
+    text: |
+      N-3 is disconnected again and misses `set z 3`. Then it reconnects, N-1 crashes and N-2 is elected.
 
-      A new leader has no notes about the others. It begins with a guess: "everyone has what I have". So it sends
-      N-3 only its newest entry, number 5, and adds: "this one follows entry 4".
+      A new leader knows nothing about the other logs, so it starts by assuming that they match its own. It sets
+      *nextIndex*, the next entry to send, to 5 and sends N-3 only its new no-op. The message says that this entry
+      follows entry 4.
     tests: [consistency check]
     steps:
       - isolate: N-3
-      - ask: {node: N-1, command: set z 3}
+      - request: {node: N-1, command: set z 3}
       - drain
       - rejoin: N-3
       - crash: N-1
@@ -82,18 +85,18 @@ sections:
           leaders: N-2
           log: {N-2: [1, 1, 1, 1, 2], N-3: [1, 1, 1]}
       - question:
-          words: N-3 has no entry 4. What will it do with entry 5?
+          prompt: N-3 does not have entry 4. What will it do with entry 5?
           choices:
-            - wrong: "Store it as entry 5, and leave a gap"
-              why: A log never has gaps. Else nobody could say what is to be applied next.
-            - right: "Reject it"
-              why: A follower takes an entry only if it has the one before it. So its log is always the beginning of the leader's.
-            - wrong: "Store it as entry 4"
-              why: Then entry 4 would be something else here than on N-2. An entry has the same number everywhere.
-  - title: N-3 replies
-    prose: |
-      N-3 rejects. Now N-2 knows that its guess was wrong. It goes back by one entry and tries again: "entry 4 follows
-      entry 3". That fits.
+            - incorrect: Store it at index 5 and leave a gap
+              explanation: A Raft log never has gaps, because entries must be applied in order.
+            - correct: Reject it
+              explanation: A follower accepts an entry only if it has the entry before it. This consistency check ensures that its log matches the leader's up to the new entry.
+            - incorrect: Store it at index 4
+              explanation: Then N-2 and N-3 would have different entries at index 4. An entry has the same index on every node.
+  - title: The leader backs up and retries
+    text: |
+      N-3 rejects the message, so N-2 decrements nextIndex and retries with the entries that follow entry 3. N-3 has
+      entry 3, so it accepts them.
     tests: [retry]
     steps:
       - deliver: {from: N-2, to: N-3, type: AppendEntries}

@@ -1,16 +1,16 @@
 # yaml-language-server: $schema=../schema.json
-title: Split vote
-about: |
-  Two nodes stand for election at the same moment, and both ask for the same
-  votes. What then? Raft has no referee who could decide (§5.2).
+title: Split votes and randomized timeouts
+description: |
+  When two nodes become candidates at the same moment, they can split the votes so that neither wins. Raft has no
+  tiebreaker. Instead, it uses randomized election timeouts to make a second tie unlikely (§5.2).
 tags: [election]
 nodes: 4
 seed: 26
 sections:
   - title: Two candidates
-    prose: |
-      The timers of N-1 and N-2 run out together. Both enter term 1, and each
-      votes for itself. Then N-3 reads the request of N-1 and votes for it.
+    text: |
+      N-1 and N-2 time out at the same moment. Both move to term 1, and each votes for itself. N-3 receives N-1's
+      RequestVote first and votes for N-1.
     steps:
       - timeout: N-1
       - timeout: N-2
@@ -19,18 +19,17 @@ sections:
           roles: {N-1: candidate, N-2: candidate, N-3: follower, N-4: follower}
           vote: {N-1: N-1, N-2: N-2, N-3: N-1, N-4: none}
       - question:
-          words: Next N-3 reads the request of N-2, for the same term. What will it reply?
+          prompt: Next, N-3 receives N-2's RequestVote for the same term. How will it respond?
           choices:
-            - wrong: "Yes: it votes for everyone who asks"
-              why: Then both could get a majority, and term 1 would have two leaders.
-            - right: "No: it has voted already"
-              why: A node has one vote in a term, and the first who asks gets it.
-            - wrong: "Yes, and it takes the first vote back"
-              why: A vote cannot be taken back. N-1 may have counted it by now.
-  - title: The votes come in
-    prose: |
-      N-3 stays with N-1. The request of N-2 reaches N-4 first, and gets that
-      vote. Now N-1 and N-2 have two votes each.
+            - incorrect: It grants the vote, as it does for every candidate
+              explanation: Then both candidates could collect a majority, and term 1 would have two leaders.
+            - correct: It rejects the request, because it has already voted
+              explanation: Each node has one vote per term and grants it on a first-come, first-served basis.
+            - incorrect: It withdraws its first vote and votes for N-2
+              explanation: A vote cannot be withdrawn, because N-1 may already have counted it.
+  - title: The vote is split
+    text: |
+      N-3 rejects N-2's request. N-4 hears from N-2 first and votes for it. N-1 and N-2 now have two votes each.
     tests: [one vote per term]
     steps:
       - deliver: {from: N-2, to: N-3}
@@ -38,47 +37,47 @@ sections:
       - expect:
           vote: {N-3: N-1, N-4: N-2}
       - question:
-          words: Two votes of four for N-1, and two for N-2. Who will lead term 1?
+          prompt: N-1 and N-2 each have two of the four votes. Which node will be the leader of term 1?
           choices:
-            - wrong: "N-1: it asked first"
-              why: Nobody knows who asked first. Each node only knows what has reached it.
-            - wrong: "Both: half of the votes is enough"
-              why: Half is not enough, for just this reason. Two leaders in one term could promise different things.
-            - right: "Nobody"
-              why: A majority of four is three, and nobody has three. A term has *at most* one leader, and this one has none.
+            - incorrect: N-1, because it asked first
+              explanation: No node knows which candidate asked first. Each node sees only the order in which its own messages arrive.
+            - incorrect: Both, because half of the votes is enough
+              explanation: A candidate needs more than half, precisely to rule this out. Two leaders in one term could commit conflicting commands.
+            - correct: Neither
+              explanation: A majority of four is three, and neither candidate has three votes. A term has *at most* one leader, and this term has none.
       - drain
       - expect:
           leaders: none
           roles: {N-1: candidate, N-2: candidate}
           term: 1
-          waiting: 0
+          pending: 0
       - question:
-          words: All votes of term 1 are given, and nobody leads. How does it go on?
+          prompt: Every node has voted in term 1, and there is no leader. What happens next?
           choices:
-            - right: "Each node waits for a time drawn by chance, then tries again in a new term"
-              why: Whoever draws the shortest time asks first. In the new term everyone has a new vote.
-            - wrong: "N-2 gives way, because N-1 has the lower number"
-              why: Then somebody would have to know that N-1 is well. If it had just crashed, all would wait in vain.
-            - wrong: "The nodes count the votes of term 1 again"
-              why: The result would be the same. A vote that is given stays given.
-  - title: Another try
-    prose: |
-      From here on the clock runs. Each node has drawn a time between 150 and
-      300 ms. If it hears from no leader for that long, it stands for election.
+            - correct: After a random timeout, a node starts an election in a new term
+              explanation: The node with the shortest timeout starts first. In the new term, every node can vote again.
+            - incorrect: N-2 withdraws, because N-1 has the lower number
+              explanation: N-2 cannot know whether N-1 is still running. If N-1 had just crashed, the cluster would be waiting for a leader that never comes.
+            - incorrect: The nodes recount the votes of term 1
+              explanation: The result would be the same, because a node never changes its vote within a term.
+  - title: Randomized timeouts break the tie
+    text: |
+      From here on, the timers run in simulated time. Each node has picked a random election timeout between 150 and
+      300 ms. If it does not hear from a leader within that time, it starts a new election.
     tests: [randomized timeouts]
     steps:
       - timers: running
-      - expect: {timeout: {N-1: running, N-2: running, N-3: running, N-4: running}}
+      - expect: {electionTimer: {N-1: running, N-2: running, N-3: running, N-4: running}}
       - question:
-          words: Look at the timers. Who will stand for election first?
+          prompt: Look at the election timers. Which node will start the next election?
           node: N-4
-          why: It has drawn the shortest time. Votes are in within 30 ms here, long before the next timer runs out.
-          wrong: Its timer runs longer. By the time it ends, somebody else may lead.
+          explanation: N-4 has the shortest timeout. Collecting the votes takes at most 30 ms here, so it wins before the next timer expires.
+          incorrect: That node has a longer timeout. Another node will start an election before its timer expires.
       - timed: {until: elected, count: 1000}
       - expect: {leaders: N-4, term: {N-4: 2}}
       - wait: 40
       - expect:
-          follows: N-4
+          leaderId: N-4
           term: 2
           violations: none
       - timers: manual

@@ -1,64 +1,65 @@
 # yaml-language-server: $schema=../schema.json
-title: Who may win an election?
-about: |
-  A leader's log is the model for all others. So somebody who misses a committed command must not become leader:
-  the command would be gone.
+title: The election restriction
+description: |
+  The leader's log overrides all others, so a node that is missing a committed entry must never become leader. This
+  guarantee is called Leader Completeness.
 
-  But a voter does not know what is committed. All it can do is compare two logs, its own and the candidate's. See
-  how that is enough (§5.4.1).
+  A voter may not know which entries are committed. It can only check whether the candidate's log is at least as up
+  to date as its own. This lesson shows why that is enough (§5.4.1).
 tags: [basics, election, safety]
 rules: {maxEntries: 10}
 sections:
   - title: N-3 misses a command
-    prose: |
-      N-1 leads. While N-3 is cut off, `set x 1` is committed by N-1 and N-2. Then N-1 takes two more commands, and
-      crashes before it can send them.
+    text: |
+      N-1 is the leader. While N-3 is disconnected, N-1 replicates `set x 1` to N-2 and commits it. N-1 then appends
+      two more commands and crashes before they reach any follower.
     uses: [leader election, log replication]
     steps:
       - timeout: N-1
       - drain
       - isolate: N-3
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - drain
-      - ask: {node: N-1, command: set x 2}
-      - ask: {node: N-1, command: set x 3}
+      - request: {node: N-1, command: set x 2}
+      - request: {node: N-1, command: set x 3}
       - drop: {from: N-1, all: true}
       - crash: N-1
       - rejoin: N-3
       - expect:
           log: {N-1: [1, 1 set x 1, 1 set x 2, 1 set x 3], N-2: [1, 1 set x 1], N-3: [1]}
-  - title: N-3 stands for election
-    prose: |
-      N-3 can be reached again. It is the first to lose patience, enters term 2, and asks for votes. Its request says
-      where its log ends: at entry 1.
+  - title: N-3 starts an election
+    text: |
+      N-3 reconnects and is the first to time out. It moves to term 2 and sends RequestVote messages, which give the
+      index and term of its last log entry: index 1, term 1.
     tests: [election restriction]
     steps:
       - timeout: N-3
       - question:
-          words: N-3 asks N-2 for its vote in term 2. What will N-2 reply?
+          prompt: N-3 asks N-2 for its vote in term 2. How will N-2 respond?
           choices:
-            - wrong: "Yes: term 2 is newer than its own term"
-              why: N-2 enters term 2, that is true. But a newer term alone wins no vote.
-            - right: "No: its own log goes further"
-              why: N-2 has an entry 2, and N-3 does not. N-2 cannot know whether that entry is committed, so it takes no risk.
-            - wrong: "Nothing: it still follows N-1"
-              why: N-1 is in term 1, and the request is of term 2. The newer term counts.
+            - incorrect: It grants the vote, because term 2 is higher than its own
+              explanation: N-2 does move to term 2, but a higher term alone is not enough to win its vote.
+            - correct: It rejects the request, because its own log is more up to date
+              explanation: N-2 has entry 2 and N-3 does not. That entry might be committed, so N-2 must not help elect a node that lacks it.
+            - incorrect: It ignores the request, because it still follows N-1
+              explanation: N-1 was the leader of term 1. The request is for term 2, and the higher term takes precedence.
       - deliver: {from: N-3, to: N-2}
-      - expect: {vote: {N-2: none}, term: {N-2: 2}, notes: {N-2: vote-log}}
+      - expect: {vote: {N-2: none}, term: {N-2: 2}, notes: {N-2: vote-log-behind}}
       - drain
       - question:
-          words: N-3 has not won, and N-1 is down. Who can be elected now?
+          prompt: N-3 has lost the election, and N-1 is down. Which node can be elected now?
           node: N-2
-          why: Its log goes as far as entry 2. N-3 can vote for it, for it has nothing that N-2 lacks.
-          wrong:
-            N-1: It is down. Nobody who is down can ask for votes.
-            N-3: N-2 rejects it every time, as long as its log ends before that of N-2.
-  - title: Another try
-    prose: |
-      N-2 stands for election, and wins term 3 with the vote of N-3. It appends its first entry, the no-op of term 3, and sends N-3 everything
-      that it lacks.
+          explanation: N-2's log contains everything in N-3's log, so N-3 can vote for it.
+          incorrect:
+            N-1: N-1 is down, so it cannot request votes.
+            N-3: N-2 will keep rejecting N-3 as long as N-3's log is less up to date than its own.
+  - title: Comparing logs from different terms
+    text: |
+      N-2 starts an election and wins term 3 with N-3's vote. It appends the no-op for term 3 and brings N-3 up to
+      date.
 
-      Then N-2 crashes, and N-1 comes back. N-1 still has the two commands that nobody else has seen.
+      Then N-2 crashes and N-1 restarts, still holding the two commands that it never replicated. N-3 starts an
+      election for term 4.
     steps:
       - timeout: N-2
       - drain
@@ -69,30 +70,31 @@ sections:
       - expect:
           log: {N-1: [1, 1, 1, 1], N-3: [1, 1, 3]}
       - question:
-          words: N-3 asks N-1 for its vote. N-3 has 3 entries, the last one of term 3. N-1 has 4 entries, the last one of term 1. What will N-1 reply?
+          prompt: N-3 asks N-1 for its vote. N-3 has 3 entries, and the last is from term 3. N-1 has 4 entries, and the last is from term 1. How will N-1 respond?
           choices:
-            - wrong: "No: its own log is longer"
-              why: Length counts only if both logs end with the same term.
-            - right: "Yes: the log of N-3 ends with a later term"
-              why: The term of the last entry is compared first. An entry of term 3 comes from a leader that a majority elected when term 1 was over.
-            - wrong: "No: both logs have something that the other lacks"
-              why: Then nobody could ever win here. Of two logs one is always at least as good as the other.
-  - title: N-1 replies
-    prose: |
-      N-1 votes for N-3, which leads term 4. Now the log of N-3 is the model, and N-1 has to give up what differs.
+            - incorrect: It rejects the request, because its own log is longer
+              explanation: Length matters only when the last entries of both logs have the same term.
+            - correct: It grants the vote, because N-3's last entry has a higher term
+              explanation: The terms of the last entries are compared first. An entry from term 3 was written by a leader that already had every committed entry from term 1.
+            - incorrect: It rejects the request, because each log has entries that the other lacks
+              explanation: Then neither node could ever win. Given any two logs, one is always at least as up to date as the other.
+  - title: The shorter log wins
+    text: |
+      N-1 votes for N-3, which becomes the leader of term 4. N-3's log is now authoritative, so N-1 must discard the
+      entries that conflict with it.
     tests: [last log term]
     steps:
       - drain: {until: {elected: N-3}}
       - expect: {leaders: N-3, vote: {N-1: N-3}}
       - question:
-          words: N-1 will lose `set x 2` and `set x 3`. Is a promise to a client broken by that?
+          prompt: N-1 will lose `set x 2` and `set x 3`. Does that break a guarantee to the client?
           choices:
-            - wrong: "Yes: N-1 had taken both commands"
-              why: To take a command is no promise yet. The clients are still waiting for an answer.
-            - right: "No: they were never committed"
-              why: They were on one node of three. No client was told that they are done, so the clients can ask again.
-            - wrong: "No: newer commands always replace older ones"
-              why: A committed command is never replaced, however old it is. Here `set x 1` stays.
+            - incorrect: Yes, because N-1 had accepted both commands
+              explanation: Appending a command guarantees nothing. The client never received a response for either command.
+            - correct: No, because they were never committed
+              explanation: Only one of the three nodes stored them. The client was never told that they succeeded, so it can retry them.
+            - incorrect: No, because newer commands always replace older ones
+              explanation: A committed command is never replaced, no matter how old it is. Here, `set x 1` survives.
       - drain
       - expect:
           log: {N-1: [1 no-op, 1 set x 1, 3 no-op, 4 no-op], N-3: [1 no-op, 1 set x 1, 3 no-op, 4 no-op]}

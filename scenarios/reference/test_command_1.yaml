@@ -1,31 +1,27 @@
 # yaml-language-server: $schema=../schema.json
-title: One command, a redirect, a retry and a recovery
-about: |
-  The life of a command, looked at closely. Three nodes elect a leader, and a
-  client's first command goes all the way: into the leader's log, to the
-  followers, back as acknowledgements, and out as an answer.
+title: A command, a redirect, a retry and a recovery
+description: |
+  This run follows a command in detail. Three nodes elect a leader, which appends a client's command, replicates it,
+  collects the acknowledgments and responds.
 
-  Then come the requests that no leader receives. A follower *redirects* the
-  client to the leader. A node in the middle of an election knows no leader and
-  asks the client to *retry*.
+  Next come requests that do not reach the leader. A follower *redirects* the client to the leader. A node in the
+  middle of an election knows of no leader and tells the client to *retry*.
 
-  In the end a follower crashes. Two of three nodes are a majority, so commands
-  go on without it; when it returns, the leader brings its log up to date.
+  Finally, a follower crashes. The other two nodes are a majority, so they keep committing commands, and the leader
+  catches the follower up when it restarts.
 
-  Timers are off. Every campaign and every heartbeat is a step of the script,
-  and messages move only when a step moves them.
-tags: [reference, log, recovery]
+  Timers are off. Every election, heartbeat and message delivery is an explicit step.
+tags: [reference, replication, recovery]
 nodes: 3
 profile: raftengine
 timers: {mode: manual}
-sending: held
+sendMode: manual
 sections:
   - title: Normal election
-    prose: |
-      N-3 campaigns. It first asks whether it *could* win (the pre-vote), then
-      enters term 1 and asks for real votes. All nodes agree. As its first act
-      in office the new leader appends an entry of its own term, a no-op, and
-      replicates it. When a majority stores that entry it is committed.
+    text: |
+      N-3 starts an election. It first runs a pre-vote to check that it *could* win, then moves to term 1 and
+      requests real votes. Every node grants its vote. The new leader appends a no-op and replicates it, and the
+      entry is committed once a majority stores it.
     uses: [leader_election, leader_election/all_yes_votes, leader_election/all_yes_votes.with_pre_vote]
     steps:
       - campaign: N-3
@@ -37,30 +33,27 @@ sections:
           log: [1 no-op]
           commit: {N-1: 0, N-2: 0, N-3: 1}
   - title: Run one command, normal sequence till leader commit
-    prose: |
-      A client asks the leader to add 1 to `x`. The leader appends the command
-      and sends it to both followers. It commits with the first
-      acknowledgement: with its own copy that makes two of three.
+    text: |
+      A client asks the leader to add 1 to `x`. The leader appends the command and sends it to both followers. It
+      commits on the first acknowledgment, because its own copy makes two of three.
 
-      The followers store the entry but do not know yet that it is committed.
-      Nothing is sent just to tell them. The request that brought the entry did
-      say that entry 1 is committed, but in this dialect a follower moves its
-      commit index only when that covers everything the request holds.
+      The followers store the entry but do not yet know that it is committed, and the leader sends no extra message
+      to tell them. The AppendEntries request did say that entry 1 is committed, but a raftengine follower advances
+      its commit index only if the leader's covers every entry in the request.
     uses: [state_machine_command, state_machine_command/all_in_sync, log_replication, log_replication/normal_replication]
     steps:
-      - ask: {node: N-3, command: add x 1, hold: answer}
-      - bounce
+      - request: {node: N-3, command: add x 1, hold: response}
+      - roundRobin
       - expect:
           log: [1 no-op, 1 add x 1]
           commit: {N-1: 0, N-2: 0, N-3: 2}
           stateMachine: {N-1: {}, N-2: {}, N-3: {x: 1}}
-      - answer
-      - expect: {answers: result x = 1}
+      - deliverResponse
+      - expect: {responses: result x = 1}
   - title: Finish command by notifying followers of commit with heartbeat
-    prose: |
-      The leader's next heartbeat carries its commit index. On hearing it the
-      followers commit the command too and apply it to their own copy of the
-      state machine. Now all three stores agree.
+    text: |
+      The next heartbeat carries the leader's commit index. The followers commit the command and apply it to their
+      own state machines, so all three now agree.
     uses: [log_replication, log_replication/heartbeat_only]
     steps:
       - heartbeat: N-3
@@ -73,59 +66,57 @@ sections:
           commit: 2
           stateMachine: {all: {x: 1}}
   - title: Trying to run command at follower, looking for redirect
-    prose: |
-      N-1 follows N-3 and knows it. A client that asks N-1 is told at once
-      where the leader is. The command enters no log.
+    text: |
+      N-1 knows that N-3 is the leader, so it immediately redirects the client there. The command is not appended to
+      any log.
     tests: [state_machine_command, state_machine_command/request_redirect]
     steps:
-      - ask: {node: N-1, command: add x 1}
+      - request: {node: N-1, command: add x 1}
       - expect:
-          answers: redirect N-3
+          responses: redirect N-3
           log: [1 no-op, 1 add x 1]
   - title: Pushing one follower to candidate, then trying command to it, looking for retry
-    prose: |
-      N-1 starts an election, but nobody hears of it: its pre-vote requests
-      stay in its outbox. Between two leaders it can name none, so it asks the
-      client to come back later.
+    text: |
+      N-1 starts an election, but its pre-vote requests stay in its outbox. It no longer recognizes a leader, so it
+      tells the client to retry later.
     tests: [state_machine_command, state_machine_command/retry_during_election]
     steps:
       - campaign: N-1
-      - ask: {node: N-1, command: add x 1}
+      - request: {node: N-1, command: add x 1}
       - expect:
           roles: {N-1: candidate, N-2: follower, N-3: leader}
-          follows: {N-1: none}
-          answers: retry
+          leaderId: {N-1: none}
+          responses: retry
   - title: Pushing Leader to send heartbeats, after forcing candidate's term back down
-    prose: |
-      An intervention from outside the protocol: the term of N-1 is set by hand
-      and its queues are emptied, so that its election is as if it had never
-      been. A heartbeat then makes it a follower again.
+    text: |
+      This step is outside the protocol: N-1's term is set manually and its queues are cleared, which undoes its
+      election. A heartbeat then makes it a follower again.
     steps:
       - edit: {node: N-1, term: 1, clear: both}
       - heartbeat: N-3
-      - bounce
+      - roundRobin
       - expect:
           roles: {N-1: follower, N-2: follower, N-3: leader}
-          follows: N-3
+          leaderId: N-3
           term: 1
           commit: 2
-          waiting: 0
+          pending: 0
   - title: Crashing one follower, then running command to ensure it works with only one follower
-    prose: |
-      N-1 crashes. The leader and N-2 are still a majority: two commands are
-      committed and answered. What is sent to N-1 in the meantime is lost.
+    text: |
+      N-1 crashes. The leader and N-2 are still a majority, so they commit two more commands. Messages sent to N-1
+      in the meantime are lost.
     tests: [state_machine_command, state_machine_command/minimal_node_count]
     steps:
       - crash: N-1
-      - ask: {node: N-3, command: add x 1, hold: answer}
+      - request: {node: N-3, command: add x 1, hold: response}
       - drain
       - heartbeat: N-3
       - send: {node: N-3, recorded: false}
       - handle: N-2
-      - answer
-      - ask: {node: N-3, command: add x 1, hold: answer}
+      - deliverResponse
+      - request: {node: N-3, command: add x 1, hold: response}
       - drain
-      - answer
+      - deliverResponse
       - heartbeat: N-3
       - send: {node: N-3, recorded: false}
       - drain
@@ -133,16 +124,14 @@ sections:
       - drain
       - expect:
           roles: {N-1: down, N-2: follower, N-3: leader}
-          answers: [result x = 2, result x = 3]
+          responses: [result x = 2, result x = 3]
           log: {N-1: [1, 1], N-2: [1, 1, 1, 1], N-3: [1, 1, 1, 1]}
           commit: {N-2: 4, N-3: 4}
           stateMachine: {N-2: {x: 3}, N-3: {x: 3}}
   - title: Recovering follower, then pushing heartbeat to get it to catch up
-    prose: |
-      N-1 restarts from its disk. Its log still ends at entry 2, so it rejects
-      the next heartbeat, which stands at entry 4. The leader steps back to
-      where the logs agree and sends what is missing, one entry after the
-      other. In the end N-1 has applied everything it missed.
+    text: |
+      N-1 restarts from disk. Its log ends at entry 2, so it rejects the next heartbeat, whose previous index is 4.
+      The leader backs up to where the logs match and sends the missing entries one at a time, and N-1 applies them.
     tests: [log_replication, log_replication/follower_recovery_catchup]
     steps:
       - restart: N-1
@@ -151,7 +140,7 @@ sections:
           log: {N-1: [1 no-op, 1 add x 1]}
           commit: {N-1: 2}
       - heartbeat: N-3
-      - bounce
+      - roundRobin
       - expect:
           log: [1, 1, 1, 1]
           commit: 4
