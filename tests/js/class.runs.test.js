@@ -1,36 +1,39 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { runsOf } from '../../static/js/app/class-keys.js'
-import { runWords, withRun } from '../../static/js/class/own-run.js'
+import { studentRuns } from '../../static/js/app/class-keys.js'
+import { describeRun, moveToFront } from '../../static/js/class/student-runs.js'
 
 /** @param {string} session */
-const run = session => ({ session, key: 'act', viewKey: 'see' })
+const makeRun = session => ({ session, key: 'act', viewKey: 'see' })
 
-test('the run that was opened last comes first, and none is there twice', () => {
-  const runs = withRun(withRun(withRun([], run('a')), run('b')), { ...run('a'), title: 'First election' })
-  assert.deepEqual(runs, [{ ...run('a'), title: 'First election' }, run('b')])
+test('reopening a run moves it to the front without duplicating it', () => {
+  const runs = moveToFront(moveToFront(moveToFront([], makeRun('a')), makeRun('b')), {
+    ...makeRun('a'),
+    title: 'First election',
+  })
+  assert.deepEqual(runs, [{ ...makeRun('a'), title: 'First election' }, makeRun('b')])
 })
 
-test('of very many runs the last ones are kept', () => {
-  let runs = [run('first')]
-  for (let i = 0; i < 30; i++) runs = withRun(runs, run(`later ${i}`))
+test('only the 20 most recently opened runs are remembered', () => {
+  let runs = [makeRun('first')]
+  for (let i = 0; i < 30; i++) runs = moveToFront(runs, makeRun(`later ${i}`))
   assert.equal(runs.length, 20)
   assert.equal(runs[0].session, 'later 29')
 })
 
-test('the one run that earlier pages kept is there', () => {
+test('a single run saved in the old storage format is still listed', () => {
   const keys = { key: 'k', title: 'Week 5', leads: false }
-  assert.deepEqual(runsOf({ ...keys, own: run('a') }), [run('a')])
-  assert.deepEqual(runsOf({ ...keys, own: null, runs: [run('b')] }), [run('b')])
-  assert.deepEqual(runsOf(keys), [])
+  assert.deepEqual(studentRuns({ ...keys, own: makeRun('a') }), [makeRun('a')])
+  assert.deepEqual(studentRuns({ ...keys, own: null, runs: [makeRun('b')] }), [makeRun('b')])
+  assert.deepEqual(studentRuns(keys), [])
 })
 
-test('a run is told by what it was begun from, when, and where one was', () => {
+test('a run is described by its title, start time and last position', () => {
   const begun = new Date(2026, 11, 20, 14, 5).getTime()
   const left = { branch: 1, cursor: 34, length: 50 }
-  assert.deepEqual(runWords({ ...run('a'), title: 'First election', begun, left }), {
+  assert.deepEqual(describeRun({ ...makeRun('a'), title: 'First election', begun, left }), {
     label: 'First election',
-    note: 'begun 20 Dec, 14:05 · left at event 34 of 50',
+    note: 'started 20 Dec, 14:05 · stopped at event 34 of 50',
   })
-  assert.deepEqual(runWords(run('a')), { label: 'A run of mine', note: '' })
+  assert.deepEqual(describeRun(makeRun('a')), { label: 'Untitled run', note: '' })
 })

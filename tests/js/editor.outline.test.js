@@ -1,14 +1,18 @@
-// Places in the outline of a scenario's text, which the server reads, and what is told of its steps.
+// Tests the mapping between YAML lines and the outline, and the status shown for each step.
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { marksOf } from '../../static/js/editor/marks.js'
-import { coloursOf, linesSince, stepAtLine } from '../../static/js/editor/outline.js'
+import { computeStepStatuses } from '../../static/js/editor/step-status.js'
+import { highlightsByLine, mapToParsedLines, stepAtLine } from '../../static/js/editor/outline.js'
 
 /** @typedef {import('../../static/js/net/wire.js').Outline} Outline */
 
-/** An outline whose steps stand at lines. @param {[number, number][][]} sections @returns {Outline} */
-const outline = (...sections) => ({
+/**
+ * Builds an outline from the line range of each step in each section.
+ * @param {[number, number][][]} sections
+ * @returns {Outline}
+ */
+const makeOutline = (...sections) => ({
   title: null,
   about: null,
   sections: sections.map(steps => ({
@@ -29,7 +33,7 @@ const outline = (...sections) => ({
   ],
 })
 
-const LESSON = outline(
+const LESSON = makeOutline(
   [
     [4, 4],
     [6, 8],
@@ -37,42 +41,42 @@ const LESSON = outline(
   [[12, 12]],
 )
 
-test('the step at a line is found, also in the middle of it', () => {
+test('a step is found from any line that it covers', () => {
   assert.deepEqual(stepAtLine(LESSON, 7), { section: 0, step: 1 })
   assert.deepEqual(stepAtLine(LESSON, 12), { section: 1, step: 0 })
   assert.equal(stepAtLine(LESSON, 5), null)
-  assert.equal(stepAtLine(null, 5), null, 'a text that is no YAML has none')
+  assert.equal(stepAtLine(null, 5), null, 'invalid YAML has no steps')
 })
 
-test('keys and comments are found by their lines', () => {
-  const colours = coloursOf(LESSON)
-  assert.deepEqual(colours.get(1), { keys: [], comment: 1 })
-  assert.deepEqual(colours.get(2), {
+test('key and comment highlights are indexed by line', () => {
+  const highlights = highlightsByLine(LESSON)
+  assert.deepEqual(highlights.get(1), { keys: [], comment: 1 })
+  assert.deepEqual(highlights.get(2), {
     keys: [
       [1, 5],
       [8, 9],
     ],
     comment: 12,
   })
-  assert.equal(coloursOf(null).size, 0)
+  assert.equal(highlightsByLine(null).size, 0)
 })
 
-test('lines before and after a change are those that were read', () => {
+test('unchanged lines before and after an edit map to the parsed text', () => {
   /** @param {string} text @param {string} read */
-  const since = (text, read) => {
+  const mapLines = (text, read) => {
     const [lines, old] = [text.split(' '), read.split(' ')]
-    const at = linesSince(lines, old)
+    const at = mapToParsedLines(lines, old)
     return lines.map((_, i) => at(i + 1))
   }
-  assert.deepEqual(since('a b c', 'a b c'), [1, 2, 3])
-  assert.deepEqual(since('a x c', 'a b c'), [1, 0, 3])
-  assert.deepEqual(since('a b x y c', 'a b c'), [1, 2, 0, 0, 3])
-  assert.deepEqual(since('a c', 'a b c'), [1, 3])
-  assert.deepEqual(since('a a', 'a a a'), [1, 2], 'no line is taken twice')
-  assert.deepEqual(since('x', ''), [0])
+  assert.deepEqual(mapLines('a b c', 'a b c'), [1, 2, 3])
+  assert.deepEqual(mapLines('a x c', 'a b c'), [1, 0, 3])
+  assert.deepEqual(mapLines('a b x y c', 'a b c'), [1, 2, 0, 0, 3])
+  assert.deepEqual(mapLines('a c', 'a b c'), [1, 3])
+  assert.deepEqual(mapLines('a a', 'a a a'), [1, 2], 'no parsed line may be matched twice')
+  assert.deepEqual(mapLines('x', ''), [0])
 })
 
-test('a step that fails in one way is marked so, and one with a mistake as wrong', () => {
+test('a step is marked as failed if any expectation fails, and as invalid if it has an error', () => {
   const result = (/** @type {number} */ step, /** @type {boolean} */ held) => ({
     section: 1,
     step,
@@ -83,17 +87,21 @@ test('a step that fails in one way is marked so, and one with a mistake as wrong
   const scenario = {
     text: 'T',
     preview: { text: 'T', played: { results: [result(1, true), result(2, false), result(2, true)] } },
-    mistakes: [{ line: 12, column: 1, text: '' }],
+    errors: [{ line: 12, column: 1, text: '' }],
     outline: LESSON,
-    outlined: true,
+    outlineIsCurrent: true,
   }
   assert.deepEqual(
-    [...marksOf(/** @type {any} */ (scenario))],
+    [...computeStepStatuses(/** @type {any} */ (scenario))],
     [
       ['0.0', 'held'],
       ['0.1', 'failed'],
       ['1.0', 'wrong'],
     ],
   )
-  assert.equal(marksOf(/** @type {any} */ ({ ...scenario, text: 'U', outlined: false })).size, 0, 'another text')
+  assert.equal(
+    computeStepStatuses(/** @type {any} */ ({ ...scenario, text: 'U', outlineIsCurrent: false })).size,
+    0,
+    'results for a different text must be ignored',
+  )
 })

@@ -1,17 +1,17 @@
-// ScenarioText a scenario: what is checked when, what is kept, and what can be undone.
+// Tests the editor's model: when the text is checked, which results are used, and how undo and drafts work.
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { TEMPLATE, draft } from '../../static/js/app/drafts.js'
-import { fileName, tooLarge, withSchema } from '../../static/js/editor/scenario-file.js'
+import { TEMPLATE, loadDraft } from '../../static/js/app/drafts.js'
+import { fileName, tooLargeMessage, withSchemaComment } from '../../static/js/editor/scenario-file.js'
 import { LARGEST } from '../../static/js/model/schema-steps.js'
 import { ScenarioText, statusText } from '../../static/js/editor/scenario-text.js'
 import { ApiError } from '../../static/js/net/api.js'
 
 /** @typedef {import('../../static/js/net/wire.js').Played} Played */
 
-/** What the server says of a text. @param {Partial<Played>} [more] @returns {any} */
-function played(more = {}) {
+/** Builds a server response for a scenario run. @param {Partial<Played>} [overrides] @returns {any} */
+function runResponse(overrides = {}) {
   return {
     config: { nodes: 3 },
     scenario: null,
@@ -22,59 +22,60 @@ function played(more = {}) {
     steps: [],
     mistakes: [],
     table: '',
-    ...more,
+    ...overrides,
   }
 }
 
-/** A text, and a server whose pauses and results the test gives. */
-function textAndServer() {
+/** Creates a ScenarioText with fake timers and a fake server that the test controls. */
+function setUpScenarioText() {
   /** @type {(() => void)[]} */
-  const pauses = []
+  const timerCallbacks = []
   /** @type {{source: string, reply: (played: Played) => void, fail: (error: Error) => void}[]} */
-  const asked = []
+  const requests = []
   /** @type {{source: string, edit?: any, reply: (edited: import('../../static/js/net/wire.js').Edited) => void}[]} */
-  const read = []
+  const editRequests = []
   /** @type {string[]} */
-  const said = []
+  const reports = []
   const scenarioText = new ScenarioText(
     {
-      edit: (source, edit) => new Promise(reply => read.push({ source, edit, reply })),
-      say: why => said.push(why),
-      play: source => new Promise((reply, fail) => asked.push({ source, reply, fail })),
-      later: then => pauses.push(then),
-      forget: timer => pauses[timer - 1] && (pauses[timer - 1] = () => {}),
+      edit: (source, edit) => new Promise(reply => editRequests.push({ source, edit, reply })),
+      warn: reason => reports.push(reason),
+      play: source => new Promise((reply, fail) => requests.push({ source, reply, fail })),
+      setTimer: callback => timerCallbacks.push(callback),
+      clearTimer: timer => timerCallbacks[timer - 1] && (timerCallbacks[timer - 1] = () => {}),
     },
     () => {},
   )
-  /** Lets pauses end, and what follows from replies happen. Texts are read at once; none has an outline worth a look. */
+  /** Fires pending timers, answers parse requests with a null outline, and lets promises settle. */
   const settle = async () => {
-    for (const pause of pauses.splice(0, pauses.length, ...pauses.map(() => () => {}))) pause()
-    for (const { source, edit, reply } of read) if (!edit) reply({ source, outline: null })
+    for (const fireTimer of timerCallbacks.splice(0, timerCallbacks.length, ...timerCallbacks.map(() => () => {})))
+      fireTimer()
+    for (const { source, edit, reply } of editRequests) if (!edit) reply({ source, outline: null })
     await new Promise(done => setImmediate(done))
   }
-  return { scenarioText, asked, read, said, settle }
+  return { scenarioText, requests, editRequests, reports, settle }
 }
 
-test('a text is checked once, after the last key', async () => {
-  const { scenarioText, asked, settle } = textAndServer()
-  scenarioText.type('t')
-  scenarioText.type('ti')
+test('the text is checked once, after the last keystroke', async () => {
+  const { scenarioText, requests, settle } = setUpScenarioText()
+  scenarioText.setText('t')
+  scenarioText.setText('ti')
   assert.equal(statusText(scenarioText), 'Checking…')
   await settle()
   assert.deepEqual(
-    asked.map(one => one.source),
+    requests.map(request => request.source),
     ['ti'],
   )
 })
 
-test('only a result about the text as it still is counts', async () => {
-  const { scenarioText, asked, settle } = textAndServer()
-  scenarioText.type('one')
+test('a result for an outdated text is ignored', async () => {
+  const { scenarioText, requests, settle } = setUpScenarioText()
+  scenarioText.setText('one')
   await settle()
-  scenarioText.type('two')
+  scenarioText.setText('two')
   await settle()
-  asked[1].reply(
-    played({
+  requests[1].reply(
+    runResponse({
       steps: [
         { section: 1, step: 1, line: 1, column: 1, seq: 1 },
         { section: 2, step: 0, line: 0, column: 0, seq: 2 },
@@ -84,187 +85,187 @@ test('only a result about the text as it still is counts', async () => {
   await settle()
   assert.equal(scenarioText.preview?.text, 'two')
   assert.equal(scenarioText.eventAt({ section: 0, step: 0 }), 1)
-  asked[0].reply(played({ mistakes: [{ line: 1, column: 1, text: 'late' }] }))
+  requests[0].reply(runResponse({ mistakes: [{ line: 1, column: 1, text: 'late' }] }))
   await settle()
-  assert.deepEqual(scenarioText.mistakes, [])
-  assert.ok(scenarioText.fresh)
+  assert.deepEqual(scenarioText.errors, [])
+  assert.ok(scenarioText.previewIsComplete)
 })
 
-test('a mistake is shown, and the last run stays', async () => {
-  const { scenarioText, asked, settle } = textAndServer()
-  scenarioText.type('good')
+test('an error is reported and the last valid preview stays', async () => {
+  const { scenarioText, requests, settle } = setUpScenarioText()
+  scenarioText.setText('good')
   await settle()
-  asked[0].reply(played())
+  requests[0].reply(runResponse())
   await settle()
-  scenarioText.type('bad')
+  scenarioText.setText('bad')
   await settle()
-  asked[1].reply(played({ events: [], mistakes: [{ line: 2, column: 3, text: 'no' }] }))
+  requests[1].reply(runResponse({ events: [], mistakes: [{ line: 2, column: 3, text: 'no' }] }))
   await settle()
-  assert.equal(statusText(scenarioText), '1 mistake')
+  assert.equal(statusText(scenarioText), '1 error')
   assert.equal(scenarioText.preview?.text, 'good')
-  assert.ok(!scenarioText.fresh)
-  assert.equal(scenarioText.eventAt({ section: 0, step: 0 }), 0, 'no place in the text as it is')
+  assert.ok(!scenarioText.previewIsComplete)
+  assert.equal(scenarioText.eventAt({ section: 0, step: 0 }), 0, 'a stale preview must not map steps to events')
 })
 
-test('a run as far as its text can be played is not taken for the run of an earlier text', async () => {
-  const { scenarioText, asked, settle } = textAndServer()
+test('a partial preview is distinguished from a stale preview', async () => {
+  const { scenarioText, requests, settle } = setUpScenarioText()
   const mistakes = [{ line: 2, column: 3, text: 'no' }]
-  const stands = () => ({ stale: scenarioText.stale, cut: scenarioText.cut })
-  scenarioText.type('one')
+  const previewFlags = () => ({ stale: scenarioText.previewIsStale, cut: scenarioText.previewIsPartial })
+  scenarioText.setText('one')
   await settle()
-  asked[0].reply(played({ mistakes }))
+  requests[0].reply(runResponse({ mistakes }))
   await settle()
-  assert.deepEqual(stands(), { stale: false, cut: true })
-  scenarioText.type('two')
-  assert.deepEqual(stands(), { stale: false, cut: false }, 'nothing is said while it is checked')
+  assert.deepEqual(previewFlags(), { stale: false, cut: true })
+  scenarioText.setText('two')
+  assert.deepEqual(previewFlags(), { stale: false, cut: false }, 'neither flag may be set during a check')
   await settle()
-  asked[1].reply(played({ events: [], mistakes }))
+  requests[1].reply(runResponse({ events: [], mistakes }))
   await settle()
-  assert.deepEqual(stands(), { stale: true, cut: false })
+  assert.deepEqual(previewFlags(), { stale: true, cut: false })
 })
 
-test('a failure of the network is shown, and the text is sent again by itself', async () => {
-  const { scenarioText, asked, settle } = textAndServer()
-  scenarioText.type('one')
+test('a network failure is reported and the check is retried', async () => {
+  const { scenarioText, requests, settle } = setUpScenarioText()
+  scenarioText.setText('one')
   await settle()
-  asked[0].fail(new ApiError('The server does not answer.', 0))
+  requests[0].fail(new ApiError('The server is unreachable.', 0))
   await settle()
-  assert.equal(statusText(scenarioText), 'The server does not answer.')
+  assert.equal(statusText(scenarioText), 'The server is unreachable.')
   await settle()
-  asked[1].reply(played())
+  requests[1].reply(runResponse())
   await settle()
   assert.equal(statusText(scenarioText), '2 events')
 })
 
-test('a text that the server rejects is not sent again', async () => {
-  const { scenarioText, asked, settle } = textAndServer()
-  scenarioText.type('one')
+test('a text that the server rejects is not retried', async () => {
+  const { scenarioText, requests, settle } = setUpScenarioText()
+  scenarioText.setText('one')
   await settle()
-  asked[0].fail(new ApiError('This server plays up to 9 nodes.', 422))
+  requests[0].fail(new ApiError('This server allows at most 9 nodes.', 422))
   await settle()
   await settle()
-  assert.equal(asked.length, 1)
-  assert.equal(statusText(scenarioText), 'This server plays up to 9 nodes.')
+  assert.equal(requests.length, 1)
+  assert.equal(statusText(scenarioText), 'This server allows at most 9 nodes.')
 })
 
 test('a text that is too large is not sent', async () => {
-  const { scenarioText, asked, settle } = textAndServer()
-  scenarioText.type('é'.repeat(LARGEST / 2 + 1))
+  const { scenarioText, requests, settle } = setUpScenarioText()
+  scenarioText.setText('é'.repeat(LARGEST / 2 + 1))
   await settle()
-  assert.equal(asked.length, 0)
-  assert.equal(statusText(scenarioText), tooLarge('The text', LARGEST + 2))
+  assert.equal(requests.length, 0)
+  assert.equal(statusText(scenarioText), tooLargeMessage('The scenario', LARGEST + 2))
 })
 
-test('how it stands, in words', () => {
+test('the status text summarizes events, expectations and violations', () => {
   const [held, failed] = [true, false].map(held => ({ section: 1, step: 1, seq: 1, text: '', held }))
-  /** @param {Partial<Played>} more */
-  const words = more => {
-    const { scenarioText } = textAndServer()
-    scenarioText.preview = { played: played(more), journal: /** @type {any} */ (null), text: '' }
+  /** @param {Partial<Played>} overrides */
+  const status = overrides => {
+    const { scenarioText } = setUpScenarioText()
+    scenarioText.preview = { played: runResponse(overrides), journal: /** @type {any} */ (null), text: '' }
     return statusText(scenarioText)
   }
-  assert.equal(words({ results: [held, held] }), '2 events; all 2 expectations hold')
-  assert.equal(words({ results: [held, failed], failures: ['a'] }), '1 of 2 expectations does not hold')
-  assert.equal(words({ failures: ['b'] }), '2 events; an invariant is broken that no step expects')
+  assert.equal(status({ results: [held, held] }), '2 events; all 2 expectations passed')
+  assert.equal(status({ results: [held, failed], failures: ['a'] }), '1 of 2 expectations failed')
+  assert.equal(status({ failures: ['b'] }), '2 events; unexpected invariant violation')
   assert.equal(
-    words({ results: [failed], failures: ['a', 'b'] }),
-    '1 of 1 expectations does not hold; an invariant is broken that no step expects',
+    status({ results: [failed], failures: ['a', 'b'] }),
+    '1 of 1 expectations failed; unexpected invariant violation',
   )
 })
 
-test('a step that cannot be played hides no expectation that failed before it', async () => {
-  const { scenarioText, asked, settle } = textAndServer()
+test('an error in a step does not hide an earlier failed expectation', async () => {
+  const { scenarioText, requests, settle } = setUpScenarioText()
   const result = { section: 1, step: 1, seq: 1, text: '' }
-  const mistakes = [{ line: 9, column: 5, text: 'N-2 is no leader' }]
-  for (const [results, failures, words] of /** @type {const} */ ([
-    [[false, true], ['a'], '1 mistake; 1 of 2 expectations does not hold'],
-    [[true], [], '1 mistake'],
+  const mistakes = [{ line: 9, column: 5, text: 'N-2 is not the leader' }]
+  for (const [results, failures, status] of /** @type {const} */ ([
+    [[false, true], ['a'], '1 error; 1 of 2 expectations failed'],
+    [[true], [], '1 error'],
   ])) {
-    scenarioText.type(words)
+    scenarioText.setText(status)
     await settle()
-    asked
+    requests
       .at(-1)
-      ?.reply(played({ mistakes, results: results.map(held => ({ ...result, held })), failures: [...failures] }))
+      ?.reply(runResponse({ mistakes, results: results.map(held => ({ ...result, held })), failures: [...failures] }))
     await settle()
-    assert.equal(statusText(scenarioText), words)
+    assert.equal(statusText(scenarioText), status)
   }
 })
 
-test('what the outline changes can be undone, a field as a whole; typing ends that', () => {
-  const { scenarioText } = textAndServer()
-  const made = (/** @type {string} */ source, /** @type {string} */ by) =>
-    scenarioText.made({ source, outline: null }, by)
+test('outline edits can be undone, edits to one field are undone together, and typing clears the history', () => {
+  const { scenarioText } = setUpScenarioText()
+  const onEditApplied = (/** @type {string} */ source, /** @type {string} */ fieldName) =>
+    scenarioText.onEditApplied({ source, outline: null }, fieldName)
   scenarioText.open('a')
-  made('b', 'title')
-  made('c', 'title')
-  made('d', 'prose')
-  made('d', 'nothing')
-  made('e', '')
-  made('f', '')
+  onEditApplied('b', 'title')
+  onEditApplied('c', 'title')
+  onEditApplied('d', 'prose')
+  onEditApplied('d', 'nothing')
+  onEditApplied('e', '')
+  onEditApplied('f', '')
   scenarioText.undo()
-  assert.equal(scenarioText.text, 'e', 'each change for itself')
+  assert.equal(scenarioText.text, 'e', 'structural edits must be undone one at a time')
   scenarioText.undo()
   scenarioText.undo()
   assert.equal(scenarioText.text, 'c')
   scenarioText.undo()
   assert.equal(scenarioText.text, 'a')
-  assert.ok(!scenarioText.undoable)
-  made('e', 'title')
-  scenarioText.type('ef')
-  assert.ok(!scenarioText.undoable)
+  assert.ok(!scenarioText.canUndo)
+  onEditApplied('e', 'title')
+  scenarioText.setText('ef')
+  assert.ok(!scenarioText.canUndo)
 })
 
-test('the outline of a text comes with a change by it, with undoing it, and after typing from the server', async () => {
-  const { scenarioText, asked, read, settle } = textAndServer()
+test('the outline is updated by edits and undo, and is fetched again after typing', async () => {
+  const { scenarioText, requests, editRequests, settle } = setUpScenarioText()
   const outline = (/** @type {string} */ value) => /** @type {any} */ ({ title: { value, locked: '' }, sections: [] })
   scenarioText.open('one')
-  assert.ok(!scenarioText.outlined)
+  assert.ok(!scenarioText.outlineIsCurrent)
   await settle()
-  assert.ok(scenarioText.outlined)
-  scenarioText.made({ source: 'two', outline: outline('Two') }, 'title')
-  assert.ok(scenarioText.outlined && scenarioText.outline?.title?.value === 'Two')
-  scenarioText.made({ source: 'three', outline: outline('Three') }, '')
+  assert.ok(scenarioText.outlineIsCurrent)
+  scenarioText.onEditApplied({ source: 'two', outline: outline('Two') }, 'title')
+  assert.ok(scenarioText.outlineIsCurrent && scenarioText.outline?.title?.value === 'Two')
+  scenarioText.onEditApplied({ source: 'three', outline: outline('Three') }, '')
   scenarioText.undo()
-  assert.ok(scenarioText.outlined && scenarioText.outline?.title?.value === 'Two')
-  const before = read.length
+  assert.ok(scenarioText.outlineIsCurrent && scenarioText.outline?.title?.value === 'Two')
+  const before = editRequests.length
   await settle()
-  assert.equal(read.length, before, 'it is not asked for again')
-  assert.equal(asked.at(-1)?.source, 'two')
-  scenarioText.type('four')
-  assert.ok(!scenarioText.outlined)
+  assert.equal(editRequests.length, before, 'the outline must not be fetched again')
+  assert.equal(requests.at(-1)?.source, 'two')
+  scenarioText.setText('four')
+  assert.ok(!scenarioText.outlineIsCurrent)
   await settle()
-  assert.ok(scenarioText.outlined)
+  assert.ok(scenarioText.outlineIsCurrent)
 })
 
-test('typing in the text drops a change by the outline that has not come yet, and says so', async () => {
-  const { scenarioText, read, said, settle } = textAndServer()
+test('typing in the YAML discards a pending outline edit with a warning', async () => {
+  const { scenarioText, editRequests, reports, settle } = setUpScenarioText()
   scenarioText.open('one')
   await settle()
-  const made = scenarioText.edits.make({ do: 'join', section: 1 })
-  scenarioText.type('typed')
+  const made = scenarioText.edits.enqueueStructuralEdit({ do: 'join', section: 1 })
+  scenarioText.setText('typed')
   assert.equal(await made, false)
-  assert.match(said[0], /was not made: the text has changed meanwhile/)
-  read.at(-1)?.reply({ source: 'late', outline: null })
+  assert.match(reports[0], /was discarded because the YAML changed/)
+  editRequests.at(-1)?.reply({ source: 'late', outline: null })
   await settle()
   assert.equal(scenarioText.text, 'typed')
 })
 
-test('a draft is kept, where nothing can be kept for as long as the page is open', () => {
-  const { scenarioText } = textAndServer()
+test('the draft is saved in memory when localStorage is unavailable', () => {
+  const { scenarioText } = setUpScenarioText()
   scenarioText.open('one\r\ntwo')
   assert.equal(scenarioText.text, 'one\ntwo')
-  assert.equal(draft(), 'one\ntwo')
+  assert.equal(loadDraft(), 'one\ntwo')
   assert.match(TEMPLATE, /^title: /)
 })
 
-test('files are named by the title', () => {
+test('file names are derived from the title', () => {
   assert.equal(fileName('Two leaders, <b>& messages</b>'), 'two-leaders-b-messages-b')
   assert.equal(fileName('Élection'), 'election')
   assert.equal(fileName('…'), 'scenario')
 })
 
-test('a scenario that is saved tells editors where its schema is, once', () => {
-  const saved = withSchema('title: T\n', 'https://raft.example.org')
+test('the schema comment is added only once', () => {
+  const saved = withSchemaComment('title: T\n', 'https://raft.example.org')
   assert.equal(saved, '# yaml-language-server: $schema=https://raft.example.org/schema/scenario.json\ntitle: T\n')
-  assert.equal(withSchema(saved, 'http://127.0.0.1:8080'), saved)
+  assert.equal(withSchemaComment(saved, 'http://127.0.0.1:8080'), saved)
 })

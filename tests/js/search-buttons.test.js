@@ -1,66 +1,67 @@
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import { Inquiry } from '../../static/js/search/inquiry.js'
+import { SearchState } from '../../static/js/search/search-state.js'
 import { searchButtons } from '../../static/js/search/search-buttons.js'
 
-const fetched = globalThis.fetch
-afterEach(() => void (globalThis.fetch = fetched))
+const originalFetch = globalThis.fetch
+afterEach(() => void (globalThis.fetch = originalFetch))
 
-/** What a server says of a search: how far it is, and the answer as soon as it is asked for. */
-function server() {
+/** Stubs fetch with a streaming search response, and returns a function that writes one JSON line to the stream. */
+function stubServer() {
   const lines = new TransformStream()
   const writer = lines.writable.getWriter()
-  const say = (/** @type {object} */ line) => writer.write(new TextEncoder().encode(`${JSON.stringify(line)}\n`))
+  const sendLine = (/** @type {object} */ line) => writer.write(new TextEncoder().encode(`${JSON.stringify(line)}\n`))
   globalThis.fetch = async () => new Response(lines.readable)
-  return say
+  return sendLine
 }
 
-/** An inquiry in a session of its own. */
-function inquiry() {
+/** Creates a SearchState on a fake app. */
+function newSearchState() {
   const view = { session: 'S', key: 'K', branch: 1, cursor: 0 }
-  return new Inquiry(/** @type {any} */ ({ store: { view, subscribe: () => () => {} } }))
+  return new SearchState(/** @type {any} */ ({ store: { view, subscribe: () => () => {} } }))
 }
 
-/** What happens next. @param {Inquiry} asked */
-const change = asked =>
+/** Resolves on the next change of the search state. @param {SearchState} searchState */
+const nextChange = searchState =>
   new Promise((/** @type {(done?: undefined) => void} */ done) => {
-    const hear = () => {
-      asked.listeners.delete(hear)
+    const listener = () => {
+      searchState.listeners.delete(listener)
       done()
     }
-    asked.listeners.add(hear)
+    searchState.listeners.add(listener)
   })
 
-/** The buttons that there are, by their places. @param {Inquiry} asked */
-const buttons = asked => new Map(searchButtons(asked).flatMap(one => (one ? [[one.key, one.props]] : [])))
+/** Returns the props of the rendered buttons, keyed by button key. @param {SearchState} searchState */
+const renderedButtons = searchState =>
+  new Map(searchButtons(searchState).flatMap(button => (button ? [[button.key, button.props]] : [])))
 
-test('who cancels in the moment in which a search ends does not begin it anew', async () => {
-  const say = server()
-  const asked = inquiry()
-  const over = asked.search()
-  const heard = change(asked)
-  void say({ progress: { id: 'x', depth: 3, states: 9, moves: 9, new: [], ms: 1, bytes: 1 } })
-  await heard
-  const cancel = buttons(asked).get('cancel')
-  assert.equal(cancel?.type, 'button', 'it never submits the question')
-  assert.equal(buttons(asked).get('search')?.['aria-disabled'], 'true')
+test('clicking Cancel just as a search ends does not start a new search', async () => {
+  const sendLine = stubServer()
+  const searchState = newSearchState()
+  const finished = searchState.search()
+  const changed = nextChange(searchState)
+  void sendLine({ progress: { id: 'x', depth: 3, states: 9, moves: 9, new: [], ms: 1, bytes: 1 } })
+  await changed
+  const cancel = renderedButtons(searchState).get('cancel')
+  assert.equal(cancel?.type, 'button', 'Cancel must not submit the form')
+  assert.equal(renderedButtons(searchState).get('search')?.['aria-disabled'], 'true')
 
-  void say({ answer: { depth: 4, states: 10, moves: 10, new: [], ms: 1, bytes: 1, cut: false, says: 'None.' } })
-  await over
-  assert.deepEqual([...buttons(asked).keys()], ['search'], 'nothing comes where it was')
-  globalThis.fetch = () => assert.fail('it searches again')
+  void sendLine({ answer: { depth: 4, states: 10, moves: 10, new: [], ms: 1, bytes: 1, cut: false, says: 'None.' } })
+  await finished
+  assert.deepEqual([...renderedButtons(searchState).keys()], ['search'], 'no other button may take the place of Cancel')
+  globalThis.fetch = () => assert.fail('a new search was started')
   const press = /** @type {() => void} */ (cancel?.onclick)
   press()
-  assert.ok(!asked.running && asked.answer, 'the answer stays')
+  assert.ok(!searchState.running && searchState.result, 'the result must be preserved')
 })
 
-test('another question ends the search for the answer to the last one', async () => {
-  const say = server()
-  const asked = inquiry()
-  const over = asked.search()
-  asked.resize('large')
-  assert.ok(!asked.running)
-  void say({ answer: { depth: 4, states: 10, moves: 10, new: [], ms: 1, bytes: 1, cut: false, says: 'None.' } })
-  await over
-  assert.equal(asked.answer, null)
+test('changing the options cancels the running search', async () => {
+  const sendLine = stubServer()
+  const searchState = newSearchState()
+  const finished = searchState.search()
+  searchState.selectPreset('large')
+  assert.ok(!searchState.running)
+  void sendLine({ answer: { depth: 4, states: 10, moves: 10, new: [], ms: 1, bytes: 1, cut: false, says: 'None.' } })
+  await finished
+  assert.equal(searchState.result, null)
 })

@@ -1,27 +1,32 @@
-// How a class has answered, as a list of bars.
+// A bar chart of the answers that a class gave to a question.
 
-import { inline } from '../components/markdown.js'
+import { renderInline } from '../components/markdown.js'
 import { h } from '../components/vdom.js'
 
-/** How many gave each answer; before they are known, what can be answered. @param {import('../net/classes.js').ClassQuestion} question @param {import('./class-questions.js').Row[]} rows */
-export function answerBars({ counts, find, mine }, rows) {
-  const some = find === 'choice' ? rows : rows.filter(({ count, right }) => count > 0 || right)
+/**
+ * Renders one bar per answer. While the counts are hidden, it lists only the possible answers.
+ * @param {import('../net/classes.js').ClassQuestion} question
+ * @param {import('./class-questions.js').AnswerRow[]} rows
+ */
+export function answerBars(question, rows) {
+  const { counts, find, mine } = question
+  const visibleRows = find === 'choice' ? rows : rows.filter(({ count, correct }) => count > 0 || correct)
   return h(
     'ol',
-    { class: `class-bars ${some.some(({ sign }) => sign) ? '' : 'plain'}` },
-    some.map(({ answer, sign, words, count, share, right }) =>
+    { class: `class-bars ${visibleRows.some(({ label }) => label) ? '' : 'plain'}` },
+    visibleRows.map(({ answer, label, text, count, share, correct }) =>
       h(
         'li',
-        { key: answer, class: right ? 'correct' : '' },
-        sign && h('span', { class: find === 'choice' ? 'question-letter' : 'class-node' }, sign),
+        { key: answer, class: correct ? 'correct' : '' },
+        label && h('span', { class: find === 'choice' ? 'question-letter' : 'class-node' }, label),
         h(
           'span',
           { class: 'class-answer' },
-          inline(words),
-          answer === mine && h('span', { class: 'muted' }, ' (yours)'),
+          renderInline(text, question),
+          answer === mine && h('span', { class: 'muted' }, ' (your answer)'),
         ),
         counts && h('i', { 'aria-hidden': 'true' }, h('b', { style: { width: `${Math.round(share * 100)}%` } })),
-        counts && h('span', { class: 'class-count nums' }, count, right && ' · right'),
+        counts && h('span', { class: 'class-count nums' }, count, correct && ' · correct'),
       ),
     ),
   )

@@ -1,98 +1,103 @@
-// A question made on the spot: about a message that waits, or about anything.
+// The dialog in which the teacher writes an ad hoc multiple-choice question, optionally about a pending message.
 
-import { define } from '../components/part.js'
+import { defineComponent } from '../components/component.js'
 import { h } from '../components/vdom.js'
-import { labelled } from '../components/labelled.js'
+import { labeledField } from '../components/labeled-field.js'
 import { pending } from '../model/pending.js'
 import { isClient } from '../model/types.js'
 import { handleName, sentence } from '../model/words.js'
 import { ClassDialog } from './class-dialogs.js'
-import { messageAsking } from './class-questions.js'
+import { questionFromMessage } from './class-questions.js'
 
-const MOST = 6
+const MAX_CHOICES = 6
 
 class AskDialog extends ClassDialog {
-  #waiting = (this.app.store.state ? pending(this.app.store.state) : []).filter(one => !isClient(one.m.o))
-  #about = ''
-  words = ''
+  #pendingMessages = (this.app.store.state ? pending(this.app.store.state) : []).filter(item => !isClient(item.m.o))
+  #messageId = ''
+  prompt = ''
   choices = ['', '']
-  /** Which choice is right, -1 if that is not told: then it is a poll. */
-  #right = -1
+  /** The index of the correct choice, or -1 for a poll that has no correct answer. */
+  #correctIndex = -1
   /** @type {import('../net/classes.js').Place|undefined} */
-  #at
+  #target
 
   get heading() {
     return 'Ask the class'
   }
 
-  get verb() {
+  get submitLabel() {
     return 'Ask'
   }
 
-  get size() {
+  get sizeClass() {
     return 'large'
   }
 
-  get whyNot() {
-    if (!this.words.trim()) return 'What do you ask?'
-    return this.choices.filter(text => text.trim()).length < 2 ? 'It needs two answers to choose from.' : ''
+  get disabledReason() {
+    if (!this.prompt.trim()) return 'Enter a question.'
+    return this.choices.filter(text => text.trim()).length < 2 ? 'Enter at least two answers.' : ''
   }
 
   connectedCallback() {
     const selected = this.app.store.view.selection
     const first =
-      this.#waiting.find(one => selected?.kind === 'message' && one.m.id === selected.id) ?? this.#waiting[0]
-    if (first) this.#take(String(first.m.id))
+      this.#pendingMessages.find(item => selected?.kind === 'message' && item.m.id === selected.id) ??
+      this.#pendingMessages[0]
+    if (first) this.#prefill(String(first.m.id))
     super.connectedCallback()
   }
 
-  /** Begins with what can be asked about a message. @param {string} about */
-  #take(about) {
-    this.#about = about
-    const message = this.#waiting.find(one => String(one.m.id) === about)?.m
-    const { words, choices = [], at } = message ? messageAsking(message) : { words: '', choices: [] }
-    this.words = words
-    this.choices = choices.length > 1 ? choices.map(one => one.text) : ['', '']
-    this.#at = at
-    this.#right = -1
+  /**
+   * Prefills the form with a question about the pending message with the given ID, or clears the form if the ID is
+   * empty.
+   * @param {string} about
+   */
+  #prefill(about) {
+    this.#messageId = about
+    const message = this.#pendingMessages.find(item => String(item.m.id) === about)?.m
+    const { words, choices = [], at } = message ? questionFromMessage(message) : { words: '', choices: [] }
+    this.prompt = words
+    this.choices = choices.length > 1 ? choices.map(choice => choice.text) : ['', '']
+    this.#target = at
+    this.#correctIndex = -1
   }
 
-  body() {
+  renderBody() {
     return [
-      this.#waiting.length > 0 &&
-        labelled(
-          'About',
+      this.#pendingMessages.length > 0 &&
+        labeledField(
+          'Topic',
           h(
             'select',
             {
-              '.value': this.#about,
+              '.value': this.#messageId,
               onchange: (/** @type {any} */ event) => {
-                this.#take(event.currentTarget.value)
+                this.#prefill(event.currentTarget.value)
                 this.refresh()
               },
             },
-            this.#waiting.map(one => h('option', { value: String(one.m.id) }, sentence(handleName(one)))),
+            this.#pendingMessages.map(item => h('option', { value: String(item.m.id) }, sentence(handleName(item)))),
             h('option', { value: '' }, 'Something else'),
           ),
         ),
-      labelled(
+      labeledField(
         'Question',
-        h('textarea', { rows: 2, maxlength: 300, '.value': this.words, oninput: this.keeps('words') }),
+        h('textarea', { rows: 2, maxlength: 300, '.value': this.prompt, oninput: this.bindField('prompt') }),
       ),
       h(
         'fieldset',
         { class: 'plain stack' },
-        h('legend', { class: 'small muted' }, 'Answers. Mark the right one, or none to hear what they think.'),
+        h('legend', { class: 'small muted' }, 'Answers. Check the correct answer, or leave all unchecked for a poll.'),
         this.choices.map((text, i) =>
           h(
             'div',
             { class: 'ask-choice', key: i },
             h('input', {
               type: 'checkbox',
-              'aria-label': `Answer ${i + 1} is right`,
-              '.checked': i === this.#right,
+              'aria-label': `Answer ${i + 1} is correct`,
+              '.checked': i === this.#correctIndex,
               onchange: () => {
-                this.#right = this.#right === i ? -1 : i
+                this.#correctIndex = this.#correctIndex === i ? -1 : i
                 this.refresh()
               },
             }),
@@ -108,7 +113,7 @@ class AskDialog extends ClassDialog {
             }),
           ),
         ),
-        this.choices.length < MOST &&
+        this.choices.length < MAX_CHOICES &&
           h(
             'button',
             {
@@ -118,19 +123,19 @@ class AskDialog extends ClassDialog {
                 this.refresh()
               },
             },
-            'One more answer',
+            'Add an answer',
           ),
       ),
     ]
   }
 
   async submit() {
-    const right = this.#right
+    const right = this.#correctIndex
     const choices = this.choices.flatMap((text, i) =>
       text.trim() ? [{ text: text.trim(), ...(i === right ? { right: true } : {}) }] : [],
     )
-    const at = this.#at ? { at: this.#at } : {}
-    return Boolean(await this.room.ask({ do: 'ask', words: this.words.trim(), choices, ...at }))
+    const at = this.#target ? { at: this.#target } : {}
+    return Boolean(await this.classroom.request({ do: 'ask', words: this.prompt.trim(), choices, ...at }))
   }
 }
-define('rp-ask-dialog', AskDialog)
+defineComponent('rp-ask-dialog', AskDialog)

@@ -1,9 +1,10 @@
-// How one finds oneself, and others, among many: a sign in a colour, together different for the first 128 people.
+// Badges that identify students at a glance. Each badge is a shape in a color, and the first 128 students get
+// distinct badges.
 
 import { h } from '../components/vdom.js'
 
-/** In a box of 16 by 16. @type {[name: string, path: string][]} */
-const SIGNS = [
+/** The badge shapes, as SVG paths in a 16 × 16 box. @type {[name: string, path: string][]} */
+const SHAPES = [
   ['circle', 'M8 3a5 5 0 1 1 0 10A5 5 0 0 1 8 3z'],
   ['square', 'M3.5 3.5h9v9h-9z'],
   ['triangle', 'M8 2.6 13.8 13H2.2z'],
@@ -21,24 +22,25 @@ const SIGNS = [
   ['flag', 'M4 1.8h1.5v1L13 5.5 5.5 8.5v5.7H4z'],
   ['wave', 'M2 6.5c2-3.5 4-3.5 6 0s4 3.5 6 0v4c-2 3.5-4 3.5-6 0s-4-3.5-6 0z'],
 ]
-const COLOURS = ['blue', 'orange', 'teal', 'pink', 'olive', 'violet', 'red', 'green']
+const COLORS = ['blue', 'orange', 'teal', 'pink', 'olive', 'violet', 'red', 'green']
 
-/** @typedef {{sign: number, colour: number}} Marked */
+/** @typedef {{sign: number, colour: number}} BadgeOwner */
 
-/** @param {Marked} of */
-export const badgeWords = ({ sign, colour }) => `${COLOURS[colour % COLOURS.length]} ${SIGNS[sign % SIGNS.length][0]}`
+/** @param {BadgeOwner} of */
+export const describeBadge = ({ sign, colour }) =>
+  `${COLORS[colour % COLORS.length]} ${SHAPES[sign % SHAPES.length][0]}`
 
-/** @param {Marked} of */
+/** @param {BadgeOwner} of */
 export function badge({ sign, colour }) {
   return h(
     'svg',
-    { class: `badge-sign colour-${(colour % COLOURS.length) + 1}`, viewBox: '0 0 16 16', 'aria-hidden': 'true' },
-    h('path', { d: SIGNS[sign % SIGNS.length][1] }),
+    { class: `badge-sign colour-${(colour % COLORS.length) + 1}`, viewBox: '0 0 16 16', 'aria-hidden': 'true' },
+    h('path', { d: SHAPES[sign % SHAPES.length][1] }),
   )
 }
 
-/** A hand that is up. */
-export const handSign = () =>
+/** Renders the raised-hand icon. */
+export const handIcon = () =>
   h(
     'svg',
     { class: 'hand-sign', viewBox: '0 0 16 16', 'aria-hidden': 'true' },

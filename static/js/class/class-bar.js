@@ -1,33 +1,34 @@
-// The bar over a class: who one is, or the code and what the teacher does with the class as a whole.
+// The top bar in a class. Students see their name and whether they are following the teacher; the teacher sees the
+// class code and class-wide controls.
 
-import { openDialog } from '../components/open-dialog.js'
-import { define, watching } from '../components/part.js'
+import { openDialog } from '../components/lazy.js'
+import { defineComponent, stateKeys } from '../components/component.js'
 import { h } from '../components/vdom.js'
 import { viewSwitch } from '../components/views.js'
-import { badge, badgeWords } from './badge.js'
-import { openLeadMenu, openLearnMenu } from './class-menus.js'
-import { speltCode } from './class-code.js'
-import { ClassPart, classroom } from './class-part.js'
+import { badge, describeBadge } from './badge.js'
+import { openTeacherMenu, openStudentMenu } from './class-menus.js'
+import { formatClassCode } from './class-code.js'
+import { ClassComponent, currentClassroom } from './class-component.js'
 
-class ClassBar extends ClassPart {
-  static watches = watching('place', 'width', 'shows', 'cursor', 'branch', 'connection', 'revision')
+class ClassBar extends ClassComponent {
+  static watchedKeys = stateKeys('page', 'breakpoint', 'viewMode', 'cursor', 'branch', 'connection', 'revision')
 
   refresh() {
     super.refresh()
-    const title = classroom()?.frame?.title
+    const title = currentClassroom()?.frame?.title
     if (title) document.title = `${title} · Raftplay`
   }
 
-  draw() {
-    const { frame, leads, projector, code } = this.room
+  render() {
+    const { frame, isTeacher, projector, code } = this.classroom
     const title = h('p', { class: 'run-title', key: 'title' }, frame?.title)
     const icon = /** @type {HTMLLinkElement} */ (document.querySelector('link[rel="icon"]')).href
     if (projector)
       return [
         h('h1', { class: 'grow' }, frame?.title),
         h('span', { class: 'muted' }, `${location.host}/c/`),
-        h('strong', { class: 'class-code' }, speltCode(code)),
-        h('span', { class: 'chip' }, `${frame?.here ?? 0} here`),
+        h('strong', { class: 'class-code' }, formatClassCode(code)),
+        h('span', { class: 'chip' }, `${frame?.here ?? 0} online`),
       ]
     const brand = h(
       'h1',
@@ -35,59 +36,59 @@ class ClassBar extends ClassPart {
       h('img', { src: icon, alt: '', width: 22, height: 22 }),
       'Raftplay',
     )
-    if (leads) return [brand, title, h('span', { class: 'grow' }), this.#lead()]
+    if (isTeacher) return [brand, title, h('span', { class: 'grow' }), this.#renderTeacherControls()]
     return [
-      frame?.me ? this.#me(frame.me) : brand,
+      frame?.me ? this.#renderIdentity(frame.me) : brand,
       title,
       h('span', { class: 'grow' }),
-      this.#live(),
-      this.#more(openLearnMenu),
+      this.#renderFollowStatus(),
+      this.#renderMenuButton(openStudentMenu),
     ]
   }
 
   /** @param {import('../net/classes.js').Me} me */
-  #me(me) {
+  #renderIdentity(me) {
     return h(
       'h1',
       { class: 'class-me', key: 'me', tabindex: -1 },
       badge(me),
       me.name,
-      h('span', { class: 'unseen' }, `, ${badgeWords(me)}`),
+      h('span', { class: 'unseen' }, `, ${describeBadge(me)}`),
     )
   }
 
-  /** Whether one sees what everybody sees. */
-  #live() {
-    const { away, view, connection } = this.room
-    if (this.state.place !== 'session') return null
+  /** Renders the indicator that shows whether the student is following the teacher's view. */
+  #renderFollowStatus() {
+    const { inOwnRun, teacherView, connection } = this.classroom
+    if (this.state.page !== 'session') return null
     if (connection !== 'open') return h('span', { class: 'warn', key: 'lost', role: 'status' }, 'Reconnecting…')
-    if (away) return h('span', { class: 'class-live own', key: 'own' }, 'your own run')
-    if (view.live)
+    if (inOwnRun) return h('span', { class: 'class-live own', key: 'own' }, 'Working on your own run')
+    if (teacherView.following)
       return h(
         'span',
         { class: 'class-live', key: 'live' },
-        view.stage?.by ? `live: ${view.stage.by}’s run` : 'live, as on the stage',
+        teacherView.state?.by ? `Watching ${teacherView.state.by}’s run` : 'Following the teacher',
       )
-    return h('button', { class: 'btn', key: 'back', onclick: () => view.follow() }, 'Back to live')
+    return h('button', { class: 'btn', key: 'back', onclick: () => teacherView.follow() }, 'Follow the teacher')
   }
 
-  #lead() {
-    const { room } = this
-    const { frame, code } = room
+  #renderTeacherControls() {
+    const { classroom } = this
+    const { frame, code } = classroom
     if (!frame) return null
-    const narrow = this.state.width === 'phone'
+    const narrow = this.state.breakpoint === 'phone'
     return [
-      !narrow && this.state.place === 'session' && viewSwitch(this.app),
+      !narrow && this.state.page === 'session' && viewSwitch(this.app),
       h(
         'button',
         {
           key: 'code',
           class: 'btn class-code',
-          title: 'The code, large, and your own key',
+          title: 'Show the class code and your teacher link',
           onclick: () => openDialog('rp-code-dialog'),
         },
-        h('span', { class: 'unseen' }, 'Code '),
-        speltCode(code),
+        h('span', { class: 'unseen' }, 'Class code '),
+        formatClassCode(code),
       ),
       !narrow &&
         h(
@@ -95,24 +96,24 @@ class ClassBar extends ClassPart {
           { class: 'btn', key: 'projector', href: `#/class/${code}?projector`, target: '_blank', rel: 'noopener' },
           'Projector',
         ),
-      h('span', { class: 'chip', key: 'here' }, `${frame.here ?? 0} here`),
+      h('span', { class: 'chip', key: 'here' }, `${frame.here ?? 0} online`),
       h(
         'button',
         {
           key: 'lock',
           class: 'btn',
           'aria-pressed': String(Boolean(frame.locked)),
-          title: 'While it is locked nobody tries for themselves: eyes on the stage',
-          onclick: () => void room.ask({ do: 'lock', on: !frame.locked }),
+          title: 'While controls are locked, students can only watch your run',
+          onclick: () => void classroom.request({ do: 'lock', on: !frame.locked }),
         },
-        narrow ? 'Lock' : 'Lock acting',
+        narrow ? 'Lock' : 'Lock student controls',
       ),
-      this.#more(openLeadMenu),
+      this.#renderMenuButton(openTeacherMenu),
     ]
   }
 
-  /** @param {typeof openLeadMenu} open */
-  #more(open) {
+  /** @param {typeof openTeacherMenu} open */
+  #renderMenuButton(open) {
     return h(
       'button',
       {
@@ -120,10 +121,10 @@ class ClassBar extends ClassPart {
         class: 'btn icon',
         'aria-label': 'More',
         'aria-haspopup': 'menu',
-        onclick: (/** @type {any} */ event) => open(this.room, event.currentTarget),
+        onclick: (/** @type {any} */ event) => open(this.classroom, event.currentTarget),
       },
       '☰',
     )
   }
 }
-define('rp-class-bar', ClassBar)
+defineComponent('rp-class-bar', ClassBar)

@@ -1,34 +1,40 @@
-// A class's code, as it is read from a wall and typed.
+// Parses and formats six-letter class codes and the URLs that contain them.
 
-const LETTERS = 'BCDFGHJKMNPQRSTVWXZ'
+const CODE_ALPHABET = 'BCDFGHJKMNPQRSTVWXZ'
 
-/** What somebody typed as a code, '' if it is none. @param {string} text */
-export function readCode(text) {
+/**
+ * Normalizes a typed class code, ignoring case, spaces, hyphens and periods. Returns '' if the text is not a valid
+ * code.
+ * @param {string} text
+ */
+export function parseClassCode(text) {
   const code = text.toUpperCase().replace(/[\s\-.]/g, '')
-  return code.length === 6 && [...code].every(letter => LETTERS.includes(letter)) ? code : ''
+  return code.length === 6 && [...code].every(letter => CODE_ALPHABET.includes(letter)) ? code : ''
 }
 
-/** In two halves, as one reads it aloud. @param {string} code */
-export const speltCode = code => `${code.slice(0, 3)} ${code.slice(3)}`
+/** Formats a class code as two groups of three letters, such as "KQM RWF". @param {string} code */
+export const formatClassCode = code => `${code.slice(0, 3)} ${code.slice(3)}`
 
-const ALOUD =
+const NATO_ALPHABET =
   'Bravo Charlie Delta Foxtrot Golf Hotel Juliett Kilo Mike November Papa Quebec Romeo Sierra Tango Victor Whiskey X-ray Zulu'.split(
     ' ',
   )
 
-/** In words that nobody mishears, for who cannot read the wall. @param {string} code */
-export const aloud = code => [...code].map(letter => ALOUD.find(word => word.startsWith(letter))).join(' ')
+/** Spells a class code in the NATO phonetic alphabet, so that the teacher can read it aloud. @param {string} code */
+export const spellPhonetically = code =>
+  [...code].map(letter => NATO_ALPHABET.find(word => word.startsWith(letter))).join(' ')
 
 /**
- * Where an address leads in a class: to opening one, to a door, to one's place, or to the projector's.
+ * Parses the URL fragment of a class page. The `to` field selects the creation form ('new'), the code form ('code'),
+ * the join form ('door'), the class itself ('place') or the projector view.
  * @param {string} hash @returns {{to: 'new'|'code'|'door'|'place'|'projector', code: string, key: string}}
  */
-export function classRoute(hash) {
-  const [address, asked = ''] = hash.split('?')
-  const [, place, name = '', key = ''] = address.split('/')
-  if (place === 'class' && name === 'new') return { to: 'new', code: '', key: '' }
-  const code = readCode(name)
+export function parseClassRoute(hash) {
+  const [address, query = ''] = hash.split('?')
+  const [, prefix, name = '', key = ''] = address.split('/')
+  if (prefix === 'class' && name === 'new') return { to: 'new', code: '', key: '' }
+  const code = parseClassCode(name)
   if (!code) return { to: 'code', code: '', key: '' }
-  const to = place === 'c' ? 'door' : asked === 'projector' ? 'projector' : 'place'
+  const to = prefix === 'c' ? 'door' : query === 'projector' ? 'projector' : 'place'
   return { to, code, key }
 }

@@ -1,74 +1,74 @@
-// The dialogs of a class: its code on a wall and the teacher's key, a name, and another run for the stage.
+// Class dialogs for showing the class code and teacher link, renaming a class or student, and presenting another run.
 
-import { copy } from '../app/clipboard.js'
+import { copyToClipboard } from '../app/clipboard.js'
 import { Dialog } from '../components/dialog.js'
-import { define } from '../components/part.js'
+import { defineComponent } from '../components/component.js'
 import { qrCode } from '../components/short-link.js'
 import { h } from '../components/vdom.js'
-import { labelled } from '../components/labelled.js'
-import { aloud, speltCode } from './class-code.js'
-import { classroom } from './class-part.js'
+import { labeledField } from '../components/labeled-field.js'
+import { spellPhonetically, formatClassCode } from './class-code.js'
+import { currentClassroom } from './class-component.js'
 
-/** The class that the dialog is about. */
+/** ClassDialog is the base class for dialogs that operate on the current class. */
 export class ClassDialog extends Dialog {
-  room = /** @type {import('./classroom.js').Classroom} */ (classroom())
+  classroom = /** @type {import('./classroom.js').Classroom} */ (currentClassroom())
 }
 
-class CodeDialog extends ClassDialog {
-  #copied = ''
+class ClassCodeDialog extends ClassDialog {
+  #copyStatus = ''
 
   get heading() {
-    return this.room.frame?.title ?? 'The class'
+    return this.classroom.frame?.title ?? 'Class'
   }
 
-  get size() {
+  get sizeClass() {
     return 'large code-dialog'
   }
 
-  body() {
-    const { code, keys } = this.room
-    const door = `${location.origin}/c/${code}`
-    const lead = `${location.origin}/#/class/${code}/${keys.key}`
+  renderBody() {
+    const { code, keys } = this.classroom
+    const joinUrl = `${location.origin}/c/${code}`
+    const teacherUrl = `${location.origin}/#/class/${code}/${keys.key}`
     return [
       h(
         'section',
         { class: 'code-door' },
-        qrCode(door),
+        qrCode(joinUrl),
         h(
           'div',
           null,
-          h('p', { class: 'muted' }, 'Join at ', h('strong', null, `${location.host}/c`), ' with'),
-          h('p', { class: 'class-letters' }, speltCode(code)),
-          h('p', { class: 'muted' }, 'Aloud: ', aloud(code)),
-          h('p', { class: 'small muted' }, 'The code leads to the door, and no further.'),
+          h('p', { class: 'muted' }, 'Join at ', h('strong', null, `${location.host}/c`), ' with the code'),
+          h('p', { class: 'class-letters' }, formatClassCode(code)),
+          h('p', { class: 'muted' }, 'Spelled out: ', spellPhonetically(code)),
+          h('p', { class: 'small muted' }, 'The code lets students join. It gives no teacher access.'),
         ),
       ),
       h(
-        'details', // the whole class may be looking
+        'details', // Collapsed by default, because the dialog may be on a projector.
         { class: 'code-key', open: Boolean(this.args.key) },
-        h('summary', null, 'Your own key'),
+        h('summary', null, 'Your teacher link'),
         h(
           'p',
           null,
-          'This link leads the class. It is kept in this browser and nowhere else: ',
-          h('strong', null, 'a lost key is lost.'),
-          ' Print it or copy it, and give it to nobody but an assistant.',
+          'This link gives teacher access to the class, and it is stored only in this browser. ',
+          h('strong', null, 'Save it, because it cannot be recovered.'),
+          ' Print or copy it, and share it only with teaching assistants.',
         ),
         h('input', {
           type: 'text',
           class: 'share-text code-link',
           readonly: true,
-          'aria-label': 'The link that leads the class',
-          '.value': lead,
+          'aria-label': 'Teacher link',
+          '.value': teacherUrl,
           onfocus: (/** @type {any} */ event) => event.currentTarget.select(),
         }),
-        h('p', { class: 'code-printed' }, lead),
+        h('p', { class: 'code-printed' }, teacherUrl),
         h(
           'div',
           { class: 'row' },
-          h('button', { class: 'btn', onclick: () => void this.#copy(lead) }, 'Copy the link'),
-          h('button', { class: 'btn', onclick: () => print() }, 'Print it…'),
-          h('span', { class: 'small good', role: 'status' }, this.#copied),
+          h('button', { class: 'btn', onclick: () => void this.#copy(teacherUrl) }, 'Copy link'),
+          h('button', { class: 'btn', onclick: () => print() }, 'Print…'),
+          h('span', { class: 'small good', role: 'status' }, this.#copyStatus),
         ),
       ),
     ]
@@ -76,56 +76,64 @@ class CodeDialog extends ClassDialog {
 
   /** @param {string} text */
   async #copy(text) {
-    this.#copied = (await copy(text)) ? 'Copied.' : 'The browser does not let the page copy: select the link above.'
+    this.#copyStatus = (await copyToClipboard(text))
+      ? 'Copied.'
+      : 'The browser blocked clipboard access. Select the link above and copy it.'
     this.refresh()
   }
 }
-define('rp-code-dialog', CodeDialog)
+defineComponent('rp-code-dialog', ClassCodeDialog)
 
-/** The name of the class, of somebody in it, or one's own. */
+/**
+ * NameDialog renames the student in `args.who`. Without that argument, it renames the class for a teacher and changes
+ * the nickname for a student.
+ */
 class NameDialog extends ClassDialog {
   name = ''
 
-  get #person() {
-    return this.room.people.get(this.args.who)
+  get #student() {
+    return this.classroom.students.get(this.args.who)
   }
 
   get heading() {
-    if (this.#person) return `Rename ${this.#person.name}`
-    return this.room.leads ? 'Rename the class' : 'Change my nickname'
+    if (this.#student) return `Rename ${this.#student.name}`
+    return this.classroom.isTeacher ? 'Rename class' : 'Change my nickname'
   }
 
-  get verb() {
+  get submitLabel() {
     return 'Rename'
   }
 
   connectedCallback() {
-    const { frame } = this.room
-    this.name = this.#person?.name ?? frame?.me?.name ?? frame?.title ?? ''
+    const { frame } = this.classroom
+    this.name = this.#student?.name ?? frame?.me?.name ?? frame?.title ?? ''
     super.connectedCallback()
   }
 
-  body() {
+  renderBody() {
     return [
-      labelled('Name', h('input', { type: 'text', maxlength: 80, '.value': this.name, oninput: this.keeps('name') })),
+      labeledField(
+        'Name',
+        h('input', { type: 'text', maxlength: 80, '.value': this.name, oninput: this.bindField('name') }),
+      ),
     ]
   }
 
   async submit() {
-    const { room, name } = this
-    const frame = this.#person
+    const { classroom, name } = this
+    const frame = this.#student
       ? { do: 'rename', who: this.args.who, name }
-      : room.leads
+      : classroom.isTeacher
         ? { do: 'title', title: name }
         : { do: 'name', name }
-    return Boolean(await room.ask(frame))
+    return Boolean(await classroom.request(frame))
   }
 }
-define('rp-class-name-dialog', NameDialog)
+defineComponent('rp-class-name-dialog', NameDialog)
 
-class StageDialog extends ClassDialog {
+class PresentRunDialog extends ClassDialog {
   get heading() {
-    return 'Put another run on the stage'
+    return 'Present another run'
   }
 
   connectedCallback() {
@@ -133,15 +141,15 @@ class StageDialog extends ClassDialog {
     this.addEventListener('rp-put', () => this.close())
   }
 
-  body() {
+  renderBody() {
     return [
       h(
         'p',
         { class: 'muted' },
-        'Everybody sees it at once. What was on the stage stays as it is, for who has a copy.',
+        'The class sees the new run immediately. Students keep any copies they made of the previous run.',
       ),
       h('rp-stage-choice'),
     ]
   }
 }
-define('rp-stage-dialog', StageDialog)
+defineComponent('rp-stage-dialog', PresentRunDialog)

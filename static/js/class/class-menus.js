@@ -1,60 +1,65 @@
-// What has no button of its own in a class: the teacher's menu, a learner's, and that of a person on the board.
+// The menus in a class: the teacher's menu, the student's menu, and the menu for a student on the dashboard.
 
 import { openMenu } from '../components/menu.js'
-import { openDialog } from '../components/open-dialog.js'
+import { openDialog } from '../components/lazy.js'
 import { openBranchMenu, openExportMenu, openThemeMenu } from '../components/topbar-menus.js'
-import { forgetKeys } from '../app/class-keys.js'
-import { setLecture } from '../app/lecture.js'
-import { DOORS } from './new-class.js'
+import { deleteClassKeys } from '../app/class-keys.js'
+import { setPresenting } from '../app/presentation.js'
+import { JOIN_POLICIES } from './new-class.js'
 
 /** @typedef {import('./classroom.js').Classroom} Classroom */
-/** @typedef {import('../components/menu.js').Item} Item */
+/** @typedef {import('../components/menu.js').MenuItem} Item */
 
-/** @param {Classroom} room @param {HTMLElement} opener */
-export function openLeadMenu(room, opener) {
-  const { app, frame } = room
-  const played = app.store.view.place === 'session'
+/** @param {Classroom} classroom @param {HTMLElement} opener */
+export function openTeacherMenu(classroom, opener) {
+  const { app, frame } = classroom
+  const hasRun = app.store.view.page === 'session'
   /** @type {Item[]} */
-  const run = [
+  const runItems = [
     { label: 'Network…', run: () => openDialog('rp-network-dialog') },
     { label: 'Branches', run: () => openBranchMenu(app, opener) },
     { label: 'Share this run…', run: () => openDialog('rp-share-dialog') },
     { label: 'Export', run: () => openExportMenu(app, opener) },
-    { label: 'Lecture view', key: 'P', note: 'the stage alone, in large type', run: () => setLecture(app, true) },
+    {
+      label: 'Presentation mode',
+      handleKey: 'P',
+      note: 'shows only the run, in large type',
+      run: () => setPresenting(app, true),
+    },
   ]
   openMenu({
-    title: 'The class',
+    title: 'Class',
     anchor: opener.getBoundingClientRect(),
     opener,
     items: [
-      { label: 'Put another run on the stage…', run: () => openDialog('rp-stage-dialog') },
-      ...(played ? run : []),
-      { label: 'Challenges and hand-ins…', apart: true, run: () => openDialog('rp-tasks-dialog') },
+      { label: 'Present another run…', run: () => openDialog('rp-stage-dialog') },
+      ...(hasRun ? runItems : []),
+      { label: 'Challenges and submissions…', separatorBefore: true, run: () => openDialog('rp-tasks-dialog') },
       {
-        label: 'The door',
-        note: DOORS[frame?.door ?? 'open'][1],
-        items: Object.entries(DOORS).map(([door, [label, note]]) => ({
+        label: 'Who can join',
+        note: JOIN_POLICIES[frame?.door ?? 'open'][1],
+        items: Object.entries(JOIN_POLICIES).map(([door, [label, note]]) => ({
           label,
           note,
           checked: door === frame?.door,
-          run: () => void room.ask({ do: 'door', door }),
+          run: () => void classroom.request({ do: 'door', door }),
         })),
         run: () => {},
       },
-      { label: 'Rename the class…', run: () => openDialog('rp-class-name-dialog') },
-      { label: 'Take all hands down', run: () => void room.ask({ do: 'lower' }) },
-      { label: 'Theme', apart: true, run: () => openThemeMenu(app, opener) },
-      { label: 'Help and keys', run: () => openDialog('rp-keys-dialog') },
-      { label: 'Close the class…', apart: true, run: () => openDialog('rp-close-class-dialog') },
+      { label: 'Rename class…', run: () => openDialog('rp-class-name-dialog') },
+      { label: 'Lower all hands', run: () => void classroom.request({ do: 'lower' }) },
+      { label: 'Theme', separatorBefore: true, run: () => openThemeMenu(app, opener) },
+      { label: 'Help and shortcuts', run: () => openDialog('rp-keys-dialog') },
+      { label: 'Delete class…', separatorBefore: true, run: () => openDialog('rp-close-class-dialog') },
     ],
   })
 }
 
-/** @param {Classroom} room @param {HTMLElement} opener */
-export function openLearnMenu(room, opener) {
-  const { app, frame } = room
+/** @param {Classroom} classroom @param {HTMLElement} opener */
+export function openStudentMenu(classroom, opener) {
+  const { app, frame } = classroom
   openMenu({
-    title: frame?.title ?? 'The class',
+    title: frame?.title ?? 'Class',
     anchor: opener.getBoundingClientRect(),
     opener,
     items: [
@@ -62,49 +67,57 @@ export function openLearnMenu(room, opener) {
         ? [
             {
               label: 'Challenges…',
-              note: `${frame.challenges.length} to hand in`,
+              note: `${frame.challenges.length} assigned`,
               run: () => void openDialog('rp-hand-in-dialog'),
             },
           ]
         : []),
       { label: 'Change my nickname…', run: () => openDialog('rp-class-name-dialog') },
-      { label: 'Theme', apart: true, run: () => openThemeMenu(app, opener) },
-      { label: 'Help and keys', run: () => openDialog('rp-keys-dialog') },
+      { label: 'Theme', separatorBefore: true, run: () => openThemeMenu(app, opener) },
+      { label: 'Help and shortcuts', run: () => openDialog('rp-keys-dialog') },
       {
-        label: 'Forget my place here',
-        note: 'this browser loses its key: you would come back as somebody new',
-        apart: true,
+        label: 'Sign out on this device',
+        note: 'if you join again, you start as a new student',
+        separatorBefore: true,
         run: () => {
-          forgetKeys(room.code)
+          deleteClassKeys(classroom.code)
           location.hash = '#/gallery'
         },
       },
-      { label: 'Leave the class…', run: () => openDialog('rp-leave-class-dialog') },
+      { label: 'Leave class…', run: () => openDialog('rp-leave-class-dialog') },
     ],
   })
 }
 
-/** @param {Classroom} room @param {import('../net/classes.js').Person} person @param {HTMLElement} opener */
-export function openPersonMenu(room, person, opener) {
-  const { who, name, waits, hand, session } = person
-  const nothing = session ? '' : 'They are at the stage, and have no run of their own open'
+/** @param {Classroom} classroom @param {import('../net/classes.js').Person} student @param {HTMLElement} opener */
+export function openStudentActionsMenu(classroom, student, opener) {
+  const { who, name, waits, hand, session } = student
+  const noRunReason = session ? '' : 'This student is following you and has no run open'
   /** @type {Item[]} */
-  const inside = [
-    { label: 'Look at their run', whyNot: nothing, run: () => room.visit(person) },
-    { label: 'Show it to all', whyNot: nothing, run: () => void room.show(who, true) },
-    { label: 'Show it without the name', whyNot: nothing, run: () => void room.show(who, false) },
+  const runItems = [
+    { label: 'View their run', disabledReason: noRunReason, run: () => classroom.viewStudentRun(student) },
+    {
+      label: 'Show it to the class',
+      disabledReason: noRunReason,
+      run: () => void classroom.presentStudentRun(who, true),
+    },
+    {
+      label: 'Show it anonymously',
+      disabledReason: noRunReason,
+      run: () => void classroom.presentStudentRun(who, false),
+    },
   ]
   openMenu({
     title: name,
     anchor: opener.getBoundingClientRect(),
     opener,
     items: [
-      ...(waits ? [{ label: 'Let them in', run: () => void room.ask({ do: 'admit', who }) }] : inside),
-      ...(hand ? [{ label: 'Take the hand down', run: () => void room.ask({ do: 'lower', who }) }] : []),
-      { label: 'Rename…', apart: true, run: () => openDialog('rp-class-name-dialog', { who }) },
+      ...(waits ? [{ label: 'Admit', run: () => void classroom.request({ do: 'admit', who }) }] : runItems),
+      ...(hand ? [{ label: 'Lower hand', run: () => void classroom.request({ do: 'lower', who }) }] : []),
+      { label: 'Rename…', separatorBefore: true, run: () => openDialog('rp-class-name-dialog', { who }) },
       waits
-        ? { label: 'Turn away', run: () => void room.ask({ do: 'remove', who }) }
-        : { label: 'Remove from the class…', run: () => openDialog('rp-remove-dialog', { who: [who] }) },
+        ? { label: 'Deny', run: () => void classroom.request({ do: 'remove', who }) }
+        : { label: 'Remove from class…', run: () => openDialog('rp-remove-dialog', { who: [who] }) },
     ],
   })
 }

@@ -1,90 +1,94 @@
-// What a class shows while no run is on the stage: opening one, its door, waiting, and its end.
+// The page for a class that is not showing a run: the creation and join forms, the waiting screens, and the notice
+// that the class has ended.
 
 import { h } from '../components/vdom.js'
-import { define, watching } from '../components/part.js'
+import { defineComponent, stateKeys } from '../components/component.js'
 import { qrCode } from '../components/short-link.js'
-import { forgetKeys, keepKeys, keysOf } from '../app/class-keys.js'
-import { hashOf } from '../app/route.js'
+import { deleteClassKeys, saveClassKeys, loadClassKeys } from '../app/class-keys.js'
+import { formatRoute } from '../app/route.js'
 import { sentence } from '../model/words.js'
-import { classRoute, speltCode } from './class-code.js'
-import { ClassPart, classroom } from './class-part.js'
-import { enterClass, leaveClass } from './entering.js'
-import './class-door.js'
+import { parseClassRoute, formatClassCode } from './class-code.js'
+import { ClassComponent, currentClassroom } from './class-component.js'
+import { enterClass, leaveClass } from './lifecycle.js'
+import './join-form.js'
 import './new-class.js'
 
-class ClassPage extends ClassPart {
-  static watches = watching('connection')
+class ClassPage extends ClassComponent {
+  static watchedKeys = stateKeys('connection')
 
-  #route = () => this.#go()
+  #onHashChange = () => this.#followRoute()
 
   connectedCallback() {
-    addEventListener('hashchange', this.#route)
-    this.#go()
+    addEventListener('hashchange', this.#onHashChange)
+    this.#followRoute()
     super.connectedCallback()
   }
 
   disconnectedCallback() {
     super.disconnectedCallback()
-    removeEventListener('hashchange', this.#route)
+    removeEventListener('hashchange', this.#onHashChange)
   }
 
-  /** Goes where the address leads. */
-  #go() {
-    const route = classRoute(location.hash)
+  /** Enters or leaves a class according to the current URL. */
+  #followRoute() {
+    const route = parseClassRoute(location.hash)
     if (route.to === 'new' || route.to === 'code') leaveClass(this.app)
     else {
       const { to, code, key } = route
-      if (key) keepKeys(code, { key })
-      if (key || (to === 'door' && keysOf(code))) history.replaceState(null, '', `#/class/${code}`) // no key is to be read from a wall
-      if (keysOf(code)) enterClass(this.app, code, to === 'projector').arrive()
+      if (key) saveClassKeys(code, { key })
+      if (key || (to === 'door' && loadClassKeys(code))) history.replaceState(null, '', `#/class/${code}`) // Remove the key from the address bar, which may be on a projector.
+      if (loadClassKeys(code)) enterClass(this.app, code, to === 'projector').showTeacherView()
       else leaveClass(this.app)
     }
-    this.watchClass()
+    this.subscribeToClass()
     if (this.isConnected) this.refresh()
   }
 
-  draw() {
-    const route = classRoute(location.hash)
+  render() {
+    const route = parseClassRoute(location.hash)
     if (route.to === 'new') return [h('rp-new-class', { key: 'new', class: 'class-card wide' })]
     if (route.to === 'code') return [h('rp-class-code-form', { key: 'code', class: 'class-card' })]
-    const room = classroom()
+    const room = currentClassroom()
     if (!room) return [h('rp-class-door', { key: route.code, class: 'class-card' })]
-    return [h('section', { class: 'class-card', key: 'wait', role: 'status' }, this.#waiting())]
+    return [h('section', { class: 'class-card', key: 'wait', role: 'status' }, this.#renderStatus())]
   }
 
-  #waiting() {
-    const { frame, connection, why, leads, code, keys } = this.room
+  #renderStatus() {
+    const { frame, connection, closeReason, isTeacher, code, keys } = this.classroom
     if (connection === 'ended')
       return [
-        h('h2', null, frame?.may === 'lead' ? 'This class is over' : 'You are not in this class any more'),
-        h('p', null, sentence(why)),
+        h('h2', null, frame?.may === 'lead' ? 'This class has been deleted' : 'You are no longer in this class'),
+        h('p', null, sentence(closeReason)),
         h(
           'div',
           { class: 'row' },
           keys.own &&
-            h('a', { class: 'btn', href: hashOf({ place: 'session', ...keys.own }) }, 'Go on with my own run'),
-          h('a', { class: 'btn', href: `#/c/${code}`, onclick: () => forgetKeys(code) }, 'To the door'),
+            h('a', { class: 'btn', href: formatRoute({ page: 'session', ...keys.own }) }, 'Continue my own run'),
+          h('a', { class: 'btn', href: `#/c/${code}`, onclick: () => deleteClassKeys(code) }, 'Join again'),
         ),
       ]
-    if (!frame)
-      return h('p', { class: 'muted' }, connection === 'reconnecting' ? 'Looking for the class…' : 'Entering…')
+    if (!frame) return h('p', { class: 'muted' }, connection === 'reconnecting' ? 'Reconnecting…' : 'Joining…')
     if (frame.me?.waits)
       return [
-        h('h2', null, 'You are at the door'),
-        h('p', null, `Your teacher lets people in one by one. Stay here: “${frame.title}” opens by itself.`),
+        h('h2', null, 'Waiting for approval'),
+        h(
+          'p',
+          null,
+          `Your teacher admits each student. Stay on this page, and “${frame.title}” will open automatically.`,
+        ),
       ]
-    if (leads)
+    if (isTeacher)
       return [
-        h('h2', null, 'The stage is empty'),
-        h('p', null, 'Put a run on it: everybody in the class sees it, and each thing that you do there.'),
+        h('h2', null, 'You are not presenting a run yet'),
+        h('p', null, 'Choose a run. Students will see it live, along with everything you do in it.'),
         h('rp-stage-choice', { key: 'choice' }),
       ]
     return [
       h('h2', null, frame.title),
-      this.room.projector
-        ? [qrCode(`${location.origin}/c/${code}`), h('p', { class: 'class-letters' }, speltCode(code))]
-        : h('p', null, 'You are in. What your teacher shows appears here by itself.'),
+      this.classroom.projector
+        ? [qrCode(`${location.origin}/c/${code}`), h('p', { class: 'class-letters' }, formatClassCode(code))]
+        : h('p', null, 'You have joined. Your teacher’s run will appear here automatically.'),
     ]
   }
 }
-define('rp-class', ClassPage)
+defineComponent('rp-class', ClassPage)

@@ -1,11 +1,11 @@
-// The class that this page is in, and what one can do there, as verbs.
+// The class that this page has joined, and the actions that a teacher or student can take in it.
 
 import { shareLink, whyOf } from '../net/api.js'
 import { beginInClass } from '../net/classes.js'
-import { keepKeys, keysOf, runsOf } from '../app/class-keys.js'
-import { ClassLink } from './class-link.js'
-import { goOn, leftAt, withRun } from './own-run.js'
-import { StageView, lookAt } from './stage-view.js'
+import { saveClassKeys, loadClassKeys, studentRuns } from '../app/class-keys.js'
+import { ClassConnection } from './class-connection.js'
+import { restorePosition, withCurrentPosition, moveToFront } from './student-runs.js'
+import { TeacherView, seekWhenLoaded } from './teacher-view.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../net/classes.js').ClassFrame} ClassFrame */
@@ -13,235 +13,268 @@ import { StageView, lookAt } from './stage-view.js'
 /** @typedef {import('../net/wire.js').SessionRequest} SessionRequest */
 /** @typedef {import('../app/class-keys.js').RunKey} RunKey */
 
-export class Classroom extends ClassLink {
-  /** Whose run the teacher looks at without showing it, 0 for nobody's. */
-  visits = 0
-  /** One is at a copy of one's own. */
-  away = false
-  /** What was said to be lost of the class. */
-  #harm = ''
+export class Classroom extends ClassConnection {
+  /** The ID of the student whose run the teacher is viewing privately, or 0. */
+  viewedStudent = 0
+  /** Whether this student is working on their own run instead of following the teacher. */
+  inOwnRun = false
+  /** The last data corruption warning shown, so that the same warning is not shown twice. */
+  #corruptionWarning = ''
 
-  /** @param {App} app @param {string} code @param {{projector?: boolean}} [how]  projector: nothing is led from here */
+  /**
+   * @param {App} app
+   * @param {string} code
+   * @param {{projector?: boolean}} [how]  with `projector` set, the page hides the teacher's controls
+   */
   constructor(app, code, { projector = false } = {}) {
-    const keys = keysOf(code) ?? { key: '', title: '', leads: false }
-    super(code, keys.key, text => app.say(text, 'warn'))
+    const keys = loadClassKeys(code) ?? { key: '', title: '', leads: false }
+    super(code, keys.key, text => app.showToast(text, 'warn'))
     this.app = app
     this.keys = keys
     this.projector = projector
-    this.view = new StageView({
+    this.teacherView = new TeacherView({
       app,
-      leads: () => this.frame?.may === 'lead', // also from the projector, with a clicker
+      isTeacher: () => this.frame?.may === 'lead', // A projector window can also lead, with a presentation remote.
       keyOf: session => {
-        const { stage } = keysOf(code) ?? {} // another window may have begun it
+        const { stage } = loadClassKeys(code) ?? {} // Reread the keys, because another window may have started the run.
         return stage?.session === session ? stage.key : undefined
       },
-      send: stage => this.ask({ do: 'stage', ...stage }),
-      changed: () => this.tell(),
+      send: stage => this.request({ do: 'stage', ...stage }),
+      onChange: () => this.notify(),
     })
   }
 
   stop() {
     super.stop()
-    this.view.stop()
+    this.teacherView.stop()
   }
 
-  get leads() {
+  get isTeacher() {
     return this.frame?.may === 'lead' && !this.projector
   }
 
   /** @param {ClassFrame} frame @param {boolean} first */
-  know(frame, first) {
+  onClassState(frame, first) {
     const leads = frame.may === 'lead'
-    if (frame.title !== this.keys.title || leads !== this.keys.leads) this.#keep({ title: frame.title, leads })
+    if (frame.title !== this.keys.title || leads !== this.keys.leads) this.#saveKeys({ title: frame.title, leads })
     const own = first && this.runs.find(({ session }) => session === frame.me?.own?.session)
     if (first) requestAnimationFrame(focusOnName)
-    if (frame.damaged && frame.damaged !== this.#harm) this.app.say((this.#harm = frame.damaged), 'warn')
-    if (own) this.#goTo(own)
-    else if (this.away && frame.locked) {
-      this.app.say('Eyes on the stage: your own run is kept.')
-      this.#return()
+    if (frame.damaged && frame.damaged !== this.#corruptionWarning)
+      this.app.showToast((this.#corruptionWarning = frame.damaged), 'warn')
+    if (own) this.#openOwnRun(own)
+    else if (this.inOwnRun && frame.locked) {
+      this.app.showToast('Your teacher has locked student controls. Your run is saved.')
+      this.#closeSideRun()
     }
   }
 
   /** @param {import('../net/classes.js').StageFrame} frame */
-  stage(frame) {
-    const first = !this.view.stage
-    this.view.take(frame)
-    if (first && !this.away && !this.visits) this.view.enter()
+  onTeacherView(frame) {
+    const first = !this.teacherView.state
+    this.teacherView.update(frame)
+    if (first && !this.inOwnRun && !this.viewedStudent) this.teacherView.enter()
     const { begins } = this.keys
-    if (!begins || !this.leads) return
-    this.#keep({ begins: null })
-    void this.perform(begins)
+    if (!begins || !this.isTeacher) return
+    this.#saveKeys({ begins: null })
+    void this.presentNewRun(begins)
   }
 
-  ended() {
+  onEnded() {
     for (const dialog of document.querySelectorAll('dialog')) dialog.close()
-    this.view.exit()
-    this.app.close()
-    this.app.store.set({ place: 'class', branches: null, session: '' })
+    this.teacherView.exit()
+    this.app.closeSession()
+    this.app.store.set({ page: 'class', branches: null, session: '' })
   }
 
-  /** What one has tried for oneself here, the run that was opened last first. */
+  /** The student's own runs in this class, most recently opened first. */
   get runs() {
-    return runsOf(this.keys)
+    return studentRuns(this.keys)
   }
 
-  /** Keeps where one is in the run that was opened last, or in another that is opened now. @param {RunKey} run */
-  #keepRun(run) {
-    this.#keep({ runs: withRun(runsOf(keysOf(this.code)), run), own: null }) // another window may have begun more
+  /** Saves `run` as the student's most recently opened run. @param {RunKey} run */
+  #saveRun(run) {
+    this.#saveKeys({ runs: moveToFront(studentRuns(loadClassKeys(this.code)), run), own: null }) // Reread the list, because another window may have added runs.
   }
 
-  /** @param {Partial<import('../app/class-keys.js').ClassKeys>} what */
-  #keep(what) {
-    Object.assign(this.keys, what)
-    keepKeys(this.code, what)
+  /** @param {Partial<import('../app/class-keys.js').ClassKeys>} changes */
+  #saveKeys(changes) {
+    Object.assign(this.keys, changes)
+    saveClassKeys(this.code, changes)
   }
 
-  /** Does something that the server may decline, and says why if it does. @template T @param {() => Promise<T>} what @returns {Promise<T|null>} */
-  async #attempt(what) {
+  /**
+   * Runs `operation`. If it fails, shows the error as a warning and returns null.
+   * @template T
+   * @param {() => Promise<T>} operation
+   * @returns {Promise<T|null>}
+   */
+  async #tryOrWarn(operation) {
     try {
-      return await what()
+      return await operation()
     } catch (error) {
-      this.app.say(whyOf(error), 'warn')
+      this.app.showToast(whyOf(error), 'warn')
       return null
     }
   }
 
-  /** Begins a run, which counts for the class. @param {SessionRequest} request */
-  #session(request) {
+  /**
+   * Creates a session that counts against the class's quota instead of the client IP's.
+   * @param {SessionRequest} request
+   */
+  #createSession(request) {
     return beginInClass(request, this.code, this.keys.key)
   }
 
-  /** A copy of the run on show, from this event on. */
-  async #copy() {
+  /** Creates a copy of the displayed run that opens at the current event. */
+  async #copyCurrentRun() {
     const { session, key, branch, cursor } = this.app.store.view
-    return this.#session({ link: (await shareLink(session, key, { branch, cursor, short: false })).link })
+    return this.#createSession({ link: (await shareLink(session, key, { branch, cursor, short: false })).link })
   }
 
-  /** Goes on from what is on show in a run of one's own. */
-  async tryMyself() {
-    const made = await this.#attempt(() => this.#copy())
-    if (made) await this.#begin(made)
+  /** Copies the displayed run and lets the student continue it on their own. */
+  async startOwnCopy() {
+    const created = await this.#tryOrWarn(() => this.#copyCurrentRun())
+    if (created) await this.#startOwnRun(created)
   }
 
-  /** Begins a challenge that the class has been set. @param {string} scenario */
-  async beginTask(scenario) {
-    const made = await this.#attempt(() => this.#session({ scenario }))
-    if (made) await this.#begin(made)
+  /** Starts an assigned challenge as the student's own run. @param {string} scenario */
+  async startChallenge(scenario) {
+    const created = await this.#tryOrWarn(() => this.#createSession({ scenario }))
+    if (created) await this.#startOwnRun(created)
   }
 
   /** @param {import('../net/wire.js').NewSession} made */
-  async #begin({ session, key, viewKey, cursor }) {
-    if (!(await this.ask({ do: 'work', session, viewKey }))) return
-    this.#goTo({ session, key, viewKey, begun: Date.now(), ...(cursor ? { left: { branch: 1, cursor } } : {}) })
+  async #startOwnRun({ session, key, viewKey, cursor }) {
+    if (!(await this.request({ do: 'work', session, viewKey }))) return
+    this.#openOwnRun({ session, key, viewKey, begun: Date.now(), ...(cursor ? { left: { branch: 1, cursor } } : {}) })
   }
 
-  /** Goes on with a run that one left. @param {RunKey} run */
-  async resume(run) {
+  /** Reopens one of the student's earlier runs. @param {RunKey} run */
+  async resumeRun(run) {
     const { session, viewKey } = run
-    if (await this.ask({ do: 'work', session, viewKey })) this.#goTo(run)
+    if (await this.request({ do: 'work', session, viewKey })) this.#openOwnRun(run)
   }
 
   /** @param {RunKey} own */
-  #goTo(own) {
-    this.away = true
-    this.#keepRun(own)
-    this.#leaveStage(own.session, own.key)
-    goOn(this.app, own, () => this.#keepRun(leftAt(this.app, own)))
+  #openOwnRun(own) {
+    this.inOwnRun = true
+    this.#saveRun(own)
+    this.#openSideRun(own.session, own.key)
+    restorePosition(this.app, own, () => this.#saveRun(withCurrentPosition(this.app, own)))
   }
 
-  /** Shows another run than the one on the stage. The browser's “back” leads to the stage. @param {string} session @param {string} key */
-  #leaveStage(session, key) {
+  /**
+   * Opens a run other than the teacher's view. It pushes a history entry, so that Back returns to the teacher's view.
+   * @param {string} session
+   * @param {string} key
+   */
+  #openSideRun(session, key) {
     if (!history.state?.aside) history.pushState({ aside: true }, '', `#/class/${this.code}?aside`)
-    this.view.exit()
-    this.app.open(session, key)
-    this.tell()
+    this.teacherView.exit()
+    this.app.openSession(session, key)
+    this.notify()
   }
 
-  /** Leaves one's own run for the stage. It is kept. */
-  async backToStage() {
-    if (await this.ask({ do: 'work' })) this.#return()
+  /** Returns from the student's own run to the teacher's view. The student's run stays saved. */
+  async returnToTeacher() {
+    if (await this.request({ do: 'work' })) this.#closeSideRun()
   }
 
-  #return() {
-    this.#leaveOwn()
-    this.visits = 0
+  #closeSideRun() {
+    this.#leaveOwnRun()
+    this.viewedStudent = 0
     if (history.state?.aside) history.back()
-    else this.arrive()
+    else this.showTeacherView()
   }
 
-  #leaveOwn() {
+  #leaveOwnRun() {
     const [own] = this.runs
-    if (this.away && own) this.#keepRun(leftAt(this.app, own))
-    this.away = false
+    if (this.inOwnRun && own) this.#saveRun(withCurrentPosition(this.app, own))
+    this.inOwnRun = false
   }
 
-  /** The page has come to the class's address, also by “back” from another run. */
-  arrive() {
+  /** Shows the teacher's view after the page navigates to the class's URL, including with Back from another run. */
+  showTeacherView() {
     if (!this.frame || this.connection === 'ended') return
-    if (this.away) void this.ask({ do: 'work' })
-    this.#leaveOwn()
-    this.visits = 0
-    this.view.enter()
-    this.tell()
+    if (this.inOwnRun) void this.request({ do: 'work' })
+    this.#leaveOwnRun()
+    this.viewedStudent = 0
+    this.teacherView.enter()
+    this.notify()
   }
 
-  /** For the teacher: looks at somebody's run, which nobody else sees by that. @param {Person} person */
-  visit({ who, session, viewKey }) {
+  /**
+   * Opens a student's run for the teacher only. The class continues to see the teacher's view.
+   * @param {Person} person
+   */
+  viewStudentRun({ who, session, viewKey }) {
     if (!session || !viewKey) return
-    this.visits = who
-    this.#leaveStage(session, viewKey)
+    this.viewedStudent = who
+    this.#openSideRun(session, viewKey)
   }
 
-  /** For the teacher: leaves somebody's run. */
-  leaveVisit() {
-    this.#return()
+  /** Returns the teacher from a student's run to the teacher's view. */
+  leaveStudentRun() {
+    this.#closeSideRun()
   }
 
-  /** The run that the teacher led before the one on the stage, null if there is none. */
-  get before() {
+  /** The teacher's own run if a different run is being presented, and null otherwise. */
+  get previousTeacherRun() {
     const { stage } = this.keys
-    return this.leads && stage && this.view.played && this.view.stage?.session !== stage.session ? stage : null
+    return this.isTeacher && stage && this.teacherView.hasRun && this.teacherView.state?.session !== stage.session
+      ? stage
+      : null
   }
 
-  /** For the teacher: goes on with it. */
-  async goBack() {
-    if (this.before) await this.view.put(this.before)
+  /** Presents the teacher's own run again, after a student's run was shown. */
+  async presentPreviousRun() {
+    if (this.previousTeacherRun) await this.teacherView.present(this.previousTeacherRun)
   }
 
-  /** For the teacher: everybody sees somebody's run. @param {number} who @param {boolean} named */
-  async show(who, named) {
-    if (!(await this.ask({ do: 'show', who, named }))) return
-    this.visits = 0
-    this.view.expect(this.people.get(who)?.session)
-    this.tell()
+  /**
+   * Presents a student's run to the class, with the student's name if `named` is true.
+   * @param {number} who
+   * @param {boolean} named
+   */
+  async presentStudentRun(who, named) {
+    if (!(await this.request({ do: 'show', who, named }))) return
+    this.viewedStudent = 0
+    this.teacherView.enterWhenPresented(this.students.get(who)?.session)
+    this.notify()
   }
 
-  /** For the teacher: a new run for everybody to see. @param {SessionRequest} request @returns {Promise<boolean>} */
-  async perform(request) {
-    const made = await this.#attempt(() => this.#session(request))
-    if (made) await this.#perform(made)
-    return Boolean(made)
+  /**
+   * Creates a run and presents it to the class. Returns whether the run was created.
+   * @param {SessionRequest} request
+   * @returns {Promise<boolean>}
+   */
+  async presentNewRun(request) {
+    const created = await this.#tryOrWarn(() => this.#createSession(request))
+    if (created) await this.#presentSession(created)
+    return Boolean(created)
   }
 
-  /** For the teacher: goes on with a copy of the run on show, on the stage. */
-  async takeOver() {
-    const made = await this.#attempt(() => this.#copy())
-    if (made) await this.#perform(made)
+  /** Copies the displayed run and presents the copy, so that the teacher can act in it. */
+  async presentCopy() {
+    const created = await this.#tryOrWarn(() => this.#copyCurrentRun())
+    if (created) await this.#presentSession(created)
   }
 
   /** @param {import('../net/wire.js').NewSession} made */
-  async #perform({ session, key, viewKey }) {
+  async #presentSession({ session, key, viewKey }) {
     const { cursor } = this.app.store.view
-    this.#keep({ stage: { session, key, viewKey } })
-    this.visits = 0
-    await this.view.put({ session, key, viewKey })
-    if (cursor) lookAt(this.app, session, cursor)
-    this.tell()
+    this.#saveKeys({ stage: { session, key, viewKey } })
+    this.viewedStudent = 0
+    await this.teacherView.present({ session, key, viewKey })
+    if (cursor) seekWhenLoaded(this.app, session, cursor)
+    this.notify()
   }
 }
 
-/** Who has come in has left the form with the focus: who one is comes first now. */
+/**
+ * Moves the focus to the student's name or the class code if nothing has the focus, as happens when the join form is
+ * removed.
+ */
 function focusOnName() {
   if (document.activeElement !== document.body) return
   ;/** @type {HTMLElement|null} */ (document.querySelector('.class-bar :is(h1[tabindex], .class-code)'))?.focus()

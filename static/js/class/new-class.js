@@ -1,83 +1,96 @@
-// Opening a class: a title, what it begins with, what is to be solved, and who may come in.
+// The form for creating a class, and the selector for the run that the teacher presents.
 
 import { scenarios, whyOf } from '../net/api.js'
 import { openClass } from '../net/classes.js'
 import { h } from '../components/vdom.js'
-import { labelled } from '../components/labelled.js'
-import { Part, define } from '../components/part.js'
-import { SHELVES, rank, shelfOf } from '../components/shelves.js'
-import { keepKeys } from '../app/class-keys.js'
+import { labeledField } from '../components/labeled-field.js'
+import { Component, defineComponent } from '../components/component.js'
+import { CATALOG_GROUPS, sortRank, groupIndexOf } from '../components/catalog-groups.js'
+import { saveClassKeys } from '../app/class-keys.js'
 import { sentence } from '../model/words.js'
-import { classroom } from './class-part.js'
-import { taskList } from './task-list.js'
+import { currentClassroom } from './class-component.js'
+import { challengeChecklist } from './challenge-checklist.js'
 
 /** @typedef {import('../net/wire.js').ScenarioCard} ScenarioCard */
 
 /** @type {Record<import('../net/classes.js').Door, [label: string, about: string]>} */
-export const DOORS = {
-  open: ['Open', 'Whoever has the code comes in.'],
-  ask: ['Ask', 'Whoever has the code waits until you let them in.'],
-  closed: ['Closed', 'Nobody comes in until you open it.'],
+export const JOIN_POLICIES = {
+  open: ['Open', 'Anyone with the code can join.'],
+  ask: ['By approval', 'Students with the code wait until you admit them.'],
+  closed: ['Closed', 'No new students can join.'],
 }
 
-/** What a stage begins with: a cluster, or a scenario by its shelf. @param {ScenarioCard[]} cards */
+/**
+ * Returns the options of the run selector: a new five-node cluster, followed by the scenarios grouped as in the
+ * catalog.
+ * @param {ScenarioCard[]} cards
+ */
 const runOptions = cards => [
-  h('option', { value: '' }, 'A cluster of five, ready to play'),
-  SHELVES.map((shelf, i) => {
-    const there = cards.filter(card => shelfOf(card) === i && !card.mistakes).sort((a, b) => rank(a) - rank(b))
+  h('option', { value: '' }, 'A new five-node cluster'),
+  CATALOG_GROUPS.map((shelf, i) => {
+    const groupCards = cards
+      .filter(card => groupIndexOf(card) === i && !card.mistakes)
+      .sort((a, b) => sortRank(a) - sortRank(b))
     return (
-      there.length > 0 &&
+      groupCards.length > 0 &&
       h(
         'optgroup',
         { label: shelf.title },
-        there.map(({ name, title }) => h('option', { value: name }, title)),
+        groupCards.map(({ name, title }) => h('option', { value: name }, title)),
       )
     )
   }),
 ]
 
-/** What a server is asked for a run of that choice. @param {string} scenario @returns {import('../net/wire.js').SessionRequest} */
-const runOf = scenario => (scenario ? { scenario } : { config: { nodes: 5 } })
+/**
+ * Returns the session request for the named scenario, or for a five-node cluster if the name is empty.
+ * @param {string} scenario
+ * @returns {import('../net/wire.js').SessionRequest}
+ */
+const sessionRequestFor = scenario => (scenario ? { scenario } : { config: { nodes: 5 } })
 
-const SHARED = 'shared run'
+const SHARED_RUN_OPTION = 'shared run'
 
-/** The run from which somebody opens a class, packed, '' if there is none. */
+/**
+ * Returns the encoded run in the URL's `link` parameter, or '' if there is none. The share dialog sets this
+ * parameter.
+ */
 const sharedRun = () => new URLSearchParams(location.hash.split('?')[1]).get('link') ?? ''
 
-class NewClass extends Part {
+class NewClassForm extends Component {
   /** @type {ScenarioCard[]} */
   #cards = []
-  #why = ''
+  #errorMessage = ''
   #busy = false
 
   connectedCallback() {
     super.connectedCallback()
     this.querySelector('input')?.focus()
-    void this.#load()
+    void this.#loadScenarios()
   }
 
-  async #load() {
+  async #loadScenarios() {
     try {
       this.#cards = await scenarios()
     } catch (error) {
-      this.#why = whyOf(error)
+      this.#errorMessage = whyOf(error)
     }
     this.refresh()
   }
 
-  draw() {
+  render() {
     const shared = sharedRun()
     return [
-      h('h2', null, 'Open a class'),
+      h('h2', null, 'Create a class'),
       h(
         'p',
         { class: 'muted' },
-        'You lead on a stage that everybody sees. They join with a code, try for themselves from any moment, answer your questions and hand in. No accounts.',
+        'Students join with a code and see your cluster live. They can try their own copy from any point, answer your questions and submit challenges. No accounts are needed.',
       ),
       h(
         'form',
-        { class: 'class-form', onsubmit: (/** @type {SubmitEvent} */ event) => void this.#open(event) },
-        labelled(
+        { class: 'class-form', onsubmit: (/** @type {SubmitEvent} */ event) => void this.#create(event) },
+        labeledField(
           'Title',
           h('input', {
             type: 'text',
@@ -87,41 +100,41 @@ class NewClass extends Part {
             placeholder: 'Distributed systems, week 5',
           }),
         ),
-        labelled(
-          'On the stage at first',
+        labeledField(
+          'First run to present',
           h(
             'select',
             { name: 'scenario' },
-            shared && h('option', { value: SHARED }, 'The run that you come from'),
+            shared && h('option', { value: SHARED_RUN_OPTION }, 'The run you just shared'),
             runOptions(this.#cards),
           ),
         ),
-        h('details', null, h('summary', null, 'Challenges to hand in'), taskList(this.#cards, [])),
+        h('details', null, h('summary', null, 'Assign challenges'), challengeChecklist(this.#cards, [])),
         h(
           'fieldset',
           { class: 'plain class-doors' },
-          h('legend', null, 'The door'),
-          Object.entries(DOORS).map(([value, [label, about]]) =>
+          h('legend', null, 'Who can join'),
+          Object.entries(JOIN_POLICIES).map(([value, [label, description]]) =>
             h(
               'label',
               { class: 'check top' },
               h('input', { type: 'radio', name: 'door', value, checked: value === 'open' }),
-              h('span', null, h('strong', null, label), ' ', h('span', { class: 'muted' }, about)),
+              h('span', null, h('strong', null, label), ' ', h('span', { class: 'muted' }, description)),
             ),
           ),
         ),
-        h('p', { class: 'warn', role: 'alert' }, sentence(this.#why)),
+        h('p', { class: 'warn', role: 'alert' }, sentence(this.#errorMessage)),
         h(
           'button',
           { type: 'submit', class: 'btn primary large', 'aria-disabled': this.#busy ? 'true' : null },
-          'Open the class',
+          'Create class',
         ),
       ),
     ]
   }
 
   /** @param {SubmitEvent} event */
-  async #open(event) {
+  async #create(event) {
     event.preventDefault()
     if (this.#busy) return
     this.#busy = true
@@ -129,25 +142,25 @@ class NewClass extends Part {
     const form = new FormData(/** @type {HTMLFormElement} */ (event.target))
     const title = String(form.get('title')).trim()
     const chosen = String(form.get('scenario') ?? '')
-    const scenario = chosen === SHARED ? '' : chosen
-    const begins = chosen === SHARED ? { link: sharedRun() } : runOf(scenario)
+    const scenario = chosen === SHARED_RUN_OPTION ? '' : chosen
+    const begins = chosen === SHARED_RUN_OPTION ? { link: sharedRun() } : sessionRequestFor(scenario)
     const door = /** @type {import('../net/classes.js').Door} */ (form.get('door'))
     try {
       const challenges = form.getAll('challenge').map(String)
-      const made = await openClass({ title, door, challenges, ...(scenario ? { scenario } : {}) })
-      keepKeys(made.class, { key: made.key, title, leads: true, begins })
-      if (this.isConnected) location.replace(`#/class/${made.class}`)
+      const created = await openClass({ title, door, challenges, ...(scenario ? { scenario } : {}) })
+      saveClassKeys(created.class, { key: created.key, title, leads: true, begins })
+      if (this.isConnected) location.replace(`#/class/${created.class}`)
     } catch (error) {
-      this.#why = whyOf(error)
+      this.#errorMessage = whyOf(error)
       this.#busy = false
       this.refresh()
     }
   }
 }
-define('rp-new-class', NewClass)
+defineComponent('rp-new-class', NewClassForm)
 
-/** Chooses what is on the stage. */
-class StageChoice extends Part {
+/** RunSelector lets the teacher choose a run and present it to the class. */
+class RunSelector extends Component {
   /** @type {ScenarioCard[]} */
   #cards = []
   #busy = false
@@ -159,11 +172,11 @@ class StageChoice extends Part {
         this.#cards = cards
         this.refresh()
       },
-      error => this.app.say(error.message, 'warn'),
+      error => this.app.showToast(error.message, 'warn'),
     )
   }
 
-  draw() {
+  render() {
     return [
       h(
         'form',
@@ -172,28 +185,24 @@ class StageChoice extends Part {
           onsubmit: (/** @type {SubmitEvent} */ event) => {
             event.preventDefault()
             const chosen = new FormData(/** @type {HTMLFormElement} */ (event.target)).get('scenario')
-            void this.#put(String(chosen ?? ''))
+            void this.#present(String(chosen ?? ''))
           },
         },
-        h('select', { name: 'scenario', class: 'grow', 'aria-label': 'A run for the stage' }, runOptions(this.#cards)),
-        h(
-          'button',
-          { type: 'submit', class: 'btn primary', 'aria-disabled': this.#busy ? 'true' : null },
-          'Put it on the stage',
-        ),
+        h('select', { name: 'scenario', class: 'grow', 'aria-label': 'Run to present' }, runOptions(this.#cards)),
+        h('button', { type: 'submit', class: 'btn primary', 'aria-disabled': this.#busy ? 'true' : null }, 'Present'),
       ),
     ]
   }
 
   /** @param {string} scenario */
-  async #put(scenario) {
+  async #present(scenario) {
     if (this.#busy) return
     this.#busy = true
     this.refresh()
-    await classroom()?.perform(runOf(scenario))
+    await currentClassroom()?.presentNewRun(sessionRequestFor(scenario))
     this.#busy = false
     this.refresh()
     this.dispatchEvent(new CustomEvent('rp-put', { bubbles: true }))
   }
 }
-define('rp-stage-choice', StageChoice)
+defineComponent('rp-stage-choice', RunSelector)

@@ -1,158 +1,175 @@
-// The changes that the outline makes of the text. The server makes them, one after the other; what is typed in a field is sent after a
-// short pause, and again until the server can be reached.
+// A queue of outline edits, which the server applies to the scenario text one at a time. Typing in a field is
+// debounced, and it is retried until the server is reachable.
 
 /** @typedef {import('../net/wire.js').Edit} Edit */
 /** @typedef {import('../net/wire.js').Edited} Edited */
-/** @typedef {{edit: Edit, by: string, field: boolean, done: (made: boolean) => void, rejected: (why: string) => void}} Waiting  by: changes of one field replace each other */
 /**
- * @typedef {object} Outside
+ * @typedef {{edit: Edit, fieldName: string, isFieldEdit: boolean, resolve: (made: boolean) => void, onRejected: (reason: string) => void}} QueuedEdit  `fieldName` identifies the field that was typed in, so that consecutive edits to one field can be merged. It is '' for a structural edit.
+ */
+/**
+ * @typedef {object} QueueDependencies
  * @property {(source: string, edit: Edit) => Promise<Edited>} edit
- * @property {(then: () => void, ms: number) => number} later
- * @property {(timer: number) => void} forget
+ * @property {(callback: () => void, ms: number) => number} setTimer
+ * @property {(timer: number) => void} clearTimer
  */
 /**
- * What the edits are of.
- * @typedef {object} Owner
+ * The owner of the text that the queue edits.
+ * @typedef {object} TextOwner
  * @property {string} text
- * @property {(edited: Edited, by: string) => void} made
- * @property {(why: string) => void} rejected  an edit could not be made
- * @property {(why: string) => void} unreachable  an edit will be tried again
+ * @property {(edited: Edited, fieldName: string) => void} onEditApplied
+ * @property {(reason: string) => void} onEditRejected  called when an edit fails permanently
+ * @property {(reason: string) => void} onUnreachable  called when an edit fails and will be retried
  */
 
-/** A pause in typing in a field, in milliseconds. */
-const PAUSE = 150
-/** After this time an edit is sent again, if the server could not be asked. */
-const AGAIN = 4000
+/** The debounce delay for typing in a field, in milliseconds. */
+const DEBOUNCE_MS = 150
+/** The delay before retrying an edit when the server is unreachable, in milliseconds. */
+const RETRY_DELAY_MS = 4000
 
-/** Whether asking again may help. @param {unknown} error */
-export function mayPass(error) {
+/**
+ * Reports whether a request error is transient: a network failure, a rate limit or a server error.
+ * @param {unknown} error
+ */
+export function isTransientError(error) {
   const { status = 0 } = /** @type {{status?: number}} */ (error)
   return status === 0 || status === 429 || status >= 500
 }
 
 export class EditQueue {
-  #outside
+  #dependencies
   #owner
-  /** @type {Waiting[]} */
-  #waiting = []
-  /** @type {Waiting|null} */
-  #sending = null
+  /** @type {QueuedEdit[]} */
+  #queued = []
+  /** @type {QueuedEdit|null} */
+  #inFlight = null
   #timer = 0
-  /** Called when nothing is under way any more. @type {(() => void)[]} */
-  #idle = []
+  /** Callbacks to run when the queue next becomes idle. @type {(() => void)[]} */
+  #idleCallbacks = []
 
-  /** @param {Outside} outside @param {Owner} owner */
-  constructor(outside, owner) {
-    this.#outside = outside
+  /** @param {QueueDependencies} dependencies @param {TextOwner} owner */
+  constructor(dependencies, owner) {
+    this.#dependencies = dependencies
     this.#owner = owner
   }
 
-  /** Whether a change is not in the text yet. */
+  /** Whether any edit has not been applied to the text yet. */
   get pending() {
-    return this.#all.length > 0
+    return this.#outstanding.length > 0
   }
 
-  /** Whether the outline is about to be another one: no change can be made by the one on show. */
+  /** Whether a structural edit is pending. If so, the displayed outline is out of date and cannot be edited. */
   get busy() {
-    return this.#all.some(one => !one.field)
+    return this.#outstanding.some(item => !item.isFieldEdit)
   }
 
-  get #all() {
-    return this.#sending ? [this.#sending, ...this.#waiting] : this.#waiting
+  get #outstanding() {
+    return this.#inFlight ? [this.#inFlight, ...this.#queued] : this.#queued
   }
 
-  /** Whether what was typed in a field is not in the text yet. @param {string} field */
+  /** Reports whether an edit to the named field is pending. @param {string} field */
   has(field) {
-    return this.#all.some(one => one.by === field)
+    return this.#outstanding.some(item => item.fieldName === field)
   }
-
-  /** Something was typed in a field. @param {Edit} edit  what the field has now @param {string} field */
-  type(edit, field) {
-    const last = this.#waiting.at(-1)
-    if (last?.by === field) last.edit = edit
-    else this.#waiting.push({ edit, by: field, field: true, done: () => {}, rejected: this.#rejected })
-    this.#sendIn(PAUSE)
-  }
-
-  #rejected = (/** @type {string} */ why) => this.#owner.rejected(why)
 
   /**
-   * Makes a change that the outline will look different after.
-   * @param {Edit} edit @param {(why: string) => void} [rejected]  else the owner hears it @returns {Promise<boolean>} whether it was made
+   * Queues a debounced edit to a field, replacing the last queued edit if that is for the same field.
+   * @param {Edit} edit  an edit with the field's full new value
+   * @param {string} field
    */
-  make(edit, rejected = this.#rejected) {
+  enqueueFieldEdit(edit, field) {
+    const last = this.#queued.at(-1)
+    if (last?.fieldName === field) last.edit = edit
+    else this.#queued.push({ edit, fieldName: field, isFieldEdit: true, resolve: () => {}, onRejected: this.#rejected })
+    this.#scheduleSend(DEBOUNCE_MS)
+  }
+
+  #rejected = (/** @type {string} */ reason) => this.#owner.onEditRejected(reason)
+
+  /**
+   * Queues a structural edit, such as adding or removing a step, and sends it without delay.
+   * @param {Edit} edit @param {(reason: string) => void} [rejected]  called on failure instead of the owner's handler @returns {Promise<boolean>} whether
+   *   the edit was applied
+   */
+  enqueueStructuralEdit(edit, rejected = this.#rejected) {
     return new Promise(done => {
-      this.#waiting.push({ edit, by: '', field: false, done, rejected })
+      this.#queued.push({ edit, fieldName: '', isFieldEdit: false, resolve: done, onRejected: rejected })
       void this.#send()
     })
   }
 
-  /** Forgets the changes that are not in the text yet. @returns {boolean} whether there were any */
-  drop() {
-    const dropped = this.#all
-    this.#waiting = []
-    this.#sending = null
-    this.#outside.forget(this.#timer)
-    for (const one of dropped) one.done(false)
-    this.#rest()
+  /** Discards all pending edits. @returns {boolean} whether any edits were discarded */
+  discardAll() {
+    const dropped = this.#outstanding
+    this.#queued = []
+    this.#inFlight = null
+    this.#dependencies.clearTimer(this.#timer)
+    for (const item of dropped) item.resolve(false)
+    this.#notifyIdle()
     return dropped.length > 0
   }
 
-  /** Sends at once what waits. @returns {Promise<boolean>} whether all of it is in the text */
-  settled() {
+  /**
+   * Sends all pending edits without waiting for the debounce delay.
+   * @returns {Promise<boolean>} whether the queue is empty afterward
+   */
+  flush() {
     if (!this.pending) return Promise.resolve(true)
     return new Promise(done => {
-      this.#idle.push(() => done(!this.pending))
+      this.#idleCallbacks.push(() => done(!this.pending))
       void this.#send()
     })
   }
 
   /** @param {number} ms */
-  #sendIn(ms) {
-    this.#outside.forget(this.#timer)
-    this.#timer = this.#outside.later(() => void this.#send(), ms)
+  #scheduleSend(ms) {
+    this.#dependencies.clearTimer(this.#timer)
+    this.#timer = this.#dependencies.setTimer(() => void this.#send(), ms)
   }
 
   async #send() {
-    this.#outside.forget(this.#timer)
-    while (!this.#sending && this.#waiting.length > 0) {
-      const one = /** @type {Waiting} */ (this.#waiting.shift())
-      this.#sending = one
+    this.#dependencies.clearTimer(this.#timer)
+    while (!this.#inFlight && this.#queued.length > 0) {
+      const item = /** @type {QueuedEdit} */ (this.#queued.shift())
+      this.#inFlight = item
       try {
-        const edited = await this.#outside.edit(this.#owner.text, one.edit)
-        if (this.#sending !== one) return // it was dropped: the text is another one
-        this.#sending = null
-        this.#owner.made(edited, one.by)
-        one.done(true)
+        const edited = await this.#dependencies.edit(this.#owner.text, item.edit)
+        if (this.#inFlight !== item) return // The edit was discarded because the text changed.
+        this.#inFlight = null
+        this.#owner.onEditApplied(edited, item.fieldName)
+        item.resolve(true)
       } catch (error) {
-        if (this.#sending !== one) return
-        this.#sending = null
-        if (this.#failed(one, /** @type {Error} */ (error))) break
+        if (this.#inFlight !== item) return
+        this.#inFlight = null
+        if (this.#handleFailure(item, /** @type {Error} */ (error))) break
       }
     }
-    if (!this.#sending) this.#rest()
+    if (!this.#inFlight) this.#notifyIdle()
   }
 
-  /** @param {Waiting} one @param {Error} error @returns {boolean} whether what waits has to wait longer */
-  #failed(one, error) {
-    if (!one.field || !mayPass(error)) {
-      one.rejected(error.message)
-      one.done(false)
+  /**
+   * @param {QueuedEdit} item
+   * @param {Error} error
+   * @returns {boolean} true if sending must stop until the retry timer fires
+   */
+  #handleFailure(item, error) {
+    if (!item.isFieldEdit || !isTransientError(error)) {
+      item.onRejected(error.message)
+      item.resolve(false)
       return false
     }
-    const late = this.#waiting.filter(other => !other.field) // who asked for it waits for it
-    this.#waiting = this.#waiting.filter(other => other.field)
-    if (!this.has(one.by)) this.#waiting.unshift(one)
-    this.#owner.unreachable(error.message)
-    for (const other of late) {
-      other.rejected(error.message)
-      other.done(false)
+    const structural = this.#queued.filter(other => !other.isFieldEdit) // Structural edits are not retried, because their callers are waiting.
+    this.#queued = this.#queued.filter(other => other.isFieldEdit)
+    if (!this.has(item.fieldName)) this.#queued.unshift(item)
+    this.#owner.onUnreachable(error.message)
+    for (const other of structural) {
+      other.onRejected(error.message)
+      other.resolve(false)
     }
-    this.#sendIn(AGAIN)
+    this.#scheduleSend(RETRY_DELAY_MS)
     return true
   }
 
-  #rest() {
-    for (const call of this.#idle.splice(0)) call()
+  #notifyIdle() {
+    for (const call of this.#idleCallbacks.splice(0)) call()
   }
 }

@@ -1,113 +1,132 @@
-// <rp-editor>: a scenario as it is written, as an outline or as text, and beside it what it plays.
+// <rp-editor> is the scenario editor. The author edits a scenario as an outline or as YAML, next to a live preview of
+// its run.
 
 import * as api from '../net/api.js'
 import { h } from '../components/vdom.js'
-import { Part, define, watching } from '../components/part.js'
-import { takeDroppedFiles } from './files.js'
-import { loadFormat } from './format-reference.js'
-import { runPane } from './run-views.js'
+import { Component, defineComponent, stateKeys } from '../components/component.js'
+import { acceptDroppedFiles } from './files.js'
+import { loadFormatReference } from './format-reference.js'
+import { previewPane } from './preview-pane.js'
 import { outlineForm } from './outline-form.js'
-import { marksOf } from './marks.js'
-import { coloursOf, stepAtLine } from './outline.js'
-import { mistakeList } from './mistakes.js'
+import { computeStepStatuses } from './step-status.js'
+import { highlightsByLine, stepAtLine } from './outline.js'
+import { errorList } from './error-list.js'
 import { ScenarioText } from './scenario-text.js'
 import { toolbar } from './toolbar.js'
-import { draft } from '../app/drafts.js'
+import { loadDraft } from '../app/drafts.js'
 import '../diagram/diagram.js'
 import './source.js'
 
-/** @typedef {import('./source.js').Source} Source */
+/** @typedef {import('./source.js').SourceEditor} Source */
 /** @typedef {import('./outline.js').StepPosition} StepPosition */
 /** @typedef {import('../net/wire.js').Edit} Edit */
 
-export class Editor extends Part {
+export class Editor extends Component {
   scenarioText = new ScenarioText(
-    { play: source => api.play({ source }), edit: api.editScenario, say: why => this.app.say(why, 'warn') },
-    () => this.#changed(),
+    {
+      play: source => api.play({ source }),
+      edit: api.editScenario,
+      warn: reason => this.app.showToast(reason, 'warn'),
+    },
+    () => this.#onScenarioChange(),
   )
   /** @type {import('./toolbar.js').Tab} */
   tab = 'outline'
-  /** @type {import('./run-views.js').View} */
+  /** @type {import('./preview-pane.js').View} */
   view = 'diagram'
   cursor = Infinity
-  /** The step that is chosen in the outline. @type {StepPosition|null} */
-  chosen = null
-  /** The place of the step that is being added. @type {StepPosition|null} */
-  adding = null
-  /** The line in which the cursor was last in the text, from 1. */
-  #caret = 0
-  /** What is in the field that was typed in last, blanks and all. */
-  typed = { name: '', text: '' }
-  /** Of steps, by their places: whether what they expect holds, or what is wrong. @type {ReturnType<typeof marksOf>} */
-  marks = new Map()
-  /** The rows of steps as they were described, by their places. @type {Map<string, {described: string, row: import('../components/vdom.js').VNode}>} */
-  rows = new Map()
-  /** The reference of the format, once it was asked for. @type {import('../components/vdom.js').Child[]} */
-  format = []
-  /** The preview on show, as the last change left it. @type {unknown} */
-  #shown = null
-  /** Where the last outline has keys and comments. @type {{outline: unknown, lines: string[], colours: ReturnType<typeof coloursOf>}} */
-  #coloured = { outline: null, lines: [], colours: coloursOf(null) }
+  /** The step that is selected in the outline. @type {StepPosition|null} */
+  selectedStep = null
+  /** The position of the step that is being added, or null if the form is closed. @type {StepPosition|null} */
+  newStepPosition = null
+  /** The 1-based line of the caret in the YAML text. */
+  #caretLine = 0
+  /** The name and raw value of the last field typed in, including whitespace that the server trims. */
+  lastInput = { name: '', text: '' }
+  /**
+   * The status of each step (passed, failed or invalid), keyed by stepKey.
+   * @type {ReturnType<typeof computeStepStatuses>}
+   */
+  stepStatuses = new Map()
+  /**
+   * A cache of rendered step rows, keyed by stepKey.
+   * @type {Map<string, {signature: string, row: import('../components/vdom.js').VNode}>}
+   */
+  rowCache = new Map()
+  /**
+   * The rendered scenario format reference, which is empty until it has loaded.
+   * @type {import('../components/vdom.js').Child[]}
+   */
+  formatReference = []
+  /** The preview that was displayed after the last change. @type {unknown} */
+  #lastPreview = null
+  /**
+   * The syntax highlighting from the last outline, and the source lines that it applies to.
+   * @type {{outline: unknown, lines: string[], highlights: ReturnType<typeof highlightsByLine>}}
+   */
+  #highlighting = { outline: null, lines: [], highlights: highlightsByLine(null) }
 
-  static watches = watching('width')
+  static watchedKeys = stateKeys('breakpoint')
 
   connectedCallback() {
     super.connectedCallback()
-    this.addEventListener('rp-typed', event => this.scenarioText.type(/** @type {CustomEvent} */ (event).detail.text))
+    this.addEventListener('rp-typed', event =>
+      this.scenarioText.setText(/** @type {CustomEvent} */ (event).detail.text),
+    )
     this.addEventListener('rp-caret', event => {
-      this.#caret = /** @type {CustomEvent} */ (event).detail.line
-      this.choose(this.#stepAt(this.#caret))
+      this.#caretLine = /** @type {CustomEvent} */ (event).detail.line
+      this.selectStep(this.#stepAt(this.#caretLine))
     })
     this.addEventListener('rp-seek', event => this.seek(/** @type {CustomEvent} */ (event).detail.seq))
-    // The diagram is only looked at: what it announces is not for the session's stage.
+    // The preview is read-only, so its events must not reach the app's handlers.
     for (const name of ['rp-act', 'rp-seek', 'rp-select', 'rp-menu'])
-      this.addEventListener(name, event => this.#announced(event))
+      this.addEventListener(name, event => this.#blockPreviewEvent(event))
     this.addEventListener('keydown', event => {
       const inside = /** @type {Element} */ (event.target).closest('rp-diagram')
       if (inside && event.key.length === 1 && event.key !== '?') event.stopPropagation()
     })
-    takeDroppedFiles(this)
-    this.scenarioText.open(draft())
+    acceptDroppedFiles(this)
+    this.scenarioText.open(loadDraft())
   }
 
   disconnectedCallback() {
     super.disconnectedCallback()
     const { edits } = this.scenarioText
-    void edits.settled().then(() => {
-      edits.drop()
-      this.scenarioText.rest()
+    void edits.flush().then(() => {
+      edits.discardAll()
+      this.scenarioText.cancelCheck()
     })
   }
 
   /** @param {Event} event */
-  #announced(event) {
+  #blockPreviewEvent(event) {
     event.stopPropagation()
     if (event.type === 'rp-act' || event.type === 'rp-menu')
-      this.app.say('This is only looked at. “Play it” begins a run to act on.')
+      this.app.showToast('This preview is read-only. Click Play to start an interactive run.')
   }
 
-  #changed() {
-    const { preview, outline, read } = this.scenarioText
-    if (preview !== this.#shown && preview) {
-      this.#shown = preview
-      this.cursor = (this.chosen && this.scenarioText.eventAt(this.chosen)) || preview.journal.length
+  #onScenarioChange() {
+    const { preview, outline, parsedText } = this.scenarioText
+    if (preview !== this.#lastPreview && preview) {
+      this.#lastPreview = preview
+      this.cursor = (this.selectedStep && this.scenarioText.eventAt(this.selectedStep)) || preview.journal.length
     }
-    this.marks = marksOf(this.scenarioText)
-    if (outline && outline !== this.#coloured.outline) {
-      this.#coloured = { outline, lines: read.split('\n'), colours: coloursOf(outline) }
-      if (this.tab === 'text') this.chosen = this.#stepAt(this.#caret)
+    this.stepStatuses = computeStepStatuses(this.scenarioText)
+    if (outline && outline !== this.#highlighting.outline) {
+      this.#highlighting = { outline, lines: parsedText.split('\n'), highlights: highlightsByLine(outline) }
+      if (this.tab === 'text') this.selectedStep = this.#stepAt(this.#caretLine)
     }
     this.refresh()
   }
 
-  /** @param {number} line  from 1 */
+  /** @param {number} line  a 1-based line number */
   #stepAt(line) {
-    return this.scenarioText.outlined ? stepAtLine(this.scenarioText.outline, line) : null
+    return this.scenarioText.outlineIsCurrent ? stepAtLine(this.scenarioText.outline, line) : null
   }
 
   /** @param {StepPosition|null} position */
-  choose(position) {
-    this.chosen = position
+  selectStep(position) {
+    this.selectedStep = position
     const seq = position ? this.scenarioText.eventAt(position) : 0
     if (seq) this.cursor = seq
     this.refresh()
@@ -119,66 +138,67 @@ export class Editor extends Part {
     this.refresh()
   }
 
-  /** Shows an event in the diagram. @param {number} seq */
-  look(seq) {
+  /** Switches the preview to the diagram and seeks to event `seq`. @param {number} seq */
+  showEvent(seq) {
     this.cursor = seq
-    this.show('diagram')
+    this.showView('diagram')
   }
 
-  /** @param {import('./run-views.js').View} view */
-  show(view) {
+  /** @param {import('./preview-pane.js').View} view */
+  showView(view) {
     this.view = view
-    if (view === 'format' && this.format.length === 0) void loadFormat(this)
+    if (view === 'format' && this.formatReference.length === 0) void loadFormatReference(this)
     this.refresh()
   }
 
-  /** Why no change can be made by the outline on show, '' if one can. */
-  get whyNoEdit() {
-    const { edits, outlined } = this.scenarioText
-    if (edits.busy) return 'One moment: the change before this one is still under way.'
-    return outlined || edits.pending ? '' : 'One moment: the text is still being read.'
+  /** The reason why the outline cannot be edited right now, or '' if it can. */
+  get editBlockedReason() {
+    const { edits, outlineIsCurrent } = this.scenarioText
+    if (edits.busy) return 'Please wait. The previous change is still being applied.'
+    return outlineIsCurrent || edits.pending ? '' : 'Please wait. The YAML is still being parsed.'
   }
 
-  /** Something was typed in a field. @param {string} name @param {Edit} edit */
-  typeIn(name, edit) {
-    const { whyNoEdit } = this
-    this.typed = { name, text: edit.text ?? '' }
-    if (whyNoEdit) this.app.say(whyNoEdit, 'warn')
-    else this.scenarioText.edits.type(edit, name)
+  /** Handles input in the outline field called `name`. @param {string} name @param {Edit} edit */
+  onFieldInput(name, edit) {
+    const { editBlockedReason } = this
+    this.lastInput = { name, text: edit.text ?? '' }
+    if (editBlockedReason) this.app.showToast(editBlockedReason, 'warn')
+    else this.scenarioText.edits.enqueueFieldEdit(edit, name)
   }
 
   /**
-   * Changes the text by the outline.
-   * @param {Edit} edit @param {(why: string) => void} [rejected]  hears why it cannot be made @returns {Promise<boolean>} whether it was made
+   * Applies a structural edit from the outline to the YAML text.
+   * @param {Edit} edit @param {(reason: string) => void} [rejected]  called with the reason if the edit fails @returns {Promise<boolean>} whether
+   *   the edit was applied
    */
-  async edit(edit, rejected = why => this.app.say(why, 'warn')) {
-    const { whyNoEdit } = this
-    if (whyNoEdit) rejected(whyNoEdit)
-    const made = !whyNoEdit && (await this.scenarioText.edits.make(edit, rejected))
-    if (made) this.adding = null
+  async edit(edit, rejected = reason => this.app.showToast(reason, 'warn')) {
+    const { editBlockedReason } = this
+    if (editBlockedReason) rejected(editBlockedReason)
+    const applied = !editBlockedReason && (await this.scenarioText.edits.enqueueStructuralEdit(edit, rejected))
+    if (applied) this.newStepPosition = null
     this.refresh()
-    return made
+    return applied
   }
 
-  /** Whether all that was typed in the outline is in the text; if it cannot be, says so. */
-  async settled() {
-    const settled = await this.scenarioText.edits.settled()
+  /** Sends pending outline edits and reports whether they all reached the text. Shows a warning if they did not. */
+  async flushEdits() {
+    const settled = await this.scenarioText.edits.flush()
     if (!settled)
-      this.app.say('The last change in the outline is not in the text yet: the server cannot be reached.', 'warn')
+      this.app.showToast('Your last outline change has not been applied because the server is unreachable.', 'warn')
     return settled
   }
 
-  /** @param {number} section  from 0 */
+  /** @param {number} section  a 0-based section index */
   focusTitle(section) {
-    this.choose(null)
+    this.selectStep(null)
     const title = /** @type {HTMLInputElement|null} */ (this.querySelector(`[name="title ${section}"]`))
     title?.focus()
     title?.select()
   }
 
-  /** Chooses a step, and goes on from there with the keyboard. @param {StepPosition} position */
+  /** Selects a step and gives it the keyboard focus. @param {StepPosition} position */
   focusStep(position) {
-    this.choose(position)
+    this.selectStep(position)
     const step = /** @type {HTMLElement|null} */ (this.querySelector('.outline-step[aria-expanded="true"]'))
     if (step) step.focus()
     else this.focusTitle(position.section)
@@ -189,29 +209,29 @@ export class Editor extends Part {
   }
 
   /** @param {import('../net/wire.js').Mistake} mistake */
-  #goTo({ line, column }) {
+  #goToError({ line, column }) {
     this.tab = 'text'
     this.refresh()
     this.#source?.goTo(line, column)
   }
 
-  /** Shows the other form, where the chosen step stands. @param {import('./toolbar.js').Tab} tab */
-  turnTo(tab) {
+  /** Switches to another tab and scrolls to the selected step. @param {import('./toolbar.js').Tab} tab */
+  switchTab(tab) {
     this.tab = tab
-    void this.scenarioText.edits.settled()
+    void this.scenarioText.edits.flush()
     this.refresh()
-    const { section = 0, step = -1 } = this.chosen ?? {}
+    const { section = 0, step = -1 } = this.selectedStep ?? {}
     const at = this.scenarioText.outline?.sections[section]?.steps[step]
     if (at && tab === 'text') this.#source?.reveal(at.from - 1)
     if (at && tab === 'outline')
       this.querySelector('.outline-step[aria-expanded="true"]')?.scrollIntoView({ block: 'nearest' })
   }
 
-  draw() {
-    const phone = this.state.width === 'phone'
+  render() {
+    const phone = this.state.breakpoint === 'phone'
     const { scenarioText } = this
     if (!phone && this.tab === 'run') this.tab = 'outline'
-    const { text, mistakes } = scenarioText
+    const { text, errors } = scenarioText
     return [
       toolbar(this, phone),
       h(
@@ -226,25 +246,25 @@ export class Editor extends Part {
             class: 'source',
             key: 'source',
             hidden: this.tab !== 'text',
-            '.model': { text, mistakes, ...this.#coloured },
+            '.model': { text, errors, ...this.#highlighting },
           }),
           h(
             'p',
             { class: 'small muted editor-keys', id: 'editor-keys', key: 'keys', hidden: this.tab !== 'text' },
             'Tab indents. To leave the text: Escape, then Tab.',
           ),
-          mistakeList(mistakes, one => this.#goTo(one)),
+          errorList(errors, error => this.#goToError(error)),
         ),
-        runPane(this, phone && this.tab !== 'run'),
+        previewPane(this, phone && this.tab !== 'run'),
       ),
     ]
   }
 
-  /** Opens another text. @param {string} text */
+  /** Replaces the editor's contents with `text`. @param {string} text */
   open(text) {
-    this.chosen = null
+    this.selectedStep = null
     this.cursor = Infinity
     this.scenarioText.open(text)
   }
 }
-define('rp-editor', Editor)
+defineComponent('rp-editor', Editor)

@@ -1,53 +1,72 @@
-// Where the text in the editor comes from, and the files that it goes to.
+// The editor's file operations: opening files, templates and library scenarios, and downloading the scenario and its
+// trace table.
 
 import * as api from '../net/api.js'
 import { openMenu } from '../components/menu.js'
 import { download } from '../app/exports.js'
-import { TEMPLATE, draftBefore } from '../app/drafts.js'
+import { TEMPLATE, loadDraftBackup } from '../app/drafts.js'
 import { LARGEST } from '../model/schema-steps.js'
-import { fileName, tooLarge, withSchema } from './scenario-file.js'
+import { fileName, tooLargeMessage, withSchemaComment } from './scenario-file.js'
 
 /** @typedef {import('./editor.js').Editor} Editor */
-/** @typedef {import('../components/menu.js').Item} Item */
+/** @typedef {import('../components/menu.js').MenuItem} Item */
 
-/** What can be opened; with little room, also what can be downloaded. @param {Editor} editor @param {HTMLElement} opener @param {boolean} narrow */
-export async function fileMenu(editor, opener, narrow) {
+/**
+ * Opens the menu of scenarios to open. On a narrow screen, the menu also has the download commands.
+ * @param {Editor} editor
+ * @param {HTMLElement} opener
+ * @param {boolean} narrow
+ */
+export async function openFileMenu(editor, opener, narrow) {
   const cards = await api.scenarios().catch(() => [])
-  const before = draftBefore()
+  const previousDraft = loadDraftBackup()
   /** @type {Item[]} */
   const files = [
-    { label: 'Download', run: () => void downloadScenario(editor) },
-    { label: 'Download the trace table', whyNot: noTable(editor.scenarioText), run: () => void downloadTable(editor) },
+    { label: 'Download scenario', run: () => void downloadScenario(editor) },
+    {
+      label: 'Download trace table',
+      disabledReason: tableUnavailableReason(editor.scenarioText),
+      run: () => void downloadTable(editor),
+    },
   ]
   /** @type {Item[]} */
   const items = [
     ...(narrow ? files : []),
-    { label: 'A file…', apart: narrow, note: 'Or drop it on the editor', run: () => choose(editor) },
     {
-      label: 'A new scenario',
-      note: 'A short one to begin with; this draft is put aside',
+      label: 'Open a file…',
+      separatorBefore: narrow,
+      note: 'You can also drop a file on the editor',
+      run: () => openFilePicker(editor),
+    },
+    {
+      label: 'New scenario',
+      note: 'Starts from a template and saves the current draft as a backup',
       run: () => editor.open(TEMPLATE),
     },
-    { label: 'The draft before this one', whyNot: before ? '' : 'There is none', run: () => editor.open(before) },
+    {
+      label: 'Previous draft',
+      disabledReason: previousDraft ? '' : 'There is no previous draft',
+      run: () => editor.open(previousDraft),
+    },
     ...cards.map((card, i) => ({
-      label: `A copy of “${card.title}”`,
-      apart: i === 0,
-      run: () => void copy(editor, card.name),
+      label: `Copy of “${card.title}”`,
+      separatorBefore: i === 0,
+      run: () => void openLibraryCopy(editor, card.name),
     })),
   ]
   openMenu({ title: narrow ? 'File' : 'Open', anchor: opener.getBoundingClientRect(), opener, items })
 }
 
-/** @param {Editor} editor @param {string} name  of a scenario of the library */
-async function copy(editor, name) {
+/** @param {Editor} editor @param {string} name  the name of a scenario in the library */
+async function openLibraryCopy(editor, name) {
   await api.scenarioSource(name).then(
     text => editor.open(text),
-    error => editor.app.say(error.message, 'warn'),
+    error => editor.app.showToast(error.message, 'warn'),
   )
 }
 
 /** @param {Editor} editor */
-function choose(editor) {
+function openFilePicker(editor) {
   const input = document.createElement('input')
   input.type = 'file'
   input.accept = '.yaml,.yml,text/yaml,text/plain'
@@ -55,8 +74,8 @@ function choose(editor) {
   input.click()
 }
 
-/** Opens what is dropped on the editor. @param {Editor} editor */
-export function takeDroppedFiles(editor) {
+/** Makes the editor open a file that is dropped on it. @param {Editor} editor */
+export function acceptDroppedFiles(editor) {
   editor.addEventListener('dragover', event => event.dataTransfer?.types.includes('Files') && event.preventDefault())
   editor.addEventListener('drop', event => {
     const file = event.dataTransfer?.files[0]
@@ -66,31 +85,39 @@ export function takeDroppedFiles(editor) {
   })
 }
 
-/** Opens a file of this computer. @param {Editor} editor @param {File} file */
+/**
+ * Loads a local file into the editor, or shows a warning if the file is too large.
+ * @param {Editor} editor
+ * @param {File} file
+ */
 async function readFile(editor, file) {
-  if (file.size > LARGEST) editor.app.say(tooLarge(file.name, file.size), 'warn')
+  if (file.size > LARGEST) editor.app.showToast(tooLargeMessage(file.name, file.size), 'warn')
   else editor.open(await file.text())
 }
 
 /** @param {Editor} editor */
 export async function downloadScenario(editor) {
-  if (!(await editor.settled())) return
+  if (!(await editor.flushEdits())) return
   const { text } = editor.scenarioText
-  download(new Blob([withSchema(text, location.origin)]), `${nameOf(editor)}.yaml`)
+  download(new Blob([withSchemaComment(text, location.origin)]), `${baseFileName(editor)}.yaml`)
 }
 
 /** @param {Editor} editor */
 export async function downloadTable(editor) {
-  if (!(await editor.settled())) return
+  if (!(await editor.flushEdits())) return
   const { preview } = editor.scenarioText
-  download(new Blob([preview?.played.table ?? '']), `${nameOf(editor)}.table`)
+  download(new Blob([preview?.played.table ?? '']), `${baseFileName(editor)}.table`)
 }
 
 /** @param {Editor} editor */
-const nameOf = editor => fileName(editor.scenarioText.outline?.title?.value ?? '')
+const baseFileName = editor => fileName(editor.scenarioText.outline?.title?.value ?? '')
 
-/** Why there is no table to compare with, '' if there is: as `raftplay verify -update` sees it. @param {Editor['scenarioText']} scenarioText */
-export function noTable(scenarioText) {
-  if (!scenarioText.fresh) return 'The text has not been played to its end'
-  return scenarioText.failures.length > 0 ? 'The run is not as expected: see what is expected' : ''
+/**
+ * Returns the reason why the trace table cannot be downloaded, or '' if it can. The conditions match `raftplay verify
+ * -update`.
+ * @param {Editor['scenarioText']} scenarioText
+ */
+export function tableUnavailableReason(scenarioText) {
+  if (!scenarioText.previewIsComplete) return 'The scenario has not run to completion'
+  return scenarioText.failures.length > 0 ? 'The run does not meet its expectations. See the Expectations tab' : ''
 }

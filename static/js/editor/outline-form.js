@@ -1,9 +1,10 @@
-// The outline of a scenario that is being written: its words as fields, its sections and their steps. All of it changes the text.
+// The outline view of the editor: form fields for the scenario's title and description, and a card for each section
+// with its steps. Every change is applied to the YAML text.
 
 import { h } from '../components/vdom.js'
-import { labelled } from '../components/labelled.js'
-import { addSectionButton, addStepButton, beginStep, stepForm } from './adding.js'
-import { placeName } from './outline.js'
+import { labeledField } from '../components/labeled-field.js'
+import { addSectionButton, addStepButton, openStepForm, stepFormItem } from './add-controls.js'
+import { stepKey } from './outline.js'
 
 /** @typedef {import('./editor.js').Editor} Editor */
 /** @typedef {import('./outline.js').StepPosition} StepPosition */
@@ -13,21 +14,29 @@ import { placeName } from './outline.js'
 /** @typedef {import('../net/wire.js').OutlineStep} OutlineStep */
 /** @typedef {import('../net/wire.js').Words} Words */
 
-const MARKDOWN = 'Markdown: **strong**, *emphasis*, `code`'
+const MARKDOWN_HINT = 'Markdown: **strong**, *emphasis*, `code`'
 
 /** @param {Editor} editor */
 export function outlineForm(editor) {
-  const { outline, outlined } = editor.scenarioText
+  const { outline, outlineIsCurrent } = editor.scenarioText
   if (!outline) {
-    const whyNone = 'The text has no outline: the list says where it is no YAML. Mend it as text.'
-    return h('p', { class: 'note', key: 'none' }, outlined ? whyNone : 'The text is being read…')
+    const syntaxErrorNote =
+      'The outline is unavailable because the YAML has a syntax error. Fix the errors listed below in the YAML tab.'
+    return h('p', { class: 'note', key: 'none' }, outlineIsCurrent ? syntaxErrorNote : 'Parsing the YAML…')
   }
   return [
     h(
       'div',
       { class: 'outline-words', key: 'words' },
-      field(editor, 'title', 'Title', outline.title, { do: 'title' }),
-      field(editor, 'about', 'About', outline.about, { do: 'about' }, `What the scenario is for. ${MARKDOWN}`),
+      textField(editor, 'title', 'Title', outline.title, { do: 'title' }),
+      textField(
+        editor,
+        'about',
+        'Description',
+        outline.about,
+        { do: 'about' },
+        `What the scenario demonstrates. ${MARKDOWN_HINT}`,
+      ),
     ),
     outline.sections.length === 0 && addSectionButton(editor, -1),
     outline.sections.map((section, number) => [
@@ -38,62 +47,75 @@ export function outlineForm(editor) {
 }
 
 /**
- * A field for one of the scenario's texts; the text keeps no blanks at the ends of lines, the field does while it is typed in.
- * @param {Editor} editor @param {string} name @param {string} label @param {Words|null} words
- * @param {Edit} edit  that what is typed is the text of @param {string} [hint]  for a text of several lines
+ * Renders an input for one of the scenario's text values. The server trims trailing whitespace, so the input keeps
+ * showing the raw value while the user types.
+ * @param {Editor} editor @param {string} name @param {string} label @param {Words|null} source
+ * @param {Edit} edit  the edit to send, without its `text` @param {string} [hint]  placeholder text, which also makes
+ *   the input multiline
  */
-function field(editor, name, label, words, edit, hint) {
-  const { value = '', locked = '' } = words ?? {}
+function textField(editor, name, label, source, edit, hint) {
+  const { value = '', locked = '' } = source ?? {}
   const { edits } = editor.scenarioText
-  const [shown] = label.split(' of section')
-  const raw = editor.typed.name === name ? editor.typed.text : ''
-  const whyNot = locked ? `${locked}: only the text can change it` : editor.whyNoEdit
-  return labelled(
-    shown,
+  const [visibleLabel] = label.split(' of section')
+  const raw = editor.lastInput.name === name ? editor.lastInput.text : ''
+  const disabledReason = locked ? `${locked}. Edit it in the YAML tab` : editor.editBlockedReason
+  return labeledField(
+    visibleLabel,
     h(hint ? 'textarea' : 'input', {
       type: hint ? null : 'text',
       rows: hint ? Math.min(8, value.split('\n').length + 1) : null,
       name,
-      'aria-label': shown === label ? null : label,
+      'aria-label': visibleLabel === label ? null : label,
       placeholder: hint ?? null,
       maxlength: hint ? null : 200,
-      readonly: whyNot !== '',
-      title: whyNot || null,
-      '.value': edits.has(name) || raw.trim() === value || kept(raw) === value ? raw : value,
+      readonly: disabledReason !== '',
+      title: disabledReason || null,
+      '.value': edits.has(name) || raw.trim() === value || trimTrailingWhitespace(raw) === value ? raw : value,
       oninput: (/** @type {any} */ event) => {
-        editor.typeIn(name, { ...edit, text: event.currentTarget.value })
+        editor.onFieldInput(name, { ...edit, text: event.currentTarget.value })
       },
     }),
   )
 }
 
-/** A text without the blanks at the ends of its lines and of itself, as the file keeps it. @param {string} text */
-const kept = text =>
+/**
+ * Trims trailing whitespace from each line and from the whole text, as the server does when it writes the YAML.
+ * @param {string} text
+ */
+const trimTrailingWhitespace = text =>
   text
     .split('\n')
     .map(line => line.trimEnd())
     .join('\n')
     .trimEnd()
 
-/** How many sections with words there are up to one. @param {Outline} outline @param {number} number */
-const titledUpTo = ({ sections }, number) => sections.filter((one, i) => !one.before && i <= number).length
+/**
+ * Returns the displayed number of the section at index `number`. Steps before the first section do not count as a
+ * section.
+ * @param {Outline} outline
+ * @param {number} number
+ */
+const sectionNumber = ({ sections }, number) => sections.filter((section, i) => !section.before && i <= number).length
 
 /** @param {Outline} outline @param {number} number */
 function sectionName(outline, number) {
   const { title, before } = outline.sections[number]
-  return title?.value || (before ? 'Before the first section' : `Section ${titledUpTo(outline, number)}`)
+  return title?.value || (before ? 'Before the first section' : `Section ${sectionNumber(outline, number)}`)
 }
 
 /** @param {Editor} editor @param {Outline} outline @param {OutlineSection} section @param {number} number */
 function sectionCard(editor, outline, section, number) {
-  const titled = titledUpTo(outline, number)
+  const titled = sectionNumber(outline, number)
   const name = sectionName(outline, number)
-  const rows = section.steps.map((one, step) => stepRow(editor, one, { section: number, step }))
-  const form = editor.adding?.section === number && editor.adding.step <= rows.length ? editor.adding : null
-  const { chosen } = editor
+  const rows = section.steps.map((outlineStep, step) => stepRow(editor, outlineStep, { section: number, step }))
+  const form =
+    editor.newStepPosition?.section === number && editor.newStepPosition.step <= rows.length
+      ? editor.newStepPosition
+      : null
+  const { selectedStep } = editor
   const last = section.steps.length - 1
-  const addsAtEnd = form?.step === last + 1 || (chosen?.section === number && chosen.step === last)
-  if (form) rows.splice(form.step, 0, stepForm(editor, form))
+  const addsAtEnd = form?.step === last + 1 || (selectedStep?.section === number && selectedStep.step === last)
+  if (form) rows.splice(form.step, 0, stepFormItem(editor, form))
   return h(
     'section',
     {
@@ -105,25 +127,25 @@ function sectionCard(editor, outline, section, number) {
       ? h(
           'p',
           { class: 'small muted' },
-          'Before the first section. Choose a step, and begin a section there, to give what follows a title and words.',
+          'These steps come before the first section. To add a title and text, select a step and choose “Start a section here”.',
         )
       : [
           h(
             'div',
             { class: 'outline-heading' },
-            field(editor, `title ${number}`, `Section ${titled}`, section.title, {
+            textField(editor, `title ${number}`, `Section ${titled}`, section.title, {
               do: 'sectionTitle',
               section: number,
             }),
-            section.join === '' && join(editor, number),
+            section.join === '' && mergeButton(editor, number),
           ),
-          field(
+          textField(
             editor,
             `prose ${number}`,
-            `Prose of section ${titled}`,
+            `Text of section ${titled}`,
             section.prose,
             { do: 'prose', section: number },
-            `What the reader should watch. ${MARKDOWN}`,
+            `What the reader should watch for. ${MARKDOWN_HINT}`,
           ),
         ],
     h('p', { class: 'small muted', 'aria-hidden': 'true' }, 'Steps'),
@@ -133,7 +155,7 @@ function sectionCard(editor, outline, section, number) {
 }
 
 /** @param {Editor} editor @param {number} number */
-function join(editor, number) {
+function mergeButton(editor, number) {
   const onclick = async () => {
     if (await editor.edit({ do: 'join', section: number })) editor.focusTitle(number - 1)
   }
@@ -141,48 +163,54 @@ function join(editor, number) {
     'button',
     {
       class: 'btn quiet small',
-      title: 'Its steps follow on those of the section before; its title and prose go',
+      title: 'Moves these steps to the end of the previous section and deletes this section’s title and text',
       onclick,
     },
-    'Join with the one before',
+    'Merge with previous section',
   )
 }
 
 /**
- * The row of a step. A long scenario has hundreds: one that is as it was at the last change keeps its description.
- * @param {Editor} editor @param {OutlineStep} one @param {StepPosition} position
+ * Returns the row for a step. A long scenario has hundreds of steps, so unchanged rows come from a cache.
+ * @param {Editor} editor @param {OutlineStep} outlineStep @param {StepPosition} position
  */
-function stepRow(editor, one, position) {
-  const key = placeName(position)
-  const chosen = editor.chosen?.section === position.section && editor.chosen.step === position.step
-  const mark = editor.marks.get(key)
-  const described = `${mark} ${one.text} ${one.remark}`
-  const before = editor.rows.get(key)
-  if (!chosen && before?.described === described) return before.row
-  const row = describedRow(editor, one, position, mark, chosen)
-  if (chosen) editor.rows.delete(key)
-  else editor.rows.set(key, { described, row })
+function stepRow(editor, outlineStep, position) {
+  const key = stepKey(position)
+  const chosen = editor.selectedStep?.section === position.section && editor.selectedStep.step === position.step
+  const mark = editor.stepStatuses.get(key)
+  const signature = `${mark} ${outlineStep.text} ${outlineStep.remark}`
+  const cached = editor.rowCache.get(key)
+  if (!chosen && cached?.signature === signature) return cached.row
+  const row = renderStepRow(editor, outlineStep, position, mark, chosen)
+  if (chosen) editor.rowCache.delete(key)
+  else editor.rowCache.set(key, { signature, row })
   return row
 }
 
-/** @param {Editor} editor @param {OutlineStep} one @param {StepPosition} position @param {import('./marks.js').Mark|undefined} mark @param {boolean} chosen */
-function describedRow(editor, one, position, mark, chosen) {
-  const { text, remark } = one
+/**
+ * @param {Editor} editor
+ * @param {OutlineStep} outlineStep
+ * @param {StepPosition} position
+ * @param {import('./step-status.js').StepStatus|undefined} mark
+ * @param {boolean} chosen
+ */
+function renderStepRow(editor, outlineStep, position, mark, chosen) {
+  const { text, remark } = outlineStep
   return h(
     'li',
-    { key: placeName(position) },
+    { key: stepKey(position) },
     h(
       'button',
       {
         class: `outline-step ${mark ?? ''}`,
         'aria-expanded': String(chosen),
-        onclick: () => editor.choose(chosen ? null : position),
+        onclick: () => editor.selectStep(chosen ? null : position),
       },
       h(
         'span',
         { class: 'expect-mark' },
-        mark ? SIGNS[mark] : '·',
-        mark && h('span', { class: 'unseen' }, SPOKEN[mark]),
+        mark ? STATUS_ICONS[mark] : '·',
+        mark && h('span', { class: 'unseen' }, STATUS_LABELS[mark]),
       ),
       h('span', null, h('code', null, text), remark && h('span', { class: 'small muted' }, ` ${remark}`)),
     ),
@@ -190,41 +218,46 @@ function describedRow(editor, one, position, mark, chosen) {
   )
 }
 
-const SIGNS = { held: '✓', failed: '✗', wrong: '!' }
-const SPOKEN = { held: ' holds:', failed: ' does not hold:', wrong: ' a mistake:' }
+const STATUS_ICONS = { held: '✓', failed: '✗', wrong: '!' }
+const STATUS_LABELS = { held: ' passed:', failed: ' failed:', wrong: ' error:' }
 
-/** What can be done at the step that is chosen. @param {Editor} editor @param {StepPosition} position */
+/** Renders the buttons for the selected step. @param {Editor} editor @param {StepPosition} position */
 function stepActions(editor, { section, step }) {
   const { outline } = editor.scenarioText
   const { before, begin } = /** @type {Outline} */ (outline).sections[section]
-  /** @param {string} label @param {string} whyNot @param {Edit} edit @param {() => void} then  where one goes on, once it is done */
-  const action = (label, whyNot, edit, then) =>
+  /**
+   * @param {string} label
+   * @param {string} disabledReason
+   * @param {Edit} edit
+   * @param {() => void} onApplied  moves the focus after the edit is applied
+   */
+  const action = (label, disabledReason, edit, onApplied) =>
     h(
       'button',
       {
         class: 'btn',
-        'aria-disabled': whyNot ? 'true' : null,
-        title: whyNot || null,
+        'aria-disabled': disabledReason ? 'true' : null,
+        title: disabledReason || null,
         onclick: async () => {
-          if (whyNot) editor.app.say(`${whyNot}.`, 'warn')
-          else if (await editor.edit({ ...edit, section, step })) then()
+          if (disabledReason) editor.app.showToast(`${disabledReason}.`, 'warn')
+          else if (await editor.edit({ ...edit, section, step })) onApplied()
         },
       },
       label,
     )
   /** @param {string} label @param {number} at */
   const addStep = (label, at) =>
-    h('button', { class: 'btn', onclick: () => beginStep(editor, { section, step: at }) }, label)
-  const begins = step === 0 && !before ? 'a section begins here already' : begin
+    h('button', { class: 'btn', onclick: () => openStepForm(editor, { section, step: at }) }, label)
+  const startBlockedReason = step === 0 && !before ? 'a section already starts here' : begin
   return h(
     'div',
     { class: 'row outline-actions', key: 'actions' },
     step === 0 && addStep('Add step before', 0),
     addStep('Add step after', step + 1),
-    action('Begin a section here', capital(begins), { do: 'begin', text: 'New section' }, () =>
+    action('Start a section here', capitalize(startBlockedReason), { do: 'begin', text: 'New section' }, () =>
       editor.focusTitle(section + (step > 0 ? 1 : 0)),
     ),
-    action('Expect what is so now', '', { do: 'expect' }, () => editor.focusStep({ section, step: step + 1 })),
+    action('Assert current state', '', { do: 'expect' }, () => editor.focusStep({ section, step: step + 1 })),
     action('Remove', '', { do: 'remove' }, () => {
       const left = editor.scenarioText.outline?.sections[section]?.steps.length ?? 0
       editor.focusStep({ section, step: Math.max(0, Math.min(step, left - 1)) })
@@ -232,5 +265,5 @@ function stepActions(editor, { section, step }) {
   )
 }
 
-/** @param {string} words */
-const capital = words => words.slice(0, 1).toUpperCase() + words.slice(1)
+/** @param {string} text */
+const capitalize = text => text.slice(0, 1).toUpperCase() + text.slice(1)

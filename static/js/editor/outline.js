@@ -1,30 +1,41 @@
-// Where things stand in the outline of a scenario's text, which the server reads.
+// Maps between lines of a scenario's YAML text and the outline that the server parses from it.
 
 /** @typedef {import('../net/wire.js').Outline} Outline */
-/** @typedef {{section: number, step: number}} StepPosition  from 0 */
+/** @typedef {{section: number, step: number}} StepPosition  Both indexes are 0-based. */
 
-/** The step that stands at a line. @param {Outline|null} outline @param {number} line  from 1 @returns {StepPosition|null} */
+/**
+ * Returns the position of the step that covers a line, or null if there is none.
+ * @param {Outline|null} outline
+ * @param {number} line  a 1-based line number
+ * @returns {StepPosition|null}
+ */
 export function stepAtLine(outline, line) {
   for (const [section, { steps }] of outline?.sections.entries() ?? []) {
-    const step = steps.findIndex(one => line >= one.from && line <= one.to)
+    const step = steps.findIndex(candidate => line >= candidate.from && line <= candidate.to)
     if (step >= 0) return { section, step }
   }
   return null
 }
 
-/** A name of a step's place. @param {StepPosition} position */
-export const placeName = ({ section, step }) => `${section}.${step}`
+/** Returns a string that identifies a step position, for use as a map key. @param {StepPosition} position */
+export const stepKey = ({ section, step }) => `${section}.${step}`
 
-/** @typedef {{keys: [number, number][], comment: number}} LineColours  columns from 1; comment: to the line's end, 0 if it has none */
+/**
+ * @typedef {{keys: [number, number][], comment: number}} LineHighlights  The 1-based column ranges of a line's keys, and the column where its comment starts (0 if it has none).
+ */
 
-/** Where keys and comments are, by lines from 1. @param {Outline|null} outline @returns {Map<number, LineColours>} */
-export function coloursOf(outline) {
-  /** @type {Map<number, LineColours>} */
+/**
+ * Returns the positions of keys and comments, keyed by 1-based line number.
+ * @param {Outline|null} outline
+ * @returns {Map<number, LineHighlights>}
+ */
+export function highlightsByLine(outline) {
+  /** @type {Map<number, LineHighlights>} */
   const lines = new Map()
   const at = (/** @type {number} */ line) => {
-    const known = lines.get(line) ?? { keys: [], comment: 0 }
-    lines.set(line, known)
-    return known
+    const highlights = lines.get(line) ?? { keys: [], comment: 0 }
+    lines.set(line, highlights)
+    return highlights
   }
   for (const [line, from, to] of outline?.keys ?? []) at(line).keys.push([from, to])
   for (const [line, from] of outline?.comments ?? []) at(line).comment = from
@@ -32,18 +43,20 @@ export function coloursOf(outline) {
 }
 
 /**
- * Finds the lines of a text in the one that was read: those before what was changed since, and those after it.
- * @param {string[]} lines @param {string[]} read
- * @returns {(line: number) => number}  from 1; 0 for a line that is new
+ * Returns a function that maps a line number in the current text to the same line in the last parsed text. It
+ * matches the unchanged lines at the start and end of the text.
+ * @param {string[]} lines @param {string[]} parsedLines
+ * @returns {(line: number) => number}  a mapping of 1-based line numbers that returns 0 for a new or changed line
  */
-export function linesSince(lines, read) {
-  const least = Math.min(lines.length, read.length)
+export function mapToParsedLines(lines, parsedLines) {
+  const minLength = Math.min(lines.length, parsedLines.length)
   let before = 0
-  while (before < least && lines[before] === read[before]) before++
+  while (before < minLength && lines[before] === parsedLines[before]) before++
   let after = 0
-  while (after < least - before && lines[lines.length - 1 - after] === read[read.length - 1 - after]) after++
+  while (after < minLength - before && lines[lines.length - 1 - after] === parsedLines[parsedLines.length - 1 - after])
+    after++
   return line => {
     if (line <= before) return line
-    return line > lines.length - after ? line - lines.length + read.length : 0
+    return line > lines.length - after ? line - lines.length + parsedLines.length : 0
   }
 }

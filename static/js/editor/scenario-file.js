@@ -1,13 +1,17 @@
-// A scenario as a file of somebody's computer: its size, its name, and its first line.
+// Helpers for scenario files: the size limit message, the file name and the schema comment.
 
 import { LARGEST, SCHEMA_COMMENT } from '../model/schema-steps.js'
 
-/** @param {string} what @param {number} size */
-export function tooLarge(what, size) {
-  return `${what} has ${size.toLocaleString('en')} bytes: a scenario may have ${LARGEST.toLocaleString('en')}.`
+/**
+ * Returns the error message for a scenario of `size` bytes that exceeds the limit.
+ * @param {string} subject
+ * @param {number} size
+ */
+export function tooLargeMessage(subject, size) {
+  return `${subject} is too large (${size.toLocaleString('en')} bytes). The limit for a scenario is ${LARGEST.toLocaleString('en')} bytes.`
 }
 
-/** The name of a scenario's files, from its title. @param {string} title */
+/** Returns a file name, without an extension, derived from a scenario's title. @param {string} title */
 export function fileName(title) {
   const words =
     title
@@ -18,7 +22,11 @@ export function fileName(title) {
   return words.join('-').slice(0, 60) || 'scenario'
 }
 
-/** A text with the line that tells editors where the schema of scenarios is, unless it has one. @param {string} text @param {string} origin  of a server that has it */
-export function withSchema(text, origin) {
+/**
+ * Prepends the comment that points YAML editors to the scenario JSON Schema, unless the text already has it.
+ * @param {string} text
+ * @param {string} origin  the origin of the server that hosts the schema
+ */
+export function withSchemaComment(text, origin) {
   return text.includes(SCHEMA_COMMENT) ? text : `${SCHEMA_COMMENT}${origin}/schema/scenario.json\n${text}`
 }

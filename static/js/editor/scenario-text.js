@@ -1,228 +1,245 @@
-// A scenario as it is written: its text and its outline, and what playing it gives. The server is asked after each pause in typing.
+// The editor's model: the scenario's YAML text, its outline, its undo history and its preview run. The server parses
+// and runs the text after each pause in typing.
 
 import { Journal } from '../model/journal.js'
-import { keepDraft, putAside } from '../app/drafts.js'
-import { EditQueue, mayPass } from './edit-queue.js'
+import { saveDraft, backUpDraft } from '../app/drafts.js'
+import { EditQueue, isTransientError } from './edit-queue.js'
 import { LARGEST } from '../model/schema-steps.js'
-import { tooLarge } from './scenario-file.js'
+import { tooLargeMessage } from './scenario-file.js'
 
 /** @typedef {import('../net/wire.js').Played} Played */
 /** @typedef {import('../net/wire.js').Mistake} Mistake */
 /** @typedef {import('../net/wire.js').Outline} Outline */
 /** @typedef {import('../net/wire.js').Edited} Edited */
-/** @typedef {{played: Played, journal: Journal, text: string}} Preview  text: of which it is the run */
+/** @typedef {{played: Played, journal: Journal, text: string}} Preview  `text` is the YAML that produced this run. */
 /**
  * @typedef {object} Dependencies
  * @property {(source: string) => Promise<Played>} play
  * @property {(source: string, edit?: import('../net/wire.js').Edit) => Promise<Edited>} edit
- * @property {(why: string) => void} say  tells of a change that could not be made
- * @property {(then: () => void, ms: number) => number} [later]
- * @property {(timer: number) => void} [forget]
+ * @property {(reason: string) => void} warn  shows a warning about an edit that failed
+ * @property {(callback: () => void, ms: number) => number} [setTimer]
+ * @property {(timer: number) => void} [clearTimer]
  */
 
-/** A pause in typing, in milliseconds. */
-const PAUSE = 300
-/** After this time the text is sent again, if the server could not be asked. */
-const AGAIN = 4000
+/** The debounce delay for typing in the YAML text, in milliseconds. */
+const DEBOUNCE_MS = 300
+/** The delay before checking the text again when the server is unreachable, in milliseconds. */
+const RETRY_DELAY_MS = 4000
 export class ScenarioText {
   text = ''
-  /** The last outline that the server made; null if the text was no YAML. @type {Outline|null} */
+  /** The last outline received from the server, or null if the text was not valid YAML. @type {Outline|null} */
   outline = null
-  /** The text that it is the outline of. */
-  read = ''
-  /** The last run that there was something to show of. @type {Preview|null} */
+  /** The text from which `outline` was parsed. */
+  parsedText = ''
+  /** The most recent run that produced any events. @type {Preview|null} */
   preview = null
   /** @type {Mistake[]} */
-  mistakes = []
-  /** Why the text could not be checked, '' if it was. */
-  trouble = ''
+  errors = []
+  /** The reason reason the text could not be checked, or '' if it was checked. */
+  checkError = ''
   checking = false
   /** @type {Required<Dependencies>} */
   #dependencies
   #timer = 0
-  /** The texts that a change by the outline replaced, and what changed them. @type {{text: string, outline: Outline|null, by: string}[]} */
-  #replaced = []
+  /**
+   * The undo stack for outline edits. Each item holds the previous text and outline, and the name of the edited
+   * field.
+   * @type {{text: string, outline: Outline|null, fieldName: string}[]}
+   */
+  #undoStack = []
 
-  /** @param {Dependencies} outside @param {() => void} changed  called after every change */
-  constructor(outside, changed) {
+  /** @param {Dependencies} dependencies @param {() => void} changed  called after every change */
+  constructor(dependencies, changed) {
     this.#dependencies = {
-      later: (then, ms) => window.setTimeout(then, ms),
-      forget: timer => clearTimeout(timer),
-      ...outside,
+      setTimer: (callback, ms) => window.setTimeout(callback, ms),
+      clearTimer: timer => clearTimeout(timer),
+      ...dependencies,
     }
-    this.changed = changed
+    this.onChange = changed
     this.edits = new EditQueue(this.#dependencies, this)
   }
 
-  /** Whether the outline is that of the text as it is. */
-  get outlined() {
-    return this.read === this.text
+  /** Whether the outline matches the current text. */
+  get outlineIsCurrent() {
+    return this.parsedText === this.text
   }
 
-  /** Whether what is shown belongs to the text as it is. */
-  get fresh() {
-    return this.preview?.text === this.text && this.mistakes.length === 0 && !this.trouble
+  /** Whether the preview is a complete, error-free run of the current text. */
+  get previewIsComplete() {
+    return this.preview?.text === this.text && this.errors.length === 0 && !this.checkError
   }
 
-  /** Whether what is shown is the run of an earlier text, as this one cannot be played. */
-  get stale() {
+  /** Whether the preview shows an earlier version of the text, because the current text cannot run. */
+  get previewIsStale() {
     return !this.checking && this.preview !== null && this.preview.text !== this.text
   }
 
-  /** Whether what is shown is the run of this text, as far as it can be played. */
-  get cut() {
-    return !this.checking && this.preview?.text === this.text && this.mistakes.length > 0
+  /** Whether the preview shows the current text but stops early at an error. */
+  get previewIsPartial() {
+    return !this.checking && this.preview?.text === this.text && this.errors.length > 0
   }
 
-  /** What was expected and did not come. */
+  /** The failure messages of the previewed run. */
   get failures() {
     return this.preview?.played.failures ?? []
   }
 
-  /** Whether the last check found something that has to be changed. */
-  get wrong() {
-    return !this.checking && (this.mistakes.length > 0 || this.trouble !== '' || this.failures.length > 0)
+  /** Whether the last check found errors or failed expectations, or could not be completed. */
+  get hasProblems() {
+    return !this.checking && (this.errors.length > 0 || this.checkError !== '' || this.failures.length > 0)
   }
 
-  /** The text was changed by typing. @param {string} text @param {number} [pause] */
-  type(text, pause = PAUSE) {
-    if (this.edits.drop())
-      this.#dependencies.say('The last change in the outline was not made: the text has changed meanwhile.')
-    this.#replaced = []
-    this.#change(text, pause)
+  /**
+   * Sets the text after the user types in it. This discards pending outline edits and clears the undo stack.
+   * @param {string} text
+   * @param {number} [delayMs]
+   */
+  setText(text, delayMs = DEBOUNCE_MS) {
+    if (this.edits.discardAll())
+      this.#dependencies.warn('Your last outline change was discarded because the YAML changed in the meantime.')
+    this.#undoStack = []
+    this.#updateText(text, delayMs)
   }
 
-  /** The text is another one. @param {string} text */
+  /** Replaces the text with a different scenario, after backing up the current draft. @param {string} text */
   open(text) {
-    putAside(this.text, text)
+    backUpDraft(this.text, text)
     this.preview = null
     this.outline = null
-    this.type(text.replaceAll('\r\n', '\n'), 0)
+    this.setText(text.replaceAll('\r\n', '\n'), 0)
   }
 
-  /** The outline has changed the text. @param {Edited} edited @param {string} by  changes of one field are undone together */
-  made({ source, outline }, by) {
-    if (source !== this.text && (!by || this.#replaced.at(-1)?.by !== by))
-      this.#replaced.push({ text: this.text, outline: this.outline, by })
-    this.#outlineIs(outline, source)
-    this.#change(source)
+  /**
+   * Applies the result of an outline edit and records it for undo.
+   * @param {Edited} edited
+   * @param {string} fieldName  the name of the edited field; consecutive edits to one field are undone together
+   */
+  onEditApplied({ source, outline }, fieldName) {
+    if (source !== this.text && (!fieldName || this.#undoStack.at(-1)?.fieldName !== fieldName))
+      this.#undoStack.push({ text: this.text, outline: this.outline, fieldName })
+    this.#setOutline(outline, source)
+    this.#updateText(source)
   }
 
-  /** @param {string} why */
-  rejected(why) {
-    this.#dependencies.say(why)
-    this.changed()
+  /** @param {string} reason */
+  onEditRejected(reason) {
+    this.#dependencies.warn(reason)
+    this.onChange()
   }
 
-  /** @param {string} why */
-  unreachable(why) {
-    this.trouble = why
-    this.changed()
+  /** @param {string} reason */
+  onUnreachable(reason) {
+    this.checkError = reason
+    this.onChange()
   }
 
-  /** Whether a change by the outline can be undone. */
-  get undoable() {
-    return this.#replaced.length > 0
+  /** Whether there is an outline edit to undo. */
+  get canUndo() {
+    return this.#undoStack.length > 0
   }
 
   undo() {
-    this.edits.drop()
-    const last = this.#replaced.pop()
+    this.edits.discardAll()
+    const last = this.#undoStack.pop()
     if (!last) return
-    this.#outlineIs(last.outline, last.text)
-    this.#change(last.text)
+    this.#setOutline(last.outline, last.text)
+    this.#updateText(last.text)
   }
 
   /** @param {Outline|null} outline @param {string} text */
-  #outlineIs(outline, text) {
+  #setOutline(outline, text) {
     this.outline = outline
-    this.read = text
+    this.parsedText = text
   }
 
-  /** @param {string} text @param {number} [pause] */
-  #change(text, pause = PAUSE) {
+  /** @param {string} text @param {number} [delayMs] */
+  #updateText(text, delayMs = DEBOUNCE_MS) {
     this.text = text
-    keepDraft(text)
+    saveDraft(text)
     this.checking = true
-    this.#checkIn(pause)
-    this.changed()
+    this.#scheduleCheck(delayMs)
+    this.onChange()
   }
 
   /** @param {number} ms */
-  #checkIn(ms) {
-    this.rest()
-    this.#timer = this.#dependencies.later(() => void this.check(), ms)
+  #scheduleCheck(ms) {
+    this.cancelCheck()
+    this.#timer = this.#dependencies.setTimer(() => void this.check(), ms)
   }
 
-  /** Checks no more, until the text changes. */
-  rest() {
-    this.#dependencies.forget(this.#timer)
+  /** Cancels the scheduled check. The next change schedules a new one. */
+  cancelCheck() {
+    this.#dependencies.clearTimer(this.#timer)
   }
 
-  /** Reads and plays the text; only a result about the text as it still is counts. */
+  /** Has the server parse and run the text. The result is ignored if the text changed in the meantime. */
   async check() {
     const { text } = this
     const size = new TextEncoder().encode(text).length
-    /** @type {{played?: Played, trouble?: string, again?: boolean}} */
+    /** @type {{played?: Played, checkError?: string, again?: boolean}} */
     let result
-    if (size > LARGEST) result = { trouble: tooLarge('The text', size) }
+    if (size > LARGEST) result = { checkError: tooLargeMessage('The scenario', size) }
     else {
       try {
-        const [played] = await Promise.all([this.#dependencies.play(text), this.#readOutline(text)])
+        const [played] = await Promise.all([this.#dependencies.play(text), this.#fetchOutline(text)])
         result = { played }
       } catch (error) {
-        result = { trouble: /** @type {Error} */ (error).message, again: mayPass(error) }
+        result = { checkError: /** @type {Error} */ (error).message, again: isTransientError(error) }
       }
     }
     if (text !== this.text) return
     this.checking = false
-    this.trouble = result.trouble ?? ''
-    if (result.again) this.#checkIn(AGAIN)
-    this.mistakes = result.played?.mistakes ?? []
-    if (result.played?.events?.length) this.#show(result.played)
-    this.changed()
+    this.checkError = result.checkError ?? ''
+    if (result.again) this.#scheduleCheck(RETRY_DELAY_MS)
+    this.errors = result.played?.mistakes ?? []
+    if (result.played?.events?.length) this.#setPreview(result.played)
+    this.onChange()
   }
 
   /** @param {string} text */
-  async #readOutline(text) {
-    if (this.read === text && this.outline) return
+  async #fetchOutline(text) {
+    if (this.parsedText === text && this.outline) return
     const { outline } = await this.#dependencies.edit(text)
     if (text !== this.text) return
-    this.#outlineIs(outline, text)
-    this.changed()
+    this.#setOutline(outline, text)
+    this.onChange()
   }
 
   /** @param {Played} played */
-  #show(played) {
+  #setPreview(played) {
     const journal = new Journal(played.config.nodes ?? 3)
     journal.append(played.events)
     this.preview = { played, journal, text: this.text }
   }
 
-  /** The event at which a step has been played; 0 if it has not. @param {import('./outline.js').StepPosition} position */
+  /**
+   * Returns the number of the preview event at which a step completed, or 0 if the step did not run.
+   * @param {import('./outline.js').StepPosition} position
+   */
   eventAt({ section, step }) {
     const steps = this.preview?.text === this.text ? (this.preview.played.steps ?? []) : []
-    return steps.find(one => one.section === section + 1 && one.step === step + 1)?.seq ?? 0
+    return steps.find(candidate => candidate.section === section + 1 && candidate.step === step + 1)?.seq ?? 0
   }
 }
 
 /** @param {number} count */
-const held = count => (count === 1 ? 'the one expectation holds' : `all ${count} expectations hold`)
+const describePassed = count => (count === 1 ? '1 expectation passed' : `all ${count} expectations passed`)
 
 /**
- * How it stood when it was last checked, in words. A mistake that was found while playing does not hide what went wrong before it.
+ * Summarizes the last check for the toolbar. If an error stopped the run, the summary also includes the expectations
+ * that failed before it.
  * @param {ScenarioText} scenarioText
  */
-export function statusText({ trouble, mistakes, preview, failures, cut }) {
-  if (trouble) return trouble
-  const wrong = mistakes.length === 1 ? '1 mistake' : `${mistakes.length} mistakes`
-  if (mistakes.length > 0 && !cut) return wrong
+export function statusText({ checkError, errors, preview, failures, previewIsPartial }) {
+  if (checkError) return checkError
+  const errorSummary = errors.length === 1 ? '1 error' : `${errors.length} errors`
+  if (errors.length > 0 && !previewIsPartial) return errorSummary
   if (!preview) return 'Checking…'
   const { results, events } = preview.played
-  const failed = results.filter(one => !one.held).length
-  const words = cut ? [wrong] : failed > 0 ? [] : [`${events.length} events`]
-  if (failed > 0) words.push(`${failed} of ${results.length} expectations ${failed === 1 ? 'does' : 'do'} not hold`)
-  else if (!cut && results.length > 0) words.push(held(results.length))
-  if (failures.length > failed) words.push('an invariant is broken that no step expects')
-  return words.join('; ')
+  const failed = results.filter(result => !result.held).length
+  const parts = previewIsPartial ? [errorSummary] : failed > 0 ? [] : [`${events.length} events`]
+  if (failed > 0) parts.push(`${failed} of ${results.length} expectations failed`)
+  else if (!previewIsPartial && results.length > 0) parts.push(describePassed(results.length))
+  if (failures.length > failed) parts.push('unexpected invariant violation')
+  return parts.join('; ')
 }

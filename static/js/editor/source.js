@@ -1,141 +1,160 @@
 /**
- * <rp-source>: the text of a scenario, in a plain text area that grows with it. Behind it stand line numbers, calm colours and the marks
- * of mistakes, of the lines in sight only; a line that was changed gets its colours once the server has read it. It announces rp-typed {text} and rp-caret {line}, from 1.
+ * <rp-source> is the YAML editor, a plain textarea that grows with its text. A layer behind it draws line numbers,
+ * syntax highlighting and error markers for the visible lines. A changed line is highlighted once the server has
+ * parsed it.
+ *
+ * It dispatches rp-typed with {text} and rp-caret with the 1-based {line}.
  */
 import { h, patch } from '../components/vdom.js'
-import { linesSince } from './outline.js'
+import { mapToParsedLines } from './outline.js'
 
 /** @typedef {import('../net/wire.js').Mistake} Mistake */
-/** @typedef {import('./outline.js').LineColours} LineColours */
+/** @typedef {import('./outline.js').LineHighlights} LineColours */
 
-/** Lines drawn beyond those in sight. */
-const BEYOND = 30
+/** The number of extra lines drawn above and below the visible lines. */
+const OVERSCAN_LINES = 30
 
-export class Source extends HTMLElement {
-  #area = /** @type {HTMLTextAreaElement} */ (document.createElement('textarea'))
-  #behind = document.createElement('div')
+export class SourceEditor extends HTMLElement {
+  #textarea = /** @type {HTMLTextAreaElement} */ (document.createElement('textarea'))
+  #highlightLayer = document.createElement('div')
   /** @type {string[]} */
   #lines = ['']
   /** @type {Mistake[]} */
-  #mistakes = []
-  /** Tab leaves, as Escape was pressed before it. */
-  #leaves = false
-  #line = 1
-  /** Where the server has found keys and comments, by lines, and the lines that it read. @type {Map<number, LineColours>} */
-  #colours = new Map()
+  #errors = []
+  /** Whether Escape was just pressed, so that Tab moves the focus instead of indenting. */
+  #tabMovesFocus = false
+  #caretLine = 1
+  /**
+   * The positions of keys and comments in the last parsed text, keyed by line number.
+   * @type {Map<number, LineColours>}
+   */
+  #highlights = new Map()
   /** @type {string[]} */
-  #read = []
+  #parsedLines = []
   /** @type {(line: number) => number} */
-  #lineRead = line => line
-  #resized = new ResizeObserver(() => this.#draw())
+  #toParsedLine = line => line
+  #resizeObserver = new ResizeObserver(() => this.#draw())
 
   connectedCallback() {
-    const area = this.#area
+    const area = this.#textarea
     area.className = 'source-text'
     area.wrap = 'off'
     area.spellcheck = false
     area.autocapitalize = 'off'
     area.setAttribute('autocorrect', 'off')
-    area.setAttribute('aria-label', 'Text of the scenario')
+    area.setAttribute('aria-label', 'Scenario YAML')
     area.setAttribute('aria-describedby', 'editor-keys editor-mistakes')
-    this.#behind.className = 'source-behind'
-    this.#behind.ariaHidden = 'true'
-    this.append(this.#behind, area)
-    area.addEventListener('input', () => this.#typed())
-    area.addEventListener('keydown', event => this.#key(event))
-    area.addEventListener('blur', () => (this.#leaves = false))
-    document.addEventListener('selectionchange', this.#moved)
+    this.#highlightLayer.className = 'source-behind'
+    this.#highlightLayer.ariaHidden = 'true'
+    this.append(this.#highlightLayer, area)
+    area.addEventListener('input', () => this.#onInput())
+    area.addEventListener('keydown', event => this.#onKeyDown(event))
+    area.addEventListener('blur', () => (this.#tabMovesFocus = false))
+    document.addEventListener('selectionchange', this.#onSelectionChange)
     this.addEventListener('scroll', () => this.#draw(), { passive: true })
-    this.#resized.observe(this)
+    this.#resizeObserver.observe(this)
   }
 
   disconnectedCallback() {
-    this.#resized.disconnect()
-    document.removeEventListener('selectionchange', this.#moved)
+    this.#resizeObserver.disconnect()
+    document.removeEventListener('selectionchange', this.#onSelectionChange)
   }
 
-  /** @param {{text: string, mistakes: Mistake[], lines: string[], colours: Map<number, LineColours>}} model  lines: that the colours are of */
-  set model({ text, mistakes, lines, colours }) {
-    if (text !== this.#area.value) this.#area.value = text
-    this.#read = lines
-    this.#colours = colours
-    this.#linesAre(text)
-    this.#mistakes = mistakes
-    this.#area.ariaInvalid = String(mistakes.length > 0)
+  /**
+   * @param {{text: string, errors: Mistake[], lines: string[], highlights: Map<number, LineColours>}} model  `lines` is the parsed text that the highlights refer to
+   */
+  set model({ text, errors, lines, highlights }) {
+    if (text !== this.#textarea.value) this.#textarea.value = text
+    this.#parsedLines = lines
+    this.#highlights = highlights
+    this.#setLines(text)
+    this.#errors = errors
+    this.#textarea.ariaInvalid = String(errors.length > 0)
     this.#draw()
   }
 
-  /** Puts the cursor at a place. @param {number} line  from 1 @param {number} column  from 1, in characters */
+  /**
+   * Focuses the editor and moves the caret to a position.
+   * @param {number} line  a 1-based line number
+   * @param {number} column  a 1-based column, in characters
+   */
   goTo(line, column) {
     const at = Math.min(line, this.#lines.length) - 1
-    const before = this.#lines.slice(0, at).reduce((sum, one) => sum + one.length + 1, 0)
-    const place = before + offset(this.#lines[at], column)
-    this.#area.focus({ preventScroll: true })
-    this.#area.setSelectionRange(place, place)
+    const before = this.#lines.slice(0, at).reduce((sum, item) => sum + item.length + 1, 0)
+    const place = before + columnToOffset(this.#lines[at], column)
+    this.#textarea.focus({ preventScroll: true })
+    this.#textarea.setSelectionRange(place, place)
     this.reveal(at + 1)
   }
 
-  /** Brings a line into sight. @param {number} line  from 1 */
+  /** Scrolls a line into view. @param {number} line  a 1-based line number */
   reveal(line) {
-    this.scrollTo({ top: (line - 1) * this.#height - this.clientHeight / 3, left: 0 })
+    this.scrollTo({ top: (line - 1) * this.#lineHeight - this.clientHeight / 3, left: 0 })
   }
 
-  get #height() {
-    return parseFloat(getComputedStyle(this.#area).lineHeight) || 20
+  get #lineHeight() {
+    return parseFloat(getComputedStyle(this.#textarea).lineHeight) || 20
   }
 
   /** @param {string} text */
-  #linesAre(text) {
+  #setLines(text) {
     this.#lines = text.split('\n')
-    this.#lineRead = linesSince(this.#lines, this.#read)
+    this.#toParsedLine = mapToParsedLines(this.#lines, this.#parsedLines)
   }
 
-  #typed() {
-    this.#linesAre(this.#area.value)
+  #onInput() {
+    this.#setLines(this.#textarea.value)
     this.#draw()
-    this.dispatchEvent(new CustomEvent('rp-typed', { bubbles: true, detail: { text: this.#area.value } }))
+    this.dispatchEvent(new CustomEvent('rp-typed', { bubbles: true, detail: { text: this.#textarea.value } }))
   }
 
-  #moved = () => {
-    if (document.activeElement !== this.#area) return
-    const line = this.#area.value.slice(0, this.#area.selectionStart).split('\n').length
-    if (line === this.#line) return
-    this.#line = line
+  #onSelectionChange = () => {
+    if (document.activeElement !== this.#textarea) return
+    const line = this.#textarea.value.slice(0, this.#textarea.selectionStart).split('\n').length
+    if (line === this.#caretLine) return
+    this.#caretLine = line
     this.#draw()
     this.dispatchEvent(new CustomEvent('rp-caret', { bubbles: true, detail: { line } }))
   }
 
-  /** Tab indents, Shift Tab does the contrary, Enter keeps the indentation; after Escape, Tab leaves. @param {KeyboardEvent} event */
-  #key(event) {
+  /**
+   * Handles editing keys. Tab indents, Shift+Tab outdents and Enter keeps the indentation. After Escape, Tab moves
+   * the focus out of the editor.
+   * @param {KeyboardEvent} event
+   */
+  #onKeyDown(event) {
     if (event.isComposing || event.ctrlKey || event.metaKey || event.altKey) return
-    if (event.key === 'Escape') this.#leaves = true
-    else if (event.key === 'Tab' && !this.#leaves) {
+    if (event.key === 'Escape') this.#tabMovesFocus = true
+    else if (event.key === 'Tab' && !this.#tabMovesFocus) {
       event.preventDefault()
       this.#indent(event.shiftKey)
     } else if (event.key === 'Enter' && !event.shiftKey) {
-      const { value, selectionStart: at } = this.#area
+      const { value, selectionStart: at } = this.#textarea
       const line = value.slice(value.lastIndexOf('\n', at - 1) + 1, at)
       event.preventDefault()
-      insert(`\n${/^ */.exec(line)?.[0] ?? ''}`)
+      insertAtCaret(`\n${/^ */.exec(line)?.[0] ?? ''}`)
     }
-    if (!['Escape', 'Tab', 'Shift'].includes(event.key)) this.#leaves = false
+    if (!['Escape', 'Tab', 'Shift'].includes(event.key)) this.#tabMovesFocus = false
   }
 
-  /** Indents the selected lines, or writes two spaces. @param {boolean} back */
-  #indent(back) {
-    const area = this.#area
+  /**
+   * Indents or outdents the selected lines. Without a selection, indenting inserts two spaces.
+   * @param {boolean} outdent
+   */
+  #indent(outdent) {
+    const area = this.#textarea
     const { value, selectionStart, selectionEnd } = area
-    if (!back && selectionStart === selectionEnd) {
-      insert('  ')
+    if (!outdent && selectionStart === selectionEnd) {
+      insertAtCaret('  ')
       return
     }
     const from = value.lastIndexOf('\n', selectionStart - 1) + 1
     const to = value.indexOf('\n', Math.max(selectionStart, selectionEnd - 1))
     const lines = value.slice(from, to < 0 ? value.length : to)
-    const changed = back ? lines.replace(/^ {1,2}/gm, '') : lines.replace(/^(?=.)/gm, '  ')
+    const changed = outdent ? lines.replace(/^ {1,2}/gm, '') : lines.replace(/^(?=.)/gm, '  ')
     if (changed === lines) return
     area.setSelectionRange(from, from + lines.length)
-    insert(changed)
+    insertAtCaret(changed)
     const at = Math.max(from, selectionStart + changed.length - lines.length)
     if (selectionStart === selectionEnd) area.setSelectionRange(at, at)
     else area.setSelectionRange(from, from + changed.length)
@@ -143,63 +162,74 @@ export class Source extends HTMLElement {
 
   #draw() {
     if (!this.isConnected) return
-    const height = this.#height
+    const height = this.#lineHeight
     const longest = this.#lines.reduce(
-      (most, line) => Math.max(most, line.length + (line.match(/[^ -~]/g)?.length ?? 0)),
+      (longestSoFar, line) => Math.max(longestSoFar, line.length + (line.match(/[^ -~]/g)?.length ?? 0)),
       0,
     )
-    this.#area.style.height = `${this.#lines.length * height + 40}px`
-    this.#area.style.width = `calc(${longest + 4}ch + 4em)`
-    const first = Math.max(0, Math.floor(this.scrollTop / height) - BEYOND)
-    const last = Math.min(this.#lines.length, Math.ceil((this.scrollTop + this.clientHeight) / height) + BEYOND)
-    this.#behind.style.top = `${first * height}px`
-    const rows = this.#lines.slice(first, last).map((line, i) => this.#row(line, first + i))
-    patch(this.#behind, rows)
+    this.#textarea.style.height = `${this.#lines.length * height + 40}px`
+    this.#textarea.style.width = `calc(${longest + 4}ch + 4em)`
+    const first = Math.max(0, Math.floor(this.scrollTop / height) - OVERSCAN_LINES)
+    const last = Math.min(this.#lines.length, Math.ceil((this.scrollTop + this.clientHeight) / height) + OVERSCAN_LINES)
+    this.#highlightLayer.style.top = `${first * height}px`
+    const rows = this.#lines.slice(first, last).map((line, i) => this.#renderLine(line, first + i))
+    patch(this.#highlightLayer, rows)
   }
 
-  /** @param {string} text @param {number} at  from 0 */
-  #row(text, at) {
+  /** @param {string} text @param {number} at  the 0-based line index */
+  #renderLine(text, at) {
     const line = at + 1
-    const wrong = this.#mistakes.filter(one => one.line === line).map(one => offset(text, one.column))
+    const errorOffsets = this.#errors.filter(item => item.line === line).map(item => columnToOffset(text, item.column))
     return h(
       'div',
-      { class: `source-line${wrong.length > 0 ? ' wrong' : ''}${line === this.#line ? ' here' : ''}` },
+      { class: `source-line${errorOffsets.length > 0 ? ' wrong' : ''}${line === this.#caretLine ? ' here' : ''}` },
       h('span', { class: 'source-number' }, line),
-      h('span', { class: 'source-words' }, words(text, wrong, this.#colours.get(this.#lineRead(line)))),
+      h(
+        'span',
+        { class: 'source-words' },
+        highlightLine(text, errorOffsets, this.#highlights.get(this.#toParsedLine(line))),
+      ),
     )
   }
 }
-/** Writes where the cursor is, so that it can be undone. @param {string} text */
-function insert(text) {
+/** Inserts text at the caret in a way that preserves the browser's undo history. @param {string} text */
+function insertAtCaret(text) {
   document.execCommand('insertText', false, text)
 }
 
-/** Where a character of a line is. @param {string} line @param {number} column  from 1, in characters */
-const offset = (line, column) => [...line].slice(0, column - 1).join('').length
+/**
+ * Converts a column to an offset in UTF-16 code units.
+ * @param {string} line
+ * @param {number} column  a 1-based column, in characters
+ */
+const columnToOffset = (line, column) => [...line].slice(0, column - 1).join('').length
 
 /**
- * A line in pieces: its keys, its comment, and what is wrong in it.
- * @param {string} line @param {number[]} wrong  where mistakes begin @param {LineColours} [colours]
+ * Splits a line into spans that highlight its keys, its comment and its errors.
+ * @param {string} line @param {number[]} errorOffsets  the offsets at which errors start @param {LineColours} [highlights]
  */
-function words(line, wrong, colours = { keys: [], comment: 0 }) {
-  const keys = colours.keys.map(([from, to]) => ({ at: offset(line, from), end: offset(line, to + 1) }))
-  const comment = colours.comment ? offset(line, colours.comment) : line.length
-  const marks = wrong.map(at => ({
+function highlightLine(line, errorOffsets, highlights = { keys: [], comment: 0 }) {
+  const keys = highlights.keys.map(([from, to]) => ({
+    at: columnToOffset(line, from),
+    end: columnToOffset(line, to + 1),
+  }))
+  const comment = highlights.comment ? columnToOffset(line, highlights.comment) : line.length
+  const marks = errorOffsets.map(at => ({
     at,
     end: at + Math.max(1, /^[\p{L}\p{N}_-]*/u.exec(line.slice(at))?.[0].length ?? 1),
   }))
-  const cuts = [...new Set([0, comment, line.length, ...[...keys, ...marks].flatMap(one => [one.at, one.end])])]
+  const cuts = [...new Set([0, comment, line.length, ...[...keys, ...marks].flatMap(item => [item.at, item.end])])]
     .filter(at => at <= line.length)
     .sort((a, b) => a - b)
   const within = (/** @type {{at: number, end: number}[]} */ parts, /** @type {number} */ at) =>
-    parts.some(one => at >= one.at && at < one.end)
+    parts.some(item => at >= item.at && at < item.end)
   const pieces = cuts.slice(1).map((end, i) => {
     const from = cuts[i]
-    const look = from >= comment ? 'source-comment' : within(keys, from) ? 'source-key' : ''
+    const className = from >= comment ? 'source-comment' : within(keys, from) ? 'source-key' : ''
     const marked = within(marks, from) ? 'source-wrong' : ''
-    return h('span', { class: `${look} ${marked}`.trim() || null }, line.slice(from, end))
+    return h('span', { class: `${className} ${marked}`.trim() || null }, line.slice(from, end))
   })
   return marks.some(mark => mark.at >= line.length) ? [...pieces, h('span', { class: 'source-wrong' }, ' ')] : pieces
 }
 
-customElements.define('rp-source', Source)
+customElements.define('rp-source', SourceEditor)

@@ -1,41 +1,44 @@
 /**
- * <rp-step-form>: a step that is being added. One types what happens, in words or as the format has it, and chooses from what fits; then
- * come the blanks that are still open, as fields in a sentence.
+ * <rp-step-form> adds a step to a scenario. The author describes the step in plain words or YAML and picks a matching
+ * template, then fills in any remaining placeholders.
  */
-import { Part, define } from '../components/part.js'
+import { Component, defineComponent } from '../components/component.js'
 import { h } from '../components/vdom.js'
-import { labelled } from '../components/labelled.js'
-import { blankNamed, choicesFor, pieces, stepText } from './step-offers.js'
+import { labeledField } from '../components/labeled-field.js'
+import { findPlaceholder, suggestSteps, splitTemplate, stepYaml } from './step-templates.js'
 
-/** @typedef {import('./step-offers.js').Found} Found */
-/** @typedef {import('./step-offers.js').Blank} Blank */
+/** @typedef {import('./step-templates.js').TemplateMatch} Found */
+/** @typedef {import('./step-templates.js').Blank} Blank */
 
-export class StepForm extends Part {
-  /** Of the cluster. */
+export class StepForm extends Component {
+  /** The number of nodes in the cluster. */
   nodes = 3
-  /** Adds a step, and tells why it cannot be added, '' if it was. @type {(text: string) => Promise<string>} */
+  /** Adds the step and resolves to an error message, or to '' on success. @type {(text: string) => Promise<string>} */
   add = async () => ''
-  /** Nothing is to be added. @type {() => void} */
+  /** Closes the form without adding a step. @type {() => void} */
   cancel = () => {}
-  #typed = ''
-  /** Which of the choices Enter takes. */
-  #at = 0
-  /** What was chosen, while its blanks are filled in. @type {Found|null} */
-  #chosen = null
-  #whyNot = ''
+  #query = ''
+  /** The index of the highlighted suggestion. */
+  #highlighted = 0
+  /** The selected template while the author fills in its placeholders, and null otherwise. @type {Found|null} */
+  #selected = null
+  #errorMessage = ''
 
   connectedCallback() {
     super.connectedCallback()
     this.addEventListener('keydown', event => {
       if (event.key !== 'Escape') return
       event.stopPropagation()
-      if (this.#chosen) this.#backTo(this.#typed)
+      if (this.#selected) this.#returnToSearch(this.#query)
       else this.cancel()
     })
   }
 
-  /** Begins with what is typed; a finger chooses from the list, without a keyboard over it. */
-  begin() {
+  /**
+   * Focuses the form. On a touch screen it focuses the list instead of the input, so that the on-screen keyboard does
+   * not cover the list.
+   */
+  focusFirstField() {
     const first = matchMedia('(pointer: coarse)').matches ? '[role=listbox]' : 'input, select, [type=submit]'
     const field = /** @type {HTMLElement|null} */ (this.querySelector(first))
     field?.focus({ preventScroll: true })
@@ -43,72 +46,72 @@ export class StepForm extends Part {
   }
 
   get #choices() {
-    return choicesFor(this.#typed.trim(), this.nodes)
+    return suggestSteps(this.#query.trim(), this.nodes)
   }
 
   /** @param {string} text */
-  async #add(text) {
-    this.#whyNot = await this.add(text)
+  async #submit(text) {
+    this.#errorMessage = await this.add(text)
     if (this.isConnected) this.refresh()
   }
 
   /** @param {Found|string|undefined} choice */
-  #take(choice) {
+  #selectSuggestion(choice) {
     if (choice === undefined) return
-    if (typeof choice === 'string') void this.#add(choice)
-    else if (!choice.open) void this.#add(stepText(choice.offer, choice.values))
+    if (typeof choice === 'string') void this.#submit(choice)
+    else if (!choice.incomplete) void this.#submit(stepYaml(choice.template, choice.values))
     else {
-      this.#chosen = choice
-      this.#whyNot = ''
+      this.#selected = choice
+      this.#errorMessage = ''
       this.refresh()
-      this.begin()
+      this.focusFirstField()
     }
   }
 
-  /** @param {string} typed */
-  #backTo(typed) {
-    this.#type(typed)
+  /** @param {string} query */
+  #returnToSearch(query) {
+    this.#setQuery(query)
     this.querySelector('input')?.focus()
   }
 
-  /** @param {string} typed */
-  #type(typed) {
-    this.#typed = typed
-    this.#chosen = null
-    this.#at = 0
-    this.#whyNot = ''
+  /** @param {string} query */
+  #setQuery(query) {
+    this.#query = query
+    this.#selected = null
+    this.#highlighted = 0
+    this.#errorMessage = ''
     this.refresh()
   }
 
   /** @param {KeyboardEvent} event */
-  #key(event) {
+  #onKeyDown(event) {
     const choices = this.#choices
-    const by = { ArrowDown: 1, ArrowUp: -1 }[event.key]
-    if (event.isComposing || (!by && event.key !== 'Enter')) return
+    const direction = { ArrowDown: 1, ArrowUp: -1 }[event.key]
+    if (event.isComposing || (!direction && event.key !== 'Enter')) return
     event.preventDefault()
-    if (by) {
-      this.#at = (this.#at + by + choices.length) % (choices.length || 1)
+    if (direction) {
+      this.#highlighted = (this.#highlighted + direction + choices.length) % (choices.length || 1)
       this.refresh()
       this.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' })
-    } else this.#take(choices[this.#at])
+    } else this.#selectSuggestion(choices[this.#highlighted])
   }
 
-  draw() {
-    return [this.#chosen ? this.#sentence(this.#chosen) : this.#search()]
+  render() {
+    return [this.#selected ? this.#renderTemplateForm(this.#selected) : this.#renderSearch()]
   }
 
-  get #mistake() {
-    return h('p', { class: 'warn', role: 'alert' }, this.#whyNot)
+  get #errorAlert() {
+    return h('p', { class: 'warn', role: 'alert' }, this.#errorMessage)
   }
 
-  #search() {
+  #renderSearch() {
     const choices = this.#choices
-    const active = choices.length > 0 ? `step-offer-${this.#at}` : null
+    const active = choices.length > 0 ? `step-offer-${this.#highlighted}` : null
     return h(
       'div',
       { class: 'step-search', key: 'search' },
-      labelled(
-        'What happens next, or what is expected?',
+      labeledField(
+        'Describe the next step or expectation',
         h('input', {
           type: 'text',
           role: 'combobox',
@@ -120,12 +123,12 @@ export class StepForm extends Part {
           'aria-controls': 'step-offers',
           'aria-autocomplete': 'list',
           'aria-activedescendant': active,
-          '.value': this.#typed,
-          oninput: (/** @type {any} */ event) => this.#type(event.currentTarget.value),
-          onkeydown: (/** @type {KeyboardEvent} */ event) => this.#key(event),
+          '.value': this.#query,
+          oninput: (/** @type {any} */ event) => this.#setQuery(event.currentTarget.value),
+          onkeydown: (/** @type {KeyboardEvent} */ event) => this.#onKeyDown(event),
         }),
       ),
-      this.#mistake,
+      this.#errorAlert,
       h(
         'div',
         {
@@ -133,15 +136,15 @@ export class StepForm extends Part {
           id: 'step-offers',
           role: 'listbox',
           tabindex: '-1',
-          'aria-label': 'Steps',
+          'aria-label': 'Suggested steps',
           'aria-activedescendant': active,
           hidden: choices.length === 0,
-          onkeydown: (/** @type {KeyboardEvent} */ event) => this.#key(event),
+          onkeydown: (/** @type {KeyboardEvent} */ event) => this.#onKeyDown(event),
         },
-        this.#groups(choices),
+        this.#renderGroups(choices),
       ),
       choices.length === 0 &&
-        h('p', { class: 'small muted', role: 'status' }, 'No step fits these words. Try fewer, such as “crash”.'),
+        h('p', { class: 'small muted', role: 'status' }, 'No step matches. Try fewer words, such as “crash”.'),
       h(
         'div',
         { class: 'row' },
@@ -150,44 +153,44 @@ export class StepForm extends Part {
     )
   }
 
-  /** The choices under their headings. @param {(Found|string)[]} choices */
-  #groups(choices) {
-    const names = choices.map(choice => (typeof choice === 'string' ? 'As it is written' : choice.offer.group))
+  /** Renders the suggestions, grouped under headings. @param {(Found|string)[]} choices */
+  #renderGroups(choices) {
+    const names = choices.map(choice => (typeof choice === 'string' ? 'As typed' : choice.template.group))
     return [...new Set(names)].map(name =>
       h(
         'div',
         { role: 'group', 'aria-label': name, key: name },
         h('p', { class: 'small muted', 'aria-hidden': 'true' }, name),
-        choices.map((choice, i) => names[i] === name && this.#option(choice, i)),
+        choices.map((choice, i) => names[i] === name && this.#renderOption(choice, i)),
       ),
     )
   }
 
   /** @param {Found|string} choice @param {number} i */
-  #option(choice, i) {
-    const written = typeof choice === 'string'
+  #renderOption(choice, i) {
+    const isRawYaml = typeof choice === 'string'
     return h(
       'div',
       {
         class: 'step-offer',
         id: `step-offer-${i}`,
         role: 'option',
-        'aria-selected': String(i === this.#at),
-        onclick: () => this.#take(choice),
+        'aria-selected': String(i === this.#highlighted),
+        onclick: () => this.#selectSuggestion(choice),
       },
-      !written &&
+      !isRawYaml &&
         h(
           'span',
           null,
-          pieces(choice.offer).map((piece, at) => (at % 2 ? h('b', null, choice.values[piece]) : piece)),
+          splitTemplate(choice.template).map((piece, at) => (at % 2 ? h('b', null, choice.values[piece]) : piece)),
         ),
-      h('code', null, written ? choice : stepText(choice.offer, choice.values)),
+      h('code', null, isRawYaml ? choice : stepYaml(choice.template, choice.values)),
     )
   }
 
-  /** The sentence that was chosen, with fields for its blanks. @param {Found} chosen */
-  #sentence({ offer, values }) {
-    const text = stepText(offer, values)
+  /** Renders the selected template as a sentence with an input for each placeholder. @param {Found} chosen */
+  #renderTemplateForm({ template, values }) {
+    const text = stepYaml(template, values)
     return h(
       'form',
       {
@@ -195,28 +198,30 @@ export class StepForm extends Part {
         key: 'blanks',
         onsubmit: (/** @type {SubmitEvent} */ event) => {
           event.preventDefault()
-          void this.#add(text)
+          void this.#submit(text)
         },
       },
       h(
         'p',
         { class: 'step-sentence' },
-        pieces(offer).map((piece, at) => (at % 2 ? this.#blank(blankNamed(piece), values) : piece)),
+        splitTemplate(template).map((piece, at) =>
+          at % 2 ? this.#renderPlaceholderInput(findPlaceholder(piece), values) : piece,
+        ),
       ),
-      this.#mistake,
-      h('p', { class: 'small muted' }, 'In the text: ', h('code', null, text)),
+      this.#errorAlert,
+      h('p', { class: 'small muted' }, 'YAML: ', h('code', null, text)),
       h(
         'div',
         { class: 'row' },
         h('button', { type: 'submit', class: 'btn primary' }, 'Add'),
-        button('Write it yourself', () => this.#backTo(text)),
+        button('Edit as YAML', () => this.#returnToSearch(text)),
         button('Cancel', () => this.cancel()),
       ),
     )
   }
 
-  /** @param {Blank} blank @param {import('./step-offers.js').Values} values */
-  #blank({ name, kind, label, choices }, values) {
+  /** @param {Blank} blank @param {import('./step-templates.js').PlaceholderValues} values */
+  #renderPlaceholderInput({ name, kind, label, choices }, values) {
     const names = kind === 'node' ? Array.from({ length: this.nodes }, (_, i) => `N-${i + 1}`) : choices
     const field = {
       'aria-label': label,
@@ -230,7 +235,7 @@ export class StepForm extends Part {
       return h(
         'select',
         field,
-        names.map(one => h('option', { value: one }, one)),
+        names.map(option => h('option', { value: option }, option)),
       )
     return h('input', {
       type: 'text',
@@ -244,4 +249,4 @@ export class StepForm extends Part {
 /** @param {string} label @param {() => void} onclick */
 const button = (label, onclick) => h('button', { class: 'btn quiet', onclick }, label)
 
-define('rp-step-form', StepForm)
+defineComponent('rp-step-form', StepForm)

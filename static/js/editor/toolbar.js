@@ -1,55 +1,67 @@
-// The bar above the editor: in which form one writes, how the text stands, its files, and Play.
+// The editor's toolbar: the tabs, the check status, the file commands and the Play button.
 
 import { icon } from '../components/icons.js'
-import { segments } from '../components/segments.js'
+import { segmentedControl } from '../components/segmented-control.js'
 import { h } from '../components/vdom.js'
-import { downloadScenario, downloadTable, fileMenu, noTable } from './files.js'
+import { downloadScenario, downloadTable, openFileMenu, tableUnavailableReason } from './files.js'
 import { statusText } from './scenario-text.js'
 
 /** @typedef {import('./editor.js').Editor} Editor */
 
-const TABS = { outline: 'Outline', text: 'Text', run: 'Run' }
+const TABS = { outline: 'Outline', text: 'YAML', run: 'Preview' }
 /** @typedef {keyof typeof TABS} Tab */
 
-/** @param {Editor} editor @param {boolean} phone  where the run is a tab, and the files are a menu */
+/**
+ * @param {Editor} editor
+ * @param {boolean} phone  true on a phone, where the preview is a tab and the file commands share one menu
+ */
 export function toolbar(editor, phone) {
   const { scenarioText, tab } = editor
-  const { mistakes, undoable, wrong } = scenarioText
+  const { errors, canUndo, hasProblems } = scenarioText
   const status = statusText(scenarioText)
   return h(
     'div',
     { class: 'editor-bar', key: 'bar' },
     h('h2', { class: 'unseen' }, 'Write a scenario'),
-    segments('Write', phone ? TABS : { outline: TABS.outline, text: TABS.text }, tab, one => editor.turnTo(one)),
-    h('p', { class: `grow small ${wrong ? 'warn' : 'muted'}`, role: 'status', title: status }, status),
+    segmentedControl('Editor view', phone ? TABS : { outline: TABS.outline, text: TABS.text }, tab, selected =>
+      editor.switchTab(selected),
+    ),
+    h('p', { class: `grow small ${hasProblems ? 'warn' : 'muted'}`, role: 'status', title: status }, status),
     tab === 'outline' &&
-      button(editor, 'Undo', undoable ? '' : 'Nothing was changed in the outline since', () => scenarioText.undo()),
+      toolbarButton(editor, 'Undo', canUndo ? '' : 'There is no outline change to undo', () => scenarioText.undo()),
     h(
       'button',
       {
         class: 'btn',
         key: 'menu',
         'aria-haspopup': 'menu',
-        onclick: (/** @type {any} */ event) => void fileMenu(editor, event.currentTarget, phone),
+        onclick: (/** @type {any} */ event) => void openFileMenu(editor, event.currentTarget, phone),
       },
       phone ? 'File' : 'Open',
       icon('down'),
     ),
-    !phone && button(editor, 'Download', '', () => void downloadScenario(editor), 'The scenario, as a file'),
     !phone &&
-      button(
+      toolbarButton(
+        editor,
+        'Download',
+        '',
+        () => void downloadScenario(editor),
+        'Download the scenario as a YAML file',
+      ),
+    !phone &&
+      toolbarButton(
         editor,
         'Table',
-        noTable(scenarioText),
+        tableUnavailableReason(scenarioText),
         () => void downloadTable(editor),
-        'Its trace table, to keep beside it for raftplay verify',
+        'Download the trace table, which raftplay verify compares with the scenario’s output',
       ),
-    button(
+    toolbarButton(
       editor,
-      'Play it',
-      mistakes.length > 0 ? 'There are mistakes: see the list' : '',
+      'Play',
+      errors.length > 0 ? 'Fix the listed errors first' : '',
       () => void play(editor),
-      'Begins a run that follows the scenario',
+      'Start an interactive run of this scenario',
       true,
     ),
   )
@@ -57,19 +69,26 @@ export function toolbar(editor, phone) {
 
 /** @param {Editor} editor */
 async function play(editor) {
-  if (await editor.settled()) await editor.app.begin({ source: editor.scenarioText.text })
+  if (await editor.flushEdits()) await editor.app.startSession({ source: editor.scenarioText.text })
 }
 
-/** @param {Editor} editor @param {string} label @param {string} whyNot @param {() => void} run @param {string} [about] @param {boolean} [primary] */
-function button(editor, label, whyNot, run, about, primary) {
-  const onclick = () => (whyNot ? editor.app.say(`${whyNot}.`, 'warn') : run())
+/**
+ * @param {Editor} editor
+ * @param {string} label
+ * @param {string} disabledReason
+ * @param {() => void} run
+ * @param {string} [tooltip]
+ * @param {boolean} [primary]
+ */
+function toolbarButton(editor, label, disabledReason, run, tooltip, primary) {
+  const onclick = () => (disabledReason ? editor.app.showToast(`${disabledReason}.`, 'warn') : run())
   return h(
     'button',
     {
       key: label,
       class: `btn${primary ? ' primary' : ''}`,
-      'aria-disabled': whyNot ? 'true' : null,
-      title: whyNot || about,
+      'aria-disabled': disabledReason ? 'true' : null,
+      title: disabledReason || tooltip,
       onclick,
     },
     label,

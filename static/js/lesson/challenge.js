@@ -1,61 +1,62 @@
-// A challenge: its goal, what may be used, stars and hints; and the card that comes when it is solved.
+// The challenge panel, which shows the goal, allowed actions, star thresholds and hints, and the card that appears
+// when the challenge is solved.
 
 import { h } from '../components/vdom.js'
-import { Part, define, watching } from '../components/part.js'
-import { stars } from '../components/stars.js'
-import { termsOnce } from '../components/term.js'
-import { inline, markdown } from '../components/markdown.js'
+import { Component, defineComponent, stateKeys } from '../components/component.js'
+import { starRating } from '../components/stars.js'
+import { createGlossaryLinker } from '../components/glossary-links.js'
+import { renderInline, renderMarkdown } from '../components/markdown.js'
 import { icon } from '../components/icons.js'
-import { foundBranches } from '../app/found-branches.js'
-import { standingOf, starsFor } from '../app/attempts.js'
-import { solved } from '../app/progress.js'
+import { modelCheckerBranches } from '../app/model-checker-branches.js'
+import { challengeStatus, starsFor } from '../app/challenge-status.js'
+import { recordSolution } from '../app/progress.js'
 
-/** @typedef {import('../app/attempts.js').Standing} Standing */
+/** @typedef {import('../app/challenge-status.js').ChallengeStatus} Standing */
 
-/** What an action is called where it is counted. @type {Record<string, string>} */
-const ACTIONS = {
+/** The label of each action in the list of allowed actions. @type {Record<string, string>} */
+const ACTION_LABELS = {
   deliver: 'Deliver a message',
   run: 'Deliver all',
-  timeout: 'Let a server time out',
+  timeout: 'Trigger an election timeout',
   heartbeat: 'Send a heartbeat',
-  ask: 'Ask as the client',
-  isolate: 'Cut off a server',
-  rejoin: 'Let it rejoin',
+  ask: 'Send a client command',
+  isolate: 'Isolate a node',
+  rejoin: 'Reconnect a node',
   drop: 'Drop a message',
-  delay: 'Hold a message back',
+  delay: 'Delay a message',
   duplicate: 'Duplicate a message',
-  reorder: 'Put a message behind another',
-  crash: 'Crash a server',
-  restart: 'Restart it',
-  edit: 'Edit a state by hand',
-  partition: 'Divide the network',
+  reorder: 'Reorder messages',
+  crash: 'Crash a node',
+  restart: 'Restart a node',
+  edit: 'Edit a node’s state',
+  partition: 'Partition the network',
   heal: 'Heal the network',
-  transfer: 'Hand the office over',
+  transfer: 'Transfer leadership',
   compact: 'Take a snapshot',
   flush: 'Flush a disk',
-  pause: 'Pause a server',
-  resume: 'Resume it',
+  pause: 'Pause a node',
+  resume: 'Resume a node',
   campaign: 'Start an election now',
   stepdown: 'Make a leader step down',
-  retry: 'Send a request again',
+  retry: 'Retry a request',
 }
 
-class ChallengePanel extends Part {
-  static watches = watching('cursor', 'revision', 'branch', 'scenario', 'answers')
+class ChallengePanel extends Component {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'scenario', 'answers')
 
-  /** How many hints are open. */
-  #hints = 0
+  /** The number of hints that have been revealed. */
+  #revealedHints = 0
 
-  draw() {
-    const standing = standingOf(this.app.store)
+  render() {
+    const standing = challengeStatus(this.app.store)
     const { scenario } = this.state
     if (!standing || !scenario) return []
-    const { challenge, parts, may, used, start, why } = standing
-    const terms = termsOnce()
+    const { challenge, parts, allowed, actionCount, start, ruleViolation } = standing
+    const terms = createGlossaryLinker()
     return [
       h('h2', null, scenario.title),
-      scenario.sections.map(({ prose }) => markdown(prose ?? '', terms)),
-      h('p', { class: 'goal' }, h('strong', null, 'Goal. '), inline(challenge.goal)),
+      scenario.sections.map(({ prose }) => renderMarkdown(prose ?? '', scenario, terms)),
+      h('p', { class: 'goal' }, h('strong', null, 'Goal: '), renderInline(challenge.goal, scenario)),
       h(
         'ul',
         { class: 'expectations' },
@@ -64,19 +65,29 @@ class ChallengePanel extends Part {
             'li',
             { class: `expectation ${held ? 'held' : 'open'}` },
             h('span', { class: 'expect-mark', 'aria-hidden': 'true' }, held ? '✓' : '○'),
-            h('span', null, inline(words), h('span', { class: 'unseen' }, held ? ', holds' : ', not yet')),
+            h(
+              'span',
+              null,
+              renderInline(words, scenario),
+              h('span', { class: 'unseen' }, held ? ', met' : ', not met yet'),
+            ),
           ),
         ),
       ),
       challenge.race && h('rp-race', { key: 'race' }),
-      why && h('p', { class: 'note warn', role: 'status' }, `${why} Step back to before that.`),
-      h('h3', null, 'You may use'),
+      ruleViolation &&
+        h('p', { class: 'note warn', role: 'status' }, `${ruleViolation} Step back and try something else.`),
+      h('h3', null, 'Allowed actions'),
       h(
         'dl',
         { class: 'fields allowed' },
-        may.map(({ do: verb, used: count, most }) => [
-          h('dt', null, ACTIONS[verb] ?? verb),
-          h('dd', { class: most && count >= most ? 'warn' : '' }, most ? `${count} of ${most}` : `${count}, no limit`),
+        allowed.map(({ do: verb, used: count, most }) => [
+          h('dt', null, ACTION_LABELS[verb] ?? verb),
+          h(
+            'dd',
+            { class: most && count >= most ? 'warn' : '' },
+            most ? `${count} of ${most} used` : `${count ? `${count} used, ` : ''}unlimited`,
+          ),
         ]),
       ),
       h('h3', null, 'Stars'),
@@ -86,40 +97,42 @@ class ChallengePanel extends Part {
         challenge.stars.map((most, i) =>
           h(
             'li',
-            { class: start && starsFor(challenge, used) === 3 - i ? 'now' : '' },
-            stars(3 - i),
-            `${i > 0 ? 'up to ' : ''}${most} actions${i === 0 ? ', the best known' : ''}`,
+            { class: start && starsFor(challenge, actionCount) === 3 - i ? 'now' : '' },
+            starRating(3 - i),
+            `${i > 0 ? 'up to ' : ''}${most} actions${i === 0 ? ' (best known)' : ''}`,
           ),
         ),
       ),
-      h('p', { class: 'small muted' }, `You have used ${used}. Stepping back and looking is free.`),
-      this.#hinted(challenge.hints),
+      h('p', { class: 'small muted' }, `Actions used: ${actionCount}. Stepping back and inspecting the run are free.`),
+      this.#renderHints(challenge.hints),
       h(
         'div',
         { class: 'row' },
         h('button', { class: 'btn', onclick: () => this.app.seek(start) }, 'Try again'),
         h(
           'button',
-          { class: 'btn', 'aria-disabled': used ? null : 'true', onclick: () => this.#undo(standing) },
+          { class: 'btn', 'aria-disabled': actionCount ? null : 'true', onclick: () => this.#undo(standing) },
           'Undo',
         ),
       ),
     ]
   }
 
-  /** Looks at what was before the last action: the next one begins there. @param {Standing} standing */
-  #undo({ acts, start }) {
-    const last = acts.at(-1)
+  /** Seeks to just before the last action, so that the next action branches from there. @param {Standing} standing */
+  #undo({ actions, start }) {
+    const last = actions.at(-1)
     if (last) this.app.seek(Math.max(start, last.seq - 1))
   }
 
   /** @param {string[]} hints */
-  #hinted(hints) {
+  #renderHints(hints) {
     if (hints.length === 0) return null
     return [
-      h('h3', null, `Hints, ${this.#hints} of ${hints.length} open`),
-      hints.slice(0, this.#hints).map(hint => h('p', { class: 'note hint-open' }, inline(hint))),
-      this.#hints < hints.length &&
+      h('h3', null, `Hints (${this.#revealedHints} of ${hints.length} shown)`),
+      hints
+        .slice(0, this.#revealedHints)
+        .map(hint => h('p', { class: 'note hint-open' }, renderInline(hint, this.state.scenario))),
+      this.#revealedHints < hints.length &&
         h(
           'div',
           { class: 'row' },
@@ -128,61 +141,82 @@ class ChallengePanel extends Part {
             {
               class: 'btn',
               onclick: () => {
-                this.#hints++
+                this.#revealedHints++
                 this.refresh()
               },
             },
-            `Open hint ${this.#hints + 1}`,
+            `Show hint ${this.#revealedHints + 1}`,
           ),
-          h('span', { class: 'small muted' }, 'costs no star'),
+          h('span', { class: 'small muted' }, 'Hints do not cost stars.'),
         ),
     ]
   }
 }
-define('rp-challenge', ChallengePanel)
+defineComponent('rp-challenge', ChallengePanel)
 
-class SolvedCard extends Part {
-  static watches = watching('cursor', 'revision', 'branch', 'scenario')
+class SolvedCard extends Component {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'scenario')
 
-  /** The branches that were solved when this page opened them, by whomever. @type {Set<number>} */
-  #before = new Set()
-  /** The branch whose card was put away. */
-  #away = 0
+  /**
+   * The IDs of the branches that were already solved when the page loaded. They do not count toward this user's
+   * progress.
+   * @type {Set<number>}
+   */
+  #alreadySolved = new Set()
+  /** The ID of the branch whose card the user dismissed. */
+  #dismissedBranch = 0
 
   connectedCallback() {
     super.connectedCallback()
-    for (const { info } of this.state.branches?.list() ?? []) if (info.attempt?.solved) this.#before.add(info.id)
-    // One plays on from where the scenario's steps end.
+    for (const { info } of this.state.branches?.list() ?? []) if (info.attempt?.solved) this.#alreadySolved.add(info.id)
+    // Play the scenario's setup steps to the end, because the challenge starts after them.
     const script = this.app.store.branch?.info.script
-    if (script && !script.done && !this.app.store.whyNot) void this.app.script('end')
+    if (script && !script.done && !this.app.store.disabledReason) void this.app.advanceScript('end')
   }
 
-  draw() {
-    const standing = standingOf(this.app.store)
+  render() {
+    const standing = challengeStatus(this.app.store)
     const { scenario, branch } = this.state
     const shown = this.app.store.branch
-    if (!standing?.solved || !scenario || !shown || this.#away === branch || foundBranches.has(shown)) return []
-    const { challenge, stars: earned, acts, solved: at, start } = standing
-    const actions = acts.filter(one => one.seq <= at).length
+    if (
+      !standing?.solvedAt ||
+      !scenario ||
+      !shown ||
+      this.#dismissedBranch === branch ||
+      modelCheckerBranches.has(shown)
+    )
+      return []
+    const { challenge, stars: earned, actions: acts, solvedAt, start } = standing
+    const actions = acts.filter(action => action.seq <= solvedAt).length
     const { at: from } = shown.info
-    if (this.state.may === 'act' && !this.#before.has(branch) && at > from) solved(scenario.name, earned, actions)
+    if (this.state.access === 'act' && !this.#alreadySolved.has(branch) && solvedAt > from)
+      recordSolution(scenario.name, earned, actions)
     return [
       h(
         'section',
         { class: 'question right solved', 'aria-label': 'Solved' },
-        h('div', { class: 'question-head' }, stars(earned), h('h2', { class: 'grow' }, `Solved in ${actions} actions`)),
+        h(
+          'div',
+          { class: 'question-head' },
+          starRating(earned),
+          h('h2', { class: 'grow' }, `Solved in ${actions} actions`),
+        ),
         challenge.race && h('rp-race-verdict'),
-        h('p', null, inline(challenge.solved)),
+        h('p', null, renderInline(challenge.solved, scenario)),
         h(
           'div',
           { class: 'row question-foot' },
-          h('button', { class: 'btn quiet', onclick: () => this.#close(branch) }, 'Look at it'),
+          h('button', { class: 'btn quiet', onclick: () => this.#dismiss(branch) }, 'Review'),
           earned < 3 &&
-            h('button', { class: 'btn', onclick: () => this.app.seek(start) }, `Try for ${challenge.stars[0]}`),
+            h(
+              'button',
+              { class: 'btn', onclick: () => this.app.seek(start) },
+              `Try it in ${challenge.stars[0]} actions`,
+            ),
           h(
             'a',
             { class: 'btn primary', href: scenario.next ? `#/scenario/${scenario.next}` : '#/gallery' },
-            scenario.next ? 'Next challenge' : 'Gallery',
+            scenario.next ? 'Next challenge' : 'Catalog',
             icon('on'),
           ),
         ),
@@ -191,9 +225,9 @@ class SolvedCard extends Part {
   }
 
   /** @param {number} branch */
-  #close(branch) {
-    this.#away = branch
+  #dismiss(branch) {
+    this.#dismissedBranch = branch
     this.refresh()
   }
 }
-define('rp-solved', SolvedCard)
+defineComponent('rp-solved', SolvedCard)

@@ -1,31 +1,34 @@
-// A question of a lesson: it is asked before what it is about is played, and answered by choosing words, a node or a message.
+// The card that asks a lesson's question before the related events play. The user answers by picking a choice or by
+// clicking a node or message.
 
 import { h } from '../components/vdom.js'
-import { Part, define, watching } from '../components/part.js'
-import { inline } from '../components/markdown.js'
+import { Component, defineComponent, stateKeys } from '../components/component.js'
+import { renderInline } from '../components/markdown.js'
 import { icon } from '../components/icons.js'
-import { answered } from '../app/progress.js'
-import { judge, questionAt, solution } from '../app/questions.js'
+import { recordAnswer } from '../app/progress.js'
+import { checkAnswer, questionAt, correctAnswer } from '../app/questions.js'
 
 /** @typedef {import('../app/questions.js').Answer} Answer */
-/** @typedef {import('../app/questions.js').Open} Open */
+/** @typedef {import('../app/questions.js').OpenQuestion} Open */
 /** @typedef {import('../app/questions.js').Verdict} Verdict */
-/** @typedef {{open: Open, verdict: Verdict, right: Verdict, at: number}} Result  at: the cursor */
+/**
+ * @typedef {{open: Open, verdict: Verdict, correct: Verdict, cursor: number}} AnswerResult  The outcome of an answered question. `cursor` is the event at which it was answered.
+ */
 
-const LETTERS = 'ABCDE'
+const CHOICE_LETTERS = 'ABCDE'
 
-class QuestionCard extends Part {
-  static watches = watching('cursor', 'branch', 'revision', 'playing', 'answers', 'scenario', 'picked')
+class QuestionCard extends Component {
+  static watchedKeys = stateKeys('cursor', 'branch', 'revision', 'playing', 'answers', 'scenario', 'pickedAnswer')
 
   #chosen = -1
-  /** The place of the question on show. */
-  #asks = ''
-  /** What came of the last answer, until one goes on. @type {Result|null} */
+  /** The key of the question that is displayed. */
+  #questionKey = ''
+  /** The outcome of the last answer. It is cleared when the cursor moves. @type {AnswerResult|null} */
   #result = null
 
   connectedCallback() {
     super.connectedCallback()
-    document.addEventListener('keydown', this, true) // before the page's own keys: a clicker answers, too
+    document.addEventListener('keydown', this, true) // Use the capture phase, so that Page Down reaches this card before the global shortcuts.
   }
 
   disconnectedCallback() {
@@ -33,18 +36,21 @@ class QuestionCard extends Part {
     document.removeEventListener('keydown', this, true)
   }
 
-  /** A letter chooses an answer, and in a lecture the clicker tells the right one. @param {KeyboardEvent} event */
+  /**
+   * Selects a choice when its letter is pressed. In presentation mode, Page Down reveals the correct answer.
+   * @param {KeyboardEvent} event
+   */
   handleEvent(event) {
     const open = questionAt(this.app.store)
     const target = /** @type {Element} */ (event.target)
-    if (event.key === 'PageDown' && open && this.app.store.view.lecture && !this.state.playing) {
+    if (event.key === 'PageDown' && open && this.app.store.view.presenting && !this.state.playing) {
       event.preventDefault()
-      this.#close(open, solution(open, this.#to(open.message)))
+      this.#showResult(open, correctAnswer(open, this.#receiverOf(open.message)))
       return
     }
     if (!open?.question.choices || this.#result || event.ctrlKey || event.metaKey || event.altKey) return
     if (target.closest('input, select, textarea, dialog, [role="menu"], .dg-headers, .dg-handles, rp-cluster')) return
-    const choice = LETTERS.indexOf(event.key.toUpperCase())
+    const choice = CHOICE_LETTERS.indexOf(event.key.toUpperCase())
     if (event.key.length !== 1 || choice < 0 || choice >= open.question.choices.length) return
     event.preventDefault()
     this.#choose(choice)
@@ -57,33 +63,33 @@ class QuestionCard extends Part {
   }
 
   refresh() {
-    const { picked, cursor } = this.state
+    const { pickedAnswer, cursor } = this.state
     const open = questionAt(this.app.store)
-    if (picked && open) {
-      this.app.store.set({ picked: null })
-      this.#answer(open, picked)
+    if (pickedAnswer && open) {
+      this.app.store.set({ pickedAnswer: null })
+      this.#submitAnswer(open, pickedAnswer)
       return
     }
-    if (this.#result && this.#result.at !== cursor) this.#result = null
-    if (open?.key !== this.#asks) this.#chosen = -1
-    this.#asks = open?.key ?? ''
+    if (this.#result && this.#result.cursor !== cursor) this.#result = null
+    if (open?.key !== this.#questionKey) this.#chosen = -1
+    this.#questionKey = open?.key ?? ''
     super.refresh()
   }
 
-  draw() {
-    if (this.#result) return [this.#told(this.#result)]
+  render() {
+    if (this.#result) return [this.#renderResult(this.#result)]
     const open = this.state.playing ? null : questionAt(this.app.store)
-    return open ? [this.#asked(open)] : []
+    return open ? [this.#renderQuestion(open)] : []
   }
 
   /** @param {Open} open */
-  #asked(open) {
+  #renderQuestion(open) {
     const { words, choices, message } = open.question
-    const find = message ? 'Click the message. It is not delivered by that' : 'Click the server. No menu opens'
+    const instruction = message ? 'Click a message to answer. (This won’t deliver it.)' : 'Click a node to answer.'
     return h(
       'section',
       { class: 'question', key: open.key, 'aria-labelledby': 'question-words' },
-      this.#head(open, words),
+      this.#renderHeader(open, renderInline(words, this.state.scenario)),
       choices
         ? h(
             'div',
@@ -96,90 +102,105 @@ class QuestionCard extends Part {
                   'aria-pressed': String(i === this.#chosen),
                   onclick: () => this.#choose(i),
                 },
-                h('span', { class: 'question-letter', 'aria-hidden': 'true' }, LETTERS[i]),
-                h('span', null, inline(choice.text)),
+                h('span', { class: 'question-letter', 'aria-hidden': 'true' }, CHOICE_LETTERS[i]),
+                h('span', null, renderInline(choice.text, this.state.scenario)),
               ),
             ),
           )
-        : h('p', { class: 'muted' }, `${find}, and nothing else happens.`),
+        : h('p', { class: 'muted' }, instruction),
       h(
         'div',
         { class: 'row question-foot' },
-        h('button', { class: 'btn quiet', onclick: () => this.#show(open) }, 'Just show me'),
+        h('button', { class: 'btn quiet', onclick: () => this.#skip(open) }, 'Just show me'),
         choices &&
           h(
             'button',
             {
               class: 'btn primary',
               'aria-disabled': this.#chosen < 0 ? 'true' : null,
-              onclick: () => this.#chosen >= 0 && this.#answer(open, { choice: this.#chosen }),
+              onclick: () => this.#chosen >= 0 && this.#submitAnswer(open, { choice: this.#chosen }),
             },
-            'Answer, and see',
+            'Check answer',
           ),
       ),
     )
   }
 
-  /** @param {Open} open @param {string} words */
-  #head({ number, of }, words) {
+  /** @param {Open} open @param {import('../components/vdom.js').Child} title */
+  #renderHeader({ number, total }, title) {
     return h(
       'div',
       { class: 'question-head' },
-      h('h2', { id: 'question-words', class: 'grow' }, inline(words)),
-      of > 1 && h('p', { class: 'small muted' }, `question ${number} of ${of}`),
+      h('h2', { id: 'question-words', class: 'grow' }, title),
+      total > 1 && h('p', { class: 'small muted' }, `Question ${number} of ${total}`),
     )
   }
 
-  /** @param {Result} result */
-  #told({ open, verdict, right }) {
+  /** @param {AnswerResult} result */
+  #renderResult({ open, verdict, correct }) {
     return h(
       'section',
       { class: `question ${verdict.right ? 'right' : 'wrong'}`, key: 'told' },
-      this.#head(open, `${verdict.right ? 'Right' : 'Not quite'}: “${verdict.words}”`),
-      h('p', null, inline(verdict.why)),
-      !verdict.right && h('p', null, h('strong', null, `${right.words}. `), inline(right.why)),
+      this.#renderHeader(open, [
+        `${verdict.right ? 'Correct' : 'Not quite'}: “`,
+        renderInline(verdict.text, this.state.scenario),
+        '”',
+      ]),
+      h('p', null, renderInline(verdict.explanation, this.state.scenario)),
+      !verdict.right &&
+        h(
+          'p',
+          null,
+          h('strong', null, renderInline(correct.text, this.state.scenario), '. '),
+          renderInline(correct.explanation, this.state.scenario),
+        ),
       h(
         'div',
         { class: 'row question-foot' },
-        h('button', { class: 'btn primary', onclick: () => this.#goOn() }, 'See it happen', icon('on')),
+        h('button', { class: 'btn primary', onclick: () => this.#resumePlayback() }, 'See it happen', icon('on')),
       ),
     )
   }
 
-  /** Whom a message is for. @param {number} message */
-  #to(message) {
+  /** Returns the ID of the node that receives the message, or undefined if `message` is 0. @param {number} message */
+  #receiverOf(message) {
     return message ? this.app.store.branch?.journal.message(message).message.o : undefined
   }
 
   /** @param {Open} open @param {Answer} answer */
-  #answer(open, answer) {
-    const verdict = judge(open, answer, 'message' in answer ? this.#to(answer.message) : undefined)
+  #submitAnswer(open, answer) {
+    const verdict = checkAnswer(open, answer, 'message' in answer ? this.#receiverOf(answer.message) : undefined)
     const name = this.state.scenario?.name
-    if (name) answered(name, open.key, verdict.right, open.of)
-    this.#close(open, verdict)
+    if (name) recordAnswer(name, open.key, verdict.right, open.total)
+    this.#showResult(open, verdict)
     const next = this.querySelector('.primary')
     if (next instanceof HTMLElement) next.focus()
   }
 
   /** @param {Open} open @param {Verdict} verdict */
-  #close(open, verdict) {
+  #showResult(open, verdict) {
     this.#chosen = -1
-    this.#result = { open, verdict, right: solution(open, this.#to(open.message)), at: this.state.cursor }
+    this.#result = {
+      open,
+      verdict,
+      correct: correctAnswer(open, this.#receiverOf(open.message)),
+      cursor: this.state.cursor,
+    }
     this.app.store.set({ answers: new Map([...this.state.answers, [open.key, verdict.right]]) })
     this.refresh()
   }
 
-  /** Goes on without an answer. @param {Open} open */
-  #show(open) {
+  /** Skips the question and resumes playback. @param {Open} open */
+  #skip(open) {
     this.app.store.set({ answers: new Map([...this.state.answers, [open.key, false]]) })
-    this.#goOn()
+    this.#resumePlayback()
   }
 
-  #goOn() {
+  #resumePlayback() {
     this.#result = null
     this.refresh()
     this.app.togglePlay()
   }
 }
 
-define('rp-question', QuestionCard)
+defineComponent('rp-question', QuestionCard)

@@ -1,49 +1,63 @@
-// What budgets mean, before anybody searches: how many states there will be, about, and how long that takes.
+// Estimates how many states the model checker will explore, and how long that will take, before a search starts.
 
 import { BUDGETS } from '../model/schema-search.js'
 
 /** @typedef {import('../model/schema-search.js').Moves} Moves */
 /** @typedef {import('../model/schema-search.js').Bounds} Bounds */
 
-/** How many times as many states there are, about, with one more command, with another server, and with another election if
- * what is so is asked for: then the search cannot leave out so much. Measured with three servers, as what BUDGETS has. */
-const COMMAND = 9
-const SERVER = 10
-const LOOKS = 15
-/** And if the search begins in the middle of a run. */
-const LATER = 10
-/** From one depth to the next. */
-const DEEPER = 2.5
+/**
+ * Approximate growth factors of the state space for each extra client command, each extra node, and each extra
+ * election timeout when the goal is a state condition (which allows fewer reductions). Like the factors in BUDGETS,
+ * they were measured with three nodes.
+ */
+const GROWTH_PER_COMMAND = 9
+const GROWTH_PER_NODE = 10
+const GROWTH_PER_TIMEOUT_FOR_STATE_GOALS = 15
+/** The growth factor of the state space when the search starts in the middle of a run. */
+const MID_RUN_GROWTH = 10
+/** The growth factor of the state space from one depth to the next. */
+const GROWTH_PER_DEPTH = 2.5
 
-const PER_SECOND = 60_000
-/** Seconds for which a server tries everything, unless it was started with other limits. */
-const PATIENCE = 30
+const STATES_PER_SECOND = 60_000
+/** The server's default time limit for exhaustive search, in seconds. */
+const TIME_LIMIT_SECONDS = 30
 
-/** @param {{moves: Moves, bounds: Bounds}} budgets @param {{nodes: number, goal: string, later: boolean}} about  later: it begins in the middle of a run */
-export function statesOf({ moves, bounds }, { nodes, goal, later }) {
-  let states = 0.45 * COMMAND ** moves.commands.length
+/**
+ * Estimates the number of reachable states.
+ * @param {{moves: Moves, bounds: Bounds}} budgets
+ * @param {{nodes: number, goal: string, midRun: boolean}} about  `midRun` is true if the search starts in the middle of a run
+ */
+export function estimateStates({ moves, bounds }, { nodes, goal, midRun }) {
+  let states = 0.45 * GROWTH_PER_COMMAND ** moves.commands.length
   for (const { name, more } of BUDGETS) states *= more ** moves[name]
-  if (/^({|entry )/.test(goal)) states *= LOOKS ** moves.timeouts
-  else if (later) states *= LATER
-  return Math.max(1, Math.min(states, bounds.depth ? DEEPER ** bounds.depth : Infinity) * SERVER ** (nodes - 3))
+  if (/^({|entry )/.test(goal)) states *= GROWTH_PER_TIMEOUT_FOR_STATE_GOALS ** moves.timeouts
+  else if (midRun) states *= MID_RUN_GROWTH
+  return Math.max(
+    1,
+    Math.min(states, bounds.depth ? GROWTH_PER_DEPTH ** bounds.depth : Infinity) * GROWTH_PER_NODE ** (nodes - 3),
+  )
 }
 
-/** An estimate in words. @param {number} states */
-export function expected(states) {
-  const seconds = states / PER_SECOND
-  if (seconds > PATIENCE) return 'More than there is time for: it goes as deep as it can, and then on by chance'
+/** Describes an estimated state count and the time it takes to explore. @param {number} states */
+export function describeEstimate(states) {
+  const seconds = states / STATES_PER_SECOND
+  if (seconds > TIME_LIMIT_SECONDS)
+    return 'Too large to check exhaustively. The model checker goes as deep as time allows, then switches to random search'
   const step = 10 ** Math.floor(Math.log10(Math.max(states, 10)))
-  const many = `About ${(Math.round(states / step) * step).toLocaleString('en')} states`
-  return seconds < 1 ? `${many}, less than a second` : `${many}, some ${Math.ceil(seconds)} seconds`
+  const stateCount = `About ${(Math.round(states / step) * step).toLocaleString('en')} states`
+  return seconds < 1 ? `${stateCount}, less than a second` : `${stateCount}, roughly ${Math.ceil(seconds)} seconds`
 }
 
-/** What may happen, in words. @param {{moves: Moves, bounds: Bounds}} budgets */
-export function within({ moves, bounds }) {
-  const often = BUDGETS.filter(({ name }) => moves[name] > 0).map(
+/**
+ * Describes the search bounds as a comma-separated list, such as "2 election timeouts, 1 crash".
+ * @param {{moves: Moves, bounds: Bounds}} budgets
+ */
+export function describeBounds({ moves, bounds }) {
+  const parts = BUDGETS.filter(({ name }) => moves[name] > 0).map(
     ({ name, says, many }) => `${moves[name]} ${moves[name] === 1 ? says : many}`,
   )
-  if (moves.commands.length) often.push(`clients that ask ${moves.commands.join(', ')}`)
-  if (bounds.terms) often.push(`${bounds.terms} new ${bounds.terms === 1 ? 'term' : 'terms'}`)
-  if (bounds.log) often.push(`${bounds.log} new ${bounds.log === 1 ? 'entry' : 'entries'} in a log`)
-  return often.join(', ')
+  if (moves.commands.length) parts.push(`client commands (${moves.commands.join(', ')})`)
+  if (bounds.terms) parts.push(`${bounds.terms} new ${bounds.terms === 1 ? 'term' : 'terms'}`)
+  if (bounds.log) parts.push(`${bounds.log} new ${bounds.log === 1 ? 'entry' : 'entries'} per log`)
+  return parts.join(', ')
 }

@@ -1,83 +1,93 @@
-// The race in the panel of a challenge, and what is said of it once the challenge is solved.
+// Components for racing the model checker in a challenge: the race controls in the challenge panel, and the verdict
+// on the solved card.
 
 import { h } from '../components/vdom.js'
-import { Part, define, watching } from '../components/part.js'
-import { within } from './estimate.js'
-import { measured, underWay } from './question.js'
-import { raceOf } from './race.js'
-import { clock, verdict } from './race-words.js'
+import { Component, defineComponent, stateKeys } from '../components/component.js'
+import { describeBounds } from './estimate.js'
+import { formatStats, describeProgress } from './search-text.js'
+import { getRace } from './race.js'
+import { formatClock, describeRace } from './race-text.js'
 
-class RacePart extends Part {
-  static watches = watching('session', 'scenario', 'may', 'limits')
+class RaceComponent extends Component {
+  static watchedKeys = stateKeys('session', 'scenario', 'access', 'limits')
 
-  /** @type {ReturnType<typeof raceOf>|null} */
-  #heard = null
-  #hear = () => this.refresh()
+  /** @type {ReturnType<typeof getRace>|null} */
+  #subscribedRace = null
+  #onRaceChange = () => this.refresh()
 
   disconnectedCallback() {
     super.disconnectedCallback()
-    this.#heard?.listeners.delete(this.#hear)
+    this.#subscribedRace?.listeners.delete(this.#onRaceChange)
   }
 
   get race() {
-    const race = raceOf(this.app)
-    if (race !== this.#heard) this.#heard?.listeners.delete(this.#hear)
-    this.#heard = race
-    race.listeners.add(this.#hear)
+    const race = getRace(this.app)
+    if (race !== this.#subscribedRace) this.#subscribedRace?.listeners.delete(this.#onRaceChange)
+    this.#subscribedRace = race
+    race.listeners.add(this.#onRaceChange)
     return race
   }
 
   get verdict() {
-    const { person, machine, search } = this.race
-    const { running: searching = false, answer, progress } = search ?? {}
-    return verdict({ person, machine, searching, answered: Boolean(answer), depth: progress?.depth ?? 0 })
+    const { player, checker, search } = this.race
+    const { running: searching = false, result, progress } = search ?? {}
+    return describeRace({
+      player,
+      checker,
+      searching,
+      finished: Boolean(result),
+      depth: progress?.depth ?? 0,
+    })
   }
 }
 
-class RaceCard extends RacePart {
-  draw() {
-    const { scenario, limits, may } = this.state
+class RaceCard extends RaceComponent {
+  render() {
+    const { scenario, limits, access } = this.state
     const bounds = scenario?.challenge?.race
-    if (!bounds || !limits.search || may !== 'act') return []
+    if (!bounds || !limits.search || access !== 'act') return []
     const { race } = this
-    const { search, time, began, person, machine } = race
-    const left = bounds.start * 1000 - time
-    const over = Boolean(person && (machine || search?.answer))
+    const { search, elapsedMs, startedAt, player, checker } = race
+    const left = bounds.start * 1000 - elapsedMs
+    const over = Boolean(player && (checker || search?.result))
     return [
-      h('h3', null, 'Race the machine'),
-      !began &&
+      h('h3', null, 'Race the model checker'),
+      !startedAt &&
         h(
           'p',
           null,
-          `Can you find it before the machine does? You have ${bounds.start} seconds. Then it tries everything that can follow from the start, the shortest ways first.`,
+          `Can you solve it before the model checker does? You get a ${bounds.start}-second head start. Then it explores every possible run, shortest first.`,
         ),
-      h('p', { class: 'small muted' }, `It searches within ${within(bounds)}, and messages in any order.`),
+      h('p', { class: 'small muted' }, `Search bounds: ${describeBounds(bounds)}. Messages can arrive in any order.`),
       h('p', { role: 'status', class: 'race-verdict' }, this.verdict),
-      began > 0 &&
+      startedAt > 0 &&
         !over &&
         h(
           'p',
           { role: 'timer', class: 'small nums' },
-          !person && h('strong', null, clock(time)),
-          !person && ' ',
-          search ? search.running && underWay(search.progress) : `The machine begins in ${clock(left + 999)}.`,
+          !player && h('strong', null, formatClock(elapsedMs)),
+          !player && ' ',
+          search
+            ? search.running && describeProgress(search.progress)
+            : `The model checker starts in ${formatClock(left + 999)}.`,
         ),
-      search?.progress && h('p', { class: 'small muted nums' }, measured(search.progress).filter(Boolean).join(' · ')),
+      search?.progress &&
+        h('p', { class: 'small muted nums' }, formatStats(search.progress).filter(Boolean).join(' · ')),
       search?.failure && h('p', { class: 'note warn' }, search.failure),
       h(
         'div',
         { class: 'row' },
-        h('button', { class: 'btn', onclick: () => race.begin() }, began ? 'Race again' : 'Start the race'),
-        machine && h('button', { class: 'btn quiet', onclick: () => void search?.play() }, 'Show its way'),
+        h('button', { class: 'btn', onclick: () => race.start() }, startedAt ? 'Race again' : 'Start the race'),
+        checker && h('button', { class: 'btn quiet', onclick: () => void search?.playTrace() }, 'Show its solution'),
       ),
     ]
   }
 }
-define('rp-race', RaceCard)
+defineComponent('rp-race', RaceCard)
 
-class RaceVerdict extends RacePart {
-  draw() {
-    return this.race.person ? [h('p', { class: 'race-verdict' }, this.verdict)] : []
+class RaceVerdict extends RaceComponent {
+  render() {
+    return this.race.player ? [h('p', { class: 'race-verdict' }, this.verdict)] : []
   }
 }
-define('rp-race-verdict', RaceVerdict)
+defineComponent('rp-race-verdict', RaceVerdict)

@@ -1,25 +1,27 @@
-// A race: one person looks for what a challenge wants, and after a head start the server searches for it, too. The server's own
-// judgement of the run says when the challenge is solved, as in any attempt.
+// A race in which the player tries to solve a challenge before the model checker, which starts after a head start. As
+// in any attempt, the server decides when the challenge is solved.
 
-import { standingOf } from '../app/attempts.js'
-import { foundBranches } from '../app/found-branches.js'
-import { openPanels } from '../app/prefs.js'
-import { ANY, inquiryOf } from './inquiry.js'
+import { challengeStatus } from '../app/challenge-status.js'
+import { modelCheckerBranches } from '../app/model-checker-branches.js'
+import { setPanelOpen } from '../app/prefs.js'
+import { ANY_VIOLATION, getSearchState } from './search-state.js'
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {{ms: number, moves: number}} Finish  after how long, and with how many actions or moves */
+/**
+ * @typedef {{ms: number, moves: number}} RaceFinish  The time since the start of the race, and the number of actions or steps in the solution.
+ */
 
-/** The goal of the challenge on show, as the server calls it. */
-const SOLVED = 'the challenge is solved'
+/** The goal text that makes the server search for a solution to the current challenge. */
+const CHALLENGE_GOAL = 'the challenge is solved'
 
 /** @type {WeakMap<App, Race>} */
 const races = new WeakMap()
 
-/** The race in the session on show, whether it has begun or not. @param {App} app */
-export function raceOf(app) {
+/** Returns the current session's race, which may not have started yet. @param {App} app */
+export function getRace(app) {
   let race = races.get(app)
   if (!race || race.session !== app.store.view.session) {
-    race?.end()
+    race?.stop()
     race = new Race(app)
     races.set(app, race)
   }
@@ -27,20 +29,24 @@ export function raceOf(app) {
 }
 
 class Race {
-  /** When it began, 0 before that. */
-  began = 0
-  /** @type {Finish|null} */
-  person = null
-  /** @type {Finish|null} */
-  machine = null
-  /** Hear of every change. @type {Set<() => void>} */
+  /** The start time in milliseconds since the epoch, or 0 if the race has not started. */
+  startedAt = 0
+  /** @type {RaceFinish|null} */
+  player = null
+  /** @type {RaceFinish|null} */
+  checker = null
+  /** Callbacks that run after every change. @type {Set<() => void>} */
   listeners = new Set()
 
   #app
   #timer = 0
-  #leave = () => {}
-  /** The branches that there were when it began, and how long they were: what solves the challenge there does not count. @type {Map<number, number>} */
-  #before = new Map()
+  #unsubscribe = () => {}
+  /**
+   * The length of each branch when the race started, keyed by branch ID. Solutions that existed before the race do
+   * not count.
+   * @type {Map<number, number>}
+   */
+  #initialLengths = new Map()
 
   /** @param {App} app */
   constructor(app) {
@@ -48,80 +54,91 @@ class Race {
     this.session = app.store.view.session
   }
 
-  /** The machine's search, null until it has begun. */
+  /** The model checker's search state, or null until its search has started. */
   get search() {
-    const inquiry = inquiryOf(this.#app)
-    return this.began && inquiry.goal.text === SOLVED ? inquiry : null
+    const searchState = getSearchState(this.#app)
+    return this.startedAt && searchState.goal.text === CHALLENGE_GOAL ? searchState : null
   }
 
-  /** For how long it has gone on, in milliseconds. */
-  get time() {
-    return this.began ? Date.now() - this.began : 0
+  /** The time since the race started, in milliseconds. */
+  get elapsedMs() {
+    return this.startedAt ? Date.now() - this.startedAt : 0
   }
 
-  /** Begins at the start of the challenge, anew if need be. */
-  begin() {
+  /** Starts or restarts the race and seeks to the start of the challenge. */
+  start() {
     const { store } = this.#app
-    this.end()
-    this.search?.ask({ goal: ANY })
-    Object.assign(this, { began: Date.now(), person: null, machine: null })
-    this.#before = new Map(store.view.branches?.list().map(({ info }) => [info.id, info.length]))
-    this.#app.seek(standingOf(store)?.start ?? 0)
-    if (store.view.width === 'phone') openPanels(store, false) // they hide the run
+    this.stop()
+    this.search?.setOptions({ goal: ANY_VIOLATION })
+    Object.assign(this, { startedAt: Date.now(), player: null, checker: null })
+    this.#initialLengths = new Map(store.view.branches?.list().map(({ info }) => [info.id, info.length]))
+    this.#app.seek(challengeStatus(store)?.start ?? 0)
+    if (store.view.breakpoint === 'phone') setPanelOpen(store, false) // On a phone, the panel covers the run.
     this.#timer = window.setInterval(() => this.#tick(), 1000)
-    this.#leave = store.subscribe(changed => {
-      if (changed.has('session')) this.end()
-      else this.#look()
+    this.#unsubscribe = store.subscribe(changed => {
+      if (changed.has('session')) this.stop()
+      else this.#checkPlayerFinish()
     })
-    this.#tell()
+    this.#notify()
   }
 
-  /** Ends it, and the machine's search with it. */
-  end() {
+  /** Stops the race and cancels the model checker's search. */
+  stop() {
     clearInterval(this.#timer)
-    this.#leave()
+    this.#unsubscribe()
     if (this.search?.running) this.search.cancel()
   }
 
-  #tell = () => {
-    for (const hear of this.listeners) hear()
+  #notify = () => {
+    for (const listener of this.listeners) listener()
   }
 
   #tick() {
     const { race } = this.#app.store.view.scenario?.challenge ?? {}
-    if (race && this.time >= race.start * 1000) void this.#search()
-    this.#tell()
+    if (race && this.elapsedMs >= race.start * 1000) void this.#startChecker()
+    this.#notify()
   }
 
-  /** Has the challenge been solved since it began? Then the machine need wait no longer, so that one learns what it needs. */
-  #look() {
+  /**
+   * Records the player's finish if they solved the challenge during the race. The model checker then starts
+   * immediately, so that the two solutions can be compared.
+   */
+  #checkPlayerFinish() {
     const { store } = this.#app
-    const standing = standingOf(store)
-    if (this.person || !standing?.solved || !store.branch || foundBranches.has(store.branch)) return
+    const standing = challengeStatus(store)
+    if (this.player || !standing?.solvedAt || !store.branch || modelCheckerBranches.has(store.branch)) return
     const { id, at } = store.branch.info
-    if (standing.solved <= (this.#before.get(id) ?? at)) return
-    const moves = standing.acts.filter(({ seq }) => seq <= standing.solved).length
-    this.person = { ms: this.time, moves }
-    void this.#search()
-    this.#tell()
+    if (standing.solvedAt <= (this.#initialLengths.get(id) ?? at)) return
+    const moves = standing.actions.filter(({ seq }) => seq <= standing.solvedAt).length
+    this.player = { ms: this.elapsedMs, moves }
+    void this.#startChecker()
+    this.#notify()
   }
 
-  /** Has the machine search, once. */
-  async #search() {
+  /** Starts the model checker, unless it has already started in this race. */
+  async #startChecker() {
     const { challenge } = this.#app.store.view.scenario ?? {}
-    const start = standingOf(this.#app.store)?.start
+    const start = challengeStatus(this.#app.store)?.start
     if (this.search || !challenge?.race || !start) return
     const { moves, bounds } = challenge.race
-    const inquiry = inquiryOf(this.#app)
-    inquiry.cancel()
-    const goal = { group: 'This challenge', says: challenge.goal, text: SOLVED }
-    inquiry.ask({ goal, own: false, here: true, size: '', inOrder: false, budgets: structuredClone({ moves, bounds }) })
-    inquiry.listeners.add(this.#tell)
-    await inquiry.search(start)
-    const { found } = inquiry.answer ?? {}
-    if (found && inquiry === this.search) this.machine = { ms: this.time, moves: found.moves }
-    if (this.machine && !this.person) this.#app.say(`The machine has found it, with ${this.machine.moves} moves.`)
-    if (this.person) clearInterval(this.#timer)
-    this.#tell()
+    const searchState = getSearchState(this.#app)
+    searchState.cancel()
+    const goal = { group: 'This challenge', says: challenge.goal, text: CHALLENGE_GOAL }
+    searchState.setOptions({
+      goal,
+      customGoal: false,
+      fromCursor: true,
+      preset: '',
+      inOrder: false,
+      budgets: structuredClone({ moves, bounds }),
+    })
+    searchState.listeners.add(this.#notify)
+    await searchState.search(start)
+    const { found } = searchState.result ?? {}
+    if (found && searchState === this.search) this.checker = { ms: this.elapsedMs, moves: found.moves }
+    if (this.checker && !this.player)
+      this.#app.showToast(`The model checker found a solution in ${this.checker.moves} steps.`)
+    if (this.player) clearInterval(this.#timer)
+    this.#notify()
   }
 }

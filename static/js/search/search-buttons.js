@@ -1,26 +1,26 @@
-// What begins a search, and what ends it or has it wait. A search ends by itself, at any moment: so each button has its own place
-// and one meaning, and who cancels then does not begin anew.
+// The buttons that start, cancel and pause the model checker. A search can end at any moment, so each button has a
+// fixed position and a single purpose; otherwise a late click on Cancel could start a new search.
 
 import { h } from '../components/vdom.js'
 
-/** @typedef {import('./inquiry.js').Inquiry} Inquiry */
+/** @typedef {import('./search-state.js').SearchState} SearchState */
 
-/** @param {Pick<Inquiry, 'running'|'progress'|'cancel'|'pause'>} inquiry */
-export function searchButtons(inquiry) {
-  const { running, progress } = inquiry
+/** @param {Pick<SearchState, 'running'|'progress'|'cancel'|'togglePause'>} searchState */
+export function searchButtons(searchState) {
+  const { running, progress } = searchState
   return [
     h(
       'button',
       { type: 'submit', class: 'btn primary', key: 'search', 'aria-disabled': running ? 'true' : null },
-      'Search',
+      'Run model checker',
     ),
-    running && h('button', { class: 'btn', key: 'cancel', onclick: () => inquiry.cancel() }, 'Cancel'),
+    running && h('button', { class: 'btn', key: 'cancel', onclick: () => searchState.cancel() }, 'Cancel'),
     running &&
       progress?.id &&
       h(
         'button',
-        { class: 'btn', key: 'pause', onclick: () => void inquiry.pause() },
-        progress.paused ? 'Go on' : 'Pause',
+        { class: 'btn', key: 'pause', onclick: () => void searchState.togglePause() },
+        progress.paused ? 'Resume' : 'Pause',
       ),
   ]
 }

@@ -1,27 +1,30 @@
-// The panel in which one asks whether something can happen: what, from where, and how much is tried.
+// The model checker panel, in which the user chooses a goal, a starting state and the search bounds.
 
 import { h } from '../components/vdom.js'
-import { labelled } from '../components/labelled.js'
-import { Part, define, watching } from '../components/part.js'
-import { segments } from '../components/segments.js'
+import { labeledField } from '../components/labeled-field.js'
+import { Component, defineComponent, stateKeys } from '../components/component.js'
+import { segmentedControl } from '../components/segmented-control.js'
 import { BUDGETS, SIZES } from '../model/schema-search.js'
 import { nodeName } from '../model/names.js'
 import { sentence } from '../model/words.js'
-import { goalChoice } from './goal-choice.js'
-import { ANY, inquiryOf } from './inquiry.js'
-import { expected, statesOf } from './estimate.js'
-import { outcome } from './outcome.js'
-import { commandsOf, goalsFor, wrongIn } from './question.js'
+import { goalSelector } from './goal-selector.js'
+import { ANY_VIOLATION, getSearchState } from './search-state.js'
+import { describeEstimate, estimateStates } from './estimate.js'
+import { searchResult } from './search-result.js'
+import { parseCommands, goalsFor, scenarioBugSearch } from './search-text.js'
 import { searchButtons } from './search-buttons.js'
 
-class SearchPanel extends Part {
-  /** @type {import('./inquiry.js').Inquiry|null} */
-  #heard = null
-  #hear = () => this.refresh()
-  /** What was brought into sight: an answer, or that there will be one. @type {import('../net/searching.js').Answer|boolean} */
-  #seen = false
+class ModelCheckerPanel extends Component {
+  /** @type {import('./search-state.js').SearchState|null} */
+  #subscribedState = null
+  #onSearchChange = () => this.refresh()
+  /**
+   * The result that was last scrolled into view, or true if the running status was.
+   * @type {import('../net/searching.js').Answer|boolean}
+   */
+  #lastScrolledTo = false
 
-  static watches = watching('session', 'cursor', 'revision', 'branch', 'selection', 'may', 'sought')
+  static watchedKeys = stateKeys('session', 'cursor', 'revision', 'branch', 'selection', 'access', 'autoStartSearch')
 
   connectedCallback() {
     super.connectedCallback()
@@ -31,36 +34,43 @@ class SearchPanel extends Part {
 
   disconnectedCallback() {
     super.disconnectedCallback()
-    this.#heard?.listeners.delete(this.#hear)
+    this.#subscribedState?.listeners.delete(this.#onSearchChange)
     document.removeEventListener('rp-why', this)
     document.removeEventListener('rp-select', this)
   }
 
-  /** A click on an entry of a log points at it, and one on a node or a message at something else. @param {CustomEvent} event */
+  /**
+   * Selects the log entry that the user clicked. A click on a node or message clears the selected entry.
+   * @param {CustomEvent} event
+   */
   handleEvent({ detail }) {
     const { entry, index } = detail.target ?? {}
-    this.#inquiry.entry = entry ? { node: entry, index } : null
+    this.#searchState.entry = entry ? { node: entry, index } : null
     this.refresh()
   }
 
-  get #inquiry() {
-    const inquiry = inquiryOf(this.app)
-    if (inquiry !== this.#heard) this.#heard?.listeners.delete(this.#hear)
-    this.#heard = inquiry
-    inquiry.listeners.add(this.#hear)
-    return inquiry
+  get #searchState() {
+    const searchState = getSearchState(this.app)
+    if (searchState !== this.#subscribedState) this.#subscribedState?.listeners.delete(this.#onSearchChange)
+    this.#subscribedState = searchState
+    searchState.listeners.add(this.#onSearchChange)
+    return searchState
   }
 
-  draw() {
+  render() {
     const { state } = this.app.store
     if (!state) return []
-    const inquiry = this.#inquiry
+    const searchState = this.#searchState
     const { selection, cursor } = this.state
     const selected = selection?.kind === 'node' && state.nodes[selection.id] ? selection.id : 0
-    const { node: pointed, index } = inquiry.entry ?? { node: selected, index: 0 }
-    const { budgets, here, goal } = inquiry
-    const preset = SIZES.find(({ name }) => name === inquiry.size)?.about
-    const states = statesOf(budgets, { nodes: state.nodes.length - 1, goal: goal.text, later: here && cursor > 0 })
+    const { node: targetNode, index } = searchState.entry ?? { node: selected, index: 0 }
+    const { budgets, fromCursor, goal } = searchState
+    const preset = SIZES.find(({ name }) => name === searchState.preset)?.about
+    const states = estimateStates(budgets, {
+      nodes: state.nodes.length - 1,
+      goal: goal.text,
+      midRun: fromCursor && cursor > 0,
+    })
     return [
       h(
         'form',
@@ -69,66 +79,77 @@ class SearchPanel extends Part {
           key: 'form',
           onsubmit: (/** @type {SubmitEvent} */ event) => {
             event.preventDefault()
-            if (inquiry.running) return
-            this.app.store.set({ why: null }) // it would hide the answer
-            void inquiry.search()
+            if (searchState.running) return
+            this.app.store.set({ explanation: null }) // Close the "Why?" explanation, which would cover the result.
+            void searchState.search()
           },
         },
-        goalChoice(
-          inquiry,
-          goalsFor(state, pointed || 1, index),
-          (index && `entry ${index} of ${nodeName(pointed)}`) || (pointed ? nodeName(pointed) : ''),
+        goalSelector(
+          searchState,
+          goalsFor(state, targetNode || 1, index),
+          (index && `entry ${index} of ${nodeName(targetNode)}`) || (targetNode ? nodeName(targetNode) : ''),
         ),
         h(
           'div',
           { class: 'search-choices' },
-          h('span', { class: 'small muted' }, 'Begin'),
-          segments('Begin', { start: 'at the start', here: 'from here' }, inquiry.here ? 'here' : 'start', one =>
-            inquiry.ask({ here: one === 'here' }),
+          h('span', { class: 'small muted' }, 'Start from'),
+          segmentedControl(
+            'Start from',
+            { start: 'the beginning', here: 'this event' },
+            searchState.fromCursor ? 'here' : 'start',
+            choice => searchState.setOptions({ fromCursor: choice === 'here' }),
           ),
-          h('span', { class: 'small muted' }, 'Size'),
-          segments('Size', Object.fromEntries(SIZES.map(({ name }) => [name, name])), inquiry.size, name =>
-            inquiry.resize(name),
+          h('span', { class: 'small muted' }, 'Bounds'),
+          segmentedControl(
+            'Bounds',
+            Object.fromEntries(SIZES.map(({ name }) => [name, name])),
+            searchState.preset,
+            name => searchState.selectPreset(name),
           ),
         ),
         h(
           'p',
           { class: 'small muted' },
-          here && `After event ${cursor}. `,
+          fromCursor && `Starts after event ${cursor}. `,
           preset && `${sentence(preset)} `,
-          `${expected(states)}.`,
+          `${describeEstimate(states)}.`,
         ),
-        this.#budgets(),
-        h('div', { class: 'row' }, searchButtons(inquiry)),
+        this.#renderBounds(),
+        h('div', { class: 'row' }, searchButtons(searchState)),
       ),
-      outcome(this.app, inquiry),
+      searchResult(this.app, searchState),
     ]
   }
 
   refresh() {
-    const { sought, scenario } = this.state
-    if (sought) {
-      this.app.store.set({ sought: false })
-      const wrong = scenario && wrongIn(scenario)
-      this.#inquiry.resize('medium')
-      this.#inquiry.ask({ goal: ANY, own: false, here: false, ...(wrong && { ...wrong, size: '' }) })
-      void this.#inquiry.search()
+    const { autoStartSearch, scenario } = this.state
+    if (autoStartSearch) {
+      this.app.store.set({ autoStartSearch: false })
+      const bugSearch = scenario && scenarioBugSearch(scenario)
+      this.#searchState.selectPreset('medium')
+      this.#searchState.setOptions({
+        goal: ANY_VIOLATION,
+        customGoal: false,
+        fromCursor: false,
+        ...(bugSearch && { ...bugSearch, preset: '' }),
+      })
+      void this.#searchState.search()
     }
     const focused = this.contains(document.activeElement)
     super.refresh()
-    const { answer, running } = this.#inquiry
-    const news = answer ?? running
+    const { result, running } = this.#searchState
+    const latest = result ?? running
     const status = /** @type {HTMLElement|null} */ (this.querySelector('[role="status"]'))
-    if (focused && !this.contains(document.activeElement)) status?.focus() // the button that had it is gone
-    if (news && news !== this.#seen) status?.scrollIntoView({ block: 'nearest' })
-    this.#seen = news
+    if (focused && !this.contains(document.activeElement)) status?.focus() // The focused button was removed.
+    if (latest && latest !== this.#lastScrolledTo) status?.scrollIntoView({ block: 'nearest' })
+    this.#lastScrolledTo = latest
   }
 
-  #budgets() {
-    const inquiry = this.#inquiry
-    const { moves, bounds } = inquiry.budgets
-    /** @param {string} label @param {Record<string, any>} of @param {string} name @param {number} [max] */
-    const number = (label, of, name, max = 15) =>
+  #renderBounds() {
+    const searchState = this.#searchState
+    const { moves, bounds } = searchState.budgets
+    /** @param {string} label @param {Record<string, any>} target @param {string} name @param {number} [max] */
+    const numberField = (label, target, name, max = 15) =>
       h(
         'label',
         { class: 'search-budget', key: name },
@@ -139,32 +160,28 @@ class SearchPanel extends Part {
           min: 0,
           max,
           required: true,
-          '.value': String(of[name]),
+          '.value': String(target[name]),
           onchange: (/** @type {any} */ event) => {
-            of[name] = event.currentTarget.valueAsNumber || 0
-            inquiry.ask({ size: '' })
+            target[name] = event.currentTarget.valueAsNumber || 0
+            searchState.setOptions({ preset: '' })
           },
         }),
       )
     return h(
       'details',
       { key: 'budgets', class: 'search-budgets' },
-      h('summary', { class: 'small' }, 'What may happen, and how often'),
+      h('summary', { class: 'small' }, 'Custom bounds'),
       h(
         'div',
         { class: 'search-numbers' },
-        BUDGETS.map(({ name, many }) => number(many, moves, name)),
-        number('new terms', bounds, 'terms', 99),
-        number('new entries in a log', bounds, 'log', 64),
-        number('moves in all', bounds, 'depth', 999),
+        BUDGETS.map(({ name, many }) => numberField(many, moves, name)),
+        numberField('new terms', bounds, 'terms', 99),
+        numberField('new entries per log', bounds, 'log', 64),
+        numberField('max steps', bounds, 'depth', 999),
       ),
-      h(
-        'p',
-        { class: 'small muted' },
-        'Messages are delivered as often as they can be. 0 moves in all is as many as there are.',
-      ),
-      labelled(
-        'Clients ask, one after the other',
+      h('p', { class: 'small muted' }, 'Message deliveries are not limited. Set max steps to 0 for no depth limit.'),
+      labeledField(
+        'Client commands (separated by semicolons)',
         h('input', {
           type: 'text',
           class: 'mono',
@@ -172,8 +189,8 @@ class SearchPanel extends Part {
           placeholder: 'set x 1; set x 2',
           '.value': moves.commands.join('; '),
           onchange: (/** @type {any} */ event) => {
-            moves.commands = commandsOf(event.currentTarget.value)
-            inquiry.ask({ size: '' })
+            moves.commands = parseCommands(event.currentTarget.value)
+            searchState.setOptions({ preset: '' })
           },
         }),
       ),
@@ -182,12 +199,12 @@ class SearchPanel extends Part {
         { class: 'check' },
         h('input', {
           type: 'checkbox',
-          '.checked': inquiry.inOrder,
-          onchange: (/** @type {any} */ event) => inquiry.ask({ inOrder: event.currentTarget.checked }),
+          '.checked': searchState.inOrder,
+          onchange: (/** @type {any} */ event) => searchState.setOptions({ inOrder: event.currentTarget.checked }),
         }),
-        'messages keep their order',
+        'Deliver messages in order (FIFO)',
       ),
     )
   }
 }
-define('rp-search', SearchPanel)
+defineComponent('rp-search', ModelCheckerPanel)

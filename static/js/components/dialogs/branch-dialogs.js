@@ -1,9 +1,9 @@
-// The dialogs about branches: a name for one, another to lay beside.
+// Dialogs for renaming a branch and for choosing a second branch to compare with the current branch.
 
 import { h } from '../vdom.js'
-import { labelled } from '../labelled.js'
+import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
-import { define } from '../part.js'
+import { defineComponent } from '../component.js'
 import { firstDifference } from '../../model/compare.js'
 
 class RenameDialog extends Dialog {
@@ -15,28 +15,28 @@ class RenameDialog extends Dialog {
   }
 
   get heading() {
-    return 'Rename the branch'
+    return 'Rename branch'
   }
 
-  get verb() {
+  get submitLabel() {
     return 'Rename'
   }
 
-  get whyNot() {
+  get disabledReason() {
     const { length } = this.name.trim()
-    return length >= 1 && length <= 60 ? '' : 'From 1 to 60 characters'
+    return length >= 1 && length <= 60 ? '' : 'Enter a name of 1 to 60 characters'
   }
 
-  body() {
+  renderBody() {
     return [
-      labelled(
+      labeledField(
         'Name',
         h('input', {
           type: 'text',
           autofocus: true,
           autocomplete: 'off',
           '.value': this.name,
-          oninput: this.keeps('name'),
+          oninput: this.bindField('name'),
         }),
       ),
     ]
@@ -47,22 +47,22 @@ class RenameDialog extends Dialog {
     return true
   }
 }
-define('rp-rename-dialog', RenameDialog)
+defineComponent('rp-rename-dialog', RenameDialog)
 
 class CompareDialog extends Dialog {
   get heading() {
-    return 'Lay beside this branch'
+    return 'Compare with another branch'
   }
 
-  body() {
+  renderBody() {
     const { branch } = this.app.store
-    const others = (this.state.branches?.list() ?? []).filter(one => one !== branch)
+    const others = (this.state.branches?.list() ?? []).filter(other => other !== branch)
     return [
       h(
         'ul',
         { class: 'choices' },
-        others.map(one => {
-          const difference = branch ? firstDifference(branch.journal, one.journal) : 0
+        others.map(other => {
+          const difference = branch ? firstDifference(branch.journal, other.journal) : 0
           return h(
             'li',
             null,
@@ -71,15 +71,15 @@ class CompareDialog extends Dialog {
               {
                 class: 'btn choice',
                 onclick: () => {
-                  this.app.compareWith(one.info.id)
+                  this.app.compareWith(other.info.id)
                   this.close()
                 },
               },
-              h('strong', null, one.info.name),
+              h('strong', null, other.info.name),
               h(
                 'span',
                 { class: 'small muted' },
-                `${one.journal.length} events, ${difference ? `differs from event ${difference} on` : 'no difference so far'}`,
+                `${other.journal.length} events, ${difference ? `first difference at event ${difference}` : 'no differences so far'}`,
               ),
             ),
           )
@@ -88,4 +88,4 @@ class CompareDialog extends Dialog {
     ]
   }
 }
-define('rp-compare-dialog', CompareDialog)
+defineComponent('rp-compare-dialog', CompareDialog)

@@ -1,15 +1,18 @@
-// The dialog for a client's command: who asks what of whom, and what waits until it is delivered by hand.
+// The dialog for sending a client command to a node, optionally holding the request or response for manual delivery.
 
 import { h } from '../vdom.js'
-import { labelled } from '../labelled.js'
+import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
-import { define } from '../part.js'
+import { defineComponent } from '../component.js'
 import { newestLeader } from '../../model/membership.js'
 import { nodeName } from '../../model/names.js'
 import { CLIENT, clientIds } from '../../model/types.js'
 
-/** @param {number[]} nodes  their ids @returns {string[]} for the state machine, and for the cluster itself */
-const examples = nodes => [
+/**
+ * @param {number[]} nodes  the IDs of all nodes
+ * @returns {string[]} sample state machine commands and membership commands
+ */
+const exampleCommands = nodes => [
   'set x 1',
   'add x 1',
   'get x',
@@ -18,9 +21,9 @@ const examples = nodes => [
   `leave ${nodeName(nodes.length)}`,
   `members ${nodes.slice(0, 2).map(nodeName).join(' ')}`,
 ]
-const HOLDS = { '': 'Nothing', request: 'The request', answer: 'The answer', both: 'Both' }
+const HOLD_LABELS = { '': 'Nothing', request: 'Request', answer: 'Response', both: 'Both' }
 
-/** It is about a node that is asked, or about a client that asks. */
+/** CommandDialog is opened with either `args.node` (the target node) or `args.client` (the sending client). */
 class CommandDialog extends Dialog {
   command = 'add x 1'
   hold = ''
@@ -36,23 +39,23 @@ class CommandDialog extends Dialog {
   }
 
   get heading() {
-    const who = Number(this.client) === CLIENT ? 'The client' : nodeName(Number(this.client))
-    return `${who} asks ${nodeName(Number(this.node))}`
+    const sender = Number(this.client) === CLIENT ? 'The client' : nodeName(Number(this.client))
+    return `${sender} sends a command to ${nodeName(Number(this.node))}`
   }
 
-  get verb() {
-    return 'Ask'
+  get submitLabel() {
+    return 'Send'
   }
 
-  get whyNot() {
-    return this.command.trim() ? '' : 'A command is needed'
+  get disabledReason() {
+    return this.command.trim() ? '' : 'Enter a command'
   }
 
-  body() {
+  renderBody() {
     const clients = clientIds(this.state.config.clients?.count ?? 1)
-    const nodes = this.app.store.state?.nodes.slice(1).map(one => one.id) ?? []
+    const nodes = this.app.store.state?.nodes.slice(1).map(node => node.id) ?? []
     return [
-      labelled(
+      labeledField(
         'Command',
         h('input', {
           type: 'text',
@@ -60,13 +63,13 @@ class CommandDialog extends Dialog {
           autocomplete: 'off',
           spellcheck: 'false',
           '.value': this.command,
-          oninput: this.keeps('command'),
+          oninput: this.bindField('command'),
         }),
       ),
       h(
         'div',
         { class: 'row', role: 'group', 'aria-label': 'Examples' },
-        examples(nodes).map(example =>
+        exampleCommands(nodes).map(example =>
           h(
             'button',
             {
@@ -83,17 +86,17 @@ class CommandDialog extends Dialog {
       h(
         'div',
         { class: 'grid' },
-        clients.length > 1 && this.#choose('client', 'Who asks', clients),
-        this.args.client && this.#choose('node', 'Whom', nodes),
+        clients.length > 1 && this.#renderSelect('client', 'Client', clients),
+        this.args.client && this.#renderSelect('node', 'Target node', nodes),
       ),
       h(
         'fieldset',
         { class: 'plain' },
-        h('legend', { class: 'small muted' }, 'What waits until it is delivered by hand'),
+        h('legend', { class: 'small muted' }, 'Hold for manual delivery'),
         h(
           'div',
           { class: 'row' },
-          Object.entries(HOLDS).map(([value, words]) =>
+          Object.entries(HOLD_LABELS).map(([value, label]) =>
             h(
               'label',
               { class: 'check' },
@@ -102,9 +105,9 @@ class CommandDialog extends Dialog {
                 name: 'hold',
                 value,
                 '.checked': this.hold === value,
-                onchange: this.keeps('hold'),
+                onchange: this.bindField('hold'),
               }),
-              words,
+              label,
             ),
           ),
         ),
@@ -113,12 +116,12 @@ class CommandDialog extends Dialog {
   }
 
   /** @param {'client'|'node'} field @param {string} label @param {number[]} ids */
-  #choose(field, label, ids) {
-    return labelled(
+  #renderSelect(field, label, ids) {
+    return labeledField(
       label,
       h(
         'select',
-        { '.value': this[field], onchange: this.keeps(field) },
+        { '.value': this[field], onchange: this.bindField(field) },
         ids.map(id => h('option', { value: String(id) }, nodeName(id))),
       ),
     )
@@ -137,4 +140,4 @@ class CommandDialog extends Dialog {
     return this.app.act(action).then(done => done !== null)
   }
 }
-define('rp-command-dialog', CommandDialog)
+defineComponent('rp-command-dialog', CommandDialog)

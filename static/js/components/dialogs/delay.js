@@ -1,27 +1,27 @@
-// The dialog that holds a message back: for some time, or until it is released.
+// The dialog for delaying a message, either for a fixed time or until the user releases it.
 
 import { h } from '../vdom.js'
-import { labelled } from '../labelled.js'
+import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
-import { define } from '../part.js'
+import { defineComponent } from '../component.js'
 
 class DelayDialog extends Dialog {
-  ms = 50
-  forever = !this.app.store.state?.run
+  delayMs = 50
+  untilReleased = !this.app.store.state?.run
 
   get heading() {
-    return 'Hold the message back'
+    return 'Delay message'
   }
 
-  get verb() {
+  get submitLabel() {
     return 'Delay'
   }
 
-  get whyNot() {
-    return this.forever || (this.ms >= 1 && this.ms <= 600000) ? '' : 'From 1 to 600000 ms'
+  get disabledReason() {
+    return this.untilReleased || (this.delayMs >= 1 && this.delayMs <= 600000) ? '' : 'Enter a delay of 1 to 600,000 ms'
   }
 
-  body() {
+  renderBody() {
     return [
       h(
         'label',
@@ -29,13 +29,13 @@ class DelayDialog extends Dialog {
         h('input', {
           type: 'radio',
           name: 'until',
-          '.checked': this.forever,
+          '.checked': this.untilReleased,
           onchange: () => {
-            this.forever = true
+            this.untilReleased = true
             this.refresh()
           },
         }),
-        'until it is released',
+        'Until I release it',
       ),
       h(
         'label',
@@ -43,26 +43,32 @@ class DelayDialog extends Dialog {
         h('input', {
           type: 'radio',
           name: 'until',
-          '.checked': !this.forever,
+          '.checked': !this.untilReleased,
           onchange: () => {
-            this.forever = false
+            this.untilReleased = false
             this.refresh()
           },
         }),
-        'for some virtual time',
+        'For a fixed simulated time',
       ),
-      !this.forever &&
-        labelled(
-          'Milliseconds',
-          h('input', { type: 'number', min: 1, max: 600000, '.value': String(this.ms), oninput: this.keeps('ms') }),
+      !this.untilReleased &&
+        labeledField(
+          'Delay (ms)',
+          h('input', {
+            type: 'number',
+            min: 1,
+            max: 600000,
+            '.value': String(this.delayMs),
+            oninput: this.bindField('delayMs'),
+          }),
         ),
     ]
   }
 
   submit() {
     return this.app
-      .act({ do: 'delay', message: this.args.message, ...(this.forever ? {} : { ms: this.ms }) })
+      .act({ do: 'delay', message: this.args.message, ...(this.untilReleased ? {} : { ms: this.delayMs }) })
       .then(done => done !== null)
   }
 }
-define('rp-delay-dialog', DelayDialog)
+defineComponent('rp-delay-dialog', DelayDialog)

@@ -1,12 +1,12 @@
-// The dialog that edits a node's state, outside the protocol.
+// The dialog for overwriting a node's term, vote, log or message queues, bypassing the protocol.
 
 import { h } from '../vdom.js'
-import { labelled } from '../labelled.js'
+import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
-import { define } from '../part.js'
+import { defineComponent } from '../component.js'
 import { nodeName } from '../../model/names.js'
 
-class EditDialog extends Dialog {
+class EditStateDialog extends Dialog {
   term = ''
   vote = ''
   truncate = ''
@@ -16,67 +16,67 @@ class EditDialog extends Dialog {
     return `Edit ${nodeName(this.args.node)}`
   }
 
-  get verb() {
-    return 'Change it'
+  get submitLabel() {
+    return 'Apply'
   }
 
-  get whyNot() {
-    return this.term || this.vote || this.truncate || this.clear ? '' : 'Nothing is changed yet'
+  get disabledReason() {
+    return this.term || this.vote || this.truncate || this.clear ? '' : 'No changes yet'
   }
 
-  body() {
+  renderBody() {
     const { state } = this.app.store
     const node = state?.nodes[this.args.node]
     if (!state || !node) return []
     const { firstIndex, lastIndex } = node.log
-    const held = lastIndex < firstIndex ? 'none' : `${firstIndex} to ${lastIndex}`
-    const ids = state.nodes.slice(1).map(one => one.id)
+    const indexRange = lastIndex < firstIndex ? 'none' : `${firstIndex} to ${lastIndex}`
+    const ids = state.nodes.slice(1).map(peer => peer.id)
     return [
       h(
         'p',
         { class: 'note small' },
-        'Outside the protocol: no server can do this to itself. The diagram marks it, and a broken invariant names it.',
+        'This edit bypasses the Raft protocol. It is marked in the diagram and is mentioned in any resulting invariant violation.',
       ),
       h(
         'div',
         { class: 'grid' },
-        labelled(
-          `currentTerm, now ${node.term}`,
+        labeledField(
+          `currentTerm (now ${node.term})`,
           h('input', {
             type: 'text',
             inputmode: 'numeric',
             pattern: '[0-9]*',
             '.value': this.term,
-            oninput: this.keeps('term'),
+            oninput: this.bindField('term'),
           }),
         ),
-        labelled(
-          `votedFor, now ${nodeName(node.vote)}`,
+        labeledField(
+          `votedFor (now ${nodeName(node.vote)})`,
           h(
             'select',
-            { '.value': this.vote, onchange: this.keeps('vote') },
-            h('option', { value: '' }, 'as it is'),
+            { '.value': this.vote, onchange: this.bindField('vote') },
+            h('option', { value: '' }, 'unchanged'),
             h('option', { value: '0' }, 'none'),
             ids.map(id => h('option', { value: String(id) }, nodeName(id))),
           ),
         ),
-        labelled(
-          `Cut the log from entry on (it holds ${held})`,
+        labeledField(
+          `Truncate the log from index (entries: ${indexRange})`,
           h('input', {
             type: 'text',
             inputmode: 'numeric',
             pattern: '[0-9]*',
             '.value': this.truncate,
-            oninput: this.keeps('truncate'),
+            oninput: this.bindField('truncate'),
           }),
         ),
-        labelled(
-          'Empty its queues',
+        labeledField(
+          'Clear message queues',
           h(
             'select',
-            { '.value': this.clear, onchange: this.keeps('clear') },
-            Object.entries({ '': 'no', inbox: 'inbox', outbox: 'outbox', both: 'both' }).map(([value, words]) =>
-              h('option', { value }, words),
+            { '.value': this.clear, onchange: this.bindField('clear') },
+            Object.entries({ '': 'no', inbox: 'inbox', outbox: 'outbox', both: 'both' }).map(([value, label]) =>
+              h('option', { value }, label),
             ),
           ),
         ),
@@ -99,4 +99,4 @@ class EditDialog extends Dialog {
     return this.app.act(action).then(done => done !== null)
   }
 }
-define('rp-edit-dialog', EditDialog)
+defineComponent('rp-edit-dialog', EditStateDialog)

@@ -1,45 +1,45 @@
-// Help: how to read the views, every key, and Raft's words.
+// The help dialog, with tabs for the legend, the keyboard shortcuts and the Raft glossary.
 
 import { h } from '../vdom.js'
 import { Dialog } from '../dialog.js'
-import { define } from '../part.js'
-import { segments } from '../segments.js'
+import { defineComponent } from '../component.js'
+import { segmentedControl } from '../segmented-control.js'
 import { setHints } from '../../app/prefs.js'
-import { legend } from '../signs.js'
-import { KEYS } from '../../app/key-list.js'
+import { fullLegend } from '../legend-list.js'
+import { SHORTCUTS } from '../../app/shortcuts.js'
 import { GLOSSARY } from '../../model/glossary.js'
 
-const PARTS = { signs: 'Signs', keys: 'Keys', words: 'Raft’s words' }
+const TABS = { signs: 'Legend', keys: 'Shortcuts', words: 'Glossary' }
 
-class KeysDialog extends Dialog {
-  static watches = /** @type {(keyof import('../../app/store.js').View)[]} */ (['hints'])
+class HelpDialog extends Dialog {
+  static watchedKeys = /** @type {(keyof import('../../app/store.js').View)[]} */ (['hints'])
 
-  /** What is on show. @type {keyof typeof PARTS} */
-  chosen = 'signs'
+  /** The selected tab. @type {keyof typeof TABS} */
+  tab = 'signs'
 
   get heading() {
-    return 'Help and keys'
+    return 'Help and shortcuts'
   }
 
-  get size() {
+  get sizeClass() {
     return 'large'
   }
 
-  body() {
+  renderBody() {
     const { hints } = this.state
     return [
       h(
         'p',
         null,
-        'Time runs down. Each node is a line under its header; messages are arrows between them. Everything below the ',
+        'Time flows from top to bottom. Each node is a vertical line, and messages are arrows between the lines. Everything below the ',
         h('strong', null, 'now'),
-        ' line waits to happen, and you decide what does. Stepping back is always possible, and acting in the past starts a branch.',
+        ' line is pending, and you choose what happens next. You can always step back, and any action in the past creates a branch.',
       ),
-      segments('What is shown', PARTS, this.chosen, part => {
-        this.chosen = part
+      segmentedControl('Help topic', TABS, this.tab, part => {
+        this.tab = part
         this.refresh()
       }),
-      { signs: legend, keys, words }[this.chosen](),
+      { signs: fullLegend, keys: renderShortcuts, words: renderGlossary }[this.tab](),
       h(
         'label',
         { class: 'check' },
@@ -48,17 +48,17 @@ class KeysDialog extends Dialog {
           '.checked': hints,
           onchange: (/** @type {any} */ event) => setHints(this.app.store, event.currentTarget.checked),
         }),
-        'Hints for newcomers',
+        'Show hints for beginners',
       ),
     ]
   }
 }
 
-const keys = () =>
+const renderShortcuts = () =>
   h(
     'div',
     { class: 'key-lists', key: 'keys' },
-    KEYS.map(group =>
+    SHORTCUTS.map(group =>
       h(
         'section',
         null,
@@ -66,24 +66,24 @@ const keys = () =>
         h(
           'dl',
           { class: 'keys' },
-          group.keys.map(([key, words]) => [
+          group.keys.map(([key, description]) => [
             h(
               'dt',
               null,
-              key.split(' ').map(one => h('kbd', null, one)),
+              key.split(' ').map(keyName => h('kbd', null, keyName)),
             ),
-            h('dd', null, words),
+            h('dd', null, description),
           ]),
         ),
       ),
     ),
   )
 
-const words = () =>
+const renderGlossary = () =>
   h(
     'dl',
     { class: 'fields', key: 'words' },
     GLOSSARY.map(({ name, says, section }) => [h('dt', null, name), h('dd', null, `${says} ${section}`)]),
   )
 
-define('rp-keys-dialog', KeysDialog)
+defineComponent('rp-keys-dialog', HelpDialog)

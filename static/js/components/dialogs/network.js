@@ -1,38 +1,55 @@
-// The network: who can reach whom, partitions by groups, single links, and one node cut off or let back.
+// Dialogs for network faults: partitioning the cluster, cutting individual links, and isolating or reconnecting a
+// node.
 
 import { h } from '../vdom.js'
-import { labelled } from '../labelled.js'
+import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
-import { define } from '../part.js'
+import { defineComponent } from '../component.js'
 import { link } from '../../model/fold.js'
 import { groupsOf, networkWords } from '../../model/network-words.js'
 import { CUT, HOLDING } from '../../model/types.js'
 import { nodeName } from '../../model/names.js'
 import { sentence } from '../../model/words.js'
 
-/** The group of each node as sets of nodes: bit 1 is N-1. @param {number[]} groups  the group of N-1, N-2, … from 1 @returns {number[]} */
-function groupSets(groups) {
+/**
+ * Converts group assignments to one node bitmask per non-empty group. Bit 1 stands for N-1.
+ * @param {number[]} groups  the group number (1 to 3) of each node, in node order
+ * @returns {number[]}
+ */
+function groupMasks(groups) {
   return [1, 2, 3]
-    .map(group => groups.reduce((set, one, i) => (one === group ? set | (1 << (i + 1)) : set), 0))
+    .map(group => groups.reduce((set, assigned, i) => (assigned === group ? set | (1 << (i + 1)) : set), 0))
     .filter(set => set > 0)
 }
 
-/** The groups to begin with: those there are, or two halves. @param {import('../../model/types.js').State|undefined} state @returns {number[]} */
-function beginning(state) {
+/**
+ * Returns the initial group number of each node. It reflects the current partition if that has two or three groups,
+ * and otherwise splits the cluster in half.
+ * @param {import('../../model/types.js').State|undefined} state
+ * @returns {number[]}
+ */
+function initialGroups(state) {
   if (!state) return []
   const groups = groupsOf(state)
-  const known = groups.length === 2 || groups.length === 3
+  const isPartitioned = groups.length === 2 || groups.length === 3
   return state.nodes
     .slice(1)
-    .map(({ id }, i, all) => (known ? 1 + groups.findIndex(group => group.includes(id)) : i < all.length / 2 ? 1 : 2))
+    .map(({ id }, i, all) =>
+      isPartitioned ? 1 + groups.findIndex(group => group.includes(id)) : i < all.length / 2 ? 1 : 2,
+    )
 }
 
-/** @param {Dialog & {keep: boolean}} dialog @param {string} kept @param {string} lost */
-function keepChoice(dialog, kept, lost) {
+/**
+ * Renders the radio buttons that choose whether blocked messages are held or dropped.
+ * @param {Dialog & {keep: boolean}} dialog
+ * @param {string} holdLabel
+ * @param {string} dropLabel
+ */
+function holdOrDropChoice(dialog, holdLabel, dropLabel) {
   return h(
     'fieldset',
     { class: 'plain' },
-    h('legend', { class: 'small muted' }, 'Messages in between'),
+    h('legend', { class: 'small muted' }, 'Blocked messages'),
     [true, false].map(keep =>
       h(
         'label',
@@ -46,7 +63,7 @@ function keepChoice(dialog, kept, lost) {
             dialog.refresh()
           },
         }),
-        keep ? kept : lost,
+        keep ? holdLabel : dropLabel,
       ),
     ),
   )
@@ -59,12 +76,12 @@ class IsolateDialog extends Dialog {
     return `Isolate ${nodeName(this.args.node)}`
   }
 
-  get verb() {
+  get submitLabel() {
     return 'Isolate'
   }
 
-  body() {
-    return [keepChoice(this, 'wait at the wall until it rejoins', 'are lost')]
+  renderBody() {
+    return [holdOrDropChoice(this, 'Hold them until the node reconnects', 'Drop them')]
   }
 
   submit() {
@@ -73,21 +90,21 @@ class IsolateDialog extends Dialog {
       .then(done => done !== null)
   }
 }
-define('rp-isolate-dialog', IsolateDialog)
+defineComponent('rp-isolate-dialog', IsolateDialog)
 
 class RejoinDialog extends Dialog {
   keep = true
 
   get heading() {
-    return `${nodeName(this.args.node)} rejoins`
+    return `Reconnect ${nodeName(this.args.node)}`
   }
 
-  get verb() {
-    return 'Rejoin'
+  get submitLabel() {
+    return 'Reconnect'
   }
 
-  body() {
-    return [keepChoice(this, 'go on: what was held can be delivered', 'are discarded')]
+  renderBody() {
+    return [holdOrDropChoice(this, 'Release them for delivery', 'Drop them')]
   }
 
   submit() {
@@ -96,57 +113,59 @@ class RejoinDialog extends Dialog {
       .then(done => done !== null)
   }
 }
-define('rp-rejoin-dialog', RejoinDialog)
+defineComponent('rp-rejoin-dialog', RejoinDialog)
+
+const LINK_LABELS = { open: 'up', holds: 'held', cut: 'cut' }
 
 class NetworkDialog extends Dialog {
-  static watches = /** @type {(keyof import('../../app/store.js').View)[]} */ (['cursor', 'revision', 'branch'])
+  static watchedKeys = /** @type {(keyof import('../../app/store.js').View)[]} */ (['cursor', 'revision', 'branch'])
   keep = true
-  /** The group of N-1, N-2, … @type {number[]} */
-  groups = beginning(this.app.store.state)
+  /** The group number (1 to 3) of each node, in node order. @type {number[]} */
+  groups = initialGroups(this.app.store.state)
 
   get heading() {
     return 'Network'
   }
 
-  get size() {
+  get sizeClass() {
     return 'large'
   }
 
-  body() {
+  renderBody() {
     const { state } = this.app.store
     if (!state) return []
-    const words = networkWords(state)
-    const whyNot = this.app.store.whyNot
-    /** @param {string} label @param {import('../../model/types.js').Action} action @param {string} [why] */
-    const button = (label, action, why = whyNot) =>
+    const faults = networkWords(state)
+    const whyNot = this.app.store.disabledReason
+    /** @param {string} label @param {import('../../model/types.js').Action} action @param {string} [disabledReason] */
+    const button = (label, action, disabledReason = whyNot) =>
       h(
         'button',
         {
           class: 'btn',
-          'aria-disabled': why ? 'true' : null,
-          title: why || null,
+          'aria-disabled': disabledReason ? 'true' : null,
+          title: disabledReason || null,
           onclick: () => void this.app.act(action),
         },
         label,
       )
     return [
-      h('p', { role: 'status' }, words ? sentence(words) : 'Every link is open.'),
+      h('p', { role: 'status' }, faults ? sentence(faults) : 'All links are up.'),
       h(
         'div',
         { class: 'row' },
         button(
-          'Heal, deliver what was held',
+          'Heal and deliver held messages',
           { do: 'heal', keep: true },
-          whyNot || (words ? '' : 'every link is open already'),
+          whyNot || (faults ? '' : 'all links are already up'),
         ),
-        button('Heal, discard it', { do: 'heal' }, whyNot || (words ? '' : 'every link is open already')),
+        button('Heal and drop held messages', { do: 'heal' }, whyNot || (faults ? '' : 'all links are already up')),
       ),
-      h('h3', null, 'Divide into groups'),
+      h('h3', null, 'Partition the network'),
       h(
         'div',
         { class: 'groups' },
         this.groups.map((group, i) =>
-          labelled(
+          labeledField(
             nodeName(i + 1),
             h(
               'select',
@@ -157,32 +176,32 @@ class NetworkDialog extends Dialog {
                   this.refresh()
                 },
               },
-              [1, 2, 3].map(one => h('option', { value: String(one) }, `group ${'ABC'[one - 1]}`)),
+              [1, 2, 3].map(choice => h('option', { value: String(choice) }, `group ${'ABC'[choice - 1]}`)),
             ),
           ),
         ),
       ),
-      keepChoice(this, 'wait at the wall', 'are lost'),
+      holdOrDropChoice(this, 'Hold them until the partition heals', 'Drop them'),
       h(
         'div',
         { class: 'row' },
         button(
-          'Divide',
-          { do: 'partition', groups: groupSets(this.groups), ...(this.keep ? { keep: true } : {}) },
-          whyNot || (new Set(this.groups).size < 2 ? 'all are in one group' : ''),
+          'Partition',
+          { do: 'partition', groups: groupMasks(this.groups), ...(this.keep ? { keep: true } : {}) },
+          whyNot || (new Set(this.groups).size < 2 ? 'all nodes are in the same group' : ''),
         ),
       ),
-      h('h3', null, 'Single links, each one way'),
+      h('h3', null, 'Individual links (one direction each)'),
       h(
         'div',
         { class: 'table-scroll', tabindex: '0', role: 'region', 'aria-label': 'Links' },
-        this.#matrix(state, whyNot),
+        this.#renderLinkMatrix(state, whyNot),
       ),
     ]
   }
 
   /** @param {import('../../model/types.js').State} state @param {string} whyNot */
-  #matrix(state, whyNot) {
+  #renderLinkMatrix(state, whyNot) {
     const ids = state.nodes.slice(1).map(node => node.id)
     return h(
       'table',
@@ -207,22 +226,22 @@ class NetworkDialog extends Dialog {
             h('th', { scope: 'row' }, nodeName(from)),
             ids.map(to => {
               if (from === to) return h('td', { class: 'muted' }, '·')
-              const now = link(state, from, to)
-              const words = now === CUT ? 'cut' : now === HOLDING ? 'holds' : 'open'
+              const linkState = link(state, from, to)
+              const status = linkState === CUT ? 'cut' : linkState === HOLDING ? 'holds' : 'open'
               /** @type {import('../../model/types.js').Action} */
-              const action = { do: now ? 'mend' : 'cut', node: from, to, ...(this.keep ? { keep: true } : {}) }
+              const action = { do: linkState ? 'mend' : 'cut', node: from, to, ...(this.keep ? { keep: true } : {}) }
               return h(
                 'td',
                 null,
                 h(
                   'button',
                   {
-                    class: `btn link-state ${words}`,
-                    'aria-label': `Link from ${nodeName(from)} to ${nodeName(to)}: ${words}`,
+                    class: `btn link-state ${status}`,
+                    'aria-label': `Link from ${nodeName(from)} to ${nodeName(to)}: ${LINK_LABELS[status]}`,
                     'aria-disabled': whyNot ? 'true' : null,
-                    onclick: () => (whyNot ? this.app.say(whyNot, 'warn') : void this.app.act(action)),
+                    onclick: () => (whyNot ? this.app.showToast(whyNot, 'warn') : void this.app.act(action)),
                   },
-                  words,
+                  LINK_LABELS[status],
                 ),
               )
             }),
@@ -232,4 +251,4 @@ class NetworkDialog extends Dialog {
     )
   }
 }
-define('rp-network-dialog', NetworkDialog)
+defineComponent('rp-network-dialog', NetworkDialog)

@@ -1,9 +1,9 @@
-// The run as a picture: what of it, how, and a preview that is the picture itself.
+// The dialog for exporting a run as an SVG or PNG image, with a live preview.
 
 import { h } from '../vdom.js'
-import { labelled } from '../labelled.js'
+import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
-import { define } from '../part.js'
+import { defineComponent } from '../component.js'
 import { download } from '../../app/exports.js'
 import { WIDTHS, drawPicture, usualWidth } from '../../export/picture.js'
 import { pngOf, scaleFor, sizeOf } from '../../export/png.js'
@@ -12,81 +12,81 @@ import { whyOf } from '../../net/api.js'
 /** @typedef {import('../../export/picture.js').PictureOptions} PictureOptions */
 /** @typedef {import('../../app/branches.js').Branch} Branch */
 
-/** A run of more events is not drawn whole unless that is asked for. */
-const LARGE = 300
+/** For a run with more events than this, the dialog exports only the visible events by default. */
+const LARGE_RUN_EVENTS = 300
 
-class PictureDialog extends Dialog {
-  /** 'whole', 'sight', or the number of a section. */
-  shown = 'whole'
+class ImageExportDialog extends Dialog {
+  /** The part of the run to export: 'whole', 'sight' (the visible events), or a section number. */
+  range = 'whole'
   format = /** @type {'svg'|'moving'|'png'} */ ('svg')
   theme = /** @type {'light'|'dark'} */ ('light')
   legend = true
   unfolded = false
   width = 0
-  /** What the picture was drawn for, the picture, and where the browser finds it. */
-  #drawn = { key: '', svg: '', why: '', url: '' }
-  /** What became of copying the picture, and of which. */
-  #copied = { key: '', words: '' }
-  /** The events that were in sight. */
-  #sight = { from: 1, to: 1 }
+  /** The last rendered image: its cache key, SVG source, error message and object URL. */
+  #rendered = { key: '', svg: '', why: '', url: '' }
+  /** The result of the last clipboard copy, and the cache key of the image that it applies to. */
+  #copyStatus = { key: '', words: '' }
+  /** The range of events that was visible in the diagram when the dialog opened. */
+  #visibleEvents = { from: 1, to: 1 }
 
   connectedCallback() {
     const { branch } = this.app.store
     const diagram = /** @type {import('../../diagram/diagram.js').Diagram|null} */ (document.getElementById('diagram'))
     this.theme = getComputedStyle(document.documentElement).colorScheme === 'dark' ? 'dark' : 'light'
     if (branch) this.width = usualWidth(branch.journal.nodes)
-    if (diagram) this.#sight = diagram.sight
-    if (branch && branch.journal.length > LARGE) this.shown = 'sight'
+    if (diagram) this.#visibleEvents = diagram.sight
+    if (branch && branch.journal.length > LARGE_RUN_EVENTS) this.range = 'sight'
     super.connectedCallback()
   }
 
   disconnectedCallback() {
-    URL.revokeObjectURL(this.#drawn.url)
+    URL.revokeObjectURL(this.#rendered.url)
     super.disconnectedCallback()
   }
 
   get heading() {
-    return 'A picture of this run'
+    return 'Export as image'
   }
 
-  get verb() {
+  get submitLabel() {
     return 'Download'
   }
 
-  get size() {
+  get sizeClass() {
     return 'large'
   }
 
-  get whyNot() {
-    return this.#picture().why
+  get disabledReason() {
+    return this.#renderImage().why
   }
 
-  /** The picture of what is chosen; drawn anew only when that changes. */
-  #picture() {
+  /** Returns the image for the current options. The image is cached until an option changes. */
+  #renderImage() {
     const { branch } = this.app.store
-    const { shown, theme, legend, unfolded, width, format } = this
-    const key = JSON.stringify([shown, theme, legend, unfolded, width, format])
-    if (!branch || this.#drawn.key === key) return this.#drawn
-    URL.revokeObjectURL(this.#drawn.url)
-    this.#drawn = { key, svg: '', why: '', url: '' }
+    const { range, theme, legend, unfolded, width, format } = this
+    const key = JSON.stringify([range, theme, legend, unfolded, width, format])
+    if (!branch || this.#rendered.key === key) return this.#rendered
+    URL.revokeObjectURL(this.#rendered.url)
+    this.#rendered = { key, svg: '', why: '', url: '' }
     try {
       const svg = drawPicture(branch.journal, this.#options(branch))
       if (format === 'png' && !scaleFor(sizeOf(svg)))
-        throw new RangeError('the picture is too large for a PNG: choose a part of the run, or SVG')
-      Object.assign(this.#drawn, { svg, url: URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' })) })
+        throw new RangeError('the image is too large for PNG. Choose part of the run, or use SVG')
+      Object.assign(this.#rendered, { svg, url: URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' })) })
     } catch (error) {
       if (!(error instanceof RangeError)) throw error
-      this.#drawn.why = error.message[0].toUpperCase() + error.message.slice(1)
+      this.#rendered.why = error.message[0].toUpperCase() + error.message.slice(1)
     }
-    return this.#drawn
+    return this.#rendered
   }
 
   /** @param {Branch} branch @returns {PictureOptions} */
   #options({ info }) {
     const { scenario, cursor } = this.state
     const { config } = this.app.store
-    const { theme, legend, unfolded, width, shown, format } = this
-    const about = {
+    const { theme, legend, unfolded, width, range, format } = this
+    const common = {
       config,
       title: scenario?.title ?? 'A Raft run',
       theme,
@@ -97,41 +97,41 @@ class PictureDialog extends Dialog {
       violations: info.violations ?? [],
       warnings: info.warnings ?? [],
     }
-    if (shown === 'whole') return about
-    if (shown === 'sight') return { ...about, ...this.#sight, cursor }
-    return { ...about, section: Number(shown) }
+    if (range === 'whole') return common
+    if (range === 'sight') return { ...common, ...this.#visibleEvents, cursor }
+    return { ...common, section: Number(range) }
   }
 
-  body() {
+  renderBody() {
     const { branch } = this.app.store
-    const { key, url, svg } = this.#picture()
+    const { key, url, svg } = this.#renderImage()
     const sections = branch?.journal.events().filter(e => e.k === 'section') ?? []
     return [
       h(
         'div',
         { class: 'grid' },
-        this.#choice('shown', 'What', [
-          ['whole', 'The whole run'],
-          ['sight', 'What is in sight'],
+        this.#renderSelect('range', 'Range', [
+          ['whole', 'Whole run'],
+          ['sight', 'Visible events'],
           ...sections.map((e, i) => [String(i + 1), `${i + 1} · ${e.text ?? ''}`]),
         ]),
-        this.#choice('format', 'Format', [
+        this.#renderSelect('format', 'Format', [
           ['svg', 'SVG'],
-          ['moving', 'SVG that moves'],
+          ['moving', 'Animated SVG'],
           ['png', 'PNG'],
         ]),
-        this.#choice('theme', 'Theme', [
+        this.#renderSelect('theme', 'Theme', [
           ['light', 'Light'],
           ['dark', 'Dark'],
         ]),
-        labelled(
-          'Width, pixels',
+        labeledField(
+          'Width (pixels)',
           h('input', {
             type: 'number',
             min: WIDTHS.least,
             max: WIDTHS.most,
             '.value': String(this.width),
-            onchange: this.keeps('width'),
+            onchange: this.bindField('width'),
           }),
         ),
       ),
@@ -141,17 +141,17 @@ class PictureDialog extends Dialog {
         h(
           'label',
           { class: 'check' },
-          h('input', { type: 'checkbox', '.checked': this.legend, onchange: this.keeps('legend') }),
+          h('input', { type: 'checkbox', '.checked': this.legend, onchange: this.bindField('legend') }),
           'Legend',
         ),
         h(
           'label',
           { class: 'check grow' },
-          h('input', { type: 'checkbox', '.checked': this.unfolded, onchange: this.keeps('unfolded') }),
-          'Every heartbeat',
+          h('input', { type: 'checkbox', '.checked': this.unfolded, onchange: this.bindField('unfolded') }),
+          'Show all heartbeats',
         ),
-        h('span', { class: 'small', role: 'status' }, this.#copied.key === key && this.#copied.words),
-        svg && h('span', { class: 'small muted' }, this.#pixels(svg)),
+        h('span', { class: 'small', role: 'status' }, this.#copyStatus.key === key && this.#copyStatus.words),
+        svg && h('span', { class: 'small muted' }, this.#formatDimensions(svg)),
         svg &&
           'ClipboardItem' in window &&
           h('button', { class: 'btn', onclick: () => void this.#copy(key, svg) }, 'Copy as PNG'),
@@ -164,60 +164,65 @@ class PictureDialog extends Dialog {
             key: url,
             src: url,
             decoding: 'async',
-            alt: `The picture: ${this.#drawn.svg.match(/<desc>(.*?)<\/desc>/)?.[1] ?? ''}`,
+            alt: `Preview: ${this.#rendered.svg.match(/<desc>(.*?)<\/desc>/)?.[1] ?? ''}`,
           }),
       ),
     ]
   }
 
-  /** @param {'shown'|'format'|'theme'} field @param {string} label @param {string[][]} options */
-  #choice(field, label, options) {
-    return labelled(
+  /** @param {'range'|'format'|'theme'} field @param {string} label @param {string[][]} options */
+  #renderSelect(field, label, options) {
+    return labeledField(
       label,
       h(
         'select',
-        { '.value': this[field], autofocus: field === 'shown', onchange: this.keeps(field) },
-        options.map(([value, words]) => h('option', { value }, words)),
+        { '.value': this[field], autofocus: field === 'range', onchange: this.bindField(field) },
+        options.map(([value, text]) => h('option', { value }, text)),
       ),
     )
   }
 
   /** @param {string} svg */
-  #pixels(svg) {
+  #formatDimensions(svg) {
     const size = sizeOf(svg)
     const scale = this.format === 'png' ? scaleFor(size) : 1
     return `${size.width * scale} × ${size.height * scale} pixels`
   }
 
-  /** Copies the picture, and says so beside the button: a toast would lie over the dialog. @param {string} key @param {string} svg */
+  /**
+   * Copies the image to the clipboard as a PNG. The result appears next to the button, because a toast would cover
+   * the dialog.
+   * @param {string} key
+   * @param {string} svg
+   */
   async #copy(key, svg) {
     /** @param {string} words */
-    const say = words => {
-      this.#copied = { key, words }
+    const showStatus = words => {
+      this.#copyStatus = { key, words }
       this.refresh()
     }
     const scale = scaleFor(sizeOf(svg))
-    if (!scale) return say('Too large to copy: choose a part of the run.')
-    say('Copying…')
+    if (!scale) return showStatus('The image is too large to copy. Choose part of the run.')
+    showStatus('Copying…')
     try {
       await navigator.clipboard.write([new ClipboardItem({ 'image/png': pngOf(svg, scale) })])
-      say('✓ The picture is copied.')
+      showStatus('✓ Image copied.')
     } catch {
-      say('The browser does not let the page copy: download the picture.')
+      showStatus('The browser blocked clipboard access. Download the image instead.')
     }
   }
 
   async submit() {
-    const { svg } = this.#picture()
-    const name = `${this.state.scenario?.name ?? 'raftplay'}${Number(this.shown) ? `-${this.shown}` : ''}`
+    const { svg } = this.#renderImage()
+    const name = `${this.state.scenario?.name ?? 'raftplay'}${Number(this.range) ? `-${this.range}` : ''}`
     try {
       if (this.format === 'png') download(await pngOf(svg, scaleFor(sizeOf(svg))), `${name}.png`)
       else download(new Blob([svg], { type: 'image/svg+xml' }), `${name}.svg`)
       return true
     } catch (error) {
-      this.app.say(whyOf(error), 'warn')
+      this.app.showToast(whyOf(error), 'warn')
       return false
     }
   }
 }
-define('rp-picture-dialog', PictureDialog)
+defineComponent('rp-picture-dialog', ImageExportDialog)

@@ -1,25 +1,26 @@
-// The rules of the protocol by their kinds, as switches, with what each does.
+// Checkboxes for turning protocol rules on and off, grouped by kind, each with a description.
 
 import { h } from '../vdom.js'
-import { spaced } from '../rules.js'
+import { ruleLabel } from '../rules.js'
 import { RULE_KINDS, RULES } from '../../model/schema-rules.js'
 
 /**
- * @param {Record<string, boolean>} usual  what each rule is if nobody switches it
- * @param {Record<string, boolean>} changed  those that are otherwise: they are marked
+ * Renders one fieldset of checkboxes for each kind of rule.
+ * @param {Record<string, boolean>} defaults  the default value of each rule
+ * @param {Record<string, boolean>} changed  the rules that differ from their defaults, which are highlighted
  * @param {(name: string, on: boolean) => void} toggle
  */
-export function ruleSwitches(usual, changed, toggle) {
-  return Object.entries(RULE_KINDS).map(([kind, says]) =>
+export function ruleSwitches(defaults, changed, toggle) {
+  return Object.entries(RULE_KINDS).map(([kind, kindDescription]) =>
     h(
       'fieldset',
       { class: 'plain' },
-      h('legend', { class: 'small muted' }, says),
+      h('legend', { class: 'small muted' }, kindDescription),
       RULES.filter(rule => rule.kind === kind).map(rule => {
-        const on = changed[rule.name] ?? usual[rule.name] ?? false
+        const on = changed[rule.name] ?? defaults[rule.name] ?? false
         return h(
           'label',
-          { class: 'check top', title: `Without it: ${rule.without}` },
+          { class: 'check top', title: `If turned off: ${rule.without}` },
           h('input', {
             type: 'checkbox',
             '.checked': on,
@@ -28,7 +29,7 @@ export function ruleSwitches(usual, changed, toggle) {
           h(
             'span',
             null,
-            h('strong', { class: rule.name in changed ? 'changed' : '' }, spaced(rule.name)),
+            h('strong', { class: rule.name in changed ? 'changed' : '' }, ruleLabel(rule.name)),
             ' ',
             h('span', { class: 'small muted' }, `${rule.section} · ${on ? rule.does : `Off: ${rule.without}`}`),
           ),
@@ -38,8 +39,16 @@ export function ruleSwitches(usual, changed, toggle) {
   )
 }
 
-/** What is changed once a rule is switched: nothing is said of one that is as usual. @param {Record<string, boolean>} usual @param {Record<string, boolean>} changed @param {string} name @param {boolean} on @returns {Record<string, boolean>} */
-export function switched(usual, changed, name, on) {
-  const { [name]: _, ...others } = changed
-  return (usual[name] ?? false) === on ? others : { ...others, [name]: on }
+/**
+ * Returns a copy of `changed` with the named rule set to `on`. A rule that is back at its default is removed from the
+ * result.
+ * @param {Record<string, boolean>} defaults
+ * @param {Record<string, boolean>} changed
+ * @param {string} name
+ * @param {boolean} on
+ * @returns {Record<string, boolean>}
+ */
+export function withRuleChange(defaults, changed, name, on) {
+  const { [name]: undefined, ...others } = changed
+  return (defaults[name] ?? false) === on ? others : { ...others, [name]: on }
 }

@@ -1,46 +1,50 @@
-// New…: a cluster of one's own. Every setting has a default that is fine.
+// The dialog for starting a new cluster with a custom configuration. Every setting has a working default.
 
 import { h } from '../vdom.js'
-import { labelled } from '../labelled.js'
+import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
-import { define } from '../part.js'
-import { isOn } from '../rules.js'
+import { defineComponent } from '../component.js'
+import { isRuleEnabled } from '../rules.js'
 import { PROFILES, RULES } from '../../model/schema-rules.js'
-import { singleNodes } from './own-form.js'
-import { ruleSwitches, switched } from './rule-switches.js'
-import { otherSizes, sizeFields } from './size-fields.js'
+import { nodeOverridesSection } from './node-config-form.js'
+import { percentInput } from './percent.js'
+import { ruleSwitches, withRuleChange } from './rule-switches.js'
+import { changedParams, paramFields } from './param-fields.js'
 
 /** @typedef {import('../../net/wire.js').Config} Config */
 /** @typedef {import('../../model/own.js').Own} Own */
 /** @typedef {import('../../model/own.js').Size} Size */
 
-/** @type {[field: keyof SandboxDialog & string, label: string, min: number, max: number][]} */
-const TIMES = [
-  ['electionMin', 'Election timeout from, ms', 1, 60000],
-  ['electionMax', 'to, ms', 1, 60000],
-  ['heartbeat', 'Heartbeat every, ms', 1, 60000],
-  ['latencyMin', 'Latency from, ms', 0, 60000],
-  ['latencyMax', 'to, ms', 0, 60000],
-  ['loss', 'Lost, of a thousand', 0, 1000],
-  ['duplicate', 'Repeated, of a thousand', 0, 1000],
+/** @type {[field: keyof NewClusterDialog & string, label: string, min: number, max: number][]} */
+const TIMING_FIELDS = [
+  ['electionMin', 'Min election timeout (ms)', 1, 60000],
+  ['electionMax', 'Max election timeout (ms)', 1, 60000],
+  ['heartbeat', 'Heartbeat interval (ms)', 1, 60000],
+  ['latencyMin', 'Min latency (ms)', 0, 60000],
+  ['latencyMax', 'Max latency (ms)', 0, 60000],
+  ['loss', 'Packet loss (%)', 0, 1000],
+  ['duplicate', 'Duplication (%)', 0, 1000],
   ['clients', 'Clients', 1, 5],
-  ['patience', 'A client asks the next node after, ms, 0: never', 0, 60000],
+  ['patience', 'Client retry timeout (ms, 0 = never retry)', 0, 60000],
 ]
 
-/** @type {typeof TIMES} */
-const FLUSHES = [
-  ['flushMin', 'A flush takes from, ms', 0, 60000],
-  ['flushMax', 'to, ms', 0, 60000],
+/** The fields that hold thousandths and are displayed as percentages. */
+const PERCENT_FIELDS = new Set(['loss', 'duplicate'])
+
+/** @type {typeof TIMING_FIELDS} */
+const FSYNC_FIELDS = [
+  ['flushMin', 'Min fsync latency (ms)', 0, 60000],
+  ['flushMax', 'Max fsync latency (ms)', 0, 60000],
 ]
 
-class SandboxDialog extends Dialog {
+class NewClusterDialog extends Dialog {
   nodes = 3
   profile = 'paper'
-  /** What differs from the profile. @type {Record<string, boolean>} */
+  /** The rules that differ from the selected profile. @type {Record<string, boolean>} */
   rules = {}
-  /** The numbers that differ from the profile's. @type {Partial<Record<Size, number>>} */
+  /** The numeric parameters that differ from the selected profile. @type {Partial<Record<Size, number>>} */
   sizes = {}
-  running = false
+  autoTimers = false
   electionMin = 150
   electionMax = 300
   heartbeat = 50
@@ -49,119 +53,119 @@ class SandboxDialog extends Dialog {
   loss = 0
   duplicate = 0
   reorder = false
-  held = false
+  holdOutgoing = false
   seed = 1
   clients = 1
   patience = 0
-  slow = false
+  slowDisks = false
   flushMin = 1
   flushMax = 10
-  /** What single nodes have of their own, by their names. @type {Record<string, Own>} */
+  /** Per-node overrides, keyed by node name. @type {Record<string, Own>} */
   each = {}
-  /** The one whose settings are on show. */
-  one = 'N-1'
+  /** The name of the node whose overrides are being edited. */
+  selectedNode = 'N-1'
 
   connectedCallback() {
     const config = /** @type {Config|undefined} */ (this.args.config)
-    if (config) this.#take(config)
+    if (config) this.#loadConfig(config)
     super.connectedCallback()
   }
 
   get heading() {
-    return this.args.config ? 'A new run with these rules' : 'A new cluster'
+    return this.args.config ? 'New run with these rules' : 'New cluster'
   }
 
-  get verb() {
+  get submitLabel() {
     return 'Start'
   }
 
-  get size() {
+  get sizeClass() {
     return 'large'
   }
 
   /** @param {Config} config */
-  #take(config) {
+  #loadConfig(config) {
     const { timers, links } = config
     this.nodes = config.nodes ?? this.nodes
     this.profile = config.profile || this.profile
-    this.sizes = otherSizes(this.#profile.sizes, config)
-    this.running = timers?.running ?? false
+    this.sizes = changedParams(this.#profile.sizes, config)
+    this.autoTimers = timers?.running ?? false
     ;[this.electionMin, this.electionMax] = timers?.election ?? [150, 300]
     this.heartbeat = timers?.heartbeat ?? 50
     ;[this.latencyMin, this.latencyMax] = links?.latency ?? [5, 15]
     this.loss = links?.loss ?? 0
     this.duplicate = links?.duplicate ?? 0
     this.reorder = links?.reorder ?? false
-    this.held = config.sending === 'held'
+    this.holdOutgoing = config.sending === 'held'
     this.seed = config.seed ?? 1
     this.clients = config.clients?.count ?? 1
     this.patience = config.clients?.patience ?? 0
-    this.slow = config.disk?.steps ?? false
+    this.slowDisks = config.disk?.steps ?? false
     ;[this.flushMin, this.flushMax] = config.disk?.latency ?? [1, 10]
     this.each = config.each ?? {}
-    this.one = Object.keys(this.each)[0] ?? this.one
-    for (const { name } of RULES) this.#setRule(name, isOn(name, config))
+    this.selectedNode = Object.keys(this.each)[0] ?? this.selectedNode
+    for (const { name } of RULES) this.#setRule(name, isRuleEnabled(name, config))
   }
 
   get #profile() {
-    return PROFILES.find(one => one.name === this.profile) ?? PROFILES[0]
+    return PROFILES.find(profile => profile.name === this.profile) ?? PROFILES[0]
   }
 
   /** @param {string} name @param {boolean} on */
   #setRule(name, on) {
-    this.rules = switched(this.#profile.rules, this.rules, name, on)
+    this.rules = withRuleChange(this.#profile.rules, this.rules, name, on)
   }
 
-  body() {
+  renderBody() {
     return [
       h(
         'div',
         { class: 'grid' },
-        this.#number('nodes', 'Nodes', 1, Math.min(9, this.state.limits.nodes || 9)),
-        labelled(
+        this.#renderNumberField('nodes', 'Nodes', 1, Math.min(9, this.state.limits.nodes || 9)),
+        labeledField(
           'Profile',
           h(
             'select',
-            { '.value': this.profile, onchange: this.keeps('profile') },
-            PROFILES.map(one => h('option', { value: one.name }, one.name)),
+            { '.value': this.profile, onchange: this.bindField('profile') },
+            PROFILES.map(profile => h('option', { value: profile.name }, profile.name)),
           ),
         ),
-        labelled(
+        labeledField(
           'Timers',
           h(
             'select',
             {
-              '.value': this.running ? '1' : '',
-              onchange: (/** @type {any} */ event) => this.#set({ running: event.currentTarget.value === '1' }),
+              '.value': this.autoTimers ? '1' : '',
+              onchange: (/** @type {any} */ event) => this.#set({ autoTimers: event.currentTarget.value === '1' }),
             },
-            h('option', { value: '' }, 'by hand'),
-            h('option', { value: '1' }, 'running'),
+            h('option', { value: '' }, 'manual'),
+            h('option', { value: '1' }, 'automatic'),
           ),
         ),
-        this.#number('seed', 'Seed', 0, Number.MAX_SAFE_INTEGER),
+        this.#renderNumberField('seed', 'Seed', 0, Number.MAX_SAFE_INTEGER),
       ),
       h('p', { class: 'small muted' }, this.#profile?.about),
       this.#rules(),
       h(
         'details',
         null,
-        h('summary', null, 'Timers, links, clients and disks'),
+        h('summary', null, 'Timers, network, clients and disks'),
         h(
           'div',
           { class: 'grid' },
-          TIMES.map(one => this.#number(...one)),
-          this.slow && FLUSHES.map(one => this.#number(...one)),
+          TIMING_FIELDS.map(field => this.#renderNumberField(...field)),
+          this.slowDisks && FSYNC_FIELDS.map(field => this.#renderNumberField(...field)),
         ),
-        this.#check('slow', 'Disks take their time: what a node writes waits until it is flushed'),
-        this.#check('reorder', 'Messages of a link may overtake each other'),
-        this.#check('held', 'Messages wait in the sender’s outbox until they are sent by hand'),
+        this.#renderCheckbox('slowDisks', 'Simulate disk latency (fsync)'),
+        this.#renderCheckbox('reorder', 'Allow messages on a link to arrive out of order'),
+        this.#renderCheckbox('holdOutgoing', 'Hold messages in the sender’s outbox until they are sent manually'),
       ),
-      singleNodes(this.#config(), this.one, values => this.#set(values)),
+      nodeOverridesSection(this.#buildConfig(), this.selectedNode, values => this.#set(values)),
       !this.args.config &&
         h(
           'p',
           { class: 'small' },
-          'Or with a story: ',
+          'Or ',
           h('a', { href: '#/write', onclick: () => this.close() }, 'write a scenario'),
           '.',
         ),
@@ -173,24 +177,29 @@ class SandboxDialog extends Dialog {
     return h(
       'details',
       null,
-      h('summary', null, `Rules of the protocol${changed ? `, ${changed} changed` : ''}`),
+      h('summary', null, `Protocol rules${changed ? ` (${changed} changed)` : ''}`),
       ruleSwitches(this.#profile.rules, this.rules, (name, on) => {
         this.#setRule(name, on)
         this.refresh()
       }),
-      sizeFields(this.#profile.sizes, this.sizes, this.state.limits.entries, sizes => this.#set({ sizes })),
+      paramFields(this.#profile.sizes, this.sizes, this.state.limits.entries, sizes => this.#set({ sizes })),
     )
   }
 
-  /** @param {Partial<SandboxDialog>} values */
+  /** @param {Partial<NewClusterDialog>} values */
   #set(values) {
     Object.assign(this, values)
     this.refresh()
   }
 
-  /** @param {keyof SandboxDialog & string} field @param {string} label @param {number} min @param {number} max */
-  #number(field, label, min, max) {
-    return labelled(
+  /** @param {keyof NewClusterDialog & string} field @param {string} label @param {number} min @param {number} max */
+  #renderNumberField(field, label, min, max) {
+    if (PERCENT_FIELDS.has(field))
+      return labeledField(
+        label,
+        percentInput(Number(this[field]), { min, max, required: true }, value => this.#set({ [field]: value })),
+      )
+    return labeledField(
       label,
       h('input', {
         type: 'number',
@@ -198,31 +207,31 @@ class SandboxDialog extends Dialog {
         max,
         required: true,
         '.value': String(this[field]),
-        onchange: this.keeps(field),
+        onchange: this.bindField(field),
       }),
     )
   }
 
-  /** @param {'reorder'|'held'|'slow'} field @param {string} label */
-  #check(field, label) {
+  /** @param {'reorder'|'holdOutgoing'|'slowDisks'} field @param {string} label */
+  #renderCheckbox(field, label) {
     return h(
       'label',
       { class: 'check' },
-      h('input', { type: 'checkbox', '.checked': this[field], onchange: this.keeps(field) }),
+      h('input', { type: 'checkbox', '.checked': this[field], onchange: this.bindField(field) }),
       label,
     )
   }
 
   /** @returns {Config} */
-  #config() {
-    const exist = Object.entries(this.each).filter(([name]) => Number(name.slice(2)) <= this.nodes)
+  #buildConfig() {
+    const overrides = Object.entries(this.each).filter(([name]) => Number(name.slice(2)) <= this.nodes)
     return {
       nodes: this.nodes,
       profile: this.profile,
       rules: this.rules,
       seed: this.seed,
-      sending: this.held ? 'held' : 'immediate',
-      timers: { running: this.running, election: [this.electionMin, this.electionMax], heartbeat: this.heartbeat },
+      sending: this.holdOutgoing ? 'held' : 'immediate',
+      timers: { running: this.autoTimers, election: [this.electionMin, this.electionMax], heartbeat: this.heartbeat },
       links: {
         latency: [this.latencyMin, this.latencyMax],
         loss: this.loss,
@@ -230,14 +239,14 @@ class SandboxDialog extends Dialog {
         reorder: this.reorder,
       },
       clients: { count: this.clients, patience: this.patience },
-      disk: { steps: this.slow, latency: [this.flushMin, this.flushMax] },
-      each: Object.fromEntries(exist),
+      disk: { steps: this.slowDisks, latency: [this.flushMin, this.flushMax] },
+      each: Object.fromEntries(overrides),
       ...this.sizes,
     }
   }
 
   submit() {
-    return this.app.begin({ config: this.#config() })
+    return this.app.startSession({ config: this.#buildConfig() })
   }
 }
-define('rp-sandbox-dialog', SandboxDialog)
+defineComponent('rp-sandbox-dialog', NewClusterDialog)

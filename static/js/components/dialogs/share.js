@@ -1,29 +1,36 @@
-// Sharing: the link that carries the run is copied at once; the other ways to share it stand below it.
+// The share dialog. It copies a self-contained link to the run as soon as it opens, and lists the other ways to share
+// below the link.
 
-import { atHome } from '../../app/addresses.js'
-import { copy } from '../../app/clipboard.js'
-import { keptWords } from '../../app/kept.js'
+import { isLocalhost } from '../../app/share-urls.js'
+import { copyToClipboard } from '../../app/clipboard.js'
+import { describeRetention } from '../../app/retention.js'
 import { Sharing } from '../../app/sharing.js'
 import { h } from '../vdom.js'
 import { Dialog } from '../dialog.js'
-import { define } from '../part.js'
-import { segments } from '../segments.js'
-import { qrCode, spelt } from '../short-link.js'
+import { defineComponent } from '../component.js'
+import { segmentedControl } from '../segmented-control.js'
+import { qrCode, shortLinkText } from '../short-link.js'
 import { sentence } from '../../model/words.js'
-import { classWay } from './class-way.js'
-import { embedChoices, fileWay, linkWay, plainWay, shortWay } from './share-ways.js'
+import {
+  classSection,
+  embedOptions,
+  fileSection,
+  linkSection,
+  copySection,
+  shortLinkSection,
+} from './share-sections.js'
 
-/** @typedef {import('../../app/sharing.js').Way} Way */
+/** @typedef {import('../../app/sharing.js').ShareMethod} Way */
 
-/** @type {Record<import('../../app/sharing.js').Opens, string>} */
-const OPENS = { start: 'the start', here: 'this event', end: 'the end' }
+/** @type {Record<import('../../app/sharing.js').StartPosition, string>} */
+const START_POSITION_LABELS = { start: 'the start', here: 'this event', end: 'the end' }
 
-const COPIED = {
-  link: 'The link is copied.',
-  short: 'The short link is copied.',
-  embed: 'The frame is copied.',
-  watch: 'The link to watch is copied.',
-  act: 'The link to act is copied.',
+const COPIED_MESSAGES = {
+  link: 'Link copied.',
+  short: 'Short link copied.',
+  embed: 'Embed code copied.',
+  watch: 'View-only link copied.',
+  act: 'Edit link copied.',
 }
 
 export class ShareDialog extends Dialog {
@@ -33,30 +40,33 @@ export class ShareDialog extends Dialog {
     { start: this.app.store.branch?.landmarks.start ?? 0, end: this.length },
     location.origin,
   )
-  /** What was copied last. @type {Way|''} */
+  /** The sharing option whose text was copied last. @type {Way|''} */
   copied = ''
-  /** What the browser did not let the page copy. @type {Way|''} */
-  byHand = ''
-  /** The short link alone, for a projector. */
-  large = false
+  /**
+   * The sharing option that the user must copy manually, because the browser blocked clipboard access.
+   * @type {Way|''}
+   */
+  manualCopy = ''
+  /** Whether the dialog shows only the short link and its QR code, sized for a projector. */
+  fullScreen = false
 
   get heading() {
-    return this.large ? 'Open this run' : 'Share this run'
+    return this.fullScreen ? 'Open this run' : 'Share this run'
   }
 
-  get size() {
-    return this.large ? 'whole' : 'large'
+  get sizeClass() {
+    return this.fullScreen ? 'whole' : 'large'
   }
 
   connectedCallback() {
     super.connectedCallback()
-    void this.copy('link', this.#make(false))
+    void this.copy('link', this.#createLink(false))
   }
 
-  /** @param {boolean} short @returns {Promise<string>} the link */
-  async #make(short) {
+  /** @param {boolean} short @returns {Promise<string>} the new link */
+  async #createLink(short) {
     try {
-      const made = this.sharing.make(short)
+      const made = this.sharing.createLink(short)
       this.refresh()
       await made
       return this.sharing.text(short ? 'short' : 'link')
@@ -67,108 +77,120 @@ export class ShareDialog extends Dialog {
 
   /** @param {Way} way @param {string|Promise<string>} text */
   async copy(way, text) {
-    const done = await copy(text)
+    const done = await copyToClipboard(text)
     this.copied = done ? way : ''
-    this.byHand = done || this.sharing.failure ? '' : way
+    this.manualCopy = done || this.sharing.error ? '' : way
     this.refresh()
-    if (this.byHand) /** @type {HTMLInputElement|null} */ (this.querySelector(`[data-way="${way}"]`))?.select()
+    if (this.manualCopy) /** @type {HTMLInputElement|null} */ (this.querySelector(`[data-way="${way}"]`))?.select()
   }
 
-  body() {
-    const { may } = this.state
+  renderBody() {
+    const { access } = this.state
     const short = this.sharing.text('short')
-    if (this.large)
+    if (this.fullScreen)
       return [
         h(
           'div',
           { class: 'projected' },
           qrCode(short),
-          spelt(short),
-          h('button', { class: 'btn', onclick: () => this.show(false) }, 'Back'),
+          shortLinkText(short),
+          h('button', { class: 'btn', onclick: () => this.setFullScreen(false) }, 'Back'),
         ),
       ]
     return [
-      h('p', { class: 'share-status', role: 'status' }, this.#status()),
-      atHome(location.hostname) &&
+      h('p', { class: 'share-status', role: 'status' }, this.#renderStatus()),
+      isLocalhost(location.hostname) &&
         h(
           'p',
           { class: 'note small' },
-          'You play on a server of your own, which others cannot reach. The link opens for whoever runs Raftplay, too, at the same address; all other ways work on this machine only.',
+          'You are on localhost. The link works only for people running their own Raftplay at the same address, and the other links work only on this machine.',
         ),
       h(
         'div',
         { class: 'row' },
-        h('span', null, 'It opens at'),
-        segments('Where it opens', OPENS, this.sharing.opens, opens => void this.open(opens)),
+        h('span', null, 'Open at'),
+        segmentedControl(
+          'Where the link opens',
+          START_POSITION_LABELS,
+          this.sharing.startPosition,
+          opens => void this.setStartPosition(opens),
+        ),
       ),
-      linkWay(this),
-      shortWay(this, short),
-      plainWay(
+      linkSection(this),
+      shortLinkSection(this, short),
+      copySection(
         this,
         'embed',
         'Embed',
-        'A frame for a page of a course: the diagram and its transport. Nothing in it can be acted on.',
-        embedChoices(this),
+        'A read-only iframe with the diagram and playback controls, for example for a course page.',
+        embedOptions(this),
       ),
-      classWay(this),
-      fileWay(this),
-      plainWay(
+      classSection(this),
+      fileSection(this),
+      copySection(
         this,
         'watch',
         'Watch live',
-        `Others see what you do while you do it. They can look, not act. This session is kept ${keptWords(this.state.limits.kept ?? 0)}.`,
+        `Others can watch this run live but cannot change it. The session is stored ${describeRetention(this.state.limits.kept ?? 0)}.`,
       ),
-      may === 'act' &&
-        plainWay(
+      access === 'act' &&
+        copySection(
           this,
           'act',
-          'Act together',
-          'Take care: whoever has this link can act in this very run, and share it further. It cannot be taken back.',
+          'Collaborate (edit link)',
+          'Anyone with this link can change this run and pass the link on. You cannot revoke it.',
         ),
     ]
   }
 
-  #status() {
-    const { failure, making } = this.sharing
-    if (failure) return h('span', { class: 'warn' }, sentence(failure))
-    if (this.byHand) return 'The browser does not let the page copy. The text is selected below: press Ctrl+C or ⌘C.'
-    if (this.copied) return [h('span', { class: 'good', 'aria-hidden': 'true' }, '✓ '), COPIED[this.copied]]
-    return making ? 'Packing the run…' : ''
+  #renderStatus() {
+    const { error, loading } = this.sharing
+    if (error) return h('span', { class: 'warn' }, sentence(error))
+    if (this.manualCopy)
+      return 'The browser blocked clipboard access. The text is selected below, so press Ctrl+C or ⌘C to copy it.'
+    if (this.copied) return [h('span', { class: 'good', 'aria-hidden': 'true' }, '✓ '), COPIED_MESSAGES[this.copied]]
+    return loading ? 'Creating the link…' : ''
   }
 
-  /** Makes a link and copies it. Its button gets the focus, unless one has gone on meanwhile. @param {'link'|'short'} way */
-  async #offer(way) {
-    const asked = document.activeElement
-    await this.copy(way, this.#make(way === 'short'))
-    if (!this.byHand && [asked, document.body].includes(document.activeElement))
+  /**
+   * Creates a link, copies it, and focuses its copy button unless the user has moved the focus in the meantime.
+   * @param {'link'|'short'} way
+   */
+  async #createAndCopy(way) {
+    const focused = document.activeElement
+    await this.copy(way, this.#createLink(way === 'short'))
+    if (!this.manualCopy && [focused, document.body].includes(document.activeElement))
       document.getElementById(`copy-${way}`)?.focus()
   }
 
-  async again() {
-    await this.#offer('link')
+  async retry() {
+    await this.#createAndCopy('link')
   }
 
-  /** Has the links made anew for another event. @param {import('../../app/sharing.js').Opens} opens */
-  async open(opens) {
-    const short = this.sharing.run !== ''
-    this.sharing.opens = opens
+  /**
+   * Regenerates the links so that they open at a different event.
+   * @param {import('../../app/sharing.js').StartPosition} opens
+   */
+  async setStartPosition(opens) {
+    const short = this.sharing.runId !== ''
+    this.sharing.startPosition = opens
     await this.copy(
       'link',
-      this.#make(short).then(() => this.sharing.text('link')),
+      this.#createLink(short).then(() => this.sharing.text('link')),
     )
   }
 
-  async shorten() {
-    if (this.sharing.making) return
+  async createShortLink() {
+    if (this.sharing.loading) return
     this.copied = ''
-    await this.#offer('short')
+    await this.#createAndCopy('short')
   }
 
   /** @param {boolean} large */
-  show(large) {
-    this.large = large
+  setFullScreen(large) {
+    this.fullScreen = large
     this.refresh()
     ;/** @type {HTMLElement|null} */ (this.querySelector(large ? '.projected .btn' : '#copy-short'))?.focus()
   }
 }
-define('rp-share-dialog', ShareDialog)
+defineComponent('rp-share-dialog', ShareDialog)

@@ -1,0 +1,22 @@
+// A checklist of the challenges that a teacher can assign, each with its difficulty.
+
+import { h } from '../components/vdom.js'
+import { sortRank } from '../components/catalog-groups.js'
+
+/** @param {import('../net/wire.js').ScenarioCard[]} cards @param {string[]} chosen */
+export function challengeChecklist(cards, chosen) {
+  const challenges = cards.filter(card => card.grade && !card.mistakes).sort((a, b) => sortRank(a) - sortRank(b))
+  return h(
+    'div',
+    { class: 'task-list' },
+    challenges.map(({ name, title, grade }) =>
+      h(
+        'label',
+        { class: 'check', key: name },
+        h('input', { type: 'checkbox', name: 'challenge', value: name, checked: chosen.includes(name) }),
+        h('span', { class: 'grow' }, title),
+        h('span', { class: 'small muted' }, `grade ${grade}`),
+      ),
+    ),
+  )
+}

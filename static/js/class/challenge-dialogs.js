@@ -1,0 +1,225 @@
+// Dialogs for class challenges. The teacher assigns challenges and reviews the results, and students start challenges
+// and submit solutions.
+
+import { download } from '../app/exports.js'
+import { scenarios, shareLink, whyOf } from '../net/api.js'
+import { handInsOf } from '../net/classes.js'
+import { defineComponent } from '../components/component.js'
+import { starRating } from '../components/stars.js'
+import { h } from '../components/vdom.js'
+import { sentence } from '../model/words.js'
+import { badge } from './badge.js'
+import { ClassDialog } from './class-dialogs.js'
+import { challengeChecklist } from './challenge-checklist.js'
+
+/** @typedef {import('../net/wire.js').ScenarioCard} ScenarioCard */
+
+class ChallengeListDialog extends ClassDialog {
+  /** @type {ScenarioCard[]} */
+  cards = []
+  #unsubscribe = this.classroom.subscribe(() => this.refresh())
+
+  get sizeClass() {
+    return 'large'
+  }
+
+  connectedCallback() {
+    super.connectedCallback()
+    void scenarios().then(
+      cards => {
+        this.cards = cards
+        this.refresh()
+      },
+      error => this.app.showToast(error.message, 'warn'),
+    )
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback()
+    this.#unsubscribe()
+  }
+
+  /** The names of the challenges assigned to the class. @returns {string[]} */
+  get assigned() {
+    return this.classroom.frame?.challenges ?? []
+  }
+
+  /** @param {string} name */
+  titleOf(name) {
+    return this.cards.find(card => card.name === name)?.title ?? name
+  }
+}
+
+class AssignChallengesDialog extends ChallengeListDialog {
+  get heading() {
+    return 'Challenges and submissions'
+  }
+
+  get submitLabel() {
+    return 'Assign'
+  }
+
+  renderBody() {
+    const { classroom, assigned } = this
+    const people = [...classroom.students.values()].filter(student => student.handIns?.length)
+    return [
+      assigned.length > 0 &&
+        h(
+          'section',
+          { class: 'hand-ins' },
+          h(
+            'table',
+            null,
+            h(
+              'caption',
+              { class: 'small muted' },
+              people.length ? 'Best verified result per student (stars and number of actions)' : 'No submissions yet.',
+            ),
+            people.length > 0 &&
+              h(
+                'thead',
+                null,
+                h(
+                  'tr',
+                  null,
+                  h('th', { scope: 'col' }, 'Student'),
+                  assigned.map(name => h('th', { scope: 'col' }, this.titleOf(name))),
+                ),
+              ),
+            h(
+              'tbody',
+              null,
+              people.map(student =>
+                h(
+                  'tr',
+                  { key: student.who },
+                  h('th', { scope: 'row' }, badge(student), ' ', student.name),
+                  assigned.map(name => {
+                    const submission = student.handIns?.find(({ challenge }) => challenge === name)
+                    return h(
+                      'td',
+                      null,
+                      submission
+                        ? submission.solved
+                          ? [starRating(submission.stars ?? 0), ` ${submission.actions ?? 0}`]
+                          : 'not solved'
+                        : '',
+                    )
+                  }),
+                ),
+              ),
+            ),
+          ),
+          h('button', { class: 'btn', onclick: () => void this.#downloadCsv() }, 'Download all submissions (CSV)'),
+        ),
+      h('h3', null, 'Assigned challenges'),
+      challengeChecklist(this.cards, assigned),
+    ]
+  }
+
+  async #downloadCsv() {
+    const { code, keys, frame } = this.classroom
+    try {
+      download(await handInsOf(code, keys.key), `${frame?.title ?? code}.csv`)
+    } catch (error) {
+      this.app.showToast(whyOf(error), 'warn')
+    }
+  }
+
+  async submit() {
+    const form = new FormData(/** @type {HTMLFormElement} */ (this.querySelector('form')))
+    return Boolean(await this.classroom.request({ do: 'assign', challenges: form.getAll('challenge').map(String) }))
+  }
+}
+defineComponent('rp-tasks-dialog', AssignChallengesDialog)
+
+class SubmitChallengeDialog extends ChallengeListDialog {
+  #verdict = ''
+  #busy = false
+
+  get heading() {
+    return 'Assigned challenges'
+  }
+
+  /** The name of the assigned challenge that the student has open, or '' if none is open. */
+  get #openChallenge() {
+    const { scenario } = this.state
+    return this.classroom.inOwnRun && scenario?.challenge && this.assigned.includes(scenario.name) ? scenario.name : ''
+  }
+
+  renderBody() {
+    const { handIns = [] } = this.classroom.frame?.me ?? {}
+    return [
+      h('p', { role: 'status' }, this.#verdict),
+      this.assigned.length === 0 && h('p', null, 'Your teacher has not assigned any challenges.'),
+      h(
+        'ul',
+        { class: 'stack' },
+        this.assigned.map(name => {
+          const best = handIns.find(submission => submission.challenge === name)
+          const here = name === this.#openChallenge
+          return h(
+            'li',
+            { class: 'share-row', key: name },
+            h(
+              'div',
+              { class: 'grow' },
+              h('strong', null, this.titleOf(name)),
+              h(
+                'p',
+                { class: 'small muted' },
+                best
+                  ? best.solved
+                    ? ['submitted ', starRating(best.stars ?? 0)]
+                    : 'submitted, not solved'
+                  : 'not submitted yet',
+              ),
+            ),
+            here
+              ? h(
+                  'button',
+                  {
+                    class: 'btn primary',
+                    'aria-disabled': this.#busy ? 'true' : null,
+                    onclick: () => void this.#submitRun(name),
+                  },
+                  'Submit this run',
+                )
+              : h(
+                  'button',
+                  { class: 'btn', onclick: () => void this.#startChallenge(name) },
+                  best ? 'Try again' : 'Start',
+                ),
+          )
+        }),
+      ),
+    ]
+  }
+
+  /** @param {string} name */
+  async #startChallenge(name) {
+    this.close()
+    await this.classroom.startChallenge(name)
+  }
+
+  /** @param {string} challenge */
+  async #submitRun(challenge) {
+    if (this.#busy) return
+    this.#busy = true
+    this.refresh()
+    const { session, key, branch, cursor } = this.state
+    try {
+      const { link } = await shareLink(session, key, { branch, cursor, short: false })
+      const result = await this.classroom.request({ do: 'hand-in', challenge, link })
+      if (result)
+        this.#verdict = result.solved
+          ? `Submitted. You solved it in ${result.actions} actions and earned ${result.stars} of 3 stars.`
+          : `Submitted. ${sentence(result.why ?? 'the challenge is not solved')}`
+    } catch (error) {
+      this.#verdict = whyOf(error)
+    }
+    this.#busy = false
+    this.refresh()
+  }
+}
+defineComponent('rp-hand-in-dialog', SubmitChallengeDialog)

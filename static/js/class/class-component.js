@@ -1,0 +1,54 @@
+// Tracks the class that this page has joined, and defines the base class for components that depend on it.
+
+import { Component } from '../components/component.js'
+
+/** @typedef {import('./classroom.js').Classroom} Classroom */
+
+/** @type {Classroom|null} */
+let current = null
+
+/** Sets the class that this page is in, or null after leaving it. @param {Classroom|null} room */
+export function setCurrentClassroom(room) {
+  current = room
+}
+
+/** @returns {Classroom|null} */
+export const currentClassroom = () => current
+
+/**
+ * ClassComponent is a component that redraws when its watched store fields change or when the class state changes.
+ */
+export class ClassComponent extends Component {
+  /** @type {() => void} */
+  #unsubscribe = () => {}
+
+  /** The current class. Throws if the page is not in a class. @returns {Classroom} */
+  get classroom() {
+    if (!current) throw new Error('the page is not in a class')
+    return current
+  }
+
+  connectedCallback() {
+    super.connectedCallback()
+    this.subscribeToClass()
+  }
+
+  /** Subscribes to the current class, replacing any earlier subscription. */
+  subscribeToClass() {
+    this.#unsubscribe()
+    this.#unsubscribe = current?.subscribe(() => this.refresh()) ?? (() => {})
+  }
+
+  /**
+   * Redraws the component if it is still in the document. Leaving the class can remove it while listeners are being
+   * notified.
+   */
+  refresh() {
+    if (this.isConnected) super.refresh()
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback()
+    this.#unsubscribe()
+  }
+}

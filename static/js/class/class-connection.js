@@ -1,0 +1,135 @@
+// The WebSocket connection to a class, and the class state received over it.
+
+import { Live, Rejected, liveAt } from '../net/live.js'
+import { sentence } from '../model/words.js'
+import { updateRoster } from './roster.js'
+
+/** @typedef {import('../net/classes.js').ClassFrame} ClassFrame */
+/** @typedef {import('../net/classes.js').StageFrame} StageFrame */
+/** @typedef {import('../net/classes.js').PeopleFrame} PeopleFrame */
+
+export class ClassConnection {
+  /**
+   * The class state that is visible to this member, or null until the server first sends it.
+   * @type {ClassFrame|null}
+   */
+  frame = null
+  /**
+   * The students in the class, keyed by ID. Only teachers receive this list.
+   * @type {ReadonlyMap<number, import('../net/classes.js').Person>}
+   */
+  students = new Map()
+  /** @type {import('../net/live.js').Connection} */
+  connection = 'connecting'
+  /** The server's explanation of why the connection is not open. */
+  closeReason = ''
+  /** The last server time received, in seconds, and the value of performance.now() when it arrived. */
+  #serverClock = { serverTime: 0, receivedAt: 0 }
+  /** @type {Set<() => void>} */
+  #listeners = new Set()
+  #notifyScheduled = false
+  #socket
+  #warn
+  #retry = () => this.#socket.retry()
+
+  /** @param {string} code @param {string} key @param {(text: string) => void} warn */
+  constructor(code, key, warn) {
+    this.code = code
+    this.#warn = warn
+    this.#socket = new Live({
+      url: liveAt(`/api/classes/${code}/live`),
+      key,
+      have: () => undefined,
+      onFrame: frame => this.handleFrame(/** @type {any} */ (frame)),
+      onChange: (connection, why) => {
+        this.connection = connection
+        this.closeReason = why
+        if (connection === 'ended') this.onEnded()
+        this.notify()
+      },
+    })
+  }
+
+  start() {
+    this.#socket.start()
+    addEventListener('online', this.#retry)
+  }
+
+  stop() {
+    removeEventListener('online', this.#retry)
+    this.#socket.stop()
+    this.#listeners.clear()
+  }
+
+  /**
+   * Registers a listener that is called once per batch of changes. Returns a function that unsubscribes it.
+   * @param {() => void} listener
+   * @returns {() => void}
+   */
+  subscribe(listener) {
+    this.#listeners.add(listener)
+    return () => this.#listeners.delete(listener)
+  }
+
+  /** Schedules a call to every listener. Several notifications in the same task result in a single call. */
+  notify() {
+    if (this.#notifyScheduled) return
+    this.#notifyScheduled = true
+    queueMicrotask(() => {
+      this.#notifyScheduled = false
+      for (const listener of [...this.#listeners]) listener()
+    })
+  }
+
+  /** The estimated current time on the server, in seconds. */
+  get serverNow() {
+    return this.#serverClock.serverTime + (performance.now() - this.#serverClock.receivedAt) / 1000
+  }
+
+  /**
+   * Applies a frame received from the server and notifies the listeners.
+   * @param {{is: 'welcome'}|ClassFrame|StageFrame|PeopleFrame} frame
+   */
+  handleFrame(frame) {
+    if (frame.is === 'welcome')
+      this.students = new Map() // The server resends the full list after a reconnect.
+    else if (frame.is === 'class') {
+      const first = !this.frame
+      this.frame = frame
+      this.onClassState(frame, first)
+    } else if (frame.is === 'stage') this.onTeacherView(frame)
+    else if (frame.is === 'people') {
+      this.students = updateRoster(this.students, frame)
+      this.#serverClock = { serverTime: frame.now, receivedAt: performance.now() }
+    }
+    this.notify()
+  }
+
+  /** Subclass hook that is called when the class has been deleted or this member has been removed. */
+  onEnded() {}
+
+  /**
+   * Subclass hook that is called when the class state changes.
+   * @param {ClassFrame} _frame
+   * @param {boolean} _first  true for the first state received
+   */
+  onClassState(_frame, _first) {}
+
+  /** Subclass hook that is called when the teacher's view changes. @param {StageFrame} _frame */
+  onTeacherView(_frame) {}
+
+  /**
+   * Sends a request to the class. If the server rejects it, shows the reason as a warning and returns null.
+   * @param {Record<string, unknown>} frame  a request frame of the class protocol
+   * @returns {Promise<import('../net/classes.js').ClassDone|null>}
+   */
+  async request(frame) {
+    try {
+      return await this.#socket.request(frame)
+    } catch (error) {
+      if (!(error instanceof Rejected)) throw error
+      if (this.connection !== 'ended') this.#warn(sentence(error.message)) // Once the class has ended, the page itself shows the reason.
+      return null
+    }
+  }
+}

@@ -1,0 +1,246 @@
+// The teacher's dashboard. It shows a tile for each student or group of students, with those who need attention
+// first.
+
+import { openDialog } from '../components/lazy.js'
+import { defineComponent } from '../components/component.js'
+import { segmentedControl } from '../components/segmented-control.js'
+import { h } from '../components/vdom.js'
+import { badge, handIcon } from './badge.js'
+import { ClassComponent } from './class-component.js'
+import { answerLabel } from './class-questions.js'
+import { MAX_INDIVIDUAL_TILES, groupStudents, countByStatus, groupLabel, describeStatus } from './roster.js'
+import { studentButton } from './student-button.js'
+import { clusterThumbnail } from './cluster-thumbnail.js'
+
+/** @typedef {import('./roster.js').StudentGroup} Group */
+/** @typedef {import('../net/classes.js').Person} Person */
+
+const SORT_ORDERS = { needs: 'by priority', name: 'by name' }
+/** The interval, in milliseconds, at which the dashboard redraws to update idle times. */
+const REFRESH_INTERVAL_MS = 15_000
+/** The maximum number of names listed in an expanded group. */
+const MAX_NAMES_PER_GROUP = 60
+
+/**
+ * Returns the screen reader announcement for waiting students and raised hands. It omits names and counts, so that it
+ * is not repeated for every student.
+ * @param {Record<import('./roster.js').StudentStatus, number>} counts
+ */
+const attentionAnnouncement = ({ hand, waits }) =>
+  [waits > 0 && 'A student is waiting to join.', hand > 0 && 'A student has raised a hand.'].filter(Boolean).join(' ')
+
+class ClassDashboard extends ClassComponent {
+  /** @type {'needs'|'name'} */
+  #order = 'needs'
+  /** The key of the expanded group, or '' if no group is expanded. */
+  #expandedGroup = ''
+  /** The text in the name filter. */
+  #nameFilter = ''
+  #refreshTimer = 0
+
+  connectedCallback() {
+    this.setAttribute('role', 'complementary')
+    this.setAttribute('aria-label', 'Students')
+    super.connectedCallback()
+    this.#refreshTimer = window.setInterval(() => this.refresh(), REFRESH_INTERVAL_MS)
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback()
+    clearInterval(this.#refreshTimer)
+  }
+
+  /**
+   * Redraws the dashboard. If the focused button disappeared because its student was admitted or removed, the focus
+   * moves to another button.
+   */
+  refresh() {
+    const inside = this.contains(document.activeElement)
+    super.refresh()
+    if (!inside || this.contains(document.activeElement)) return
+    const next = this.querySelector('.tile-admit') ?? this.querySelector('.tile-name') ?? this.querySelector('.btn')
+    ;/** @type {HTMLElement|null} */ (next)?.focus()
+  }
+
+  render() {
+    const { classroom } = this
+    const { students, serverNow, isTeacher, frame } = classroom
+    if (!isTeacher) return []
+    const sought = this.#nameFilter.trim().toLowerCase()
+    const found = [...students.values()].filter(({ name }) => name.toLowerCase().includes(sought))
+    const groups = groupStudents(found, { order: this.#order, now: serverNow })
+    const counts = countByStatus(students.values(), serverNow)
+    const handIns = [...students.values()].reduce((sum, { handIns = [] }) => sum + handIns.length, 0)
+    /** @type {[number, string][]} */
+    const summary = [
+      [counts.waits, 'waiting to join'],
+      [counts.hand, counts.hand === 1 ? 'hand raised' : 'hands raised'],
+      [counts.stuck, 'idle'],
+      [counts.done, 'done'],
+    ]
+    return [
+      h(
+        'div',
+        { class: 'board-head' },
+        h('h2', null, 'Students'),
+        h(
+          'p',
+          { class: 'small muted grow' },
+          summary
+            .filter(([count]) => count)
+            .map(([count, label]) => `${count} ${label}`)
+            .join(', '),
+        ),
+        h('p', { class: 'unseen', role: 'status' }, attentionAnnouncement(counts)),
+        counts.waits > 1 &&
+          h(
+            'button',
+            { class: 'btn', onclick: () => void classroom.request({ do: 'admit' }) },
+            `Admit all ${counts.waits}`,
+          ),
+        counts.waits > 1 &&
+          h(
+            'button',
+            {
+              class: 'btn',
+              onclick: () =>
+                openDialog('rp-remove-dialog', { who: found.filter(student => student.waits).map(({ who }) => who) }),
+            },
+            'Deny all…',
+          ),
+        students.size > MAX_INDIVIDUAL_TILES &&
+          h('input', {
+            type: 'search',
+            class: 'board-find',
+            placeholder: 'Search by name',
+            'aria-label': 'Search by name',
+            '.value': this.#nameFilter,
+            oninput: (/** @type {any} */ event) => {
+              this.#nameFilter = event.currentTarget.value
+              this.refresh()
+            },
+          }),
+        students.size > 1 &&
+          segmentedControl('Sort order', SORT_ORDERS, this.#order, order => {
+            this.#order = order
+            this.refresh()
+          }),
+      ),
+      students.size === 0
+        ? h(
+            'div',
+            { class: 'board-empty' },
+            h('p', null, 'No students have joined yet. Show them the class code.'),
+            h('button', { class: 'btn primary', onclick: () => openDialog('rp-code-dialog') }, 'Show the code'),
+            h(
+              'p',
+              { class: 'board-key' },
+              'Your teacher link is stored only in this browser. ',
+              h('strong', null, 'Save it, because it cannot be recovered.'),
+            ),
+            h(
+              'button',
+              { class: 'btn', onclick: () => openDialog('rp-code-dialog', { key: true }) },
+              'Print or copy the teacher link…',
+            ),
+          )
+        : h(
+            'ul',
+            { class: 'tiles' },
+            groups.map(group =>
+              group.students.length > 1 ? this.#renderGroupTile(group) : this.#renderStudentTile(group),
+            ),
+          ),
+      h(
+        'div',
+        { class: 'board-foot small' },
+        h(
+          'button',
+          { class: 'link', onclick: () => openDialog('rp-tasks-dialog') },
+          frame?.challenges?.length ? `Submissions: ${handIns}` : 'Assign challenges',
+        ),
+      ),
+    ]
+  }
+
+  /** @param {Group} group */
+  #renderStudentTile({ status, students: [person] }) {
+    const { classroom } = this
+    const { question } = classroom.frame ?? {}
+    return h(
+      'li',
+      { key: person.who, class: `tile need-${status}` },
+      person.look ? clusterThumbnail(person.look) : h('span', { class: 'tile-none', 'aria-hidden': 'true' }),
+      studentButton(this.classroom, person),
+      h('span', { class: 'tile-says' }, describeStatus(person, classroom.serverNow)),
+      question &&
+        person.answer !== undefined &&
+        h(
+          'span',
+          { class: 'tile-answer' },
+          h('span', { class: 'unseen' }, 'answered '),
+          answerLabel(question, person.answer),
+        ),
+      status === 'hand' && handIcon(),
+      status === 'waits' &&
+        h(
+          'button',
+          { class: 'btn primary tile-admit', onclick: () => void classroom.request({ do: 'admit', who: person.who }) },
+          'Admit',
+          h('span', { class: 'unseen' }, ` ${person.name}`),
+        ),
+    )
+  }
+
+  /** Renders a single expandable tile for a group of students who are in the same state. @param {Group} group */
+  #renderGroupTile({ key, status, students }) {
+    const [first] = students
+    const open = key === this.#expandedGroup
+    return h(
+      'li',
+      { key, class: `tile many need-${status} ${open ? 'open' : ''}` },
+      first.look && status !== 'stage' && status !== 'away'
+        ? clusterThumbnail(first.look)
+        : h('span', { class: 'tile-signs', 'aria-hidden': 'true' }, students.slice(0, 18).map(badge)),
+      h(
+        'button',
+        {
+          class: 'tile-name',
+          'aria-expanded': String(open),
+          onclick: () => {
+            this.#expandedGroup = open ? '' : key
+            this.refresh()
+          },
+        },
+        h('strong', { class: 'nums' }, students.length),
+        h('span', null, groupLabel(status)),
+      ),
+      first.look && h('span', { class: 'tile-says' }, first.says),
+      this.classroom.frame?.question &&
+        h(
+          'span',
+          { class: 'tile-says' },
+          `${students.filter(student => student.answer !== undefined).length} answered`,
+        ),
+      open &&
+        h(
+          'div',
+          { class: 'tile-people' },
+          students.slice(0, MAX_NAMES_PER_GROUP).map(person => studentButton(this.classroom, person)),
+          students.length > MAX_NAMES_PER_GROUP &&
+            h(
+              'p',
+              { class: 'small muted' },
+              `and ${students.length - MAX_NAMES_PER_GROUP} more (search by name to find them)`,
+            ),
+          (status === 'waits' || status === 'away') &&
+            h(
+              'button',
+              { class: 'btn', onclick: () => openDialog('rp-remove-dialog', { who: students.map(({ who }) => who) }) },
+              `Remove all ${students.length}…`,
+            ),
+        ),
+    )
+  }
+}
+defineComponent('rp-class-board', ClassDashboard)

@@ -1,0 +1,150 @@
+// The footer below the run in a class. It shows the current question and the teacher's or student's controls.
+
+import { defineComponent, stateKeys } from '../components/component.js'
+import { h } from '../components/vdom.js'
+import { pending } from '../model/pending.js'
+import { isClient } from '../model/types.js'
+import { AnswerOverlay } from './answer-overlay.js'
+import { answerRows } from './class-questions.js'
+import { ClassComponent } from './class-component.js'
+import { openQuestionNotice, studentControls, questionCard } from './student-footer.js'
+import {
+  advanceQuestion,
+  presentedStudentRunNotice,
+  questionResult,
+  askControls,
+  privateViewNotice,
+} from './teacher-footer.js'
+
+/** @typedef {import('../net/classes.js').ClassQuestion} ClassQuestion */
+/** @typedef {import('./class-questions.js').AnswerRow} Row */
+
+class ClassFooter extends ClassComponent {
+  static watchedKeys = stateKeys(
+    'branch',
+    'revision',
+    'cursor',
+    'page',
+    'playing',
+    'answers',
+    'access',
+    'session',
+    'connection',
+    'presenting',
+  )
+
+  #overlay = new AnswerOverlay()
+
+  connectedCallback() {
+    super.connectedCallback()
+    for (const name of ['rp-menu', 'rp-act', 'rp-select']) this.parentElement?.addEventListener(name, this, true)
+    document.addEventListener('keydown', this, true)
+    this.#overlay.attach(/** @type {HTMLElement} */ (this.parentElement))
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback()
+    for (const name of ['rp-menu', 'rp-act', 'rp-select'])
+      this.ownerDocument.querySelector('main')?.removeEventListener(name, this, true)
+    document.removeEventListener('keydown', this, true)
+    this.#overlay.detach()
+  }
+
+  /**
+   * Handles Page Down from the teacher's presentation remote. For a student, it turns a click on a node or message,
+   * or a letter key, into an answer to the open question.
+   * @param {Event} event
+   */
+  handleEvent(event) {
+    const remotePressed = event instanceof KeyboardEvent && event.key === 'PageDown' && this.app.store.view.presenting
+    if (remotePressed && this.classroom.frame?.may === 'lead') {
+      if (!advanceQuestion(this.classroom)) return
+      event.preventDefault()
+      event.stopImmediatePropagation()
+      return
+    }
+    const question = this.classroom.frame?.question
+    if (!question || question.over || this.classroom.isTeacher || this.classroom.inOwnRun || this.classroom.projector)
+      return
+    if (event instanceof KeyboardEvent) {
+      const target = /** @type {Element} */ (event.target)
+      if (
+        event.ctrlKey ||
+        event.metaKey ||
+        event.altKey ||
+        target.closest('input, select, textarea, dialog, [role="menu"], rp-cluster, .dg-headers')
+      )
+        return
+      const row = this.#buildRows(question).find(({ label }) => label && label === event.key.toUpperCase())
+      if (!row) return
+      event.preventDefault()
+      event.stopPropagation()
+      this.#submitAnswer(question, row.answer)
+      return
+    }
+    const { kind, id, action } = /** @type {CustomEvent} */ (event).detail
+    const answer =
+      question.find === 'node'
+        ? kind === 'node' && id
+        : question.find === 'message' && (kind === 'message' ? id : action?.message)
+    if (!answer) return
+    event.stopPropagation()
+    this.#submitAnswer(question, answer)
+  }
+
+  /** @param {ClassQuestion} question @param {number} answer */
+  #submitAnswer({ id, mine }, answer) {
+    if (mine !== answer) void this.classroom.request({ do: 'answer', question: id, answer })
+  }
+
+  /** @param {ClassQuestion} question @returns {Row[]} */
+  #buildRows(question) {
+    const { state, branch } = this.app.store
+    const nodes = (state?.nodes ?? []).map(node => node.id).filter(id => id > 0)
+    const pendingMessages = state ? pending(state).map(({ m }) => m) : []
+    // Messages that students picked may have been delivered since, so they are looked up in the journal.
+    const answeredIds = Object.keys(question.counts ?? {})
+      .map(Number)
+      .filter(id => question.find === 'message' && !pendingMessages.some(m => m.id === id))
+    const delivered = answeredIds.flatMap(id => branch?.journal.message(id)?.message ?? [])
+    return answerRows(question, nodes, [...pendingMessages.filter(m => !isClient(m.o)), ...delivered])
+  }
+
+  render() {
+    const { frame, isTeacher, inOwnRun, projector, viewedStudent, connection } = this.classroom
+    if (!frame || frame.me?.waits || connection === 'ended') return []
+    const question = frame.question && hideUnrevealed(frame.question, projector || this.state.presenting)
+    const rows = question && !inOwnRun ? this.#buildRows(question) : []
+    this.#overlay.show(question && !viewedStudent && !inOwnRun ? question : null, rows)
+    if (isTeacher && viewedStudent) return [privateViewNotice(this.classroom)]
+    if (isTeacher)
+      return [
+        presentedStudentRunNotice(this.classroom),
+        question ? questionResult(this.classroom, question, rows) : askControls(this.classroom),
+      ]
+    return [
+      h(
+        'div',
+        { key: 'asked', 'aria-live': 'polite' },
+        question &&
+          (inOwnRun
+            ? openQuestionNotice(this.classroom, question)
+            : questionCard(this.classroom, question, rows, answer => this.#submitAnswer(question, answer))),
+      ),
+      !projector && this.state.page === 'session' && studentControls(this.classroom),
+    ]
+  }
+}
+defineComponent('rp-class-band', ClassFooter)
+
+/**
+ * Hides the counts and the correct answer on a projected screen until the teacher reveals them. The server sends both
+ * to the teacher from the start.
+ * @param {ClassQuestion} question
+ * @param {boolean} projected
+ * @returns {ClassQuestion}
+ */
+function hideUnrevealed(question, projected) {
+  if (!projected || question.shown) return question
+  return { ...question, counts: undefined, right: undefined }
+}

@@ -1,0 +1,198 @@
+// The forms for joining a class. The first asks for the class code; the second asks for a nickname and explains which
+// data is stored.
+
+import { joinClass, readDoor } from '../net/classes.js'
+import { ApiError, whyOf } from '../net/api.js'
+import { h } from '../components/vdom.js'
+import { labeledField } from '../components/labeled-field.js'
+import { Component, defineComponent } from '../components/component.js'
+import { saveItem, loadItem } from '../app/prefs.js'
+import { sentence } from '../model/words.js'
+import { deleteClassKeys, saveClassKeys } from '../app/class-keys.js'
+import { describeRetention } from '../app/retention.js'
+import { parseClassRoute, parseClassCode, formatClassCode } from './class-code.js'
+
+/** The localStorage key for the nickname that was entered last. */
+const NICKNAME_STORAGE_KEY = 'raftplay.name'
+
+class JoinForm extends Component {
+  /** @type {import('../net/classes.js').DoorSign|null} */
+  #classInfo = null
+  #errorMessage = ''
+  /** Whether the server reported that the class does not exist. */
+  #notFound = false
+  #busy = false
+
+  get #code() {
+    return parseClassRoute(location.hash).code
+  }
+
+  connectedCallback() {
+    super.connectedCallback()
+    void this.#loadClassInfo()
+  }
+
+  async #loadClassInfo() {
+    try {
+      this.#classInfo = await readDoor(this.#code)
+      this.#errorMessage = ''
+    } catch (error) {
+      this.#errorMessage = whyOf(error)
+      this.#notFound = error instanceof ApiError && error.status === 404
+      if (this.#notFound) deleteClassKeys(this.#code)
+    }
+    this.refresh()
+    this.querySelector('input')?.focus()
+  }
+
+  render() {
+    const classInfo = this.#classInfo
+    const retryButton = h('button', { class: 'btn', onclick: () => void this.#loadClassInfo() }, 'Try again')
+    if (!classInfo)
+      return [
+        h(
+          'h2',
+          null,
+          !this.#errorMessage
+            ? 'Loading the class…'
+            : this.#notFound
+              ? 'No class has this code'
+              : 'The class is unavailable right now',
+        ),
+        this.#errorMessage && [
+          h('p', { role: 'alert' }, sentence(this.#errorMessage)),
+          this.#notFound ? h('rp-class-code-form', { key: 'again' }) : retryButton,
+        ],
+      ]
+    return [
+      h(
+        'p',
+        { class: 'small muted' },
+        `Class ${formatClassCode(classInfo.class)} · ${classInfo.people === 1 ? '1 student' : `${classInfo.people} students`}`,
+      ),
+      h('h2', null, classInfo.title),
+      classInfo.door === 'closed'
+        ? [
+            h('p', null, 'This class is not accepting new students right now. Ask your teacher to allow joining.'),
+            retryButton,
+          ]
+        : this.#renderForm(classInfo),
+      h(
+        'div',
+        { class: 'class-kept small muted' },
+        h(
+          'p',
+          null,
+          h('strong', null, 'Data we store: '),
+          'your nickname, answers and submissions. There is no account, and your IP address is not stored.',
+        ),
+        h(
+          'p',
+          null,
+          `The data is stored ${describeRetention(classInfo.kept)}. It is deleted immediately if you leave the class or your teacher deletes the class. Runs are anonymous and are stored like any other run on this server. This browser remembers you.`,
+        ),
+      ),
+    ]
+  }
+
+  /** @param {import('../net/classes.js').DoorSign} sign */
+  #renderForm({ door }) {
+    return h(
+      'form',
+      { class: 'class-form', onsubmit: (/** @type {SubmitEvent} */ event) => void this.#join(event) },
+      labeledField(
+        'Your nickname',
+        h('input', {
+          type: 'text',
+          name: 'name',
+          required: true,
+          maxlength: 30,
+          autocomplete: 'off',
+          'aria-describedby': 'name-note',
+          value: loadItem(NICKNAME_STORAGE_KEY) ?? '',
+        }),
+      ),
+      h(
+        'p',
+        { class: 'small muted', id: 'name-note' },
+        'Your teacher will see this. It does not have to be your real name.',
+      ),
+      h('p', { class: 'warn', role: 'alert' }, sentence(this.#errorMessage)),
+      h(
+        'button',
+        { type: 'submit', class: 'btn primary large', 'aria-disabled': this.#busy ? 'true' : null },
+        door === 'ask' ? 'Ask to join' : 'Join',
+      ),
+    )
+  }
+
+  /** @param {SubmitEvent} event */
+  async #join(event) {
+    event.preventDefault()
+    const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('name')).trim()
+    if (this.#busy) return
+    if (!name) {
+      this.#errorMessage = 'Enter a nickname.'
+      this.refresh()
+      return
+    }
+    this.#busy = true
+    this.refresh()
+    const code = this.#code
+    try {
+      const joined = await joinClass(code, name)
+      saveItem(NICKNAME_STORAGE_KEY, name)
+      saveClassKeys(code, { key: joined.key, title: this.#classInfo?.title ?? '' })
+      if (joined.name !== name) this.app.showToast(`You joined as “${joined.name}”.`)
+      if (this.isConnected) location.replace(`#/class/${code}`) // Replace the history entry, so that Back skips the join form.
+    } catch (error) {
+      this.#errorMessage = whyOf(error)
+    }
+    this.#busy = false
+    this.refresh()
+  }
+}
+defineComponent('rp-class-door', JoinForm)
+
+class ClassCodeForm extends Component {
+  #errorMessage = ''
+
+  render() {
+    return [
+      h('h2', null, 'Join a class'),
+      h(
+        'form',
+        {
+          class: 'class-form',
+          onsubmit: (/** @type {SubmitEvent} */ event) => {
+            event.preventDefault()
+            const typed = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('code'))
+            const code = parseClassCode(typed)
+            this.#errorMessage = code
+              ? ''
+              : 'A class code has six letters, such as KQM RWF. Codes contain no vowels or digits.'
+            if (code) location.hash = `#/c/${code}`
+            else this.refresh()
+          },
+        },
+        labeledField(
+          'Class code',
+          h('input', {
+            type: 'text',
+            class: 'class-code-input',
+            name: 'code',
+            required: true,
+            maxlength: 9,
+            autocomplete: 'off',
+            autocapitalize: 'characters',
+            spellcheck: 'false',
+          }),
+        ),
+        h('p', { class: 'warn', role: 'alert' }, this.#errorMessage),
+        h('button', { type: 'submit', class: 'btn primary large' }, 'Continue'),
+      ),
+      h('p', { class: 'small muted' }, 'Are you a teacher? ', h('a', { href: '#/class/new' }, 'Create a class')),
+    ]
+  }
+}
+defineComponent('rp-class-code-form', ClassCodeForm)

@@ -1,0 +1,84 @@
+// Enters and leaves a class. Entering adds the class bar, the class footer and the teacher's dashboard to the page.
+
+import { loadPrefs, loadItem } from '../app/prefs.js'
+import { setPresenting } from '../app/presentation.js'
+import { loadClassKeys } from '../app/class-keys.js'
+import { parseClassRoute } from './class-code.js'
+import { currentClassroom, setCurrentClassroom } from './class-component.js'
+import { Classroom } from './classroom.js'
+
+/** @typedef {import('../app/app.js').App} App */
+
+/** Maps each custom element that a class adds to the selector of its parent. */
+const COMPONENT_PARENTS = { 'rp-class-bar': 'header.top', 'rp-class-band': 'main', 'rp-class-board': 'body' }
+
+/** @type {HTMLElement[]} */
+let mountedComponents = []
+/** @type {() => void} */
+let unsubscribeStore = () => {}
+
+/**
+ * Connects to a class and adds its components to the page. Returns the existing Classroom if the page is already in
+ * that class.
+ * @param {App} app
+ * @param {string} code
+ * @param {boolean} projector
+ */
+export function enterClass(app, code, projector) {
+  const existing = currentClassroom()
+  if (existing?.code === code && existing.projector === projector && existing.keys.key === loadClassKeys(code)?.key)
+    return existing
+  leaveClass(app)
+  const classroom = new Classroom(app, code, { projector })
+  setCurrentClassroom(classroom)
+  if (classroom.keys.leads && !loadItem('raftplay.shows')) app.store.set({ viewMode: 'cluster' }) // Show only the cluster, to leave room for the dashboard.
+  mountedComponents = Object.entries(COMPONENT_PARENTS).map(([name, place]) => {
+    const part = document.createElement(name)
+    part.className = name.replace('rp-', '')
+    document.querySelector(place)?.append(part)
+    return part
+  })
+  classroom.subscribe(() => updateLayout(classroom))
+  updateLayout(classroom)
+  unsubscribeStore = app.store.subscribe(() => updateLayout(classroom))
+  addEventListener('hashchange', leaveOnNavigation)
+  classroom.start()
+  return classroom
+
+  function leaveOnNavigation() {
+    const { to } = parseClassRoute(location.hash)
+    if (/^#\/(class|c)\//.test(location.hash) && to !== 'new') return
+    removeEventListener('hashchange', leaveOnNavigation)
+    if (currentClassroom() === classroom) leaveClass(app)
+  }
+}
+
+/** Disconnects from the current class, if there is one, and removes its components. @param {App} app */
+export function leaveClass(app) {
+  const classroom = currentClassroom()
+  if (!classroom) return
+  classroom.stop()
+  unsubscribeStore()
+  setCurrentClassroom(null)
+  for (const part of mountedComponents) part.remove()
+  mountedComponents = []
+  delete document.body.dataset.class
+  delete document.body.dataset.at
+  if (classroom.projector) setPresenting(app, false)
+  loadPrefs(app.store) // Restore the user's own view, which the teacher's view overrode.
+}
+
+/**
+ * Sets the body's data attributes for the style sheet, narrows the layout to fit the dashboard, and turns on
+ * presentation mode in a projector window.
+ * @param {Classroom} classroom
+ */
+function updateLayout(classroom) {
+  const { app, isTeacher, projector, inOwnRun } = classroom
+  const { store } = app
+  const { dataset } = document.body
+  dataset.class = projector ? 'projector' : isTeacher ? 'lead' : 'learn'
+  dataset.at = store.view.page !== 'session' ? 'door' : inOwnRun ? 'own' : 'stage'
+  if (isTeacher && store.view.breakpoint === 'wide') store.set({ breakpoint: 'middle' })
+  if (projector && store.view.page === 'session' && !store.view.presenting) setPresenting(app, true)
+}

@@ -1,0 +1,125 @@
+// Confirmation dialogs for removing students, leaving a class and deleting a class.
+
+import { whyOf } from '../net/api.js'
+import { deleteClass } from '../net/classes.js'
+import { deleteClassKeys } from '../app/class-keys.js'
+import { defineComponent } from '../components/component.js'
+import { h } from '../components/vdom.js'
+import { ClassDialog } from './class-dialogs.js'
+
+class RemoveStudentsDialog extends ClassDialog {
+  requireApproval = false
+
+  /** @returns {number[]} */
+  get #studentIds() {
+    return this.args.who
+  }
+
+  get heading() {
+    const [first, ...others] = this.#studentIds
+    return others.length
+      ? `Remove ${others.length + 1} students?`
+      : `Remove ${this.classroom.students.get(first)?.name}?`
+  }
+
+  get submitLabel() {
+    return 'Remove'
+  }
+
+  renderBody() {
+    const open = this.classroom.frame?.door === 'open'
+    return [
+      h('p', null, 'Their nicknames, answers and submissions will be deleted immediately.'),
+      open &&
+        h(
+          'p',
+          { class: 'muted' },
+          'Anyone with the code can join this class, so they could join again as new students.',
+        ),
+      open &&
+        h(
+          'label',
+          { class: 'check' },
+          h('input', {
+            type: 'checkbox',
+            '.checked': this.requireApproval,
+            onchange: (/** @type {any} */ event) => (this.requireApproval = event.currentTarget.checked),
+          }),
+          h('span', null, 'Require my approval for new students'),
+        ),
+    ]
+  }
+
+  async submit() {
+    const { classroom } = this
+    if (this.requireApproval && !(await classroom.request({ do: 'door', door: 'ask' }))) return false
+    const done = await Promise.all(this.#studentIds.map(who => classroom.request({ do: 'remove', who })))
+    return done.every(Boolean)
+  }
+}
+defineComponent('rp-remove-dialog', RemoveStudentsDialog)
+
+class LeaveClassDialog extends ClassDialog {
+  get heading() {
+    return 'Leave the class?'
+  }
+
+  get submitLabel() {
+    return 'Leave'
+  }
+
+  renderBody() {
+    return [
+      h('p', null, 'Your nickname, answers and submissions will be deleted immediately.'),
+      h('p', { class: 'muted' }, 'If you want to come back later, just close this page. This browser remembers you.'),
+    ]
+  }
+
+  async submit() {
+    const { classroom } = this
+    if (!(await classroom.request({ do: 'leave' })) && classroom.connection !== 'ended') return false
+    deleteClassKeys(classroom.code)
+    location.hash = '#/gallery'
+    return true
+  }
+}
+defineComponent('rp-leave-class-dialog', LeaveClassDialog)
+
+class DeleteClassDialog extends ClassDialog {
+  get heading() {
+    return 'Delete the class?'
+  }
+
+  get submitLabel() {
+    return 'Delete class'
+  }
+
+  renderBody() {
+    return [
+      h(
+        'p',
+        null,
+        'The class, its code, and all nicknames, answers and submissions will be deleted immediately. Download the submissions first if you need them.',
+      ),
+      h(
+        'p',
+        { class: 'muted' },
+        'If you want to use the class again, just close this tab. Your teacher link will bring you back.',
+      ),
+    ]
+  }
+
+  async submit() {
+    const { code, keys } = this.classroom
+    try {
+      await deleteClass(code, keys.key)
+    } catch (error) {
+      this.app.showToast(whyOf(error), 'warn')
+      return false
+    }
+    deleteClassKeys(code)
+    location.hash = '#/gallery'
+    return true
+  }
+}
+defineComponent('rp-close-class-dialog', DeleteClassDialog)

@@ -1,0 +1,126 @@
+// Classifies the students in a class by status, and sorts and groups them for the teacher's dashboard.
+
+/** @typedef {import('../net/classes.js').Person} Person */
+/**
+ * @typedef {'waits'|'hand'|'stuck'|'plays'|'done'|'stage'|'away'} StudentStatus  A student's status, listed from most to least urgent.
+ */
+/** @typedef {{key: string, status: StudentStatus, students: Person[]}} StudentGroup */
+
+/** @type {StudentStatus[]} */
+const STATUS_ORDER = ['waits', 'hand', 'stuck', 'plays', 'done', 'stage', 'away']
+/** A student who has not acted in their own run for this many seconds is shown as idle. */
+const IDLE_SECONDS = 60
+/** In a class of up to this many students, each student gets a separate tile. */
+export const MAX_INDIVIDUAL_TILES = 24
+
+/**
+ * Returns a copy of the roster with the frame's changed students updated and its departed students removed.
+ * @param {ReadonlyMap<number, Person>} people
+ * @param {import('../net/classes.js').PeopleFrame} frame
+ */
+export function updateRoster(people, { people: changed, gone = [] }) {
+  const all = new Map(people)
+  for (const student of changed) all.set(student.who, student)
+  for (const who of gone) all.delete(who)
+  return all
+}
+
+/** Returns the number of assigned challenges that the student has solved. @param {Person} person */
+const countSolved = ({ handIns = [] }) => handIns.filter(submission => submission.solved).length
+
+/** @param {Person} student @param {number} now  the server's time in seconds @returns {StudentStatus} */
+function statusOf(student, now) {
+  const { waits, here, hand, where, acted = now } = student
+  if (waits) return 'waits'
+  if (!here) return 'away'
+  if (hand) return 'hand'
+  if (where !== 'own') return 'stage'
+  if (now - acted >= IDLE_SECONDS) return 'stuck'
+  return countSolved(student) > 0 ? 'done' : 'plays'
+}
+
+/**
+ * Returns the status text shown under a student's name.
+ * @param {Person} student
+ * @param {number} now
+ * @returns {string}
+ */
+export function describeStatus(student, now) {
+  const { acted = now, says } = student
+  switch (statusOf(student, now)) {
+    case 'waits':
+      return 'waiting to join'
+    case 'away':
+      return 'offline'
+    case 'hand':
+      return 'hand raised'
+    case 'stage':
+      return 'following you'
+    case 'stuck':
+      return `idle for ${Math.floor((now - acted) / 60)} min`
+    case 'done':
+      return `✓ ${countSolved(student)} solved`
+    case 'plays':
+      return says || 'working'
+  }
+}
+
+/** Counts the students with each status. @param {Iterable<Person>} people @param {number} now */
+export function countByStatus(people, now) {
+  const counts = /** @type {Record<StudentStatus, number>} */ (Object.fromEntries(STATUS_ORDER.map(need => [need, 0])))
+  for (const student of people) counts[statusOf(student, now)]++
+  return counts
+}
+
+/**
+ * Returns the dashboard's tiles, sorted by urgency or by name. In a large class, students in the same state share a
+ * tile, but students who are waiting or have a hand raised keep separate tiles while there are few of them.
+ * @param {Iterable<Person>} people @param {{order: 'needs'|'name', now: number}} how @returns {StudentGroup[]}
+ */
+export function groupStudents(people, { order, now }) {
+  const all = [...people].sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+  const counts = countByStatus(all, now)
+  /** @type {Map<string, StudentGroup>} */
+  const groups = new Map()
+  for (const student of all) {
+    const need = statusOf(student, now)
+    const few = (need === 'hand' || need === 'waits') && counts[need] <= MAX_INDIVIDUAL_TILES / 2
+    const key = all.length <= MAX_INDIVIDUAL_TILES || few ? String(student.who) : groupKey(need, student)
+    const group = groups.get(key) ?? { key, status: need, students: [] }
+    group.students.push(student)
+    groups.set(key, group)
+  }
+  const list = [...groups.values()]
+  if (order === 'name') return list
+  const since = (/** @type {StudentGroup} */ { status, students: [first] }) =>
+    status === 'stuck' ? (first.acted ?? now) : now
+  return list.sort(
+    (a, b) =>
+      STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status) ||
+      b.students.length - a.students.length ||
+      since(a) - since(b),
+  )
+}
+
+/**
+ * Returns a key that is equal for students who have the same status and, if they are in their own runs, the same
+ * cluster state.
+ * @param {StudentStatus} need
+ * @param {Person} person
+ */
+function groupKey(need, { look, says }) {
+  return need === 'stage' || need === 'away' || need === 'waits' ? need : `${need} ${says} ${JSON.stringify(look)}`
+}
+
+const GROUP_LABELS = {
+  waits: 'waiting to join',
+  hand: 'hands raised',
+  stuck: 'idle',
+  plays: 'working',
+  done: 'done',
+  stage: 'following you',
+  away: 'offline',
+}
+
+/** Returns the label shown next to the size of a group, such as "idle" in "12 idle". @param {StudentStatus} need */
+export const groupLabel = need => GROUP_LABELS[need]

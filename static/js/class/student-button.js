@@ -1,0 +1,22 @@
+// A button with a student's badge and name that opens the teacher's menu for that student.
+
+import { h } from '../components/vdom.js'
+import { badge } from './badge.js'
+import { openStudentActionsMenu } from './class-menus.js'
+
+/**
+ * @param {Parameters<typeof openStudentActionsMenu>[0]} classroom
+ * @param {import('../net/classes.js').Person} student
+ */
+export const studentButton = (classroom, student) =>
+  h(
+    'button',
+    {
+      key: student.who,
+      class: 'tile-name',
+      'aria-haspopup': 'menu',
+      onclick: (/** @type {any} */ event) => openStudentActionsMenu(classroom, student, event.currentTarget),
+    },
+    badge(student),
+    h('span', null, student.name),
+  )

@@ -1,0 +1,198 @@
+// Synchronizes the page with the teacher's view, which is the run, branch, event and layout that the whole class
+// sees. A teacher's page broadcasts its position, and students' pages follow it.
+
+/** @typedef {import('../app/app.js').App} App */
+/** @typedef {import('../net/classes.js').StageFrame} StageFrame */
+
+/**
+ * @typedef {{app: App, isTeacher: () => boolean, keyOf: (session: string) => string|undefined, send: (stage: Omit<StageFrame, 'is'>) => Promise<unknown>, onChange: () => void}} TeacherViewOptions  `keyOf` returns this browser's edit key for a session, if it has one.
+ */
+
+export class TeacherView {
+  #options
+  /** The latest known state of the teacher's view. @type {StageFrame|null} */
+  state = null
+  /** Whether this page is showing the presented run, as opposed to a student's own run. */
+  active = false
+  /** Whether this page follows the teacher's cursor. It becomes false when a student seeks to another event. */
+  following = true
+  #seekCount = 0
+  /**
+   * Whether the run has loaded up to the teacher's cursor. After that point, cursor changes are treated as the user's
+   * own.
+   */
+  #positioned = false
+  #sending = false
+  /** Whether this page has an action in progress or is playing. */
+  #acting = false
+  /** Whether the position was changed on this page and has not been broadcast yet. */
+  #needsBroadcast = false
+  /**
+   * The last broadcast position in each run that this page has presented, keyed by session ID.
+   * @type {Map<string, Pick<StageFrame, 'branch'|'at'>>}
+   */
+  #lastPositions = new Map()
+  #unsubscribe
+
+  /** @param {TeacherViewOptions} options */
+  constructor(options) {
+    this.#options = options
+    this.#unsubscribe = options.app.store.subscribe(changed => this.#onStoreChange(changed.has('viewMode')))
+  }
+
+  stop() {
+    this.#unsubscribe()
+  }
+
+  /** Whether a run is being presented. */
+  get hasRun() {
+    return Boolean(this.state?.session)
+  }
+
+  /** Applies an update of the teacher's view from the server. @param {StageFrame} stage */
+  update(stage) {
+    if (this.#sending || isSameView(stage, this.state)) return
+    const sessionChanged = stage.session !== this.state?.session
+    const positionLost = !sessionChanged && stage.at === undefined && this.state?.at !== undefined
+    this.state = stage
+    if (!this.active) return
+    if (positionLost) {
+      this.#needsBroadcast = true // The server restarted and lost the position, so the teacher's page resends it.
+      this.#onStoreChange()
+    } else if (sessionChanged) this.enter()
+    else if (this.following || this.#options.isTeacher()) this.follow()
+  }
+
+  /** Opens the presented run and follows the teacher. If no run is being presented, shows the waiting page. */
+  enter() {
+    const { app, keyOf } = this.#options
+    const { session = '', viewKey = '', key } = this.state ?? {}
+    this.active = true
+    if (!session) {
+      app.closeSession()
+      app.store.set({ page: 'class', branches: null, session: '' })
+    } else if (app.store.view.session !== session || app.store.view.page !== 'session') {
+      app.openSession(session, keyOf(session) ?? key ?? viewKey)
+    }
+    this.follow()
+  }
+
+  /** Switches to the teacher's view as soon as the given session is being presented. @param {string} [session] */
+  enterWhenPresented(session) {
+    this.active = true
+    if (this.state?.session === session) this.enter()
+  }
+
+  /** Stops synchronizing, because the page is about to show another run. */
+  exit() {
+    this.active = false
+  }
+
+  /** Jumps to the teacher's position and resumes following it. */
+  follow() {
+    this.following = true
+    this.#positioned = false
+    this.#seekToTeacher()
+    this.#options.onChange()
+  }
+
+  #seekToTeacher() {
+    const { app } = this.#options
+    const { store } = app
+    const { branches, session } = store.view
+    if (!branches || session !== this.state?.session) return
+    const { branch: id = branches.list().find(candidate => candidate.info.last)?.info.id ?? 1, at, shows } = this.state
+    const branch = branches.get(id)
+    if (!branch) return
+    const end = branch.info.length
+    const cursor = Math.min(at ?? end, branch.journal.length)
+    this.#positioned = branch.journal.length >= Math.min(at ?? end, end)
+    this.#seekCount = app.navigationCount
+    store.set({ branch: id, cursor, followEnd: false, ...(shows ? { viewMode: shows } : {}) })
+  }
+
+  /**
+   * Handles a store change, such as newly loaded events or a seek. A teacher's page broadcasts its position; a
+   * student's page either catches up or stops following.
+   * @param {boolean} [layoutChanged]  true if the user switched between the cluster and diagram layouts
+   */
+  #onStoreChange(layoutChanged = false) {
+    const { app, isTeacher, onChange } = this.#options
+    if (!this.active || !this.hasRun) return
+    const { pendingRequests, playing } = app.store.view
+    const userSeeked = app.navigationCount !== this.#seekCount
+    if (pendingRequests > 0 || playing) this.#acting = true
+    else if (this.#acting) setTimeout(() => (this.#acting = false)) // Clear the flag later, because the cursor moves to the action's result after the response.
+    // Other users' actions also move this page's cursor, but their own pages broadcast those moves.
+    if (userSeeked || layoutChanged || this.#acting) this.#needsBroadcast = true
+    this.#seekCount = app.navigationCount
+    if (this.#positioned && isTeacher()) {
+      if (this.#needsBroadcast) void this.#broadcastPosition()
+    } else if (userSeeked && this.#positioned && this.following) {
+      this.following = this.#isAtTeacherPosition()
+      if (!this.following) onChange()
+    } else if (this.following && !this.#isAtTeacherPosition()) this.#seekToTeacher()
+  }
+
+  /** Reports whether the page is at the teacher's branch and cursor. */
+  #isAtTeacherPosition() {
+    const { branch, cursor } = this.#options.app.store.view
+    return this.#positioned && branch === (this.state?.branch ?? branch) && cursor === (this.state?.at ?? cursor)
+  }
+
+  /** Sends this page's position to the class if it has changed. At most one update is in flight at a time. */
+  async #broadcastPosition() {
+    const { session, viewKey, branch, cursor: at, viewMode, page } = this.#options.app.store.view
+    const now = /** @type {const} */ ({ is: 'stage', session, viewKey, branch, at, shows: viewMode })
+    if (this.#sending || page !== 'session' || !viewKey) return
+    this.#needsBroadcast = false
+    if (isSameView(now, this.state)) return
+    const { by, key } = /** @type {Partial<StageFrame>} */ (this.state?.session === session ? this.state : {})
+    this.state = { ...now, ...(by ? { by } : {}), ...(key ? { key } : {}) }
+    this.#lastPositions.set(session, { branch, at })
+    this.#sending = true
+    await this.#options.send({ session, viewKey, branch, at, shows: viewMode })
+    this.#sending = false
+    if (this.#needsBroadcast) void this.#broadcastPosition() // The position changed again while the update was in flight.
+  }
+
+  /**
+   * Presents a run that the teacher owns, at the position where it was last presented.
+   * @param {import('../app/class-keys.js').RunKey} run
+   */
+  async present({ session, key, viewKey }) {
+    this.#sending = true
+    const { viewMode } = this.#options.app.store.view
+    const stage = { session, viewKey, key, shows: viewMode, ...this.#lastPositions.get(session) }
+    this.state = { is: 'stage', ...stage }
+    await this.#options.send(stage)
+    this.#sending = false
+    this.enter()
+  }
+}
+
+/** @param {StageFrame} view @param {StageFrame|null} other */
+function isSameView(view, other) {
+  return (
+    other !== null &&
+    /** @type {const} */ (['session', 'branch', 'at', 'shows', 'by']).every(
+      key => (view[key] || undefined) === (other[key] || undefined),
+    )
+  )
+}
+
+/**
+ * Seeks to `cursor` once that event has loaded. Does nothing if the page switches to another session first.
+ * @param {App} app
+ * @param {string} session
+ * @param {number} cursor
+ */
+export function seekWhenLoaded(app, session, cursor) {
+  const { store } = app
+  const unsubscribe = store.subscribe(() => {
+    const sessionChanged = store.view.session !== session
+    if (!sessionChanged && store.length < cursor) return
+    unsubscribe()
+    if (!sessionChanged) app.seek(cursor)
+  })
+}

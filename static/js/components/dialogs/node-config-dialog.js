@@ -1,0 +1,58 @@
+// The dialog for changing one node's overrides of rules, timers and clock speed during a run.
+
+import { h } from '../vdom.js'
+import { Dialog } from '../dialog.js'
+import { defineComponent } from '../component.js'
+import { nodeConfigForm } from './node-config-form.js'
+import { nodeName } from '../../model/names.js'
+import { ownSettings } from '../../model/own.js'
+
+/** @typedef {import('../../model/own.js').Own} Own */
+
+class NodeConfigDialog extends Dialog {
+  /** @type {Own} */
+  overrides = {}
+  /** The node's overrides at the time the dialog was opened. @type {Own} */
+  initialOverrides = {}
+
+  connectedCallback() {
+    this.initialOverrides = ownSettings(this.app.store.state?.nodes[this.args.node].own ?? '')
+    this.overrides = this.initialOverrides
+    super.connectedCallback()
+  }
+
+  get heading() {
+    return `Overrides for ${nodeName(this.args.node)}`
+  }
+
+  get submitLabel() {
+    return 'Apply'
+  }
+
+  get disabledReason() {
+    return JSON.stringify(this.overrides) === JSON.stringify(this.initialOverrides) ? 'No changes yet' : ''
+  }
+
+  renderBody() {
+    /** @param {Own} own */
+    const change = own => {
+      this.overrides = own
+      this.refresh()
+    }
+    return [
+      h(
+        'p',
+        { class: 'small muted' },
+        'Empty fields use the cluster’s settings. A new timeout takes effect the next time the timer starts.',
+      ),
+      nodeConfigForm(this.overrides, this.state.config, change),
+      Object.keys(this.overrides).length > 0 &&
+        h('button', { class: 'btn', onclick: () => change({}) }, 'Remove all overrides'),
+    ]
+  }
+
+  submit() {
+    return this.app.act({ do: 'set', node: this.args.node, own: this.overrides }).then(done => done !== null)
+  }
+}
+defineComponent('rp-own-dialog', NodeConfigDialog)

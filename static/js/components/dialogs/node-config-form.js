@@ -1,0 +1,220 @@
+// Form fields for per-node overrides of rules, timers, clock speed and limits. An empty field inherits the cluster's
+// setting.
+
+import { h } from '../vdom.js'
+import { labeledField } from '../labeled-field.js'
+import { isRuleEnabled, ruleLabel } from '../rules.js'
+import { nodeName } from '../../model/names.js'
+import { PROFILES, RULE_KINDS, RULES, SIZES } from '../../model/schema-rules.js'
+import { percentInput } from './percent.js'
+
+/** @typedef {import('../../net/wire.js').Config} Config */
+/** @typedef {import('../../model/own.js').Own} Own */
+
+/** Returns the cluster-wide values that apply to a node without overrides. @param {Config} config */
+function clusterDefaults(config) {
+  const profile = PROFILES.find(candidate => candidate.name === config.profile) ?? PROFILES[0]
+  return {
+    election: config.timers?.election ?? [150, 300],
+    heartbeat: config.timers?.heartbeat ?? 50,
+    clock: 1000,
+    ...profile.sizes,
+    ...Object.fromEntries(SIZES.flatMap(({ name }) => (config[name] === undefined ? [] : [[name, config[name]]]))),
+  }
+}
+
+/**
+ * Renders the override fields for one node. The callback receives only the settings that differ from the cluster's.
+ * @param {Own} overrides  the node's current overrides
+ * @param {Config} config  the cluster's configuration
+ * @param {(overrides: Own) => void} onChange
+ */
+export function nodeConfigForm(overrides, config, onChange) {
+  const defaults = clusterDefaults(config)
+  const [defaultMin, defaultMax] = defaults.election
+  /** @param {Partial<Own>} values */
+  const set = values => onChange(withoutDefaults({ ...overrides, ...values }, config))
+  /**
+   * @param {string} label
+   * @param {number|undefined} value
+   * @param {number} defaultValue
+   * @param {[number, number]} range
+   * @param {(value: number|undefined) => void} setValue
+   */
+  const numberField = (label, value, defaultValue, [min, max], setValue) =>
+    labeledField(
+      label,
+      h('input', {
+        type: 'number',
+        min,
+        max,
+        placeholder: defaultValue,
+        '.value': value === undefined ? '' : String(value),
+        onchange: (/** @type {any} */ event) =>
+          setValue(event.currentTarget.value ? event.currentTarget.valueAsNumber : undefined),
+      }),
+    )
+  /** Works like numberField, but takes thousandths and displays a percentage. @type {typeof numberField} */
+  const percentField = (label, value, defaultValue, [min, max], setValue) =>
+    labeledField(
+      label,
+      percentInput(value, { min, max, placeholder: defaultValue }, thousandths =>
+        setValue(Number.isNaN(thousandths) ? undefined : thousandths),
+      ),
+    )
+  const [minTimeout, maxTimeout] = overrides.election ?? []
+  return [
+    h(
+      'div',
+      { class: 'grid' },
+      numberField('Min election timeout (ms)', minTimeout, defaultMin, [1, 60000], (value = defaultMin) =>
+        set({ election: [value, Math.max(value, maxTimeout ?? defaultMax)] }),
+      ),
+      numberField('Max election timeout (ms)', maxTimeout, defaultMax, [1, 60000], (value = defaultMax) =>
+        set({ election: [Math.min(value, minTimeout ?? defaultMin), value] }),
+      ),
+      numberField('Heartbeat interval (ms)', overrides.heartbeat, defaults.heartbeat, [1, 60000], heartbeat =>
+        set({ heartbeat }),
+      ),
+      percentField('Clock speed (%)', overrides.clock, defaults.clock, [100, 10000], clock => set({ clock })),
+      numberField('Max entries per AppendEntries', overrides.maxEntries, defaults.maxEntries, [1, 1000], maxEntries =>
+        set({ maxEntries }),
+      ),
+      numberField(
+        'Snapshot threshold (entries)',
+        overrides.snapshotAfter,
+        defaults.snapshotAfter,
+        [0, 10000],
+        snapshotAfter => set({ snapshotAfter }),
+      ),
+      numberField('Snapshot chunk size (keys)', overrides.chunkSize, defaults.chunkSize, [1, 1000], chunkSize =>
+        set({ chunkSize }),
+      ),
+      percentField('Max clock drift for leases (%)', overrides.clockDrift, defaults.clockDrift, [0, 900], clockDrift =>
+        set({ clockDrift }),
+      ),
+    ),
+    ruleOverrides(overrides.rules ?? {}, config, rules => set({ rules })),
+  ]
+}
+
+/**
+ * Renders the "Per-node overrides" section, which has a node selector and the selected node's override fields.
+ * @param {Config} config @param {string} chosen  the name of the selected node
+ * @param {(values: {selectedNode: string}|{each: Record<string, Own>}) => void} onChange
+ */
+export function nodeOverridesSection(config, chosen, onChange) {
+  const names = Array.from({ length: config.nodes || 0 }, (_, i) => nodeName(i + 1))
+  const selected = names.includes(chosen) ? chosen : names[0]
+  const { [selected]: undefined = {}, ...rest } = config.each ?? {}
+  const changed = names.filter(name => config.each?.[name])
+  return h(
+    'details',
+    null,
+    h('summary', null, `Per-node overrides${changed.length ? `: ${changed.join(', ')}` : ''}`),
+    h(
+      'div',
+      { class: 'stack' },
+      h(
+        'p',
+        { class: 'small muted' },
+        'Each node can have its own rules, timeouts and clock speed. Empty fields use the cluster’s settings.',
+      ),
+      labeledField(
+        'Node',
+        h(
+          'select',
+          {
+            '.value': selected,
+            onchange: (/** @type {any} */ event) => onChange({ selectedNode: event.currentTarget.value }),
+          },
+          names.map(name => h('option', { value: name }, name)),
+        ),
+      ),
+      nodeConfigForm(undefined, config, updated =>
+        onChange({ each: Object.keys(updated).length ? { ...rest, [selected]: updated } : rest }),
+      ),
+    ),
+  )
+}
+
+/**
+ * Returns the overrides without the values that equal the cluster's settings.
+ * @param {Own} overrides
+ * @param {Config} config
+ * @returns {Own}
+ */
+function withoutDefaults(overrides, config) {
+  const defaults = clusterDefaults(config)
+  const rules = Object.entries(overrides.rules ?? {}).filter(([name, on]) => on !== isRuleEnabled(name, config))
+  const values = /** @type {const} */ ([
+    'election',
+    'heartbeat',
+    'clock',
+    'maxEntries',
+    'snapshotAfter',
+    'chunkSize',
+    'clockDrift',
+  ])
+    .filter(name => overrides[name] !== undefined && String(overrides[name]) !== String(defaults[name]))
+    .map(name => [name, overrides[name]])
+  return Object.fromEntries([...(rules.length ? [['rules', Object.fromEntries(rules)]] : []), ...values])
+}
+
+/**
+ * Renders the node's rule overrides and a selector for adding another override.
+ * @param {Record<string, boolean>} rules
+ * @param {Config} config
+ * @param {(rules: Record<string, boolean>) => void} onChange
+ */
+function ruleOverrides(rules, config, onChange) {
+  const names = Object.keys(rules)
+  return [
+    names.length > 0 &&
+      h(
+        'ul',
+        { class: 'own-rules', 'aria-label': 'Rule overrides' },
+        names.map(name =>
+          h(
+            'li',
+            { class: 'row', key: name },
+            h('span', { class: `switch ${rules[name] ? 'on' : ''}` }, rules[name] ? 'on' : 'off'),
+            h('span', { class: 'grow' }, ruleLabel(name)),
+            h(
+              'button',
+              {
+                class: 'btn quiet',
+                onclick: () => onChange(Object.fromEntries(Object.entries(rules).filter(([other]) => other !== name))),
+              },
+              'Remove override',
+              h('span', { class: 'unseen' }, `: ${ruleLabel(name)}`),
+            ),
+          ),
+        ),
+      ),
+    labeledField(
+      'Override a rule for this node',
+      h(
+        'select',
+        {
+          '.value': '',
+          onchange: (/** @type {any} */ event) => {
+            const name = event.currentTarget.value
+            event.currentTarget.value = ''
+            onChange({ ...rules, [name]: !isRuleEnabled(name, config) })
+          },
+        },
+        h('option', { value: '' }, 'choose…'),
+        Object.keys(RULE_KINDS).map(kind =>
+          h(
+            'optgroup',
+            { label: kind },
+            RULES.filter(rule => rule.kind === kind && !(rule.name in rules)).map(({ name }) =>
+              h('option', { value: name }, ruleLabel(name)),
+            ),
+          ),
+        ),
+      ),
+    ),
+  ]
+}

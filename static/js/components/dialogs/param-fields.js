@@ -1,0 +1,62 @@
+// Form fields for the protocol's numeric parameters, such as the batch size and the snapshot threshold.
+
+import { h } from '../vdom.js'
+import { ruleLabel } from '../rules.js'
+import { SIZES } from '../../model/schema-rules.js'
+import { percentInput } from './percent.js'
+
+/** @typedef {import('../../model/own.js').Size} Size */
+/** @typedef {Partial<Record<Size, number>>} Sizes */
+
+/** Replaces the schema's description of clockDrift, which gives the value in thousandths. */
+const CLOCK_DRIFT_DESCRIPTION = 'the maximum clock drift that a lease tolerates, in percent'
+
+/**
+ * Returns the parameters in `sizes` that are integers and differ from their defaults.
+ * @param {Record<Size, number>} defaults
+ * @param {Sizes} sizes
+ * @returns {Sizes}
+ */
+export const changedParams = (defaults, sizes) =>
+  Object.fromEntries(
+    SIZES.map(({ name }) => [name, sizes[name]]).filter(
+      ([name, value]) => Number.isInteger(value) && value !== defaults[/** @type {Size} */ (name)],
+    ),
+  )
+
+/**
+ * Renders a number input and a description for each protocol parameter.
+ * @param {Record<Size, number>} defaults @param {Sizes} changed  the parameters that differ from their defaults, which
+ *   are highlighted
+ * @param {number|undefined} entryLimit  the server's limit on entries per AppendEntries
+ * @param {(changed: Sizes) => void} onChange
+ */
+export function paramFields(defaults, changed, entryLimit, onChange) {
+  const fields = SIZES.map(({ name, least, most, does }) =>
+    h(
+      'label',
+      { class: 'check' },
+      name === 'clockDrift'
+        ? percentInput(changed[name] ?? defaults[name], { min: least, max: most, class: 'short' }, clockDrift =>
+            onChange(changedParams(defaults, { ...changed, clockDrift })),
+          )
+        : h('input', {
+            type: 'number',
+            class: 'short',
+            min: least,
+            max: name === 'maxEntries' ? Math.min(most, entryLimit || most) : most,
+            '.value': String(changed[name] ?? defaults[name]),
+            onchange: (/** @type {any} */ event) =>
+              onChange(changedParams(defaults, { ...changed, [name]: event.currentTarget.valueAsNumber })),
+          }),
+      h(
+        'span',
+        null,
+        h('strong', { class: name in changed ? 'changed' : '' }, ruleLabel(name)),
+        ' ',
+        h('span', { class: 'small muted' }, name === 'clockDrift' ? CLOCK_DRIFT_DESCRIPTION : does),
+      ),
+    ),
+  )
+  return h('div', { class: 'stack' }, fields)
+}

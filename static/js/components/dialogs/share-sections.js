@@ -1,0 +1,298 @@
+// The sections of the share dialog. Each section describes one way to share a run and has a button that copies its
+// link or embed code.
+
+import { loadAllClassKeys, saveClassKeys } from '../../app/class-keys.js'
+import { MAX_SAFE_URL_LENGTH } from '../../app/share-urls.js'
+import { exportAs } from '../../app/exports.js'
+import { h } from '../vdom.js'
+import { labeledField } from '../labeled-field.js'
+import { qrCode, shortLinkText } from '../short-link.js'
+
+/** @typedef {import('./share.js').ShareDialog} ShareDialog */
+/** @typedef {import('../../app/sharing.js').ShareMethod} Way */
+/** @typedef {import('../vdom.js').Child} Child */
+
+const THEMES = { auto: 'Match system', light: 'Light', dark: 'Dark' }
+const CAPTIONS = { short: 'Short', full: 'Full', off: 'Off' }
+
+/**
+ * Renders the section for the self-contained link, which encodes the whole run in the URL.
+ * @param {ShareDialog} dialog
+ */
+export function linkSection(dialog) {
+  const text = dialog.sharing.text('link')
+  const { cursor } = dialog.sharing
+  const where = cursor < dialog.length ? `at event ${cursor} of ${dialog.length}` : 'at the end'
+  const length = `${text.length.toLocaleString('en')} characters`
+  return h(
+    'section',
+    { class: 'share-way' },
+    h('h3', { id: 'share-link' }, 'Link'),
+    h(
+      'p',
+      { class: 'small muted' },
+      `Opens a copy of this run ${where}, ready to continue. The whole run is encoded in the link.`,
+    ),
+    text && h('div', { class: 'share-row' }, shareTextField(dialog, 'link'), copyButton(dialog, 'link')),
+    dialog.sharing.error &&
+      !text &&
+      h('button', { class: 'btn primary', onclick: () => void dialog.retry() }, 'Try again'),
+    text.length > MAX_SAFE_URL_LENGTH
+      ? h(
+          'p',
+          { class: 'small' },
+          `${length}. `,
+          h(
+            'span',
+            { class: 'warn' },
+            'Some chat apps truncate links longer than 2,000 characters. Use the short link instead.',
+          ),
+        )
+      : text && h('p', { class: 'small muted' }, `${length}.`),
+    dialog.sharing.omittedFile &&
+      h(
+        'p',
+        { class: 'small' },
+        `The text of ${dialog.sharing.omittedFile} is not included. On another server, the link opens the run without that text.`,
+      ),
+  )
+}
+
+/**
+ * Renders the section for the short link, which refers to a run stored on the server.
+ * @param {ShareDialog} dialog
+ * @param {string} text  the short link, or '' if it has not been created yet
+ */
+export function shortLinkSection(dialog, text) {
+  const description = `Good for slides, print and long runs. This server stores the run at this address${dialog.state.limits.kept ? '' : ' until it is stopped'}.`
+  return h(
+    'section',
+    { class: 'share-way' },
+    h('h3', { id: 'share-short' }, 'Short link'),
+    h('p', { class: 'small muted' }, description),
+    text
+      ? h(
+          'div',
+          { class: 'short-link', key: 'made' },
+          qrCode(text),
+          h(
+            'div',
+            { class: 'short-words' },
+            dialog.manualCopy === 'short' ? shareTextField(dialog, 'short') : shortLinkText(text),
+            h(
+              'div',
+              { class: 'row' },
+              copyButton(dialog, 'short'),
+              h('button', { class: 'btn', onclick: () => dialog.setFullScreen(true) }, 'Show full screen'),
+            ),
+          ),
+        )
+      : h(
+          'button',
+          {
+            class: 'btn make-short',
+            key: 'make',
+            'aria-disabled': dialog.sharing.loading ? 'true' : null,
+            onclick: () => dialog.createShortLink(),
+          },
+          'Create a short link',
+        ),
+  )
+}
+
+/** Renders the embed options (height, theme and captions) and the resulting iframe code. @param {ShareDialog} dialog */
+export function embedOptions(dialog) {
+  const { embedOptions: frame, embed } = dialog.sharing
+  const open = dialog.manualCopy === 'embed' ? { open: true } : {}
+  return h(
+    'details',
+    { class: 'embed-choices', ...open },
+    h('summary', { class: 'small' }, 'Height, theme, captions, preview'),
+    h(
+      'div',
+      { class: 'grid' },
+      labeledField(
+        'Height (pixels)',
+        h('input', {
+          type: 'number',
+          min: 300,
+          max: 4000,
+          step: 20,
+          '.value': frame.height,
+          oninput: embedOptionHandler(dialog, 'height'),
+        }),
+      ),
+      embedSelect(dialog, 'theme', 'Theme', THEMES),
+      embedSelect(dialog, 'captions', 'Captions', CAPTIONS),
+      h('a', { class: 'btn', href: embed || null, target: '_blank', rel: 'noopener' }, 'Preview'),
+    ),
+    shareTextField(dialog, 'embed'),
+  )
+}
+
+/**
+ * @param {ShareDialog} dialog
+ * @param {'theme'|'captions'} option
+ * @param {string} title
+ * @param {Record<string, string>} labels
+ */
+const embedSelect = (dialog, option, title, labels) =>
+  labeledField(
+    title,
+    h(
+      'select',
+      { '.value': dialog.sharing.embedOptions[option], onchange: embedOptionHandler(dialog, option) },
+      Object.entries(labels).map(([value, label]) => h('option', { value }, label)),
+    ),
+  )
+
+/**
+ * @param {ShareDialog} dialog
+ * @param {keyof import('../../app/sharing.js').Sharing['embedOptions']} option
+ * @returns {(event: any) => void}
+ */
+function embedOptionHandler(dialog, option) {
+  return event => {
+    Object.assign(dialog.sharing.embedOptions, { [option]: event.currentTarget.value })
+    dialog.copied = ''
+    dialog.refresh()
+  }
+}
+
+/**
+ * Renders a one-row section with a title, a description and a copy button.
+ * @param {ShareDialog} dialog
+ * @param {Way} way
+ * @param {string} title
+ * @param {string} description
+ * @param {Child} [details]
+ */
+export function copySection(
+  dialog,
+  way,
+  title,
+  description,
+  details = dialog.manualCopy === way && shareTextField(dialog, way),
+) {
+  return h(
+    'section',
+    { class: 'share-way', key: way },
+    h(
+      'div',
+      { class: 'share-row' },
+      h(
+        'div',
+        { class: 'grow' },
+        h('h3', { id: `share-${way}` }, title),
+        h('p', { class: 'small muted' }, description),
+      ),
+      copyButton(dialog, way),
+    ),
+    details,
+  )
+}
+
+/** Renders the section for downloading the run as a standalone HTML page. @param {ShareDialog} dialog */
+export const fileSection = dialog =>
+  h(
+    'section',
+    { class: 'share-way' },
+    h(
+      'div',
+      { class: 'share-row' },
+      h(
+        'div',
+        { class: 'grow' },
+        h('h3', { id: 'share-file' }, 'File'),
+        h(
+          'p',
+          { class: 'small muted' },
+          'A single HTML file that plays this run without a server. Use it offline, email it or print it.',
+        ),
+      ),
+      h(
+        'button',
+        {
+          class: 'btn',
+          id: 'download-file',
+          'aria-labelledby': 'download-file share-file',
+          onclick: () => void exportAs(dialog.app, 'html', dialog.sharing.cursor),
+        },
+        'Download',
+      ),
+    ),
+  )
+
+/** @param {ShareDialog} dialog @param {Way} way */
+function shareTextField(dialog, way) {
+  return h('input', {
+    type: 'text',
+    class: 'share-text',
+    readonly: true,
+    'data-way': way,
+    'aria-labelledby': `share-${way}`,
+    '.value': dialog.sharing.text(way),
+    onfocus: (/** @type {any} */ event) => event.currentTarget.select(),
+  })
+}
+
+/** @param {ShareDialog} dialog @param {Way} way */
+function copyButton(dialog, way) {
+  const text = dialog.sharing.text(way)
+  return h(
+    'button',
+    {
+      class: `btn share-copy ${way === 'link' ? 'primary' : ''}`,
+      id: `copy-${way}`,
+      'aria-labelledby': `copy-${way} share-${way}`,
+      'aria-disabled': text ? null : 'true',
+      onclick: () => text && void dialog.copy(way, text),
+    },
+    dialog.copied === way ? 'Copied' : 'Copy',
+  )
+}
+
+/**
+ * Renders the section that offers to create a class from this run, or to present the run in the most recent class
+ * that this browser teaches.
+ * @param {ShareDialog} dialog
+ */
+export function classSection(dialog) {
+  if (location.hash.startsWith('#/class/')) return null // The run is already part of a class.
+  const link = dialog.sharing.payload
+  const [code, latestClass] = Object.entries(loadAllClassKeys()).findLast(([, { leads }]) => leads) ?? []
+  const present = () => {
+    if (!code || !link) return
+    saveClassKeys(code, { begins: { link } })
+    location.hash = `#/class/${code}`
+    dialog.close()
+  }
+  return h(
+    'section',
+    { class: 'share-way' },
+    h(
+      'div',
+      { class: 'share-row' },
+      h(
+        'div',
+        { class: 'grow' },
+        h('h3', null, 'Class'),
+        h(
+          'p',
+          { class: 'small muted' },
+          'Students follow your run live, try their own copy from any point, and answer your questions.',
+        ),
+      ),
+      h(
+        'a',
+        {
+          class: 'btn',
+          href: link ? `#/class/new?link=${encodeURIComponent(link)}` : null,
+          onclick: () => dialog.close(),
+        },
+        'Create a class',
+      ),
+    ),
+    latestClass && h('button', { class: 'btn', onclick: present }, `Present it in “${latestClass.title}”`),
+  )
+}

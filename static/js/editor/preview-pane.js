@@ -1,0 +1,147 @@
+// The editor's preview pane, with tabs for the run's diagram, the results of its expectations, its trace table and
+// the scenario format reference.
+
+import { segmentedControl } from '../components/segmented-control.js'
+import { h } from '../components/vdom.js'
+import { NO_STEP_EXPECTS } from '../model/schema-steps.js'
+
+/** @typedef {import('./editor.js').Editor} Editor */
+/** @typedef {import('./scenario-text.js').Preview} Preview */
+
+const VIEWS = { diagram: 'Diagram', expected: 'Expectations', table: 'Trace table', format: 'Reference' }
+/** @typedef {keyof typeof VIEWS} View */
+
+/** @param {Editor} editor @param {boolean} hidden */
+export function previewPane(editor, hidden) {
+  const { previewIsStale, previewIsPartial } = editor.scenarioText
+  return h(
+    'section',
+    { class: `editor-run${previewIsStale ? ' stale' : ''}`, key: 'run', 'aria-label': 'Preview', hidden },
+    h(
+      'div',
+      { class: 'editor-views', key: 'views' },
+      segmentedControl('Preview type', VIEWS, editor.view, view => editor.showView(view)),
+      h(
+        'span',
+        { class: 'small muted' },
+        previewIsStale ? 'showing the last valid version' : previewIsPartial ? 'showing the run up to the error' : '',
+      ),
+    ),
+    previewContent(editor),
+  )
+}
+
+/** @param {Editor} editor */
+function previewContent(editor) {
+  if (editor.view === 'format')
+    return h(
+      'div',
+      { class: 'editor-scroll editor-format', key: 'format', tabindex: '0', 'aria-label': 'Scenario format reference' },
+      editor.formatReference,
+    )
+  const { preview } = editor.scenarioText
+  if (!preview) return h('p', { class: 'note', key: 'none' }, 'The preview appears once the scenario can run.')
+  if (editor.view === 'diagram') return diagramPreview(editor, preview)
+  if (editor.view === 'expected')
+    return h('div', { class: 'editor-scroll', key: 'expected', tabindex: '0' }, expectationResults(editor, preview))
+  return h(
+    'pre',
+    { class: 'editor-scroll editor-table small', key: 'table', tabindex: '0', 'aria-label': 'Trace table' },
+    preview.played.table,
+  )
+}
+
+/** @param {Editor} editor @param {Preview} preview */
+function diagramPreview(editor, { journal, played }) {
+  const cursor = Math.min(editor.cursor, journal.length)
+  return [
+    h('rp-diagram', {
+      key: 'diagram',
+      id: 'diagram',
+      '.model': {
+        journal,
+        cursor,
+        config: played.config,
+        violations: played.violations,
+        warnings: played.warnings,
+        may: 'look',
+        live: cursor === journal.length,
+      },
+    }),
+    h(
+      'label',
+      { class: 'editor-position', key: 'position' },
+      h('input', {
+        type: 'range',
+        min: 0,
+        max: journal.length,
+        '.value': String(cursor),
+        'aria-label': 'Current event',
+        oninput: (/** @type {any} */ event) => editor.seek(event.currentTarget.valueAsNumber),
+      }),
+      h('span', { class: 'small muted nums' }, `event ${cursor} of ${journal.length}`),
+    ),
+  ]
+}
+
+/** @param {Editor} editor @param {Preview} preview */
+function expectationResults(editor, { played }) {
+  const { results, violations, failures } = played
+  const sections = played.scenario?.sections ?? []
+  const unexpected = failures.filter(failure => failure.includes(NO_STEP_EXPECTS))
+  return [
+    results.length === 0 &&
+      h(
+        'p',
+        { class: 'muted' },
+        'This scenario has no expectations yet. To turn it into a test, select a step in the outline and choose “Assert current state”.',
+      ),
+    sections.map((section, i) => {
+      const sectionResults = results.filter(result => result.section === i + 1)
+      return (
+        sectionResults.length > 0 && [
+          h('h3', null, section.title || 'Before the first section'),
+          h(
+            'ul',
+            { class: 'expectations' },
+            sectionResults.map(result =>
+              h(
+                'li',
+                { class: `expectation ${result.held ? 'held' : 'failed'}` },
+                h('span', { class: 'expect-mark', 'aria-hidden': 'true' }, result.held ? '✓' : '✗'),
+                h(
+                  'span',
+                  null,
+                  result.text,
+                  h('span', { class: 'unseen' }, result.held ? ', passed' : ', failed'),
+                  !result.held && h('span', { class: 'warn' }, ` (${result.why ?? ''})`),
+                  ' ',
+                  h(
+                    'button',
+                    { class: 'link small', onclick: () => editor.showEvent(result.seq) },
+                    `event ${result.seq}`,
+                  ),
+                ),
+              ),
+            ),
+          ),
+        ]
+      )
+    }),
+    violations.length > 0 && h('h3', null, 'Invariant violations'),
+    violations.map(violation =>
+      h(
+        'p',
+        { class: unexpected.some(failure => failure.includes(violation.invariant)) ? 'warn' : null },
+        `${violation.invariant}: ${violation.text} `,
+        h(
+          'button',
+          { class: 'link small', onclick: () => editor.showEvent(violation.event) },
+          `event ${violation.event}`,
+        ),
+      ),
+    ),
+    unexpected.length > 0 &&
+      h('p', { class: 'small muted' }, 'If the violation is intentional, declare it with expect: {violations: …}.'),
+  ]
+}

@@ -1,0 +1,24 @@
+// Computes the status that the outline shows next to each step: its expectations passed or failed, or it contains an
+// error.
+
+import { stepKey, stepAtLine } from './outline.js'
+
+/** @typedef {'held'|'failed'|'wrong'} StepStatus */
+
+/**
+ * Returns the status of each step that has one, keyed by stepKey.
+ * @param {import('./scenario-text.js').ScenarioText} scenarioText @returns {Map<string, StepStatus>}
+ */
+export function computeStepStatuses({ preview, text, errors, outline, outlineIsCurrent }) {
+  /** @type {Map<string, StepStatus>} */
+  const statuses = new Map()
+  for (const { section, step, held } of preview?.text === text ? preview.played.results : []) {
+    const key = stepKey({ section: section - 1, step: step - 1 })
+    if (statuses.get(key) !== 'failed') statuses.set(key, held ? 'held' : 'failed')
+  }
+  for (const { line } of outlineIsCurrent ? errors : []) {
+    const at = stepAtLine(outline, line)
+    if (at) statuses.set(stepKey(at), 'wrong')
+  }
+  return statuses
+}

@@ -1,0 +1,95 @@
+// Matches a plain-words description of a step against the step templates, and generates the YAML for a match.
+
+import { BLANKS, OFFERS } from '../model/schema-steps.js'
+
+/** @typedef {import('../model/schema-steps.js').Offer} Offer */
+/** @typedef {import('../model/schema-steps.js').Blank} Blank */
+/** @typedef {Record<string, string>} PlaceholderValues  Placeholder values, keyed by placeholder name. */
+/**
+ * @typedef {{template: Offer, values: PlaceholderValues, incomplete: boolean}} TemplateMatch  `incomplete` is true if the query did not supply a value for every placeholder.
+ */
+
+/** Words that are ignored when matching a query. */
+const STOP_WORDS = new Set(['a', 'an', 'the', 'of', 'to', 'is', 'and', 'in', 'that', 'it'])
+
+/** The pattern that extracts a placeholder's value from a query, for each kind of placeholder. */
+const VALUE_PATTERNS = {
+  node: /\bn-?(\d+)\b/i,
+  new: /\bn-?(\d+)\b/i,
+  number: /(?<![-\w])(\d+)\b/,
+  command: /\b((?:set|add|get|delete) +\S.*)/i,
+}
+
+/** @param {string} name @returns {Blank} */
+export const findPlaceholder = name => /** @type {Blank} */ (BLANKS.find(candidate => candidate.name === name))
+
+/**
+ * Splits a template's description into parts. Even indexes hold text, and odd indexes hold placeholder names.
+ * @param {Offer} offer
+ */
+export const splitTemplate = ({ says }) => says.split(/<(\w+)>/)
+
+/**
+ * Returns the templates that match a query, in template order. If the query looks like a YAML step that no template
+ * produces, the query itself comes first.
+ * @param {string} query @param {number} nodes  the number of nodes in the cluster @returns {(TemplateMatch|string)[]}
+ */
+export function suggestSteps(query, nodes) {
+  const found = OFFERS.flatMap(offer => matchTemplate(offer, query, nodes) ?? [])
+  const offered = found.some(({ template, values }) => stepYaml(template, values) === query)
+  return query.includes(':') && !offered ? [query, ...found] : found
+}
+
+/** @param {Offer} offer @param {string} query @param {number} nodes @returns {TemplateMatch|null} */
+function matchTemplate(offer, query, nodes) {
+  /** @type {PlaceholderValues} */
+  const values = {}
+  let remaining = query
+  let open = false
+  for (const [i, name] of splitTemplate(offer).entries()) {
+    if (i % 2 === 0) continue
+    const placeholder = findPlaceholder(name)
+    const found = valuePattern(placeholder).exec(remaining)
+    if (found) remaining = remaining.replace(found[0], ' ')
+    open ||= !found
+    values[name] = found ? normalizeValue(placeholder, found[1]) : defaultValue(placeholder, nodes)
+  }
+  const keywords = tokenize(`${offer.says} ${offer.text} ${offer.words ?? ''}`)
+  const fits = tokenize(remaining).every(
+    word => STOP_WORDS.has(word) || keywords.some(candidate => candidate.startsWith(word)),
+  )
+  return fits ? { template: offer, values, incomplete: open } : null
+}
+
+/** @param {string} text */
+const tokenize = text => text.toLowerCase().match(/[\p{L}\d-]+/gu) ?? []
+
+/** @param {Blank} blank */
+function valuePattern({ kind, choices = [] }) {
+  if (kind === 'choice') return new RegExp(`\\b(${[...choices].sort((a, b) => b.length - a.length).join('|')})\\b`, 'i')
+  return kind === 'text' ? /$^(.)/ : VALUE_PATTERNS[kind]
+}
+
+/** @param {Blank} blank @param {string} query */
+function normalizeValue({ kind, choices = [] }, query) {
+  if (kind === 'choice') return choices.find(candidate => candidate.toLowerCase() === query.toLowerCase()) ?? query
+  return kind === 'node' || kind === 'new' ? `N-${query}` : query.trim()
+}
+
+/** @param {Blank} blank @param {number} nodes */
+function defaultValue({ kind, start }, nodes) {
+  if (kind === 'new') return `N-${nodes + 1}`
+  return kind === 'node' && Number(start.slice(2)) > nodes ? `N-${nodes}` : start
+}
+
+/**
+ * Returns the YAML for a step, with the template's placeholders filled in.
+ * @param {Offer} offer
+ * @param {PlaceholderValues} values
+ */
+export function stepYaml({ text }, values) {
+  return text.replace(/<(\w+)>/g, (_, name) => quoteIfNeeded(values[name].trim()))
+}
+
+/** Quotes a value if it would not be safe as a plain scalar in a YAML flow mapping. @param {string} value */
+const quoteIfNeeded = value => (/^[\p{L}\d][\p{L}\d_ .=+-]*$/u.test(value) ? value : JSON.stringify(value))

@@ -1,0 +1,121 @@
+// The model checker's goal selector. The user picks a predefined goal, a goal about the selected node or log entry,
+// or a custom condition.
+
+import { h } from '../components/vdom.js'
+import { STATE_GOAL_GROUP } from './search-text.js'
+
+/** @typedef {import('../model/schema-search.js').Goal} Goal */
+/** @typedef {import('./search-state.js').SearchState} SearchState */
+
+/** The value of the "custom condition" option. No predefined goal has this text. */
+const CUSTOM_OPTION = 'own'
+
+/**
+ * @param {SearchState} searchState
+ * @param {Goal[]} goals
+ * @param {string} selected  the selected node or log entry, such as "N-1" or "entry 2 of N-1", or '' if nothing is selected
+ */
+export function goalSelector(searchState, goals, selected) {
+  const { goal, customGoal } = searchState
+  const all = customGoal || goals.some(({ text }) => text === goal.text) ? goals : [...goals, goal] // Keep listing a goal that refers to a previously selected node.
+  return [
+    h(
+      'label',
+      { class: 'field', key: 'goal' },
+      h('span', null, 'Can this happen?'),
+      h(
+        'select',
+        {
+          '.value': customGoal ? CUSTOM_OPTION : goal.text,
+          onchange: (/** @type {any} */ event) => {
+            const chosen = all.find(({ text }) => text === event.currentTarget.value)
+            searchState.setOptions(chosen ? { customGoal: false, goal: chosen } : { customGoal: true })
+          },
+        },
+        [...new Set(all.map(({ group }) => group))].map(group =>
+          h(
+            'optgroup',
+            { label: group },
+            all
+              .filter(candidate => candidate.group === group)
+              .map(({ says, text }) => h('option', { value: text }, says)),
+          ),
+        ),
+        h('option', { value: CUSTOM_OPTION }, 'a custom condition…'),
+      ),
+    ),
+    customGoal
+      ? customGoalField(searchState)
+      : goal.about && h('p', { class: 'small muted', key: 'about' }, goal.about),
+    customGoal || selected
+      ? goalSuggestions(searchState, goals, selected)
+      : h('p', { class: 'small muted', key: 'pointing' }, 'Click a node or a log entry to check a condition about it.'),
+  ]
+}
+
+/**
+ * Reports whether a goal refers to an existing log entry, in which case the search must start from the current event.
+ * @param {Goal} goal
+ */
+const refersToExistingEntry = ({ text }) => text.endsWith('is removed') && text.startsWith('entry')
+
+/**
+ * Renders the input for a custom goal, which uses the syntax of a scenario's `expect` step.
+ * @param {SearchState} searchState
+ */
+function customGoalField(searchState) {
+  return h(
+    'label',
+    { class: 'field', key: 'words' },
+    h('span', null, 'Condition, in the syntax of a scenario’s ', h('code', null, 'expect'), ' step'),
+    h('input', {
+      type: 'text',
+      class: 'mono',
+      autocomplete: 'off',
+      spellcheck: 'false',
+      required: true,
+      placeholder: '{leaders: N-3}',
+      '.value': searchState.goal.text,
+      oninput: (/** @type {any} */ event) => {
+        const text = event.currentTarget.value
+        searchState.setOptions({ goal: { group: '', says: text, text } })
+      },
+    }),
+  )
+}
+
+/**
+ * Renders clickable suggestions for state conditions about the selected node or log entry.
+ * @param {SearchState} searchState
+ * @param {Goal[]} goals
+ * @param {string} selected
+ */
+function goalSuggestions(searchState, goals, selected) {
+  const [entry, node = entry] = selected.split(' of ')
+  const mentionsSelection = (/** @type {Goal} */ { says }) => says.includes(entry) && says.includes(node)
+  const suggestions = goals.filter(
+    goal => goal.group === STATE_GOAL_GROUP && (searchState.customGoal || mentionsSelection(goal)),
+  )
+  return h(
+    'ul',
+    {
+      class: 'search-examples small',
+      key: 'examples',
+      'aria-label': selected ? `Conditions about ${selected}` : 'Examples',
+    },
+    suggestions.map(goal =>
+      h(
+        'li',
+        { key: goal.text },
+        h(
+          'button',
+          {
+            class: 'link',
+            onclick: () => searchState.setOptions(refersToExistingEntry(goal) ? { goal, fromCursor: true } : { goal }),
+          },
+          goal.says,
+        ),
+      ),
+    ),
+  )
+}

@@ -1,0 +1,152 @@
+// Renders the model checker's progress and result, with buttons for replaying and copying a trace.
+
+import { copyToClipboard } from '../app/clipboard.js'
+import { runUrl } from '../app/share-urls.js'
+import { h } from '../components/vdom.js'
+import {
+  describeResult,
+  logBarWidths,
+  describeCanceled,
+  formatStats,
+  describeGoal,
+  describeProgress,
+} from './search-text.js'
+
+/** @typedef {import('../app/app.js').App} App */
+/** @typedef {import('./search-state.js').SearchState} SearchState */
+/** @typedef {import('../net/searching.js').Answer} Answer */
+/** @typedef {import('../net/searching.js').Found} Found */
+/** @typedef {import('../net/searching.js').Progress} Progress */
+
+/** @param {App} app @param {SearchState} searchState */
+export function searchResult(app, searchState) {
+  const { result, failure, progress, running } = searchState
+  return [
+    h(
+      'div',
+      { key: 'answer', role: 'status', tabindex: -1 },
+      failure && h('p', { class: 'search-answer no' }, failure),
+      result && resultCard(app, searchState, result),
+      running && h('p', { class: 'small' }, describeProgress(progress), ' ', describeGoal(searchState.goal)),
+      progress && !running && !result && !failure && h('p', { class: 'small' }, describeCanceled(progress)),
+    ),
+    progress && depthHistogram(progress, result),
+  ]
+}
+
+/** @param {App} app @param {SearchState} searchState @param {Answer} answer */
+function resultCard(app, searchState, answer) {
+  const { yes, heading, text } = describeResult(answer)
+  const { traces, traceIndex } = searchState
+  const found = traces[traceIndex]
+  return h(
+    'section',
+    { class: `search-answer ${yes ? 'yes' : 'no'}` },
+    h('h3', null, heading),
+    h('p', null, text),
+    h(
+      'div',
+      { class: 'row' },
+      found &&
+        found.moves > 0 &&
+        h(
+          'button',
+          {
+            class: 'btn primary',
+            'aria-busy': searchState.playing ? 'true' : null,
+            title:
+              app.store.view.access === 'act' ? 'Replay the trace on a new branch' : 'Replay the trace in your own run',
+            onclick: () => void searchState.playTrace(),
+          },
+          'Replay trace',
+        ),
+      traces.length > 1 &&
+        h(
+          'button',
+          { class: 'btn', title: 'Show another trace of the same length', onclick: () => searchState.playNextTrace() },
+          `Next trace (${traceIndex + 1} of ${traces.length})`,
+        ),
+      h(
+        'button',
+        { class: 'btn', title: answer.says, onclick: () => void copyResult(app, answer, found) },
+        'Copy result',
+      ),
+    ),
+    found &&
+      found.moves > 0 &&
+      stepExplanations(app, found, app.store.view.branch === searchState.traceBranches.get(traceIndex)),
+  )
+}
+
+/**
+ * Copies a summary of the result to the clipboard, with a link to the trace if one was found.
+ * @param {App} app
+ * @param {Answer} answer
+ * @param {Found} [found]
+ */
+async function copyResult(app, { says }, found) {
+  const text = found ? `${says}\n${runUrl(location.origin, found.link)}` : says
+  if (await copyToClipboard(text)) app.showToast('Result copied.')
+  else app.showToast(says)
+}
+
+/**
+ * Renders the explanation of why each step of the trace is needed, grouped by phase.
+ * @param {App} app
+ * @param {Found} found
+ * @param {boolean} played  true if the trace's branch is displayed, so that clicking a step can seek to it
+ */
+function stepExplanations(app, { phases, needs, actions }, played) {
+  const moves = actions.filter(({ action }) => action.do !== 'section')
+  const renderStep = (/** @type {number} */ i) =>
+    played ? h('button', { class: 'link', onclick: () => app.seek(moves[i].length) }, needs[i]) : needs[i]
+  let at = 0
+  return h(
+    'details',
+    null,
+    h('summary', { class: 'link' }, 'Why is each step needed?'),
+    h(
+      'ol',
+      { class: 'search-phases' },
+      phases.map(({ title, moves }) => {
+        const first = at
+        at += moves
+        return h(
+          'li',
+          null,
+          h('strong', null, title),
+          h(
+            'ol',
+            { start: first + 1 },
+            needs.slice(first, at).map((_, i) => h('li', { value: first + i + 1 }, renderStep(first + i))),
+          ),
+        )
+      }),
+    ),
+  )
+}
+
+/** @param {Progress} progress @param {Answer|null} answer */
+function depthHistogram(progress, answer) {
+  const widths = logBarWidths(progress.new)
+  const last = answer?.found && !answer.ended ? progress.new.length - 1 : -1
+  return h(
+    'div',
+    { key: 'measures', class: 'search-measures' },
+    h('h3', null, 'New states at each depth'),
+    h('p', { class: 'small muted nums' }, formatStats(progress).filter(Boolean).join(' · ')),
+    h(
+      'ol',
+      { class: 'search-bars small nums' },
+      progress.new.map((n, i) =>
+        h(
+          'li',
+          { class: i === last ? 'last' : '' },
+          h('span', null, i + 1),
+          h('i', { 'aria-hidden': 'true', style: { width: `${widths[i]}%` } }),
+          h('span', null, n.toLocaleString('en')),
+        ),
+      ),
+    ),
+  )
+}

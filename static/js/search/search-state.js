@@ -1,0 +1,210 @@
+// The state of the model checker in one session: the goal and bounds, the progress and the result. It survives
+// switching panels and is discarded with the session.
+
+import { modelCheckerBranches } from '../app/model-checker-branches.js'
+import { setPanelOpen } from '../app/prefs.js'
+import { GOALS } from '../model/schema-search.js'
+import { whyOf } from '../net/api.js'
+import { pauseSearch, search } from '../net/searching.js'
+import { presetBudgets } from './search-text.js'
+
+/** @typedef {import('../app/app.js').App} App */
+/** @typedef {import('../net/searching.js').Progress} Progress */
+/** @typedef {import('../net/searching.js').Answer} Answer */
+
+/** The default goal, which is a violation of any invariant. */
+export const ANY_VIOLATION = GOALS[0]
+
+/** @type {WeakMap<App, SearchState>} */
+const searchStates = new WeakMap()
+
+/** Returns the current session's search state, creating it if necessary. @param {App} app */
+export function getSearchState(app) {
+  let searchState = searchStates.get(app)
+  if (!searchState || searchState.session !== app.store.view.session) {
+    searchState?.cancel()
+    searchState = new SearchState(app)
+    searchStates.set(app, searchState)
+  }
+  return searchState
+}
+
+export class SearchState {
+  /** The condition that the model checker looks for. */
+  goal = ANY_VIOLATION
+  /** Whether the goal was typed by the user instead of picked from the list. */
+  customGoal = false
+  /** The log entry that the user clicked, if any. @type {{node: number, index: number}|null} */
+  entry = null
+  /** Whether the search starts at the current event instead of the start of the run. */
+  fromCursor = false
+  preset = 'small'
+  budgets = presetBudgets('small')
+  inOrder = false
+  /** @type {Progress|null} */
+  progress = null
+  /** @type {Answer|null} */
+  result = null
+  failure = ''
+  /** The branch and event at which the last search started. */
+  from = { branch: 1, at: 0 }
+  playing = false
+  /** The index in `traces` of the selected trace. */
+  traceIndex = 0
+  /** Maps the index of each replayed trace to the ID of its branch. @type {Map<number, number>} */
+  traceBranches = new Map()
+  /** Callbacks that run after every change. @type {Set<() => void>} */
+  listeners = new Set()
+
+  #app
+  /** @type {AbortController|null} */
+  #running = null
+
+  /** @param {App} app */
+  constructor(app) {
+    this.#app = app
+    this.session = app.store.view.session
+    const unsubscribe = app.store.subscribe(changed => {
+      if (!changed.has('session')) return
+      unsubscribe()
+      this.cancel()
+    })
+  }
+
+  notify() {
+    for (const listener of this.listeners) listener()
+  }
+
+  get running() {
+    return this.#running !== null
+  }
+
+  /** The traces that reach the goal, all of the same length. The list is empty if none was found. */
+  get traces() {
+    const { found, others = [] } = this.result ?? {}
+    return found ? [found, ...others] : []
+  }
+
+  /**
+   * Changes the search options, cancels any running search and clears the result.
+   * @param {Partial<SearchState>} values
+   */
+  setOptions(values) {
+    this.#abort()
+    Object.assign(this, values, { result: null, progress: null, failure: '', traceIndex: 0, traceBranches: new Map() })
+    this.notify()
+  }
+
+  /** @param {string} size */
+  selectPreset(size) {
+    this.setOptions({ preset: size, budgets: presetBudgets(size) })
+  }
+
+  /**
+   * Runs the model checker from event `at`. The default is the start of the run or the current event, as set by
+   * `fromCursor`.
+   * @param {number} [at]
+   */
+  async search(at) {
+    this.setOptions({})
+    const { session, key, branch, cursor } = this.#app.store.view
+    const { goal, inOrder, budgets } = this
+    const running = new AbortController()
+    this.#running = running
+    this.from = { branch, at: at ?? (this.fromCursor ? cursor : 0) }
+    this.notify()
+    const question = { ...this.from, goal: goal.text, ...budgets, inOrder }
+    const onProgress = (/** @type {Progress} */ progress) => {
+      this.progress = progress
+      this.notify()
+    }
+    try {
+      const answer = await search(session, key, question, running.signal, onProgress)
+      if (running.signal.aborted) return // The search was canceled just as the result arrived.
+      this.result = this.progress = answer
+    } catch (error) {
+      if (running.signal.aborted) return
+      this.failure = whyOf(error)
+    }
+    this.#running = null
+    this.notify()
+  }
+
+  /** Cancels the search, on the server too. The progress so far stays visible. */
+  cancel() {
+    this.#abort()
+    this.notify()
+  }
+
+  #abort() {
+    this.#running?.abort()
+    this.#running = null
+  }
+
+  /** Pauses or resumes the search. The server confirms the change in its next progress report. */
+  async togglePause() {
+    const { id, paused } = this.progress ?? {}
+    if (id) await pauseSearch(id, !paused).catch(() => {}) // If the search has just ended, its result reports that.
+  }
+
+  /** Selects and replays the next trace of the same length. */
+  playNextTrace() {
+    if (this.playing) return
+    this.traceIndex = (this.traceIndex + 1) % this.traces.length
+    void this.playTrace()
+  }
+
+  /** Replays the selected trace on a new branch. A viewer with read-only access gets a separate run instead. */
+  async playTrace() {
+    const found = this.traces[this.traceIndex]
+    if (!found || this.playing) return
+    const existingBranch = this.traceBranches.get(this.traceIndex) ?? 0
+    if (this.#app.store.view.branches?.get(existingBranch)) {
+      this.#showTrace(existingBranch, found)
+      this.notify()
+      return
+    }
+    this.playing = true
+    this.notify()
+    if (this.#app.store.view.access === 'watch') await this.#app.startSession({ link: found.link })
+    else await this.#replayOnBranch(found)
+    this.playing = false
+    this.notify()
+  }
+
+  /** @param {import('../net/searching.js').Found} found */
+  async #replayOnBranch(found) {
+    const { actions, moves } = found
+    const app = this.#app
+    const [first, ...rest] = actions
+    app.playback.pause()
+    const forked = await app.request({ do: 'act', ...this.from, fork: true, beside: true, action: first.action })
+    if (!forked) return
+    const { branch } = forked
+    const name = `Found: ${moves} ${moves === 1 ? 'step' : 'steps'}${this.traceIndex ? ` (${this.traceIndex + 1} of ${this.traces.length})` : ''}`
+    const requests = rest.map(({ action }, i) => app.request({ do: 'act', branch, at: actions[i].length, action }))
+    const done = await Promise.all([...requests, app.request({ do: 'name', branch, name })])
+    if (!branch || done.includes(null)) return
+    this.traceBranches.set(this.traceIndex, branch)
+    const created = app.store.view.branches?.get(branch)
+    if (created) modelCheckerBranches.add(created)
+    this.#showTrace(branch, found)
+  }
+
+  /**
+   * Seeks to the event at which the trace reaches the goal, and compares its branch with the branch that was
+   * searched.
+   * @param {number} branch
+   * @param {import('../net/searching.js').Found} found
+   */
+  #showTrace(branch, { at: event }) {
+    const app = this.#app
+    const before = this.from.branch
+    app.switchBranch(branch)
+    app.seek(event)
+    if (app.store.view.breakpoint === 'phone') setPanelOpen(app.store, false) // On a phone, the panel covers the run.
+    const parent = app.store.view.branches?.get(before)
+    const { at } = app.store.view.branches?.get(branch)?.info ?? { at: 0 }
+    if (parent && parent.journal.length > at) app.compareWith(before)
+  }
+}

@@ -1,0 +1,148 @@
+// Builds the model checker's goals and bounds, and formats its progress and results as text.
+
+import { GOALS, SIZES } from '../model/schema-search.js'
+import { BLANKS } from '../model/schema-steps.js'
+import { nodeName } from '../model/names.js'
+
+/** @typedef {import('../model/schema-search.js').Goal} Goal */
+/** @typedef {import('../model/types.js').State} State */
+/** @typedef {import('../net/searching.js').Progress} Progress */
+/** @typedef {import('../net/searching.js').Answer} Answer */
+
+/** The name of the group of goals that are conditions on the cluster's state, written in `expect` syntax. */
+export const STATE_GOAL_GROUP = GOALS.find(({ text }) => text.startsWith('{'))?.group ?? ''
+
+/**
+ * Returns the predefined goals with their placeholders filled in from node `id`, its current term and a log index.
+ * @param {State} state
+ * @param {number} id
+ * @param {number} [entry]  the index of the selected log entry, or 0 if none is selected
+ * @returns {Goal[]}
+ */
+export function goalsFor(state, id, entry = 0) {
+  const node = state.nodes[id] ?? state.nodes[1]
+  /** @type {Record<string, string>} */
+  const values = {
+    node: nodeName(node.id),
+    other: nodeName(node.id === 1 ? 2 : 1),
+    term: String(Math.max(1, node.term)),
+    index: String(entry || Math.max(1, node.log.lastIndex)),
+  }
+  const defaultValue = (/** @type {string} */ name) => BLANKS.find(blank => blank.name === name)?.start ?? ''
+  const fillPlaceholders = (/** @type {string} */ text) =>
+    text.replace(/<(\w+)>/g, (_, name) => values[name] ?? defaultValue(name))
+  const goals = GOALS.map(goal => ({ ...goal, says: fillPlaceholders(goal.says), text: fillPlaceholders(goal.text) }))
+  if (entry) {
+    const removalGoal = `entry ${entry} of ${values.node} is removed`
+    goals.push({ group: STATE_GOAL_GROUP, says: removalGoal, text: removalGoal })
+  }
+  return goals
+}
+
+/** Returns an editable copy of the budgets of the named size preset. @param {string} name */
+export function presetBudgets(name) {
+  const { moves, bounds } = structuredClone(SIZES.find(size => size.name === name) ?? SIZES[0])
+  return { moves, bounds }
+}
+
+/**
+ * Returns the goal and budgets that reproduce a scenario's bug, or null if the scenario has none.
+ * @param {import('../net/wire.js').Scenario} scenario
+ */
+export function scenarioBugSearch({ find }) {
+  const goal = GOALS.find(({ text }) => text === find?.goal)
+  return find && goal ? { goal, budgets: structuredClone({ moves: find.moves, bounds: find.bounds }) } : null
+}
+
+/** Splits a semicolon-separated list of client commands. @param {string} text */
+export const parseCommands = text =>
+  text
+    .split(';')
+    .map(command => command.trim())
+    .filter(Boolean)
+
+/** @param {number} n @param {string} noun */
+const pluralize = (n, noun) => `${n.toLocaleString('en')} ${noun}${n === 1 ? '' : 's'}`
+
+/**
+ * Returns the search statistics as a list of labels. The rate is false during the first 100 ms.
+ * @param {Progress} progress
+ */
+export const formatStats = ({ states, moves, ms, bytes }) => [
+  pluralize(states, 'state'),
+  pluralize(moves, 'transition'),
+  `${(ms / 1000).toFixed(1)} s`,
+  ms > 100 && `${Math.round((states / ms) * 1000).toLocaleString('en')} new states/s`,
+  `${Math.round(bytes / 2 ** 20)} MB`,
+]
+
+/** Describes the progress of a running search. @param {Progress|null} progress */
+export function describeProgress(progress) {
+  const { depth = 0, chance, paused } = progress ?? {}
+  if (paused) return `Paused at depth ${depth}. After five minutes, the search ends and reports its results so far.`
+  if (chance) return `Not found within ${pluralize(depth, 'step')}. Switching to random search to go deeper…`
+  return `Not found within ${pluralize(depth, 'step')}. Still searching…`
+}
+
+/** Describes how far a canceled search got. @param {Progress} progress */
+export const describeCanceled = ({ depth }) => `Canceled. Not found within ${pluralize(depth, 'step')}.`
+
+/** Describes the goal that a running search is looking for. @param {Goal} goal */
+export function describeGoal({ text, says }) {
+  const invariants = GOALS.filter(goal => goal.group === GOALS[0].group && goal.text)
+  return `Looking for: ${text ? says : `a violation of any of the ${invariants.length} invariants`}.`
+}
+
+/** Explains each reason for which a search can stop before it is exhaustive. */
+const STOP_REASONS = {
+  depth: 'Longer traces were not explored.',
+  time: 'Time limit reached. Start from a later state or lower the bounds.',
+  pause: 'The search ended because it was paused for too long.',
+  memory: 'Memory limit reached. Start from a later state or lower the bounds.',
+}
+
+/**
+ * Describes a search result: whether the goal is reachable, and which bounds that conclusion holds for.
+ * @param {Answer} answer
+ * @returns {{yes: boolean, heading: string, text: string}}
+ */
+export function describeResult({ found, depth, states, ended, cut, chance }) {
+  if (found?.moves === 0) return { yes: true, heading: 'Yes, this is already true', text: 'No steps are needed.' }
+  if (found) {
+    const moves = pluralize(found.moves, 'step')
+    if (ended)
+      return {
+        yes: true,
+        heading: `Yes, in ${moves}`,
+        text: `Random search found this trace, and ${found.spare ? 'time ran out before it was fully shrunk' : 'none of its steps can be removed'}. A shorter trace may exist, but not within ${pluralize(depth, 'step')}.`,
+      }
+    return {
+      yes: true,
+      heading: `Yes. Shortest trace: ${moves}`,
+      text:
+        found.moves === 1
+          ? 'One step is enough.'
+          : `No shorter trace exists within these bounds. Every trace of up to ${pluralize(found.moves - 1, 'step')} was checked.`,
+    }
+  }
+  if (ended)
+    return {
+      yes: false,
+      heading: `Not found within ${pluralize(depth, 'step')}${ended === 'depth' ? ` (all ${pluralize(states, 'state')} checked)` : ''}`,
+      text: `The model checker explored ${pluralize(states, 'state')}${chance ? ' exhaustively and sampled deeper states at random' : ''}. ${STOP_REASONS[ended]}`,
+    }
+  return {
+    yes: false,
+    heading: `No. Checked all ${pluralize(states, 'state')}`,
+    text: `This cannot happen within these bounds, in any number of steps.${cut ? ' States with higher terms or longer logs were not explored.' : ''}`,
+  }
+}
+
+/**
+ * Returns the bar width in percent for the number of new states at each depth, on a logarithmic scale.
+ * @param {number[]} counts
+ */
+export function logBarWidths(counts) {
+  const maxLog = Math.log(Math.max(...counts, 2) + 1)
+  return counts.map(n => Math.round((Math.log(n + 1) / maxLog) * 100))
+}

@@ -1,0 +1,146 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { Branches } from '../../static/js/app/branches.js'
+import { Store } from '../../static/js/app/store.js'
+import { TeacherView } from '../../static/js/class/teacher-view.js'
+
+/** @typedef {import('../../static/js/net/classes.js').StageFrame} StageFrame */
+
+const RUN = { session: 'run', viewKey: 'see' }
+
+/** Creates a TeacherView on a fake app, for a teacher or a student. @param {boolean} isTeacher */
+function setUpPage(isTeacher) {
+  const store = new Store()
+  const app = {
+    store,
+    looks: 0,
+    /** @type {string[]} */
+    opened: [],
+    close() {},
+    /** @param {string} session @param {string} key */
+    open(session, key) {
+      app.opened.push(`${session} ${key}`)
+      store.set({ page: 'session', session, viewKey: RUN.viewKey, branches: new Branches(3), cursor: 0 })
+    },
+    /** @param {number} cursor */
+    seek(cursor) {
+      app.looks++
+      store.set({ cursor })
+      store.flush()
+    },
+    /**
+     * Simulates the arrival of the events after `from`, up to and including `to`.
+     * @param {number} from
+     * @param {number} to
+     * @param {number} [length]
+     */
+    receiveEvents(from, to, length = to) {
+      const events = Array.from({ length: to - from }, (_, i) => ({
+        n: from + i + 1,
+        k: /** @type {const} */ ('start'),
+      }))
+      store.view.branches?.update({ id: 1, name: 'main', parent: 0, at: 0, length, last: true })
+      store.view.branches?.append(1, from, events)
+      const { followEnd: follow, revision, cursor } = store.view
+      store.set({ revision: revision + 1, cursor: follow ? to : cursor })
+      store.flush()
+    },
+  }
+  /** @type {unknown[]} */
+  const sent = []
+  const view = new TeacherView({
+    app: /** @type {any} */ (app),
+    isTeacher: () => isTeacher,
+    keyOf: () => (isTeacher ? 'act' : undefined),
+    send: async stage => sent.push(stage.at),
+    onChange: () => {},
+  })
+  return { app, store, view, sent }
+}
+
+/** @param {number} at @returns {StageFrame} */
+const frameAt = at => ({ is: 'stage', ...RUN, branch: 1, at, shows: 'cluster' })
+
+test("a student's page seeks to the teacher's event once it loads, and no further", () => {
+  const { app, store, view } = setUpPage(false)
+  view.update(frameAt(4))
+  view.enter()
+  assert.deepEqual(app.opened, ['run see'])
+  app.receiveEvents(0, 2, 6)
+  assert.equal(store.view.cursor, 2)
+  app.receiveEvents(2, 6)
+  assert.equal(store.view.cursor, 4)
+  view.update(frameAt(5))
+  assert.equal(store.view.cursor, 5)
+  assert.equal(store.view.viewMode, 'cluster')
+})
+
+test('a student who seeks to another event stops following until they choose to follow again', () => {
+  const { app, store, view } = setUpPage(false)
+  view.update(frameAt(4))
+  view.enter()
+  app.receiveEvents(0, 6)
+  app.seek(1)
+  assert.equal(view.following, false)
+  view.update(frameAt(5))
+  assert.equal(store.view.cursor, 1)
+  view.follow()
+  assert.equal(store.view.cursor, 5)
+  assert.equal(view.following, true)
+})
+
+test("the teacher's page broadcasts its own seeks but not other users' actions", async () => {
+  const { app, store, view, sent } = setUpPage(true)
+  view.update(frameAt(4))
+  view.enter()
+  assert.deepEqual(app.opened, ['run act'])
+  app.receiveEvents(0, 6)
+  app.receiveEvents(6, 8)
+  assert.deepEqual([store.view.cursor, sent], [4, []])
+  app.seek(7)
+  assert.deepEqual(sent, [7])
+  await Promise.resolve()
+  app.seek(7)
+  assert.deepEqual(sent, [7], 'an unchanged position must not be sent again')
+})
+
+test("the result of the teacher's action is broadcast even though the cursor moves after the response", async () => {
+  const { app, store, view, sent } = setUpPage(true)
+  view.update(frameAt(3))
+  view.enter()
+  app.receiveEvents(0, 3)
+  store.set({ pendingRequests: 1 })
+  store.flush()
+  app.receiveEvents(3, 5)
+  store.set({ pendingRequests: 0 })
+  store.flush()
+  assert.deepEqual(sent, [])
+  store.set({ cursor: 5, followEnd: true })
+  store.flush()
+  assert.deepEqual(sent, [5])
+  await new Promise(done => setTimeout(done))
+  app.receiveEvents(5, 7) // These events come from another user.
+  assert.deepEqual([store.view.cursor, sent], [7, [5]])
+})
+
+test('while an update is in flight, only the latest later position is sent', async () => {
+  const { app, view, sent } = setUpPage(true)
+  view.update(frameAt(1))
+  view.enter()
+  app.receiveEvents(0, 6)
+  for (const at of [2, 3, 4, 5]) app.seek(at)
+  view.update(frameAt(2)) // The server echoes the first update.
+  await new Promise(done => setImmediate(done))
+  assert.deepEqual(sent, [2, 5])
+})
+
+test('after a server restart the teacher resends the position and no cursor moves', async () => {
+  for (const leads of [true, false]) {
+    const { app, store, view, sent } = setUpPage(leads)
+    view.update(frameAt(4))
+    view.enter()
+    app.receiveEvents(0, 6)
+    view.update({ is: 'stage', ...RUN })
+    assert.deepEqual([store.view.cursor, sent], [4, leads ? [4] : []])
+  }
+})
