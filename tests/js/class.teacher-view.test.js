@@ -4,7 +4,7 @@ import { Branches } from '../../static/js/app/branches.js'
 import { Store } from '../../static/js/app/store.js'
 import { TeacherView } from '../../static/js/class/teacher-view.js'
 
-/** @typedef {import('../../static/js/net/classes.js').StageFrame} StageFrame */
+/** @typedef {import('../../static/js/net/classes.js').TeacherViewFrame} StageFrame */
 
 const RUN = { session: 'run', viewKey: 'see' }
 
@@ -13,18 +13,18 @@ function setUpPage(isTeacher) {
   const store = new Store()
   const app = {
     store,
-    looks: 0,
+    navigationCount: 0,
     /** @type {string[]} */
     opened: [],
-    close() {},
+    closeSession() {},
     /** @param {string} session @param {string} key */
-    open(session, key) {
+    openSession(session, key) {
       app.opened.push(`${session} ${key}`)
       store.set({ page: 'session', session, viewKey: RUN.viewKey, branches: new Branches(3), cursor: 0 })
     },
     /** @param {number} cursor */
     seek(cursor) {
-      app.looks++
+      app.navigationCount++
       store.set({ cursor })
       store.flush()
     },

@@ -24,8 +24,8 @@ test('class URLs route to the creation form, the join form, the class or the pro
 })
 
 test('the join form states how long data is stored', () => {
-  assert.equal(describeRetention(2_592_000), 'for 30 days after it was last used')
-  assert.equal(describeRetention(7200), 'for 2 hours after it was last used')
+  assert.equal(describeRetention(2_592_000), 'for 30 days after its last use')
+  assert.equal(describeRetention(7200), 'for 2 hours after its last use')
   assert.equal(describeRetention(0), 'until this server is stopped')
 })
 

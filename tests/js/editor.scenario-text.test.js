@@ -8,7 +8,7 @@ import { LARGEST } from '../../static/js/model/schema-steps.js'
 import { ScenarioText, statusText } from '../../static/js/editor/scenario-text.js'
 import { ApiError } from '../../static/js/net/api.js'
 
-/** @typedef {import('../../static/js/net/wire.js').Played} Played */
+/** @typedef {import('../../static/js/net/wire.js').PlayedRun} Played */
 
 /** Builds a server response for a scenario run. @param {Partial<Played>} [overrides] @returns {any} */
 function runResponse(overrides = {}) {
@@ -32,7 +32,7 @@ function setUpScenarioText() {
   const timerCallbacks = []
   /** @type {{source: string, reply: (played: Played) => void, fail: (error: Error) => void}[]} */
   const requests = []
-  /** @type {{source: string, edit?: any, reply: (edited: import('../../static/js/net/wire.js').Edited) => void}[]} */
+  /** @type {{source: string, edit?: any, reply: (edited: import('../../static/js/net/wire.js').EditResult) => void}[]} */
   const editRequests = []
   /** @type {string[]} */
   const reports = []

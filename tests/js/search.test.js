@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import { search } from '../../static/js/net/searching.js'
+import { search } from '../../static/js/net/search.js'
 import {
   describeResult,
   logBarWidths,
@@ -20,7 +20,7 @@ const originalFetch = globalThis.fetch
 afterEach(() => void (globalThis.fetch = originalFetch))
 
 const progress = { depth: 8, states: 31_175, moves: 90_408, new: [6, 22, 16_158], ms: 1600, bytes: 70 * 2 ** 20 }
-/** @param {number} moves @returns {import('../../static/js/net/searching.js').Found} */
+/** @param {number} moves @returns {import('../../static/js/net/search.js').Counterexample} */
 const traceOfLength = moves => ({ goal: '', moves, phases: [], needs: [], actions: [], at: 0, link: '' })
 
 test('goal placeholders are filled in from the selected node', () => {

@@ -5,7 +5,7 @@ import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { pending } from '../model/pending.js'
 import { isClient } from '../model/types.js'
-import { handleName, sentence } from '../model/words.js'
+import { describePendingMessage, toSentence } from '../model/format.js'
 import { ClassDialog } from './class-dialogs.js'
 import { questionFromMessage } from './class-questions.js'
 
@@ -18,7 +18,7 @@ class AskDialog extends ClassDialog {
   choices = ['', '']
   /** The index of the correct choice, or -1 for a poll that has no correct answer. */
   #correctIndex = -1
-  /** @type {import('../net/classes.js').Place|undefined} */
+  /** @type {import('../net/classes.js').QuestionAnchor|undefined} */
   #target
 
   get heading() {
@@ -50,11 +50,11 @@ class AskDialog extends ClassDialog {
   /**
    * Prefills the form with a question about the pending message with the given ID, or clears the form if the ID is
    * empty.
-   * @param {string} about
+   * @param {string} messageId
    */
-  #prefill(about) {
-    this.#messageId = about
-    const message = this.#pendingMessages.find(item => String(item.m.id) === about)?.m
+  #prefill(messageId) {
+    this.#messageId = messageId
+    const message = this.#pendingMessages.find(item => String(item.m.id) === messageId)?.m
     const { words, choices = [], at } = message ? questionFromMessage(message) : { words: '', choices: [] }
     this.prompt = words
     this.choices = choices.length > 1 ? choices.map(choice => choice.text) : ['', '']
@@ -76,7 +76,9 @@ class AskDialog extends ClassDialog {
                 this.refresh()
               },
             },
-            this.#pendingMessages.map(item => h('option', { value: String(item.m.id) }, sentence(handleName(item)))),
+            this.#pendingMessages.map(item =>
+              h('option', { value: String(item.m.id) }, toSentence(describePendingMessage(item))),
+            ),
             h('option', { value: '' }, 'Something else'),
           ),
         ),

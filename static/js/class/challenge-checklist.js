@@ -1,10 +1,10 @@
 // A checklist of the challenges that a teacher can assign, each with its difficulty.
 
 import { h } from '../components/vdom.js'
-import { sortRank } from '../components/catalog-groups.js'
+import { difficultyLabel, sortRank } from '../components/catalog-groups.js'
 
-/** @param {import('../net/wire.js').ScenarioCard[]} cards @param {string[]} chosen */
-export function challengeChecklist(cards, chosen) {
+/** @param {import('../net/wire.js').ScenarioCard[]} cards @param {string[]} assigned */
+export function challengeChecklist(cards, assigned) {
   const challenges = cards.filter(card => card.grade && !card.mistakes).sort((a, b) => sortRank(a) - sortRank(b))
   return h(
     'div',
@@ -13,9 +13,9 @@ export function challengeChecklist(cards, chosen) {
       h(
         'label',
         { class: 'check', key: name },
-        h('input', { type: 'checkbox', name: 'challenge', value: name, checked: chosen.includes(name) }),
+        h('input', { type: 'checkbox', name: 'challenge', value: name, checked: assigned.includes(name) }),
         h('span', { class: 'grow' }, title),
-        h('span', { class: 'small muted' }, `grade ${grade}`),
+        h('span', { class: 'small muted' }, difficultyLabel(grade ?? 1)),
       ),
     ),
   )

@@ -2,12 +2,12 @@
 // and submit solutions.
 
 import { download } from '../app/exports.js'
-import { scenarios, shareLink, whyOf } from '../net/api.js'
-import { handInsOf } from '../net/classes.js'
+import { fetchScenarios, createShareLink, errorMessage } from '../net/api.js'
+import { fetchSubmissionsCSV } from '../net/classes.js'
 import { defineComponent } from '../components/component.js'
 import { starRating } from '../components/stars.js'
 import { h } from '../components/vdom.js'
-import { sentence } from '../model/words.js'
+import { toSentence } from '../model/format.js'
 import { badge } from './badge.js'
 import { ClassDialog } from './class-dialogs.js'
 import { challengeChecklist } from './challenge-checklist.js'
@@ -25,7 +25,7 @@ class ChallengeListDialog extends ClassDialog {
 
   connectedCallback() {
     super.connectedCallback()
-    void scenarios().then(
+    void fetchScenarios().then(
       cards => {
         this.cards = cards
         this.refresh()
@@ -61,7 +61,7 @@ class AssignChallengesDialog extends ChallengeListDialog {
 
   renderBody() {
     const { classroom, assigned } = this
-    const people = [...classroom.students.values()].filter(student => student.handIns?.length)
+    const submitters = [...classroom.students.values()].filter(student => student.handIns?.length)
     return [
       assigned.length > 0 &&
         h(
@@ -73,9 +73,11 @@ class AssignChallengesDialog extends ChallengeListDialog {
             h(
               'caption',
               { class: 'small muted' },
-              people.length ? 'Best verified result per student (stars and number of actions)' : 'No submissions yet.',
+              submitters.length
+                ? 'Best verified result per student (stars and number of actions)'
+                : 'No submissions yet.',
             ),
-            people.length > 0 &&
+            submitters.length > 0 &&
               h(
                 'thead',
                 null,
@@ -89,7 +91,7 @@ class AssignChallengesDialog extends ChallengeListDialog {
             h(
               'tbody',
               null,
-              people.map(student =>
+              submitters.map(student =>
                 h(
                   'tr',
                   { key: student.who },
@@ -120,9 +122,9 @@ class AssignChallengesDialog extends ChallengeListDialog {
   async #downloadCsv() {
     const { code, keys, frame } = this.classroom
     try {
-      download(await handInsOf(code, keys.key), `${frame?.title ?? code}.csv`)
+      download(await fetchSubmissionsCSV(code, keys.key), `${frame?.title ?? code}.csv`)
     } catch (error) {
-      this.app.showToast(whyOf(error), 'warn')
+      this.app.showToast(errorMessage(error), 'warn')
     }
   }
 
@@ -157,7 +159,7 @@ class SubmitChallengeDialog extends ChallengeListDialog {
         { class: 'stack' },
         this.assigned.map(name => {
           const best = handIns.find(submission => submission.challenge === name)
-          const here = name === this.#openChallenge
+          const isOpen = name === this.#openChallenge
           return h(
             'li',
             { class: 'share-row', key: name },
@@ -175,7 +177,7 @@ class SubmitChallengeDialog extends ChallengeListDialog {
                   : 'not submitted yet',
               ),
             ),
-            here
+            isOpen
               ? h(
                   'button',
                   {
@@ -209,14 +211,14 @@ class SubmitChallengeDialog extends ChallengeListDialog {
     this.refresh()
     const { session, key, branch, cursor } = this.state
     try {
-      const { link } = await shareLink(session, key, { branch, cursor, short: false })
+      const { link } = await createShareLink(session, key, { branch, cursor, short: false })
       const result = await this.classroom.request({ do: 'hand-in', challenge, link })
       if (result)
         this.#verdict = result.solved
           ? `Submitted. You solved it in ${result.actions} actions and earned ${result.stars} of 3 stars.`
-          : `Submitted. ${sentence(result.why ?? 'the challenge is not solved')}`
+          : `Submitted. ${toSentence(result.why ?? 'the challenge is not solved')}`
     } catch (error) {
-      this.#verdict = whyOf(error)
+      this.#verdict = errorMessage(error)
     }
     this.#busy = false
     this.refresh()

@@ -46,7 +46,7 @@ class ClassBar extends ClassComponent {
     ]
   }
 
-  /** @param {import('../net/classes.js').Me} me */
+  /** @param {import('../net/classes.js').CurrentStudent} me */
   #renderIdentity(me) {
     return h(
       'h1',

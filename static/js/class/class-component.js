@@ -7,9 +7,9 @@ import { Component } from '../components/component.js'
 /** @type {Classroom|null} */
 let current = null
 
-/** Sets the class that this page is in, or null after leaving it. @param {Classroom|null} room */
-export function setCurrentClassroom(room) {
-  current = room
+/** Sets the class that this page is in, or null after leaving it. @param {Classroom|null} classroom */
+export function setCurrentClassroom(classroom) {
+  current = classroom
 }
 
 /** @returns {Classroom|null} */

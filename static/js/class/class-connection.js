@@ -1,12 +1,12 @@
 // The WebSocket connection to a class, and the class state received over it.
 
-import { Live, Rejected, liveAt } from '../net/live.js'
-import { sentence } from '../model/words.js'
+import { LiveConnection, RequestRejectedError, webSocketURL } from '../net/live.js'
+import { toSentence } from '../model/format.js'
 import { updateRoster } from './roster.js'
 
 /** @typedef {import('../net/classes.js').ClassFrame} ClassFrame */
-/** @typedef {import('../net/classes.js').StageFrame} StageFrame */
-/** @typedef {import('../net/classes.js').PeopleFrame} PeopleFrame */
+/** @typedef {import('../net/classes.js').TeacherViewFrame} StageFrame */
+/** @typedef {import('../net/classes.js').RosterFrame} PeopleFrame */
 
 export class ClassConnection {
   /**
@@ -16,10 +16,10 @@ export class ClassConnection {
   frame = null
   /**
    * The students in the class, keyed by ID. Only teachers receive this list.
-   * @type {ReadonlyMap<number, import('../net/classes.js').Person>}
+   * @type {ReadonlyMap<number, import('../net/classes.js').Student>}
    */
   students = new Map()
-  /** @type {import('../net/live.js').Connection} */
+  /** @type {import('../net/live.js').ConnectionState} */
   connection = 'connecting'
   /** The server's explanation of why the connection is not open. */
   closeReason = ''
@@ -30,20 +30,20 @@ export class ClassConnection {
   #notifyScheduled = false
   #socket
   #warn
-  #retry = () => this.#socket.retry()
+  #retry = () => this.#socket.reconnectNow()
 
   /** @param {string} code @param {string} key @param {(text: string) => void} warn */
   constructor(code, key, warn) {
     this.code = code
     this.#warn = warn
-    this.#socket = new Live({
-      url: liveAt(`/api/classes/${code}/live`),
+    this.#socket = new LiveConnection({
+      url: webSocketURL(`/api/classes/${code}/live`),
       key,
-      have: () => undefined,
+      eventCounts: () => undefined,
       onFrame: frame => this.handleFrame(/** @type {any} */ (frame)),
-      onChange: (connection, why) => {
+      onChange: (connection, reason) => {
         this.connection = connection
-        this.closeReason = why
+        this.closeReason = reason
         if (connection === 'ended') this.onEnded()
         this.notify()
       },
@@ -121,14 +121,14 @@ export class ClassConnection {
   /**
    * Sends a request to the class. If the server rejects it, shows the reason as a warning and returns null.
    * @param {Record<string, unknown>} frame  a request frame of the class protocol
-   * @returns {Promise<import('../net/classes.js').ClassDone|null>}
+   * @returns {Promise<import('../net/classes.js').ClassDoneFrame|null>}
    */
   async request(frame) {
     try {
       return await this.#socket.request(frame)
     } catch (error) {
-      if (!(error instanceof Rejected)) throw error
-      if (this.connection !== 'ended') this.#warn(sentence(error.message)) // Once the class has ended, the page itself shows the reason.
+      if (!(error instanceof RequestRejectedError)) throw error
+      if (this.connection !== 'ended') this.#warn(toSentence(error.message)) // Once the class has ended, the page itself shows the reason.
       return null
     }
   }

@@ -13,7 +13,7 @@ import { studentButton } from './student-button.js'
 import { clusterThumbnail } from './cluster-thumbnail.js'
 
 /** @typedef {import('./roster.js').StudentGroup} Group */
-/** @typedef {import('../net/classes.js').Person} Person */
+/** @typedef {import('../net/classes.js').Student} Person */
 
 const SORT_ORDERS = { needs: 'by priority', name: 'by name' }
 /** The interval, in milliseconds, at which the dashboard redraws to update idle times. */
@@ -164,30 +164,30 @@ class ClassDashboard extends ClassComponent {
   }
 
   /** @param {Group} group */
-  #renderStudentTile({ status, students: [person] }) {
+  #renderStudentTile({ status, students: [student] }) {
     const { classroom } = this
     const { question } = classroom.frame ?? {}
     return h(
       'li',
-      { key: person.who, class: `tile need-${status}` },
-      person.look ? clusterThumbnail(person.look) : h('span', { class: 'tile-none', 'aria-hidden': 'true' }),
-      studentButton(this.classroom, person),
-      h('span', { class: 'tile-says' }, describeStatus(person, classroom.serverNow)),
+      { key: student.who, class: `tile need-${status}` },
+      student.look ? clusterThumbnail(student.look) : h('span', { class: 'tile-none', 'aria-hidden': 'true' }),
+      studentButton(this.classroom, student),
+      h('span', { class: 'tile-says' }, describeStatus(student, classroom.serverNow)),
       question &&
-        person.answer !== undefined &&
+        student.answer !== undefined &&
         h(
           'span',
           { class: 'tile-answer' },
           h('span', { class: 'unseen' }, 'answered '),
-          answerLabel(question, person.answer),
+          answerLabel(question, student.answer),
         ),
       status === 'hand' && handIcon(),
       status === 'waits' &&
         h(
           'button',
-          { class: 'btn primary tile-admit', onclick: () => void classroom.request({ do: 'admit', who: person.who }) },
+          { class: 'btn primary tile-admit', onclick: () => void classroom.request({ do: 'admit', who: student.who }) },
           'Admit',
-          h('span', { class: 'unseen' }, ` ${person.name}`),
+          h('span', { class: 'unseen' }, ` ${student.name}`),
         ),
     )
   }
@@ -226,7 +226,7 @@ class ClassDashboard extends ClassComponent {
         h(
           'div',
           { class: 'tile-people' },
-          students.slice(0, MAX_NAMES_PER_GROUP).map(person => studentButton(this.classroom, person)),
+          students.slice(0, MAX_NAMES_PER_GROUP).map(student => studentButton(this.classroom, student)),
           students.length > MAX_NAMES_PER_GROUP &&
             h(
               'p',

@@ -89,7 +89,7 @@ export function openStudentMenu(classroom, opener) {
   })
 }
 
-/** @param {Classroom} classroom @param {import('../net/classes.js').Person} student @param {HTMLElement} opener */
+/** @param {Classroom} classroom @param {import('../net/classes.js').Student} student @param {HTMLElement} opener */
 export function openStudentActionsMenu(classroom, student, opener) {
   const { who, name, waits, hand, session } = student
   const noRunReason = session ? '' : 'This student is following you and has no run open'

@@ -6,7 +6,7 @@ import { defineComponent, stateKeys } from '../components/component.js'
 import { qrCode } from '../components/short-link.js'
 import { deleteClassKeys, saveClassKeys, loadClassKeys } from '../app/class-keys.js'
 import { formatRoute } from '../app/route.js'
-import { sentence } from '../model/words.js'
+import { toSentence } from '../model/format.js'
 import { parseClassRoute, formatClassCode } from './class-code.js'
 import { ClassComponent, currentClassroom } from './class-component.js'
 import { enterClass, leaveClass } from './lifecycle.js'
@@ -48,8 +48,8 @@ class ClassPage extends ClassComponent {
     const route = parseClassRoute(location.hash)
     if (route.to === 'new') return [h('rp-new-class', { key: 'new', class: 'class-card wide' })]
     if (route.to === 'code') return [h('rp-class-code-form', { key: 'code', class: 'class-card' })]
-    const room = currentClassroom()
-    if (!room) return [h('rp-class-door', { key: route.code, class: 'class-card' })]
+    const classroom = currentClassroom()
+    if (!classroom) return [h('rp-class-door', { key: route.code, class: 'class-card' })]
     return [h('section', { class: 'class-card', key: 'wait', role: 'status' }, this.#renderStatus())]
   }
 
@@ -58,7 +58,7 @@ class ClassPage extends ClassComponent {
     if (connection === 'ended')
       return [
         h('h2', null, frame?.may === 'lead' ? 'This class has been deleted' : 'You are no longer in this class'),
-        h('p', null, sentence(closeReason)),
+        h('p', null, toSentence(closeReason)),
         h(
           'div',
           { class: 'row' },

@@ -2,12 +2,12 @@
 
 import { nodeName } from '../model/names.js'
 import { isClient } from '../model/types.js'
-import { isReply, spokenName } from '../model/words.js'
+import { isReply, spokenName } from '../model/format.js'
 
 /** @typedef {import('../net/classes.js').ClassQuestion} ClassQuestion */
 /** @typedef {import('../model/types.js').Message} Message */
 /**
- * @typedef {{words: string, choices?: {text: string, right?: boolean, why?: string}[], node?: number, message?: number, why?: string, wrong?: Record<string, string>, others?: string, at?: import('../net/classes.js').Place, lesson?: {section: number, step: number}}} QuestionRequest
+ * @typedef {{words: string, choices?: {text: string, right?: boolean, why?: string}[], node?: number, message?: number, why?: string, wrong?: Record<string, string>, others?: string, at?: import('../net/classes.js').QuestionAnchor, lesson?: {section: number, step: number}}} QuestionRequest
  */
 /**
  * @typedef {{answer: number, label: string, text: string, count: number, share: number, correct: boolean, explanation: string}} AnswerRow  One possible answer and its tally. `label` is a choice letter or a node name, and `share` is the count relative to the most popular answer, from 0 to 1.
@@ -84,14 +84,14 @@ export function answerLabel({ find }, answer) {
 export function answerRows(question, nodes, messages) {
   const { find, choices = [], counts = {}, right } = question
   const maxCount = Math.max(1, ...Object.values(counts))
-  /** @param {number} answer @param {string} sign @param {string} words @param {string} [why] @returns {AnswerRow} */
-  const row = (answer, sign, words, why = '') => {
+  /** @param {number} answer @param {string} label @param {string} text @param {string} [explanation] @returns {AnswerRow} */
+  const row = (answer, label, text, explanation = '') => {
     const count = counts[answer] ?? 0
     return {
       answer,
-      label: sign,
-      text: words,
-      explanation: why,
+      label: label,
+      text: text,
+      explanation: explanation,
       count,
       share: count / maxCount,
       correct: answer === right,

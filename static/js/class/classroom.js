@@ -1,7 +1,7 @@
 // The class that this page has joined, and the actions that a teacher or student can take in it.
 
-import { shareLink, whyOf } from '../net/api.js'
-import { beginInClass } from '../net/classes.js'
+import { createShareLink, errorMessage } from '../net/api.js'
+import { createClassSession } from '../net/classes.js'
 import { saveClassKeys, loadClassKeys, studentRuns } from '../app/class-keys.js'
 import { ClassConnection } from './class-connection.js'
 import { restorePosition, withCurrentPosition, moveToFront } from './student-runs.js'
@@ -9,7 +9,7 @@ import { TeacherView, seekWhenLoaded } from './teacher-view.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../net/classes.js').ClassFrame} ClassFrame */
-/** @typedef {import('../net/classes.js').Person} Person */
+/** @typedef {import('../net/classes.js').Student} Person */
 /** @typedef {import('../net/wire.js').SessionRequest} SessionRequest */
 /** @typedef {import('../app/class-keys.js').RunKey} RunKey */
 
@@ -57,18 +57,18 @@ export class Classroom extends ClassConnection {
   onClassState(frame, first) {
     const leads = frame.may === 'lead'
     if (frame.title !== this.keys.title || leads !== this.keys.leads) this.#saveKeys({ title: frame.title, leads })
-    const own = first && this.runs.find(({ session }) => session === frame.me?.own?.session)
+    const ownRun = first && this.runs.find(({ session }) => session === frame.me?.own?.session)
     if (first) requestAnimationFrame(focusOnName)
     if (frame.damaged && frame.damaged !== this.#corruptionWarning)
       this.app.showToast((this.#corruptionWarning = frame.damaged), 'warn')
-    if (own) this.#openOwnRun(own)
+    if (ownRun) this.#openOwnRun(ownRun)
     else if (this.inOwnRun && frame.locked) {
       this.app.showToast('Your teacher has locked student controls. Your run is saved.')
       this.#closeSideRun()
     }
   }
 
-  /** @param {import('../net/classes.js').StageFrame} frame */
+  /** @param {import('../net/classes.js').TeacherViewFrame} frame */
   onTeacherView(frame) {
     const first = !this.teacherView.state
     this.teacherView.update(frame)
@@ -112,7 +112,7 @@ export class Classroom extends ClassConnection {
     try {
       return await operation()
     } catch (error) {
-      this.app.showToast(whyOf(error), 'warn')
+      this.app.showToast(errorMessage(error), 'warn')
       return null
     }
   }
@@ -122,13 +122,13 @@ export class Classroom extends ClassConnection {
    * @param {SessionRequest} request
    */
   #createSession(request) {
-    return beginInClass(request, this.code, this.keys.key)
+    return createClassSession(request, this.code, this.keys.key)
   }
 
   /** Creates a copy of the displayed run that opens at the current event. */
   async #copyCurrentRun() {
     const { session, key, branch, cursor } = this.app.store.view
-    return this.#createSession({ link: (await shareLink(session, key, { branch, cursor, short: false })).link })
+    return this.#createSession({ link: (await createShareLink(session, key, { branch, cursor, short: false })).link })
   }
 
   /** Copies the displayed run and lets the student continue it on their own. */
@@ -155,12 +155,12 @@ export class Classroom extends ClassConnection {
     if (await this.request({ do: 'work', session, viewKey })) this.#openOwnRun(run)
   }
 
-  /** @param {RunKey} own */
-  #openOwnRun(own) {
+  /** @param {RunKey} ownRun */
+  #openOwnRun(ownRun) {
     this.inOwnRun = true
-    this.#saveRun(own)
-    this.#openSideRun(own.session, own.key)
-    restorePosition(this.app, own, () => this.#saveRun(withCurrentPosition(this.app, own)))
+    this.#saveRun(ownRun)
+    this.#openSideRun(ownRun.session, ownRun.key)
+    restorePosition(this.app, ownRun, () => this.#saveRun(withCurrentPosition(this.app, ownRun)))
   }
 
   /**
@@ -188,8 +188,8 @@ export class Classroom extends ClassConnection {
   }
 
   #leaveOwnRun() {
-    const [own] = this.runs
-    if (this.inOwnRun && own) this.#saveRun(withCurrentPosition(this.app, own))
+    const [ownRun] = this.runs
+    if (this.inOwnRun && ownRun) this.#saveRun(withCurrentPosition(this.app, ownRun))
     this.inOwnRun = false
   }
 

@@ -5,7 +5,7 @@ import { SHAPES } from '../diagram/node-header.js'
 import { termInk } from '../diagram/shape-styles.js'
 import { h } from '../components/vdom.js'
 
-/** @typedef {import('../net/classes.js').Look} Look */
+/** @typedef {import('../net/classes.js').ClusterSummary} Look */
 
 const [WIDTH, HEIGHT] = [116, 78]
 const NODE_RADIUS = 10
@@ -60,7 +60,7 @@ function drawThumbnail({ nodes, cut = [] }) {
   )
 }
 
-/** @param {import('../net/classes.js').LookNode} node */
+/** @param {import('../net/classes.js').ClusterSummaryNode} node */
 function drawNode({ role, term, runs }) {
   const color = `var(${termInk(term)})`
   if (!runs)

@@ -1,13 +1,13 @@
 // The forms for joining a class. The first asks for the class code; the second asks for a nickname and explains which
 // data is stored.
 
-import { joinClass, readDoor } from '../net/classes.js'
-import { ApiError, whyOf } from '../net/api.js'
+import { joinClass, fetchClassInfo } from '../net/classes.js'
+import { ApiError, errorMessage } from '../net/api.js'
 import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { Component, defineComponent } from '../components/component.js'
 import { saveItem, loadItem } from '../app/prefs.js'
-import { sentence } from '../model/words.js'
+import { toSentence } from '../model/format.js'
 import { deleteClassKeys, saveClassKeys } from '../app/class-keys.js'
 import { describeRetention } from '../app/retention.js'
 import { parseClassRoute, parseClassCode, formatClassCode } from './class-code.js'
@@ -16,7 +16,7 @@ import { parseClassRoute, parseClassCode, formatClassCode } from './class-code.j
 const NICKNAME_STORAGE_KEY = 'raftplay.name'
 
 class JoinForm extends Component {
-  /** @type {import('../net/classes.js').DoorSign|null} */
+  /** @type {import('../net/classes.js').ClassInfo|null} */
   #classInfo = null
   #errorMessage = ''
   /** Whether the server reported that the class does not exist. */
@@ -34,10 +34,10 @@ class JoinForm extends Component {
 
   async #loadClassInfo() {
     try {
-      this.#classInfo = await readDoor(this.#code)
+      this.#classInfo = await fetchClassInfo(this.#code)
       this.#errorMessage = ''
     } catch (error) {
-      this.#errorMessage = whyOf(error)
+      this.#errorMessage = errorMessage(error)
       this.#notFound = error instanceof ApiError && error.status === 404
       if (this.#notFound) deleteClassKeys(this.#code)
     }
@@ -60,7 +60,7 @@ class JoinForm extends Component {
               : 'The class is unavailable right now',
         ),
         this.#errorMessage && [
-          h('p', { role: 'alert' }, sentence(this.#errorMessage)),
+          h('p', { role: 'alert' }, toSentence(this.#errorMessage)),
           this.#notFound ? h('rp-class-code-form', { key: 'again' }) : retryButton,
         ],
       ]
@@ -95,7 +95,7 @@ class JoinForm extends Component {
     ]
   }
 
-  /** @param {import('../net/classes.js').DoorSign} sign */
+  /** @param {import('../net/classes.js').ClassInfo} sign */
   #renderForm({ door }) {
     return h(
       'form',
@@ -117,7 +117,7 @@ class JoinForm extends Component {
         { class: 'small muted', id: 'name-note' },
         'Your teacher will see this. It does not have to be your real name.',
       ),
-      h('p', { class: 'warn', role: 'alert' }, sentence(this.#errorMessage)),
+      h('p', { class: 'warn', role: 'alert' }, toSentence(this.#errorMessage)),
       h(
         'button',
         { type: 'submit', class: 'btn primary large', 'aria-disabled': this.#busy ? 'true' : null },
@@ -146,7 +146,7 @@ class JoinForm extends Component {
       if (joined.name !== name) this.app.showToast(`You joined as “${joined.name}”.`)
       if (this.isConnected) location.replace(`#/class/${code}`) // Replace the history entry, so that Back skips the join form.
     } catch (error) {
-      this.#errorMessage = whyOf(error)
+      this.#errorMessage = errorMessage(error)
     }
     this.#busy = false
     this.refresh()

@@ -1,19 +1,19 @@
 // The form for creating a class, and the selector for the run that the teacher presents.
 
-import { scenarios, whyOf } from '../net/api.js'
-import { openClass } from '../net/classes.js'
+import { fetchScenarios, errorMessage } from '../net/api.js'
+import { createClass } from '../net/classes.js'
 import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { Component, defineComponent } from '../components/component.js'
 import { CATALOG_GROUPS, sortRank, groupIndexOf } from '../components/catalog-groups.js'
 import { saveClassKeys } from '../app/class-keys.js'
-import { sentence } from '../model/words.js'
+import { toSentence } from '../model/format.js'
 import { currentClassroom } from './class-component.js'
 import { challengeChecklist } from './challenge-checklist.js'
 
 /** @typedef {import('../net/wire.js').ScenarioCard} ScenarioCard */
 
-/** @type {Record<import('../net/classes.js').Door, [label: string, about: string]>} */
+/** @type {Record<import('../net/classes.js').AdmissionPolicy, [label: string, about: string]>} */
 export const JOIN_POLICIES = {
   open: ['Open', 'Anyone with the code can join.'],
   ask: ['By approval', 'Students with the code wait until you admit them.'],
@@ -71,9 +71,9 @@ class NewClassForm extends Component {
 
   async #loadScenarios() {
     try {
-      this.#cards = await scenarios()
+      this.#cards = await fetchScenarios()
     } catch (error) {
-      this.#errorMessage = whyOf(error)
+      this.#errorMessage = errorMessage(error)
     }
     this.refresh()
   }
@@ -123,7 +123,7 @@ class NewClassForm extends Component {
             ),
           ),
         ),
-        h('p', { class: 'warn', role: 'alert' }, sentence(this.#errorMessage)),
+        h('p', { class: 'warn', role: 'alert' }, toSentence(this.#errorMessage)),
         h(
           'button',
           { type: 'submit', class: 'btn primary large', 'aria-disabled': this.#busy ? 'true' : null },
@@ -144,14 +144,14 @@ class NewClassForm extends Component {
     const chosen = String(form.get('scenario') ?? '')
     const scenario = chosen === SHARED_RUN_OPTION ? '' : chosen
     const begins = chosen === SHARED_RUN_OPTION ? { link: sharedRun() } : sessionRequestFor(scenario)
-    const door = /** @type {import('../net/classes.js').Door} */ (form.get('door'))
+    const door = /** @type {import('../net/classes.js').AdmissionPolicy} */ (form.get('door'))
     try {
       const challenges = form.getAll('challenge').map(String)
-      const created = await openClass({ title, door, challenges, ...(scenario ? { scenario } : {}) })
+      const created = await createClass({ title, door, challenges, ...(scenario ? { scenario } : {}) })
       saveClassKeys(created.class, { key: created.key, title, leads: true, begins })
       if (this.isConnected) location.replace(`#/class/${created.class}`)
     } catch (error) {
-      this.#errorMessage = whyOf(error)
+      this.#errorMessage = errorMessage(error)
       this.#busy = false
       this.refresh()
     }
@@ -167,7 +167,7 @@ class RunSelector extends Component {
 
   connectedCallback() {
     super.connectedCallback()
-    void scenarios().then(
+    void fetchScenarios().then(
       cards => {
         this.#cards = cards
         this.refresh()

@@ -1,6 +1,6 @@
 // Confirmation dialogs for removing students, leaving a class and deleting a class.
 
-import { whyOf } from '../net/api.js'
+import { errorMessage } from '../net/api.js'
 import { deleteClass } from '../net/classes.js'
 import { deleteClassKeys } from '../app/class-keys.js'
 import { defineComponent } from '../components/component.js'
@@ -114,7 +114,7 @@ class DeleteClassDialog extends ClassDialog {
     try {
       await deleteClass(code, keys.key)
     } catch (error) {
-      this.app.showToast(whyOf(error), 'warn')
+      this.app.showToast(errorMessage(error), 'warn')
       return false
     }
     deleteClassKeys(code)

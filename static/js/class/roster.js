@@ -1,6 +1,6 @@
 // Classifies the students in a class by status, and sorts and groups them for the teacher's dashboard.
 
-/** @typedef {import('../net/classes.js').Person} Person */
+/** @typedef {import('../net/classes.js').Student} Person */
 /**
  * @typedef {'waits'|'hand'|'stuck'|'plays'|'done'|'stage'|'away'} StudentStatus  A student's status, listed from most to least urgent.
  */
@@ -15,11 +15,11 @@ export const MAX_INDIVIDUAL_TILES = 24
 
 /**
  * Returns a copy of the roster with the frame's changed students updated and its departed students removed.
- * @param {ReadonlyMap<number, Person>} people
- * @param {import('../net/classes.js').PeopleFrame} frame
+ * @param {ReadonlyMap<number, Person>} roster
+ * @param {import('../net/classes.js').RosterFrame} frame
  */
-export function updateRoster(people, { people: changed, gone = [] }) {
-  const all = new Map(people)
+export function updateRoster(roster, { people: changed, gone = [] }) {
+  const all = new Map(roster)
   for (const student of changed) all.set(student.who, student)
   for (const who of gone) all.delete(who)
   return all
@@ -65,28 +65,30 @@ export function describeStatus(student, now) {
   }
 }
 
-/** Counts the students with each status. @param {Iterable<Person>} people @param {number} now */
-export function countByStatus(people, now) {
-  const counts = /** @type {Record<StudentStatus, number>} */ (Object.fromEntries(STATUS_ORDER.map(need => [need, 0])))
-  for (const student of people) counts[statusOf(student, now)]++
+/** Counts the students with each status. @param {Iterable<Person>} roster @param {number} now */
+export function countByStatus(roster, now) {
+  const counts = /** @type {Record<StudentStatus, number>} */ (
+    Object.fromEntries(STATUS_ORDER.map(status => [status, 0]))
+  )
+  for (const student of roster) counts[statusOf(student, now)]++
   return counts
 }
 
 /**
  * Returns the dashboard's tiles, sorted by urgency or by name. In a large class, students in the same state share a
  * tile, but students who are waiting or have a hand raised keep separate tiles while there are few of them.
- * @param {Iterable<Person>} people @param {{order: 'needs'|'name', now: number}} how @returns {StudentGroup[]}
+ * @param {Iterable<Person>} roster @param {{order: 'needs'|'name', now: number}} how @returns {StudentGroup[]}
  */
-export function groupStudents(people, { order, now }) {
-  const all = [...people].sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+export function groupStudents(roster, { order, now }) {
+  const all = [...roster].sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
   const counts = countByStatus(all, now)
   /** @type {Map<string, StudentGroup>} */
   const groups = new Map()
   for (const student of all) {
-    const need = statusOf(student, now)
-    const few = (need === 'hand' || need === 'waits') && counts[need] <= MAX_INDIVIDUAL_TILES / 2
-    const key = all.length <= MAX_INDIVIDUAL_TILES || few ? String(student.who) : groupKey(need, student)
-    const group = groups.get(key) ?? { key, status: need, students: [] }
+    const status = statusOf(student, now)
+    const few = (status === 'hand' || status === 'waits') && counts[status] <= MAX_INDIVIDUAL_TILES / 2
+    const key = all.length <= MAX_INDIVIDUAL_TILES || few ? String(student.who) : groupKey(status, student)
+    const group = groups.get(key) ?? { key, status: status, students: [] }
     group.students.push(student)
     groups.set(key, group)
   }
@@ -105,11 +107,13 @@ export function groupStudents(people, { order, now }) {
 /**
  * Returns a key that is equal for students who have the same status and, if they are in their own runs, the same
  * cluster state.
- * @param {StudentStatus} need
+ * @param {StudentStatus} status
  * @param {Person} person
  */
-function groupKey(need, { look, says }) {
-  return need === 'stage' || need === 'away' || need === 'waits' ? need : `${need} ${says} ${JSON.stringify(look)}`
+function groupKey(status, { look, says }) {
+  return status === 'stage' || status === 'away' || status === 'waits'
+    ? status
+    : `${status} ${says} ${JSON.stringify(look)}`
 }
 
 const GROUP_LABELS = {
@@ -122,5 +126,5 @@ const GROUP_LABELS = {
   away: 'offline',
 }
 
-/** Returns the label shown next to the size of a group, such as "idle" in "12 idle". @param {StudentStatus} need */
-export const groupLabel = need => GROUP_LABELS[need]
+/** Returns the label shown next to the size of a group, such as "idle" in "12 idle". @param {StudentStatus} status */
+export const groupLabel = status => GROUP_LABELS[status]

@@ -6,7 +6,7 @@ import { openStudentActionsMenu } from './class-menus.js'
 
 /**
  * @param {Parameters<typeof openStudentActionsMenu>[0]} classroom
- * @param {import('../net/classes.js').Person} student
+ * @param {import('../net/classes.js').Student} student
  */
 export const studentButton = (classroom, student) =>
   h(

@@ -2,7 +2,7 @@
 // sees. A teacher's page broadcasts its position, and students' pages follow it.
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('../net/classes.js').StageFrame} StageFrame */
+/** @typedef {import('../net/classes.js').TeacherViewFrame} StageFrame */
 
 /**
  * @typedef {{app: App, isTeacher: () => boolean, keyOf: (session: string) => string|undefined, send: (stage: Omit<StageFrame, 'is'>) => Promise<unknown>, onChange: () => void}} TeacherViewOptions  `keyOf` returns this browser's edit key for a session, if it has one.

@@ -1,8 +1,8 @@
 // A queue of outline edits, which the server applies to the scenario text one at a time. Typing in a field is
 // debounced, and it is retried until the server is reachable.
 
-/** @typedef {import('../net/wire.js').Edit} Edit */
-/** @typedef {import('../net/wire.js').Edited} Edited */
+/** @typedef {import('../net/wire.js').OutlineEdit} Edit */
+/** @typedef {import('../net/wire.js').EditResult} Edited */
 /**
  * @typedef {{edit: Edit, fieldName: string, isFieldEdit: boolean, resolve: (made: boolean) => void, onRejected: (reason: string) => void}} QueuedEdit  `fieldName` identifies the field that was typed in, so that consecutive edits to one field can be merged. It is '' for a structural edit.
  */

@@ -19,12 +19,12 @@ import './source.js'
 
 /** @typedef {import('./source.js').SourceEditor} Source */
 /** @typedef {import('./outline.js').StepPosition} StepPosition */
-/** @typedef {import('../net/wire.js').Edit} Edit */
+/** @typedef {import('../net/wire.js').OutlineEdit} Edit */
 
 export class Editor extends Component {
   scenarioText = new ScenarioText(
     {
-      play: source => api.play({ source }),
+      play: source => api.playRun({ source }),
       edit: api.editScenario,
       warn: reason => this.app.showToast(reason, 'warn'),
     },
@@ -208,7 +208,7 @@ export class Editor extends Component {
     return /** @type {Source|null} */ (this.querySelector('rp-source'))
   }
 
-  /** @param {import('../net/wire.js').Mistake} mistake */
+  /** @param {import('../net/wire.js').ParseError} mistake */
   #goToError({ line, column }) {
     this.tab = 'text'
     this.refresh()

@@ -2,7 +2,7 @@
 
 import { h } from '../components/vdom.js'
 
-/** @typedef {import('../net/wire.js').Mistake} Mistake */
+/** @typedef {import('../net/wire.js').ParseError} Mistake */
 
 /** @param {Mistake[]} errors @param {(error: Mistake) => void} goTo */
 export function errorList(errors, goTo) {

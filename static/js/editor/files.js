@@ -18,7 +18,7 @@ import { fileName, tooLargeMessage, withSchemaComment } from './scenario-file.js
  * @param {boolean} narrow
  */
 export async function openFileMenu(editor, opener, narrow) {
-  const cards = await api.scenarios().catch(() => [])
+  const cards = await api.fetchScenarios().catch(() => [])
   const previousDraft = loadDraftBackup()
   /** @type {Item[]} */
   const files = [
@@ -59,7 +59,7 @@ export async function openFileMenu(editor, opener, narrow) {
 
 /** @param {Editor} editor @param {string} name  the name of a scenario in the library */
 async function openLibraryCopy(editor, name) {
-  await api.scenarioSource(name).then(
+  await api.fetchScenarioSource(name).then(
     text => editor.open(text),
     error => editor.app.showToast(error.message, 'warn'),
   )

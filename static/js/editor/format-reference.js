@@ -9,9 +9,9 @@ import * as api from '../net/api.js'
  */
 export async function loadFormatReference(editor) {
   try {
-    editor.formatReference = renderBlocks(await api.scenarioFormat(), undefined, 2)
+    editor.formatReference = renderBlocks(await api.fetchScenarioFormat(), undefined, 2)
     editor.refresh()
   } catch (error) {
-    editor.app.showToast(api.whyOf(error), 'warn')
+    editor.app.showToast(api.errorMessage(error), 'warn')
   }
 }

@@ -8,11 +8,11 @@ import { stepKey } from './outline.js'
 
 /** @typedef {import('./editor.js').Editor} Editor */
 /** @typedef {import('./outline.js').StepPosition} StepPosition */
-/** @typedef {import('../net/wire.js').Edit} Edit */
+/** @typedef {import('../net/wire.js').OutlineEdit} Edit */
 /** @typedef {import('../net/wire.js').Outline} Outline */
 /** @typedef {import('../net/wire.js').OutlineSection} OutlineSection */
 /** @typedef {import('../net/wire.js').OutlineStep} OutlineStep */
-/** @typedef {import('../net/wire.js').Words} Words */
+/** @typedef {import('../net/wire.js').EditableText} Words */
 
 const MARKDOWN_HINT = 'Markdown: **strong**, *emphasis*, `code`'
 
@@ -176,13 +176,13 @@ function mergeButton(editor, number) {
  */
 function stepRow(editor, outlineStep, position) {
   const key = stepKey(position)
-  const chosen = editor.selectedStep?.section === position.section && editor.selectedStep.step === position.step
+  const isSelected = editor.selectedStep?.section === position.section && editor.selectedStep.step === position.step
   const mark = editor.stepStatuses.get(key)
   const signature = `${mark} ${outlineStep.text} ${outlineStep.remark}`
   const cached = editor.rowCache.get(key)
-  if (!chosen && cached?.signature === signature) return cached.row
-  const row = renderStepRow(editor, outlineStep, position, mark, chosen)
-  if (chosen) editor.rowCache.delete(key)
+  if (!isSelected && cached?.signature === signature) return cached.row
+  const row = renderStepRow(editor, outlineStep, position, mark, isSelected)
+  if (isSelected) editor.rowCache.delete(key)
   else editor.rowCache.set(key, { signature, row })
   return row
 }
@@ -192,9 +192,9 @@ function stepRow(editor, outlineStep, position) {
  * @param {OutlineStep} outlineStep
  * @param {StepPosition} position
  * @param {import('./step-status.js').StepStatus|undefined} mark
- * @param {boolean} chosen
+ * @param {boolean} isSelected
  */
-function renderStepRow(editor, outlineStep, position, mark, chosen) {
+function renderStepRow(editor, outlineStep, position, mark, isSelected) {
   const { text, remark } = outlineStep
   return h(
     'li',
@@ -203,8 +203,8 @@ function renderStepRow(editor, outlineStep, position, mark, chosen) {
       'button',
       {
         class: `outline-step ${mark ?? ''}`,
-        'aria-expanded': String(chosen),
-        onclick: () => editor.selectStep(chosen ? null : position),
+        'aria-expanded': String(isSelected),
+        onclick: () => editor.selectStep(isSelected ? null : position),
       },
       h(
         'span',
@@ -214,7 +214,7 @@ function renderStepRow(editor, outlineStep, position, mark, chosen) {
       ),
       h('span', null, h('code', null, text), remark && h('span', { class: 'small muted' }, ` ${remark}`)),
     ),
-    chosen && stepActions(editor, position),
+    isSelected && stepActions(editor, position),
   )
 }
 

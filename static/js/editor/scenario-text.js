@@ -7,15 +7,15 @@ import { EditQueue, isTransientError } from './edit-queue.js'
 import { LARGEST } from '../model/schema-steps.js'
 import { tooLargeMessage } from './scenario-file.js'
 
-/** @typedef {import('../net/wire.js').Played} Played */
-/** @typedef {import('../net/wire.js').Mistake} Mistake */
+/** @typedef {import('../net/wire.js').PlayedRun} Played */
+/** @typedef {import('../net/wire.js').ParseError} Mistake */
 /** @typedef {import('../net/wire.js').Outline} Outline */
-/** @typedef {import('../net/wire.js').Edited} Edited */
+/** @typedef {import('../net/wire.js').EditResult} Edited */
 /** @typedef {{played: Played, journal: Journal, text: string}} Preview  `text` is the YAML that produced this run. */
 /**
  * @typedef {object} Dependencies
  * @property {(source: string) => Promise<Played>} play
- * @property {(source: string, edit?: import('../net/wire.js').Edit) => Promise<Edited>} edit
+ * @property {(source: string, edit?: import('../net/wire.js').OutlineEdit) => Promise<Edited>} edit
  * @property {(reason: string) => void} warn  shows a warning about an edit that failed
  * @property {(callback: () => void, ms: number) => number} [setTimer]
  * @property {(timer: number) => void} [clearTimer]

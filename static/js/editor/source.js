@@ -8,7 +8,7 @@
 import { h, patch } from '../components/vdom.js'
 import { mapToParsedLines } from './outline.js'
 
-/** @typedef {import('../net/wire.js').Mistake} Mistake */
+/** @typedef {import('../net/wire.js').ParseError} Mistake */
 /** @typedef {import('./outline.js').LineHighlights} LineColours */
 
 /** The number of extra lines drawn above and below the visible lines. */

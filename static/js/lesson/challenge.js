@@ -7,7 +7,7 @@ import { starRating } from '../components/stars.js'
 import { createGlossaryLinker } from '../components/glossary-links.js'
 import { renderInline, renderMarkdown } from '../components/markdown.js'
 import { icon } from '../components/icons.js'
-import { modelCheckerBranches } from '../app/model-checker-branches.js'
+import { modelCheckerBranches } from '../app/branches.js'
 import { challengeStatus, starsFor } from '../app/challenge-status.js'
 import { recordSolution } from '../app/progress.js'
 

@@ -20,7 +20,7 @@ const CHOICE_LETTERS = 'ABCDE'
 class QuestionCard extends Component {
   static watchedKeys = stateKeys('cursor', 'branch', 'revision', 'playing', 'answers', 'scenario', 'pickedAnswer')
 
-  #chosen = -1
+  #selectedChoice = -1
   /** The key of the question that is displayed. */
   #questionKey = ''
   /** The outcome of the last answer. It is cleared when the cursor moves. @type {AnswerResult|null} */
@@ -58,7 +58,7 @@ class QuestionCard extends Component {
 
   /** @param {number} choice */
   #choose(choice) {
-    this.#chosen = choice
+    this.#selectedChoice = choice
     this.refresh()
   }
 
@@ -71,7 +71,7 @@ class QuestionCard extends Component {
       return
     }
     if (this.#result && this.#result.cursor !== cursor) this.#result = null
-    if (open?.key !== this.#questionKey) this.#chosen = -1
+    if (open?.key !== this.#questionKey) this.#selectedChoice = -1
     this.#questionKey = open?.key ?? ''
     super.refresh()
   }
@@ -99,7 +99,7 @@ class QuestionCard extends Component {
                 'button',
                 {
                   class: 'btn question-choice',
-                  'aria-pressed': String(i === this.#chosen),
+                  'aria-pressed': String(i === this.#selectedChoice),
                   onclick: () => this.#choose(i),
                 },
                 h('span', { class: 'question-letter', 'aria-hidden': 'true' }, CHOICE_LETTERS[i]),
@@ -117,8 +117,8 @@ class QuestionCard extends Component {
             'button',
             {
               class: 'btn primary',
-              'aria-disabled': this.#chosen < 0 ? 'true' : null,
-              onclick: () => this.#chosen >= 0 && this.#submitAnswer(open, { choice: this.#chosen }),
+              'aria-disabled': this.#selectedChoice < 0 ? 'true' : null,
+              onclick: () => this.#selectedChoice >= 0 && this.#submitAnswer(open, { choice: this.#selectedChoice }),
             },
             'Check answer',
           ),
@@ -179,7 +179,7 @@ class QuestionCard extends Component {
 
   /** @param {Open} open @param {Verdict} verdict */
   #showResult(open, verdict) {
-    this.#chosen = -1
+    this.#selectedChoice = -1
     this.#result = {
       open,
       verdict,

@@ -2,7 +2,7 @@
 // in any attempt, the server decides when the challenge is solved.
 
 import { challengeStatus } from '../app/challenge-status.js'
-import { modelCheckerBranches } from '../app/model-checker-branches.js'
+import { modelCheckerBranches } from '../app/branches.js'
 import { setPanelOpen } from '../app/prefs.js'
 import { ANY_VIOLATION, getSearchState } from './search-state.js'
 

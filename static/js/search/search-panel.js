@@ -6,7 +6,7 @@ import { Component, defineComponent, stateKeys } from '../components/component.j
 import { segmentedControl } from '../components/segmented-control.js'
 import { BUDGETS, SIZES } from '../model/schema-search.js'
 import { nodeName } from '../model/names.js'
-import { sentence } from '../model/words.js'
+import { toSentence } from '../model/format.js'
 import { goalSelector } from './goal-selector.js'
 import { ANY_VIOLATION, getSearchState } from './search-state.js'
 import { describeEstimate, estimateStates } from './estimate.js'
@@ -20,7 +20,7 @@ class ModelCheckerPanel extends Component {
   #onSearchChange = () => this.refresh()
   /**
    * The result that was last scrolled into view, or true if the running status was.
-   * @type {import('../net/searching.js').Answer|boolean}
+   * @type {import('../net/search.js').SearchResult|boolean}
    */
   #lastScrolledTo = false
 
@@ -111,7 +111,7 @@ class ModelCheckerPanel extends Component {
           'p',
           { class: 'small muted' },
           fromCursor && `Starts after event ${cursor}. `,
-          preset && `${sentence(preset)} `,
+          preset && `${toSentence(preset)} `,
           `${describeEstimate(states)}.`,
         ),
         this.#renderBounds(),

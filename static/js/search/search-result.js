@@ -14,9 +14,9 @@ import {
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('./search-state.js').SearchState} SearchState */
-/** @typedef {import('../net/searching.js').Answer} Answer */
-/** @typedef {import('../net/searching.js').Found} Found */
-/** @typedef {import('../net/searching.js').Progress} Progress */
+/** @typedef {import('../net/search.js').SearchResult} Answer */
+/** @typedef {import('../net/search.js').Counterexample} Found */
+/** @typedef {import('../net/search.js').SearchProgress} Progress */
 
 /** @param {App} app @param {SearchState} searchState */
 export function searchResult(app, searchState) {

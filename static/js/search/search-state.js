@@ -1,16 +1,16 @@
 // The state of the model checker in one session: the goal and bounds, the progress and the result. It survives
 // switching panels and is discarded with the session.
 
-import { modelCheckerBranches } from '../app/model-checker-branches.js'
+import { modelCheckerBranches } from '../app/branches.js'
 import { setPanelOpen } from '../app/prefs.js'
 import { GOALS } from '../model/schema-search.js'
-import { whyOf } from '../net/api.js'
-import { pauseSearch, search } from '../net/searching.js'
+import { errorMessage } from '../net/api.js'
+import { pauseSearch, search } from '../net/search.js'
 import { presetBudgets } from './search-text.js'
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('../net/searching.js').Progress} Progress */
-/** @typedef {import('../net/searching.js').Answer} Answer */
+/** @typedef {import('../net/search.js').SearchProgress} Progress */
+/** @typedef {import('../net/search.js').SearchResult} Answer */
 
 /** The default goal, which is a violation of any invariant. */
 export const ANY_VIOLATION = GOALS[0]
@@ -124,7 +124,7 @@ export class SearchState {
       this.result = this.progress = answer
     } catch (error) {
       if (running.signal.aborted) return
-      this.failure = whyOf(error)
+      this.failure = errorMessage(error)
     }
     this.#running = null
     this.notify()
@@ -172,7 +172,7 @@ export class SearchState {
     this.notify()
   }
 
-  /** @param {import('../net/searching.js').Found} found */
+  /** @param {import('../net/search.js').Counterexample} found */
   async #replayOnBranch(found) {
     const { actions, moves } = found
     const app = this.#app
@@ -195,7 +195,7 @@ export class SearchState {
    * Seeks to the event at which the trace reaches the goal, and compares its branch with the branch that was
    * searched.
    * @param {number} branch
-   * @param {import('../net/searching.js').Found} found
+   * @param {import('../net/search.js').Counterexample} found
    */
   #showTrace(branch, { at: event }) {
     const app = this.#app

@@ -6,8 +6,8 @@ import { nodeName } from '../model/names.js'
 
 /** @typedef {import('../model/schema-search.js').Goal} Goal */
 /** @typedef {import('../model/types.js').State} State */
-/** @typedef {import('../net/searching.js').Progress} Progress */
-/** @typedef {import('../net/searching.js').Answer} Answer */
+/** @typedef {import('../net/search.js').SearchProgress} Progress */
+/** @typedef {import('../net/search.js').SearchResult} Answer */
 
 /** The name of the group of goals that are conditions on the cluster's state, written in `expect` syntax. */
 export const STATE_GOAL_GROUP = GOALS.find(({ text }) => text.startsWith('{'))?.group ?? ''

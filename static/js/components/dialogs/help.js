@@ -6,7 +6,7 @@ import { defineComponent } from '../component.js'
 import { segmentedControl } from '../segmented-control.js'
 import { setHints } from '../../app/prefs.js'
 import { fullLegend } from '../legend-list.js'
-import { SHORTCUTS } from '../../app/shortcuts.js'
+import { SHORTCUTS } from '../../app/keys.js'
 import { GLOSSARY } from '../../model/glossary.js'
 
 const TABS = { signs: 'Legend', keys: 'Shortcuts', words: 'Glossary' }
@@ -83,7 +83,7 @@ const renderGlossary = () =>
   h(
     'dl',
     { class: 'fields', key: 'words' },
-    GLOSSARY.map(({ name, says, section }) => [h('dt', null, name), h('dd', null, `${says} ${section}`)]),
+    GLOSSARY.map(({ name, definition: says, section }) => [h('dt', null, name), h('dd', null, `${says} ${section}`)]),
   )
 
 defineComponent('rp-keys-dialog', HelpDialog)

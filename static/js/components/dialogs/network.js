@@ -5,11 +5,11 @@ import { h } from '../vdom.js'
 import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
 import { defineComponent } from '../component.js'
-import { link } from '../../model/fold.js'
-import { groupsOf, networkWords } from '../../model/network-words.js'
+import { link } from '../../model/state.js'
+import { partitionGroups, describeNetwork } from '../../model/network-text.js'
 import { CUT, HOLDING } from '../../model/types.js'
 import { nodeName } from '../../model/names.js'
-import { sentence } from '../../model/words.js'
+import { toSentence } from '../../model/format.js'
 
 /**
  * Converts group assignments to one node bitmask per non-empty group. Bit 1 stands for N-1.
@@ -30,7 +30,7 @@ function groupMasks(groups) {
  */
 function initialGroups(state) {
   if (!state) return []
-  const groups = groupsOf(state)
+  const groups = partitionGroups(state)
   const isPartitioned = groups.length === 2 || groups.length === 3
   return state.nodes
     .slice(1)
@@ -134,10 +134,10 @@ class NetworkDialog extends Dialog {
   renderBody() {
     const { state } = this.app.store
     if (!state) return []
-    const faults = networkWords(state)
-    const whyNot = this.app.store.disabledReason
+    const faults = describeNetwork(state)
+    const blockedReason = this.app.store.disabledReason
     /** @param {string} label @param {import('../../model/types.js').Action} action @param {string} [disabledReason] */
-    const button = (label, action, disabledReason = whyNot) =>
+    const button = (label, action, disabledReason = blockedReason) =>
       h(
         'button',
         {
@@ -149,16 +149,20 @@ class NetworkDialog extends Dialog {
         label,
       )
     return [
-      h('p', { role: 'status' }, faults ? sentence(faults) : 'All links are up.'),
+      h('p', { role: 'status' }, faults ? toSentence(faults) : 'All links are up.'),
       h(
         'div',
         { class: 'row' },
         button(
           'Heal and deliver held messages',
           { do: 'heal', keep: true },
-          whyNot || (faults ? '' : 'all links are already up'),
+          blockedReason || (faults ? '' : 'all links are already up'),
         ),
-        button('Heal and drop held messages', { do: 'heal' }, whyNot || (faults ? '' : 'all links are already up')),
+        button(
+          'Heal and drop held messages',
+          { do: 'heal' },
+          blockedReason || (faults ? '' : 'all links are already up'),
+        ),
       ),
       h('h3', null, 'Partition the network'),
       h(
@@ -188,20 +192,20 @@ class NetworkDialog extends Dialog {
         button(
           'Partition',
           { do: 'partition', groups: groupMasks(this.groups), ...(this.keep ? { keep: true } : {}) },
-          whyNot || (new Set(this.groups).size < 2 ? 'all nodes are in the same group' : ''),
+          blockedReason || (new Set(this.groups).size < 2 ? 'all nodes are in the same group' : ''),
         ),
       ),
       h('h3', null, 'Individual links (one direction each)'),
       h(
         'div',
         { class: 'table-scroll', tabindex: '0', role: 'region', 'aria-label': 'Links' },
-        this.#renderLinkMatrix(state, whyNot),
+        this.#renderLinkMatrix(state, blockedReason),
       ),
     ]
   }
 
-  /** @param {import('../../model/types.js').State} state @param {string} whyNot */
-  #renderLinkMatrix(state, whyNot) {
+  /** @param {import('../../model/types.js').State} state @param {string} blockedReason */
+  #renderLinkMatrix(state, blockedReason) {
     const ids = state.nodes.slice(1).map(node => node.id)
     return h(
       'table',
@@ -238,8 +242,9 @@ class NetworkDialog extends Dialog {
                   {
                     class: `btn link-state ${status}`,
                     'aria-label': `Link from ${nodeName(from)} to ${nodeName(to)}: ${LINK_LABELS[status]}`,
-                    'aria-disabled': whyNot ? 'true' : null,
-                    onclick: () => (whyNot ? this.app.showToast(whyNot, 'warn') : void this.app.act(action)),
+                    'aria-disabled': blockedReason ? 'true' : null,
+                    onclick: () =>
+                      blockedReason ? this.app.showToast(blockedReason, 'warn') : void this.app.act(action),
                   },
                   LINK_LABELS[status],
                 ),

@@ -5,9 +5,9 @@ import { Dialog } from '../dialog.js'
 import { defineComponent } from '../component.js'
 import { nodeConfigForm } from './node-config-form.js'
 import { nodeName } from '../../model/names.js'
-import { ownSettings } from '../../model/own.js'
+import { parseNodeOverrides } from '../../model/node-config.js'
 
-/** @typedef {import('../../model/own.js').Own} Own */
+/** @typedef {import('../../model/node-config.js').NodeOverrides} Own */
 
 class NodeConfigDialog extends Dialog {
   /** @type {Own} */
@@ -16,7 +16,7 @@ class NodeConfigDialog extends Dialog {
   initialOverrides = {}
 
   connectedCallback() {
-    this.initialOverrides = ownSettings(this.app.store.state?.nodes[this.args.node].own ?? '')
+    this.initialOverrides = parseNodeOverrides(this.app.store.state?.nodes[this.args.node].own ?? '')
     this.overrides = this.initialOverrides
     super.connectedCallback()
   }
@@ -34,9 +34,9 @@ class NodeConfigDialog extends Dialog {
   }
 
   renderBody() {
-    /** @param {Own} own */
-    const change = own => {
-      this.overrides = own
+    /** @param {Own} overrides */
+    const change = overrides => {
+      this.overrides = overrides
       this.refresh()
     }
     return [

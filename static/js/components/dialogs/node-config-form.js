@@ -9,7 +9,7 @@ import { PROFILES, RULE_KINDS, RULES, SIZES } from '../../model/schema-rules.js'
 import { percentInput } from './percent.js'
 
 /** @typedef {import('../../net/wire.js').Config} Config */
-/** @typedef {import('../../model/own.js').Own} Own */
+/** @typedef {import('../../model/node-config.js').NodeOverrides} Own */
 
 /** Returns the cluster-wide values that apply to a node without overrides. @param {Config} config */
 function clusterDefaults(config) {

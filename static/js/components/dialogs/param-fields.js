@@ -5,7 +5,7 @@ import { ruleLabel } from '../rules.js'
 import { SIZES } from '../../model/schema-rules.js'
 import { percentInput } from './percent.js'
 
-/** @typedef {import('../../model/own.js').Size} Size */
+/** @typedef {import('../../model/node-config.js').Size} Size */
 /** @typedef {Partial<Record<Size, number>>} Sizes */
 
 /** Replaces the schema's description of clockDrift, which gives the value in thousandths. */

@@ -7,7 +7,7 @@ import { defineComponent } from '../component.js'
 import { download } from '../../app/exports.js'
 import { WIDTHS, drawPicture, usualWidth } from '../../export/picture.js'
 import { pngOf, scaleFor, sizeOf } from '../../export/png.js'
-import { whyOf } from '../../net/api.js'
+import { errorMessage } from '../../net/api.js'
 
 /** @typedef {import('../../export/picture.js').PictureOptions} PictureOptions */
 /** @typedef {import('../../app/branches.js').Branch} Branch */
@@ -196,9 +196,9 @@ class ImageExportDialog extends Dialog {
    * @param {string} svg
    */
   async #copy(key, svg) {
-    /** @param {string} words */
-    const showStatus = words => {
-      this.#copyStatus = { key, words }
+    /** @param {string} message */
+    const showStatus = message => {
+      this.#copyStatus = { key, words: message }
       this.refresh()
     }
     const scale = scaleFor(sizeOf(svg))
@@ -220,7 +220,7 @@ class ImageExportDialog extends Dialog {
       else download(new Blob([svg], { type: 'image/svg+xml' }), `${name}.svg`)
       return true
     } catch (error) {
-      this.app.showToast(whyOf(error), 'warn')
+      this.app.showToast(errorMessage(error), 'warn')
       return false
     }
   }

@@ -34,7 +34,7 @@ class ReplayDialog extends Dialog {
   }
 
   get heading() {
-    return 'Replay with different rules'
+    return 'Replay with other rules'
   }
 
   get submitLabel() {

@@ -12,8 +12,8 @@ import { ruleSwitches, withRuleChange } from './rule-switches.js'
 import { changedParams, paramFields } from './param-fields.js'
 
 /** @typedef {import('../../net/wire.js').Config} Config */
-/** @typedef {import('../../model/own.js').Own} Own */
-/** @typedef {import('../../model/own.js').Size} Size */
+/** @typedef {import('../../model/node-config.js').NodeOverrides} Own */
+/** @typedef {import('../../model/node-config.js').Size} Size */
 
 /** @type {[field: keyof NewClusterDialog & string, label: string, min: number, max: number][]} */
 const TIMING_FIELDS = [

@@ -10,7 +10,7 @@ import { Dialog } from '../dialog.js'
 import { defineComponent } from '../component.js'
 import { segmentedControl } from '../segmented-control.js'
 import { qrCode, shortLinkText } from '../short-link.js'
-import { sentence } from '../../model/words.js'
+import { toSentence } from '../../model/format.js'
 import {
   classSection,
   embedOptions,
@@ -66,9 +66,9 @@ export class ShareDialog extends Dialog {
   /** @param {boolean} short @returns {Promise<string>} the new link */
   async #createLink(short) {
     try {
-      const made = this.sharing.createLink(short)
+      const creation = this.sharing.createLink(short)
       this.refresh()
-      await made
+      await creation
       return this.sharing.text(short ? 'short' : 'link')
     } finally {
       this.refresh()
@@ -145,7 +145,7 @@ export class ShareDialog extends Dialog {
 
   #renderStatus() {
     const { error, loading } = this.sharing
-    if (error) return h('span', { class: 'warn' }, sentence(error))
+    if (error) return h('span', { class: 'warn' }, toSentence(error))
     if (this.manualCopy)
       return 'The browser blocked clipboard access. The text is selected below, so press Ctrl+C or ⌘C to copy it.'
     if (this.copied) return [h('span', { class: 'good', 'aria-hidden': 'true' }, '✓ '), COPIED_MESSAGES[this.copied]]
