@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { groupStudents, countByStatus, describeStatus, updateRoster } from '../../static/js/class/roster.js'
 
-/** @typedef {import('../../static/js/net/classes.js').Student} Person */
+/** @typedef {import('../../static/js/net/classes.js').Student} Student */
 
 const NOW = 1000
 const CLUSTER_SUMMARY = { nodes: [{ role: 'leader', term: 1, runs: true }] }
 
-/** @param {number} who @param {string} name @param {Partial<Person>} [overrides] @returns {Person} */
+/** @param {number} who @param {string} name @param {Partial<Student>} [overrides] @returns {Student} */
 const makeStudent = (who, name, overrides = {}) => ({
   who,
   name,
@@ -17,7 +17,7 @@ const makeStudent = (who, name, overrides = {}) => ({
   where: 'stage',
   ...overrides,
 })
-/** @param {number} who @param {string} name @param {Partial<Person>} [overrides] */
+/** @param {number} who @param {string} name @param {Partial<Student>} [overrides] */
 const makeActiveStudent = (who, name, overrides = {}) =>
   makeStudent(who, name, {
     where: 'own',
@@ -27,7 +27,7 @@ const makeActiveStudent = (who, name, overrides = {}) =>
     ...overrides,
   })
 
-/** @param {Person[]} people @param {'needs'|'name'} [order] */
+/** @param {Student[]} people @param {'needs'|'name'} [order] */
 const tileNames = (people, order = 'needs') =>
   groupStudents(people, { order, now: NOW }).map(group => group.students.map(student => student.name).join('+'))
 

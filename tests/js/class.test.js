@@ -26,7 +26,7 @@ test('class URLs route to the creation form, the join form, the class or the pro
 test('the join form states how long data is stored', () => {
   assert.equal(describeRetention(2_592_000), 'for 30 days after its last use')
   assert.equal(describeRetention(7200), 'for 2 hours after its last use')
-  assert.equal(describeRetention(0), 'until this server is stopped')
+  assert.equal(describeRetention(0), 'until this server stops')
 })
 
 test('questions built from lessons and messages point at the right node or message', () => {

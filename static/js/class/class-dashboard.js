@@ -13,7 +13,7 @@ import { studentButton } from './student-button.js'
 import { clusterThumbnail } from './cluster-thumbnail.js'
 
 /** @typedef {import('./roster.js').StudentGroup} Group */
-/** @typedef {import('../net/classes.js').Student} Person */
+/** @typedef {import('../net/classes.js').Student} Student */
 
 const SORT_ORDERS = { needs: 'by priority', name: 'by name' }
 /** The interval, in milliseconds, at which the dashboard redraws to update idle times. */

@@ -9,7 +9,7 @@ import { TeacherView, seekWhenLoaded } from './teacher-view.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../net/classes.js').ClassFrame} ClassFrame */
-/** @typedef {import('../net/classes.js').Student} Person */
+/** @typedef {import('../net/classes.js').Student} Student */
 /** @typedef {import('../net/wire.js').SessionRequest} SessionRequest */
 /** @typedef {import('../app/class-keys.js').RunKey} RunKey */
 
@@ -205,7 +205,7 @@ export class Classroom extends ClassConnection {
 
   /**
    * Opens a student's run for the teacher only. The class continues to see the teacher's view.
-   * @param {Person} person
+   * @param {Student} person
    */
   viewStudentRun({ who, session, viewKey }) {
     if (!session || !viewKey) return

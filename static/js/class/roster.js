@@ -1,10 +1,10 @@
 // Classifies the students in a class by status, and sorts and groups them for the teacher's dashboard.
 
-/** @typedef {import('../net/classes.js').Student} Person */
+/** @typedef {import('../net/classes.js').Student} Student */
 /**
  * @typedef {'waits'|'hand'|'stuck'|'plays'|'done'|'stage'|'away'} StudentStatus  A student's status, listed from most to least urgent.
  */
-/** @typedef {{key: string, status: StudentStatus, students: Person[]}} StudentGroup */
+/** @typedef {{key: string, status: StudentStatus, students: Student[]}} StudentGroup */
 
 /** @type {StudentStatus[]} */
 const STATUS_ORDER = ['waits', 'hand', 'stuck', 'plays', 'done', 'stage', 'away']
@@ -15,7 +15,7 @@ export const MAX_INDIVIDUAL_TILES = 24
 
 /**
  * Returns a copy of the roster with the frame's changed students updated and its departed students removed.
- * @param {ReadonlyMap<number, Person>} roster
+ * @param {ReadonlyMap<number, Student>} roster
  * @param {import('../net/classes.js').RosterFrame} frame
  */
 export function updateRoster(roster, { people: changed, gone = [] }) {
@@ -25,10 +25,10 @@ export function updateRoster(roster, { people: changed, gone = [] }) {
   return all
 }
 
-/** Returns the number of assigned challenges that the student has solved. @param {Person} person */
+/** Returns the number of assigned challenges that the student has solved. @param {Student} person */
 const countSolved = ({ handIns = [] }) => handIns.filter(submission => submission.solved).length
 
-/** @param {Person} student @param {number} now  the server's time in seconds @returns {StudentStatus} */
+/** @param {Student} student @param {number} now  the server's time in seconds @returns {StudentStatus} */
 function statusOf(student, now) {
   const { waits, here, hand, where, acted = now } = student
   if (waits) return 'waits'
@@ -41,7 +41,7 @@ function statusOf(student, now) {
 
 /**
  * Returns the status text shown under a student's name.
- * @param {Person} student
+ * @param {Student} student
  * @param {number} now
  * @returns {string}
  */
@@ -65,7 +65,7 @@ export function describeStatus(student, now) {
   }
 }
 
-/** Counts the students with each status. @param {Iterable<Person>} roster @param {number} now */
+/** Counts the students with each status. @param {Iterable<Student>} roster @param {number} now */
 export function countByStatus(roster, now) {
   const counts = /** @type {Record<StudentStatus, number>} */ (
     Object.fromEntries(STATUS_ORDER.map(status => [status, 0]))
@@ -77,7 +77,7 @@ export function countByStatus(roster, now) {
 /**
  * Returns the dashboard's tiles, sorted by urgency or by name. In a large class, students in the same state share a
  * tile, but students who are waiting or have a hand raised keep separate tiles while there are few of them.
- * @param {Iterable<Person>} roster @param {{order: 'needs'|'name', now: number}} how @returns {StudentGroup[]}
+ * @param {Iterable<Student>} roster @param {{order: 'needs'|'name', now: number}} how @returns {StudentGroup[]}
  */
 export function groupStudents(roster, { order, now }) {
   const all = [...roster].sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
@@ -108,7 +108,7 @@ export function groupStudents(roster, { order, now }) {
  * Returns a key that is equal for students who have the same status and, if they are in their own runs, the same
  * cluster state.
  * @param {StudentStatus} status
- * @param {Person} person
+ * @param {Student} person
  */
 function groupKey(status, { look, says }) {
   return status === 'stage' || status === 'away' || status === 'waits'
