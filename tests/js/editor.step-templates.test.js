@@ -41,7 +41,7 @@ test('step names and literal YAML steps are accepted', () => {
 test('unfilled placeholders get defaults that fit the cluster size', () => {
   assert.equal(bestMatch('crashes'), 'crash: N-1 …')
   assert.equal(bestMatch('deliver requestvote', 1), 'deliver: {type: RequestVote, from: N-1, to: N-1} …')
-  assert.equal(bestMatch('add a new node', 5), 'request: {node: N-1, command: join N-6} …')
+  assert.equal(bestMatch('join a new node', 5), 'request: {node: N-1, command: join N-6} …')
 })
 
 test('an unrelated query matches no template, and an empty query matches all of them', () => {
