@@ -1,36 +1,36 @@
-// The embed begins here: a shared run, to look at in the frame of another page. No session is made, and nothing can be acted on.
+// The entry point of the embed page, a read-only view of a shared run for use in an iframe. It creates no session.
 
 import * as api from './net/api.js'
-import { recorded } from './app/branches.js'
+import { branchesFromRecording } from './app/branches.js'
 import { listenForKeys } from './app/keys.js'
-import { showTheme, themeOf } from './app/prefs.js'
-import { captionsOf, parseEmbed, viewOf } from './app/route.js'
+import { applyTheme, parseTheme } from './app/prefs.js'
+import { parseCaptions, parseEmbed, parseViewMode } from './app/route.js'
 import { Store } from './app/store.js'
 import { Viewer } from './app/viewer.js'
-import { setApp } from './components/part.js'
+import { setApp } from './components/component.js'
 import './cluster/motion.js'
 import './components/embedded-run.js'
-import './components/transport.js'
+import './components/playback-bar.js'
 
 const store = new Store()
 const viewer = new Viewer(store)
-showTheme(store, themeOf(new URLSearchParams(location.search).get('theme')))
+applyTheme(store, parseTheme(new URLSearchParams(location.search).get('theme')))
 store.set({
-  place: 'embed',
-  shows: viewOf(location.search) ?? (innerWidth < 760 ? 'cluster' : 'both'),
-  captions: captionsOf(location.search) ?? 'short',
+  page: 'embed',
+  viewMode: parseViewMode(location.search) ?? (innerWidth < 760 ? 'cluster' : 'both'),
+  captions: parseCaptions(location.search) ?? 'short',
 })
-// The parts that an embed loads ask no more of it than to look.
+// The cast is safe because the components that an embed loads only call Viewer methods.
 setApp(/** @type {import('./app/app.js').App} */ (viewer))
 listenForKeys(viewer)
 addEventListener('hashchange', () => location.reload())
 
 try {
-  const played = await api.play(parseEmbed(location.hash))
-  const { config, scenario, cursor } = played
-  // Nobody is asked here.
-  store.set({ branches: recorded({ ...played, asked: [] }), config, scenario, revision: 1 })
+  const recording = await api.playRun(parseEmbed(location.hash))
+  const { config, scenario, cursor } = recording
+  // Clear the question positions, because embeds do not ask lesson questions.
+  store.set({ branches: branchesFromRecording({ ...recording, asked: [] }), config, scenario, revision: 1 })
   viewer.seek(cursor)
 } catch (error) {
-  store.set({ linkWhy: api.whyOf(error) })
+  store.set({ linkError: api.errorMessage(error) })
 }

@@ -1,34 +1,35 @@
-// A handout begins here: one file that holds this page, and a run. It works without a server, and asks nobody for anything.
+// The entry point of a handout, a single HTML file that contains the viewer and one recorded run. It makes no network
+// requests.
 
-import { recorded } from './app/branches.js'
+import { branchesFromRecording } from './app/branches.js'
 import { listenForKeys } from './app/keys.js'
 import { Store } from './app/store.js'
 import { Viewer } from './app/viewer.js'
-import { watchWidth } from './app/width.js'
-import { setApp } from './components/part.js'
-import { why } from './model/causes.js'
+import { watchBreakpoint } from './app/breakpoints.js'
+import { setApp } from './components/component.js'
+import { explainCause } from './model/causes.js'
 import './cluster/log-grid.js'
-import './components/handed-run.js'
-import './components/paper.js'
+import './components/handout-view.js'
+import './components/print.js'
 import './components/toasts.js'
-import './components/transport.js'
+import './components/playback-bar.js'
 import './lesson/question-card.js'
 
-/** The parts that a handout has ask no more of it than to look, and why. */
-class Reader extends Viewer {
-  /** @param {import('./model/causes.js').Target} target @param {string} title */
+/** A Viewer that also answers "Why?" questions, which is all that a handout's components need from the app. */
+class HandoutViewer extends Viewer {
+  /** @param {import('./model/causes.js').WhyTarget} target @param {string} title */
   explain(target, title) {
-    this.light(why, target, title)
+    this.showExplanation(explainCause, target, title)
   }
 }
 
-/** @type {import('./net/wire.js').Played} */
+/** @type {import('./net/wire.js').PlayedRun} */
 const played = JSON.parse(document.getElementById('run')?.textContent ?? '')
 const { config, scenario, cursor } = played
 const store = new Store()
-const reader = new Reader(store)
-watchWidth(store)
-store.set({ place: 'file', hints: false, branches: recorded(played), config, scenario, revision: 1 })
-reader.seek(cursor)
-setApp(/** @type {import('./app/app.js').App} */ (/** @type {unknown} */ (reader)))
-listenForKeys(reader)
+const viewer = new HandoutViewer(store)
+watchBreakpoint(store)
+store.set({ page: 'handout', hints: false, branches: branchesFromRecording(played), config, scenario, revision: 1 })
+viewer.seek(cursor)
+setApp(/** @type {import('./app/app.js').App} */ (/** @type {unknown} */ (viewer)))
+listenForKeys(viewer)

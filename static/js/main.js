@@ -1,23 +1,37 @@
-// The page begins here: the store, the app, the parts, and the address that says what to show.
+// The entry point of the main page. It creates the store and the app, registers the components, and routes the URL.
 
-import { setLecture } from './app/lecture.js'
+import { App, INTRO_SEEN_KEY } from './app/app.js'
 import { listenForKeys } from './app/keys.js'
-import { App, OPENED } from './app/app.js'
-import { loadPrefs, recall } from './app/prefs.js'
-import { watchWidth } from './app/width.js'
-import { parseRoute, viewOf } from './app/route.js'
+import { loadItem, loadPrefs } from './app/prefs.js'
+import { setPresenting } from './app/presentation.js'
+import { parseRoute, parseViewMode } from './app/route.js'
+import { watchLocalScenarios } from './app/local-scenarios.js'
 import { Store } from './app/store.js'
-import { openDialog } from './components/open-dialog.js'
-import { REST, fetched, provide } from './components/lazy.js'
-import { setApp } from './components/part.js'
+import { watchBreakpoint } from './app/breakpoints.js'
+import { setApp } from './components/component.js'
+import { openDialog, registerChunk } from './components/lazy.js'
+import './cluster/log-grid.js'
+import './cluster/motion.js'
+import './components/dialogs/command.js'
+import './components/dialogs/delay.js'
+import './components/reveal-invalid-fields.js'
+import './components/presentation-bar.js'
 import './components/menu.js'
-import './components/stage.js'
+import './components/message.js'
+import './components/node.js'
+import './components/intro.js'
+import './components/section-text.js'
+import './components/quorum.js'
+import './components/scenario.js'
+import './components/main-area.js'
+import './components/stuck-notice.js'
 import './components/toasts.js'
 import './components/topbar.js'
-import './components/transport.js'
+import './components/playback-bar.js'
+import './lesson/question-card.js'
 
-/** What is not wanted at once. */
-const SELDOM = [
+/** The custom elements that chunks/tools.js defines. */
+const TOOL_ELEMENTS = [
   'rp-challenge',
   'rp-client',
   'rp-compare-dialog',
@@ -28,28 +42,33 @@ const SELDOM = [
   'rp-keys-dialog',
   'rp-members-dialog',
   'rp-network-dialog',
+  'rp-other-rules-dialog',
+  'rp-own-dialog',
+  'rp-picture-dialog',
   'rp-rejoin-dialog',
   'rp-rename-dialog',
+  'rp-rules',
+  'rp-sandbox-dialog',
   'rp-search',
   'rp-share-dialog',
   'rp-solved',
   'rp-table',
 ]
 
+registerChunk(TOOL_ELEMENTS, { name: 'tools', label: 'this part of the page', load: () => import('./chunks/tools.js') })
+registerChunk(['rp-class'], { name: 'class', label: 'the class page', load: () => import('./chunks/class.js') })
+registerChunk(['rp-editor'], {
+  name: 'scenario-editor',
+  label: 'the scenario editor',
+  load: () => import('./chunks/scenario-editor.js'),
+})
+
 const store = new Store()
-const app = new App(store, () => import('./seldom.js'))
-provide('rp-opening', 'The opening', () => import('./welcome.js'), 'welcome')
-provide('rp-editor', 'The editor', () => import('./writing.js'), 'writing')
-provide('rp-picture-dialog', 'Pictures', () => import('./pictures.js'))
-provide('rp-class', 'The class', () => import('./teaching.js'), 'teaching')
-for (const element of ['rp-rules', 'rp-other-rules-dialog', 'rp-own-dialog', 'rp-sandbox-dialog'])
-  provide(element, 'The rules', () => import('./settings.js'))
-for (const element of SELDOM) provide(element, 'A part of the page', () => import('./seldom.js'), 'seldom')
-provide(REST, 'A part of the page', () => import('./rest.js'))
+const app = new App(store)
 loadPrefs(store)
-watchWidth(store)
+watchBreakpoint(store)
 listenForKeys(app, () => openDialog('rp-keys-dialog'))
-addEventListener('hashchange', follow)
+addEventListener('hashchange', applyRoute)
 addEventListener('online', () => app.reconnect())
 document.querySelector('.skip')?.addEventListener('click', event => {
   event.preventDefault()
@@ -57,45 +76,31 @@ document.querySelector('.skip')?.addEventListener('click', event => {
     document.querySelector('rp-editor input, rp-editor textarea, rp-diagram .dg-header, rp-gallery input')
   )?.focus()
 })
-
-follow()
+applyRoute()
 setApp(app)
-fetchRestLater()
+void watchLocalScenarios(app)
 
-/** Shows what the address says. */
-function follow() {
+/** Opens the page or session that the URL fragment names. */
+function applyRoute() {
   const route = parseRoute(location.hash)
-  const shows = viewOf(location.hash)
-  if (shows) store.set({ shows })
-  if (route.place !== 'session') setLecture(app, false)
-  if (route.place === 'gallery' || route.place === 'write' || route.place === 'class') {
-    app.close()
-    store.set({ place: route.place })
-  } else if (route.place === 'link') {
+  const viewMode = parseViewMode(location.hash)
+  if (viewMode) store.set({ viewMode })
+  if (route.page !== 'session') setPresenting(app, false)
+  if (route.page === 'gallery' || route.page === 'write' || route.page === 'class') {
+    app.closeSession()
+    store.set({ page: route.page })
+  } else if (route.page === 'link') {
     void app.openLink({ link: route.payload })
-  } else if (route.place === 'run') {
+  } else if (route.page === 'run') {
     void app.openLink({ run: route.id })
-  } else if (route.place === 'scenario') {
+  } else if (route.page === 'scenario') {
     void app.openLink({ scenario: route.name })
-  } else if (route.place === 'session') {
-    if (route.session !== store.view.session || route.key !== store.view.key || store.view.place !== 'session')
-      app.open(route.session, route.key)
-  } else if (route.place === 'new' || recall(OPENED)) {
-    void app.begin({}, true)
+  } else if (route.page === 'session') {
+    if (route.session !== store.view.session || route.key !== store.view.key || store.view.page !== 'session')
+      app.openSession(route.session, route.key)
+  } else if (route.page === 'new' || loadItem(INTRO_SEEN_KEY)) {
+    void app.startSession({}, true)
   } else {
-    void app.watchOpening()
+    void app.playIntro()
   }
-}
-
-/** Fetches the rest of the page once something is on show and the browser has time. */
-function fetchRestLater() {
-  const leave = store.subscribe(() => {
-    if (store.length === 0 && store.view.place !== 'gallery' && !store.view.linkWhy) return
-    leave()
-    // Safari cannot tell when it has time.
-    const whenIdle = window.requestIdleCallback ?? setTimeout
-    whenIdle(async () => {
-      ;(await fetched(REST))?.watchShelf(app)
-    })
-  })
 }

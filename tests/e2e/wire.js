@@ -11,8 +11,6 @@ export class Wire {
   bytes = 0
   /** The paths that were asked for, in their order. @type {string[]} */
   requests = []
-  /** The bytes that had gone over the wire before each. @type {number[]} */
-  #before = []
   /** @type {Set<import('node:net').Socket>} */
   #sockets = new Set()
   #server = createServer(browser => {
@@ -24,7 +22,6 @@ export class Wire {
       this.#sockets.add(from)
       from.on('data', chunk => {
         const request = from === browser && REQUEST.exec(chunk.toString('latin1'))
-        if (request) this.#before.push(this.bytes)
         if (request) this.requests.push(request[1])
         this.bytes += chunk.length
       })
@@ -44,12 +41,6 @@ export class Wire {
     this.#server.listen(0, '127.0.0.1')
     await once(this.#server, 'listening')
     return `http://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (this.#server.address()).port}`
-  }
-
-  /** What had gone over the wire before a request whose path begins so; all of it if there is none. @param {string} path */
-  before(path) {
-    const i = this.requests.findIndex(one => one.startsWith(path))
-    return i < 0 ? this : { requests: this.requests.slice(0, i), bytes: this.#before[i] }
   }
 
   async close() {

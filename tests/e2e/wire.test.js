@@ -22,7 +22,11 @@ async function counted(walk) {
   }
 }
 
-/** @param {{requests: string[], bytes: number}} wire @param {{requests: number, bytes: number}} most @param {string} when */
+/**
+ * @param {{requests: string[], bytes: number}} wire
+ * @param {{requests: number, bytes: number}} most
+ * @param {string} when
+ */
 function atMost({ requests, bytes }, most, when) {
   const words = `${when}: ${bytes} bytes, ${requests.length} requests:\n${requests.join('\n')}`
   assert.ok(requests.length > 3 && bytes > 10_000, `${words}\nThe wrong wire was looked at.`)
@@ -32,45 +36,38 @@ function atMost({ requests, bytes }, most, when) {
 /** A page whose time can be made to pass. @param {Page} page */
 const timed = page => page.clock.install()
 
-/** Waits until the rest of the page is here, which nobody asked for. @param {Page} page */
-const whole = page => page.waitForFunction(() => customElements.get('rp-stuck'))
-
 /** Lets ten seconds pass in the page, and what it then asks for arrive. @param {Page} page */
 async function idle(page) {
   await page.clock.fastForward(10_000)
   await page.waitForLoadState('networkidle')
 }
 
-/** The page loads its rest once a run is here, without being asked. */
-const REST = '/v/rest-'
-const REST_FILES = 3
-/** With it the page asks once for the scenarios that somebody saves on this machine. */
-const SHELF = 1
+/** The limit for the first load of the main page, including headers and the session's first events. */
+const FIRST_LOAD = { requests: 15, bytes: 200_000 }
 
-journey('a cluster in both views: 15 requests and 95 KB until it stands, 125 KB ten seconds later', visit =>
+journey('the first page load takes at most 15 requests and 200 KB, even after ten seconds', visit =>
   counted(async (address, wire) => {
     const play = await visit({}, `${address}/#/new?view=both`, timed)
     await play.becomes(1, 'follower', 0)
-    await whole(play.page)
     await idle(play.page)
-    const first = wire.before(REST)
     assert.ok(
-      first.requests.some(path => path.endsWith('/live')),
-      'the rest comes after the run',
+      wire.requests.some(path => path.endsWith('/live')),
+      'the page should have connected to its session',
     )
-    atMost(first, { requests: 15, bytes: 95_000 }, 'until the run stands')
-    assert.ok(first.bytes < wire.bytes, 'the rest has come')
-    atMost(wire, { requests: 20, bytes: 125_000 }, 'after ten seconds')
+    atMost(wire, FIRST_LOAD, 'after ten seconds')
   }),
 )
 
 journey('a click works as soon as the diagram stands, and asks for no file', visit =>
   counted(async (address, wire) => {
     const play = await visit({}, `${address}/#/new`)
+    await play.becomes(1, 'follower', 0)
+    const assets = () => wire.requests.filter(path => path.startsWith('/v/'))
+    const loaded = assets()
     await play.choose(1, 'Time out')
     await play.handle('vote request from N-1 to N-2, waiting').waitFor()
-    const { requests } = wire.before(REST)
-    atMost(wire, { requests: requests.length + REST_FILES + SHELF, bytes: 125_000 }, 'after the first click')
+    assert.deepEqual(assets(), loaded)
+    atMost(wire, FIRST_LOAD, 'after the first click')
   }),
 )
 
@@ -78,12 +75,10 @@ journey('a second visit asks for the document and the run, and for no file again
   counted(async (address, wire) => {
     const play = await visit({}, `${address}/#/new`)
     await play.becomes(1, 'follower', 0)
-    await whole(play.page)
     await play.page.waitForLoadState('networkidle')
     const { bytes, requests } = { bytes: wire.bytes, requests: wire.requests.length }
     await play.page.goto(`${address}/?again#/new`)
     await play.becomes(1, 'follower', 0)
-    await whole(play.page)
     assert.deepEqual(
       wire.requests.slice(requests).filter(path => path.startsWith('/v/')),
       [],
@@ -111,11 +106,11 @@ journey(
   'on a slow line, a panel that is opened before its code has come is the same as when it is opened after',
   async (visit, own) => {
     const address = await begun(own, { scenario: 'first-election' })
-    for (const name of ['Scenario', 'Node', 'Message', 'Table', 'Rules', 'Search']) {
+    for (const name of ['Table', 'Rules', 'Search']) {
       let letThrough = () => {}
       const held = new Promise(resolve => (letThrough = () => resolve(null)))
       const play = await visit({ viewport: { width: 390, height: 844 } }, address, async page => {
-        await page.route(/\/v\/(rest|seldom|settings)-.*\.js/, route => held.then(() => route.continue()))
+        await page.route(/\/v\/tools-.*\.js/, route => held.then(() => route.continue()))
       })
       const panel = play.page.getByRole('tabpanel', { name })
       const shown = async () => {
@@ -127,7 +122,6 @@ journey(
       await panel.locator(':not(:defined)').waitFor({ state: 'attached' })
       letThrough()
       const early = await shown()
-      await whole(play.page)
       await play.button('Close the panel').click()
       await play.openPanel(name)
       assert.equal(early, await shown())

@@ -4,7 +4,13 @@ import { Branches } from '../../static/js/app/branches.js'
 
 /** @typedef {import('../../static/js/model/types.js').Event} Event */
 
-/** Events that only let time pass. @param {number} from @param {number} to @param {number} [action] @returns {Event[]} */
+/**
+ * Returns clock events with sequence numbers `from + 1` through `to`.
+ * @param {number} from
+ * @param {number} to
+ * @param {number} [action]
+ * @returns {Event[]}
+ */
 const eventsBetween = (from, to, action = 1) =>
   Array.from({ length: to - from }, (_, i) => ({ n: from + i + 1, t: from + i, k: 'clock', a: action }))
 
@@ -12,29 +18,29 @@ const eventsBetween = (from, to, action = 1) =>
 const info = (id, parent, at) => ({ id, name: `branch ${id}`, parent, at, length: 0 })
 
 /** @returns {Branches} */
-function main() {
+function withMainBranch() {
   const branches = new Branches(3)
   branches.update(info(1, 0, 0))
   return branches
 }
 
-test('events arrive once, however often they are sent', () => {
-  const branches = main()
+test('duplicate events are appended only once', () => {
+  const branches = withMainBranch()
   assert.ok(branches.append(1, 0, eventsBetween(0, 5)))
   assert.ok(branches.append(1, 3, eventsBetween(3, 8)))
   assert.ok(branches.append(1, 0, eventsBetween(0, 2)))
   assert.equal(branches.get(1)?.journal.length, 8)
-  assert.deepEqual(branches.have(), { 1: 8 })
+  assert.deepEqual(branches.eventCounts(), { 1: 8 })
 })
 
-test('a gap is noticed, and nothing is taken', () => {
-  const branches = main()
+test('events that follow a gap are rejected', () => {
+  const branches = withMainBranch()
   assert.equal(branches.append(1, 4, eventsBetween(4, 6)), false)
   assert.equal(branches.get(1)?.journal.length, 0)
 })
 
-test('a branch shares its parent’s first events and goes its own way', () => {
-  const branches = main()
+test('a branch shares its parent’s events up to the fork point and then diverges', () => {
+  const branches = withMainBranch()
   branches.append(1, 0, eventsBetween(0, 10))
   branches.update(info(2, 1, 4))
   assert.equal(branches.get(2)?.journal.length, 4)
@@ -44,8 +50,8 @@ test('a branch shares its parent’s first events and goes its own way', () => {
   assert.equal(branches.get(1)?.journal.length, 10)
 })
 
-test('a branch that arrives before its parent’s events waits for them', () => {
-  const branches = main()
+test('a branch that arrives before its parent’s events is buffered until they arrive', () => {
+  const branches = withMainBranch()
   branches.update(info(2, 1, 4))
   assert.ok(branches.append(2, 4, eventsBetween(4, 6)))
   assert.equal(branches.get(2), undefined)

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Landmarks } from '../../static/js/app/landmarks.js'
-import { lastRoleChange } from '../../static/js/app/role-changes.js'
+import { Landmarks, lastRoleChange } from '../../static/js/app/landmarks.js'
 import { Journal } from '../../static/js/model/journal.js'
 
 /** @type {import('../../static/js/model/types.js').Event[]} */
@@ -34,7 +33,7 @@ const EVENTS = [
   },
 ]
 
-function marked() {
+function indexedJournal() {
   const journal = new Journal(1)
   const landmarks = new Landmarks()
   journal.append(EVENTS.slice(0, 5))
@@ -44,19 +43,19 @@ function marked() {
   return { journal, landmarks }
 }
 
-test('steps end where a move ends, not inside it', () => {
-  const { landmarks } = marked()
+test('stepping stops only at step boundaries', () => {
+  const { landmarks } = indexedJournal()
   assert.deepEqual(landmarks.stops, [1, 2, 3, 5, 6, 7, 8])
   assert.equal(landmarks.stopAfter(3), 5)
   assert.equal(landmarks.stopAfter(4), 5)
   assert.equal(landmarks.stopAfter(8), 8)
   assert.equal(landmarks.stopBefore(5), 3)
   assert.equal(landmarks.stopBefore(4), 3)
-  assert.equal(landmarks.stopBefore(1), 1, 'nothing stands before the start')
+  assert.equal(landmarks.stopBefore(1), 1, 'stepping back should stop at the start of the run')
 })
 
-test('terms, elections, crashes and sections are found where they happened', () => {
-  const { landmarks } = marked()
+test('landmarks record the events of terms, elections, crashes and sections', () => {
+  const { landmarks } = indexedJournal()
   assert.deepEqual(landmarks.terms, [{ seq: 3, term: 1 }])
   assert.deepEqual(landmarks.elections, [{ seq: 6, node: 1 }])
   assert.deepEqual(landmarks.crashes, [{ seq: 8, node: 1 }])
@@ -66,8 +65,8 @@ test('terms, elections, crashes and sections are found where they happened', () 
   )
 })
 
-test('a role is as old as the event that gave it', () => {
-  const { journal } = marked()
+test('lastRoleChange returns the most recent role change up to the cursor', () => {
+  const { journal } = indexedJournal()
   assert.equal(lastRoleChange(journal, 1, 5), 3)
   assert.equal(lastRoleChange(journal, 1, 7), 6)
   assert.equal(lastRoleChange(journal, 1, 8), 8)

@@ -1,15 +1,15 @@
-// What a lesson asks, how a challenge stands, and what the browser keeps of both.
+// Tests lesson questions, challenge status and saved progress.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { notHere, standingOf, starsFor } from '../../static/js/app/attempts.js'
-import { keep } from '../../static/js/app/prefs.js'
-import { answered, readProgress, solved } from '../../static/js/app/progress.js'
-import { judge, pickedBy, questionAt, solution } from '../../static/js/app/questions.js'
+import { challengeRestriction, challengeStatus, starsFor } from '../../static/js/app/challenge-status.js'
+import { saveItem } from '../../static/js/app/prefs.js'
+import { recordAnswer, readProgress, recordSolution } from '../../static/js/app/progress.js'
+import { checkAnswer, answerFromClick, questionAt, correctAnswer } from '../../static/js/app/questions.js'
 
 /** @typedef {import('../../static/js/net/wire.js').Question} Question */
 
 /** @type {Question} */
-const VOTES = {
+const CHOICE_QUESTION = {
   words: 'How many votes?',
   choices: [
     { text: 'One', right: false, why: 'It has that one.' },
@@ -17,7 +17,7 @@ const VOTES = {
   ],
 }
 /** @type {Question} */
-const WHO = {
+const NODE_QUESTION = {
   words: 'Who wins?',
   node: 2,
   why: 'It asks first.',
@@ -25,12 +25,17 @@ const WHO = {
   others: 'It does not ask.',
 }
 
-/** A run that came to the first question behind event 4 and to the second behind event 9. @param {number} cursor @param {object} [view] @returns {any} */
-const lesson = (cursor, view) => ({
+/**
+ * Returns a fake store for a lesson with questions after events 4 and 9.
+ * @param {number} cursor
+ * @param {object} [view]
+ * @returns {any}
+ */
+const lessonStore = (cursor, view) => ({
   view: {
     cursor,
     answers: new Map(),
-    scenario: { sections: [{ steps: [{}, { question: VOTES }] }, { steps: [{ question: WHO }] }] },
+    scenario: { sections: [{ steps: [{}, { question: CHOICE_QUESTION }] }, { steps: [{ question: NODE_QUESTION }] }] },
     ...view,
   },
   branch: {
@@ -45,38 +50,50 @@ const lesson = (cursor, view) => ({
   },
 })
 
-test('a question stands where the run came to it, until it is answered', () => {
-  for (const cursor of [3, 5]) assert.equal(questionAt(lesson(cursor)), null)
-  const open = questionAt(lesson(4))
-  assert.deepEqual([open?.key, open?.number, open?.of, open?.question], ['1.2', 1, 2, VOTES])
-  assert.equal(questionAt(lesson(9))?.key, '2.1')
-  assert.equal(questionAt(lesson(4, { answers: new Map([['1.2', false]]) })), null)
+test('a question is open at its event until it is answered', () => {
+  for (const cursor of [3, 5]) assert.equal(questionAt(lessonStore(cursor)), null)
+  const open = questionAt(lessonStore(4))
+  assert.deepEqual([open?.key, open?.number, open?.total, open?.question], ['1.2', 1, 2, CHOICE_QUESTION])
+  assert.equal(questionAt(lessonStore(9))?.key, '2.1')
+  assert.equal(questionAt(lessonStore(4, { answers: new Map([['1.2', false]]) })), null)
 })
 
-test('each answer is right or told why not', () => {
-  const [votes, who] = [questionAt(lesson(4)), questionAt(lesson(9))]
-  assert.ok(votes && who)
-  assert.deepEqual(judge(votes, { choice: 0 }), { right: false, words: 'One', why: 'It has that one.' })
-  assert.deepEqual(solution(votes), { right: true, words: 'Two', why: 'Two of three.' })
-  assert.deepEqual(judge(who, { node: 2 }), { right: true, words: 'N-2', why: 'It asks first.' })
+test('checking an answer returns whether it is correct, with an explanation', () => {
+  const [votes, nodeQuestion] = [questionAt(lessonStore(4)), questionAt(lessonStore(9))]
+  assert.ok(votes && nodeQuestion)
+  assert.deepEqual(checkAnswer(votes, { choice: 0 }), { right: false, text: 'One', explanation: 'It has that one.' })
+  assert.deepEqual(correctAnswer(votes), { right: true, text: 'Two', explanation: 'Two of three.' })
+  assert.deepEqual(checkAnswer(nodeQuestion, { node: 2 }), { right: true, text: 'N-2', explanation: 'It asks first.' })
   assert.deepEqual(
-    [1, 3].map(node => judge(who, { node }).why),
+    [1, 3].map(node => checkAnswer(nodeQuestion, { node }).explanation),
     ['It does not ask.', 'It is down.'],
   )
-  const which = { ...who, question: { ...WHO, node: undefined, message: true }, message: 7 }
-  assert.equal(judge(which, { message: 7 }, 1).right, true)
-  assert.deepEqual(judge(which, { message: 8 }, 3), { right: false, words: 'the message to N-3', why: 'It is down.' })
-  assert.deepEqual(pickedBy(who, { kind: 'node', id: 3 }), { node: 3 })
+  const messageQuestion = {
+    ...nodeQuestion,
+    question: { ...NODE_QUESTION, node: undefined, message: true },
+    message: 7,
+  }
+  assert.equal(checkAnswer(messageQuestion, { message: 7 }, 1).right, true)
+  assert.deepEqual(checkAnswer(messageQuestion, { message: 8 }, 3), {
+    right: false,
+    text: 'the message to N-3',
+    explanation: 'It is down.',
+  })
+  assert.deepEqual(answerFromClick(nodeQuestion, { kind: 'node', id: 3 }), { node: 3 })
   assert.equal(
-    pickedBy(who, { kind: 'message', id: 3 }),
+    answerFromClick(nodeQuestion, { kind: 'message', id: 3 }),
     null,
-    'a click on what is not asked for does what it always does',
+    'a click on a message should not answer a question about a node',
   )
-  assert.deepEqual(pickedBy(which, { action: { message: 8 } }), { message: 8 })
+  assert.deepEqual(answerFromClick(messageQuestion, { action: { message: 8 } }), { message: 8 })
 })
 
-/** A challenge of which three actions are done and the last solves it. @param {number} cursor @returns {any} */
-const attempt = cursor => ({
+/**
+ * Returns a fake store for a challenge that was solved by the last of three actions.
+ * @param {number} cursor
+ * @returns {any}
+ */
+const challengeStore = cursor => ({
   view: {
     cursor,
     scenario: {
@@ -106,9 +123,9 @@ const attempt = cursor => ({
   },
 })
 
-test('a challenge stands as it does at the cursor', () => {
+test('the challenge status reflects only the events up to the cursor', () => {
   /** @param {number} cursor */
-  const held = cursor => standingOf(attempt(cursor))?.parts.map(part => part.held)
+  const held = cursor => challengeStatus(challengeStore(cursor))?.parts.map(part => part.held)
   assert.deepEqual([10, 12, 15, 20].map(held), [
     [true, false],
     [true, true],
@@ -116,31 +133,31 @@ test('a challenge stands as it does at the cursor', () => {
     [true, true],
   ])
   assert.deepEqual(
-    [10, 14, 30].map(cursor => standingOf(attempt(cursor))?.used),
+    [10, 14, 30].map(cursor => challengeStatus(challengeStore(cursor))?.actionCount),
     [0, 2, 3],
   )
   assert.deepEqual(
-    [19, 20].map(cursor => standingOf(attempt(cursor))?.solved),
+    [19, 20].map(cursor => challengeStatus(challengeStore(cursor))?.solvedAt),
     [0, 20],
   )
 })
 
-test('what a challenge does not allow says so, and what it allows once is allowed once', () => {
-  assert.equal(notHere(attempt(10), 'timeout'), '')
-  assert.equal(notHere(attempt(11), 'timeout'), 'this challenge allows it once')
-  assert.equal(notHere(attempt(30), 'deliver'), '')
-  assert.equal(notHere(attempt(10), 'crash'), 'not in this challenge')
-  assert.equal(notHere(lesson(4), 'crash'), '', 'a lesson allows everything')
-  const { challenge } = attempt(10).view.scenario
+test('a challenge rejects disallowed actions and enforces action limits', () => {
+  assert.equal(challengeRestriction(challengeStore(10), 'timeout'), '')
+  assert.equal(challengeRestriction(challengeStore(11), 'timeout'), 'this challenge allows this action only once')
+  assert.equal(challengeRestriction(challengeStore(30), 'deliver'), '')
+  assert.equal(challengeRestriction(challengeStore(10), 'crash'), 'not allowed in this challenge')
+  assert.equal(challengeRestriction(lessonStore(4), 'crash'), '', 'a lesson should allow every action')
+  const { challenge } = challengeStore(10).view.scenario
   assert.deepEqual(
     [3, 4, 5, 6, 8, 9].map(actions => starsFor(challenge, actions)),
     [3, 2, 2, 1, 1, 0],
   )
 })
 
-test('the first answer counts, and the best way through a challenge', () => {
-  answered('first-election', '1.2', false, 2)
-  answered('first-election', '1.2', true, 2)
+test('progress keeps the first answer to a question and the best solution to a challenge', () => {
+  recordAnswer('first-election', '1.2', false, 2)
+  recordAnswer('first-election', '1.2', true, 2)
   for (const [stars, actions] of [
     [2, 5],
     [3, 4],
@@ -148,20 +165,20 @@ test('the first answer counts, and the best way through a challenge', () => {
     [3, 5],
     [1, 8],
   ])
-    solved('two-leaders', stars, actions)
+    recordSolution('two-leaders', stars, actions)
   assert.deepEqual(readProgress(), {
     progress: {
       'first-election': { answers: { 1.2: false }, done: false },
       'two-leaders': { done: true, stars: 3, actions: 3 },
     },
-    damaged: false,
+    corrupted: false,
   })
 })
 
-test('damaged progress begins afresh, and says so once', () => {
+test('corrupted progress is reset and reported once', () => {
   for (const text of ['{', '[]', 'null', '{"a": 1}', '{"a": {"stars": 4}}', '{"a": {"answers": {"1.2": "yes"}}}']) {
-    keep('raftplay.progress', text)
-    assert.deepEqual(readProgress(), { progress: {}, damaged: true }, text)
-    assert.deepEqual(readProgress(), { progress: {}, damaged: false }, text)
+    saveItem('raftplay.progress', text)
+    assert.deepEqual(readProgress(), { progress: {}, corrupted: true }, text)
+    assert.deepEqual(readProgress(), { progress: {}, corrupted: false }, text)
   }
 })

@@ -1,71 +1,76 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { choiceOf, cutOff, messageChoices, nodeChoices } from '../../static/js/app/choices.js'
-import { clientChoices } from '../../static/js/app/client-choices.js'
+import {
+  findCommandByKey,
+  isIsolated,
+  messageCommands,
+  nodeCommands,
+  clientCommands,
+} from '../../static/js/app/menu-commands.js'
 import { hintFor } from '../../static/js/app/hint.js'
-import { Playback, dues, nextTick, nextTimer, timeAfter } from '../../static/js/app/playback.js'
-import { movable } from '../../static/js/app/store.js'
-import { newState } from '../../static/js/model/fold.js'
+import { Playback, dueTimes, nextTick, nextTimerAction, displayTime } from '../../static/js/app/playback.js'
+import { countDeliverable } from '../../static/js/app/store.js'
+import { newState } from '../../static/js/model/state.js'
 import { pending } from '../../static/js/model/pending.js'
 import { Log } from '../../static/js/model/log.js'
 import { log } from './states.js'
 
 /** @typedef {import('../../static/js/model/types.js').State} State */
 
-/** Three nodes that run. @returns {State} */
+/** Returns the state of three running nodes. @returns {State} */
 function cluster() {
   const state = newState(3)
   for (const node of state.nodes.slice(1)) node.up = 1
   return state
 }
 
-/** A vote request of N-1 waits at N-2. @param {State} state @param {number} [due] */
+/** Adds a RequestVote from N-1 to the inbox of N-2. @param {State} state @param {number} [due] */
 function voteRequest(state, due = 0) {
   state.nodes[2].in.push({ m: { id: 1, y: 'rv', f: 1, o: 2, t: 1 }, due, hold: 0 })
   return state
 }
 
-/** What nextTick looks at. @param {State} state @param {object} [more] */
-function store(state, more = {}) {
-  const landmarks = { stopAfter: (/** @type {number} */ seq) => seq + 2, matters: () => false }
+/** Returns a fake store with the fields that nextTick reads. @param {State} state @param {object} [context] */
+function fakeStore(state, context = {}) {
+  const landmarks = { stopAfter: (/** @type {number} */ seq) => seq + 2, isKeyStep: () => false }
   const journal = { event: (/** @type {number} */ n) => ({ n, k: 'timeout', t: 40 }) }
   return /** @type {any} */ ({
     state,
     atEnd: true,
-    whyNot: '',
-    scripted: false,
+    disabledReason: '',
+    followsScript: false,
     view: { cursor: 5, speed: 50, policy: 'drain' },
     branch: { landmarks, journal, info: {} },
-    ...more,
+    ...context,
   })
 }
 
-const fail = () => assert.fail('nothing new happens')
+const fail = () => assert.fail('playback should not extend the run')
 
-test('play in the past moves the cursor on to the next stop', () => {
+test('playing recorded events seeks to the next step boundary', () => {
   const state = { ...cluster(), n: 5 }
-  assert.deepEqual(nextTick(store(state, { atEnd: false }), true), { do: 'seek', seq: 7, until: 0, stay: 700 })
+  assert.deepEqual(nextTick(fakeStore(state, { atEnd: false }), true), { do: 'seek', seq: 7, until: 0, delay: 700 })
   state.run = 1
-  const flowing = /** @type {any} */ (nextTick(store(state, { atEnd: false }), true))
-  assert.equal(flowing.until, 40, 'running time flows to the next event first')
+  const flowing = /** @type {any} */ (nextTick(fakeStore(state, { atEnd: false }), true))
+  assert.equal(flowing.until, 40, 'with timers running, time should first advance to the next event')
 })
 
-test('play in the past stops at the end of a section, and longer where it matters', () => {
+test('playing recorded events stops at the end of a section and pauses longer at key events', () => {
   const state = { ...cluster(), n: 5 }
   const journal = { event: (/** @type {number} */ n) => ({ n, k: 'section' }) }
-  const landmarks = { stopAfter: () => 6, matters: () => true }
-  const past = store(state, { atEnd: false, branch: { journal, landmarks, info: {} } })
+  const landmarks = { stopAfter: () => 6, isKeyStep: () => true }
+  const past = fakeStore(state, { atEnd: false, branch: { journal, landmarks, info: {} } })
   assert.deepEqual(nextTick(past, false), { do: 'stop' })
-  assert.equal(/** @type {any} */ (nextTick(past, true)).stay, 2200)
+  assert.equal(/** @type {any} */ (nextTick(past, true)).delay, 2200)
 })
 
-test('in a lecture play stops where a section begins, so that one can read what it tells', async () => {
+test('in presentation mode, playback stops at the start of a section', async () => {
   const state = { ...cluster(), n: 5 }
   const journal = { event: (/** @type {number} */ n) => ({ n, k: n === 6 ? 'section' : 'timeout' }) }
-  const landmarks = { stopAfter: () => 6, matters: () => false }
-  const past = store(state, { atEnd: false, branch: { journal, landmarks, info: {} } })
-  past.view.lecture = true
-  past.set = (/** @type {object} */ more) => Object.assign(past.view, more)
+  const landmarks = { stopAfter: () => 6, isKeyStep: () => false }
+  const past = fakeStore(state, { atEnd: false, branch: { journal, landmarks, info: {} } })
+  past.view.presenting = true
+  past.set = (/** @type {object} */ context) => Object.assign(past.view, context)
   /** @type {number[]} */
   const seen = []
   const controls = { seek: (/** @type {number} */ seq) => seen.push(seq), script: fail, act: fail }
@@ -74,49 +79,49 @@ test('in a lecture play stops where a section begins, so that one can read what 
   assert.deepEqual([seen, past.view.playing], [[6], false])
 })
 
-test('play follows a script that is not at its end', () => {
-  const scripted = store(voteRequest(cluster()), { scripted: true })
+test('playback runs an unfinished script', () => {
+  const scripted = fakeStore(voteRequest(cluster()), { followsScript: true })
   assert.deepEqual(nextTick(scripted, true), { do: 'script' })
-  assert.deepEqual(nextTick(scripted, false), { do: 'stop' }, 'a section at a time')
+  assert.deepEqual(nextTick(scripted, false), { do: 'stop' }, 'playback should stop after each section')
 })
 
-test('play with timers by hand moves one message a tick, by the chosen policy', () => {
-  assert.deepEqual(nextTick(store(voteRequest(cluster())), false), {
+test('with manual timers, each tick delivers one message in the selected order', () => {
+  assert.deepEqual(nextTick(fakeStore(voteRequest(cluster())), false), {
     do: 'act',
     action: { do: 'run', policy: 'drain', count: 1 },
   })
 })
 
-test('play in a quiet cluster starts what a timer would, once', () => {
+test('in an idle cluster, the first tick triggers a timeout or heartbeat', () => {
   const state = cluster()
-  assert.deepEqual(nextTick(store(state), true), { do: 'act', action: { do: 'timeout', node: 1 } })
-  assert.deepEqual(nextTick(store(state), false), { do: 'stop' })
+  assert.deepEqual(nextTick(fakeStore(state), true), { do: 'act', action: { do: 'timeout', node: 1 } })
+  assert.deepEqual(nextTick(fakeStore(state), false), { do: 'stop' })
   state.nodes[3].role = 3
-  assert.deepEqual(nextTimer(state), { do: 'heartbeat', node: 3 })
+  assert.deepEqual(nextTimerAction(state), { do: 'heartbeat', node: 3 })
   state.nodes[3].up = 0
   state.nodes[1].up = 0
-  assert.deepEqual(nextTimer(state), { do: 'timeout', node: 2 })
+  assert.deepEqual(nextTimerAction(state), { do: 'timeout', node: 2 })
 })
 
-test('running time flows to what is due next, and takes along what is due at once', () => {
+test('with timers running, a tick advances to the next due event and batches those due soon after', () => {
   const state = voteRequest(cluster(), 110)
   state.t = 100
   state.run = 1
   state.nodes[1].heartbeatDue = 150
-  assert.deepEqual(dues(state), [110, 150])
-  assert.deepEqual(nextTick(store(state), false), {
+  assert.deepEqual(dueTimes(state), [110, 150])
+  assert.deepEqual(nextTick(fakeStore(state), false), {
     do: 'flow',
     until: 110,
     action: { do: 'run', policy: 'timed', until: { when: 'passed', ms: 10 } },
   })
   const fast = { cursor: 5, speed: 1000, policy: 'timed' }
   state.nodes[3].electionDue = 130
-  assert.equal(/** @type {any} */ (nextTick(store(state, { view: fast }), false)).until, 130)
+  assert.equal(/** @type {any} */ (nextTick(fakeStore(state, { view: fast }), false)).until, 130)
 })
 
-test('with reduced motion time goes on in steps of 10 ms, and its clock ticks once a second', () => {
-  const flow = { from: 100, until: 200, speed: 50, still: true }
-  const shown = [0, 99, 101, 299, 301, 1500, 1900, 1999].map(passed => timeAfter(passed, flow))
+test('with reduced motion, time advances in 10 ms steps and the clock updates once a second', () => {
+  const flow = { from: 100, until: 200, speed: 50, reducedMotion: true }
+  const shown = [0, 99, 101, 299, 301, 1500, 1900, 1999].map(passed => displayTime(passed, flow))
   assert.deepEqual(
     shown.map(({ virtualNow, clock }) => [virtualNow, clock]),
     [
@@ -130,246 +135,253 @@ test('with reduced motion time goes on in steps of 10 ms, and its clock ticks on
       [200, 150],
     ],
   )
-  const moving = timeAfter(1234, { ...flow, still: false })
+  const moving = displayTime(1234, { ...flow, reducedMotion: false })
   assert.deepEqual([moving.virtualNow.toFixed(1), moving.clock], ['161.7', moving.virtualNow])
 })
 
-test('with reduced motion what arrives can be seen at its receiver, and fast time takes longer steps', () => {
-  const short = { from: 100, until: 107, speed: 50, still: true }
+test('with reduced motion, arriving messages stay visible and higher speeds use larger steps', () => {
+  const short = { from: 100, until: 107, speed: 50, reducedMotion: true }
   assert.deepEqual(
-    [0, 60, 80, 130].map(passed => timeAfter(passed, short).virtualNow),
+    [0, 60, 80, 130].map(passed => displayTime(passed, short).virtualNow),
     [100, 100, 107, 107],
   )
-  const fast = { from: 0, until: 3000, speed: 1000, still: true }
-  const steps = new Set(Array.from({ length: 1000 }, (_, passed) => timeAfter(passed, fast).virtualNow))
+  const fast = { from: 0, until: 3000, speed: 1000, reducedMotion: true }
+  const steps = new Set(Array.from({ length: 1000 }, (_, passed) => displayTime(passed, fast).virtualNow))
   assert.deepEqual([...steps], [0, 200, 400, 600, 800, 1000])
 })
 
-test('a watcher’s play stops at the end', () => {
-  assert.deepEqual(nextTick(store(voteRequest(cluster()), { whyNot: 'watching' }), true), { do: 'stop' })
+test('read-only playback stops at the end of the run', () => {
+  assert.deepEqual(nextTick(fakeStore(voteRequest(cluster()), { disabledReason: 'watching' }), true), { do: 'stop' })
 })
 
-test('a node’s menu offers what fits its state, and says why the rest does not', () => {
+test('a node’s menu enables the commands that fit its state and explains the disabled ones', () => {
   const state = cluster()
   /** @param {string} label */
-  const whyNot = label =>
-    nodeChoices(state, 1)
-      .flatMap(choice => [choice, ...(choice.more ?? [])])
-      .find(choice => choice.label === label)?.whyNot
-  assert.equal(whyNot('Time out'), '')
-  assert.match(whyNot('Send heartbeat') ?? '', /only a leader/)
-  assert.match(whyNot('Wipe disk') ?? '', /crash it first/)
-  assert.match(whyNot('Step down') ?? '', /a follower already/)
+  const disabledReason = label =>
+    nodeCommands(state, 1)
+      .flatMap(command => [command, ...(command.submenu ?? [])])
+      .find(command => command.label === label)?.disabledReason
+  assert.equal(disabledReason('Time out'), '')
+  assert.match(disabledReason('Send heartbeat') ?? '', /only a leader/)
+  assert.match(disabledReason('Wipe disk') ?? '', /crash the node first/)
+  assert.match(disabledReason('Step down') ?? '', /already a follower/)
   state.nodes[1].paused = 1
-  assert.match(whyNot('Time out') ?? '', /resume it first/)
-  assert.deepEqual([whyNot('Resume'), whyNot('Pause')], ['', undefined])
+  assert.match(disabledReason('Time out') ?? '', /resume it first/)
+  assert.deepEqual([disabledReason('Resume'), disabledReason('Pause')], ['', undefined])
   state.nodes[1].up = 0
-  assert.match(whyNot('Time out') ?? '', /restart it first/)
-  assert.equal(whyNot('Restart'), '')
-  assert.equal(whyNot('Crash'), undefined)
+  assert.match(disabledReason('Time out') ?? '', /restart it first/)
+  assert.equal(disabledReason('Restart'), '')
+  assert.equal(disabledReason('Crash'), undefined)
 })
 
-test('every letter of a node’s header means one thing', () => {
+test('a node’s keyboard shortcuts are unique', () => {
   const state = cluster()
   Object.assign(state.nodes[1], { role: 3, writes: 2 })
-  const all = nodeChoices(state, 1, true).flatMap(choice => [choice, ...(choice.more ?? [])])
-  const keys = all.map(choice => choice.key).filter(Boolean)
+  const all = nodeCommands(state, 1, true).flatMap(command => [command, ...(command.submenu ?? [])])
+  const keys = all.map(command => command.key).filter(Boolean)
   assert.deepEqual([...new Set(keys)], keys)
-  assert.deepEqual(choiceOf(nodeChoices(state, 1), 'D')?.action, { do: 'stepdown', node: 1 })
+  assert.deepEqual(findCommandByKey(nodeCommands(state, 1), 'D')?.action, { do: 'stepdown', node: 1 })
 })
 
-/** A choice by the labels that lead to it. @param {import('../../static/js/app/choices.js').Choice[]} choices @param {...string} way */
-function chosen(choices, ...way) {
-  const [found, ...more] = way.map(label => {
-    const choice = choices.find(one => one.label === label) ?? assert.fail(label)
-    choices = choice.more ?? []
-    return choice
+/**
+ * Finds a command by the labels along its menu path.
+ * @param {import('../../static/js/app/menu-commands.js').MenuCommand[]} commands
+ * @param {...string} path
+ */
+function findCommand(commands, ...path) {
+  const [found, ...context] = path.map(label => {
+    const command = commands.find(item => item.label === label) ?? assert.fail(label)
+    commands = command.submenu ?? []
+    return command
   })
-  return more.at(-1) ?? found
+  return context.at(-1) ?? found
 }
 
-test('a leader can hand its office over, and give that up', () => {
+test('a leader can start and abort a leadership transfer', () => {
   const state = cluster()
-  assert.match(chosen(nodeChoices(state, 1), 'More', 'Hand over to').whyNot, /only a leader/)
+  assert.match(findCommand(nodeCommands(state, 1), 'More', 'Transfer leadership to').disabledReason, /only a leader/)
   state.nodes[1].role = 3
-  const to = chosen(nodeChoices(state, 1), 'More', 'Hand over to', 'N-3')
+  const to = findCommand(nodeCommands(state, 1), 'More', 'Transfer leadership to', 'N-3')
   assert.deepEqual(to.action, { do: 'transfer', node: 1, to: 3 })
-  assert.match(chosen(nodeChoices(state, 1), 'Time out').whyNot, /starts no election/)
+  assert.match(findCommand(nodeCommands(state, 1), 'Time out').disabledReason, /does not start elections/)
   state.nodes[1].target = 3
-  assert.equal(chosen(nodeChoices(state, 1), 'Time out').whyNot, '')
+  assert.equal(findCommand(nodeCommands(state, 1), 'Time out').disabledReason, '')
 })
 
-test('a snapshot needs something that is applied', () => {
+test('taking a snapshot requires newly applied entries', () => {
   const state = cluster()
-  const snapshot = () => chosen(nodeChoices(state, 1), 'More', 'Take a snapshot').whyNot
-  assert.match(snapshot(), /applied nothing yet/)
+  const snapshot = () => findCommand(nodeCommands(state, 1), 'More', 'Take a snapshot').disabledReason
+  assert.match(snapshot(), /no entries have been applied/)
   Object.assign(state.nodes[1], { log: log(1, 1), applied: 1 })
   assert.equal(snapshot(), '')
-  state.nodes[1].log.cover(1)
+  state.nodes[1].log.compact(1)
   assert.match(snapshot(), /covers all/)
 })
 
-test('a slow disk can be flushed, out of order too, and a crash can come between', () => {
+test('pending writes can be flushed in any order or partly lost in a crash', () => {
   const state = cluster()
   assert.equal(
-    nodeChoices(state, 1).some(choice => choice.label === 'Flush to disk'),
+    nodeCommands(state, 1).some(command => command.label === 'Flush to disk'),
     false,
   )
-  assert.match(chosen(nodeChoices(state, 1, true), 'Flush to disk').whyNot, /is on its disk/)
+  assert.match(findCommand(nodeCommands(state, 1, true), 'Flush to disk').disabledReason, /already on disk/)
   state.nodes[1].writes = 2
-  const choices = nodeChoices(state, 1, true)
-  assert.deepEqual(chosen(choices, 'Flush to disk').action, { do: 'flush', node: 1 })
-  const later = chosen(choices, 'More', 'Flush a later write first', 'write 2 of 2')
+  const commands = nodeCommands(state, 1, true)
+  assert.deepEqual(findCommand(commands, 'Flush to disk').action, { do: 'flush', node: 1 })
+  const later = findCommand(commands, 'More', 'Flush a later write first', 'write 2 of 2')
   assert.deepEqual(later.action, { do: 'flush', node: 1, count: 2 })
-  assert.deepEqual(chosen(choices, 'Crash, and lose what is not on disk').action, { do: 'crash', node: 1 })
-  const some = chosen(choices, 'More', 'Crash, but some writes make it')
+  assert.deepEqual(findCommand(commands, 'Crash and lose unflushed writes').action, { do: 'crash', node: 1 })
+  const some = findCommand(commands, 'More', 'Crash and keep some writes')
   assert.deepEqual(
-    some.more?.map(one => [one.label, one.action?.count]),
+    some.submenu?.map(item => [item.label, item.action?.count]),
     [
-      ['the first', 1],
-      ['all that wait', 2],
-      ['as chance will have it', -1],
+      ['the first write', 1],
+      ['all pending writes', 2],
+      ['a random number of writes', -1],
     ],
   )
 })
 
-test('a client asks the leader for other servers', () => {
+test('membership changes are client requests to the leader', () => {
   const state = cluster()
-  const change = (/** @type {number} */ client, most = 15) => clientChoices(state, [], client, most)
-  assert.match(chosen(change(16), 'Change the servers').whyNot, /nobody leads/)
-  assert.match(chosen(nodeChoices(state, 3), 'More', 'Remove from the cluster').whyNot, /nobody leads/)
+  const change = (/** @type {number} */ client, maxNodes = 15) => clientCommands(state, [], client, maxNodes)
+  assert.match(findCommand(change(16), 'Change membership').disabledReason, /needs a leader/)
+  assert.match(findCommand(nodeCommands(state, 3), 'More', 'Remove from the cluster').disabledReason, /needs a leader/)
   Object.assign(state.nodes[2], { role: 3, voters: 0b110 })
-  assert.deepEqual(chosen(change(17), 'Change the servers', 'Add N-4').action, {
+  assert.deepEqual(findCommand(change(17), 'Change membership', 'Add N-4').action, {
     do: 'ask',
     node: 2,
     command: 'join N-4',
     client: 17,
   })
-  assert.match(chosen(change(16, 3), 'Change the servers', 'Add N-4').whyNot, /3 servers/)
-  assert.equal(chosen(change(16), 'Change the servers', 'Add N-3').action?.command, 'join N-3')
-  assert.equal(chosen(change(16), 'Change the servers', 'Remove', 'N-1').action?.command, 'leave N-1')
-  assert.match(chosen(nodeChoices(state, 3), 'More', 'Remove from the cluster').whyNot, /does not belong/)
-  assert.equal(chosen(nodeChoices(state, 1), 'More', 'Remove from the cluster').action?.command, 'leave N-1')
+  assert.match(findCommand(change(16, 3), 'Change membership', 'Add N-4').disabledReason, /at most 3 nodes/)
+  assert.equal(findCommand(change(16), 'Change membership', 'Add N-3').action?.command, 'join N-3')
+  assert.equal(findCommand(change(16), 'Change membership', 'Remove', 'N-1').action?.command, 'leave N-1')
+  assert.match(findCommand(nodeCommands(state, 3), 'More', 'Remove from the cluster').disabledReason, /not a member/)
+  assert.equal(findCommand(nodeCommands(state, 1), 'More', 'Remove from the cluster').action?.command, 'leave N-1')
 })
 
-test('what waits for a disk can go on, and is due', () => {
+test('a pending disk write counts as deliverable unless its node is paused', () => {
   const state = cluster()
   Object.assign(state.nodes[1], { writes: 1, diskDue: 7 })
-  assert.deepEqual([movable(state), dues(state)], [1, [7]])
+  assert.deepEqual([countDeliverable(state), dueTimes(state)], [1, [7]])
   state.nodes[1].paused = 1
-  assert.deepEqual([movable(state), dues(state)], [0, []])
+  assert.deepEqual([countDeliverable(state), dueTimes(state)], [0, []])
 })
 
-test('playing passes over what a paused node has', () => {
+test('playback skips the messages and timers of a paused node', () => {
   const state = voteRequest(cluster(), 110)
   state.run = 1
   state.nodes[2].electionDue = 50
   state.nodes[3].electionDue = 200
   state.nodes[2].paused = 1
-  assert.deepEqual(dues(state), [200])
-  assert.equal(movable(state), 0)
+  assert.deepEqual(dueTimes(state), [200])
+  assert.equal(countDeliverable(state), 0)
   state.nodes[1].paused = 1
-  assert.deepEqual(nextTimer(state), { do: 'timeout', node: 3 })
+  assert.deepEqual(nextTimerAction(state), { do: 'timeout', node: 3 })
 })
 
-test('a message’s menu has its items in order', () => {
+test('a message’s menu lists its commands in order', () => {
   const state = voteRequest(cluster())
   const [waiting] = pending(state)
   assert.deepEqual(
-    messageChoices(waiting, pending(state)).map(choice => choice.label),
+    messageCommands(waiting, pending(state)).map(command => command.label),
     ['Deliver', 'Delay…', 'Drop', 'Duplicate', 'Inspect'],
   )
   state.nodes[2].in.push({ m: { id: 2, y: 'rv', f: 3, o: 2, t: 1 }, due: 0, hold: 0 })
   const [first, second] = pending(state)
-  /** @param {import('../../static/js/model/pending.js').Waiting} one */
-  const behind = one =>
-    messageChoices(one, pending(state)).find(choice => choice.label === 'Put behind the next')?.action
+  /** @param {import('../../static/js/model/pending.js').PendingMessage} item */
+  const behind = item =>
+    messageCommands(item, pending(state)).find(command => command.label === 'Move behind next message')?.action
   assert.deepEqual(behind(first), { do: 'reorder', message: 1, after: 2 })
-  assert.equal(behind(second), undefined, 'nothing is behind the last')
+  assert.equal(behind(second), undefined, 'the last message in a queue should have no reorder command')
 })
 
-test('a node without links is cut off', () => {
+test('a node is isolated when all of its links are cut', () => {
   const state = cluster()
   for (const other of [2, 3]) {
     state.links[16 + other] = 2
     state.links[16 * other + 1] = 2
   }
-  assert.ok(cutOff(state, 1))
-  assert.equal(cutOff(state, 2), false)
+  assert.ok(isIsolated(state, 1))
+  assert.equal(isIsolated(state, 2), false)
 })
 
-test('the hint goes along with what has happened', () => {
-  const more = { atEnd: true, answers: 0, branches: 1 }
+test('the hint follows the progress of an election and a first request', () => {
+  const context = { atEnd: true, responseCount: 0, branches: 1 }
   const state = cluster()
-  assert.match(hintFor(state, more), /Click N-1 and choose Time out/)
+  assert.match(hintFor(state, context), /Click N-1 and choose Time out/)
   state.nodes[1].role = 2
-  assert.match(hintFor(state, more), /^Let a node time out again/)
-  assert.match(hintFor(voteRequest(state), more), /^Click a message to deliver it/)
+  assert.match(hintFor(state, context), /^N-1 has no majority.*Time out a node again/)
+  assert.match(hintFor(voteRequest(state), context), /^Click a message to deliver it/)
   state.nodes[1].role = 3
   state.nodes[1].term = 1
-  assert.match(hintFor(state, more), /^Ask N-1 for something/)
-  assert.match(hintFor(state, { ...more, answers: 1 }), /^Deliver what still waits/)
-  assert.match(hintFor(state, { ...more, atEnd: false }), /a new branch begins/)
-  assert.equal(hintFor(state, { atEnd: true, answers: 1, branches: 2 }), '')
+  assert.match(hintFor(state, context), /^Click N-1 and choose Client command/)
+  assert.match(hintFor(state, { ...context, responseCount: 1 }), /^Deliver the remaining messages/)
+  assert.match(hintFor(state, { ...context, atEnd: false }), /creates a branch/)
+  assert.equal(hintFor(state, { atEnd: true, responseCount: 1, branches: 2 }), '')
 })
 
-test('the hint knows who plays, who watches, and that running timers need no hand', () => {
-  const more = { atEnd: true, answers: 0 }
+test('the hint accounts for playback, read-only access and running timers', () => {
+  const context = { atEnd: true, responseCount: 0 }
   const state = cluster()
-  assert.match(hintFor(state, { ...more, playing: true }), /^Pause stops it\. Click a message/)
-  assert.match(hintFor(state, { ...more, atEnd: false, playing: true }), /you can step/)
-  assert.match(hintFor(state, { ...more, watching: true }), /^You are watching/)
+  assert.match(hintFor(state, { ...context, playing: true }), /^Press Pause to stop, or click a message/)
+  assert.match(hintFor(state, { ...context, atEnd: false, playing: true }), /to step through events/)
+  assert.match(hintFor(state, { ...context, watching: true }), /^This session is read-only/)
   state.run = 1
-  assert.match(hintFor(state, more), /^Press Play: time goes on/)
+  assert.match(hintFor(state, context), /^Press Play to advance time/)
 })
 
-test('the hint knows what a leader does beside leading, and what waits for a disk', () => {
-  const more = { atEnd: true, answers: 1, branches: 1 }
+test('the hint covers membership changes, leadership transfers, pending writes and paused leaders', () => {
+  const context = { atEnd: true, responseCount: 1, branches: 1 }
   const state = cluster()
   const [, leader, follower] = state.nodes
   Object.assign(leader, { role: 3, term: 1, joining: 1 << 4 })
-  assert.match(hintFor(state, more), /choose Send heartbeat: N-4 must catch up/)
+  assert.match(hintFor(state, context), /choose Send heartbeat so that N-4 can catch up/)
   Object.assign(leader, { joining: 0, oldVoters: leader.voters })
-  assert.match(hintFor(state, more), /a majority of the old servers and one of the new/)
+  assert.match(hintFor(state, context), /a majority of both the old and the new configuration/)
   Object.assign(leader, { oldVoters: 0, target: 2 })
-  assert.match(hintFor(state, more), /^Click N-1 and choose Time out: it leads on/)
+  assert.match(hintFor(state, context), /^Click N-1 and choose Time out to abort the transfer/)
   follower.writes = 1
-  assert.match(hintFor(state, more), /Click N-2 and choose Flush to disk/)
+  assert.match(hintFor(state, context), /Click N-2 and choose Flush to disk/)
   Object.assign(follower, { writes: 0, paused: 1 })
   Object.assign(leader, { target: 0, paused: 1 })
-  assert.match(hintFor(state, more), /^Let another node time out\. Then resume N-1/)
+  assert.match(hintFor(state, context), /^Time out another node, then resume N-1/)
 })
 
-test('the hint tells what an entry is for that is not committed yet', () => {
-  const more = { atEnd: true, answers: 1, branches: 1 }
+test('the hint depends on the kind of uncommitted entry', () => {
+  const context = { atEnd: true, responseCount: 1, branches: 1 }
   const state = voteRequest(cluster())
   const [, leader] = state.nodes
   Object.assign(leader, { role: 3, term: 1 })
   leader.log = new Log([[1, 1, 'register']])
-  assert.match(hintFor(state, more), /the client’s session opens first/)
+  assert.match(hintFor(state, context), /register the client’s session first/)
   leader.log = new Log([[1, 0, 'N-1 N-2', 'servers']])
-  assert.match(hintFor(state, more), /a majority must store the entry/)
+  assert.match(hintFor(state, context), /replicate the entry to a majority/)
 })
 
-test('the hint does not count who has left the cluster', () => {
+test('the hint ignores nodes that have left the cluster', () => {
   const state = cluster()
   const { voters } = state.nodes[1]
   Object.assign(state.nodes[1], { role: 3, term: 1, voters: voters & ~(1 << 3) })
   state.nodes[3].up = 0
-  assert.match(hintFor(state, { atEnd: true, answers: 1, branches: 1, members: 0b110 }), /^Crash N-1/)
+  assert.match(
+    hintFor(state, { atEnd: true, responseCount: 1, branches: 1, members: 0b110 }),
+    /^Click N-1 and choose Crash/,
+  )
 })
 
-test('the hint knows a leader that crashed, rivals, and a leader without a node', () => {
-  const more = { atEnd: true, answers: 1, branches: 1 }
+test('the hint covers a crashed leader, competing candidates and a crashed follower', () => {
+  const context = { atEnd: true, responseCount: 1, branches: 1 }
   const state = cluster()
   const [, first, second, third] = state.nodes
   Object.assign(first, { role: 3, term: 1 })
-  assert.match(hintFor(state, more), /^Crash N-1/)
+  assert.match(hintFor(state, context), /^Click N-1 and choose Crash/)
   Object.assign(first, { role: 1, up: 0 })
-  assert.match(hintFor(state, more), /^Click N-2 and choose Time out: the others go on without N-1/)
+  assert.match(hintFor(state, context), /^Click N-2 and choose Time out to hold an election without N-1/)
   Object.assign(second, { role: 2, term: 2 })
   Object.assign(third, { role: 2, term: 2 })
-  assert.match(hintFor(state, more), /N-2 has no majority/)
+  assert.match(hintFor(state, context), /N-2 has no majority/)
   Object.assign(second, { role: 3 })
-  assert.match(hintFor(state, more), /^Restart N-1, then let N-2 send a heartbeat/)
+  assert.match(hintFor(state, context), /^Restart N-1, then send a heartbeat from N-2/)
 })

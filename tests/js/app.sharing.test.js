@@ -1,64 +1,70 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { atHome, embedAddress, frameOf, linkAddress, liveAddress, shortAddress } from '../../static/js/app/addresses.js'
-import { captionsOf, hashOf, parseEmbed, parseRoute, viewOf } from '../../static/js/app/route.js'
+import { isLocalhost, embedUrl, iframeHtml, runUrl, sessionUrl, shortUrl } from '../../static/js/app/share-urls.js'
+import { parseCaptions, formatRoute, parseEmbed, parseRoute, parseViewMode } from '../../static/js/app/route.js'
 import { Sharing } from '../../static/js/app/sharing.js'
 
-const HERE = 'https://raft.example.org'
+const ORIGIN = 'https://raft.example.org'
 
-test('an address is read back as what was written', () => {
+test('every route survives formatting and parsing', () => {
   for (const route of /** @type {import('../../static/js/app/route.js').Route[]} */ ([
-    { place: 'session', session: 'abc', key: 'def' },
-    { place: 'link', payload: '1aZ_-9' },
-    { place: 'run', id: 'k7d2m4xaq5zt6wbn' },
-    { place: 'scenario', name: 'commit-rule' },
-    { place: 'gallery' },
-    { place: 'write' },
-    { place: 'new' },
-    { place: 'first' },
+    { page: 'session', session: 'abc', key: 'def' },
+    { page: 'link', payload: '1aZ_-9' },
+    { page: 'run', id: 'k7d2m4xaq5zt6wbn' },
+    { page: 'scenario', name: 'commit-rule' },
+    { page: 'gallery' },
+    { page: 'write' },
+    { page: 'new' },
+    { page: 'home' },
   ]))
-    assert.deepEqual(parseRoute(hashOf(route)), route)
+    assert.deepEqual(parseRoute(formatRoute(route)), route)
 })
 
-test('an altered link stays a link, so that the server can say what is wrong', () => {
-  assert.deepEqual(parseRoute('#/r/'), { place: 'link', payload: '' })
-  assert.deepEqual(parseRoute('#/r/1ab/cd'), { place: 'link', payload: '1ab/cd' })
-  assert.deepEqual(parseRoute('#/k'), { place: 'run', id: '' })
-  assert.deepEqual(parseRoute('#/s/only'), { place: 'first' })
-  assert.deepEqual(parseRoute('#/scenario'), { place: 'gallery' })
+test('a malformed link is still parsed as a link, so that the server can report the error', () => {
+  assert.deepEqual(parseRoute('#/r/'), { page: 'link', payload: '' })
+  assert.deepEqual(parseRoute('#/r/1ab/cd'), { page: 'link', payload: '1ab/cd' })
+  assert.deepEqual(parseRoute('#/k'), { page: 'run', id: '' })
+  assert.deepEqual(parseRoute('#/s/only'), { page: 'home' })
+  assert.deepEqual(parseRoute('#/scenario'), { page: 'gallery' })
 })
 
-test('an embed’s address holds the run, or its id, and the theme where one is chosen', () => {
-  assert.equal(embedAddress(HERE, { link: '1aZ' }), `${HERE}/embed#1aZ`)
-  assert.equal(embedAddress(HERE, { run: 'k7d2' }, { theme: 'dark' }), `${HERE}/embed?theme=dark#k/k7d2`)
-  for (const of of [{ link: '1aZ' }, { run: 'k7d2' }])
-    assert.deepEqual(parseEmbed(new URL(embedAddress(HERE, of, { theme: 'light' })).hash), of)
+test('an embed URL contains the run or its id, and the theme if one is set', () => {
+  assert.equal(embedUrl(ORIGIN, { link: '1aZ' }), `${ORIGIN}/embed#1aZ`)
+  assert.equal(embedUrl(ORIGIN, { run: 'k7d2' }, { theme: 'dark' }), `${ORIGIN}/embed?theme=dark#k/k7d2`)
+  for (const source of [{ link: '1aZ' }, { run: 'k7d2' }])
+    assert.deepEqual(parseEmbed(new URL(embedUrl(ORIGIN, source, { theme: 'light' })).hash), source)
 })
 
-test('an address asks for a view where that is not both', () => {
-  const link = linkAddress(HERE, '1aZ', 'cluster')
-  assert.equal(link, `${HERE}/#/r/1aZ?view=cluster`)
-  assert.deepEqual(parseRoute(new URL(link).hash), { place: 'link', payload: '1aZ' })
-  assert.equal(viewOf(link), 'cluster')
-  assert.equal(viewOf(linkAddress(HERE, '1aZ', 'both')), undefined)
-  assert.equal(viewOf('#/r/1aZ?view=nothing'), undefined)
-  assert.equal(shortAddress(HERE, 'k7d2', 'diagram'), `${HERE}/s/k7d2?view=diagram`)
-  const look = /** @type {const} */ ({ theme: 'dark', shows: 'cluster', captions: 'off' })
-  assert.equal(embedAddress(HERE, { link: '1aZ' }, look), `${HERE}/embed?theme=dark&view=cluster&captions=off#1aZ`)
-})
-
-test('the frame’s title is text in the other page, whatever was typed', () => {
-  const frame = frameOf(`${HERE}/embed#1a`, '"><script>alert(1)</script>&', 400)
+test('a URL includes the view mode unless it is the default', () => {
+  const link = runUrl(ORIGIN, '1aZ', 'cluster')
+  assert.equal(link, `${ORIGIN}/#/r/1aZ?view=cluster`)
+  assert.deepEqual(parseRoute(new URL(link).hash), { page: 'link', payload: '1aZ' })
+  assert.equal(parseViewMode(link), 'cluster')
+  assert.equal(parseViewMode(runUrl(ORIGIN, '1aZ', 'both')), undefined)
+  assert.equal(parseViewMode('#/r/1aZ?view=nothing'), undefined)
+  assert.equal(shortUrl(ORIGIN, 'k7d2', 'diagram'), `${ORIGIN}/s/k7d2?view=diagram`)
+  const embedOptions = /** @type {const} */ ({ theme: 'dark', viewMode: 'cluster', captions: 'off' })
   assert.equal(
-    frame,
-    `<iframe src="${HERE}/embed#1a" title="&#34;&#62;&#60;script&#62;alert(1)&#60;/script&#62;&#38;" width="100%" height="400" style="border:0" loading="lazy"></iframe>`,
+    embedUrl(ORIGIN, { link: '1aZ' }, embedOptions),
+    `${ORIGIN}/embed?theme=dark&view=cluster&captions=off#1aZ`,
   )
 })
 
-/** A run that is shared from event 7 of branch 2. @param {(short: boolean) => Promise<import('../../static/js/net/wire.js').Linked>} answer */
-function sharing(answer) {
+test('the iframe title is HTML-escaped', () => {
+  const frame = iframeHtml(`${ORIGIN}/embed#1a`, '"><script>alert(1)</script>&', 400)
+  assert.equal(
+    frame,
+    `<iframe src="${ORIGIN}/embed#1a" title="&#34;&#62;&#60;script&#62;alert(1)&#60;/script&#62;&#38;" width="100%" height="400" style="border:0" loading="lazy"></iframe>`,
+  )
+})
+
+/**
+ * Creates a Sharing for event 7 of branch 2, and records its requests to the server.
+ * @param {(short: boolean) => Promise<import('../../static/js/net/wire.js').ShareLink>} respond
+ */
+function createSharing(respond) {
   /** @type {unknown[]} */
-  const asked = []
+  const requests = []
   const shared = {
     session: 's1',
     key: 'acting',
@@ -66,80 +72,90 @@ function sharing(answer) {
     branch: 2,
     cursor: 7,
     scenario: null,
-    shows: /** @type {const} */ ('both'),
+    viewMode: /** @type {const} */ ('both'),
     captions: /** @type {const} */ ('full'),
   }
-  const one = new Sharing(shared, { start: 3, end: 20 }, HERE, (session, key, what) => {
-    asked.push({ session, key, ...what })
-    return answer(what.short)
+  const sharing = new Sharing(shared, { start: 3, end: 20 }, ORIGIN, (session, key, options) => {
+    requests.push({ session, key, ...options })
+    return respond(options.short)
   })
-  return { one, asked }
+  return { sharing, asked: requests }
 }
 
-test('the link is asked for where the viewer is, and the short one only on demand', async () => {
-  const { one, asked } = sharing(async short => ({ link: '1aZ', ...(short ? { run: 'k7d2' } : {}) }))
-  assert.equal(one.text('link'), '')
-  await one.make(false)
-  assert.deepEqual(asked, [{ session: 's1', key: 'acting', branch: 2, cursor: 7, short: false }])
-  assert.equal(one.text('link'), linkAddress(HERE, '1aZ'))
-  assert.equal(one.text('short'), '')
-  assert.match(one.text('embed'), /\/embed\?captions=full#1aZ"/)
+test('a link is created for the current position, and a short link only on request', async () => {
+  const { sharing, asked: requests } = createSharing(async short => ({
+    link: '1aZ',
+    ...(short ? { run: 'k7d2' } : {}),
+  }))
+  assert.equal(sharing.text('link'), '')
+  await sharing.createLink(false)
+  assert.deepEqual(requests, [{ session: 's1', key: 'acting', branch: 2, cursor: 7, short: false }])
+  assert.equal(sharing.text('link'), runUrl(ORIGIN, '1aZ'))
+  assert.equal(sharing.text('short'), '')
+  assert.match(sharing.text('embed'), /\/embed\?captions=full#1aZ"/)
 
-  await one.make(true)
-  assert.equal(one.text('short'), shortAddress(HERE, 'k7d2'))
-  assert.match(one.text('embed'), /\/embed\?captions=full#1aZ"/, 'an embed needs nothing that is kept')
+  await sharing.createLink(true)
+  assert.equal(sharing.text('short'), shortUrl(ORIGIN, 'k7d2'))
+  assert.match(
+    sharing.text('embed'),
+    /\/embed\?captions=full#1aZ"/,
+    'a short run’s embed should not depend on server storage',
+  )
 })
 
-test('an embed says as much as the page where it was shared, or as its sharer chooses', async () => {
-  const { one } = sharing(async () => ({ link: '1aZ' }))
-  await one.make(false)
-  assert.equal(captionsOf(new URL(one.embed).search), 'full')
-  one.frame.captions = 'off'
-  assert.equal(captionsOf(new URL(one.embed).search), 'off')
-  assert.equal(captionsOf('?captions=loud'), undefined)
+test('an embed inherits the page’s caption level unless the user changes it', async () => {
+  const { sharing } = createSharing(async () => ({ link: '1aZ' }))
+  await sharing.createLink(false)
+  assert.equal(parseCaptions(new URL(sharing.embed).search), 'full')
+  sharing.embedOptions.captions = 'off'
+  assert.equal(parseCaptions(new URL(sharing.embed).search), 'off')
+  assert.equal(parseCaptions('?captions=loud'), undefined)
 })
 
-test('a link opens at the start, here or at the end, as the sharer chooses', async () => {
-  const { one, asked } = sharing(async () => ({ link: '1aZ' }))
+test('a link opens at the start, the current event or the end', async () => {
+  const { sharing, asked: requests } = createSharing(async () => ({ link: '1aZ' }))
   for (const opens of /** @type {const} */ (['start', 'here', 'end'])) {
-    one.opens = opens
-    await one.make(false)
+    sharing.startPosition = opens
+    await sharing.createLink(false)
   }
   assert.deepEqual(
-    asked.map(what => /** @type {any} */ (what).cursor),
+    requests.map(options => /** @type {any} */ (options).cursor),
     [3, 7, 20],
   )
 })
 
-test('an embed names a long run by its id, once it is kept', async () => {
-  const { one } = sharing(async short => ({ link: `1${'a'.repeat(2000)}`, ...(short ? { run: 'k7d2' } : {}) }))
-  await one.make(false)
-  assert.match(one.text('embed'), /#1a+"/)
-  await one.make(true)
-  assert.match(one.text('embed'), /#k\/k7d2"/)
+test('an embed refers to a long run by its id once the run is stored', async () => {
+  const { sharing } = createSharing(async short => ({
+    link: `1${'a'.repeat(2000)}`,
+    ...(short ? { run: 'k7d2' } : {}),
+  }))
+  await sharing.createLink(false)
+  assert.match(sharing.text('embed'), /#1a+"/)
+  await sharing.createLink(true)
+  assert.match(sharing.text('embed'), /#k\/k7d2"/)
 })
 
-test('the links to the live session carry the key to watch, and the key to act', () => {
-  const { one } = sharing(async () => ({ link: '1' }))
-  assert.equal(one.text('watch'), liveAddress(HERE, 's1', 'watching'))
-  assert.equal(one.text('act'), liveAddress(HERE, 's1', 'acting'))
+test('live session links carry the read-only key or the edit key', () => {
+  const { sharing } = createSharing(async () => ({ link: '1' }))
+  assert.equal(sharing.text('watch'), sessionUrl(ORIGIN, 's1', 'watching'))
+  assert.equal(sharing.text('act'), sessionUrl(ORIGIN, 's1', 'acting'))
 })
 
-test('a run too long for a link says so, and its short link is still to be had', async () => {
-  const { one } = sharing(async short => {
+test('a run that is too long for a link reports an error but can still get a short link', async () => {
+  const { sharing } = createSharing(async short => {
     if (!short) throw new Error('the run is too long for a link')
     return { link: '1aZ', run: 'k7d2' }
   })
-  await assert.rejects(one.make(false))
-  assert.equal(one.failure, 'the run is too long for a link')
-  assert.equal(one.making, false)
-  await one.make(true)
-  assert.equal(one.failure, '')
-  assert.equal(one.text('short'), shortAddress(HERE, 'k7d2'))
+  await assert.rejects(sharing.createLink(false))
+  assert.equal(sharing.error, 'the run is too long for a link')
+  assert.equal(sharing.loading, false)
+  await sharing.createLink(true)
+  assert.equal(sharing.error, '')
+  assert.equal(sharing.text('short'), shortUrl(ORIGIN, 'k7d2'))
 })
 
-test('a frame’s height is one that shows something', () => {
-  const { one } = sharing(async () => ({ link: '1' }))
+test('an invalid embed height falls back to the default', () => {
+  const { sharing } = createSharing(async () => ({ link: '1' }))
   for (const [typed, height] of /** @type {[string, number][]} */ ([
     ['420', 420],
     ['', 560],
@@ -147,13 +163,14 @@ test('a frame’s height is one that shows something', () => {
     ['1e9', 560],
     ['400.6', 401],
   ])) {
-    one.frame.height = typed
-    assert.equal(one.height, height)
+    sharing.embedOptions.height = typed
+    assert.equal(sharing.height, height)
   }
 })
 
-test('a server on one’s own machine is told from one that others can reach', () => {
-  for (const name of ['localhost', 'raft.localhost', '127.0.0.1', '127.1.2.3', '[::1]']) assert.ok(atHome(name), name)
+test('isLocalhost accepts only loopback host names', () => {
+  for (const name of ['localhost', 'raft.localhost', '127.0.0.1', '127.1.2.3', '[::1]'])
+    assert.ok(isLocalhost(name), name)
   for (const name of [
     'raft.example.org',
     'localhost.example.org',
@@ -161,5 +178,5 @@ test('a server on one’s own machine is told from one that others can reach', (
     '[2001:db8::1]',
     '127.0.0.1.example.org',
   ])
-    assert.ok(!atHome(name), name)
+    assert.ok(!isLocalhost(name), name)
 })

@@ -1,32 +1,32 @@
-// What a search in the gallery finds.
+// Tests the catalog search.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { search } from '../../static/js/components/shelves.js'
+import { searchCatalog } from '../../static/js/components/catalog-groups.js'
 
 /** @param {string} title @param {...string} happens @returns {any} */
 const card = (title, ...happens) => ({ name: title.toLowerCase(), title, about: '', sections: [], happens })
 
 const CARDS = [
-  card('Split vote', 'vote-granted', 'vote-taken'),
+  card('Split vote', 'vote-granted', 'already-voted'),
   card('Log repair', 'vote-granted', 'prev-missing', 'crash'),
-  card('Who may win', 'vote-log'),
+  card('Who may win', 'vote-log-behind'),
 ]
 
 /** @param {string} query */
-const found = query => search(CARDS, query).map(({ title }) => title)
+const titlesMatching = query => searchCatalog(CARDS, query).map(({ title }) => title)
 
-test('a run is found by what happens in it', () => {
+test('search matches the events that occur in a scenario', () => {
   assert.deepEqual(
-    found('a vote rejected'),
+    titlesMatching('a vote rejected'),
     ['Split vote', 'Who may win'],
-    'not where a vote is given and an entry rejected',
+    'a granted vote and a rejected entry should not match "vote rejected"',
   )
-  assert.deepEqual(found('rejects votes'), ['Split vote', 'Who may win'])
-  assert.deepEqual(found('a node crashes'), ['Log repair'])
+  assert.deepEqual(titlesMatching('rejects votes'), ['Split vote', 'Who may win'])
+  assert.deepEqual(titlesMatching('a node crashes'), ['Log repair'])
 })
 
-test('words that stand together nowhere may stand apart', () => {
-  assert.deepEqual(found('vote crash'), ['Log repair'])
-  assert.deepEqual(found('win crash'), [])
-  assert.equal(found('').length, CARDS.length)
+test('search falls back to matching words anywhere in a scenario', () => {
+  assert.deepEqual(titlesMatching('vote crash'), ['Log repair'])
+  assert.deepEqual(titlesMatching('win crash'), [])
+  assert.equal(titlesMatching('').length, CARDS.length)
 })

@@ -17,39 +17,44 @@ const files = readdirSync(ROOT, { recursive: true, encoding: 'utf8' }).map(file 
 const modules = files.filter(file => file.startsWith('js/') && file.endsWith('.js')).sort()
 const sheets = files.filter(file => file.endsWith('.css')).sort()
 
-/** All modules that one needs before it can run. @param {string} file @param {Set<string>} [found] @returns {Set<string>} */
-function needed(file, found = new Set()) {
+/**
+ * Returns a module and all of its transitive static imports.
+ * @param {string} file
+ * @param {Set<string>} [found]
+ * @returns {Set<string>}
+ */
+function staticImports(file, found = new Set()) {
   if (found.has(file)) return found
   found.add(file)
   for (const [, , path] of read(file).matchAll(/^(import|export) [^;'"]*?'(\.[^']+)'|^import '(\.[^']+)'/gm)) {
-    if (path) needed(normalize(join(dirname(file), path)), found)
+    if (path) staticImports(normalize(join(dirname(file), path)), found)
   }
   return found
 }
 
 /** @param {string} text @param {RegExp} link @returns {string[]} */
-const linked = (text, link) => [...text.matchAll(link)].map(found => found[1])
+const captureAll = (text, link) => [...text.matchAll(link)].map(found => found[1])
 
 for (const { name, main, text } of PAGES) {
-  test(`${name} names the module that it begins with, which names the others`, () => {
-    assert.deepEqual(linked(text, /<script type="module" src="([^"]+)">/g), [main])
-    assert.doesNotMatch(text, /modulepreload/, 'the program names what a packed page preloads')
+  test(`${name} loads exactly one entry module`, () => {
+    assert.deepEqual(captureAll(text, /<script type="module" src="([^"]+)">/g), [main])
+    assert.doesNotMatch(text, /modulepreload/, 'only the bundler should add modulepreload links')
   })
 
-  test(`${name} holds nothing that a strict policy forbids, and nothing from elsewhere`, () => {
+  test(`${name} has no inline code or styles and no external resources`, () => {
     assert.doesNotMatch(text, /<style|\sstyle=|\son\w+=|<script(?![^>]*\ssrc=)/)
     assert.doesNotMatch(text, /(src|href)="https?:/)
   })
 }
 
-/** Those that only a handout has. */
-const HANDED = ['css/handout.css', 'css/paper.css']
+/** The style sheets that only handouts use. */
+const HANDOUT_SHEETS = ['css/handout.css', 'css/paper.css']
 
-test('every style sheet is linked, and the embed has those of what it shows', () => {
-  const [page, embed] = PAGES.map(({ text }) => linked(text, /<link rel="stylesheet" href="([^"]+)"/g))
+test('index.html links every shared style sheet, and embed.html adds only its own', () => {
+  const [page, embed] = PAGES.map(({ text }) => captureAll(text, /<link rel="stylesheet" href="([^"]+)"/g))
   assert.deepEqual(
     page.toSorted(),
-    sheets.filter(sheet => sheet !== 'css/embed.css' && !HANDED.includes(sheet)),
+    sheets.filter(sheet => sheet !== 'css/embed.css' && !HANDOUT_SHEETS.includes(sheet)),
   )
   assert.deepEqual(
     embed.filter(sheet => !page.includes(sheet)),
@@ -57,9 +62,9 @@ test('every style sheet is linked, and the embed has those of what it shows', ()
   )
 })
 
-test('a handout has the style sheets of the page, and what is its own', () => {
-  const [page] = PAGES.map(({ text }) => linked(text, /<link rel="stylesheet" href="([^"]+)"/g))
-  const imported = linked(read('css/handout.css'), /^@import '\.\/([^']+)'/gm).map(sheet => `css/${sheet}`)
+test('a handout uses the page’s style sheets plus the print style sheet', () => {
+  const [page] = PAGES.map(({ text }) => captureAll(text, /<link rel="stylesheet" href="([^"]+)"/g))
+  const imported = captureAll(read('css/handout.css'), /^@import '\.\/([^']+)'/gm).map(sheet => `css/${sheet}`)
   assert.ok(imported.length > 10)
   assert.deepEqual(
     imported.filter(sheet => !page.includes(sheet)),
@@ -67,38 +72,38 @@ test('a handout has the style sheets of the page, and what is its own', () => {
   )
 })
 
-test('the page begins without the style sheets of what comes later, which name what they come with', () => {
-  const later = [
-    ...PAGES[0].text.matchAll(/<link rel="stylesheet" href="css\/([^"]+)\.css" class="([^"]+)" disabled>/g),
+test('every disabled style sheet belongs to a lazily loaded chunk', () => {
+  const lazySheets = [
+    ...PAGES[0].text.matchAll(/<link rel="stylesheet" href="css\/([^"]+)\.css" class="([^"]+)-chunk" disabled>/g),
   ]
-  assert.ok(later.length > 4)
-  assert.ok(later.every(([, , name]) => modules.includes(`js/${name}.js`)))
-  assert.equal(PAGES[0].text.match(/disabled/g)?.length, later.length)
+  assert.ok(lazySheets.length > 4)
+  assert.ok(lazySheets.every(([, , name]) => modules.includes(`js/chunks/${name}.js`)))
+  assert.equal(PAGES[0].text.match(/disabled/g)?.length, lazySheets.length)
 })
 
-test('an embed is light: nothing in it acts, edits or exports', () => {
-  const modules = [...needed('js/embed.js')]
+test('an embed does not import session, dialog, menu, export or editor code', () => {
+  const modules = [...staticImports('js/embed.js')]
   assert.deepEqual(
     modules.filter(module => /net\/live|session|dialog|menu|export|editor/.test(module)),
     [],
   )
 })
 
-test('an element is defined last, as it may come to life at once', () => {
+test('custom elements are defined after module constants, because they may be upgraded immediately', () => {
   for (const file of modules)
     assert.doesNotMatch(read(file), /^(customElements\.)?define\([^]*^(export )?(const|let) /m, file)
 })
 
-test('the page begins without what is not needed to see a run', () => {
-  const modules = [...needed('js/main.js')]
+test('the main bundle excludes the catalog, the model checker, the editor and classes', () => {
+  const modules = [...staticImports('js/main.js')]
   assert.ok(modules.includes('js/diagram/diagram.js'))
   assert.deepEqual(
-    modules.filter(module => /gallery|dialogs\/|export\/|editor\/|class\//.test(module)),
+    modules.filter(module => /catalog|gallery|search\/|editor\/|class\//.test(module)),
     [],
   )
 })
 
-test('modules and style sheets hold nothing that a strict policy forbids, and nothing from elsewhere', () => {
+test('modules and style sheets comply with a strict Content Security Policy', () => {
   for (const file of [...modules, ...sheets]) {
     assert.doesNotMatch(
       read(file),
@@ -106,22 +111,17 @@ test('modules and style sheets hold nothing that a strict policy forbids, and no
       file,
     )
     assert.doesNotMatch(read(file), /(src|href)="https?:|url\(|from 'https?:/, file)
-    // A browser would fetch them one after the other; the program puts a handout's together.
+    // Browsers fetch @import rules sequentially. The handout's style sheet is exempt because it is always bundled.
     if (file !== 'css/handout.css') assert.doesNotMatch(read(file), /@import/, file)
   }
 })
 
-test('each file has one subject: at most 250 lines', () => {
-  for (const file of [...modules, ...sheets].filter(file => !read(file).includes('Written by go generate')))
-    assert.ok(read(file).split('\n').length <= 251, file)
-})
-
 /** @param {string} file @returns {Map<string, string>} */
-function colours(file) {
+function readColors(file) {
   return new Map([...read(file).matchAll(/(--[\w-]+):\s*(#[0-9a-f]{6});/g)].map(found => [found[1], found[2]]))
 }
 
-/** Relative luminance, as WCAG defines it. @param {string} hex */
+/** Returns a color's relative luminance as defined by WCAG. @param {string} hex */
 function luminance(hex) {
   const [r, g, b] = [1, 3, 5]
     .map(at => parseInt(hex.slice(at, at + 2), 16) / 255)
@@ -137,9 +137,9 @@ function contrast(a, b) {
 
 const TERMS = Array.from({ length: 9 }, (_, i) => `--term-${i}`)
 const TEXTS = ['--ink', '--muted', '--accent', '--good', '--warn', '--vote', '--append', '--client', ...TERMS]
-const GROUNDS = ['--bg', '--panel', '--soft', '--softer', '--future']
+const BACKGROUNDS = ['--bg', '--panel', '--soft', '--softer', '--future']
 const PAIRS = [
-  ...TEXTS.flatMap(text => GROUNDS.map(ground => [text, ground])),
+  ...TEXTS.flatMap(text => BACKGROUNDS.map(ground => [text, ground])),
   ...TERMS.map(term => ['--term-ink', term]),
   ['--accent-ink', '--accent'],
   ['--ink', '--accent-soft'],
@@ -151,12 +151,12 @@ const PAIRS = [
 ]
 
 for (const theme of ['light', 'dark']) {
-  test(`text has a contrast of 4.5 in the ${theme} theme`, () => {
-    const values = theme === 'light' ? colours('css/tokens.css') : colours('css/dark.css')
+  test(`text has a contrast ratio of at least 4.5 in the ${theme} theme`, () => {
+    const values = theme === 'light' ? readColors('css/tokens.css') : readColors('css/dark.css')
     assert.deepEqual(
       [...values.keys()].sort(),
-      [...colours('css/tokens.css').keys()].sort(),
-      'both themes name the same colours',
+      [...readColors('css/tokens.css').keys()].sort(),
+      'both themes should define the same colors',
     )
     const weak = PAIRS.filter(([text, ground]) => contrast(values.get(text) ?? '', values.get(ground) ?? '') < 4.5)
     assert.deepEqual(

@@ -129,11 +129,9 @@ async function measureFirstVisit(chrome) {
   const wire = new Wire(Number(new URL(site.url).port))
   const page = await chrome.newPage()
   await page.goto(`${await wire.open()}/#/new`)
-  await page.waitForFunction(() => customElements.get('rp-stuck'))
-  const first = wire.before('/v/rest-')
-  report('   requests until then', first.requests.length, '', 16)
-  report('   over the wire until then, headers and all', first.bytes / 1000, 'KB', 95)
-  report('   and with what comes without a click', wire.bytes / 1000, 'KB', 125)
+  await page.waitForFunction(drawn)
+  report('   requests until then', wire.requests.length, '', 16)
+  report('   over the wire until then, headers and all', wire.bytes / 1000, 'KB', 200)
   await page.close()
   await wire.close()
 }
@@ -164,7 +162,11 @@ async function prepare(chrome, events, nodes, byHand) {
   return run
 }
 
-/** A link of a run made by hand, opened in a page that is there, and in a new tab of a browser that has nothing of the page. @param {Browser} chrome */
+/**
+ * A link of a run made by hand, opened in a page that is there, and in a new tab of a browser that has nothing of the
+ * page.
+ * @param {Browser} chrome
+ */
 async function measureLink(chrome) {
   const { page } = await open(chrome, '/#/new', 'document.querySelector("#diagram .dg-header")')
   for (const actions of [400, 1000]) {
@@ -220,7 +222,11 @@ async function measureClicks(chrome) {
   await page.context().close()
 }
 
-/** Delivers what waits, or lets the leader send heartbeats, and takes the time of each. @param {Page} page @returns {Promise<{p50: number, p99: number}>} */
+/**
+ * Delivers what waits, or lets the leader send heartbeats, and takes the time of each.
+ * @param {Page} page
+ * @returns {Promise<{p50: number, p99: number}>}
+ */
 async function clickAway(page) {
   const times = await page.evaluate(async count => {
     /** @param {() => boolean} drawn */

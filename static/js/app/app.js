@@ -1,155 +1,176 @@
-// What a user can do with a live session, as verbs: the parts call them, they change the store and ask the server.
+// App is the controller of the main page. Components call its methods, which update the store and send requests to
+// the live session.
 
 import * as api from '../net/api.js'
-import { Acting } from './acting.js'
-import { notHere } from './attempts.js'
-import { recorded } from './branches.js'
-import { keep } from './prefs.js'
-import { sentence } from '../model/words.js'
+import { ActionQueue } from './action-queue.js'
+import { challengeRestriction } from './challenge-status.js'
+import { branchesFromRecording } from './branches.js'
+import { saveItem } from './prefs.js'
+import { explainCause } from '../model/causes.js'
+import { toSentence } from '../model/format.js'
 import { Session } from './session.js'
-import { EMPTY, SPEED } from './store.js'
-import { goTo } from './route.js'
+import { SESSION_DEFAULTS, DEFAULT_SPEED } from './store.js'
+import { navigate } from './route.js'
 import { Viewer } from './viewer.js'
 
 /** @typedef {import('./store.js').Store} Store */
 /** @typedef {import('./store.js').Panel} Panel */
 /** @typedef {import('../net/wire.js').SessionRequest} SessionRequest */
-/** @typedef {import('../net/wire.js').Done} Done */
+/** @typedef {import('../net/wire.js').DoneFrame} Done */
 /** @typedef {import('../model/types.js').Action} Action */
-/** @typedef {import('../model/causes.js').Target} Target */
+/** @typedef {import('../model/causes.js').WhyTarget} Target */
 
-/** Under this name the browser remembers that the opening has been seen. */
-export const OPENED = 'raftplay.opened'
-/** Virtual milliseconds in a second of the opening. */
-const SLOWLY = 30
+/** The localStorage key that records that the user has seen the intro. */
+export const INTRO_SEEN_KEY = 'raftplay.opened'
+/** The playback speed of the intro, in simulated milliseconds per second. */
+const INTRO_SPEED = 30
 
 export class App extends Viewer {
   /** @type {Session|null} */
   #session = null
-  #acting = this.#actingOn(null)
-  /** The session that a link has just started, and the event that it leads to. */
-  #opened = { session: '', cursor: 0 }
+  #actionQueue = this.#createActionQueue(null)
+  /** The session that was just created from a shared link, and the event that the link points to. */
+  #linkTarget = { session: '', cursor: 0 }
 
-  #fetchCauses
-
-  /** @param {Store} store @param {() => Promise<Pick<typeof import('../model/causes.js'), 'why'>>} fetchCauses  they are fetched when somebody first asks why */
-  constructor(store, fetchCauses) {
+  /** @param {Store} store */
+  constructor(store) {
     super(store, {
       act: async action => (await this.act(action, true)) !== null,
       script: () => this.#playSection(),
     })
-    this.#fetchCauses = fetchCauses
   }
 
-  /** Opens a session that exists. @param {string} session @param {string} key */
-  open(session, key) {
-    this.close()
-    const openedFromLink = this.#opened.session === session
-    const cursor = openedFromLink ? this.#opened.cursor : 0
-    this.#opened.session = ''
+  /** Connects to an existing session. @param {string} session @param {string} key */
+  openSession(session, key) {
+    this.closeSession()
+    const openedFromLink = this.#linkTarget.session === session
+    const cursor = openedFromLink ? this.#linkTarget.cursor : 0
+    this.#linkTarget.session = ''
     this.store.set({
-      ...EMPTY,
-      place: 'session',
+      ...SESSION_DEFAULTS,
+      page: 'session',
       session,
       key,
-      openedFromLink: openedFromLink,
+      openedFromLink,
       viewKey: '',
       revision: this.store.view.revision + 1,
     })
-    this.#session = new Session(this.store, session, key, (text, tone) => this.say(text, tone), cursor)
-    this.#acting = this.#actingOn(this.#session)
+    this.#session = new Session(this.store, session, key, (text, tone) => this.showToast(text, tone), cursor)
+    this.#actionQueue = this.#createActionQueue(this.#session)
     this.#session.live.start()
   }
 
-  /** Shows how a cluster comes to a leader, as it was played once: no session begins. */
-  async watchOpening() {
-    this.close()
-    this.store.set({ ...EMPTY, place: 'opening', session: '', key: '', revision: this.store.view.revision + 1 })
+  /** Plays the intro, a recording of a leader election, without creating a session. */
+  async playIntro() {
+    this.closeSession()
+    this.store.set({
+      ...SESSION_DEFAULTS,
+      page: 'intro',
+      session: '',
+      key: '',
+      revision: this.store.view.revision + 1,
+    })
     try {
-      const played = await api.scenarioRun('opening')
-      if (this.store.view.place !== 'opening') return
-      const { config, scenario, link: onward } = played
-      this.store.set({ branches: recorded(played), config, scenario, onward, speed: SLOWLY })
+      const recording = await api.fetchScenarioRun('opening')
+      if (this.store.view.page !== 'intro') return
+      const { config, scenario, link: continueLink } = recording
+      this.store.set({
+        branches: branchesFromRecording(recording),
+        config,
+        scenario,
+        continueLink: continueLink,
+        speed: INTRO_SPEED,
+      })
       this.seek(0)
       if (!matchMedia('(prefers-reduced-motion: reduce)').matches) this.playback.play()
     } catch {
-      if (this.store.view.place === 'opening') await this.begin({}, true) // without it one begins at once
+      if (this.store.view.page === 'intro') await this.startSession({}, true) // Skip the intro if it fails to load.
     }
   }
 
-  /** Goes on from the end of the opening with one's own hands. */
-  async leaveOpening() {
-    const { onward } = this.store.view
-    keep(OPENED, 'yes')
-    await this.begin(onward ? { link: onward } : {}, true)
+  /** Marks the intro as seen and starts an interactive session from its final state. */
+  async leaveIntro() {
+    const { continueLink: continueLink } = this.store.view
+    saveItem(INTRO_SEEN_KEY, 'yes')
+    await this.startSession(continueLink ? { link: continueLink } : {}, true)
   }
 
-  /** Leaves the session, if there is one. */
-  close() {
+  /** Stops playback and disconnects from the current session, if there is one. */
+  closeSession() {
     this.playback.pause()
-    if (this.store.view.place === 'opening') this.store.set({ speed: SPEED })
+    if (this.store.view.page === 'intro') this.store.set({ speed: DEFAULT_SPEED })
     this.#session?.stop()
     this.#session = null
   }
 
   /**
-   * Starts a session and goes there.
-   * @param {SessionRequest} request @param {boolean} [replace] in the place of the address that led here
-   * @returns {Promise<boolean>} false if the server did not
+   * Creates a session and navigates to it, unless the user has navigated elsewhere in the meantime.
+   * @param {SessionRequest} request @param {boolean} [replace] Whether to replace the current browser history entry
+   *   instead of adding one.
+   * @returns {Promise<boolean>} False if the server did not create the session.
    */
-  async begin(request, replace = false) {
-    const address = location.hash
+  async startSession(request, replace = false) {
+    const originalHash = location.hash
     try {
       const { session, key } = await api.createSession(request)
-      if (location.hash === address) goTo({ place: 'session', session, key }, replace)
+      if (location.hash === originalHash) navigate({ page: 'session', session, key }, replace)
       return true
     } catch (error) {
-      this.say(api.whyOf(error), 'warn')
+      this.showToast(api.errorMessage(error), 'warn')
       return false
     }
   }
 
   /**
-   * Opens a shared run, or a scenario of the library: a session of one's own begins where the
-   * link leads. If it cannot be opened, the page says why, and the address stays, so that it can be corrected.
+   * Creates a session from a shared run or a catalog scenario and navigates to it. On failure, the page shows the
+   * error and leaves the URL unchanged so that the user can correct it.
    * @param {{link: string}|{run: string}|{scenario: string}} request
    */
   async openLink(request) {
-    this.close()
-    this.store.set({ ...EMPTY, place: 'link', session: '', key: '' })
-    const address = location.hash
+    this.closeSession()
+    this.store.set({ ...SESSION_DEFAULTS, page: 'link', session: '', key: '' })
+    const originalHash = location.hash
     try {
       const { session, key, cursor = 0 } = await api.createSession(request)
-      if (location.hash !== address) return
-      if (!('scenario' in request)) this.#opened = { session, cursor: Math.max(1, cursor) }
-      goTo({ place: 'session', session, key }, true)
+      if (location.hash !== originalHash) return
+      if (!('scenario' in request)) this.#linkTarget = { session, cursor: Math.max(1, cursor) }
+      navigate({ page: 'session', session, key }, true)
     } catch (error) {
-      if (location.hash === address) this.store.set({ linkWhy: api.whyOf(error) })
+      if (location.hash === originalHash) this.store.set({ linkError: api.errorMessage(error) })
     }
   }
 
-  /** Tries the connection again now. */
+  /** Retries the session's connection immediately. */
   reconnect() {
-    this.#session?.live.retry()
+    this.#session?.live.reconnectNow()
   }
 
-  /** Acts at the cursor, in the past on a branch of its own, and goes where that leads. @param {Action} action @param {boolean} [playing] @returns {Promise<Done|null>} */
+  /**
+   * Performs an action at the cursor and shows its result. Acting before the end of the run forks a new branch.
+   * @param {Action} action
+   * @param {boolean} [playing]
+   * @returns {Promise<Done|null>}
+   */
   async act(action, playing = false) {
     if (!playing) this.playback.pause()
-    const whyNot = notHere(this.store, action.do)
-    if (whyNot) {
-      this.say(sentence(whyNot), 'warn')
+    const restriction = challengeRestriction(this.store, action.do)
+    if (restriction) {
+      this.showToast(toSentence(restriction), 'warn')
       return null
     }
-    return this.#acting.act(action)
+    return this.#actionQueue.act(action)
   }
 
-  /** Goes to where the scenario is after a step, a section or all of it. @param {'step'|'section'|'end'} to @returns {Promise<Done|null>} */
-  async script(to) {
+  /**
+   * Advances the scenario's script by one step, by one section or to the end.
+   * @param {'step'|'section'|'end'} to
+   * @returns {Promise<Done|null>}
+   */
+  async advanceScript(to) {
     this.playback.pause()
-    const done = await this.#acting.script(to)
-    // What is expected after a step ticks off with it: alone it would change nothing that one can see.
-    return done && to === 'step' && this.#expectationIsNext() ? this.script(to) : done
+    const done = await this.#actionQueue.advanceScript(to)
+    // An expectation changes nothing visible on its own, so check it together with the step before it.
+    return done && to === 'step' && this.#expectationIsNext() ? this.advanceScript(to) : done
   }
 
   #expectationIsNext() {
@@ -157,66 +178,77 @@ export class App extends Viewer {
     return Boolean(this.store.view.scenario?.sections[section - 1]?.steps[step]?.expect)
   }
 
-  /** Has the server play the next section, and goes on looking from where it begins. */
+  /**
+   * Asks the server to run the script's next section, and leaves the cursor in place so that playback can show it.
+   */
   async #playSection() {
     const { branch, cursor } = this.store.view
-    this.store.set({ follow: false })
+    this.store.set({ followEnd: false })
     const done = await this.#session?.request({ do: 'script', branch, to: 'section', ask: true })
     if (this.store.length > cursor) return true
-    this.store.set({ follow: true })
-    return Boolean(done) && !this.store.scripted
+    this.store.set({ followEnd: true })
+    return Boolean(done) && !this.store.followsScript
   }
 
-  /** Those who act on a session: it is left with what was still to be asked of it. @param {Session|null} session */
-  #actingOn(session) {
-    return new Acting(
+  /**
+   * Creates the action queue for a session. Actions that are still queued when the session closes are discarded.
+   * @param {Session|null} session
+   */
+  #createActionQueue(session) {
+    return new ActionQueue(
       this.store,
       async frame => {
         if (!session || session !== this.#session) return null
         const done = await session.request(frame)
         if (done?.branch && done.branch !== frame.branch) {
           const name = this.store.view.branches?.get(done.branch)?.info.name
-          this.say(`A new branch${name ? `, “${name}”` : ''}. The run you came from is kept.`)
+          this.showToast(`Created a new branch${name ? `, “${name}”` : ''}. The original run is unchanged.`)
         }
         return done
       },
-      () => this.looks,
+      () => this.navigationCount,
     )
   }
 
-  /** Shows another branch, at its end. If it lay beside, the comparison is over. @param {number} id */
-  switchTo(id) {
+  /**
+   * Shows another branch at its last event. Switching to the compared branch closes the comparison.
+   * @param {number} id
+   */
+  switchBranch(id) {
     this.playback.pause()
-    this.looks++
-    if (id === this.store.view.compare) this.compareWith(0)
-    this.store.set({ branch: id, follow: true, why: null, selection: this.#keptSelection() })
+    this.navigationCount++
+    if (id === this.store.view.comparedBranch) this.compareWith(0)
+    this.store.set({ branch: id, followEnd: true, explanation: null, selection: this.#selectionAfterSwitch() })
     this.store.set({ cursor: this.store.length })
   }
 
-  /** A node exists on every branch; a message or an event need not. */
-  #keptSelection() {
+  /** Returns the selection if it is a node. A selected message or event may not exist on another branch. */
+  #selectionAfterSwitch() {
     const { selection } = this.store.view
     return selection?.kind === 'node' ? selection : null
   }
 
-  /** Asks the session for something. @param {Record<string, unknown>} frame  as web/PROTOCOL.md has it @returns {Promise<Done|null>} */
+  /**
+   * Sends a request to the current session.
+   * @param {Record<string, unknown>} frame  A request frame, as described in web/PROTOCOL.md.
+   * @returns {Promise<Done|null>}
+   */
   async request(frame) {
     return this.#session?.request(frame) ?? null
   }
 
-  /** Lays another branch beside, 0 for none. @param {number} id */
+  /** Shows branch `id` side by side with the current branch. An id of 0 closes the comparison. @param {number} id */
   compareWith(id) {
-    this.store.set({ compare: id })
+    this.store.set({ comparedBranch: id })
   }
 
-  /** Opens a panel. @param {Panel} panel */
-  show(panel) {
+  /** Opens a tab of the side panel. @param {Panel} panel */
+  showPanel(panel) {
     this.store.set({ panel, panelOpen: true })
   }
 
-  /** Lights up why something is so. @param {Target} target @param {string} title */
-  async explain(target, title) {
-    const { why } = await this.#fetchCauses()
-    this.light(why, target, title)
+  /** Shows the events that caused `target`, under the heading `title`. @param {Target} target @param {string} title */
+  explain(target, title) {
+    this.showExplanation(explainCause, target, title)
   }
 }

@@ -1,4 +1,5 @@
-// The tree of branches that the page holds: each has a journal of its own that starts with its parent's first events.
+// The browser's copy of a session's branches. Each branch has its own journal, which starts with a prefix of its
+// parent's events.
 
 import { Journal } from '../model/journal.js'
 import { Landmarks } from './landmarks.js'
@@ -7,8 +8,12 @@ import { Landmarks } from './landmarks.js'
 /** @typedef {import('../net/wire.js').Event} Event */
 /** @typedef {{info: BranchInfo, journal: Journal, landmarks: Landmarks}} Branch */
 
-/** The one branch of a run that no session keeps. @param {import('../net/wire.js').Played} played @returns {Branches} */
-export function recorded({ config, scenario, events, violations, warnings, differs, results, asked }) {
+/**
+ * Builds the single branch of a recorded run, such as an embed or a handout.
+ * @param {import('../net/wire.js').PlayedRun} played
+ * @returns {Branches}
+ */
+export function branchesFromRecording({ config, scenario, events, violations, warnings, differs, results, asked }) {
   const branches = new Branches(config.nodes ?? 3)
   branches.update({
     id: 1,
@@ -28,76 +33,89 @@ export function recorded({ config, scenario, events, violations, warnings, diffe
 export class Branches {
   #nodes
   /** @type {Map<number, Branch>} */
-  #held = new Map()
-  /** What came before the parent's events did. @type {Map<number, {info: BranchInfo, events: Event[]}>} */
-  #early = new Map()
+  #loaded = new Map()
+  /**
+   * Buffers branches that arrived before their parent's events reached the fork point.
+   * @type {Map<number, {info: BranchInfo, events: Event[]}>}
+   */
+  #buffered = new Map()
 
-  /** @param {number} nodes the number of servers */
+  /** @param {number} nodes The initial number of nodes. */
   constructor(nodes) {
     this.#nodes = nodes
   }
 
   /** @param {number} id @returns {Branch|undefined} */
   get(id) {
-    return this.#held.get(id)
+    return this.#loaded.get(id)
   }
 
-  /** The branches in the order of their ids. @returns {Branch[]} */
+  /** Returns the branches, sorted by id. @returns {Branch[]} */
   list() {
-    return [...this.#held.values()].sort((a, b) => a.info.id - b.info.id)
-  }
-
-  /** How many events of each branch are here: what a resumed connection need not send. @returns {Record<string, number>} */
-  have() {
-    return Object.fromEntries([...this.#held].map(([id, branch]) => [String(id), branch.journal.length]))
-  }
-
-  /** Takes note of a branch that is new or has changed. @param {BranchInfo} info */
-  update(info) {
-    const branch = this.#held.get(info.id)
-    if (branch) branch.info = info
-    else this.#early.set(info.id, { info, events: this.#early.get(info.id)?.events ?? [] })
-    this.#settle()
+    return [...this.#loaded.values()].sort((a, b) => a.info.id - b.info.id)
   }
 
   /**
-   * Adds a branch's events from + 1 …; what is here already is skipped. Returns false if events are missing before them.
+   * Returns the number of events received for each branch, so that a resumed connection can skip them.
+   * @returns {Record<string, number>}
+   */
+  eventCounts() {
+    return Object.fromEntries([...this.#loaded].map(([id, branch]) => [String(id), branch.journal.length]))
+  }
+
+  /** Adds a branch or updates its metadata. @param {BranchInfo} info */
+  update(info) {
+    const branch = this.#loaded.get(info.id)
+    if (branch) branch.info = info
+    else this.#buffered.set(info.id, { info, events: this.#buffered.get(info.id)?.events ?? [] })
+    this.#loadBuffered()
+  }
+
+  /**
+   * Appends events that start at sequence number `from + 1` to a branch, skipping those that it already has. Returns
+   * false if there is a gap before them.
    * @param {number} id @param {number} from @param {Event[]} events @returns {boolean}
    */
   append(id, from, events) {
-    const early = this.#early.get(id)
-    if (early) {
-      const next = early.events.length > 0 ? early.events[early.events.length - 1].n : early.info.at
+    const buffered = this.#buffered.get(id)
+    if (buffered) {
+      const next = buffered.events.length > 0 ? buffered.events[buffered.events.length - 1].n : buffered.info.at
       if (from > next) return false
-      early.events.push(...events.slice(next - from))
+      buffered.events.push(...events.slice(next - from))
       return true
     }
-    const branch = this.#held.get(id)
+    const branch = this.#loaded.get(id)
     if (!branch || from > branch.journal.length) return false
-    const fresh = events.slice(branch.journal.length - from)
-    if (fresh.length > 0) {
-      branch.journal.append(fresh)
+    const newEvents = events.slice(branch.journal.length - from)
+    if (newEvents.length > 0) {
+      branch.journal.append(newEvents)
       branch.landmarks.extend(branch.journal)
-      this.#settle()
+      this.#loadBuffered()
     }
     return true
   }
 
-  /** Gives a journal to every branch whose parent is complete up to where it begins. */
-  #settle() {
-    for (let again = true; again;) {
-      again = false
-      for (const [id, { info, events }] of this.#early) {
-        const parent = this.#held.get(info.parent)
+  /** Creates the journal of each buffered branch whose parent now has all events up to the fork point. */
+  #loadBuffered() {
+    for (let progressed = true; progressed;) {
+      progressed = false
+      for (const [id, { info, events }] of this.#buffered) {
+        const parent = this.#loaded.get(info.parent)
         if (info.parent !== 0 && (!parent || parent.journal.length < info.at)) continue
         const journal = parent ? parent.journal.prefix(info.at) : new Journal(this.#nodes)
         journal.append(events)
         const landmarks = new Landmarks()
         landmarks.extend(journal)
-        this.#held.set(id, { info, journal, landmarks })
-        this.#early.delete(id)
-        again = true
+        this.#loaded.set(id, { info, journal, landmarks })
+        this.#buffered.delete(id)
+        progressed = true
       }
     }
   }
 }
+
+/**
+ * The branches that replay a result of the model checker. They do not count as the user's solutions to a challenge.
+ * @type {WeakSet<Branch>}
+ */
+export const modelCheckerBranches = new WeakSet()

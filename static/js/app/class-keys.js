@@ -1,27 +1,34 @@
-// What this browser keeps of classes: keys, and where one was. So a code leads back to one's place.
+// Stores the user's class keys and recent runs in localStorage, so that entering a class code again restores their
+// access.
 
-import { keep, recall } from './prefs.js'
+import { saveItem, loadItem } from './prefs.js'
 
-/** @typedef {{session: string, key: string, viewKey: string, title?: string, begun?: number, left?: {branch: number, cursor: number, length?: number}}} RunKey  of a run that one may act in; title: of what it was begun from; begun: in milliseconds since 1970; left: where one looked last, when the branch was so long */
+/**
+ * @typedef {{session: string, key: string, viewKey: string, title?: string, begun?: number, left?: {branch: number, cursor: number, length?: number}}} RunKey  The
+ *   credentials of a run that the user can act on. `title` names the scenario it started from, `begun` is its start
+ *   time in Unix milliseconds, and `left` is the last viewed position together with the branch's length at that
+ *   time.
+ */
 /**
  * @typedef {object} ClassKeys
  * @property {string} key
  * @property {string} title
  * @property {boolean} leads
- * @property {import('../net/wire.js').SessionRequest|null} [begins]  what comes on the stage next
- * @property {RunKey|null} [stage]  the run that the teacher leads
- * @property {RunKey[]} [runs]  what somebody tried for themselves, the last one first
- * @property {RunKey|null} [own]  the last one, as earlier pages kept it alone
+ * @property {import('../net/wire.js').SessionRequest|null} [begins]  The session to start next in the teacher's
+ *   view.
+ * @property {RunKey|null} [stage]  The run that the teacher is presenting.
+ * @property {RunKey[]} [runs]  The user's own runs, most recent first.
+ * @property {RunKey|null} [own]  The user's most recent run, as stored by older versions that had no `runs` list.
  */
 
-const NAME = 'raftplay.classes'
-/** So many are kept, the oldest go. */
-const MOST = 30
+const STORAGE_KEY = 'raftplay.classes'
+/** The maximum number of classes to remember. The least recently saved classes are dropped first. */
+const MAX_CLASSES = 30
 
-/** @returns {Record<string, ClassKeys>} by their codes, the oldest first */
-export function classesHere() {
+/** @returns {Record<string, ClassKeys>} The stored keys by class code, oldest first. */
+export function loadAllClassKeys() {
   try {
-    const all = JSON.parse(recall(NAME) ?? '{}')
+    const all = JSON.parse(loadItem(STORAGE_KEY) ?? '{}')
     return all && typeof all === 'object' ? all : {}
   } catch {
     return {}
@@ -29,21 +36,25 @@ export function classesHere() {
 }
 
 /** @param {string} code @returns {ClassKeys|undefined} */
-export const keysOf = code => classesHere()[code]
+export const loadClassKeys = code => loadAllClassKeys()[code]
 
-/** What somebody tried for themselves in a class, the last one first. @param {ClassKeys|undefined} keys @returns {RunKey[]} */
-export const runsOf = keys => keys?.runs ?? (keys?.own ? [keys.own] : [])
+/**
+ * Returns the runs that the user started in a class, most recent first.
+ * @param {ClassKeys|undefined} keys
+ * @returns {RunKey[]}
+ */
+export const studentRuns = keys => keys?.runs ?? (keys?.own ? [keys.own] : [])
 
-/** Keeps something of a class. @param {string} code @param {Partial<ClassKeys>} what */
-export function keepKeys(code, what) {
-  const { [code]: old, ...others } = classesHere()
-  const all = Object.entries(others).slice(1 - MOST)
-  const kept = { ...(old ?? { key: '', title: '', leads: false }), ...what }
-  keep(NAME, JSON.stringify(Object.fromEntries([...all, [code, kept]])))
+/** Merges changes into the stored keys of a class. @param {string} code @param {Partial<ClassKeys>} changes */
+export function saveClassKeys(code, changes) {
+  const { [code]: old, ...others } = loadAllClassKeys()
+  const all = Object.entries(others).slice(1 - MAX_CLASSES)
+  const merged = { ...(old ?? { key: '', title: '', leads: false }), ...changes }
+  saveItem(STORAGE_KEY, JSON.stringify(Object.fromEntries([...all, [code, merged]])))
 }
 
 /** @param {string} code */
-export function forgetKeys(code) {
-  const { [code]: _, ...others } = classesHere()
-  keep(NAME, JSON.stringify(others))
+export function deleteClassKeys(code) {
+  const { [code]: _, ...others } = loadAllClassKeys()
+  saveItem(STORAGE_KEY, JSON.stringify(others))
 }

@@ -1,11 +1,13 @@
-// Copying a text.
+// Clipboard access.
 
 /**
- * Copies a text, which may still be on its way: a browser lets a page copy only while a key or button is being pressed.
- * @param {string|Promise<string>} text @returns {Promise<boolean>} false if the browser does not let the page copy
+ * Copies text to the clipboard. It accepts a promise because browsers allow a clipboard write to start only during a
+ * user gesture, when the text may not be available yet.
+ * @param {string|Promise<string>} text @returns {Promise<boolean>} False if the browser denied the write or the
+ *   promise was rejected.
  */
-export async function copy(text) {
-  const content = Promise.resolve(text).then(words => new Blob([words], { type: 'text/plain' }))
+export async function copyToClipboard(text) {
+  const content = Promise.resolve(text).then(value => new Blob([value], { type: 'text/plain' }))
   try {
     await navigator.clipboard.write([new ClipboardItem({ 'text/plain': content })])
     return true

@@ -1,22 +1,22 @@
-// The draft in the editor, kept in this browser, and what opens there: a run, or a copy of a scenario.
+// Stores the scenario editor's draft in localStorage, and opens runs and catalog scenarios in the editor.
 
 import * as api from '../net/api.js'
-import { keep, recall } from './prefs.js'
-import { goTo } from './route.js'
+import { saveItem, loadItem } from './prefs.js'
+import { navigate } from './route.js'
 
 /** @typedef {import('./app.js').App} App */
 
-const DRAFT = 'raftplay.draft'
-const BEFORE = 'raftplay.draft.before'
+const DRAFT_KEY = 'raftplay.draft'
+const BACKUP_KEY = 'raftplay.draft.before'
 
 export const TEMPLATE = `title: My scenario
-about: |
-  What this shows, and what to look for.
+description: |
+  Describe what this scenario shows and what to watch for.
 nodes: 3
 sections:
   - title: An election
-    prose: |
-      N-1 loses patience, and asks the others for their votes.
+    text: |
+      N-1's election timer expires, so it requests votes from the other nodes.
     steps:
       - timeout: N-1
       - drain
@@ -24,61 +24,66 @@ sections:
           leaders: N-1
           term: 1
   - title: A command
-    prose: |
-      The leader copies the command to the others. Once a majority has it, it
-      is *committed*, and the client gets its answer.
+    text: |
+      The leader replicates the command to its followers. Once a majority has
+      stored it, it is *committed* and the client gets a response.
     steps:
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - drain
-      - expect: {answers: result x = 1}
+      - expect: {responses: result x = 1}
 `
 
-/** The draft that this browser keeps, else the template. */
-export function draft() {
-  return recall(DRAFT) || TEMPLATE
+/** Returns the saved draft, or the template if there is none. */
+export function loadDraft() {
+  return loadItem(DRAFT_KEY) || TEMPLATE
 }
 
 /** @param {string} text */
-export function keepDraft(text) {
-  keep(DRAFT, text)
+export function saveDraft(text) {
+  saveItem(DRAFT_KEY, text)
 }
 
-/** What was in the editor before something else was opened in it, '' if nothing was. */
-export function draftBefore() {
-  return recall(BEFORE) ?? ''
+/** Returns the draft that was last replaced by another scenario, or '' if there is none. */
+export function loadDraftBackup() {
+  return loadItem(BACKUP_KEY) ?? ''
 }
 
-/** Keeps a draft that another text replaces, so that it can be brought back. @param {string} old @param {string} text */
-export function putAside(old, text) {
-  if (old && old !== TEMPLATE && old !== text) keep(BEFORE, old)
+/**
+ * Backs up the draft `old` before `text` replaces it, so that the user can restore it.
+ * @param {string} old
+ * @param {string} text
+ */
+export function backUpDraft(old, text) {
+  if (old && old !== TEMPLATE && old !== text) saveItem(BACKUP_KEY, old)
 }
 
-/** Opens a text in the editor. @param {string} text */
-function write(text) {
-  putAside(draft(), text)
-  keepDraft(text)
-  goTo({ place: 'write' })
+/** Replaces the draft with `text` and navigates to the editor. @param {string} text */
+function openInEditor(text) {
+  backUpDraft(loadDraft(), text)
+  saveDraft(text)
+  navigate({ page: 'write' })
 }
 
-/** Opens the branch on show in the editor, as a scenario that plays it. @param {App} app */
+/** Converts the current branch to a scenario and opens it in the editor. @param {App} app */
 export async function saveAsScenario(app) {
   const { session, key, branch, scenario } = app.store.view
-  if (scenario) app.say('The run is written as it was played. What its scenario expects is not written.')
-  await opened(app, async () => (await api.exportRun(session, key, { format: 'scenario', branch })).text())
+  if (scenario)
+    app.showToast('The new scenario contains this run’s actions, but not the original scenario’s expectations.')
+  await fetchAndOpen(app, async () => (await api.exportRun(session, key, { format: 'scenario', branch })).text())
 }
 
-/** Opens a copy of a scenario of the library in the editor. @param {App} app @param {string} name */
+/** Opens a copy of a catalog scenario in the editor. @param {App} app @param {string} name */
 export async function editCopy(app, name) {
-  await opened(app, () => api.scenarioSource(name))
+  await fetchAndOpen(app, () => api.fetchScenarioSource(name))
 }
 
-/** @param {App} app @param {() => Promise<string>} text */
-async function opened(app, text) {
-  const address = location.hash
+/** @param {App} app @param {() => Promise<string>} fetchSource */
+async function fetchAndOpen(app, fetchSource) {
+  const originalHash = location.hash
   try {
-    const written = await text()
-    if (location.hash === address) write(written)
+    const source = await fetchSource()
+    if (location.hash === originalHash) openInEditor(source)
   } catch (error) {
-    app.say(api.whyOf(error), 'warn')
+    app.showToast(api.errorMessage(error), 'warn')
   }
 }

@@ -1,34 +1,42 @@
-// Taking a run along: files of it in other forms.
+// Downloads a run in one of the server's export formats.
 
 import * as api from '../net/api.js'
 
 /** @typedef {import('./app.js').App} App */
 
-/** The forms of an export, with the ending of each file. */
-export const EXPORTS = [
-  { format: 'html', label: 'Page (HTML)', note: 'plays this run without a server, and prints', ending: 'html' },
-  { format: 'markdown', label: 'Markdown', note: 'sections, trace tables and diagrams', ending: 'md' },
-  { format: 'rst', label: 'reStructuredText', note: 'sections, features and trace tables', ending: 'rst' },
-  { format: 'puml', label: 'PlantUML', note: 'a sequence diagram for each section', ending: 'puml' },
-  { format: 'mermaid', label: 'Mermaid', note: 'a sequence diagram for each section', ending: 'mmd' },
-  { format: 'table', label: 'Trace table', note: 'plain text', ending: 'txt' },
-  { format: 'csv', label: 'CSV', note: 'the trace table for a spreadsheet', ending: 'csv' },
-  { format: 'json', label: 'JSON journal', note: 'every event', ending: 'json' },
-  { format: 'scenario', label: 'Scenario (YAML)', note: 'every action, to play it again', ending: 'yaml' },
+/** The export formats, each with its menu text and file extension. */
+export const EXPORT_FORMATS = [
+  { format: 'html', label: 'Handout (HTML)', note: 'plays offline and can be printed', extension: 'html' },
+  { format: 'markdown', label: 'Markdown', note: 'sections, trace tables and diagrams', extension: 'md' },
+  { format: 'rst', label: 'reStructuredText', note: 'sections, features and trace tables', extension: 'rst' },
+  { format: 'puml', label: 'PlantUML', note: 'a sequence diagram for each section', extension: 'puml' },
+  { format: 'mermaid', label: 'Mermaid', note: 'a sequence diagram for each section', extension: 'mmd' },
+  { format: 'table', label: 'Trace table', note: 'plain text', extension: 'txt' },
+  { format: 'csv', label: 'CSV', note: 'the trace table for a spreadsheet', extension: 'csv' },
+  { format: 'json', label: 'JSON journal', note: 'every event', extension: 'json' },
+  { format: 'scenario', label: 'Scenario (YAML)', note: 'every action, for replaying the run', extension: 'yaml' },
 ]
 
-/** Downloads the branch on show. @param {App} app @param {string} format @param {number} [cursor]  the event at which a page opens: the first, if not given */
+/**
+ * Downloads the current branch in the given format.
+ * @param {App} app
+ * @param {string} format
+ * @param {number} [cursor]  The event at which an HTML handout opens. The default is the first event.
+ */
 export async function exportAs(app, format, cursor) {
   const { session, key, branch, scenario } = app.store.view
-  const ending = EXPORTS.find(one => one.format === format)?.ending ?? 'txt'
+  const extension = EXPORT_FORMATS.find(entry => entry.format === format)?.extension ?? 'txt'
   try {
-    download(await api.exportRun(session, key, { format, branch, cursor }), `${scenario?.name ?? 'raftplay'}.${ending}`)
+    download(
+      await api.exportRun(session, key, { format, branch, cursor }),
+      `${scenario?.name ?? 'raftplay'}.${extension}`,
+    )
   } catch (error) {
-    app.say(api.whyOf(error), 'warn')
+    app.showToast(api.errorMessage(error), 'warn')
   }
 }
 
-/** Saves something as a file. @param {Blob} content @param {string} name */
+/** Saves a blob as a downloaded file with the given name. @param {Blob} content @param {string} name */
 export function download(content, name) {
   const url = URL.createObjectURL(content)
   const link = document.createElement('a')

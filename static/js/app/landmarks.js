@@ -1,90 +1,130 @@
-// What a scrubber and a list of sections show of a journal, and where one step ends: kept up as events come.
+// An incremental index of a journal's step boundaries, terms, elections, crashes and sections. The scrubber and the
+// step buttons navigate by it.
 
-import { firstAbove } from '../model/ascending.js'
-import { momentsOf } from '../model/captions.js'
+import { upperBound } from '../model/binary-search.js'
+import { getCaptionIndex } from '../model/captions.js'
 
 /** @typedef {import('../model/journal.js').Journal} Journal */
 /** @typedef {import('../model/types.js').Event} Event */
-/** @typedef {{seq: number, term: number}} TermSpan a later term begins at seq */
-/** @typedef {{seq: number, node: number}} Mark */
+/** @typedef {{seq: number, term: number}} TermSpan The event at which a new highest term begins. */
+/** @typedef {{seq: number, node: number}} NodeEvent */
 /** @typedef {{seq: number, title: string}} SectionMark */
 
 const LEADER = 3
 
-/** The last value a field was set to by the event, if it was. @param {Event} event @param {string} field */
-export function changed(event, field) {
+/**
+ * Returns the value that an event assigns to a node's field, or undefined if the event does not change it.
+ * @param {Event} event
+ * @param {string} field
+ */
+export function changedValue(event, field) {
   return event.c?.find(change => change[0] === field)?.[1]
 }
 
 export class Landmarks {
   #length = 0
-  /** How many events the start of the cluster takes: before its end there is nothing to see. */
+  /** The last event of the cluster's startup. The cursor never moves before this event. */
   start = 0
-  /** The events at which a move ends, ascending: where stepping stops. @type {number[]} */
+  /** The last event of each step, in ascending order. The step buttons move between these events. @type {number[]} */
   stops = []
   /** @type {TermSpan[]} */
   terms = []
-  /** Who became leader. @type {Mark[]} */
+  /** The events at which a node became leader. @type {NodeEvent[]} */
   elections = []
-  /** @type {Mark[]} */
+  /** @type {NodeEvent[]} */
   crashes = []
   /** @type {SectionMark[]} */
   sections = []
-  /** The events that matter: elections, commits, faults and the like. @type {ReturnType<typeof momentsOf>|undefined} */
-  moments
-  /** How many commands the client has got a result for. */
-  answers = 0
+  /**
+   * The key events of the run, such as elections, commits and faults.
+   * @type {ReturnType<typeof getCaptionIndex>|undefined}
+   */
+  keyEvents
+  /** The number of command results that clients have received. */
+  responseCount = 0
 
-  /** Reads on to the end of the journal. @param {Journal} journal */
+  /** Indexes the events that were appended to the journal since the last call. @param {Journal} journal */
   extend(journal) {
-    for (let seq = this.#length + 1; seq <= journal.length; seq++) this.#read(journal.event(seq), journal)
+    for (let seq = this.#length + 1; seq <= journal.length; seq++) this.#indexEvent(journal.event(seq), journal)
     this.#length = journal.length
-    this.moments = momentsOf(journal)
+    this.keyEvents = getCaptionIndex(journal)
   }
 
   /** @param {Event} event @param {Journal} journal */
-  #read(event, journal) {
+  #indexEvent(event, journal) {
     const seq = event.n
     if (event.k === 'start') this.start = seq
     const before = seq > 1 ? journal.event(seq - 1) : null
     if (before && before.a === event.a && before.v === event.v) this.stops[this.stops.length - 1] = seq
     else this.stops.push(seq)
 
-    const term = changed(event, 'term')
+    const term = changedValue(event, 'term')
     if (term && term > (this.terms.at(-1)?.term ?? 0)) this.terms.push({ seq, term })
-    if (event.at && changed(event, 'role') === LEADER) this.elections.push({ seq, node: event.at })
+    if (event.at && changedValue(event, 'role') === LEADER) this.elections.push({ seq, node: event.at })
     if (event.k === 'crash' && event.at) this.crashes.push({ seq, node: event.at })
     if (event.k === 'section') this.sections.push({ seq, title: event.text ?? '' })
     if (event.k === 'handle' && event.m) {
       const { message } = journal.message(event.m)
-      if (message.y === 'ca' && message.st === 'result') this.answers++
+      if (message.y === 'ca' && message.st === 'result') this.responseCount++
     }
   }
 
-  /** Whether something that matters happens in the step that ends with an event. @param {number} seq */
-  matters(seq) {
-    return (this.moments?.before(seq + 1) ?? 0) > this.stopBefore(seq)
+  /** Reports whether the step that ends at event `seq` contains a key event. @param {number} seq */
+  isKeyStep(seq) {
+    return (this.keyEvents?.previousKeyEvent(seq + 1) ?? 0) > this.stopBefore(seq)
   }
 
-  /** The nearest moment, or beginning of a section, after an event; the end if there is none. @param {number} seq */
-  momentAfter(seq) {
-    const section = this.sections.find(one => one.seq > seq)?.seq
-    return Math.min(this.moments?.after(seq) || Infinity, section ?? Infinity, this.#length)
+  /**
+   * Returns the first key event or section start after `seq`, or the last event if there is none.
+   * @param {number} seq
+   */
+  keyEventAfter(seq) {
+    const section = this.sections.find(mark => mark.seq > seq)?.seq
+    return Math.min(this.keyEvents?.nextKeyEvent(seq) || Infinity, section ?? Infinity, this.#length)
   }
 
-  /** The nearest moment, or beginning of a section, before an event; the start if there is none. @param {number} seq */
-  momentBefore(seq) {
-    const section = this.sections.findLast(one => one.seq < seq)?.seq
-    return Math.max(this.moments?.before(seq) ?? 0, section ?? 0, this.start)
+  /**
+   * Returns the last key event or section start before `seq`, or the start of the run if there is none.
+   * @param {number} seq
+   */
+  keyEventBefore(seq) {
+    const section = this.sections.findLast(mark => mark.seq < seq)?.seq
+    return Math.max(this.keyEvents?.previousKeyEvent(seq) ?? 0, section ?? 0, this.start)
   }
 
-  /** The nearest stop after seq; the end if there is none. @param {number} seq @returns {number} */
+  /**
+   * Returns the first step boundary after `seq`, or the last event if there is none.
+   * @param {number} seq
+   * @returns {number}
+   */
   stopAfter(seq) {
-    return this.stops[firstAbove(this.stops, seq)] ?? this.#length
+    return this.stops[upperBound(this.stops, seq)] ?? this.#length
   }
 
-  /** The nearest stop before seq; the end of the start if there is none. @param {number} seq @returns {number} */
+  /**
+   * Returns the last step boundary before `seq`, or the start of the run if there is none.
+   * @param {number} seq
+   * @returns {number}
+   */
   stopBefore(seq) {
-    return this.stops[firstAbove(this.stops, seq - 1) - 1] ?? this.start
+    return this.stops[upperBound(this.stops, seq - 1) - 1] ?? this.start
   }
+}
+
+/** The maximum number of events to search backward. */
+const MAX_LOOKBACK = 20000
+
+/**
+ * Returns the last event up to `cursor` at which a node changed role, crashed or restarted, or 0 if none is found.
+ * @param {Journal} journal
+ * @param {number} node
+ * @param {number} cursor
+ */
+export function lastRoleChange(journal, node, cursor) {
+  for (let seq = cursor; seq > Math.max(0, cursor - MAX_LOOKBACK); seq--) {
+    const event = journal.event(seq)
+    if (event.at !== node || event.k === 'start') continue
+    if (changedValue(event, 'role') !== undefined || event.k === 'crash' || event.k === 'restart') return seq
+  }
+  return 0
 }

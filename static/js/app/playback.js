@@ -1,57 +1,80 @@
-// Playing: what the next tick does, and the flow of virtual time between ticks.
+// Implements the Play button. Playback repeatedly chooses the next tick and animates simulated time between ticks.
 
-import { notHere } from './attempts.js'
+import { challengeRestriction } from './challenge-status.js'
 import { questionAt } from './questions.js'
-import { isQuiet } from '../model/quiet.js'
+import { isIdleHeartbeatEvent } from '../model/idle-heartbeats.js'
 import { LEADER } from '../model/types.js'
-import { movable } from './store.js'
+import { countDeliverable } from './store.js'
 
 /** @typedef {import('./store.js').Store} Store */
 /** @typedef {import('./branches.js').Branch} Branch */
 /** @typedef {import('../model/types.js').State} State */
 /** @typedef {import('../model/types.js').Action} Action */
-/** @typedef {{do: 'seek', seq: number, until: number, stay: number}|{do: 'script'}|{do: 'act', action: Action}|{do: 'flow', until: number, action: Action}|{do: 'stop'}} Tick  until: the time that flows first; stay: real milliseconds */
+/**
+ * @typedef {{do: 'seek', seq: number, until: number, delay: number}|{do: 'script'}|{do: 'act', action: Action}|{do: 'flow', until: number, action: Action}|{do: 'stop'}} Tick  One step of playback. `until` is the simulated time to animate to first, and `delay` is the pause afterward in real milliseconds.
+ */
 
-/** Milliseconds between two steps while time does not flow. */
-const TICK = 700
-/** So long one looks at a moment that matters. */
-const MOMENT = 2200
-/** And at a heartbeat of which nothing comes. */
-const QUIET = 60
-/** What is due within so many real milliseconds happens together. */
-const TOGETHER = 40
-/** With reduced motion time goes on by so many virtual milliseconds, and no more often than this in real ones. */
-const STEP = 10
-const STILL = 200
+/** The pause after an ordinary step while timers are manual, in milliseconds. */
+const STEP_DELAY_MS = 700
+/** The pause after a key event, in milliseconds. */
+const KEY_EVENT_DELAY_MS = 2200
+/** The pause after a heartbeat that changes nothing, in milliseconds. */
+const IDLE_DELAY_MS = 60
+/** Events that are due within this many real milliseconds are run in a single request. */
+const BATCH_WINDOW_MS = 40
+/** With reduced motion, time advances in multiples of this many simulated milliseconds. */
+const REDUCED_MOTION_STEP_MS = 10
+/** With reduced motion, the display updates at most once in this many real milliseconds. */
+const REDUCED_MOTION_INTERVAL_MS = 200
 
-/** What playing does next. @internal @param {Store} store @param {boolean} begin whether Play has just been pressed @returns {Tick} */
-export function nextTick(store, begin) {
+/**
+ * Returns the next step of playback. @internal
+ * @param {Store} store
+ * @param {boolean} isFirst Whether this is the first tick after Play was pressed or a script section was loaded.
+ * @returns {Tick}
+ */
+export function nextTick(store, isFirst) {
   const { view, branch, state } = store
-  if (!branch || !state || (!begin && questionAt(store))) return { do: 'stop' }
-  if (!store.atEnd) return replay(branch, state, begin)
-  if (store.whyNot || (store.scripted && !begin)) return { do: 'stop' }
-  if (store.scripted) return { do: 'script' }
-  if (state.run) return flow(state, view.speed)
+  if (!branch || !state || (!isFirst && questionAt(store))) return { do: 'stop' }
+  if (!store.atEnd) return replayTick(branch, state, isFirst)
+  if (store.disabledReason || (store.followsScript && !isFirst)) return { do: 'stop' }
+  if (store.followsScript) return { do: 'script' }
+  if (state.run) return timedTick(state, view.speed)
   const move = { do: 'run', policy: view.policy, count: 1 }
-  const action = movable(state) > 0 ? move : begin ? nextTimer(state) : null
-  return action && !notHere(store, action.do) ? { do: 'act', action } : { do: 'stop' }
+  const action = countDeliverable(state) > 0 ? move : isFirst ? nextTimerAction(state) : null
+  return action && !challengeRestriction(store, action.do) ? { do: 'act', action } : { do: 'stop' }
 }
 
-/** The next step of what has been played; the end of a section is one to stop at. @param {Branch} branch @param {State} state @param {boolean} begin @returns {Tick} */
-function replay({ journal, landmarks }, state, begin) {
+/**
+ * Returns the tick that replays the next recorded step. Playback stops at the end of each section.
+ * @param {Branch} branch
+ * @param {State} state
+ * @param {boolean} isFirst
+ * @returns {Tick}
+ */
+function replayTick({ journal, landmarks }, state, isFirst) {
   const next = journal.event(state.n + 1)
-  if (next.k === 'section' && !begin) return { do: 'stop' }
+  if (next.k === 'section' && !isFirst) return { do: 'stop' }
   const seq = landmarks.stopAfter(state.n)
-  const stay = landmarks.matters(seq) ? MOMENT : isQuiet(journal.event(seq), journal) ? QUIET : TICK
-  return { do: 'seek', seq, until: state.run ? (next.t ?? 0) : 0, stay }
+  const delay = landmarks.isKeyStep(seq)
+    ? KEY_EVENT_DELAY_MS
+    : isIdleHeartbeatEvent(journal.event(seq), journal)
+      ? IDLE_DELAY_MS
+      : STEP_DELAY_MS
+  return { do: 'seek', seq, until: state.run ? (next.t ?? 0) : 0, delay }
 }
 
-/** Time goes on to what is due next, and takes along what is due soon after. @param {State} state @param {number} speed @returns {Tick} */
-function flow(state, speed) {
-  const times = dues(state)
+/**
+ * Returns the tick that advances time to the next due event, including any others that are due shortly after it.
+ * @param {State} state
+ * @param {number} speed
+ * @returns {Tick}
+ */
+function timedTick(state, speed) {
+  const times = dueTimes(state)
   if (times.length === 0) return { do: 'stop' }
   const next = Math.min(...times)
-  const soon = state.t + (speed * TOGETHER) / 1000
+  const soon = state.t + (speed * BATCH_WINDOW_MS) / 1000
   const until = Math.max(next, ...times.filter(time => time <= soon))
   const action =
     until > state.t
@@ -60,8 +83,12 @@ function flow(state, speed) {
   return { do: 'flow', until, action }
 }
 
-/** The times at which the clock brings something about. @internal @param {State} state @returns {number[]} */
-export function dues(state) {
+/**
+ * Returns the simulated times at which pending messages, disk writes and timers are due. @internal
+ * @param {State} state
+ * @returns {number[]}
+ */
+export function dueTimes(state) {
   const moving = state.nodes.filter(node => !node.paused)
   const packets = [...state.client, ...moving.flatMap(node => [...node.in, ...node.out])]
   const timers = moving.flatMap(node => [node.diskDue, ...(state.run ? [node.electionDue, node.heartbeatDue] : [])])
@@ -71,8 +98,13 @@ export function dues(state) {
   ].map(due => Math.max(due, state.t))
 }
 
-/** What a timer would do in a quiet cluster: a leader's heartbeat, else a time-out. @internal @param {State} state @returns {Action|null} */
-export function nextTimer(state) {
+/**
+ * Returns the action that a timer would trigger in an idle cluster: a heartbeat if there is a leader, and otherwise
+ * an election timeout. @internal
+ * @param {State} state
+ * @returns {Action|null}
+ */
+export function nextTimerAction(state) {
   const up = state.nodes.filter(node => node.id > 0 && node.up && !node.paused)
   const leaders = up.filter(node => node.role === LEADER).sort((a, b) => b.term - a.term)
   if (leaders.length > 0) return { do: 'heartbeat', node: leaders[0].id }
@@ -80,11 +112,12 @@ export function nextTimer(state) {
 }
 
 /**
- * Runs ticks while the view says that it plays.
+ * The callbacks through which Playback moves the cursor and extends the run.
  * @typedef {object} PlaybackControls
  * @property {(seq: number) => void} seek
- * @property {() => Promise<boolean>} script  has a section played, and looks on from where it began; false if it was not done
- * @property {(action: Action) => Promise<boolean>} act  false if it was not done
+ * @property {() => Promise<boolean>} script  Runs the script's next section without moving the cursor. Resolves to
+ *   false if playback should stop.
+ * @property {(action: Action) => Promise<boolean>} act  Performs an action. Resolves to false if it was rejected.
  */
 export class Playback {
   #store
@@ -110,48 +143,53 @@ export class Playback {
 
   /** @param {number} run */
   async #loop(run) {
-    for (let begin = true; run === this.#run;) {
-      const tick = nextTick(this.#store, begin)
-      begin = tick.do === 'script'
+    for (let isFirst = true; run === this.#run;) {
+      const tick = nextTick(this.#store, isFirst)
+      isFirst = tick.do === 'script'
       if (tick.do === 'stop') break
       const started = performance.now()
       if (tick.do === 'flow') {
         const { length } = this.#store
-        await this.#flow(run, tick.until)
+        await this.#animateTime(run, tick.until)
         if (run !== this.#run) return
         if (this.#store.length === length && !(await this.#controls.act(tick.action))) break
       } else if (tick.do === 'script') {
         if (!(await this.#controls.script())) break
       } else if (tick.do === 'seek') {
-        await this.#flow(run, tick.until)
+        await this.#animateTime(run, tick.until)
         if (run !== this.#run) return
         this.#controls.seek(tick.seq)
         const { view, branch } = this.#store
-        if (view.lecture && (tick.stay === MOMENT || branch?.journal.event(tick.seq).k === 'section')) break
-        await rest(tick.until > 0 && tick.stay < MOMENT ? 0 : tick.stay)
+        if (view.presenting && (tick.delay === KEY_EVENT_DELAY_MS || branch?.journal.event(tick.seq).k === 'section'))
+          break
+        await sleep(tick.until > 0 && tick.delay < KEY_EVENT_DELAY_MS ? 0 : tick.delay)
       } else {
         if (!(await this.#controls.act(tick.action))) break
-        await rest(TICK - (performance.now() - started))
+        await sleep(STEP_DELAY_MS - (performance.now() - started))
       }
     }
     if (run === this.#run) this.pause()
   }
 
-  /** Lets virtual time pass before the eyes. @param {number} run @param {number} until */
-  async #flow(run, until) {
+  /**
+   * Animates the displayed time up to the simulated time `until`, unless playback is paused first.
+   * @param {number} run
+   * @param {number} until
+   */
+  async #animateTime(run, until) {
     const from = this.#store.state?.t ?? 0
     if (until <= from) return
     const started = performance.now()
-    const still = matchMedia('(prefers-reduced-motion: reduce)').matches
+    const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches
     await new Promise((/** @type {(done?: undefined) => void} */ done) => {
       const frame = () => {
         const { speed } = this.#store.view
-        const passed = performance.now() - started
-        if (from + (passed * speed) / 1000 >= until || run !== this.#run) {
+        const elapsed = performance.now() - started
+        if (from + (elapsed * speed) / 1000 >= until || run !== this.#run) {
           done()
           return
         }
-        this.#store.set(timeAfter(passed, { from, until, speed, still }))
+        this.#store.set(displayTime(elapsed, { from, until, speed, reducedMotion }))
         requestAnimationFrame(frame)
       }
       frame()
@@ -160,20 +198,22 @@ export class Playback {
 }
 
 /**
- * The time that is shown while it flows.
+ * Returns the simulated time to display during an animation.
  * @internal
- * @param {number} passed  real ms @param {{from: number, until: number, speed: number, still: boolean}} flow  virtual ms; still: with reduced motion
- * @returns {{virtualNow: number, clock: number}} that of messages and timers, and that which is read: still, it ticks once a second
+ * @param {number} elapsed  The real time since the animation began, in milliseconds. @param {{from: number, until: number, speed: number, reducedMotion: boolean}} flow  The
+ *   animation's start and end in simulated milliseconds, and its speed in simulated milliseconds per second.
+ * @returns {{virtualNow: number, clock: number}} `virtualNow` positions messages and timers. `clock` is the time
+ *   shown as text, which updates only once a second with reduced motion.
  */
-export function timeAfter(passed, { from, until, speed, still }) {
-  const now = from + (passed * speed) / 1000
-  if (!still) return { virtualNow: now, clock: now }
-  const step = STEP * Math.ceil((speed * STILL) / 1000 / STEP)
-  // What arrives at the end is there for the last half of a step, so that one sees it at its receiver.
+export function displayTime(elapsed, { from, until, speed, reducedMotion: reducedMotion }) {
+  const now = from + (elapsed * speed) / 1000
+  if (!reducedMotion) return { virtualNow: now, clock: now }
+  const step = REDUCED_MOTION_STEP_MS * Math.ceil((speed * REDUCED_MOTION_INTERVAL_MS) / 1000 / REDUCED_MOTION_STEP_MS)
+  // Show the end time for the last half step, so that an arriving message is visible at its receiver.
   const virtualNow =
     until - now <= Math.min(step, until - from) / 2 ? until : from + step * Math.round((now - from) / step)
-  return { virtualNow: Math.min(until, virtualNow), clock: from + speed * Math.floor(passed / 1000) }
+  return { virtualNow: Math.min(until, virtualNow), clock: from + speed * Math.floor(elapsed / 1000) }
 }
 
 /** @param {number} ms */
-const rest = ms => new Promise(done => setTimeout(done, ms))
+const sleep = ms => new Promise(done => setTimeout(done, ms))

@@ -1,69 +1,84 @@
-// What this browser remembers: the theme, the views, the widths of the page's parts, and which words are wanted.
+// Persists user preferences (theme, view mode, captions, hints and pane widths) in localStorage.
 
 /** @typedef {import('./store.js').Store} Store */
 /** @typedef {'auto'|'light'|'dark'} Theme */
 
-const THEME = 'raftplay.theme'
-const HINTS = 'raftplay.hints'
-const PANEL = 'raftplay.panel'
+const THEME_KEY = 'raftplay.theme'
+const HINTS_KEY = 'raftplay.hints'
+const PANEL_KEY = 'raftplay.panel'
+const CHOICE_KEYS = { viewMode: 'raftplay.shows', captions: 'raftplay.captions' }
 
 /** @param {unknown} name @returns {Theme} */
-export function themeOf(name) {
+export function parseTheme(name) {
   return name === 'light' || name === 'dark' ? name : 'auto'
 }
 
-/** What of the page is chosen for good, and what each can be. */
+/** The allowed values of each multiple-choice preference. */
 export const CHOICES = {
-  shows: /** @type {const} */ (['both', 'cluster', 'diagram']),
+  viewMode: /** @type {const} */ (['both', 'cluster', 'diagram']),
   captions: /** @type {const} */ (['short', 'full', 'off']),
 }
-/** The parts whose width a person can change. @typedef {'left'|'right'|'cluster'} Part */
-const PARTS = /** @type {const} */ (['left', 'right', 'cluster'])
+/** A pane that the user can resize. @typedef {'left'|'right'|'cluster'} Pane */
+const PANES = /** @type {const} */ (['left', 'right', 'cluster'])
 
-/** Puts the kept preferences into force. @param {Store} store */
+/** Loads the saved preferences and applies them to the store and the document. @param {Store} store */
 export function loadPrefs(store) {
-  showTheme(store, themeOf(recall(THEME)))
-  store.set({ hints: recall(HINTS) !== 'off', panelOpen: recall(PANEL) === 'open' })
+  applyTheme(store, parseTheme(loadItem(THEME_KEY)))
+  store.set({ hints: loadItem(HINTS_KEY) !== 'off', panelOpen: loadItem(PANEL_KEY) === 'open' })
   for (const [name, all] of Object.entries(CHOICES)) {
-    const kept = all.find(one => one === recall(`raftplay.${name}`))
-    if (kept) store.set({ [name]: kept })
+    const saved = all.find(value => value === loadItem(CHOICE_KEYS[/** @type {keyof typeof CHOICES} */ (name)]))
+    if (saved) store.set({ [name]: saved })
   }
-  for (const part of PARTS) showWidth(part, Number(recall(`raftplay.${part}`)))
+  for (const pane of PANES) applyPaneWidth(pane, Number(loadItem(`raftplay.${pane}`)))
 }
 
-/** Chooses a view, or how much the captions say, for good. @template {keyof typeof CHOICES} K @param {Store} store @param {K} name @param {typeof CHOICES[K][number]} value */
-export function choose(store, name, value) {
-  keep(`raftplay.${name}`, value)
+/**
+ * Saves and applies the view mode or the caption level.
+ * @template {keyof typeof CHOICES} K
+ * @param {Store} store
+ * @param {K} name
+ * @param {typeof CHOICES[K][number]} value
+ */
+export function setPreference(store, name, value) {
+  saveItem(CHOICE_KEYS[name], value)
   store.set({ [name]: value })
 }
 
-/** Opens the panels, or folds them away, where they stand beside the run. @param {Store} store @param {boolean} panelOpen */
-export function openPanels(store, panelOpen) {
-  if (store.view.width !== 'phone') keep(PANEL, panelOpen ? 'open' : 'closed')
+/**
+ * Opens or collapses the side panel. The setting is saved except on phones, where the panel covers the run.
+ * @param {Store} store
+ * @param {boolean} panelOpen
+ */
+export function setPanelOpen(store, panelOpen) {
+  if (store.view.breakpoint !== 'phone') saveItem(PANEL_KEY, panelOpen ? 'open' : 'closed')
   store.set({ panelOpen })
 }
 
-/** Gives a part of the page a width for good. @param {Part} part @param {number} width in pixels, 0 for the usual */
-export function setWidth(part, width) {
-  keep(`raftplay.${part}`, String(width))
-  showWidth(part, width)
+/**
+ * Saves and applies the width of a pane.
+ * @param {Pane} pane
+ * @param {number} width The width in pixels, or 0 for the default width.
+ */
+export function setPaneWidth(pane, width) {
+  saveItem(`raftplay.${pane}`, String(width))
+  applyPaneWidth(pane, width)
 }
 
-/** @param {Part} part @param {number} width */
-function showWidth(part, width) {
+/** @param {Pane} pane @param {number} width */
+function applyPaneWidth(pane, width) {
   const { style } = document.documentElement
-  if (width > 0) style.setProperty(`--${part}`, `${Math.round(width)}px`)
-  else style.removeProperty(`--${part}`)
+  if (width > 0) style.setProperty(`--${pane}`, `${Math.round(width)}px`)
+  else style.removeProperty(`--${pane}`)
 }
 
-/** Changes the theme for good. @param {Store} store @param {Theme} theme */
+/** Saves and applies a theme. @param {Store} store @param {Theme} theme */
 export function setTheme(store, theme) {
-  keep(THEME, theme)
-  showTheme(store, theme)
+  saveItem(THEME_KEY, theme)
+  applyTheme(store, theme)
 }
 
-/** Shows a theme. @param {Store} store @param {Theme} theme */
-export function showTheme(store, theme) {
+/** Applies a theme without saving it. @param {Store} store @param {Theme} theme */
+export function applyTheme(store, theme) {
   const root = document.documentElement
   if (theme === 'auto') delete root.dataset.theme
   else root.dataset.theme = theme
@@ -74,28 +89,32 @@ export function showTheme(store, theme) {
 
 /** @param {Store} store @param {boolean} hints */
 export function setHints(store, hints) {
-  keep(HINTS, hints ? 'on' : 'off')
+  saveItem(HINTS_KEY, hints ? 'on' : 'off')
   store.set({ hints })
 }
 
-/** What the browser does not keep holds until the page is left. @type {Map<string, string>} */
-const here = new Map()
+/** Holds values that could not be written to localStorage, until the page is closed. @type {Map<string, string>} */
+const fallbackStorage = new Map()
 
-/** What was kept under a name. @param {string} name @returns {string|null} */
-export function recall(name) {
+/** Returns the value saved under `name`, or null if there is none. @param {string} name @returns {string|null} */
+export function loadItem(name) {
   try {
-    return here.get(name) ?? localStorage.getItem(name)
+    return fallbackStorage.get(name) ?? localStorage.getItem(name)
   } catch {
     return null
   }
 }
 
-/** Keeps something for the next visit. @param {string} name @param {string} value */
-export function keep(name, value) {
+/**
+ * Saves a value in localStorage, or in memory if localStorage is unavailable or full.
+ * @param {string} name
+ * @param {string} value
+ */
+export function saveItem(name, value) {
   try {
     localStorage.setItem(name, value)
-    here.delete(name)
+    fallbackStorage.delete(name)
   } catch {
-    here.set(name, value)
+    fallbackStorage.set(name, value)
   }
 }

@@ -1,60 +1,83 @@
-// How far a learner has come: it stays in this browser.
+// Stores the student's progress through lessons and challenges in localStorage.
 
-import { keep, recall } from './prefs.js'
+import { saveItem, loadItem } from './prefs.js'
 
-const NAME = 'raftplay.progress'
+const STORAGE_KEY = 'raftplay.progress'
 
-/** @typedef {{answers?: Record<string, boolean>, done?: boolean, stars?: number, actions?: number}} Learnt  answers: by the question's place, whether the first one was right */
-/** @typedef {Record<string, Learnt>} Progress  by the names of scenarios */
+/**
+ * @typedef {{answers?: Record<string, boolean>, done?: boolean, stars?: number, actions?: number}} ScenarioProgress  The
+ *   progress in one scenario. `answers` maps each question's key to whether the first answer was correct.
+ */
+/** @typedef {Record<string, ScenarioProgress>} Progress  The progress in each scenario, by scenario name. */
 
-/** What is kept, and whether it was damaged: then it begins afresh. @returns {{progress: Progress, damaged: boolean}} */
+/**
+ * Returns the saved progress. If the saved data is corrupted, it is reset and `corrupted` is true.
+ * @returns {{progress: Progress, corrupted: boolean}}
+ */
 export function readProgress() {
-  const kept = recall(NAME)
-  if (kept === null) return { progress: {}, damaged: false }
+  const saved = loadItem(STORAGE_KEY)
+  if (saved === null) return { progress: {}, corrupted: false }
   try {
-    const progress = JSON.parse(kept)
-    if (isRecord(progress) && Object.values(progress).every(isLearnt)) return { progress, damaged: false }
+    const progress = JSON.parse(saved)
+    if (isRecord(progress) && Object.values(progress).every(isScenarioProgress)) return { progress, corrupted: false }
   } catch {
-    // It is no JSON: it begins afresh, too.
+    // Invalid JSON is reset below, like any other corrupted value.
   }
-  keep(NAME, '{}')
-  return { progress: {}, damaged: true }
+  saveItem(STORAGE_KEY, '{}')
+  return { progress: {}, corrupted: true }
 }
 
 /** @param {unknown} value @returns {value is Record<string, any>} */
 const isRecord = value => typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** @param {unknown} value */
-function isLearnt(value) {
+function isScenarioProgress(value) {
   if (!isRecord(value)) return false
   const { answers = {}, done = false, stars = 0, actions = 0 } = value
   return (
     isRecord(answers) &&
-    Object.values(answers).every(one => typeof one === 'boolean') &&
+    Object.values(answers).every(answer => typeof answer === 'boolean') &&
     typeof done === 'boolean' &&
     [0, 1, 2, 3].includes(stars) &&
     Number.isInteger(actions)
   )
 }
 
-/** Notes something about a scenario. @param {string} name @param {(before: Learnt) => Learnt} change @returns {Progress} */
-function learn(name, change) {
+/**
+ * Merges the result of `change` into a scenario's progress and saves it.
+ * @param {string} name
+ * @param {(before: ScenarioProgress) => ScenarioProgress} change
+ * @returns {Progress}
+ */
+function updateProgress(name, change) {
   const { progress } = readProgress()
-  const now = { ...progress, [name]: { ...progress[name], ...change(progress[name] ?? {}) } }
-  keep(NAME, JSON.stringify(now))
-  return now
+  const updated = { ...progress, [name]: { ...progress[name], ...change(progress[name] ?? {}) } }
+  saveItem(STORAGE_KEY, JSON.stringify(updated))
+  return updated
 }
 
-/** Notes the first answer to a question, one of so many: a scenario is done with the last of them. @param {string} name @param {string} key @param {boolean} right @param {number} of */
-export const answered = (name, key, right, of) =>
-  learn(name, ({ answers = {}, done = false }) => {
-    const all = { [key]: right, ...answers }
-    return { answers: all, done: done || Object.keys(all).length >= of }
+/**
+ * Records the answer to a question unless it was answered before. The scenario is complete once all `total`
+ * questions are answered.
+ * @param {string} name
+ * @param {string} key
+ * @param {boolean} correct
+ * @param {number} total
+ */
+export const recordAnswer = (name, key, correct, total) =>
+  updateProgress(name, ({ answers = {}, done = false }) => {
+    const all = { [key]: correct, ...answers }
+    return { answers: all, done: done || Object.keys(all).length >= total }
   })
 
-/** Notes a challenge that is solved, if it never went better. @param {string} name @param {number} stars @param {number} actions */
-export const solved = (name, stars, actions) =>
-  learn(name, before => {
+/**
+ * Marks a challenge as solved, and records the score if it is the best so far.
+ * @param {string} name
+ * @param {number} stars
+ * @param {number} actions
+ */
+export const recordSolution = (name, stars, actions) =>
+  updateProgress(name, before => {
     const better = stars > (before.stars ?? 0) || (stars === before.stars && actions < (before.actions ?? Infinity))
     return { done: true, ...(better ? { stars, actions } : {}) }
   })

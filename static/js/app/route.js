@@ -1,37 +1,56 @@
-// The page's addresses: #/s/<session>/<key>, #/r/<payload> and #/k/<id> for a shared run,
-// #/class/… and #/c/<code> for a class, #/scenario/<name> for one of the library from its start, #/gallery, #/write, #/new for a cluster that is ready, and nothing for a first visit.
+// Parses and formats the routes in the URL fragment:
+//
+//     #/s/<session>/<key>      a live session
+//     #/r/<payload>, #/k/<id>  a shared run
+//     #/class/…, #/c/<code>    a class
+//     #/scenario/<name>        a catalog scenario, from its start
+//     #/gallery, #/write       the catalog and the scenario editor
+//     #/new                    a new default cluster
+//     (anything else)          the intro on a first visit, and otherwise a new cluster
 
 import { CHOICES } from './prefs.js'
 
-/** @typedef {{place: 'session', session: string, key: string}|{place: 'link', payload: string}|{place: 'run', id: string}|{place: 'scenario', name: string}|{place: 'gallery'}|{place: 'write'}|{place: 'new'}|{place: 'class'}|{place: 'first'}} Route */
+/**
+ * @typedef {{page: 'session', session: string, key: string}|{page: 'link', payload: string}|{page: 'run', id: string}|{page: 'scenario', name: string}|{page: 'gallery'}|{page: 'write'}|{page: 'new'}|{page: 'class'}|{page: 'home'}} Route
+ */
 
-/** What an address asks for behind a question mark, undefined if for nothing that there is. @template {string} T @param {string} address @param {string} name @param {readonly T[]} all @returns {T|undefined} */
-function wanted(address, name, all) {
-  const value = new URLSearchParams(address.split('?')[1]).get(name)
-  return all.find(one => one === value)
+/**
+ * Returns the query parameter `name` of a URL if its value is in `allowed`, and otherwise undefined.
+ * @template {string} T
+ * @param {string} url
+ * @param {string} name
+ * @param {readonly T[]} allowed
+ * @returns {T|undefined}
+ */
+function queryParam(url, name, allowed) {
+  const value = new URLSearchParams(url.split('?')[1]).get(name)
+  return allowed.find(option => option === value)
 }
 
-/** The view that an address asks for, if any. @param {string} address */
-export const viewOf = address => wanted(address, 'view', CHOICES.shows)
+/** Returns the view mode that a URL selects, if any. @param {string} url */
+export const parseViewMode = url => queryParam(url, 'view', CHOICES.viewMode)
 
-/** How much the captions say, where an address asks for that. @param {string} address */
-export const captionsOf = address => wanted(address, 'captions', CHOICES.captions)
+/** Returns the caption level that a URL selects, if any. @param {string} url */
+export const parseCaptions = url => queryParam(url, 'captions', CHOICES.captions)
 
 /** @param {string} hash @returns {Route} */
 export function parseRoute(hash) {
-  const [place, ...rest] = hash.replace(/^#\/?/, '').split('?')[0].split('/')
-  if (place === 'gallery' || place === 'write' || place === 'new' || place === 'class') return { place }
-  if (place === 'c') return { place: 'class' }
-  if (place === 'scenario') return rest[0] ? { place, name: decoded(rest.join('/')) } : { place: 'gallery' }
-  if (place === 'r') return { place: 'link', payload: rest.join('/') }
-  if (place === 'k') return { place: 'run', id: rest.join('/') }
-  if (place === 's' && rest.length === 2 && rest[0] && rest[1])
-    return { place: 'session', session: rest[0], key: rest[1] }
-  return { place: 'first' }
+  const [page, ...rest] = hash.replace(/^#\/?/, '').split('?')[0].split('/')
+  if (page === 'gallery' || page === 'write' || page === 'new' || page === 'class') return { page }
+  if (page === 'c') return { page: 'class' }
+  if (page === 'scenario') return rest[0] ? { page, name: safeDecode(rest.join('/')) } : { page: 'gallery' }
+  if (page === 'r') return { page: 'link', payload: rest.join('/') }
+  if (page === 'k') return { page: 'run', id: rest.join('/') }
+  if (page === 's' && rest.length === 2 && rest[0] && rest[1])
+    return { page: 'session', session: rest[0], key: rest[1] }
+  return { page: 'home' }
 }
 
-/** @param {string} text  of an address, which may have been cut @returns {string} */
-function decoded(text) {
+/**
+ * @param {string} text  A percent-encoded string. It is returned unchanged if it is malformed, as in a truncated URL.
+ * @returns {string}
+ */
+function safeDecode(text) {
   try {
     return decodeURIComponent(text)
   } catch {
@@ -40,22 +59,30 @@ function decoded(text) {
 }
 
 /** @param {Route} route @returns {string} */
-export function hashOf(route) {
-  if (route.place === 'session') return `#/s/${route.session}/${route.key}`
-  if (route.place === 'link') return `#/r/${route.payload}`
-  if (route.place === 'run') return `#/k/${route.id}`
-  if (route.place === 'scenario') return `#/scenario/${encodeURIComponent(route.name)}`
-  return route.place === 'first' ? '#/' : `#/${route.place}`
+export function formatRoute(route) {
+  if (route.page === 'session') return `#/s/${route.session}/${route.key}`
+  if (route.page === 'link') return `#/r/${route.payload}`
+  if (route.page === 'run') return `#/k/${route.id}`
+  if (route.page === 'scenario') return `#/scenario/${encodeURIComponent(route.name)}`
+  return route.page === 'home' ? '#/' : `#/${route.page}`
 }
 
-/** What an embed's address asks for: #<payload>, or #k/<id>. @param {string} hash @returns {{link: string}|{run: string}} */
+/**
+ * Parses the fragment of an embed URL, which is either #<payload> or #k/<id>.
+ * @param {string} hash
+ * @returns {{link: string}|{run: string}}
+ */
 export function parseEmbed(hash) {
-  const asked = hash.slice(1)
-  return asked.startsWith('k/') ? { run: asked.slice(2) } : { link: asked }
+  const fragment = hash.slice(1)
+  return fragment.startsWith('k/') ? { run: fragment.slice(2) } : { link: fragment }
 }
 
-/** Goes to another address. @param {Route} route @param {boolean} [replace] leaves no entry in the history */
-export function goTo(route, replace = false) {
-  if (replace) location.replace(hashOf(route))
-  else location.hash = hashOf(route)
+/**
+ * Navigates to a route.
+ * @param {Route} route
+ * @param {boolean} [replace] Whether to replace the current browser history entry instead of adding one.
+ */
+export function navigate(route, replace = false) {
+  if (replace) location.replace(formatRoute(route))
+  else location.hash = formatRoute(route)
 }

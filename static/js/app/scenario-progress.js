@@ -1,20 +1,20 @@
-// Where a scenario stands at the cursor: its sections, and which expectations hold so far.
+// Computes the status of a scenario's sections and expectations at the cursor.
 
 /** @typedef {import('./store.js').Store} Store */
 /** @typedef {import('../net/wire.js').ScenarioSection} ScenarioSection */
-/** @typedef {{text: string, state: 'open'|'held'|'failed', seq: number, why: string}} Expectation */
+/** @typedef {{text: string, state: 'open'|'held'|'failed', seq: number, failureReason: string}} Expectation */
 /**
- * @typedef {object} SectionReading
- * @property {number} number  from 1
+ * @typedef {object} SectionStatus
+ * @property {number} number  The section's position in the scenario, starting at 1.
  * @property {string} title
  * @property {ScenarioSection} section
  * @property {'ahead'|'now'|'done'|'failed'} state
- * @property {number} first  the event at which it begins, 0 while it is ahead
- * @property {number} last  its last event so far
+ * @property {number} first  The section's first event, or 0 if the script has not reached it.
+ * @property {number} last  The section's last event so far.
  * @property {Expectation[]} expectations
  */
 
-/** @param {Store} store @returns {SectionReading[]} */
+/** @param {Store} store @returns {SectionStatus[]} */
 export function sectionsAt(store) {
   const { branch, view } = store
   if (!view.scenario || !branch) return []
@@ -23,13 +23,13 @@ export function sectionsAt(store) {
   return view.scenario.sections.map((section, i) => {
     const first = marks[i]?.seq ?? (!section.title && script?.section ? 1 : 0)
     const last = marks[i + 1] ? marks[i + 1].seq - 1 : first ? branch.journal.length : 0
-    const begun = first > 0 && first <= view.cursor
+    const started = first > 0 && first <= view.cursor
     const played =
       marks.length > i + 1 ||
       Boolean(script && (script.done || script.section > i + 1 || script.step >= section.steps.length))
     const expectations = expectationsOf(section, i + 1, script?.results ?? [], view.cursor)
-    const failed = expectations.some(one => one.state === 'failed')
-    const over = begun && played && view.cursor >= last
+    const failed = expectations.some(result => result.state === 'failed')
+    const finished = started && played && view.cursor >= last
     return {
       number: i + 1,
       title: section.title,
@@ -37,7 +37,7 @@ export function sectionsAt(store) {
       first,
       last,
       expectations,
-      state: failed ? 'failed' : over ? 'done' : begun ? 'now' : 'ahead',
+      state: failed ? 'failed' : finished ? 'done' : started ? 'now' : 'ahead',
     }
   })
 }
@@ -50,22 +50,26 @@ function expectationsOf(section, number, results, cursor) {
   return section.steps.flatMap(
     /** @returns {Expectation[]} */ (step, i) => {
       if (!step.expect) return []
-      const found = results.filter(one => one.section === number && one.step === i + 1 && one.seq <= cursor)
-      if (found.length === 0) return [{ text: step.text, state: 'open', seq: 0, why: '' }]
+      const found = results.filter(result => result.section === number && result.step === i + 1 && result.seq <= cursor)
+      if (found.length === 0) return [{ text: step.text, state: 'open', seq: 0, failureReason: '' }]
       return found.map(
-        one =>
+        result =>
           /** @type {Expectation} */ ({
-            text: one.text,
-            state: one.held ? 'held' : 'failed',
-            seq: one.seq,
-            why: one.why ?? '',
+            text: result.text,
+            state: result.held ? 'held' : 'failed',
+            seq: result.seq,
+            failureReason: result.why ?? '',
           }),
       )
     },
   )
 }
 
-/** The section that the cursor is in, else the first. @param {SectionReading[]} sections @param {number} cursor */
+/**
+ * Returns the section that contains the cursor, or the first section if none has started.
+ * @param {SectionStatus[]} sections
+ * @param {number} cursor
+ */
 export function currentSection(sections, cursor) {
   return sections.findLast(section => section.first > 0 && section.first <= cursor) ?? sections[0]
 }

@@ -1,139 +1,156 @@
-// One session: its live connection, and what arrives on it, put into the store.
+// Connects to a live session and applies the frames that the server sends to the store.
 
-import { Live, Rejected, liveAt } from '../net/live.js'
+import { LiveConnection, RequestRejectedError, webSocketURL } from '../net/live.js'
 import { Branches } from './branches.js'
 
 /** @typedef {import('./store.js').Store} Store */
 /** @typedef {import('../net/wire.js').Frame} Frame */
-/** @typedef {import('../net/wire.js').Done} Done */
-/** @typedef {import('../net/wire.js').Welcome} Welcome */
+/** @typedef {import('../net/wire.js').DoneFrame} Done */
+/** @typedef {import('../net/wire.js').WelcomeFrame} Welcome */
 
-/** How often a long run that is still arriving is shown. */
-const SHOWN_EVERY_MS = 200
+/** The minimum interval between redraws while a long run is still loading, in milliseconds. */
+const REDRAW_INTERVAL_MS = 200
 
 export class Session {
   #store
-  #say
-  #shown = 0
-  /** The event to look at once it is here, 0 for the end. */
+  #showToast
+  #lastPublishTime = 0
+  /** The event to move the cursor to once it has loaded, or 0 to follow the end of the run. */
   #startAt
   /** @type {number|undefined} */
-  #later
-  /** The version of the engine that made what is here. */
-  #engine = ''
+  #publishTimer
+  /** The behavior version that produced the events received so far. */
+  #behaviorVersion = ''
 
   /**
    * @param {Store} store @param {string} id @param {string} key
-   * @param {(text: string, tone?: 'plain'|'warn') => void} say shows the user a few words
-   * @param {number} [startAt] the event to look at first, 0 for the end
+   * @param {(text: string, tone?: 'plain'|'warn') => void} showToast Shows a message to the user.
+   * @param {number} [startAt] The event to show first, or 0 for the end of the run.
    */
-  constructor(store, id, key, say, startAt = 0) {
+  constructor(store, id, key, showToast, startAt = 0) {
     this.#store = store
-    this.#say = say
+    this.#showToast = showToast
     this.#startAt = startAt
-    this.live = new Live({
-      url: liveAt(`/api/sessions/${encodeURIComponent(id)}/live`),
+    this.live = new LiveConnection({
+      url: webSocketURL(`/api/sessions/${encodeURIComponent(id)}/live`),
       key,
-      have: () => store.view.branches?.have() ?? {},
+      eventCounts: () => store.view.branches?.eventCounts() ?? {},
       onFrame: frame => this.receive(frame),
-      onChange: (connection, connectionWhy) => store.set({ connection, connectionWhy }),
+      onChange: (connection, connectionError) => store.set({ connection, connectionError: connectionError }),
     })
   }
 
   stop() {
-    clearTimeout(this.#later)
+    clearTimeout(this.#publishTimer)
     this.live.stop()
   }
 
-  /** Takes in a frame. @param {Frame} frame */
+  /** Handles a frame from the server. @param {Frame} frame */
   receive(frame) {
     const { view } = this.#store
-    if (frame.is === 'welcome') this.#welcome(frame)
+    if (frame.is === 'welcome') this.#handleWelcome(frame)
     else if (frame.is === 'viewers') this.#store.set({ viewers: frame.count })
     else if (frame.is === 'branch') {
-      this.#broken(frame.branch)
+      this.#reportViolation(frame.branch)
       view.branches?.update(frame.branch)
-      this.#moved()
+      this.#publish()
     } else if (frame.is === 'events') {
-      if (view.branches && !view.branches.append(frame.branch, frame.from, frame.events)) this.live.resume()
-      this.#grew(view.branches?.get(frame.branch))
+      if (view.branches && !view.branches.append(frame.branch, frame.from, frame.events)) this.live.resync()
+      this.#publishThrottled(view.branches?.get(frame.branch))
     }
   }
 
-  /** Speaks of the first invariant that breaks on the branch on show. @param {import('../net/wire.js').BranchInfo} info */
-  #broken(info) {
+  /**
+   * Shows a toast when the current branch gets its first invariant violation.
+   * @param {import('../net/wire.js').BranchInfo} info
+   */
+  #reportViolation(info) {
     const before = this.#store.view.branches?.get(info.id)?.info
     const first = info.violations?.[0]
     if (first && before && !before.violations?.length && info.id === this.#store.view.branch) {
-      this.#say(`${first.invariant} is broken at event ${first.event}: ${first.text}`, 'warn')
+      this.#showToast(`${first.invariant} was violated at event ${first.event}: ${first.text}`, 'warn')
     }
   }
 
   /** @param {Welcome} welcome */
-  #welcome(welcome) {
-    const held = this.#store.view.branches
-    const another =
-      held && (this.#engine !== welcome.engine || welcome.branches.some(({ id, length }) => held.have()[id] > length))
-    this.#engine = welcome.engine
-    const branches = held && !another ? held : new Branches(welcome.config.nodes ?? 3)
+  #handleWelcome(welcome) {
+    const existing = this.#store.view.branches
+    const isStale =
+      existing &&
+      (this.#behaviorVersion !== welcome.engine ||
+        welcome.branches.some(({ id, length }) => existing.eventCounts()[id] > length))
+    this.#behaviorVersion = welcome.engine
+    const branches = existing && !isStale ? existing : new Branches(welcome.config.nodes ?? 3)
     for (const info of welcome.branches) branches.update(info)
     this.#store.set({
       branches,
       config: welcome.config,
       limits: welcome.limits,
-      may: welcome.may,
-      mayNot: welcome.mayNot ?? '',
+      access: welcome.may,
+      readOnlyReason: welcome.mayNot ?? '',
       viewKey: welcome.viewKey ?? this.#store.view.key,
       viewers: welcome.viewers,
       scenario: welcome.scenario ?? null,
     })
-    this.#moved()
-    if (another) this.live.resume() // what was here may have come out otherwise, or be lost: all of it comes anew
+    this.#publish()
+    if (isStale) this.live.resync() // The local events may be stale, so request all of them again.
   }
 
-  /** A branch has more events. All of them are here, or else one looks now and then. @param {import('./branches.js').Branch|undefined} branch */
-  #grew(branch) {
-    const wait = branch?.journal.length === branch?.info.length ? 0 : this.#shown + SHOWN_EVERY_MS - performance.now()
-    if (wait <= 0) this.#moved()
-    else this.#later ??= window.setTimeout(() => this.#moved(), wait)
+  /**
+   * Updates the store after a branch gained events. Updates are throttled until the branch has fully loaded.
+   * @param {import('./branches.js').Branch|undefined} branch
+   */
+  #publishThrottled(branch) {
+    const wait =
+      branch?.journal.length === branch?.info.length
+        ? 0
+        : this.#lastPublishTime + REDRAW_INTERVAL_MS - performance.now()
+    if (wait <= 0) this.#publish()
+    else this.#publishTimer ??= window.setTimeout(() => this.#publish(), wait)
   }
 
-  /** The journals or branches changed: the cursor follows the end if it was there. */
-  #moved() {
-    clearTimeout(this.#later)
-    this.#later = undefined
-    this.#shown = performance.now()
+  /** Notifies subscribers that the branches changed, and moves the cursor if it is following the end of the run. */
+  #publish() {
+    clearTimeout(this.#publishTimer)
+    this.#publishTimer = undefined
+    this.#lastPublishTime = performance.now()
     const { view } = this.#store
-    const cursor = view.follow ? this.#store.length : view.cursor
+    const cursor = view.followEnd ? this.#store.length : view.cursor
     this.#store.set({ revision: view.revision + 1, cursor })
-    if (this.#startAt) this.#goToStart()
+    if (this.#startAt) this.#seekLinkTarget()
   }
 
-  /** Goes to the event that a link leads to, or as far towards it as there are events. */
-  #goToStart() {
+  /**
+   * Moves the cursor to the event that a link points to, or to the last loaded event if that one has not arrived yet.
+   */
+  #seekLinkTarget() {
     const { branch, length } = this.#store
     if (!branch) return
     const cursor = Math.max(this.#startAt, branch.landmarks.start)
-    this.#store.set({ cursor: Math.min(cursor, length), follow: cursor >= branch.info.length })
+    this.#store.set({ cursor: Math.min(cursor, length), followEnd: cursor >= branch.info.length })
     if (length >= Math.min(cursor, branch.info.length)) this.#startAt = 0
   }
 
-  /** Sends a request and says why if it is rejected. @param {Record<string, unknown>} frame  as web/PROTOCOL.md has it @returns {Promise<Done|null>} */
+  /**
+   * Sends a request. If it is rejected or cannot be sent, shows the reason and resolves to null.
+   * @param {Record<string, unknown>} frame  A request frame, as described in web/PROTOCOL.md.
+   * @returns {Promise<Done|null>}
+   */
   async request(frame) {
-    const why = this.#store.whyNot
-    if (why) {
-      this.#say(why, 'warn')
+    const reason = this.#store.disabledReason
+    if (reason) {
+      this.#showToast(reason, 'warn')
       return null
     }
-    this.#store.set({ busy: this.#store.view.busy + 1 })
+    this.#store.set({ pendingRequests: this.#store.view.pendingRequests + 1 })
     try {
       return await this.live.request(frame)
     } catch (error) {
-      if (!(error instanceof Rejected)) throw error
-      this.#say(error.message, 'warn')
+      if (!(error instanceof RequestRejectedError)) throw error
+      this.#showToast(error.message, 'warn')
       return null
     } finally {
-      this.#store.set({ busy: this.#store.view.busy - 1 })
+      this.#store.set({ pendingRequests: this.#store.view.pendingRequests - 1 })
     }
   }
 }

@@ -1,91 +1,114 @@
-// The ways to share one run, from where its viewer is: what stands in each link, asked of the server as it is needed.
+// The state of the Share dialog. It requests links from the server on demand and formats them for each way of sharing
+// a run.
 
 import * as api from '../net/api.js'
-import { SAFE_LENGTH, embedAddress, frameOf, linkAddress, liveAddress, shortAddress } from './addresses.js'
+import { MAX_SAFE_URL_LENGTH, embedUrl, iframeHtml, runUrl, sessionUrl, shortUrl } from './share-urls.js'
 
-/** @typedef {'link'|'short'|'embed'|'watch'|'act'} Way */
-/** @typedef {Pick<import('./store.js').View, 'session'|'key'|'viewKey'|'branch'|'cursor'|'scenario'|'shows'|'captions'>} Shared */
-/** @typedef {'start'|'here'|'end'} Opens  where whoever follows the link begins to look */
+/** @typedef {'link'|'short'|'embed'|'watch'|'act'} ShareMethod */
+/**
+ * @typedef {Pick<import('./store.js').View, 'session'|'key'|'viewKey'|'branch'|'cursor'|'scenario'|'viewMode'|'captions'>} SharedRun
+ */
+/** @typedef {'start'|'here'|'end'} StartPosition  The position in the run at which a shared link opens. */
 
-const HEIGHT = 560
+const DEFAULT_EMBED_HEIGHT = 560
 
 export class Sharing {
   #origin
-  #ask
-  #ends
-  /** The packed run, '' until it is here. */
+  #requestLink
+  #bounds
+  /** The encoded run, or '' until the server has returned it. */
   payload = ''
-  /** The id under which the server keeps it, '' if it does not. */
-  run = ''
-  /** The file of an own scenario whose words do not go along. */
-  stay = ''
-  /** Why the server gave no link. */
-  failure = ''
-  making = false
-  /** How the embed looks: it says as much as the page does. */
-  frame
+  /** The id under which the server stores the run, or '' if no short link has been created. */
+  runId = ''
+  /** The file name of a local scenario whose text is not included in the link, or ''. */
+  omittedFile = ''
+  /** The error from the last attempt to create a link, or ''. */
+  error = ''
+  loading = false
+  /** The embed's height, theme and caption level. The caption level defaults to that of the current page. */
+  embedOptions
 
-  /** @type {Opens} */
-  opens = 'here'
+  /** @type {StartPosition} */
+  startPosition = 'here'
 
-  /** @param {Shared} shared @param {{start: number, end: number}} run  its first and last event @param {string} origin @param {typeof api.shareLink} [ask] */
-  constructor(shared, run, origin, ask = api.shareLink) {
-    const { session, key, viewKey, branch, cursor, scenario, shows, captions } = shared
-    this.shared = { session, key, viewKey, branch, cursor, scenario, shows }
-    this.frame = { height: String(HEIGHT), theme: /** @type {'auto'|'light'|'dark'} */ ('auto'), captions }
-    this.#ends = run
+  /**
+   * @param {SharedRun} shared
+   * @param {{start: number, end: number}} run  The first and last event of the run.
+   * @param {string} origin
+   * @param {typeof api.createShareLink} [requestLink]
+   */
+  constructor(shared, run, origin, requestLink = api.createShareLink) {
+    const { session, key, viewKey, branch, cursor, scenario, viewMode, captions } = shared
+    this.shared = { session, key, viewKey, branch, cursor, scenario, viewMode }
+    this.embedOptions = {
+      height: String(DEFAULT_EMBED_HEIGHT),
+      theme: /** @type {'auto'|'light'|'dark'} */ ('auto'),
+      captions,
+    }
+    this.#bounds = run
     this.#origin = origin
-    this.#ask = ask
+    this.#requestLink = requestLink
   }
 
-  /** Asks for the link, or also for the short one, which the server keeps. It throws what the server says. @param {boolean} short */
-  async make(short) {
+  /**
+   * Requests a link from the server, and also a stored short link if `short` is true. It throws the server's error
+   * on failure.
+   * @param {boolean} short
+   */
+  async createLink(short) {
     const { session, key, branch } = this.shared
-    this.making = true
+    this.loading = true
     try {
-      const { link, run, stay = '' } = await this.#ask(session, key, { branch, cursor: this.cursor, short })
-      Object.assign(this, { payload: link, run: run ?? this.run, stay, failure: '' })
+      const { link, run, stay = '' } = await this.#requestLink(session, key, { branch, cursor: this.cursor, short })
+      Object.assign(this, { payload: link, runId: run ?? this.runId, omittedFile: stay, error: '' })
     } catch (error) {
-      this.failure = api.whyOf(error)
+      this.error = api.errorMessage(error)
       throw error
     } finally {
-      this.making = false
+      this.loading = false
     }
   }
 
-  /** The event at which the link opens. */
+  /** The event at which the shared link opens. */
   get cursor() {
-    const { start, end } = this.#ends
-    return { start, here: this.shared.cursor, end }[this.opens]
+    const { start, end } = this.#bounds
+    return { start, here: this.shared.cursor, end }[this.startPosition]
   }
 
-  /** What a way shares, '' while there is nothing. @param {Way} way @returns {string} */
-  text(way) {
-    const { session, key, viewKey, shows } = this.shared
-    switch (way) {
+  /**
+   * Returns the URL or HTML to share by the given method, or '' if it is not available yet.
+   * @param {ShareMethod} method
+   * @returns {string}
+   */
+  text(method) {
+    const { session, key, viewKey, viewMode } = this.shared
+    switch (method) {
       case 'link':
-        return this.payload && linkAddress(this.#origin, this.payload, shows)
+        return this.payload && runUrl(this.#origin, this.payload, viewMode)
       case 'short':
-        return this.run && shortAddress(this.#origin, this.run, shows)
+        return this.runId && shortUrl(this.#origin, this.runId, viewMode)
       case 'watch':
-        return viewKey && liveAddress(this.#origin, session, viewKey)
+        return viewKey && sessionUrl(this.#origin, session, viewKey)
       case 'act':
-        return liveAddress(this.#origin, session, key)
+        return sessionUrl(this.#origin, session, key)
       case 'embed':
-        return this.embed && frameOf(this.embed, `Raft: ${this.shared.scenario?.title ?? 'a run'}`, this.height)
+        return this.embed && iframeHtml(this.embed, `Raft: ${this.shared.scenario?.title ?? 'a run'}`, this.height)
     }
   }
 
-  /** The address of the embed, which holds the run itself: the page of a course may be older than what a server keeps. Only a long run is named by its id. */
+  /**
+   * The URL of the embed. It contains the encoded run, because a course page may outlive the server's retention
+   * period. Only a long run that has been stored is referred to by its id.
+   */
   get embed() {
-    const long = this.run && this.payload.length > SAFE_LENGTH
-    const of = long ? { run: this.run } : { link: this.payload }
-    return this.payload && embedAddress(this.#origin, of, { ...this.frame, shows: this.shared.shows })
+    const long = this.runId && this.payload.length > MAX_SAFE_URL_LENGTH
+    const source = long ? { run: this.runId } : { link: this.payload }
+    return this.payload && embedUrl(this.#origin, source, { ...this.embedOptions, viewMode: this.shared.viewMode })
   }
 
-  /** In pixels; what cannot be one is the usual. */
+  /** The embed's height in pixels, or the default height if the entered value is out of range. */
   get height() {
-    const height = Math.round(Number(this.frame.height))
-    return height >= 300 && height <= 4000 ? height : HEIGHT
+    const height = Math.round(Number(this.embedOptions.height))
+    return height >= 300 && height <= 4000 ? height : DEFAULT_EMBED_HEIGHT
   }
 }

@@ -1,117 +1,126 @@
-// The one store: what the page knows and what it shows. Parts subscribe to it; only the app changes it.
+// The store holds all UI state. Components subscribe to it and render again when the keys that they watch change.
 
 /** @typedef {import('./branches.js').Branches} Branches */
 /** @typedef {import('./branches.js').Branch} Branch */
 /** @typedef {import('../model/types.js').State} State */
 /** @typedef {import('../net/wire.js').Config} Config */
 /** @typedef {import('../net/wire.js').Scenario} Scenario */
-/** @typedef {import('../net/live.js').Connection} Connection */
+/** @typedef {import('../net/live.js').ConnectionState} Connection */
 /** @typedef {{kind: 'node'|'message'|'event', id: number}} Selection */
-/** @typedef {{title: string, because: string, steps: {seq: number, text: string}[], events: Set<number>}} Why */
+/**
+ * @typedef {{title: string, because: string, steps: {seq: number, text: string}[], events: Set<number>}} Explanation
+ */
 /** @typedef {{id: number, text: string, tone: 'plain'|'warn'}} Toast */
 /** @typedef {'scenario'|'node'|'message'|'table'|'rules'|'search'} Panel */
-/** @typedef {'wide'|'middle'|'phone'} Width  of the window */
-/** @typedef {'both'|'cluster'|'diagram'} Shows  the views of the moment */
+/** @typedef {'wide'|'middle'|'phone'} Breakpoint  The size class of the window. */
+/** @typedef {'both'|'cluster'|'diagram'} ViewMode  Selects the cluster view, the sequence diagram or both. */
 /** @typedef {'short'|'full'|'off'} Captions */
 
 /**
- * Everything that the page shows.
+ * The UI state of the page.
  * @typedef {object} View
- * @property {'session'|'opening'|'gallery'|'write'|'class'|'link'|'embed'|'file'} place
- * @property {string} onward  in the opening: the link that goes on from its end
- * @property {import('../net/wire.js').Shelf|null} shelf  the scenarios that the server reads from files, null if there are none
- * @property {string} linkWhy  why the link or the embed cannot be opened, '' while it opens
- * @property {boolean} openedFromLink  the run has just been opened from a link
- * @property {readonly number[]} closedNotices  the branches whose notices of a difference were closed
+ * @property {'session'|'intro'|'gallery'|'write'|'class'|'link'|'embed'|'handout'} page
+ * @property {string} continueLink  The link payload that starts a session from the end of the intro.
+ * @property {import('../net/wire.js').LocalScenarioList|null} localScenarios  The scenarios that the server reads from local
+ *   files, or null if there are none.
+ * @property {string} linkError  The reason why a link or embed failed to open, or '' while it is loading.
+ * @property {boolean} openedFromLink  Whether the run was just opened from a shared link.
+ * @property {readonly number[]} dismissedNotices  The ids of the branches whose divergence notice the user
+ *   dismissed.
  * @property {Connection} connection
- * @property {string} connectionWhy  the server's word on why it is not open
+ * @property {string} connectionError  The reason why the connection is not open.
  * @property {string} session
  * @property {string} key
- * @property {string} viewKey  the key that a shared link carries, '' before the welcome
- * @property {'act'|'watch'} may
- * @property {string} mayNot  why one may only watch
+ * @property {string} viewKey  The session's read-only key, or '' until the welcome frame arrives.
+ * @property {'act'|'watch'} access
+ * @property {string} readOnlyReason  The server's explanation of why the session is read-only, or ''.
  * @property {number} viewers
  * @property {Config} config
  * @property {Scenario|null} scenario
- * @property {Record<string, number>} limits  of the server; none are known before the first session
- * @property {Branches|null} branches  null until the session's welcome
- * @property {number} revision  grows with every change of a journal or a branch
- * @property {number} branch  the id of the branch on show
- * @property {number} cursor  the event looked at; 0 is before the first
- * @property {boolean} follow  the cursor stays at the end as events come
+ * @property {Record<string, number>} limits  The server's limits. They are empty until the first session connects.
+ * @property {Branches|null} branches  The session's branches, or null until the welcome frame arrives.
+ * @property {number} revision  A counter that is incremented whenever a journal or branch changes.
+ * @property {number} branch  The id of the current branch.
+ * @property {number} cursor  The sequence number of the event being viewed. Zero is before the first event.
+ * @property {boolean} followEnd  Whether the cursor moves to the end of the run as new events arrive.
  * @property {Selection|null} selection
- * @property {Why|null} why
- * @property {ReadonlyMap<string, boolean>} answers  to the questions of the lesson, by their places: whether they were right
- * @property {import('./questions.js').Answer|null} picked  a node or a message that was clicked to answer a question
- * @property {number} compare  the id of the branch beside, 0 for none
+ * @property {Explanation|null} explanation
+ * @property {ReadonlyMap<string, boolean>} answers  Maps the key of each answered lesson question to whether the
+ *   answer was correct.
+ * @property {import('./questions.js').Answer|null} pickedAnswer  The node or message that the user clicked to
+ *   answer a question.
+ * @property {number} comparedBranch  The id of the branch shown side by side with the current branch, or 0 for
+ *   none.
  * @property {boolean} playing
- * @property {number} speed  virtual milliseconds per second while time flows
+ * @property {number} speed  The playback speed in simulated milliseconds per second.
  * @property {string} policy
- * @property {number|null} virtualNow  while time flows
- * @property {number|null} clock  the same as one reads it: with reduced motion it ticks slowly
- * @property {number} busy  requests under way
+ * @property {number|null} virtualNow  The interpolated simulated time during an animation, and otherwise null.
+ * @property {number|null} clock  The simulated time to show as text during an animation. With reduced motion it
+ *   updates once a second.
+ * @property {number} pendingRequests  The number of requests that are awaiting a reply from the server.
  * @property {Panel} panel
  * @property {boolean} panelOpen
- * @property {boolean} [sought]  a search for what breaks begins as soon as its panel opens
- * @property {Shows} shows
+ * @property {boolean} [autoStartSearch]  Whether the model checker starts looking for a violation as soon as its
+ *   panel opens.
+ * @property {ViewMode} viewMode
  * @property {Captions} captions
- * @property {boolean} lecture  everything is large, and nothing beside the run is in sight
- * @property {Width} width
+ * @property {boolean} presenting  Whether presentation mode is on.
+ * @property {Breakpoint} breakpoint
  * @property {'auto'|'light'|'dark'} theme
  * @property {boolean} hints
  * @property {Toast[]} toasts
  */
 
-/** Virtual milliseconds that flow in a second unless somebody chooses otherwise. */
-export const SPEED = 50
+/** The default playback speed in simulated milliseconds per second. */
+export const DEFAULT_SPEED = 50
 
-/** What belongs to one session, before its welcome. */
-export const EMPTY = /** @type {const} */ ({
+/** The initial values of the per-session keys. They are restored whenever another session opens. */
+export const SESSION_DEFAULTS = /** @type {const} */ ({
   connection: 'connecting',
-  connectionWhy: '',
+  connectionError: '',
   viewers: 0,
-  may: 'watch',
-  mayNot: '',
+  access: 'watch',
+  readOnlyReason: '',
   config: {},
   scenario: null,
-  linkWhy: '',
+  linkError: '',
   openedFromLink: false,
-  closedNotices: [],
+  dismissedNotices: [],
   branches: null,
   branch: 1,
   cursor: 0,
-  follow: true,
+  followEnd: true,
   selection: null,
-  why: null,
+  explanation: null,
   answers: new Map(),
-  picked: null,
-  compare: 0,
+  pickedAnswer: null,
+  comparedBranch: 0,
   playing: false,
   virtualNow: null,
   clock: null,
-  busy: 0,
+  pendingRequests: 0,
 })
 
 export class Store {
   /** @type {View} */
   view = {
-    ...EMPTY,
-    place: 'session',
-    onward: '',
-    shelf: null,
+    ...SESSION_DEFAULTS,
+    page: 'session',
+    continueLink: '',
+    localScenarios: null,
     session: '',
     key: '',
     viewKey: '',
     limits: {},
     revision: 0,
-    speed: SPEED,
+    speed: DEFAULT_SPEED,
     policy: 'timed',
     panel: 'node',
     panelOpen: false,
-    shows: 'both',
+    viewMode: 'both',
     captions: 'short',
-    lecture: false,
-    width: 'wide',
+    presenting: false,
+    breakpoint: 'wide',
     theme: 'auto',
     hints: true,
     toasts: [],
@@ -121,7 +130,12 @@ export class Store {
   /** @type {Set<keyof View>} */
   #changed = new Set()
 
-  /** Calls back after changes, once for all that were made together. @param {(changed: Set<keyof View>) => void} listener @returns {() => void} */
+  /**
+   * Registers a listener and returns a function that unregisters it. Changes are batched, so the listener is called
+   * once per microtask with the set of changed keys.
+   * @param {(changed: Set<keyof View>) => void} listener
+   * @returns {() => void}
+   */
   subscribe(listener) {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
@@ -136,66 +150,71 @@ export class Store {
     Object.assign(this.view, values)
   }
 
-  /** Calls the listeners now. */
+  /** Notifies the listeners of pending changes immediately. */
   flush() {
     const changed = this.#changed
     this.#changed = new Set()
     if (changed.size > 0) for (const listener of [...this.#listeners]) listener(changed)
   }
 
-  /** The branch on show, once its beginning is here: before that its nodes have not started. @returns {Branch|undefined} */
+  /**
+   * The current branch, or undefined until its first events have arrived.
+   * @returns {Branch|undefined}
+   */
   get branch() {
     const branch = this.view.branches?.get(this.view.branch)
     return branch?.journal.length ? branch : undefined
   }
 
-  /** What the branch on show started from: the session's configuration, or one with rules of its own. */
+  /** The current branch's configuration, which is the session's unless the branch replays it with different rules. */
   get config() {
     return this.branch?.info.config ?? this.view.config
   }
 
-  /** The number of events on the branch on show. */
+  /** The number of events on the current branch. */
   get length() {
     return this.branch?.journal.length ?? 0
   }
 
-  /** Whether the cursor is at the end, where acting goes on instead of starting a branch. */
+  /** Whether the cursor is at the end of the run, where an action extends the branch instead of forking it. */
   get atEnd() {
     return this.view.cursor >= this.length
   }
 
-  /** The visible state at the cursor. @returns {State|undefined} */
+  /** The cluster state at the cursor. @returns {State|undefined} */
   get state() {
     return this.branch?.journal.at(Math.min(this.view.cursor, this.length))
   }
 
-  /** Whether the run is one to look at: in a frame of another page, or in a file. */
-  get recorded() {
-    return this.view.place === 'embed' || this.view.place === 'file'
+  /** Whether the run is a read-only recording, as in an embed or a handout. */
+  get isRecording() {
+    return this.view.page === 'embed' || this.view.page === 'handout'
   }
 
-  /** Why nothing can be done just now, '' if something can. */
-  get whyNot() {
-    if (this.view.place === 'opening') return 'This plays by itself: choose “Let me play” to act.'
-    if (this.view.place === 'embed') return 'This is a recording: open it in Raftplay to act.'
-    if (this.view.place === 'file')
-      return 'This is a recording: it shows what happened, and nothing else can happen in it.'
-    if (this.view.connection === 'ended') return this.view.connectionWhy
-    if (!this.branch) return 'The session is not here yet.'
-    if (this.view.mayNot) return this.view.mayNot
-    if (this.view.connection !== 'open') return 'The connection is lost; the page is trying again.'
+  /** The reason why the user cannot act on the run right now, or '' if they can. */
+  get disabledReason() {
+    if (this.view.page === 'intro') return 'This is a demo. Choose “Skip the intro” to control the cluster yourself.'
+    if (this.view.page === 'embed') return 'This is a recording. Open it in Raftplay to interact with it.'
+    if (this.view.page === 'handout') return 'This is a recording, so it cannot be changed.'
+    if (this.view.connection === 'ended') return this.view.connectionError
+    if (!this.branch) return 'The session is still loading.'
+    if (this.view.readOnlyReason) return this.view.readOnlyReason
+    if (this.view.connection !== 'open') return 'The connection was lost. Reconnecting…'
     return ''
   }
 
-  /** Whether the branch on show still follows its script. */
-  get scripted() {
+  /** Whether the current branch has a scenario script with steps left to run. */
+  get followsScript() {
     const script = this.branch?.info.script
     return Boolean(script && !script.done)
   }
 }
 
-/** How much waits anywhere and could go on: messages, and writes for a disk. @param {State} state */
-export function movable(state) {
+/**
+ * Counts the messages that can be delivered and the disks that have a write to flush, ignoring paused nodes.
+ * @param {State} state
+ */
+export function countDeliverable(state) {
   let count = state.client.filter(packet => packet.hold === 0).length
   for (const node of state.nodes) {
     if (!node.paused)

@@ -1,4 +1,5 @@
-// Looking at a run without acting on it, as verbs: moving in time, playing what is there, selecting, and short words to the user.
+// Viewer is the read-only controller for a run. It handles navigation, playback, selection and toasts; App extends it
+// with actions.
 
 import { Playback } from './playback.js'
 
@@ -8,48 +9,56 @@ import { Playback } from './playback.js'
 const TOAST_MS = 6000
 
 export class Viewer {
-  #toasts = 0
-  /** How often the user, or playing, has chosen what to look at. */
-  looks = 0
+  #lastToastId = 0
+  /** Counts cursor moves and branch switches, so that a queued action can detect that the user has moved. */
+  navigationCount = 0
 
-  /** @param {Store} store @param {Partial<import('./playback.js').PlaybackControls>} [controls] for what playing does beyond the end of the run */
+  /**
+   * @param {Store} store
+   * @param {Partial<import('./playback.js').PlaybackControls>} [controls] The callbacks that let playback extend
+   *   the run past its last event.
+   */
   constructor(store, controls = {}) {
     this.store = store
     const none = async () => false
     this.playback = new Playback(store, { seek: seq => this.seek(seq, true), act: none, script: none, ...controls })
   }
 
-  /** Looks at the state after an event. @param {number} seq @param {boolean} [playing] */
+  /**
+   * Moves the cursor to event `seq`, clamped to the run. This pauses playback unless `playing` is true.
+   * @param {number} seq
+   * @param {boolean} [playing]
+   */
   seek(seq, playing = false) {
     if (!playing) this.playback.pause()
-    this.looks++
+    this.navigationCount++
     const cursor = Math.min(Math.max(seq, this.store.branch?.landmarks.start ?? 0), this.store.length)
-    this.store.set({ cursor, follow: cursor >= this.store.length })
+    this.store.set({ cursor, followEnd: cursor >= this.store.length })
   }
 
-  /** One step back or on. @param {1|-1} direction */
+  /** Moves the cursor one step backward or forward. @param {1|-1} direction */
   step(direction) {
     const { branch, view } = this.store
     if (branch)
       this.seek(direction > 0 ? branch.landmarks.stopAfter(view.cursor) : branch.landmarks.stopBefore(view.cursor))
   }
 
-  /** To the next moment that matters, or beginning of a section, or to the one before. @param {1|-1} direction */
-  toMoment(direction) {
+  /** Moves the cursor to the previous or next key event or section start. @param {1|-1} direction */
+  seekKeyEvent(direction) {
     const { branch, view } = this.store
     if (!branch) return
     const { landmarks } = branch
-    this.seek(direction > 0 ? landmarks.momentAfter(view.cursor) : landmarks.momentBefore(view.cursor))
+    this.seek(direction > 0 ? landmarks.keyEventAfter(view.cursor) : landmarks.keyEventBefore(view.cursor))
   }
 
-  /** Plays on, or pauses. A recording that is at its end begins again. */
+  /** Starts or pauses playback. A recording that is at its end restarts from the beginning. */
   togglePlay() {
     if (this.store.view.playing) {
       this.playback.pause()
       return
     }
-    if (this.store.atEnd && this.store.recorded) this.seek(0)
-    if (this.store.atEnd && this.store.whyNot) this.say(this.store.whyNot, 'warn')
+    if (this.store.atEnd && this.store.isRecording) this.seek(0)
+    if (this.store.atEnd && this.store.disabledReason) this.showToast(this.store.disabledReason, 'warn')
     else this.playback.play()
   }
 
@@ -57,28 +66,38 @@ export class Viewer {
   select(selection) {
     const { panel } = this.store.view
     const kind = selection?.kind
-    const stays = !kind || kind === 'event' || panel === 'search' // one searches for what a node does
-    this.store.set({ selection, panel: stays ? panel : kind })
+    const keepPanel = !kind || kind === 'event' || panel === 'search' // The checker uses the selection for its goal.
+    this.store.set({ selection, panel: keepPanel ? panel : kind })
   }
 
-  /** Lights up why something is so. @param {typeof import('../model/causes.js').why} why @param {import('../model/causes.js').Target} target @param {string} title */
-  light(why, target, title) {
+  /**
+   * Finds the causes of `target` and highlights them. The caller passes in the analysis function so that embeds do
+   * not have to bundle it.
+   * @param {typeof import('../model/causes.js').explainCause} findCauses
+   * @param {import('../model/causes.js').WhyTarget} target
+   * @param {string} title
+   */
+  showExplanation(findCauses, target, title) {
     const { branch, view } = this.store
     if (!branch) return
-    const { because, steps, events } = why(branch.journal, target, { upTo: view.cursor })
-    if (events.length === 0) this.say('Nothing led to that: it was so from the start.')
-    this.store.set({ why: events.length > 0 ? { title, because, steps, events: new Set(events) } : null })
+    const { because, steps, events } = findCauses(branch.journal, target, { upTo: view.cursor })
+    if (events.length === 0) this.showToast('No event caused this. It has been true since the start of the run.')
+    this.store.set({ explanation: events.length > 0 ? { title, because, steps, events: new Set(events) } : null })
   }
 
-  /** Shows the user a few words for a while. @param {string} text @param {'plain'|'warn'} [tone] */
-  say(text, tone = 'plain') {
-    const id = ++this.#toasts
+  /**
+   * Shows a message for a few seconds. At most three toasts are visible at a time.
+   * @param {string} text
+   * @param {'plain'|'warn'} [tone]
+   */
+  showToast(text, tone = 'plain') {
+    const id = ++this.#lastToastId
     const others = this.store.view.toasts.filter(toast => toast.text !== text).slice(-2)
     this.store.set({ toasts: [...others, { id, text, tone }] })
     setTimeout(() => this.dismissToast(id), TOAST_MS)
   }
 
-  /** @param {number} id of a toast */
+  /** @param {number} id The id of the toast to remove. */
   dismissToast(id) {
     this.store.set({ toasts: this.store.view.toasts.filter(toast => toast.id !== id) })
   }

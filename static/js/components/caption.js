@@ -1,20 +1,20 @@
-// The band over the run: what just happened, in words, and what one can do next.
+// The bar above the run, which shows a caption for the current event and a hint about the next action.
 
 import { h } from './vdom.js'
-import { Part, define, watching } from './part.js'
-import { CaptionPace } from './caption-pace.js'
-import { inline } from './markdown.js'
+import { Component, defineComponent, stateKeys } from './component.js'
+import { CaptionThrottle } from './caption-throttle.js'
+import { renderInline } from './markdown.js'
 import { sectionsAt } from '../app/scenario-progress.js'
 import { whyButton } from './why.js'
 import { hintFor } from '../app/hint.js'
 import { setHints } from '../app/prefs.js'
-import { timeText } from '../model/words.js'
+import { formatTime } from '../model/format.js'
 
 /** @typedef {import('../model/captions.js').Caption} Caption */
 /** @typedef {import('../app/branches.js').Branch} Branch */
 
-class CaptionBand extends Part {
-  static watches = watching(
+class CaptionBar extends Component {
+  static watchedKeys = stateKeys(
     'cursor',
     'revision',
     'branch',
@@ -22,37 +22,47 @@ class CaptionBand extends Part {
     'playing',
     'captions',
     'hints',
-    'width',
-    'may',
+    'breakpoint',
+    'access',
     'connection',
-    'compare',
+    'comparedBranch',
     'scenario',
     'openedFromLink',
   )
 
-  #pace = new CaptionPace(() => this.refresh())
+  #throttle = new CaptionThrottle(() => this.refresh())
 
   disconnectedCallback() {
     super.disconnectedCallback()
-    this.#pace.stop()
+    this.#throttle.stop()
   }
 
-  draw() {
+  render() {
     const { branch, state } = this.app.store
-    if (!branch || !state || this.state.compare) return []
+    if (!branch || !state || this.state.comparedBranch) return []
     const { captions, cursor, playing } = this.state
-    const told = captions === 'off' ? null : this.#pace.at(branch.journal, cursor, playing)
-    const next = this.#next(branch, state)
+    const caption = captions === 'off' ? null : this.#throttle.captionToShow(branch.journal, cursor, playing)
+    const hint = this.#currentHint(branch, state)
     return [
-      captions !== 'off' && this.#said(told, captions === 'full'),
-      next &&
+      captions !== 'off' && this.#renderCaption(caption, captions === 'full'),
+      hint &&
         h(
           'div',
           { class: 'caption-next', key: 'next', role: 'status' },
-          h('p', { class: 'grow' }, next.head && h('strong', null, `${next.head} `), inline(next.words)),
+          h(
+            'p',
+            { class: 'grow' },
+            hint.prefix && h('strong', null, `${hint.prefix} `),
+            renderInline(hint.text, this.state.scenario),
+          ),
           h(
             'button',
-            { class: 'btn quiet icon', 'aria-label': next.close, title: next.close, onclick: next.away },
+            {
+              class: 'btn quiet icon',
+              'aria-label': hint.dismissLabel,
+              title: hint.dismissLabel,
+              onclick: hint.dismiss,
+            },
             '✕',
           ),
         ),
@@ -60,7 +70,7 @@ class CaptionBand extends Part {
   }
 
   /** @param {Caption|null} caption @param {boolean} full */
-  #said(caption, full) {
+  #renderCaption(caption, full) {
     if (!caption) return h('p', { class: 'caption-said muted', key: 'said' }, 'Nothing has happened yet.')
     const event = this.app.store.branch?.journal.event(caption.seq)
     if (event?.k === 'section')
@@ -72,56 +82,62 @@ class CaptionBand extends Part {
       h(
         'button',
         { class: 'caption-event nums', title: 'Go to this event', onclick: () => this.app.seek(caption.seq) },
-        time ? `${caption.seq} · ${timeText(time)}` : caption.seq,
+        time ? `${caption.seq} · ${formatTime(time)}` : caption.seq,
       ),
       ' ',
       h('span', { class: 'caption-words' }, caption.text),
-      full && caption.more && h('span', { class: 'caption-more' }, ` ${caption.more}`),
+      full && caption.details && h('span', { class: 'caption-more' }, ` ${caption.details}`),
       ' ',
       caption.section && h('span', { class: 'caption-section' }, `${caption.section} `),
-      caption.target && whyButton(this.app, caption.target, caption.text),
+      caption.target && whyButton(this.app, caption.target, `Why did event ${caption.seq} happen?`),
       h('rp-played'),
     )
   }
 
-  /** What one can do, and how it is put away. @param {Branch} branch @param {import('../model/types.js').State} state */
-  #next(branch, state) {
-    const { openedFromLink, hints, may, playing, branches, scenario } = this.state
-    const { atEnd, scripted } = this.app.store
+  /**
+   * Returns the hint to show and the callback that dismisses it, or null if there is no hint.
+   * @param {Branch} branch
+   * @param {import('../model/types.js').State} state
+   */
+  #currentHint(branch, state) {
+    const { openedFromLink, hints, access: access, playing, branches, scenario } = this.state
+    const { atEnd, followsScript: followsScript } = this.app.store
     if (openedFromLink)
       return {
-        head: 'Shared with you.',
-        words: atEnd ? 'Go on from here: this copy is yours.' : 'Go on, or look at what came next: this copy is yours.',
-        close: 'Dismiss',
-        away: () => this.app.store.set({ openedFromLink: false }),
+        prefix: 'Shared with you.',
+        text: atEnd
+          ? 'This is your own copy, so you can continue from here.'
+          : 'This is your own copy. Step forward, or try something else from here.',
+        dismissLabel: 'Dismiss',
+        dismiss: () => this.app.store.set({ openedFromLink: false }),
       }
     if (!hints) return null
-    if (atEnd && !scripted && scenario?.challenge)
+    if (atEnd && !followsScript && scenario?.challenge)
       return {
-        head: 'Goal:',
-        words: scenario.challenge.goal,
-        close: 'No more hints',
-        away: () => setHints(this.app.store, false),
+        prefix: 'Goal:',
+        text: scenario.challenge.goal,
+        dismissLabel: 'Hide hints',
+        dismiss: () => setHints(this.app.store, false),
       }
-    const words =
-      scripted && !playing
+    const text =
+      followsScript && !playing
         ? sectionHint(this.app.store)
         : hintFor(state, {
             atEnd,
             playing,
-            watching: may !== 'act',
-            answers: branch.landmarks.answers,
+            watching: access !== 'act',
+            responseCount: branch.landmarks.responseCount,
             branches: branches?.list().length,
             members: branch.journal.members(state.n)[0].set,
           })
-    const head = playing ? (atEnd ? 'Running.' : 'Playing.') : atEnd ? 'Next:' : 'The past.'
-    return words ? { head, words, close: 'No more hints', away: () => setHints(this.app.store, false) } : null
+    const prefix = playing ? (atEnd ? 'Running.' : 'Playing.') : atEnd ? 'Next:' : 'Viewing history.'
+    return text ? { prefix, text, dismissLabel: 'Hide hints', dismiss: () => setHints(this.app.store, false) } : null
   }
 }
-define('rp-caption', CaptionBand)
+defineComponent('rp-caption', CaptionBar)
 
-/** What Play does next in a scenario. @param {import('../app/store.js').Store} store */
+/** Returns a hint that names the section that Play will show next. @param {import('../app/store.js').Store} store */
 function sectionHint(store) {
   const next = sectionsAt(store).find(({ state }) => state === 'now' || state === 'ahead')
-  return next ? `Play shows ${next.title ? `“${next.title}”` : 'what comes next'}.` : ''
+  return next ? `Press Play to watch ${next.title ? `“${next.title}”` : 'the next section'}.` : ''
 }

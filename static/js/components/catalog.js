@@ -36,9 +36,9 @@ class Catalog extends Component {
 
   connectedCallback() {
     super.connectedCallback()
-    const { progress, corrupted: damaged } = readProgress()
+    const { progress, corrupted: corrupted } = readProgress()
     this.progress = progress
-    if (damaged) this.app.showToast('Your saved progress was corrupted and has been reset.', 'warn')
+    if (corrupted) this.app.showToast('Your saved progress was corrupted and has been reset.', 'warn')
     void this.#load()
   }
 
@@ -55,8 +55,8 @@ class Catalog extends Component {
 
   refresh() {
     super.refresh()
-    const { localScenarios: shelf } = this.state
-    if (shelf && shelf.edition !== this.#localRevision) void this.#load()
+    const { localScenarios: localScenarios } = this.state
+    if (localScenarios && localScenarios.edition !== this.#localRevision) void this.#load()
   }
 
   render() {

@@ -1,33 +1,34 @@
-// What all clients asked and were told, as intervals on their lines. Time runs down, as in the diagram.
+// Renders the history of all client operations as intervals on one line per client. Time flows from top to bottom.
 
 import { h } from './vdom.js'
-import { historyOf } from '../model/history.js'
+import { layoutHistory } from '../model/history.js'
 import { nodeName } from '../model/names.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../model/history.js').Operation} Operation */
 
-/** @param {App} app @param {number} clients  how many there are @param {boolean} patient */
-export function clientHistory(app, clients, patient) {
+/** @param {App} app @param {number} clients  The number of clients. @param {boolean} retriesOnTimeout */
+export function renderClientHistory(app, clients, retriesOnTimeout) {
   const { branch, view } = app.store
   if (!branch) return null
-  const broken = branch.info.violations?.find(one => one.invariant === 'Linearizable' && one.event <= view.cursor)
-  const { lines, operations, rows, earlier } = historyOf(
-    branch.journal,
-    view.cursor,
-    clients,
-    patient,
-    broken?.asked ?? [],
+  const broken = branch.info.violations?.find(
+    violation => violation.invariant === 'Linearizable' && violation.event <= view.cursor,
   )
+  const {
+    lines,
+    operations,
+    rows,
+    omitted: earlier,
+  } = layoutHistory(branch.journal, view.cursor, clients, retriesOnTimeout, broken?.asked ?? [])
   if (operations.length === 0) return null
   const { unjudged = 0 } = branch.info
   return [
-    h('h3', null, 'history'),
+    h('h3', null, 'client history'),
     broken &&
       h(
         'p',
         { class: 'history-broken small' },
-        'Linearizable is broken: no order explains what is marked ✗. ',
+        'Linearizability is violated: no sequential order explains the operations marked ✗. See ',
         h('button', { class: 'link', onclick: () => app.seek(broken.event) }, `event ${broken.event}`),
       ),
     unjudged > 0 &&
@@ -35,43 +36,52 @@ export function clientHistory(app, clients, patient) {
       h(
         'p',
         { class: 'small' },
-        `Whether this is linearizable is unknown from event ${unjudged} on: too much was asked at once.`,
+        `Linearizability is unknown from event ${unjudged} on, because there are too many concurrent operations to check.`,
       ),
-    earlier > 0 && h('p', { class: 'small muted' }, `${earlier} earlier ones are not shown.`),
+    earlier > 0 && h('p', { class: 'small muted' }, `Earlier operations not shown: ${earlier}.`),
     h(
       'div',
       { class: 'history' },
       lines.map(({ client, column, columns }) => [
-        h('span', { class: 'history-client small', style: area(0, 1, column, columns) }, nodeName(client)),
-        h('span', { class: 'history-line', style: area(1, rows, column, columns) }),
+        h('span', { class: 'history-client small', style: gridArea(0, 1, column, columns) }, nodeName(client)),
+        h('span', { class: 'history-line', style: gridArea(1, rows, column, columns) }),
       ]),
-      operations.map(one => operation(app, one)),
+      operations.map(operation => renderOperation(app, operation)),
     ),
   ]
 }
 
-/** @param {App} app @param {Operation} one */
-function operation(app, { client, command, answer, done, sent, ended, column, top, bottom, broken }) {
-  const told = answer || (ended ? 'given up' : 'waits')
-  /** @param {string} words  for who cannot see the lines */
-  const unseen = words => h('span', { class: 'unseen' }, words)
+/** @param {App} app @param {Operation} operation */
+function renderOperation(
+  app,
+  { client, command, response: answer, succeeded: done, sent, ended, column, top, bottom, violating: broken },
+) {
+  const status = answer || (ended ? 'abandoned' : 'pending')
+  /** @param {string} text  Text for screen readers only. */
+  const screenReaderText = text => h('span', { class: 'unseen' }, text)
   return h(
     'button',
     {
       key: sent[0],
       class: `operation ${ended ? '' : 'open'} ${broken ? 'broken' : ''}`,
-      style: area(1 + top, bottom - top + 1, column, 1),
+      style: gridArea(1 + top, bottom - top + 1, column, 1),
       onclick: () => app.seek(ended || sent[0]),
     },
-    h('samp', null, broken && '✗ ', unseen(`${nodeName(client)}: `), command),
-    h('span', { class: 'nums muted' }, unseen(', events '), `${sent[0]}–${ended || ''}`),
-    h('strong', { class: done ? 'good' : 'muted' }, unseen(', '), told),
-    broken && unseen(', no order explains it'),
+    h('samp', null, broken && '✗ ', screenReaderText(`${nodeName(client)}: `), command),
+    h('span', { class: 'nums muted' }, screenReaderText(', events '), `${sent[0]}–${ended || ''}`),
+    h('strong', { class: done ? 'good' : 'muted' }, screenReaderText(', '), status),
+    broken && screenReaderText(', not linearizable'),
   )
 }
 
-/** A part of the grid, in rows and columns from 0. @param {number} top @param {number} height @param {number} left @param {number} width */
-const area = (top, height, left, width) => ({
+/**
+ * Returns the CSS grid placement of a rectangle. Rows and columns are numbered from 0.
+ * @param {number} top
+ * @param {number} height
+ * @param {number} left
+ * @param {number} width
+ */
+const gridArea = (top, height, left, width) => ({
   'grid-row': `${top + 1} / span ${height}`,
   'grid-column': `${left + 1} / span ${width}`,
 })

@@ -1,23 +1,23 @@
-// The panel of a client: what it has asked, and what became of it.
+// The client panel, which lists a client's requests and their outcomes.
 
 import { h } from './vdom.js'
-import { Part, define, watching } from './part.js'
-import { clientHistory } from './client-history.js'
-import { openNodeMenu, perform, requests } from './context-menus.js'
+import { Component, defineComponent, stateKeys } from './component.js'
+import { renderClientHistory } from './client-history.js'
+import { openNodeMenu, activateCommand, clientRequests } from './context-menus.js'
 import { whyButton } from './why.js'
-import { requestChoices } from '../app/client-choices.js'
+import { requestCommands } from '../app/menu-commands.js'
 import { nodeName, requestName } from '../model/names.js'
 import { CLIENT, isClient } from '../model/types.js'
 
-/** @typedef {import('../model/requests.js').Request} Request */
+/** @typedef {import('../model/requests.js').ClientRequest} Request */
 
-class ClientPanel extends Part {
-  static watches = watching('cursor', 'revision', 'branch', 'selection', 'may', 'connection', 'config')
+class ClientPanel extends Component {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection', 'access', 'connection', 'config')
 
-  draw() {
+  render() {
     const { selection, config } = this.state
     const client = selection && isClient(selection.id) ? selection.id : CLIENT
-    const all = requests(this.app, client)
+    const all = clientRequests(this.app, client)
     const clients = config.clients?.count ?? 1
     const patience = config.clients?.patience ?? 0
     return [
@@ -27,7 +27,7 @@ class ClientPanel extends Part {
         h(
           'strong',
           { class: 'grow' },
-          `${nodeName(client)}, ${all.some(one => !one.ended) ? 'waits for an answer' : 'waits for nothing'}`,
+          `${nodeName(client)}, ${all.some(request => !request.ended) ? 'awaiting a response' : 'idle'}`,
         ),
         h(
           'button',
@@ -37,38 +37,41 @@ class ClientPanel extends Part {
             onclick: (/** @type {MouseEvent} */ event) =>
               openNodeMenu(this.app, client, /** @type {HTMLElement} */ (event.currentTarget)),
           },
-          'Do…',
-          h('span', { class: 'unseen' }, ` with ${nodeName(client)}`),
+          'Actions…',
+          h('span', { class: 'unseen' }, ` for ${nodeName(client)}`),
         ),
       ),
       h(
         'p',
         { class: 'small muted' },
         patience
-          ? `It goes where a redirect sends it, and asks the next node after ${patience} ms without an answer, while timers run.`
-          : 'It does what it is told: it can send the same request again, to any node, or give it up.',
+          ? `This client follows redirects. While timers are running, it retries with the next node after ${patience} ms without a response.`
+          : 'You control this client. It can retry a request with any node, or abandon it.',
       ),
-      clientHistory(this.app, clients, patience > 0),
-      h('h3', null, clients > 1 ? `requests of ${client === CLIENT ? 'the client' : nodeName(client)}` : 'requests'),
+      renderClientHistory(this.app, clients, patience > 0),
+      h('h3', null, clients > 1 ? `requests from ${client === CLIENT ? 'the client' : nodeName(client)}` : 'requests'),
       all.length
         ? h(
             'ol',
             { class: 'requests' },
-            all.map(one => this.#request(client, one)),
+            all.map(request => this.#renderRequest(client, request)),
           )
-        : h('p', { class: 'small muted' }, 'none yet'),
+        : h('p', { class: 'small muted' }, 'no requests yet'),
     ]
   }
 
   /** @param {number} client @param {Request} request */
-  #request(client, request) {
-    const { serial, command, node, sent, ended, answer, done } = request
-    const { state, whyNot } = this.app.store
-    const fate = answer || (ended ? 'given up' : `waits for ${nodeName(node)}`)
+  #renderRequest(client, request) {
+    const { serial, command, node, sent, ended, response: answer, succeeded: done } = request
+    const { state, disabledReason: disabledReason } = this.app.store
+    const status = answer || (ended ? 'abandoned' : `waiting for ${nodeName(node)}`)
     /** @param {number} seq */
     const event = seq => {
-      const why = this.app.store.branch?.journal.event(seq).text
-      return [h('button', { class: 'link', onclick: () => this.app.seek(seq) }, `event ${seq}`), why && ` (${why})`]
+      const reason = this.app.store.branch?.journal.event(seq).text
+      return [
+        h('button', { class: 'link', onclick: () => this.app.seek(seq) }, `event ${seq}`),
+        reason && ` (${reason})`,
+      ]
     }
     return h(
       'li',
@@ -79,8 +82,11 @@ class ClientPanel extends Part {
         null,
         h('samp', null, command),
         ' ',
-        h('strong', { class: done ? 'good' : ended ? 'muted' : 'warn' }, fate),
-        ended > 0 && [' ', whyButton(this.app, { event: ended }, `request ${requestName(serial)}: ${fate}`)],
+        h('strong', { class: done ? 'good' : ended ? 'muted' : 'warn' }, status),
+        ended > 0 && [
+          ' ',
+          whyButton(this.app, { event: ended }, `Why did request ${requestName(serial)} end this way?`),
+        ],
         h(
           'p',
           { class: 'small muted' },
@@ -91,18 +97,18 @@ class ClientPanel extends Part {
           'div',
           { class: 'row' },
           state &&
-            requestChoices(state, request).map(choice =>
+            requestCommands(state, request).map(command =>
               h(
                 'button',
                 {
                   class: 'btn',
-                  'aria-disabled': choice.whyNot || whyNot ? 'true' : null,
-                  'aria-haspopup': choice.more ? 'menu' : null,
-                  title: choice.whyNot || whyNot || null,
+                  'aria-disabled': command.disabledReason || disabledReason ? 'true' : null,
+                  'aria-haspopup': command.submenu ? 'menu' : null,
+                  title: command.disabledReason || disabledReason || null,
                   onclick: (/** @type {MouseEvent} */ event) =>
-                    perform(this.app, choice, { client }, /** @type {HTMLElement} */ (event.currentTarget)),
+                    activateCommand(this.app, command, { client }, /** @type {HTMLElement} */ (event.currentTarget)),
                 },
-                choice.label,
+                command.label,
               ),
             ),
         ),
@@ -110,4 +116,4 @@ class ClientPanel extends Part {
     )
   }
 }
-define('rp-client', ClientPanel)
+defineComponent('rp-client', ClientPanel)

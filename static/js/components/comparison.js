@@ -1,73 +1,83 @@
-// Two branches side by side, the older one first, and what each alone does where they part.
+// Shows two branches side by side, with the older one on the left, and summarizes where they diverge.
 
 import { h } from './vdom.js'
-import { Part, define, watching } from './part.js'
-import { firstDifference, onlyHere } from '../model/compare.js'
-import { modelOf } from './branch-view.js'
+import { Component, defineComponent, stateKeys } from './component.js'
+import { firstDifference, describeDivergence } from '../model/compare.js'
+import { buildViewModel } from './view-model.js'
 
 /** @typedef {import('../app/branches.js').Branch} Branch */
 
-class Comparison extends Part {
-  static watches = watching(
+class Comparison extends Component {
+  static watchedKeys = stateKeys(
     'branches',
     'branch',
     'revision',
     'cursor',
     'selection',
-    'why',
-    'compare',
-    'may',
+    'explanation',
+    'comparedBranch',
+    'access',
     'connection',
     'virtualNow',
     'playing',
     'config',
   )
 
-  draw() {
+  render() {
     const { app } = this
     const { branch } = app.store
-    const { cursor, compare, branches } = this.state
-    const other = branches?.get(compare)
+    const { cursor, comparedBranch: comparedBranch, branches } = this.state
+    const other = branches?.get(comparedBranch)
     if (!branch || !other) return []
     const difference = firstDifference(branch.journal, other.journal)
-    const words = difference
-      ? `They differ from event ${difference} on`
-      : 'One is the beginning of the other: nothing differs'
+    const summary = difference
+      ? `The branches diverge at event ${difference}`
+      : 'No differences: one branch is a prefix of the other'
     const pair = branch.info.id < other.info.id ? [branch, other] : [other, branch]
     return [
       h(
         'div',
         { class: 'compare-bar', key: 'bar' },
-        compared(pair[0], pair[1], difference, 'side'),
-        h('span', { class: 'small' }, words),
-        difference > 0 && h('button', { class: 'btn', onclick: () => app.seek(difference) }, 'Go there'),
+        renderBranchSummary(pair[0], pair[1], difference, 'side'),
+        h('span', { class: 'small' }, summary),
+        difference > 0 && h('button', { class: 'btn', onclick: () => app.seek(difference) }, 'Go to event'),
         h('button', { class: 'btn', onclick: () => app.compareWith(0) }, 'Close'),
-        compared(pair[1], pair[0], difference, 'side other'),
+        renderBranchSummary(pair[1], pair[0], difference, 'side other'),
       ),
       h(
         'div',
         { class: 'pair', key: 'pair' },
-        pair.map(one =>
-          one === branch
-            ? h('rp-diagram', { key: 'diagram', id: 'diagram', '.model': modelOf(app, one, cursor, true, difference) })
+        pair.map(side =>
+          side === branch
+            ? h('rp-diagram', {
+                key: 'diagram',
+                id: 'diagram',
+                '.model': buildViewModel(app, side, cursor, true, difference),
+              })
             : h('rp-diagram', {
                 key: 'other',
                 id: 'other',
-                '.model': modelOf(app, one, Math.min(cursor, one.journal.length), false, difference),
+                '.model': buildViewModel(app, side, Math.min(cursor, side.journal.length), false, difference),
               }),
         ),
       ),
     ]
   }
 }
-define('rp-comparison', Comparison)
+defineComponent('rp-comparison', Comparison)
 
-/** A branch that is compared: its name, and what it alone does where they part. @param {Branch} branch @param {Branch} other @param {number} difference @param {string} name  of its class */
-function compared({ info, journal }, other, difference, name) {
+/**
+ * Renders a compared branch's name and the events that only this branch has at the point of divergence.
+ * @param {Branch} branch
+ * @param {Branch} other
+ * @param {number} difference
+ * @param {string} className  The CSS class of the element.
+ */
+function renderBranchSummary({ info, journal }, other, difference, className) {
   return h(
     'div',
-    { class: name },
+    { class: className },
     h('strong', null, info.name),
-    difference > 0 && h('span', { class: 'small muted' }, onlyHere(journal, other.journal, difference)),
+    difference > 0 && h('span', { class: 'small muted' }, describeDivergence(journal, other.journal, difference)),
   )
 }

@@ -1,127 +1,179 @@
-// What opens at a node's or a client's header, at a message's handle and in the bars, and what each choice does.
+// Opens the context menus of nodes, clients and messages, and runs their commands.
 
 import { openMenu } from './menu.js'
-import { openDialog } from './open-dialog.js'
-import { choiceOf, messageChoices, nodeChoices } from '../app/choices.js'
-import { clientChoices } from '../app/client-choices.js'
-import { notHere } from '../app/attempts.js'
-import { standing } from '../model/membership.js'
+import { openDialog } from './lazy.js'
+import { findCommandByKey, messageCommands, nodeCommands, clientCommands } from '../app/menu-commands.js'
+import { challengeRestriction } from '../app/challenge-status.js'
+import { nonVoterStatus } from '../model/membership.js'
 import { pending } from '../model/pending.js'
-import { requestsOf } from '../model/requests.js'
+import { listClientRequests } from '../model/requests.js'
 import { nodeName } from '../model/names.js'
 import { isClient } from '../model/types.js'
-import { handleName, stateWords } from '../model/words.js'
+import { describePendingMessage, describeNodeState } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('../app/choices.js').Choice} Choice */
-/** @typedef {import('../model/requests.js').Request} Request */
-/** @typedef {{node: number}|{client: number}|{message: number}} About */
+/** @typedef {import('../app/menu-commands.js').MenuCommand} Choice */
+/** @typedef {import('../model/requests.js').ClientRequest} Request */
+/** @typedef {{node: number}|{client: number}|{message: number}} CommandTarget */
 
-/** What a client has asked up to the cursor. @param {App} app @param {number} client @returns {Request[]} */
-export function requests(app, client) {
+/**
+ * Returns the requests that a client has sent up to the cursor.
+ * @param {App} app
+ * @param {number} client
+ * @returns {Request[]}
+ */
+export function clientRequests(app, client) {
   const { branch, view } = app.store
-  const patient = Boolean(view.config.clients?.patience)
-  return branch ? requestsOf(branch.journal, Math.min(view.cursor, app.store.length), client, patient) : []
+  const retriesOnTimeout = Boolean(view.config.clients?.patience)
+  return branch
+    ? listClientRequests(branch.journal, Math.min(view.cursor, app.store.length), client, retriesOnTimeout)
+    : []
 }
 
-/** What can be done with a node or a client. @param {App} app @param {number} id @returns {{choices: Choice[], about: About}} */
-function lane(app, id) {
+/**
+ * Returns the menu commands for a node or client, and the target that they apply to.
+ * @param {App} app
+ * @param {number} id
+ * @returns {{commands: Choice[], target: CommandTarget}}
+ */
+function commandsFor(app, id) {
   const { state } = app.store
-  if (!state) return { choices: [], about: { node: id } }
+  if (!state) return { commands: [], target: { node: id } }
   const { limits, config } = app.store.view
   return isClient(id)
     ? {
-        choices: clientChoices(state, requests(app, id), id, Math.min(15, limits.nodes || 15)),
-        about: { client: id },
+        commands: clientCommands(state, clientRequests(app, id), id, Math.min(15, limits.nodes || 15)),
+        target: { client: id },
       }
-    : { choices: nodeChoices(state, id, config.disk?.steps), about: { node: id } }
+    : { commands: nodeCommands(state, id, config.disk?.steps), target: { node: id } }
 }
 
-/** @param {App} app @param {number} id  of a node or a client @param {HTMLElement} opener @param {DOMRect} [anchor] */
+/**
+ * @param {App} app
+ * @param {number} id  The id of a node or client.
+ * @param {HTMLElement} opener
+ * @param {DOMRect} [anchor]
+ */
 export function openNodeMenu(app, id, opener, anchor = opener.getBoundingClientRect()) {
   const { state, branch } = app.store
   const node = state?.nodes[id]
   const title =
-    node && branch ? `${nodeName(id)}, ${stateWords(node, standing(branch.journal, state, node))}` : nodeName(id)
-  const { choices, about } = lane(app, id)
-  openMenu({ title, anchor, opener, items: items(app, choices, about) })
+    node && branch
+      ? `${nodeName(id)}, ${describeNodeState(node, nonVoterStatus(branch.journal, state, node))}`
+      : nodeName(id)
+  const { commands: choices, target: about } = commandsFor(app, id)
+  openMenu({ title, anchor, opener, items: toMenuItems(app, choices, about) })
 }
 
-/** A letter on a header does what the menu there says. @param {App} app @param {HTMLElement} header @param {string} key @returns {boolean} whether it means anything */
-export function pressed(app, header, key) {
-  const { choices, about } = lane(app, Number(header.dataset.node))
-  const choice = choiceOf(choices, key)
-  if (choice) perform(app, choice, about, header)
-  return Boolean(choice)
+/**
+ * Runs the command whose keyboard shortcut was pressed on the header of a node or client.
+ * @param {App} app
+ * @param {HTMLElement} header
+ * @param {string} key
+ * @returns {boolean} Whether the key is the shortcut of a command.
+ */
+export function handleHeaderKey(app, header, key) {
+  const { commands: choices, target: about } = commandsFor(app, Number(header.dataset.node))
+  const command = findCommandByKey(choices, key)
+  if (command) activateCommand(app, command, about, header)
+  return Boolean(command)
 }
 
-/** Does what a choice says, or opens its menu. @param {App} app @param {Choice} choice @param {About} about @param {HTMLElement} opener */
-export function perform(app, choice, about, opener) {
-  if (choice.more && !choice.whyNot) {
+/**
+ * Runs a command, or opens its submenu next to `opener`.
+ * @param {App} app
+ * @param {Choice} command
+ * @param {CommandTarget} target
+ * @param {HTMLElement} opener
+ */
+export function activateCommand(app, command, target, opener) {
+  if (command.submenu && !command.disabledReason) {
     const anchor = opener.getBoundingClientRect()
-    openMenu({ title: choice.label, anchor, opener, items: items(app, choice.more, about) })
-  } else choose(app, choice, about)
+    openMenu({ title: command.label, anchor, opener, items: toMenuItems(app, command.submenu, target) })
+  } else runCommand(app, command, target)
 }
 
 /** @param {App} app @param {number} id @param {HTMLElement} opener @param {DOMRect} [anchor] */
 export function openMessageMenu(app, id, opener, anchor = opener.getBoundingClientRect()) {
   const all = app.store.state ? pending(app.store.state) : []
-  const waiting = all.find(one => one.m.id === id)
+  const waiting = all.find(packet => packet.m.id === id)
   if (!waiting) {
     app.select({ kind: 'message', id })
     return
   }
   openMenu({
-    title: handleName(waiting),
+    title: describePendingMessage(waiting),
     anchor,
     opener,
-    items: items(app, messageChoices(waiting, all), { message: id }),
+    items: toMenuItems(app, messageCommands(waiting, all), { message: id }),
   })
 }
 
-/** @param {App} app @param {Choice[]} choices @param {About} about @returns {import('./menu.js').Item[]} */
-function items(app, choices, about) {
-  return choices.map(choice => ({
-    label: choice.label,
-    key: choice.key,
-    apart: choice.apart,
-    note: choice.note,
-    whyNot: whyNotNow(app, choice),
-    items: choice.more && items(app, choice.more, about),
-    run: () => choose(app, choice, about),
+/**
+ * @param {App} app
+ * @param {Choice[]} commands
+ * @param {CommandTarget} target
+ * @returns {import('./menu.js').MenuItem[]}
+ */
+function toMenuItems(app, commands, target) {
+  return commands.map(command => ({
+    label: command.label,
+    key: command.key,
+    separatorBefore: command.separatorBefore,
+    note: command.note,
+    disabledReason: disabledReasonOf(app, command),
+    items: command.submenu && toMenuItems(app, command.submenu, target),
+    run: () => runCommand(app, command, target),
   }))
 }
 
-/** The kind of action to which a form leads. @type {Record<string, string>} */
-const VERBS = {
+/** Maps a dialog to the kind of action that it performs, where the two names differ. @type {Record<string, string>} */
+const DIALOG_ACTIONS = {
   command: 'ask',
   members: 'ask',
   own: 'set',
 }
 
-/** Why a choice cannot be made now, '' if it can. @param {App} app @param {Choice} choice @returns {string} */
-function whyNotNow(app, { look, more, whyNot, action, form }) {
+/**
+ * Returns the reason why a command is unavailable right now, or '' if it is available.
+ * @param {App} app
+ * @param {Choice} choice
+ * @returns {string}
+ */
+function disabledReasonOf(
+  app,
+  { opens: opens, submenu: submenu, disabledReason: disabledReason, action, dialog: dialog },
+) {
   const { store } = app
-  if (look) return ''
-  if (more && !whyNot) {
-    const reasons = more.map(one => whyNotNow(app, one))
-    return store.whyNot || !reasons.every(Boolean) ? '' : reasons[0] // a menu of which nothing can be chosen
+  if (opens) return ''
+  if (submenu && !disabledReason) {
+    const reasons = submenu.map(item => disabledReasonOf(app, item))
+    return store.disabledReason || !reasons.every(Boolean) ? '' : reasons[0] // Disabled if all of its items are.
   }
-  return whyNot || store.whyNot || notHere(store, action?.do ?? VERBS[form ?? ''] ?? form ?? '')
+  return (
+    disabledReason ||
+    store.disabledReason ||
+    challengeRestriction(store, action?.do ?? DIALOG_ACTIONS[dialog ?? ''] ?? dialog ?? '')
+  )
 }
 
-/** Does what a choice says. @param {App} app @param {Choice} choice @param {About} about */
-export function choose(app, choice, about) {
-  const whyNot = whyNotNow(app, choice)
-  if (whyNot) app.say(`${choice.label.replace('…', '')}: ${whyNot}`, 'warn')
-  else if (choice.action) void app.act(choice.action)
-  else if (choice.form) openDialog(`rp-${choice.form}-dialog`, about)
-  else if ('message' in about) inspect(app, 'message', about.message)
-  else inspect(app, 'node', 'node' in about ? about.node : about.client)
+/**
+ * Runs a command, or shows a toast with the reason why it is unavailable.
+ * @param {App} app
+ * @param {Choice} command
+ * @param {CommandTarget} target
+ */
+export function runCommand(app, command, target) {
+  const disabledReason = disabledReasonOf(app, command)
+  if (disabledReason) app.showToast(`${command.label.replace('…', '')}: ${disabledReason}`, 'warn')
+  else if (command.action) void app.act(command.action)
+  else if (command.dialog) openDialog(`rp-${command.dialog}-dialog`, target)
+  else if ('message' in target) showInPanel(app, 'message', target.message)
+  else showInPanel(app, 'node', 'node' in target ? target.node : target.client)
 }
 
 /** @param {App} app @param {'node'|'message'} kind @param {number} id */
-export function inspect(app, kind, id) {
+export function showInPanel(app, kind, id) {
   app.select({ kind, id })
-  app.show(kind)
+  app.showPanel(kind)
 }

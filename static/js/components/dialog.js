@@ -1,46 +1,47 @@
-// The frame of every dialog: a native <dialog> with a title, a form if there is something to do, and focus that returns.
+// The base class of all dialogs. It wraps a native modal <dialog> with a title and an optional form, and restores
+// focus when it closes.
 
 import { h, patch } from './vdom.js'
-import { Part } from './part.js'
+import { Component } from './component.js'
 
 /** @typedef {import('./vdom.js').Child} Child */
 
-/** What a dialog begins with, if it names nothing else; or else it begins with its title. */
-const FIRST = '.dialog-body :is(.choice, select, textarea, input:not([type="checkbox"], [readonly]))'
+/** Matches the control that gets the initial focus when no element has `autofocus`. The fallback is the title. */
+const INITIAL_FOCUS_SELECTOR = '.dialog-body :is(.choice, select, textarea, input:not([type="checkbox"], [readonly]))'
 
-/** A dialog is opened by `openDialog`, and goes when it closes. */
-export class Dialog extends Part {
-  /** What it is about, from who opened it. @type {Record<string, any>} */
+/** A modal dialog. `openDialog` adds it to the document, and it removes itself when it closes. */
+export class Dialog extends Component {
+  /** The arguments that were passed to `openDialog`. @type {Record<string, any>} */
   args = {}
   /** @type {Element|null} */
   #opener = document.activeElement
 
-  /** The words above it. */
+  /** The dialog's title. */
   get heading() {
     return ''
   }
 
-  /** The words on the button that does it; '' for a dialog that only shows. */
-  get verb() {
+  /** The label of the submit button, or '' for a dialog without a form. */
+  get submitLabel() {
     return ''
   }
 
-  /** A class for a dialog that needs more room. */
-  get size() {
+  /** An additional CSS class for a dialog that needs more space. */
+  get sizeClass() {
     return ''
   }
 
-  /** Why it cannot be done, '' if it can. */
-  get whyNot() {
+  /** The reason why the form cannot be submitted, or '' if it is valid. */
+  get disabledReason() {
     return ''
   }
 
-  /** What stands inside. @returns {Child[]} */
-  body() {
+  /** Returns the content of the dialog. @returns {Child[]} */
+  renderBody() {
     return []
   }
 
-  /** Does it. Returns whether the dialog may close. @returns {boolean|Promise<boolean>} */
+  /** Performs the dialog's action and returns whether the dialog should close. @returns {boolean|Promise<boolean>} */
   submit() {
     return true
   }
@@ -48,10 +49,11 @@ export class Dialog extends Part {
   connectedCallback() {
     super.connectedCallback()
     const dialog = this.dialog
-    dialog.addEventListener('close', () => this.#closed())
+    dialog.addEventListener('close', () => this.#handleClose())
     dialog.addEventListener('keydown', event => event.stopPropagation())
     dialog.showModal()
-    const first = dialog.querySelector('[autofocus]') ?? dialog.querySelector(FIRST) ?? dialog.querySelector('h2')
+    const first =
+      dialog.querySelector('[autofocus]') ?? dialog.querySelector(INITIAL_FOCUS_SELECTOR) ?? dialog.querySelector('h2')
     ;/** @type {HTMLElement} */ (first).focus()
   }
 
@@ -63,8 +65,12 @@ export class Dialog extends Part {
     this.dialog.close()
   }
 
-  /** @param {keyof this & string} field @returns {(event: any) => void} a handler that keeps an input's value and redraws */
-  keeps(field) {
+  /**
+   * @param {keyof this & string} field
+   * @returns {(event: any) => void} An event handler that copies an input's value to the property `field` and
+   *   renders again.
+   */
+  bindField(field) {
     return event => {
       const input = event.currentTarget
       const value =
@@ -74,17 +80,17 @@ export class Dialog extends Part {
     }
   }
 
-  draw() {
-    const why = this.whyNot
+  render() {
+    const reason = this.disabledReason
     return [
       h(
         'dialog',
-        { class: `dialog ${this.size}`, 'aria-labelledby': 'dialog-title' },
+        { class: `dialog ${this.sizeClass}`, 'aria-labelledby': 'dialog-title' },
         h(
-          this.verb ? 'form' : 'div', // what only shows can have forms of its own
+          this.submitLabel ? 'form' : 'div', // Without a submit button, the body may contain its own forms.
           {
             class: 'dialog-frame',
-            onsubmit: this.verb ? (/** @type {SubmitEvent} */ event) => this.#submitted(event) : null,
+            onsubmit: this.submitLabel ? (/** @type {SubmitEvent} */ event) => this.#handleSubmit(event) : null,
           },
           h(
             'header',
@@ -92,14 +98,18 @@ export class Dialog extends Part {
             h('h2', { id: 'dialog-title', tabindex: -1 }, this.heading),
             h('button', { class: 'btn quiet icon', 'aria-label': 'Close', onclick: () => this.close() }, '✕'),
           ),
-          h('div', { class: 'dialog-body' }, this.body()),
-          this.verb &&
+          h('div', { class: 'dialog-body' }, this.renderBody()),
+          this.submitLabel &&
             h(
               'footer',
               { class: 'dialog-foot' },
-              h('p', { class: 'small warn grow', role: 'status' }, why),
+              h('p', { class: 'small warn grow', role: 'status' }, reason),
               h('button', { class: 'btn', onclick: () => this.close() }, 'Cancel'),
-              h('button', { type: 'submit', class: 'btn primary', 'aria-disabled': why ? 'true' : null }, this.verb),
+              h(
+                'button',
+                { type: 'submit', class: 'btn primary', 'aria-disabled': reason ? 'true' : null },
+                this.submitLabel,
+              ),
             ),
         ),
       ),
@@ -107,21 +117,21 @@ export class Dialog extends Part {
   }
 
   /** @param {SubmitEvent} event */
-  async #submitted(event) {
+  async #handleSubmit(event) {
     event.preventDefault()
-    if (this.whyNot) return
+    if (this.disabledReason) return
     if (await this.submit()) this.close()
   }
 
-  #closed() {
+  #handleClose() {
     this.remove()
-    // The browser tells of it a frame later: a quick hand may be elsewhere by then.
+    // The close event fires a frame late, so the user may already have moved the focus elsewhere.
     if (document.activeElement !== document.body) return
     const opener = this.#opener
     if (opener instanceof HTMLElement && opener.isConnected) opener.focus()
   }
 
   refresh() {
-    patch(this, this.draw())
+    patch(this, this.render())
   }
 }

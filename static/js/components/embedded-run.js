@@ -1,52 +1,53 @@
-// What an embed shows beside its transport: the diagram, a line of title above it, and what went wrong.
+// The components of the embed page: the title bar, and the recorded run with its captions or its load error.
 
 import { h } from './vdom.js'
-import { Part, define, watching } from './part.js'
-import { differenceNotice } from './difference-notice.js'
-import { hashOf, parseEmbed } from '../app/route.js'
-import { sentence } from '../model/words.js'
+import { Component, defineComponent, stateKeys } from './component.js'
+import { renderDivergenceNotice } from './divergence-notice.js'
+import { formatRoute, parseEmbed } from '../app/route.js'
+import { toSentence } from '../model/format.js'
 import { currentSection, sectionsAt } from '../app/scenario-progress.js'
-import { CaptionPace } from './caption-pace.js'
-import { inline } from './markdown.js'
+import { CaptionThrottle } from './caption-throttle.js'
+import { renderInline } from './markdown.js'
 import '../cluster/cluster.js'
 import '../diagram/diagram.js'
 
-class Recording extends Part {
-  static watches = watching(
+class EmbeddedRun extends Component {
+  static watchedKeys = stateKeys(
     'branches',
     'revision',
     'cursor',
-    'linkWhy',
-    'closedNotices',
+    'linkError',
+    'dismissedNotices',
     'virtualNow',
-    'shows',
+    'viewMode',
     'captions',
     'playing',
   )
 
-  #pace = new CaptionPace(() => this.refresh())
+  #throttle = new CaptionThrottle(() => this.refresh())
 
   connectedCallback() {
     super.connectedCallback()
     this.addEventListener('rp-seek', event => this.app.seek(/** @type {CustomEvent} */ (event).detail.seq))
-    for (const name of ['rp-menu', 'rp-act']) this.addEventListener(name, () => this.app.say(this.app.store.whyNot))
+    for (const name of ['rp-menu', 'rp-act'])
+      this.addEventListener(name, () => this.app.showToast(this.app.store.disabledReason))
   }
 
-  draw() {
-    const { cursor, config, linkWhy, shows } = this.state
+  render() {
+    const { cursor, config, linkError: linkError, viewMode: viewMode } = this.state
     const { branch } = this.app.store
-    if (linkWhy)
+    if (linkError)
       return [
         h(
           'div',
           { class: 'embed-said', role: 'alert' },
-          h('h2', null, 'This run cannot be shown'),
-          h('p', null, sentence(linkWhy)),
+          h('h2', null, 'Could not load this run'),
+          h('p', null, toSentence(linkError)),
           h('p', null, h('a', { href: '/', target: '_blank', rel: 'noopener' }, 'Open Raftplay')),
         ),
       ]
     if (!branch)
-      return [h('div', { class: 'embed-said', role: 'status' }, h('p', { class: 'muted' }, 'Playing the run…'))]
+      return [h('div', { class: 'embed-said', role: 'status' }, h('p', { class: 'muted' }, 'Loading the run…'))]
     const { journal, info } = branch
     /** @type {import('../diagram/diagram.js').DiagramModel} */
     const model = {
@@ -61,49 +62,52 @@ class Recording extends Part {
       warnings: info.warnings ?? [],
     }
     return [
-      differenceNotice(this.app, branch),
-      this.state.captions !== 'off' && this.#words(branch),
+      renderDivergenceNotice(this.app, branch),
+      this.state.captions !== 'off' && this.#renderCaptions(branch),
       h(
         'div',
-        { class: `embed-views ${shows}`, key: 'views' },
-        shows !== 'diagram' && h('rp-cluster', { key: 'cluster', id: 'cluster', '.model': model }),
-        shows !== 'cluster' && h('rp-diagram', { key: 'diagram', id: 'diagram', '.model': model }),
+        { class: `embed-views ${viewMode}`, key: 'views' },
+        viewMode !== 'diagram' && h('rp-cluster', { key: 'cluster', id: 'cluster', '.model': model }),
+        viewMode !== 'cluster' && h('rp-diagram', { key: 'diagram', id: 'diagram', '.model': model }),
       ),
     ]
   }
 
-  /** What just happened, and the prose of the section that it belongs to. @param {import('../app/branches.js').Branch} branch */
-  #words({ journal }) {
+  /**
+   * Renders the current section's text and the caption of the current event.
+   * @param {import('../app/branches.js').Branch} branch
+   */
+  #renderCaptions({ journal }) {
     const { cursor, playing, captions } = this.state
     const section = currentSection(sectionsAt(this.app.store), cursor)
-    const caption = this.#pace.at(journal, cursor, playing)
+    const caption = this.#throttle.captionToShow(journal, cursor, playing)
     const prose = section?.first ? section.section.prose : ''
-    const begins = caption && journal.event(caption.seq)
+    const captionEvent = caption && journal.event(caption.seq)
     return (
       (prose || caption) &&
       h(
         'div',
         { class: 'embed-told', key: 'told' },
-        prose && h('p', { class: 'small' }, inline(prose.replaceAll('\n', ' '))),
+        prose && h('p', { class: 'small' }, renderInline(prose, this.state.scenario)),
         caption &&
           h(
             'p',
             { class: 'embed-caption' },
-            begins?.k === 'section' ? h('strong', null, begins.text) : caption.text,
-            captions === 'full' && caption.more && h('span', { class: 'muted' }, ` ${caption.more}`),
+            captionEvent?.k === 'section' ? h('strong', null, captionEvent.text) : caption.text,
+            captions === 'full' && caption.details && h('span', { class: 'muted' }, ` ${caption.details}`),
           ),
       )
     )
   }
 }
-define('rp-recording', Recording)
+defineComponent('rp-recording', EmbeddedRun)
 
-class EmbedBar extends Part {
-  static watches = watching('branches', 'toasts')
+class EmbedBar extends Component {
+  static watchedKeys = stateKeys('branches', 'toasts')
 
   get #title() {
     const { scenario, config } = this.state
-    return scenario?.title ?? `A run of ${config.nodes ?? 3} nodes`
+    return scenario?.title ?? `A run with ${config.nodes ?? 3} nodes`
   }
 
   refresh() {
@@ -111,20 +115,22 @@ class EmbedBar extends Part {
     if (this.state.branches) document.title = `${this.#title} · Raftplay`
   }
 
-  draw() {
+  render() {
     const { branches, toasts } = this.state
-    const asked = parseEmbed(location.hash)
-    const there = hashOf('run' in asked ? { place: 'run', id: asked.run } : { place: 'link', payload: asked.link })
+    const source = parseEmbed(location.hash)
+    const fragment = formatRoute(
+      'run' in source ? { page: 'run', id: source.run } : { page: 'link', payload: source.link },
+    )
     return [
       h('h1', { class: `embed-title ${toasts.length > 0 ? 'unseen' : ''}` }, branches ? this.#title : 'Raftplay'),
       h('p', { class: 'embed-word grow', role: 'status' }, toasts.at(-1)?.text),
       branches &&
         h(
           'a',
-          { class: 'btn quiet embed-open', href: `/${there}`, target: '_blank', rel: 'noopener' },
+          { class: 'btn quiet embed-open', href: `/${fragment}`, target: '_blank', rel: 'noopener' },
           'Open in Raftplay',
         ),
     ]
   }
 }
-define('rp-embed-bar', EmbedBar)
+defineComponent('rp-embed-bar', EmbedBar)

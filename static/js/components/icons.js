@@ -1,4 +1,4 @@
-// The page's few icons, as paths in a box of 16 by 16.
+// The SVG icons of the page. Each is a single path in a 16 by 16 view box.
 
 import { h } from './vdom.js'
 

@@ -1,43 +1,69 @@
-// Parts that are not needed to see a run are fetched a moment later, or when they are first wanted. Their elements come
-// to life then. Where each comes from, only the page's entry point knows.
+// Loads components and dialogs on demand. The page's entry point registers which chunk defines which custom elements;
+// an element that is already in the document is upgraded when its chunk arrives.
 
-import { appOfParts } from './part.js'
-
-/** By the names of elements. @type {Map<string, {words: string, fetch: () => Promise<unknown>, sheets: string}>} */
-const sources = new Map()
-
-/** What all other elements come from: a name that no element has. */
-export const REST = 'rest'
+import { getApp } from './component.js'
 
 /**
- * Says where an element comes from, and what it is called where it cannot be had.
- * @param {string} element @param {string} words @param {() => Promise<unknown>} fetch
- * @param {string} [sheets]  the class of the style sheets that it needs besides those of the rest
+ * A lazily loaded bundle of components.
+ * @typedef {object} Chunk
+ * @property {string} name  The chunk's style sheets are disabled `<link>` elements with the class `NAME-chunk`.
+ * @property {string} label  Describes the chunk in the error message if it fails to load.
+ * @property {() => Promise<unknown>} load  Imports the chunk's module.
  */
-export function provide(element, words, fetch, sheets = REST) {
-  sources.set(element, { words, fetch, sheets })
+
+/** Maps each lazily defined element name to its chunk. @type {Map<string, Chunk>} */
+const chunks = new Map()
+
+/** Records that `chunk` defines the given custom elements. @param {string[]} elements @param {Chunk} chunk */
+export function registerChunk(elements, chunk) {
+  for (const element of elements) chunks.set(element, chunk)
 }
 
-/** Puts style sheets into force with which the page does not begin. @param {string} name  of their class */
-const dress = name =>
+/** Enables the disabled style sheets of a chunk and waits until they have loaded. @param {Chunk} chunk */
+const enableStyleSheets = ({ name }) =>
   Promise.all(
-    Array.from(document.querySelectorAll(`link.${name}[disabled]`), async link => {
+    Array.from(document.querySelectorAll(`link.${name}-chunk[disabled]`), async link => {
       link.removeAttribute('disabled')
-      await new Promise((done, fail) => {
-        link.addEventListener('load', done)
-        link.addEventListener('error', fail)
+      await new Promise((resolve, reject) => {
+        link.addEventListener('load', resolve)
+        link.addEventListener('error', reject)
       })
     }),
   )
 
-/** Fetches an element's module, unless it is here. If it cannot be had, the user is told. @param {string} element @returns {Promise<any>} what the module has for others, null if it cannot be had */
-export async function fetched(element) {
-  const source = sources.get(element) ?? sources.get(REST)
+/**
+ * Loads the chunk that defines a custom element, unless the element is part of the main bundle.
+ * @param {string} element
+ * @returns {Promise<boolean>} False if loading failed, in which case a toast shows the error.
+ */
+export async function loadComponent(element) {
+  const chunk = chunks.get(element)
+  if (!chunk) return true
   try {
-    if (source) await Promise.all([dress(REST), dress(source.sheets)])
-    return (await source?.fetch()) ?? {}
+    await enableStyleSheets(chunk)
+    await chunk.load()
+    return true
   } catch {
-    appOfParts().say(`${source?.words} could not be loaded: reload the page.`, 'warn')
-    return null
+    getApp().showToast(`Could not load ${chunk.label}. Reload the page to try again.`, 'warn')
+    return false
   }
+}
+
+/** True while a dialog is loading, so that a double click does not open it twice. */
+let dialogLoading = false
+
+/**
+ * Opens a dialog, loading its chunk first if necessary.
+ * @param {string} element  The name of the dialog's custom element.
+ * @param {Record<string, any>} [args]  Becomes the dialog's `args` property.
+ */
+export async function openDialog(element, args = {}) {
+  if (dialogLoading) return
+  dialogLoading = true
+  const loaded = await loadComponent(element)
+  dialogLoading = false
+  if (!loaded) return
+  const dialog = /** @type {import('./dialog.js').Dialog} */ (document.createElement(element))
+  dialog.args = args
+  document.body.append(dialog)
 }

@@ -1,23 +1,26 @@
-// A shared run, while it opens, and why it cannot be opened.
+// The placeholder that is shown while a shared link loads or after it has failed to open.
 
 import { h } from './vdom.js'
-import { sentence } from '../model/words.js'
+import { toSentence } from '../model/format.js'
 
-/** What to do about it stands in the server's words; these lead on. @param {string} why  '' while it opens */
-export function opening(why) {
-  if (!why)
+/**
+ * Renders the loading message, or the error with ways to continue.
+ * @param {string} error  The server's error message, or '' while the link is loading.
+ */
+export function renderLinkStatus(error) {
+  if (!error)
     return h('div', { class: 'empty', key: 'empty' }, h('p', { class: 'muted', role: 'status' }, 'Opening the link…'))
   return h(
     'div',
-    { class: 'empty', key: 'whyNot' },
-    h('h2', null, 'This link cannot be opened'),
-    h('p', { class: 'link-failure', role: 'alert' }, sentence(why)),
-    h('p', { class: 'muted' }, 'Nothing was opened. The address is kept: correct it, or ask for the link again.'),
+    { class: 'empty', key: 'error' },
+    h('h2', null, 'Could not open this link'),
+    h('p', { class: 'link-failure', role: 'alert' }, toSentence(error)),
+    h('p', { class: 'muted' }, 'Check the URL in the address bar, or ask the sender for the link again.'),
     h(
       'div',
       { class: 'row' },
       h('a', { class: 'btn primary', href: '#/new' }, 'Start a cluster'),
-      h('a', { class: 'btn', href: '#/gallery' }, 'Gallery'),
+      h('a', { class: 'btn', href: '#/gallery' }, 'Catalog'),
       h('button', { class: 'btn', onclick: () => location.reload() }, 'Try again'),
     ),
   )

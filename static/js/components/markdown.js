@@ -1,57 +1,132 @@
-// A scenario's prose: paragraphs, lists, emphasis, code and links of Markdown, as elements. Everything else stays text.
+// Renders Markdown from the trees that the server has parsed (see package raft/export/markdown). The page has no
+// Markdown parser, and text only ever becomes text nodes, so an author cannot inject HTML.
 
-import { unbroken } from './names-whole.js'
+import { noWrapNames } from './nowrap.js'
 import { h } from './vdom.js'
 
 /** @typedef {import('./vdom.js').Child} Child */
+/** @typedef {import('../net/wire.js').MarkdownNode} MarkdownNode */
+/**
+ * A scenario, catalog card or class question, which carries the trees of its own texts.
+ * @typedef {{markdown?: import('../net/wire.js').MarkdownTrees}|null|undefined} TextOwner
+ */
+/** Renders a run of plain text, for example by linking its glossary terms. @typedef {(text: string) => Child[]} TextRenderer */
 
-const INLINE = /`([^`]+)`|\*\*([^*]+)\*\*|\*([^*\s][^*]*)\*|_([^_\s][^_]*)_(?!\w)|\[([^\]]+)\]\((https:\/\/[^\s)]+)\)/g
+/** The server sends only these schemes. Checking them again keeps a server bug from producing a script link. */
+const SAFE_URL = /^(https?:\/\/|mailto:)/i
 
-/** @typedef {(text: string) => Child[]} Plain  how the plain words between are shown */
+/**
+ * Renders a text as paragraphs, lists and other blocks.
+ * @param {string} text @param {TextOwner} owner @param {TextRenderer} [renderText] @returns {Child[]}
+ */
+export const renderMarkdown = (text, owner, renderText) => renderBlocks(findTree(text, owner), renderText)
 
-/** @param {string} text @param {Plain} [plain] @returns {Child[]} */
-export function markdown(text, plain = unbroken) {
-  return text
-    .split(/\n\s*\n/)
-    .map(block => block.trim())
-    .filter(Boolean)
-    .map(block => blockOf(block, plain))
+/**
+ * Renders a text for use inside a heading, button or paragraph. Blocks are joined with spaces.
+ * @param {string} text @param {TextOwner} owner @returns {Child[]}
+ */
+export const renderInline = (text, owner) => renderInlineNodes(flattenBlocks(findTree(text, owner)), noWrapNames)
+
+/**
+ * Returns the blocks of a text. The server sends no tree for a single paragraph without markup.
+ * @param {string} text @param {TextOwner} owner @returns {MarkdownNode[]}
+ */
+function findTree(text, owner) {
+  const trees = owner?.markdown ?? {}
+  if (Object.hasOwn(trees, text)) return trees[text]
+  const plain = text.trim().replace(/\s+/g, ' ')
+  return plain ? [{ kind: 'paragraph', children: [{ kind: 'text', text: plain }] }] : []
 }
 
-/** @param {string} block @param {Plain} plain @returns {Child} */
-function blockOf(block, plain) {
-  const lines = block.split('\n')
-  if (lines.every(line => /^\s*([-*]|\s)\s/.test(line)) && /^[-*]\s/.test(lines[0]))
-    return h('ul', { class: 'bullets' }, items(lines, /^[-*]\s+/, plain))
-  if (/^\d+\.\s/.test(lines[0])) return h('ol', { class: 'numbers' }, items(lines, /^\d+\.\s+/, plain))
-  return h('p', null, inline(lines.join(' '), plain))
+/** Returns the inline nodes of all blocks, with a space between blocks. @param {MarkdownNode[]} blocks @returns {MarkdownNode[]} */
+function flattenBlocks(blocks) {
+  return blocks.flatMap(({ kind, text, children = [] }, i) => {
+    /** @type {MarkdownNode[]} */
+    const separator = i > 0 ? [{ kind: 'text', text: ' ' }] : []
+    if (kind === 'codeBlock') return [...separator, { kind: 'code', text }]
+    return [...separator, ...(['paragraph', 'heading', 'cell'].includes(kind) ? children : flattenBlocks(children))]
+  })
 }
 
-/** @param {string[]} lines @param {RegExp} mark @param {Plain} plain @returns {Child[]} */
-function items(lines, mark, plain) {
-  /** @type {string[]} */
-  const found = []
-  for (const line of lines) {
-    if (mark.test(line) || found.length === 0) found.push(line.replace(mark, ''))
-    else found[found.length - 1] += ' ' + line.trim()
-  }
-  return found.map(item => h('li', null, inline(item, plain)))
+/**
+ * Renders block nodes.
+ * @param {MarkdownNode[]} blocks
+ * @param {TextRenderer} [renderText]
+ * @param {number} [minHeadingLevel]  the most prominent HTML heading level to use; the default fits under an `h2`
+ * @returns {Child[]}
+ */
+export function renderBlocks(blocks, renderText = noWrapNames, minHeadingLevel = 3) {
+  const renderNested = (/** @type {MarkdownNode[]} */ nested) => renderBlocks(nested, renderText, minHeadingLevel)
+  return blocks.map(({ kind, text, level = 1, start = 0, children = [] }) => {
+    switch (kind) {
+      case 'heading': {
+        const tag = `h${Math.min(Math.max(level + 1, minHeadingLevel), 4)}`
+        return h(tag, { class: 'markdown-heading' }, renderInlineNodes(children, noWrapNames))
+      }
+      case 'codeBlock':
+        return h('pre', { class: 'markdown-code', tabindex: 0 }, h('code', null, text))
+      case 'quote':
+        return h('blockquote', { class: 'markdown-quote' }, renderNested(children))
+      case 'bulletList':
+        return h('ul', { class: 'bullets' }, renderNested(children))
+      case 'orderedList':
+        return h('ol', { class: 'numbers', start: start !== 1 && start }, renderNested(children))
+      case 'item': {
+        // The first paragraph of an item gets no element of its own, which keeps lists compact.
+        const [first, ...rest] = children
+        if (first?.kind !== 'paragraph') return h('li', null, renderNested(children))
+        return h('li', null, renderInlineNodes(first.children ?? [], renderText), renderNested(rest))
+      }
+      case 'divider':
+        return h('hr')
+      case 'table':
+        return renderTable(children, renderText)
+      default:
+        return h('p', null, renderInlineNodes(children, renderText))
+    }
+  })
 }
 
-/** @param {string} text @param {Plain} [plain] @returns {Child[]} */
-export function inline(text, plain = unbroken) {
-  /** @type {Child[]} */
-  const out = []
-  let end = 0
-  for (const found of text.matchAll(INLINE)) {
-    out.push(...plain(text.slice(end, found.index)))
-    const [all, code, strong, star, under, label, href] = found
-    if (code !== undefined) out.push(h('code', null, code))
-    else if (strong !== undefined) out.push(h('strong', null, inline(strong, plain)))
-    else if (label !== undefined) out.push(h('a', { href, target: '_blank', rel: 'noreferrer noopener' }, label))
-    else out.push(h('em', null, inline(star ?? under, plain)))
-    end = found.index + all.length
-  }
-  out.push(...plain(text.slice(end)))
-  return out
+/** @param {MarkdownNode[]} rows @param {TextRenderer} renderText @returns {Child} */
+function renderTable([header, ...body], renderText) {
+  /** @param {MarkdownNode} row @param {string} tag @param {import('./vdom.js').Props|null} props */
+  const renderRow = (row, tag, props) =>
+    h(
+      'tr',
+      null,
+      row.children?.map(cell => h(tag, props, renderInlineNodes(cell.children ?? [], renderText))),
+    )
+  return h(
+    'table',
+    { class: 'small markdown-table' },
+    h('thead', null, renderRow(header, 'th', { scope: 'col' })),
+    h(
+      'tbody',
+      null,
+      body.map(row => renderRow(row, 'td', null)),
+    ),
+  )
+}
+
+/** @param {MarkdownNode[]} nodes @param {TextRenderer} renderText @returns {Child[]} */
+function renderInlineNodes(nodes, renderText) {
+  return nodes.flatMap(({ kind, text = '', url = '', children = [] }) => {
+    switch (kind) {
+      case 'code':
+        return h('code', null, text)
+      case 'emphasis':
+        return h('em', null, renderInlineNodes(children, renderText))
+      case 'strong':
+        return h('strong', null, renderInlineNodes(children, renderText))
+      case 'link': {
+        // A glossary term is a button, which must not be nested in a link.
+        const label = renderInlineNodes(children, noWrapNames)
+        return SAFE_URL.test(url) ? h('a', { href: url, target: '_blank', rel: 'noreferrer noopener' }, label) : label
+      }
+      case 'lineBreak':
+        return h('br')
+      default:
+        return renderText(text)
+    }
+  })
 }

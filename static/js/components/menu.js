@@ -1,34 +1,35 @@
-// A menu that opens at what it belongs to: arrow keys move, Escape and a click elsewhere close, focus returns.
+// The popup menu. It supports submenus and keyboard navigation, closes on Escape or an outside click, and then
+// returns focus to its opener.
 
 import { h, patch } from './vdom.js'
 
 /**
- * @typedef {object} Item
+ * @typedef {object} MenuItem
  * @property {string} label
- * @property {string} [key]  shown beside it; the letter also chooses it
- * @property {string} [whyNot]  why it cannot be chosen; it stays in its place
- * @property {boolean} [checked]  for one of several
- * @property {boolean} [apart]  a line stands above it
- * @property {string} [note]  small words under it
- * @property {Item[]} [items]  a menu of its own, which takes the place of this one
- * @property {() => void} run  unless it has items
+ * @property {string} [handleKey]  The keyboard shortcut, which is shown next to the label.
+ * @property {string} [disabledReason]  If set, the item is disabled and this reason is shown below the label.
+ * @property {boolean} [checked]  If set, the item is a radio item with this state.
+ * @property {boolean} [separatorBefore]  Whether to draw a separator above the item.
+ * @property {string} [note]  Secondary text shown below the label.
+ * @property {MenuItem[]} [items]  The items of a submenu, which replaces the current menu when it is opened.
+ * @property {() => void} run  Called when the item is chosen, unless it has a submenu.
  */
-/** @typedef {{title: string, anchor: DOMRect, opener: HTMLElement|SVGElement|null, items: Item[]}} MenuRequest */
+/** @typedef {{title: string, anchor: DOMRect, opener: HTMLElement|SVGElement|null, items: MenuItem[]}} MenuRequest */
 
 export class Menu extends HTMLElement {
   /** @type {MenuRequest|null} */
   #request = null
-  /** The items that led to the menu on show. @type {Item[]} */
+  /** The parent items of the open submenu, outermost first. @type {MenuItem[]} */
   #path = []
 
   connectedCallback() {
-    // Not 'auto': that closes again when the finger lifts whose long press opened the menu.
+    // An 'auto' popover would close as soon as the finger lifts from the long press that opened it.
     this.popover = 'manual'
-    this.addEventListener('keydown', event => this.#key(event))
-    document.addEventListener('pointerdown', event => this.#elsewhere(event), true)
-    // Not 'toggle', which comes later: a key pressed until then would go to a menu that is gone.
+    this.addEventListener('keydown', event => this.#handleKey(event))
+    document.addEventListener('pointerdown', event => this.#closeOnOutsideClick(event), true)
+    // Use 'beforetoggle' because 'toggle' fires later, and a key pressed in between would go to the closed menu.
     this.addEventListener('beforetoggle', event => {
-      if (/** @type {ToggleEvent} */ (event).newState === 'closed') this.#closed()
+      if (/** @type {ToggleEvent} */ (event).newState === 'closed') this.#restoreFocus()
     })
   }
 
@@ -38,44 +39,47 @@ export class Menu extends HTMLElement {
     this.#request = request
     this.#path = []
     this.setAttribute('role', 'menu')
-    this.#draw(request)
+    this.#render(request)
     this.showPopover()
-    this.#place(request.anchor)
+    this.#position(request.anchor)
     this.#buttons()[0]?.focus()
     request.opener?.setAttribute('aria-expanded', 'true')
   }
 
-  /** The items on show, without the way back. @returns {Item[]} */
-  get #shown() {
+  /** The items of the open menu or submenu, excluding the Back item. @returns {MenuItem[]} */
+  get #visibleItems() {
     return this.#path.at(-1)?.items ?? this.#request?.items ?? []
   }
 
   /** @param {MenuRequest} request */
-  #draw({ title }) {
-    const inside = this.#path.at(-1)
-    this.setAttribute('aria-label', inside ? `${title}: ${inside.label}` : title)
+  #render({ title }) {
+    const parent = this.#path.at(-1)
+    this.setAttribute('aria-label', parent ? `${title}: ${parent.label}` : title)
     patch(this, [
-      h('div', { class: 'menu-title', role: 'presentation' }, inside?.label ?? title),
-      this.#shown.map(item => this.#item(item)),
-      inside && this.#item({ label: 'Back', apart: true, run: () => {} }, () => this.#go(this.#path.slice(0, -1))),
+      h('div', { class: 'menu-title', role: 'presentation' }, parent?.label ?? title),
+      this.#visibleItems.map(item => this.#renderItem(item)),
+      parent &&
+        this.#renderItem({ label: 'Back', separatorBefore: true, run: () => {} }, () =>
+          this.#showSubmenu(this.#path.slice(0, -1)),
+        ),
     ])
   }
 
-  /** Shows the menu that these items lead to. @param {Item[]} path */
-  #go(path) {
+  /** Shows the submenu at the end of `path`, or the top-level menu if `path` is empty. @param {MenuItem[]} path */
+  #showSubmenu(path) {
     if (!this.#request) return
     const left = path.length < this.#path.length ? this.#path.at(-1) : undefined
     this.#path = path
-    this.#draw(this.#request)
-    this.#place(this.#request.anchor)
-    this.#buttons()[left ? this.#shown.indexOf(left) : 0]?.focus()
+    this.#render(this.#request)
+    this.#position(this.#request.anchor)
+    this.#buttons()[left ? this.#visibleItems.indexOf(left) : 0]?.focus()
   }
 
-  /** @param {Item} item @param {() => void} [chosen] */
-  #item(item, chosen = () => this.#choose(item)) {
+  /** @param {MenuItem} item @param {() => void} [onClick] */
+  #renderItem(item, onClick = () => this.#activate(item)) {
     const role = item.checked === undefined ? 'menuitem' : 'menuitemradio'
     return [
-      item.apart && h('div', { role: 'separator', class: 'menu-line' }),
+      item.separatorBefore && h('div', { role: 'separator', class: 'menu-line' }),
       h(
         'button',
         {
@@ -83,11 +87,11 @@ export class Menu extends HTMLElement {
           tabindex: -1,
           class: 'menu-item',
           'aria-checked': item.checked === undefined ? null : String(item.checked),
-          'aria-disabled': item.whyNot ? 'true' : null,
+          'aria-disabled': item.disabledReason ? 'true' : null,
           'aria-haspopup': item.items ? 'menu' : null,
-          'aria-description': item.whyNot || item.note || null,
-          'aria-keyshortcuts': item.key?.toUpperCase() || null,
-          onclick: chosen,
+          'aria-description': item.disabledReason || item.note || null,
+          'aria-keyshortcuts': item.handleKey?.toUpperCase() || null,
+          onclick: onClick,
         },
         h(
           'span',
@@ -96,24 +100,24 @@ export class Menu extends HTMLElement {
             h('span', { class: 'menu-check', 'aria-hidden': 'true' }, item.checked ? '✓' : ''),
           item.label,
         ),
-        (item.key || item.items) &&
+        (item.handleKey || item.items) &&
           h(
             'span',
             { class: 'menu-keys', 'aria-hidden': 'true' },
-            item.key && h('kbd', null, item.key.toUpperCase()),
+            item.handleKey && h('kbd', null, item.handleKey.toUpperCase()),
             item.items && ' ›',
           ),
-        (item.whyNot || item.note) &&
-          h('span', { class: 'menu-note', 'aria-hidden': 'true' }, item.whyNot || item.note),
+        (item.disabledReason || item.note) &&
+          h('span', { class: 'menu-note', 'aria-hidden': 'true' }, item.disabledReason || item.note),
       ),
     ]
   }
 
-  /** @param {Item} item */
-  #choose(item) {
-    if (item.whyNot) return
+  /** @param {MenuItem} item */
+  #activate(item) {
+    if (item.disabledReason) return
     if (item.items) {
-      this.#go([...this.#path, item])
+      this.#showSubmenu([...this.#path, item])
       return
     }
     this.hidePopover()
@@ -121,11 +125,11 @@ export class Menu extends HTMLElement {
   }
 
   /** @param {PointerEvent} event */
-  #elsewhere(event) {
+  #closeOnOutsideClick(event) {
     if (this.matches(':popover-open') && !this.contains(/** @type {Node} */ (event.target))) this.hidePopover()
   }
 
-  #closed() {
+  #restoreFocus() {
     const opener = this.#request?.opener
     opener?.setAttribute('aria-expanded', 'false')
     const focused = document.activeElement
@@ -138,7 +142,7 @@ export class Menu extends HTMLElement {
   }
 
   /** @param {KeyboardEvent} event */
-  #key(event) {
+  #handleKey(event) {
     const buttons = this.#buttons()
     const at = buttons.indexOf(/** @type {HTMLButtonElement} */ (document.activeElement))
     const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: buttons.length - 1 }[event.key]
@@ -148,26 +152,26 @@ export class Menu extends HTMLElement {
       buttons[(to + buttons.length) % buttons.length].focus()
     } else if (this.#path.length && (event.key === 'ArrowLeft' || event.key === 'Escape')) {
       event.preventDefault()
-      this.#go(this.#path.slice(0, -1))
+      this.#showSubmenu(this.#path.slice(0, -1))
     } else if (event.key === 'ArrowRight') {
-      const item = this.#shown[at]
-      if (item?.items) this.#choose(item)
+      const item = this.#visibleItems[at]
+      if (item?.items) this.#activate(item)
     } else if (event.key === 'Tab' || event.key === 'Escape') {
       event.preventDefault()
       this.hidePopover()
     } else if (event.key.length === 1 && event.key !== ' ' && !event.ctrlKey && !event.metaKey) {
-      const item = this.#shown
-        .flatMap(one => [one, ...(one.items ?? [])])
-        .find(one => one.key === event.key.toLowerCase())
+      const item = this.#visibleItems
+        .flatMap(candidate => [candidate, ...(candidate.items ?? [])])
+        .find(candidate => candidate.handleKey === event.key.toLowerCase())
       if (item) {
         event.preventDefault()
-        this.#choose(item)
+        this.#activate(item)
       }
     }
   }
 
-  /** Puts the menu beside its anchor, inside the window. @param {DOMRect} anchor */
-  #place(anchor) {
+  /** Positions the menu below or above its anchor, within the window. @param {DOMRect} anchor */
+  #position(anchor) {
     const { width, height } = this.getBoundingClientRect()
     const margin = 8
     const below = anchor.bottom + 6 + height + margin <= innerHeight
@@ -181,7 +185,7 @@ export class Menu extends HTMLElement {
 }
 customElements.define('rp-menu', Menu)
 
-/** Opens the page's menu. @param {MenuRequest} request */
+/** Opens the page's shared popup menu. @param {MenuRequest} request */
 export function openMenu(request) {
   ;/** @type {Menu} */ (document.querySelector('rp-menu')).open(request)
 }

@@ -1,24 +1,25 @@
-// The message panel: every field by its name in the paper, its way through the run, and what can be done to it.
+// The message panel. It shows the selected message's fields under their names in the paper, its history, and the
+// available actions.
 
 import { h } from './vdom.js'
-import { Part, define, watching } from './part.js'
-import { choose } from './context-menus.js'
+import { Component, defineComponent, stateKeys } from './component.js'
+import { runCommand } from './context-menus.js'
 import { whyButton } from './why.js'
-import { messageChoices } from '../app/choices.js'
-import { entryWords } from '../model/entries.js'
+import { messageCommands } from '../app/menu-commands.js'
+import { formatEntry } from '../model/entries.js'
 import { pending } from '../model/pending.js'
 import { nodeName } from '../model/names.js'
-import { fieldsOf } from '../model/message-fields.js'
-import { messageName, waitingName } from '../model/words.js'
+import { messageFields } from '../model/message-fields.js'
+import { messageName, pendingStatus } from '../model/format.js'
 
 /** @typedef {import('../model/types.js').Message} Message */
-/** @typedef {import('../model/journal.js').Passage} Passage */
+/** @typedef {import('../model/journal.js').MessageLifecycle} Passage */
 /** @typedef {import('./vdom.js').Child} Child */
 
-class MessagePanel extends Part {
-  static watches = watching('cursor', 'revision', 'branch', 'selection', 'may', 'connection')
+class MessagePanel extends Component {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection', 'access', 'connection')
 
-  draw() {
+  render() {
     const { store } = this.app
     const { selection, cursor } = this.state
     const passage = selection?.kind === 'message' ? store.branch?.journal.message(selection.id) : undefined
@@ -27,13 +28,13 @@ class MessagePanel extends Part {
         h(
           'p',
           { class: 'muted' },
-          'Choose a message in the diagram to see all its fields. A message that waits has a round handle below the now line; press I on it, or click the label of one that has been handled.',
+          'Select a message in the diagram to see its fields. Click the label of a delivered message, or press I on the round handle of a pending one.',
         ),
       ]
     }
     const { message } = passage
     const all = pending(store.state)
-    const waiting = all.find(one => one.m.id === message.id)
+    const waiting = all.find(packet => packet.m.id === message.id)
     return [
       h(
         'div',
@@ -42,41 +43,41 @@ class MessagePanel extends Part {
         h(
           'p',
           { class: 'small muted' },
-          `m${message.id} · ${nodeName(message.f)} → ${nodeName(message.o)} · ${waiting ? waitingName(waiting) : fate(passage, cursor)}`,
+          `m${message.id} · ${nodeName(message.f)} → ${nodeName(message.o)} · ${waiting ? pendingStatus(waiting) : deliveryStatus(passage, cursor)}`,
         ),
       ),
       waiting &&
         h(
           'div',
           { class: 'row' },
-          messageChoices(waiting, all)
-            .filter(choice => !choice.look)
-            .map(choice =>
+          messageCommands(waiting, all)
+            .filter(command => !command.opens)
+            .map(command =>
               h(
                 'button',
                 {
-                  class: `btn ${choice.label === 'Deliver' ? 'primary' : ''}`,
-                  'aria-disabled': choice.whyNot || store.whyNot ? 'true' : null,
-                  title: choice.whyNot || store.whyNot || null,
-                  onclick: () => choose(this.app, choice, { message: message.id }),
+                  class: `btn ${command.label === 'Deliver' ? 'primary' : ''}`,
+                  'aria-disabled': command.disabledReason || store.disabledReason ? 'true' : null,
+                  title: command.disabledReason || store.disabledReason || null,
+                  onclick: () => runCommand(this.app, command, { message: message.id }),
                 },
-                choice.label,
+                command.label,
               ),
             ),
         ),
       h(
         'dl',
         { class: 'fields' },
-        fieldsOf(message).map(([name, value]) => [h('dt', null, name), h('dd', null, value)]),
+        messageFields(message).map(([name, value]) => [h('dt', null, name), h('dd', null, value)]),
       ),
-      message.e && this.#entries(message),
-      h('h3', null, 'its way'),
-      h('ol', { class: 'way' }, this.#way(passage, cursor)),
+      message.e && this.#renderEntries(message),
+      h('h3', null, 'history'),
+      h('ol', { class: 'way' }, this.#renderHistory(passage, cursor)),
       message.of &&
         h(
           'p',
           { class: 'small' },
-          'It is a duplicate of ',
+          'This is a duplicate of ',
           h(
             'button',
             { class: 'link', onclick: () => this.app.select({ kind: 'message', id: message.of ?? 0 }) },
@@ -88,7 +89,7 @@ class MessagePanel extends Part {
   }
 
   /** @param {Message} message */
-  #entries(message) {
+  #renderEntries(message) {
     const first = (message.pi ?? 0) + 1
     return [
       h('h3', null, 'entries'),
@@ -96,40 +97,40 @@ class MessagePanel extends Part {
         'ol',
         { class: 'plain small nums' },
         (message.e ?? []).map((entry, i) =>
-          h('li', null, h('span', { class: 'muted' }, `${first + i}/t${entry[0]} `), entryWords(entry)),
+          h('li', null, h('span', { class: 'muted' }, `${first + i}/t${entry[0]} `), formatEntry(entry)),
         ),
       ),
     ]
   }
 
   /** @param {Passage} passage @param {number} cursor @returns {Child[]} */
-  #way(passage, cursor) {
+  #renderHistory(passage, cursor) {
     const name = messageName(passage.message)
-    const ends = { handle: 'handled', lose: 'lost', drop: 'dropped', '': '' }[passage.how]
-    /** @param {number} seq @param {string} words */
-    const stop = (seq, words) =>
+    const outcome = { handle: 'handled', lose: 'lost', drop: 'dropped', '': '' }[passage.outcome]
+    /** @param {number} seq @param {string} verb */
+    const historyItem = (seq, verb) =>
       seq > 0 &&
       seq <= cursor &&
       h(
         'li',
         { class: 'row' },
-        h('button', { class: 'link', onclick: () => this.app.seek(seq) }, `${words} at event ${seq}`),
-        whyButton(this.app, { event: seq }, `${name} was ${words}`),
+        h('button', { class: 'link', onclick: () => this.app.seek(seq) }, `${verb} at event ${seq}`),
+        whyButton(this.app, { event: seq }, `Why was this ${name} ${verb}?`),
       )
     return [
-      stop(passage.created, 'made'),
-      passage.sent !== passage.created && stop(passage.sent, 'sent'),
-      stop(passage.heldAt, 'held at the wall'),
-      passage.heldAt < passage.releasedAt && stop(passage.releasedAt, 'let go on'),
-      stop(passage.ended, ends),
+      historyItem(passage.created, 'created'),
+      passage.sent !== passage.created && historyItem(passage.sent, 'sent'),
+      historyItem(passage.heldAt, 'held by a partition'),
+      passage.heldAt < passage.releasedAt && historyItem(passage.releasedAt, 'released'),
+      historyItem(passage.ended, outcome),
     ]
   }
 }
 
 /** @param {Passage} passage @param {number} cursor */
-function fate(passage, cursor) {
-  if (!passage.ended || passage.ended > cursor) return 'under way'
-  return { handle: 'handled', lose: 'lost', drop: 'dropped by hand', '': '' }[passage.how]
+function deliveryStatus(passage, cursor) {
+  if (!passage.ended || passage.ended > cursor) return 'in flight'
+  return { handle: 'handled', lose: 'lost', drop: 'dropped (by you)', '': '' }[passage.outcome]
 }
 
-define('rp-message', MessagePanel)
+defineComponent('rp-message', MessagePanel)

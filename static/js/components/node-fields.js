@@ -1,46 +1,58 @@
-// The fields of a node: those of Figure 2, and what it knows of the cluster, its office and its disk.
+// Renders a node's state in the node panel: the fields from Figure 2 of the paper, plus its membership, lease, disk
+// and timers.
 
-import { termed } from './term.js'
+import { linkGlossaryTerms } from './glossary-links.js'
 import { h } from './vdom.js'
 import { whyButton } from './why.js'
-import { lastRoleChange } from '../app/role-changes.js'
+import { lastRoleChange } from '../app/landmarks.js'
 import { configurations } from '../model/membership.js'
-import { nodeName, nodesOf } from '../model/names.js'
+import { nodeName, nodeIdsInSet } from '../model/names.js'
 import { LEADER } from '../model/types.js'
-import { roleName } from '../model/words.js'
+import { roleName } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../model/types.js').NodeState} NodeState */
 /** @typedef {import('./vdom.js').Child} Child */
 
 /** @param {number} set */
-const names = set => nodesOf(set).map(nodeName).join(', ')
+const listNodes = set => nodeIdsInSet(set).map(nodeName).join(', ')
 
-/** Who has a vote, by a node's log. @param {NodeState} node @returns {string} */
-const servers = node => configurations(node).map(names).join(', joint with ') || 'not known yet'
+/** Lists the voters in a node's latest configuration. @param {NodeState} node @returns {string} */
+const describeMembership = node => configurations(node).map(listNodes).join(', joint with ') || 'not known yet'
 
-/** What is on a disk that takes its time. @param {NodeState} node */
-const disk = ({ diskTerm, diskVote, diskLast }) => `term ${diskTerm}, vote ${nodeName(diskVote)}, log up to ${diskLast}`
+/** Describes the term, vote and log that a node has flushed to disk. @param {NodeState} node */
+const describeDisk = ({ diskTerm, diskVote, diskLast }) =>
+  `term ${diskTerm}, voted for ${nodeName(diskVote)}, log through index ${diskLast}`
 
-/** @param {App} app @param {NodeState} node @param {NodeState} before  the event that is looked at @returns {Child[]} */
-export function nodeFields(app, node, before) {
+/**
+ * @param {App} app
+ * @param {NodeState} node
+ * @param {NodeState} before  The node's state before the current step, used to highlight changes.
+ * @returns {Child[]}
+ */
+export function renderNodeFields(app, node, before) {
   const { branch, state, view } = app.store
   if (!branch || !state) return []
   const name = nodeName(node.id)
-  const leads = node.role === LEADER
+  const isLeader = node.role === LEADER
   const since = lastRoleChange(branch.journal, node.id, view.cursor)
-  const role = node.up ? `${roleName(node.role)}${leads ? ` of term ${node.term}` : ''}` : 'down'
+  const role = node.up ? `${roleName(node.role)}${isLeader ? ` of term ${node.term}` : ''}` : 'down'
   const now = view.clock ?? state.t
   const { rules } = view.config
   /** @param {string} label @param {number} due */
   const timer = (label, due) => {
     const left = `in ${Math.max(0, Math.round(due - now))} ms`
-    return due > 0 && field(label, left, left)
+    return due > 0 && renderField(label, left, left)
   }
-  /** @param {string} label @param {(node: NodeState) => string|number} of  '' or 0: nothing worth a line */
-  const some = (label, of) => Boolean(of(node) || of(before)) && field(label, of(node) || 'none', of(before) || 'none')
+  /**
+   * @param {string} label
+   * @param {(node: NodeState) => string|number} getValue  Returns the field's value. The row is omitted if the value is '' or 0 both before and after the step.
+   */
+  const optionalField = (label, getValue) =>
+    Boolean(getValue(node) || getValue(before)) &&
+    renderField(label, getValue(node) || 'none', getValue(before) || 'none')
   return [
-    field(
+    renderField(
       'role',
       role,
       before.up ? roleName(before.role) : 'down',
@@ -48,52 +60,54 @@ export function nodeFields(app, node, before) {
       since > 0 && [
         h('button', { class: 'link small', onclick: () => app.seek(since) }, `since event ${since}`),
         ' ',
-        whyButton(app, { role: node.id }, `${name} is ${role}`),
+        whyButton(app, { role: node.id }, `Why is ${name} ${!node.up ? '' : isLeader ? 'the ' : 'a '}${role}?`),
       ],
     ),
-    field(
+    renderField(
       'currentTerm',
       node.term,
       before.term,
       undefined,
-      node.term > 0 && whyButton(app, { term: node.id }, `${name} is in term ${node.term}`),
+      node.term > 0 && whyButton(app, { term: node.id }, `Why is ${name} in term ${node.term}?`),
     ),
-    field(
+    renderField(
       'votedFor',
       nodeName(node.vote),
       nodeName(before.vote),
       undefined,
-      node.vote > 0 && whyButton(app, { vote: node.id }, `${name} voted for ${nodeName(node.vote)}`),
+      node.vote > 0 && whyButton(app, { vote: node.id }, `Why did ${name} vote for ${nodeName(node.vote)}?`),
     ),
-    field(
+    renderField(
       'commitIndex',
       node.commit,
       before.commit,
       undefined,
       node.commit > 0 &&
-        whyButton(app, { commit: node.id, index: node.commit }, `entry ${node.commit} is committed on ${name}`),
+        whyButton(app, { commit: node.id, index: node.commit }, `Why did ${name} commit entry ${node.commit}?`),
     ),
-    field('lastApplied', node.applied, before.applied),
-    field(
+    renderField('lastApplied', node.applied, before.applied),
+    renderField(
       'leader',
-      node.leader ? nodeName(node.leader) : 'not known',
-      before.leader ? nodeName(before.leader) : 'not known',
+      node.leader ? nodeName(node.leader) : 'unknown',
+      before.leader ? nodeName(before.leader) : 'unknown',
     ),
-    leads &&
-      ['next', 'match'].map(index => progress(/** @type {'next'|'match'} */ (index), node, before, state.nodes.length)),
-    field('servers', servers(node), servers(before)),
-    some('catching up', ({ joining }) => names(joining)),
-    some('hands over to', ({ target }) => target && nodeName(target)),
-    node.lease > now && field('lease', `for ${node.lease - now} ms`, '', ''),
-    some('not on disk', ({ writes }) => writes && `${writes} ${writes === 1 ? 'write' : 'writes'}`),
-    node.writes > 0 && field('on disk', disk(node), disk(node)),
-    timer('next write', state.run ? node.diskDue : 0),
+    isLeader &&
+      ['next', 'match'].map(index =>
+        renderProgress(/** @type {'next'|'match'} */ (index), node, before, state.nodes.length),
+      ),
+    renderField('membership', describeMembership(node), describeMembership(before)),
+    optionalField('catching up', ({ joining }) => listNodes(joining)),
+    optionalField('transferring to', ({ target }) => target && nodeName(target)),
+    node.lease > now && renderField('lease', `expires in ${node.lease - now} ms`, '', ''),
+    optionalField('unflushed', ({ writes }) => writes && `${writes} ${writes === 1 ? 'write' : 'writes'}`),
+    node.writes > 0 && renderField('on disk', describeDisk(node), describeDisk(node)),
+    timer('next flush', state.run ? node.diskDue : 0),
     node.contact > now &&
-      !leads &&
+      !isLeader &&
       (rules?.preVote || rules?.leaderStickiness) &&
-      field(
-        'in contact',
-        `${node.leader ? `with ${nodeName(node.leader)}, ` : ''}for ${Math.ceil(node.contact - now)} ms`,
+      renderField(
+        'leader contact',
+        `${node.leader ? `${nodeName(node.leader)}, ` : ''}expires in ${Math.ceil(node.contact - now)} ms`,
         '',
         '',
       ),
@@ -102,14 +116,20 @@ export function nodeFields(app, node, before) {
   ]
 }
 
-/** What a leader knows of the others' logs. @param {'next'|'match'} index @param {NodeState} node @param {NodeState} before @param {number} count  of nodes, and one */
-function progress(index, node, before, count) {
+/**
+ * Renders a leader's nextIndex or matchIndex for each follower.
+ * @param {'next'|'match'} index
+ * @param {NodeState} node
+ * @param {NodeState} before
+ * @param {number} count  The number of nodes plus one, because node ids start at 1.
+ */
+function renderProgress(index, node, before, count) {
   const [now, was] = [node[index], before[index]]
   const peers = now
     .map((_, id) => id)
     .filter(id => id > 0 && id !== node.id && id < count && (node.next[id] || was[id]))
   return [
-    h('dt', null, termed(`${index}Index`)),
+    h('dt', null, linkGlossaryTerms(`${index}Index`)),
     h(
       'dd',
       { class: 'peers' },
@@ -127,19 +147,19 @@ function progress(index, node, before, count) {
 
 /**
  * @param {string} name @param {string|number} now @param {string|number} before
- * @param {string|number} [compare]  what to compare with before, if it is not what is shown @param {Child} [more]
+ * @param {string|number} [compare]  The value to compare with `before`, if it differs from the displayed value. @param {Child} [extra]
  */
-function field(name, now, before, compare = now, more = null) {
+function renderField(name, now, before, compare = now, extra = null) {
   const changed = compare !== before
   return [
-    h('dt', null, termed(name)),
+    h('dt', null, linkGlossaryTerms(name)),
     h(
       'dd',
       { class: changed ? 'changed' : '' },
       now,
       changed && h('span', { class: 'was' }, ` was ${before}`),
       ' ',
-      more,
+      extra,
     ),
   ]
 }

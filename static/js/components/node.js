@@ -1,123 +1,133 @@
-// The node panel: every field of Figure 2 at the cursor, what the last event changed, the log, what waits, and why.
+// The node panel. It shows the selected node's state, log, state machine and pending messages at the cursor, and
+// highlights the changes from the last step.
 
 import { h } from './vdom.js'
-import { Part, define, watching } from './part.js'
-import { fetched } from './lazy.js'
-import { logCells } from './log-cells.js'
-import { nodeFields } from './node-fields.js'
-import { termed } from './term.js'
-import { waitingList } from './pending-list.js'
+import { Component, defineComponent, stateKeys } from './component.js'
+import { loadComponent } from './lazy.js'
+import { renderLogCells } from './log-cells.js'
+import { renderNodeFields } from './node-fields.js'
+import { linkGlossaryTerms } from './glossary-links.js'
+import { renderPendingList } from './pending-list.js'
 import { openNodeMenu } from './context-menus.js'
 import { clientIds } from '../model/types.js'
-import { standing } from '../model/membership.js'
+import { nonVoterStatus } from '../model/membership.js'
 import { nodeName, requestName } from '../model/names.js'
-import { roleName, termColour } from '../model/words.js'
+import { roleName, termColor } from '../model/format.js'
 import { pending } from '../model/pending.js'
 
 /** @typedef {import('../model/types.js').NodeState} NodeState */
 
-class NodePanel extends Part {
-  static watches = watching('cursor', 'revision', 'branch', 'selection', 'config', 'may', 'connection', 'clock')
+class NodePanel extends Component {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection', 'config', 'access', 'connection', 'clock')
 
-  /** The first index of the log that is shown; 0 for the end. */
+  /** The first log index to show, or 0 for the last page. */
   logFrom = 0
 
-  draw() {
+  render() {
     const { store } = this.app
     const { state, branch } = store
     if (!state || !branch) return []
     const { selection, cursor } = this.state
     const clients = clientIds(this.state.config.clients?.count ?? 1)
-    const chosen = selection?.kind === 'node' ? selection.id : 1
-    const ids = state.nodes.slice(1).map(one => one.id)
-    if (clients.includes(chosen)) {
-      void fetched('rp-client')
-      const several = clients.length > 1 && this.#choose(clients, chosen, 'Client')
-      return [this.#choose(ids, chosen), several, h('rp-client', { key: 'client' })]
+    const selectedId = selection?.kind === 'node' ? selection.id : 1
+    const ids = state.nodes.slice(1).map(node => node.id)
+    if (clients.includes(selectedId)) {
+      void loadComponent('rp-client')
+      const clientSelector = clients.length > 1 && this.#renderSelector(clients, selectedId, 'Client')
+      return [this.#renderSelector(ids, selectedId), clientSelector, h('rp-client', { key: 'client' })]
     }
-    const id = state.nodes[chosen] ? chosen : 1
+    const id = state.nodes[selectedId] ? selectedId : 1
     const node = state.nodes[id]
     const last = branch.landmarks.stopBefore(cursor)
     const before = last > 0 ? (branch.journal.at(last).nodes[id] ?? node) : node
-    const held = node.log.lastIndex - node.log.snapshotIndex
+    const entryCount = node.log.lastIndex - node.log.snapshotIndex
     return [
-      this.#choose(ids, id),
-      this.#head(node),
-      node.own && h('p', { class: 'note small' }, `Settings of its own: ${node.own}.`),
-      standing(branch.journal, state, node) === 'left the cluster' &&
+      this.#renderSelector(ids, id),
+      this.#renderHeader(node),
+      node.own && h('p', { class: 'note small' }, `Custom settings: ${node.own}.`),
+      nonVoterStatus(branch.journal, state, node) === 'left the cluster' &&
         ((node.voters | node.oldVoters) & (1 << id)) !== 0 &&
-        h('p', { class: 'note small' }, 'It does not know that it was removed: its own log still counts it.'),
+        h(
+          'p',
+          { class: 'note small' },
+          'This node does not know that it was removed. Its own log still lists it as a member.',
+        ),
       h('rp-quorum', { key: 'quorum' }),
-      h('dl', { class: 'fields' }, nodeFields(this.app, node, before)),
-      h('h3', null, `log, ${held === 1 ? '1 entry' : `${held} entries`}`),
-      logCells(this.app, state.nodes, node, this.logFrom, from => {
+      h('dl', { class: 'fields' }, renderNodeFields(this.app, node, before)),
+      h('h3', null, `log, ${entryCount === 1 ? '1 entry' : `${entryCount} entries`}`),
+      renderLogCells(this.app, state.nodes, node, this.logFrom, from => {
         this.logFrom = from
         this.refresh()
       }),
-      h('h3', null, termed('state machine')),
+      h('h3', null, linkGlossaryTerms('state machine')),
       node.kv.length > 0
         ? h(
             'dl',
             { class: 'fields mono' },
             node.kv.map(([key, value]) => [h('dt', null, key), h('dd', null, value)]),
           )
-        : h('p', { class: 'small muted' }, 'empty: no command is applied yet'),
+        : h('p', { class: 'small muted' }, 'empty: no commands applied yet'),
       node.done.length > 0 && [
-        h('h3', null, 'answered requests'),
+        h('h3', null, 'completed requests'),
         h(
           'dl',
           { class: 'fields mono' },
           node.done.map(([serial, result]) => [h('dt', null, requestName(serial)), h('dd', null, result)]),
         ),
       ],
-      h('h3', null, `waiting for ${nodeName(id)}`),
-      waitingList(
+      h('h3', null, `pending messages to ${nodeName(id)}`),
+      renderPendingList(
         this.app,
-        pending(state).filter(one => one.m.o === id && !one.outbox),
-        'nothing in the inbox',
+        pending(state).filter(packet => packet.m.o === id && !packet.outbox),
+        'none',
       ),
-      h('h3', null, `from ${nodeName(id)}, under way`),
-      waitingList(
+      h('h3', null, `pending messages from ${nodeName(id)}`),
+      renderPendingList(
         this.app,
-        pending(state).filter(one => one.m.f === id),
-        'nothing sent that still waits',
+        pending(state).filter(packet => packet.m.f === id),
+        'none',
       ),
     ]
   }
 
   /** @param {number[]} ids @param {number} id @param {string} [label] */
-  #choose(ids, id, label = 'Node') {
+  #renderSelector(ids, id, label = 'Node') {
     return h(
       'div',
       { class: 'segments nodes', role: 'group', 'aria-label': label, key: label },
-      ids.map(one =>
+      ids.map(option =>
         h(
           'button',
           {
             class: 'btn',
-            'aria-pressed': String(one === id),
-            onclick: () => this.app.select({ kind: 'node', id: one }),
+            'aria-pressed': String(option === id),
+            onclick: () => this.app.select({ kind: 'node', id: option }),
           },
-          nodeName(one),
+          nodeName(option),
         ),
       ),
     )
   }
 
   /** @param {NodeState} node */
-  #head(node) {
+  #renderHeader(node) {
     const name = nodeName(node.id)
     const { branch, state } = this.app.store
-    const apart = branch && state && standing(branch.journal, state, node)
+    const membershipStatus = branch && state && nonVoterStatus(branch.journal, state, node)
     return h(
       'div',
       { class: 'row panel-head' },
       h(
         'span',
-        { class: 'chip term', style: { '--term': `var(--term-${termColour(node.term)})` } },
+        { class: 'chip term', style: { '--term': `var(--term-${termColor(node.term)})` } },
         `term ${node.term}`,
       ),
-      h('strong', { class: 'grow' }, node.up ? apart || roleName(node.role) : 'down', node.paused > 0 && ', paused'),
+      h(
+        'strong',
+        { class: 'grow' },
+        node.up ? membershipStatus || roleName(node.role) : 'down',
+        node.paused > 0 && ', paused',
+      ),
       h(
         'button',
         {
@@ -126,11 +136,11 @@ class NodePanel extends Part {
           onclick: (/** @type {MouseEvent} */ event) =>
             openNodeMenu(this.app, node.id, /** @type {HTMLElement} */ (event.currentTarget)),
         },
-        'Do…',
-        h('span', { class: 'unseen' }, ` with ${name}`),
+        'Actions…',
+        h('span', { class: 'unseen' }, ` for ${name}`),
       ),
     )
   }
 }
 
-define('rp-node', NodePanel)
+defineComponent('rp-node', NodePanel)

@@ -1,37 +1,41 @@
-// A list of messages that wait, each with what can be done to it.
+// Renders a list of pending messages, each with a button that opens its context menu.
 
 import { h } from './vdom.js'
 import { openMessageMenu } from './context-menus.js'
 import { nodeName } from '../model/names.js'
-import { handleName, messageText, waitingName } from '../model/words.js'
+import { describePendingMessage, messageText, pendingStatus } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('../model/pending.js').Waiting} Waiting */
+/** @typedef {import('../model/pending.js').PendingMessage} Waiting */
 
-/** @param {App} app @param {Waiting[]} list @param {string} none what to say of an empty one */
-export function waitingList(app, list, none) {
-  if (list.length === 0) return h('p', { class: 'small muted' }, none)
+/** @param {App} app @param {Waiting[]} list @param {string} emptyText The text to show if the list is empty. */
+export function renderPendingList(app, list, emptyText) {
+  if (list.length === 0) return h('p', { class: 'small muted' }, emptyText)
   return h(
     'ul',
     { class: 'waiting' },
-    list.slice(0, 50).map(one =>
+    list.slice(0, 50).map(packet =>
       h(
         'li',
-        { key: one.m.id, class: 'row' },
+        { key: packet.m.id, class: 'row' },
         h(
           'button',
-          { class: 'waiting-name', onclick: () => app.select({ kind: 'message', id: one.m.id }) },
-          h('span', null, messageText(one.m)),
-          h('span', { class: 'small muted' }, `${nodeName(one.m.f)} → ${nodeName(one.m.o)} · ${waitingName(one)}`),
+          { class: 'waiting-name', onclick: () => app.select({ kind: 'message', id: packet.m.id }) },
+          h('span', null, messageText(packet.m)),
+          h(
+            'span',
+            { class: 'small muted' },
+            `${nodeName(packet.m.f)} → ${nodeName(packet.m.o)} · ${pendingStatus(packet)}`,
+          ),
         ),
         h(
           'button',
           {
             class: 'btn icon',
             'aria-haspopup': 'menu',
-            'aria-label': `Actions: ${handleName(one)}`,
+            'aria-label': `Actions: ${describePendingMessage(packet)}`,
             onclick: (/** @type {MouseEvent} */ event) =>
-              openMessageMenu(app, one.m.id, /** @type {HTMLElement} */ (event.currentTarget)),
+              openMessageMenu(app, packet.m.id, /** @type {HTMLElement} */ (event.currentTarget)),
           },
           '⋯',
         ),

@@ -1,53 +1,61 @@
-// Whose votes, or copies of an entry, a candidate or a leader has, and where the line of the majority is.
+// Shows a candidate's votes, or the replicas of a leader's last entry, against the majority threshold.
 
 import { h } from './vdom.js'
-import { termed } from './term.js'
-import { Part, define, watching } from './part.js'
-import { lastRoleChange } from '../app/role-changes.js'
-import { electedBy, majorities, storedBy } from '../model/majorities.js'
+import { linkGlossaryTerms } from './glossary-links.js'
+import { Component, defineComponent, stateKeys } from './component.js'
+import { lastRoleChange } from '../app/landmarks.js'
+import { electionTallies, tallyQuorums, replicationTallies } from '../model/majorities.js'
 import { nodeName } from '../model/names.js'
 import { FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
 
-/** @typedef {import('../model/majorities.js').Majority} Majority */
+/** @typedef {import('../model/majorities.js').QuorumTally} Majority */
 
-class Quorum extends Part {
-  static watches = watching('cursor', 'revision', 'branch', 'selection')
+class QuorumMeter extends Component {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection')
 
-  draw() {
+  render() {
     const { state, branch, view } = this.app.store
     const node = state?.nodes[view.selection?.kind === 'node' ? view.selection.id : 1]
     if (!branch || !node?.up || node.role === FOLLOWER) return []
     const { lastIndex } = node.log
     if (node.role !== LEADER) {
-      const asked = node.role === PRE_CANDIDATE ? `pre-votes for term ${node.term + 1}` : `votes in term ${node.term}`
-      return rows(asked, majorities(node, node.granted, node.refused), { yes: 'yes', waits: 'no word yet', no: 'no' })
+      const title = node.role === PRE_CANDIDATE ? `pre-votes for term ${node.term + 1}` : `votes in term ${node.term}`
+      return renderTally(title, tallyQuorums(node, node.granted, node.refused), {
+        yes: 'yes',
+        waits: 'no reply yet',
+        no: 'no',
+      })
     }
     const elected = lastRoleChange(branch.journal, node.id, view.cursor)
     return [
       lastIndex > node.commit &&
-        rows(`entry ${lastIndex}, not committed yet`, storedBy(node, lastIndex), {
+        renderTally(`entry ${lastIndex}, not committed yet`, replicationTallies(node, lastIndex), {
           yes: 'stored',
-          waits: 'not yet',
+          waits: 'not stored yet',
           no: '',
         }),
       elected > 0 &&
-        rows(`elected in term ${node.term}`, electedBy(branch.journal, elected), {
+        renderTally(`elected in term ${node.term}`, electionTallies(branch.journal, elected), {
           yes: 'yes',
-          waits: 'no word',
+          waits: 'no reply',
           no: 'no',
         }),
     ]
   }
 }
 
-/** @param {string} title @param {Majority[]} all @param {Record<import('../model/majorities.js').Says, string>} words */
-function rows(title, all, words) {
+/**
+ * @param {string} title
+ * @param {Majority[]} tallies
+ * @param {Record<import('../model/majorities.js').VoterStatus, string>} labels
+ */
+function renderTally(title, tallies, labels) {
   return [
     h('h3', null, title),
-    all.map(({ of, needed, had, voters }) => {
-      const groups = Object.entries(words).map(([says, word]) => {
-        const who = voters.filter(one => one.says === says).map(one => nodeName(one.id))
-        return who.length > 0 && `${word}: ${who.join(', ')}`
+    tallies.map(({ group: of, needed, count: had, voters }) => {
+      const groups = Object.entries(labels).map(([says, word]) => {
+        const names = voters.filter(voter => voter.status === says).map(voter => nodeName(voter.id))
+        return names.length > 0 && `${word}: ${names.join(', ')}`
       })
       const missing = needed - had
       return h(
@@ -57,7 +65,7 @@ function rows(title, all, words) {
         h(
           'span',
           { class: 'quorum-voters', 'aria-hidden': 'true', title: groups.filter(Boolean).join('\n') },
-          voters.map(({ id, says }, i) => [
+          voters.map(({ id, status: says }, i) => [
             h('span', { class: `voter ${says}` }, nodeName(id)),
             i + 1 === needed && h('span', { class: 'quorum-line' }),
           ]),
@@ -66,7 +74,7 @@ function rows(title, all, words) {
           'span',
           { class: `small ${missing > 0 ? 'muted' : 'good'}` },
           `${had} of ${voters.length}, `,
-          missing > 0 ? `${missing} to go` : termed('a majority'),
+          missing > 0 ? `needs ${missing} more` : linkGlossaryTerms('a majority'),
         ),
         h('span', { class: 'unseen' }, `. A majority is ${needed}. ${groups.filter(Boolean).join('; ')}`),
       )
@@ -74,4 +82,4 @@ function rows(title, all, words) {
   ]
 }
 
-define('rp-quorum', Quorum)
+defineComponent('rp-quorum', QuorumMeter)

@@ -1,112 +1,123 @@
-// The rules panel: what the run obeys, explained on demand, and the invariants with what broke them, and what warns of it.
+// The rules panel. It shows whether each invariant and lemma holds at the cursor, and which protocol rules are
+// enabled.
 
 import { h } from './vdom.js'
-import { Part, define, watching } from './part.js'
-import { findIt } from './find-it.js'
-import { openDialog } from './open-dialog.js'
+import { Component, defineComponent, stateKeys } from './component.js'
+import { counterexampleButton } from './counterexample-button.js'
+import { openDialog } from './lazy.js'
 import { INVARIANTS, LEMMAS, PROFILES, RULE_KINDS, RULES } from '../model/schema-rules.js'
 
 /** @typedef {(typeof RULES)[number]} RuleInfo */
 /** @typedef {import('../net/wire.js').Finding} Finding */
 
-class RulesPanel extends Part {
-  static watches = watching('cursor', 'revision', 'branch', 'config')
+class RulesPanel extends Component {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'config')
 
-  draw() {
+  render() {
     const { cursor } = this.state
     const { config } = this.app.store
     const { violations = [], warnings = [] } = this.app.store.branch?.info ?? {}
-    const broken = violations.filter(one => one.event <= cursor)
-    const warned = warnings.filter(one => one.event <= cursor)
+    const broken = violations.filter(finding => finding.event <= cursor)
+    const warned = warnings.filter(finding => finding.event <= cursor)
     return [
-      h('h3', null, `invariants, after ${cursor} events`),
+      h('h3', null, `invariants after ${cursor} events`),
       h(
         'ul',
         { class: 'invariants' },
-        INVARIANTS.map(one =>
-          this.#statement(
-            one,
+        INVARIANTS.map(property =>
+          this.#renderProperty(
+            property,
             'broken',
-            broken.find(violation => violation.invariant === one.name),
+            broken.find(violation => violation.invariant === property.name),
           ),
         ),
       ),
-      h('h3', null, 'what their proof rests on'),
+      h('h3', null, 'supporting lemmas'),
       h(
         'ul',
         { class: 'invariants' },
-        LEMMAS.map(one =>
-          this.#statement(
-            one,
+        LEMMAS.map(property =>
+          this.#renderProperty(
+            property,
             'warned',
-            warned.find(warning => warning.lemma === one.name),
+            warned.find(warning => warning.lemma === property.name),
           ),
         ),
       ),
       h(
         'div',
         { class: 'row panel-head' },
-        h('span', { class: 'grow' }, 'Profile ', h('strong', null, config.profile || 'of its own')),
+        h('span', { class: 'grow' }, 'Profile ', h('strong', null, config.profile || 'custom')),
         h('button', { class: 'btn', onclick: () => openDialog('rp-sandbox-dialog', { config }) }, 'Change rules…'),
       ),
       h(
         'p',
         { class: 'small muted' },
-        'Rules are fixed for a run: changing them starts a new one with the same settings. Or see what they do to this one: ',
+        'Changing the rules starts a new run with the same settings. To see their effect on this run instead: ',
         h('button', { class: 'link', onclick: () => openDialog('rp-other-rules-dialog') }, 'Replay with other rules…'),
       ),
-      RULES.some(({ name, kind }) => kind === 'safety' && !isOn(name, config)) &&
+      RULES.some(({ name, kind }) => kind === 'safety' && !isRuleEnabled(name, config)) &&
         h(
           'p',
           { class: 'note row small', key: 'broken' },
-          'A rule for safety is off: what breaks without it?',
-          findIt(this.app),
+          'A safety rule is disabled.',
+          counterexampleButton(this.app),
         ),
-      Object.entries(RULE_KINDS).map(([kind, says]) => [
-        h('h3', null, says),
+      Object.entries(RULE_KINDS).map(([kind, heading]) => [
+        h('h3', null, heading),
         h(
           'ul',
           { class: 'rules' },
-          RULES.filter(rule => rule.kind === kind).map(rule => this.#rule(rule, isOn(rule.name, config))),
+          RULES.filter(rule => rule.kind === kind).map(rule =>
+            this.#renderRule(rule, isRuleEnabled(rule.name, config)),
+          ),
         ),
       ]),
     ]
   }
 
   /**
-   * An invariant or a lemma, and where it first did not hold.
-   * @param {(typeof INVARIANTS)[number]} one @param {'broken'|'warned'} then  what it is from there on @param {Finding} [found]
+   * Renders an invariant or lemma, with the event at which it first failed.
+   * @param {(typeof INVARIANTS)[number]} property @param {'broken'|'warned'} failedStatus  The status to show if it has failed. @param {Finding} [finding]
    */
-  #statement(one, then, found) {
-    const [sign, words] = then === 'broken' ? ['✗', ', broken'] : ['!', ', a warning']
+  #renderProperty(property, failedStatus, finding) {
+    const [sign, statusText] = failedStatus === 'broken' ? ['✗', ', violated'] : ['!', ', warning']
     return h(
       'li',
-      { class: found ? then : '', key: one.name },
-      h('span', { class: found ? 'warn' : 'good', 'aria-hidden': 'true' }, found ? sign : '✓'),
+      { class: finding ? failedStatus : '', key: property.name },
+      h('span', { class: finding ? 'warn' : 'good', 'aria-hidden': 'true' }, finding ? sign : '✓'),
       h(
         'div',
         null,
-        h('span', { title: one.statement }, one.name),
+        h('span', { title: property.statement }, property.name),
         ' ',
-        h('span', { class: 'muted small' }, one.section),
-        h('span', { class: 'unseen' }, found ? words : ', holds'),
-        found && h('p', { class: 'small' }, found.text, ' ', this.#event(found.event, 'at '), this.#before(found)),
+        h('span', { class: 'muted small' }, property.section),
+        h('span', { class: 'unseen' }, finding ? statusText : ', holds'),
+        finding &&
+          h(
+            'p',
+            { class: 'small' },
+            finding.text,
+            ' ',
+            this.#eventLink(finding.event, 'at '),
+            this.#renderPrecedingEdit(finding),
+          ),
       ),
     )
   }
 
-  /** What came before it from outside the protocol. @param {Finding} found */
-  #before({ edit }) {
-    return edit ? [' · an edit or a lost disk came before, ', this.#event(edit)] : null
+  /** Links to the manual edit or disk wipe that preceded a violation, if there was property. @param {Finding} found */
+  #renderPrecedingEdit({ edit }) {
+    return edit ? [' · preceded by a manual edit or disk wipe at ', this.#eventLink(edit)] : null
   }
 
   /** @param {number} seq @param {string} [before] */
-  #event(seq, before = '') {
+  #eventLink(seq, before = '') {
     return h('button', { class: 'link', onclick: () => this.app.seek(seq) }, `${before}event ${seq}`)
   }
 
   /** @param {RuleInfo} rule @param {boolean} on */
-  #rule(rule, on) {
+  #renderRule(rule, on) {
     const off = rule.kind === 'safety' && !on
     return h(
       'li',
@@ -118,7 +129,7 @@ class RulesPanel extends Part {
           'summary',
           null,
           h('span', { class: `switch ${on ? 'on' : ''}` }, on ? 'on' : 'off'),
-          h('span', { class: off ? 'warn' : '' }, spaced(rule.name)),
+          h('span', { class: off ? 'warn' : '' }, ruleLabel(rule.name)),
           h('span', { class: 'muted small' }, rule.section),
         ),
         h('p', { class: 'small' }, rule.does),
@@ -127,15 +138,19 @@ class RulesPanel extends Part {
     )
   }
 }
-define('rp-rules', RulesPanel)
+defineComponent('rp-rules', RulesPanel)
 
-/** Whether a rule is on in a configuration, with its profile's word where it says nothing. @param {string} name @param {import('../net/wire.js').Config} config */
-export function isOn(name, config) {
-  const profile = PROFILES.find(one => one.name === config.profile) ?? PROFILES[0]
+/**
+ * Reports whether a rule is enabled in a configuration, falling back to the profile's default.
+ * @param {string} name
+ * @param {import('../net/wire.js').Config} config
+ */
+export function isRuleEnabled(name, config) {
+  const profile = PROFILES.find(candidate => candidate.name === config.profile) ?? PROFILES[0]
   return config.rules?.[name] ?? profile.rules[name] ?? false
 }
 
-/** "preVote" as words. @param {string} name */
-export function spaced(name) {
+/** Converts a camelCase rule name to words, such as "preVote" to "pre vote". @param {string} name */
+export function ruleLabel(name) {
   return name.replace(/[A-Z]/g, letter => ` ${letter.toLowerCase()}`)
 }

@@ -1,37 +1,42 @@
-// The sections of a scenario where the run stands: all of them to go to, the prose of one, and what is expected in it ticking off.
+// Renders a scenario's description, its list of sections, and the text and expectations of the current section.
 
 import { h } from './vdom.js'
-import { inline, markdown } from './markdown.js'
-import { unbroken } from './names-whole.js'
-import { termsOnce } from './term.js'
+import { renderInline, renderMarkdown } from './markdown.js'
+import { noWrapNames } from './nowrap.js'
+import { createGlossaryLinker } from './glossary-links.js'
 
 /** @typedef {import('../app/viewer.js').Viewer} Viewer */
-/** @typedef {import('../app/scenario-progress.js').SectionReading} SectionReading */
+/** @typedef {import('../app/scenario-progress.js').SectionStatus} SectionReading */
 
-const MARKS = { open: '○', held: '✓', failed: '✗' }
-const SPOKEN = { open: 'not yet', held: 'holds', failed: 'does not hold' }
-const STATES = { ahead: 'still ahead', now: 'under way', done: 'done', failed: 'an expectation failed' }
+const EXPECTATION_MARKS = { open: '○', held: '✓', failed: '✗' }
+const EXPECTATION_LABELS = { open: 'not checked yet', held: 'passed', failed: 'failed' }
+const SECTION_LABELS = { ahead: 'not started', now: 'in progress', done: 'done', failed: 'an expectation failed' }
 
-/** What a scenario is about: open until it begins. @param {import('../net/wire.js').Scenario} scenario @param {SectionReading[]} sections @param {import('./vdom.js').Child} [more] */
-export const aboutIt = ({ about }, sections, more) =>
+/**
+ * Renders a scenario's description, which is expanded until the first section starts.
+ * @param {import('../net/wire.js').Scenario} scenario
+ * @param {SectionReading[]} sections
+ * @param {import('./vdom.js').Child} [extra]
+ */
+export const renderDescription = (scenario, sections, extra) =>
   h(
     'details',
     { class: 'about small muted', open: sections.every(section => section.state === 'ahead') },
     h('summary', null, 'About'),
-    markdown(about, termsOnce()),
-    more,
+    renderMarkdown(scenario.about, scenario, createGlossaryLinker()),
+    extra,
   )
 
 /** @param {Viewer} app @param {SectionReading[]} sections @param {SectionReading} [current] */
-export const sectionList = (app, sections, current) =>
+export const renderSectionList = (app, sections, current) =>
   h(
     'ol',
     { class: 'sections', 'aria-label': 'Sections' },
-    sections.map(section => row(app, section, section === current)),
+    sections.map(section => renderSectionButton(app, section, section === current)),
   )
 
-/** @param {Viewer} app @param {SectionReading} section @param {boolean} on */
-function row(app, section, on) {
+/** @param {Viewer} app @param {SectionReading} section @param {boolean} isCurrent */
+function renderSectionButton(app, section, isCurrent) {
   const mark = { ahead: '', now: '', done: '✓', failed: '✗' }[section.state]
   return h(
     'li',
@@ -40,64 +45,67 @@ function row(app, section, on) {
       'button',
       {
         class: 'section',
-        'aria-current': on ? 'step' : null,
+        'aria-current': isCurrent ? 'step' : null,
         'aria-disabled': section.first ? null : 'true',
         onclick: () => section.first && app.seek(section.first),
       },
       h('span', { class: 'section-number' }, section.number),
-      h('span', { class: 'grow' }, section.title, h('span', { class: 'unseen' }, `, ${STATES[section.state]}`)),
+      h('span', { class: 'grow' }, section.title, h('span', { class: 'unseen' }, `, ${SECTION_LABELS[section.state]}`)),
       h('span', { class: section.state === 'failed' ? 'warn' : 'good', 'aria-hidden': 'true' }, mark),
     ),
   )
 }
 
 /** @param {Viewer} app @param {SectionReading} current */
-export function sectionWords({ store }, current) {
+export function renderSectionText({ store }, current) {
   const { section, number } = current
-  // What is still to come would answer what is still to be asked.
-  const asks = section.steps.some((step, i) => step.question && !store.view.answers.has(`${number}.${i + 1}`))
-  const expectations = current.expectations.filter(one => !asks || one.state !== 'open')
+  const { scenario } = store.view
+  // Hide unchecked expectations while the section has an unanswered question, because they could reveal the answer.
+  const hasOpenQuestion = section.steps.some(
+    (step, i) => step.question && !store.view.answers.has(`${number}.${i + 1}`),
+  )
+  const expectations = current.expectations.filter(item => !hasOpenQuestion || item.state !== 'open')
   const features = [...(section.tests ?? []), ...(section.uses ?? [])]
   return h(
     'section',
     { class: 'prose', 'aria-label': current.title },
-    markdown(section.prose ?? '', termsOnce()),
+    renderMarkdown(section.prose ?? '', scenario, createGlossaryLinker()),
     features.length > 0 &&
       h(
         'details',
         { class: 'small' },
-        h('summary', null, `Features of Raft: ${features.length}`),
-        featureList('The point here', section.tests),
-        featureList('Used on the way', section.uses),
+        h('summary', null, `Raft features in this section`),
+        renderFeatureList('Demonstrated', section.tests, scenario),
+        renderFeatureList('Also used', section.uses, scenario),
       ),
-    expectations.length > 0 && h('h3', null, 'Expected here'),
-    h('ul', { class: 'expectations' }, expectations.map(expectation)),
+    expectations.length > 0 && h('h3', null, 'Expectations'),
+    h('ul', { class: 'expectations' }, expectations.map(renderExpectation)),
   )
 }
 
-/** @param {import('../app/scenario-progress.js').Expectation} one */
-const expectation = one =>
+/** @param {import('../app/scenario-progress.js').Expectation} item */
+const renderExpectation = item =>
   h(
     'li',
-    { class: `expectation ${one.state}` },
-    h('span', { class: 'expect-mark', 'aria-hidden': 'true' }, MARKS[one.state]),
+    { class: `expectation ${item.state}` },
+    h('span', { class: 'expect-mark', 'aria-hidden': 'true' }, EXPECTATION_MARKS[item.state]),
     h(
       'span',
       null,
-      unbroken(one.text),
-      h('span', { class: 'unseen' }, `, ${SPOKEN[one.state]}`),
-      one.why && one.state === 'failed' && h('span', { class: 'warn' }, ` (${one.why})`),
+      noWrapNames(item.text),
+      h('span', { class: 'unseen' }, `, ${EXPECTATION_LABELS[item.state]}`),
+      item.failureReason && item.state === 'failed' && h('span', { class: 'warn' }, ` (${item.failureReason})`),
     ),
   )
 
-/** @param {string} title @param {string[]|undefined} list */
-const featureList = (title, list) =>
+/** @param {string} title @param {string[]|undefined} list @param {import('./markdown.js').TextOwner} scenario */
+const renderFeatureList = (title, list, scenario) =>
   list &&
   list.length > 0 && [
     h('p', { class: 'muted' }, title),
     h(
       'ul',
       { class: 'bullets' },
-      list.map(one => h('li', null, inline(one))),
+      list.map(item => h('li', null, renderInline(item, scenario))),
     ),
   ]

@@ -1,74 +1,69 @@
-// The scenario panel: what it is about, its sections, and what goes through its script.
+// The scenario panel, which shows the scenario's description, its sections, and the buttons that step through its
+// script.
 
 import { h } from './vdom.js'
-import { Part, define, watching } from './part.js'
-import { aboutIt, sectionList, sectionWords } from './scenario-sections.js'
+import { Component, defineComponent, stateKeys } from './component.js'
+import { renderDescription, renderSectionList, renderSectionText } from './scenario-sections.js'
 import { currentSection, sectionsAt } from '../app/scenario-progress.js'
-import { findIt } from './find-it.js'
+import { counterexampleButton } from './counterexample-button.js'
 import { editCopy } from '../app/drafts.js'
 
-/** What the server calls a scenario that is not of its library. */
-const OWN = 'scenario'
+/** The name that the server gives to a scenario that is not in the catalog. */
+const CUSTOM_SCENARIO_NAME = 'scenario'
 
-class ScenarioPanel extends Part {
-  static watches = watching(
+class ScenarioPanel extends Component {
+  static watchedKeys = stateKeys(
     'scenario',
     'cursor',
     'revision',
     'branch',
-    'may',
+    'access',
     'connection',
-    'busy',
+    'pendingRequests',
     'answers',
     'limits',
   )
 
-  draw() {
+  render() {
     const { scenario, cursor } = this.state
-    if (!scenario)
-      return [h('p', { class: 'muted' }, 'This run follows no scenario. The gallery has some that tell a story.')]
+    if (!scenario) return [h('p', { class: 'muted' }, 'This run has no scenario. Open the catalog to find one.')]
     const sections = sectionsAt(this.app.store)
     const current = currentSection(sections, cursor)
     return [
       h('h2', null, scenario.title),
-      aboutIt(
+      renderDescription(
         scenario,
         sections,
-        scenario.name !== OWN &&
+        scenario.name !== CUSTOM_SCENARIO_NAME &&
           h('button', { class: 'link', onclick: () => void editCopy(this.app, scenario.name) }, 'Edit a copy'),
       ),
-      sectionList(this.app, sections, current),
-      current && sectionWords(this.app, current),
-      scenario.find && this.#shortest(),
-      this.#controls(),
+      renderSectionList(this.app, sections, current),
+      current && renderSectionText(this.app, current),
+      scenario.find && this.#renderCounterexamplePrompt(),
+      this.#renderControls(),
     ]
   }
 
-  /** What goes wrong may do so sooner, or in another way: that is to be found out. */
-  #shortest() {
-    const button = findIt(this.app)
+  /** Renders a prompt to search for the shortest counterexample with the model checker. */
+  #renderCounterexamplePrompt() {
+    const button = counterexampleButton(this.app)
     return (
       button &&
-      h(
-        'p',
-        { class: 'row small muted', key: 'shortest' },
-        'What is the shortest run in which this goes wrong?',
-        button,
-      )
+      h('p', { class: 'row small muted', key: 'shortest' }, 'What is the shortest run that shows this bug?', button)
     )
   }
 
-  /** What goes through the script a step, a section or all of it at a time: anew at its end, and again before that. */
-  #controls() {
+  /** Renders the script buttons. They run the script at the end of the run, and otherwise only move the cursor. */
+  #renderControls() {
     const { store } = this.app
     const script = store.branch?.info.script
     if (!script)
       return h(
         'p',
         { class: 'note small' },
-        'This branch left the script: it goes where you take it. The script’s own branch is kept, in the branch list.',
+        'This branch has left the script. To return to the script, choose its branch from the branch menu.',
       )
-    const { atEnd, whyNot } = store
+    const { atEnd, disabledReason: disabledReason } = store
     const next = this.state.scenario?.next
     if (atEnd && script.done)
       return [
@@ -76,55 +71,58 @@ class ScenarioPanel extends Part {
         h(
           'p',
           { class: 'note small' },
-          'The scenario is at its end. Go on by hand, or step back and do something else: that starts a branch.',
+          'Scenario complete. Keep exploring from here, or step back and try something else on a new branch.',
         ),
       ]
-    const off = atEnd ? whyNot : ''
+    const blockedReason = atEnd ? disabledReason : ''
     /** @param {string} label @param {string} title @param {'step'|'section'|'end'} to */
     const button = (label, title, to) =>
       h(
         'button',
         {
           class: 'btn',
-          'aria-disabled': off ? 'true' : null,
-          title: off || title,
-          onclick: () => (atEnd ? void this.app.script(to) : this.#again(to)),
+          'aria-disabled': blockedReason ? 'true' : null,
+          title: blockedReason || title,
+          onclick: () => (atEnd ? void this.app.advanceScript(to) : this.#seekRecorded(to)),
         },
         label,
       )
     return h(
       'section',
-      { class: 'script', 'aria-label': 'Go through the script' },
-      atEnd && this.#ahead(script),
+      { class: 'script', 'aria-label': 'Script controls' },
+      atEnd && this.#renderNextStep(script),
       h(
         'div',
         { class: 'row' },
-        button('Next step', 'What the script does next', 'step'),
-        button('Skip to end', 'The end of this section', 'section'),
-        button('Skip all', 'The end of the scenario', 'end'),
+        button('Next step', 'Run the next step of the script', 'step'),
+        button('Skip section', 'Skip to the end of this section', 'section'),
+        button('Skip all', 'Skip to the end of the scenario', 'end'),
       ),
       h(
         'p',
         { class: 'small muted' },
-        'Play shows it step by step. Or do something else: act on any node or message, and a branch of your own begins.',
+        'Press Play to watch step by step. Acting on any node or message creates your own branch.',
       ),
     )
   }
 
-  /** @param {import('../net/wire.js').Script} script */
-  #ahead({ section, step }) {
+  /** @param {import('../net/wire.js').ScriptProgress} script */
+  #renderNextStep({ section, step }) {
     const next = this.state.scenario?.sections[section - 1]?.steps[step]
     const begin = section === 0 || !next
     return h(
       'p',
       { class: 'small' },
       h('span', { class: 'muted' }, 'Next: '),
-      begin ? 'the next section begins' : h('code', null, next.text),
+      begin ? 'start of the next section' : h('code', null, next.text),
     )
   }
 
-  /** Goes through what has been played. @param {'step'|'section'|'end'} to */
-  #again(to) {
+  /**
+   * Moves the cursor forward through recorded events by a step, by a section or to the end.
+   * @param {'step'|'section'|'end'} to
+   */
+  #seekRecorded(to) {
     const { cursor } = this.state
     if (to === 'step') this.app.step(1)
     else if (to === 'end') this.app.seek(this.app.store.length)
@@ -134,4 +132,4 @@ class ScenarioPanel extends Part {
     }
   }
 }
-define('rp-scenario', ScenarioPanel)
+defineComponent('rp-scenario', ScenarioPanel)

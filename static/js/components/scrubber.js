@@ -1,59 +1,59 @@
-// The scrubber: the whole run in one line, painted with its terms, elections, crashes, sections, violations and warnings;
-// the other branches as lines below it.
+// The scrubber, a slider over the whole run that marks terms, elections, crashes, sections, violations and warnings.
+// Other branches are drawn as lines below it.
 
 import { h } from './vdom.js'
-import { Part, define, watching } from './part.js'
-import { termColour } from '../model/words.js'
+import { Component, defineComponent, stateKeys } from './component.js'
+import { termColor } from '../model/format.js'
 
 /** @typedef {import('../app/branches.js').Branch} Branch */
 /** @typedef {import('./vdom.js').Child} Child */
 
-/** The width of the picture's own coordinates. */
-const WIDE = 1000
-/** The most marks of a kind that are drawn: more could not be told apart. */
-const MOST = 150
+/** The width of the scrubber's SVG view box. */
+const VIEW_WIDTH = 1000
+/** The maximum number of marks of each kind to draw. More would be indistinguishable. */
+const MAX_MARKS = 150
 
-class Scrubber extends Part {
-  static watches = watching('cursor', 'revision', 'branch', 'branches')
+class Scrubber extends Component {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'branches')
 
-  draw() {
+  render() {
     const { branch } = this.app.store
     const { cursor, branches } = this.state
     if (!branch || !branches) return []
     const { length } = branch.journal
     const others = branches
       .list()
-      .filter(one => one !== branch)
+      .filter(item => item !== branch)
       .slice(-4)
     const { start } = branch.landmarks
-    const longest = Math.max(start + 1, length, ...others.map(one => one.journal.length))
+    const longest = Math.max(start + 1, length, ...others.map(item => item.journal.length))
     /** @param {number} seq */
-    const x = seq => (WIDE * Math.max(0, seq - start)) / (longest - start)
-    const tall = 22 + others.length * 5
+    const x = seq => (VIEW_WIDTH * Math.max(0, seq - start)) / (longest - start)
+    const height = 22 + others.length * 5
     return [
       h(
         'svg',
         {
           class: 'scrub-picture',
-          viewBox: `0 0 ${WIDE} ${tall}`,
+          viewBox: `0 0 ${VIEW_WIDTH} ${height}`,
           preserveAspectRatio: 'none',
-          height: tall,
+          height,
           'aria-hidden': 'true',
         },
-        this.#terms(branch, x),
+        this.#renderTerms(branch, x),
         branch.landmarks.sections
-          .slice(0, MOST)
-          .map(one => h('rect', { class: 'scrub-section', x: x(one.seq - 1) - 0.6, width: 1.2, y: 1, height: 20 })),
-        others.map((one, i) => h('path', { class: 'scrub-branch', d: line(one, 24 + i * 5, x) })),
+          .slice(0, MAX_MARKS)
+          .map(item => h('rect', { class: 'scrub-section', x: x(item.seq - 1) - 0.6, width: 1.2, y: 1, height: 20 })),
+        others.map((item, i) => h('path', { class: 'scrub-branch', d: branchPath(item, 24 + i * 5, x) })),
       ),
       h(
         'div',
         { class: 'scrub-marks', 'aria-hidden': 'true' },
-        thin(branch.landmarks.elections).map(one => mark('election', x(one.seq))),
-        thin(branch.landmarks.crashes).map(one => mark('crash', x(one.seq))),
-        branch.info.differs?.event && mark('difference', x(branch.info.differs.event)),
-        branch.info.warnings?.map(one => mark('warning', x(one.event))),
-        branch.info.violations?.map(one => mark('violation', x(one.event))),
+        downsample(branch.landmarks.elections).map(item => renderMark('election', x(item.seq))),
+        downsample(branch.landmarks.crashes).map(item => renderMark('crash', x(item.seq))),
+        branch.info.differs?.event && renderMark('difference', x(branch.info.differs.event)),
+        branch.info.warnings?.map(item => renderMark('warning', x(item.event))),
+        branch.info.violations?.map(item => renderMark('violation', x(item.event))),
       ),
       h('input', {
         type: 'range',
@@ -63,7 +63,7 @@ class Scrubber extends Part {
         step: 1,
         '.value': String(cursor),
         'aria-label': 'Position in the run',
-        'aria-valuetext': [`event ${cursor} of ${length}`, ...foundAt(cursor, branch.info)].join(', '),
+        'aria-valuetext': [`event ${cursor} of ${length}`, ...describeFindings(cursor, branch.info)].join(', '),
         style: { width: `calc((100% - 16px) * ${(length - start) / (longest - start)} + 16px)` },
         oninput: (/** @type {any} */ event) => this.app.seek(event.currentTarget.valueAsNumber),
       }),
@@ -71,9 +71,9 @@ class Scrubber extends Part {
   }
 
   /** @param {Branch} branch @param {(seq: number) => number} x @returns {Child[]} */
-  #terms(branch, x) {
+  #renderTerms(branch, x) {
     const { terms } = branch.landmarks
-    const spans = [{ seq: 1, term: 0 }, ...terms].slice(-MOST)
+    const spans = [{ seq: 1, term: 0 }, ...terms].slice(-MAX_MARKS)
     return spans.map((span, i) =>
       h('rect', {
         class: 'scrub-term',
@@ -81,35 +81,44 @@ class Scrubber extends Part {
         y: 7,
         height: 8,
         width: Math.max(0, x((spans[i + 1]?.seq ?? branch.journal.length + 1) - 1) - x(span.seq - 1)),
-        style: { fill: `var(--term-${termColour(span.term)})` },
+        style: { fill: `var(--term-${termColor(span.term)})` },
       }),
     )
   }
 }
-define('rp-scrubber', Scrubber)
+defineComponent('rp-scrubber', Scrubber)
 
-/** What the marks of violations and warnings at an event say. @param {number} seq @param {import('../net/wire.js').BranchInfo} info */
-function foundAt(seq, { violations = [], warnings = [] }) {
+/**
+ * Describes the violations and warnings at event `seq` for screen readers.
+ * @param {number} seq
+ * @param {import('../net/wire.js').BranchInfo} info
+ */
+function describeFindings(seq, { violations = [], warnings = [] }) {
   return [
-    ...violations.filter(one => one.event === seq).map(one => `${one.invariant} is broken`),
-    ...warnings.filter(one => one.event === seq).map(one => `warning: ${one.lemma}`),
+    ...violations.filter(finding => finding.event === seq).map(finding => `${finding.invariant} is violated`),
+    ...warnings.filter(finding => finding.event === seq).map(finding => `warning: ${finding.lemma}`),
   ]
 }
 
 /** @param {string} kind @param {number} x */
-function mark(kind, x) {
-  return h('span', { class: `scrub-mark ${kind}`, style: { left: `${(100 * x) / WIDE}%` } })
+function renderMark(kind, x) {
+  return h('span', { class: `scrub-mark ${kind}`, style: { left: `${(100 * x) / VIEW_WIDTH}%` } })
 }
 
-/** A branch leaves the line where it begins, and runs below it. @param {Branch} branch @param {number} y @param {(seq: number) => number} x */
-function line(branch, y, x) {
+/**
+ * Returns the SVG path of a branch, which leaves the main line at its fork point and runs along height `y`.
+ * @param {Branch} branch
+ * @param {number} y
+ * @param {(seq: number) => number} x
+ */
+function branchPath(branch, y, x) {
   const from = x(branch.info.at)
   const start = branch.info.parent ? `M${from} 15 L${from + 6} ${y}` : `M0 ${y}`
   return `${start} H${Math.max(from + 7, x(branch.journal.length))}`
 }
 
 /** @template T @param {T[]} marks @returns {T[]} */
-function thin(marks) {
-  const every = Math.ceil(marks.length / MOST)
+function downsample(marks) {
+  const every = Math.ceil(marks.length / MAX_MARKS)
   return every > 1 ? marks.filter((_, i) => i % every === 0) : marks
 }

@@ -1,20 +1,23 @@
-// A short link as it is read from a projector: its QR code, and its address as one types it.
+// Renders a short link for display on a projector, as a QR code and as text that is easy to type.
 
 import { h } from './vdom.js'
 
-/** Always dark on white: some cameras read nothing else. @param {string} address */
-export function qrCode(address) {
+/**
+ * Renders a QR code. It is dark on white in every theme, because some cameras cannot read inverted codes.
+ * @param {string} url
+ */
+export function qrCode(url) {
   return h('img', {
     class: 'qr',
-    src: `/api/qr.svg?text=${encodeURIComponent(address)}`,
-    alt: `QR code of ${address}`,
+    src: `/api/qr.svg?text=${encodeURIComponent(url)}`,
+    alt: `QR code for ${url}`,
     width: 148,
     height: 148,
   })
 }
 
-/** @param {string} address */
-export function spelt(address) {
-  const [host, id] = address.replace(/^https?:\/\//, '').split('/s/')
+/** @param {string} url */
+export function shortLinkText(url) {
+  const [host, id] = url.replace(/^https?:\/\//, '').split('/s/')
   return h('p', { class: 'spelt' }, h('span', null, `${host}/s/`), h('strong', null, id))
 }

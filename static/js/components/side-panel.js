@@ -1,57 +1,68 @@
-// The panels: tabs beside the run, folded away to a rail of their names; a sheet over it on a phone.
+// The tabbed side panel. It collapses to a vertical strip of tabs, and opens as a sheet over the run on a phone.
 
 import { h } from './vdom.js'
-import { Part, define, watching } from './part.js'
-import { fetched } from './lazy.js'
-import { edge } from './edge.js'
+import { Component, defineComponent, stateKeys } from './component.js'
+import { loadComponent } from './lazy.js'
+import { splitter } from './splitter.js'
 import { icon } from './icons.js'
-import { openPanels } from '../app/prefs.js'
+import { setPanelOpen } from '../app/prefs.js'
 
 /** @typedef {import('../app/store.js').Panel} Panel */
 
-const NAMES = {
+const TAB_LABELS = {
   scenario: 'Scenario',
   node: 'Node',
   message: 'Message',
   table: 'Table',
   rules: 'Rules',
-  search: 'Search',
+  search: 'Checker',
 }
 
-class Side extends Part {
-  static watches = watching('panel', 'panelOpen', 'width', 'scenario', 'why', 'cursor', 'revision', 'branch')
+class SidePanel extends Component {
+  static watchedKeys = stateKeys(
+    'panel',
+    'panelOpen',
+    'breakpoint',
+    'scenario',
+    'explanation',
+    'cursor',
+    'revision',
+    'branch',
+  )
 
   /** @returns {Panel[]} */
   get #panels() {
-    const { width, scenario, limits } = this.state
-    const all = /** @type {Panel[]} */ (Object.keys(NAMES))
+    const { breakpoint: breakpoint, scenario, limits } = this.state
+    const all = /** @type {Panel[]} */ (Object.keys(TAB_LABELS))
     return all.filter(name =>
-      name === 'scenario' ? scenario && width !== 'wide' : name !== 'search' || (limits.search && !scenario?.challenge),
+      name === 'scenario'
+        ? scenario && breakpoint !== 'wide'
+        : name !== 'search' || (limits.search && !scenario?.challenge),
     )
   }
 
-  draw() {
-    const { width, panelOpen: open, why } = this.state
+  render() {
+    const { breakpoint: breakpoint, panelOpen: open, explanation: explanation } = this.state
     const panels = this.#panels
     const panel = panels.includes(this.state.panel) ? this.state.panel : panels[0]
     const element = panel === 'scenario' && this.state.scenario?.challenge ? 'rp-challenge' : `rp-${panel}`
-    if (open) void fetched(element)
-    const phone = width === 'phone'
-    const unfolded = open || phone || why !== null
-    const broken = this.app.store.branch?.info.violations?.length ?? 0
+    if (open) void loadComponent(element)
+    const phone = breakpoint === 'phone'
+    const expanded = open || phone || explanation !== null
+    const violationCount = this.app.store.branch?.info.violations?.length ?? 0
     return [
-      unfolded && !phone && edge('right', 'Width of the panels', -1),
+      expanded && !phone && splitter('right', 'Resize the side panel', -1),
       h(
         'div',
-        { class: unfolded ? 'tab-bar' : 'tab-bar rail', key: 'tabs' },
+        { class: expanded ? 'tab-bar' : 'tab-bar rail', key: 'tabs' },
         h(
           'div',
           {
             class: 'tabs',
             role: 'tablist',
             'aria-label': 'Panels',
-            'aria-orientation': unfolded ? null : 'vertical',
-            onkeydown: (/** @type {KeyboardEvent} */ event) => this.#key(event),
+            'aria-orientation': expanded ? null : 'vertical',
+            onkeydown: (/** @type {KeyboardEvent} */ event) => this.#handleKey(event),
           },
           panels.map(name =>
             h(
@@ -64,12 +75,12 @@ class Side extends Part {
                 'aria-selected': String(open && name === panel),
                 'aria-controls': open ? 'panel' : null,
                 tabindex: name === panel ? 0 : -1,
-                onclick: () => this.#choose(name, open && name === panel),
+                onclick: () => this.#selectTab(name, open && name === panel),
               },
-              NAMES[name],
+              TAB_LABELS[name],
               name === 'rules' &&
-                broken > 0 &&
-                h('span', { class: 'badge' }, broken, h('span', { class: 'unseen' }, ' invariants broken')),
+                violationCount > 0 &&
+                h('span', { class: 'badge' }, violationCount, h('span', { class: 'unseen' }, ' violated invariants')),
             ),
           ),
         ),
@@ -80,7 +91,7 @@ class Side extends Part {
               class: 'btn quiet icon sheet-close',
               'aria-label': 'Close the panel',
               title: 'Close the panel',
-              onclick: () => openPanels(this.app.store, false),
+              onclick: () => setPanelOpen(this.app.store, false),
             },
             phone ? '✕' : icon('fold'),
           ),
@@ -96,27 +107,27 @@ class Side extends Part {
             tabindex: '0',
             'aria-labelledby': `tab-${panel}`,
           },
-          h('h2', { class: 'unseen', key: 'heading' }, NAMES[panel]),
+          h('h2', { class: 'unseen', key: 'heading' }, TAB_LABELS[panel]),
           h(element, { key: element }),
         ),
-      why && h('rp-why', { key: 'why' }),
+      explanation && h('rp-why', { key: 'why' }),
     ]
   }
 
   refresh() {
-    const asked = this.state.why && !this.querySelector('rp-why') ? document.activeElement : null
+    const focused = this.state.explanation && !this.querySelector('rp-why') ? document.activeElement : null
     super.refresh()
-    if (this.contains(asked)) asked?.scrollIntoView({ block: 'nearest' }) // the answer takes room from the panel
+    if (this.contains(focused)) focused?.scrollIntoView({ block: 'nearest' }) // The explanation shrinks the panel.
   }
 
-  /** @param {Panel} name @param {boolean} on */
-  #choose(name, on) {
+  /** @param {Panel} name @param {boolean} isOpen */
+  #selectTab(name, isOpen) {
     this.app.store.set({ panel: name })
-    openPanels(this.app.store, !on || this.state.width !== 'phone')
+    setPanelOpen(this.app.store, !isOpen || this.state.breakpoint !== 'phone')
   }
 
   /** @param {KeyboardEvent} event */
-  #key(event) {
+  #handleKey(event) {
     const panels = this.#panels
     const at = panels.indexOf(this.state.panel)
     const to = {
@@ -136,4 +147,4 @@ class Side extends Part {
     document.getElementById(`tab-${name}`)?.focus()
   }
 }
-define('rp-side', Side)
+defineComponent('rp-side', SidePanel)

@@ -1,9 +1,9 @@
-// Stars that a challenge has earned.
+// Renders the star rating of a challenge solution.
 
 import { h } from './vdom.js'
 
-/** @param {number} count  0 to 3 */
-export const stars = count =>
+/** @param {number} count  The number of stars earned, from 0 to 3. */
+export const starRating = count =>
   h(
     'span',
     { class: 'stars' },

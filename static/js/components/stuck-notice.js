@@ -1,20 +1,20 @@
-// The line above the diagram that says why the cluster does not get on, and what helps.
+// The notice that explains why the cluster cannot make progress and suggests a fix.
 
 import { h } from './vdom.js'
-import { Part, define, watching } from './part.js'
-import { leaderless } from '../model/leaderless.js'
-import { stuck } from '../model/stuck.js'
+import { Component, defineComponent, stateKeys } from './component.js'
+import { diagnoseElectionLivelock } from '../model/leaderless.js'
+import { diagnoseStall } from '../model/stall.js'
 
-class StuckNotice extends Part {
-  static watches = watching('cursor', 'revision', 'branch', 'config', 'may', 'connection')
+class StuckNotice extends Component {
+  static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'config', 'access', 'connection')
 
-  draw() {
-    const { branch, state, whyNot } = this.app.store
+  render() {
+    const { branch, state, disabledReason: disabledReason } = this.app.store
     const { rules, timers } = this.state.config
     if (!branch || !state || !rules || !timers?.election || state.n < branch.landmarks.start) return []
-    const found = stuck(state, rules) ?? leaderless(branch.journal, state.n, timers.election)
+    const found = diagnoseStall(state, rules) ?? diagnoseElectionLivelock(branch.journal, state.n, timers.election)
     if (!found) return []
-    const offer = 'offer' in found && !whyNot ? found.offer : undefined
+    const offer = 'offer' in found && !disabledReason ? found.quickFix : undefined
     return [
       h(
         'div',
@@ -26,4 +26,4 @@ class StuckNotice extends Part {
     ]
   }
 }
-define('rp-stuck', StuckNotice)
+defineComponent('rp-stuck', StuckNotice)

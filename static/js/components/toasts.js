@@ -1,12 +1,12 @@
-// Short words to the user: what cannot be done and why, what happened on the side. And the word on a lost connection.
+// Shows toast messages, and a persistent notice when the connection is lost.
 
 import { h } from './vdom.js'
-import { Part, define, watching } from './part.js'
-import { openDialog } from './open-dialog.js'
-import { sentence } from '../model/words.js'
+import { Component, defineComponent, stateKeys } from './component.js'
+import { openDialog } from './lazy.js'
+import { toSentence } from '../model/format.js'
 
-class Toasts extends Part {
-  static watches = watching('toasts', 'connection', 'connectionWhy', 'place')
+class Toasts extends Component {
+  static watchedKeys = stateKeys('toasts', 'connection', 'connectionError', 'page')
 
   connectedCallback() {
     this.setAttribute('role', 'alert')
@@ -15,32 +15,32 @@ class Toasts extends Part {
 
   refresh() {
     super.refresh()
-    // Only a popover lies over an open dialog, which may be what it speaks of.
-    const over = this.childElementCount > 0 && document.querySelector('dialog:modal') !== null
+    // A toast can appear above a modal dialog only as a popover.
+    const aboveDialog = this.childElementCount > 0 && document.querySelector('dialog:modal') !== null
     this.popover = null
-    if (!over) return
+    if (!aboveDialog) return
     this.popover = 'manual'
     this.showPopover()
   }
 
-  draw() {
-    const { toasts, connection, connectionWhy, place } = this.state
+  render() {
+    const { toasts, connection, connectionError: connectionError, page: page } = this.state
     return [
-      place === 'session' &&
+      page === 'session' &&
         connection === 'reconnecting' &&
         h(
           'div',
           { class: 'toast warn-edge', key: 'lost' },
-          h('p', { class: 'grow' }, sentence(connectionWhy || 'the connection is lost'), ' Reconnecting…'),
-          h('button', { class: 'btn', onclick: () => this.app.reconnect() }, 'Try now'),
+          h('p', { class: 'grow' }, toSentence(connectionError || 'the connection was lost'), ' Reconnecting…'),
+          h('button', { class: 'btn', onclick: () => this.app.reconnect() }, 'Retry now'),
         ),
-      place === 'session' &&
+      page === 'session' &&
         connection === 'ended' &&
         this.app.store.branch &&
         h(
           'div',
           { class: 'toast warn-edge', key: 'ended' },
-          h('p', { class: 'grow' }, sentence(connectionWhy)),
+          h('p', { class: 'grow' }, toSentence(connectionError)),
           h('button', { class: 'btn', onclick: () => location.reload() }, 'Try again'),
           h('button', { class: 'btn primary', onclick: () => openDialog('rp-sandbox-dialog') }, 'New…'),
         ),
@@ -59,4 +59,4 @@ class Toasts extends Part {
     ]
   }
 }
-define('rp-toasts', Toasts)
+defineComponent('rp-toasts', Toasts)

@@ -1,35 +1,35 @@
-// The top bar: what is on show, its branches, and what can be done with the run as a whole.
+// The top bar, with the page title, the branch menu, and the commands that apply to the whole run.
 
 import { h } from './vdom.js'
-import { Part, define, watching } from './part.js'
+import { Component, defineComponent, stateKeys } from './component.js'
 import { icon } from './icons.js'
-import { REST, fetched } from './lazy.js'
-import { openDialog } from './open-dialog.js'
-import { sentence } from '../model/words.js'
+import { openDialog } from './lazy.js'
+import { toSentence } from '../model/format.js'
+import { openBranchMenu, openExportMenu, openMoreMenu, openThemeMenu } from './topbar-menus.js'
 import { viewSwitch } from './views.js'
-import { networkLabel, networkWords } from '../model/network-words.js'
+import { networkLabel, describeNetwork } from '../model/network-text.js'
 
-/** @typedef {keyof typeof import('./topbar-menus.js')} MenuOf  what opens a menu */
+/** @typedef {typeof openMoreMenu} OpenMenu  A function that opens one of the top bar's menus. */
 
-const ICON = /** @type {HTMLLinkElement} */ (document.querySelector('link[rel="icon"]'))
+const FAVICON = /** @type {HTMLLinkElement} */ (document.querySelector('link[rel="icon"]'))
 
-class Topbar extends Part {
-  static watches = watching(
-    'place',
+class Topbar extends Component {
+  static watchedKeys = stateKeys(
+    'page',
     'scenario',
     'branches',
     'branch',
     'revision',
     'cursor',
-    'width',
+    'breakpoint',
     'theme',
-    'may',
+    'access',
     'viewers',
     'connection',
     'viewKey',
     'key',
-    'compare',
-    'shows',
+    'comparedBranch',
+    'viewMode',
   )
 
   refresh() {
@@ -38,24 +38,24 @@ class Topbar extends Part {
   }
 
   get #title() {
-    const { place, scenario } = this.state
+    const { page: page, scenario } = this.state
     const titles = {
-      gallery: 'Gallery',
+      gallery: 'Catalog',
       write: 'Write a scenario',
-      class: 'A class',
-      link: 'A link',
+      class: 'Class',
+      link: 'Shared link',
       session: '',
-      opening: '',
+      intro: '',
       embed: '',
-      file: '',
+      handout: '',
     }
-    return titles[place] || (scenario?.title ?? 'Sandbox')
+    return titles[page] || (scenario?.title ?? 'Sandbox')
   }
 
-  draw() {
-    const { place, width, viewers, may } = this.state
-    const phone = width === 'phone'
-    const live = place === 'session' && Boolean(this.app.store.branch)
+  render() {
+    const { page: page, breakpoint: breakpoint, viewers, access: access } = this.state
+    const phone = breakpoint === 'phone'
+    const live = page === 'session' && Boolean(this.app.store.branch)
     return [
       h(
         'h1',
@@ -63,35 +63,35 @@ class Topbar extends Part {
         h(
           'a',
           { href: '#/gallery', class: 'brand-link' },
-          h('img', { src: ICON.href, alt: '', width: 22, height: 22 }),
+          h('img', { src: FAVICON.href, alt: '', width: 22, height: 22 }),
           'Raftplay',
         ),
       ),
       !phone && h('p', { class: 'run-title' }, this.#title),
-      may === 'watch' && live && h('span', { class: 'chip', title: this.app.store.whyNot }, 'watching'),
-      viewers > 1 && live && !phone && h('span', { class: 'chip' }, `${viewers} here`),
+      access === 'watch' && live && h('span', { class: 'chip', title: this.app.store.disabledReason }, 'read-only'),
+      viewers > 1 && live && !phone && h('span', { class: 'chip' }, `${viewers} viewers`),
       h('span', { class: 'grow' }),
-      live && !phone && !this.state.compare && viewSwitch(this.app),
-      live && this.#branches(width),
-      live && !phone && this.#network(),
-      place === 'opening' &&
+      live && !phone && !this.state.comparedBranch && viewSwitch(this.app),
+      live && this.#renderBranchButton(breakpoint),
+      live && !phone && this.#renderNetworkButton(),
+      page === 'intro' &&
         h(
           'a',
           { key: 'learn', class: 'btn quiet', href: '#/scenario/first-election' },
           phone ? 'Learn Raft' : 'Learn Raft in 3 minutes',
         ),
       !phone &&
-        place !== 'opening' &&
+        page !== 'intro' &&
         h('button', { key: 'new', class: 'btn', onclick: () => openDialog('rp-sandbox-dialog') }, 'New…'),
       !phone &&
-        (place === 'gallery' ? live : true) &&
+        (page === 'gallery' ? live : true) &&
         h(
           'a',
-          { key: 'gallery', class: 'btn', href: '#/gallery', 'aria-current': place === 'gallery' ? 'page' : null },
-          'Gallery',
+          { key: 'gallery', class: 'btn', href: '#/gallery', 'aria-current': page === 'gallery' ? 'page' : null },
+          'Catalog',
         ),
-      live && !phone && this.#button('Export', 'openExportMenu'),
-      live && this.#share(),
+      live && !phone && this.#renderMenuButton('Export', openExportMenu),
+      live && this.#renderShareButton(),
       !phone &&
         h(
           'button',
@@ -101,19 +101,19 @@ class Topbar extends Part {
             'aria-label': `Theme: ${this.state.theme}`,
             'aria-haspopup': 'menu',
             title: 'Theme',
-            onclick: (/** @type {any} */ event) => this.#open('openThemeMenu', event.currentTarget),
+            onclick: (/** @type {any} */ event) => openThemeMenu(this.app, event.currentTarget),
           },
           icon('theme'),
         ),
       phone
-        ? this.#button('More', 'openMoreMenu', '☰')
+        ? this.#renderMenuButton('More', openMoreMenu, '☰')
         : h(
             'button',
             {
               key: 'help',
               class: 'btn icon quiet',
-              'aria-label': 'Help and keys',
-              title: 'Help and keys (?)',
+              'aria-label': 'Help and shortcuts',
+              title: 'Help and shortcuts (?)',
               onclick: () => openDialog('rp-keys-dialog'),
             },
             '?',
@@ -121,29 +121,23 @@ class Topbar extends Part {
     ]
   }
 
-  /** Opens a menu, which comes with the rest of the page. @param {MenuOf} menu @param {HTMLElement} opener */
-  async #open(menu, opener) {
-    const menus = await fetched(REST)
-    if (opener.isConnected) menus?.[menu](this.app, opener)
-  }
-
-  /** @param {string} label @param {MenuOf} menu @param {string} [sign] */
-  #button(label, menu, sign) {
+  /** @param {string} label @param {OpenMenu} open @param {string} [symbol] */
+  #renderMenuButton(label, open, symbol) {
     return h(
       'button',
       {
         class: 'btn',
         'aria-haspopup': 'menu',
-        'aria-label': sign ? label : null,
-        onclick: (/** @type {any} */ event) => this.#open(menu, event.currentTarget),
+        'aria-label': symbol ? label : null,
+        onclick: (/** @type {any} */ event) => open(this.app, event.currentTarget),
       },
-      sign ?? label,
-      !sign && icon('down'),
+      symbol ?? label,
+      !symbol && icon('down'),
     )
   }
 
-  /** @param {import('../app/store.js').Width} width */
-  #branches(width) {
+  /** @param {import('../app/store.js').Breakpoint} breakpoint */
+  #renderBranchButton(breakpoint) {
     const { branches, branch } = this.state
     const list = branches?.list() ?? []
     const name = branches?.get(branch)?.info.name ?? ''
@@ -152,26 +146,26 @@ class Topbar extends Part {
       {
         class: 'btn quiet branch-button',
         'aria-haspopup': 'menu',
-        onclick: (/** @type {any} */ event) => this.#open('openBranchMenu', event.currentTarget),
+        onclick: (/** @type {any} */ event) => openBranchMenu(this.app, event.currentTarget),
       },
-      !/^branch /i.test(name) && h('span', { class: width === 'wide' ? 'muted' : 'unseen' }, 'branch '),
+      !/^branch /i.test(name) && h('span', { class: breakpoint === 'wide' ? 'muted' : 'unseen' }, 'branch '),
       h('strong', { class: 'branch-name' }, name),
-      h('span', { class: 'unseen' }, `, ${list.length} in all`),
+      h('span', { class: 'unseen' }, `, ${list.length} total`),
       icon('down'),
     )
   }
 
-  #network() {
+  #renderNetworkButton() {
     const { state } = this.app.store
-    const words = state ? networkWords(state) : ''
-    const wide = this.state.width === 'wide'
-    const label = state && words && wide ? networkLabel(state) : words
+    const summary = state ? describeNetwork(state) : ''
+    const wide = this.state.breakpoint === 'wide'
+    const label = state && summary && wide ? networkLabel(state) : summary
     return h(
       'button',
       {
-        class: `btn ${words ? 'warn' : ''}`,
-        'aria-label': `Network: ${label || 'every link is open'}`, // has what can be read, for who speaks to the page
-        title: words ? sentence(words) : 'Every link is open',
+        class: `btn ${summary ? 'warn' : ''}`,
+        'aria-label': `Network: ${label || 'all links are up'}`, // Includes the visible text, for voice control.
+        title: summary ? toSentence(summary) : 'All links are up',
         onclick: () => openDialog('rp-network-dialog'),
       },
       icon('network'),
@@ -179,18 +173,18 @@ class Topbar extends Part {
     )
   }
 
-  #share() {
-    const why = this.state.viewKey ? '' : 'The session is not connected yet'
+  #renderShareButton() {
+    const reason = this.state.viewKey ? '' : 'The session is not connected yet'
     return h(
       'button',
       {
         class: 'btn primary',
-        'aria-disabled': why ? 'true' : null,
-        title: why || 'Copies a link that carries this run',
-        onclick: () => (why ? this.app.say(why, 'warn') : openDialog('rp-share-dialog')),
+        'aria-disabled': reason ? 'true' : null,
+        title: reason || 'Copy a link to this run',
+        onclick: () => (reason ? this.app.showToast(reason, 'warn') : openDialog('rp-share-dialog')),
       },
       'Share',
     )
   }
 }
-define('rp-topbar', Topbar)
+defineComponent('rp-topbar', Topbar)

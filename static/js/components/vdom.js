@@ -1,5 +1,5 @@
-// A small tree of elements, described and patched in place: what stays the same
-// keeps its element, and with it focus, scroll position and selection.
+// A minimal virtual DOM. Patching reuses existing elements, which preserves their focus, scroll position and
+// selection.
 
 /** @typedef {Record<string, unknown>} Props */
 /** @typedef {{tag: string, props: Props, children: Child[], key: string|number|undefined}} VNode */
@@ -7,62 +7,62 @@
 
 const SVG = 'http://www.w3.org/2000/svg'
 
-/** The description of which an element was made. @type {WeakMap<Node, VNode>} */
-const made = new WeakMap()
+/** Maps each DOM element to the virtual node that it was last rendered from. @type {WeakMap<Node, VNode>} */
+const renderedNodes = new WeakMap()
 
 /**
- * Describes an element. Props: `on…` are handlers, `.name` sets a property, `style`
- * is a record of CSS properties, `key` keeps identity in a list; all others are attributes,
- * left out when false, null or undefined. A description that is kept, and given again, is not looked at again.
+ * Creates a virtual node. In `props`, `on…` keys are event handlers, `.name` sets a DOM property, `style` is a
+ * record of CSS properties, and `key` identifies the node within a list. All other keys are attributes, which are
+ * omitted when false, null or undefined. Patching skips a node that is the same object as in the previous render.
  * @param {string} tag @param {Props|null} [props] @param {...Child} children @returns {VNode}
  */
 export function h(tag, props, ...children) {
   const { key, ...rest } = props ?? {}
-  if (tag === 'button') rest.type ??= 'button' // one that submits a form says so
+  if (tag === 'button') rest.type ??= 'button' // Submit buttons must set their type explicitly.
   return { tag, props: rest, children, key: /** @type {string|number|undefined} */ (key) }
 }
 
-/** Makes an element's children what is described. @param {Element} parent @param {Child[]} children */
+/** Updates the DOM children of `parent` to match `children`. @param {Element} parent @param {Child[]} children */
 export function patch(parent, children) {
-  const wanted = flat(children, [])
+  const newChildren = flattenChildren(children, [])
   /** @type {Map<string|number, Node>} */
   const keyed = new Map()
   /** @type {Node[]} */
-  const loose = []
-  const kept = new Set(wanted.map(child => (typeof child === 'object' ? child.key : undefined)))
+  const unkeyed = []
+  const newKeys = new Set(newChildren.map(child => (typeof child === 'object' ? child.key : undefined)))
   for (const node of [...parent.childNodes]) {
-    const key = made.get(node)?.key
-    if (key === undefined) loose.push(node)
-    else if (kept.has(key)) keyed.set(key, node)
+    const key = renderedNodes.get(node)?.key
+    if (key === undefined) unkeyed.push(node)
+    else if (newKeys.has(key)) keyed.set(key, node)
     else node.remove()
   }
   let next = 0
   /** @type {ChildNode|null} */
-  let place = parent.firstChild
-  for (const child of wanted) {
+  let insertionPoint = parent.firstChild
+  for (const child of newChildren) {
     let old
     if (typeof child === 'object' && child.key !== undefined) {
       old = keyed.get(child.key)
       keyed.delete(child.key)
     } else {
-      old = loose[next++]
+      old = unkeyed[next++]
     }
-    const node = /** @type {ChildNode} */ (fit(old, child, parent))
-    if (node === place) place = place.nextSibling
+    const node = /** @type {ChildNode} */ (patchNode(old, child, parent))
+    if (node === insertionPoint) insertionPoint = insertionPoint.nextSibling
     else {
-      if (old === place && place) place = place.nextSibling
-      parent.insertBefore(node, place)
+      if (old === insertionPoint && insertionPoint) insertionPoint = insertionPoint.nextSibling
+      parent.insertBefore(node, insertionPoint)
     }
     if (old && old !== node) old.parentNode?.removeChild(old)
   }
-  for (const node of loose.slice(next)) node.parentNode?.removeChild(node)
+  for (const node of unkeyed.slice(next)) node.parentNode?.removeChild(node)
 }
 
 /** @param {Child[]} children @param {(VNode|string)[]} out @returns {(VNode|string)[]} */
-function flat(children, out) {
+function flattenChildren(children, out) {
   for (const child of children) {
     if (child === null || child === undefined || child === false || child === true || child === '') continue
-    if (Array.isArray(child)) flat(child, out)
+    if (Array.isArray(child)) flattenChildren(child, out)
     else if (typeof child === 'object') out.push(child)
     else out.push(String(child))
   }
@@ -70,7 +70,7 @@ function flat(children, out) {
 }
 
 /** @param {Node|undefined} old @param {VNode|string} child @param {Element} parent @returns {Node} */
-function fit(old, child, parent) {
+function patchNode(old, child, parent) {
   if (typeof child === 'string') {
     if (old?.nodeType === 3) {
       if (old.nodeValue !== child) old.nodeValue = child
@@ -78,37 +78,37 @@ function fit(old, child, parent) {
     }
     return document.createTextNode(child)
   }
-  const before = old && made.get(old)
-  if (old && before === child) return old // described once, and as it was
+  const before = old && renderedNodes.get(old)
+  if (old && before === child) return old // The same virtual node needs no update.
   const same = before && before.tag === child.tag && before.key === child.key
-  const element = same ? /** @type {HTMLElement} */ (old) : create(child.tag, parent)
-  made.set(element, child)
-  const was = same ? before.props : {}
-  // Options come before the value that selects one of them.
+  const element = same ? /** @type {HTMLElement} */ (old) : createElement(child.tag, parent)
+  renderedNodes.set(element, child)
+  const previous = same ? before.props : {}
+  // A <select> needs its options before its value can be set.
   if (child.tag === 'select') patch(element, child.children)
-  for (const name in was) if (!(name in child.props)) assign(element, name, undefined, was[name])
-  for (const name in child.props) assign(element, name, child.props[name], was[name])
-  if (child.tag !== 'select' && !child.tag.includes('-')) patch(element, child.children) // custom elements fill themselves
+  for (const name in previous) if (!(name in child.props)) setProp(element, name, undefined, previous[name])
+  for (const name in child.props) setProp(element, name, child.props[name], previous[name])
+  if (child.tag !== 'select' && !child.tag.includes('-')) patch(element, child.children) // Custom elements render their own children.
   return element
 }
 
 /** @param {string} tag @param {Element} parent @returns {HTMLElement} */
-function create(tag, parent) {
-  const inside = parent.namespaceURI === SVG && parent.localName !== 'foreignObject'
-  if (tag === 'svg' || inside) return /** @type {any} */ (document.createElementNS(SVG, tag))
+function createElement(tag, parent) {
+  const insideSvg = parent.namespaceURI === SVG && parent.localName !== 'foreignObject'
+  if (tag === 'svg' || insideSvg) return /** @type {any} */ (document.createElementNS(SVG, tag))
   return document.createElement(tag)
 }
 
-/** @param {any} element @param {string} name @param {unknown} value @param {unknown} was */
-function assign(element, name, value, was) {
+/** @param {any} element @param {string} name @param {unknown} value @param {unknown} previous */
+function setProp(element, name, value, previous) {
   if (name[0] === '.') {
     const property = name.slice(1)
     if (element[property] !== value) element[property] = value
   } else if (name.startsWith('on')) {
     element[name] = value ?? null
   } else if (name === 'style') {
-    style(element, /** @type {any} */ (value ?? {}), /** @type {any} */ (was ?? {}))
-  } else if (value === was) {
+    patchStyle(element, /** @type {any} */ (value ?? {}), /** @type {any} */ (previous ?? {}))
+  } else if (value === previous) {
     return
   } else if (value === false || value === null || value === undefined) {
     element.removeAttribute(name)
@@ -117,8 +117,8 @@ function assign(element, name, value, was) {
   }
 }
 
-/** @param {HTMLElement} element @param {Record<string, string>} now @param {Record<string, string>} was */
-function style(element, now, was) {
-  for (const name in was) if (!(name in now)) element.style.removeProperty(name)
-  for (const name in now) if (now[name] !== was[name]) element.style.setProperty(name, now[name])
+/** @param {HTMLElement} element @param {Record<string, string>} current @param {Record<string, string>} previous */
+function patchStyle(element, current, previous) {
+  for (const name in previous) if (!(name in current)) element.style.removeProperty(name)
+  for (const name in current) if (current[name] !== previous[name]) element.style.setProperty(name, current[name])
 }

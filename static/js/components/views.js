@@ -1,35 +1,39 @@
-// The two views of one moment, the cluster and the diagram: side by side, one above the other, or one alone.
+// Lays out the cluster view and the sequence diagram, and renders the switch between them.
 
 import { h } from './vdom.js'
-import { choose } from '../app/prefs.js'
-import { modelOf } from './branch-view.js'
-import { edge } from './edge.js'
+import { setPreference } from '../app/prefs.js'
+import { buildViewModel } from './view-model.js'
+import { splitter } from './splitter.js'
 import { icon } from './icons.js'
-import { fetched } from './lazy.js'
+import { loadComponent } from './lazy.js'
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('../app/store.js').Shows} Shows */
+/** @typedef {import('../app/store.js').ViewMode} Shows */
 /** @typedef {import('../app/branches.js').Branch} Branch */
 
-/** Where there is room for one view, both means the cluster. @param {App} app @returns {Shows} */
-function shown({ store }) {
-  const { shows, width } = store.view
-  return width === 'phone' && shows === 'both' ? 'cluster' : shows
+/**
+ * Returns the view mode to display. A phone has space for only one view, so "both" shows the cluster.
+ * @param {App} app
+ * @returns {Shows}
+ */
+function effectiveViewMode({ store }) {
+  const { viewMode: viewMode, breakpoint: breakpoint } = store.view
+  return breakpoint === 'phone' && viewMode === 'both' ? 'cluster' : viewMode
 }
 
 /** @param {App} app @param {Branch} branch */
-export function views(app, branch) {
-  const { compare, cursor } = app.store.view
-  if (compare && compare !== branch.info.id) {
-    void fetched('rp-comparison')
+export function renderViews(app, branch) {
+  const { comparedBranch: comparedBranch, cursor } = app.store.view
+  if (comparedBranch && comparedBranch !== branch.info.id) {
+    void loadComponent('rp-comparison')
     return h('rp-comparison', { class: 'comparison', key: 'comparison' })
   }
-  const shows = shown(app)
-  const model = modelOf(app, branch, cursor, true)
+  const viewMode = effectiveViewMode(app)
+  const model = buildViewModel(app, branch, cursor, true)
   return h(
     'div',
-    { class: `views ${shows}`, key: 'views' },
-    shows !== 'diagram' &&
+    { class: `views ${viewMode}`, key: 'views' },
+    viewMode !== 'diagram' &&
       h(
         'div',
         { class: 'cluster-pane', key: 'cluster' },
@@ -39,26 +43,26 @@ export function views(app, branch) {
           h('rp-cluster', { id: 'cluster', '.model': model }),
           h('rp-logs', { id: 'logs', '.model': model }),
         ),
-        shows === 'both' && edge('cluster', 'Width of the cluster', 1),
+        viewMode === 'both' && splitter('cluster', 'Resize the cluster view', 1),
       ),
-    shows !== 'cluster' && h('rp-diagram', { key: 'diagram', id: 'diagram', '.model': model }),
+    viewMode !== 'cluster' && h('rp-diagram', { key: 'diagram', id: 'diagram', '.model': model }),
   )
 }
 
-/** Chooses between the views. @param {App} app */
+/** Renders the buttons that select the view mode. @param {App} app */
 export function viewSwitch(app) {
-  const phone = app.store.view.width === 'phone'
+  const phone = app.store.view.breakpoint === 'phone'
   /** @type {[Shows, string][]} */
-  const all = [
+  const modes = [
     ['cluster', 'Cluster'],
     ['both', 'Both'],
     ['diagram', 'Diagram'],
   ]
-  const shows = shown(app)
+  const viewMode = effectiveViewMode(app)
   return h(
     'div',
-    { class: 'segments view-switch', key: 'shows', role: 'group', 'aria-label': 'What is shown' },
-    all
+    { class: 'segments view-switch', key: 'shows', role: 'group', 'aria-label': 'View' },
+    modes
       .filter(([name]) => !phone || name !== 'both')
       .map(([name, label]) =>
         h(
@@ -66,8 +70,8 @@ export function viewSwitch(app) {
           {
             class: 'btn',
             title: label,
-            'aria-pressed': String(name === shows),
-            onclick: () => choose(app.store, 'shows', name),
+            'aria-pressed': String(name === viewMode),
+            onclick: () => setPreference(app.store, 'viewMode', name),
           },
           icon(name),
           label,

@@ -1,33 +1,38 @@
-// "Why?": the reason in one sentence, and what led there; each step leads to its event. It stands under the panel, and covers nothing.
+// The "Why?" button and the explanation that it opens below the side panel. An explanation is a one-sentence reason
+// and a list of links to the events that led to it.
 
 import { icon } from './icons.js'
-import { unbroken } from './names-whole.js'
-import { Part, define, watching } from './part.js'
+import { noWrapNames } from './nowrap.js'
+import { Component, defineComponent, stateKeys } from './component.js'
 import { h } from './vdom.js'
-import { departures } from '../model/words.js'
+import { deviationTexts } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('../model/causes.js').Target} Target */
+/** @typedef {import('../model/causes.js').WhyTarget} Target */
 
-/** The button that asks. @param {App} app @param {Target} target @param {string} words what is asked about, as "commit 3 on N-2" */
-export function whyButton(app, target, words) {
-  const title = words.replace(/\.$/, '')
+/**
+ * Renders a "why?" button that explains `target`.
+ * @param {App} app
+ * @param {Target} target
+ * @param {string} question The full question, such as "Why did N-2 commit entry 3?". It labels both the button and the explanation.
+ */
+export function whyButton(app, target, question) {
   return h(
     'button',
-    { class: 'link small', 'aria-label': `Why ${title}?`, onclick: () => app.explain(target, title) },
+    { class: 'link small', 'aria-label': question, onclick: () => app.explain(target, question) },
     'why?',
   )
 }
 
-/** The explanation, as long as there is one on show. */
-class WhyCard extends Part {
-  static watches = watching('why', 'cursor', 'width')
+/** Displays the store's current explanation, if there is one. */
+class ExplanationCard extends Component {
+  static watchedKeys = stateKeys('explanation', 'cursor', 'breakpoint')
 
-  draw() {
-    const { why, width } = this.state
-    if (!why) return []
-    const title = `Why ${why.title}?`
-    const count = why.steps.length
+  render() {
+    const { explanation: explanation, breakpoint: breakpoint } = this.state
+    if (!explanation) return []
+    const { title } = explanation
+    const count = explanation.steps.length
     return [
       h(
         'section',
@@ -41,20 +46,20 @@ class WhyCard extends Part {
             {
               class: 'btn quiet icon',
               'aria-label': 'Close the explanation',
-              onclick: () => this.app.store.set({ why: null }),
+              onclick: () => this.app.store.set({ explanation: null }),
             },
             '✕',
           ),
         ),
-        h('p', { class: 'because', role: 'status' }, unbroken(why.because)),
+        h('p', { class: 'because', role: 'status' }, noWrapNames(explanation.because)),
         h(
           'details',
-          { open: width !== 'phone' },
-          h('summary', null, count === 1 ? 'What happened' : `How it came about: ${count} events`),
+          { open: breakpoint !== 'phone' },
+          h('summary', null, count === 1 ? 'Cause' : `Chain of causes: ${count} events`),
           h(
             'ol',
             { class: 'why-steps' },
-            why.steps.map(step => this.#step(step)),
+            explanation.steps.map(step => this.#renderStep(step)),
           ),
         ),
       ),
@@ -62,7 +67,7 @@ class WhyCard extends Part {
   }
 
   /** @param {{seq: number, text: string}} step */
-  #step({ seq, text }) {
+  #renderStep({ seq, text }) {
     const event = this.app.store.branch?.journal.event(seq)
     return h(
       'li',
@@ -75,9 +80,9 @@ class WhyCard extends Part {
           onclick: () => this.app.seek(seq),
         },
         h('span', { class: 'nums muted' }, seq),
-        h('span', null, event && departures(event).length > 0 && icon('departs'), unbroken(text)),
+        h('span', null, event && deviationTexts(event).length > 0 && icon('departs'), noWrapNames(text)),
       ),
     )
   }
 }
-define('rp-why', WhyCard)
+defineComponent('rp-why', ExplanationCard)

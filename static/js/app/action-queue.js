@@ -1,0 +1,106 @@
+// Serializes the user's actions on a run. Each action applies at the position that the user was viewing when they
+// requested it, and the cursor then moves to its result.
+
+/** @typedef {import('./store.js').Store} Store */
+/** @typedef {import('../net/wire.js').DoneFrame} Done */
+/** @typedef {import('../model/types.js').Action} Action */
+/**
+ * @typedef {{branch: number, cursor: number, atEnd: boolean, navigationCount: number}} Position The user's position in a run. `navigationCount` detects whether the user has moved since.
+ */
+/**
+ * @typedef {(frame: Record<string, unknown>) => Promise<Done|null>} Send Sends a request to the server and resolves to null if it was rejected.
+ */
+
+export class ActionQueue {
+  #store
+  #send
+  #navigationCount
+  /** Settles when the previous request has finished. @type {Promise<unknown>} */
+  #previous = Promise.resolve()
+
+  /**
+   * @param {Store} store
+   * @param {Send} send
+   * @param {() => number} navigationCount Returns how many times the user has moved the cursor or switched branches.
+   */
+  constructor(store, send, navigationCount) {
+    this.#store = store
+    this.#send = send
+    this.#navigationCount = navigationCount
+  }
+
+  /**
+   * Queues an action at the cursor, forking a new branch if the cursor is not at the end. If an earlier action is
+   * still in flight, this action applies to the state that the earlier one produces.
+   * @param {Action} action @returns {Promise<Done|null>}
+   */
+  act(action) {
+    const position = this.#currentPosition()
+    return this.#enqueue(position, () => {
+      const { branch, at, length } = this.#resolveTarget(position)
+      return { do: 'act', branch, at, fork: at < length, action }
+    })
+  }
+
+  /**
+   * Queues a request to advance the scenario's script by a step, by a section or to the end.
+   * @param {'step'|'section'|'end'} to
+   * @returns {Promise<Done|null>}
+   */
+  advanceScript(to) {
+    const position = this.#currentPosition()
+    return this.#enqueue(position, () => ({
+      do: 'script',
+      branch: this.#resolveTarget(position).branch,
+      to,
+      ask: to === 'step',
+    }))
+  }
+
+  /** @returns {Position} */
+  #currentPosition() {
+    const { view, atEnd } = this.#store
+    return { branch: view.branch, cursor: view.cursor, atEnd, navigationCount: this.#navigationCount() }
+  }
+
+  /**
+   * Returns the branch and event that a queued request applies to when it is sent. If the user has not moved since
+   * queuing it, that is the current cursor, which includes the results of earlier requests.
+   * @param {Position} position
+   */
+  #resolveTarget(position) {
+    const { view } = this.#store
+    const moved = position.navigationCount !== this.#navigationCount()
+    const branch = moved ? position.branch : view.branch
+    const length = view.branches?.get(branch)?.journal.length ?? 0
+    const at = !moved ? view.cursor : position.atEnd ? length : position.cursor
+    return { branch, at: Math.min(at, length), length }
+  }
+
+  /**
+   * Sends a request after all earlier requests have finished.
+   * @param {Position} position The user's position when the request was queued.
+   * @param {() => Record<string, unknown>} frame
+   * @returns {Promise<Done|null>}
+   */
+  #enqueue(position, frame) {
+    const done = this.#previous.then(async () => {
+      const done = await this.#send(frame())
+      if (done && position.navigationCount === this.#navigationCount()) this.#showResult(done)
+      return done
+    })
+    this.#previous = done.catch(() => {}) // The caller receives the error through `done`.
+    return done
+  }
+
+  /** Moves the cursor to the end of the branch that a request changed. @param {Done} done */
+  #showResult(done) {
+    this.#store.set({
+      branch: done.branch ?? this.#store.view.branch,
+      followEnd: true,
+      explanation: null,
+      openedFromLink: false,
+    })
+    this.#store.set({ cursor: this.#store.length })
+  }
+}

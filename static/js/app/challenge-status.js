@@ -1,0 +1,73 @@
+// Computes the status of a challenge at the cursor from the server's evaluation of the branch.
+
+/** @typedef {import('./store.js').Store} Store */
+/** @typedef {import('../net/wire.js').Challenge} Challenge */
+/** @typedef {import('../net/wire.js').Attempt} Attempt */
+/**
+ * @typedef {object} ChallengeStatus
+ * @property {Challenge} challenge
+ * @property {number} start  The last event of the challenge's setup, or 0 while the setup is still running.
+ * @property {{description: string, held: boolean}[]} parts
+ * @property {{do: string, used: number, limit: number}[]} allowed  The allowed kinds of action and how often each
+ *   was used. A limit of 0 means unlimited.
+ * @property {{seq: number, do: string}[]} actions  The user's actions up to the cursor.
+ * @property {number} actionCount  The number of actions that count toward the score.
+ * @property {number} solvedAt  The event that solved the challenge, or 0 if it is unsolved at the cursor.
+ * @property {number} stars
+ * @property {string} ruleViolation  Describes the disallowed action that the user took, or is '' if there was none.
+ */
+
+/** @param {Store} store @returns {ChallengeStatus|null} */
+export function challengeStatus({ branch, view }) {
+  const challenge = view.scenario?.challenge
+  if (!challenge || !branch) return null
+  const { cursor } = view
+  const attempt = branch.info.attempt
+  const { start = 0, parts = [], acts = [], actions = 0, solved = 0, stars = 0, against = 0, why = '' } = attempt ?? {}
+  const taken = acts.filter(action => action.seq <= cursor)
+  return {
+    challenge,
+    start,
+    parts: challenge.parts.map((words, i) => ({
+      words,
+      held: (parts[i] ?? []).filter(seq => seq <= cursor).length % 2 === 1,
+    })),
+    allowed: challenge.may.map(({ do: verb, most = 0 }) => ({
+      do: verb,
+      used: taken.filter(action => action.do === verb).length,
+      most,
+    })),
+    actions: taken,
+    actionCount: cursor >= branch.journal.length ? actions : taken.length,
+    solvedAt: solved && solved <= cursor ? solved : 0,
+    stars,
+    ruleViolation: against && against <= cursor ? why : '',
+  }
+}
+
+/**
+ * Returns the number of stars, from 0 to 3, that a solution with the given number of actions earns.
+ * @param {Challenge} challenge
+ * @param {number} actions
+ */
+export const starsFor = ({ stars }, actions) => 3 - stars.filter(threshold => actions > threshold).length
+
+/**
+ * Returns the reason why the current challenge forbids an action, or '' if the action is allowed.
+ * @param {Store} store
+ * @param {string} verb
+ * @returns {string}
+ */
+export function challengeRestriction(store, verb) {
+  const { challenge, allowed: allowed = [], start = 0, actions: acts = [] } = challengeStatus(store) ?? {}
+  if (!challenge || !start) return ''
+  if (verb === 'run' && acts.at(-1)?.do === verb) return '' // Consecutive run actions count as one action.
+  const allowance = allowed.find(allowance => allowance.do === verb)
+  if (!allowance) return 'not allowed in this challenge'
+  return allowance.limit > 0 && allowance.used >= allowance.limit
+    ? `this challenge allows this action only ${formatTimes(allowance.limit)}`
+    : ''
+}
+
+/** @param {number} n */
+const formatTimes = n => (n === 1 ? 'once' : `${n} times`)

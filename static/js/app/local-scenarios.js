@@ -1,0 +1,99 @@
+// Watches the local scenarios, which the server reads from files, and reloads the open scenario when its file is
+// saved.
+
+import * as api from '../net/api.js'
+import { parseRoute } from './route.js'
+
+/** @typedef {import('../net/wire.js').LocalScenario} SavedScenario */
+/** @typedef {import('./app.js').App} App */
+/** @typedef {import('./store.js').Store} Store */
+
+/** The delay before retrying a failed poll, in milliseconds. */
+const RETRY_DELAY_MS = 5000
+
+/**
+ * Long-polls the server for changes to local scenarios until the page closes. It returns at once if the server has
+ * none.
+ * @param {App} app
+ */
+export async function watchLocalScenarios(app) {
+  for (;;) {
+    const { localScenarios: localScenarios } = app.store.view
+    try {
+      const next = await api.fetchLocalScenarios(localScenarios?.edition)
+      if (!next) return
+      app.store.set({ localScenarios: next })
+      if (localScenarios && next.edition !== localScenarios.edition) reloadIfChanged(app, localScenarios.scenarios)
+    } catch {
+      await new Promise(done => setTimeout(done, RETRY_DELAY_MS))
+    }
+  }
+}
+
+/**
+ * Reports whether the run contains only scripted actions, so that restarting it loses none of the user's work.
+ * @param {Store} store
+ */
+function hasOnlyScriptedActions({ view, branch }) {
+  const { script, length } = branch?.info ?? {}
+  return (
+    view.access === 'act' && view.branches?.list().length === 1 && (script?.section === 0 || script?.seq === length)
+  )
+}
+
+/** Reloads the open scenario if its file has changed and is valid. @param {App} app @param {SavedScenario[]} before */
+function reloadIfChanged(app, before) {
+  const { store } = app
+  const current = currentLocalScenario(store)
+  if (
+    !current ||
+    current.mistakes.length > 0 ||
+    before.find(scenario => scenario.name === current.name)?.saved === current.saved
+  )
+    return
+  if (store.view.page === 'link') void app.openLink({ scenario: current.name })
+  else if (hasOnlyScriptedActions(store)) void restartScenario(app, current)
+  else app.showToast(`${current.file} was saved. This run is unchanged; reopen the scenario to see the new version.`)
+}
+
+/**
+ * Starts a new session from the saved file, and restores the script position and the cursor.
+ * @param {App} app
+ * @param {SavedScenario} saved
+ */
+async function restartScenario(app, { name, file }) {
+  const { view, atEnd, branch } = app.store
+  const { session, cursor } = view
+  const { section = 0, step = 0 } = branch?.info.script ?? {}
+  if (!(await app.startSession({ scenario: name, section, step }, true))) return
+  app.showToast(`Reloaded ${file}.`)
+  if (!atEnd) restoreCursor(app, session, cursor)
+}
+
+/**
+ * Moves the cursor once the session that replaces `previousSession` has fully loaded.
+ * @param {App} app
+ * @param {string} previousSession
+ * @param {number} cursor
+ */
+function restoreCursor(app, previousSession, cursor) {
+  const { store } = app
+  const stop = store.subscribe(() => {
+    const { view, branch, length } = store
+    const loading = view.page === 'session' && (!branch || length < branch.info.length)
+    if (view.session === previousSession || loading) return
+    stop()
+    if (branch) app.seek(cursor)
+  })
+}
+
+/**
+ * Returns the local scenario that is open or being opened, or undefined if the current scenario is not local.
+ * @param {Store} store
+ * @returns {SavedScenario|undefined}
+ */
+export function currentLocalScenario({ view }) {
+  const route = view.page === 'link' ? parseRoute(location.hash) : null
+  const name = route?.page === 'scenario' ? route.name : view.page === 'session' ? view.scenario?.name : ''
+  return view.localScenarios?.scenarios.find(scenario => scenario.name === name)
+}

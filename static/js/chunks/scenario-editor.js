@@ -1,0 +1,3 @@
+// The lazily loaded chunk with the scenario editor.
+
+import '../editor/editor.js'

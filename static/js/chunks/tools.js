@@ -1,0 +1,21 @@
+// The lazily loaded chunk with the less frequently used tools: the catalog, the model checker, challenges, branch
+// comparison, the table, rules and client panels, image export and most dialogs.
+
+import '../components/client.js'
+import '../components/comparison.js'
+import '../components/dialogs/branch-dialogs.js'
+import '../components/dialogs/edit-state.js'
+import '../components/dialogs/help.js'
+import '../components/dialogs/members.js'
+import '../components/dialogs/network.js'
+import '../components/dialogs/node-config-dialog.js'
+import '../components/dialogs/picture-dialog.js'
+import '../components/dialogs/replay-dialog.js'
+import '../components/dialogs/sandbox.js'
+import '../components/dialogs/share.js'
+import '../components/catalog.js'
+import '../components/rules.js'
+import '../components/table-panel.js'
+import '../lesson/challenge.js'
+import '../search/race-card.js'
+import '../search/search-panel.js'

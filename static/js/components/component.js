@@ -1,0 +1,94 @@
+// The base class of the page's custom elements. A component renders from the store, and renders again when a watched
+// key changes.
+
+import { patch } from './vdom.js'
+
+/** @typedef {import('../app/app.js').App} App */
+/** @typedef {import('../app/store.js').View} View */
+/** @typedef {import('./vdom.js').Child} Child */
+
+/** @type {App|undefined} */
+let currentApp
+/**
+ * The components whose definition is deferred until `setApp` is called.
+ * @type {[name: string, component: CustomElementConstructor][]}
+ */
+const deferred = []
+
+/**
+ * Sets the app that all components use, and defines the deferred components. Call it once at startup.
+ * @param {App} app
+ */
+export function setApp(app) {
+  currentApp = app
+  for (const [name, component] of deferred.splice(0)) customElements.define(name, component)
+}
+
+/**
+ * Defines a custom element, deferring the definition until `setApp` has been called.
+ * @param {string} name
+ * @param {CustomElementConstructor} component
+ */
+export function defineComponent(name, component) {
+  if (currentApp) customElements.define(name, component)
+  else deferred.push([name, component])
+}
+
+/** Returns the app, or throws if `setApp` has not been called. @returns {App} */
+export function getApp() {
+  if (!currentApp) throw new Error('getApp was called before setApp')
+  return currentApp
+}
+
+/**
+ * Returns its arguments as an array, so that TypeScript checks them as keys of the store.
+ * @param {...keyof View} keys
+ */
+export function stateKeys(...keys) {
+  return keys
+}
+
+export class Component extends HTMLElement {
+  /** The store keys whose changes make this component render again. @type {(keyof View)[]} */
+  static watchedKeys = []
+
+  /** @type {() => void} */
+  #unsubscribe = () => {}
+
+  /** @returns {App} */
+  get app() {
+    return getApp()
+  }
+
+  /** @returns {View} */
+  get state() {
+    return this.app.store.view
+  }
+
+  connectedCallback() {
+    const watched = new Set(/** @type {typeof Component} */ (this.constructor).watchedKeys)
+    this.#unsubscribe = this.app.store.subscribe(changed => {
+      for (const key of changed) {
+        if (watched.has(key)) {
+          this.refresh()
+          return
+        }
+      }
+    })
+    this.refresh()
+  }
+
+  disconnectedCallback() {
+    this.#unsubscribe()
+  }
+
+  /** Renders the component and patches its DOM. */
+  refresh() {
+    patch(this, this.render())
+  }
+
+  /** Returns the component's children as virtual DOM nodes. Subclasses override it. @returns {Child[]} */
+  render() {
+    return []
+  }
+}

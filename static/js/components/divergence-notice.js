@@ -1,0 +1,74 @@
+// The notice shown when a shared or stored run replays differently from the original, or stops early because one of
+// its actions could not be applied.
+
+import { h } from './vdom.js'
+
+/** @typedef {import('../app/viewer.js').Viewer} Viewer */
+/** @typedef {import('../app/branches.js').Branch} Branch */
+/** @typedef {import('../net/wire.js').ReplayDivergence} Difference */
+/** @typedef {import('./vdom.js').Child} Child */
+
+/**
+ * Renders the divergence notice for a branch, or returns null if there is none or it was dismissed.
+ * @param {Viewer} app @param {Branch} branch @param {(id: number) => void} [switchTo] Switches to another branch.
+ */
+export function renderDivergenceNotice(app, branch, switchTo) {
+  const { dismissedNotices: dismissedNotices, branches } = app.store.view
+  const { id, differs, stopped } = branch.info
+  if (dismissedNotices.includes(id)) return null
+  const next = switchTo && branches?.list().find(other => isContinuation(branch, other))
+  /** @type {Child[]} */
+  let content = []
+  if (next)
+    content = [
+      'The stored run ends here. Its remaining actions now replay differently, and continue on ',
+      linkButton(next.info.name, () => switchTo(next.info.id)),
+      '.',
+    ]
+  else if (differs) content = describeDivergence(differs, branch.info.length, () => app.seek(differs.event))
+  else if (stopped) content = [stopped]
+  if (content.length === 0) return null
+  return h(
+    'div',
+    { class: 'notice', key: 'notice', role: 'status' },
+    h('span', { class: 'notice-sign', 'aria-hidden': 'true' }, '≠'),
+    h('p', { class: 'grow' }, content),
+    h(
+      'button',
+      {
+        class: 'btn quiet icon',
+        'aria-label': 'Close this notice',
+        title: 'Close this notice',
+        onclick: () => app.store.set({ dismissedNotices: [...dismissedNotices, id] }),
+      },
+      '✕',
+    ),
+  )
+}
+
+/**
+ * Reports whether `other` was forked from the end of a branch to replay its remaining stored actions.
+ * @param {Branch} branch
+ * @param {Branch} other
+ */
+function isContinuation({ info: { id, length } }, { info: { parent, at, differs } }) {
+  return parent === id && at === length && Boolean(differs && differs.event > at)
+}
+
+/**
+ * Returns the description of a divergence with a link to its event, or to the end of the run if the event no longer
+ * exists.
+ * @param {Difference} differs @param {number} length The number of events on the branch. @param {() => void} seek @returns {Child[]}
+ */
+function describeDivergence({ event, last, text }, length, seek) {
+  const eventLabel = last > event ? `events ${event} to ${last}` : `event ${event}`
+  const [before, ...after] = text.split(eventLabel)
+  if (after.length > 0) return [before, linkButton(eventLabel, seek), after.join(eventLabel)]
+  if (event === 0) return [text]
+  return [text, ' ', linkButton(event > length ? 'Go to the end' : `Go to event ${event}`, seek)]
+}
+
+/** @param {string} label @param {() => void} run */
+function linkButton(label, run) {
+  return h('button', { class: 'link', onclick: run }, label)
+}

@@ -1,0 +1,6 @@
+// Renders a form field with a label above it.
+
+import { h } from './vdom.js'
+
+/** @param {string} name @param {import('./vdom.js').Child} field */
+export const labeledField = (name, field) => h('label', { class: 'field' }, h('span', null, name), field)

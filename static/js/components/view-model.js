@@ -1,0 +1,43 @@
+// Builds the model that the cluster view and the sequence diagram render, and registers both elements.
+
+import '../cluster/cluster.js'
+import '../diagram/diagram.js'
+
+/** @typedef {import('../app/app.js').App} App */
+/** @typedef {import('../app/branches.js').Branch} Branch */
+
+/** @param {import('../app/store.js').Store} store @param {boolean} isCurrent @returns {'act'|'watch'|'look'} */
+function accessOf(store, isCurrent) {
+  if (store.isRecording) return 'look'
+  return isCurrent && !store.disabledReason ? 'act' : 'watch'
+}
+
+/**
+ * Returns the view model of a branch at `cursor`. `isCurrent` is false for the other branch in a comparison, and
+ * `difference` is the event to mark as the first difference.
+ * @param {App} app
+ * @param {Branch} branch
+ * @param {number} cursor
+ * @param {boolean} isCurrent
+ * @param {number} [difference]
+ */
+export function buildViewModel(app, branch, cursor, isCurrent, difference = 0) {
+  const { store } = app
+  const { selection, explanation: explanation, virtualNow, clock, playing } = store.view
+  return {
+    journal: branch.journal,
+    name: app.store.view.comparedBranch ? branch.info.name : '',
+    cursor,
+    selection,
+    mark: difference,
+    config: branch.info.config ?? store.view.config,
+    why: isCurrent ? (explanation?.events ?? null) : null,
+    may: accessOf(store, isCurrent),
+    live: cursor >= branch.journal.length,
+    playing: isCurrent && playing,
+    violations: branch.info.violations ?? [],
+    warnings: branch.info.warnings ?? [],
+    virtualNow: isCurrent ? virtualNow : null,
+    clock: isCurrent ? clock : null,
+  }
+}

@@ -1,3 +1,0 @@
-// What a first visitor sees: nobody else needs it.
-
-import './components/opening.js'

@@ -1,0 +1,81 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { Session } from '../../static/js/app/session.js'
+import { Store } from '../../static/js/app/store.js'
+import { Viewer } from '../../static/js/app/viewer.js'
+
+Object.assign(globalThis, { window: globalThis, location: new URL('http://127.0.0.1:1/') })
+
+/**
+ * Returns the events `first` through `last` of a run in which three nodes start and then only the clock advances.
+ * @param {number} first
+ * @param {number} last
+ * @returns {any[]}
+ */
+const events = (first, last) =>
+  Array.from({ length: last - first + 1 }, (_, i) => first + i).map(n =>
+    n <= 3 ? { n, a: 1, v: n, k: 'start', at: n } : { n, a: n, v: 1, k: 'clock', at: 1 },
+  )
+
+/** Creates a session of nine events that was opened from a link to event `cursor`. @param {number} cursor */
+function openSessionAt(cursor) {
+  const store = new Store()
+  const session = new Session(store, 's', 'k', () => {}, cursor)
+  session.receive(
+    /** @type {any} */ ({
+      is: 'welcome',
+      v: 1,
+      may: 'act',
+      config: { nodes: 3 },
+      viewers: 1,
+      branches: [{ id: 1, name: 'main', parent: 0, at: 0, length: 9 }],
+    }),
+  )
+  return { store, session }
+}
+
+test('the cursor moves to a link’s event as the events arrive, and stays there', () => {
+  const { store, session } = openSessionAt(6)
+  session.receive({ is: 'events', branch: 1, from: 0, events: events(1, 5) })
+  session.receive({ is: 'events', branch: 1, from: 5, events: events(6, 9) })
+  assert.equal(store.view.cursor, 6)
+  assert.equal(store.atEnd, false)
+  session.receive({ is: 'branch', branch: { id: 1, name: 'main', parent: 0, at: 0, length: 10 } })
+  session.receive({ is: 'events', branch: 1, from: 9, events: events(10, 10) })
+  assert.equal(store.view.cursor, 6, 'later events should not move the cursor')
+})
+
+test('a link to the last event keeps following the end of the run', () => {
+  const { store, session } = openSessionAt(9)
+  session.receive({ is: 'events', branch: 1, from: 0, events: events(1, 9) })
+  assert.equal(store.view.cursor, 9)
+  session.receive({ is: 'branch', branch: { id: 1, name: 'main', parent: 0, at: 0, length: 10 } })
+  session.receive({ is: 'events', branch: 1, from: 9, events: events(10, 10) })
+  assert.equal(store.view.cursor, 10)
+})
+
+test('a link to an event during startup shows the cluster after startup', () => {
+  const { store, session } = openSessionAt(1)
+  session.receive({ is: 'events', branch: 1, from: 0, events: events(1, 9) })
+  assert.equal(store.view.cursor, 3)
+})
+
+test('the store has no branch between the welcome frame and the first events', () => {
+  const { store, session } = openSessionAt(0)
+  assert.equal(store.branch, undefined)
+  session.receive({ is: 'events', branch: 1, from: 0, events: events(1, 9) })
+  assert.equal(store.state?.nodes.length, 4)
+})
+
+test('a recording is read-only, and Play restarts it from the end', () => {
+  const { store, session } = openSessionAt(0)
+  session.receive({ is: 'events', branch: 1, from: 0, events: events(1, 9) })
+  store.set({ page: 'embed', connection: 'open' })
+  const viewer = new Viewer(store)
+  assert.match(store.disabledReason, /^This is a recording/)
+  assert.equal(store.view.cursor, 9)
+  viewer.togglePlay()
+  assert.equal(store.view.playing, true)
+  assert.ok(store.view.cursor < 9)
+  viewer.playback.pause()
+})

@@ -1,0 +1,73 @@
+// Checks the layering of the front end's directories, and that module names are unique.
+
+import assert from 'node:assert/strict'
+import { readFileSync, readdirSync } from 'node:fs'
+import { basename, dirname, join, normalize } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { test } from 'node:test'
+
+const ROOT = fileURLToPath(new URL('../../static/js/', import.meta.url))
+
+/**
+ * The directories from lowest to highest. A module may import code and types only from its own layer or a lower one.
+ */
+const LAYERS = [
+  'model', // The journal and the state derived from it.
+  'net', // The HTTP and WebSocket clients.
+  'diagram', // The sequence diagram.
+  'cluster', // The cluster view and the log grid.
+  'export', // Standalone SVG and PNG images.
+  'app', // The store and the controllers.
+  'components', // The page's shared components.
+  'components/dialogs',
+  'lesson', // Lesson questions and challenges.
+  'search', // The model checker's panel.
+  'class', // The teacher's and students' class pages.
+  'editor', // The scenario editor.
+  'chunks', // The entry points of the lazily loaded bundles.
+  '.', // The entry points of the main page, embeds and handouts.
+]
+
+const modules = readdirSync(ROOT, { recursive: true, encoding: 'utf8' })
+  .map(file => file.replaceAll('\\', '/'))
+  .filter(file => file.endsWith('.js'))
+  .sort()
+
+/**
+ * Returns the modules that `module` imports statically, dynamically or for types.
+ * @param {string} module
+ * @returns {string[]}
+ */
+function importsOf(module) {
+  const text = readFileSync(join(ROOT, module), 'utf8')
+  return [...text.matchAll(/(?:\bfrom |\bimport |\bimport\()'(\.[^']+)'/g)].map(([, path]) =>
+    normalize(join(dirname(module), path)),
+  )
+}
+
+test('every module belongs to a known layer', () => {
+  assert.deepEqual(
+    modules.filter(module => !LAYERS.includes(dirname(module))),
+    [],
+  )
+  assert.ok(modules.length > 100, 'expected to find more than 100 modules')
+})
+
+test('no module imports from a higher layer', () => {
+  const imports = modules.flatMap(from => importsOf(from).map(to => ({ from, to })))
+  assert.ok(imports.length > 500, 'expected to find more than 500 imports')
+  assert.deepEqual(
+    imports
+      .filter(({ from, to }) => LAYERS.indexOf(dirname(to)) > LAYERS.indexOf(dirname(from)))
+      .map(({ from, to }) => `${from} imports ${to}`),
+    [],
+  )
+})
+
+test('module file names are unique', () => {
+  const names = modules.map(module => basename(module))
+  assert.deepEqual(
+    modules.filter(module => names.indexOf(basename(module)) !== names.lastIndexOf(basename(module))),
+    [],
+  )
+})
