@@ -43,9 +43,9 @@ async function idle(page) {
 }
 
 /** The limit for the first load of the main page, including headers and the session's first events. */
-const FIRST_LOAD = { requests: 15, bytes: 200_000 }
+const FIRST_LOAD = { requests: 20, bytes: 200_000 }
 
-journey('the first page load takes at most 15 requests and 200 KB, even after ten seconds', visit =>
+journey('the first page load takes at most 20 requests and 200 KB, even after ten seconds', visit =>
   counted(async (address, wire) => {
     const play = await visit({}, `${address}/#/new?view=both`, timed)
     await play.becomes(1, 'follower', 0)

@@ -11,9 +11,9 @@ import { hintFor } from '../../static/js/app/hint.js'
 import { Playback, dueTimes, nextTick, nextTimerAction, displayTime } from '../../static/js/app/playback.js'
 import { countDeliverable } from '../../static/js/app/store.js'
 import { newState } from '../../static/js/model/state.js'
-import { pending } from '../../static/js/model/pending.js'
+import { listPendingMessages } from '../../static/js/model/pending.js'
 import { Log } from '../../static/js/model/log.js'
-import { log } from './states.js'
+import { makeLog } from './states.js'
 
 /** @typedef {import('../../static/js/model/types.js').State} State */
 
@@ -212,7 +212,7 @@ test('taking a snapshot requires newly applied entries', () => {
   const state = cluster()
   const snapshot = () => findCommand(nodeCommands(state, 1), 'More', 'Take a snapshot').disabledReason
   assert.match(snapshot(), /no entries have been applied/)
-  Object.assign(state.nodes[1], { log: log(1, 1), applied: 1 })
+  Object.assign(state.nodes[1], { log: makeLog(1, 1), applied: 1 })
   assert.equal(snapshot(), '')
   state.nodes[1].log.compact(1)
   assert.match(snapshot(), /covers all/)
@@ -283,16 +283,17 @@ test('playback skips the messages and timers of a paused node', () => {
 
 test('a message’s menu lists its commands in order', () => {
   const state = voteRequest(cluster())
-  const [waiting] = pending(state)
+  const [waiting] = listPendingMessages(state)
   assert.deepEqual(
-    messageCommands(waiting, pending(state)).map(command => command.label),
+    messageCommands(waiting, listPendingMessages(state)).map(command => command.label),
     ['Deliver', 'Delay…', 'Drop', 'Duplicate', 'Inspect'],
   )
   state.nodes[2].in.push({ m: { id: 2, y: 'rv', f: 3, o: 2, t: 1 }, due: 0, hold: 0 })
-  const [first, second] = pending(state)
+  const [first, second] = listPendingMessages(state)
   /** @param {import('../../static/js/model/pending.js').PendingMessage} item */
   const behind = item =>
-    messageCommands(item, pending(state)).find(command => command.label === 'Move behind next message')?.action
+    messageCommands(item, listPendingMessages(state)).find(command => command.label === 'Move behind next message')
+      ?.action
   assert.deepEqual(behind(first), { do: 'reorder', message: 1, after: 2 })
   assert.equal(behind(second), undefined, 'the last message in a queue should have no reorder command')
 })

@@ -90,7 +90,7 @@ export class App extends Viewer {
 
   /** Marks the intro as seen and starts an interactive session from its final state. */
   async leaveIntro() {
-    const { continueLink: continueLink } = this.store.view
+    const { continueLink } = this.store.view
     saveItem(INTRO_SEEN_KEY, 'yes')
     await this.startSession(continueLink ? { link: continueLink } : {}, true)
   }

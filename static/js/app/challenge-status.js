@@ -28,14 +28,14 @@ export function challengeStatus({ branch, view }) {
   return {
     challenge,
     start,
-    parts: challenge.parts.map((words, i) => ({
-      words,
+    parts: challenge.parts.map((description, i) => ({
+      description,
       held: (parts[i] ?? []).filter(seq => seq <= cursor).length % 2 === 1,
     })),
-    allowed: challenge.may.map(({ do: verb, most = 0 }) => ({
+    allowed: challenge.may.map(({ do: verb, most: limit = 0 }) => ({
       do: verb,
       used: taken.filter(action => action.do === verb).length,
-      most,
+      limit,
     })),
     actions: taken,
     actionCount: cursor >= branch.journal.length ? actions : taken.length,
@@ -59,10 +59,10 @@ export const starsFor = ({ stars }, actions) => 3 - stars.filter(threshold => ac
  * @returns {string}
  */
 export function challengeRestriction(store, verb) {
-  const { challenge, allowed: allowed = [], start = 0, actions: acts = [] } = challengeStatus(store) ?? {}
+  const { challenge, allowed = [], start = 0, actions = [] } = challengeStatus(store) ?? {}
   if (!challenge || !start) return ''
-  if (verb === 'run' && acts.at(-1)?.do === verb) return '' // Consecutive run actions count as one action.
-  const allowance = allowed.find(allowance => allowance.do === verb)
+  if (verb === 'run' && actions.at(-1)?.do === verb) return '' // Consecutive run actions count as one action.
+  const allowance = allowed.find(entry => entry.do === verb)
   if (!allowance) return 'not allowed in this challenge'
   return allowance.limit > 0 && allowance.used >= allowance.limit
     ? `this challenge allows this action only ${formatTimes(allowance.limit)}`

@@ -2,8 +2,8 @@
 
 import { REGISTER_COMMAND } from '../model/entries.js'
 import { LEADER, FOLLOWER } from '../model/types.js'
-import { pending } from '../model/pending.js'
-import { link } from '../model/state.js'
+import { listPendingMessages } from '../model/pending.js'
+import { linkStatus } from '../model/state.js'
 import { isQuorum, toNodeSet } from '../model/membership.js'
 import { nodeName, nodeNames, nodeIdsInSet } from '../model/names.js'
 import { isIsolated } from './menu-commands.js'
@@ -29,7 +29,7 @@ import { isIsolated } from './menu-commands.js'
  * @returns {string} The hint, or '' once the user has completed a request and created a branch.
  */
 export function hintFor(state, context) {
-  const { atEnd, responseCount: responseCount, branches = 1, members = -1, playing, watching } = context
+  const { atEnd, responseCount, branches = 1, members = -1, playing, watching } = context
   if (playing && atEnd && !watching) return 'Press Pause to stop, or click a message to deliver it manually.'
   if (playing) return 'Press Pause to step through events.'
   if (watching) return 'This session is read-only. Use Share to get your own copy.'
@@ -38,7 +38,7 @@ export function hintFor(state, context) {
   const memberNodes = state.nodes.filter(({ id }) => id && members & (1 << id))
   const term = Math.max(...memberNodes.map(node => node.term))
   const newest = memberNodes.filter(node => node.up && node.term === term)
-  const deliverable = pending(state).filter(packet => packet.deliverable)
+  const deliverable = listPendingMessages(state).filter(packet => packet.deliverable)
   const writes = memberNodes.find(node => node.up && !node.paused && node.writes > 0)
   if (writes && deliverable.length === 0)
     return `Click ${nodeName(writes.id)} and choose Flush to disk: its messages are waiting on fsync.`
@@ -85,7 +85,7 @@ function leaderHint(state, leader, deliverable, responseCount) {
   if (deliverable.length === 0) {
     if (isIsolated(state, leader.id)) return `Time out another node, or rejoin ${name}.`
     const reachable = others.filter(
-      ({ id, up, paused }) => up && !paused && !link(state, leader.id, id) && !link(state, id, leader.id),
+      ({ id, up, paused }) => up && !paused && !linkStatus(state, leader.id, id) && !linkStatus(state, id, leader.id),
     )
     if (!isQuorum(leader, toNodeSet([leader, ...reachable])))
       return `${name} cannot reach a majority, so it cannot commit. Restore its majority, or time out another node.`

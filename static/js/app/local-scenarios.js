@@ -18,7 +18,7 @@ const RETRY_DELAY_MS = 5000
  */
 export async function watchLocalScenarios(app) {
   for (;;) {
-    const { localScenarios: localScenarios } = app.store.view
+    const { localScenarios } = app.store.view
     try {
       const next = await api.fetchLocalScenarios(localScenarios?.edition)
       if (!next) return

@@ -1,7 +1,7 @@
 // Lists the context menu commands for nodes, clients and pending messages, in menu order.
 
 import { FOLLOWER, HELD, LEADER, CLIENT } from '../model/types.js'
-import { link } from '../model/state.js'
+import { linkStatus } from '../model/state.js'
 import { nodeName, nodeIdsInSet, requestName } from '../model/names.js'
 import { configurations, newestLeader } from '../model/membership.js'
 
@@ -241,7 +241,7 @@ export function findCommandByKey(commands, key) {
  */
 export function isIsolated(state, id) {
   const others = state.nodes.filter(node => node.id > 0 && node.id !== id)
-  return others.length > 0 && others.every(other => link(state, id, other.id) && link(state, other.id, id))
+  return others.length > 0 && others.every(other => linkStatus(state, id, other.id) && linkStatus(state, other.id, id))
 }
 
 /**
@@ -280,11 +280,11 @@ export function messageCommands(waiting, all) {
 /**
  * @param {State} state @param {Request[]} requests  The requests that this client has sent. @param {number} [client] @param {number} [maxNodes]  The
  *   maximum number of nodes in a cluster.
- * @returns {Choice[]}
+ * @returns {MenuCommand[]}
  */
 export function clientCommands(state, requests, client = CLIENT, maxNodes = 15) {
   const last = requests[requests.length - 1]
-  /** @type {Choice[]} */
+  /** @type {MenuCommand[]} */
   const lastRequestCommands = last
     ? requestCommands(state, last).map(command => ({
         ...command,
@@ -303,7 +303,7 @@ export function clientCommands(state, requests, client = CLIENT, maxNodes = 15) 
  * Returns the commands that retry or abandon a client request.
  * @param {State} state
  * @param {Request} request
- * @returns {Choice[]}
+ * @returns {MenuCommand[]}
  */
 export function requestCommands(state, { serial, node: lastTarget, ended }) {
   const requestId = { client: CLIENT + (serial >>> 24), request: serial & 0xffffff }
@@ -327,7 +327,7 @@ export function requestCommands(state, { serial, node: lastTarget, ended }) {
 
 const NO_LEADER = 'a membership change needs a leader'
 
-/** @param {State} state @param {number} [client] @returns {(command: string) => Choice['action']} */
+/** @param {State} state @param {number} [client] @returns {(command: string) => MenuCommand['action']} */
 const leaderRequest = (state, client) => command => ({
   do: 'ask',
   node: newestLeader(state)?.id,
@@ -349,7 +349,7 @@ function currentVoters(state) {
  * Returns the command that asks the leader to remove a node from the cluster (§6).
  * @param {State} state
  * @param {number} id
- * @returns {Choice}
+ * @returns {MenuCommand}
  */
 export function removeNodeCommand(state, id) {
   const members = currentVoters(state)
@@ -371,14 +371,14 @@ export function removeNodeCommand(state, id) {
  * @param {State} state
  * @param {number} client
  * @param {number} maxNodes  The maximum number of nodes in a cluster.
- * @returns {Choice}
+ * @returns {MenuCommand}
  */
 export function membershipCommand(state, client, maxNodes) {
   const members = currentVoters(state)
   const request = leaderRequest(state, client)
   const next = state.nodes.length
   const nonVoters = state.nodes.slice(1).filter(({ id }) => !members.includes(id))
-  /** @type {Choice[]} */
+  /** @type {MenuCommand[]} */
   const submenu = [
     {
       label: `Add ${nodeName(next)}`,

@@ -205,7 +205,7 @@ export class Playback {
  * @returns {{virtualNow: number, clock: number}} `virtualNow` positions messages and timers. `clock` is the time
  *   shown as text, which updates only once a second with reduced motion.
  */
-export function displayTime(elapsed, { from, until, speed, reducedMotion: reducedMotion }) {
+export function displayTime(elapsed, { from, until, speed, reducedMotion }) {
   const now = from + (elapsed * speed) / 1000
   if (!reducedMotion) return { virtualNow: now, clock: now }
   const step = REDUCED_MOTION_STEP_MS * Math.ceil((speed * REDUCED_MOTION_INTERVAL_MS) / 1000 / REDUCED_MOTION_STEP_MS)

@@ -18,7 +18,7 @@ export function setPresenting({ store }, presenting) {
   removeEventListener('resize', updateScale)
   if (presenting) addEventListener('resize', updateScale)
   updateScale()
-  store.set({ presenting: presenting })
+  store.set({ presenting })
 }
 
 /** Sets the `--scale` CSS variable from the window height, or removes it outside presentation mode. */

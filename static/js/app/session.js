@@ -36,7 +36,7 @@ export class Session {
       key,
       eventCounts: () => store.view.branches?.eventCounts() ?? {},
       onFrame: frame => this.receive(frame),
-      onChange: (connection, connectionError) => store.set({ connection, connectionError: connectionError }),
+      onChange: (connection, connectionError) => store.set({ connection, connectionError }),
     })
   }
 

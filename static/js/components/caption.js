@@ -100,8 +100,8 @@ class CaptionBar extends Component {
    * @param {import('../model/types.js').State} state
    */
   #currentHint(branch, state) {
-    const { openedFromLink, hints, access: access, playing, branches, scenario } = this.state
-    const { atEnd, followsScript: followsScript } = this.app.store
+    const { openedFromLink, hints, access, playing, branches, scenario } = this.state
+    const { atEnd, followsScript } = this.app.store
     if (openedFromLink)
       return {
         prefix: 'Shared with you.',

@@ -36,7 +36,7 @@ class Catalog extends Component {
 
   connectedCallback() {
     super.connectedCallback()
-    const { progress, corrupted: corrupted } = readProgress()
+    const { progress, corrupted } = readProgress()
     this.progress = progress
     if (corrupted) this.app.showToast('Your saved progress was corrupted and has been reset.', 'warn')
     void this.#load()
@@ -55,7 +55,7 @@ class Catalog extends Component {
 
   refresh() {
     super.refresh()
-    const { localScenarios: localScenarios } = this.state
+    const { localScenarios } = this.state
     if (localScenarios && localScenarios.edition !== this.#localRevision) void this.#load()
   }
 

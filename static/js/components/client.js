@@ -63,7 +63,7 @@ class ClientPanel extends Component {
   /** @param {number} client @param {Request} request */
   #renderRequest(client, request) {
     const { serial, command, node, sent, ended, response: answer, succeeded: done } = request
-    const { state, disabledReason: disabledReason } = this.app.store
+    const { state, disabledReason } = this.app.store
     const status = answer || (ended ? 'abandoned' : `waiting for ${nodeName(node)}`)
     /** @param {number} seq */
     const event = seq => {

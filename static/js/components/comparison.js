@@ -26,7 +26,7 @@ class Comparison extends Component {
   render() {
     const { app } = this
     const { branch } = app.store
-    const { cursor, comparedBranch: comparedBranch, branches } = this.state
+    const { cursor, comparedBranch, branches } = this.state
     const other = branches?.get(comparedBranch)
     if (!branch || !other) return []
     const difference = firstDifference(branch.journal, other.journal)

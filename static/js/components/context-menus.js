@@ -5,7 +5,7 @@ import { openDialog } from './lazy.js'
 import { findCommandByKey, messageCommands, nodeCommands, clientCommands } from '../app/menu-commands.js'
 import { challengeRestriction } from '../app/challenge-status.js'
 import { nonVoterStatus } from '../model/membership.js'
-import { pending } from '../model/pending.js'
+import { listPendingMessages } from '../model/pending.js'
 import { listClientRequests } from '../model/requests.js'
 import { nodeName } from '../model/names.js'
 import { isClient } from '../model/types.js'
@@ -95,7 +95,7 @@ export function activateCommand(app, command, target, opener) {
 
 /** @param {App} app @param {number} id @param {HTMLElement} opener @param {DOMRect} [anchor] */
 export function openMessageMenu(app, id, opener, anchor = opener.getBoundingClientRect()) {
-  const all = app.store.state ? pending(app.store.state) : []
+  const all = app.store.state ? listPendingMessages(app.store.state) : []
   const waiting = all.find(packet => packet.m.id === id)
   if (!waiting) {
     app.select({ kind: 'message', id })
@@ -140,10 +140,7 @@ const DIALOG_ACTIONS = {
  * @param {Choice} choice
  * @returns {string}
  */
-function disabledReasonOf(
-  app,
-  { opens: opens, submenu: submenu, disabledReason: disabledReason, action, dialog: dialog },
-) {
+function disabledReasonOf(app, { opens, submenu, disabledReason, action, dialog }) {
   const { store } = app
   if (opens) return ''
   if (submenu && !disabledReason) {

@@ -13,7 +13,7 @@ import { h } from './vdom.js'
  * @param {Viewer} app @param {Branch} branch @param {(id: number) => void} [switchTo] Switches to another branch.
  */
 export function renderDivergenceNotice(app, branch, switchTo) {
-  const { dismissedNotices: dismissedNotices, branches } = app.store.view
+  const { dismissedNotices, branches } = app.store.view
   const { id, differs, stopped } = branch.info
   if (dismissedNotices.includes(id)) return null
   const next = switchTo && branches?.list().find(other => isContinuation(branch, other))

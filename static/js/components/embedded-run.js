@@ -34,7 +34,7 @@ class EmbeddedRun extends Component {
   }
 
   render() {
-    const { cursor, config, linkError: linkError, viewMode: viewMode } = this.state
+    const { cursor, config, linkError, viewMode } = this.state
     const { branch } = this.app.store
     if (linkError)
       return [

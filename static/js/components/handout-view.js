@@ -58,14 +58,14 @@ class HandoutView extends Component {
   #handleClick({ type, detail }) {
     const open = questionAt(this.app.store)
     const pickedAnswer = open && answerFromClick(open, detail)
-    if (pickedAnswer) this.app.store.set({ pickedAnswer: pickedAnswer })
+    if (pickedAnswer) this.app.store.set({ pickedAnswer })
     else if (type !== 'rp-select') this.app.showToast(this.app.store.disabledReason)
   }
 
   render() {
     const { branch } = this.app.store
     if (!branch) return []
-    const { scenario, cursor, breakpoint: breakpoint, presenting: presenting, explanation: explanation } = this.state
+    const { scenario, cursor, breakpoint, presenting, explanation } = this.state
     const phone = breakpoint === 'phone'
     const narrated = !presenting && scenario && hasText(scenario) ? scenario : null
     const sections = sectionsAt(this.app.store)
@@ -141,7 +141,7 @@ class HandoutBar extends Component {
   static watchedKeys = stateKeys('breakpoint', 'scenario', 'viewMode')
 
   render() {
-    const { scenario, config, breakpoint: breakpoint } = this.state
+    const { scenario, config, breakpoint } = this.state
     return [
       h('h1', { class: 'handout-title' }, scenario?.title ?? `A run with ${config.nodes ?? 3} nodes`),
       breakpoint !== 'phone' && [

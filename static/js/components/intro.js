@@ -52,7 +52,7 @@ class Intro extends Component {
    * @param {import('../app/branches.js').Branch} branch
    */
   #renderNarration({ journal }) {
-    const { cursor, playing, explanation: explanation } = this.state
+    const { cursor, playing, explanation } = this.state
     const { atEnd } = this.app.store
     const sections = sectionsAt(this.app.store)
     const section = currentSection(sections, cursor)

@@ -91,7 +91,7 @@ class MainArea extends Component {
   #answerQuestion(click) {
     const open = questionAt(this.app.store)
     const pickedAnswer = open && answerFromClick(open, click)
-    if (pickedAnswer) this.app.store.set({ pickedAnswer: pickedAnswer })
+    if (pickedAnswer) this.app.store.set({ pickedAnswer })
     return Boolean(pickedAnswer)
   }
 
@@ -105,7 +105,7 @@ class MainArea extends Component {
 
   refresh() {
     super.refresh()
-    const { explanation: explanation } = this.state
+    const { explanation } = this.state
     if (explanation && explanation !== this.#shownExplanation)
       // Wait a frame, because the explanation shrinks the diagram.
       requestAnimationFrame(() =>
@@ -118,7 +118,7 @@ class MainArea extends Component {
   }
 
   render() {
-    const { page: page, breakpoint: breakpoint, scenario, comparedBranch: comparedBranch } = this.state
+    const { page, breakpoint, scenario, comparedBranch } = this.state
     const fullPage = FULL_PAGE_COMPONENTS[page]
     if (fullPage) {
       void loadComponent(`rp-${fullPage}`)
@@ -130,7 +130,7 @@ class MainArea extends Component {
     }
     const { branch } = this.app.store
     if (!branch) return [this.#renderConnectionStatus()]
-    const { presenting: presenting } = this.state
+    const { presenting } = this.state
     if (scenario?.challenge) void loadComponent('rp-challenge')
     const wide = breakpoint === 'wide' && scenario && !comparedBranch && !presenting
     return [
@@ -163,7 +163,7 @@ class MainArea extends Component {
   }
 
   #renderConnectionStatus() {
-    const { connection, connectionError: connectionError } = this.state
+    const { connection, connectionError } = this.state
     return h(
       'div',
       { class: 'empty', key: 'empty' },

@@ -7,9 +7,9 @@ import { runCommand } from './context-menus.js'
 import { whyButton } from './why.js'
 import { messageCommands } from '../app/menu-commands.js'
 import { formatEntry } from '../model/entries.js'
-import { pending } from '../model/pending.js'
+import { listPendingMessages } from '../model/pending.js'
 import { nodeName } from '../model/names.js'
-import { messageFields } from '../model/message-fields.js'
+import { messageFields } from '../model/message-format.js'
 import { messageName, pendingStatus } from '../model/format.js'
 
 /** @typedef {import('../model/types.js').Message} Message */
@@ -33,7 +33,7 @@ class MessagePanel extends Component {
       ]
     }
     const { message } = passage
-    const all = pending(store.state)
+    const all = listPendingMessages(store.state)
     const waiting = all.find(packet => packet.m.id === message.id)
     return [
       h(

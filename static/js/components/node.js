@@ -13,7 +13,7 @@ import { clientIds } from '../model/types.js'
 import { nonVoterStatus } from '../model/membership.js'
 import { nodeName, requestName } from '../model/names.js'
 import { roleName, termColor } from '../model/format.js'
-import { pending } from '../model/pending.js'
+import { listPendingMessages } from '../model/pending.js'
 
 /** @typedef {import('../model/types.js').NodeState} NodeState */
 
@@ -78,13 +78,13 @@ class NodePanel extends Component {
       h('h3', null, `pending messages to ${nodeName(id)}`),
       renderPendingList(
         this.app,
-        pending(state).filter(packet => packet.m.o === id && !packet.outbox),
+        listPendingMessages(state).filter(packet => packet.m.o === id && !packet.outbox),
         'none',
       ),
       h('h3', null, `pending messages from ${nodeName(id)}`),
       renderPendingList(
         this.app,
-        pending(state).filter(packet => packet.m.f === id),
+        listPendingMessages(state).filter(packet => packet.m.f === id),
         'none',
       ),
     ]

@@ -53,8 +53,8 @@ class PlaybackBar extends Component {
 
   render() {
     const { store } = this.app
-    const { cursor, breakpoint: breakpoint, page: page } = this.state
-    const { isRecording: isRecording } = store
+    const { cursor, breakpoint, page } = this.state
+    const { isRecording } = store
     if ((page !== 'session' && !isRecording) || !store.branch) return []
     const { length } = store
     const { start } = store.branch.landmarks

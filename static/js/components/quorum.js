@@ -52,28 +52,28 @@ class QuorumMeter extends Component {
 function renderTally(title, tallies, labels) {
   return [
     h('h3', null, title),
-    tallies.map(({ group: of, needed, count: had, voters }) => {
-      const groups = Object.entries(labels).map(([says, word]) => {
-        const names = voters.filter(voter => voter.status === says).map(voter => nodeName(voter.id))
-        return names.length > 0 && `${word}: ${names.join(', ')}`
+    tallies.map(({ group, needed, count: count, voters }) => {
+      const groups = Object.entries(labels).map(([status, label]) => {
+        const names = voters.filter(voter => voter.status === status).map(voter => nodeName(voter.id))
+        return names.length > 0 && `${label}: ${names.join(', ')}`
       })
-      const missing = needed - had
+      const missing = needed - count
       return h(
         'div',
         { class: 'quorum' },
-        of && h('span', { class: 'small muted' }, of),
+        group && h('span', { class: 'small muted' }, group),
         h(
           'span',
           { class: 'quorum-voters', 'aria-hidden': 'true', title: groups.filter(Boolean).join('\n') },
-          voters.map(({ id, status: says }, i) => [
-            h('span', { class: `voter ${says}` }, nodeName(id)),
+          voters.map(({ id, status }, i) => [
+            h('span', { class: `voter ${status}` }, nodeName(id)),
             i + 1 === needed && h('span', { class: 'quorum-line' }),
           ]),
         ),
         h(
           'span',
           { class: `small ${missing > 0 ? 'muted' : 'good'}` },
-          `${had} of ${voters.length}, `,
+          `${count} of ${voters.length}, `,
           missing > 0 ? `needs ${missing} more` : linkGlossaryTerms('a majority'),
         ),
         h('span', { class: 'unseen' }, `. A majority is ${needed}. ${groups.filter(Boolean).join('; ')}`),

@@ -63,7 +63,7 @@ class ScenarioPanel extends Component {
         { class: 'note small' },
         'This branch has left the script. To return to the script, choose its branch from the branch menu.',
       )
-    const { atEnd, disabledReason: disabledReason } = store
+    const { atEnd, disabledReason } = store
     const next = this.state.scenario?.next
     if (atEnd && script.done)
       return [

@@ -10,7 +10,7 @@ class SectionText extends Component {
   static watchedKeys = stateKeys('scenario', 'cursor', 'revision', 'branch', 'playing', 'presenting', 'breakpoint')
 
   render() {
-    const { cursor, playing, scenario, presenting: presenting, breakpoint: breakpoint } = this.state
+    const { cursor, playing, scenario, presenting, breakpoint } = this.state
     const script = this.app.store.branch?.info.script
     if (!script || !scenario || scenario.challenge) return []
     const { first, last, section } = currentSection(sectionsAt(this.app.store), cursor)

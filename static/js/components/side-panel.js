@@ -32,7 +32,7 @@ class SidePanel extends Component {
 
   /** @returns {Panel[]} */
   get #panels() {
-    const { breakpoint: breakpoint, scenario, limits } = this.state
+    const { breakpoint, scenario, limits } = this.state
     const all = /** @type {Panel[]} */ (Object.keys(TAB_LABELS))
     return all.filter(name =>
       name === 'scenario'
@@ -42,7 +42,7 @@ class SidePanel extends Component {
   }
 
   render() {
-    const { breakpoint: breakpoint, panelOpen: open, explanation: explanation } = this.state
+    const { breakpoint, panelOpen: open, explanation } = this.state
     const panels = this.#panels
     const panel = panels.includes(this.state.panel) ? this.state.panel : panels[0]
     const element = panel === 'scenario' && this.state.scenario?.challenge ? 'rp-challenge' : `rp-${panel}`

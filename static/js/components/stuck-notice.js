@@ -9,12 +9,12 @@ class StuckNotice extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'config', 'access', 'connection')
 
   render() {
-    const { branch, state, disabledReason: disabledReason } = this.app.store
+    const { branch, state, disabledReason } = this.app.store
     const { rules, timers } = this.state.config
     if (!branch || !state || !rules || !timers?.election || state.n < branch.landmarks.start) return []
     const found = diagnoseStall(state, rules) ?? diagnoseElectionLivelock(branch.journal, state.n, timers.election)
     if (!found) return []
-    const offer = 'offer' in found && !disabledReason ? found.quickFix : undefined
+    const offer = 'quickFix' in found && !disabledReason ? found.quickFix : undefined
     return [
       h(
         'div',

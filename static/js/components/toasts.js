@@ -24,7 +24,7 @@ class Toasts extends Component {
   }
 
   render() {
-    const { toasts, connection, connectionError: connectionError, page: page } = this.state
+    const { toasts, connection, connectionError, page } = this.state
     return [
       page === 'session' &&
         connection === 'reconnecting' &&

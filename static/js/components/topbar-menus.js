@@ -33,7 +33,7 @@ function describeBranch({ parent: id, at, script, differs, stopped }, length, pa
  * @param {HTMLElement} opener
  */
 export function openBranchMenu(app, opener) {
-  const { branches, branch, comparedBranch: comparedBranch } = app.store.view
+  const { branches, branch, comparedBranch } = app.store.view
   /** @type {Item[]} */
   const items = (branches?.list() ?? []).map(({ info, journal }) => ({
     label: info.name,
@@ -109,7 +109,7 @@ export function openThemeMenu(app, opener) {
  * @param {HTMLElement} opener
  */
 export function openMoreMenu(app, opener) {
-  const { page: page, hints } = app.store.view
+  const { page, hints } = app.store.view
   const live = page === 'session' && Boolean(app.store.branch)
   const { state } = app.store
   /** @type {Item[]} */

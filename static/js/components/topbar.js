@@ -38,7 +38,7 @@ class Topbar extends Component {
   }
 
   get #title() {
-    const { page: page, scenario } = this.state
+    const { page, scenario } = this.state
     const titles = {
       gallery: 'Catalog',
       write: 'Write a scenario',
@@ -53,7 +53,7 @@ class Topbar extends Component {
   }
 
   render() {
-    const { page: page, breakpoint: breakpoint, viewers, access: access } = this.state
+    const { page, breakpoint, viewers, access } = this.state
     const phone = breakpoint === 'phone'
     const live = page === 'session' && Boolean(this.app.store.branch)
     return [

@@ -23,7 +23,7 @@ function accessOf(store, isCurrent) {
  */
 export function buildViewModel(app, branch, cursor, isCurrent, difference = 0) {
   const { store } = app
-  const { selection, explanation: explanation, virtualNow, clock, playing } = store.view
+  const { selection, explanation, virtualNow, clock, playing } = store.view
   return {
     journal: branch.journal,
     name: app.store.view.comparedBranch ? branch.info.name : '',

@@ -17,13 +17,13 @@ import { loadComponent } from './lazy.js'
  * @returns {Shows}
  */
 function effectiveViewMode({ store }) {
-  const { viewMode: viewMode, breakpoint: breakpoint } = store.view
+  const { viewMode, breakpoint } = store.view
   return breakpoint === 'phone' && viewMode === 'both' ? 'cluster' : viewMode
 }
 
 /** @param {App} app @param {Branch} branch */
 export function renderViews(app, branch) {
-  const { comparedBranch: comparedBranch, cursor } = app.store.view
+  const { comparedBranch, cursor } = app.store.view
   if (comparedBranch && comparedBranch !== branch.info.id) {
     void loadComponent('rp-comparison')
     return h('rp-comparison', { class: 'comparison', key: 'comparison' })

@@ -29,7 +29,7 @@ class ExplanationCard extends Component {
   static watchedKeys = stateKeys('explanation', 'cursor', 'breakpoint')
 
   render() {
-    const { explanation: explanation, breakpoint: breakpoint } = this.state
+    const { explanation, breakpoint } = this.state
     if (!explanation) return []
     const { title } = explanation
     const count = explanation.steps.length
