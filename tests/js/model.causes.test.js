@@ -1,15 +1,15 @@
-// "Why?" is answered by the events that made a thing so, in order.
+// Tests the summaries and causal chains that answer "Why?" questions.
 import { test } from 'node:test'
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { captionOf } from '../../static/js/model/captions.js'
-import { why } from '../../static/js/model/causes.js'
+import { buildCaption } from '../../static/js/model/captions.js'
+import { explainCause } from '../../static/js/model/causes.js'
 import { Journal } from '../../static/js/model/journal.js'
 import { nodeName } from '../../static/js/model/names.js'
-import { spokenName } from '../../static/js/model/words.js'
-import { journals, scenario } from './journals.js'
+import { spokenName } from '../../static/js/model/format.js'
+import { randomJournals, playScenario } from './journals.js'
 
-// N-1 is elected by N-2, appends entry 2 for the client, and N-2 stores both.
+// In this journal, N-2 elects N-1, N-1 appends a client command as entry 2, and N-2 stores both entries.
 const journal = new Journal(3)
 journal.append([
   { n: 1, k: 'start', at: 1, c: [['up', 1]] },
@@ -74,7 +74,7 @@ journal.append([
     new: [{ id: 5, y: 'ae', f: 1, o: 2, t: 1, e: [[1], [1, 1, 'set x 1']] }],
   },
   { n: 12, k: 'send', at: 1, m: 5, a: 4, by: 11 },
-  { n: 13, k: 'drop', at: 3, m: 2, a: 5, by: 6, c: [['match', 2, 2]] }, // what N-3 knows is nothing to N-1
+  { n: 13, k: 'drop', at: 3, m: 2, a: 5, by: 6, c: [['match', 2, 2]] }, // a change at N-3 must not affect explanations about N-1
   {
     n: 14,
     k: 'handle',
@@ -104,36 +104,36 @@ journal.append([
 ])
 const ELECTION = [4, 5, 7, 8, 9]
 
-test('an event: what led to it, back to what came from outside', () => {
-  assert.deepEqual(why(journal, { event: 9 }).events, ELECTION)
+test('an event is explained by its causes, back to an external action', () => {
+  assert.deepEqual(explainCause(journal, { event: 9 }).events, ELECTION)
 })
 
-test('a leader, as soon as it is elected', () => {
-  assert.deepEqual(why(journal.prefix(9), { role: 1 }).events, ELECTION)
+test('a leader can be explained as soon as it is elected', () => {
+  assert.deepEqual(explainCause(journal.prefix(9), { role: 1 }).events, ELECTION)
 })
 
-test('a vote: the request that it answers', () => {
-  assert.deepEqual(why(journal, { vote: 2 }).events, [4, 5, 7])
+test('a vote is explained by the request that it answers', () => {
+  assert.deepEqual(explainCause(journal, { vote: 2 }).events, [4, 5, 7])
 })
 
-test('a leader: the votes that elected it', () => {
-  assert.deepEqual(why(journal, { role: 1 }).events, ELECTION)
+test('a leader is explained by the votes that elected it', () => {
+  assert.deepEqual(explainCause(journal, { role: 1 }).events, ELECTION)
 })
 
-test('a commit at the leader: the acknowledgements of a majority, the proposal and the election', () => {
-  assert.deepEqual(why(journal, { commit: 1, index: 2 }).events, [...ELECTION, 10, 11, 12, 14, 15, 16])
+test('a commit at the leader is explained by the election, the client request and the acknowledgments', () => {
+  assert.deepEqual(explainCause(journal, { commit: 1, index: 2 }).events, [...ELECTION, 10, 11, 12, 14, 15, 16])
 })
 
-test('a commit at a follower: also how it learned of it', () => {
-  assert.deepEqual(why(journal, { commit: 2, index: 2 }).events, [...ELECTION, 10, 11, 12, 14, 15, 16, 17, 18])
+test('a commit at a follower also includes the message that carried the commit index', () => {
+  assert.deepEqual(explainCause(journal, { commit: 2, index: 2 }).events, [...ELECTION, 10, 11, 12, 14, 15, 16, 17, 18])
 })
 
-test('an entry at a follower: the leader that had it, and the client that asked', () => {
-  assert.deepEqual(why(journal, { entry: 2, index: 2 }).events, [...ELECTION, 10, 11, 12, 14])
+test('an entry at a follower is traced to the leader and the client request', () => {
+  assert.deepEqual(explainCause(journal, { entry: 2, index: 2 }).events, [...ELECTION, 10, 11, 12, 14])
 })
 
-test('the steps are given in words, without the mere sending', () => {
-  const { steps } = why(journal, { vote: 2 })
+test('the steps have text and omit send events', () => {
+  const { steps } = explainCause(journal, { vote: 2 })
   assert.deepEqual(
     steps.map(s => s.seq),
     [4, 7],
@@ -141,47 +141,58 @@ test('the steps are given in words, without the mere sending', () => {
   assert.match(steps[1].text, /^N-2 handles the vote request from N-1/)
 })
 
-test('where nothing has happened there is nothing to explain', () => {
+test('a target that never changed has no explanation', () => {
   for (const target of [{ vote: 3 }, { role: 3 }, { commit: 3, index: 1 }, { entry: 3, index: 1 }])
-    assert.deepEqual(why(journal, target).events, [])
+    assert.deepEqual(explainCause(journal, target).events, [])
 })
 
-/** A run of nine nodes. @param {...string} steps */
-const nine = async (...steps) =>
-  (await scenario(`title: Nine\nnodes: 9\nsteps:\n${steps.map(s => `  - ${s}\n`).join('')}`)).journal
+/** Plays the steps on a nine-node cluster and returns the journal. @param {...string} steps */
+const playNineNodes = async (...steps) =>
+  (await playScenario(`title: Nine\nnodes: 9\nsteps:\n${steps.map(s => `  - ${s}\n`).join('')}`)).journal
 
-/** What a node handled of all that made a thing so. @param {Journal} run @param {number} node @param {import('../../static/js/model/causes.js').Target} target */
-function handled(run, node, target) {
-  const own = why(run, target)
+/**
+ * Lists the messages in the target's explanation that `node` handled.
+ * @param {Journal} run
+ * @param {number} node
+ * @param {import('../../static/js/model/causes.js').WhyTarget} target
+ */
+function handledMessages(run, node, target) {
+  const handledEvents = explainCause(run, target)
     .events.map(seq => run.event(seq))
     .filter(e => e.k === 'handle' && e.at === node)
-  return own.map(({ m = 0 }) => `${spokenName(run.message(m).message)} of ${nodeName(run.message(m).message.f)}`)
+  return handledEvents.map(
+    ({ m = 0 }) => `${spokenName(run.message(m).message)} of ${nodeName(run.message(m).message.f)}`,
+  )
 }
 
-test('of nine nodes, those that made up the majority are named, and neither later ones nor an earlier attempt', async () => {
-  const run = await nine(
+test('an explanation includes only the replies that formed the majority, not later ones or an earlier election', async () => {
+  const run = await playNineNodes(
     'partition: [[N-2, N-7]]',
     'timeout: N-2',
     'drain',
     'heal',
     'timeout: N-2',
-    'drain: {nodes: [N-1, N-3]}', // so that their votes arrive one right after the other
+    'drain: {nodes: [N-1, N-3]}', // makes these two votes arrive consecutively
     'drain',
-    'ask: {node: N-2, command: set x 1}',
+    'request: {node: N-2, command: set x 1}',
     'drain',
   )
   const elected = ['vote reply of N-1', 'vote reply of N-3', 'vote reply of N-4', 'vote reply of N-5']
-  assert.deepEqual(handled(run, 2, { role: 2 }), elected)
+  assert.deepEqual(handledMessages(run, 2, { role: 2 }), elected)
   const stored = ['append reply of N-1', 'append reply of N-3', 'append reply of N-4', 'append reply of N-5']
-  assert.deepEqual(handled(run, 2, { commit: 2, index: 2 }), [...elected, 'client request of client', ...stored])
+  assert.deepEqual(handledMessages(run, 2, { commit: 2, index: 2 }), [
+    ...elected,
+    'client request of client',
+    ...stored,
+  ])
 })
 
-test('an acknowledgement of entries that were lost since does not count', async () => {
-  const run = await nine(
+test('an acknowledgment of entries that were later lost is not a cause', async () => {
+  const run = await playNineNodes(
     'timeout: N-1',
     'drain',
     'partition: [[N-1, N-2]]',
-    'ask: {node: N-1, command: set x 1}',
+    'request: {node: N-1, command: set x 1}',
     'drain',
     'crash: N-2',
     'wipe: N-2',
@@ -195,19 +206,19 @@ test('an acknowledgement of entries that were lost since does not count', async 
   const stored = run
     .events()
     .filter(e => e.at === 1 && e.c?.some(([field, index, peer]) => field === 'match' && index === 2 && peer === 2))
-  const { events } = why(run, { commit: 1, index: 2 })
+  const { events } = explainCause(run, { commit: 1, index: 2 })
   assert.deepEqual(
     stored.map(e => events.includes(e.n)),
     [false, true],
   )
 })
 
-test('what is asked as of an earlier event knows nothing later', () => {
-  assert.deepEqual(why(journal, { commit: 1, index: 2 }, { upTo: 15 }).events, [])
+test('an explanation ignores events after upTo', () => {
+  assert.deepEqual(explainCause(journal, { commit: 1, index: 2 }, { upTo: 15 }).events, [])
 })
 
-test('every answer is closed: each event is there with its cause', async () => {
-  for (const run of await journals('-runs', '60')) {
+test('every explanation includes the cause of each of its events', async () => {
+  for (const run of await randomJournals('-runs', '60')) {
     const state = run.at(run.length)
     for (const n of state.nodes.slice(1)) {
       for (const target of [
@@ -216,55 +227,71 @@ test('every answer is closed: each event is there with its cause', async () => {
         { commit: n.id, index: n.commit },
         { entry: n.id, index: n.log.lastIndex },
       ]) {
-        const { events } = why(run, target)
+        const { events } = explainCause(run, target)
         for (const seq of events) {
           const { by } = run.event(seq)
-          assert.ok(!by || events.includes(by), `${JSON.stringify(target)}: event ${seq} without its cause ${by}`)
+          assert.ok(
+            !by || events.includes(by),
+            `${JSON.stringify(target)}: event ${seq} is included, but its cause ${by} is not`,
+          )
         }
       }
     }
   }
 })
 
-/** A run of the library. @param {string} name */
-const library = async name =>
-  (await scenario(readFileSync(new URL(`../../scenarios/lessons/${name}.yaml`, import.meta.url), 'utf8'))).journal
+/** Plays a lesson from the catalog and returns its journal. @param {string} name */
+const playLesson = async name =>
+  (await playScenario(readFileSync(new URL(`../../scenarios/lessons/${name}.yaml`, import.meta.url), 'utf8'))).journal
 
-test('the conclusion comes first: one sentence with the numbers and the rule', async () => {
-  const run = await library('leader-crash')
-  /** @param {import('../../static/js/model/causes.js').Target} target @param {number} [upTo] */
-  const because = (target, upTo) => why(run, target, { upTo }).because
-  const store = 'N-1 and N-2, 2 of 3, store it, and it is of the current term, §5.4.2.'
+test('the summary states the facts and cites the rule', async () => {
+  const run = await playLesson('leader-crash')
+  /** @param {import('../../static/js/model/causes.js').WhyTarget} target @param {number} [upTo] */
+  const because = (target, upTo) => explainCause(run, target, { upTo }).because
+  const store = 'N-1 and N-2 (2 of 3) have stored the entry, and it is from the leader’s current term (§5.4.2).'
   assert.equal(because({ commit: 1, index: 2 }, 42), `Because ${store}`)
-  assert.equal(because({ commit: 3, index: 2 }, 42), `Because N-1, the leader of term 1, has committed it: ${store}`)
-  assert.equal(because({ role: 2 }), 'Because N-2 and N-3, 2 of 3, voted for it in term 2, §5.2.')
-  const empty = 'Because N-1 asked first in term 1, and its log is not behind: both are empty, §5.4.1.'
+  assert.equal(
+    because({ commit: 3, index: 2 }, 42),
+    `Because N-1, the leader of term 1, reported the entry as committed. ${store}`,
+  )
+  assert.equal(because({ role: 2 }), 'Because N-2 and N-3 (2 of 3) voted for it in term 2 (§5.2).')
+  const empty =
+    'Because N-1 asked first in term 1, and its log is at least as up to date as N-3’s: both are empty (§5.4.1).'
   assert.equal(because({ vote: 3 }, 42), empty)
-  assert.equal(because({ entry: 2, index: 4 }), 'Because a client asked N-2 for it, the leader of term 2, §5.3.')
-  assert.match(because({ term: 1 }), /^Because N-2 is in term 2, and a server enters the latest term/)
-  const other = 'Because N-2, the leader of term 2, has another entry there, and a follower gives up what differs'
+  assert.equal(
+    because({ entry: 2, index: 4 }),
+    'Because a client sent the command to N-2, the leader of term 2 (§5.3).',
+  )
+  assert.match(because({ term: 1 }), /^Because N-2 is in term 2, and a node adopts any higher term/)
+  const other = 'Because N-2, the leader of term 2, has a different entry at that index, and a follower deletes entries'
   assert.ok(because({ event: 78 }).startsWith(other))
 })
 
-test('an event is asked about for what it decided, with all that this rests on', async () => {
-  const run = await library('commit-rule')
+test('asking about an event explains the decision that it made', async () => {
+  const run = await playLesson('commit-rule')
   const at = run.events().findLast(e => e.why?.some(([name]) => name === 'committed'))?.n ?? 0
-  const event = why(run, { event: at })
-  assert.deepEqual(event.events, why(run, { commit: 5, index: 3 }, { upTo: at }).events)
-  assert.match(event.because, /^Because N-2, N-3 and N-5, 3 of 5, store it/)
-  const older = why(run, { commit: 5, index: 2 }, { upTo: at }).because
-  assert.match(older, /store entry 3 of the current term, and with it all before it is committed, §5\.4\.2\.$/)
-  const split = await library('split-vote')
-  const rejected = split.events().find(e => e.why?.some(([name]) => name === 'vote-taken'))?.n ?? 0
-  assert.match(why(split, { event: rejected }).because, /^Because in term 1 it has voted for N-\d, §5\.2\.$/)
+  const event = explainCause(run, { event: at })
+  assert.deepEqual(event.events, explainCause(run, { commit: 5, index: 3 }, { upTo: at }).events)
+  assert.match(event.because, /^Because N-2, N-3 and N-5 \(3 of 5\) have stored the entry/)
+  const older = explainCause(run, { commit: 5, index: 2 }, { upTo: at }).because
+  assert.match(
+    older,
+    /stored entry 3 from the leader’s current term, and committing it also commits all earlier entries \(§5\.4\.2\)\.$/,
+  )
+  const split = await playLesson('split-vote')
+  const rejected = split.events().find(e => e.why?.some(([name]) => name === 'already-voted'))?.n ?? 0
+  assert.match(
+    explainCause(split, { event: rejected }).because,
+    /^Because it has already voted for N-\d in term 1 \(§5\.2\)\.$/,
+  )
 })
 
-test('whatever a caption tells, the answer to its why is another sentence', async () => {
-  for (const one of await journals('-runs', '20')) {
-    for (const e of one.events()) {
-      const caption = e.k === 'section' ? null : captionOf(e, one)
+test('every caption in random runs has a "Because" summary', async () => {
+  for (const run of await randomJournals('-runs', '20')) {
+    for (const e of run.events()) {
+      const caption = e.k === 'section' ? null : buildCaption(e, run)
       if (!caption) continue
-      const { because } = why(one, caption.target)
+      const { because } = explainCause(run, caption.target)
       assert.match(because, /^Because .*\.$/, caption.text)
       assert.doesNotMatch(because, /undefined|[{}]/)
     }

@@ -1,61 +1,71 @@
-// What two runs do where they part.
+// Tests how the divergence between two runs is found and described.
 
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { firstDifference, onlyHere } from '../../static/js/model/compare.js'
+import { firstDifference, describeDivergence } from '../../static/js/model/compare.js'
 import { Journal } from '../../static/js/model/journal.js'
 
 const frame = new URL('../../web/testdata/frames/events-start.json', import.meta.url)
 const { events: start } = JSON.parse(readFileSync(frame, 'utf8'))
 
-/** A run whose fourth event is this one. @param {object} event */
-function run(event) {
+/** Returns a journal with three start events followed by the given event. @param {object} event */
+function journalWith(event) {
   const journal = new Journal(3)
   journal.append([...start, { n: 4, k: 'timeout', at: 1, ...event }])
   return journal
 }
 
-/** @param {object} one @param {object} other @param {string} here @param {string} there */
-function part(one, other, here, there) {
-  const [a, b] = [run(one), run(other)]
+/** @param {object} eventA @param {object} eventB @param {string} here @param {string} there */
+function assertDivergence(eventA, eventB, here, there) {
+  const [a, b] = [journalWith(eventA), journalWith(eventB)]
   assert.equal(firstDifference(a, b), 4)
-  assert.deepEqual([onlyHere(a, b, 4), onlyHere(b, a, 4)], [here, there])
+  assert.deepEqual([describeDivergence(a, b, 4), describeDivergence(b, a, 4)], [here, there])
 }
 
-test('a decision that only one run has is told, and not what follows from it', () => {
+test('a note that only one run has is reported instead of its consequences', () => {
   const both = ['higher-term', 2, 1]
-  part(
-    { why: [both, ['vote-taken', 3, 1]], c: [['term', 2]] },
+  assertDivergence(
+    { why: [both, ['already-voted', 3, 1]], c: [['term', 2]] },
     { why: [both], c: [['term', 3]] },
     'N-1: vote rejected: I voted for N-3 in term 1, §5.2',
-    'N-1: does not',
+    'N-1: does not do this',
   )
 })
 
-test('where the decisions are the same, what is sent is told, and else what changes', () => {
+test('if the notes are equal, sent messages are reported, and then state changes', () => {
   const reply = { id: 1, y: 'aer', f: 1, o: 2, t: 1, ok: 1 }
-  part({ new: [{ ...reply, mi: 2 }] }, { new: [{ ...reply, mi: 1 }] }, 'N-1: sends ok 2 t1', 'N-1: sends ok 1 t1')
-  part({ c: [['vote', 0]] }, {}, 'N-1: vote becomes 0', 'N-1: does not')
+  assertDivergence(
+    { new: [{ ...reply, mi: 2 }] },
+    { new: [{ ...reply, mi: 1 }] },
+    'N-1: sends ok 2 t1',
+    'N-1: sends ok 1 t1',
+  )
+  assertDivergence({ c: [['vote', 0]] }, {}, 'N-1: vote becomes 0', 'N-1: does not do this')
 })
 
-test('votes are told by the names of nodes, not by the numbers that stand for them', () => {
-  part({ c: [['granted', 0b0110]] }, { c: [['vote', 3]] }, 'N-1: votes from N-1 and N-2', 'N-1: votes for N-3')
+test('votes are reported by node name, not by bitset value', () => {
+  assertDivergence(
+    { c: [['granted', 0b0110]] },
+    { c: [['vote', 3]] },
+    'N-1: votes from N-1 and N-2',
+    'N-1: votes for N-3',
+  )
 })
 
-test('several decisions are told one after the other, and none where the runs differ in nothing that is told', () => {
+test('several notes are listed in order, and an invisible difference lists none', () => {
   const late = ['vote-late', 1]
-  part(
-    { why: [late, ['vote-taken', 3, 1]] },
+  assertDivergence(
+    { why: [late, ['already-voted', 3, 1]] },
     {},
     'N-1: vote ignored: no longer a candidate (it is of term 1), §5.2; vote rejected: I voted for N-3 in term 1, §5.2',
-    'N-1: does not',
+    'N-1: does not do this',
   )
-  part({ by: 1 }, { by: 2 }, 'N-1: does not', 'N-1: does not')
+  assertDivergence({ by: 1 }, { by: 2 }, 'N-1: does not do this', 'N-1: does not do this')
 })
 
-test('where a section begins, its title is told', () => {
-  part(
+test('a section event is reported by its title', () => {
+  assertDivergence(
     { k: 'section', text: 'N-1 is elected' },
     { k: 'section', text: 'N-2 is elected' },
     'N-1 is elected',
@@ -63,13 +73,13 @@ test('where a section begins, its title is told', () => {
   )
 })
 
-test('runs with the same events are equal, whichever action led to them', () => {
-  assert.equal(firstDifference(run({ a: 1, v: 2 }), run({ a: 3 })), 0)
-  assert.equal(firstDifference(run({ by: 1 }), run({ by: 2 })), 4)
+test('runs with the same events are equal even if different actions produced them', () => {
+  assert.equal(firstDifference(journalWith({ a: 1, v: 2 }), journalWith({ a: 3 })), 0)
+  assert.equal(firstDifference(journalWith({ by: 1 }), journalWith({ by: 2 })), 4)
 })
 
-test('a run that is over ends there', () => {
-  const whole = run({ why: [['vote-taken', 3, 1]] })
-  assert.equal(onlyHere(whole.prefix(3), whole, 4), 'ends here')
-  assert.equal(onlyHere(whole, whole.prefix(3), 4), 'N-1: vote rejected: I voted for N-3 in term 1, §5.2')
+test('a shorter run is reported as ending at the divergence', () => {
+  const whole = journalWith({ why: [['already-voted', 3, 1]] })
+  assert.equal(describeDivergence(whole.prefix(3), whole, 4), 'the run ends here')
+  assert.equal(describeDivergence(whole, whole.prefix(3), 4), 'N-1: vote rejected: I voted for N-3 in term 1, §5.2')
 })

@@ -1,48 +1,48 @@
-// The terms of art, and the abbreviations of the trace table, for somebody who has not read the paper.
+// Tests the glossary and the trace table's legend.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { GLOSSARY, findTerms } from '../../static/js/model/glossary.js'
-import { tableKey } from '../../static/js/model/table-key.js'
-import { TableWriter } from '../../static/js/model/table.js'
-import { journals } from './journals.js'
+import { traceTableLegend } from '../../static/js/model/trace-table-legend.js'
+import { TraceTableBuilder } from '../../static/js/model/trace-table.js'
+import { randomJournals } from './journals.js'
 
-/** The terms of a text, marked. @param {string} text @param {Set<any>} [seen] */
-const marked = (text, seen) =>
+/** Returns the text with each glossary match written as [match=name]. @param {string} text @param {Set<any>} [seen] */
+const markTerms = (text, seen) =>
   findTerms(text, seen)
     .map(piece => (typeof piece === 'string' ? piece : `[${piece.text}=${piece.term.name}]`))
     .join('')
 
-test('the first of each term is found, in any form, and the longest one', () => {
+test('the first occurrence of each term is matched, in any form, preferring the longest', () => {
   assert.equal(
-    marked('Terms begin with votes; the election timer of the leader counts. A later term has another leader.'),
+    markTerms('Terms begin with votes; the election timer of the leader counts. A later term has another leader.'),
     '[Terms=term] begin with [votes=vote]; the [election timer=election timer] of the [leader=leader] counts. A later term has another leader.',
   )
-  assert.equal(marked('matchIndex'), '[matchIndex=matchIndex]')
-  assert.equal(marked('Terminals login.'), 'Terminals login.')
+  assert.equal(markTerms('matchIndex'), '[matchIndex=matchIndex]')
+  assert.equal(markTerms('Terminals login.'), 'Terminals login.')
 })
 
-test('what was explained before is not explained again', () => {
+test('terms that were already seen are not matched again', () => {
   const seen = new Set()
-  assert.equal(marked('a term', seen), 'a [term=term]')
-  assert.equal(marked('the term of a leader', seen), 'the term of a [leader=leader]')
+  assert.equal(markTerms('a term', seen), 'a [term=term]')
+  assert.equal(markTerms('the term of a leader', seen), 'the term of a [leader=leader]')
 })
 
-test('each entry is two or three sentences, names its section, and no form stands for two terms', () => {
-  const forms = GLOSSARY.flatMap(({ name, also = [] }) => [name, ...also])
+test('every definition is short and has a citation, and no two terms share a form', () => {
+  const forms = GLOSSARY.flatMap(({ name, aliases = [] }) => [name, ...aliases])
   assert.equal(new Set(forms).size, forms.length)
-  for (const { name, says, section } of GLOSSARY) {
-    assert.match(says, /^[A-Z].*\.$/)
-    assert.ok(says.length < 260, `${name} is long`)
+  for (const { name, definition, section } of GLOSSARY) {
+    assert.match(definition, /^[A-Z].*\.$/)
+    assert.ok(definition.length < 260, `the definition of ${name} is too long`)
     assert.match(section, /^(diss\. )?§|^Figure/)
   }
 })
 
-test('every abbreviation in the trace table of any run has its words in the key', async () => {
-  for (const journal of await journals('-runs', '20')) {
-    const writer = new TableWriter(journal)
+test('the legend explains every abbreviation in the trace tables of random runs', async () => {
+  for (const journal of await randomJournals('-runs', '20')) {
+    const writer = new TraceTableBuilder(journal)
     writer.read()
     for (const table of writer.sections) {
-      const { roles, ops, deltas } = tableKey(table)
+      const { roles, ops, deltas } = traceTableLegend(table)
       const known = new Set([...roles, ...ops, ...deltas].map(([short]) => short))
       for (const row of table.rows) {
         for (const role of row.roles) assert.ok(!role || known.has(role), role)

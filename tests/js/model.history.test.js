@@ -1,15 +1,18 @@
-// What clients asked and were told, as intervals.
+// Tests the layout of the clients' operation history.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { historyOf } from '../../static/js/model/history.js'
+import { layoutHistory } from '../../static/js/model/history.js'
 import { Journal } from '../../static/js/model/journal.js'
 
 /** @typedef {import('../../static/js/model/types.js').Event} Event */
 
-const SECOND = 1 << 24 // the requests of C-2 begin after it
+const SECOND_CLIENT_BASE = 1 << 24 // the base of C-2's request IDs
 
-/** The client asks twice, and C-2 meanwhile; all but the second get an answer. */
-function asked() {
+/**
+ * Returns a journal in which the first client sends three requests and C-2 sends one. Only the second request gets no
+ * response.
+ */
+function journalWithRequests() {
   const journal = new Journal(1)
   let id = 0
   /** @param {number} n @param {number} f @param {number} s @param {string} x @returns {Event} */
@@ -23,8 +26,8 @@ function asked() {
   journal.append([
     ask(1, 16, 1, 'set x 1'),
     ask(2, 16, 2, 'get y'),
-    ask(3, 17, SECOND + 1, 'get x'),
-    ...answer(4, 17, SECOND + 1, 'x = 1'),
+    ask(3, 17, SECOND_CLIENT_BASE + 1, 'get x'),
+    ...answer(4, 17, SECOND_CLIENT_BASE + 1, 'x = 1'),
     ...answer(7, 16, 1, 'x = 1'),
     ask(10, 16, 3, 'get x'),
     ...answer(11, 16, 3, 'x is not set'),
@@ -32,13 +35,13 @@ function asked() {
   return journal
 }
 
-test('each operation has its rows and a column of its client, as long as it lasts', () => {
-  const { lines, operations, rows, earlier } = historyOf(asked(), 13, 2, false, [])
+test("each operation occupies one of its client's columns from request to response", () => {
+  const { lines, operations, rows, omitted } = layoutHistory(journalWithRequests(), 13, 2, false, [])
   assert.deepEqual(lines, [
     { client: 16, column: 0, columns: 2 },
     { client: 17, column: 2, columns: 1 },
   ])
-  // Moments: 1 and 2, 3 to 6 within them, 9, 10 to 13, and the end that has not come.
+  // The rows are the events 1, 2, 3, 6, 9, 10 and 13, plus a final row for the unfinished operation.
   assert.deepEqual(
     operations.map(({ command, column, top, bottom }) => [command, column, top, bottom]),
     [
@@ -48,22 +51,22 @@ test('each operation has its rows and a column of its client, as long as it last
       ['get x', 2, 2, 3],
     ],
   )
-  assert.deepEqual([rows, earlier], [8, 0])
+  assert.deepEqual([rows, omitted], [8, 0])
 })
 
-test('operations that no order explains are marked, by the events that the violation names', () => {
+test('operations that a linearizability violation names are marked', () => {
   assert.deepEqual(
-    historyOf(asked(), 13, 2, false, [3, 10])
-      .operations.filter(one => one.broken)
-      .map(one => one.sent[0]),
+    layoutHistory(journalWithRequests(), 13, 2, false, [3, 10])
+      .operations.filter(operation => operation.violating)
+      .map(operation => operation.sent[0]),
     [10, 3],
   )
 })
 
-test('of a long history the end is shown, and what is broken', () => {
+test('a long history shows only the latest operations and the violating ones', () => {
   const journal = new Journal(1)
   for (let n = 1; n <= 60; n++)
     journal.append([{ n, k: 'ask', at: 1, m: n, new: [{ id: n, y: 'cq', f: 16, o: 1, s: n, x: 'get x' }] }])
-  const { operations, earlier } = historyOf(journal, 60, 1, false, [2])
-  assert.deepEqual([earlier, operations[0].sent, operations[1].sent], [19, [2], [21]])
+  const { operations, omitted } = layoutHistory(journal, 60, 1, false, [2])
+  assert.deepEqual([omitted, operations[0].sent, operations[1].sent], [19, [2], [21]])
 })

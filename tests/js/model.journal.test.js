@@ -1,22 +1,22 @@
-// The journal reaches any position, and a branch shares its beginning.
+// Tests seeking, branching and message tracking in the journal.
 import { test } from 'node:test'
 import assert from 'node:assert/strict'
-import { apply, newState } from '../../static/js/model/fold.js'
+import { applyEvent, newState } from '../../static/js/model/state.js'
 import { stateJSON } from './statejson.js'
-import { pending } from '../../static/js/model/pending.js'
+import { listPendingMessages } from '../../static/js/model/pending.js'
 import { firstDifference } from '../../static/js/model/compare.js'
 import { Journal } from '../../static/js/model/journal.js'
-import { journals } from './journals.js'
+import { randomJournals } from './journals.js'
 
-const runs = await journals('-runs', '40', '-actions', '300')
+const runs = await randomJournals('-runs', '40', '-actions', '300')
 
-test('every position is the fold of the events up to it, in any order of asking', () => {
+test('the state at any position equals a replay up to it, regardless of seek order', () => {
   for (const journal of runs.slice(0, 12)) {
-    const state = newState(journal.first)
+    const state = newState(journal.initialNodeCount)
     /** @type {string[]} */
     const folded = [stateJSON(state)]
     for (const e of journal.events()) {
-      apply(state, e)
+      applyEvent(state, e)
       folded.push(stateJSON(state))
     }
     for (let seq = journal.length; seq >= 0; seq -= 7)
@@ -26,7 +26,7 @@ test('every position is the fold of the events up to it, in any order of asking'
   }
 })
 
-test('a position is reached from the nearest known one before it', () => {
+test('seeking replays from the nearest earlier snapshot or cached state', () => {
   let folded = 0
   const journal = new Journal(1)
   const events = Array.from({ length: 1000 }, (_, i) => ({
@@ -38,7 +38,7 @@ test('a position is reached from the nearest known one before it', () => {
     },
   }))
   journal.append(events)
-  /** How many events are folded for a position. @param {number} seq @param {Journal} [run] */
+  /** Returns the number of events that are replayed to reach `seq`. @param {number} seq @param {Journal} [run] */
   const cost = (seq, run = journal) => {
     folded = 0
     assert.equal(run.at(seq).n, seq)
@@ -51,12 +51,12 @@ test('a position is reached from the nearest known one before it', () => {
   assert.equal(cost(300, journal.prefix(900)), 300 - 256)
 })
 
-test('a branch goes on by itself, and its parent stays what it was', () => {
+test('appending to a branch does not change its parent', () => {
   for (const journal of runs.filter(j => j.length > 300)) {
     const before = stateJSON(journal.at(journal.length))
-    const [next, parted] = [291, 290].map(seq => stateJSON(journal.at(seq)))
+    const [next, atFork] = [291, 290].map(seq => stateJSON(journal.at(seq)))
     const branch = journal.prefix(290)
-    assert.equal(stateJSON(branch.at(290)), parted)
+    assert.equal(stateJSON(branch.at(290)), atFork)
     assert.equal(firstDifference(journal, branch), 0)
     branch.append([{ n: 291, k: 'edit', at: 1, c: [['term', 99]] }])
     assert.equal(firstDifference(journal, branch), 291)
@@ -65,15 +65,15 @@ test('a branch goes on by itself, and its parent stays what it was', () => {
   }
 })
 
-test('what waits is what was created and has not ended', () => {
+test('a message is pending exactly when it has been created and has not ended', () => {
   for (const journal of runs) {
-    const waiting = new Set(pending(journal.at(journal.length)).map(w => w.m.id))
+    const waiting = new Set(listPendingMessages(journal.at(journal.length)).map(w => w.m.id))
     const created = journal.events().flatMap(e => e.new ?? [])
     for (const { id } of created) assert.equal(waiting.has(id), !journal.message(id).ended, `m${id}`)
   }
 })
 
-test('a message’s way: created, sent, held at a cut link, ended', () => {
+test('the journal records when a message is created, sent, held and ended', () => {
   const journal = new Journal(2)
   /** @type {import('../../static/js/model/types.js').Message} */
   const vote = { id: 1, y: 'rv', f: 1, o: 2 }
@@ -88,9 +88,9 @@ test('a message’s way: created, sent, held at a cut link, ended', () => {
     { n: 8, k: 'lose', at: 2, m: 3 },
     { n: 9, k: 'drop', at: 1, m: 2 },
   ])
-  const ways = [1, 2, 3, 4].map(id => journal.message(id))
+  const lifecycles = [1, 2, 3, 4].map(id => journal.message(id))
   assert.deepEqual(
-    ways.map(({ created, sent, heldAt, ended, how }) => [created, sent, heldAt, ended, how]),
+    lifecycles.map(({ created, sent, heldAt, ended, outcome }) => [created, sent, heldAt, ended, outcome]),
     [
       [1, 3, 4, 7, 'handle'],
       [2, 0, 0, 9, 'drop'],
@@ -99,14 +99,14 @@ test('a message’s way: created, sent, held at a cut link, ended', () => {
     ],
   )
   assert.deepEqual(
-    ways.map(way => way.message.id),
+    lifecycles.map(lifecycle => lifecycle.message.id),
     [1, 2, 3, 4],
   )
 })
 
-test('an event that changes what the fold does not know is an error, not a guess', () => {
+test('an event that changes an unknown field is an error', () => {
   const state = newState(3)
-  assert.throws(() => apply(state, { n: 1, k: 'edit', at: 1, c: [[/** @type {any} */ ('mood'), 1]] }), {
-    message: 'event 1 changes mood, which the fold does not know',
+  assert.throws(() => applyEvent(state, { n: 1, k: 'edit', at: 1, c: [[/** @type {any} */ ('mood'), 1]] }), {
+    message: 'event 1 changes unknown field mood',
   })
 })

@@ -1,4 +1,4 @@
-// A node's log, behind a snapshot and shared by clones.
+// Tests compaction and copy-on-write cloning of a node's log.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Log } from '../../static/js/model/log.js'
@@ -8,9 +8,9 @@ import { Log } from '../../static/js/model/log.js'
 /** @param {...number} terms @returns {Entry[]} */
 const entries = (...terms) => terms.map(term => [term])
 
-test('entries behind a snapshot keep their indexes', () => {
+test('entries after a snapshot retain their indexes', () => {
   const log = new Log(entries(1, 1, 2, 3))
-  log.cover(2)
+  log.compact(2)
   log.snapshotTerm = 1
   assert.deepEqual([log.firstIndex, log.lastIndex, log.lastTerm], [3, 4, 3])
   assert.deepEqual(
@@ -26,18 +26,18 @@ test('entries behind a snapshot keep their indexes', () => {
   assert.deepEqual(log.slice(4, 9), entries(3))
 })
 
-test('a snapshot that covers more than there is, or less than the one before, takes the place of the log', () => {
+test('a snapshot past the end of the log or before the previous snapshot replaces the whole log', () => {
   const log = new Log(entries(1, 1, 2))
-  log.cover(7)
+  log.compact(7)
   assert.deepEqual([log.firstIndex, log.lastIndex, log.slice()], [8, 7, []])
   log.append(entries(4))
-  log.cover(0)
+  log.compact(0)
   assert.deepEqual([log.firstIndex, log.lastIndex, log.slice()], [1, 0, []])
 })
 
-test('a clone has the snapshot, too', () => {
+test('a clone copies the snapshot fields', () => {
   const log = new Log(entries(1, 1, 2))
-  log.cover(2)
+  log.compact(2)
   log.snapshotTerm = 1
   log.snapshotDigest = 7
   const clone = log.clone()
@@ -47,7 +47,7 @@ test('a clone has the snapshot, too', () => {
   )
 })
 
-test('clones see neither what the original gets later nor what other clones get', () => {
+test('a clone is unaffected by later changes to the original or to other clones', () => {
   const log = new Log(entries(1))
   const clone = log.clone()
   log.append(entries(2, 2))
@@ -59,7 +59,7 @@ test('clones see neither what the original gets later nor what other clones get'
   cut.truncate(2)
   cut.append(entries(6))
   assert.deepEqual(
-    [log, clone, cut].map(one => one.slice()),
+    [log, clone, cut].map(copy => copy.slice()),
     [entries(1, 2, 2), entries(1, 5), entries(1, 2, 6)],
   )
 })

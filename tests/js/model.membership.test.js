@@ -1,114 +1,118 @@
-// Servers come and go: who belongs to the cluster, and whose agreement is needed.
+// Tests cluster membership, quorums and explanations across membership changes.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { electedBy, majorities, storedBy } from '../../static/js/model/majorities.js'
-import { isQuorum, newestLeader, standing } from '../../static/js/model/membership.js'
-import { minorities } from '../../static/js/model/minorities.js'
-import { nodesOf } from '../../static/js/model/names.js'
-import { why } from '../../static/js/model/causes.js'
+import { electionTallies, tallyQuorums, replicationTallies } from '../../static/js/model/majorities.js'
+import { isQuorum, newestLeader, nonVoterStatus } from '../../static/js/model/membership.js'
+import { findMinorityNodes } from '../../static/js/model/minorities.js'
+import { nodeIdsInSet } from '../../static/js/model/names.js'
+import { explainCause } from '../../static/js/model/causes.js'
 import { layout } from '../../static/js/diagram/layout.js'
 import { metrics } from '../../static/js/diagram/metrics.js'
 import { FoldedRows } from '../../static/js/diagram/folded-rows.js'
 import { LEADER } from '../../static/js/model/types.js'
-import { scenario } from './journals.js'
-import { close, cluster, log } from './states.js'
+import { playScenario } from './journals.js'
+import { cutLinks, makeCluster, makeLog } from './states.js'
 
 /** @param {...number} ids */
 const set = (...ids) => ids.reduce((all, id) => all | (1 << id), 0)
 
-/** N-4 comes, N-3 goes, and N-5 gets a snapshot. */
-const { journal } = await scenario(`title: Servers
+/** In this run, N-4 joins, N-3 leaves, and N-5 joins and receives a snapshot. */
+const { journal } = await playScenario(`title: Servers
 steps:
   - timeout: N-1
   - drain
-  - ask: {node: N-1, command: join N-4}
+  - request: {node: N-1, command: join N-4}
   - drain
-  - ask: {node: N-1, command: leave N-3}
+  - request: {node: N-1, command: leave N-3}
   - drain
   - compact: N-1
-  - ask: {node: N-1, command: join N-5}
+  - request: {node: N-1, command: join N-5}
   - drain
 `)
 const LAST = journal.length
-/** The first event at which something holds. @param {(seq: number) => boolean} holds */
-const first = holds => journal.events().find(e => holds(e.n))?.n ?? assert.fail('it never holds')
-const arrives = journal
+/** Returns the first event that satisfies the predicate. @param {(seq: number) => boolean} predicate */
+const findFirstEvent = predicate =>
+  journal.events().find(e => predicate(e.n))?.n ?? assert.fail('no event satisfies the predicate')
+const joinEvents = journal
   .events()
   .filter(e => e.k === 'arrive')
   .map(e => e.n)
 
 /** @param {number} seq @param {number} id */
-const is = (seq, id) => standing(journal, journal.at(seq), journal.at(seq).nodes[id])
+const statusAt = (seq, id) => nonVoterStatus(journal, journal.at(seq), journal.at(seq).nodes[id])
 
-test('a server is new, catches up, has a vote, and has left the cluster', () => {
-  assert.deepEqual([is(arrives[0], 4), is(arrives[0] + 2, 4), is(LAST, 4)], ['new server', 'catching up', ''])
-  assert.deepEqual([is(arrives[0], 3), is(LAST, 3)], ['', 'left the cluster'])
-  assert.deepEqual(nodesOf(journal.members(LAST)[0].set), [1, 2, 4, 5])
+test('a node’s status goes from new to catching up to voter, and a removed node has left', () => {
+  assert.deepEqual(
+    [statusAt(joinEvents[0], 4), statusAt(joinEvents[0] + 2, 4), statusAt(LAST, 4)],
+    ['new node', 'catching up', ''],
+  )
+  assert.deepEqual([statusAt(joinEvents[0], 3), statusAt(LAST, 3)], ['', 'left the cluster'])
+  assert.deepEqual(nodeIdsInSet(journal.members(LAST)[0].set), [1, 2, 4, 5])
 })
 
-test('a server has not left where its entry is void: it never belonged to the cluster', async () => {
-  const { journal } = await scenario(`title: Void
+test('a node whose membership entry was overwritten is still new, not removed', async () => {
+  const { journal } = await playScenario(`title: Void
 nodes: 4
 rules: {jointConsensus: false}
 steps:
   - timeout: N-1
   - drain
-  - ask: {node: N-1, command: join N-5}
+  - request: {node: N-1, command: join N-5}
   - drain: {nodes: [N-1, N-5]}
   - isolate: N-1
   - timeout: N-2
   - drain
 `)
   const end = journal.at(journal.length)
-  assert.equal(standing(journal, end, end.nodes[5]), 'new server')
+  assert.equal(nonVoterStatus(journal, end, end.nodes[5]), 'new node')
 })
 
-test('a branch knows who belonged to the cluster where it begins', () => {
-  const branch = journal.prefix(arrives[0])
-  assert.deepEqual(nodesOf(branch.members(branch.length)[0].set), [1, 2, 3])
-  branch.append(journal.events(arrives[0]))
+test('a branch inherits the membership history up to its fork point', () => {
+  const branch = journal.prefix(joinEvents[0])
+  assert.deepEqual(nodeIdsInSet(branch.members(branch.length)[0].set), [1, 2, 3])
+  branch.append(journal.events(joinEvents[0]))
   assert.deepEqual(branch.members(0, LAST), journal.members(0, LAST))
 })
 
-test('while two configurations are joint, a majority of each is needed', () => {
-  const state = cluster(4, {
+test('joint consensus needs a majority of each configuration', () => {
+  const state = makeCluster(4, {
     1: { oldVoters: set(1, 2, 3), voters: set(1, 2, 3, 4), granted: set(1, 2), refused: set(3) },
   })
   const [, node] = state.nodes
   assert.ok(!isQuorum(node, set(1, 2)) && isQuorum(node, set(1, 2, 4)) && !isQuorum(node, set(1, 4)))
   assert.deepEqual(
-    majorities(node, node.granted, node.refused).map(({ of, needed, had, voters }) => [
-      of,
+    tallyQuorums(node, node.granted, node.refused).map(({ group, needed, count: had, voters }) => [
+      group,
       needed,
       had,
-      voters.map(({ id, says }) => `${id} ${says}`).join(),
+      voters.map(({ id, status }) => `${id} ${status}`).join(),
     ]),
     [
-      ['old servers', 2, 2, '1 yes,2 yes,3 no'],
-      ['new servers', 3, 2, '1 yes,2 yes,4 waits,3 no'],
+      ['old voters', 2, 2, '1 yes,2 yes,3 no'],
+      ['new voters', 3, 2, '1 yes,2 yes,4 waits,3 no'],
     ],
   )
 })
 
-test('a server without any configuration has no majority', () => {
-  assert.equal(isQuorum(cluster(3, { 1: { voters: 0 } }).nodes[1], set(1, 2, 3)), false)
+test('a node without a configuration has no quorum', () => {
+  assert.equal(isQuorum(makeCluster(3, { 1: { voters: 0 } }).nodes[1], set(1, 2, 3)), false)
 })
 
-test('a leader knows who voted for it, and who stores its last entry; its own disk may be slow', () => {
-  const elected = first(seq => journal.at(seq).nodes[1].role === LEADER)
+test('a leader’s tallies count its votes and acknowledgments, but not its own unflushed entries', () => {
+  const elected = findFirstEvent(seq => journal.at(seq).nodes[1].role === LEADER)
   assert.deepEqual(
-    electedBy(journal, elected).map(({ had, needed }) => [had, needed]),
+    electionTallies(journal, elected).map(({ count: had, needed }) => [had, needed]),
     [[2, 2]],
   )
   const match = [0, 0, 2, 1]
-  const leader = { role: LEADER, log: log(1, 1), match }
+  const leader = { role: LEADER, log: makeLog(1, 1), match }
   const had = (/** @type {Partial<import('../../static/js/model/types.js').NodeState>} */ more) =>
-    storedBy(cluster(3, { 1: { ...leader, ...more } }).nodes[1], 2)[0].had
+    replicationTallies(makeCluster(3, { 1: { ...leader, ...more } }).nodes[1], 2)[0].count
   assert.deepEqual([had({}), had({ writes: 1, diskLast: 1 })], [2, 1])
 })
 
-test('the newest leader is the one who counts', () => {
-  const state = cluster(3, {
+test('the newest leader is the running leader with the highest term', () => {
+  const state = makeCluster(3, {
     1: { role: LEADER, term: 1 },
     2: { role: LEADER, term: 2 },
     3: { role: LEADER, term: 3, up: 0 },
@@ -116,18 +120,22 @@ test('the newest leader is the one who counts', () => {
   assert.equal(newestLeader(state)?.id, 2)
 })
 
-test('who is cut off from a majority is told by who has a vote', () => {
-  const five = { voters: set(1, 2, 3) }
-  const state = cluster(5, { 1: five, 2: five, 3: five, 4: five, 5: { voters: 0 } })
-  const apart = () => minorities(state).flatMap((cut, id) => (cut ? [id] : []))
-  for (const a of [1, 2]) for (const b of [3, 4, 5]) close(state, [[a, b]]) && close(state, [[b, a]])
-  assert.deepEqual(apart(), [3, 4, 5], 'three of five, but one of three voters')
+test('only voters count when deciding which nodes are in the minority', () => {
+  const threeVoters = { voters: set(1, 2, 3) }
+  const state = makeCluster(5, { 1: threeVoters, 2: threeVoters, 3: threeVoters, 4: threeVoters, 5: { voters: 0 } })
+  const minorityIds = () => findMinorityNodes(state).flatMap((cut, id) => (cut ? [id] : []))
+  for (const a of [1, 2]) for (const b of [3, 4, 5]) cutLinks(state, [[a, b]]) && cutLinks(state, [[b, a]])
+  assert.deepEqual(minorityIds(), [3, 4, 5], 'this group has three of five nodes but only one of three voters')
   Object.assign(state.nodes[3], { voters: set(3) })
-  assert.deepEqual(apart(), [1, 2, 4], 'two majorities: the smaller group is cut off, and N-5 goes by N-3')
+  assert.deepEqual(
+    minorityIds(),
+    [1, 2, 4],
+    'with two majorities the smaller group is the minority, and N-5 uses N-3’s configuration',
+  )
 })
 
-test('the lifeline of a server begins where it arrives, and is another one while it has no vote', () => {
-  const rows = new FoldedRows(journal.first)
+test('a node’s lifeline starts when it is added and is drawn differently while it is not a voter', () => {
+  const rows = new FoldedRows(journal.initialNodeCount)
   rows.update(journal)
   const m = metrics({ width: 1200, nodes: journal.nodes })
   /** @param {number} cursor */
@@ -161,34 +169,34 @@ test('the lifeline of a server begins where it arrives, and is another one while
       ['follower', 'outside'],
     ],
   )
-  const before = scene(arrives[0] - 1)
+  const before = scene(joinEvents[0] - 1)
   assert.deepEqual([before.nodes, before.lifelines.filter(l => l.node === 4)], [3, []])
-  assert.ok(scene(arrives[0]).nodes === 4)
+  assert.ok(scene(joinEvents[0]).nodes === 4)
 })
 
-test('an entry that came by a snapshot is explained by it, by who sent it, and by who asked', () => {
-  const { events } = why(journal, { entry: 5, index: 2 })
-  const installed = first(seq => journal.at(seq).nodes[5]?.log.snapshotIndex > 0)
-  const compacted = first(seq => journal.at(seq).nodes[1].log.snapshotIndex > 0)
+test('an entry from a snapshot is traced through the snapshot to the client request', () => {
+  const { events } = explainCause(journal, { entry: 5, index: 2 })
+  const installed = findFirstEvent(seq => journal.at(seq).nodes[5]?.log.snapshotIndex > 0)
+  const compacted = findFirstEvent(seq => journal.at(seq).nodes[1].log.snapshotIndex > 0)
   assert.ok(events.includes(installed) && events.includes(compacted))
   assert.ok(
     events.some(seq => journal.event(seq).k === 'ask'),
-    'who asked for it',
+    'the explanation should include the client request',
   )
-  const commit = why(journal, { commit: 5, index: 5 })
+  const commit = explainCause(journal, { commit: 5, index: 5 })
   assert.ok(commit.events.includes(installed) && commit.events.length > 5)
 })
 
-test('whatever is asked of a run with snapshots and other servers, there is an answer', () => {
+test('every entry and commit can be explained in a run with snapshots and membership changes', () => {
   for (let seq = 1; seq <= LAST; seq += 7) {
     for (const { id, commit, log } of journal.at(seq).nodes.slice(1)) {
       for (let index = 1; index <= log.lastIndex; index++)
         assert.ok(
-          why(journal, { entry: id, index }, { upTo: seq }).events.length > 0,
+          explainCause(journal, { entry: id, index }, { upTo: seq }).events.length > 0,
           `N-${id}, entry ${index}, event ${seq}`,
         )
-      if (commit) assert.ok(why(journal, { commit: id, index: commit }, { upTo: seq }).events.length > 0)
-      why(journal, { role: id }, { upTo: seq })
+      if (commit) assert.ok(explainCause(journal, { commit: id, index: commit }, { upTo: seq }).events.length > 0)
+      explainCause(journal, { role: id }, { upTo: seq })
     }
   }
 })

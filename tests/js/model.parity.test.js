@@ -1,20 +1,19 @@
-// The page's model and Go's agree: the fold after every event of every run, and
-// the trace tables.
+// Checks that the page and the Go simulator compute the same state after every event, and the same trace tables.
 import { test } from 'node:test'
 import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
-import { apply, newState } from '../../static/js/model/fold.js'
+import { applyEvent, newState } from '../../static/js/model/state.js'
 import { stateJSON } from './statejson.js'
-import { TableWriter } from '../../static/js/model/table.js'
+import { TraceTableBuilder } from '../../static/js/model/trace-table.js'
 import { Journal } from '../../static/js/model/journal.js'
-import { play } from './journals.js'
+import { streamParityRuns } from './journals.js'
 
-test('the fold and the trace tables equal those of Go', async () => {
+test('states and trace tables match the Go implementation', async () => {
   let runs = 0
   let events = 0
   let state = newState(0)
   let journal = new Journal(0)
-  await play([], ({ nodes, event, sha, tables: golden }) => {
+  await streamParityRuns([], ({ nodes, event, sha, tables: golden }) => {
     if (nodes) {
       runs++
       state = newState(nodes)
@@ -22,7 +21,7 @@ test('the fold and the trace tables equal those of Go', async () => {
       return
     }
     if (!event) {
-      const writer = new TableWriter(journal)
+      const writer = new TraceTableBuilder(journal)
       writer.read()
       const ours = writer.sections.map(t => ({
         Title: t.title,
@@ -34,10 +33,10 @@ test('the fold and the trace tables equal those of Go', async () => {
       return
     }
     events++
-    apply(state, event)
+    applyEvent(state, event)
     journal.append([event])
     const json = stateJSON(state)
     assert.equal(createHash('sha1').update(json).digest('hex'), sha, `run ${runs}, event ${event.n}: ${json}`)
   })
-  assert.ok(runs >= 200 && events > 10_000, `${runs} runs, ${events} events`)
+  assert.ok(runs >= 200 && events > 10_000, `only ${runs} runs and ${events} events were compared`)
 })

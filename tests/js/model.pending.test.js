@@ -1,31 +1,31 @@
-// What may be done to each message that waits, and why the rest may not.
+// Tests which actions are available for each pending message, and the reasons given for unavailable ones.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { newState } from '../../static/js/model/fold.js'
-import { pending } from '../../static/js/model/pending.js'
+import { newState } from '../../static/js/model/state.js'
+import { listPendingMessages } from '../../static/js/model/pending.js'
 import { CLIENT, CUT, FREE, HELD, HELD_AT_LINK } from '../../static/js/model/types.js'
 
 /** @typedef {import('../../static/js/model/types.js').Message} Message */
 
-/** @param {number} id @param {number} [hold] @param {number} [due] a vote request from N-1 to N-2 */
+/** Returns a vote request from N-1 to N-2. @param {number} id @param {number} [hold] @param {number} [due] */
 const request = (id, hold = FREE, due = 0) => ({ m: /** @type {Message} */ ({ id, y: 'rv', f: 1, o: 2 }), hold, due })
-/** @param {number} id an answer of N-1 */
-const answer = id => ({ m: /** @type {Message} */ ({ id, y: 'ca', f: 1, o: CLIENT }), hold: FREE, due: 0 })
+/** @param {number} id the ID of the response from N-1 to the client */
+const response = id => ({ m: /** @type {Message} */ ({ id, y: 'ca', f: 1, o: CLIENT }), hold: FREE, due: 0 })
 
-/** Two nodes that run. */
+/** Returns a state with two running nodes. */
 function cluster() {
   const state = newState(2)
   for (const node of state.nodes.slice(1)) node.up = 1
   return state
 }
 
-test('inboxes come first, then answers, then outboxes, each in its order', () => {
+test('messages are listed in queue order: inboxes, then client responses, then outboxes', () => {
   const state = cluster()
   state.nodes[1].out = [request(1), request(2)]
-  state.client = [answer(3)]
+  state.client = [response(3)]
   state.nodes[2].in = [request(5), request(4)]
   assert.deepEqual(
-    pending(state).map(({ m, at, place, outbox }) => [m.id, at, place, outbox]),
+    listPendingMessages(state).map(({ m, at, position, outbox }) => [m.id, at, position, outbox]),
     [
       [5, 2, 0, false],
       [4, 2, 1, false],
@@ -36,14 +36,14 @@ test('inboxes come first, then answers, then outboxes, each in its order', () =>
   )
 })
 
-test('a message is put behind another of its own queue only', () => {
+test('a message can be reordered only if its queue holds another message', () => {
   const state = cluster()
-  const movable = () => pending(state).flatMap(({ m, whyNot }) => (whyNot.reorder ? [] : [m.id]))
+  const movable = () => listPendingMessages(state).flatMap(({ m, whyNot }) => (whyNot.reorder ? [] : [m.id]))
   state.nodes[2].in = [request(1)]
-  state.client = [answer(2)]
+  state.client = [response(2)]
   state.nodes[1].out = [request(3)]
   assert.deepEqual(movable(), [])
-  state.client.push(answer(4))
+  state.client.push(response(4))
   assert.deepEqual(movable(), [2, 4])
   state.nodes[1].out.push(request(5))
   assert.deepEqual(movable(), [2, 4, 3, 5])
@@ -51,13 +51,16 @@ test('a message is put behind another of its own queue only', () => {
   assert.deepEqual(movable(), [1, 6, 2, 4, 3, 5])
 })
 
-/** What is said of the only message that waits. @param {ReturnType<typeof cluster>} state */
-function only(state) {
-  const [{ deliverable, whyNot }] = pending(state)
+/**
+ * Returns the availability of each action for the state's only pending message.
+ * @param {ReturnType<typeof cluster>} state
+ */
+function soleMessageActions(state) {
+  const [{ deliverable, whyNot }] = listPendingMessages(state)
   return { deliverable, ...whyNot }
 }
 
-test('a message that is free is delivered, and one that is held, or on its way, can be released', () => {
+test('a free message is deliverable, and a delayed or in-flight message can be released', () => {
   const state = cluster()
   state.t = 10
   state.nodes[2].in = [request(1, FREE, 10)]
@@ -67,44 +70,44 @@ test('a message that is free is delivered, and one that is held, or on its way, 
     delay: '',
     drop: '',
     duplicate: '',
-    reorder: 'nothing else waits here',
+    reorder: 'it is the only message in its queue',
   }
-  assert.deepEqual(only(state), { ...free, release: 'it is not held back' })
+  assert.deepEqual(soleMessageActions(state), { ...free, release: 'it is not delayed' })
   state.nodes[2].in = [request(1, FREE, 11)]
-  assert.deepEqual(only(state), { ...free, release: '' })
+  assert.deepEqual(soleMessageActions(state), { ...free, release: '' })
   state.nodes[2].in = [request(1, HELD)]
-  assert.deepEqual(only(state), { ...free, release: '', deliverable: false })
+  assert.deepEqual(soleMessageActions(state), { ...free, release: '', deliverable: false })
 })
 
-test('a message at a cut link waits until the link is mended', () => {
+test('a message held on a cut link cannot be delivered, released or delayed', () => {
   const state = cluster()
   state.links[16 * 1 + 2] = CUT
   state.nodes[2].in = [request(1, HELD_AT_LINK)]
-  const { deliverable, deliver, delay, release } = only(state)
+  const { deliverable, deliver, delay, release } = soleMessageActions(state)
   assert.equal(deliverable, false)
-  assert.equal(deliver, 'it waits at the wall: mend the link from N-1 to N-2 first')
+  assert.equal(deliver, 'it is held on a cut link; reconnect N-1 to N-2 first')
   assert.equal(release, deliver)
-  assert.equal(delay, 'it waits at the wall already')
+  assert.equal(delay, 'it is already held on a cut link')
 })
 
-test('a message in an outbox needs its sender, one in an inbox its receiver', () => {
+test('delivery needs a running sender for an outbox and an unpaused receiver for an inbox', () => {
   const state = cluster()
   state.nodes[1].out = [request(1, FREE, 5)]
-  assert.equal(only(state).deliver, '')
-  assert.equal(only(state).delay, 'it has not been sent yet')
-  assert.equal(only(state).release, 'it is not held back')
+  assert.equal(soleMessageActions(state).deliver, '')
+  assert.equal(soleMessageActions(state).delay, 'it has not been sent yet')
+  assert.equal(soleMessageActions(state).release, 'it is not delayed')
   state.nodes[1].up = 0
-  assert.equal(only(state).deliver, 'N-1 is down')
-  assert.equal(only(state).deliverable, false)
+  assert.equal(soleMessageActions(state).deliver, 'N-1 is down')
+  assert.equal(soleMessageActions(state).deliverable, false)
   state.nodes[1].out = []
   state.nodes[2].in = [request(1)]
-  assert.equal(only(state).deliver, '')
+  assert.equal(soleMessageActions(state).deliver, '')
   state.nodes[2].paused = 1
-  assert.match(only(state).deliver, /^N-2 /)
+  assert.match(soleMessageActions(state).deliver, /^N-2 /)
 })
 
-test('answers to clients are not repeated', () => {
+test('responses to clients cannot be duplicated', () => {
   const state = cluster()
-  state.client = [answer(1)]
-  assert.equal(only(state).duplicate, 'only requests can be repeated')
+  state.client = [response(1)]
+  assert.equal(soleMessageActions(state).duplicate, 'responses to clients cannot be duplicated')
 })

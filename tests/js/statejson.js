@@ -1,6 +1,6 @@
 /**
- * The state as Go's State.AppendJSON writes it, byte for byte, so that two folds
- * can be compared.
+ * Serializes a state exactly as Go's State.AppendJSON does, so that the two implementations can be compared byte for
+ * byte.
  *
  * @typedef {import('../../static/js/model/types.js').Packet} Packet
  * @typedef {import('../../static/js/model/types.js').State} State
@@ -8,37 +8,37 @@
  */
 import { FIELDS } from '../../static/js/model/schema.js'
 
-/** The plain values of a node, in the order in which Go writes them. */
-const NUMBERS = ['id', ...Object.entries(FIELDS).flatMap(([name, scope]) => (scope === 'node' ? [name] : []))]
+/** A node's numeric fields, in the order in which Go writes them. */
+const NUMERIC_FIELDS = ['id', ...Object.entries(FIELDS).flatMap(([name, scope]) => (scope === 'node' ? [name] : []))]
 
 /** @param {Packet} p */
-const packet = p => ({ m: p.m, ...(p.due && { due: p.due }), ...(p.hold && { hold: p.hold }) })
+const encodePacket = p => ({ m: p.m, ...(p.due && { due: p.due }), ...(p.hold && { hold: p.hold }) })
 
 /** @param {number[]} byPeer */
-const progress = byPeer => byPeer.flatMap((index, id) => (index ? [[id, index]] : []))
+const encodeProgress = byPeer => byPeer.flatMap((index, id) => (index ? [[id, index]] : []))
 
 /** @param {NodeState} n */
-function node(n) {
+function encodeNode(n) {
   /** @type {Record<string, unknown>} */
   const out = {}
   const values = /** @type {Record<string, any>} */ (n)
-  for (const key of NUMBERS) if (values[key]) out[key] = values[key]
-  lists(out, { next: progress(n.next), match: progress(n.match) })
+  for (const key of NUMERIC_FIELDS) if (values[key]) out[key] = values[key]
+  setNonEmptyLists(out, { next: encodeProgress(n.next), match: encodeProgress(n.match) })
   if (n.log.snapshotIndex) out.snapshot = n.log.snapshotIndex
   if (n.log.snapshotTerm) out.snapshotTerm = n.log.snapshotTerm
   if (n.log.snapshotDigest) out.snapshotDigest = n.log.snapshotDigest
-  lists(out, {
+  setNonEmptyLists(out, {
     log: n.log.slice(),
     kv: n.kv,
     done: n.done,
   })
   if (n.own) out.own = n.own
-  lists(out, { out: n.out.map(packet), in: n.in.map(packet) })
+  setNonEmptyLists(out, { out: n.out.map(encodePacket), in: n.in.map(encodePacket) })
   return out
 }
 
 /** @param {Record<string, unknown>} out @param {Record<string, unknown[]>} named */
-function lists(out, named) {
+function setNonEmptyLists(out, named) {
   for (const [key, list] of Object.entries(named)) if (list.length) out[key] = list
 }
 
@@ -50,6 +50,6 @@ export function stateJSON(s) {
   if (s.t) out.t = s.t
   if (s.run) out.run = 1
   const links = Array.from(s.links).flatMap((state, i) => (state ? [[i >> 4, i & 15, state]] : []))
-  lists(out, { nodes: s.nodes.slice(1).map(node), client: s.client.map(packet), net: links })
+  setNonEmptyLists(out, { nodes: s.nodes.slice(1).map(encodeNode), client: s.client.map(encodePacket), net: links })
   return JSON.stringify(out).replace(/[<>&\u2028\u2029]/g, c => '\\u' + c.charCodeAt(0).toString(16).padStart(4, '0'))
 }

@@ -1,191 +1,236 @@
 /**
- * What just happened, in plain words: one caption for each event that is worth one.
+ * Builds the captions that narrate a run in plain language, and finds the key events that a reader can step through.
  *
  * @typedef {import('./types.js').Event} Event
  * @typedef {import('./journal.js').Journal} Journal
  *
  * @typedef {object} Caption
- * @property {number} seq  the event
- * @property {string} text  a short sentence or two
- * @property {string} more  the node's own reasons, '' if there are none
- * @property {string} section  "§5.2", '' if none is claimed
- * @property {import('./causes.js').Target} target  what "why?" asks about
- * @property {1|2} weight  2 is a moment that matters
+ * @property {number} seq  the sequence number of the captioned event
+ * @property {string} text  one or two short sentences that describe the event
+ * @property {string} details  the full text of the node's notes, or '' if it recorded none
+ * @property {string} section  the relevant section of the paper, such as "§5.2", or '' if there is none
+ * @property {import('./causes.js').WhyTarget} target  the subject of the caption's "Why?" button
+ * @property {1|2} weight  2 for a key event, otherwise 1
  */
-import { TELLING } from './caption-words.js'
-import { firstAbove } from './ascending.js'
-import { valueOf } from './fold.js'
-import { nodeName } from './names.js'
+import { CAPTION_TEMPLATES } from './caption-templates.js'
+import { upperBound } from './binary-search.js'
+import { changedValue } from './state.js'
+import { nodeName, nodeNames, nodeIdsInSet } from './names.js'
 import { NOTES } from './schema.js'
-import { happening } from './sentences.js'
+import { describeEvent } from './event-text.js'
 import { FOLLOWER, LEADER, isClient } from './types.js'
-import { fillNote, isReply, noteTexts, sentence } from './words.js'
+import { formatNoteTemplate, isReply, noteTexts, toSentence } from './format.js'
 
-/** How loud an event is among those of its move: a louder one takes the word from those before it. */
-const SILENT = 0
-const FAINT = 1
-const TOLD = 2
-const MOMENT = 3
+/**
+ * Caption priorities. Among the events of one step, a caption replaces only captions of the same or a lower priority.
+ */
+const HIDDEN = 0
+const LOW = 1
+const NORMAL = 2
+const KEY_EVENT = 3
 
-/** Where each note stands among those that speak for their event. */
-const ORDER = new Map(Object.keys(TELLING).map((name, i) => [name, i]))
+/** The rank of each note in CAPTION_TEMPLATES. The note with the lowest rank supplies an event's caption. */
+const NOTE_RANKS = new Map(Object.keys(CAPTION_TEMPLATES).map((name, i) => [name, i]))
 
-/** How loud a kind is that needs no note to tell; of all others it is worth a caption that they happened. @type {Map<import('./types.js').Kind, number>} */
-const KINDS = new Map([
-  ['send', SILENT],
-  ['lose', FAINT],
-  ['park', FAINT],
-  ['network', MOMENT],
-  ['pause', MOMENT],
-  ['arrive', MOMENT],
+/**
+ * The caption priority of event kinds that have no notes. Unlisted kinds have NORMAL priority.
+ * @type {Map<import('./types.js').Kind, number>}
+ */
+const KIND_PRIORITIES = new Map([
+  ['send', HIDDEN],
+  ['lose', LOW],
+  ['park', LOW],
+  ['network', KEY_EVENT],
+  ['pause', KEY_EVENT],
+  ['arrive', KEY_EVENT],
 ])
 
-/** @param {Event} e @returns {import('./types.js').Note|undefined} the note that speaks for the event */
-function speaker(e) {
+/** @param {Event} e @returns {import('./types.js').Note|undefined} the note that supplies the event's caption */
+function findPrimaryNote(e) {
   /** @param {string} name */
-  const place = name => ORDER.get(name) ?? ORDER.size + (NOTES[name]?.departs ? 1 : 0)
-  return e.why?.reduce((a, b) => (place(b[0]) < place(a[0]) ? b : a))
+  const rank = name => NOTE_RANKS.get(name) ?? NOTE_RANKS.size + (NOTES[name]?.departs ? 1 : 0)
+  return e.why?.reduce((a, b) => (rank(b[0]) < rank(a[0]) ? b : a))
 }
 
-/** @param {string} name  of the note that speaks @param {Event} e @param {Journal} journal @returns {typeof TELLING[string]} */
-function telling(name, e, journal) {
-  const idle = NOTES[name]?.noEffect && e.m && isReply(journal.message(e.m).message)
-  return TELLING[name] ?? (idle ? [0, '{from}’s reply changes nothing at {at}.'] : [1])
+/**
+ * @param {string} name  the name of the event's primary note
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {typeof CAPTION_TEMPLATES[string]}
+ */
+function findTemplate(name, e, journal) {
+  const ignoredReply = NOTES[name]?.noEffect && e.m && isReply(journal.message(e.m).message)
+  return CAPTION_TEMPLATES[name] ?? (ignoredReply ? [0, '{at} ignores {from}’s reply.'] : [1])
 }
 
-/** @param {Event} e @returns {import('./types.js').Note|undefined} what Raft forbids, and a rule that is switched made possible */
-const departure = e => e.why?.find(([name]) => NOTES[name]?.departs)
+/**
+ * @param {Event} e
+ * @returns {import('./types.js').Note|undefined} the note that records a deviation from Raft, if a toggled rule caused one
+ */
+const findDeviation = e => e.why?.find(([name]) => NOTES[name]?.departs)
 
-/** @param {Event} e @param {Journal} journal @returns {boolean} whether a leader learns that its time is over */
-function resigns(e, journal) {
-  if (e.k !== 'handle' || valueOf(e, 'role') !== FOLLOWER) return false
+/**
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {boolean} whether a message makes a leader step down in this event
+ */
+function leaderStepsDown(e, journal) {
+  if (e.k !== 'handle' || changedValue(e, 'role') !== FOLLOWER) return false
   for (let seq = e.n - 1; seq > 0; seq--) {
     const before = journal.event(seq)
-    const role = before.at === e.at ? valueOf(before, 'role') : undefined
+    const role = before.at === e.at ? changedValue(before, 'role') : undefined
     if (role !== undefined) return role === LEADER
   }
   return false
 }
 
-/** @param {Event} e @param {Journal} journal @returns {boolean} whether a leader is heard of for the first time */
-function firstHeard(e, journal) {
-  const leader = e.k === 'handle' && valueOf(e, 'leader')
+/**
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {boolean} whether this event is the first in which any follower recognizes a newly elected leader
+ */
+function isFirstLeaderContact(e, journal) {
+  const leader = e.k === 'handle' && changedValue(e, 'leader')
   if (!leader || leader === e.at) return false
   for (let seq = e.n - 1; seq > 0; seq--) {
     const before = journal.event(seq)
     if (before.at === leader) {
-      if (valueOf(before, 'role') === LEADER) return true
-    } else if (valueOf(before, 'leader') === leader) return false
+      if (changedValue(before, 'role') === LEADER) return true
+    } else if (changedValue(before, 'leader') === leader) return false
   }
   return false
 }
 
 /** @param {Event} e @param {Journal} journal @returns {number} */
-function loudness(e, journal) {
-  if (departure(e) || resigns(e, journal) || firstHeard(e, journal)) return MOMENT
-  const note = speaker(e)
+function captionPriority(e, journal) {
+  if (findDeviation(e) || leaderStepsDown(e, journal) || isFirstLeaderContact(e, journal)) return KEY_EVENT
+  const note = findPrimaryNote(e)
   if (note) {
-    const weight = telling(note[0], e, journal)[0]
-    return weight ? weight + 1 : e.v && !valueOf(e, 'leader') ? SILENT : TOLD
+    const weight = findTemplate(note[0], e, journal)[0]
+    return weight ? weight + 1 : e.v && !changedValue(e, 'leader') ? HIDDEN : NORMAL
   }
-  if (e.k === 'start') return e.n === journal.first ? TOLD : SILENT
-  if (e.k === 'clock') return valueOf(e, 'timers') === undefined ? SILENT : TOLD
-  if (e.k === 'handle' && isClient(e.at ?? 0)) return MOMENT
-  const loud = KINDS.get(e.k) ?? TOLD
-  return loud === FAINT && e.v ? SILENT : loud
+  if (e.k === 'start') return e.n === journal.initialNodeCount ? NORMAL : HIDDEN
+  if (e.k === 'clock') return changedValue(e, 'timers') === undefined ? HIDDEN : NORMAL
+  if (e.k === 'handle' && isClient(e.at ?? 0)) return KEY_EVENT
+  const priority = KIND_PRIORITIES.get(e.k) ?? NORMAL
+  return priority === LOW && e.v ? HIDDEN : priority
 }
 
-/** @param {Event} e @param {Journal} journal @returns {Caption|null} null for what is too quiet to be told */
-export function captionOf(e, journal) {
-  const loud = loudness(e, journal)
-  if (loud === SILENT) return null
-  const note = speaker(e)
-  const departed = departure(e)
-  const section = NOTES[(departed ?? note)?.[0] ?? '']?.section ?? ''
-  const waits = e.why?.some(([name]) => name === 'waits-for-disk') ? ' Its messages wait for the disk.' : ''
-  const raft = departed ? ` Raft ${NOTES[departed[0]].text.split(': Raft ')[1]}.` : ''
+/**
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {Caption|null} the event's caption, or null if the event is too routine to have one
+ */
+export function buildCaption(e, journal) {
+  const priority = captionPriority(e, journal)
+  if (priority === HIDDEN) return null
+  const note = findPrimaryNote(e)
+  const deviation = findDeviation(e)
+  const section = NOTES[(deviation ?? note)?.[0] ?? '']?.section ?? ''
+  const flushRemark = e.why?.some(([name]) => name === 'awaiting-flush')
+    ? ' Its messages are held until the write is durable.'
+    : ''
+  const deviationRemark = deviation ? ` Raft ${NOTES[deviation[0]].text.split(': Raft ')[1]}.` : ''
   return {
     seq: e.n,
-    text: told(e, journal) + waits + raft,
-    more: noteTexts(e)
-      .map(text => sentence(text.replace(`, ${section}`, '')))
+    text: captionSentence(e, journal) + flushRemark + deviationRemark,
+    details: noteTexts(e)
+      .map(text => toSentence(text.replace(`, ${section}`, '')))
       .join(' '),
     section,
     target: { event: e.n },
-    weight: loud === MOMENT ? 2 : 1,
+    weight: priority === KEY_EVENT ? 2 : 1,
   }
 }
 
-/** @param {Event} e @param {Journal} journal @returns {string} its caption, without what Raft would have done */
-export const told = (e, journal) => sentence(words(e, journal, speaker(e)))
+/**
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {string} the event's main caption sentence, without the remark on what standard Raft would have done
+ */
+export const captionSentence = (e, journal) => toSentence(composeCaptionText(e, journal, findPrimaryNote(e)))
 
 /** @param {Event} e @param {Journal} journal @param {import('./types.js').Note} [note] @returns {string} */
-function words(e, journal, note) {
-  if (e.k === 'start') return `${e.n} nodes start as followers. Nobody leads yet.`
-  if (!note || NOTES[note[0]]?.departs) return happening(e, journal)
+function composeCaptionText(e, journal, note) {
+  if (e.k === 'start')
+    return `${e.n} ${e.n === 1 ? 'node starts as a follower' : 'nodes start as followers'}. There is no leader yet.`
+  if (!note || NOTES[note[0]]?.departs) return describeEvent(e, journal)
   const [name, ...args] = note
   const at = nodeName(e.at ?? 0)
   const m = e.m ? journal.message(e.m).message : undefined
   const from = nodeName(m?.f ?? 0)
-  const [weight, says = `{at} ${NOTES[name]?.text ?? name.replaceAll('-', ' ')}`] = telling(name, e, journal)
+  const [weight, template = `{at} ${NOTES[name]?.text ?? name.replaceAll('-', ' ')}`] = findTemplate(name, e, journal)
   const text =
-    typeof says === 'string'
-      ? fillNote(says.replaceAll('{at}', at).replaceAll('{from}', from), args)
-      : says({ e, journal, m, at, from, args })
-  const higher = resigns(e, journal) && e.why?.find(one => one[0] === 'higher-term')
-  const also = weight ? ` ${text}` : ''
-  return higher ? `${at} leads no longer: ${from} is in term ${higher[1]}.${also}` : text
+    typeof template === 'string'
+      ? formatNoteTemplate(
+          template
+            .replaceAll('{at}', at)
+            .replaceAll('{from}', from)
+            .replace('{s0}', () => nodeNames(nodeIdsInSet(Number(args[0]))) || 'no nodes'),
+          args,
+        )
+      : template({ e, journal, m, at, from, args })
+  const higherTermNote = leaderStepsDown(e, journal) && e.why?.find(candidate => candidate[0] === 'higher-term')
+  const suffix = weight ? ` ${text}` : ''
+  return higherTermNote ? `${at} sees that ${from} is in term ${higherTermNote[1]} and steps down.${suffix}` : text
 }
 
-/** Which events have captions, kept up as they come: within a move, a louder event takes the word from those before it. */
-class Moments {
+/**
+ * An incrementally updated index of the events whose captions are shown. Within a step, an event is skipped if an
+ * earlier event has a higher caption priority.
+ */
+class CaptionIndex {
   #length = 0
-  #loudest = SILENT
-  /** The events that have the word, ascending. @type {number[]} */
+  #maxPriority = HIDDEN
+  /** The sequence numbers of the events whose captions are shown, in ascending order. @type {number[]} */
   captions = []
-  /** Those of them that matter most: by them one steps through a story. @type {number[]} */
-  marks = []
+  /** The sequence numbers of the key events, in ascending order. @type {number[]} */
+  keyEvents = []
 
-  /** Reads on to the end of the journal. @param {Journal} journal */
+  /** Indexes the events that were appended to the journal since the last call. @param {Journal} journal */
   extend(journal) {
     for (let seq = this.#length + 1; seq <= journal.length; seq++) {
       const e = journal.event(seq)
       const before = journal.event(seq - 1)
-      if (before?.a !== e.a || before?.v !== e.v) this.#loudest = SILENT
-      const loud = loudness(e, journal)
-      if (loud === SILENT || loud < this.#loudest) continue
-      this.#loudest = loud
+      if (before?.a !== e.a || before?.v !== e.v) this.#maxPriority = HIDDEN
+      const priority = captionPriority(e, journal)
+      if (priority === HIDDEN || priority < this.#maxPriority) continue
+      this.#maxPriority = priority
       this.captions.push(seq)
-      if (loud === MOMENT) this.marks.push(seq)
+      if (priority === KEY_EVENT) this.keyEvents.push(seq)
     }
     this.#length = journal.length
   }
 
-  /** @param {number} seq @returns {number} the next moment that matters after an event, 0 if there is none yet */
-  after(seq) {
-    return this.marks[firstAbove(this.marks, seq)] ?? 0
+  /** @param {number} seq @returns {number} the first key event after `seq`, or 0 if there is none yet */
+  nextKeyEvent(seq) {
+    return this.keyEvents[upperBound(this.keyEvents, seq)] ?? 0
   }
 
-  /** @param {number} seq @returns {number} the last moment that mattered before an event, 0 if there is none */
-  before(seq) {
-    return this.marks[firstAbove(this.marks, seq - 1) - 1] ?? 0
+  /** @param {number} seq @returns {number} the last key event before `seq`, or 0 if there is none */
+  previousKeyEvent(seq) {
+    return this.keyEvents[upperBound(this.keyEvents, seq - 1) - 1] ?? 0
   }
 }
 
-/** @type {WeakMap<Journal, Moments>} */
-const known = new WeakMap()
+/** @type {WeakMap<Journal, CaptionIndex>} */
+const indexCache = new WeakMap()
 
-/** @param {Journal} journal @returns {Moments} of all its events */
-export function momentsOf(journal) {
-  const moments = known.get(journal) ?? new Moments()
-  known.set(journal, moments)
-  moments.extend(journal)
-  return moments
+/** @param {Journal} journal @returns {CaptionIndex} the journal's cached caption index, brought up to date */
+export function getCaptionIndex(journal) {
+  const index = indexCache.get(journal) ?? new CaptionIndex()
+  indexCache.set(journal, index)
+  index.extend(journal)
+  return index
 }
 
-/** @param {Journal} journal @param {number} cursor @returns {Caption|null} what is told at an event: its own caption, or the last before it */
+/**
+ * @param {Journal} journal
+ * @param {number} cursor
+ * @returns {Caption|null} the caption to show at the cursor, which belongs to the latest captioned event at or before it
+ */
 export function captionAt(journal, cursor) {
-  const { captions } = momentsOf(journal)
-  const seq = captions[firstAbove(captions, cursor) - 1]
-  return seq ? captionOf(journal.event(seq), journal) : null
+  const { captions } = getCaptionIndex(journal)
+  const seq = captions[upperBound(captions, cursor) - 1]
+  return seq ? buildCaption(journal.event(seq), journal) : null
 }

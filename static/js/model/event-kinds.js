@@ -1,6 +1,7 @@
-// Whoever tells the kinds of events apart names them all: one that is forgotten is a mistake of types.
+// Exhaustiveness check for switches over event kinds. Calling throwUnknownKind in the default case turns a missing
+// kind into a type error.
 
 /** @param {never} kind @returns {never} */
-export function unknownKind(kind) {
-  throw new Error(`nothing is known of events of the kind ${kind}`)
+export function throwUnknownKind(kind) {
+  throw new Error(`unknown event kind: ${kind}`)
 }

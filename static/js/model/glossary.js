@@ -1,182 +1,210 @@
 /**
- * The terms of art that the page uses, for somebody who has not read the paper.
+ * Defines the Raft terms that the page uses, for readers who have not read the paper, and finds those terms in text.
  *
- * @typedef {object} Term
+ * @typedef {object} GlossaryEntry
  * @property {string} name
- * @property {string[]} [also]  other forms in which it stands in a text, in lower case but for field names
- * @property {string} says  two or three sentences
+ * @property {string[]} [aliases]  inflections and synonyms, in lowercase except for field names such as votedFor
+ * @property {string} definition  a definition of two or three sentences
  * @property {string} section
  */
 
-/** @type {Term[]} */
+/** @type {GlossaryEntry[]} */
 export const GLOSSARY = [
   {
     name: 'term',
-    also: ['terms', 'currentTerm'],
-    says: 'A stretch of time with a number, which only grows. Each begins with an election, and has one leader at most. A message of an earlier term is out of date, and a node says so.',
+    aliases: ['terms', 'currentTerm'],
+    definition:
+      'A numbered period of time that begins with an election and has at most one leader. Terms act as a logical clock: a node adopts any higher term that it sees and rejects requests from lower terms.',
     section: '§5.1',
   },
   {
     name: 'majority',
-    also: ['majorities', 'quorum'],
-    says: 'More than half of the nodes: 2 of 3, 3 of 5. Two majorities always have a node in common, so two of them can never decide against each other.',
+    aliases: ['majorities', 'quorum'],
+    definition:
+      'More than half of the voting nodes, such as 2 of 3 or 3 of 5. Any two majorities share at least one node, so they cannot make conflicting decisions.',
     section: '§5.2',
   },
   {
     name: 'follower',
-    also: ['followers'],
-    says: 'A node that answers what leaders and candidates ask, and asks nothing itself. Each node begins as one. If it hears from no leader for long enough, it stands for election.',
+    aliases: ['followers'],
+    definition:
+      'A passive node that only responds to requests from leaders and candidates. Every node starts as a follower. If it does not hear from a leader within its election timeout, it becomes a candidate.',
     section: '§5.1',
   },
   {
     name: 'candidate',
-    also: ['candidates'],
-    says: 'A node that wants to lead. It has entered a new term, voted for itself, and asks the others for their votes. With those of a majority it leads.',
+    aliases: ['candidates'],
+    definition:
+      'A node that is trying to become leader. It increments its term, votes for itself and sends RequestVote to the other nodes. It wins if a majority votes for it.',
     section: '§5.2',
   },
   {
     name: 'leader',
-    also: ['leaders'],
-    says: 'The one node of a term that takes commands from clients. It copies them to the others, and tells them what is committed.',
+    aliases: ['leaders'],
+    definition:
+      'The node that handles all client commands during a term. It appends each command to its log, replicates it to the followers and decides when it is committed.',
     section: '§5.2',
   },
   {
     name: 'vote',
-    also: ['votes', 'votedFor', 'voted'],
-    says: 'A node votes once in a term, for the first candidate that asks and whose log is not behind its own. It writes its vote to disk, so that it does not vote again after a crash.',
+    aliases: ['votes', 'votedFor', 'voted'],
+    definition:
+      'A node votes at most once per term, for the first candidate whose log is at least as up to date as its own. It saves the vote to disk so that it cannot vote twice after a crash.',
     section: '§5.2',
   },
   {
     name: 'log',
-    also: ['logs'],
-    says: 'The list of commands, in order, that each node keeps on its disk. Raft makes all logs equal: nodes that apply the same commands in the same order come to the same result.',
+    aliases: ['logs'],
+    definition:
+      'The ordered sequence of commands that each node stores on disk. Raft keeps the logs consistent, so every node applies the same commands in the same order and reaches the same state.',
     section: '§5.3',
   },
   {
     name: 'entry',
-    also: ['entries'],
-    says: 'One place in a log. It holds a command, and the term in which a leader took it. Two entries with the same index and term hold the same command.',
+    aliases: ['entries'],
+    definition:
+      'A single record in the log. It holds a command and the term in which the leader received it. Two entries with the same index and term always hold the same command.',
     section: '§5.3',
   },
   {
     name: 'index',
-    also: ['indexes'],
-    says: 'The number of a place in the log. The first entry has index 1.',
+    aliases: ['indexes'],
+    definition: 'The position of an entry in the log. The first entry has index 1.',
     section: '§5.3',
   },
   {
     name: 'committed',
-    also: ['commit', 'commits'],
-    says: 'An entry is committed once the leader knows that a majority stores it, and it, or one behind it, is of the leader’s own term. It is never lost then, and can be applied.',
+    aliases: ['commit', 'commits'],
+    definition:
+      'An entry is committed once the leader that created it has replicated it on a majority. This also commits all earlier entries. A committed entry is never lost, so it is safe to apply.',
     section: '§5.4.2',
   },
   {
     name: 'commitIndex',
-    says: 'Up to which entry a node knows the log to be committed. The leader knows first; the others learn it from its next message.',
+    definition:
+      'The index of the highest entry that a node knows to be committed. The leader advances it first, and followers learn the new value from the next AppendEntries.',
     section: 'Figure 2',
   },
   {
     name: 'lastApplied',
-    also: ['applied'],
-    says: 'Up to which entry a node has given its commands to its state machine. It follows commitIndex.',
+    aliases: ['applied'],
+    definition: 'The index of the highest entry that a node has applied to its state machine. It trails commitIndex.',
     section: 'Figure 2',
   },
   {
     name: 'nextIndex',
-    says: 'A leader’s guess, for each of the others, which entry to send next. If that does not fit the other’s log, the leader steps back and tries again.',
+    definition:
+      'For each follower, the index of the next entry that the leader will send. If the follower rejects the request because the logs do not match, the leader lowers nextIndex and retries.',
     section: 'Figure 2',
   },
   {
     name: 'matchIndex',
-    says: 'Up to which entry a leader knows another node’s log to be the same as its own. By these numbers it counts copies.',
+    definition:
+      'For each follower, the index of the highest entry that the leader knows to be replicated there. The leader uses these values to decide when an entry is committed.',
     section: 'Figure 2',
   },
   {
     name: 'election timer',
-    also: ['election timeout', 'election timers'],
-    says: 'It starts anew whenever a node hears from its leader. If it runs out, the leader seems to be gone, and the node stands for election. Chance draws its length, so that seldom two run out at once.',
+    aliases: ['election timeout', 'election timers'],
+    definition:
+      'A timer that a follower resets whenever it hears from the leader or grants a vote. If it expires, the follower assumes that the leader has failed and starts an election. The timeout is randomized to make split votes rare.',
     section: '§5.2',
   },
   {
     name: 'heartbeat',
-    also: ['heartbeats', 'heartbeat timer'],
-    says: 'A message from the leader, sent at regular times even if there is nothing new. It tells the others that the leader is there, and keeps their election timers from running out.',
+    aliases: ['heartbeats', 'heartbeat timer'],
+    definition:
+      'An AppendEntries request with no entries, which the leader sends at regular intervals. It shows that the leader is alive and resets the followers’ election timers.',
     section: '§5.2',
   },
   {
     name: 'pre-vote',
-    also: ['pre-votes', 'pre-candidate'],
-    says: 'A question before an election: would you vote for me? Only with a majority of yeses does a node enter a new term. So a node that was cut off does not disturb a leader that works.',
+    aliases: ['pre-votes', 'pre-candidate'],
+    definition:
+      'A trial election in which a node asks whether the others would vote for it. The node increments its term only if a majority agrees, so a node that was partitioned cannot disrupt a working leader when it rejoins.',
     section: 'diss. §9.6',
   },
   {
     name: 'lease',
-    also: ['leases'],
-    says: 'A time in which a leader may be sure that nobody else leads, because a majority has just heard from it. It answers reads without asking. That is only safe if clocks run about equally fast.',
+    aliases: ['leases'],
+    definition:
+      'A period after a majority acknowledges a leader, during which no other leader can be elected. The leader can then serve reads without contacting other nodes. Leases are safe only if clock drift is bounded.',
     section: 'diss. §6.4.1',
   },
   {
     name: 'snapshot',
-    also: ['snapshots'],
-    says: 'What the state machine holds, written down so that the entries that led there can go. A node that is far behind gets the snapshot in their place.',
+    aliases: ['snapshots'],
+    definition:
+      'A saved copy of the state machine, which lets a node discard the log entries that it covers. A leader sends its snapshot to a follower that needs entries that have been discarded.',
     section: '§7',
   },
   {
     name: 'state machine',
-    says: 'What the commands change: here a small table of names and values. All nodes apply the same commands in the same order, and so hold the same.',
+    definition:
+      'The application that executes committed commands. Here it is a small key-value store. Every node applies the same commands in the same order, so all copies reach the same state.',
     section: '§2',
   },
   {
-    name: 'servers',
-    also: ['configuration', 'configurations'],
-    says: 'The nodes whose votes and copies count. An entry of the log names them, and each node goes by the last that it has, committed or not.',
+    name: 'configuration',
+    aliases: ['configurations', 'membership'],
+    definition:
+      'The set of voting nodes in the cluster. Configurations are stored as log entries, and each node uses the latest one in its log, whether or not it is committed.',
     section: '§6',
   },
   {
     name: 'joint consensus',
-    also: ['joint configuration'],
-    says: 'The time between an old and a new set of servers. A majority of each has to agree, so that the two can never decide apart from each other.',
+    aliases: ['joint configuration'],
+    definition:
+      'The transitional phase of a membership change. Elections and commits need separate majorities of both the old and the new configuration, so neither can make decisions alone.',
     section: '§6',
   },
   {
     name: 'learner',
-    also: ['learners', 'catching up'],
-    says: 'A new server that gets the log, but has no vote yet. It is counted only once it has caught up, as it could hold up the others before.',
+    aliases: ['learners', 'catching up'],
+    definition:
+      'A new node that receives log entries but does not vote or count toward a majority. It becomes a voter only after it has caught up, so that it cannot stall commits.',
     section: 'diss. §4.2.1',
   },
   {
     name: 'session',
-    also: ['sessions'],
-    says: 'What the state machine remembers of a client: its last request, and the answer. A request that is sent twice is then applied once.',
+    aliases: ['sessions'],
+    definition:
+      'The state machine’s record of a client’s latest request and the response to it. If the client retries, it gets the saved response, so the command is applied only once.',
     section: '§8',
   },
   {
     name: 'no-op',
-    says: 'An entry without a command, with which a leader begins its term. Once it is committed, everything before it is, too, and the leader knows where it stands.',
+    definition:
+      'An entry with no command, which a new leader appends at the start of its term. Committing it also commits all earlier entries, so the leader learns the latest commit index.',
     section: '§8',
   },
 ]
 
-/** By each of its forms. @type {Map<string, Term>} */
-const BY_FORM = new Map(GLOSSARY.flatMap(term => [term.name, ...(term.also ?? [])].map(form => [form, term])))
+/** Maps every name and alias to its glossary entry. @type {Map<string, GlossaryEntry>} */
+const ENTRIES_BY_FORM = new Map(
+  GLOSSARY.flatMap(term => [term.name, ...(term.aliases ?? [])].map(form => [form, term])),
+)
 
-/** Longer forms come first, so that "election timer" is not found as "election". */
-const FORMS = new RegExp(
-  `(?<![\\w-])(${[...BY_FORM.keys()].sort((a, b) => b.length - a.length).join('|')})(?![\\w-])`,
+/**
+ * Matches any name or alias as a whole word. Longer forms come first, so that "heartbeat timer" wins over
+ * "heartbeat".
+ */
+const TERM_PATTERN = new RegExp(
+  `(?<![\\w-])(${[...ENTRIES_BY_FORM.keys()].sort((a, b) => b.length - a.length).join('|')})(?![\\w-])`,
   'gi',
 )
 
 /**
- * Finds the terms of a text, each where it first stands.
+ * Splits a text around the first occurrence of each glossary term.
  * @param {string} text
- * @param {Set<Term>} [seen]  those that were found before; the new ones are added
- * @returns {(string|{text: string, term: Term})[]} the text in pieces
+ * @param {Set<GlossaryEntry>} [seen]  terms to skip because they were found earlier; newly found terms are added to the set
+ * @returns {(string|{text: string, term: GlossaryEntry})[]} the text as a sequence of plain strings and matched terms
  */
 export function findTerms(text, seen = new Set()) {
   const pieces = []
   let end = 0
-  for (const found of text.matchAll(FORMS)) {
-    const term = BY_FORM.get(found[0]) ?? BY_FORM.get(found[0].toLowerCase())
+  for (const found of text.matchAll(TERM_PATTERN)) {
+    const term = ENTRIES_BY_FORM.get(found[0]) ?? ENTRIES_BY_FORM.get(found[0].toLowerCase())
     if (!term || seen.has(term)) continue
     seen.add(term)
     pieces.push(text.slice(end, found.index), { text: found[0], term })

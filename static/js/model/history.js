@@ -1,51 +1,63 @@
 /**
- * What all clients have asked and were told, each operation an interval from asking to the answer: what overlaps may
- * have happened in any order, all else has one. Time runs down, in rows; each client has a column, or more of them
- * while it waits for several answers.
+ * Lays out the clients' operation history for the linearizability view. Each operation is an interval from request
+ * to response, and time runs downward in rows. A client gets one column for each request that it has outstanding at
+ * the same time.
  *
  * @typedef {import('./journal.js').Journal} Journal
  *
- * @typedef {import('./requests.js').Request & {client: number, column: number, top: number, bottom: number, broken: boolean}} Operation
- *   top and bottom: its rows, from 0; broken: it is one of those that no order explains
- * @typedef {{client: number, column: number, columns: number}} Line
- * @typedef {{lines: Line[], operations: Operation[], rows: number, earlier: number}} History  earlier: operations that are left out
+ * @typedef {import('./requests.js').ClientRequest & {client: number, column: number, top: number, bottom: number, violating: boolean}} Operation
+ *   `top` and `bottom` are zero-based rows, and `violating` marks an operation that is part of a linearizability
+ *   violation.
+ * @typedef {{client: number, column: number, columns: number}} ClientLane
+ * @typedef {{lines: ClientLane[], operations: Operation[], rows: number, omitted: number}} ClientHistory  `omitted` is the
+ *   number of older operations that are not shown.
  */
 
-import { requestsOf } from './requests.js'
+import { listClientRequests } from './requests.js'
 import { CLIENT } from './types.js'
 
-/** How many operations can be told apart at once. */
-const MOST = 40
+/** The number of recent operations that are shown. */
+const MAX_OPERATIONS = 40
 
 /**
  * @param {Journal} journal
- * @param {number} upTo  the event that is looked at
- * @param {number} clients  how many there are
- * @param {boolean} patient
- * @param {number[]} named  the events at which it was asked what no order explains
- * @returns {History}
+ * @param {number} upTo  the last event to include
+ * @param {number} clients  the number of clients
+ * @param {boolean} autoRetry  whether clients retry automatically after a redirect or a retry response
+ * @param {number[]} violatingEvents  the request events that a linearizability violation names; these operations are always
+ *   shown
+ * @returns {ClientHistory}
  */
-export function historyOf(journal, upTo, clients, patient, named) {
-  const all = requestsOf(journal, upTo, 0, patient).sort((a, b) => a.sent[0] - b.sent[0])
-  const shown = all.filter(({ sent }, i) => i >= all.length - MOST || named.includes(sent[0]))
-  const moments = [...new Set(shown.flatMap(({ sent, ended }) => [sent[0], ended || Infinity]))].sort((a, b) => a - b)
-  /** @type {Line[]} */
+export function layoutHistory(journal, upTo, clients, autoRetry, violatingEvents) {
+  const all = listClientRequests(journal, upTo, 0, autoRetry).sort((a, b) => a.sent[0] - b.sent[0])
+  const shown = all.filter(({ sent }, i) => i >= all.length - MAX_OPERATIONS || violatingEvents.includes(sent[0]))
+  const boundaries = [...new Set(shown.flatMap(({ sent, ended }) => [sent[0], ended || Infinity]))].sort(
+    (a, b) => a - b,
+  )
+  /** @type {ClientLane[]} */
   const lines = []
   /** @type {Operation[]} */
   const operations = []
   let column = 0
   for (let client = CLIENT; client < CLIENT + clients; client++) {
-    /** The row in which each of the client's columns is free again. @type {number[]} */
+    /** For each of the client's columns, the first row in which it is free. @type {number[]} */
     const free = [0]
-    for (const one of shown.filter(({ serial }) => CLIENT + (serial >>> 24) === client)) {
-      const [top, bottom] = [moments.indexOf(one.sent[0]), moments.indexOf(one.ended || Infinity)]
-      const there = free.findIndex(row => row <= top)
-      const at = there < 0 ? free.length : there
-      free[at] = bottom + 1
-      operations.push({ ...one, client, column: column + at, top, bottom, broken: named.includes(one.sent[0]) })
+    for (const request of shown.filter(({ serial }) => CLIENT + (serial >>> 24) === client)) {
+      const [top, bottom] = [boundaries.indexOf(request.sent[0]), boundaries.indexOf(request.ended || Infinity)]
+      const freeColumn = free.findIndex(row => row <= top)
+      const offset = freeColumn < 0 ? free.length : freeColumn
+      free[offset] = bottom + 1
+      operations.push({
+        ...request,
+        client,
+        column: column + offset,
+        top,
+        bottom,
+        violating: violatingEvents.includes(request.sent[0]),
+      })
     }
     lines.push({ client, column, columns: free.length })
     column += free.length
   }
-  return { lines, operations, rows: moments.length, earlier: all.length - shown.length }
+  return { lines, operations, rows: boundaries.length, omitted: all.length - shown.length }
 }

@@ -1,46 +1,54 @@
 /**
- * A cluster in which every election fails, although one could succeed.
+ * Detects election livelock, in which every election fails even though a majority is available.
  *
  * @typedef {import('./journal.js').Journal} Journal
  * @typedef {import('./types.js').Event} Event
  * @typedef {import('./types.js').State} State
  */
-import { valueOf } from './fold.js'
+import { changedValue } from './state.js'
 import { LEADER } from './types.js'
-import { timeText } from './words.js'
+import { formatTime } from './format.js'
 
-/** For so many of the longest election timeouts nobody must have led. */
-const TIMEOUTS = 10
+/**
+ * How long the cluster must be without a leader before livelock is reported, in multiples of the maximum election
+ * timeout.
+ */
+const LIVELOCK_TIMEOUTS = 10
 
-/** Whether something else than time has changed what is possible. @param {Event} e */
-const fromOutside = e =>
+/**
+ * Reports whether the event is an external change, such as a fault or a reconfiguration, that restarts the
+ * observation period.
+ * @param {Event} e
+ */
+const isExternalChange = e =>
   ['start', 'network', 'crash', 'restart', 'wipe', 'edit', 'resume', 'configure', 'stepdown', 'arrive'].includes(e.k) ||
-  valueOf(e, 'timers') !== undefined
+  changedValue(e, 'timers') !== undefined
 
 /** @param {State} state */
-const led = state => state.nodes.some(node => node.up && node.role === LEADER)
+const hasLeader = state => state.nodes.some(node => node.up && node.role === LEADER)
 
 /**
  * @param {Journal} journal
- * @param {number} seq  the event after which it is asked
- * @param {[number, number]} election  the timeouts, in ms
- * @returns {{reason: 'elections', why: string, help: string}|null} null if a leader leads, or may soon
+ * @param {number} seq  the event at which to check
+ * @param {[number, number]} election  the minimum and maximum election timeout, in ms
+ * @returns {{reason: 'elections', why: string, help: string}|null} the diagnosis, or null if there is a leader or
+ *   it is too early to tell
  */
-export function leaderless(journal, seq, [least, most]) {
+export function diagnoseElectionLivelock(journal, seq, [minTimeout, maxTimeout]) {
   const state = journal.at(seq)
-  if (!state.run || led(state) || state.nodes.some(node => node.paused || node.own)) return null
+  if (!state.run || hasLeader(state) || state.nodes.some(node => node.paused || node.own)) return null
   let before = seq
-  while ((journal.event(before).t ?? 0) > state.t - TIMEOUTS * most) {
+  while ((journal.event(before).t ?? 0) > state.t - LIVELOCK_TIMEOUTS * maxTimeout) {
     const e = journal.event(before--)
-    if (fromOutside(e) || valueOf(e, 'role') === LEADER) return null
+    if (isExternalChange(e) || changedValue(e, 'role') === LEADER) return null
   }
-  if (led(journal.at(before))) return null
+  if (hasLeader(journal.at(before))) return null
   return {
     reason: 'elections',
-    why: `Nobody has led for ${timeText(TIMEOUTS * most)}, although a majority could elect a leader: every election fails.`,
+    why: `There has been no leader for ${formatTime(LIVELOCK_TIMEOUTS * maxTimeout)}. A majority is available, but every election fails.`,
     help:
-      least === most
-        ? 'All timers take equally long, so nodes stand together and split the votes (§5.2): give the timers a range.'
-        : 'Messages may be lost, or slower than the election timeout (§5.6): give the timers more time.',
+      minTimeout === maxTimeout
+        ? 'All nodes have the same election timeout, so they become candidates together and split the vote (§5.2). Use a range of timeouts.'
+        : 'Messages may be getting lost or taking longer than the election timeout (§5.6). Increase the timeout.',
   }
 }

@@ -1,17 +1,18 @@
+// A copy-on-write representation of a node's Raft log.
+
 /** @typedef {import('./types.js').Entry} Entry */
 
 /**
- * A node's log: the entries behind a snapshot, which is at index 0 until one is
- * taken. Clones share their entries until one of them departs from the others, so
- * that a snapshot of the fold does not copy thousands of entries.
+ * Log holds the entries that follow a node's snapshot, whose index is 0 until the node takes or installs one. Clones
+ * share one backing array until they diverge, so cloning a state does not copy thousands of entries.
  */
 export class Log {
-  /** @type {Entry[]} may run on past our end, with entries of later states */
+  /** @type {Entry[]} the backing array, which may extend past this log's end with entries that a clone appended */
   #shared = []
-  /** How many of them are before our first, and up to our last. */
+  /** This log's entries are the half-open range [#from, #to) of the backing array. */
   #from = 0
   #to
-  /** The last index that the snapshot covers, the term of that entry, and a digest of all that it covers. */
+  /** The snapshot's last included index, the term of that entry, and a digest of all the entries that it covers. */
   snapshotIndex = 0
   snapshotTerm = 0
   snapshotDigest = 0
@@ -22,37 +23,44 @@ export class Log {
     this.#to = entries.length
   }
 
-  /** The index of the first entry that the log still holds, one past the snapshot. */
+  /** The index of the first entry after the snapshot. */
   get firstIndex() {
     return this.snapshotIndex + 1
   }
 
-  /** The index of the last entry, or of the snapshot. */
+  /** The index of the last entry, or the snapshot's index if no entries follow it. */
   get lastIndex() {
     return this.snapshotIndex + this.#to - this.#from
   }
 
-  /** The term of the last entry, or of the snapshot; 0 for an empty log. */
+  /** The term of the last entry, or the snapshot's term if no entries follow it. It is 0 for an empty log. */
   get lastTerm() {
     return this.term(this.lastIndex)
   }
 
-  /** @param {number} index @returns {Entry | undefined} if the log holds it */
+  /**
+   * @param {number} index
+   * @returns {Entry | undefined} the entry at `index`, or undefined if it is compacted or past the end
+   */
   at(index) {
     return index >= this.firstIndex && index <= this.lastIndex
       ? this.#shared[this.#from + index - this.firstIndex]
       : undefined
   }
 
-  /** @param {number} index @returns {number} the entry's term, 0 where none is known */
+  /** @param {number} index @returns {number} the term of the entry at `index`, or 0 if it is unknown */
   term(index) {
     return index === this.snapshotIndex ? this.snapshotTerm : (this.at(index)?.[0] ?? 0)
   }
 
-  /** @param {number} [from] index @param {number} [to] index, inclusive @returns {Entry[]} those that the log holds */
+  /**
+   * @param {number} [from] the first index
+   * @param {number} [to] the last index, inclusive
+   * @returns {Entry[]} the entries in that range that the log still holds
+   */
   slice(from = this.firstIndex, to = this.lastIndex) {
-    const place = this.#from - this.firstIndex
-    return this.#shared.slice(Math.max(this.#from, place + from), Math.min(this.#to, place + to + 1))
+    const offset = this.#from - this.firstIndex
+    return this.#shared.slice(Math.max(this.#from, offset + from), Math.min(this.#to, offset + to + 1))
   }
 
   clone() {
@@ -67,11 +75,11 @@ export class Log {
   }
 
   /**
-   * Puts a snapshot in the place of everything up to its last index. A snapshot
-   * that ends before the one there is takes the log's place: the disk was emptied.
-   * @param {number} to index
+   * Replaces the entries through index `to` with a snapshot. The whole log is discarded if `to` is past its end, or
+   * if `to` is before the current snapshot, which happens when the disk is wiped.
+   * @param {number} to the snapshot's last included index
    */
-  cover(to) {
+  compact(to) {
     if (to < this.snapshotIndex || to > this.lastIndex) {
       this.#shared = []
       this.#from = 0
@@ -80,7 +88,7 @@ export class Log {
     this.snapshotIndex = to
   }
 
-  /** @param {number} last the index of the last entry to keep */
+  /** @param {number} last the index of the last entry that remains */
   truncate(last) {
     this.#to = this.#from + last - this.snapshotIndex
   }

@@ -1,49 +1,65 @@
 /**
- * Which majorities a candidate or a leader needs, and how far it has them: for its election (§5.2), for an entry
- * (§5.3), and of two configurations while they are joint (§6).
+ * Tallies progress toward a majority, both for an election (§5.2) and for committing an entry (§5.3). During joint
+ * consensus there is one tally for each configuration (§6).
  *
  * @typedef {import('./journal.js').Journal} Journal
  * @typedef {import('./types.js').NodeState} NodeState
- * @typedef {'yes'|'waits'|'no'} Says
- * @typedef {{of: ''|'old servers'|'new servers', needed: number, had: number, voters: {id: number, says: Says}[]}} Majority
- *   voters: who said yes first, who said no last
+ * @typedef {'yes'|'waits'|'no'} VoterStatus
+ * @typedef {{group: ''|'old voters'|'new voters', needed: number, count: number, voters: {id: number, status: VoterStatus}[]}} QuorumTally
+ *   `voters` lists the nodes that agreed first, then those that have not replied, then those that refused.
  */
 
-import { configurations, majority, size } from './membership.js'
-import { nodesOf } from './names.js'
+import { configurations, majoritySize, countNodes } from './membership.js'
+import { nodeIdsInSet } from './names.js'
 
-/** @type {Says[]} */
-const ORDER = ['yes', 'waits', 'no']
+/** @type {VoterStatus[]} */
+const STATUS_ORDER = ['yes', 'waits', 'no']
 
-/** @param {NodeState} node @param {number} yes  as a set: bit 1 is N-1 @param {number} [no] @returns {Majority[]} one for each configuration */
-export function majorities(node, yes, no = 0) {
+/**
+ * @param {NodeState} node
+ * @param {number} yes  the nodes that agreed, as a bitset in which bit 1 is N-1
+ * @param {number} [no]
+ * @returns {QuorumTally[]} one tally for each of the node's configurations
+ */
+export function tallyQuorums(node, yes, no = 0) {
   return configurations(node).map((set, i, { length }) => {
-    const voters = nodesOf(set).map(id => {
+    const voters = nodeIdsInSet(set).map(id => {
       const bit = 1 << id
-      return { id, says: ORDER[yes & bit ? 0 : no & bit ? 2 : 1] }
+      return { id, status: STATUS_ORDER[yes & bit ? 0 : no & bit ? 2 : 1] }
     })
     return {
-      of: length < 2 ? '' : i ? 'new servers' : 'old servers',
-      needed: majority(set),
-      had: size(set & yes),
-      voters: voters.sort((a, b) => ORDER.indexOf(a.says) - ORDER.indexOf(b.says)),
+      group: length < 2 ? '' : i ? 'new voters' : 'old voters',
+      needed: majoritySize(set),
+      count: countNodes(set & yes),
+      voters: voters.sort((a, b) => STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status)),
     }
   })
 }
 
-/** By which votes a node was elected. @param {Journal} journal @param {number} elected  the event in which it became leader @returns {Majority[]} */
-export function electedBy(journal, elected) {
+/**
+ * Returns the vote tallies with which a node won its election.
+ * @param {Journal} journal
+ * @param {number} elected  the event in which the node became leader
+ * @returns {QuorumTally[]}
+ */
+export function electionTallies(journal, elected) {
   const { at = 0, m } = journal.event(elected)
   const before = journal.at(elected - 1).nodes[at]
   const last = m ? journal.message(m).message : undefined
-  return majorities(before, before.granted | (1 << at) | (last?.ok ? 1 << last.f : 0), before.refused)
+  return tallyQuorums(before, before.granted | (1 << at) | (last?.ok ? 1 << last.f : 0), before.refused)
 }
 
-/** Who stores a leader's log up to an index, as far as it knows. @param {NodeState} leader @param {number} index @returns {Majority[]} */
-export function storedBy(leader, index) {
-  const own = leader.writes > 0 ? leader.diskLast : leader.log.lastIndex
-  const stored = leader.match.map((match, id) => (id === leader.id ? own : match))
-  return majorities(
+/**
+ * Returns tallies of the nodes that the leader knows to have stored its log through `index`. The leader counts itself
+ * only for entries that are on its disk.
+ * @param {NodeState} leader
+ * @param {number} index
+ * @returns {QuorumTally[]}
+ */
+export function replicationTallies(leader, index) {
+  const leaderLast = leader.writes > 0 ? leader.diskLast : leader.log.lastIndex
+  const stored = leader.match.map((match, id) => (id === leader.id ? leaderLast : match))
+  return tallyQuorums(
     leader,
     stored.reduce((set, last, id) => (id && last >= index ? set | (1 << id) : set), 0),
   )

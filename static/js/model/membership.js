@@ -1,46 +1,60 @@
 /**
- * Who belongs to the cluster, and whose agreement is needed (§6). Sets of nodes are bits: bit 1 is N-1.
+ * Helpers for cluster membership and quorums (§6). Sets of nodes are bitsets in which bit 1 is N-1.
  *
  * @typedef {import('./types.js').State} State
  * @typedef {import('./types.js').NodeState} NodeState
  */
 
-import { nodesOf } from './names.js'
+import { nodeIdsInSet } from './names.js'
 import { FOLLOWER, LEADER } from './types.js'
 
-/** @param {number} set @returns {number} how many are in it */
-export const size = set => nodesOf(set).length
+/** @param {number} set @returns {number} the number of nodes in the set */
+export const countNodes = set => nodeIdsInSet(set).length
 
 /** @param {{id: number}[]} nodes @returns {number} */
-export const setOf = nodes => nodes.reduce((set, node) => set | (1 << node.id), 0)
+export const toNodeSet = nodes => nodes.reduce((set, node) => set | (1 << node.id), 0)
 
-/** The voters by which a node counts; while two configurations are joint, the old ones first. @param {NodeState} node @returns {number[]} */
+/**
+ * Returns the node's voter sets: one normally, or the old and then the new set during joint consensus.
+ * @param {NodeState} node
+ * @returns {number[]}
+ */
 export const configurations = ({ oldVoters, voters }) => [oldVoters, voters].filter(Boolean)
 
-/** @param {number} voters @returns {number} how many of them are a majority */
-export const majority = voters => Math.floor(size(voters) / 2) + 1
+/** @param {number} voters @returns {number} the number of nodes that form a majority of `voters` */
+export const majoritySize = voters => Math.floor(countNodes(voters) / 2) + 1
 
-/** @param {NodeState} node @param {number} set @returns {boolean} whether the set has every majority that the node needs */
+/**
+ * @param {NodeState} node
+ * @param {number} set
+ * @returns {boolean} whether `set` contains a majority of each of the node's configurations
+ */
 export function isQuorum(node, set) {
   const all = configurations(node)
-  return all.length > 0 && all.every(voters => size(set & voters) >= majority(voters))
+  return all.length > 0 && all.every(voters => countNodes(set & voters) >= majoritySize(voters))
 }
 
-/** @param {State} state @returns {NodeState|undefined} the leader of the latest term, of those that run */
+/** @param {State} state @returns {NodeState|undefined} the leader with the highest term among the nodes that are up */
 export const newestLeader = state =>
   state.nodes.filter(node => node.up && node.role === LEADER).sort((a, b) => b.term - a.term)[0]
 
 /**
- * What a follower is that has no vote.
- * @param {import('./journal.js').Journal} journal @param {State} state  of it @param {NodeState} node
- * @returns {''|'catching up'|'new server'|'left the cluster'} '' if it has one
+ * Returns the status of a follower that is not a voter.
+ * @param {import('./journal.js').Journal} journal @param {State} state  a state from that journal @param {NodeState} node
+ * @returns {''|'catching up'|'new node'|'left the cluster'} the status, or '' if the node is a voter or not a
+ *   follower
  */
-export function standing(journal, state, { id, role }) {
+export function nonVoterStatus(journal, state, { id, role }) {
   const bit = 1 << id
   if (role !== FOLLOWER || journal.members(state.n)[0].set & bit) return ''
   if (state.nodes.some(node => node.joining & bit)) return 'catching up'
   const sets = journal.members(0, state.n)
-  /** Whom another leader's log does not name has not left: the entry that named it is void. @param {typeof sets[number]} one @param {number} i */
-  const without = ({ set, term }, i) => !(set & bit) && sets[i - 1]?.term === term && sets[i - 1].set & bit
-  return sets.some(without) ? 'left the cluster' : 'new server'
+  /**
+   * Reports whether this membership change removed the node. A change of term does not count, because it means that a
+   * new leader overwrote the entry that added the node.
+   * @param {typeof sets[number]} membership
+   * @param {number} i
+   */
+  const removesNode = ({ set, term }, i) => !(set & bit) && sets[i - 1]?.term === term && sets[i - 1].set & bit
+  return sets.some(removesNode) ? 'left the cluster' : 'new node'
 }

@@ -1,36 +1,44 @@
-// Who is cut off from a majority. It does what raft/trace/table.go does.
+// Determines which nodes are partitioned from a majority. It mirrors the logic in raft/trace/table.go.
 
-import { link } from './fold.js'
-import { configurations, majority, size } from './membership.js'
+import { linkStatus } from './state.js'
+import { configurations, majoritySize, countNodes } from './membership.js'
 
 /** @typedef {import('./types.js').State} State */
 
-/** Those in two-way contact with a node, also by way of others. @param {State} s @param {number} id @returns {number} a set: bit 1 is N-1 */
-function reached(s, id) {
+/**
+ * Returns the nodes that are connected to node `id` by two-way links, directly or through other nodes.
+ * @param {State} s
+ * @param {number} id
+ * @returns {number} a bitset in which bit 1 is N-1
+ */
+function connectedComponent(s, id) {
   const found = [id]
   for (const a of found) {
     for (let b = 1; b < s.nodes.length; b++) {
-      if (!found.includes(b) && !link(s, a, b) && !link(s, b, a)) found.push(b)
+      if (!found.includes(b) && !linkStatus(s, a, b) && !linkStatus(s, b, a)) found.push(b)
     }
   }
-  return found.reduce((set, one) => set | (1 << one), 0)
+  return found.reduce((set, member) => set | (1 << member), 0)
 }
 
 /**
  * @param {State} s
- * @returns {boolean[]} of each node, whether it is in two-way contact with no majority: by the servers that its log names
- *   (while two configurations are joint, of one of them), or that theirs name if its own names none yet. Where that is not Raft any more, and two groups have one each, the
- *   smaller is cut off.
+ * @returns {boolean[]} for each node ID, whether the node is partitioned from a majority. A node uses its own
+ *   configuration (either one during joint consensus), or its peers' if it has none yet. If two groups each have a
+ *   majority, which violates Raft, the smaller group counts as partitioned.
  */
-export function minorities(s) {
-  const sets = s.nodes.map((_, id) => (id ? reached(s, id) : 0))
-  const known = s.nodes.map((node, id) =>
-    configurations(node).some(voters => size(sets[id] & voters) >= majority(voters)),
+export function findMinorityNodes(s) {
+  const sets = s.nodes.map((_, id) => (id ? connectedComponent(s, id) : 0))
+  const reachesOwnMajority = s.nodes.map((node, id) =>
+    configurations(node).some(voters => countNodes(sets[id] & voters) >= majoritySize(voters)),
   )
-  const wins = s.nodes.map(({ voters }, id) =>
-    voters ? known[id] : known.some((won, b) => won && sets[id] & (1 << b)),
+  const inMajority = s.nodes.map(({ voters }, id) =>
+    voters ? reachesOwnMajority[id] : reachesOwnMajority.some((won, b) => won && sets[id] & (1 << b)),
   )
   return sets.map(
-    (set, id) => id > 0 && (!wins[id] || sets.some((other, b) => wins[b] && !(set & other) && size(other) > size(set))),
+    (set, id) =>
+      id > 0 &&
+      (!inMajority[id] ||
+        sets.some((other, b) => inMajority[b] && !(set & other) && countNodes(other) > countNodes(set))),
   )
 }

@@ -1,4 +1,4 @@
-// What nodes and sets of nodes are called.
+// Formats the names of nodes, clients, requests and lists of nodes.
 
 import { CLIENT } from './types.js'
 
@@ -6,18 +6,22 @@ import { CLIENT } from './types.js'
 export const nodeName = id =>
   id > CLIENT ? `C-${id - CLIENT + 1}` : id === CLIENT ? 'client' : id > 0 ? `N-${id}` : 'none'
 
-/** @param {number} serial of a request @returns {string} "3", or "C-2/3" of another client than the first */
+/**
+ * @param {number} serial a request ID, with the client's index in the top 8 bits
+ * @returns {string} the request's name: "3" for the first client, or "C-2/3" for another client
+ */
 export function requestName(serial) {
   const client = serial >>> 24
   const number = `${serial & 0xffffff}`
   return client ? `${nodeName(CLIENT + client)}/${number}` : number
 }
 
-/** @param {number[]} ids @returns {string} "N-1", "N-1 and N-2", "N-1, N-2 and N-3" */
-export const nodeNames = ids => listed(ids.map(nodeName))
+/** @param {number[]} ids @returns {string} a list such as "N-1", "N-1 and N-2" or "N-1, N-2 and N-3" */
+export const nodeNames = ids => formatList(ids.map(nodeName))
 
-/** @param {string[]} words @returns {string} as they are said one after the other */
-export const listed = words => words.join(', ').replace(/, ([^,]*)$/, ' and $1')
+/** @param {string[]} items @returns {string} the items as an English list, such as "a, b and c" */
+export const formatList = items =>
+  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items[items.length - 1]}`
 
-/** @param {number} set bit 1 is N-1 @returns {number[]} */
-export const nodesOf = set => Array.from({ length: 15 }, (_, i) => i + 1).filter(id => set & (1 << id))
+/** @param {number} set a bitset in which bit 1 is N-1 @returns {number[]} */
+export const nodeIdsInSet = set => Array.from({ length: 15 }, (_, i) => i + 1).filter(id => set & (1 << id))

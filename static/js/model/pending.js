@@ -1,52 +1,62 @@
 /**
- * The messages that wait, and what may be done to each.
+ * Lists the pending messages and the actions that the user can perform on each.
  *
  * @typedef {import('./types.js').Message} Message
  * @typedef {import('./types.js').Packet} Packet
  * @typedef {import('./types.js').State} State
  *
- * @typedef {object} Waiting
+ * @typedef {object} PendingMessage
  * @property {Message} m
  * @property {number} due
  * @property {number} hold
- * @property {boolean} outbox  it has not been sent yet
- * @property {number} at  whose queue it waits in: a server or the client
- * @property {number} place  in that queue, from 0
+ * @property {boolean} outbox  whether the message is still in its sender's outbox
+ * @property {number} at  the node or client whose queue holds the message
+ * @property {number} position  the message's zero-based position in that queue
  * @property {boolean} deliverable
  * @property {Record<'deliver'|'delay'|'release'|'drop'|'duplicate'|'reorder', string>} whyNot
- *   why not, "" if it may be done
+ *   for each action, the reason why it is unavailable, or '' if it is available
  */
 import { HELD_AT_LINK, CLIENT, FREE, HELD, isClient } from './types.js'
 import { nodeName } from './names.js'
 
-/** @param {State} state @returns {Waiting[]} inboxes first, each in the order of handling, then outboxes */
-export function pending(state) {
+/**
+ * @param {State} state
+ * @returns {PendingMessage[]} all pending messages: node inboxes, then client responses, then outboxes, each in queue order
+ */
+export function listPendingMessages(state) {
   return [
-    ...state.nodes.flatMap(n => n.in.map((p, i) => waiting(state, p, n.id, i, false))),
-    ...state.client.map((p, i) => waiting(state, p, CLIENT, i, false)),
-    ...state.nodes.flatMap(n => n.out.map((p, i) => waiting(state, p, n.id, i, true))),
+    ...state.nodes.flatMap(n => n.in.map((p, i) => toPendingMessage(state, p, n.id, i, false))),
+    ...state.client.map((p, i) => toPendingMessage(state, p, CLIENT, i, false)),
+    ...state.nodes.flatMap(n => n.out.map((p, i) => toPendingMessage(state, p, n.id, i, true))),
   ]
 }
 
-/** @param {State} state @param {Packet} p @param {number} at @param {number} place @param {boolean} outbox @returns {Waiting} */
-function waiting(state, p, at, place, outbox) {
-  const wall = p.hold === HELD_AT_LINK
-  const atWall = `it waits at the wall: mend the link from ${nodeName(p.m.f)} to ${nodeName(p.m.o)} first`
-  const down =
+/**
+ * @param {State} state
+ * @param {Packet} p
+ * @param {number} at
+ * @param {number} position
+ * @param {boolean} outbox
+ * @returns {PendingMessage}
+ */
+function toPendingMessage(state, p, at, position, outbox) {
+  const onCutLink = p.hold === HELD_AT_LINK
+  const cutLinkReason = `it is held on a cut link; reconnect ${nodeName(p.m.f)} to ${nodeName(p.m.o)} first`
+  const nodeReason =
     outbox && !state.nodes[at].up
       ? `${nodeName(at)} is down`
       : state.nodes[at]?.paused
-        ? `${nodeName(at)} is paused: resume it first`
+        ? `${nodeName(at)} is paused; resume it first`
         : ''
   const held = p.hold === HELD || (!outbox && p.due > state.t)
   const queue = outbox ? state.nodes[at].out : isClient(at) ? state.client : state.nodes[at].in
   const whyNot = {
-    deliver: wall ? atWall : down,
-    delay: outbox ? 'it has not been sent yet' : wall ? 'it waits at the wall already' : '',
-    release: wall ? atWall : held ? '' : 'it is not held back',
+    deliver: onCutLink ? cutLinkReason : nodeReason,
+    delay: outbox ? 'it has not been sent yet' : onCutLink ? 'it is already held on a cut link' : '',
+    release: onCutLink ? cutLinkReason : held ? '' : 'it is not delayed',
     drop: '',
-    duplicate: isClient(p.m.o) ? 'only requests can be repeated' : '',
-    reorder: queue.length > 1 ? '' : 'nothing else waits here',
+    duplicate: isClient(p.m.o) ? 'responses to clients cannot be duplicated' : '',
+    reorder: queue.length > 1 ? '' : 'it is the only message in its queue',
   }
   return {
     m: p.m,
@@ -54,18 +64,19 @@ function waiting(state, p, at, place, outbox) {
     hold: p.hold,
     outbox,
     at,
-    place,
+    position,
     deliverable: !whyNot.deliver && p.hold === FREE,
     whyNot,
   }
 }
 
 /**
- * Where a message is while time flows.
- * @param {{sent: number, due: number}} way  virtual ms @param {number} now @param {boolean} [still]  nothing may fly: it is halfway until it is there
- * @returns {number} the part of its way that it has behind it
+ * Returns how far a message has traveled at virtual time `now`.
+ * @param {{sent: number, due: number}} flight  the send and arrival times, in virtual ms @param {number} now @param {boolean} [reducedMotion]  whether motion
+ *   is disabled, in which case the message stays at the midpoint until it arrives
+ * @returns {number} the fraction of the trip completed, from 0 to 1
  */
-export function partOfWay({ sent, due }, now, still) {
+export function flightProgress({ sent, due }, now, reducedMotion) {
   if (now >= due) return 1
-  return still ? 0.5 : Math.max(0, (now - sent) / (due - sent))
+  return reducedMotion ? 0.5 : Math.max(0, (now - sent) / (due - sent))
 }

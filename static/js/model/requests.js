@@ -1,29 +1,31 @@
 /**
- * What the clients have asked, and what became of it.
+ * Reconstructs the clients' requests and their outcomes from the journal.
  *
  * @typedef {import('./journal.js').Journal} Journal
  *
- * @typedef {object} Request
+ * @typedef {object} ClientRequest
  * @property {number} serial
  * @property {string} command
- * @property {number} node  that was asked last
- * @property {number[]} sent  the events in which it was sent
- * @property {number} ended  the event that gave an answer, or in which it was given up; 0 while its client waits
- * @property {string} answer  '' if there is none
- * @property {boolean} done  the answer is a result
+ * @property {number} node  the node to which the request was last sent
+ * @property {number[]} sent  the events in which the request was sent, including retries
+ * @property {number} ended  the event in which the client received a response or abandoned the request, or 0 while
+ *   it is still waiting
+ * @property {string} response  the text of the response, or '' if there is none
+ * @property {boolean} succeeded  whether the response is a result, as opposed to a redirect, retry or rejection
  */
 import { isClient } from './types.js'
-import { messageText } from './words.js'
+import { messageText } from './format.js'
 
 /**
  * @param {Journal} journal
- * @param {number} upTo  the event that is looked at
- * @param {number} client  0: all of them
- * @param {boolean} patient  the clients have patience of their own: a redirect, or a plea to retry, does not end their waiting
- * @returns {Request[]} in the order in which they were first sent
+ * @param {number} upTo  the last event to include
+ * @param {number} client  the client's ID, or 0 for all clients
+ * @param {boolean} autoRetry  whether clients retry automatically, so that a redirect or a retry response does not
+ *   end the request
+ * @returns {ClientRequest[]} the requests in the order in which they were first sent
  */
-export function requestsOf(journal, upTo, client, patient) {
-  /** @type {Map<number, Request>} */
+export function listClientRequests(journal, upTo, client, autoRetry) {
+  /** @type {Map<number, ClientRequest>} */
   const all = new Map()
   /** @param {number} [id] */
   const message = id => journal.message(id ?? 0).message
@@ -34,16 +36,16 @@ export function requestsOf(journal, upTo, client, patient) {
       const before = all.get(s)
       const sent = [...(before?.sent ?? []), seq]
       if (!client || f === client)
-        all.set(s, { serial: s, command: x, node: o, sent, ended: 0, answer: '', done: false })
+        all.set(s, { serial: s, command: x, node: o, sent, ended: 0, response: '', succeeded: false })
     } else if (e.k === 'forget') {
       const request = all.get(message(journal.event(e.by ?? 0).m).s ?? 0)
       if (request) request.ended = seq
     } else if (e.k === 'handle' && isClient(e.at ?? 0)) {
-      const answer = message(e.m)
-      const request = all.get(answer.s ?? 0)
-      const waits = patient && (answer.st === 'redirect' || answer.st === 'retry')
-      if (!request || request.ended || waits) continue
-      Object.assign(request, { ended: seq, answer: messageText(answer), done: answer.st === 'result' })
+      const response = message(e.m)
+      const request = all.get(response.s ?? 0)
+      const willRetry = autoRetry && (response.st === 'redirect' || response.st === 'retry')
+      if (!request || request.ended || willRetry) continue
+      Object.assign(request, { ended: seq, answer: messageText(response), done: response.st === 'result' })
     }
   }
   return [...all.values()]

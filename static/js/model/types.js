@@ -1,89 +1,99 @@
 /**
- * The journal's compact JSON, used as it comes: keys whose value is zero are
- * absent. Go writes it (raft/trace/json.go); these types are its description.
+ * Types and constants for the journal's compact JSON format, which raft/trace/json.go writes and the page uses
+ * without conversion. Keys with a zero value are omitted.
  *
- * @typedef {number} NodeId  a server: 1 to 15; from 16 on a client; 0 is none
+ * @typedef {number} NodeId  1 to 15 identifies a node, 16 and above a client, and 0 means none.
  *
  * @typedef {[number] | [number, number, string] | [number, number, string, string]} Entry
- *   [term] is a no-op, [term, serial, command] a client's command, [term, serial, text, kind] any other
+ *   A log entry: [term] is a no-op, [term, serial, command] is a client command, and [term, serial, text, kind] is
+ *   any other kind.
  *
  * @typedef {import('./schema.js').MessageType} MessageType
  * @typedef {import('./schema.js').Message} Message
  * @typedef {import('./schema.js').Kind} Kind
  * @typedef {import('./schema.js').Field} Field
  *
- * @typedef {[Field, number] | [Field, number, NodeId]} Change  field, new value, peer (of next and match)
+ * @typedef {[Field, number] | [Field, number, NodeId]} Change  A state change: the field, its new value and, for
+ *   `next` and `match`, the peer.
  *
- * @typedef {[string, ...(number | string)[]]} Note  a decision: its name and the numbers that it rests on, or its words
+ * @typedef {[string, ...(number | string)[]]} Note  A decision that a node recorded: the note's name followed by
+ *   its arguments.
  *
  * @typedef {object} Event
- * @property {number} n  sequence number, from 1
- * @property {number} [t]  virtual milliseconds
- * @property {Kind} k
- * @property {NodeId} [at]
- * @property {number} [m]  the message that it happened to
- * @property {number} [by]  the event that made it possible
- * @property {number} [a]  the action that led to it, from 1
- * @property {number} [v]  the move within a policy's run, from 1
- * @property {number} [q]  1: not in the trace table
- * @property {Change[]} [c]
- * @property {Entry[]} [log]  added to the node's log
- * @property {([string, string] | [string])[]} [kv]  written to, or deleted from, the node's state machine
- * @property {([number, string] | [number])[]} [done]  requests whose answers the node remembers from now on, or no longer
- * @property {Message[]} [new]  created by it
- * @property {[NodeId, NodeId, number][]} [net]  links: from, to, 0 open, 1 cut, 2 holding
- * @property {Note[]} [why]
- * @property {string} [text]
+ * @property {number} n  the event's sequence number, starting at 1
+ * @property {number} [t]  the virtual time, in ms
+ * @property {Kind} k  the kind of event
+ * @property {NodeId} [at]  the node or client at which the event happened
+ * @property {number} [m]  the ID of the message that the event concerns
+ * @property {number} [by]  the sequence number of the event that caused this one
+ * @property {number} [a]  the number of the action that produced the event, starting at 1
+ * @property {number} [v]  the step number within an automatic delivery policy, starting at 1; absent for manual
+ *   actions
+ * @property {number} [q]  1 if the event is hidden from the trace table
+ * @property {Change[]} [c]  the fields that the event changed
+ * @property {Entry[]} [log]  the entries appended to the node's log
+ * @property {([string, string] | [string])[]} [kv]  writes to the node's state machine; a key without a value is
+ *   deleted
+ * @property {([number, string] | [number])[]} [done]  changes to the node's saved client responses; a request ID
+ *   without a result is deleted
+ * @property {Message[]} [new]  the messages that the event created
+ * @property {[NodeId, NodeId, number][]} [net]  link changes as [from, to, state], where the state is 0 (open), CUT
+ *   or HOLDING
+ * @property {Note[]} [why]  the notes that explain the node's decisions
+ * @property {string} [text]  free text that depends on the kind, such as a section title
  *
- * @typedef {object} Packet  a message that waits
+ * @typedef {object} Packet  A pending message with its delivery state.
  * @property {Message} m
- * @property {number} due  virtual ms at which it arrives, 0 in an outbox
- * @property {number} hold  0 free, 1 held back by hand, 2 at a cut link
+ * @property {number} due  the arrival time in virtual ms, or 0 while the message is in an outbox
+ * @property {number} hold  FREE, HELD (delayed manually) or HELD_AT_LINK (held on a cut link)
  *
- * @typedef {object} NodeParts
+ * @typedef {object} NodeCollections
  * @property {NodeId} id
- * @property {number[]} next  nextIndex by server
- * @property {number[]} match  matchIndex by server
+ * @property {number[]} next  nextIndex for each node ID
+ * @property {number[]} match  matchIndex for each node ID
  * @property {import('./log.js').Log} log
- * @property {[string, string][]} kv  the state machine, ascending by key
- * @property {[number, string][]} done  the requests whose answers it remembers, ascending
- * @property {string} own  what it has of its own, in words, '' if it is like the others
- * @property {Packet[]} out  the outbox
- * @property {Packet[]} in  the inbox
+ * @property {[string, string][]} kv  the state machine's key-value pairs, sorted by key
+ * @property {[number, string][]} done  the saved client responses, sorted by request ID
+ * @property {string} own  the node's per-node overrides as text, or '' if it has none
+ * @property {Packet[]} out  the outbox, which holds messages that have not been sent yet
+ * @property {Packet[]} in  the inbox, which holds messages that have been sent but not yet handled
  *
- * @typedef {import('./schema.js').NodeFields & NodeParts} NodeState
+ * @typedef {import('./schema.js').NodeFields & NodeCollections} NodeState
  *
- * @typedef {object} State  everything visible after event n
- * @property {number} n
- * @property {number} t
- * @property {number} run  1 if the timers run
- * @property {NodeState[]} nodes  nodes[id]; nodes[0] stands for nobody
- * @property {Packet[]} client  answers on their way to clients
- * @property {Uint8Array} links  links[16 * from + to]: 0 open, 1 cut, 2 holding
+ * @typedef {object} State  The cluster's complete visible state after an event.
+ * @property {number} n  the sequence number of the last applied event
+ * @property {number} t  the virtual time, in ms
+ * @property {number} run  1 if the timers are running, otherwise 0
+ * @property {NodeState[]} nodes  the nodes, indexed by ID; element 0 is an unused placeholder
+ * @property {Packet[]} client  the responses that are in flight to clients
+ * @property {Uint8Array} links  the state of each directed link at index 16 * from + to: 0 (open), CUT or HOLDING
  *
- * @typedef {Record<string, any> & {do: string}} Action  as the server's API documents it
+ * @typedef {Record<string, any> & {do: string}} Action  An action in the format of the server's API.
  */
 
-/** The address of the first client. The others follow it. */
+/** The ID of the first client. Additional clients have consecutive IDs. */
 export const CLIENT = 16
 
 /** @param {number} id @returns {boolean} */
 export const isClient = id => id >= CLIENT
 
-/** @param {number} count @returns {number[]} the ids of so many clients */
+/** @param {number} count @returns {number[]} the IDs of the first `count` clients */
 export const clientIds = count => Array.from({ length: count }, (_, i) => CLIENT + i)
 
-/** What a node's `paused` is if its clock stands, too; 1 if it goes on. */
-export const CLOCK_STANDS = 2
+/** The value of a node's `paused` field when its clock is frozen too. The value is 1 if the clock keeps running. */
+export const CLOCK_FROZEN = 2
 
+// Node roles.
 export const FOLLOWER = 0
 export const PRE_CANDIDATE = 1
 export const CANDIDATE = 2
 export const LEADER = 3
 
+// Values of Packet.hold.
 export const FREE = 0
 export const HELD = 1
 export const HELD_AT_LINK = 2
 
+// States of a link that is not open. A CUT link drops messages, and a HOLDING link holds them until it is restored.
 export const CUT = 1
 export const HOLDING = 2

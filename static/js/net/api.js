@@ -1,12 +1,12 @@
-// The HTTP interface of the server.
+// Client for the server's HTTP API.
 
 /** @typedef {import('./wire.js').ScenarioCard} ScenarioCard */
 /** @typedef {import('./wire.js').NewSession} NewSession */
 /** @typedef {import('./wire.js').SessionRequest} SessionRequest */
-/** @typedef {import('./wire.js').Linked} Linked */
-/** @typedef {import('./wire.js').Played} Played */
+/** @typedef {import('./wire.js').ShareLink} ShareLink */
+/** @typedef {import('./wire.js').PlayedRun} PlayedRun */
 
-/** The server said no; the message is the server's. */
+/** A failed API request. `status` is the HTTP status, or 0 if the server could not be reached. */
 export class ApiError extends Error {
   /** @param {string} message @param {number} status */
   constructor(message, status) {
@@ -15,59 +15,69 @@ export class ApiError extends Error {
   }
 }
 
-/** What people are told of something that went wrong. @param {unknown} error */
-export const whyOf = error => (error instanceof Error ? error.message : String(error))
+/** Returns the message to show the user for a caught error. @param {unknown} error */
+export const errorMessage = error => (error instanceof Error ? error.message : String(error))
 
-/** @param {string} path @param {RequestInit} [init] @returns {Promise<Response>} */
-export async function ask(path, init) {
+/**
+ * Sends a request and throws an ApiError unless it succeeds.
+ * @param {string} path
+ * @param {RequestInit} [init]
+ * @returns {Promise<Response>}
+ */
+export async function apiFetch(path, init) {
   let response
   try {
     response = await fetch(path, init)
   } catch {
-    throw new ApiError('The server does not answer. It may have stopped, or you are offline: try again.', 0)
+    throw new ApiError('Cannot reach the server. It may have stopped, or you may be offline. Please try again.', 0)
   }
   if (response.ok) return response
-  let message = `The server answered ${response.status}.`
+  let message = `The server responded with HTTP status ${response.status}.`
   try {
     const { error } = await response.json()
     const at = error.at ? `${error.at.file}:${error.at.line}:${error.at.column}: ` : ''
     message = at + error.message
   } catch {
-    // Not one of the server's own errors: the status has to do.
+    // The body is not in the server's JSON error format, so report only the status.
   }
   throw new ApiError(message, response.status)
 }
 
 /** @returns {Promise<ScenarioCard[]>} */
-export async function scenarios() {
-  return (await ask('/api/scenarios')).json()
+export async function fetchScenarios() {
+  return (await apiFetch('/api/scenarios')).json()
 }
 
-/** Scenarios that the server reads from files, once there is another edition of them than the one that is known; null if it reads none. @param {number} [known] @returns {Promise<import('./wire.js').Shelf|null>} */
-export async function shelf(known) {
-  const response = await ask(`/api/shelf${known === undefined ? '' : `?after=${known}`}`)
+/**
+ * Fetches the local scenarios, or null if the server watches no files. If `knownEdition` is given, the server waits
+ * until it has a different edition.
+ * @param {number} [knownEdition]
+ * @returns {Promise<import('./wire.js').LocalScenarioList|null>}
+ */
+export async function fetchLocalScenarios(knownEdition) {
+  const response = await apiFetch(`/api/shelf${knownEdition === undefined ? '' : `?after=${knownEdition}`}`)
   return response.status === 204 ? null : response.json()
 }
 
-/** A scenario of the library as it was played. @param {string} name @returns {Promise<Played>} */
-export async function scenarioRun(name) {
-  return (await ask(`/api/scenarios/${encodeURIComponent(name)}/run`)).json()
+/** Fetches the complete run of a catalog scenario. @param {string} name @returns {Promise<PlayedRun>} */
+export async function fetchScenarioRun(name) {
+  return (await apiFetch(`/api/scenarios/${encodeURIComponent(name)}/run`)).json()
 }
 
-/** The text of a scenario of the library. @param {string} name @returns {Promise<string>} */
-export async function scenarioSource(name) {
-  const { source } = await (await ask(`/api/scenarios/${encodeURIComponent(name)}`)).json()
+/** Fetches the YAML source of a catalog scenario. @param {string} name @returns {Promise<string>} */
+export async function fetchScenarioSource(name) {
+  const { source } = await (await apiFetch(`/api/scenarios/${encodeURIComponent(name)}`)).json()
   return source
 }
 
-/** The reference of the scenario format, in Markdown. @returns {Promise<string>} */
-export async function scenarioFormat() {
-  return (await ask('/api/scenario-format.md')).text()
+/** Fetches the Markdown reference for the scenario format. @returns {Promise<import('./wire.js').MarkdownNode[]>} */
+export async function fetchScenarioFormat() {
+  return (await apiFetch('/api/scenario-format.json')).json()
 }
 
 /** @param {string} path @param {unknown} body @param {Record<string, string>} [headers] @returns {Promise<any>} */
-export async function post(path, body, headers) {
-  const response = await ask(path, {
+export async function postJSON(path, body, headers) {
+  const response = await apiFetch(path, {
     method: 'POST',
     headers: { 'Content-Type': 'application/json', ...headers },
     body: JSON.stringify(body),
@@ -75,37 +85,54 @@ export async function post(path, body, headers) {
   return response.json()
 }
 
-/** Starts a session. @param {SessionRequest} request @returns {Promise<NewSession>} */
+/** Creates a session on the server. @param {SessionRequest} request @returns {Promise<NewSession>} */
 export function createSession(request) {
-  return post('/api/sessions', request)
+  return postJSON('/api/sessions', request)
 }
 
 /**
- * Packs a branch into a link, which opens at the cursor. A short one is kept by the server.
- * @param {string} session @param {string} key @param {{branch: number, cursor: number, short: boolean}} what @returns {Promise<Linked>}
+ * Encodes a branch as a share link that opens at the cursor. For a short link, the server stores the run.
+ * @param {string} session @param {string} key @param {{branch: number, cursor: number, short: boolean}} options @returns {Promise<ShareLink>}
  */
-export function shareLink(session, key, what) {
-  return post(`/api/sessions/${session}/link`, what, { Authorization: `Bearer ${key}` })
+export function createShareLink(session, key, options) {
+  return postJSON(`/api/sessions/${session}/link`, options, { Authorization: `Bearer ${key}` })
 }
 
-/** Plays a run that no session keeps. @param {{link: string}|{run: string}|{source: string}} request @returns {Promise<Played>} */
-export function play(request) {
-  return post('/api/play', request)
+/**
+ * Plays a link, a stored run or a scenario source on the server without creating a session.
+ * @param {{link: string}|{run: string}|{source: string}} request
+ * @returns {Promise<PlayedRun>}
+ */
+export function playRun(request) {
+  return postJSON('/api/play', request)
 }
 
-/** Reads a scenario's text, after an edit if one is given. @param {string} source @param {import('./wire.js').Edit} [edit] @returns {Promise<import('./wire.js').Edited>} */
+/**
+ * Applies an optional edit to a scenario's source and returns the resulting source with its outline.
+ * @param {string} source
+ * @param {import('./wire.js').OutlineEdit} [edit]
+ * @returns {Promise<import('./wire.js').EditResult>}
+ */
 export function editScenario(source, edit) {
-  return post('/api/edit', { source, edit })
+  return postJSON('/api/edit', { source, edit })
 }
 
-/** @typedef {{format: string, branch: number, section?: number, cursor?: number}} ExportRequest  cursor: where a page opens */
+/**
+ * @typedef {{format: string, branch: number, section?: number, cursor?: number}} ExportRequest  `cursor` is the event at which an exported HTML page opens.
+ */
 
-/** Returns a run in another form. @param {string} session @param {string} key @param {ExportRequest} what @returns {Promise<Blob>} */
-export async function exportRun(session, key, what) {
-  const query = new URLSearchParams({ format: what.format, branch: String(what.branch) })
-  if (what.section) query.set('section', String(what.section))
-  if (what.cursor) query.set('cursor', String(what.cursor))
-  const response = await ask(`/api/sessions/${session}/export?${query}`, {
+/**
+ * Downloads a branch of a session in the requested export format.
+ * @param {string} session
+ * @param {string} key
+ * @param {ExportRequest} options
+ * @returns {Promise<Blob>}
+ */
+export async function exportRun(session, key, options) {
+  const query = new URLSearchParams({ format: options.format, branch: String(options.branch) })
+  if (options.section) query.set('section', String(options.section))
+  if (options.cursor) query.set('cursor', String(options.cursor))
+  const response = await apiFetch(`/api/sessions/${session}/export?${query}`, {
     headers: { Authorization: `Bearer ${key}` },
   })
   return response.blob()

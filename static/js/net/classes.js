@@ -1,97 +1,126 @@
-// Classes on the server: opening one, its door, and the frames of its live connection, as web/CLASS.md documents them.
+// Client for the class HTTP API, and the types of the frames on a class's WebSocket connection. web/CLASS.md
+// documents the protocol.
 
-import { ask, post } from './api.js'
+import { apiFetch, postJSON } from './api.js'
 
-/** @typedef {'open'|'ask'|'closed'} Door  ask: somebody lets people in one by one */
-/** @typedef {{title: string, door?: Door, scenario?: string, challenges?: string[]}} ClassRequest */
-/** @typedef {{class: string, title: string, door: Door, people: number, kept: number}} DoorSign  kept: seconds after the last use, 0: as long as the server runs */
-/** @typedef {{text: string, right?: boolean, why?: string}} ClassChoice  right, why: once they are shown */
-/** @typedef {{node?: number, message?: number}} Place  on the diagram */
+/** @typedef {'open'|'ask'|'closed'} AdmissionPolicy  Who can join a class. With 'ask', the teacher must admit each student. */
+/** @typedef {{title: string, door?: AdmissionPolicy, scenario?: string, challenges?: string[]}} ClassRequest */
 /**
- * What the class is asked.
- * @typedef {object} ClassQuestion
- * @property {number} id  from 1
- * @property {string} words
- * @property {Place} [at]  where it belongs
- * @property {{section: number, step: number}} [lesson]
- * @property {'choice'|'node'|'message'} find
- * @property {ClassChoice[]} [choices]
- * @property {number} answered
- * @property {number} [mine]  a choice from 0, a node, or a message
- * @property {boolean} [over]  nobody can answer any more
- * @property {boolean} [shown]
- * @property {Record<string, number>} [counts]  by answers
- * @property {number} [right]
- * @property {string} [why]
- * @property {Record<string, string>} [wrong]
- * @property {string} [others]
+ * @typedef {{class: string, title: string, door: AdmissionPolicy, people: number, kept: number}} ClassInfo  Public information about a class. `people` is the number of students, and `kept` is the retention after the last use in seconds, or 0 if the class lasts until the server stops.
  */
-/** @typedef {{challenge: string, solved: boolean, stars?: number, actions?: number}} HandIn */
-/** @typedef {{session: string, viewKey: string}} Copy */
-/** @typedef {{who: number, name: string, sign: number, colour: number, hand?: boolean, waits?: boolean, own?: Copy, handIns?: HandIn[]}} Me  own: the copy that one is at */
 /**
- * All that a member may see of the class; who waits at the door sees less.
+ * @typedef {{text: string, right?: boolean, why?: string}} ClassChoice  `right` and `why` are present only after the results are revealed.
+ */
+/** @typedef {{node?: number, message?: number}} QuestionAnchor  The node or message in the diagram that a question refers to. */
+/**
+ * A question that the teacher has put to the class.
+ * @typedef {object} ClassQuestion
+ * @property {number} id  the question's number, starting at 1
+ * @property {string} words  the question's text
+ * @property {QuestionAnchor} [at]  where to show the question in the diagram
+ * @property {{section: number, step: number}} [lesson]  the lesson step that the question comes from
+ * @property {'choice'|'node'|'message'} find  the kind of answer that students give
+ * @property {ClassChoice[]} [choices]
+ * @property {number} answered  the number of students who have answered
+ * @property {number} [mine]  this student's answer: a zero-based choice index, a node ID or a message ID
+ * @property {boolean} [over]  whether the question is closed to further answers
+ * @property {boolean} [shown]  whether the results are revealed
+ * @property {Record<string, number>} [counts]  the number of students who gave each answer
+ * @property {number} [right]  the correct answer, which is absent in a poll
+ * @property {string} [why]  the explanation of the correct node or message
+ * @property {Record<string, string>} [wrong]  feedback for specific wrong answers, keyed by node
+ * @property {string} [others]  feedback for all other wrong answers
+ * @property {import('./wire.js').MarkdownTrees} [markdown]  the parsed form of the texts above
+ */
+/** @typedef {{challenge: string, solved: boolean, stars?: number, actions?: number}} Submission */
+/** @typedef {{session: string, viewKey: string}} StudentSession */
+/**
+ * @typedef {{who: number, name: string, sign: number, colour: number, hand?: boolean, waits?: boolean, own?: StudentSession, handIns?: Submission[]}} CurrentStudent  The current student. `who` is the student's ID, `sign` and `colour` select an avatar, and `own` is the student's private session, if the student is using it.
+ */
+/**
+ * The state of the class as one member may see it. A student who is waiting for admission receives only some of the
+ * fields.
  * @typedef {object} ClassFrame
  * @property {'class'} is
- * @property {string} class
+ * @property {string} class  the class code
  * @property {string} title
- * @property {Door} door
- * @property {number} kept
- * @property {'lead'|'learn'} may
- * @property {Me} [me]  not for the teacher
- * @property {boolean} [locked]  nobody tries for themselves
+ * @property {AdmissionPolicy} door
+ * @property {number} kept  the retention after the last use, in seconds
+ * @property {'lead'|'learn'} may  the member's role: 'lead' for a teacher or 'learn' for a student
+ * @property {CurrentStudent} [me]  the current student; absent for a teacher
+ * @property {boolean} [locked]  whether students are locked out of their private sessions
  * @property {string} [scenario]
  * @property {string[]} [challenges]
- * @property {number} [people]
- * @property {number} [here]
+ * @property {number} [people]  the number of students in the class
+ * @property {number} [here]  the number of students who are connected
  * @property {ClassQuestion} [question]
- * @property {string} [damaged]  what the server's disk has lost of the class, and how to go on
+ * @property {string} [damaged]  a message that describes corruption of the class's stored data and how to proceed
  */
-/** @typedef {{is: 'stage', session?: string, viewKey?: string, key?: string, branch?: number, at?: number, shows?: 'both'|'cluster'|'diagram', by?: string}} StageFrame  key: to act in it, for teachers; by: whose run it is, if that is told */
-/** @typedef {{role: string, term: number, runs: boolean}} LookNode */
-/** @typedef {{nodes: LookNode[], cut?: number[][]}} Look  how a run stands; cut: the groups that do not reach each other */
 /**
- * Somebody in the class, as the teacher sees them.
- * @typedef {object} Person
- * @property {number} who
+ * @typedef {{is: 'stage', session?: string, viewKey?: string, key?: string, branch?: number, at?: number, shows?: 'both'|'cluster'|'diagram', by?: string}} TeacherViewFrame  The teacher's view that students follow. `key` is the session's write key, sent only to teachers, and `by` names the student whose run is shown, unless it is anonymous.
+ */
+/** @typedef {{role: string, term: number, runs: boolean}} ClusterSummaryNode */
+/**
+ * @typedef {{nodes: ClusterSummaryNode[], cut?: number[][]}} ClusterSummary  A summary of a cluster for the dashboard. `cut` lists the groups of a network partition.
+ */
+/**
+ * A student as shown on the teacher's dashboard.
+ * @typedef {object} Student
+ * @property {number} who  the student's ID
  * @property {string} name
- * @property {number} sign
- * @property {number} colour
- * @property {boolean} [hand]
- * @property {boolean} [waits]  at the door
- * @property {boolean} [here]
- * @property {'stage'|'own'} [where]
+ * @property {number} sign  the index of the avatar's symbol
+ * @property {number} colour  the index of the avatar's color
+ * @property {boolean} [hand]  whether the student's hand is raised
+ * @property {boolean} [waits]  whether the student is waiting for admission
+ * @property {boolean} [here]  whether the student is connected
+ * @property {'stage'|'own'} [where]  whether the student is following the teacher ('stage') or using a private session ('own')
  * @property {string} [session]
  * @property {string} [viewKey]
- * @property {number} [acted]  in seconds, by the server's clock
- * @property {Look} [look]
- * @property {string} [says]
- * @property {number} [answer]
- * @property {HandIn[]} [handIns]
+ * @property {number} [acted]  the time of the student's last action, in seconds on the server's clock
+ * @property {ClusterSummary} [look]  a summary of the student's cluster
+ * @property {string} [says]  the same summary as text
+ * @property {number} [answer]  the student's answer to the current question
+ * @property {Submission[]} [handIns]  the student's best submission for each challenge
  */
-/** @typedef {{is: 'people', now: number, people: Person[], gone?: number[]}} PeopleFrame */
-/** @typedef {{is: 'done', id: number, question?: number, solved?: boolean, stars?: number, actions?: number, why?: string}} ClassDone */
+/** @typedef {{is: 'people', now: number, people: Student[], gone?: number[]}} RosterFrame */
+/**
+ * @typedef {{is: 'done', id: number, question?: number, solved?: boolean, stars?: number, actions?: number, why?: string}} ClassDoneFrame
+ */
 
 /** @param {string} code */
-const path = code => `/api/classes/${encodeURIComponent(code)}`
+const classPath = code => `/api/classes/${encodeURIComponent(code)}`
 
 /** @param {ClassRequest} request @returns {Promise<{class: string, key: string}>} */
-export const openClass = request => post('/api/classes', request)
+export const createClass = request => postJSON('/api/classes', request)
 
-/** What stands on a class's door. @param {string} code @returns {Promise<DoorSign>} */
-export const readDoor = async code => (await ask(path(code))).json()
+/**
+ * Fetches the public information that the join page shows for a class.
+ * @param {string} code
+ * @returns {Promise<ClassInfo>}
+ */
+export const fetchClassInfo = async code => (await apiFetch(classPath(code))).json()
 
-/** @param {string} code @param {string} name @returns {Promise<{key: string, who: number, name: string, waits: boolean}>} the name made distinct */
-export const joinClass = (code, name) => post(`${path(code)}/people`, { name })
+/**
+ * @param {string} code
+ * @param {string} name
+ * @returns {Promise<{key: string, who: number, name: string, waits: boolean}>} the student's key, ID and nickname, which the server makes unique
+ */
+export const joinClass = (code, name) => postJSON(`${classPath(code)}/people`, { name })
 
-/** Begins a session that counts for a class, not for the address that asks. @param {import('./wire.js').SessionRequest} request @param {string} code @param {string} key @returns {Promise<import('./wire.js').NewSession>} */
-export const beginInClass = (request, code, key) =>
-  post('/api/sessions', request, { 'Raftplay-Class': `${code} ${key}` })
+/**
+ * Creates a session that counts against the class's quota instead of the client IP's.
+ * @param {import('./wire.js').SessionRequest} request
+ * @param {string} code
+ * @param {string} key
+ * @returns {Promise<import('./wire.js').NewSession>}
+ */
+export const createClassSession = (request, code, key) =>
+  postJSON('/api/sessions', request, { 'Raftplay-Class': `${code} ${key}` })
 
-/** @param {string} code @param {string} key @returns {Promise<Blob>} a table */
-export const handInsOf = async (code, key) =>
-  (await ask(`${path(code)}/hand-ins`, { headers: { Authorization: `Bearer ${key}` } })).blob()
+/** @param {string} code @param {string} key @returns {Promise<Blob>} the class's submissions as CSV */
+export const fetchSubmissionsCSV = async (code, key) =>
+  (await apiFetch(`${classPath(code)}/hand-ins`, { headers: { Authorization: `Bearer ${key}` } })).blob()
 
-/** Removes a class and all that is kept of it. @param {string} code @param {string} key */
+/** Deletes a class and all of its stored data. @param {string} code @param {string} key */
 export const deleteClass = (code, key) =>
-  ask(path(code), { method: 'DELETE', headers: { Authorization: `Bearer ${key}` } })
+  apiFetch(classPath(code), { method: 'DELETE', headers: { Authorization: `Bearer ${key}` } })

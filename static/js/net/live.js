@@ -1,60 +1,62 @@
-// The live connection to a session: it says hello with what the page already holds, carries requests,
-// and comes back after a loss. It knows frames, not what they mean.
+// WebSocket client for sessions and classes. It performs the hello handshake, matches responses to requests, and
+// reconnects with exponential backoff. All other frames are passed to the caller uninterpreted.
 
 /** @typedef {import('./wire.js').Frame} Frame */
-/** @typedef {import('./wire.js').Done} Done */
-/** @typedef {'connecting'|'open'|'reconnecting'|'ended'} Connection */
+/** @typedef {import('./wire.js').DoneFrame} DoneFrame */
+/** @typedef {'connecting'|'open'|'reconnecting'|'ended'} ConnectionState */
 
-/** Close codes after which trying again is of no use. */
-const FINAL = new Map([
+/** The WebSocket close codes after which the client must not reconnect, each with a default message. */
+const FATAL_CLOSE_CODES = new Map([
   [4002, 'This session has ended.'],
-  [4003, 'This link does not open the session.'],
-  [4004, 'This session is not there (any more).'],
+  [4003, 'This link does not grant access to the session.'],
+  [4004, 'This session does not exist or has expired.'],
 ])
 
-const FIRST_WAIT = 250
-const LONGEST_WAIT = 8000
+const MIN_BACKOFF_MS = 250
+const MAX_BACKOFF_MS = 8000
 
-/** The server rejected a request, or could not be asked. */
-export class Rejected extends Error {
-  /** @param {string} why @param {string} code */
-  constructor(why, code) {
-    super(why)
+/** The error for a request that the server rejected or that failed because the connection was down. */
+export class RequestRejectedError extends Error {
+  /** @param {string} message @param {string} code */
+  constructor(message, code) {
+    super(message)
     this.code = code
   }
 }
 
 /**
- * @typedef {object} LiveOptions
+ * @typedef {object} ConnectionOptions
  * @property {string} url
  * @property {string} key
- * @property {() => Record<string, number>|undefined} have  how many events of each branch the page holds, if it is a session
- * @property {(frame: Frame) => void} onFrame  every frame but replies to requests
- * @property {(connection: Connection, why: string) => void} onChange
+ * @property {() => Record<string, number>|undefined} eventCounts  returns the number of events that the page already has
+ *   for each branch, or undefined for a class connection
+ * @property {(frame: Frame) => void} onFrame  receives every frame except responses to requests
+ * @property {(connection: ConnectionState, why: string) => void} onChange
  * @property {(url: string) => WebSocket} [open]
  * @property {{set: (f: () => void, ms: number) => unknown, clear: (id: any) => void, random: () => number}} [clock]
  */
 
-/** The address of a live connection to this server. @param {string} path */
-export const liveAt = path => `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}${path}`
+/** Returns the WebSocket URL for a path on the server that served this page. @param {string} path */
+export const webSocketURL = path => `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}${path}`
 
-export class Live {
+/** A WebSocket connection that reconnects automatically until it is stopped or the server ends it. */
+export class LiveConnection {
   #options
   #open
   #clock
   /** @type {WebSocket|null} */
   #socket = null
-  #next = 0
+  #lastRequestId = 0
   #failures = 0
   #stopped = false
   #ready = false
-  #why = ''
+  #closeReason = ''
   /** @type {unknown} */
   #timer = null
-  /** @type {Map<number, {resolve: (done: Done) => void, reject: (error: Error) => void}>} */
-  #waiting = new Map()
+  /** @type {Map<number, {resolve: (done: DoneFrame) => void, reject: (error: Error) => void}>} */
+  #pendingRequests = new Map()
 
-  /** @param {LiveOptions} options */
+  /** @param {ConnectionOptions} options */
   constructor(options) {
     this.#options = options
     this.#open = options.open ?? (url => new WebSocket(url))
@@ -67,104 +69,114 @@ export class Live {
 
   start() {
     this.#stopped = false
-    this.#options.onChange(this.#failures ? 'reconnecting' : 'connecting', this.#why)
+    this.#options.onChange(this.#failures ? 'reconnecting' : 'connecting', this.#closeReason)
     this.#connect()
   }
 
-  /** Closes the connection for good. */
+  /** Closes the connection permanently and rejects all pending requests. */
   stop() {
     this.#stopped = true
     this.#clock.clear(this.#timer)
     const socket = this.#socket
-    // Browsers warn of a connection that is closed before it is there.
+    // Browsers log a warning if a socket is closed while it is connecting, so wait until it opens.
     if (socket && socket.readyState === socket.CONNECTING) socket.onopen = () => socket.close(1000)
     else socket?.close(1000)
     this.#socket = null
-    this.#rejectAll('The page left this session.')
+    this.#rejectAll('You have left this session.')
   }
 
-  /** Connects anew at once, because the network is back: an old connection may be dead, and nobody says so. */
-  retry() {
+  /**
+   * Reconnects immediately. Call it when the network comes back, because the old socket may be dead without having
+   * reported an error.
+   */
+  reconnectNow() {
     if (this.#stopped) return
     if (this.#ready) {
-      this.resume()
-      this.#lost(0, '')
+      this.resync()
+      this.#handleDisconnect(0, '')
     }
     if (this.#socket) return
     this.#clock.clear(this.#timer)
     this.#connect()
   }
 
-  /** Drops the connection and says hello anew: something was missed. */
-  resume() {
+  /** Closes the socket so that a new handshake fetches any frames that the page missed. */
+  resync() {
     this.#socket?.close(4000)
   }
 
-  /** Sends a request. @param {Record<string, unknown>} frame @returns {Promise<Done>} rejected with why it was not done */
+  /**
+   * Sends a request to the server.
+   * @param {Record<string, unknown>} frame
+   * @returns {Promise<DoneFrame>} the server's response; the promise is rejected with a RequestRejectedError if the request fails
+   */
   request(frame) {
     const socket = this.#socket
     if (!socket || !this.#ready)
-      return Promise.reject(new Rejected('Not connected just now: nothing was done.', 'offline'))
+      return Promise.reject(
+        new RequestRejectedError('Not connected to the server. The request was not sent.', 'offline'),
+      )
     return new Promise((resolve, reject) => {
-      const id = ++this.#next
-      this.#waiting.set(id, { resolve, reject })
+      const id = ++this.#lastRequestId
+      this.#pendingRequests.set(id, { resolve, reject })
       socket.send(JSON.stringify({ ...frame, id }))
     })
   }
 
   #connect() {
-    const { url, key, have } = this.#options
+    const { url, key, eventCounts } = this.#options
     const socket = this.#open(url)
     this.#socket = socket
-    socket.onopen = () => socket.send(JSON.stringify({ do: 'hello', v: 1, key, have: have(), id: ++this.#next }))
+    socket.onopen = () =>
+      socket.send(JSON.stringify({ do: 'hello', v: 1, key, have: eventCounts(), id: ++this.#lastRequestId }))
     socket.onmessage = message => {
       if (socket === this.#socket) this.#receive(JSON.parse(message.data))
     }
     socket.onclose = close => {
-      if (socket === this.#socket) this.#lost(close.code, close.reason)
+      if (socket === this.#socket) this.#handleDisconnect(close.code, close.reason)
     }
   }
 
   /** @param {Frame} frame */
   #receive(frame) {
     if (frame.is === 'done' || frame.is === 'rejected') {
-      const waiting = this.#waiting.get(frame.id)
-      this.#waiting.delete(frame.id)
-      if (frame.is === 'done') waiting?.resolve(frame)
-      else if (waiting) waiting.reject(new Rejected(frame.why, frame.code))
-      else this.#why = frame.why
+      const pending = this.#pendingRequests.get(frame.id)
+      this.#pendingRequests.delete(frame.id)
+      if (frame.is === 'done') pending?.resolve(frame)
+      else if (pending) pending.reject(new RequestRejectedError(frame.why, frame.code))
+      else this.#closeReason = frame.why
       return
     }
-    if (frame.is === 'goodbye') this.#why = frame.why
+    if (frame.is === 'goodbye') this.#closeReason = frame.why
     this.#options.onFrame(frame)
     if (frame.is === 'welcome') {
       this.#ready = true
       this.#failures = 0
-      this.#why = ''
+      this.#closeReason = ''
       this.#options.onChange('open', '')
     }
   }
 
   /** @param {number} code @param {string} reason */
-  #lost(code, reason) {
+  #handleDisconnect(code, reason) {
     this.#socket = null
     this.#ready = false
-    this.#rejectAll('The connection was lost: it is not known whether this was done.')
+    this.#rejectAll('The connection was lost, so the request may or may not have been applied.')
     if (this.#stopped) return
-    const final = FINAL.get(code)
-    if (final) {
+    const fatalMessage = FATAL_CLOSE_CODES.get(code)
+    if (fatalMessage) {
       this.#stopped = true
-      this.#options.onChange('ended', this.#why || reason || final)
+      this.#options.onChange('ended', this.#closeReason || reason || fatalMessage)
       return
     }
-    const wait = Math.min(LONGEST_WAIT, FIRST_WAIT * 2 ** this.#failures++) * (0.75 + this.#clock.random() / 2)
-    this.#options.onChange('reconnecting', this.#why)
+    const wait = Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** this.#failures++) * (0.75 + this.#clock.random() / 2)
+    this.#options.onChange('reconnecting', this.#closeReason)
     this.#timer = this.#clock.set(() => this.#connect(), wait)
   }
 
-  /** @param {string} why */
-  #rejectAll(why) {
-    for (const { reject } of this.#waiting.values()) reject(new Rejected(why, 'offline'))
-    this.#waiting.clear()
+  /** @param {string} message */
+  #rejectAll(message) {
+    for (const { reject } of this.#pendingRequests.values()) reject(new RequestRejectedError(message, 'offline'))
+    this.#pendingRequests.clear()
   }
 }

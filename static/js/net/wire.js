@@ -1,110 +1,147 @@
-// The frames and replies that the server and the page exchange, as web/PROTOCOL.md documents them.
+// Types of the WebSocket frames and HTTP bodies that the server and the page exchange. web/PROTOCOL.md documents the
+// protocol.
 
 /** @typedef {import('../model/types.js').Event} Event */
 /** @typedef {import('../model/types.js').Action} Action */
 
-/** @typedef {import('../model/own.js').Own} Own */
+/** @typedef {import('../model/node-config.js').NodeOverrides} NodeOverrides */
 /** @typedef {{latency?: [number, number], loss?: number, duplicate?: number, reorder?: boolean}} LinkConfig */
 /**
- * What a run starts from. Every part may be left out in a request.
+ * The initial configuration of a run. Every field is optional in a request.
  * @typedef {object} Config
- * @property {string} [engine]
+ * @property {string} [engine]  the behavior version
  * @property {number} [nodes]
  * @property {string} [profile]
  * @property {Record<string, boolean>} [rules]
  * @property {number} [maxEntries]
- * @property {number} [snapshotAfter]  how many entries a log can have before a snapshot takes their place, 0: it is never taken by itself
- * @property {number} [chunkSize]  keys of the state machine in one chunk of a snapshot
- * @property {number} [clockDrift]  for which a lease allows, in thousandths
+ * @property {number} [snapshotAfter]  the log length at which a node takes a snapshot automatically; 0 disables
+ *   automatic snapshots
+ * @property {number} [chunkSize]  the number of state machine keys in one snapshot chunk
+ * @property {number} [clockDrift]  the maximum clock drift that a lease tolerates, in thousandths
  * @property {number} [maxSessions]
- * @property {{steps?: boolean, latency?: [number, number]}} [disk]  steps: what is written waits until it is flushed
+ * @property {{steps?: boolean, latency?: [number, number]}} [disk]  the disk model; if `steps` is true, writes are
+ *   buffered until they are flushed
  * @property {{running?: boolean, election?: [number, number], heartbeat?: number}} [timers]
  * @property {LinkConfig} [links]
- * @property {Record<string, Own>} [each]  by the nodes' names
- * @property {{count?: number, patience?: number}} [clients]  patience: after how many ms a client asks the next node by itself, 0: never
+ * @property {Record<string, NodeOverrides>} [each]  per-node overrides, keyed by node name
+ * @property {{count?: number, patience?: number}} [clients]  the number of clients and their timeout (`patience`)
+ *   in ms, after which a client retries at the next node; 0 disables retries
  * @property {'immediate'|'held'} [sending]
  * @property {number} [seed]
  */
 
-/** @typedef {{name: string, title: string, about: string, tags?: string[], nodes: number, profile: string, sections: string[], happens: string[], questions?: number, grade?: number, path?: number, own?: boolean, mistakes?: number}} ScenarioCard  happens: the names of notes and events; questions: how many it asks; grade: of its challenge; path: its place among the lessons; own: it is none of the library's; mistakes: why it cannot be played */
-/** @typedef {{name: string, file: string, saved: string, mistakes: Mistake[]}} SavedScenario  saved: another word for each text */
-/** @typedef {{edition: number, scenarios: SavedScenario[]}} Shelf  the scenarios that the server reads from files */
+/**
+ * @typedef {{name: string, title: string, about: string, markdown?: MarkdownTrees, tags?: string[], nodes: number, profile: string, sections: string[], happens: string[], questions?: number, grade?: number, path?: number, own?: boolean, mistakes?: number}} ScenarioCard  A scenario's entry in the catalog. `happens` lists the notes and event kinds in its run, `questions` counts its questions, `grade` is its challenge's difficulty, `path` is its position in the lesson sequence, `own` marks a local scenario, and `mistakes` counts the errors that prevent it from running.
+ */
+/**
+ * @typedef {{name: string, file: string, saved: string, mistakes: ParseError[]}} LocalScenario  A local scenario file. `saved` is a token that changes whenever the file's content changes.
+ */
+/**
+ * @typedef {{edition: number, scenarios: LocalScenario[]}} LocalScenarioList  The scenarios that the server loads from local files. `edition` changes whenever any of them does.
+ */
 /** @typedef {{text: string, right: boolean, why: string}} Choice */
 /**
- * What a reader is asked before the next step is played: to choose, or to find a node or a message.
+ * A question that the reader answers before the next step is played, by picking a choice, a node or a message.
  * @typedef {object} Question
- * @property {string} words
- * @property {Choice[]} [choices]  one of them is right
- * @property {number} [node]  the right one
- * @property {boolean} [message]  a message is to be found: Asked has the right one
- * @property {string} [why]  the node or the message is right
- * @property {Record<string, string>} [wrong]  by node: what is said of another one, or of a message to it
- * @property {string} [others]  what is said of those that are not in wrong
+ * @property {string} words  the question's text
+ * @property {Choice[]} [choices]  the options of a multiple-choice question, one of which is correct
+ * @property {number} [node]  the correct node, if the answer is a node
+ * @property {boolean} [message]  true if the answer is a message; ReachedQuestion.message identifies the correct
+ *   one
+ * @property {string} [why]  the explanation of the correct node or message
+ * @property {Record<string, string>} [wrong]  feedback for picking a wrong node or a message to it, keyed by node
+ * @property {string} [others]  feedback for wrong answers that `wrong` does not list
  */
-/** @typedef {{section: number, step: number, seq: number, message?: number}} Asked  a question that a run has come to, behind event seq */
-/** @typedef {{text: string, expect: boolean, question?: Question}} ScenarioStep */
-/** @typedef {{title: string, prose?: string, uses?: string[], tests?: string[], steps: ScenarioStep[]}} ScenarioSection */
 /**
- * What is to be reached from where the scenario's steps end.
+ * @typedef {{section: number, step: number, seq: number, message?: number}} ReachedQuestion  A question that a run has reached. It is asked after event `seq`.
+ */
+/**
+ * A block or an inline element of parsed Markdown. The kinds are listed under MarkdownNode in web/openapi.yaml.
+ * @typedef {{kind: string, text?: string, url?: string, level?: number, start?: number, children?: MarkdownNode[]}} MarkdownNode
+ */
+/**
+ * Maps Markdown texts to their blocks. Texts without markup have no entry.
+ * @typedef {Record<string, MarkdownNode[]>} MarkdownTrees
+ */
+/** @typedef {{text: string, expect: boolean, question?: Question}} ScenarioStep */
+/**
+ * @typedef {{title: string, prose?: string, uses?: string[], tests?: string[], steps: ScenarioStep[]}} ScenarioSection
+ */
+/**
+ * A goal that the reader must reach, starting from the end of the scenario's steps.
  * @typedef {object} Challenge
- * @property {number} grade  1 to 4
+ * @property {number} grade  the difficulty, from 1 to 4
  * @property {string} goal
- * @property {string[]} parts  of the goal
- * @property {{do: string, most?: number}[]} may  which actions may be used, and how often; all others may not
- * @property {[number, number, number]} stars  the most actions for three stars, for two and for one
+ * @property {string[]} parts  descriptions of the conditions that make up the goal
+ * @property {{do: string, most?: number}[]} may  the allowed actions, each with an optional maximum number of uses
+ *   (`most`)
+ * @property {[number, number, number]} stars  the maximum number of actions that earns three stars, two stars and
+ *   one star
  * @property {string[]} hints
- * @property {string} solved  to be said when the goal is reached
+ * @property {string} solved  the message to show when the goal is reached
  * @property {Race} [race]
  */
-/** A search for a challenge's goal, that begins so many seconds after its reader. @typedef {{start: number, moves: import('../model/schema-search.js').Moves, bounds: import('../model/schema-search.js').Bounds}} Race */
 /**
- * What came of a branch's attempt at the challenge so far.
- * @typedef {object} Attempt
- * @property {number} start  the last event of the start
- * @property {number[][]} parts  of each part of the goal the events at which it began to hold, ceased to, and so on
- * @property {{seq: number, do: string}[]} acts  what counts as an action, at most the first 200
- * @property {number} actions  how many it were
- * @property {number} [solved]  the event that solved it
- * @property {number} [stars]
- * @property {number} [against]  the event at which something was done that is not allowed
- * @property {string} [why]  what that was
+ * A model checker search that races the reader to a challenge's goal, starting `start` seconds after the reader.
+ * @typedef {{start: number, moves: import('../model/schema-search.js').Moves, bounds: import('../model/schema-search.js').Bounds}} Race
  */
-/** @typedef {{name: string, title: string, about: string, tags?: string[], nodes: number, engine?: string, profile: string, sections: ScenarioSection[], source?: string, challenge?: Challenge, path?: number, next?: string, find?: import('./searching.js').Find}} Scenario  path: its place among the lessons; next: the one that follows; find: what goes wrong in it, if anything does */
+/**
+ * The progress of one branch's attempt at the challenge.
+ * @typedef {object} Attempt
+ * @property {number} start  the last event of the challenge's setup
+ * @property {number[][]} parts  for each condition of the goal, the events at which it alternately became true and
+ *   false
+ * @property {{seq: number, do: string}[]} acts  the first 200 actions that count toward the score
+ * @property {number} actions  the total number of actions that count toward the score
+ * @property {number} [solved]  the event at which the challenge was solved
+ * @property {number} [stars]
+ * @property {number} [against]  the event at which the reader used an action that is not allowed
+ * @property {string} [why]  a description of the action that was not allowed
+ */
+/**
+ * @typedef {{name: string, title: string, about: string, markdown?: MarkdownTrees, tags?: string[], nodes: number, engine?: string, profile: string, sections: ScenarioSection[], source?: string, challenge?: Challenge, path?: number, next?: string, find?: import('./search.js').SearchSpec}} Scenario  A parsed scenario. `path` is its position in the lesson sequence, `next` names the following lesson, and `find` is a model checker search for the bug that it demonstrates, if any.
+ */
 
 /** @typedef {{section: number, step: number, seq: number, text: string, held: boolean, why?: string}} ExpectResult */
-/** @typedef {{section: number, step: number, done: boolean, seq?: number, results?: ExpectResult[], asked?: Asked[]}} Script  seq: the length of the journal behind the step that was played last */
-/** @typedef {{section: string, event: number, nodes?: number[], asked?: number[], text: string, edit?: number}} Finding  asked: the events at which clients asked what contradicts itself; edit: or the wiping of a disk */
+/**
+ * @typedef {{section: number, step: number, done: boolean, seq?: number, results?: ExpectResult[], asked?: ReachedQuestion[]}} ScriptProgress  How far a branch has played its scenario. `seq` is the journal's length after the last step played.
+ */
+/**
+ * @typedef {{section: string, event: number, nodes?: number[], asked?: number[], text: string, edit?: number}} Finding  The fields that violations and warnings share. `asked` lists the request events of a non-linearizable history, and `edit` is the event of a manual edit or disk wipe that preceded the finding.
+ */
 /** @typedef {Finding & {invariant: string}} Violation */
 /** @typedef {Finding & {lemma: string}} Warning */
-/** @typedef {{engine: string, event: number, last: number, action?: number, text: string}} Difference  event: 0 if it cannot be told whether there is one */
 /**
- * A branch as the server describes it: it shares its parent's first `at` events.
+ * @typedef {{engine: string, event: number, last: number, action?: number, text: string}} ReplayDivergence  The point at which a replay diverges from the original run. `event` is 0 if it is unknown whether the runs diverge.
+ */
+/**
+ * The server's description of a branch. A branch shares its parent's first `at` events.
  * @typedef {object} BranchInfo
  * @property {number} id
  * @property {string} name
  * @property {number} parent
  * @property {number} at
  * @property {number} length
- * @property {Script} [script]
+ * @property {ScriptProgress} [script]
  * @property {Violation[]} [violations]
  * @property {Warning[]} [warnings]
- * @property {number} [unjudged]  the event from which on it is unknown whether what clients were told is linearizable
+ * @property {number} [unjudged]  the event from which the linearizability of the client history is unknown
  * @property {boolean} [last]
- * @property {Difference} [differs]
- * @property {Config} [config] if it has rules of its own
- * @property {string} [stopped] which action of its parent was not possible under them, and why
- * @property {Attempt} [attempt] if it goes on from the start of the scenario's challenge
+ * @property {ReplayDivergence} [differs]
+ * @property {Config} [config] the branch's configuration, if it was replayed under different rules
+ * @property {string} [stopped] which of the parent's actions could not be replayed under those rules, and why
+ * @property {Attempt} [attempt] the challenge attempt, if the branch continues from the challenge's setup
  */
 
 /**
- * @typedef {object} Welcome
+ * @typedef {object} WelcomeFrame
  * @property {'welcome'} is
  * @property {number} v
  * @property {string} engine
  * @property {string} session
  * @property {'act'|'watch'} may
- * @property {string} [viewKey] the key to share, for those who may act
- * @property {string} [mayNot] why one may only watch
+ * @property {string} [viewKey] the read-only key for sharing, which only participants with write access receive
+ * @property {string} [mayNot] the reason why this participant has read-only access
  * @property {Config} config
  * @property {Scenario} [scenario]
  * @property {BranchInfo[]} branches
@@ -113,59 +150,77 @@
  */
 /** @typedef {{is: 'events', branch: number, from: number, events: Event[]}} EventsFrame */
 /** @typedef {{is: 'branch', branch: BranchInfo}} BranchFrame */
-/** @typedef {{is: 'done', id: number, branch?: number, length?: number}} Done */
-/** @typedef {{is: 'rejected', id: number, why: string, code: string}} Rejected */
-/** @typedef {{is: 'viewers', count: number}} Viewers */
-/** @typedef {{is: 'goodbye', why: string}} Goodbye */
-/** @typedef {Welcome|EventsFrame|BranchFrame|Done|Rejected|Viewers|Goodbye} Frame */
+/** @typedef {{is: 'done', id: number, branch?: number, length?: number}} DoneFrame */
+/** @typedef {{is: 'rejected', id: number, why: string, code: string}} RejectedFrame */
+/** @typedef {{is: 'viewers', count: number}} ViewersFrame */
+/** @typedef {{is: 'goodbye', why: string}} GoodbyeFrame */
+/** @typedef {WelcomeFrame|EventsFrame|BranchFrame|DoneFrame|RejectedFrame|ViewersFrame|GoodbyeFrame} Frame */
 
-/** @typedef {{session: string, key: string, viewKey: string, cursor?: number}} NewSession  cursor: where a shared run is to be looked at */
-/** @typedef {{scenario?: string, section?: number, step?: number, source?: string, config?: Config, link?: string, run?: string}} SessionRequest  one of them, or none; section and step: how far the scenario has been played */
-/** @typedef {{link: string, run?: string, stay?: string}} Linked  a run packed for a URL, and the id under which the server keeps it; stay: the file whose words do not go along */
-/** @typedef {{line: number, column: number, text: string}} Mistake */
-/** @typedef {{section: number, step: number, line: number, column: number, seq: number}} PlayedStep  seq: the length of the journal after it */
 /**
- * A run as it was played, without a session.
- * @typedef {object} Played
+ * @typedef {{session: string, key: string, viewKey: string, cursor?: number}} NewSession  The ID and keys of a new session. `cursor` is the event at which a shared run opens.
+ */
+/**
+ * @typedef {{scenario?: string, section?: number, step?: number, source?: string, config?: Config, link?: string, run?: string}} SessionRequest  A request to create a session from at most one of `scenario`, `source`, `config`, `link` and `run`. `section` and `step` say how much of the scenario to play first.
+ */
+/**
+ * @typedef {{link: string, run?: string, stay?: string}} ShareLink  A shared run. `link` is the run encoded for a URL, `run` is its ID if the server stores it, and `stay` names a local scenario file whose text the link does not include.
+ */
+/** @typedef {{line: number, column: number, text: string}} ParseError */
+/**
+ * @typedef {{section: number, step: number, line: number, column: number, seq: number}} PlayedStep  A scenario step and its position in the source. `seq` is the journal's length after the step.
+ */
+/**
+ * A complete run that the server played without creating a session.
+ * @typedef {object} PlayedRun
  * @property {string} engine
  * @property {Config} config
  * @property {Scenario|null} scenario
  * @property {Event[]} events
  * @property {number} cursor
- * @property {Difference|null} differs  from the run that was shared
+ * @property {ReplayDivergence|null} differs  where this replay diverges from the run that was shared, if it does
  * @property {ExpectResult[]} results
- * @property {Asked[]} [asked]
+ * @property {ReachedQuestion[]} [asked]
  * @property {Attempt|null} [attempt]
  * @property {string[]} failures
  * @property {Violation[]} violations
  * @property {Warning[]} warnings
  * @property {string} table
- * @property {PlayedStep[]} [steps]  in the order in which they were played
- * @property {Mistake[]} mistakes  of a source; then there is nothing else, or what was played before them
- * @property {string} [link]  goes on from the end of a scenario of the library
+ * @property {PlayedStep[]} [steps]  the scenario's steps in the order in which they were played
+ * @property {ParseError[]} mistakes  the errors in the scenario's source; if there are any, the other fields cover
+ *   only the steps before them
+ * @property {string} [link]  a link that continues from the end of a catalog scenario
  */
 
-/** @typedef {{value: string, locked: string}} Words  locked: why no edit can change them, '' if one can */
-/** @typedef {{text: string, remark: string, from: number, to: number}} OutlineStep  from, to: its lines, from 1 */
+/**
+ * @typedef {{value: string, locked: string}} EditableText  A text field of a scenario. `locked` is the reason why the outline editor cannot change it, or '' if it can.
+ */
+/**
+ * @typedef {{text: string, remark: string, from: number, to: number}} OutlineStep  A step in the outline. `from` and `to` are its first and last source lines, starting at 1.
+ */
 /**
  * @typedef {object} OutlineSection
- * @property {boolean} before  the steps before the first section, which have no words
- * @property {Words|null} title
- * @property {Words|null} prose
+ * @property {boolean} before  true for the steps before the first section, which have no title or text
+ * @property {EditableText|null} title
+ * @property {EditableText|null} prose
  * @property {OutlineStep[]} steps
- * @property {string} begin  why no section can begin in it, '' if one can
- * @property {string} join  why it cannot be joined with the one before, '' if it can
+ * @property {string} begin  the reason why this section cannot be split, or '' if it can
+ * @property {string} join  the reason why this section cannot be merged with the previous one, or '' if it can
  */
 /**
- * The parts of a scenario's text.
+ * The structure of a scenario's source, for the editor.
  * @typedef {object} Outline
- * @property {Words|null} title
- * @property {Words|null} about
+ * @property {EditableText|null} title
+ * @property {EditableText|null} about
  * @property {OutlineSection[]} sections
- * @property {[number, number, number][]} keys  where they stand: line, first and last column, from 1
- * @property {[number, number][]} comments  line and column
+ * @property {[number, number, number][]} keys  the position of each YAML key as line, first column and last column,
+ *   starting at 1
+ * @property {[number, number][]} comments  the line and column at which each YAML comment starts
  */
-/** @typedef {{do: string, section?: number, step?: number, text?: string}} Edit  of a scenario's text by its outline; section and step from 0 */
-/** @typedef {{source: string, outline: Outline|null}} Edited  outline: null if the text is no YAML */
+/**
+ * @typedef {{do: string, section?: number, step?: number, text?: string}} OutlineEdit  An edit to a scenario's source, addressed through its outline. `section` and `step` are zero-based.
+ */
+/**
+ * @typedef {{source: string, outline: Outline|null}} EditResult  The source after an edit. `outline` is null if the source is not valid YAML.
+ */
 
 export {}

@@ -1,4 +1,5 @@
-// A type of message that the page has never heard of: its schema is written anew, with the tag probe, and nothing else.
+// Tests that a new message type needs no front-end changes. It regenerates the schema with the test-only "probe"
+// build tag and runs the unmodified page modules against it.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -8,7 +9,7 @@ import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { after, test } from 'node:test'
 import { stateJSON } from './statejson.js'
-import { play } from './journals.js'
+import { streamParityRuns } from './journals.js'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const PAGE = mkdtempSync(join(tmpdir(), 'raftplay-page-'))
@@ -17,38 +18,38 @@ after(() => rmSync(PAGE, { recursive: true }))
 cpSync(join(ROOT, 'static/js'), join(PAGE, 'js'), { recursive: true })
 execFileSync('go', ['run', '-tags', 'probe', './cmd/genschema', join(PAGE, 'js/model')], { cwd: ROOT })
 
-/** @param {string} file @returns {Promise<any>} a module of that page */
+/** @param {string} file @returns {Promise<any>} the module from the temporary copy of the page */
 const load = file => import(pathToFileURL(join(PAGE, 'js', file)).href)
 
-test('the page plays, tells and tabulates a type of message that only its schema knows', async () => {
-  const [{ apply, newState }, { Journal }, { TableWriter }, words, { eventSentence }, { pending }] = await Promise.all(
-    ['fold', 'journal', 'table', 'words', 'sentences', 'pending'].map(name => load(`model/${name}.js`)),
+test('the page replays, describes and tabulates a message type that only its schema defines', async () => {
+  const [{ applyEvent, newState }, { Journal }, { TraceTableBuilder }, format, { eventSentence }, { listPendingMessages }] = await Promise.all(
+    ['state', 'journal', 'trace-table', 'format', 'event-text', 'pending'].map(name => load(`model/${name}.js`)),
   )
-  const { entryForms, entryWords } = await load('model/entries.js')
-  const { fieldsOf } = await load('model/message-fields.js')
+  const { entryLabels, formatEntry } = await load('model/entries.js')
+  const { messageFields } = await load('model/message-format.js')
   let probes = 0
   let state = newState(0)
   let journal = new Journal(0)
-  await play(['-runs', '0', '-tags', 'probe'], ({ nodes, event, sha, tables }) => {
+  await streamParityRuns(['-runs', '0', '-tags', 'probe'], ({ nodes, event, sha, tables }) => {
     if (nodes) {
       state = newState(nodes)
       journal = new Journal(nodes)
     } else if (event) {
-      apply(state, event)
+      applyEvent(state, event)
       journal.append([event])
       assert.equal(createHash('sha1').update(stateJSON(state)).digest('hex'), sha)
       const m = event.m ? journal.message(event.m).message : undefined
       if (/** @type {string | undefined} */ (m?.y) !== 'pb') return
       probes++
-      assert.deepEqual(words.messageLabels(m).map(words.labelText), [
+      assert.deepEqual(format.messageLabels(m).map(format.labelText), [
         `Probe is "anyone" <there>? t1 · N-1, N-${m?.o}`,
         'Probe is "anyone" <there>? t1',
         'Probe t1',
         't1',
       ])
-      assert.equal(words.messageFamily(m), 'append')
-      assert.equal(words.isReply(m), false)
-      assert.deepEqual(fieldsOf(m), [
+      assert.equal(format.messageFamily(m), 'append')
+      assert.equal(format.isReply(m), false)
+      assert.deepEqual(messageFields(m), [
         ['term', '1'],
         ['leaderCommit', '1'],
         ['entries', '1 entry'],
@@ -58,13 +59,13 @@ test('the page plays, tells and tabulates a type of message that only its schema
         ['second question', 'and you?'],
       ])
       assert.deepEqual(m?.e, [[1, 0, 'x', 'probe']])
-      assert.deepEqual(m?.e?.map(entryWords), ['probe of x'])
-      assert.deepEqual(m?.e?.map(entryForms), [['probe of x', 'probe']])
+      assert.deepEqual(m?.e?.map(formatEntry), ['probe of x'])
+      assert.deepEqual(m?.e?.map(entryLabels), [['probe of x', 'probe']])
       assert.match(eventSentence(event, journal), /probe with a question/)
       if (event.k === 'handle') assert.match(eventSentence(event, journal), /is probed by N-1 in term 1, tests/)
-      for (const one of pending(state)) assert.match(words.handleName(one), / from N-\d to /)
+      for (const pendingMessage of listPendingMessages(state)) assert.match(format.describePendingMessage(pendingMessage), / from N-\d to /)
     } else if (probes && tables) {
-      const writer = new TableWriter(journal)
+      const writer = new TraceTableBuilder(journal)
       writer.read()
       assert.deepEqual(
         writer.sections.map((/** @type {any} */ t) => t.rows.map((/** @type {any} */ r) => r.op)),
@@ -72,5 +73,5 @@ test('the page plays, tells and tabulates a type of message that only its schema
       )
     }
   })
-  assert.ok(probes >= 4, `${probes} events of probes`)
+  assert.ok(probes >= 4, `only ${probes} events involve a probe message`)
 })

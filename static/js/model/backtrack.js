@@ -1,0 +1,52 @@
+// Searches the journal backward for the event in which a node's state changed.
+
+import { changedValue } from './state.js'
+
+/** @typedef {import('./journal.js').Journal} Journal */
+
+/**
+ * @param {Journal} journal
+ * @param {number} node
+ * @param {number} upTo
+ * @param {(e: import('./types.js').Event) => boolean} predicate
+ * @returns {number} the node's last event at or before `upTo` that satisfies `predicate`, or 0 if there is none
+ */
+export function findLastEvent(journal, node, upTo, predicate) {
+  for (let seq = upTo; seq > 0; seq--) {
+    const e = journal.event(seq)
+    if (e.at === node && predicate(e)) return seq
+  }
+  return 0
+}
+
+/**
+ * @param {Journal} journal
+ * @param {number} node
+ * @param {number} upTo
+ * @param {(e: import('./types.js').Event) => number|undefined} value  returns the new value that an event sets, or
+ *   undefined if the event does not change it
+ * @param {number} min
+ * @returns {number} the event since which the value has been at least `min`, or 0 if the value is lower as of
+ *   `upTo`
+ */
+export function findThresholdEvent(journal, node, upTo, value, min) {
+  let first = 0
+  for (let seq = upTo; seq > 0; seq--) {
+    const e = journal.event(seq)
+    const current = e.at === node ? value(e) : undefined
+    if (current === undefined) continue
+    if (current < min) break
+    first = seq
+  }
+  return first
+}
+
+/**
+ * @param {Journal} journal
+ * @param {number} node
+ * @param {number} index
+ * @param {number} upTo
+ * @returns {number} the event in which the node committed the entry at `index`, or 0 if it has not
+ */
+export const findCommitEvent = (journal, node, index, upTo) =>
+  findThresholdEvent(journal, node, upTo, e => changedValue(e, 'commit'), index)

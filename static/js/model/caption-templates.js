@@ -1,0 +1,360 @@
+/**
+ * Caption templates for the notes that nodes record, written for readers who have not read the Raft paper. If an
+ * event has several notes, the one listed first in CAPTION_TEMPLATES supplies the caption. A note without a template
+ * is captioned with the node's name followed by the note's own text.
+ *
+ * @typedef {import('./majorities.js').QuorumTally} QuorumTally
+ * @typedef {import('./journal.js').Journal} Journal
+ * @typedef {import('./types.js').Event} Event
+ * @typedef {import('./types.js').Message} Message
+ *
+ * @typedef {object} CaptionContext  The values that are available to a caption template.
+ * @property {Event} e
+ * @property {Journal} journal
+ * @property {Message} [m]  the message that the node handled
+ * @property {string} at  the name of the node at which the event happened
+ * @property {string} from  the name of the message's sender
+ * @property {any[]} args  the note's arguments
+ *
+ * @typedef {0|1|2} Weight  A caption's importance: 2 marks a key event, 1 an ordinary event, and 0 a routine event
+ *   that is captioned only when the user triggers it manually.
+ */
+import { formatEntry } from './entries.js'
+import { describeEvent } from './event-text.js'
+import { replicationTallies, tallyQuorums } from './majorities.js'
+import { formatList, nodeName } from './names.js'
+import { changedValue } from './state.js'
+
+/** Returns the name of the candidate that a node has already voted for, or "itself". @param {CaptionContext} context */
+const votedForName = ({ e, args: [voted] }) => (voted === e.at ? 'itself' : nodeName(voted))
+
+/**
+ * The weight and template of each note's caption, in priority order. In a template, {at} is the node's name, {from}
+ * is the sender's name, and the other placeholders are the note's arguments (see formatNoteTemplate). Captions of
+ * rejected votes must give their reason after "because", since the "Why?" summary quotes that clause.
+ * @type {Record<string, [Weight, (string|((t: CaptionContext) => string))?]>}
+ */
+export const CAPTION_TEMPLATES = {
+  elected: [2, describeElectionWon],
+  'elected-without-quorum': [2],
+  'forced-step-down': [2],
+  'quorum-lost': [2, '{at} steps down because it has heard from only {0} of {1} voters, not a majority.'],
+  'leader-removed': [2, '{at} steps down because it has committed a configuration that excludes it.'],
+  'joint-committed': [2, 'The joint configuration is committed, so {at} moves on to the new one: {s0}.'],
+  'pre-vote-won': [2, '{at} wins the pre-vote. It becomes a candidate and requests votes for term {0}.'],
+  'election-started': [
+    2,
+    ({ e, at, args }) =>
+      e.c?.some(([field]) => field === 'role')
+        ? `${at}’s election timer expires. It becomes a candidate and requests votes for term ${args[0]}.`
+        : `${at}’s election times out before it has won. It starts a new election in term ${args[0]}.`,
+  ],
+  'forced-election': [2, '{at} is told to start an election and immediately requests votes for term {0}.'],
+  'pre-vote-started': [2, '{at}’s election timer expires. It starts a pre-vote to see if it could win term {0}.'],
+  'forced-pre-vote': [2, '{at} is told to start an election. It starts a pre-vote to see if it could win term {0}.'],
+
+  committed: [2, describeCommit],
+  'committed-without-quorum': [2],
+  'committed-old-term': [
+    2,
+    '{at} commits entry {0} because a majority has stored it, even though it is from the earlier term {1}.',
+  ],
+  'commit-old-term': [
+    2,
+    'A majority has stored entry {0}, but {at} cannot commit it yet because it is from term {1}, not term {2}.',
+  ],
+
+  'vote-granted': [1, t => `${t.at} votes for ${t.from} in term ${t.m?.t}${describeLogComparison(t, true)}.`],
+  'vote-log-behind': [2, t => `${t.at} does not vote for ${t.from}${describeLogComparison(t, false)}.`],
+  'already-voted': [
+    2,
+    t =>
+      `${t.at} does not vote for ${t.from} because it has already voted for ${votedForName(t)} in term ${t.args[1]}.`,
+  ],
+  'vote-stale-term': [
+    2,
+    '{at} does not vote for {from} because the request is for term {0} and {at} is already in term {1}.',
+  ],
+  'vote-leader-active': [
+    2,
+    '{at} ignores the vote request from {from} because it has recently heard from its leader, {n0}.',
+  ],
+  'vote-request-to-leader': [2, '{at} ignores the vote request from {from} because {at} is the leader of term {0}.'],
+  'vote-lease-guard': [2, '{at} ignores the vote request from {from} because a leader may still hold a lease.'],
+  'pre-vote-granted': [1, t => `${t.at} would vote for ${t.from}${describeLogComparison(t, true)}.`],
+  'pre-vote-log-behind': [2, t => `${t.at} would not vote for ${t.from}${describeLogComparison(t, false)}.`],
+  'pre-vote-stale-term': [2, '{at} would not vote for {from} because {at} is already in term {1}.'],
+  'pre-vote-leader-active': [2, '{at} would not vote for {from} because it has recently heard from its leader, {n0}.'],
+  'pre-vote-to-leader': [2, '{at} would not vote for {from} because {at} is the leader of term {0}.'],
+  'pre-vote-leader-known': [
+    2,
+    '{at} would not vote for {from} because it stays loyal to {n0}, however long that leader is silent.',
+  ],
+  'pre-vote-lease-guard': [2, '{at} would not vote for {from} because a leader may still hold a lease.'],
+  'vote-counted': [1, describeVoteReply],
+  'joint-votes': [1, describeVoteReply],
+  'vote-late': [0, '{at} ignores {from}’s reply because its election is already over.'],
+
+  'caught-up': [2, '{at} has brought {s0} up to date and now proposes the new configuration.'],
+  'catch-up-failed': [2, '{at} could not bring {s0} up to date, so it abandons the membership change.'],
+  'catch-up-started': [2, '{at} replicates its log through entry {1} to {s0}, which cannot vote until caught up.'],
+  'catch-up-round': [1, 'The log has grown, so {at} starts catch-up round {0}, which runs through entry {1}.'],
+  'membership-unchanged': [1, 'The cluster already consists of {s0}, so {at} appends an entry that confirms this.'],
+  'lost-entries': [
+    2,
+    '{n0} has lost entries that it acknowledged, which Raft forbids. {at} discards those acknowledgments.',
+  ],
+  'log-diverged': [
+    2,
+    '{n0}’s log differs from what it acknowledged, which Raft forbids. {at} discards those acknowledgments.',
+  ],
+  'log-truncated': [
+    2,
+    t => `${t.at} deletes ${formatEntryRange(t.args[0], t.args[1])} without checking for a conflict.`,
+  ],
+  conflict: [2, '{at}’s entry {0} conflicts with {from}’s, so it deletes that entry and all that follow it.'],
+  'conflict-ignored': [2, '{at} keeps its own entry {0}, even though it conflicts with the log of the leader, {from}.'],
+  'conflict-replaced': [2, '{at} replaces its entry {0} with {from}’s but keeps the entries that follow it.'],
+  'snapshot-log-kept': [2, '{at} installs {from}’s snapshot through entry {0} and keeps the entries that follow it.'],
+  'snapshot-log-discarded': [2, '{at} installs {from}’s snapshot through entry {0} and discards its entire log.'],
+  'snapshot-skipped': [1, '{at} already has an entry at index {0}, so it keeps its log and ignores {from}’s snapshot.'],
+  'snapshot-old': [0, '{at} ignores the snapshot because it has already committed through entry {1}.'],
+  compacted: [2, '{at} takes a snapshot and discards its log through entry {0}.'],
+  'chunk-stored': [1, '{at} stores a chunk of {from}’s snapshot and waits for the rest.'],
+  'chunk-out-of-order': [1, '{at} receives a snapshot chunk out of order and asks for the one that it needs next.'],
+  'chunk-received': [1, '{n0} has acknowledged a snapshot chunk, so {at} sends the next one.'],
+  'snapshot-needed': [1, '{n0} needs entry {1}, which {at} has already compacted, so {at} sends its snapshot instead.'],
+
+  'transfer-aborted': [2, '{n0} was not elected in time, so {at} aborts the transfer and remains leader.'],
+  'timeout-now': [2, '{at} transfers leadership by context {n0} to start an election immediately.'],
+  'target-behind': [1, '{at} brings {n0}’s log up to date before transferring leadership to it.'],
+  'timeout-now-old': [0, '{at} ignores a stale TimeoutNow from term {0} because it is already in term {1}.'],
+
+  'read-confirmed': [2, 'A majority has confirmed that {at} is still the leader, so it serves the read.'],
+  'read-lease': [1, '{at} holds a lease until {2} ms, so it serves the read without contacting the other nodes.'],
+  'read-follower': [2, '{at} has applied its log up to the leader’s read index, so it serves the read itself.'],
+  'read-unconfirmed': [2, '{at} serves the read without confirming that it is still the leader.'],
+  'read-deferred': [1, '{at} defers the read until it has committed an entry from its current term, {1}.'],
+  'read-next-round': [
+    1,
+    'The read waits for the next round of heartbeats because the current round began before it arrived.',
+  ],
+  'read-round': [1, 'Before serving the read, {at} sends heartbeats to confirm that it is still the leader.'],
+  'read-index-sent': [1, '{at} tells {n0} that it can serve the read once it has applied entry {1}.'],
+  'read-index': [1, '{at} can serve the read once it has applied entry {1}.'],
+
+  'duplicate-request': [
+    2,
+    '{at} recognizes a duplicate request and returns the saved response without applying it again.',
+  ],
+  'no-session': [2, '{at} rejects the request because, without the client’s session, it cannot detect duplicates.'],
+  'session-expired': [1, '{at} expires {n0}’s session, which is the least recently used.'],
+  registered: [1],
+
+  removed: [2, '{at} learns that it has been removed from the cluster and stops participating.'],
+  stored: [1, describeFollowerAppend],
+  'commit-learned': [1, describeFollowerAppend],
+  'already-stored': [1, describeFollowerAppend],
+  'heartbeat-received': [0, describeFollowerAppend],
+  joint: [2, '{at} enters joint consensus. Decisions now need a majority of both the old and the new voters.'],
+  'membership-changed': [2, '{at} switches to a new configuration, which consists of {s0}.'],
+  appended: [1, describeLeaderAppend],
+  'prev-missing': [1, '{at} rejects {from}’s AppendEntries because it is missing the preceding entry, {0}.'],
+  'prev-conflict': [1, '{at} rejects {from}’s AppendEntries because its entry {0} is from term {1}, not term {2}.'],
+  'append-stale-term': [1, '{at} rejects {from}’s stale request from term {0} because it is already in term {1}.'],
+  'append-to-leader': [1, '{at} ignores {from}’s request because {at} is also a leader of term {1}.'],
+  matched: [1, describeAcknowledgment],
+  'already-matched': [0, '{at} receives an acknowledgment from {n0} that covers no new entries.'],
+  'next-index-lowered': [1, '{n0}’s log does not match yet, so {at} lowers nextIndex and retries from entry {1}.'],
+  'reply-late': [0, '{at} ignores {from}’s reply because it is no longer the leader.'],
+  heartbeat: [0, '{at} sends heartbeats to show that it is still the leader of term {0}.'],
+  'heartbeat-to': [0, '{at} sends {n0} a heartbeat to show that it is still the leader of term {1}.'],
+  'quorum-held': [0, '{at} has heard from {0} of {1} voters, a majority, so it remains leader.'],
+
+  redirected: [1, '{at} is not the leader, so it redirects the client to {n0}.'],
+  'no-leader': [1, '{at} does not know of a leader, so it tells the client to retry later.'],
+  transferring: [1, '{at} is transferring leadership, so it tells the client to retry later.'],
+  'change-in-progress': [1, '{at} rejects the request because another membership change is still in progress.'],
+  'nothing-committed-yet': [1, '{at} cannot change the membership until it has committed an entry from term {0}.'],
+  'one-node-at-a-time': [1, '{at} rejects the request because only one node can join or leave at a time.'],
+  'last-voter': [1, '{at} rejects the request because the last voter cannot leave the cluster.'],
+  'duplicate-change': [1, '{at} is already making this membership change and will respond once it is committed.'],
+
+  'writes-lost': [2, '{at} crashes and loses the writes that had not been flushed to disk.'],
+  crashed: [2, '{at} crashes. Only the state on its disk survives.'],
+  restarted: [2, '{at} reloads its state from disk and restarts as a follower in term {0}.'],
+  wiped: [2, '{at}’s disk is wiped, which erases its term, its vote and its log.'],
+  flushed: [0, 'One of {at}’s writes is now durable, so any messages waiting on it can be sent.'],
+  'membership-rejected': [1, '{n0} rejects {at}’s request to join the cluster.'],
+  'free-text': [1, '{at}: {0}'],
+  'not-a-voter': [1],
+  'already-leader': [1],
+  edited: [1, '{at}’s state is edited manually, outside the protocol.'],
+  configured: [1, ({ e, journal }) => describeEvent(e, journal)],
+  'stays-leader': [2],
+  'transfer-superseded': [1],
+  'read-index-requested': [1, '{at} asks {n0} for the read index, which it must apply before serving the read.'],
+}
+
+/**
+ * @param {import('./types.js').Event} e
+ * @param {string} name
+ * @returns {any[]|undefined} the arguments of the named note, or undefined if the event has no such note
+ */
+const findNoteArgs = (e, name) => e.why?.find(note => note[0] === name)?.slice(1)
+
+/**
+ * @param {import('./types.js').Event} e
+ * @returns {boolean} whether the voter compared the candidate's log with its commit index instead of its last entry
+ */
+const comparesCommitIndex = e => findNoteArgs(e, 'deviation-voteComparesCommitIndex') !== undefined
+
+/**
+ * @param {QuorumTally[]} tallies
+ * @returns {string} the tallies, such as "2 of 5" or "1 of 3 old voters and 2 of 3 new voters"
+ */
+const formatTallies = tallies =>
+  formatList(tallies.map(({ count, voters, group }) => `${count} of ${voters.length} ${group}`.trim()))
+
+/**
+ * @param {QuorumTally[]} tallies
+ * @returns {string} the end of a sentence about a tally, which says how far the tally is from a majority
+ */
+function formatShortfall(tallies) {
+  const shortfall = tallies[0].needed - tallies[0].count
+  if (tallies.length > 1 || shortfall < 1) return '.'
+  return shortfall > 1 ? `, ${shortfall} short of a majority.` : ', one short of a majority.'
+}
+
+/**
+ * @param {number} from
+ * @param {number} to
+ * @returns {string} an index range, such as "entry 2", "entries 2 and 3" or "entries 2 to 4"
+ */
+const formatEntryRange = (from, to) =>
+  from < to ? `entries ${from} ${to - from > 1 ? 'to' : 'and'} ${to}` : `entry ${to}`
+
+/**
+ * @param {import('./types.js').Entry} [entry]
+ * @returns {string} the entry's command in quotation marks, or '' for a no-op
+ */
+const quoteCommand = entry => (entry?.[2] ? `“${formatEntry(entry)}”` : '')
+
+/**
+ * Returns a clause that compares the voter's log with the candidate's (§5.4.1), or '' if both are empty or the voter
+ * did not compare them.
+ * @param {CaptionContext} context
+ * @param {boolean} granted  whether the voter granted the vote
+ * @returns {string} a clause such as " because its own log is longer"
+ */
+function describeLogComparison({ e, from, args: [index, term, ownIndex, ownTerm] }, granted) {
+  if (comparesCommitIndex(e) || !(index || ownIndex)) return ''
+  if (term === ownTerm && index === ownIndex) return ' because their logs are equally up to date'
+  const behind = term === ownTerm ? index < ownIndex : term < ownTerm
+  const comparison = term === ownTerm ? 'is longer' : 'ends in a later term'
+  return `${behind === granted ? ', even though' : ' because'} ${behind ? 'its own' : `${from}’s`} log ${comparison}`
+}
+
+/**
+ * Returns the caption for a candidate that receives a vote reply or a pre-vote reply.
+ * @param {CaptionContext} context
+ * @returns {string}
+ */
+function describeVoteReply({ e, journal, m, at, from }) {
+  const node = journal.at(e.n).nodes[e.at ?? 0]
+  const tallies = tallyQuorums(node, node.granted)
+  const vote = m?.y === 'pvr' ? 'pre-vote' : 'vote'
+  if (!m?.ok) return `${at} does not get ${from}’s ${vote} and still has ${formatTallies(tallies)}.`
+  if (changedValue(e, 'granted') === undefined)
+    return `${at} has already counted ${from}’s ${vote} and still has ${formatTallies(tallies)}.`
+  return `${at} receives ${from}’s ${vote} and now has ${formatTallies(tallies)}${formatShortfall(tallies)}`
+}
+
+/** Returns the caption for a candidate that wins its election. @param {CaptionContext} context @returns {string} */
+function describeElectionWon({ e, at, args: [term] }) {
+  const [votes, voters, newVotes, newVoters] = findNoteArgs(e, 'joint-votes') ?? findNoteArgs(e, 'vote-counted') ?? []
+  if (!voters) return `${at}’s own vote is a majority, so it becomes leader of term ${term}.`
+  return newVoters
+    ? `${at} has both majorities, ${votes} of ${voters} old voters and ${newVotes} of ${newVoters} new voters, and becomes leader of term ${term}.`
+    : `${at} has ${votes} of ${voters} votes, a majority, and becomes leader of term ${term}.`
+}
+
+/**
+ * Returns the caption for a leader that advances its commit index by counting acknowledgments.
+ * @param {CaptionContext} context
+ * @returns {string}
+ */
+function describeCommit({ e, journal, at, args: [index] }) {
+  const before = journal.at(e.n - 1).nodes[e.at ?? 0].commit
+  const { nodes } = journal.at(e.n)
+  const leader = nodes[e.at ?? 0]
+  const quorums = replicationTallies(leader, index)
+  const command = quoteCommand(leader.log.at(index))
+  const several = before + 1 < index
+  const mainClause = `${at} commits ${formatEntryRange(before + 1, index)}${command && !several ? ` (${command})` : ''}`
+  if (quorums.some(({ count, needed }) => count < needed)) return `${mainClause}.`
+  if (quorums.every(({ needed }) => needed === 1)) return `${mainClause} because it forms a majority on its own.`
+  /**
+   * Reports whether a node really has the entry. With a safety rule off, a leader can count a node that lost the
+   * entry or never had it.
+   * @param {number} id
+   */
+  const hasEntry = id => nodes[id].log.snapshotIndex >= index || nodes[id].log.term(index) === leader.log.term(index)
+  const accurate = quorums.every(({ voters }) =>
+    voters.every(({ id, status }) => status !== 'yes' || hasEntry(id)),
+  )
+  const tallies = `${formatTallies(quorums)}${quorums.length > 1 ? '' : ' nodes'}`
+  const stored = `have stored ${several ? `entry ${index}` : 'it'}`
+  return accurate
+    ? `${mainClause} because ${tallies}, ${quorums.length > 1 ? 'both majorities' : 'a majority'}, ${stored}.`
+    : `${mainClause} because it believes that ${tallies} ${stored}.`
+}
+
+/**
+ * Returns the caption for a leader that receives a follower's acknowledgment and advances that follower's matchIndex.
+ * @param {CaptionContext} context
+ * @returns {string}
+ */
+function describeAcknowledgment({ e, journal, at, args: [peer, index] }) {
+  const leader = journal.at(e.n).nodes[e.at ?? 0]
+  const mainClause = `${at} learns that ${nodeName(peer)} has stored entry ${index}`
+  const tallies = replicationTallies(leader, index)
+  const counted = tallies.some(({ voters }) => voters.some(({ id }) => id === peer))
+  return index <= leader.commit || !counted
+    ? `${mainClause} as well.`
+    : `${mainClause}. That makes ${formatTallies(tallies)}${formatShortfall(tallies)}`
+}
+
+/**
+ * Returns the caption for a leader that appends a new entry to its own log.
+ * @param {CaptionContext} context
+ * @returns {string}
+ */
+function describeLeaderAppend({ e, journal, at, args: [index] }) {
+  const leader = journal.at(e.n).nodes[e.at ?? 0]
+  const sent = e.new?.some(m => m.y === 'ae' && m.e)
+  const tallies = replicationTallies(leader, index)
+  const [{ needed, voters }] = tallies
+  const command = quoteCommand(e.log?.[0])
+  const quorum = tallies.length > 1 ? 'both majorities' : `${needed} of ${voters.length} nodes`
+  const queued = findNoteArgs(e, 'entry-queued') ? ' It will be sent once the earlier entries are acknowledged.' : ''
+  return `${at} appends ${command && `${command} as `}entry ${index}${sent ? ` and replicates it. It needs ${quorum} to commit.` : `.${queued}`}`
+}
+
+/**
+ * Returns the caption for a follower that accepts an AppendEntries request.
+ * @param {CaptionContext} context
+ * @returns {string}
+ */
+function describeFollowerAppend({ e, at, from, m }) {
+  const [count, last] = findNoteArgs(e, 'stored') ?? []
+  const command = e.log?.length === 1 && quoteCommand(e.log[0])
+  const newCommit = findNoteArgs(e, 'commit-learned') && changedValue(e, 'commit')
+  const clauses = [
+    changedValue(e, 'leader') === m?.f && `recognizes ${from} as leader of term ${m?.t}`,
+    count && `stores ${command ? `${command} as ` : ''}${formatEntryRange(last - count + 1, last)}`,
+    newCommit && newCommit !== last && `learns that entry ${newCommit} is committed`,
+  ].filter(clause => typeof clause === 'string')
+  const predicate = formatList(clauses) || `hears from its leader, ${from}, but receives nothing new`
+  return `${at} ${predicate}${newCommit && newCommit === last ? ', which is already committed' : ''}.`
+}

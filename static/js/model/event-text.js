@@ -1,0 +1,155 @@
+/**
+ * Describes each event in one sentence, for event lists and screen readers.
+ *
+ * @typedef {import('./types.js').Event} Event
+ * @typedef {import('./journal.js').Journal} Journal
+ */
+import { CLIENT, CLOCK_FROZEN, HOLDING, isClient } from './types.js'
+import { throwUnknownKind } from './event-kinds.js'
+import { changedValue } from './state.js'
+import { nodeName, nodeIdsInSet } from './names.js'
+import { describeNetwork } from './network-text.js'
+import {
+  capitalize,
+  deviationTexts,
+  messageText,
+  noteTexts,
+  roleName,
+  spokenName,
+  formatTime,
+  isForcedElection,
+} from './format.js'
+
+/**
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {string} the event, the node's notes and the state changes, such as "N-1’s election timer expires
+ *   (candidate, term 1)"
+ */
+export function eventSentence(e, journal) {
+  const notes = noteTexts(e)
+  const description = describeEvent(e, journal)
+  const changed = describeChanges(e)
+  const reasons = notes.length ? `: ${notes.join('; ')}` : ''
+  const deviation = deviationTexts(e).length ? ', deviating from Raft' : ''
+  return `${description}${deviation}${reasons}${changed.length ? ` (${changed.join(', ')})` : ''}`
+}
+
+/**
+ * Describes an event without the node's reasons or state changes.
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {string}
+ */
+export function describeEvent(e, journal) {
+  const at = nodeName(e.at ?? 0)
+  const m = e.m ? journal.message(e.m).message : undefined
+  const name = m ? `the ${spokenName(m)} from ${nodeName(m.f)} to ${nodeName(m.o)}` : ''
+  switch (e.k) {
+    case 'start':
+      return `${at} starts`
+    case 'section':
+      return `Section: ${e.text}`
+    case 'timeout':
+      return isForcedElection(e) ? `${at} is told to start an election` : `${at}’s election timer expires`
+    case 'heartbeat':
+      return `${at}’s heartbeat timer fires`
+    case 'ask':
+      return `${clientName(m?.f)} sends ${at} a request: ${m?.x ?? ''}${e.text ? ` (${e.text})` : ''}`
+    case 'send':
+      return `${at} sends ${m ? `the ${spokenName(m)} to ${nodeName(m.o)}` : 'a message'}`
+    case 'handle':
+      return m && isClient(e.at ?? 0)
+        ? `${clientName(e.at)} receives ${nodeName(m.f)}’s response: ${messageText(m)}`
+        : `${at} handles the ${m ? `${spokenName(m)} from ${nodeName(m.f)} (${messageText(m)})` : ''}`
+    case 'lose':
+      return `${capitalize(name)} is lost${e.text ? `: ${e.text}` : ''}`
+    case 'drop':
+      return `${capitalize(name)} is dropped manually`
+    case 'duplicate':
+      return `${capitalize(name)} is duplicated`
+    case 'delay':
+      return `${capitalize(name)} is delayed${changedValue(e, 'due') === undefined ? '' : ` until ${formatTime(changedValue(e, 'due') ?? 0)}`}`
+    case 'release':
+      return `${capitalize(name)} is released`
+    case 'reorder':
+      return `${capitalize(name)} is moved behind message m${changedValue(e, 'after')}`
+    case 'park':
+      return `${capitalize(name)} is held on a cut link`
+    case 'crash':
+      return `${at} crashes`
+    case 'restart':
+      return `${at} restarts`
+    case 'wipe':
+      return `${at}’s disk is wiped`
+    case 'network':
+      return networkSentence(e, journal)
+    case 'edit':
+      return `${at} is edited manually`
+    case 'clock':
+      return clockSentence(e)
+    case 'stepdown':
+      return `${at} is forced to step down`
+    case 'forget':
+      return `The client abandons its request to ${at}: ${e.text}`
+    case 'pause':
+      return changedValue(e, 'paused') === CLOCK_FROZEN ? `${at} is paused with its clock frozen` : `${at} is paused`
+    case 'resume':
+      return `${at} resumes`
+    case 'arrive':
+      return `${at} starts as a new node with an empty log`
+    case 'compact':
+      return `${at} is told to take a snapshot`
+    case 'transfer':
+      return `${at} is told to transfer leadership`
+    case 'petition':
+      return `${at} is told to request its own membership change`
+    case 'flush':
+      return `${at} flushes a write to disk`
+    case 'configure':
+      return e.text ? `${at} now has custom settings: ${e.text}` : `${at} returns to the cluster-wide settings`
+  }
+  return throwUnknownKind(e.k)
+}
+
+/** @param {number} [id] @returns {string} */
+const clientName = id => (id && id !== CLIENT ? nodeName(id) : 'The client')
+
+/** @param {Event} e @param {Journal} journal */
+function networkSentence(e, journal) {
+  const links = e.net ?? []
+  const restored = links.every(l => l[2] === 0)
+  const handling = `, and its messages are ${links.some(l => l[2] === HOLDING) ? 'held' : 'dropped'}`
+  if (e.at && links.length > 1)
+    return restored ? `${nodeName(e.at)} is reconnected to the other nodes` : `${nodeName(e.at)} is isolated${handling}`
+  if (e.at)
+    return `The link from ${nodeName(links[0][0])} to ${nodeName(links[0][1])} is ${restored ? 'restored' : `cut${handling}`}`
+  const description = describeNetwork(journal.at(e.n))
+  return description ? `The network is ${description}` : 'The network is healed'
+}
+
+/** @param {Event} e */
+function clockSentence(e) {
+  const timers = changedValue(e, 'timers')
+  if (timers !== undefined) return timers ? 'The timers start running' : 'The timers are stopped'
+  return `The clock advances to ${formatTime(e.t ?? 0)}`
+}
+
+/** @param {Event} e @returns {string[]} descriptions of the event's state changes that are of interest to a reader */
+export function describeChanges(e) {
+  if (e.k === 'start') return []
+  const out = []
+  for (const [field, value, peer] of e.c ?? []) {
+    if (field === 'role') out.push(roleName(value))
+    else if (field === 'term') out.push(`term ${value}`)
+    else if (field === 'vote' && value) out.push(`votes for ${nodeName(value)}`)
+    else if (field === 'granted' && value) out.push(`votes from ${nodeIdsInSet(value).map(nodeName).join(' and ')}`)
+    else if (field === 'snapshot' && value) out.push(`snapshot through entry ${value}`)
+    else if (field === 'last') out.push(`log truncated to index ${value}`)
+    else if (field === 'commit') out.push(`commitIndex ${value}`)
+    else if (field === 'next' && !e.c?.some(c => c[0] === 'role'))
+      out.push(`nextIndex ${value} for ${nodeName(peer ?? 0)}`)
+  }
+  if (e.log) out.push(`${e.log.length === 1 ? '1 entry' : `${e.log.length} entries`} appended`)
+  return out
+}

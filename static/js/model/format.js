@@ -1,0 +1,179 @@
+/**
+ * Formats node states, message labels and notes for display.
+ *
+ * @typedef {import('./types.js').Event} Event
+ * @typedef {import('./types.js').Message} Message
+ * @typedef {import('./types.js').Note} Note
+ */
+import { nodeName, nodeIdsInSet, requestName } from './names.js'
+import { MESSAGES, NOTES, ROLES } from './schema.js'
+import { formatMessageTemplate, findMessageFormat } from './message-format.js'
+import { HELD, HELD_AT_LINK, isClient } from './types.js'
+
+/** The number of colors that terms cycle through. It must match the style sheet. */
+const TERM_COLOR_COUNT = 8
+
+/** @param {number} term a term number @returns {number} the term's color from 1 to TERM_COLOR_COUNT, or 0 for term 0 */
+export const termColor = term => (term > 0 ? ((term - 1) % TERM_COLOR_COUNT) + 1 : 0)
+
+/** @param {number} role */
+export const roleName = role => ROLES[role].name
+
+/**
+ * @param {import('./types.js').NodeState} n
+ * @param {string} [nonVoterStatus]  the node's non-voter status, which replaces its role
+ * @returns {string} a summary such as "leader, term 2, paused"
+ */
+export function describeNodeState(n, nonVoterStatus) {
+  const details = [
+    n.target && `transferring leadership to ${nodeName(n.target)}`,
+    n.writes && `${pluralize(n.writes, 'unflushed write')}`,
+    n.paused && 'paused',
+    n.own && 'custom settings',
+  ].filter(Boolean)
+  return [n.up ? nonVoterStatus || roleName(n.role) : 'down', `term ${n.term}`, ...details].join(', ')
+}
+
+/**
+ * @param {number} count
+ * @param {string} word
+ * @returns {string} the count and the noun, such as "1 write" or "2 writes"
+ */
+const pluralize = (count, word) => `${count} ${word}${count === 1 ? '' : 's'}`
+
+/** @param {Message} m @returns {string} the message's RPC name, such as "RequestVote" */
+export const messageName = m => MESSAGES[m.y].name
+
+/** @param {Message} m @returns {'vote'|'append'|'client'} the message's family, which determines its color */
+export const messageFamily = m => MESSAGES[m.y].family
+
+/** @param {Message} m */
+export const isReply = m => MESSAGES[m.y].reply ?? false
+
+/** @param {Message} m @returns {string} the message's name for use in a sentence, such as "pre-vote request" */
+export const spokenName = m => findMessageFormat(m).spoken
+
+/** @param {Message} m @returns {number} the term that the message carries, or -1 if its type has no term */
+const messageTerm = m =>
+  isClient(m.f) || isClient(m.o) || !MESSAGES[m.y].fields.some(([key]) => key === 't') ? -1 : (m.t ?? 0)
+
+/**
+ * The label of a message's arrow in the diagram: a name, a term and optional details.
+ * @typedef {{word: string, term: number, more: string}} MessageLabel  `term` is -1 if the message has no term.
+ */
+
+/**
+ * @param {Message} m
+ * @returns {MessageLabel[]} the message's labels from longest to shortest; the shortest is the term alone, if there is one
+ */
+export function messageLabels(m) {
+  const { words, more = '' } = findMessageFormat(m)
+  const term = messageTerm(m)
+  const short = [...new Set(words.map(word => formatMessageTemplate(word, m)))].map(word => ({ word, term, more: '' }))
+  const alone = term < 0 ? [] : [{ word: '', term, more: '' }]
+  return [...(more ? [{ ...short[0], more: formatMessageTemplate(more, m) }] : []), ...short, ...alone]
+}
+
+/** @param {MessageLabel} label @returns {string} the label as text, such as "RequestVote t2 · last 3/t1" */
+export const labelText = ({ word, term, more }) =>
+  [word, term >= 0 && `t${term}`, more && `· ${more}`].filter(Boolean).join(' ')
+
+/** @param {Message} m @returns {string} the text of the message's longest label */
+export const messageText = m => labelText(messageLabels(m)[0])
+
+/**
+ * @param {Message} m
+ * @returns {string} a full description, such as "vote request from N-1 to N-2: RequestVote t2 last 3/t1"
+ */
+export const describeMessage = m =>
+  `${spokenName(m)} from ${nodeName(m.f)} to ${nodeName(m.o)}: ${formatMessageTemplate(findMessageFormat(m).whole, m)}`
+
+/** @param {{hold: number, outbox?: boolean}} p @returns {string} the delivery status of a pending message */
+export function pendingStatus(p) {
+  if (p.hold === HELD) return 'delayed'
+  if (p.hold === HELD_AT_LINK) return 'held on a cut link'
+  return p.outbox ? 'in the outbox' : 'pending'
+}
+
+/**
+ * @param {{m: Message, hold: number, outbox?: boolean}} p
+ * @returns {string} the accessible name of a pending message's button
+ */
+export function describePendingMessage(p) {
+  const spoken = spokenName(p.m)
+  const copy = p.m.of ? `copy of ${/^[aeiou]/.test(spoken) ? 'an' : 'a'} ` : ''
+  return `${copy}${spoken} from ${nodeName(p.m.f)} to ${nodeName(p.m.o)}, ${pendingStatus(p)}`
+}
+
+/**
+ * Returns the text of each note in an event, with its citation. If the node deviated from a section of the paper,
+ * only the deviation cites that section. It mirrors Explain in raft/note.go.
+ * @param {Event} e @returns {string[]}
+ */
+export function noteTexts(e) {
+  const notes = e.why ?? []
+  const deviatedSections = notes.flatMap(([name]) => (NOTES[name]?.departs ? noteSections(name) : []))
+  return notes.map(note => noteText(note, deviatedSections))
+}
+
+/** @param {string} name the name of a note */
+const noteSections = name => (NOTES[name]?.section ?? '').split(', ')
+
+/**
+ * @param {Note} note
+ * @param {string[]} deviatedSections  the sections from which the node deviated in this event
+ * @returns {string}
+ */
+function noteText([name, ...args], deviatedSections) {
+  const definition = NOTES[name]
+  if (!definition) return name.replaceAll('-', ' ')
+  const text = formatNoteTemplate(definition.text, args)
+  const cited =
+    definition.section &&
+    (definition.departs || !noteSections(name).some(section => deviatedSections.includes(section)))
+  return cited ? `${text}, ${definition.section}` : text
+}
+
+/**
+ * @param {string} template  text with placeholders: {0} is a number or string, {n0} a node, {s0} a set of nodes, and {r0} a request
+ * @param {(number|string)[]} args  the note's arguments
+ * @returns {string}
+ */
+export const formatNoteTemplate = (template, args) =>
+  template.replace(/\{([nrs]?)([0-3])\}/g, (_, kind, i) => {
+    if (kind === 'n') return nodeName(Number(args[i]))
+    if (kind === 's') return nodeIdsInSet(Number(args[i])).map(nodeName).join(', ') || 'none'
+    return kind === 'r' ? requestName(Number(args[i])) : String(args[i] ?? 0)
+  })
+
+/**
+ * @param {Event} e
+ * @returns {string[]} the text of each deviation from Raft that a toggled rule caused in this event
+ */
+export const deviationTexts = e =>
+  (e.why ?? []).filter(([name]) => NOTES[name]?.departs).map(note => noteText(note, []))
+
+/**
+ * @param {Event} e
+ * @returns {boolean} whether the node started an election because it was told to, rather than because its timer expired
+ */
+export const isForcedElection = e => e.why?.some(([name]) => NOTES[name]?.told) ?? false
+
+/** @param {Event} e @returns {boolean} whether the node ignored the message or timer */
+export const hadNoEffect = e => e.why?.some(([name]) => NOTES[name]?.noEffect) ?? false
+
+/** @param {number} ms @returns {string} */
+export const formatTime = ms => `${ms} ms`
+
+/**
+ * Capitalizes a text, such as a server error message, and ends it with a period unless it already ends in
+ * punctuation.
+ * @param {string} text
+ * @returns {string}
+ */
+export function toSentence(text) {
+  return text && capitalize(text) + (/[.!?]$/.test(text) ? '' : '.')
+}
+
+/** @param {string} text @returns {string} the text with its first letter in uppercase */
+export const capitalize = text => text.charAt(0).toUpperCase() + text.slice(1)

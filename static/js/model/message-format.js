@@ -1,0 +1,97 @@
+/**
+ * Formats messages and their fields by filling in the schema's templates. It mirrors raft/message_format.go.
+ *
+ * @typedef {import('./types.js').Message} Message
+ */
+import { nodeIdsInSet, nodeName, requestName } from './names.js'
+import { MESSAGES, MESSAGE_FIELDS } from './schema.js'
+
+/** @param {Message} m @returns {import('./schema.js').MessageForm} */
+export function findMessageFormat(m) {
+  const form = MESSAGES[m.y].forms.find(({ when }) => !when || matchesCondition(when, m))
+  if (!form) throw new Error(`no display format matches this message of type ${m.y}`)
+  return form
+}
+
+/** @param {Message} m @param {string} key @returns {any} the field's value, or undefined if it is zero */
+const fieldValue = (m, key) => /** @type {Record<string, any>} */ (m)[key]
+
+/**
+ * @param {string} when
+ * @param {Message} m
+ * @returns {boolean} whether the message satisfies every space-separated condition in `when`, each of which is "key", "!key" or "key=value"
+ */
+function matchesCondition(when, m) {
+  return when.split(' ').every(condition => {
+    const [, not, key, status] = /** @type {RegExpMatchArray} */ (condition.match(/^(!?)(\w+)(?:=(\w+))?$/))
+    return (status ? fieldValue(m, key) === status : Boolean(fieldValue(m, key))) !== Boolean(not)
+  })
+}
+
+/**
+ * @param {string} template  text with placeholders: {t} is a field's value, {ok yes|no} chooses by a flag, {e
+ *   entry|entries} is a count with its noun, and {x 24} is text truncated to 24 characters
+ * @param {Message} m
+ * @returns {string}
+ */
+export function formatMessageTemplate(template, m) {
+  return template.replace(/\{(\w+)(?: ([^}]*))?\}/g, (_, key, format = '') => formatField(m, key, format))
+}
+
+/**
+ * @param {Message} m
+ * @param {string} key
+ * @param {string} [format]
+ * @returns {string} the field's value, formatted according to its unit and the placeholder's `format`
+ */
+function formatField(m, key, format = '') {
+  const value = fieldValue(m, key)
+  const [first, second] = format.split('|')
+  switch (MESSAGE_FIELDS[key]) {
+    case 'entries': {
+      const count = value?.length ?? 0
+      return second === undefined ? `${count}` : `${count} ${count === 1 ? first : second}`
+    }
+    case 'text':
+      return format ? truncate(value ?? '', Number(format)) : (value ?? '')
+    case 'node':
+      return nodeName(value ?? 0)
+    case 'nodes':
+      return (
+        nodeIdsInSet(value ?? 0)
+          .map(nodeName)
+          .join(', ') || nodeName(0)
+      )
+    case 'status':
+      return value ?? ''
+    case 'request':
+      return requestName(value ?? 0)
+    default:
+      if (second !== undefined) return value ? first : second
+      return `${value ?? 0}`
+  }
+}
+
+/** @param {string} text @param {number} width @returns {string} */
+function truncate(text, width) {
+  const chars = Array.from(text)
+  return chars.length > width
+    ? `${chars
+        .slice(0, width - 1)
+        .join('')
+        .replace(/ +$/, '')}…`
+    : text
+}
+
+/** Display formats for fields that are not plain numbers, keyed by the field's unit. @type {Record<string, string>} */
+const FIELD_FORMATS = { flag: 'true|false', entries: 'entry|entries' }
+
+/**
+ * Returns the fields that are meaningful in a message, including zero values, under their names from Figure 2.
+ * @param {Message} m
+ * @returns {[name: string, value: string][]}
+ */
+export const messageFields = m =>
+  MESSAGES[m.y].fields
+    .filter(([, , when]) => !when || matchesCondition(when, m))
+    .map(([key, name]) => [name, formatField(m, key, FIELD_FORMATS[MESSAGE_FIELDS[key]])])

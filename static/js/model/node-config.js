@@ -1,0 +1,46 @@
+/**
+ * Parses a node's per-node overrides from the text that sim.NodeConfig writes into the journal.
+ *
+ * @typedef {'maxEntries'|'snapshotAfter'|'chunkSize'|'clockDrift'|'maxSessions'} ParamName  The name of a numeric
+ *   protocol parameter.
+ *
+ * @typedef {object} NodeOverrides  Per-node overrides. An omitted setting has the cluster-wide value.
+ * @property {Record<string, boolean>} [rules]
+ * @property {number} [maxEntries]
+ * @property {number} [snapshotAfter]
+ * @property {number} [chunkSize]
+ * @property {number} [clockDrift]
+ * @property {number} [maxSessions]
+ * @property {[number, number]} [election]
+ * @property {number} [heartbeat]
+ * @property {number} [clock]  the node's clock speed in thousandths of normal speed
+ */
+
+const NUMERIC_SETTINGS = /** @type {const} */ ([
+  'maxEntries',
+  'snapshotAfter',
+  'chunkSize',
+  'clockDrift',
+  'maxSessions',
+  'heartbeat',
+  'clock',
+])
+
+/**
+ * @param {string} text  text such as "preVote off, election timeout 300 to 400 ms", or '' for no overrides
+ * @returns {NodeOverrides}
+ */
+export function parseNodeOverrides(text) {
+  /** @type {NodeOverrides} */
+  const overrides = {}
+  for (const part of text ? text.split(', ') : []) {
+    const [first, second] = (part.match(/\d+/g) ?? []).map(Number)
+    const rule = /^(\w+) (on|off)$/.exec(part)
+    const number = NUMERIC_SETTINGS.find(name => part.startsWith(`${name} `))
+    if (rule) overrides.rules = { ...overrides.rules, [rule[1]]: rule[2] === 'on' }
+    else if (number) overrides[number] = first
+    else if (part.startsWith('election')) overrides.election = [first, second ?? first]
+    else throw new Error(`unknown per-node override "${part}"`)
+  }
+  return overrides
+}

@@ -1,0 +1,184 @@
+/**
+ * Builds a trace table for each section of a run, in the format of raftengine's documentation. It mirrors
+ * raft/trace/table.go.
+ *
+ * @typedef {import('./types.js').Event} Event
+ * @typedef {import('./types.js').State} State
+ * @typedef {import('./journal.js').Journal} Journal
+ *
+ * @typedef {object} TraceRow  One recorded event at one node.
+ * @property {number} event
+ * @property {number} node
+ * @property {string} op
+ * @property {string[]} roles  the role of each node after the event, starting with N-1
+ * @property {string[]} deltas  each node's changes since the previous row
+ *
+ * @typedef {{title: string, first: number, nodes: number, rows: TraceRow[]}} TraceTable  `nodes` is the number of nodes that
+ *   have columns.
+ * @typedef {{term: number, lastTerm: number, last: number, commit: number}} NodeSummary
+ */
+import { findMinorityNodes } from './minorities.js'
+import { isClient } from './types.js'
+import { applyEvent, cloneState, linkStatus } from './state.js'
+import { EVENT_ROWS, ROLES } from './schema.js'
+import { formatMessageTemplate, findMessageFormat } from './message-format.js'
+
+/** Builds the trace tables of a journal incrementally as the journal grows. */
+export class TraceTableBuilder {
+  /** @param {Journal} journal */
+  constructor(journal) {
+    this.journal = journal
+    this.state = cloneState(journal.at(0))
+    /** The link states as of the last recorded event. Events that are hidden from the table do not update them. */
+    this.recorded = cloneState(this.state)
+    /** For each node, whether the recorded links partition it from a majority. @type {boolean[]} */
+    this.minority = this.state.nodes.map(() => false)
+    /** Each node's role. A crashed node retains the role that it had before the crash. @type {string[]} */
+    this.roles = this.state.nodes.map(() => '')
+    /** @type {TraceTable[]} */
+    this.tables = []
+    /** @type {NodeSummary[] | null} each node's values as of the previous row, or null at the start of a section */
+    this.previous = null
+  }
+
+  /** The tables built so far. The first table is omitted if it has no title and no rows and other sections follow. */
+  get sections() {
+    const [before, ...sections] = this.tables
+    return sections.length && !before.rows.length && !before.title ? sections : this.tables
+  }
+
+  /** Processes the journal's unread events. @param {number} [upTo] the last event to process */
+  read(upTo = this.journal.length) {
+    while (this.state.n < upTo) this.addEvent(this.journal.event(this.state.n + 1))
+  }
+
+  /** @param {Event} e */
+  addEvent(e) {
+    if (e.k === 'section' || !this.tables.length) {
+      this.tables.push({ title: e.text ?? '', first: e.n, nodes: this.state.nodes.length - 1, rows: [] })
+      this.previous = null
+    }
+    if (e.k === 'arrive') this.addNodeColumns()
+    const node = e.at ?? 0
+    const before = this.roles[node]
+    applyEvent(this.state, e)
+    this.state.nodes.forEach((n, id) => {
+      if (n.up) this.roles[id] = tableRole(n.role)
+    })
+    if (e.q) return
+    if (e.k === 'network') this.addNetworkRows(e)
+    const [at, op] = this.eventOperation(e)
+    if (op) this.addRow(e, at, op)
+    const role = this.roles[node]
+    const manual = !e.v // a role change caused by a timer gets no row of its own and shows up in the next row
+    const switched = role !== before && (e.k === 'handle' || (manual && (e.k === 'timeout' || e.k === 'stepdown')))
+    if (switched || (manual && e.k === 'timeout' && role === 'CNDI')) this.addRow(e, node, 'NEW ROLE')
+  }
+
+  /** Adds columns for a new node, which are empty in the existing rows. */
+  addNodeColumns() {
+    this.minority.push(false)
+    this.roles.push('')
+    applyEvent(this.recorded, { n: this.recorded.n + 1, k: 'arrive', at: this.recorded.nodes.length })
+    this.previous?.push({ term: 0, lastTerm: 0, last: 0, commit: 0 })
+    const table = this.tables[this.tables.length - 1]
+    table.nodes++
+    for (const row of table.rows) {
+      row.roles.push('')
+      row.deltas.push('')
+    }
+  }
+
+  /**
+   * Adds a NETSPLIT or NETJOIN row for each node that leaves or rejoins the majority. Splits take effect together,
+   * while joins take effect one row at a time.
+   * @param {Event} e
+   */
+  addNetworkRows(e) {
+    for (const [from, to, state] of e.net ?? []) this.recorded.links[16 * from + to] = state
+    this.recorded.nodes.forEach((node, id) => {
+      const { voters, oldVoters } = this.state.nodes[id]
+      Object.assign(node, { voters, oldVoters })
+    })
+    const split = this.minority
+    const now = findMinorityNodes(this.recorded)
+    this.minority = now.map((minority, id) => minority || split[id])
+    now.forEach((minority, id) => {
+      if (minority === split[id]) return
+      this.minority[id] = minority
+      this.addRow(e, id, minority ? 'NETSPLIT' : 'NETJOIN')
+    })
+  }
+
+  /**
+   * @param {Event} e
+   * @returns {[number, string]} the node and the operation text of the event's row; the text is '' if the event has no row
+   */
+  eventOperation(e) {
+    const at = e.at ?? 0
+    if (e.k !== 'send' && e.k !== 'handle') return [at, EVENT_ROWS[e.k]]
+    const { message } = this.journal.message(e.m ?? 0)
+    const { sent, handled, atSender } = findMessageFormat(message).row
+    if (e.k === 'send' && !isClient(message.o) && linkStatus(this.recorded, message.f, message.o)) return [at, ''] // a message sent on a cut link gets no row
+    if (e.k === 'send') return [at, formatMessageTemplate(sent, message)]
+    return [atSender ? message.f : at, formatMessageTemplate(handled, message)]
+  }
+
+  /** @param {Event} e @param {number} node @param {string} op */
+  addRow(e, node, op) {
+    const now = this.state.nodes.map(n => ({
+      term: n.term,
+      // The table ignores entries that a snapshot covers.
+      lastTerm: n.log.at(n.log.lastIndex)?.[0] ?? 0,
+      last: n.log.at(n.log.lastIndex) ? n.log.lastIndex : 0,
+      commit: n.commit,
+    }))
+    const { previous: seen } = this
+    this.tables[this.tables.length - 1].rows.push({
+      event: e.n,
+      node,
+      op,
+      roles: this.roles.slice(1),
+      deltas: now
+        .map((after, id) =>
+          [seen ? deltaText(seen[id], after) : '', this.partitionMarker(e, id, node, op)].join(' ').trim(),
+        )
+        .slice(1),
+    })
+    this.previous = now
+  }
+
+  /**
+   * Returns a node's partition marker. A minority node shows "n=2" in every row except the first of a section and the
+   * row of its own crash. A node shows "n=1" in the row in which it rejoins.
+   * @param {Event} e
+   * @param {number} id
+   * @param {number} node
+   * @param {string} op
+   */
+  partitionMarker(e, id, node, op) {
+    if (op === 'NETJOIN' && node === id) return 'n=1'
+    return this.minority[id] && this.previous && !(e.k === 'crash' && e.at === id) ? 'n=2' : ''
+  }
+}
+
+/**
+ * The abbreviation, source field and meaning of each value that the table tracks.
+ * @type {[short: string, field: keyof NodeSummary, meaning: string][]}
+ */
+export const DELTA_FIELDS = [
+  ['t', 'term', 'currentTerm'],
+  ['lt', 'lastTerm', 'term of the last entry'],
+  ['li', 'last', 'index of the last entry'],
+  ['ci', 'commit', 'commitIndex'],
+]
+
+/** The meanings of the partition markers. */
+export const PARTITION_MARKERS = { 'n=2': 'partitioned from the majority', 'n=1': 'reconnected to the majority' }
+
+/** @param {NodeSummary} before @param {NodeSummary} after */
+const deltaText = (before, after) =>
+  DELTA_FIELDS.flatMap(([short, of]) => (before[of] === after[of] ? [] : `${short}-${after[of]}`)).join(' ')
+
+/** @param {number} role */
+const tableRole = role => ROLES[role].table

@@ -1,0 +1,58 @@
+// Client for the model checker API, which streams progress as newline-delimited JSON and ends with the result.
+
+import { ApiError, apiFetch } from './api.js'
+
+/**
+ * @typedef {{id?: string, paused?: boolean, depth: number, states: number, moves: number, new: number[], ms: number, bytes: number, chance?: boolean}} SearchProgress  A progress report. `id` identifies a running search so that it can be paused, `moves` counts the steps explored, `new` counts the states first reached at each depth, and `chance` is true once exhaustive search has given way to random search.
+ */
+/**
+ * @typedef {{action: Record<string, unknown>, length: number}} CounterexampleAction  One action of a counterexample. `length` is the journal's length after the action.
+ */
+/**
+ * @typedef {{goal: string, moves: number, phases: {title: string, moves: number}[], needs: string[], spare?: boolean, actions: CounterexampleAction[], at: number, link: string}} Counterexample  A trace that reaches the goal. `at` is the event at which the goal holds, `needs` explains why each step is necessary, and `spare` is true if some step is not.
+ */
+/**
+ * @typedef {SearchProgress & {ended?: 'depth'|'time'|'memory'|'pause', cut: boolean, says: string, found?: Counterexample, others?: Counterexample[]}} SearchResult  The result of a search. `ended` names the limit that stopped it early, `says` is a summary for the user, and `others` lists equally short counterexamples.
+ */
+/**
+ * @typedef {{goal: string, moves: import('../model/schema-search.js').Moves, bounds: import('../model/schema-search.js').Bounds}} SearchSpec  The goal to search for, with the allowed steps and the bounds.
+ */
+/** @typedef {SearchSpec & {branch: number, at: number, inOrder: boolean}} SearchRequest */
+
+/**
+ * Runs the model checker on a session and reports progress until it finishes. Aborting `signal` closes the
+ * connection, which cancels the search on the server.
+ * @param {string} session @param {string} key @param {SearchRequest} request @param {AbortSignal} signal @param {(progress: SearchProgress) => void} onProgress
+ * @returns {Promise<SearchResult>}
+ */
+export async function streamSearch(session, key, request, signal, onProgress) {
+  const response = await apiFetch(`/api/sessions/${session}/search`, {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json', Authorization: `Bearer ${key}` },
+    body: JSON.stringify(request),
+    signal,
+  })
+  for await (const { progress, answer, error } of readJSONLines(response)) {
+    if (answer) return answer
+    if (error) throw new ApiError(error.message, response.status)
+    onProgress(progress)
+  }
+  throw new ApiError('The connection was lost before the search finished. Please run it again.', 0)
+}
+
+/** Pauses or resumes a running search. @param {string} id @param {boolean} paused */
+export const pauseSearch = (id, paused) => apiFetch(`/api/searches/${id}/pause`, { method: paused ? 'PUT' : 'DELETE' })
+
+/** Yields each value of a newline-delimited JSON response. @param {Response} response */
+async function* readJSONLines(response) {
+  const reader = /** @type {ReadableStream<Uint8Array>} */ (response.body).getReader()
+  const decoder = new TextDecoder()
+  let partialLine = ''
+  for (;;) {
+    const { value, done } = await reader.read()
+    if (done) return
+    const lines = (partialLine + decoder.decode(value, { stream: true })).split('\n')
+    partialLine = lines.pop() ?? ''
+    for (const line of lines) yield JSON.parse(line)
+  }
+}

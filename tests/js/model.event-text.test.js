@@ -1,0 +1,107 @@
+// Tests the sentence that describes each kind of event.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { Journal } from '../../static/js/model/journal.js'
+import { eventSentence } from '../../static/js/model/event-text.js'
+import { CLIENT, CUT, HOLDING } from '../../static/js/model/types.js'
+import { makeChanges } from './states.js'
+
+/** @typedef {import('../../static/js/model/types.js').Event} Event */
+/** @typedef {Partial<Event> & Pick<Event, 'k'>} PartialEvent */
+
+/** Setup events in which N-1 sends a vote request to N-2 and a response to the client. @type {Event[]} */
+const SETUP_EVENTS = [
+  { n: 1, k: 'timeout', at: 1, new: [{ id: 1, y: 'rv', f: 1, o: 2, t: 1 }] },
+  { n: 2, k: 'send', at: 1, m: 1 },
+  { n: 3, k: 'heartbeat', at: 1, new: [{ id: 2, y: 'ca', f: 1, o: CLIENT, st: 'redirect', ld: 2 }] },
+  { n: 4, k: 'send', at: 1, m: 2 },
+]
+
+/**
+ * Returns the sentence for an event that follows the setup events. The event happens at N-1 by default.
+ * @param {PartialEvent} event
+ */
+function sentenceFor(event) {
+  const journal = new Journal(3)
+  journal.append([...SETUP_EVENTS, { n: 5, at: 1, ...event }])
+  return eventSentence(journal.event(5), journal)
+}
+
+test('node events are described', () => {
+  assert.equal(sentenceFor({ k: 'start', c: makeChanges({ up: 1, term: 1 }) }), 'N-1 starts')
+  assert.equal(sentenceFor({ k: 'timeout' }), 'N-1’s election timer expires')
+  assert.equal(sentenceFor({ k: 'heartbeat' }), 'N-1’s heartbeat timer fires')
+  assert.equal(sentenceFor({ k: 'crash' }), 'N-1 crashes')
+  assert.equal(sentenceFor({ k: 'restart' }), 'N-1 restarts')
+  assert.equal(sentenceFor({ k: 'wipe' }), 'N-1’s disk is wiped')
+  assert.equal(sentenceFor({ k: 'edit' }), 'N-1 is edited manually')
+  assert.equal(sentenceFor({ k: 'stepdown' }), 'N-1 is forced to step down')
+  assert.equal(sentenceFor({ k: 'forget', text: 'set x 1' }), 'The client abandons its request to N-1: set x 1')
+  assert.equal(sentenceFor({ k: 'configure', text: 'election 400 ms' }), 'N-1 now has custom settings: election 400 ms')
+  assert.equal(sentenceFor({ k: 'configure' }), 'N-1 returns to the cluster-wide settings')
+})
+
+test('a pause mentions the clock only if the clock is frozen', () => {
+  for (const k of /** @type {const} */ (['pause', 'resume'])) assert.match(sentenceFor({ k }), /^N-1 \w/)
+  assert.doesNotMatch(sentenceFor({ k: 'pause', c: makeChanges({ paused: 1 }) }), /clock/)
+  assert.match(sentenceFor({ k: 'pause', c: makeChanges({ paused: 2 }) }), /clock/)
+})
+
+test('message events are described', () => {
+  const subject = 'The vote request from N-1 to N-2'
+  assert.equal(sentenceFor({ k: 'lose', m: 1 }), `${subject} is lost`)
+  assert.equal(sentenceFor({ k: 'lose', m: 1, text: 'N-2 is down' }), `${subject} is lost: N-2 is down`)
+  assert.equal(sentenceFor({ k: 'drop', m: 1 }), `${subject} is dropped manually`)
+  assert.equal(sentenceFor({ k: 'duplicate', m: 1 }), `${subject} is duplicated`)
+  assert.equal(sentenceFor({ k: 'delay', m: 1 }), `${subject} is delayed`)
+  assert.equal(sentenceFor({ k: 'delay', m: 1, c: makeChanges({ due: 30 }) }), `${subject} is delayed until 30 ms`)
+  assert.equal(sentenceFor({ k: 'release', m: 1 }), `${subject} is released`)
+  assert.equal(sentenceFor({ k: 'park', m: 1 }), `${subject} is held on a cut link`)
+  assert.equal(
+    sentenceFor({ k: 'reorder', m: 1, c: makeChanges({ after: 2 }) }),
+    `${subject} is moved behind message m2`,
+  )
+})
+
+test('client requests and responses are described', () => {
+  /** @param {number} from @param {string} [text] */
+  const requestSentence = (from, text) =>
+    sentenceFor({ k: 'ask', m: 3, text, new: [{ id: 3, y: 'cq', f: from, o: 1, x: 'set x 1' }] })
+  assert.equal(requestSentence(CLIENT), 'The client sends N-1 a request: set x 1')
+  assert.equal(requestSentence(CLIENT + 1, 'again'), 'C-2 sends N-1 a request: set x 1 (again)')
+  assert.equal(sentenceFor({ k: 'handle', at: CLIENT, m: 2 }), 'The client receives N-1’s response: redirect: ask N-2')
+})
+
+test('network events are described', () => {
+  /** @param {number} at @param {...[number, number, number]} net */
+  const network = (at, ...net) => sentenceFor({ k: 'network', at, net })
+  assert.equal(network(1, [1, 2, CUT]), 'The link from N-1 to N-2 is cut, and its messages are dropped')
+  assert.equal(network(1, [1, 2, HOLDING]), 'The link from N-1 to N-2 is cut, and its messages are held')
+  assert.equal(network(1, [1, 2, 0]), 'The link from N-1 to N-2 is restored')
+  assert.equal(network(1, [1, 2, CUT], [2, 1, CUT]), 'N-1 is isolated, and its messages are dropped')
+  assert.equal(network(1, [1, 2, 0], [2, 1, 0]), 'N-1 is reconnected to the other nodes')
+  assert.equal(network(0, [1, 2, 0], [2, 1, 0]), 'The network is healed')
+})
+
+test('clock and section events are described', () => {
+  assert.equal(sentenceFor({ k: 'clock', at: 0, t: 20 }), 'The clock advances to 20 ms')
+  assert.equal(sentenceFor({ k: 'clock', at: 0 }), 'The clock advances to 0 ms')
+  assert.equal(sentenceFor({ k: 'clock', at: 0, c: makeChanges({ timers: 1 }) }), 'The timers start running')
+  assert.equal(sentenceFor({ k: 'clock', at: 0, c: makeChanges({ timers: 0 }) }), 'The timers are stopped')
+  assert.equal(sentenceFor({ k: 'section', at: 0, text: 'one' }), 'Section: one')
+})
+
+test('state changes use the paper’s terms, and uninteresting changes are omitted', () => {
+  /** @param {Parameters<typeof makeChanges>[0]} fields */
+  const changesText = fields =>
+    sentenceFor({ k: 'heartbeat', c: makeChanges(fields) }).replace('N-1’s heartbeat timer fires', '')
+  assert.equal(changesText({ role: 3, term: 2, commit: 4 }), ' (leader, term 2, commitIndex 4)')
+  assert.equal(changesText({ vote: 2, granted: 6 }), ' (votes for N-2, votes from N-1 and N-2)')
+  assert.equal(changesText({ snapshot: 3, last: 5 }), ' (snapshot through entry 3, log truncated to index 5)')
+  assert.equal(changesText({ vote: 0, granted: 0, snapshot: 0, contact: 9 }), '')
+  assert.equal(sentenceFor({ k: 'edit', c: [['next', 4, 2]] }), 'N-1 is edited manually (nextIndex 4 for N-2)')
+  const elected = sentenceFor({ k: 'edit', c: [...makeChanges({ role: 3 }), ['next', 4, 2]] })
+  assert.equal(elected, 'N-1 is edited manually (leader)')
+  assert.equal(sentenceFor({ k: 'edit', log: [[1]] }), 'N-1 is edited manually (1 entry appended)')
+  assert.equal(sentenceFor({ k: 'edit', log: [[1], [1]] }), 'N-1 is edited manually (2 entries appended)')
+})

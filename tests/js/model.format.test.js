@@ -1,0 +1,199 @@
+// Tests the display names of nodes, messages, entries and notes.
+import { test } from 'node:test'
+import assert from 'node:assert/strict'
+import { nodeName, nodeNames, nodeIdsInSet, requestName } from '../../static/js/model/names.js'
+import {
+  hadNoEffect,
+  describePendingMessage,
+  labelText,
+  messageLabels,
+  messageName,
+  messageText,
+  noteTexts,
+  roleName,
+  toSentence,
+  termColor,
+} from '../../static/js/model/format.js'
+import { eventSentence } from '../../static/js/model/event-text.js'
+import { Journal } from '../../static/js/model/journal.js'
+import { formatMessageTemplate, messageFields } from '../../static/js/model/message-format.js'
+import { formatEntry } from '../../static/js/model/entries.js'
+import { CANDIDATE, CLIENT, FOLLOWER, LEADER, PRE_CANDIDATE } from '../../static/js/model/types.js'
+import { randomJournals } from './journals.js'
+
+/** @typedef {import('../../static/js/model/types.js').Message} Message */
+
+/** @type {Message} */
+const preVote = { id: 1, y: 'pv', f: 1, o: 2, t: 2, li: 3, lt: 1 }
+/** Returns the text of a single note. @param {import('../../static/js/model/types.js').Note} note */
+const formatNote = note => noteTexts({ n: 1, k: 'handle', why: [note] })[0]
+
+test('a pending message is described by its type, sender, receiver and status', () => {
+  assert.equal(describePendingMessage({ m: preVote, hold: 0 }), 'pre-vote request from N-1 to N-2, pending')
+  assert.equal(describePendingMessage({ m: preVote, hold: 1 }), 'pre-vote request from N-1 to N-2, delayed')
+  assert.equal(describePendingMessage({ m: preVote, hold: 2 }), 'pre-vote request from N-1 to N-2, held on a cut link')
+  assert.equal(
+    describePendingMessage({ m: preVote, hold: 0, outbox: true }),
+    'pre-vote request from N-1 to N-2, in the outbox',
+  )
+  const append = { ...preVote, y: /** @type {const} */ ('ae'), e: [[1]], of: 4 }
+  assert.match(describePendingMessage({ m: /** @type {any} */ (append), hold: 0 }), /^copy of an append request from/)
+  assert.equal(
+    describePendingMessage({ m: { ...preVote, of: 4 }, hold: 0 }),
+    'copy of a pre-vote request from N-1 to N-2, pending',
+  )
+  assert.equal(
+    describePendingMessage({ m: { id: 2, y: 'ae', f: 2, o: 3 }, hold: 0 }),
+    'heartbeat from N-2 to N-3, pending',
+  )
+})
+
+test('messages have the paper’s names and progressively shorter labels', () => {
+  assert.equal(messageName(preVote), 'PreVote')
+  assert.deepEqual(messageLabels(preVote).map(labelText), ['PreVote t2 · last 3/t1', 'PreVote t2', 'Pre? t2', 't2'])
+  assert.equal(
+    messageText({ id: 1, y: 'ae', f: 1, o: 2, t: 2, pi: 2, pt: 1, e: [[2], [2, 1, 'add x 1']] }),
+    'AppendEntries +2 t2 · prev 2/t1',
+  )
+  assert.equal(messageText({ id: 1, y: 'aer', f: 1, o: 2, t: 1, ok: 1, mi: 3 }), 'ok 3 t1')
+  assert.equal(messageText({ id: 1, y: 'ca', f: 1, o: 16, t: 1, st: 'redirect', ld: 2 }), 'redirect: ask N-2')
+  assert.equal(nodeName(16), 'client')
+})
+
+test('a command is truncated to the given width without a trailing space', () => {
+  const command = { id: 1, y: /** @type {const} */ ('cq'), f: 16, o: 1, s: 1, x: 'set schlüssel wert und mehr' }
+  assert.equal(formatMessageTemplate('{x 11}', command), 'set schlüs…')
+  assert.equal(formatMessageTemplate('{x 5}', command), 'set…')
+  assert.equal(formatMessageTemplate('{x 27}', command), command.x)
+  assert.equal(formatMessageTemplate('{x}{st}', { ...command, x: undefined }), '')
+})
+
+test('a message lists its meaningful fields, including zero values', () => {
+  const reply = { id: 1, y: /** @type {const} */ ('aer'), f: 2, o: 1, t: 2 }
+  assert.deepEqual(Object.fromEntries(messageFields({ ...reply, ok: 1, mi: 3 })), {
+    term: '2',
+    success: 'true',
+    prevLogIndex: '0',
+    matchIndex: '3',
+  })
+  assert.deepEqual(Object.fromEntries(messageFields({ ...reply, li: 4 })), {
+    term: '2',
+    success: 'false',
+    prevLogIndex: '0',
+    lastLogIndex: '4',
+  })
+  assert.deepEqual(Object.fromEntries(messageFields({ ...reply, li: 4, ci: 4 })), {
+    term: '2',
+    success: 'false',
+    prevLogIndex: '0',
+    lastLogIndex: '4',
+    conflictIndex: '4',
+    conflictTerm: '0',
+  })
+})
+
+test('a request’s name includes its client', () => {
+  const request = { id: 1, y: /** @type {const} */ ('cq'), f: 17, o: 1, s: (1 << 24) + 3, x: 'get x' }
+  assert.ok(messageFields(request).some(([, value]) => value === 'C-2/3'))
+})
+
+test('each label is shorter than the previous one, and every label includes the term', async () => {
+  for (const journal of await randomJournals('-runs', '40')) {
+    for (let id = 1; journal.message(id); id++) {
+      const { message } = journal.message(id)
+      const labels = messageLabels(message)
+      const texts = labels.map(labelText)
+      texts.slice(1).forEach((text, i) => assert.ok(text.length < texts[i].length, texts.join(' | ')))
+      const between = message.f < CLIENT && message.o < CLIENT
+      if (between && message.t)
+        assert.ok(texts.every(text => text.includes(`t${message.t}`)) && texts.at(-1) === `t${message.t}`)
+    }
+  }
+})
+
+test('notes are formatted with their arguments and citation', () => {
+  assert.equal(formatNote(['vote-granted', 3, 1, 2, 1]), 'vote granted: its log ends at 3/t1, mine at 2/t1, §5.4.1')
+  assert.equal(formatNote(['matched', 2, 5]), 'N-2 says that it stores the log up to 5, §5.3')
+  assert.equal(formatNote(['free-text', 'leads {0} <b> $& {n0}']), 'leads {0} <b> $& {n0}')
+  assert.equal(formatNote(['edited']), 'changed by hand, outside the protocol')
+  assert.equal(formatNote(['not-yet-known', 1, 3]), 'not yet known')
+})
+
+test('hadNoEffect reports whether the node ignored the event', () => {
+  assert.equal(hadNoEffect({ n: 1, k: 'handle', at: 1, why: [['vote-late', 1]] }), true)
+  assert.equal(hadNoEffect({ n: 1, k: 'handle', at: 1, why: [['vote-counted', 2, 3]] }), false)
+  assert.equal(hadNoEffect({ n: 1, k: 'handle', at: 1 }), false)
+})
+
+test('an event’s sentence includes its notes and state changes', () => {
+  const journal = new Journal(2)
+  journal.append([
+    { n: 1, k: 'start', at: 1, c: [['up', 1]] },
+    { n: 2, k: 'start', at: 2, c: [['up', 1]] },
+    {
+      n: 3,
+      k: 'timeout',
+      at: 1,
+      a: 1,
+      c: [
+        ['role', 2],
+        ['term', 1],
+        ['vote', 1],
+      ],
+      new: [{ id: 1, y: 'rv', f: 1, o: 2, t: 1 }],
+    },
+    { n: 4, k: 'send', at: 1, m: 1, a: 1, by: 3 },
+    {
+      n: 5,
+      k: 'handle',
+      at: 2,
+      m: 1,
+      a: 2,
+      by: 4,
+      c: [
+        ['term', 1],
+        ['vote', 1],
+      ],
+      why: [['vote-granted', 0, 0, 0, 0]],
+    },
+  ])
+  const sentences = journal.events().map(e => eventSentence(e, journal))
+  assert.deepEqual(sentences.slice(2), [
+    'N-1’s election timer expires (candidate, term 1, votes for N-1)',
+    'N-1 sends the vote request to N-2',
+    'N-2 handles the vote request from N-1 (RequestVote t1 · last 0/t0): vote granted: its log ends at 0/t0, mine at 0/t0, §5.4.1 (term 1, votes for N-1)',
+  ])
+})
+
+test('every event in random runs has a sentence', async () => {
+  for (const journal of await randomJournals('-runs', '40')) {
+    for (const e of journal.events()) assert.doesNotMatch(eventSentence(e, journal), /undefined|NaN|^ *$/)
+  }
+})
+
+test('nodes, clients and requests are named', () => {
+  assert.deepEqual([0, 1, 15, 16, 17, 18].map(nodeName), ['none', 'N-1', 'N-15', 'client', 'C-2', 'C-3'])
+  assert.deepEqual([3, (1 << 24) + 3, (2 << 24) + 70_000].map(requestName), ['3', 'C-2/3', 'C-3/70000'])
+  assert.deepEqual([[1], [1, 2], [1, 2, 3]].map(nodeNames), ['N-1', 'N-1 and N-2', 'N-1, N-2 and N-3'])
+  assert.deepEqual(nodeIdsInSet((1 << 1) | (1 << 4) | (1 << 15)), [1, 4, 15])
+})
+
+test('an entry is shown as its command or its kind', () => {
+  assert.deepEqual(
+    [[1], [1, 3, 'set x 1']].map(entry => formatEntry(/** @type {any} */ (entry))),
+    ['no-op', 'set x 1'],
+  )
+})
+
+test('toSentence capitalizes a text and adds missing punctuation', () => {
+  assert.deepEqual(['is down', 'Why?', 'no!', 'so.'].map(toSentence), ['Is down.', 'Why?', 'No!', 'So.'])
+})
+
+test('the role constants match the schema', () => {
+  const names = ['follower', 'pre-candidate', 'candidate', 'leader']
+  assert.deepEqual([FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER].map(roleName), names)
+})
+
+test('terms cycle through eight colors', () => {
+  assert.deepEqual([0, 1, 8, 9].map(termColor), [0, 1, 8, 1])
+})
