@@ -36,7 +36,7 @@ test('a caption has a citation, details and a "Why?" target', async () => {
   assert.equal(elected?.section, '§5.2')
   assert.equal(elected?.weight, 2)
   assert.deepEqual(elected?.target, { event: elected?.seq })
-  assert.match(elected?.details ?? '', /^3 of 5 voters have said yes\. Has a majority: leader of term 1\./)
+  assert.match(elected?.details ?? '', /^Has 3 of 5 votes\. Wins a majority and becomes leader of term 1\./)
 })
 
 test('commit captions cover several entries at once and both majorities of joint consensus', async () => {
@@ -82,7 +82,7 @@ test('every note produces a complete caption sentence', () => {
 test('a deviation is a key event whose caption says what Raft would have done', () => {
   for (const name of Object.keys(NOTES).filter(name => NOTES[name].departs)) {
     const caption = captionForNote([name], 'ae')
-    assert.match(caption?.text ?? '', /\. Raft would have [^:]+\.$|: a server votes once in a term\.$/, name)
+    assert.match(caption?.text ?? '', /\. Raft would have [^:]+\.$/, name)
     assert.equal(caption?.weight, 2)
   }
 })
@@ -137,7 +137,8 @@ test('captions in random runs are complete, agree with the vote counts, and are 
       const caption = buildCaption(e, journal)
       if (!caption) continue
       assert.match(caption.text, /^[A-Z\d(“].*[.?!]$/)
-      assert.doesNotMatch(caption.text, /undefined|NaN|[{}]|\.\./)
+      // Braces are allowed only around the nodes of a partition. Any others are unfilled placeholders.
+      assert.doesNotMatch(caption.text.replace(/\{N-\d+(, N-\d+)*\}/g, 'group'), /undefined|NaN|[{}]|\.\./)
       const votes = e.why?.find(([name]) => name === 'vote-counted')
       const reported = / (\d+) of (\d+)/.exec(caption.text)
       if (votes && reported && e.at !== CLIENT)

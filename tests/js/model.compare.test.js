@@ -28,7 +28,7 @@ test('a note that only one run has is reported instead of its consequences', () 
   assertDivergence(
     { why: [both, ['already-voted', 3, 1]], c: [['term', 2]] },
     { why: [both], c: [['term', 3]] },
-    'N-1: vote rejected: I voted for N-3 in term 1, §5.2',
+    'N-1: vote rejected: already voted for N-3 in term 1, §5.2',
     'N-1: does not do this',
   )
 })
@@ -58,7 +58,7 @@ test('several notes are listed in order, and an invisible difference lists none'
   assertDivergence(
     { why: [late, ['already-voted', 3, 1]] },
     {},
-    'N-1: vote ignored: no longer a candidate (it is of term 1), §5.2; vote rejected: I voted for N-3 in term 1, §5.2',
+    'N-1: vote from term 1 ignored: no longer a candidate, §5.2; vote rejected: already voted for N-3 in term 1, §5.2',
     'N-1: does not do this',
   )
   assertDivergence({ by: 1 }, { by: 2 }, 'N-1: does not do this', 'N-1: does not do this')
@@ -81,5 +81,8 @@ test('runs with the same events are equal even if different actions produced the
 test('a shorter run is reported as ending at the divergence', () => {
   const whole = journalWith({ why: [['already-voted', 3, 1]] })
   assert.equal(describeDivergence(whole.prefix(3), whole, 4), 'the run ends here')
-  assert.equal(describeDivergence(whole, whole.prefix(3), 4), 'N-1: vote rejected: I voted for N-3 in term 1, §5.2')
+  assert.equal(
+    describeDivergence(whole, whole.prefix(3), 4),
+    'N-1: vote rejected: already voted for N-3 in term 1, §5.2',
+  )
 })

@@ -36,7 +36,10 @@ test('node events are described', () => {
   assert.equal(sentenceFor({ k: 'wipe' }), 'N-1’s disk is wiped')
   assert.equal(sentenceFor({ k: 'edit' }), 'N-1 is edited manually')
   assert.equal(sentenceFor({ k: 'stepdown' }), 'N-1 is forced to step down')
-  assert.equal(sentenceFor({ k: 'forget', text: 'set x 1' }), 'The client abandons its request to N-1: set x 1')
+  assert.equal(
+    sentenceFor({ k: 'forget', text: 'request 1: set x 1' }),
+    'The client stops waiting for N-1 and abandons request 1: set x 1',
+  )
   assert.equal(sentenceFor({ k: 'configure', text: 'election 400 ms' }), 'N-1 now has custom settings: election 400 ms')
   assert.equal(sentenceFor({ k: 'configure' }), 'N-1 returns to the cluster-wide settings')
 })
@@ -69,7 +72,7 @@ test('client requests and responses are described', () => {
     sentenceFor({ k: 'ask', m: 3, text, new: [{ id: 3, y: 'cq', f: from, o: 1, x: 'set x 1' }] })
   assert.equal(requestSentence(CLIENT), 'The client sends N-1 a request: set x 1')
   assert.equal(requestSentence(CLIENT + 1, 'again'), 'C-2 sends N-1 a request: set x 1 (again)')
-  assert.equal(sentenceFor({ k: 'handle', at: CLIENT, m: 2 }), 'The client receives N-1’s response: redirect: ask N-2')
+  assert.equal(sentenceFor({ k: 'handle', at: CLIENT, m: 2 }), 'The client receives N-1’s response: redirect to N-2')
 })
 
 test('network events are described', () => {

@@ -56,7 +56,7 @@ test('messages have the paper’s names and progressively shorter labels', () =>
     'AppendEntries +2 t2 · prev 2/t1',
   )
   assert.equal(messageText({ id: 1, y: 'aer', f: 1, o: 2, t: 1, ok: 1, mi: 3 }), 'ok 3 t1')
-  assert.equal(messageText({ id: 1, y: 'ca', f: 1, o: 16, t: 1, st: 'redirect', ld: 2 }), 'redirect: ask N-2')
+  assert.equal(messageText({ id: 1, y: 'ca', f: 1, o: 16, t: 1, st: 'redirect', ld: 2 }), 'redirect to N-2')
   assert.equal(nodeName(16), 'client')
 })
 
@@ -112,10 +112,13 @@ test('each label is shorter than the previous one, and every label includes the 
 })
 
 test('notes are formatted with their arguments and citation', () => {
-  assert.equal(formatNote(['vote-granted', 3, 1, 2, 1]), 'vote granted: its log ends at 3/t1, mine at 2/t1, §5.4.1')
-  assert.equal(formatNote(['matched', 2, 5]), 'N-2 says that it stores the log up to 5, §5.3')
+  assert.equal(
+    formatNote(['vote-granted', 3, 1, 2, 1]),
+    "vote granted: the candidate's log ends at 3/t1, the voter's at 2/t1, §5.4.1",
+  )
+  assert.equal(formatNote(['matched', 2, 5]), 'learns that N-2 has replicated the log through index 5, §5.3')
   assert.equal(formatNote(['free-text', 'leads {0} <b> $& {n0}']), 'leads {0} <b> $& {n0}')
-  assert.equal(formatNote(['edited']), 'changed by hand, outside the protocol')
+  assert.equal(formatNote(['edited']), 'is edited manually, outside the protocol')
   assert.equal(formatNote(['not-yet-known', 1, 3]), 'not yet known')
 })
 
@@ -161,7 +164,7 @@ test('an event’s sentence includes its notes and state changes', () => {
   assert.deepEqual(sentences.slice(2), [
     'N-1’s election timer expires (candidate, term 1, votes for N-1)',
     'N-1 sends the vote request to N-2',
-    'N-2 handles the vote request from N-1 (RequestVote t1 · last 0/t0): vote granted: its log ends at 0/t0, mine at 0/t0, §5.4.1 (term 1, votes for N-1)',
+    "N-2 handles the vote request from N-1 (RequestVote t1 · last 0/t0): vote granted: the candidate's log ends at 0/t0, the voter's at 0/t0, §5.4.1 (term 1, votes for N-1)",
   ])
 })
 

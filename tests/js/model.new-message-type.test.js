@@ -22,7 +22,14 @@ execFileSync('go', ['run', '-tags', 'probe', './cmd/genschema', join(PAGE, 'js/m
 const load = file => import(pathToFileURL(join(PAGE, 'js', file)).href)
 
 test('the page replays, describes and tabulates a message type that only its schema defines', async () => {
-  const [{ applyEvent, newState }, { Journal }, { TraceTableBuilder }, format, { eventSentence }, { listPendingMessages }] = await Promise.all(
+  const [
+    { applyEvent, newState },
+    { Journal },
+    { TraceTableBuilder },
+    format,
+    { eventSentence },
+    { listPendingMessages },
+  ] = await Promise.all(
     ['state', 'journal', 'trace-table', 'format', 'event-text', 'pending'].map(name => load(`model/${name}.js`)),
   )
   const { entryLabels, formatEntry } = await load('model/entries.js')
@@ -63,7 +70,8 @@ test('the page replays, describes and tabulates a message type that only its sch
       assert.deepEqual(m?.e?.map(entryLabels), [['probe of x', 'probe']])
       assert.match(eventSentence(event, journal), /probe with a question/)
       if (event.k === 'handle') assert.match(eventSentence(event, journal), /is probed by N-1 in term 1, tests/)
-      for (const pendingMessage of listPendingMessages(state)) assert.match(format.describePendingMessage(pendingMessage), / from N-\d to /)
+      for (const pendingMessage of listPendingMessages(state))
+        assert.match(format.describePendingMessage(pendingMessage), / from N-\d to /)
     } else if (probes && tables) {
       const writer = new TraceTableBuilder(journal)
       writer.read()

@@ -68,7 +68,7 @@ test('retries count as one request, and each client has its own requests', () =>
 test('a redirect ends a request unless the client retries automatically', () => {
   const journal = journalWithRequests()
   assert.equal(listClientRequests(journal, 5, 16, false)[0].ended, 0, 'no response has arrived yet')
-  assert.deepEqual(listClientRequests(journal, 6, 16, false)[0].response, 'redirect: ask N-1')
+  assert.deepEqual(listClientRequests(journal, 6, 16, false)[0].response, 'redirect to N-1')
   assert.equal(listClientRequests(journal, 6, 16, true)[0].ended, 0)
 })
 
@@ -79,8 +79,8 @@ test('a client’s menu acts on its latest request', () => {
   const [, again, giveUp] = menu(7, 17)
   assert.deepEqual(again.submenu?.[1].action, { do: 'retry', node: 2, client: 17, request: 1 })
   assert.deepEqual([giveUp.disabledReason, giveUp.action], ['', { do: 'forget', client: 17, request: 1 }])
-  assert.match(menu(8, 17)[2].disabledReason, /waits for no answer/)
-  assert.match(menu(6, 17)[1].disabledReason, /asked for nothing/)
+  assert.match(menu(8, 17)[2].disabledReason, /not awaiting a response/)
+  assert.match(menu(6, 17)[1].disabledReason, /no request sent yet/)
 })
 
 test('per-node overrides are parsed from their text form', () => {

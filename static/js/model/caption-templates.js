@@ -126,7 +126,7 @@ export const CAPTION_TEMPLATES = {
   'snapshot-needed': [1, '{n0} needs entry {1}, which {at} has already compacted, so {at} sends its snapshot instead.'],
 
   'transfer-aborted': [2, '{n0} was not elected in time, so {at} aborts the transfer and remains leader.'],
-  'timeout-now': [2, '{at} transfers leadership by context {n0} to start an election immediately.'],
+  'timeout-now': [2, '{at} transfers leadership by telling {n0} to start an election immediately.'],
   'target-behind': [1, '{at} brings {n0}’s log up to date before transferring leadership to it.'],
   'timeout-now-old': [0, '{at} ignores a stale TimeoutNow from term {0} because it is already in term {1}.'],
 
@@ -300,9 +300,7 @@ function describeCommit({ e, journal, at, args: [index] }) {
    * @param {number} id
    */
   const hasEntry = id => nodes[id].log.snapshotIndex >= index || nodes[id].log.term(index) === leader.log.term(index)
-  const accurate = quorums.every(({ voters }) =>
-    voters.every(({ id, status }) => status !== 'yes' || hasEntry(id)),
-  )
+  const accurate = quorums.every(({ voters }) => voters.every(({ id, status }) => status !== 'yes' || hasEntry(id)))
   const tallies = `${formatTallies(quorums)}${quorums.length > 1 ? '' : ' nodes'}`
   const stored = `have stored ${several ? `entry ${index}` : 'it'}`
   return accurate
@@ -356,5 +354,6 @@ function describeFollowerAppend({ e, at, from, m }) {
     newCommit && newCommit !== last && `learns that entry ${newCommit} is committed`,
   ].filter(clause => typeof clause === 'string')
   const predicate = formatList(clauses) || `hears from its leader, ${from}, but receives nothing new`
-  return `${at} ${predicate}${newCommit && newCommit === last ? ', which is already committed' : ''}.`
+  const committed = newCommit && newCommit === last ? `, which ${count > 1 ? 'are' : 'is'} already committed` : ''
+  return `${at} ${predicate}${committed}.`
 }

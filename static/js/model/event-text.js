@@ -44,7 +44,7 @@ export function eventSentence(e, journal) {
 export function describeEvent(e, journal) {
   const at = nodeName(e.at ?? 0)
   const m = e.m ? journal.message(e.m).message : undefined
-  const name = m ? `the ${spokenName(m)} from ${nodeName(m.f)} to ${nodeName(m.o)}` : ''
+  const name = m ? `the ${messageNoun(m)} from ${endpointName(m.f)} to ${endpointName(m.o)}` : ''
   switch (e.k) {
     case 'start':
       return `${at} starts`
@@ -57,11 +57,11 @@ export function describeEvent(e, journal) {
     case 'ask':
       return `${clientName(m?.f)} sends ${at} a request: ${m?.x ?? ''}${e.text ? ` (${e.text})` : ''}`
     case 'send':
-      return `${at} sends ${m ? `the ${spokenName(m)} to ${nodeName(m.o)}` : 'a message'}`
+      return `${at} sends ${m ? `the ${messageNoun(m)} to ${endpointName(m.o)}` : 'a message'}`
     case 'handle':
       return m && isClient(e.at ?? 0)
         ? `${clientName(e.at)} receives ${nodeName(m.f)}’s response: ${messageText(m)}`
-        : `${at} handles the ${m ? `${spokenName(m)} from ${nodeName(m.f)} (${messageText(m)})` : ''}`
+        : `${at} handles the ${m ? `${messageNoun(m)} from ${endpointName(m.f)} (${messageText(m)})` : ''}`
     case 'lose':
       return `${capitalize(name)} is lost${e.text ? `: ${e.text}` : ''}`
     case 'drop':
@@ -91,7 +91,7 @@ export function describeEvent(e, journal) {
     case 'stepdown':
       return `${at} is forced to step down`
     case 'forget':
-      return `The client abandons its request to ${at}: ${e.text}`
+      return `The client stops waiting for ${at} and abandons ${e.text}`
     case 'pause':
       return changedValue(e, 'paused') === CLOCK_FROZEN ? `${at} is paused with its clock frozen` : `${at} is paused`
     case 'resume':
@@ -112,8 +112,17 @@ export function describeEvent(e, journal) {
   return throwUnknownKind(e.k)
 }
 
-/** @param {number} [id] @returns {string} */
-const clientName = id => (id && id !== CLIENT ? nodeName(id) : 'The client')
+/** @param {number} id @returns {string} the name of a node or client as it is written inside a sentence */
+const endpointName = id => (id === CLIENT ? 'the client' : nodeName(id))
+
+/** @param {number} [id] @returns {string} a client's name as it is written at the start of a sentence */
+const clientName = id => capitalize(endpointName(id || CLIENT))
+
+/**
+ * Returns a message's name without a "client" prefix, which is redundant in a sentence that names the client.
+ * @param {import('./types.js').Message} m
+ */
+const messageNoun = m => spokenName(m).replace(/^client /, '')
 
 /** @param {Event} e @param {Journal} journal */
 function networkSentence(e, journal) {

@@ -10,7 +10,7 @@ import { formatList, nodeName, nodeNames } from './names.js'
 import { CUT, HOLDING } from './types.js'
 
 /** The maximum length of a network label, in characters. */
-const MAX_LABEL_LENGTH = 34
+const MAX_LABEL_LENGTH = 37
 
 /**
  * @param {State} state

@@ -45,7 +45,7 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
       const request = all.get(response.s ?? 0)
       const willRetry = autoRetry && (response.st === 'redirect' || response.st === 'retry')
       if (!request || request.ended || willRetry) continue
-      Object.assign(request, { ended: seq, answer: messageText(response), done: response.st === 'result' })
+      Object.assign(request, { ended: seq, response: messageText(response), succeeded: response.st === 'result' })
     }
   }
   return [...all.values()]

@@ -229,7 +229,7 @@ export function applyEvent(s, e) {
 export const NODE_SLOTS = 16
 
 /** @param {number} id @param {number} voters  the node's initial configuration, as a bitset @returns {NodeState} */
-function newNode(id, voters) {
+export function newNode(id, voters) {
   return {
     id,
     role: 0,

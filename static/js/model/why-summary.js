@@ -117,9 +117,7 @@ function explainLeaderCommit(journal, index, seq) {
   if (!commitIndex) return ''
   const tallies = replicationTallies(journal.at(seq).nodes[e.at ?? 0], commitIndex)
   // A leader that is leaving the cluster has already cleared its matchIndex values, so the nodes cannot be named.
-  const supporters = tallies.some(({ count, needed }) => count < needed)
-    ? 'a majority'
-    : formatSupporters(tallies)
+  const supporters = tallies.some(({ count, needed }) => count < needed) ? 'a majority' : formatSupporters(tallies)
   const stores = tallies.some(({ needed }) => needed > 1)
     ? `${supporters} ${supporters === 'a majority' ? 'has' : 'have'} stored`
     : `${at}, which is a majority on its own, has stored`
