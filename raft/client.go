@@ -1,68 +1,68 @@
 package raft
 
-// handleClientRequest is what a server does when a client asks (§8): the leader
-// appends the command to its log (§5.3) and answers once it is applied; a
-// follower names the leader; a server that knows none asks the client to retry.
+// handleClientRequest handles a client command (§8). A leader appends the command to its log and
+// responds once it is applied. Any other node redirects the client to the leader, or asks it to
+// retry if no leader is known.
 func (n *Node) handleClientRequest(m *Message) {
-	if n.Rules.ReadsWithoutLog && isRead(m.Text) {
+	if n.Rules.ReadIndex && isRead(m.Text) {
 		n.handleRead(m)
 		return
 	}
 	if n.Role != Leader {
-		n.sendElsewhere(m.Serial)
+		n.redirectClient(m.Serial)
 		return
 	}
-	if n.handsOver() {
+	if n.isBlockedByTransfer() {
 		n.note(NoteTransferring, uint64(n.Target))
-		n.answer(m.Serial, Message{Status: Retry})
+		n.respond(m.Serial, Message{Status: Retry})
 		return
 	}
 	if n.Rules.ExactlyOnce {
-		if result, done := n.StateMachine.Answer(m.Serial); done {
-			n.note(NoteAppliedBefore, uint64(m.Serial))
-			n.answer(m.Serial, Message{Status: Result, Text: result})
+		if result, done := n.StateMachine.CachedResult(m.Serial); done {
+			n.note(NoteDuplicateRequest, uint64(m.Serial))
+			n.respond(m.Serial, Message{Status: Result, Text: result})
 			return
 		}
 	}
-	if wanted, is := n.wantedServers(m.Text); is {
-		n.changeServers(m.Serial, wanted)
+	if voters, ok := n.requestedVoters(m.Text); ok {
+		n.changeMembership(m.Serial, voters)
 		return
 	}
 	n.propose(Entry{Term: n.CurrentTerm, Kind: CommandEntry, Serial: m.Serial, Command: m.Text})
 }
 
-// sendElsewhere sends a client to the leader, or asks it to retry.
-func (n *Node) sendElsewhere(request Serial) {
+// redirectClient redirects the client to the known leader, or asks it to retry if there is none.
+func (n *Node) redirectClient(request RequestID) {
 	if n.Leader != None && n.Leader != n.ID {
 		n.note(NoteRedirected, uint64(n.Leader))
-		n.answer(request, Message{Status: Redirect, Leader: n.Leader})
+		n.respond(request, Message{Status: Redirect, Leader: n.Leader})
 		return
 	}
 	n.note(NoteNoLeader)
-	n.answer(request, Message{Status: Retry})
+	n.respond(request, Message{Status: Retry})
 }
 
-// answer sends a client the answer to its request.
-func (n *Node) answer(request Serial, m Message) {
+// respond sends m to the client as the response to request.
+func (n *Node) respond(request RequestID, m Message) {
 	m.Type, m.To, m.Term, m.Serial = ClientReply, request.Client(), n.CurrentTerm, request
 	n.send(m)
 }
 
-// answerDeposed answers the clients that wait for a leader which led term led and no
-// longer does: it will never be able to tell them a result. Their commands may be
-// committed all the same, by another leader (§8).
-func (n *Node) answerDeposed(led Term, change Serial) {
-	if !n.Rules.AnswersWhenDeposed {
+// failPendingRequests redirects the clients that are still waiting on this node after it has lost
+// the leadership of leaderTerm. change is the pending membership request, or 0. A later leader may
+// still commit their commands (§8).
+func (n *Node) failPendingRequests(leaderTerm Term, change RequestID) {
+	if !n.Rules.FailPendingOnStepDown {
 		return
 	}
 	if change != 0 {
 		n.note(NoteDeposed, uint64(change))
-		n.sendElsewhere(change)
+		n.redirectClient(change)
 	}
 	for i := max(n.LastApplied+1, n.Log.FirstIndex()); i <= n.Log.LastIndex(); i++ {
-		if e := n.Log.Entry(i); e.Serial != 0 && e.Term == led {
+		if e := n.Log.Entry(i); e.Serial != 0 && e.Term == leaderTerm {
 			n.note(NoteDeposed, uint64(e.Serial))
-			n.sendElsewhere(e.Serial)
+			n.redirectClient(e.Serial)
 		}
 	}
 }

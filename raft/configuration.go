@@ -2,29 +2,28 @@ package raft
 
 import "strings"
 
-// Configuration is the set of servers that take part in the cluster (§6). Every
-// quorum is counted through it, never by a node count: voters change while the
-// cluster runs.
+// Configuration is the cluster's membership (§6). Quorums are always computed from a Configuration,
+// never from a node count, because membership can change during a run.
 type Configuration struct {
-	Voters NodeSet // whose votes and copies count
-	// Old are the voters of the configuration before, as long as the two are joint: then
-	// a majority of each is needed. Otherwise there are none.
+	Voters NodeSet // nodes that count toward elections and commitment
+	// Old holds the previous voters during joint consensus, when a quorum needs a majority of both
+	// sets. It is empty otherwise.
 	Old NodeSet
 }
 
-// Members returns every server that receives the log as a voter.
+// Members returns all voters, both old and new.
 func (c Configuration) Members() NodeSet { return c.Voters | c.Old }
 
-// IsQuorum reports whether the servers in set are a majority of the voters (§5.2), and
-// of the old ones if there are any (§6).
+// IsQuorum reports whether set contains a majority of the voters (§5.2) and, during joint
+// consensus, a majority of the old voters (§6).
 func (c Configuration) IsQuorum(set NodeSet) bool {
 	return isMajority(set, c.Voters) && (c.Old == 0 || isMajority(set, c.Old))
 }
 
 func isMajority(set, of NodeSet) bool { return 2*(set&of).Len() > of.Len() }
 
-// quorum returns the configuration by which the server counts.
-func (n *Node) quorum() Configuration {
+// quorumConfig returns the configuration that the node uses to compute quorums.
+func (n *Node) quorumConfig() Configuration {
 	c := n.Configuration
 	if !n.Rules.NeedsBothMajorities {
 		c.Old = 0
@@ -32,9 +31,8 @@ func (n *Node) quorum() Configuration {
 	return c
 }
 
-// QuorumIndex returns the highest index that at least a majority of the voters
-// have reached (§5.3), and of the old ones if there are any, where reached tells each
-// voter's index.
+// QuorumIndex returns the highest index that a quorum has reached (§5.3, §6). reached holds each
+// node's index, by node ID.
 func (c Configuration) QuorumIndex(reached *[MaxNodes + 1]Index) Index {
 	index := majorityIndex(c.Voters, reached)
 	if c.Old != 0 {
@@ -44,11 +42,11 @@ func (c Configuration) QuorumIndex(reached *[MaxNodes + 1]Index) Index {
 }
 
 func majorityIndex(voters NodeSet, reached *[MaxNodes + 1]Index) Index {
-	return nthIndex(voters, reached, voters.Len()/2)
+	return nthHighestIndex(voters, reached, voters.Len()/2)
 }
 
-// nthIndex returns the n-th highest index that voters have reached, from 0.
-func nthIndex(voters NodeSet, reached *[MaxNodes + 1]Index, nth int) Index {
+// nthHighestIndex returns the nth highest index among the voters, counting from 0.
+func nthHighestIndex(voters NodeSet, reached *[MaxNodes + 1]Index, nth int) Index {
 	var sorted [MaxNodes + 1]Index // descending
 	n := 0
 	for id := voters.Next(None); id != None; id = voters.Next(id) {
@@ -62,36 +60,36 @@ func nthIndex(voters NodeSet, reached *[MaxNodes + 1]Index, nth int) Index {
 	return sorted[nth]
 }
 
-// joint is what stands between the old voters and the new ones, where both count.
-const joint = " + "
+// jointSeparator separates the old voters from the new ones in the text of a joint configuration.
+const jointSeparator = " + "
 
-// String returns the configuration as an entry of the log has it: "N-1 N-2 N-3", or
-// "N-1 N-2 N-3 + N-2 N-3 N-4" while two are joint, the old one first.
+// String returns the configuration as it is stored in a log entry: "N-1 N-2 N-3", or "N-1 N-2 N-3 +
+// N-2 N-3 N-4" for a joint configuration, with the old voters first.
 func (c Configuration) String() string {
 	if c.Old == 0 {
-		return names(c.Voters)
+		return formatNodes(c.Voters)
 	}
-	return names(c.Old) + joint + names(c.Voters)
+	return formatNodes(c.Old) + jointSeparator + formatNodes(c.Voters)
 }
 
-func names(s NodeSet) string { return strings.ReplaceAll(s.String(), ", ", " ") }
+func formatNodes(s NodeSet) string { return strings.ReplaceAll(s.String(), ", ", " ") }
 
-// configurationOf reads what [Configuration.String] wrote. What names no server is
-// passed over: an entry can be put into a log by hand.
-func configurationOf(text string) (c Configuration) {
-	old, voters, joined := strings.Cut(text, joint)
+// parseConfiguration parses the output of [Configuration.String]. It skips words that are not node
+// names, because users can edit log entries.
+func parseConfiguration(text string) (c Configuration) {
+	old, voters, joined := strings.Cut(text, jointSeparator)
 	if !joined {
-		return Configuration{Voters: serversIn(old)}
+		return Configuration{Voters: parseNodes(old)}
 	}
-	return Configuration{Voters: serversIn(voters), Old: serversIn(old)}
+	return Configuration{Voters: parseNodes(voters), Old: parseNodes(old)}
 }
 
-// ServersOf returns the configuration that an entry of the kind [ServersEntry] holds.
-func ServersOf(e Entry) Configuration { return configurationOf(e.Command) }
+// ConfigurationOf returns the configuration stored in e, which must be a [ConfigurationEntry].
+func ConfigurationOf(e Entry) Configuration { return parseConfiguration(e.Command) }
 
-func serversIn(text string) (s NodeSet) {
+func parseNodes(text string) (s NodeSet) {
 	for name := range strings.FieldsSeq(text) {
-		if id, is := NodeNamed(name); is {
+		if id, ok := ParseNodeID(name); ok {
 			s = s.With(id)
 		}
 	}

@@ -5,22 +5,22 @@ import (
 	"testing"
 )
 
-// A majority is more than half of the voters; others do not count.
+// A quorum is more than half of the voters. Non-voters do not count.
 func TestIsQuorum(t *testing.T) {
-	for voters, least := range map[int]int{1: 1, 2: 2, 3: 2, 4: 3, 5: 3, 6: 4, 7: 4, 15: 8} {
+	for voters, minVotes := range map[int]int{1: 1, 2: 2, 3: 2, 4: 3, 5: 3, 6: 4, 7: 4, 15: 8} {
 		c := Configuration{Voters: FirstNodes(voters)}
 		for n := range voters + 1 {
-			expect(t, "a quorum", c.IsQuorum(FirstNodes(n)), n >= least)
+			expect(t, "a quorum", c.IsQuorum(FirstNodes(n)), n >= minVotes)
 		}
 	}
 	c := Configuration{Voters: SetOf(1, 2, 3)}
-	expect(t, "one voter and three others are a quorum", c.IsQuorum(SetOf(1, 4, 5, 6)), false)
+	expect(t, "one voter and three non-voters form a quorum", c.IsQuorum(SetOf(1, 4, 5, 6)), false)
 }
 
 // QuorumIndex is the highest index that a quorum has reached.
 func TestQuorumIndex(t *testing.T) {
 	for _, c := range []struct {
-		reached []Index // of N-1 and up
+		reached []Index // by node, starting with N-1
 		want    Index
 	}{
 		{nil, 0},
@@ -34,13 +34,12 @@ func TestQuorumIndex(t *testing.T) {
 	} {
 		var reached [MaxNodes + 1]Index
 		copy(reached[1:], c.reached)
-		reached[MaxNodes] = 99 // no voter
+		reached[MaxNodes] = 99 // not a voter
 		got := Configuration{Voters: FirstNodes(len(c.reached))}.QuorumIndex(&reached)
-		expect(t, "the index", got, c.want)
+		expect(t, "index", got, c.want)
 	}
 }
 
-// It agrees with IsQuorum for every index, whoever the voters are.
 func TestQuorumIndexAgreesWithIsQuorum(t *testing.T) {
 	var reached [MaxNodes + 1]Index
 	for id := range reached {
@@ -68,32 +67,32 @@ func TestNodeSet(t *testing.T) {
 	if got := s.IDs(); !slices.Equal(got, []NodeID{2, 9, 15}) {
 		t.Errorf("the members are %v", got)
 	}
-	expect(t, "its size", s.Len(), 3)
+	expect(t, "size", s.Len(), 3)
 	expect(t, "Has(9)", s.Has(9), true)
 	expect(t, "Has(9) without it", s.Without(9).Has(9), false)
-	expect(t, "the client is in it", s.With(Client).Has(Client), false)
+	expect(t, "client is in it", s.With(Client).Has(Client), false)
 	expect(t, "FirstNodes(3)", FirstNodes(3), SetOf(1, 2, 3))
 	expect(t, "FirstNodes(15)", FirstNodes(MaxNodes).Len(), MaxNodes)
-	expect(t, "the last member", s.Next(15), None)
+	expect(t, "last member", s.Next(15), None)
 }
 
-// Servers and clients have names; those of servers are read, with or without the letter.
-func TestNamesOfServersAndClients(t *testing.T) {
+// Node names parse with or without the "N-" prefix. Client names do not parse as nodes.
+func TestNodeIDFormatsAndParses(t *testing.T) {
 	for id, name := range map[NodeID]string{None: "none", 1: "N-1", 15: "N-15", Client: "client", Client + 1: "C-2", Client + 4: "C-5"} {
-		expect(t, "the name", id.String(), name)
+		expect(t, "name", id.String(), name)
 		expect(t, name+" is a client", id.IsClient(), id >= Client)
 	}
 	expect(t, "there is a sixth client", (Client + MaxClients).IsClient(), false)
 	for name, want := range map[string]NodeID{"N-1": 1, "9": 9, "N-15": 15, "N-16": None, "0": None, "client": None, "N-": None} {
-		id, known := NodeNamed(name)
+		id, known := ParseNodeID(name)
 		expect(t, name+" is known", known, want != None)
 		if known {
-			expect(t, "the server called "+name, id, want)
+			expect(t, "ID parsed from "+name, id, want)
 		}
 	}
 }
 
-func TestSetsOfServersInWords(t *testing.T) {
+func TestNodeSetString(t *testing.T) {
 	expect(t, "a set", SetOf(3, 1).String(), "N-1, N-3")
 	expect(t, "an empty set", SetOf().String(), "none")
 }

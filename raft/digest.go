@@ -2,9 +2,8 @@ package raft
 
 import "math/bits"
 
-// Mix folds v into the running hash h. It is fast, the same on every machine,
-// and good enough to tell states of a search apart; it is no protection against
-// someone who wants two states to look alike.
+// Mix folds v into the running hash h. The hash is fast, platform independent and good enough to
+// distinguish states in the model checker. It is not cryptographic.
 func Mix(h, v uint64) uint64 {
 	hi, lo := bits.Mul64(h^0x9e3779b97f4a7c15, v^0xd1b54a32d192ed03)
 	return hi ^ lo ^ bits.RotateLeft64(h, 29)
@@ -25,26 +24,25 @@ func MixString(h uint64, s string) uint64 {
 	return Mix(Mix(h, tail), uint64(n))
 }
 
-// Digest returns a hash of the entry alone.
+// Digest returns a hash of the entry.
 func (e Entry) Digest() uint64 { return e.digest(0) }
 
-// DigestAfter returns a hash of the entry and of all before it, whose hash is given:
-// the digest of a log that ends with the entry.
+// DigestAfter returns the digest of a log that ends with e, given the digest of the preceding
+// entries.
 func (e Entry) DigestAfter(before uint64) uint64 { return e.digest(before) }
 
 func (e *Entry) digest(h uint64) uint64 {
 	h = Mix(h, uint64(e.Term)<<8|uint64(e.Kind))
-	if e.Kind != TermStart { // which says nothing
+	if e.Kind != NoOpEntry { // A no-op has no payload.
 		h = MixString(Mix(h, uint64(e.Serial)), e.Command)
 	}
 	return h
 }
 
-// Digest returns a hash of everything that the message says: of the fields that its
-// kind has.
+// Digest returns a hash of the message's type and of the fields that this type uses.
 func (m *Message) Digest() uint64 {
 	h := uint64(m.Type)
-	for _, f := range m.Type.Kind().says {
+	for _, f := range m.Type.Kind().hashedFields {
 		switch {
 		case f.number != nil:
 			if v := f.number(m); v != 0 {
@@ -66,8 +64,8 @@ func (m *Message) Digest() uint64 {
 	return h
 }
 
-// Fingerprint returns a hash of everything that can make a difference to what
-// the node does next. Work: the same however long the log is.
+// Fingerprint returns a hash of all state that can affect the node's future behavior. Its cost does
+// not depend on the length of the log.
 func (n *Node) Fingerprint() uint64 {
 	s := &n.State
 	h := Mix(uint64(s.Votes)<<32|uint64(s.ID)<<24|uint64(s.Role)<<16|uint64(s.VotedFor)<<8|uint64(s.Leader), uint64(s.CurrentTerm))
@@ -80,50 +78,51 @@ func (n *Node) Fingerprint() uint64 {
 	if s.Configuration.Old != 0 {
 		h = Mix(h, uint64(s.Configuration.Old))
 	}
-	if len(n.reads)+len(n.writes) > 0 || n.incoming.LastIndex != 0 || s.Disk != (Disk{}) {
-		h = Mix(h, n.waiting())
+	if len(n.reads)+len(n.writes) > 0 || n.incomingSnapshot.LastIndex != 0 || s.Disk != (Disk{}) {
+		h = Mix(h, n.pendingDigest())
 	}
-	if p := &n.petition; *p != (petition{}) || n.compacts {
-		h = Mix(h, uint64(p.petitioner)<<3|bit(p.leaving)<<2|bit(p.gone)<<1|bit(n.compacts))
+	if p := &n.membershipRequestState; *p != (membershipRequestState{}) || n.snapshotDeferred {
+		h = Mix(h, uint64(p.requester)<<3|bit(p.leaving)<<2|bit(p.stopped)<<1|bit(n.snapshotDeferred))
 	}
 	if s.Role == Leader {
-		h = s.digestOfOffice(h)
+		h = s.leaderDigest(h)
 		for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
-			p, sending := &s.Progress[id], &s.Sending[id]
+			p, sending := &s.Progress[id], &s.Replication[id]
 			h = Mix(Mix(h, uint64(p.NextIndex)), uint64(p.MatchIndex))
 			h = Mix(h, uint64(sending.Sent)<<17|uint64(sending.Round)<<1|bit(sending.Probing))
-			if sending.Snapshot != 0 || sending.Offset != 0 || sending.Heard != 0 {
-				h = Mix(Mix(h, uint64(sending.Snapshot)), uint64(sending.Heard)<<16|uint64(sending.Offset))
+			if sending.Snapshot != 0 || sending.Offset != 0 || sending.AckedReadRound != 0 {
+				h = Mix(Mix(h, uint64(sending.Snapshot)), uint64(sending.AckedReadRound)<<16|uint64(sending.Offset))
 			}
 		}
 	}
 	return h
 }
 
-// digestOfOffice folds what a leader has under way into a hash.
-func (s *State) digestOfOffice(h uint64) uint64 {
-	if s.Change != (Change{}) || s.Joining != 0 || s.Leaving != 0 {
+// leaderDigest folds a leader's membership change, leadership transfer and read state into the hash
+// h.
+func (s *State) leaderDigest(h uint64) uint64 {
+	if s.Change != (PendingChange{}) || s.Joining != 0 || s.Leaving != 0 {
 		c := &s.Change
-		h = Mix(h, uint64(s.Joining)<<48|uint64(s.Leaving)<<32|uint64(c.Servers)<<16|uint64(c.Round))
-		h = Mix(Mix(Mix(h, uint64(c.Request)), uint64(c.End)), uint64(c.Began))
+		h = Mix(h, uint64(s.Joining)<<48|uint64(s.Leaving)<<32|uint64(c.Voters)<<16|uint64(c.Round))
+		h = Mix(Mix(Mix(h, uint64(c.Request)), uint64(c.End)), uint64(c.StartTime))
 	}
-	if s.Target != None || s.Told || s.LeaseOver {
-		h = Mix(h, uint64(s.Target)<<2|bit(s.Told)<<1|bit(s.LeaseOver))
+	if s.Target != None || s.TimeoutNowSent || s.LeaseRevoked {
+		h = Mix(h, uint64(s.Target)<<2|bit(s.TimeoutNowSent)<<1|bit(s.LeaseRevoked))
 	}
-	if s.ReadRound != 0 || s.Confirmed != 0 || s.RoundBegan != 0 || s.LeaseUntil != 0 {
-		h = Mix(Mix(Mix(h, uint64(s.ReadRound)<<32|uint64(s.Confirmed)), uint64(s.RoundBegan)), uint64(s.LeaseUntil))
+	if s.ReadRound != 0 || s.ConfirmedRound != 0 || s.ReadRoundStart != 0 || s.LeaseUntil != 0 {
+		h = Mix(Mix(Mix(h, uint64(s.ReadRound)<<32|uint64(s.ConfirmedRound)), uint64(s.ReadRoundStart)), uint64(s.LeaseUntil))
 	}
 	return h
 }
 
-// waiting returns a hash of the reads that wait, of what is on its way to the disk, and of
-// the part of a snapshot that has arrived.
-func (n *Node) waiting() uint64 {
-	h := Mix(uint64(len(n.reads))<<32|uint64(len(n.writes)), uint64(len(n.incoming.StateMachine.pairs)))
-	h = Mix(Mix(h, uint64(n.incoming.LastIndex)), uint64(n.incoming.LastTerm))
+// pendingDigest returns a hash of the pending reads, the unflushed writes and the partially
+// received snapshot.
+func (n *Node) pendingDigest() uint64 {
+	h := Mix(uint64(len(n.reads))<<32|uint64(len(n.writes)), uint64(len(n.incomingSnapshot.StateMachine.pairs)))
+	h = Mix(Mix(h, uint64(n.incomingSnapshot.LastIndex)), uint64(n.incomingSnapshot.LastTerm))
 	for i := range n.reads {
 		r := &n.reads[i]
-		h = Mix(Mix(h, uint64(r.request)<<32|uint64(r.round)), uint64(r.index)<<9|uint64(r.by)<<1|bit(r.known))
+		h = Mix(Mix(h, uint64(r.request)<<32|uint64(r.round)), uint64(r.index)<<9|uint64(r.follower)<<1|bit(r.hasIndex))
 	}
 	for i := range n.writes {
 		w := &n.writes[i]
@@ -132,7 +131,7 @@ func (n *Node) waiting() uint64 {
 			h = Mix(h, w.held[k].Digest())
 		}
 	}
-	if len(n.writes) > 0 { // a crash leaves the log that is on disk
+	if len(n.writes) > 0 { // A crash would revert to the log on disk.
 		h = Mix(Mix(h, n.disk.log.Digest()), uint64(n.disk.log.snapshot.LastIndex))
 	}
 	d := &n.Disk

@@ -7,51 +7,48 @@ import (
 	"testing"
 )
 
-// Servers in the same state have the same fingerprint, by whatever way they came
-// there.
+// Nodes in the same state have the same fingerprint, regardless of how they reached it.
 func TestEqualStatesHaveEqualFingerprints(t *testing.T) {
 	one, other := follower(1), follower(1)
-	feed(one, Message{Type: AppendEntries, From: 2, Term: 2, Entries: entries(1, 2, 2)})
-	feed(other, Message{Type: AppendEntries, From: 2, Term: 2, Entries: entries(1)})
-	feed(other, Message{Type: AppendEntries, From: 2, Term: 2, PrevLogIndex: 1, PrevLogTerm: 1, Entries: entries(1, 2, 2)[1:]})
-	expect(t, "the fingerprints are equal", one.Fingerprint() == other.Fingerprint(), true)
+	deliver(one, Message{Type: AppendEntries, From: 2, Term: 2, Entries: entries(1, 2, 2)})
+	deliver(other, Message{Type: AppendEntries, From: 2, Term: 2, Entries: entries(1)})
+	deliver(other, Message{Type: AppendEntries, From: 2, Term: 2, PrevLogIndex: 1, PrevLogTerm: 1, Entries: entries(1, 2, 2)[1:]})
+	expect(t, "fingerprints are equal", one.Fingerprint() == other.Fingerprint(), true)
 	expect(t, "a clone's fingerprint is equal", one.Clone().Fingerprint() == one.Fingerprint(), true)
 }
 
-// Every difference that can be seen, or that matters later, changes the
-// fingerprint.
 func TestEveryDifferenceChangesTheFingerprint(t *testing.T) {
 	seen := map[uint64]string{}
 	for name, change := range map[string]func(*Node){
-		"nothing":             func(*Node) {},
-		"id":                  func(n *Node) { n.ID = 3 },
-		"role":                func(n *Node) { n.Role = Candidate },
-		"currentTerm":         func(n *Node) { n.CurrentTerm++ },
-		"votedFor":            func(n *Node) { n.VotedFor = 2 },
-		"log compacted":       func(n *Node) { n.Log.Compact(1, StateMachine{}) },
-		"log longer":          func(n *Node) { n.Log.Append(Entry{Term: 2}) },
-		"log shorter":         func(n *Node) { n.Log.TruncateFrom(2) },
-		"entry's term":        func(n *Node) { n.Log.TruncateFrom(2); n.Log.Append(Entry{Term: 1, Serial: 2, Command: "add x 1"}) },
-		"entry's kind":        func(n *Node) { n.Log.TruncateFrom(2); n.Log.Append(Entry{Term: 2, Kind: TermStart}) },
-		"serial":              func(n *Node) { n.Log.TruncateFrom(2); n.Log.Append(Entry{Term: 2, Serial: 9, Command: "add x 1"}) },
-		"command":             func(n *Node) { n.Log.TruncateFrom(2); n.Log.Append(Entry{Term: 2, Serial: 2, Command: "add x 2"}) },
-		"commitIndex":         func(n *Node) { n.CommitIndex++ },
-		"lastApplied":         func(n *Node) { n.LastApplied++ },
-		"leader":              func(n *Node) { n.Leader = 3 },
-		"contact":             func(n *Node) { n.ContactUntil++ },
-		"granted":             func(n *Node) { n.Granted = SetOf(2) },
-		"rejected":            func(n *Node) { n.Rejected = SetOf(2) },
-		"active":              func(n *Node) { n.Active = SetOf(2) },
-		"forced":              func(n *Node) { n.Forced = true },
-		"state machine":       func(n *Node) { n.StateMachine.Apply("set x 1") },
-		"serial remembered":   func(n *Node) { n.StateMachine.Remember(7, "") },
-		"voters":              func(n *Node) { n.Configuration.Voters = FirstNodes(4) },
-		"leader's progress":   func(n *Node) { n.Role = Leader },
-		"nextIndex":           func(n *Node) { n.Role = Leader; n.Progress[2].NextIndex = 4 },
-		"matchIndex":          func(n *Node) { n.Role = Leader; n.Progress[2].MatchIndex = 4 },
-		"sent":                func(n *Node) { n.Role = Leader; n.Sending[2].Sent = 4 },
-		"probing":             func(n *Node) { n.Role = Leader; n.Sending[2].Probing = true },
-		"another's nextIndex": func(n *Node) { n.Role = Leader; n.Progress[3].NextIndex = 4 },
+		"nothing":                    func(*Node) {},
+		"id":                         func(n *Node) { n.ID = 3 },
+		"role":                       func(n *Node) { n.Role = Candidate },
+		"currentTerm":                func(n *Node) { n.CurrentTerm++ },
+		"votedFor":                   func(n *Node) { n.VotedFor = 2 },
+		"log compacted":              func(n *Node) { n.Log.Compact(1, StateMachine{}) },
+		"log longer":                 func(n *Node) { n.Log.Append(Entry{Term: 2}) },
+		"log shorter":                func(n *Node) { n.Log.TruncateFrom(2) },
+		"entry's term":               func(n *Node) { n.Log.TruncateFrom(2); n.Log.Append(Entry{Term: 1, Serial: 2, Command: "add x 1"}) },
+		"entry's kind":               func(n *Node) { n.Log.TruncateFrom(2); n.Log.Append(Entry{Term: 2, Kind: NoOpEntry}) },
+		"serial":                     func(n *Node) { n.Log.TruncateFrom(2); n.Log.Append(Entry{Term: 2, Serial: 9, Command: "add x 1"}) },
+		"command":                    func(n *Node) { n.Log.TruncateFrom(2); n.Log.Append(Entry{Term: 2, Serial: 2, Command: "add x 2"}) },
+		"commitIndex":                func(n *Node) { n.CommitIndex++ },
+		"lastApplied":                func(n *Node) { n.LastApplied++ },
+		"leader":                     func(n *Node) { n.Leader = 3 },
+		"contact":                    func(n *Node) { n.ContactUntil++ },
+		"granted":                    func(n *Node) { n.Granted = SetOf(2) },
+		"rejected":                   func(n *Node) { n.Rejected = SetOf(2) },
+		"active":                     func(n *Node) { n.Active = SetOf(2) },
+		"forced":                     func(n *Node) { n.Forced = true },
+		"state machine":              func(n *Node) { n.StateMachine.Apply("set x 1") },
+		"cached response":            func(n *Node) { n.StateMachine.CacheResult(7, "") },
+		"voters":                     func(n *Node) { n.Configuration.Voters = FirstNodes(4) },
+		"leader's progress":          func(n *Node) { n.Role = Leader },
+		"nextIndex":                  func(n *Node) { n.Role = Leader; n.Progress[2].NextIndex = 4 },
+		"matchIndex":                 func(n *Node) { n.Role = Leader; n.Progress[2].MatchIndex = 4 },
+		"sent":                       func(n *Node) { n.Role = Leader; n.Replication[2].Sent = 4 },
+		"probing":                    func(n *Node) { n.Role = Leader; n.Replication[2].Probing = true },
+		"other follower's nextIndex": func(n *Node) { n.Role = Leader; n.Progress[3].NextIndex = 4 },
 	} {
 		n := follower(2, 1, 2)
 		change(n)
@@ -63,21 +60,21 @@ func TestEveryDifferenceChangesTheFingerprint(t *testing.T) {
 	}
 }
 
-// Every part of a server's state is in its fingerprint, whatever is added to it.
-func TestEveryPartOfTheStateIsInTheFingerprint(t *testing.T) {
-	var each func(name string, of func(*Node) reflect.Value)
-	each = func(name string, of func(*Node) reflect.Value) {
+// The test uses reflection, so it also covers fields that are added to State later.
+func TestFingerprintCoversEveryStateField(t *testing.T) {
+	var each func(name string, field func(*Node) reflect.Value)
+	each = func(name string, field func(*Node) reflect.Value) {
 		n := follower(2, 1, 2)
 		n.Role = Leader
 		before := n.Fingerprint()
-		switch v := of(n); v.Kind() {
+		switch v := field(n); v.Kind() {
 		case reflect.Struct:
 			for i := range v.NumField() {
-				each(name+"."+v.Type().Field(i).Name, func(n *Node) reflect.Value { return of(n).Field(i) })
+				each(name+"."+v.Type().Field(i).Name, func(n *Node) reflect.Value { return field(n).Field(i) })
 			}
 			return
 		case reflect.Array:
-			each(name+"[2]", func(n *Node) reflect.Value { return of(n).Index(2) })
+			each(name+"[2]", func(n *Node) reflect.Value { return field(n).Index(2) })
 			return
 		case reflect.Bool:
 			v.SetBool(!v.Bool())
@@ -87,15 +84,15 @@ func TestEveryPartOfTheStateIsInTheFingerprint(t *testing.T) {
 			v.SetUint(v.Uint() + 1)
 		}
 		if n.Fingerprint() == before {
-			t.Errorf("another %s does not change the fingerprint", name)
+			t.Errorf("changing %s does not change the fingerprint", name)
 		}
 	}
 	each("State", func(n *Node) reflect.Value { return reflect.ValueOf(&n.State).Elem() })
 }
 
-// Small numbers and sets lie side by side in one word. None reaches into the place of
-// another, and none falls off its end: every server counts, in every set.
-func TestEveryServerCountsInTheFingerprint(t *testing.T) {
+// Fingerprint packs several small fields into one word. They must not overlap or overflow for any
+// node ID.
+func TestFingerprintDistinguishesEveryNodeID(t *testing.T) {
 	fresh := func() *Node { return New(Options{Configuration: Configuration{Voters: FirstNodes(3)}}) }
 	seen := map[uint64]string{fresh().Fingerprint(): "nobody"}
 	for name, set := range map[string]func(*Node, NodeID){
@@ -107,9 +104,9 @@ func TestEveryServerCountsInTheFingerprint(t *testing.T) {
 		"rejected":  func(n *Node, id NodeID) { n.Rejected = SetOf(id) },
 		"active":    func(n *Node, id NodeID) { n.Active = SetOf(id) },
 		"voters":    func(n *Node, id NodeID) { n.Configuration.Voters = SetOf(id) },
-		"sent":      func(n *Node, id NodeID) { n.Role = Leader; n.Sending[2].Sent = 1 << id },
-		"round":     func(n *Node, id NodeID) { n.Role = Leader; n.Sending[2].Round = 1 << id },
-		"probing":   func(n *Node, id NodeID) { n.Role = Leader; n.Sending[2].Probing = true; n.CommitIndex = Index(id) },
+		"sent":      func(n *Node, id NodeID) { n.Role = Leader; n.Replication[2].Sent = 1 << id },
+		"round":     func(n *Node, id NodeID) { n.Role = Leader; n.Replication[2].Round = 1 << id },
+		"probing":   func(n *Node, id NodeID) { n.Role = Leader; n.Replication[2].Probing = true; n.CommitIndex = Index(id) },
 		"no change": func(n *Node, id NodeID) { n.Role = Leader; n.CommitIndex = Index(id) },
 	} {
 		for id := NodeID(1); id <= MaxNodes; id++ {
@@ -124,15 +121,14 @@ func TestEveryServerCountsInTheFingerprint(t *testing.T) {
 	}
 }
 
-// Every field that a kind of message has changes its digest.
 func TestEveryFieldChangesAMessagesDigest(t *testing.T) {
 	for _, kind := range MessageKinds {
 		nothing := Message{Type: kind.Type}
 		seen := map[uint64]string{nothing.Digest(): "nothing"}
 		changed := 0
 		for name, m := range withOneField(kind.Type) {
-			if !slices.ContainsFunc(kind.says, func(f *MessageField) bool { return f.Value(&m) != f.Value(&nothing) }) {
-				continue // no message of this kind has it
+			if !slices.ContainsFunc(kind.hashedFields, func(f *MessageField) bool { return f.Value(&m) != f.Value(&nothing) }) {
+				continue // This message type does not use the field.
 			}
 			changed++
 			if other, taken := seen[m.Digest()]; taken {
@@ -142,24 +138,24 @@ func TestEveryFieldChangesAMessagesDigest(t *testing.T) {
 		}
 		expect(t, "fields of "+kind.Name+" change its digest", changed > 2, true)
 	}
-	for what, two := range map[string][2]Message{
+	for name, two := range map[string][2]Message{
 		"another number":  {{Type: RequestVote, Term: 1}, {Type: RequestVote, Term: 2}},
 		"another text":    {{Type: ClientRequest, Text: "get x"}, {Type: ClientRequest, Text: "get y"}},
 		"another entry":   {{Type: AppendEntries, Entries: entries(1)}, {Type: AppendEntries, Entries: entries(2)}},
 		"an entry more":   {{Type: AppendEntries, Entries: entries(1)}, {Type: AppendEntries, Entries: entries(1, 1)}},
 		"the first entry": {{Type: AppendEntries, Entries: entries(1, 2)}, {Type: AppendEntries, Entries: entries(2, 2)}},
 	} {
-		expect(t, what+" gives the same digest", two[0].Digest() == two[1].Digest(), false)
+		expect(t, name+" gives the same digest", two[0].Digest() == two[1].Digest(), false)
 	}
 	types := map[uint64]bool{}
 	for _, kind := range MessageKinds {
 		types[(&Message{Type: kind.Type}).Digest()] = true
 	}
-	expect(t, "digests of messages that say nothing", len(types), len(MessageKinds))
+	expect(t, "distinct digests of empty messages", len(types), len(MessageKinds))
 }
 
-// Strings that run into each other differ.
-func TestMixStringKnowsWhereAStringEnds(t *testing.T) {
+// Different splits of the same bytes must hash differently.
+func TestMixStringIncludesLength(t *testing.T) {
 	expect(t, "ab|c equals a|bc", MixString(MixString(0, "ab"), "c") == MixString(MixString(0, "a"), "bc"), false)
 	long := "123456781234567x"
 	for i := range long {

@@ -2,137 +2,140 @@ package raft
 
 import "slices"
 
-// persistent is what Figure 2 calls persistent state.
-type persistent struct {
+// persistentState is the state that Figure 2 requires on stable storage.
+type persistentState struct {
 	term Term
 	vote NodeID
 	log  Log
 }
 
-// write is persistent state on its way to the disk, with the messages that wait for it:
-// they tell others of something that a crash could still undo.
-type write struct {
-	persistent
-	done bool // before an earlier one
+// pendingWrite is a version of the persistent state that has not been flushed yet. It holds the
+// messages that must wait for the flush, because a crash could still undo the state that they
+// report.
+type pendingWrite struct {
+	persistentState
+	done bool // flushed, but an earlier write is still pending
 	held []Message
 }
 
-// Disk is what can be seen of a disk that takes its time. It is empty while nothing waits.
+// Disk is the observable state of a slow disk. It is the zero value when no writes are pending.
 type Disk struct {
-	Writes    uint8 // that wait
-	Term      Term  // currentTerm, votedFor and the end of the log as they are on disk
+	Writes    uint8 // number of pending writes
+	Term      Term  // The remaining fields describe the state that is already on disk.
 	VotedFor  NodeID
 	LastIndex Index
 }
 
-// writeDown puts what the input has changed of the persistent state in the queue of the
-// disk, and holds back the messages that must not leave before it is there (Figure 2:
-// "updated on stable storage before responding to RPCs").
-func (n *Node) writeDown() {
+// persist queues a write if the last input changed the persistent state, and holds back the
+// messages that depend on it (Figure 2: "updated on stable storage before responding to RPCs").
+func (n *Node) persist() {
 	last := &n.disk
 	if len(n.writes) > 0 {
-		last = &n.writes[len(n.writes)-1].persistent
+		last = &n.writes[len(n.writes)-1].persistentState
 	}
 	if last.term != n.CurrentTerm || last.vote != n.VotedFor || last.log.Digest() != n.Log.Digest() || last.log.snapshot.LastIndex != n.Log.snapshot.LastIndex {
-		n.writes = append(n.writes[:len(n.writes):len(n.writes)], write{persistent: n.persistent()})
+		n.writes = append(n.writes[:len(n.writes):len(n.writes)], pendingWrite{persistentState: n.capturePersistentState()})
 	}
 	if len(n.writes) > 0 && len(n.out.Messages) > 0 {
-		n.holdBack()
+		n.holdMessages()
 	}
-	n.showDisk()
+	n.updateDiskStatus()
 }
 
-func (n *Node) persistent() persistent {
-	return persistent{n.CurrentTerm, n.VotedFor, n.Log.Clone()}
+func (n *Node) capturePersistentState() persistentState {
+	return persistentState{n.CurrentTerm, n.VotedFor, n.Log.Clone()}
 }
 
-// onDisk notes that the persistent state is on disk as it is.
-func (n *Node) onDisk() {
+// markPersisted records the current persistent state as flushed and discards any pending writes.
+func (n *Node) markPersisted() {
 	if n.slowDisk {
-		n.disk, n.writes = n.persistent(), nil
+		n.disk, n.writes = n.capturePersistentState(), nil
 	}
 }
 
-// holdBack takes the messages that wait for the last write out of those that leave now.
-func (n *Node) holdBack() {
-	var leave, held []Message
+// holdMessages moves the outgoing messages that depend on unflushed state from the output to the
+// last pending write.
+func (n *Node) holdMessages() {
+	var ready, held []Message
 	for i, m := range n.out.Messages {
-		if i >= n.released && n.waitsForDisk(&m) {
+		if i >= n.released && n.needsFlush(&m) {
 			held = append(held, m)
 		} else {
-			leave = append(leave, m)
+			ready = append(ready, m)
 		}
 	}
 	if len(held) == 0 {
 		return
 	}
-	n.note(NoteWaitsForDisk, uint64(len(held)))
-	n.out.Messages = leave
-	n.writes = slices.Clone(n.writes) // clones have the same
+	n.note(NoteAwaitingFlush, uint64(len(held)))
+	n.out.Messages = ready
+	n.writes = slices.Clone(n.writes) // Clones of the node share the slice.
 	last := &n.writes[len(n.writes)-1]
 	last.held = append(last.held[:len(last.held):len(last.held)], held...)
 }
 
-// waitsForDisk reports whether a message tells of what a crash could still undo.
-func (n *Node) waitsForDisk(m *Message) bool {
+// needsFlush reports whether m must wait for the disk, because a crash could undo the state that it
+// reports.
+func (n *Node) needsFlush(m *Message) bool {
 	switch m.Type {
 	case RequestVote, RequestVoteReply:
 		return (m.OK || m.Type == RequestVote) && n.Rules.VotesAfterFlush
 	case AppendEntriesReply, InstallSnapshotReply:
 		return m.OK && n.Rules.AcksAfterFlush
 	case AppendEntries: // "the leader can write to its disk in parallel with replicating" (diss. §10.2.1)
-		return m.PrevLogIndex+Index(len(m.Entries)) > n.stored() && len(m.Entries) > 0 && !n.Rules.WritesInParallel
+		return m.PrevLogIndex+Index(len(m.Entries)) > n.durableIndex() && len(m.Entries) > 0 && !n.Rules.ParallelLeaderWrite
 	}
 	return false
 }
 
-// stored returns the last index up to which the server's log is on its disk.
-func (n *Node) stored() Index {
+// durableIndex returns the highest index up to which the node's log is on disk.
+func (n *Node) durableIndex() Index {
 	if !n.slowDisk {
 		return n.Log.LastIndex()
 	}
 	i := min(n.disk.log.LastIndex(), n.Log.LastIndex())
 	for ; i >= n.Log.FirstIndex(); i-- {
-		mine, _ := n.Log.Term(i)
-		if theirs, known := n.disk.log.Term(i); !known || mine == theirs {
+		inMemory, _ := n.Log.Term(i)
+		if onDisk, known := n.disk.log.Term(i); !known || inMemory == onDisk {
 			break
 		}
 	}
 	return i
 }
 
-// Flush tells the server that one of its waiting writes is on disk: the first is 0. What
-// waits for it leaves now.
-func (n *Node) Flush(now int64, which int) {
-	n.begin(now)
-	if which >= len(n.writes) {
+// Flush reports that a pending write has reached the disk, and sends the messages that were waiting
+// for it. position is the write's place in the queue, with 0 for the oldest. now is the virtual
+// time in milliseconds.
+func (n *Node) Flush(now int64, position int) {
+	n.beginStep(now)
+	if position >= len(n.writes) {
 		n.note(NoteNothingToFlush)
 		return
 	}
 	n.writes = slices.Clone(n.writes)
-	n.writes[which].done = true
-	before := which
+	n.writes[position].done = true
+	overtaken := position
 	if !n.Rules.AcksInOrder {
-		n.release(&n.writes[which])
+		n.releaseMessages(&n.writes[position])
 	}
 	for len(n.writes) > 0 && n.writes[0].done {
-		n.release(&n.writes[0])
-		n.disk = n.writes[0].persistent
+		n.releaseMessages(&n.writes[0])
+		n.disk = n.writes[0].persistentState
 		n.writes = n.writes[1:]
-		before = 0
+		overtaken = 0
 	}
-	if n.note(NoteFlushed, uint64(len(n.writes))); before > 0 {
-		n.note(NoteFlushedEarly, uint64(before))
+	if n.note(NoteFlushed, uint64(len(n.writes))); overtaken > 0 {
+		n.note(NoteFlushedOutOfOrder, uint64(overtaken))
 	}
 	switch {
 	case n.Role == Leader:
 		n.advanceCommit()
-	case n.Role == Candidate && n.disk.term == n.CurrentTerm && n.wins():
+	case n.Role == Candidate && n.disk.term == n.CurrentTerm && n.hasWon():
 		n.becomeLeader()
 	}
 }
 
-func (n *Node) release(w *write) {
+func (n *Node) releaseMessages(w *pendingWrite) {
 	for _, m := range w.held {
 		n.send(m)
 	}
@@ -140,32 +143,32 @@ func (n *Node) release(w *write) {
 	w.held = nil
 }
 
-// loseWrites is what a crash does to a disk that takes its time: what was not on it is
-// lost, but for the first few writes that make it yet.
-func (n *Node) loseWrites(made int) {
+// losePendingWrites simulates a crash on a slow disk. The oldest flushed writes still reach the
+// disk, and the rest are lost.
+func (n *Node) losePendingWrites(flushed int) {
 	if !n.slowDisk {
 		return
 	}
-	if made = min(made, len(n.writes)); made > 0 {
-		n.disk = n.writes[made-1].persistent
+	if flushed = min(flushed, len(n.writes)); flushed > 0 {
+		n.disk = n.writes[flushed-1].persistentState
 	}
-	if lost := len(n.writes) - made; lost > 0 {
+	if lost := len(n.writes) - flushed; lost > 0 {
 		n.note(NoteWritesLost, uint64(lost))
-		kept := n.stored()
+		intact := n.durableIndex()
 		if n.disk.log.snapshot.LastIndex != n.Log.snapshot.LastIndex {
-			kept = 0
+			intact = 0
 		}
 		n.Log = n.disk.log.Clone()
-		n.Log.touch(kept + 1)
+		n.Log.markChanged(intact + 1)
 		n.CurrentTerm, n.VotedFor = n.disk.term, n.disk.vote
 	}
 	n.writes = nil
 }
 
-// showDisk makes visible what waits.
-func (n *Node) showDisk() {
+// updateDiskStatus recomputes the observable field n.Disk.
+func (n *Node) updateDiskStatus() {
 	n.Disk = Disk{}
 	if waiting := len(n.writes); waiting > 0 {
-		n.Disk = Disk{uint8(min(waiting, 255)), n.disk.term, n.disk.vote, n.stored()}
+		n.Disk = Disk{uint8(min(waiting, 255)), n.disk.term, n.disk.vote, n.durableIndex()}
 	}
 }

@@ -1,38 +1,59 @@
-// Package raft is one Raft server: the protocol as a pure state machine, in the
-// words of Figure 2 of the paper, and nothing else.
+// Package raft implements one Raft node as a deterministic state machine, following Figure 2 of the
+// paper.
 //
-// A [Node] takes one input at a time (a message, an election timeout, a
-// heartbeat) and changes its own state; what it wants done in return (messages
-// to send, timers to restart) and why it decided as it did waits in its
-// [Output]. It knows no clock, network, disk or randomness: whoever runs it
-// supplies all four, so the same inputs give the same outputs for ever.
+// A [Node] processes one input at a time, such as a message or a timeout. After each input,
+// [Node.Output] returns the messages to send, the timers to reset, and notes that explain the
+// node's decisions. The node has no clock, network, disk or source of randomness. The caller
+// supplies all four, so the same inputs always produce the same outputs. Package sim is the usual
+// caller.
 //
-// Section marks (§5.4.1) are those of "In Search of an Understandable Consensus
-// Algorithm (Extended Version)" by Ongaro and Ousterhout; "diss." marks are
-// those of Ongaro's dissertation, "Consensus: Bridging Theory and Practice".
+// Every part of the protocol that could be omitted, added or implemented incorrectly is controlled
+// by a field of [Rules]. The handlers check safety rules inline, at the step of the paper that the
+// rule stands for. The variants of the raftengine library are in raftengine.go.
+//
+// Citations such as §5.4.1 refer to "In Search of an Understandable Consensus Algorithm (Extended
+// Version)" by Ongaro and Ousterhout. Citations marked "diss." refer to Ongaro's dissertation,
+// "Consensus: Bridging Theory and Practice".
+//
+// # Adding a rule
+//
+//  1. Add a field to [Rules], and check it where the protocol makes the decision.
+//  2. Add a row to [RuleList] at the same position, with a number that has never been used. The
+//     row's enabled field lists the profiles in which the rule is on; a safety rule normally uses
+//     inAllProfiles. No other table needs to change.
+//  3. If one setting of the rule violates Raft, set CorrectAction, and add a scenario that
+//     demonstrates the bug as scenarios/bugs/NAME.yaml.
+//  4. Add the new numbers to raft/trace/testdata/numbers.txt, and run go generate ./...
+//
+// Earlier behavior versions inherit the new rule's defaults. That is correct if the defaults
+// preserve existing behavior, as they do when the rule makes an existing check optional or adds a
+// feature that is off. Otherwise the golden tests in package sim fail. In that case, add a behavior
+// version in raft/sim/versions.go and revert the setting in the previous version's entry.
+//
+// To rename a rule or a note, add its old name to package alias.
 //
 // # Adding a message
 //
-// What a type of message is, is said once. A new one touches
+// A new message type needs:
 //
-//  1. [MessageType]: a constant with a number that was never used
-//  2. [MessageKinds]: a row; tests name what is missing in it
-//  3. messageHandlers: a row with what a server does with it
-//  4. the handler, in the file of its subject
-//  5. whoever sends it, there too
-//  6. [NoteCode]: a constant for each decision that it leads to
-//  7. [NoteKinds]: a row for each of them
+//  1. a [MessageType] constant with a number that has never been used
+//  2. a row in [MessageKinds]; the tests report any missing fields
+//  3. a row in messageHandlers
+//  4. the handler, in the file for its feature
+//  5. the code that sends the message
+//  6. a [NoteCode] constant for each decision that the handler can make
+//  7. a row in [NoteKinds] for each of those notes
 //
-// and, if it says something that no message has said before, a field of [Message]
-// and a row in [MessageFields]. Then go generate ./... writes the page's schema, and
-// a line for each new number goes into raft/trace/testdata/numbers.txt. The
-// simulation, the journal, hashes, links, the trace table, the exports, the scenario
-// language and the page need nothing: message_probe.go, with its tests in
-// tests/parity, proves it with a message that only tests know.
+// If the message carries new data, also add a field to [Message] and a row to [MessageFields]. Then
+// add the new numbers to raft/trace/testdata/numbers.txt, and run go generate ./... to update the
+// front end's schema. The simulator, journal, hashes, links, trace table, exports, scenario language
+// and front end need no changes. The tests in tests/parity verify this with the message type in
+// message_testonly.go.
 //
-// Kinds of entries ([EntryKinds]; a new one has [NamedForm]), events and fields of the
-// visible state (package trace) and rules ([RuleList]) are tables of the same kind. A
-// new kind of event or field is also for both folds to know, and a kind of event for
-// the diagrams, tags and sentences that tell of it: types and tests name those that do
-// not. A rule that is renamed goes into formerNames.
+// # Other tables
+//
+// Entry kinds ([EntryKinds]) are defined in the same way, and a new kind must use [NamedForm].
+// Package trace has similar tables for event kinds and state fields. A new event kind or field must
+// also be handled where Go and the front end apply events to a state, and a new event kind needs
+// diagram marks and captions. The type checker and the tests report any that are missing.
 package raft

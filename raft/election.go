@@ -1,62 +1,60 @@
 package raft
 
-// campaign starts an election (§5.2), or with pre-vote the question whether one
-// could be won (diss. §9.6).
+// campaign starts an election (§5.2), or a pre-vote round if that rule is on (diss. §9.6). forced
+// means that the election was requested and not caused by a timeout.
 func (n *Node) campaign(forced bool) {
-	if n.isOut() {
+	if n.isRemoved() {
 		n.note(NoteNotAVoter)
 		return
 	}
-	n.ContactUntil = 0 // it gave its leader up
-	// The target of a leadership transfer starts "a new election, incrementing its
-	// term" at once (diss. §3.10).
-	if n.Rules.PreVote && (!forced || n.Rules.PreVotesWhenForced) {
+	n.ContactUntil = 0 // The node has given up on its leader.
+	// The target of a leadership transfer skips the pre-vote and starts "a new election,
+	// incrementing its term" (diss. §3.10).
+	if n.Rules.PreVote && (!forced || n.raftenginePreVotesWhenForced()) {
 		n.becomePreCandidate(forced)
 		return
 	}
 	n.becomeCandidate(forced)
 }
 
-// becomePreCandidate asks for pre-votes for the term after this one, without
-// entering it.
+// becomePreCandidate requests pre-votes for the next term without incrementing currentTerm.
 func (n *Node) becomePreCandidate(forced bool) {
-	n.endRound()
+	n.resetRoleState()
 	n.Role, n.Leader = PreCandidate, None
 	n.Granted, n.Forced = SetOf(n.ID), forced
 	n.out.Election = Restart
 	if forced {
-		n.note(NoteToldAsksPreVotes, uint64(n.CurrentTerm+1))
+		n.note(NoteForcedPreVote, uint64(n.CurrentTerm+1))
 	} else {
-		n.note(NoteAsksPreVotes, uint64(n.CurrentTerm+1))
+		n.note(NotePreVoteStarted, uint64(n.CurrentTerm+1))
 	}
-	if n.wins() {
+	if n.hasWon() {
 		n.becomeCandidate(forced)
 		return
 	}
 	n.requestVotes(PreVote, n.CurrentTerm+1)
 }
 
-// becomeCandidate starts an election: on conversion to candidate, increment
-// currentTerm, vote for self, reset election timer, send RequestVote to all
-// other servers (Figure 2, candidates).
+// becomeCandidate starts an election. It increments currentTerm, votes for itself, resets the
+// election timer and sends RequestVote to all other nodes (Figure 2, candidates).
 func (n *Node) becomeCandidate(forced bool) {
-	why := NoteCampaigns
+	reason := NoteElectionStarted
 	switch {
 	case n.Role == PreCandidate:
-		why = NoteCampaignsAsked
+		reason = NotePreVoteWon
 	case forced:
-		why = NoteToldCampaigns
+		reason = NoteForcedElection
 	}
-	n.endRound()
+	n.resetRoleState()
 	n.Role, n.Leader = Candidate, None
 	n.CurrentTerm++
-	if !n.Rules.KeepsOldVote { // on: the reference documents, not the paper
+	if !n.raftengineKeepsOldVote(Candidate) {
 		n.VotedFor = n.ID
 	}
 	n.Granted, n.Forced = SetOf(n.ID), forced
 	n.out.Election = Restart
-	n.note(why, uint64(n.CurrentTerm))
-	if n.wins() && !(n.slowDisk && n.Rules.VotesAfterFlush) { // else its own vote has to be on disk first
+	n.note(reason, uint64(n.CurrentTerm))
+	if n.hasWon() && !(n.slowDisk && n.Rules.VotesAfterFlush) { // On a slow disk, the node's own vote must be flushed first.
 		n.becomeLeader()
 		return
 	}
@@ -64,8 +62,8 @@ func (n *Node) becomeCandidate(forced bool) {
 }
 
 func (n *Node) requestVotes(kind MessageType, t Term) {
-	// "The RPC includes information about the candidate's log" (§5.4.1): the term of
-	// its last entry, which may be earlier than currentTerm.
+	// "The RPC includes information about the candidate's log" (§5.4.1). The term is that of the
+	// last entry, which may be lower than currentTerm.
 	lastTerm := n.Log.LastTerm()
 	if !n.Rules.SendsLastEntryTerm {
 		lastTerm = n.CurrentTerm
@@ -76,26 +74,26 @@ func (n *Node) requestVotes(kind MessageType, t Term) {
 	}
 }
 
-// wins reports whether the votes granted suffice (§5.2: votes from a majority).
-func (n *Node) wins() bool {
-	return n.quorum().IsQuorum(n.Granted) ||
+// hasWon reports whether the node has received enough votes to win (§5.2).
+func (n *Node) hasWon() bool {
+	return n.quorumConfig().IsQuorum(n.Granted) ||
 		!n.Rules.ElectionNeedsMajority && n.Role == Candidate ||
 		!n.Rules.CountsVotersOnce && 2*(1+int(n.Votes)) > n.Configuration.Voters.Len()
 }
 
-// grant counts a vote that was granted, and reports whether it decides.
-func (n *Node) grant(from NodeID) bool {
+// recordVote counts a granted vote and reports whether the node has now won.
+func (n *Node) recordVote(from NodeID) bool {
 	n.Granted = n.Granted.With(from)
-	if !n.Rules.CountsVotersOnce { // they decide long before there are 255
+	if !n.Rules.CountsVotersOnce { // Votes cannot overflow, because the election ends long before 255.
 		n.Votes++
 	}
 	n.noteVotes()
-	return n.wins()
+	return n.hasWon()
 }
 
-// noteVotes says how many votes there are: those that are counted.
+// noteVotes adds a note with the current vote tally.
 func (n *Node) noteVotes() {
-	if old := n.quorum().Old; old != 0 {
+	if old := n.quorumConfig().Old; old != 0 {
 		n.note(NoteJointVotes, uint64((n.Granted & old).Len()), uint64(old.Len()),
 			uint64((n.Granted & n.Configuration.Voters).Len()), uint64(n.Configuration.Voters.Len()))
 		return
@@ -107,15 +105,14 @@ func (n *Node) noteVotes() {
 	n.note(NoteVoteCounted, uint64(votes), uint64(n.Configuration.Voters.Len()))
 }
 
-// upToDate reports whether the sender's log is at least as up to date as this
-// one (§5.4.1): the later last term wins, and between equal terms the longer log.
-func (n *Node) upToDate(m *Message) bool {
+// isUpToDate reports whether the log of the candidate that sent m is at least as up to date as this
+// node's (§5.4.1). The higher last term wins, and if the terms are equal, the longer log wins.
+func (n *Node) isUpToDate(m *Message) bool {
 	if !n.Rules.VoteComparesLogs {
 		return true
 	}
-	if n.Rules.VotesByCommit { // the reference documents, not the paper
-		committed, _ := n.Log.Term(n.CommitIndex)
-		return m.LastLogIndex >= n.CommitIndex && m.LastLogTerm >= committed
+	if upToDate, handled := n.raftengineIsUpToDate(m); handled {
+		return upToDate
 	}
 	if myTerm := n.Log.LastTerm(); m.LastLogTerm != myTerm && n.Rules.VoteComparesTerms {
 		return m.LastLogTerm > myTerm
@@ -123,45 +120,44 @@ func (n *Node) upToDate(m *Message) bool {
 	return m.LastLogIndex >= n.Log.LastIndex()
 }
 
-func (n *Node) noteLogs(code NoteCode, m *Message) {
+func (n *Node) noteLogComparison(code NoteCode, m *Message) {
 	n.note(code, uint64(m.LastLogIndex), uint64(m.LastLogTerm),
 		uint64(n.Log.LastIndex()), uint64(n.Log.LastTerm()))
 }
 
-// handlePreVote replies whether this server would vote for the sender in the
-// term that it proposes (diss. §9.6). Nobody's term changes by it.
+// handlePreVote replies whether this node would vote for the sender in the proposed term (diss.
+// §9.6). It does not change the node's term or vote.
 func (n *Node) handlePreVote(m *Message) {
 	reply := Message{Type: PreVoteReply, To: m.From, Term: n.CurrentTerm}
 	switch {
 	case m.Term <= n.CurrentTerm:
-		n.note(NotePreVoteStale, uint64(m.Term), uint64(n.CurrentTerm))
+		n.note(NotePreVoteStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
 	case !m.Forced && n.Role == Leader:
-		n.note(NotePreVoteLeads, uint64(n.CurrentTerm))
-	case !m.Forced && n.Rules.LoyalWithoutClock && n.Leader != None: // the reference documents, not the paper
-		n.note(NotePreVoteLoyal, uint64(n.Leader))
-	case !m.Forced && n.inContact() && n.Leader == None:
-		n.note(NotePreVotePromised, uint64(n.ContactUntil))
-	case !m.Forced && n.inContact():
-		n.note(NotePreVoteContact, uint64(n.Leader), uint64(n.ContactUntil))
-	case !n.upToDate(m):
-		n.noteLogs(NotePreVoteLog, m)
+		n.note(NotePreVoteToLeader, uint64(n.CurrentTerm))
+	case !m.Forced && n.raftengineSticksToLeader():
+		n.note(NotePreVoteLeaderKnown, uint64(n.Leader))
+	case !m.Forced && n.hasActiveLeader() && n.Leader == None:
+		n.note(NotePreVoteLeaseGuard, uint64(n.ContactUntil))
+	case !m.Forced && n.hasActiveLeader():
+		n.note(NotePreVoteLeaderActive, uint64(n.Leader), uint64(n.ContactUntil))
+	case !n.isUpToDate(m):
+		n.noteLogComparison(NotePreVoteLogBehind, m)
 	default:
 		reply.OK, reply.Term = true, m.Term
-		n.noteLogs(NotePreVoteGranted, m)
+		n.noteLogComparison(NotePreVoteGranted, m)
 	}
-	if !reply.OK && !n.Rules.PreVoteTellsTerm {
+	if !reply.OK && !n.Rules.TermInPreVoteReply {
 		reply.Term = 0
 	}
 	n.send(reply)
 }
 
-// handlePreVoteReply counts a pre-vote; a majority of them starts the election. A
-// late reply from an earlier round for the same term counts too: a pre-vote
-// promises nothing, so at worst an election is held that a fresh round would have
-// spared the cluster.
+// handlePreVoteReply counts a pre-vote and starts the election once a majority has granted one. A
+// late reply from an earlier round for the same term also counts. That is safe because a pre-vote
+// is not a promise, and at worst it causes an unnecessary election.
 func (n *Node) handlePreVoteReply(m *Message) {
 	if !m.OK {
-		n.observe(m)
+		n.maybeStepDown(m)
 	}
 	switch {
 	case n.Role != PreCandidate:
@@ -171,51 +167,52 @@ func (n *Node) handlePreVoteReply(m *Message) {
 	case !m.OK:
 		n.Rejected = n.Rejected.With(m.From)
 		n.noteVotes()
-	case n.grant(m.From):
+	case n.recordVote(m.From):
 		n.becomeCandidate(n.Forced)
 	}
 }
 
-// handleRequestVote is the receiver's side of RequestVote in Figure 2.
+// handleRequestVote implements the receiver side of RequestVote (Figure 2).
 func (n *Node) handleRequestVote(m *Message) {
-	if n.Rules.LeaderStickiness && !m.Forced && n.inContact() {
-		// §6, diss. §4.2.3: it does not update its term or grant its vote.
+	if n.Rules.LeaderStickiness && !m.Forced && n.hasActiveLeader() {
+		// A node with an active leader neither updates its term nor grants its vote (§6, diss.
+		// §4.2.3).
 		switch {
 		case n.Role == Leader:
-			n.note(NoteVoteLeads, uint64(n.CurrentTerm))
+			n.note(NoteVoteRequestToLeader, uint64(n.CurrentTerm))
 		case n.Leader == None:
-			n.note(NoteVotePromised, uint64(n.ContactUntil))
+			n.note(NoteVoteLeaseGuard, uint64(n.ContactUntil))
 		default:
-			n.note(NoteVoteSticky, uint64(n.Leader), uint64(n.ContactUntil))
+			n.note(NoteVoteLeaderActive, uint64(n.Leader), uint64(n.ContactUntil))
 		}
 		return
 	}
-	n.observe(m)
+	n.maybeStepDown(m)
 	reply := Message{Type: RequestVoteReply, To: m.From, Term: n.CurrentTerm}
 	switch {
 	case m.Term < n.CurrentTerm: // 1. Reply false if term < currentTerm (§5.1)
-		n.note(NoteVoteStale, uint64(m.Term), uint64(n.CurrentTerm))
-	case n.VotedFor != None && (n.VotedFor != m.From || n.Rules.KeepsOldVote) && n.Rules.VotesOncePerTerm:
+		n.note(NoteVoteStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
+	case n.VotedFor != None && (n.VotedFor != m.From || n.raftengineRejectsRepeatVote()) && n.Rules.VotesOncePerTerm:
 		// "at most one candidate in a given term, on a first-come-first-served basis" (§5.2)
-		n.note(NoteVoteTaken, uint64(n.VotedFor), uint64(n.CurrentTerm))
-	case !n.upToDate(m):
-		n.noteLogs(NoteVoteLog, m)
+		n.note(NoteAlreadyVoted, uint64(n.VotedFor), uint64(n.CurrentTerm))
+	case !n.isUpToDate(m):
+		n.noteLogComparison(NoteVoteLogBehind, m)
 	default: // 2. votedFor is null or candidateId, and the log is up to date (§5.2, §5.4)
 		n.VotedFor = m.From
 		reply.OK = true
 		n.out.Election = Restart // "without receiving AppendEntries RPC from current leader or granting vote to candidate" (Figure 2, followers)
-		n.noteLogs(NoteVoteGranted, m)
+		n.noteLogComparison(NoteVoteGranted, m)
 	}
 	if !reply.OK {
-		n.hearsAnyone()
+		n.maybeResetTimer()
 	}
 	n.send(reply)
 }
 
-// handleRequestVoteReply counts a vote: if votes are received from a majority of
-// servers, become leader (Figure 2, candidates).
+// handleRequestVoteReply counts a vote. The node becomes leader once it has votes from a majority
+// (Figure 2, candidates).
 func (n *Node) handleRequestVoteReply(m *Message) {
-	n.observe(m)
+	n.maybeStepDown(m)
 	switch {
 	case n.Role != Candidate:
 		n.note(NoteVoteLate, uint64(m.Term))
@@ -225,17 +222,16 @@ func (n *Node) handleRequestVoteReply(m *Message) {
 	case !m.OK:
 		n.Rejected = n.Rejected.With(m.From)
 		n.noteVotes()
-	case n.grant(m.From):
+	case n.recordVote(m.From):
 		n.becomeLeader()
 	}
 }
 
-// becomeLeader takes office: initialize nextIndex and matchIndex (Figure 2,
-// volatile state on leaders), append the no-op of the term (§8), and send
-// AppendEntries to everyone at once (§5.2).
+// becomeLeader makes the node the leader. It initializes nextIndex and matchIndex (Figure 2),
+// appends the term's no-op entry (§8) and sends AppendEntries to all followers (§5.2).
 func (n *Node) becomeLeader() {
-	quorum := n.quorum().IsQuorum(n.Granted)
-	n.endRound()
+	quorum := n.quorumConfig().IsQuorum(n.Granted)
+	n.resetRoleState()
 	n.Role, n.Leader = Leader, n.ID
 	n.Active = SetOf(n.ID)
 	n.out.Heartbeat, n.out.Election = Restart, Stop
@@ -245,32 +241,32 @@ func (n *Node) becomeLeader() {
 	if quorum {
 		n.note(NoteElected, uint64(n.CurrentTerm))
 	} else {
-		n.note(NoteElectedAlone, uint64(n.CurrentTerm))
+		n.note(NoteElectedWithoutQuorum, uint64(n.CurrentTerm))
 	}
 	// Leader Append-Only: "a leader never overwrites or deletes entries in its log" (§5.3).
-	if !n.Rules.LeaderKeepsLog {
-		n.cutLog(n.CommitIndex + 1)
+	if !n.Rules.LeaderAppendOnly {
+		n.truncateUnsafely(n.CommitIndex + 1)
 	}
 	for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
-		n.Progress[id], n.Sending[id] = Progress{NextIndex: n.Log.LastIndex() + 1}, Sending{}
+		n.Progress[id], n.Replication[id] = Progress{NextIndex: n.Log.LastIndex() + 1}, ReplicationState{}
 	}
-	if n.Rules.TermStartEntry {
-		n.propose(Entry{Term: n.CurrentTerm, Kind: TermStart})
+	if n.Rules.LeaderNoOp {
+		n.propose(Entry{Term: n.CurrentTerm, Kind: NoOpEntry})
 		return
 	}
 	n.sendHeartbeats()
 }
 
-// checkQuorum makes a leader step down that has not heard from a majority since
-// the last check (diss. §6.2).
+// checkQuorum makes a leader step down if it has not heard from a majority since the last check
+// (diss. §6.2).
 func (n *Node) checkQuorum() {
 	if !n.Rules.CheckQuorum {
-		n.note(NoteLeaderNeedsNoElection)
+		n.note(NoteAlreadyLeader)
 		return
 	}
-	heard, quorum := n.Active, n.quorum()
+	heard, quorum := n.Active, n.quorumConfig()
 	voters := quorum.Voters
-	if isMajority(heard, voters) && quorum.Old != 0 { // then the old ones decide (§6)
+	if isMajority(heard, voters) && quorum.Old != 0 { // The new voters form a majority, so the outcome depends on the old ones (§6).
 		voters = quorum.Old
 	}
 	heardFrom, of := uint64((heard & voters).Len()), uint64(voters.Len())
@@ -284,10 +280,10 @@ func (n *Node) checkQuorum() {
 	n.note(NoteQuorumHeld, heardFrom, of)
 }
 
-// hearsAnyone restarts the election timer for a message that is no reason to, if the
-// rule against it is off (Figure 2, followers).
-func (n *Node) hearsAnyone() {
-	if n.Role != Leader && !n.Rules.OnlyLeadersRestartTimer {
+// maybeResetTimer resets the election timer after a rejected request. Figure 2 forbids that, so it
+// happens only if the rule strictTimerReset is off.
+func (n *Node) maybeResetTimer() {
+	if n.Role != Leader && !n.Rules.StrictTimerReset {
 		n.out.Election = Restart
 	}
 }

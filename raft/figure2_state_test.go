@@ -14,7 +14,7 @@ func TestFigure2_State_CurrentTermIncreasesMonotonically(t *testing.T) {
 			continue
 		}
 		n := follower(5)
-		feed(n, Message{Type: kind.Type, From: 2, Term: 4})
+		deliver(n, Message{Type: kind.Type, From: 2, Term: 4})
 		expect(t, "currentTerm after a "+kind.Name+" of term 4", n.CurrentTerm, 5)
 	}
 }
@@ -29,29 +29,29 @@ func TestFigure2_State_CurrentTermIsPersistent(t *testing.T) {
 // "votedFor: candidateId that received vote in current term (or null if none)"
 func TestFigure2_State_VotedForIsNullInANewTerm(t *testing.T) {
 	n := follower(1)
-	feed(n, Message{Type: RequestVote, From: 2, Term: 1})
+	deliver(n, Message{Type: RequestVote, From: 2, Term: 1})
 	expect(t, "votedFor", n.VotedFor, 2)
-	feed(n, Message{Type: AppendEntries, From: 3, Term: 2})
+	deliver(n, Message{Type: AppendEntries, From: 3, Term: 2})
 	expect(t, "votedFor in term 2", n.VotedFor, None)
 }
 
 func TestFigure2_State_VotedForIsPersistent(t *testing.T) {
 	n := follower(1)
-	feed(n, Message{Type: RequestVote, From: 2, Term: 1})
+	deliver(n, Message{Type: RequestVote, From: 2, Term: 1})
 	n.Crash(0)
 	n.Boot(0)
 	expect(t, "votedFor after a restart", n.VotedFor, 2)
-	expect(t, "a second vote in the term", answer(t, n, Message{Type: RequestVote, From: 3, Term: 1}).OK, false)
+	expect(t, "a second vote in the term", mustReply(t, n, Message{Type: RequestVote, From: 3, Term: 1}).OK, false)
 }
 
 // "log[]: log entries; each entry contains command for state machine, and term
 // when entry was received by leader (first index is 1)"
 func TestFigure2_State_LogStartsAtIndex1(t *testing.T) {
 	n := leader(3)
-	expect(t, "the last index of an empty log", n.Log.LastIndex(), 0)
-	feed(n, Message{Type: ClientRequest, From: Client, Serial: 7, Text: "set x 1"})
-	expect(t, "the first index", n.Log.LastIndex(), 1)
-	expect(t, "the entry", n.Log.Entry(1), Entry{Term: 3, Serial: 7, Command: "set x 1"})
+	expect(t, "last index of an empty log", n.Log.LastIndex(), 0)
+	deliver(n, Message{Type: ClientRequest, From: Client, Serial: 7, Text: "set x 1"})
+	expect(t, "first index", n.Log.LastIndex(), 1)
+	expect(t, "entry", n.Log.Entry(1), Entry{Term: 3, Serial: 7, Command: "set x 1"})
 }
 
 func TestFigure2_State_LogIsPersistent(t *testing.T) {
@@ -66,8 +66,8 @@ func TestFigure2_State_LogIsPersistent(t *testing.T) {
 func TestFigure2_State_CommitIndexIncreasesMonotonically(t *testing.T) {
 	n := follower(1, 1, 1)
 	expect(t, "commitIndex at the start", n.CommitIndex, 0)
-	feed(n, Message{Type: AppendEntries, From: 2, Term: 1, PrevLogIndex: 2, PrevLogTerm: 1, LeaderCommit: 2})
-	feed(n, Message{Type: AppendEntries, From: 2, Term: 1, PrevLogIndex: 2, PrevLogTerm: 1, LeaderCommit: 1})
+	deliver(n, Message{Type: AppendEntries, From: 2, Term: 1, PrevLogIndex: 2, PrevLogTerm: 1, LeaderCommit: 2})
+	deliver(n, Message{Type: AppendEntries, From: 2, Term: 1, PrevLogIndex: 2, PrevLogTerm: 1, LeaderCommit: 1})
 	expect(t, "commitIndex after a message that is older", n.CommitIndex, 2)
 }
 
@@ -76,19 +76,19 @@ func TestFigure2_State_CommitIndexIncreasesMonotonically(t *testing.T) {
 func TestFigure2_State_LastAppliedFollowsCommitIndex(t *testing.T) {
 	n := follower(1, 1, 1, 1)
 	expect(t, "lastApplied at the start", n.LastApplied, 0)
-	feed(n, Message{Type: AppendEntries, From: 2, Term: 1, PrevLogIndex: 3, PrevLogTerm: 1, LeaderCommit: 2})
+	deliver(n, Message{Type: AppendEntries, From: 2, Term: 1, PrevLogIndex: 3, PrevLogTerm: 1, LeaderCommit: 2})
 	expect(t, "lastApplied", n.LastApplied, 2)
 }
 
 func TestFigure2_State_CommitIndexLastAppliedAndStateMachineAreVolatile(t *testing.T) {
 	n := follower(1, 1)
-	feed(n, Message{Type: AppendEntries, From: 2, Term: 1, PrevLogIndex: 1, PrevLogTerm: 1, LeaderCommit: 1})
+	deliver(n, Message{Type: AppendEntries, From: 2, Term: 1, PrevLogIndex: 1, PrevLogTerm: 1, LeaderCommit: 1})
 	n.Crash(0)
 	n.Boot(0)
 	expect(t, "commitIndex after a restart", n.CommitIndex, 0)
 	expect(t, "lastApplied after a restart", n.LastApplied, 0)
 	expect(t, "keys in the state machine after a restart", len(n.StateMachine.Pairs()), 0)
-	feed(n, Message{Type: AppendEntries, From: 2, Term: 1, PrevLogIndex: 1, PrevLogTerm: 1, LeaderCommit: 1})
+	deliver(n, Message{Type: AppendEntries, From: 2, Term: 1, PrevLogIndex: 1, PrevLogTerm: 1, LeaderCommit: 1})
 	value, _ := n.StateMachine.Get("x")
 	expect(t, "x, once the log is applied again", value, "1")
 }
@@ -108,27 +108,27 @@ func TestFigure2_State_NextIndexStartsAfterTheLog(t *testing.T) {
 func TestFigure2_State_MatchIndexStartsAt0AndIncreasesMonotonically(t *testing.T) {
 	n := leader(2, 1, 1, 1)
 	expect(t, "matchIndex at the start", n.Progress[3].MatchIndex, 0)
-	feed(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 3})
-	feed(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 1})
-	expect(t, "matchIndex after an answer that is older", n.Progress[3].MatchIndex, 3)
+	deliver(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 3})
+	deliver(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 1})
+	expect(t, "matchIndex after an reply that is older", n.Progress[3].MatchIndex, 3)
 }
 
 func TestFigure2_State_LeaderStateIsReinitializedAfterElection(t *testing.T) {
 	n := leader(2, 1)
-	feed(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 1})
-	feed(n, Message{Type: AppendEntries, From: 2, Term: 3, PrevLogIndex: 1, PrevLogTerm: 1, Entries: entries(3)})
+	deliver(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 1})
+	deliver(n, Message{Type: AppendEntries, From: 2, Term: 3, PrevLogIndex: 1, PrevLogTerm: 1, Entries: entries(3)})
 	n.ElectionTimeout(0)
-	feed(n, Message{Type: RequestVoteReply, From: 2, Term: 4, OK: true})
-	expect(t, "the role", n.Role, Leader)
+	deliver(n, Message{Type: RequestVoteReply, From: 2, Term: 4, OK: true})
+	expect(t, "role", n.Role, Leader)
 	expect(t, "matchIndex of N-3", n.Progress[3].MatchIndex, 0)
 	expect(t, "nextIndex of N-3", n.Progress[3].NextIndex, 3)
 }
 
-// §7: a snapshot holds the state machine, and is on disk. A server that restarts
-// goes on from it, and applies what follows.
-func TestSection7_AServerRestartsFromItsSnapshot(t *testing.T) {
+// A snapshot is persistent and contains the state machine (§7). A restarted node starts from it and
+// applies the entries that follow.
+func TestSection7_NodeRestartsFromSnapshot(t *testing.T) {
 	n := follower(1)
-	feed(n, Message{Type: AppendEntries, From: 2, Term: 1, LeaderCommit: 3, Entries: []Entry{
+	deliver(n, Message{Type: AppendEntries, From: 2, Term: 1, LeaderCommit: 3, Entries: []Entry{
 		{Term: 1, Command: "set x 1"}, {Term: 1, Command: "add x 1"}, {Term: 1, Command: "add x 5"}}})
 	early := StateMachine{}
 	early.Apply("set x 1")
@@ -140,17 +140,17 @@ func TestSection7_AServerRestartsFromItsSnapshot(t *testing.T) {
 	expect(t, "x after a restart", value, "2")
 	expect(t, "lastApplied after a restart", n.LastApplied, 2)
 	expect(t, "commitIndex after a restart", n.CommitIndex, 2)
-	feed(n, Message{Type: AppendEntries, From: 2, Term: 1, PrevLogIndex: 3, PrevLogTerm: 1, LeaderCommit: 3})
+	deliver(n, Message{Type: AppendEntries, From: 2, Term: 1, PrevLogIndex: 3, PrevLogTerm: 1, LeaderCommit: 3})
 	value, _ = n.StateMachine.Get("x")
 	expect(t, "x once the rest is applied again", value, "7")
 	n.ElectionTimeout(0)
-	feed(n, Message{Type: RequestVoteReply, From: 2, Term: n.CurrentTerm, OK: true})
+	deliver(n, Message{Type: RequestVoteReply, From: 2, Term: n.CurrentTerm, OK: true})
 	n.Progress[2].NextIndex = 1
 	n.Heartbeat(0, 2)
-	expect(t, "what a follower gets that needs what the snapshot covers", sent(n)[0].Type, InstallSnapshot)
+	expect(t, "message sent to a follower that needs compacted entries", sent(n)[0].Type, InstallSnapshot)
 	n.Crash(0)
 	n.Wipe()
-	expect(t, "the last index after the disk is wiped", n.Log.LastIndex(), 0)
+	expect(t, "last index after the disk is wiped", n.Log.LastIndex(), 0)
 	n.Boot(0)
 	_, found := n.StateMachine.Get("x")
 	expect(t, "x is known after the disk was wiped", found, false)

@@ -1,82 +1,80 @@
 package raft
 
-// Log is a server's replicated log (§5.3): the entries after a snapshot (§7), which
-// is empty and at index 0 until one is taken. A copy of a Log made with
-// [Log.Clone] shares its entries and costs the same however long it is.
+// Log is a node's replicated log (§5.3). It consists of a snapshot (§7), initially empty and at
+// index 0, and the entries that follow it. [Log.Clone] shares the entries and takes constant time.
 type Log struct {
-	snapshot Snapshot
-	entries  []Entry
-	digests  []uint64 // digests[i] covers every entry up to entries[i]
-	touched  Index    // lowest index changed since Untouched, 0 if none
+	snapshot     Snapshot
+	entries      []Entry
+	digests      []uint64 // digests[i] covers every entry up to entries[i]
+	firstChanged Index    // lowest index changed since the last ResetChanged, or 0
 
-	first       Configuration // of a server that starts for the first time
-	servers     Configuration // that the log names last (§6)
-	serversFrom Index         // the entry that names them, 0 if it is none that the log holds
+	initialConfig Configuration // configuration that the node was first started with
+	config        Configuration // latest configuration in the log (§6)
+	configIndex   Index         // index of the entry that holds config, or 0 if it comes from the snapshot
 }
 
-// newLog returns the log of a server that starts for the first time, and knows the
-// servers of the cluster from its settings.
+// newLog returns an empty log with the given initial configuration.
 func newLog(first Configuration) Log {
-	return Log{first: first, servers: first, snapshot: Snapshot{Configuration: first}}
+	return Log{initialConfig: first, config: first, snapshot: Snapshot{Configuration: first}}
 }
 
-// Compact puts a snapshot in the place of the entries up to index to, which the
-// log must hold: machine is the state machine after they were applied.
+// Compact replaces the entries through index to with a snapshot. The log must contain that index,
+// and machine must be the state machine after applying it.
 func (l *Log) Compact(to Index, machine StateMachine) {
 	term, _ := l.Term(to)
-	servers, _ := l.configurationAt(to)
+	config, _ := l.configurationAt(to)
 	n := to - l.snapshot.LastIndex
 	covered := l.digests[n-1]
 	l.entries, l.digests = l.entries[n:], l.digests[n:]
-	l.snapshot = Snapshot{LastIndex: to, LastTerm: term, Digest: covered, StateMachine: machine.Clone(), Configuration: servers}
-	if l.serversFrom <= to {
-		l.serversFrom = 0
+	l.snapshot = Snapshot{LastIndex: to, LastTerm: term, Digest: covered, StateMachine: machine.Clone(), Configuration: config}
+	if l.configIndex <= to {
+		l.configIndex = 0
 	}
 }
 
-// Install puts the snapshot of another server into the log, in the place of the entries
-// up to its last index, or of all of them.
-func (l *Log) Install(s Snapshot, keepsSuffix bool) {
-	if keepsSuffix && s.LastIndex < l.LastIndex() {
+// Install replaces the log with a snapshot received from another node. If keepSuffix is true, the
+// entries after the snapshot's last index are retained.
+func (l *Log) Install(s Snapshot, keepSuffix bool) {
+	if keepSuffix && s.LastIndex < l.LastIndex() {
 		n := s.LastIndex - l.snapshot.LastIndex
 		l.entries, l.digests = l.entries[n:], l.digests[n:]
 	} else {
 		if s.LastIndex < l.LastIndex() {
-			l.touch(s.LastIndex + 1)
+			l.markChanged(s.LastIndex + 1)
 		}
 		l.entries, l.digests = nil, nil
 	}
 	l.snapshot = s
-	l.servers, l.serversFrom = l.configurationAt(l.LastIndex())
+	l.config, l.configIndex = l.configurationAt(l.LastIndex())
 }
 
-// Wipe empties the log and forgets the snapshot.
+// Wipe discards all entries and the snapshot.
 func (l *Log) Wipe() {
 	if l.LastIndex() > 0 {
-		*l = newLog(l.first)
-		l.touched = 1
+		*l = newLog(l.initialConfig)
+		l.firstChanged = 1
 	}
 }
 
-// Configuration returns the servers that the log names last (§6), and the index of the
-// entry that does: 0 if the log begins behind it.
-func (l *Log) Configuration() (Configuration, Index) { return l.servers, l.serversFrom }
+// Configuration returns the latest configuration in the log (§6) and the index of its entry. The
+// index is 0 if the configuration comes from the snapshot.
+func (l *Log) Configuration() (Configuration, Index) { return l.config, l.configIndex }
 
-// configurationAt is Configuration of the log up to an index.
+// configurationAt is like Configuration, but ignores the entries after index to.
 func (l *Log) configurationAt(to Index) (Configuration, Index) {
 	for i := to; i >= l.FirstIndex(); i-- {
-		if e := l.Entry(i); e.Kind == ServersEntry {
-			return configurationOf(e.Command), i
+		if e := l.Entry(i); e.Kind == ConfigurationEntry {
+			return parseConfiguration(e.Command), i
 		}
 	}
 	return l.snapshot.Configuration, 0
 }
 
-// FirstIndex returns the index of the first entry that the log still holds,
-// one past the snapshot.
+// FirstIndex returns the first index after the snapshot.
 func (l *Log) FirstIndex() Index { return l.snapshot.LastIndex + 1 }
 
-// LastIndex returns the index of the last entry, or of the snapshot.
+// LastIndex returns the index of the last entry, or the snapshot's last index if there are no
+// entries.
 func (l *Log) LastIndex() Index { return l.snapshot.LastIndex + Index(len(l.entries)) }
 
 // LastTerm returns the term of the last entry, 0 for an empty log.
@@ -85,8 +83,8 @@ func (l *Log) LastTerm() Term {
 	return t
 }
 
-// Term returns the term of the entry at i. It is known for the entries held, for
-// the last one that the snapshot covers, and for index 0, whose term is 0.
+// Term returns the term of the entry at index i. known is true for the entries in the log and for
+// the snapshot's last index, which is 0 (with term 0) until a snapshot is taken.
 func (l *Log) Term(i Index) (t Term, known bool) {
 	switch {
 	case i == l.snapshot.LastIndex:
@@ -100,8 +98,8 @@ func (l *Log) Term(i Index) (t Term, known bool) {
 // Entry returns the entry at i, which must be between FirstIndex and LastIndex.
 func (l *Log) Entry(i Index) Entry { return l.entries[i-l.snapshot.LastIndex-1] }
 
-// Slice returns the entries from i on, at most max of them (0: all). They are
-// shared and must not be changed.
+// Slice returns up to max entries starting at index i, or all of them if max is 0. The caller must
+// not modify the result.
 func (l *Log) Slice(i Index, max int) []Entry {
 	if i > l.LastIndex() {
 		return nil
@@ -113,17 +111,17 @@ func (l *Log) Slice(i Index, max int) []Entry {
 	return s[:len(s):len(s)]
 }
 
-// Append adds entries at the end.
+// Append adds entries to the end of the log.
 func (l *Log) Append(entries ...Entry) {
 	if len(entries) == 0 {
 		return
 	}
 	at := l.LastIndex() + 1
-	l.touch(at)
+	l.markChanged(at)
 	sum := l.Digest()
 	for i := range entries {
-		if entries[i].Kind == ServersEntry {
-			l.servers, l.serversFrom = configurationOf(entries[i].Command), at+Index(i)
+		if entries[i].Kind == ConfigurationEntry {
+			l.config, l.configIndex = parseConfiguration(entries[i].Command), at+Index(i)
 		}
 		sum = entries[i].digest(sum)
 		l.digests = append(l.digests, sum)
@@ -131,34 +129,34 @@ func (l *Log) Append(entries ...Entry) {
 	l.entries = append(l.entries, entries...)
 }
 
-// TruncateFrom removes the entry at i and all that follow it (Figure 2,
-// AppendEntries rule 3). Entries that the snapshot covers stay.
+// TruncateFrom removes the entries from index i on (Figure 2, AppendEntries step 3). It never
+// removes entries that the snapshot covers.
 func (l *Log) TruncateFrom(i Index) {
 	if i > l.LastIndex() {
 		return
 	}
 	i = max(i, l.FirstIndex())
-	l.touch(i)
+	l.markChanged(i)
 	n := int(i - l.snapshot.LastIndex - 1)
-	// Others may still read what is cut off: the next Append must not write over it.
+	// Clones and messages may still refer to the removed entries, so limit the capacity to keep
+	// Append from overwriting them.
 	l.entries = l.entries[:n:n]
 	l.digests = l.digests[:n:n]
-	if l.serversFrom >= i { // what names the servers is gone, and they are those before it (§6)
-		l.servers, l.serversFrom = l.configurationAt(l.LastIndex())
+	if l.configIndex >= i { // The latest configuration was removed, so fall back to the previous one (§6).
+		l.config, l.configIndex = l.configurationAt(l.LastIndex())
 	}
 }
 
-// Replace puts entries in the place of those from index i on, and keeps what lies
-// behind them: no rule of Raft does that.
+// Replace overwrites the entries starting at index i and keeps those that follow. Correct Raft
+// never does this; it is used when the rule truncatesTail is off.
 func (l *Log) Replace(i Index, entries []Entry) {
-	behind := l.Slice(i+Index(len(entries)), 0)
+	suffix := l.Slice(i+Index(len(entries)), 0)
 	l.TruncateFrom(i)
 	l.Append(entries...)
-	l.Append(behind...)
+	l.Append(suffix...)
 }
 
-// Digest returns a hash of the whole log, with what a snapshot covers. Two logs
-// with the same digest have the same entries.
+// Digest returns a hash of all entries in the log, including those that the snapshot covers.
 func (l *Log) Digest() uint64 {
 	if len(l.digests) == 0 {
 		return l.snapshot.Digest
@@ -166,8 +164,8 @@ func (l *Log) Digest() uint64 {
 	return l.digests[len(l.digests)-1]
 }
 
-// FirstIndexOfTerm returns the first index held whose entry has the term of the
-// entry at i (§5.3, the fast back-up).
+// FirstIndexOfTerm returns the first index in the log that has the same term as the entry at i. It
+// is used for fast backup (§5.3).
 func (l *Log) FirstIndexOfTerm(i Index) Index {
 	t, _ := l.Term(i)
 	for i > l.FirstIndex() {
@@ -193,8 +191,8 @@ func (l *Log) LastIndexOfTerm(t Term) Index {
 	return 0
 }
 
-// Clone returns a log with the same entries. The original may go on appending
-// in place: the clone cannot see past its own end.
+// Clone returns a copy that shares the log's entries. Appending to either log does not affect the
+// other.
 func (l *Log) Clone() Log {
 	c := *l
 	c.entries = l.entries[:len(l.entries):len(l.entries)]
@@ -202,15 +200,15 @@ func (l *Log) Clone() Log {
 	return c
 }
 
-// Touched returns the lowest index that was removed or added since the last
-// call of Untouched, 0 if none was.
-func (l *Log) Touched() Index { return l.touched }
+// FirstChanged returns the lowest index that was added or removed since the last call to
+// ResetChanged, or 0 if the log is unchanged.
+func (l *Log) FirstChanged() Index { return l.firstChanged }
 
-// Untouched forgets what was removed or added so far.
-func (l *Log) Untouched() { l.touched = 0 }
+// ResetChanged clears the index that FirstChanged returns.
+func (l *Log) ResetChanged() { l.firstChanged = 0 }
 
-func (l *Log) touch(i Index) {
-	if l.touched == 0 || i < l.touched {
-		l.touched = i
+func (l *Log) markChanged(i Index) {
+	if l.firstChanged == 0 || i < l.firstChanged {
+		l.firstChanged = i
 	}
 }

@@ -11,19 +11,19 @@ func logOf(of ...Term) *Log {
 	return l
 }
 
-func TestLogOfNothing(t *testing.T) {
+func TestEmptyLog(t *testing.T) {
 	l := &Log{}
 	expect(t, "FirstIndex", l.FirstIndex(), 1)
 	expect(t, "LastIndex", l.LastIndex(), 0)
 	expect(t, "LastTerm", l.LastTerm(), 0)
 	term, known := l.Term(0)
-	expect(t, "the term at 0", term, 0)
-	expect(t, "the term at 0 is known", known, true)
+	expect(t, "term at 0", term, 0)
+	expect(t, "term at 0 is known", known, true)
 	_, known = l.Term(1)
-	expect(t, "the term at 1 is known", known, false)
-	expect(t, "the entries from 1 on", len(l.Slice(1, 0)), 0)
+	expect(t, "term at 1 is known", known, false)
+	expect(t, "entries from 1 on", len(l.Slice(1, 0)), 0)
 	l.TruncateFrom(1)
-	expect(t, "Touched after a truncation of nothing", l.Touched(), 0)
+	expect(t, "FirstChanged after an empty truncation", l.FirstChanged(), 0)
 }
 
 func TestLogSlice(t *testing.T) {
@@ -56,7 +56,7 @@ func TestLogTermOfTheFirstEntryIsFound(t *testing.T) {
 	expect(t, "LastIndexOfTerm(2)", logOf(2, 3).LastIndexOfTerm(2), 1)
 }
 
-// A log does not have to begin at 1: a snapshot may stand before it.
+// After a snapshot, the log's first index is greater than 1.
 func TestLogAfterASnapshot(t *testing.T) {
 	l := &Log{snapshot: Snapshot{LastIndex: 10, LastTerm: 3}}
 	expect(t, "FirstIndex", l.FirstIndex(), 11)
@@ -64,28 +64,28 @@ func TestLogAfterASnapshot(t *testing.T) {
 	expect(t, "LastTerm", l.LastTerm(), 3)
 	l.Append(entries(3, 4)...)
 	expect(t, "LastIndex", l.LastIndex(), 12)
-	expect(t, "the term of entry 12", l.Entry(12).Term, 4)
+	expect(t, "term of entry 12", l.Entry(12).Term, 4)
 	_, known := l.Term(9)
-	expect(t, "the term at 9 is known", known, false)
+	expect(t, "term at 9 is known", known, false)
 	expect(t, "FirstIndexOfTerm(11)", l.FirstIndexOfTerm(11), 11)
-	expect(t, "the number of entries from 12 on", len(l.Slice(12, 0)), 1)
+	expect(t, "number of entries from 12 on", len(l.Slice(12, 0)), 1)
 	l.TruncateFrom(5)
 	expect(t, "LastIndex after a truncation within the snapshot", l.LastIndex(), 10)
 }
 
-// What is handed out or cloned stays as it is, whatever the log does next.
-func TestLogIsNeverWrittenOver(t *testing.T) {
+// Slices and clones are unaffected by later changes to the log.
+func TestLogChangesDoNotAffectSlicesOrClones(t *testing.T) {
 	l := logOf(1, 1, 1, 1)
 	clone, slice := l.Clone(), l.Slice(2, 0)
 	l.TruncateFrom(2)
 	l.Append(entries(7, 7, 7)...)
 	for _, e := range slice {
-		expect(t, "the term of an entry handed out", e.Term, 1)
+		expect(t, "term of an entry in an earlier slice", e.Term, 1)
 	}
 	if got := terms(&clone); !slices.Equal(got, []Term{1, 1, 1, 1}) {
 		t.Errorf("the clone has terms %v", got)
 	}
-	expect(t, "the clone's digest", clone.Digest(), logOf(1, 1, 1, 1).Digest())
+	expect(t, "clone's digest", clone.Digest(), logOf(1, 1, 1, 1).Digest())
 	clone.Append(entries(9)...)
 	again := l.Clone()
 	again.Append(entries(8)...)
@@ -93,25 +93,24 @@ func TestLogIsNeverWrittenOver(t *testing.T) {
 	if got := terms(l); !slices.Equal(got, []Term{1, 7, 7, 7, 7}) {
 		t.Errorf("the original has terms %v", got)
 	}
-	expect(t, "the last term of the second clone", again.LastTerm(), 8)
+	expect(t, "last term of the second clone", again.LastTerm(), 8)
 }
 
-// A clone that appends and its original do not meet in the same memory.
-func TestLogAndCloneAppendApart(t *testing.T) {
+// A clone and its original must not append into the same backing array.
+func TestLogAndCloneAppendIndependently(t *testing.T) {
 	l := logOf(1)
 	for range 10 {
 		l.Append(entries(1)...)
 		clone := l.Clone()
 		clone.Append(entries(2)...)
 		l.Append(entries(3)...)
-		expect(t, "the last term of the clone", clone.LastTerm(), 2)
-		expect(t, "the last term of the original", l.LastTerm(), 3)
+		expect(t, "last term of the clone", clone.LastTerm(), 2)
+		expect(t, "last term of the original", l.LastTerm(), 3)
 		expect(t, "they have the same digest", clone.Digest() == l.Digest(), false)
 	}
 }
 
-// No rule of Raft replaces entries and keeps what lies behind them; a server without the
-// rule does.
+// Replace keeps the entries that follow, which happens only when the rule truncatesTail is off.
 func TestLogReplace(t *testing.T) {
 	l := logOf(1, 1, 1, 1)
 	l.Replace(2, entries(2, 2))
@@ -119,14 +118,14 @@ func TestLogReplace(t *testing.T) {
 		t.Errorf("the log has terms %v", got)
 	}
 	l.Replace(4, entries(3, 3))
-	expect(t, "LastIndex once the end is replaced by more", l.LastIndex(), 5)
+	expect(t, "LastIndex after replacing past the end", l.LastIndex(), 5)
 }
 
 func TestLogDigest(t *testing.T) {
 	grown := logOf(1)
 	grown.Append(logOf(1, 2).Slice(2, 0)...)
-	expect(t, "a log that was built otherwise has the same digest", grown.Digest() == logOf(1, 2).Digest(), true)
-	expect(t, "the digest is that of the log before and of its last entry", entries(1, 2)[1].DigestAfter(logOf(1).Digest()) == logOf(1, 2).Digest(), true)
+	expect(t, "equal logs have the same digest", grown.Digest() == logOf(1, 2).Digest(), true)
+	expect(t, "DigestAfter matches the log's digest", entries(1, 2)[1].DigestAfter(logOf(1).Digest()) == logOf(1, 2).Digest(), true)
 	l := logOf(1, 2, 3)
 	l.TruncateFrom(3)
 	expect(t, "a truncated log has the digest of the shorter one", l.Digest() == logOf(1, 2).Digest(), true)
@@ -135,45 +134,44 @@ func TestLogDigest(t *testing.T) {
 	}
 }
 
-func TestLogTouched(t *testing.T) {
+func TestLogTracksFirstChangedIndex(t *testing.T) {
 	l := logOf(1, 1, 1, 1)
-	expect(t, "Touched after an append", l.Touched(), 1)
-	l.Untouched()
-	expect(t, "Touched after Untouched", l.Touched(), 0)
+	expect(t, "FirstChanged after an append", l.FirstChanged(), 1)
+	l.ResetChanged()
+	expect(t, "FirstChanged after ResetChanged", l.FirstChanged(), 0)
 	l.Append(entries(2)...)
 	l.TruncateFrom(3)
 	l.Append(entries(3)...)
-	expect(t, "Touched, the lowest of all", l.Touched(), 3)
+	expect(t, "FirstChanged after several changes", l.FirstChanged(), 3)
 }
 
-// A snapshot takes the place of entries; everything behind it stays where it was,
-// and the log as a whole stays the same log.
+// Compaction changes neither the indexes of the remaining entries nor the log's digest.
 func TestCompactionKeepsTheLog(t *testing.T) {
 	l := logOf(1, 1, 2, 3)
 	whole := l.Digest()
-	l.Untouched()
+	l.ResetChanged()
 	shared := l.Clone()
 	l.Compact(3, StateMachine{})
 	expect(t, "FirstIndex", l.FirstIndex(), 4)
 	expect(t, "LastIndex", l.LastIndex(), 4)
-	expect(t, "Touched", l.Touched(), 0)
-	expect(t, "the digest of the log", l.Digest(), whole)
-	expect(t, "the digest of what is covered", l.Snapshot().Digest, logOf(1, 1, 2).Digest())
+	expect(t, "FirstChanged", l.FirstChanged(), 0)
+	expect(t, "digest of the log", l.Digest(), whole)
+	expect(t, "snapshot's digest", l.Snapshot().Digest, logOf(1, 1, 2).Digest())
 	term, known := l.Term(3)
-	expect(t, "the term of the last entry covered", term, 2)
+	expect(t, "term of the last entry covered", term, 2)
 	expect(t, "that term is known", known, true)
 	_, known = l.Term(2)
-	expect(t, "an earlier one is known", known, false)
+	expect(t, "term of a compacted entry is known", known, false)
 	l.Append(entries(3)...)
 	whole = l.Digest()
 	l.Compact(5, StateMachine{})
 	expect(t, "LastIndex after all is covered", l.LastIndex(), 5)
 	expect(t, "LastTerm after all is covered", l.LastTerm(), 3)
-	expect(t, "the digest once all is covered", l.Digest(), whole)
+	expect(t, "digest once all is covered", l.Digest(), whole)
 	expect(t, "LastIndex of a clone from before", shared.LastIndex(), 4)
-	expect(t, "the first entry of a clone from before", shared.Entry(1).Term, 1)
+	expect(t, "first entry of a clone from before", shared.Entry(1).Term, 1)
 	l.Wipe()
 	expect(t, "LastIndex after a wipe", l.LastIndex(), 0)
-	expect(t, "Touched after a wipe", l.Touched(), 1)
+	expect(t, "FirstChanged after a wipe", l.FirstChanged(), 1)
 	expect(t, "FirstIndex after a wipe", l.FirstIndex(), 1)
 }

@@ -2,123 +2,121 @@ package raft
 
 import "testing"
 
-// In Raft a log never gets shorter than what was acknowledged, so Figure 2 has no rule for
-// it. A lost disk does it all the same: the follower is found out and repaired, in every
-// profile, and the note says what happened.
+// Figure 2 assumes that acknowledged entries are never lost, but a wiped disk loses them. In every
+// profile, the leader detects the loss and repairs the follower's log.
 func TestAFollowerThatLostItsLogIsRepaired(t *testing.T) {
 	for _, p := range Profiles {
 		for _, left := range []Index{0, 1, 3} {
-			g := groupOf(p.Rules, 3)
+			g := newCluster(p.Rules, 3)
 			g.timeout(1)
-			for serial := range Serial(3) {
-				g.ask(1, serial+1, "add x 1")
+			for serial := range RequestID(3) {
+				g.request(1, serial+1, "add x 1")
 			}
 			g.heartbeat(1)
 			expect(t, p.Name+": matchIndex", g.nodes[1].Progress[3].MatchIndex, 4)
 			if left == 0 {
-				g.do(3, func(n *Node) { n.Crash(0) })
-				g.do(3, func(n *Node) { n.Wipe() })
-				g.do(3, func(n *Node) { n.Boot(0) })
+				g.run(3, func(n *Node) { n.Crash(0) })
+				g.run(3, func(n *Node) { n.Wipe() })
+				g.run(3, func(n *Node) { n.Boot(0) })
 			} else {
-				g.do(3, func(n *Node) { n.Edit(Edit{TruncateFrom: left + 1}) })
+				g.run(3, func(n *Node) { n.Edit(Edit{TruncateFrom: left + 1}) })
 			}
 			g.heartbeat(1)
 			g.heartbeat(1)
-			expect(t, p.Name+": the last index of the follower that lost entries", g.nodes[3].Log.LastIndex(), 4)
-			expect(t, p.Name+": its log is the leader's", g.nodes[3].Log.Digest(), g.nodes[1].Log.Digest())
-			expect(t, p.Name+": matchIndex afterwards", g.nodes[1].Progress[3].MatchIndex, 4)
+			expect(t, p.Name+": last index of the follower that lost entries", g.nodes[3].Log.LastIndex(), 4)
+			expect(t, p.Name+": log is the leader's", g.nodes[3].Log.Digest(), g.nodes[1].Log.Digest())
+			expect(t, p.Name+": matchIndex afterward", g.nodes[1].Progress[3].MatchIndex, 4)
 		}
 	}
 }
 
-// What the follower had acknowledged before it lost its entries counts no more, however
-// late it arrives: nothing is committed on copies that are gone.
-func TestNothingIsCommittedOnCopiesThatAreGone(t *testing.T) {
+// An acknowledgment sent before the follower lost its entries must not count, no matter how late it
+// arrives.
+func TestLostReplicasDoNotCountTowardCommit(t *testing.T) {
 	n := leader(2, 1, 1, 1)
-	feed(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, OK: true, MatchIndex: 3})
+	deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, OK: true, MatchIndex: 3})
 	n.Log.Append(Entry{Term: 2})
-	asked := feed(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, PrevLogIndex: 3})
-	expect(t, "the reason is given", said(n, NoteLostEntries), true)
-	expect(t, "matchIndex of who rejects what it had acknowledged", n.Progress[2].MatchIndex, 0)
-	expect(t, "the round in which it is asked anew", asked[0].Round, 1)
-	feed(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, OK: true, MatchIndex: 4})
-	expect(t, "matchIndex after an acknowledgement of before", n.Progress[2].MatchIndex, 0)
-	expect(t, "the reason is given", said(n, NoteAcceptedBeforeLoss), true)
+	asked := deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, PrevLogIndex: 3})
+	expect(t, "has NoteLostEntries", hasNote(n, NoteLostEntries), true)
+	expect(t, "matchIndex after the follower rejects acknowledged entries", n.Progress[2].MatchIndex, 0)
+	expect(t, "round of the retry", asked[0].Round, 1)
+	deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, OK: true, MatchIndex: 4})
+	expect(t, "matchIndex after an acknowledgment from the earlier round", n.Progress[2].MatchIndex, 0)
+	expect(t, "has NoteAcceptedBeforeLoss", hasNote(n, NoteAcceptedBeforeLoss), true)
 	expect(t, "commitIndex", n.CommitIndex, 0)
-	expect(t, "the number of messages after a rejection of before", len(feed(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, PrevLogIndex: 2, Probe: true})), 0)
+	expect(t, "messages after a rejection from the earlier round", len(deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, PrevLogIndex: 2, Probe: true})), 0)
 	expect(t, "nextIndex", n.Progress[2].NextIndex, 3)
-	feed(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, OK: true, MatchIndex: 4, Round: 1})
-	expect(t, "matchIndex after one of since", n.Progress[2].MatchIndex, 4)
+	deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, OK: true, MatchIndex: 4, Round: 1})
+	expect(t, "matchIndex after an acknowledgment from the new round", n.Progress[2].MatchIndex, 4)
 	expect(t, "commitIndex", n.CommitIndex, 4)
 }
 
-// The note tells whether the follower's log got shorter, or has something else in it.
-func TestWhatBecameOfTheEntriesIsTold(t *testing.T) {
-	for last, want := range map[Index]NoteCode{2: NoteLostEntries, 3: NoteOtherEntries} {
+func TestNoteDistinguishesShorterLogFromDivergedLog(t *testing.T) {
+	for last, want := range map[Index]NoteCode{2: NoteLostEntries, 3: NoteLogDiverged} {
 		n := leader(2, 1, 1, 1)
-		feed(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, OK: true, MatchIndex: 3})
-		feed(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, PrevLogIndex: 3, LastLogIndex: last})
-		expect(t, "the reason is given", said(n, want), true)
+		deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, OK: true, MatchIndex: 3})
+		deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, PrevLogIndex: 3, LastLogIndex: last})
+		expect(t, "has the expected note", hasNote(n, want), true)
 	}
 }
 
-// A rejection that is about the term says nothing about the log: "if AppendEntries fails
-// because of log inconsistency: decrement nextIndex and retry" (Figure 2, leaders).
-func TestSection5_3_ARejectionBecauseOfTheTermMovesNothing(t *testing.T) {
+// A rejection for a stale term gives no information about the log: "if AppendEntries fails because
+// of log inconsistency: decrement nextIndex and retry" (Figure 2, leaders).
+func TestSection5_3_StaleTermRejectionKeepsNextIndex(t *testing.T) {
 	follower := follower(3, 1)
-	reply := answer(t, follower, Message{Type: AppendEntries, From: 1, Term: 1, PrevLogIndex: 1, PrevLogTerm: 1, Probe: true})
-	expect(t, "the reply to a stale message is of the newer term", reply.Term, 3)
-	expect(t, "and says that this is why", reply.Stale, true)
-	n := leader(3, 1, 1, 1) // the same server, elected anew since
+	reply := mustReply(t, follower, Message{Type: AppendEntries, From: 1, Term: 1, PrevLogIndex: 1, PrevLogTerm: 1, Probe: true})
+	expect(t, "term of the reply", reply.Term, 3)
+	expect(t, "reply is marked stale", reply.Stale, true)
+	n := leader(3, 1, 1, 1) // The sender has since been reelected.
 	reply.From = 2
-	expect(t, "the number of messages", len(feed(n, reply)), 0)
+	expect(t, "number of messages", len(deliver(n, reply)), 0)
 	expect(t, "nextIndex", n.Progress[2].NextIndex, 4)
-	expect(t, "the reason is given", said(n, NoteRejectedForTerm), true)
+	expect(t, "has NoteRejectedForTerm", hasNote(n, NoteRejectedForTerm), true)
 }
 
-// diss. §3.10: the target of a leadership transfer starts "a new election, incrementing
-// its term", whether pre-votes are asked for otherwise or not.
-func TestDissertation3_10_WhoIsToldToCampaignEntersTheNextTermAtOnce(t *testing.T) {
+// The target of a leadership transfer starts "a new election, incrementing its term" (diss. §3.10),
+// even if pre-vote is on.
+func TestDissertation3_10_ForcedElectionSkipsPreVote(t *testing.T) {
 	for _, p := range Profiles {
-		n := serverOf(p.Rules, 4)
+		n := newNode(p.Rules, 4)
 		n.Campaign(0)
-		want, why := Candidate, NoteToldCampaigns
+		want, why := Candidate, NoteForcedElection
 		if p.Rules.PreVotesWhenForced {
-			want, why = PreCandidate, NoteToldAsksPreVotes
+			want, why = PreCandidate, NoteForcedPreVote
 		}
-		expect(t, p.Name+": the role", n.Role, want)
-		expect(t, p.Name+": the reason", n.Output().Notes[0], Note{Code: why, Args: [4]uint64{5}})
-		expect(t, p.Name+": the request asks for an answer although a leader is known", sent(n)[0].Forced, true)
+		expect(t, p.Name+": role", n.Role, want)
+		expect(t, p.Name+": note", n.Output().Notes[0], Note{Code: why, Args: [4]uint64{5}})
+		expect(t, p.Name+": request is forced", sent(n)[0].Forced, true)
 	}
 }
 
-// A leader that is deposed tells the clients that wait: it will never know what comes of
-// their requests. A leader that they are known to have is named.
-func TestSection8_ADeposedLeaderAnswersItsClients(t *testing.T) {
+// A deposed leader responds to its waiting clients, because it cannot report their results. It
+// redirects them if it knows the new leader.
+func TestSection8_DeposedLeaderFailsPendingRequests(t *testing.T) {
 	for _, c := range []struct {
 		by   Message
-		want AnswerStatus
+		want ResponseStatus
 	}{
 		{Message{Type: RequestVote, From: 2, Term: 5}, Retry},
 		{Message{Type: AppendEntries, From: 2, Term: 5}, Redirect},
 	} {
-		n := leaderOf(paper(), 2) // whose first entry is the no-op, for which nobody waits
-		feed(n, Message{Type: ClientRequest, From: Client, Serial: 1, Text: "set x 1"})
-		feed(n, Message{Type: ClientRequest, From: Client + 1, Serial: SerialOf(Client+1, 1), Text: "set x 2"})
+		n := leaderOf(paper(), 2) // The first entry is the no-op, which has no client.
+		deliver(n, Message{Type: ClientRequest, From: Client, Serial: 1, Text: "set x 1"})
+		deliver(n, Message{Type: ClientRequest, From: Client + 1, Serial: NewRequestID(Client+1, 1), Text: "set x 2"})
 		var answers []Message
-		for _, m := range feed(n, c.by) {
+		for _, m := range deliver(n, c.by) {
 			if m.Type == ClientReply {
 				answers = append(answers, m)
 			}
 		}
-		expect(t, "the reason is given", said(n, NoteDeposed), true)
-		expect(t, "the number of answers", len(answers), 2)
-		expect(t, "who gets the second", answers[1].To, Client+1)
-		expect(t, "the status after "+c.by.Type.String(), answers[0].Status, c.want)
+		expect(t, "has NoteDeposed", hasNote(n, NoteDeposed), true)
+		expect(t, "number of replies", len(answers), 2)
+		expect(t, "receiver of the second response", answers[1].To, Client+1)
+		expect(t, "status after "+c.by.Type.String(), answers[0].Status, c.want)
 	}
 	rules := paper()
-	rules.AnswersWhenDeposed = false
+	rules.FailPendingOnStepDown = false
 	n := leaderOf(rules, 2)
-	feed(n, Message{Type: ClientRequest, From: Client, Serial: 1, Text: "set x 1"})
-	expect(t, "the number of messages without the rule", len(feed(n, Message{Type: AppendEntriesReply, From: 2, Term: 5})), 0)
+	deliver(n, Message{Type: ClientRequest, From: Client, Serial: 1, Text: "set x 1"})
+	expect(t, "number of messages without the rule", len(deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 5})), 0)
 }

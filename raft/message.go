@@ -1,12 +1,12 @@
 package raft
 
-// MessageType tells what a message is. A Raft RPC is two messages here, request
-// and reply, because the network may lose, delay, reorder or repeat either. What
-// each type is stands in [MessageKinds]. The numbers are in links and in kept
-// sessions: they never change, and none is used again.
+// MessageType identifies the type of a message. Each Raft RPC is two messages, a request and a
+// reply, because the network can lose, delay, reorder or duplicate either. [MessageKinds] describes
+// each type. The values appear in links and stored sessions, so they must never change or be
+// reused.
 type MessageType uint8
 
-// The messages of Figure 2, of pre-voting (diss. §9.6), and of the client (§8).
+// The message types, starting with those for pre-vote (diss. §9.6), Figure 2 and clients (§8).
 const (
 	PreVote            MessageType = 1
 	PreVoteReply       MessageType = 2
@@ -17,84 +17,88 @@ const (
 	ClientRequest      MessageType = 7
 	ClientReply        MessageType = 8
 
-	// Of Figure 13.
+	// Snapshot transfer (Figure 13).
 	InstallSnapshot      MessageType = 9
 	InstallSnapshotReply MessageType = 10
 
-	// Of leadership transfer (diss. §3.10), and of reads that followers answer (diss. §6.4).
+	// Leadership transfer (diss. §3.10).
 	TimeoutNow MessageType = 11
-	// TimeoutNowReply, ChangeServers and its reply are of the reference documents alone.
+	// Only the raftengine dialect uses these three types.
 	TimeoutNowReply    MessageType = 12
 	ChangeServers      MessageType = 15
 	ChangeServersReply MessageType = 16
-	ReadIndex          MessageType = 13
-	ReadIndexReply     MessageType = 14
+
+	// Follower reads (diss. §6.4).
+	ReadIndex      MessageType = 13
+	ReadIndexReply MessageType = 14
 )
 
-// maxMessageType is the largest number that a type may have, so that types index
-// an array.
+// maxMessageType is the largest allowed MessageType. It sizes the arrays that are indexed by type.
 const maxMessageType = 63
 
-// AnswerStatus is what a client learns from an answer. The numbers never change.
-type AnswerStatus uint8
+// ResponseStatus is the outcome reported in a response to a client. The values are stored and must
+// never change.
+type ResponseStatus uint8
 
 const (
-	// Result: the command was committed and applied; the text is its result.
-	Result AnswerStatus = 1
-	// Redirect: the server is not the leader, and names the one it knows (§8).
-	Redirect AnswerStatus = 2
-	// Retry: the server knows no leader just now; ask again later.
-	Retry AnswerStatus = 3
-	// Rejected: nothing will come of the request; the text says why.
-	Rejected AnswerStatus = 4
+	// Result means that the command succeeded. The message's text is its result.
+	Result ResponseStatus = 1
+	// Redirect means that the node is not the leader. The message names the leader (§8).
+	Redirect ResponseStatus = 2
+	// Retry means that the node cannot handle the request now, and the client should try again
+	// later.
+	Retry ResponseStatus = 3
+	// Rejected means that the request failed permanently. The message's text gives the reason.
+	Rejected ResponseStatus = 4
 )
 
-// AnswerStatuses names each status, by its number, as one lower-case word.
-var AnswerStatuses = [...]string{Result: "result", Redirect: "redirect", Retry: "retry", Rejected: "rejected"}
+// ResponseStatuses holds the lowercase name of each status, indexed by its value.
+var ResponseStatuses = [...]string{Result: "result", Redirect: "redirect", Retry: "retry", Rejected: "rejected"}
 
-// String returns the status as one lower-case word, "" if there is none.
-func (s AnswerStatus) String() string { return AnswerStatuses[s] }
+// String returns the lowercase name of the status, or "" for the zero value.
+func (s ResponseStatus) String() string { return ResponseStatuses[s] }
 
-// Message is everything that servers and clients say to each other. Which fields
-// have a meaning depends on Type ([MessageKinds] tells); the rest are zero.
-// Messages are never changed once sent, and Entries shares the sender's log.
+// Message is an RPC request or reply between nodes, or between a node and a client. [MessageKinds]
+// lists the fields that each type uses; the others are zero. A message must not be modified after
+// it is sent, and Entries shares memory with the sender's log.
 //
-// The small fields stand together: there is a message for every step of a run.
+// The small fields are grouped to avoid padding, because a run holds many messages.
 type Message struct {
 	Type     MessageType
 	From, To NodeID
-	Forced   bool         // RequestVote and PreVote: reply although a leader is known (diss. §4.2.3)
-	OK       bool         // replies: vote granted, or entries accepted
-	Status   AnswerStatus // to a client
-	Leader   NodeID       // to a client: whom a Redirect names
-	Probe    bool         // AppendEntries: the leader does not know yet that the follower has the entry at prevLogIndex; a rejection repeats it
-	Stale    bool         // AppendEntriesReply: rejected because of the term alone (§5.1), whatever the logs are
-	Done     bool         // InstallSnapshot: it is the last chunk; ChangeServers: the server goes
-	Round    uint16       // AppendEntries: how often the follower was found to have lost entries in this term; its reply repeats it
-	Serial   Serial       // of a client: its number for its request
-	Confirm  uint32       // AppendEntries: the round of heartbeats that confirms the leader for reads, 0 if none is under way; its reply repeats it
-	Term     Term         // sender's currentTerm; in PreVote the term it would campaign in
+	Forced   bool           // RequestVote, PreVote: bypass leader stickiness (diss. §4.2.3)
+	OK       bool           // replies: the vote was granted or the entries were accepted
+	Status   ResponseStatus // ClientReply: the outcome of the request
+	Leader   NodeID         // ClientReply: the leader to contact after a Redirect
+	Probe    bool           // AppendEntries: prevLogIndex is beyond the follower's matchIndex; echoed in a rejection
+	Stale    bool           // AppendEntriesReply: rejected for a stale term (§5.1), not for a log mismatch
+	Done     bool           // InstallSnapshot: this is the last chunk; ChangeServers: the node wants to leave
+	Round    uint16         // AppendEntries: how many times the follower has lost entries in this term; echoed in the reply
+	Serial   RequestID      // client messages and ReadIndex: identifies the client's request
+	Confirm  uint32         // AppendEntries: the heartbeat round that confirms leadership for reads, or 0; echoed in the reply
+	Term     Term           // the sender's currentTerm; in PreVote, the proposed term
 
-	// RequestVote and PreVote; LastLogIndex also in an AppendEntriesReply that rejects. In
-	// an InstallSnapshot they are lastIncludedIndex and lastIncludedTerm; its reply repeats the index.
-	// In a TimeoutNow they are the end of the target's log, as the leader knows it.
+	// LastLogIndex and LastLogTerm describe the end of the candidate's log in RequestVote and
+	// PreVote. In InstallSnapshot they are lastIncludedIndex and lastIncludedTerm, and in
+	// TimeoutNow they describe the target's last matching entry. LastLogIndex is also the end of
+	// the follower's log in a rejecting AppendEntriesReply, and the read index in ReadIndexReply.
 	LastLogIndex Index
 	LastLogTerm  Term
 
-	// AppendEntries; PrevLogIndex is echoed in its reply.
+	// Fields of AppendEntries. PrevLogIndex is echoed in the reply.
 	PrevLogTerm  Term
 	PrevLogIndex Index
 	LeaderCommit Index
 	Entries      []Entry
 
-	// AppendEntriesReply.
-	MatchIndex    Index // last index at which the replier's log is known to match
-	ConflictIndex Index // where the leader should look next (§5.3)
-	ConflictTerm  Term  // term of the entry in the way, 0 if the log is too short
+	// Fields of AppendEntriesReply.
+	MatchIndex    Index // last index at which the follower's log is known to match the leader's
+	ConflictIndex Index // fast-backup hint for the leader's nextIndex (§5.3)
+	ConflictTerm  Term  // term of the conflicting entry, or 0 if the follower's log is too short
 
-	// InstallSnapshot.
-	Offset uint16    // where the chunk stands, in keys of the state machine; in its reply how many have arrived
-	Data   *Snapshot // the chunk; nobody changes it
+	// Fields of InstallSnapshot.
+	Offset uint16    // position of the chunk, counted in keys; in the reply, the number of keys received
+	Data   *Snapshot // the chunk, which is read-only
 
-	Text string // of a client: the command; to a client: its result
+	Text string // the command in a ClientRequest, or the result in a ClientReply
 }

@@ -1,82 +1,82 @@
 package raft
 
-// Unit tells what the value of a field is, so that it can be checked and shown.
+// Unit is the type of a field's value. It determines how the value is validated and displayed.
 type Unit string
 
-// The units.
+// The field units.
 const (
 	UnitNumber  Unit = "number"
 	UnitFlag    Unit = "flag" // 0 or 1
 	UnitTerm    Unit = "term"
 	UnitIndex   Unit = "index"
-	UnitNode    Unit = "node"    // a server, the client, or none
+	UnitNode    Unit = "node"    // a [NodeID]
 	UnitNodes   Unit = "nodes"   // a [NodeSet]
 	UnitRole    Unit = "role"    // a [Role]
 	UnitTime    Unit = "time"    // virtual milliseconds
-	UnitMessage Unit = "message" // a message's id
-	UnitStatus  Unit = "status"  // an [AnswerStatus]
-	UnitRequest Unit = "request" // a [Serial]
+	UnitMessage Unit = "message" // a message ID
+	UnitStatus  Unit = "status"  // a [ResponseStatus]
+	UnitRequest Unit = "request" // a [RequestID]
 	UnitText    Unit = "text"
 	UnitEntries Unit = "entries"
 )
 
-// MessageField is one field of [Message]: what it is called outside the process,
-// and how its value is read.
+// MessageField describes how one field of [Message] is named in journals and hashes, and how to
+// read its value.
 type MessageField struct {
-	Number int    // in hashes of what happened; it never changes, and none is used again
-	Key    string // in the journal
-	Unit   Unit
-	Says   string // what it means, for those who read a journal
+	Number      int    // tag in journal hashes; must never change or be reused
+	Key         string // JSON key in journals
+	Unit        Unit
+	Description string // meaning of the field, for readers of a journal
 
 	number  func(*Message) uint64
-	text    func(*Message) string  // instead of a number, if it is a text
-	entries func(*Message) []Entry // or if it is entries
+	text    func(*Message) string  // set instead of number for a text field
+	entries func(*Message) []Entry // set instead of number for a list of entries
 }
 
-func numberField(number int, key string, unit Unit, says string, of func(*Message) uint64) MessageField {
-	return MessageField{Number: number, Key: key, Unit: unit, Says: says, number: of}
+func numberField(number int, key string, unit Unit, description string, get func(*Message) uint64) MessageField {
+	return MessageField{Number: number, Key: key, Unit: unit, Description: description, number: get}
 }
 
-func textField(number int, key, says string, of func(*Message) string) MessageField {
-	return MessageField{Number: number, Key: key, Unit: UnitText, Says: says, text: of}
+func textField(number int, key, description string, get func(*Message) string) MessageField {
+	return MessageField{Number: number, Key: key, Unit: UnitText, Description: description, text: get}
 }
 
-func entriesField(number int, key, says string, of func(*Message) []Entry) MessageField {
-	return MessageField{Number: number, Key: key, Unit: UnitEntries, Says: says, entries: of}
+func entriesField(number int, key, description string, get func(*Message) []Entry) MessageField {
+	return MessageField{Number: number, Key: key, Unit: UnitEntries, Description: description, entries: get}
 }
 
-// MessageFields lists the fields in the order in which a journal writes them,
-// after the message's id, its parent and its type.
+// MessageFields lists the message fields in the order in which a journal writes them, after the
+// message's ID, parent and type.
 var MessageFields = []MessageField{
-	numberField(1, "f", UnitNode, "who sends it", func(m *Message) uint64 { return uint64(m.From) }),
-	numberField(2, "o", UnitNode, "who receives it", func(m *Message) uint64 { return uint64(m.To) }),
-	numberField(3, "t", UnitTerm, "the sender's term; of a pre-vote, the term it would campaign in", func(m *Message) uint64 { return uint64(m.Term) }),
+	numberField(1, "f", UnitNode, "the sender", func(m *Message) uint64 { return uint64(m.From) }),
+	numberField(2, "o", UnitNode, "the receiver", func(m *Message) uint64 { return uint64(m.To) }),
+	numberField(3, "t", UnitTerm, "the sender's term; in a pre-vote, the proposed term", func(m *Message) uint64 { return uint64(m.Term) }),
 	numberField(4, "li", UnitIndex, "lastLogIndex", func(m *Message) uint64 { return uint64(m.LastLogIndex) }),
 	numberField(5, "lt", UnitTerm, "lastLogTerm", func(m *Message) uint64 { return uint64(m.LastLogTerm) }),
-	numberField(6, "fd", UnitFlag, "a reply is wanted although a leader is known", func(m *Message) uint64 { return bit(m.Forced) }),
+	numberField(6, "fd", UnitFlag, "the request bypasses leader stickiness", func(m *Message) uint64 { return bit(m.Forced) }),
 	numberField(7, "pi", UnitIndex, "prevLogIndex", func(m *Message) uint64 { return uint64(m.PrevLogIndex) }),
 	numberField(8, "pt", UnitTerm, "prevLogTerm", func(m *Message) uint64 { return uint64(m.PrevLogTerm) }),
 	numberField(9, "lc", UnitIndex, "leaderCommit", func(m *Message) uint64 { return uint64(m.LeaderCommit) }),
 	entriesField(10, "e", "entries", func(m *Message) []Entry { return m.Entries }),
-	numberField(11, "ok", UnitFlag, "granted, or accepted", func(m *Message) uint64 { return bit(m.OK) }),
+	numberField(11, "ok", UnitFlag, "the vote was granted or the entries were accepted", func(m *Message) uint64 { return bit(m.OK) }),
 	numberField(12, "mi", UnitIndex, "matchIndex", func(m *Message) uint64 { return uint64(m.MatchIndex) }),
 	numberField(13, "ci", UnitIndex, "conflictIndex", func(m *Message) uint64 { return uint64(m.ConflictIndex) }),
 	numberField(14, "ct", UnitTerm, "conflictTerm", func(m *Message) uint64 { return uint64(m.ConflictTerm) }),
-	numberField(15, "s", UnitRequest, "which request it is: the client's serial number", func(m *Message) uint64 { return uint64(m.Serial) }),
-	numberField(16, "st", UnitStatus, "the status of an answer", func(m *Message) uint64 { return uint64(m.Status) }),
-	numberField(17, "ld", UnitNode, "the leader that a redirect names", func(m *Message) uint64 { return uint64(m.Leader) }),
-	textField(18, "x", "the command, or its result", func(m *Message) string { return m.Text }),
-	numberField(19, "pb", UnitFlag, "the leader does not know yet that the follower has the entry at prevLogIndex", func(m *Message) uint64 { return bit(m.Probe) }),
-	numberField(20, "rd", UnitNumber, "how often the follower was found to have lost entries in this term", func(m *Message) uint64 { return uint64(m.Round) }),
-	numberField(21, "sl", UnitFlag, "rejected because of the term alone", func(m *Message) uint64 { return bit(m.Stale) }),
-	numberField(22, "os", UnitNumber, "where a chunk of a snapshot stands, in keys of the state machine; in the reply, how many have arrived", func(m *Message) uint64 { return uint64(m.Offset) }),
-	numberField(23, "dn", UnitFlag, "it is the last chunk", func(m *Message) uint64 { return bit(m.Done) }),
-	numberField(25, "cf", UnitNumber, "the round of heartbeats that confirms the leader for reads", func(m *Message) uint64 { return uint64(m.Confirm) }),
-	textField(24, "sn", "what the snapshot holds, or this chunk of it", func(m *Message) string { return m.Data.String() }),
+	numberField(15, "s", UnitRequest, "the serial number of the client's request", func(m *Message) uint64 { return uint64(m.Serial) }),
+	numberField(16, "st", UnitStatus, "the status of a client response", func(m *Message) uint64 { return uint64(m.Status) }),
+	numberField(17, "ld", UnitNode, "the leader that the client is redirected to", func(m *Message) uint64 { return uint64(m.Leader) }),
+	textField(18, "x", "the command or its result", func(m *Message) string { return m.Text }),
+	numberField(19, "pb", UnitFlag, "the leader does not yet know whether the follower has the entry at prevLogIndex", func(m *Message) uint64 { return bit(m.Probe) }),
+	numberField(20, "rd", UnitNumber, "how many times the follower has lost entries in this term", func(m *Message) uint64 { return uint64(m.Round) }),
+	numberField(21, "sl", UnitFlag, "rejected because of a stale term", func(m *Message) uint64 { return bit(m.Stale) }),
+	numberField(22, "os", UnitNumber, "the position of a snapshot chunk, counted in keys; in the reply, the number of keys received", func(m *Message) uint64 { return uint64(m.Offset) }),
+	numberField(23, "dn", UnitFlag, "this is the last chunk", func(m *Message) uint64 { return bit(m.Done) }),
+	numberField(25, "cf", UnitNumber, "the heartbeat round that confirms leadership for reads", func(m *Message) uint64 { return uint64(m.Confirm) }),
+	textField(24, "sn", "the contents of the snapshot or chunk", func(m *Message) string { return m.Data.String() }),
 }
 
-// Value returns the field's value in m: of entries their number, of a text 0 if
-// it is empty and else 1.
+// Value returns the field's numeric value in m. For entries it returns their count, and for text it
+// returns 1 unless the text is empty.
 func (f *MessageField) Value(m *Message) uint64 {
 	switch {
 	case f.number != nil:
@@ -88,19 +88,18 @@ func (f *MessageField) Value(m *Message) uint64 {
 	}
 }
 
-// Text returns the field's value in m if it is a text or a status; a status is one
-// word.
+// Text returns the value of a text or status field in m. A status is returned by name.
 func (f *MessageField) Text(m *Message) string {
 	if f.Unit == UnitStatus {
-		return AnswerStatus(f.number(m)).String()
+		return ResponseStatus(f.number(m)).String()
 	}
 	return f.text(m)
 }
 
-// Entries returns the field's value in m if it is entries. They are shared.
+// Entries returns the value of an entries field in m. The caller must not modify the result.
 func (f *MessageField) Entries(m *Message) []Entry { return f.entries(m) }
 
-// messageFields are the fields by their keys.
+// messageFields indexes MessageFields by key.
 var messageFields = fieldsByKey()
 
 func fieldsByKey() map[string]*MessageField {

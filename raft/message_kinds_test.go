@@ -10,11 +10,11 @@ import (
 	"testing"
 )
 
-// missing returns what is not said of a kind of message.
-func missing(k MessageKind) (lacks []string) {
-	need := func(has bool, what string, args ...any) {
+// missingParts returns a description of each part of k that is missing or invalid.
+func missingParts(k MessageKind) (lacks []string) {
+	need := func(has bool, part string, args ...any) {
 		if !has {
-			lacks = append(lacks, fmt.Sprintf(what, args...))
+			lacks = append(lacks, fmt.Sprintf(part, args...))
 		}
 	}
 	need(k.Type > 0 && k.Type <= maxMessageType, "a number from 1 to %d", maxMessageType)
@@ -23,73 +23,72 @@ func missing(k MessageKind) (lacks []string) {
 	need(k.Section != "", "a section")
 	need(slices.Contains([]string{"vote", "append", "client"}, k.Family), "a family: vote, append or client")
 	need(len(k.Fields) > 0, "its fields")
-	has := map[string]bool{"f": true, "o": true} // every message has those
+	has := map[string]bool{"f": true, "o": true} // Every message has a sender and a receiver.
 	for _, f := range k.Fields {
 		has[f.Key] = true
 		need(f.Name != "", "a name of the field %q", f.Key)
 		need(messageFields[f.Key] != nil, "a field %q among MessageFields", f.Key)
-		need(conditional(f.When), "fields of MessageFields in the condition %q", f.When)
+		need(isValidCondition(f.When), "fields of MessageFields in the condition %q", f.When)
 	}
-	need(len(k.Forms) > 0 && k.Forms[len(k.Forms)-1].When == "", "a last form that holds always")
+	need(len(k.Forms) > 0 && k.Forms[len(k.Forms)-1].When == "", "a last form with an empty condition")
 	for i, f := range k.Forms {
-		need(conditional(f.When), "fields of MessageFields in the condition %q", f.When)
-		need(f.Spoken != "", "form %d: a spoken name", i+1)
-		need(f.Whole != "", "form %d: all that it says", i+1)
-		need(len(f.Words) > 0, "form %d: words for an arrow", i+1)
-		for _, template := range append([]string{f.Spoken, f.Whole, f.More, f.Row.Sent, f.Row.Handled}, f.Words...) {
-			render(template, func(key, how string) string {
+		need(isValidCondition(f.When), "fields of MessageFields in the condition %q", f.When)
+		need(f.SpokenName != "", "form %d: a spoken name", i+1)
+		need(f.Summary != "", "form %d: a summary", i+1)
+		need(len(f.Labels) > 0, "form %d: arrow labels", i+1)
+		for _, template := range append([]string{f.SpokenName, f.Summary, f.Detail, f.Row.Sent, f.Row.Handled}, f.Labels...) {
+			render(template, func(key, spec string) string {
 				field := messageFields[key]
 				need(field != nil && has[key], "a field %q among its own, for %q", key, template)
-				need(field == nil || wanted(field.Unit, how), "words for {%s %s}", key, how)
+				need(field == nil || isValidFormat(field.Unit, spec), "a valid format for {%s %s}", key, spec)
 				return ""
 			})
 		}
 		need(f.Row.Handled != "" || k.Family == "client" && !k.Reply, "form %d: a row in the trace table", i+1)
 	}
 	if handler := messageHandlers[min(k.Type, maxMessageType)]; k.ForClient {
-		need(handler == nil, "a decision: a client receives it, and servers have a handler for it")
+		need(handler == nil, "a nil handler, because only clients receive it")
 	} else {
 		need(handler != nil, "a handler")
 	}
 	return lacks
 }
 
-// conditional reports whether a condition asks for fields that there are, and
-// compares only a status, with one that there is.
-func conditional(when string) bool {
-	for _, one := range strings.Fields(when) {
-		key, status, compares := strings.Cut(strings.TrimPrefix(one, "!"), "=")
+// isValidCondition reports whether when refers only to existing fields, and uses = only to compare
+// a status field with a defined status.
+func isValidCondition(when string) bool {
+	for _, condition := range strings.Fields(when) {
+		key, status, compares := strings.Cut(strings.TrimPrefix(condition, "!"), "=")
 		f := messageFields[key]
-		if f == nil || compares && (f.Unit != UnitStatus || !slices.Contains(AnswerStatuses[1:], status)) {
+		if f == nil || compares && (f.Unit != UnitStatus || !slices.Contains(ResponseStatuses[1:], status)) {
 			return false
 		}
 	}
 	return true
 }
 
-// wanted reports whether a value of the unit can be put into words as a template
-// asks for: the page and this package have the same words for those.
-func wanted(unit Unit, how string) bool {
-	choices := strings.Count(how, "|")
+// isValidFormat reports whether spec is a format that both this package and the front end support
+// for the unit.
+func isValidFormat(unit Unit, spec string) bool {
+	choices := strings.Count(spec, "|")
 	switch unit {
 	case UnitText:
-		width, err := strconv.Atoi(how)
-		return how == "" || err == nil && width > 1
+		width, err := strconv.Atoi(spec)
+		return spec == "" || err == nil && width > 1
 	case UnitNode, UnitNodes, UnitStatus:
-		return how == ""
+		return spec == ""
 	default:
-		return how == "" || choices == 1
+		return spec == "" || choices == 1
 	}
 }
 
-// Everything is said of every kind of message, and no two share a number, a code
-// or a name.
+// Every message kind is fully described and has a unique number, code and name.
 func TestEveryKindOfMessageIsComplete(t *testing.T) {
 	taken := map[string]string{}
-	expect(t, "there is a type 0", MessageType(0).Known(), false)
+	expect(t, "type 0 is known", MessageType(0).Known(), false)
 	for _, k := range MessageKinds {
-		for _, what := range missing(k) {
-			t.Errorf("%s (%d) lacks %s", k.Name, k.Type, what)
+		for _, part := range missingParts(k) {
+			t.Errorf("%s (%d) lacks %s", k.Name, k.Type, part)
 		}
 		for _, name := range []string{fmt.Sprint("number ", k.Type), "code " + k.Code, "name " + k.Name} {
 			if other := taken[name]; other != "" {
@@ -100,22 +99,22 @@ func TestEveryKindOfMessageIsComplete(t *testing.T) {
 	}
 }
 
-// A kind of which nothing is said lacks everything.
-func TestAnEmptyKindOfMessageLacksEverything(t *testing.T) {
-	lacks := strings.Join(missing(MessageKind{Type: 40, Fields: []KindField{{"zz", "z", ""}}, Forms: []MessageForm{
-		{When: "!yy", Whole: "{xx}", Words: []string{"{zz}"}},
-		{When: "st=soon", Whole: "{f yes|no}", Row: Row{Sent: "{t}"}},
+func TestMissingPartsReportsEveryProblem(t *testing.T) {
+	lacks := strings.Join(missingParts(MessageKind{Type: 40, Fields: []KindField{{"zz", "z", ""}}, Forms: []MessageForm{
+		{When: "!yy", Summary: "{xx}", Labels: []string{"{zz}"}},
+		{When: "st=soon", Summary: "{f yes|no}", Row: Row{Sent: "{t}"}},
 		{When: "t=retry"},
 	}}), "; ")
-	for _, what := range []string{"code", "name", "section", "family", "a field \"zz\" among", "condition \"!yy\"", "condition \"st=soon\"", "condition \"t=retry\"",
-		"a field \"xx\" among its own", "a field \"zz\" among its own", "a field \"t\" among its own, for \"{t}\"", "words for {f yes|no}", "holds always", "spoken", "says", "words for an arrow", "row", "handler"} {
-		if !strings.Contains(lacks, what) {
-			t.Errorf("it is not noticed that it has no %s: %s", what, lacks)
+	for _, part := range []string{"code", "name", "section", "family", "a field \"zz\" among", "condition \"!yy\"", "condition \"st=soon\"", "condition \"t=retry\"",
+		"a field \"xx\" among its own", "a field \"zz\" among its own", "a field \"t\" among its own, for \"{t}\"", "format for {f yes|no}", "empty condition", "spoken", "summary", "arrow labels", "row", "handler"} {
+		if !strings.Contains(lacks, part) {
+			t.Errorf("missingParts does not report %s: %s", part, lacks)
 		}
 	}
 }
 
-// withOneField returns messages of a type that say one thing each, by the names of the fields that say it.
+// withOneField yields, for each field of Message, the field's name and a message in which only that
+// field is set.
 func withOneField(kind MessageType) iter.Seq2[string, Message] {
 	return func(yield func(string, Message) bool) {
 		for i, of := 0, reflect.TypeFor[Message](); i < of.NumField(); i++ {
@@ -141,12 +140,12 @@ func withOneField(kind MessageType) iter.Seq2[string, Message] {
 	}
 }
 
-// Every field of Message but its type is in the table, once.
+// Every field of Message except Type appears exactly once in MessageFields.
 func TestMessageFieldsAreComplete(t *testing.T) {
 	numbers, keys := map[int]bool{}, map[string]bool{}
 	for _, f := range MessageFields {
-		if numbers[f.Number] || keys[f.Key] || f.Number < 1 || f.Says == "" {
-			t.Errorf("the field %q: its number or key is taken, or it says nothing", f.Key)
+		if numbers[f.Number] || keys[f.Key] || f.Number < 1 || f.Description == "" {
+			t.Errorf("field %q has a duplicate number or key, or no description", f.Key)
 		}
 		numbers[f.Number], keys[f.Key] = true, true
 	}
@@ -160,8 +159,8 @@ func TestMessageFieldsAreComplete(t *testing.T) {
 	}
 }
 
-// A message reads in the first of its forms that holds.
-func TestMessagesInWords(t *testing.T) {
+// A message is displayed with the first form whose condition holds.
+func TestMessageSummaries(t *testing.T) {
 	for want, m := range map[string]Message{
 		"PreVote t3 last 2/t1":                                       {Type: PreVote, Term: 3, LastLogIndex: 2, LastLogTerm: 1},
 		"RequestVote t3 last 0/t0 · forced":                          {Type: RequestVote, Term: 3, Forced: true},
@@ -176,38 +175,38 @@ func TestMessagesInWords(t *testing.T) {
 		"retry":                                                      {Type: ClientReply, Status: Retry},
 		"result: {x} = 1":                                            {Type: ClientReply, Status: Result, Text: "{x} = 1"},
 	} {
-		expect(t, "the message", m.Render(m.Form().Whole), want)
+		expect(t, "message", m.Render(m.Form().Summary), want)
 	}
 	long := Message{Type: ClientRequest, Text: "set schlüssel wert und mehr"}
-	expect(t, "a long command, cut", long.Render("{x 11}"), "set schlüs…")
-	expect(t, "a command cut before a space", long.Render("{x 5}"), "set…")
+	expect(t, "truncated long command", long.Render("{x 11}"), "set schlüs…")
+	expect(t, "command truncated before a space", long.Render("{x 5}"), "set…")
 	expect(t, "a command that just fits", long.Render("{x 27}"), "set schlüssel wert und mehr")
-	expect(t, "a short command, cut", long.Render("{x 40}"), "set schlüssel wert und mehr")
+	expect(t, "short command", long.Render("{x 40}"), "set schlüssel wert und mehr")
 	expect(t, "no entries", long.Render("{e entry|entries}"), "0 entries")
-	numbers := Message{Type: AppendEntries, Term: 19, Serial: SerialOf(Client+1, 9), Entries: entries(make([]Term, 19)...)}
-	expect(t, "the entries themselves", len(messageFields["e"].Entries(&numbers)), 19)
+	numbers := Message{Type: AppendEntries, Term: 19, Serial: NewRequestID(Client+1, 9), Entries: entries(make([]Term, 19)...)}
+	expect(t, "number of entries", len(messageFields["e"].Entries(&numbers)), 19)
 	expect(t, "numbers, a request and many entries", numbers.Render("{t} {s} {e entry|entries}"), "19 C-2/9 19 entries")
 }
 
-// Kinds of entries are complete, and their numbers and names are their own.
+// Every entry kind is fully described and has a unique number and name.
 func TestEveryKindOfEntryIsComplete(t *testing.T) {
 	taken := map[string]bool{}
 	for _, k := range EntryKinds {
 		number := fmt.Sprint(k.Kind)
-		if k.Name == "" || k.Section == "" || k.Says == "" || taken[number] || taken[k.Name] {
-			t.Errorf("%q (%s): something is missing, or taken", k.Name, number)
+		if k.Name == "" || k.Section == "" || k.Description == "" || taken[number] || taken[k.Name] {
+			t.Errorf("entry kind %q (%s) is incomplete or duplicated", k.Name, number)
 		}
 		taken[number], taken[k.Name] = true, true
 		want := NamedForm
 		switch k.Kind {
 		case CommandEntry:
 			want = CommandForm
-		case TermStart:
-			want = AloneForm
+		case NoOpEntry:
+			want = TermOnlyForm
 		}
 		digest := Entry{Kind: k.Kind, Serial: 1, Command: "a"}.Digest()
-		expect(t, "a digest of "+k.Name+" covers its text", digest != Entry{Kind: k.Kind, Serial: 1}.Digest(), k.Form != AloneForm)
-		expect(t, "a digest of "+k.Name+" covers its serial number", digest != Entry{Kind: k.Kind, Command: "a"}.Digest(), k.Form != AloneForm)
-		expect(t, "the form of "+k.Name+", by which it is told from others", k.Form, want)
+		expect(t, "a digest of "+k.Name+" covers its text", digest != Entry{Kind: k.Kind, Serial: 1}.Digest(), k.Form != TermOnlyForm)
+		expect(t, "a digest of "+k.Name+" covers its serial number", digest != Entry{Kind: k.Kind, Command: "a"}.Digest(), k.Form != TermOnlyForm)
+		expect(t, "form of "+k.Name+" in journals", k.Form, want)
 	}
 }

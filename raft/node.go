@@ -1,203 +1,202 @@
 package raft
 
-// Visible is what can be seen of a server beside its log and its state machine.
-// It can be compared with ==. The names are those of Figure 2.
+// Visible is the observable state of a node, apart from its log and state machine. It is comparable
+// with ==. The field names follow Figure 2.
 type Visible struct {
 	ID   NodeID
 	Role Role
 
-	// Persistent, with the log.
+	// Persistent state, along with the log.
 	CurrentTerm Term
 	VotedFor    NodeID // candidate that received the vote in currentTerm
 
-	// Volatile on all servers.
+	// Volatile state on all nodes.
 	CommitIndex Index
 	LastApplied Index
-	Leader      NodeID // the leader of currentTerm, as far as known
-	// ContactUntil is the virtual time, in milliseconds, until which the server
-	// counts as in contact with its leader (diss. §4.2.3); 0 when out of contact.
+	Leader      NodeID // leader of currentTerm, or None if unknown
+	// ContactUntil is the virtual time, in milliseconds, until which the node considers its leader
+	// active (diss. §4.2.3). It is 0 if the node has no contact with a leader.
 	ContactUntil int64
 
-	// Volatile on candidates: who has replied in this round.
+	// Volatile state on candidates: the nodes that have granted or rejected a vote in this round.
 	Granted, Rejected NodeSet
 
-	// Configuration is that of the log, as soon as it is there (§6).
+	// Configuration is the latest configuration in the log, whether or not it is committed (§6).
 	Configuration Configuration
 
-	// Volatile on leaders.
-	Active  NodeSet // heard from since the last quorum check (diss. §6.2)
-	Joining NodeSet // new servers that catch up, and have no vote yet (diss. §4.2.1)
-	Target  NodeID  // whom the leader hands its office over to (diss. §3.10)
-	// LeaseUntil is the virtual time until which a leader knows that nobody else can have
-	// been elected (diss. §6.4.1).
+	// Volatile state on leaders.
+	Active  NodeSet // nodes heard from since the last quorum check (diss. §6.2)
+	Joining NodeSet // learners that are catching up and cannot vote yet (diss. §4.2.1)
+	Target  NodeID  // target of the leadership transfer in progress, or None (diss. §3.10)
+	// LeaseUntil is the virtual time, in milliseconds, before which no other leader can be elected
+	// (diss. §6.4.1).
 	LeaseUntil int64
 	Progress   [MaxNodes + 1]Progress
 
-	// Disk is what is on its way to the disk, if that takes its time.
+	// Disk describes the pending writes of a slow disk.
 	Disk Disk
 }
 
-// Progress is what a leader knows of one follower.
+// Progress is the leader's view of one follower's log.
 type Progress struct {
-	NextIndex  Index // the next entry to send
-	MatchIndex Index // the highest entry known to be stored
+	NextIndex  Index // index of the next entry to send
+	MatchIndex Index // highest index known to be replicated on the follower
 }
 
-// State is the part of a server's state that fits in a few words; its log and
-// its state machine stand beside it. It can be compared with ==.
+// State is all of a node's fixed-size state, which excludes its log and state machine. It is
+// comparable with ==.
 type State struct {
 	Visible
-	Forced  bool  // a candidate asks for votes although a leader is known (diss. §4.2.3)
-	Votes   uint8 // replies that granted one, a repeated one twice; counted only where that matters
-	Sending [MaxNodes + 1]Sending
-	Change  Change  // of the servers, as long as new ones catch up
-	Leaving NodeSet // who is no longer a server, and is to learn it
-	Told    bool    // the target of a transfer was told to start an election
-	// LeaseOver: since a transfer began in this term, a lease says nothing (diss. §6.4.1).
-	LeaseOver  bool
-	ReadRound  uint32 // the last round of heartbeats that confirms the leader for reads
-	Confirmed  uint32 // the last one that a majority has replied to
-	RoundBegan int64  // the last one, in virtual milliseconds
+	Forced         bool  // the current election bypasses leader stickiness (diss. §4.2.3)
+	Votes          uint8 // granted votes including duplicates; used only if countsVotersOnce is off
+	Replication    [MaxNodes + 1]ReplicationState
+	Change         PendingChange // membership change that is waiting for learners to catch up
+	Leaving        NodeSet       // removed nodes that the leader still has to notify
+	TimeoutNowSent bool          // TimeoutNow has been sent to the transfer target
+	// LeaseRevoked is set when a leadership transfer starts. Leases are invalid for the rest of the
+	// term (diss. §6.4.1).
+	LeaseRevoked   bool
+	ReadRound      uint32 // latest heartbeat round started to confirm leadership for reads
+	ConfirmedRound uint32 // latest round that a majority has acknowledged
+	ReadRoundStart int64  // start of ReadRound, in virtual milliseconds
 }
 
-// Sending is how far a leader has got with sending to one follower.
-type Sending struct {
-	Sent    Index // the highest entry that is under way or stored
-	Probing bool  // the last reply was a rejection: one try at a time
-	// Round is how often the follower was found to have lost entries in this term.
-	// What it accepted in an earlier round it may have lost since.
+// ReplicationState is the leader's flow-control state for one follower.
+type ReplicationState struct {
+	Sent    Index // highest index that is in flight or replicated
+	Probing bool  // the last reply was a rejection, so only one request is sent at a time
+	// Round counts how many times the follower has lost entries in this term. The leader ignores
+	// acknowledgments from earlier rounds, because those entries may be gone.
 	Round uint16
-	// Snapshot is the last index of the snapshot that is under way, and Offset how many keys
-	// of it have arrived (Figure 13).
-	Snapshot Index
-	Offset   uint16
-	Heard    uint32 // the last round of heartbeats for reads that it has replied to
+	// Snapshot is the last index of the snapshot being sent, and Offset is the number of its keys
+	// that the follower has received (Figure 13).
+	Snapshot       Index
+	Offset         uint16
+	AckedReadRound uint32 // latest read-confirmation round that the follower has acknowledged
 }
 
-// TimerOp tells what to do with a timer.
+// TimerOp is an operation that a node requests on one of its timers.
 type TimerOp uint8
 
-// What a node wants done with its timers.
+// The timer operations. Keep leaves the timer unchanged.
 const (
 	Keep TimerOp = iota
 	Restart
 	Stop
 )
 
-// Output is what a node wants done after an input, and why it decided so. It is
-// overwritten by the next input.
+// Output holds the effects that a node requests after an input, and the notes that explain its
+// decisions. The next input overwrites it.
 type Output struct {
-	Messages  []Message // to send, in order; From is set. They may be kept: nobody writes to them again
-	Notes     []Note    // the decisions made
+	Messages  []Message // messages to send, in order; they are never overwritten, so the caller may retain them
+	Notes     []Note    // decisions that the node made
 	Election  TimerOp
 	Heartbeat TimerOp
-	Role      Role // after the input
-	Gone      bool // it takes no part any more: what is sent to it is lost
+	Role      Role // the node's role after the input
+	Gone      bool // the node has shut down for good, and messages to it are dropped
 }
 
-// Options are what a server is started with.
+// Options configures a new node.
 type Options struct {
 	ID            NodeID
 	Rules         Rules
 	Configuration Configuration
-	// MinElectionTimeout, in virtual milliseconds, is how long a server counts as
-	// in contact with a leader after hearing from it.
+	// MinElectionTimeout is the minimum election timeout in virtual milliseconds. A node considers
+	// a leader active for this long after hearing from it.
 	MinElectionTimeout int64
-	// SlowDisk: what the server writes is on its disk only once it is told so.
+	// SlowDisk makes writes durable only when [Node.Flush] is called, instead of immediately.
 	SlowDisk bool
 }
 
-// Node is one server. It is not safe for concurrent use.
+// Node is one member of a Raft cluster. It is not safe for concurrent use.
 type Node struct {
 	State
 	Log          Log
 	StateMachine StateMachine
 	Rules        Rules
-	// Departures are the rules that are switched as Raft forbids.
-	Departures []*Rule
+	// Deviations lists the rules whose current settings Raft forbids.
+	Deviations []*Rule
 
-	petition
-	compacts   bool     // once it follows another leader (rule followersCompact)
-	incoming   Snapshot // as far as it has arrived
-	reads      []read   // that wait, in the order in which they came
-	slowDisk   bool
-	disk       persistent // what a crash leaves, if the disk takes its time
-	writes     []write    // that are not there yet, the oldest first
-	released   int        // of the messages to send, how many have waited for the disk
-	contactFor int64
-	now        int64 // of the current input
-	out        Output
-	room       int // for messages, when it was made last
+	membershipRequestState
+	snapshotDeferred   bool          // take a snapshot after the leadership transfer (rule onlyFollowersSnapshot)
+	incomingSnapshot   Snapshot      // snapshot chunks received so far
+	reads              []pendingRead // pending reads, oldest first
+	slowDisk           bool
+	disk               persistentState // state that survives a crash; used only with a slow disk
+	writes             []pendingWrite  // unflushed writes, oldest first
+	released           int             // number of outgoing messages that the current flush released
+	minElectionTimeout int64
+	now                int64 // virtual time of the current input, in milliseconds
+	out                Output
+	messageBatch       int // spare capacity of the most recently allocated message buffer
 }
 
-// New returns a server that starts for the first time: a follower in term 0 with
-// an empty log.
+// New returns a follower in term 0 with an empty log.
 func New(o Options) *Node {
-	n := &Node{Rules: o.Rules, Departures: departuresIn(o.Rules), Log: newLog(o.Configuration), contactFor: o.MinElectionTimeout}
+	n := &Node{Rules: o.Rules, Deviations: deviationsIn(o.Rules), Log: newLog(o.Configuration), minElectionTimeout: o.MinElectionTimeout}
 	n.ID, n.Configuration = o.ID, o.Configuration
 	n.slowDisk = o.SlowDisk
-	n.onDisk()
+	n.markPersisted()
 	return n
 }
 
-// Clone returns an independent copy. Logs and state machines are shared until changed.
+// Clone returns an independent copy of the node. The log and state machine are copied on write.
 func (n *Node) Clone() *Node {
 	c := new(Node)
 	n.CloneInto(c)
 	return c
 }
 
-// CloneInto makes c an independent copy, in the memory that c has: its last output, of
-// which nobody may hold on to anything, is overwritten by its next.
+// CloneInto makes c an independent copy of n. It reuses c's output buffers, so the caller must not
+// retain any part of c's previous output.
 func (n *Node) CloneInto(c *Node) {
 	out := Output{Messages: c.out.Messages[:0], Notes: c.out.Notes[:0]}
 	*c = *n
-	c.Log, c.StateMachine, c.out, c.room = n.Log.Clone(), n.StateMachine.Clone(), out, 0
+	c.Log, c.StateMachine, c.out, c.messageBatch = n.Log.Clone(), n.StateMachine.Clone(), out, 0
 }
 
-// Successor returns a copy that goes on in the node's place. From then on the
-// node may be read and cloned, but no longer changed: its log and its state machine grow
-// in the copy, without being copied themselves.
+// Successor returns a copy that takes over from n. It is cheaper than Clone, because the copy
+// appends to the log and state machine in place. Afterward, n may be read and cloned but must not
+// be modified.
 func (n *Node) Successor() *Node {
 	c := *n
 	return &c
 }
 
-// Output returns what the last input led to.
+// Output returns the effects of the last input.
 func (n *Node) Output() *Output {
-	n.StateMachine.seal()
-	n.out.Role, n.out.Gone = n.Role, n.gone
-	if n.out.Election == Restart && n.Role != Leader && n.isOut() {
+	n.StateMachine.markShared()
+	n.out.Role, n.out.Gone = n.Role, n.stopped
+	if n.out.Election == Restart && n.Role != Leader && n.isRemoved() {
 		n.out.Election = Stop
 	}
-	if n.gone {
+	if n.stopped {
 		n.out.Election, n.out.Heartbeat = Stop, Stop
 	}
 	if n.slowDisk {
-		n.writeDown()
+		n.persist()
 	}
 	return &n.out
 }
 
-// Timers tells which of its timers the server wants to run: a leader its heartbeat
-// timer, and with check-quorum the election timer too (diss. §6.2); everybody else
-// the election timer.
+// Timers reports which timers should be running. Followers and candidates need the election timer.
+// A leader needs the heartbeat timer, and also the election timer for check-quorum (diss. §6.2) or
+// during a leadership transfer.
 func (n *Node) Timers() (election, heartbeat bool) {
-	leads := n.Role == Leader
-	if n.gone {
+	isLeader := n.Role == Leader
+	if n.stopped {
 		return false, false
 	}
-	return !leads && !n.isOut() || leads && (n.Rules.CheckQuorum || n.Target != None), leads
+	return !isLeader && !n.isRemoved() || isLeader && (n.Rules.CheckQuorum || n.Target != None), isLeader
 }
 
 // Receive handles one message at the virtual time now, in milliseconds.
 func (n *Node) Receive(now int64, m *Message) {
-	n.begin(now)
+	n.beginStep(now)
 	messageHandlers[m.Type](n, m)
 }
 
-// messageHandlers are what a server does with each type of message that servers
-// receive.
+// messageHandlers maps each type of message that a node can receive to its handler.
 var messageHandlers = [maxMessageType + 1]func(*Node, *Message){
 	PreVote:            (*Node).handlePreVote,
 	PreVoteReply:       (*Node).handlePreVoteReply,
@@ -217,14 +216,13 @@ var messageHandlers = [maxMessageType + 1]func(*Node, *Message){
 	ChangeServersReply:   (*Node).handleChangeServersReply,
 }
 
-// ElectionTimeout tells the server that its election timer has run out. A
-// follower or candidate starts an election (§5.2); a leader under check-quorum
-// looks whether it still has a majority (diss. §6.2).
+// ElectionTimeout handles the expiry of the election timer. A follower or candidate starts an
+// election (§5.2). A leader aborts any leadership transfer and runs check-quorum (diss. §6.2).
 func (n *Node) ElectionTimeout(now int64) {
-	n.begin(now)
+	n.beginStep(now)
 	if n.Role == Leader {
 		if n.Target != None {
-			if n.giveUpTransfer(); !n.Rules.CheckQuorum {
+			if n.abortTransfer(); !n.Rules.CheckQuorum {
 				return
 			}
 		}
@@ -234,74 +232,73 @@ func (n *Node) ElectionTimeout(now int64) {
 	n.campaign(false)
 }
 
-// Campaign makes the server start an election whatever it has heard, with
-// requests that the others reply to even while they know a leader, as the target
-// of a leadership transfer does (diss. §3.10, §4.2.3). A leader stays what it is.
+// Campaign forces the node to start an election that bypasses leader stickiness, as the target of a
+// leadership transfer does (diss. §3.10, §4.2.3). It has no effect on a leader.
 func (n *Node) Campaign(now int64) {
-	n.begin(now)
+	n.beginStep(now)
 	if n.Role == Leader {
-		n.note(NoteLeaderNeedsNoElection)
+		n.note(NoteAlreadyLeader)
 		return
 	}
 	n.campaign(true)
 }
 
-// HeartbeatTimeout tells a leader that it is time for heartbeats (§5.2). Other
-// servers have none to send.
+// HeartbeatTimeout handles the expiry of the heartbeat timer. A leader sends heartbeats (§5.2), and
+// other nodes do nothing.
 func (n *Node) HeartbeatTimeout(now int64) {
-	n.begin(now)
+	n.beginStep(now)
 	if n.Role != Leader {
-		n.note(NoteOnlyLeadersBeat)
+		n.note(NoteHeartbeatNotLeader)
 		return
 	}
 	n.sendHeartbeats()
 }
 
-// Heartbeat makes a leader send one follower a heartbeat, outside its rhythm.
+// Heartbeat makes a leader send a heartbeat to one follower without resetting the heartbeat timer.
 func (n *Node) Heartbeat(now int64, to NodeID) {
-	n.begin(now)
+	n.beginStep(now)
 	if n.Role != Leader {
-		n.note(NoteOnlyLeadersBeat)
+		n.note(NoteHeartbeatNotLeader)
 		return
 	}
 	n.note(NoteHeartbeatTo, uint64(to), uint64(n.CurrentTerm))
 	n.sendHeartbeat(to)
 }
 
-// StepDown makes a leader or a candidate a follower of its term, as if it had found
-// out that it cannot lead.
+// StepDown forces a leader or candidate to become a follower in its current term.
 func (n *Node) StepDown(now int64) {
-	n.begin(now)
+	n.beginStep(now)
 	if n.Role == Follower {
-		n.note(NoteFollowsAlready)
+		n.note(NoteAlreadyFollower)
 		return
 	}
-	n.note(NoteMadeFollower, uint64(n.CurrentTerm))
+	n.note(NoteForcedStepDown, uint64(n.CurrentTerm))
 	n.out.Election = Restart
 	n.becomeFollower(n.CurrentTerm, None)
 }
 
-func (n *Node) begin(now int64) {
+// beginStep clears the previous output and records the time of a new input.
+func (n *Node) beginStep(now int64) {
 	n.now = now
-	n.Log.Untouched()
-	n.StateMachine.seal()
+	n.Log.ResetChanged()
+	n.StateMachine.markShared()
 	n.out.Messages, n.out.Notes = n.out.Messages[len(n.out.Messages):], n.out.Notes[:0]
 	n.out.Election, n.out.Heartbeat = Keep, Keep
 	n.released = 0
-	if n.StateMachine.forgot {
-		n.StateMachine.forgot = false
+	if n.StateMachine.responsesEvicted {
+		n.StateMachine.responsesEvicted = false
 	}
 }
 
-// messagesTogether is how many messages lie together in memory at most: as many as
-// fit into 8192 bytes with what the allocator adds.
-const messagesTogether = 63
+// maxMessageBatch limits how many messages share one allocation. It is the number that fits in 8192
+// bytes, including the allocator's header.
+const maxMessageBatch = 63
 
 func (n *Node) send(m Message) {
 	m.From = n.ID
 	if len(n.out.Messages) == cap(n.out.Messages) {
-		n.room = min(messagesTogether, 4+2*n.room)
-		n.out.Messages = append(make([]Message, 0, len(n.out.Messages)+n.room), n.out.Messages...)
+		n.messageBatch = min(maxMessageBatch, 4+2*n.messageBatch)
+		n.out.Messages = append(make([]Message, 0, len(n.out.Messages)+n.messageBatch), n.out.Messages...)
 	}
 	n.out.Messages = append(n.out.Messages, m)
 }
@@ -312,19 +309,20 @@ func (n *Node) note(code NoteCode, args ...uint64) {
 	n.out.Notes = append(n.out.Notes, note)
 }
 
-// peers returns the other servers of the cluster.
+// peers returns all other nodes that this node communicates with, including learners and nodes that
+// are being removed.
 func (n *Node) peers() NodeSet {
 	return (n.Configuration.Members() | n.Joining | n.Leaving).Without(n.ID)
 }
 
-// inContact reports whether the server has heard from a leader within the
-// minimum election timeout. A leader is in contact with itself.
-func (n *Node) inContact() bool { return n.Role == Leader || n.now < n.ContactUntil }
+// hasActiveLeader reports whether the node is the leader or has heard from one within the minimum
+// election timeout.
+func (n *Node) hasActiveLeader() bool { return n.Role == Leader || n.now < n.ContactUntil }
 
-// observe applies the rule for all servers of Figure 2: if a message contains a
-// term higher than currentTerm, adopt it and become a follower (§5.1).
-func (n *Node) observe(m *Message) {
-	if m.Term <= n.CurrentTerm || m.Type.Kind().Reply && !n.Rules.HeedsTermsInReplies {
+// maybeStepDown applies the rule for all servers in Figure 2: if m has a term higher than
+// currentTerm, adopt that term and become a follower (§5.1).
+func (n *Node) maybeStepDown(m *Message) {
+	if m.Term <= n.CurrentTerm || m.Type.Kind().Reply && !n.Rules.CheckReplyTerm {
 		return
 	}
 	if n.Role == Leader && !n.Rules.StepsDown {
@@ -334,58 +332,56 @@ func (n *Node) observe(m *Message) {
 	}
 	n.note(NoteHigherTerm, uint64(m.Term), uint64(n.CurrentTerm))
 	leader := None
-	if m.Type == AppendEntries { // only the leader of the term sends it
+	if m.Type == AppendEntries { // Only the leader of a term sends AppendEntries.
 		leader = m.From
 	}
 	n.becomeFollower(m.Term, leader)
 }
 
-// becomeFollower enters term t (never an earlier one) as a follower of leader.
+// becomeFollower makes the node a follower in term t, which must be at least currentTerm. leader is
+// None if the leader is unknown.
 func (n *Node) becomeFollower(t Term, leader NodeID) {
-	was, led, change := n.Role, n.CurrentTerm, n.Change
-	if n.leaving && (was == Candidate || was == PreCandidate) { // the reference documents, not the paper
-		n.leave()
+	oldRole, oldTerm, change := n.Role, n.CurrentTerm, n.Change
+	if (oldRole == Candidate || oldRole == PreCandidate) && n.raftengineStopIfLeaving() {
 		return
 	}
-	if was == Leader {
-		n.out.Election = Restart // it had none of a follower's
+	if oldRole == Leader {
+		n.out.Election = Restart // A leader's election timer may not be running.
 	}
 	if t > n.CurrentTerm {
 		n.CurrentTerm, n.Leader = t, None
-		if !n.Rules.LeaseReads { // a lease rests on what was promised, in whatever term
+		if !n.Rules.LeaseReads { // With leases, the promise not to vote must outlast a term change.
 			n.ContactUntil = 0
 		}
-		if was == Follower || !n.Rules.KeepsOldVote { // on: the reference documents, not the paper
+		if !n.raftengineKeepsOldVote(oldRole) {
 			n.VotedFor = None
 		}
-	} else if was != Follower && !n.Rules.KeepsVote {
+	} else if oldRole != Follower && !n.Rules.KeepsVoteOnStepDown {
 		n.VotedFor = None
 	}
-	n.endRound()
+	n.resetRoleState()
 	n.Role = Follower
 	if leader != None {
 		n.Leader = leader
 	}
-	if was == Leader {
-		if t == led && leader == None && n.Rules.LoyalWithoutClock { // the reference documents, not the paper
-			n.Leader = n.ID
-		}
-		n.answerDeposed(led, change.Request)
-		n.dropReads()
+	if oldRole == Leader {
+		n.raftengineKeepSelfAsLeader(oldTerm)
+		n.failPendingRequests(oldTerm, change.Request)
+		n.failPendingReads()
 	}
 	if leader != None {
-		n.asksAgain()
+		n.resendReadIndex()
 	}
 	n.out.Heartbeat = Stop
 }
 
-// endRound forgets the volatile state of candidates and leaders.
-func (n *Node) endRound() {
+// resetRoleState clears the volatile state of candidates and leaders.
+func (n *Node) resetRoleState() {
 	n.Granted, n.Rejected, n.Forced, n.Votes = 0, 0, false, 0
 	if n.Role == Leader {
-		n.Leader, n.Active, n.Progress, n.Sending = None, 0, [MaxNodes + 1]Progress{}, [MaxNodes + 1]Sending{}
-		n.Change, n.Joining, n.Leaving = Change{}, 0, 0
-		n.Target, n.Told, n.LeaseOver = None, false, false
-		n.ReadRound, n.Confirmed, n.RoundBegan, n.LeaseUntil = 0, 0, 0, 0
+		n.Leader, n.Active, n.Progress, n.Replication = None, 0, [MaxNodes + 1]Progress{}, [MaxNodes + 1]ReplicationState{}
+		n.Change, n.Joining, n.Leaving = PendingChange{}, 0, 0
+		n.Target, n.TimeoutNowSent, n.LeaseRevoked = None, false, false
+		n.ReadRound, n.ConfirmedRound, n.ReadRoundStart, n.LeaseUntil = 0, 0, 0, 0
 	}
 }

@@ -5,37 +5,36 @@ import (
 	"testing"
 )
 
-// A clone goes its own way, and its original too.
 func TestNodeCloneIsIndependent(t *testing.T) {
 	n := leader(2, 1, 1)
 	before := n.Fingerprint()
 	clone := n.Clone()
-	expect(t, "what the clone has to send", len(sent(clone)), 0)
-	feed(clone, Message{Type: ClientRequest, From: Client, Serial: 3, Text: "set x 1"})
-	feed(clone, Message{Type: AppendEntriesReply, From: 2, Term: 2, OK: true, MatchIndex: 3})
-	expect(t, "the original is as it was", n.Fingerprint() == before, true)
-	expect(t, "the clone's commitIndex", clone.CommitIndex, 3)
+	expect(t, "clone's outgoing messages", len(sent(clone)), 0)
+	deliver(clone, Message{Type: ClientRequest, From: Client, Serial: 3, Text: "set x 1"})
+	deliver(clone, Message{Type: AppendEntriesReply, From: 2, Term: 2, OK: true, MatchIndex: 3})
+	expect(t, "original is unchanged", n.Fingerprint() == before, true)
+	expect(t, "clone's commitIndex", clone.CommitIndex, 3)
 	after := clone.Fingerprint()
-	feed(n, Message{Type: ClientRequest, From: Client, Serial: 4, Text: "set x 2"})
-	expect(t, "the clone is as it was", clone.Fingerprint() == after, true)
+	deliver(n, Message{Type: ClientRequest, From: Client, Serial: 4, Text: "set x 2"})
+	expect(t, "clone is unchanged", clone.Fingerprint() == after, true)
 }
 
-// A disk that is wiped holds nothing: the server returns as if it had never run.
+// After its disk is wiped, a node has the state of a new node.
 func TestWipe(t *testing.T) {
 	for _, log := range [][]Term{{1, 1}, {1}, {}} {
 		n := leader(2, log...)
 		n.Crash(0)
 		n.Wipe()
-		expect(t, "the state is that of a new server", n.State, serverOf(figure2(), 0).State)
+		expect(t, "state is that of a new node", n.State, newNode(figure2(), 0).State)
 		expectLog(t, n)
-		expect(t, "the log has changed", n.Log.Touched() != 0, len(log) > 0)
+		expect(t, "log has changed", n.Log.FirstChanged() != 0, len(log) > 0)
 	}
 }
 
-// An edit changes what it names and nothing else.
+// An edit changes only the fields that it sets.
 func TestEdit(t *testing.T) {
 	n := follower(2, 1, 2)
-	feed(n, Message{Type: RequestVote, From: 2, Term: 2, LastLogIndex: 2, LastLogTerm: 2})
+	deliver(n, Message{Type: RequestVote, From: 2, Term: 2, LastLogIndex: 2, LastLogTerm: 2})
 	term, vote := Term(7), NodeID(3)
 	n.Edit(Edit{Term: &term})
 	expect(t, "currentTerm", n.CurrentTerm, 7)
@@ -45,82 +44,81 @@ func TestEdit(t *testing.T) {
 	n.Edit(Edit{TruncateFrom: 2})
 	expectLog(t, n, 1)
 	expect(t, "currentTerm", n.CurrentTerm, 7)
-	expect(t, "the reason is given", said(n, NoteEdited), true)
+	expect(t, "has NoteEdited", hasNote(n, NoteEdited), true)
 }
 
-// What a server has to send and to say is of its last input alone.
-func TestAnOutputIsOfOneInput(t *testing.T) {
+// A node's output must not contain anything left over from the previous input.
+func TestOutputCoversOnlyTheLastInput(t *testing.T) {
 	for name, input := range map[string]func(*Node){
 		"a message":           func(n *Node) { n.Receive(0, &Message{Type: RequestVote, From: 3, To: 1, Term: 1}) },
 		"an election timeout": func(n *Node) { n.ElectionTimeout(0) },
 		"a campaign":          func(n *Node) { n.Campaign(0) },
 		"a heartbeat timeout": func(n *Node) { n.HeartbeatTimeout(0) },
 		"a heartbeat":         func(n *Node) { n.Heartbeat(0, 2) },
-		"to step down":        func(n *Node) { n.StepDown(0) },
-		"other settings":      func(n *Node) { n.Configure(0, n.Rules, contact) },
-		"going on":            func(n *Node) { n.Continue(0, 1) },
+		"a forced step-down":  func(n *Node) { n.StepDown(0) },
+		"new settings":        func(n *Node) { n.Configure(0, n.Rules, testTimeout) },
+		"a resume":            func(n *Node) { n.Resume(0, 1) },
 		"a crash":             func(n *Node) { n.Crash(0) },
-		"a start":             func(n *Node) { n.Boot(0) },
-		"an emptied disk":     func(n *Node) { n.Wipe() },
+		"a restart":           func(n *Node) { n.Boot(0) },
+		"a disk wipe":         func(n *Node) { n.Wipe() },
 		"an edit":             func(n *Node) { n.Edit(Edit{}) },
 	} {
-		n := leader(2, 1) // which has heartbeats to send
+		n := leader(2, 1) // The leader's output holds its initial heartbeats.
 		alone := n.Clone()
 		input(n)
 		input(alone)
-		expect(t, "it does with "+name+" what it would have done without an input before", n.SameStep(alone), true)
+		expect(t, "result of "+name+" is independent of the previous output", n.SameStep(alone), true)
 		if got, want := n.Output().Notes, alone.Output().Notes; !slices.Equal(got, want) {
-			t.Errorf("it says of %s %v, want %v", name, got, want)
+			t.Errorf("notes after %s: got %v, want %v", name, got, want)
 		}
 	}
 }
 
-// Only a leader has heartbeats to send; to ask another for them does nothing.
 func TestOnlyALeaderSendsHeartbeats(t *testing.T) {
 	for _, n := range []*Node{follower(1), candidate(2)} {
 		before := n.Fingerprint()
 		n.HeartbeatTimeout(0)
-		expect(t, "the number of messages", len(sent(n)), 0)
-		expect(t, "the state is as it was", n.Fingerprint() == before, true)
-		expect(t, "the reason is given", said(n, NoteOnlyLeadersBeat), true)
+		expect(t, "number of messages", len(sent(n)), 0)
+		expect(t, "state is unchanged", n.Fingerprint() == before, true)
+		expect(t, "has NoteHeartbeatNotLeader", hasNote(n, NoteHeartbeatNotLeader), true)
 	}
 }
 
-// A leader can be made to send one follower a heartbeat; its rhythm stays.
+// A heartbeat to a single follower does not reset the heartbeat timer.
 func TestAHeartbeatToOneFollower(t *testing.T) {
 	n := leader(2, 1)
 	n.Heartbeat(0, 3)
-	expect(t, "the number of messages", len(sent(n)), 1)
-	expect(t, "the receiver", sent(n)[0].To, 3)
-	expect(t, "the type", sent(n)[0].Type, AppendEntries)
-	expect(t, "the heartbeat timer", n.Output().Heartbeat, Keep)
-	expect(t, "the reason is given", said(n, NoteHeartbeatTo), true)
+	expect(t, "number of messages", len(sent(n)), 1)
+	expect(t, "receiver", sent(n)[0].To, 3)
+	expect(t, "type", sent(n)[0].Type, AppendEntries)
+	expect(t, "heartbeat timer", n.Output().Heartbeat, Keep)
+	expect(t, "has NoteHeartbeatTo", hasNote(n, NoteHeartbeatTo), true)
 	n = follower(2)
 	n.Heartbeat(0, 3)
-	expect(t, "the number of messages of a follower", len(sent(n)), 0)
-	expect(t, "the reason is given", said(n, NoteOnlyLeadersBeat), true)
+	expect(t, "number of messages of a follower", len(sent(n)), 0)
+	expect(t, "has NoteHeartbeatNotLeader", hasNote(n, NoteHeartbeatNotLeader), true)
 }
 
-// Who is made to step down is a follower of the same term, and its vote stays given. What
-// candidates and leaders keep is forgotten.
+// A node that is forced to step down becomes a follower in the same term. It keeps its vote and
+// clears its candidate and leader state.
 func TestStepDown(t *testing.T) {
 	for _, n := range []*Node{candidate(2), leader(2)} {
 		n.StepDown(0)
-		expect(t, "the state", n.State, State{Visible: Visible{ID: 1, Role: Follower, CurrentTerm: 2, VotedFor: 1,
+		expect(t, "state", n.State, State{Visible: Visible{ID: 1, Role: Follower, CurrentTerm: 2, VotedFor: 1,
 			Configuration: Configuration{Voters: FirstNodes(3)}}})
-		expect(t, "the election timer", n.Output().Election, Restart)
-		expect(t, "the heartbeat timer", n.Output().Heartbeat, Stop)
-		expect(t, "the reason is given", said(n, NoteMadeFollower), true)
+		expect(t, "election timer", n.Output().Election, Restart)
+		expect(t, "heartbeat timer", n.Output().Heartbeat, Stop)
+		expect(t, "has NoteForcedStepDown", hasNote(n, NoteForcedStepDown), true)
 		before := n.State
 		n.StepDown(0)
-		expect(t, "the state of who follows already", n.State, before)
-		expect(t, "its election timer", n.Output().Election, Keep)
-		expect(t, "the reason is given", said(n, NoteFollowsAlready), true)
+		expect(t, "state after a follower steps down", n.State, before)
+		expect(t, "election timer", n.Output().Election, Keep)
+		expect(t, "has NoteAlreadyFollower", hasNote(n, NoteAlreadyFollower), true)
 	}
 }
 
-// Other rules hold from the next input on. A leader needs an election timer only under
-// check-quorum (diss. §6.2), everybody else always.
+// A leader needs an election timer only with check-quorum (diss. §6.2), so changing that rule
+// starts or stops the timer. Other nodes always need it.
 func TestConfigure(t *testing.T) {
 	with := figure2()
 	with.CheckQuorum = true
@@ -132,46 +130,45 @@ func TestConfigure(t *testing.T) {
 		{leaderOf(figure2(), 2), with, Restart},
 		{leaderOf(with, 2), figure2(), Stop},
 		{leaderOf(with, 2), with, Keep},
-		{serverOf(figure2(), 2), with, Keep},
-		{serverOf(with, 2), figure2(), Keep},
+		{newNode(figure2(), 2), with, Keep},
+		{newNode(with, 2), figure2(), Keep},
 	} {
 		before := c.n.State
-		c.n.Configure(0, c.to, 10*contact)
-		expect(t, "the election timer of a "+c.n.Role.String(), c.n.Output().Election, c.want)
-		expect(t, "the state", c.n.State, before)
-		expect(t, "the reason is given", said(c.n, NoteConfigured), true)
+		c.n.Configure(0, c.to, 10*testTimeout)
+		expect(t, "election timer of a "+c.n.Role.String(), c.n.Output().Election, c.want)
+		expect(t, "state", c.n.State, before)
+		expect(t, "has NoteConfigured", hasNote(c.n, NoteConfigured), true)
 		election, _ := c.n.Timers()
-		expect(t, "it wants an election timer", election, c.to.CheckQuorum || c.n.Role != Leader)
+		expect(t, "needs an election timer", election, c.to.CheckQuorum || c.n.Role != Leader)
 	}
 	n := follower(2)
-	n.Configure(0, figure2(), 10*contact)
-	feed(n, Message{Type: AppendEntries, From: 2, Term: 2})
-	expect(t, "the time until which it counts as in contact", n.ContactUntil, 10*contact)
+	n.Configure(0, figure2(), 10*testTimeout)
+	deliver(n, Message{Type: AppendEntries, From: 2, Term: 2})
+	expect(t, "ContactUntil", n.ContactUntil, 10*testTimeout)
 }
 
-// By a clock that stood still no time has passed: the contact with a leader lasts as much
-// longer, and who had none has none.
-func TestContinue(t *testing.T) {
+// Resume extends the leader-contact deadline by the length of the pause, but only if a deadline is
+// set.
+func TestResumeExtendsLeaderContact(t *testing.T) {
 	n := follower(2)
-	n.Continue(900, 800)
-	expect(t, "the end of a contact that there was not", n.ContactUntil, 0)
-	feed(n, Message{Type: AppendEntries, From: 2, Term: 2})
-	n.Continue(900, 800)
-	expect(t, "the end of the contact", n.ContactUntil, contact+800)
-	expect(t, "the reason is given", said(n, NoteContinues), true)
+	n.Resume(900, 800)
+	expect(t, "ContactUntil without a leader", n.ContactUntil, 0)
+	deliver(n, Message{Type: AppendEntries, From: 2, Term: 2})
+	n.Resume(900, 800)
+	expect(t, "ContactUntil", n.ContactUntil, testTimeout+800)
+	expect(t, "has NoteResumed", hasNote(n, NoteResumed), true)
 }
 
-// Entries are put into a log by hand as they are given; one without a command is a no-op.
+// An edit appends entries as given. An entry without a command becomes a no-op.
 func TestEditAppends(t *testing.T) {
 	n := follower(3, 1, 1)
 	n.Edit(Edit{TruncateFrom: 1, Append: []EditedEntry{{Term: 2}, {Term: 3, Command: "set x 1"}}})
 	expectLog(t, n, 2, 3)
-	expect(t, "the kind of the first", n.Log.Entry(1).Kind, TermStart)
-	expect(t, "the second", n.Log.Entry(2), Entry{Term: 3, Command: "set x 1"})
+	expect(t, "kind of the first", n.Log.Entry(1).Kind, NoOpEntry)
+	expect(t, "second", n.Log.Entry(2), Entry{Term: 3, Command: "set x 1"})
 }
 
-// What a server forgets at a crash is what the rules forget to persist.
-func TestWhatARuleForgetsToPersistIsLost(t *testing.T) {
+func TestCrashLosesStateThatRulesDoNotPersist(t *testing.T) {
 	for _, c := range []struct {
 		rule string
 		lost func(*Node) bool
@@ -182,24 +179,24 @@ func TestWhatARuleForgetsToPersistIsLost(t *testing.T) {
 	} {
 		for _, on := range []bool{false, true} {
 			rules := figure2()
-			d, err := RuleNamed(c.rule)
+			d, err := RuleByName(c.rule)
 			if err != nil {
 				t.Fatal(err)
 			}
 			d.Set(&rules, on)
 			n := candidateOf(rules, 3, 1, 2)
 			n.Crash(0)
-			expect(t, "it is lost without "+c.rule, c.lost(n), !on)
+			expect(t, "state is lost with rule "+c.rule, c.lost(n), !on)
 		}
 	}
 }
 
-// Whatever arrives, in whatever role, a server answers or gives a reason, and does
-// not panic: nothing is ignored in silence.
-func TestNothingIsIgnoredInSilence(t *testing.T) {
+// In every role, a node handles any message without panicking, and either replies or records a
+// note.
+func TestEveryMessageProducesReplyOrNote(t *testing.T) {
 	for _, p := range Profiles {
 		for _, build := range []func() *Node{
-			func() *Node { return serverOf(p.Rules, 3, 1, 3) },
+			func() *Node { return newNode(p.Rules, 3, 1, 3) },
 			func() *Node { return candidateOf(p.Rules, 3, 1, 2) },
 			func() *Node { return leaderOf(p.Rules, 3, 1, 2) },
 		} {
@@ -212,10 +209,10 @@ func TestNothingIsIgnoredInSilence(t *testing.T) {
 						for _, ok := range []bool{false, true} {
 							n := build()
 							role := n.Role
-							out := feed(n, Message{Type: kind.Type, From: 2, Term: term, OK: ok, PrevLogIndex: index, PrevLogTerm: 1,
+							out := deliver(n, Message{Type: kind.Type, From: 2, Term: term, OK: ok, PrevLogIndex: index, PrevLogTerm: 1,
 								LastLogIndex: index, LastLogTerm: 2, MatchIndex: index, ConflictIndex: index, ConflictTerm: 2, LeaderCommit: index, Text: "get x", Serial: 1})
 							if len(out) == 0 && len(n.Output().Notes) == 0 {
-								t.Errorf("%s: a %s says nothing to a %s of term %d at %d, ok %v", p.Name, role, kind.Name, term, index, ok)
+								t.Errorf("%s: a %s produced no reply or note for %s with term %d, index %d, ok %v", p.Name, role, kind.Name, term, index, ok)
 							}
 						}
 					}

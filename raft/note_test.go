@@ -1,41 +1,46 @@
 package raft
 
 import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
+
+	"raftplay/raft/alias"
 )
 
-// Every kind of note has a name of its own and words, and the numbers in its
-// words are 0, 1, 2, … without a gap.
-func TestEveryNoteHasWords(t *testing.T) {
+// Every note kind has a unique name and a text whose placeholders are numbered from 0 without gaps.
+func TestEveryNoteKindIsWellFormed(t *testing.T) {
 	placeholder := regexp.MustCompile(`\{[nrs]?([0-9]+)\}`)
 	names, codes := map[string]bool{}, map[NoteCode]bool{}
 	for _, info := range NoteKinds {
-		expect(t, "the code of "+info.Name+" is taken", codes[info.Code], false)
+		expect(t, "code of "+info.Name+" is taken", codes[info.Code], false)
 		codes[info.Code] = true
 		if info.Name == "" || info.Text == "" || names[info.Name] {
 			t.Errorf("note %d: the name %q is empty or taken, or the text is empty", info.Code, info.Name)
 		}
 		names[info.Name] = true
-		if ignored := strings.Contains(info.Text, "ignored"); ignored && info.Flags&(NoEffect|Departs) == 0 {
-			t.Errorf("%s: nothing comes of what is ignored, and it does not say so", info.Name)
+		if ignored := strings.Contains(info.Text, "ignored"); ignored && info.Flags&(NoEffect|Deviates) == 0 {
+			t.Errorf("%s: the text says \"ignored\", but the NoEffect flag is missing", info.Name)
 		} else if (info.Flags&NoEffect != 0 || strings.Contains(info.Text, "rejected:")) && info.Flags&Explains == 0 {
-			t.Errorf("%s: it is not told why something is rejected, or nothing comes of it", info.Name)
+			t.Errorf("%s: a rejection or a note without effect needs the Explains flag", info.Name)
 		}
 		used := map[int]bool{}
 		for _, m := range placeholder.FindAllStringSubmatch(info.Text, -1) {
 			k, _ := strconv.Atoi(m[1])
 			used[k] = true
 		}
-		expect(t, "the count of numbers of "+info.Name, info.Numbers(), len(used))
+		expect(t, "NumArgs of "+info.Name, info.NumArgs(), len(used))
 		for k := range len(used) {
-			expect(t, "the use of a number by "+info.Name, used[k], true)
+			expect(t, "argument is used by "+info.Name, used[k], true)
 		}
 		if len(used) > len(Note{}.Args) {
-			t.Errorf("%s has %d numbers, more than fit", info.Name, len(used))
+			t.Errorf("%s has too many arguments: %d", info.Name, len(used))
 		}
 		note := Note{Code: info.Code, Args: [4]uint64{1, 2, 3, 4}, Text: "1"}.String()
 		if strings.ContainsAny(note, "{}") || !strings.HasSuffix(note, info.Section) {
@@ -44,41 +49,122 @@ func TestEveryNoteHasWords(t *testing.T) {
 	}
 }
 
-func TestNoteInWords(t *testing.T) {
+func TestNoteString(t *testing.T) {
 	for want, note := range map[string]Note{
-		"vote rejected: its log ends at 2/t1, mine at 13/t2, §5.4.1":           {Code: NoteVoteLog, Args: [4]uint64{2, 1, 13, 2}},
-		"vote rejected: I voted for N-3 in term 12, §5.2":                      {Code: NoteVoteTaken, Args: [4]uint64{3, 12}},
-		"changed by hand, outside the protocol":                                {Code: NoteEdited},
-		"restarts as a follower from its disk: term 4, last entry 9, Figure 2": {Code: NoteRestarted, Args: [4]uint64{4, 9}},
+		"vote rejected: the candidate's log ends at 2/t1, the voter's at 13/t2, §5.4.1": {Code: NoteVoteLogBehind, Args: [4]uint64{2, 1, 13, 2}},
+		"vote rejected: already voted for N-3 in term 12, §5.2":                         {Code: NoteAlreadyVoted, Args: [4]uint64{3, 12}},
+		"is edited manually, outside the protocol":                                      {Code: NoteEdited},
+		"restarts as a follower with term 4 and last index 9 from disk, Figure 2":       {Code: NoteRestarted, Args: [4]uint64{4, 9}},
 	} {
-		expect(t, "the note", note.String(), want)
+		expect(t, "note", note.String(), want)
 	}
 }
 
-// Where a server departs from a section, only the note that names the rule cites it:
-// nothing else in that step may claim it.
-func TestWhatWasDepartedFromIsNotClaimed(t *testing.T) {
-	rule, err := RuleNamed("electionNeedsMajority")
+func TestOnlyTheDeviationNoteCitesTheViolatedSection(t *testing.T) {
+	rule, err := RuleByName("electionNeedsMajority")
 	if err != nil {
 		t.Fatal(err)
 	}
-	notes := []Note{{Code: NoteVoteCounted, Args: [4]uint64{1, 3}}, {Code: NoteAppended, Args: [4]uint64{1, 1}}, {Code: rule.Departure()}}
+	notes := []Note{{Code: NoteVoteCounted, Args: [4]uint64{1, 3}}, {Code: NoteAppended, Args: [4]uint64{1, 1}}, {Code: rule.DeviationNote()}}
 	var got []string
-	for note, words := range Explain(slices.Values(notes)) {
-		expect(t, "the note that is explained", note, notes[len(got)])
-		got = append(got, words)
+	for note, text := range Explain(slices.Values(notes)) {
+		expect(t, "note that is explained", note, notes[len(got)])
+		got = append(got, text)
 	}
-	if want := []string{"1 of 3 voters have said yes", "appends entry 1/t1 to its log, §5.3",
-		"electionNeedsMajority is off: Raft would have waited for the votes of a majority, §5.2"}; !slices.Equal(got, want) {
-		t.Errorf("the step reads %q, want %q", got, want)
+	if want := []string{"has 1 of 3 votes", "appends entry 1/t1 to its log, §5.3",
+		"electionNeedsMajority is off: Raft would have waited for votes from a majority, §5.2"}; !slices.Equal(got, want) {
+		t.Errorf("Explain: got %q, want %q", got, want)
 	}
-	if rule, err = RuleNamed("votesByCommit"); err != nil {
+	if rule, err = RuleByName("voteComparesCommitIndex"); err != nil {
 		t.Fatal(err)
 	}
-	expect(t, "the departure of a rule of the dialect", Note{Code: rule.Departure()}.String(),
-		"votesByCommit is on: Raft would have compared the candidate's log with its own last entry, reference documents, D1")
-	for _, words := range Explain(slices.Values(notes[:2])) {
-		expect(t, "the first note without the departure", words, "1 of 3 voters have said yes, §5.2")
+	expect(t, "deviation note of a dialect rule", Note{Code: rule.DeviationNote()}.String(),
+		"voteComparesCommitIndex is on: Raft would have compared the candidate's log with its own last entry, raftengine, D1")
+	for _, text := range Explain(slices.Values(notes[:2])) {
+		expect(t, "first note without the deviation", text, "has 1 of 3 votes, §5.2")
 		break
+	}
+}
+
+// Every call of Node.note must pass as many arguments as the note's text uses. A missing argument
+// would be shown as 0, and an extra one would be dropped.
+func TestNoteCallsPassTheRightNumberOfArguments(t *testing.T) {
+	paths, err := filepath.Glob("*.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	codes, calls, uses := map[string]NoteCode{}, map[string][]int{}, map[string]int{}
+	for _, path := range paths {
+		if strings.HasSuffix(path, "_test.go") {
+			continue
+		}
+		file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		ast.Inspect(file, func(n ast.Node) bool {
+			switch n := n.(type) {
+			case *ast.Ident:
+				uses[n.Name]++
+			case *ast.ValueSpec:
+				if kind, ok := n.Type.(*ast.Ident); ok && kind.Name == "NoteCode" {
+					number, _ := strconv.Atoi(n.Values[0].(*ast.BasicLit).Value)
+					codes[n.Names[0].Name] = NoteCode(number)
+				}
+			case *ast.CallExpr:
+				if f, ok := n.Fun.(*ast.SelectorExpr); ok && f.Sel.Name == "note" {
+					name := n.Args[0].(*ast.Ident).Name
+					calls[name] = append(calls[name], len(n.Args)-1)
+				}
+			}
+			return true
+		})
+	}
+	for name, code := range codes {
+		if code.Kind() == nil {
+			if name != "NoteProbed" { // defined only with the build tag probe
+				t.Errorf("%s has no row in NoteKinds", name)
+			}
+			continue
+		}
+		if uses[name] < 3 {
+			t.Errorf("%s is defined but never used", name)
+		}
+		for _, numbers := range calls[name] {
+			expect(t, "arguments passed to "+name+" in a call of note", numbers, code.Kind().NumArgs())
+		}
+	}
+}
+
+func TestFreeTextNoteIsOneShortLine(t *testing.T) {
+	for text, want := range map[string]string{
+		"":                                    "",
+		"becomes leader":                      "becomes leader",
+		"  two\nlines\tand \x1b[31mred\x07 ":  "two lines and [31mred",
+		"left \u202eto right\u2028\x00":       "left to right",
+		"bad \xff\xfe bytes":                  "bad \ufffd bytes",
+		"<b>&amp; {0} {n0} `x`":               "<b>&amp; {0} {n0} `x`",
+		strings.Repeat("a", maxFreeTextBytes): strings.Repeat("a", maxFreeTextBytes),
+		strings.Repeat("é", 200):              strings.Repeat("é", 148) + "…",
+	} {
+		note := FreeTextNote(text)
+		expect(t, "note", note.String(), want)
+		expect(t, "note rebuilt from its own text", FreeTextNote(note.Text), note)
+		if len(note.Text) > maxFreeTextBytes {
+			t.Errorf("%q has %d bytes", note.Text, len(note.Text))
+		}
+	}
+}
+
+func TestFormerNoteNamesResolveToCurrentNotes(t *testing.T) {
+	current := map[string]bool{}
+	for _, kind := range NoteKinds {
+		current[kind.Name] = true
+	}
+	for former, name := range alias.Notes {
+		if !current[name] || current[former] {
+			t.Errorf("alias.Notes maps %q to %q, want a former name mapped to a current one", former, name)
+		}
+		expect(t, "original name of "+name, alias.OriginalNoteName(name), former)
 	}
 }

@@ -2,144 +2,145 @@ package raft
 
 import "slices"
 
-// A read that needs no entry of the log (diss. §6.4). The leader
+// pendingRead is a read-only request that bypasses the log (diss. §6.4). The leader
 //
-//  1. waits until an entry of its own term is committed,
-//  2. takes its commitIndex for the read's index,
-//  3. makes sure that it still leads: by a round of heartbeats, or by a lease (§6.4.1),
-//  4. waits until it has applied the log up to the read's index, and
-//  5. answers from its state machine.
-type read struct {
-	request Serial
-	command string
-	by      NodeID // the follower that asks for the index, None if a client waits here
-	known   bool   // its index is
-	index   Index
-	round   uint32 // of heartbeats that was begun after it came, 0 if there is none yet
+//  1. waits until an entry from its own term is committed,
+//  2. records its commitIndex as the read index,
+//  3. confirms its leadership with a heartbeat round or a lease (§6.4.1),
+//  4. waits until it has applied the log through the read index, and
+//  5. responds from its state machine.
+type pendingRead struct {
+	request  RequestID
+	command  string
+	follower NodeID // follower that requested the read index, or None for a client's request
+	hasIndex bool   // index has been determined
+	index    Index
+	round    uint32 // heartbeat round that will confirm the read, or 0 if none has started
 }
 
-// isRead reports whether a command only reads.
+// isRead reports whether command is read-only.
 func isRead(command string) bool { return len(command) > 4 && command[:4] == "get " }
 
-// handleRead is what a server does when a client wants to read.
+// handleRead handles a client's read-only command without adding it to the log.
 func (n *Node) handleRead(m *Message) {
 	switch {
 	case n.Role == Leader:
-		n.addRead(read{request: m.Serial, command: m.Text})
-	case n.Rules.FollowersRead && n.Leader != None && n.Leader != n.ID:
-		n.reads = append(slices.Clip(n.reads), read{request: m.Serial, command: m.Text})
-		n.note(NoteAsksReadIndex, uint64(n.Leader))
+		n.addRead(pendingRead{request: m.Serial, command: m.Text})
+	case n.Rules.FollowerReads && n.Leader != None && n.Leader != n.ID:
+		n.reads = append(slices.Clip(n.reads), pendingRead{request: m.Serial, command: m.Text})
+		n.note(NoteReadIndexRequested, uint64(n.Leader))
 		n.send(Message{Type: ReadIndex, To: n.Leader, Term: n.CurrentTerm, Serial: m.Serial})
 	default:
-		n.sendElsewhere(m.Serial)
+		n.redirectClient(m.Serial)
 	}
 }
 
-// asksAgain lets a follower ask its new leader for what the last one has not told it.
-func (n *Node) asksAgain() {
+// resendReadIndex asks a newly discovered leader for the read indexes that this follower is still
+// waiting for.
+func (n *Node) resendReadIndex() {
 	for _, r := range n.reads {
-		if !r.known && r.by == None {
-			n.note(NoteAsksReadIndex, uint64(n.Leader))
+		if !r.hasIndex && r.follower == None {
+			n.note(NoteReadIndexRequested, uint64(n.Leader))
 			n.send(Message{Type: ReadIndex, To: n.Leader, Term: n.CurrentTerm, Serial: r.request})
 		}
 	}
 }
 
-func (n *Node) addRead(r read) {
+func (n *Node) addRead(r pendingRead) {
 	n.reads = append(slices.Clip(n.reads), r)
-	if !n.committedOwnTerm() && n.Rules.ReadsAfterOwnCommit {
-		n.note(NoteReadWaits, uint64(r.request), uint64(n.CurrentTerm))
+	if !n.hasCommittedInTerm() && n.Rules.ReadsAfterTermCommit {
+		n.note(NoteReadDeferred, uint64(r.request), uint64(n.CurrentTerm))
 	}
-	if n.serveReads(); n.ReadRound != n.Confirmed && slices.ContainsFunc(n.reads, func(r read) bool { return r.known && r.round == 0 }) {
+	if n.serveReads(); n.ReadRound != n.ConfirmedRound && slices.ContainsFunc(n.reads, func(r pendingRead) bool { return r.hasIndex && r.round == 0 }) {
 		n.note(NoteReadNextRound, uint64(r.request), uint64(n.ReadRound))
 	}
 }
 
-func (n *Node) committedOwnTerm() bool {
+func (n *Node) hasCommittedInTerm() bool {
 	t, _ := n.Log.Term(n.CommitIndex)
 	return t == n.CurrentTerm
 }
 
-// handleReadIndex is what a leader does when a follower wants to answer a read.
+// handleReadIndex handles a follower's request for a read index.
 func (n *Node) handleReadIndex(m *Message) {
-	n.observe(m)
+	n.maybeStepDown(m)
 	if n.Role != Leader {
-		n.note(NoteNoLeaderToAsk)
+		n.note(NoteReadIndexNotLeader)
 		n.send(Message{Type: ReadIndexReply, To: m.From, Term: n.CurrentTerm, Serial: m.Serial})
 		return
 	}
-	n.addRead(read{request: m.Serial, by: m.From})
+	n.addRead(pendingRead{request: m.Serial, follower: m.From})
 }
 
-// handleReadIndexReply tells a follower up to where it must have applied the log before
-// it answers a read.
+// handleReadIndexReply records the read index that the follower must apply before it serves a read.
 func (n *Node) handleReadIndexReply(m *Message) {
-	n.observe(m)
-	i := slices.IndexFunc(n.reads, func(r read) bool { return r.request == m.Serial && r.by == None && !r.known })
+	n.maybeStepDown(m)
+	i := slices.IndexFunc(n.reads, func(r pendingRead) bool { return r.request == m.Serial && r.follower == None && !r.hasIndex })
 	switch {
 	case i < 0 || n.Role == Leader:
-		n.note(NoteReadGone, uint64(m.Serial))
+		n.note(NoteReadNotPending, uint64(m.Serial))
 		return
 	case !m.OK:
 		n.reads = slices.Concat(n.reads[:i], n.reads[i+1:])
-		n.sendElsewhere(m.Serial)
+		n.redirectClient(m.Serial)
 		return
 	}
 	n.reads = slices.Clone(n.reads)
-	n.reads[i].known, n.reads[i].index = true, m.LastLogIndex
+	n.reads[i].hasIndex, n.reads[i].index = true, m.LastLogIndex
 	n.note(NoteReadIndex, uint64(m.Serial), uint64(m.LastLogIndex), uint64(n.LastApplied))
 	n.serveReads()
 }
 
-// serveReads answers all reads that can be, and begins a round of heartbeats for those
-// that need one.
+// serveReads responds to every pending read that is ready, and starts a heartbeat round if any read
+// needs one.
 func (n *Node) serveReads() {
 	if len(n.reads) == 0 {
 		return
 	}
-	leads, own := n.Role == Leader, n.committedOwnTerm() || !n.Rules.ReadsAfterOwnCommit
-	var wait []read
+	isLeader, commitIndexCurrent := n.Role == Leader, n.hasCommittedInTerm() || !n.Rules.ReadsAfterTermCommit
+	var pending []pendingRead
 	newRound := false
 	for _, r := range n.reads {
-		if leads && !r.known && own {
-			r.known, r.index = true, n.CommitIndex
+		if isLeader && !r.hasIndex && commitIndexCurrent {
+			r.hasIndex, r.index = true, n.CommitIndex
 		}
-		switch confirmed := !leads || n.confirmed(r); {
-		case r.known && confirmed && r.by != None:
-			n.note(NoteReadIndexTold, uint64(r.by), uint64(r.index))
-			n.send(Message{Type: ReadIndexReply, To: r.by, Term: n.CurrentTerm, OK: true, Serial: r.request, LastLogIndex: r.index})
+		switch confirmed := !isLeader || n.isReadConfirmed(r); {
+		case r.hasIndex && confirmed && r.follower != None:
+			n.note(NoteReadIndexSent, uint64(r.follower), uint64(r.index))
+			n.send(Message{Type: ReadIndexReply, To: r.follower, Term: n.CurrentTerm, OK: true, Serial: r.request, LastLogIndex: r.index})
 			continue
-		case r.known && confirmed && n.LastApplied >= r.index:
+		case r.hasIndex && confirmed && n.LastApplied >= r.index:
 			n.noteRead(r)
-			n.answer(r.request, Message{Status: Result, Text: n.StateMachine.Read(r.command)})
+			n.respond(r.request, Message{Status: Result, Text: n.StateMachine.Read(r.command)})
 			continue
-		case r.known && !confirmed && r.round == 0 && n.ReadRound == n.Confirmed:
+		case r.hasIndex && !confirmed && r.round == 0 && n.ReadRound == n.ConfirmedRound:
 			newRound = true
 		}
-		wait = append(wait, r)
+		pending = append(pending, r)
 	}
-	n.reads = wait
+	n.reads = pending
 	if newRound {
-		n.beginRound()
+		n.startReadRound()
 		n.note(NoteReadRound, uint64(n.ReadRound))
 		for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
 			n.sendHeartbeat(id)
 		}
-		n.heardRound() // a leader alone is its own majority
+		n.checkReadRound() // In a single-node cluster, the leader is its own majority.
 	}
 }
 
-// confirmed reports whether the leader knows that it led when the read had come.
-func (n *Node) confirmed(r read) bool {
-	return !n.Rules.ConfirmsReads || r.round != 0 && r.round <= n.Confirmed || n.holdsLease()
+// isReadConfirmed reports whether the leader has established that it was still the leader after r
+// arrived.
+func (n *Node) isReadConfirmed(r pendingRead) bool {
+	return !n.Rules.ConfirmsReads || r.round != 0 && r.round <= n.ConfirmedRound || n.holdsLease()
 }
 
-// noteRead says on what an answer rests.
-func (n *Node) noteRead(r read) {
+// noteRead adds a note that explains why the read r may be served.
+func (n *Node) noteRead(r pendingRead) {
 	switch {
 	case n.Role != Leader:
 		n.note(NoteReadFollower, uint64(r.request), uint64(r.index))
-	case r.round != 0 && r.round <= n.Confirmed:
+	case r.round != 0 && r.round <= n.ConfirmedRound:
 		n.note(NoteReadConfirmed, uint64(r.request), uint64(r.index))
 	case n.holdsLease():
 		n.note(NoteReadLease, uint64(r.request), uint64(r.index), uint64(n.LeaseUntil))
@@ -148,67 +149,66 @@ func (n *Node) noteRead(r read) {
 	}
 }
 
-// beginRound begins a round of heartbeats whose replies confirm the leader: the reads
-// that have come so far take part.
-func (n *Node) beginRound() {
+// startReadRound starts a heartbeat round that confirms leadership for all reads that already have
+// a read index.
+func (n *Node) startReadRound() {
 	n.ReadRound++
-	n.RoundBegan = n.now
+	n.ReadRoundStart = n.now
 	n.reads = slices.Clone(n.reads)
 	for i := range n.reads {
-		if n.reads[i].round == 0 && n.reads[i].known {
+		if n.reads[i].round == 0 && n.reads[i].hasIndex {
 			n.reads[i].round = n.ReadRound
 		}
 	}
 }
 
-// heardRound looks whether a majority has replied to the round that is under way.
-func (n *Node) heardRound() {
-	if n.ReadRound == n.Confirmed {
+// checkReadRound completes the current heartbeat round if a majority has acknowledged it.
+func (n *Node) checkReadRound() {
+	if n.ReadRound == n.ConfirmedRound {
 		return
 	}
-	var heard [MaxNodes + 1]Index
+	var acked [MaxNodes + 1]Index
 	for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
-		heard[id] = Index(n.Sending[id].Heard)
+		acked[id] = Index(n.Replication[id].AckedReadRound)
 	}
-	heard[n.ID] = Index(n.ReadRound)
-	if n.quorum().QuorumIndex(&heard) < Index(n.ReadRound) {
+	acked[n.ID] = Index(n.ReadRound)
+	if n.quorumConfig().QuorumIndex(&acked) < Index(n.ReadRound) {
 		return
 	}
-	n.Confirmed = n.ReadRound
+	n.ConfirmedRound = n.ReadRound
 	if n.Rules.LeaseReads {
-		n.LeaseUntil = n.RoundBegan + n.lease()
+		n.LeaseUntil = n.ReadRoundStart + n.leaseDuration()
 	}
 	n.serveReads()
 }
 
-// lease returns how long nobody else can be elected after a majority has heard from the
-// leader: the shortest election timeout, by the slowest clock that is allowed for
-// (diss. §6.4.1).
-func (n *Node) lease() int64 {
+// leaseDuration returns the length of a lease in milliseconds. It is the minimum election timeout,
+// shortened to allow for the maximum clock drift (diss. §6.4.1).
+func (n *Node) leaseDuration() int64 {
 	drift := int64(n.Rules.ClockDrift)
 	if !n.Rules.LeaseAllowsForDrift {
 		drift = 0
 	}
-	return n.contactFor * (1000 - drift) / (1000 + drift)
+	return n.minElectionTimeout * (1000 - drift) / (1000 + drift)
 }
 
-// holdsLease reports whether nobody else can have been elected. Once a transfer has begun
-// there is no telling: its target is elected whatever the others have heard.
+// holdsLease reports whether the leader has a valid lease. A leadership transfer revokes the lease,
+// because the target can be elected before the lease expires.
 func (n *Node) holdsLease() bool {
-	return n.Rules.LeaseReads && n.now < n.LeaseUntil && (!n.LeaseOver || !n.Rules.LeaseEndsWithTransfer)
+	return n.Rules.LeaseReads && n.now < n.LeaseUntil && (!n.LeaseRevoked || !n.Rules.LeaseEndsWithTransfer)
 }
 
-// dropReads answers those who wait for a leader that no longer leads.
-func (n *Node) dropReads() {
+// failPendingReads fails all pending reads after the node has lost its leadership.
+func (n *Node) failPendingReads() {
 	reads := n.reads
 	n.reads = nil
 	for _, r := range reads {
 		switch {
-		case r.by != None:
-			n.send(Message{Type: ReadIndexReply, To: r.by, Term: n.CurrentTerm, Serial: r.request})
-		case n.Rules.AnswersWhenDeposed:
+		case r.follower != None:
+			n.send(Message{Type: ReadIndexReply, To: r.follower, Term: n.CurrentTerm, Serial: r.request})
+		case n.Rules.FailPendingOnStepDown:
 			n.note(NoteDeposed, uint64(r.request))
-			n.sendElsewhere(r.request)
+			n.redirectClient(r.request)
 		}
 	}
 }

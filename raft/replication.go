@@ -3,12 +3,12 @@ package raft
 // propose appends an entry to the leader's own log (Figure 2, leaders) and sends
 // it to the followers that are ready for it.
 func (n *Node) propose(e Entry) {
-	n.spread(n.appendOwn(e), n.audience())
+	n.broadcastAppend(n.appendToLeaderLog(e), n.replicationTargets())
 	n.advanceCommit()
 }
 
-// appendOwn appends an entry to the leader's log, and returns its index.
-func (n *Node) appendOwn(e Entry) Index {
+// appendToLeaderLog appends e to the leader's log and returns its index.
+func (n *Node) appendToLeaderLog(e Entry) Index {
 	n.Log.Append(e)
 	at := n.Log.LastIndex()
 	n.note(NoteAppended, uint64(at), uint64(e.Term))
@@ -16,77 +16,75 @@ func (n *Node) appendOwn(e Entry) Index {
 	return at
 }
 
-// spread sends a new entry to those that are ready for it.
-func (n *Node) spread(at Index, to NodeSet) {
+// broadcastAppend sends the new entry at index at to each node in to that is ready to receive it.
+func (n *Node) broadcastAppend(at Index, to NodeSet) {
 	for id := to.Next(None); id != None; id = to.Next(id) {
-		p, s := &n.Progress[id], &n.Sending[id]
+		p, s := &n.Progress[id], &n.Replication[id]
 		switch {
 		case n.Rules.Pipelining && !s.Probing: // diss. §10.2.2
-			n.sendAppend(id, max(p.NextIndex, s.Sent+1), n.Rules.MaxEntries)
+			n.sendEntries(id, max(p.NextIndex, s.Sent+1), n.Rules.MaxEntries)
 		case p.NextIndex == at:
-			n.sendAppend(id, at, n.Rules.MaxEntries)
+			n.sendEntries(id, at, n.Rules.MaxEntries)
 		default:
-			n.note(NoteEntryWaits, uint64(at), uint64(id))
+			n.note(NoteEntryQueued, uint64(at), uint64(id))
 		}
 	}
 }
 
-// sendAppend sends the entries from next on, at most limit of them, or an empty
-// AppendEntries if there are none. What a snapshot covers cannot be sent as entries (§7).
-func (n *Node) sendAppend(to NodeID, next Index, limit int) {
+// sendEntries sends up to limit entries starting at index next, or all of them if limit is 0. If
+// that index has been compacted, it sends the snapshot instead (§7).
+func (n *Node) sendEntries(to NodeID, next Index, limit int) {
 	if next < n.Log.FirstIndex() {
 		n.sendSnapshot(to)
 		return
 	}
 	entries := n.Log.Slice(next, limit)
 	prevTerm, _ := n.Log.Term(next - 1)
-	n.Sending[to].Sent = next - 1 + Index(len(entries))
-	n.append(Message{To: to, PrevLogIndex: next - 1, PrevLogTerm: prevTerm, Entries: entries})
+	n.Replication[to].Sent = next - 1 + Index(len(entries))
+	n.sendAppendEntries(Message{To: to, PrevLogIndex: next - 1, PrevLogTerm: prevTerm, Entries: entries})
 }
 
-// append sends an AppendEntries, with what all of them say.
-func (n *Node) append(m Message) {
+// sendAppendEntries fills in the fields that every AppendEntries carries and sends m.
+func (n *Node) sendAppendEntries(m Message) {
 	m.Type, m.Term, m.LeaderCommit = AppendEntries, n.CurrentTerm, n.CommitIndex
-	m.Probe, m.Round = m.PrevLogIndex > n.Progress[m.To].MatchIndex, n.Sending[m.To].Round
-	if n.ReadRound != n.Confirmed {
+	m.Probe, m.Round = m.PrevLogIndex > n.Progress[m.To].MatchIndex, n.Replication[m.To].Round
+	if n.ReadRound != n.ConfirmedRound {
 		m.Confirm = n.ReadRound
 	}
 	n.send(m)
 }
 
-// sendHeartbeats sends AppendEntries to every follower (§5.2), with what it
-// still lacks: a leader retries until all followers store all entries (§5.3).
+// sendHeartbeats sends AppendEntries to every follower (§5.2). Each message includes entries that
+// the follower lacks, because a leader retries until all followers store all entries (§5.3).
 func (n *Node) sendHeartbeats() {
 	n.out.Heartbeat = Restart
-	if n.Change.Servers != 0 && n.now-n.Change.Began > catchUpRounds*n.contactFor {
-		n.giveUpChange()
+	if n.Change.Voters != 0 && n.now-n.Change.StartTime > maxCatchUpRounds*n.minElectionTimeout {
+		n.abortChange()
 	}
-	if n.Rules.LeaseReads && n.ReadRound == n.Confirmed {
-		n.beginRound()
+	if n.Rules.LeaseReads && n.ReadRound == n.ConfirmedRound {
+		n.startReadRound()
 	}
 	n.note(NoteHeartbeat, uint64(n.CurrentTerm))
-	for id := n.audience().Next(None); id != None; id = n.audience().Next(id) {
+	for id := n.replicationTargets().Next(None); id != None; id = n.replicationTargets().Next(id) {
 		n.sendHeartbeat(id)
 	}
-	n.heardRound() // who leads alone is a majority
+	n.checkReadRound() // In a single-node cluster, the leader is its own majority.
 }
 
 func (n *Node) sendHeartbeat(to NodeID) {
-	if n.Rules.EmptyHeartbeats { // the reference documents, not the paper
-		n.append(Message{To: to, PrevLogIndex: n.Log.LastIndex(), PrevLogTerm: n.Log.LastTerm()})
+	if n.raftengineSendHeartbeat(to) {
 		return
 	}
-	n.sendAppend(to, n.Progress[to].NextIndex, n.Rules.MaxEntries)
+	n.sendEntries(to, n.Progress[to].NextIndex, n.Rules.MaxEntries)
 }
 
-// handleAppendEntriesReply is the leader's side of AppendEntries (Figure 2,
-// leaders).
+// handleAppendEntriesReply implements the leader side of AppendEntries (Figure 2, leaders).
 func (n *Node) handleAppendEntriesReply(m *Message) {
-	if !n.heardFollower(m) {
+	if !n.acceptReply(m) {
 		return
 	}
-	if !m.Stale { // else the round is one of an earlier term, in which it led, too
-		n.Sending[m.From].Heard = max(n.Sending[m.From].Heard, m.Confirm)
+	if !m.Stale { // A stale reply echoes a read round from one of this node's earlier terms.
+		n.Replication[m.From].AckedReadRound = max(n.Replication[m.From].AckedReadRound, m.Confirm)
 	}
 	if m.OK {
 		n.handleAccepted(m)
@@ -94,19 +92,21 @@ func (n *Node) handleAppendEntriesReply(m *Message) {
 		n.handleRejected(m)
 	}
 	if n.Role == Leader {
-		n.heardRound()
+		n.checkReadRound()
 	}
 }
 
-// heardFollower looks whether a reply is one to the leader of this term.
-func (n *Node) heardFollower(m *Message) bool {
-	n.observe(m)
+// acceptReply reports whether the leader should process the reply m, and if so marks its sender as
+// active.
+func (n *Node) acceptReply(m *Message) bool {
+	n.maybeStepDown(m)
 	switch {
 	case n.Role != Leader:
 		n.note(NoteReplyLate, uint64(m.Term))
 		return false
 	case m.Term < n.CurrentTerm && n.Rules.CountsCurrentAcksOnly:
-		// What the follower stored for an earlier term it may have deleted since (§5.3).
+		// The follower may since have deleted the entries that it acknowledged in an earlier term
+		// (§5.3).
 		n.note(NoteReplyOldTerm, uint64(m.Term), uint64(n.CurrentTerm))
 		return false
 	}
@@ -114,10 +114,10 @@ func (n *Node) heardFollower(m *Message) bool {
 	return true
 }
 
-// handleAccepted updates nextIndex and matchIndex for the follower (§5.3),
-// commits what a majority has, and sends what the follower still lacks.
+// handleAccepted handles a successful AppendEntries. It updates the follower's nextIndex and
+// matchIndex (§5.3), advances the commit index, and sends any remaining entries.
 func (n *Node) handleAccepted(m *Message) {
-	p, s := &n.Progress[m.From], &n.Sending[m.From]
+	p, s := &n.Progress[m.From], &n.Replication[m.From]
 	if m.Round < s.Round {
 		n.note(NoteAcceptedBeforeLoss, uint64(m.From))
 		return
@@ -126,88 +126,87 @@ func (n *Node) handleAccepted(m *Message) {
 		p.MatchIndex = m.MatchIndex
 		n.note(NoteMatched, uint64(m.From), uint64(m.MatchIndex))
 	} else {
-		n.note(NoteMatchedBefore, uint64(m.From), uint64(p.MatchIndex))
+		n.note(NoteAlreadyMatched, uint64(m.From), uint64(p.MatchIndex))
 	}
 	p.NextIndex = max(p.NextIndex, p.MatchIndex+1)
 	s.Sent = max(s.Sent, p.MatchIndex)
 	s.Probing = false
 	if n.Joining.Has(m.From) {
-		n.caughtUp()
+		n.checkCatchUp()
 	}
 	n.advanceCommit()
-	if n.Role != Leader || !n.peers().Has(m.From) { // the configuration that it committed is without one of them
+	if n.Role != Leader || !n.peers().Has(m.From) { // The commit removed the leader or the follower from the cluster.
 		return
 	}
 	if n.Target == m.From {
-		n.handOver()
+		n.maybeSendTimeoutNow()
 	}
-	next := p.NextIndex
-	if !n.Rules.ResendsOnReply { // on: the reference documents, not the paper
-		if s.Sent >= next && !n.Rules.Pipelining {
-			return // the next entries are under way
-		}
-		next = max(next, s.Sent+1)
+	if n.raftengineResendEntries(m.From) {
+		return
 	}
-	if next <= n.Log.LastIndex() {
-		limit := n.Rules.MaxEntries
-		if n.Rules.SendsOneMore { // the reference documents, not the paper
-			limit++
-		}
-		n.sendAppend(m.From, next, limit)
+	if s.Sent >= p.NextIndex && !n.Rules.Pipelining {
+		return // The next entries are already in flight.
+	}
+	if next := max(p.NextIndex, s.Sent+1); next <= n.Log.LastIndex() {
+		n.sendEntries(m.From, next, n.Rules.MaxEntries+n.raftengineExtraEntries())
 	}
 }
 
-// handleRejected steps nextIndex back and tries again (§5.3). Until the follower
-// accepts, only the rejection of the last try counts: the others are older. A
-// decrement is what the paper says; if what was rejected was sent ahead of
-// nextIndex (pipelining) it is one more than needed, which costs one message.
+// handleRejected lowers nextIndex and retries (§5.3). While probing, it ignores rejections of all
+// but the latest attempt. With pipelining, the rejected request may have been ahead of nextIndex,
+// in which case the decrement is unnecessary and costs one extra message.
 func (n *Node) handleRejected(m *Message) {
-	p, s := &n.Progress[m.From], &n.Sending[m.From]
-	limit := n.Rules.MaxEntries
-	if m.Stale { // "if AppendEntries fails because of log inconsistency: decrement nextIndex" (Figure 2), and only then
+	p, s := &n.Progress[m.From], &n.Replication[m.From]
+	if m.Stale { // Decrement nextIndex only "if AppendEntries fails because of log inconsistency" (Figure 2).
 		n.note(NoteRejectedForTerm, uint64(m.From), uint64(p.NextIndex))
 		return
 	}
 	lost := !m.Probe && m.Round == s.Round && m.PrevLogIndex <= p.MatchIndex
 	if lost {
-		n.forgetMatch(m)
+		n.resetMatchIndex(m)
+	}
+	if n.raftengineRetryAppend(m) {
+		return
 	}
 	switch {
-	case n.Rules.RetriesFromLastLog: // the reference documents, not the paper
-		p.NextIndex = max(1, min(m.LastLogIndex+1, m.PrevLogIndex))
-		limit = 1
 	case !lost && (m.Round < s.Round || m.PrevLogIndex <= p.MatchIndex || s.Probing && m.PrevLogIndex != p.NextIndex-1):
 		n.note(NoteRejectionStale, uint64(m.From), uint64(p.NextIndex))
 		return
-	case n.Rules.FastBackup: // §5.3, the optimization
-		p.NextIndex = max(p.MatchIndex+1, min(n.backup(m), m.PrevLogIndex))
+	case n.Rules.FastBackup: // the optimization at the end of §5.3
+		p.NextIndex = max(p.MatchIndex+1, min(n.fastBackupIndex(m), m.PrevLogIndex))
 	default:
 		p.NextIndex = max(p.MatchIndex+1, min(p.NextIndex-1, m.PrevLogIndex))
 	}
-	s.Probing = true
-	n.note(NoteBackedUp, uint64(m.From), uint64(p.NextIndex))
-	n.sendAppend(m.From, p.NextIndex, limit)
+	n.probeFollower(m.From, n.Rules.MaxEntries)
 }
 
-// forgetMatch begins anew with a follower that rejects what it had acknowledged
-// before it was asked: its log got shorter. Figure 2 forbids that, so it has no rule
-// for it; a lost disk does it all the same. No copy there counts until it is
-// acknowledged again.
-func (n *Node) forgetMatch(m *Message) {
-	p, s := &n.Progress[m.From], &n.Sending[m.From]
+// probeFollower retries AppendEntries at the follower's lowered nextIndex, with up to limit
+// entries.
+func (n *Node) probeFollower(to NodeID, limit int) {
+	next := n.Progress[to].NextIndex
+	n.Replication[to].Probing = true
+	n.note(NoteNextIndexLowered, uint64(to), uint64(next))
+	n.sendEntries(to, next, limit)
+}
+
+// resetMatchIndex handles a follower that rejects entries that it had already acknowledged. Figure
+// 2 assumes that this cannot happen, but it does when a disk is wiped. The follower's replicas do
+// not count until it acknowledges them again.
+func (n *Node) resetMatchIndex(m *Message) {
+	p, s := &n.Progress[m.From], &n.Replication[m.From]
 	if m.LastLogIndex < p.MatchIndex {
 		n.note(NoteLostEntries, uint64(m.From), uint64(p.MatchIndex), uint64(m.LastLogIndex))
 	} else {
-		n.note(NoteOtherEntries, uint64(m.From), uint64(p.MatchIndex))
+		n.note(NoteLogDiverged, uint64(m.From), uint64(p.MatchIndex))
 	}
 	s.Round++
 	p.MatchIndex = 0
 }
 
-// backup returns where the logs can first agree: after the leader's last entry
-// of the conflicting term, else where the follower's entries of that term begin
-// (§5.3, and the optimization described there).
-func (n *Node) backup(m *Message) Index {
+// fastBackupIndex returns the nextIndex to try after the rejection m (§5.3). It is the index after
+// the leader's last entry from the conflicting term or, if the leader has none, the follower's
+// first index in that term.
+func (n *Node) fastBackupIndex(m *Message) Index {
 	if m.ConflictTerm != 0 {
 		if last := n.Log.LastIndexOfTerm(m.ConflictTerm); last != 0 {
 			return last + 1
@@ -224,17 +223,17 @@ func (n *Node) advanceCommit() {
 	for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
 		reached[id] = n.Progress[id].MatchIndex
 	}
-	reached[n.ID] = n.stored()
-	majority := n.quorum().QuorumIndex(&reached)
-	if n.petitioner != None { // the reference documents, not the paper
-		majority = n.enoughCopies(&reached)
+	reached[n.ID] = n.durableIndex()
+	majority := n.quorumConfig().QuorumIndex(&reached)
+	if index, handled := n.raftengineQuorumIndex(&reached); handled {
+		majority = index
 	}
 	if !n.Rules.CommitNeedsMajority {
 		majority = n.Log.LastIndex()
 	}
 	if majority = min(majority, n.Log.LastIndex()); majority > n.CommitIndex {
-		// "Raft never commits log entries from previous terms by counting replicas"
-		// (§5.4.2): they are committed with one of the leader's own term.
+		// "Raft never commits log entries from previous terms by counting replicas" (§5.4.2). They
+		// are committed indirectly, along with an entry from the current term.
 		if t, _ := n.Log.Term(majority); t == n.CurrentTerm || !n.Rules.CommitsOwnTermOnly {
 			n.CommitIndex = majority
 			n.noteCommitted(t)
@@ -242,17 +241,17 @@ func (n *Node) advanceCommit() {
 			n.note(NoteCommitOldTerm, uint64(majority), uint64(t), uint64(n.CurrentTerm))
 		}
 	}
-	n.apply()
+	n.applyCommitted()
 	n.finishChange()
 }
 
-// noteCommitted says why the entry at commitIndex, of term t, counts as committed:
-// by the rule, or because a rule is switched off.
+// noteCommitted adds a note that explains why the entry at commitIndex, which has term t, was
+// committed.
 func (n *Node) noteCommitted(t Term) {
 	at := uint64(n.CommitIndex)
 	switch {
 	case !n.Rules.CommitNeedsMajority:
-		n.note(NoteCommittedAlone, at)
+		n.note(NoteCommittedWithoutQuorum, at)
 	case t != n.CurrentTerm:
 		n.note(NoteCommittedOldTerm, at, uint64(t))
 	default:
@@ -260,10 +259,9 @@ func (n *Node) noteCommitted(t Term) {
 	}
 }
 
-// apply applies committed entries in order: if commitIndex > lastApplied,
-// increment lastApplied and apply log[lastApplied] to the state machine (§5.3).
-// A leader returns the result to the client whose command it was (§5.3, §8).
-func (n *Node) apply() {
+// applyCommitted applies committed entries to the state machine in order, until lastApplied reaches
+// commitIndex (§5.3). A leader sends each result to the client that submitted the command (§8).
+func (n *Node) applyCommitted() {
 	to := n.CommitIndex
 	if !n.Rules.AppliesCommittedOnly {
 		to = n.Log.LastIndex()
@@ -271,37 +269,37 @@ func (n *Node) apply() {
 	for to = min(to, n.Log.LastIndex()); n.LastApplied < to; {
 		n.LastApplied++
 		e := n.Log.Entry(n.LastApplied)
-		if e.Kind == ServersEntry {
-			n.applyServers(n.LastApplied, e)
+		if e.Kind == ConfigurationEntry {
+			n.applyConfiguration(n.LastApplied, e)
 		}
 		if e.Kind != CommandEntry {
 			continue
 		}
 		result, status := n.applyCommand(e)
 		if n.Role == Leader && e.Term == n.CurrentTerm && e.Serial != 0 {
-			n.note(NoteAnswered, uint64(e.Serial), uint64(n.LastApplied))
-			n.answer(e.Serial, Message{Status: status, Text: result})
+			n.note(NoteResponded, uint64(e.Serial), uint64(n.LastApplied))
+			n.respond(e.Serial, Message{Status: status, Text: result})
 		}
 	}
 	n.serveReads()
-	n.compactLong()
+	n.maybeCompact()
 }
 
-// applyCommand applies one command, once for each serial number if the rules say so
-// (§8, diss. §6.3).
-func (n *Node) applyCommand(e Entry) (string, AnswerStatus) {
+// applyCommand applies the command in e and returns the response. With exactlyOnce or sessions, a
+// duplicate request gets the cached result instead (§8, diss. §6.3).
+func (n *Node) applyCommand(e Entry) (string, ResponseStatus) {
 	if n.Rules.Sessions && e.Serial != 0 {
 		return n.applyInSession(e)
 	}
 	if n.Rules.ExactlyOnce && e.Serial != 0 {
-		if result, done := n.StateMachine.Answer(e.Serial); done {
-			n.note(NoteAppliedBefore, uint64(e.Serial))
+		if result, done := n.StateMachine.CachedResult(e.Serial); done {
+			n.note(NoteDuplicateRequest, uint64(e.Serial))
 			return result, Result
 		}
 	}
 	result := n.StateMachine.Apply(e.Command)
 	if n.Rules.ExactlyOnce && e.Serial != 0 {
-		n.StateMachine.Remember(e.Serial, result)
+		n.StateMachine.CacheResult(e.Serial, result)
 	}
 	return result, Result
 }

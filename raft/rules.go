@@ -5,11 +5,13 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"raftplay/raft/alias"
 )
 
-// Rules are the switches of the protocol: everything in it that someone could
-// get wrong, leave out or add. [RuleList] documents each: what it does, where it
-// comes from, what breaks without it.
+// Rules configures the protocol. Each boolean enables a safety rule, an extension or a variant of
+// Raft, so that users can see what happens without it. [RuleList] documents each rule, and
+// [Profiles] provides ready-made sets.
 type Rules struct {
 	// Safety.
 	VotesOncePerTerm       bool
@@ -29,23 +31,23 @@ type Rules struct {
 	CommitNeedsMajority    bool
 	CommitsOwnTermOnly     bool
 	AppliesCommittedOnly   bool
-	LeaderKeepsLog         bool
+	LeaderAppendOnly       bool
 	PersistsTerm           bool
 	PersistsVote           bool
 	PersistsLog            bool
 	CountsVotersOnce       bool
 	TruncatesTail          bool
-	KeepsVote              bool
+	KeepsVoteOnStepDown    bool
 
-	RetainsSuffix        bool
-	IgnoresOldSnapshots  bool
-	CommitsBeforeChanges bool
-	OneChangeAtATime     bool
-	ConfiguresOnAppend   bool
-	NeedsBothMajorities  bool
+	SnapshotKeepsSuffix       bool
+	IgnoresOldSnapshots       bool
+	CommitsBeforeConfigChange bool
+	OneChangeAtATime          bool
+	AppliesConfigOnAppend     bool
+	NeedsBothMajorities       bool
 
 	ConfirmsReads         bool
-	ReadsAfterOwnCommit   bool
+	ReadsAfterTermCommit  bool
 	LeaseAllowsForDrift   bool
 	LeaseEndsWithTransfer bool
 
@@ -54,56 +56,56 @@ type Rules struct {
 	AcksInOrder     bool
 
 	// Liveness.
-	TermStartEntry   bool
+	LeaderNoOp       bool
 	PreVote          bool
 	LeaderStickiness bool
 	CheckQuorum      bool
 
-	OnlyLeadersRestartTimer bool
-	HeedsTermsInReplies     bool
-	PreVoteTellsTerm        bool
-	AnswersWhenDeposed      bool
+	StrictTimerReset      bool
+	CheckReplyTerm        bool
+	TermInPreVoteReply    bool
+	FailPendingOnStepDown bool
 
-	DiscardsOnConflict   bool
-	CatchesUpFirst       bool
-	TellsRemoved         bool
-	WaitsForTarget       bool
-	StopsForTransfer     bool
-	IgnoresOldTimeoutNow bool
+	SnapshotDiscardsLog    bool
+	LearnerCatchUp         bool
+	NotifyRemoved          bool
+	TransferCatchUp        bool
+	TransferBlocksCommands bool
+	IgnoresOldTimeoutNow   bool
 
-	// Optimisation.
+	// Optimizations.
 	FastBackup bool
 	Pipelining bool
 
-	SendsChunks      bool
-	JointConsensus   bool
-	ReadsWithoutLog  bool
-	LeaseReads       bool
-	FollowersRead    bool
-	WritesInParallel bool
+	ChunkedSnapshots    bool
+	JointConsensus      bool
+	ReadIndex           bool
+	LeaseReads          bool
+	FollowerReads       bool
+	ParallelLeaderWrite bool
 
-	// Exactly-once.
+	// Exactly-once semantics.
 	ExactlyOnce bool
 	Sessions    bool
 
-	// The dialect of the reference documents.
-	EmptyHeartbeats      bool
-	RetriesFromLastLog   bool
-	ResendsOnReply       bool
-	CommitsWholeMessages bool
-	PreVotesWhenForced   bool
-	VotesByCommit        bool
-	KeepsOldVote         bool
-	CutsBeforeRejecting  bool
-	SendsOneMore         bool
-	LoyalWithoutClock    bool
-	PersistsCommit       bool
-	TargetReplies        bool
-	ServersAsk           bool
-	FollowersCompact     bool
-	ProbesAfterSnapshot  bool
+	// The raftengine dialect. See raftengine.go.
+	EmptyHeartbeats          bool
+	RetriesFromLastLog       bool
+	ResendsOnReply           bool
+	CommitsWholeMessages     bool
+	PreVotesWhenForced       bool
+	VoteComparesCommitIndex  bool
+	KeepsOldVote             bool
+	TruncatesBeforeRejecting bool
+	ExceedsMaxEntries        bool
+	StickyWithoutTimeout     bool
+	PersistsCommit           bool
+	TimeoutNowReply          bool
+	NodesRequestMembership   bool
+	OnlyFollowersSnapshot    bool
+	ProbesAfterSnapshot      bool
 
-	// The numbers, which [SizeList] documents.
+	// Numeric parameters, documented in [Params].
 	MaxEntries    int
 	SnapshotAfter int
 	ChunkSize     int
@@ -111,73 +113,97 @@ type Rules struct {
 	MaxSessions   int
 }
 
-// Size is a number that the protocol goes by.
-type Size struct {
-	Name  string // as scenarios and links spell it
-	Least int
-	Most  int
-	Does  string
-	field func(*Rules) *int
+// Param describes a numeric protocol parameter. Min and Max are inclusive.
+type Param struct {
+	Name        string // identifier in scenarios and settings
+	Min         int
+	Max         int
+	Description string
+
+	defaults profileValues // value in each profile
+	field    func(*Rules) *int
 }
 
-// SizeList documents every number of [Rules], in the order of the struct.
-var SizeList = []Size{
-	{"maxEntries", 1, 1000, "the most entries in one AppendEntries",
-		func(r *Rules) *int { return &r.MaxEntries }},
-	{"snapshotAfter", 0, 10_000, "with more entries in its log than this a server takes a snapshot; 0: only when it is told to",
-		func(r *Rules) *int { return &r.SnapshotAfter }},
-	{"chunkSize", 1, 1000, "the most keys of the state machine in one chunk of a snapshot, with the rule sendsChunks",
-		func(r *Rules) *int { return &r.ChunkSize }},
-	{"clockDrift", 0, 900, "by how many thousandths a clock may go wrong before a lease is no longer safe",
-		func(r *Rules) *int { return &r.ClockDrift }},
-	{"maxSessions", 1, 1000, "the most clients that have a session at a time, with the rule sessions",
-		func(r *Rules) *int { return &r.MaxSessions }},
+// Params describes every numeric parameter, in the order of the fields of [Rules].
+var Params = []Param{
+	{
+		Name: "maxEntries", Min: 1, Max: 1000,
+		Description: "maximum number of entries in one AppendEntries",
+		defaults:    profileValues{paperProfile: 1, productionProfile: 64, raftengineProfile: 10},
+		field:       func(r *Rules) *int { return &r.MaxEntries },
+	},
+	{
+		Name: "snapshotAfter", Min: 0, Max: 10_000,
+		Description: "a node takes a snapshot when its log has more entries than this; 0 means only on request",
+		defaults:    profileValues{paperProfile: 0, productionProfile: 100, raftengineProfile: 0},
+		field:       func(r *Rules) *int { return &r.SnapshotAfter },
+	},
+	{
+		Name: "chunkSize", Min: 1, Max: 1000,
+		Description: "maximum number of keys in one snapshot chunk (used with the rule chunkedSnapshots)",
+		defaults:    profileValues{paperProfile: 3, productionProfile: 3, raftengineProfile: 3},
+		field:       func(r *Rules) *int { return &r.ChunkSize },
+	},
+	{
+		Name: "clockDrift", Min: 0, Max: 900,
+		Description: "maximum clock drift that a lease tolerates, in thousandths (100 means 10%)",
+		defaults:    profileValues{paperProfile: 100, productionProfile: 100, raftengineProfile: 100},
+		field:       func(r *Rules) *int { return &r.ClockDrift },
+	},
+	{
+		Name: "maxSessions", Min: 1, Max: 1000,
+		Description: "maximum number of open client sessions (used with the rule sessions)",
+		defaults:    profileValues{paperProfile: 100, productionProfile: 100, raftengineProfile: 100},
+		field:       func(r *Rules) *int { return &r.MaxSessions },
+	},
 }
 
-// In returns the number that r has.
-func (d Size) In(r Rules) int { return *d.field(&r) }
+// Get returns the parameter's value in r.
+func (d Param) Get(r Rules) int { return *d.field(&r) }
 
-// Set gives r a number, which has to be in the range.
-func (d Size) Set(r *Rules, n int) { *d.field(r) = n }
+// Set sets the parameter in r to n. The caller must check that n is between Min and Max.
+func (d Param) Set(r *Rules, n int) { *d.field(r) = n }
 
-// RuleKind groups the rules by what is at stake.
+// RuleKind classifies a rule by the consequence of turning it off.
 type RuleKind string
 
-// The kinds of rules.
+// The rule kinds.
 const (
-	Safety       RuleKind = "safety"       // without it an invariant can break
-	Liveness     RuleKind = "liveness"     // without it the cluster stays correct, but may make no progress
-	Optimisation RuleKind = "optimisation" // without it the cluster does the same, with more messages or more waiting
-	ExactlyOnce  RuleKind = "exactly-once" // without it a command can be applied twice
-	Dialect      RuleKind = "dialect"      // another way of doing the same, with its own price
+	Safety       RuleKind = "safety"       // turning the rule off can violate an invariant
+	Liveness     RuleKind = "liveness"     // turning the rule off can prevent progress
+	Optimization RuleKind = "optimisation" // turning the rule off costs messages or time
+	ExactlyOnce  RuleKind = "exactly-once" // turning the rule off can apply a command twice
+	Dialect      RuleKind = "dialect"      // turning the rule on selects raftengine's behavior
 )
 
-// RuleKindInfo is what a kind of rules is about.
+// RuleKindInfo describes a rule kind for users.
 type RuleKindInfo struct {
-	Kind RuleKind
-	Says string // what is at stake
+	Kind        RuleKind
+	Description string // heading for the rules of this kind
 }
 
-// RuleKinds says what each kind is about, in the order in which rules are listed.
+// RuleKinds describes every rule kind, in display order.
 var RuleKinds = []RuleKindInfo{
-	{Safety, "Safety: without it an invariant can break"},
-	{Liveness, "Liveness: without it there may be no progress"},
-	{Optimisation, "Optimisation: without it more messages, or more waiting"},
-	{ExactlyOnce, "Exactly-once: without it a command can be applied twice"},
-	{Dialect, "Dialect: other ways of doing the same"},
+	{Safety, "Safety: turning one off can violate an invariant"},
+	{Liveness, "Liveness: turning one off can prevent progress"},
+	{Optimization, "Optimizations: turning one off costs messages or time"},
+	{ExactlyOnce, "Exactly-once: turning one off can apply a command twice"},
+	{Dialect, "Dialect: how the raftengine library differs from the paper"},
 }
 
-// Rule describes one switch.
+// Rule describes one boolean field of [Rules].
 type Rule struct {
-	Number  uint8  // in journals; it never changes, and none is used again
-	Name    string // as scenarios and links spell it
-	Kind    RuleKind
-	Section string // where it comes from
-	Does    string // what it does when it is on
-	Without string // what breaks when it is off; of a rule of the dialect, what is so then
-	// Instead is what Raft would have done in a step that only the wrong position of the
-	// switch allows, as in "Raft would have …"; "" if Raft allows both.
-	Instead string
+	Number      uint8  // identifier in journals; must never change or be reused
+	Name        string // identifier in scenarios, flags and links; a former name needs a row in alias.Rules
+	Kind        RuleKind
+	Section     string // source of the rule, usually a section of the paper or dissertation
+	Description string // behavior when the rule is on
+	WhenOff     string // behavior when the rule is off, including the invariants that can break
+	// CorrectAction completes the sentence "Raft would have …" for a step in which the rule's
+	// setting deviates from Raft. It is empty if Raft allows both settings.
+	CorrectAction string
+
+	enabled profileSet // profiles in which the rule is on
 	field   func(*Rules) *bool
 }
 
@@ -187,29 +213,16 @@ func (d Rule) On(r Rules) bool { return *d.field(&r) }
 // Set turns the rule on or off in r.
 func (d Rule) Set(r *Rules, on bool) { *d.field(r) = on }
 
-// formerNames are names that rules once had, in scenario files, links and kept
-// sessions. They are read for ever, and never written again.
-var formerNames = map[string]string{
-	"refusesStaleLeaders": "rejectsStaleLeaders",
-	"resendsOnAnswer":     "resendsOnReply",
-	"serialNumbers":       "exactlyOnce",
-}
+// CurrentRuleName returns the current name of a rule, given its current or former name.
+func CurrentRuleName(name string) string { return alias.Rules.Resolve(name) }
 
-// RuleNameToday returns what a rule that once had this name is called today; the
-// name itself if none had it.
-func RuleNameToday(name string) string {
-	if today, former := formerNames[name]; former {
-		return today
-	}
-	return name
-}
+// FormerRuleNames returns all former rule names in alphabetical order.
+func FormerRuleNames() []string { return slices.Sorted(maps.Keys(alias.Rules)) }
 
-// FormerRuleNames returns the names that rules once had, in alphabetical order.
-func FormerRuleNames() []string { return slices.Sorted(maps.Keys(formerNames)) }
-
-// RuleNamed returns the rule with this name, or that once had it.
-func RuleNamed(name string) (Rule, error) {
-	name = RuleNameToday(name)
+// RuleByName returns the rule with the given current or former name. If there is none, the error
+// lists the valid names.
+func RuleByName(name string) (Rule, error) {
+	name = CurrentRuleName(name)
 	names := make([]string, len(RuleList))
 	for i, d := range RuleList {
 		if d.Name == name {
@@ -218,64 +231,4 @@ func RuleNamed(name string) (Rule, error) {
 		names[i] = d.Name
 	}
 	return Rule{}, fmt.Errorf("unknown rule %q: the rules are %s", name, strings.Join(names, ", "))
-}
-
-// Profile is a named set of rules.
-type Profile struct {
-	Name  string
-	About string
-	Rules Rules
-}
-
-// Profiles lists the profiles; the first is the default.
-var Profiles = []Profile{
-	{"paper", "Figure 2 as it is printed, and the no-op at the start of a term", paper()},
-	{"production", "what a well-kept library adds: pre-vote, check-quorum, stickiness, pipelines, snapshots, joint consensus with learners, reads without the log, sessions", production()},
-	{"raftengine", "the dialect of the reference documents, with their departures from the paper", raftengine()},
-}
-
-// ProfileNamed returns the profile with this name.
-func ProfileNamed(name string) (Profile, error) {
-	names := make([]string, len(Profiles))
-	for i, p := range Profiles {
-		if p.Name == name {
-			return p, nil
-		}
-		names[i] = p.Name
-	}
-	return Profile{}, fmt.Errorf("unknown profile %q: the profiles are %s", name, strings.Join(names, ", "))
-}
-
-func paper() Rules {
-	r := Rules{TermStartEntry: true, AnswersWhenDeposed: true, JointConsensus: true, MaxEntries: 1, ChunkSize: 3, ClockDrift: 100, MaxSessions: 100}
-	for _, d := range RuleList {
-		if d.Kind == Safety || d.Kind == Liveness && d.Instead != "" {
-			d.Set(&r, true)
-		}
-	}
-	return r
-}
-
-func production() Rules {
-	r := paper()
-	r.PreVote, r.LeaderStickiness, r.CheckQuorum = true, true, true
-	r.FastBackup, r.Pipelining, r.ExactlyOnce = true, true, true
-	r.TellsRemoved, r.ReadsWithoutLog, r.FollowersRead, r.WritesInParallel, r.Sessions = true, true, true, true, true
-	r.MaxEntries, r.SnapshotAfter = 64, 100
-	return r
-}
-
-func raftengine() Rules {
-	r := paper()
-	r.PreVote = true
-	r.SendsLastEntryTerm, r.ReportsMatchedOnly, r.CommitsOwnTermOnly = false, false, false
-	r.EmptyHeartbeats, r.RetriesFromLastLog = true, true
-	r.ResendsOnReply, r.CommitsWholeMessages = true, true
-	r.PreVotesWhenForced, r.VotesByCommit, r.KeepsOldVote = true, true, true
-	r.CutsBeforeRejecting, r.SendsOneMore = true, true
-	r.LoyalWithoutClock, r.PersistsCommit = true, true
-	r.TargetReplies, r.ServersAsk, r.FollowersCompact, r.ProbesAfterSnapshot = true, true, true, true
-	r.JointConsensus, r.SendsChunks = false, true
-	r.MaxEntries = 10
-	return r
 }

@@ -4,14 +4,14 @@ import "testing"
 
 // "When servers start up, they begin as followers."
 func TestSection5_2_ServersBeginAsFollowers(t *testing.T) {
-	expect(t, "the role", New(Options{ID: 1, Rules: paper()}).Role, Follower)
+	expect(t, "role", New(Options{ID: 1, Rules: paper()}).Role, Follower)
 	n := leader(2)
 	n.Crash(0)
-	expect(t, "the election timer of a server that is down", n.Output().Election, Stop)
-	expect(t, "its heartbeat timer", n.Output().Heartbeat, Stop)
+	expect(t, "election timer of a node that is down", n.Output().Election, Stop)
+	expect(t, "heartbeat timer", n.Output().Heartbeat, Stop)
 	n.Boot(0)
-	expect(t, "the role after a restart", n.Role, Follower)
-	expect(t, "the election timer", n.Output().Election, Restart)
+	expect(t, "role after a restart", n.Role, Follower)
+	expect(t, "election timer", n.Output().Election, Restart)
 }
 
 // "A server remains in follower state as long as it receives valid RPCs from a
@@ -19,9 +19,9 @@ func TestSection5_2_ServersBeginAsFollowers(t *testing.T) {
 func TestSection5_2_ValidRPCsKeepAFollower(t *testing.T) {
 	n := follower(1)
 	for range 3 {
-		feed(n, Message{Type: AppendEntries, From: 2, Term: 1})
-		expect(t, "the election timer", n.Output().Election, Restart)
-		expect(t, "the role", n.Role, Follower)
+		deliver(n, Message{Type: AppendEntries, From: 2, Term: 1})
+		expect(t, "election timer", n.Output().Election, Restart)
+		expect(t, "role", n.Role, Follower)
 	}
 }
 
@@ -29,21 +29,21 @@ func TestSection5_2_ValidRPCsKeepAFollower(t *testing.T) {
 // first-come-first-served basis."
 func TestSection5_2_OneVoteInATermFirstComeFirstServed(t *testing.T) {
 	n := follower(1)
-	expect(t, "the first candidate's vote", answer(t, n, Message{Type: RequestVote, From: 3, Term: 2}).OK, true)
-	expect(t, "the second candidate's vote", answer(t, n, Message{Type: RequestVote, From: 2, Term: 2}).OK, false)
-	expect(t, "its vote in the next term", answer(t, n, Message{Type: RequestVote, From: 2, Term: 3}).OK, true)
+	expect(t, "first candidate's vote", mustReply(t, n, Message{Type: RequestVote, From: 3, Term: 2}).OK, true)
+	expect(t, "second candidate's vote", mustReply(t, n, Message{Type: RequestVote, From: 2, Term: 2}).OK, false)
+	expect(t, "vote in the next term", mustReply(t, n, Message{Type: RequestVote, From: 2, Term: 3}).OK, true)
 }
 
 // "Once a candidate wins an election, it becomes leader. It then sends heartbeat
 // messages to all of the other servers to establish its authority and prevent new
 // elections."
 func TestSection5_2_AWinnerEstablishesItsAuthority(t *testing.T) {
-	g := groupOf(figure2(), 5)
+	g := newCluster(figure2(), 5)
 	g.timeout(3)
-	expect(t, "the role of N-3", g.nodes[3].Role, Leader)
+	expect(t, "role of N-3", g.nodes[3].Role, Leader)
 	for _, n := range g.nodes[1:] {
-		expect(t, "the leader that "+n.ID.String()+" knows", n.Leader, 3)
-		expect(t, "the term of "+n.ID.String(), n.CurrentTerm, 1)
+		expect(t, "leader that "+n.ID.String()+" knows", n.Leader, 3)
+		expect(t, "term of "+n.ID.String(), n.CurrentTerm, 1)
 	}
 }
 
@@ -53,9 +53,9 @@ func TestSection5_2_AWinnerEstablishesItsAuthority(t *testing.T) {
 func TestSection5_2_ACandidateRecognizesALegitimateLeader(t *testing.T) {
 	for _, term := range []Term{2, 3} {
 		n := candidate(2)
-		expect(t, "success", answer(t, n, Message{Type: AppendEntries, From: 2, Term: term}).OK, true)
-		expect(t, "the role", n.Role, Follower)
-		expect(t, "the leader it knows", n.Leader, 2)
+		expect(t, "success", mustReply(t, n, Message{Type: AppendEntries, From: 2, Term: term}).OK, true)
+		expect(t, "role", n.Role, Follower)
+		expect(t, "known leader", n.Leader, 2)
 	}
 }
 
@@ -63,30 +63,30 @@ func TestSection5_2_ACandidateRecognizesALegitimateLeader(t *testing.T) {
 // candidate rejects the RPC and continues in candidate state."
 func TestSection5_2_ACandidateRejectsAnEarlierLeader(t *testing.T) {
 	n := candidate(2)
-	expect(t, "success", answer(t, n, Message{Type: AppendEntries, From: 2, Term: 1}).OK, false)
-	expect(t, "the role", n.Role, Candidate)
+	expect(t, "success", mustReply(t, n, Message{Type: AppendEntries, From: 2, Term: 1}).OK, false)
+	expect(t, "role", n.Role, Candidate)
 }
 
 // "If many followers become candidates at the same time, votes could be split so
 // that no candidate obtains a majority. When this happens, each candidate will
 // time out and start a new election by incrementing its term."
 func TestSection5_2_ASplitVoteIsFollowedByANewElection(t *testing.T) {
-	g := groupOf(figure2(), 4)
-	g.take(1, func(n *Node) { n.ElectionTimeout(0) })
-	g.take(2, func(n *Node) { n.ElectionTimeout(0) })
-	// N-3 hears N-1 first, N-4 hears N-2 first.
+	g := newCluster(figure2(), 4)
+	g.step(1, func(n *Node) { n.ElectionTimeout(0) })
+	g.step(2, func(n *Node) { n.ElectionTimeout(0) })
+	// N-3 receives N-1's request first, and N-4 receives N-2's first.
 	for _, vote := range []struct{ candidate, voter NodeID }{{1, 3}, {2, 4}, {1, 4}, {2, 3}, {1, 2}, {2, 1}} {
 		voter := g.nodes[vote.voter]
-		for _, reply := range feed(voter, Message{Type: RequestVote, From: vote.candidate, Term: 1}) {
-			feed(g.nodes[vote.candidate], reply)
+		for _, reply := range deliver(voter, Message{Type: RequestVote, From: vote.candidate, Term: 1}) {
+			deliver(g.nodes[vote.candidate], reply)
 		}
 	}
-	expect(t, "the role of N-1", g.nodes[1].Role, Candidate)
-	expect(t, "the role of N-2", g.nodes[2].Role, Candidate)
+	expect(t, "role of N-1", g.nodes[1].Role, Candidate)
+	expect(t, "role of N-2", g.nodes[2].Role, Candidate)
 	g.queue = nil
 	g.timeout(1)
-	expect(t, "the role of N-1 in the new election", g.nodes[1].Role, Leader)
-	expect(t, "its term", g.nodes[1].CurrentTerm, 2)
+	expect(t, "role of N-1 in the new election", g.nodes[1].Role, Leader)
+	expect(t, "term", g.nodes[1].CurrentTerm, 2)
 }
 
 // "A candidate wins an election if it receives votes from a majority of the
@@ -95,71 +95,72 @@ func TestSection5_2_ASplitVoteIsFollowedByANewElection(t *testing.T) {
 func TestSection5_2_OnlyVotesOfTheSameTermCount(t *testing.T) {
 	n := candidate(2)
 	n.ElectionTimeout(0)
-	feed(n, Message{Type: RequestVoteReply, From: 2, Term: 2, OK: true})
-	expect(t, "the role", n.Role, Candidate)
-	expect(t, "the reason is given", said(n, NoteVoteOldTerm), true)
+	deliver(n, Message{Type: RequestVoteReply, From: 2, Term: 2, OK: true})
+	expect(t, "role", n.Role, Candidate)
+	expect(t, "has NoteVoteOldTerm", hasNote(n, NoteVoteOldTerm), true)
 }
 
 // A vote that arrives after the election is decided changes nothing.
 func TestSection5_2_ALateVoteChangesNothing(t *testing.T) {
 	n := leader(2)
 	before := n.State
-	expect(t, "the number of messages", len(feed(n, Message{Type: RequestVoteReply, From: 3, Term: 2, OK: true})), 0)
-	expect(t, "the state", n.State, before)
-	expect(t, "the reason is given", said(n, NoteVoteLate), true)
+	expect(t, "number of messages", len(deliver(n, Message{Type: RequestVoteReply, From: 3, Term: 2, OK: true})), 0)
+	expect(t, "state", n.State, before)
+	expect(t, "has NoteVoteLate", hasNote(n, NoteVoteLate), true)
 }
 
-// A cluster of one server elects itself, and commits what it alone stores.
-func TestSection5_2_OneServerIsAMajorityOfOne(t *testing.T) {
+// A single-node cluster elects its node and commits entries immediately.
+func TestSection5_2_SingleNodeElectsItself(t *testing.T) {
 	for _, rules := range []Rules{paper(), withPreVote()} {
-		g := groupOf(rules, 1)
+		g := newCluster(rules, 1)
 		g.timeout(1)
-		expect(t, "the role", g.nodes[1].Role, Leader)
-		expect(t, "its term", g.nodes[1].CurrentTerm, 1)
-		g.ask(1, 1, "set x 1")
-		expect(t, "the number of answers", len(g.answers), 1)
+		expect(t, "role", g.nodes[1].Role, Leader)
+		expect(t, "term", g.nodes[1].CurrentTerm, 1)
+		g.request(1, 1, "set x 1")
+		expect(t, "number of responses", len(g.responses), 1)
 	}
 }
 
-// "A candidate continues in this state until … it wins the election, another server
-// establishes itself as leader, or a period of time goes by with no winner": that it was
-// rejected by everybody is none of the three.
+// "A candidate continues in this state until … it wins the election, another server establishes
+// itself as leader, or a period of time goes by with no winner". Being rejected by every voter is
+// not one of these cases.
 func TestSection5_2_ACandidateThatLostWaits(t *testing.T) {
 	n := candidate(2)
 	for _, id := range []NodeID{2, 3} {
-		expect(t, "the number of messages after a rejection", len(feed(n, Message{Type: RequestVoteReply, From: id, Term: 2})), 0)
+		expect(t, "number of messages after a rejection", len(deliver(n, Message{Type: RequestVoteReply, From: id, Term: 2})), 0)
 	}
-	expect(t, "the role", n.Role, Candidate)
+	expect(t, "role", n.Role, Candidate)
 	expect(t, "currentTerm", n.CurrentTerm, 2)
-	expect(t, "the election timer", n.Output().Election, Keep)
+	expect(t, "election timer", n.Output().Election, Keep)
 }
 
-// Whatever a server is, it votes in a later term, and follows.
-func TestSection5_2_AServerVotesInALaterTermWhateverItIs(t *testing.T) {
-	asksPreVotes := serverOf(withPreVote(), 2, 1)
-	asksPreVotes.ElectionTimeout(0)
-	for _, n := range []*Node{follower(2, 1), asksPreVotes, candidate(2, 1), leader(2, 1)} {
-		was := n.Role.String()
-		reply := answer(t, n, Message{Type: RequestVote, From: 3, Term: 3, LastLogIndex: 1, LastLogTerm: 1})
-		expect(t, "the vote of a "+was, reply.OK, true)
-		expect(t, "votedFor of a "+was, n.VotedFor, 3)
-		expect(t, "the role of what was a "+was, n.Role, Follower)
+// A node in any role becomes a follower and can vote when it receives a RequestVote with a higher
+// term.
+func TestSection5_2_NodeInAnyRoleVotesInHigherTerm(t *testing.T) {
+	preCandidate := newNode(withPreVote(), 2, 1)
+	preCandidate.ElectionTimeout(0)
+	for _, n := range []*Node{follower(2, 1), preCandidate, candidate(2, 1), leader(2, 1)} {
+		oldRole := n.Role.String()
+		reply := mustReply(t, n, Message{Type: RequestVote, From: 3, Term: 3, LastLogIndex: 1, LastLogTerm: 1})
+		expect(t, "vote of a "+oldRole, reply.OK, true)
+		expect(t, "votedFor of a "+oldRole, n.VotedFor, 3)
+		expect(t, "role of a former "+oldRole, n.Role, Follower)
 	}
 }
 
-// Any server can lead, and each can take over from any other.
-func TestSection5_2_EveryServerCanLeadInTurn(t *testing.T) {
+// Any node can take over leadership from any other.
+func TestSection5_2_EveryNodeCanBecomeLeader(t *testing.T) {
 	for _, p := range Profiles {
-		g := groupOf(p.Rules, 3)
+		g := newCluster(p.Rules, 3)
 		term := Term(0)
 		for _, id := range []NodeID{1, 2, 3, 2, 1, 3, 1} {
-			g.do(id, func(n *Node) { n.Campaign(0) })
+			g.run(id, func(n *Node) { n.Campaign(0) })
 			g.heartbeat(id)
 			term++
 			for _, n := range g.nodes[1:] {
-				expect(t, p.Name+": it leads", n.Role == Leader, n.ID == id)
-				expect(t, p.Name+": the term of "+n.ID.String(), n.CurrentTerm, term)
-				expect(t, p.Name+": the leader that "+n.ID.String()+" knows", n.Leader, id)
+				expect(t, p.Name+": is leader", n.Role == Leader, n.ID == id)
+				expect(t, p.Name+": term of "+n.ID.String(), n.CurrentTerm, term)
+				expect(t, p.Name+": leader that "+n.ID.String()+" knows", n.Leader, id)
 			}
 		}
 	}

@@ -9,24 +9,24 @@ import (
 // AppendEntries RPCs in parallel to each of the other servers to replicate the
 // entry. When the entry has been safely replicated, the leader applies the entry
 // to its state machine and returns the result of that execution to the client."
-func TestSection5_3_ACommandIsReplicatedAppliedAndAnswered(t *testing.T) {
-	g := groupOf(figure2(), 3)
+func TestSection5_3_LeaderReplicatesAppliesAndResponds(t *testing.T) {
+	g := newCluster(figure2(), 3)
 	g.timeout(1)
-	g.ask(1, 1, "set x 3")
+	g.request(1, 1, "set x 3")
 	for _, n := range g.nodes[1:] {
 		expectLog(t, n, 1)
 	}
-	expect(t, "the number of answers", len(g.answers), 1)
-	expect(t, "the result", g.answers[0].Text, "x = 3")
+	expect(t, "number of responses", len(g.responses), 1)
+	expect(t, "result", g.responses[0].Text, "x = 3")
 }
 
 // "Once a follower learns that a log entry is committed, it applies the entry to
 // its local state machine (in log order)." It learns it "in future AppendEntries
 // RPCs (including heartbeats)".
 func TestSection5_3_FollowersLearnOfACommitFromTheNextMessage(t *testing.T) {
-	g := groupOf(figure2(), 3)
+	g := newCluster(figure2(), 3)
 	g.timeout(1)
-	g.ask(1, 1, "set x 3")
+	g.request(1, 1, "set x 3")
 	expect(t, "commitIndex of a follower before", g.nodes[2].CommitIndex, 0)
 	g.heartbeat(1)
 	for _, n := range g.nodes[1:] {
@@ -39,14 +39,14 @@ func TestSection5_3_FollowersLearnOfACommitFromTheNextMessage(t *testing.T) {
 // retries AppendEntries RPCs indefinitely (even after it has responded to the
 // client) until all followers eventually store all log entries."
 func TestSection5_3_TheLeaderRetriesUntilAllFollowersStoreAllEntries(t *testing.T) {
-	g := groupOf(figure2(), 3)
+	g := newCluster(figure2(), 3)
 	g.timeout(1)
-	g.cut = SetOf(3)
-	for serial := range Serial(4) {
-		g.ask(1, serial+1, "add x 1")
+	g.isolated = SetOf(3)
+	for serial := range RequestID(4) {
+		g.request(1, serial+1, "add x 1")
 	}
-	expect(t, "the number of answers", len(g.answers), 4)
-	g.cut = 0
+	expect(t, "number of responses", len(g.responses), 4)
+	g.isolated = 0
 	g.heartbeat(1)
 	expectLog(t, g.nodes[3], 1, 1, 1, 1)
 }
@@ -55,15 +55,15 @@ func TestSection5_3_TheLeaderRetriesUntilAllFollowersStoreAllEntries(t *testing.
 // created by previous leaders."
 func TestSection5_3_ACommitCoversAllPrecedingEntries(t *testing.T) {
 	n := leader(3, 1, 2)
-	feed(n, Message{Type: ClientRequest, From: Client, Serial: 9, Text: "get x"})
-	feed(n, Message{Type: AppendEntriesReply, From: 2, Term: 3, OK: true, MatchIndex: 3})
+	deliver(n, Message{Type: ClientRequest, From: Client, Serial: 9, Text: "get x"})
+	deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 3, OK: true, MatchIndex: 3})
 	expect(t, "commitIndex", n.CommitIndex, 3)
 	expect(t, "lastApplied", n.LastApplied, 3)
 }
 
-// Log Matching: "If two entries in different logs have the same index and term,
-// then they store the same command … then the logs are identical in all preceding
-// entries." Figure 7 shows what a new leader may find; it repairs all of it.
+// Log Matching: "If two entries in different logs have the same index and term, then they store the
+// same command … then the logs are identical in all preceding entries." A new leader must repair
+// each follower log in Figure 7.
 func TestSection5_3_ALeaderBringsAnyLogIntoAgreement_Figure7(t *testing.T) {
 	leaders := []Term{1, 1, 1, 4, 4, 5, 5, 6, 6, 6}
 	for name, log := range map[string][]Term{
@@ -77,17 +77,17 @@ func TestSection5_3_ALeaderBringsAnyLogIntoAgreement_Figure7(t *testing.T) {
 		for _, fast := range []bool{false, true} {
 			rules := paper()
 			rules.FastBackup = fast
-			g := groupOf(rules, 3)
+			g := newCluster(rules, 3)
 			g.nodes[1].CurrentTerm, g.nodes[2].CurrentTerm = 7, 7
 			g.nodes[1].Log.Append(entries(leaders...)...)
 			g.nodes[2].Log.Append(entries(log...)...)
-			g.take(1, func(n *Node) { n.ElectionTimeout(0) })
+			g.step(1, func(n *Node) { n.ElectionTimeout(0) })
 			g.queue = nil
-			g.do(1, func(n *Node) { n.Receive(0, &Message{Type: RequestVoteReply, From: 3, To: 1, Term: 8, OK: true}) })
+			g.run(1, func(n *Node) { n.Receive(0, &Message{Type: RequestVoteReply, From: 3, To: 1, Term: 8, OK: true}) })
 			if got, want := terms(&g.nodes[2].Log), append(slices.Clone(leaders), 8); !slices.Equal(got, want) {
 				t.Errorf("follower %s, fast back-up %v: its log has terms %v, want %v", name, fast, got, want)
 			}
-			expect(t, "the digest of follower "+name, g.nodes[2].Log.Digest(), g.nodes[1].Log.Digest())
+			expect(t, "digest of follower "+name, g.nodes[2].Log.Digest(), g.nodes[1].Log.Digest())
 		}
 	}
 }
@@ -96,10 +96,10 @@ func TestSection5_3_ALeaderBringsAnyLogIntoAgreement_Figure7(t *testing.T) {
 // Append-Only Property)."
 func TestSection5_3_ALeaderNeverOverwritesItsLog(t *testing.T) {
 	n := leader(3, 1, 2)
-	feed(n, Message{Type: AppendEntries, From: 2, Term: 3, PrevLogIndex: 0, Entries: entries(3)})
+	deliver(n, Message{Type: AppendEntries, From: 2, Term: 3, PrevLogIndex: 0, Entries: entries(3)})
 	expectLog(t, n, 1, 2)
-	expect(t, "the role", n.Role, Leader)
-	expect(t, "the reason is given", said(n, NoteAppendToLeader), true)
+	expect(t, "role", n.Role, Leader)
+	expect(t, "has NoteAppendToLeader", hasNote(n, NoteAppendToLeader), true)
 }
 
 // "If desired, the protocol can be optimized to reduce the number of rejected
@@ -109,16 +109,16 @@ func TestSection5_3_ALeaderNeverOverwritesItsLog(t *testing.T) {
 func TestSection5_3_ARejectionNamesTheConflict(t *testing.T) {
 	rules := figure2()
 	rules.FastBackup = true
-	n := serverOf(rules, 5, 1, 3, 3, 3)
-	reply := answer(t, n, Message{Type: AppendEntries, From: 2, Term: 5, PrevLogIndex: 4, PrevLogTerm: 5})
-	expect(t, "the conflicting term", reply.ConflictTerm, 3)
-	expect(t, "the first index of that term", reply.ConflictIndex, 2)
-	reply = answer(t, n, Message{Type: AppendEntries, From: 2, Term: 5, PrevLogIndex: 9, PrevLogTerm: 5})
-	expect(t, "the conflicting term of a log that is too short", reply.ConflictTerm, 0)
-	expect(t, "the index after its end", reply.ConflictIndex, 5)
+	n := newNode(rules, 5, 1, 3, 3, 3)
+	reply := mustReply(t, n, Message{Type: AppendEntries, From: 2, Term: 5, PrevLogIndex: 4, PrevLogTerm: 5})
+	expect(t, "conflicting term", reply.ConflictTerm, 3)
+	expect(t, "first index of that term", reply.ConflictIndex, 2)
+	reply = mustReply(t, n, Message{Type: AppendEntries, From: 2, Term: 5, PrevLogIndex: 9, PrevLogTerm: 5})
+	expect(t, "conflicting term of a log that is too short", reply.ConflictTerm, 0)
+	expect(t, "index after its end", reply.ConflictIndex, 5)
 	n.Rules.FastBackup = false
-	reply = answer(t, n, Message{Type: AppendEntries, From: 2, Term: 5, PrevLogIndex: 4, PrevLogTerm: 5})
-	expect(t, "the conflict that is named without the optimization", reply.ConflictIndex, 0)
+	reply = mustReply(t, n, Message{Type: AppendEntries, From: 2, Term: 5, PrevLogIndex: 4, PrevLogTerm: 5})
+	expect(t, "conflictIndex without fastBackup", reply.ConflictIndex, 0)
 }
 
 // "With this information, the leader can decrement nextIndex to bypass all of the
@@ -138,58 +138,56 @@ func TestSection5_3_FastBackupBypassesAWholeTerm(t *testing.T) {
 		{"the log is too short", []Term{1, 2, 2, 4, 4}, 0, 3, 3},
 	} {
 		n := leaderOf(rules, 5, c.leader...)
-		m := answer(t, n, Message{Type: AppendEntriesReply, From: 2, Term: 5, PrevLogIndex: 5, ConflictTerm: c.conflict, ConflictIndex: c.first})
+		m := mustReply(t, n, Message{Type: AppendEntriesReply, From: 2, Term: 5, PrevLogIndex: 5, ConflictTerm: c.conflict, ConflictIndex: c.first})
 		expect(t, "nextIndex when "+c.name, n.Progress[2].NextIndex, c.nextWant)
 		expect(t, "prevLogIndex when "+c.name, m.PrevLogIndex, c.nextWant-1)
 	}
 }
 
-// Rejection may arrive late, twice and out of order; an old one moves nothing.
+// Rejections can be delayed, duplicated or reordered. An outdated one does not change nextIndex.
 func TestSection5_3_AnOldRejectionIsIgnored(t *testing.T) {
 	n := leader(2, 1, 1, 1)
-	feed(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, PrevLogIndex: 3, Probe: true})
+	deliver(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, PrevLogIndex: 3, Probe: true})
 	expect(t, "nextIndex", n.Progress[3].NextIndex, 3)
-	expect(t, "the number of messages after the same rejection", len(feed(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, PrevLogIndex: 3, Probe: true})), 0)
+	expect(t, "number of messages after the same rejection", len(deliver(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, PrevLogIndex: 3, Probe: true})), 0)
 	expect(t, "nextIndex after the same rejection", n.Progress[3].NextIndex, 3)
-	expect(t, "the reason is given", said(n, NoteRejectionStale), true)
-	feed(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 3})
-	feed(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, PrevLogIndex: 2, Probe: true})
-	expect(t, "nextIndex after a rejection of what is stored since", n.Progress[3].NextIndex, 4)
-	feed(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, PrevLogIndex: 3, Probe: true})
+	expect(t, "has NoteRejectionStale", hasNote(n, NoteRejectionStale), true)
+	deliver(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 3})
+	deliver(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, PrevLogIndex: 2, Probe: true})
+	expect(t, "nextIndex after an outdated rejection", n.Progress[3].NextIndex, 4)
+	deliver(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, PrevLogIndex: 3, Probe: true})
 	expect(t, "nextIndex after a rejection of the last entry that is stored", n.Progress[3].NextIndex, 4)
-	expect(t, "the reason is given", said(n, NoteRejectionStale), true)
+	expect(t, "has NoteRejectionStale", hasNote(n, NoteRejectionStale), true)
 }
 
-// Replies overtake each other: a success that comes late moves neither index back, and
-// nothing is sent for it.
-func TestSection5_3_AnOldSuccessMovesNothingBack(t *testing.T) {
+// A delayed acknowledgment lowers neither nextIndex nor matchIndex, and triggers no message.
+func TestSection5_3_DelayedAckDoesNotLowerIndexes(t *testing.T) {
 	n := leader(2, 1, 1, 1)
-	feed(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 1})
-	expect(t, "nextIndex after a success that says less than was assumed", n.Progress[3].NextIndex, 4)
-	feed(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 3})
-	expect(t, "the number of messages after an old success", len(feed(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 1})), 0)
+	deliver(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 1})
+	expect(t, "nextIndex after an acknowledgment below nextIndex", n.Progress[3].NextIndex, 4)
+	deliver(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 3})
+	expect(t, "number of messages after an old success", len(deliver(n, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 1})), 0)
 	expect(t, "nextIndex after an old success", n.Progress[3].NextIndex, 4)
 	expect(t, "matchIndex after an old success", n.Progress[3].MatchIndex, 3)
-	expect(t, "the reason is given", said(n, NoteMatchedBefore), true)
+	expect(t, "has NoteAlreadyMatched", hasNote(n, NoteAlreadyMatched), true)
 }
 
-// What a follower stores counts as sent, however it got there: a leader that stepped back
-// and then hears that the follower has everything is where it would have been without.
-func TestSection5_3_WhatIsStoredCountsAsSent(t *testing.T) {
+// Once a follower acknowledges the entire log, the leader's state is the same whether or not it had
+// lowered nextIndex before.
+func TestSection5_3_AcknowledgedEntriesCountAsSent(t *testing.T) {
 	n, steppedBack := leader(2, 1, 1, 1), leader(2, 1, 1, 1)
 	for _, rejected := range []Index{3, 2} {
-		feed(steppedBack, Message{Type: AppendEntriesReply, From: 3, Term: 2, PrevLogIndex: rejected, Probe: true})
+		deliver(steppedBack, Message{Type: AppendEntriesReply, From: 3, Term: 2, PrevLogIndex: rejected, Probe: true})
 	}
 	expect(t, "nextIndex after two rejections", steppedBack.Progress[3].NextIndex, 2)
 	for _, leader := range []*Node{n, steppedBack} {
-		feed(leader, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 3})
+		deliver(leader, Message{Type: AppendEntriesReply, From: 3, Term: 2, OK: true, MatchIndex: 3})
 	}
-	expect(t, "the state of who stepped back", steppedBack.State, n.State)
+	expect(t, "state of the leader that lowered nextIndex", steppedBack.State, n.State)
 }
 
-// nextIndex goes back to the rejected place at most, and never behind what the
-// follower is known to store.
-func TestSection5_3_HowFarNextIndexGoesBack(t *testing.T) {
+// After a rejection, nextIndex is at most the rejected index and always greater than matchIndex.
+func TestSection5_3_NextIndexStaysWithinBounds(t *testing.T) {
 	for _, fast := range []bool{false, true} {
 		rules := figure2()
 		rules.FastBackup = fast
@@ -199,24 +197,24 @@ func TestSection5_3_HowFarNextIndexGoesBack(t *testing.T) {
 		} {
 			n := leaderOf(rules, 2, 1, 1, 1, 1)
 			n.Progress[2].MatchIndex = c.match
-			feed(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, PrevLogIndex: c.rejected, ConflictIndex: c.conflict})
+			deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, PrevLogIndex: c.rejected, ConflictIndex: c.conflict})
 			expect(t, "nextIndex", n.Progress[2].NextIndex, c.want)
 		}
 	}
 }
 
-// An acknowledgement of an earlier term of the same leader says nothing of today.
+// A leader ignores acknowledgments from its own earlier terms.
 func TestSection5_3_AnAcknowledgementOfAnEarlierTermDoesNotCount(t *testing.T) {
 	n := leader(4, 1)
-	feed(n, Message{Type: AppendEntriesReply, From: 2, Term: 3, OK: true, MatchIndex: 1})
+	deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 3, OK: true, MatchIndex: 1})
 	expect(t, "matchIndex", n.Progress[2].MatchIndex, 0)
-	expect(t, "the reason is given", said(n, NoteReplyOldTerm), true)
+	expect(t, "has NoteReplyOldTerm", hasNote(n, NoteReplyOldTerm), true)
 }
 
-func TestSection5_3_AnAnswerToAFormerLeaderIsIgnored(t *testing.T) {
+func TestSection5_3_FormerLeaderIgnoresReplies(t *testing.T) {
 	n := follower(2, 1)
 	before := n.State
-	expect(t, "the number of messages", len(feed(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, OK: true, MatchIndex: 1})), 0)
-	expect(t, "the state", n.State, before)
-	expect(t, "the reason is given", said(n, NoteReplyLate), true)
+	expect(t, "number of messages", len(deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, OK: true, MatchIndex: 1})), 0)
+	expect(t, "state", n.State, before)
+	expect(t, "has NoteReplyLate", hasNote(n, NoteReplyLate), true)
 }

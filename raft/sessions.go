@@ -2,42 +2,42 @@ package raft
 
 import "slices"
 
-// Register is the command with which a client opens a session (diss. §6.3).
+// Register is the command that opens a client session (diss. §6.3).
 const Register = "register"
 
-// NoSession is what a client is told that asks outside of a session.
+// NoSession is the response text for a request that has no open session.
 const NoSession = "the client has no session, or it has expired"
 
-// Registered is what a client is told whose session has begun.
+// Registered is the response text for a successful Register command.
 const Registered = "registered"
 
-// NeedsSession reports whether a client needs a session before it can ask for this. What
-// only reads can be done twice, and other servers are no matter of the state machine.
+// NeedsSession reports whether a client must open a session before it sends command. Reads are
+// idempotent and membership commands bypass the state machine, so neither needs a session.
 func (r *Rules) NeedsSession(command string) bool {
-	servers, _ := checkServers(command)
-	return r.Sessions && command != Register && !servers && !isRead(command)
+	isMembership, _ := checkMembershipCommand(command)
+	return r.Sessions && command != Register && !isMembership && !isRead(command)
 }
 
-// session is what the state machine knows of a client that has registered: the number of
-// the request with which it did. A session that has expired stays as a number alone, so
-// that nothing of it comes back to life.
+// session is a client's session in the state machine. from is the serial number of the request that
+// opened it. An expired session is retained with open set to false, so that a delayed duplicate of
+// that request cannot reopen it.
 type session struct {
 	client NodeID
 	from   uint32
 	open   bool
 }
 
-// register opens a session for a client, in the place of its last one, and lets those
-// expire that were used longest ago if there are more than most. "Expired" means the same
-// on every server, because all apply the same requests in the same order. It reports false
-// for a request that is older than the client's last session.
-func (s *StateMachine) register(request Serial, most int) (expired []NodeID, opened bool) {
+// register opens a session for the request's client, replacing any previous one, and expires the
+// least recently used sessions in excess of maxSessions. Expiry is deterministic, because all nodes
+// apply the same requests in the same order. opened is false if the request is no newer than the
+// client's latest session.
+func (s *StateMachine) register(request RequestID, maxSessions int) (expired []NodeID, opened bool) {
 	client := request.Client()
-	if i := s.sessionOf(client); i >= 0 {
+	if i := s.sessionIndex(client); i >= 0 {
 		if s.sessions[i].from >= request.Number() {
 			return nil, false
 		}
-		s.forgetAnswers(client)
+		s.evictResponses(client)
 		s.sessions = slices.Concat(s.sessions[:i], s.sessions[i+1:])
 	}
 	s.sessions = append(slices.Clone(s.sessions), session{client, request.Number(), true})
@@ -46,18 +46,19 @@ func (s *StateMachine) register(request Serial, most int) (expired []NodeID, ope
 		if !s.sessions[i].open {
 			continue
 		}
-		if open++; open > most {
+		if open++; open > maxSessions {
 			s.sessions[i].open = false
-			s.forgetAnswers(s.sessions[i].client)
+			s.evictResponses(s.sessions[i].client)
 			expired = append(expired, s.sessions[i].client)
 		}
 	}
 	return expired, true
 }
 
-// belongs reports whether a request is one of an open session, which then counts as used.
-func (s *StateMachine) belongs(request Serial) bool {
-	i := s.sessionOf(request.Client())
+// touchSession reports whether request belongs to an open session, and if so marks that session as
+// the most recently used.
+func (s *StateMachine) touchSession(request RequestID) bool {
+	i := s.sessionIndex(request.Client())
 	if i < 0 || !s.sessions[i].open || s.sessions[i].from > request.Number() {
 		return false
 	}
@@ -68,21 +69,21 @@ func (s *StateMachine) belongs(request Serial) bool {
 	return true
 }
 
-func (s *StateMachine) sessionOf(client NodeID) int {
+func (s *StateMachine) sessionIndex(client NodeID) int {
 	return slices.IndexFunc(s.sessions, func(o session) bool { return o.client == client })
 }
 
-// forgetAnswers forgets what a client was answered.
-func (s *StateMachine) forgetAnswers(client NodeID) {
-	s.forgot = true
-	s.answered = slices.DeleteFunc(slices.Clone(s.answered), func(a Answered) bool { return a.Serial.Client() == client })
+// evictResponses discards the client's cached responses.
+func (s *StateMachine) evictResponses(client NodeID) {
+	s.responsesEvicted = true
+	s.responses = slices.DeleteFunc(slices.Clone(s.responses), func(a CachedResponse) bool { return a.Serial.Client() == client })
 }
 
-// applyInSession is applyCommand, for a state machine that knows its clients: it applies
-// nothing of a session that has expired, because it no longer knows whether it did already.
-func (n *Node) applyInSession(e Entry) (result string, status AnswerStatus) {
-	if result, done := n.StateMachine.Answer(e.Serial); done {
-		n.note(NoteAppliedBefore, uint64(e.Serial))
+// applyInSession is the variant of applyCommand for the rule sessions. It rejects writes from an
+// expired session, because it can no longer detect whether they are duplicates.
+func (n *Node) applyInSession(e Entry) (result string, status ResponseStatus) {
+	if result, done := n.StateMachine.CachedResult(e.Serial); done {
+		n.note(NoteDuplicateRequest, uint64(e.Serial))
 		return result, Result
 	}
 	if e.Command == Register {
@@ -95,11 +96,11 @@ func (n *Node) applyInSession(e Entry) (result string, status AnswerStatus) {
 			return NoSession, Rejected
 		}
 		n.note(NoteRegistered, uint64(e.Serial.Client()))
-		n.StateMachine.Remember(e.Serial, Registered)
+		n.StateMachine.CacheResult(e.Serial, Registered)
 		return Registered, Result
 	}
 	switch {
-	case n.StateMachine.belongs(e.Serial):
+	case n.StateMachine.touchSession(e.Serial):
 	case isRead(e.Command):
 		return n.StateMachine.Apply(e.Command), Result
 	default:
@@ -107,6 +108,6 @@ func (n *Node) applyInSession(e Entry) (result string, status AnswerStatus) {
 		return NoSession, Rejected
 	}
 	result = n.StateMachine.Apply(e.Command)
-	n.StateMachine.Remember(e.Serial, result)
+	n.StateMachine.CacheResult(e.Serial, result)
 	return result, Result
 }

@@ -5,37 +5,33 @@ import (
 	"strings"
 )
 
-// Snapshot stands in the place of a log's beginning (§7).
+// Snapshot replaces a prefix of the log (§7).
 type Snapshot struct {
-	LastIndex     Index         // the last index that it covers, 0 if there is none
-	LastTerm      Term          // the term of that entry
-	Digest        uint64        // of every entry that it covers, see [Log.Digest]
-	StateMachine  StateMachine  // as it was when the last of them had been applied
-	Configuration Configuration // the servers that the log named last up to there
+	LastIndex     Index         // last index covered, or 0 if no snapshot has been taken
+	LastTerm      Term          // term of the entry at LastIndex
+	Digest        uint64        // hash of all covered entries; see [Log.Digest]
+	StateMachine  StateMachine  // state after applying the entry at LastIndex
+	Configuration Configuration // latest configuration as of LastIndex
 }
 
-// Snapshot returns the snapshot. It is shared and must not be changed.
+// Snapshot returns the log's snapshot. The caller must not modify it.
 func (l *Log) Snapshot() *Snapshot { return &l.snapshot }
 
-// Compact makes the server take a snapshot of all that it has applied: "each server
-// takes snapshots independently, covering just the committed entries in its log" (§7).
+// Compact makes the node take a snapshot of all applied entries: "each server takes snapshots
+// independently, covering just the committed entries in its log" (§7).
 func (n *Node) Compact(now int64) {
-	n.begin(now)
+	n.beginStep(now)
 	if min(n.LastApplied, n.Log.LastIndex()) < n.Log.FirstIndex() {
 		n.note(NoteNothingToCompact, uint64(n.LastApplied))
 		return
 	}
-	if n.Role == Leader && n.Rules.FollowersCompact { // the reference documents, not the paper
-		if other := n.Configuration.Voters.Without(n.ID).Next(None); other != None {
-			n.transferTo(other)
-			n.compacts = true
-		}
+	if n.raftengineDeferSnapshot() {
 		return
 	}
 	n.compact()
 }
 
-// compact takes a snapshot, unless the one that there is covers everything already.
+// compact takes a snapshot unless the existing one already covers all applied entries.
 func (n *Node) compact() {
 	to := min(n.LastApplied, n.Log.LastIndex())
 	if to < n.Log.FirstIndex() {
@@ -45,87 +41,83 @@ func (n *Node) compact() {
 	n.note(NoteCompacted, uint64(to), uint64(n.Log.LastIndex()-to))
 }
 
-// compactLong takes a snapshot once the log has more entries than the rules allow (§7:
-// "when the log reaches a fixed size"). One that would cover what has only just come to the
-// log waits for the next input, so that nothing is gone before anybody has seen it. So
-// does a joint configuration until the next one is there: its entry tells who is to be answered.
-func (n *Node) compactLong() {
-	most, fresh := n.Rules.SnapshotAfter, n.Log.Touched()
-	if most == 0 || n.Configuration.Old != 0 || int(n.Log.LastIndex()-n.Log.Snapshot().LastIndex) <= most {
+// maybeCompact takes a snapshot when the log has more than snapshotAfter entries (§7: "when the log
+// reaches a fixed size"). It waits for a later input if the snapshot would cover entries that the
+// current input added, so that observers see every entry. It also waits during joint consensus,
+// because the joint entry identifies the client request to respond to.
+func (n *Node) maybeCompact() {
+	threshold, firstChanged := n.Rules.SnapshotAfter, n.Log.FirstChanged()
+	if threshold == 0 || n.Configuration.Old != 0 || int(n.Log.LastIndex()-n.Log.Snapshot().LastIndex) <= threshold {
 		return
 	}
-	if fresh == 0 || n.LastApplied < fresh {
+	if firstChanged == 0 || n.LastApplied < firstChanged {
 		n.compact()
 	}
 }
 
-// sendSnapshot sends a follower the snapshot, because the log no longer has the entry
-// that comes next there (§7); in chunks, the one that it lacks.
+// sendSnapshot sends the snapshot, or its next chunk, to a follower that needs an entry that has
+// been compacted (§7).
 func (n *Node) sendSnapshot(to NodeID) {
-	snapshot, s := *n.Log.Snapshot(), &n.Sending[to]
+	snapshot, s := *n.Log.Snapshot(), &n.Replication[to]
 	if s.Snapshot != snapshot.LastIndex {
 		s.Snapshot, s.Offset = snapshot.LastIndex, 0
 	}
 	from, keys := int(s.Offset), len(snapshot.StateMachine.pairs)
 	end := keys
-	if n.Rules.SendsChunks {
+	if n.Rules.ChunkedSnapshots {
 		end = min(from+n.Rules.ChunkSize, keys)
 	}
-	snapshot.StateMachine = snapshot.StateMachine.part(from, end)
+	snapshot.StateMachine = snapshot.StateMachine.chunk(from, end)
 	s.Sent = snapshot.LastIndex
 	n.note(NoteSnapshotNeeded, uint64(to), uint64(n.Progress[to].NextIndex), uint64(snapshot.LastIndex))
 	n.send(Message{Type: InstallSnapshot, To: to, Term: n.CurrentTerm, LastLogIndex: snapshot.LastIndex, LastLogTerm: snapshot.LastTerm,
 		Offset: s.Offset, Done: end == keys, Data: &snapshot, Round: s.Round})
 }
 
-// handleInstallSnapshot is the receiver's side of InstallSnapshot in Figure 13.
+// handleInstallSnapshot implements the receiver side of InstallSnapshot (Figure 13).
 func (n *Node) handleInstallSnapshot(m *Message) {
-	n.observe(m)
-	if n.Rules.ProbesAfterSnapshot && (m.Term != n.CurrentTerm || n.Role != Follower) { // the reference documents, not the paper
-		n.note(NoteSnapshotNotTaken, uint64(m.Term), uint64(n.CurrentTerm))
-		if m.Term == n.CurrentTerm {
-			n.answerSnapshot(m, Message{Stale: true})
-		}
+	n.maybeStepDown(m)
+	if n.raftengineRejectSnapshot(m) {
 		return
 	}
 	// 1. Reply immediately if term < currentTerm
 	if m.Term < n.CurrentTerm && n.Rules.RejectsStaleLeaders {
-		n.note(NoteAppendStale, uint64(m.Term), uint64(n.CurrentTerm))
-		n.hearsAnyone()
-		n.answerSnapshot(m, Message{Stale: true})
+		n.note(NoteAppendStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
+		n.maybeResetTimer()
+		n.replyToSnapshot(m, Message{Stale: true})
 		return
 	}
-	if !n.follow(m) {
+	if !n.followSender(m) {
 		return
 	}
 	if m.LastLogIndex <= n.CommitIndex && n.Rules.IgnoresOldSnapshots {
 		n.note(NoteSnapshotOld, uint64(m.LastLogIndex), uint64(n.CommitIndex))
-		n.answerSnapshot(m, Message{OK: true, MatchIndex: m.LastLogIndex})
+		n.replyToSnapshot(m, Message{OK: true, MatchIndex: m.LastLogIndex})
 		return
 	}
 	// 2. Create new snapshot file if first chunk (offset is 0)
 	// 3. Write data into snapshot file at given offset
 	if m.Offset == 0 {
-		n.incoming = m.snapshot()
-	} else if n.incoming.LastIndex == m.LastLogIndex && n.incoming.LastTerm == m.LastLogTerm && int(m.Offset) == len(n.incoming.StateMachine.pairs) {
-		n.incoming.StateMachine.join(m.snapshot().StateMachine)
+		n.incomingSnapshot = m.snapshot()
+	} else if n.incomingSnapshot.LastIndex == m.LastLogIndex && n.incomingSnapshot.LastTerm == m.LastLogTerm && int(m.Offset) == len(n.incomingSnapshot.StateMachine.pairs) {
+		n.incomingSnapshot.StateMachine.appendChunk(m.snapshot().StateMachine)
 	} else {
-		n.note(NoteChunkElsewhere, uint64(m.Offset), uint64(n.received(m)))
-		n.answerSnapshot(m, Message{Offset: n.received(m)})
+		n.note(NoteChunkOutOfOrder, uint64(m.Offset), uint64(n.keysReceived(m)))
+		n.replyToSnapshot(m, Message{Offset: n.keysReceived(m)})
 		return
 	}
 	// 4. Reply and wait for more data chunks if done is false
 	if !m.Done {
-		n.note(NoteChunkStored, uint64(n.received(m)))
-		n.answerSnapshot(m, Message{Offset: n.received(m)})
+		n.note(NoteChunkStored, uint64(n.keysReceived(m)))
+		n.replyToSnapshot(m, Message{Offset: n.keysReceived(m)})
 		return
 	}
-	n.install(n.incoming)
-	n.incoming = Snapshot{}
-	n.answerSnapshot(m, Message{OK: true, MatchIndex: m.LastLogIndex})
+	n.installSnapshot(n.incomingSnapshot)
+	n.incomingSnapshot = Snapshot{}
+	n.replyToSnapshot(m, Message{OK: true, MatchIndex: m.LastLogIndex})
 }
 
-// snapshot returns the snapshot, or the chunk of one, that the message has.
+// snapshot returns the snapshot or chunk that the message carries.
 func (m *Message) snapshot() Snapshot {
 	if m.Data == nil {
 		return Snapshot{LastIndex: m.LastLogIndex, LastTerm: m.LastLogTerm}
@@ -133,74 +125,72 @@ func (m *Message) snapshot() Snapshot {
 	return *m.Data
 }
 
-// received returns how much of the message's snapshot has arrived, in keys of the state
-// machine.
-func (n *Node) received(m *Message) uint16 {
-	if n.incoming.LastIndex != m.LastLogIndex || n.incoming.LastTerm != m.LastLogTerm {
+// keysReceived returns how many keys of the snapshot in m the node has received so far.
+func (n *Node) keysReceived(m *Message) uint16 {
+	if n.incomingSnapshot.LastIndex != m.LastLogIndex || n.incomingSnapshot.LastTerm != m.LastLogTerm {
 		return 0
 	}
-	return uint16(len(n.incoming.StateMachine.pairs))
+	return uint16(len(n.incomingSnapshot.StateMachine.pairs))
 }
 
-// answerSnapshot replies to an InstallSnapshot with what all replies say.
-func (n *Node) answerSnapshot(m *Message, reply Message) {
+// replyToSnapshot fills in the fields that every InstallSnapshotReply carries and sends reply to
+// the sender of m.
+func (n *Node) replyToSnapshot(m *Message, reply Message) {
 	reply.Type, reply.To, reply.Term = InstallSnapshotReply, m.From, n.CurrentTerm
 	reply.LastLogIndex, reply.Round = m.LastLogIndex, m.Round
 	n.send(reply)
 }
 
-// install puts a snapshot that has arrived as a whole in the place of the log, or of its
-// beginning (Figure 13, rules 5 to 8).
-func (n *Node) install(s Snapshot) {
-	mine, known := n.Log.Term(s.LastIndex)
-	matches := known && mine == s.LastTerm
-	if known && !matches && !n.Rules.DiscardsOnConflict {
-		n.note(NoteSnapshotSkipped, uint64(s.LastIndex), uint64(mine), uint64(s.LastTerm))
+// installSnapshot replaces the log, or a prefix of it, with a fully received snapshot (Figure 13,
+// steps 5 to 8).
+func (n *Node) installSnapshot(s Snapshot) {
+	localTerm, known := n.Log.Term(s.LastIndex)
+	matches := known && localTerm == s.LastTerm
+	if known && !matches && !n.Rules.SnapshotDiscardsLog {
+		n.note(NoteSnapshotSkipped, uint64(s.LastIndex), uint64(localTerm), uint64(s.LastTerm))
 		return
 	}
 	// 6. If existing log entry has same index and term as snapshot's last included entry,
 	// retain log entries following it
 	// 7. Discard the entire log
 	following := n.Log.LastIndex() - min(s.LastIndex, n.Log.LastIndex())
-	keeps := matches && n.Rules.RetainsSuffix
+	keepSuffix := matches && n.Rules.SnapshotKeepsSuffix
 	switch {
 	case s.LastIndex < n.Log.FirstIndex():
-		// An older one than its own covers nothing that the log still has.
-	case keeps:
-		n.note(NoteSnapshotKeeps, uint64(s.LastIndex), uint64(s.LastTerm), uint64(following))
+		// The snapshot is older than the node's own, so the log is unaffected.
+	case keepSuffix:
+		n.note(NoteSnapshotLogKept, uint64(s.LastIndex), uint64(s.LastTerm), uint64(following))
 		n.Log.Install(s, true)
 	default:
-		n.note(NoteSnapshotDiscards, uint64(s.LastIndex), uint64(s.LastTerm), uint64(following))
+		n.note(NoteSnapshotLogDiscarded, uint64(s.LastIndex), uint64(s.LastTerm), uint64(following))
 		n.Log.Install(s, false)
 	}
 	n.reconfigure()
 	// 8. Reset state machine using snapshot contents (and load snapshot's cluster
 	// configuration)
 	n.StateMachine = s.StateMachine.Clone()
-	n.StateMachine.forgot = true
+	n.StateMachine.responsesEvicted = true
 	n.CommitIndex, n.LastApplied = max(n.CommitIndex, s.LastIndex), max(n.LastApplied, s.LastIndex)
-	n.apply()
+	n.applyCommitted()
 }
 
-// handleInstallSnapshotReply is the leader's side of InstallSnapshot: it sends the next
-// chunk, or what follows the snapshot.
+// handleInstallSnapshotReply implements the leader side of InstallSnapshot. It sends the next
+// chunk, or the entries that follow the snapshot.
 func (n *Node) handleInstallSnapshotReply(m *Message) {
-	if !n.heardFollower(m) {
+	if !n.acceptReply(m) {
 		return
 	}
-	s := &n.Sending[m.From]
+	s := &n.Replication[m.From]
 	switch {
 	case m.Stale:
 		n.note(NoteRejectedForTerm, uint64(m.From), uint64(n.Progress[m.From].NextIndex))
-	case m.OK && n.Rules.ProbesAfterSnapshot: // the reference documents, not the paper
-		p := &n.Progress[m.From]
-		p.MatchIndex, p.NextIndex = max(p.MatchIndex, m.MatchIndex), max(p.NextIndex, m.MatchIndex+1)
-		n.note(NoteMatched, uint64(m.From), uint64(p.MatchIndex))
-		n.sendHeartbeat(m.From)
 	case m.OK:
-		n.handleAccepted(m)
+		if !n.raftengineProbeAfterSnapshot(m) {
+			n.handleAccepted(m)
+		}
 	case m.LastLogIndex != s.Snapshot || m.Round != s.Round || m.Offset == s.Offset && m.Offset > 0:
-		// One that has less than before may have begun anew: it is believed.
+		// Ignore duplicates and outdated replies. A lower offset is not ignored, because the
+		// follower may have restarted.
 		n.note(NoteChunkOld, uint64(m.From), uint64(s.Offset))
 	default:
 		n.note(NoteChunkReceived, uint64(m.From), uint64(m.Offset))
@@ -209,24 +199,24 @@ func (n *Node) handleInstallSnapshotReply(m *Message) {
 	}
 }
 
-// part returns the state machine with some of its keys alone, as a chunk of a snapshot
-// has it. The answers that it remembers are in the last chunk.
-func (s *StateMachine) part(from, to int) StateMachine {
+// chunk returns the keys in positions [from, to) as a snapshot chunk. The last chunk also carries
+// the cached responses and the sessions.
+func (s *StateMachine) chunk(from, to int) StateMachine {
 	part := StateMachine{pairs: s.pairs[from:to:to], digest: s.digest}
 	if to == len(s.pairs) {
-		part.answered, part.sessions = s.answered[:len(s.answered):len(s.answered)], s.sessions
+		part.responses, part.sessions = s.responses[:len(s.responses):len(s.responses)], s.sessions
 	}
 	return part
 }
 
-// join adds the next chunk.
-func (s *StateMachine) join(next StateMachine) {
+// appendChunk adds the next snapshot chunk to a partially received state machine.
+func (s *StateMachine) appendChunk(next StateMachine) {
 	s.pairs = append(s.pairs[:len(s.pairs):len(s.pairs)], next.pairs...)
-	s.answered, s.sessions = next.answered, next.sessions
+	s.responses, s.sessions = next.responses, next.sessions
 }
 
-// String returns what a snapshot, or a chunk of one, holds: "x = 1, y = 2; 3 answers;
-// servers N-1 N-2 N-3".
+// String describes the contents of a snapshot or chunk, such as "x = 1, y = 2; 3 answers; servers
+// N-1 N-2 N-3". Journal hashes cover this text, so its wording must not change.
 func (s *Snapshot) String() string {
 	if s == nil {
 		return ""
@@ -239,7 +229,7 @@ func (s *Snapshot) String() string {
 	if len(pairs) == 0 {
 		parts[0] = "no keys"
 	}
-	if n := len(s.StateMachine.answered); n > 0 {
+	if n := len(s.StateMachine.responses); n > 0 {
 		parts = append(parts, strconv.Itoa(n)+" answers")
 	}
 	return strings.Join(append(parts, "servers "+s.Configuration.String()), "; ")

@@ -9,45 +9,45 @@ import (
 	"unicode"
 )
 
-// MaxCommand is the longest command that a client may send, in bytes.
+// MaxCommand is the maximum length of a client command in bytes.
 const MaxCommand = 80
 
 // Pair is one key of the state machine and its value.
 type Pair struct{ Key, Value string }
 
-// Answered is a request that was applied, and what the client was told (§8).
-type Answered struct {
-	Serial Serial
+// CachedResponse is the result of an applied request. It is stored so that a retry can be answered
+// without applying the command again (§8).
+type CachedResponse struct {
+	Serial RequestID
 	Result string
 }
 
-// StateMachine is the replicated state machine: a small key-value store with counters.
-// It is a function of the commands applied. A copy made with [StateMachine.Clone]
-// shares its content.
+// StateMachine is the replicated state machine, a small key-value store with counters. Its state
+// depends only on the commands applied. [StateMachine.Clone] is cheap, because the contents are
+// copied on write.
 type StateMachine struct {
-	pairs    []Pair // ascending by key; copied before the first change of an input
-	fresh    bool   // nobody else has seen pairs yet
-	answered []Answered
-	forgot   bool      // some of them, since the last input
-	sessions []session // the one that was used last comes last; copied before each change
-	digest   uint64    // covers every command applied and every serial remembered, in order
+	pairs            []Pair // sorted by key; copied before the first change in each step
+	ownsPairs        bool   // pairs is not shared, so it may be modified in place
+	responses        []CachedResponse
+	responsesEvicted bool      // cached responses were discarded during the current step
+	sessions         []session // least recently used first; copied before each change
+	digest           uint64    // hash of all applied commands and cached request IDs, in order
 }
 
-// arguments tells how many words follow each verb of a command.
-var arguments = map[string]int{"set": 2, "add": 2, "get": 1, "delete": 1, "fail": 1}
+// commandArity maps each command verb to its number of arguments.
+var commandArity = map[string]int{"set": 2, "add": 2, "get": 1, "delete": 1, "fail": 1}
 
-// CheckCommand returns an error that says what is wrong with a command and what
-// is allowed, or nil.
+// CheckCommand validates a client command. The error describes the problem and the accepted syntax.
 func CheckCommand(command string) error {
 	if len(command) > MaxCommand {
-		return fmt.Errorf("the command has %d bytes; %d are allowed", len(command), MaxCommand)
+		return fmt.Errorf("the command is %d bytes long; the limit is %d", len(command), MaxCommand)
 	}
 	for _, r := range command {
 		if !unicode.IsPrint(r) || r == '\ufffd' {
-			return fmt.Errorf("the command %q has a character that is not printable", command)
+			return fmt.Errorf("the command %q contains an unprintable character", command)
 		}
 	}
-	if is, err := checkServers(command); is {
+	if isMembership, err := checkMembershipCommand(command); isMembership {
 		return err
 	}
 	if command == Register {
@@ -61,20 +61,20 @@ func CheckCommand(command string) error {
 		}
 		n++
 	}
-	if want, known := arguments[words[0]]; known && n == want+1 {
+	if want, known := commandArity[words[0]]; known && n == want+1 {
 		if words[0] != "add" {
 			return nil
 		}
 		if _, err := strconv.ParseInt(words[2], 10, 64); err == nil {
 			return nil
 		}
-		return fmt.Errorf("add takes a whole number, not %q", words[2])
+		return fmt.Errorf("add requires an integer, not %q", words[2])
 	}
-	return fmt.Errorf("unknown command %q: use \"set KEY VALUE\", \"add KEY NUMBER\", \"get KEY\", \"delete KEY\" or \"fail REASON\"; or, for other servers, \"join N-4\", \"leave N-1\" or \"members N-1 N-2 N-4\"", command)
+	return fmt.Errorf("unknown command %q: use \"set KEY VALUE\", \"add KEY NUMBER\", \"get KEY\", \"delete KEY\" or \"fail REASON\"; to change membership, use \"join N-4\", \"leave N-1\" or \"members N-1 N-2 N-4\"", command)
 }
 
-// Apply applies one command and returns its result. A command that makes no
-// sense changes nothing and says so in its result, the same on every server.
+// Apply executes a command and returns its result. An invalid command changes nothing and returns
+// an error text. Journal hashes cover the results, so their wording must not change.
 func (s *StateMachine) Apply(command string) (result string) {
 	s.digest = MixString(s.digest, command)
 	verb, rest, _ := strings.Cut(strings.TrimLeft(command, " "), " ")
@@ -83,7 +83,7 @@ func (s *StateMachine) Apply(command string) (result string) {
 	old, found := s.Get(key)
 	switch verb {
 	case "get":
-	case "fail": // as a command does that is committed, and that the state machine cannot carry out
+	case "fail": // simulates a command that commits but fails in the state machine
 		return "failed: " + key
 	case "set":
 		s.put(key, value)
@@ -100,8 +100,8 @@ func (s *StateMachine) Apply(command string) (result string) {
 			}
 			n += m
 		}
-		var room [MaxCommand + 32]byte
-		text := strconv.AppendInt(append(append(room[:0], key...), " = "...), n, 10)
+		var buf [MaxCommand + 32]byte
+		text := strconv.AppendInt(append(append(buf[:0], key...), " = "...), n, 10)
 		result = string(text)
 		s.put(key, result[len(key)+len(" = "):])
 		return result
@@ -119,10 +119,10 @@ func (s *StateMachine) Apply(command string) (result string) {
 	return key + " = " + old
 }
 
-// ApplyTo returns what a command makes of one key alone, and its result. The value "" is that
-// of a key that is not set.
+// ApplyTo applies command to a store that contains only the given key and value, and returns the
+// key's new value and the command's result. An empty value means that the key is not set.
 func ApplyTo(key, value, command string) (after, result string) {
-	s := StateMachine{fresh: true}
+	s := StateMachine{ownsPairs: true}
 	if value != "" {
 		s.pairs = []Pair{{key, value}}
 	}
@@ -131,7 +131,7 @@ func ApplyTo(key, value, command string) (after, result string) {
 	return after, result
 }
 
-// Read returns what a command that only reads returns, and leaves no trace.
+// Read executes a read-only command without changing the state machine's digest.
 func (s *StateMachine) Read(command string) (result string) {
 	read := *s
 	return read.Apply(command)
@@ -145,54 +145,53 @@ func (s *StateMachine) Get(key string) (value string, found bool) {
 	return "", false
 }
 
-// Pairs returns the whole content, ascending by key. It is shared and must not
-// be changed.
+// Pairs returns all keys and values, sorted by key. The caller must not modify the result.
 func (s *StateMachine) Pairs() []Pair { return s.pairs }
 
-// Answered returns the requests whose answers are remembered, ascending. The list is
-// shared and must not be changed.
-func (s *StateMachine) Answered() []Answered { return s.answered }
+// Responses returns the cached responses, sorted by request ID. The caller must not modify the
+// result.
+func (s *StateMachine) Responses() []CachedResponse { return s.responses }
 
-// Forgot reports whether the last input has made it forget answers.
-func (s *StateMachine) Forgot() bool { return s.forgot }
+// ResponsesEvicted reports whether the last input discarded any cached responses.
+func (s *StateMachine) ResponsesEvicted() bool { return s.responsesEvicted }
 
-// Answer returns what the request with this serial number was answered, if it
-// was applied before (§8: "the state machine tracks the latest serial number").
-func (s *StateMachine) Answer(serial Serial) (result string, found bool) {
-	i := sort.Search(len(s.answered), func(i int) bool { return s.answered[i].Serial >= serial })
-	if i < len(s.answered) && s.answered[i].Serial == serial {
-		return s.answered[i].Result, true
+// CachedResult returns the result of the request if it has already been applied (§8: "the state
+// machine tracks the latest serial number").
+func (s *StateMachine) CachedResult(serial RequestID) (result string, found bool) {
+	i := sort.Search(len(s.responses), func(i int) bool { return s.responses[i].Serial >= serial })
+	if i < len(s.responses) && s.responses[i].Serial == serial {
+		return s.responses[i].Result, true
 	}
 	return "", false
 }
 
-// Remember keeps the answer of a request, for [StateMachine.Answer].
-func (s *StateMachine) Remember(serial Serial, result string) {
+// CacheResult stores the result of a request for [StateMachine.CachedResult].
+func (s *StateMachine) CacheResult(serial RequestID, result string) {
 	s.digest = Mix(s.digest, uint64(serial))
-	n := len(s.answered)
-	if n == 0 || s.answered[n-1].Serial < serial {
-		s.answered = append(s.answered, Answered{serial, result})
+	n := len(s.responses)
+	if n == 0 || s.responses[n-1].Serial < serial {
+		s.responses = append(s.responses, CachedResponse{serial, result})
 		return
 	}
-	i := sort.Search(n, func(i int) bool { return s.answered[i].Serial >= serial })
-	grown := make([]Answered, 0, n+1)
-	grown = append(append(grown, s.answered[:i]...), Answered{serial, result})
-	s.answered = append(grown, s.answered[i:]...)
+	i := sort.Search(n, func(i int) bool { return s.responses[i].Serial >= serial })
+	grown := make([]CachedResponse, 0, n+1)
+	grown = append(append(grown, s.responses[:i]...), CachedResponse{serial, result})
+	s.responses = append(grown, s.responses[i:]...)
 }
 
-// seal keeps what was put so far as it is: somebody may have seen it.
-func (s *StateMachine) seal() {
-	if s.fresh { // it writes nothing otherwise: several goroutines may clone one that stays as it is
-		s.fresh = false
+// markShared records that the pairs may now be shared, so that the next change copies them first.
+func (s *StateMachine) markShared() {
+	if s.ownsPairs { // Avoid a needless write, because several goroutines may clone the same state machine.
+		s.ownsPairs = false
 	}
 }
 
-// Clone returns a state machine with the same content. The original may go on appending
-// in place; neither ever changes what the other can see.
+// Clone returns a copy that shares the contents. Changes to either state machine do not affect the
+// other.
 func (s *StateMachine) Clone() StateMachine {
-	s.seal()
+	s.markShared()
 	c := *s
-	c.answered = s.answered[:len(s.answered):len(s.answered)]
+	c.responses = s.responses[:len(s.responses):len(s.responses)]
 	return c
 }
 
@@ -203,8 +202,8 @@ func (s *StateMachine) find(key string) (int, bool) {
 func (s *StateMachine) put(key, value string) {
 	i, found := s.find(key)
 	if found {
-		if !s.fresh {
-			s.pairs, s.fresh = slices.Clone(s.pairs), true
+		if !s.ownsPairs {
+			s.pairs, s.ownsPairs = slices.Clone(s.pairs), true
 		}
 		s.pairs[i].Value = value
 		return

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestStoreCommandsAndTheirResults(t *testing.T) {
+func TestStateMachineCommandResults(t *testing.T) {
 	var s StateMachine
 	for _, c := range []struct{ command, result string }{
 		{"get x", "x is not set"},
@@ -28,7 +28,7 @@ func TestStoreCommandsAndTheirResults(t *testing.T) {
 		{"fail full", "failed: full"},
 		{"jump", "unknown command"},
 	} {
-		expect(t, "the result of "+c.command, s.Apply(c.command), c.result)
+		expect(t, "result of "+c.command, s.Apply(c.command), c.result)
 	}
 	if want := []Pair{{"a", "1"}, {"x", "40"}, {"y", "3"}}; !slices.Equal(s.Pairs(), want) {
 		t.Errorf("the state machine holds %v, want %v", s.Pairs(), want)
@@ -47,23 +47,22 @@ func TestCheckCommand(t *testing.T) {
 		"set x 1 2":                        "unknown command",
 		"get":                              "unknown command",
 		"SET x 1":                          "unknown command",
-		"add x one":                        "add takes a whole number",
-		"add x 9223372036854775808":        "add takes a whole number",
-		"set x a\nb":                       "not printable",
-		"set x \x7f":                       "not printable",
-		"set x \xff":                       "not printable",
-		"set\u00a0x\u00a01":                "not printable",
-		"set x \u202e1":                    "not printable",
-		"set x " + strings.Repeat("1", 80): "80 are allowed",
+		"add x one":                        "add requires an integer",
+		"add x 9223372036854775808":        "add requires an integer",
+		"set x a\nb":                       "unprintable",
+		"set x \x7f":                       "unprintable",
+		"set x \xff":                       "unprintable",
+		"set\u00a0x\u00a01":                "unprintable",
+		"set x \u202e1":                    "unprintable",
+		"set x " + strings.Repeat("1", 80): "the limit is 80",
 	} {
 		if err := CheckCommand(bad); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%q: %v, want something about %q", bad, err, want)
+			t.Errorf("CheckCommand(%q) = %v, want an error containing %q", bad, err, want)
 		}
 	}
 }
 
-// Whatever passes the check is understood when it is applied.
-func TestWhatIsCheckedIsUnderstood(t *testing.T) {
+func TestApplyAcceptsEveryValidCommand(t *testing.T) {
 	for _, command := range []string{"set x 1", "  set x 1", "set x 1  ", "set  x  1", " get x", "add x 1 "} {
 		var s StateMachine
 		if result := s.Apply(command); CheckCommand(command) == nil && !strings.HasPrefix(result, "x ") {
@@ -72,30 +71,30 @@ func TestWhatIsCheckedIsUnderstood(t *testing.T) {
 	}
 }
 
-func TestStoreCloneIsIndependent(t *testing.T) {
+func TestStateMachineCloneIsIndependent(t *testing.T) {
 	var s StateMachine
 	s.Apply("set x 1")
-	s.Remember(1, "x = 1")
+	s.CacheResult(1, "x = 1")
 	before := s.Pairs()
 	clone := s.Clone()
 	s.Apply("set x 2")
 	s.Apply("set a 1")
-	s.Remember(2, "a = 1")
+	s.CacheResult(2, "a = 1")
 	clone.Apply("delete x")
-	clone.Remember(2, "x deleted")
+	clone.CacheResult(2, "x deleted")
 	value, _ := s.Get("x")
 	expect(t, "x in the original", value, "2")
 	_, found := clone.Get("x")
 	expect(t, "x in the clone is found", found, false)
-	expect(t, "what was handed out", before[0], Pair{"x", "1"})
-	mine, _ := s.Answer(2)
-	theirs, _ := clone.Answer(2)
-	expect(t, "the original's answer", mine, "a = 1")
-	expect(t, "the clone's answer", theirs, "x deleted")
+	expect(t, "pair returned before the changes", before[0], Pair{"x", "1"})
+	mine, _ := s.CachedResult(2)
+	theirs, _ := clone.CachedResult(2)
+	expect(t, "original's reply", mine, "a = 1")
+	expect(t, "clone's reply", theirs, "x deleted")
 }
 
-// What somebody may have seen is not written over, however often a key changes.
-func TestStoreIsNeverWrittenOver(t *testing.T) {
+// Clones are unaffected by later changes, no matter how often a key is overwritten.
+func TestStateMachineChangesDoNotAffectClones(t *testing.T) {
 	var s StateMachine
 	s.Apply("set x 1")
 	s.Apply("set x 2")
@@ -108,26 +107,26 @@ func TestStoreIsNeverWrittenOver(t *testing.T) {
 		got, _ := of.Get("x")
 		expect(t, "x", got, value)
 	}
-	for serial := range Serial(9) { // there is room for more behind some of them
-		s.Remember(2*serial+1, "mine")
+	for serial := range RequestID(9) { // Some iterations leave spare capacity in the shared slice.
+		s.CacheResult(2*serial+1, "mine")
 		clone := s.Clone()
-		clone.Remember(2*serial+2, "the clone's")
-		s.Remember(2*serial+2, "mine")
-		theirs, _ := clone.Answer(2*serial + 2)
-		expect(t, "the clone's answer", theirs, "the clone's")
+		clone.CacheResult(2*serial+2, "the clone's")
+		s.CacheResult(2*serial+2, "mine")
+		theirs, _ := clone.CachedResult(2*serial + 2)
+		expect(t, "clone's reply", theirs, "the clone's")
 	}
 }
 
-func TestStoreRemembersAnswersInAnyOrder(t *testing.T) {
+func TestStateMachineCachesResultsInAnyOrder(t *testing.T) {
 	var s StateMachine
-	for _, serial := range []Serial{5, 2, 9, 1} {
-		s.Remember(serial, strings.Repeat("i", int(serial)))
+	for _, serial := range []RequestID{5, 2, 9, 1} {
+		s.CacheResult(serial, strings.Repeat("i", int(serial)))
 	}
-	for serial := range Serial(11) {
-		result, found := s.Answer(serial)
-		expect(t, "the answer is found", found, slices.Contains([]Serial{1, 2, 5, 9}, serial))
+	for serial := range RequestID(11) {
+		result, found := s.CachedResult(serial)
+		expect(t, "reply is found", found, slices.Contains([]RequestID{1, 2, 5, 9}, serial))
 		if found {
-			expect(t, "the answer", len(result), int(serial))
+			expect(t, "reply", len(result), int(serial))
 		}
 	}
 }

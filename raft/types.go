@@ -6,28 +6,27 @@ import (
 	"strings"
 )
 
-// MaxNodes is the largest number of servers in one cluster. Server ids run from
-// 1 to MaxNodes, so that a set of servers fits in one machine word.
+// MaxNodes is the maximum number of nodes in a cluster. Node IDs run from 1 to MaxNodes, so that a
+// [NodeSet] fits in 16 bits.
 const MaxNodes = 15
 
-// NodeID names a server: 1 to MaxNodes. The zero value is [None].
+// NodeID identifies a node (1 to MaxNodes) or a client. The zero value is [None].
 type NodeID uint8
 
 const (
-	// None is no server: an empty votedFor, an unknown leader.
+	// None means no node, as in an empty votedFor or an unknown leader.
 	None NodeID = 0
-	// Client is the address of the first client, who is not a server of the cluster.
-	// The others follow it.
+	// Client is the address of the first client. Further clients have consecutive addresses.
 	Client NodeID = MaxNodes + 1
-	// MaxClients is the largest number of clients.
+	// MaxClients is the maximum number of clients.
 	MaxClients = 5
 )
 
-// IsClient reports whether it is the address of a client.
+// IsClient reports whether id is the address of a client.
 func (id NodeID) IsClient() bool { return id >= Client && id < Client+MaxClients }
 
-// String returns the name that every picture and table uses: "N-2", or
-// "client" for the first and "C-2" for the second, or "none".
+// String returns the display name: "N-2" for a node, "client" for the first client, "C-2" for the
+// second, or "none".
 func (id NodeID) String() string {
 	switch {
 	case id == None:
@@ -40,16 +39,17 @@ func (id NodeID) String() string {
 	return "N-" + strconv.Itoa(int(id))
 }
 
-// NodeNamed returns the server with this name: "N-2", or "2".
-func NodeNamed(name string) (id NodeID, known bool) {
+// ParseNodeID parses a node name of the form "N-2" or "2". ok is false if the name is malformed or
+// out of range.
+func ParseNodeID(name string) (id NodeID, ok bool) {
 	n, err := strconv.ParseUint(strings.TrimPrefix(name, "N-"), 10, 8)
 	return NodeID(n), err == nil && n >= 1 && n <= MaxNodes
 }
 
-// NodeSet is a set of servers.
+// NodeSet is a bit set of node IDs.
 type NodeSet uint16
 
-// SetOf returns the set of the given servers.
+// SetOf returns the set of the given nodes.
 func SetOf(ids ...NodeID) NodeSet {
 	var s NodeSet
 	for _, id := range ids {
@@ -58,23 +58,22 @@ func SetOf(ids ...NodeID) NodeSet {
 	return s
 }
 
-// FirstNodes returns the set of the servers 1 to n.
+// FirstNodes returns the set of nodes 1 to n.
 func FirstNodes(n int) NodeSet { return NodeSet(1<<(n+1) - 2) }
 
 // Has reports whether id is in the set.
 func (s NodeSet) Has(id NodeID) bool { return id <= MaxNodes && s&(1<<id) != 0 }
 
-// With returns the set and id.
+// With returns the set with id added.
 func (s NodeSet) With(id NodeID) NodeSet { return s | 1<<id }
 
-// Without returns the set less id.
+// Without returns the set with id removed.
 func (s NodeSet) Without(id NodeID) NodeSet { return s &^ (1 << id) }
 
-// Len returns the number of servers in the set.
+// Len returns the number of nodes in the set.
 func (s NodeSet) Len() int { return bits.OnesCount16(uint16(s)) }
 
-// String returns the names of the members, in ascending order; "none" if there are
-// none.
+// String returns the members' names in ascending order, or "none" for the empty set.
 func (s NodeSet) String() string {
 	if s.Next(None) == None {
 		return None.String()
@@ -86,9 +85,10 @@ func (s NodeSet) String() string {
 	return strings.Join(names, ", ")
 }
 
-// Next returns the smallest member greater than id, or [None] at the end, so
-// that a set is walked in order of ids: for id := s.Next(None); id != None; id
-// = s.Next(id).
+// Next returns the smallest member greater than id, or [None] if there is none. Use it to iterate
+// without allocating:
+//
+//	for id := s.Next(None); id != None; id = s.Next(id) { … }
 func (s NodeSet) Next(id NodeID) NodeID {
 	rest := uint16(s) &^ (1<<(id+1) - 1)
 	if rest == 0 {
@@ -106,18 +106,17 @@ func (s NodeSet) IDs() []NodeID {
 	return ids
 }
 
-// Term numbers the periods of Raft's logical clock (§5.1). The first term that
-// can have a leader is 1, and there is time for four billion of them.
+// Term is Raft's logical clock (§5.1). The first term that can have a leader is 1.
 type Term uint32
 
-// Index is a position in the log. The first entry has index 1; 0 stands before it.
+// Index is a position in the log. The first entry has index 1, and 0 means no entry.
 type Index uint64
 
-// Role is what a server currently is (§5.1, Figure 4). The numbers never change.
+// Role is a node's state in Figure 4 (§5.1). The values are stored and must never change.
 type Role uint8
 
-// The roles. A server that asks for pre-votes (diss. §9.6) is a PreCandidate;
-// both kinds of candidate show as candidates.
+// The roles. A PreCandidate is requesting pre-votes (diss. §9.6); the trace table shows it as a
+// candidate.
 const (
 	Follower     Role = 0
 	PreCandidate Role = 1
@@ -125,14 +124,14 @@ const (
 	Leader       Role = 3
 )
 
-// RoleKind is how a role is called.
+// RoleKind holds the display names of a role.
 type RoleKind struct {
 	Role  Role
 	Name  string
-	Table string // in the trace table
+	Table string // abbreviation in the trace table
 }
 
-// RoleKinds says what each role is, by its number.
+// RoleKinds holds the names of every role, indexed by Role.
 var RoleKinds = [...]RoleKind{
 	{Follower, "follower", "FLWR"},
 	{PreCandidate, "pre-candidate", "CNDI"},
@@ -140,5 +139,5 @@ var RoleKinds = [...]RoleKind{
 	{Leader, "leader", "LEAD"},
 }
 
-// String returns the role as one lower-case word.
+// String returns the role's lowercase name.
 func (r Role) String() string { return RoleKinds[r].Name }

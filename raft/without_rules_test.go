@@ -5,12 +5,12 @@ import (
 	"testing"
 )
 
-// Each rule makes one difference, here in the smallest step that shows it. What only its
-// absence makes possible has a reason of its own where the lawful words would be untrue.
-func TestWhatAServerDoesWithoutARule(t *testing.T) {
+// Each case runs the smallest step in which a rule makes a difference, once with the rule on and
+// once with it off.
+func TestTurningOffARuleChangesBehavior(t *testing.T) {
 	after := func(n *Node, in ...Message) *Node {
 		for _, m := range in {
-			feed(n, m)
+			deliver(n, m)
 		}
 		return n
 	}
@@ -26,25 +26,25 @@ func TestWhatAServerDoesWithoutARule(t *testing.T) {
 	for _, c := range []struct {
 		rule          string
 		play          func(Rules) *Node
-		shows         func(*Node) string
+		observe       func(*Node) string
 		with, without string
-		why           NoteCode // said without the rule, and not with it; 0 for none
+		why           NoteCode // note expected only when the rule is off, or 0
 	}{
 		{"votesOncePerTerm", func(r Rules) *Node {
-			return after(serverOf(r, 1), Message{Type: RequestVote, From: 2, Term: 1}, Message{Type: RequestVote, From: 3, Term: 1})
+			return after(newNode(r, 1), Message{Type: RequestVote, From: 2, Term: 1}, Message{Type: RequestVote, From: 3, Term: 1})
 		}, reply, "false", "true", NoteVoteGranted},
-		{"voteComparesLogs", func(r Rules) *Node { return after(serverOf(r, 1, 1), Message{Type: RequestVote, From: 2, Term: 1}) }, reply, "false", "true", NoteVoteGranted},
+		{"voteComparesLogs", func(r Rules) *Node { return after(newNode(r, 1, 1), Message{Type: RequestVote, From: 2, Term: 1}) }, reply, "false", "true", NoteVoteGranted},
 		{"voteComparesTerms", func(r Rules) *Node {
-			return after(serverOf(r, 2, 2), Message{Type: RequestVote, From: 2, Term: 3, LastLogIndex: 9, LastLogTerm: 1})
+			return after(newNode(r, 2, 2), Message{Type: RequestVote, From: 2, Term: 3, LastLogIndex: 9, LastLogTerm: 1})
 		}, reply, "false", "true", NoteVoteGranted},
 		{"electionNeedsMajority", func(r Rules) *Node { return candidateOf(r, 2) },
-			func(n *Node) string { return fmt.Sprint(n.Role, " ", sent(n)[len(sent(n))-1].Type) }, "candidate RequestVote", "leader AppendEntries", NoteElectedAlone},
+			func(n *Node) string { return fmt.Sprint(n.Role, " ", sent(n)[len(sent(n))-1].Type) }, "candidate RequestVote", "leader AppendEntries", NoteElectedWithoutQuorum},
 		{"electionNeedsMajority", func(r Rules) *Node {
 			r.PreVote = true
-			n := serverOf(r, 1)
+			n := newNode(r, 1)
 			n.ElectionTimeout(0)
 			return n
-		}, func(n *Node) string { return n.Role.String() }, "pre-candidate", "pre-candidate", 0}, // it has to become a candidate first
+		}, func(n *Node) string { return n.Role.String() }, "pre-candidate", "pre-candidate", 0}, // The rule does not apply to pre-votes.
 		{"countsCurrentVotesOnly", func(r Rules) *Node {
 			return after(candidateOf(r, 2), Message{Type: RequestVoteReply, From: 2, Term: 1, OK: true})
 		}, func(n *Node) string { return n.Role.String() }, "candidate", "leader", NoteElected},
@@ -53,58 +53,58 @@ func TestWhatAServerDoesWithoutARule(t *testing.T) {
 			n.Configuration.Voters = FirstNodes(5)
 			vote := Message{Type: RequestVoteReply, From: 2, Term: 2, OK: true}
 			return after(n, vote, vote)
-		}, func(n *Node) string { return fmt.Sprint(n.Role, n.Output().Notes[0].Args[0], n.Votes) }, "candidate 2 0", "leader 3 0", NoteElectedAlone},
+		}, func(n *Node) string { return fmt.Sprint(n.Role, n.Output().Notes[0].Args[0], n.Votes) }, "candidate 2 0", "leader 3 0", NoteElectedWithoutQuorum},
 		{"countsVotersOnce", func(r Rules) *Node {
 			n := candidateOf(r, 2)
 			n.Configuration.Voters = FirstNodes(4)
 			return after(n, Message{Type: RequestVoteReply, From: 2, Term: 2, OK: true})
-		}, func(n *Node) string { return n.Role.String() }, "candidate", "candidate", 0}, // half of them are no majority
-		{"keepsVote", func(r Rules) *Node { return after(candidateOf(r, 2), entriesOf(2, 0, 0)) }, func(n *Node) string { return n.VotedFor.String() }, "N-1", "none", 0},
+		}, func(n *Node) string { return n.Role.String() }, "candidate", "candidate", 0}, // Half of the voters is not a majority.
+		{"keepsVoteOnStepDown", func(r Rules) *Node { return after(candidateOf(r, 2), entriesOf(2, 0, 0)) }, func(n *Node) string { return n.VotedFor.String() }, "N-1", "none", 0},
 		{"stepsDown", func(r Rules) *Node { return after(leaderOf(r, 2), acknowledged) },
 			func(n *Node) string { return fmt.Sprint(n.Role, n.CurrentTerm, n.VotedFor) }, "follower 3 none", "leader 3 none", NoteStaysLeader},
-		{"heedsTermsInReplies", func(r Rules) *Node { return after(leaderOf(r, 2), acknowledged) },
+		{"checkReplyTerm", func(r Rules) *Node { return after(leaderOf(r, 2), acknowledged) },
 			func(n *Node) string { return fmt.Sprint(n.Role, n.CurrentTerm) }, "follower 3", "leader 2", 0},
-		{"preVoteTellsTerm", func(r Rules) *Node { return after(serverOf(r, 4), Message{Type: PreVote, From: 2, Term: 3}) },
+		{"termInPreVoteReply", func(r Rules) *Node { return after(newNode(r, 4), Message{Type: PreVote, From: 2, Term: 3}) },
 			func(n *Node) string { return fmt.Sprint(sent(n)[0].Term) }, "4", "0", 0},
-		{"preVoteTellsTerm", func(r Rules) *Node { return after(serverOf(r, 4), Message{Type: PreVote, From: 2, Term: 5}) },
+		{"termInPreVoteReply", func(r Rules) *Node { return after(newNode(r, 4), Message{Type: PreVote, From: 2, Term: 5}) },
 			func(n *Node) string { return fmt.Sprint(sent(n)[0].Term) }, "5", "5", 0},
-		{"onlyLeadersRestartTimer", func(r Rules) *Node { return after(serverOf(r, 4), entriesOf(3, 0, 0)) },
+		{"strictTimerReset", func(r Rules) *Node { return after(newNode(r, 4), entriesOf(3, 0, 0)) },
 			func(n *Node) string { return fmt.Sprint(n.Output().Election == Restart) }, "false", "true", 0},
-		{"onlyLeadersRestartTimer", func(r Rules) *Node { return after(serverOf(r, 4), Message{Type: RequestVote, From: 2, Term: 3}) },
+		{"strictTimerReset", func(r Rules) *Node { return after(newNode(r, 4), Message{Type: RequestVote, From: 2, Term: 3}) },
 			func(n *Node) string { return fmt.Sprint(n.Output().Election == Restart) }, "false", "true", 0},
-		{"onlyLeadersRestartTimer", func(r Rules) *Node { return after(leaderOf(r, 4), entriesOf(3, 0, 0)) }, // which has none
+		{"strictTimerReset", func(r Rules) *Node { return after(leaderOf(r, 4), entriesOf(3, 0, 0)) }, // A leader has no election timer.
 			func(n *Node) string { return fmt.Sprint(n.Output().Election == Restart) }, "false", "false", 0},
-		{"rejectsStaleLeaders", func(r Rules) *Node { return after(serverOf(r, 3, 1), entriesOf(2, 1, 1, 2)) }, log, "[1]", "[1 2]", NoteStored},
-		{"checksPrevLog", func(r Rules) *Node { return after(serverOf(r, 3, 1), entriesOf(3, 1, 2, 3)) }, log, "[1]", "[1 3]", NoteStored},
-		{"truncatesConflicts", func(r Rules) *Node { return after(serverOf(r, 3, 1, 1, 1), entriesOf(3, 1, 1, 3, 3, 3)) }, log, "[1 3 3 3]", "[1 1 1 3]", NoteConflictKept},
-		{"truncatesTail", func(r Rules) *Node { return after(serverOf(r, 3, 1, 1, 1, 1), entriesOf(3, 1, 1, 3, 3)) }, log, "[1 3 3]", "[1 3 3 1]", NoteConflictReplaced},
-		{"truncatesTail", func(r Rules) *Node { return after(serverOf(r, 3, 1, 1, 1, 1), entriesOf(3, 0, 0, 1, 3, 3)) },
-			func(n *Node) string { return fmt.Sprint(n.Output().Notes[1]) }, "stores 2 new, its log now ends at 3, §5.3", "stores 2 new, its log now ends at 4, §5.3", NoteConflictReplaced},
-		{"keepsMatchingEntries", func(r Rules) *Node { return after(serverOf(r, 1, 1, 1, 1), entriesOf(1, 0, 0, 1)) }, log, "[1 1 1]", "[1]", NoteLogCut},
-		{"keepsMatchingEntries", func(r Rules) *Node { return after(serverOf(r, 1, 1), entriesOf(1, 1, 1, 1)) },
-			func(n *Node) string { return fmt.Sprint(log(n), " ", said(n, NoteLogCut)) }, "[1 1] false", "[1 1] false", 0}, // there is nothing to cut
-		{"keepsMatchingEntries", func(r Rules) *Node { return after(serverOf(r, 1, 1, 1), entriesOf(1, 1, 1)) }, log, "[1 1]", "[1]", NoteLogCut},
+		{"rejectsStaleLeaders", func(r Rules) *Node { return after(newNode(r, 3, 1), entriesOf(2, 1, 1, 2)) }, log, "[1]", "[1 2]", NoteStored},
+		{"checksPrevLog", func(r Rules) *Node { return after(newNode(r, 3, 1), entriesOf(3, 1, 2, 3)) }, log, "[1]", "[1 3]", NoteStored},
+		{"truncatesConflicts", func(r Rules) *Node { return after(newNode(r, 3, 1, 1, 1), entriesOf(3, 1, 1, 3, 3, 3)) }, log, "[1 3 3 3]", "[1 1 1 3]", NoteConflictIgnored},
+		{"truncatesTail", func(r Rules) *Node { return after(newNode(r, 3, 1, 1, 1, 1), entriesOf(3, 1, 1, 3, 3)) }, log, "[1 3 3]", "[1 3 3 1]", NoteConflictReplaced},
+		{"truncatesTail", func(r Rules) *Node { return after(newNode(r, 3, 1, 1, 1, 1), entriesOf(3, 0, 0, 1, 3, 3)) },
+			func(n *Node) string { return fmt.Sprint(n.Output().Notes[1]) }, "appends new entries (2), so its log now ends at 3, §5.3", "appends new entries (2), so its log now ends at 4, §5.3", NoteConflictReplaced},
+		{"keepsMatchingEntries", func(r Rules) *Node { return after(newNode(r, 1, 1, 1, 1), entriesOf(1, 0, 0, 1)) }, log, "[1 1 1]", "[1]", NoteLogTruncated},
+		{"keepsMatchingEntries", func(r Rules) *Node { return after(newNode(r, 1, 1), entriesOf(1, 1, 1, 1)) },
+			func(n *Node) string { return fmt.Sprint(log(n), " ", hasNote(n, NoteLogTruncated)) }, "[1 1] false", "[1 1] false", 0}, // There is nothing to truncate.
+		{"keepsMatchingEntries", func(r Rules) *Node { return after(newNode(r, 1, 1, 1), entriesOf(1, 1, 1)) }, log, "[1 1]", "[1]", NoteLogTruncated},
 		{"clampsCommit", func(r Rules) *Node {
 			m := entriesOf(2, 1, 1)
 			m.LeaderCommit = 3
-			return after(serverOf(r, 2, 1, 1, 1), m)
+			return after(newNode(r, 2, 1, 1, 1), m)
 		}, func(n *Node) string { return fmt.Sprint(n.CommitIndex) }, "1", "3", 0},
 		{"countsCurrentAcksOnly", func(r Rules) *Node { return after(leaderOf(r, 4, 1, 1), acknowledged) },
 			func(n *Node) string { return fmt.Sprint(n.Progress[2].MatchIndex) }, "0", "2", NoteMatched},
 		{"commitNeedsMajority", func(r Rules) *Node {
 			return after(leaderOf(r, 2), Message{Type: ClientRequest, From: Client, Serial: 1, Text: "get x"})
-		}, func(n *Node) string { return fmt.Sprint(n.CommitIndex) }, "0", "1", NoteCommittedAlone},
+		}, func(n *Node) string { return fmt.Sprint(n.CommitIndex) }, "0", "1", NoteCommittedWithoutQuorum},
 		{"commitsOwnTermOnly", func(r Rules) *Node { return after(leaderOf(r, 3, 1, 2), acknowledged) },
 			func(n *Node) string { return fmt.Sprint(n.CommitIndex) }, "0", "2", NoteCommittedOldTerm},
-		{"appliesCommittedOnly", func(r Rules) *Node { return after(serverOf(r, 1), entriesOf(1, 0, 0, 1)) },
+		{"appliesCommittedOnly", func(r Rules) *Node { return after(newNode(r, 1), entriesOf(1, 0, 0, 1)) },
 			func(n *Node) string { return fmt.Sprint(n.LastApplied) }, "0", "1", 0},
-		{"leaderKeepsLog", func(r Rules) *Node {
+		{"leaderAppendOnly", func(r Rules) *Node {
 			n := candidateOf(r, 3, 1, 1, 1)
 			n.CommitIndex = 1
 			return after(n, Message{Type: RequestVoteReply, From: 2, Term: 3, OK: true})
-		}, log, "[1 1 1]", "[1]", NoteLogCut},
+		}, log, "[1 1 1]", "[1]", NoteLogTruncated},
 	} {
-		rule, err := RuleNamed(c.rule)
+		rule, err := RuleByName(c.rule)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -112,9 +112,9 @@ func TestWhatAServerDoesWithoutARule(t *testing.T) {
 			rules := figure2()
 			rule.Set(&rules, on)
 			n := c.play(rules)
-			expect(t, fmt.Sprintf("what %s, switched to %t, leads to", c.rule, on), c.shows(n), want)
+			expect(t, fmt.Sprintf("result with %s set to %t", c.rule, on), c.observe(n), want)
 			if c.why != 0 {
-				expect(t, fmt.Sprintf("the reason %q with %s switched to %t", c.why.Kind().Name, c.rule, on), said(n, c.why), !on)
+				expect(t, fmt.Sprintf("has note %q with %s set to %t", c.why.Kind().Name, c.rule, on), hasNote(n, c.why), !on)
 			}
 		}
 	}

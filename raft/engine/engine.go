@@ -1,24 +1,18 @@
-// Package engine is what a simulated cluster knows of a server, so that another
-// implementation of Raft can take the place of this repository's own.
+// Package engine defines the interface between the simulator and a Raft node, so that the simulator
+// can run other Raft implementations besides package raft.
 //
-// An [Implementation] makes servers and says what they can do. A [Server] takes one
-// [Input] at a time with Step, says in its [Output] what it wants done, and shows
-// itself in an [Observation]. Whoever runs it supplies the clock, the network, the
-// disk and the randomness; the same inputs give the same outputs for ever.
+// An [Implementation] creates nodes and declares their capabilities. A [Node] processes one [Input]
+// at a time, returns its effects in an [Output], and exposes its state as an [Observation]. The
+// caller supplies the clock, network, disk and randomness, so the same inputs must always produce
+// the same outputs.
 //
-// Two words that must not be confused: an implementation is who plays a server
-// (this package), and a configuration names one; the engine's version (sim.Engine)
-// is which rules and which behaviour a run was made under, and a link or a scenario
-// file carries it.
+// # Adding an implementation
 //
-// # Another implementation
-//
-// It needs a type with the methods of [Implementation] and one with those of
-// [Server]. If its servers cannot be copied, a [Stepper] is enough: [Replaying]
-// makes a Server of it, whose copies are made by giving a new one the same inputs.
-// If it has no rules that can be switched, or its state cannot be edited, it says
-// so in its [Abilities], and whoever asks for it all the same gets an error. If it
-// explains itself in sentences of its own, it notes them with [raft.Says].
+// Write a type that satisfies [Implementation] and a type that satisfies [Node]. If the nodes
+// cannot be copied, implement only [Stepper] and wrap it with [NewReplayNode], which copies a node
+// by replaying its inputs. Use [Capabilities] to declare whether the implementation supports
+// switchable rules and manual edits; the simulator returns an error for unsupported requests. To
+// explain decisions in free text, use [raft.FreeTextNote].
 package engine
 
 import (
@@ -29,129 +23,129 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Implementation makes the servers of one implementation of Raft. It is a value
-// that can be compared with ==, and the same on every machine.
+// Implementation creates the nodes of one Raft implementation. Values must be comparable with ==
+// and behave identically on every machine.
 type Implementation interface {
-	// Name is what a configuration calls it.
+	// Name returns the name that selects the implementation in a configuration.
 	Name() string
-	// Can tells what its servers can do beside playing Raft.
-	Can() Abilities
-	// New returns a server that starts for the first time.
-	New(Options) Server
+	// Capabilities reports which optional features the nodes support.
+	Capabilities() Capabilities
+	// New returns a node in its initial state.
+	New(Options) Node
 }
 
-// Abilities are what not every implementation can do.
-type Abilities struct {
-	Rules bool // the rules of [raft.Rules] can be switched; otherwise it has its own
-	Edits bool // its state can be changed by hand
+// Capabilities lists the optional features of an implementation.
+type Capabilities struct {
+	Rules bool // the rules in [raft.Rules] can be turned on and off
+	Edits bool // a node's state can be edited manually
 }
 
-// Options are what a server is started with.
+// Options configures a new node.
 type Options = raft.Options
 
-// Server is one server. It is not safe for concurrent use, but for what Clone says.
-type Server interface {
-	// Step takes one input. The output is overwritten by the next, but for its
-	// messages, which may be kept.
+// Node is one member of a Raft cluster. Except for Clone, its methods are not safe for concurrent
+// use.
+type Node interface {
+	// Step processes one input. The next call overwrites the output, but the caller may retain its
+	// messages.
 	Step(*Input) *Output
-	// Observe returns what can be seen. It changes with the next input, but for its
-	// slices: what they show never changes.
+	// Observe returns the node's observable state. The result is valid until the next Step, but the
+	// contents of its slices never change.
 	Observe() Observation
-	// Fingerprint returns a hash of everything that can make a difference to what
-	// the server does next.
+	// Fingerprint returns a hash of all state that can affect the node's future behavior.
 	Fingerprint() uint64
-	// Clone returns an independent copy. It does not change the server, so that
-	// several goroutines may clone one that nobody steps any more.
-	Clone() Server
-	// Successor returns a copy that goes on in the server's place, for less than a
-	// clone. From then on the server itself is only observed and cloned.
-	Successor() Server
+	// Clone returns an independent copy. It does not modify the node, so several goroutines may
+	// clone a node that is no longer being stepped.
+	Clone() Node
+	// Successor returns a copy that takes over from the node, and is cheaper than Clone. Afterward,
+	// the original may only be observed and cloned.
+	Successor() Node
 }
 
-// Reducer is a Server that knows what can no longer make a difference. A search has fewer states with it; nothing else
-// needs it.
+// Reducer is an optional interface for nodes that can identify irrelevant state and messages. The
+// model checker uses it to reduce the state space.
 type Reducer interface {
-	Server
-	// Reduce forgets what can make no difference any more to what the server does next.
+	Node
+	// Reduce clears the state that cannot affect the node's future behavior.
 	Reduce()
-	// Ignores reports whether a message can make no difference any more, whenever it arrives.
+	// Ignores reports whether a message can never affect the node, no matter when it arrives.
 	Ignores(*raft.Message) bool
-	// Rejects reports whether the sender of a request can learn nothing from it but that there is a later term,
-	// whenever it arrives.
+	// Rejects reports whether the node will always reject a request for its stale term, no matter
+	// when it arrives.
 	Rejects(*raft.Message) bool
 }
 
-// InputKind tells what an input is.
+// InputKind identifies the type of an input.
 type InputKind uint8
 
-// The inputs of a server.
+// The input kinds.
 const (
-	Receive          InputKind = iota + 1 // Message arrives
-	ElectionTimeout                       // its election timer has run out
-	HeartbeatTimeout                      // its heartbeat timer has run out
-	Campaign                              // it is made to start an election, whatever it has heard
-	Crash                                 // it stops, and loses what is not on its disk
-	Boot                                  // it starts again after a crash
-	Wipe                                  // its disk is emptied while it is down
-	Edit                                  // its state is changed by hand, as Edit says
-	HeartbeatTo                           // a leader is made to send a heartbeat to To alone
-	StepDown                              // it is made to become a follower of its term
-	Configure                             // it has the Settings from now on
-	Continue                              // its clock stood still for Stood milliseconds
-	Compact                               // it is made to take a snapshot
-	Transfer                              // a leader is made to hand its office over to To
-	Join                                  // it is made to ask To, a leader, to take it in (rule serversAsk)
-	Leave                                 // it is made to ask To to let it go
-	Flush                                 // of its writes that wait for the disk, the one with the number Writes is there; the first is 0
+	Receive          InputKind = iota + 1 // deliver Message
+	ElectionTimeout                       // the election timer expired
+	HeartbeatTimeout                      // the heartbeat timer expired
+	Campaign                              // force an election, bypassing leader stickiness
+	Crash                                 // stop and lose all state that is not on disk
+	Boot                                  // restart after a crash
+	Wipe                                  // erase the disk of a crashed node
+	Edit                                  // apply the manual change in Edit
+	HeartbeatTo                           // make a leader send a heartbeat only to To
+	StepDown                              // become a follower in the current term
+	Configure                             // switch to Settings
+	Resume                                // continue after the clock was stopped for PausedFor milliseconds
+	Compact                               // take a snapshot
+	Transfer                              // transfer leadership to To
+	Join                                  // ask the leader To to add this node (rule nodesRequestMembership)
+	Leave                                 // ask the leader To to remove this node
+	Flush                                 // complete the pending write at position Writes, with 0 for the oldest
 )
 
-// Input is something that happens to a server.
+// Input is an event for a node to process. Kind determines which of the other fields are used.
 type Input struct {
 	Kind    InputKind
-	Now     int64         // virtual milliseconds
-	Message *raft.Message // of Receive; it must not be changed
-	Edit    *raft.Edit    // of Edit
-	To      raft.NodeID   // of HeartbeatTo, Transfer, Join and Leave
-	Writes  int           // of Flush; of Crash, how many of those that wait for the disk make it yet
-	// Settings are the rules and the minimum election timeout of Configure.
-	Settings *Options
-	Stood    int64 // of Continue
+	Now     int64         // virtual time in milliseconds
+	Message *raft.Message // for Receive; must not be modified
+	Edit    *raft.Edit    // for Edit
+	To      raft.NodeID   // for HeartbeatTo, Transfer, Join and Leave
+	Writes  int           // for Flush, the write's position; for Crash, how many pending writes reach the disk
+	// Settings holds the new rules and minimum election timeout for Configure.
+	Settings  *Options
+	PausedFor int64 // for Resume, in milliseconds
 }
 
-// Output is what a server wants done, and why it decided so.
+// Output holds the effects that a node requests and the notes that explain its decisions.
 type Output = raft.Output
 
-// Observation is what can be seen of a server.
+// Observation is the observable state of a node.
 type Observation struct {
 	*raft.Visible
 
-	// Which of its timers the server wants to run while timers run at all.
+	// ElectionTimer and HeartbeatTimer report which timers should run when timers are enabled.
 	ElectionTimer, HeartbeatTimer bool
 
 	Log     trace.Log
-	Changed raft.Index // the lowest index that the last input removed or added, 0 if none; a snapshot removes nothing
+	Changed raft.Index // lowest index that the last input added or removed, or 0; compaction does not count
 
-	Pairs    []raft.Pair     // the state machine, ascending by key
-	Answered []raft.Answered // the requests whose answers it remembers (§8), ascending
-	Forgot   bool            // the last input has made it forget some
+	Pairs            []raft.Pair           // state machine contents, sorted by key
+	Responses        []raft.CachedResponse // cached client responses (§8), sorted by request ID
+	ResponsesEvicted bool                  // the last input discarded cached responses
 }
 
-// implementations returns those that a configuration can name; the first is the
+// implementations returns the implementations that a configuration can select. The first is the
 // default.
 func implementations() []Implementation { return []Implementation{Raftplay{}} }
 
-// Named returns the implementation with this name, the default for "".
-func Named(name string) (Implementation, error) {
+// ByName returns the implementation with the given name, or the default if name is empty.
+func ByName(name string) (Implementation, error) {
 	all := implementations()
 	if name == "" {
 		return all[0], nil
 	}
 	names := make([]string, len(all))
-	for i, one := range all {
-		if one.Name() == name {
-			return one, nil
+	for i, impl := range all {
+		if impl.Name() == name {
+			return impl, nil
 		}
-		names[i] = one.Name()
+		names[i] = impl.Name()
 	}
-	return nil, fmt.Errorf("unknown implementation %q: there is %s", name, strings.Join(names, ", "))
+	return nil, fmt.Errorf("unknown implementation %q (available: %s)", name, strings.Join(names, ", "))
 }

@@ -7,50 +7,49 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Raftplay is this repository's own implementation, package raft. It can do
-// everything, and copies its servers in a time that does not depend on how long
-// their logs are.
+// Raftplay is the default implementation, backed by package raft. It supports all capabilities and
+// clones a node in constant time.
 type Raftplay struct{}
 
-// Name returns the name that a configuration has for it.
+// Name returns "raftplay".
 func (Raftplay) Name() string { return "raftplay" }
 
-// Can returns that it can do everything.
-func (Raftplay) Can() Abilities { return Abilities{Rules: true, Edits: true} }
+// Capabilities reports that all optional features are supported.
+func (Raftplay) Capabilities() Capabilities { return Capabilities{Rules: true, Edits: true} }
 
-// New returns a server that starts for the first time.
-func (Raftplay) New(o Options) Server { return node{raft.New(o)} }
+// New returns a node in its initial state.
+func (Raftplay) New(o Options) Node { return raftNode{raft.New(o)} }
 
-// node makes a Server of a raft.Node.
-type node struct{ *raft.Node }
+// raftNode adapts a [raft.Node] to the [Node] interface.
+type raftNode struct{ *raft.Node }
 
-func (n node) Step(in *Input) *Output {
-	if len(n.Departures) == 0 {
-		n.take(in)
+func (n raftNode) Step(in *Input) *Output {
+	if len(n.Deviations) == 0 {
+		n.dispatch(in)
 		return n.Output()
 	}
-	// What a rule that is off has made possible is found out by playing the step
-	// again with the rule on.
+	// To find out which rule caused a deviation, repeat the step once for each deviating rule with
+	// that rule corrected, and compare the results.
 	before := n.Node.Clone()
-	n.take(in)
+	n.dispatch(in)
 	out := n.Output()
-	lawful := before // which is needed no more if there is one such rule
-	if len(n.Departures) > 1 {
-		lawful = new(raft.Node)
+	corrected := before // With a single deviating rule, the saved state is needed only once and can be reused.
+	if len(n.Deviations) > 1 {
+		corrected = new(raft.Node)
 	}
-	for _, rule := range n.Departures {
-		before.CloneInto(lawful)
-		rule.Flip(&lawful.Rules)
-		node{lawful}.take(in)
-		if lawful.Output(); !n.SameStep(lawful) {
-			n.Note(rule.Departure())
+	for _, rule := range n.Deviations {
+		before.CloneInto(corrected)
+		rule.Flip(&corrected.Rules)
+		raftNode{corrected}.dispatch(in)
+		if corrected.Output(); !n.SameStep(corrected) {
+			n.Note(rule.DeviationNote())
 		}
 	}
 	return out
 }
 
-// take gives the server an input.
-func (n node) take(in *Input) {
+// dispatch calls the raft.Node method that corresponds to the input.
+func (n raftNode) dispatch(in *Input) {
 	switch in.Kind {
 	case Receive:
 		n.Receive(in.Now, in.Message)
@@ -74,41 +73,41 @@ func (n node) take(in *Input) {
 		n.Node.StepDown(in.Now)
 	case Configure:
 		n.Node.Configure(in.Now, in.Settings.Rules, in.Settings.MinElectionTimeout)
-	case Continue:
-		n.Node.Continue(in.Now, in.Stood)
+	case Resume:
+		n.Node.Resume(in.Now, in.PausedFor)
 	case Compact:
 		n.Node.Compact(in.Now)
 	case Transfer:
 		n.Node.Transfer(in.Now, in.To)
 	case Join, Leave:
-		n.Petition(in.Now, in.To, in.Kind == Leave)
+		n.RequestMembership(in.Now, in.To, in.Kind == Leave)
 	case Flush:
 		n.Node.Flush(in.Now, in.Writes)
-	default: // the output of the input before must not count again
-		panic(fmt.Sprintf("engine: there is no input of the kind %d", in.Kind))
+	default: // Panic, because returning would repeat the previous input's output.
+		panic(fmt.Sprintf("engine: unknown input kind %d", in.Kind))
 	}
 }
 
-func (n node) Observe() Observation {
+func (n raftNode) Observe() Observation {
 	o := Observation{
 		Visible: &n.Visible,
-		Log:     logOf(&n.Log),
-		Changed: n.Log.Touched(),
+		Log:     traceLog(&n.Log),
+		Changed: n.Log.FirstChanged(),
 		Pairs:   n.StateMachine.Pairs(),
 
-		Answered: n.StateMachine.Answered(),
-		Forgot:   n.StateMachine.Forgot(),
+		Responses:        n.StateMachine.Responses(),
+		ResponsesEvicted: n.StateMachine.ResponsesEvicted(),
 	}
 	o.ElectionTimer, o.HeartbeatTimer = n.Timers()
 	return o
 }
 
-// logOf returns a log as it can be seen. The entries are shared.
-func logOf(l *raft.Log) trace.Log {
+// traceLog converts l to a trace.Log that shares its entries.
+func traceLog(l *raft.Log) trace.Log {
 	s := l.Snapshot()
 	return trace.Log{SnapshotIndex: s.LastIndex, SnapshotTerm: s.LastTerm, SnapshotDigest: trace.DigestOfSnapshot(s.Digest),
 		Entries: l.Slice(l.FirstIndex(), 0)}
 }
 
-func (n node) Clone() Server     { return node{n.Node.Clone()} }
-func (n node) Successor() Server { return node{n.Node.Successor()} }
+func (n raftNode) Clone() Node     { return raftNode{n.Node.Clone()} }
+func (n raftNode) Successor() Node { return raftNode{n.Node.Successor()} }

@@ -2,89 +2,86 @@ package engine
 
 import "raftplay/raft"
 
-// Stepper is what a server must do at least.
+// Stepper is the minimal interface of a node that cannot be copied. See [NewReplayNode].
 type Stepper interface {
-	// Step takes one input. The output is overwritten by the next, but for its
-	// messages, which may be kept.
+	// Step processes one input. The next call overwrites the output, but the caller may retain its
+	// messages.
 	Step(*Input) *Output
-	// Observe returns what can be seen. It changes with the next input, but for its
-	// slices: what they show never changes.
+	// Observe returns the node's observable state. The result is valid until the next Step, but the
+	// contents of its slices never change.
 	Observe() Observation
 }
 
-// Replaying makes a server of one that cannot be copied. Its copies are made by
-// giving a new one the same inputs, when they are first needed: a copy that is
-// only looked at, as most checkpoints of a run are, costs next to nothing. start
-// returns a server that starts for the first time, always the same.
+// NewReplayNode adapts a Stepper to the Node interface. start must return a new Stepper in the same
+// initial state on every call. A clone replays the recorded inputs when it is first stepped, so a
+// clone that is only observed, like most checkpoints, costs almost nothing.
 //
-// Its fingerprint covers its inputs: two servers that have come to the same state
-// in different ways count as different, which costs a search some work, but never
-// misleads it.
-func Replaying(start func() Stepper) Server {
-	r := &replaying{start: start, live: start()}
-	r.observed()
+// The fingerprint is a hash of the inputs. Two nodes that reached the same state by different paths
+// therefore count as different, which slows the model checker but does not affect its results.
+func NewReplayNode(start func() Stepper) Node {
+	r := &replayNode{start: start, live: start()}
+	r.saveObservation()
 	return r
 }
 
-// replaying is a server at the end of its inputs.
-type replaying struct {
+// replayNode is a Node that is represented by its input history.
+type replayNode struct {
 	start  func() Stepper
-	inputs []Input // the server's whole life; copies share it
-	digest uint64  // of inputs
-	live   Stepper // nil in a copy until it is stepped
+	inputs []Input // all inputs so far; shared with clones
+	digest uint64  // hash of inputs
+	live   Stepper // nil in a clone until its first Step
 
-	seen    Observation // after the last input
-	visible raft.Visible
+	observation Observation // state after the last input
+	visible     raft.Visible
 }
 
-func (r *replaying) Step(in *Input) *Output {
+func (r *replayNode) Step(in *Input) *Output {
 	if r.live == nil {
 		r.live = r.start()
 		for i := range r.inputs {
 			r.live.Step(&r.inputs[i])
 		}
 	}
-	// The inputs are kept in a list that grows in place: a copy, whose list ends
-	// here, makes a list of its own (see Clone).
+	// Appending in place is safe, because Clone limits the capacity of a clone's slice.
 	r.inputs = append(r.inputs, *in)
 	r.digest = raft.Mix(raft.Mix(r.digest, uint64(in.Now)), in.digest())
 	out := r.live.Step(in)
-	r.observed()
+	r.saveObservation()
 	return out
 }
 
-// observed keeps what can be seen apart from the live server, so that a copy can
-// show it without one.
-func (r *replaying) observed() {
-	r.seen = r.live.Observe()
-	r.visible = *r.seen.Visible
+// saveObservation copies the live node's observable state, so that a clone can return it without
+// replaying.
+func (r *replayNode) saveObservation() {
+	r.observation = r.live.Observe()
+	r.visible = *r.observation.Visible
 }
 
-func (r *replaying) Observe() Observation {
-	o := r.seen
+func (r *replayNode) Observe() Observation {
+	o := r.observation
 	o.Visible = &r.visible
 	return o
 }
 
-func (r *replaying) Fingerprint() uint64 { return r.digest }
+func (r *replayNode) Fingerprint() uint64 { return r.digest }
 
-func (r *replaying) Clone() Server {
-	return &replaying{start: r.start, inputs: r.inputs[:len(r.inputs):len(r.inputs)], digest: r.digest,
-		seen: r.seen, visible: r.visible}
+func (r *replayNode) Clone() Node {
+	return &replayNode{start: r.start, inputs: r.inputs[:len(r.inputs):len(r.inputs)], digest: r.digest,
+		observation: r.observation, visible: r.visible}
 }
 
-func (r *replaying) Successor() Server {
+func (r *replayNode) Successor() Node {
 	s := *r
 	return &s
 }
 
-// digest returns a hash of what the input says, but for its time.
+// digest returns a hash of all fields of the input except its time.
 func (in *Input) digest() uint64 {
 	h := uint64(in.Kind)
 	if in.Message != nil {
 		h = raft.Mix(h, in.Message.Digest())
 	}
-	h = raft.Mix(h, uint64(in.To)<<32^uint64(in.Stood)^uint64(in.Writes)<<48)
+	h = raft.Mix(h, uint64(in.To)<<32^uint64(in.PausedFor)^uint64(in.Writes)<<48)
 	if in.Settings != nil {
 		h = raft.Mix(raft.Mix(h, in.Settings.Rules.Digest()), uint64(in.Settings.MinElectionTimeout))
 	}

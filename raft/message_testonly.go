@@ -2,27 +2,27 @@
 
 package raft
 
-// Probe is a type of message that only tests know: go test -tags probe ./tests/parity builds
-// the program with it, to show that what doc.go lists is all that a new type of
-// message touches. A server that gets one says so.
+// Probe is a test-only message type. The tests in tests/parity, built with -tags probe, use it to
+// verify that the steps in doc.go are enough to add a message type. A node that receives a Probe
+// only records a note.
 const Probe MessageType = 60
 
-// ProbeEntry is a kind of entry that only tests know; probes carry one.
+// ProbeEntry is a test-only entry kind. Every Probe carries one.
 const ProbeEntry EntryKind = 60
 
-// NoteProbed is what a server has to say of a [Probe].
+// NoteProbed records that a node received a [Probe].
 const NoteProbed NoteCode = 250
 
 func init() {
 	MessageFields = append(MessageFields,
-		numberField(60, "pn", UnitNodes, "who takes part", func(m *Message) uint64 {
+		numberField(60, "pn", UnitNodes, "the sender and the receiver", func(m *Message) uint64 {
 			if m.Type != Probe {
 				return 0
 			}
 			return uint64(SetOf(m.From, m.To))
 		}),
-		numberField(61, "ps", UnitFlag, "it is a probe", func(m *Message) uint64 { return bit(m.Type == Probe) }),
-		textField(62, "pq", "what else it asks", func(m *Message) string {
+		numberField(61, "ps", UnitFlag, "the message is a probe", func(m *Message) uint64 { return bit(m.Type == Probe) }),
+		textField(62, "pq", "a second text field", func(m *Message) string {
 			if m.Type != Probe {
 				return ""
 			}
@@ -32,20 +32,20 @@ func init() {
 		Type: Probe, Code: "pb", Name: "Probe", Section: "tests", Family: "append",
 		Fields: []KindField{{"t", "term", ""}, {"lc", "leaderCommit", ""}, {"e", "entries", ""}, {"x", "question", "x"}, {"pn", "participants", ""}, {"ps", "probes", ""}, {"pq", "second question", ""}},
 		Forms: []MessageForm{{
-			When:   "x",
-			Spoken: "probe with a question",
-			Whole:  "Probe t{t} · {x} · commit {lc} · {pn}",
-			Words:  []string{"Probe {x}", "Probe"},
-			More:   "{pn}",
-			Row:    row("probe", " t-{t} c-{lc} x-{x} of {pn} {ps ✓|✗}"),
+			When:       "x",
+			SpokenName: "probe with a question",
+			Summary:    "Probe t{t} · {x} · commit {lc} · {pn}",
+			Labels:     []string{"Probe {x}", "Probe"},
+			Detail:     "{pn}",
+			Row:        row("probe", " t-{t} c-{lc} x-{x} of {pn} {ps ✓|✗}"),
 		}, {
-			Spoken: "probe",
-			Whole:  "Probe t{t} · commit {lc}",
-			Words:  []string{"Probe", "PB"},
-			Row:    row("probe", " t-{t} c-{lc}"),
+			SpokenName: "probe",
+			Summary:    "Probe t{t} · commit {lc}",
+			Labels:     []string{"Probe", "PB"},
+			Row:        row("probe", " t-{t} c-{lc}"),
 		}},
 	})
-	EntryKinds = append(EntryKinds, EntryInfo{ProbeEntry, "probe", "probe of", NamedForm, "tests", "an entry that only tests know"})
+	EntryKinds = append(EntryKinds, EntryInfo{ProbeEntry, "probe", "probe of", NamedForm, "tests", "a test-only entry"})
 	NoteKinds = append(NoteKinds, NoteKind{NoteProbed, "probed", "is probed by {n0} in term {1}", "tests", Explains})
 	messageHandlers[Probe] = (*Node).handleProbe
 	messageFields = fieldsByKey()
@@ -53,11 +53,11 @@ func init() {
 }
 
 func (n *Node) handleProbe(m *Message) {
-	n.observe(m)
+	n.maybeStepDown(m)
 	n.note(NoteProbed, uint64(m.From), uint64(m.Term))
 }
 
-// Probes returns a probe to every other server of three.
+// Probes returns a Probe from the given node to each of its peers in a three-node cluster.
 func Probes(from NodeID, term Term, commit Index, question string) (probes []Message) {
 	for id := NodeID(1); id <= 3; id++ {
 		if id != from {

@@ -1,0 +1,123 @@
+package raft
+
+// This file implements the faults and interventions that come from outside the protocol: crash,
+// restart, disk wipe, manual edit, rule change and clock pause.
+
+// Configure replaces the node's rules and its minimum election timeout (in milliseconds). It does
+// not undo anything that the node did under the old rules.
+func (n *Node) Configure(now int64, rules Rules, minElectionTimeout int64) {
+	n.beginStep(now)
+	if n.Role == Leader && rules.CheckQuorum != n.Rules.CheckQuorum {
+		switch {
+		case rules.CheckQuorum:
+			n.out.Election = Restart
+		case n.Target == None: // During a leadership transfer, the timer keeps running so that it can abort the transfer.
+			n.out.Election = Stop
+		}
+	}
+	n.Rules, n.Deviations, n.minElectionTimeout = rules, deviationsIn(rules), minElectionTimeout
+	n.note(NoteConfigured)
+}
+
+// Resume reports that the node's clock was stopped for pausedFor milliseconds. The node extends its
+// leader-contact and lease deadlines by that time.
+func (n *Node) Resume(now, pausedFor int64) {
+	n.beginStep(now)
+	if n.ContactUntil > 0 {
+		n.ContactUntil += pausedFor
+	}
+	if n.LeaseUntil > 0 {
+		n.LeaseUntil += pausedFor
+	}
+	n.note(NoteResumed)
+}
+
+// Crash discards the node's volatile state (Figure 2, §5.5), along with any persistent state that
+// its rules fail to persist. On a slow disk, the oldest flushed pending writes still reach the
+// disk, and the rest are lost.
+func (n *Node) Crash(flushed int) {
+	n.beginStep(n.now)
+	n.losePendingWrites(flushed)
+	disk := Visible{ID: n.ID, CurrentTerm: n.CurrentTerm, VotedFor: n.VotedFor}
+	if !n.Rules.PersistsTerm {
+		disk.CurrentTerm = 0
+	}
+	if !n.Rules.PersistsVote {
+		disk.VotedFor = None
+	}
+	if !n.Rules.PersistsLog {
+		n.Log.TruncateFrom(n.Log.FirstIndex())
+	}
+	// Entries covered by the snapshot are committed and applied (§7).
+	snapshot := n.Log.Snapshot()
+	disk.CommitIndex, disk.LastApplied = max(snapshot.LastIndex, n.raftenginePersistedCommit()), snapshot.LastIndex
+	n.State, n.StateMachine, n.incomingSnapshot = State{Visible: disk}, snapshot.StateMachine.Clone(), Snapshot{}
+	n.reads, n.StateMachine.responsesEvicted = nil, true
+	n.membershipRequestState, n.snapshotDeferred = membershipRequestState{}, false
+	n.Configuration = n.activeConfiguration()
+	n.markPersisted()
+	n.out.Election, n.out.Heartbeat = Stop, Stop
+	n.note(NoteCrashed)
+}
+
+// Boot restarts the node after a crash: "when servers start up, they begin as followers" (§5.2).
+func (n *Node) Boot(now int64) {
+	n.beginStep(now)
+	n.out.Election = Restart
+	n.note(NoteRestarted, uint64(n.CurrentTerm), uint64(n.Log.LastIndex()))
+	if n.Rules.LeaseReads { // The node may have acknowledged a leader's lease just before it crashed.
+		n.ContactUntil = now + n.minElectionTimeout
+	}
+	n.raftengineApplyPersistedCommit()
+}
+
+// Wipe erases the node's disk, so that it restarts with no term, vote or log.
+func (n *Node) Wipe() {
+	n.beginStep(n.now)
+	n.Log.Wipe()
+	n.State, n.StateMachine = State{Visible: Visible{ID: n.ID}}, StateMachine{}
+	n.Configuration = n.activeConfiguration()
+	n.markPersisted()
+	n.note(NoteWiped)
+}
+
+// Edit is a manual change to a node's persistent state. Nil and zero fields are ignored.
+type Edit struct {
+	Term         *Term   `json:"term,omitempty"`         // the new currentTerm
+	Vote         *NodeID `json:"vote,omitempty"`         // the new votedFor
+	TruncateFrom Index   `json:"truncateFrom,omitempty"` // remove the entries from this index on
+	// Append lists entries to add to the end of the log, after any truncation.
+	Append []EditedEntry `json:"append,omitempty"`
+}
+
+// EditedEntry is a log entry that an [Edit] appends.
+type EditedEntry struct {
+	Term    Term   `json:"term"`
+	Command string `json:"command,omitempty"` // empty for a no-op
+}
+
+// Edit applies a manual change to the node's state, bypassing the protocol.
+func (n *Node) Edit(e Edit) {
+	n.beginStep(n.now)
+	if e.Term != nil {
+		n.CurrentTerm = *e.Term
+	}
+	if e.Vote != nil {
+		n.VotedFor = *e.Vote
+	}
+	if e.TruncateFrom > 0 {
+		n.Log.TruncateFrom(e.TruncateFrom)
+	}
+	for _, entry := range e.Append {
+		added := Entry{Term: entry.Term, Command: entry.Command}
+		if entry.Command == "" {
+			added.Kind = NoOpEntry
+		}
+		n.Log.Append(added)
+	}
+	n.reconfigure()
+	if len(n.writes) == 0 {
+		n.markPersisted()
+	}
+	n.note(NoteEdited)
+}

@@ -1,0 +1,56 @@
+package raft
+
+// Reduce clears the fields that cannot affect the node's future behavior, so that the model checker
+// sees fewer distinct states. It requires that all nodes use the same rules and that clients do not
+// follow redirects.
+func (n *Node) Reduce() {
+	n.Rejected = 0
+	if !n.Rules.CheckQuorum {
+		n.Active = 0
+	}
+	if n.now >= n.ContactUntil || !n.Rules.PreVote && !n.Rules.LeaderStickiness && !n.Rules.LeaseReads {
+		n.ContactUntil = 0
+	}
+	if n.Role != Leader && !n.Rules.FollowerReads && !n.Rules.StickyWithoutTimeout {
+		n.Leader = None
+	}
+	if n.Role == Candidate { // The vote requests have already been sent.
+		n.Forced = false
+	}
+}
+
+// Ignores reports whether m can never affect the node, no matter when it arrives. That is the case
+// for a reply from a finished election or an earlier leadership, provided that it does not carry a
+// higher term.
+func (n *Node) Ignores(m *Message) bool {
+	if m.Term > n.CurrentTerm || !n.Rules.PersistsTerm || n.slowDisk { // Without a durable term, a crash can return the node to an earlier term.
+		return false
+	}
+	earlier := m.Term < n.CurrentTerm
+	switch m.Type {
+	case PreVoteReply:
+		return true // A useful pre-vote reply would carry the next term.
+	case RequestVoteReply:
+		return !m.OK || n.Rules.CountsCurrentVotesOnly && (earlier || n.Role != Candidate)
+	case AppendEntriesReply, InstallSnapshotReply:
+		return m.Stale && !n.Rules.CheckQuorum || n.Rules.CountsCurrentAcksOnly && (earlier || n.Role != Leader && n.Role != Candidate)
+	case TimeoutNow:
+		return earlier && n.Rules.IgnoresOldTimeoutNow
+	}
+	return false
+}
+
+// Rejects reports whether the node will always reject the request m for its stale term, so that the
+// sender can learn nothing from the reply except the higher term.
+func (n *Node) Rejects(m *Message) bool {
+	if m.Term >= n.CurrentTerm || !n.Rules.PersistsTerm || n.slowDisk {
+		return false
+	}
+	switch m.Type {
+	case PreVote, RequestVote:
+		return true
+	case AppendEntries, InstallSnapshot:
+		return n.Rules.RejectsStaleLeaders && !n.Rules.TruncatesBeforeRejecting && !n.Rules.CheckQuorum
+	}
+	return false
+}

@@ -1,0 +1,417 @@
+package raft
+
+import "strconv"
+
+// This file implements the Dialect rules, which reproduce how the raftengine library differs from
+// the paper. The protocol handlers reach them through methods whose names start with "raftengine".
+// When its rule is off, such a method does nothing and returns zero values, so a reader who is
+// following the paper can skip the call. A result named handled reports that the method has
+// replaced the standard behavior.
+
+// Log replication.
+
+// raftengineClearLog deletes a follower's entire log if m has prevLogIndex 0, before the term of m
+// is checked.
+func (n *Node) raftengineClearLog(m *Message) {
+	if n.Rules.TruncatesBeforeRejecting && m.PrevLogIndex == 0 && n.Role == Follower {
+		n.truncateUnsafely(1)
+	}
+}
+
+// raftengineTruncateAtMismatch truncates the log at prevLogIndex after m has failed the
+// consistency check, provided that the log extends beyond that index.
+func (n *Node) raftengineTruncateAtMismatch(m *Message) {
+	if n.Rules.TruncatesBeforeRejecting && m.PrevLogIndex < n.Log.LastIndex() {
+		n.truncateUnsafely(m.PrevLogIndex)
+	}
+}
+
+// raftengineDefersCommit reports whether a follower must leave commitIndex unchanged because
+// leaderCommit does not cover all entries in m.
+func (n *Node) raftengineDefersCommit(m *Message) bool {
+	return n.Rules.CommitsWholeMessages && m.LeaderCommit < m.PrevLogIndex+Index(len(m.Entries))
+}
+
+// raftengineSendHeartbeat sends a heartbeat that has no entries and refers to the end of the
+// leader's log, regardless of the follower's nextIndex.
+func (n *Node) raftengineSendHeartbeat(to NodeID) (handled bool) {
+	if !n.Rules.EmptyHeartbeats {
+		return false
+	}
+	n.sendAppendEntries(Message{To: to, PrevLogIndex: n.Log.LastIndex(), PrevLogTerm: n.Log.LastTerm()})
+	return true
+}
+
+// raftengineResendEntries sends a follower the entries from its nextIndex on, even if they are
+// already in flight.
+func (n *Node) raftengineResendEntries(to NodeID) (handled bool) {
+	if !n.Rules.ResendsOnReply {
+		return false
+	}
+	if next := n.Progress[to].NextIndex; next <= n.Log.LastIndex() {
+		n.sendEntries(to, next, n.Rules.MaxEntries+n.raftengineExtraEntries())
+	}
+	return true
+}
+
+// raftengineExtraEntries returns how many entries beyond maxEntries the leader may send after an
+// acknowledgment.
+func (n *Node) raftengineExtraEntries() int {
+	if n.Rules.ExceedsMaxEntries {
+		return 1
+	}
+	return 0
+}
+
+// raftengineRetryAppend responds to the rejection m by sending a single entry, starting after the
+// follower's last index or at the rejected index, whichever is lower.
+func (n *Node) raftengineRetryAppend(m *Message) (handled bool) {
+	if !n.Rules.RetriesFromLastLog {
+		return false
+	}
+	n.Progress[m.From].NextIndex = max(1, min(m.LastLogIndex+1, m.PrevLogIndex))
+	n.probeFollower(m.From, 1)
+	return true
+}
+
+// Elections.
+
+// raftenginePreVotesWhenForced reports whether a forced election also starts with a pre-vote.
+func (n *Node) raftenginePreVotesWhenForced() bool { return n.Rules.PreVotesWhenForced }
+
+// raftengineKeepsOldVote reports whether a node in the given role leaves votedFor unchanged when it
+// enters a new term. Only followers clear it, and candidates do not record their own vote.
+func (n *Node) raftengineKeepsOldVote(role Role) bool {
+	return n.Rules.KeepsOldVote && role != Follower
+}
+
+// raftengineRejectsRepeatVote reports whether a node rejects a repeated RequestVote from the
+// candidate that it has already voted for.
+func (n *Node) raftengineRejectsRepeatVote() bool { return n.Rules.KeepsOldVote }
+
+// raftengineIsUpToDate compares the candidate's log with the voter's last committed entry instead
+// of its last entry.
+func (n *Node) raftengineIsUpToDate(m *Message) (upToDate, handled bool) {
+	if !n.Rules.VoteComparesCommitIndex {
+		return false, false
+	}
+	committedTerm, _ := n.Log.Term(n.CommitIndex)
+	return m.LastLogIndex >= n.CommitIndex && m.LastLogTerm >= committedTerm, true
+}
+
+// raftengineSticksToLeader reports whether the node rejects pre-votes because it knows a leader, no
+// matter how long that leader has been silent.
+func (n *Node) raftengineSticksToLeader() bool {
+	return n.Rules.StickyWithoutTimeout && n.Leader != None
+}
+
+// raftengineKeepSelfAsLeader makes a node that has just stepped down as leader of leaderTerm still
+// name itself as the leader, unless it has learned of a newer term or another leader.
+func (n *Node) raftengineKeepSelfAsLeader(leaderTerm Term) {
+	if n.Rules.StickyWithoutTimeout && n.CurrentTerm == leaderTerm && n.Leader == None {
+		n.Leader = n.ID
+	}
+}
+
+// Crash recovery.
+
+// raftenginePersistedCommit returns the commit index that survives a crash.
+func (n *Node) raftenginePersistedCommit() Index {
+	if !n.Rules.PersistsCommit {
+		return 0
+	}
+	return min(n.CommitIndex, n.Log.LastIndex())
+}
+
+// raftengineApplyPersistedCommit rebuilds the state machine up to the persisted commit index after
+// a restart.
+func (n *Node) raftengineApplyPersistedCommit() {
+	if n.Rules.PersistsCommit {
+		n.applyCommitted()
+	}
+}
+
+// Snapshots.
+
+// raftengineDeferSnapshot makes a leader transfer leadership instead of taking a snapshot. The node
+// takes the snapshot once it is a follower.
+func (n *Node) raftengineDeferSnapshot() (handled bool) {
+	if n.Role != Leader || !n.Rules.OnlyFollowersSnapshot {
+		return false
+	}
+	if other := n.Configuration.Voters.Without(n.ID).Next(None); other != None {
+		n.startTransfer(other)
+		n.snapshotDeferred = true
+	}
+	return true
+}
+
+// raftengineTakeDeferredSnapshot takes the snapshot that raftengineDeferSnapshot postponed, if any.
+func (n *Node) raftengineTakeDeferredSnapshot() {
+	if n.snapshotDeferred {
+		n.snapshotDeferred = false
+		n.compact()
+	}
+}
+
+// raftengineRejectSnapshot rejects the InstallSnapshot m unless the node is a follower in the
+// sender's term. A sender with a different term gets no reply.
+func (n *Node) raftengineRejectSnapshot(m *Message) (handled bool) {
+	if !n.Rules.ProbesAfterSnapshot || m.Term == n.CurrentTerm && n.Role == Follower {
+		return false
+	}
+	n.note(NoteSnapshotRejected, uint64(m.Term), uint64(n.CurrentTerm))
+	if m.Term == n.CurrentTerm {
+		n.replyToSnapshot(m, Message{Stale: true})
+	}
+	return true
+}
+
+// raftengineProbeAfterSnapshot records that a follower has installed the snapshot, and sends it a
+// heartbeat instead of the next entries.
+func (n *Node) raftengineProbeAfterSnapshot(m *Message) (handled bool) {
+	if !n.Rules.ProbesAfterSnapshot {
+		return false
+	}
+	p := &n.Progress[m.From]
+	p.MatchIndex, p.NextIndex = max(p.MatchIndex, m.MatchIndex), max(p.NextIndex, m.MatchIndex+1)
+	n.note(NoteMatched, uint64(m.From), uint64(p.MatchIndex))
+	n.sendHeartbeat(m.From)
+	return true
+}
+
+// Leadership transfer.
+
+// raftengineBroadcastForTransfer sends heartbeats to all followers, instead of only to a transfer
+// target that is behind.
+func (n *Node) raftengineBroadcastForTransfer() (handled bool) {
+	if !n.Rules.TimeoutNowReply {
+		return false
+	}
+	n.sendHeartbeats()
+	return true
+}
+
+// raftengineTransferIndex returns the index that a transfer target must reach, which is the
+// leader's commit index instead of its last index.
+func (n *Node) raftengineTransferIndex() (index Index, handled bool) {
+	if !n.Rules.TimeoutNowReply {
+		return 0, false
+	}
+	return n.CommitIndex, true
+}
+
+// raftengineIgnoresTimeoutNow reports whether the target ignores m because its term or the end of
+// its log is not exactly what the leader expects.
+func (n *Node) raftengineIgnoresTimeoutNow(m *Message) bool {
+	return n.Rules.TimeoutNowReply &&
+		(m.Term != n.CurrentTerm || m.LastLogIndex != n.Log.LastIndex() || m.LastLogTerm != n.Log.LastTerm())
+}
+
+// raftengineReplyToTimeoutNow acknowledges m before the target starts its election.
+func (n *Node) raftengineReplyToTimeoutNow(m *Message) {
+	if n.Rules.TimeoutNowReply {
+		n.send(Message{Type: TimeoutNowReply, To: m.From, Term: n.CurrentTerm, OK: true, LastLogIndex: m.LastLogIndex})
+	}
+}
+
+// handleTimeoutNowReply only records a note, because the target's RequestVote drives the rest of
+// the transfer.
+func (n *Node) handleTimeoutNowReply(m *Message) {
+	n.maybeStepDown(m)
+	n.note(NoteTargetReplied, uint64(m.From))
+}
+
+// Membership changes.
+
+// membershipRequestState is the node state that the rule nodesRequestMembership needs. Under that
+// rule, a node asks the leader to add or remove it, and shuts down after it has left. Membership
+// changes requested by clients work as usual.
+type membershipRequestState struct {
+	requester NodeID // on a leader, the node whose request is in progress, or None
+	leaving   bool   // this node has asked to leave
+	stopped   bool   // this node has shut down after leaving or being rejected
+}
+
+// RequestMembership makes the node ask leader to add it to the cluster, or to remove it if leaves
+// is true. It is used with the rule nodesRequestMembership.
+func (n *Node) RequestMembership(now int64, leader NodeID, leaves bool) {
+	n.beginStep(now)
+	n.membershipRequestState = membershipRequestState{leaving: leaves}
+	if leader == n.ID {
+		n.removeRequester(n.ID)
+		return
+	}
+	if leaves {
+		n.note(NoteLeaveRequested, uint64(leader))
+	} else {
+		n.note(NoteJoinRequested, uint64(leader))
+	}
+	n.sendMembershipMessage(Message{Type: ChangeServers, To: leader, Done: leaves}, n.ID)
+}
+
+// sendMembershipMessage sends a ChangeServers request or reply about the node subject. These
+// messages carry no term.
+func (n *Node) sendMembershipMessage(m Message, subject NodeID) {
+	m.Text = strconv.Itoa(int(subject))
+	n.send(m)
+}
+
+// handleChangeServers handles a node's request to join or leave. The leader ignores the request if
+// another change is in progress or the request would change nothing.
+func (n *Node) handleChangeServers(m *Message) {
+	_, from := n.Log.Configuration()
+	switch {
+	case n.Role != Leader:
+		n.note(NoteMembershipNotLeader)
+		n.sendMembershipMessage(Message{Type: ChangeServersReply, To: m.From, Done: m.Done}, m.From)
+	case n.requester != None || n.Change.Voters != 0 || from > n.CommitIndex || n.Configuration.Voters.Has(m.From) != m.Done:
+		n.note(NoteMembershipIgnored, uint64(m.From))
+	case m.Done:
+		n.removeRequester(m.From)
+	default:
+		n.requester = m.From
+		n.Change = PendingChange{Voters: n.Configuration.Voters.With(m.From)}
+		n.Joining = SetOf(m.From)
+		n.initProgress(n.Joining)
+		n.startCatchUpRound()
+		n.note(NoteCatchUpStarted, uint64(n.Joining), uint64(n.Change.End))
+		n.sendHeartbeat(m.From)
+	}
+}
+
+// handleChangeServersReply shuts the node down if its request to join was rejected.
+func (n *Node) handleChangeServersReply(m *Message) {
+	if m.OK || m.Done {
+		n.note(NoteMembershipGranted, uint64(m.From))
+		return
+	}
+	n.note(NoteMembershipRejected, uint64(m.From))
+	n.shutDown()
+}
+
+// replicationTargets returns the nodes that a leader broadcasts AppendEntries to. While a node's
+// own membership request is in progress, only voters receive broadcasts.
+func (n *Node) replicationTargets() NodeSet {
+	if n.requester != None {
+		return n.Configuration.Members().Without(n.ID)
+	}
+	return n.peers()
+}
+
+// raftengineCheckCatchUp adds the joining node to the configuration once it has the entire log.
+// Until then, it starts a new catch-up round whenever the node completes one.
+func (n *Node) raftengineCheckCatchUp() (handled bool) {
+	if n.requester == None {
+		return false
+	}
+	id, match := n.requester, n.Progress[n.requester].MatchIndex
+	switch {
+	case match == n.Log.LastIndex():
+		n.note(NoteCaughtUp, uint64(n.Joining), uint64(n.Change.Round))
+		config := Configuration{Voters: n.Change.Voters}
+		n.Change, n.Joining = PendingChange{}, 0
+		at := n.appendToLeaderLog(Entry{Term: n.CurrentTerm, Kind: ConfigurationEntry, Command: config.String()})
+		n.broadcastAppend(at, n.peers().Without(id)) // The new node receives the entry through normal replication.
+		n.sendMembershipMessage(Message{Type: ChangeServersReply, To: id, OK: true}, id)
+	case match < n.Change.End:
+	case n.Change.Round == maxCatchUpRounds:
+		n.abortChange()
+	default:
+		n.startCatchUpRound()
+		n.note(NoteCatchUpRound, uint64(n.Change.Round), uint64(n.Change.End))
+	}
+	return true
+}
+
+// removeRequester appends a configuration without the node id and replicates it to all peers,
+// including that node.
+func (n *Node) removeRequester(id NodeID) {
+	config := Configuration{Voters: n.Configuration.Voters.Without(id)}
+	if config.Voters == 0 || n.Role != Leader {
+		n.note(NoteLastVoter)
+		return
+	}
+	all := n.peers()
+	n.requester, n.Leaving = id, SetOf(id).Without(n.ID)
+	at := n.appendToLeaderLog(Entry{Term: n.CurrentTerm, Kind: ConfigurationEntry, Command: config.String()})
+	n.broadcastAppend(at, all)
+	n.advanceCommit()
+}
+
+// raftengineQuorumIndex returns the highest index that can be committed while a node joins or
+// leaves. A joining node's replica counts, but the size of the majority is that of the old
+// configuration.
+func (n *Node) raftengineQuorumIndex(reached *[MaxNodes + 1]Index) (index Index, handled bool) {
+	if n.requester == None {
+		return 0, false
+	}
+	voters := n.Configuration.Voters
+	size := voters.Len()
+	if voters.Has(n.requester) {
+		size--
+	}
+	return nthHighestIndex(voters, reached, size/2), true
+}
+
+// raftengineRejectJoin rejects the join request in progress, after the node has failed to catch up.
+func (n *Node) raftengineRejectJoin() (handled bool) {
+	id := n.requester
+	if id == None {
+		return false
+	}
+	n.requester = None
+	n.sendMembershipMessage(Message{Type: ChangeServersReply, To: id}, id)
+	return true
+}
+
+// raftengineFinishChange replaces finishChange while a node's own request is in progress.
+func (n *Node) raftengineFinishChange() (handled bool) {
+	if n.requester == None {
+		return false
+	}
+	if n.Change.Voters == 0 {
+		n.finishMembershipRequest()
+	}
+	return true
+}
+
+// finishMembershipRequest completes a node's request once the change is committed. After a removal,
+// the leader notifies all nodes. If the leader removed itself, it transfers leadership and shuts
+// down.
+func (n *Node) finishMembershipRequest() {
+	id := n.requester
+	if n.requester = None; n.Configuration.Voters.Has(id) {
+		return
+	}
+	if id != n.ID {
+		n.note(NoteRemovalSent, uint64(id))
+		n.sendHeartbeat(id)
+	}
+	n.Leaving = 0
+	for to := n.peers().Next(None); to != None; to = n.peers().Next(to) {
+		n.sendHeartbeat(to)
+	}
+	if id != n.ID {
+		n.resetProgress(SetOf(id))
+		n.sendMembershipMessage(Message{Type: ChangeServersReply, To: id, OK: true, Done: true}, id)
+		return
+	}
+	n.Target = n.Configuration.Voters.Next(None)
+	n.sendTimeoutNow()
+	n.shutDown()
+}
+
+// raftengineStopIfLeaving shuts the node down if it has asked to leave the cluster.
+func (n *Node) raftengineStopIfLeaving() (stopped bool) {
+	if n.leaving {
+		n.shutDown()
+	}
+	return n.leaving
+}
+
+// shutDown stops the node permanently. Its role does not change.
+func (n *Node) shutDown() {
+	n.stopped = true
+	n.note(NoteStops)
+}

@@ -1,0 +1,149 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/trace"
+)
+
+// BehaviorVersion records what the profile names and default settings meant in one release. Links,
+// stored sessions and scenarios name their version, so they replay unchanged after a profile or a
+// default changes.
+type BehaviorVersion struct {
+	Version  string
+	Profiles []raft.Profile // the first is the default
+	Defaults Config         // values for omitted settings, with the rules of the default profile
+	Fixes    string         // user-facing description of the bugs that this version fixed, or ""
+	Schema   trace.Knows    // journal fields that this version's hashes cover; the zero value means all
+}
+
+// versionDelta defines a behavior version by its differences from the next one.
+type versionDelta struct {
+	version        string
+	fixes          string
+	schema         trace.Knows
+	revertRules    map[string]func(*raft.Rules) // by profile name; undoes the next version's changes
+	revertDefaults func(*Config)                // undoes the next version's changes to the defaults; may be nil
+}
+
+// versionDeltas lists all behavior versions, oldest first. The last one uses [raft.Profiles] and
+// latestDefaults unchanged.
+//
+// Add a version whenever the same settings and actions would produce different messages or states:
+//
+//  1. Append an entry here. In the previous entry, revert each rule, parameter and default that
+//     changed. Describe any bug that was fixed without a rule in the new entry's fixes field.
+//  2. Add the version to testdata/profiles.txt and its hash to golden_test.go.
+//  3. Add fixtures for it in tests/compat, and record any old fixture whose result has changed.
+var versionDeltas = []versionDelta{{
+	version: "1",
+	schema:  trace.Knows{MessageFields: 18, Fields: trace.SnapshotDigest, Notes: raft.NoteFreeText},
+	revertRules: map[string]func(*raft.Rules){
+		"paper":      func(r *raft.Rules) { r.FailPendingOnStepDown, r.PreVotesWhenForced = false, true },
+		"production": func(r *raft.Rules) { r.FailPendingOnStepDown, r.PreVotesWhenForced = false, true },
+		"raftengine": func(r *raft.Rules) {
+			r.FailPendingOnStepDown, r.CommitsOwnTermOnly = false, true
+			r.VoteComparesCommitIndex, r.KeepsOldVote, r.TruncatesBeforeRejecting = false, false, false
+			r.ExceedsMaxEntries, r.StickyWithoutTimeout, r.PersistsCommit = false, false, false
+		},
+	},
+}, {
+	version: "2",
+	fixes:   "The leader now resends entries to a follower that has lost them, and a rejection for a stale term no longer changes nextIndex.",
+	schema:  trace.Knows{MessageFields: 21, Fields: trace.AnswersEmptied, Notes: raft.NoteResumed, Answers: true},
+	revertRules: map[string]func(*raft.Rules){
+		"paper": func(r *raft.Rules) { r.JointConsensus = false },
+		"production": func(r *raft.Rules) {
+			r.JointConsensus, r.NotifyRemoved, r.Sessions = false, false, false
+			r.ReadIndex, r.FollowerReads, r.ParallelLeaderWrite = false, false, false
+			r.SnapshotAfter = 0
+		},
+		"raftengine": func(r *raft.Rules) {
+			r.ChunkedSnapshots, r.OnlyFollowersSnapshot, r.ProbesAfterSnapshot = false, false, false
+			r.TimeoutNowReply, r.NodesRequestMembership = false, false
+		},
+	},
+}, {
+	version: "3",
+}}
+
+// latestDefaults holds the default settings of the latest version, apart from the rules.
+var latestDefaults = Config{
+	Nodes:   3,
+	Timers:  Timers{ElectionMin: 150, ElectionMax: 300, Heartbeat: 50},
+	Links:   Links{LatencyMin: 5, LatencyMax: 15},
+	Clients: Clients{Count: 1},
+	Disk:    Disk{LatencyMin: 1, LatencyMax: 10},
+	Seed:    1,
+}
+
+// BehaviorVersions lists all behavior versions, oldest first. The values of a released version must
+// never change, because links, stored sessions and scenarios depend on them.
+var BehaviorVersions = buildVersions(versionDeltas, raft.Profiles, latestDefaults)
+
+// buildVersions computes every version by applying the deltas, newest first, to the latest profiles
+// and defaults.
+func buildVersions(deltas []versionDelta, profiles []raft.Profile, defaults Config) []BehaviorVersion {
+	versions := make([]BehaviorVersion, len(deltas))
+	for i, delta := range slices.Backward(deltas) {
+		profiles = slices.Clone(profiles)
+		for k := range profiles {
+			if revert := delta.revertRules[profiles[k].Name]; revert != nil {
+				revert(&profiles[k].Rules)
+			}
+		}
+		if delta.revertDefaults != nil {
+			delta.revertDefaults(&defaults)
+		}
+		defaults.Rules = profiles[0].Rules
+		versions[i] = BehaviorVersion{Version: delta.version, Profiles: profiles, Defaults: defaults, Fixes: delta.fixes, Schema: delta.schema}
+	}
+	return versions
+}
+
+// LatestVersion returns the newest behavior version, which new runs use.
+func LatestVersion() BehaviorVersion { return BehaviorVersions[len(BehaviorVersions)-1] }
+
+// VersionByName returns the behavior version with the given name, or the latest one if the name is
+// empty. If there is no such version, the error lists the supported ones.
+func VersionByName(version string) (BehaviorVersion, error) {
+	if version == "" {
+		return LatestVersion(), nil
+	}
+	names := make([]string, len(BehaviorVersions))
+	for i, v := range BehaviorVersions {
+		if v.Version == version {
+			return v, nil
+		}
+		names[i] = v.Version
+	}
+	return BehaviorVersion{}, fmt.Errorf("unknown behavior version %.20q: the supported versions are %s", version, strings.Join(names, ", "))
+}
+
+// Profile returns the named profile as it was defined in this version. If there is no such profile,
+// the error lists the valid names.
+func (v BehaviorVersion) Profile(name string) (raft.Profile, error) {
+	names := make([]string, len(v.Profiles))
+	for i, p := range v.Profiles {
+		if p.Name == name {
+			return p, nil
+		}
+		names[i] = p.Name
+	}
+	return raft.Profile{}, fmt.Errorf("unknown profile %q: the profiles are %s", name, strings.Join(names, ", "))
+}
+
+// FixesSince returns the descriptions of all bugs that were fixed after the given version, oldest
+// first, or "" if there are none.
+func FixesSince(version string) string {
+	var fixes []string
+	for i := len(BehaviorVersions) - 1; i >= 0 && BehaviorVersions[i].Version != version; i-- {
+		if fix := BehaviorVersions[i].Fixes; fix != "" {
+			fixes = append([]string{fix}, fixes...)
+		}
+	}
+	return strings.Join(fixes, " ")
+}
