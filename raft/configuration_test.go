@@ -17,7 +17,6 @@ func TestIsQuorum(t *testing.T) {
 	expect(t, "one voter and three non-voters form a quorum", c.IsQuorum(SetOf(1, 4, 5, 6)), false)
 }
 
-// QuorumIndex is the highest index that a quorum has reached.
 func TestQuorumIndex(t *testing.T) {
 	for _, c := range []struct {
 		reached []Index // by node, starting with N-1

@@ -25,7 +25,7 @@ type EntryForm string
 const (
 	TermOnlyForm EntryForm = "alone"   // [term]
 	CommandForm  EntryForm = "command" // [term, serial, command]
-	NamedForm    EntryForm = "named"   // [term, serial, text, name of the kind]
+	NamedForm    EntryForm = "named"   // [term, serial, text, kind name]
 )
 
 // EntryInfo describes a kind of entry for journals, exports and the front end.
