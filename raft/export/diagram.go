@@ -10,115 +10,116 @@ import (
 	"raftplay/raft/trace"
 )
 
-// diagram is the sequence diagram of one part of a run, in the order of drawing.
-// Its texts are as people typed them: whoever writes it escapes them.
+// diagram is the sequence diagram of one part of a run, independent of the output format. Its texts
+// are not escaped, so each format's writer must escape them.
 type diagram struct {
-	title string
-	nodes int
-	marks []mark
+	title    string
+	nodes    int
+	elements []element
 }
 
-// mark is an arrow, or a note over the lifelines from First to Last.
-type mark struct {
+// element is a message arrow or a note in a sequence diagram.
+type element struct {
 	arrow       bool
 	text        string
-	from, to    raft.NodeID // of an arrow
-	reply       bool        // dashed
-	end         ending
-	first, last raft.NodeID // of a note
-	tone        tone
+	from, to    raft.NodeID // These are the endpoints of an arrow.
+	reply       bool        // A reply is drawn with a dashed line.
+	status      deliveryStatus
+	first, last raft.NodeID // A note spans the lifelines from first to last.
+	category    noteCategory
 }
 
-// ending is what becomes of a message.
-type ending uint8
+// deliveryStatus says how a message arrow ends.
+type deliveryStatus uint8
 
 const (
-	arrives ending = iota
-	isLost
-	underWay // at the end of the part
+	delivered deliveryStatus = iota
+	lost
+	inFlight // The message is still in flight at the end of the part.
 )
 
-// tone is what a note is about.
-type tone uint8
+// noteCategory is the subject of a note, which determines its color.
+type noteCategory uint8
 
 const (
-	ofState tone = iota
-	ofMessage
-	ofFault
-	ofNetwork
-	ofEdit
-	ofInvariant
+	stateNote noteCategory = iota
+	messageNote
+	faultNote
+	networkNote
+	editNote
+	violationNote
 )
 
-// diagrams draws the parts of a run. A message is one arrow, where it is handled
-// or lost. One that is handled in a later part, or never, is drawn in its own
-// part too, where it is sent.
-func diagrams(d Document, parts []part) []diagram {
-	w := drawing{journal: d.Journal, fates: fatesOf(d.Journal)}
+// buildDiagrams returns one diagram for each part. A message is drawn as an arrow at the event that
+// delivers or loses it. If that does not happen in the part that sends it, that part shows an
+// in-flight arrow at the send event.
+func buildDiagrams(d Document, parts []part) []diagram {
+	w := diagramBuilder{journal: d.Journal, lifetimes: messageLifetimes(d.Journal)}
 	out := make([]diagram, len(parts))
 	for i := range parts {
 		p := &parts[i]
-		w.begin(p)
-		w.baseline()
+		w.startPart(p)
+		w.addInitialStates()
 		for seq := w.first; seq <= w.last; seq++ {
 			e := w.journal.Event(seq)
-			w.add(e)
-			w.breaks(e, p.broken)
+			w.addEvent(e)
+			w.addViolations(e, p.violations)
 		}
 		title := p.heading()
 		if name := oneLine(d.Title); title == "" || name != "" {
 			title = strings.Trim(name+" - "+title, " -")
 		}
-		out[i] = diagram{title: title, nodes: d.Journal.Servers(), marks: w.marks}
+		out[i] = diagram{title: title, nodes: d.Journal.Servers(), elements: w.elements}
 	}
 	return out
 }
 
-// fate is where a message's way begins and ends.
-type fate struct {
-	sent, over int // Seq; 0: not yet
+// messageLifetime holds the events at which a message was sent and at which it was delivered or
+// lost.
+type messageLifetime struct {
+	sent, ended int // These are event numbers, or 0 if the event has not happened.
 }
 
-// fatesOf returns the fate of every message, by its id.
-func fatesOf(j *trace.Journal) map[trace.MessageID]fate {
-	fates := map[trace.MessageID]fate{}
+// messageLifetimes returns the lifetime of every message in j, indexed by message ID.
+func messageLifetimes(j *trace.Journal) map[trace.MessageID]messageLifetime {
+	lifetimes := map[trace.MessageID]messageLifetime{}
 	for e := range j.Events(0) {
 		switch e.Kind {
 		case trace.Ask, trace.Duplicate:
 			for _, m := range e.Created {
-				if e.Kind == trace.Ask || fates[e.Message].sent != 0 {
-					fates[m.ID] = fate{sent: e.Seq}
+				if e.Kind == trace.Ask || lifetimes[e.Message].sent != 0 {
+					lifetimes[m.ID] = messageLifetime{sent: e.Seq}
 				}
 			}
 		case trace.Send:
-			fates[e.Message] = fate{sent: e.Seq}
+			lifetimes[e.Message] = messageLifetime{sent: e.Seq}
 		case trace.Handle, trace.Lose, trace.Drop:
-			fates[e.Message] = fate{fates[e.Message].sent, e.Seq}
+			lifetimes[e.Message] = messageLifetime{lifetimes[e.Message].sent, e.Seq}
 		}
 	}
-	return fates
+	return lifetimes
 }
 
-// drawing makes the marks of one part, one event after the other.
-type drawing struct {
-	journal     *trace.Journal
-	fates       map[trace.MessageID]fate
-	state       *trace.State
-	first, last int // Seq of the part's events
-	acted       [raft.MaxNodes + 1]int
-	marks       []mark
+// diagramBuilder converts the events of one part to diagram elements.
+type diagramBuilder struct {
+	journal         *trace.Journal
+	lifetimes       map[trace.MessageID]messageLifetime
+	state           *trace.State
+	first, last     int // These are the numbers of the part's first and last events.
+	lastActiveEvent [raft.MaxNodes + 1]int
+	elements        []element
 }
 
-func (w *drawing) begin(p *part) {
+func (w *diagramBuilder) startPart(p *part) {
 	w.first, w.last = p.table.First, p.last
 	w.state = w.journal.At(w.first - 1)
-	w.acted = [raft.MaxNodes + 1]int{}
-	w.marks = nil
+	w.lastActiveEvent = [raft.MaxNodes + 1]int{}
+	w.elements = nil
 }
 
-// baseline says how every node stands when a part begins, unless none has done
-// anything yet.
-func (w *drawing) baseline() {
+// addInitialStates adds a note with the state of each node at the start of the part, unless every
+// node is still in term 0.
+func (w *diagramBuilder) addInitialStates() {
 	nodes := w.state.Nodes[1:]
 	if !slices.ContainsFunc(nodes, func(n trace.NodeState) bool { return n.CurrentTerm > 0 }) {
 		return
@@ -129,164 +130,166 @@ func (w *drawing) baseline() {
 		if n.Up {
 			text = n.Role.String()
 		}
-		text += fmt.Sprintf(" · term %d · log %s · commit %d", n.CurrentTerm, position(n.Log.LastIndex(), n.Log.LastTerm()), n.CommitIndex)
-		w.note(ofState, n.ID, text)
+		text += fmt.Sprintf(" · term %d · log %s · commit %d", n.CurrentTerm, formatPosition(n.Log.LastIndex(), n.Log.LastTerm()), n.CommitIndex)
+		w.addNote(stateNote, n.ID, text)
 	}
 }
 
-func (w *drawing) note(t tone, at raft.NodeID, text string) {
-	w.marks = append(w.marks, mark{tone: t, first: at, last: at, text: text})
+func (w *diagramBuilder) addNote(t noteCategory, at raft.NodeID, text string) {
+	w.elements = append(w.elements, element{category: t, first: at, last: at, text: text})
 }
 
-// noteAll is a note about the whole cluster.
-func (w *drawing) noteAll(text string) {
-	w.marks = append(w.marks, mark{tone: ofNetwork, first: 1, last: raft.NodeID(w.journal.Servers()), text: text})
+// addClusterNote adds a note that spans all lifelines.
+func (w *diagramBuilder) addClusterNote(text string) {
+	w.elements = append(w.elements, element{category: networkNote, first: 1, last: raft.NodeID(w.journal.Servers()), text: text})
 }
 
-func (w *drawing) add(e *trace.Event) {
-	var was trace.NodeState
-	server := e.Node >= 1 && int(e.Node) < len(w.state.Nodes)
-	if server {
-		was = w.state.Nodes[e.Node]
+func (w *diagramBuilder) addEvent(e *trace.Event) {
+	var before trace.NodeState
+	isNode := e.Node >= 1 && int(e.Node) < len(w.state.Nodes)
+	if isNode {
+		before = w.state.Nodes[e.Node]
 	}
 	w.state.Apply(e)
-	w.drawMessage(e)
+	w.addMessageEvent(e)
 	switch e.Kind {
 	case trace.Crash:
-		w.note(ofFault, e.Node, raft.NoteCrashed.Kind().Text)
+		w.addNote(faultNote, e.Node, raft.NoteCrashed.Kind().Text)
 	case trace.Wipe:
-		w.note(ofFault, e.Node, "its disk is emptied: term, vote and log are gone")
+		w.addNote(faultNote, e.Node, "disk wiped: term, vote and log are lost")
 	case trace.Restart:
 		n := &w.state.Nodes[e.Node]
-		w.note(ofFault, e.Node, fmt.Sprintf("restarts from its disk · term %d · log %s", n.CurrentTerm, position(n.Log.LastIndex(), n.Log.LastTerm())))
+		w.addNote(faultNote, e.Node, fmt.Sprintf("restarts from disk · term %d · log %s", n.CurrentTerm, formatPosition(n.Log.LastIndex(), n.Log.LastTerm())))
 	case trace.Network:
-		w.noteAll(linksText(e.Links))
+		w.addClusterNote(describeLinks(e.Links))
 	case trace.Clock:
 		if v, changed := e.Value(trace.Timers); changed {
-			w.noteAll(map[bool]string{true: "the timers run", false: "the timers stop"}[v == 1])
+			w.addClusterNote(map[bool]string{true: "timers start", false: "timers stop"}[v == 1])
 		}
 	case trace.Edit:
-		w.note(ofEdit, e.Node, strings.Join(append([]string{"changed by hand, outside the protocol"}, stateChanges(e, &was)...), " · "))
+		w.addNote(editNote, e.Node, strings.Join(append([]string{"edited manually, outside the protocol"}, describeChanges(e, &before)...), " · "))
 	case trace.Timeout, trace.Heartbeat, trace.Handle, trace.StepDown, trace.Compact, trace.Transfer, trace.Flush, trace.Petition:
-		if server {
-			w.acted[e.Node] = e.Seq
-			w.decision(e, &was)
+		if isNode {
+			w.lastActiveEvent[e.Node] = e.Seq
+			w.addDecision(e, &before)
 		}
 	case trace.Forget:
-		w.note(ofMessage, e.Node, "the client gives up its "+e.Text)
+		w.addNote(messageNote, e.Node, "the client abandons its "+e.Text)
 	case trace.Arrive:
-		w.note(ofFault, e.Node, "a new server starts, with an empty log")
+		w.addNote(faultNote, e.Node, "joins as a new node with an empty log")
 	case trace.Pause:
-		w.note(ofFault, e.Node, "stands still")
+		w.addNote(faultNote, e.Node, "paused")
 	case trace.Resume:
-		w.note(ofFault, e.Node, "goes on")
+		w.addNote(faultNote, e.Node, "resumed")
 	case trace.Configure:
-		w.note(ofEdit, e.Node, cmp.Or(e.Text, "has the settings of the others again"))
+		w.addNote(editNote, e.Node, cmp.Or(e.Text, "per-node overrides cleared"))
 	}
 }
 
-// toldTo reports whether a server was told to start an election, and no timer ran out.
-func toldTo(e *trace.Event) bool {
+// isForcedElection reports whether the election at e was started by a request rather than by a
+// timeout.
+func isForcedElection(e *trace.Event) bool {
 	for n := range e.Notes.All() {
-		if n.Code.Kind().Flags&raft.Told != 0 {
+		if n.Code.Kind().Flags&raft.ForcedElection != 0 {
 			return true
 		}
 	}
 	return false
 }
 
-// decision notes how a node's state changed, and why it rejected or ignored what
-// it did.
-func (w *drawing) decision(e *trace.Event, was *trace.NodeState) {
+// addDecision adds a note with the node's state changes at e and its reasons for rejecting or
+// ignoring a message.
+func (w *diagramBuilder) addDecision(e *trace.Event, before *trace.NodeState) {
 	var lines []string
 	switch e.Kind {
 	case trace.Timeout:
-		if !toldTo(e) {
+		if !isForcedElection(e) {
 			lines = append(lines, "election timeout")
 		}
 	case trace.Heartbeat:
 		lines = append(lines, "heartbeat timeout")
 	}
-	if changes := stateChanges(e, was); len(changes) > 0 {
+	if changes := describeChanges(e, before); len(changes) > 0 {
 		lines = append(lines, strings.Join(changes, " · "))
 	}
 	for n, text := range raft.Explain(e.Notes.All()) {
-		if n.Code.Kind().Flags&(raft.Explains|raft.Told) != 0 {
+		if n.Code.Kind().Flags&(raft.Explains|raft.ForcedElection) != 0 {
 			lines = append(lines, text)
 		}
 	}
 	if len(lines) > 0 {
-		w.note(ofState, e.Node, strings.Join(lines, "\n"))
+		w.addNote(stateNote, e.Node, strings.Join(lines, "\n"))
 	}
 }
 
-// drawMessage draws what the event did to a message.
-func (w *drawing) drawMessage(e *trace.Event) {
+// addMessageEvent adds the arrow or note for the event's effect on a message, if it has one.
+func (w *diagramBuilder) addMessageEvent(e *trace.Event) {
 	switch e.Kind {
 	case trace.Handle:
-		w.arrow(e.Message, arrives)
+		w.addArrow(e.Message, delivered)
 	case trace.Lose, trace.Drop:
-		w.arrow(e.Message, isLost)
+		w.addArrow(e.Message, lost)
 	case trace.Send:
-		w.leaves(e.Message)
+		w.addIfInFlight(e.Message)
 	case trace.Ask:
-		w.leaves(e.Created[0].ID)
+		w.addIfInFlight(e.Created[0].ID)
 	case trace.Duplicate:
 		copied := e.Created[0]
-		w.note(ofMessage, copied.To, fmt.Sprintf("%s is repeated: m%d", w.name(e.Message), copied.ID))
-		w.leaves(copied.ID)
+		w.addNote(messageNote, copied.To, fmt.Sprintf("%s is duplicated as m%d", w.describeMessage(e.Message), copied.ID))
+		w.addIfInFlight(copied.ID)
 	case trace.Delay:
 		if due, timed := e.Value(trace.Due); timed {
-			w.note(ofMessage, e.Node, fmt.Sprintf("%s is delayed until %d ms", w.name(e.Message), due))
+			w.addNote(messageNote, e.Node, fmt.Sprintf("%s is delayed until %d ms", w.describeMessage(e.Message), due))
 		} else {
-			w.note(ofMessage, e.Node, w.name(e.Message)+" is held back")
+			w.addNote(messageNote, e.Node, w.describeMessage(e.Message)+" is held back")
 		}
 	case trace.HoldAtLink:
-		w.note(ofMessage, e.Node, w.name(e.Message)+" is held at the cut link")
+		w.addNote(messageNote, e.Node, w.describeMessage(e.Message)+" is held until the link is restored")
 	case trace.Release:
-		w.note(ofMessage, e.Node, w.name(e.Message)+" may go on")
+		w.addNote(messageNote, e.Node, w.describeMessage(e.Message)+" is released")
 	case trace.Reorder:
 		after, _ := e.Value(trace.After)
-		w.note(ofMessage, e.Node, fmt.Sprintf("%s is put behind m%d", w.name(e.Message), after))
+		w.addNote(messageNote, e.Node, fmt.Sprintf("%s is reordered after m%d", w.describeMessage(e.Message), after))
 	}
 }
 
-// leaves draws a message that does not get to its end in this part.
-func (w *drawing) leaves(id trace.MessageID) {
-	if f := w.fates[id]; f.sent != 0 && (f.over == 0 || f.over > w.last) {
-		w.arrow(id, underWay)
+// addIfInFlight adds an in-flight arrow if the message is neither delivered nor lost within this
+// part.
+func (w *diagramBuilder) addIfInFlight(id trace.MessageID) {
+	if f := w.lifetimes[id]; f.sent != 0 && (f.ended == 0 || f.ended > w.last) {
+		w.addArrow(id, inFlight)
 	}
 }
 
-func (w *drawing) arrow(id trace.MessageID, end ending) {
-	m, f := w.journal.Message(id), w.fates[id]
-	text := m.Render(m.Form().Whole)
+func (w *diagramBuilder) addArrow(id trace.MessageID, end deliveryStatus) {
+	m, f := w.journal.Message(id), w.lifetimes[id]
+	text := m.Render(m.Form().Summary)
 	if m.Parent != 0 {
 		text += fmt.Sprintf(" · copy of m%d", m.Parent)
 	}
 	switch {
-	case end == underWay:
-		text += fmt.Sprintf(" · m%d is still under way", id)
+	case end == inFlight:
+		text += fmt.Sprintf(" · m%d is still in flight", id)
 	case f.sent == 0:
 		text += " · in the outbox"
 	case f.sent < w.first:
 		text += fmt.Sprintf(" · m%d, sent earlier", id)
-	case m.From <= raft.MaxNodes && w.acted[m.From] > f.sent:
+	case m.From <= raft.MaxNodes && w.lastActiveEvent[m.From] > f.sent:
 		text += fmt.Sprintf(" · sent at event %d", f.sent)
 	}
-	switch over := w.journal.Event(max(f.over, 1)); {
-	case end == isLost && over.Kind == trace.Drop:
-		text += " · dropped by hand"
-	case end == isLost:
+	switch over := w.journal.Event(max(f.ended, 1)); {
+	case end == lost && over.Kind == trace.Drop:
+		text += " · dropped manually"
+	case end == lost:
 		text += " · lost"
 	}
-	if end != underWay && w.state.Time > 0 {
+	if end != inFlight && w.state.Time > 0 {
 		text += fmt.Sprintf(" · at %d ms", w.state.Time)
 	}
-	w.marks = append(w.marks, mark{arrow: true, from: m.From, to: m.To, reply: m.Type.Kind().Reply, end: end, text: text})
+	w.elements = append(w.elements, element{arrow: true, from: m.From, to: m.To, reply: m.Type.Kind().Reply, status: end, text: text})
 }
 
-func (w *drawing) name(id trace.MessageID) string {
+func (w *diagramBuilder) describeMessage(id trace.MessageID) string {
 	m := w.journal.Message(id)
 	return fmt.Sprintf("m%d, %s from %s to %s,", id, m.Type, m.From, m.To)
 }

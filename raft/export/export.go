@@ -1,5 +1,8 @@
-// Package export writes a run's journal in forms for other programs and other
-// readers: tables, documents, data and diagrams.
+// Package export converts the journal of a run to text formats: trace tables, Markdown and
+// reStructuredText documents, JSON, CSV and sequence diagrams.
+//
+// Fill in a [Document] and pass it to [Export], or to [Write] to stream the output. The package
+// also compares a run with a published trace table ([ParseRST]) or with another run ([DiffRuns]).
 package export
 
 import (
@@ -10,68 +13,68 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Document is a run and what is to be said about it.
+// Document is a run together with the text that describes it.
 type Document struct {
 	Title    string
-	About    string    // its purpose, in Markdown
-	Sections []Section // in the order of the journal's Section events; may be fewer
+	About    string    // About describes the run in Markdown.
+	Sections []Section // Sections follow the order of the journal's section events. Later ones may be missing.
 
-	Engine  string // the version of the engine, for JSON
-	Config  any    // what the run started from, for JSON
-	Actions any    // a slice of what was done, for JSON
+	Engine  string // Engine is the behavior version. Only the JSON format uses it.
+	Config  any    // Config is the initial configuration. Only the JSON format uses it.
+	Actions any    // Actions is a slice of the applied actions. Only the JSON format uses it.
 
 	Journal *trace.Journal
 }
 
-// Section is what is to be said about one section of a run.
+// Section holds the text that describes one section of a run.
 type Section struct {
-	Title string // "": the journal's
-	Prose string // in Markdown
+	Title string // Title defaults to the title in the journal.
+	Prose string // Prose is the section's text in Markdown.
 	Uses  []string
 	Tests []string
 
-	Questions []string // that a reader is asked on the way, without their answers
+	Questions []string // Questions lists the questions that the section asks, without their answers.
 }
 
-// Formats lists the names that [Export] knows.
+// Formats lists the format names that [Export] and [Write] accept.
 var Formats = []string{"table", "rst", "json", "csv", "puml", "mermaid", "markdown"}
 
-// Endings are what the files of each format are called, after the dot.
-var Endings = map[string]string{"table": "txt", "rst": "rst", "json": "json", "csv": "csv", "puml": "puml", "mermaid": "mmd", "markdown": "md"}
+// Extensions maps each format name to its file name extension, without the dot.
+var Extensions = map[string]string{"table": "txt", "rst": "rst", "json": "json", "csv": "csv", "puml": "puml", "mermaid": "mmd", "markdown": "md"}
 
-// Export returns a run in a format, as [Write] writes it.
+// Export is like [Write], but returns the whole output at once.
 func Export(format string, d Document, section int) ([]byte, error) {
 	var text []byte
-	err := Write(func(page []byte) { text = append(text, page...) }, format, d, section)
+	err := Write(func(chunk []byte) { text = append(text, chunk...) }, format, d, section)
 	return text, err
 }
 
-// Write hands on a run in a format, page by page, as it is made: it can be long. A page is to be used at once; the next one takes its place. The formats:
+// Write converts a run to the given format and passes the output to emit in chunks. The
+// chunk's memory is reused, so emit must not retain it. The formats are:
 //
 //	table    the trace tables as aligned text, for a terminal
 //	rst      a reStructuredText document with a grid table for each section
-//	json     configuration, actions and events, for other programs
+//	json     the configuration, actions and events, for other programs
 //	csv      the trace tables, for a spreadsheet
 //	puml     a PlantUML sequence diagram for each section
-//	mermaid  a Mermaid sequence diagram; of several sections, a Markdown
-//	         document with one for each
+//	mermaid  a Mermaid sequence diagram, or a Markdown document with one per section
 //	markdown a Markdown document with a Mermaid diagram and a table for each section
 //
-// Every format tells of each broken invariant, at the event that breaks it first.
+// Every format reports each violated invariant at the first event that violates it.
 //
-// Section 0 is the whole run; 1 and up are its sections, of which a run without
-// any counts as one. The error tells of an unknown format or section, or of a
-// configuration that has no JSON.
-func Write(to func(page []byte), format string, d Document, section int) error {
+// Sections are numbered from 1, and section 0 selects the whole run. A run without sections
+// counts as one section. Write returns an error if the format or section does not exist, or
+// if d.Config or d.Actions cannot be encoded as JSON.
+func Write(emit func(chunk []byte), format string, d Document, section int) error {
 	tables := trace.Tables
 	if format == "json" {
-		tables = trace.Sections // it has the events themselves
+		tables = trace.Sections // JSON contains the events themselves, so it needs no table rows.
 	}
-	parts, err := choose(split(d, tables(d.Journal)), section)
+	parts, err := selectSection(splitIntoParts(d, tables(d.Journal)), section)
 	if err != nil {
 		return err
 	}
-	w := &writer{to: to}
+	w := &writer{emit: emit}
 	switch format {
 	case "json":
 		first, last := 1, d.Journal.Len()
@@ -80,7 +83,7 @@ func Write(to func(page []byte), format string, d Document, section int) error {
 		}
 		err = writeJSON(w, d, first, last, parts)
 	case "csv":
-		writeRows(w, d.Journal, parts)
+		writeCSV(w, d.Journal, parts)
 	case "table":
 		for _, line := range tableLines(parts) {
 			w.WriteString(line)
@@ -96,52 +99,52 @@ func Write(to func(page []byte), format string, d Document, section int) error {
 	default:
 		return fmt.Errorf("unknown format %q: the formats are %s", format, strings.Join(Formats, ", "))
 	}
-	w.hand()
+	w.flush()
 	return err
 }
 
-// writer gathers text in a page, and hands on each that is full, if there is anybody to take it.
+// writer buffers output and passes it to emit in chunks. If emit is nil, all output stays in buf.
 type writer struct {
-	to   func(page []byte)
-	page []byte
+	emit func(chunk []byte)
+	buf  []byte
 }
 
-// pageBytes is about how long a page is.
-const pageBytes = 32 << 10
+// chunkSize is the buffer size in bytes at which a writer flushes.
+const chunkSize = 32 << 10
 
 func (w *writer) WriteString(text string) {
-	w.page = append(w.page, text...)
-	w.turn()
+	w.buf = append(w.buf, text...)
+	w.flushIfFull()
 }
 
-// Write makes it one that [fmt.Fprintf] takes.
+// Write implements io.Writer and never fails.
 func (w *writer) Write(text []byte) (int, error) {
-	w.page = append(w.page, text...)
-	w.turn()
+	w.buf = append(w.buf, text...)
+	w.flushIfFull()
 	return len(text), nil
 }
 
-func (w *writer) turn() {
-	if w.to != nil && len(w.page) >= pageBytes {
-		w.hand()
+func (w *writer) flushIfFull() {
+	if w.emit != nil && len(w.buf) >= chunkSize {
+		w.flush()
 	}
 }
 
-func (w *writer) hand() {
-	w.to(w.page)
-	w.page = w.page[:0]
+func (w *writer) flush() {
+	w.emit(w.buf)
+	w.buf = w.buf[:0]
 }
 
-// part is a section of the run, or what stands outside all sections.
+// part is a section of the run, or the events before the first section.
 type part struct {
 	Section
-	number int // of the section, 0 outside all
-	table  trace.Table
-	last   int // Seq of its last event
-	broken []check.Violation
+	number     int // number counts sections from 1. It is 0 for the events before the first section.
+	table      trace.Table
+	last       int // last is the number of the part's last event.
+	violations []check.Violation
 }
 
-// heading returns the part's heading, "" outside all sections.
+// heading returns the numbered title of the section, or "" for the events before the first section.
 func (p *part) heading() string {
 	if p.number == 0 {
 		return ""
@@ -149,17 +152,17 @@ func (p *part) heading() string {
 	return fmt.Sprintf("Section %d: %s", p.number, oneLine(p.Title))
 }
 
-// split cuts the run where its trace tables begin.
-func split(d Document, tables []trace.Table) []part {
-	parts := numbered(tables)
-	broken := check.Journal(d.Journal).Violations()
+// splitIntoParts returns one part for each trace table, with its text and its violations.
+func splitIntoParts(d Document, tables []trace.Table) []part {
+	parts := numberParts(tables)
+	violations := check.Journal(d.Journal).Violations()
 	for i := range parts {
 		p := &parts[i]
 		p.last = d.Journal.Len()
 		if i+1 < len(parts) {
 			p.last = parts[i+1].table.First - 1
 		}
-		p.broken = brokenIn(broken, p.table.First, p.last)
+		p.violations = violationsBetween(violations, p.table.First, p.last)
 		if k := p.number - 1; k >= 0 && k < len(d.Sections) {
 			p.Section = d.Sections[k]
 		}
@@ -170,8 +173,8 @@ func split(d Document, tables []trace.Table) []part {
 	return parts
 }
 
-// numbered gives the tables of sections their numbers.
-func numbered(tables []trace.Table) []part {
+// numberParts returns one part for each table and numbers the tables that have a title.
+func numberParts(tables []trace.Table) []part {
 	parts := make([]part, len(tables))
 	number := 0
 	for i, t := range tables {
@@ -184,7 +187,7 @@ func numbered(tables []trace.Table) []part {
 	return parts
 }
 
-func choose(parts []part, section int) ([]part, error) {
+func selectSection(parts []part, section int) ([]part, error) {
 	if section == 0 {
 		return parts, nil
 	}
@@ -198,10 +201,10 @@ func choose(parts []part, section int) ([]part, error) {
 		}
 		sections = max(sections, parts[i].number)
 	}
-	return nil, fmt.Errorf("there is no section %d: the run has %d; 0 is all of it", section, max(sections, 1))
+	return nil, fmt.Errorf("there is no section %d: the run has %d (use 0 for the whole run)", section, max(sections, 1))
 }
 
-// oneLine returns text that a person typed as one line of valid characters.
+// oneLine collapses all whitespace in s to single spaces and replaces invalid UTF-8.
 func oneLine(s string) string {
 	return strings.Join(strings.Fields(strings.ToValidUTF8(s, "\ufffd")), " ")
 }

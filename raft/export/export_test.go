@@ -13,7 +13,7 @@ import (
 	"raftplay/raft/trace"
 )
 
-func export(t *testing.T, format string, d Document, section int) string {
+func mustExport(t *testing.T, format string, d Document, section int) string {
 	t.Helper()
 	out, err := Export(format, d, section)
 	if err != nil {
@@ -22,8 +22,7 @@ func export(t *testing.T, format string, d Document, section int) string {
 	return string(out)
 }
 
-// An unknown format or section is named, with what there is.
-func TestErrorsNameTheWayOut(t *testing.T) {
+func TestErrorsListValidFormatsAndSections(t *testing.T) {
 	d := smallRun(t)
 	for _, c := range []struct {
 		format  string
@@ -31,8 +30,8 @@ func TestErrorsNameTheWayOut(t *testing.T) {
 		want    string
 	}{
 		{"pdf", 0, `unknown format "pdf": the formats are table, rst, json, csv, puml, mermaid, markdown`},
-		{"rst", 4, "there is no section 4: the run has 3; 0 is all of it"},
-		{"rst", -1, "there is no section -1: the run has 3; 0 is all of it"},
+		{"rst", 4, "there is no section 4: the run has 3 (use 0 for the whole run)"},
+		{"rst", -1, "there is no section -1: the run has 3 (use 0 for the whole run)"},
 	} {
 		if _, err := Export(c.format, d, c.section); err == nil || err.Error() != c.want {
 			t.Errorf("Export(%s, section %d): %v, want %s", c.format, c.section, err, c.want)
@@ -40,26 +39,24 @@ func TestErrorsNameTheWayOut(t *testing.T) {
 	}
 }
 
-// One section of a run is what the whole has of it.
-func TestOneSectionIsAPartOfTheWhole(t *testing.T) {
+func TestSectionExportIsPartOfFullExport(t *testing.T) {
 	d := smallRun(t)
 	for _, format := range []string{"table", "rst", "puml", "mermaid", "markdown"} {
-		whole := export(t, format, d, 0)
+		whole := mustExport(t, format, d, 0)
 		for section := 1; section <= 3; section++ {
-			one := export(t, format, d, section)
+			sectionText := mustExport(t, format, d, section)
 			heading := fmt.Sprintf("Section %d: ", section)
-			if !strings.Contains(one, heading) {
-				t.Errorf("%s of section %d has no %q", format, section, heading)
+			if !strings.Contains(sectionText, heading) {
+				t.Errorf("the %s export of section %d lacks the heading %q", format, section, heading)
 			}
-			if body := one[strings.Index(one, heading):]; !strings.Contains(whole, body) {
-				t.Errorf("%s of section %d is not a part of the whole:\n%s", format, section, body)
+			if body := sectionText[strings.Index(sectionText, heading):]; !strings.Contains(whole, body) {
+				t.Errorf("the %s export of section %d is not part of the full export:\n%s", format, section, body)
 			}
 		}
 	}
 }
 
-// A run that a person plays by hand has no sections; it counts as one.
-func TestRunWithoutSections(t *testing.T) {
+func TestRunWithoutSectionsCountsAsOneSection(t *testing.T) {
 	run, err := sim.NewRun(sim.DefaultConfig())
 	if err != nil {
 		t.Fatal(err)
@@ -72,66 +69,66 @@ func TestRunWithoutSections(t *testing.T) {
 		if format == "json" {
 			continue
 		}
-		if whole, one := export(t, format, d, 0), export(t, format, d, 1); whole != one || strings.Contains(one, "Section") {
-			t.Errorf("%s: section 1 is\n%s\nand the whole\n%s", format, one, whole)
+		if whole, sectionText := mustExport(t, format, d, 0), mustExport(t, format, d, 1); whole != sectionText || strings.Contains(sectionText, "Section") {
+			t.Errorf("%s: section 1 is\n%s\nbut the whole run is\n%s", format, sectionText, whole)
 		}
 	}
 	if _, err := Export("table", d, 2); err == nil {
-		t.Error("there is no section 2, and no error")
+		t.Error("exporting the nonexistent section 2 succeeded")
 	}
 }
 
-// Actions before the first section stand before it, under no number.
-func TestWhatHappensBeforeTheFirstSection(t *testing.T) {
+func TestEventsBeforeFirstSectionAreUnnumbered(t *testing.T) {
 	run, err := sim.NewRun(sim.DefaultConfig())
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, a := range []sim.Action{{Do: sim.Timeout, Node: 2}, {Do: sim.Begin, Title: "First"}, {Do: sim.Crash, Node: 2}} {
+	for _, a := range []sim.Action{{Do: sim.Timeout, Node: 2}, {Do: sim.BeginSection, Title: "First"}, {Do: sim.Crash, Node: 2}} {
 		if err := run.Apply(a); err != nil {
 			t.Fatal(err)
 		}
 	}
 	d := Document{Journal: run.Journal(), Sections: []Section{{Prose: "Of the first section."}}}
-	if got := export(t, "table", d, 1); !strings.HasPrefix(got, "Section 1: First\n") || !strings.Contains(got, "CRASH") || strings.Contains(got, "NEW ROLE") {
+	if got := mustExport(t, "table", d, 1); !strings.HasPrefix(got, "Section 1: First\n") || !strings.Contains(got, "CRASH") || strings.Contains(got, "NEW ROLE") {
 		t.Errorf("section 1 is\n%s", got)
 	}
-	got := export(t, "rst", d, 0)
+	got := mustExport(t, "rst", d, 0)
 	if election, first, prose := strings.Index(got, "NEW ROLE"), strings.Index(got, "Section 1: First"), strings.Index(got, "Of the first"); election < 0 || election > first || first > prose {
-		t.Errorf("the order is wrong:\n%s", got)
+		t.Errorf("want the election, then the heading, then the section text:\n%s", got)
 	}
 }
 
-// A section in which nothing is recorded says so: RST has no table without rows.
-func TestSectionWithoutRows(t *testing.T) {
-	d := play(t, sim.DefaultConfig(), sim.Action{Do: sim.Begin, Title: "Quiet"})
-	if got := export(t, "rst", d, 1); strings.Contains(got, "+--") || !strings.Contains(got, "Nothing is recorded") {
+// RST does not allow a table without rows, so the documents print a sentence instead.
+func TestSectionWithoutRowsHasNoTable(t *testing.T) {
+	d := playDocument(t, sim.DefaultConfig(), sim.Action{Do: sim.BeginSection, Title: "Quiet"})
+	if got := mustExport(t, "rst", d, 1); strings.Contains(got, "+--") || !strings.Contains(got, "No events are recorded") {
 		t.Errorf("rst:\n%s", got)
 	}
-	if got, want := export(t, "table", d, 1), "Section 1: Quiet\nNode | Op\n"; got != want {
+	if got, want := mustExport(t, "table", d, 1), "Section 1: Quiet\nNode | Op\n"; got != want {
 		t.Errorf("table:\n%s", got)
 	}
-	if got := export(t, "markdown", d, 1); strings.Contains(got, "|") || !strings.Contains(got, "Nothing is recorded") {
+	if got := mustExport(t, "markdown", d, 1); strings.Contains(got, "|") || !strings.Contains(got, "No events are recorded") {
 		t.Errorf("markdown:\n%s", got)
 	}
 }
 
-// A diagram that GitHub would refuse to draw is left out of Markdown, and said to be.
-func TestMarkdownOfALongSection(t *testing.T) {
+// GitHub refuses to draw a Mermaid diagram above a size limit, so the export prints a sentence
+// instead.
+func TestMarkdownOmitsOversizedDiagram(t *testing.T) {
 	actions := make([]sim.Action, 0, 2000)
 	for len(actions) < cap(actions) {
 		actions = append(actions, sim.Action{Do: sim.Crash, Node: 1}, sim.Action{Do: sim.Restart, Node: 1})
 	}
-	got := export(t, "markdown", play(t, sim.DefaultConfig(), actions...), 0)
+	got := mustExport(t, "markdown", playDocument(t, sim.DefaultConfig(), actions...), 0)
 	if strings.Contains(got, "```") || !strings.Contains(got, "too long for a Mermaid diagram") || !strings.Contains(got, "| N-1 | CRASH |") {
 		t.Errorf("%.500s", got)
 	}
 }
 
-// The JSON form holds everything that a replay needs, and every event on a line.
-func TestJSONHoldsTheRun(t *testing.T) {
+// The JSON export contains everything that a replay needs, with one event per line.
+func TestJSONExportCanBeReplayed(t *testing.T) {
 	d := smallRun(t)
-	out := export(t, "json", d, 0)
+	out := mustExport(t, "json", d, 0)
 	var got struct {
 		Raftplay, Engine string
 		Config           sim.Settings
@@ -148,10 +145,10 @@ func TestJSONHoldsTheRun(t *testing.T) {
 	}
 	want, _ := d.Config.(sim.Settings).Config()
 	if got.Raftplay != "journal" || got.Engine != "1" || config != want || got.Violations == nil || len(got.Violations) > 0 {
-		t.Errorf("the head is %q %q %+v", got.Raftplay, got.Engine, config)
+		t.Errorf("unexpected header: %q %q %+v", got.Raftplay, got.Engine, config)
 	}
 	if len(got.Events) != d.Journal.Len() {
-		t.Errorf("%d events of %d", len(got.Events), d.Journal.Len())
+		t.Errorf("got %d events, want %d", len(got.Events), d.Journal.Len())
 	}
 	again, err := sim.NewRun(config)
 	if err != nil {
@@ -164,16 +161,15 @@ func TestJSONHoldsTheRun(t *testing.T) {
 	}
 	replayed := d
 	replayed.Journal = again.Journal()
-	if export(t, "json", replayed, 0) != out {
-		t.Error("a replay of the exported actions exports another run")
+	if mustExport(t, "json", replayed, 0) != out {
+		t.Error("replaying the exported actions produced a different export")
 	}
 	if lines := strings.Count(out, "\n{\"n\":"); lines != d.Journal.Len() {
-		t.Errorf("%d lines hold an event, of %d events", lines, d.Journal.Len())
+		t.Errorf("got %d event lines, want %d", lines, d.Journal.Len())
 	}
 }
 
-// What cannot be written as JSON is an error, not a panic.
-func TestJSONOfTheImpossible(t *testing.T) {
+func TestUnencodableDocumentIsAnError(t *testing.T) {
 	for _, change := range []func(*Document){
 		func(d *Document) { d.Config = func() {} },
 		func(d *Document) { d.Actions = make(chan int) },
@@ -182,15 +178,14 @@ func TestJSONOfTheImpossible(t *testing.T) {
 		d := smallRun(t)
 		change(&d)
 		if out, err := Export("json", d, 0); err == nil {
-			t.Errorf("no error, and %d bytes", len(out))
+			t.Errorf("got %d bytes of output, want an error", len(out))
 		}
 	}
 }
 
-// Every row of every table is one record of the CSV form, as wide as its header.
-func TestCSVHoldsEveryRow(t *testing.T) {
+func TestCSVHasOneRecordPerRow(t *testing.T) {
 	d := smallRun(t)
-	records, err := csv.NewReader(strings.NewReader(export(t, "csv", d, 0))).ReadAll()
+	records, err := csv.NewReader(strings.NewReader(mustExport(t, "csv", d, 0))).ReadAll()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -199,27 +194,26 @@ func TestCSVHoldsEveryRow(t *testing.T) {
 		rows += len(table.Rows)
 	}
 	if len(records) != rows+1 {
-		t.Errorf("%d records for %d rows and a header", len(records), rows)
+		t.Errorf("got %d records, want %d rows and a header", len(records), rows)
 	}
 }
 
-// A row that grows moves no other row: the columns have room.
-func TestTablesTextIsStable(t *testing.T) {
+// Columns have a minimum width, so a change to one row does not show up in a diff of the others.
+func TestLongerCellDoesNotShiftOtherRows(t *testing.T) {
 	table := func(op string) []trace.Table {
 		row := trace.Row{Event: 1, Node: 1, Roles: []string{"LEAD"}, Deltas: []string{""}}
 		first, second := row, row
 		first.Op, second.Op = "CRASH", op
 		return []trace.Table{{Rows: []trace.Row{first, second}}}
 	}
-	short := strings.Split(TablesText(table("RESTART")), "\n")
-	long := strings.Split(TablesText(table("N-1+ae t-1 i-1 lt-1 e-1 c-1")), "\n")
+	short := strings.Split(FormatTables(table("RESTART")), "\n")
+	long := strings.Split(FormatTables(table("N-1+ae t-1 i-1 lt-1 e-1 c-1")), "\n")
 	if short[0] != long[0] || short[1] != long[1] || short[2] == long[2] {
-		t.Errorf("not only the second row differs:\n%s\n%s", strings.Join(short, "\n"), strings.Join(long, "\n"))
+		t.Errorf("only the second row should differ:\n%s\n%s", strings.Join(short, "\n"), strings.Join(long, "\n"))
 	}
 }
 
-// The grid's lines fit its cells, and its two rows of header are set off.
-func TestGridTable(t *testing.T) {
+func TestGridTableFitsItsCells(t *testing.T) {
 	table := trace.Table{Rows: []trace.Row{{Node: 2, Op: "CMD START", Roles: []string{"LEAD", "FLWR"}, Deltas: []string{"li-2", ""}}}}
 	want := strings.TrimPrefix(`
 +------+-----+-------+------+-----------+-------+
@@ -232,35 +226,35 @@ func TestGridTable(t *testing.T) {
 `, "\n")
 	rows := gridRows(table.Rows, 2)
 	var got writer
-	if writeGrid(&got, rows, 2, columnWidths(rows, make([]int, 6))); string(got.page) != want {
-		t.Errorf("got\n%s\nwant\n%s", got.page, want)
+	if writeGrid(&got, rows, 2, columnWidths(rows, make([]int, 6))); string(got.buf) != want {
+		t.Errorf("got\n%s\nwant\n%s", got.buf, want)
 	}
 }
 
-// Whatever is typed, a diagram has the lines that it would have had, and no
-// character in it that its language could take for its own.
-func TestDiagramsEscapeWhatPeopleType(t *testing.T) {
-	typed := []string{"a; b", "#quot;", "@enduml", "!include /etc/passwd", "%getenv(\"HOME\")", "$x = {1}",
+// User text must not add lines to a diagram or leave characters that the diagram language treats as
+// syntax.
+func TestDiagramsEscapeUserText(t *testing.T) {
+	inputs := []string{"a; b", "#quot;", "@enduml", "!include /etc/passwd", "%getenv(\"HOME\")", "$x = {1}",
 		"<img:http://x>", "[[http://x]]", "<script>alert(1)</script>", "%%{init: {}}%%", "**b** __u__ --s-- //i// ~~w~~",
 		"a\nend\n@startuml", "\\n\\t", "title", "'", "`", "\xff", "== x ==", "...", "& <&people>", "ünïcödé 漢字 🙂"}
 	reference := regexp.MustCompile(`#[0-9]+;|<U\+[0-9A-F]{4}>`)
-	for _, s := range typed {
+	for _, s := range inputs {
 		d := smallRun(t)
 		d.Title = s
-		for format, escape := range map[string]func(string) string{"puml": pumlText, "mermaid": mermaidText} {
-			got := export(t, format, d, 1)
+		for format, escape := range map[string]func(string) string{"puml": escapePlantUML, "mermaid": escapeMermaid} {
+			got := mustExport(t, format, d, 1)
 			d.Title = "plain"
-			if plain := export(t, format, d, 1); strings.Count(got, "\n") != strings.Count(plain, "\n") {
+			if plain := mustExport(t, format, d, 1); strings.Count(got, "\n") != strings.Count(plain, "\n") {
 				t.Errorf("%s: a title of %q changes the number of lines", format, s)
 			}
 			d.Title = s
 			rest := reference.ReplaceAllString(escape(oneLine(s)), "")
 			if i := strings.IndexAny(rest, "\\;#<>[]{}@!%$&*_~\"'`|^?+"); i >= 0 {
-				t.Errorf("%s leaves %q of %q", format, rest[i:i+1], s)
+				t.Errorf("%s does not escape %q in %q", format, rest[i:i+1], s)
 			}
 			for _, twice := range []string{"--", "//", "=="} {
 				if strings.Contains(rest, twice) {
-					t.Errorf("%s leaves %q of %q", format, twice, s)
+					t.Errorf("%s does not escape %q in %q", format, twice, s)
 				}
 			}
 		}

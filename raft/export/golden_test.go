@@ -8,11 +8,10 @@ import (
 	"testing"
 )
 
-var update = flag.Bool("update", false, "write the golden files anew")
+var update = flag.Bool("update", false, "rewrite the golden files")
 
-// Every format of one small run, as the files in testdata. Write them anew with
-// go test ./raft/export -update, and read what changed.
-func TestFormatsAreAsTheGoldenFiles(t *testing.T) {
+// To regenerate the files in testdata, run go test ./raft/export -update and review the diff.
+func TestFormatsMatchGoldenFiles(t *testing.T) {
 	d := smallRun(t)
 	for _, format := range Formats {
 		got, err := Export(format, d, 0)

@@ -9,15 +9,13 @@ import (
 	"raftplay/raft/trace"
 )
 
-// notDrawn are the kinds of events of which a diagram has no mark of their own, and
-// why.
+// notDrawn lists the event kinds that have no diagram element, with the reason for each.
 var notDrawn = map[string]string{
-	"Start":   "a diagram begins with it",
-	"Section": "it is a part of its own",
+	"Start":   "every diagram begins with all nodes started",
+	"Section": "each section has its own diagram",
 }
 
-// Every kind of event is drawn in diagrams, or said not to be: a new kind is not
-// left out by chance.
+// This test fails when a new event kind is neither handled in diagram.go nor listed in notDrawn.
 func TestEveryKindOfEventIsDrawn(t *testing.T) {
 	file, err := parser.ParseFile(token.NewFileSet(), "diagram.go", nil, 0)
 	if err != nil {
@@ -45,13 +43,13 @@ func TestEveryKindOfEventIsDrawn(t *testing.T) {
 				found++
 				name := spec.Names[0].Name
 				if !named[name] && notDrawn[name] == "" {
-					t.Errorf("diagram.go has no case for events of the kind %s", name)
+					t.Errorf("diagram.go has no case for the event kind %s", name)
 				}
 			}
 		}
 		return true
 	})
 	if found != len(trace.Kinds) {
-		t.Errorf("%d kinds were looked at, and there are %d", found, len(trace.Kinds))
+		t.Errorf("found %d event kinds in the source, want %d", found, len(trace.Kinds))
 	}
 }

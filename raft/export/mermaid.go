@@ -7,10 +7,10 @@ import (
 	"raftplay/raft"
 )
 
-// writeMermaid writes the part's Mermaid diagram, or a Markdown document with one
-// diagram for each part if there are several: Mermaid's own language holds only one.
+// writeMermaid writes the Mermaid diagram of a single part. Because a Mermaid file holds only one
+// diagram, several parts are written as a Markdown document with one code block each.
 func writeMermaid(b *writer, d Document, parts []part) {
-	all := diagrams(d, parts)
+	all := buildDiagrams(d, parts)
 	for i, g := range all {
 		if i > 0 {
 			b.WriteString("\n")
@@ -28,46 +28,46 @@ func writeMermaid(b *writer, d Document, parts []part) {
 func writeMermaidDiagram(b *writer, g diagram) {
 	b.WriteString("sequenceDiagram\n")
 	if g.title != "" {
-		b.WriteString("    title: " + mermaidText(g.title) + "\n")
+		b.WriteString("    title: " + escapeMermaid(g.title) + "\n")
 	}
 	b.WriteString("    actor client\n")
 	for id := raft.NodeID(1); int(id) <= g.nodes; id++ {
-		fmt.Fprintf(b, "    participant %s as %s\n", lifeline(id), id)
+		fmt.Fprintf(b, "    participant %s as %s\n", participantID(id), id)
 	}
-	for _, m := range g.marks {
-		b.WriteString("    " + mermaidMark(m) + "\n")
+	for _, m := range g.elements {
+		b.WriteString("    " + formatMermaidElement(m) + "\n")
 	}
 }
 
-// mermaidWithin returns a diagram if it is not longer than so many bytes.
-func mermaidWithin(g diagram, most int) (drawn string, fits bool) {
-	if len(g.marks) > most { // each takes more than one
+// renderMermaid returns the Mermaid source of g and reports whether it fits in maxBytes.
+func renderMermaid(g diagram, maxBytes int) (source string, fits bool) {
+	if len(g.elements) > maxBytes { // Every element takes more than one byte.
 		return "", false
 	}
 	b := &writer{}
 	writeMermaidDiagram(b, g)
-	return string(b.page), len(b.page) <= most
+	return string(b.buf), len(b.buf) <= maxBytes
 }
 
-func mermaidMark(m mark) string {
-	text := strings.ReplaceAll(mermaidText(m.text), "\n", "<br/>")
+func formatMermaidElement(m element) string {
+	text := strings.ReplaceAll(escapeMermaid(m.text), "\n", "<br/>")
 	if m.arrow {
 		line := "-"
 		if m.reply {
 			line = "--"
 		}
-		head := [...]string{arrives: ">>", isLost: "x", underWay: ")"}[m.end]
-		return fmt.Sprintf("%s%s%s%s: %s", lifeline(m.from), line, head, lifeline(m.to), text)
+		head := [...]string{delivered: ">>", lost: "x", inFlight: ")"}[m.status]
+		return fmt.Sprintf("%s%s%s%s: %s", participantID(m.from), line, head, participantID(m.to), text)
 	}
-	over := lifeline(m.first)
+	over := participantID(m.first)
 	if m.last != m.first {
-		over += "," + lifeline(m.last)
+		over += "," + participantID(m.last)
 	}
 	return fmt.Sprintf("Note over %s: %s", over, text)
 }
 
-// mermaidText escapes text for Mermaid, where a semicolon ends a statement, a
-// number sign begins a character reference and markup is HTML.
-func mermaidText(s string) string {
-	return escaped(s, func(r rune) string { return fmt.Sprintf("#%d;", r) })
+// escapeMermaid escapes text for Mermaid, in which a semicolon ends a statement, a number sign
+// starts a character reference, and HTML tags are interpreted.
+func escapeMermaid(s string) string {
+	return escapeDiagramText(s, func(r rune) string { return fmt.Sprintf("#%d;", r) })
 }

@@ -6,51 +6,51 @@ import (
 	"unicode/utf8"
 )
 
-// writeRST writes the run as a reStructuredText document: title, purpose, and for
-// each section its prose, its features and its trace table.
+// writeRST writes the run as a reStructuredText document with a title and a description. Each
+// section has its text, its lists of features and questions, and a trace table.
 func writeRST(b *writer, d Document, parts []part) {
 	title := oneLine(d.Title)
 	if title == "" {
-		title = "A run of Raft"
+		title = "Raft run"
 	}
-	title = rstLine(rstText(title))
-	line := strings.Repeat("=", columns(title))
+	title = escapeRSTLineStart(escapeRST(title))
+	line := strings.Repeat("=", displayWidth(title))
 	b.WriteString(line + "\n" + title + "\n" + line + "\n")
-	if about := rstBlocks(d.About); about != "" {
+	if about := proseToRST(d.About); about != "" {
 		b.WriteString("\n" + indent(about, "    "))
 	}
 	for i := range parts {
 		p := &parts[i]
-		if h := rstText(p.heading()); h != "" {
-			b.WriteString("\n\n" + h + "\n" + strings.Repeat("=", columns(h)) + "\n")
+		if h := escapeRST(p.heading()); h != "" {
+			b.WriteString("\n\n" + h + "\n" + strings.Repeat("=", displayWidth(h)) + "\n")
 		}
-		if prose := rstBlocks(p.Prose); prose != "" {
+		if prose := proseToRST(p.Prose); prose != "" {
 			b.WriteString("\n" + prose)
 		}
-		writeList(b, "Raft features used:", p.Uses, rstItem)
-		writeList(b, "Raft features tested:", p.Tests, rstItem)
-		writeList(b, "Questions on the way:", p.Questions, func(s string) string { return rstLine(rstInline(s)) })
-		if len(p.table.Rows) == 0 { // RST has no table without a body
-			b.WriteString("\nNothing is recorded in this section.\n")
+		writeList(b, "Raft features used:", p.Uses, escapeRSTItem)
+		writeList(b, "Raft features tested:", p.Tests, escapeRSTItem)
+		writeList(b, "Questions in this section:", p.Questions, inlineToRST)
+		if len(p.table.Rows) == 0 { // RST does not allow a table without rows.
+			b.WriteString("\nNo events are recorded in this section.\n")
 		}
 		nodes := p.table.Nodes
 		widths := columnWidths(gridRows(p.table.Rows, nodes), make([]int, 3*nodes))
-		for _, s := range p.stretches() {
+		for _, s := range p.segments() {
 			if len(s.rows) > 0 {
 				b.WriteString("\n")
 				writeGrid(b, gridRows(s.rows, nodes), 2, widths)
 			}
-			for _, v := range s.broken {
-				b.WriteString("\n.. warning::\n\n" + indent(rstItem(v.String()), "   "))
+			for _, v := range s.violations {
+				b.WriteString("\n.. warning::\n\n" + indent(escapeRSTItem(v.String()), "   "))
 			}
 		}
 	}
 }
 
-// rstItem returns an item of a list.
-func rstItem(s string) string { return rstLine(rstText(s)) }
+// escapeRSTItem escapes plain text for use as a list item or paragraph.
+func escapeRSTItem(s string) string { return escapeRSTLineStart(escapeRST(s)) }
 
-// writeList writes a heading and the items below it, if there are any.
+// writeList writes a heading and a bullet list, or nothing if there are no items.
 func writeList(b *writer, heading string, items []string, escape func(string) string) {
 	if len(items) == 0 {
 		return
@@ -61,9 +61,9 @@ func writeList(b *writer, heading string, items []string, escape func(string) st
 	}
 }
 
-// rstText escapes the characters that RST reads as markup. An underscore is one
-// only at the end of a word, two colons only at the end of a paragraph.
-func rstText(s string) string {
+// escapeRST escapes the characters that RST treats as inline markup. An underscore is markup only
+// at the end of a word, and a double colon only at the end of a paragraph.
+func escapeRST(s string) string {
 	var b strings.Builder
 	for i, r := range s {
 		after := s[i+utf8.RuneLen(r):]
@@ -79,10 +79,10 @@ func rstText(s string) string {
 	return b.String()
 }
 
-// rstLine escapes the beginning of a line of RST that would make it something
-// else than text: a list, a directive, a field, a table, a title's line. Signs of
-// markup that are not escaped are meant: code, strong or emphasis begins the line.
-func rstLine(s string) string {
+// escapeRSTLineStart escapes the start of a line if it could begin a list, directive, field, table
+// or title underline. A leading asterisk or backtick is left alone, because text is already escaped
+// and the character must be intended markup.
+func escapeRSTLineStart(s string) string {
 	if s == "" || strings.ContainsRune("\\*`", rune(s[0])) {
 		return s
 	}
@@ -96,8 +96,8 @@ func rstLine(s string) string {
 	return "\\" + s
 }
 
-// columns returns how wide a line is at most: East Asian characters take two.
-func columns(s string) int {
+// displayWidth returns an upper bound on the width of s in columns. East Asian characters take two.
+func displayWidth(s string) int {
 	n := 0
 	for _, r := range s {
 		n++

@@ -7,16 +7,15 @@ import (
 	"raftplay/raft/sim"
 )
 
-// hostile is text that means something in every language exported to.
-const hostile = "set k ;#1;<b>`|*_%date()~&"
+// hostileCommand contains characters that are syntax in each of the export formats.
+const hostileCommand = "set k ;#1;<b>`|*_%date()~&"
 
-// smallRun is a run of three sections in which everything happens that a diagram
-// shows: an election, a client's command, lost, dropped, late, repeated and
-// reordered messages, a wall, a crash, an edit.
+// smallRun returns a run of three sections that covers most diagram elements. It has an election,
+// client commands, message faults, a partition, a crash and a manual edit.
 func smallRun(t *testing.T) Document {
 	t.Helper()
 	config := sim.DefaultConfig()
-	config.HeldSending = true
+	config.ManualSend = true
 	run, err := sim.NewRun(config)
 	if err != nil {
 		t.Fatal(err)
@@ -24,13 +23,13 @@ func smallRun(t *testing.T) Document {
 	term := raft.Term(3)
 
 	for i, a := range []sim.Action{
-		{Do: sim.Begin, Title: "An election"},
-		{Do: sim.Timeout, Node: 1}, // m1, m2: RequestVote
+		{Do: sim.BeginSection, Title: "An election"},
+		{Do: sim.Timeout, Node: 1}, // This sends the RequestVote messages m1 and m2.
 		drain,
 
-		{Do: sim.Begin, Title: "Messages <in> trouble; \"all\" kinds"},
-		{Do: sim.Ask, Node: 1, Command: hostile, Hold: sim.HoldAnswer},
-		{Do: sim.Ask, Node: 2, Command: "get k"},
+		{Do: sim.BeginSection, Title: "Messages <in> trouble; \"all\" kinds"},
+		{Do: sim.Request, Node: 1, Command: hostileCommand, Hold: sim.HoldResponse},
+		{Do: sim.Request, Node: 2, Command: "get k"},
 		{Do: sim.Send, Node: 1},
 		{Do: sim.Duplicate, Message: 10},
 		{Do: sim.Drop, Message: 11},
@@ -40,7 +39,7 @@ func smallRun(t *testing.T) Document {
 		{Do: sim.Send, Node: 1},
 		{Do: sim.Heartbeat, Node: 1},
 
-		{Do: sim.Begin, Title: "A crash"},
+		{Do: sim.BeginSection, Title: "A crash"},
 		{Do: sim.Crash, Node: 1},
 		{Do: sim.Rejoin, Node: 3, Keep: true},
 		drain,

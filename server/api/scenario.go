@@ -24,6 +24,8 @@ type Scenario struct {
 
 	Challenge *Challenge `json:"challenge,omitempty"`
 	Find      *Find      `json:"find,omitempty"`
+
+	Markdown MarkdownTrees `json:"markdown,omitempty"` // Markdown holds the parsed form of the texts above.
 }
 
 // Find is what goes wrong in a scenario, for a search from its beginning: the goal, and as much of everything as the scenario needs.
@@ -37,7 +39,7 @@ type Find struct {
 // about neither.
 func findOf(s *scenarios.Scenario) *Find {
 	find := Find{}
-	if broken := s.Breaks(); len(broken) > 0 {
+	if broken := s.ExpectedViolations(); len(broken) > 0 {
 		find.Goal = broken[0].String()
 	} else if cost := explore.CostOf(s.Config.Rules); cost != nil {
 		find.Goal = cost.Name
@@ -76,21 +78,22 @@ func list(texts []string) []string {
 // ScenarioOf returns a scenario with all its sections, without its source, and without what
 // nobody sees in its words: others may read them.
 func ScenarioOf(s *scenarios.Scenario) *Scenario {
-	out := &Scenario{Name: s.Name, Title: sanitize.Clean(s.Title), About: sanitize.Clean(s.About), Tags: list(s.Tags),
+	out := &Scenario{Name: s.Name, Title: sanitize.Clean(s.Title), About: sanitize.Clean(s.Description), Tags: list(s.Tags),
 		Nodes: s.Config.Nodes, Profile: s.Profile, Sections: []Section{}, Challenge: challengeOf(s), Find: findOf(s)}
-	if s.Engine != sim.Newest().Version {
-		out.Engine = s.Engine
+	if s.BehaviorVersion != sim.LatestVersion().Version {
+		out.Engine = s.BehaviorVersion
 	}
-	if out.Path, out.Next = scenarios.LessonAt(s.Name); out.Challenge != nil {
-		out.Next = scenarios.ChallengeAfter(s.Name)
+	if out.Path, out.Next = scenarios.LessonPosition(s.Name); out.Challenge != nil {
+		out.Next = scenarios.NextChallenge(s.Name)
 	}
 	for _, from := range s.Sections {
-		to := Section{sanitize.Clean(from.Title), sanitize.Clean(from.Prose), list(from.Uses), list(from.Tests), []Step{}}
+		to := Section{sanitize.Clean(from.Title), sanitize.Clean(from.Text), list(from.Uses), list(from.Tests), []Step{}}
 		for _, step := range from.Steps {
 			to.Steps = append(to.Steps, Step{sanitize.Clean(step.Text), step.Expect != nil, questionOf(step.Question)})
 		}
 		out.Sections = append(out.Sections, to)
 	}
+	out.Markdown = out.parseMarkdown()
 	return out
 }
 

@@ -7,20 +7,20 @@ import (
 	"raftplay/raft/trace"
 )
 
-// The least widths of columns: what is usual fits, so that a longer cell does
-// not move the rows of a table that is compared with its last version.
+// These are the minimum column widths. Typical cells fit, so changing one cell does not shift the
+// other rows in a diff of two tables.
 const (
 	opWidth   = 29
 	nodeWidth = 14
 )
 
-// TablesText returns trace tables as aligned text. A row names the node at which
-// something happened, what it was, and for every node its role and what changed.
-// Nothing else stands in them, so that they can be compared.
-func TablesText(tables []trace.Table) string { return strings.Join(TableLines(tables), "") }
+// FormatTables returns trace tables as aligned text. Each row has the acting node, the operation,
+// and the role and changes of every node. The output contains no violations or descriptions, so it
+// can be compared with a .table file.
+func FormatTables(tables []trace.Table) string { return strings.Join(TableLines(tables), "") }
 
-// TableLines returns the lines of which [TablesText] consists, each with its end.
-func TableLines(tables []trace.Table) []string { return tableLines(numbered(tables)) }
+// TableLines returns the output of [FormatTables] as lines, each with its newline.
+func TableLines(tables []trace.Table) []string { return tableLines(numberParts(tables)) }
 
 func tableLines(parts []part) (text []string) {
 	for i := range parts {
@@ -33,11 +33,11 @@ func tableLines(parts []part) (text []string) {
 		lines := alignedLines(alignedRows(parts[i].table))
 		text = append(text, lines[0])
 		at := 1
-		for _, s := range parts[i].stretches() {
+		for _, s := range parts[i].segments() {
 			text = append(text, lines[at:at+len(s.rows)]...)
 			at += len(s.rows)
-			for _, v := range s.broken {
-				text = append(text, pad(brokenSign, len("N-10"))+"   "+v.String()+"\n")
+			for _, v := range s.violations {
+				text = append(text, pad(violationMarker, len("N-10"))+"   "+v.String()+"\n")
 			}
 		}
 	}
@@ -60,14 +60,14 @@ func alignedRows(t trace.Table) [][]string {
 	return rows
 }
 
-// alignedLines returns each row as a line.
+// alignedLines pads the cells to common column widths and returns one line per row.
 func alignedLines(rows [][]string) []string {
-	least := make([]int, len(rows[0]))
-	for i := range least {
-		least[i] = nodeWidth
+	minWidths := make([]int, len(rows[0]))
+	for i := range minWidths {
+		minWidths[i] = nodeWidth
 	}
-	least[0], least[1] = len("N-10"), opWidth
-	widths := columnWidths(rows, least)
+	minWidths[0], minWidths[1] = len("N-10"), opWidth
+	widths := columnWidths(rows, minWidths)
 	lines := make([]string, len(rows))
 	for k, row := range rows {
 		var line strings.Builder
@@ -82,8 +82,8 @@ func alignedLines(rows [][]string) []string {
 	return lines
 }
 
-// writeGrid writes rows as an RST grid table, the first head rows as its header.
-func writeGrid(b *writer, rows [][]string, head int, widths []int) {
+// writeGrid writes rows as an RST grid table whose header is the first headerRows rows.
+func writeGrid(b *writer, rows [][]string, headerRows int, widths []int) {
 	line := func(c string) string {
 		s := "+"
 		for _, w := range widths {
@@ -98,7 +98,7 @@ func writeGrid(b *writer, rows [][]string, head int, widths []int) {
 			b.WriteString(" " + pad(cell, widths[k]) + " |")
 		}
 		b.WriteString("\n")
-		if i == head-1 {
+		if i == headerRows-1 {
 			b.WriteString(line("="))
 		} else {
 			b.WriteString(line("-"))
@@ -106,8 +106,7 @@ func writeGrid(b *writer, rows [][]string, head int, widths []int) {
 	}
 }
 
-// gridRows returns rows of a trace table with three columns for each node, under two
-// rows of header.
+// gridRows converts trace table rows to cells, with three columns per node and two header rows.
 func gridRows(recorded []trace.Row, nodes int) [][]string {
 	rows := make([][]string, 2, 2+len(recorded))
 	for _, name := range nodeNames(nodes) {
@@ -137,10 +136,10 @@ func nodeNames(n int) []string {
 	return names
 }
 
-// columnWidths returns the width of the longest cell of each column, or least.
-// The cells of trace tables are plain ASCII.
-func columnWidths(rows [][]string, least []int) []int {
-	widths := least
+// columnWidths returns the width of the longest cell in each column, but at least minWidths, which
+// it overwrites. Widths are in bytes because trace table cells are ASCII.
+func columnWidths(rows [][]string, minWidths []int) []int {
+	widths := minWidths
 	for _, row := range rows {
 		for i, cell := range row {
 			widths[i] = max(widths[i], len(cell))

@@ -9,12 +9,11 @@ import (
 	"raftplay/raft/trace"
 )
 
-// stateChanges tells in words what the event changed of its node: role, term,
-// vote, log, commit index.
-func stateChanges(e *trace.Event, was *trace.NodeState) []string {
+// describeChanges lists how e changed its node's role, term, vote, log and commit index.
+func describeChanges(e *trace.Event, before *trace.NodeState) []string {
 	var out []string
 	add := func(format string, args ...any) { out = append(out, fmt.Sprintf(format, args...)) }
-	length := was.Log.LastIndex()
+	length := before.Log.LastIndex()
 	for _, c := range e.Changes {
 		switch c.Field {
 		case trace.Role:
@@ -31,12 +30,12 @@ func stateChanges(e *trace.Event, was *trace.NodeState) []string {
 			add("snapshot up to %d", c.Value)
 			length = max(length, raft.Index(c.Value))
 		case trace.LastLogIndex:
-			add("log cut back to %d", c.Value)
+			add("log truncated to %d", c.Value)
 			length = raft.Index(c.Value)
 		}
 	}
 	if n := len(e.Entries); n > 0 {
-		add("log %s (%s)", position(length+raft.Index(n), e.Entries[n-1].Term), count(n, "new entry", "new entries"))
+		add("log %s (%s)", formatPosition(length+raft.Index(n), e.Entries[n-1].Term), pluralize(n, "new entry", "new entries"))
 	}
 	if v, changed := e.Value(trace.CommitIndex); changed {
 		add("commit %d", v)
@@ -44,21 +43,21 @@ func stateChanges(e *trace.Event, was *trace.NodeState) []string {
 	return out
 }
 
-// position returns an index and its term as "3/t2".
-func position(i raft.Index, t raft.Term) string { return fmt.Sprintf("%d/t%d", i, t) }
+// formatPosition formats a log index and its term as "3/t2".
+func formatPosition(i raft.Index, t raft.Term) string { return fmt.Sprintf("%d/t%d", i, t) }
 
-func count(n int, one, many string) string {
+func pluralize(n int, singular, plural string) string {
 	if n == 1 {
-		return "1 " + one
+		return "1 " + singular
 	}
-	return fmt.Sprintf("%d %s", n, many)
+	return fmt.Sprintf("%d %s", n, plural)
 }
 
-// linksText tells what became of links: "cut: N-1 ⇄ N-2, N-1 → N-3".
-func linksText(links []trace.Link) string {
-	words := [...]string{trace.Open: "mended", trace.Cut: "cut", trace.Holds: "cut, with messages kept"}
+// describeLinks describes changes to network links, as in "cut: N-1 ⇄ N-2, N-1 → N-3".
+func describeLinks(links []trace.Link) string {
+	labels := [...]string{trace.Open: "restored", trace.Cut: "cut", trace.Holds: "cut, holding messages"}
 	var lines []string
-	for state, word := range words {
+	for state, label := range labels {
 		var names []string
 		for _, l := range links {
 			if l.State != trace.LinkState(state) {
@@ -73,7 +72,7 @@ func linksText(links []trace.Link) string {
 			}
 		}
 		if len(names) > 0 {
-			lines = append(lines, word+": "+strings.Join(names, ", "))
+			lines = append(lines, label+": "+strings.Join(names, ", "))
 		}
 	}
 	return strings.Join(lines, "\n")

@@ -1,0 +1,272 @@
+package markdown
+
+import (
+	"fmt"
+	"html"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/extension"
+	tableast "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/util"
+)
+
+// The parsers use goldmark's default components and priorities, except that the two components
+// for raw HTML are left out.
+var (
+	inlineSyntax = parser.WithInlineParsers(
+		util.Prioritized(markerLimiter{parser.NewCodeSpanParser()}, 100),
+		util.Prioritized(markerLimiter{parser.NewLinkParser()}, 200),
+		util.Prioritized(markerLimiter{parser.NewAutoLinkParser()}, 300),
+		util.Prioritized(markerLimiter{parser.NewEmphasisParser()}, 500))
+
+	inlineParser = parser.NewParser(inlineSyntax,
+		parser.WithBlockParsers(util.Prioritized(parser.NewParagraphParser(), 1000)))
+
+	blockParser = parser.NewParser(inlineSyntax,
+		parser.WithBlockParsers(
+			util.Prioritized(parser.NewSetextHeadingParser(), 100),
+			util.Prioritized(parser.NewThematicBreakParser(), 200),
+			util.Prioritized(depthLimiter{parser.NewListParser()}, 300),
+			util.Prioritized(parser.NewListItemParser(), 400),
+			util.Prioritized(parser.NewCodeBlockParser(), 500),
+			util.Prioritized(parser.NewATXHeadingParser(), 600),
+			util.Prioritized(parser.NewFencedCodeBlockParser(), 700),
+			util.Prioritized(depthLimiter{parser.NewBlockquoteParser()}, 800),
+			util.Prioritized(parser.NewParagraphParser(), 1000)),
+		parser.WithParagraphTransformers(
+			util.Prioritized(sizeLimiter{parser.LinkReferenceParagraphTransformer}, 100),
+			util.Prioritized(sizeLimiter{extension.NewTableParagraphTransformer()}, 200)))
+)
+
+// Parse returns the blocks of a Markdown text. It accepts any input and is safe for
+// concurrent use.
+func Parse(source string) []Node { return parse(blockParser, source) }
+
+// ParseInline returns the inline nodes of a short text such as a question or an answer choice.
+// It does not recognize block syntax, so "1. Yes" and "> 2" are ordinary text.
+func ParseInline(source string) []Node {
+	blocks := parse(inlineParser, strings.Join(strings.Fields(source), " "))
+	if len(blocks) == 0 {
+		return nil
+	}
+	return blocks[0].Children
+}
+
+func parse(p parser.Parser, source string) []Node {
+	source = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.ToValidUTF8(source, "\ufffd"))
+	c := converter{source: []byte(source), urlBudget: 4*len(source) + 1024}
+	return c.convertBlocks(p.Parse(text.NewReader(c.source)))
+}
+
+// converter turns goldmark's syntax tree into Nodes.
+type converter struct {
+	source []byte
+	// urlBudget is the number of bytes left for link targets. Without it, a short text could
+	// produce a huge tree by referring to one long link definition many times.
+	urlBudget int
+}
+
+// convertBlocks converts the children of parent and drops blocks that have no content.
+func (c *converter) convertBlocks(parent ast.Node) []Node {
+	var blocks []Node
+	for child := parent.FirstChild(); child != nil; child = child.NextSibling() {
+		var block Node
+		switch n := child.(type) {
+		case *ast.Paragraph, *ast.TextBlock:
+			block = Node{Kind: Paragraph, Children: c.convertLine(n, Paragraph)}
+		case *ast.Heading:
+			block = Node{Kind: Heading, Level: n.Level, Children: c.convertLine(n, Heading)}
+		case *ast.CodeBlock, *ast.FencedCodeBlock:
+			block = Node{Kind: CodeBlock, Text: cleanCodeBlock(string(n.Lines().Value(c.source)))}
+		case *ast.Blockquote:
+			block = Node{Kind: Quote, Children: c.convertBlocks(n)}
+		case *ast.List:
+			block = Node{Kind: BulletList, Children: c.convertBlocks(n)}
+			if n.IsOrdered() {
+				block.Kind, block.Start = OrderedList, n.Start
+			}
+		case *ast.ListItem:
+			block = Node{Kind: Item, Children: c.convertBlocks(n)}
+		case *ast.ThematicBreak:
+			block = Node{Kind: Divider}
+		case *tableast.Table:
+			block = Node{Kind: Table, Children: c.convertBlocks(n)}
+		case *tableast.TableHeader, *tableast.TableRow:
+			block = Node{Kind: Row, Children: c.convertBlocks(n)}
+		case *tableast.TableCell:
+			block = Node{Kind: Cell, Children: c.convertLine(n, Cell)}
+		}
+		if block.Text != "" || len(block.Children) > 0 || block.Kind == Item || block.Kind == Cell || block.Kind == Divider {
+			blocks = append(blocks, block)
+		}
+	}
+	return blocks
+}
+
+// convertLine converts the inline content of a block of the given kind. It returns nil if
+// the content is blank.
+func (c *converter) convertLine(block ast.Node, kind Kind) []Node {
+	inlines := mergeAdjacent(c.appendInlines(nil, block, []Kind{kind}))
+	if strings.TrimSpace(PlainText(inlines)) == "" {
+		return nil
+	}
+	return inlines
+}
+
+// appendInlines converts the children of parent and appends them to out. The enclosing slice
+// lists the kinds of the surrounding nodes. Markup that repeats an enclosing kind is
+// dropped, which limits inline nesting to three levels.
+func (c *converter) appendInlines(out []Node, parent ast.Node, enclosing []Kind) []Node {
+	appendText := func(kind Kind, s string) {
+		if s = cleanLine(s); s != "" {
+			out = append(out, Node{Kind: kind, Text: s})
+		}
+	}
+	appendContainer := func(container Node, n ast.Node) {
+		if slices.Contains(enclosing, container.Kind) || container.Kind == Link && container.URL == "" {
+			out = c.appendInlines(out, n, enclosing)
+			return
+		}
+		container.Children = c.appendInlines(nil, n, append(slices.Clip(enclosing), container.Kind))
+		if container.Kind == Link && len(container.Children) == 0 {
+			container.Children = []Node{{Kind: Text, Text: container.URL}}
+		}
+		if len(container.Children) > 0 {
+			out = append(out, container)
+		}
+	}
+	for child := parent.FirstChild(); child != nil; child = child.NextSibling() {
+		switch n := child.(type) {
+		case *ast.Text:
+			appendText(Text, unescape(n.Value(c.source)))
+			if n.HardLineBreak() {
+				out = append(out, Node{Kind: LineBreak})
+			} else if n.SoftLineBreak() {
+				appendText(Text, " ")
+			}
+		case *ast.CodeSpan:
+			var code []byte
+			for part := n.FirstChild(); part != nil; part = part.NextSibling() {
+				if t, ok := part.(*ast.Text); ok {
+					code = append(code, t.Value(c.source)...)
+				}
+			}
+			if enclosing[0] == Cell {
+				appendText(Code, strings.ReplaceAll(string(code), `\|`, "|"))
+			} else {
+				appendText(Code, string(code))
+			}
+		case *ast.Emphasis:
+			if n.Level == 1 {
+				appendContainer(Node{Kind: Emphasis}, n)
+			} else {
+				appendContainer(Node{Kind: Strong}, n)
+			}
+		case *ast.Link:
+			appendContainer(Node{Kind: Link, URL: c.linkTarget(n.Destination)}, n)
+		case *ast.Image:
+			appendContainer(Node{Kind: Link, URL: c.linkTarget(n.Destination)}, n)
+		case *ast.AutoLink:
+			label := cleanLine(string(n.Label(c.source)))
+			url := safeURL(label)
+			if n.AutoLinkType == ast.AutoLinkEmail {
+				url = safeURL("mailto:" + label)
+			}
+			if url == "" || slices.Contains(enclosing, Link) {
+				appendText(Text, "<"+label+">")
+			} else {
+				out = append(out, Node{Kind: Link, URL: url, Children: []Node{{Kind: Text, Text: label}}})
+			}
+		}
+	}
+	return out
+}
+
+// mergeAdjacent joins neighboring inline nodes that have the same kind and URL. Goldmark
+// splits text at every marker, and exporters cannot write two code spans side by side.
+func mergeAdjacent(inlines []Node) []Node {
+	var merged []Node
+	for i := 0; i < len(inlines); {
+		n := Node{Kind: inlines[i].Kind, URL: inlines[i].URL}
+		var content strings.Builder
+		for ; i < len(inlines) && inlines[i].Kind == n.Kind && inlines[i].URL == n.URL; i++ {
+			content.WriteString(inlines[i].Text)
+			n.Children = append(n.Children, inlines[i].Children...)
+		}
+		n.Text, n.Children = content.String(), mergeAdjacent(n.Children)
+		merged = append(merged, n)
+	}
+	return merged
+}
+
+// linkTarget returns the URL for a link destination, or "" if the destination is unsafe or
+// the URL budget is used up.
+func (c *converter) linkTarget(destination []byte) string {
+	if c.urlBudget -= len(destination); c.urlBudget < 0 {
+		return ""
+	}
+	return safeURL(unescape(destination))
+}
+
+var allowedScheme = regexp.MustCompile(`^(?i:https?://[^/\\]|mailto:.)`)
+
+// safeURL percent-encodes the characters of url that could end a link in an exported document.
+// It returns "" unless url is an absolute http, https or mailto URL.
+func safeURL(url string) string {
+	var b strings.Builder
+	for _, c := range []byte(url) {
+		if c <= ' ' || c > '~' || strings.IndexByte("\"<>\\^`{|}", c) >= 0 {
+			fmt.Fprintf(&b, "%%%02X", c)
+		} else {
+			b.WriteByte(c)
+		}
+	}
+	if !allowedScheme.MatchString(b.String()) {
+		return ""
+	}
+	return b.String()
+}
+
+var escapeOrEntity = regexp.MustCompile(`\\[[:punct:]]|&#[0-9]{1,7};|&#[xX][[:xdigit:]]{1,6};|&[[:alnum:]]{1,32};`)
+
+// unescape decodes backslash escapes and character references, which goldmark leaves to renderers.
+func unescape(s []byte) string {
+	return escapeOrEntity.ReplaceAllStringFunc(string(s), func(match string) string {
+		switch {
+		case match[0] == '\\':
+			return match[1:]
+		case match[1] == '#':
+			return html.UnescapeString(match)
+		}
+		return string(util.ResolveEntityNames([]byte(match)))
+	})
+}
+
+// cleanLine replaces tabs and line separators with spaces and removes control characters,
+// including those that change the text direction.
+func cleanLine(s string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r == '\n' || r == '\t' || unicode.In(r, unicode.Zl, unicode.Zp):
+			return ' '
+		case unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r):
+			return -1
+		}
+		return r
+	}, s)
+}
+
+// cleanCodeBlock expands tabs, cleans every line and removes leading and trailing blank lines.
+func cleanCodeBlock(code string) string {
+	lines := strings.Split(strings.ReplaceAll(code, "\t", "    "), "\n")
+	for i, line := range lines {
+		lines[i] = strings.TrimRightFunc(cleanLine(line), unicode.IsSpace)
+	}
+	return strings.Trim(strings.Join(lines, "\n"), "\n")
+}

@@ -1,0 +1,199 @@
+package export
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+// compareWithRST parses document and compares the run in j with it.
+func compareWithRST(t *testing.T, document string, j *trace.Journal) (report string, equal bool) {
+	t.Helper()
+	recorded, err := ParseRST("doc.rst", document)
+	if err != nil {
+		t.Fatalf("%v in\n%s", err, document)
+	}
+	lines, equal := recorded.Compare(j)
+	return strings.Join(lines, "\n"), equal
+}
+
+func TestRunMatchesItsOwnRSTExport(t *testing.T) {
+	withCode := smallRun(t)
+	withCode.Sections[1].Prose = "Code:\n\n```\nSection 9: no title\n===================\n\n+------+----+-------+\n| Role | Op | Delta |\n+======+====+=======+\n| LEAD |    |       |\n+------+----+-------+\n```\n# Section 8: no title"
+	timeout := sim.Action{Do: sim.Timeout, Node: 1}
+	for name, d := range map[string]Document{
+		"small":            smallRun(t),
+		"with code":        withCode,
+		"without sections": playDocument(t, sim.DefaultConfig(), timeout),
+		"before sections":  playDocument(t, sim.DefaultConfig(), timeout, sim.Action{Do: sim.BeginSection, Title: "First"}, drain),
+		"a quiet section":  playDocument(t, sim.DefaultConfig(), sim.Action{Do: sim.BeginSection, Title: "Quiet"}, sim.Action{Do: sim.BeginSection, Title: "Loud"}, timeout),
+		"broken":           twoLeadersRun(t, false),
+	} {
+		if report, equal := compareWithRST(t, mustExport(t, "rst", d, 0), d.Journal); !equal || !strings.HasSuffix(report, ": all equal") {
+			t.Errorf("%s: %s", name, report)
+		}
+	}
+}
+
+// foreignDocument returns a two-node election and a matching document in the style of another
+// library. The document has wrapped cells, node names that span columns, other underline
+// characters, and unrelated tables and titles.
+func foreignDocument(t *testing.T) (*trace.Journal, string) {
+	config := sim.DefaultConfig()
+	config.Nodes = 2
+	return playDocument(t, config, sim.Action{Do: sim.BeginSection, Title: "Votes"}, sim.Action{Do: sim.Timeout, Node: 1}, sim.Action{Do: sim.BeginSection, Title: "Rest"}).Journal, `
+Legend
+######
+
+====  =====
+Sign  Means
+====  =====
+
++------+-------+
+| Word | Means |
++======+=======+
+| poll | vote  |
++------+-------+
+
+Section 1: An election
+~~~~~~~~~~~~~~~~~~~~~~
+Some prose. ` + "`Markup <x>`_" + `
+
+The table
+---------
+
+.. collapse:: the trace table
+
+    +---------------------+-------------------+
+    | N-1                 | N-2               |
+    +------+------+-------+------+----+-------+
+    | Role | Op   | Delta | Role | Op | Delta |
+    +======+======+=======+======+====+=======+
+    | CNDI | NEW  |       | FLWR |    |       |
+    |      | ROLE |       |      |    |       |
+    +------+------+-------+------+----+-------+
+    | A remark across all columns             |
+    +-----------------------------------------+
+
+More of it:
+
++------+------+-------+------+----+-------+
+| Role | Op   | Delta | Role | Op | Delta |
++======+======+=======+======+====+=======+
+| CNDI | poll+N-2 t-1 li-0 lt-0 | | FLWR | | |
++------+------+-------+------+----+-------+
+
+Section 2: Without a table
+""""""""""""""""""""""""""
+
+Appendix
+********
+`
+}
+
+func TestParseRSTAcceptsOtherStyles(t *testing.T) {
+	j, document := foreignDocument(t)
+	for _, text := range []string{
+		document,
+		strings.ReplaceAll(document, "\n", "\r\n"),
+		strings.Replace(document, "Section 2: Without a table", "SECTION 2", 1),
+	} {
+		if report, equal := compareWithRST(t, text, j); report != "2 sections, 2 rows: all equal" || !equal {
+			t.Errorf("%s", report)
+		}
+	}
+	// If no title is numbered, every title that is followed by a table starts a section.
+	plain := strings.NewReplacer("Section 1: An election", "An election", "Section 2: Without a table", "Nothing", "\nThe table\n---------\n", "").Replace(document)
+	if report, equal := compareWithRST(t, plain, j); report != "1 section, 2 rows: all equal" || !equal {
+		t.Errorf("%s", report)
+	}
+}
+
+func TestCompareShowsFirstMismatchInContext(t *testing.T) {
+	d := smallRun(t)
+	document := mustExport(t, "rst", d, 0)
+	if report, equal := compareWithRST(t, strings.Replace(document, "poll+N-2 t-1 li-0", "poll+N-2 t-1 li-7", 1), d.Journal); equal || report != strings.TrimSpace(`
+doc.rst:35: “Section 1: An election”, row 2 of 18: Op of N-1: want “poll+N-2 t-1 li-7 lt-0”, got “poll+N-2 t-1 li-0 lt-0”
+       Node | Op                     | N-1  | N-2  | N-3
+       N-1  | NEW ROLE               | CNDI | FLWR | FLWR
+  want N-1  | poll+N-2 t-1 li-7 lt-0 | CNDI | FLWR | FLWR
+  got  N-1  | poll+N-2 t-1 li-0 lt-0 | CNDI | FLWR | FLWR
+2 of the document's 3 sections are equal`) {
+		t.Errorf("equal %t:\n%s", equal, report)
+	}
+	lines := strings.SplitAfter(document, "\n")
+	third := 0
+	for i, line := range lines {
+		if strings.HasPrefix(line, "Section 3") {
+			third = i
+		}
+	}
+	for _, c := range []struct{ document, want string }{
+		{strings.Join(lines[:third], ""), "doc.rst ends here, but the run continues with “Section 3: A crash”"},
+		{document + "\nSection 4: More\n===============\n", "the run has no “Section 4: More”: it has 3 sections"},
+		{strings.ReplaceAll(document, "ok-True", "ok-False"), "doc.rst:59: “Section 1"},
+		{strings.Replace(document, "| LEAD |", "| FLWR |", 1), "Role of N-1: want “FLWR”, got “LEAD”"},
+		{strings.Replace(document, "| t-1 ", "|     ", 1), "Delta of N-2: want nothing, got “t-1”"},
+		{strings.Join(lines[:len(lines)-3], ""), " rows, but the run has more\n"},
+		{document + strings.Join(lines[len(lines)-3:], ""), "the run has no more rows\n"},
+	} {
+		if report, equal := compareWithRST(t, c.document, d.Journal); equal || !strings.Contains(report, c.want) {
+			t.Errorf("want %q, got equal %t:\n%s", c.want, equal, report)
+		}
+	}
+	other, _ := foreignDocument(t)
+	if report, equal := compareWithRST(t, document, other); equal || report != "doc.rst has 3 nodes, but the run has 2" {
+		t.Errorf("equal %t: %s", equal, report)
+	}
+}
+
+func TestParseRSTErrorsGivePosition(t *testing.T) {
+	header := func(nodes int) string { return "+--+\n" + strings.Repeat("| Role | Op | Delta ", nodes) + "|\n+==+\n" }
+	for _, c := range []struct{ text, want string }{
+		{"", "doc.rst: no trace table found: expected a grid table with the columns Role, Op and Delta for each node, as "},
+		{"\x00\xff\x7fELF", "no trace table found"},
+		{"Section 1: A\n=====\n\n| Role | Op | Delta |", "no trace table found"},
+		{header(2) + "| LEAD | | | FLWR | |\n+--+\n", "doc.rst:4: the row has 5 cells, but the table has 6 columns"},
+		{header(3) + "+--+\n\n" + header(2), "doc.rst:7: the table has 2 nodes, but earlier tables have 3"},
+		{header(1000), "doc.rst:2: the table has 1000 nodes, but a cluster has at most "},
+		{"+--+\n| N-2 | N-1 |\n" + header(2), "doc.rst:2: the columns are for N-2, N-1, but must be for N-1, N-2 in that order"},
+	} {
+		if _, err := ParseRST("doc.rst", c.text); err == nil || !strings.Contains(err.Error(), c.want) || strings.Contains(err.Error(), "\n") {
+			t.Errorf("%.60q: want %q, got %v", c.text, c.want, err)
+		}
+	}
+}
+
+// A randomly corrupted document yields a report or an error of bounded length that contains no
+// terminal escape sequences.
+func TestCorruptDocumentsProduceSafeOutput(t *testing.T) {
+	j, document := foreignDocument(t)
+	random := rand.New(rand.NewPCG(1, 2))
+	pieces := []string{"|", "+", "\n", "+--+\n", "\x1b[2J", "\u009b1m", "::\n", "Section 1:\n---\n", "\xff", strings.Repeat("x", 300), ""}
+	parsed := 0
+	for i := range 4000 {
+		text := document
+		for range 1 + i%3 {
+			at := random.IntN(len(text))
+			text = text[:at] + pieces[random.IntN(len(pieces))] + text[min(len(text), at+random.IntN(40)):]
+		}
+		output := ""
+		if recorded, err := ParseRST("doc.rst", text); err != nil {
+			output = err.Error()
+		} else {
+			lines, _ := recorded.Compare(j)
+			output = fmt.Sprint(lines)
+			parsed++
+		}
+		if strings.ContainsAny(output, "\x1b\u009b") || len(output) > 3000 {
+			t.Fatalf("got %d bytes of output for\n%q:\n%q", len(output), text, output)
+		}
+	}
+	if parsed < 1000 {
+		t.Errorf("only %d documents could be parsed, want at least 1000", parsed)
+	}
+}

@@ -1,0 +1,83 @@
+package api
+
+import (
+	"strings"
+
+	"raftplay/raft/export/markdown"
+	"raftplay/server/sanitize"
+)
+
+// MarkdownTrees maps the Markdown texts in a response to their parsed form, so that the page
+// needs no Markdown parser. A text that is a single paragraph without markup has no entry.
+type MarkdownTrees map[string][]markdown.Node
+
+// AddBlocks parses texts that may contain blocks, such as a scenario description, and adds their trees.
+func (t MarkdownTrees) AddBlocks(texts ...string) {
+	for _, text := range texts {
+		t.add(text, markdown.Parse(text))
+	}
+}
+
+// AddInline parses single-line texts, such as questions and hints, and adds each as one paragraph.
+func (t MarkdownTrees) AddInline(texts ...string) {
+	for _, text := range texts {
+		t.add(text, []markdown.Node{{Kind: markdown.Paragraph, Children: markdown.ParseInline(text)}})
+	}
+}
+
+func (t MarkdownTrees) add(text string, blocks []markdown.Node) {
+	sanitizeTree(blocks)
+	if _, exists := t[text]; !exists && !isPlainText(text, blocks) {
+		t[text] = append([]markdown.Node{}, blocks...) // An empty tree is [] in JSON, not null.
+	}
+}
+
+// isPlainText reports whether blocks shows the same as text with its whitespace collapsed.
+func isPlainText(text string, blocks []markdown.Node) bool {
+	words := strings.Join(strings.Fields(text), " ")
+	if words == "" {
+		return true
+	}
+	if len(blocks) != 1 || blocks[0].Kind != markdown.Paragraph || len(blocks[0].Children) != 1 {
+		return false
+	}
+	only := blocks[0].Children[0]
+	return only.Kind == markdown.Text && only.Text == words
+}
+
+// sanitizeTree removes invisible characters from nodes. Cleaning the source text is not enough,
+// because a character reference such as &#x200B; can produce any character.
+func sanitizeTree(nodes []markdown.Node) {
+	for i := range nodes {
+		nodes[i].Text = sanitize.Clean(nodes[i].Text)
+		sanitizeTree(nodes[i].Children)
+	}
+}
+
+// parseMarkdown returns the trees for all Markdown texts of the scenario.
+func (s *Scenario) parseMarkdown() MarkdownTrees {
+	trees := MarkdownTrees{}
+	trees.AddBlocks(s.About)
+	for _, section := range s.Sections {
+		trees.AddBlocks(section.Prose)
+		trees.AddInline(section.Uses...)
+		trees.AddInline(section.Tests...)
+		for _, step := range section.Steps {
+			if q := step.Question; q != nil {
+				trees.AddInline(q.Words, q.Why, q.Others)
+				for _, choice := range q.Choices {
+					trees.AddInline(choice.Text, choice.Why)
+				}
+				for _, explanation := range q.Wrong {
+					trees.AddInline(explanation)
+				}
+			}
+		}
+	}
+	if c := s.Challenge; c != nil {
+		trees.AddInline(c.Goal, c.Solved)
+		trees.AddInline(c.Parts...)
+		trees.AddInline(c.Hints...)
+	}
+	return trees
+}

@@ -1,0 +1,50 @@
+package api
+
+import (
+	"maps"
+	"slices"
+	"testing"
+
+	"raftplay/raft/export/markdown"
+	"raftplay/scenarios"
+)
+
+func TestMarkdownTreesOmitPlainText(t *testing.T) {
+	trees := MarkdownTrees{}
+	trees.AddBlocks("", "Two\nlines with next_index_of.\n", "Two\n\nparagraphs", "- item")
+	trees.AddInline("1. Yes", "*No*")
+	if got, want := slices.Sorted(maps.Keys(trees)), []string{"*No*", "- item", "Two\n\nparagraphs"}; !slices.Equal(got, want) {
+		t.Errorf("got trees for %q, want %q", got, want)
+	}
+}
+
+func TestEveryScenarioTextGetsATree(t *testing.T) {
+	const source = `
+description: "*1*"
+sections:
+  - title: S
+    text: "*2*"
+    uses: ["*3*"]
+    tests: ["*4*"]
+    steps:
+      - question: {prompt: "*5*", choices: [{correct: "*6*", explanation: "*7*"}, {incorrect: "*8*", explanation: "*9*"}]}
+      - question: {prompt: "*10*", node: N-1, explanation: "*11*", incorrect: {N-2: "*12*", others: "*13*"}}
+      - timeout: N-1
+`
+	s, err := scenarios.Parse("texts.yaml", []byte("title: T"+source))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if trees := ScenarioOf(s).Markdown; len(trees) != 13 {
+		t.Errorf("got trees for %q, want all 13 texts", slices.Sorted(maps.Keys(trees)))
+	}
+}
+
+func TestCharacterReferencesCannotBypassSanitizing(t *testing.T) {
+	const text = "a&#x200B;&#x2800;b"
+	trees := MarkdownTrees{}
+	trees.AddInline(text)
+	if got := markdown.PlainText(trees[text]); got != "ab" {
+		t.Errorf("text = %+q, want \"ab\"", got)
+	}
+}

@@ -1,0 +1,35 @@
+package class
+
+import "raftplay/server/api"
+
+// parseMarkdown returns the trees for all texts of the question, including its explanations.
+func (q *Question) parseMarkdown() api.MarkdownTrees {
+	trees := api.MarkdownTrees{}
+	trees.AddInline(q.Words, q.Why, q.Others)
+	for _, c := range q.Choices {
+		trees.AddInline(c.Text, c.Why)
+	}
+	for _, explanation := range q.Wrong {
+		trees.AddInline(explanation)
+	}
+	return trees
+}
+
+// attachMarkdown copies the trees of the texts that the view contains, and returns the view.
+// The other trees are withheld, because an explanation would give away the answer.
+func (v *askedOfMe) attachMarkdown(all api.MarkdownTrees) *askedOfMe {
+	texts := []string{v.Words, v.Why, v.Others}
+	for _, c := range v.Choices {
+		texts = append(texts, c.Text, c.Why)
+	}
+	for _, explanation := range v.Wrong {
+		texts = append(texts, explanation)
+	}
+	v.Markdown = api.MarkdownTrees{}
+	for _, text := range texts {
+		if tree, found := all[text]; found {
+			v.Markdown[text] = tree
+		}
+	}
+	return v
+}
