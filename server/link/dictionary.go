@@ -2,8 +2,9 @@ package link
 
 import "strings"
 
-// dictionary is text that links are likely to contain, the likeliest last. Every
-// link of this version is compressed with it: it never changes.
+// dictionary is the preset zlib dictionary of format 1, with the most common strings last. Existing
+// links cannot be decompressed without these exact bytes, so it must never change, even though it
+// contains former rule names.
 var dictionary = []byte(strings.Join([]string{
 	`"votesOncePerTerm":false,"voteComparesLogs":false,"voteComparesTerms":false,"sendsLastEntryTerm":false,"electionNeedsMajority":false,`,
 	`"countsCurrentVotesOnly":false,"stepsDown":false,"refusesStaleLeaders":false,"checksPrevLog":false,"truncatesConflicts":false,`,

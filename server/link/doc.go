@@ -1,32 +1,35 @@
-// Package link holds a run in the form in which it is shared: what it started
-// from, what was done, where one looks, and what came of it, packed for an address.
+// Package link encodes a run as a compact, URL-safe payload for sharing. A payload holds the
+// configuration, the actions, the cursor, and a digest of the resulting events.
 //
-// A link opens for ever. Its first character is its format:
+// To share a run, call [FromRun] and [Run.Pack]. To open a link, call [Unpack] and [Run.Play].
 //
-//	format  written  engines         what is in it
-//	1       before   1               the run's JSON, compressed with a dictionary; the SHA-256 of its events' JSON
-//	2       now      1 and all later fields with numbers, compressed; a digest of what happened (see trace.Digest)
+// # Compatibility
 //
-// The settings in a link are those of the engine that it names: its profiles and its
-// defaults, see [raftplay/raft/sim.EngineVersions]. What that engine did and this one
-// does not, [Run.Play] finds out and tells; it plays the run all the same.
+// Every link must open in all later releases. The first character of a payload is its format:
 //
-// In format 1 only the whole is compared, words and names of notes included. If it
-// is another, it cannot be told what differs, and the run opens with a mark that
-// says so. In format 2 the digest tells from which event on, or from which few, and
-// words play no part. A link that was damaged on its way is found out by its
-// checksum, in both, and does not open.
+//	format  status     behavior versions  content
+//	1       read only  1                  JSON compressed with a preset dictionary, and a hash of the events
+//	2       current    1 and later        numbered fields compressed with DEFLATE, and a digest of the events
 //
-// In format 2, after the character, in base64url:
+// The settings in a link are relative to the profiles and defaults of its behavior version;
+// see [raftplay/raft/sim.BehaviorVersions]. If the current version replays the run differently,
+// [Run.Play] still plays it and reports the divergence.
 //
-//	4 bytes   CRC-32 (IEEE) of all that follows, big-endian
+// The hash of format 1 covers the whole journal, including text and note names, so it shows
+// only that a replay differs. The digest of format 2 ignores text and locates the divergence
+// to within a few events. Both formats have a checksum, so a corrupted link does not open.
+//
+// # Format 2
+//
+// The character "2" is followed by these bytes in base64url:
+//
+//	4 bytes   the CRC-32 (IEEE) of all following bytes, big-endian
 //	uvarint   the length of the digest
-//	bytes     the digest: uvarint of events, their sum, the checks
-//	the rest  the run's fields, by DEFLATE
+//	bytes     the digest, as encoded by trace.Digest
+//	the rest  the fields of the run, compressed with DEFLATE
 //
-// A field is a uvarint, 2 × its number, and 1 more if its value is bytes; then its
-// value: a uvarint (signed ones in zigzag), or the length of the bytes and the bytes.
-// Fields may come in any order, and those that are zero are left out. Their numbers
-// are in format2.go; they never change, and none is used again. Messages are counted
-// from the one named before, so that repeated clicks are repeated bytes.
+// Each field starts with a uvarint tag, which is twice the field number, plus 1 if the value
+// is a byte string. The value is a uvarint (zigzag-encoded if signed), or a uvarint length and
+// that many bytes. Fields may appear in any order, and most are omitted when zero. A field
+// number must never change or be reused. Message IDs are delta-encoded to help compression.
 package link

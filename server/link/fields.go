@@ -7,88 +7,92 @@ import (
 	"unicode/utf8"
 )
 
-// fieldWriter appends fields: of those that are zero, nothing.
-type fieldWriter struct{ b []byte }
+// fieldWriter appends format 2 fields to a buffer. Methods named write… omit a zero value, and
+// methods named put… always write the field.
+type fieldWriter struct{ buf []byte }
 
-func (w *fieldWriter) num(number, v uint64) {
+func (w *fieldWriter) writeUint(number, v uint64) {
 	if v != 0 {
-		w.put(number, v)
+		w.putUint(number, v)
 	}
 }
 
-// put appends a number also if it is zero.
-func (w *fieldWriter) put(number, v uint64) {
-	w.b = binary.AppendUvarint(binary.AppendUvarint(w.b, number<<1), v)
+// putUint appends an unsigned integer field, even if v is zero.
+func (w *fieldWriter) putUint(number, v uint64) {
+	w.buf = binary.AppendUvarint(binary.AppendUvarint(w.buf, number<<1), v)
 }
 
-func (w *fieldWriter) signed(number uint64, v int64) { w.num(number, zigzag(v)) }
+func (w *fieldWriter) writeSigned(number uint64, v int64) { w.writeUint(number, zigzag(v)) }
 
-func (w *fieldWriter) putSigned(number uint64, v int64) { w.put(number, zigzag(v)) }
+func (w *fieldWriter) putSigned(number uint64, v int64) { w.putUint(number, zigzag(v)) }
 
 func zigzag(v int64) uint64 { return uint64(v)<<1 ^ uint64(v>>63) }
 
-func (w *fieldWriter) flag(number uint64, on bool) {
+func (w *fieldWriter) writeBool(number uint64, on bool) {
 	if on {
-		w.num(number, 1)
+		w.writeUint(number, 1)
 	}
 }
 
-func (w *fieldWriter) text(number uint64, s string) {
+func (w *fieldWriter) writeString(number uint64, s string) {
 	if s != "" {
-		w.bytes(number, []byte(s))
+		w.putBytes(number, []byte(s))
 	}
 }
 
-// bytes appends a field that is there also if it is empty.
-func (w *fieldWriter) bytes(number uint64, b []byte) {
-	w.b = binary.AppendUvarint(binary.AppendUvarint(w.b, number<<1|1), uint64(len(b)))
-	w.b = append(w.b, b...)
+// putBytes appends a length-prefixed field, even if b is empty.
+func (w *fieldWriter) putBytes(number uint64, b []byte) {
+	w.buf = binary.AppendUvarint(binary.AppendUvarint(w.buf, number<<1|1), uint64(len(b)))
+	w.buf = append(w.buf, b...)
 }
 
-// record appends the fields of a part as one field.
-func (w *fieldWriter) record(number uint64, part func(*fieldWriter)) {
+// putRecord appends the fields written by writeFields as one nested field.
+func (w *fieldWriter) putRecord(number uint64, writeFields func(*fieldWriter)) {
 	var inner fieldWriter
-	part(&inner)
-	w.bytes(number, inner.b)
+	writeFields(&inner)
+	w.putBytes(number, inner.buf)
 }
 
-// field is one field that was read: its value is a number, or bytes.
+// field is a decoded field, whose value is either an integer or a byte string.
 type field struct {
-	number uint64
-	num    uint64
-	bytes  []byte
-	isText bool
+	number  uint64
+	value   uint64
+	bytes   []byte
+	isBytes bool
 }
 
-var errBroken = errors.New("a field is broken off")
+var errTruncatedField = errors.New("a field is truncated")
 
-// nextField reads a field and returns what follows it. Number 0 ends a list.
+// nextField decodes one field from b and returns the remaining bytes. Field number 0 is a
+// terminator and has no value.
 func nextField(b []byte) (f field, rest []byte, err error) {
 	tag, n := binary.Uvarint(b)
 	if n <= 0 {
-		return f, nil, errBroken
+		return f, nil, errTruncatedField
 	}
 	b = b[n:]
-	f.number, f.isText = tag>>1, tag&1 == 1
+	f.number, f.isBytes = tag>>1, tag&1 == 1
 	if f.number == 0 {
 		return f, b, nil
 	}
-	if f.num, n = binary.Uvarint(b); n <= 0 {
-		return f, nil, errBroken
+	if f.value, n = binary.Uvarint(b); n <= 0 {
+		return f, nil, errTruncatedField
 	}
 	b = b[n:]
-	if !f.isText {
+	if !f.isBytes {
 		return f, b, nil
 	}
-	if f.num > uint64(len(b)) {
-		return f, nil, errBroken
+	if f.value > uint64(len(b)) {
+		return f, nil, errTruncatedField
 	}
-	f.bytes = b[:f.num]
-	return f, b[f.num:], nil
+	f.bytes = b[:f.value]
+	return f, b[f.value:], nil
 }
 
-// eachField reads the fields up to the end or to number 0, and returns what follows.
-func eachField(b []byte, take func(f *fieldReader)) (rest []byte, err error) {
+// forEachField calls visit for each field in b, up to the end or a terminator, and returns the
+// remaining bytes. It returns an error if visit does not read a field, or if a field repeats
+// unexpectedly.
+func forEachField(b []byte, visit func(f *fieldReader)) (rest []byte, err error) {
 	var seen uint64
 	for len(b) > 0 {
 		var f field
@@ -99,51 +103,52 @@ func eachField(b []byte, take func(f *fieldReader)) (rest []byte, err error) {
 			return b, nil
 		}
 		r := fieldReader{field: f}
-		take(&r)
+		visit(&r)
 		switch {
 		case r.err != nil:
 			return nil, r.err
-		case f.number > 63 || !r.taken:
-			return nil, fmt.Errorf("this version does not know what field %d of it says: open it with a newer raftplay", f.number)
+		case f.number > 63 || !r.known:
+			return nil, fmt.Errorf("unknown field %d: open the link with a newer raftplay", f.number)
 		case seen&(1<<f.number) != 0 && !r.repeats:
-			return nil, fmt.Errorf("field %d is there twice", f.number)
+			return nil, fmt.Errorf("field %d appears twice", f.number)
 		}
 		seen |= 1 << f.number
 	}
 	return nil, nil
 }
 
-// fieldReader gives the value of a field to whoever knows its number.
+// fieldReader converts the value of one field to the type that the caller expects, and records the
+// first error.
 type fieldReader struct {
 	field
-	taken   bool
-	repeats bool // there may be several
+	known   bool
+	repeats bool // The caller sets repeats if the field may appear more than once.
 	err     error
 }
 
-// want notes that the field is known, and that its value has to be of this kind.
-func (r *fieldReader) want(isText bool) {
-	r.taken = true
-	if r.isText != isText && r.err == nil {
-		r.err = fmt.Errorf("field %d has another kind of value", r.number)
+// expectType marks the field as known and checks whether its value is a byte string or an integer.
+func (r *fieldReader) expectType(isBytes bool) {
+	r.known = true
+	if r.isBytes != isBytes && r.err == nil {
+		r.err = fmt.Errorf("field %d has the wrong type", r.number)
 	}
 }
 
-// most returns the number, which may be at most that large.
-func (r *fieldReader) most(largest uint64) uint64 {
-	r.want(false)
-	if r.num > largest && r.err == nil {
-		r.err = fmt.Errorf("field %d is %d: it may be %d", r.number, r.num, largest)
+// uintAtMost returns the field as an unsigned integer and records an error if it exceeds limit.
+func (r *fieldReader) uintAtMost(limit uint64) uint64 {
+	r.expectType(false)
+	if r.value > limit && r.err == nil {
+		r.err = fmt.Errorf("field %d is %d, but the limit is %d", r.number, r.value, limit)
 	}
-	return r.num
+	return r.value
 }
 
 func (r *fieldReader) signed() int64 {
-	r.want(false)
-	return int64(r.num>>1) ^ -int64(r.num&1)
+	r.expectType(false)
+	return int64(r.value>>1) ^ -int64(r.value&1)
 }
 
-// int is signed for numbers that have the width of an int.
+// int returns the field as a signed integer and records an error if it overflows an int.
 func (r *fieldReader) int() int {
 	v := r.signed()
 	if int64(int(v)) != v && r.err == nil {
@@ -152,22 +157,22 @@ func (r *fieldReader) int() int {
 	return int(v)
 }
 
-func (r *fieldReader) flag() bool { return r.most(1) == 1 }
+func (r *fieldReader) flag() bool { return r.uintAtMost(1) == 1 }
 
 func (r *fieldReader) text() string {
-	r.want(true)
+	r.expectType(true)
 	if !utf8.Valid(r.bytes) && r.err == nil {
-		r.err = errors.New("it is not written in UTF-8")
+		r.err = errors.New("the text is not valid UTF-8")
 	}
 	return string(r.bytes)
 }
 
-// record reads the fields of a part.
-func (r *fieldReader) record(take func(f *fieldReader)) {
-	r.want(true)
-	rest, err := eachField(r.bytes, take)
+// readRecord calls visit for each field nested in this field.
+func (r *fieldReader) readRecord(visit func(f *fieldReader)) {
+	r.expectType(true)
+	rest, err := forEachField(r.bytes, visit)
 	if err == nil && len(rest) > 0 {
-		err = errBroken
+		err = errTruncatedField
 	}
 	if r.err == nil {
 		r.err = err

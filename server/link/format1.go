@@ -12,8 +12,8 @@ import (
 	"raftplay/raft/trace"
 )
 
-// packed1 is a run as a payload of format 1 has it.
-type packed1 struct {
+// format1Run is the JSON form of a run in a format 1 payload.
+type format1Run struct {
 	Engine   string          `json:"engine"`
 	Config   sim.Settings    `json:"config"`
 	Scenario string          `json:"scenario,omitempty"`
@@ -23,34 +23,34 @@ type packed1 struct {
 	Hash     string          `json:"hash"`
 }
 
-// packedAction is an action whose messages are told by how far their ids are from
-// the last one named, see [relative].
-type packedAction struct {
+// format1Action is an action whose message IDs are delta-encoded with [encodeMessageID].
+type format1Action struct {
 	sim.Action
 	Message int64 `json:"message,omitempty"`
 	After   int64 `json:"after,omitempty"`
 }
 
-// decode1 reads a run's JSON, in whatever order its keys are.
-func decode1(text []byte) (Run, error) {
+// decodeFormat1 parses the JSON of a run. On error, the result still has the behavior version if
+// that could be read.
+func decodeFormat1(text []byte) (Run, error) {
 	if !utf8.Valid(text) {
-		return Run{}, errors.New("it is not written in UTF-8")
+		return Run{}, errors.New("the text is not valid UTF-8")
 	}
-	var p packed1
+	var p format1Run
 	if err := decodeStrict(text, &p); err != nil {
-		var made struct{ Engine string }
-		_ = json.Unmarshal(text, &made) // as far as it can be read
-		return Run{Engine: made.Engine}, err
+		var header struct{ Engine string }
+		_ = json.Unmarshal(text, &header) // The version only improves the error message, so a failure here does not matter.
+		return Run{Engine: header.Engine}, err
 	}
 	r := Run{Engine: p.Engine, Config: p.Config, Scenario: p.Scenario, Source: p.Source, Cursor: p.Cursor, Hash: p.Hash}
-	var each []json.RawMessage // counted before room is made for them
-	if err := json.Unmarshal(p.Actions, &each); err != nil {
+	var rawActions []json.RawMessage // Count the actions before allocating the much larger decoded structs.
+	if err := json.Unmarshal(p.Actions, &rawActions); err != nil {
 		return r, err
 	}
-	if len(each) > MaxActions {
-		return r, fmt.Errorf("it has %d actions: a link may have %d", len(each), MaxActions)
+	if len(rawActions) > MaxActions {
+		return r, fmt.Errorf("the run has %d actions, but a link may have at most %d", len(rawActions), MaxActions)
 	}
-	var actions []packedAction
+	var actions []format1Action
 	if err := decodeStrict(p.Actions, &actions); err != nil {
 		return r, err
 	}
@@ -59,8 +59,8 @@ func decode1(text []byte) (Run, error) {
 	for i, p := range actions {
 		a := p.Action
 		var err, other error
-		a.Message, err = absolute(p.Message, last)
-		a.After, other = absolute(p.After, a.Message)
+		a.Message, err = decodeMessageID(p.Message, last)
+		a.After, other = decodeMessageID(p.After, a.Message)
 		if err := errors.Join(err, other); err != nil {
 			return r, fmt.Errorf("action %d: %w", i+1, err)
 		}
@@ -79,7 +79,7 @@ func decodeStrict(text []byte, to any) error {
 		return err
 	}
 	if _, err := d.Token(); err != io.EOF {
-		return errors.New("there is something behind its end")
+		return errors.New("unexpected data after the end of the run")
 	}
 	return nil
 }

@@ -11,113 +11,113 @@ import (
 	"raftplay/raft/trace"
 )
 
-// names are the words of an action by their numbers, which never change; the first
-// is that of no word.
-type names[T ~string] []T
+// codeTable assigns a numeric code to each value of a string enum. The code is the index, and code
+// 0 is the empty value. Codes are stored in links, so new values must be appended.
+type codeTable[T ~string] []T
 
 var (
-	verbs = names[sim.Verb]{"", sim.Deliver, sim.Send, sim.Drop, sim.Delay, sim.Release, sim.Duplicate, sim.Reorder, sim.Timeout,
-		sim.Campaign, sim.Heartbeat, sim.Ask, sim.Crash, sim.Restart, sim.Wipe, sim.Isolate, sim.Rejoin, sim.Partition, sim.Heal,
-		sim.CutLink, sim.MendLink, sim.SetTimers, sim.SetLinks, sim.EditNode, sim.RunPolicy, sim.Begin,
-		sim.StepDown, sim.Retry, sim.Forget, sim.Pause, sim.Resume, sim.SetNode,
+	verbCodes = codeTable[sim.Verb]{"", sim.Deliver, sim.Send, sim.Drop, sim.Delay, sim.Release, sim.Duplicate, sim.Reorder, sim.Timeout,
+		sim.Campaign, sim.Heartbeat, sim.Request, sim.Crash, sim.Restart, sim.Wipe, sim.Isolate, sim.Rejoin, sim.Partition, sim.Heal,
+		sim.CutLink, sim.ReconnectLink, sim.SetTimers, sim.SetLinks, sim.EditNode, sim.RunPolicy, sim.BeginSection,
+		sim.StepDown, sim.Retry, sim.Abandon, sim.Pause, sim.Resume, sim.Override,
 		sim.Compact, sim.Transfer, sim.Flush, sim.Join, sim.Leave}
-	holdings   = names[sim.Holding]{sim.HoldNone, sim.HoldRequest, sim.HoldAnswer, sim.HoldBoth}
-	queues     = names[sim.Queues]{sim.NoQueue, sim.InboxOnly, sim.OutboxOnly, sim.BothQueues}
-	policies   = names[sim.Policy]{"", sim.Drain, sim.Bounce, sim.Timed, sim.Random}
-	conditions = names[sim.Condition]{"", sim.Elected, sim.Committed, sim.Applied, sim.Sent, sim.Handled, sim.Answered, sim.Passed}
+	holdCodes      = codeTable[sim.HoldMode]{sim.HoldNone, sim.HoldRequest, sim.HoldResponse, sim.HoldBoth}
+	queueCodes     = codeTable[sim.Queues]{sim.NoQueue, sim.InboxOnly, sim.OutboxOnly, sim.BothQueues}
+	policyCodes    = codeTable[sim.Policy]{"", sim.Drain, sim.RoundRobin, sim.Timed, sim.Random}
+	conditionCodes = codeTable[sim.Condition]{"", sim.Elected, sim.Committed, sim.Applied, sim.Sent, sim.Handled, sim.Responded, sim.Elapsed}
 )
 
-// number returns the number of a word. The error tells of one that has none.
-func (n names[T]) number(of T) (uint64, error) {
-	i := slices.Index(n, of)
+// encode returns the code of value, or an error if the table does not contain it.
+func (n codeTable[T]) encode(value T) (uint64, error) {
+	i := slices.Index(n, value)
 	if i < 0 {
-		return 0, fmt.Errorf("there is no %.40q", of)
+		return 0, fmt.Errorf("cannot encode the unknown value %.40q", value)
 	}
 	return uint64(i), nil
 }
 
-// encode2 returns the run's fields, without its digest.
-func (r Run) encode2() ([]byte, error) {
+// encodeFormat2 returns the uncompressed fields of the run, without its digest.
+func (r Run) encodeFormat2() ([]byte, error) {
 	var w fieldWriter
-	w.text(1, r.Engine)
-	w.record(2, func(w *fieldWriter) { writeSettings(w, r.Config) })
-	w.text(3, r.Scenario)
-	w.text(4, r.Source)
-	w.num(5, uint64(r.Cursor))
+	w.writeString(1, r.Engine)
+	w.putRecord(2, func(w *fieldWriter) { writeSettings(w, r.Config) })
+	w.writeString(3, r.Scenario)
+	w.writeString(4, r.Source)
+	w.writeUint(5, uint64(r.Cursor))
 	list, err := encodeActions(r.Actions)
-	w.bytes(6, list)
-	return w.b, errors.Join(eachHasAField(r.Config.Each), err)
+	w.putBytes(6, list)
+	return w.buf, errors.Join(validateOverrides(r.Config.Overrides), err)
 }
 
-// encodeActions returns actions, each its fields and a 0 behind them. An action's
-// verb is a number without a field.
+// encodeActions encodes each action as its verb code, its other fields and a zero byte.
 func encodeActions(actions []sim.Action) ([]byte, error) {
 	var w fieldWriter
 	var last trace.MessageID
 	for i := range actions {
-		verb, err := verbs.number(actions[i].Do)
+		verb, err := verbCodes.encode(actions[i].Do)
 		if err == nil {
-			w.b = binary.AppendUvarint(w.b, verb)
+			w.buf = binary.AppendUvarint(w.buf, verb)
 			err = writeAction(&w, &actions[i], last)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("action %d: %w", i+1, err)
 		}
-		w.b = append(w.b, 0)
+		w.buf = append(w.buf, 0)
 		if actions[i].Message != 0 {
 			last = actions[i].Message
 		}
 	}
-	return w.b, nil
+	return w.buf, nil
 }
 
-// writeAction writes an action's fields but its verb.
+// writeAction writes all fields of a except its verb. The last parameter is the most recent message
+// ID in earlier actions.
 func writeAction(w *fieldWriter, a *sim.Action, last trace.MessageID) error {
-	hold, err1 := holdings.number(a.Hold)
-	clear, err2 := queues.number(a.Clear)
-	policy, err3 := policies.number(a.Policy)
-	w.num(1, uint64(a.Node))
-	w.num(2, uint64(a.To))
-	w.signed(3, relative(a.Message, last))
-	w.signed(4, relative(a.After, a.Message))
-	w.signed(5, a.Ms)
-	w.text(6, a.Command)
-	w.num(7, hold)
-	w.flag(8, a.Keep)
+	hold, err1 := holdCodes.encode(a.Hold)
+	clear, err2 := queueCodes.encode(a.Clear)
+	policy, err3 := policyCodes.encode(a.Policy)
+	w.writeUint(1, uint64(a.Node))
+	w.writeUint(2, uint64(a.To))
+	w.writeSigned(3, encodeMessageID(a.Message, last))
+	w.writeSigned(4, encodeMessageID(a.After, a.Message))
+	w.writeSigned(5, a.Ms)
+	w.writeString(6, a.Command)
+	w.writeUint(7, hold)
+	w.writeBool(8, a.Keep)
 	if len(a.Groups) > 0 {
-		w.record(9, func(w *fieldWriter) {
+		w.putRecord(9, func(w *fieldWriter) {
 			for _, group := range a.Groups {
-				w.b = binary.AppendUvarint(w.b, uint64(group))
+				w.buf = binary.AppendUvarint(w.buf, uint64(group))
 			}
 		})
 	}
-	w.flag(10, a.Running)
+	w.writeBool(10, a.Running)
 	if a.Links != nil {
-		w.record(11, func(w *fieldWriter) { writeLinks(w, a.Links) })
+		w.putRecord(11, func(w *fieldWriter) { writeLinks(w, a.Links) })
 	}
 	if a.Edit != nil {
-		w.record(12, func(w *fieldWriter) { writeEdit(w, a.Edit) })
+		w.putRecord(12, func(w *fieldWriter) { writeEdit(w, a.Edit) })
 	}
-	w.num(13, clear)
-	w.num(14, policy)
-	w.num(15, uint64(a.Nodes))
+	w.writeUint(13, clear)
+	w.writeUint(14, policy)
+	w.writeUint(15, uint64(a.Nodes))
 	var err4 error
 	if a.Until != nil {
-		w.record(16, func(w *fieldWriter) { err4 = writeUntil(w, a.Until) })
+		w.putRecord(16, func(w *fieldWriter) { err4 = writeUntil(w, a.Until) })
 	}
-	w.signed(17, int64(a.Count))
-	w.text(18, a.Title)
-	w.flag(19, a.Unrecorded)
-	w.num(21, uint64(a.Client))
-	w.num(22, uint64(a.Request))
-	w.flag(23, a.ClockStands)
-	if a.Own != nil {
-		w.record(24, func(w *fieldWriter) { writeOwn(w, raft.None, a.Own) })
+	w.writeSigned(17, int64(a.Count))
+	w.writeString(18, a.Title)
+	w.writeBool(19, a.Unrecorded)
+	w.writeUint(21, uint64(a.Client))
+	w.writeUint(22, uint64(a.Request))
+	w.writeBool(23, a.FreezeClock)
+	if a.Overrides != nil {
+		w.putRecord(24, func(w *fieldWriter) { writeOverride(w, raft.None, a.Overrides) })
 	}
 	if a.Order != nil {
-		w.record(20, func(w *fieldWriter) {
+		w.putRecord(20, func(w *fieldWriter) {
 			for _, id := range a.Order {
-				w.b = append(w.b, byte(id))
+				w.buf = append(w.buf, byte(id))
 			}
 		})
 	}
@@ -125,76 +125,76 @@ func writeAction(w *fieldWriter, a *sim.Action, last trace.MessageID) error {
 }
 
 func writeUntil(w *fieldWriter, u *sim.Until) error {
-	when, err := conditions.number(u.When)
-	w.num(1, when)
-	w.num(2, uint64(u.Node))
-	w.flag(3, u.Every)
-	w.num(4, uint64(u.Index))
-	w.num(5, uint64(u.Type))
-	w.signed(6, u.Ms)
+	when, err := conditionCodes.encode(u.When)
+	w.writeUint(1, when)
+	w.writeUint(2, uint64(u.Node))
+	w.writeBool(3, u.AllNodes)
+	w.writeUint(4, uint64(u.Index))
+	w.writeUint(5, uint64(u.Type))
+	w.writeSigned(6, u.Ms)
 	return err
 }
 
 func writeLinks(w *fieldWriter, l *sim.Links) {
-	w.signed(1, l.LatencyMin)
-	w.signed(2, l.LatencyMax)
-	w.signed(3, int64(l.Loss))
-	w.signed(4, int64(l.Duplicate))
-	w.flag(5, l.Reorder)
+	w.writeSigned(1, l.LatencyMin)
+	w.writeSigned(2, l.LatencyMax)
+	w.writeSigned(3, int64(l.Loss))
+	w.writeSigned(4, int64(l.Duplicate))
+	w.writeBool(5, l.Reorder)
 }
 
-// writeEdit writes an edit. A term and a vote can be set to 0.
+// writeEdit writes a manual edit of a node's state. It writes the term and the vote even if they
+// are 0, because 0 differs from unchanged.
 func writeEdit(w *fieldWriter, e *raft.Edit) {
 	if e.Term != nil {
-		w.put(1, uint64(*e.Term))
+		w.putUint(1, uint64(*e.Term))
 	}
 	if e.Vote != nil {
-		w.put(2, uint64(*e.Vote))
+		w.putUint(2, uint64(*e.Vote))
 	}
-	w.num(3, uint64(e.TruncateFrom))
+	w.writeUint(3, uint64(e.TruncateFrom))
 	for _, entry := range e.Append {
-		w.record(4, func(w *fieldWriter) {
-			w.num(1, uint64(entry.Term))
-			w.text(2, entry.Command)
+		w.putRecord(4, func(w *fieldWriter) {
+			w.writeUint(1, uint64(entry.Term))
+			w.writeString(2, entry.Command)
 		})
 	}
 }
 
-// writeSettings writes what is said of a configuration; what is not said is left
-// out, and what is said to be 0 is not.
+// writeSettings writes the settings that are not nil, including those whose value is 0.
 func writeSettings(w *fieldWriter, s sim.Settings) {
-	w.text(1, s.Profile)
+	w.writeString(1, s.Profile)
 	writeRules(w, s.Rules)
 	putInt(w, 4, s.Nodes)
-	writeSizes(w, sizeFields, &s.Sizes)
-	w.text(6, s.Sending)
+	writeParams(w, paramFields, &s.Params)
+	w.writeString(6, s.Sending)
 	if s.Seed != nil {
-		w.put(7, *s.Seed)
+		w.putUint(7, *s.Seed)
 	}
 	if t := s.Timers; t != nil {
-		w.record(8, func(w *fieldWriter) {
-			putFlag(w, 1, t.Running)
-			putSpan(w, 2, t.Election)
+		w.putRecord(8, func(w *fieldWriter) {
+			putBool(w, 1, t.Running)
+			putRange(w, 2, t.Election)
 			putInt(w, 4, t.Heartbeat)
 		})
 	}
 	if l := s.Links; l != nil {
-		w.record(9, func(w *fieldWriter) {
-			putSpan(w, 1, l.Latency)
+		w.putRecord(9, func(w *fieldWriter) {
+			putRange(w, 1, l.Latency)
 			putInt(w, 3, l.Loss)
 			putInt(w, 4, l.Duplicate)
-			putFlag(w, 5, l.Reorder)
+			putBool(w, 5, l.Reorder)
 		})
 	}
-	w.text(10, s.Implementation)
-	writeEach(w, 11, s.Each)
+	w.writeString(10, s.Implementation)
+	writeOverrides(w, 11, s.Overrides)
 	if s.Clients != nil {
-		w.record(12, func(w *fieldWriter) { writeClients(w, s.Clients) })
+		w.putRecord(12, func(w *fieldWriter) { writeClients(w, s.Clients) })
 	}
 	if d := s.Disk; d != nil {
-		w.record(16, func(w *fieldWriter) {
-			putFlag(w, 1, d.Steps)
-			putSpan(w, 2, d.Latency)
+		w.putRecord(16, func(w *fieldWriter) {
+			putBool(w, 1, d.Buffered)
+			putRange(w, 2, d.Latency)
 		})
 	}
 }
@@ -205,18 +205,18 @@ func putInt[T int | int64](w *fieldWriter, number uint64, v *T) {
 	}
 }
 
-func putFlag(w *fieldWriter, number uint64, on *bool) {
+func putBool(w *fieldWriter, number uint64, on *bool) {
 	switch {
 	case on == nil:
 	case *on:
-		w.put(number, 1)
+		w.putUint(number, 1)
 	default:
-		w.put(number, 0)
+		w.putUint(number, 0)
 	}
 }
 
-// putSpan writes two numbers as two fields, the second behind the first.
-func putSpan(w *fieldWriter, number uint64, v *[2]int64) {
+// putRange writes the two bounds of v as the fields number and number+1.
+func putRange(w *fieldWriter, number uint64, v *[2]int64) {
 	if v != nil {
 		w.putSigned(number, v[0])
 		w.putSigned(number+1, v[1])

@@ -11,28 +11,29 @@ import (
 	"raftplay/raft/trace"
 )
 
-// decode2 reads a run's fields. The error tells of what is none of this version's.
-func decode2(text []byte) (r Run, err error) {
+// decodeFormat2 decodes the uncompressed fields of a run. It returns an error if a field is
+// malformed or unknown.
+func decodeFormat2(text []byte) (r Run, err error) {
 	var list []byte
-	rest, err := eachField(text, func(f *fieldReader) {
+	rest, err := forEachField(text, func(f *fieldReader) {
 		switch f.number {
 		case 1:
 			r.Engine = f.text()
 		case 2:
-			f.record(func(f *fieldReader) { readSettings(f, &r.Config) })
+			f.readRecord(func(f *fieldReader) { readSettings(f, &r.Config) })
 		case 3:
 			r.Scenario = f.text()
 		case 4:
 			r.Source = f.text()
 		case 5:
-			r.Cursor = int(f.most(math.MaxInt32))
+			r.Cursor = int(f.uintAtMost(math.MaxInt32))
 		case 6:
-			f.want(true)
+			f.expectType(true)
 			list = f.bytes
 		}
 	})
 	if err == nil && len(rest) > 0 {
-		err = errors.New("there is something behind its end")
+		err = errors.New("unexpected data after the end of the run")
 	}
 	if err == nil {
 		r.Actions, err = decodeActions(list)
@@ -45,12 +46,12 @@ func decodeActions(b []byte) ([]sim.Action, error) {
 	var last trace.MessageID
 	for len(b) > 0 {
 		if len(actions) == MaxActions {
-			return nil, fmt.Errorf("it has more than %d actions: a link may have so many", MaxActions)
+			return nil, fmt.Errorf("the run has more than %d actions, which is the limit for a link", MaxActions)
 		}
 		var a sim.Action
-		err := errBroken
+		err := errTruncatedField
 		if verb, n := binary.Uvarint(b); n > 0 {
-			if a.Do, err = word(verbs, verb); err == nil {
+			if a.Do, err = decodeEnum(verbCodes, verb); err == nil {
 				b, err = readAction(b[n:], &a, last)
 			}
 		}
@@ -65,31 +66,32 @@ func decodeActions(b []byte) ([]sim.Action, error) {
 	return actions, nil
 }
 
-// word returns a word by its number.
-func word[T ~string](n names[T], number uint64) (T, error) {
+// decodeEnum returns the value that has the given code in table n.
+func decodeEnum[T ~string](n codeTable[T], number uint64) (T, error) {
 	if number >= uint64(len(n)) {
-		return "", fmt.Errorf("this version does not know what %d stands for: open it with a newer raftplay", number)
+		return "", fmt.Errorf("unknown code %d: open the link with a newer raftplay", number)
 	}
 	return n[number], nil
 }
 
-func readWord[T ~string](f *fieldReader, n names[T]) T {
-	w, err := word(n, f.most(math.MaxUint64))
+func readEnum[T ~string](f *fieldReader, n codeTable[T]) T {
+	w, err := decodeEnum(n, f.uintAtMost(math.MaxUint64))
 	if f.err == nil {
 		f.err = err
 	}
 	return w
 }
 
-// readAction reads an action's fields but its verb, and returns what follows it.
+// readAction decodes all fields of an action except its verb into a, and returns the remaining
+// bytes.
 func readAction(b []byte, a *sim.Action, last trace.MessageID) (rest []byte, err error) {
 	var message, after int64
-	rest, err = eachField(b, func(f *fieldReader) {
+	rest, err = forEachField(b, func(f *fieldReader) {
 		switch f.number {
 		case 1:
-			a.Node = raft.NodeID(f.most(math.MaxUint8))
+			a.Node = raft.NodeID(f.uintAtMost(math.MaxUint8))
 		case 2:
-			a.To = raft.NodeID(f.most(math.MaxUint8))
+			a.To = raft.NodeID(f.uintAtMost(math.MaxUint8))
 		case 3:
 			message = f.signed()
 		case 4:
@@ -99,7 +101,7 @@ func readAction(b []byte, a *sim.Action, last trace.MessageID) (rest []byte, err
 		case 6:
 			a.Command = f.text()
 		case 7:
-			a.Hold = readWord(f, holdings)
+			a.Hold = readEnum(f, holdCodes)
 		case 8:
 			a.Keep = f.flag()
 		case 9:
@@ -108,19 +110,19 @@ func readAction(b []byte, a *sim.Action, last trace.MessageID) (rest []byte, err
 			a.Running = f.flag()
 		case 11:
 			a.Links = &sim.Links{}
-			f.record(func(f *fieldReader) { readLinks(f, a.Links) })
+			f.readRecord(func(f *fieldReader) { readLinks(f, a.Links) })
 		case 12:
 			a.Edit = &raft.Edit{}
-			f.record(func(f *fieldReader) { readEdit(f, a.Edit) })
+			f.readRecord(func(f *fieldReader) { readEdit(f, a.Edit) })
 		case 13:
-			a.Clear = readWord(f, queues)
+			a.Clear = readEnum(f, queueCodes)
 		case 14:
-			a.Policy = readWord(f, policies)
+			a.Policy = readEnum(f, policyCodes)
 		case 15:
-			a.Nodes = raft.NodeSet(f.most(math.MaxUint16))
+			a.Nodes = raft.NodeSet(f.uintAtMost(math.MaxUint16))
 		case 16:
 			a.Until = &sim.Until{}
-			f.record(func(f *fieldReader) { readUntil(f, a.Until) })
+			f.readRecord(func(f *fieldReader) { readUntil(f, a.Until) })
 		case 17:
 			a.Count = f.int()
 		case 18:
@@ -128,37 +130,37 @@ func readAction(b []byte, a *sim.Action, last trace.MessageID) (rest []byte, err
 		case 19:
 			a.Unrecorded = f.flag()
 		case 20:
-			f.want(true)
+			f.expectType(true)
 			a.Order = sim.Order{}
 			for _, id := range f.bytes {
 				a.Order = append(a.Order, raft.NodeID(id))
 			}
 		case 21:
-			a.Client = raft.NodeID(f.most(math.MaxUint8))
+			a.Client = raft.NodeID(f.uintAtMost(math.MaxUint8))
 		case 22:
-			a.Request = uint32(f.most(math.MaxUint32))
+			a.Request = uint32(f.uintAtMost(math.MaxUint32))
 		case 23:
-			a.ClockStands = f.flag()
+			a.FreezeClock = f.flag()
 		case 24:
-			a.Own = &sim.NodeSettings{}
-			f.record(func(f *fieldReader) { readOwn(f, new(raft.NodeID), a.Own) })
+			a.Overrides = &sim.NodeSettings{}
+			f.readRecord(func(f *fieldReader) { readOverride(f, new(raft.NodeID), a.Overrides) })
 		}
 	})
 	if err == nil {
-		a.Message, err = absolute(message, last)
+		a.Message, err = decodeMessageID(message, last)
 	}
 	if err == nil {
-		a.After, err = absolute(after, a.Message)
+		a.After, err = decodeMessageID(after, a.Message)
 	}
 	return rest, err
 }
 
 func readGroups(f *fieldReader) (groups []raft.NodeSet) {
-	f.want(true)
+	f.expectType(true)
 	for b := f.bytes; len(b) > 0; {
 		group, n := binary.Uvarint(b)
 		if n <= 0 || group > math.MaxUint16 {
-			f.err = errBroken
+			f.err = errTruncatedField
 			return nil
 		}
 		groups, b = append(groups, raft.NodeSet(group)), b[n:]
@@ -169,15 +171,15 @@ func readGroups(f *fieldReader) (groups []raft.NodeSet) {
 func readUntil(f *fieldReader, u *sim.Until) {
 	switch f.number {
 	case 1:
-		u.When = readWord(f, conditions)
+		u.When = readEnum(f, conditionCodes)
 	case 2:
-		u.Node = raft.NodeID(f.most(math.MaxUint8))
+		u.Node = raft.NodeID(f.uintAtMost(math.MaxUint8))
 	case 3:
-		u.Every = f.flag()
+		u.AllNodes = f.flag()
 	case 4:
-		u.Index = raft.Index(f.most(math.MaxUint64))
+		u.Index = raft.Index(f.uintAtMost(math.MaxUint64))
 	case 5:
-		u.Type = raft.MessageType(f.most(math.MaxUint8))
+		u.Type = raft.MessageType(f.uintAtMost(math.MaxUint8))
 	case 6:
 		u.Ms = f.signed()
 	}
@@ -201,20 +203,20 @@ func readLinks(f *fieldReader, l *sim.Links) {
 func readEdit(f *fieldReader, e *raft.Edit) {
 	switch f.number {
 	case 1:
-		term := raft.Term(f.most(math.MaxUint32))
+		term := raft.Term(f.uintAtMost(math.MaxUint32))
 		e.Term = &term
 	case 2:
-		vote := raft.NodeID(f.most(math.MaxUint8))
+		vote := raft.NodeID(f.uintAtMost(math.MaxUint8))
 		e.Vote = &vote
 	case 3:
-		e.TruncateFrom = raft.Index(f.most(math.MaxUint64))
+		e.TruncateFrom = raft.Index(f.uintAtMost(math.MaxUint64))
 	case 4:
 		var entry raft.EditedEntry
 		f.repeats = true
-		f.record(func(f *fieldReader) {
+		f.readRecord(func(f *fieldReader) {
 			switch f.number {
 			case 1:
-				entry.Term = raft.Term(f.most(math.MaxUint32))
+				entry.Term = raft.Term(f.uintAtMost(math.MaxUint32))
 			case 2:
 				entry.Command = f.text()
 			}
@@ -232,28 +234,28 @@ func readSettings(f *fieldReader, s *sim.Settings) {
 	case 4:
 		s.Nodes = readInt(f)
 	case 5, 13, 14, 15, 17:
-		readSize(f, sizeFields, &s.Sizes)
+		readParam(f, paramFields, &s.Params)
 	case 6:
 		s.Sending = f.text()
 	case 7:
-		seed := f.most(math.MaxUint64)
+		seed := f.uintAtMost(math.MaxUint64)
 		s.Seed = &seed
 	case 8:
 		s.Timers = &sim.TimerSettings{}
-		f.record(func(f *fieldReader) { readTimers(f, s.Timers) })
+		f.readRecord(func(f *fieldReader) { readTimers(f, s.Timers) })
 	case 9:
 		s.Links = &sim.LinkSettings{}
-		f.record(func(f *fieldReader) { readLinkSettings(f, s.Links) })
+		f.readRecord(func(f *fieldReader) { readLinkSettings(f, s.Links) })
 	case 10:
 		s.Implementation = f.text()
 	case 11:
-		readEach(f, &s.Each)
+		readNodeOverride(f, &s.Overrides)
 	case 12:
 		s.Clients = &sim.ClientSettings{}
-		f.record(func(f *fieldReader) { readClients(f, s.Clients) })
+		f.readRecord(func(f *fieldReader) { readClients(f, s.Clients) })
 	case 16:
 		s.Disk = &sim.DiskSettings{}
-		f.record(func(f *fieldReader) { readDisk(f, s.Disk) })
+		f.readRecord(func(f *fieldReader) { readDisk(f, s.Disk) })
 	}
 }
 
@@ -262,13 +264,13 @@ func readInt(f *fieldReader) *int {
 	return &v
 }
 
-func readFlag(f *fieldReader) *bool {
+func readBool(f *fieldReader) *bool {
 	on := f.flag()
 	return &on
 }
 
-// readSpan reads one of two numbers.
-func readSpan(f *fieldReader, span **[2]int64, i int) {
+// readRangeBound stores the field as bound i of a range, allocating the range if necessary.
+func readRangeBound(f *fieldReader, span **[2]int64, i int) {
 	if *span == nil {
 		*span = &[2]int64{}
 	}
@@ -278,11 +280,11 @@ func readSpan(f *fieldReader, span **[2]int64, i int) {
 func readTimers(f *fieldReader, t *sim.TimerSettings) {
 	switch f.number {
 	case 1:
-		t.Running = readFlag(f)
+		t.Running = readBool(f)
 	case 2:
-		readSpan(f, &t.Election, 0)
+		readRangeBound(f, &t.Election, 0)
 	case 3:
-		readSpan(f, &t.Election, 1)
+		readRangeBound(f, &t.Election, 1)
 	case 4:
 		v := f.signed()
 		t.Heartbeat = &v
@@ -292,14 +294,14 @@ func readTimers(f *fieldReader, t *sim.TimerSettings) {
 func readLinkSettings(f *fieldReader, l *sim.LinkSettings) {
 	switch f.number {
 	case 1:
-		readSpan(f, &l.Latency, 0)
+		readRangeBound(f, &l.Latency, 0)
 	case 2:
-		readSpan(f, &l.Latency, 1)
+		readRangeBound(f, &l.Latency, 1)
 	case 3:
 		l.Loss = readInt(f)
 	case 4:
 		l.Duplicate = readInt(f)
 	case 5:
-		l.Reorder = readFlag(f)
+		l.Reorder = readBool(f)
 	}
 }

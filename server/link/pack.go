@@ -18,39 +18,40 @@ import (
 	"raftplay/server/budget"
 )
 
-// What a link may carry.
+// These are the size limits of a link.
 const (
-	MaxSize    = budget.MaxRun      // bytes of a run, unpacked
-	MaxActions = scenarios.MaxSteps // as many as a scenario has steps
-	MaxPayload = budget.MaxLink     // characters, if nothing of a run can be compressed
+	MaxSize    = budget.MaxRun      // MaxSize limits the uncompressed run, in bytes.
+	MaxActions = scenarios.MaxSteps // MaxActions equals the limit on the steps of a scenario.
+	MaxPayload = budget.MaxLink     // MaxPayload limits the payload, in characters. It allows for incompressible runs.
 )
 
-// The formats, by the first character of their payloads.
+// The first character of a payload identifies its format.
 const (
 	format1 = '1'
 	format2 = '2'
 )
 
-// Formats are those that this version reads; it writes the last.
+// Formats lists the link formats that [Unpack] reads. [Run.Pack] writes the last one.
 var Formats = []string{string(format1), string(format2)}
 
 var base64url = base64.RawURLEncoding.Strict()
 
-// Pack returns the run for an address: letters, digits, - and _. The error tells of
-// a run that is too long to be shared.
+// Pack encodes the run as a URL-safe payload of letters, digits, "-" and "_". It returns an error
+// if the run exceeds [MaxActions] or [MaxSize], has no digest, or contains a value that the format
+// cannot represent.
 func (r Run) Pack() (string, error) {
 	if len(r.Actions) > MaxActions {
-		return "", tooLong("has %d actions", len(r.Actions), MaxActions)
+		return "", tooLongError("has %d actions", len(r.Actions), MaxActions)
 	}
-	text, err := r.encode2()
+	text, err := r.encodeFormat2()
 	if err != nil {
-		return "", fmt.Errorf("the run cannot be written: %w", err)
+		return "", fmt.Errorf("cannot pack the run: %w", err)
 	}
 	if len(text) > MaxSize {
-		return "", tooLong("takes %d bytes", len(text), MaxSize)
+		return "", tooLongError("takes %d bytes", len(text), MaxSize)
 	}
 	if r.Digest == nil {
-		return "", errors.New("the run cannot be written: what happened in it is not told")
+		return "", errors.New("cannot pack the run: it has no digest")
 	}
 	digest, err := r.Digest.AppendBinary(nil)
 	if err != nil {
@@ -65,7 +66,7 @@ func (r Run) Pack() (string, error) {
 	return string(format2) + base64url.EncodeToString(b), nil
 }
 
-// deflate appends text to b, compressed.
+// deflate compresses text and appends the result to b.
 func deflate(b, text []byte) ([]byte, error) {
 	to := bytes.NewBuffer(b)
 	z, err := flate.NewWriter(to, flate.BestCompression)
@@ -78,98 +79,101 @@ func deflate(b, text []byte) ([]byte, error) {
 	return to.Bytes(), err
 }
 
-// tooLong tells of a run that cannot be shared whole.
-func tooLong(what string, has, most int) error {
-	return fmt.Errorf("the run "+what+": one of at most %d can be shared; go back and share an earlier part", has, most)
+// tooLongError returns the error for a run that exceeds a limit. The format describes the size and
+// contains one %d.
+func tooLongError(format string, size, limit int) error {
+	return fmt.Errorf("the run "+format+", but the limit for a link is %d: move the cursor back and share an earlier part", size, limit)
 }
 
-// version is what an engine's version can look like: it is put into sentences.
-var version = regexp.MustCompile(`^[0-9A-Za-z.]{1,20}$`)
+// versionPattern matches a well-formed behavior version. Unpack validates the version because it
+// appears in messages.
+var versionPattern = regexp.MustCompile(`^[0-9A-Za-z.]{1,20}$`)
 
-var letters = regexp.MustCompile(`^[A-Za-z0-9_-]+$`)
+var payloadPattern = regexp.MustCompile(`^[A-Za-z0-9_-]+$`)
 
-// IsPayload reports whether a text could be a payload: it begins like one, and holds no
-// characters that none has.
+// IsPayload reports whether text looks like a payload, judging by its length, its first character
+// and its alphabet.
 func IsPayload(text string) bool {
-	return len(text) > 20 && (text[0] == format1 || text[0] == format2) && letters.MatchString(text)
+	return len(text) > 20 && (text[0] == format1 || text[0] == format2) && payloadPattern.MatchString(text)
 }
 
-// Unpack returns the run that a payload carries. The error says what is wrong with
-// the payload. Whether the run can be played is for [Run.Play] to find out.
+// Unpack decodes a payload of any format. Its errors are meant to be shown to users. Unpack does
+// not check that the actions are possible; [Run.Play] does that.
 func Unpack(payload string) (Run, error) {
 	switch {
 	case payload == "":
-		return Run{}, errors.New("the link is empty: copy it again, all of it")
+		return Run{}, errors.New("the link is empty: copy the whole URL again")
 	case len(payload) > MaxPayload:
-		return Run{}, fmt.Errorf("the link has %d characters: no link has more than %d", len(payload), MaxPayload)
-	case !letters.MatchString(payload):
-		return Run{}, errors.New("this is no link: it has other characters than A-Z, a-z, 0-9, - and _")
+		return Run{}, fmt.Errorf("the link has %d characters, but the limit is %d", len(payload), MaxPayload)
+	case !payloadPattern.MatchString(payload):
+		return Run{}, errors.New("invalid link: it may contain only A-Z, a-z, 0-9, - and _")
 	case payload[0] != format1 && payload[0] != format2:
-		return Run{}, fmt.Errorf("this is no link that this version can read: links begin with %c or %c, this one with %c; "+
+		return Run{}, fmt.Errorf("unknown link format: links start with %c or %c, but this one starts with %c; "+
 			"copy it again, or open it with a newer raftplay", format1, format2, payload[0])
 	}
 	b, err := base64url.DecodeString(payload[1:])
 	if err != nil {
-		return Run{}, errDamaged
+		return Run{}, errIncomplete
 	}
-	open := unpack2
+	open := unpackFormat2
 	if payload[0] == format1 {
-		open = unpack1
+		open = unpackFormat1
 	}
 	r, err := open(b)
 	switch {
 	case err == nil && r.Engine == "":
-		err = errors.New("the engine's version is missing")
-	case err == nil && !version.MatchString(r.Engine):
-		err = fmt.Errorf("%.20q is no version of an engine", r.Engine)
+		err = errors.New("the behavior version is missing")
+	case err == nil && !versionPattern.MatchString(r.Engine):
+		err = fmt.Errorf("%.20q is not a valid behavior version", r.Engine)
 	case err == nil && r.Cursor < 0:
-		err = fmt.Errorf("it looks at event %d: there is none", r.Cursor)
+		err = fmt.Errorf("invalid cursor position %d", r.Cursor)
 	case err == nil && len(r.Source) > scenarios.MaxSize:
-		err = fmt.Errorf("its scenario has %d bytes: one may have %d", len(r.Source), scenarios.MaxSize)
+		err = fmt.Errorf("its scenario has %d bytes, but the limit is %d", len(r.Source), scenarios.MaxSize)
 	case err == nil && r.Scenario != "" && r.Source != "":
-		err = errors.New("it has the words of two scenarios")
+		err = errors.New("it has both a scenario name and a scenario source")
 	}
-	var damage damaged
+	var payloadErr payloadError
 	switch {
 	case err == nil:
 		return r, nil
-	case errors.As(err, &damage):
-		return Run{}, damage
-	case version.MatchString(r.Engine) && r.Engine != sim.Newest().Version:
-		return Run{}, fmt.Errorf("this run was made by engine %s; this is engine %s, which cannot read it: open it with the version that made it (%.300w)",
-			r.Engine, sim.Newest().Version, err)
+	case errors.As(err, &payloadErr):
+		return Run{}, payloadErr
+	case versionPattern.MatchString(r.Engine) && r.Engine != sim.LatestVersion().Version:
+		return Run{}, fmt.Errorf("this run was created with behavior version %s, which this program (behavior version %s) cannot read: open it with the raftplay that created it (%.300w)",
+			r.Engine, sim.LatestVersion().Version, err)
 	}
-	return Run{}, fmt.Errorf("the link holds no run: %.300w", err)
+	return Run{}, fmt.Errorf("the link does not contain a valid run: %.300w", err)
 }
 
-// damaged tells of a payload that is not what was packed.
-type damaged string
+// payloadError reports a payload that cannot be decompressed or fails its checksum. Unpack returns
+// it without adding context.
+type payloadError string
 
-func (d damaged) Error() string { return string(d) }
+func (d payloadError) Error() string { return string(d) }
 
 const (
-	errDamaged = damaged("the link is cut, or was altered: copy it again, all of it")
-	errAltered = damaged("the link was altered: copy it again, all of it")
+	errIncomplete = payloadError("the link is incomplete or corrupted: copy the whole URL again")
+	errCorrupted  = payloadError("the link is corrupted: copy the whole URL again")
 )
 
-var errTooLarge = damaged(fmt.Sprintf("the link is too large when unpacked: %d bytes are allowed", MaxSize))
+var errTooLarge = payloadError(fmt.Sprintf("the link is too large when decompressed: the limit is %d bytes", MaxSize))
 
-func unpack1(b []byte) (Run, error) {
-	text, err := inflate1(b)
+func unpackFormat1(b []byte) (Run, error) {
+	text, err := inflateFormat1(b)
 	if err != nil {
 		return Run{}, err
 	}
-	return decode1(text)
+	return decodeFormat1(text)
 }
 
-func unpack2(b []byte) (Run, error) {
+func unpackFormat2(b []byte) (Run, error) {
 	if len(b) < crc32.Size || binary.BigEndian.Uint32(b) != crc32.ChecksumIEEE(b[crc32.Size:]) {
-		return Run{}, errDamaged
+		return Run{}, errIncomplete
 	}
 	b = b[crc32.Size:]
 	length, n := binary.Uvarint(b)
 	if n <= 0 || length > uint64(len(b)-n) {
-		return Run{}, errDamaged
+		return Run{}, errIncomplete
 	}
 	var digest trace.Digest
 	if err := digest.UnmarshalBinary(b[n : n+int(length)]); err != nil {
@@ -181,15 +185,15 @@ func unpack2(b []byte) (Run, error) {
 	case len(text) > MaxSize:
 		return Run{}, errTooLarge
 	case err != nil, from.Len() > 0:
-		return Run{}, errDamaged
+		return Run{}, errIncomplete
 	}
-	r, err := decode2(text)
+	r, err := decodeFormat2(text)
 	r.Digest = &digest
 	return r, err
 }
 
-// inflate1 unpacks what a payload of format 1 has, but no more than a run may take.
-func inflate1(compressed []byte) ([]byte, error) {
+// inflateFormat1 decompresses a format 1 payload, reading at most MaxSize bytes of output.
+func inflateFormat1(compressed []byte) ([]byte, error) {
 	from := bytes.NewReader(compressed)
 	z, err := zlib.NewReaderDict(from, dictionary)
 	var text []byte
@@ -201,9 +205,9 @@ func inflate1(compressed []byte) ([]byte, error) {
 	case len(text) > MaxSize:
 		return nil, errTooLarge
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
-		return nil, errDamaged
+		return nil, errIncomplete
 	case errors.Is(err, zlib.ErrChecksum), errors.Is(err, zlib.ErrHeader), errors.Is(err, zlib.ErrDictionary), errors.As(err, &corrupt), from.Len() > 0:
-		return nil, errAltered
+		return nil, errCorrupted
 	}
 	return text, err
 }

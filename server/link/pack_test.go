@@ -28,17 +28,17 @@ func mustPack(t testing.TB, r Run) string {
 	return payload
 }
 
-// everything is a run in which every part of a link and every field of an action
-// has a value. It need not be possible.
-func everything() Run {
+// runWithAllFields returns a run in which every field of the link and of an action is set. The run
+// cannot be played.
+func runWithAllFields() Run {
 	nodes, entries, seed, on, loss, duplicate, heartbeat := 5, 3, uint64(1<<64-1), true, 3, 4, int64(3)
-	sizes := sim.Sizes{MaxEntries: &entries, SnapshotAfter: &loss, ChunkSize: &nodes, ClockDrift: &duplicate, MaxSessions: &entries}
-	own := &sim.NodeSettings{Rules: map[string]bool{"preVote": true, "checkQuorum": false}, Sizes: sizes, Election: &[2]int64{4, 5}, Heartbeat: &heartbeat, Clock: &heartbeat}
-	config := sim.Settings{Nodes: &nodes, Profile: "raftengine", Implementation: "raftplay", Rules: map[string]bool{"preVote": false}, Sizes: sizes, Sending: "held", Seed: &seed,
-		Timers: &sim.TimerSettings{Running: &on, Election: &[2]int64{1, 2}, Heartbeat: &heartbeat},
-		Links:  &sim.LinkSettings{Latency: &[2]int64{1, 2}, Loss: &loss, Duplicate: &duplicate, Reorder: &on},
-		Each:   map[string]*sim.NodeSettings{"N-2": own, "N-4": {Heartbeat: &heartbeat}}, Clients: &sim.ClientSettings{Count: &entries, Patience: &heartbeat},
-		Disk: &sim.DiskSettings{Steps: &on, Latency: &[2]int64{3, 4}}}
+	sizes := sim.Params{MaxEntries: &entries, SnapshotAfter: &loss, ChunkSize: &nodes, ClockDrift: &duplicate, MaxSessions: &entries}
+	override := &sim.NodeSettings{Rules: map[string]bool{"preVote": true, "checkQuorum": false}, Params: sizes, Election: &[2]int64{4, 5}, Heartbeat: &heartbeat, Clock: &heartbeat}
+	config := sim.Settings{Nodes: &nodes, Profile: "raftengine", Implementation: "raftplay", Rules: map[string]bool{"preVote": false}, Params: sizes, Sending: "held", Seed: &seed,
+		Timers:    &sim.TimerSettings{Running: &on, Election: &[2]int64{1, 2}, Heartbeat: &heartbeat},
+		Links:     &sim.LinkSettings{Latency: &[2]int64{1, 2}, Loss: &loss, Duplicate: &duplicate, Reorder: &on},
+		Overrides: map[string]*sim.NodeSettings{"N-2": override, "N-4": {Heartbeat: &heartbeat}}, Clients: &sim.ClientSettings{Count: &entries, Timeout: &heartbeat},
+		Disk: &sim.DiskSettings{Buffered: &on, Latency: &[2]int64{3, 4}}}
 	term, vote := raft.Term(7), raft.None
 	return Run{Engine: "1", Config: config, Source: "title: \"<T> & ü\"\n", Cursor: 12, Digest: &trace.Digest{Events: 2, Sum: []byte("12345678"), Checks: []byte("ab")}, Actions: []sim.Action{
 		{Do: sim.Deliver, Message: 7},
@@ -49,42 +49,42 @@ func everything() Run {
 		{Do: sim.RunPolicy, Node: 1, To: 2, Message: 3, After: 2, Ms: 4, Command: "set x \"1\" <&> é", Hold: sim.HoldBoth, Keep: true,
 			Groups: []raft.NodeSet{2, 12}, Running: true, Links: &sim.Links{LatencyMin: 1, LatencyMax: 2, Loss: 3, Duplicate: 4, Reorder: true},
 			Edit: &raft.Edit{Term: &term, Vote: &vote, TruncateFrom: 5, Append: []raft.EditedEntry{{Term: 1}, {Term: 2, Command: "set x 1"}}}, Clear: sim.BothQueues, Policy: sim.Timed, Nodes: 6,
-			Until: &sim.Until{When: sim.Committed, Node: 1, Every: true, Index: 2, Type: raft.RequestVote, Ms: 9},
-			Count: 8, Title: "T", Unrecorded: true, Order: sim.Order{3, 1}, Client: 17, Request: 3, ClockStands: true, Own: own},
+			Until: &sim.Until{When: sim.Committed, Node: 1, AllNodes: true, Index: 2, Type: raft.RequestVote, Ms: 9},
+			Count: 8, Title: "T", Unrecorded: true, Order: sim.Order{3, 1}, Client: 17, Request: 3, FreezeClock: true, Overrides: override},
 	}}
 }
 
-// golden are links as each format had them first. They open for ever: neither they,
-// nor the dictionary of format 1, nor the numbers of format 2 may change. The first
-// of each carries everything, the second a run that is played.
-var golden = map[string][2]string{
+// goldenLinks holds two links from the first release of each format. The first encodes
+// runWithAllFields, and the second is a playable run. These links must always open, so never change
+// them.
+var goldenLinks = map[string][2]string{
 	"1": {"1ePn1u4xdjJYxcoYgEIWv4lCTGXZZ4Cdd7mAXrDI5QkoOlDuk82IZREFWZLShWWd03-O974EhuiUsa48XTNlgJsqm2PWtoSqlivdPkLjIk6Lppy4lWuay_3TTmcQbU3JOODwKLyLriJTTTnljwIKJV2sGEX6U0l_zdnxP6UA7rX9BhGTl9JWAxaEf7Ok5tiOBGyXjW41GHM65MjewJqEnbx164iP7u5rlSFuDOW7oGm9BQBBTXlZe0r6x9Ve0vXJb1pBUZe7oIhS0CIWPvdDinzvwT3H8Mxz_OnG6Xw07ZqtKnh3ISvSwYZbOa_WVcl6V7OYORp1lL4rqqj_GJf4HAAD__4qEM5w",
 		"1ePn1u4xdIhABJgbwKAgsDc4pLvBO9nfKyizKNkjGFiWoeccIZ24zwl0g4iiY8UQOtoyO19u6hmSHmK4JPlkz8iMRv6wJEUWfLlnpVdcMOcDR8pMR1hLOCEsBj1TEYXG-Bfk-NyU216D5y5j83GZMMMsQDpIKBWMlKtiBWVjF1gICAAD__9hUK0Q"},
 	"2": {"29iMD6QsCMTIzNDU2NzhhYkyNS0pDMRRAcz-9uV6Sx7MV_CAaA755p1KKiyjOBaMWSpUa0C25B2dvVYIQURA8szM5h2A-uSbb3d7Xsn1Yb4v3z7ty81SLmknkx7K569ofsK8IjMIqM0NkFlE12JvWdd2Uq5QXq2Ua0viRzUJ8BemcF1B2XqKCI_lqrZ07UnFHv6HPH1cyjf1Lqekt5XlOi2GZxveOepghhgM4_Lc6FvTsZHJCp3QmFwGRQUDRKExzfwmrAdx3AAAA__8",
 		"2CqTxokQ7PIVyoWw9OpazXv-Ns9nXbczrnFm4n5v6jq1_gfR1z-YwchP8fT9Qf77HuQKKccrOx3qX5UoG0EeAOyS5iUHkpKt9PDzKsQ3CQBSDYdsvcU4vOYGY4ErawExMAAXswGCMhXJEFNYvWV9wHZHn-uYioUo4KHBCkWAPoAn2TqAX0LGvYHDkhwhvm5ESZqmW--3RXu2ygj7uOEGPCLuXvT89bfrZrv-ziPgGAAD__w"},
 }
 
-// later are links of format 2 that carry everything that there was when a field was
-// added, and take it from a run that was made before.
-var later = []struct {
+// extendedLinks holds one format 2 link for each later addition of fields, which encodes
+// runWithAllFields as it was at that time. The clear function removes the added fields from a run.
+var extendedLinks = []struct {
 	added, link string
-	lacks       func(*Run)
+	clear       func(*Run)
 }{
 	{"implementation", "205i7zgsCMTIzNDU2NzhhYkyNTUoDQRBGu35SXRYzw5go_iDaNjj7bCXkAK6D-4CtBoYYYoN6JO_gLqcShJYRhHy7b_HeI5iO7si2y8ec1k-rdfJ-s033LzmpmdT8nPqHpvwPDhWBUVhlYojMIqoGxzrwm375cTDOq9yn2xBni3nowu4rmlX1G0jjvICy81IrOJKfUsqVIxV3-qf8Hr6Sad2-phzeQ5zGMOvmYffZUAsTxOoITvaiZ4KenYzO6YIu5bpCZBBQNKrGsb2BRQfuNwAA__8", func(r *Run) { r.Config.Implementation = "" }},
 	{"order", "2WGTh8AsCMTIzNDU2NzhhYkyNvUoDQRRG5_7kzvWyu6yJ4g-i44ALlmkl5AGsg33AUQNLDHEKxSfyHezyVIIwsoLg133FOYdgOrol2y4fclo_rtbJ-8023T3npGZS81Pq75vyN9hXBEZhlYkhMouoGhzqwG_65dveOK9yn25CnC3moQu7z2hW1e8gjfMCys5LreBIvkspF45U3PGv8mv4SqZ1-5JyeA1xGsOsm4fdR0MtTBCrAzj6Fz0R9OxkdEpndC6XFSKDgKJRNY7tFSw6uEYC9xMAAP__", func(r *Run) { r.Actions[len(r.Actions)-1].Order = nil }},
-	{"what belongs to clients and to single nodes", "2FsnuyQsCMTIzNDU2NzhhYoSPwUrDQBCGd2Y3s5NtEtJWiRXRdcGAIkKuUvoOQvFe6mqLsS0xBfWNvHv01qcShEgUxVvnNofv4_slFMGLNNXktvaLu_nCa72q_PWy9mwMxWrmy5uk-T3oMoJCUkx9g6gUEbOBXW75VTl5zhyi7kxnfnp_tV5W64fgT0eGI5NQSplCldCg1VDYq-d16S-tG45HNrebd2dMFL8BUCI0ASuhKWYQkj6bpjkSkknsfTd8tD9Lw3H66Gv7ZF3h7DAf2c1rIlPoI0Y7kP2rHGSolaAgRISwgxjoH67YlwfykI4jRAUEjEZGPZeewDiHs-65vIDCbtt0ihLEVwAAAP__", func(r *Run) {
-		r.Config.Each, r.Config.Clients = nil, nil
+	{"clients and per-node overrides", "2FsnuyQsCMTIzNDU2NzhhYoSPwUrDQBCGd2Y3s5NtEtJWiRXRdcGAIkKuUvoOQvFe6mqLsS0xBfWNvHv01qcShEgUxVvnNofv4_slFMGLNNXktvaLu_nCa72q_PWy9mwMxWrmy5uk-T3oMoJCUkx9g6gUEbOBXW75VTl5zhyi7kxnfnp_tV5W64fgT0eGI5NQSplCldCg1VDYq-d16S-tG45HNrebd2dMFL8BUCI0ASuhKWYQkj6bpjkSkknsfTd8tD9Lw3H66Gv7ZF3h7DAf2c1rIlPoI0Y7kP2rHGSolaAgRISwgxjoH67YlwfykI4jRAUEjEZGPZeewDiHs-65vIDCbtt0ihLEVwAAAP__", func(r *Run) {
+		r.Config.Overrides, r.Config.Clients = nil, nil
 		a := &r.Actions[len(r.Actions)-1]
-		a.Client, a.Request, a.ClockStands, a.Own, a.Edit.Append = 0, 0, false, nil, nil
+		a.Client, a.Request, a.FreezeClock, a.Overrides, a.Edit.Append = 0, 0, false, nil, nil
 	}},
-	{"what belongs to snapshots, leases, disks and sessions", "2xu98wQsCMTIzNDU2NzhhYozP3UoCURDA8Z05Z-eM4-6yftSqiB0XkpII9jbEdwike7FTSqZiK9Rr9Ba9g3c-VRBsbFF02dzNxfz4j4LMfwUl2-ld7lb3i5UzZrN1N-vcsQh1qCs9TinUc7e8jYqfgRojaCTN1BBErYmYBY64dDbL6UsyRDTV2dzNHq536-3u0f9lqU5NOeYWCQcSUUyJRh1Ru-SoTwglVqnni3zprmw6moztwB72qUgQ7gEo8gwBa89QyOAp-iiK4sRTTF7rq-m93FkJh_GTy-2zTbPUjgZje3iLVAwNxKAJyZ_qdoJGe-RXEKFSRfTN913WUV3Vo36AqIGAUVRQT-NTmAxgWLtQl5Cd_ffHc1TgfQYAAP__", func(r *Run) {
+	{"snapshots, leases, disks and sessions", "2xu98wQsCMTIzNDU2NzhhYozP3UoCURDA8Z05Z-eM4-6yftSqiB0XkpII9jbEdwike7FTSqZiK9Rr9Ba9g3c-VRBsbFF02dzNxfz4j4LMfwUl2-ld7lb3i5UzZrN1N-vcsQh1qCs9TinUc7e8jYqfgRojaCTN1BBErYmYBY64dDbL6UsyRDTV2dzNHq536-3u0f9lqU5NOeYWCQcSUUyJRh1Ru-SoTwglVqnni3zprmw6moztwB72qUgQ7gEo8gwBa89QyOAp-iiK4sRTTF7rq-m93FkJh_GTy-2zTbPUjgZje3iLVAwNxKAJyZ_qdoJGe-RXEKFSRfTN913WUV3Vo36AqIGAUVRQT-NTmAxgWLtQl5Cd_ffHc1TgfQYAAP__", func(r *Run) {
 		r.Config.Disk = nil
-		sizes := []*sim.Sizes{&r.Config.Sizes}
-		for _, own := range r.Config.Each {
-			sizes = append(sizes, &own.Sizes)
+		sizes := []*sim.Params{&r.Config.Params}
+		for _, override := range r.Config.Overrides {
+			sizes = append(sizes, &override.Params)
 		}
-		if own := r.Actions[len(r.Actions)-1].Own; own != nil {
-			sizes = append(sizes, &own.Sizes)
+		if override := r.Actions[len(r.Actions)-1].Overrides; override != nil {
+			sizes = append(sizes, &override.Params)
 		}
 		for _, s := range sizes {
 			s.SnapshotAfter, s.ChunkSize, s.ClockDrift, s.MaxSessions = nil, nil, nil, nil
@@ -92,62 +92,61 @@ var later = []struct {
 	}},
 }
 
-// everythingBefore is everything that there was when so many of the later fields had
-// been added.
-func everythingBefore(added int) Run {
-	r := everything()
-	for _, l := range later[added:] {
-		l.lacks(&r)
+// runAfterExtensions returns runWithAllFields with only the fields of the first n entries of
+// extendedLinks added.
+func runAfterExtensions(n int) Run {
+	r := runWithAllFields()
+	for _, l := range extendedLinks[n:] {
+		l.clear(&r)
 	}
 	return r
 }
 
-// A link opens for ever, and plays as it did.
-func TestLinksOpenForEver(t *testing.T) {
+func TestGoldenLinksStillOpen(t *testing.T) {
 	sum := sha256.Sum256(dictionary)
 	if got := hex.EncodeToString(sum[:]); got != "a438b739a62935f6c98b509dba224857939b7e1fe71a11fe1737e5379b594e7d" {
-		t.Errorf("the dictionary of format 1 has changed, to %s", got)
+		t.Errorf("the format 1 dictionary must not change, but its hash is now %s", got)
 	}
-	for format, carried := range golden {
-		r, err := Unpack(carried[0])
+	for format, payloads := range goldenLinks {
+		r, err := Unpack(payloads[0])
 		if err != nil {
-			t.Errorf("format %s: %v; today's is %s", format, err, mustPack(t, everything()))
+			t.Errorf("format %s: %v; the current encoding is %s", format, err, mustPack(t, runWithAllFields()))
 		}
-		want := everythingBefore(0)
+		want := runAfterExtensions(0)
 		if format == "1" {
 			want.Digest, want.Hash = nil, "AAAAAAAAAAAAAAAA"
 		}
 		if !reflect.DeepEqual(r, want) {
 			t.Errorf("format %s:\n got %+v\nwant %+v", format, r, want)
 		}
-		r, err = Unpack(carried[1])
+		r, err = Unpack(payloads[1])
 		if err != nil {
-			t.Errorf("format %s: %v; today's is %s", format, err, mustPack(t, Of(clicked(t, 3, 30, 1), 40)))
+			t.Errorf("format %s: %v; the current encoding is %s", format, err, mustPack(t, FromRun(randomRun(t, 3, 30, 1), 40)))
 			continue
 		}
-		if p, err := r.Play(budget.DefaultLimits()); err != nil || p.Differs != nil || p.Cursor != 40 {
+		if p, err := r.Play(budget.DefaultLimits()); err != nil || p.Divergence != nil || p.Cursor != 40 {
 			t.Errorf("format %s: %+v, %v", format, p, err)
 		}
 	}
-	for i, l := range later {
-		if r, err := Unpack(l.link); err != nil || !reflect.DeepEqual(r, everythingBefore(i+1)) {
-			t.Errorf("since %s was added: %v\n got %+v\nwant %+v\ntoday's is %s", l.added, err, r, everythingBefore(i+1), mustPack(t, everything()))
+	for i, l := range extendedLinks {
+		if r, err := Unpack(l.link); err != nil || !reflect.DeepEqual(r, runAfterExtensions(i+1)) {
+			t.Errorf("link from when %s was added: %v\n got %+v\nwant %+v\nthe current encoding is %s", l.added, err, r, runAfterExtensions(i+1), mustPack(t, runWithAllFields()))
 		}
 	}
-	for _, payload := range []string{golden["1"][1], mustPack(t, everything())} {
+	for _, payload := range []string{goldenLinks["1"][1], mustPack(t, runWithAllFields())} {
 		if !IsPayload(payload) || IsPayload("9"+payload[1:]) || IsPayload(payload[:10]) {
-			t.Errorf("%.20s is not known for what it is", payload)
+			t.Errorf("IsPayload misclassifies %.20s or a damaged copy of it", payload)
 		}
 	}
 }
 
-// Every word of an action has a number in format 2: a new one gets the next.
-func TestWordsHaveNumbers(t *testing.T) {
+// This test fails when an enum value is added to package sim but not appended to its code table.
+func TestEveryEnumValueHasACode(t *testing.T) {
 	file, err := parser.ParseFile(token.NewFileSet(), "../../raft/sim/action.go", nil, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
-	known := map[string][]string{"Verb": wordsOf(verbs), "Holding": wordsOf(holdings), "Queues": wordsOf(queues), "Policy": wordsOf(policies), "Condition": wordsOf(conditions)}
+	known := map[string][]string{"Verb": enumValues(verbCodes), "Holding": enumValues(holdCodes), "Queues": enumValues(queueCodes), "Policy": enumValues(policyCodes), "Condition": enumValues(conditionCodes)}
 	found := 0
 	for _, d := range file.Decls {
 		consts, is := d.(*ast.GenDecl)
@@ -165,62 +164,62 @@ func TestWordsHaveNumbers(t *testing.T) {
 				t.Fatal(err)
 			}
 			if found++; !slices.Contains(known[kind.Name], word) {
-				t.Errorf("the %s %q has no number", kind.Name, word)
+				t.Errorf("the %s %q has no code", kind.Name, word)
 			}
 		}
 	}
 	if found < 40 {
-		t.Fatalf("only %d words were found", found)
+		t.Fatalf("found only %d enum values, want at least 40", found)
 	}
-	if _, err := (Run{Actions: []sim.Action{{Do: "fly"}}, Digest: everything().Digest}).Pack(); err == nil || !strings.Contains(err.Error(), `action 1: there is no "fly"`) {
-		t.Errorf("a word without a number: %v", err)
+	if _, err := (Run{Actions: []sim.Action{{Do: "fly"}}, Digest: runWithAllFields().Digest}).Pack(); err == nil || !strings.Contains(err.Error(), `action 1: cannot encode the unknown value "fly"`) {
+		t.Errorf("packing an unknown verb: got error %v", err)
 	}
 }
 
-// Settings that no field can hold are not left out: the link would be that of another run.
-func TestSettingsOfNobodyAreNotPacked(t *testing.T) {
-	for name, own := range map[string]*sim.NodeSettings{"none": {}, "N-200": {}, "2": {}, "N-1": nil} {
-		r := everything()
-		r.Config.Each = map[string]*sim.NodeSettings{name: own}
-		if _, err := r.Pack(); err == nil || !strings.Contains(err.Error(), "there is no "+strconv.Quote(name)) {
-			t.Errorf("settings of %s: %v", name, err)
+// Pack must reject an override that it cannot encode, because omitting it would produce a link to a
+// different run.
+func TestPackRejectsOverrideForUnknownNode(t *testing.T) {
+	for name, override := range map[string]*sim.NodeSettings{"none": {}, "N-200": {}, "2": {}, "N-1": nil} {
+		r := runWithAllFields()
+		r.Config.Overrides = map[string]*sim.NodeSettings{name: override}
+		if _, err := r.Pack(); err == nil || !strings.Contains(err.Error(), "cannot encode the override for "+strconv.Quote(name)) {
+			t.Errorf("override for %s: got error %v", name, err)
 		}
 	}
 }
 
-func wordsOf[T ~string](n names[T]) (words []string) {
+func enumValues[T ~string](n codeTable[T]) (words []string) {
 	for _, w := range n {
 		words = append(words, string(w))
 	}
 	return words
 }
 
-// everything leaves out no field: a field that is added needs a number in format 2,
-// and a golden link of its own.
-func TestEverythingIsEverything(t *testing.T) {
-	r := everything()
-	for what, v := range map[string]reflect.Value{
+// This test fails when a field is added to an action or to the settings. The new field needs a
+// format 2 field number, a value in runWithAllFields, and an entry in extendedLinks.
+func TestFixtureSetsEveryField(t *testing.T) {
+	r := runWithAllFields()
+	for typeName, v := range map[string]reflect.Value{
 		"Action": reflect.ValueOf(r.Actions[len(r.Actions)-1]), "Until": reflect.ValueOf(*r.Actions[len(r.Actions)-1].Until),
 		"Edit": reflect.ValueOf(*r.Actions[len(r.Actions)-1].Edit), "Settings": reflect.ValueOf(r.Config),
 		"Timers": reflect.ValueOf(*r.Config.Timers), "Links": reflect.ValueOf(*r.Config.Links),
-		"NodeSettings": reflect.ValueOf(*r.Actions[len(r.Actions)-1].Own), "Clients": reflect.ValueOf(*r.Config.Clients),
+		"NodeSettings": reflect.ValueOf(*r.Actions[len(r.Actions)-1].Overrides), "Clients": reflect.ValueOf(*r.Config.Clients),
 	} {
 		for i := range v.NumField() {
-			if what == "Settings" && v.Type().Field(i).Name == "Engine" { // the link itself says it
+			if typeName == "Settings" && v.Type().Field(i).Name == "Engine" { // The link stores the behavior version outside the settings.
 				continue
 			}
 			if v.Field(i).IsZero() {
-				t.Errorf("%s.%s has no value", what, v.Type().Field(i).Name)
+				t.Errorf("runWithAllFields does not set %s.%s", typeName, v.Type().Field(i).Name)
 			}
 		}
 	}
 }
 
-// Packing and unpacking gives back any run, whatever its messages are.
-func TestPackingLosesNothing(t *testing.T) {
+func TestPackRoundTripsMessageIDs(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	for range 300 {
-		run := Run{Engine: sim.Newest().Version, Scenario: "x", Cursor: r.IntN(100), Actions: []sim.Action{}, Digest: everything().Digest}
+		run := Run{Engine: sim.LatestVersion().Version, Scenario: "x", Cursor: r.IntN(100), Actions: []sim.Action{}, Digest: runWithAllFields().Digest}
 		for range r.IntN(30) {
 			a := sim.Action{Do: sim.Deliver, Node: raft.NodeID(r.IntN(4)), Message: trace.MessageID(r.IntN(5))}
 			if r.IntN(3) == 0 {
@@ -234,34 +233,34 @@ func TestPackingLosesNothing(t *testing.T) {
 	}
 }
 
-// 400 clicks fit into an address that every chat tool lets pass, with room to spare.
-func TestFourHundredClicksFit(t *testing.T) {
-	const room = 1400
+// A link with 400 actions must stay well below the URL length limits of chat tools.
+func TestFourHundredActionsFitInAShortURL(t *testing.T) {
+	const maxURLLength = 1400
 	for _, nodes := range []int{3, 5} {
 		for seed := range uint64(5) {
-			run := clicked(t, nodes, 400, seed)
-			address := "https://raft.example.org/#/r/" + mustPack(t, Of(run, run.Journal().Len()))
-			if len(address) > room {
-				t.Errorf("%d nodes, seed %d: %d characters, more than %d", nodes, seed, len(address), room)
+			run := randomRun(t, nodes, 400, seed)
+			address := "https://raft.example.org/#/r/" + mustPack(t, FromRun(run, run.Journal().Len()))
+			if len(address) > maxURLLength {
+				t.Errorf("%d nodes, seed %d: %d characters, more than %d", nodes, seed, len(address), maxURLLength)
 			}
 		}
 	}
 }
 
-// Playing on with running timers is the same action again and again, and costs
-// almost nothing.
-func TestPlayingOnCostsLittle(t *testing.T) {
-	r := Run{Engine: sim.Newest().Version, Digest: everything().Digest}
+// Playing with running timers repeats one action many times, which should add almost nothing to the
+// link.
+func TestRepeatedActionsCompressWell(t *testing.T) {
+	r := Run{Engine: sim.LatestVersion().Version, Digest: runWithAllFields().Digest}
 	for range 1000 {
-		r.Actions = append(r.Actions, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.Until{When: sim.Passed, Ms: 100}})
+		r.Actions = append(r.Actions, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.Until{When: sim.Elapsed, Ms: 100}})
 	}
 	if n := len(mustPack(t, r)); n > 400 {
-		t.Errorf("1000 equal actions take %d characters", n)
+		t.Errorf("1000 identical actions take %d characters, want at most 400", n)
 	}
 }
 
-// noise returns text that cannot be compressed.
-func noise(length int) string {
+// incompressibleText returns random printable text of at most length bytes.
+func incompressibleText(length int) string {
 	r := rand.New(rand.NewPCG(5, 6))
 	b := make([]byte, length)
 	for i := range b {
@@ -270,18 +269,17 @@ func noise(length int) string {
 	return strings.NewReplacer(`"`, "", `\`, "", "<", "", ">", "", "&", "").Replace(string(b))
 }
 
-// A run that is too long for a link is told so when it is packed.
-func TestTooLongToPack(t *testing.T) {
+func TestPackRejectsOversizedRuns(t *testing.T) {
 	for want, r := range map[string]Run{
-		"the run has 50001 actions": {Actions: make([]sim.Action, MaxActions+1)},
-		"bytes: one of at most":     {Source: strings.Repeat("x", MaxSize)},
+		"the run has 50001 actions":          {Actions: make([]sim.Action, MaxActions+1)},
+		"bytes, but the limit for a link is": {Source: strings.Repeat("x", MaxSize)},
 	} {
-		r.Digest = everything().Digest
+		r.Digest = runWithAllFields().Digest
 		if _, err := r.Pack(); err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "earlier part") {
 			t.Errorf("%v", err)
 		}
 	}
-	if payload, err := (Run{Source: noise(MaxSize - 100), Digest: everything().Digest}).Pack(); err != nil || len(payload) > MaxPayload {
-		t.Errorf("what can hardly be compressed takes %d characters, %v", len(payload), err)
+	if payload, err := (Run{Source: incompressibleText(MaxSize - 100), Digest: runWithAllFields().Digest}).Pack(); err != nil || len(payload) > MaxPayload {
+		t.Errorf("an incompressible run takes %d characters, error %v", len(payload), err)
 	}
 }

@@ -8,79 +8,80 @@ import (
 	"raftplay/server/budget"
 )
 
-// Outcome is what came of a shared run.
+// Outcome is the result of replaying a shared run.
 type Outcome struct {
-	Run     *sim.Run
-	Cursor  int             // the event to look at
-	Differs *sim.Difference // where it comes out otherwise than it did, nil if it does not
+	Run        *sim.Run
+	Cursor     int             // Cursor is the event to show, limited to the length of the replay.
+	Divergence *sim.Divergence // Divergence describes where the replay differs from the original run. It is nil if they match.
 }
 
-// Play applies the run's actions again, as this engine does: where that is not
-// what the run was shared with, it tells so. An action that is no longer possible
-// is the end. The error tells of a run that cannot be begun, or that passes the limits.
+// Play replays the run's actions with the current behavior version and compares the result with the
+// link's digest. If an action is no longer possible, the replay stops there and reports a
+// divergence. Play returns an error if the configuration is invalid or the run exceeds limits.
 func (r Run) Play(limits budget.Limits) (Outcome, error) {
-	run, err := r.begin(limits)
+	run, err := r.newRun(limits)
 	if err != nil {
 		return Outcome{}, err
 	}
 	p := Outcome{Run: run, Cursor: r.Cursor}
 	cost := limits.For(run.Journal())
 	for i, a := range r.Actions {
-		fits, err := apply(run, a, cost.Left)
+		fits, err := applyWithinBudget(run, a, cost.Left)
 		if !fits {
-			return Outcome{}, fmt.Errorf("the run is too long: action %d of %d passes the limit of %d events (a large one counts as several, "+
-				"and so does one while thousands of messages wait), or makes more than %d moves", i+1, len(r.Actions), limits.Events, scenarios.MaxMoves)
+			return Outcome{}, fmt.Errorf("the run is too long: action %d of %d exceeds the limit of %d events (large events, and events "+
+				"with thousands of pending messages, count as several) or takes more than %d steps", i+1, len(r.Actions), limits.Events, scenarios.MaxMoves)
 		}
 		if err != nil {
 			at := run.Journal().Len()
-			p.Differs = sim.EndsBefore(r.differs(run), r.Engine, at, i+1, string(a.Do), err)
+			p.Divergence = sim.RejectedActionDivergence(r.findDivergence(run), r.Engine, at, i+1, string(a.Do), err)
 			p.Cursor = min(p.Cursor, at)
 			return p, nil
 		}
 	}
-	p.Differs = r.differs(run)
+	p.Divergence = r.findDivergence(run)
 	p.Cursor = min(p.Cursor, run.Journal().Len())
 	return p, nil
 }
 
-// apply carries out one more action. It reports false if the run gets longer than any that
-// was made within the same limits.
-func apply(run *sim.Run, a sim.Action, left func() bool) (fits bool, err error) {
-	if !left() {
+// applyWithinBudget applies a to run. The fits result is false if hasBudget returns false or the
+// action takes too many steps.
+func applyWithinBudget(run *sim.Run, a sim.Action, hasBudget func() bool) (fits bool, err error) {
+	if !hasBudget() {
 		return false, nil
 	}
-	fits, moves := true, 0
+	fits, steps := true, 0
 	err = run.ApplyWhile(a, func() bool {
-		moves++
-		fits = moves < scenarios.MaxMoves && left()
+		steps++
+		fits = steps < scenarios.MaxMoves && hasBudget()
 		return fits
 	})
 	return fits, err
 }
 
-// differs returns where a run is not what this one was.
-func (r Run) differs(run *sim.Run) *sim.Difference {
+// findDivergence returns where the replayed run differs from the original, or nil if it matches.
+func (r Run) findDivergence(run *sim.Run) *sim.Divergence {
 	switch {
 	case r.Digest != nil:
-		return run.Differs(r.Engine, 0, *r.Digest)
-	case hash1(run.Journal()) != r.Hash:
-		return sim.Untold(r.Engine)
+		return run.FindDivergence(r.Engine, 0, *r.Digest)
+	case format1Hash(run.Journal()) != r.Hash:
+		return sim.UnverifiableDivergence(r.Engine)
 	}
 	return nil
 }
 
-// begin returns the run before its first action.
-func (r Run) begin(limits budget.Limits) (*sim.Run, error) {
+// newRun validates the configuration and the actions against limits, and returns the run before its
+// first action.
+func (r Run) newRun(limits budget.Limits) (*sim.Run, error) {
 	settings := r.Config
-	if engine, err := sim.EngineNamed(r.Engine); err == nil {
-		settings.Engine = engine.Version
-	} // a run of an engine that is not known is tried as one of the newest
+	if engine, err := sim.VersionByName(r.Engine); err == nil {
+		settings.Version = engine.Version
+	} // An unknown behavior version falls back to the newest one.
 	config, err := settings.Config()
 	switch {
 	case err != nil:
-		return nil, fmt.Errorf("the link's configuration is not possible: %.300w%s", err, r.foreign())
+		return nil, fmt.Errorf("the link's configuration is invalid: %.300w%s", err, r.unknownVersionHint())
 	case len(r.Actions) > MaxActions:
-		return nil, fmt.Errorf("the run has %d actions: a link may have %d", len(r.Actions), MaxActions)
+		return nil, fmt.Errorf("the run has %d actions, but a link may have at most %d", len(r.Actions), MaxActions)
 	}
 	if err := limits.Allow(config, r.Actions...); err != nil {
 		return nil, err
@@ -88,10 +89,11 @@ func (r Run) begin(limits budget.Limits) (*sim.Run, error) {
 	return sim.NewRun(config)
 }
 
-// foreign returns the way out if the run is of an engine that is not known.
-func (r Run) foreign() string {
-	if _, err := sim.EngineNamed(r.Engine); err == nil {
+// unknownVersionHint returns advice to append to an error if the run's behavior version is unknown,
+// and "" otherwise.
+func (r Run) unknownVersionHint() string {
+	if _, err := sim.VersionByName(r.Engine); err == nil {
 		return ""
 	}
-	return fmt.Sprintf(" (it was made by engine %.20s, and this is engine %s: open it with the version that made it)", r.Engine, sim.Newest().Version)
+	return fmt.Sprintf(" (the link was created with behavior version %.20s, but this program has behavior version %s: open it with the raftplay that created it)", r.Engine, sim.LatestVersion().Version)
 }

@@ -15,7 +15,7 @@ import (
 	"raftplay/server/budget"
 )
 
-func journal(run *sim.Run) []byte {
+func journalJSON(run *sim.Run) []byte {
 	var b []byte
 	for seq := range run.Journal().Len() {
 		b = append(run.Journal().Event(seq+1).AppendJSON(b), '\n')
@@ -23,12 +23,12 @@ func journal(run *sim.Run) []byte {
 	return b
 }
 
-// A link gives the same run again, byte for byte, also of a branch that begins in
-// the middle of a policy's run.
-func TestPlayGivesTheSameRun(t *testing.T) {
+// A link reproduces the journal byte for byte, even for a branch that was forked in the middle of a
+// delivery policy.
+func TestPlayReproducesTheJournal(t *testing.T) {
 	for seed := range uint64(20) {
-		run := clicked(t, 3+int(seed%3), 150, seed)
-		if err := run.Apply(sim.Action{Do: sim.RunPolicy, Policy: sim.Random, Count: 30}); err != nil && err != sim.ErrNothing {
+		run := randomRun(t, 3+int(seed%3), 150, seed)
+		if err := run.Apply(sim.Action{Do: sim.RunPolicy, Policy: sim.Random, Count: 30}); err != nil && err != sim.ErrNothingToDo {
 			t.Fatal(err)
 		}
 		fork, err := run.Fork(run.Journal().Len() - int(seed))
@@ -36,44 +36,44 @@ func TestPlayGivesTheSameRun(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, run := range []*sim.Run{run, fork} {
-			r, err := Unpack(mustPack(t, Of(run, 7)))
+			r, err := Unpack(mustPack(t, FromRun(run, 7)))
 			if err != nil {
 				t.Fatal(err)
 			}
 			again, err := r.Play(budget.DefaultLimits())
-			if err != nil || again.Cursor != 7 || again.Differs != nil || !bytes.Equal(journal(run), journal(again.Run)) {
-				t.Fatalf("seed %d: %v, at %d, %+v, and the journal is another", seed, err, again.Cursor, again.Differs)
+			if err != nil || again.Cursor != 7 || again.Divergence != nil || !bytes.Equal(journalJSON(run), journalJSON(again.Run)) {
+				t.Fatalf("seed %d: the replay differs: error %v, cursor %d, divergence %+v", seed, err, again.Cursor, again.Divergence)
 			}
 		}
 	}
 }
 
-// What cannot be played says why, and nothing is half played.
-func TestWhatCannotBePlayed(t *testing.T) {
-	good := Of(clicked(t, 3, 40, 1), 5)
+// When Play fails, it explains why and returns no partial run.
+func TestPlayRejectsInvalidOrOversizedRuns(t *testing.T) {
+	good := FromRun(randomRun(t, 3, 40, 1), 5)
 	nine, fast := 9, 500
 	for _, c := range []struct {
 		name, want string
 		change     func(*Run)
 	}{
 		{"a rule with a long name", strings.Repeat("m", 200), func(r *Run) { r.Config.Rules = map[string]bool{strings.Repeat("m", 1000): true} }},
-		{"no such rule", "configuration is not possible: unknown rule", func(r *Run) { r.Config.Rules = map[string]bool{"magic": true} }},
-		{"no such rule, of another engine", "it was made by engine 99, and this is engine 3: open it with the version that made it",
+		{"no such rule", "configuration is invalid: unknown rule", func(r *Run) { r.Config.Rules = map[string]bool{"magic": true} }},
+		{"no such rule, from another behavior version", "created with behavior version 99, but this program has behavior version 3: open it with the raftplay that created it",
 			func(r *Run) { r.Engine, r.Config.Rules = "99", map[string]bool{"magic": true} }},
-		{"too many nodes", "nodes is 9: this server allows 7", func(r *Run) { r.Config.Nodes = &nine }},
-		{"too many entries", "maxEntries is 500: this server allows 64", func(r *Run) { r.Config.MaxEntries = &fast }},
-		{"too many actions", "a link may have 50000", func(r *Run) { r.Actions = make([]sim.Action, MaxActions+1) }},
-		{"a policy without an end", "the run is too long: action 1 of 1 passes the limit of 1000 events", func(r *Run) {
+		{"too many nodes", "nodes is 9, but this server allows at most 7", func(r *Run) { r.Config.Nodes = &nine }},
+		{"too many entries", "maxEntries is 500, but this server allows at most 64", func(r *Run) { r.Config.MaxEntries = &fast }},
+		{"too many actions", "a link may have at most 50000", func(r *Run) { r.Actions = make([]sim.Action, MaxActions+1) }},
+		{"a policy that never ends", "the run is too long: action 1 of 1 exceeds the limit of 1000 events", func(r *Run) {
 			running := true
 			r.Config.Timers = &sim.TimerSettings{Running: &running}
 			r.Actions = []sim.Action{{Do: sim.RunPolicy, Policy: sim.Timed, Count: 1 << 40}}
 		}},
-		{"too many events", "passes the limit of 1000 events", func(r *Run) {
+		{"too many events", "exceeds the limit of 1000 events", func(r *Run) {
 			r.Actions = nil
 			for range 1000 {
 				r.Actions = append(r.Actions, sim.Action{Do: sim.Campaign, Node: 1})
 			}
-			r.Actions = append(r.Actions, sim.Action{Do: sim.Ask, Node: 1, Command: "get x"})
+			r.Actions = append(r.Actions, sim.Action{Do: sim.Request, Node: 1, Command: "get x"})
 		}},
 	} {
 		r := good
@@ -85,13 +85,12 @@ func TestWhatCannotBePlayed(t *testing.T) {
 	}
 }
 
-// A run that comes out otherwise than it was shared is played all the same, and
-// says where it differs and why.
-func TestDifferences(t *testing.T) {
-	run := clicked(t, 3, 40, 1)
-	good := Of(run, 5)
+// A run that replays differently still opens, and the outcome says where and why it diverges.
+func TestPlayReportsDivergences(t *testing.T) {
+	run := randomRun(t, 3, 40, 1)
+	good := FromRun(run, 5)
 	length := run.Journal().Len()
-	after := func(actions int) int { // events
+	after := func(actions int) int { // This returns the number of events that the first actions produced.
 		for seq := range length {
 			if run.Journal().Event(seq+1).Action > actions {
 				return seq
@@ -100,43 +99,43 @@ func TestDifferences(t *testing.T) {
 		return length
 	}
 	old := good
-	old.Digest, old.Hash = nil, hash1(run.Journal())
+	old.Digest, old.Hash = nil, format1Hash(run.Journal())
 	altered := "which is this one: what was recorded is damaged or was altered, or the program has a mistake"
 	for _, c := range []struct {
 		name   string
 		from   Run
-		want   sim.Difference // its text is a part of what is said
+		want   sim.Divergence // The Text of want is a substring of the expected text.
 		cursor int
 		change func(*Run)
 	}{
-		{"nothing", good, sim.Difference{}, 5, func(*Run) {}},
-		{"another engine, the same run", good, sim.Difference{}, 5, func(r *Run) { r.Engine = "0" }},
-		{"a cursor beyond the end", good, sim.Difference{}, length, func(r *Run) { r.Cursor = 100_000 }},
-		{"an action less", good, sim.Difference{Event: after(39) + 1, Text: altered}, 5, func(r *Run) { r.Actions = r.Actions[:39] }},
-		{"an action more", good, sim.Difference{Event: length + 1, Text: fmt.Sprintf("otherwise than it did, from event %d on. It was made by engine 3, ", length+1)}, 5,
+		{"nothing", good, sim.Divergence{}, 5, func(*Run) {}},
+		{"another behavior version with the same result", good, sim.Divergence{}, 5, func(r *Run) { r.Engine = "0" }},
+		{"a cursor beyond the end", good, sim.Divergence{}, length, func(r *Run) { r.Cursor = 100_000 }},
+		{"a missing action", good, sim.Divergence{Event: after(39) + 1, Text: altered}, 5, func(r *Run) { r.Actions = r.Actions[:39] }},
+		{"an extra action", good, sim.Divergence{Event: length + 1, Text: fmt.Sprintf("otherwise than it did, from event %d on. It was made by engine 3, ", length+1)}, 5,
 			func(r *Run) { r.Actions = append(r.Actions[:40:40], sim.Action{Do: sim.Campaign, Node: 1}) }},
-		{"an action more, of another engine", good, sim.Difference{Event: length + 1, Text: "made by engine 0, which this program does not know; this is engine 3"}, 5,
+		{"an extra action from another behavior version", good, sim.Divergence{Event: length + 1, Text: "made by engine 0, which this program does not know; this is engine 3"}, 5,
 			func(r *Run) {
 				r.Engine, r.Actions = "0", append(r.Actions[:40:40], sim.Action{Do: sim.Campaign, Node: 1})
 			}},
-		{"an engine with a long name", good, sim.Difference{Event: 1, Text: "engine 99999999999999999999, which"}, 5,
+		{"a behavior version with a long name", good, sim.Divergence{Event: 1, Text: "engine 99999999999999999999, which"}, 5,
 			func(r *Run) {
 				r.Engine, r.Digest = strings.Repeat("9", 1000), &trace.Digest{Events: 3, Sum: []byte("12345678"), Checks: []byte("abc")}
 			}},
-		{"an impossible action at the end", good, sim.Difference{Event: length + 1, Action: 41, Text: "Action 41, deliver, is not possible here, and what followed is left out: there is no message m999"}, length,
+		{"an impossible action at the end", good, sim.Divergence{Event: length + 1, Action: 41, Text: "Action 41, deliver, is not possible here, and what followed is left out: there is no message m999"}, length,
 			func(r *Run) {
 				r.Cursor, r.Actions = length+7, append(r.Actions[:40:40], sim.Action{Do: sim.Deliver, Message: 999})
 			}},
-		{"an impossible action in the middle", good, sim.Difference{Event: after(20) + 1, Action: 21, Text: altered}, 5,
+		{"an impossible action in the middle", good, sim.Divergence{Event: after(20) + 1, Action: 21, Text: altered}, 5,
 			func(r *Run) {
 				r.Actions = slices.Concat(r.Actions[:20], []sim.Action{{Do: sim.Deliver, Message: 999}}, r.Actions[20:])
 			}},
-		{"an unknown action first", good, sim.Difference{Event: 4, Action: 1, Text: `unknown action "fly"`}, 3, func(r *Run) { r.Actions = []sim.Action{{Do: "fly"}} }},
-		{"an action with a long name", good, sim.Difference{Event: 4, Action: 1, Text: strings.Repeat("m", 40) + ", is not"}, 3,
+		{"an unknown action first", good, sim.Divergence{Event: 4, Action: 1, Text: `unknown action "fly"`}, 3, func(r *Run) { r.Actions = []sim.Action{{Do: "fly"}} }},
+		{"an action with a long name", good, sim.Divergence{Event: 4, Action: 1, Text: strings.Repeat("m", 40) + ", is not"}, 3,
 			func(r *Run) { r.Actions = []sim.Action{{Do: sim.Verb(strings.Repeat("m", 1000))}} }},
-		{"format 1, nothing", old, sim.Difference{}, 5, func(*Run) {}},
-		{"format 1, another hash", old, sim.Difference{Text: "It cannot be told whether it comes out as it did"}, 5, func(r *Run) { r.Hash = "x" }},
-		{"format 1, an impossible action", old, sim.Difference{Event: 4, Action: 1, Text: "not possible here"}, 3, func(r *Run) { r.Actions = []sim.Action{{Do: "fly"}} }},
+		{"format 1, nothing", old, sim.Divergence{}, 5, func(*Run) {}},
+		{"format 1, another hash", old, sim.Divergence{Text: "It cannot be told whether it comes out as it did"}, 5, func(r *Run) { r.Hash = "x" }},
+		{"format 1, an impossible action", old, sim.Divergence{Event: 4, Action: 1, Text: "not possible here"}, 3, func(r *Run) { r.Actions = []sim.Action{{Do: "fly"}} }},
 	} {
 		r := c.from
 		c.change(&r)
@@ -145,28 +144,28 @@ func TestDifferences(t *testing.T) {
 			t.Errorf("%s: %v, at %d", c.name, err, p.Cursor)
 			continue
 		}
-		got := p.Differs
+		got := p.Divergence
 		if got == nil {
-			got = &sim.Difference{}
+			got = &sim.Divergence{}
 		}
 		if got.Event != c.want.Event || got.Action != c.want.Action || !strings.Contains(got.Text, c.want.Text) || len(got.Text) > 700 ||
-			(got.Text != "") != (c.want.Text != "") || got.Action > 0 && strings.Contains(got.Text, "Here it") || p.Differs != nil && got.Engine != r.Engine {
+			(got.Text != "") != (c.want.Text != "") || got.Action > 0 && strings.Contains(got.Text, "Here it") || p.Divergence != nil && got.Version != r.Engine {
 			t.Errorf("%s: %+v, want %+v", c.name, got, c.want)
 		}
 	}
 }
 
-// Rules and defaults that came with a newer engine do not touch a link of an older
-// one; what was mended since does, and the link says where.
-func TestLinksOfAnOlderEngine(t *testing.T) {
-	run := clicked(t, 3, 40, 1)
+// New rules and defaults do not affect a link from an older behavior version. A bug fix does, and
+// the outcome reports where.
+func TestLinksFromOlderBehaviorVersionsReplay(t *testing.T) {
+	run := randomRun(t, 3, 40, 1)
 	elected := 0
 	for seq := 1; elected == 0; seq++ {
 		if v, changed := run.Journal().Event(seq).Value(trace.Role); changed && v == uint64(raft.Leader) {
 			elected = seq
 		}
 	}
-	payload := mustPack(t, Of(run, 5))
+	payload := mustPack(t, FromRun(run, 5))
 	play := func(t *testing.T, payload string) Outcome {
 		r, err := Unpack(payload)
 		if err != nil {
@@ -178,51 +177,50 @@ func TestLinksOfAnOlderEngine(t *testing.T) {
 		}
 		return p
 	}
-	for name, payload := range map[string]string{"format 1": golden["1"][1], "format 2": payload} {
+	for name, payload := range map[string]string{"format 1": goldenLinks["1"][1], "format 2": payload} {
 		t.Run("raised, "+name, func(t *testing.T) {
 			was := play(t, payload)
-			simtest.Raise(t)
-			if p := play(t, payload); p.Differs != nil || !bytes.Equal(journal(p.Run), journal(was.Run)) || p.Run.Config() != was.Run.Config() {
-				t.Errorf("a link of an older engine is another run: %+v", p.Differs)
+			simtest.AddVersion(t)
+			if p := play(t, payload); p.Divergence != nil || !bytes.Equal(journalJSON(p.Run), journalJSON(was.Run)) || p.Run.Config() != was.Run.Config() {
+				t.Errorf("a link from an older behavior version replays differently: %+v", p.Divergence)
 			}
-			again := Of(play(t, payload).Run, 5)
-			if p := play(t, mustPack(t, again)); again.Engine != simtest.Raised || p.Differs != nil || !bytes.Equal(journal(p.Run), journal(was.Run)) {
-				t.Errorf("shared again by engine %s, it is another run: %+v", again.Engine, p.Differs)
+			again := FromRun(play(t, payload).Run, 5)
+			if p := play(t, mustPack(t, again)); again.Engine != simtest.NextVersion || p.Divergence != nil || !bytes.Equal(journalJSON(p.Run), journalJSON(was.Run)) {
+				t.Errorf("the run replays differently after being shared again with behavior version %s: %+v", again.Engine, p.Divergence)
 			}
 		})
 	}
 	t.Run("mended", func(t *testing.T) {
-		simtest.Mend(t)
+		simtest.AddVersionWithFix(t)
 		p := play(t, payload)
-		if p.Differs == nil || p.Differs.Event != elected || p.Differs.Last != elected || p.Differs.Engine != "3" ||
-			!strings.Contains(p.Differs.Text, fmt.Sprintf("from event %d on. It was made by engine 3; this is engine next. Since then: %s", elected, simtest.Mended)) {
-			t.Errorf("N-1 leads at event %d, where the engine was mended: %+v", elected, p.Differs)
+		if p.Divergence == nil || p.Divergence.Event != elected || p.Divergence.Last != elected || p.Divergence.Version != "3" ||
+			!strings.Contains(p.Divergence.Text, fmt.Sprintf("from event %d on. It was made by engine 3; this is engine next. Since then: %s", elected, simtest.FixText)) {
+			t.Errorf("want a divergence at event %d, where N-1 becomes leader, got %+v", elected, p.Divergence)
 		}
-		if p := play(t, golden["1"][1]); p.Differs == nil || p.Differs.Event > 1 && p.Differs.Action == 0 {
-			t.Errorf("in format 1, which cannot tell where it differs: %+v", p.Differs)
+		if p := play(t, goldenLinks["1"][1]); p.Divergence == nil || p.Divergence.Event > 1 && p.Divergence.Action == 0 {
+			t.Errorf("want a divergence without a position for format 1, got %+v", p.Divergence)
 		}
 	})
 }
 
-// A run in which messages pile up is dear, however few its events are: what is
-// spent on a hostile link is bounded.
-func TestPilesOfMessagesAreDear(t *testing.T) {
+// Pending messages count against the event limit, which bounds the work that a hostile link can
+// cause with few events.
+func TestPendingMessagesCountAgainstTheEventLimit(t *testing.T) {
 	nodes, heartbeat, slow, running := 9, int64(1), [2]int64{60_000, 60_000}, true
 	for name, r := range map[string]Run{
 		"by timers": {Config: sim.Settings{Nodes: &nodes, Timers: &sim.TimerSettings{Running: &running, Heartbeat: &heartbeat, Election: &[2]int64{1, 1}}, Links: &sim.LinkSettings{Latency: &slow}},
 			Actions: []sim.Action{{Do: sim.RunPolicy, Policy: sim.Timed, Count: 1 << 40}}},
-		"by hand": {Config: sim.Settings{Nodes: &nodes}, Actions: append(slices.Repeat([]sim.Action{{Do: sim.Campaign, Node: 1}}, MaxActions-1),
+		"by manual actions": {Config: sim.Settings{Nodes: &nodes}, Actions: append(slices.Repeat([]sim.Action{{Do: sim.Campaign, Node: 1}}, MaxActions-1),
 			sim.Action{Do: sim.RunPolicy, Policy: sim.Random})},
 	} {
 		p, err := r.Play(budget.Limits{Nodes: 9, Entries: 64, Events: 20_000})
-		if err == nil || p.Run != nil || !strings.Contains(err.Error(), "passes the limit of 20000 events") {
+		if err == nil || p.Run != nil || !strings.Contains(err.Error(), "exceeds the limit of 20000 events") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 }
 
-// Every scenario of the library can be shared, with its words.
-func TestScenariosAreShared(t *testing.T) {
+func TestEveryBuiltInScenarioCanBeShared(t *testing.T) {
 	for _, name := range scenarios.List() {
 		s, err := scenarios.Load(name)
 		if err != nil {
@@ -232,39 +230,39 @@ func TestScenariosAreShared(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r := Of(player.Run(), 3)
+		r := FromRun(player.Run(), 3)
 		r.Scenario = name
 		opened, err := Unpack(mustPack(t, r))
 		if err != nil {
 			t.Fatal(err)
 		}
-		if p, err := opened.Play(budget.DefaultLimits()); err != nil || p.Differs != nil {
-			t.Errorf("%s: %v, %+v", name, err, p.Differs)
+		if p, err := opened.Play(budget.DefaultLimits()); err != nil || p.Divergence != nil {
+			t.Errorf("%s: %v, %+v", name, err, p.Divergence)
 		}
-		if words, err := opened.LoadScenario(); err != nil || words == nil || words.Title != s.Title {
-			t.Errorf("%s: %v, %+v", name, err, words)
+		if scenario, err := opened.LoadScenario(); err != nil || scenario == nil || scenario.Title != s.Title {
+			t.Errorf("%s: %v, %+v", name, err, scenario)
 		}
 	}
 }
 
-// A run may have no words, words of the library, or words of its own.
-func TestWordsOfARun(t *testing.T) {
+// A run can have no scenario, name a built-in scenario, or carry its own source.
+func TestLoadScenarioUsesNameOrSource(t *testing.T) {
 	for _, r := range []Run{{}, {Scenario: "withdrawn"}} {
-		if words, err := r.LoadScenario(); words != nil || err != nil {
-			t.Errorf("%+v has the words %+v, %v", r, words, err)
+		if scenario, err := r.LoadScenario(); scenario != nil || err != nil {
+			t.Errorf("%+v: got scenario %+v and error %v, want neither", r, scenario, err)
 		}
 	}
-	if words, err := (Run{Source: "title: T\nsteps:\n  - campaign: N-1\n"}).LoadScenario(); err != nil || words.Title != "T" {
-		t.Errorf("%v, %+v", err, words)
+	if scenario, err := (Run{Source: "title: T\nsteps:\n  - campaign: N-1\n"}).LoadScenario(); err != nil || scenario.Title != "T" {
+		t.Errorf("%v, %+v", err, scenario)
 	}
 	if _, err := (Run{Source: "title: ["}).LoadScenario(); err == nil {
-		t.Error("words with mistakes are words")
+		t.Error("LoadScenario accepted invalid YAML")
 	}
 }
 
-// A payload is always kept under the same name, which is fit for an address.
-func TestID(t *testing.T) {
+// Short links are stored under their ID, so the ID of a payload must never change.
+func TestIDIsStable(t *testing.T) {
 	if got := ID("1abc"); got != "k7fzqdsbsm5onhrc" {
-		t.Errorf("it is %q", got)
+		t.Errorf("ID = %q, want k7fzqdsbsm5onhrc", got)
 	}
 }

@@ -13,28 +13,29 @@ import (
 	"raftplay/scenarios"
 )
 
-// Run is a run as it is shared. Everything else about it follows from the
-// configuration and the actions.
+// Run is the content of a link. It has no events, because replaying the actions from the
+// configuration reproduces them.
 type Run struct {
-	Engine   string        `json:"engine"`             // the version that made it, whose profiles and defaults are meant
-	Config   sim.Settings  `json:"config"`             // what differs from a profile and the defaults
-	Scenario string        `json:"scenario,omitempty"` // the scenario whose words belong to it: one of the library, unless Source has its text
-	Source   string        `json:"source,omitempty"`   // a link has one of the two
+	Engine   string        `json:"engine"`             // Engine is the behavior version that created the run. It defines the profiles and defaults.
+	Config   sim.Settings  `json:"config"`             // Config holds only the settings that differ from the profile and the defaults.
+	Scenario string        `json:"scenario,omitempty"` // Scenario names the scenario that describes the run. It is a built-in one unless Source is set.
+	Source   string        `json:"source,omitempty"`   // Source is the YAML of a custom scenario. A link has at most one of Scenario and Source.
 	Actions  []sim.Action  `json:"actions"`
-	Cursor   int           `json:"at"`               // the event looked at, 0 before the first
-	Digest   *trace.Digest `json:"digest,omitempty"` // of what happened
-	Hash     string        `json:"hash,omitempty"`   // in format 1, in its place, see [hash1]
+	Cursor   int           `json:"at"`               // Cursor is the event to show, or 0 for the state before the first event.
+	Digest   *trace.Digest `json:"digest,omitempty"` // Digest summarizes the original events, so that a replay can detect a divergence.
+	Hash     string        `json:"hash,omitempty"`   // Hash takes the place of Digest in format 1. See [format1Hash].
 }
 
-// Of returns a run with the event looked at. The words of a scenario are for the
-// caller to add.
-func Of(run *sim.Run, cursor int) Run { return OfPausing(run, cursor, func() {}) }
+// FromRun returns the shareable form of run, positioned at the event cursor. The caller sets
+// Scenario or Source if the run has a scenario.
+func FromRun(run *sim.Run, cursor int) Run { return FromRunYielding(run, cursor, func() {}) }
 
-// OfPausing is [Of], and calls pause after each event.
-func OfPausing(run *sim.Run, cursor int, pause func()) Run {
-	d := run.Journal().Digest(0, run.Journal().Len(), pause)
+// FromRunYielding is like [FromRun], but calls yield after digesting each event so that other work
+// can run.
+func FromRunYielding(run *sim.Run, cursor int, yield func()) Run {
+	d := run.Journal().Digest(0, run.Journal().Len(), yield)
 	return Run{
-		Engine:  sim.Newest().Version,
+		Engine:  sim.LatestVersion().Version,
 		Config:  sim.BriefSettings(run.Config()),
 		Actions: slices.Clone(run.Actions()),
 		Cursor:  cursor,
@@ -42,33 +43,33 @@ func OfPausing(run *sim.Run, cursor int, pause func()) Run {
 	}
 }
 
-// hash1 returns what format 1 has of a journal: the first 96 bits of the SHA-256 of
-// its events, one's JSON on each line, in base64url.
-func hash1(j *trace.Journal) string {
+// format1Hash returns the journal hash of format 1 links. It is the first 96 bits, in base64url, of
+// the SHA-256 of the events as JSON lines in the schema of behavior version 1.
+func format1Hash(j *trace.Journal) string {
 	h := sha256.New()
 	var line []byte
 	for seq := 1; seq <= j.Len(); seq++ {
-		line = append(j.Event(seq).AppendFormerJSON(line[:0], sim.EngineVersions[0].Knows), '\n')
+		line = append(j.Event(seq).AppendFormerJSON(line[:0], sim.BehaviorVersions[0].Schema), '\n')
 		h.Write(line)
 	}
 	return base64.RawURLEncoding.EncodeToString(h.Sum(nil)[:12])
 }
 
-// ID returns the name under which a payload is kept: 80 bits of its SHA-256, as 16
-// lower-case letters and digits.
+// ID returns the short link ID of a payload. It is the first 80 bits of the payload's SHA-256,
+// written as 16 lowercase base32 characters.
 func ID(payload string) string {
 	sum := sha256.Sum256([]byte(payload))
 	return strings.ToLower(base32.StdEncoding.EncodeToString(sum[:10]))
 }
 
-// LoadScenario returns the scenario whose words belong to the run, nil if there is none,
-// or if the library no longer has it. The error tells of mistakes in the run's own.
+// LoadScenario returns the scenario that describes the run. It returns nil if the run has none or
+// names a built-in scenario that no longer exists, and an error if Source cannot be parsed.
 func (r Run) LoadScenario() (*scenarios.Scenario, error) {
 	if r.Source != "" {
-		return scenarios.ParseAs(r.Engine, cmp.Or(r.Scenario, "scenario")+".yaml", []byte(r.Source))
+		return scenarios.ParseWithVersion(r.Engine, cmp.Or(r.Scenario, "scenario")+".yaml", []byte(r.Source))
 	}
 	if _, missing := scenarios.Source(r.Scenario); missing != nil {
 		return nil, nil
 	}
-	return scenarios.LoadAs(r.Engine, r.Scenario)
+	return scenarios.LoadWithVersion(r.Engine, r.Scenario)
 }

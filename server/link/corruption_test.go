@@ -1,0 +1,288 @@
+package link
+
+import (
+	"bytes"
+	"compress/zlib"
+	"encoding/binary"
+	"encoding/json"
+	"hash/crc32"
+	"strings"
+	"testing"
+
+	"raftplay/raft/sim"
+	"raftplay/server/budget"
+)
+
+// packFormat1 compresses arbitrary text into a format 1 payload.
+func packFormat1(t testing.TB, text string) string {
+	t.Helper()
+	var b bytes.Buffer
+	z, err := zlib.NewWriterLevelDict(&b, zlib.BestCompression, dictionary)
+	if err == nil {
+		_, err = z.Write([]byte(text))
+	}
+	if err == nil {
+		err = z.Close()
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return "1" + base64url.EncodeToString(b.Bytes())
+}
+
+// packFormat2 builds a format 2 payload from an arbitrary digest and encoded fields.
+func packFormat2(t testing.TB, digest, fields string) string {
+	t.Helper()
+	b := append(binary.AppendUvarint(make([]byte, 4), uint64(len(digest))), digest...)
+	b, err := deflate(b, []byte(fields))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return addChecksum(b)
+}
+
+// addChecksum fills in the checksum of b and encodes it as a format 2 payload.
+func addChecksum(b []byte) string {
+	binary.BigEndian.PutUint32(b, crc32.ChecksumIEEE(b[4:]))
+	return "2" + base64url.EncodeToString(b)
+}
+
+// goldenJSON returns the JSON inside the first golden link of format 1.
+func goldenJSON(t testing.TB) string {
+	t.Helper()
+	b, err := base64url.DecodeString(goldenLinks["1"][0][1:])
+	if err != nil {
+		t.Fatal(err)
+	}
+	text, err := inflateFormat1(b)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+// mustReplace replaces the first occurrence of old in text and fails the test if there is none.
+func mustReplace(t testing.TB, text, old, new string) string {
+	t.Helper()
+	changed := strings.Replace(text, old, new, 1)
+	if changed == text {
+		t.Fatalf("%q is not in %q", old, text)
+	}
+	return changed
+}
+
+// corruptAt returns the payload good with a different character at position at.
+func corruptAt(good string, at int) string {
+	other := byte('A')
+	if good[at] == other {
+		other = 'B'
+	}
+	return good[:at] + string(other) + good[at+1:]
+}
+
+// invalidPayload is a payload that Unpack must reject, with a substring of the expected error.
+type invalidPayload struct{ name, payload, want string }
+
+func assertRejected(t *testing.T, all []invalidPayload) {
+	t.Helper()
+	for _, c := range all {
+		if _, err := Unpack(c.payload); err == nil || !strings.Contains(err.Error(), c.want) || len(err.Error()) > 600 {
+			t.Errorf("%s: %v; want %s", c.name, err, c.want)
+		}
+	}
+}
+
+func TestUnpackRejectsCorruptPayloads(t *testing.T) {
+	good := mustPack(t, FromRun(randomRun(t, 3, 40, 1), 5))
+	raw, err := base64url.DecodeString(good[1:])
+	if err != nil {
+		t.Fatal(err)
+	}
+	assertRejected(t, []invalidPayload{
+		{"nothing", "", "the link is empty"},
+		{"spaces", good[:10] + " " + good[10:], "invalid link: it may contain only"},
+		{"an emoji", "1🙂", "invalid link: it may contain only"},
+		{"an unknown format", "3" + good[1:], "links start with 1 or 2, but this one starts with 3; copy it again, or open it with a newer raftplay"},
+		{"the wrong format", "1" + good[1:], "the link is corrupted"},
+		{"only the format", "2", "the link is incomplete or corrupted: copy the whole URL again"},
+		{"half missing", good[:len(good)/2], "the link is incomplete"},
+		{"last character missing", good[:len(good)-1], "the link is incomplete"},
+		{"altered at its start", corruptAt(good, 1), "corrupted"},
+		{"altered in its middle", corruptAt(good, len(good)/2), "corrupted"},
+		{"trailing characters", good + "AAAA", "corrupted"},
+		{"trailing bytes with a valid checksum", addChecksum(append(bytes.Clone(raw), 1, 2, 3)), "corrupted"},
+		{"a digest that is too long", addChecksum([]byte{0, 0, 0, 0, 200, 1, 2, 3}), "corrupted"},
+		{"too long", "2" + strings.Repeat("A", MaxPayload), "characters, but the limit is"},
+		{"a decompression bomb", packFormat2(t, "", strings.Repeat(" ", 8<<20)), "the link does not contain a valid run: "},
+	})
+}
+
+// validDigest is a well-formed encoded digest for test payloads.
+const validDigest = "\x0012345678"
+
+func TestUnpackRejectsInvalidFormat2Fields(t *testing.T) {
+	const begin = "\x03\x011" // This encodes behavior version 1.
+	tooMany := strings.Repeat("\x01\x00", MaxActions+1)
+	list := func(actions string) string {
+		return begin + "\x0d" + string(binary.AppendUvarint(nil, uint64(len(actions)))) + actions
+	}
+	assertRejected(t, []invalidPayload{
+		{"no digest", packFormat2(t, "", begin), "the link does not contain a valid run: "},
+		{"half a digest", packFormat2(t, validDigest[:5], begin), "it has no digest"},
+		{"a decompression bomb", packFormat2(t, validDigest, strings.Repeat(" ", 8<<20)), "too large when decompressed: the limit is 819200 bytes"},
+		{"no behavior version", packFormat2(t, validDigest, ""), "the link does not contain a valid run: the behavior version is missing"},
+		{"a malformed behavior version", packFormat2(t, validDigest, "\x03\x03a\nb"), `the link does not contain a valid run: "a\nb" is not a valid behavior version`},
+		{"a malformed behavior version and an unknown field", packFormat2(t, validDigest, "\x03\x03a\nb\x0e\x01"), "the link does not contain a valid run: unknown field 7"},
+		{"an unknown field", packFormat2(t, validDigest, begin+"\x0e\x01"), "unknown field 7: open the link with a newer raftplay"},
+		{"an unknown field from another behavior version", packFormat2(t, validDigest, "\x03\x0299\x0e\x01"), "created with behavior version 99, which this program (behavior version 3) cannot read"},
+		{"a field with a huge number", packFormat2(t, validDigest, begin+"\xfe\xff\x03\x01"), "unknown field 32767"},
+		{"a field twice", packFormat2(t, validDigest, begin+begin), "field 1 appears twice"},
+		{"a truncated field", packFormat2(t, validDigest, begin+"\x0a"), "a field is truncated"},
+		{"a truncated string", packFormat2(t, validDigest, "\x03\x051"), "a field is truncated"},
+		{"a number instead of a string", packFormat2(t, validDigest, "\x02\x05"), "field 1 has the wrong type"},
+		{"a string instead of a number", packFormat2(t, validDigest, begin+"\x0b\x011"), "field 5 has the wrong type"},
+		{"invalid UTF-8", packFormat2(t, validDigest, "\x03\x01\xff"), "not valid UTF-8"},
+		{"a huge cursor", packFormat2(t, validDigest, begin+"\x0a\xff\xff\xff\xff\x0f"), "field 5 is 4294967295, but the limit is 2147483647"},
+		{"trailing data", packFormat2(t, validDigest, begin+"\x00\x01"), "unexpected data after the end"},
+		{"two scenarios", packFormat2(t, validDigest, begin+"\x07\x01x\x09\x01x"), "both a scenario name and a scenario source"},
+		{"many actions", packFormat2(t, validDigest, list(tooMany)), "actions, which is the limit for a link"},
+		{"a new verb", packFormat2(t, validDigest, list("\x7f\x00")), "action 1: unknown code 127: open the link with a newer raftplay"},
+		{"a new policy", packFormat2(t, validDigest, list("\x18\x1c\x63\x00")), "unknown code 99"},
+		{"a new field of an action", packFormat2(t, validDigest, list("\x01\x00\x01\x7e\x01\x00")), "action 2: unknown field 63"},
+		{"a negative message", packFormat2(t, validDigest, list("\x01\x06\x0d\x00")), "action 1: invalid message ID m-6"},
+		{"a node ID out of range", packFormat2(t, validDigest, list("\x01\x02\x80\x02\x00")), "field 1 is 256, but the limit is 255"},
+		{"truncated groups", packFormat2(t, validDigest, list("\x11\x13\x01\xff\x00")), "a field is truncated"},
+	})
+}
+
+func TestUnpackRejectsInvalidFormat1JSON(t *testing.T) {
+	text := goldenJSON(t)
+	with := func(old, new string) string { return packFormat1(t, mustReplace(t, text, old, new)) }
+	const begin = `{"engine":"1","config":{},"at":0,"hash":"","actions":`
+	assertRejected(t, []invalidPayload{
+		{"half missing", goldenLinks["1"][0][:200], "the link is incomplete"},
+		{"altered at its start", corruptAt(goldenLinks["1"][0], 1), "the link is corrupted"},
+		{"altered in its middle", corruptAt(goldenLinks["1"][0], 200), "copy the whole URL again"},
+		{"trailing characters", goldenLinks["1"][0] + "AAAA", "the link is corrupted"},
+		{"another dictionary", "1" + base64url.EncodeToString([]byte{0x78, 0xf9, 1, 2, 3, 4, 5}), "the link is corrupted"},
+		{"a decompression bomb", packFormat1(t, strings.Repeat(" ", 8<<20)), "too large when decompressed: the limit is 819200 bytes"},
+		{"no JSON", packFormat1(t, "hello"), "the link does not contain a valid run: invalid character"},
+		{"no object", packFormat1(t, "[]"), "the link does not contain a valid run: json: cannot unmarshal array"},
+		{"no behavior version", packFormat1(t, `{"actions":[]}`), "the behavior version is missing"},
+		{"no actions", packFormat1(t, `{"engine":"3"}`), "the link does not contain a valid run"},
+		{"deep", packFormat1(t, begin+strings.Repeat("[", 200_000)), "the link does not contain a valid run"},
+		{"deep, inside", packFormat1(t, begin+`[{"do":"x","until":`+strings.Repeat(`{"when":`, 50_000)), "the link does not contain a valid run"},
+		{"many actions", packFormat1(t, begin+`[`+strings.Repeat(`{},`, 160_000)+`{}]}`), "the run has 160001 actions, but a link may have at most 50000"},
+		{"an unknown key", with(`"at":12`, `"at":12,"colour":1`), `unknown field "colour"`},
+		{"an unknown key of an action", with(`"ms":4`, `"ms":4,"colour":1`), `unknown field "colour"`},
+		{"trailing data", packFormat1(t, text+"{}"), "unexpected data after the end"},
+		{"a wrong type", with(`"at":12`, `"at":"12"`), "cannot unmarshal string"},
+		{"a fraction", with(`"at":12`, `"at":1.5`), "cannot unmarshal number 1.5"},
+		{"a huge number", with(`"at":12`, `"at":1e999`), "cannot unmarshal number 1e999"},
+		{"no number", with(`"at":12`, `"at":NaN`), "invalid character 'N'"},
+		{"a negative cursor", with(`"at":12`, `"at":-1`), "invalid cursor position -1"},
+		{"a negative node", with(`"node":1`, `"node":-1`), "cannot unmarshal number -1"},
+		{"a negative message", with(`"message":7`, `"message":-7`), "invalid message ID m-6"},
+		{"a huge message", with(`"message":7`, `"message":9223372036854775807`), "invalid message ID"},
+		{"two scenarios", with(`"source":`, `"scenario":"x","source":`), "both a scenario name and a scenario source"},
+		{"invalid UTF-8", with(`ü`, "\xff"), "not valid UTF-8"},
+		{"another behavior version", with(`"engine":"1"`, `"engine":"99","news":true`), "created with behavior version 99, which this program (behavior version 3) cannot read"},
+	})
+	r, err := Unpack(packFormat1(t, `{"actions":[{"node":1,"do":"timeout"}],"hash":"x","engine":"1","at":0,"config":{}}`))
+	if err != nil || len(r.Actions) != 1 || r.Actions[0].Do != sim.Timeout || r.Actions[0].Node != 1 {
+		t.Errorf("JSON keys in a different order: got %+v, %v", r, err)
+	}
+}
+
+// In both formats, Unpack detects every truncation and every change of a single character.
+func TestUnpackDetectsEverySingleCharacterChange(t *testing.T) {
+	for _, good := range []string{mustPack(t, FromRun(randomRun(t, 3, 20, 2), 5)), goldenLinks["1"][1]} {
+		for at := range good {
+			if _, err := Unpack(good[:at]); err == nil {
+				t.Errorf("the payload still opens when truncated to %d characters", at)
+			}
+			for _, c := range "A9_" {
+				if other := good[:at] + string(c) + good[at+1:]; other != good {
+					if _, err := Unpack(other); err == nil {
+						t.Errorf("the payload still opens with %c at position %d", c, at)
+					}
+				}
+			}
+		}
+	}
+}
+
+// FuzzUnpack checks that any input is either rejected or yields a run that survives a round trip
+// through Pack.
+func FuzzUnpack(f *testing.F) {
+	text := goldenJSON(f)
+	fields, err := runWithAllFields().encodeFormat2()
+	if err != nil {
+		f.Fatal(err)
+	}
+	for _, seed := range []string{
+		"", "{}", "[]", "null", text, string(fields),
+		strings.Replace(text, `"at":12`, `"at":1e400`, 1),
+		strings.Replace(text, `"message":7`, `"message":-9223372036854775808`, 1),
+		strings.Replace(text, `"count":8`, `"count":9223372036854775807`, 1),
+		strings.Replace(text, `ü`, "\xff\xfe", 1),
+		strings.Replace(text, `"engine":"1"`, `"engine":"2"`, 1),
+	} {
+		f.Add(packFormat1(f, seed), seed)
+	}
+	for _, large := range []string{strings.Repeat(" ", 2*MaxSize), strings.Repeat("[", 100_000),
+		`{"engine":"1","config":{},"at":0,"hash":"","actions":[` + strings.Repeat(`{},`, 99_999) + `{}]}`} {
+		f.Add(packFormat1(f, large), "")
+	}
+	f.Add("2AAAA", "")
+	f.Add("1", "")
+	f.Add("🙂", "NaN")
+	limits := budget.Limits{Nodes: 5, Entries: 64, Events: 500}
+	f.Fuzz(func(t *testing.T, payload, text string) {
+		for _, payload := range []string{payload, packFormat1(t, text), packFormat2(t, validDigest, text)} {
+			r, err := Unpack(payload)
+			if err != nil {
+				if err.Error() == "" {
+					t.Fatal("the error message is empty")
+				}
+				continue
+			}
+			written, err := json.Marshal(r)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if r.Digest == nil { // Format 1 has no digest, and Pack requires one.
+				r.Digest = runWithAllFields().Digest
+				written, _ = json.Marshal(r)
+			}
+			if again, err := r.Pack(); err == nil {
+				same, err := Unpack(again)
+				same.Hash = r.Hash
+				if got, _ := json.Marshal(same); err != nil || !bytes.Equal(got, written) {
+					t.Fatalf("%v\n got %s\nwant %s", err, got, written)
+				}
+			} else if !strings.Contains(err.Error(), "cannot encode") {
+				t.Fatal(err)
+			}
+			if p, err := r.Play(limits); err == nil && (p.Run == nil || p.Cursor > p.Run.Journal().Len()) {
+				t.Fatalf("Play succeeded with an invalid outcome: %+v", p)
+			}
+		}
+	})
+}
+
+// BenchmarkOpen1000 measures unpacking and replaying a link with 1,000 actions, which should take a
+// few milliseconds.
+func BenchmarkOpen1000(b *testing.B) {
+	payload := mustPack(b, FromRun(randomRun(b, 5, 1000, 1), 5))
+	b.ReportMetric(float64(len(payload)), "characters")
+	for b.Loop() {
+		r, err := Unpack(payload)
+		if err != nil {
+			b.Fatal(err)
+		}
+		if p, err := r.Play(budget.DefaultLimits()); err != nil || p.Divergence != nil {
+			b.Fatal(err, p.Divergence)
+		}
+	}
+}
