@@ -1,138 +1,154 @@
 package compat
 
 import (
-	"encoding/json"
+	"bytes"
+	"encoding/csv"
 	"fmt"
-	"os"
-	"path/filepath"
 	"reflect"
 	"strings"
 	"testing"
 
+	"raftplay/raft/alias"
 	"raftplay/raft/export"
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
-	"raftplay/server/budget"
 	"raftplay/server/link"
 )
 
-// read are the formats that programs read, and so have to stay. The others are for people.
-var read = []string{"json", "csv", "rst", "scenario"}
+// stableFormats lists the export formats that programs read, whose structure must stay compatible.
+var stableFormats = []string{"json", "csv", "rst", "scenario"}
 
-// exported are the links whose runs a wing has in these formats.
-var exported = []string{"every-verb", "every-verb-of-office", "scenario-commitsOwnTermOnly"}
-
-// exportOf returns the run of a link in a format.
-func exportOf(t *testing.T, payload, format string) []byte {
+// exportLink replays a link and returns its run in the given format.
+func exportLink(t *testing.T, payload, format string) []byte {
 	t.Helper()
-	r := must[link.Run](t)(link.Unpack(payload))
-	run := must[link.Outcome](t)(r.Play(budget.DefaultLimits())).Run
-	words := must[*scenarios.Scenario](t)(r.LoadScenario())
-	if words == nil {
-		words = scenarios.Untitled(run.Config())
+	run := playLink(t, payload).Run
+	scenario := must[*scenarios.Scenario](t)(must[link.Run](t)(link.Unpack(payload)).LoadScenario())
+	if scenario == nil {
+		scenario = scenarios.Untitled(run.Config())
 	}
 	if format == "scenario" {
-		return must[[]byte](t)(scenarios.Encode(words, run.Actions()))
+		return must[[]byte](t)(scenarios.Encode(scenario, run.Actions()))
 	}
-	return must[[]byte](t)(export.Export(format, words.Document(run), 0))
+	return must[[]byte](t)(export.Export(format, scenario.Document(run), 0))
 }
 
-// makeExports writes the exported runs of a wing, and returns the verdicts on them.
-func makeExports(t *testing.T, dir string, payloads map[string]string) (verdicts []string) {
-	t.Helper()
-	for _, name := range exported {
-		for _, format := range read {
-			file := name + "." + format
-			write(t, filepath.Join(dir, exportsRoom, file), []string{strings.TrimSuffix(string(exportOf(t, payloads[name], format)), "\n")})
-			verdicts = append(verdicts, "export "+file+": "+same)
-		}
-	}
-	return verdicts
-}
-
-// exports looks at the exported runs of a wing: what is written today has all that was written
-// then, and what was written then is read today.
-func (w *wing) exports(t *testing.T) {
-	payloads := payloadsOf(t, w.dir)
-	for _, file := range must[[]string](t)(filepath.Glob(filepath.Join(w.dir, exportsRoom, "*"))) {
-		name, format, _ := strings.Cut(filepath.Base(file), ".")
-		was := must[[]byte](t)(os.ReadFile(file))
-		run := must[link.Outcome](t)(must[link.Run](t)(link.Unpack(payloads[name])).Play(budget.DefaultLimits())).Run
-		came := same
+// compareExports adds the outcome of every archived export to outcomes. A JSON or CSV export of
+// the same run must still contain all of the old data, although its wording may change. An old
+// RST or scenario export must still parse and describe the same run.
+func (a archive) compareExports(t *testing.T, outcomes map[string]string) {
+	payloads := a.readIndex(linksFile)
+	for _, path := range a.list(exportsDir) {
+		file := strings.TrimPrefix(path, exportsDir)
+		name, format, _ := strings.Cut(file, ".")
+		old, payload := a.files[path], payloads[name]
+		outcome := same
 		switch format {
 		case "json":
-			if lost := missingIn(valueOf(t, was), valueOf(t, exportOf(t, payloads[name], format)), "it"); lost != "" {
-				came = "differs in " + lost
+			if lost := findLostData(decodeExport(t, old), decodeExport(t, exportLink(t, payload, format)), "$"); lost != "" {
+				outcome = "differs at " + lost
 			}
 		case "csv":
-			if string(was) != string(exportOf(t, payloads[name], format)) {
-				came = "differs"
+			if !reflect.DeepEqual(decodeCSV(t, old), decodeCSV(t, exportLink(t, payload, format))) {
+				outcome = "differs"
 			}
 		case "rst":
-			if words, equal := must[*export.Recorded](t)(export.ReadRecorded(file, string(was))).Against(run.Journal()); !equal {
-				came = "differs in " + words[0]
+			if report, equal := must[*export.ReferenceDocument](t)(export.ParseRST(file, string(old))).Compare(playLink(t, payload).Run.Journal()); !equal {
+				outcome = "differs at " + report[0]
 			}
 		case "scenario":
-			came = sameRun(t, was, run)
+			if !reproducesRun(t, old, playLink(t, payload).Run) {
+				outcome = "produces a different run"
+			}
+		default:
+			t.Errorf("%s has an unknown format", path)
 		}
-		w.judge(t, "export "+filepath.Base(file), came)
+		outcomes["export "+file] = outcome
 	}
 }
 
-// sameRun tells whether a scenario's text still gives a run.
-func sameRun(t *testing.T, text []byte, run *sim.Run) string {
+// reproducesRun reports whether playing the scenario source produces the events of run.
+func reproducesRun(t *testing.T, source []byte, run *sim.Run) bool {
 	t.Helper()
-	played := must[*scenarios.Player](t)(must[*scenarios.Scenario](t)(scenarios.ParseFile("run.yaml", text)).Play()).Run().Journal()
-	if !reflect.DeepEqual(played.Digest(0, played.Len(), func() {}), run.Journal().Digest(0, run.Journal().Len(), func() {})) {
-		return "is another run"
-	}
-	return same
+	played := must[*scenarios.Player](t)(must[*scenarios.Scenario](t)(scenarios.ParseFile("run.yaml", source)).Play()).Run().Journal()
+	return reflect.DeepEqual(played.Digest(0, played.Len(), func() {}), run.Journal().Digest(0, run.Journal().Len(), func() {}))
 }
 
-func valueOf(t *testing.T, text []byte) (v any) {
+// decodeCSV parses a CSV export and removes the description of each invariant violation.
+func decodeCSV(t *testing.T, data []byte) [][]string {
 	t.Helper()
-	if err := json.Unmarshal(text, &v); err != nil {
-		t.Fatal(err)
+	const opColumn = 4
+	records := must[[][]string](t)(csv.NewReader(bytes.NewReader(data)).ReadAll())
+	for _, record := range records {
+		if strings.HasPrefix(record[opColumn], "✗") {
+			record[opColumn] = "✗"
+		}
 	}
+	return records
+}
+
+// decodeExport parses a JSON export, replaces former rule and note names with the current ones,
+// and removes the sentences that describe violations and per-node overrides.
+func decodeExport(t *testing.T, data []byte) any {
+	t.Helper()
+	var update func(v any)
+	update = func(v any) {
+		switch v := v.(type) {
+		case []any:
+			for _, element := range v {
+				update(element)
+			}
+		case map[string]any:
+			if rules, ok := v["rules"].(map[string]any); ok {
+				renamed := map[string]any{}
+				for name, value := range rules {
+					renamed[alias.Rules.Resolve(name)] = value
+				}
+				v["rules"] = renamed
+			}
+			notes, _ := v["why"].([]any)
+			for _, note := range notes {
+				fields := note.([]any)
+				fields[0] = alias.Notes.Resolve(fields[0].(string))
+			}
+			if v["invariant"] != nil || v["k"] == "configure" {
+				delete(v, "text")
+			}
+			for _, value := range v {
+				update(value)
+			}
+		}
+	}
+	v := decodeJSON(t, data)
+	update(v)
 	return v
 }
 
-// missingIn returns where something that was said is no longer said, "" if all is.
-func missingIn(was, now any, where string) string {
-	switch was := was.(type) {
+// findLostData returns the path of a value in old that is missing or different in current, or ""
+// if there is none. Additional keys and trailing elements in current are allowed.
+func findLostData(old, current any, path string) string {
+	switch old := old.(type) {
 	case map[string]any:
-		now, _ := now.(map[string]any)
-		for key, value := range was {
-			if lost := missingIn(value, now[key], where+"."+key); lost != "" {
+		current, _ := current.(map[string]any)
+		for key, value := range old {
+			if lost := findLostData(value, current[key], path+"."+key); lost != "" {
 				return lost
 			}
 		}
 		return ""
 	case []any:
-		now, _ := now.([]any)
-		for i, value := range was {
-			if i >= len(now) {
-				return fmt.Sprintf("%s, which has %d parts of %d", where, len(now), len(was))
+		current, _ := current.([]any)
+		for i, value := range old {
+			if i >= len(current) {
+				return fmt.Sprintf("%s, which has %d of %d elements", path, len(current), len(old))
 			}
-			if lost := missingIn(value, now[i], fmt.Sprintf("%s[%d]", where, i)); lost != "" {
+			if lost := findLostData(value, current[i], fmt.Sprintf("%s[%d]", path, i)); lost != "" {
 				return lost
 			}
 		}
 		return ""
 	}
-	if !reflect.DeepEqual(was, now) {
-		return where
+	if !reflect.DeepEqual(old, current) {
+		return path
 	}
 	return ""
-}
-
-// payloadsOf returns the links of a wing by their names.
-func payloadsOf(t *testing.T, dir string) map[string]string {
-	t.Helper()
-	payloads := map[string]string{}
-	for _, line := range readLines(t, filepath.Join(dir, linksFile)) {
-		name, payload, _ := strings.Cut(line, " ")
-		payloads[name] = payload
-	}
-	return payloads
 }
