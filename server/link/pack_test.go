@@ -146,7 +146,7 @@ func TestEveryEnumValueHasACode(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	known := map[string][]string{"Verb": enumValues(verbCodes), "Holding": enumValues(holdCodes), "Queues": enumValues(queueCodes), "Policy": enumValues(policyCodes), "Condition": enumValues(conditionCodes)}
+	known := map[string][]string{"Verb": enumValues(verbCodes), "HoldMode": enumValues(holdCodes), "Queues": enumValues(queueCodes), "Policy": enumValues(policyCodes), "Condition": enumValues(conditionCodes)}
 	found := 0
 	for _, d := range file.Decls {
 		consts, is := d.(*ast.GenDecl)
@@ -206,7 +206,7 @@ func TestFixtureSetsEveryField(t *testing.T) {
 		"NodeSettings": reflect.ValueOf(*r.Actions[len(r.Actions)-1].Overrides), "Clients": reflect.ValueOf(*r.Config.Clients),
 	} {
 		for i := range v.NumField() {
-			if typeName == "Settings" && v.Type().Field(i).Name == "Engine" { // The link stores the behavior version outside the settings.
+			if typeName == "Settings" && v.Type().Field(i).Name == "Version" { // The link stores the behavior version outside the settings.
 				continue
 			}
 			if v.Field(i).IsZero() {

@@ -100,7 +100,7 @@ func TestPlayReportsDivergences(t *testing.T) {
 	}
 	old := good
 	old.Digest, old.Hash = nil, format1Hash(run.Journal())
-	altered := "which is this one: what was recorded is damaged or was altered, or the program has a mistake"
+	altered := "which is the current version, so either the recording is corrupted or Raftplay has a bug"
 	for _, c := range []struct {
 		name   string
 		from   Run
@@ -112,17 +112,17 @@ func TestPlayReportsDivergences(t *testing.T) {
 		{"another behavior version with the same result", good, sim.Divergence{}, 5, func(r *Run) { r.Engine = "0" }},
 		{"a cursor beyond the end", good, sim.Divergence{}, length, func(r *Run) { r.Cursor = 100_000 }},
 		{"a missing action", good, sim.Divergence{Event: after(39) + 1, Text: altered}, 5, func(r *Run) { r.Actions = r.Actions[:39] }},
-		{"an extra action", good, sim.Divergence{Event: length + 1, Text: fmt.Sprintf("otherwise than it did, from event %d on. It was made by engine 3, ", length+1)}, 5,
+		{"an extra action", good, sim.Divergence{Event: length + 1, Text: fmt.Sprintf("starting at event %d. The run was created with behavior version 3, ", length+1)}, 5,
 			func(r *Run) { r.Actions = append(r.Actions[:40:40], sim.Action{Do: sim.Campaign, Node: 1}) }},
-		{"an extra action from another behavior version", good, sim.Divergence{Event: length + 1, Text: "made by engine 0, which this program does not know; this is engine 3"}, 5,
+		{"an extra action from another behavior version", good, sim.Divergence{Event: length + 1, Text: "behavior version 0, which this program does not support; the current version is 3"}, 5,
 			func(r *Run) {
 				r.Engine, r.Actions = "0", append(r.Actions[:40:40], sim.Action{Do: sim.Campaign, Node: 1})
 			}},
-		{"a behavior version with a long name", good, sim.Divergence{Event: 1, Text: "engine 99999999999999999999, which"}, 5,
+		{"a behavior version with a long name", good, sim.Divergence{Event: 1, Text: "version 99999999999999999999, which"}, 5,
 			func(r *Run) {
 				r.Engine, r.Digest = strings.Repeat("9", 1000), &trace.Digest{Events: 3, Sum: []byte("12345678"), Checks: []byte("abc")}
 			}},
-		{"an impossible action at the end", good, sim.Divergence{Event: length + 1, Action: 41, Text: "Action 41, deliver, is not possible here, and what followed is left out: there is no message m999"}, length,
+		{"an impossible action at the end", good, sim.Divergence{Event: length + 1, Action: 41, Text: "Action 41 (deliver) cannot be replayed, so the rest of the run is omitted: there is no message m999"}, length,
 			func(r *Run) {
 				r.Cursor, r.Actions = length+7, append(r.Actions[:40:40], sim.Action{Do: sim.Deliver, Message: 999})
 			}},
@@ -131,11 +131,11 @@ func TestPlayReportsDivergences(t *testing.T) {
 				r.Actions = slices.Concat(r.Actions[:20], []sim.Action{{Do: sim.Deliver, Message: 999}}, r.Actions[20:])
 			}},
 		{"an unknown action first", good, sim.Divergence{Event: 4, Action: 1, Text: `unknown action "fly"`}, 3, func(r *Run) { r.Actions = []sim.Action{{Do: "fly"}} }},
-		{"an action with a long name", good, sim.Divergence{Event: 4, Action: 1, Text: strings.Repeat("m", 40) + ", is not"}, 3,
+		{"an action with a long name", good, sim.Divergence{Event: 4, Action: 1, Text: strings.Repeat("m", 40) + ") cannot"}, 3,
 			func(r *Run) { r.Actions = []sim.Action{{Do: sim.Verb(strings.Repeat("m", 1000))}} }},
 		{"format 1, nothing", old, sim.Divergence{}, 5, func(*Run) {}},
-		{"format 1, another hash", old, sim.Divergence{Text: "It cannot be told whether it comes out as it did"}, 5, func(r *Run) { r.Hash = "x" }},
-		{"format 1, an impossible action", old, sim.Divergence{Event: 4, Action: 1, Text: "not possible here"}, 3, func(r *Run) { r.Actions = []sim.Action{{Do: "fly"}} }},
+		{"format 1, another hash", old, sim.Divergence{Text: "The replay cannot be verified"}, 5, func(r *Run) { r.Hash = "x" }},
+		{"format 1, an impossible action", old, sim.Divergence{Event: 4, Action: 1, Text: "cannot be replayed"}, 3, func(r *Run) { r.Actions = []sim.Action{{Do: "fly"}} }},
 	} {
 		r := c.from
 		c.change(&r)
@@ -149,7 +149,7 @@ func TestPlayReportsDivergences(t *testing.T) {
 			got = &sim.Divergence{}
 		}
 		if got.Event != c.want.Event || got.Action != c.want.Action || !strings.Contains(got.Text, c.want.Text) || len(got.Text) > 700 ||
-			(got.Text != "") != (c.want.Text != "") || got.Action > 0 && strings.Contains(got.Text, "Here it") || p.Divergence != nil && got.Version != r.Engine {
+			(got.Text != "") != (c.want.Text != "") || got.Action > 0 && strings.Contains(got.Text, "The replay differs") || p.Divergence != nil && got.Version != r.Engine {
 			t.Errorf("%s: %+v, want %+v", c.name, got, c.want)
 		}
 	}
@@ -178,7 +178,7 @@ func TestLinksFromOlderBehaviorVersionsReplay(t *testing.T) {
 		return p
 	}
 	for name, payload := range map[string]string{"format 1": goldenLinks["1"][1], "format 2": payload} {
-		t.Run("raised, "+name, func(t *testing.T) {
+		t.Run("new defaults, "+name, func(t *testing.T) {
 			was := play(t, payload)
 			simtest.AddVersion(t)
 			if p := play(t, payload); p.Divergence != nil || !bytes.Equal(journalJSON(p.Run), journalJSON(was.Run)) || p.Run.Config() != was.Run.Config() {
@@ -190,11 +190,11 @@ func TestLinksFromOlderBehaviorVersionsReplay(t *testing.T) {
 			}
 		})
 	}
-	t.Run("mended", func(t *testing.T) {
+	t.Run("bug fix", func(t *testing.T) {
 		simtest.AddVersionWithFix(t)
 		p := play(t, payload)
 		if p.Divergence == nil || p.Divergence.Event != elected || p.Divergence.Last != elected || p.Divergence.Version != "3" ||
-			!strings.Contains(p.Divergence.Text, fmt.Sprintf("from event %d on. It was made by engine 3; this is engine next. Since then: %s", elected, simtest.FixText)) {
+			!strings.Contains(p.Divergence.Text, fmt.Sprintf("starting at event %d. The run was created with behavior version 3; the current version is next. Changes since then: %s", elected, simtest.FixText)) {
 			t.Errorf("want a divergence at event %d, where N-1 becomes leader, got %+v", elected, p.Divergence)
 		}
 		if p := play(t, goldenLinks["1"][1]); p.Divergence == nil || p.Divergence.Event > 1 && p.Divergence.Action == 0 {

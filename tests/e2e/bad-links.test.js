@@ -13,16 +13,16 @@ const run = more =>
   packed(JSON.stringify({ engine: '1', config: {}, actions: [], at: 0, hash: 'AAAAAAAAAAAAAAAA', ...more }))
 
 const HOSTILE = [
-  { name: 'empty', payload: '', says: /empty|cut/ },
-  { name: 'not a link', payload: 'nonsense', says: /no link/ },
-  { name: 'markup', payload: '<img src=x onerror=alert(1)>', says: /no link/ },
-  { name: 'not a run', payload: packed('{}'), says: /no run/ },
-  { name: 'deep', payload: packed('['.repeat(100_000)), says: /no run/ },
-  { name: 'huge when unpacked', payload: packed(Buffer.alloc(50 << 20, ' ')), says: /too large when unpacked/ },
+  { name: 'empty', payload: '', says: /empty|incomplete/ },
+  { name: 'not a link', payload: 'nonsense', says: /unknown link format/i },
+  { name: 'markup', payload: '<img src=x onerror=alert(1)>', says: /invalid link/i },
+  { name: 'not a run', payload: packed('{}'), says: /not contain a valid run/ },
+  { name: 'deep', payload: packed('['.repeat(100_000)), says: /not contain a valid run/ },
+  { name: 'huge when unpacked', payload: packed(Buffer.alloc(50 << 20, ' ')), says: /too large when decompressed/ },
   {
     name: 'of another engine',
     payload: run({ engine: '99', config: { rules: { magic: true } } }),
-    says: /engine 99/,
+    says: /behavior version 99/,
   },
 ]
 
@@ -37,9 +37,9 @@ journey(
     const altered = whole.slice(0, middle) + (whole[middle] === 'A' ? 'B' : 'A') + whole.slice(middle + 1)
     const { engine } = await (await fetch(`${site.url}/api/vocabulary`)).json()
     const bad = [
-      { name: 'cut', payload: whole.slice(0, -9), says: /cut/ },
-      { name: 'altered', payload: altered, says: /altered|cut/ },
-      { name: 'of wrong types', payload: run({ engine, actions: 'all' }), says: /no run/ },
+      { name: 'cut', payload: whole.slice(0, -9), says: /incomplete/ },
+      { name: 'altered', payload: altered, says: /corrupted/ },
+      { name: 'of wrong types', payload: run({ engine, actions: 'all' }), says: /not contain a valid run/ },
       ...HOSTILE,
     ]
 
