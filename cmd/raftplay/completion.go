@@ -1,101 +1,84 @@
 package main
 
 import (
-	"errors"
-	"flag"
+	"context"
 	"fmt"
-	"slices"
+	"io"
 	"strings"
+
+	"github.com/urfave/cli/v3"
 )
 
-// completions are what shells run to complete a command line. Each asks the program itself what
-// can stand at the cursor, and offers files besides.
-var completions = map[string]string{
-	"bash": `_raftplay() {
-	local IFS=$'\n'
-	COMPREPLY=($(compgen -W "$("${COMP_WORDS[0]}" completion words "${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null)" -- "${COMP_WORDS[COMP_CWORD]}"))
-}
-complete -o default -F _raftplay raftplay
-`,
-	"zsh": `#compdef raftplay
-_raftplay() {
-	local -a offered=(${(f)"$(${words[1]} completion words "${(@)words[2,CURRENT]}" 2>/dev/null)"})
-	compadd -a offered
-	_files
-}
-compdef _raftplay raftplay
-`,
-	"fish": `complete -c raftplay -a '(raftplay completion words (commandline -opc)[2..] "$(commandline -ct)" 2>/dev/null)'
-`,
+// completionFlag is the last argument when a shell asks for completions.
+const completionFlag = "--generate-shell-completion"
+
+// completionScriptSuffixes holds the lines to append to the CLI library's script
+// for each shell. The library's bash script fails without the bash-completion
+// package, and its zsh and fish scripts do not offer files next to other words.
+var completionScriptSuffixes = map[string]string{
+	"bash": "declare -F _get_comp_words_by_ref >/dev/null || __raftplay_init_completion() { :; }\n",
+	"zsh":  "_raftplay_with_files() { _raftplay; _files }\ncompdef _raftplay_with_files raftplay\n",
+	"fish": "complete -c raftplay --force-files\n",
 }
 
-// completionCommand is a function, as it reads the list that it stands in.
-func completionCommand() subcommand {
-	return subcommand{
-		name:  "completion",
-		usage: "completion bash|zsh|fish",
-		about: "Prints what a shell runs to complete the commands, flags, formats and names of scenarios.",
-		examples: []string{
-			"source <(raftplay completion bash)      # in ~/.bashrc; zsh is the same, behind compinit in ~/.zshrc",
-			"raftplay completion fish > ~/.config/fish/completions/raftplay.fish",
-		},
-		words: func(flag string) []string { return []string{"bash", "zsh", "fish"} },
-		run: func(f *flag.FlagSet, parse func() error, s streams) (int, error) {
-			if err := parse(); err != nil {
-				return 0, err
+// configureCompletionCommand adapts the CLI library's completion command to the
+// help layout and exit statuses of the other commands.
+func configureCompletionCommand(cmd *cli.Command) {
+	var shells []string
+	for _, shell := range cmd.Commands {
+		shells = append(shells, shell.Name)
+		printScript := shell.Action
+		shell.Hidden = true
+		shell.ArgValidator = rejectArguments
+		shell.Action = func(ctx context.Context, shell *cli.Command) error {
+			if err := printScript(ctx, shell); err != nil {
+				return err
 			}
-			if f.Arg(0) == "words" { // a shell asks
-				for _, word := range complete(f.Args()[1:]) {
-					fmt.Fprintln(s.out, word)
-				}
-				return fine, nil
-			}
-			script, known := completions[f.Arg(0)]
-			if !known || f.NArg() != 1 {
-				return 0, errors.New("say for which shell: bash, zsh or fish")
-			}
-			_, err := fmt.Fprint(s.out, script)
-			return fine, err
-		},
-	}
-}
-
-// complete returns what can stand in the place of the last of these words, which may have been begun.
-func complete(line []string) []string {
-	if len(line) == 0 {
-		return nil
-	}
-	last := line[len(line)-1]
-	if commands := commandNames(); len(line) == 1 && !strings.HasPrefix(last, "-") {
-		return append(commands, "help")
-	} else if line[0] == "help" {
-		return commands
-	}
-	sub := serveCommand
-	if i := slices.IndexFunc(subcommands(), func(sub subcommand) bool { return sub.name == line[0] }); i >= 0 {
-		sub = subcommands()[i]
-	}
-	offered := func(flag string) []string {
-		if sub.words == nil {
-			return nil
-		}
-		return sub.words(flag)
-	}
-	if strings.HasPrefix(last, "-") {
-		var flags []string
-		sub.flags().VisitAll(func(f *flag.Flag) { flags = append(flags, "-"+f.Name) })
-		return flags
-	}
-	if before, is := strings.CutPrefix(line[max(0, len(line)-2)], "-"); is {
-		if f := sub.flags().Lookup(strings.TrimPrefix(before, "-")); f != nil && !isSwitch(f) {
-			return offered(f.Name)
+			_, err := io.WriteString(shell.Writer, "\n"+completionScriptSuffixes[shell.Name])
+			return err
 		}
 	}
-	return offered("")
+	cmd.Hidden = false
+	cmd.Usage = "Print a shell completion script"
+	cmd.ArgsUsage = strings.Join(shells, "|")
+	cmd.Description = "Prints a script that makes your shell complete commands, flags, formats, rules and scenario names."
+	cmd.Metadata = examples(
+		"# Add this line to ~/.bashrc. For zsh, add it to ~/.zshrc after compinit.",
+		"source <(raftplay completion bash)",
+		"raftplay completion fish > ~/.config/fish/completions/raftplay.fish",
+	)
+	cmd.ShellComplete = completeWith(shells, nil)
+	cmd.Action = func(context.Context, *cli.Command) error {
+		return fmt.Errorf("expected one of these shells: %s", strings.Join(shells, ", "))
+	}
+	configureCommand(cmd)
 }
 
-// isSwitch reports whether a flag stands alone.
-func isSwitch(f *flag.Flag) bool {
-	b, is := f.Value.(interface{ IsBoolFlag() bool })
-	return is && b.IsBoolFlag()
+// completeCommands prints each command name with its summary.
+func completeCommands(_ context.Context, cmd *cli.Command) {
+	for _, sub := range cmd.Root().Commands {
+		fmt.Fprintf(cmd.Writer, "%s:%s\n", sub.Name, sub.Usage)
+	}
+}
+
+// completeWith returns a completion function. It offers flagValues[name] after
+// a flag that takes a value, flag names after any other word that starts with a
+// dash, and arguments everywhere else.
+func completeWith(arguments []string, flagValues map[string][]string) cli.ShellCompleteFunc {
+	return func(ctx context.Context, cmd *cli.Command) {
+		candidates := arguments
+		// The parser leaves an incomplete flag, or a flag without its value, as
+		// the last argument.
+		if args := cmd.Args().Slice(); len(args) > 0 && strings.HasPrefix(args[len(args)-1], "-") {
+			name := strings.TrimLeft(args[len(args)-1], "-")
+			if findFlag(cmd.Flags, name) == nil {
+				cli.DefaultCompleteWithFlags(ctx, cmd)
+				return
+			}
+			candidates = flagValues[name]
+		}
+		for _, candidate := range candidates {
+			fmt.Fprintln(cmd.Writer, candidate)
+		}
+	}
 }

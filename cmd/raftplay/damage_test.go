@@ -21,11 +21,11 @@ func TestDamagedSessionsSaySo(t *testing.T) {
 		left       int // of 4 changes
 		says       string
 	}{
-		{"a flipped bit", "UPDATE entries SET entry = CAST(replace(CAST(entry AS TEXT), 'campaign', 'campaigo') AS BLOB) WHERE session = ? AND at = 2", 2, "its last 2 changes are lost"},
-		{"a change that is missing", "DELETE FROM entries WHERE session = ? AND at = 1", 1, "its last 3 changes are lost"},
-		{"the last change is missing", "DELETE FROM entries WHERE session = ? AND at = 3", 3, "its last change is lost"},
-		{"the session's record is missing", "DELETE FROM sessions WHERE id = ?", 4, "all its changes are here"},
-		{"another head", "UPDATE entries SET entry = CAST(replace(CAST(entry AS TEXT), 'nodes\":3', 'nodes\":5') AS BLOB) WHERE session = ? AND at = -1", -1, "lost its beginning"},
+		{"a flipped bit", "UPDATE entries SET entry = CAST(replace(CAST(entry AS TEXT), 'campaign', 'campaigo') AS BLOB) WHERE session = ? AND at = 2", 2, "the last 2 changes were lost"},
+		{"a change that is missing", "DELETE FROM entries WHERE session = ? AND at = 1", 1, "the last 3 changes were lost"},
+		{"the last change is missing", "DELETE FROM entries WHERE session = ? AND at = 3", 3, "the last change was lost"},
+		{"the session's record is missing", "DELETE FROM sessions WHERE id = ?", 4, "no changes were lost"},
+		{"another head", "UPDATE entries SET entry = CAST(replace(CAST(entry AS TEXT), 'nodes\":3', 'nodes\":5') AS BLOB) WHERE session = ? AND at = -1", -1, "the start of its stored data is corrupted"},
 	}
 	pages := make([]page, len(cases))
 	var events []int // after each change
@@ -66,7 +66,7 @@ func TestDamagedSessionsSaySo(t *testing.T) {
 		if err := p.connect(server.address); err != nil {
 			t.Fatal(err)
 		}
-		if err := p.campaign(0); err == nil || !strings.Contains(err.Error(), "damaged") || !strings.Contains(err.Error(), c.says) {
+		if err := p.campaign(0); err == nil || !strings.Contains(err.Error(), "corrupted") || !strings.Contains(err.Error(), c.says) {
 			t.Errorf("%s: who acts is told: %v", c.name, err)
 		}
 		if c.left >= 0 && len(p.events) != events[c.left] {

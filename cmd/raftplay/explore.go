@@ -1,227 +1,288 @@
 package main
 
 import (
+	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/urfave/cli/v3"
+
 	"raftplay/raft"
 	"raftplay/raft/explore"
 	"raftplay/raft/sim"
+	"raftplay/raft/trace"
 	"raftplay/scenarios"
 	"raftplay/server/search"
 )
 
-var exploreCommand = subcommand{
-	name:  "explore",
-	usage: "explore [flags] [NAME|FILE|LINK|-]",
-	about: `Finds out whether something can happen: it tries everything that can follow from a moment of a run, and prints a shortest
-run that shows it, in phases, and what each move is needed for. What lies too deep for that it looks for by chance, and leaves out
-what is not needed. Messages are delivered in any order, or never; how often the rest may happen, -moves says. Without a run it begins
-with a cluster of three servers. What a search ends with is its exit status: 0 if nothing is found and nothing is left to try within the bounds, 1
-if something is found, 3 if it ended at a limit before.`,
-	examples: []string{
-		"raftplay explore                                          # can any invariant break? Not with all rules on",
-		"raftplay explore -rules votesOncePerTerm=false            # it can now: in six moves",
-		"raftplay explore -goal '{roles: {N-3: leader}, term: {N-3: 2}}'",
-		"raftplay explore -from 30 -moves timeouts=1 -ask 'set x 2' leader-crash",
-		"raftplay explore -forever -nodes 2 -moves timeouts=3,crashes=1 -rules preVote=true,preVoteTellsTerm=false",
-		"raftplay explore -all-rules                               # what each rule is for, and how soon it shows",
-	},
-	words: func(flag string) []string {
-		if flag == "format" {
-			return exportFormats
-		}
-		return libraryNames(flag)
-	},
-	run: exploreRun,
-}
-
-// commands is a flag that can be given several times.
-type commands []string
-
-func (c *commands) String() string { return strings.Join(*c, "; ") }
-
-// Set adds a command.
-func (c *commands) Set(text string) error {
-	*c = append(*c, text)
-	return raft.CheckCommand(text)
-}
-
-// exploreOptions are what the flags of explore set.
+// exploreOptions holds the flags of the explore command.
 type exploreOptions struct {
-	goal, moves, bounds, rules string
-	from, nodes, states, depth int
-	time, deep                 time.Duration
-	seed                       uint64
-	commands                   commands
-	inOrder, allRules, forever bool
-	coverage                   bool
-	output                     exportOptions
+	goal, budget, bounds, rules           string
+	fromEvent, nodes, maxStates, maxDepth int
+	maxTime, randomTime                   time.Duration
+	seed                                  uint64
+	requests                              []string
+	inOrder, allRules, liveness, coverage bool
+	output                                exportOptions
 }
 
-func (o *exploreOptions) declare(f *flag.FlagSet) {
-	f.StringVar(&o.goal, "goal", "", "an invariant, something that a move does (as in \"a command is removed\"), or what is to be so, as the step expect says it (default: any invariant)")
-	f.StringVar(&o.moves, "moves", "timeouts=2", "how often each thing may happen: timeouts, heartbeats, crashes, drops, duplicates, snapshots, transfers, retries (a client asks once more), waits (an election timeout passes)")
-	f.Var(&o.commands, "ask", "a `command` that a client may ask any server for; can be given several times")
-	f.StringVar(&o.bounds, "bounds", "terms=3,log=6", "how many new terms there may be, and how many entries more in a log than where it begins")
-	f.IntVar(&o.depth, "depth", 0, "try no more than so many moves; 0 is as many as there are")
-	f.IntVar(&o.from, "from", 0, "begin after this `event` of the run; 0 is before anybody has acted (default: its end)")
-	f.IntVar(&o.nodes, "nodes", 3, "servers, if there is no run")
-	f.StringVar(&o.rules, "rules", "", "switch these rules first, as in votesOncePerTerm=false")
-	f.BoolVar(&o.inOrder, "in-order", false, "messages from one server to another do not overtake each other")
-	f.IntVar(&o.states, "states", 10_000_000, "end with what is known after so many states: each takes about 100 bytes")
-	f.DurationVar(&o.time, "time", 10*time.Second, "or after so much time")
-	f.DurationVar(&o.deep, "deep", 30*time.Second, "if it ended before it had tried everything: search on for so long, deeper, and by chance")
-	f.Uint64Var(&o.seed, "seed", 1, "of that chance: the same finds the same")
-	f.StringVar(&o.output.format, "format", "", "how the run is written: "+strings.Join(exportFormats, ", ")+"; if not given, as the file's ending says, or a table")
-	f.StringVar(&o.output.file, "o", "", "the file to write it to; standard output if not given, or -")
-	f.BoolVar(&o.forever, "forever", false, "find out instead whether a leader can always be elected, whatever has happened and was lost")
-	f.BoolVar(&o.coverage, "coverage", false, "tell what servers have decided on the way, by the names of the journal's notes, and what they never did")
-	f.BoolVar(&o.allRules, "all-rules", false, "print what breaks without each safety rule, and how soon")
-}
-
-func exploreRun(f *flag.FlagSet, parse func() error, s streams) (int, error) {
+func newExploreCommand() *cli.Command {
 	var o exploreOptions
-	o.declare(f)
-	if err := parse(); err != nil {
-		return misused, err
+	return &cli.Command{
+		Name:      "explore",
+		Usage:     "Search for invariant violations with the model checker",
+		ArgsUsage: "[SCENARIO]",
+		Description: "Runs a bounded model checker from the end of SCENARIO, or from a new cluster. It searches breadth-first for an invariant violation or another goal, " +
+			"and prints a shortest trace with the reason for each step. If it reaches a time or state limit, it switches to random search and shrinks any trace that it finds.\n\n" +
+			"Messages can be delivered in any order, or never. --budget limits all other kinds of step.\n\n" +
+			"The exit status is 0 if the search finishes without finding a trace, 1 if it finds one, and 3 if it stops at a limit. " + scenarioArgumentHelp,
+		Metadata: examples(
+			"# Check every invariant on a new three-node cluster.",
+			"raftplay explore",
+			"# Disable a safety rule to get a six-step counterexample.",
+			"raftplay explore --rules votesOncePerTerm=false",
+			"raftplay explore --goal '{roles: {N-3: leader}, term: {N-3: 2}}'",
+			"# Start from event 30 of a scenario.",
+			`raftplay explore leader-crash --from 30 --budget timeouts=1 \`,
+			"    --request 'set x 2'",
+			"# Find a state in which no leader can be elected.",
+			`raftplay explore --liveness --nodes 2 --budget timeouts=3,crashes=1 \`,
+			"    --rules preVote=true,termInPreVoteReply=false",
+			"# Show which invariant each safety rule protects.",
+			"raftplay explore --all-rules",
+		),
+		Flags:         o.flags(),
+		ShellComplete: completeWith(scenarios.List(), map[string][]string{"format": exportFormats, "rules": ruleCompletions()}),
+		Action:        o.runModelChecker,
 	}
-	if o.output.format == "" && (o.output.file == "" || o.output.file == "-") {
+}
+
+func (o *exploreOptions) flags() []cli.Flag {
+	return []cli.Flag{
+		&cli.StringFlag{Name: "goal", Destination: &o.goal, DefaultText: "any invariant violation",
+			Usage: "search for this `GOAL`: the name of an invariant to violate, an occurrence such as \"a command is removed\", or a state in the syntax of an expect step"},
+		&cli.BoolFlag{Name: "liveness", Destination: &o.liveness,
+			Usage: "instead of a goal, check that a leader can be elected from every reachable state"},
+		&cli.BoolFlag{Name: "all-rules", Destination: &o.allRules,
+			Usage: "disable each safety rule in turn, and print the invariant that is violated"},
+		&cli.StringFlag{Name: "budget", Value: "timeouts=2", Destination: &o.budget,
+			Usage: "allow each kind of step this many times, as a `LIST` of KIND=N; the kinds are timeouts, heartbeats, crashes, drops, duplicates, snapshots, transfers, retries (a client resends a request) and waits (one election timeout elapses)"},
+		&cli.GenericFlag{Name: "request", Value: repeatedValue{&o.requests, raft.CheckCommand},
+			Usage: "let a client send this `COMMAND` to any node (repeatable)"},
+		&cli.StringFlag{Name: "bounds", Value: "terms=3,log=6", Destination: &o.bounds,
+			Usage: "limit growth from the initial state, as a `LIST` of terms=N (new terms) and log=N (new entries per log)"},
+		&cli.IntFlag{Name: "from", Destination: &o.fromEvent, DefaultText: "the end of the run",
+			Usage: "start after event `N` of the scenario; 0 starts before the first action"},
+		&cli.IntFlag{Name: "nodes", Value: 3, Destination: &o.nodes,
+			Usage: "without a scenario, start from a cluster of `N` nodes"},
+		&cli.StringFlag{Name: "rules", Destination: &o.rules,
+			Usage: "change these `RULES` in the new cluster, such as votesOncePerTerm=false"},
+		&cli.BoolFlag{Name: "in-order", Destination: &o.inOrder,
+			Usage: "deliver the messages between each pair of nodes in FIFO order"},
+		&cli.IntFlag{Name: "max-depth", Destination: &o.maxDepth, DefaultText: "unlimited",
+			Usage: "consider only traces of at most `N` steps"},
+		&cli.IntFlag{Name: "max-states", Value: 10_000_000, Destination: &o.maxStates,
+			Usage: "stop the breadth-first search after `N` states, which take about 100 bytes each"},
+		&cli.DurationFlag{Name: "max-time", Value: 10 * time.Second, Destination: &o.maxTime,
+			Usage: "stop the breadth-first search after `DURATION`"},
+		&cli.DurationFlag{Name: "random-time", Value: 30 * time.Second, Destination: &o.randomTime,
+			Usage: "if the breadth-first search stops early, search randomly for `DURATION`; 0 disables random search"},
+		&cli.Uint64Flag{Name: "seed", Value: 1, Destination: &o.seed,
+			Usage: "seed the random search with `N`"},
+		&cli.BoolFlag{Name: "coverage", Destination: &o.coverage,
+			Usage: "list the node decisions (journal notes) that the search did and did not reach"},
+		&cli.StringFlag{Name: "format", Destination: &o.output.format, DefaultText: "from the file extension, or table",
+			Usage: "write the trace in this `FORMAT`: " + strings.Join(exportFormats, ", ")},
+		outputFlag(&o.output.file),
+	}
+}
+
+func (o *exploreOptions) runModelChecker(_ context.Context, cmd *cli.Command) error {
+	if o.output.format == "" && isStdout(o.output.file) {
 		o.output.format = "table"
 	}
-	if err := o.output.check(f); err != nil {
-		return misused, err
+	if err := o.output.validate(cmd); err != nil {
+		return err
 	}
-	o.output.at = "end" // of a page: where it happens
-	if err := o.check(f); err != nil {
-		return misused, err
+	o.output.startAt = "end" // An HTML page opens at the event that reaches the goal.
+	if err := o.validate(cmd); err != nil {
+		return err
 	}
-	run, words, err := o.begin(f.Arg(0), s.in)
+	run, scenario, err := o.initialRun(cmd.Args().First(), cmd.Reader)
 	if err != nil {
-		return misused, err
+		return err
 	}
-	question, err := o.question(run, words)
+	query, err := o.buildQuery(run, scenario)
 	if err != nil {
-		return misused, err
+		return err
 	}
 	if o.allRules {
-		return fine, o.tryRules(f, question, s)
+		return o.checkAllRules(cmd, query)
 	}
-	answer, err := o.answer(question, s.err)
+	result, err := o.search(query, cmd.ErrWriter)
 	if err != nil {
-		return misused, err
+		return err
 	}
-	fmt.Fprintln(s.err, answer)
+	fmt.Fprintln(cmd.ErrWriter, result)
 	if o.coverage {
-		answer.cover(run.Config().Rules, s.err)
+		result.printCoverage(run.Config().Rules, cmd.ErrWriter)
 	}
-	found := answer.found()
+	found := result.counterexample()
 	if found == nil {
-		if answer.Ended != "" || answer.lasting != nil && answer.lasting.Unknown > 0 {
-			return stopped, nil
+		if result.exhaustive.Ended != "" || result.liveness != nil && result.liveness.Unknown > 0 {
+			return exitWith(exitIncomplete)
 		}
-		return fine, nil
+		return nil
 	}
-	if f.NArg() == 0 {
-		words.Title = happens(found.Goal)
+	if cmd.NArg() == 0 {
+		scenario.Title = describeGoal(found.Goal)
 	}
-	played, err := goOn(run, words, *found, s.err)
+	extended, err := applyCounterexample(run, scenario, *found, cmd.ErrWriter)
 	if err != nil {
-		return misused, err
+		return err
 	}
-	return differs, o.output.save(played, s.out)
+	if err := o.output.save(extended, cmd.Writer); err != nil {
+		return err
+	}
+	return exitWith(exitFailure)
 }
 
-// atEnd is where a search begins if nobody says it: behind all events of the run.
-const atEnd = -1
+// endOfRun is the value of exploreOptions.fromEvent when --from is not given.
+const endOfRun = -1
 
-// check returns an error that names what means nothing, or nothing beside the rest.
-func (o *exploreOptions) check(f *flag.FlagSet) error {
-	given := map[string]bool{}
-	f.Visit(func(set *flag.Flag) { given[set.Name] = true })
-	for _, name := range []string{"from", "depth", "states", "time", "deep"} {
-		if value := f.Lookup(name).Value.String(); strings.HasPrefix(value, "-") {
-			return fmt.Errorf("-%s is %s: it must be 0 or more", name, value)
+// validate returns an error for invalid or conflicting flags, and fills in the
+// default for --from.
+func (o *exploreOptions) validate(cmd *cli.Command) error {
+	for _, name := range []string{"from", "max-depth", "max-states", "max-time", "random-time"} {
+		if value := fmt.Sprint(cmd.Value(name)); strings.HasPrefix(value, "-") {
+			return fmt.Errorf("--%s must not be negative, got %s", name, value)
 		}
 	}
-	switch run := f.NArg() > 0; {
-	case f.NArg() > 1:
-		return fmt.Errorf("it takes one run, but was given %q, too", f.Arg(1))
-	case run && given["nodes"]:
-		return errors.New("-nodes is for a cluster that has just begun, and a run has its own servers: leave out one of the two")
-	case !run && given["from"]:
-		return errors.New("-from is for an event of a run: name the run, too")
-	case o.forever && o.goal != "":
-		return errors.New("-forever asks for something else than -goal: leave out one of the two")
-	case !given["from"]:
-		o.from = atEnd
+	switch hasScenario := cmd.NArg() > 0; {
+	case cmd.NArg() > 1:
+		return usageErrorf(cmd, "expected at most one scenario, got %d arguments", cmd.NArg())
+	case hasScenario && cmd.IsSet("nodes"):
+		return errors.New("--nodes cannot be combined with a scenario, which sets its own cluster size")
+	case !hasScenario && cmd.IsSet("from"):
+		return errors.New("--from requires a scenario")
+	case o.liveness && o.goal != "":
+		return errors.New("--liveness cannot be combined with --goal")
+	case !cmd.IsSet("from"):
+		o.fromEvent = endOfRun
 	}
 	return nil
 }
 
-// begin returns the run that the search goes on from.
-func (o *exploreOptions) begin(name string, in io.Reader) (*sim.Run, *scenarios.Scenario, error) {
+// initialRun returns the run that the search starts from, and its scenario. If
+// name is empty, the run is a new cluster.
+func (o *exploreOptions) initialRun(name string, stdin io.Reader) (*sim.Run, *scenarios.Scenario, error) {
 	config := sim.DefaultConfig()
 	config.Nodes = o.nodes
 	run, err := sim.NewRun(config)
-	words := scenarios.Untitled(config)
+	scenario := scenarios.Untitled(config)
 	if name != "" {
-		var played outcome
-		if played, err = playNamed(name, in); err == nil {
-			run, words = played.run, played.scenario
-			if o.from != atEnd {
-				run, err = run.Fork(o.from)
+		var played runResult
+		if played, err = loadAndPlay(name, stdin); err == nil {
+			run, scenario = played.run, played.scenario
+			if o.fromEvent != endOfRun {
+				run, err = run.Fork(o.fromEvent)
 			}
 		}
 	}
 	if err != nil || o.rules == "" {
-		return run, words, err
+		return run, scenario, err
 	}
-	if run.Acted() > 0 {
-		return nil, nil, errors.New("-rules switches the rules of a cluster that has just begun: leave out the run, or play it with raftplay run -rules first")
+	if run.ActionCount() > 0 {
+		return nil, nil, errors.New(`--rules applies only to a new cluster; omit the scenario, or replay it with "raftplay run --rules" first`)
 	}
-	switches, err := (&otherRules{given: o.rules}).switches()
-	if err == nil {
-		config, err = config.Switch(switches)
-	}
-	if err != nil {
+	if config, err = applyRulesFlag(config, o.rules); err != nil {
 		return nil, nil, err
 	}
 	run, err = sim.NewRun(config)
 	return run, scenarios.Untitled(config), err
 }
 
-// question returns what the flags ask.
-func (o *exploreOptions) question(run *sim.Run, words *scenarios.Scenario) (q explore.Question, err error) {
-	q, err = search.Question{Goal: o.goal, InOrder: o.inOrder, Challenge: words.Challenge}.From(run)
+// buildQuery converts the flags into the model checker's input for a search
+// that starts at the end of run.
+func (o *exploreOptions) buildQuery(run *sim.Run, scenario *scenarios.Scenario) (explore.Question, error) {
+	query, err := search.Question{Goal: o.goal, InOrder: o.inOrder, Challenge: scenario.Challenge}.From(run)
 	if err != nil {
-		return q, fmt.Errorf("-goal: %w", err)
+		return query, fmt.Errorf("--goal: %w", err)
 	}
-	o.forever = o.forever || q.Goals == nil
-	q.Most, q.Bounds = 1, explore.Bounds{States: o.states, Depth: o.depth}
-	q.Moves.Commands = o.commands
-	places := map[string]*int{"terms": &q.Bounds.Terms, "log": &q.Bounds.Log, "depth": &q.Bounds.Depth}
-	if err := numbers("-bounds", o.bounds, places); err != nil {
-		return q, err
+	o.liveness = o.liveness || query.Goals == nil
+	query.Most, query.Bounds = 1, explore.Bounds{States: o.maxStates, Depth: o.maxDepth}
+	query.Moves.Commands = o.requests
+	bounds := map[string]*int{"terms": &query.Bounds.Terms, "log": &query.Bounds.Log, "depth": &query.Bounds.Depth}
+	if err := parseCounts("--bounds", o.bounds, bounds); err != nil {
+		return query, err
 	}
-	return q, numbers("-moves", o.moves, q.Moves.ByName())
+	err = parseCounts("--budget", o.budget, query.Moves.ByName())
+	return query, err
 }
 
-// numbers reads "name=number,name=number".
-func numbers(flag, text string, places map[string]*int) error {
-	for _, one := range strings.Split(text, ",") {
-		name, value, _ := strings.Cut(strings.TrimSpace(one), "=")
-		place, known := places[name]
-		n, err := strconv.Atoi(value)
+// parseCounts parses a flag value of the form "key=N,key=N" and stores each
+// number in targets[key]. The flag name is used in error messages.
+func parseCounts(flag, value string, targets map[string]*int) error {
+	for item := range strings.SplitSeq(value, ",") {
+		key, number, _ := strings.Cut(strings.TrimSpace(item), "=")
+		target, known := targets[key]
+		n, err := strconv.Atoi(number)
 		if !known || err != nil || n < 0 {
-			return fmt.Errorf("%s %q: each is a name and a number, as in timeouts=2; \"raftplay explore -h\" has the names", flag, one)
+			keys := strings.Join(slices.Sorted(maps.Keys(targets)), ", ")
+			return fmt.Errorf("%s: invalid item %q; expected KEY=N, where N is 0 or more and KEY is one of %s", flag, item, keys)
 		}
-		*place = n
+		*target = n
 	}
 	return nil
+}
+
+// applyCounterexample appends the steps of found to run, with one section for
+// each phase of the trace. It prints the reason for each step to w.
+func applyCounterexample(run *sim.Run, scenario *scenarios.Scenario, found explore.Finding, w io.Writer) (runResult, error) {
+	explained, err := explore.Tell(run, found)
+	if err != nil {
+		return runResult{}, err
+	}
+	extended := *scenario
+	extended.Sections = startedSections(run.Journal(), scenario)
+	for _, action := range explained.Sections(found) {
+		if err := run.Apply(action); err != nil {
+			return runResult{}, err
+		}
+	}
+	step := 0
+	for i, phase := range explained.Phases {
+		fmt.Fprintf(w, "%d. %s\n", i+1, phase.Title)
+		var text strings.Builder
+		for _, reason := range explained.Needs[step : step+phase.Moves] {
+			step++
+			fmt.Fprintf(w, "   Step %d. %s\n", step, reason)
+			fmt.Fprintf(&text, "- Step %d. %s\n", step, reason)
+		}
+		extended.Sections = append(extended.Sections, scenarios.Section{Title: phase.Title, Text: text.String()})
+	}
+	return runResult{run: run, scenario: &extended}, nil
+}
+
+// startedSections returns one section for each section event in journal. It uses
+// the scenario's own sections, with their text, as far as they go.
+func startedSections(journal *trace.Journal, scenario *scenarios.Scenario) (sections []scenarios.Section) {
+	titled := slices.DeleteFunc(slices.Clone(scenario.Sections), func(s scenarios.Section) bool { return s.Title == "" })
+	for e := range journal.Events(0) {
+		if e.Kind != trace.Section {
+			continue
+		}
+		section := scenarios.Section{Title: e.Text}
+		if n := len(sections); n < len(titled) {
+			section = titled[n]
+		}
+		sections = append(sections, section)
+	}
+	return sections
 }

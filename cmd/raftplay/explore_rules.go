@@ -2,11 +2,12 @@ package main
 
 import (
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"strconv"
 	"time"
+
+	"github.com/urfave/cli/v3"
 
 	"raftplay/raft"
 	"raftplay/raft/explore"
@@ -14,85 +15,92 @@ import (
 	"raftplay/scenarios"
 )
 
-// enough is what may happen where it is tried what breaks without a rule, if nothing else is asked for.
-var enough = explore.Moves{Timeouts: 3, Heartbeats: 1, Crashes: 1, Commands: []string{"set x 1", "set x 2"}}
+// allRulesBudget is the step budget of --all-rules unless --budget or --request
+// is given.
+var allRulesBudget = explore.Moves{Timeouts: 3, Heartbeats: 1, Crashes: 1, Commands: []string{"set x 1", "set x 2"}}
 
-// tryRules prints what can break without each safety rule: first in a cluster that is the same for all, and if nothing
-// is found there, with what the rule's lesson begins with, and with as much as happens in it.
-func (o *exploreOptions) tryRules(f *flag.FlagSet, q explore.Question, s streams) error {
-	if q.From.Acted() > 0 {
-		return errors.New("-all-rules begins with a cluster: leave out the run")
+// checkAllRules implements --all-rules. For each safety rule, it prints a table
+// row with the invariant that is violated when the rule is disabled.
+func (o *exploreOptions) checkAllRules(cmd *cli.Command, query explore.Question) error {
+	if query.From.ActionCount() > 0 {
+		return errors.New("--all-rules starts from a new cluster; omit the scenario")
 	}
-	given := false
-	f.Visit(func(set *flag.Flag) { given = given || set.Name == "moves" || set.Name == "ask" })
-	if !given {
-		q.Moves = enough
+	if !cmd.IsSet("budget") && !cmd.IsSet("request") {
+		query.Moves = allRulesBudget
 	}
-	fmt.Fprintf(s.out, "%-24s %-24s %6s %10s %8s\n", "without the rule", "breaks", "moves", "states", "seconds")
+	fmt.Fprintf(cmd.Writer, "%-26s %-24s %6s %10s %8s\n", "disabled rule", "violated invariant", "steps", "states", "seconds")
 	for _, rule := range raft.RuleList {
 		if rule.Kind != raft.Safety {
 			continue
 		}
-		began := time.Now()
-		tried, err := o.tryRule(rule, q)
+		start := time.Now()
+		result, err := o.checkWithoutRule(rule, query)
 		if err != nil {
-			return fmt.Errorf("without %s: %w", rule.Name, err)
+			return fmt.Errorf("with %s disabled: %w", rule.Name, err)
 		}
-		what, moves, states := "nothing", "-", tried.States
-		if tried.wandered != nil {
-			states += tried.wandered.States
+		invariant, steps, states := "none", "-", result.exhaustive.States
+		if result.random != nil {
+			states += result.random.States
 		}
-		if found := tried.found(); found != nil {
-			if what, moves = found.Goal.Name, strconv.Itoa(found.Moves); tried.wandered != nil {
-				moves = "≤ " + moves
+		found := result.counterexample()
+		if found != nil {
+			if invariant, steps = found.Goal.Name, strconv.Itoa(found.Moves); result.random != nil {
+				steps = "≤ " + steps
 			}
 		}
-		fmt.Fprintf(s.out, "%-24s %-24s %6s %10d %8.1f\n", rule.Name, what, moves, states, time.Since(began).Seconds())
-		if tried.found() == nil {
-			fmt.Fprintf(s.out, "    %s With %s.\n", tried, tried.bounds)
+		fmt.Fprintf(cmd.Writer, "%-26s %-24s %6s %10d %8.1f\n", rule.Name, invariant, steps, states, time.Since(start).Seconds())
+		if found == nil {
+			fmt.Fprintf(cmd.Writer, "    %s Bounds: %s.\n", result, result.bounds)
 		}
 	}
 	return nil
 }
 
-// tried is an answer, and what was asked.
-type tried struct {
-	answered
+// ruleCheckResult is a search result with a description of the bounds that the
+// search used.
+type ruleCheckResult struct {
+	searchResult
 	bounds string
 }
 
-// tryRule finds out what breaks without a rule.
-func (o *exploreOptions) tryRule(rule raft.Rule, q explore.Question) (t tried, err error) {
-	config := q.From.Config()
+// checkWithoutRule searches for an invariant violation with rule disabled. It
+// tries the cluster and budget of query first. If that finds nothing, it uses the
+// configuration and budget of the rule's bug scenario, and only the last attempt
+// falls back to random search.
+func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query explore.Question) (ruleCheckResult, error) {
+	config := query.From.Config()
 	rule.Set(&config.Rules, !rule.On(config.Rules))
-	first := *o
-	first.deep = 0
-	if t, err = first.broken(config, q); err != nil || t.found() != nil {
-		return t, err
+	exhaustiveOnly := *o
+	exhaustiveOnly.randomTime = 0
+	result, err := exhaustiveOnly.searchNewCluster(config, query)
+	if err != nil || result.counterexample() != nil {
+		return result, err
 	}
-	lesson, err := scenarios.Load(rule.Name)
+	bug, err := scenarios.Load(rule.Name)
 	if err != nil {
-		return t, err
+		return result, err
 	}
-	states := q.Bounds.States
-	q.Moves, q.Bounds = explore.AsIn(lesson.Actions())
-	q.Bounds.States = states
-	small := lesson.Config
-	small.Nodes = min(small.Nodes, config.Nodes) // fewer servers have fewer states, and are enough for most
-	if small != lesson.Config {
-		if t, err = first.broken(small, q); err == nil && t.found() != nil { // it may name a server that is not there
-			return t, nil
+	maxStates := query.Bounds.States
+	query.Moves, query.Bounds = explore.AsIn(bug.Actions())
+	query.Bounds.States = maxStates
+	// A smaller cluster has far fewer states and is enough for most rules. Its
+	// search may fail because the scenario names a missing node, so errors are ignored.
+	small := bug.Config
+	small.Nodes = min(small.Nodes, config.Nodes)
+	if small != bug.Config {
+		if result, err = exhaustiveOnly.searchNewCluster(small, query); err == nil && result.counterexample() != nil {
+			return result, nil
 		}
 	}
-	return o.broken(lesson.Config, q)
+	return o.searchNewCluster(bug.Config, query)
 }
 
-// broken finds out what breaks in a cluster.
-func (o *exploreOptions) broken(config sim.Config, q explore.Question) (t tried, err error) {
-	if q.From, err = sim.NewRun(config); err != nil {
-		return t, err
+// searchNewCluster runs query on a new cluster with the given configuration.
+func (o *exploreOptions) searchNewCluster(config sim.Config, query explore.Question) (result ruleCheckResult, err error) {
+	if query.From, err = sim.NewRun(config); err != nil {
+		return result, err
 	}
-	t.bounds = fmt.Sprintf("%d servers, terms=%d, log=%d, %s", config.Nodes, q.Bounds.Terms, q.Bounds.Log, q.Moves)
-	t.answered, err = o.answer(q, io.Discard)
-	return t, err
+	result.bounds = fmt.Sprintf("%d nodes, terms=%d, log=%d, %s", config.Nodes, query.Bounds.Terms, query.Bounds.Log, query.Moves)
+	result.searchResult, err = o.search(query, io.Discard)
+	return result, err
 }

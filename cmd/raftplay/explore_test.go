@@ -15,7 +15,7 @@ func TestExploreTellsWhatItFinds(t *testing.T) {
 	testenv.SkipIfShort(t)
 	for format, heading := range map[string]string{"html": `"title":"N-3 is elected in the same term as N-1"`, "table": "Section 2: N-3 is elected in the same term as N-1", "markdown": "## Section 2: N-3 is elected in the same term as N-1", "scenario": "  - title: N-3 is elected in the same term as N-1"} {
 		out, errs, status := raftplay("", "explore", "-rules", "votesOncePerTerm=false", "-format", format)
-		if status != differs || !strings.Contains(out, heading) {
+		if status != exitFailure || !strings.Contains(out, heading) {
 			t.Errorf("%s: status %d\n%s", format, status, out)
 		}
 		for _, said := range []string{"Election Safety breaks in 6 moves, and no sooner", "\n2. N-3 is elected in the same term as N-1\n", "   Move 6. It breaks Election Safety: At most one leader"} {
@@ -34,7 +34,7 @@ func TestExploreWritesAScenario(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%v\n%s", err, source)
 	}
-	if last := s.Sections[len(s.Sections)-1]; last.Title != "N-2 is elected without N-3" || !strings.Contains(last.Prose, "Move 3. With it, this is so: N-2 is leader.") {
+	if last := s.Sections[len(s.Sections)-1]; last.Title != "N-2 is elected without N-3" || !strings.Contains(last.Text, "Move 3. With it, this is so: N-2 is leader.") {
 		t.Errorf("%+v", last)
 	}
 }
@@ -47,8 +47,8 @@ func TestExploreForever(t *testing.T) {
 		status int
 		says   string
 	}{
-		{"preVote=true,preVoteTellsTerm=false", differs, "After 9 moves no leader can be elected any more"},
-		{"preVote=false", fine, "A leader can always be elected"},
+		{"preVote=true,termInPreVoteReply=false", exitFailure, "After 9 moves no leader can be elected any more"},
+		{"preVote=false", exitOK, "A leader can always be elected"},
 	} {
 		_, errs, status := raftplay("", "explore", "-forever", "-nodes", "2", "-moves", "timeouts=3,crashes=1", "-bounds", "terms=3", "-rules", c.rules)
 		if status != c.status || !strings.Contains(errs, c.says) {
@@ -61,7 +61,7 @@ func TestExploreForever(t *testing.T) {
 func TestExploreGoesOnByChance(t *testing.T) {
 	testenv.SkipIfShort(t)
 	_, errs, status := raftplay("", "explore", "-rules", "commitsOwnTermOnly=false", "-goal", "Leader Completeness", "-moves", "timeouts=4,heartbeats=1", "-bounds", "terms=4", "-states", "150000")
-	if status != differs || !strings.Contains(errs, "Leader Completeness breaks in ") || !strings.Contains(errs, "none of them can be left out") {
+	if status != exitFailure || !strings.Contains(errs, "Leader Completeness breaks in ") || !strings.Contains(errs, "none of them can be left out") {
 		t.Errorf("status %d\n%s", status, errs)
 	}
 }
@@ -70,7 +70,7 @@ func TestExploreGoesOnByChance(t *testing.T) {
 func TestExploreAllRules(t *testing.T) {
 	testenv.SkipIfShort(t)
 	out, errs, status := raftplay("", "explore", "-all-rules", "-states", "5000", "-deep", "0s")
-	if status != fine {
+	if status != exitOK {
 		t.Fatalf("status %d: %s", status, errs)
 	}
 	for _, rule := range raft.RuleList {
@@ -104,11 +104,11 @@ func TestExploreTurnsAway(t *testing.T) {
 		"a run has its own servers":      {"-nodes", "5", "leader-crash"},
 		"-deep is -1s":                   {"-deep", "-1s"},
 		"-forever asks":                  {"-forever", "-goal", "Log Matching"},
-		"(is it Leader Completeness?)":   {"-goal", "leader completness"},
+		"(did you mean Leader Completeness?)":   {"-goal", "leader completness"},
 		"this run has no challenge":      {"-goal", "the challenge is solved"},
 		"there is no entry 2 in the log": {"-goal", "entry 2 of N-1 is removed", "-from", "0", "leader-crash"},
 	} {
-		if out, errs, status := raftplay("", append([]string{"explore"}, args...)...); status != misused || out != "" || !strings.Contains(errs, why) {
+		if out, errs, status := raftplay("", append([]string{"explore"}, args...)...); status != exitUsage || out != "" || !strings.Contains(errs, why) {
 			t.Errorf("%s: status %d, %s", args, status, errs)
 		}
 	}
@@ -121,10 +121,10 @@ func TestExploreTellsHowItEnds(t *testing.T) {
 		status int
 		args   []string
 	}{
-		"It is so already, and takes no move: N-1 is follower.": {differs, []string{"-goal", "{roles: {N-1: follower}}"}},
-		"the depth ended the search":                            {stopped, []string{"-depth", "5"}},
-		"One Vote Per Term no longer holds in 3 moves":          {differs, []string{"-goal", "One Vote Per Term", "-rules", "votesOncePerTerm=false"}},
-		"Higher terms and longer logs were left out.":           {fine, []string{"-bounds", "terms=1"}},
+		"It is so already, and takes no move: N-1 is follower.": {exitFailure, []string{"-goal", "{roles: {N-1: follower}}"}},
+		"the depth ended the search":                            {exitIncomplete, []string{"-depth", "5"}},
+		"One Vote Per Term no longer holds in 3 moves":          {exitFailure, []string{"-goal", "One Vote Per Term", "-rules", "votesOncePerTerm=false"}},
+		"Higher terms and longer logs were left out.":           {exitOK, []string{"-bounds", "terms=1"}},
 	} {
 		if _, errs, status := raftplay("", append([]string{"explore"}, c.args...)...); status != c.status || !strings.Contains(errs, says) {
 			t.Errorf("%s: status %d, %s", c.args, status, errs)

@@ -1,162 +1,187 @@
 package main
 
 import (
+	"bytes"
+	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
+
+	"github.com/urfave/cli/v3"
 
 	"raftplay/raft/export"
 	"raftplay/scenarios"
+	"raftplay/server/replay"
+	"raftplay/static"
+	"raftplay/web/handout"
 	"raftplay/web/render"
 )
 
-// exportFormats are those of the journal, and what else a run can be written as.
+// exportFormats lists every format that the export command can write.
 var exportFormats = append(slices.Clone(export.Formats), "scenario", "svg", "png", "html")
 
-// formatOf returns the format that a file's ending stands for, "" if none.
-func formatOf(file string) string {
-	ending := strings.TrimPrefix(strings.ToLower(filepath.Ext(file)), ".")
+// formatForFile returns the format that the extension of file implies, or "" if
+// the extension is unknown.
+func formatForFile(file string) string {
+	extension := strings.TrimPrefix(strings.ToLower(filepath.Ext(file)), ".")
 	for _, format := range export.Formats {
-		if export.Endings[format] == ending {
+		if export.Extensions[format] == extension {
 			return format
 		}
 	}
-	return map[string]string{"table": "table", "yaml": "scenario", "yml": "scenario", "svg": "svg", "png": "png", "html": "html", "htm": "html"}[ending]
+	return map[string]string{"table": "table", "yaml": "scenario", "yml": "scenario", "svg": "svg", "png": "png", "html": "html", "htm": "html"}[extension]
 }
 
-var exportCommand = subcommand{
-	name:  "export",
-	usage: "export [-format FORMAT] [-section N] [-at start|end|EVENT] [-theme light|dark] [-width PX] [-legend] [-unfolded] [-animate] [-o FILE] NAME|FILE|LINK|-",
-	about: `Plays a scenario of the library, of a file or of standard input, or the run that a link carries, and
-writes it as a picture, a page, a diagram, a document, data or a scenario. A page, html, is one file that
-plays the run in a browser without a server or a network, asks what a lesson asks, and prints. Only a
-scenario can be played again: JSON, the journal, is for other programs. The letters of a PNG are Latin,
-Greek and Cyrillic; an SVG has all.
-
-With -animate an SVG plays the run by itself, also as an image in a README or on a slide: it needs no script.
-It stands still, complete, for readers who ask for less motion, and on paper. To print a long run, write a
-page: its diagrams are cut where sheets end.`,
-	examples: []string{
-		"raftplay export -legend -o two-leaders.svg test_command_2_leaders_2",
-		"raftplay export -section 2 -theme dark -o lesson.png lesson.yaml",
-		"raftplay export -section 3 -animate -o election.svg leader-crash",
-		"raftplay export -o lesson.html leader-crash",
-		"raftplay export -o first-election.md first-election",
-		"raftplay export -format scenario 'https://raft.example.org/#/r/1eJw…' > my-run.yaml",
-	},
-	words: func(flag string) []string {
-		switch flag {
-		case "format":
-			return exportFormats
-		case "theme":
-			return []string{"light", "dark"}
-		}
-		return libraryNames(flag)
-	},
-	run: exportRun,
-}
-
-// exportOptions are what the flags of export set.
+// exportOptions holds the flags of the export command.
 type exportOptions struct {
 	format, file string
-	at           string // where a page opens
-	picture      render.Options
+	startAt      string // Where an HTML page opens: "start", "end" or an event number.
+	image        render.Options
 }
 
-func exportRun(f *flag.FlagSet, parse func() error, s streams) (int, error) {
-	var e exportOptions
-	f.StringVar(&e.format, "format", "", "what to write: "+strings.Join(exportFormats, ", ")+"; if not given, as the file's ending says")
-	f.StringVar(&e.file, "o", "", "the file to write, in place of what it holds; standard output if not given, or -")
-	f.StringVar(&e.at, "at", "start", "of a page, html: where it opens: start, end, or the number of an event")
-	f.IntVar(&e.picture.Section, "section", 0, "only this section, 1, 2, 3, …; 0 is all")
-	f.StringVar(&e.picture.Theme, "theme", "light", "of a picture: light or dark")
-	f.IntVar(&e.picture.Width, "width", 0, "of a picture, 480 to 2400 pixels; 0 is as the nodes need it. A PNG has twice as many, unless it is large")
-	f.BoolVar(&e.picture.Legend, "legend", false, "explain the signs below a picture")
-	f.BoolVar(&e.picture.Unfolded, "unfolded", false, "show every message in a picture, also those of heartbeats that change nothing")
-	f.BoolVar(&e.picture.Animate, "animate", false, "make an SVG that plays by itself, row by row, and waits where something matters; for a section, or a short run")
-	if err := parse(); err != nil {
-		return 0, err
+func newExportCommand() *cli.Command {
+	var o exportOptions
+	return &cli.Command{
+		Name:      "export",
+		Usage:     "Save a run as an image, web page, document or data file",
+		ArgsUsage: "SCENARIO",
+		Description: "Runs a scenario and writes the run as an image, web page, diagram, document, data file or scenario. " + scenarioArgumentHelp + "\n\n" +
+			"The html format is a single file that replays the run in a browser, offline and with the lesson's questions. It is also the best format for printing a long run. " +
+			"Only the scenario format can be loaded back into Raftplay; the json format is for other programs. " +
+			"PNG images support Latin, Greek and Cyrillic text, and SVG images support any text.\n\n" +
+			"An animated SVG needs no JavaScript, so it works in a README or on a slide. It shows its last frame in print and to readers who prefer reduced motion.",
+		Metadata: examples(
+			"raftplay export leader-crash -o lesson.html",
+			"raftplay export first-election -o first-election.md",
+			"raftplay export test_command_2_leaders_2 --legend -o two-leaders.svg",
+			"raftplay export lesson.yaml --section 2 --theme dark -o lesson.png",
+			"raftplay export leader-crash --section 3 --animate -o election.svg",
+			"# Turn a share link into a scenario file.",
+			"raftplay export 'https://raft.example.org/#/r/1eJw…' -o my-run.yaml",
+		),
+		Flags: []cli.Flag{
+			outputFlag(&o.file),
+			&cli.StringFlag{Name: "format", Destination: &o.format, DefaultText: "from the file extension",
+				Usage: "write this `FORMAT`: " + strings.Join(exportFormats, ", ")},
+			&cli.IntFlag{Name: "section", Destination: &o.image.Section, DefaultText: "all sections",
+				Usage: "export only section `N`, counting from 1"},
+			&cli.StringFlag{Name: "at", Value: "start", Destination: &o.startAt,
+				Usage: "open an HTML page at this `POSITION`: start, end or an event number"},
+			&cli.StringFlag{Name: "theme", Value: "light", Destination: &o.image.Theme,
+				Usage: "draw an image in this `THEME`: light or dark"},
+			&cli.IntFlag{Name: "width", Destination: &o.image.Width, DefaultText: "fit the nodes",
+				Usage: "make an image `N` pixels wide, from 480 to 2400; a PNG has twice the resolution unless it is very large"},
+			&cli.BoolFlag{Name: "legend", Destination: &o.image.Legend,
+				Usage: "add a legend below an image"},
+			&cli.BoolFlag{Name: "all-heartbeats", Destination: &o.image.Unfolded,
+				Usage: "include heartbeats that change nothing, which images normally collapse"},
+			&cli.BoolFlag{Name: "animate", Destination: &o.image.Animate,
+				Usage: "animate an SVG row by row, pausing at key events; best for one section or a short run"},
+		},
+		ShellComplete: completeWith(scenarios.List(), map[string][]string{"format": exportFormats, "theme": {"light", "dark"}, "at": {"start", "end"}}),
+		ArgValidator:  requireOneScenario,
+		Action:        o.exportRun,
 	}
-	if f.NArg() != 1 {
-		return 0, fmt.Errorf("one run is wanted, %d are given, after all flags: \"raftplay export -h\" shows how", f.NArg())
-	}
-	if err := e.check(f); err != nil {
-		return 0, err
-	}
-	p, err := playNamed(f.Arg(0), s.in)
-	if err != nil {
-		return 0, err
-	}
-	if err := e.save(p, s.out); err != nil {
-		return 0, err
-	}
-	return p.report(s.err), nil
 }
 
-// save writes the run into its file, or to standard output.
-func (e *exportOptions) save(o outcome, out io.Writer) error {
-	written, err := e.write(o)
+func (o *exportOptions) exportRun(_ context.Context, cmd *cli.Command) error {
+	if err := o.validate(cmd); err != nil {
+		return err
+	}
+	result, err := loadAndPlay(cmd.Args().First(), cmd.Reader)
 	if err != nil {
 		return err
 	}
-	if e.file != "" && e.file != "-" {
-		return os.WriteFile(e.file, written, 0o644)
+	if err := o.save(result, cmd.Writer); err != nil {
+		return err
 	}
-	_, err = out.Write(written)
-	return err
+	return result.report(cmd.ErrWriter)
 }
 
-// check finds the format, and what does not go with it.
-func (e *exportOptions) check(f *flag.FlagSet) error {
-	if e.format == "" {
-		e.format = formatOf(e.file)
+// validate infers the format from the output file if necessary, and returns an
+// error for flags that do not apply to that format.
+func (o *exportOptions) validate(cmd *cli.Command) error {
+	if o.format == "" {
+		o.format = formatForFile(o.file)
 	}
-	switch {
-	case e.format == "" && (e.file == "" || e.file == "-"):
-		return fmt.Errorf("say what to write: -format with one of %s, or -o with a file whose ending says it", strings.Join(exportFormats, ", "))
-	case e.format == "":
-		return fmt.Errorf("the ending of %s says no format: give -format with one of %s", e.file, strings.Join(exportFormats, ", "))
-	case !slices.Contains(exportFormats, e.format):
-		return fmt.Errorf("unknown format %q: the formats are %s", e.format, strings.Join(exportFormats, ", "))
-	case e.format == "scenario" && e.picture.Section != 0:
-		return errors.New("a scenario plays from the beginning: leave out -section")
-	case e.format != "svg" && e.picture.Animate:
-		return fmt.Errorf("-animate is for svg, not for %s", e.format)
-	case e.format == "html" && e.picture.Section != 0:
-		return errors.New("a page has all sections: leave out -section, and choose with -at where it opens")
+	switch formats := strings.Join(exportFormats, ", "); {
+	case o.format == "" && isStdout(o.file):
+		return fmt.Errorf("no format given; pass -o with a file name, or --format with one of %s", formats)
+	case o.format == "":
+		return fmt.Errorf("cannot infer a format from the name %s; pass --format with one of %s", o.file, formats)
+	case !slices.Contains(exportFormats, o.format):
+		return fmt.Errorf("unknown format %q; expected one of %s", o.format, formats)
+	case o.format == "scenario" && o.image.Section != 0:
+		return errors.New("--section does not apply to the scenario format, which always holds the whole run")
+	case o.format != "svg" && o.image.Animate:
+		return fmt.Errorf("--animate applies only to svg, not %s", o.format)
+	case o.format == "html" && o.image.Section != 0:
+		return errors.New("--section does not apply to html; use --at to choose where the page opens")
+	case o.format != "html" && cmd.IsSet("at"):
+		return fmt.Errorf("--at applies only to html, not %s", o.format)
 	}
-	var err error
-	f.Visit(func(set *flag.Flag) {
-		if set.Name == "at" && e.format != "html" {
-			err = fmt.Errorf("-at is for a page, html, not for %s", e.format)
+	for _, name := range []string{"theme", "width", "legend", "all-heartbeats"} {
+		if cmd.IsSet(name) && o.format != "svg" && o.format != "png" {
+			return fmt.Errorf("--%s applies only to svg and png, not %s", name, o.format)
 		}
-		if slices.Contains([]string{"theme", "width", "legend", "unfolded"}, set.Name) && e.format != "svg" && e.format != "png" {
-			err = fmt.Errorf("-%s is for pictures, svg and png, not for %s", set.Name, e.format)
-		}
-	})
-	return err
+	}
+	return nil
 }
 
-// write returns the run in the format.
-func (e *exportOptions) write(o outcome) ([]byte, error) {
-	switch e.format {
+// save encodes a run and writes it to the output file or to stdout.
+func (o *exportOptions) save(result runResult, stdout io.Writer) error {
+	data, err := o.encode(result)
+	if err != nil {
+		return err
+	}
+	return writeOutput(o.file, stdout, data)
+}
+
+// encode returns a run in the selected format.
+func (o *exportOptions) encode(result runResult) ([]byte, error) {
+	switch o.format {
 	case "scenario":
-		scenario := *o.scenario // a link's run may have another configuration
-		scenario.Config = o.run.Config()
-		return scenarios.Encode(&scenario, o.run.Actions())
+		// A run from a share link can have a different configuration than its scenario.
+		scenario := *result.scenario
+		scenario.Config = result.run.Config()
+		return scenarios.Encode(&scenario, result.run.Actions())
 	case "html":
-		return handoutOf(o, e.at)
+		return renderHandout(result, o.startAt)
 	case "svg", "png":
-		svg, err := render.SVG(o.document(), e.picture)
-		if err != nil || e.format == "svg" {
+		svg, err := render.SVG(result.document(), o.image)
+		if err != nil || o.format == "svg" {
 			return svg, err
 		}
 		return render.PNG(svg)
 	}
-	return export.Export(e.format, o.document(), e.picture.Section)
+	return export.Export(o.format, result.document(), o.image.Section)
+}
+
+// renderHandout returns a run as a self-contained HTML page. The page opens at
+// startAt, which is "start", "end" or an event number.
+func renderHandout(result runResult, startAt string) ([]byte, error) {
+	run, err := replay.Of(result.run, result.scenario)
+	if err != nil {
+		return nil, err
+	}
+	switch events := run.Events.Len(); startAt {
+	case "start":
+	case "end":
+		run.Cursor = events
+	default:
+		if run.Cursor, err = strconv.Atoi(startAt); err != nil || run.Cursor < 0 || run.Cursor > events {
+			return nil, fmt.Errorf("invalid --at %q; expected start, end or an event number up to %d", startAt, events)
+		}
+	}
+	writer, err := handout.New(static.Files)
+	if err != nil {
+		return nil, err
+	}
+	var page bytes.Buffer
+	err = writer.Write(&page, run)
+	return page.Bytes(), err
 }

@@ -23,7 +23,7 @@ func TestExportWritesEveryFormatByItsEnding(t *testing.T) {
 	} {
 		file := filepath.Join(dir, "run"+ending)
 		out, errs, status := raftplay("", "export", "-o", file, "first-election")
-		if status != fine || out != "" || errs != "" {
+		if status != exitOK || out != "" || errs != "" {
 			t.Fatalf("%s: status %d, printed %d bytes, %q", file, status, len(out), errs)
 		}
 		written, err := os.ReadFile(file)
@@ -41,7 +41,7 @@ func TestExportWritesEveryFormatByItsEnding(t *testing.T) {
 func TestExportedPictures(t *testing.T) {
 	testenv.SkipIfShort(t)
 	svg, errs, status := raftplay(lesson, "export", "-format", "svg", "-section", "2", "-theme", "dark", "-width", "600", "-legend", "-")
-	if status != fine || !strings.HasPrefix(svg, `<svg xmlns="http://www.w3.org/2000/svg" width="600"`) || !strings.Contains(svg, "2 · A command") {
+	if status != exitOK || !strings.HasPrefix(svg, `<svg xmlns="http://www.w3.org/2000/svg" width="600"`) || !strings.Contains(svg, "2 · A command") {
 		t.Errorf("status %d, %q, %.200s", status, errs, svg)
 	}
 	out, errs, status := raftplay(lesson, "export", "-format", "png", "-width", "600", "-")
@@ -63,7 +63,7 @@ func TestExportedPagesOpenWhereTheyAreToldTo(t *testing.T) {
 			args = slices.Insert(args, 1, "-at", at)
 		}
 		out, errs, status := raftplay("", args...)
-		if status != fine || !strings.HasPrefix(out, "<!doctype html>") || !strings.Contains(out, `"cursor":`+cursor+`,"differs"`) {
+		if status != exitOK || !strings.HasPrefix(out, "<!doctype html>") || !strings.Contains(out, `"cursor":`+cursor+`,"differs"`) {
 			t.Errorf("-at %q: status %d, %q, %.100s", at, status, errs, out)
 		}
 	}
@@ -73,7 +73,7 @@ func TestExportedPagesOpenWhereTheyAreToldTo(t *testing.T) {
 func TestExportedScenarioIsTheRun(t *testing.T) {
 	testenv.SkipIfShort(t)
 	source, errs, status := raftplay("", "export", "-format", "scenario", "test_command_1")
-	if status != fine || errs != "" {
+	if status != exitOK || errs != "" {
 		t.Fatalf("status %d, %q", status, errs)
 	}
 	if _, err := scenarios.Parse("exported", []byte(source)); err != nil {
@@ -90,7 +90,7 @@ func TestExportedScenarioIsTheRun(t *testing.T) {
 func TestExportOfARunThatIsNotAsExpected(t *testing.T) {
 	testenv.SkipIfShort(t)
 	out, errs, status := raftplay(strings.Replace(lesson, "leaders: N-1", "leaders: N-2", 1), "export", "-format", "csv", "-")
-	if status != differs || !strings.Contains(errs, "N-2") || !strings.Contains(out, "NEW ROLE") {
+	if status != exitFailure || !strings.Contains(errs, "N-2") || !strings.Contains(out, "NEW ROLE") {
 		t.Errorf("status %d, %q", status, errs)
 	}
 }
@@ -123,7 +123,7 @@ func TestExportRejects(t *testing.T) {
 		{"-o /nowhere/x.svg first-election", "/nowhere/x.svg"},
 	} {
 		out, errs, status := raftplay("", append([]string{"export"}, strings.Fields(c.args)...)...)
-		if status != misused || out != "" || !strings.HasPrefix(errs, "raftplay export: ") || !strings.Contains(errs, c.want) {
+		if status != exitUsage || out != "" || !strings.HasPrefix(errs, "raftplay export: ") || !strings.Contains(errs, c.want) {
 			t.Errorf("export %s: status %d, %q, want %q", c.args, status, errs, c.want)
 		}
 	}
@@ -140,7 +140,7 @@ func TestREADMEPicturesAreExports(t *testing.T) {
 			t.Fatal(err)
 		}
 		got, errs, status := raftplay("", "export", "-format", "svg", "-section", "3", "-legend", "-animate", "-theme", theme, "leader-crash")
-		if status != fine || !bytes.Equal(want, []byte(got)) {
+		if status != exitOK || !bytes.Equal(want, []byte(got)) {
 			t.Errorf("%s is not what the export gives: status %d, %q", file, status, errs)
 		}
 	}

@@ -1,56 +1,59 @@
 package main
 
 import (
-	"flag"
+	"context"
 	"fmt"
 	"net/http"
 	"net/url"
 	"strings"
 	"time"
+
+	"github.com/urfave/cli/v3"
 )
 
-var healthCommand = subcommand{
-	name:  "health",
-	usage: "health [URL]",
-	about: "Tells whether a server is well, for the health check of a container.",
-	examples: []string{
-		"raftplay health                         # the server at http://127.0.0.1:8080",
-		"raftplay health http://127.0.0.1:9000",
-	},
-	run: func(f *flag.FlagSet, parse func() error, s streams) (int, error) {
-		if err := parse(); err != nil {
-			return misused, err
-		}
-		address := "http://127.0.0.1:8080"
-		switch f.NArg() {
-		case 0:
-		case 1:
-			address = f.Arg(0)
-		default:
-			return misused, fmt.Errorf("it takes one address, but was given %d", f.NArg())
-		}
-		u, err := url.Parse(address)
-		if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
-			return misused, fmt.Errorf("%q is no address of a server: give one like http://127.0.0.1:8080", address)
-		}
-		if err := health(strings.TrimSuffix(address, "/")); err != nil {
-			fmt.Fprintf(s.err, "raftplay health: %v\n", err)
-			return differs, nil
-		}
-		return fine, nil
-	},
+func newHealthCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "health",
+		Usage:     "Check whether a server is healthy",
+		ArgsUsage: "[URL]",
+		Description: "Requests /healthz from the server at URL (default http://127.0.0.1:8080), and exits with status 1 if the server is unhealthy or unreachable. " +
+			"Use it as the health check of a container.",
+		Metadata: examples("raftplay health", "raftplay health http://127.0.0.1:9000"),
+		Action:   runHealthCheck,
+	}
 }
 
-// health returns an error if the server at an address is not well.
-func health(address string) error {
+func runHealthCheck(_ context.Context, cmd *cli.Command) error {
+	baseURL := "http://" + defaultAddress
+	switch cmd.NArg() {
+	case 0:
+	case 1:
+		baseURL = cmd.Args().First()
+	default:
+		return usageErrorf(cmd, "expected one URL, got %d arguments", cmd.NArg())
+	}
+	u, err := url.Parse(baseURL)
+	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
+		return fmt.Errorf("invalid server URL %q; expected a URL such as http://127.0.0.1:8080", baseURL)
+	}
+	if err := checkHealth(strings.TrimSuffix(baseURL, "/")); err != nil {
+		fmt.Fprintf(cmd.ErrWriter, "raftplay health: %v\n", err)
+		return exitWith(exitFailure)
+	}
+	return nil
+}
+
+// checkHealth returns an error unless the server at baseURL responds to /healthz
+// with status 200 within three seconds.
+func checkHealth(baseURL string) error {
 	client := http.Client{Timeout: 3 * time.Second}
-	answer, err := client.Get(address + "/healthz")
+	response, err := client.Get(baseURL + "/healthz")
 	if err != nil {
 		return err
 	}
-	defer answer.Body.Close()
-	if answer.StatusCode != http.StatusOK {
-		return fmt.Errorf("%s/healthz answers %s", address, answer.Status)
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusOK {
+		return fmt.Errorf("%s/healthz returned %s", baseURL, response.Status)
 	}
 	return nil
 }

@@ -43,7 +43,7 @@ func launch(t *testing.T, program string, flags ...string) *process {
 	}
 	t.Cleanup(func() { _ = cmd.Process.Kill() }) // it may have ended
 	line, err := bufio.NewReader(out).ReadString('\n')
-	address, is := strings.CutPrefix(strings.TrimSpace(line), "Raftplay is at ")
+	address, is := strings.CutPrefix(strings.TrimSpace(line), "Raftplay is running at ")
 	if !is {
 		_ = cmd.Process.Kill()
 		t.Fatalf("it says %q: %v", line, err)

@@ -8,44 +8,46 @@ import (
 	"syscall"
 )
 
-// listen listens at an address. The error tells what to do if somebody else does.
+// listen opens a TCP listener on address. If the address is in use, the error
+// says whether the process that holds it is another Raftplay server.
 func listen(address string, log *slog.Logger) (net.Listener, error) {
 	listener, err := net.Listen("tcp", address)
 	switch {
 	case err == nil:
-		return &door{Listener: listener, log: log}, nil
+		return &loggingListener{Listener: listener, log: log}, nil
 	case !errors.Is(err, syscall.EADDRINUSE):
 		return nil, err
 	}
-	who := "another program"
-	if health("http://"+address) == nil {
-		who = "a Raftplay"
+	owner := "another program"
+	if checkHealth("http://"+address) == nil {
+		owner = "another Raftplay server"
 	}
-	return nil, fmt.Errorf("%s is at %s already: stop it, or give another address, as in -addr 127.0.0.1:0 for any free port", who, address)
+	return nil, fmt.Errorf("%s is already listening on %s; stop it, or pass --addr 127.0.0.1:0 to use any free port", owner, address)
 }
 
-// door is a listener that says so when it can let nobody in: the HTTP server tries again, and
-// only those who wait outside would notice.
-type door struct {
+// loggingListener logs when Accept starts to fail and when it recovers. The HTTP
+// server retries failed calls, so the operator would otherwise not notice that
+// clients cannot connect.
+type loggingListener struct {
 	net.Listener
-	log  *slog.Logger
-	shut bool // and it was said
+	log     *slog.Logger
+	failing bool // The last Accept failed, and the failure has been logged.
 }
 
-// Accept lets the next connection in.
-func (d *door) Accept() (net.Conn, error) {
-	conn, err := d.Listener.Accept()
+// Accept waits for and returns the next connection.
+func (l *loggingListener) Accept() (net.Conn, error) {
+	conn, err := l.Listener.Accept()
 	switch {
-	case err == nil && d.shut:
-		d.log.Info("new connections are let in again")
-		d.shut = false
-	case err == nil || d.shut || errors.Is(err, net.ErrClosed):
+	case err == nil && l.failing:
+		l.log.Info("accepting connections again")
+		l.failing = false
+	case err == nil || l.failing || errors.Is(err, net.ErrClosed):
 	case errors.Is(err, syscall.EMFILE), errors.Is(err, syscall.ENFILE):
-		d.log.Error("no new connection is let in: as many files are open as the system allows; raise that limit (ulimit -n)", "cause", err)
-		d.shut = true
+		l.log.Error("cannot accept connections: too many open files; raise the limit with ulimit -n", "cause", err)
+		l.failing = true
 	default:
-		d.log.Error("no new connection is let in", "cause", err)
-		d.shut = true
+		l.log.Error("cannot accept connections", "cause", err)
+		l.failing = true
 	}
 	return conn, err
 }

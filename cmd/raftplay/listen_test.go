@@ -25,7 +25,7 @@ func (s *shutDoor) Accept() (net.Conn, error) {
 func TestNobodyIsLetIn(t *testing.T) {
 	full := &net.OpError{Op: "accept", Err: syscall.EMFILE}
 	var log bytes.Buffer
-	d := &door{log: slog.New(slog.NewTextHandler(&log, nil)), Listener: &shutDoor{answers: []error{nil, full, full, full, nil, nil, syscall.ENOBUFS, nil, net.ErrClosed}}}
+	d := &loggingListener{log: slog.New(slog.NewTextHandler(&log, nil)), Listener: &shutDoor{answers: []error{nil, full, full, full, nil, nil, syscall.ENOBUFS, nil, net.ErrClosed}}}
 	for range 9 {
 		_, _ = d.Accept()
 	}

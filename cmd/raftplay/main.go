@@ -1,181 +1,189 @@
-// Command raftplay serves the playground, and plays Raft scenarios: it prints
-// their runs and verifies them.
+// Raftplay is a deterministic Raft simulator, visualizer and model checker.
+//
+// Without a command, raftplay serves the playground at http://127.0.0.1:8080.
+// Its other commands run, verify, export and model-check scenarios in the
+// terminal. Run "raftplay help" for a list, or see docs/cli.md.
 package main
 
 import (
-	"cmp"
+	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"os"
 	"slices"
 	"strings"
 
+	"github.com/urfave/cli/v3"
+
 	"raftplay/scenarios"
 )
 
 func main() {
-	os.Exit(command(os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
+	os.Exit(runCLI(context.Background(), os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
 }
 
-// Exit statuses.
+// Exit statuses of the program. The help text in exitStatusHelp explains them.
 const (
-	fine    = 0
-	differs = 1
-	misused = 2
-	stopped = 3
+	exitOK         = 0
+	exitFailure    = 1
+	exitUsage      = 2
+	exitIncomplete = 3
 )
 
-// statuses say what they mean.
-var statuses = []struct {
-	status int
-	says   string
-}{
-	{fine, "all is well"},
-	{differs, "something is not as expected: an expectation, a trace table or a document, a link's run, a step that cannot " +
-		"be played, an invariant that breaks though no step expects it, or a server that is not well"},
-	{misused, "bad usage or input"},
-	{stopped, "a search ended at a limit before it had tried everything"},
+// exitStatusError carries a nonzero exit status from a command that has already
+// printed its result, so runCLI prints no further message.
+type exitStatusError int
+
+func (e exitStatusError) Error() string { return fmt.Sprintf("exit status %d", int(e)) }
+
+// exitWith returns the error that makes the program exit with status. It
+// returns nil for exitOK.
+func exitWith(status int) error {
+	if status == exitOK {
+		return nil
+	}
+	return exitStatusError(status)
 }
 
-// streams are what a subcommand reads and writes.
-type streams struct {
-	in       io.Reader
-	out, err io.Writer
+// runCLI runs the program with args, which exclude the program name, and
+// returns the exit status. It reports any error other than an exitStatusError
+// on one line of stderr and returns exitUsage.
+func runCLI(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
+	root := newRootCommand()
+	root.Reader, root.Writer, root.ErrWriter = stdin, stdout, stderr
+	args = withDefaultCommand(root, args)
+	err := root.Run(ctx, append([]string{root.Name}, args...))
+	if err == nil {
+		return exitOK
+	}
+	if status, ok := errors.AsType[exitStatusError](err); ok {
+		return int(status)
+	}
+	prefix := root.Name
+	if root.Command(args[0]) != nil {
+		prefix += " " + args[0]
+	}
+	fmt.Fprintf(stderr, "%s: %v\n", prefix, err)
+	return exitUsage
 }
 
-// subcommand is one of the things that the program does.
-type subcommand struct {
-	name, usage, about string
-	examples           []string
-	words              func(flag string) []string // that can stand behind a flag, or as an argument: ""; for completion, may be nil
-	// run declares its flags, calls parse and does the work.
-	run func(f *flag.FlagSet, parse func() error, s streams) (status int, err error)
+// newRootCommand builds the command tree. Flags hold their parsed values, so a
+// tree can be run only once.
+func newRootCommand() *cli.Command {
+	root := &cli.Command{
+		Name:  "raftplay",
+		Usage: "a deterministic Raft simulator, visualizer and model checker",
+		Commands: []*cli.Command{
+			newServeCommand(), newListCommand(), newTemplateCommand(), newRunCommand(), newVerifyCommand(),
+			newExportCommand(), newWhyCommand(), newExploreCommand(), newSchemaCommand(), newHealthCommand(),
+			newVersionCommand(), newManualCommand(), newHelpCommand(),
+		},
+		Action: func(_ context.Context, root *cli.Command) error {
+			return unknownCommandError(root, root.Args().First())
+		},
+		CustomRootCommandHelpTemplate:   rootHelpTemplate,
+		HideHelpCommand:                 true, // Otherwise "raftplay run help" could not name a file.
+		EnableShellCompletion:           true,
+		ShellComplete:                   completeCommands,
+		ConfigureShellCompletionCommand: configureCompletionCommand,
+		// The library's default handler calls os.Exit, but runCLI chooses the status.
+		ExitErrHandler: func(context.Context, *cli.Command, error) {},
+	}
+	for _, cmd := range root.Commands {
+		configureCommand(cmd)
+	}
+	return root
 }
 
-func subcommands() []subcommand {
-	return []subcommand{serveCommand, runCommand, exportCommand, whyCommand, verifyCommand, exploreCommand, schemaCommand,
-		versionCommand, completionCommand(), manualCommand(), healthCommand}
+// configureCommand applies the settings that all subcommands share: the help
+// layout, one-line usage errors and the former flag names.
+func configureCommand(cmd *cli.Command) {
+	cmd.CustomHelpTemplate = commandHelpTemplate
+	cmd.OnUsageError = func(_ context.Context, cmd *cli.Command, err error, _ bool) error {
+		return usageErrorf(cmd, "%v", err)
+	}
+	// In "raftplay run FILE --help", the library takes FILE for a help topic.
+	cmd.CommandNotFound = func(_ context.Context, cmd *cli.Command, _ string) {
+		cli.HelpPrinter(cmd.Root().Writer, commandHelpTemplate, cmd)
+	}
+	cmd.Flags = append(cmd.Flags, aliasFlags(cmd.Flags)...)
 }
 
-// command runs the program with these arguments and returns its exit status.
-func command(args []string, in io.Reader, out, errs io.Writer) int {
-	if len(args) == 2 && args[0] == "help" {
-		args = []string{args[1], "-h"}
+// withDefaultCommand returns args with a command name in front. It inserts
+// "serve" if args is empty or starts with a flag or a scenario path, and it maps
+// a leading --help or --version to the command of that name.
+func withDefaultCommand(root *cli.Command, args []string) []string {
+	if len(args) == 0 {
+		return []string{"serve"}
 	}
-	if len(args) > 0 && slices.Contains([]string{"help", "-h", "-help", "--help"}, args[0]) {
-		fmt.Fprint(out, help())
-		return fine
+	first := args[0]
+	switch {
+	case root.Command(first) != nil, first == "completion", first == completionFlag:
+		return args
+	case slices.Contains([]string{"-h", "-help", "--help"}, first):
+		return []string{"help"}
+	case first == "-version", first == "--version":
+		return append([]string{"version"}, args[1:]...)
 	}
-	if len(args) > 0 && slices.Contains([]string{"-version", "--version"}, args[0]) {
-		return versionCommand.start(args[1:], streams{in, out, errs})
+	if _, err := os.Stat(first); err == nil || strings.HasPrefix(first, "-") || movedScenario(first) != "" {
+		return append([]string{"serve"}, args...)
 	}
-	if len(args) == 0 || strings.HasPrefix(args[0], "-") {
-		return serveCommand.start(args, streams{in, out, errs})
+	if args[len(args)-1] == completionFlag {
+		return []string{"serve", completionFlag}
 	}
-	name := args[0]
-	for _, sub := range subcommands() {
-		if sub.name == name {
-			return sub.start(args[1:], streams{in, out, errs})
-		}
-	}
-	if _, err := os.Stat(name); err == nil {
-		return serveCommand.start(args, streams{in, out, errs})
-	}
-	fmt.Fprintf(errs, "raftplay: unknown command %q%s, and no file or directory of scenarios: the commands are %s; \"raftplay help\" shows more\n",
-		name, scenarios.Near(name, commandNames()), strings.Join(commandNames(), ", "))
-	return misused
+	// Drop the flags, so that the error is about the unknown command.
+	return args[:1]
 }
 
-func commandNames() []string {
+// unknownCommandError reports that name is not a command, and suggests the
+// closest one.
+func unknownCommandError(root *cli.Command, name string) error {
+	return fmt.Errorf(`unknown command or file %q%s; see "raftplay help"`, name, scenarios.Suggest(name, commandNames(root)))
+}
+
+// commandNames returns the names of the visible subcommands of root.
+func commandNames(root *cli.Command) []string {
 	var names []string
-	for _, sub := range subcommands() {
-		names = append(names, sub.name)
+	for _, cmd := range root.Commands {
+		if !cmd.Hidden {
+			names = append(names, cmd.Name)
+		}
 	}
 	return names
 }
 
-// flags returns the flags of the subcommand, as it declares them.
-func (sub subcommand) flags() *flag.FlagSet {
-	f := flag.NewFlagSet(sub.name, flag.ContinueOnError)
-	_, _ = sub.run(f, func() error { return flag.ErrHelp }, streams{}) // it does nothing else
-	return f
+// usageErrorf formats an error that ends with a pointer to the help for cmd.
+func usageErrorf(cmd *cli.Command, format string, args ...any) error {
+	return fmt.Errorf(`%s; see "%s --help"`, fmt.Sprintf(format, args...), cmd.FullName())
 }
 
-// noArguments returns an error if there are arguments behind the flags.
-func noArguments(f *flag.FlagSet) error {
-	if f.NArg() > 0 {
-		return fmt.Errorf("it takes no arguments, but was given %q", f.Arg(0))
+// rejectArguments is the argument validator of commands that take only flags.
+func rejectArguments(_ context.Context, cmd *cli.Command) error {
+	if cmd.NArg() > 0 {
+		return usageErrorf(cmd, "unexpected argument %q", cmd.Args().First())
 	}
 	return nil
 }
 
-// flagsFirst returns an error if one of the flags stands behind an argument, where it would be taken for another one.
-func flagsFirst(f *flag.FlagSet) error {
-	for _, arg := range f.Args()[min(1, f.NArg()):] {
-		name, _, _ := strings.Cut(strings.TrimLeft(arg, "-"), "=")
-		if strings.HasPrefix(arg, "-") && f.Lookup(name) != nil {
-			return fmt.Errorf("flags come first: put -%s before %s", name, f.Arg(0))
-		}
+// requireOneScenario is the argument validator of commands that take exactly
+// one scenario.
+func requireOneScenario(_ context.Context, cmd *cli.Command) error {
+	if cmd.NArg() != 1 {
+		return usageErrorf(cmd, "expected one scenario, got %d arguments", cmd.NArg())
 	}
 	return nil
 }
 
-// start runs the subcommand and reports its error in one line.
-func (sub subcommand) start(args []string, s streams) int {
-	f := flag.NewFlagSet(sub.name, flag.ContinueOnError)
-	f.SetOutput(io.Discard)
-	status, err := sub.run(f, func() error { return cmp.Or(f.Parse(args), flagsFirst(f)) }, s)
-	switch {
-	case errors.Is(err, flag.ErrHelp):
-		fmt.Fprint(s.out, sub.help(f))
-		return fine
-	case err != nil:
-		fmt.Fprintf(s.err, "raftplay %s: %s\n", sub.name, err)
-		return misused
+// writeOutput writes data to file, replacing its contents. It writes to stdout
+// if file is empty or "-".
+func writeOutput(file string, stdout io.Writer, data []byte) error {
+	if !isStdout(file) {
+		return os.WriteFile(file, data, 0o644)
 	}
-	return status
+	_, err := stdout.Write(data)
+	return err
 }
 
-func help() string {
-	var b strings.Builder
-	b.WriteString("Raftplay plays runs of Raft clusters.\n\nUsage:\n")
-	for _, sub := range subcommands() {
-		fmt.Fprintf(&b, "  raftplay %s\n      %s\n", sub.usage, strings.ReplaceAll(sub.about, "\n", "\n      "))
-	}
-	b.WriteString("  raftplay help COMMAND\n      Shows the flags of a command, as raftplay COMMAND -h does.\n\nExamples:\n")
-	for _, sub := range subcommands() {
-		for _, e := range sub.examples {
-			fmt.Fprintf(&b, "  %s\n", e)
-		}
-	}
-	b.WriteString(statusHelp())
-	return b.String()
-}
-
-func statusHelp() string {
-	var b strings.Builder
-	b.WriteString("\nExit status:\n")
-	for _, one := range statuses {
-		fmt.Fprintf(&b, "  %d  %s\n", one.status, one.says)
-	}
-	return b.String()
-}
-
-func (sub subcommand) help(f *flag.FlagSet) string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "Usage: raftplay %s\n\n%s\n", sub.usage, sub.about)
-	var flags strings.Builder
-	f.SetOutput(&flags)
-	f.PrintDefaults()
-	if flags.Len() > 0 {
-		fmt.Fprintf(&b, "\nFlags:\n%s", &flags)
-	}
-	b.WriteString("\nExamples:\n")
-	for _, e := range sub.examples {
-		fmt.Fprintf(&b, "  %s\n", e)
-	}
-	b.WriteString(statusHelp())
-	return b.String()
-}
+// isStdout reports whether a value of --output selects standard output.
+func isStdout(file string) bool { return file == "" || file == "-" }

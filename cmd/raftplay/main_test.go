@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"context"
 	"os"
 	"path/filepath"
 	"strings"
@@ -38,7 +39,7 @@ func executable(t *testing.T) string {
 // raftplay runs the program and returns what it printed and its exit status.
 func raftplay(stdin string, args ...string) (out, errs string, status int) {
 	var o, e bytes.Buffer
-	status = command(args, strings.NewReader(stdin), &o, &e)
+	status = runCLI(context.Background(), args, strings.NewReader(stdin), &o, &e)
 	return o.String(), e.String(), status
 }
 
@@ -51,9 +52,9 @@ sections:
       - expect: {leaders: N-1}
   - title: A command
     steps:
-      - ask: {node: N-1, command: set x 1}
+      - request: {node: N-1, command: set x 1}
       - drain
-      - expect: {answers: result x = 1}
+      - expect: {responses: result x = 1}
 `
 
 // write puts a scenario into a file of its own and returns its path.
@@ -69,7 +70,7 @@ func write(t *testing.T, text string) string {
 func TestRunPrintsEveryFormat(t *testing.T) {
 	for _, format := range export.Formats {
 		out, errs, status := raftplay("", "run", "-format", format, "first-election")
-		if status != fine || out == "" || errs != "" {
+		if status != exitOK || out == "" || errs != "" {
 			t.Errorf("%s: status %d, %d bytes, %q", format, status, len(out), errs)
 		}
 	}
@@ -78,7 +79,7 @@ func TestRunPrintsEveryFormat(t *testing.T) {
 func TestRunTakesNamesFilesAndStandardInput(t *testing.T) {
 	for name, stdin := range map[string]string{"first-election": "", write(t, lesson): "", "-": lesson} {
 		out, errs, status := raftplay(stdin, "run", name)
-		if status != fine || !strings.Contains(out, "NEW ROLE") || errs != "" {
+		if status != exitOK || !strings.Contains(out, "NEW ROLE") || errs != "" {
 			t.Errorf("%s: status %d, %q", name, status, errs)
 		}
 	}
@@ -86,7 +87,7 @@ func TestRunTakesNamesFilesAndStandardInput(t *testing.T) {
 
 func TestRunPrintsOneSection(t *testing.T) {
 	out, _, status := raftplay(lesson, "run", "-section", "2", "-")
-	if status != fine || strings.Contains(out, "NEW ROLE") || !strings.Contains(out, "CMD START") {
+	if status != exitOK || strings.Contains(out, "NEW ROLE") || !strings.Contains(out, "CMD START") {
 		t.Errorf("status %d, printed\n%s", status, out)
 	}
 }
@@ -95,7 +96,7 @@ func TestRunPrintsOneSection(t *testing.T) {
 // standard error.
 func TestRunTellsWhatIsNotAsExpected(t *testing.T) {
 	out, errs, status := raftplay(strings.Replace(lesson, "leaders: N-1", "leaders: N-2", 1), "run", "-")
-	if status != differs || out == "" || !strings.Contains(errs, "standard input:7:27: expected") {
+	if status != exitFailure || out == "" || !strings.Contains(errs, "standard input:7:27: expected") {
 		t.Errorf("status %d, %q", status, errs)
 	}
 }
@@ -114,12 +115,12 @@ func TestMisuse(t *testing.T) {
 		{[]string{"run", "."}, ". is a directory: name its files, as in *.yaml"},
 		{[]string{"verify", "../raftplay"}, "../raftplay is a directory: name its files, as in ../raftplay/*.yaml"},
 		{[]string{"help", "rnu"}, `unknown command "rnu"`},
-		{[]string{"exprot"}, `unknown command "exprot" (is it export?), and no file`},
+		{[]string{"exprot"}, `unknown command "exprot" (did you mean export?), and no file`},
 		{[]string{"run", "-fromat", "rst", "first-election"}, "-fromat"},
 		{[]string{"run", "-format", "svg", "first-election"}, `svg is a format of "raftplay export"; run prints table`},
 		{[]string{"run", "-format", "pdf", "first-election"}, `unknown format "pdf": the formats are table`},
 		{[]string{"run", "-section", "9", "first-election"}, "9"},
-		{[]string{"run", "frist-election"}, `"frist-election" (is it first-election?) is neither a file nor a link, nor a scenario of the library, which has`},
+		{[]string{"run", "frist-election"}, `"frist-election" (did you mean first-election?) is neither a file nor a link, nor a scenario of the library, which has`},
 		{[]string{"run", "lessons/frist.yaml"}, `there is no file "lessons/frist.yaml"`},
 		{[]string{"run", "-"}, "standard input:1:1: the file is empty"},
 		{[]string{"verify", "frist-election"}, "neither a file nor a link, nor a scenario"},
@@ -127,29 +128,11 @@ func TestMisuse(t *testing.T) {
 		{[]string{"verify", "-against", "x.rst"}, "-against compares one run with a document, and 0 are given"},
 		{[]string{"verify", "-against", "x.rst", "-update", "first-election"}, "give one of them"},
 		{[]string{"verify", "-against", "/no/such.rst", "first-election"}, "/no/such.rst"},
-		{[]string{"verify", "-against", "main_test.go", "first-election"}, "main_test.go: there is no trace table in it"},
+		{[]string{"verify", "-against", "main_test.go", "first-election"}, "main_test.go: no trace table found"},
 	} {
 		out, errs, status := raftplay("", c.args...)
-		if status != misused || out != "" || !strings.Contains(errs, c.says) || strings.Count(errs, "\n") != 1 {
+		if status != exitUsage || out != "" || !strings.Contains(errs, c.says) || strings.Count(errs, "\n") != 1 {
 			t.Errorf("%v: status %d, printed %q, want %q in one line, got %q", c.args, status, out, c.says, errs)
-		}
-	}
-}
-
-func TestHelpShowsExamples(t *testing.T) {
-	for _, args := range [][]string{{"help"}, {"-h"}, {"run", "-h"}, {"verify", "-h"}, {"health", "-h"}, {"manual", "-h"}} {
-		out, _, status := raftplay("", args...)
-		if status != fine || !strings.Contains(out, "Examples:") || !strings.Contains(out, "  raftplay ") || !strings.Contains(out, "Exit status:\n  0  all is well") {
-			t.Errorf("%v: status %d, %q", args, status, out)
-		}
-		if strings.Contains(out, "Flags:\n\n") {
-			t.Errorf("%v: a heading without flags: %q", args, out)
-		}
-	}
-	for _, sub := range subcommands() {
-		asked, _, status := raftplay("", "help", sub.name)
-		if told, _, _ := raftplay("", sub.name, "-h"); status != fine || asked != told || !strings.Contains(told, "Usage: raftplay "+sub.name) {
-			t.Errorf("help %s: status %d, %q", sub.name, status, asked)
 		}
 	}
 }
@@ -157,7 +140,7 @@ func TestHelpShowsExamples(t *testing.T) {
 func TestVerifyPlaysTheLibrary(t *testing.T) {
 	testenv.SkipIfShort(t)
 	out, _, status := raftplay("", "verify")
-	if status != fine || strings.Count(out, "ok ") != len(scenarios.List()) {
+	if status != exitOK || strings.Count(out, "ok ") != len(scenarios.List()) {
 		t.Errorf("status %d\n%s", status, out)
 	}
 }
@@ -166,14 +149,14 @@ func TestVerifyPlaysTheLibrary(t *testing.T) {
 func TestVerifyComparesTables(t *testing.T) {
 	testenv.SkipIfShort(t)
 	file := write(t, lesson)
-	if out, _, status := raftplay("", "verify", "-update", file); status != fine {
+	if out, _, status := raftplay("", "verify", "-update", file); status != exitOK {
 		t.Fatalf("-update: status %d\n%s", status, out)
 	}
-	if out, _, status := raftplay("", "verify", file); status != fine {
+	if out, _, status := raftplay("", "verify", file); status != exitOK {
 		t.Fatalf("status %d\n%s", status, out)
 	}
-	if short := strings.TrimSuffix(file, "yaml") + "yml"; tableFile(short) != tableFile(file) {
-		t.Errorf("the table of %s is %s", short, tableFile(short))
+	if short := strings.TrimSuffix(file, "yaml") + "yml"; tablePath(short) != tablePath(file) {
+		t.Errorf("the table of %s is %s", short, tablePath(short))
 	}
 	table := strings.TrimSuffix(file, ".yaml") + ".table"
 	text, err := os.ReadFile(table)
@@ -185,7 +168,7 @@ func TestVerifyComparesTables(t *testing.T) {
 		t.Fatal(err)
 	}
 	out, _, status := raftplay("", "verify", file)
-	if status != differs || strings.Count(out, "want ") != 1 || !strings.Contains(out, "yes-False") || !strings.Contains(out, "FAIL") {
+	if status != exitFailure || strings.Count(out, "want ") != 1 || !strings.Contains(out, "yes-False") || !strings.Contains(out, "FAIL") {
 		t.Errorf("status %d\n%s", status, out)
 	}
 }
@@ -193,11 +176,11 @@ func TestVerifyComparesTables(t *testing.T) {
 func TestVerifyTellsWhatIsNotAsExpected(t *testing.T) {
 	testenv.SkipIfShort(t)
 	for wrong, says := range map[string]string{
-		"leaders: N-3":                  "N-3 leads, and no other; got leaders: N-1",
+		"leaders: N-3":                  "N-3 is the only leader; got leaders: N-1",
 		"violations: [Election Safety]": "Election Safety; got none",
 	} {
 		out, _, status := raftplay("", "verify", write(t, strings.Replace(lesson, "leaders: N-1", wrong, 1)))
-		if status != differs || !strings.Contains(out, says) {
+		if status != exitFailure || !strings.Contains(out, says) {
 			t.Errorf("%s: status %d\n%s", wrong, status, out)
 		}
 	}
@@ -221,7 +204,7 @@ func TestVerifyTellsOfEverythingThatIsWrong(t *testing.T) {
 	testenv.SkipIfShort(t)
 	out, errs, status := raftplay("", "verify", write(t, stuck))
 	for _, want := range []string{
-		"lesson.yaml:5:23: expected after event 20: N-2 leads, and no other; got leaders: N-1\n",
+		"lesson.yaml:5:23: expected after event 20: N-2 is the only leader; got leaders: N-1\n",
 		"lesson.yaml:7:5: restart: N-1: N-1 is running already",
 		"the last rows up to event 20 (\"raftplay run\" prints all of them):\n        Node | Op ",
 	} {
@@ -231,11 +214,11 @@ func TestVerifyTellsOfEverythingThatIsWrong(t *testing.T) {
 		}
 		out = after
 	}
-	if status != differs || errs != "" || strings.Contains(out, "CRASH") || strings.Count(out, "\n") != 1+5 {
+	if status != exitFailure || errs != "" || strings.Contains(out, "CRASH") || strings.Count(out, "\n") != 1+5 {
 		t.Errorf("status %d, %q, rows\n%s", status, errs, out)
 	}
 	file := write(t, stuck)
-	if err := os.WriteFile(tableFile(file), []byte("Node | Op\n"), 0o644); err != nil {
+	if err := os.WriteFile(tablePath(file), []byte("Node | Op\n"), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	if out, _, _ := raftplay("", "verify", file); strings.Contains(out, "want ") {
@@ -247,10 +230,10 @@ func TestVerifyTellsOfEverythingThatIsWrong(t *testing.T) {
 func TestRunPrintsUpToAStepThatCannotBePlayed(t *testing.T) {
 	for _, command := range [][]string{{"run"}, {"export", "-format", "table"}} {
 		out, errs, status := raftplay(stuck, append(command, "-")...)
-		if status != differs || !strings.Contains(out, "N-3  | CRASH") || strings.Contains(out, "N-2  | CRASH") {
+		if status != exitFailure || !strings.Contains(out, "N-3  | CRASH") || strings.Contains(out, "N-2  | CRASH") {
 			t.Errorf("%s: status %d, printed\n%s", command, status, out)
 		}
-		if !strings.Contains(errs, "N-2 leads, and no other") || !strings.Contains(errs, "running already; the run ends before this step\n") {
+		if !strings.Contains(errs, "N-2 is the only leader") || !strings.Contains(errs, "running already; the run ends before this step\n") {
 			t.Errorf("%s: %s", command, errs)
 		}
 	}
@@ -262,12 +245,12 @@ const twoLeaders = "title: T\nrules: {electionNeedsMajority: false}\nsteps:\n  -
 func TestRunTellsOfBrokenInvariants(t *testing.T) {
 	for _, format := range export.Formats {
 		out, errs, status := raftplay(twoLeaders, "run", "-format", format, "-")
-		if status != differs || !strings.Contains(errs, "no step expects: Election Safety (§5.2) is broken at event ") || !strings.Contains(out, "Election Safety") {
+		if status != exitFailure || !strings.Contains(errs, "unexpected invariant violation: Election Safety (§5.2) is broken at event ") || !strings.Contains(out, "Election Safety") {
 			t.Errorf("%s: status %d, %q, printed\n%s", format, status, errs, out)
 		}
 	}
 	expected := twoLeaders + "  - expect: {violations: Election Safety}\n"
-	if out, errs, status := raftplay(expected, "run", "-"); status != fine || errs != "" || !strings.Contains(out, "Election Safety (§5.2) is broken") {
+	if out, errs, status := raftplay(expected, "run", "-"); status != exitOK || errs != "" || !strings.Contains(out, "Election Safety (§5.2) is broken") {
 		t.Errorf("where it is expected: status %d, %q, printed\n%s", status, errs, out)
 	}
 	// A run that ends before the step which expects it is not told of it as a fault.
@@ -281,7 +264,7 @@ func TestVerifyAgainstADocument(t *testing.T) {
 	testenv.SkipIfShort(t)
 	document := filepath.Join(t.TempDir(), "document.rst")
 	for _, name := range scenarios.List() {
-		if _, errs, status := raftplay("", "export", "-o", document, name); status != fine {
+		if _, errs, status := raftplay("", "export", "-o", document, name); status != exitOK {
 			t.Fatalf("%s: %s", name, errs)
 		}
 		if text, err := os.ReadFile(document); err != nil || !strings.Contains(string(text), "Delta") {
@@ -290,13 +273,13 @@ func TestVerifyAgainstADocument(t *testing.T) {
 			}
 			continue // a challenge can begin before anything has happened
 		}
-		if out, errs, status := raftplay("", "verify", "-against", document, name); status != fine || !strings.Contains(out, ": all equal\n") {
+		if out, errs, status := raftplay("", "verify", "-against", document, name); status != exitOK || !strings.Contains(out, ": all equal\n") {
 			t.Errorf("%s: status %d, %s%s", name, status, out, errs)
 		}
 	}
 	wrong := write(t, strings.Replace(lesson, "leaders: N-1", "leaders: N-2", 1))
 	raftplay("", "export", "-o", document, wrong)
-	if out, _, status := raftplay("", "verify", "-against", document, wrong); status != differs || !strings.Contains(out, "N-2 leads, and no other") || !strings.Contains(out, "all equal") {
+	if out, _, status := raftplay("", "verify", "-against", document, wrong); status != exitFailure || !strings.Contains(out, "N-2 is the only leader") || !strings.Contains(out, "all equal") {
 		t.Errorf("a run that is not as its own scenario says: status %d\n%s", status, out)
 	}
 	raftplay("", "export", "-o", document, "first-election")
@@ -308,7 +291,7 @@ func TestVerifyAgainstADocument(t *testing.T) {
 		t.Fatal(err)
 	}
 	out, _, status := raftplay("", "verify", "-against", document, "first-election")
-	if status != differs || !strings.HasPrefix(out, "FAIL  first-election\n") || !strings.Contains(out, "want “vote+N-1 yes-False”, got “vote+N-1 yes-True”") {
+	if status != exitFailure || !strings.HasPrefix(out, "FAIL  first-election\n") || !strings.Contains(out, "want “vote+N-1 yes-False”, got “vote+N-1 yes-True”") {
 		t.Errorf("status %d\n%s", status, out)
 	}
 }

@@ -1,73 +1,110 @@
 package main
 
 import (
-	"flag"
+	"context"
 	"fmt"
-	"regexp"
-	"slices"
+	"io"
+	"os"
 	"strings"
 
-	"github.com/cpuguy83/go-md2man/v2/md2man"
-
-	"raftplay/raft/sim"
+	docs "github.com/urfave/cli-docs/v3"
+	"github.com/urfave/cli/v3"
 )
 
-// manualCommand is a function, as it reads the list that it stands in.
-func manualCommand() subcommand {
-	return subcommand{
-		name:  "manual",
-		usage: "manual",
-		about: "Prints the manual page, which says what these helps say.",
-		examples: []string{
-			"raftplay manual > /usr/local/share/man/man1/raftplay.1",
+//go:generate go run . manual --update-reference ../../docs/cli.md
+
+func newManualCommand() *cli.Command {
+	var referenceFile string
+	return &cli.Command{
+		Name:        "manual",
+		Usage:       "Print the man page",
+		Description: "Prints a man page that describes every command and flag.",
+		Metadata: examples(
 			"raftplay manual | man -l -",
+			"raftplay manual > /usr/local/share/man/man1/raftplay.1",
+		),
+		Flags: []cli.Flag{
+			&cli.StringFlag{Name: "update-reference", Destination: &referenceFile, Hidden: true,
+				Usage: "regenerate the command reference in the Markdown `FILE`"},
 		},
-		run: func(f *flag.FlagSet, parse func() error, s streams) (int, error) {
-			if err := parse(); err != nil {
-				return 0, err
+		ArgValidator: rejectArguments,
+		Action: func(_ context.Context, cmd *cli.Command) error {
+			if referenceFile != "" {
+				return updateReference(cmd.Root(), referenceFile)
 			}
-			if err := noArguments(f); err != nil {
-				return 0, err
+			page, err := renderManPage(cmd.Root())
+			if err != nil {
+				return err
 			}
-			_, err := s.out.Write(md2man.Render([]byte(manual())))
-			return fine, err
+			_, err = io.WriteString(cmd.Writer, page)
+			return err
 		},
 	}
 }
 
-// special are the letters that Markdown takes for something else.
-var special = regexp.MustCompile("[\\\\`*_<>|\\[\\]#]")
+// manBoolFlag hides the type of a Boolean flag from the man page generator,
+// which would otherwise print "(default: false)" after each one.
+type manBoolFlag struct{ *cli.BoolFlag }
 
-func escaped(text string) string { return special.ReplaceAllString(text, `\$0`) }
-
-// manual is the manual page in Markdown, as md2man wants it.
-func manual() string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "raftplay 1 \"\" \"Raftplay, engine %s\" \"User Commands\"\n====\n\n", sim.Newest().Version)
-	b.WriteString("# NAME\n\nraftplay - plays runs of Raft clusters, in a browser and in the terminal\n\n# SYNOPSIS\n\n")
-	for _, sub := range subcommands() {
-		fmt.Fprintf(&b, "**raftplay** %s\n\n", escaped(sub.usage))
+// renderManPage returns the man page in roff format. The generator prints only
+// the Usage field of a subcommand, so it gets a copy of the command tree in
+// which that field holds the whole description.
+func renderManPage(root *cli.Command) (string, error) {
+	page := &cli.Command{
+		Name:      root.Name,
+		Usage:     root.Usage,
+		UsageText: "raftplay [COMMAND] [FLAGS] [ARGUMENTS]",
+		Description: "Without a command, raftplay runs serve. Flags take one dash or two, and can come before or after the arguments.\n\n" +
+			"Exit status:\n\n" + codeBlock(exitStatusHelp),
 	}
-	b.WriteString("# COMMANDS\n\n")
-	for _, sub := range subcommands() {
-		fmt.Fprintf(&b, "### %s\n\n%s\n\n", sub.name, escaped(sub.about))
-		sub.flags().VisitAll(func(f *flag.Flag) {
-			value, says := flag.UnquoteUsage(f)
-			if !slices.Contains([]string{"", "0", "0s", "false"}, f.DefValue) {
-				says += fmt.Sprintf(" (default %s)", f.DefValue)
+	for _, cmd := range root.Commands {
+		flags := documentedFlags(cmd)
+		for i, flag := range flags {
+			if boolFlag, ok := flag.(*cli.BoolFlag); ok {
+				flags[i] = manBoolFlag{boolFlag}
 			}
-			fmt.Fprintf(&b, "**-%s** %s\n: %s\n\n", f.Name, escaped(value), escaped(strings.ReplaceAll(says, "\n", " ")))
-		})
+		}
+		page.Commands = append(page.Commands, &cli.Command{Name: cmd.Name, Usage: describeInMarkdown(cmd), Flags: flags})
 	}
-	b.WriteString("# EXIT STATUS\n\n")
-	for _, one := range statuses {
-		fmt.Fprintf(&b, "**%d**\n: %s\n\n", one.status, escaped(one.says))
+	return docs.ToManWithSection(page, 1)
+}
+
+// referenceMarker separates the handwritten part of docs/cli.md from the
+// generated command reference that follows it.
+const referenceMarker = "<!-- The rest of this file is generated from cmd/raftplay by go generate. Do not edit it. -->\n"
+
+// updateReference replaces everything after referenceMarker in file with the
+// current command reference.
+func updateReference(root *cli.Command, file string) error {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return err
 	}
-	b.WriteString("# EXAMPLES\n\n")
-	for _, sub := range subcommands() {
-		for _, e := range sub.examples {
-			fmt.Fprintf(&b, "    %s\n", e)
+	handwritten, _, found := strings.Cut(string(text), referenceMarker)
+	if !found {
+		return fmt.Errorf("%s lacks the line %q", file, referenceMarker)
+	}
+	var b strings.Builder
+	b.WriteString(handwritten + referenceMarker)
+	for _, cmd := range root.Commands {
+		fmt.Fprintf(&b, "\n### %s\n\n%s", cmd.Name, describeInMarkdown(cmd))
+		for i, flag := range documentedFlags(cmd) {
+			if i == 0 {
+				b.WriteString("\n| Flag | Description |\n|---|---|\n")
+			}
+			names, usage, _ := strings.Cut(flag.String(), "\t")
+			fmt.Fprintf(&b, "| `%s` | %s |\n", names, usage)
 		}
 	}
-	return b.String()
+	return os.WriteFile(file, []byte(b.String()), 0o644)
+}
+
+// describeInMarkdown returns the synopsis, description and examples of cmd.
+func describeInMarkdown(cmd *cli.Command) string {
+	return fmt.Sprintf("`%s`\n\n%s\n\nExamples:\n\n%s", synopsis(cmd), cmd.Description, codeBlock(examplesOf(cmd)))
+}
+
+// codeBlock formats text as an indented Markdown code block.
+func codeBlock(text string) string {
+	return "    " + strings.ReplaceAll(text, "\n", "\n    ") + "\n"
 }

@@ -1,8 +1,6 @@
 package main
 
 import (
-	"errors"
-	"flag"
 	"fmt"
 	"strconv"
 	"strings"
@@ -16,98 +14,76 @@ import (
 	"raftplay/server/script"
 )
 
-// otherRules are the flags with which a run is played again under other rules.
-type otherRules struct {
-	given   string
-	compare bool
-}
-
-func (r *otherRules) declare(f *flag.FlagSet) {
-	f.StringVar(&r.given, "rules", "", "play the same actions with these rules switched, as in voteComparesLogs=true,preVote=false")
-	f.BoolVar(&r.compare, "compare", false, "with -rules: print where that run parts from the other one")
-}
-
-// check returns an error for flags that do not belong together.
-func (r *otherRules) check(f *flag.FlagSet) error {
-	if !r.compare {
-		return nil
-	}
-	if r.given == "" {
-		return errors.New("-compare needs -rules: the rules to compare with")
-	}
-	var err error
-	f.Visit(func(given *flag.Flag) {
-		if given.Name == "format" || given.Name == "section" {
-			err = fmt.Errorf("-compare prints both runs where they part: leave out -%s", given.Name)
-		}
-	})
-	return err
-}
-
-// switches returns the rules that are given, by their names.
-func (r *otherRules) switches() (map[string]bool, error) {
+// applyRulesFlag returns config with the changes in a --rules value, which has
+// the form "name=true,name=false".
+func applyRulesFlag(config sim.Config, value string) (sim.Config, error) {
 	rules := map[string]bool{}
-	for _, one := range strings.Split(r.given, ",") {
-		name, value, _ := strings.Cut(strings.TrimSpace(one), "=")
-		on, err := strconv.ParseBool(value)
+	for item := range strings.SplitSeq(value, ",") {
+		name, setting, _ := strings.Cut(strings.TrimSpace(item), "=")
+		enabled, err := strconv.ParseBool(setting)
 		if err != nil {
-			return nil, fmt.Errorf("-rules %q: each is a name and true or false, as in preVote=true", one)
+			return config, fmt.Errorf("--rules: invalid item %q; expected NAME=true or NAME=false, such as preVote=true", item)
 		}
-		rules[name] = on
+		rules[name] = enabled
 	}
-	return rules, nil
+	config, err := config.WithRules(rules)
+	if err != nil {
+		return config, fmt.Errorf("--rules: %w", err)
+	}
+	return config, nil
 }
 
-// ruleSwitches are what -rules takes for each rule: the other way than a new cluster has it.
-func ruleSwitches() []string {
-	var all []string
-	rules := sim.DefaultConfig().Rules
+// ruleCompletions returns the shell completions for --rules. Each one sets a
+// rule to the opposite of its default.
+func ruleCompletions() []string {
+	var completions []string
+	defaults := sim.DefaultConfig().Rules
 	for _, rule := range raft.RuleList {
-		all = append(all, fmt.Sprintf("%s=%t", rule.Name, !rule.On(rules)))
+		completions = append(completions, fmt.Sprintf("%s=%t", rule.Name, !rule.On(defaults)))
 	}
-	return all
+	return completions
 }
 
-// again plays a run's actions under the other rules. What its scenario expects is not
-// asked of what comes of them.
-func (r *otherRules) again(was outcome) (outcome, error) {
-	rules, err := r.switches()
+// replayWithRules replays the actions of a run with the changes in a --rules
+// value. It does not check the scenario's expectations, because they describe
+// the original rules.
+func replayWithRules(original runResult, rules string) (runResult, error) {
+	config, err := applyRulesFlag(original.run.Config(), rules)
 	if err != nil {
-		return outcome{}, err
+		return runResult{}, err
 	}
-	config, err := was.run.Config().Switch(rules)
+	replay, err := script.PlayAgain(original.run, original.scenario, config, budget.Limits{Events: scenarios.MaxEvents})
 	if err != nil {
-		return outcome{}, fmt.Errorf("-rules: %w", err)
+		return runResult{}, err
 	}
-	again, err := script.PlayAgain(was.run, was.scenario, config, budget.Limits{Events: scenarios.MaxEvents})
-	if err != nil {
-		return outcome{}, err
+	result := runResult{run: replay.Run, scenario: original.scenario}
+	if replay.Stopped != "" {
+		result.failures = append(result.failures, replay.Stopped)
 	}
-	now := outcome{run: again.Run, scenario: was.scenario}
-	if again.Stopped != "" {
-		now.failures = append(now.failures, again.Stopped)
-	}
-	return now, nil
+	return result, nil
 }
 
-// sides returns where two runs part, and what each of them breaks.
-func (r *otherRules) sides(was, now outcome) string {
-	a, b := export.Side{Name: "its own rules", Journal: was.run.Journal()}, export.Side{Name: r.given, Journal: now.run.Journal()}
-	return export.Sides(a, b) + "\n" + broken("- "+a.Name, was.run) + broken("+ "+b.Name, now.run)
+// formatComparison describes where a replay diverges from the original run, and
+// which invariants each run violates. The replay is labeled with rules.
+func formatComparison(original, replay runResult, rules string) string {
+	a := export.NamedRun{Name: "original rules", Journal: original.run.Journal()}
+	b := export.NamedRun{Name: rules, Journal: replay.run.Journal()}
+	return export.DiffRuns(a, b) + "\n" + formatViolations("- "+a.Name, original.run) + formatViolations("+ "+b.Name, replay.run)
 }
 
-// broken tells which invariants a run breaks.
-func broken(name string, run *sim.Run) string {
+// formatViolations lists the invariants that run violates, one per line. Each
+// line starts with label.
+func formatViolations(label string, run *sim.Run) string {
 	checker := check.Journal(run.Journal())
 	var b strings.Builder
-	if at := checker.Unjudged(); at > 0 {
-		fmt.Fprintf(&b, "%s: too much is asked at once to tell whether it is linearizable, from event %d on\n", name, at)
+	if event := checker.Unjudged(); event > 0 {
+		fmt.Fprintf(&b, "%s: too many concurrent requests to check linearizability from event %d on\n", label, event)
 	}
 	if len(checker.Violations()) == 0 {
-		fmt.Fprintf(&b, "%s: no invariant is broken\n", name)
+		fmt.Fprintf(&b, "%s: no invariant is violated\n", label)
 	}
 	for _, v := range checker.Violations() {
-		fmt.Fprintf(&b, "%s: %s\n", name, v)
+		fmt.Fprintf(&b, "%s: %s\n", label, v)
 	}
 	return b.String()
 }

@@ -14,10 +14,10 @@ const bugs = "../../scenarios/bugs/"
 // With the fix and without it: a sentence, the decision that differs, the rows around it,
 // and what breaks.
 func TestRunComparesRules(t *testing.T) {
-	const want = `The same up to event 27. Event 28 is the first that differs:
+	const want = `The runs match up to event 27. Event 28 is the first that differs:
 
-- its own rules          N-2: vote granted: its log ends at 0/t0, mine at 1/t1; voteComparesLogs is off: Raft would have rejected a candidate whose log is behind, §5.4.1
-+ voteComparesLogs=true  N-2: vote rejected: its log ends at 0/t0, mine at 1/t1, §5.4.1
+- its own rules          N-2: vote granted: the candidate's log ends at 0/t0, the voter's at 1/t1; voteComparesLogs is off: Raft would have rejected a candidate whose log is behind, §5.4.1
++ voteComparesLogs=true  N-2: vote rejected: the candidate's log ends at 0/t0, the voter's at 1/t1, §5.4.1
 
   Node | Op                            | N-1            | N-2            | N-3
   N-3  | poll+N-1 t-2 li-0 lt-0        | LEAD           | FLWR           | CNDI
@@ -35,7 +35,7 @@ func TestRunComparesRules(t *testing.T) {
 + voteComparesLogs=true: no invariant is broken
 `
 	out, errs, status := raftplay("", "run", "-rules", "voteComparesLogs=true", "-compare", bugs+"voteComparesLogs.yaml")
-	if out != want || errs != "" || status != fine {
+	if out != want || errs != "" || status != exitOK {
 		t.Errorf("status %d, %q, printed\n%s\nwant\n%s", status, errs, out, want)
 	}
 }
@@ -63,10 +63,10 @@ func TestEveryBugIsToldApart(t *testing.T) {
 // Without -compare the run is printed as any other.
 func TestRunPlaysUnderOtherRules(t *testing.T) {
 	out, errs, status := raftplay("", "run", "-rules", "preVote=true, fastBackup=true", "first-election")
-	if status != fine || errs != "" || !strings.Contains(out, "p_v_r+N-2") {
+	if status != exitOK || errs != "" || !strings.Contains(out, "p_v_r+N-2") {
 		t.Errorf("status %d, %q, printed\n%s", status, errs, out)
 	}
-	if out, _, _ := raftplay("", "run", "-rules", "persistsVote=false", "-compare", "first-election"); !strings.HasPrefix(out, "Nothing differs: its own rules and persistsVote=false give the same ") {
+	if out, _, _ := raftplay("", "run", "-rules", "persistsVote=false", "-compare", "first-election"); !strings.HasPrefix(out, "No differences: its own rules and persistsVote=false produce the same ") {
 		t.Errorf("rules that play no part: printed\n%s", out)
 	}
 }
@@ -75,7 +75,7 @@ func TestRunPlaysUnderOtherRules(t *testing.T) {
 func TestRunUnderOtherRulesStops(t *testing.T) {
 	for _, args := range [][]string{{"pre-vote"}, {"-compare", "pre-vote"}} {
 		out, errs, status := raftplay("", append([]string{"run", "-rules", "preVote=false"}, args...)...)
-		if want := "Action 15, heartbeat: N-1, is not possible under these rules, and what followed is left out: N-1 is no leader: only a leader sends heartbeats.\n"; errs != want || status != differs || out == "" {
+		if want := "The replay stopped at action 15 (heartbeat: N-1), which is not possible under these rules: N-1 is no leader: only a leader sends heartbeats.\n"; errs != want || status != exitFailure || out == "" {
 			t.Errorf("%v: status %d, %q, want %q", args, status, errs, want)
 		}
 	}
@@ -89,7 +89,7 @@ func TestMisuseOfRules(t *testing.T) {
 		"leave out -format":                    {"-rules", "preVote=true", "-compare", "-format", "rst", "first-election"},
 	} {
 		out, errs, status := raftplay("", append([]string{"run"}, args...)...)
-		if status != misused || out != "" || !strings.Contains(errs, says) || strings.Count(errs, "\n") != 1 {
+		if status != exitUsage || out != "" || !strings.Contains(errs, says) || strings.Count(errs, "\n") != 1 {
 			t.Errorf("%v: status %d, printed %q, %q", args, status, out, errs)
 		}
 	}

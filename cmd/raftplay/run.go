@@ -1,77 +1,102 @@
 package main
 
 import (
-	"flag"
+	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/urfave/cli/v3"
+
 	"raftplay/raft/export"
+	"raftplay/scenarios"
 )
 
-var runCommand = subcommand{
-	name:  "run",
-	usage: "run [-format FORMAT] [-section N] [-rules RULES [-compare]] NAME|FILE|LINK|-",
-	about: `Plays a scenario of the library, of a file or of standard input, or the run that a link
-carries, and prints it, up to the first step that cannot be played. What is not as expected, broken
-invariants among it, is told on standard error, and the exit status is then 1.`,
-	examples: []string{
-		"raftplay run first-election",
-		"raftplay run -format rst test_command_1",
-		"raftplay run -format mermaid -section 2 lesson.yaml",
-		"raftplay run -format json - < lesson.yaml",
-		"raftplay run -rules preVote=true -compare disruptive-server",
-		"raftplay run 'https://raft.example.org/#/r/1…'",
-	},
-	words: func(flag string) []string {
-		if flag == "format" {
-			return export.Formats
-		}
-		return libraryNames(flag)
-	},
-	run: run,
+// runOptions holds the flags of the run command.
+type runOptions struct {
+	format  string
+	section int
+	rules   string
+	compare bool
 }
 
-func run(f *flag.FlagSet, parse func() error, s streams) (int, error) {
-	format := f.String("format", "table", "what to print: "+strings.Join(export.Formats, ", "))
-	section := f.Int("section", 0, "print only this section, 1, 2, 3, …; 0 prints all")
-	var other otherRules
-	other.declare(f)
-	if err := parse(); err != nil {
-		return 0, err
+func newRunCommand() *cli.Command {
+	var o runOptions
+	return &cli.Command{
+		Name:      "run",
+		Usage:     "Run a scenario and print its trace",
+		ArgsUsage: "SCENARIO",
+		Description: "Runs a scenario and prints its trace, up to the first step that cannot be executed. " +
+			"Failed expectations and unexpected invariant violations go to standard error and set the exit status to 1.\n\n" + scenarioArgumentHelp,
+		Metadata: examples(
+			"raftplay run first-election",
+			"raftplay run lesson.yaml --format mermaid --section 2",
+			"raftplay run --format json - < lesson.yaml",
+			"raftplay run 'https://raft.example.org/#/r/1…'",
+			"# Show how pre-vote changes a run.",
+			"raftplay run disruptive-server --rules preVote=true --compare",
+		),
+		Flags: []cli.Flag{
+			&cli.StringFlag{Name: "format", Value: "table", Destination: &o.format,
+				Usage: "print the trace in this `FORMAT`: " + strings.Join(export.Formats, ", ")},
+			&cli.IntFlag{Name: "section", Destination: &o.section, DefaultText: "all sections",
+				Usage: "print only section `N`, counting from 1"},
+			&cli.StringFlag{Name: "rules", Destination: &o.rules,
+				Usage: "replay the same actions with these `RULES` changed, such as voteComparesLogs=true,preVote=false"},
+			&cli.BoolFlag{Name: "compare", Destination: &o.compare,
+				Usage: "with --rules, show where the replay diverges from the original run"},
+		},
+		ShellComplete: completeWith(scenarios.List(), map[string][]string{"format": export.Formats, "rules": ruleCompletions()}),
+		ArgValidator:  requireOneScenario,
+		Action:        o.printRun,
 	}
-	if err := other.check(f); err != nil {
-		return 0, err
+}
+
+// validate returns an error for invalid or conflicting flags.
+func (o *runOptions) validate(cmd *cli.Command) error {
+	if o.compare && o.rules == "" {
+		return errors.New("--compare requires --rules")
 	}
-	if f.NArg() != 1 {
-		return 0, fmt.Errorf("one scenario is wanted, %d are given: \"raftplay run -h\" shows how", f.NArg())
-	}
-	if slices.Contains(exportFormats, *format) && !slices.Contains(export.Formats, *format) {
-		return 0, fmt.Errorf("%s is a format of \"raftplay export\"; run prints %s", *format, strings.Join(export.Formats, ", "))
-	}
-	if !slices.Contains(export.Formats, *format) {
-		return 0, fmt.Errorf("unknown format %q: the formats are %s", *format, strings.Join(export.Formats, ", "))
-	}
-	p, err := playNamed(f.Arg(0), s.in)
-	if err != nil {
-		return 0, err
-	}
-	if other.given != "" {
-		was := p
-		if p, err = other.again(was); err != nil {
-			return 0, err
+	for _, name := range []string{"format", "section"} {
+		if o.compare && cmd.IsSet(name) {
+			return fmt.Errorf("--compare cannot be combined with --%s", name)
 		}
-		if other.compare {
-			fmt.Fprint(s.out, other.sides(was, p))
-			return p.report(s.err), nil
+	}
+	switch formats := strings.Join(export.Formats, ", "); {
+	case slices.Contains(export.Formats, o.format):
+		return nil
+	case slices.Contains(exportFormats, o.format):
+		return fmt.Errorf(`use "raftplay export" for the %s format; run supports %s`, o.format, formats)
+	default:
+		return fmt.Errorf("unknown format %q; expected one of %s", o.format, formats)
+	}
+}
+
+func (o *runOptions) printRun(_ context.Context, cmd *cli.Command) error {
+	if err := o.validate(cmd); err != nil {
+		return err
+	}
+	result, err := loadAndPlay(cmd.Args().First(), cmd.Reader)
+	if err != nil {
+		return err
+	}
+	if o.rules != "" {
+		original := result
+		if result, err = replayWithRules(original, o.rules); err != nil {
+			return err
+		}
+		if o.compare {
+			fmt.Fprint(cmd.Writer, formatComparison(original, result, o.rules))
+			return result.report(cmd.ErrWriter)
 		}
 	}
-	printed, err := export.Export(*format, p.document(), *section)
+	text, err := export.Export(o.format, result.document(), o.section)
 	if err != nil {
-		return 0, err
+		return err
 	}
-	if _, err := s.out.Write(printed); err != nil {
-		return 0, err
+	if _, err := cmd.Writer.Write(text); err != nil {
+		return err
 	}
-	return p.report(s.err), nil
+	return result.report(cmd.ErrWriter)
 }

@@ -1,37 +1,27 @@
 package main
 
 import (
-	"flag"
-	"os"
+	"context"
+
+	"github.com/urfave/cli/v3"
 
 	"raftplay/scenarios"
 )
 
-var schemaCommand = subcommand{
-	name:  "schema",
-	usage: "schema [-o FILE]",
-	about: `Prints the JSON Schema of the scenario format, with which editors complete and check a file while
-one writes it. A server has it at /schema/scenario.json. A file names it in its first line.`,
-	examples: []string{
-		"raftplay schema -o schema.json          # for a first line like # yaml-language-server: $schema=schema.json",
-	},
-	run: func(f *flag.FlagSet, parse func() error, s streams) (int, error) {
-		file := f.String("o", "", "the `file` to write; standard output if not given, or -")
-		if err := parse(); err != nil {
-			return 0, err
-		}
-		if err := noArguments(f); err != nil {
-			return 0, err
-		}
-		return fine, writeTo(*file, s, scenarios.Schema())
-	},
-}
-
-// writeTo writes a file, or to standard output if none is named.
-func writeTo(file string, s streams, text []byte) error {
-	if file != "" && file != "-" {
-		return os.WriteFile(file, text, 0o644)
+func newSchemaCommand() *cli.Command {
+	var file string
+	return &cli.Command{
+		Name:  "schema",
+		Usage: "Print the JSON Schema for scenario files",
+		Description: "Prints the JSON Schema of the scenario format, which editors use for completion and validation. " +
+			"A running server also has it at /schema/scenario.json. To use a saved copy, start a scenario file with this line:\n\n" +
+			"    # yaml-language-server: $schema=schema.json",
+		Metadata:      examples("raftplay schema -o schema.json"),
+		Flags:         []cli.Flag{outputFlag(&file)},
+		ShellComplete: completeWith(nil, nil),
+		ArgValidator:  rejectArguments,
+		Action: func(_ context.Context, cmd *cli.Command) error {
+			return writeOutput(file, cmd.Writer, scenarios.Schema())
+		},
 	}
-	_, err := s.out.Write(text)
-	return err
 }

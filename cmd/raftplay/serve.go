@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"io/fs"
@@ -16,6 +15,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -24,6 +24,7 @@ import (
 	"github.com/cli/browser"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
+	"github.com/urfave/cli/v3"
 
 	"raftplay/scenarios/watch"
 	"raftplay/server/api"
@@ -33,113 +34,153 @@ import (
 	"raftplay/web"
 )
 
-var serveCommand = subcommand{
-	name:  "serve",
-	usage: "serve [flags] [FILE|DIRECTORY…]",
-	about: `Serves the playground: a page in which one plays with live clusters. Scenarios of files, and of the .yaml files of
-directories, stand in its gallery, and whoever saves one sees it there at once. The word serve may be left out.`,
-	examples: []string{
-		"raftplay                                # http://127.0.0.1:8080",
-		"raftplay -open lesson.yaml              # in the browser, while one writes it",
-		"raftplay serve -only lessons            # a class finds these, and not the library",
-		"raftplay -addr 127.0.0.1:0              # at any free port",
-		"raftplay serve -addr :8080 -host raft.example.org:8080",
-		"raftplay serve -data /var/lib/raftplay  # sessions and short links outlive the server",
-		"raftplay serve -store postgres://raftplay@db.example.org/raftplay  # several servers share them",
-	},
-	run: func(f *flag.FlagSet, parse func() error, s streams) (int, error) {
-		o := serveFlags(f)
-		if err := parse(); err != nil {
-			return misused, err
-		}
-		o.own = f.Args()
-		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-		defer stop()
-		return fine, serve(ctx, *o, s)
-	},
+// defaultAddress is where the server listens unless --addr is given.
+const defaultAddress = "127.0.0.1:8080"
+
+func newServeCommand() *cli.Command {
+	o := &serveOptions{limits: api.DefaultLimits()}
+	return &cli.Command{
+		Name:      "serve",
+		Usage:     "Serve the playground (the default command)",
+		ArgsUsage: "[FILE|DIR]...",
+		Description: `Serves the playground, a web page for experimenting with simulated Raft clusters. You can omit the word "serve".` + "\n\n" +
+			"Each FILE, and each .yaml file in a DIR, is added to the catalog as a local scenario. Open pages reload a local scenario when you save it.",
+		Metadata: examples(
+			"raftplay",
+			"# Preview a lesson in the browser while you edit it.",
+			"raftplay --open lesson.yaml",
+			"# Offer only your own lessons.",
+			"raftplay serve --no-library lessons",
+			"# Accept connections from other machines.",
+			"raftplay serve --addr :8080 --host raft.example.org:8080",
+			"# Keep sessions and short links across restarts.",
+			"raftplay serve --data /var/lib/raftplay",
+			"raftplay serve --store postgres://raftplay@db.example.org/raftplay",
+		),
+		Flags:         slices.Concat(o.flags(), o.store.flags(), limitFlags(&o.limits)),
+		ShellComplete: completeWith(nil, nil),
+		Action: func(ctx context.Context, cmd *cli.Command) error {
+			o.setPaths(cmd.Args().Slice())
+			ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
+			defer stop()
+			return serve(ctx, *o, cmd.Writer, cmd.ErrWriter)
+		},
+	}
 }
 
-// serveOptions are what the flags of serve set.
+// serveOptions holds the flags and arguments of the serve command.
 type serveOptions struct {
-	addr    string
-	hosts   names
-	proxied bool
-	page    string
-	verbose bool
-	own     []string // files and directories of scenarios
-	only    bool
-	open    bool
-	store   storeOptions
-	limits  api.Limits
+	addr          string
+	hosts         []string
+	behindProxy   bool
+	staticDir     string
+	verbose       bool
+	localPaths    []string // The files and directories of local scenarios.
+	startScenario string   // The library scenario that an argument named by its former path.
+	noLibrary     bool
+	openBrowser   bool
+	store         storeOptions
+	limits        api.Limits
 }
 
-// names is a flag that can be given several times.
-type names []string
-
-func (n *names) String() string { return strings.Join(*n, ",") }
-
-// Set adds a name.
-func (n *names) Set(name string) error {
-	switch {
-	case name == "" || name[0] == ':' && !strings.Contains(name[1:], ":"):
-		return errors.New("a name is missing")
-	case strings.ContainsAny(name, "/ "):
-		return errors.New("a name has no scheme and no path: raft.example.org, or raft.example.org:8443")
-	case strings.HasPrefix(name, "*"):
-		return errors.New("each name is given by itself: the server answers to no others")
+func (o *serveOptions) flags() []cli.Flag {
+	return []cli.Flag{
+		&cli.StringFlag{Name: "addr", Value: defaultAddress, Destination: &o.addr,
+			Usage: "listen on `HOST:PORT`; port 0 picks a free port"},
+		&cli.BoolFlag{Name: "open", Destination: &o.openBrowser,
+			Usage: "open the playground in a browser"},
+		&cli.BoolFlag{Name: "no-library", Destination: &o.noLibrary,
+			Usage: "show only local scenarios in the catalog"},
+		&cli.GenericFlag{Name: "host", Value: repeatedValue{&o.hosts, validateHost},
+			Usage: "also accept requests for the host `NAME`; add :PORT unless the port is 80 or 443, or :* for any port (repeatable)"},
+		&cli.BoolFlag{Name: "behind-proxy", Destination: &o.behindProxy,
+			Usage: "take client IPs from X-Forwarded-For; use this only if all requests pass through exactly one proxy"},
+		&cli.StringFlag{Name: "static", Destination: &o.staticDir,
+			Usage: "serve the front end from `DIR` instead of the embedded copy, for development"},
+		&cli.BoolFlag{Name: "verbose", Aliases: []string{"v"}, Destination: &o.verbose,
+			Usage: "log every request"},
 	}
-	if _, port, err := net.SplitHostPort(name); err == nil && port != "*" {
+}
+
+// limitFlags returns the flags that set the fields of l. The current values of
+// the fields are the defaults.
+func limitFlags(l *api.Limits) []cli.Flag {
+	count := func(name string, value *int, usage string) cli.Flag {
+		return &cli.IntFlag{Name: name, Value: *value, Destination: value, Usage: usage}
+	}
+	size := func(name string, value *int64, usage string) cli.Flag {
+		return &cli.Int64Flag{Name: name, Value: *value, Destination: value, Usage: usage}
+	}
+	duration := func(name string, value *time.Duration, usage string) cli.Flag {
+		return &cli.DurationFlag{Name: name, Value: *value, Destination: value, Usage: usage}
+	}
+	return []cli.Flag{
+		duration("retention", (*time.Duration)(&l.Kept), "delete a session or class after `DURATION` without use"),
+		duration("idle-timeout", &l.Idle, "evict a session from memory after `DURATION` without viewers"),
+		duration("inactive-timeout", &l.Abandoned, "evict a session from memory after `DURATION` without actions, even if it has viewers"),
+		count("max-sessions", &l.Sessions, "allow at most `N` live sessions"),
+		count("max-sessions-per-ip", &l.PerVisitor, "allow at most `N` live sessions per client IP; 0 allows as many as remain free for other clients"),
+		count("max-viewers", &l.Viewers, "allow at most `N` connections to one session"),
+		count("max-connections", &l.Connections, "allow at most `N` connections to all sessions"),
+		count("max-students", &l.People, "allow at most `N` students per class"),
+		count("max-nodes", &l.Nodes, "allow at most `N` nodes per cluster"),
+		count("max-entries", &l.Entries, "allow at most `N` entries per AppendEntries message"),
+		count("max-branches", &l.Branches, "allow at most `N` branches per session"),
+		count("max-events", &l.Events, "allow at most `N` events per run"),
+		count("max-total-events", &l.AllEvents, "hold at most `N` events in memory across all sessions"),
+		&cli.FloatFlag{Name: "max-request-rate", Value: l.Actions, Destination: &l.Actions,
+			Usage: "allow at most `N` requests per second in one session"},
+		size("max-frame-bytes", &l.FrameBytes, "accept WebSocket frames of at most `N` bytes"),
+		size("max-body-bytes", &l.BodyBytes, "accept request bodies of at most `N` bytes; the default fits the longest share link"),
+		duration("max-search-time", (*time.Duration)(&l.Search), "stop a model checker search after `DURATION`; 0 disables the model checker"),
+		count("max-search-states", &l.SearchStates, "stop a model checker search after `N` states, which take up to 250 bytes each"),
+	}
+}
+
+// validateHost returns an error unless host has the form NAME, NAME:PORT or
+// NAME:*.
+func validateHost(host string) error {
+	switch {
+	case host == "" || host[0] == ':' && !strings.Contains(host[1:], ":"):
+		return errors.New("the host name is missing")
+	case strings.ContainsAny(host, "/ "):
+		return errors.New("expected a host name without a scheme or path, such as raft.example.org or raft.example.org:8443")
+	case strings.HasPrefix(host, "*"):
+		return errors.New("wildcard host names are not supported; repeat --host for each name")
+	}
+	if _, port, err := net.SplitHostPort(host); err == nil && port != "*" {
 		if number, err := strconv.ParseUint(port, 10, 16); err != nil || number == 0 {
-			return fmt.Errorf("the port is %q: it must be a number up to 65535, or * for every port", port)
+			return fmt.Errorf("invalid port %q: expected a number from 1 to 65535, or * for any port", port)
 		}
 	}
-	*n = append(*n, name)
 	return nil
 }
 
-func serveFlags(f *flag.FlagSet) *serveOptions {
-	o := &serveOptions{limits: api.DefaultLimits()}
-	f.StringVar(&o.addr, "addr", "127.0.0.1:8080", "address to listen at; port 0 picks a free one")
-	f.Var(&o.hosts, "host", "another `name` by which browsers may call the server, with its port if that is not 80 or 443, or with :* for every port; can be given several times")
-	f.BoolVar(&o.proxied, "behind-proxy", false, "visitors come through one proxy, which tells their addresses in X-Forwarded-For; nobody else can reach the server")
-	storeFlags(f, &o.store)
-	f.DurationVar((*time.Duration)(&o.limits.Kept), "keep", time.Duration(o.limits.Kept), "a session or a class that nobody used for so long is removed for good")
-	f.StringVar(&o.page, "static", "", "serve the page from this `directory`, to work on it")
-	f.BoolVar(&o.only, "only", false, "the gallery shows the scenarios of the files and directories, and not the library")
-	f.BoolVar(&o.open, "open", false, "open the page in the browser")
-	f.BoolVar(&o.verbose, "v", false, "log every request")
-	l := &o.limits
-	f.IntVar(&l.Sessions, "max-sessions", l.Sessions, "live sessions at most")
-	f.IntVar(&l.Viewers, "max-viewers", l.Viewers, "connections to one session at most")
-	f.IntVar(&l.Connections, "max-connections", l.Connections, "connections to all sessions at most")
-	f.IntVar(&l.People, "max-people", l.People, "people in one class at most")
-	f.IntVar(&l.Nodes, "max-nodes", l.Nodes, "servers in one cluster at most")
-	f.IntVar(&l.Entries, "max-entries", l.Entries, "entries in one AppendEntries at most")
-	f.IntVar(&l.Branches, "max-branches", l.Branches, "branches of one session at most")
-	f.IntVar(&l.Events, "max-events", l.Events, "events of one run at most")
-	f.IntVar(&l.AllEvents, "max-all-events", l.AllEvents, "events that all sessions keep at most")
-	f.Float64Var(&l.Actions, "max-actions", l.Actions, "requests per second in one session at most")
-	f.Int64Var(&l.FrameBytes, "max-frame", l.FrameBytes, "bytes of a frame from a page at most")
-	f.IntVar(&l.PerVisitor, "max-per-visitor", l.PerVisitor, "live sessions of one address at most, 0 for as many as are left for all others")
-	f.Int64Var(&l.BodyBytes, "max-body", l.BodyBytes, "bytes of a request's body at most; links of the longest runs need as many as there are")
-	f.DurationVar((*time.Duration)(&l.Search), "max-search", time.Duration(l.Search), "how long one search for what can happen may take, 0 for no searches")
-	f.IntVar(&l.SearchStates, "max-search-states", l.SearchStates, "states that one search may meet; each takes up to 250 bytes")
-	f.DurationVar(&l.Idle, "idle", l.Idle, "a session that nobody watches leaves memory after this time")
-	f.DurationVar(&l.Abandoned, "abandoned", l.Abandoned, "a session that is watched, but not acted on, leaves memory after this time")
-	return o
+// setPaths records the command's arguments as local scenario paths. The former
+// path of a library file is left out, because the catalog already has that
+// scenario.
+func (o *serveOptions) setPaths(paths []string) {
+	for _, path := range paths {
+		if name := movedScenario(path); name != "" && !o.noLibrary {
+			o.startScenario = name
+		} else {
+			o.localPaths = append(o.localPaths, path)
+		}
+	}
 }
 
-// check returns an error that names a flag that cannot be, and fills in what follows from others.
-func (o *serveOptions) check() error {
+// validate returns an error for invalid or conflicting flags, and fills in the
+// defaults that depend on other flags.
+func (o *serveOptions) validate() error {
 	switch {
-	case o.only && len(o.own) == 0:
-		return errors.New("-only shows scenarios of your own: name their files or directories")
-	case o.page != "" && !isFile(filepath.Join(o.page, "index.html")):
-		return fmt.Errorf("-static is %s, which has no index.html: name the directory of the page's sources", o.page)
+	case o.noLibrary && len(o.localPaths) == 0:
+		return errors.New("--no-library requires at least one scenario file or directory")
+	case o.staticDir != "" && !isFile(filepath.Join(o.staticDir, "index.html")):
+		return fmt.Errorf("--static: %s has no index.html; pass the directory that holds the front-end sources", o.staticDir)
 	case o.limits.Kept <= 0:
-		return fmt.Errorf("-keep is %v: it must be more than 0", time.Duration(o.limits.Kept))
+		return fmt.Errorf("--retention must be positive, got %v", time.Duration(o.limits.Kept))
 	}
-	if err := o.store.check(); err != nil {
+	if err := o.store.validate(); err != nil {
 		return err
 	}
 	return o.limits.Check()
@@ -150,46 +191,48 @@ func isFile(name string) bool {
 	return err == nil && info.Mode().IsRegular()
 }
 
-// pruneEvery is how often the store is looked through for sessions that are too
-// old or too many.
-const pruneEvery = time.Minute
+// pruneInterval is how often the server deletes expired and excess sessions from
+// the store.
+const pruneInterval = time.Minute
 
-// prune keeps the store within its limits until ctx is done.
-func (o *serveOptions) prune(ctx context.Context, hub *session.Hub) {
-	tick := time.NewTicker(pruneEvery)
-	defer tick.Stop()
+// pruneStore enforces the store's retention and size limits until ctx is done.
+func (o *serveOptions) pruneStore(ctx context.Context, hub *session.Hub) {
+	ticker := time.NewTicker(pruneInterval)
+	defer ticker.Stop()
 	for {
 		if err := hub.Prune(time.Duration(o.limits.Kept)); err != nil && !errors.Is(err, storage.ErrClosed) {
-			hub.Log.Error("old sessions were not removed", "error", err)
+			hub.Log.Error("cannot delete expired sessions", "error", err)
 		}
 		select {
-		case <-tick.C:
+		case <-ticker.C:
 		case <-ctx.Done():
 			return
 		}
 	}
 }
 
-// lookThrough looks through everything that is kept, once, while others use it.
-func lookThrough(ctx context.Context, hub *session.Hub) {
+// checkStoreIntegrity scans the whole store once and logs any corruption. The
+// store stays usable during the scan.
+func checkStoreIntegrity(ctx context.Context, hub *session.Hub) {
 	if err := hub.Store.Check(ctx); err != nil && !errors.Is(err, storage.ErrClosed) {
-		hub.Log.Error("what is kept is not whole", "error", err)
+		hub.Log.Error("store integrity check failed", "error", err)
 	}
 }
 
-// serve serves until ctx is done, and then says goodbye to everyone.
-func serve(ctx context.Context, o serveOptions, s streams) error {
-	if err := o.check(); err != nil {
+// serve runs the HTTP server until ctx is done, and then shuts it down
+// gracefully. It prints the server's URL to stdout and logs to stderr.
+func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error {
+	if err := o.validate(); err != nil {
 		return err
 	}
-	log := o.logger(s.err)
-	var own *watch.Shelf
-	if len(o.own) > 0 {
+	log := o.newLogger(stderr)
+	var local *watch.Watcher
+	if len(o.localPaths) > 0 {
 		var err error
-		if own, err = watch.Open(o.own, log); err != nil {
+		if local, err = watch.Open(o.localPaths, log); err != nil {
 			return err
 		}
-		defer own.Close()
+		defer local.Close()
 	}
 	listener, err := listen(o.addr, log)
 	if err != nil {
@@ -200,93 +243,107 @@ func serve(ctx context.Context, o serveOptions, s streams) error {
 	if err != nil {
 		return err
 	}
+
 	registry := prometheus.NewRegistry()
-	registry.MustRegister(reached(store), collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+	registry.MustRegister(newStoreHealthGauge(store), collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	hub := session.NewHub(o.limits, session.NewMetrics(registry), log, store)
 	defer hub.Close()
 	site, err := web.New(web.Options{
 		Hub:         hub,
 		Hosts:       web.NewHosts(listener.Addr(), o.hosts),
 		Assets:      o.assets(),
-		Fresh:       o.page != "",
+		Fresh:       o.staticDir != "",
 		Metrics:     registry,
 		Log:         log,
-		BehindProxy: o.proxied,
-		Near:        o.near(listener.Addr()),
-		Shelf:       own,
-		OnlyShelf:   o.only,
+		BehindProxy: o.behindProxy,
+		Near:        o.isLocalOnly(listener.Addr()),
+		Shelf:       local,
+		OnlyShelf:   o.noLibrary,
 	})
 	if err != nil {
 		return err
 	}
 	if !site.Near {
-		defer runtime.KeepAlive(ballast())
+		defer runtime.KeepAlive(allocateBallast())
 	}
 	httpServer := newHTTPServer(site, log)
-	address := "http://" + listener.Addr().String()
-	fmt.Fprintf(s.out, "Raftplay is at %s\nPress Ctrl+C to stop it.\n", address)
-	if o.open {
-		if err := browser.OpenURL(address + o.firstPlace(own)); err != nil {
-			log.Warn("no browser opens: open the address by hand", "cause", err)
+
+	baseURL := "http://" + listener.Addr().String()
+	fmt.Fprintf(stdout, "Raftplay is running at %s\nPress Ctrl+C to stop it.\n", baseURL)
+	if o.openBrowser {
+		if err := browser.OpenURL(baseURL + o.startPath(local)); err != nil {
+			log.Warn("cannot open a browser; open the URL manually", "cause", err)
 		}
 	}
 	failed := make(chan error, 1)
 	go func() { failed <- httpServer.Serve(site.Lobby(listener)) }()
-	go lookThrough(ctx, hub)
-	go o.prune(ctx, hub)
+	go checkStoreIntegrity(ctx, hub)
+	go o.pruneStore(ctx, hub)
 	select {
 	case err := <-failed:
 		return err
 	case <-ctx.Done():
 	}
+
 	log.Info("shutting down")
-	end, cancel := context.WithTimeout(context.Background(), o.limits.ShutdownGrace)
+	shutdownCtx, cancel := context.WithTimeout(context.Background(), o.limits.ShutdownGrace)
 	defer cancel()
+	// Stop accepting connections right away, so that a load balancer switches to
+	// another replica while the open WebSockets are being closed.
 	stopped := make(chan error, 1)
-	go func() { stopped <- httpServer.Shutdown(end) }() // from now on nobody is let in: a balancer finds another server at once
-	site.Close(end)
+	go func() { stopped <- httpServer.Shutdown(shutdownCtx) }()
+	site.Close(shutdownCtx)
 	return <-stopped
 }
 
-// ballast returns memory that is never used. Go collects garbage whenever there is as much of it as is in use, and has no setting for a
-// least amount: in a server that holds little, one visitor's requests would have everybody wait for that every second.
-func ballast() []byte { return make([]byte, min(128<<20, debug.SetMemoryLimit(-1)/12)) }
+// allocateBallast returns an unused buffer that makes garbage collection less
+// frequent. Go collects whenever the heap doubles and has no setting for a
+// minimum heap size, so on a nearly empty server one busy client would cause a
+// collection every second and delay all other clients.
+func allocateBallast() []byte { return make([]byte, min(128<<20, debug.SetMemoryLimit(-1)/12)) }
 
-// near reports whether nobody comes from another machine: the address is this one's own, and has no other name.
-func (o *serveOptions) near(at net.Addr) bool {
-	tcp, is := at.(*net.TCPAddr)
-	return is && tcp.IP.IsLoopback() && !o.proxied && len(o.hosts) == 0
+// isLocalOnly reports whether all clients are on this machine, which is the case
+// if addr is a loopback address and there is no proxy or extra host name.
+func (o *serveOptions) isLocalOnly(addr net.Addr) bool {
+	tcp, ok := addr.(*net.TCPAddr)
+	return ok && tcp.IP.IsLoopback() && !o.behindProxy && len(o.hosts) == 0
 }
 
-// firstPlace returns where in the page somebody begins who has named files or directories.
-func (o *serveOptions) firstPlace(own *watch.Shelf) string {
-	if own == nil {
+// startPath returns the URL path that --open shows. It is the scenario if the
+// arguments name exactly one, the catalog if they name several, and the home
+// page if there are no arguments.
+func (o *serveOptions) startPath(local *watch.Watcher) string {
+	switch {
+	case local == nil && o.startScenario != "":
+		return "/#/scenario/" + o.startScenario
+	case local == nil:
 		return "/"
 	}
-	if all, _ := own.All(); len(all) == 1 {
+	if all, _ := local.All(); len(all) == 1 {
 		return "/#/scenario/" + url.PathEscape(all[0].Name)
 	}
 	return "/#/gallery"
 }
 
-func (o *serveOptions) logger(to io.Writer) *slog.Logger {
+func (o *serveOptions) newLogger(w io.Writer) *slog.Logger {
 	level := slog.LevelInfo
 	if o.verbose {
 		level = slog.LevelDebug
 	}
-	return slog.New(slog.NewTextHandler(to, &slog.HandlerOptions{Level: level}))
+	return slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: level}))
 }
 
-// assets returns the files of the page.
+// assets returns the front-end files, from the --static directory if it is set
+// and from the embedded copy otherwise.
 func (o *serveOptions) assets() fs.FS {
-	if o.page != "" {
-		return os.DirFS(o.page)
+	if o.staticDir != "" {
+		return os.DirFS(o.staticDir)
 	}
 	return static.Files
 }
 
-// newHTTPServer returns a server whose times leave no room for those who send or
-// take one byte after the other.
+// newHTTPServer returns an HTTP server with timeouts that stop very slow clients
+// from holding connections open (a Slowloris attack).
 func newHTTPServer(site *web.Server, log *slog.Logger) *http.Server {
 	return &http.Server{
 		Handler:           site,

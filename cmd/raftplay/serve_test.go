@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"bytes"
 	"context"
-	"flag"
 	"io"
 	"net"
 	"net/http"
@@ -23,21 +22,16 @@ import (
 
 // A server prints its address, serves the page and a session, and says goodbye.
 func TestServe(t *testing.T) {
-	f := flag.NewFlagSet("serve", flag.ContinueOnError)
-	o := serveFlags(f)
-	if err := f.Parse([]string{"-addr", "127.0.0.1:0"}); err != nil {
-		t.Fatal(err)
-	}
 	ctx, stop := context.WithCancel(context.Background())
 	defer stop()
 	out, in := io.Pipe()
-	served := make(chan error, 1)
-	go func() { served <- serve(ctx, *o, streams{out: in, err: io.Discard}) }()
+	served := make(chan int, 1)
+	go func() { served <- runCLI(ctx, []string{"--addr", "127.0.0.1:0"}, nil, in, io.Discard) }()
 	line, err := bufio.NewReader(out).ReadString('\n')
 	if err != nil {
 		t.Fatal(err)
 	}
-	address, is := strings.CutPrefix(strings.TrimSpace(line), "Raftplay is at ")
+	address, is := strings.CutPrefix(strings.TrimSpace(line), "Raftplay is running at ")
 	if !is {
 		t.Fatalf("it says %q", line)
 	}
@@ -70,8 +64,8 @@ func TestServe(t *testing.T) {
 	if !websocket.IsCloseError(err, api.CloseRestart) {
 		t.Errorf("the connection ends with %v", err)
 	}
-	if err := <-served; err != nil {
-		t.Errorf("serving ends with %v", err)
+	if status := <-served; status != exitOK {
+		t.Errorf("exit status is %d", status)
 	}
 }
 
@@ -108,8 +102,8 @@ func TestServeRejectsBadFlags(t *testing.T) {
 	} {
 		for _, word := range []string{"serve ", ""} {
 			var out, errs bytes.Buffer
-			status := command(strings.Fields(word+c.args), nil, &out, &errs)
-			if status != misused || !strings.Contains(errs.String(), c.why) || strings.Count(errs.String(), "\n") != 1 || out.Len() > 0 {
+			status := runCLI(t.Context(), strings.Fields(word+c.args), nil, &out, &errs)
+			if status != exitUsage || !strings.Contains(errs.String(), c.why) || strings.Count(errs.String(), "\n") != 1 || out.Len() > 0 {
 				t.Errorf("%s%s: status %d, %s%s", word, c.args, status, errs.String(), out.String())
 			}
 		}
@@ -122,7 +116,7 @@ func TestServeAtABusyAddress(t *testing.T) {
 	defer busy.Close()
 	address := busy.Listener.Addr().String()
 	_, errs, status := raftplay("", "-addr", address)
-	if want := "another program is at " + address + " already: stop it, or give another address, as in -addr 127.0.0.1:0"; status != misused ||
+	if want := "another program is at " + address + " already: stop it, or give another address, as in -addr 127.0.0.1:0"; status != exitUsage ||
 		!strings.Contains(errs, want) || strings.Count(errs, "\n") != 1 {
 		t.Errorf("status %d: %s", status, errs)
 	}
@@ -137,7 +131,7 @@ func TestServeNeedsItsOwnData(t *testing.T) {
 	}
 	defer store.Close()
 	_, errs, status := raftplay("", "serve", "-addr", "127.0.0.1:0", "-data", dir)
-	if status != misused || !strings.Contains(errs, "another server uses the data directory "+dir) || strings.Count(errs, "\n") != 1 {
+	if status != exitUsage || !strings.Contains(errs, "another server uses the data directory "+dir) || strings.Count(errs, "\n") != 1 {
 		t.Errorf("status %d: %s", status, errs)
 	}
 }
@@ -152,11 +146,11 @@ func TestWhoIsNear(t *testing.T) {
 		{"[::1]:8080", serveOptions{}, true},
 		{"192.0.2.1:8080", serveOptions{}, false},
 		{"0.0.0.0:8080", serveOptions{}, false},
-		{"127.0.0.1:8080", serveOptions{proxied: true}, false},
-		{"127.0.0.1:8080", serveOptions{hosts: names{"raft.example"}}, false},
+		{"127.0.0.1:8080", serveOptions{behindProxy: true}, false},
+		{"127.0.0.1:8080", serveOptions{hosts: []string{"raft.example"}}, false},
 	} {
-		if near := test.o.near(net.TCPAddrFromAddrPort(netip.MustParseAddrPort(test.at))); near != test.near {
-			t.Errorf("at %s, behind a proxy: %v, hosts %v: near is %v", test.at, test.o.proxied, test.o.hosts, near)
+		if near := test.o.isLocalOnly(net.TCPAddrFromAddrPort(netip.MustParseAddrPort(test.at))); near != test.near {
+			t.Errorf("at %s, behind a proxy: %v, hosts %v: near is %v", test.at, test.o.behindProxy, test.o.hosts, near)
 		}
 	}
 }

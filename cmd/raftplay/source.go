@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftplay/raft/alias"
 	"raftplay/raft/check"
 	"raftplay/raft/export"
 	"raftplay/raft/sim"
@@ -20,199 +21,216 @@ import (
 	"raftplay/server/script"
 )
 
-// source is a scenario's file and the trace table that is expected of it, or a
-// link that carries a run.
+// source is the input that a SCENARIO argument names. It is either a scenario
+// file with its expected trace table, or a share link that encodes a run.
 type source struct {
-	file     string
-	text     []byte
-	table    []byte
-	hasTable bool
-	inside   bool   // the library's
-	isLink   bool   // then there is nothing else but
-	link     string // the payload
+	file      string
+	text      []byte
+	table     []byte
+	hasTable  bool
+	inLibrary bool
+	isLink    bool   // If isLink is true, payload is the only other field that is set.
+	payload   string // The encoded run from a share link.
 }
 
-// outcome is a run that came of a source.
-type outcome struct {
-	run      *sim.Run
-	scenario *scenarios.Scenario  // whose words belong to it
-	failures []string             // what did not come as the scenario says, or as the link's run did
-	wrongAt  int                  // the event after which the first of them shows; 0 if that is not known
-	attempt  *scenarios.Judgement // of a link: what came of it as an attempt at a challenge, nil if it is none
-	unread   string               // the file with the words that the link's run left behind, if it is not here
-	stopped  bool                 // the last of them is a step that could not be played: the run ends before it
+// runResult is the result of playing a source.
+type runResult struct {
+	run         *sim.Run
+	scenario    *scenarios.Scenario  // The scenario that supplies the titles and text for the run.
+	failures    []string             // Failed expectations, unexpected violations and replay differences.
+	failedAt    int                  // The event after which the first failure occurred, or 0 if unknown.
+	attempt     *scenarios.Evaluation // The score of a linked attempt at a challenge, or nil for other runs.
+	missingFile string               // A local scenario file that the link refers to but that was not found.
+	aborted     bool                 // The run ended early because a step could not be executed.
 }
 
-// document returns the run with its words, for export.
-func (o outcome) document() export.Document { return o.scenario.Document(o.run) }
+// document returns the run together with its scenario's text, ready for export.
+func (r runResult) document() export.Document { return r.scenario.Document(r.run) }
 
-// find finds what is to be played: "-" is standard input, a name is the library's, also in the address
-// that opens it, an address with a run in it is a link, all else is a file or the run of a link
-// without its address.
-func find(name string, in io.Reader) (source, error) {
-	if found := inGallery.FindStringSubmatch(name); found != nil {
-		name = found[1]
+// report prints the run's failures and notices to stderr. If there are failures,
+// it returns an error that sets the exit status to exitFailure.
+func (r runResult) report(stderr io.Writer) error {
+	for _, failure := range r.failures {
+		fmt.Fprintln(stderr, failure)
+	}
+	if r.missingFile != "" {
+		fmt.Fprintf(stderr, "the link refers to %s, which is not in the current directory, so the scenario's text and challenge are omitted\n", r.missingFile)
+	}
+	if r.attempt != nil && r.attempt.ActionCount > 0 {
+		fmt.Fprintln(stderr, r.attempt)
+	}
+	if len(r.failures) > 0 {
+		return exitWith(exitFailure)
+	}
+	return nil
+}
+
+// These patterns match the kinds of Raftplay URL that a user might paste.
+var (
+	shareLinkPattern   = regexp.MustCompile(`^\S*(?:#/r/|/embed(?:\?[^#\s]*)?#)(\S*?)(?:\?view=\w+)?$`)
+	shortLinkPattern   = regexp.MustCompile(`^https?://\S*(?:/s/|#/k/|/embed(?:\?[^#\s]*)?#k/)\w+(?:\?view=\w+)?$`)
+	scenarioURLPattern = regexp.MustCompile(`^https?://\S*#/scenario/([\w-]+)$`)
+	sessionURLPattern  = regexp.MustCompile(`^https?://\S*#/s/\S+$`)
+)
+
+// loadSource resolves a SCENARIO argument. In order of precedence, name can be
+// "-" for stdin, a library name or its URL, a share link, a file, the former name
+// or path of a library scenario, or the payload of a share link without its URL.
+func loadSource(name string, stdin io.Reader) (source, error) {
+	if match := scenarioURLPattern.FindStringSubmatch(name); match != nil {
+		name = match[1]
 	}
 	if name == "-" {
-		text, err := io.ReadAll(io.LimitReader(in, scenarios.MaxFile+1))
-		if carried, is := payload(strings.TrimSpace(string(text))); is {
-			return source{isLink: true, link: carried}, err
+		text, err := io.ReadAll(io.LimitReader(stdin, scenarios.MaxFileSize+1))
+		if payload, ok := linkPayload(strings.TrimSpace(string(text))); ok {
+			return source{isLink: true, payload: payload}, err
 		}
 		return source{file: "standard input", text: text}, err
 	}
-	if slices.Contains(scenarios.List(), name) {
-		text, err := scenarios.Source(name)
-		table, missing := scenarios.Table(name)
-		return source{file: name + ".yaml", text: text, table: table, hasTable: missing == nil, inside: true}, err
+	if current := cmp.Or(libraryName(name), movedScenario(name)); current != "" {
+		text, err := scenarios.Source(current)
+		table, tableErr := scenarios.Table(current)
+		return source{file: current + ".yaml", text: text, table: table, hasTable: tableErr == nil, inLibrary: true}, err
 	}
-	if carried, is := payload(name); is {
-		return source{isLink: true, link: carried}, nil
+	if payload, ok := linkPayload(name); ok {
+		return source{isLink: true, payload: payload}, nil
 	}
-	if shortLink.MatchString(name) {
-		return source{}, errors.New("this short link is kept by its server: open it in a browser, and copy the link that carries the run")
+	if shortLinkPattern.MatchString(name) {
+		return source{}, errors.New("a short link does not contain the run; open it in a browser and copy the full share link")
 	}
-	if sessionAddress.MatchString(name) {
-		return source{}, errors.New("this session is live on its server: open it in a browser, press Share, and copy the link that carries the run")
+	if sessionURLPattern.MatchString(name) {
+		return source{}, errors.New("a session URL does not contain the run; open it in a browser, click Share and copy the full share link")
 	}
-	text, err := readFile(name)
-	if err != nil && link.IsPayload(name) {
-		return source{isLink: true, link: name}, nil
-	}
-	if errors.Is(err, os.ErrNotExist) && filepath.Ext(name) != "" { // no name of the library has an ending
-		return source{}, fmt.Errorf("there is no file %q", name)
-	}
-	if errors.Is(err, os.ErrNotExist) {
-		return source{}, fmt.Errorf("%q%s is neither a file nor a link, nor a scenario of the library, which has %s", name, scenarios.Near(name, scenarios.List()), strings.Join(scenarios.List(), ", "))
-	}
-	if err != nil {
+	text, err := readScenarioFile(name)
+	switch missing := errors.Is(err, os.ErrNotExist); {
+	case err != nil && link.IsPayload(name):
+		return source{isLink: true, payload: name}, nil
+	case missing && filepath.Ext(name) != "": // Library names have no extension.
+		return source{}, fmt.Errorf("file %q does not exist", name)
+	case missing:
+		return source{}, fmt.Errorf(`%q%s is not a file, share link or library scenario; see "raftplay list"`, name, scenarios.Suggest(name, scenarios.List()))
+	case err != nil:
 		return source{}, err
 	}
-	table, err := os.ReadFile(tableFile(name))
+	table, err := os.ReadFile(tablePath(name))
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return source{}, err
 	}
 	return source{file: name, text: text, table: table, hasTable: err == nil}, nil
 }
 
-var (
-	address        = regexp.MustCompile(`^\S*(?:#/r/|/embed(?:\?[^#\s]*)?#)(\S*?)(?:\?view=\w+)?$`)
-	shortLink      = regexp.MustCompile(`^https?://\S*(?:/s/|#/k/|/embed(?:\?[^#\s]*)?#k/)\w+(?:\?view=\w+)?$`)
-	inGallery      = regexp.MustCompile(`^https?://\S*#/scenario/([\w-]+)$`)
-	sessionAddress = regexp.MustCompile(`^https?://\S*#/s/\S+$`)
-)
+// libraryName returns the current name of the library scenario that is or was
+// called name. It returns "" if there is no such scenario.
+func libraryName(name string) string {
+	if name = alias.Scenarios.Resolve(name); slices.Contains(scenarios.List(), name) {
+		return name
+	}
+	return ""
+}
 
-// payload returns what an address carries, if it is one that carries a run.
-func payload(name string) (string, bool) {
-	found := address.FindStringSubmatch(name)
-	if found == nil || shortLink.MatchString(name) {
+// formerLibraryPathPattern matches the paths that library files had in earlier
+// releases, and captures the scenario name.
+var formerLibraryPathPattern = regexp.MustCompile(`(?:^|/)scenarios/(?:bugs/|challenges/)?([\w-]+)\.yaml$`)
+
+// movedScenario returns the name of the library scenario whose file used to be
+// at path, such as scenarios/first-election.yaml. It returns "" for any other
+// path, and for a path that exists.
+func movedScenario(path string) string {
+	match := formerLibraryPathPattern.FindStringSubmatch(filepath.ToSlash(path))
+	if _, err := os.Stat(path); match == nil || !errors.Is(err, os.ErrNotExist) {
+		return ""
+	}
+	return libraryName(match[1])
+}
+
+// linkPayload returns the encoded run in url, and reports whether url is a share
+// link.
+func linkPayload(url string) (string, bool) {
+	match := shareLinkPattern.FindStringSubmatch(url)
+	if match == nil || shortLinkPattern.MatchString(url) {
 		return "", false
 	}
-	return found[1], true
+	return match[1], true
 }
 
-// libraryNames are what a shell offers as an argument, and rules where they are switched. What stands behind another flag is not known.
-func libraryNames(flag string) []string {
-	switch flag {
-	case "":
-		return scenarios.List()
-	case "rules":
-		return ruleSwitches()
-	}
-	return nil
-}
-
-// playNamed finds what is to be played, and plays it.
-func playNamed(name string, in io.Reader) (outcome, error) {
-	found, err := find(name, in)
+// loadAndPlay resolves a SCENARIO argument and plays it to the end.
+func loadAndPlay(name string, stdin io.Reader) (runResult, error) {
+	src, err := loadSource(name, stdin)
 	if err != nil {
-		return outcome{}, err
+		return runResult{}, err
 	}
-	return found.play()
+	return src.play()
 }
 
-// report tells what did not come as the scenario says, or as the link's run did, and
-// returns the status.
-func (o outcome) report(to io.Writer) int {
-	for _, failure := range o.failures {
-		fmt.Fprintln(to, failure)
-	}
-	if o.unread != "" {
-		fmt.Fprintf(to, "the link's run belongs to %s, whose words it does not carry: where that file is, this tells more\n", o.unread)
-	}
-	if o.attempt != nil && o.attempt.Actions > 0 {
-		fmt.Fprintln(to, o.attempt)
-	}
-	if len(o.failures) > 0 {
-		return differs
-	}
-	return fine
-}
-
-// play plays the source to its end.
-func (s source) play() (outcome, error) {
+// play runs the source to its end, or up to the first step that cannot be
+// executed. Such a step is recorded as a failure, not returned as an error.
+func (s source) play() (runResult, error) {
 	if s.isLink {
-		return playLink(s.link)
+		return playLink(s.payload)
 	}
 	scenario, err := scenarios.ParseFile(s.file, s.text)
 	if err != nil {
-		return outcome{}, err
+		return runResult{}, err
 	}
 	player, err := scenario.Play()
-	var stop scenarios.Mistakes
-	if err != nil && !errors.As(err, &stop) {
-		return outcome{}, err
+	var stepErr scenarios.ErrorList
+	if err != nil && !errors.As(err, &stepErr) {
+		return runResult{}, err
 	}
-	o := outcome{run: player.Run(), scenario: scenario, failures: player.Failures(), wrongAt: player.FailedAt()}
-	if stop != nil {
-		o.failures, o.stopped = append(o.failures, stop.Error()+"; the run ends before this step"), true
-		o.wrongAt = cmp.Or(o.wrongAt, o.run.Journal().Len())
+	result := runResult{run: player.Run(), scenario: scenario, failures: player.Failures(), failedAt: player.FailedAt()}
+	if stepErr != nil {
+		result.failures, result.aborted = append(result.failures, stepErr.Error()+"; the run ends before this step"), true
+		result.failedAt = cmp.Or(result.failedAt, result.run.Journal().Len())
 	} else {
-		o.failures = append(o.failures, scenario.TryChallenge(nil)...)
+		result.failures = append(result.failures, scenario.VerifyChallenge(nil)...)
 	}
-	return o, nil
+	return result, nil
 }
 
-func playLink(carried string) (outcome, error) {
-	r, err := link.Unpack(carried)
+// playLink decodes and replays the run in a share link. If the run is an attempt
+// at a challenge, playLink also scores it.
+func playLink(payload string) (runResult, error) {
+	linked, err := link.Unpack(payload)
 	if err != nil {
-		return outcome{}, err
+		return runResult{}, err
 	}
-	unread, err := findWords(&r)
+	missingFile, err := attachLocalScenario(&linked)
 	if err != nil {
-		return outcome{}, err
+		return runResult{}, err
 	}
-	scenario, err := r.LoadScenario()
+	scenario, err := linked.LoadScenario()
 	if err != nil {
-		return outcome{}, err
+		return runResult{}, err
 	}
-	played, err := r.Play(budget.DefaultLimits())
+	played, err := linked.Play(budget.DefaultLimits())
 	if err != nil {
-		return outcome{}, err
+		return runResult{}, err
 	}
 	if scenario == nil {
 		scenario = scenarios.Untitled(played.Run.Config())
 	}
-	o := outcome{run: played.Run, scenario: scenario, unread: unread}
-	if o.attempt, err = script.Judge(scenario, played.Run); err != nil {
-		return outcome{}, err
+	result := runResult{run: played.Run, scenario: scenario, missingFile: missingFile}
+	if result.attempt, err = script.Judge(scenario, played.Run); err != nil {
+		return runResult{}, err
 	}
-	if played.Differs != nil {
-		o.failures = []string{played.Differs.Text}
+	if played.Divergence != nil {
+		result.failures = []string{played.Divergence.Text}
 	}
-	for _, v := range scenario.Unexpected(check.Journal(o.run.Journal()).Violations()) {
-		o.failures = append(o.failures, fmt.Sprintf("an invariant was broken: %s", v))
+	for _, v := range scenario.Unexpected(check.Journal(result.run.Journal()).Violations()) {
+		result.failures = append(result.failures, fmt.Sprintf("unexpected violation: %s", v))
 	}
-	return o, nil
+	return result, nil
 }
 
-// findWords gives a link's run the words that it left behind: those of a scenario of somebody's own, if its file is in this
-// directory. Else it returns the file's name.
-func findWords(r *link.Run) (unread string, err error) {
-	if r.Scenario == "" || r.Source != "" || slices.Contains(scenarios.List(), r.Scenario) || filepath.Base(r.Scenario) != r.Scenario {
+// attachLocalScenario handles a link that names a local scenario but does not
+// include its text. It reads the scenario from the current directory into r, or
+// returns the file name if the file does not exist.
+func attachLocalScenario(r *link.Run) (missingFile string, err error) {
+	if r.Scenario == "" || r.Source != "" || libraryName(r.Scenario) != "" || filepath.Base(r.Scenario) != r.Scenario {
 		return "", nil
 	}
 	file := r.Scenario + ".yaml"
-	text, err := readFile(file)
+	text, err := readScenarioFile(file)
 	if errors.Is(err, os.ErrNotExist) {
 		return file, nil
 	}
@@ -220,20 +238,26 @@ func findWords(r *link.Run) (unread string, err error) {
 	return "", err
 }
 
-// readFile reads a file, but no more of it than it takes to see that it is too large.
-func readFile(name string) ([]byte, error) {
+// readScenarioFile reads at most one byte more than the size limit for scenario
+// files, which is enough for the parser to reject an oversized file.
+func readScenarioFile(name string) ([]byte, error) {
 	f, err := os.Open(name)
 	if err != nil {
 		return nil, err
 	}
 	defer f.Close()
 	if info, err := f.Stat(); err == nil && info.IsDir() {
-		return nil, fmt.Errorf("%s is a directory: name its files, as in %s", name, filepath.Join(name, "*.yaml"))
+		return nil, fmt.Errorf("%s is a directory; pass one scenario file", name)
 	}
-	return io.ReadAll(io.LimitReader(f, scenarios.MaxFile+1))
+	return io.ReadAll(io.LimitReader(f, scenarios.MaxFileSize+1))
 }
 
-// tableFile returns where the trace table of a scenario file is kept.
-func tableFile(file string) string {
+// hasYAMLExtension reports whether file ends in .yaml or .yml.
+func hasYAMLExtension(file string) bool {
+	return strings.HasSuffix(file, ".yaml") || strings.HasSuffix(file, ".yml")
+}
+
+// tablePath returns the path of the expected trace table for a scenario file.
+func tablePath(file string) string {
 	return strings.TrimSuffix(strings.TrimSuffix(file, ".yaml"), ".yml") + ".table"
 }

@@ -18,7 +18,7 @@ import (
 // carried returns the payload of a run of the library's scenario.
 func carried(t *testing.T, name string) string {
 	t.Helper()
-	source, err := find(name, nil)
+	source, err := loadSource(name, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -26,7 +26,7 @@ func carried(t *testing.T, name string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := link.Of(p.run, 3)
+	r := link.FromRun(p.run, 3)
 	r.Scenario = name
 	packed, err := r.Pack()
 	if err != nil {
@@ -44,7 +44,7 @@ func TestRunTakesLinks(t *testing.T) {
 		for _, name := range []string{packed, "https://raft.example.org/#/r/" + packed, "http://127.0.0.1:8080/embed#" + packed,
 			"https://raft.example.org/#/r/" + packed + "?view=cluster", "http://127.0.0.1:8080/embed?theme=dark&view=diagram#" + packed, "-"} {
 			out, errs, status := raftplay("http://x/#/r/"+packed+"\n", "run", "-format", format, name)
-			if status != fine || out != want || errs != "" {
+			if status != exitOK || out != want || errs != "" {
 				t.Errorf("%s of %.40s: status %d, %q, %d bytes instead of %d", format, name, status, errs, len(out), len(want))
 			}
 		}
@@ -54,7 +54,7 @@ func TestRunTakesLinks(t *testing.T) {
 // The documents name scenarios by the addresses that open them.
 func TestRunTakesAddressesOfScenarios(t *testing.T) {
 	want, _, _ := raftplay("", "run", "leader-crash")
-	if out, errs, status := raftplay("", "run", "http://127.0.0.1:8080/#/scenario/leader-crash"); status != fine || out != want {
+	if out, errs, status := raftplay("", "run", "http://127.0.0.1:8080/#/scenario/leader-crash"); status != exitOK || out != want {
 		t.Errorf("status %d, %q", status, errs)
 	}
 }
@@ -69,11 +69,11 @@ func TestRunTakesLinksWithoutWords(t *testing.T) {
 	if err := run.Apply(sim.Action{Do: sim.Timeout, Node: 2}); err != nil {
 		t.Fatal(err)
 	}
-	packed, err := link.Of(run, 3).Pack()
+	packed, err := link.FromRun(run, 3).Pack()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if out, errs, status := raftplay("", "run", packed); status != fine || !strings.Contains(out, "N-2") || errs != "" {
+	if out, errs, status := raftplay("", "run", packed); status != exitOK || !strings.Contains(out, "N-2") || errs != "" {
 		t.Errorf("status %d, %q\n%s", status, errs, out)
 	}
 }
@@ -97,13 +97,13 @@ func TestRunJudgesAttempts(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r := link.Of(part, 0)
+		r := link.FromRun(part, 0)
 		r.Scenario = "two-leaders"
 		packed, err := r.Pack()
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, errs, status := raftplay("", "run", packed); status != fine || errs != says {
+		if _, errs, status := raftplay("", "run", packed); status != exitOK || errs != says {
 			t.Errorf("up to event %d: status %d, %q, want %q", at, status, errs, says)
 		}
 	}
@@ -124,19 +124,19 @@ func TestRunFindsTheWordsOfOwnChallenges(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := link.Of(run, 0)
+	r := link.FromRun(run, 0)
 	r.Scenario = "my task"
 	packed, err := r.Pack()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, errs, status := raftplay("", "run", packed); status != fine || !strings.HasPrefix(errs, "the link's run belongs to my task.yaml") {
+	if _, errs, status := raftplay("", "run", packed); status != exitOK || !strings.HasPrefix(errs, "the link's run belongs to my task.yaml") {
 		t.Errorf("without the file: status %d, %q", status, errs)
 	}
 	if err := os.WriteFile("my task.yaml", text, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if _, errs, status := raftplay("", "run", packed); status != fine || !strings.HasSuffix(errs, "with 3 actions: 3 of 3 stars\n") {
+	if _, errs, status := raftplay("", "run", packed); status != exitOK || !strings.HasSuffix(errs, "with 3 actions: 3 of 3 stars\n") {
 		t.Errorf("with the file: status %d, %q", status, errs)
 	}
 }
@@ -154,14 +154,14 @@ func TestLinksTellOfBrokenInvariants(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	packed, err := link.Of(run, 3).Pack()
+	packed, err := link.FromRun(run, 3).Pack()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, errs, status := raftplay("", "run", packed); status != differs || !strings.HasPrefix(errs, "an invariant was broken: Election Safety (§5.2) is broken at event ") {
+	if _, errs, status := raftplay("", "run", packed); status != exitFailure || !strings.HasPrefix(errs, "an invariant was broken: Election Safety (§5.2) is broken at event ") {
 		t.Errorf("status %d, %q", status, errs)
 	}
-	if out, errs, status := raftplay("", "run", carried(t, "electionNeedsMajority")); status != fine || errs != "" || !strings.Contains(out, "Election Safety") {
+	if out, errs, status := raftplay("", "run", carried(t, "electionNeedsMajority")); status != exitOK || errs != "" || !strings.Contains(out, "Election Safety") {
 		t.Errorf("where it is expected: status %d, %q\n%s", status, errs, out)
 	}
 }
@@ -172,11 +172,11 @@ func TestLinksTellOfBrokenInvariants(t *testing.T) {
 func TestLinksThatDiffer(t *testing.T) {
 	packed := carried(t, "first-election")
 	want, _, _ := raftplay("", "run", "first-election")
-	simtest.Mend(t)
+	simtest.AddVersionWithFix(t)
 	for _, command := range [][]string{{"run"}, {"export", "-format", "table"}} {
 		out, errs, status := raftplay("", append(command, packed)...)
-		if status != differs || out == "" || out == want || strings.Count(errs, "\n") != 1 ||
-			!strings.Contains(errs, "Here it comes out otherwise than it did, from event ") || !strings.Contains(errs, "made by engine 3; this is engine next. Since then: "+simtest.Mended) {
+		if status != exitFailure || out == "" || out == want || strings.Count(errs, "\n") != 1 ||
+			!strings.Contains(errs, "Here it comes out otherwise than it did, from event ") || !strings.Contains(errs, "made by engine 3; this is engine next. Since then: "+simtest.FixText) {
 			t.Errorf("%v: status %d, %q\n%s", command, status, errs, out)
 		}
 	}
@@ -185,30 +185,30 @@ func TestLinksThatDiffer(t *testing.T) {
 // A scenario that names an engine is played, verified and written by it.
 func TestScenariosOfAnOlderEngine(t *testing.T) {
 	testenv.SkipIfShort(t)
-	newest := sim.EngineVersions[len(sim.EngineVersions)-1].Version
-	lesson := "title: T\nengine: " + newest + "\nprofile: production\nsteps:\n  - timeout: N-1\n  - drain\n  - expect: {leaders: N-1}\n"
+	newest := sim.BehaviorVersions[len(sim.BehaviorVersions)-1].Version
+	lesson := "title: T\nbehaviorVersion: " + newest + "\nprofile: production\nsteps:\n  - timeout: N-1\n  - drain\n  - expect: {leaders: N-1}\n"
 	want, _, _ := raftplay(lesson, "run", "-")
 	written, _, _ := raftplay(lesson, "export", "-format", "scenario", "-")
-	if strings.Contains(written, "engine") {
+	if strings.Contains(written, "behaviorVersion") {
 		t.Errorf("the newest engine is named:\n%s", written)
 	}
-	simtest.Raise(t)
-	if out, errs, status := raftplay(lesson, "run", "-"); status != fine || out != want || errs != "" {
+	simtest.AddVersion(t)
+	if out, errs, status := raftplay(lesson, "run", "-"); status != exitOK || out != want || errs != "" {
 		t.Errorf("status %d, %q\n%s", status, errs, out)
 	}
-	if out, errs, status := raftplay(lesson, "verify", "-"); status != fine || errs != "" {
+	if out, errs, status := raftplay(lesson, "verify", "-"); status != exitOK || errs != "" {
 		t.Errorf("status %d, %q\n%s", status, errs, out)
 	}
 	written, errs, status := raftplay(lesson, "export", "-format", "scenario", "-")
-	if status != fine || !strings.Contains(written, "\nengine: "+newest+"\nnodes: 3\nprofile: production\nsteps:") {
+	if status != exitOK || !strings.Contains(written, "\nbehaviorVersion: "+newest+"\nnodes: 3\nprofile: production\nsteps:") {
 		t.Errorf("status %d, %q\n%s", status, errs, written)
 	}
 	if out, _, _ := raftplay(written, "run", "-"); out != want {
 		t.Errorf("written and played again, it is\n%s", out)
 	}
-	unknown := strings.Replace(lesson, "engine: "+newest, "engine: 99", 1)
+	unknown := strings.Replace(lesson, "behaviorVersion: "+newest, "behaviorVersion: 99", 1)
 	for _, command := range []string{"run", "verify"} {
-		if out, errs, status := raftplay(unknown, command, "-"); status != misused || !strings.Contains(out+errs, `standard input:2:9: unknown engine "99": this program knows 1, `) {
+		if out, errs, status := raftplay(unknown, command, "-"); status != exitUsage || !strings.Contains(out+errs, `standard input:2:18: unknown behavior version "99": the supported versions are 1, `) {
 			t.Errorf("%s: status %d, %q", command, status, errs)
 		}
 	}
@@ -218,10 +218,10 @@ func TestScenariosOfAnOlderEngine(t *testing.T) {
 func TestWrongLinks(t *testing.T) {
 	packed := carried(t, "first-election")
 	for _, c := range []struct{ name, says string }{
-		{"https://raft.example.org/#/r/" + packed[:40], "the link is cut"},
-		{packed[:40], "the link is cut"},
+		{"https://raft.example.org/#/r/" + packed[:40], "the link is incomplete"},
+		{packed[:40], "the link is incomplete"},
 		{"https://raft.example.org/#/r/", "the link is empty"},
-		{"https://raft.example.org/#/r/" + packed + "?x", "this is no link"},
+		{"https://raft.example.org/#/r/" + packed + "?x", "invalid link"},
 		{"https://raft.example.org/s/k7fzqdsbsm5onhrc", "this short link is kept by its server"},
 		{"https://raft.example.org/#/k/k7fzqdsbsm5onhrc", "this short link is kept by its server"},
 		{"https://raft.example.org/embed#k/k7fzqdsbsm5onhrc", "this short link is kept by its server"},
@@ -229,11 +229,11 @@ func TestWrongLinks(t *testing.T) {
 		{"https://raft.example.org/#/s/G2FOOIYO6YE45XA2/GBREBLFMLKYRU3PE", "this session is live on its server"},
 	} {
 		out, errs, status := raftplay("", "run", c.name)
-		if status != misused || out != "" || !strings.Contains(errs, c.says) || strings.Count(errs, "\n") != 1 {
+		if status != exitUsage || out != "" || !strings.Contains(errs, c.says) || strings.Count(errs, "\n") != 1 {
 			t.Errorf("%s: status %d, printed %q, %q", c.name, status, out, errs)
 		}
 	}
-	if _, errs, status := raftplay("", "verify", packed); status != misused || !strings.Contains(errs, "no expectations to verify") {
+	if _, errs, status := raftplay("", "verify", packed); status != exitUsage || !strings.Contains(errs, "no expectations to verify") {
 		t.Errorf("verify: status %d, %q", status, errs)
 	}
 }

@@ -2,81 +2,91 @@ package main
 
 import (
 	"errors"
-	"flag"
 	"fmt"
 	"os"
 	"strings"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"github.com/urfave/cli/v3"
 
 	"raftplay/server/storage"
 	"raftplay/server/storage/postgres"
 )
 
-// The size of the store, in megabytes, if no flag gives it.
+// Default values of --max-storage-mb for a persistent and an in-memory store.
 const (
-	mostThatLasts = 1024
-	mostInMemory  = 256
+	defaultPersistentMB = 1024
+	defaultInMemoryMB   = 256
 )
 
-// storeOptions say where sessions and short links are kept: in memory, if they say nothing.
+// storeOptions selects the store for sessions, classes and short links. The zero
+// value selects an in-memory store.
 type storeOptions struct {
-	data     string // a directory
-	shared   string // address of a PostgreSQL
-	password string // file that has its password
-	most     int    // megabytes
+	dataDir      string
+	postgresURL  string
+	passwordFile string
+	maxMB        int
 }
 
-func storeFlags(f *flag.FlagSet, o *storeOptions) {
-	f.StringVar(&o.data, "data", "", "keep sessions, classes and short links in this `directory`, so that they outlive the server")
-	f.StringVar(&o.shared, "store", "", "keep them in a PostgreSQL instead, for several servers: an `address` as postgres://USER@HOST/DATABASE; the password comes from PGPASSWORD, ~/.pgpass or -store-password-file")
-	f.StringVar(&o.password, "store-password-file", "", "`file` that has the password for -store")
-	f.IntVar(&o.most, "max-data", 0, fmt.Sprintf("megabytes of sessions and short links that are kept at most: sessions unused longest are removed first (default %d, in memory %d)", mostThatLasts, mostInMemory))
+func (o *storeOptions) flags() []cli.Flag {
+	return []cli.Flag{
+		&cli.StringFlag{Name: "data", Destination: &o.dataDir,
+			Usage: "store sessions, classes and short links in `DIR`, so that they survive a restart"},
+		&cli.StringFlag{Name: "store", Destination: &o.postgresURL,
+			Usage: "store data in the PostgreSQL database at `URL` (postgres://USER@HOST/DATABASE), which several replicas can share; the password comes from PGPASSWORD, ~/.pgpass or --store-password-file"},
+		&cli.StringFlag{Name: "store-password-file", Destination: &o.passwordFile,
+			Usage: "read the password for --store from `FILE`"},
+		&cli.IntFlag{Name: "max-storage-mb", Destination: &o.maxMB,
+			DefaultText: fmt.Sprintf("%d, or %d in memory", defaultPersistentMB, defaultInMemoryMB),
+			Usage:       "store at most `N` megabytes of sessions and short links, deleting the least recently used sessions first"},
+	}
 }
 
-// check returns an error that names a flag that cannot be, and fills in the size of the store.
-func (o *storeOptions) check() error {
+// validate returns an error for invalid or conflicting flags, and fills in the
+// default size limit.
+func (o *storeOptions) validate() error {
 	switch {
-	case o.data != "" && o.shared != "":
-		return errors.New("-data and -store name two places, and sessions are kept in one: leave out -data if several servers share them, else -store")
-	case o.password != "" && o.shared == "":
-		return errors.New("-store-password-file is for -store, which is missing")
-	case o.most < 0:
-		return fmt.Errorf("-max-data is %d: it must be more than 0", o.most)
-	case o.most == 0 && o.data == "" && o.shared == "":
-		o.most = mostInMemory
-	case o.most == 0:
-		o.most = mostThatLasts
+	case o.dataDir != "" && o.postgresURL != "":
+		return errors.New("--data and --store cannot be combined; use --store for several replicas, or --data for a single server")
+	case o.passwordFile != "" && o.postgresURL == "":
+		return errors.New("--store-password-file requires --store")
+	case o.maxMB < 0:
+		return fmt.Errorf("--max-storage-mb must be positive, got %d", o.maxMB)
+	case o.maxMB == 0 && o.dataDir == "" && o.postgresURL == "":
+		o.maxMB = defaultInMemoryMB
+	case o.maxMB == 0:
+		o.maxMB = defaultPersistentMB
 	}
 	return nil
 }
 
-// open opens the store.
+// open opens the PostgreSQL store if --store is set, and the SQLite store
+// otherwise.
 func (o *storeOptions) open() (storage.Store, error) {
-	most := int64(o.most) << 20
-	if o.shared == "" {
-		return storage.Open(o.data, most)
+	maxBytes := int64(o.maxMB) << 20
+	if o.postgresURL == "" {
+		return storage.Open(o.dataDir, maxBytes)
 	}
 	var password string
-	if o.password != "" {
-		text, err := os.ReadFile(o.password)
+	if o.passwordFile != "" {
+		text, err := os.ReadFile(o.passwordFile)
 		if err != nil {
-			return nil, fmt.Errorf("-store-password-file cannot be read: %w", err)
+			return nil, fmt.Errorf("cannot read --store-password-file: %w", err)
 		}
 		if password = strings.TrimRight(string(text), "\r\n"); password == "" {
-			return nil, fmt.Errorf("-store-password-file is %s, which has no password in it", o.password)
+			return nil, fmt.Errorf("--store-password-file %s is empty", o.passwordFile)
 		}
 	}
-	store, err := postgres.Open(o.shared, password, most)
+	store, err := postgres.Open(o.postgresURL, password, maxBytes)
 	if err != nil {
-		return nil, fmt.Errorf("-store: %w", err)
+		return nil, fmt.Errorf("--store: %w", err)
 	}
 	return store, nil
 }
 
-// reached is a metric that tells whether a store can be reached.
-func reached(store storage.Store) prometheus.Collector {
-	return prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "raftplay_store_reached", Help: "1 while the store can be reached, else 0."}, func() float64 {
+// newStoreHealthGauge returns a metric that is 1 while store is reachable.
+func newStoreHealthGauge(store storage.Store) prometheus.Collector {
+	return prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "raftplay_store_reached", Help: "1 if the store is reachable, 0 otherwise."}, func() float64 {
 		if store.Away() != nil {
 			return 0
 		}

@@ -1,158 +1,238 @@
 package main
 
 import (
+	"context"
 	"errors"
-	"flag"
 	"fmt"
+	"io/fs"
 	"os"
+	"path/filepath"
 	"strings"
 	"time"
+
+	"github.com/urfave/cli/v3"
 
 	"raftplay/raft/export"
 	"raftplay/raft/trace"
 	"raftplay/scenarios"
 )
 
-var verifyCommand = subcommand{
-	name:  "verify",
-	usage: "verify [-update | -against DOCUMENT.rst | -json | -junit] [NAME|FILE…]",
-	about: `Plays scenarios, by default the whole library, and compares what comes with what they
-expect and with the trace table beside them, NAME.table. Questions must have their answer where they
-are asked, and challenges a solution that earns three stars. With -against it compares one run, row by row,
-with the trace tables of a reStructuredText document, and shows the first difference.`,
-	examples: []string{
-		"raftplay verify",
-		"raftplay verify first-election lesson.yaml",
-		"raftplay verify -update lesson.yaml",
-		"raftplay verify -against other-library.rst lesson.yaml",
-		"raftplay verify -junit lessons/*.yaml > report.xml",
-	},
-	words: libraryNames,
-	run:   verify,
+// verifyOptions holds the flags of the verify command.
+type verifyOptions struct {
+	update, json, junit bool
+	document            string
 }
 
-func verify(f *flag.FlagSet, parse func() error, s streams) (int, error) {
-	update := f.Bool("update", false, "write the trace tables of the given files instead of comparing them")
-	against := f.String("against", "", "compare one run with the trace tables of this `document`, as \"raftplay run -format rst\" writes them")
-	asJSON := f.Bool("json", false, "print the verdicts as JSON")
-	asJUnit := f.Bool("junit", false, "print the verdicts as a JUnit report")
-	if err := parse(); err != nil {
-		return 0, err
+func newVerifyCommand() *cli.Command {
+	var o verifyOptions
+	return &cli.Command{
+		Name:      "verify",
+		Usage:     "Check that scenarios behave as they expect",
+		ArgsUsage: "[NAME|FILE|DIR|-]...",
+		Description: "Runs scenarios and checks their expectations. If NAME.table exists next to NAME.yaml, the trace must also match that table. " +
+			"Every question must be answerable at the point where it is asked, and every challenge needs a solution that earns three stars.\n\n" +
+			"A DIR is searched recursively for .yaml and .yml files, skipping hidden files and directories. Without arguments, verify checks the whole library.",
+		Metadata: examples(
+			"raftplay verify first-election lesson.yaml",
+			"raftplay verify lessons --junit > report.xml",
+			"# Record the current trace as lesson.table.",
+			"raftplay verify lesson.yaml --update",
+			"# Compare a run with the trace of another Raft implementation.",
+			"raftplay verify lesson.yaml --against other-library.rst",
+		),
+		Flags: []cli.Flag{
+			&cli.BoolFlag{Name: "update", Destination: &o.update,
+				Usage: "write each file's trace table instead of comparing with it"},
+			&cli.StringFlag{Name: "against", Destination: &o.document,
+				Usage: "compare one run, row by row, with the trace tables in the reStructuredText `FILE`, and show the first difference"},
+			&cli.BoolFlag{Name: "json", Destination: &o.json, Usage: "print the results as JSON"},
+			&cli.BoolFlag{Name: "junit", Destination: &o.junit, Usage: "print the results as a JUnit XML report"},
+		},
+		ShellComplete: completeWith(scenarios.List(), nil),
+		Action:        o.verifyAll,
 	}
-	names := f.Args()
+}
+
+// validate returns an error for flags that conflict with each other or with the
+// number of arguments.
+func (o *verifyOptions) validate(argCount int) error {
 	switch {
-	case *asJSON && *asJUnit:
-		return 0, errors.New("-json and -junit are two forms of the same: give one of them")
-	case *against != "" && (*asJSON || *asJUnit):
-		return 0, errors.New("-against shows the first difference, which has no other form: leave out -json and -junit")
-	case *against != "" && *update:
-		return 0, errors.New("-update writes trace tables, and -against compares with a document: give one of them")
-	case *against != "" && len(names) != 1:
-		return 0, fmt.Errorf("-against compares one run with a document, and %d are given", len(names))
-	case *against != "":
-		return verifyAgainst(*against, names[0], s)
-	case len(names) == 0:
+	case o.json && o.junit:
+		return errors.New("--json cannot be combined with --junit")
+	case o.document != "" && (o.json || o.junit):
+		return errors.New("--against cannot be combined with --json or --junit")
+	case o.document != "" && o.update:
+		return errors.New("--against cannot be combined with --update")
+	case o.document != "" && argCount != 1:
+		return fmt.Errorf("--against requires exactly one scenario, got %d", argCount)
+	}
+	return nil
+}
+
+func (o *verifyOptions) verifyAll(_ context.Context, cmd *cli.Command) error {
+	if err := o.validate(cmd.NArg()); err != nil {
+		return err
+	}
+	if o.document != "" {
+		return verifyAgainstDocument(cmd, o.document)
+	}
+	names, err := expandDirectories(cmd.Args().Slice())
+	if err != nil {
+		return err
+	}
+	if len(names) == 0 {
 		names = scenarios.List()
 	}
-	status, began := fine, time.Now()
+	status, start := exitOK, time.Now()
 	var verdicts []verdict
 	for _, name := range names {
-		src, err := find(name, s.in)
-		if err != nil {
-			return 0, err
-		}
-		if src.isLink {
-			return 0, errors.New("a link has no expectations to verify: \"raftplay run LINK\" plays it")
-		}
-		if *update && (src.inside || name == "-") {
-			return 0, fmt.Errorf("-update writes beside files: %s is none; give its path", name)
-		}
-		wrong, err := verifyOne(src, *update)
-		v := verdictOf(name, wrong)
-		var mistakes scenarios.Mistakes
+		src, err := loadSource(name, cmd.Reader)
 		switch {
-		case errors.As(err, &mistakes): // the others are verified all the same
-			v = verdict{name, isInvalid, strings.Split(mistakes.Error(), "\n")}
 		case err != nil:
-			return 0, err
+			return err
+		case src.isLink:
+			return errors.New(`a share link has no expectations to verify; use "raftplay run" to replay it`)
+		case o.update && (src.inLibrary || name == "-"):
+			return fmt.Errorf("--update writes a table next to a scenario file, but %s is not a file; pass a path", name)
 		}
-		if status = max(status, v.status()); *asJSON || *asJUnit {
+		failures, err := verifySource(src, o.update)
+		v := newVerdict(name, failures)
+		var parseErr scenarios.ErrorList
+		switch {
+		case errors.As(err, &parseErr): // An invalid file does not stop the remaining checks.
+			v = verdict{name, verdictInvalid, strings.Split(parseErr.Error(), "\n")}
+		case err != nil:
+			return err
+		}
+		if status = max(status, v.exitStatus()); o.json || o.junit {
 			verdicts = append(verdicts, v)
 		} else {
-			v.tell(s.out)
+			v.print(cmd.Writer)
 		}
 	}
 	switch {
-	case *asJSON:
-		return status, writeJSON(s.out, verdicts)
-	case *asJUnit:
-		return status, writeJUnit(s.out, verdicts, time.Since(began))
+	case o.json:
+		err = writeJSON(cmd.Writer, verdicts)
+	case o.junit:
+		err = writeJUnit(cmd.Writer, verdicts, time.Since(start))
 	}
-	return status, nil
+	if err != nil {
+		return err
+	}
+	return exitWith(status)
 }
 
-// verifyOne plays one scenario and returns what is wrong with its run. The error
-// tells of a file that is no scenario.
-func verifyOne(src source, update bool) ([]string, error) {
-	o, err := src.play()
+// expandDirectories replaces each directory in args with the scenario files
+// under it. A library name takes precedence over a directory of the same name.
+func expandDirectories(args []string) ([]string, error) {
+	var names []string
+	for _, arg := range args {
+		if info, err := os.Stat(arg); err != nil || !info.IsDir() || libraryName(arg) != "" {
+			names = append(names, arg)
+			continue
+		}
+		files, err := findScenarioFiles(arg)
+		if err != nil {
+			return nil, err
+		}
+		if len(files) == 0 {
+			return nil, fmt.Errorf("no scenarios in %s: the directory and its subdirectories have no .yaml or .yml files", arg)
+		}
+		names = append(names, files...)
+	}
+	return names, nil
+}
+
+// findScenarioFiles returns the YAML files under dir in lexical order. It skips
+// hidden files and directories, such as .github, whose YAML files are not
+// scenarios.
+func findScenarioFiles(dir string) ([]string, error) {
+	var files []string
+	err := fs.WalkDir(os.DirFS(dir), ".", func(path string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return fmt.Errorf("%s: %w", dir, err)
+		}
+		hidden := path != "." && strings.HasPrefix(entry.Name(), ".")
+		switch {
+		case hidden && entry.IsDir():
+			return fs.SkipDir
+		case !hidden && !entry.IsDir() && hasYAMLExtension(path):
+			files = append(files, filepath.Join(dir, path))
+		}
+		return nil
+	})
+	return files, err
+}
+
+// verifySource plays one scenario and returns its failures as lines of text. If
+// update is true and there are no failures, it writes the trace table instead of
+// comparing with it. It returns an error if the scenario cannot be parsed.
+func verifySource(src source, update bool) ([]string, error) {
+	result, err := src.play()
 	if err != nil {
 		return nil, err
 	}
-	wrong := append(o.failures, o.rowsBefore()...)
-	got := export.TablesText(trace.Tables(o.run.Journal()))
+	failures := append(result.failures, result.rowsBeforeFailure()...)
+	got := export.FormatTables(trace.Tables(result.run.Journal()))
 	switch {
-	case update && len(wrong) > 0:
-		wrong = append(wrong, "the trace table is not written: the run is not as expected")
+	case update && len(failures) > 0:
+		failures = append(failures, "the trace table was not updated because the scenario failed")
 	case update:
-		return nil, os.WriteFile(tableFile(src.file), []byte(got), 0o644)
-	case o.stopped: // all that would come after is missing, and that is told
+		return nil, os.WriteFile(tablePath(src.file), []byte(got), 0o644)
+	case result.aborted: // Comparing a truncated trace would only list the missing rows.
 	case src.hasTable:
-		wrong = append(wrong, scenarios.CompareTables(string(src.table), got)...)
-	case src.inside:
-		wrong = append(wrong, "the trace table is missing: write it with raftplay verify -update")
+		failures = append(failures, scenarios.CompareTables(string(src.table), got)...)
+	case src.inLibrary:
+		failures = append(failures, `the trace table is missing; create it with "raftplay verify --update"`)
 	}
-	return wrong, nil
+	return failures, nil
 }
 
-// fewRows is how much of a trace table says where a run went wrong.
-const fewRows = 5
+// failureContextRows is the number of trace rows that verify prints with a
+// failure.
+const failureContextRows = 5
 
-// rowsBefore returns the last rows of the trace table up to where the run went wrong.
-func (o outcome) rowsBefore() []string {
-	if o.wrongAt == 0 {
+// rowsBeforeFailure returns a heading and the last rows of the trace table before
+// the first failure. It returns nil if the position of the failure is unknown.
+func (r runResult) rowsBeforeFailure() []string {
+	if r.failedAt == 0 {
 		return nil
 	}
-	tables := trace.Tables(o.run.Journal().Prefix(o.wrongAt))
+	tables := trace.Tables(r.run.Journal().Prefix(r.failedAt))
 	last := tables[len(tables)-1]
 	if len(last.Rows) == 0 {
 		return nil
 	}
-	lines := []string{fmt.Sprintf("the last rows up to event %d (\"raftplay run\" prints all of them):", o.wrongAt)}
-	last.Title, last.Rows = "", last.Rows[max(0, len(last.Rows)-fewRows):]
-	for line := range strings.Lines(export.TablesText([]trace.Table{last})) {
+	lines := []string{fmt.Sprintf(`last rows up to event %d ("raftplay run" prints the full trace):`, r.failedAt)}
+	last.Title, last.Rows = "", last.Rows[max(0, len(last.Rows)-failureContextRows):]
+	for line := range strings.Lines(export.FormatTables([]trace.Table{last})) {
 		lines = append(lines, "  "+strings.TrimSuffix(line, "\n"))
 	}
 	return lines
 }
 
-// verifyAgainst compares a run with a document, and tells where they differ first.
-func verifyAgainst(document, name string, s streams) (int, error) {
+// verifyAgainstDocument compares the run that cmd's argument names with the trace
+// tables in a reStructuredText file, and prints the first difference.
+func verifyAgainstDocument(cmd *cli.Command, document string) error {
 	text, err := os.ReadFile(document)
 	if err != nil {
-		return 0, err
+		return err
 	}
-	recorded, err := export.ReadRecorded(document, string(text))
+	recorded, err := export.ParseRST(document, string(text))
 	if err != nil {
-		return 0, err
+		return err
 	}
-	o, err := playNamed(name, s.in)
+	name := cmd.Args().First()
+	result, err := loadAndPlay(name, cmd.Reader)
 	if err != nil {
-		return 0, err
+		return err
 	}
-	words, equal := recorded.Against(o.run.Journal())
-	if equal && len(o.failures) == 0 {
-		fmt.Fprintf(s.out, "ok    %s: %s\n", name, words[0])
-		return fine, nil
+	report, equal := recorded.Compare(result.run.Journal())
+	if equal && len(result.failures) == 0 {
+		fmt.Fprintf(cmd.Writer, "ok    %s: %s\n", name, report[0])
+		return nil
 	}
-	return verdictOf(name, append(o.failures, words...)).tell(s.out), nil
+	v := newVerdict(name, append(result.failures, report...))
+	v.print(cmd.Writer)
+	return exitWith(v.exitStatus())
 }

@@ -2,57 +2,56 @@ package main
 
 import (
 	"cmp"
-	"flag"
+	"context"
 	"fmt"
 	"runtime"
 	"runtime/debug"
 	"strings"
 
+	"github.com/urfave/cli/v3"
+
 	"raftplay/raft/sim"
 	"raftplay/server/link"
 )
 
-var versionCommand = subcommand{
-	name:     "version",
-	usage:    "version",
-	about:    "Prints the version of the engine, what else of runs it reads, and of what the program was built. -version does the same.",
-	examples: []string{"raftplay version"},
-	run: func(f *flag.FlagSet, parse func() error, s streams) (int, error) {
-		if err := parse(); err != nil {
-			return 0, err
-		}
-		if err := noArguments(f); err != nil {
-			return 0, err
-		}
-		_, err := fmt.Fprint(s.out, versionText())
-		return fine, err
-	},
+func newVersionCommand() *cli.Command {
+	return &cli.Command{
+		Name:         "version",
+		Usage:        "Print version information",
+		Description:  `Prints the program version, the supported behavior versions and link formats, and the commit that the program was built from. "raftplay --version" does the same.`,
+		Metadata:     examples("raftplay version"),
+		ArgValidator: rejectArguments,
+		Action: func(_ context.Context, cmd *cli.Command) error {
+			_, err := fmt.Fprint(cmd.Writer, versionText())
+			return err
+		},
+	}
 }
 
 func versionText() string {
-	var engines []string
-	for _, e := range sim.EngineVersions {
-		engines = append(engines, e.Version)
+	var supported []string
+	for _, v := range sim.BehaviorVersions {
+		supported = append(supported, v.Version)
 	}
-	module, commit := "(devel)", "unknown: \"go build\" notes it in a clone of the repository, and \"go run\" does not"
-	if built, known := debug.ReadBuildInfo(); known {
-		module = cmp.Or(built.Main.Version, module)
-		of := map[string]string{}
-		for _, setting := range built.Settings {
-			of[setting.Key] = setting.Value
+	module, commit := "(devel)", `unknown (recorded only by "go build" in a Git clone)`
+	if info, ok := debug.ReadBuildInfo(); ok {
+		module = cmp.Or(info.Main.Version, module)
+		settings := map[string]string{}
+		for _, setting := range info.Settings {
+			settings[setting.Key] = setting.Value
 		}
-		if revision := of["vcs.revision"]; revision != "" {
-			commit = fmt.Sprintf("%.12s of %.10s", revision, of["vcs.time"])
-			if of["vcs.modified"] == "true" {
-				commit += ", and changes since"
+		if revision := settings["vcs.revision"]; revision != "" {
+			commit = fmt.Sprintf("%.12s (%.10s)", revision, settings["vcs.time"])
+			if settings["vcs.modified"] == "true" {
+				commit += ", with uncommitted changes"
 			}
 		}
 	}
-	return fmt.Sprintf(`raftplay     %s
-engine       %s (plays runs of %s)
-links        format %s (reads %s)
-commit       %s
-go           %s %s/%s
-`, module, sim.Newest().Version, strings.Join(engines, ", "), link.Formats[len(link.Formats)-1], strings.Join(link.Formats, ", "),
+	return fmt.Sprintf(`raftplay          %s
+behavior version  %s (supports %s)
+link format       %s (supports %s)
+commit            %s
+go                %s %s/%s
+`, module, sim.LatestVersion().Version, strings.Join(supported, ", "), link.Formats[len(link.Formats)-1], strings.Join(link.Formats, ", "),
 		commit, runtime.Version(), runtime.GOOS, runtime.GOARCH)
 }

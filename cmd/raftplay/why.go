@@ -1,108 +1,126 @@
 package main
 
 import (
-	"errors"
-	"flag"
+	"cmp"
+	"context"
 	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
 
+	"github.com/urfave/cli/v3"
+
+	"raftplay/scenarios"
 	"raftplay/web/render/jsvm"
 )
 
-var whyCommand = subcommand{
-	name:  "why",
-	usage: "why [-at EVENT] NAME|FILE|LINK|- EVENT|commit NODE/INDEX|entry NODE/INDEX|vote NODE|role NODE|term NODE",
-	about: `Plays a run and tells why something is so in it, as the page does: the reason in one sentence, then the
-events that led there. An event is asked about for what it decided; the numbers of events are those of the page.`,
-	examples: []string{
-		"raftplay why leader-crash commit N-2/3  # entry 3 is committed at N-2",
-		"raftplay why -at 30 lesson.yaml role N-1",
-		"raftplay why commit-rule 122",
-	},
-	words: libraryNames,
-	run:   whyRun,
+func newWhyCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "why",
+		Usage:     "Explain how a run reached a state or decision",
+		ArgsUsage: "SCENARIO TARGET",
+		Description: `Runs a scenario and explains one fact about it, like "Why?" in the playground. ` +
+			"It prints the reason in one sentence, followed by the events that led to it.\n\n" +
+			scenarioArgumentHelp + " TARGET is one of the following:\n\n" +
+			"    EVENT              the decision made in the event with this number\n" +
+			"    commit NODE/INDEX  why the node considers the entry committed\n" +
+			"    entry NODE/INDEX   why the node has the entry in its log\n" +
+			"    vote NODE          why the node voted as it did\n" +
+			"    role NODE          why the node has its role\n" +
+			"    term NODE          why the node is in its term",
+		Metadata: examples(
+			"# Explain why entry 3 is committed on N-2.",
+			"raftplay why leader-crash commit N-2/3",
+			"raftplay why --at 30 lesson.yaml role N-1",
+			"raftplay why commit-rule 122",
+		),
+		Flags: []cli.Flag{
+			&cli.IntFlag{Name: "at", DefaultText: "the end of the run", Usage: "explain the state after event `N`"},
+		},
+		ShellComplete: completeWith(scenarios.List(), nil),
+		Action:        printExplanation,
+	}
 }
 
-// explain is the page's own "why?".
-var explain = jsvm.Function{Module: "js/model/causes.js", Call: `(journal, { target, upTo }, { why }) => why(journal, target, { upTo })`}
+// whyFunction calls the front end's why function, so that the CLI and the
+// playground give the same explanations.
+var whyFunction = jsvm.Function{Module: "js/model/causes.js", Call: `(journal, { target, upTo }, { explainCause }) => explainCause(journal, target, { upTo })`}
 
-// explanation is what it answers.
+// explanation is the result of whyFunction: a one-sentence reason and the chain
+// of events behind it.
 type explanation struct {
-	Because string `json:"because"`
-	Steps   []struct {
+	Reason string `json:"because"`
+	Steps  []struct {
 		Seq  int    `json:"seq"`
 		Text string `json:"text"`
 	} `json:"steps"`
 }
 
-func whyRun(f *flag.FlagSet, parse func() error, s streams) (int, error) {
-	at := f.Int("at", 0, "ask as of this event; 0 is the run's end")
-	if err := parse(); err != nil {
-		return 0, err
+func printExplanation(_ context.Context, cmd *cli.Command) error {
+	if cmd.NArg() < 2 {
+		return usageErrorf(cmd, "expected a scenario and a target to explain")
 	}
-	if f.NArg() < 2 {
-		return 0, errors.New("a run is wanted, and what to explain of it: \"raftplay why -h\" shows how")
-	}
-	p, err := playNamed(f.Arg(0), s.in)
+	result, err := loadAndPlay(cmd.Args().First(), cmd.Reader)
 	if err != nil {
-		return 0, err
+		return err
 	}
-	journal := p.run.Journal()
-	if *at < 0 || *at > journal.Len() {
-		return 0, fmt.Errorf("-at %d: the run has the events 1 to %d", *at, journal.Len())
+	journal := result.run.Journal()
+	event := cmp.Or(cmd.Int("at"), journal.Len())
+	if event < 0 || event > journal.Len() {
+		return fmt.Errorf("--at %d is out of range; the run has events 1 to %d", event, journal.Len())
 	}
-	if *at == 0 {
-		*at = journal.Len()
-	}
-	target, err := asked(f.Args()[1:], journal.Len(), len(journal.At(*at).Nodes)-1)
+	target, err := parseWhyTarget(cmd.Args().Tail(), journal.Len(), len(journal.At(event).Nodes)-1)
 	if err != nil {
-		return 0, err
+		return err
 	}
-	var found explanation
-	if err := explain.Ask(journal, map[string]any{"target": target, "upTo": *at}, &found); err != nil {
-		return 0, err
+	var answer explanation
+	if err := whyFunction.Ask(journal, map[string]any{"target": target, "upTo": event}, &answer); err != nil {
+		return err
 	}
-	if len(found.Steps) == 0 {
-		fmt.Fprintf(s.out, "Nothing led to that by event %d: it is not so, or it was so from the start.\n", *at)
-		return differs, nil
+	if len(answer.Steps) == 0 {
+		fmt.Fprintf(cmd.Writer, "No cause found up to event %d. The fact either does not hold or has held since the start.\n", event)
+		return exitWith(exitFailure)
 	}
-	fmt.Fprintf(s.out, "%s\n\n", found.Because)
-	for _, step := range found.Steps {
-		fmt.Fprintf(s.out, "%6d  %s\n", step.Seq, step.Text)
+	fmt.Fprintf(cmd.Writer, "%s\n\n", answer.Reason)
+	for _, step := range answer.Steps {
+		fmt.Fprintf(cmd.Writer, "%6d  %s\n", step.Seq, step.Text)
 	}
-	return p.report(s.err), nil
+	return result.report(cmd.ErrWriter)
 }
 
-var place = regexp.MustCompile(`^N-(\d+)(?:/(\d+))?$`)
+// nodeIndexPattern matches a node name with an optional log index, such as N-2/3.
+var nodeIndexPattern = regexp.MustCompile(`^N-(\d+)(?:/(\d+))?$`)
 
-// asked reads what is to be explained, as the page's modules name it (Target in
-// causes.js), of a run with so many events and nodes.
-func asked(words []string, events, nodes int) (map[string]int, error) {
-	what := words[0]
-	if event, err := strconv.Atoi(what); err == nil && len(words) == 1 {
-		if event < 1 || event > events {
-			return nil, fmt.Errorf("there is no event %d: the run has 1 to %d", event, events)
+// parseWhyTarget converts the TARGET arguments into the Target object that
+// whyFunction expects. It returns an error if an event or node number exceeds
+// eventCount or nodeCount.
+func parseWhyTarget(args []string, eventCount, nodeCount int) (map[string]int, error) {
+	kind := args[0]
+	if event, err := strconv.Atoi(kind); err == nil && len(args) == 1 {
+		if event < 1 || event > eventCount {
+			return nil, fmt.Errorf("event %d is out of range; the run has events 1 to %d", event, eventCount)
 		}
 		return map[string]int{"event": event}, nil
 	}
-	indexed := what == "commit" || what == "entry"
-	if !indexed && what != "vote" && what != "role" && what != "term" {
-		return nil, fmt.Errorf("%q is nothing that can be explained: give the number of an event, or commit, entry, vote, role or term and a node", what)
+	needsIndex := kind == "commit" || kind == "entry"
+	if !needsIndex && kind != "vote" && kind != "role" && kind != "term" {
+		return nil, fmt.Errorf("unknown target %q; expected an event number, or commit, entry, vote, role or term followed by a node", kind)
 	}
-	found := place.FindStringSubmatch(strings.Join(words[1:], " "))
-	if found == nil || indexed != (found[2] != "") {
-		return nil, fmt.Errorf("%s wants a node%s", what, map[bool]string{true: " and an index, like N-2/3", false: ", like N-2"}[indexed])
+	match := nodeIndexPattern.FindStringSubmatch(strings.Join(args[1:], " "))
+	switch {
+	case needsIndex && (match == nil || match[2] == ""):
+		return nil, fmt.Errorf("%s requires a node and a log index, such as N-2/3", kind)
+	case !needsIndex && (match == nil || match[2] != ""):
+		return nil, fmt.Errorf("%s requires a node, such as N-2", kind)
 	}
-	node, err := strconv.Atoi(found[1])
-	if err != nil || node < 1 || node > nodes {
-		return nil, fmt.Errorf("there is no N-%s: the nodes are N-1 to N-%d", found[1], nodes)
+	node, err := strconv.Atoi(match[1])
+	if err != nil || node < 1 || node > nodeCount {
+		return nil, fmt.Errorf("unknown node N-%s (expected N-1 to N-%d)", match[1], nodeCount)
 	}
-	target := map[string]int{what: node}
-	if indexed {
-		if target["index"], err = strconv.Atoi(found[2]); err != nil || target["index"] < 1 {
-			return nil, fmt.Errorf("%s is no index: the first entry has 1", found[2])
+	target := map[string]int{kind: node}
+	if needsIndex {
+		if target["index"], err = strconv.Atoi(match[2]); err != nil || target["index"] < 1 {
+			return nil, fmt.Errorf("invalid log index %s; indexes start at 1", match[2])
 		}
 	}
 	return target, nil

@@ -11,16 +11,16 @@ import (
 func TestWhyTellsTheReasonAndTheChain(t *testing.T) {
 	testenv.SkipIfShort(t)
 	for _, c := range []struct{ asked, because, last string }{
-		{"commit N-2/2", "Because N-1, the leader of term 1, has committed it: N-1 and N-2, 2 of 3, store it, and it is of the current term, §5.4.2.", "N-2 learns that entry 2 is committed."},
-		{"entry N-3/2", "Because N-1, the leader of term 1, has it there and sent it, §5.3.", "N-3 stores “set x 1” as entry 2"},
-		{"vote N-2", "Because N-1 asked first in term 1, and its log is not behind: both are empty, §5.4.1.", "N-2 votes for N-1 in term 1."},
-		{"role N-1", "Because N-1 and N-2, 2 of 3, voted for it in term 1, §5.2.", "N-1 has 2 of 3 votes."},
-		{"term N-3", "Because N-1 is in term 1, and a server enters the latest term that it hears of, §5.1.", "N-3 votes for N-1 in term 1."},
-		{"5", "Because nothing gets done without a leader, and it has heard from none for too long, §5.2.", "N-1’s timer runs out"},
+		{"commit N-2/2", "Because N-1, the leader of term 1, reported the entry as committed. N-1 and N-2 (2 of 3) have stored the entry, and it is from the leader’s current term (§5.4.2).", "N-2 learns that entry 2 is committed."},
+		{"entry N-3/2", "Because N-1, the leader of term 1, replicated the entry to N-3 (§5.3).", "N-3 stores “set x 1” as entry 2"},
+		{"vote N-2", "Because N-1 asked first in term 1, and its log is at least as up to date as N-2’s: both are empty (§5.4.1).", "N-2 votes for N-1 in term 1."},
+		{"role N-1", "Because N-1 and N-2 (2 of 3) voted for it in term 1 (§5.2).", "N-1 has 2 of 3 votes, a majority"},
+		{"term N-3", "Because N-1 is in term 1, and a node adopts any higher term that it sees (§5.1).", "N-3 votes for N-1 in term 1."},
+		{"5", "Because its election timeout elapsed without a message from a leader, so it assumes that there is none (§5.2).", "N-1’s election timer expires"},
 	} {
 		out, errs, status := raftplay(lesson+"      - heartbeat: N-1\n      - drain\n", append([]string{"why", "-"}, strings.Fields(c.asked)...)...)
 		lines := strings.Split(strings.TrimSpace(out), "\n")
-		if status != fine || errs != "" || lines[0] != c.because || !strings.Contains(lines[len(lines)-1], c.last) {
+		if status != exitOK || errs != "" || lines[0] != c.because || !strings.Contains(lines[len(lines)-1], c.last) {
 			t.Errorf("%s: status %d, %q\n%s", c.asked, status, errs, out)
 		}
 	}
@@ -28,7 +28,7 @@ func TestWhyTellsTheReasonAndTheChain(t *testing.T) {
 
 func TestWhyTellsWhatIsNotSo(t *testing.T) {
 	out, _, status := raftplay(lesson, "why", "-at", "4", "-", "commit", "N-2/1")
-	if status != differs || !strings.HasPrefix(out, "Nothing led to that by event 4") {
+	if status != exitFailure || !strings.HasPrefix(out, "Nothing led to that by event 4") {
 		t.Errorf("status %d, %q", status, out)
 	}
 }
@@ -47,7 +47,7 @@ func TestWhyRejectsWhatNobodyCanExplain(t *testing.T) {
 		"- 99999999999999": "there is no event",
 	} {
 		out, errs, status := raftplay(lesson, append([]string{"why"}, strings.Fields(asked)...)...)
-		if status != misused || out != "" || !strings.Contains(errs, want) {
+		if status != exitUsage || out != "" || !strings.Contains(errs, want) {
 			t.Errorf("%s: status %d, %q, %q", asked, status, out, errs)
 		}
 	}

@@ -1,0 +1,53 @@
+package main
+
+import (
+	"context"
+	_ "embed"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"strings"
+
+	"github.com/urfave/cli/v3"
+)
+
+// lessonTemplate is the commented lesson that "raftplay new" writes.
+//
+//go:embed lesson_template.yaml
+var lessonTemplate string
+
+// newTemplateCommand returns the "new" command.
+func newTemplateCommand() *cli.Command {
+	return &cli.Command{
+		Name:        "new",
+		Usage:       "Create a lesson from a template",
+		ArgsUsage:   "NAME",
+		Description: "Creates NAME.yaml, a short lesson with comments that explain each part. It never overwrites an existing file.",
+		Metadata:    examples("raftplay new week-1"),
+		Action:      createLesson,
+	}
+}
+
+func createLesson(_ context.Context, cmd *cli.Command) error {
+	file := cmd.Args().First()
+	if cmd.NArg() != 1 || file == "" || file == "-" || strings.HasSuffix(file, "/") {
+		return usageErrorf(cmd, "expected one name for the lesson, such as week-1")
+	}
+	if !hasYAMLExtension(file) {
+		file += ".yaml"
+	}
+	f, err := os.OpenFile(file, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	if errors.Is(err, fs.ErrExist) {
+		return fmt.Errorf("%s already exists; choose another name", file)
+	}
+	if err != nil {
+		return err
+	}
+	_, err = f.WriteString(lessonTemplate)
+	if err := errors.Join(err, f.Close()); err != nil {
+		return err
+	}
+	fmt.Fprintf(cmd.Writer, "Created %[1]s.\n  Preview it:  raftplay --open %[1]s\n  Check it:    raftplay verify %[1]s\n", file)
+	return nil
+}

@@ -1,0 +1,81 @@
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/jstemmer/go-junit-report/v2/junit"
+)
+
+// verdict is the result of verifying one scenario.
+type verdict struct {
+	Name     string   `json:"name"`
+	Status   string   `json:"status"`
+	Failures []string `json:"wrong"` // The lines of the failure report.
+}
+
+// Values of verdict.Status. An invalid scenario is one that cannot be parsed.
+const (
+	verdictOK      = "ok"
+	verdictFailed  = "failed"
+	verdictInvalid = "invalid"
+)
+
+func newVerdict(name string, failures []string) verdict {
+	if len(failures) == 0 {
+		return verdict{name, verdictOK, []string{}}
+	}
+	return verdict{name, verdictFailed, failures}
+}
+
+func (v verdict) exitStatus() int {
+	return map[string]int{verdictOK: exitOK, verdictFailed: exitFailure, verdictInvalid: exitUsage}[v.Status]
+}
+
+// print writes an "ok" or "FAIL" line for the scenario, followed by its failures.
+func (v verdict) print(w io.Writer) {
+	label := "FAIL  "
+	if v.Status == verdictOK {
+		label = "ok    "
+	}
+	fmt.Fprintf(w, "%s%s\n", label, v.Name)
+	for _, line := range v.Failures {
+		fmt.Fprintf(w, "      %s\n", line)
+	}
+}
+
+// writeJSON writes verdicts as an indented JSON array.
+func writeJSON(w io.Writer, verdicts []verdict) error {
+	encoder := json.NewEncoder(w)
+	encoder.SetEscapeHTML(false)
+	encoder.SetIndent("", "  ")
+	return encoder.Encode(verdicts)
+}
+
+// writeJUnit writes verdicts as a JUnit XML report for CI systems. The report
+// gives elapsed as the duration of the whole suite.
+func writeJUnit(w io.Writer, verdicts []verdict, elapsed time.Duration) error {
+	suite := junit.Testsuite{Name: "raftplay verify", Time: fmt.Sprintf("%.3f", elapsed.Seconds())}
+	for _, v := range verdicts {
+		test := junit.Testcase{Name: v.Name, Classname: "scenarios"}
+		if len(v.Failures) > 0 {
+			result := &junit.Result{Message: v.Failures[0], Data: strings.Join(v.Failures, "\n")}
+			if v.Status == verdictInvalid {
+				test.Error = result
+			} else {
+				test.Failure = result
+			}
+		}
+		suite.AddTestcase(test)
+	}
+	var report junit.Testsuites
+	report.AddSuite(suite)
+	if err := report.WriteXML(w); err != nil {
+		return err
+	}
+	_, err := fmt.Fprintln(w)
+	return err
+}
