@@ -29,7 +29,7 @@ func TestVersionsAreValidAndUnique(t *testing.T) {
 			t.Errorf("version name %q is empty or duplicated", v.Version)
 		}
 		seen[v.Version] = true
-		if err := v.Defaults.Check(); err != nil || len(v.Profiles) == 0 || v.Defaults.Rules != v.Profiles[0].Rules {
+		if err := v.Defaults.Validate(); err != nil || len(v.Profiles) == 0 || v.Defaults.Rules != v.Profiles[0].Rules {
 			t.Errorf("version %s: error %v, %d profiles; want valid defaults with the rules of the first profile", v.Version, err, len(v.Profiles))
 		}
 	}
@@ -51,9 +51,9 @@ func TestOlderVersionKeepsItsProfilesAndDefaults(t *testing.T) {
 		before[profile] = c
 	}
 	previous := sim.LatestVersion().Version
-	simtest.Raise(t)
+	simtest.AddVersion(t)
 	for profile, c := range before {
-		if old, err := (sim.Settings{Engine: previous, Profile: profile}).Config(); err != nil || old != c {
+		if old, err := (sim.Settings{Version: previous, Profile: profile}).Config(); err != nil || old != c {
 			t.Errorf("profile %q of version %s = %+v, want %+v (error %v)", profile, previous, old, c, err)
 		}
 		now, err := sim.Settings{Profile: profile}.Config()
@@ -66,10 +66,10 @@ func TestOlderVersionKeepsItsProfilesAndDefaults(t *testing.T) {
 			}
 		}
 	}
-	if _, err := (sim.Settings{Engine: "0"}).Config(); err == nil {
+	if _, err := (sim.Settings{Version: "0"}).Config(); err == nil {
 		t.Error("settings with an unknown version were accepted")
 	}
-	if _, err := (sim.Settings{Engine: previous, Profile: "fast"}).Config(); err == nil || !strings.Contains(err.Error(), "the profiles are paper") {
+	if _, err := (sim.Settings{Version: previous, Profile: "fast"}).Config(); err == nil || !strings.Contains(err.Error(), "the profiles are paper") {
 		t.Errorf("unknown profile: got error %v", err)
 	}
 }
@@ -79,11 +79,11 @@ func TestFixesSinceListsOnlyLaterVersions(t *testing.T) {
 	if got := sim.FixesSince(previous); got != "" {
 		t.Errorf("fixes since the latest version = %q, want none", got)
 	}
-	simtest.Mend(t)
-	if got := sim.FixesSince(previous); got != simtest.Mended {
+	simtest.AddVersionWithFix(t)
+	if got := sim.FixesSince(previous); got != simtest.FixText {
 		t.Errorf("FixesSince = %q, want the new version's fix", got)
 	}
-	if got := sim.FixesSince(simtest.Raised); got != "" {
+	if got := sim.FixesSince(simtest.NextVersion); got != "" {
 		t.Errorf("fixes since the latest version = %q, want none", got)
 	}
 }
@@ -91,7 +91,7 @@ func TestFixesSinceListsOnlyLaterVersions(t *testing.T) {
 func TestOnlyABugFixChangesOldRuns(t *testing.T) {
 	previous := sim.LatestVersion().Version
 	play := func() *sim.Run {
-		c, err := sim.Settings{Engine: previous}.Config()
+		c, err := sim.Settings{Version: previous}.Config()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -109,13 +109,13 @@ func TestOnlyABugFixChangesOldRuns(t *testing.T) {
 	digest := func(r *sim.Run) any { return r.Journal().Digest(0, r.Journal().Len(), func() {}) }
 	before := play()
 	t.Run("new defaults", func(t *testing.T) {
-		simtest.Raise(t)
+		simtest.AddVersion(t)
 		if !reflect.DeepEqual(digest(play()), digest(before)) {
 			t.Error("new defaults changed an old run")
 		}
 	})
 	t.Run("bug fix", func(t *testing.T) {
-		simtest.Mend(t)
+		simtest.AddVersionWithFix(t)
 		if reflect.DeepEqual(digest(play()), digest(before)) {
 			t.Error("the bug fix did not change the old run")
 		}
