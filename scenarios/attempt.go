@@ -9,152 +9,154 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Attempt follows a run that goes on from the start of a challenge, and judges it: what
-// of the goal holds, what was done, and whether that solves it. It looks at each event
-// once. After the event that solves the challenge it looks at none.
+// Attempt tracks a user's progress on a challenge: which goal conditions hold, which actions were
+// taken, and whether the challenge is solved. It processes each event of the run once and ignores
+// events after the solving one.
 type Attempt struct {
-	challenge *Challenge
-	begin     int     // events of the start
-	seen      int     // events that were looked at, those of the start too
-	taken     int     // actions, those of the start too
-	turns     [][]int // of each part, see [Judgement]; nil until the start was looked at
-	acts      []Act
-	solved    int
-	against   int    // the first of acts that is not allowed, counted from 1, 0 if all are
-	why       string // it is not
-	told      *answers
+	challenge        *Challenge
+	setupEvents      int     // number of events in the challenge's setup
+	eventsSeen       int     // number of events processed, including the setup
+	actionsSeen      int     // number of actions processed, including the setup
+	flips            [][]int // per condition, the events at which it flipped; nil before the first Update
+	actions          []UserAction
+	solvedAt         int
+	firstDisallowed  int    // 1-based index in actions of the first disallowed action, or 0 if there is none
+	disallowedReason string // explains why that action is not allowed
+	responses        *responseLog
 }
 
-// Judgement is what came of an attempt so far. All events are counted from the run's
-// beginning.
-type Judgement struct {
-	Start int `json:"start"` // the last event of the start
-	// Parts has for each part of the goal the events after which it changed: from the
-	// first on it holds, from the second on it does not, and so on. At most the last few.
-	Parts   [][]int `json:"parts"`
-	Acts    []Act   `json:"acts"`              // what was done; at most the first few
-	Actions int     `json:"actions"`           // how many it were
-	Solved  int     `json:"solved,omitempty"`  // the event that solved it
-	Stars   int     `json:"stars,omitempty"`   // earned, 0 to 3
-	Against int     `json:"against,omitempty"` // the event at which something was done that is not allowed: the attempt can solve nothing any more
-	Why     string  `json:"why,omitempty"`     // what that was, in words
+// Evaluation is the status of an [Attempt] at a challenge. Event numbers count from the beginning
+// of the run, including the setup.
+type Evaluation struct {
+	Start int `json:"start"` // last event of the challenge's setup
+	// Conditions lists, for each goal condition, the events at which it flipped. The first event
+	// makes it true, the second false, and so on. Only the most recent flips are included.
+	Conditions       [][]int      `json:"parts"`
+	UserActions      []UserAction `json:"acts"`              // the user's actions, truncated to the first 200
+	ActionCount      int          `json:"actions"`           // total number of user actions
+	SolvedAt         int          `json:"solved,omitempty"`  // event that solved the challenge, or 0
+	Stars            int          `json:"stars,omitempty"`   // stars earned, 0 to 3
+	DisallowedAt     int          `json:"against,omitempty"` // event of the first disallowed action, after which the attempt cannot succeed, or 0
+	DisallowedReason string       `json:"why,omitempty"`     // explains why that action is not allowed
 }
 
-// String returns the judgement in a sentence.
-func (j *Judgement) String() string {
+// String summarizes the evaluation in one sentence.
+func (j *Evaluation) String() string {
 	switch {
-	case j.Solved > 0:
-		return fmt.Sprintf("the challenge is solved at event %d, with %s: %d of 3 stars", j.Solved, actionsText(j.Actions), j.Stars)
-	case j.Against > 0:
-		return fmt.Sprintf("the challenge is not solved: %s (event %d)", j.Why, j.Against)
+	case j.SolvedAt > 0:
+		return fmt.Sprintf("the challenge is solved at event %d, with %s: %d of 3 stars", j.SolvedAt, formatActionCount(j.ActionCount), j.Stars)
+	case j.DisallowedAt > 0:
+		return fmt.Sprintf("the challenge is not solved: %s (event %d)", j.DisallowedReason, j.DisallowedAt)
 	}
-	return fmt.Sprintf("the challenge is not solved after %s", actionsText(j.Actions))
+	return fmt.Sprintf("the challenge is not solved after %s", formatActionCount(j.ActionCount))
 }
 
-func actionsText(n int) string {
+func formatActionCount(n int) string {
 	if n == 1 {
 		return "1 action"
 	}
 	return fmt.Sprintf("%d actions", n)
 }
 
-// Act is one thing that a person did.
-type Act struct {
-	Event int      `json:"seq"` // the first that came of it
+// UserAction is an action that counts toward the score of a challenge.
+type UserAction struct {
+	Event int      `json:"seq"` // first event that the action caused
 	Do    sim.Verb `json:"do"`
 }
 
-// mostTold is how many changes of a part, and how many acts, a judgement has.
-const mostTold = mostActions
+// maxReported limits the number of actions, and of flips per condition, in an [Evaluation].
+const maxReported = maxActions
 
-// Begin returns the attempt that begins where a run ends that has played the start.
-func (c *Challenge) Begin(start *sim.Run) *Attempt {
+// NewAttempt starts an attempt at the end of start, a run that has played the challenge's setup
+// steps.
+func (c *Challenge) NewAttempt(start *sim.Run) *Attempt {
 	n := start.Journal().Len()
-	return &Attempt{challenge: c, begin: n, seen: n, taken: start.Journal().Event(n).Action}
+	return &Attempt{challenge: c, setupEvents: n, eventsSeen: n, actionsSeen: start.Journal().Event(n).Action}
 }
 
-// Fork returns the attempt as it was where the given run ends, which goes on from an event
-// of the run that was followed; nil if that is before the end of the start.
+// Fork returns a copy of the attempt rewound to the end of run, which must be a fork of the tracked
+// run. It returns nil if run ends inside the challenge's setup.
 func (a *Attempt) Fork(run *sim.Run) *Attempt {
 	at := run.Journal().Len()
-	if at < a.begin {
+	if at < a.setupEvents {
 		return nil
 	}
-	f := &Attempt{challenge: a.challenge, begin: a.begin, seen: min(a.seen, at), taken: run.Journal().Event(at).Action}
+	f := &Attempt{challenge: a.challenge, setupEvents: a.setupEvents, eventsSeen: min(a.eventsSeen, at), actionsSeen: run.Journal().Event(at).Action}
 	until := func(events []int) []int {
 		n, _ := slices.BinarySearch(events, at+1)
 		return slices.Clone(events[:n])
 	}
-	for _, turns := range a.turns {
-		f.turns = append(f.turns, until(turns))
+	for _, flips := range a.flips {
+		f.flips = append(f.flips, until(flips))
 	}
-	n, _ := slices.BinarySearchFunc(a.acts, at+1, func(act Act, seq int) int { return act.Event - seq })
-	f.acts = slices.Clone(a.acts[:n])
-	if a.solved <= at {
-		f.solved = a.solved
+	n, _ := slices.BinarySearchFunc(a.actions, at+1, func(act UserAction, seq int) int { return act.Event - seq })
+	f.actions = slices.Clone(a.actions[:n])
+	if a.solvedAt <= at {
+		f.solvedAt = a.solvedAt
 	}
-	if a.against <= n {
-		f.against, f.why = a.against, a.why
+	if a.firstDisallowed <= n {
+		f.firstDisallowed, f.disallowedReason = a.firstDisallowed, a.disallowedReason
 	}
 	return f
 }
 
-// Follow looks at what the run has beyond what was seen. broken are the invariants that it
-// has broken.
-func (a *Attempt) Follow(run *sim.Run, broken []check.Violation) {
+// Update processes the events that were added to run since the last call. The violations argument
+// lists all invariant violations of the run so far.
+func (a *Attempt) Update(run *sim.Run, violations []check.Violation) {
 	j := run.Journal()
-	if a.solved > 0 || a.turns != nil && a.seen == j.Len() {
+	if a.solvedAt > 0 || a.flips != nil && a.eventsSeen == j.Len() {
 		return
 	}
-	m := &moment{state: j.At(a.seen), journal: j, told: a.told}
-	if a.turns == nil {
-		a.turns = make([][]int, len(a.challenge.Parts))
-		a.look(m, nil, broken)
+	m := &evalContext{state: j.At(a.eventsSeen), journal: j, responses: a.responses}
+	if a.flips == nil {
+		a.flips = make([][]int, len(a.challenge.Conditions))
+		a.evaluateConditions(m, nil, violations)
 	}
-	for e := range j.Events(a.seen) {
+	for e := range j.Events(a.eventsSeen) {
 		m.state.Apply(e)
-		if m.told != nil {
-			m.told.hear(j, e)
+		if m.responses != nil {
+			m.responses.record(j, e)
 		}
-		for ; a.taken < e.Action; a.taken++ {
-			a.act(run, a.taken+1, e.Seq)
+		for ; a.actionsSeen < e.Action; a.actionsSeen++ {
+			a.recordAction(run, a.actionsSeen+1, e.Seq)
 		}
-		a.seen = e.Seq
-		if a.look(m, e, broken) && a.against == 0 {
-			a.solved = e.Seq
+		a.eventsSeen = e.Seq
+		if a.evaluateConditions(m, e, violations) && a.firstDisallowed == 0 {
+			a.solvedAt = e.Seq
 			break
 		}
 	}
-	a.told = m.told
+	a.responses = m.responses
 }
 
-// look notes which parts of the goal hold at a moment, after an event or, without one, at
-// the start, and reports whether all do.
-func (a *Attempt) look(m *moment, e *trace.Event, broken []check.Violation) bool {
-	m.broken = slices.DeleteFunc(slices.Clone(broken), func(v check.Violation) bool { return v.Event > m.state.Seq })
+// evaluateConditions records which goal conditions hold after event e, or at the end of the setup
+// if e is nil. It reports whether all of them hold.
+func (a *Attempt) evaluateConditions(m *evalContext, e *trace.Event, violations []check.Violation) bool {
+	m.violations = slices.DeleteFunc(slices.Clone(violations), func(v check.Violation) bool { return v.Event > m.state.Seq })
 	all := true
-	for i := range a.turns {
-		p, turns := &a.challenge.Parts[i], &a.turns[i]
-		held := len(*turns)%2 == 1
-		is := p.isSo(m, e)
+	for i := range a.flips {
+		p, flips := &a.challenge.Conditions[i], &a.flips[i]
+		held := len(*flips)%2 == 1
+		holds := p.satisfied(m, e)
 		switch p.when {
 		case once:
-			is = is || held
-		case stays:
-			is = is && (held || e == nil)
+			holds = holds || held
+		case always:
+			holds = holds && (held || e == nil)
 		case never:
-			is = !is && (held || e == nil)
+			holds = !holds && (held || e == nil)
 		}
-		if is != held {
-			*turns = append(*turns, m.state.Seq)
+		if holds != held {
+			*flips = append(*flips, m.state.Seq)
 		}
-		all = all && is
+		all = all && holds
 	}
 	return all
 }
 
-// isSo reports whether all that a part expects is so, or happens, at a moment.
-func (p *Part) isSo(m *moment, e *trace.Event) bool {
+// satisfied reports whether every expectation of the condition is met at m, the state after event
+// e.
+func (p *GoalCondition) satisfied(m *evalContext, e *trace.Event) bool {
 	for _, x := range p.expect {
 		if x.happens != nil && (e == nil || !x.happens(m, e)) || x.happens == nil && !x.holds(m) {
 			return false
@@ -163,32 +165,33 @@ func (p *Part) isSo(m *moment, e *trace.Event) bool {
 	return true
 }
 
-// act notes the n-th action of the run, which began with an event, if it counts.
-func (a *Attempt) act(run *sim.Run, n, event int) {
+// recordAction counts the run's nth action, whose first event is event, and checks that it is
+// allowed. Section starts and continuations of a policy are not counted.
+func (a *Attempt) recordAction(run *sim.Run, n, event int) {
 	action := run.Action(n)
-	if action.Do == sim.Begin || len(a.acts) > 0 && goesOn(run.Action(n-1), action) {
+	if action.Do == sim.BeginSection || len(a.actions) > 0 && continuesPolicy(run.Action(n-1), action) {
 		return
 	}
-	a.acts = append(a.acts, Act{event, action.Do})
-	if a.against > 0 {
+	a.actions = append(a.actions, UserAction{event, action.Do})
+	if a.firstDisallowed > 0 {
 		return
 	}
-	if a.why = a.challenge.forbids(action, a.acts); a.why != "" {
-		a.against = len(a.acts)
+	if a.disallowedReason = a.challenge.disallowedReason(action, a.actions); a.disallowedReason != "" {
+		a.firstDisallowed = len(a.actions)
 	}
 }
 
-// goesOn reports whether a policy's run only goes on with the one before it: a page that
-// plays makes many short ones.
-func goesOn(before, a sim.Action) bool {
+// continuesPolicy reports whether a merely resumes the policy of the previous action. During
+// playback the browser sends many short policy actions, which count as one.
+func continuesPolicy(before, a sim.Action) bool {
 	return a.Do == sim.RunPolicy && before.Do == a.Do && before.Policy == a.Policy && before.Nodes == a.Nodes && slices.Equal(before.Order, a.Order)
 }
 
-// forbids tells why the last of the acts, which is the given action, is not allowed; "" if
-// it is.
-func (c *Challenge) forbids(a sim.Action, acts []Act) string {
-	name := forms[slices.IndexFunc(forms, func(f form) bool { return f.action.Do == a.Do && f.action.Policy == a.Policy })].name
-	i := slices.IndexFunc(c.May, func(l Limit) bool { return l.Do == a.Do })
+// disallowedReason explains why action a, the last element of acts, is not allowed. It returns ""
+// if a is allowed.
+func (c *Challenge) disallowedReason(a sim.Action, acts []UserAction) string {
+	name := stepName(a)
+	i := slices.IndexFunc(c.Allowed, func(l AllowedAction) bool { return l.Do == a.Do })
 	if i < 0 {
 		return name + " is not allowed here"
 	}
@@ -198,34 +201,34 @@ func (c *Challenge) forbids(a sim.Action, acts []Act) string {
 			used++
 		}
 	}
-	switch most := c.May[i].Most; {
-	case most == 0 || used <= most:
+	switch limit := c.Allowed[i].MaxUses; {
+	case limit == 0 || used <= limit:
 		return ""
-	case most == 1:
+	case limit == 1:
 		return name + " is allowed only once here"
 	default:
-		return fmt.Sprintf("%s is allowed only %d times here", name, most)
+		return fmt.Sprintf("%s is allowed only %d times here", name, limit)
 	}
 }
 
-// Judgement returns what came of the attempt so far.
-func (a *Attempt) Judgement() *Judgement {
-	told := &Judgement{Start: a.begin, Parts: make([][]int, len(a.turns)), Acts: append([]Act{}, a.acts[:min(len(a.acts), mostTold)]...),
-		Actions: len(a.acts), Solved: a.solved, Why: a.why}
-	for i, turns := range a.turns {
-		forgotten := max(0, len(turns)-mostTold+1) / 2 * 2 // what is left begins with holding
-		told.Parts[i] = append([]int{}, turns[forgotten:]...)
+// Evaluation returns the current status of the attempt.
+func (a *Attempt) Evaluation() *Evaluation {
+	result := &Evaluation{Start: a.setupEvents, Conditions: make([][]int, len(a.flips)), UserActions: append([]UserAction{}, a.actions[:min(len(a.actions), maxReported)]...),
+		ActionCount: len(a.actions), SolvedAt: a.solvedAt, DisallowedReason: a.disallowedReason}
+	for i, flips := range a.flips {
+		dropped := max(0, len(flips)-maxReported+1) / 2 * 2 // drop an even number, so that the first flip is still to true
+		result.Conditions[i] = append([]int{}, flips[dropped:]...)
 	}
-	if a.against > 0 {
-		told.Against = a.acts[a.against-1].Event
+	if a.firstDisallowed > 0 {
+		result.DisallowedAt = a.actions[a.firstDisallowed-1].Event
 	}
-	if a.solved > 0 {
-		for i, most := range a.challenge.Stars {
-			if len(a.acts) <= most {
-				told.Stars = len(a.challenge.Stars) - i
+	if a.solvedAt > 0 {
+		for i, limit := range a.challenge.Stars {
+			if len(a.actions) <= limit {
+				result.Stars = len(a.challenge.Stars) - i
 				break
 			}
 		}
 	}
-	return told
+	return result
 }

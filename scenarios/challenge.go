@@ -3,206 +3,249 @@ package scenarios
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"raftplay/raft/check"
 	"raftplay/raft/sim"
+	"raftplay/raft/trace"
 )
 
-// Challenge is a task: to reach a goal from where the scenario's steps end, with few
-// actions, and only with those that it allows.
+// Challenge is a puzzle that starts where a scenario's steps (the setup) end. The user must reach a
+// goal in as few actions as possible, using only the allowed kinds of action.
 type Challenge struct {
-	Grade    int     // 1 to 4
-	Goal     string  // in words
-	Parts    []Part  // of the goal: all of them must hold at one moment
-	May      []Limit // what may be done; all else may not
-	Stars    [3]int  // the most actions for three stars, for two and for one; three are for the best known
-	Hints    []string
-	Solved   string // said when the goal is reached
-	Solution []Step // earns three stars
-	Wrong    []Step // looks right, and does not reach the goal; may be empty
-	Race     int    // seconds that a reader has before a search for the same goal begins, 0: there is none
+	Difficulty     int             // 1 (easy) to 4 (hard)
+	Goal           string          // the task as shown to the user
+	Conditions     []GoalCondition // must all hold after the same event
+	Allowed        []AllowedAction // the only kinds of action that the user may take
+	Stars          [3]int          // maximum number of actions for three, two and one star
+	Hints          []string
+	SuccessMessage string // shown when the goal is reached
+	Solution       []Step // best known solution, which earns three stars
+	WrongSolution  []Step // optional plausible attempt that must not reach the goal
+	RaceSeconds    int    // the user's head start in a race against the model checker, or 0 for no race
 
-	at place
+	at position
 }
 
-// Part is a part of a goal.
-type Part struct {
-	Words string
+// GoalCondition is one of the conditions that make up the goal of a challenge.
+type GoalCondition struct {
+	Description string
 
 	expect []Expectation
-	when   when // once and stays, never: since the start
+	when   quantifier // once, always and never are measured from the end of the setup
 }
 
-// Limit is a kind of action that may be used in a challenge.
-type Limit struct {
-	Do   sim.Verb
-	Most int // how often, 0: there is no limit
+// AllowedAction is a kind of action that the user may take in a challenge.
+type AllowedAction struct {
+	Do      sim.Verb
+	MaxUses int // maximum number of uses, or 0 for unlimited
 }
 
-// hardestGrade is the grade of the hardest challenges.
-const hardestGrade = 4
+// maxDifficulty is the difficulty of the hardest challenges.
+const maxDifficulty = 4
 
-// The limits of a challenge.
+// Limits on the definition of a challenge.
 const (
-	mostActions = 200 // that earn a star
-	mostParts   = 10
-	mostHints   = 10
-	longestRace = 600 // seconds
+	maxActions     = 200 // upper bound for star thresholds and action limits
+	maxConditions  = 10
+	maxHints       = 10
+	maxRaceSeconds = 600
 )
 
-// challenge reads what is to be reached. It is read behind the steps of the start: what
-// joined there can be named here.
-func (s *scenarioReader) challenge(v value) *Challenge {
+// parseChallenge parses the top-level key "challenge". It must run after the setup steps have been
+// parsed, so that nodes that join there can be named.
+func (s *scenarioReader) parseChallenge(v value) *Challenge {
 	c := &Challenge{at: v.at}
-	var parts value
-	before := len(s.mistakes)
-	s.mapping(v, "challenge",
-		key{"grade", func(v value) { c.Grade = int(s.number(v, 1, hardestGrade)) }},
-		key{"goal", func(v value) { c.Goal = s.paragraph(v) }},
-		key{"parts", later(&parts, func(v value) { s.each(v, func(v value) { s.part(v) }) })},
-		key{"may", func(v value) { c.May = s.may(v) }},
-		key{"stars", func(v value) { c.Stars = s.stars(v) }},
-		key{"hints", func(v value) { s.each(v, func(v value) { c.Hints = append(c.Hints, s.paragraph(v)) }) }},
-		key{"solved", func(v value) { c.Solved = s.paragraph(v) }},
-		key{"solution", func(v value) { c.Solution = s.way(v) }},
-		key{"wrong", func(v value) { c.Wrong = s.way(v) }},
-		key{"race", func(v value) { c.Race = int(s.number(v, 1, longestRace)) }},
+	var conditions value
+	before := len(s.errs)
+	s.parseMapping(v, "challenge",
+		keySpec{"difficulty", func(v value) { c.Difficulty = int(s.parseUint(v, 1, maxDifficulty)) }},
+		keySpec{"goal", func(v value) { c.Goal = s.parseParagraph(v) }},
+		keySpec{"conditions", deferParse(&conditions, func(v value) { s.forEachItem(v, func(v value) { s.parseGoalCondition(v) }) })},
+		keySpec{"allowed", func(v value) { c.Allowed = s.parseAllowed(v) }},
+		keySpec{"stars", func(v value) { c.Stars = s.parseStars(v) }},
+		keySpec{"hints", func(v value) { s.forEachItem(v, func(v value) { c.Hints = append(c.Hints, s.parseParagraph(v)) }) }},
+		keySpec{"successMessage", func(v value) { c.SuccessMessage = s.parseParagraph(v) }},
+		keySpec{"solution", func(v value) { c.Solution = s.parseSolution(v) }},
+		keySpec{"wrongSolution", func(v value) { c.WrongSolution = s.parseSolution(v) }},
+		keySpec{"raceSeconds", func(v value) { c.RaceSeconds = int(s.parseUint(v, 1, maxRaceSeconds)) }},
 	)
 	if v.kind != mapping {
 		return c
 	}
-	needed := []string{"grade", "goal", "parts", "may", "stars", "solved", "solution"}
-	v.needs(needed...)
-	for _, name := range needed {
+	required := []string{"difficulty", "goal", "conditions", "allowed", "stars", "successMessage", "solution"}
+	v.markRequired(required...)
+	for _, name := range required {
 		if v.field(name) == nil {
-			s.fail(v.at, "the challenge has no %q: it needs grade, goal, parts, may, stars, solved and solution", name)
+			s.fail(v.at, "the challenge has no %q (required: difficulty, goal, conditions, allowed, stars, successMessage, solution)", name)
 		}
 	}
-	if parts.at != (place{}) { // behind the solution: who joins there can be part of the goal
-		s.each(parts, func(v value) { c.Parts = append(c.Parts, s.part(v)) })
+	if conditions.at != (position{}) { // parsed after the solution, so that the goal can name nodes that join there
+		s.forEachItem(conditions, func(v value) { c.Conditions = append(c.Conditions, s.parseGoalCondition(v)) })
 	}
 	switch {
-	case len(s.mistakes) > before:
-	case len(c.Parts) == 0 || len(c.Parts) > mostParts:
-		s.fail(parts.at, "the goal has %d parts: it needs 1 to %d", len(c.Parts), mostParts)
-	case len(c.Hints) > mostHints:
-		s.fail(v.field("hints").at, "there are %d hints: a challenge may have %d", len(c.Hints), mostHints)
-	case c.Race > 0 && c.Sought() == nil:
-		s.fail(v.field("race").at, "no search can look for this goal: let one invariant break, or let all parts be so now, without answers")
+	case len(s.errs) > before:
+	case len(c.Conditions) == 0 || len(c.Conditions) > maxConditions:
+		s.fail(conditions.at, "the goal has %d conditions (expected 1 to %d)", len(c.Conditions), maxConditions)
+	case len(c.Hints) > maxHints:
+		s.fail(v.field("hints").at, "the challenge has %d hints (maximum %d)", len(c.Hints), maxHints)
+	case c.RaceSeconds > 0 && c.SearchGoal() == nil:
+		s.fail(v.field("raceSeconds").at, "the model checker cannot search for this goal: a race needs either a single invariant violation, or conditions that all use \"when: now\" and do not mention responses or timers")
 	}
 	return c
 }
 
-// part reads a part of the goal.
-func (s *scenarioReader) part(v value) Part {
-	var p Part
-	before := len(s.mistakes)
-	s.mapping(v, "a part of the goal",
-		key{"words", func(v value) { p.Words = s.paragraph(v) }},
-		key{"expect", func(v value) { p.expect = s.goal(v) }},
-		key{"when", func(v value) { p.when = whens[s.word(v, "now", "once", "stays", "never")] }})
-	v.needs("words", "expect")
+// parseGoalCondition parses one item of a challenge's "conditions".
+func (s *scenarioReader) parseGoalCondition(v value) GoalCondition {
+	var p GoalCondition
+	before := len(s.errs)
+	s.parseMapping(v, "a goal condition",
+		keySpec{"description", func(v value) { p.Description = s.parseParagraph(v) }},
+		keySpec{"expect", func(v value) { p.expect = s.parseGoalExpectations(v) }},
+		keySpec{"when", func(v value) { p.when = quantifiers[s.parseKeyword(v, "now", "once", "always", "never")] }})
+	v.markRequired("description", "expect")
 	switch {
-	case len(s.mistakes) > before:
-	case p.Words == "" || p.expect == nil:
-		s.fail(v.at, "a part of the goal needs \"words\", and \"expect\" with what must be so")
+	case len(s.errs) > before:
+	case p.Description == "" || p.expect == nil:
+		s.fail(v.at, "a goal condition needs \"description\" and \"expect\"")
 	}
 	for _, e := range p.expect {
-		switch at := (place{e.Line, e.Column}); {
-		case e.nothing:
-			s.fail(at, "%s: say who or what instead of none, and \"when: never\" beside \"expect\"", e.Text)
+		switch at := (position{e.Line, e.Column}); {
+		case e.negated:
+			s.fail(at, "%s: a goal condition cannot use \"none\" here; name the event and add \"when: never\"", e.Text)
 		case e.happens != nil && p.when != once && p.when != never:
-			s.fail(at, "%s: that happens at one moment; add \"when: once\" or \"when: never\" beside \"expect\"", e.Text)
+			s.fail(at, "%s: this is an event, not a state; add \"when: once\" or \"when: never\"", e.Text)
 		}
 	}
 	return p
 }
 
-// whens are the times at which a part of a goal must hold, as a file names them.
-var whens = map[string]when{"now": now, "once": once, "stays": stays, "never": never}
+// quantifiers maps the keywords of a goal condition's "when" key to their meaning.
+var quantifiers = map[string]quantifier{"now": now, "once": once, "always": always, "never": never}
 
-// goal reads what must be so, or must happen, in the language of the step expect.
-func (s *scenarioReader) goal(v value) []Expectation {
+// parseGoalExpectations parses the "expect" key of a goal condition, which accepts a subset of the
+// keys of the expect step.
+func (s *scenarioReader) parseGoalExpectations(v value) []Expectation {
 	var out []Expectation
-	add := func(v value, text string, c claim) {
-		out = append(out, Expectation{Line: v.at.line, Column: v.at.column, Text: text, claim: c})
+	add := func(v value, text string, c predicate) {
+		out = append(out, Expectation{Line: v.at.line, Column: v.at.column, Text: text, predicate: c})
 	}
-	keys := append(s.ofStates(add), s.ofEvents(add)...)
-	before := len(s.mistakes)
-	s.mapping(v, "expect in a goal", append(keys,
-		key{"answers", func(v value) {
-			s.answers(v, func(v value, text string, c claim) {
-				c.told = true
+	keys := append(s.stateKeys(add), s.eventKeys(add)...)
+	before := len(s.errs)
+	s.parseMapping(v, "expect in a goal", append(keys,
+		keySpec{"responses", func(v value) {
+			s.parseResponses(v, func(v value, text string, c predicate) {
+				c.usesResponses = true
 				add(v, text, c)
 			})
 		}},
-		key{"violations", func(v value) { s.violations(v, add) }})...)
-	if len(out) == 0 && len(s.mistakes) == before {
-		s.fail(v.at, "expect says nothing")
+		keySpec{"violations", func(v value) { s.parseViolations(v, add) }})...)
+	if len(out) == 0 && len(s.errs) == before {
+		s.fail(v.at, "expect is empty: add an expectation, such as {leaders: N-1}")
 	}
 	return out
 }
 
-// may reads which actions may be used, and how often: the names are those of steps.
-func (s *scenarioReader) may(v value) []Limit {
-	var out []Limit
-	keys := make([]key, len(forms))
-	for i, f := range forms {
-		keys[i] = key{f.name, func(v value) {
-			if slices.ContainsFunc(out, func(l Limit) bool { return l.Do == f.action.Do }) {
-				s.fail(v.at, "%s is the same kind of action as one above it: give one of them", f.name)
+// parseAllowed parses the "allowed" key of a challenge, which maps step names to usage limits.
+func (s *scenarioReader) parseAllowed(v value) []AllowedAction {
+	var out []AllowedAction
+	keys := make([]keySpec, len(stepSpecs))
+	for i, f := range stepSpecs {
+		keys[i] = keySpec{f.name, func(v value) {
+			if slices.ContainsFunc(out, func(l AllowedAction) bool { return l.Do == f.action.Do }) {
+				s.fail(v.at, "%s is the same kind of action as an earlier entry: list only one of them", f.name)
 			}
-			out = append(out, Limit{f.action.Do, s.howOften(v)})
+			out = append(out, AllowedAction{f.action.Do, s.parseUsageLimit(v)})
 		}}
 	}
-	s.mapping(v, "may", keys...)
+	s.parseMapping(v, "allowed", keys...)
 	return out
 }
 
-// howOften reads a limit, 0 if there is none.
-func (s *scenarioReader) howOften(v value) int {
-	const wanted = "how often it may be used, as in 2, or any,"
-	if !s.single(v, wanted) || v.is("any") || v.takes(numberSchema(1, mostActions, "")) {
+// parseUsageLimit parses the number of times that an action may be used. It returns 0 for "any".
+func (s *scenarioReader) parseUsageLimit(v value) int {
+	const expected = "a number of uses (such as 2) or \"any\""
+	if !s.requireScalar(v, expected) || v.isKeyword("any") || v.reportSchema(numberSchema(1, maxActions, "")) {
 		return 0
 	}
 	n, err := strconv.Atoi(v.text)
-	if err != nil || n < 1 || n > mostActions {
-		s.fail(v.at, "%s is wanted, not %q", wanted, v.text)
+	if err != nil || n < 1 || n > maxActions {
+		s.fail(v.at, "expected %s, got %q", expected, v.text)
 	}
 	return n
 }
 
-// stars reads how many actions earn three stars, two and one.
-func (s *scenarioReader) stars(v value) (stars [3]int) {
+// parseStars parses the action counts that earn three, two and one star.
+func (s *scenarioReader) parseStars(v value) (stars [3]int) {
 	var all []int
-	before := len(s.mistakes)
-	s.each(v, func(v value) { all = append(all, int(s.number(v, 1, mostActions))) })
-	if len(s.mistakes) > before {
+	before := len(s.errs)
+	s.forEachItem(v, func(v value) { all = append(all, int(s.parseUint(v, 1, maxActions))) })
+	if len(s.errs) > before {
 		return stars
 	}
 	if copy(stars[:], all); len(all) != len(stars) || stars[0] >= stars[1] || stars[1] >= stars[2] {
-		s.fail(v.at, "stars are three rising numbers, as in [3, 5, 8]: the most actions for three stars, for two and for one")
+		s.fail(v.at, "stars must be three increasing numbers, such as [3, 5, 8]: the maximum actions for three, two and one star")
 	}
 	return stars
 }
 
-// way reads steps that go on from the start.
-func (s *scenarioReader) way(v value) []Step {
-	steps := s.stepList(v)
+// parseSolution parses the steps of a solution or a wrong solution, which cannot include questions.
+func (s *scenarioReader) parseSolution(v value) []Step {
+	steps := s.parseSteps(v)
 	for _, step := range steps {
 		if step.Question != nil {
-			s.fail(place{step.Line, step.Column}, "nobody is asked here: questions belong to the steps of the start")
+			s.fail(position{step.Line, step.Column}, "a solution cannot contain a question: move it to the scenario's own steps")
 		}
 	}
 	return steps
 }
 
-// invariants returns those that have to break for the goal.
+// invariants returns the invariants that the goal requires to be violated.
 func (c *Challenge) invariants() (list []check.Invariant) {
-	for _, p := range c.Parts {
+	for _, p := range c.Conditions {
 		for _, e := range p.expect {
 			list = append(list, e.invariants...)
 		}
 	}
 	return list
+}
+
+// SearchGoal is the goal of a challenge in a form that the model checker can search for.
+type SearchGoal struct {
+	Condition                    // conjunction of all goal conditions; unset if Violations is set
+	Violations []check.Invariant // the invariant to violate, if that is the whole goal
+}
+
+// SearchGoal converts the goal for the model checker. It returns nil if the goal depends on history
+// or on state that the model checker does not model, or if it combines a violation with other
+// conditions.
+func (c *Challenge) SearchGoal() *SearchGoal {
+	var descriptions []string
+	var predicates []predicate
+	for _, p := range c.Conditions {
+		descriptions = append(descriptions, p.Description)
+		for _, e := range p.expect {
+			if p.when != now || e.happens != nil || e.usesResponses || e.unsearchable != "" {
+				return nil
+			}
+			predicates = append(predicates, e.predicate)
+		}
+	}
+	if broken := c.invariants(); len(broken) > 0 {
+		if len(predicates) > 1 || len(broken) > 1 {
+			return nil
+		}
+		return &SearchGoal{Violations: broken}
+	}
+	return &SearchGoal{Condition: Condition{strings.Join(descriptions, ", and "), func(state *trace.State) bool { return allHold(predicates, state) }}}
+}
+
+// allHold reports whether every predicate holds in state.
+func allHold(predicates []predicate, state *trace.State) bool {
+	for _, c := range predicates {
+		if !c.holds(&evalContext{state: state}) {
+			return false
+		}
+	}
+	return true
 }

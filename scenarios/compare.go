@@ -5,25 +5,25 @@ import (
 	"strings"
 )
 
-// maxDifferences is how many rows that differ are shown.
+// maxDifferences is the maximum number of differing rows that CompareTables prints.
 const maxDifferences = 10
 
-// CompareTables compares two texts of trace tables, as
-// [raftplay/raft/export.TablesText] writes them, section by section and row by
-// row, and returns what differs in words; nil if nothing does.
+// CompareTables compares two sets of trace tables in the text format of package export, section by
+// section and row by row. It returns a readable diff, one line per element, or nil if the tables
+// are equal apart from padding.
 func CompareTables(want, got string) []string {
 	var out []string
-	a, b := tablesOf(want), tablesOf(got)
+	a, b := splitTables(want), splitTables(got)
 	differ := 0
 	for i := range max(len(a), len(b)) {
-		wanted, came := at(a, i), at(b, i)
-		for k := range max(len(wanted), len(came)) {
-			w, c := rowAt(wanted, k), rowAt(came, k)
+		wantRows, gotRows := tableAt(a, i), tableAt(b, i)
+		for k := range max(len(wantRows), len(gotRows)) {
+			w, c := rowAt(wantRows, k), rowAt(gotRows, k)
 			if w == c {
 				continue
 			}
 			if differ++; differ <= maxDifferences {
-				out = append(out, fmt.Sprintf("table %d, line %d of %d (%d came):", i+1, k+1, len(wanted), len(came)),
+				out = append(out, fmt.Sprintf("table %d, line %d (want %d lines, got %d):", i+1, k+1, len(wantRows), len(gotRows)),
 					"  want "+w, "  got  "+c)
 			}
 		}
@@ -34,9 +34,9 @@ func CompareTables(want, got string) []string {
 	return out
 }
 
-// tablesOf returns the lines of each table, without the padding between cells,
-// which moves whenever any cell of a table grows.
-func tablesOf(text string) [][]string {
+// splitTables returns the lines of each table in text. It removes the padding between cells, which
+// changes whenever any cell of the table grows.
+func splitTables(text string) [][]string {
 	var out [][]string
 	for _, t := range strings.Split(strings.TrimRight(text, "\n"), "\n\n") {
 		lines := strings.Split(t, "\n")
@@ -48,7 +48,7 @@ func tablesOf(text string) [][]string {
 	return out
 }
 
-func at(tables [][]string, i int) []string {
+func tableAt(tables [][]string, i int) []string {
 	if i < len(tables) {
 		return tables[i]
 	}
@@ -59,5 +59,5 @@ func rowAt(rows []string, i int) string {
 	if i < len(rows) {
 		return rows[i]
 	}
-	return "(nothing)"
+	return "(no row)"
 }

@@ -7,31 +7,32 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Condition is something that can be so at a moment of a run, as the step expect says it.
+// Condition is a predicate on a single cluster state, used as a goal for the model checker.
 type Condition struct {
-	Text  string // in words: "N-3 is leader"
+	Text  string // readable form, such as "N-3 is leader"
 	Holds func(*trace.State) bool
 }
 
-// ParseCondition reads what the step expect could say of a cluster with so many nodes: "{roles: {N-3: leader}, term: 2}".
-// What looks back, as answers, notes, stays and never do, depends on how the moment was come to, and is an error; and so is
-// what a search does not have, such as timers that run.
+// ParseCondition parses text in the syntax of the expect step, such as "{roles: {N-3: leader},
+// term: 2}", for a cluster with the given number of nodes. It returns an error for keys that depend
+// on history (such as responses, notes, always and never) and for state that the model checker does
+// not model (such as timers).
 func ParseCondition(text string, nodes int) (Condition, error) {
-	s := scenarioReader{reader: &reader{file: "goal", most: MaxSize}, nodes: nodes}
-	var claims []claim
-	var words []string
-	v := s.read([]byte(text))
-	s.mapping(v, "a goal", s.ofStates(func(v value, text string, c claim) {
-		if c.unseen != "" {
-			s.fail(v.at, "%s: no search can look for that, because in a search %s", text, c.unseen)
+	s := scenarioReader{reader: &reader{file: "goal", maxSize: MaxSize}, nodes: nodes}
+	var predicates []predicate
+	var descriptions []string
+	v := s.resolveAliases(s.read([]byte(text)), "expect")
+	s.parseMapping(v, "a goal", s.stateKeys(func(v value, text string, c predicate) {
+		if c.unsearchable != "" {
+			s.fail(v.at, "%s: the model checker cannot search for this, because %s", text, c.unsearchable)
 		}
-		claims, words = append(claims, c), append(words, text)
+		predicates, descriptions = append(predicates, c), append(descriptions, text)
 	})...)
-	if len(s.mistakes) > 0 {
-		return Condition{}, s.mistakes
+	if len(s.errs) > 0 {
+		return Condition{}, s.errs
 	}
-	if len(claims) == 0 {
-		return Condition{}, errors.New("the goal says nothing: give what is to be so, as in {roles: {N-3: leader}}")
+	if len(predicates) == 0 {
+		return Condition{}, errors.New("the goal is empty: give a condition, such as {roles: {N-3: leader}}")
 	}
-	return Condition{strings.Join(words, "; "), func(state *trace.State) bool { return allHold(claims, state) }}, nil
+	return Condition{strings.Join(descriptions, "; "), func(state *trace.State) bool { return allHold(predicates, state) }}, nil
 }

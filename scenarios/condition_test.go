@@ -8,13 +8,14 @@ import (
 	"raftplay/raft/trace"
 )
 
-// A condition is about one moment: it says in words what it wants, and looks at nothing else.
-func TestCondition(t *testing.T) {
+// A condition has a readable text and tests a single state. Keys that the model checker cannot
+// evaluate are rejected.
+func TestConditionTestsOneState(t *testing.T) {
 	state := trace.NewState(3)
 	state.Nodes[3].Up, state.Nodes[3].Role, state.Nodes[3].CurrentTerm = true, raft.Leader, 2
 	for text, want := range map[string]bool{
 		"roles: {N-3: leader}":            true,
-		"{roles: {N-3: leader}, term: 2}": false, // of every node
+		"{roles: {N-3: leader}, term: 2}": false, // the term applies to every node
 		"term: {N-3: 2}":                  true,
 		"leaders: none":                   false,
 	} {
@@ -26,14 +27,14 @@ func TestCondition(t *testing.T) {
 		}
 	}
 	for text, why := range map[string]string{
-		"answers: [ok]":             `no key "answers"`,
-		"roles: {N-4: leader}":      "N-1 to N-3",
-		"waiting: {client: 1}":      "at once",
-		"{}":                        "says nothing",
-		"timeout: {N-1: none}":      "each timer runs out",
-		"timeout: {N-1: restarted}": "each timer runs out",
-		"heartbeat: {first: N-1}":   "each timer runs out",
-		"roles":                     "",
+		"responses: [ok]":                 `no key "responses"`,
+		"roles: {N-4: leader}":            "N-1 to N-3",
+		"pending: {client: 1}":            "immediately",
+		"{}":                              "the goal is empty",
+		"electionTimer: {N-1: none}":      "any timer expire",
+		"electionTimer: {N-1: restarted}": "any timer expire",
+		"heartbeatTimer: {first: N-1}":    "any timer expire",
+		"roles":                           "",
 	} {
 		if _, err := ParseCondition(text, 3); err == nil || !strings.Contains(err.Error(), why) {
 			t.Errorf("%s: %v", text, err)

@@ -1,14 +1,14 @@
-// Package scenarios reads scenario files, plays them and writes them: a
-// configuration, sections with prose, steps and what is expected, in YAML.
-// README.md describes the format. The files beside it are the library, which is
-// part of the program.
+// Package scenarios parses, plays, edits and writes scenario files. A scenario is a YAML file that
+// describes a Raft cluster, a list of steps, the expected outcome, and text for the reader.
+// README.md in this directory is the reference for the format. The subdirectories hold the built-in
+// library, which is embedded in the program.
 //
-// A scenario adds nothing to what can happen in a run. Each of its steps becomes
-// actions of package sim, and each expectation reads the run's journal.
+// Use [Parse] or [Load] to get a [Scenario], and [Scenario.Play] or a [Player] to run it. Each step
+// becomes actions of package sim, and each expectation reads the run's journal, so a scenario
+// cannot do anything that an interactive run cannot. [Encode] does the reverse and writes a run as
+// a scenario file.
 //
-// A file can also be read as an [Outline], and changed by it: [Change] puts new text
-// where its parser has found the old one. The YAML library does not say where a value
-// ends, and rewrites a file that it prints; so the places are found by following its
-// tokens through the text, and what an edit made of a text is read again and compared
-// with what was wanted. Where that fails, the edit is not made.
+// [ParseOutline] and [ApplyEdit] support the visual editor. They change a file by splicing byte
+// ranges, because the YAML library does not preserve formatting. Every edited file is parsed again
+// and compared with the intended result, and the edit is rejected if they differ.
 package scenarios

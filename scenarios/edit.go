@@ -3,6 +3,7 @@ package scenarios
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -10,48 +11,47 @@ import (
 	"raftplay/raft/sim"
 )
 
-// EditKind is what an [Edit] does.
+// EditKind identifies the operation of an [Edit].
 type EditKind string
 
-// The edits.
+// The kinds of edit. Section, Step and Text refer to the fields of [Edit].
 const (
-	EditTitle        EditKind = "title"        // of the scenario becomes Text
-	EditAbout        EditKind = "about"        // becomes Text
-	EditSectionTitle EditKind = "sectionTitle" // of Section becomes Text
-	EditProse        EditKind = "prose"        // of Section becomes Text
-	EditBegin        EditKind = "begin"        // a section called Text at Step of Section: what follows belongs to it
-	EditJoin         EditKind = "join"         // Section's steps follow on those of the one before; its words go
-	EditRemove       EditKind = "remove"       // Step of Section goes
-	EditExpect       EditKind = "expect"       // a step behind Step of Section expects what is so there: see [Edit.Expecting]
-	EditStep         EditKind = "step"         // Text, a step as a file has it, becomes Step of Section; those from there on follow it
-	EditSection      EditKind = "section"      // a section called Text, without steps, begins behind Section; the first one if there is none
+	EditTitle        EditKind = "title"        // sets the scenario's title to Text
+	EditDescription  EditKind = "about"        // sets the scenario's description to Text
+	EditSectionTitle EditKind = "sectionTitle" // sets the title of Section to Text
+	EditSectionText  EditKind = "prose"        // sets the text of Section to Text
+	EditSplitSection EditKind = "begin"        // moves Step and the steps after it into a new section titled Text
+	EditMergeSection EditKind = "join"         // appends the steps of Section to the previous section and drops its title and text
+	EditRemoveStep   EditKind = "remove"       // removes Step from Section
+	EditExpect       EditKind = "expect"       // inserts an expect step after Step; see [Edit.WithCurrentState]
+	EditAddStep      EditKind = "step"         // inserts Text, a step in YAML, at index Step of Section
+	EditAddSection   EditKind = "section"      // inserts an empty section titled Text after Section, or as the first section
 )
 
-// Edit is a change of a scenario's text by its outline.
+// Edit is a change to a scenario file that is requested from the editor's outline view.
 type Edit struct {
 	Do      EditKind `json:"do"`
-	Section int      `json:"section"` // of the outline's, from 0
-	Step    int      `json:"step"`    // of the section's, from 0
-	Text    string   `json:"text"`    // of several lines for about and prose; "" takes these away
+	Section int      `json:"section"` // 0-based index in [Outline.Sections]
+	Step    int      `json:"step"`    // 0-based index in the section's steps
+	Text    string   `json:"text"`    // a description or section text may span lines, and "" removes it
 
-	facts value // that a step is to expect
+	expectations value // content of the step that EditExpect inserts
 }
 
-// Change returns a text after an edit. Whatever the edit is not about stays as it
-// was, byte for byte, with its comments. The error tells what cannot be changed so,
-// as [Mistakes] if the text is no YAML to begin with, and what is wrong with a step
-// that is to be added.
-func Change(src []byte, e Edit) ([]byte, error) {
-	d, err := newDraft(src)
+// ApplyEdit returns the scenario file src with e applied. Everything that the edit does not concern
+// is preserved byte for byte, including comments and former key names. It returns an error if the
+// edit is not possible or adds an invalid step, and an [ErrorList] if src is not valid YAML.
+func ApplyEdit(src []byte, e Edit) ([]byte, error) {
+	d, err := newTextEditor(src)
 	if err != nil {
 		return nil, err
 	}
-	if err := d.change(e); err != nil {
+	if err := d.apply(e); err != nil {
 		return nil, err
 	}
 	out, err := d.result()
-	if err == nil && e.Do == EditStep {
-		err = mistakeSince(src, out)
+	if err == nil && e.Do == EditAddStep {
+		err = firstNewError(src, out)
 	}
 	if err != nil {
 		return nil, err
@@ -59,232 +59,542 @@ func Change(src []byte, e Edit) ([]byte, error) {
 	return out, nil
 }
 
-func (d *draft) change(e Edit) error {
+func (d *textEditor) apply(e Edit) error {
 	switch e.Do {
 	case EditTitle:
-		return d.setLine(&d.root, &d.want, e.Text, maxLine)
-	case EditAbout:
-		return d.setText(&d.root, &d.want, "about", e.Text)
+		return d.setTitle(&d.root, &d.want, e.Text, maxTitleBytes)
+	case EditDescription:
+		return d.setText(&d.root, &d.want, d.root.keyAsWritten("scenario", "description"), e.Text)
 	}
-	parts := d.parts()
-	if e.Do == EditSection && len(parts) == 0 {
+	parts := d.sections()
+	if e.Do == EditAddSection && len(parts) == 0 {
 		return d.addSection(0, e.Text)
 	}
 	if e.Section < 0 || e.Section >= len(parts) {
-		return fmt.Errorf("there is no section %d: the text has %d", e.Section, len(parts))
+		return fmt.Errorf("there is no section %d (the scenario has %d)", e.Section, len(parts))
 	}
 	p := parts[e.Section]
 	switch e.Do {
-	case EditSectionTitle, EditProse:
-		if p.before {
-			return errors.New("what stands before the first section has no words: begin a section there")
+	case EditSectionTitle, EditSectionText:
+		if p.topLevel {
+			return errors.New("steps outside a section have no title or text: start a section there first")
 		}
-		if p.own.kind != mapping {
-			return errOnlyText
+		if p.node.kind != mapping {
+			return errUnsupportedEdit
 		}
 		if e.Do == EditSectionTitle {
-			return d.setLine(p.own, p.want, e.Text, sim.MaxTitle)
+			return d.setTitle(p.node, p.want, e.Text, sim.MaxTitle)
 		}
-		return d.setText(p.own, p.want, "prose", e.Text)
-	case EditJoin:
-		return d.join(parts, e.Section)
-	case EditSection:
-		return d.addSection(p.item+1, e.Text)
-	case EditStep:
-		return d.writeStep(p, e.Step, e.Text)
+		return d.setText(p.node, p.want, p.node.keyAsWritten("section", "text"), e.Text)
+	case EditMergeSection:
+		return d.mergeSection(parts, e.Section)
+	case EditAddSection:
+		return d.addSection(p.index+1, e.Text)
+	case EditAddStep:
+		return d.addStep(p, e.Step, e.Text)
 	}
-	steps := p.own.field("steps")
+	steps := p.node.field("steps")
 	if steps == nil || steps.value.kind != list || e.Step < 0 || e.Step >= len(steps.value.items) {
 		return fmt.Errorf("there is no step %d in section %d", e.Step, e.Section)
 	}
 	switch e.Do {
-	case EditBegin:
-		title, err := aLine(e.Text, sim.MaxTitle)
+	case EditSplitSection:
+		title, err := cleanTitle(e.Text, sim.MaxTitle)
 		if err != nil {
 			return err
 		}
-		return d.begin(parts, e.Section, e.Step, title)
-	case EditRemove:
+		return d.splitSection(parts, e.Section, e.Step, title)
+	case EditRemoveStep:
 		return d.removeStep(p, steps, e.Step)
 	case EditExpect:
-		if e.facts.kind == nothing {
-			return errors.New("nothing is known of the run there")
+		if e.expectations.kind == empty {
+			return errors.New("the cluster's state at that step is not available")
 		}
-		return d.addExpect(p, e.Step+1, e.facts)
+		return d.addExpect(p, e.Step+1, e.expectations)
 	}
-	return fmt.Errorf("there is no edit %q", e.Do)
+	return fmt.Errorf("unknown edit %q", e.Do)
 }
 
-// aLine returns a text as it can stand in one line.
-func aLine(text string, longest int) (string, error) {
+// cleanTitle trims text and checks that it is a single line of at most maxBytes bytes.
+func cleanTitle(text string, maxBytes int) (string, error) {
 	text = strings.TrimSpace(text)
 	switch {
 	case strings.ContainsFunc(text, func(c rune) bool { return c < ' ' || c == 0x7f }):
-		return "", errors.New("a title is one line of letters and signs")
-	case len(text) > longest:
-		return "", fmt.Errorf("the title has %d bytes: %d are allowed", len(text), longest)
+		return "", errors.New("a title must be a single line without control characters")
+	case len(text) > maxBytes:
+		return "", fmt.Errorf("the title has %d bytes (maximum %d)", len(text), maxBytes)
 	}
 	return text, nil
 }
 
-// setLine gives a mapping another title; one without a title begins with it.
-func (d *draft) setLine(own, want *value, text string, longest int) error {
-	text, err := aLine(text, longest)
+// setTitle sets the title of the mapping node and of its counterpart want. A missing title is added
+// as the first key.
+func (d *textEditor) setTitle(node, want *value, text string, maxBytes int) error {
+	text, err := cleanTitle(text, maxBytes)
 	if err != nil {
 		return err
 	}
-	old := own.field("title")
+	old := node.field("title")
 	if old == nil {
-		want.add("", "title", textValue(text))
-		written := "title: " + plain(text)
-		switch first := own.from; {
-		case own.flow && len(own.fields) == 0:
+		want.insertAfter("", "title", textValue(text))
+		written := "title: " + quoteIfNeeded(text)
+		switch first := node.from; {
+		case node.flow && len(node.fields) == 0:
 			d.replace(span{first + 1, first + 1}, written)
-		case own.flow:
+		case node.flow:
 			d.replace(span{first + 1, first + 1}, written+", ")
 		default:
-			d.replace(span{first, first}, written+d.breaks+strings.Repeat(" ", d.column(first)))
+			d.replace(span{first, first}, written+d.newline+strings.Repeat(" ", d.column(first)))
 		}
 		return nil
 	}
-	if err := old.isText(); err != nil {
+	if err := old.checkScalar(); err != nil {
 		return err
 	}
 	want.field("title").value = textValue(text)
-	d.writeOnLine(*old, plain(text))
+	d.replaceValue(*old, quoteIfNeeded(text))
 	return nil
 }
 
-// isText tells whether a field can be given another text.
-func (f *field) isText() error {
+// checkScalar returns an error if the field holds a list or a mapping.
+func (f *field) checkScalar() error {
 	if f.value.kind == list || f.value.kind == mapping {
-		return fmt.Errorf("%q is %s, and not a text", f.key, f.value.kind)
+		return fmt.Errorf("%q is %s, not text", f.key, f.value.kind)
 	}
 	return nil
 }
 
-// writeOnLine writes a value where another one stands.
-func (d *draft) writeOnLine(f field, written string) {
+// replaceValue replaces the value of f with the single-line YAML text written.
+func (d *textEditor) replaceValue(f field, written string) {
 	switch v := f.value; {
-	case v.kind == nothing:
+	case v.kind == empty:
 		d.replace(span{f.colon, f.colon}, " "+written)
-	case v.header.to > 0: // the lines of a block go; a comment at its header stays
+	case v.header.to > 0: // remove the block scalar's lines, but preserve a comment after its header
 		d.replace(v.header, written)
-		d.replace(d.body(v), "")
+		d.replace(d.blockBody(v), "")
 	default:
 		d.replace(v.span, written)
 	}
 }
 
-// body returns the lines of a block scalar.
-func (d *draft) body(v value) span {
-	from := afterLine(d.src, v.header.to)
-	if v.to <= v.header.to { // it has none
+// blockBody returns the byte range of a block scalar's lines.
+func (d *textEditor) blockBody(v value) span {
+	from := nextLineStart(d.src, v.header.to)
+	if v.to <= v.header.to { // the block is empty
 		return span{from, from}
 	}
-	return span{from, afterLine(d.src, v.to)}
+	return span{from, nextLineStart(d.src, v.to)}
 }
 
-// setText gives a mapping another text of any number of lines, behind its title.
-func (d *draft) setText(own, want *value, name, text string) error {
-	text = tidy(text)
-	old := own.field(name)
-	block := !own.flow && blockSafe.MatchString(text)
+// formatNodeSet sets the key name of the mapping node to text, which may span several lines. Empty text
+// removes the key.
+func (d *textEditor) setText(node, want *value, name, text string) error {
+	text = trimTrailingSpace(text)
+	old := node.field(name)
+	block := !node.flow && blockSafe.MatchString(text)
 	switch {
 	case old == nil && text == "":
 		return nil
 	case old == nil:
-		return d.addText(own, want, name, text, block)
-	case old.isText() != nil:
-		return old.isText()
+		return d.addText(node, want, name, text, block)
+	case old.checkScalar() != nil:
+		return old.checkScalar()
 	case text == "":
-		d.removeText(own, want, old)
+		d.removeText(node, want, old)
 		return nil
 	}
 	want.field(name).value = textValue(text)
-	v, inside := old.value, strings.Repeat(" ", d.column(own.from)+2)
+	v, inside := old.value, strings.Repeat(" ", d.column(node.from)+2)
 	oneLine := lineStart(d.src, v.from) == lineStart(d.src, old.from) && lineEnd(d.src, v.from) == lineEnd(d.src, v.to)
 	switch {
 	case !block || v.header.to == 0 && !oneLine:
-		d.writeOnLine(*old, strconv.Quote(text))
-	case v.kind == nothing:
+		d.replaceValue(*old, strconv.Quote(text))
+	case v.kind == empty:
 		d.replace(span{old.colon, old.colon}, " |")
-		d.insert(afterLine(d.src, old.colon), d.indented(inside, text))
+		d.insert(nextLineStart(d.src, old.colon), d.indentLines(inside, text))
 	case v.header.to > 0:
 		d.replace(v.header, "|")
-		body := d.body(v)
-		d.insert(body.from, d.indented(inside, text))
+		body := d.blockBody(v)
+		d.insert(body.from, d.indentLines(inside, text))
 		d.replace(body, "")
-	default: // a comment behind it stays with its key
+	default: // a trailing comment stays on the key's line
 		d.replace(v.span, "|")
-		d.insert(afterLine(d.src, v.to), d.indented(inside, text))
+		d.insert(nextLineStart(d.src, v.to), d.indentLines(inside, text))
 	}
 	return nil
 }
 
-// addText adds a field with a text behind the title, or first if there is none.
-func (d *draft) addText(own, want *value, name, text string, block bool) error {
-	title := own.field("title")
-	want.add("title", name, textValue(text))
+// addText adds a text field after the title, or as the first field if there is no title.
+func (d *textEditor) addText(node, want *value, name, text string, block bool) error {
+	title := node.field("title")
+	want.insertAfter("title", name, textValue(text))
 	if title == nil {
-		if own.flow || len(own.fields) == 0 {
-			return errors.New("give it a title first")
+		if node.flow || len(node.fields) == 0 {
+			return errors.New("add a title first")
 		}
-		return d.addFirst(own, name, text, block)
+		return d.prependText(node, name, text, block)
 	}
-	if own.flow {
+	if node.flow {
 		d.replace(span{title.value.to, title.value.to}, ", "+name+": "+strconv.Quote(text))
 		return nil
 	}
-	d.insert(afterLine(d.src, title.value.to), d.textField(strings.Repeat(" ", d.column(own.from)), name, text, block))
+	d.insert(nextLineStart(d.src, title.value.to), d.formatTextField(strings.Repeat(" ", d.column(node.from)), name, text, block))
 	return nil
 }
 
-// addFirst writes a field before all others of a mapping.
-func (d *draft) addFirst(own *value, name, text string, block bool) error {
-	indent := strings.Repeat(" ", d.column(own.from))
-	d.replace(span{own.from, own.from}, strings.TrimPrefix(d.textField(indent, name, text, block), indent)+indent)
+// prependText adds a text field as the first key of a block mapping.
+func (d *textEditor) prependText(node *value, name, text string, block bool) error {
+	indent := strings.Repeat(" ", d.column(node.from))
+	d.replace(span{node.from, node.from}, strings.TrimPrefix(d.formatTextField(indent, name, text, block), indent)+indent)
 	return nil
 }
 
-// textField returns the lines of a field with a text.
-func (d *draft) textField(indent, name, text string, block bool) string {
+// formatTextField returns the YAML lines of a text field, as a block scalar if block is true and
+// quoted otherwise.
+func (d *textEditor) formatTextField(indent, name, text string, block bool) string {
 	if !block {
-		return indent + name + ": " + strconv.Quote(text) + d.breaks
+		return indent + name + ": " + strconv.Quote(text) + d.newline
 	}
-	return indent + name + ": |" + d.breaks + d.indented(indent+"  ", text)
+	return indent + name + ": |" + d.newline + d.indentLines(indent+"  ", text)
 }
 
-// indented returns the lines of a text, each behind an indentation.
-func (d *draft) indented(indent, text string) string {
+// indentLines prefixes each non-empty line of text with indent and ends every line with the file's
+// line ending.
+func (d *textEditor) indentLines(indent, text string) string {
 	var b strings.Builder
 	for _, l := range strings.Split(text, "\n") {
 		if l != "" {
 			b.WriteString(indent + l)
 		}
-		b.WriteString(d.breaks)
+		b.WriteString(d.newline)
 	}
 	return b.String()
 }
 
-// removeText takes a text away with its key; where other things stand in the lines,
-// it leaves an empty one.
-func (d *draft) removeText(own, want *value, f *field) {
-	if own.flow || !d.ownLine(f.from) || len(own.fields) == 1 {
+// removeText deletes a text field. If the field shares a line with other content or is the only
+// key, it is set to "" instead.
+func (d *textEditor) removeText(node, want *value, f *field) {
+	if node.flow || !d.startsLine(f.from) || len(node.fields) == 1 {
 		want.field(f.key).value = textValue("")
-		d.writeOnLine(*f, `""`)
+		d.replaceValue(*f, `""`)
 		return
 	}
 	want.remove(f.key)
-	d.replace(d.lines(f.from, f.value.to), "")
+	d.replace(d.lineSpan(f.from, f.value.to), "")
 }
 
-// tidy returns a text without the blanks at the ends of its lines and of itself: a
-// file keeps none.
-func tidy(text string) string {
+// trimTrailingSpace removes white space from the end of each line and blank lines from the end of
+// text.
+func trimTrailingSpace(text string) string {
 	lines := strings.Split(text, "\n")
 	for i, l := range lines {
 		lines[i] = strings.TrimRightFunc(l, unicode.IsSpace)
 	}
 	return strings.TrimRight(strings.Join(lines, "\n"), "\n")
+}
+
+// addSection inserts an empty section at index at of "sections".
+func (d *textEditor) addSection(at int, title string) error {
+	title, err := cleanTitle(title, maxTitleBytes)
+	if err != nil {
+		return err
+	}
+	if title == "" {
+		return errNoTitle
+	}
+	section := mappingValue(newField("title", textValue(title)), newField("steps", listValue()))
+	return d.addItem(&d.root, &d.want, "sections", at, section, "title: "+quoteIfNeeded(title), "steps: []")
+}
+
+// addStep inserts a step that the user typed as one line of YAML, with or without the leading dash.
+func (d *textEditor) addStep(p sectionRef, at int, text string) error {
+	text = strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(text), "- "))
+	switch {
+	case text == "" || strings.HasPrefix(text, "#"):
+		return errors.New("enter a step, such as timeout: N-1")
+	case strings.ContainsFunc(text, func(c rune) bool { return c < ' ' || c == 0x7f }):
+		return errors.New("a new step must fit on one line: use braces for nested keys, such as expect: {leaders: N-1, term: 1}")
+	}
+	r := &reader{}
+	step := r.read([]byte(text))
+	if len(r.errs) > 0 {
+		return errors.New(r.errs[0].Text)
+	}
+	return d.addItem(p.node, p.want, "steps", at, step, text)
+}
+
+// addExpect inserts an expect step with the given content at index at.
+func (d *textEditor) addExpect(p sectionRef, at int, expectations value) error {
+	lines := []string{"expect:"}
+	for _, f := range expectations.fields {
+		lines = append(lines, "  "+f.key+": "+f.value.String())
+	}
+	return d.addItem(p.node, p.want, "steps", at, mappingValue(newField("expect", expectations)), lines...)
+}
+
+// addItem inserts item at index at of the list under the key name, creating the key if necessary.
+// In a block list the item is written as lines, and in a flow list in flow style.
+func (d *textEditor) addItem(node, want *value, name string, at int, item value, lines ...string) error {
+	if node.kind != mapping || len(node.fields) == 0 {
+		return errUnsupportedEdit
+	}
+	f := node.field(name)
+	if f == nil {
+		want.fields = append(want.fields, newField(name, listValue(item)))
+		if node.flow {
+			end := node.fields[len(node.fields)-1].value.to
+			d.replace(span{end, end}, ", "+name+": ["+item.String()+"]")
+			return nil
+		}
+		column := d.column(node.from)
+		d.insert(nextLineStart(d.src, node.to), strings.Repeat(" ", column)+name+":"+d.newline+d.formatListItem(column+2, lines))
+		return nil
+	}
+	v, intended := f.value, &want.field(name).value
+	switch {
+	case v.kind == scalar || v.kind == mapping:
+		return errUnsupportedEdit
+	case at < 0 || at > len(v.items):
+		return fmt.Errorf("index %d is out of range for %s (length %d)", at, name, len(v.items))
+	}
+	intended.kind, intended.items = list, slices.Insert(intended.items, at, item)
+	switch {
+	case len(v.items) > 0 && !v.flow:
+		column, before := d.column(v.dashes[max(0, at-1)]), f.colon
+		if at > 0 {
+			before = v.items[at-1].to
+		}
+		d.insert(nextLineStart(d.src, before), d.formatListItem(column, lines))
+	case len(v.items) > 0 && at == 0:
+		d.replace(span{v.items[0].from, v.items[0].from}, item.String()+", ")
+	case len(v.items) > 0:
+		end := v.items[at-1].to
+		d.replace(span{end, end}, ", "+item.String())
+	case v.kind == empty && node.flow:
+		d.replace(span{f.colon, f.colon}, " ["+item.String()+"]")
+	case node.flow || strings.Contains(d.src[f.colon:v.to], "\n"):
+		d.replace(span{v.from + 1, v.from + 1}, item.String())
+	default: // replace an empty value or [] with a block list
+		d.replace(span{f.colon, v.to}, "")
+		d.insert(nextLineStart(d.src, v.to), d.formatListItem(d.column(f.from)+2, lines))
+	}
+	return nil
+}
+
+// formatListItem formats lines as a block list item whose dash is in the given 0-based column.
+func (d *textEditor) formatListItem(column int, lines []string) string {
+	indent := strings.Repeat(" ", column)
+	return indent + "- " + strings.Join(lines, d.newline+indent+"  ") + d.newline
+}
+
+// firstNewError returns the first parse error of the file after that the file before did not have,
+// or nil.
+func firstNewError(before, after []byte) error {
+	_, err := Parse("", after)
+	var now, old ErrorList
+	if !errors.As(err, &now) {
+		return nil
+	}
+	_, err = Parse("", before)
+	errors.As(err, &old)
+	for _, m := range now {
+		i := slices.IndexFunc(old, func(o ParseError) bool { return o.Text == m.Text })
+		if i < 0 {
+			return errors.New(m.Text)
+		}
+		old = slices.Delete(old, i, i+1)
+	}
+	return nil
+}
+
+var (
+	errFlowStyle = errors.New("the outline cannot move steps that are written in brackets; edit the text instead")
+	errNoSteps   = errors.New("the section has no steps")
+	errNoTitle   = errors.New("a section needs a title")
+)
+
+// isBlockList reports whether f holds a non-empty list whose items each start on their own line.
+func (d *textEditor) isBlockList(f *field) bool {
+	if f == nil || f.value.kind != list || f.value.flow || len(f.value.items) == 0 {
+		return false
+	}
+	return !slices.ContainsFunc(f.value.dashes, func(dash int) bool { return !d.startsLine(dash) })
+}
+
+// checkSplit returns the reason why section i cannot be split, or nil.
+func (d *textEditor) checkSplit(parts []sectionRef, i int) error {
+	steps, sections := parts[i].node.field("steps"), d.root.field("sections")
+	switch {
+	case steps == nil || len(steps.value.items) == 0:
+		return errNoSteps
+	case !d.isBlockList(steps):
+		return errFlowStyle
+	case sections != nil && sections.value.kind == list && len(sections.value.items) > 0 && !d.isBlockList(sections):
+		return errFlowStyle
+	case parts[i].topLevel && (d.root.flow || !d.startsLine(steps.from)):
+		return errFlowStyle
+	}
+	return nil
+}
+
+// checkMerge returns the reason why section i cannot be merged into the previous section, or nil.
+func (d *textEditor) checkMerge(parts []sectionRef, i int) error {
+	switch {
+	case i == 0 || parts[i].topLevel || parts[i-1].topLevel:
+		return errors.New("there is no previous section")
+	case !d.isBlockList(d.root.field("sections")):
+		return errFlowStyle
+	}
+	for _, p := range parts[i-1 : i+1] {
+		if steps := p.node.field("steps"); steps == nil || len(steps.value.items) == 0 {
+			return errNoSteps
+		} else if !d.isBlockList(steps) {
+			return errFlowStyle
+		}
+	}
+	return nil
+}
+
+// splitSection moves the steps of section i, from index step on, into a new section with the given
+// title.
+func (d *textEditor) splitSection(parts []sectionRef, i, step int, title string) error {
+	if err := d.checkSplit(parts, i); err != nil {
+		return err
+	}
+	p := parts[i]
+	if step == 0 && !p.topLevel {
+		return errors.New("a section already starts there")
+	}
+	if title == "" {
+		return errNoTitle
+	}
+	steps, intended := p.node.field("steps").value, &p.want.field("steps").value
+	section := mappingValue(newField("title", textValue(title)), newField("steps", listValue(slices.Clone(intended.items[step:])...)))
+	intended.items = intended.items[:step]
+	moved := d.lineSpan(steps.dashes[step], steps.to)
+	if p.topLevel {
+		return d.splitTopLevel(step, title, moved, section)
+	}
+	all := d.root.field("sections").value
+	listed := &d.want.field("sections").value
+	listed.items = slices.Insert(listed.items, p.index+1, section)
+	dash, column := d.column(all.dashes[p.index]), d.column(p.node.from)
+	head := strings.Repeat(" ", dash) + "-" + strings.Repeat(" ", max(1, column-dash-1)) + "title: " + quoteIfNeeded(title) + d.newline +
+		strings.Repeat(" ", column) + "steps:" + d.newline
+	text := head + d.text(moved)
+	if end := nextLineStart(d.src, p.node.to); end == moved.to {
+		d.replaceLines(moved, text)
+	} else {
+		d.replace(moved, "")
+		d.insert(end, text)
+	}
+	return nil
+}
+
+// replaceLines replaces whole lines with text. If the replaced lines end the file without a
+// newline, so does the result.
+func (d *textEditor) replaceLines(lines span, text string) {
+	if !strings.HasSuffix(d.src[lines.from:lines.to], "\n") {
+		text = strings.TrimSuffix(text, d.newline)
+	}
+	d.replace(lines, text)
+}
+
+// splitTopLevel moves the top-level steps, from index step on, into a new first section.
+func (d *textEditor) splitTopLevel(step int, title string, moved span, section value) error {
+	before, sections := d.root.field("steps"), d.root.field("sections")
+	dash := 2
+	if sections != nil && len(sections.value.dashes) > 0 {
+		dash = d.column(sections.value.dashes[0])
+	}
+	indent := strings.Repeat(" ", dash)
+	text := indent + "- title: " + quoteIfNeeded(title) + d.newline
+	if step == 0 { // move the "steps" key too, with its comments
+		moved.from = lineStart(d.src, before.from)
+		text += shiftLines(d.text(moved), dash+2-d.column(before.from))
+		d.want.remove("steps")
+	} else {
+		text += indent + "  steps:" + d.newline + shiftLines(d.text(moved), dash+4-d.column(before.value.from))
+	}
+	switch {
+	case sections == nil:
+		d.replaceLines(moved, strings.Repeat(" ", d.column(before.from))+"sections:"+d.newline+text)
+		at := 1 + slices.IndexFunc(d.want.fields, func(f field) bool { return f.key == "steps" })
+		if step == 0 {
+			at = slices.IndexFunc(d.root.fields, func(f field) bool { return f.key == "steps" })
+		}
+		d.want.fields = slices.Insert(d.want.fields, at, newField("sections", listValue(section)))
+		return nil
+	case sections.value.kind == list && len(sections.value.dashes) > 0:
+		d.insert(lineStart(d.src, sections.value.dashes[0]), text)
+	case sections.value.kind == empty:
+		d.insert(nextLineStart(d.src, sections.colon), text)
+	default: // replace [] with a block list
+		d.replace(span{sections.colon, sections.value.to}, "")
+		d.insert(nextLineStart(d.src, sections.value.to), text)
+	}
+	d.replace(moved, "")
+	listed := &d.want.field("sections").value
+	listed.kind, listed.items = list, slices.Insert(listed.items, 0, section)
+	return nil
+}
+
+// shiftLines changes the indentation of the non-blank lines of text by the given number of spaces.
+// A negative number removes only as many spaces as a line has.
+func shiftLines(text string, by int) string {
+	var b strings.Builder
+	for l := range strings.Lines(text) {
+		switch {
+		case strings.TrimSpace(l) == "":
+		case by > 0:
+			b.WriteString(strings.Repeat(" ", by))
+		default:
+			blanks := len(l) - len(strings.TrimLeft(l, " "))
+			l = l[min(-by, blanks):]
+		}
+		b.WriteString(l)
+	}
+	return b.String()
+}
+
+// mergeSection appends the steps of section i to the previous section and removes section i.
+func (d *textEditor) mergeSection(parts []sectionRef, i int) error {
+	if err := d.checkMerge(parts, i); err != nil {
+		return err
+	}
+	before, p := parts[i-1], parts[i]
+	stepsField, into := p.node.field("steps"), before.node.field("steps").value
+	moved := span{nextLineStart(d.src, stepsField.colon), nextLineStart(d.src, stepsField.value.to)}
+	text := shiftLines(d.text(moved), d.column(into.from)-d.column(stepsField.value.from))
+	gone := d.lineSpan(d.root.field("sections").value.dashes[p.index], p.node.to)
+	d.insert(nextLineStart(d.src, into.to), text)
+	d.replace(gone, "")
+	intended := &before.want.field("steps").value
+	intended.items = append(intended.items, p.want.field("steps").value.items...)
+	listed := &d.want.field("sections").value
+	listed.items = slices.Delete(listed.items, p.index, p.index+1)
+	return nil
+}
+
+// removeStep deletes step i of section p.
+func (d *textEditor) removeStep(p sectionRef, steps *field, i int) error {
+	v, intended := steps.value, &p.want.field("steps").value
+	intended.items = slices.Delete(intended.items, i, i+1)
+	item, only := v.items[i], len(v.items) == 1
+	switch {
+	case v.flow && only:
+		d.replace(v.span, "[]")
+	case v.flow && i+1 < len(v.items):
+		d.replace(span{item.from, v.items[i+1].from}, "")
+	case v.flow:
+		d.replace(span{v.items[i-1].to, item.to}, "")
+	case !d.isBlockList(steps):
+		return errUnsupportedEdit
+	default:
+		d.replace(d.lineSpan(v.dashes[i], item.to), "")
+		if only {
+			d.replace(span{steps.colon, steps.colon}, " []")
+		}
+	}
+	return nil
 }

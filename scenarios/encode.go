@@ -14,66 +14,68 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Encode writes a scenario file that plays the given actions from s's
-// configuration, and so gives the same journal again. It names s's engine, unless
-// that is the newest. The words are those of s;
-// its sections belong to the actions that begin one, in order; actions before the
-// first are steps before the first section. A message is named by what it is, as
-// a person would, and a comment marks the steps by which somebody came to lead or
-// an entry was committed. Settings that are as a file has them if it says nothing
-// are left out, and so are expectations, questions and a challenge; only what the run breaks is expected, in its last
-// step, so that it comes as the file says. The error tells of an action that cannot
-// be carried out or that no step stands for, or of a run too long for a scenario.
-// Waits in a row become one where that gives the same events, which then belong to
-// another action and another move.
+// Encode writes a scenario file that plays actions from the configuration of s and so reproduces
+// the same journal.
+//
+// The title, description and section texts come from s. Its titled sections are matched, in order,
+// with the actions that begin a section. Default settings, expectations, questions and the
+// challenge are omitted. If the run violates invariants, a final expect step lists them, so that
+// the file verifies.
+//
+// Messages are identified by type, sender and receiver, and comments mark elections and commits.
+// Consecutive waits are merged when that produces the same events, although the events then have
+// different action and move numbers.
+//
+// Encode returns an error if an action fails or has no step form, or if the run exceeds the limits
+// of a scenario.
 func Encode(s *Scenario, actions []sim.Action) ([]byte, error) {
 	run, err := sim.NewRun(s.Config)
 	if err != nil {
 		return nil, err
 	}
-	w := &encoder{run: run, long: len(actions) > forReaders}
-	w.header(s)
+	w := &encoder{run: run, long: len(actions) > maxReadableActions}
+	w.writeHeader(s)
 	var prelude []sim.Action
-	for len(actions) > 0 && actions[0].Do != sim.Begin {
+	for len(actions) > 0 && actions[0].Do != sim.BeginSection {
 		prelude, actions = append(prelude, actions[0]), actions[1:]
 	}
 	if len(prelude) > 0 || len(actions) == 0 {
-		w.steps("", prelude)
+		w.writeSteps("", prelude)
 	}
 	if len(actions) > 0 {
-		w.line("sections:")
+		w.writeLine("sections:")
 	}
-	words := s.titled()
-	indent, begun := "", true // of the last steps
+	sections := s.titledSections()
+	indent, hasSteps := "", true // indentation of the last section, and whether its "steps" key was written
 	for len(actions) > 0 {
 		n := 1
-		for n < len(actions) && actions[n].Do != sim.Begin {
+		for n < len(actions) && actions[n].Do != sim.BeginSection {
 			n++
 		}
-		w.line("  - title: %s", plain(actions[0].Title))
+		w.writeLine("  - title: %s", quoteIfNeeded(actions[0].Title))
 		w.apply(actions[0])
-		if len(words) > 0 {
-			w.text("    ", "prose", words[0].Prose)
-			w.list("    ", "uses", words[0].Uses)
-			w.list("    ", "tests", words[0].Tests)
-			words = words[1:]
+		if len(sections) > 0 {
+			w.writeText("    ", "text", sections[0].Text)
+			w.writeList("    ", "uses", sections[0].Uses)
+			w.writeList("    ", "tests", sections[0].Tests)
+			sections = sections[1:]
 		}
-		if indent, begun = "    ", n > 1; begun {
-			w.steps(indent, actions[1:n])
+		if indent, hasSteps = "    ", n > 1; hasSteps {
+			w.writeSteps(indent, actions[1:n])
 		}
 		actions = actions[n:]
 	}
-	w.broken(indent, begun)
-	if w.err == nil && w.written > MaxSteps {
-		w.err = fmt.Errorf("the run makes %d steps: a scenario may have %d", w.written, MaxSteps)
+	w.writeViolations(indent, hasSteps)
+	if w.err == nil && w.stepCount > MaxSteps {
+		w.err = fmt.Errorf("the run needs %d steps (a scenario may have at most %d)", w.stepCount, MaxSteps)
 	}
-	if w.err == nil && w.b.Len() > MaxFile {
-		w.err = fmt.Errorf("the run makes a file of %d bytes: a scenario may have %d", w.b.Len(), MaxFile)
+	if w.err == nil && w.b.Len() > MaxFileSize {
+		w.err = fmt.Errorf("the run needs %d bytes (a scenario may have at most %d)", w.b.Len(), MaxFileSize)
 	}
 	return w.b.Bytes(), w.err
 }
 
-func (s *Scenario) titled() []Section {
+func (s *Scenario) titledSections() []Section {
 	for i := range s.Sections {
 		if s.Sections[i].Title != "" {
 			return s.Sections[i:]
@@ -82,40 +84,42 @@ func (s *Scenario) titled() []Section {
 	return nil
 }
 
-// forReaders is how many actions a run may have whose file somebody may want to read.
-const forReaders = 2500
+// maxReadableActions is the number of actions above which Encode favors speed and size over
+// readability.
+const maxReadableActions = 2500
 
-// encoder writes a file while it plays what the file says.
+// encoder writes a scenario file and replays its actions at the same time, so that it can describe
+// messages and outcomes.
 type encoder struct {
-	b       bytes.Buffer
-	run     *sim.Run
-	long    bool  // nobody will read it
-	written int   // steps
-	err     error // the first
+	b         bytes.Buffer
+	run       *sim.Run
+	long      bool  // the run has more than maxReadableActions actions
+	stepCount int   // number of steps written
+	err       error // first error
 }
 
-func (w *encoder) line(format string, args ...any) { fmt.Fprintf(&w.b, format+"\n", args...) }
+func (w *encoder) writeLine(format string, args ...any) { fmt.Fprintf(&w.b, format+"\n", args...) }
 
-func (w *encoder) header(s *Scenario) {
-	title := cmp.Or(s.Title, untitled)
-	w.line("title: %s", plain(title))
-	w.text("", "about", s.About)
-	w.list("", "tags", s.Tags)
-	engine, err := sim.EngineNamed(s.Engine)
+func (w *encoder) writeHeader(s *Scenario) {
+	title := cmp.Or(s.Title, defaultTitle)
+	w.writeLine("title: %s", quoteIfNeeded(title))
+	w.writeText("", "description", s.Description)
+	w.writeList("", "tags", s.Tags)
+	engine, err := sim.VersionByName(s.BehaviorVersion)
 	if err != nil {
-		engine = sim.Newest()
+		engine = sim.LatestVersion()
 	}
-	if engine.Version != sim.Newest().Version {
-		w.line("engine: %s", plain(engine.Version))
+	if engine.Version != sim.LatestVersion().Version {
+		w.writeLine("behaviorVersion: %s", quoteIfNeeded(engine.Version))
 	}
-	c, usual := s.Config, engine.Defaults
-	w.line("nodes: %d", c.Nodes)
+	c, defaults := s.Config, engine.Defaults
+	w.writeLine("nodes: %d", c.Nodes)
 	p, err := engine.Profile(s.Profile)
 	if err != nil {
 		p = engine.Profiles[0]
 	}
 	if p.Name != engine.Profiles[0].Name {
-		w.line("profile: %s", p.Name)
+		w.writeLine("profile: %s", p.Name)
 	}
 	var rules []string
 	for _, d := range raft.RuleList {
@@ -123,121 +127,124 @@ func (w *encoder) header(s *Scenario) {
 			rules = append(rules, fmt.Sprintf("%s: %t", d.Name, d.On(c.Rules)))
 		}
 	}
-	for _, size := range raft.SizeList {
-		if n := size.In(c.Rules); n != size.In(p.Rules) {
+	for _, size := range raft.Params {
+		if n := size.Get(c.Rules); n != size.Get(p.Rules) {
 			rules = append(rules, fmt.Sprintf("%s: %d", size.Name, n))
 		}
 	}
 	if len(rules) > 0 {
-		w.line("rules: {%s}", strings.Join(rules, ", "))
+		w.writeLine("rules: {%s}", strings.Join(rules, ", "))
 	}
-	if c.Timers != usual.Timers {
+	if c.Timers != defaults.Timers {
 		mode := map[bool]string{true: "running", false: "manual"}[c.Timers.Running]
-		w.line("timers: {mode: %s, election: %d-%d, heartbeat: %d}", mode, c.Timers.ElectionMin, c.Timers.ElectionMax, c.Timers.Heartbeat)
+		w.writeLine("timers: {mode: %s, electionTimeout: %d-%d, heartbeatInterval: %d}", mode, c.Timers.ElectionMin, c.Timers.ElectionMax, c.Timers.Heartbeat)
 	}
-	if c.Links != usual.Links {
-		w.line("links: {%s}", linksText(c.Links))
+	if c.Links != defaults.Links {
+		w.writeLine("network: {%s}", formatNetwork(c.Links))
 	}
-	w.each(sim.SettingsOf(c).Each)
-	if c.Clients != usual.Clients {
-		w.line("clients: {count: %d, patience: %d}", c.Clients.Count, c.Clients.Patience)
+	w.writeOverrides(sim.SettingsOf(c).Overrides)
+	if c.Clients != defaults.Clients {
+		w.writeLine("clients: {count: %d, timeout: %d}", c.Clients.Count, c.Clients.Timeout)
 	}
-	if c.Disk != usual.Disk {
-		w.line("disk: {mode: %s, latency: %d-%d}", map[bool]string{true: "steps", false: "instant"}[c.Disk.Steps], c.Disk.LatencyMin, c.Disk.LatencyMax)
+	if c.Disk != defaults.Disk {
+		w.writeLine("disk: {mode: %s, latency: %d-%d}", map[bool]string{true: "buffered", false: "instant"}[c.Disk.Buffered], c.Disk.LatencyMin, c.Disk.LatencyMax)
 	}
-	if c.HeldSending {
-		w.line("sending: held")
+	if c.ManualSend {
+		w.writeLine("sendMode: manual")
 	}
-	if c.Seed != usual.Seed {
-		w.line("seed: %d", c.Seed)
+	if c.Seed != defaults.Seed {
+		w.writeLine("seed: %d", c.Seed)
 	}
 }
 
-// each writes what single servers have of their own.
-func (w *encoder) each(each map[string]*sim.NodeSettings) {
+// writeOverrides writes the per-node overrides in node order.
+func (w *encoder) writeOverrides(each map[string]*sim.NodeSettings) {
 	if len(each) > 0 {
-		w.line("each:")
+		w.writeLine("overrides:")
 	}
 	for id := raft.NodeID(1); id <= raft.MaxNodes; id++ {
-		if own := each[id.String()]; own != nil {
-			w.line("  %s: {%s}", id, strings.Join(ownText(own), ", "))
+		if override := each[id.String()]; override != nil {
+			w.writeLine("  %s: {%s}", id, strings.Join(formatOverride(override), ", "))
 		}
 	}
 }
 
-func linksText(l sim.Links) string {
-	return fmt.Sprintf("latency: %d-%d, loss: %d, duplicate: %d, reorder: %t", l.LatencyMin, l.LatencyMax, l.Loss, l.Duplicate, l.Reorder)
+func formatNetwork(l sim.Links) string {
+	return fmt.Sprintf("latency: %d-%d, lossPercent: %s, duplicatePercent: %s, reorder: %t", l.LatencyMin, l.LatencyMax,
+		percentScale.format(int64(l.Loss)), percentScale.format(int64(l.Duplicate)), l.Reorder)
 }
 
-// text writes a Markdown text as a block, if there is one.
-func (w *encoder) text(indent, name, text string) {
+// writeText writes a Markdown field, as a block scalar if possible. It writes nothing if text is
+// blank.
+func (w *encoder) writeText(indent, name, text string) {
 	if strings.TrimSpace(text) == "" {
 		return
 	}
 	if !blockSafe.MatchString(text) {
-		w.line("%s%s: %s", indent, name, strconv.Quote(text))
+		w.writeLine("%s%s: %s", indent, name, strconv.Quote(text))
 		return
 	}
-	w.line("%s%s: |", indent, name)
+	w.writeLine("%s%s: |", indent, name)
 	for _, l := range strings.Split(strings.TrimRight(text, "\n"), "\n") {
 		if l == "" {
-			w.line("")
+			w.writeLine("")
 		} else {
-			w.line("%s  %s", indent, l)
+			w.writeLine("%s  %s", indent, l)
 		}
 	}
 }
 
-func (w *encoder) list(indent, name string, items []string) {
+func (w *encoder) writeList(indent, name string, items []string) {
 	if len(items) > 0 {
-		w.line("%s%s: %s", indent, name, listOf(items))
+		w.writeLine("%s%s: %s", indent, name, formatFlowList(items))
 	}
 }
 
-func listOf(items []string) string {
+func formatFlowList(items []string) string {
 	parts := make([]string, len(items))
 	for i, item := range items {
-		parts[i] = plain(item)
+		parts[i] = quoteIfNeeded(item)
 	}
 	return "[" + strings.Join(parts, ", ") + "]"
 }
 
-func (w *encoder) steps(indent string, actions []sim.Action) {
+func (w *encoder) writeSteps(indent string, actions []sim.Action) {
 	if len(actions) == 0 {
-		w.line("%ssteps: []", indent)
+		w.writeLine("%ssteps: []", indent)
 		return
 	}
-	w.line("%ssteps:", indent)
-	var waits []stretch // that may become one
+	w.writeLine("%ssteps:", indent)
+	var waits []segment // consecutive policy actions that might be merged
 	write := func() {
 		for len(waits) > 0 {
-			all, n := joinFirst(waits)
-			text, err := stepText(all.written(), nil)
+			all, n := mergePrefix(waits)
+			text, err := formatStep(all.stepAction(), nil)
 			w.fail(err)
-			w.step(indent, text, all.before, all.after)
+			w.writeStep(indent, text, all.before, all.after)
 			waits = waits[n:]
 		}
 	}
 	for _, a := range actions {
-		if forgets(a) {
+		if isMergeable(a) {
 			waits = append(waits, w.apply(a))
 			continue
 		}
 		write()
-		text, err := w.named(a)
+		text, err := w.formatAction(a)
 		w.fail(err)
 		done := w.apply(a)
-		if a.Do == sim.RunPolicy { // it is known only now whether it was cut
-			text, err = stepText(done.written(), nil)
+		if a.Do == sim.RunPolicy { // the move count is known only after the policy has run
+			text, err = formatStep(done.stepAction(), nil)
 			w.fail(err)
 		}
-		w.step(indent, text, done.before, done.after)
+		w.writeStep(indent, text, done.before, done.after)
 	}
 	write()
 }
 
-// broken writes the step that expects what the run breaks, if it does, behind the last steps, if they have begun.
-func (w *encoder) broken(indent string, begun bool) {
+// writeViolations appends an expect step that lists the run's invariant violations, if there are
+// any. The flag hasSteps says whether the last section already has a "steps" key.
+func (w *encoder) writeViolations(indent string, hasSteps bool) {
 	var names []string
 	for _, v := range check.Journal(w.run.Journal()).Violations() {
 		names = append(names, v.Invariant.String())
@@ -245,78 +252,78 @@ func (w *encoder) broken(indent string, begun bool) {
 	if len(names) == 0 {
 		return
 	}
-	if !begun {
-		w.line("%ssteps:", indent)
+	if !hasSteps {
+		w.writeLine("%ssteps:", indent)
 	}
-	w.line("%s  - expect: {violations: %s}", indent, listOf(names))
-	w.written++
+	w.writeLine("%s  - expect: {violations: %s}", indent, formatFlowList(names))
+	w.stepCount++
 }
 
-// named returns the step for an action at this point of the run. In a run too long for
-// readers, messages have no names but their ids.
-func (w *encoder) named(a sim.Action) (string, error) {
+// formatAction formats a as a step in the current state. In long runs, messages are identified only
+// by ID.
+func (w *encoder) formatAction(a sim.Action) (string, error) {
 	if w.long {
-		return stepText(a, trace.NewState(0))
+		return formatStep(a, trace.NewState(0))
 	}
-	return stepText(a, w.run.Journal().Last())
+	return formatStep(a, w.run.Journal().Last())
 }
 
-// fail keeps an error, if it is the first.
+// fail records err unless an error has been recorded already.
 func (w *encoder) fail(err error) {
 	if w.err == nil {
 		w.err = err
 	}
 }
 
-// apply plays an action.
-func (w *encoder) apply(a sim.Action) stretch {
+// apply plays action a and returns the resulting segment of the run.
+func (w *encoder) apply(a sim.Action) segment {
 	j := w.run.Journal()
-	done, from := stretch{action: a, before: glanceAt(j.Last())}, j.Len()
+	done, from := segment{action: a, before: milestonesOf(j.Last())}, j.Len()
 	if w.err == nil && from > MaxEvents {
-		w.err = fmt.Errorf("the run has %d events, and goes on: a scenario may have %d", from, MaxEvents)
+		w.err = fmt.Errorf("the run continues after %d events (a scenario may have at most %d)", from, MaxEvents)
 	}
 	if w.err != nil {
 		return done
 	}
 	if err := w.run.Apply(a); err != nil {
-		w.err = fmt.Errorf("the action %q cannot be carried out: %w", a.Do, err)
+		w.err = fmt.Errorf("action %q failed: %w", a.Do, err)
 		return done
 	}
-	done.after = glanceAt(j.Last())
+	done.after = milestonesOf(j.Last())
 	if a.Do == sim.RunPolicy {
-		done.see(j, from)
+		done.measure(j, from)
 	}
 	return done
 }
 
-// step writes a step, and behind it what is worth a remark of what came of it: who came
-// to lead, and what was committed.
-func (w *encoder) step(indent, text string, before, now glance) {
-	w.written++
-	var remarks []string
-	for id, term := range now.leads {
-		if term > before.leads[id] {
-			remarks = append(remarks, fmt.Sprintf("%s leads in term %d", raft.NodeID(id), term))
+// writeStep writes a step, with a trailing comment if the step elected a leader or advanced the
+// commit index.
+func (w *encoder) writeStep(indent, text string, before, now milestones) {
+	w.stepCount++
+	var comments []string
+	for id, term := range now.leaderTerms {
+		if term > before.leaderTerms[id] {
+			comments = append(comments, fmt.Sprintf("%s becomes leader of term %d", raft.NodeID(id), term))
 		}
 	}
 	if now.committed > before.committed && !w.long {
-		remarks = append(remarks, fmt.Sprintf("committed up to %d", now.committed))
+		comments = append(comments, fmt.Sprintf("committed through index %d", now.committed))
 	}
-	if len(remarks) > 0 {
-		text += " # " + strings.Join(remarks, ", ")
+	if len(comments) > 0 {
+		text += " # " + strings.Join(comments, ", ")
 	}
-	w.line("%s  - %s", indent, text)
+	w.writeLine("%s  - %s", indent, text)
 }
 
-// glance is what a reader of a long list of steps wants to be told on the way.
-type glance struct {
-	leads     [raft.MaxNodes + 1]raft.Term // of the leaders, their terms
-	committed raft.Index                   // by any node
+// milestones holds the cluster state that the encoder's step comments are derived from.
+type milestones struct {
+	leaderTerms [raft.MaxNodes + 1]raft.Term // per node, its term if it is a leader, or 0
+	committed   raft.Index                   // highest commit index of any node
 }
 
-func glanceAt(s *trace.State) (g glance) {
+func milestonesOf(s *trace.State) (g milestones) {
 	for _, id := range leaders(s).IDs() {
-		g.leads[id] = s.Nodes[id].CurrentTerm
+		g.leaderTerms[id] = s.Nodes[id].CurrentTerm
 	}
 	for i := range s.Nodes {
 		g.committed = max(g.committed, s.Nodes[i].CommitIndex)
@@ -327,13 +334,13 @@ func glanceAt(s *trace.State) (g glance) {
 var (
 	plainSafe = regexp.MustCompile(`^[A-Za-z0-9](?:[A-Za-z0-9 _./=§()-]*[A-Za-z0-9_./=§()-])?$`)
 	keyword   = regexp.MustCompile(`^(?i:true|false|yes|no|on|off|null|y|n)$`)
-	// blockSafe is text that a YAML block keeps as it is: printable, not indented
-	// at its start, and without blanks at the ends of its lines.
+	// blockSafe matches text that a YAML block scalar preserves exactly: printable, with no leading
+	// indentation and no trailing spaces.
 	blockSafe = regexp.MustCompile(`^[^\s\pC\pZ](?:[^\pC\p{Zl}\p{Zp}]*[^\s\pC\pZ])?(?:\n+[^\pC\p{Zl}\p{Zp}]*[^\s\pC\pZ])*\n?$`)
 )
 
-// plain writes a text as a YAML value, in quotes if it needs them.
-func plain(text string) string {
+// quoteIfNeeded formats text as a YAML scalar, quoting it unless it is safe as a plain scalar.
+func quoteIfNeeded(text string) string {
 	if plainSafe.MatchString(text) && !keyword.MatchString(text) {
 		return text
 	}

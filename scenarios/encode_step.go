@@ -7,15 +7,16 @@ import (
 	"strings"
 
 	"raftplay/raft"
+	"raftplay/raft/alias"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )
 
-// stepText returns the step that stands for an action in a run that stands in the
-// given state.
-func stepText(a sim.Action, s *trace.State) (string, error) {
-	a = a.Plain()
-	name := string(a.Do)
+// formatStep formats action a as a step. The state s is used to describe the messages that a refers
+// to.
+func formatStep(a sim.Action, s *trace.State) (string, error) {
+	a = a.Normalize()
+	name := stepName(a)
 	var keys []string
 	add := func(key, value string) { keys = append(keys, key+": "+value) }
 	node := func() { add("node", a.Node.String()) }
@@ -32,21 +33,21 @@ func stepText(a sim.Action, s *trace.State) (string, error) {
 	switch a.Do {
 	case sim.Deliver, sim.Drop, sim.Delay, sim.Release, sim.Duplicate, sim.Reorder:
 		if a.Do == sim.Deliver {
-			if of, does := answerKeys(a.Message, s); does {
-				name, keys = "answer", of
+			if responseSelector, ok := responseKeys(a.Message, s); ok {
+				name, keys = "deliverResponse", responseSelector
 				break
 			}
 		}
-		keys = messageKeys(a.Message, s)
+		keys = selectorKeys(a.Message, s)
 		if a.Do == sim.Reorder {
-			add("after", "{"+strings.Join(messageKeys(a.After, s), ", ")+"}")
+			add("after", "{"+strings.Join(selectorKeys(a.After, s), ", ")+"}")
 		}
 		if a.Do == sim.Delay && a.Ms > 0 {
 			add("ms", strconv.FormatInt(a.Ms, 10))
 		}
 	case sim.Send:
 		node()
-		a.Count = min(a.Count, largest)
+		a.Count = min(a.Count, maxCount)
 		count()
 	case sim.Timeout, sim.Campaign, sim.Restart, sim.Wipe, sim.Resume, sim.Compact:
 		node()
@@ -63,20 +64,19 @@ func stepText(a sim.Action, s *trace.State) (string, error) {
 		}
 	case sim.Crash:
 		if node(); a.Count < 0 {
-			add("writes", somebody)
+			add("keepWrites", "random")
 		} else if a.Count > 0 {
-			add("writes", strconv.Itoa(a.Count))
+			add("keepWrites", strconv.Itoa(a.Count))
 		}
 	case sim.StepDown:
-		name = "stepDown"
 		node()
 	case sim.Heartbeat:
 		node()
 		if a.To != raft.None {
 			add("to", a.To.String())
 		}
-	case sim.Ask, sim.Retry, sim.Forget:
-		if a.Do != sim.Forget {
+	case sim.Request, sim.Retry, sim.Abandon:
+		if a.Do != sim.Abandon {
 			node()
 		}
 		if a.Client > raft.Client {
@@ -85,21 +85,21 @@ func stepText(a sim.Action, s *trace.State) (string, error) {
 		if a.Request > 0 {
 			add("request", strconv.FormatUint(uint64(a.Request), 10))
 		}
-		if a.Do == sim.Ask {
-			add("command", plain(a.Command))
+		if a.Do == sim.Request {
+			add("command", quoteIfNeeded(a.Command))
 		}
 		if a.Hold != sim.HoldNone {
-			add("hold", string(a.Hold))
+			add("hold", alias.Scenario["hold"].Resolve(string(a.Hold)))
 		}
 	case sim.Pause:
 		node()
-		if a.ClockStands {
-			add("clock", "stands")
+		if a.FreezeClock {
+			add("clock", "frozen")
 		}
-	case sim.SetNode:
+	case sim.Override:
 		node()
-		if a.Own != nil {
-			keys = append(keys, ownText(a.Own)...)
+		if a.Overrides != nil {
+			keys = append(keys, formatOverride(a.Overrides)...)
 		}
 	case sim.Isolate:
 		node()
@@ -110,63 +110,65 @@ func stepText(a sim.Action, s *trace.State) (string, error) {
 	case sim.Partition:
 		var groups []string
 		for _, g := range a.Groups {
-			groups = append(groups, "["+setText(g)+"]")
+			groups = append(groups, "["+formatNodeSet(g)+"]")
 		}
 		add("groups", "["+strings.Join(groups, ", ")+"]")
 		mode("hold")
 	case sim.Heal:
 		mode("deliver")
-	case sim.CutLink, sim.MendLink:
+	case sim.CutLink, sim.ReconnectLink:
 		add("from", a.Node.String())
 		add("to", a.To.String())
-		mode(map[sim.Verb]string{sim.CutLink: "hold", sim.MendLink: "deliver"}[a.Do])
+		mode(map[sim.Verb]string{sim.CutLink: "hold", sim.ReconnectLink: "deliver"}[a.Do])
 	case sim.SetTimers:
 		add("mode", map[bool]string{true: "running", false: "manual"}[a.Running])
 	case sim.SetLinks:
-		keys = append(keys, linksText(*a.Links))
+		keys = append(keys, formatNetwork(*a.Links))
 	case sim.EditNode:
 		node()
 		keys = append(keys, editKeys(a)...)
 	case sim.RunPolicy:
-		if u := a.Until; a.Policy == sim.Timed && u != nil && u.When == sim.Passed && a.Nodes == 0 && a.Count == 0 {
+		if u := a.Until; a.Policy == sim.Timed && u != nil && u.When == sim.Elapsed && a.Nodes == 0 && a.Count == 0 {
 			name = "wait"
 			add("ms", strconv.FormatInt(u.Ms, 10))
 			break
 		}
-		name = string(a.Policy)
+		if name == "wait" { // wait takes no keys besides ms, so use the general form
+			name = "timed"
+		}
 		if a.Nodes != 0 {
-			add("nodes", "["+setText(a.Nodes)+"]")
+			add("nodes", "["+formatNodeSet(a.Nodes)+"]")
 		}
 		if a.Order != nil {
 			names := make([]string, len(a.Order))
 			for i, id := range a.Order {
 				names[i] = id.String()
 			}
-			add("order", listOf(names))
+			add("order", formatFlowList(names))
 		}
 		if a.Until != nil {
-			add("until", untilText(*a.Until))
+			add("until", formatUntil(*a.Until))
 		}
 		count()
 	default:
-		return "", fmt.Errorf("no step stands for the action %q", a.Do)
+		return "", fmt.Errorf("action %q cannot be written as a step", a.Do)
 	}
 	if a.Unrecorded {
 		add("recorded", "false")
 	}
-	return stepLine(name, keys), nil
+	return shortestStepForm(name, keys), nil
 }
 
-// messageKeys names a message as a person would: by what it is, and by how many
-// such messages waited before it; or by its id, if it does not wait.
-func messageKeys(id trace.MessageID, s *trace.State) []string {
-	all := waiting(s)
-	i := slices.IndexFunc(all, func(m spot) bool { return m.ID == id })
+// selectorKeys returns the selector for a pending message: its type, sender, receiver and, if
+// needed, its position among the matches. It falls back to the ID if the message is not pending.
+func selectorKeys(id trace.MessageID, s *trace.State) []string {
+	all := pendingMessages(s)
+	i := slices.IndexFunc(all, func(m pendingMessage) bool { return m.ID == id })
 	if i < 0 {
 		return []string{fmt.Sprintf("message: m%d", id)}
 	}
 	m := all[i]
-	p := pick{where: anywhere, kind: m.Type, from: m.From, to: m.To}
+	p := selector{scope: anywhere, kind: m.Type, from: m.From, to: m.To}
 	nth := 0
 	for _, older := range all[:i+1] {
 		if p.matches(older) {
@@ -180,32 +182,33 @@ func messageKeys(id trace.MessageID, s *trace.State) []string {
 	return keys
 }
 
-// answerKeys returns the keys with which the step answer delivers the message, and
-// whether it does.
-func answerKeys(id trace.MessageID, s *trace.State) (keys []string, does bool) {
-	is := func(p pick) bool {
+// responseKeys returns the keys of a deliverResponse step that delivers message id. It reports
+// false if no such step selects that message.
+func responseKeys(id trace.MessageID, s *trace.State) (keys []string, ok bool) {
+	selects := func(p selector) bool {
 		found, err := p.find(s)
 		return err == nil && found[0] == id
 	}
-	if is(pick{where: atClient}) {
+	if selects(selector{scope: atClient}) {
 		return nil, true
 	}
 	for i := range s.Nodes {
-		if node := s.Nodes[i].ID; is(pick{where: atClient, node: node}) {
+		if node := s.Nodes[i].ID; selects(selector{scope: atClient, node: node}) {
 			return []string{"node: " + node.String()}, true
 		}
 	}
 	return nil, false
 }
 
-// stepLine writes a step in its shortest form.
-func stepLine(name string, keys []string) string {
+// shortestStepForm formats a step with the given "key: value" pairs, using the shorthand form if
+// there is one.
+func shortestStepForm(name string, keys []string) string {
 	if len(keys) == 0 {
 		return name
 	}
 	if len(keys) == 1 {
-		for _, f := range forms {
-			if rest, only := strings.CutPrefix(keys[0], f.main+": "); f.name == name && f.main != "" && only {
+		for _, f := range stepSpecs {
+			if rest, only := strings.CutPrefix(keys[0], f.shorthand+": "); f.name == name && f.shorthand != "" && only {
 				return name + ": " + rest
 			}
 		}
@@ -223,10 +226,10 @@ func editKeys(a sim.Action) []string {
 			keys = append(keys, "vote: "+e.Vote.String())
 		}
 		if e.TruncateFrom > 0 {
-			keys = append(keys, fmt.Sprintf("truncate: %d", min(e.TruncateFrom, largest)))
+			keys = append(keys, fmt.Sprintf("truncate: %d", min(e.TruncateFrom, maxCount)))
 		}
 		if len(e.Append) > 0 {
-			keys = append(keys, "append: "+entriesText(e.Append))
+			keys = append(keys, "append: "+formatEditedEntries(e.Append))
 		}
 	}
 	if a.Clear != sim.NoQueue {
@@ -235,28 +238,40 @@ func editKeys(a sim.Action) []string {
 	return keys
 }
 
-func untilText(u sim.Until) string {
+func formatUntil(u sim.Until) string {
 	var keys []string
+	name := alias.Scenario["until"].Resolve(string(u.When))
 	switch u.When {
 	case sim.Committed, sim.Applied:
-		keys = append(keys, fmt.Sprintf("%s: %d", u.When, min(u.Index, largest)))
+		keys = append(keys, fmt.Sprintf("%s: %d", name, min(u.Index, maxCount)))
 	case sim.Sent, sim.Handled:
-		keys = append(keys, fmt.Sprintf("%s: %s", u.When, u.Type))
-	case sim.Passed:
-		keys = append(keys, fmt.Sprintf("%s: %d", u.When, u.Ms))
+		keys = append(keys, fmt.Sprintf("%s: %s", name, u.Type))
+	case sim.Elapsed:
+		keys = append(keys, fmt.Sprintf("%s: %d", name, u.Ms))
 	case sim.Elected:
 		if u.Node != raft.None {
-			return fmt.Sprintf("{%s: %s}", u.When, u.Node)
+			return fmt.Sprintf("{%s: %s}", name, u.Node)
 		}
-		return string(u.When)
+		return name
 	default:
-		return string(u.When)
+		return name
 	}
 	if u.Node != raft.None {
 		keys = append(keys, "node: "+u.Node.String())
 	}
-	if u.Every {
-		keys = append(keys, "every: true")
+	if u.AllNodes {
+		keys = append(keys, "allNodes: true")
 	}
 	return "{" + strings.Join(keys, ", ") + "}"
+}
+
+// stepName returns the name of the first step form that performs a. If there is none, it
+// returns the action's verb.
+func stepName(a sim.Action) string {
+	for _, f := range stepSpecs {
+		if f.action.Do == a.Do && f.action.Policy == a.Policy {
+			return f.name
+		}
+	}
+	return string(a.Do)
 }

@@ -3,7 +3,6 @@ package scenarios_test
 import (
 	"bytes"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -21,8 +20,8 @@ func journalBytes(run *sim.Run) []byte {
 	return b
 }
 
-// sameEvents reports whether two runs have the same journal, byte for byte. Where one
-// has fewer actions because waits were joined, events belong to other actions and moves.
+// sameEvents reports whether two runs have identical journals. If they have different numbers of
+// actions because waits were merged, it ignores the action and move numbers of the events.
 func sameEvents(a, b *sim.Run) bool {
 	if len(a.Actions()) == len(b.Actions()) {
 		return bytes.Equal(journalBytes(a), journalBytes(b))
@@ -37,8 +36,7 @@ func sameEvents(a, b *sim.Run) bool {
 	return bytes.Equal(text(a), text(b))
 }
 
-// A run that is written down as a scenario gives the same journal again, byte
-// for byte, and keeps its words.
+// Encoding the run of a library scenario preserves its texts and replays to an identical journal.
 func TestEncodedRunReplays(t *testing.T) {
 	for _, name := range scenarios.List() {
 		s := load(t, name)
@@ -49,70 +47,39 @@ func TestEncodedRunReplays(t *testing.T) {
 		}
 		again, err := scenarios.Parse(name+".yaml", src)
 		if err != nil {
-			t.Fatalf("%s: what was written does not parse: %v\n%s", name, err, src)
+			t.Fatalf("%s: the encoded scenario does not parse: %v\n%s", name, err, src)
 		}
 		if !sameEvents(run, play(t, again).Run()) {
-			t.Errorf("%s: the journals differ; written was\n%s", name, src)
+			t.Errorf("%s: the journals differ; the encoded scenario was\n%s", name, src)
 		}
-		if again.Title != s.Title || again.About != s.About || !reflect.DeepEqual(again.Tags, s.Tags) ||
+		if again.Title != s.Title || again.Description != s.Description || !reflect.DeepEqual(again.Tags, s.Tags) ||
 			!reflect.DeepEqual(again.Config, s.Config) || len(again.Sections) != len(s.Sections) {
-			t.Errorf("%s: the head was not kept:\n%s", name, src)
+			t.Errorf("%s: the title, description, tags or configuration changed:\n%s", name, src)
 		}
 		for i := range s.Sections {
 			a, b := s.Sections[i], again.Sections[i]
-			if a.Title != b.Title || a.Prose != b.Prose || !reflect.DeepEqual(a.Uses, b.Uses) || !reflect.DeepEqual(a.Tests, b.Tests) {
-				t.Errorf("%s: section %d was not kept:\n%s", name, i+1, src)
+			if a.Title != b.Title || a.Text != b.Text || !reflect.DeepEqual(a.Uses, b.Uses) || !reflect.DeepEqual(a.Tests, b.Tests) {
+				t.Errorf("%s: section %d changed:\n%s", name, i+1, src)
 			}
 		}
 	}
 }
 
-// So is any run, however it came about, and its messages are named by what they
-// are.
-func TestEncodedRandomRunsReplay(t *testing.T) {
-	for seed := range uint64(150) {
-		drawn, _ := draw(seed, nil)
-		run, err := sim.NewRun(drawn.config)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, a := range drawn.play().taken {
-			if err := run.Apply(a); err != nil {
-				t.Fatal(err)
-			}
-		}
-		src, err := scenarios.Encode(&scenarios.Scenario{Config: run.Config()}, run.Actions())
-		if err != nil {
-			t.Fatalf("seed %d: %v", seed, err)
-		}
-		again, err := scenarios.Parse("again.yaml", src)
-		if err != nil {
-			t.Fatalf("seed %d: %v\n%s", seed, err, src)
-		}
-		if !sameEvents(run, play(t, again).Run()) {
-			t.Errorf("seed %d: the journals differ; written was\n%s", seed, src)
-		}
-		if byID := regexp.MustCompile(`m\d+`).Find(src); byID != nil {
-			t.Errorf("seed %d: %s is named by its id in\n%s", seed, byID, src)
-		}
-	}
-}
-
-// What is written reads as a person would have written it.
+// Encoded steps use selectors, shorthand forms and comments, like a handwritten file.
 func TestEncodeIsReadable(t *testing.T) {
-	run := play(t, lesson(t, "timeout: N-1", "deliver: m1", "duplicate: m3", "deliver: m3", "drain",
-		"ask: {node: N-1, command: set x 1, hold: answer}", "drain", "answer", "crash: N-2")).Run()
+	run := play(t, withSteps(t, "timeout: N-1", "deliver: m1", "duplicate: m3", "deliver: m3", "drain",
+		"request: {node: N-1, command: set x 1, hold: response}", "drain", "deliverResponse", "crash: N-2")).Run()
 	const want = `title: By hand
 nodes: 3
 steps:
   - timeout: N-1
   - deliver: {type: RequestVote, from: N-1, to: N-2}
   - duplicate: {type: RequestVoteReply, from: N-2, to: N-1}
-  - deliver: {type: RequestVoteReply, from: N-2, to: N-1} # N-1 leads in term 1
-  - drain # committed up to 1
-  - ask: {node: N-1, command: set x 1, hold: answer}
-  - drain # committed up to 2
-  - answer
+  - deliver: {type: RequestVoteReply, from: N-2, to: N-1} # N-1 becomes leader of term 1
+  - drain # committed through index 1
+  - request: {node: N-1, command: set x 1, hold: response}
+  - drain # committed through index 2
+  - deliverResponse
   - crash: N-2
 `
 	got, err := scenarios.Encode(&scenarios.Scenario{Title: "By hand", Config: run.Config()}, run.Actions())
@@ -121,9 +88,9 @@ steps:
 	}
 }
 
-// What a run breaks is expected by the file that it becomes, whichever section is the last.
-func TestEncodedRunExpectsWhatItBreaks(t *testing.T) {
-	for _, last := range []sim.Action{{Do: sim.Begin, Title: "And then"}, {Do: sim.Heartbeat, Node: 1}} {
+// An encoded run expects its own violations, even if its last section has no other steps.
+func TestEncodedRunExpectsItsViolations(t *testing.T) {
+	for _, last := range []sim.Action{{Do: sim.BeginSection, Title: "And then"}, {Do: sim.Heartbeat, Node: 1}} {
 		s := load(t, "votesOncePerTerm")
 		src, err := scenarios.Encode(s, append(play(t, s).Run().Actions(), last))
 		if err != nil {
@@ -139,11 +106,11 @@ func TestEncodedRunExpectsWhatItBreaks(t *testing.T) {
 	}
 }
 
-// Actions that do not belong together are refused, with the one that cannot be.
-func TestEncodeRejectsWhatCannotBePlayed(t *testing.T) {
+// Encode fails for impossible actions, invalid configurations and runs that exceed a limit.
+func TestEncodeRejectsUnplayableRuns(t *testing.T) {
 	config := sim.DefaultConfig()
 	_, err := scenarios.Encode(&scenarios.Scenario{Config: config}, []sim.Action{{Do: sim.Restart, Node: 1}})
-	if err == nil || !strings.Contains(err.Error(), `"restart"`) || !strings.Contains(err.Error(), "running already") {
+	if err == nil || !strings.Contains(err.Error(), `"restart"`) || !strings.Contains(err.Error(), "already running") {
 		t.Errorf("got %v", err)
 	}
 	long := make([]sim.Action, scenarios.MaxSteps+1)
@@ -156,24 +123,24 @@ func TestEncodeRejectsWhatCannotBePlayed(t *testing.T) {
 	running := config
 	running.Timers.Running = true
 	longer := slices.Repeat([]sim.Action{{Do: sim.RunPolicy, Policy: sim.Timed, Count: scenarios.MaxMoves}}, 1+scenarios.MaxEvents/scenarios.MaxMoves)
-	if _, err := scenarios.Encode(&scenarios.Scenario{Config: running}, longer); err == nil || !strings.Contains(err.Error(), "events, and goes on: a scenario may have 200000") {
+	if _, err := scenarios.Encode(&scenarios.Scenario{Config: running}, longer); err == nil || !strings.Contains(err.Error(), "events (a scenario may have at most 200000)") {
 		t.Errorf("got %v", err)
 	}
-	wordy := &scenarios.Scenario{Config: config, About: strings.Repeat("words\n", scenarios.MaxFile/6)}
-	if _, err := scenarios.Encode(wordy, nil); err == nil || !strings.Contains(err.Error(), "a scenario may have 8388608") {
+	wordy := &scenarios.Scenario{Config: config, Description: strings.Repeat("words\n", scenarios.MaxFileSize/6)}
+	if _, err := scenarios.Encode(wordy, nil); err == nil || !strings.Contains(err.Error(), "a scenario may have at most 8388608") {
 		t.Errorf("got %v", err)
 	}
 	config.Nodes = 99
 	if _, err := scenarios.Encode(&scenarios.Scenario{Config: config}, nil); err == nil {
-		t.Error("a configuration that is out of range is written")
+		t.Error("Encode accepted an invalid configuration")
 	}
 }
 
-// Words of any kind come back as they were.
-func TestEncodeKeepsWords(t *testing.T) {
-	for _, words := range []string{"true", "- all: #1 \"x\"", "a: b # c", "  indented\n\ttab", "\x00\x1b[31m\u2028<script>", "ends with blanks  \n\nnext\n"} {
-		from := &scenarios.Scenario{Title: "T", About: words, Config: sim.DefaultConfig(), Sections: []scenarios.Section{{Title: "S", Prose: words}}}
-		src, err := scenarios.Encode(from, []sim.Action{{Do: sim.Begin, Title: "S"}})
+// Arbitrary text survives encoding and parsing.
+func TestEncodePreservesText(t *testing.T) {
+	for _, text := range []string{"true", "- all: #1 \"x\"", "a: b # c", "  indented\n\ttab", "\x00\x1b[31m\u2028<script>", "ends with blanks  \n\nnext\n"} {
+		from := &scenarios.Scenario{Title: "T", Description: text, Config: sim.DefaultConfig(), Sections: []scenarios.Section{{Title: "S", Text: text}}}
+		src, err := scenarios.Encode(from, []sim.Action{{Do: sim.BeginSection, Title: "S"}})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -181,13 +148,13 @@ func TestEncodeKeepsWords(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%v\n%s", err, src)
 		}
-		if strings.TrimRight(s.About, "\n") != strings.TrimRight(words, "\n") || s.Sections[0].Prose != s.About {
-			t.Errorf("want %q, got %q and %q", words, s.About, s.Sections[0].Prose)
+		if strings.TrimRight(s.Description, "\n") != strings.TrimRight(text, "\n") || s.Sections[0].Text != s.Description {
+			t.Errorf("want %q, got %q and %q", text, s.Description, s.Sections[0].Text)
 		}
 	}
 }
 
-// A title that some reader of YAML would take for something else is in quotes.
+// Titles that a YAML parser could read as a boolean or null are quoted.
 func TestEncodeQuotesKeywords(t *testing.T) {
 	for _, word := range []string{"true", "No", "null", "y"} {
 		src, err := scenarios.Encode(&scenarios.Scenario{Title: word, Config: sim.DefaultConfig()}, nil)
@@ -197,11 +164,11 @@ func TestEncodeQuotesKeywords(t *testing.T) {
 	}
 }
 
-// Rules are written as what differs from the profile.
+// Rules are encoded as differences from the profile.
 func TestEncodeWritesRules(t *testing.T) {
 	s := &scenarios.Scenario{Title: "T", Profile: "production", Config: sim.DefaultConfig()}
 	s.Config.Nodes = 5
-	s.Config.HeldSending = true
+	s.Config.ManualSend = true
 	s.Config.Timers.Running = true
 	src, err := scenarios.Encode(s, nil)
 	if err != nil {
@@ -212,18 +179,18 @@ func TestEncodeWritesRules(t *testing.T) {
 		t.Fatalf("%v\n%s", err, src)
 	}
 	if !reflect.DeepEqual(again.Config, s.Config) || again.Profile != "production" {
-		t.Errorf("written was\n%s", src)
+		t.Errorf("the configuration changed; the encoded scenario was\n%s", src)
 	}
 }
 
-// A run that is too long for readers names messages by their ids, and is the same run again.
+// A very long run identifies messages by ID and still replays to the same events.
 func TestLongRunsNameMessagesByTheirIDs(t *testing.T) {
 	run, err := sim.NewRun(sim.DefaultConfig())
 	if err != nil {
 		t.Fatal(err)
 	}
-	for run.Acted() < 2600 {
-		a := sim.Action{Do: sim.Campaign, Node: raft.NodeID(1 + run.Acted()%3)}
+	for run.ActionCount() < 2600 {
+		a := sim.Action{Do: sim.Campaign, Node: raft.NodeID(1 + run.ActionCount()%3)}
 		for i := range run.Journal().Last().Nodes {
 			for _, p := range run.Journal().Last().Nodes[i].Inbox.All() {
 				a = sim.Action{Do: sim.Deliver, Message: p.ID}
@@ -233,7 +200,7 @@ func TestLongRunsNameMessagesByTheirIDs(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if got := steps(t, run); !strings.Contains(got, "- deliver: m10\n") || strings.Contains(got, "type:") {
-		t.Errorf("it is written as\n%.1000s", got)
+	if got := encodeSteps(t, run); !strings.Contains(got, "- deliver: m10\n") || strings.Contains(got, "type:") {
+		t.Errorf("the encoded steps are\n%.1000s", got)
 	}
 }

@@ -12,165 +12,172 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Expectation is one thing that a scenario says will be so.
+// Expectation is a single assertion of an expect step or a goal condition.
 type Expectation struct {
-	Line, Column int    // its place in the file
-	Text         string // in words: "N-3 is leader"
+	Line, Column int    // position in the file
+	Text         string // readable form, such as "N-3 is leader"
 
-	claim
-	when    when
-	section bool // it looks back to the section's beginning, not to the last step's
+	predicate
+	when         quantifier
+	wholeSection bool // look back to the start of the section instead of the last step
 }
 
-// claim is what is expected: something that is so, or something that happens.
-type claim struct {
-	holds   func(*moment) bool
-	happens func(*moment, *trace.Event) bool // nil unless it is about events; then holds is nil
-	got     func(*moment) string             // what is so instead, in words
-	nothing bool                             // it must not happen
+// predicate is the executable part of an expectation. It tests either a state (holds) or an event
+// (happens).
+type predicate struct {
+	holds   func(*evalContext) bool
+	happens func(*evalContext, *trace.Event) bool // set for event predicates, in which case holds is nil
+	got     func(*evalContext) string             // describes the actual state for a failure message
+	negated bool                                  // the event must not happen
 
-	told bool // it is about what clients were told: no state alone tells it
-	// unseen tells why no search can look for it, though it is about a state.
-	unseen string
+	usesResponses bool // depends on the history of client responses, not only on the state
+	// unsearchable is the reason why the model checker cannot evaluate this state predicate, or "".
+	unsearchable string
 
-	invariants []check.Invariant // whose violation is expected
+	invariants []check.Invariant // invariants that are expected to be violated
 }
 
-// Result is an expectation that was looked at.
+// Result is the outcome of evaluating an [Expectation].
 type Result struct {
 	Expectation
-	Event int // Seq of the event after which it was looked at, or failed
+	Event int // event after which the expectation was evaluated or first failed
 	Held  bool
-	Got   string // what is so instead, in words, if it did not hold
+	Got   string // describes the actual state if Held is false
 }
 
-// moment is what an expectation can look at.
-type moment struct {
-	state   *trace.State
-	journal *trace.Journal
-	since   int // the events before what it looks back to
-	broken  []check.Violation
-	cluster *sim.Cluster // at the end of the run
-	told    *answers     // in the section so far, nil until it is asked for
+// evalContext is the state and history against which predicates are evaluated.
+type evalContext struct {
+	state      *trace.State
+	journal    *trace.Journal
+	since      int // last event before the look-back window
+	violations []check.Violation
+	cluster    *sim.Cluster // the cluster at the end of the run
+	responses  *responseLog // client responses in the current section, computed on first use
 }
 
-// expectations reads the step expect.
-func (s *scenarioReader) expectations(v value) []Expectation {
+// parseExpect parses the value of an expect step.
+func (s *scenarioReader) parseExpect(v value) []Expectation {
 	var out []Expectation
-	add := func(v value, text string, c claim) {
-		e := Expectation{Line: v.at.line, Column: v.at.column, Text: text, claim: c}
+	add := func(v value, text string, c predicate) {
+		e := Expectation{Line: v.at.line, Column: v.at.column, Text: text, predicate: c}
 		if c.happens != nil {
 			e.when = once
 		}
 		out = append(out, e)
 	}
-	keys := append(s.ofStates(add), s.ofEvents(add)...)
+	keys := append(s.stateKeys(add), s.eventKeys(add)...)
 	keys = append(keys,
-		key{"answers", func(v value) { s.answers(v, add) }},
-		key{"violations", func(v value) { s.violations(v, add) }},
-		key{"rejected", func(v value) { s.rejected(v, add) }},
+		keySpec{"responses", func(v value) { s.parseResponses(v, add) }},
+		keySpec{"violations", func(v value) { s.parseViolations(v, add) }},
+		keySpec{"rejected", func(v value) { s.parseRejected(v, add) }},
 	)
 	section := false
-	s.mapping(v, "expect", append(keys, s.lookingBack(&out, &section)...)...)
+	s.parseMapping(v, "expect", append(keys, s.temporalKeys(&out, &section)...)...)
 	looksBack := false
 	for i := range out {
-		out[i].section = section
+		out[i].wholeSection = section
 		looksBack = looksBack || out[i].when != now
 	}
-	if f := v.field("during"); f != nil && !looksBack && len(s.mistakes) == 0 {
-		s.fail(f.at, "during says where stays, never, elected, notes and restarted timers look: expect one of them")
+	if f := v.field("during"); f != nil && !looksBack && len(s.errs) == 0 {
+		s.fail(f.at, "\"during\" has no effect here: it applies only to always, never, elected, notes, deviations and restarted timers")
 	}
-	if len(out) == 0 && len(s.mistakes) == 0 {
-		s.fail(v.at, "expect says nothing")
+	if len(out) == 0 && len(s.errs) == 0 {
+		s.fail(v.at, "expect is empty: add an expectation, such as {leaders: N-1}")
 	}
 	return out
 }
 
-// ofStates are the keys for what is so at any moment.
-func (s *scenarioReader) ofStates(add adder) []key {
-	// perNode reads a value for every node, or one for each that is named.
-	perNode := func(name string, read func(value) aspect) key {
-		return key{name, func(v value) {
+// stateKeys returns the expectation keys that test a single state.
+func (s *scenarioReader) stateKeys(add addFunc) []keySpec {
+	// perNodeValue defines a key that takes either one value for all nodes or a mapping from node to
+	// value.
+	perNode := func(name string, read func(value) nodePredicate) keySpec {
+		return keySpec{name, func(v value) {
 			ofAll := func(v value) {
 				a := read(v)
-				add(v, "every node "+a.text, a.ofAll())
+				add(v, "every node "+a.text, a.forAllNodes())
 			}
 			if v.kind != mapping {
 				ofAll(v)
 				return
 			}
-			s.byNode(v, name, func(id raft.NodeID, v value) {
+			s.parseByNode(v, name, func(id raft.NodeID, v value) {
 				a := read(v)
-				add(v, id.String()+" "+a.text, a.of(id))
-			}, key{"all", ofAll})
+				add(v, id.String()+" "+a.text, a.forNode(id))
+			}, keySpec{"all", ofAll})
 		}}
 	}
-	index := func(name, is string, of func(*trace.NodeState) uint64) key {
-		return perNode(name, func(v value) aspect {
-			want := s.quantity(v, 0, 1_000_000)
-			return aspect{fmt.Sprintf("has %s %s", is, want),
-				func(n *trace.NodeState) bool { return want.has(of(n)) },
-				func(n *trace.NodeState) string { return strconv.FormatUint(of(n), 10) }}
+	index := func(name, label string, get func(*trace.NodeState) uint64) keySpec {
+		return perNode(name, func(v value) nodePredicate {
+			want := s.parseQuantity(v, 0, 1_000_000)
+			return nodePredicate{fmt.Sprintf("has %s %s", label, want),
+				func(n *trace.NodeState) bool { return want.contains(get(n)) },
+				func(n *trace.NodeState) string { return strconv.FormatUint(get(n), 10) }}
 		})
 	}
-	return []key{
-		{"leaders", func(v value) { s.leaders(v, add) }},
-		perNode("roles", s.roleAspect),
+	return []keySpec{
+		{"leaders", func(v value) { s.parseLeaders(v, add) }},
+		perNode("roles", s.parseRole),
 		index("term", "currentTerm", func(n *trace.NodeState) uint64 { return uint64(n.CurrentTerm) }),
-		perNode("vote", func(v value) aspect {
-			want := s.nodeOrNone(v)
-			return aspect{"has votedFor " + want.String(), func(n *trace.NodeState) bool { return n.VotedFor == want },
+		perNode("vote", func(v value) nodePredicate {
+			want := s.parseNodeOrNone(v)
+			return nodePredicate{"has votedFor " + want.String(), func(n *trace.NodeState) bool { return n.VotedFor == want },
 				func(n *trace.NodeState) string { return n.VotedFor.String() }}
 		}),
-		perNode("follows", func(v value) aspect {
-			want := s.nodeOrNone(v)
-			return aspect{"knows as leader: " + want.String(), func(n *trace.NodeState) bool { return n.Leader == want },
+		perNode("leaderId", func(v value) nodePredicate {
+			want := s.parseNodeOrNone(v)
+			text := "recognizes " + want.String() + " as leader"
+			if want == raft.None {
+				text = "knows of no leader"
+			}
+			return nodePredicate{text, func(n *trace.NodeState) bool { return n.Leader == want },
 				func(n *trace.NodeState) string { return n.Leader.String() }}
 		}),
 		index("commit", "commitIndex", func(n *trace.NodeState) uint64 { return uint64(n.CommitIndex) }),
 		index("applied", "lastApplied", func(n *trace.NodeState) uint64 { return uint64(n.LastApplied) }),
-		perNode("log", s.logAspect),
-		perNode("servers", s.serversAspect),
-		index("writes", "writes that wait for its disk:", func(n *trace.NodeState) uint64 { return uint64(n.Disk.Writes) }),
-		s.progressKey("next", "nextIndex", add, func(p raft.Progress) raft.Index { return p.NextIndex }),
-		s.progressKey("match", "matchIndex", add, func(p raft.Progress) raft.Index { return p.MatchIndex }),
-		{"stateMachine", func(v value) { s.stateMachine(v, add) }},
-		{"waiting", func(v value) { s.waiting(v, add) }},
-		{"timeout", func(v value) { s.timer(v, electionTimer, add) }},
-		{"heartbeat", func(v value) { s.timer(v, heartbeatTimer, add) }},
+		perNode("log", s.parseLog),
+		perNode("members", s.parseMembers),
+		index("pendingWrites", "unsynced writes:", func(n *trace.NodeState) uint64 { return uint64(n.Disk.Writes) }),
+		s.progressKey("nextIndex", add, func(p raft.Progress) raft.Index { return p.NextIndex }),
+		s.progressKey("matchIndex", add, func(p raft.Progress) raft.Index { return p.MatchIndex }),
+		{"stateMachine", func(v value) { s.parseStateMachine(v, add) }},
+		{"pending", func(v value) { s.parsePending(v, add) }},
+		{"electionTimer", func(v value) { s.parseTimers(v, electionTimer, add) }},
+		{"heartbeatTimer", func(v value) { s.parseTimers(v, heartbeatTimer, add) }},
 	}
 }
 
-// adder takes an expectation.
-type adder func(v value, text string, c claim)
+// addFunc receives a parsed expectation: its source value, its readable text and its predicate.
+type addFunc func(v value, text string, c predicate)
 
-// aspect is something expected of a node.
-type aspect struct {
-	text  string // "has commitIndex 2"
+// nodePredicate is an expectation about the state of one node.
+type nodePredicate struct {
+	text  string // readable form without a subject, such as "has commitIndex 2"
 	holds func(*trace.NodeState) bool
 	got   func(*trace.NodeState) string
 }
 
-// of is the claim that a node is so.
-func (a aspect) of(id raft.NodeID) claim {
-	return claim{
-		holds: func(m *moment) bool { return a.holds(serverIn(m.state, id)) },
-		got:   func(m *moment) string { return id.String() + ": " + a.got(serverIn(m.state, id)) },
+// forNode returns the predicate that node id satisfies a.
+func (a nodePredicate) forNode(id raft.NodeID) predicate {
+	return predicate{
+		holds: func(m *evalContext) bool { return a.holds(nodeState(m.state, id)) },
+		got:   func(m *evalContext) string { return id.String() + ": " + a.got(nodeState(m.state, id)) },
 	}
 }
 
-// serverIn returns the state of a server. One that is still to come is down, and has nothing.
-func serverIn(s *trace.State, id raft.NodeID) *trace.NodeState {
+// nodeState returns the state of node id. A node that has not joined yet is reported as down and
+// empty.
+func nodeState(s *trace.State, id raft.NodeID) *trace.NodeState {
 	if int(id) < len(s.Nodes) {
 		return &s.Nodes[id]
 	}
 	return &trace.NodeState{}
 }
 
-// ofAll is the claim that every node is so.
-func (a aspect) ofAll() claim {
-	// other returns the first node that is not so, nil if all are.
-	other := func(m *moment) *trace.NodeState {
+// forAllNodes returns the predicate that every node satisfies a.
+func (a nodePredicate) forAllNodes() predicate {
+	// counterexample returns the first node that does not satisfy a, or nil.
+	counterexample := func(m *evalContext) *trace.NodeState {
 		for i := range m.state.Nodes[1:] {
 			if n := &m.state.Nodes[i+1]; !a.holds(n) {
 				return n
@@ -178,60 +185,61 @@ func (a aspect) ofAll() claim {
 		}
 		return nil
 	}
-	return claim{
-		holds: func(m *moment) bool { return other(m) == nil },
-		got: func(m *moment) string {
-			if n := other(m); n != nil {
+	return predicate{
+		holds: func(m *evalContext) bool { return counterexample(m) == nil },
+		got: func(m *evalContext) string {
+			if n := counterexample(m); n != nil {
 				return n.ID.String() + ": " + a.got(n)
 			}
-			return "it is so of every node"
+			return "true for every node"
 		},
 	}
 }
 
-// leaders reads who takes itself for leader: nodes, or how many.
-func (s *scenarioReader) leaders(v value, add adder) {
-	got := func(m *moment) string { return "leaders: " + setText(leaders(m.state)) }
+// parseLeaders parses the "leaders" expectation, which is either a set of nodes or a number of
+// leaders.
+func (s *scenarioReader) parseLeaders(v value, add addFunc) {
+	got := func(m *evalContext) string { return "leaders: " + formatNodeSet(leaders(m.state)) }
 	switch {
-	case v.is("one"):
-		add(v, "one node leads, and no other", claim{holds: func(m *moment) bool { return leaders(m.state).Len() == 1 }, got: got})
+	case v.isKeyword("one"):
+		add(v, "exactly one node is leader", predicate{holds: func(m *evalContext) bool { return leaders(m.state).Len() == 1 }, got: got})
 		return
-	case v.is(somebody):
-		add(v, "somebody leads", claim{holds: func(m *moment) bool { return leaders(m.state) != 0 }, got: got})
-		return
-	}
-	v.takes(patternSchema(quantityPattern))
-	if many, is := quantityOf(v.text, 0, raft.MaxNodes); is && strings.Contains(v.text, " ") { // a number alone is a node
-		add(v, many.String()+" nodes lead", claim{holds: func(m *moment) bool { return many.has(uint64(leaders(m.state).Len())) }, got: got})
+	case v.isKeyword(anyNode):
+		add(v, "at least one node is leader", predicate{holds: func(m *evalContext) bool { return leaders(m.state) != 0 }, got: got})
 		return
 	}
-	want := s.noneOr(v)
-	text := "nobody leads"
+	v.reportSchema(patternSchema(quantityPattern))
+	if many, ok := quantityFromText(v.text, 0, raft.MaxNodes); ok && strings.Contains(v.text, " ") { // a bare number names a node
+		add(v, many.String()+" nodes are leaders", predicate{holds: func(m *evalContext) bool { return many.contains(uint64(leaders(m.state).Len())) }, got: got})
+		return
+	}
+	want := s.parseNodeSetOrNone(v)
+	text := "there is no leader"
 	if want != 0 {
-		text = setText(want) + map[bool]string{true: " leads", false: " lead"}[want.Len() == 1] + ", and no other"
+		text = formatNodeSet(want) + map[bool]string{true: " is the only leader", false: " are the only leaders"}[want.Len() == 1]
 	}
-	add(v, text, claim{holds: func(m *moment) bool { return leaders(m.state) == want }, got: got})
+	add(v, text, predicate{holds: func(m *evalContext) bool { return leaders(m.state) == want }, got: got})
 }
 
-// somebody stands for any node, where a file does not say which.
-const somebody = "some"
+// anyNode is the keyword that matches any node in an expectation.
+const anyNode = "some"
 
-func (s *scenarioReader) nodeOrNone(v value) raft.NodeID {
-	if v.is(raft.None.String()) {
+func (s *scenarioReader) parseNodeOrNone(v value) raft.NodeID {
+	if v.isKeyword(raft.None.String()) {
 		return raft.None
 	}
-	return s.node(v)
+	return s.parseNode(v)
 }
 
-// noneOr reads "none" or a set of nodes.
-func (s *scenarioReader) noneOr(v value) raft.NodeSet {
-	if v.is(raft.None.String()) {
+// parseNodeSetOrNone parses a set of nodes, or "none" for the empty set.
+func (s *scenarioReader) parseNodeSetOrNone(v value) raft.NodeSet {
+	if v.isKeyword(raft.None.String()) {
 		return 0
 	}
-	return s.set(v)
+	return s.parseNodeSet(v)
 }
 
-func setText(set raft.NodeSet) string {
+func formatNodeSet(set raft.NodeSet) string {
 	if set == 0 {
 		return raft.None.String()
 	}
@@ -242,7 +250,7 @@ func setText(set raft.NodeSet) string {
 	return strings.Join(parts, ", ")
 }
 
-// leaders returns the servers that run and take themselves for leader.
+// leaders returns the running nodes that consider themselves leader.
 func leaders(s *trace.State) raft.NodeSet {
 	var set raft.NodeSet
 	for i := range s.Nodes {
@@ -255,67 +263,68 @@ func leaders(s *trace.State) raft.NodeSet {
 
 const down = "down"
 
-func (s *scenarioReader) roleAspect(v value) aspect {
-	want := s.word(v, raft.Follower.String(), raft.PreCandidate.String(), raft.Candidate.String(), raft.Leader.String(), down)
+func (s *scenarioReader) parseRole(v value) nodePredicate {
+	want := s.parseKeyword(v, raft.Follower.String(), raft.PreCandidate.String(), raft.Candidate.String(), raft.Leader.String(), down)
 	role := func(n *trace.NodeState) string {
 		if !n.Up {
 			return down
 		}
 		return n.Role.String()
 	}
-	return aspect{"is " + want, func(n *trace.NodeState) bool {
+	return nodePredicate{"is " + want, func(n *trace.NodeState) bool {
 		got := role(n)
 		return got == want || want == raft.Candidate.String() && got == raft.PreCandidate.String()
 	}, role}
 }
 
-// serversAspect reads by which servers a node goes: a set, or two that are joint, the old
-// one first: {old: [N-1, N-2], new: [N-2, N-3]}.
-func (s *scenarioReader) serversAspect(v value) aspect {
+// parseMembers parses a node's expected configuration: a set of voters, or a joint configuration
+// such as {old: [N-1, N-2], new: [N-2, N-3]}.
+func (s *scenarioReader) parseMembers(v value) nodePredicate {
 	var want raft.Configuration
 	if v.kind == mapping {
-		s.mapping(v, "servers", key{"old", func(v value) { want.Old = s.set(v) }}, key{"new", func(v value) { want.Voters = s.set(v) }})
+		s.parseMapping(v, "members", keySpec{"old", func(v value) { want.Old = s.parseNodeSet(v) }}, keySpec{"new", func(v value) { want.Voters = s.parseNodeSet(v) }})
 	} else {
-		want.Voters = s.noneOr(v)
+		want.Voters = s.parseNodeSetOrNone(v)
 	}
-	return aspect{"goes by the servers " + want.String(), func(n *trace.NodeState) bool { return n.Configuration == want },
+	return nodePredicate{"has members " + want.String(), func(n *trace.NodeState) bool { return n.Configuration == want },
 		func(n *trace.NodeState) string { return n.Configuration.String() }}
 }
 
-// progressKey reads what leaders know of their followers, as {N-1: {N-2: 4}}.
-func (s *scenarioReader) progressKey(name, is string, add adder, of func(raft.Progress) raft.Index) key {
-	return key{name, func(v value) {
-		s.byNode(v, name, func(leader raft.NodeID, v value) {
-			s.byNode(v, name, func(peer raft.NodeID, v value) {
-				want := s.quantity(v, 0, 1_000_000)
-				known := func(m *moment) uint64 { return uint64(of(serverIn(m.state, leader).Progress[peer])) }
-				add(v, fmt.Sprintf("%s has %s %s for %s", leader, is, want, peer), claim{
-					holds: func(m *moment) bool { return want.has(known(m)) },
-					got:   func(m *moment) string { return strconv.FormatUint(known(m), 10) },
+// progressKey defines a key for a leader's per-follower index, such as nextIndex: {N-1: {N-2: 4}}.
+func (s *scenarioReader) progressKey(name string, add addFunc, get func(raft.Progress) raft.Index) keySpec {
+	return keySpec{name, func(v value) {
+		s.parseByNode(v, name, func(leader raft.NodeID, v value) {
+			s.parseByNode(v, name, func(peer raft.NodeID, v value) {
+				want := s.parseQuantity(v, 0, 1_000_000)
+				known := func(m *evalContext) uint64 { return uint64(get(nodeState(m.state, leader).Progress[peer])) }
+				add(v, fmt.Sprintf("%s has %s %s for %s", leader, name, want, peer), predicate{
+					holds: func(m *evalContext) bool { return want.contains(known(m)) },
+					got:   func(m *evalContext) string { return strconv.FormatUint(known(m), 10) },
 				})
 			})
 		})
 	}}
 }
 
-// byNode reads a mapping whose keys are nodes, or one of the others.
-func (s *scenarioReader) byNode(v value, what string, read func(raft.NodeID, value), others ...key) {
+// parseByNode parses a mapping whose keys are node names or one of the keys in others. The name
+// what identifies the mapping in errors.
+func (s *scenarioReader) parseByNode(v value, what string, read func(raft.NodeID, value), others ...keySpec) {
 	if v.kind != mapping {
 		besides := ""
 		if len(others) > 0 {
-			besides = names(others) + ", or "
+			besides = joinKeyNames(others) + ", or "
 		}
-		s.fail(v.at, "%s must be keys with values, not %s: the keys are %snodes, N-1 to N-%d", what, v.kind, besides, s.nodes)
+		s.fail(v.at, "%s must be a mapping, not %s (valid keys: %sN-1 to N-%d)", what, v.kind, besides, s.nodes)
 		return
 	}
-	if v.asks() {
-		v.takes(s.nodesSchema(what, func(v value) { read(1, v) }, others))
+	if v.isProbe() {
+		v.reportSchema(s.nodeMappingSchema(what, func(v value) { read(1, v) }, others))
 		return
 	}
 	for _, f := range v.fields {
-		if i := slices.IndexFunc(others, func(k key) bool { return k.name == f.key }); i >= 0 {
+		if i := slices.IndexFunc(others, func(k keySpec) bool { return k.name == f.key }); i >= 0 {
 			others[i].read(f.value)
-		} else if id := s.node(value{at: f.at, kind: scalar, text: f.key}); id != raft.None {
+		} else if id := s.parseNode(value{at: f.at, kind: scalar, text: f.key}); id != raft.None {
 			read(id, f.value)
 		}
 	}

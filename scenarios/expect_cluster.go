@@ -10,25 +10,26 @@ import (
 	"raftplay/raft/trace"
 )
 
-func listText(list []string) string {
+func formatListOrNone(list []string) string {
 	if len(list) == 0 {
 		return raft.None.String()
 	}
 	return strings.Join(list, "; ")
 }
 
-// waiting reads how many messages wait, in all or at nodes.
-func (s *scenarioReader) waiting(v value, add adder) {
-	one := func(v value, at, unseen string, count func(*trace.State) int) {
-		want := s.quantity(v, 0, 1_000_000)
-		add(v, fmt.Sprintf("messages that wait%s: %s", at, want), claim{
-			holds:  func(m *moment) bool { return want.has(uint64(count(m.state))) },
-			got:    func(m *moment) string { return fmt.Sprintf("%d; %s", count(m.state), waitingText(m.state)) },
-			unseen: unseen,
+// parsePending parses the "pending" expectation: the number of pending messages, in total or per
+// node.
+func (s *scenarioReader) parsePending(v value, add addFunc) {
+	addCount := func(v value, at, unsearchable string, count func(*trace.State) int) {
+		want := s.parseQuantity(v, 0, 1_000_000)
+		add(v, fmt.Sprintf("pending messages%s: %s", at, want), predicate{
+			holds:        func(m *evalContext) bool { return want.contains(uint64(count(m.state))) },
+			got:          func(m *evalContext) string { return fmt.Sprintf("%d; %s", count(m.state), describePending(m.state)) },
+			unsearchable: unsearchable,
 		})
 	}
 	if v.kind != mapping {
-		one(v, "", "", func(s *trace.State) int {
+		addCount(v, "", "", func(s *trace.State) int {
 			all := s.Client.Len()
 			for i := range s.Nodes {
 				all += s.Nodes[i].Inbox.Len() + s.Nodes[i].Outbox.Len()
@@ -37,26 +38,26 @@ func (s *scenarioReader) waiting(v value, add adder) {
 		})
 		return
 	}
-	s.byNode(v, "waiting", func(id raft.NodeID, v value) {
-		one(v, " at "+id.String(), "", func(s *trace.State) int { n := serverIn(s, id); return n.Inbox.Len() + n.Outbox.Len() })
-	}, key{raft.Client.String(), func(v value) {
-		one(v, " for the client", "clients hear each answer at once", func(s *trace.State) int { return s.Client.Len() })
+	s.parseByNode(v, "pending", func(id raft.NodeID, v value) {
+		addCount(v, " at "+id.String(), "", func(s *trace.State) int { n := nodeState(s, id); return n.Inbox.Len() + n.Outbox.Len() })
+	}, keySpec{raft.Client.String(), func(v value) {
+		addCount(v, " for the client", "it delivers client responses immediately", func(s *trace.State) int { return s.Client.Len() })
 	}})
 }
 
-// violations reads the invariants that are broken.
-func (s *scenarioReader) violations(v value, add adder) {
-	want := s.invariants(v)
-	add(v, "invariants broken so far: "+invariantsText(want), brokenIncludes(want))
+// parseViolations parses the "violations" expectation.
+func (s *scenarioReader) parseViolations(v value, add addFunc) {
+	want := s.parseInvariants(v)
+	add(v, "invariants violated so far: "+formatInvariants(want), violationsInclude(want))
 }
 
-func (s *scenarioReader) invariants(v value) []check.Invariant {
+func (s *scenarioReader) parseInvariants(v value) []check.Invariant {
 	var out []check.Invariant
-	if v.is(raft.None.String()) {
+	if v.isKeyword(raft.None.String()) {
 		return nil
 	}
-	s.each(v, func(item value) {
-		if !s.single(item, "the name of an invariant") || item.takes(wordSchema(invariantNames()...)) {
+	s.forEachItem(v, func(item value) {
+		if !s.requireScalar(item, "the name of an invariant") || item.reportSchema(enumSchema(invariantNames()...)) {
 			return
 		}
 		i, err := check.InvariantNamed(item.text)
@@ -68,19 +69,20 @@ func (s *scenarioReader) invariants(v value) []check.Invariant {
 	return out
 }
 
-// brokenIncludes is the claim that all of these invariants are broken. None of them
-// means none at all; others are for the end of the run to report.
-func brokenIncludes(want []check.Invariant) claim {
-	broken := func(m *moment) (got []check.Invariant) {
-		for _, v := range m.broken {
+// violationsInclude returns the predicate that all invariants in want have been violated. Other
+// violations are reported separately, at the end of the run. An empty want requires that there are
+// no violations.
+func violationsInclude(want []check.Invariant) predicate {
+	violated := func(m *evalContext) (got []check.Invariant) {
+		for _, v := range m.violations {
 			got = append(got, v.Invariant)
 		}
 		return got
 	}
-	return claim{
+	return predicate{
 		invariants: want,
-		holds: func(m *moment) bool {
-			got := broken(m)
+		holds: func(m *evalContext) bool {
+			got := violated(m)
 			for _, i := range want {
 				if !slices.Contains(got, i) {
 					return false
@@ -88,14 +90,14 @@ func brokenIncludes(want []check.Invariant) claim {
 			}
 			return len(want) > 0 || len(got) == 0
 		},
-		got: func(m *moment) string { return invariantsText(broken(m)) },
+		got: func(m *evalContext) string { return formatInvariants(violated(m)) },
 	}
 }
 
-func invariantsText(list []check.Invariant) string {
+func formatInvariants(list []check.Invariant) string {
 	texts := make([]string, len(list))
 	for i := range list {
 		texts[i] = list[i].String()
 	}
-	return listText(texts)
+	return formatListOrNone(texts)
 }

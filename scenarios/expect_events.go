@@ -8,78 +8,80 @@ import (
 	"strings"
 
 	"raftplay/raft"
+	"raftplay/raft/alias"
 	"raftplay/raft/trace"
 )
 
-// elected reads who becomes leader.
-func (s *scenarioReader) elected(v value, add adder) {
-	claimOf := func(is func(raft.NodeID) bool) claim {
-		return claim{
-			happens: func(_ *moment, e *trace.Event) bool {
+// parseElected parses the "elected" expectation, which names the nodes that become leader.
+func (s *scenarioReader) parseElected(v value, add addFunc) {
+	electionOf := func(matches func(raft.NodeID) bool) predicate {
+		return predicate{
+			happens: func(_ *evalContext, e *trace.Event) bool {
 				role, changed := e.Value(trace.Role)
-				return changed && raft.Role(role) == raft.Leader && is(e.Node)
+				return changed && raft.Role(role) == raft.Leader && matches(e.Node)
 			},
-			got: func(m *moment) string { return "leaders: " + setText(leaders(m.state)) },
+			got: func(m *evalContext) string { return "leaders: " + formatNodeSet(leaders(m.state)) },
 		}
 	}
-	anybody := claimOf(func(raft.NodeID) bool { return true })
-	if v.is(somebody) {
-		add(v, "somebody is elected", anybody)
+	anyElection := electionOf(func(raft.NodeID) bool { return true })
+	if v.isKeyword(anyNode) {
+		add(v, "a leader is elected", anyElection)
 		return
 	}
-	want := s.noneOr(v)
+	want := s.parseNodeSetOrNone(v)
 	if want == 0 {
-		anybody.nothing = true
-		add(v, "nobody is elected", anybody)
+		anyElection.negated = true
+		add(v, "no leader is elected", anyElection)
 	}
 	for _, id := range want.IDs() {
-		add(v, id.String()+" is elected", claimOf(func(got raft.NodeID) bool { return got == id }))
+		add(v, id.String()+" is elected", electionOf(func(got raft.NodeID) bool { return got == id }))
 	}
 }
 
-// notes reads decisions that nodes explain, by the name of a kind of note or by words:
-// of any node, or as {N-3: vote-log}.
-func (s *scenarioReader) notes(v value, add adder) {
+// parseNotes parses the "notes" expectation. A note is identified by its name or by part of its
+// text, either for any node or per node, as in {N-3: vote-log-behind}.
+func (s *scenarioReader) parseNotes(v value, add addFunc) {
 	if v.kind != mapping {
-		s.each(v, func(item value) { s.note(item, raft.None, add) })
+		s.forEachItem(v, func(item value) { s.parseNote(item, raft.None, add) })
 		return
 	}
-	s.byNode(v, "notes", func(id raft.NodeID, v value) {
-		s.each(v, func(item value) { s.note(item, id, add) })
+	s.parseByNode(v, "notes", func(id raft.NodeID, v value) {
+		s.forEachItem(v, func(item value) { s.parseNote(item, id, add) })
 	})
 }
 
-// likeAName is a text that can only be meant as the name of a kind of note.
-var likeAName = regexp.MustCompile(`^[a-z]+(-[a-z]+)+$`)
+// noteNamePattern matches hyphenated text, which is probably a note name and not an excerpt of a
+// note.
+var noteNamePattern = regexp.MustCompile(`^[a-z]+(-[a-z]+)+$`)
 
-func (s *scenarioReader) note(v value, of raft.NodeID, add adder) {
-	v.takes(wordSchema(noteNames()...))
-	text := s.line(v)
-	who := map[bool]string{true: "somebody", false: of.String()}[of == raft.None]
-	is := func(n raft.Note) bool { return saysSo(n.String(), text) }
-	says := "“" + text + "”"
-	if i := slices.IndexFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return k.Name == text }); i >= 0 {
+func (s *scenarioReader) parseNote(v value, node raft.NodeID, add addFunc) {
+	v.reportSchema(enumSchema(noteNames()...))
+	text := s.parseLine(v)
+	subject := map[bool]string{true: "a node", false: node.String()}[node == raft.None]
+	matches := func(n raft.Note) bool { return containsPhrase(n.String(), text) }
+	quoted := "“" + text + "”"
+	if i := slices.IndexFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return k.Name == alias.Notes.Resolve(text) }); i >= 0 {
 		kind := &raft.NoteKinds[i]
-		is = func(n raft.Note) bool { return n.Code == kind.Code }
-		says = "“" + numbers.ReplaceAllString(kind.Text, "…") + "”"
-	} else if text == "" || likeAName.MatchString(text) && !slices.ContainsFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return strings.Contains(k.Text, text) }) {
-		s.fail(v.at, "no note is called %q%s: give words that the node says, or one of %s", text, Near(text, noteNames()), strings.Join(noteNames(), ", "))
+		matches = func(n raft.Note) bool { return n.Code == kind.Code }
+		quoted = "“" + notePlaceholder.ReplaceAllString(kind.Text, "…") + "”"
+	} else if text == "" || noteNamePattern.MatchString(text) && !slices.ContainsFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return strings.Contains(k.Text, text) }) {
+		s.fail(v.at, "unknown note %q%s: quote part of the note's text, or use one of %s", text, Suggest(text, noteNames()), strings.Join(noteNames(), ", "))
 	}
-	from := func(e *trace.Event) bool { return of == raft.None || e.Node == of }
-	said := func(e *trace.Event) string {
+	from := func(e *trace.Event) bool { return node == raft.None || e.Node == node }
+	matchingNote := func(e *trace.Event) string {
 		if from(e) {
 			for n := range e.Notes.All() {
-				if is(n) {
-					return noteText(e, n)
+				if matches(n) {
+					return formatNote(e, n)
 				}
 			}
 		}
 		return ""
 	}
-	add(v, who+" says "+says, claim{
-		happens: func(_ *moment, e *trace.Event) bool { return said(e) != "" },
-		got: func(m *moment) string {
-			return cmp.Or(said(m.journal.Event(m.state.Seq)), lastNotes(m, from))
+	add(v, subject+" reports "+quoted, predicate{
+		happens: func(_ *evalContext, e *trace.Event) bool { return matchingNote(e) != "" },
+		got: func(m *evalContext) string {
+			return cmp.Or(matchingNote(m.journal.Event(m.state.Seq)), recentNotes(m, from))
 		},
 	})
 }
@@ -92,82 +94,83 @@ func noteNames() []string {
 	return names
 }
 
-// departures are the names of the rules by which a node can depart from Raft.
-func departures() []string {
+// deviationRules returns the names of the rules that can be set in a way that Raft forbids.
+func deviationRules() []string {
 	var names []string
 	for _, d := range raft.RuleList {
-		if d.Instead != "" {
+		if d.CorrectAction != "" {
 			names = append(names, d.Name)
 		}
 	}
 	return names
 }
 
-// departs reads rules that a node acts against because they are switched: of any node, or as
-// {N-3: votesOncePerTerm}; or none.
-func (s *scenarioReader) departs(v value, add adder) {
-	of := func(id raft.NodeID, v value) {
-		s.each(v, func(item value) { s.departure(item, id, add) })
+// parseDeviations parses the "deviations" expectation: the rules that any node or a given node
+// deviates from, as in {N-3: votesOncePerTerm}, or "none".
+func (s *scenarioReader) parseDeviations(v value, add addFunc) {
+	parseRules := func(id raft.NodeID, v value) {
+		s.forEachItem(v, func(item value) { s.parseDeviation(item, id, add) })
 	}
 	if v.kind == mapping {
-		s.byNode(v, "departs", of)
+		s.parseByNode(v, "deviations", parseRules)
 		return
 	}
-	of(raft.None, v)
+	parseRules(raft.None, v)
 }
 
-func (s *scenarioReader) departure(v value, of raft.NodeID, add adder) {
-	happens := func(is func(raft.Note) bool) claim {
-		return claim{
-			happens: func(_ *moment, e *trace.Event) bool {
-				if of != raft.None && e.Node != of {
+func (s *scenarioReader) parseDeviation(v value, node raft.NodeID, add addFunc) {
+	happens := func(matches func(raft.Note) bool) predicate {
+		return predicate{
+			happens: func(_ *evalContext, e *trace.Event) bool {
+				if node != raft.None && e.Node != node {
 					return false
 				}
 				for n := range e.Notes.All() {
-					if is(n) {
+					if matches(n) {
 						return true
 					}
 				}
 				return false
 			},
-			got: func(m *moment) string {
-				return lastNotes(m, func(e *trace.Event) bool { return of == raft.None || e.Node == of })
+			got: func(m *evalContext) string {
+				return recentNotes(m, func(e *trace.Event) bool { return node == raft.None || e.Node == node })
 			},
 		}
 	}
-	if v.is(raft.None.String()) {
-		nobody := happens(func(n raft.Note) bool { return n.Code.Kind().Flags&raft.Departs != 0 })
-		nobody.nothing = true
-		add(v, map[bool]string{true: "nobody departs", false: of.String() + " does not depart"}[of == raft.None]+" from Raft", nobody)
+	if v.isKeyword(raft.None.String()) {
+		noDeviation := happens(func(n raft.Note) bool { return n.Code.Kind().Flags&raft.Deviates != 0 })
+		noDeviation.negated = true
+		add(v, map[bool]string{true: "no node deviates", false: node.String() + " does not deviate"}[node == raft.None]+" from Raft", noDeviation)
 		return
 	}
-	if !s.single(v, "the name of a rule") || v.takes(ruleSchema(departures())) {
+	if !s.requireScalar(v, "the name of a rule") || v.reportSchema(enumSchema(deviationRules()...)) {
 		return
 	}
-	rule, err := raft.RuleNamed(v.text)
+	rule, err := raft.RuleByName(v.text)
 	switch {
 	case err != nil:
 		s.fail(v.at, "%s", err)
-	case rule.Instead == "":
-		s.fail(v.at, "nobody departs from Raft by %s: Raft allows it both ways", rule.Name)
+	case rule.CorrectAction == "":
+		s.fail(v.at, "%s cannot cause a deviation, because Raft allows both settings", rule.Name)
 	default:
-		who := map[bool]string{true: "somebody", false: of.String()}[of == raft.None]
-		add(v, who+" departs from Raft by "+rule.Name, happens(func(n raft.Note) bool { return n.Code == rule.Departure() }))
+		subject := map[bool]string{true: "a node", false: node.String()}[node == raft.None]
+		add(v, subject+" deviates from Raft because of "+rule.Name, happens(func(n raft.Note) bool { return n.Code == rule.DeviationNote() }))
 	}
 }
 
-// numbers are the places of a note's numbers in its text.
-var numbers = regexp.MustCompile(`\{[nrs]?\d\}`)
+// notePlaceholder matches the argument placeholders in the text template of a note.
+var notePlaceholder = regexp.MustCompile(`\{[nrs]?\d\}`)
 
-// saysSo reports whether a note has these words in it. A number in them is a whole one.
-func saysSo(note, words string) bool {
+// containsPhrase reports whether note contains phrase without splitting a number, so that "term 1"
+// does not match "term 12".
+func containsPhrase(note, phrase string) bool {
 	digit := func(text string, at int) bool { return at >= 0 && at < len(text) && text[at] >= '0' && text[at] <= '9' }
 	for from := 0; ; {
-		i := strings.Index(note[from:], words)
+		i := strings.Index(note[from:], phrase)
 		if i < 0 {
 			return false
 		}
-		first, end := from+i, from+i+len(words)
+		first, end := from+i, from+i+len(phrase)
 		if !(digit(note, first) && digit(note, first-1)) && !(digit(note, end-1) && digit(note, end)) {
 			return true
 		}
@@ -175,23 +178,23 @@ func saysSo(note, words string) bool {
 	}
 }
 
-func noteText(e *trace.Event, n raft.Note) string { return fmt.Sprintf("%s: “%s”", e.Node, n) }
+func formatNote(e *trace.Event, n raft.Note) string { return fmt.Sprintf("%s: “%s”", e.Node, n) }
 
-// lastNotes tells what was said last, for an expectation that was not met.
-func lastNotes(m *moment, from func(*trace.Event) bool) string {
-	const events, most = 1000, 3
+// recentNotes describes the latest notes of the events that match from, for a failure message.
+func recentNotes(m *evalContext, from func(*trace.Event) bool) string {
+	const events, maxNotes = 1000, 3
 	var last []string
-	for seq := m.state.Seq; seq > max(m.since, m.state.Seq-events) && len(last) < most; seq-- {
+	for seq := m.state.Seq; seq > max(m.since, m.state.Seq-events) && len(last) < maxNotes; seq-- {
 		if e := m.journal.Event(seq); from(e) {
 			for n := range e.Notes.All() {
-				if text := noteText(e, n); !slices.Contains(last, text) {
+				if text := formatNote(e, n); !slices.Contains(last, text) {
 					last = append(last, text)
 				}
 			}
 		}
 	}
 	if len(last) == 0 {
-		return "nothing is said"
+		return "no notes"
 	}
 	return strings.Join(last, "; ")
 }

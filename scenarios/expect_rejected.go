@@ -9,43 +9,43 @@ import (
 	"raftplay/raft/sim"
 )
 
-// rejected reads steps that cannot be carried out, as in {heartbeat: N-2}, and words of
-// the reason, as in {heartbeat: N-2, because: no leader}.
-func (s *scenarioReader) rejected(v value, add adder) {
-	s.each(v, func(item value) {
-		if item.takes(refTo("rejected-step")) {
+// parseRejected parses the "rejected" expectation: steps that the cluster must refuse, each with an
+// optional excerpt of the error, as in {heartbeat: N-2, reason: leader}.
+func (s *scenarioReader) parseRejected(v value, add addFunc) {
+	s.forEachItem(v, func(item value) {
+		if item.reportSchema(refTo("rejected-step")) {
 			return
 		}
-		because := ""
-		if f := item.field("because"); f != nil {
-			because = s.line(f.value)
+		reason := ""
+		if f := item.field("reason"); f != nil {
+			reason = s.parseLine(f.value)
 			item.fields = slices.Clone(item.fields)
-			item.remove("because")
+			item.remove("reason")
 		}
 		s.steps++
-		step, is := s.step(item)
-		if !is {
+		step, ok := s.parseStep(item)
+		if !ok {
 			return
 		}
 		if step.Expect != nil || step.Question != nil {
-			s.fail(item.at, "what expects or asks is never rejected: give a step that does something")
+			s.fail(item.at, "\"rejected\" needs an action, not an expect or question step")
 		}
 		text := "“" + step.Text + "” is rejected"
-		if because != "" {
-			text += " because “" + because + "”"
+		if reason != "" {
+			text += " with reason “" + reason + "”"
 		}
-		add(item, text, claim{
-			holds: func(m *moment) bool {
-				err, changed := step.try(m)
-				return err != nil && !changed && strings.Contains(err.Error(), because)
+		add(item, text, predicate{
+			holds: func(m *evalContext) bool {
+				err, changed := step.dryRun(m)
+				return err != nil && !changed && strings.Contains(err.Error(), reason)
 			},
-			got: func(m *moment) string {
-				err, changed := step.try(m)
+			got: func(m *evalContext) string {
+				err, changed := step.dryRun(m)
 				switch {
 				case err == nil:
-					return "it can be carried out"
+					return "the step succeeds"
 				case changed:
-					return fmt.Sprintf("it is rejected, but it changed something: %v", err)
+					return fmt.Sprintf("the step is rejected but changes the cluster: %v", err)
 				}
 				return err.Error()
 			},
@@ -53,9 +53,9 @@ func (s *scenarioReader) rejected(v value, add adder) {
 	})
 }
 
-// try carries out the step on a copy of the cluster, and tells why it cannot be, and
-// whether it changed anything all the same.
-func (s Step) try(m *moment) (err error, changed bool) {
+// dryRun applies the step to a copy of the cluster. It returns the step's error, if any, and
+// whether the failed step changed the copy.
+func (s Step) dryRun(m *evalContext) (err error, changed bool) {
 	actions, err := s.Actions(m.state)
 	if err != nil {
 		return err, false
@@ -64,9 +64,9 @@ func (s Step) try(m *moment) (err error, changed bool) {
 	before := c.Fingerprint()
 	for _, a := range actions {
 		if a.Do == sim.RunPolicy {
-			a.Count = 1 // it is rejected before its first move, or not at all
+			a.Count = 1 // a policy can only be rejected before its first move
 		}
-		if err := c.Apply(a); err != nil && !errors.Is(err, sim.ErrNothing) {
+		if err := c.Apply(a); err != nil && !errors.Is(err, sim.ErrNothingToDo) {
 			return err, c.Seq() != m.cluster.Seq() || c.Fingerprint() != before
 		}
 	}

@@ -8,18 +8,18 @@ import (
 	"raftplay/raft/trace"
 )
 
-// expected reads what is expected of the log of N-1.
-func expected(t *testing.T, log string) (*Scenario, error) {
+// parseLogExpectation parses a scenario that expects N-1 to have the given log.
+func parseLogExpectation(t *testing.T, log string) (*Scenario, error) {
 	t.Helper()
 	return Parse("f", []byte("title: T\nsteps:\n  - expect: {log: {N-1: "+log+"}}\n"))
 }
 
-// What a snapshot covers stands before the entries, with or without the term of its
-// last entry; it is part of the log that is expected.
-func TestExpectedLogBehindASnapshot(t *testing.T) {
+// A log expectation must list the snapshot before the entries. The snapshot's last term is
+// optional.
+func TestLogExpectationIncludesSnapshot(t *testing.T) {
 	state := trace.NewState(3)
 	state.Nodes[1].Log = trace.Log{SnapshotIndex: 5, SnapshotTerm: 2, Entries: []raft.Entry{
-		{Term: 3, Kind: raft.TermStart}, {Term: 3, Kind: raft.CommandEntry, Command: "set x 1"}}}
+		{Term: 3, Kind: raft.NoOpEntry}, {Term: 3, Kind: raft.CommandEntry, Command: "set x 1"}}}
 	const got = "N-1: [snapshot 5/t2, 3 no-op, 3 set x 1]"
 	for log, held := range map[string]bool{
 		"[snapshot 5/t2, 3 no-op, 3 set x 1]": true,
@@ -30,12 +30,12 @@ func TestExpectedLogBehindASnapshot(t *testing.T) {
 		"[3, 3]":                              false,
 		"[snapshot 5, 3, 3 set x 2]":          false,
 	} {
-		s, err := expected(t, log)
+		s, err := parseLogExpectation(t, log)
 		if err != nil {
 			t.Errorf("%s: %v", log, err)
 			continue
 		}
-		e, m := s.Sections[0].Steps[0].Expect[0], &moment{state: state}
+		e, m := s.Sections[0].Steps[0].Expect[0], &evalContext{state: state}
 		holds, is := e.holds(m), e.got(m)
 		if holds != held || is != got {
 			t.Errorf("%s: %v, %s", log, holds, is)
@@ -43,10 +43,10 @@ func TestExpectedLogBehindASnapshot(t *testing.T) {
 	}
 }
 
-func TestSnapshotsThatCannotBeExpected(t *testing.T) {
+func TestMalformedSnapshotExpectationsAreRejected(t *testing.T) {
 	for _, log := range []string{"[3, snapshot 5]", "[snapshot 5, snapshot 6]", "[snapshot five]", "[snapshot 5/t]", "[snapshot 5/2]"} {
-		_, err := expected(t, log)
-		if err == nil || !strings.HasPrefix(err.Error(), "f:3:") || !strings.Contains(err.Error(), "a snapshot is written as snapshot 5 or snapshot 5/t2, before the entries") {
+		_, err := parseLogExpectation(t, log)
+		if err == nil || !strings.HasPrefix(err.Error(), "f:3:") || !strings.Contains(err.Error(), "(expected \"snapshot 5\" or \"snapshot 5/t2\" as the first item)") {
 			t.Errorf("%s: %v", log, err)
 		}
 	}

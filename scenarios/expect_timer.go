@@ -7,83 +7,82 @@ import (
 	"raftplay/raft/trace"
 )
 
-// timer is one of a node's two timers, as expectations speak of it.
-type timer struct {
+// timerKind describes the election timer or the heartbeat timer for use in expectations.
+type timerKind struct {
 	key, name string
 	field     trace.Field
 	due       func(*trace.NodeState) int64
 }
 
 var (
-	electionTimer  = timer{"timeout", "election timer", trace.ElectionDue, func(n *trace.NodeState) int64 { return n.ElectionDue }}
-	heartbeatTimer = timer{"heartbeat", "heartbeat timer", trace.HeartbeatDue, func(n *trace.NodeState) int64 { return n.HeartbeatDue }}
+	electionTimer  = timerKind{"electionTimer", "election timer", trace.ElectionDue, func(n *trace.NodeState) int64 { return n.ElectionDue }}
+	heartbeatTimer = timerKind{"heartbeatTimer", "heartbeat timer", trace.HeartbeatDue, func(n *trace.NodeState) int64 { return n.HeartbeatDue }}
 )
 
-// untimed is why no search can look for what timers do.
-const untimed = "each timer runs out whenever it can"
+// timersUnsearchable is the reason why the model checker cannot evaluate timer expectations.
+const timersUnsearchable = "it lets any timer expire at any time"
 
-// timer reads what is expected of the nodes' timers: whether they run, in how many
-// milliseconds they run out, whether they begin anew, and whose is the first.
-func (s *scenarioReader) timer(v value, t timer, add adder) {
-	s.byNode(v, t.key, func(id raft.NodeID, v value) { s.timerOf(v, t, id, add) }, key{"first", func(v value) {
-		want := s.set(v)
-		add(v, "the first "+t.name+" to run out: that of "+setText(want), claim{
-			holds:  func(m *moment) bool { return t.first(m.state) == want },
-			got:    func(m *moment) string { return "that of " + setText(t.first(m.state)) },
-			unseen: untimed,
+// parseTimers parses a timer expectation: per node, whether the timer is running, its remaining
+// time or whether it was restarted, and optionally which node's timer expires first.
+func (s *scenarioReader) parseTimers(v value, t timerKind, add addFunc) {
+	s.parseByNode(v, t.key, func(id raft.NodeID, v value) { s.parseNodeTimer(v, t, id, add) }, keySpec{"first", func(v value) {
+		want := s.parseNodeSet(v)
+		add(v, "the first "+t.name+" to expire belongs to "+formatNodeSet(want), predicate{
+			holds:        func(m *evalContext) bool { return t.firstToExpire(m.state) == want },
+			got:          func(m *evalContext) string { return formatNodeSet(t.firstToExpire(m.state)) },
+			unsearchable: timersUnsearchable,
 		})
 	}})
 }
 
-func (s *scenarioReader) timerOf(v value, t timer, id raft.NodeID, add adder) {
+func (s *scenarioReader) parseNodeTimer(v value, t timerKind, id raft.NodeID, add addFunc) {
 	text := fmt.Sprintf("the %s of %s ", t.name, id)
-	left := func(m *moment) (ms int64, runs bool) {
-		due := t.due(serverIn(m.state, id))
+	remaining := func(m *evalContext) (ms int64, runs bool) {
+		due := t.due(nodeState(m.state, id))
 		return due - m.state.Time, due > 0
 	}
-	c := claim{unseen: untimed, got: func(m *moment) string {
-		if ms, runs := left(m); runs {
-			return fmt.Sprintf("it runs out in %d ms", ms)
+	c := predicate{unsearchable: timersUnsearchable, got: func(m *evalContext) string {
+		if ms, runs := remaining(m); runs {
+			return fmt.Sprintf("it expires in %d ms", ms)
 		}
-		return "it does not run"
+		return "it is not running"
 	}}
 	switch {
-	case v.is("running"):
-		text += "runs"
-		c.holds = func(m *moment) bool { _, runs := left(m); return runs }
-	case v.is("none"):
-		text += "does not run"
-		c.holds = func(m *moment) bool { _, runs := left(m); return !runs }
-	case v.is("restarted"):
-		text += "begins anew"
-		c.happens = func(_ *moment, e *trace.Event) bool {
+	case v.isKeyword("running"):
+		text += "is running"
+		c.holds = func(m *evalContext) bool { _, runs := remaining(m); return runs }
+	case v.isKeyword("none"):
+		text += "is not running"
+		c.holds = func(m *evalContext) bool { _, runs := remaining(m); return !runs }
+	case v.isKeyword("restarted"):
+		text += "is restarted"
+		c.happens = func(_ *evalContext, e *trace.Event) bool {
 			due, changed := e.Value(t.field)
 			return e.Node == id && changed && due > 0
 		}
-	case v.takes(numberSchema(0, longestMs, quantityPattern)):
+	case v.reportSchema(numberSchema(0, maxDurationMs, quantityPattern)):
 		return
 	default:
-		want, is := quantityOf(v.text, 0, longestMs)
-		if !is {
-			s.fail(v.at, "running, none, restarted, or in how many ms it runs out, as in 100, at most 50 or 100-200, is wanted, not %q", v.String())
+		want, ok := quantityFromText(v.text, 0, maxDurationMs)
+		if !ok {
+			s.fail(v.at, "expected running, none, restarted or the remaining milliseconds (such as 100, at most 50 or 100-200), got %q", v.String())
 		}
-		text += "runs out in " + want.text + " ms"
-		c.holds = func(m *moment) bool { ms, runs := left(m); return runs && want.has(uint64(max(ms, 0))) }
+		text += "expires in " + want.text + " ms"
+		c.holds = func(m *evalContext) bool { ms, runs := remaining(m); return runs && want.contains(uint64(max(ms, 0))) }
 	}
 	add(v, text, c)
 }
 
-// first returns the nodes whose timers run out before all others, or at the same moment
-// as the first.
-func (t timer) first(s *trace.State) (first raft.NodeSet) {
-	least := int64(0)
+// firstToExpire returns the nodes whose timer has the earliest deadline.
+func (t timerKind) firstToExpire(s *trace.State) (first raft.NodeSet) {
+	earliest := int64(0)
 	for i := range s.Nodes {
 		switch due := t.due(&s.Nodes[i]); {
-		case due == 0 || least > 0 && due > least:
-		case due == least:
+		case due == 0 || earliest > 0 && due > earliest:
+		case due == earliest:
 			first = first.With(s.Nodes[i].ID)
 		default:
-			least, first = due, raft.SetOf(s.Nodes[i].ID)
+			earliest, first = due, raft.SetOf(s.Nodes[i].ID)
 		}
 	}
 	return first

@@ -10,53 +10,55 @@ import (
 	"raftplay/raft/sim"
 )
 
-// key is what a mapping may hold: a name, and what is done with the value.
-type key struct {
+// keySpec is a key that a mapping accepts, with the function that parses its value.
+type keySpec struct {
 	name string
 	read func(value)
 }
 
-// formerKeys are names that keys once had. They are read for ever, and never
-// written again.
-var formerKeys = map[string]string{"store": "stateMachine"}
-
-// isCalled reports whether a file may call the key so. The keys of rules are their
-// names.
-func (k key) isCalled(name string) bool {
-	return k.name == name || k.name == formerKeys[name] || k.name == raft.RuleNameToday(name)
+// matches reports whether name is the key's name or, if the key is a rule, a former name of that
+// rule.
+func (k keySpec) matches(name string) bool {
+	return k.name == name || k.name == raft.CurrentRuleName(name)
 }
 
-// mapping reads the keys of v, which is called what in mistakes.
-func (r *reader) mapping(v value, what string, keys ...key) {
+// parseMapping calls the parser of each key that is present in v, and reports unknown and duplicate
+// keys. The name what identifies the mapping in errors and in the schema.
+func (r *reader) parseMapping(v value, what string, keys ...keySpec) {
 	if v.kind != mapping {
-		r.fail(v.at, "%s must be keys with values, not %s: the keys are %s", what, v.kind, names(keys))
+		r.fail(v.at, "%s must be a mapping, not %s (valid keys: %s)", what, v.kind, joinKeyNames(keys))
 		return
 	}
-	if v.asks() {
-		v.takes(r.keysSchema(what, keys))
+	if v.isProbe() {
+		v.reportSchema(r.mappingSchema(what, keys))
 		return
 	}
-	seen := map[string]bool{}
+	seen := map[string]string{} // for each key that was read, its spelling in the file
 fields:
 	for _, f := range v.fields {
 		for _, k := range keys {
-			if k.isCalled(f.key) {
-				if seen[k.name] {
+			if k.matches(f.key) {
+				switch first, duplicate := seen[k.name]; {
+				case !duplicate:
+					seen[k.name] = f.key
+					k.read(f.value)
+				case first == k.name && f.key != k.name:
+					r.failBothSpellings(f.at, f.key, k.name)
+				case first != k.name && f.key == k.name:
+					r.failBothSpellings(f.at, first, k.name)
+				default:
 					r.fail(f.at, "%q is given twice", k.name)
-					continue fields
 				}
-				seen[k.name] = true
-				k.read(f.value)
 				continue fields
 			}
 		}
-		r.fail(f.at, "%s has no key %q%s: the keys are %s", what, f.key, Near(f.key, keyNames(keys)), names(keys))
+		r.fail(f.at, "%s has no key %q%s; valid keys: %s", what, f.key, Suggest(f.key, keyNames(keys)), joinKeyNames(keys))
 	}
 }
 
-func names(keys []key) string { return strings.Join(keyNames(keys), ", ") }
+func joinKeyNames(keys []keySpec) string { return strings.Join(keyNames(keys), ", ") }
 
-func keyNames(keys []key) []string {
+func keyNames(keys []keySpec) []string {
 	list := make([]string, len(keys))
 	for i, k := range keys {
 		list[i] = k.name
@@ -64,57 +66,59 @@ func keyNames(keys []key) []string {
 	return list
 }
 
-// single reports whether v is a single value, and says so if it is not.
-func (r *reader) single(v value, wanted string) bool {
+// requireScalar reports whether v is a scalar. If it is not, requireScalar records an error that
+// says what was expected.
+func (r *reader) requireScalar(v value, expected string) bool {
 	if v.kind == scalar {
 		return true
 	}
-	if v.kind == nothing {
-		r.fail(v.at, "the value is missing: %s is wanted", wanted)
+	if v.kind == empty {
+		r.fail(v.at, "missing value: expected %s", expected)
 	} else {
-		r.fail(v.at, "%s is wanted, not %s", wanted, v.kind)
+		r.fail(v.at, "expected %s, got %s", expected, v.kind)
 	}
 	return false
 }
 
-// line reads a text of one line.
-func (r *reader) line(v value) string {
-	text := strings.TrimSpace(r.text(v, maxLine))
+// parseLine parses a single line of text and trims the white space around it.
+func (r *reader) parseLine(v value) string {
+	text := strings.TrimSpace(r.parseText(v, maxTitleBytes))
 	if strings.ContainsFunc(text, func(c rune) bool { return c < ' ' || c == 0x7f }) {
 		r.fail(v.at, "the text must be on one line")
 	}
 	return text
 }
 
-// text reads a text of any number of lines, at most longest bytes.
-func (r *reader) text(v value, longest int) string {
-	if !r.single(v, "text") || v.takes(textSchema(longest)) {
+// parseText parses text of at most maxBytes bytes, which may span several lines.
+func (r *reader) parseText(v value, maxBytes int) string {
+	if !r.requireScalar(v, "text") || v.reportSchema(textSchema(maxBytes)) {
 		return ""
 	}
-	if len(v.text) > longest {
-		r.fail(v.at, "the text has %d bytes: %d are allowed", len(v.text), longest)
+	if len(v.text) > maxBytes {
+		r.fail(v.at, "the text has %d bytes (maximum %d)", len(v.text), maxBytes)
 	}
 	return v.text
 }
 
-// number reads a whole number from low to high.
-func (r *reader) number(v value, low, high uint64) uint64 {
-	wanted := fmt.Sprintf("a whole number from %d to %d", low, high)
-	if !r.single(v, wanted) || v.takes(numberSchema(low, high, "")) {
+// parseUint parses an integer from low to high. It returns low after an error.
+func (r *reader) parseUint(v value, low, high uint64) uint64 {
+	expected := fmt.Sprintf("an integer from %d to %d", low, high)
+	if !r.requireScalar(v, expected) || v.reportSchema(numberSchema(low, high, "")) {
 		return low
 	}
 	n, err := strconv.ParseUint(v.text, 10, 64)
 	if err != nil || n < low || n > high {
-		r.fail(v.at, "%s is wanted, not %q", wanted, v.text)
+		r.fail(v.at, "expected %s, got %q", expected, v.text)
 		return low
 	}
 	return n
 }
 
-// span reads two numbers such as 150-300, or one that stands for both.
-func (r *reader) span(v value, low uint64) (from, to int64) {
-	wanted := fmt.Sprintf("one number or two such as 10-20, from %d to %d, in rising order,", low, longestMs)
-	if !r.single(v, wanted) || v.takes(numberSchema(low, longestMs, spanPattern)) {
+// parseRange parses a range of milliseconds such as 150-300. A single number is both ends of the
+// range.
+func (r *reader) parseRange(v value, low uint64) (from, to int64) {
+	expected := fmt.Sprintf("a number or an ascending range such as 10-20, from %d to %d", low, maxDurationMs)
+	if !r.requireScalar(v, expected) || v.reportSchema(numberSchema(low, maxDurationMs, rangePattern)) {
 		return int64(low), int64(low)
 	}
 	first, second, two := strings.Cut(v.text, "-")
@@ -123,92 +127,93 @@ func (r *reader) span(v value, low uint64) (from, to int64) {
 	if two {
 		b, err2 = strconv.ParseUint(strings.TrimSpace(second), 10, 64)
 	}
-	if err1 != nil || err2 != nil || a < low || b < a || b > longestMs {
-		r.fail(v.at, "%s is wanted, not %q", wanted, v.text)
+	if err1 != nil || err2 != nil || a < low || b < a || b > maxDurationMs {
+		r.fail(v.at, "expected %s, got %q", expected, v.text)
 		return int64(low), int64(low)
 	}
 	return int64(a), int64(b)
 }
 
-// truth reads true or false.
-func (r *reader) truth(v value) bool {
-	if v.takes(truthSchema) {
+// parseBool parses true or false.
+func (r *reader) parseBool(v value) bool {
+	if v.reportSchema(boolSchema) {
 		return false
 	}
-	return r.word(v, "true", "false") == "true"
+	return r.parseKeyword(v, "true", "false") == "true"
 }
 
-// word reads one of the given words.
-func (r *reader) word(v value, words ...string) string {
-	wanted := strings.Join(words, ", ")
-	if len(words) > 1 {
-		wanted = "one of " + wanted
+// parseKeyword parses one of the given keywords. It returns "" after an error.
+func (r *reader) parseKeyword(v value, keywords ...string) string {
+	expected := strings.Join(keywords, ", ")
+	if len(keywords) > 1 {
+		expected = "one of " + expected
 	}
-	if !r.single(v, wanted) || v.takes(wordSchema(words...)) {
+	if !r.requireScalar(v, expected) || v.reportSchema(enumSchema(keywords...)) {
 		return ""
 	}
-	for _, w := range words {
+	for _, w := range keywords {
 		if v.text == w {
 			return w
 		}
 	}
-	r.fail(v.at, "%s is wanted, not %q", wanted, v.text)
+	r.fail(v.at, "invalid value %q (expected %s)", v.text, expected)
 	return ""
 }
 
-// each calls read for every item of a list, or for the single value in its place.
-func (r *reader) each(v value, read func(value)) {
+// forEachItem calls read for each item of the list v. Any other value is treated as a list of one
+// item.
+func (r *reader) forEachItem(v value, read func(value)) {
 	switch v.kind {
 	case list:
-		if v.asks() {
-			v.takes(listSchema(r.ask(read)))
+		if v.isProbe() {
+			v.reportSchema(listSchema(r.schemaOf(read)))
 		}
 		for _, item := range v.items {
 			read(item)
 		}
-	case nothing:
-		r.fail(v.at, "the value is missing: a list is wanted")
+	case empty:
+		r.fail(v.at, "missing value: expected a list")
 	default:
 		read(v)
 	}
 }
 
-// listed returns the value of a key that holds a list, and reports a key that stands
-// alone.
-func (r *reader) listed(name string, v value) value {
-	if v.kind == nothing {
-		r.fail(v.at, "%s is empty: write what it holds in the lines below it, each with a dash, or %s: []", name, name)
+// requireList returns v, the value of the key name. If the key has no value, it records an error
+// and returns an empty list.
+func (r *reader) requireList(name string, v value) value {
+	if v.kind == empty {
+		r.fail(v.at, "%s is empty: add items below it, each with a dash, or write %s: []", name, name)
 		v.kind = list
 	}
 	return v
 }
 
-// lines reads a list of one-line texts.
-func (r *reader) lines(v value) []string {
+// parseLines parses a list of single-line texts.
+func (r *reader) parseLines(v value) []string {
 	var out []string
-	r.each(v, func(item value) { out = append(out, r.line(item)) })
+	r.forEachItem(v, func(item value) { out = append(out, r.parseLine(item)) })
 	return out
 }
 
-// node reads a server of the cluster, N-2 or 2.
-func (s *scenarioReader) node(v value) raft.NodeID {
-	wanted := fmt.Sprintf("a node, N-1 to N-%d,", s.nodes)
-	if !s.single(v, wanted) || v.asks() && v.takes(s.nodeSchema()) {
+// parseNode parses the name or number of a node in the cluster, such as N-2 or 2.
+func (s *scenarioReader) parseNode(v value) raft.NodeID {
+	expected := fmt.Sprintf("N-1 to N-%d", s.nodes)
+	if !s.requireScalar(v, "a node ("+expected+")") || v.isProbe() && v.reportSchema(s.nodeSchema()) {
 		return raft.None
 	}
-	id, ok := raft.NodeNamed(v.text)
+	id, ok := raft.ParseNodeID(v.text)
 	if !ok || int(id) > s.nodes {
-		s.fail(v.at, "%s is wanted, not %q", wanted, v.text)
+		s.fail(v.at, "unknown node %q (expected %s)", v.text, expected)
 		return raft.None
 	}
 	return id
 }
 
-// set reads one node or a list of them.
-func (s *scenarioReader) set(v value) raft.NodeSet {
+// parseNodeSet parses one node or a non-empty list of nodes.
+func (s *scenarioReader) parseNodeSet(v value) raft.NodeSet {
 	var set raft.NodeSet
-	s.each(v, func(item value) {
-		if id := s.node(item); id != raft.None {
+	s.forEachItem(v, func(item value) {
+		if id := s.parseNode(item); id != raft.None {
 			set = set.With(id)
 		}
 	})
@@ -218,12 +223,12 @@ func (s *scenarioReader) set(v value) raft.NodeSet {
 	return set
 }
 
-// order reads nodes of which each has one place.
-func (s *scenarioReader) order(v value) (order sim.Order) {
-	s.each(v, func(item value) {
-		id := s.node(item)
+// parseOrder parses a non-empty list of distinct nodes.
+func (s *scenarioReader) parseOrder(v value) (order sim.Order) {
+	s.forEachItem(v, func(item value) {
+		id := s.parseNode(item)
 		if id != raft.None && slices.Contains(order, id) {
-			s.fail(item.at, "%s is named twice: each node has one turn in a round", id)
+			s.fail(item.at, "%s is listed twice: each node gets one turn per round", id)
 		}
 		order = append(order, id)
 	})
@@ -233,13 +238,13 @@ func (s *scenarioReader) order(v value) (order sim.Order) {
 	return order
 }
 
-// messageType reads the name of a type of message.
-func (r *reader) messageType(v value) raft.MessageType {
-	words := make([]string, len(raft.MessageKinds))
+// parseMessageType parses the name of a message type.
+func (r *reader) parseMessageType(v value) raft.MessageType {
+	keywords := make([]string, len(raft.MessageKinds))
 	for i, k := range raft.MessageKinds {
-		words[i] = k.Name
+		keywords[i] = k.Name
 	}
-	name := r.word(v, words...)
+	name := r.parseKeyword(v, keywords...)
 	for _, k := range raft.MessageKinds {
 		if k.Name == name {
 			return k.Type

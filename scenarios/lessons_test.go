@@ -9,39 +9,39 @@ import (
 	"raftplay/scenarios"
 )
 
-// lessons returns the names of the lessons, each found by the one before it.
-func lessons() (way []string) {
-	for name := "why-a-leader"; name != ""; _, name = scenarios.LessonAt(name) {
-		way = append(way, name)
+// lessons returns the names of the lessons in order, by following the links from the first lesson.
+func lessons() (sequence []string) {
+	for name := "why-a-leader"; name != ""; _, name = scenarios.LessonPosition(name) {
+		sequence = append(sequence, name)
 	}
-	return way
+	return sequence
 }
 
 func TestLessonsFollowOneAnother(t *testing.T) {
-	way := lessons()
-	if len(way) != 12 || way[11] != "commit-rule" {
-		t.Errorf("the way is %q", way)
+	sequence := lessons()
+	if len(sequence) != 12 || sequence[11] != "commit-rule" {
+		t.Errorf("the lessons are %q", sequence)
 	}
-	for i, name := range way {
-		if place, _ := scenarios.LessonAt(name); place != i+1 {
-			t.Errorf("%s has the place %d, want %d", name, place, i+1)
+	for i, name := range sequence {
+		if position, _ := scenarios.LessonPosition(name); position != i+1 {
+			t.Errorf("%s has position %d, want %d", name, position, i+1)
 		}
 	}
-	if place, next := scenarios.LessonAt("two-leaders"); place != 0 || next != "" {
-		t.Errorf("a challenge is lesson %d, before %q", place, next)
+	if position, next := scenarios.LessonPosition("two-leaders"); position != 0 || next != "" {
+		t.Errorf("a challenge has lesson position %d and next lesson %q", position, next)
 	}
 }
 
-// The challenges follow one another from grade to grade, and none is left out.
+// The sequence of challenges is ordered by difficulty and includes every challenge in the library.
 func TestChallengesFollowOneAnother(t *testing.T) {
-	var way, all []string
-	grade := 0
-	for name := "elect-n2"; name != ""; name = scenarios.ChallengeAfter(name) {
-		way = append(way, name)
-		if g := load(t, name).Challenge.Grade; g < grade {
-			t.Errorf("%s has the grade %d, and follows one of %d", name, g, grade)
+	var sequence, all []string
+	difficulty := 0
+	for name := "elect-n2"; name != ""; name = scenarios.NextChallenge(name) {
+		sequence = append(sequence, name)
+		if g := load(t, name).Challenge.Difficulty; g < difficulty {
+			t.Errorf("%s has difficulty %d but follows a challenge of difficulty %d", name, g, difficulty)
 		} else {
-			grade = g
+			difficulty = g
 		}
 	}
 	for _, name := range scenarios.List() {
@@ -49,16 +49,16 @@ func TestChallengesFollowOneAnother(t *testing.T) {
 			all = append(all, name)
 		}
 	}
-	slices.Sort(way)
+	slices.Sort(sequence)
 	slices.Sort(all)
-	if !slices.Equal(way, all) {
-		t.Errorf("the way is %q, the challenges are %q", way, all)
+	if !slices.Equal(sequence, all) {
+		t.Errorf("the sequence is %q, but the library has %q", sequence, all)
 	}
 }
 
-// A lesson asks a few questions, each at a moment of its own. What a question asks is shown
-// before the next one: an expectation says that it came so.
-func TestLessonsShowWhatTheyAsk(t *testing.T) {
+// A lesson has three to five questions, each at a different event. An expectation confirms each
+// answer before the next question.
+func TestLessonsConfirmTheirAnswers(t *testing.T) {
 	kinds := map[string]int{}
 	for _, name := range lessons() {
 		t.Run(name, func(t *testing.T) {
@@ -67,12 +67,12 @@ func TestLessonsShowWhatTheyAsk(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			var open *shown
+			var open *openQuestion
 			for !p.Done() {
 				step, _ := p.Next()
 				if step.Question != nil {
 					open.check(t, p)
-					open = &shown{line: step.Line, results: len(p.Results()), asked: len(p.Asked())}
+					open = &openQuestion{line: step.Line, results: len(p.Results()), asked: len(p.Asked())}
 				}
 				if _, err := p.Step(); err != nil {
 					t.Fatal(err)
@@ -81,14 +81,14 @@ func TestLessonsShowWhatTheyAsk(t *testing.T) {
 			open.check(t, p)
 			asked := p.Asked()
 			if n := len(asked); n < 3 || n > 5 {
-				t.Errorf("it asks %d questions: 3 to 5 are asked", n)
+				t.Errorf("the lesson has %d questions, want 3 to 5", n)
 			}
 			if asked[len(asked)-1].Event == p.Run().Journal().Len() {
-				t.Error("nothing happens behind the last question")
+				t.Error("nothing happens after the last question")
 			}
 			for i, q := range asked {
 				if i > 0 && q.Event == asked[i-1].Event {
-					t.Errorf("two questions stand at event %d: the page can ask only one", q.Event)
+					t.Errorf("two questions are at event %d, but the browser can show only one", q.Event)
 				}
 				switch {
 				case q.Choices != nil:
@@ -102,58 +102,58 @@ func TestLessonsShowWhatTheyAsk(t *testing.T) {
 		})
 	}
 	if len(kinds) != 3 {
-		t.Errorf("the lessons ask for %v: choices, nodes and messages are wanted", kinds)
+		t.Errorf("the lessons use the question kinds %v, want choices, nodes and messages", kinds)
 	}
 }
 
-// shown is a question whose answer a run has still to show.
-type shown struct {
-	line, results, asked int // its line, and how many results and questions there were before it
+// openQuestion is a question whose answer the run has not yet confirmed.
+type openQuestion struct {
+	line, results, asked int // the question's line, and the numbers of results and questions before it
 }
 
-// check looks whether the run has shown it by now.
-func (q *shown) check(t *testing.T, p *scenarios.Player) {
+// check verifies that the run has confirmed the answer by now.
+func (q *openQuestion) check(t *testing.T, p *scenarios.Player) {
 	t.Helper()
 	if q == nil {
 		return
 	}
 	asked, results := p.Asked()[q.asked], p.Results()[q.results:]
 	if len(results) > 0 && results[0].Event == asked.Event {
-		t.Errorf("line %d: an expectation at the moment of the question tells its answer", q.line)
+		t.Errorf("line %d: an expectation directly after the question reveals its answer", q.line)
 	}
 	about := func(r scenarios.Result) bool {
 		return asked.Node == raft.None || strings.Contains(r.Text, asked.Node.String())
 	}
 	if !slices.ContainsFunc(results, about) {
-		t.Errorf("line %d: no expectation before the next question shows the answer", q.line)
+		t.Errorf("line %d: no expectation confirms the answer before the next question", q.line)
 	}
 	if asked.Message != 0 && p.Run().Journal().Last().Find(asked.Message) != nil {
-		t.Errorf("line %d: the message that is asked for still waits when the next question comes", q.line)
+		t.Errorf("line %d: the correct message is still pending at the next question", q.line)
 	}
 }
 
-// Every answer has words of its own, short enough for a phone.
-func TestLessonsAnswerEveryAnswer(t *testing.T) {
+// Every answer has its own feedback, and all texts are short enough for a phone screen.
+func TestLessonsExplainEveryAnswer(t *testing.T) {
 	for _, name := range lessons() {
 		for _, q := range play(t, load(t, name)).Asked() {
-			said := []string{q.Why}
+			feedback := []string{q.Explanation}
 			for _, c := range q.Choices {
-				said = append(said, c.Why)
+				feedback = append(feedback, c.Explanation)
 				if len(c.Text) > 80 {
-					t.Errorf("%s: the choice %q is long", name, c.Text)
+					t.Errorf("%s: the choice %q is longer than 80 bytes", name, c.Text)
 				}
 			}
-			for _, why := range q.Wrong {
-				said = append(said, why)
+			for _, why := range q.Incorrect {
+				feedback = append(feedback, why)
 			}
-			said = append(said, q.Others)
-			said = slices.DeleteFunc(said, func(s string) bool { return s == "" })
-			if len(said) < 2 {
-				t.Errorf("%s: %q says nothing of a wrong answer", name, q.Words)
+			feedback = append(feedback, q.IncorrectDefault)
+			feedback = slices.DeleteFunc(feedback, func(s string) bool { return s == "" })
+			if len(feedback) < 2 {
+				t.Errorf("%s: %q has no feedback for incorrect answers", name, q.Prompt)
 			}
-			for i, why := range said {
-				if len(why) > 240 || !strings.HasSuffix(why, ".") || slices.Contains(said[:i], why) {
-					t.Errorf("%s: %q is answered by %q", name, q.Words, why)
+			for i, why := range feedback {
+				if len(why) > 240 || !strings.HasSuffix(why, ".") || slices.Contains(feedback[:i], why) {
+					t.Errorf("%s: %q has feedback that is over 240 bytes, repeated or without a final period: %q", name, q.Prompt, why)
 				}
 			}
 		}

@@ -6,31 +6,31 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"raftplay/raft/alias"
 )
 
-// Format tells how a scenario is written, in Markdown.
+// FormatReference is the reference documentation of the scenario format, in Markdown.
 //
 //go:embed README.md
-var Format []byte
+var FormatReference []byte
 
 //go:embed */*.yaml */*.table
-var files embed.FS
+var libraryFS embed.FS
 
-// shelves are the folders of the library, in the order in which it is read: the
-// lessons, then the deliberate bugs, then the challenges.
-var shelves = []string{"lessons", "examples", "reference", "bugs", "challenges"}
+// libraryDirs are the directories of the built-in library, in listing order.
+var libraryDirs = []string{"lessons", "examples", "reference", "bugs", "challenges"}
 
-// List returns the names of the library's scenarios: each shelf in alphabetical
-// order, one after the other.
+// List returns the names of the built-in scenarios, grouped by directory and sorted within each.
 func List() []string {
 	var names []string
-	for _, shelf := range shelves {
-		entries, err := files.ReadDir(shelf)
+	for _, dir := range libraryDirs {
+		entries, err := libraryFS.ReadDir(dir)
 		if err != nil {
-			panic(err) // the library is part of the program
+			panic(err) // the directories are embedded, so they always exist
 		}
 		for _, e := range entries {
-			if name, is := strings.CutSuffix(e.Name(), ".yaml"); is {
+			if name, ok := strings.CutSuffix(e.Name(), ".yaml"); ok {
 				names = append(names, name)
 			}
 		}
@@ -38,49 +38,96 @@ func List() []string {
 	return names
 }
 
-// formerNames are names that scenarios of the library once had. Addresses with
-// them open for ever.
-var formerNames = map[string]string{"refusesStaleLeaders": "rejectsStaleLeaders"}
+// CategoryOf returns the library directory that holds the named built-in scenario,
+// such as "lessons". It returns "" if there is no such scenario.
+func CategoryOf(name string) string {
+	for _, dir := range libraryDirs {
+		if _, err := libraryFS.ReadFile(path.Join(dir, name+".yaml")); err == nil {
+			return dir
+		}
+	}
+	return ""
+}
 
-// Source returns the file of a scenario of the library.
-func Source(name string) ([]byte, error) { return read(name, ".yaml") }
+// Source returns the YAML file of the named built-in scenario. Former names are accepted.
+func Source(name string) ([]byte, error) { return readLibraryFile(name, ".yaml") }
 
-// Table returns the trace table that a scenario of the library must give.
-func Table(name string) ([]byte, error) { return read(name, ".table") }
+// Table returns the expected trace table of the named built-in scenario.
+func Table(name string) ([]byte, error) { return readLibraryFile(name, ".table") }
 
-// Load returns a scenario of the library.
-func Load(name string) (*Scenario, error) { return LoadAs("", name) }
+// Load parses the named built-in scenario. Former names are accepted.
+func Load(name string) (*Scenario, error) { return LoadWithVersion("", name) }
 
-// LoadAs is Load, as [ParseAs] is [Parse].
-func LoadAs(engine, name string) (*Scenario, error) {
+// LoadWithVersion is like [Load], but uses the given default behavior version, as
+// [ParseWithVersion] does.
+func LoadWithVersion(version, name string) (*Scenario, error) {
 	src, err := Source(name)
 	if err != nil {
 		return nil, err
 	}
-	if today, former := formerNames[name]; former {
-		name = today
-	}
-	return ParseAs(engine, name+".yaml", src)
+	name = alias.Scenarios.Resolve(name)
+	return ParseWithVersion(version, name+".yaml", src)
 }
 
-func read(name, ending string) ([]byte, error) {
-	if today, former := formerNames[name]; former {
-		name = today
-	}
+func readLibraryFile(name, extension string) ([]byte, error) {
+	name = alias.Scenarios.Resolve(name)
 	if !slices.Contains(List(), name) {
-		return nil, fmt.Errorf("there is no scenario %q: the library has %s", name, strings.Join(List(), ", "))
+		return nil, fmt.Errorf("unknown scenario %q; the library has %s", name, strings.Join(List(), ", "))
 	}
 	var content []byte
 	var err error
-	for _, shelf := range shelves {
-		if content, err = files.ReadFile(path.Join(shelf, name+ending)); err == nil {
+	for _, dir := range libraryDirs {
+		if content, err = libraryFS.ReadFile(path.Join(dir, name+extension)); err == nil {
 			break
 		}
 	}
 	return content, err
 }
 
-// baseName returns a file's name without its directory and its ending.
+// baseName returns a file's name without its directory and extension.
 func baseName(file string) string {
 	return strings.TrimSuffix(path.Base(file), path.Ext(file))
+}
+
+// lessons lists the lessons in teaching order, from the first election to Figure 8 of the Raft
+// paper. Each lesson builds on the earlier ones. This list is the only definition of the order.
+var lessons = []string{
+	"why-a-leader",
+	"first-election",
+	"split-vote",
+	"log-replication",
+	"slow-follower",
+	"leader-crash",
+	"who-may-win",
+	"log-repair",
+	"stale-leader",
+	"client-asks-again",
+	"old-entries",
+	"commit-rule",
+}
+
+// challenges lists the challenges in order of increasing difficulty.
+var challenges = []string{
+	"elect-n2", "step-down", "rejected-vote", "fewest-deliveries", "everybody-knows",
+	"two-leaders", "forgotten-command", "added-twice", "longer-log", "three-terms",
+	"committed-at-last", "repair-without-heartbeat", "two-leaders-one-term", "stale-read", "three-entries",
+	"longer-log-votes", "lost-entry", "bug-of-2015", "lease-read", "figure-8-by-hand",
+}
+
+// NextChallenge returns the name of the challenge after the named one, or "" if there is none.
+func NextChallenge(name string) string {
+	if i := slices.Index(challenges, name); i >= 0 && i+1 < len(challenges) {
+		return challenges[i+1]
+	}
+	return ""
+}
+
+// LessonPosition returns the 1-based position of the named scenario among the lessons, or 0 if it
+// is not a lesson. It also returns the name of the next lesson, or "" if there is none.
+func LessonPosition(name string) (number int, next string) {
+	number = slices.Index(lessons, name) + 1
+	if number > 0 && number < len(lessons) {
+		next = lessons[number]
+	}
+	return number, next
 }

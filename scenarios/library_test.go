@@ -28,21 +28,21 @@ func play(t *testing.T, s *scenarios.Scenario) *scenarios.Player {
 	return p
 }
 
-// Every scenario of the library plays to its end, everything comes as it says,
-// and its trace table is the one beside it, row for row.
-func TestLibrary(t *testing.T) {
+// Every library scenario plays to its end, meets its expectations and produces the trace table in
+// its .table file.
+func TestLibraryScenariosVerify(t *testing.T) {
 	for _, name := range scenarios.List() {
 		t.Run(name, func(t *testing.T) {
 			s := load(t, name)
 			p := play(t, s)
-			for _, failure := range append(p.Failures(), s.TryChallenge(nil)...) {
+			for _, failure := range append(p.Failures(), s.VerifyChallenge(nil)...) {
 				t.Error(failure)
 			}
 			want, err := scenarios.Table(name)
 			if err != nil {
 				t.Fatal(err)
 			}
-			got := export.TablesText(trace.Tables(p.Run().Journal()))
+			got := export.FormatTables(trace.Tables(p.Run().Journal()))
 			for _, line := range scenarios.CompareTables(string(want), got) {
 				t.Error(line)
 			}
@@ -50,29 +50,27 @@ func TestLibrary(t *testing.T) {
 	}
 }
 
-// What a reader sees of a scenario is there: words for the whole and for every
-// section, tags, and something that ticks off in every section; of a challenge also hints,
-// and a way that looks right and is not.
-func TestLibraryIsWrittenForReaders(t *testing.T) {
+// Every library scenario has a description and tags, and every section has a title, text and an
+// expectation. Every challenge has hints and a wrong solution.
+func TestLibraryScenariosAreDocumented(t *testing.T) {
 	for _, name := range scenarios.List() {
 		s := load(t, name)
-		if s.Name != name || s.About == "" || len(s.Tags) == 0 {
-			t.Errorf("%s: name %q, about %q, tags %v", name, s.Name, s.About, s.Tags)
+		if s.Name != name || s.Description == "" || len(s.Tags) == 0 {
+			t.Errorf("%s: name %q, description %q, tags %v", name, s.Name, s.Description, s.Tags)
 		}
 		for _, part := range s.Sections {
 			expects := slices.ContainsFunc(part.Steps, func(step scenarios.Step) bool { return step.Expect != nil })
-			if part.Title == "" || part.Prose == "" || !expects {
-				t.Errorf("%s, section %q: it needs a title, prose and an expectation", name, part.Title)
+			if part.Title == "" || part.Text == "" || !expects {
+				t.Errorf("%s, section %q: it needs a title, text and an expectation", name, part.Title)
 			}
 		}
-		if c := s.Challenge; c != nil && (len(c.Hints) == 0 || len(c.Wrong) == 0) {
-			t.Errorf("%s: the challenge needs hints, and a wrong way", name)
+		if c := s.Challenge; c != nil && (len(c.Hints) == 0 || len(c.WrongSolution) == 0) {
+			t.Errorf("%s: the challenge needs hints and a wrong solution", name)
 		}
 	}
 }
 
-// Figure 8 is about one rule: without it the very same steps lose an entry that
-// was committed.
+// Without the rule commitsOwnTermOnly, the steps of Figure 8 lose a committed entry.
 func TestFigure8NeedsTheCommitRule(t *testing.T) {
 	s := load(t, "commit-rule")
 	if broken := play(t, s).Violations(); len(broken) > 0 {
@@ -81,11 +79,12 @@ func TestFigure8NeedsTheCommitRule(t *testing.T) {
 	s.Config.Rules.CommitsOwnTermOnly = false
 	broken := play(t, s).Violations()
 	if len(broken) == 0 || broken[0].Invariant != check.LeaderCompleteness {
-		t.Fatalf("without the rule Leader Completeness must break, got %v", broken)
+		t.Fatalf("without the rule, want a Leader Completeness violation, got %v", broken)
 	}
 }
 
-// The two endings of the scenario with two leaders are the same.
+// The two-leader reference scenario ends in the same state whether the held messages are discarded
+// or delivered late.
 func TestDiscardedAndDeliveredMessagesEndAlike(t *testing.T) {
 	lost := play(t, load(t, "test_command_2_leaders_1")).Run().Journal().Last()
 	late := play(t, load(t, "test_command_2_leaders_2")).Run().Journal().Last()
@@ -98,22 +97,22 @@ func TestDiscardedAndDeliveredMessagesEndAlike(t *testing.T) {
 	}
 }
 
-func TestLoadNamesTheLibrary(t *testing.T) {
+func TestLoadErrorListsScenarios(t *testing.T) {
 	_, err := scenarios.Load("frist-election")
 	if err == nil || !containsAll(err.Error(), `"frist-election"`, "first-election", "test_command_1") {
-		t.Errorf("the error must say what there is, got: %v", err)
+		t.Errorf("the error should list the available scenarios, got: %v", err)
 	}
 }
 
 func TestCompareTablesShowsTheRowsThatDiffer(t *testing.T) {
 	want := "Section 1: A\nNode | Op\nN-1  | CRASH\n\nSection 2: B\nNode | Op\nN-2  | RESTART\n"
 	if diff := scenarios.CompareTables(want, "Section 1: A\nNode | Op\nN-1 | CRASH\n\nSection 2: B\nNode | Op\nN-2 | RESTART\n"); diff != nil {
-		t.Errorf("padding is no difference: %q", diff)
+		t.Errorf("padding should be ignored: %q", diff)
 	}
 	got := scenarios.CompareTables(want, "Section 1: A\nNode | Op\nN-1 | CRASH\nN-1 | RESTART\n\nSection 2: B\nNode | Op\nN-3 | RESTART\n")
 	wanted := []string{
-		"table 1, line 4 of 3 (4 came):", "  want (nothing)", "  got  N-1 | RESTART",
-		"table 2, line 3 of 3 (3 came):", "  want N-2 | RESTART", "  got  N-3 | RESTART",
+		"table 1, line 4 (want 3 lines, got 4):", "  want (no row)", "  got  N-1 | RESTART",
+		"table 2, line 3 (want 3 lines, got 3):", "  want N-2 | RESTART", "  got  N-3 | RESTART",
 	}
 	if !slices.Equal(got, wanted) {
 		t.Errorf("got %q, want %q", got, wanted)

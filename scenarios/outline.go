@@ -8,90 +8,90 @@ import (
 	"github.com/goccy/go-yaml/token"
 )
 
-// Outline is a scenario's text in its parts, as an editor shows them: its words,
-// its sections and their steps. [Change] changes the text by them.
+// Outline is the structure of a scenario file as the editor displays it: title, description,
+// sections and steps. An [Edit] addresses sections and steps by their index in the outline.
 type Outline struct {
-	Title    *Words           `json:"title"` // null: it has none
-	About    *Words           `json:"about"`
-	Sections []OutlineSection `json:"sections"`
-	Keys     [][3]int         `json:"keys"`     // in the file's order: line, first and last column
-	Comments [][2]int         `json:"comments"` // line and column, from 1: to the line's end
+	Title       *OutlineText     `json:"title"` // nil if the key is absent
+	Description *OutlineText     `json:"about"`
+	Sections    []OutlineSection `json:"sections"`
+	Keys        [][3]int         `json:"keys"`     // line, first column and last column of each key, in file order
+	Comments    [][2]int         `json:"comments"` // 1-based line and column at which each comment starts
 }
 
-// Words are a text of the scenario. Locked is why only the text can change it, ""
-// if [Change] can.
-type Words struct {
+// OutlineText is a text field in an [Outline]. Locked is the reason why [ApplyEdit] cannot change
+// the field, or "" if it can.
+type OutlineText struct {
 	Value  string `json:"value"`
 	Locked string `json:"locked"`
 }
 
-// OutlineSection is a section, or what stands before the first one.
+// OutlineSection is a section of an [Outline], or the top-level steps before the first section.
 type OutlineSection struct {
-	Before bool          `json:"before"` // the steps before the first section: they have no words
-	Title  *Words        `json:"title"`
-	Prose  *Words        `json:"prose"`
-	Steps  []OutlineStep `json:"steps"`
-	Begin  string        `json:"begin"` // why no section can begin in it, "" if one can
-	Join   string        `json:"join"`  // why it cannot be joined with the one before, "" if it can
+	TopLevel   bool          `json:"before"` // true for the top-level steps, which have no title or text
+	Title      *OutlineText  `json:"title"`
+	Text       *OutlineText  `json:"prose"`
+	Steps      []OutlineStep `json:"steps"`
+	SplitError string        `json:"begin"` // reason why the section cannot be split, or ""
+	MergeError string        `json:"join"`  // reason why the section cannot be merged into the previous one, or ""
 }
 
-// OutlineStep is a step as the file has it, without its dash.
+// OutlineStep is the source text of a step, without the leading dash.
 type OutlineStep struct {
-	Text   string `json:"text"`
-	Remark string `json:"remark"` // the comment at its end
-	From   int    `json:"from"`   // its first line, from 1
-	To     int    `json:"to"`     // its last one
+	Text    string `json:"text"`
+	Comment string `json:"remark"` // the step's trailing comment
+	From    int    `json:"from"`   // first line, 1-based
+	To      int    `json:"to"`     // last line, inclusive
 }
 
-// OutlineOf reads a scenario's text. The error tells, as [Mistakes], why it is no
-// YAML that a scenario can be written in; other mistakes are left to [Parse].
-func OutlineOf(src []byte) (*Outline, error) {
-	d, err := newDraft(src)
+// ParseOutline returns the outline of a scenario file. It returns an [ErrorList] if src is outside
+// the YAML subset that scenarios use. All other errors are left for [Parse] to report.
+func ParseOutline(src []byte) (*Outline, error) {
+	d, err := newTextEditor(src)
 	if err != nil {
 		return nil, err
 	}
-	out := &Outline{Title: d.words(d.root.field("title")), About: d.words(d.root.field("about")),
+	out := &Outline{Title: d.outlineText(d.root.field("title")), Description: d.outlineText(d.root.field(d.root.keyAsWritten("scenario", "description"))),
 		Sections: []OutlineSection{}, Keys: [][3]int{}, Comments: [][2]int{}}
-	parts := d.parts()
+	parts := d.sections()
 	for i, p := range parts {
-		section := OutlineSection{Before: p.before, Steps: []OutlineStep{}}
-		if !p.before {
-			section.Title, section.Prose = d.words(p.own.field("title")), d.words(p.own.field("prose"))
+		section := OutlineSection{TopLevel: p.topLevel, Steps: []OutlineStep{}}
+		if !p.topLevel {
+			section.Title, section.Text = d.outlineText(p.node.field("title")), d.outlineText(p.node.field(p.node.keyAsWritten("section", "text")))
 		}
-		if steps := p.own.field("steps"); steps != nil {
+		if steps := p.node.field("steps"); steps != nil {
 			for _, item := range steps.value.items {
-				section.Steps = append(section.Steps, d.step(item))
+				section.Steps = append(section.Steps, d.outlineStep(item))
 			}
 		}
-		section.Begin = reason(d.canBegin(parts, i))
-		section.Join = reason(d.canJoin(parts, i))
+		section.SplitError = errorText(d.checkSplit(parts, i))
+		section.MergeError = errorText(d.checkMerge(parts, i))
 		out.Sections = append(out.Sections, section)
 	}
-	d.colours(out)
+	d.addHighlights(out)
 	return out, nil
 }
 
-func reason(err error) string {
+func errorText(err error) string {
 	if err == nil {
 		return ""
 	}
 	return err.Error()
 }
 
-// words returns what a field says.
-func (d *draft) words(f *field) *Words {
+// outlineText returns the outline form of a text field, or nil if f is nil.
+func (d *textEditor) outlineText(f *field) *OutlineText {
 	if f == nil {
 		return nil
 	}
-	w := &Words{Value: tidy(f.value.text)}
+	w := &OutlineText{Value: trimTrailingSpace(f.value.text)}
 	if f.value.kind == list || f.value.kind == mapping {
-		w.Value, w.Locked = f.value.String(), fmt.Sprintf("%q is %s, and not a text", f.key, f.value.kind)
+		w.Value, w.Locked = f.value.String(), fmt.Sprintf("%q is %s, not text", f.key, f.value.kind)
 	}
 	return w
 }
 
-// step returns a step as it is written, its lines moved to the left.
-func (d *draft) step(item value) OutlineStep {
+// outlineStep returns the source of a step with its indentation removed.
+func (d *textEditor) outlineStep(item value) OutlineStep {
 	first := lineStart(d.src, item.from)
 	column := strings.Repeat(" ", item.from-first)
 	lines := strings.Split(d.src[item.from:item.to], "\n")
@@ -103,24 +103,24 @@ func (d *draft) step(item value) OutlineStep {
 	}
 	out := OutlineStep{Text: strings.Join(lines, "\n"), From: lineAt(d.src, item.from), To: lineAt(d.src, item.to)}
 	if remark, found := strings.CutPrefix(strings.TrimLeft(d.src[item.to:lineEnd(d.src, item.to)], " \t"), "#"); found {
-		out.Remark = strings.TrimSpace(remark)
+		out.Comment = strings.TrimSpace(remark)
 	}
 	return out
 }
 
-// colours tells where keys and comments are.
-func (d *draft) colours(out *Outline) {
+// addHighlights records the positions of keys and comments in out, for syntax highlighting.
+func (d *textEditor) addHighlights(out *Outline) {
 	at, line, start := 0, 1, 0
-	column := func(to int) int { // of a place that is not before the one asked for last
+	column := func(to int) int { // offsets must be passed in ascending order
 		line += strings.Count(d.src[at:to], "\n")
 		at, start = to, lineStart(d.src, to)
 		return 1 + utf8.RuneCountInString(d.src[start:to])
 	}
-	keys := map[int]int{} // by where they begin, where they end
-	d.root.eachKey(func(f field) { keys[f.from] = f.to })
+	keys := map[int]int{} // maps the start offset of each key to its end offset
+	d.root.walkFields(func(f field) { keys[f.from] = f.to })
 	for _, t := range d.tokens {
-		from := d.places[t].from
-		if to, is := keys[from]; is && t.Type != token.CommentType {
+		from := d.spans[t].from
+		if to, ok := keys[from]; ok && t.Type != token.CommentType {
 			first := column(from)
 			out.Keys = append(out.Keys, [3]int{line, first, first + utf8.RuneCountInString(d.src[from:to]) - 1})
 		} else if t.Type == token.CommentType {
@@ -130,13 +130,13 @@ func (d *draft) colours(out *Outline) {
 	}
 }
 
-// eachKey calls see with all fields in a value.
-func (v value) eachKey(see func(field)) {
+// walkFields calls visit for every field nested in v, in file order.
+func (v value) walkFields(visit func(field)) {
 	for _, item := range v.items {
-		item.eachKey(see)
+		item.walkFields(visit)
 	}
 	for _, f := range v.fields {
-		see(f)
-		f.value.eachKey(see)
+		visit(f)
+		f.value.walkFields(visit)
 	}
 }

@@ -11,43 +11,43 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Player plays a scenario step by step. Whoever holds it may stop at any point
-// and go on with the run by hand. It is not safe for concurrent use.
+// Player plays a scenario step by step. The caller may stop at any point and continue the run with
+// its own actions. A Player is not safe for concurrent use.
 type Player struct {
-	scenario *Scenario
-	run      *sim.Run
-	checker  *check.Checker
-	checked  int // events that the checker has seen
-	steps    []Step
-	sections []int
-	next     int
-	results  []Result
-	asked    []Asked
-	unasked  []failure // questions that could not be asked
+	scenario         *Scenario
+	run              *sim.Run
+	checker          *check.Checker
+	checked          int // number of events passed to the checker
+	steps            []Step
+	sections         []int
+	next             int
+	results          []Result
+	asked            []AskedQuestion
+	invalidQuestions []failure // questions whose answer did not exist when they were reached
 
-	stepBegan, sectionBegan int // the events before the last step that did something, and before its section
-	lookedAt                int // events, by expectations that look back
+	stepStart, sectionStart int // journal length before the last acting step and before the current section
+	lookBackEvents          int // events visited by temporal expectations; see maxLookBackEvents
 
-	// GoOn, if it is set, is asked after each move of a policy whether to go on. A
-	// step that is stopped by it cannot be carried out.
-	GoOn func() bool
+	// Continue, if set, is called after each move of a policy. If it returns false, the step stops
+	// and fails.
+	Continue func() bool
 }
 
-// NewPlayer returns a player before the first step. The error tells of a
-// configuration that is out of range.
+// NewPlayer returns a player positioned before the first step. It returns an error if the
+// configuration is invalid.
 func (s *Scenario) NewPlayer() (*Player, error) {
 	run, err := sim.NewRun(s.Config)
 	if err != nil {
 		return nil, err
 	}
-	p := &Player{scenario: s, run: run, checker: check.New(s.Config.Nodes), stepBegan: run.Journal().Len(), sectionBegan: run.Journal().Len()}
+	p := &Player{scenario: s, run: run, checker: check.New(s.Config.Nodes), stepStart: run.Journal().Len(), sectionStart: run.Journal().Len()}
 	p.steps, p.sections = s.Steps()
-	p.check()
+	p.checkNewEvents()
 	return p, nil
 }
 
-// Play plays the scenario to its end. The error tells of a step that could not
-// be carried out; expectations that do not hold are no error.
+// Play plays the whole scenario. It returns an error if a step cannot be performed. Failed
+// expectations are not errors; use [Player.Failures] to get them.
 func (s *Scenario) Play() (*Player, error) {
 	p, err := s.NewPlayer()
 	for err == nil && !p.Done() {
@@ -56,42 +56,41 @@ func (s *Scenario) Play() (*Player, error) {
 	return p, err
 }
 
-// Run returns the run so far.
+// Run returns the run played so far.
 func (p *Player) Run() *sim.Run { return p.run }
 
-// Results returns the expectations looked at so far, in order.
+// Results returns the results of all expectations evaluated so far, in order.
 func (p *Player) Results() []Result { return p.results }
 
-// Asked returns the questions that the run has come to, in order. One that cannot be
-// asked, because its answer does not exist there, is left out and is among the failures.
-func (p *Player) Asked() []Asked { return p.asked }
+// Asked returns the questions reached so far, in order. A question whose answer does not exist at
+// that point is omitted and reported by [Player.Failures].
+func (p *Player) Asked() []AskedQuestion { return p.asked }
 
-// Violations returns the invariants that the run has broken so far.
+// Violations returns the invariant violations of the run so far.
 func (p *Player) Violations() []check.Violation { return p.checker.Violations() }
 
-// Done reports whether all steps were played.
+// Done reports whether all steps have been played.
 func (p *Player) Done() bool { return p.next == len(p.steps) }
 
-// Next returns the step that [Player.Step] will play and its section, as an
-// index. It must not be called when the player is done.
+// Next returns the step that [Player.Step] will play next and the index of its section. It panics
+// if the player is done.
 func (p *Player) Next() (step Step, section int) { return p.steps[p.next], p.sections[p.next] }
 
-// Step plays the next step and returns the results of its expectations. The
-// error tells, with the step's place, why it cannot be carried out; the player
-// then stays where it is. A policy that finds nothing to move is no error. A question
-// never keeps a run from going on.
+// Step plays the next step and returns the results of its expectations. If the step cannot be
+// performed, Step returns an [ErrorList] with the step's position and does not advance. A policy
+// with nothing to do is not an error, and a question never blocks.
 func (p *Player) Step() ([]Result, error) {
 	step := p.steps[p.next]
 	fail := func(err error) error {
-		return Mistakes{{p.scenario.File, step.Line, step.Column, fmt.Sprintf("%s: %s", step.Text, err)}}
+		return ErrorList{{p.scenario.File, step.Line, step.Column, fmt.Sprintf("%s: %s", step.Text, err)}}
 	}
 	if step.Question != nil {
-		p.ask(step)
+		p.recordQuestion(step)
 		p.next++
 		return nil, nil
 	}
 	if step.Expect != nil {
-		results, err := p.look(step.Expect)
+		results, err := p.evaluate(step.Expect)
 		if err != nil {
 			return nil, fail(err)
 		}
@@ -99,42 +98,42 @@ func (p *Player) Step() ([]Result, error) {
 		return results, nil
 	}
 	if n := p.run.Journal().Len(); n > MaxEvents {
-		return nil, fail(fmt.Errorf("the run has %d events: a scenario may have %d", n, MaxEvents))
+		return nil, fail(fmt.Errorf("the run has %d events (a scenario may have at most %d)", n, MaxEvents))
 	}
 	actions, err := step.Actions(p.run.Journal().Last())
 	if err != nil {
 		return nil, fail(err)
 	}
-	p.stepBegan = p.run.Journal().Len()
-	if step.action.Do == sim.Begin {
-		p.sectionBegan = p.stepBegan
+	p.stepStart = p.run.Journal().Len()
+	if step.action.Do == sim.BeginSection {
+		p.sectionStart = p.stepStart
 	}
 	for _, a := range actions {
-		if n := p.run.Acted(); n >= MaxSteps {
-			return nil, fail(fmt.Errorf("the run has %d actions: it may have no more", n))
+		if n := p.run.ActionCount(); n >= MaxSteps {
+			return nil, fail(fmt.Errorf("the run has reached the limit of %d actions", n))
 		}
 		stopped := false
 		err := p.run.ApplyWhile(a, func() bool {
-			stopped = p.GoOn != nil && !p.GoOn()
+			stopped = p.Continue != nil && !p.Continue()
 			return !stopped
 		})
-		p.check()
+		p.checkNewEvents()
 		switch {
-		case errors.Is(err, sim.ErrNothing):
+		case errors.Is(err, sim.ErrNothingToDo):
 		case err != nil:
 			return nil, fail(err)
 		case stopped:
-			return nil, fail(errors.New("the run gets too long to be played here"))
-		case step.moves > 0 && p.run.Journal().Event(p.run.Journal().Len()).Move >= step.moves:
-			return nil, fail(fmt.Errorf("it is not over after %d moves: give it a count, an until or less time", step.moves))
+			return nil, fail(errors.New("the run is too long to be played here"))
+		case step.maxMoves > 0 && p.run.Journal().Event(p.run.Journal().Len()).Move >= step.maxMoves:
+			return nil, fail(fmt.Errorf("still running after %d moves: add count or until, or wait for a shorter time", step.maxMoves))
 		}
 	}
 	p.next++
 	return nil, nil
 }
 
-// Actions returns what the step does in a run that stands in the given state.
-// The error tells of a message that it names and that does not wait.
+// Actions returns the simulator actions that the step performs in the given state. It returns an
+// error if the step selects a message that is not pending.
 func (s Step) Actions(state *trace.State) ([]sim.Action, error) {
 	if s.Expect != nil || s.Question != nil {
 		return nil, nil
@@ -162,38 +161,38 @@ func (s Step) Actions(state *trace.State) ([]sim.Action, error) {
 	return out, nil
 }
 
-// stepWithin is Step for a run that must not get too long: it asks GoOn before each step,
-// too.
-func (p *Player) stepWithin() error {
-	if p.GoOn != nil && !p.GoOn() {
+// stepBounded is like Step, but also calls Continue before the step.
+func (p *Player) stepBounded() error {
+	if p.Continue != nil && !p.Continue() {
 		next := p.steps[p.next]
-		return Mistakes{{p.scenario.File, next.Line, next.Column, "the run gets too long to be played here"}}
+		return ErrorList{{p.scenario.File, next.Line, next.Column, "the run is too long to be played here"}}
 	}
 	_, err := p.Step()
 	return err
 }
 
-// ask notes a question, or why it cannot be asked.
-func (p *Player) ask(step Step) {
+// recordQuestion records the question of step, or a failure if its answer does not exist.
+func (p *Player) recordQuestion(step Step) {
 	state := p.run.Journal().Last()
-	asked, err := step.Question.ask(state)
+	asked, err := step.Question.resolve(state)
 	if err == nil {
 		p.asked = append(p.asked, asked)
 		return
 	}
-	p.unasked = append(p.unasked, failure{state.Seq, p.scenario.mistake(step, "the question cannot be asked after event %d: %s", state.Seq, err)})
+	p.invalidQuestions = append(p.invalidQuestions, failure{state.Seq, p.scenario.formatError(step, "the question cannot be asked after event %d: %s", state.Seq, err)})
 }
 
-func (p *Player) check() {
+func (p *Player) checkNewEvents() {
 	for ; p.checked < p.run.Journal().Len(); p.checked++ {
 		p.checker.Check(p.run.Journal().Event(p.checked + 1))
 	}
 }
 
-// look returns what came of expectations. The error tells that they cost too much.
-func (p *Player) look(expected []Expectation) ([]Result, error) {
+// evaluate returns the results of the expectations at the current event. It returns an error if
+// they exceed maxLookBackEvents.
+func (p *Player) evaluate(expected []Expectation) ([]Result, error) {
 	j := p.run.Journal()
-	m := &moment{state: j.Last(), journal: j, broken: p.checker.Violations(), cluster: p.run.Cluster()}
+	m := &evalContext{state: j.Last(), journal: j, violations: p.checker.Violations(), cluster: p.run.Cluster()}
 	results := make([]Result, len(expected))
 	for i, e := range expected {
 		r := &results[i]
@@ -205,23 +204,22 @@ func (p *Player) look(expected []Expectation) ([]Result, error) {
 			r.Got = r.got(m)
 		}
 	}
-	if err := p.lookBack(results, m); err != nil {
+	if err := p.evaluateTemporal(results, m); err != nil {
 		return nil, err
 	}
 	p.results = append(p.results, results...)
 	return results, nil
 }
 
-// failure is something that did not come as the scenario says.
+// failure is a difference between the run and what the scenario expects.
 type failure struct {
-	event int // the Seq after which it shows
+	event int // event at which the failure was detected
 	text  string
 }
 
-// Failures returns what did not come as the scenario says: expectations that did
-// not hold, questions whose answer did not exist, and violations that no expectation
-// names, not even one that is still to come. It is complete once the player is done; of
-// a run that ends with a step that cannot be played it tells what failed before.
+// Failures describes the failed expectations, the questions without a valid answer, and the
+// invariant violations that no step of the scenario expects. The list covers the steps played so
+// far.
 func (p *Player) Failures() []string {
 	var out []string
 	for _, f := range p.failures() {
@@ -230,8 +228,7 @@ func (p *Player) Failures() []string {
 	return out
 }
 
-// FailedAt returns the Seq of the event after which the first of the failures shows, 0
-// if there is none.
+// FailedAt returns the event number of the earliest failure, or 0 if there is none.
 func (p *Player) FailedAt() int {
 	all := p.failures()
 	if len(all) == 0 {
@@ -240,8 +237,9 @@ func (p *Player) FailedAt() int {
 	return slices.MinFunc(all, func(a, b failure) int { return a.event - b.event }).event
 }
 
-// NoStepExpects is said of an invariant that breaks, though the scenario is not there to show that. The page looks for it.
-const NoStepExpects = "an invariant was broken that no step expects"
+// UnexpectedViolation is the text that marks a failure as an invariant violation that the scenario
+// does not expect. The front end searches failure messages for it.
+const UnexpectedViolation = "unexpected invariant violation"
 
 func (p *Player) failures() []failure {
 	var out []failure
@@ -251,20 +249,21 @@ func (p *Player) failures() []failure {
 				p.scenario.File, r.Line, r.Column, r.Event, r.Text, r.Got)})
 		}
 	}
-	out = append(out, p.unasked...)
+	out = append(out, p.invalidQuestions...)
 	for _, v := range p.scenario.Unexpected(p.checker.Violations()) {
-		out = append(out, failure{v.Event, fmt.Sprintf("%s: %s: %s", p.scenario.File, NoStepExpects, v)})
+		out = append(out, failure{v.Event, fmt.Sprintf("%s: %s: %s", p.scenario.File, UnexpectedViolation, v)})
 	}
 	return out
 }
 
-// mistake returns what is wrong with a step, behind its place.
-func (s *Scenario) mistake(at Step, format string, args ...any) string {
-	return Mistake{s.File, at.Line, at.Column, fmt.Sprintf(format, args...)}.Error()
+// formatError formats an error message prefixed with the file position of the step at.
+func (s *Scenario) formatError(at Step, format string, args ...any) string {
+	return ParseError{s.File, at.Line, at.Column, fmt.Sprintf(format, args...)}.Error()
 }
 
-// Breaks returns the invariants that the scenario's steps expect to be broken, in their order.
-func (s *Scenario) Breaks() (expected []check.Invariant) {
+// ExpectedViolations returns the invariants that the scenario's steps expect to be violated, in
+// step order.
+func (s *Scenario) ExpectedViolations() (expected []check.Invariant) {
 	steps, _ := s.Steps()
 	for _, step := range steps {
 		for _, e := range step.Expect {
@@ -274,34 +273,33 @@ func (s *Scenario) Breaks() (expected []check.Invariant) {
 	return expected
 }
 
-// Unexpected returns those of the violations that no step of the scenario expects, nor the
-// goal of its challenge.
-func (s *Scenario) Unexpected(broken []check.Violation) []check.Violation {
-	expected := s.Breaks()
+// Unexpected returns the violations that neither a step nor the challenge's goal expects.
+func (s *Scenario) Unexpected(violations []check.Violation) []check.Violation {
+	expected := s.ExpectedViolations()
 	if s.Challenge != nil {
 		expected = append(expected, s.Challenge.invariants()...)
 	}
-	return slices.DeleteFunc(slices.Clone(broken), func(v check.Violation) bool { return slices.Contains(expected, v.Invariant) })
+	return slices.DeleteFunc(slices.Clone(violations), func(v check.Violation) bool { return slices.Contains(expected, v.Invariant) })
 }
 
-// Untitled returns the scenario of a run that follows none.
+// Untitled returns a placeholder scenario for a run that was not started from a scenario.
 func Untitled(config sim.Config) *Scenario {
-	return &Scenario{Title: untitled, Config: config, Profile: sim.SettingsOf(config).Profile}
+	return &Scenario{Title: defaultTitle, Config: config, Profile: sim.SettingsOf(config).Profile}
 }
 
-// untitled is the title of what has none of its own.
-const untitled = "A Raft run"
+// defaultTitle is the title of a run that has no scenario.
+const defaultTitle = "A Raft run"
 
-// Document returns a run of the scenario with the scenario's words, for export.
+// Document combines run with the scenario's title, description and section texts for export.
 func (s *Scenario) Document(run *sim.Run) export.Document {
-	d := export.Document{Title: s.Title, About: s.About, Engine: sim.Newest().Version,
+	d := export.Document{Title: s.Title, About: s.Description, Engine: sim.LatestVersion().Version,
 		Config: sim.SettingsOf(run.Config()), Actions: run.Actions(), Journal: run.Journal()}
 	for _, part := range s.Sections {
 		if part.Title != "" {
-			section := export.Section{Title: part.Title, Prose: part.Prose, Uses: part.Uses, Tests: part.Tests}
+			section := export.Section{Title: part.Title, Prose: part.Text, Uses: part.Uses, Tests: part.Tests}
 			for _, step := range part.Steps {
 				if step.Question != nil {
-					section.Questions = append(section.Questions, step.Question.Words)
+					section.Questions = append(section.Questions, step.Question.Prompt)
 				}
 			}
 			d.Sections = append(d.Sections, section)

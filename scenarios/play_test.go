@@ -12,8 +12,8 @@ import (
 	"raftplay/scenarios"
 )
 
-// lesson parses a scenario of three nodes with these steps.
-func lesson(t *testing.T, steps ...string) *scenarios.Scenario {
+// withSteps parses a three-node scenario with the given steps.
+func withSteps(t *testing.T, steps ...string) *scenarios.Scenario {
 	t.Helper()
 	s, err := scenarios.Parse("lesson.yaml", []byte("title: T\nsteps:\n  - "+strings.Join(steps, "\n  - ")+"\n"))
 	if err != nil {
@@ -22,8 +22,8 @@ func lesson(t *testing.T, steps ...string) *scenarios.Scenario {
 	return s
 }
 
-// A player goes step by step; a section's beginning is a step of its own, and
-// expectations tick off as they are reached.
+// A player plays one step at a time and returns the results of expectations as it reaches them. The
+// start of a section is a step.
 func TestPlayerGoesStepByStep(t *testing.T) {
 	s, err := scenarios.Parse("lesson.yaml", []byte(`
 title: T
@@ -68,12 +68,12 @@ sections:
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(seen, "\n"), strings.Join(want, "\n"))
 	}
 	if f := p.Failures(); len(f) != 1 || !strings.HasPrefix(f[0], "lesson.yaml:7:47: ") {
-		t.Errorf("one expectation failed, at 7:47; got %q", f)
+		t.Errorf("want one failure at 7:47, got %q", f)
 	}
 }
 
-// Whoever follows a scenario may stop and go on by hand.
-func TestRunGoesOnByHand(t *testing.T) {
+// The caller can stop a scenario midway and continue the run with its own actions.
+func TestRunCanBeContinuedManually(t *testing.T) {
 	p, err := load(t, "first-election").NewPlayer()
 	if err != nil {
 		t.Fatal(err)
@@ -88,52 +88,51 @@ func TestRunGoesOnByHand(t *testing.T) {
 	}
 }
 
-// A step that the cluster refuses ends the play with the step's place.
-func TestRejectedStepNamesItsPlace(t *testing.T) {
-	for step, says := range map[string]string{
-		"restart: N-1":   "running already",
-		"deliver: m9":    "no message m9",
-		"handle: N-2":    "inbox of N-2",
-		"answer":         "no message waits",
-		"heartbeat: N-1": "no leader",
-		"reorder: {message: m1, after: {from: N-2}}": "after: no message",
+// A step that the cluster rejects stops the scenario with an error at the step's position.
+func TestRejectedStepReportsItsPosition(t *testing.T) {
+	for step, want := range map[string]string{
+		"restart: N-1":    "already running",
+		"deliver: m9":     "no message m9",
+		"handle: N-2":     "inbox of N-2",
+		"deliverResponse": "no messages are pending",
+		"heartbeat: N-1":  "not a leader",
+		"reorder: {message: m1, after: {from: N-2}}": "after: no pending message",
 		"wipe: N-3":                  "crash it before",
 		"timers: manual":             "already",
 		"heal":                       "already",
 		"partition: [N-1, N-2, N-3]": "already",
-		"drop: {from: N-1, type: RequestVote, nth: 2}": "no message waits",
+		"drop: {from: N-1, type: RequestVote, nth: 2}": "no messages are pending",
 	} {
-		p, err := lesson(t, "drain", step).Play()
-		var at scenarios.Mistakes
-		if !errors.As(err, &at) || at[0].Line != 4 || !containsAll(err.Error(), "lesson.yaml:4:5: ", says) {
+		p, err := withSteps(t, "drain", step).Play()
+		var at scenarios.ErrorList
+		if !errors.As(err, &at) || at[0].Line != 4 || !containsAll(err.Error(), "lesson.yaml:4:5: ", want) {
 			t.Errorf("%s: got %v", step, err)
 		}
 		if p.Done() {
-			t.Errorf("%s: the player must stay before the step", step)
+			t.Errorf("%s: the player advanced past the failed step", step)
 		}
 		if name, _, _ := strings.Cut(step, ":"); strings.Count(err.Error(), name+": ") > 1 {
-			t.Errorf("%s is named twice: %v", name, err)
+			t.Errorf("the error names %s twice: %v", name, err)
 		}
 	}
 }
 
-// A policy that finds nothing to move is fine: a scenario need not know whether
-// something is left.
-func TestQuietClusterIsNoError(t *testing.T) {
-	play(t, lesson(t, "drain", "bounce", "random", "timed", "timeout: N-1", "drain", "drain"))
+// A policy with nothing to do is not an error, so authors need not know whether messages are
+// pending.
+func TestPolicyOnIdleClusterSucceeds(t *testing.T) {
+	play(t, withSteps(t, "drain", "roundRobin", "random", "timed", "timeout: N-1", "drain", "drain"))
 }
 
-// A policy that would go on for ever is stopped, and the step is named.
+// A policy that would run forever is stopped with an error at its step.
 func TestEndlessPolicyIsStopped(t *testing.T) {
-	_, err := lesson(t, "timers: running", "timed: {until: {committed: 9}}").Play()
-	if err == nil || !containsAll(err.Error(), "lesson.yaml:4:5", "not over after 20000 moves", "count") {
+	_, err := withSteps(t, "timers: running", "timed: {until: {committed: 9}}").Play()
+	if err == nil || !containsAll(err.Error(), "lesson.yaml:4:5", "still running after 20000 moves", "count") {
 		t.Errorf("got %v", err)
 	}
-	play(t, lesson(t, "timers: running", "timed: {count: 100}", "wait: 1000"))
+	play(t, withSteps(t, "timers: running", "timed: {count: 100}", "wait: 1000"))
 }
 
-// A scenario that breaks an invariant fails unless it says so, and one that says
-// so fails unless it happens.
+// An unexpected violation fails a scenario, and so does an expected violation that does not happen.
 func TestViolationsMustBeExpected(t *testing.T) {
 	const bug = `
 title: Two votes in one term
@@ -146,7 +145,7 @@ steps:
   - deliver: {from: N-2, to: N-3}
 `
 	for _, c := range []struct{ expect, failure string }{
-		{"", "that no step expects: Election Safety"},
+		{"", "unexpected invariant violation: Election Safety"},
 		{"  - expect: {violations: none}\n", "got Election Safety"},
 		{"  - expect: {violations: Election Safety}\n", ""},
 		{"  - expect: {violations: [Election Safety, Log Matching]}\n", "expected after event"},
@@ -161,16 +160,16 @@ steps:
 			t.Errorf("%q: want %q, got %q", c.expect, c.failure, failures)
 		}
 		if v := p.Violations(); len(v) == 0 || v[0].Invariant != check.ElectionSafety {
-			t.Errorf("%q: want Election Safety broken, got %v", c.expect, v)
+			t.Errorf("%q: want an Election Safety violation, got %v", c.expect, v)
 		}
 	}
 }
 
-// Everything that can be expected is found true when it is, and false, with what
-// is so instead, when it is not.
-func TestExpectations(t *testing.T) {
-	before := []string{"timeout: N-1", "drain", "ask: {node: N-1, command: set x 1, hold: answer}", "drain",
-		"heartbeat: N-1", "drain", "answer", "crash: N-3", "timeout: N-2"}
+// Each kind of expectation holds when it is true, and otherwise fails and describes the actual
+// state.
+func TestExpectationsReportActualState(t *testing.T) {
+	before := []string{"timeout: N-1", "drain", "request: {node: N-1, command: set x 1, hold: response}", "drain",
+		"heartbeat: N-1", "drain", "deliverResponse", "crash: N-3", "timeout: N-2"}
 	for _, c := range []struct{ expect, got string }{
 		{"leaders: N-1", ""},
 		{"leaders: none", "leaders: N-1"},
@@ -180,32 +179,32 @@ func TestExpectations(t *testing.T) {
 		{"term: 1", "N-2: 2"},
 		{"vote: {N-1: N-1, N-2: N-2, N-3: N-1}", ""},
 		{"vote: N-1", "N-2: N-2"},
-		{"follows: {N-1: N-1, N-2: none}", ""},
-		{"follows: {N-2: N-1}", "N-2: none"},
+		{"leaderId: {N-1: N-1, N-2: none}", ""},
+		{"leaderId: {N-2: N-1}", "N-2: none"},
 		{"commit: {all: 2}", "N-3: 0"},
 		{"commit: {N-1: 2, N-2: 2, N-3: 0}", ""},
 		{"applied: {N-2: 2}", ""},
 		{"applied: {N-2: 3}", "N-2: 2"},
 		{"log: [1 no-op, 1 set x 1]", ""},
-		{"log: [1 start, 1 set x 1]", ""}, // as it was once written
+		{"log: [1 start, 1 set x 1]", ""}, // former spelling of no-op
 		{"log: {N-2: [1, 1]}", ""},
 		{"log: {N-2: [1, 1 set x 2]}", "N-2: [1 no-op, 1 set x 1]"},
 		{"log: {N-2: [1]}", "N-2: [1 no-op, 1 set x 1]"},
-		{"next: {N-1: {N-2: 3}}", ""},
-		{"match: {N-1: {N-2: 3}}", "2"},
+		{"nextIndex: {N-1: {N-2: 3}}", ""},
+		{"matchIndex: {N-1: {N-2: 3}}", "2"},
 		{"stateMachine: {N-1: {x: 1}, N-3: {}}", ""},
 		{"stateMachine: {all: {x: 1}}", "N-3: {}"},
 		{"store: {all: {x: 1}}", "N-3: {}"},
-		{"answers: result x = 1", ""},
-		{"answers: [retry, result x = 1]", "result x = 1"},
-		{"answers: none", "result x = 1"},
-		{"waiting: 2", ""},
-		{"waiting: {N-1: 1, N-2: 0, client: 0}", ""},
-		{"waiting: 0", "2; these wait: m"},
+		{"responses: result x = 1", ""},
+		{"responses: [retry, result x = 1]", "result x = 1"},
+		{"responses: none", "result x = 1"},
+		{"pending: 2", ""},
+		{"pending: {N-1: 1, N-2: 0, client: 0}", ""},
+		{"pending: 0", "2; pending: m"},
 		{"violations: none", ""},
 		{"violations: Log Matching", "none"},
 	} {
-		p := play(t, lesson(t, append(slices.Clone(before), "expect: {"+c.expect+"}")...))
+		p := play(t, withSteps(t, append(slices.Clone(before), "expect: {"+c.expect+"}")...))
 		var got []string
 		for _, r := range p.Results() {
 			if !r.Held {
@@ -218,8 +217,8 @@ func TestExpectations(t *testing.T) {
 	}
 }
 
-// A message can be picked by what it is; the oldest that matches is taken.
-func TestPickingMessages(t *testing.T) {
+// A selector chooses the oldest message that has the given properties.
+func TestSelectorsChooseOldestMatch(t *testing.T) {
 	ids := func(j *trace.Journal, kind trace.Kind) (out []trace.MessageID) {
 		for e := range j.Events(0) {
 			if e.Kind == kind {
@@ -237,10 +236,10 @@ func TestPickingMessages(t *testing.T) {
 		{"drop: {type: RequestVote}", []trace.MessageID{1}},
 		{"drop: {type: RequestVote, nth: 3}", []trace.MessageID{3}},
 		{"drop: {term: 1, from: N-2, all: true}", []trace.MessageID{3, 4}},
-		{"drop: {at: inbox, all: true}", []trace.MessageID{1, 2, 3, 4}},
-		{"drop: {at: outbox, all: true}", nil},
+		{"drop: {queue: inbox, all: true}", []trace.MessageID{1, 2, 3, 4}},
+		{"drop: {queue: outbox, all: true}", nil},
 	} {
-		p := play(t, lesson(t, "timeout: N-1", "timeout: N-2", c.step))
+		p := play(t, withSteps(t, "timeout: N-1", "timeout: N-2", c.step))
 		if got := ids(p.Run().Journal(), trace.Drop); !slices.Equal(got, c.want) {
 			t.Errorf("%s: dropped %v, want %v", c.step, got, c.want)
 		}

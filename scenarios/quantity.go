@@ -7,20 +7,20 @@ import (
 	"strings"
 )
 
-// quantity is how much is expected.
+// quantity is an expected number or an inclusive range of numbers.
 type quantity struct {
-	least, most uint64
-	text        string // as the file has it
+	min, max uint64
+	text     string // source text, such as "at least 2"
 }
 
 func (q quantity) String() string { return q.text }
 
-func (q quantity) has(n uint64) bool { return q.least <= n && n <= q.most }
+func (q quantity) contains(n uint64) bool { return q.min <= n && n <= q.max }
 
-// quantityOf reads a quantity in numbers from low to high, as in 2, at least 2, at
-// most 5 or 2-5, and reports whether it is one.
-func quantityOf(text string, low, high uint64) (q quantity, is bool) {
-	q = quantity{most: math.MaxUint64, text: text}
+// quantityFromText parses "2", "at least 2", "at most 5" or "2-5". It reports false if text is
+// malformed or a number is outside the range from low to high.
+func quantityFromText(text string, low, high uint64) (q quantity, ok bool) {
+	q = quantity{max: math.MaxUint64, text: text}
 	number := func(text string, sets ...*uint64) bool {
 		n, err := strconv.ParseUint(strings.TrimSpace(text), 10, 64)
 		for _, bound := range sets {
@@ -28,27 +28,27 @@ func quantityOf(text string, low, high uint64) (q quantity, is bool) {
 		}
 		return err == nil && low <= n && n <= high
 	}
-	if least, is := strings.CutPrefix(text, "at least "); is {
-		return q, number(least, &q.least)
+	if lower, ok := strings.CutPrefix(text, "at least "); ok {
+		return q, number(lower, &q.min)
 	}
-	if most, is := strings.CutPrefix(text, "at most "); is {
-		return q, number(most, &q.most)
+	if upper, ok := strings.CutPrefix(text, "at most "); ok {
+		return q, number(upper, &q.max)
 	}
 	if from, to, isRange := strings.Cut(text, "-"); isRange {
-		return q, number(from, &q.least) && number(to, &q.most) && q.least <= q.most
+		return q, number(from, &q.min) && number(to, &q.max) && q.min <= q.max
 	}
-	return q, number(text, &q.least, &q.most)
+	return q, number(text, &q.min, &q.max)
 }
 
-// quantity reads how much is expected, in numbers from low to high.
-func (r *reader) quantity(v value, low, high uint64) quantity {
-	wanted := fmt.Sprintf("a whole number from %d to %d, as in 2, at least 2, at most 5 or 2-5,", low, high)
-	if !r.single(v, wanted) || v.takes(numberSchema(low, high, quantityPattern)) {
+// parseQuantity parses a quantity whose numbers are in the range from low to high.
+func (r *reader) parseQuantity(v value, low, high uint64) quantity {
+	expected := fmt.Sprintf("an integer from %d to %d or a range (such as 2, at least 2, at most 5 or 2-5)", low, high)
+	if !r.requireScalar(v, expected) || v.reportSchema(numberSchema(low, high, quantityPattern)) {
 		return quantity{}
 	}
-	q, is := quantityOf(v.text, low, high)
-	if !is {
-		r.fail(v.at, "%s is wanted, not %q", wanted, v.text)
+	q, ok := quantityFromText(v.text, low, high)
+	if !ok {
+		r.fail(v.at, "expected %s, got %q", expected, v.text)
 	}
 	return q
 }

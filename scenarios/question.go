@@ -9,70 +9,71 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Question is what a scenario asks its reader before the next step is played. The
-// answer is one of several choices, a node, or a message that waits.
+// Question is a quiz question that is shown to the reader before the next step is played. The
+// answer is one of several choices, a node, or a pending message.
 type Question struct {
-	Words   string
-	Choices []Choice    // two to five, one of them right; none if a node or a message is asked for
-	Node    raft.NodeID // the right one, [raft.None] if none is asked for
-	// Why tells why the node or the message is right; Wrong what is said of another
-	// node, or of a message to it, and Others of those that Wrong does not name.
-	Why    string
-	Wrong  map[raft.NodeID]string
-	Others string
+	Prompt  string
+	Choices []Choice    // two to five choices, exactly one correct; nil if the answer is a node or a message
+	Node    raft.NodeID // the correct node, or [raft.None] if the answer is not a node
+	// Explanation says why the node or message is correct. Incorrect holds the feedback for
+	// choosing another node, or a message addressed to that node. IncorrectDefault is the feedback
+	// for nodes that are not in Incorrect.
+	Explanation      string
+	Incorrect        map[raft.NodeID]string
+	IncorrectDefault string
 
-	message *pick // the right one, nil if none is asked for
+	message *selector // selects the correct message; nil if the answer is not a message
 }
 
-// Choice is an answer that can be chosen.
+// Choice is one option of a multiple-choice question.
 type Choice struct {
-	Text  string
-	Right bool
-	Why   string // it is right, or wrong
+	Text        string
+	Correct     bool
+	Explanation string // says why the choice is correct or incorrect
 }
 
-// The number of choices that a question may have.
+// Limits on the number of choices in a question.
 const (
-	fewestChoices = 2
-	mostChoices   = 5
+	minChoices = 2
+	maxChoices = 5
 )
 
-// maxWords is how long a paragraph of a question or a challenge may be, in bytes.
-const maxWords = 1000
+// maxParagraphBytes limits the length of each text in a question or a challenge.
+const maxParagraphBytes = 1000
 
-// Asked is a question that a run has come to.
-type Asked struct {
+// AskedQuestion is a question that a [Player] has reached.
+type AskedQuestion struct {
 	*Question
-	Event   int             // the Seq after which it is asked
-	Message trace.MessageID // the right one, 0 if no message is asked for
+	Event   int             // event after which the question is shown
+	Message trace.MessageID // the correct message, or 0 if the answer is not a message
 }
 
-// AsksForMessage reports whether the answer is a message that waits.
+// AsksForMessage reports whether the answer is a pending message.
 func (q *Question) AsksForMessage() bool { return q.message != nil }
 
-// paragraph reads a text that is not empty, of one paragraph.
-func (r *reader) paragraph(v value) string {
-	text := strings.Join(strings.Fields(r.text(v, maxWords)), " ")
+// parseParagraph parses non-empty text and collapses its white space to single spaces.
+func (r *reader) parseParagraph(v value) string {
+	text := strings.Join(strings.Fields(r.parseText(v, maxParagraphBytes)), " ")
 	if text == "" && v.kind == scalar {
 		r.fail(v.at, "the text is empty")
 	}
 	return text
 }
 
-// question reads the step question.
-func (s *scenarioReader) question(v value) *Question {
+// parseQuestion parses the value of a question step.
+func (s *scenarioReader) parseQuestion(v value) *Question {
 	q := &Question{}
-	before := len(s.mistakes)
-	s.mapping(v, "question",
-		key{"words", func(v value) { q.Words = s.paragraph(v) }},
-		key{"choices", func(v value) { q.Choices = s.choices(v) }},
-		key{"node", func(v value) { q.Node = s.node(v) }},
-		key{"message", func(v value) { q.message = &pick{where: anywhere}; s.pick("message", v, q.message) }},
-		key{"why", func(v value) { q.Why = s.paragraph(v) }},
-		key{"wrong", func(v value) { s.wrong(v, q) }},
+	before := len(s.errs)
+	s.parseMapping(v, "question",
+		keySpec{"prompt", func(v value) { q.Prompt = s.parseParagraph(v) }},
+		keySpec{"choices", func(v value) { q.Choices = s.parseChoices(v) }},
+		keySpec{"node", func(v value) { q.Node = s.parseNode(v) }},
+		keySpec{"message", func(v value) { q.message = &selector{scope: anywhere}; s.parseSelector("message", v, q.message) }},
+		keySpec{"explanation", func(v value) { q.Explanation = s.parseParagraph(v) }},
+		keySpec{"incorrect", func(v value) { s.parseIncorrect(v, q) }},
 	)
-	v.needs("words")
-	if len(s.mistakes) > before {
+	v.markRequired("prompt")
+	if len(s.errs) > before {
 		return q
 	}
 	kinds := 0
@@ -82,113 +83,113 @@ func (s *scenarioReader) question(v value) *Question {
 		}
 	}
 	switch {
-	case q.Words == "":
-		s.fail(v.at, "the question has no \"words\": write what is asked")
+	case q.Prompt == "":
+		s.fail(v.at, "the question has no \"prompt\": add the text of the question")
 	case kinds != 1:
-		s.fail(v.at, "a question has one right answer: give it \"choices\", or the \"node\" or the \"message\" that is to be found, and only one of these")
+		s.fail(v.at, "a question needs exactly one of \"choices\", \"node\" and \"message\"")
 	case q.Choices != nil:
-		for _, name := range []string{"why", "wrong"} {
+		for _, name := range []string{"explanation", "incorrect"} {
 			if f := v.field(name); f != nil {
-				s.fail(f.at, "%q belongs to a node or a message: each choice has a \"why\" of its own", name)
+				s.fail(f.at, "%q applies only to a node or message question: give each choice its own \"explanation\"", name)
 			}
 		}
-	case q.Why == "":
-		s.fail(v.at, "the question does not say why its answer is right: add \"why\"")
+	case q.Explanation == "":
+		s.fail(v.at, "the question has no \"explanation\": say why the answer is correct")
 	default:
-		s.checkWrong(v, q)
+		s.validateIncorrect(v, q)
 	}
 	return q
 }
 
-// choices reads the answers that can be chosen: each is called right or wrong.
-func (s *scenarioReader) choices(v value) []Choice {
+// parseChoices parses the choices of a multiple-choice question.
+func (s *scenarioReader) parseChoices(v value) []Choice {
 	out := []Choice{}
-	right := 0
-	before := len(s.mistakes)
-	s.each(v, func(item value) {
+	correctCount := 0
+	before := len(s.errs)
+	s.forEachItem(v, func(item value) {
 		var c Choice
-		s.mapping(item, "a choice",
-			key{"right", func(v value) { c.Text, c.Right = s.paragraph(v), true }},
-			key{"wrong", func(v value) { c.Text = s.paragraph(v) }},
-			key{"why", func(v value) { c.Why = s.paragraph(v) }})
-		item.needs("why")
+		s.parseMapping(item, "a choice",
+			keySpec{"correct", func(v value) { c.Text, c.Correct = s.parseParagraph(v), true }},
+			keySpec{"incorrect", func(v value) { c.Text = s.parseParagraph(v) }},
+			keySpec{"explanation", func(v value) { c.Explanation = s.parseParagraph(v) }})
+		item.markRequired("explanation")
 		if item.kind != mapping {
 			return
 		}
-		if c.Right {
-			right++
+		if c.Correct {
+			correctCount++
 		}
 		switch {
-		case (item.field("right") == nil) == (item.field("wrong") == nil):
-			s.fail(item.at, "a choice is either right or wrong: write its text behind one of these keys")
-		case item.field("why") == nil:
-			s.fail(item.at, "the choice has no \"why\": say why it is right, or wrong")
-		case c.Right && right == 2:
-			s.fail(item.at, "a second choice is right: a question has one right answer, so call the others wrong")
+		case (item.field("correct") == nil) == (item.field("incorrect") == nil):
+			s.fail(item.at, "a choice needs its text under exactly one of \"correct\" and \"incorrect\"")
+		case item.field("explanation") == nil:
+			s.fail(item.at, "the choice has no \"explanation\": say why it is correct or incorrect")
+		case c.Correct && correctCount == 2:
+			s.fail(item.at, "a second choice is correct: mark all but one as \"incorrect\"")
 		}
 		out = append(out, c)
 	})
 	switch {
-	case len(s.mistakes) > before:
-	case len(out) < fewestChoices || len(out) > mostChoices:
-		s.fail(v.at, "there are %d choices: a question has %d to %d", len(out), fewestChoices, mostChoices)
-	case right == 0:
-		s.fail(v.at, "no choice is right: call one of them \"right\" instead of \"wrong\"")
+	case len(s.errs) > before:
+	case len(out) < minChoices || len(out) > maxChoices:
+		s.fail(v.at, "the question has %d choices (expected %d to %d)", len(out), minChoices, maxChoices)
+	case correctCount == 0:
+		s.fail(v.at, "no choice is correct: mark one as \"correct\"")
 	}
 	return out
 }
 
-// others is the key for all nodes that no other key names.
-const others = "others"
+// othersKey is the key under "incorrect" that applies to all nodes not listed there.
+const othersKey = "others"
 
-// wrong reads what is said of a node or a message that is not the right one: once, or
-// by the node.
-func (s *scenarioReader) wrong(v value, q *Question) {
+// parseIncorrect parses the feedback for incorrect answers, either as one text or per node.
+func (s *scenarioReader) parseIncorrect(v value, q *Question) {
 	if v.kind != mapping {
-		q.Others = s.paragraph(v)
+		q.IncorrectDefault = s.parseParagraph(v)
 		return
 	}
-	q.Wrong = map[raft.NodeID]string{}
-	s.byNode(v, "wrong", func(id raft.NodeID, v value) { q.Wrong[id] = s.paragraph(v) },
-		key{others, func(v value) { q.Others = s.paragraph(v) }})
+	q.Incorrect = map[raft.NodeID]string{}
+	s.parseByNode(v, "incorrect", func(id raft.NodeID, v value) { q.Incorrect[id] = s.parseParagraph(v) },
+		keySpec{othersKey, func(v value) { q.IncorrectDefault = s.parseParagraph(v) }})
 }
 
-// checkWrong reports an answer of which nothing is said.
-func (s *scenarioReader) checkWrong(v value, q *Question) {
-	f := v.field("wrong")
+// validateIncorrect checks that every incorrect answer has feedback and that the correct node has
+// none.
+func (s *scenarioReader) validateIncorrect(v value, q *Question) {
+	f := v.field("incorrect")
 	switch {
 	case f == nil:
-		s.fail(v.at, "the question does not say what is wrong with other answers: add \"wrong\"")
+		s.fail(v.at, "the question has no feedback for incorrect answers: add \"incorrect\"")
 		return
-	case q.Node != raft.None && q.Wrong[q.Node] != "":
-		s.fail(f.at, "%s is the right answer, and \"wrong\" names it", q.Node)
+	case q.Node != raft.None && q.Incorrect[q.Node] != "":
+		s.fail(f.at, "%s is the correct answer, so remove it from \"incorrect\"", q.Node)
 		return
-	case q.Others != "":
+	case q.IncorrectDefault != "":
 		return
 	case q.message != nil:
-		s.fail(f.at, "messages may wait for anybody: add %q, which is said of all that are not named", others)
+		s.fail(f.at, "a message can be addressed to any node or client: add %q to cover those that are not listed", othersKey)
 		return
 	}
 	for id := raft.NodeID(1); int(id) <= s.nodes; id++ {
-		if id != q.Node && q.Wrong[id] == "" {
-			s.fail(f.at, "nothing is said of %s: name it in \"wrong\", or add %q", id, others)
+		if id != q.Node && q.Incorrect[id] == "" {
+			s.fail(f.at, "there is no feedback for %s: list it under \"incorrect\", or add %q", id, othersKey)
 			return
 		}
 	}
 }
 
-// ask returns the question as it is asked in a run that stands in the given state. The
-// error tells why it cannot be.
-func (q *Question) ask(state *trace.State) (Asked, error) {
-	asked := Asked{Question: q, Event: state.Seq}
+// resolve finds the question's answer in the given state. It returns an error if the answer does
+// not exist or is ambiguous.
+func (q *Question) resolve(state *trace.State) (AskedQuestion, error) {
+	asked := AskedQuestion{Question: q, Event: state.Seq}
 	if int(q.Node) >= len(state.Nodes) {
-		return asked, fmt.Errorf("%s is the right answer, and there is no such node yet: ask for one of N-1 to N-%d, or ask later", q.Node, len(state.Nodes)-1)
+		return asked, fmt.Errorf("the answer %s has not joined the cluster yet: use one of N-1 to N-%d, or ask later", q.Node, len(state.Nodes)-1)
 	}
 	if q.message == nil {
 		return asked, nil
 	}
 	if q.message.id != 0 && state.Find(q.message.id) == nil {
-		return asked, fmt.Errorf("m%d does not wait: %s", q.message.id, waitingText(state))
+		return asked, fmt.Errorf("m%d is not pending (%s)", q.message.id, describePending(state))
 	}
 	found, err := q.message.find(state)
 	if err != nil {
@@ -199,7 +200,7 @@ func (q *Question) ask(state *trace.State) (Asked, error) {
 		all := *q.message
 		all.all = true
 		if same, _ := all.find(state); len(same) > 1 {
-			return asked, errors.New("several messages that wait are meant: say which by its type, from, to, term or at, or by nth")
+			return asked, errors.New("several pending messages match: narrow the selector with type, from, to, term, queue or nth")
 		}
 	}
 	return asked, nil

@@ -8,55 +8,58 @@ import (
 	"raftplay/scenarios"
 )
 
-// asking returns a step that asks, with these keys beside its words.
-func asking(keys string) string { return `question: {words: "Who leads, and why?", ` + keys + "}" }
+// questionStep returns a question step with a fixed prompt and the given additional keys.
+func questionStep(keys string) string {
+	return `question: {prompt: "Who leads, and why?", ` + keys + "}"
+}
 
-// Every mistake in a question is told with its place and the way out.
-func TestMistakesInQuestions(t *testing.T) {
-	const yes, no = "{right: Yes, why: It is so.}", "{wrong: No, why: It is not so.}"
-	for _, c := range []struct{ name, step, at, says, allows string }{
-		{"no words", "question: {choices: [" + yes + ", " + no + "]}", "3:16", `no "words"`, "write what is asked"},
-		{"empty words", `question: {words: " ", node: N-1, why: So., wrong: No.}`, "3:23", "the text is empty", ""},
-		{"nothing to answer", "question: {words: Who?}", "3:16", "one right answer", `"choices", or the "node" or the "message"`},
-		{"two kinds of answers", asking("node: N-1, choices: [" + yes + ", " + no + "]"), "3:16", "only one of these", ""},
-		{"no right choice", asking("choices: [" + no + ", " + no + "]"), "3:55", "no choice is right", `"right" instead of "wrong"`},
-		{"two right choices", asking("choices: [" + yes + ", " + yes + "]"), "3:87", "a second choice is right", "call the others wrong"},
-		{"right and wrong", asking("choices: [" + yes + ", {right: a, wrong: b, why: c}]"), "3:87", "either right or wrong", ""},
-		{"neither right nor wrong", asking("choices: [" + yes + ", {why: c}]"), "3:87", "either right or wrong", ""},
-		{"a choice without a reason", asking("choices: [" + yes + ", {wrong: No}]"), "3:87", `no "why"`, "why it is right, or wrong"},
-		{"one choice", asking("choices: [" + yes + "]"), "3:55", "1 choices", "2 to 5"},
-		{"six choices", asking("choices: [" + yes + strings.Repeat(", "+no, 5) + "]"), "3:55", "6 choices", "2 to 5"},
-		{"a reason for all choices", asking("choices: [" + yes + ", " + no + "], why: So."), "3:120", `"why" belongs to a node`, "each choice has"},
-		{"a node that there is not", asking("node: N-4, why: So., wrong: No."), "3:52", `"N-4"`, "N-1 to N-3"},
-		{"a node without a reason", asking("node: N-1, wrong: No."), "3:16", "why its answer is right", `add "why"`},
-		{"a node without wrong ones", asking("node: N-1, why: So."), "3:16", "wrong with other answers", `add "wrong"`},
-		{"a node that is wrong and right", asking("node: N-1, why: So., wrong: {N-1: No., others: No.}"), "3:67", "N-1 is the right answer", ""},
-		{"a node of which nothing is said", asking("node: N-1, why: So., wrong: {N-2: No.}"), "3:67", "nothing is said of N-3", `"others"`},
-		{"a message to anybody", asking("message: {from: N-1}, why: So., wrong: {N-1: No., N-2: No., N-3: No.}"), "3:78", "messages may wait for anybody", `"others"`},
-		{"no message", asking("message: {}, why: So., wrong: No."), "3:55", "message needs a message", "from, to"},
-		{"a step that is rejected", "expect: {rejected: {question: {words: Who?, node: N-1, why: So., wrong: No.}}}", "3:25", "never rejected", ""},
+// Each error in a question is reported with its position and a fix.
+func TestInvalidQuestionsAreRejected(t *testing.T) {
+	const yes, no = "{correct: Yes, explanation: It is so.}", "{incorrect: No, explanation: It is not so.}"
+	for _, c := range []struct{ name, step, at, problem, hint string }{
+		{"no prompt", "question: {choices: [" + yes + ", " + no + "]}", "3:16", `no "prompt"`, "add the text of the question"},
+		{"empty prompt", `question: {prompt: " ", node: N-1, explanation: So., incorrect: No.}`, "3:24", "the text is empty", ""},
+		{"no answer", "question: {prompt: Who?}", "3:16", "exactly one of", `"choices", "node" and "message"`},
+		{"two kinds of answers", questionStep("node: N-1, choices: [" + yes + ", " + no + "]"), "3:16", "exactly one of", ""},
+		{"no correct choice", questionStep("choices: [" + no + ", " + no + "]"), "3:56", "no choice is correct", `mark one as "correct"`},
+		{"two correct choices", questionStep("choices: [" + yes + ", " + yes + "]"), "3:98", "a second choice is correct", "mark all but one"},
+		{"both correct and incorrect", questionStep("choices: [" + yes + ", {correct: a, incorrect: b, explanation: c}]"), "3:98", "exactly one of \"correct\" and \"incorrect\"", ""},
+		{"neither correct nor incorrect", questionStep("choices: [" + yes + ", {explanation: c}]"), "3:98", "exactly one of \"correct\" and \"incorrect\"", ""},
+		{"a choice without an explanation", questionStep("choices: [" + yes + ", {incorrect: No}]"), "3:98", `no "explanation"`, "why it is correct or incorrect"},
+		{"one choice", questionStep("choices: [" + yes + "]"), "3:56", "1 choices", "2 to 5"},
+		{"six choices", questionStep("choices: [" + yes + strings.Repeat(", "+no, 5) + "]"), "3:56", "6 choices", "2 to 5"},
+		{"one explanation for all choices", questionStep("choices: [" + yes + ", " + no + "], explanation: So."), "3:143", `"explanation" applies only to a node`, "give each choice"},
+		{"an unknown node", questionStep("node: N-4, explanation: So., incorrect: No."), "3:53", `"N-4"`, "N-1 to N-3"},
+		{"a node without an explanation", questionStep("node: N-1, incorrect: No."), "3:16", "why the answer is correct", `no "explanation"`},
+		{"a node without feedback", questionStep("node: N-1, explanation: So."), "3:16", "no feedback for incorrect answers", `add "incorrect"`},
+		{"feedback for the correct node", questionStep("node: N-1, explanation: So., incorrect: {N-1: No., others: No.}"), "3:76", "N-1 is the correct answer", ""},
+		{"a node missing from the feedback", questionStep("node: N-1, explanation: So., incorrect: {N-2: No.}"), "3:76", "no feedback for N-3", `"others"`},
+		{"a message without default feedback", questionStep("message: {from: N-1}, explanation: So., incorrect: {N-1: No., N-2: No., N-3: No.}"), "3:87", "addressed to any node", `"others"`},
+		{"no message", questionStep("message: {}, explanation: So., incorrect: No."), "3:56", "message needs a message", "from, to"},
+		{"a question under rejected", "expect: {rejected: {question: {prompt: Who?, node: N-1, explanation: So., incorrect: No.}}}", "3:25", "needs an action", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := scenarios.Parse("lesson.yaml", []byte("title: T\nsteps:\n  - "+c.step+"\n"))
 			if err == nil {
-				t.Fatal("the mistake is not noticed")
+				t.Fatal("Parse succeeded, want an error")
 			}
-			if !strings.HasPrefix(err.Error(), "lesson.yaml:"+c.at+": ") || !containsAll(err.Error(), c.says, c.allows) || strings.Contains(err.Error(), "\n") {
-				t.Errorf("want lesson.yaml:%s: … %s … %s\ngot  %s", c.at, c.says, c.allows, err)
+			if !strings.HasPrefix(err.Error(), "lesson.yaml:"+c.at+": ") || !containsAll(err.Error(), c.problem, c.hint) || strings.Contains(err.Error(), "\n") {
+				t.Errorf("want lesson.yaml:%s: … %s … %s\ngot  %s", c.at, c.problem, c.hint, err)
 			}
 		})
 	}
 }
 
-// A question is met where it stands, changes nothing, and its step does not tell the answer.
-func TestQuestionsAreMetOnTheWay(t *testing.T) {
-	s := lesson(t, "timeout: N-1", asking("choices: [{right: N-1, why: So.}, {wrong: Nobody, why: No.}]"), "handle: N-2",
-		asking("message: {from: N-2}, why: So., wrong: No."), "expect: {term: {N-1: 1}, elected: none}")
+// A question is recorded at its position in the run and does not change the journal. Its step text
+// does not reveal the answer.
+func TestQuestionsAreRecordedWithoutChangingTheRun(t *testing.T) {
+	s := withSteps(t, "timeout: N-1", questionStep("choices: [{correct: N-1, explanation: So.}, {incorrect: Nobody, explanation: No.}]"), "handle: N-2",
+		questionStep("message: {from: N-2}, explanation: So., incorrect: No."), "expect: {term: {N-1: 1}, elected: none}")
 	if got := s.Sections[0].Steps[1].Text; got != "question: Who leads, and why?" {
-		t.Errorf("the step reads %q", got)
+		t.Errorf("the step text is %q", got)
 	}
 	p := play(t, s)
-	without := play(t, lesson(t, "timeout: N-1", "handle: N-2"))
+	without := play(t, withSteps(t, "timeout: N-1", "handle: N-2"))
 	if got, want := journalBytes(p.Run()), journalBytes(without.Run()); !slices.Equal(got, want) {
 		t.Errorf("the journal is\n%s\nand without questions\n%s", got, want)
 	}
@@ -69,42 +72,40 @@ func TestQuestionsAreMetOnTheWay(t *testing.T) {
 	}
 }
 
-// A question that has no answer when the run comes there, or several, fails with its place.
-// The run goes on.
-func TestQuestionsNeedTheirAnswer(t *testing.T) {
-	for _, c := range []struct{ keys, says string }{
-		{"message: {from: N-3}", "no message that waits is the one wanted: these wait: m1 RequestVote N-1 to N-2"},
-		{"message: m9", "m9 does not wait: these wait"},
-		{"message: {from: N-1}", "several messages that wait are meant: say which"},
+// A question whose answer is missing or ambiguous fails with its position, and the run continues.
+func TestQuestionNeedsUniqueAnswer(t *testing.T) {
+	for _, c := range []struct{ keys, problem string }{
+		{"message: {from: N-3}", "no pending message matches (pending: m1 RequestVote N-1 to N-2"},
+		{"message: m9", "m9 is not pending (pending:"},
+		{"message: {from: N-1}", "several pending messages match: narrow"},
 		{"message: {from: N-1, nth: 2}", ""},
 		{"message: {from: N-1, to: N-3}", ""},
 	} {
-		p := play(t, lesson(t, "timeout: N-1", asking(c.keys+", why: So., wrong: No."), "drain"))
+		p := play(t, withSteps(t, "timeout: N-1", questionStep(c.keys+", explanation: So., incorrect: No."), "drain"))
 		got := strings.Join(p.Failures(), "\n")
-		if c.says == "" && got != "" || c.says != "" && !containsAll(got, "lesson.yaml:4:5: the question cannot be asked after event 6: ", c.says) {
+		if c.problem == "" && got != "" || c.problem != "" && !containsAll(got, "lesson.yaml:4:5: the question cannot be asked after event 6: ", c.problem) {
 			t.Errorf("%s: got %q", c.keys, got)
 		}
-		if asked := len(p.Asked()); (asked == 1) != (c.says == "") {
+		if asked := len(p.Asked()); (asked == 1) != (c.problem == "") {
 			t.Errorf("%s: %d questions are asked", c.keys, asked)
 		}
 	}
 }
 
-// What an outline changes leaves questions and a challenge as they are; the record of a run
-// has neither.
-func TestQuestionsAndChallengesInTheEditor(t *testing.T) {
+// Edits leave questions and challenges unchanged, and an encoded run contains neither.
+func TestEditsPreserveQuestionsAndChallenges(t *testing.T) {
 	for _, name := range []string{"first-election", "two-leaders"} {
 		src, err := scenarios.Source(name)
 		if err != nil {
 			t.Fatal(err)
 		}
-		changed, err := scenarios.Change(src, scenarios.Edit{Do: scenarios.EditSectionTitle, Text: "Another title"})
+		changed, err := scenarios.ApplyEdit(src, scenarios.Edit{Do: scenarios.EditSectionTitle, Text: "Another title"})
 		if err != nil {
 			t.Fatal(err)
 		}
 		title := load(t, name).Sections[0].Title
 		if want := strings.Replace(string(src), "title: "+title, "title: Another title", 1); string(changed) != want {
-			t.Errorf("%s: more was changed than the title:\n%s", name, changed)
+			t.Errorf("%s: the edit changed more than the title:\n%s", name, changed)
 		}
 		s := load(t, name)
 		recorded, err := scenarios.Encode(s, play(t, s).Run().Actions())

@@ -9,16 +9,20 @@ import (
 	"raftplay/scenarios"
 )
 
-// The examples in README.md are scenarios, and everything in them comes as they
-// say.
-func TestExamplesInReadme(t *testing.T) {
+// Every YAML example in the format reference and in the tutorial is a scenario that verifies.
+func TestDocumentationExamplesVerify(t *testing.T) {
 	text, err := os.ReadFile("README.md")
 	if err != nil {
 		t.Fatal(err)
 	}
+	tutorial, err := os.ReadFile("../docs/scenarios.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	text = append(text, tutorial...)
 	examples := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllSubmatch(text, -1)
 	if len(examples) < 3 {
-		t.Fatalf("there are %d examples", len(examples))
+		t.Fatalf("found only %d examples", len(examples))
 	}
 	for _, e := range examples {
 		s, err := scenarios.Parse("README.md", e[1])
@@ -26,21 +30,21 @@ func TestExamplesInReadme(t *testing.T) {
 			t.Errorf("%v in\n%s", err, e[1])
 			continue
 		}
-		for _, failure := range append(play(t, s).Failures(), s.TryChallenge(nil)...) {
+		for _, failure := range append(play(t, s).Failures(), s.VerifyChallenge(nil)...) {
 			t.Errorf("%s in\n%s", failure, e[1])
 		}
 	}
 }
 
-// Who looks for a thing in the gallery finds all that is about it: there is one word for
-// it, which README.md explains, and which more than one scenario has.
-func TestTagsAreOneWordPerThing(t *testing.T) {
+// Every tag in the library is documented in README.md and used by at least two scenarios, and no
+// two tags share a stem.
+func TestTagsAreDocumentedAndDistinct(t *testing.T) {
 	text, err := os.ReadFile("README.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, section, _ := strings.Cut(string(text), "### Tags\n")
-	section, _, _ = strings.Cut(section, "\n### ")
+	section, _, _ = strings.Cut(section, "\n#")
 	found := map[string]int{}
 	for _, row := range regexp.MustCompile("(?m)^\\| `([^`]+)` \\|").FindAllStringSubmatch(section, -1) {
 		found[row[1]] = 0
@@ -48,7 +52,7 @@ func TestTagsAreOneWordPerThing(t *testing.T) {
 	for _, name := range scenarios.List() {
 		for _, tag := range load(t, name).Tags {
 			if _, explained := found[tag]; !explained {
-				t.Errorf("%s: README.md does not explain the tag %q: use one that it does", name, tag)
+				t.Errorf("%s: the tag %q is not listed in README.md: use a listed tag", name, tag)
 			}
 			found[tag]++
 		}
@@ -56,12 +60,12 @@ func TestTagsAreOneWordPerThing(t *testing.T) {
 	stems := map[string]string{}
 	for tag, times := range found {
 		if times < 2 {
-			t.Errorf("the tag %q finds %d scenarios", tag, times)
+			t.Errorf("the tag %q is used by %d scenarios, want at least 2", tag, times)
 		}
 		word, _, _ := strings.Cut(tag, "-")
 		stem := strings.TrimSuffix(word, "s")
 		if other, taken := stems[stem]; taken {
-			t.Errorf("%q and %q are one thing", tag, other)
+			t.Errorf("the tags %q and %q have the same stem", tag, other)
 		}
 		stems[stem] = tag
 	}

@@ -9,273 +9,275 @@ import (
 	"raftplay/raft/sim"
 )
 
-// The limits of a scenario, besides [MaxSize] and [MaxFile].
+// Limits on a scenario. See also [MaxSize] and [MaxFileSize].
 const (
-	// MaxSteps is how many steps a scenario may have, and how many actions a run: any can be
-	// written as a scenario.
+	// MaxSteps is the maximum number of steps in a scenario. It also limits the actions of a run,
+	// so that every run can be saved as a scenario.
 	MaxSteps = 50_000
-	// MaxMoves is how many moves one policy may make.
+	// MaxMoves is the maximum number of moves that one policy step may make.
 	MaxMoves = 20_000
-	// MaxEvents is how many events a run may have before its next step.
+	// MaxEvents is the number of events after which a run accepts no more steps.
 	MaxEvents = 200_000
 
-	largest  = 1_000_000    // of numbers that count entries or messages: no run has more
-	maxLine  = sim.MaxTitle // of a line, be it a section's title or another
-	maxProse = 32 << 10
+	maxCount         = 1_000_000    // upper bound for log indexes and message counts, which no run reaches
+	maxTitleBytes    = sim.MaxTitle // maximum bytes in a title or other single-line value
+	maxMarkdownBytes = 32 << 10
 )
 
-// Scenario is a run that is written down: what it starts from, what is done and
-// what is expected, with words for a reader.
+// Scenario is a parsed scenario file: a cluster configuration, the steps to play, the expected
+// outcome, and text for the reader.
 type Scenario struct {
-	File     string   // as mistakes give it
-	Text     string   // the file's content
-	Name     string   // of the file, without its directory and its ending
-	Title    string   // one line
-	About    string   // Markdown: the purpose
-	Tags     []string // one word each
-	Engine   string   // the version of the engine whose profiles and defaults are meant
-	Profile  string   // the profile that the rules started from
-	Config   sim.Config
-	Sections []Section // one at least; only the first can be without a title
+	File            string   // file name used in error messages
+	Text            string   // the complete YAML source
+	Name            string   // File without its directory and extension
+	Title           string   // a single line
+	Description     string   // Markdown
+	Tags            []string // keywords for the catalog
+	BehaviorVersion string   // selects the profiles and default settings
+	Profile         string   // name of the profile that the rules are based on
+	Config          sim.Config
+	Sections        []Section // only the first section can be untitled
 
-	Challenge *Challenge // that begins where the steps end, nil if there is none
+	Challenge *Challenge // starts after the last step; nil if there is none
 }
 
-// Section is a part of a scenario with a heading of its own. The steps that a
-// file has before its sections are a section without a title.
+// Section is a titled group of steps. The top-level steps of a file form a first section without a
+// title.
 type Section struct {
 	Title string
-	Prose string   // Markdown
-	Uses  []string // features of Raft that the section needs
-	Tests []string // features of Raft that it is about
+	Text  string   // Markdown
+	Uses  []string // Raft features that the section relies on
+	Tests []string // Raft features that the section demonstrates
 	Steps []Step
 }
 
-// scenarioReader reads the content of a scenario file.
+// scenarioReader converts the YAML tree of a scenario file into a [Scenario].
 type scenarioReader struct {
 	*reader
-	engine string // what a file means that names none
-	nodes  int    // of the cluster
-	steps  int    // so far
-	links  sim.Links
+	defaultVersion string // behavior version to use if the file names none
+	nodes          int    // highest node number that steps may name so far
+	steps          int    // number of steps parsed so far
+	links          sim.Links
 
 	clientCount int
 }
 
-// Parse reads a scenario. name is the file's name, as mistakes are to give it. One
-// that names no engine means the newest. What is wrong with the file is returned as
-// [Mistakes].
-func Parse(name string, src []byte) (*Scenario, error) { return parseUpTo(MaxSize, "", name, src) }
+// Parse parses a scenario of at most [MaxSize] bytes. The name is used in error messages and for
+// [Scenario.Name]. A scenario without "behaviorVersion" uses the latest version. Former key names
+// are accepted. If the scenario is invalid, the error is an [ErrorList].
+func Parse(name string, src []byte) (*Scenario, error) { return parseWithLimit(MaxSize, "", name, src) }
 
-// ParseFile is Parse for a file of one's own, which may have up to [MaxFile] bytes.
-func ParseFile(name string, src []byte) (*Scenario, error) { return ParseAs("", name, src) }
+// ParseFile is like [Parse] for a trusted local file, which may have up to [MaxFileSize] bytes.
+func ParseFile(name string, src []byte) (*Scenario, error) { return ParseWithVersion("", name, src) }
 
-// ParseAs is ParseFile, but a scenario that names no engine means the given version, as it did
-// when that was the newest.
-func ParseAs(engine, name string, src []byte) (*Scenario, error) {
-	return parseUpTo(MaxFile, engine, name, src)
+// ParseWithVersion is like [ParseFile], but a scenario without "behaviorVersion" uses the given
+// version. It is used for scenarios that were stored in a link or session under that version.
+func ParseWithVersion(version, name string, src []byte) (*Scenario, error) {
+	return parseWithLimit(MaxFileSize, version, name, src)
 }
 
-func parseUpTo(most int, engine, name string, src []byte) (*Scenario, error) {
-	s := scenarioReader{reader: &reader{file: name, most: most}, engine: engine}
-	parsed := s.scenario(s.read(src))
-	if len(s.mistakes) > 0 {
-		slices.SortStableFunc(s.mistakes, func(a, b Mistake) int {
+func parseWithLimit(maxSize int, version, name string, src []byte) (*Scenario, error) {
+	s := scenarioReader{reader: &reader{file: name, maxSize: maxSize}, defaultVersion: version}
+	parsed := s.parseScenario(s.resolveAliases(s.read(src), "scenario"))
+	if len(s.errs) > 0 {
+		slices.SortStableFunc(s.errs, func(a, b ParseError) int {
 			return cmp.Or(a.Line-b.Line, a.Column-b.Column)
 		})
-		return nil, s.mistakes
+		return nil, s.errs
 	}
 	parsed.File, parsed.Name, parsed.Text = name, baseName(name), string(src)
 	return parsed, nil
 }
 
-func (s *scenarioReader) scenario(v value) *Scenario {
-	engine := s.engineOf(v)
-	c := engine.Defaults
-	out := &Scenario{Engine: engine.Version, Profile: engine.Profiles[0].Name}
-	if len(s.mistakes) > 0 {
+func (s *scenarioReader) parseScenario(v value) *Scenario {
+	version := s.parseBehaviorVersion(v)
+	c := version.Defaults
+	out := &Scenario{BehaviorVersion: version.Version, Profile: version.Profiles[0].Name}
+	if len(s.errs) > 0 {
 		return out
 	}
-	// The rest depends on these two, wherever they stand.
+	// Parse nodes and profile first, because other keys depend on them and may come earlier in the
+	// file.
 	for _, f := range v.fields {
 		switch f.key {
 		case "nodes":
-			c.Nodes = int(s.number(f.value, 1, raft.MaxNodes))
-			if len(s.mistakes) > 0 {
-				c.Nodes = raft.MaxNodes // one mistake is enough: let steps name any node
+			c.Nodes = int(s.parseUint(f.value, 1, raft.MaxNodes))
+			if len(s.errs) > 0 {
+				c.Nodes = raft.MaxNodes // avoid follow-up errors by letting steps name any node
 			}
 		case "profile":
-			out.Profile = s.word(f.value, profileNames(engine)...)
+			out.Profile = s.parseKeyword(f.value, profileNames(version)...)
 		}
 	}
 	s.nodes = c.Nodes
-	if p, err := engine.Profile(out.Profile); err == nil {
+	if p, err := version.Profile(out.Profile); err == nil {
 		c.Rules = p.Rules
 	}
 	var steps, sections, challenge value
-	var each map[string]*sim.NodeSettings
-	readSection := func(v value) { out.Sections = append(out.Sections, s.section(v)) }
-	s.mapping(v, "a scenario",
-		key{"title", func(v value) { out.Title = s.line(v) }},
-		key{"about", func(v value) { out.About = s.text(v, maxProse) }},
-		key{"tags", func(v value) { out.Tags = s.lines(v) }},
-		key{"engine", onlyAsked(func(v value) { v.takes(wordSchema(engineNames()...)) })},
-		key{"nodes", onlyAsked(func(v value) { s.number(v, 1, raft.MaxNodes) })},
-		key{"profile", onlyAsked(func(v value) { s.word(v, profileNames(engine)...) })},
-		key{"rules", func(v value) { s.rules(v, &c.Rules) }},
-		key{"timers", func(v value) { s.timers(v, &c.Timers) }},
-		key{"links", func(v value) { s.linkSettings(v, &c.Links) }},
-		key{"each", func(v value) { s.eachNode(v, &each) }},
-		key{"clients", func(v value) { s.clients(v, &c.Clients) }},
-		key{"disk", func(v value) { s.disk(v, &c.Disk) }},
-		key{"sending", func(v value) { c.HeldSending = s.word(v, "immediate", "held") == "held" }},
-		key{"seed", func(v value) { c.Seed = s.number(v, 0, math.MaxUint64) }},
-		key{"steps", later(&steps, func(v value) { s.stepList(v) })},
-		key{"sections", later(&sections, func(v value) { s.each(v, readSection) })},
-		key{"challenge", later(&challenge, func(v value) { s.challenge(v) })},
+	var overrides map[string]*sim.NodeSettings
+	readSection := func(v value) { out.Sections = append(out.Sections, s.parseSection(v)) }
+	s.parseMapping(v, "a scenario",
+		keySpec{"title", func(v value) { out.Title = s.parseLine(v) }},
+		keySpec{"description", func(v value) { out.Description = s.parseText(v, maxMarkdownBytes) }},
+		keySpec{"tags", func(v value) { out.Tags = s.parseLines(v) }},
+		keySpec{"behaviorVersion", probeOnly(func(v value) { v.reportSchema(enumSchema(versionNames()...)) })},
+		keySpec{"nodes", probeOnly(func(v value) { s.parseUint(v, 1, raft.MaxNodes) })},
+		keySpec{"profile", probeOnly(func(v value) { s.parseKeyword(v, profileNames(version)...) })},
+		keySpec{"rules", func(v value) { s.parseRules(v, &c.Rules) }},
+		keySpec{"timers", func(v value) { s.parseTimerSettings(v, &c.Timers) }},
+		keySpec{"network", func(v value) { s.parseNetwork(v, &c.Links) }},
+		keySpec{"overrides", func(v value) { s.parseOverrides(v, &overrides) }},
+		keySpec{"clients", func(v value) { s.parseClients(v, &c.Clients) }},
+		keySpec{"disk", func(v value) { s.parseDisk(v, &c.Disk) }},
+		keySpec{"sendMode", func(v value) { c.ManualSend = s.parseKeyword(v, "immediate", "manual") == "manual" }},
+		keySpec{"seed", func(v value) { c.Seed = s.parseUint(v, 0, math.MaxUint64) }},
+		keySpec{"steps", deferParse(&steps, func(v value) { s.parseSteps(v) })},
+		keySpec{"sections", deferParse(&sections, func(v value) { s.forEachItem(v, readSection) })},
+		keySpec{"challenge", deferParse(&challenge, func(v value) { s.parseChallenge(v) })},
 	)
-	v.needs("title")
+	v.markRequired("title")
 	s.links, s.clientCount = c.Links, c.Clients.Count
-	if err := c.SetEach(each); err != nil && len(s.mistakes) == 0 {
+	if err := c.SetOverrides(overrides); err != nil && len(s.errs) == 0 {
 		s.fail(v.at, "%s", err)
 	}
 	out.Config = c
 	if v.kind == mapping && out.Title == "" {
-		s.fail(v.at, "the title is missing: give the scenario a \"title\"")
+		s.fail(v.at, "the scenario has no title: add \"title\"")
 	}
-	if steps.kind != nothing {
-		out.Sections = append(out.Sections, Section{Steps: s.stepList(steps)})
+	if steps.kind != empty {
+		out.Sections = append(out.Sections, Section{Steps: s.parseSteps(steps)})
 	}
-	if sections.kind != nothing {
-		s.each(sections, readSection)
+	if sections.kind != empty {
+		s.forEachItem(sections, readSection)
 	}
-	if steps.kind == nothing && sections.kind == nothing && len(s.mistakes) == 0 {
+	if steps.kind == empty && sections.kind == empty && len(s.errs) == 0 {
 		for _, f := range v.fields {
 			if f.key == "steps" || f.key == "sections" {
-				s.listed(f.key, f.value)
+				s.requireList(f.key, f.value)
 			}
 		}
-		if len(s.mistakes) == 0 {
-			s.fail(v.at, "there are no steps: give the scenario \"sections\" with \"steps\", or \"steps\"")
+		if len(s.errs) == 0 {
+			s.fail(v.at, "the scenario has no steps: add \"steps\" or \"sections\"")
 		}
 	}
 	if v.field("challenge") != nil {
-		out.Challenge = s.challenge(challenge)
+		out.Challenge = s.parseChallenge(challenge)
 	}
 	if s.steps > MaxSteps {
-		s.fail(v.at, "there are %d steps: a scenario may have %d", s.steps, MaxSteps)
+		s.fail(v.at, "the scenario has %d steps (maximum %d)", s.steps, MaxSteps)
 	}
-	if err := c.Check(); err != nil && len(s.mistakes) == 0 {
+	if err := c.Validate(); err != nil && len(s.errs) == 0 {
 		s.fail(v.at, "%s", err)
 	}
 	return out
 }
 
-func (s *scenarioReader) section(v value) Section {
+func (s *scenarioReader) parseSection(v value) Section {
 	var out Section
-	s.mapping(v, "a section",
-		key{"title", func(v value) { out.Title = s.line(v) }},
-		key{"prose", func(v value) { out.Prose = s.text(v, maxProse) }},
-		key{"uses", func(v value) { out.Uses = s.lines(v) }},
-		key{"tests", func(v value) { out.Tests = s.lines(v) }},
-		key{"steps", func(v value) { out.Steps = s.stepList(s.listed("steps", v)) }},
+	s.parseMapping(v, "a section",
+		keySpec{"title", func(v value) { out.Title = s.parseLine(v) }},
+		keySpec{"text", func(v value) { out.Text = s.parseText(v, maxMarkdownBytes) }},
+		keySpec{"uses", func(v value) { out.Uses = s.parseLines(v) }},
+		keySpec{"tests", func(v value) { out.Tests = s.parseLines(v) }},
+		keySpec{"steps", func(v value) { out.Steps = s.parseSteps(s.requireList("steps", v)) }},
 	)
-	v.needs("title")
+	v.markRequired("title")
 	if v.kind == mapping && out.Title == "" {
-		s.fail(v.at, "the section has no title: give it a \"title\"")
+		s.fail(v.at, "the section has no title: add \"title\"")
 	}
 	return out
 }
 
-// rules reads overrides of the profile's rules.
-func (s *scenarioReader) rules(v value, rules *raft.Rules) {
-	var keys []key
+// parseRules parses the rules and parameters that override the profile.
+func (s *scenarioReader) parseRules(v value, rules *raft.Rules) {
+	var keys []keySpec
 	for _, d := range raft.RuleList {
-		keys = append(keys, key{d.Name, s.ofAll(func(v value) { d.Set(rules, s.truth(v)) })})
+		keys = append(keys, keySpec{d.Name, s.clusterWide(func(v value) { d.Set(rules, s.parseBool(v)) })})
 	}
-	for _, size := range raft.SizeList {
-		keys = append(keys, key{size.Name, func(v value) { size.Set(rules, int(s.number(v, uint64(size.Least), uint64(size.Most)))) }})
+	for _, size := range raft.Params {
+		keys = append(keys, keySpec{size.Name, func(v value) { size.Set(rules, int(s.parseUint(v, uint64(size.Min), uint64(size.Max)))) }})
 	}
-	s.mapping(v, "rules", keys...)
+	s.parseMapping(v, "rules", keys...)
 }
 
-const longestMs = 60_000
+const maxDurationMs = 60_000
 
-func (s *scenarioReader) timers(v value, t *sim.Timers) {
-	s.mapping(v, "timers",
-		key{"mode", func(v value) { t.Running = s.word(v, "manual", "running") == "running" }},
-		key{"election", s.ofAll(func(v value) { t.ElectionMin, t.ElectionMax = s.span(v, 1) })},
-		key{"heartbeat", s.ofAll(func(v value) { t.Heartbeat = int64(s.number(v, 1, longestMs)) })},
+func (s *scenarioReader) parseTimerSettings(v value, t *sim.Timers) {
+	s.parseMapping(v, "timers",
+		keySpec{"mode", func(v value) { t.Running = s.parseKeyword(v, "manual", "running") == "running" }},
+		keySpec{"electionTimeout", s.clusterWide(func(v value) { t.ElectionMin, t.ElectionMax = s.parseRange(v, 1) })},
+		keySpec{"heartbeatInterval", s.clusterWide(func(v value) { t.Heartbeat = int64(s.parseUint(v, 1, maxDurationMs)) })},
 	)
 }
 
-// disk reads whether what is written waits until it is flushed, or more of it.
-func (s *scenarioReader) disk(v value, d *sim.Disk) {
-	mode := func(v value) { d.Steps = s.word(v, "instant", "steps") == "steps" }
+// parseDisk parses the "disk" setting, which is either a mode or a mapping with mode and latency.
+func (s *scenarioReader) parseDisk(v value, d *sim.Disk) {
+	mode := func(v value) { d.Buffered = s.parseKeyword(v, "instant", "buffered") == "buffered" }
 	if v.kind == scalar {
 		mode(v)
 		return
 	}
-	s.mapping(v, "disk", key{"mode", mode},
-		key{"latency", func(v value) { d.LatencyMin, d.LatencyMax = s.span(v, 0) }})
+	s.parseMapping(v, "disk", keySpec{"mode", mode},
+		keySpec{"latency", func(v value) { d.LatencyMin, d.LatencyMax = s.parseRange(v, 0) }})
 }
 
-// linkKeys are the settings of the network's links.
-func (s *scenarioReader) linkKeys(l *sim.Links) []key {
-	return []key{
-		{"latency", func(v value) { l.LatencyMin, l.LatencyMax = s.span(v, 0) }},
-		{"loss", func(v value) { l.Loss = int(s.number(v, 0, 1000)) }},
-		{"duplicate", func(v value) { l.Duplicate = int(s.number(v, 0, 1000)) }},
-		{"reorder", func(v value) { l.Reorder = s.truth(v) }},
+// networkKeys returns the keys of the "network" setting and step, which store their values in l.
+func (s *scenarioReader) networkKeys(l *sim.Links) []keySpec {
+	return []keySpec{
+		{"latency", func(v value) { l.LatencyMin, l.LatencyMax = s.parseRange(v, 0) }},
+		{"lossPercent", func(v value) { l.Loss = int(s.parseDecimal(v, percentScale)) }},
+		{"duplicatePercent", func(v value) { l.Duplicate = int(s.parseDecimal(v, percentScale)) }},
+		{"reorder", func(v value) { l.Reorder = s.parseBool(v) }},
 	}
 }
 
-func (s *scenarioReader) linkSettings(v value, l *sim.Links) {
-	s.mapping(v, "links", s.linkKeys(l)...)
+func (s *scenarioReader) parseNetwork(v value, l *sim.Links) {
+	s.parseMapping(v, "network", s.networkKeys(l)...)
 }
 
-// engineOf returns the engine that a scenario means.
-func (s *scenarioReader) engineOf(v value) sim.EngineVersion {
-	engine, err := sim.EngineNamed(s.engine)
-	if err != nil { // what one that is not known meant is played by the newest
-		engine = sim.Newest()
+// parseBehaviorVersion returns the behavior version that the scenario v names, or the reader's
+// default.
+func (s *scenarioReader) parseBehaviorVersion(v value) sim.BehaviorVersion {
+	version, err := sim.VersionByName(s.defaultVersion)
+	if err != nil { // an unknown default falls back to the latest version
+		version = sim.LatestVersion()
 	}
 	for _, f := range v.fields {
-		if f.key != "engine" || !s.single(f.value, "the version of an engine") {
+		if f.key != "behaviorVersion" || !s.requireScalar(f.value, "a behavior version") {
 			continue
 		}
-		if pinned, err := sim.EngineNamed(f.value.text); err != nil {
+		if pinned, err := sim.VersionByName(f.value.text); err != nil {
 			s.fail(f.value.at, "%s", err)
 		} else {
-			engine = pinned
+			version = pinned
 		}
 	}
-	return engine
+	return version
 }
 
-func engineNames() []string {
-	out := make([]string, len(sim.EngineVersions))
-	for i, e := range sim.EngineVersions {
+func versionNames() []string {
+	out := make([]string, len(sim.BehaviorVersions))
+	for i, e := range sim.BehaviorVersions {
 		out[i] = e.Version
 	}
 	return out
 }
 
-func profileNames(engine sim.EngineVersion) []string {
-	out := make([]string, len(engine.Profiles))
-	for i, p := range engine.Profiles {
+func profileNames(version sim.BehaviorVersion) []string {
+	out := make([]string, len(version.Profiles))
+	for i, p := range version.Profiles {
 		out[i] = p.Name
 	}
 	return out
 }
 
-// Steps returns all steps in the order in which they are played, a section's
-// beginning as a step of its own, and the section of each as an index.
+// Steps returns all steps in playing order, with the section index of each. The start of a titled
+// section is included as a step.
 func (s *Scenario) Steps() (steps []Step, section []int) {
 	for i, part := range s.Sections {
 		if part.Title != "" {
-			steps = append(steps, Step{Text: "section: " + plain(part.Title),
-				action: sim.Action{Do: sim.Begin, Title: part.Title}})
+			steps = append(steps, Step{Text: "section: " + quoteIfNeeded(part.Title),
+				action: sim.Action{Do: sim.BeginSection, Title: part.Title}})
 			section = append(section, i)
 		}
 		for _, step := range part.Steps {
@@ -286,12 +288,12 @@ func (s *Scenario) Steps() (steps []Step, section []int) {
 	return steps, section
 }
 
-// Actions returns what the steps do, in their order, and behind them what the solution of
-// the challenge and its wrong way do.
+// Actions returns the action of each step, followed by those of the challenge's solution and wrong
+// solution. Message selectors are not resolved, so the result is only suitable for checking limits.
 func (s *Scenario) Actions() []sim.Action {
 	steps, _ := s.Steps()
 	if s.Challenge != nil {
-		steps = slices.Concat(steps, s.Challenge.Solution, s.Challenge.Wrong)
+		steps = slices.Concat(steps, s.Challenge.Solution, s.Challenge.WrongSolution)
 	}
 	actions := make([]sim.Action, len(steps))
 	for i, step := range steps {

@@ -6,177 +6,178 @@ import (
 	"maps"
 	"reflect"
 	"slices"
-	"strings"
 
 	"raftplay/raft"
 )
 
 //go:generate go run ../cmd/raftplay schema -o schema.json
 
-// SchemaComment begins the first line of a file that tells editors where its schema is.
+// SchemaComment is the prefix of the first-line comment that tells YAML editors where to find the
+// JSON Schema.
 const SchemaComment = "# yaml-language-server: $schema="
 
-// schema is a JSON Schema, or a part of one.
+// schema is a JSON Schema or a subschema.
 type schema map[string]any
 
-// Schema returns the JSON Schema of scenario files, by which editors complete and check one while it is written.
+// Schema returns the JSON Schema for scenario files, which editors use for completion and
+// validation.
 //
-// The functions that read a file are asked themselves what they take, see [reader.ask]; what they say of a
-// value that is wrong, they alone know. So whatever the schema rejects is rejected by [Parse], and not the other way round.
+// The schema is derived from the parser: each parse function is called with probe values and
+// reports what it accepts (see [reader.schemaOf]). The schema lists only current names. Apart from
+// former names, [Parse] rejects everything that the schema rejects, and it also performs checks
+// that a schema cannot express.
 func Schema() []byte {
-	s := scenarioReader{reader: &reader{parts: schema{}}, nodes: raft.MaxNodes, clientCount: raft.MaxClients}
-	out := s.ask(func(v value) { s.scenario(v) })
+	s := scenarioReader{reader: &reader{definitions: schema{}}, nodes: raft.MaxNodes, clientCount: raft.MaxClients}
+	out := s.schemaOf(func(v value) { s.parseScenario(v) })
 	out["$schema"] = "http://json-schema.org/draft-07/schema#"
-	out["title"] = "A scenario of Raftplay"
-	out["definitions"] = s.parts
-	s.askSteps()
+	out["title"] = "Raftplay scenario"
+	out["definitions"] = s.definitions
+	s.defineSteps()
 	var text bytes.Buffer
 	to := json.NewEncoder(&text)
 	to.SetEscapeHTML(false)
 	to.SetIndent("", " ")
 	if err := to.Encode(out); err != nil {
-		panic(err) // it is made of texts and numbers
+		panic(err) // a schema contains only JSON-encodable values
 	}
 	return text.Bytes()
 }
 
-// askSteps adds the parts that tell of steps: each step's value, a step, and one that is tried.
-func (s *scenarioReader) askSteps() {
+// defineSteps adds the definitions for each step's value, for a step, and for a step under
+// "rejected".
+func (s *scenarioReader) defineSteps() {
 	steps := schema{}
-	var alone []string // steps that need no value
-	add := func(name, says string, read func(value)) {
-		value := s.ask(read)
+	var alone []string // steps that can be written without a value
+	add := func(name, description string, read func(value)) {
+		value := s.schemaOf(read)
 		if slices.ContainsFunc(alternatives(value), isNull) {
 			alone = append(alone, name)
 		}
-		s.parts[name+"-step"] = value
-		steps[name] = describedAs(refTo(name+"-step"), says)
+		s.definitions[name+"-step"] = value
+		steps[name] = withDescription(refTo(name+"-step"), description)
 	}
-	for _, f := range forms {
-		add(f.name, explained("a step", f.name), func(v value) { s.action(f, v, &Step{}) })
+	for _, f := range stepSpecs {
+		add(f.name, describeKey("a step", f.name), func(v value) { s.parseAction(f, v, &Step{}) })
 	}
-	tried := schema{"because": describedAs(textSchema(maxLine), explained("expect", "rejected"))}
+	rejectable := schema{"reason": withDescription(textSchema(maxTitleBytes), describeKey("expect", "rejected"))}
 	for name, step := range steps {
-		tried[name] = step
+		rejectable[name] = step
 	}
-	add("expect", "what must be so here", func(v value) { s.expectations(v) })
-	add("question", "what a reader is asked here", func(v value) { s.question(v) })
-	s.parts["step"] = anyOf(wordSchema(alone...),
+	add("expect", "Asserts conditions on the cluster at this point.", func(v value) { s.parseExpect(v) })
+	add("question", "Asks the reader a question at this point.", func(v value) { s.parseQuestion(v) })
+	s.definitions["step"] = anyOf(enumSchema(alone...),
 		schema{"type": "object", "properties": steps, "additionalProperties": false, "minProperties": 1, "maxProperties": 1})
-	s.parts["rejected-step"] = anyOf(wordSchema(alone...),
-		schema{"type": "object", "properties": tried, "additionalProperties": false, "minProperties": 1, "maxProperties": 2})
+	s.definitions["rejected-step"] = anyOf(enumSchema(alone...),
+		schema{"type": "object", "properties": rejectable, "additionalProperties": false, "minProperties": 1, "maxProperties": 2})
 }
 
-// ask returns what may stand in the place of a value: what a function that reads it
-// takes when it is given a value of each kind that has no content, and asks.
-func (r *reader) ask(read func(value)) schema {
+// schemaOf returns the schema of the values that the parse function read accepts. It calls read
+// with an empty probe value of each kind and collects the schemas that read reports.
+func (r *reader) schemaOf(read func(value)) schema {
 	var all []schema
-	for _, k := range []kind{scalar, list, mapping, nothing} {
-		var answers []schema
-		r.mistakes = nil
-		read(value{kind: k, answers: &answers})
-		if k == nothing && len(answers) == 0 && len(r.mistakes) == 0 {
-			answers = []schema{{"type": "null"}}
+	for _, k := range []valueKind{scalar, list, mapping, empty} {
+		var reported []schema
+		r.errs = nil
+		read(value{kind: k, probe: &reported})
+		if k == empty && len(reported) == 0 && len(r.errs) == 0 {
+			reported = []schema{{"type": "null"}}
 		}
-		for _, a := range answers {
+		for _, a := range reported {
 			if !slices.ContainsFunc(all, func(b schema) bool { return reflect.DeepEqual(a, b) }) {
 				all = append(all, a)
 			}
 		}
 	}
-	r.mistakes = nil
+	r.errs = nil
 	return anyOf(all...)
 }
 
-// asks reports whether a value only asks what may stand in its place.
-func (v value) asks() bool { return v.answers != nil }
+// isProbe reports whether v is a probe from [reader.schemaOf] instead of a value from a file.
+func (v value) isProbe() bool { return v.probe != nil }
 
-// takes answers a value that asks, and reports whether it does.
-func (v value) takes(s schema) bool {
-	if v.asks() {
-		*v.answers = append(*v.answers, s)
+// reportSchema records s as an accepted form if v is a probe, and reports whether v is one.
+func (v value) reportSchema(s schema) bool {
+	if v.isProbe() {
+		*v.probe = append(*v.probe, s)
 	}
-	return v.asks()
+	return v.isProbe()
 }
 
-// is reports whether a value is this word.
-func (v value) is(word string) bool {
-	return !v.takes(wordSchema(word)) && v.kind == scalar && v.text == word
+// isKeyword reports whether v is the given keyword. For a probe it records the keyword and returns
+// false.
+func (v value) isKeyword(word string) bool {
+	return !v.reportSchema(enumSchema(word)) && v.kind == scalar && v.text == word
 }
 
-// needs tells one that asks which of the keys that were read last must be there.
-func (v value) needs(keys ...string) {
-	if v.asks() && v.kind == mapping && len(keys) > 0 {
-		(*v.answers)[len(*v.answers)-1]["required"] = keys
+// markRequired marks keys as required in the mapping schema that was last reported to the probe v.
+// It does nothing for other values.
+func (v value) markRequired(keys ...string) {
+	if v.isProbe() && v.kind == mapping && len(keys) > 0 {
+		(*v.probe)[len(*v.probe)-1]["required"] = keys
 	}
 }
 
-// later keeps a value, to be read when more is known. One that asks is answered at once.
-func later(keep *value, read func(value)) func(value) {
+// deferParse returns a parser that saves its value in *saved to be parsed later. A probe is passed
+// to read immediately.
+func deferParse(saved *value, read func(value)) func(value) {
 	return func(v value) {
-		if *keep = v; v.asks() {
+		if *saved = v; v.isProbe() {
 			read(v)
 		}
 	}
 }
 
-// onlyAsked answers a value that asks. Any other has been read already.
-func onlyAsked(read func(value)) func(value) { return later(new(value), read) }
+// probeOnly returns a parser that calls read only for probes. It is used for keys that are parsed
+// in an earlier pass.
+func probeOnly(read func(value)) func(value) { return deferParse(new(value), read) }
 
-// keysSchema is that of a mapping with these keys, which is called what in mistakes.
-func (r *reader) keysSchema(what string, keys []key) schema {
-	properties, former := schema{}, schema{}
+// mappingSchema returns the schema of a mapping with the given keys. The name what selects the
+// descriptions of the keys.
+func (r *reader) mappingSchema(what string, keys []keySpec) schema {
+	properties := schema{}
 	for _, k := range keys {
-		of := r.ask(k.read)
-		if slices.Equal(keyTables[what], expectTables) { // most of them are the same in several mappings
-			of = r.part(k.name+"-expected", of)
+		keySchema := r.schemaOf(k.read)
+		if slices.Equal(keyTables[what], expectTables) { // expectation keys are shared by several mappings, so define them once
+			keySchema = r.define(k.name+"-expected", keySchema)
 		}
-		properties[k.name] = describedAs(of, explained(what, k.name))
-		for _, name := range append(raft.FormerRuleNames(), "store") {
-			if k.isCalled(name) { // an editor does not offer it
-				former["^"+name+"$"] = properties[k.name]
-			}
-		}
+		properties[k.name] = withDescription(keySchema, describeKey(what, k.name))
 	}
 	out := schema{"type": "object", "properties": properties, "additionalProperties": false}
-	if len(former) > 0 {
-		out["patternProperties"] = former
-	}
-	if what == "rules" { // of all servers, or of one
-		return r.part(what, out)
+	if what == "rules" { // shared by the cluster-wide rules and the per-node overrides
+		return r.define(what, out)
 	}
 	return out
 }
 
-// nodesSchema is that of a mapping whose keys are nodes, or others.
-func (r *reader) nodesSchema(what string, read func(value), others []key) schema {
-	out := r.keysSchema(what, others)
-	out["patternProperties"] = schema{nodePattern: r.ask(read)}
+// nodeMappingSchema returns the schema of a mapping whose keys are node names or one of others.
+func (r *reader) nodeMappingSchema(what string, read func(value), others []keySpec) schema {
+	out := r.mappingSchema(what, others)
+	out["patternProperties"] = schema{nodePattern: r.schemaOf(read)}
 	return out
 }
 
-// How texts are written that stand for more than themselves. They allow at least what
-// the parser does.
+// Patterns for structured scalars. Each accepts at least everything that the parser accepts.
 const (
 	nodePattern     = `^(N-)?0*([1-9]|1[0-5])$`
-	spanPattern     = `^\s*[0-9]+\s*(-\s*[0-9]+\s*)?$`
+	rangePattern    = `^\s*[0-9]+\s*(-\s*[0-9]+\s*)?$`
 	quantityPattern = `^(at least |at most )?\s*[0-9]+\s*(-\s*[0-9]+\s*)?$`
 )
 
-var truthSchema = schema{"type": []string{"boolean", "string"}, "pattern": "^(true|false)$"}
+var boolSchema = schema{"type": []string{"boolean", "string"}, "pattern": "^(true|false)$"}
 
-// nodeSchema is that of a node's name, or number.
+// nodeSchema returns the schema of a node's name or number.
 func (r *reader) nodeSchema() schema {
-	return r.part("node", anyOf(wordSchema(nodeNames()...),
+	return r.define("node", anyOf(enumSchema(nodeNames()...),
 		schema{"type": []string{"string", "integer"}, "pattern": nodePattern, "minimum": 1, "maximum": raft.MaxNodes}))
 }
 
-// part keeps a schema under a name, once, and returns a reference to it.
-func (r *reader) part(name string, s schema) schema {
-	if was, known := r.parts[name]; known && !reflect.DeepEqual(was, s) {
-		panic("two parts of the schema are called " + name)
+// define stores s under name in the schema's definitions and returns a reference to it. It panics
+// if name already has a different definition.
+func (r *reader) define(name string, s schema) schema {
+	if was, known := r.definitions[name]; known && !reflect.DeepEqual(was, s) {
+		panic("conflicting schema definitions for " + name)
 	}
-	r.parts[name] = s
+	r.definitions[name] = s
 	return refTo(name)
 }
 
@@ -188,10 +189,10 @@ func nodeNames() []string {
 	return names
 }
 
-// numberSchema is that of a whole number, which may be in quotes; or, with a pattern, of
-// one that is not alone.
+// numberSchema returns the schema of an integer from low to high, which may be quoted. A non-empty
+// pattern replaces the syntax of the string form, for example to allow ranges.
 func numberSchema(low, high uint64, pattern string) schema {
-	const exact = 1 << 53 // greater numbers lose digits in JSON
+	const exact = 1 << 53 // larger integers lose precision in JSON
 	if pattern == "" {
 		pattern = "^[0-9]+$"
 	}
@@ -202,15 +203,17 @@ func numberSchema(low, high uint64, pattern string) schema {
 	return s
 }
 
-// textSchema is that of any text, which YAML may take for something else.
-func textSchema(longest int) schema {
-	return schema{"type": []string{"string", "number", "boolean"}, "maxLength": longest}
+// textSchema returns the schema of free text. It includes numbers and booleans, because YAML reads
+// unquoted text such as 12 as those types.
+func textSchema(maxLength int) schema {
+	return schema{"type": []string{"string", "number", "boolean"}, "maxLength": maxLength}
 }
 
 func patternSchema(pattern string) schema { return schema{"type": "string", "pattern": pattern} }
 
-// wordSchema is that of one of some words. YAML takes the name of an engine for a number.
-func wordSchema(words ...string) schema {
+// enumSchema returns the schema of one of the given keywords. Numeric keywords, such as behavior
+// versions, are also accepted as numbers.
+func enumSchema(words ...string) schema {
 	var all []any
 	for _, w := range words {
 		if isNumber(w) {
@@ -221,15 +224,16 @@ func wordSchema(words ...string) schema {
 	return schema{"enum": all}
 }
 
-// ruleSchema is that of the name of a rule. An editor does not offer those that rules once had.
-func ruleSchema(names []string) schema {
-	return anyOf(wordSchema(names...), patternSchema("^("+strings.Join(raft.FormerRuleNames(), "|")+")$"))
+// decimalSchema returns the schema of a decimal number from low to high, which may be quoted.
+func decimalSchema(low, high string) schema {
+	return schema{"type": []string{"number", "string"}, "minimum": json.Number(low), "maximum": json.Number(high), "pattern": decimalPattern.String()}
 }
 
 func listSchema(items schema) schema { return schema{"type": "array", "items": items} }
 
-// refTo returns a reference to a part. Its name has no spaces: editors show it where something else stands.
-func refTo(part string) schema { return schema{"$ref": "#/definitions/" + part} }
+// refTo returns a reference to the named definition. The name must not contain spaces, because
+// editors display it as a type name.
+func refTo(name string) schema { return schema{"$ref": "#/definitions/" + name} }
 
 func anyOf(all ...schema) schema {
 	if len(all) == 1 {
@@ -239,7 +243,7 @@ func anyOf(all ...schema) schema {
 }
 
 func alternatives(s schema) []schema {
-	if all, is := s["anyOf"].([]schema); is {
+	if all, ok := s["anyOf"].([]schema); ok {
 		return all
 	}
 	return []schema{s}
@@ -247,12 +251,13 @@ func alternatives(s schema) []schema {
 
 func isNull(s schema) bool { return s["type"] == "null" }
 
-// describedAs returns a schema with a description.
-func describedAs(s schema, words string) schema {
-	if words == "" {
+// withDescription returns a copy of s with the given description, or s itself if the description is
+// empty.
+func withDescription(s schema, description string) schema {
+	if description == "" {
 		return s
 	}
 	s = maps.Clone(s)
-	s["description"] = words
+	s["description"] = description
 	return s
 }

@@ -13,9 +13,11 @@ import (
 
 	"github.com/goccy/go-yaml"
 	"github.com/santhosh-tekuri/jsonschema/v6"
+
+	"raftplay/tests/testenv"
 )
 
-// validator returns what tells whether the schema takes a text.
+// validator returns a function that validates YAML text against the schema.
 func validator(t *testing.T) func(text string) error {
 	t.Helper()
 	schema, err := jsonschema.UnmarshalJSON(bytes.NewReader(Schema()))
@@ -46,22 +48,23 @@ func validator(t *testing.T) func(text string) error {
 	}
 }
 
-// scenarioFiles returns the paths of the library's files.
+// scenarioFiles returns the paths of all YAML files in the library.
 func scenarioFiles(t *testing.T) []string {
 	t.Helper()
 	var all []string
-	for _, shelf := range shelves {
-		found, err := filepath.Glob(filepath.Join(shelf, "*.yaml"))
+	for _, dir := range libraryDirs {
+		found, err := filepath.Glob(filepath.Join(dir, "*.yaml"))
 		if err != nil || len(found) == 0 {
-			t.Fatalf("no scenario in %s: %v", shelf, err)
+			t.Fatalf("no scenario in %s: %v", dir, err)
 		}
 		all = append(all, found...)
 	}
 	return all
 }
 
-// An editor finds nothing wrong with any scenario of the library, nor with an example.
-func TestTheSchemaTakesEveryScenario(t *testing.T) {
+// The schema accepts every library scenario and every example in README.md. This also ensures that
+// they use no former names.
+func TestSchemaAcceptsEveryScenario(t *testing.T) {
 	validate := validator(t)
 	for _, file := range scenarioFiles(t) {
 		text, err := os.ReadFile(file)
@@ -72,16 +75,17 @@ func TestTheSchemaTakesEveryScenario(t *testing.T) {
 			t.Errorf("%s: %v", file, err)
 		}
 	}
-	for _, example := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllSubmatch(Format, -1) {
+	for _, example := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllSubmatch(FormatReference, -1) {
 		if err := validate(string(example[1])); err != nil {
 			t.Errorf("%v in\n%s", err, example[1])
 		}
 	}
 }
 
-// Whatever the schema rejects the parser rejects, too: an editor marks nothing that is
-// right. Scenarios of the library are spoilt at one place each, in every way that is known here.
-func TestWhatTheSchemaRejectsIsWrong(t *testing.T) {
+// The parser rejects everything that the schema rejects, so editors show no false errors. The test
+// applies random single mutations to the library scenarios.
+func TestParserRejectsEverythingTheSchemaRejects(t *testing.T) {
+	testenv.SkipIfShort(t)
 	validate := validator(t)
 	r := rand.New(rand.NewPCG(1, 1))
 	rejected, parserOnly := 0, 0
@@ -92,37 +96,37 @@ func TestWhatTheSchemaRejectsIsWrong(t *testing.T) {
 		}
 		whole := (&reader{}).read(text)
 		for range 12 {
-			spoilt := whole.clone()
-			spoil(r, &spoilt)
-			text := spoilt.String()
-			_, wrong := Parse(file, []byte(text))
-			switch marked := validate(text); {
-			case marked != nil && wrong == nil:
-				t.Fatalf("the parser takes what the schema rejects: %v in\n%s", marked, text)
-			case marked != nil:
+			mutant := whole.clone()
+			mutate(r, &mutant)
+			text := mutant.String()
+			_, parseErr := Parse(file, []byte(text))
+			switch schemaErr := validate(text); {
+			case schemaErr != nil && parseErr == nil:
+				t.Fatalf("the parser accepts a file that the schema rejects: %v in\n%s", schemaErr, text)
+			case schemaErr != nil:
 				rejected++
-			case wrong != nil:
+			case parseErr != nil:
 				parserOnly++
 			}
 		}
 	}
-	t.Logf("of the spoilt scenarios that the parser rejects the schema rejects %d, and %d not", rejected, parserOnly)
+	t.Logf("the schema rejects %d of the invalid mutants and accepts %d", rejected, parserOnly)
 	if rejected < 8*parserOnly {
-		t.Errorf("the schema rejects %d spoilt scenarios, and takes %d that the parser rejects: an editor would see too little", rejected, parserOnly)
+		t.Errorf("the schema rejects %d invalid mutants but accepts %d, so editors would miss too many errors", rejected, parserOnly)
 	}
 }
 
-// strange are values that are wrong in most places, and right in some.
-var strange = []string{"", "0", "1", "007", "-1", "99999999", "2.5", "true", "none", "some", "any", "N-2", "N-99", "C-1", "client", "m3",
-	"2-5", "5-2", "at least 2", "at most x", "leader", "hold", "AppendEntries", "drain", "Election Safety", "preVote", "vote-log", "set x 1"}
+// mutationValues are scalars that are valid in some positions and invalid in most.
+var mutationValues = []string{"", "0", "1", "007", "-1", "99999999", "2.5", "true", "none", "some", "any", "N-2", "N-99", "C-1", "client", "m3",
+	"2-5", "5-2", "at least 2", "at most x", "leader", "hold", "AppendEntries", "drain", "Election Safety", "preVote", "vote-log-behind", "set x 1"}
 
-// spoil changes one value, or one key, somewhere in v.
-func spoil(r *rand.Rand, v *value) {
+// mutate changes one random value or key in v.
+func mutate(r *rand.Rand, v *value) {
 	if inner := len(v.items) + len(v.fields); inner > 0 && r.IntN(5) > 0 {
 		if i := r.IntN(inner); i < len(v.items) {
-			spoil(r, &v.items[i])
+			mutate(r, &v.items[i])
 		} else {
-			spoil(r, &v.fields[i-len(v.items)].value)
+			mutate(r, &v.fields[i-len(v.items)].value)
 		}
 		return
 	}
@@ -130,7 +134,7 @@ func spoil(r *rand.Rand, v *value) {
 	case 0:
 		*v = listValue(v.clone())
 	case 1:
-		*v = keysValue(fieldOf([]string{"node", "all", "N-1", "nodes", "title"}[r.IntN(5)], v.clone()))
+		*v = mappingValue(newField([]string{"node", "all", "N-1", "nodes", "title"}[r.IntN(5)], v.clone()))
 	case 2:
 		if len(v.fields) > 0 {
 			v.fields[r.IntN(len(v.fields))].key += "s"
@@ -140,75 +144,75 @@ func spoil(r *rand.Rand, v *value) {
 			v.fields = slices.Delete(v.fields, i, i+1)
 		}
 	default:
-		*v = textValue(strange[r.IntN(len(strange))])
+		*v = textValue(mutationValues[r.IntN(len(mutationValues))])
 	}
 }
 
-// What only the parser can see: an editor shows these as right.
-func TestWhatOnlyTheParserSees(t *testing.T) {
+// These errors are beyond the schema, so only the parser reports them.
+func TestSomeErrorsAreOnlyFoundByTheParser(t *testing.T) {
 	validate := validator(t)
 	for what, text := range map[string]string{
-		"a node that the cluster does not have":          "title: T\nnodes: 3\nsteps: [crash: N-4]",
-		"a client that there is not":                     "title: T\nsteps: [ask: {node: N-1, client: C-2, command: get x}]",
-		"a command that no state machine knows":          "title: T\nsteps: [ask: {node: N-1, command: sing}]",
-		"numbers of a range in falling order":            "title: T\ntimers: {election: 300-150}\nsteps: [drain]",
-		"an empty text":                                  "title: ''\nsteps: [drain]",
-		"no steps at all":                                "title: T",
-		"keys of which there may be one":                 "title: T\nsteps: [drain: {nodes: N-1, order: N-1}]",
-		"a message that is said twice":                   "title: T\nsteps: [deliver: {message: m1, from: N-1}]",
-		"a node that is named twice in an order":         "title: T\nsteps: [drain: {order: [N-1, N-1]}]",
-		"two conditions at once":                         "title: T\nsteps: [drain: {until: {committed: 1, applied: 1}}]",
-		"an entry, an answer or a note that is misspelt": "title: T\nsteps: [drain, expect: {log: [one], answers: maybe, notes: vote-logs}]",
-		"a question with two right answers, or none":     "title: T\nsteps: [question: {words: W, choices: [{wrong: A, why: W}, {wrong: B, why: W}]}]",
-		"stars that do not rise":                         "title: T\nsteps: [drain]\nchallenge: {grade: 1, goal: G, parts: [{words: W, expect: {leaders: one}}], may: {timeout: any}, stars: [3, 2, 1], solved: S, solution: [drain]}",
+		"a node outside the cluster":            "title: T\nnodes: 3\nsteps: [crash: N-4]",
+		"an unknown client":                     "title: T\nsteps: [request: {node: N-1, client: C-2, command: get x}]",
+		"an unknown command":                    "title: T\nsteps: [request: {node: N-1, command: sing}]",
+		"a descending range":                    "title: T\ntimers: {electionTimeout: 300-150}\nsteps: [drain]",
+		"an empty text":                         "title: ''\nsteps: [drain]",
+		"no steps at all":                       "title: T",
+		"mutually exclusive keys":               "title: T\nsteps: [drain: {nodes: N-1, order: N-1}]",
+		"a message ID combined with a selector": "title: T\nsteps: [deliver: {message: m1, from: N-1}]",
+		"a node listed twice in order":          "title: T\nsteps: [drain: {order: [N-1, N-1]}]",
+		"two conditions at once":                "title: T\nsteps: [drain: {until: {committed: 1, applied: 1}}]",
+		"a misspelled entry, response or note":  "title: T\nsteps: [drain, expect: {log: [one], responses: maybe, notes: vote-logs}]",
+		"a question without a correct choice":   "title: T\nsteps: [question: {prompt: W, choices: [{incorrect: A, explanation: W}, {incorrect: B, explanation: W}]}]",
+		"decreasing star limits":                "title: T\nsteps: [drain]\nchallenge: {difficulty: 1, goal: G, conditions: [{description: W, expect: {leaders: one}}], allowed: {timeout: any}, stars: [3, 2, 1], successMessage: S, solution: [drain]}",
 	} {
 		if err := validate(text); err != nil {
-			t.Errorf("%s: the schema sees it: %v", what, err)
+			t.Errorf("%s: the schema rejects it: %v", what, err)
 		}
 		if _, err := Parse("scenario.yaml", []byte(text)); err == nil {
-			t.Errorf("%s: the parser does not see it", what)
+			t.Errorf("%s: the parser accepts it", what)
 		}
 	}
 }
 
-// Whoever holds the pointer over a key reads what it is for.
-func TestTheSchemaDescribesEveryKey(t *testing.T) {
+// Every key has a description, which editors show on hover.
+func TestSchemaDescribesEveryKey(t *testing.T) {
 	var whole any
 	if err := json.Unmarshal(Schema(), &whole); err != nil {
 		t.Fatal(err)
 	}
 	seen := 0
-	var look func(path string, v any)
-	look = func(path string, v any) {
+	var visit func(path string, v any)
+	visit = func(path string, v any) {
 		switch v := v.(type) {
 		case []any:
 			for _, item := range v {
-				look(path, item)
+				visit(path, item)
 			}
 		case map[string]any:
 			keys, _ := v["properties"].(map[string]any)
 			for name, of := range keys {
 				seen++
-				if of, is := of.(map[string]any); !is || of["description"] == nil {
-					t.Errorf("nothing says what %q is for: README.md has no row for it, under %s", name, path)
+				if of, ok := of.(map[string]any); !ok || of["description"] == nil {
+					t.Errorf("%q has no description: add a row to README.md (schema path %s)", name, path)
 				}
 			}
 			for name, inner := range v {
-				look(path+"/"+name, inner)
+				visit(path+"/"+name, inner)
 			}
 		}
 	}
-	look("", whole)
+	visit("", whole)
 	if seen < 200 {
-		t.Errorf("only %d keys were looked at", seen)
+		t.Errorf("only %d keys were checked", seen)
 	}
 }
 
-// The file is what editors read, and each scenario of the library says where it is.
-func TestTheSchemaFileIsCurrent(t *testing.T) {
+// The file schema.json is up to date, and every library scenario refers to it in its first line.
+func TestSchemaFileIsCurrent(t *testing.T) {
 	text, err := os.ReadFile("schema.json")
 	if err != nil || !bytes.Equal(text, Schema()) {
-		t.Errorf("schema.json is not what the parser says: run go generate ./... (%v)", err)
+		t.Errorf("schema.json is out of date: run go generate ./... (%v)", err)
 	}
 	for _, file := range scenarioFiles(t) {
 		text, err := os.ReadFile(file)
@@ -216,9 +220,9 @@ func TestTheSchemaFileIsCurrent(t *testing.T) {
 			t.Fatal(err)
 		}
 		first, _, _ := strings.Cut(string(text), "\n")
-		path, is := strings.CutPrefix(first, SchemaComment)
-		if !is || filepath.Join(filepath.Dir(file), path) != "schema.json" {
-			t.Errorf("%s begins with %q: its first line says where the schema is, as in %q", file, first, SchemaComment+"schema.json")
+		path, ok := strings.CutPrefix(first, SchemaComment)
+		if !ok || filepath.Join(filepath.Dir(file), path) != "schema.json" {
+			t.Errorf("%s starts with %q, want a schema comment such as %q", file, first, SchemaComment+"schema.json")
 		}
 	}
 }

@@ -4,109 +4,111 @@ import (
 	"strings"
 
 	"raftplay/raft"
+	"raftplay/raft/alias"
 	"raftplay/raft/sim"
 )
 
-// Step is one line of a scenario: something to do, to expect, or to ask.
+// Step is one item in a scenario's list of steps: an action, a set of expectations, or a question.
 type Step struct {
-	Line, Column int    // its place in the file, 0 if it has none
-	Text         string // as the file has it, on one line
-	// Expect is what must hold here. A step that expects does nothing else.
+	Line, Column int    // position in the file, or 0 for a generated step
+	Text         string // the step as one line of YAML, with current key names
+	// Expect holds the expectations of an expect step and is nil for other steps.
 	Expect []Expectation
-	// Question is what a reader is asked here, nil if nothing. It does nothing else.
+	// Question holds the question of a question step and is nil for other steps.
 	Question *Question
 
-	action  sim.Action // lacks what picks find
-	message *pick      // finds the action's Message
-	after   *pick      // finds the action's After
-	moves   int        // at most, for a policy whose count the file leaves open
+	action   sim.Action // the action, without the message IDs that the selectors supply
+	message  *selector  // selects action.Message
+	after    *selector  // selects action.After
+	maxMoves int        // move limit for a policy without an explicit count, or 0
 }
 
-// form is how a step is written.
-type form struct {
-	name   string
-	action sim.Action
-	main   string   // the key for which a single value or a list stands; "" if there is none
-	keys   []string // besides recorded
-	needs  []string // of keys
-	picks  where    // where its message is looked for; nowhere if it names none
+// stepSpec defines the syntax of one kind of step.
+type stepSpec struct {
+	name      string
+	action    sim.Action
+	shorthand string     // key that a bare value sets, as in "crash: N-1"; "" if there is no shorthand
+	keys      []string   // accepted keys, not including "recorded"
+	required  []string   // keys that must be present
+	scope     queueScope // queues that the step's selector searches; nowhere if it has no selector
 }
 
-// ofMessage are the keys that pick a message.
-var ofMessage = []string{"message", "from", "to", "type", "term", "at", "nth", "all"}
+// selectorKeyNames are the keys of a message selector.
+var selectorKeyNames = []string{"message", "from", "to", "type", "term", "queue", "nth", "all"}
 
-var ofPolicy = []string{"nodes", "until", "count"}
+var policyKeys = []string{"nodes", "until", "count"}
 
-// ofTurns are the keys of a policy that gives each node its turn.
-var ofTurns = []string{"nodes", "order", "until", "count"}
+// orderedPolicyKeys are the keys of the policies that visit the nodes in turn.
+var orderedPolicyKeys = []string{"nodes", "order", "until", "count"}
 
-// forms lists every step but expect and question.
-var forms = []form{
-	{name: "deliver", action: sim.Action{Do: sim.Deliver}, main: "message", keys: ofMessage, picks: anywhere},
-	{name: "handle", action: sim.Action{Do: sim.Deliver}, main: "node", keys: []string{"node"}, needs: []string{"node"}, picks: headOfInbox},
-	{name: "answer", action: sim.Action{Do: sim.Deliver}, main: "node", keys: []string{"node"}, picks: atClient},
-	{name: "send", action: sim.Action{Do: sim.Send}, main: "node", keys: []string{"node", "count"}, needs: []string{"node"}},
-	{name: "drop", action: sim.Action{Do: sim.Drop}, main: "message", keys: ofMessage, picks: anywhere},
-	{name: "delay", action: sim.Action{Do: sim.Delay}, main: "message", keys: append([]string{"ms"}, ofMessage...), picks: anywhere},
-	{name: "release", action: sim.Action{Do: sim.Release}, main: "message", keys: ofMessage, picks: anywhere},
-	{name: "duplicate", action: sim.Action{Do: sim.Duplicate}, main: "message", keys: ofMessage, picks: anywhere},
-	{name: "reorder", action: sim.Action{Do: sim.Reorder}, keys: append([]string{"after"}, ofMessage...), needs: []string{"after"}, picks: anywhere},
-	{name: "timeout", action: sim.Action{Do: sim.Timeout}, main: "node", keys: []string{"node"}, needs: []string{"node"}},
-	{name: "campaign", action: sim.Action{Do: sim.Campaign}, main: "node", keys: []string{"node"}, needs: []string{"node"}},
-	{name: "heartbeat", action: sim.Action{Do: sim.Heartbeat}, main: "node", keys: []string{"node", "to"}, needs: []string{"node"}},
-	{name: "stepDown", action: sim.Action{Do: sim.StepDown}, main: "node", keys: []string{"node"}, needs: []string{"node"}},
-	{name: "ask", action: sim.Action{Do: sim.Ask}, keys: []string{"node", "client", "command", "hold"}, needs: []string{"node", "command"}},
-	{name: "retry", action: sim.Action{Do: sim.Retry}, main: "node", keys: []string{"node", "client", "request", "hold"}, needs: []string{"node"}},
-	{name: "forget", action: sim.Action{Do: sim.Forget}, main: "client", keys: []string{"client", "request"}},
-	{name: "crash", action: sim.Action{Do: sim.Crash}, main: "node", keys: []string{"node", "writes"}, needs: []string{"node"}},
-	{name: "restart", action: sim.Action{Do: sim.Restart}, main: "node", keys: []string{"node"}, needs: []string{"node"}},
-	{name: "wipe", action: sim.Action{Do: sim.Wipe}, main: "node", keys: []string{"node"}, needs: []string{"node"}},
-	{name: "pause", action: sim.Action{Do: sim.Pause}, main: "node", keys: []string{"node", "clock"}, needs: []string{"node"}},
-	{name: "resume", action: sim.Action{Do: sim.Resume}, main: "node", keys: []string{"node"}, needs: []string{"node"}},
-	{name: "set", action: sim.Action{Do: sim.SetNode}, keys: []string{"node", "rules", "election", "heartbeat", "clock"}, needs: []string{"node"}},
-	{name: "compact", action: sim.Action{Do: sim.Compact}, main: "node", keys: []string{"node"}, needs: []string{"node"}},
-	{name: "transfer", action: sim.Action{Do: sim.Transfer}, keys: []string{"node", "to"}, needs: []string{"node", "to"}},
-	{name: "join", action: sim.Action{Do: sim.Join}, main: "node", keys: []string{"node", "to"}, needs: []string{"node"}},
-	{name: "leave", action: sim.Action{Do: sim.Leave}, main: "node", keys: []string{"node", "to"}, needs: []string{"node"}},
-	{name: "flush", action: sim.Action{Do: sim.Flush}, main: "node", keys: []string{"node", "write"}, needs: []string{"node"}},
-	{name: "isolate", action: sim.Action{Do: sim.Isolate}, main: "node", keys: []string{"node", "mode"}, needs: []string{"node"}},
-	{name: "rejoin", action: sim.Action{Do: sim.Rejoin}, main: "node", keys: []string{"node", "mode"}, needs: []string{"node"}},
-	{name: "partition", action: sim.Action{Do: sim.Partition}, main: "groups", keys: []string{"groups", "mode"}, needs: []string{"groups"}},
+// stepSpecs defines every step except expect and question.
+var stepSpecs = []stepSpec{
+	{name: "deliver", action: sim.Action{Do: sim.Deliver}, shorthand: "message", keys: selectorKeyNames, scope: anywhere},
+	{name: "handle", action: sim.Action{Do: sim.Deliver}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}, scope: headOfInbox},
+	{name: "deliverResponse", action: sim.Action{Do: sim.Deliver}, shorthand: "node", keys: []string{"node"}, scope: atClient},
+	{name: "send", action: sim.Action{Do: sim.Send}, shorthand: "node", keys: []string{"node", "count"}, required: []string{"node"}},
+	{name: "drop", action: sim.Action{Do: sim.Drop}, shorthand: "message", keys: selectorKeyNames, scope: anywhere},
+	{name: "delay", action: sim.Action{Do: sim.Delay}, shorthand: "message", keys: append([]string{"ms"}, selectorKeyNames...), scope: anywhere},
+	{name: "release", action: sim.Action{Do: sim.Release}, shorthand: "message", keys: selectorKeyNames, scope: anywhere},
+	{name: "duplicate", action: sim.Action{Do: sim.Duplicate}, shorthand: "message", keys: selectorKeyNames, scope: anywhere},
+	{name: "reorder", action: sim.Action{Do: sim.Reorder}, keys: append([]string{"after"}, selectorKeyNames...), required: []string{"after"}, scope: anywhere},
+	{name: "timeout", action: sim.Action{Do: sim.Timeout}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
+	{name: "campaign", action: sim.Action{Do: sim.Campaign}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
+	{name: "heartbeat", action: sim.Action{Do: sim.Heartbeat}, shorthand: "node", keys: []string{"node", "to"}, required: []string{"node"}},
+	{name: "stepDown", action: sim.Action{Do: sim.StepDown}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
+	{name: "request", action: sim.Action{Do: sim.Request}, keys: []string{"node", "client", "command", "hold"}, required: []string{"node", "command"}},
+	{name: "retry", action: sim.Action{Do: sim.Retry}, shorthand: "node", keys: []string{"node", "client", "request", "hold"}, required: []string{"node"}},
+	{name: "abandon", action: sim.Action{Do: sim.Abandon}, shorthand: "client", keys: []string{"client", "request"}},
+	{name: "crash", action: sim.Action{Do: sim.Crash}, shorthand: "node", keys: []string{"node", "keepWrites"}, required: []string{"node"}},
+	{name: "restart", action: sim.Action{Do: sim.Restart}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
+	{name: "wipe", action: sim.Action{Do: sim.Wipe}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
+	{name: "pause", action: sim.Action{Do: sim.Pause}, shorthand: "node", keys: []string{"node", "clock"}, required: []string{"node"}},
+	{name: "resume", action: sim.Action{Do: sim.Resume}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
+	{name: "override", action: sim.Action{Do: sim.Override}, keys: []string{"node", "rules", "electionTimeout", "heartbeatInterval", "clockSpeed"}, required: []string{"node"}},
+	{name: "compact", action: sim.Action{Do: sim.Compact}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
+	{name: "transfer", action: sim.Action{Do: sim.Transfer}, keys: []string{"node", "to"}, required: []string{"node", "to"}},
+	{name: "join", action: sim.Action{Do: sim.Join}, shorthand: "node", keys: []string{"node", "to"}, required: []string{"node"}},
+	{name: "leave", action: sim.Action{Do: sim.Leave}, shorthand: "node", keys: []string{"node", "to"}, required: []string{"node"}},
+	{name: "flush", action: sim.Action{Do: sim.Flush}, shorthand: "node", keys: []string{"node", "write"}, required: []string{"node"}},
+	{name: "isolate", action: sim.Action{Do: sim.Isolate}, shorthand: "node", keys: []string{"node", "mode"}, required: []string{"node"}},
+	{name: "rejoin", action: sim.Action{Do: sim.Rejoin}, shorthand: "node", keys: []string{"node", "mode"}, required: []string{"node"}},
+	{name: "partition", action: sim.Action{Do: sim.Partition}, shorthand: "groups", keys: []string{"groups", "mode"}, required: []string{"groups"}},
 	{name: "heal", action: sim.Action{Do: sim.Heal}, keys: []string{"mode"}},
-	{name: "cut", action: sim.Action{Do: sim.CutLink}, keys: []string{"from", "to", "mode"}, needs: []string{"from", "to"}},
-	{name: "mend", action: sim.Action{Do: sim.MendLink}, keys: []string{"from", "to", "mode"}, needs: []string{"from", "to"}},
-	{name: "timers", action: sim.Action{Do: sim.SetTimers}, main: "mode", keys: []string{"mode"}, needs: []string{"mode"}},
-	{name: "links", action: sim.Action{Do: sim.SetLinks}, keys: []string{"latency", "loss", "duplicate", "reorder"}},
-	{name: "edit", action: sim.Action{Do: sim.EditNode}, keys: []string{"node", "term", "vote", "truncate", "append", "clear"}, needs: []string{"node"}},
-	{name: "wait", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Timed}, main: "ms", keys: []string{"ms"}, needs: []string{"ms"}},
-	{name: "drain", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Drain}, keys: ofTurns},
-	{name: "bounce", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Bounce}, keys: ofTurns},
-	{name: "timed", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Timed}, keys: ofPolicy},
-	{name: "random", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Random}, keys: ofPolicy},
+	{name: "cut", action: sim.Action{Do: sim.CutLink}, keys: []string{"from", "to", "mode"}, required: []string{"from", "to"}},
+	{name: "reconnect", action: sim.Action{Do: sim.ReconnectLink}, keys: []string{"from", "to", "mode"}, required: []string{"from", "to"}},
+	{name: "timers", action: sim.Action{Do: sim.SetTimers}, shorthand: "mode", keys: []string{"mode"}, required: []string{"mode"}},
+	{name: "network", action: sim.Action{Do: sim.SetLinks}, keys: []string{"latency", "lossPercent", "duplicatePercent", "reorder"}},
+	{name: "edit", action: sim.Action{Do: sim.EditNode}, keys: []string{"node", "term", "vote", "truncate", "append", "clear"}, required: []string{"node"}},
+	{name: "wait", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Timed}, shorthand: "ms", keys: []string{"ms"}, required: []string{"ms"}},
+	{name: "drain", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Drain}, keys: orderedPolicyKeys},
+	{name: "roundRobin", action: sim.Action{Do: sim.RunPolicy, Policy: sim.RoundRobin}, keys: orderedPolicyKeys},
+	{name: "timed", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Timed}, keys: policyKeys},
+	{name: "random", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Random}, keys: policyKeys},
 }
 
 func stepNames() []string {
-	list := make([]string, 0, len(forms)+2)
-	for _, f := range forms {
+	list := make([]string, 0, len(stepSpecs)+2)
+	for _, f := range stepSpecs {
 		list = append(list, f.name)
 	}
 	return append(list, "expect", "question")
 }
 
-func (s *scenarioReader) stepList(v value) []Step {
+func (s *scenarioReader) parseSteps(v value) []Step {
 	var out []Step
-	s.each(v, func(item value) {
+	s.forEachItem(v, func(item value) {
 		s.steps++
-		if step, ok := s.step(item); ok {
+		if step, ok := s.parseStep(item); ok {
 			out = append(out, step)
 		}
 	})
 	return out
 }
 
-// step reads one step: a name, or a name with a value.
-func (s *scenarioReader) step(v value) (Step, bool) {
-	if v.takes(refTo("step")) {
+// parseStep parses one step, which is a bare name or a mapping with one key. It reports false if
+// the step is not recognized.
+func (s *scenarioReader) parseStep(v value) (Step, bool) {
+	if v.reportSchema(refTo("step")) {
 		return Step{}, false
 	}
 	f := field{at: v.at, key: v.text, value: value{at: v.at}}
@@ -114,10 +116,10 @@ func (s *scenarioReader) step(v value) (Step, bool) {
 	case v.kind == mapping && len(v.fields) == 1:
 		f = v.fields[0]
 	case v.kind == mapping && len(v.fields) > 1:
-		s.fail(v.fields[1].at, "a step is one key: start %q with a dash of its own, or indent it further than %q", v.fields[1].key, v.fields[0].key)
+		s.fail(v.fields[1].at, "a step has exactly one key: start %q with its own dash, or indent it under %q", v.fields[1].key, v.fields[0].key)
 		return Step{}, false
 	case v.kind != scalar:
-		s.fail(v.at, "a step is one of: %s", strings.Join(stepNames(), ", "))
+		s.fail(v.at, "expected a step; valid steps: %s", strings.Join(stepNames(), ", "))
 		return Step{}, false
 	}
 	step := Step{Line: f.at.line, Column: f.at.column, Text: f.key}
@@ -126,86 +128,86 @@ func (s *scenarioReader) step(v value) (Step, bool) {
 	}
 	switch f.key {
 	case "expect":
-		step.Expect = s.expectations(f.value)
+		step.Expect = s.parseExpect(f.value)
 		return step, true
 	case "question":
-		step.Question = s.question(f.value)
-		step.Text = "question: " + step.Question.Words // and not its answer
+		step.Question = s.parseQuestion(f.value)
+		step.Text = "question: " + step.Question.Prompt // do not reveal the answer
 		return step, true
 	}
-	for _, form := range forms {
+	for _, form := range stepSpecs {
 		if form.name == f.key {
-			s.action(form, f.value, &step)
+			s.parseAction(form, f.value, &step)
 			return step, true
 		}
 	}
-	s.fail(f.at, "there is no step %q%s: the steps are %s", f.key, Near(f.key, stepNames()), strings.Join(stepNames(), ", "))
+	s.fail(f.at, "unknown step %q%s; valid steps: %s", f.key, Suggest(f.key, stepNames()), strings.Join(stepNames(), ", "))
 	return Step{}, false
 }
 
-// action reads what a step does.
-func (s *scenarioReader) action(f form, v value, step *Step) {
+// parseAction parses v, the value of a step of kind f, into step.
+func (s *scenarioReader) parseAction(f stepSpec, v value, step *Step) {
 	step.action = f.action
 	if step.action.Do == sim.SetLinks {
 		links := s.links
 		step.action.Links = &links
 	}
-	if f.picks != nowhere {
-		step.message = &pick{where: f.picks}
+	if f.scope != nowhere {
+		step.message = &selector{scope: f.scope}
 	}
 	given := map[string]bool{}
-	var keys []key
+	var keys []keySpec
 	for _, name := range append(f.keys[:len(f.keys):len(f.keys)], "recorded") {
-		read := s.stepKey(name, step)
-		keys = append(keys, key{name, func(v value) { given[name] = true; read(v) }})
+		read := s.stepKeyParser(name, step)
+		keys = append(keys, keySpec{name, func(v value) { given[name] = true; read(v) }})
 	}
 	switch {
 	case v.kind == mapping:
-		s.mapping(v, f.name, keys...)
-		v.needs(f.needs...)
-	case v.kind == nothing && len(f.needs) == 0:
-	case f.main != "" && v.kind != nothing:
+		s.parseMapping(v, f.name, keys...)
+		v.markRequired(f.required...)
+	case v.kind == empty && len(f.required) == 0:
+	case f.shorthand != "" && v.kind != empty:
 		for _, k := range keys {
-			if k.name == f.main {
+			if k.name == f.shorthand {
 				k.read(v)
 			}
 		}
 	default:
-		s.fail(v.at, "%s needs keys with values: the keys are %s", f.name, names(keys))
+		s.fail(v.at, "%s needs a mapping (valid keys: %s)", f.name, joinKeyNames(keys))
 		return
 	}
-	for _, name := range f.needs {
+	for _, name := range f.required {
 		if !given[name] {
 			s.fail(v.at, "%s needs the key %q", f.name, name)
 		}
 	}
-	if f.main == "message" || f.name == "reorder" {
-		s.checkPick(f.name, v.at, step.message, given)
+	if f.shorthand == "message" || f.name == "reorder" {
+		s.validateSelector(f.name, v.at, step.message, given)
 	}
 	if given["nodes"] && given["order"] {
-		s.fail(v.at, "%s has nodes and order: order alone says who moves, and when; nodes is a set", f.name)
+		s.fail(v.at, "%s has both nodes and order: order already selects the nodes, so remove nodes", f.name)
 	}
 	if step.action.Do == sim.RunPolicy && step.action.Count == 0 {
-		step.action.Count, step.moves = MaxMoves, MaxMoves
+		step.action.Count, step.maxMoves = MaxMoves, MaxMoves
 	}
 }
 
-// stepKey returns what reads the value of a step's key.
-func (s *scenarioReader) stepKey(name string, step *Step) func(value) {
+// stepKeyParser returns the parser that stores the value of the key name in step.
+func (s *scenarioReader) stepKeyParser(name string, step *Step) func(value) {
 	a := &step.action
-	if read := s.pickKey(name, step); read != nil {
+	if read := s.selectorKeyParser(name, step); read != nil {
 		return read
 	}
 	switch a.Do {
 	case sim.Pause:
 		if name == "clock" {
-			return func(v value) { a.ClockStands = s.word(v, "runs", "stands") == "stands" }
+			return func(v value) { a.FreezeClock = s.parseKeyword(v, "running", "frozen") == "frozen" }
 		}
-	case sim.SetNode:
-		if a.Own == nil {
-			a.Own = &sim.NodeSettings{}
+	case sim.Override:
+		if a.Overrides == nil {
+			a.Overrides = &sim.NodeSettings{}
 		}
-		for _, k := range s.ownKeys(a.Own) {
+		for _, k := range s.overrideKeys(a.Overrides) {
 			if k.name == name {
 				return k.read
 			}
@@ -213,83 +215,90 @@ func (s *scenarioReader) stepKey(name string, step *Step) func(value) {
 	}
 	switch name {
 	case "recorded":
-		return func(v value) { a.Unrecorded = !s.truth(v) }
+		return func(v value) { a.Unrecorded = !s.parseBool(v) }
 	case "node":
 		return func(v value) {
-			if id, known := raft.NodeNamed(v.text); known && a.Do == sim.Join { // from here on steps can name it
+			if id, known := raft.ParseNodeID(v.text); known && a.Do == sim.Join { // later steps may name the joining node
 				s.nodes = max(s.nodes, int(id))
 			}
 			if step.message != nil {
-				step.message.node = s.node(v)
+				step.message.node = s.parseNode(v)
 			} else {
-				a.Node = s.node(v)
+				a.Node = s.parseNode(v)
 			}
 		}
 	case "from":
-		return func(v value) { a.Node = s.node(v) }
+		return func(v value) { a.Node = s.parseNode(v) }
 	case "to":
-		return func(v value) { a.To = s.node(v) }
+		return func(v value) { a.To = s.parseNode(v) }
 	case "write":
-		return func(v value) { a.Count = int(s.number(v, 1, 255)) }
-	case "writes":
+		return func(v value) { a.Count = int(s.parseUint(v, 1, 255)) }
+	case "keepWrites":
 		return func(v value) {
-			if a.Count = -1; !v.is(somebody) {
-				a.Count = int(s.number(v, 0, 255))
+			if a.Count = -1; !v.isKeyword("random") {
+				a.Count = int(s.parseUint(v, 0, 255))
 			}
 		}
 	case "count":
 		if a.Do == sim.Send {
-			return func(v value) { a.Count = int(s.number(v, 1, largest)) }
+			return func(v value) { a.Count = int(s.parseUint(v, 1, maxCount)) }
 		}
-		return func(v value) { a.Count = int(s.number(v, 1, MaxMoves)) }
+		return func(v value) { a.Count = int(s.parseUint(v, 1, MaxMoves)) }
 	case "command":
 		return func(v value) {
-			a.Command = s.text(v, maxLine)
+			a.Command = s.parseText(v, maxTitleBytes)
 			if err := raft.CheckCommand(a.Command); err != nil && v.kind == scalar {
 				s.fail(v.at, "%s", err)
 			}
-			for _, id := range raft.Invited(a.Command).IDs() { // from here on steps can name it
+			for _, id := range raft.NodesAddedBy(a.Command).IDs() { // later steps may name the joining nodes
 				s.nodes = max(s.nodes, int(id))
 			}
 		}
 	case "hold":
 		return func(v value) {
-			a.Hold = sim.Holding(s.word(v, string(sim.HoldRequest), string(sim.HoldAnswer), string(sim.HoldBoth)))
+			switch s.parseKeyword(v, "request", "response", "both") {
+			case "request":
+				a.Hold = sim.HoldRequest
+			case "response":
+				a.Hold = sim.HoldResponse
+			case "both":
+				a.Hold = sim.HoldBoth
+			}
 		}
 	case "client":
-		return func(v value) { a.Client = s.client(v) }
+		return func(v value) { a.Client = s.parseClient(v) }
 	case "request":
-		return func(v value) { a.Request = uint32(s.number(v, 1, 1_000_000)) }
+		return func(v value) { a.Request = uint32(s.parseUint(v, 1, 1_000_000)) }
 	case "groups":
-		return func(v value) { a.Groups = s.groups(v) }
+		return func(v value) { a.Groups = s.parseGroups(v) }
 	case "mode":
-		return func(v value) { s.mode(v, a) }
+		return func(v value) { s.parseMode(v, a) }
 	case "ms":
 		return func(v value) {
 			if a.Do == sim.RunPolicy {
-				a.Until = &sim.Until{When: sim.Passed, Ms: int64(s.number(v, 1, longestWait))}
+				a.Until = &sim.Until{When: sim.Elapsed, Ms: int64(s.parseUint(v, 1, maxWaitMs))}
 			} else {
-				a.Ms = int64(s.number(v, 1, 600_000))
+				a.Ms = int64(s.parseUint(v, 1, 600_000))
 			}
 		}
 	case "nodes":
-		return func(v value) { a.Nodes = s.set(v) }
+		return func(v value) { a.Nodes = s.parseNodeSet(v) }
 	case "order":
-		return func(v value) { a.Order = s.order(v) }
+		return func(v value) { a.Order = s.parseOrder(v) }
 	case "until":
-		return func(v value) { a.Until = s.until(v, a.Policy) }
-	case "latency", "loss", "duplicate", "reorder":
-		for _, k := range s.linkKeys(a.Links) {
+		return func(v value) { a.Until = s.parseUntil(v, a.Policy) }
+	case "latency", "lossPercent", "duplicatePercent", "reorder":
+		for _, k := range s.networkKeys(a.Links) {
 			if k.name == name {
 				return k.read
 			}
 		}
 	}
-	return s.editKey(name, a)
+	return s.editKeyParser(name, a)
 }
 
-// editKey returns what reads a value of an edit.
-func (s *scenarioReader) editKey(name string, a *sim.Action) func(value) {
+// editKeyParser returns the parser for the key name of an edit step.
+func (s *scenarioReader) editKeyParser(name string, a *sim.Action) func(value) {
 	change := func(set func(*raft.Edit)) {
 		if a.Edit == nil {
 			a.Edit = &raft.Edit{}
@@ -300,93 +309,96 @@ func (s *scenarioReader) editKey(name string, a *sim.Action) func(value) {
 	case "vote":
 		return func(v value) {
 			vote := raft.None
-			if !v.is("none") {
-				vote = s.node(v)
+			if !v.isKeyword("none") {
+				vote = s.parseNode(v)
 			}
 			change(func(e *raft.Edit) { e.Vote = &vote })
 		}
 	case "truncate":
 		return func(v value) {
-			from := raft.Index(s.number(v, 1, largest))
+			from := raft.Index(s.parseUint(v, 1, maxCount))
 			change(func(e *raft.Edit) { e.TruncateFrom = from })
 		}
 	case "append":
 		return func(v value) {
-			entries := s.entries(v)
+			entries := s.parseEditedEntries(v)
 			change(func(e *raft.Edit) { e.Append = entries })
 		}
 	case "clear":
 		return func(v value) {
-			a.Clear = sim.Queues(s.word(v, string(sim.InboxOnly), string(sim.OutboxOnly), string(sim.BothQueues)))
+			a.Clear = sim.Queues(s.parseKeyword(v, string(sim.InboxOnly), string(sim.OutboxOnly), string(sim.BothQueues)))
 		}
 	}
-	return func(v value) { // term
-		term := raft.Term(s.number(v, 0, 1_000_000))
+	return func(v value) { // the only remaining key is "term"
+		term := raft.Term(s.parseUint(v, 0, 1_000_000))
 		change(func(e *raft.Edit) { e.Term = &term })
 	}
 }
 
-func (s *scenarioReader) mode(v value, a *sim.Action) {
+func (s *scenarioReader) parseMode(v value, a *sim.Action) {
 	switch a.Do {
 	case sim.SetTimers:
-		a.Running = s.word(v, "manual", "running") == "running"
+		a.Running = s.parseKeyword(v, "manual", "running") == "running"
 	case sim.Isolate, sim.Partition, sim.CutLink:
-		a.Keep = s.word(v, "discard", "hold") == "hold"
+		a.Keep = s.parseKeyword(v, "discard", "hold") == "hold"
 	default:
-		a.Keep = s.word(v, "discard", "deliver") == "deliver"
+		a.Keep = s.parseKeyword(v, "discard", "deliver") == "deliver"
 	}
 }
 
-// groups reads a list of groups, or one group.
-func (s *scenarioReader) groups(v value) []raft.NodeSet {
-	if v.asks() {
-		s.each(v, func(v value) { s.set(v) })
+// parseGroups parses the groups of a partition: a list of node lists, or a single node list.
+func (s *scenarioReader) parseGroups(v value) []raft.NodeSet {
+	if v.isProbe() {
+		s.forEachItem(v, func(v value) { s.parseNodeSet(v) })
 	}
 	if v.kind != list || len(v.items) == 0 || v.items[0].kind != list {
-		return []raft.NodeSet{s.set(v)}
+		return []raft.NodeSet{s.parseNodeSet(v)}
 	}
 	var out []raft.NodeSet
 	for _, item := range v.items {
-		out = append(out, s.set(item))
+		out = append(out, s.parseNodeSet(item))
 	}
 	return out
 }
 
-// until reads the condition at which a policy stops.
-func (s *scenarioReader) until(v value, p sim.Policy) *sim.Until {
+// parseUntil parses the stop condition of policy p.
+func (s *scenarioReader) parseUntil(v value, p sim.Policy) *sim.Until {
 	u := &sim.Until{}
 	when := func(c sim.Condition) {
 		if u.When != "" {
-			s.fail(v.at, "until has two conditions, %s and %s: give one", u.When, c)
+			names := alias.Scenario["until"]
+			s.fail(v.at, "until has two conditions, %s and %s: use only one", names.Resolve(string(u.When)), names.Resolve(string(c)))
 		}
 		u.When = c
 	}
 	if v.kind == scalar {
-		when(sim.Condition(s.word(v, string(sim.Elected), string(sim.Answered))))
+		if u.When = sim.Elected; s.parseKeyword(v, "elected", "responded") == "responded" {
+			u.When = sim.Responded
+		}
 		return u
 	}
-	index := func(c sim.Condition) key {
-		return key{string(c), func(v value) { when(c); u.Index = raft.Index(s.number(v, 1, largest)) }}
+	index := func(c sim.Condition) keySpec {
+		return keySpec{string(c), func(v value) { when(c); u.Index = raft.Index(s.parseUint(v, 1, maxCount)) }}
 	}
-	kind := func(c sim.Condition) key {
-		return key{string(c), func(v value) { when(c); u.Type = s.messageType(v) }}
+	kind := func(c sim.Condition) keySpec {
+		return keySpec{string(c), func(v value) { when(c); u.Type = s.parseMessageType(v) }}
 	}
-	before := len(s.mistakes)
-	s.mapping(v, "until",
+	before := len(s.errs)
+	s.parseMapping(v, "until",
 		index(sim.Committed), index(sim.Applied), kind(sim.Sent), kind(sim.Handled),
-		key{string(sim.Elected), func(v value) { when(sim.Elected); u.Node = s.node(v) }},
-		key{string(sim.Passed), func(v value) {
-			when(sim.Passed)
-			u.Ms = int64(s.number(v, 1, longestWait))
+		keySpec{string(sim.Elected), func(v value) { when(sim.Elected); u.Node = s.parseNode(v) }},
+		keySpec{"elapsed", func(v value) {
+			when(sim.Elapsed)
+			u.Ms = int64(s.parseUint(v, 1, maxWaitMs))
 			if p != sim.Timed {
-				s.fail(v.at, "only the timed policy waits until time has passed")
+				s.fail(v.at, "elapsed can only be used with the timed policy")
 			}
 		}},
-		key{"node", func(v value) { u.Node = s.node(v) }},
-		key{"every", func(v value) { u.Every = s.truth(v) }},
+		keySpec{"node", func(v value) { u.Node = s.parseNode(v) }},
+		keySpec{"allNodes", func(v value) { u.AllNodes = s.parseBool(v) }},
 	)
-	if u.When == "" && v.kind == mapping && len(s.mistakes) == before {
-		s.fail(v.at, "until needs a condition: elected, answered, committed, applied, sent, handled or passed")
+	if u.When == "" && v.kind == mapping && len(s.errs) == before {
+		s.fail(v.at, "until needs a condition: elected, responded, committed, applied, sent, handled or elapsed")
 	}
 	return u
 }

@@ -14,42 +14,41 @@ import (
 	"github.com/goccy/go-yaml/token"
 )
 
-// How many bytes a scenario may have.
+// Size limits for a scenario, in bytes.
 const (
-	// MaxSize is for one that somebody else may have written, for a server to play.
+	// MaxSize applies to untrusted scenarios, such as those sent to a server.
 	MaxSize = 256 << 10
-	// MaxFile is for a file of one's own. Any run can be written as one.
-	MaxFile = 8 << 20
+	// MaxFileSize applies to local files. It is large enough to save any run.
+	MaxFileSize = 8 << 20
 )
 
-// longestLine is how many bytes a line may have: reading one takes time that grows with
-// the square of its length.
-const longestLine = 32 << 10
+// maxLineBytes limits the length of a line, because the YAML lexer takes quadratic time in it.
+const maxLineBytes = 32 << 10
 
-// maxDepth is how deep values may stand in each other: more than any scenario needs.
+// maxDepth limits the nesting of values. No valid scenario comes close to it.
 const maxDepth = 12
 
-// maxMistakes is how many mistakes of one file are reported.
-const maxMistakes = 20
+// maxErrors is the maximum number of errors reported for one file.
+const maxErrors = 20
 
-// Mistake is something wrong with a scenario, and where.
-type Mistake struct {
+// ParseError is an error at a position in a scenario file.
+type ParseError struct {
 	File   string
-	Line   int // 1, 2, 3, …
-	Column int // 1, 2, 3, …, in characters
+	Line   int // 1-based
+	Column int // 1-based, in characters
 	Text   string
 }
 
-// Error returns the mistake as file:line:column: text.
-func (m Mistake) Error() string {
+// Error formats the error as "file:line:column: text".
+func (m ParseError) Error() string {
 	return fmt.Sprintf("%s:%d:%d: %s", m.File, m.Line, m.Column, m.Text)
 }
 
-// Mistakes are all that was found wrong with a file, in its order, at most 20.
-type Mistakes []Mistake
+// ErrorList holds up to 20 errors of one scenario file, in file order.
+type ErrorList []ParseError
 
-// Error returns the mistakes, one per line.
-func (m Mistakes) Error() string {
+// Error returns the errors, one per line.
+func (m ErrorList) Error() string {
 	lines := make([]string, len(m))
 	for i := range m {
 		lines[i] = m[i].Error()
@@ -57,55 +56,55 @@ func (m Mistakes) Error() string {
 	return strings.Join(lines, "\n")
 }
 
-// place is a position in the file.
-type place struct{ line, column int }
+// position is a 1-based line and column in a file.
+type position struct{ line, column int }
 
-// kind is what a value is.
-type kind uint8
+// valueKind is the YAML type of a value.
+type valueKind uint8
 
 const (
-	nothing kind = iota
+	empty valueKind = iota
 	scalar
 	list
 	mapping
 )
 
-func (k kind) String() string {
-	return [...]string{"nothing", "a single value", "a list", "keys with values"}[k]
+func (k valueKind) String() string {
+	return [...]string{"an empty value", "a single value", "a list", "a mapping"}[k]
 }
 
-// value is a piece of the file and its place: the subset of YAML that scenarios
-// are written in.
+// value is a node of the parsed YAML tree, with its source position. It represents only the subset
+// of YAML that scenarios use.
 type value struct {
-	at     place
-	kind   kind
-	text   string  // of a scalar, as it was written, without quotes
-	items  []value // of a list
-	fields []field // of a mapping, in the file's order
+	at     position
+	kind   valueKind
+	text   string  // content of a scalar, without quotes
+	items  []value // items of a list
+	fields []field // fields of a mapping, in file order
 
-	// Where it stands, if the file is read to be changed.
-	span         // all of it, without what surrounds it
-	flow   bool  // a list or a mapping in brackets or braces
-	header span  // of a block scalar: what stands before its lines
-	dashes []int // of a list that is not in brackets: those of its items
+	// The following byte ranges are set only when the file is parsed for editing.
+	span         // the whole value, without surrounding white space
+	flow   bool  // the list or mapping is written in brackets or braces
+	header span  // the "|" or ">" header of a block scalar
+	dashes []int // offsets of the dashes of a block list
 
-	answers *[]schema // of a value that only asks what may stand in its place, see [reader.ask]
+	probe *[]schema // collects the accepted forms if the value is a probe; see [reader.schemaOf]
 }
 
 type field struct {
-	at    place
+	at    position
 	key   string
 	value value
 
-	span      // of the key
-	colon int // where the key's colon ends
+	span      // byte range of the key
+	colon int // offset just after the key's colon
 }
 
-// String returns the value on one line, as flow YAML.
+// String formats the value as one line of flow-style YAML.
 func (v value) String() string {
 	switch v.kind {
 	case scalar:
-		return plain(v.text)
+		return quoteIfNeeded(v.text)
 	case list:
 		parts := make([]string, len(v.items))
 		for i, item := range v.items {
@@ -115,59 +114,59 @@ func (v value) String() string {
 	case mapping:
 		parts := make([]string, len(v.fields))
 		for i, f := range v.fields {
-			parts[i] = plain(f.key) + ": " + f.value.String()
+			parts[i] = quoteIfNeeded(f.key) + ": " + f.value.String()
 		}
 		return "{" + strings.Join(parts, ", ") + "}"
 	}
 	return ""
 }
 
-// reader collects the mistakes of one file.
+// reader parses the YAML of one file and collects its errors.
 type reader struct {
-	file     string
-	most     int // bytes, 0: MaxSize
-	mistakes Mistakes
-	tokens   token.Tokens
-	places   places // of tokens, if the file is read to be changed; else nil
-	lost     error  // why a token's place is not known
-	parts    schema // of the format's schema that others refer to, if that is asked for; else nil
+	file        string
+	maxSize     int // size limit in bytes; 0 means MaxSize
+	errs        ErrorList
+	tokens      token.Tokens
+	spans       tokenSpans // non-nil only when the file is parsed for editing
+	spanErr     error      // set if a token could not be located in the source
+	definitions schema     // shared schema definitions; non-nil only while generating the schema
 }
 
-func (r *reader) fail(at place, format string, args ...any) {
-	if len(r.mistakes) < maxMistakes {
-		r.mistakes = append(r.mistakes, Mistake{r.file, max(at.line, 1), max(at.column, 1), fmt.Sprintf(format, args...)})
+func (r *reader) fail(at position, format string, args ...any) {
+	if len(r.errs) < maxErrors {
+		r.errs = append(r.errs, ParseError{r.file, max(at.line, 1), max(at.column, 1), fmt.Sprintf(format, args...)})
 	}
 }
 
-// read returns the content of the file, or nothing and a mistake.
+// read parses src into a YAML tree. After a syntax or size error it returns an empty value.
 func (r *reader) read(src []byte) value {
-	if most := cmp.Or(r.most, MaxSize); len(src) > most {
-		r.fail(place{1, 1}, "the file has %d bytes: a scenario may have %d", len(src), most)
+	if limit := cmp.Or(r.maxSize, MaxSize); len(src) > limit {
+		r.fail(position{1, 1}, "the file has %d bytes (a scenario may have at most %d)", len(src), limit)
 		return value{}
 	}
 	n := 0
 	for line := range bytes.Lines(src) {
-		if n++; len(line) > longestLine {
-			r.fail(place{n, 1}, "the line has %d bytes: one may have %d; break it", len(line), longestLine)
+		if n++; len(line) > maxLineBytes {
+			r.fail(position{n, 1}, "the line has %d bytes (maximum %d): split it into several lines", len(line), maxLineBytes)
 			return value{}
 		}
 	}
 	tokens := lexer.Tokenize(string(src))
-	if !r.plainEnough(tokens) {
+	if !r.checkSubset(tokens) {
 		return value{}
 	}
-	if r.places != nil {
+	if r.spans != nil {
 		r.tokens = tokens
-		r.places, r.lost = placesOf(string(src), tokens)
+		r.spans, r.spanErr = locateTokens(string(src), tokens)
 	}
-	file, err := parse(tokens)
+	file, err := parseTokens(tokens)
 	if err != nil {
-		at, text := place{1, 1}, err.Error()
+		at, text := position{1, 1}, err.Error()
 		var syntax *yaml.SyntaxError
 		if errors.As(err, &syntax) {
-			at, text = placeOf(syntax.Token), syntax.Message
+			at, text = positionOf(syntax.Token), syntax.Message
 		}
-		r.fail(at, "this is not YAML: %s", text)
+		r.fail(at, "invalid YAML: %s", text)
 		return value{}
 	}
 	var bodies []ast.Node
@@ -178,21 +177,21 @@ func (r *reader) read(src []byte) value {
 	}
 	switch {
 	case len(bodies) == 0:
-		r.fail(place{1, 1}, "the file is empty: a scenario starts with \"title: …\"")
+		r.fail(position{1, 1}, "the file is empty: a scenario starts with \"title: …\"")
 		return value{}
 	case len(bodies) > 1:
-		r.fail(r.convert(bodies[1], 0).at, "a file holds one scenario: remove the line \"---\" and what follows")
+		r.fail(r.convert(bodies[1], 0).at, "a file can hold only one scenario: remove the \"---\" line and everything after it")
 		return value{}
 	}
 	return r.convert(bodies[0], 0)
 }
 
-// plainEnough refuses, before they are parsed, the parts of YAML that scenarios
-// do without, and nesting that would cost the parser more than it is worth.
-func (r *reader) plainEnough(tokens token.Tokens) bool {
+// checkSubset rejects unsupported YAML features and excessive nesting before the tokens are parsed,
+// because both can make parsing expensive.
+func (r *reader) checkSubset(tokens token.Tokens) bool {
 	depth, line, dashes := 0, 0, 0
 	for _, t := range tokens {
-		at := placeOf(t)
+		at := positionOf(t)
 		if at.line != line {
 			line, dashes = at.line, 0
 		}
@@ -211,36 +210,36 @@ func (r *reader) plainEnough(tokens token.Tokens) bool {
 			return false
 		}
 		if depth > maxDepth || dashes > maxDepth {
-			r.fail(at, "values stand more than %d deep in each other", maxDepth)
+			r.fail(at, "values are nested more than %d levels deep", maxDepth)
 			return false
 		}
 	}
 	return true
 }
 
-// parse turns a panic of the YAML library into an error: what it is given may be
-// anything.
-func parse(tokens token.Tokens) (file *ast.File, err error) {
+// parseTokens runs the YAML parser and converts a panic into an error, since the input is
+// untrusted.
+func parseTokens(tokens token.Tokens) (file *ast.File, err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = fmt.Errorf("the parser gave up: %v", p)
+			err = fmt.Errorf("the YAML parser failed: %v", p)
 		}
 	}()
 	return parser.Parse(tokens, 0)
 }
 
-func placeOf(t *token.Token) place {
+func positionOf(t *token.Token) position {
 	if t == nil || t.Position == nil {
-		return place{1, 1}
+		return position{1, 1}
 	}
-	return place{t.Position.Line, t.Position.Column}
+	return position{t.Position.Line, t.Position.Column}
 }
 
-// convert returns a node of the YAML library as a value.
+// convert translates a node of the YAML library's syntax tree into a value.
 func (r *reader) convert(n ast.Node, depth int) value {
-	v := value{at: placeOf(n.GetToken())}
+	v := value{at: positionOf(n.GetToken())}
 	if depth > maxDepth {
-		r.fail(v.at, "values stand more than %d deep in each other", maxDepth)
+		r.fail(v.at, "values are nested more than %d levels deep", maxDepth)
 		return v
 	}
 	switch n := n.(type) {
@@ -249,7 +248,7 @@ func (r *reader) convert(n ast.Node, depth int) value {
 		v.kind, v.text, v.span = scalar, n.Value, r.spanOf(n.Token)
 	case *ast.LiteralNode:
 		v.kind, v.text, v.header = scalar, n.Value.Value, r.spanOf(n.Start)
-		v.span = span{v.header.from, max(v.header.to, r.places[n.Value.Token].to)}
+		v.span = span{v.header.from, max(v.header.to, r.spans[n.Value.Token].to)}
 	case *ast.BoolNode, *ast.IntegerNode, *ast.FloatNode, *ast.InfinityNode, *ast.NanNode:
 		v.kind, v.text, v.span = scalar, strings.TrimSpace(n.GetToken().Value), r.spanOf(n.GetToken())
 	case *ast.SequenceNode:
@@ -257,19 +256,19 @@ func (r *reader) convert(n ast.Node, depth int) value {
 		for _, item := range n.Values {
 			v.items = append(v.items, r.convert(item, depth+1))
 		}
-		r.placeList(&v, n)
+		r.setListSpans(&v, n)
 	case *ast.MappingNode:
 		v.kind, v.flow = mapping, n.IsFlowStyle
 		for _, f := range n.Values {
-			v.fields = append(v.fields, r.field(f, depth))
+			v.fields = append(v.fields, r.convertField(f, depth))
 		}
-		v.span = v.ofFields()
+		v.span = v.fieldsSpan()
 		if v.flow {
 			v.span = span{r.spanOf(n.Start).from, r.spanOf(n.End).to}
 		}
 	case *ast.MappingValueNode:
-		v.kind, v.fields = mapping, []field{r.field(n, depth)}
-		v.span = v.ofFields()
+		v.kind, v.fields = mapping, []field{r.convertField(n, depth)}
+		v.span = v.fieldsSpan()
 	default:
 		r.fail(v.at, "%s is not allowed in a scenario", n.Type())
 	}
@@ -279,17 +278,17 @@ func (r *reader) convert(n ast.Node, depth int) value {
 	return v
 }
 
-// spanOf returns where a token stands, if that is wanted.
+// spanOf returns the byte range of t, or the zero span if the file is not parsed for editing.
 func (r *reader) spanOf(t *token.Token) span {
-	found, known := r.places[t]
-	if r.places != nil && !known {
-		r.lost = cmp.Or(r.lost, errors.New("a value is not found"))
+	found, known := r.spans[t]
+	if r.spans != nil && !known {
+		r.spanErr = cmp.Or(r.spanErr, errors.New("cannot locate a value"))
 	}
 	return found
 }
 
-// placeList tells where a list stands, and its dashes.
-func (r *reader) placeList(v *value, n *ast.SequenceNode) {
+// setListSpans records the byte range of the list v and the offsets of its dashes.
+func (r *reader) setListSpans(v *value, n *ast.SequenceNode) {
 	if v.flow {
 		v.span = span{r.spanOf(n.Start).from, r.spanOf(n.End).to}
 		return
@@ -297,33 +296,33 @@ func (r *reader) placeList(v *value, n *ast.SequenceNode) {
 	for i, e := range n.Entries {
 		dash := r.spanOf(e.Start)
 		v.dashes = append(v.dashes, dash.from)
-		if i < len(v.items) && v.items[i].kind == nothing {
+		if i < len(v.items) && v.items[i].kind == empty {
 			v.items[i].span = span{dash.to, dash.to}
 		}
 	}
 	if len(v.dashes) != len(v.items) {
-		r.lost = cmp.Or(r.lost, errors.New("the items of a list are not found"))
+		r.spanErr = cmp.Or(r.spanErr, errors.New("cannot locate the items of a list"))
 	} else if len(v.items) > 0 {
 		v.span = span{v.dashes[0], v.items[len(v.items)-1].to}
 	}
 }
 
-// ofFields returns where the fields of a mapping stand.
-func (v value) ofFields() span {
+// fieldsSpan returns the byte range from the first key to the last value of a mapping.
+func (v value) fieldsSpan() span {
 	if len(v.fields) == 0 {
 		return span{}
 	}
 	return span{v.fields[0].from, v.fields[len(v.fields)-1].value.to}
 }
 
-func (r *reader) field(n *ast.MappingValueNode, depth int) field {
+func (r *reader) convertField(n *ast.MappingValueNode, depth int) field {
 	key := r.convert(n.Key, depth+1)
 	if key.kind != scalar {
 		r.fail(key.at, "a key must be a single word")
 	}
 	v := r.convert(n.Value, depth+1)
 	colon := r.spanOf(n.Start).to
-	if v.kind == nothing { // an empty value has no place of its own
+	if v.kind == empty { // an empty value has no token, so use the key's position
 		v.at, v.span = key.at, span{colon, colon}
 	}
 	return field{key.at, key.text, v, key.span, colon}

@@ -325,3 +325,20 @@ var Flags = Table{
 	// raftplay export
 	"unfolded": "all-heartbeats",
 }
+
+// Goals maps former model checker goal phrases to the current ones.
+var Goals = Table{
+	"two servers lead":                  "two nodes lead at the same time",
+	"an outsider deposes a leader":      "a removed node deposes a leader",
+	"the servers change":                "the membership changes",
+	"no leader can be elected any more": "no leader can ever be elected",
+
+	"a server waits for a candidate that it rejects":         "a rejected candidate resets an election timer",
+	"a deposed leader is told so and leads on":               "a deposed leader ignores a higher term",
+	"a server is not told that a term is over":               "a pre-vote rejection omits the current term",
+	"a log outlives a snapshot that contradicts it":          "a follower keeps a log that conflicts with a snapshot",
+	"a new server stops the cluster":                         "a new voter blocks commits",
+	"a leader steps down for one who cannot win":             "a leader steps down for a candidate that cannot win",
+	"a leader that hands over falls behind its own commands": "new commands delay a leadership transfer",
+	"a former leader has a working one unseated":             "a stale TimeoutNow deposes the current leader",
+}

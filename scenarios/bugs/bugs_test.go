@@ -1,5 +1,5 @@
-// Package bugs_test plays the deliberate bugs: for each rule that Raft prescribes one
-// scenario that is named after it and has its switch in the wrong position.
+// Package bugs_test checks the bug scenarios. Every rule that Raft prescribes has a scenario of the
+// same name, which sets the rule the wrong way and shows the consequence.
 package bugs_test
 
 import (
@@ -13,12 +13,11 @@ import (
 	"raftplay/scenarios"
 )
 
-// With the switch in the wrong position the scenario breaks just what it says it does,
-// and that is what the rule's description says. With the rule as Raft has it, the same
-// steps break nothing. Where only progress is at stake, what the scenario expects is no
-// longer so with the rule.
-func TestEveryRuleProtectsWhatItSays(t *testing.T) {
-	for _, rule := range prescribed() {
+// With the rule set the wrong way, a bug scenario violates exactly the invariants that it expects,
+// and the rule's description names them. With the rule set correctly, the same steps violate
+// nothing. For a liveness rule, the scenario's expectations must then fail.
+func TestEveryRulePreventsItsDocumentedBug(t *testing.T) {
+	for _, rule := range prescribedRules() {
 		t.Run(rule.Name, func(t *testing.T) {
 			s := load(t, rule.Name)
 			without, err := s.Play()
@@ -28,17 +27,17 @@ func TestEveryRuleProtectsWhatItSays(t *testing.T) {
 			for _, failure := range without.Failures() {
 				t.Error(failure)
 			}
-			says := rule.Without
+			description := rule.WhenOff
 			if rule.Kind == raft.Dialect {
-				says = rule.Does
+				description = rule.Description
 			}
 			if broken := len(without.Violations()) > 0; broken == (rule.Kind == raft.Liveness) {
-				t.Fatalf("an invariant breaks without the rule: %t", broken)
+				t.Fatalf("without the rule, an invariant is violated: %t", broken)
 			}
 			for _, v := range without.Violations() {
 				t.Log(v)
-				if !strings.Contains(says, v.Invariant.String()) {
-					t.Errorf("%s breaks, but the rule says: %q", v.Invariant, says)
+				if !strings.Contains(description, v.Invariant.String()) {
+					t.Errorf("%s is violated, but the rule's description does not mention it: %q", v.Invariant, description)
 				}
 			}
 			s.Config.SetRule(rule, rule.Kind != raft.Dialect)
@@ -50,20 +49,20 @@ func TestEveryRuleProtectsWhatItSays(t *testing.T) {
 				t.Errorf("with the rule: %s", v)
 			}
 			if rule.Kind == raft.Liveness && len(with.Failures()) == 0 {
-				t.Error("with the rule it comes to the same")
+				t.Error("the outcome is the same with the rule")
 			}
 		})
 	}
 }
 
-// prescribed returns the rules of which Raft allows one position only.
-func prescribed() []raft.Rule {
-	return slices.DeleteFunc(slices.Clone(raft.RuleList), func(r raft.Rule) bool { return r.Instead == "" })
+// prescribedRules returns the rules for which Raft allows only one setting.
+func prescribedRules() []raft.Rule {
+	return slices.DeleteFunc(slices.Clone(raft.RuleList), func(r raft.Rule) bool { return r.CorrectAction == "" })
 }
 
-// Where a step of the proof is at fault, the checker warns of it before the invariant
-// breaks, or with the same event. With the rule there is nothing to warn of.
-func TestABugWarnsBeforeItBreaksAnInvariant(t *testing.T) {
+// If a bug breaks a lemma of the safety proof, the checker warns no later than the violation. With
+// the rule enabled there are no warnings.
+func TestWarningPrecedesViolation(t *testing.T) {
 	for rule, want := range map[string]check.Lemma{
 		"votesOncePerTerm":       check.OneVote,
 		"electionNeedsMajority":  check.ElectedByMajority,
@@ -78,7 +77,7 @@ func TestABugWarnsBeforeItBreaksAnInvariant(t *testing.T) {
 		"persistsVote":           check.OneVote,
 		"persistsLog":            check.MatchIsStored,
 	} {
-		d, err := raft.RuleNamed(rule)
+		d, err := raft.RuleByName(rule)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -101,12 +100,12 @@ func TestABugWarnsBeforeItBreaksAnInvariant(t *testing.T) {
 	}
 }
 
-// A scenario is about one bug: all other rules are as Raft has them.
-func TestOnlyTheRuleItselfIsWrong(t *testing.T) {
-	for _, rule := range prescribed() {
+// Each bug scenario deviates from Raft in its own rule only.
+func TestBugScenariosDeviateInOneRule(t *testing.T) {
+	for _, rule := range prescribedRules() {
 		s := load(t, rule.Name)
-		for _, other := range prescribed() {
-			if other.DepartsIn(s.Config.Rules) != (other.Name == rule.Name) {
+		for _, other := range prescribedRules() {
+			if other.DeviatesIn(s.Config.Rules) != (other.Name == rule.Name) {
 				t.Errorf("%s: %s is %t", rule.Name, other.Name, other.On(s.Config.Rules))
 			}
 		}

@@ -1,48 +1,62 @@
+// Package watch loads local scenario files and reloads them when they change on disk. Call [Open]
+// with files or directories, read the current scenarios with [Watcher.All], and block until the
+// next change with [Watcher.Wait].
 package watch
 
 import (
 	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
 	"time"
 
 	"github.com/fsnotify/fsnotify"
+
+	"raftplay/scenarios"
 )
 
 const (
-	// settles is how long a file must stay as it is before it is read.
-	settles = 50 * time.Millisecond
-	// unasked is how often files are looked at of which the system may tell nothing: behind links, on
-	// the disks of other machines, in containers.
-	unasked = 2 * time.Second
+	// settleDelay is the time for which a file must stay unchanged before it is read.
+	settleDelay = 50 * time.Millisecond
+	// pollInterval is the time between scans without a notification. Notifications can be missing
+	// for symbolic links, network file systems and container mounts.
+	pollInterval = 2 * time.Second
 )
 
-// watch looks at the files whenever something happens to them, until ctx is done.
-func (s *Shelf) watch(ctx context.Context, paths []string) {
-	defer close(s.ended)
+// watch subscribes to file system notifications for paths and refreshes the scenarios until ctx is
+// done.
+func (s *Watcher) watch(ctx context.Context, paths []string) {
+	defer close(s.done)
 	var events chan fsnotify.Event
-	var troubles chan error
+	var errs chan error
 	if watcher, err := fsnotify.NewWatcher(); err != nil {
-		s.log.Warn("the system does not tell when scenarios are saved: they are looked at now and then", "cause", err)
+		s.log.Warn("file notifications are unavailable; polling scenario files instead", "cause", err)
 	} else {
 		defer watcher.Close()
-		events, troubles = watcher.Events, watcher.Errors
+		events, errs = watcher.Events, watcher.Errors
 		for _, path := range paths {
 			if info, err := os.Stat(path); err == nil && !info.IsDir() {
-				path = filepath.Dir(path) // many programs save a file by putting another in its place
+				path = filepath.Dir(path) // many editors save by replacing the file, which would end a watch on the file itself
 			}
 			if err := watcher.Add(path); err != nil {
-				s.log.Warn("the system does not tell when scenarios are saved here: they are looked at now and then", "path", path, "cause", err)
+				s.log.Warn("file notifications are unavailable for this path; polling it instead", "path", path, "cause", err)
 			}
 		}
 	}
-	s.follow(ctx, events, troubles)
+	s.refreshLoop(ctx, events, errs)
 }
 
-// follow looks at the files after these events, and now and then, until ctx is done. A trouble is, as a rule, that the
-// system had more to tell than it keeps: something happened, and nobody knows what.
-func (s *Shelf) follow(ctx context.Context, events <-chan fsnotify.Event, troubles <-chan error) {
-	tick := time.NewTicker(unasked)
+// refreshLoop refreshes the scenarios shortly after each event, after each error and every
+// pollInterval, until ctx is done. An error usually means that the notification queue overflowed,
+// so changes may have been missed.
+func (s *Watcher) refreshLoop(ctx context.Context, events <-chan fsnotify.Event, errs <-chan error) {
+	tick := time.NewTicker(pollInterval)
 	defer tick.Stop()
 	var soon <-chan time.Time
 	for {
@@ -51,16 +65,177 @@ func (s *Shelf) follow(ctx context.Context, events <-chan fsnotify.Event, troubl
 			return
 		case <-events:
 			if soon == nil {
-				soon = time.After(settles)
+				soon = time.After(settleDelay)
 			}
 			continue
-		case <-troubles: // whoever does not take them hears of no event any more
+		case <-errs: // fsnotify stops delivering events unless its errors are received
 		case <-soon:
 		case <-tick.C:
 		}
 		soon = nil
-		if s.look() {
-			soon = time.After(settles)
+		if s.refresh() {
+			soon = time.After(settleDelay)
 		}
 	}
+}
+
+// Scenario is the most recently saved version of a local scenario file.
+type Scenario struct {
+	Name   string // name in URLs: the file name without directory and extension
+	File   string // file name without the directory, which must not be revealed to browsers
+	Text   string
+	Parsed *scenarios.Scenario // nil if the file has errors
+	Errors scenarios.ErrorList
+
+	path       string
+	skipReason string // reason why the file was not parsed (name conflict or read error), or ""
+}
+
+// Watcher holds the current version of a set of local scenarios. It is safe for concurrent use.
+type Watcher struct {
+	log  *slog.Logger
+	stop context.CancelFunc
+	done chan struct{} // closed when the watching goroutine has exited
+
+	scanner scanner
+
+	mu       sync.Mutex
+	all      []*Scenario
+	revision int
+	changed  chan struct{} // closed and replaced when the revision changes
+}
+
+// Open loads the given files, and the .yaml and .yml files in the given directories, and watches
+// them until [Watcher.Close] is called. It returns an error if a path cannot be read or a scenario
+// name is already in use. Other problems with a file are logged and stored in [Scenario.Errors].
+func Open(paths []string, log *slog.Logger) (*Watcher, error) {
+	found, err := findFiles(paths)
+	if err != nil {
+		return nil, err
+	}
+	names := map[string]bool{}
+	for _, path := range found {
+		if _, conflict := claimName(path, names); conflict != "" {
+			return nil, fmt.Errorf("%s: %s", path, conflict)
+		}
+	}
+	ctx, stop := context.WithCancel(context.Background())
+	s := &Watcher{log: log, stop: stop, done: make(chan struct{}), scanner: scanner{paths: paths, read: readFile}, changed: make(chan struct{})}
+	s.refresh() // The scanner reads a file only after two scans
+	s.refresh() // have seen the same stamp.
+	go s.watch(ctx, paths)
+	return s, nil
+}
+
+// Close stops watching and waits for the background goroutine to exit.
+func (s *Watcher) Close() {
+	s.stop()
+	<-s.done
+}
+
+// All returns the scenarios, sorted by path, and the revision number, which increases with every
+// change.
+func (s *Watcher) All() ([]*Scenario, int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.all, s.revision
+}
+
+// Lookup returns the scenario with the given name, or nil.
+func (s *Watcher) Lookup(name string) *Scenario {
+	all, _ := s.All()
+	if i := slices.IndexFunc(all, func(scenario *Scenario) bool { return scenario.Name == name }); i >= 0 {
+		return all[i]
+	}
+	return nil
+}
+
+// Wait blocks until the current revision differs from revision or ctx is done.
+func (s *Watcher) Wait(ctx context.Context, revision int) {
+	s.mu.Lock()
+	changed, now := s.changed, s.revision
+	s.mu.Unlock()
+	if now != revision {
+		return
+	}
+	select {
+	case <-changed:
+	case <-ctx.Done():
+	}
+}
+
+// refresh scans the files and publishes a new revision if any changed. It reports whether the
+// caller should refresh again soon.
+func (s *Watcher) refresh() (rescan bool) {
+	saved, changed, rescan := s.scanner.scan()
+	if !changed {
+		return rescan
+	}
+	before := map[string]*Scenario{}
+	was, _ := s.All()
+	for _, scenario := range was {
+		before[scenario.path] = scenario
+	}
+	all := make([]*Scenario, len(saved))
+	names := map[string]bool{}
+	for i, file := range saved {
+		name, skipReason := claimName(file.path, names)
+		if file.readErr != nil {
+			skipReason = describeReadError(file.readErr)
+		}
+		scenario := before[file.path]
+		if scenario == nil || scenario.Text != file.text || scenario.Name != name || scenario.skipReason != skipReason {
+			scenario = &Scenario{Name: name, File: filepath.Base(file.path), Text: file.text, path: file.path, skipReason: skipReason}
+			scenario.parse()
+			if n := len(scenario.Errors); n > 0 { // log only the first error, since the browser shows all of them
+				s.log.Warn("invalid scenario file", "path", file.path, "errors", n, "first", scenario.Errors[0])
+			}
+		}
+		all[i] = scenario
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.all, s.revision = all, s.revision+1
+	close(s.changed)
+	s.changed = make(chan struct{})
+	return rescan
+}
+
+// parse sets either Parsed or Errors from the scenario's text.
+func (scenario *Scenario) parse() {
+	if scenario.skipReason != "" {
+		scenario.Errors = scenarios.ErrorList{{File: scenario.File, Line: 1, Column: 1, Text: scenario.skipReason}}
+		return
+	}
+	parsed, err := scenarios.ParseFile(scenario.File, []byte(scenario.Text))
+	if !errors.As(err, &scenario.Errors) {
+		scenario.Parsed = parsed
+	}
+}
+
+// describeReadError describes a read error without revealing the file's directory.
+func describeReadError(cause error) string {
+	var of *fs.PathError
+	if errors.As(cause, &of) {
+		cause = of.Err
+	}
+	return fmt.Sprintf("the file cannot be read: %v", cause)
+}
+
+// claimName derives a scenario name from path and adds it to names. If the name is already used by
+// another file or by the library, claimName appends a number and explains the conflict.
+func claimName(path string, names map[string]bool) (name, conflict string) {
+	base := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path))
+	switch {
+	case slices.Contains(scenarios.List(), base):
+		conflict = fmt.Sprintf("the library already has a scenario named %q: rename the file", base)
+	case names[base]:
+		conflict = fmt.Sprintf("another file is also named %s: rename one of them", base)
+	}
+	name = base
+	for n := 2; names[name] || conflict != "" && name == base; n++ {
+		name = fmt.Sprintf("%s (%d)", base, n)
+	}
+	names[name] = true
+	return name, conflict
 }

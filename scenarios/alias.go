@@ -1,0 +1,96 @@
+package scenarios
+
+import (
+	"cmp"
+	"slices"
+
+	"raftplay/raft/alias"
+)
+
+// childContexts describes the nesting of a scenario file, as far as aliases need it. For each
+// context of [alias.Scenario], it maps a key (by its current name, or "*" for any key) to the
+// context of that key's value.
+var childContexts = map[string]map[string]string{
+	"scenario": {
+		"timers": "timers", "network": "network", "overrides": "overrides", "clients": "clients", "disk": "disk",
+		"sendMode": "sendMode", "steps": "step", "sections": "section", "challenge": "challenge",
+	},
+	"overrides": {"*": "override"},
+	"disk":      {"mode": "disk"},
+	"section":   {"steps": "step"},
+	"step": {
+		"deliver": "selector", "drop": "selector", "delay": "selector", "release": "selector", "duplicate": "selector", "reorder": "selector",
+		"drain": "policy", "roundRobin": "policy", "timed": "policy", "random": "policy",
+		"request": "request", "retry": "request", "crash": "crash", "pause": "pause", "override": "override", "network": "network",
+		"expect": "expect", "question": "question",
+	},
+	"selector":  {"after": "selector"},
+	"policy":    {"until": "until"},
+	"request":   {"hold": "hold"},
+	"crash":     {"keepWrites": "keepWrites"},
+	"pause":     {"clock": "clock"},
+	"expect":    {"always": "expect", "never": "expect", "rejected": "step"},
+	"question":  {"choices": "choice", "message": "selector"},
+	"challenge": {"conditions": "condition", "allowed": "step", "solution": "step", "wrongSolution": "step"},
+	"condition": {"expect": "expect", "when": "when"},
+}
+
+// perMilleKeys lists the keys whose former spelling took an integer in thousandths, with the
+// scale that the current spelling uses.
+var perMilleKeys = map[string]decimalScale{
+	"lossPercent":      percentScale,
+	"duplicatePercent": percentScale,
+	"clockSpeed":       clockSpeedScale,
+}
+
+// resolveAliases rewrites the former keys and keywords in v to their current spelling and unit,
+// so that the rest of the parser only sees current names. The context is a key of
+// [alias.Scenario] or childContexts and says which part of a scenario v is. It may modify v's list
+// items in place. Source positions are preserved.
+func (r *reader) resolveAliases(v value, context string) value {
+	names := alias.Scenario[context]
+	v.text = names.Resolve(v.text)
+	for i, item := range v.items {
+		v.items[i] = r.resolveAliases(item, context)
+	}
+	v.fields = slices.DeleteFunc(slices.Clone(v.fields), func(f field) bool {
+		current, isFormer := names[f.key]
+		duplicate := isFormer && v.field(current) != nil
+		if duplicate {
+			r.failBothSpellings(f.at, f.key, current)
+		}
+		return duplicate
+	})
+	for i := range v.fields {
+		f := &v.fields[i]
+		if current, isFormer := names[f.key]; isFormer {
+			f.key = current
+			if scale, ok := perMilleKeys[current]; ok {
+				f.value = value{at: f.value.at, kind: scalar, text: scale.format(int64(r.parseUint(f.value, scale.low, scale.high)))}
+			}
+		}
+		if child := cmp.Or(childContexts[context][f.key], childContexts[context]["*"]); child != "" {
+			f.value = r.resolveAliases(f.value, child)
+		}
+	}
+	return v
+}
+
+// failBothSpellings reports a mapping that has a key under both its former and its current name.
+func (r *reader) failBothSpellings(at position, former, current string) {
+	r.fail(at, "%q is the former name of %q, and both are present: remove %q", former, current, former)
+}
+
+// keyAsWritten returns the spelling that the mapping v uses for the key name: a former name if v
+// has only that, and otherwise name itself. The editor uses it to change old files without
+// renaming their keys.
+func (v *value) keyAsWritten(context, name string) string {
+	if v.field(name) == nil {
+		for _, f := range v.fields {
+			if alias.Scenario[context].Resolve(f.key) == name {
+				return f.key
+			}
+		}
+	}
+	return name
+}

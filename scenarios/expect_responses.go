@@ -1,0 +1,101 @@
+package scenarios
+
+import (
+	"slices"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/trace"
+)
+
+// parseResponses parses the "responses" expectation, either for all clients together or per client.
+func (s *scenarioReader) parseResponses(v value, add addFunc) {
+	if v.kind != mapping {
+		s.parseResponseList(v, raft.None, add)
+		return
+	}
+	if v.isProbe() {
+		var clients []keySpec
+		for _, name := range clientNames() {
+			clients = append(clients, keySpec{name, func(v value) { s.parseResponseList(v, raft.None, add) }})
+		}
+		s.parseMapping(v, "responses", clients...)
+	}
+	for _, f := range v.fields {
+		if id := s.parseClient(value{at: f.at, kind: scalar, text: f.key}); id != raft.None {
+			s.parseResponseList(f.value, id, add)
+		}
+	}
+}
+
+// parseResponseList parses the responses that client to must have received in the current section.
+// If to is raft.None, the list covers all clients.
+func (s *scenarioReader) parseResponseList(v value, to raft.NodeID, add addFunc) {
+	var want []string
+	if !v.isKeyword(raft.None.String()) {
+		s.forEachItem(v, func(item value) {
+			text := s.parseLine(item)
+			status, rest, _ := strings.Cut(text, " ")
+			_, isNode := raft.ParseNodeID(rest)
+			if !((status == raft.Result.String() || status == raft.Rejected.String()) && rest != "" || status == raft.Redirect.String() && isNode || text == raft.Retry.String()) {
+				s.fail(item.at, "invalid response %q (expected \"result x = 1\", \"redirect N-2\", \"retry\", or \"rejected\" followed by the reason)", text)
+			}
+			want = append(want, text)
+		})
+	}
+	recipient := "the client"
+	if to > raft.Client {
+		recipient = to.String()
+	}
+	add(v, "responses to "+recipient+" in this section: "+formatListOrNone(want), predicate{
+		holds: func(m *evalContext) bool { return slices.Equal(m.responsesTo(to), want) },
+		got:   func(m *evalContext) string { return formatListOrNone(m.responsesTo(to)) },
+	})
+}
+
+// responseLog holds the client responses of the current section in order. Element 0 lists all
+// responses, and the following elements list those of each client.
+type responseLog [1 + raft.MaxClients][]string
+
+// responsesTo returns the responses that client has received so far in the current section, or
+// those of all clients if client is raft.None.
+func (m *evalContext) responsesTo(client raft.NodeID) []string {
+	if m.responses == nil {
+		begin := m.state.Seq
+		for begin > 0 && m.journal.Event(begin).Kind != trace.Section {
+			begin--
+		}
+		m.responses = &responseLog{}
+		for seq := begin + 1; seq <= m.state.Seq; seq++ {
+			m.responses.record(m.journal, m.journal.Event(seq))
+		}
+	}
+	if client == raft.None {
+		return m.responses[0]
+	}
+	return m.responses[1+client-raft.Client]
+}
+
+// record adds the response that event e delivers, if any. A new section clears the log.
+func (a *responseLog) record(j *trace.Journal, e *trace.Event) {
+	if e.Kind == trace.Section {
+		*a = responseLog{}
+	}
+	if e.Kind != trace.Handle || !e.Node.IsClient() {
+		return
+	}
+	m := j.Message(e.Message)
+	if m.Status == raft.Result && m.Text == raft.Registered {
+		return // session registration is not a response to a user's command
+	}
+	text := m.Status.String()
+	switch m.Status {
+	case raft.Result, raft.Rejected:
+		text += " " + m.Text
+	case raft.Redirect:
+		text += " " + m.Leader.String()
+	}
+	for _, i := range []raft.NodeID{0, 1 + e.Node - raft.Client} {
+		a[i] = append(a[i], text)
+	}
+}

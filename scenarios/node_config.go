@@ -1,0 +1,175 @@
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+)
+
+// parseOverrides parses the top-level per-node overrides, such as {N-2: {electionTimeout: 400}}.
+func (s *scenarioReader) parseOverrides(v value, overrides *map[string]*sim.NodeSettings) {
+	*overrides = map[string]*sim.NodeSettings{}
+	s.parseByNode(v, "overrides", func(id raft.NodeID, v value) {
+		override := &sim.NodeSettings{}
+		s.parseMapping(v, "overrides: "+id.String(), s.overrideKeys(override)...)
+		(*overrides)[id.String()] = override
+	})
+}
+
+// clusterWide wraps the parser of a cluster-wide setting. If the value is a mapping from nodes to
+// values, it reports an error that points to "overrides".
+func (s *scenarioReader) clusterWide(read func(value)) func(value) {
+	return func(v value) {
+		if v.kind == mapping && len(v.fields) > 0 {
+			if id, ok := raft.ParseNodeID(v.fields[0].key); ok {
+				s.fail(v.at, "this setting applies to all nodes; to change it for %s only, write overrides: {%s: {electionTimeout: 400}}", id, id)
+				return
+			}
+		}
+		read(v)
+	}
+}
+
+// overrideKeys returns the keys of a per-node override, which store their values in override.
+func (s *scenarioReader) overrideKeys(override *sim.NodeSettings) []keySpec {
+	return []keySpec{
+		{"rules", func(v value) {
+			var keys []keySpec
+			for _, d := range raft.RuleList {
+				keys = append(keys, keySpec{d.Name, func(v value) {
+					if override.Rules == nil {
+						override.Rules = map[string]bool{}
+					}
+					override.Rules[d.Name] = s.parseBool(v)
+				}})
+			}
+			for i, param := range override.Fields() {
+				size := raft.Params[i]
+				keys = append(keys, keySpec{size.Name, func(v value) { n := int(s.parseUint(v, uint64(size.Min), uint64(size.Max))); *param = &n }})
+			}
+			s.parseMapping(v, "rules", keys...)
+		}},
+		{"electionTimeout", func(v value) { from, to := s.parseRange(v, 1); override.Election = &[2]int64{from, to} }},
+		{"heartbeatInterval", func(v value) { ms := int64(s.parseUint(v, 1, maxDurationMs)); override.Heartbeat = &ms }},
+		{"clockSpeed", func(v value) { speed := s.parseDecimal(v, clockSpeedScale); override.Clock = &speed }},
+	}
+}
+
+// formatOverride returns the "key: value" pairs of a per-node override. It is the inverse of
+// overrideKeys.
+func formatOverride(override *sim.NodeSettings) []string {
+	var keys, rules []string
+	for _, d := range raft.RuleList {
+		if on, given := override.Rules[d.Name]; given {
+			rules = append(rules, fmt.Sprintf("%s: %t", d.Name, on))
+		}
+	}
+	for i, n := range override.Fields() {
+		if *n != nil {
+			rules = append(rules, fmt.Sprintf("%s: %d", raft.Params[i].Name, **n))
+		}
+	}
+	if len(rules) > 0 {
+		keys = append(keys, "rules: {"+strings.Join(rules, ", ")+"}")
+	}
+	if e := override.Election; e != nil {
+		keys = append(keys, fmt.Sprintf("electionTimeout: %d-%d", e[0], e[1]))
+	}
+	if override.Heartbeat != nil {
+		keys = append(keys, fmt.Sprintf("heartbeatInterval: %d", *override.Heartbeat))
+	}
+	if override.Clock != nil {
+		keys = append(keys, "clockSpeed: "+clockSpeedScale.format(*override.Clock))
+	}
+	return keys
+}
+
+// parseClients parses the "clients" setting, which is either a count or a mapping.
+func (s *scenarioReader) parseClients(v value, c *sim.Clients) {
+	count := func(v value) { c.Count = int(s.parseUint(v, 1, raft.MaxClients)) }
+	if v.kind == scalar {
+		count(v)
+		return
+	}
+	s.parseMapping(v, "clients",
+		keySpec{"count", count},
+		keySpec{"timeout", func(v value) { c.Timeout = int64(s.parseUint(v, 0, maxDurationMs)) }})
+}
+
+// parseClient parses a client name such as C-2. The name "client" is the same as C-1.
+func (s *scenarioReader) parseClient(v value) raft.NodeID {
+	expected := fmt.Sprintf("a client (C-1 to C-%d)", s.clientCount)
+	if !s.requireScalar(v, expected) || v.reportSchema(enumSchema(clientNames()...)) {
+		return raft.None
+	}
+	if id, ok := clientNamed(v.text); ok && int(id-raft.Client) < s.clientCount {
+		return id
+	}
+	s.fail(v.at, "expected %s, got %q; set \"clients\" to add more", expected, v.text)
+	return raft.None
+}
+
+// clientNamed returns the ID of the named client and reports whether the name is valid.
+func clientNamed(name string) (raft.NodeID, bool) {
+	if name == "C-1" {
+		return raft.Client, true
+	}
+	for id := raft.Client; id.IsClient(); id++ {
+		if id.String() == name {
+			return id, true
+		}
+	}
+	return raft.None, false
+}
+
+func clientNames() []string {
+	names := []string{"C-1"}
+	for id := raft.Client; id.IsClient(); id++ {
+		names = append(names, id.String())
+	}
+	return names
+}
+
+// parseEditedEntries parses the entries that an edit step appends to a log: "2" or "2 no-op" for a
+// no-op of term 2, and "2 set x 1" for a command.
+func (s *scenarioReader) parseEditedEntries(v value) []raft.EditedEntry {
+	var out []raft.EditedEntry
+	s.forEachItem(v, func(item value) {
+		text := s.parseLine(item)
+		term, command, _ := strings.Cut(text, " ")
+		if words, _ := parseInternalEntry(command); words == raft.NoOpEntry.Info().Label {
+			command = ""
+		}
+		if !isNumber(term) {
+			s.fail(item.at, "invalid log entry %q (expected a term and an optional command, such as \"1\" or \"2 set x 1\")", text)
+			return
+		}
+		if command != "" {
+			if err := raft.CheckCommand(command); err != nil {
+				s.fail(item.at, "%s", err)
+			}
+		}
+		out = append(out, raft.EditedEntry{Term: raft.Term(s.parseUint(value{at: item.at, kind: scalar, text: term}, 1, 1_000_000)), Command: command})
+	})
+	return out
+}
+
+// entriesPerLine limits the entries written on one line, so that even the longest commands stay
+// within maxLineBytes.
+const entriesPerLine = 100
+
+// formatEditedEntries formats entries in the syntax that parseEditedEntries accepts.
+func formatEditedEntries(entries []raft.EditedEntry) string {
+	lines := make([]string, 0, 1)
+	for chunk := range slices.Chunk(entries, entriesPerLine) {
+		parts := make([]string, len(chunk))
+		for i, e := range chunk {
+			parts[i] = quoteIfNeeded(strings.TrimSpace(fmt.Sprintf("%d %s", e.Term, e.Command)))
+		}
+		lines = append(lines, strings.Join(parts, ", "))
+	}
+	return "[" + strings.Join(lines, ",\n            ") + "]"
+}

@@ -1,0 +1,224 @@
+// Package faults tests Raft under random fault schedules: crashes, partitions, message loss,
+// duplication and reordering, clock skew and membership changes. Each schedule is a function of
+// its seed, and a failing schedule is shrunk and printed as a scenario file. The package contains
+// only tests. Use the flags -schedules and -seed to choose the schedules.
+package faults
+
+import (
+	"flag"
+	"fmt"
+	"maps"
+	"sync"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/check"
+	"raftplay/raft/sim"
+	"raftplay/scenarios"
+	"raftplay/tests/testenv"
+)
+
+var (
+	schedules = flag.Int("schedules", 0, "number of random fault schedules to play (default 20000, or 400 with -short)")
+	firstSeed = flag.Uint64("seed", 1, "seed of the first schedule; the others use consecutive seeds")
+)
+
+// No random fault schedule violates an invariant or causes a checker warning, in the paper and
+// production profiles with any combination of the rules that are not needed for safety. For a
+// longer run, use:
+//
+//	go test ./tests/faults -run TestNoFaultScheduleBreaksAnInvariant -timeout 0 -schedules 1000000
+func TestNoFaultScheduleBreaksAnInvariant(t *testing.T) {
+	const parts = 4
+	if *schedules == 0 {
+		*schedules = 20_000
+		if testing.Short() {
+			*schedules = 400
+		}
+	}
+	var mutex sync.Mutex
+	seen := map[raft.NoteCode]int{}
+	t.Run("schedules", func(t *testing.T) {
+		for part := range parts {
+			t.Run(fmt.Sprint(part), func(t *testing.T) {
+				t.Parallel()
+				notes := map[raft.NoteCode]int{}
+				for i := part; i < *schedules && !t.Failed(); i += parts {
+					seed := *firstSeed + uint64(i)
+					s, a := generateSchedule(seed, nil)
+					for code, n := range a.notes {
+						notes[code] += n
+					}
+					if v := a.checker.Violations(); len(v) > 0 {
+						t.Errorf("%s\nreplay it with: go test ./tests/faults -run %s -seed %d -schedules 1\nshrunk scenario:\n%s",
+							v[0], "TestNoFaultScheduleBreaksAnInvariant", seed, encodeSchedule(t, shrink(s, v[0].Invariant), v[0].Invariant))
+					}
+					if w := a.checker.Warnings(); len(w) > 0 {
+						t.Errorf("seed %d: the checker warns although all safety rules are on: %s", seed, w[0])
+					}
+				}
+				mutex.Lock()
+				defer mutex.Unlock()
+				for code, n := range notes {
+					seen[code] += n
+				}
+			})
+		}
+	})
+	checkCoverage(t, seen)
+}
+
+// scaled returns the number of schedules to play: n, or a tenth of n with -short.
+func scaled(n int) int {
+	if testing.Short() {
+		return n / 10
+	}
+	return n
+}
+
+// checkCoverage fails unless the schedules reached each interesting protocol situation often
+// enough. It is only effective with at least 1000 schedules.
+func checkCoverage(t *testing.T, seen map[raft.NoteCode]int) {
+	t.Helper()
+	perThousand := map[raft.NoteCode]int{
+		raft.NoteElected:          1000,
+		raft.NoteCommitted:        1000,
+		raft.NoteCommitLearned:    1000,
+		raft.NoteHigherTerm:       1000,
+		raft.NoteAlreadyVoted:     1000,
+		raft.NoteVoteLogBehind:    500,
+		raft.NoteVoteOldTerm:      500,
+		raft.NoteAppendStaleTerm:  500,
+		raft.NotePrevMissing:      500,
+		raft.NotePrevConflict:     15,
+		raft.NoteConflict:         50,
+		raft.NoteAlreadyStored:    500,
+		raft.NoteNextIndexLowered: 300,
+		raft.NoteRejectionStale:   50,
+		raft.NoteCommitOldTerm:    100,
+		raft.NoteReplyOldTerm:     3,
+		raft.NoteQuorumLost:       3,
+		raft.NoteVoteLeaderActive: 100,
+		raft.NoteResponded:        500,
+		raft.NoteRestarted:        500,
+		raft.NoteDeposed:          100,
+		raft.NoteDuplicateRequest: 50,
+		raft.NoteResumed:          50,
+		raft.NoteConfigured:       100,
+		raft.NoteForcedStepDown:   50,
+
+		raft.NoteCompacted:            500,
+		raft.NoteSnapshotNeeded:       200,
+		raft.NoteSnapshotOld:          20,
+		raft.NoteSnapshotLogKept:      3,
+		raft.NoteSnapshotLogDiscarded: 30,
+		raft.NoteMembershipChanged:    100,
+		raft.NoteJointCommitted:       20,
+		raft.NoteCaughtUp:             10,
+		raft.NoteLeaderRemoved:        3,
+		raft.NoteRemoved:              3,
+		raft.NoteTimeoutNow:           50,
+		raft.NoteTransferAborted:      1,
+		raft.NoteTimeoutNowOld:        5,
+		raft.NoteReadDeferred:         50,
+		raft.NoteReadConfirmed:        100,
+		raft.NoteReadLease:            20,
+		raft.NoteVoteLeaseGuard:       30,
+		raft.NoteAwaitingFlush:        1000,
+		raft.NoteFlushedOutOfOrder:    10,
+		raft.NoteWritesLost:           100,
+		raft.NoteRegistered:           100,
+		raft.NoteSessionExpired:       5,
+	}
+	for code, want := range perThousand {
+		if got := seen[code]; *schedules >= 1000 && got < want**schedules/1000 {
+			t.Errorf("%q occurred only %d times in %d schedules, too rarely for a meaningful test", code.Kind().Name, got, *schedules)
+		}
+	}
+}
+
+// encodeSchedule returns s as a scenario file and checks that the file violates i.
+func encodeSchedule(t *testing.T, s schedule, i check.Invariant) []byte {
+	t.Helper()
+	frame := &scenarios.Scenario{Title: "A schedule that violates " + i.String(), Profile: raft.Profiles[0].Name, Config: s.config}
+	src, err := scenarios.Encode(frame, s.play().applied)
+	if err != nil {
+		t.Fatal(err)
+	}
+	parsed, err := scenarios.Parse("shortened.yaml", src)
+	if err != nil {
+		t.Fatalf("%v in\n%s", err, src)
+	}
+	p, err := parsed.Play()
+	if err != nil {
+		t.Fatalf("%v in\n%s", err, src)
+	}
+	if v := p.Violations(); len(v) == 0 || v[0].Invariant != i {
+		t.Fatalf("%s is not violated by\n%s", i, src)
+	}
+	return src
+}
+
+// With a safety rule disabled, some schedule violates the matching invariant, and the best of the
+// first few shrinks to a scenario that is short enough to read.
+func TestFaultSchedulesFindMissingRules(t *testing.T) {
+	testenv.SkipIfShort(t)
+	for name, broken := range map[string]check.Invariant{
+		"votesOncePerTerm":      check.ElectionSafety,
+		"voteComparesLogs":      check.LeaderCompleteness,
+		"electionNeedsMajority": check.ElectionSafety,
+		"stepsDown":             check.ElectionSafety,
+		"rejectsStaleLeaders":   check.LeaderCompleteness,
+		"truncatesConflicts":    check.StateMachineSafety,
+		"keepsMatchingEntries":  check.LeaderCompleteness,
+		"commitNeedsMajority":   check.LeaderCompleteness,
+		"leaderAppendOnly":      check.LeaderAppendOnly,
+		"persistsTerm":          check.TermsNeverGoBack,
+		"persistsLog":           check.LeaderCompleteness,
+		"ignoresOldSnapshots":   check.StateNeverGoesBack,
+		"oneChangeAtATime":      check.LeaderCompleteness,
+		"readsAfterTermCommit":  check.Linearizable,
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			rule, err := raft.RuleByName(name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			const schedules, few, readable = 3000, 4, 24
+			var short schedule
+			found := 0
+			for seed := uint64(1); seed <= schedules && found < few; seed++ {
+				s, a := generateSchedule(seed, func(c *sim.Config) { c.SetRule(rule, false) })
+				if v := a.checker.Violations(); len(v) == 0 || v[0].Invariant != broken {
+					continue
+				}
+				if s = shrink(s, broken); found == 0 || len(s.steps) < len(short.steps) {
+					short = s
+				}
+				found++
+			}
+			if found == 0 {
+				t.Fatalf("none of %d schedules without %s violates %s", schedules, name, broken)
+			}
+			if src := encodeSchedule(t, short, broken); len(short.steps) > readable {
+				t.Errorf("the shrunk schedule has %d steps, want at most %d:\n%s", len(short.steps), readable, src)
+			}
+			t.Logf("%d steps", len(short.steps))
+		})
+	}
+}
+
+// The same seed produces the same schedule and the same run.
+func TestScheduleIsDeterministic(t *testing.T) {
+	for seed := range uint64(20) {
+		first, a := generateSchedule(seed, nil)
+		_, b := generateSchedule(seed, nil)
+		if a.events != b.events || !maps.Equal(a.notes, b.notes) || a.run.Cluster().Fingerprint() != b.run.Cluster().Fingerprint() {
+			t.Errorf("seed %d produces two different runs", seed)
+		}
+		if again := first.play(); again.run.Cluster().Fingerprint() != a.run.Cluster().Fingerprint() {
+			t.Errorf("seed %d: replaying the schedule produces a different run", seed)
+		}
+	}
+}
