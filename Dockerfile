@@ -17,4 +17,4 @@ USER 65532:65532
 EXPOSE 8080
 HEALTHCHECK --interval=30s --timeout=3s --start-period=5s CMD ["/raftplay", "health"]
 ENTRYPOINT ["/raftplay"]
-CMD ["serve", "-addr", ":8080", "-data", "/data"]
+CMD ["serve", "--addr", ":8080", "--data", "/data"]

@@ -8,11 +8,11 @@ x-server: &server
   image: raftplay
   command:
     - serve
-    - -addr=:8080
-    - -host=${RAFTPLAY_HOST:?the name that browsers call, as raft.example.org}
-    - -store=postgres://raftplay@postgres/raftplay
-    - -behind-proxy
-    - -max-all-events=1500000 # what fits into mem_limit
+    - --addr=:8080
+    - --host=${RAFTPLAY_HOST:?the name that browsers call, as raft.example.org}
+    - --store=postgres://raftplay@postgres/raftplay
+    - --behind-proxy
+    - --max-total-events=1500000 # what fits into mem_limit
   environment:
     GOMEMLIMIT: 1700MiB
     PGPASSWORD: ${RAFTPLAY_PASSWORD:?a password for the database, which nobody but the servers needs}

@@ -9,11 +9,11 @@ services:
     image: raftplay
     command:
       - serve
-      - -addr=:8080
-      - -host=${RAFTPLAY_HOST:?the name that browsers call, as raft.example.org}
-      - -data=/data
-      - -behind-proxy
-      - -max-all-events=1500000 # what fits into mem_limit
+      - --addr=:8080
+      - --host=${RAFTPLAY_HOST:?the name that browsers call, as raft.example.org}
+      - --data=/data
+      - --behind-proxy
+      - --max-total-events=1500000 # what fits into mem_limit
     environment:
       GOMEMLIMIT: 1700MiB
     volumes:

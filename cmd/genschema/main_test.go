@@ -7,12 +7,12 @@ import (
 	"testing"
 )
 
-// The page's schema says what the tables of the engine say today.
-func TestSchemaIsCurrent(t *testing.T) {
-	for name, want := range files() {
+// The committed JavaScript modules must match the current Go tables.
+func TestGeneratedModulesAreCurrent(t *testing.T) {
+	for name, want := range generateModules() {
 		got, err := os.ReadFile(filepath.Join("../../static/js/model", name))
 		if err != nil || !bytes.Equal(got, want) {
-			t.Errorf("static/js/model/%s is not current (%v): run go generate ./...", name, err)
+			t.Errorf("static/js/model/%s is out of date (error: %v); run go generate ./...", name, err)
 		}
 	}
 }

@@ -15,20 +15,20 @@ import (
 	"raftplay/tests/testenv"
 )
 
-// student is one who joined a class and answers its question again and again.
+// student is a test client that joins a class and keeps changing its answer to the open question.
 type student struct {
 	Key, Name string
 
-	answer int // the last that was answered for
-	asked  int // the last that was sent
+	acknowledged int // The last answer that the server acknowledged.
+	sent         int // The last answer that the student sent.
 }
 
-// enterClass connects to a class.
-func enterClass(address, code, key string) (*websocket.Conn, error) {
-	return connect(address+"/api/classes/"+code, key, nil)
+// connectToClass opens the WebSocket of the class with the given code.
+func connectToClass(address, code, key string) (*websocket.Conn, error) {
+	return dialWebSocket(address+"/api/classes/"+code, key, nil)
 }
 
-// classFrame is what is read of a class's frames.
+// classFrame holds the fields of a class WebSocket frame that the test reads.
 type classFrame struct {
 	Is, Why  string
 	ID       int
@@ -36,93 +36,95 @@ type classFrame struct {
 	Question json.RawMessage
 }
 
-// until reads up to a frame of this kind.
-func until(live *websocket.Conn, kind string) (f classFrame, err error) {
+// readClassFrame reads frames until one of the given kind arrives. It returns an error that wraps
+// errRejected if the server rejects a request or says goodbye.
+func readClassFrame(conn *websocket.Conn, kind string) (f classFrame, err error) {
 	for f.Is != kind && err == nil {
 		f = classFrame{}
-		if err = live.ReadJSON(&f); f.Is == "rejected" || f.Is == "goodbye" {
-			err = fmt.Errorf("%w: %s", errNo, f.Why)
+		if err = conn.ReadJSON(&f); f.Is == "rejected" || f.Is == "goodbye" {
+			err = fmt.Errorf("%w: %s", errRejected, f.Why)
 		}
 	}
 	return f, err
 }
 
-// attend comes back to the class, looks whether the last answer is there, and goes on until the server
-// is gone.
-func (s *student) attend(address, code string, answered func()) error {
+// answerUntilDisconnected joins or rejoins the class and checks that the server still has the
+// student's last answer. It then submits answers until the connection fails, calling onAck after
+// each acknowledgment.
+func (s *student) answerUntilDisconnected(address, code string, onAck func()) error {
 	if s.Key == "" {
-		if err := post(address+"/api/classes/"+code+"/people", `{"name":"Lynx"}`, s); err != nil {
+		if err := postJSON(address+"/api/classes/"+code+"/people", `{"name":"Lynx"}`, s); err != nil {
 			return err
 		}
 	}
-	live, err := enterClass(address, code, s.Key)
+	conn, err := connectToClass(address, code, s.Key)
 	if err != nil {
 		return err
 	}
-	defer live.Close()
-	f, err := until(live, "class")
+	defer conn.Close()
+	f, err := readClassFrame(conn, "class")
 	if err != nil {
 		return err
 	}
 	var question struct{ Mine int }
 	if err := json.Unmarshal(f.Question, &question); err != nil {
-		return fmt.Errorf("%w: the question is lost: %v", errNo, err)
+		return fmt.Errorf("%w: the question was lost: %v", errRejected, err)
 	}
-	if f.Me.Name != s.Name || question.Mine != s.answer && question.Mine != s.asked {
-		return fmt.Errorf("%w: %s has answered %d: it was %s, and %d", errNo, f.Me.Name, question.Mine, s.Name, s.answer)
+	if f.Me.Name != s.Name || question.Mine != s.acknowledged && question.Mine != s.sent {
+		return fmt.Errorf("%w: got student %s with answer %d, want %s with answer %d", errRejected, f.Me.Name, question.Mine, s.Name, s.acknowledged)
 	}
 	for {
-		s.asked = s.asked%9 + 1
-		if err := live.WriteJSON(map[string]any{"do": "answer", "id": 1, "question": 1, "answer": s.asked}); err != nil {
+		s.sent = s.sent%9 + 1
+		if err := conn.WriteJSON(map[string]any{"do": "answer", "id": 1, "question": 1, "answer": s.sent}); err != nil {
 			return err
 		}
-		if _, err := until(live, "done"); err != nil {
+		if _, err := readClassFrame(conn, "done"); err != nil {
 			return err
 		}
-		s.answer = s.asked
-		answered()
+		s.acknowledged = s.sent
+		onAck()
 	}
 }
 
-// A server that is killed at any moment has lost nobody who joined a class, and no answer.
-func TestKilledServersLoseNoAnswers(t *testing.T) {
+// A server that is killed at a random moment must not lose any student or acknowledged answer.
+func TestKilledServerKeepsClassAnswers(t *testing.T) {
 	testenv.SkipIfShort(t)
 	program, dir := executable(t), filepath.Join(t.TempDir(), "data")
-	chance := rand.New(rand.NewPCG(1, 5))
+	rng := rand.New(rand.NewPCG(1, 5))
 	students := make([]student, 20)
 	var class struct{ Class, Key string }
 	total := atomic.Int64{}
 	for round := range *kills {
-		server := launch(t, program, "-data", dir)
+		server := startServer(t, program, "--data", dir)
 		if class.Key == "" {
-			if err := post(server.address+"/api/classes", `{"title":"Week 5"}`, &class); err != nil {
+			if err := postJSON(server.address+"/api/classes", `{"title":"Week 5"}`, &class); err != nil {
 				t.Fatal(err)
 			}
-			teacher, err := enterClass(server.address, class.Class, class.Key)
+			teacher, err := connectToClass(server.address, class.Class, class.Key)
 			if err == nil {
-				err = teacher.WriteJSON(map[string]any{"do": "ask", "words": "Who wins?", "find": "node"})
+				err = teacher.WriteJSON(map[string]any{"do": "ask", "words": "Which node wins the election?", "find": "node"})
 			}
 			if err == nil {
-				_, err = until(teacher, "done")
+				_, err = readClassFrame(teacher, "done")
 			}
 			if err != nil {
 				t.Fatal(err)
 			}
 			teacher.Close()
 		}
-		left := atomic.Int64{}
-		left.Store(int64(40 + chance.IntN(100)))
+		acksUntilKill := atomic.Int64{}
+		acksUntilKill.Store(int64(40 + rng.IntN(100)))
 		kill := sync.OnceFunc(func() { server.kill(t) })
 		var wait sync.WaitGroup
 		for i := range students {
 			wait.Go(func() {
-				err := students[i].attend(server.address, class.Class, func() {
+				err := students[i].answerUntilDisconnected(server.address, class.Class, func() {
 					total.Add(1)
-					if left.Add(-1) < 0 {
+					if acksUntilKill.Add(-1) < 0 {
 						kill()
 					}
 				})
-				if strings.Contains(err.Error(), errNo.Error()) {
+				if strings.Contains(err.Error(), errRejected.Error()) {
 					t.Errorf("round %d, student %d: %v", round, i, err)
 					kill()
 				}
@@ -135,6 +137,6 @@ func TestKilledServersLoseNoAnswers(t *testing.T) {
 		}
 	}
 	if total.Load() < 100 {
-		t.Errorf("only %d answers were answered for: the test says little", total.Load())
+		t.Errorf("only %d answers were acknowledged, want at least 100 for a meaningful test", total.Load())
 	}
 }

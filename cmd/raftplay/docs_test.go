@@ -94,10 +94,12 @@ lines:
 			}
 		}
 		dir := t.TempDir()
-		writeFiles(t, dir, map[string]string{
-			"lesson.yaml": lesson, "my-lesson.yaml": lesson, "mine.yaml": lesson, "lessons/one.yaml": lesson,
-			"their.rst": document, "document.rst": document, "other-library.rst": document,
-		})
+		if !strings.Contains(line, "raftplay new ") { // "new" refuses to overwrite a sample file.
+			writeFiles(t, dir, map[string]string{
+				"lesson.yaml": lesson, "my-lesson.yaml": lesson, "mine.yaml": lesson, "lessons/one.yaml": lesson,
+				"their.rst": document, "document.rst": document, "other-library.rst": document,
+			})
+		}
 		match := commandLinePattern.FindStringSubmatch(line)
 		cmd := exec.Command("bash", "-c", match[1]+"raftplay"+match[2])
 		if args := sandboxedServeArgs(match[2]); args != nil {

@@ -211,7 +211,7 @@ func (o *exploreOptions) initialRun(name string, stdin io.Reader) (*sim.Run, *sc
 // buildQuery converts the flags into the model checker's input for a search
 // that starts at the end of run.
 func (o *exploreOptions) buildQuery(run *sim.Run, scenario *scenarios.Scenario) (explore.Question, error) {
-	query, err := search.Question{Goal: o.goal, InOrder: o.inOrder, Challenge: scenario.Challenge}.From(run)
+	query, err := search.Request{Goal: o.goal, InOrder: o.inOrder, Challenge: scenario.Challenge}.Options(run)
 	if err != nil {
 		return query, fmt.Errorf("--goal: %w", err)
 	}

@@ -164,7 +164,7 @@ func (o *exportOptions) encode(result runResult) ([]byte, error) {
 // renderHandout returns a run as a self-contained HTML page. The page opens at
 // startAt, which is "start", "end" or an event number.
 func renderHandout(result runResult, startAt string) ([]byte, error) {
-	run, err := replay.Of(result.run, result.scenario)
+	run, err := replay.FromRun(result.run, result.scenario)
 	if err != nil {
 		return nil, err
 	}

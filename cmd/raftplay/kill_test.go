@@ -22,18 +22,19 @@ import (
 	"raftplay/tests/testenv"
 )
 
-var kills = flag.Int("kills", 5, "kill the server so many times")
+var kills = flag.Int("kills", 5, "number of times to kill the server in each crash test")
 
-// process is a server in a process of its own.
-type process struct {
+// serverProcess is a Raftplay server that runs as a child process.
+type serverProcess struct {
 	cmd     *exec.Cmd
 	address string
 }
 
-// launch starts a server with some flags more, as -data DIR.
-func launch(t *testing.T, program string, flags ...string) *process {
+// startServer starts program as a server on a free port, with the given extra flags, and waits
+// until it prints its URL.
+func startServer(t *testing.T, program string, flags ...string) *serverProcess {
 	t.Helper()
-	cmd := exec.Command(program, append([]string{"serve", "-addr", "127.0.0.1:0", "-max-actions", "100000"}, flags...)...)
+	cmd := exec.Command(program, append([]string{"serve", "--addr", "127.0.0.1:0", "--max-request-rate", "100000"}, flags...)...)
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -41,72 +42,77 @@ func launch(t *testing.T, program string, flags ...string) *process {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = cmd.Process.Kill() }) // it may have ended
+	t.Cleanup(func() { _ = cmd.Process.Kill() }) // The process may already have exited.
 	line, err := bufio.NewReader(out).ReadString('\n')
-	address, is := strings.CutPrefix(strings.TrimSpace(line), "Raftplay is running at ")
-	if !is {
+	address, ok := strings.CutPrefix(strings.TrimSpace(line), "Raftplay is running at ")
+	if !ok {
 		_ = cmd.Process.Kill()
-		t.Fatalf("it says %q: %v", line, err)
+		t.Fatalf("the first line of output is %q (error: %v), want the server's URL", line, err)
 	}
-	return &process{cmd, address}
+	return &serverProcess{cmd, address}
 }
 
-// kill ends the server without giving it time for anything.
-func (p *process) kill(t *testing.T) {
+// kill stops the server with SIGKILL, so that it has no chance to flush or clean up.
+func (p *serverProcess) kill(t *testing.T) {
 	t.Helper()
 	if err := p.cmd.Process.Kill(); err != nil {
 		t.Error(err)
 	}
-	_ = p.cmd.Wait() // it was killed
+	_ = p.cmd.Wait() // Wait always returns an error for a killed process.
 }
 
-// post sends a request with JSON, and reads the answer's.
-func post(address, body string, to any) error {
-	answer, err := http.Post(address, "application/json", strings.NewReader(body))
+// postJSON posts body to url and decodes the JSON response into result. Any status other than 201
+// is an error that wraps errRejected.
+func postJSON(url, body string, result any) error {
+	response, err := http.Post(url, "application/json", strings.NewReader(body))
 	if err != nil {
 		return err
 	}
-	defer answer.Body.Close()
-	if answer.StatusCode != http.StatusCreated {
-		return fmt.Errorf("%w: %s", errNo, answer.Status)
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusCreated {
+		return fmt.Errorf("%w: %s", errRejected, response.Status)
 	}
-	return json.NewDecoder(answer.Body).Decode(to)
+	return json.NewDecoder(response.Body).Decode(result)
 }
 
-// connect opens the live connection to a session or a class, and says hello with what is there of each branch.
-func connect(address, key string, have map[string]int) (*websocket.Conn, error) {
-	live, _, err := websocket.DefaultDialer.Dial("ws"+strings.TrimPrefix(address, "http")+"/live", nil)
+// dialWebSocket opens the WebSocket of the session or class at address and sends the hello frame.
+// The have map gives the number of events that the client already has for each branch.
+func dialWebSocket(address, key string, have map[string]int) (*websocket.Conn, error) {
+	conn, _, err := websocket.DefaultDialer.Dial("ws"+strings.TrimPrefix(address, "http")+"/live", nil)
 	if err == nil {
-		err = live.WriteJSON(map[string]any{"do": "hello", "v": 1, "key": key, "have": have})
+		err = conn.WriteJSON(map[string]any{"do": "hello", "v": 1, "key": key, "have": have})
 	}
-	return live, err
+	return conn, err
 }
 
-// page is one who acts in a session, and notes what it is told.
-type page struct {
+// sessionClient is a test client that acts in a session and records the server's responses.
+type sessionClient struct {
 	Session, Key, ViewKey string
 
-	live    *websocket.Conn
-	events  []string // all that it was shown, as they came
-	done    int      // events that the last answer speaks of
-	actions int      // that were answered
-	name    string   // that the branch was given, and it was answered
-	asked   string   // the last name that was asked for
+	conn          *websocket.Conn
+	events        []string // All events received so far, in order.
+	ackedLength   int      // The journal length in the last acknowledgment.
+	ackedRequests int      // The number of acknowledged requests.
+	ackedName     string   // The last branch name that the server acknowledged.
+	sentName      string   // The last branch name that the client sent.
 }
 
-// start starts a session.
-func (p *page) start(address string) error { return post(address+"/api/sessions", `{}`, p) }
+// createSession creates a new session and stores its id and keys in the client.
+func (p *sessionClient) createSession(address string) error {
+	return postJSON(address+"/api/sessions", `{}`, p)
+}
 
-// connect opens the session, and says what the page has.
-func (p *page) connect(address string) (err error) {
-	p.live, err = connect(address+"/api/sessions/"+p.Session, p.Key, map[string]int{"1": len(p.events)})
+// connect opens the session's WebSocket and asks for the events that the client does not have yet.
+func (p *sessionClient) connect(address string) (err error) {
+	p.conn, err = dialWebSocket(address+"/api/sessions/"+p.Session, p.Key, map[string]int{"1": len(p.events)})
 	return err
 }
 
-var errNo = errors.New("the server refuses")
+var errRejected = errors.New("the server rejected the request")
 
-// read reads frames up to the one with the given word.
-func (p *page) read(until string) (branches []json.RawMessage, err error) {
+// readUntil reads and records frames until one of the given kind arrives. It returns the branches
+// in that frame.
+func (p *sessionClient) readUntil(kind string) (branches []json.RawMessage, err error) {
 	for {
 		var f struct {
 			Is       string
@@ -116,69 +122,69 @@ func (p *page) read(until string) (branches []json.RawMessage, err error) {
 			Length   int
 			Why      string
 		}
-		if err := p.live.ReadJSON(&f); err != nil {
+		if err := p.conn.ReadJSON(&f); err != nil {
 			return nil, err
 		}
 		switch f.Is {
 		case "events":
 			if f.From != len(p.events) {
-				return nil, fmt.Errorf("events after %d, and the page has %d", f.From, len(p.events))
+				return nil, fmt.Errorf("received events from position %d, but the client has %d", f.From, len(p.events))
 			}
 			for _, e := range f.Events {
 				p.events = append(p.events, string(e))
 			}
 		case "done":
-			p.done = f.Length
+			p.ackedLength = f.Length
 		case "rejected", "goodbye":
-			return nil, fmt.Errorf("%w: %s: %s", errNo, f.Is, f.Why)
+			return nil, fmt.Errorf("%w: %s: %s", errRejected, f.Is, f.Why)
 		}
-		if f.Is == until {
+		if f.Is == kind {
 			return f.Branches, nil
 		}
 	}
 }
 
-// act asks for the next thing, and waits for the answer.
-func (p *page) act(n int) error {
+// sendNthRequest sends request number n and waits for the acknowledgment. Every seventh request
+// renames the branch, and the others start an election.
+func (p *sessionClient) sendNthRequest(n int) error {
 	if n%7 != 3 {
 		return p.campaign(n)
 	}
-	p.asked = fmt.Sprint("after ", n)
-	err := p.ask(map[string]any{"do": "name", "id": n + 1, "branch": 1, "name": p.asked})
+	p.sentName = fmt.Sprint("after ", n)
+	err := p.sendRequest(map[string]any{"do": "name", "id": n + 1, "branch": 1, "name": p.sentName})
 	if err == nil {
-		p.name = p.asked
+		p.ackedName = p.sentName
 	}
 	return err
 }
 
-// campaign has a node campaign.
-func (p *page) campaign(n int) error {
-	return p.ask(map[string]any{"do": "act", "id": n + 1, "branch": 1, "at": len(p.events),
+// campaign makes one of the three nodes, chosen by n, start an election.
+func (p *sessionClient) campaign(n int) error {
+	return p.sendRequest(map[string]any{"do": "act", "id": n + 1, "branch": 1, "at": len(p.events),
 		"action": map[string]any{"do": "campaign", "node": 1 + n%3}})
 }
 
-func (p *page) ask(request map[string]any) error {
-	err := p.live.WriteJSON(request)
+func (p *sessionClient) sendRequest(request map[string]any) error {
+	err := p.conn.WriteJSON(request)
 	if err == nil {
-		_, err = p.read("done")
+		_, err = p.readUntil("done")
 	}
 	if err == nil {
-		p.actions++
+		p.ackedRequests++
 	}
 	return err
 }
 
-// A server that is killed at any moment has lost nothing that it said was done:
-// started again, it has all the events, as they were, and goes on with the same
-// keys.
-func TestKilledServersLoseNothing(t *testing.T) {
+// A server that is killed at a random moment must not lose any acknowledged change. After a restart
+// it serves the same events and accepts the same keys.
+func TestKilledServerKeepsAcknowledgedChanges(t *testing.T) {
 	testenv.SkipIfShort(t)
 	program := executable(t)
 	t.Run("directory", func(t *testing.T) {
 		dir := filepath.Join(t.TempDir(), "data")
-		killed(t, program, "-data", dir)
+		runKillRounds(t, program, "--data", dir)
 		if files, err := os.ReadDir(dir); err != nil || len(files) == 0 {
-			t.Errorf("the data directory has %v: %v", files, err)
+			t.Errorf("the data directory contains %v (error: %v), want at least one file", files, err)
 		}
 	})
 	t.Run("PostgreSQL", func(t *testing.T) {
@@ -186,55 +192,56 @@ func TestKilledServersLoseNothing(t *testing.T) {
 		if err := os.WriteFile(secret, []byte(postgrestest.Password+"\n"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		killed(t, program, "-store", postgrestest.Start(t).Database(t), "-store-password-file", secret)
+		runKillRounds(t, program, "--store", postgrestest.Start(t).Database(t), "--store-password-file", secret)
 	})
 }
 
-// longEnough is the number of events after which a page begins another session: in hundreds of rounds one
-// would reach the limit of a run.
-const longEnough = 2000
+// maxEventsPerSession is the number of events after which a client starts a new session. Without
+// it, a test with hundreds of rounds would reach the event limit of a run.
+const maxEventsPerSession = 2000
 
-// killed kills servers that keep what they keep at one place.
-func killed(t *testing.T, program string, place ...string) {
+// runKillRounds repeatedly starts a server with storeFlags, checks that earlier changes survived,
+// and kills the server while clients are sending requests.
+func runKillRounds(t *testing.T, program string, storeFlags ...string) {
 	t.Helper()
-	chance := rand.New(rand.NewPCG(1, 4))
-	pages := make([]page, 6)
-	var earlier []page
+	rng := rand.New(rand.NewPCG(1, 4))
+	clients := make([]sessionClient, 6)
+	var earlier []sessionClient
 	for round := range *kills {
-		for i, p := range pages {
-			if len(p.events) > longEnough {
-				earlier, pages[i] = append(earlier, p), page{}
+		for i, p := range clients {
+			if len(p.events) > maxEventsPerSession {
+				earlier, clients[i] = append(earlier, p), sessionClient{}
 			}
 		}
-		server := launch(t, program, place...)
-		left := atomic.Int64{} // answers until the server is killed
-		left.Store(int64(chance.IntN(400)))
+		server := startServer(t, program, storeFlags...)
+		acksUntilKill := atomic.Int64{} // The number of acknowledgments before the server is killed.
+		acksUntilKill.Store(int64(rng.IntN(400)))
 		kill := sync.OnceFunc(func() { server.kill(t) })
-		var wait, open sync.WaitGroup
-		open.Add(len(pages))
-		for i := range pages {
+		var wait, verified sync.WaitGroup
+		verified.Add(len(clients))
+		for i := range clients {
 			wait.Go(func() {
-				p := &pages[i]
-				err := p.check(server.address)
-				open.Done()
+				p := &clients[i]
+				err := p.reconnectAndVerify(server.address)
+				verified.Done()
 				if err != nil {
-					t.Errorf("round %d, page %d, after %d answers: %v", round, i, p.actions, err)
+					t.Errorf("round %d, client %d, after %d acknowledgments: %v", round, i, p.ackedRequests, err)
 					kill()
 					return
 				}
-				open.Wait() // nobody has the server killed before all have looked
-				for n := p.actions; ; n++ {
-					if err := p.act(n); err != nil {
-						if errors.Is(err, errNo) {
-							t.Errorf("round %d, page %d: %v", round, i, err)
+				verified.Wait() // No client may trigger the kill until all clients have verified their sessions.
+				for n := p.ackedRequests; ; n++ {
+					if err := p.sendNthRequest(n); err != nil {
+						if errors.Is(err, errRejected) {
+							t.Errorf("round %d, client %d: %v", round, i, err)
 						}
-						break // it is gone
+						break // The server has been killed.
 					}
-					if left.Add(-1) < 0 {
+					if acksUntilKill.Add(-1) < 0 {
 						kill()
 					}
 				}
-				p.live.Close()
+				p.conn.Close()
 			})
 		}
 		wait.Wait()
@@ -243,40 +250,41 @@ func killed(t *testing.T, program string, place ...string) {
 			return
 		}
 	}
-	allThere(t, launch(t, program, place...), append(earlier, pages...))
+	verifyAllSessions(t, startServer(t, program, storeFlags...), append(earlier, clients...))
 }
 
-// allThere looks, after the last kill, at every session that there has been.
-func allThere(t *testing.T, server *process, pages []page) {
+// verifyAllSessions checks, after the last kill, that every session still has all its acknowledged
+// changes.
+func verifyAllSessions(t *testing.T, server *serverProcess, clients []sessionClient) {
 	t.Helper()
 	defer server.kill(t)
 	total := 0
-	for i, p := range pages {
-		if err := p.check(server.address); err != nil {
-			t.Fatalf("in the end, session %d, after %d answers: %v", i, p.actions, err)
+	for i, p := range clients {
+		if err := p.reconnectAndVerify(server.address); err != nil {
+			t.Fatalf("final check of session %d, after %d acknowledgments: %v", i, p.ackedRequests, err)
 		}
-		p.live.Close()
-		total += p.actions
+		p.conn.Close()
+		total += p.ackedRequests
 	}
-	t.Logf("%d answered changes in %d sessions have outlived %d kills", total, len(pages), *kills)
+	t.Logf("%d acknowledged changes in %d sessions survived %d kills", total, len(clients), *kills)
 	if total < 100 {
-		t.Errorf("only %d actions were answered: the test says little", total)
+		t.Errorf("only %d actions were acknowledged, want at least 100 for a meaningful test", total)
 	}
 }
 
-// check starts the page's session, or opens it again and looks whether everything
-// is there: for a page that has it all, and for one that has nothing.
-func (p *page) check(address string) error {
+// reconnectAndVerify creates the client's session if necessary and checks that no acknowledged
+// change is missing. It connects twice: as a new viewer without events, and as the client itself.
+func (p *sessionClient) reconnectAndVerify(address string) error {
 	if p.Session == "" {
-		if err := p.start(address); err != nil {
+		if err := p.createSession(address); err != nil {
 			return err
 		}
 	}
-	fresh := page{Session: p.Session, Key: p.ViewKey}
+	fresh := sessionClient{Session: p.Session, Key: p.ViewKey}
 	if err := fresh.connect(address); err != nil {
 		return err
 	}
-	branches, err := fresh.read("welcome")
+	branches, err := fresh.readUntil("welcome")
 	if err != nil {
 		return err
 	}
@@ -288,27 +296,27 @@ func (p *page) check(address string) error {
 		return err
 	}
 	for len(fresh.events) < main.Length {
-		if _, err := fresh.read("events"); err != nil {
+		if _, err := fresh.readUntil("events"); err != nil {
 			return err
 		}
 	}
-	fresh.live.Close()
+	fresh.conn.Close()
 	switch {
-	case main.Length < p.done || main.Length < len(p.events):
-		return fmt.Errorf("it has %d events: %d were answered for, %d were shown", main.Length, p.done, len(p.events))
+	case main.Length < p.ackedLength || main.Length < len(p.events):
+		return fmt.Errorf("the session has %d events, but %d were acknowledged and %d were received", main.Length, p.ackedLength, len(p.events))
 	case !strings.HasPrefix(strings.Join(fresh.events, "\n"), strings.Join(p.events, "\n")):
-		return fmt.Errorf("the events are not those that were shown")
-	case p.name != "" && main.Name != p.name && main.Name != p.asked:
-		return fmt.Errorf("the branch is called %q, and was called %q", main.Name, p.name)
+		return fmt.Errorf("the stored events differ from the events that the client received")
+	case p.ackedName != "" && main.Name != p.ackedName && main.Name != p.sentName:
+		return fmt.Errorf("the branch is named %q, want %q", main.Name, p.ackedName)
 	}
 	if err := p.connect(address); err != nil {
 		return err
 	}
-	if _, err := p.read("welcome"); err != nil {
+	if _, err := p.readUntil("welcome"); err != nil {
 		return err
 	}
-	for len(p.events) < main.Length { // what was kept, and not yet answered
-		if _, err := p.read("events"); err != nil {
+	for len(p.events) < main.Length { // Fetch the events that were stored but not delivered before the kill.
+		if _, err := p.readUntil("events"); err != nil {
 			return err
 		}
 	}

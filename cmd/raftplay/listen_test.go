@@ -9,31 +9,31 @@ import (
 	"testing"
 )
 
-// shutDoor is a listener that lets nobody in for a while.
-type shutDoor struct {
+// scriptedListener is a fake listener whose Accept method returns the given errors in order.
+type scriptedListener struct {
 	net.Listener
-	answers []error
+	errs []error
 }
 
-func (s *shutDoor) Accept() (net.Conn, error) {
-	err := s.answers[0]
-	s.answers = s.answers[1:]
+func (s *scriptedListener) Accept() (net.Conn, error) {
+	err := s.errs[0]
+	s.errs = s.errs[1:]
 	return nil, err
 }
 
-// When nobody can be let in, the log says so: once, as an error, and when it is over.
-func TestNobodyIsLetIn(t *testing.T) {
+// A run of failed Accept calls is logged once as an error, and the recovery is logged once.
+func TestListenerLogsAcceptFailuresOnce(t *testing.T) {
 	full := &net.OpError{Op: "accept", Err: syscall.EMFILE}
 	var log bytes.Buffer
-	d := &loggingListener{log: slog.New(slog.NewTextHandler(&log, nil)), Listener: &shutDoor{answers: []error{nil, full, full, full, nil, nil, syscall.ENOBUFS, nil, net.ErrClosed}}}
+	d := &loggingListener{log: slog.New(slog.NewTextHandler(&log, nil)), Listener: &scriptedListener{errs: []error{nil, full, full, full, nil, nil, syscall.ENOBUFS, nil, net.ErrClosed}}}
 	for range 9 {
 		_, _ = d.Accept()
 	}
 	lines := strings.Split(strings.TrimSpace(log.String()), "\n")
 	if len(lines) != 4 {
-		t.Fatalf("the log says\n%s", &log)
+		t.Fatalf("want 4 log lines, got:\n%s", &log)
 	}
-	for i, want := range []string{"level=ERROR msg=\"no new connection is let in: as many files are open", "let in again", "level=ERROR msg=\"no new connection is let in\"", "let in again"} {
+	for i, want := range []string{"level=ERROR msg=\"cannot accept connections: too many open files", "accepting connections again", "level=ERROR msg=\"cannot accept connections\"", "accepting connections again"} {
 		if !strings.Contains(lines[i], want) {
 			t.Errorf("line %d is %s", i+1, lines[i])
 		}

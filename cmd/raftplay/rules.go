@@ -52,13 +52,13 @@ func replayWithRules(original runResult, rules string) (runResult, error) {
 	if err != nil {
 		return runResult{}, err
 	}
-	replay, err := script.PlayAgain(original.run, original.scenario, config, budget.Limits{Events: scenarios.MaxEvents})
+	replay, err := script.Rerun(original.run, original.scenario, config, budget.Limits{Events: scenarios.MaxEvents})
 	if err != nil {
 		return runResult{}, err
 	}
 	result := runResult{run: replay.Run, scenario: original.scenario}
-	if replay.Stopped != "" {
-		result.failures = append(result.failures, replay.Stopped)
+	if replay.StopReason != "" {
+		result.failures = append(result.failures, replay.StopReason)
 	}
 	return result, nil
 }
@@ -76,7 +76,7 @@ func formatComparison(original, replay runResult, rules string) string {
 func formatViolations(label string, run *sim.Run) string {
 	checker := check.Journal(run.Journal())
 	var b strings.Builder
-	if event := checker.Unjudged(); event > 0 {
+	if event := checker.UncheckedSince(); event > 0 {
 		fmt.Fprintf(&b, "%s: too many concurrent requests to check linearizability from event %d on\n", label, event)
 	}
 	if len(checker.Violations()) == 0 {

@@ -9,14 +9,14 @@ import (
 	"raftplay/tests/testenv"
 )
 
-const bugs = "../../scenarios/bugs/"
+const bugsDir = "../../scenarios/bugs/"
 
-// With the fix and without it: a sentence, the decision that differs, the rows around it,
-// and what breaks.
+// A comparison shows the first event that differs, the trace rows around it and the violations in
+// each run.
 func TestRunComparesRules(t *testing.T) {
 	const want = `The runs match up to event 27. Event 28 is the first that differs:
 
-- its own rules          N-2: vote granted: the candidate's log ends at 0/t0, the voter's at 1/t1; voteComparesLogs is off: Raft would have rejected a candidate whose log is behind, §5.4.1
+- original rules         N-2: vote granted: the candidate's log ends at 0/t0, the voter's at 1/t1; voteComparesLogs is off: Raft would have rejected a candidate whose log is behind, §5.4.1
 + voteComparesLogs=true  N-2: vote rejected: the candidate's log ends at 0/t0, the voter's at 1/t1, §5.4.1
 
   Node | Op                            | N-1            | N-2            | N-3
@@ -31,66 +31,67 @@ func TestRunComparesRules(t *testing.T) {
 + N-2  | vote+N-3 yes-False            | LEAD           | FLWR           | CNDI
 + N-3  | N-2+vote yes-False            | LEAD           | FLWR           | CNDI
 
-- its own rules: Leader Completeness (§5.4) is broken at event 30: N-3, leader of term 2, lacks entry 1/t1 which N-1 got to a majority in term 1 at event 18
-+ voteComparesLogs=true: no invariant is broken
+- original rules: Leader Completeness (§5.4) is violated at event 30: N-3, leader of term 2, is missing entry 1/t1, which N-1 replicated to a majority in term 1 at event 18
++ voteComparesLogs=true: no invariant is violated
 `
-	out, errs, status := raftplay("", "run", "-rules", "voteComparesLogs=true", "-compare", bugs+"voteComparesLogs.yaml")
-	if out != want || errs != "" || status != exitOK {
-		t.Errorf("status %d, %q, printed\n%s\nwant\n%s", status, errs, out, want)
+	out, stderr, status := raftplay("", "run", "--rules", "voteComparesLogs=true", "--compare", bugsDir+"voteComparesLogs.yaml")
+	if out != want || stderr != "" || status != exitOK {
+		t.Errorf("status %d, stderr %q, output:\n%s\nwant\n%s", status, stderr, out, want)
 	}
 }
 
-// Of every deliberate bug the comparison shows a decision that the rule makes another one.
-func TestEveryBugIsToldApart(t *testing.T) {
+// For every safety rule, comparing its bug scenario with and without the rule shows a different
+// decision.
+func TestCompareShowsDifferenceForEveryBug(t *testing.T) {
 	testenv.SkipIfShort(t)
 	for _, rule := range raft.RuleList {
 		if rule.Kind != raft.Safety {
 			continue
 		}
-		out, errs, _ := raftplay("", "run", "-rules", rule.Name+"=true", "-compare", filepath.Join(bugs, rule.Name+".yaml"))
+		out, stderr, _ := raftplay("", "run", "--rules", rule.Name+"=true", "--compare", filepath.Join(bugsDir, rule.Name+".yaml"))
 		lines := strings.Split(out, "\n")
-		if len(lines) < 5 || errs != "" {
-			t.Fatalf("%s: %q, printed\n%s", rule.Name, errs, out)
+		if len(lines) < 5 || stderr != "" {
+			t.Fatalf("%s: %q, output:\n%s", rule.Name, stderr, out)
 		}
 		_, without, _ := strings.Cut(lines[2], "  ")
 		_, with, _ := strings.Cut(lines[3], "  ")
-		if strings.TrimSpace(without) == strings.TrimSpace(with) || !strings.HasSuffix(out, rule.Name+"=true: no invariant is broken\n") {
+		if strings.TrimSpace(without) == strings.TrimSpace(with) || !strings.HasSuffix(out, rule.Name+"=true: no invariant is violated\n") {
 			t.Errorf("%s: printed\n%s", rule.Name, out)
 		}
 	}
 }
 
-// Without -compare the run is printed as any other.
-func TestRunPlaysUnderOtherRules(t *testing.T) {
-	out, errs, status := raftplay("", "run", "-rules", "preVote=true, fastBackup=true", "first-election")
-	if status != exitOK || errs != "" || !strings.Contains(out, "p_v_r+N-2") {
-		t.Errorf("status %d, %q, printed\n%s", status, errs, out)
+// Without --compare, the replay is printed like any other run.
+func TestRunReplaysWithChangedRules(t *testing.T) {
+	out, stderr, status := raftplay("", "run", "--rules", "preVote=true, fastBackup=true", "first-election")
+	if status != exitOK || stderr != "" || !strings.Contains(out, "p_v_r+N-2") {
+		t.Errorf("status %d, stderr %q, output:\n%s", status, stderr, out)
 	}
-	if out, _, _ := raftplay("", "run", "-rules", "persistsVote=false", "-compare", "first-election"); !strings.HasPrefix(out, "No differences: its own rules and persistsVote=false produce the same ") {
-		t.Errorf("rules that play no part: printed\n%s", out)
+	if out, _, _ := raftplay("", "run", "--rules", "persistsVote=false", "--compare", "first-election"); !strings.HasPrefix(out, "No differences: original rules and persistsVote=false produce the same ") {
+		t.Errorf("rule without effect: got\n%s", out)
 	}
 }
 
-// The run ends at the first action that is not possible, which is told.
-func TestRunUnderOtherRulesStops(t *testing.T) {
-	for _, args := range [][]string{{"pre-vote"}, {"-compare", "pre-vote"}} {
-		out, errs, status := raftplay("", append([]string{"run", "-rules", "preVote=false"}, args...)...)
-		if want := "The replay stopped at action 15 (heartbeat: N-1), which is not possible under these rules: N-1 is no leader: only a leader sends heartbeats.\n"; errs != want || status != exitFailure || out == "" {
-			t.Errorf("%v: status %d, %q, want %q", args, status, errs, want)
+// The replay stops at the first action that the new rules make impossible, and reports that action.
+func TestReplayStopsAtImpossibleAction(t *testing.T) {
+	for _, args := range [][]string{{"pre-vote"}, {"--compare", "pre-vote"}} {
+		out, stderr, status := raftplay("", append([]string{"run", "--rules", "preVote=false"}, args...)...)
+		if want := "The replay stopped at action 15 (heartbeat: N-1), which is not possible under these rules: N-1 is not a leader: only a leader can send heartbeats.\n"; stderr != want || status != exitFailure || out == "" {
+			t.Errorf("%v: status %d, stderr %q, want %q", args, status, stderr, want)
 		}
 	}
 }
 
-func TestMisuseOfRules(t *testing.T) {
-	for says, args := range map[string][]string{
-		"-compare needs -rules":                {"-compare", "first-election"},
-		`-rules "preVote": each is a name and`: {"-rules", "preVote", "first-election"},
-		`"preVotes"`:                           {"-rules", "preVotes=true", "first-election"},
-		"leave out -format":                    {"-rules", "preVote=true", "-compare", "-format", "rst", "first-election"},
+func TestRunRejectsInvalidRuleFlags(t *testing.T) {
+	for want, args := range map[string][]string{
+		"--compare requires --rules":                             {"--compare", "first-election"},
+		`--rules: invalid item "preVote"; expected NAME=true or`: {"--rules", "preVote", "first-election"},
+		`"preVotes"`: {"--rules", "preVotes=true", "first-election"},
+		"--compare cannot be combined with --format": {"--rules", "preVote=true", "--compare", "--format", "rst", "first-election"},
 	} {
-		out, errs, status := raftplay("", append([]string{"run"}, args...)...)
-		if status != exitUsage || out != "" || !strings.Contains(errs, says) || strings.Count(errs, "\n") != 1 {
-			t.Errorf("%v: status %d, printed %q, %q", args, status, out, errs)
+		out, stderr, status := raftplay("", append([]string{"run"}, args...)...)
+		if status != exitUsage || out != "" || !strings.Contains(stderr, want) || strings.Count(stderr, "\n") != 1 {
+			t.Errorf("%v: status %d, printed %q, %q", args, status, out, stderr)
 		}
 	}
 }

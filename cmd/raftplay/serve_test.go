@@ -20,8 +20,9 @@ import (
 	"raftplay/server/storage"
 )
 
-// A server prints its address, serves the page and a session, and says goodbye.
-func TestServe(t *testing.T) {
+// The server prints its URL, serves the page and a session, and closes WebSockets cleanly when it
+// shuts down.
+func TestServeStartsAndShutsDownCleanly(t *testing.T) {
 	ctx, stop := context.WithCancel(context.Background())
 	defer stop()
 	out, in := io.Pipe()
@@ -31,116 +32,115 @@ func TestServe(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	address, is := strings.CutPrefix(strings.TrimSpace(line), "Raftplay is running at ")
-	if !is {
-		t.Fatalf("it says %q", line)
+	address, ok := strings.CutPrefix(strings.TrimSpace(line), "Raftplay is running at ")
+	if !ok {
+		t.Fatalf("the first line of output is %q, want the server's URL", line)
 	}
-	answer, err := http.Get(address)
+	response, err := http.Get(address)
 	if err != nil {
 		t.Fatal(err)
 	}
-	text, _ := io.ReadAll(answer.Body)
-	answer.Body.Close()
-	if answer.StatusCode != http.StatusOK || !bytes.Contains(bytes.ToLower(text), []byte("<!doctype html>")) {
-		t.Errorf("the page has status %d: %.80s", answer.StatusCode, text)
+	text, _ := io.ReadAll(response.Body)
+	response.Body.Close()
+	if response.StatusCode != http.StatusOK || !bytes.Contains(bytes.ToLower(text), []byte("<!doctype html>")) {
+		t.Errorf("the page has status %d: %.80s", response.StatusCode, text)
 	}
-	var one page
-	err = one.start(address)
+	var client sessionClient
+	err = client.createSession(address)
 	if err == nil {
-		err = one.connect(address)
+		err = client.connect(address)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	live := one.live
-	defer live.Close()
-	if _, welcome, err := live.ReadMessage(); err != nil || !bytes.HasPrefix(welcome, []byte(`{"is":"welcome"`)) {
+	conn := client.conn
+	defer conn.Close()
+	if _, welcome, err := conn.ReadMessage(); err != nil || !bytes.HasPrefix(welcome, []byte(`{"is":"welcome"`)) {
 		t.Fatalf("%v: %s", err, welcome)
 	}
 	stop()
 	for err == nil {
-		_, _, err = live.ReadMessage()
+		_, _, err = conn.ReadMessage()
 	}
 	if !websocket.IsCloseError(err, api.CloseRestart) {
-		t.Errorf("the connection ends with %v", err)
+		t.Errorf("the connection ended with %v, want a restart close code", err)
 	}
 	if status := <-served; status != exitOK {
 		t.Errorf("exit status is %d", status)
 	}
 }
 
-// The word serve may be left out.
+// Invalid flags give the same one-line error with and without the word "serve".
 func TestServeRejectsBadFlags(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "file")
 	if err := os.WriteFile(file, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	for _, c := range []struct{ args, why string }{
-		{"-addr nowhere", "nowhere"},
-		{"-max-sessions 0", "the limit of sessions must be more than 0"},
-		{"-idle -1s", "the limit of idle must be more than 0\n"},
-		{"-max-nodes many", "max-nodes"},
-		{"-static /no/such/place", "/no/such/place, which has no index.html"},
+	for _, c := range []struct{ args, want string }{
+		{"--addr nowhere", "nowhere"},
+		{"--max-sessions 0", "the limit of sessions must be more than 0"},
+		{"--idle-timeout -1s", "the limit of idle must be more than 0\n"},
+		{"--max-nodes many", "max-nodes"},
+		{"--static /no/such/place", "/no/such/place has no index.html"},
 		{"-v /no/such/scenario", "/no/such/scenario: no such file"},
-		{"-only", "name their files or directories"},
-		{"-host=", "name is missing"},
-		{"-host https://raft.example.org", "no scheme"},
-		{"-keep 0s", "-keep is 0s"},
-		{"-host :8443", "a name is missing"},
-		{"-host *.example.org", "each name is given by itself"},
-		{"-host raft.example.org:https", `the port is "https": it must be a number up to 65535, or * for every port`},
-		{"-host raft.example.org:65536", `the port is "65536"`},
-		{"-host raft.example.org:", `the port is ""`},
-		{"-max-data -1", "-max-data is -1"},
-		{"-data /tmp -store postgres://db/raftplay", "sessions are kept in one: leave out -data if several servers share them"},
-		{"-store-password-file /etc/hostname", "-store-password-file is for -store, which is missing"},
-		{"-addr 127.0.0.1:0 -store postgres://db/raftplay -store-password-file /no/such/file", "-store-password-file cannot be read"},
-		{"-addr 127.0.0.1:0 -store postgres://db/raftplay -store-password-file /dev/null", "which has no password in it"},
-		{"-addr 127.0.0.1:0 -store postgres://me:secret@db/raftplay", "-store: the store's address has a password in it"},
-		{"-addr 127.0.0.1:0 -store postgres://me@/raftplay?host=/no/such/place", "PostgreSQL cannot be reached: see that it runs"},
-		{"-addr 127.0.0.1:0 -data " + file, "not a directory"},
+		{"--no-library", "--no-library requires at least one scenario file or directory"},
+		{"--host=", "name is missing"},
+		{"--host https://raft.example.org", "without a scheme"},
+		{"--retention 0s", "--retention must be positive, got 0s"},
+		{"--host :8443", "the host name is missing"},
+		{"--host *.example.org", "wildcard host names are not supported"},
+		{"--host raft.example.org:https", `invalid port "https": expected a number from 1 to 65535, or * for any port`},
+		{"--host raft.example.org:65536", `invalid port "65536"`},
+		{"--host raft.example.org:", `invalid port ""`},
+		{"--max-storage-mb -1", "--max-storage-mb must be positive, got -1"},
+		{"--data /tmp --store postgres://db/raftplay", "--data and --store cannot be combined"},
+		{"--store-password-file /etc/hostname", "--store-password-file requires --store"},
+		{"--addr 127.0.0.1:0 --store postgres://db/raftplay --store-password-file /no/such/file", "cannot read --store-password-file"},
+		{"--addr 127.0.0.1:0 --store postgres://db/raftplay --store-password-file /dev/null", "/dev/null is empty"},
+		{"--addr 127.0.0.1:0 --store postgres://me:secret@db/raftplay", "--store: the store's address has a password in it"},
+		{"--addr 127.0.0.1:0 --store postgres://me@/raftplay?host=/no/such/place", "PostgreSQL cannot be reached: see that it runs"},
+		{"--addr 127.0.0.1:0 --data " + file, "not a directory"},
 	} {
 		for _, word := range []string{"serve ", ""} {
-			var out, errs bytes.Buffer
-			status := runCLI(t.Context(), strings.Fields(word+c.args), nil, &out, &errs)
-			if status != exitUsage || !strings.Contains(errs.String(), c.why) || strings.Count(errs.String(), "\n") != 1 || out.Len() > 0 {
-				t.Errorf("%s%s: status %d, %s%s", word, c.args, status, errs.String(), out.String())
+			var out, stderr bytes.Buffer
+			status := runCLI(t.Context(), strings.Fields(word+c.args), nil, &out, &stderr)
+			if status != exitUsage || !strings.Contains(stderr.String(), c.want) || strings.Count(stderr.String(), "\n") != 1 || out.Len() > 0 {
+				t.Errorf("%s%s: status %d, %s%s", word, c.args, status, stderr.String(), out.String())
 			}
 		}
 	}
 }
 
-// Whoever starts a second server is told what to do.
-func TestServeAtABusyAddress(t *testing.T) {
+// If the address is in use, the error suggests a fix.
+func TestServeReportsAddressInUse(t *testing.T) {
 	busy := httptest.NewServer(http.NotFoundHandler())
 	defer busy.Close()
 	address := busy.Listener.Addr().String()
-	_, errs, status := raftplay("", "-addr", address)
-	if want := "another program is at " + address + " already: stop it, or give another address, as in -addr 127.0.0.1:0"; status != exitUsage ||
-		!strings.Contains(errs, want) || strings.Count(errs, "\n") != 1 {
-		t.Errorf("status %d: %s", status, errs)
+	_, stderr, status := raftplay("", "--addr", address)
+	if want := "another program is already listening on " + address + "; stop it, or pass --addr 127.0.0.1:0"; status != exitUsage ||
+		!strings.Contains(stderr, want) || strings.Count(stderr, "\n") != 1 {
+		t.Errorf("status %d: %s", status, stderr)
 	}
 }
 
-// Two servers do not share a data directory.
-func TestServeNeedsItsOwnData(t *testing.T) {
+func TestServeRejectsDataDirectoryInUse(t *testing.T) {
 	dir := t.TempDir()
 	store, err := storage.Open(dir, 1<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer store.Close()
-	_, errs, status := raftplay("", "serve", "-addr", "127.0.0.1:0", "-data", dir)
-	if status != exitUsage || !strings.Contains(errs, "another server uses the data directory "+dir) || strings.Count(errs, "\n") != 1 {
-		t.Errorf("status %d: %s", status, errs)
+	_, stderr, status := raftplay("", "serve", "--addr", "127.0.0.1:0", "--data", dir)
+	if status != exitUsage || !strings.Contains(stderr, "another server uses the data directory "+dir) || strings.Count(stderr, "\n") != 1 {
+		t.Errorf("status %d: %s", status, stderr)
 	}
 }
 
-func TestWhoIsNear(t *testing.T) {
+func TestLocalOnlyRequiresLoopbackWithoutProxyOrHosts(t *testing.T) {
 	for _, test := range []struct {
-		at   string
-		o    serveOptions
-		near bool
+		addr      string
+		o         serveOptions
+		localOnly bool
 	}{
 		{"127.0.0.1:8080", serveOptions{}, true},
 		{"[::1]:8080", serveOptions{}, true},
@@ -149,8 +149,8 @@ func TestWhoIsNear(t *testing.T) {
 		{"127.0.0.1:8080", serveOptions{behindProxy: true}, false},
 		{"127.0.0.1:8080", serveOptions{hosts: []string{"raft.example"}}, false},
 	} {
-		if near := test.o.isLocalOnly(net.TCPAddrFromAddrPort(netip.MustParseAddrPort(test.at))); near != test.near {
-			t.Errorf("at %s, behind a proxy: %v, hosts %v: near is %v", test.at, test.o.behindProxy, test.o.hosts, near)
+		if localOnly := test.o.isLocalOnly(net.TCPAddrFromAddrPort(netip.MustParseAddrPort(test.addr))); localOnly != test.localOnly {
+			t.Errorf("address %s, behind proxy %v, hosts %v: isLocalOnly = %v", test.addr, test.o.behindProxy, test.o.hosts, localOnly)
 		}
 	}
 }

@@ -36,12 +36,12 @@ type source struct {
 // runResult is the result of playing a source.
 type runResult struct {
 	run         *sim.Run
-	scenario    *scenarios.Scenario  // The scenario that supplies the titles and text for the run.
-	failures    []string             // Failed expectations, unexpected violations and replay differences.
-	failedAt    int                  // The event after which the first failure occurred, or 0 if unknown.
+	scenario    *scenarios.Scenario   // The scenario that supplies the titles and text for the run.
+	failures    []string              // Failed expectations, unexpected violations and replay differences.
+	failedAt    int                   // The event after which the first failure occurred, or 0 if unknown.
 	attempt     *scenarios.Evaluation // The score of a linked attempt at a challenge, or nil for other runs.
-	missingFile string               // A local scenario file that the link refers to but that was not found.
-	aborted     bool                 // The run ended early because a step could not be executed.
+	missingFile string                // A local scenario file that the link refers to but that was not found.
+	aborted     bool                  // The run ended early because a step could not be executed.
 }
 
 // document returns the run together with its scenario's text, ready for export.
@@ -217,7 +217,7 @@ func playLink(payload string) (runResult, error) {
 		result.failures = []string{played.Divergence.Text}
 	}
 	for _, v := range scenario.Unexpected(check.Journal(result.run.Journal()).Violations()) {
-		result.failures = append(result.failures, fmt.Sprintf("unexpected violation: %s", v))
+		result.failures = append(result.failures, fmt.Sprintf("unexpected invariant violation: %s", v))
 	}
 	return result, nil
 }

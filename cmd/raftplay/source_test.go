@@ -15,8 +15,8 @@ import (
 	"raftplay/tests/testenv"
 )
 
-// carried returns the payload of a run of the library's scenario.
-func carried(t *testing.T, name string) string {
+// libraryPayload plays the named library scenario and returns the share link payload of its run.
+func libraryPayload(t *testing.T, name string) string {
 	t.Helper()
 	source, err := loadSource(name, nil)
 	if err != nil {
@@ -35,32 +35,31 @@ func carried(t *testing.T, name string) string {
 	return packed
 }
 
-// A link prints what its run prints, in every format and however it is written.
-func TestRunTakesLinks(t *testing.T) {
+// Every form of share link prints the same output as the original run, in every format.
+func TestRunAcceptsShareLinks(t *testing.T) {
 	testenv.SkipIfShort(t)
-	packed := carried(t, "first-election")
+	packed := libraryPayload(t, "first-election")
 	for _, format := range export.Formats {
-		want, _, _ := raftplay("", "run", "-format", format, "first-election")
+		want, _, _ := raftplay("", "run", "--format", format, "first-election")
 		for _, name := range []string{packed, "https://raft.example.org/#/r/" + packed, "http://127.0.0.1:8080/embed#" + packed,
 			"https://raft.example.org/#/r/" + packed + "?view=cluster", "http://127.0.0.1:8080/embed?theme=dark&view=diagram#" + packed, "-"} {
-			out, errs, status := raftplay("http://x/#/r/"+packed+"\n", "run", "-format", format, name)
-			if status != exitOK || out != want || errs != "" {
-				t.Errorf("%s of %.40s: status %d, %q, %d bytes instead of %d", format, name, status, errs, len(out), len(want))
+			out, stderr, status := raftplay("http://x/#/r/"+packed+"\n", "run", "--format", format, name)
+			if status != exitOK || out != want || stderr != "" {
+				t.Errorf("%s of %.40s: status %d, stderr %q, %d bytes instead of %d", format, name, status, stderr, len(out), len(want))
 			}
 		}
 	}
 }
 
-// The documents name scenarios by the addresses that open them.
-func TestRunTakesAddressesOfScenarios(t *testing.T) {
+// The documentation refers to scenarios by their playground URLs, so run accepts those too.
+func TestRunAcceptsScenarioURLs(t *testing.T) {
 	want, _, _ := raftplay("", "run", "leader-crash")
-	if out, errs, status := raftplay("", "run", "http://127.0.0.1:8080/#/scenario/leader-crash"); status != exitOK || out != want {
-		t.Errorf("status %d, %q", status, errs)
+	if out, stderr, status := raftplay("", "run", "http://127.0.0.1:8080/#/scenario/leader-crash"); status != exitOK || out != want {
+		t.Errorf("status %d, stderr %q", status, stderr)
 	}
 }
 
-// A run without a scenario has no words of its own.
-func TestRunTakesLinksWithoutWords(t *testing.T) {
+func TestRunAcceptsLinksWithoutScenario(t *testing.T) {
 	testenv.SkipIfShort(t)
 	run, err := sim.NewRun(sim.DefaultConfig())
 	if err != nil {
@@ -73,13 +72,13 @@ func TestRunTakesLinksWithoutWords(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if out, errs, status := raftplay("", "run", packed); status != exitOK || !strings.Contains(out, "N-2") || errs != "" {
-		t.Errorf("status %d, %q\n%s", status, errs, out)
+	if out, stderr, status := raftplay("", "run", packed); status != exitOK || !strings.Contains(out, "N-2") || stderr != "" {
+		t.Errorf("status %d, stderr %q\n%s", status, stderr, out)
 	}
 }
 
-// A link to an attempt at a challenge says whether it is solved.
-func TestRunJudgesAttempts(t *testing.T) {
+// For a link to an attempt at a challenge, run reports whether the attempt solves it.
+func TestRunScoresChallengeAttempts(t *testing.T) {
 	challenge, err := scenarios.Load("two-leaders")
 	if err != nil {
 		t.Fatal(err)
@@ -88,7 +87,7 @@ func TestRunJudgesAttempts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for at, says := range map[int]string{
+	for at, want := range map[int]string{
 		start:               "",
 		start + 1:           "the challenge is not solved after 1 action\n",
 		run.Journal().Len(): fmt.Sprintf("the challenge is solved at event %d, with 3 actions: 3 of 3 stars\n", run.Journal().Len()-2),
@@ -103,14 +102,15 @@ func TestRunJudgesAttempts(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, errs, status := raftplay("", "run", packed); status != exitOK || errs != says {
-			t.Errorf("up to event %d: status %d, %q, want %q", at, status, errs, says)
+		if _, stderr, status := raftplay("", "run", packed); status != exitOK || stderr != want {
+			t.Errorf("up to event %d: status %d, stderr %q, want %q", at, status, stderr, want)
 		}
 	}
 }
 
-// A link to an attempt at a challenge of one's own is judged where the challenge's file is.
-func TestRunFindsTheWordsOfOwnChallenges(t *testing.T) {
+// An attempt at a local challenge is scored only if the challenge's file is in the current
+// directory.
+func TestRunLoadsLocalChallengeForLink(t *testing.T) {
 	t.Chdir(t.TempDir())
 	text, err := scenarios.Source("two-leaders")
 	if err != nil {
@@ -130,19 +130,19 @@ func TestRunFindsTheWordsOfOwnChallenges(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, errs, status := raftplay("", "run", packed); status != exitOK || !strings.HasPrefix(errs, "the link's run belongs to my task.yaml") {
-		t.Errorf("without the file: status %d, %q", status, errs)
+	if _, stderr, status := raftplay("", "run", packed); status != exitOK || !strings.HasPrefix(stderr, "the link refers to my task.yaml") {
+		t.Errorf("without the file: status %d, stderr %q", status, stderr)
 	}
 	if err := os.WriteFile("my task.yaml", text, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if _, errs, status := raftplay("", "run", packed); status != exitOK || !strings.HasSuffix(errs, "with 3 actions: 3 of 3 stars\n") {
-		t.Errorf("with the file: status %d, %q", status, errs)
+	if _, stderr, status := raftplay("", "run", packed); status != exitOK || !strings.HasSuffix(stderr, "with 3 actions: 3 of 3 stars\n") {
+		t.Errorf("with the file: status %d, stderr %q", status, stderr)
 	}
 }
 
-// A link's run that breaks an invariant says so, unless its scenario expects it.
-func TestLinksTellOfBrokenInvariants(t *testing.T) {
+// A violation in a linked run is reported unless the run's scenario expects it.
+func TestRunReportsViolationsInLinks(t *testing.T) {
 	config := sim.DefaultConfig()
 	config.Rules.ElectionNeedsMajority = false
 	run, err := sim.NewRun(config)
@@ -158,82 +158,81 @@ func TestLinksTellOfBrokenInvariants(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, errs, status := raftplay("", "run", packed); status != exitFailure || !strings.HasPrefix(errs, "an invariant was broken: Election Safety (§5.2) is broken at event ") {
-		t.Errorf("status %d, %q", status, errs)
+	if _, stderr, status := raftplay("", "run", packed); status != exitFailure || !strings.HasPrefix(stderr, "unexpected invariant violation: Election Safety (§5.2) is violated at event ") {
+		t.Errorf("status %d, stderr %q", status, stderr)
 	}
-	if out, errs, status := raftplay("", "run", carried(t, "electionNeedsMajority")); status != exitOK || errs != "" || !strings.Contains(out, "Election Safety") {
-		t.Errorf("where it is expected: status %d, %q\n%s", status, errs, out)
+	if out, stderr, status := raftplay("", "run", libraryPayload(t, "electionNeedsMajority")); status != exitOK || stderr != "" || !strings.Contains(out, "Election Safety") {
+		t.Errorf("expected violation: status %d, stderr %q\n%s", status, stderr, out)
 	}
 }
 
-// A link whose run comes out otherwise is printed, as this engine plays it; standard
-// error says where it differs and why, and the status is that of what does not come
-// as it should.
-func TestLinksThatDiffer(t *testing.T) {
-	packed := carried(t, "first-election")
+// If a link replays differently under the current behavior version, the new run is printed, stderr
+// explains the difference, and the exit status is 1.
+func TestRunReportsLinkThatReplaysDifferently(t *testing.T) {
+	packed := libraryPayload(t, "first-election")
 	want, _, _ := raftplay("", "run", "first-election")
 	simtest.AddVersionWithFix(t)
-	for _, command := range [][]string{{"run"}, {"export", "-format", "table"}} {
-		out, errs, status := raftplay("", append(command, packed)...)
-		if status != exitFailure || out == "" || out == want || strings.Count(errs, "\n") != 1 ||
-			!strings.Contains(errs, "Here it comes out otherwise than it did, from event ") || !strings.Contains(errs, "made by engine 3; this is engine next. Since then: "+simtest.FixText) {
-			t.Errorf("%v: status %d, %q\n%s", command, status, errs, out)
+	for _, command := range [][]string{{"run"}, {"export", "--format", "table"}} {
+		out, stderr, status := raftplay("", append(command, packed)...)
+		if status != exitFailure || out == "" || out == want || strings.Count(stderr, "\n") != 1 ||
+			!strings.Contains(stderr, "The replay differs from the recorded run, starting at event ") || !strings.Contains(stderr, "created with behavior version 3; the current version is next. Changes since then: "+simtest.FixText) {
+			t.Errorf("%v: status %d, stderr %q\n%s", command, status, stderr, out)
 		}
 	}
 }
 
-// A scenario that names an engine is played, verified and written by it.
-func TestScenariosOfAnOlderEngine(t *testing.T) {
+// A scenario that pins a behavior version is run, verified and exported with that version.
+func TestScenarioKeepsPinnedBehaviorVersion(t *testing.T) {
 	testenv.SkipIfShort(t)
 	newest := sim.BehaviorVersions[len(sim.BehaviorVersions)-1].Version
 	lesson := "title: T\nbehaviorVersion: " + newest + "\nprofile: production\nsteps:\n  - timeout: N-1\n  - drain\n  - expect: {leaders: N-1}\n"
 	want, _, _ := raftplay(lesson, "run", "-")
-	written, _, _ := raftplay(lesson, "export", "-format", "scenario", "-")
+	written, _, _ := raftplay(lesson, "export", "--format", "scenario", "-")
 	if strings.Contains(written, "behaviorVersion") {
-		t.Errorf("the newest engine is named:\n%s", written)
+		t.Errorf("the export names the latest behavior version, which is the default:\n%s", written)
 	}
 	simtest.AddVersion(t)
-	if out, errs, status := raftplay(lesson, "run", "-"); status != exitOK || out != want || errs != "" {
-		t.Errorf("status %d, %q\n%s", status, errs, out)
+	if out, stderr, status := raftplay(lesson, "run", "-"); status != exitOK || out != want || stderr != "" {
+		t.Errorf("status %d, stderr %q\n%s", status, stderr, out)
 	}
-	if out, errs, status := raftplay(lesson, "verify", "-"); status != exitOK || errs != "" {
-		t.Errorf("status %d, %q\n%s", status, errs, out)
+	if out, stderr, status := raftplay(lesson, "verify", "-"); status != exitOK || stderr != "" {
+		t.Errorf("status %d, stderr %q\n%s", status, stderr, out)
 	}
-	written, errs, status := raftplay(lesson, "export", "-format", "scenario", "-")
+	written, stderr, status := raftplay(lesson, "export", "--format", "scenario", "-")
 	if status != exitOK || !strings.Contains(written, "\nbehaviorVersion: "+newest+"\nnodes: 3\nprofile: production\nsteps:") {
-		t.Errorf("status %d, %q\n%s", status, errs, written)
+		t.Errorf("status %d, stderr %q\n%s", status, stderr, written)
 	}
 	if out, _, _ := raftplay(written, "run", "-"); out != want {
-		t.Errorf("written and played again, it is\n%s", out)
+		t.Errorf("the exported scenario replays differently:\n%s", out)
 	}
 	unknown := strings.Replace(lesson, "behaviorVersion: "+newest, "behaviorVersion: 99", 1)
 	for _, command := range []string{"run", "verify"} {
-		if out, errs, status := raftplay(unknown, command, "-"); status != exitUsage || !strings.Contains(out+errs, `standard input:2:18: unknown behavior version "99": the supported versions are 1, `) {
-			t.Errorf("%s: status %d, %q", command, status, errs)
+		if out, stderr, status := raftplay(unknown, command, "-"); status != exitUsage || !strings.Contains(out+stderr, `standard input:2:18: unknown behavior version "99": the supported versions are 1, `) {
+			t.Errorf("%s: status %d, stderr %q", command, status, stderr)
 		}
 	}
 }
 
-// A link that cannot be opened ends with status 2 and says in one line why.
-func TestWrongLinks(t *testing.T) {
-	packed := carried(t, "first-election")
-	for _, c := range []struct{ name, says string }{
+// A link that cannot be opened exits with status 2 and prints a one-line error.
+func TestRunRejectsInvalidLinks(t *testing.T) {
+	packed := libraryPayload(t, "first-election")
+	for _, c := range []struct{ name, want string }{
 		{"https://raft.example.org/#/r/" + packed[:40], "the link is incomplete"},
 		{packed[:40], "the link is incomplete"},
 		{"https://raft.example.org/#/r/", "the link is empty"},
 		{"https://raft.example.org/#/r/" + packed + "?x", "invalid link"},
-		{"https://raft.example.org/s/k7fzqdsbsm5onhrc", "this short link is kept by its server"},
-		{"https://raft.example.org/#/k/k7fzqdsbsm5onhrc", "this short link is kept by its server"},
-		{"https://raft.example.org/embed#k/k7fzqdsbsm5onhrc", "this short link is kept by its server"},
-		{"https://raft.example.org/s/k7fzqdsbsm5onhrc?view=cluster", "this short link is kept by its server"},
-		{"https://raft.example.org/#/s/G2FOOIYO6YE45XA2/GBREBLFMLKYRU3PE", "this session is live on its server"},
+		{"https://raft.example.org/s/k7fzqdsbsm5onhrc", "a short link does not contain the run"},
+		{"https://raft.example.org/#/k/k7fzqdsbsm5onhrc", "a short link does not contain the run"},
+		{"https://raft.example.org/embed#k/k7fzqdsbsm5onhrc", "a short link does not contain the run"},
+		{"https://raft.example.org/s/k7fzqdsbsm5onhrc?view=cluster", "a short link does not contain the run"},
+		{"https://raft.example.org/#/s/G2FOOIYO6YE45XA2/GBREBLFMLKYRU3PE", "a session URL does not contain the run"},
 	} {
-		out, errs, status := raftplay("", "run", c.name)
-		if status != exitUsage || out != "" || !strings.Contains(errs, c.says) || strings.Count(errs, "\n") != 1 {
-			t.Errorf("%s: status %d, printed %q, %q", c.name, status, out, errs)
+		out, stderr, status := raftplay("", "run", c.name)
+		if status != exitUsage || out != "" || !strings.Contains(stderr, c.want) || strings.Count(stderr, "\n") != 1 {
+			t.Errorf("%s: status %d, printed %q, %q", c.name, status, out, stderr)
 		}
 	}
-	if _, errs, status := raftplay("", "verify", packed); status != exitUsage || !strings.Contains(errs, "no expectations to verify") {
-		t.Errorf("verify: status %d, %q", status, errs)
+	if _, stderr, status := raftplay("", "verify", packed); status != exitUsage || !strings.Contains(stderr, "no expectations to verify") {
+		t.Errorf("verify: status %d, stderr %q", status, stderr)
 	}
 }
