@@ -1,5 +1,7 @@
-// Runs test files side by side, in as many lanes as the first argument says: node tests/run-parallel.js 3 FILE… The files of a lane share one process, and so
-// one server and one browser: to start these for each file would take a third of the time.
+// Runs test files in parallel worker processes. Usage: node tests/run-parallel.js WORKERS FILE...
+//
+// The files assigned to a worker share one server and one browser, because starting them for each file would take a
+// third of the total time. If WORKERS is 0, the files run in the current process.
 
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -7,44 +9,49 @@ import { stat } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
-const [lanes, ...files] = process.argv.slice(2)
+const [workerCount, ...files] = process.argv.slice(2)
 
-/** Has this process run the tests of some files, one after the other. @param {string[]} files */
-async function walk(files) {
+/** Runs the test files sequentially in this process. @param {string[]} files */
+async function runInProcess(files) {
   for (const file of files) await import(pathToFileURL(resolve(file)).href)
 }
 
-/** Shares files out among lanes: the longest first, each to the lane that has least. @param {string[]} files @param {number} lanes */
-async function share(files, lanes) {
+/**
+ * Distributes files among workers by assigning each file, largest first, to the least loaded worker.
+ * @param {string[]} files
+ * @param {number} workerCount
+ */
+async function distributeFiles(files, workerCount) {
   const sized = await Promise.all(files.map(async file => ({ file, size: (await stat(file)).size })))
   sized.sort((a, b) => b.size - a.size)
-  const shares = Array.from({ length: lanes }, () => ({ files: /** @type {string[]} */ ([]), size: 0 }))
+  const groups = Array.from({ length: workerCount }, () => ({ files: /** @type {string[]} */ ([]), size: 0 }))
   for (const { file, size } of sized) {
-    const least = shares.reduce((least, one) => (one.size < least.size ? one : least))
-    least.files.push(file)
-    least.size += size
+    const smallest = groups.reduce((smallest, group) => (group.size < smallest.size ? group : smallest))
+    smallest.files.push(file)
+    smallest.size += size
   }
-  return shares.map(share => share.files).filter(files => files.length > 0)
+  return groups.map(group => group.files).filter(files => files.length > 0)
 }
 
-/** @param {string[]} files @returns {Promise<number>} the exit code */
-async function lane(files) {
-  const walker = spawn(process.execPath, ['--test-reporter=spec', fileURLToPath(import.meta.url), '0', ...files], {
+/** @param {string[]} files @returns {Promise<number>} the worker's exit code */
+async function runWorker(files) {
+  const worker = spawn(process.execPath, ['--test-reporter=spec', fileURLToPath(import.meta.url), '0', ...files], {
     stdio: 'inherit',
   })
-  const [code] = await once(walker, 'exit')
-  if (code !== 0) console.error(`lanes: not everything holds in ${files.map(file => basename(file)).join(', ')}`)
+  const [code] = await once(worker, 'exit')
+  if (code !== 0)
+    console.error(`run-parallel: tests failed in the worker that ran ${files.map(file => basename(file)).join(', ')}`)
   return code ?? 1
 }
 
-if (lanes === '0') await walk(files)
+if (workerCount === '0') await runInProcess(files)
 else {
-  // Another browser takes the place of Chromium in its whole process.
-  const others = files.filter(file => basename(dirname(file)) === 'browsers')
-  const shares = await share(
-    files.filter(file => !others.includes(file)),
-    Math.max(1, Number(lanes) - others.length),
+  // Each file in tests/browsers replaces Chromium for its whole process, so it needs a dedicated worker.
+  const browserFiles = files.filter(file => basename(dirname(file)) === 'browsers')
+  const groups = await distributeFiles(
+    files.filter(file => !browserFiles.includes(file)),
+    Math.max(1, Number(workerCount) - browserFiles.length),
   )
-  const codes = await Promise.all([...others.map(file => [file]), ...shares].map(lane))
+  const codes = await Promise.all([...browserFiles.map(file => [file]), ...groups].map(runWorker))
   process.exitCode = Math.max(...codes)
 }

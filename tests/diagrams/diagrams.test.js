@@ -1,4 +1,5 @@
-// What PlantUML and Mermaid say of the diagrams of every scenario, and of one whose words are full of their own signs.
+// Checks that PlantUML and Mermaid accept the exported diagrams of every scenario, including one whose text is full
+// of their special characters.
 
 import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
@@ -11,7 +12,7 @@ import { chromium } from 'playwright-core'
 import { BINARY, BROWSER } from '../e2e/server.js'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
-/** Mermaid's own build in one file, without mind maps, architecture diagrams and formulas. */
+/** Mermaid's single-file build, which omits mind maps, architecture diagrams and formulas. */
 const MERMAID = join(root, 'node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js')
 const HOSTILE = 'tests/diagrams/hostile.yaml'
 const scenarios = [
@@ -26,109 +27,121 @@ const folder = mkdtempSync(join(tmpdir(), 'diagrams-'))
 after(() => rmSync(folder, { recursive: true }))
 
 /** @param {string} file @param {string} format */
-const exported = (file, format) =>
-  execFileSync(BINARY, ['export', '-format', format, file], { cwd: root, encoding: 'utf8', maxBuffer: 1 << 28 })
+const exportScenario = (file, format) =>
+  execFileSync(BINARY, ['export', '--format', format, file], { cwd: root, encoding: 'utf8', maxBuffer: 1 << 28 })
 
 /** @param {string[]} options */
-function plantUML(...options) {
+function runPlantUML(...options) {
   const { status, stdout, stderr, error } = spawnSync('plantuml', ['-charset', 'UTF-8', ...options], {
     encoding: 'utf8',
-    env: { ...process.env, JAVA_TOOL_OPTIONS: '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' }, // it ends before optimising pays
+    env: { ...process.env, JAVA_TOOL_OPTIONS: '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' }, // The process is too short-lived to benefit from JIT optimization.
   })
   if (error) throw error
-  return { status, said: stdout + stderr }
+  return { status, output: stdout + stderr }
 }
 
-/** What PlantUML has against these files, '' if nothing; it names file and line only when it draws. @param {string[]} files */
-const mistakes = files =>
-  plantUML('-checkonly', ...files).status === 0 ? '' : plantUML('-tsvg', '-o', folder, ...files).said
+/**
+ * Returns PlantUML's errors for the files, or '' if there are none. Invalid files are rendered because only rendering
+ * reports the file and line.
+ * @param {string[]} files
+ */
+const plantUMLErrors = files =>
+  runPlantUML('-checkonly', ...files).status === 0 ? '' : runPlantUML('-tsvg', '-o', folder, ...files).output
 
-test('PlantUML reads the diagrams of every scenario', () => {
+test('PlantUML accepts the diagrams of every scenario', () => {
   assert.ok(scenarios.length > 30, `${scenarios.length} scenarios`)
   const files = scenarios.map(scenario => {
     const file = join(folder, `${basename(scenario, '.yaml')}.puml`)
-    writeFileSync(file, exported(scenario, 'puml'))
+    writeFileSync(file, exportScenario(scenario, 'puml'))
     return file
   })
-  assert.equal(mistakes(files), '')
+  assert.equal(plantUMLErrors(files), '')
 })
 
-test('a mistake in a diagram is noticed by PlantUML, with its file', () => {
-  const file = join(folder, 'mistaken.puml')
-  writeFileSync(file, exported('scenarios/lessons/first-election.yaml', 'puml').replace(/^N1 -> N2.*$/m, 'N1 ((( N2'))
-  assert.match(mistakes([file]), /mistaken\.puml/)
+test('PlantUML reports a syntax error with its file name', () => {
+  const file = join(folder, 'invalid.puml')
+  writeFileSync(
+    file,
+    exportScenario('scenarios/lessons/first-election.yaml', 'puml').replace(/^N1 -> N2.*$/m, 'N1 ((( N2'),
+  )
+  assert.match(plantUMLErrors([file]), /invalid\.puml/)
 })
 
-/** @param {string} text  of an export @returns {string[]} its diagrams */
-function diagrams(text) {
+/**
+ * @param {string} text  The output of a Mermaid export.
+ * @returns {string[]} the source of each diagram in the export
+ */
+function extractDiagrams(text) {
   const fenced = [...text.matchAll(/^```mermaid\n(.*?)^```$/gms)].map(found => found[1])
   return fenced.length ? fenced : [text]
 }
 
-/** What a line is, whoever it is about and whatever it says. @param {string} line */
-const formOf = line => line.replace(/:.*/, ':').replace(/\bN\d+/g, 'N')
+/** Reduces a diagram line to its syntax by removing node numbers and message text. @param {string} line */
+const lineSyntax = line => line.replace(/:.*/, ':').replace(/\bN\d+/g, 'N')
 
 /**
- * Reads diagrams with Mermaid's own limits and strictest safety, and draws those that have a form of line which none before them
- * had: drawing takes ten times as long.
- * @param {Record<string, string[]>} all  by name
- * @returns {Promise<string[]>} what went wrong
+ * Parses diagrams with Mermaid's default limits and strict security. Rendering is ten times slower than parsing, so
+ * a diagram is rendered only if it uses syntax that no earlier diagram used.
+ * @param {Record<string, string[]>} all  The diagram sources, keyed by scenario name.
+ * @returns {Promise<string[]>} a description of each error
  */
-async function mermaid(all) {
+async function checkWithMermaid(all) {
   const browser = await chromium.launch(BROWSER)
   try {
     const page = await browser.newPage()
     await page.addScriptTag({ path: MERMAID })
-    const drawn = new Set()
+    const seenSyntax = new Set()
     const sources = Object.entries(all).map(([name, sources]) => ({
       name,
       sources: sources.map(source => {
-        const fresh = source
+        const newSyntax = source
           .split('\n')
-          .map(formOf)
-          .filter(form => !drawn.has(form))
-        for (const form of fresh) drawn.add(form)
-        return { source, draw: fresh.length > 0 || name === HOSTILE }
+          .map(lineSyntax)
+          .filter(syntax => !seenSyntax.has(syntax))
+        for (const syntax of newSyntax) seenSyntax.add(syntax)
+        return { source, draw: newSyntax.length > 0 || name === HOSTILE }
       }),
     }))
     return await page.evaluate(async named => {
       const { mermaid } = /** @type {any} */ (window)
       mermaid.initialize({ startOnLoad: false, securityLevel: 'strict' })
       /** @type {string[]} */
-      const wrong = []
+      const errors = []
       for (const { name, sources } of named) {
         for (const [i, { source, draw }] of sources.entries()) {
           try {
             await mermaid.parse(source)
             if (!draw) continue
             const { svg } = await mermaid.render('diagram', source)
-            const drawn = new DOMParser().parseFromString(svg, 'image/svg+xml')
-            if (drawn.querySelector('script, img, [onerror], [onload], a[href^=javascript]'))
-              wrong.push(`${name}, diagram ${i + 1}: markup got in`)
-            if (svg.includes('Katex is not supported')) wrong.push(`${name}, diagram ${i + 1}: a formula got in`)
+            const rendered = new DOMParser().parseFromString(svg, 'image/svg+xml')
+            if (rendered.querySelector('script, img, [onerror], [onload], a[href^=javascript]'))
+              errors.push(`${name}, diagram ${i + 1}: markup was injected`)
+            if (svg.includes('Katex is not supported')) errors.push(`${name}, diagram ${i + 1}: a formula was injected`)
           } catch (error) {
-            wrong.push(
+            errors.push(
               `${name}, diagram ${i + 1}: ${error instanceof Error ? error.message.split('\n').slice(0, 4).join(' / ') : error}`,
             )
           }
         }
       }
-      return wrong
+      return errors
     }, sources)
   } finally {
     await browser.close()
   }
 }
 
-test('Mermaid reads the diagrams of every scenario, and draws every form of line', { timeout: 300_000 }, async () => {
+test('Mermaid parses the diagrams of every scenario and renders every kind of line', { timeout: 300_000 }, async () => {
   assert.deepEqual(
-    await mermaid(Object.fromEntries(scenarios.map(scenario => [scenario, diagrams(exported(scenario, 'mermaid'))]))),
+    await checkWithMermaid(
+      Object.fromEntries(scenarios.map(scenario => [scenario, extractDiagrams(exportScenario(scenario, 'mermaid'))])),
+    ),
     [],
   )
 })
 
-test('a mistake in a diagram is noticed by Mermaid, with its scenario', async () => {
-  const [first] = diagrams(exported('scenarios/lessons/first-election.yaml', 'mermaid'))
-  const wrong = await mermaid({ mistaken: [`${first}\nN1 ((( N2`, 'sequenceDiagram\nA->>B: $$x$$'] })
-  assert.match(wrong.join(), /mistaken, diagram 1: .*mistaken, diagram 2: a formula/)
+test('Mermaid reports a syntax error with its scenario name', async () => {
+  const [first] = extractDiagrams(exportScenario('scenarios/lessons/first-election.yaml', 'mermaid'))
+  const errors = await checkWithMermaid({ invalid: [`${first}\nN1 ((( N2`, 'sequenceDiagram\nA->>B: $$x$$'] })
+  assert.match(errors.join(), /invalid, diagram 1: .*invalid, diagram 2: a formula/)
 })

@@ -1,15 +1,15 @@
-// What is folded into one row, when, and what opens it.
+// Tests which diagram rows are folded, when they fold and how the user expands them.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { FoldedRows } from '../../static/js/diagram/folded-rows.js'
-import { Folding } from '../../static/js/diagram/folding.js'
-import { planFuture } from '../../static/js/diagram/future.js'
-import { isQuiet } from '../../static/js/model/quiet.js'
-import { pending } from '../../static/js/model/pending.js'
-import { journals, scenario } from './journals.js'
+import { FoldState } from '../../static/js/diagram/fold-state.js'
+import { planPendingRows } from '../../static/js/diagram/pending-rows.js'
+import { isIdleHeartbeatEvent } from '../../static/js/model/idle-heartbeats.js'
+import { listPendingMessages } from '../../static/js/model/pending.js'
+import { randomJournals, playScenario } from './journals.js'
 
-const { journal } = await scenario(`
-title: A cut and its end
+const { journal } = await playScenario(`
+title: A partition that heals
 nodes: 5
 steps:
   - timeout: N-1
@@ -29,104 +29,121 @@ steps:
   - drain
 `)
 /** @param {string} kind @param {number} nth */
-const found = (kind, nth) => journal.events().filter(e => e.k === kind)[nth].n
-const CUT = found('network', 0)
-const MENDED = found('network', 1)
+const findEvent = (kind, nth) => journal.events().filter(e => e.k === kind)[nth].n
+const CUT = findEvent('network', 0)
+const HEALED = findEvent('network', 1)
 
-/** @param {Partial<import('../../static/js/diagram/folded-rows.js').Wanted>} wanted */
-function folded(wanted = {}) {
+/** @param {Partial<import('../../static/js/diagram/folded-rows.js').FoldOptions>} options */
+function foldRows(options = {}) {
   const rows = new FoldedRows(5)
   rows.update(journal)
-  rows.fold({ seq: journal.length, ...wanted })
+  rows.refold({ seq: journal.length, ...options })
   return rows
 }
 
-/** @param {FoldedRows} rows @returns {string[]} what stands in the rows that are folded or were opened */
-const texts = rows =>
+/** @param {FoldedRows} rows @returns {string[]} the label of each fold, prefixed with "⌄" if it is expanded */
+const foldLabels = rows =>
   Array.from({ length: rows.length }, (_, row) => rows.foldAt(row)).flatMap(fold =>
     fold ? [`${fold.open ? '⌄ ' : ''}${fold.texts[0]}`] : [],
   )
 
-const BEATS = '2 rounds of heartbeats · 16 messages, nothing new'
-const HELD = '2 rounds of heartbeats · 8 held at the wall'
-const MENDS = '10 held messages go on'
+const IDLE_LABEL = '2 rounds of heartbeats · 16 messages, no changes'
+const HELD_LABEL = '2 rounds of heartbeats · 8 held by the partition'
+const RELEASED_LABEL = '10 held messages released'
 
-test('quiet heartbeats, what a mended link lets go and what comes too late are one row each', () => {
-  assert.deepEqual(texts(folded()).slice(0, 3), [BEATS, HELD, MENDS])
-  assert.match(texts(folded({ seq: journal.length }))[3] ?? '', /^\d+ late messages change nothing$/)
+test('idle heartbeats, released messages and late messages each fold into one row', () => {
+  assert.deepEqual(foldLabels(foldRows()).slice(0, 3), [IDLE_LABEL, HELD_LABEL, RELEASED_LABEL])
+  assert.match(foldLabels(foldRows({ seq: journal.length }))[3] ?? '', /^\d+ late messages with no effect$/)
 })
 
-test('a round is folded once a few rows have come after it, not while one reads it', () => {
-  assert.deepEqual(texts(folded({ seq: CUT })), ['1 round of heartbeats · 8 messages, nothing new'])
-  assert.deepEqual(texts(folded({ seq: found('heartbeat', 1) + 8 })), [])
-  assert.deepEqual(texts(folded({ seq: MENDED + 10 })).slice(-1), [MENDS], 'what happens at once is folded at once')
-  assert.deepEqual(texts(folded({ seq: MENDED + 5 })).slice(-1), [HELD], 'but not if one looks into it')
+test('a heartbeat round folds only after several more rows have followed it', () => {
+  assert.deepEqual(foldLabels(foldRows({ seq: CUT })), ['1 round of heartbeats · 8 messages, no changes'])
+  assert.deepEqual(foldLabels(foldRows({ seq: findEvent('heartbeat', 1) + 8 })), [])
+  assert.deepEqual(
+    foldLabels(foldRows({ seq: HEALED + 10 })).slice(-1),
+    [RELEASED_LABEL],
+    'a batch of released messages folds immediately',
+  )
+  assert.deepEqual(
+    foldLabels(foldRows({ seq: HEALED + 5 })).slice(-1),
+    [HELD_LABEL],
+    'a batch does not fold while the cursor is inside it',
+  )
 })
 
-test('what is needed is seen, and nothing else', () => {
-  const [first, second] = [found('heartbeat', 1), found('heartbeat', 2)]
-  const rows = folded({ needed: [second + 6] })
-  assert.deepEqual(texts(rows).slice(0, 2), ['1 round of heartbeats · 8 messages, nothing new', HELD])
-  assert.equal(rows.first(rows.rowOf(second)), second)
+test('a required event unfolds only the round that contains it', () => {
+  const [first, second] = [findEvent('heartbeat', 1), findEvent('heartbeat', 2)]
+  const rows = foldRows({ required: [second + 6] })
+  assert.deepEqual(foldLabels(rows).slice(0, 2), ['1 round of heartbeats · 8 messages, no changes', HELD_LABEL])
+  assert.equal(rows.firstEvent(rows.rowOf(second)), second)
   assert.equal(rows.rowOf(first), rows.rowOf(first + 6))
 })
 
-test('a reader opens a row and closes it again', () => {
-  const folding = new Folding(5)
+test('the user can expand a fold and collapse it again', () => {
+  const foldState = new FoldState(5)
   const model = { journal, cursor: journal.length }
-  const look = () => {
-    folding.update(model, journal.length, 0)
-    return texts(folding.rows).slice(0, 2)
+  const refresh = () => {
+    foldState.update(model, journal.length, 0)
+    return foldLabels(foldState.rows).slice(0, 2)
   }
-  look()
-  const row = folding.rows.rowOf(found('heartbeat', 1))
+  refresh()
+  const row = foldState.rows.rowOf(findEvent('heartbeat', 1))
   const toggle = () => {
-    const fold = folding.rows.foldAt(row) ?? assert.fail()
-    folding.toggle({ ...fold, text: '', full: '', x: 0, y: 0, w: 0 })
+    const fold = foldState.rows.foldAt(row) ?? assert.fail()
+    foldState.toggle({ ...fold, text: '', fullText: '', x: 0, y: 0, w: 0 })
   }
-  const { length } = folding.rows
+  const { length } = foldState.rows
   toggle()
-  assert.deepEqual(look(), [`⌄ ${BEATS}`, HELD])
-  assert.equal(folding.rows.length, length + 18, 'the sign stays where it was, and the rows follow')
+  assert.deepEqual(refresh(), [`⌄ ${IDLE_LABEL}`, HELD_LABEL])
+  assert.equal(foldState.rows.length, length + 18, 'the header row stays, and the expanded rows follow it')
   toggle()
-  assert.deepEqual(look(), [BEATS, HELD])
+  assert.deepEqual(refresh(), [IDLE_LABEL, HELD_LABEL])
 })
 
-test('what stands at the upper edge stays there when something above it folds', () => {
-  const folding = new Folding(5)
-  const at = found('timeout', 1)
-  folding.update({ journal, cursor: journal.length, why: new Set([found('heartbeat', 1)]) }, journal.length, 0)
-  const row = folding.rows.rowOf(at)
-  const kept = folding.update({ journal, cursor: journal.length }, journal.length, row + 0.25)
-  assert.equal(kept, folding.rows.rowOf(at) + 0.25)
-  assert.ok(kept < row)
+test('the top row keeps its position when rows above it fold', () => {
+  const foldState = new FoldState(5)
+  const at = findEvent('timeout', 1)
+  foldState.update(
+    { journal, cursor: journal.length, explanation: new Set([findEvent('heartbeat', 1)]) },
+    journal.length,
+    0,
+  )
+  const row = foldState.rows.rowOf(at)
+  const anchorRow = foldState.update({ journal, cursor: journal.length }, journal.length, row + 0.25)
+  assert.equal(anchorRow, foldState.rows.rowOf(at) + 0.25)
+  assert.ok(anchorRow < row)
 })
 
-test('heartbeats that wait at a wall stand below the now line as one', () => {
-  const waiting = pending(journal.at(found('timeout', 1)))
-  const plan = (/** @type {boolean} */ heldOpen) =>
-    planFuture(waiting, { now: null, expanded: false, heldOpen }).rows.map(row => ('fold' in row ? row.fold : row.m.y))
+test('heartbeats held by a partition are grouped into one pending row', () => {
+  const messages = listPendingMessages(journal.at(findEvent('timeout', 1)))
+  const plan = (/** @type {boolean} */ showHeldHeartbeats) =>
+    planPendingRows(messages, { now: null, expanded: false, showHeldHeartbeats }).rows.map(row =>
+      'fold' in row ? row.fold : row.m.y,
+    )
   assert.deepEqual(plan(false).slice(-1), [8])
   assert.deepEqual(plan(true).slice(-9), [8, ...Array(8).fill('ae')])
 })
 
-test('rows and events lead to each other in every run, and only what is quiet or moved at once is folded', async () => {
-  const MOVED = ['release', 'lose', 'park', 'handle']
+test('rows and events map to each other in random runs, and only idle or batched events are folded', async () => {
+  const BATCHED_KINDS = ['release', 'lose', 'park', 'handle']
   let folds = 0
-  for (const one of await journals('-runs', '40', '-actions', '120')) {
-    const rows = new FoldedRows(one.first)
-    rows.update(one)
-    for (const seq of [one.length, one.length >> 1]) {
-      rows.fold({ seq })
+  for (const randomRun of await randomJournals('-runs', '40', '-actions', '120')) {
+    const rows = new FoldedRows(randomRun.initialNodeCount)
+    rows.update(randomRun)
+    for (const seq of [randomRun.length, randomRun.length >> 1]) {
+      rows.refold({ seq })
       for (let row = 0; row < rows.length; row++) {
         const fold = rows.foldAt(row)
-        assert.equal(rows.rowOf(rows.first(row)), row)
-        assert.equal(rows.upTo(rows.last(row)), row + 1)
-        if (row) assert.equal(rows.first(row), rows.last(row - 1) + 1)
+        assert.equal(rows.rowOf(rows.firstEvent(row)), row)
+        assert.equal(rows.countUpTo(rows.lastEvent(row)), row + 1)
+        if (row) assert.equal(rows.firstEvent(row), rows.lastEvent(row - 1) + 1)
         if (!fold) continue
         folds++
-        for (const e of one.events(rows.first(row) - 1, rows.last(row)))
-          assert.ok(e.k === 'send' || isQuiet(e, one) || MOVED.includes(e.k), `event ${e.n}, ${e.k}`)
+        for (const e of randomRun.events(rows.firstEvent(row) - 1, rows.lastEvent(row)))
+          assert.ok(
+            e.k === 'send' || isIdleHeartbeatEvent(e, randomRun) || BATCHED_KINDS.includes(e.k),
+            `event ${e.n}, ${e.k}`,
+          )
       }
     }
   }

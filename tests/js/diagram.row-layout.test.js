@@ -1,8 +1,8 @@
-// What stands in a row, and on which side of whose lifeline.
+// Tests the labels, tags and marks in a diagram row, and the side of the lifeline on which each appears.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { layout } from '../../static/js/diagram/layout.js'
-import { metrics } from '../../static/js/diagram/metrics.js'
+import { layoutDiagram } from '../../static/js/diagram/layout.js'
+import { computeMetrics } from '../../static/js/diagram/metrics.js'
 import { FoldedRows } from '../../static/js/diagram/folded-rows.js'
 import { Journal } from '../../static/js/model/journal.js'
 import { nodeName } from '../../static/js/model/names.js'
@@ -10,8 +10,8 @@ import { CLIENT, HOLDING } from '../../static/js/model/types.js'
 
 /** @typedef {import('../../static/js/model/types.js').Event} Event */
 
-/** N-1 stands for election, and its requests are on their way. @type {Event[]} */
-const ASKED = [
+/** The events in which N-1 starts an election and sends its vote requests. @type {Event[]} */
+const ELECTION_START = [
   { n: 1, k: 'start', at: 1, c: [['up', 1]] },
   { n: 2, k: 'start', at: 2, c: [['up', 1]] },
   { n: 3, k: 'start', at: 3, c: [['up', 1]] },
@@ -34,13 +34,13 @@ const ASKED = [
   { n: 6, k: 'send', at: 1, m: 2, a: 1, by: 4 },
 ]
 
-/** @param {Event[]} events @param {Partial<import('../../static/js/diagram/layout.js').View>} [more] */
-function scene(events, more) {
+/** @param {Event[]} events @param {Partial<import('../../static/js/diagram/layout.js').View>} [overrides] */
+function layoutEvents(events, overrides) {
   const journal = new Journal(3)
   journal.append(events)
   const rows = new FoldedRows(3)
   rows.update(journal)
-  const m = metrics({ width: 1200, nodes: 3, events: journal.length })
+  const m = computeMetrics({ width: 1200, nodes: 3, events: journal.length })
   const view = {
     journal,
     rows,
@@ -48,34 +48,37 @@ function scene(events, more) {
     top: 0,
     bottom: 1e6,
     m,
-    why: null,
-    broken: new Map(),
-    warned: new Map(),
+    explanation: null,
+    violationsByRow: new Map(),
+    warningsByRow: new Map(),
     now: null,
     expanded: true,
-    heldOpen: true,
+    showHeldHeartbeats: true,
   }
-  return { m, ...layout({ ...view, ...more }) }
+  return { m, ...layoutDiagram({ ...view, ...overrides }) }
 }
 
-/** What the last row says, and where. @param {...Event} events after those of the election */
+/**
+ * Describes the contents of the last row and their positions.
+ * @param {...Event} events The events that follow the start of the election.
+ */
 function lastRow(...events) {
-  const { m, rows, labels, tags, marks } = scene([...ASKED, ...events])
+  const { m, rows, labels, tags, marks } = layoutEvents([...ELECTION_START, ...events])
   const { y } = rows[rows.length - 1]
-  /** Which lifeline is nearest to a shape, and on which side of it the shape is. @param {{x: number, w?: number}} box */
-  const place = ({ x, w = 0 }) => {
+  /** Describes a shape's position relative to the nearest lifeline. @param {{x: number, w?: number}} box */
+  const describePosition = ({ x, w = 0 }) => {
     const [{ by, id }] = [CLIENT, 1, 2, 3]
       .map(id => ({ id, by: Math.min(Math.abs(x - m.x(id)), Math.abs(x + w - m.x(id))) }))
       .sort((a, b) => a.by - b.by)
     const side = by === 0 ? 'on' : x + w / 2 > m.x(id) ? 'right of' : 'left of'
-    return `${Math.abs(by - m.wall) < 1 ? 'at the wall, ' : ''}${side} ${nodeName(id)}`
+    return `${Math.abs(by - m.partitionHalfWidth) < 1 ? 'at the partition, ' : ''}${side} ${nodeName(id)}`
   }
   return [
-    ...labels.filter(l => l.y === y).map(l => `"${l.text}" ${place(l)}`),
+    ...labels.filter(l => l.y === y).map(l => `"${l.text}" ${describePosition(l)}`),
     ...tags
       .filter(t => t.y === y)
       .map(t => `[${t.text}] ${t.x > m.x(t.node) ? 'right of' : 'left of'} ${nodeName(t.node)}`),
-    ...marks.filter(k => k.y === y).map(k => `${k.shape} ${place(k)}`),
+    ...marks.filter(k => k.y === y).map(k => `${k.shape} ${describePosition(k)}`),
   ]
 }
 
@@ -107,9 +110,16 @@ const ISOLATED = {
   ],
 }
 /** @type {Event} */
-const ASK = { n: 7, k: 'ask', at: 2, m: 3, a: 2, new: [{ id: 3, y: 'cq', f: CLIENT, o: 2, s: 1, x: 'set x 1' }] }
+const CLIENT_REQUEST = {
+  n: 7,
+  k: 'ask',
+  at: 2,
+  m: 3,
+  a: 2,
+  new: [{ id: 3, y: 'cq', f: CLIENT, o: 2, s: 1, x: 'set x 1' }],
+}
 
-test('a node’s own event is told beside its lifeline', () => {
+test('a node’s local event is tagged beside its lifeline', () => {
   assert.deepEqual(lastRow(), [
     '[times out] right of N-1',
     '[term 1] right of N-1',
@@ -123,7 +133,7 @@ test('a node’s own event is told beside its lifeline', () => {
   assert.deepEqual(lastRow({ n: 7, k: 'clock', t: 20, a: 2 }), ['[time passes] right of client'])
 })
 
-test('a message arrives on its sender’s side, and what it changes stands on the other', () => {
+test('a message’s label is on the sender’s side and its tags are on the other side', () => {
   assert.deepEqual(lastRow(VOTE), [
     '"RequestVote t1 · last 0/t0" left of N-2',
     '[term 1] right of N-2',
@@ -132,21 +142,21 @@ test('a message arrives on its sender’s side, and what it changes stands on th
   ])
 })
 
-test('a label leaves an arrow’s head free, also where type is large', () => {
+test('a label does not cover its arrowhead at any scale', () => {
   for (const scale of [1, 2.3]) {
-    const m = metrics({ width: 1200 * scale, nodes: 3, events: 9, scale })
-    const { labels, arrows } = scene([...ASKED, { n: 7, k: 'handle', at: 2, m: 1, a: 2 }], { m })
-    const head = arrows.find(({ id }) => id === 1)?.head ?? assert.fail('it has no head')
-    const label = labels.find(({ id }) => id === 1) ?? assert.fail('it has no label')
+    const m = computeMetrics({ width: 1200 * scale, nodes: 3, events: 9, scale })
+    const { labels, arrows } = layoutEvents([...ELECTION_START, { n: 7, k: 'handle', at: 2, m: 1, a: 2 }], { m })
+    const head = arrows.find(({ id }) => id === 1)?.head ?? assert.fail('the arrow has no arrowhead')
+    const label = labels.find(({ id }) => id === 1) ?? assert.fail('the arrow has no label')
     assert.ok(label.x + label.w <= head[0] - 9 * scale, `at scale ${scale}`)
   }
 })
 
-test('a message that leaves its outbox later has its label on the side to which it goes', () => {
+test('a message sent later from the outbox is labeled on the receiver’s side', () => {
   assert.deepEqual(lastRow(VOTE, { n: 8, k: 'send', at: 2, m: 3, a: 3 }), ['"✓ vote t1" left of N-2', 'dot on N-2'])
 })
 
-test('a message is crossed out where it is lost: in its outbox, on its way or at a wall', () => {
+test('a lost message is crossed out in the outbox, in transit or at the partition', () => {
   assert.deepEqual(lastRow(VOTE, { n: 8, k: 'drop', at: 2, m: 3, a: 3 }), [
     '"✓ vote t1" left of N-2',
     'cross left of N-2',
@@ -157,15 +167,15 @@ test('a message is crossed out where it is lost: in its outbox, on its way or at
   ])
   assert.deepEqual(lastRow(ISOLATED, { n: 8, k: 'lose', at: 2, m: 1, a: 3 }), [
     '"RequestVote t1" right of N-1',
-    'cross at the wall, left of N-2',
+    'cross at the partition, left of N-2',
   ])
 })
 
-test('a message that is held at a cut link stops at the wall', () => {
+test('a message held on a cut link stops at the partition', () => {
   assert.deepEqual(lastRow(ISOLATED), ['[isolated · held] right of N-2', 'dot on N-2'])
   assert.deepEqual(lastRow(ISOLATED, { n: 8, k: 'park', at: 2, m: 1, a: 3 }), [
     '"RequestVote t1" right of N-1',
-    'pause at the wall, left of N-2',
+    'pause at the partition, left of N-2',
   ])
   assert.deepEqual(lastRow({ n: 7, k: 'park', at: 2, m: 1, a: 2 }), [
     '"RequestVote t1 · last 0/t0" left of N-2',
@@ -173,58 +183,73 @@ test('a message that is held at a cut link stops at the wall', () => {
   ])
 })
 
-test('what is done to a message that waits stands where it waits', () => {
+test('an action on a pending message is tagged at the node where it is queued', () => {
   /** @param {Omit<Event, 'n'>} event @param {string} tag */
-  const told = (event, tag) =>
+  const assertTag = (event, tag) =>
     assert.deepEqual(lastRow({ n: 7, at: 2, m: 1, a: 2, ...event }), [
       '"RequestVote t1 · last 0/t0" left of N-2',
       `[${tag}] right of N-2`,
       'dot on N-2',
     ])
-  told({ k: 'delay' }, 'held back')
-  told({ k: 'delay', c: [['due', 30]] }, 'held until 30 ms')
-  told({ k: 'release' }, 'may go on')
-  told({ k: 'duplicate', new: [{ id: 3, of: 1, y: 'rv', f: 1, o: 2, t: 1 }] }, 'repeated')
+  assertTag({ k: 'delay' }, 'delayed')
+  assertTag({ k: 'delay', c: [['due', 30]] }, 'delayed until 30 ms')
+  assertTag({ k: 'release' }, 'released')
+  assertTag({ k: 'duplicate', new: [{ id: 3, of: 1, y: 'rv', f: 1, o: 2, t: 1 }] }, 'duplicated')
   assert.deepEqual(lastRow(VOTE, { n: 8, k: 'delay', at: 2, m: 3, a: 3 }), [
     '"✓ vote t1" left of N-2',
-    '[held back] right of N-2',
+    '[delayed] right of N-2',
     'dot on N-2',
   ])
 })
 
-test('a request leaves the client’s lifeline, and one that arrives at once is told where it arrives', () => {
-  assert.deepEqual(lastRow(ASK), ['"set x 1 → N-2" right of client', 'dot on client'])
-  assert.deepEqual(lastRow(ASK, { n: 8, k: 'handle', at: 2, m: 3, a: 2 }), ['"set x 1" left of N-2', 'dot on N-2'])
+test('a request is drawn at the client, or at the receiver if it is delivered immediately', () => {
+  assert.deepEqual(lastRow(CLIENT_REQUEST), ['"set x 1 → N-2" right of client', 'dot on client'])
+  assert.deepEqual(lastRow(CLIENT_REQUEST, { n: 8, k: 'handle', at: 2, m: 3, a: 2 }), [
+    '"set x 1" left of N-2',
+    'dot on N-2',
+  ])
 })
 
-test('a row knows its time, whether an invariant breaks in it, and whether it is part of the explanation', () => {
-  const { rows } = scene([...ASKED, { ...VOTE, t: 20 }, { n: 8, k: 'send', at: 2, m: 3, a: 3, t: 20 }], {
-    broken: new Map([[2, 'Log Matching']]),
-    why: new Set([4]),
-  })
+test('a row records its time, its violations and whether it is highlighted', () => {
+  const { rows } = layoutEvents(
+    [...ELECTION_START, { ...VOTE, t: 20 }, { n: 8, k: 'send', at: 2, m: 3, a: 3, t: 20 }],
+    {
+      violationsByRow: new Map([[2, 'Log Matching']]),
+      explanation: new Set([4]),
+    },
+  )
   assert.deepEqual(
-    rows.map(({ seq, last, time, moved, lit, bad }) => ({ seq, last, time, moved, lit, bad })),
+    rows.map(({ seq, last, time, timeChanged, highlighted, hasViolation }) => ({
+      seq,
+      last,
+      time,
+      timeChanged,
+      highlighted,
+      hasViolation,
+    })),
     [
-      { seq: 1, last: 3, time: 0, moved: false, lit: false, bad: false },
-      { seq: 4, last: 6, time: 0, moved: false, lit: true, bad: false },
-      { seq: 7, last: 7, time: 20, moved: true, lit: false, bad: true },
-      { seq: 8, last: 8, time: 20, moved: false, lit: false, bad: false },
+      { seq: 1, last: 3, time: 0, timeChanged: false, highlighted: false, hasViolation: false },
+      { seq: 4, last: 6, time: 0, timeChanged: false, highlighted: true, hasViolation: false },
+      { seq: 7, last: 7, time: 20, timeChanged: true, highlighted: false, hasViolation: true },
+      { seq: 8, last: 8, time: 20, timeChanged: false, highlighted: false, hasViolation: false },
     ],
   )
 })
 
-test('a request that arrives at once is part of the explanation if its asking or its arrival is', () => {
+test('an immediately delivered request is highlighted if either of its events is in the explanation', () => {
   for (const seq of [7, 8]) {
-    const { rows } = scene([...ASKED, ASK, { n: 8, k: 'handle', at: 2, m: 3, a: 2 }], { why: new Set([seq]) })
+    const { rows } = layoutEvents([...ELECTION_START, CLIENT_REQUEST, { n: 8, k: 'handle', at: 2, m: 3, a: 2 }], {
+      explanation: new Set([seq]),
+    })
     assert.deepEqual(
-      rows.map(row => row.lit),
+      rows.map(row => row.highlighted),
       [false, false, true],
     )
   }
 })
 
-test('a section is a band with its title and number, and nothing else', () => {
-  const { bands, marks, tags, rows } = scene([
+test('a section row contains only a band with its number and title', () => {
+  const { bands, marks, tags, rows } = layoutEvents([
     { n: 1, k: 'section', text: 'one' },
     { n: 2, k: 'section', text: 'two' },
   ])
@@ -238,14 +263,14 @@ test('a section is a band with its title and number, and nothing else', () => {
   assert.deepEqual([...marks, ...tags], [])
 })
 
-test('a tag has the colour of the term that its node is in by then, and leads to the end of its row', () => {
-  const elected = scene([
-    ...ASKED,
+test('a tag has its node’s current term and links to the last event of its row', () => {
+  const elected = layoutEvents([
+    ...ELECTION_START,
     VOTE,
     { n: 8, k: 'send', at: 2, m: 3, a: 2 },
     { n: 9, k: 'handle', at: 1, m: 3, a: 3, c: [['role', 3]] },
   ])
-  const [leads] = elected.tags.filter(tag => tag.style === 'leader')
-  assert.deepEqual([leads.text, leads.term, leads.node, leads.seq], ['leader of term 1', 1, 1, 9])
+  const [leaderTag] = elected.tags.filter(tag => tag.style === 'leader')
+  assert.deepEqual([leaderTag.text, leaderTag.term, leaderTag.node, leaderTag.seq], ['leader of term 1', 1, 1, 9])
   assert.deepEqual([...new Set(elected.tags.filter(tag => tag.text === 'times out').map(tag => tag.seq))], [6])
 })

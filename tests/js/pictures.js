@@ -1,27 +1,30 @@
-// Pictures as their tests see them: made by the program, read strictly, and where their words stand.
+// Helpers for testing exported images: running the raftplay binary, parsing SVG strictly and checking text for
+// overlaps.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { Journal } from '../../static/js/model/journal.js'
-import { program } from './journals.js'
-import { estimate } from '../../static/js/export/text-width.js'
+import { binaryPath } from './journals.js'
+import { estimateTextWidth } from '../../static/js/export/text-width.js'
 
-/** @typedef {{name: string, attributes: Record<string, string>, text: string, inside: Element[], at: {x: number, y: number, scale: number}}} Element */
+/**
+ * @typedef {{name: string, attributes: Record<string, string>, text: string, ancestors: Element[], at: {x: number, y: number, scale: number}}} Element
+ */
 
 export const root = fileURLToPath(new URL('../..', import.meta.url))
-/** @param {...string} args  of raftplay @returns {string} */
-export const raftplay = (...args) =>
-  execFileSync(program('raftplay'), args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 28 })
+/** @param {...string} args  The command-line arguments for raftplay. @returns {string} */
+export const runRaftplay = (...args) =>
+  execFileSync(binaryPath('raftplay'), args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 28 })
 
 /** @param {string} scenario */
-export function played(scenario) {
-  const { config, events } = JSON.parse(raftplay('export', '-format', 'json', scenario))
+export function loadScenarioRun(scenario) {
+  const { config, events } = JSON.parse(runRaftplay('export', '--format', 'json', scenario))
   const journal = new Journal(config.nodes ?? 3)
   journal.append(events)
   return { config, journal }
 }
 
-const UNESCAPED = /** @type {Record<string, string>} */ ({
+const XML_ENTITIES = /** @type {Record<string, string>} */ ({
   '&amp;': '&',
   '&lt;': '<',
   '&gt;': '>',
@@ -29,10 +32,14 @@ const UNESCAPED = /** @type {Record<string, string>} */ ({
   '&#39;': "'",
 })
 /** @param {string} text */
-const unescaped = text => text.replace(/&(amp|lt|gt|quot|#39);/g, sign => UNESCAPED[sign])
+const unescapeXml = text => text.replace(/&(amp|lt|gt|quot|#39);/g, entity => XML_ENTITIES[entity])
 
-/** Reads a picture as strictly as XML is read, and more so. @param {string} svg @returns {Element[]} */
-function parse(svg) {
+/**
+ * Parses an SVG document into a flat list of elements, accepting only a strict subset of XML.
+ * @param {string} svg
+ * @returns {Element[]}
+ */
+function parseSvg(svg) {
   /** @type {Element[]} */
   const elements = []
   /** @type {Element[]} */
@@ -40,17 +47,17 @@ function parse(svg) {
   for (const [whole, tag, text] of svg.trimEnd().matchAll(/<([^<>]*)>|([^<>]+)/g)) {
     if (text !== undefined) {
       assert.doesNotMatch(text, /&(?!(amp|lt|gt|quot|#39);)/, text)
-      if (text.trim()) open[open.length - 1].text += unescaped(text)
+      if (text.trim()) open[open.length - 1].text += unescapeXml(text)
       continue
     }
     if (tag.startsWith('/')) {
       assert.equal(open.pop()?.name, tag.slice(1), whole)
       continue
     }
-    const found = /^(\w+)((?: [\w-]+="[^"<]*")*)(\/?)$/.exec(tag)
-    assert.ok(found, whole)
+    const match = /^(\w+)((?: [\w-]+="[^"<]*")*)(\/?)$/.exec(tag)
+    assert.ok(match, whole)
     const attributes = Object.fromEntries(
-      [...found[2].matchAll(/ ([\w-]+)="([^"]*)"/g)].map(([, key, value]) => [key, unescaped(value)]),
+      [...match[2].matchAll(/ ([\w-]+)="([^"]*)"/g)].map(([, key, value]) => [key, unescapeXml(value)]),
     )
     const outer = open[open.length - 1]?.at ?? { x: 0, y: 0, scale: 1 }
     const [, x = '0', y = '0', scale = '1'] =
@@ -60,16 +67,16 @@ function parse(svg) {
       y: outer.y + Number(y) * outer.scale,
       scale: outer.scale * Number(scale),
     }
-    const element = { name: found[1], attributes, text: '', inside: [...open], at }
+    const element = { name: match[1], attributes, text: '', ancestors: [...open], at }
     elements.push(element)
-    if (!found[3]) open.push(element)
+    if (!match[3]) open.push(element)
   }
   assert.deepEqual(open, [])
   return elements
 }
 
-const NAMES = ['svg', 'title', 'desc', 'g', 'rect', 'path', 'circle', 'text']
-const ATTRIBUTES = [
+const ALLOWED_ELEMENTS = ['svg', 'title', 'desc', 'g', 'rect', 'path', 'circle', 'text']
+const ALLOWED_ATTRIBUTES = [
   'xmlns',
   'width',
   'height',
@@ -96,13 +103,20 @@ const ATTRIBUTES = [
   'text-anchor',
 ]
 
-/** @param {string} svg @param {boolean} [moves]  it has a style sheet @returns {Element[]} */
-export function sound(svg, moves = false) {
-  const elements = parse(svg)
+/**
+ * @param {string} svg
+ * @param {boolean} [animated]  Whether the image is animated and may therefore contain a style sheet.
+ * @returns {Element[]}
+ */
+export function parseAndValidate(svg, animated = false) {
+  const elements = parseSvg(svg)
   for (const { name, attributes } of elements) {
-    assert.ok(NAMES.includes(name) || (moves && name === 'style'), name)
+    assert.ok(ALLOWED_ELEMENTS.includes(name) || (animated && name === 'style'), name)
     for (const key in attributes)
-      assert.ok(ATTRIBUTES.includes(key) || (moves && ['class', 'visibility'].includes(key)), `${name} ${key}`)
+      assert.ok(
+        ALLOWED_ATTRIBUTES.includes(key) || (animated && ['class', 'visibility'].includes(key)),
+        `${name} ${key}`,
+      )
     for (const key of ['fill', 'stroke']) assert.match(attributes[key] ?? 'none', /^(none|#[0-9a-f]{6})$/)
     for (const key of ['x', 'y', 'cx', 'cy', 'width', 'height'])
       assert.match(attributes[key] ?? '0', /^-?\d+(\.\d+)?$/, `${name} ${key}`)
@@ -111,13 +125,13 @@ export function sound(svg, moves = false) {
   return elements
 }
 
-/** Where words stand, at most. @param {Element[]} elements */
-export function boxes(elements) {
+/** Returns an upper bound on the bounding box of each text element. @param {Element[]} elements */
+export function textBoxes(elements) {
   return elements
     .filter(e => e.name === 'text')
     .map(({ text, attributes, at }) => {
       const size = Number(attributes['font-size']) * at.scale
-      const w = estimate(text, size, Number(attributes['font-weight'] ?? 400))
+      const w = estimateTextWidth(text, size, Number(attributes['font-weight'] ?? 400))
       const before = attributes['text-anchor'] === 'middle' ? w / 2 : attributes['text-anchor'] === 'end' ? w : 0
       return {
         text,
@@ -129,18 +143,18 @@ export function boxes(elements) {
     })
 }
 
-/** @param {Element[]} elements @param {string} about */
-export function nothingOverlaps(elements, about) {
+/** @param {Element[]} elements @param {string} label */
+export function assertNoOverlaps(elements, label) {
   const { width, height } = elements[0].attributes
-  const sorted = boxes(elements).sort((a, b) => a.y - b.y)
+  const sorted = textBoxes(elements).sort((a, b) => a.y - b.y)
   sorted.forEach((a, i) => {
-    assert.ok(a.x >= -0.5 && a.x + a.w <= Number(width) + 0.5, `${about}: "${a.text}" is cut`)
-    assert.ok(a.y + a.h <= Number(height), `${about}: "${a.text}" is below the picture`)
+    assert.ok(a.x >= -0.5 && a.x + a.w <= Number(width) + 0.5, `${label}: "${a.text}" is clipped`)
+    assert.ok(a.y + a.h <= Number(height), `${label}: "${a.text}" is below the image`)
     for (let k = i + 1; k < sorted.length && sorted[k].y < a.y + a.h; k++) {
       const b = sorted[k]
       assert.ok(
         a.x >= b.x + b.w || b.x >= a.x + a.w,
-        `${about}: "${a.text}" and "${b.text}" overlap at ${Math.round(a.x)} ${Math.round(a.y)}`,
+        `${label}: "${a.text}" and "${b.text}" overlap at ${Math.round(a.x)} ${Math.round(a.y)}`,
       )
     }
   })

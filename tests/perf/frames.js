@@ -1,16 +1,18 @@
-// How long frames take while something is done to a page.
+// Measures frame times while a script interacts with the page.
 
 /** @typedef {import('playwright-core').Page} Page */
-/** @typedef {{frames: number, worst: number, over50: number, longTask: number}} Frames  milliseconds; longTask: the longest piece of script */
+/**
+ * @typedef {{frames: number, worst: number, over50: number, longTask: number}} FrameStats  Frame statistics. `worst` is the longest frame and `longTask` is the longest task, both in milliseconds.
+ */
 
 /**
- * Does something frame by frame and watches the frames.
+ * Runs `step` once per animation frame and measures the frame times.
  * @param {Page} page
  * @param {number} frames
- * @param {string} step  the body of a function of the frame's number and of `tools`
- * @returns {Promise<Frames>}
+ * @param {string} step  The body of a function with the parameters `i` (the frame number) and `tools`.
+ * @returns {Promise<FrameStats>}
  */
-export function watchFrames(page, frames, step) {
+export function measureFrames(page, frames, step) {
   return page.evaluate(
     async ({ frames: count, step: body }) => {
       const act = new Function('i', 'tools', body)

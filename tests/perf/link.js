@@ -1,50 +1,54 @@
-// A link that carries a long run made by hand.
+// Creates a share link for a long run of manual actions.
 
 /** @typedef {import('playwright-core').Page} Page */
 
 /**
- * Plays so many single actions on a server: what a person clicks, in the order of a fixed dice.
- * @param {Page} page  of the server
+ * Performs `actions` pseudorandom manual actions in a new session and creates a share link for the run.
+ * @param {Page} page  A page that is open on the server's origin.
  * @param {number} actions
- * @returns {Promise<{payload: string, length: number}>} the link's payload, and the events of its run
+ * @returns {Promise<{payload: string, length: number}>} the link's payload and the number of events in the run
  */
-export function linkOf(page, actions) {
-  return page.evaluate(async wanted => {
+export function createRunLink(page, actions) {
+  return page.evaluate(async actionCount => {
     const body = JSON.stringify({ config: { nodes: 5 } })
-    const made = await fetch('/api/sessions', { method: 'POST', headers: { 'Content-Type': 'application/json' }, body })
-    const { session, key } = await made.json()
+    const created = await fetch('/api/sessions', {
+      method: 'POST',
+      headers: { 'Content-Type': 'application/json' },
+      body,
+    })
+    const { session, key } = await created.json()
     const socket = new WebSocket(`ws://${location.host}/api/sessions/${session}/live`)
     await new Promise(open => {
       socket.onopen = open
     })
     let length = 0
     let id = 0
-    let dice = 7
+    let seed = 7
     /** @param {number} sides */
-    const roll = sides => (dice = (dice * 48271) % 2147483647) % sides
+    const roll = sides => (seed = (seed * 48271) % 2147483647) % sides
     /** @type {Set<number>} */
-    const waiting = new Set()
+    const pending = new Set()
     /** @type {(frame: any) => void} */
-    let answered = () => {}
+    let onResponse = () => {}
     socket.onmessage = ({ data }) => {
       const frame = JSON.parse(data)
       if (frame.is === 'events')
-        for (const event of frame.events) for (const message of event.new ?? []) waiting.add(message.id)
+        for (const event of frame.events) for (const message of event.new ?? []) pending.add(message.id)
       if (frame.is === 'welcome') length = frame.branches[0].length
       if (frame.is === 'done') length = frame.length
-      if (frame.is === 'welcome' || frame.is === 'done' || frame.is === 'rejected') answered(frame)
+      if (frame.is === 'welcome' || frame.is === 'done' || frame.is === 'rejected') onResponse(frame)
     }
     /** @param {Record<string, unknown>} request @returns {Promise<any>} */
-    const ask = request =>
+    const send = request =>
       new Promise(done => {
-        answered = done
+        onResponse = done
         socket.send(JSON.stringify({ ...request, id: ++id }))
       })
-    await ask({ do: 'hello', v: 1, key, have: {} })
-    for (let done = 0; done < wanted;) {
+    await send({ do: 'hello', v: 1, key, have: {} })
+    for (let done = 0; done < actionCount;) {
       const node = 1 + roll(5)
       const chance = roll(20)
-      const message = [...waiting][roll(Math.max(1, Math.min(6, waiting.size)))]
+      const message = [...pending][roll(Math.max(1, Math.min(6, pending.size)))]
       const action =
         message && chance < 14
           ? { do: 'deliver', message }
@@ -55,17 +59,17 @@ export function linkOf(page, actions) {
               : chance < 19
                 ? { do: 'heartbeat', node }
                 : { do: 'timeout', node }
-      const frame = await ask({ do: 'act', branch: 1, at: length, fork: false, action })
+      const frame = await send({ do: 'act', branch: 1, at: length, fork: false, action })
       if (frame.is === 'done') done++
-      if (action.message) waiting.delete(action.message)
-      await new Promise(pause => setTimeout(pause, 10)) // a session takes 100 requests a second
+      if (action.message) pending.delete(action.message)
+      await new Promise(pause => setTimeout(pause, 10)) // Stay under the session's limit of 100 requests per second.
     }
     socket.close()
-    const passed = await fetch(`/api/sessions/${session}/link`, {
+    const response = await fetch(`/api/sessions/${session}/link`, {
       method: 'POST',
       headers: { 'Content-Type': 'application/json', Authorization: `Bearer ${key}` },
       body: JSON.stringify({ branch: 1, cursor: length, short: false }),
     })
-    return { payload: (await passed.json()).link, length }
+    return { payload: (await response.json()).link, length }
   }, actions)
 }

@@ -1,44 +1,45 @@
-// Long runs, played on a live server as any page could play them.
+// Creates long runs on a live server through the WebSocket API.
 
 /** @typedef {import('playwright-core').Page} Page */
 
 /**
- * Plays a run of at least so many events, with client commands and now and then a crash.
- * @param {Page} page  of the server
- * @param {{events: number, nodes: number, byHand: boolean}} wanted  byHand: nothing fires on its own at the end
+ * Creates a run of at least `options.events` events, with client commands and occasional crashes.
+ * @param {Page} page  A page that is open on the server's origin.
+ * @param {{events: number, nodes: number, stopTimers: boolean}} options  If `stopTimers` is true, the timers are stopped
+ *   at the end of the run.
  * @returns {Promise<{address: string, session: string, key: string, length: number}>}
  */
-export function longRun(page, wanted) {
-  return page.evaluate(async ({ events, nodes, byHand }) => {
-    const made = await fetch('/api/sessions', {
+export function createLongRun(page, options) {
+  return page.evaluate(async ({ events, nodes, stopTimers }) => {
+    const created = await fetch('/api/sessions', {
       method: 'POST',
       headers: { 'Content-Type': 'application/json' },
       body: JSON.stringify({ config: { nodes, timers: { running: true } } }),
     })
-    const { session, key } = await made.json()
+    const { session, key } = await created.json()
     const socket = new WebSocket(`ws://${location.host}/api/sessions/${session}/live`)
     await new Promise(open => {
       socket.onopen = open
     })
     let length = 0
-    let asked = 0
+    let requestId = 0
     /** @type {(frame: any) => void} */
-    let answered = () => {}
+    let onResponse = () => {}
     socket.onmessage = ({ data }) => {
       const frame = JSON.parse(data)
       if (frame.is === 'welcome') length = frame.branches[0].length
       if (frame.is === 'done') length = frame.length
-      if (frame.is === 'welcome' || frame.is === 'done' || frame.is === 'rejected') answered(frame)
+      if (frame.is === 'welcome' || frame.is === 'done' || frame.is === 'rejected') onResponse(frame)
     }
     /** @param {Record<string, unknown>} request */
-    const ask = request =>
+    const send = request =>
       new Promise((/** @type {(frame: any) => void} */ done) => {
-        answered = done
-        socket.send(JSON.stringify({ ...request, id: ++asked }))
+        onResponse = done
+        socket.send(JSON.stringify({ ...request, id: ++requestId }))
       })
     /** @param {Record<string, unknown>} action */
-    const act = action => ask({ do: 'act', branch: 1, at: length, fork: false, action })
-    await ask({ do: 'hello', v: 1, key, have: {} })
+    const act = action => send({ do: 'act', branch: 1, at: length, fork: false, action })
+    await send({ do: 'hello', v: 1, key, have: {} })
     await act({ do: 'run', policy: 'timed', until: { when: 'passed', ms: 1000 } })
     for (let round = 0; length < events; round++) {
       const node = (round % nodes) + 1
@@ -46,10 +47,10 @@ export function longRun(page, wanted) {
       if (round % 40 === 15) await act({ do: 'restart', node: ((round - 5) % nodes) + 1 })
       await act({ do: 'ask', node, command: `add x ${round}` })
       await act({ do: 'run', policy: 'timed', count: Math.max(20, Math.min(events / 100, (events - length) / 3)) | 0 })
-      await new Promise(pause => setTimeout(pause, 25)) // a session takes 100 requests a second
+      await new Promise(pause => setTimeout(pause, 25)) // Stay under the session's limit of 100 requests per second.
     }
-    if (byHand) await act({ do: 'timers', running: false })
+    if (stopTimers) await act({ do: 'timers', running: false })
     socket.close()
     return { address: `/#/s/${session}/${key}`, session, key, length }
-  }, wanted)
+  }, options)
 }

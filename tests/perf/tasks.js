@@ -1,25 +1,28 @@
-// How long the browser works without a pause, in processor time: what other processes take of the machine does not count.
+// Measures the browser's longest task in CPU time, which is not affected by other processes on the machine.
 
 /** @typedef {import('playwright-core').Browser} Browser */
 /** @typedef {import('playwright-core').Page} Page */
-/** @typedef {{name: string, ph: string, pid: number, tid: number, tdur?: number}} TraceEvent  tdur: microseconds of the processor */
+/**
+ * @typedef {{name: string, ph: string, pid: number, tid: number, tdur?: number}} TraceEvent  A Chrome trace event. `tdur` is its CPU time, in microseconds.
+ */
 
 /**
- * Watches a page for some seconds.
- * @param {Browser} chrome @param {Page} page @param {number} ms
- * @returns {Promise<number>} the longest task of its process, script, layout and painting together, in ms
+ * Traces a page for `ms` milliseconds.
+ * @param {Browser} browser @param {Page} page @param {number} ms
+ * @returns {Promise<number>} the CPU time of the page's longest task, including script, layout and paint, in
+ *   milliseconds
  */
-export async function longestTask(chrome, page, ms) {
-  await chrome.startTracing(page, { categories: ['devtools.timeline', 'disabled-by-default-devtools.timeline'] })
+export async function measureLongestTask(browser, page, ms) {
+  await browser.startTracing(page, { categories: ['devtools.timeline', 'disabled-by-default-devtools.timeline'] })
   await page.waitForTimeout(ms)
   /** @type {{traceEvents: TraceEvent[]}} */
-  const { traceEvents } = JSON.parse(String(await chrome.stopTracing()))
-  // The process that plays is the one with most frames.
+  const { traceEvents } = JSON.parse(String(await browser.stopTracing()))
+  // Identify the page's renderer as the process with the most animation frames.
   /** @type {Map<number, number>} */
   const frames = new Map()
   for (const { name, pid } of traceEvents)
     if (name === 'FireAnimationFrame') frames.set(pid, (frames.get(pid) ?? 0) + 1)
-  const [player] = [...frames].sort((a, b) => b[1] - a[1])[0]
-  const tasks = traceEvents.filter(({ name, pid }) => name === 'RunTask' && pid === player)
+  const [rendererPid] = [...frames].sort((a, b) => b[1] - a[1])[0]
+  const tasks = traceEvents.filter(({ name, pid }) => name === 'RunTask' && pid === rendererPid)
   return Math.max(...tasks.map(({ tdur = 0 }) => tdur)) / 1000
 }

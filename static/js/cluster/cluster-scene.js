@@ -1,5 +1,6 @@
 /**
- * All that the cluster shows of one moment, and where. What moves while time flows is placed for each time anew.
+ * Lays out the cluster view for one state of a run. Messages are placed separately, by placeMessages, because they
+ * move on every frame during playback.
  *
  * @typedef {import('../diagram/diagram.js').DiagramModel} DiagramModel
  * @typedef {import('../diagram/metrics.js').Measure} Measure
@@ -9,78 +10,92 @@
  * @typedef {object} ClusterScene
  * @property {State} state
  * @property {Ring} ring
- * @property {import('./ring-walls.js').Wall[]} walls
- * @property {import('./ring-walls.js').Cut[]} cuts
- * @property {import('./notes.js').Remark[][]} remarks
- * @property {import('./notes.js').Note[]} notes
+ * @property {import('./barriers.js').Barrier[]} barriers
+ * @property {import('./barriers.js').CutLink[]} cuts
+ * @property {import('./annotations.js').Remark[][]} remarks
+ * @property {import('./annotations.js').Annotation[]} annotations
  * @property {import('./tallies.js').Tally[]} tallies
- * @property {import('./strip-layout.js').Row[]} rows
- * @property {(import('./clocks.js').Clock | null)[]} clocks
- * @property {[number, number] | null} time  where the time stands, while timers run
- * @property {string[]} standings  what those are that have no vote, by node
+ * @property {import('./tallies.js').TallyRow[]} tallyRows
+ * @property {(import('./timers.js').NodeTimer | null)[]} timers
+ * @property {[number, number] | null} timePosition  The position of the time display, or null if timers are stopped or it
+ *   does not fit.
+ * @property {string[]} memberStatuses  Each node's non-voter status, indexed by node ID, or '' for a voter.
  * @property {import('./flights.js').Flight[]} flights
- * @property {Taken} taken  where no message may be
+ * @property {OccupancyMap} occupied  The areas that messages must avoid.
  * @property {Measure} measure
  */
-import { standing } from '../model/membership.js'
-import { Taken } from './boxes.js'
-import { clocksOf } from './clocks.js'
-import { flightsOf } from './flights.js'
-import { placeNotes, remarksOf } from './notes.js'
-import { placePills } from './pill-places.js'
-import { LINE } from './ring-layout.js'
-import { sidesOf, wallsOf } from './ring-walls.js'
-import { stripLayout } from './strip-layout.js'
-import { talliesOf } from './tallies.js'
+import { nonVoterStatus } from '../model/membership.js'
+import { OccupancyMap } from './occupancy.js'
+import { computeTimers } from './timers.js'
+import { groupFlights } from './flights.js'
+import { buildRemarks, placeAnnotations } from './annotations.js'
+import { placePills } from './pill-layout.js'
+import { LINE_HEIGHT } from './ring-layout.js'
+import { analyzePartition, layoutBarriers } from './barriers.js'
+import { computeTallies, layoutTallies } from './tallies.js'
 
-/** @param {Pick<DiagramModel, 'journal'|'cursor'|'config'>} model @param {Ring} ring  with a place for each node @param {Measure} measure @returns {ClusterScene} */
-export function clusterScene({ journal, cursor, config }, ring, measure) {
+/**
+ * @param {Pick<DiagramModel, 'journal'|'cursor'|'config'>} model
+ * @param {Ring} ring  The ring layout, which must have a position for every node.
+ * @param {Measure} measure
+ * @returns {ClusterScene}
+ */
+export function layoutCluster({ journal, cursor, config }, ring, measure) {
   const state = journal.at(cursor)
   const { width, scale } = ring
-  const sides = sidesOf(state)
-  const tallies = talliesOf(journal, state)
-  const taken = new Taken({ width, height: ring.strip }, [...ring.nodes, ...ring.clients])
+  const sides = analyzePartition(state)
+  const tallies = computeTallies(journal, state)
+  const occupied = new OccupancyMap({ width, height: ring.stripTop }, [...ring.nodes, ...ring.clients])
   for (const { x, y, r } of ring.clients)
-    taken.add({ x, y: y + r + 0.5 * LINE * scale, w: 42 * scale, h: LINE * scale })
-  const voted = new Set(tallies.filter(one => one.family === 'vote').map(one => one.node))
-  const remarks = remarksOf(journal, state, sides, voted)
-  const walls = wallsOf(ring, sides)
-  for (const { line } of walls) for (const [x, y] of line) taken.add({ x, y, w: 8 * scale, h: 8 * scale })
-  const time = state.run ? timePlace(ring, taken) : null
-  const notes = placeNotes(remarks, ring, taken, measure)
+    occupied.add({ x, y: y + r + 0.5 * LINE_HEIGHT * scale, w: 42 * scale, h: LINE_HEIGHT * scale })
+  const candidates = new Set(tallies.filter(tally => tally.family === 'vote').map(tally => tally.node))
+  const remarks = buildRemarks(journal, state, sides, candidates)
+  const barriers = layoutBarriers(ring, sides)
+  for (const { line } of barriers) for (const [x, y] of line) occupied.add({ x, y, w: 8 * scale, h: 8 * scale })
+  const timePosition = state.run ? placeTimeDisplay(ring, occupied) : null
+  const annotations = placeAnnotations(remarks, ring, occupied, measure)
   return {
     state,
     ring,
-    walls,
+    barriers,
     cuts: sides.cuts,
     remarks,
-    notes,
-    time,
+    annotations,
+    timePosition,
     tallies,
-    rows: stripLayout(tallies, ring, measure),
-    clocks: clocksOf(journal, state, config),
-    standings: state.nodes.map(node => standing(journal, state, node)),
-    flights: flightsOf(journal, state),
-    taken,
+    tallyRows: layoutTallies(tallies, ring, measure),
+    timers: computeTimers(journal, state, config),
+    memberStatuses: state.nodes.map(node => nonVoterStatus(journal, state, node)),
+    flights: groupFlights(journal, state),
+    occupied,
     measure,
   }
 }
 
-/** In a corner where nothing stands, and nothing will. @param {Ring} ring @param {Taken} taken @returns {[number, number] | null} */
-function timePlace({ width, strip, scale }, taken) {
-  const [w, h] = [72 * scale, LINE * scale]
-  const [left, right, top, bottom] = [w / 2 + 6, width - w / 2 - 6, h / 2 + 6, strip - h / 2 - 6]
+/**
+ * Reserves the first free corner for the time display and returns its center, or null if no corner is free.
+ * @param {Ring} ring
+ * @param {OccupancyMap} occupied
+ * @returns {[number, number] | null}
+ */
+function placeTimeDisplay({ width, stripTop, scale }, occupied) {
+  const [w, h] = [72 * scale, LINE_HEIGHT * scale]
+  const [left, right, top, bottom] = [w / 2 + 6, width - w / 2 - 6, h / 2 + 6, stripTop - h / 2 - 6]
   const corners = /** @type {[number, number][]} */ ([
     [right, top],
     [left, top],
     [right, bottom],
     [left, bottom],
   ])
-  const place = corners.find(([x, y]) => taken.free({ x, y, w, h })) ?? null
-  if (place) taken.add({ x: place[0], y: place[1], w, h })
-  return place
+  const corner = corners.find(([x, y]) => occupied.isFree({ x, y, w, h })) ?? null
+  if (corner) occupied.add({ x: corner[0], y: corner[1], w, h })
+  return corner
 }
 
-/** Where the messages are at a time. @param {ClusterScene} scene @param {Omit<import('./pill-places.js').How, 'measure'>} how */
-export const messagesAt = ({ flights, ring, walls, taken, measure }, how) =>
-  placePills(flights, ring, walls, taken, { ...how, measure })
+/**
+ * Positions the scene's messages at the virtual time `options.now`.
+ * @param {ClusterScene} scene
+ * @param {Omit<import('./pill-layout.js').PlacementOptions, 'measure'>} options
+ */
+export const placeMessages = ({ flights, ring, barriers, occupied, measure }, options) =>
+  placePills(flights, ring, barriers, occupied, { ...options, measure })

@@ -1,67 +1,68 @@
 /**
- * <rp-cluster>: the cluster at a glance, at the event that is looked at: who leads, what is in the air, whose votes are in,
- * whose timer runs out. Its property `model` is that of <rp-diagram>, and it announces the same events: rp-act, rp-select,
- * rp-menu.
+ * Defines <rp-cluster>, which draws the nodes in a ring with their roles, timers, vote tallies and in-flight
+ * messages. It takes the same `model` as <rp-diagram> and emits the rp-act, rp-select and rp-menu events.
  *
  * @typedef {import('../diagram/diagram.js').DiagramModel} DiagramModel
  * @typedef {import('./cluster-scene.js').ClusterScene} ClusterScene
  */
-import { handleName } from '../model/words.js'
-import { atNextFrame, emit, html, measure, svg } from '../diagram/elements.js'
+
+import { describePendingMessage } from '../model/format.js'
+import { createFrameScheduler, emit, html, measure, svg } from '../diagram/elements.js'
 import { watchGestures } from '../diagram/gestures.js'
-import { clusterScene, messagesAt } from './cluster-scene.js'
+import { MessageAnimator } from './animator.js'
+import { layoutCluster, placeMessages } from './cluster-scene.js'
 import { drawBackdrop } from './draw-backdrop.js'
-import { ringLayout } from './ring-layout.js'
+import { layoutRing } from './ring-layout.js'
 import { NodeButtons } from './node-buttons.js'
 import { PillButtons } from './pill-buttons.js'
-import { watchRing } from './ring-keys.js'
-import { tallySentence } from './tallies.js'
+import { describeTally } from './tallies.js'
 
-/** How many of the messages for which there is no room are named. */
-const LISTED = 12
+/** The maximum number of hidden messages listed in the tooltip of the "more" button. */
+const MAX_LISTED_MESSAGES = 12
 
-export class Cluster extends HTMLElement {
-  /** How messages fly: it comes later. @type {(new (pills: PillButtons, nodes: NodeButtons) => import('./motion.js').Motion) | undefined} */
-  static Motion
-
+export class ClusterView extends HTMLElement {
   /** @type {DiagramModel | null} */
   #model = null
   /** @type {ClusterScene | null} */
   #scene = null
-  /** What nodes and tallies show: a little later, while something flies there. @type {ClusterScene | null} */
-  #shown = null
-  /** What the scene was made from. @type {unknown[]} */
-  #made = []
-  #drawSoon = atNextFrame(this, () => this.#draw())
-  #resized = new ResizeObserver(this.#drawSoon)
+  /**
+   * The scene that the nodes and tallies display. It lags behind the current scene until arriving messages finish
+   * animating.
+   * @type {ClusterScene | null}
+   */
+  #displayedScene = null
+  /** The inputs from which the current scene was built, used to detect changes. @type {unknown[]} */
+  #sceneInputs = []
+  #drawSoon = createFrameScheduler(this, () => this.#draw())
+  #resizeObserver = new ResizeObserver(this.#drawSoon)
   #backdrop = svg('svg', { class: 'cl-backdrop', 'aria-hidden': 'true' })
-  #ways = svg('svg', { class: 'cl-ways', 'aria-hidden': 'true' })
-  #time = html('p', { class: 'cl-time', 'aria-hidden': 'true' })
-  #tallies = html('p', { class: 'unseen' })
-  #more = html('button', { class: 'cl-more', type: 'button', hidden: '' })
+  #paths = svg('svg', { class: 'cl-ways', 'aria-hidden': 'true' })
+  #timeDisplay = html('p', { class: 'cl-time', 'aria-hidden': 'true' })
+  #tallySummary = html('p', { class: 'unseen' })
+  #moreButton = html('button', { class: 'cl-more', type: 'button', hidden: '' })
   #root = html('div', { class: 'cl-room', role: 'group', 'aria-label': 'Cluster' })
   #nodes = new NodeButtons(this.#root)
-  #pills = new PillButtons(this.#root, this.#ways)
-  /** @type {import('./motion.js').Motion | undefined} */
-  #motion
-  #still = matchMedia('(prefers-reduced-motion: reduce)')
+  #pills = new PillButtons(this.#root, this.#paths)
+  /** @type {MessageAnimator | undefined} */
+  #animator
+  #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
 
   connectedCallback() {
     if (!this.#root.isConnected) {
-      this.#root.prepend(this.#backdrop, this.#ways, this.#time)
-      this.append(this.#root, this.#more, this.#tallies)
-      this.#more.addEventListener('click', () => {
-        const [element, id] = [this.#more, Number(this.#more.dataset.message)]
+      this.#root.prepend(this.#backdrop, this.#paths, this.#timeDisplay)
+      this.append(this.#root, this.#moreButton, this.#tallySummary)
+      this.#moreButton.addEventListener('click', () => {
+        const [element, id] = [this.#moreButton, Number(this.#moreButton.dataset.message)]
         emit(element, 'rp-menu', { kind: 'message', id, element, anchor: element.getBoundingClientRect() })
       })
       watchGestures(this.#root, this.#pills)
-      watchRing(this.#root, this.#nodes, this.#pills)
+      watchClusterKeys(this.#root, this.#nodes, this.#pills)
     }
-    this.#resized.observe(this)
+    this.#resizeObserver.observe(this)
   }
 
   disconnectedCallback() {
-    this.#resized.disconnect()
+    this.#resizeObserver.disconnect()
   }
 
   /** @param {DiagramModel | null} model */
@@ -78,63 +79,113 @@ export class Cluster extends HTMLElement {
     const model = this.#model
     const { clientWidth: width, clientHeight: height } = this
     if (!model || width < 50 || height < 50) return
-    const { journal, cursor, config, selection, why, may } = model
+    const { journal, cursor, config, selection, explanation, access } = model
     const scale = Number(getComputedStyle(this).getPropertyValue('--scale')) || 1
-    const made = [journal, cursor, config, selection?.kind, selection?.id, why, may, width, height, scale]
-    const changed = made.some((part, i) => part !== this.#made[i])
+    const sceneInputs = [
+      journal,
+      cursor,
+      config,
+      selection?.kind,
+      selection?.id,
+      explanation,
+      access,
+      width,
+      height,
+      scale,
+    ]
+    const changed = sceneInputs.some((part, i) => part !== this.#sceneInputs[i])
     const scene =
-      changed || !this.#scene ? clusterScene(model, this.#ringFor(model, width, height, scale), measure) : this.#scene
+      changed || !this.#scene ? layoutCluster(model, this.#getRing(model, width, height, scale), measure) : this.#scene
     const now = model.virtualNow ?? scene.state.t
-    const flows = typeof model.virtualNow === 'number'
-    const before = flows ? this.#pills.shown.map(one => one.pill) : undefined
-    const { pills, more } = messagesAt(scene, { now, still: this.#still.matches, before })
+    const timeIsRunning = typeof model.virtualNow === 'number'
+    const before = timeIsRunning ? this.#pills.views.map(view => view.pill) : undefined
+    const { pills, unplaced } = placeMessages(scene, { now, reducedMotion: this.#reducedMotion.matches, before })
     if (changed) {
-      const last = /** @type {import('../model/journal.js').Journal | undefined} */ (this.#made[0])
-      const step = { journal, from: last === journal ? Number(this.#made[1]) : cursor, to: cursor, flows }
-      this.#made = made
+      const last = /** @type {import('../model/journal.js').Journal | undefined} */ (this.#sceneInputs[0])
+      const step = {
+        journal,
+        from: last === journal ? Number(this.#sceneInputs[1]) : cursor,
+        to: cursor,
+        timeIsRunning,
+      }
+      this.#sceneInputs = sceneInputs
       this.#scene = scene
-      if (!this.#still.matches) this.#motion ??= Cluster.Motion && new Cluster.Motion(this.#pills, this.#nodes)
-      const motion = this.#still.matches ? undefined : this.#motion
-      const show = () => this.#show(scene, model, now)
-      motion?.begin(flows)
-      if (!motion || scene.ring !== this.#shown?.ring) show()
+      if (!this.#reducedMotion.matches) this.#animator ??= new MessageAnimator(this.#pills, this.#nodes)
+      const animator = this.#reducedMotion.matches ? undefined : this.#animator
+      const show = () => this.#renderNodes(scene, model, now)
+      animator?.begin(timeIsRunning)
+      if (!animator || scene.ring !== this.#displayedScene?.ring) show()
       this.#pills.update(pills, model)
-      motion?.end(step, show)
+      animator?.end(step, show)
     } else {
-      if (this.#shown) this.#nodes.turn(this.#shown, now)
+      if (this.#displayedScene) this.#nodes.updateTimers(this.#displayedScene, now)
       this.#pills.move(pills, model)
     }
-    this.#time.textContent = scene.time && `${Math.round(model.clock ?? scene.state.t)} ms`
-    const unseen = more.flatMap(flight => flight.waiting)
-    this.#more.hidden = !unseen.length
-    if (!unseen.length) return
-    this.#more.textContent = `+${unseen.length} more`
-    this.#more.title = unseen.slice(0, LISTED).map(handleName).join('\n')
-    this.#more.dataset.message = String(unseen[0].m.id)
+    this.#timeDisplay.textContent = scene.timePosition && `${Math.round(model.clock ?? scene.state.t)} ms`
+    const hiddenMessages = unplaced.flatMap(flight => flight.messages)
+    this.#moreButton.hidden = !hiddenMessages.length
+    if (!hiddenMessages.length) return
+    this.#moreButton.textContent = `+${hiddenMessages.length} more`
+    this.#moreButton.title = hiddenMessages.slice(0, MAX_LISTED_MESSAGES).map(describePendingMessage).join('\n')
+    this.#moreButton.dataset.message = String(hiddenMessages[0].m.id)
   }
 
-  /** @param {DiagramModel} model @param {number} width @param {number} height @param {number} scale @returns {import('./ring-layout.js').Ring} the same one until the room changes, or who is in it */
-  #ringFor({ journal, cursor, config }, width, height, scale) {
+  /**
+   * @param {DiagramModel} model
+   * @param {number} width
+   * @param {number} height
+   * @param {number} scale
+   * @returns {import('./ring-layout.js').Ring} the ring layout, which is reused until the size or the number of nodes or clients changes
+   */
+  #getRing({ journal, cursor, config }, width, height, scale) {
     const [nodes, clients] = [journal.at(cursor).nodes.length - 1, config?.clients?.count ?? 1]
     const old = this.#scene?.ring
     const same = old?.nodes.length === nodes && old.clients.length === clients && old.scale === scale
     if (same && old.width === width && old.height === height) return old
-    return ringLayout({ width, height, scale, nodes, clients })
+    return layoutRing({ width, height, scale, nodes, clients })
   }
 
-  /** Shows the nodes, and what stands behind the messages. @param {ClusterScene} scene @param {DiagramModel} model @param {number} now */
-  #show(scene, model, now) {
+  /** Renders the nodes and the backdrop. @param {ClusterScene} scene @param {DiagramModel} model @param {number} now */
+  #renderNodes(scene, model, now) {
     const { width, height } = scene.ring
-    this.#shown = scene
-    if (scene.time) this.#time.style.translate = scene.time.map(at => `calc(${at.toFixed(1)}px - 50%)`).join(' ')
-    for (const layer of [this.#backdrop, this.#ways]) {
+    this.#displayedScene = scene
+    if (scene.timePosition)
+      this.#timeDisplay.style.translate = scene.timePosition.map(at => `calc(${at.toFixed(1)}px - 50%)`).join(' ')
+    for (const layer of [this.#backdrop, this.#paths]) {
       layer.setAttribute('width', String(width))
       layer.setAttribute('height', String(height))
     }
     this.#backdrop.replaceChildren(...drawBackdrop(svg, scene))
-    this.#tallies.textContent = scene.tallies.map(tallySentence).join(' ')
+    this.#tallySummary.textContent = scene.tallies.map(describeTally).join(' ')
     this.#nodes.update(scene, model, now)
   }
 }
 
-customElements.define('rp-cluster', Cluster)
+customElements.define('rp-cluster', ClusterView)
+
+/** @type {Record<string, number>} */
+const ARROW_KEY_STEPS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }
+
+/**
+ * Makes the cluster view a single tab stop. The arrow keys cycle through the nodes, or through the messages if Shift
+ * is held.
+ * @param {HTMLElement} root
+ * @param {NodeButtons} nodes
+ * @param {PillButtons} pills
+ */
+export function watchClusterKeys(root, nodes, pills) {
+  const messages = () => pills.views.map(view => view.button)
+  root.addEventListener('keydown', e => {
+    const step = ARROW_KEY_STEPS[e.key]
+    if (!step || e.ctrlKey || e.metaKey || e.altKey) return
+    const buttons = e.shiftKey ? messages() : nodes.buttons
+    if (buttons.length === 0) return
+    const at = buttons.findIndex(button => button === e.target)
+    e.preventDefault()
+    e.stopPropagation()
+    buttons[at < 0 ? (step > 0 ? 0 : buttons.length - 1) : (at + step + buttons.length) % buttons.length].focus()
+  })
+  root.addEventListener('focusin', e => {
+    for (const button of [...nodes.buttons, ...messages()]) button.tabIndex = button === e.target ? 0 : -1
+  })
+}

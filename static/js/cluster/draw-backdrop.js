@@ -1,131 +1,169 @@
 /**
- * What stands behind the messages as SVG, for the page and for pictures: the ring, walls and cut links, the words beside
- * nodes, and the tallies.
+ * Draws the cluster view's backdrop as SVG: the ring, partition barriers, cut links, node annotations and tallies.
  *
  * @typedef {import('./cluster-scene.js').ClusterScene} ClusterScene
- * @typedef {import('./strip-layout.js').Row} Row
- * @typedef {import('./tallies.js').Form} Form
+ * @typedef {import('./tallies.js').TallyRow} TallyRow
+ * @typedef {import('./tallies.js').PipState} PipState
  * @typedef {import('../diagram/shape-styles.js').Style} Style
  */
 /**
  * @template T
- * @typedef {import('../diagram/draw-shapes.js').Make<T>} Make
+ * @typedef {import('../diagram/draw-shapes.js').ElementFactory<T>} ElementFactory
  */
-import { drawText, rounded } from '../diagram/draw-shapes.js'
+import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { nodeName } from '../model/names.js'
-import { LINE } from './ring-layout.js'
+import { LINE_HEIGHT } from './ring-layout.js'
 
-const NONE = { fill: 'none' }
-const MIDDLE = { 'text-anchor': 'middle' }
+const NO_FILL = { fill: 'none' }
+const CENTERED = { 'text-anchor': 'middle' }
 
-/** @template T @param {Make<T>} make @param {ClusterScene} scene @returns {T[]} */
-export function drawBackdrop(make, { ring, walls, cuts, notes, rows }) {
+/** @template T @param {ElementFactory<T>} make @param {ClusterScene} scene @returns {T[]} */
+export function drawBackdrop(make, { ring, barriers, cuts, annotations, tallyRows: rows }) {
   const { x, y, rx, ry, scale, nodes, clients } = ring
-  const line = { ...NONE, stroke: '--line', 'stroke-width': 1.5 }
+  const line = { ...NO_FILL, stroke: '--line', 'stroke-width': 1.5 }
   /** @type {Record<string, string>} */
-  const inks = { warn: '--warn', vote: '--vote', muted: '--muted' }
+  const toneColors = { warn: '--warn', vote: '--vote', muted: '--muted' }
   return [
-    // Three nodes or fewer do not make a ring that one sees.
+    // With three nodes or fewer, the ring outline adds nothing.
     ...(nodes.length > 3
-      ? [make('ellipse', { cx: rounded(x), cy: rounded(y), rx: rounded(rx), ry: rounded(ry), ...line })]
+      ? [
+          make('ellipse', {
+            cx: roundToTenth(x),
+            cy: roundToTenth(y),
+            rx: roundToTenth(rx),
+            ry: roundToTenth(ry),
+            ...line,
+          }),
+        ]
       : []),
-    ...walls.map(wall => drawWall(make, wall, scale)),
-    ...cuts.map(cut => drawCut(make, cut, ring)),
-    ...clients.map(one =>
-      drawText(make, nodeName(one.id), one.x, one.y + one.r + 0.5 * LINE * scale, 12 * scale, {
-        ...MIDDLE,
+    ...barriers.map(barrier => drawBarrier(make, barrier, scale)),
+    ...cuts.map(cut => drawCutLink(make, cut, ring)),
+    ...clients.map(client =>
+      drawText(make, nodeName(client.id), client.x, client.y + client.r + 0.5 * LINE_HEIGHT * scale, 12 * scale, {
+        ...CENTERED,
         fill: '--client',
       }),
     ),
-    ...notes.map(note =>
+    ...annotations.map(note =>
       drawText(make, note.text, note.x, note.y, note.font, {
-        ...MIDDLE,
-        fill: inks[note.tone],
+        ...CENTERED,
+        fill: toneColors[note.tone],
         ...(note.tone === 'warn' ? { 'font-weight': 600 } : {}),
       }),
     ),
-    ...rows.map(row => drawRow(make, row, scale)),
+    ...rows.map(row => drawTally(make, row, scale)),
   ]
 }
 
-/** A row of bricks. @template T @param {Make<T>} make @param {ClusterScene['walls'][number]} wall @param {number} scale @returns {T} */
-export function drawWall(make, { ends }, scale) {
-  const [[ax, ay], [bx, by], [cx, cy]] = ends.map(point => point.map(rounded))
+/**
+ * Draws a partition barrier as a thick dashed curve.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {ClusterScene['barriers'][number]} barrier
+ * @param {number} scale
+ * @returns {T}
+ */
+export function drawBarrier(make, { controlPoints: ends }, scale) {
+  const [[ax, ay], [bx, by], [cx, cy]] = ends.map(point => point.map(roundToTenth))
   return make('path', {
     d: `M${ax} ${ay}Q${bx} ${by} ${cx} ${cy}`,
-    ...{ ...NONE, stroke: '--warn', 'stroke-width': 7 * scale, 'stroke-opacity': 0.75 },
+    ...{ ...NO_FILL, stroke: '--warn', 'stroke-width': 7 * scale, 'stroke-opacity': 0.75 },
     'stroke-dasharray': `${11 * scale} ${2 * scale}`,
   })
 }
 
-/** A link that is cut one way: a bar across its right-hand side, nearer to whom it does not reach. @template T @param {Make<T>} make @param {ClusterScene['cuts'][number]} cut @param {ClusterScene['ring']} ring @returns {T} */
-export function drawCut(make, { from, to, holds }, { nodes, scale }) {
+/**
+ * Draws a cut link as a short bar that blocks the link's lane just before the receiver.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {ClusterScene['cuts'][number]} cut
+ * @param {ClusterScene['ring']} ring
+ * @returns {T}
+ */
+export function drawCutLink(make, { from, to, holds }, { nodes, scale }) {
   const [a, b] = [nodes[from - 1], nodes[to - 1]]
-  const far = Math.hypot(b.x - a.x, b.y - a.y)
-  const [ux, uy] = [(b.x - a.x) / far, (b.y - a.y) / far]
-  const along = far - b.r - 10 * scale
+  const distance = Math.hypot(b.x - a.x, b.y - a.y)
+  const [ux, uy] = [(b.x - a.x) / distance, (b.y - a.y) / distance]
+  const along = distance - b.r - 10 * scale
   const [x, y] = [a.x + ux * along, a.y + uy * along]
   const [wx, wy] = [-uy * 22 * scale, ux * 22 * scale]
   return make('path', {
-    d: `M${rounded(x)} ${rounded(y)}l${rounded(wx)} ${rounded(wy)}`,
+    d: `M${roundToTenth(x)} ${roundToTenth(y)}l${roundToTenth(wx)} ${roundToTenth(wy)}`,
     stroke: '--warn',
     'stroke-width': 4 * scale,
     ...(holds ? { 'stroke-dasharray': '4 3' } : { 'stroke-linecap': 'round' }),
   })
 }
 
-/** The signs in the pips, around 0 0 @type {Record<Form, string>} */
-const SIGNS = {
+/** SVG paths of the icons inside a tally's pips, centered on the origin. @type {Record<PipState, string>} */
+const PIP_ICONS = {
   yes: 'M-4 .5l2.8 3L4.2 -3.2',
-  comes: 'M-4 0h7.5m-3 -3.2l3.2 3.2l-3.2 3.2',
+  yesInFlight: 'M-4 0h7.5m-3 -3.2l3.2 3.2l-3.2 3.2',
   waits: '',
-  declines: 'M-4 0h7.5m-3 -3.2l3.2 3.2l-3.2 3.2',
+  noInFlight: 'M-4 0h7.5m-3 -3.2l3.2 3.2l-3.2 3.2',
   no: 'M-3.2 -3.2l6.4 6.4m0 -6.4l-6.4 6.4',
 }
 
-/** @param {Form} form @param {string} ink @returns {Style} */
-function pipStyle(form, ink) {
-  switch (form) {
+/** @param {PipState} state @param {string} color @returns {Style} */
+function pipStyle(state, color) {
+  switch (state) {
     case 'yes':
-      return { fill: ink, stroke: ink }
+      return { fill: color, stroke: color }
     case 'waits':
-      return { ...NONE, stroke: '--edge', 'stroke-dasharray': '1.5 3' }
-    case 'comes':
-      return { ...NONE, stroke: ink, 'stroke-dasharray': '4 2.5' }
-    case 'declines':
-      return { ...NONE, stroke: '--warn', 'stroke-dasharray': '4 2.5' }
+      return { ...NO_FILL, stroke: '--edge', 'stroke-dasharray': '1.5 3' }
+    case 'yesInFlight':
+      return { ...NO_FILL, stroke: color, 'stroke-dasharray': '4 2.5' }
+    case 'noInFlight':
+      return { ...NO_FILL, stroke: '--warn', 'stroke-dasharray': '4 2.5' }
     default:
-      return { ...NONE, stroke: '--warn' }
+      return { ...NO_FILL, stroke: '--warn' }
   }
 }
 
-/** One voter's word. @template T @param {Make<T>} make @param {Form} form @param {string} ink @param {number} x @param {number} y @param {number} r @returns {T[]} */
-export function drawPip(make, form, ink, x, y, r) {
-  const drawn = form === 'yes' ? '--panel' : form === 'comes' ? ink : '--warn'
+/**
+ * Draws a pip, which is a small circle that shows one voter's response.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {PipState} state
+ * @param {string} color
+ * @param {number} x
+ * @param {number} y
+ * @param {number} r
+ * @returns {T[]}
+ */
+export function drawPip(make, state, color, x, y, r) {
+  const iconColor = state === 'yes' ? '--panel' : state === 'yesInFlight' ? color : '--warn'
   return [
-    make('circle', { cx: x, cy: y, r: rounded(r), 'stroke-width': 1.8, ...pipStyle(form, ink) }),
+    make('circle', { cx: x, cy: y, r: roundToTenth(r), 'stroke-width': 1.8, ...pipStyle(state, color) }),
     make('path', {
-      d: SIGNS[form],
+      d: PIP_ICONS[state],
       transform: `translate(${x} ${y}) scale(${(r / 9.5).toFixed(2)})`,
-      ...{ ...NONE, stroke: drawn, 'stroke-width': 2, 'stroke-linecap': 'round', 'stroke-linejoin': 'round' },
+      ...{ ...NO_FILL, stroke: iconColor, 'stroke-width': 2, 'stroke-linecap': 'round', 'stroke-linejoin': 'round' },
     }),
   ]
 }
 
-/** Pips, and the line of the majority behind the one that decides. @template T @param {Make<T>} make @param {Row} row @param {number} scale @returns {T} */
-function drawRow(make, { tally, x, y, words, first, gap, r }, scale) {
-  const ink = `--${tally.family}`
-  const line = rounded(first + (tally.needed - 0.5) * gap)
-  const titles = words.map((word, i) => {
-    const [at, size] = [words.length > 1 ? y + (i ? 12 : -5) * scale : y, (i ? 11.5 : 12.5) * scale]
-    return drawText(make, word, x, at, size, i ? { fill: '--muted' } : { fill: '--ink', 'font-weight': 600 })
+/**
+ * Draws a tally with its title, one pip per voter, and a vertical line at the majority threshold.
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {TallyRow} row
+ * @param {number} scale
+ * @returns {T}
+ */
+function drawTally(make, { tally, x, y, titleLines, firstPipX, gap, r }, scale) {
+  const color = `--${tally.family}`
+  const line = roundToTenth(firstPipX + (tally.needed - 0.5) * gap)
+  const titles = titleLines.map((title, i) => {
+    const [at, size] = [titleLines.length > 1 ? y + (i ? 12 : -5) * scale : y, (i ? 11.5 : 12.5) * scale]
+    return drawText(make, title, x, at, size, i ? { fill: '--muted' } : { fill: '--ink', 'font-weight': 600 })
   })
-  const pips = tally.pips.flatMap(({ id, form }, i) => {
-    const at = rounded(first + i * gap)
+  const pips = tally.pips.flatMap(({ id, state }, i) => {
+    const at = roundToTenth(firstPipX + i * gap)
     const label = gap > 24 * scale ? nodeName(id) : String(id)
     return [
-      ...drawPip(make, form, ink, at, y, r),
-      drawText(make, label, at, y + r + 9 * scale, 11.5 * scale, { ...MIDDLE, fill: '--muted' }),
+      ...drawPip(make, state, color, at, y, r),
+      drawText(make, label, at, y + r + 9 * scale, 11.5 * scale, { ...CENTERED, fill: '--muted' }),
     ]
   })
   return make(
@@ -134,7 +172,7 @@ function drawRow(make, { tally, x, y, words, first, gap, r }, scale) {
     ...titles,
     ...pips,
     make('path', {
-      d: `M${line} ${rounded(y - 14 * scale)}V${rounded(y + 13 * scale)}`,
+      d: `M${line} ${roundToTenth(y - 14 * scale)}V${roundToTenth(y + 13 * scale)}`,
       stroke: '--ink',
       'stroke-width': 2.4,
     }),

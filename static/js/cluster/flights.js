@@ -1,68 +1,77 @@
 /**
- * The messages between the nodes, as pills: what each says, and where it is. One that flies is where the clock has it; by
- * hand all wait at the receiver's door; what is held at a cut link waits before the wall. Equal ones that wait are a stack.
+ * Groups pending messages into flights, each of which the cluster view draws as one pill. Identical messages that
+ * are waiting in the same place form a single stack.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').State} State
- * @typedef {import('../model/pending.js').Waiting} Waiting
- * @typedef {import('../model/words.js').Label} Label
+ * @typedef {import('../model/pending.js').PendingMessage} PendingMessage
+ * @typedef {import('../model/format.js').MessageLabel} MessageLabel
  *
  * @typedef {object} Flight
- * @property {Waiting[]} waiting  the first is the next to be delivered
- * @property {'flies'|'door'|'wall'|'start'} place  start: it has not left its sender
- * @property {number} sent  virtual ms
+ * @property {PendingMessage[]} messages  The messages in the stack. The first is delivered next.
+ * @property {'inTransit'|'atReceiver'|'atPartition'|'inOutbox'} location  Where the messages are: in transit, waiting at the receiver,
+ *   held by a partition or in the sender's outbox.
+ * @property {number} sent  The virtual time at which the first message was sent, in milliseconds.
  * @property {number} due
- * @property {Label[]} labels  from the longest to the shortest; no more than a word and a term
+ * @property {MessageLabel[]} labels  Alternative labels, from longest to shortest, each with at most a name and a
+ *   term.
  */
-import { partOfWay, pending } from '../model/pending.js'
+import { flightProgress, listPendingMessages } from '../model/pending.js'
 import { FREE, HELD_AT_LINK } from '../model/types.js'
-import { messageLabels } from '../model/words.js'
+import { messageLabels } from '../model/format.js'
 
-/** With more nodes than these, pills have short words. */
-const WORDY = 5
+/** The largest cluster in which pills show long message names. */
+const MAX_NODES_FOR_LONG_LABELS = 5
 
-/** Words that are longer would cover the nodes, and short ones are no longer than that. */
-const [LONGEST, SHORT] = [10, 5]
+/** The maximum lengths of long and short message names. Longer text would cover the nodes. */
+const [MAX_LABEL_LENGTH, MAX_SHORT_LABEL_LENGTH] = [10, 5]
 
-/** @param {Journal} journal @param {State} state @returns {Flight[]} what arrives next comes first */
-export function flightsOf(journal, state) {
+/** @param {Journal} journal @param {State} state @returns {Flight[]} the flights, ordered by arrival time */
+export function groupFlights(journal, state) {
   /** @type {Map<string, Flight>} */
   const flights = new Map()
-  for (const waiting of pending(state)) {
-    const { m, due, hold, outbox } = waiting
-    const place = outbox
-      ? 'start'
+  for (const message of listPendingMessages(state)) {
+    const { m, due, hold, outbox } = message
+    const location = outbox
+      ? 'inOutbox'
       : hold === HELD_AT_LINK
-        ? 'wall'
+        ? 'atPartition'
         : state.run && due > state.t && hold === FREE
-          ? 'flies'
-          : 'door'
-    const labels = short(messageLabels(m), state.nodes.length - 1 > WORDY)
+          ? 'inTransit'
+          : 'atReceiver'
+    const labels = selectPillLabels(messageLabels(m), state.nodes.length - 1 > MAX_NODES_FOR_LONG_LABELS)
     const { word, term } = labels[0]
-    // At a wall it does not matter to whom they would go.
-    const way = place === 'flies' ? m.id : place === 'wall' ? m.f : `${m.f} ${m.o}`
-    const key = [place, way, hold, word, term, m.y].join()
+    // Messages held by a partition are stacked by sender, regardless of their destination.
+    const route = location === 'inTransit' ? m.id : location === 'atPartition' ? m.f : `${m.f} ${m.o}`
+    const key = [location, route, hold, word, term, m.y].join()
     const stack = flights.get(key)
-    if (stack) stack.waiting.push(waiting)
+    if (stack) stack.messages.push(message)
     else {
       const { sent } = journal.message(m.id)
-      flights.set(key, { waiting: [waiting], place, sent: sent ? (journal.event(sent).t ?? 0) : 0, due, labels })
+      flights.set(key, { messages: [message], location, sent: sent ? (journal.event(sent).t ?? 0) : 0, due, labels })
     }
   }
-  return [...flights.values()].sort((a, b) => a.due - b.due || a.waiting[0].m.id - b.waiting[0].m.id)
+  return [...flights.values()].sort((a, b) => a.due - b.due || a.messages[0].m.id - b.messages[0].m.id)
 }
 
-/** @param {Label[]} labels @param {boolean} many @returns {Label[]} */
-function short(labels, many) {
-  const plain = labels.filter(({ more, word }) => !more && word.length <= LONGEST)
+/** @param {MessageLabel[]} labels @param {boolean} isLargeCluster @returns {MessageLabel[]} */
+function selectPillLabels(labels, isLargeCluster) {
+  const plain = labels.filter(({ more, word }) => !more && word.length <= MAX_LABEL_LENGTH)
   const all = plain.filter(({ word }) => word)
-  const words = many ? all.filter((label, i) => label.word.length <= SHORT || i === all.length - 1) : all
-  const bare = plain.filter(({ word }) => !word)
-  return [...words, ...bare]
+  const named = isLargeCluster
+    ? all.filter((label, i) => label.word.length <= MAX_SHORT_LABEL_LENGTH || i === all.length - 1)
+    : all
+  const termOnly = plain.filter(({ word }) => !word)
+  return [...named, ...termOnly]
 }
 
-/** @param {Flight} flight @param {number} now  virtual ms @param {boolean} still  with reduced motion @returns {number} the part of its way that it has behind it */
-export function progress(flight, now, still) {
-  if (flight.place === 'flies') return partOfWay(flight, now, still)
-  return flight.place === 'start' ? 0 : 1
+/**
+ * @param {Flight} flight
+ * @param {number} now  The virtual time, in milliseconds.
+ * @param {boolean} reducedMotion  Whether the user prefers reduced motion.
+ * @returns {number} the fraction of the distance that the flight has traveled, from 0 to 1
+ */
+export function travelFraction(flight, now, reducedMotion) {
+  if (flight.location === 'inTransit') return flightProgress(flight, now, reducedMotion)
+  return flight.location === 'inOutbox' ? 0 : 1
 }

@@ -1,42 +1,93 @@
 /**
- * What is said of one entry, wherever a log is shown: its place says the index, the cell its term and what it holds.
+ * Describes a log entry, and the matchIndex and nextIndex markers under it, for every view that shows logs.
  *
  * @typedef {import('../model/types.js').NodeState} NodeState
- * @typedef {'new' | 'committed' | 'gone' | ''} Change  what the last event made of it
+ *
+ * @typedef {'new' | 'committed' | 'gone' | ''} EntryChange  How the most recent event changed the entry.
  *
  * @typedef {object} LogCell
  * @property {number} index
  * @property {number} term
- * @property {string} words  what it holds
- * @property {string[]} forms  as it is written beside the term, from the longest to the shortest
- * @property {boolean} committed  as far as the node knows
- * @property {boolean} waits  it is not on disk yet
+ * @property {string} fullText  The entry's full text.
+ * @property {string[]} labels  Alternative labels for the entry, from longest to shortest.
+ * @property {boolean} committed  Whether the node knows that the entry is committed.
+ * @property {boolean} unflushed  Whether the entry has not been flushed to disk yet.
  */
-import { NOT_ON_DISK } from '../diagram/log-signs.js'
-import { entryForms, entryWords } from '../model/entries.js'
 
-/** @param {NodeState} node @param {number} index  of an entry that its log holds @returns {LogCell} */
+import { INDEX_SYMBOLS, UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
+import { entryLabels, formatEntry } from '../model/entries.js'
+import { nodeName } from '../model/names.js'
+import { LEADER } from '../model/types.js'
+
+/**
+ * @param {NodeState} node
+ * @param {number} index  The index of an entry. The function throws an error if the log does not contain it.
+ * @returns {LogCell}
+ */
 export function logCell({ log, commit, writes, diskLast }, index) {
   const entry = log.at(index)
-  if (!entry) throw new Error(`the log has no entry ${index}`)
-  const waits = writes > 0 && index > diskLast
-  const forms = entryForms(entry)
+  if (!entry) throw new Error(`the log has no entry at index ${index}`)
+  const unflushed = writes > 0 && index > diskLast
+  const labels = entryLabels(entry)
   return {
     index,
     term: entry[0],
-    words: entryWords(entry),
-    forms: waits ? [...forms.map(form => `${NOT_ON_DISK} ${form}`), NOT_ON_DISK] : forms,
+    fullText: formatEntry(entry),
+    labels: unflushed ? [...labels.map(label => `${UNFLUSHED_SYMBOL} ${label}`), UNFLUSHED_SYMBOL] : labels,
     committed: index <= commit,
-    waits,
+    unflushed,
   }
 }
 
-/** As it is spoken, and as `expect` has it but for the commas. @param {LogCell} cell @returns {string} "entry 4, term 1, set y 7, not committed" */
-export const cellWords = ({ index, term, words, committed, waits }) =>
-  `entry ${index}, term ${term}, ${words}, ${committed ? 'committed' : 'not committed'}${waits ? ', not on disk' : ''}`
+/**
+ * Describes a log entry for screen readers.
+ * @param {LogCell} cell
+ * @returns {string} text such as "entry 4, term 1, set y 7, not committed"
+ */
+export const describeLogCell = ({ index, term, fullText, committed, unflushed }) =>
+  `entry ${index}, term ${term}, ${fullText}, ${committed ? 'committed' : 'not committed'}${unflushed ? ', not on disk' : ''}`
 
-/** What a snapshot covers, as `expect` has it. @param {import('../model/log.js').Log} log @returns {string[]} from the longest form to the shortest */
-export const snapshotForms = ({ snapshotIndex, snapshotTerm }) => [
+/**
+ * Formats a log's snapshot in the notation of a scenario's `expect` step.
+ * @param {import('../model/log.js').Log} log
+ * @returns {string[]} alternative labels, from longest to shortest
+ */
+export const snapshotLabels = ({ snapshotIndex, snapshotTerm }) => [
   `snapshot ${snapshotIndex}/t${snapshotTerm}`,
   `${snapshotIndex}/t${snapshotTerm}`,
 ]
+
+/**
+ * @typedef {{sign: 'match' | 'next', index: number, leader: number, term: number, line: number}} IndexMarker
+ *   A leader's matchIndex or nextIndex for a follower (Figure 2). `line` is 0 for the leader with the highest term
+ *   and increases by one for each stale leader.
+ */
+
+/** @param {Pick<IndexMarker, 'sign' | 'line'>} mark @returns {string} the symbol that represents the marker */
+export const markerSymbol = ({ sign, line }) => INDEX_SYMBOLS[sign][line && 1]
+
+/**
+ * @param {IndexMarker} mark
+ * @returns {string} the marker's description for screen readers, such as "nextIndex at N-1"
+ */
+export const describeMarker = ({ sign, leader }) => `${sign}Index at ${nodeName(leader)}`
+
+/**
+ * @param {NodeState[]} nodes
+ * @returns {NodeState[]} the running nodes that believe they are the leader, highest term first
+ */
+export const findLeaders = nodes => nodes.filter(n => n.up && n.role === LEADER).sort((a, b) => b.term - a.term)
+
+/**
+ * @param {NodeState[]} leaders
+ * @param {number} node
+ * @returns {IndexMarker[]} the markers that the leaders have for the node's log
+ */
+export const markersForNode = (leaders, node) =>
+  leaders.flatMap(({ id, term, next, match }, line) =>
+    id === node || !next[node]
+      ? []
+      : /** @type {const} */ (['match', 'next'])
+          .map(sign => ({ sign, index: { match, next }[sign][node], leader: id, term, line }))
+          .filter(mark => mark.index > 0),
+  )

@@ -1,33 +1,35 @@
 /**
- * Which indexes the logs are shown at. Whatever their length, only a few entries are looked at.
+ * Chooses which log indexes the log table shows. It reads only a few entries, however long the logs are.
  *
  * @typedef {import('../model/log.js').Log} Log
- * @typedef {{from: number, to: number, hidden?: boolean}} Column  one index, all that only snapshots hold, or what is left out
+ * @typedef {{from: number, to: number, hidden?: boolean}} Column  A single index, the range covered by snapshots,
+ *   or a hidden range.
  */
 
-/** With fewer columns than this, none is spared for where the logs part. */
-const ROOM_TO_PIN = 5
+/** The minimum number of columns needed to dedicate one to the index at which the logs diverge. */
+const MIN_COLUMNS_TO_PIN = 5
 
-/** So many columns are there before there are entries for them. */
-const FIRST = 8
+/** The number of columns shown while the logs are still shorter than that. */
+const INITIAL_COLUMNS = 8
 
 /**
  * @internal
  * @param {Log[]} logs
- * @returns {number} the first index at which one of them has not what the longest has, 0 if there is none
+ * @returns {number} the first index at which any log differs from the longest log, or 0 if they all match
  */
-export function partingIndex(logs) {
+export function findDivergenceIndex(logs) {
   if (logs.length === 0) return 0
   const longest = logs.reduce((a, b) => (b.lastIndex > a.lastIndex ? b : a))
-  const partings = logs.map(log => partingFrom(longest, log)).filter(index => index <= longest.lastIndex)
-  return partings.length > 0 ? Math.min(...partings) : 0
+  const divergences = logs.map(log => findFirstDifference(longest, log)).filter(index => index <= longest.lastIndex)
+  return divergences.length > 0 ? Math.min(...divergences) : 0
 }
 
 /**
- * Halves what is in question: entries of the same index and term follow the same entries (Log Matching, §5.3).
- * @param {Log} longer @param {Log} log @returns {number} the first index at which they differ
+ * Finds where two logs diverge by binary search, which is valid because entries with the same index and term have
+ * identical prefixes (Log Matching, §5.3).
+ * @param {Log} longer @param {Log} log @returns {number} the first index at which the logs differ
  */
-function partingFrom(longer, log) {
+function findFirstDifference(longer, log) {
   let same = Math.min(log.lastIndex, Math.max(longer.snapshotIndex, log.snapshotIndex))
   let other = log.lastIndex + 1
   while (other - same > 1) {
@@ -39,46 +41,65 @@ function partingFrom(longer, log) {
 }
 
 /**
- * The end of the logs and one index more, which is sent next; and, if that is earlier, the index at which they part.
- * @param {Log[]} logs @param {number} room  for how many columns @param {number} [wanted]  an index to begin at, 0 for the end
- * @param {Log[]} [members]  those whose parting matters
+ * Selects the columns of the log table: the end of the logs, the next free index and, if there is space, the index
+ * at which the logs diverge.
+ * @param {Log[]} logs @param {number} maxColumns  The number of columns that fit. @param {number} [startIndex]  The first index to show,
+ *   or 0 to show the end of the logs.
+ * @param {Log[]} [members]  The logs to check for divergence.
  * @returns {Column[]}
  */
-export function columnsOf(logs, room, wanted = 0, members = logs) {
-  const held = logs.filter(log => log.lastIndex > 0)
-  const end = Math.max(0, ...held.map(log => log.lastIndex)) + 1
-  const first = Math.min(end, ...held.map(log => log.firstIndex))
-  const covered = first > 1 ? 1 : 0 // the column that stands for what only snapshots hold
+export function selectColumns(logs, maxColumns, startIndex = 0, members = logs) {
+  const nonEmpty = logs.filter(log => log.lastIndex > 0)
+  const end = Math.max(0, ...nonEmpty.map(log => log.lastIndex)) + 1
+  const first = Math.min(end, ...nonEmpty.map(log => log.firstIndex))
+  const covered = first > 1 ? 1 : 0 // One column stands for all indexes that exist only in snapshots.
   const count = covered + end - first + 1
-  /** @param {number} place @returns {Column} */
-  const column = place =>
-    place < covered ? { from: 1, to: first - 1 } : { from: first + place - covered, to: first + place - covered }
+  /** @param {number} position @returns {Column} */
+  const column = position =>
+    position < covered
+      ? { from: 1, to: first - 1 }
+      : { from: first + position - covered, to: first + position - covered }
   /** @param {number} index */
-  const placeOf = index => Math.max(0, index - first + covered)
-  /** @param {number} place @param {number} length */
-  const shown = (place, length) => Array.from({ length }, (_, i) => column(place + i))
-  /** What is left out between two places. @param {number} place @param {number} next @returns {Column[]} */
-  const hidden = (place, next) =>
-    next > place ? [{ from: column(place).from, to: column(next - 1).to, hidden: true }] : []
+  const positionOf = index => Math.max(0, index - first + covered)
+  /** @param {number} position @param {number} length */
+  const visibleColumns = (position, length) => Array.from({ length }, (_, i) => column(position + i))
+  /**
+   * Returns a hidden column for the positions from `position` up to `next`, if there are any.
+   * @param {number} position
+   * @param {number} next
+   * @returns {Column[]}
+   */
+  const hiddenColumn = (position, next) =>
+    next > position ? [{ from: column(position).from, to: column(next - 1).to, hidden: true }] : []
 
-  if (count <= room) return shown(0, Math.max(count, Math.min(room, FIRST)))
-  const fit = Math.max(1, room - 1)
-  if (wanted > 0) {
-    const start = Math.min(placeOf(wanted), count - fit)
-    return [...hidden(0, start), ...shown(start, fit), ...hidden(start + fit, count)]
+  if (count <= maxColumns) return visibleColumns(0, Math.max(count, Math.min(maxColumns, INITIAL_COLUMNS)))
+  const fit = Math.max(1, maxColumns - 1)
+  if (startIndex > 0) {
+    const start = Math.min(positionOf(startIndex), count - fit)
+    return [...hiddenColumn(0, start), ...visibleColumns(start, fit), ...hiddenColumn(start + fit, count)]
   }
-  const parting = partingIndex(members)
-  const pinned = placeOf(parting)
-  if (parting && room >= ROOM_TO_PIN && pinned < lastStart(count, fit)) {
-    const start = lastStart(count, fit - 1)
-    return [...hidden(0, pinned), column(pinned), ...hidden(pinned + 1, start), ...shown(start, fit - 1)]
+  const divergence = findDivergenceIndex(members)
+  const pinned = positionOf(divergence)
+  if (divergence && maxColumns >= MIN_COLUMNS_TO_PIN && pinned < tailStart(count, fit)) {
+    const start = tailStart(count, fit - 1)
+    return [
+      ...hiddenColumn(0, pinned),
+      column(pinned),
+      ...hiddenColumn(pinned + 1, start),
+      ...visibleColumns(start, fit - 1),
+    ]
   }
-  const start = lastStart(count, fit)
-  return [...hidden(0, start), ...shown(start, fit)]
+  const start = tailStart(count, fit)
+  return [...hiddenColumn(0, start), ...visibleColumns(start, fit)]
 }
 
-/** Where the end begins. It moves on by a few places at a time, so that cells stand still while entries come. @param {number} count @param {number} fit */
-function lastStart(count, fit) {
+/**
+ * Returns the position of the first column when the end of the logs is shown. It advances several columns at a time
+ * so that cells do not shift with every new entry.
+ * @param {number} count
+ * @param {number} fit
+ */
+function tailStart(count, fit) {
   const step = Math.ceil(fit / 4)
   return Math.ceil((count - fit) / step) * step
 }

@@ -1,82 +1,104 @@
 /**
- * What an event did to the logs, and which of their entries decided it.
+ * Determines how an event changed the logs and which log entries decided its outcome.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').Event} Event
  * @typedef {import('../model/log.js').Log} Log
- * @typedef {{node: number, index: number}} Place
- * @typedef {{node: number, added: number, committed: number, upTo: number, before: Log}} LogChange
- *   added: the first new index; committed, upTo: the last committed index before and after it
+ * @typedef {{node: number, index: number}} LogPosition
+ * @typedef {{node: number, added: number, oldCommit: number, newCommit: number, before: Log}} LogChange
+ *   A change to one node's log. `added` is the first new index, and `oldCommit` and `newCommit` are the commit
+ *   index before and after the event.
  */
-import { valueOf } from '../model/fold.js'
+import { changedValue } from '../model/state.js'
 
-/** By the names of notes: which of its numbers is the index at the node, and which that at the sender of the message. @internal @type {Record<string, [own: number, sender?: number]>} */
-export const DECIDED_BY = {
-  'vote-log': [2, 0],
-  'pre-vote-log': [2, 0],
+/**
+ * For each note name, the positions of the note's arguments that hold the deciding log index at the node and at the
+ * message's sender. @internal
+ * @type {Record<string, [own: number, sender?: number]>}
+ */
+export const DECISIVE_INDEX_ARGS = {
+  'vote-log-behind': [2, 0],
+  'pre-vote-log-behind': [2, 0],
   'prev-missing': [0, 0],
   'prev-conflict': [0, 0],
   conflict: [0, 0],
-  'conflict-kept': [0, 0],
+  'conflict-ignored': [0, 0],
   'conflict-replaced': [0, 0],
-  'log-cut': [0],
+  'log-truncated': [0],
   appended: [0],
   'commit-old-term': [0],
 }
 
-/** The notes of a commit, which the copies decide. */
-const COUNTED = ['committed', 'committed-old-term']
+/** The names of the commit notes, whose outcome depends on which nodes have replicated the entry. */
+const COMMIT_NOTES = ['committed', 'committed-old-term']
 
-/** @param {Event} e @param {Journal} journal @returns {Place[]} the entries, or the places without one, that decided it */
-export function decisiveCells(e, journal) {
+/**
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {LogPosition[]} the log positions that decided the event's outcome, including positions with a missing entry
+ */
+export function findDecisiveEntries(e, journal) {
   const node = e.at ?? 0
   const sender = e.m ? journal.message(e.m).message.f : 0
   return (e.why ?? [])
     .flatMap(([name, ...numbers]) => {
-      if (COUNTED.includes(name)) return copies(journal, e.n, node, Number(numbers[0]))
-      const [own, its] = DECIDED_BY[name] ?? []
+      if (COMMIT_NOTES.includes(name)) return findReplicas(journal, e.n, node, Number(numbers[0]))
+      const [nodeArg, senderArg] = DECISIVE_INDEX_ARGS[name] ?? []
       return [
-        { node, index: own === undefined ? 0 : Number(numbers[own]) },
-        { node: sender, index: its === undefined ? 0 : Number(numbers[its]) },
+        { node, index: nodeArg === undefined ? 0 : Number(numbers[nodeArg]) },
+        { node: sender, index: senderArg === undefined ? 0 : Number(numbers[senderArg]) },
       ]
     })
-    .filter(place => place.index > 0)
+    .filter(position => position.index > 0)
 }
 
 /**
- * What an explanation rests on: the entries that decided its events, and those that came to a log by them.
- * @param {Iterable<number>} events @param {Journal} journal @returns {(Place & {seq: number})[]} seq: the event
+ * Returns the log positions that an explanation depends on: those that decided its events and those that its events
+ * stored.
+ * @param {Iterable<number>} events @param {Journal} journal @returns {(LogPosition & {seq: number})[]} the positions,
+ *   each with the sequence number of its event
  */
-export function explainedCells(events, journal) {
+export function findExplanationEntries(events, journal) {
   return [...events].flatMap(seq => {
     const event = journal.event(seq)
     const stored = event.why?.find(([name]) => name === 'stored')
-    const places = decisiveCells(event, journal)
-    if (stored) places.push({ node: event.at ?? 0, index: Number(stored[2]) })
-    return places.map(place => ({ ...place, seq }))
+    const positions = findDecisiveEntries(event, journal)
+    if (stored) positions.push({ node: event.at ?? 0, index: Number(stored[2]) })
+    return positions.map(position => ({ ...position, seq }))
   })
 }
 
-/** The copies that count, as far as the leader knows. @param {Journal} journal @param {number} seq @param {number} leader @param {number} index @returns {Place[]} */
-function copies(journal, seq, leader, index) {
+/**
+ * Returns the log positions of the voters that have stored the entry at `index`, as far as the leader knows.
+ * @param {Journal} journal
+ * @param {number} seq
+ * @param {number} leader
+ * @param {number} index
+ * @returns {LogPosition[]}
+ */
+function findReplicas(journal, seq, leader, index) {
   const { match, voters, oldVoters, writes, diskLast } = journal.at(seq).nodes[leader]
   /** @param {number} node */
-  const stores = node => (node === leader ? !writes || diskLast >= index : match[node] >= index)
-  return match.flatMap((_, node) => ((voters | oldVoters) & (1 << node) && stores(node) ? [{ node, index }] : []))
+  const hasEntry = node => (node === leader ? !writes || diskLast >= index : match[node] >= index)
+  return match.flatMap((_, node) => ((voters | oldVoters) & (1 << node) && hasEntry(node) ? [{ node, index }] : []))
 }
 
-/** @param {Event} e @param {Journal} journal @returns {LogChange | null} null if it left all logs as they were */
-export function logChange(e, journal) {
-  const commit = valueOf(e, 'commit')
-  if (!e.at || (!e.log && !commit && valueOf(e, 'last') === undefined)) return null
+/**
+ * @param {Event} e
+ * @param {Journal} journal
+ * @returns {LogChange | null} the change, or null if the event changed no log or commit index
+ */
+export function computeLogChange(e, journal) {
+  const commit = changedValue(e, 'commit')
+  if (!e.at || (!e.log && !commit && changedValue(e, 'last') === undefined)) return null
   const before = journal.at(e.n - 1).nodes[e.at]
   const { log } = journal.at(e.n).nodes[e.at]
   if (!before) return null
   return {
     node: e.at,
     added: log.lastIndex - (e.log?.length ?? 0) + 1,
-    committed: before.commit,
-    upTo: commit ?? before.commit,
+    oldCommit: before.commit,
+    newCommit: commit ?? before.commit,
     before: before.log,
   }
 }

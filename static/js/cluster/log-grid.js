@@ -1,40 +1,43 @@
 /**
- * <rp-logs>: the logs of all nodes at the cursor, index under index, and what leaders know of them. Its property
- * `model` is what <rp-diagram> is given; what is done to it, it announces by the same events, rp-select and
- * rp-menu, and by rp-why: {target, title} asks how an entry came to its place.
+ * Defines <rp-logs>, a table of every node's log at the cursor, aligned by index. It takes the same `model` as
+ * <rp-diagram> and emits rp-select and rp-menu, as well as rp-why when the user asks how an entry got into a log.
  *
  * @typedef {import('../diagram/diagram.js').DiagramModel} DiagramModel
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('./log-events.js').LogChange} LogChange
- * @typedef {import('./log-events.js').Place} Place
- * @typedef {DiagramModel & {told?: number}} LogModel  told: the event that the caption tells of, else the cursor's
+ * @typedef {import('./log-events.js').LogPosition} LogPosition
+ * @typedef {DiagramModel & {captionEvent?: number}} LogModel  `captionEvent` is the event that the caption describes. It
+ *   defaults to the cursor.
  */
-import { atNextFrame, emit, html, measure } from '../diagram/elements.js'
-import { standing } from '../model/membership.js'
+import { createFrameScheduler, emit, html, measure } from '../diagram/elements.js'
+import { nonVoterStatus } from '../model/membership.js'
 import { nodeName } from '../model/names.js'
-import { drawKey, drawTable } from './log-drawing.js'
-import { decisiveCells, explainedCells, logChange } from './log-events.js'
-import { fittedTable } from './log-fit.js'
-import { watchCells } from './log-keys.js'
+import { renderLogLegend, renderLogTable, watchTableKeys } from './log-table.js'
+import { computeLogChange, findDecisiveEntries, findExplanationEntries } from './log-events.js'
+import { fitLogTable } from './log-layout.js'
 
 export class LogGrid extends HTMLElement {
   /** @type {LogModel | null} */
   #model = null
-  #drawSoon = atNextFrame(this, () => this.#draw())
-  /** The index that was asked for, 0 for the end of the logs. */
-  #from = 0
+  #drawSoon = createFrameScheduler(this, () => this.#draw())
+  /** The first index that the user asked to see, or 0 to follow the end of the logs. */
+  #startIndex = 0
   #size = { width: 0, em: 0 }
-  /** @type {{seq: number, change: LogChange | null, decisive: Place[]}} what the event did that is told of */
-  #told = { seq: -1, change: null, decisive: [] }
-  /** @type {{events?: Set<number>, places: (Place & {seq: number})[]}} what the explanation on show rests on */
-  #why = { places: [] }
+  /**
+   * @type {{seq: number, change: LogChange | null, decisive: LogPosition[]}} The cached effects of the event that the caption describes.
+   */
+  #eventEffects = { seq: -1, change: null, decisive: [] }
+  /**
+   * @type {{events?: Set<number>, positions: (LogPosition & {seq: number})[]}} The cached log positions that the current explanation depends on.
+   */
+  #explanationCache = { positions: [] }
   /** @type {import('./log-layout.js').LogTable | null} */
-  #shown = null
-  #key = html('p', { class: 'lg-key' })
+  #layout = null
+  #legend = html('p', { class: 'lg-key' })
   #table = html('table', { role: 'grid', 'aria-label': 'Logs' })
-  #resized = new ResizeObserver(() => {
+  #resizeObserver = new ResizeObserver(() => {
     const em = parseFloat(getComputedStyle(this).fontSize)
-    const width = this.#key.clientWidth
+    const width = this.#legend.clientWidth
     if (width === this.#size.width && em === this.#size.em) return
     this.#size = { width, em }
     this.#draw()
@@ -42,33 +45,33 @@ export class LogGrid extends HTMLElement {
 
   connectedCallback() {
     if (Object.hasOwn(this, 'model')) {
-      // It was given before this module had come.
+      // The model was assigned before the element was upgraded, so assign it again through the setter.
       const { model } = this
       Reflect.deleteProperty(this, 'model')
       this.model = model
     }
     if (!this.#table.isConnected) {
-      this.append(this.#key, this.#table)
-      watchCells(this.#table)
-      this.#table.addEventListener('click', e => this.#press(e))
-      this.#table.addEventListener('contextmenu', e => this.#press(e))
+      this.append(this.#legend, this.#table)
+      watchTableKeys(this.#table)
+      this.#table.addEventListener('click', e => this.#onActivate(e))
+      this.#table.addEventListener('contextmenu', e => this.#onActivate(e))
       this.#table.addEventListener('keydown', e => {
-        if (e.key === 'Enter') this.#press(e)
+        if (e.key === 'Enter') this.#onActivate(e)
       })
     }
-    this.#resized.observe(this)
-    this.#resized.observe(this.#key) // it grows with the type
+    this.#resizeObserver.observe(this)
+    this.#resizeObserver.observe(this.#legend) // The legend's size changes with the font size.
   }
 
   disconnectedCallback() {
-    this.#resized.disconnect()
+    this.#resizeObserver.disconnect()
   }
 
   /** @param {LogModel | null} model */
   set model(model) {
     if (model?.journal !== this.#model?.journal) {
-      this.#from = 0
-      this.#told.seq = -1
+      this.#startIndex = 0
+      this.#eventEffects.seq = -1
     }
     this.#model = model
     this.#drawSoon()
@@ -84,64 +87,85 @@ export class LogGrid extends HTMLElement {
     const { journal, cursor, selection } = model
     const state = journal.at(cursor)
     const nodes = state.nodes.slice(1)
-    const standings = nodes.map(n => standing(journal, state, n))
-    const view = { nodes, from: this.#from, ...this.#events(model) }
-    const table = fittedTable(view, { ...this.#size, measure, standings })
-    this.#from = table.from
-    this.#shown = table
-    drawTable(this.#table, table, { nodes, standings, selected: selection?.kind === 'node' ? selection.id : 0 })
-    drawKey(this.#key, table)
+    const memberStatuses = nodes.map(n => nonVoterStatus(journal, state, n))
+    const view = { nodes, from: this.#startIndex, ...this.#getHighlights(model) }
+    const table = fitLogTable(view, { ...this.#size, measure, memberStatuses })
+    this.#startIndex = table.from
+    this.#layout = table
+    renderLogTable(this.#table, table, {
+      nodes,
+      memberStatuses,
+      selected: selection?.kind === 'node' ? selection.id : 0,
+    })
+    renderLogLegend(this.#legend, table)
   }
 
-  /** What the last event did, and what decided it or the events of the explanation. @param {LogModel} model */
-  #events({ journal, cursor, told = cursor, why }) {
-    if (this.#told.seq !== told) {
-      const event = told > 0 ? journal.event(told) : null
-      this.#told = {
-        seq: told,
-        change: event && logChange(event, journal),
-        decisive: event ? decisiveCells(event, journal) : [],
+  /**
+   * Returns the latest log change and the entries to highlight as decisive, either for the current event or for the
+   * explanation.
+   * @param {LogModel} model
+   */
+  #getHighlights({ journal, cursor, captionEvent = cursor, explanation }) {
+    if (this.#eventEffects.seq !== captionEvent) {
+      const event = captionEvent > 0 ? journal.event(captionEvent) : null
+      this.#eventEffects = {
+        seq: captionEvent,
+        change: event && computeLogChange(event, journal),
+        decisive: event ? findDecisiveEntries(event, journal) : [],
       }
     }
-    if (!why) return this.#told
-    if (this.#why.events !== why) this.#why = { events: why, places: explainedCells(why, journal) }
-    return { change: this.#told.change, decisive: this.#why.places.filter(({ seq }) => seq <= cursor) }
+    if (!explanation) return this.#eventEffects
+    if (this.#explanationCache.events !== explanation)
+      this.#explanationCache = { events: explanation, positions: findExplanationEntries(explanation, journal) }
+    return {
+      change: this.#eventEffects.change,
+      decisive: this.#explanationCache.positions.filter(({ seq }) => seq <= cursor),
+    }
   }
 
-  /** What a click, or Enter, on a cell asks for. @param {Event} e */
-  #press(e) {
+  /** Handles a click, a context menu request or the Enter key on a cell. @param {Event} e */
+  #onActivate(e) {
     const cell = e.target instanceof Element && e.target.closest('th, td')
-    if (!(cell instanceof HTMLTableCellElement) || !this.#shown || !this.#model) return
-    const { columns, rows } = this.#shown
+    if (!(cell instanceof HTMLTableCellElement) || !this.#layout || !this.#model) return
+    const { columns, rows } = this.#layout
     const row = rows[/** @type {HTMLTableRowElement} */ (cell.parentElement).rowIndex - 1]
     const column = columns[cell.cellIndex - 1]
-    const place = row?.cells[cell.cellIndex - 1]
-    if (e.type === 'contextmenu' && (place || !row)) return
+    const gridCell = row?.cells[cell.cellIndex - 1]
+    if (e.type === 'contextmenu' && (gridCell || !row)) return
     e.preventDefault()
-    if (place?.kind === 'hidden') this.#open(place)
-    else if (!row && column?.hidden) this.#open(column)
-    else if (row) announce(cell, row.id, place)
+    if (gridCell?.kind === 'hidden') this.#revealColumns(gridCell)
+    else if (!row && column?.hidden) this.#revealColumns(column)
+    else if (row) emitCellEvent(cell, row.id, gridCell)
   }
 
-  /** Shows entries that were left out, those first that are nearest to what is shown. @param {import('./log-columns.js').Column} hidden */
-  #open({ from, to }) {
-    const shown = this.#shown?.columns.filter(column => !column.hidden) ?? []
+  /**
+   * Pages the table toward a hidden range of entries, starting with the entries nearest to the visible ones.
+   * @param {import('./log-columns.js').Column} hidden
+   */
+  #revealColumns({ from, to }) {
+    const shown = this.#layout?.columns.filter(column => !column.hidden) ?? []
     const later = from > shown[shown.length - 1].to
-    this.#from = later ? from : Math.max(from, to - shown.length + 1)
+    this.#startIndex = later ? from : Math.max(from, to - shown.length + 1)
     this.#draw()
   }
 }
 
-/** @param {HTMLElement} cell @param {number} id  of the node @param {import('./log-layout.js').GridCell} [place]  in its log, or else the node itself is meant */
-function announce(cell, id, place) {
+/**
+ * @param {HTMLElement} cell
+ * @param {number} id  The ID of the node whose row was activated.
+ * @param {import('./log-layout.js').GridCell} [gridCell]  The activated log cell. If omitted, the node's menu opens.
+ */
+function emitCellEvent(cell, id, gridCell) {
   const name = nodeName(id)
-  if (!place) {
+  if (!gridCell) {
     emit(cell, 'rp-select', { kind: 'node', id })
     emit(cell, 'rp-menu', { kind: 'node', id, anchor: cell.getBoundingClientRect(), element: cell })
-  } else if (place.kind === 'entry' || place.kind === 'snapshot') {
+  } else if (gridCell.kind === 'entry' || gridCell.kind === 'snapshot') {
     const title =
-      place.kind === 'entry' ? `entry ${place.to} of ${name} is there` : `${name} has a snapshot up to ${place.to}`
-    emit(cell, 'rp-why', { target: { entry: id, index: place.to }, title })
+      gridCell.kind === 'entry'
+        ? `Why does ${name} have entry ${gridCell.to}?`
+        : `Why does ${name} have a snapshot through index ${gridCell.to}?`
+    emit(cell, 'rp-why', { target: { entry: id, index: gridCell.to }, title })
   }
 }
 

@@ -1,71 +1,92 @@
 /**
- * What moves when somebody takes a step, and when: a message that was handled flies to its receiver, which then shows what it
- * makes of it and sends what it has to say; backwards the same, the other way round. Over more than one step the picture only
- * fades. While time flows, the clock moves the messages, and only their arrival is shown.
+ * Plans the message animations for a cursor change. A handled message flies to its receiver, which then sends its
+ * replies; stepping backward reverses this. Larger jumps only fade, and timed playback animates only arrivals.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
- * @typedef {import('./pills.js').Pill} Pill
- * @typedef {Pick<Pill, 'flight'|'x'|'y'>} Seen  a message, or a stack of them, and where it is
- * @typedef {{journal: Journal, from: number, to: number, flows: boolean}} Step  events; flows: the clock moves the messages
+ * @typedef {import('./pill-layout.js').Pill} Pill
+ * @typedef {Pick<Pill, 'flight'|'x'|'y'>} PlacedFlight  A message or stack of messages with its position.
+ * @typedef {{journal: Journal, from: number, to: number, timeIsRunning: boolean}} CursorChange  A cursor change between two events.
+ *   `timeIsRunning` is true during timed playback.
  *
  * @typedef {object} Move
- * @property {number} id  of the message
- * @property {'arrives'|'falls'|'unsent'|'leaves'|'returns'|'shifts'} how  unsent, returns: backwards in time, to its sender and from its receiver
- * @property {number} node  at which it ends or begins
- * @property {number} wait  ms before it begins
- * @property {number} time  ms that it takes
- * @property {[number, number]} [by]  so far it shifts
+ * @property {number} id  The message ID.
+ * @property {'arrives'|'falls'|'unsent'|'leaves'|'returns'|'shifts'} kind  The kind of animation. When stepping
+ *   backward, 'unsent' returns a message to its sender and 'returns' brings it back out of its receiver.
+ * @property {number} node  The node at which the animation starts or ends.
+ * @property {number} delay  The delay before the animation starts, in milliseconds.
+ * @property {number} duration  The duration of the animation, in milliseconds.
+ * @property {[number, number]} [offset]  For a shift, the old position relative to the new one, in pixels.
  *
- * @typedef {object} Moves
- * @property {boolean} fades  nothing moves: too much has happened
- * @property {Move[]} all
+ * @typedef {object} MovePlan
+ * @property {boolean} crossfade  Whether to fade the whole view instead, because the cursor skipped several events.
+ * @property {Move[]} moves
  */
 
-const FLIGHT = 250
-const BACK = 160
-/** From the door into the node, where the clock has brought it. */
-const ARRIVAL = 120
-const DROP = 200
+const FLIGHT_MS = 250
+const REVERSE_MS = 160
+/** The duration of the final hop into the receiver during timed playback, in milliseconds. */
+const ARRIVAL_MS = 120
+const DROP_MS = 200
 
-/** What happens by the way, in the same step as something else. */
-const BY_THE_WAY = new Set(['send', 'park', 'lose', 'clock', 'section', 'start'])
+/** The kinds of events that accompany another event and do not count as a separate step. */
+const INCIDENTAL_EVENTS = new Set(['send', 'park', 'lose', 'clock', 'section', 'start'])
 
-/** @param {Step} step @returns {boolean} whether no more than one thing happened */
-function isSingle({ journal, from, to }) {
+/** @param {CursorChange} step @returns {boolean} whether the cursor change spans at most one significant event */
+function isSingleStep({ journal, from, to }) {
   const between = journal.events(Math.min(from, to), Math.max(from, to))
-  return between.length < 64 && between.filter(e => !BY_THE_WAY.has(e.k)).length <= 1
+  return between.length < 64 && between.filter(e => !INCIDENTAL_EVENTS.has(e.k)).length <= 1
 }
 
-/** @param {Step} step @param {Seen[]} before  what was on show @param {Seen[]} now  what is @returns {Moves} */
-export function movesOf(step, before, now) {
-  const { journal, from, to, flows } = step
-  if (from === to) return { fades: false, all: [] }
-  if (!flows && !isSingle(step)) return { fades: true, all: [] }
-  const back = to < from
-  const places = placesOf(before)
-  const still = placesOf(now)
-  const gone = before
-    .map(({ flight }) => flight.waiting[0].m)
-    .filter(({ id }) => !still.has(id))
+/**
+ * @param {CursorChange} step
+ * @param {PlacedFlight[]} before  The messages displayed before the cursor change.
+ * @param {PlacedFlight[]} after  The messages displayed after the cursor change.
+ * @returns {MovePlan}
+ */
+export function planMoves(step, before, after) {
+  const { journal, from, to, timeIsRunning } = step
+  if (from === to) return { crossfade: false, moves: [] }
+  if (!timeIsRunning && !isSingleStep(step)) return { crossfade: true, moves: [] }
+  const backward = to < from
+  const oldPositions = indexByMessage(before)
+  const newPositions = indexByMessage(after)
+  const exits = before
+    .map(({ flight }) => flight.messages[0].m)
+    .filter(({ id }) => !newPositions.has(id))
     .map(({ id, f, o }) => {
-      if (back) return move(id, 'unsent', f, 0, BACK)
-      const arrives = journal.message(id).how === 'handle'
-      return arrives ? move(id, 'arrives', o, 0, flows ? ARRIVAL : FLIGHT) : move(id, 'falls', 0, 0, DROP)
+      if (backward) return createMove(id, 'unsent', f, 0, REVERSE_MS)
+      const arrives = journal.message(id).outcome === 'handle'
+      return arrives
+        ? createMove(id, 'arrives', o, 0, timeIsRunning ? ARRIVAL_MS : FLIGHT_MS)
+        : createMove(id, 'falls', 0, 0, DROP_MS)
     })
-  if (flows) return { fades: false, all: gone }
-  const arrived = Math.max(0, ...gone.map(({ how, time }) => (how === 'arrives' ? time : 0)))
-  const others = now.flatMap(({ flight, x, y }) => {
-    const { id, f, o } = flight.waiting[0].m
-    const was = places.get(id)
-    if (!was) return [back ? move(id, 'returns', o, 0, BACK) : move(id, 'leaves', f, arrived, FLIGHT)]
-    const by = /** @type {[number, number]} */ ([was.x - x, was.y - y])
-    return Math.hypot(...by) > 1 ? [{ ...move(id, 'shifts', 0, 0, BACK), by }] : []
+  if (timeIsRunning) return { crossfade: false, moves: exits }
+  const arrivalTime = Math.max(0, ...exits.map(({ kind, duration }) => (kind === 'arrives' ? duration : 0)))
+  const others = after.flatMap(({ flight, x, y }) => {
+    const { id, f, o } = flight.messages[0].m
+    const old = oldPositions.get(id)
+    if (!old)
+      return [
+        backward ? createMove(id, 'returns', o, 0, REVERSE_MS) : createMove(id, 'leaves', f, arrivalTime, FLIGHT_MS),
+      ]
+    const offset = /** @type {[number, number]} */ ([old.x - x, old.y - y])
+    return Math.hypot(...offset) > 1 ? [{ ...createMove(id, 'shifts', 0, 0, REVERSE_MS), offset }] : []
   })
-  return { fades: false, all: [...gone, ...others] }
+  return { crossfade: false, moves: [...exits, ...others] }
 }
 
-/** @param {number} id @param {Move['how']} how @param {number} node @param {number} wait @param {number} time @returns {Move} */
-const move = (id, how, node, wait, time) => ({ id, how, node, wait, time })
+/**
+ * @param {number} id
+ * @param {Move['kind']} kind
+ * @param {number} node
+ * @param {number} delay
+ * @param {number} duration
+ * @returns {Move}
+ */
+const createMove = (id, kind, node, delay, duration) => ({ id, kind, node, delay, duration })
 
-/** @param {Seen[]} shown @returns {Map<number, Seen>} by message, also those below others */
-const placesOf = shown => new Map(shown.flatMap(one => one.flight.waiting.map(({ m }) => [m.id, one])))
+/**
+ * @param {PlacedFlight[]} shown
+ * @returns {Map<number, PlacedFlight>} the pills keyed by message ID, including every message in a stack
+ */
+const indexByMessage = shown => new Map(shown.flatMap(placed => placed.flight.messages.map(({ m }) => [m.id, placed])))

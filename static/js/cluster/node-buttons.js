@@ -1,5 +1,5 @@
 /**
- * The nodes and the clients as buttons that hold their drawing.
+ * Renders each node and client of the cluster view as a button that contains its SVG drawing.
  *
  * @typedef {import('./cluster-scene.js').ClusterScene} ClusterScene
  * @typedef {import('../diagram/diagram.js').DiagramModel} DiagramModel
@@ -7,24 +7,24 @@
 import { html, svg } from '../diagram/elements.js'
 import { nodeName } from '../model/names.js'
 import { isClient } from '../model/types.js'
-import { stateWords } from '../model/words.js'
-import { leftOf } from './clocks.js'
+import { describeNodeState } from '../model/format.js'
+import { remainingTime } from './timers.js'
 import { drawClient, drawNode } from './draw-nodes.js'
 
-/** Arcs turn so often, in ms, and no more. */
-const TURN_MS = 33
+/** The minimum interval between updates of the timer rings, in milliseconds. */
+const TIMER_UPDATE_MS = 33
 
 export class NodeButtons {
   /** @type {Map<number, HTMLButtonElement>} */
   #buttons = new Map()
-  #turned = 0
+  #lastTimerUpdate = 0
 
   /** @param {HTMLElement} root */
   constructor(root) {
     this.root = root
   }
 
-  /** @returns {HTMLButtonElement[]} the nodes in their order, then the clients */
+  /** @returns {HTMLButtonElement[]} the node buttons in ID order, followed by the client buttons */
   get buttons() {
     return [...this.#buttons.values()]
   }
@@ -39,64 +39,80 @@ export class NodeButtons {
     const { ring } = scene
     const old = this.#buttons
     this.#buttons = new Map()
-    const lit = litNodes(model)
+    const highlighted = findHighlightedNodes(model)
     for (const spot of [...ring.nodes, ...ring.clients]) {
       const { id, x, y, r } = spot
-      const button = old.get(id) ?? this.#create(id, model.may !== 'look')
+      const button = old.get(id) ?? this.#create(id, model.access !== 'look')
       old.delete(id)
       this.#buttons.set(id, button)
       button.style.translate = `${(x - r).toFixed(1)}px ${(y - r).toFixed(1)}px`
       button.style.width = button.style.height = `${(2 * r).toFixed(1)}px`
       button.classList.toggle('selected', model.selection?.kind === 'node' && model.selection.id === id)
-      button.classList.toggle('lit', lit.has(id))
-      const name = isClient(id) ? nodeName(id) : nodeWords(scene, id)
+      button.classList.toggle('lit', highlighted.has(id))
+      const name = isClient(id) ? nodeName(id) : describeNode(scene, id)
       const drawing = isClient(id)
         ? drawClient(svg, r)
         : drawNode(svg, scene.state.nodes[id], ring, {
-            standing: scene.standings[id],
-            clock: scene.clocks[id],
+            memberStatus: scene.memberStatuses[id],
+            timer: scene.timers[id],
             now,
           })
       button.replaceChildren(html('span', { class: 'unseen' }, name), svg('svg', { 'aria-hidden': 'true' }, ...drawing))
     }
-    for (const gone of old.values()) gone.remove()
-    if (!this.buttons.some(one => one.tabIndex === 0)) this.buttons[0].tabIndex = 0
+    for (const stale of old.values()) stale.remove()
+    if (!this.buttons.some(button => button.tabIndex === 0)) this.buttons[0].tabIndex = 0
   }
 
-  /** @param {number} id @param {boolean} menus */
-  #create(id, menus) {
+  /** @param {number} id @param {boolean} hasMenus */
+  #create(id, hasMenus) {
     const button = html('button', {
       class: isClient(id) ? 'cl-node cl-client' : 'cl-node',
       type: 'button',
       'data-node': id,
       tabindex: -1,
-      ...(menus ? { 'aria-haspopup': 'menu' } : {}),
+      ...(hasMenus ? { 'aria-haspopup': 'menu' } : {}),
     })
     this.root.append(button)
     return button
   }
 
-  /** Turns the arcs to what is left of the timers. @param {ClusterScene} scene @param {number} now */
-  turn({ clocks }, now) {
+  /**
+   * Updates the timer rings to show the time remaining at virtual time `now`.
+   * @param {ClusterScene} scene
+   * @param {number} now
+   */
+  updateTimers({ timers }, now) {
     const time = performance.now()
-    if (time - this.#turned < TURN_MS) return
-    this.#turned = time
-    clocks.forEach((clock, id) => {
-      if (!clock) return
+    if (time - this.#lastTimerUpdate < TIMER_UPDATE_MS) return
+    this.#lastTimerUpdate = time
+    timers.forEach((timer, id) => {
+      if (!timer) return
       const arc = this.#buttons.get(id)?.querySelector('.left')
-      arc?.setAttribute('stroke-dasharray', `${leftOf(clock, now).toFixed(1)} ${clock.full}`)
+      arc?.setAttribute('stroke-dasharray', `${remainingTime(timer, now).toFixed(1)} ${timer.ringDuration}`)
     })
   }
 }
 
-/** Whom the event is about that is looked at, or those of the explanation on show; all start together. @internal @param {Pick<DiagramModel, 'journal'|'cursor'|'why'>} model @returns {Set<number>} */
-export function litNodes({ journal, cursor, why }) {
-  const events = (why?.size ? [...why] : cursor ? [cursor] : []).map(seq => journal.event(seq))
+/**
+ * Returns the IDs of the nodes involved in the current explanation or event. Start events are ignored because all
+ * nodes start together. @internal
+ * @param {Pick<DiagramModel, 'journal'|'cursor'|'explanation'>} model
+ * @returns {Set<number>}
+ */
+export function findHighlightedNodes({ journal, cursor, explanation }) {
+  const events = (explanation?.size ? [...explanation] : cursor ? [cursor] : []).map(seq => journal.event(seq))
   return new Set(events.map(({ k, at = 0 }) => (k === 'start' ? 0 : at)))
 }
 
-/** @param {ClusterScene} scene @param {number} id @returns {string} "N-3, candidate, term 2, cut off" */
-function nodeWords({ state, standings, remarks }, id) {
-  const cut = remarks[id].filter(({ text, counted }) => counted || text.startsWith('cut off'))
-  return [`${nodeName(id)}, ${stateWords(state.nodes[id], standings[id])}`, ...cut.map(one => one.text)].join(', ')
+/**
+ * @param {ClusterScene} scene
+ * @param {number} id
+ * @returns {string} a screen reader label such as "N-3, candidate, term 2, partitioned"
+ */
+function describeNode({ state, memberStatuses, remarks }, id) {
+  const extras = remarks[id].filter(({ text, inTally }) => inTally || text.startsWith('partitioned'))
+  return [
+    `${nodeName(id)}, ${describeNodeState(state.nodes[id], memberStatuses[id])}`,
+    ...extras.map(remark => remark.text),
+  ].join(', ')
 }

@@ -1,113 +1,135 @@
 /**
- * The messages as buttons that hold their drawing, and the ways on which they fly.
+ * Renders each message pill in the cluster view as a button, along with its path and trail.
  *
- * @typedef {import('./pills.js').Pill} Pill
+ * @typedef {import('./pill-layout.js').Pill} Pill
  * @typedef {import('../diagram/diagram.js').DiagramModel} DiagramModel
- * @typedef {import('../model/pending.js').Waiting} Waiting
- * @typedef {{pill: Pill, button: HTMLButtonElement, way: SVGElement, trail: SVGElement, look: string}} Shown
+ * @typedef {import('../model/pending.js').PendingMessage} PendingMessage
+ * @typedef {{pill: Pill, button: HTMLButtonElement, path: SVGElement, trail: SVGElement, renderKey: string}} PillView
  */
 import { html, svg } from '../diagram/elements.js'
-import { handleName, messageFamily } from '../model/words.js'
-import { drawPill, drawTrail, drawWay } from './draw-pills.js'
-import { sizeOf } from './pills.js'
+import { describePendingMessage, messageFamily } from '../model/format.js'
+import { drawPill, drawTrail, drawMessagePath } from './draw-pills.js'
+import { pillSize } from './pill-layout.js'
 
 export class PillButtons {
-  /** By the message that a click delivers. @type {Map<number, Shown>} */
-  #shown = new Map()
+  /** The displayed pills, keyed by the ID of the message that a click delivers. @type {Map<number, PillView>} */
+  #views = new Map()
 
-  /** @param {HTMLElement} root @param {SVGElement} ways */
-  constructor(root, ways) {
+  /** @param {HTMLElement} root @param {SVGElement} paths */
+  constructor(root, paths) {
     this.root = root
-    this.ways = ways
+    this.paths = paths
   }
 
-  /** Messages have no order here that dragging could change. @returns {HTMLButtonElement[]} */
+  /**
+   * Always empty, because messages cannot be reordered by dragging in the cluster view.
+   * @returns {HTMLButtonElement[]}
+   */
   get buttons() {
     return []
   }
 
-  /** @returns {Shown[]} what arrives next comes first */
-  get shown() {
-    return [...this.#shown.values()]
+  /** @returns {PillView[]} the displayed pills, ordered by arrival time */
+  get views() {
+    return [...this.#views.values()]
   }
 
-  /** @param {number} id @returns {Waiting | undefined} */
-  waiting(id) {
-    return this.#shown.get(id)?.pill.flight.waiting[0]
+  /** @param {number} id @returns {PendingMessage | undefined} */
+  pendingMessage(id) {
+    return this.#views.get(id)?.pill.flight.messages[0]
   }
 
   /** @param {Pill[]} pills @param {DiagramModel} model */
   update(pills, model) {
-    const old = this.#shown
-    const focused = this.shown.findIndex(one => one.button === document.activeElement)
-    this.#shown = new Map()
+    const old = this.#views
+    const focused = this.views.findIndex(view => view.button === document.activeElement)
+    this.#views = new Map()
     for (const pill of pills) {
-      const { id } = pill.flight.waiting[0].m
-      const one = old.get(id) ?? this.#create(id, pill)
+      const { id } = pill.flight.messages[0].m
+      const view = old.get(id) ?? this.#create(id, pill)
       old.delete(id)
-      this.#shown.set(id, one)
-      this.#dress(one, pill, model)
+      this.#views.set(id, view)
+      this.#render(view, pill, model)
     }
-    for (const { button, way, trail } of old.values()) for (const part of [button, way, trail]) part.remove()
+    for (const { button, path, trail } of old.values()) for (const element of [button, path, trail]) element.remove()
     if (focused >= 0 && !this.root.contains(document.activeElement))
-      (this.shown[Math.min(focused, this.shown.length - 1)]?.button ?? this.root.querySelector('button'))?.focus()
+      (this.views[Math.min(focused, this.views.length - 1)]?.button ?? this.root.querySelector('button'))?.focus()
   }
 
-  /** Puts each where it is by now. @param {Pill[]} pills @param {DiagramModel} model */
+  /**
+   * Moves the existing pills to their positions for the current frame.
+   * @param {Pill[]} pills
+   * @param {DiagramModel} model
+   */
   move(pills, model) {
-    if (pills.length !== this.#shown.size) {
+    if (pills.length !== this.#views.size) {
       this.update(pills, model)
       return
     }
     for (const pill of pills) {
-      const one = this.#shown.get(pill.flight.waiting[0].m.id)
-      if (one) this.#dress(one, pill, model)
+      const view = this.#views.get(pill.flight.messages[0].m.id)
+      if (view) this.#render(view, pill, model)
     }
   }
 
-  /** @param {number} id @param {Pill} pill @returns {Shown} */
+  /** @param {number} id @param {Pill} pill @returns {PillView} */
   #create(id, pill) {
     const button = html('button', { class: 'cl-pill', type: 'button', 'data-message': id, tabindex: -1 })
-    const [way, trail] = [svg('g'), drawTrail(svg, pill)]
+    const [path, trail] = [svg('g'), drawTrail(svg, pill)]
     this.root.append(button)
-    this.ways.append(way, trail)
-    return { pill, button, way, trail, look: '' }
+    this.paths.append(path, trail)
+    return { pill, button, path, trail, renderKey: '' }
   }
 
-  /** @param {Shown} one @param {Pill} pill @param {DiagramModel} model */
-  #dress(one, pill, { selection, may }) {
-    const { button, way, trail } = one
+  /** @param {PillView} view @param {Pill} pill @param {DiagramModel} model */
+  #render(view, pill, { selection, access }) {
+    const { button, path, trail } = view
     const { flight, face, x, y, from } = pill
-    const { w, h } = sizeOf(pill)
-    one.pill = pill
+    const { w, h } = pillSize(pill)
+    view.pill = pill
     button.style.transform = `translate(${(x - w / 2).toFixed(1)}px, ${(y - h / 2).toFixed(1)}px)`
-    trail.style.transform = trailTo(from, x, y)
-    const chosen = selection?.kind === 'message' && flight.waiting.some(({ m }) => m.id === selection.id)
-    const look = [face.word, face.term, face.w, flight.place, flight.waiting.length, ...from, chosen, may].join()
-    if (look === one.look) return
-    one.look = look
-    const [first] = flight.waiting
-    const more = flight.waiting.length - 1
+    trail.style.transform = trailTransform(from, x, y)
+    const isSelected = selection?.kind === 'message' && flight.messages.some(({ m }) => m.id === selection.id)
+    const renderKey = [
+      face.word,
+      face.term,
+      face.w,
+      flight.location,
+      flight.messages.length,
+      ...from,
+      isSelected,
+      access,
+    ].join()
+    if (renderKey === view.renderKey) return
+    view.renderKey = renderKey
+    const [first] = flight.messages
+    const extraCount = flight.messages.length - 1
     const name =
-      handleName(first) +
-      (flight.place === 'flies' ? `, due at ${flight.due} ms` : '') +
-      (more ? `, and ${more} more` : '')
+      describePendingMessage(first) +
+      (flight.location === 'inTransit' ? `, due at ${flight.due} ms` : '') +
+      (extraCount ? `, and ${extraCount} more` : '')
     button.title = name
-    button.className = `cl-pill ${messageFamily(first.m)}${chosen ? ' selected' : ''}`
-    button.setAttribute('aria-disabled', String(may !== undefined && may !== 'act'))
+    button.className = `cl-pill ${messageFamily(first.m)}${isSelected ? ' selected' : ''}`
+    button.setAttribute('aria-disabled', String(access !== undefined && access !== 'act'))
     button.style.width = `${w.toFixed(1)}px`
     button.style.height = `${h.toFixed(1)}px`
     button.replaceChildren(
       html('span', { class: 'unseen' }, name),
       svg('svg', { 'aria-hidden': 'true' }, ...drawPill(svg, pill)),
     )
-    way.replaceChildren(...drawWay(svg, pill))
-    trail.classList.toggle('held', flight.place === 'wall')
+    path.replaceChildren(...drawMessagePath(svg, pill))
+    trail.classList.toggle('held', flight.location === 'atPartition')
   }
 }
 
-/** @param {[number, number]} from @param {number} x @param {number} y @param {number} [part]  of it @returns {string} what lays a trail of length 1 between two points */
-export function trailTo([ax, ay], x, y, part = 1) {
+/**
+ * @param {[number, number]} from
+ * @param {number} x
+ * @param {number} y
+ * @param {number} [fraction]  The fraction of the distance to cover.
+ * @returns {string} the CSS transform that stretches a trail of length 1 from the start point to (x, y)
+ */
+export function trailTransform([ax, ay], x, y, fraction = 1) {
   const [dx, dy] = [x - ax, y - ay]
-  return `translate(${ax.toFixed(1)}px, ${ay.toFixed(1)}px) rotate(${Math.atan2(dy, dx).toFixed(4)}rad) scale(${(part * Math.hypot(dx, dy)).toFixed(1)}, 1)`
+  return `translate(${ax.toFixed(1)}px, ${ay.toFixed(1)}px) rotate(${Math.atan2(dy, dx).toFixed(4)}rad) scale(${(fraction * Math.hypot(dx, dy)).toFixed(1)}, 1)`
 }

@@ -1,107 +1,230 @@
 /**
- * How far a candidate has its majority, or a leader that of an entry: who said yes, whose reply is on its way, who is
- * missing, who said no, and where the line is that has to be reached.
+ * Computes and lays out tallies, which show a candidate's progress toward a majority of votes or a leader's progress
+ * in replicating its last entry.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').NodeState} NodeState
  * @typedef {import('../model/types.js').State} State
- * @typedef {import('../model/majorities.js').Majority} Majority
- * @typedef {'yes'|'comes'|'waits'|'declines'|'no'} Form  comes, declines: a yes or a no that is on its way
+ * @typedef {import('../model/majorities.js').QuorumTally} QuorumTally
+ * @typedef {import('./ring-layout.js').Ring} Ring
+ * @typedef {import('../diagram/metrics.js').Measure} Measure
+ *
+ * @typedef {'yes'|'yesInFlight'|'waits'|'noInFlight'|'no'} PipState  The state of one voter. 'waits' means that it has not
+ *   replied yet.
  *
  * @typedef {object} Tally
  * @property {number} node
  * @property {number} term
  * @property {'vote'|'append'} family
- * @property {string} about  "votes", "entry 4", "old servers"
+ * @property {string} subject  The subject of the tally, such as "votes" or "entry 4".
  * @property {number} needed
- * @property {number} had
- * @property {{id: number, form: Form}[]} pips
+ * @property {number} count
+ * @property {{id: number, state: PipState}[]} pips
  */
-import { electedBy, majorities, storedBy } from '../model/majorities.js'
+
+import { electionTallies, replicationTallies, tallyQuorums } from '../model/majorities.js'
 import { nodeName, nodeNames } from '../model/names.js'
 import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
-import { valueOf } from '../model/fold.js'
+import { changedValue } from '../model/state.js'
 
-/** @type {Form[]} */
-const ORDER = ['yes', 'comes', 'waits', 'declines', 'no']
+/** @type {PipState[]} */
+const PIP_ORDER = ['yes', 'yesInFlight', 'waits', 'noInFlight', 'no']
 
-/** @param {Journal} journal @param {State} state @returns {Tally[]} the latest term first */
-export function talliesOf(journal, state) {
+/**
+ * @param {Journal} journal
+ * @param {State} state
+ * @returns {Tally[]} the tallies of all candidates and leaders, highest term first
+ */
+export function computeTallies(journal, state) {
   return state.nodes
     .filter(node => node.up && node.role !== FOLLOWER)
     .sort((a, b) => b.term - a.term || b.role - a.role)
-    .flatMap(node => (node.role === LEADER ? ofLeader(journal, state, node) : ofCandidate(state, node)))
+    .flatMap(node => (node.role === LEADER ? leaderTallies(journal, state, node) : candidateTallies(state, node)))
 }
 
 /** @param {State} state @param {NodeState} node */
-function ofCandidate(state, node) {
-  const [type, about] = node.role === PRE_CANDIDATE ? ['pvr', 'pre-votes'] : ['rvr', 'votes']
-  /** @type {Map<number, Form>} */
-  const coming = new Map()
-  for (const m of replies(state, node, type)) if (!m.ok || isOf(m, node)) coming.set(m.f, m.ok ? 'comes' : 'declines')
-  return majorities(node, node.granted, node.refused).map(one => tally(node, 'vote', about, one, coming))
+function candidateTallies(state, node) {
+  const [type, subject] = node.role === PRE_CANDIDATE ? ['pvr', 'pre-votes'] : ['rvr', 'votes']
+  /** @type {Map<number, PipState>} */
+  const inFlight = new Map()
+  for (const m of pendingReplies(state, node, type))
+    if (!m.ok || isCurrentReply(m, node)) inFlight.set(m.f, m.ok ? 'yesInFlight' : 'noInFlight')
+  return tallyQuorums(node, node.granted, node.refused).map(quorum =>
+    buildTally(node, 'vote', subject, quorum, inFlight),
+  )
 }
 
-/** Whether a reply still counts. @param {import('../model/types.js').Message} m @param {NodeState} node */
-const isOf = (m, node) => node.role !== CANDIDATE || m.t === node.term
+/**
+ * Reports whether a reply applies to the candidate's current election.
+ * @param {import('../model/types.js').Message} m
+ * @param {NodeState} node
+ */
+const isCurrentReply = (m, node) => node.role !== CANDIDATE || m.t === node.term
 
-/** The copies of its last entry; before anybody else has one, the votes that it was elected by. @param {Journal} journal @param {State} state @param {NodeState} node */
-function ofLeader(journal, state, node) {
+/**
+ * Returns the replication tallies for a leader's last entry. A new leader whose entry no follower has stored yet
+ * shows its election tallies instead.
+ * @param {Journal} journal
+ * @param {State} state
+ * @param {NodeState} node
+ */
+function leaderTallies(journal, state, node) {
   const { lastIndex } = node.log
   if (lastIndex <= node.commit) return []
-  /** @type {Map<number, Form>} */
-  const coming = new Map()
-  const stored = storedBy(node, lastIndex)
-  if (stored.every(({ had }) => had < 2)) {
-    const elected = electedLately(journal, state, node)
+  /** @type {Map<number, PipState>} */
+  const inFlight = new Map()
+  const stored = replicationTallies(node, lastIndex)
+  if (stored.every(({ count }) => count < 2)) {
+    const elected = findRecentElection(journal, state, node)
     if (elected) {
-      for (const m of replies(state, node, 'rvr')) if (m.t === node.term) coming.set(m.f, m.ok ? 'comes' : 'declines')
-      return electedBy(journal, elected).map(one => tally(node, 'vote', 'votes', one, coming))
+      for (const m of pendingReplies(state, node, 'rvr'))
+        if (m.t === node.term) inFlight.set(m.f, m.ok ? 'yesInFlight' : 'noInFlight')
+      return electionTallies(journal, elected).map(quorum => buildTally(node, 'vote', 'votes', quorum, inFlight))
     }
   }
-  for (const m of replies(state, node, 'aer')) if (m.ok && (m.mi ?? 0) >= lastIndex) coming.set(m.f, 'comes')
-  return stored.map(one => tally(node, 'append', `entry ${lastIndex}`, one, coming))
+  for (const m of pendingReplies(state, node, 'aer'))
+    if (m.ok && (m.mi ?? 0) >= lastIndex) inFlight.set(m.f, 'yesInFlight')
+  return stored.map(quorum => buildTally(node, 'append', `entry ${lastIndex}`, quorum, inFlight))
 }
 
-/** How many events after its election the votes are still of interest. */
-const LATELY = 100
+/** The number of events for which a new leader's election tally can remain visible. */
+const RECENT_ELECTION_EVENTS = 100
 
-/** @param {Journal} journal @param {State} state @param {NodeState} node @returns {number} the event that made it leader, 0 if that is long ago, or it has taken a command since */
-function electedLately(journal, { n }, { id }) {
-  for (let seq = n; seq > Math.max(0, n - LATELY); seq--) {
+/**
+ * @param {Journal} journal
+ * @param {State} state
+ * @param {NodeState} node
+ * @returns {number} the event that elected the node, or 0 if the election is not recent or the node has appended an entry since
+ */
+function findRecentElection(journal, { n }, { id }) {
+  for (let seq = n; seq > Math.max(0, n - RECENT_ELECTION_EVENTS); seq--) {
     const event = journal.event(seq)
     if (event.at !== id) continue
-    if (valueOf(event, 'role') === LEADER) return event.k === 'handle' ? seq : 0
+    if (changedValue(event, 'role') === LEADER) return event.k === 'handle' ? seq : 0
     if (event.log) return 0
   }
   return 0
 }
 
-/** Those on their way to a node. @param {State} state @param {NodeState} node @param {string} type */
-const replies = (state, { id }, type) =>
+/**
+ * Returns the pending messages of the given type that are addressed to the node.
+ * @param {State} state
+ * @param {NodeState} node
+ * @param {string} type
+ */
+const pendingReplies = (state, { id }, type) =>
   state.nodes
-    .flatMap(one => [...(one.id === id ? one.in : []), ...one.out])
+    .flatMap(node => [...(node.id === id ? node.in : []), ...node.out])
     .flatMap(({ m }) => (m.o === id && m.y === type ? [m] : []))
 
-/** @param {NodeState} node @param {Tally['family']} family @param {string} about @param {Majority} majority @param {Map<number, Form>} coming @returns {Tally} */
-function tally(node, family, about, { of, needed, had, voters }, coming) {
-  const pips = voters.map(({ id, says }) => ({ id, form: (says === 'waits' && coming.get(id)) || says }))
-  pips.sort((a, b) => ORDER.indexOf(a.form) - ORDER.indexOf(b.form))
-  return { node: node.id, term: node.term, family, about: of ? `${about}, ${of}` : about, needed, had, pips }
+/**
+ * @param {NodeState} node
+ * @param {Tally['family']} family
+ * @param {string} subject
+ * @param {QuorumTally} majority
+ * @param {Map<number, PipState>} inFlight
+ * @returns {Tally}
+ */
+function buildTally(node, family, subject, { group, needed, count, voters }, inFlight) {
+  const pips = voters.map(({ id, status }) => ({ id, state: (status === 'waits' && inFlight.get(id)) || status }))
+  pips.sort((a, b) => PIP_ORDER.indexOf(a.state) - PIP_ORDER.indexOf(b.state))
+  return {
+    node: node.id,
+    term: node.term,
+    family,
+    subject: group ? `${subject}, ${group}` : subject,
+    needed,
+    count,
+    pips,
+  }
 }
 
-/** @param {Tally} tally @returns {string} "2 of 5, needs 3" */
-export const score = ({ family, had, needed, pips }) =>
-  `${family === 'append' ? 'on ' : ''}${had} of ${pips.length}${had < needed ? `, needs ${needed}` : ': a majority'}`
+/** @param {Tally} tally @returns {string} text such as "2 of 5, needs 3" */
+export const formatScore = ({ family, count, needed, pips }) =>
+  `${family === 'append' ? 'on ' : ''}${count} of ${pips.length}${count < needed ? `, needs ${needed}` : ', a majority'}`
 
-/** @type {Record<Form, string>} */
-const WORDS = { yes: 'yes', comes: 'yes, on its way', waits: 'no word yet', declines: 'no, on its way', no: 'no' }
+/** @type {Record<PipState, string>} */
+const PIP_LABELS = {
+  yes: 'yes',
+  yesInFlight: 'yes, in flight',
+  waits: 'no reply yet',
+  noInFlight: 'no, in flight',
+  no: 'no',
+}
 
-/** @param {Tally} tally @returns {string} it as one sentence */
-export function tallySentence(tally) {
-  const groups = ORDER.map(form => [form, tally.pips.filter(pip => pip.form === form).map(pip => pip.id)])
-  const said = groups.flatMap(([form, ids]) =>
-    ids.length ? [`${WORDS[/** @type {Form} */ (form)]}: ${nodeNames(/** @type {number[]} */ (ids))}`] : [],
+/** @param {Tally} tally @returns {string} a description of the tally for screen readers */
+export function describeTally(tally) {
+  const groups = PIP_ORDER.map(state => [state, tally.pips.filter(pip => pip.state === state).map(pip => pip.id)])
+  const parts = groups.flatMap(([state, ids]) =>
+    ids.length ? [`${PIP_LABELS[/** @type {PipState} */ (state)]}: ${nodeNames(/** @type {number[]} */ (ids))}`] : [],
   )
-  return `${nodeName(tally.node)}, term ${tally.term}, ${tally.about}: ${score(tally)}. ${said.join('; ')}.`
+  return `${nodeName(tally.node)}, term ${tally.term}, ${tally.subject}: ${formatScore(tally)}. ${parts.join('; ')}.`
+}
+
+/**
+ * @typedef {object} TallyRow  The position and size of one tally.
+ * @property {Tally} tally
+ * @property {number} x  The left edge of the tally.
+ * @property {number} y  The vertical center of the pips.
+ * @property {number} w
+ * @property {string[]} titleLines  One or two lines of text to the left of the pips.
+ * @property {number} firstPipX  The x coordinate of the first pip's center.
+ * @property {number} gap  The distance between adjacent pips.
+ * @property {number} r
+ * @property {boolean} showsNames  Whether node names are shown below the pips.
+ */
+
+/** The gap between two tallies, in pixels at scale 1. */
+const TALLY_GAP = 24
+
+/** The width reserved on the right for the "+N more" button, in pixels at scale 1. */
+const MORE_BUTTON_WIDTH = 96
+
+/** The alternative tally layouts, from widest to narrowest. */
+const TALLY_LAYOUTS = [
+  { lines: 2, gap: 30 },
+  { lines: 2, gap: 25 },
+  { lines: 1, gap: 25 },
+  { lines: 0, gap: 22 },
+  { lines: 0, gap: 19 },
+]
+
+/**
+ * Lays out as many tallies as fit side by side below the ring, using more compact layouts as needed.
+ * @param {Tally[]} tallies
+ * @param {Ring} ring
+ * @param {Measure} measure
+ * @returns {TallyRow[]}
+ */
+export function layoutTallies(tallies, { width, stripTop, scale }, measure) {
+  const maxWidth = width - MORE_BUTTON_WIDTH * scale
+  for (let count = tallies.length; count > 0; count--) {
+    const shown = tallies.slice(0, count)
+    for (const { lines, gap } of TALLY_LAYOUTS) {
+      const sized = shown.map(tally => {
+        const titleLines = formatTitle(tally, lines)
+        const titleWidth = Math.max(
+          ...titleLines.map((line, i) => measure(line, (i ? 11.5 : 12.5) * scale, i ? 400 : 600)),
+        )
+        return { tally, titleLines, titleWidth, w: titleWidth + (8 + gap * tally.pips.length) * scale }
+      })
+      const totalWidth = sized.reduce((sum, item) => sum + item.w, (count - 1) * TALLY_GAP * scale)
+      if (totalWidth > maxWidth - 8) continue
+      let x = Math.min((width - totalWidth) / 2, maxWidth - totalWidth)
+      return sized.map(({ titleWidth, ...item }) => {
+        const row = { ...item, x, y: stripTop + 17 * scale, gap: gap * scale, r: Math.min(9.5, gap / 2 - 1.5) * scale }
+        x += item.w + TALLY_GAP * scale
+        return { ...row, firstPipX: row.x + titleWidth + (8 + gap / 2) * scale, showsNames: true }
+      })
+    }
+  }
+  return []
+}
+
+/** @param {Tally} tally @param {number} lines @returns {string[]} */
+function formatTitle(tally, lines) {
+  const name = nodeName(tally.node)
+  if (!lines) return [name]
+  const title = tally.family === 'vote' ? `${tally.subject} for ${name}` : `${tally.subject} of ${name}`
+  return [title.charAt(0).toUpperCase() + title.slice(1), ...(lines > 1 ? [formatScore(tally)] : [])]
 }

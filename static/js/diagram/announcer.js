@@ -1,18 +1,18 @@
 /**
- * The diagram in words, for screen readers: the last events as a list, and the caption
- * of the newest announced, not more often than one can follow.
+ * Describes the sequence diagram to screen readers. It lists recent events and announces the latest caption,
+ * debounced so that announcements do not pile up.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  */
 import { captionAt } from '../model/captions.js'
-import { eventSentence } from '../model/sentences.js'
+import { eventSentence } from '../model/event-text.js'
 import { html } from './elements.js'
 
-const LISTED = 30
-const QUIET_MS = 350
+const MAX_LISTED_EVENTS = 30
+const DEBOUNCE_MS = 350
 
 export class Announcer {
-  #list = html('ol', { 'aria-label': 'Last events', tabindex: -1 })
+  #list = html('ol', { 'aria-label': 'Recent events', tabindex: -1 })
   #live = html('div', { 'aria-live': 'polite' })
   #timer = 0
   /** @type {{journal: Journal, cursor: number} | null} */
@@ -23,20 +23,23 @@ export class Announcer {
   /** @param {Journal} journal @param {number} cursor */
   update(journal, cursor) {
     if (this.#announced?.journal === journal && this.#announced.cursor === cursor) return
-    const first = !this.#announced
+    const isFirstUpdate = !this.#announced
     this.#announced = { journal, cursor }
     clearTimeout(this.#timer)
-    this.#timer = window.setTimeout(() => this.#announce(journal, cursor, first), first ? 0 : QUIET_MS)
+    this.#timer = window.setTimeout(
+      () => this.#announce(journal, cursor, isFirstUpdate),
+      isFirstUpdate ? 0 : DEBOUNCE_MS,
+    )
   }
 
-  /** @param {Journal} journal @param {number} cursor @param {boolean} first */
-  #announce(journal, cursor, first) {
-    const events = journal.events(Math.max(0, cursor - LISTED), Math.min(cursor, journal.length))
+  /** @param {Journal} journal @param {number} cursor @param {boolean} isFirstUpdate */
+  #announce(journal, cursor, isFirstUpdate) {
+    const events = journal.events(Math.max(0, cursor - MAX_LISTED_EVENTS), Math.min(cursor, journal.length))
     const listed = events.filter(e => e.k !== 'send')
     this.#list.replaceChildren(...listed.map(e => html('li', { value: e.n }, eventSentence(e, journal))))
     const caption = captionAt(journal, cursor)
-    const words = caption && !first && `Event ${caption.seq}. ${caption.text}`
-    // In the editor every pause in typing brings another journal, mostly with the same end.
-    if (words && words !== this.#live.textContent) this.#live.textContent = words
+    const announcement = caption && !isFirstUpdate && `Event ${caption.seq}. ${caption.text}`
+    // The editor creates a new journal after each pause in typing, so skip announcements that have not changed.
+    if (announcement && announcement !== this.#live.textContent) this.#live.textContent = announcement
   }
 }

@@ -1,13 +1,20 @@
 /**
- * The zoomed-out diagram, where words no longer fit: drawn on a canvas.
+ * Paints the sequence diagram on a canvas at zoom levels that are too small for text. At the smallest levels, bars
+ * that count messages replace the arrows.
  *
  * @typedef {import('./scene.js').Scene} Scene
  * @typedef {import('./layout.js').View} View
  * @typedef {import('./metrics.js').Metrics} Metrics
+ * @typedef {import('../model/types.js').Event} Event
  */
-import { termColour } from '../model/words.js'
 
-const NAMES = [
+import { messageFamily, termColor } from '../model/format.js'
+import { CLIENT } from '../model/types.js'
+import { unfoldedEvents } from './fold-layout.js'
+import { layoutLifelines } from './lifelines.js'
+import { TOP_PADDING, emptyScene } from './scene.js'
+
+const COLOR_NAMES = [
   'bg',
   'line',
   'muted',
@@ -32,14 +39,14 @@ const NAMES = [
   'term-8',
 ]
 
-/** @typedef {Record<string, string>} Colours */
+/** @typedef {Record<string, string>} Colors */
 
 /**
- * Prepares a canvas for the part of the diagram from top to bottom.
+ * Sizes, positions and clears the canvas so that it covers the diagram from `top` to `bottom`, in pixels.
  * @param {HTMLCanvasElement} canvas @param {number} width @param {number} top @param {number} bottom
- * @returns {{pen: CanvasRenderingContext2D, colours: Colours}}
+ * @returns {{ctx: CanvasRenderingContext2D, colors: Colors}}
  */
-export function prepare(canvas, width, top, bottom) {
+export function prepareCanvas(canvas, width, top, bottom) {
   const ratio = window.devicePixelRatio || 1
   const [w, h] = [Math.round(width * ratio), Math.round((bottom - top) * ratio)]
   if (canvas.width !== w) canvas.width = w
@@ -48,85 +55,175 @@ export function prepare(canvas, width, top, bottom) {
   canvas.style.height = `${bottom - top}px`
   canvas.style.transform = `translateY(${top}px)`
   const style = getComputedStyle(canvas)
-  const colours = Object.fromEntries(NAMES.map(n => [n, style.getPropertyValue(`--${n}`).trim() || '#888']))
-  const pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'))
-  pen.setTransform(ratio, 0, 0, ratio, 0, 0)
-  pen.clearRect(0, 0, width, bottom - top)
-  pen.translate(0, -top)
-  return { pen, colours }
+  const colors = Object.fromEntries(COLOR_NAMES.map(n => [n, style.getPropertyValue(`--${n}`).trim() || '#888']))
+  const ctx = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'))
+  ctx.setTransform(ratio, 0, 0, ratio, 0, 0)
+  ctx.clearRect(0, 0, width, bottom - top)
+  ctx.translate(0, -top)
+  return { ctx, colors }
 }
 
-/** @param {CanvasRenderingContext2D} pen @param {Colours} colours @param {Scene} scene @param {Metrics} m */
-export function paintScene(pen, colours, scene, m) {
+/** @param {CanvasRenderingContext2D} ctx @param {Colors} colors @param {Scene} scene @param {Metrics} m */
+export function paintScene(ctx, colors, scene, m) {
   const marks = {
     dot: new Path2D('M-1.2 0a1.2 1.2 0 1 0 2.4 0a1.2 1.2 0 1 0 -2.4 0'),
     pause: new Path2D('M-1.8 -3v6m3.6 -6v6'),
     cross: new Path2D('M-3 -3l6 6m0 -6l-6 6'),
     down: new Path2D('M-4 -4l8 8m0 -8l-8 8'),
-    departs: new Path2D('M0 -4l4 7h-8z'),
+    deviation: new Path2D('M0 -4l4 7h-8z'),
   }
-  paintWalls(pen, colours, scene, m)
+  paintPartitions(ctx, colors, scene, m)
   for (const b of scene.bands) {
-    pen.fillStyle = colours.soft
-    pen.fillRect(0, b.y, m.width, b.h)
+    ctx.fillStyle = colors.soft
+    ctx.fillRect(0, b.y, m.width, b.h)
   }
   for (const r of scene.rows) {
-    if (!r.bad) continue
-    pen.fillStyle = colours.warn
-    pen.fillRect(0, r.y - 1, m.width, 2)
+    if (!r.hasViolation) continue
+    ctx.fillStyle = colors.warn
+    ctx.fillRect(0, r.y - 1, m.width, 2)
   }
-  for (const l of scene.lifelines) paintLifeline(pen, colours, l, m.x(l.node))
-  pen.fillStyle = colours.append
-  pen.globalAlpha = 0.3
-  for (const f of scene.folds) pen.fillRect(m.x(1), f.y - 1.5, m.x(m.nodes) - m.x(1), 3)
-  pen.globalAlpha = 1
-  pen.lineWidth = 1.2
+  for (const l of scene.lifelines) paintLifeline(ctx, colors, l, m.x(l.node))
+  ctx.fillStyle = colors.append
+  ctx.globalAlpha = 0.3
+  for (const f of scene.folds) ctx.fillRect(m.x(1), f.y - 1.5, m.x(m.nodes) - m.x(1), 3)
+  ctx.globalAlpha = 1
+  ctx.lineWidth = 1.2
   for (const a of scene.arrows) {
-    if (a.waits) continue
-    pen.strokeStyle = colours[a.family]
-    pen.setLineDash(a.stroke === 'sent' ? [] : [4, 3])
-    pen.stroke(new Path2D(a.d))
+    if (a.isPending) continue
+    ctx.strokeStyle = colors[a.family]
+    ctx.setLineDash(a.stroke === 'sent' ? [] : [4, 3])
+    ctx.stroke(new Path2D(a.d))
     if (a.head) {
-      const [x, y, way] = a.head
-      pen.fillStyle = colours[a.family]
-      pen.fill(new Path2D(`M${x} ${y}l${-6 * way} -3v6z`))
+      const [x, y, direction] = a.head
+      ctx.fillStyle = colors[a.family]
+      ctx.fill(new Path2D(`M${x} ${y}l${-6 * direction} -3v6z`))
     }
   }
-  pen.setLineDash([])
+  ctx.setLineDash([])
   for (const k of scene.marks) {
-    pen.fillStyle = colours.glow
-    pen.strokeStyle = k.shape === 'cross' || k.shape === 'down' ? colours.warn : colours.muted
-    pen.translate(k.x, k.y)
-    if (k.shape === 'departs') pen.fill(marks.departs)
-    pen.stroke(marks[k.shape])
-    pen.translate(-k.x, -k.y)
+    ctx.fillStyle = colors.glow
+    ctx.strokeStyle = k.shape === 'cross' || k.shape === 'down' ? colors.warn : colors.muted
+    ctx.translate(k.x, k.y)
+    if (k.shape === 'deviation') ctx.fill(marks.deviation)
+    ctx.stroke(marks[k.shape])
+    ctx.translate(-k.x, -k.y)
   }
 }
 
-/** @param {CanvasRenderingContext2D} pen @param {Colours} colours @param {Scene} scene @param {Metrics} m */
-export function paintWalls(pen, colours, scene, m) {
-  pen.fillStyle = colours.wall
-  for (const w of scene.walls) {
+/** @param {CanvasRenderingContext2D} ctx @param {Colors} colors @param {Scene} scene @param {Metrics} m */
+export function paintPartitions(ctx, colors, scene, m) {
+  ctx.fillStyle = colors.wall
+  for (const w of scene.partitions) {
     const to = Math.min(w.to, scene.nowY)
-    pen.fillRect(m.x(w.first) - m.wall, w.from, m.x(w.last) - m.x(w.first) + 2 * m.wall, Math.max(0, to - w.from))
+    ctx.fillRect(
+      m.x(w.first) - m.partitionHalfWidth,
+      w.from,
+      m.x(w.last) - m.x(w.first) + 2 * m.partitionHalfWidth,
+      Math.max(0, to - w.from),
+    )
   }
 }
 
 /**
- * @param {CanvasRenderingContext2D} pen @param {Colours} colours @param {import('./scene.js').Lifeline} piece @param {number} x
+ * @param {CanvasRenderingContext2D} ctx @param {Colors} colors @param {import('./scene.js').Lifeline} segment @param {number} x
  */
-export function paintLifeline(pen, colours, { role, term, still, from, to }, x) {
+export function paintLifeline(ctx, colors, { role, term, isPaused, from, to }, x) {
   if (role === 'down') return
-  pen.fillStyle =
+  ctx.fillStyle =
     role === 'leader'
-      ? colours[`term-${termColour(term)}`]
+      ? colors[`term-${termColor(term)}`]
       : role === 'candidate'
-        ? colours.vote
+        ? colors.vote
         : role === 'client'
-          ? colours.client
-          : colours.edge
+          ? colors.client
+          : colors.edge
   const w = role === 'leader' ? 5 : role === 'candidate' ? 3 : role === 'client' || role === 'outside' ? 1 : 2
-  pen.globalAlpha = still ? 0.3 : role === 'client' || role === 'follower' ? 0.55 : 1
-  pen.fillRect(x - w / 2, from, w, Math.max(0.5, to - from))
-  pen.globalAlpha = 1
+  ctx.globalAlpha = isPaused ? 0.3 : role === 'client' || role === 'follower' ? 0.55 : 1
+  ctx.fillRect(x - w / 2, from, w, Math.max(0.5, to - from))
+  ctx.globalAlpha = 1
+}
+
+/** The height of a message-count bar, in pixels. */
+const BAR_HEIGHT = 4
+
+/**
+ * Paints the density view, in which many events share a pixel. Bars beside each lifeline count the messages that
+ * the node handled, by message family.
+ * @param {CanvasRenderingContext2D} ctx @param {Colors} colors @param {View} view @param {number} nowY
+ * @returns {Scene} a scene that contains only lifelines and partitions
+ */
+export function paintDensityView(ctx, colors, view, nowY) {
+  const { journal, rows, cursor, m, violationsByRow } = view
+  const scene = emptyScene()
+  scene.nowY = nowY
+  const rowCount = rows.countUpTo(cursor)
+  const from = Math.max(0, Math.min(rowCount - 1, Math.floor((view.top - TOP_PADDING) / m.rowHeight)))
+  const to = Math.min(rowCount, Math.ceil((view.bottom - TOP_PADDING) / m.rowHeight))
+  if (to <= from) return scene
+  /** @param {number} seq */
+  const yOf = seq => TOP_PADDING + (rows.rowOf(seq) + 0.5) * m.rowHeight
+  layoutLifelines(scene, view, journal.at(rows.firstEvent(from) - 1), from, to, yOf)
+  paintPartitions(ctx, colors, scene, m)
+  const events = [...unfoldedEvents(view, from, to)]
+  paintBars(ctx, colors, view, events, yOf)
+  for (const l of scene.lifelines) paintLifeline(ctx, colors, l, m.x(l.node))
+  for (const e of events) {
+    const { n: seq, at = 0 } = e
+    if (violationsByRow.has(rows.rowOf(seq))) paintHorizontalLine(ctx, colors.warn, 0, m.width, yOf(seq))
+    else if (e.k === 'section') paintHorizontalLine(ctx, colors.ink, 0, m.width, yOf(seq))
+    else if (e.k === 'crash') paintHorizontalLine(ctx, colors.warn, m.x(at) - 8, m.x(at) + 8, yOf(seq))
+    else if (e.k === 'timeout') paintHorizontalLine(ctx, colors.vote, m.x(at) - 8, m.x(at) + 8, yOf(seq))
+  }
+  return scene
+}
+
+/**
+ * @param {CanvasRenderingContext2D} ctx
+ * @param {string} color
+ * @param {number} from
+ * @param {number} to
+ * @param {number} y
+ */
+function paintHorizontalLine(ctx, color, from, to, y) {
+  ctx.fillStyle = color
+  ctx.fillRect(from, y - 1, to - from, 2)
+}
+
+const FAMILIES = /** @type {const} */ (['vote', 'append', 'client'])
+
+/**
+ * @param {CanvasRenderingContext2D} ctx @param {Colors} colors @param {View} view @param {Event[]} events
+ * @param {(seq: number) => number} yOf
+ */
+function paintBars(ctx, colors, { journal, m }, events, yOf) {
+  if (!events.length) return
+  const maxCount = Math.max(1, BAR_HEIGHT / m.rowHeight)
+  const counts = new Uint16Array(3 * (CLIENT + m.clients.length))
+  let bin = Math.floor(yOf(events[0].n) / BAR_HEIGHT)
+  const flush = () => {
+    for (let id = 1; id < CLIENT + m.clients.length; id++) {
+      let x = m.x(id) + 5
+      for (let f = 0; f < 3; f++) {
+        const count = counts[3 * id + f]
+        if (!count) continue
+        const w = Math.max(2, (Math.min(count, maxCount) / maxCount) * m.laneGap * 0.8)
+        ctx.fillStyle = colors[FAMILIES[f]]
+        ctx.fillRect(x, bin * BAR_HEIGHT, w, BAR_HEIGHT - 0.8)
+        x += w
+      }
+    }
+    counts.fill(0)
+  }
+  ctx.globalAlpha = 0.75
+  for (const e of events) {
+    if (e.k !== 'handle' || !e.at) continue
+    const at = Math.floor(yOf(e.n) / BAR_HEIGHT)
+    if (at !== bin) {
+      flush()
+      bin = at
+    }
+    counts[3 * e.at + FAMILIES.indexOf(messageFamily(journal.message(e.m ?? 0).message))]++
+  }
+  flush()
+  ctx.globalAlpha = 1
 }

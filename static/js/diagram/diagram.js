@@ -1,7 +1,6 @@
 /**
- * <rp-diagram>: the run as a diagram of time and space, and the surface by which
- * it is played. Its property `model` is everything it shows; what is done to it,
- * it announces as events: rp-act, rp-seek, rp-select, rp-menu, rp-zoom.
+ * Defines <rp-diagram>, the interactive sequence diagram of a run. It renders its `model` property and reports user
+ * input through the rp-act, rp-seek, rp-select, rp-menu and rp-zoom events.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('./layout.js').View} View
@@ -9,118 +8,119 @@
  *
  * @typedef {object} DiagramModel
  * @property {Journal} journal
- * @property {number} cursor  the event that is looked at
+ * @property {number} cursor  The sequence number of the current event.
  * @property {{kind: 'node'|'message'|'event', id: number} | null} [selection]
- * @property {Set<number> | null} [why]  events of the explanation on show
- * @property {'act'|'watch'|'look'} [may]  who only looks, at a recording, has no menus either
- * @property {boolean} [live]  the cursor follows the end
- * @property {boolean} [playing]  events go on by themselves
+ * @property {Set<number> | null} [explanation]  The events to highlight as part of a "Why?" explanation.
+ * @property {'act'|'watch'|'look'} [access]  The user's access level. 'watch' disables actions, and 'look' also hides
+ *   menus.
+ * @property {boolean} [live]  Whether the cursor follows the end of the run.
+ * @property {boolean} [playing]  Whether playback is running.
  * @property {{invariant: string, event: number}[]} [violations]
  * @property {{lemma: string, event: number}[]} [warnings]
  * @property {import('./metrics.js').RunConfig} [config]
- * @property {number | null} [virtualNow]  while time flows
- * @property {number | null} [clock]  the same as one reads it
- * @property {string} [name]  of the run, where there are two
- * @property {number} [mark]  an event at which two runs part
+ * @property {number | null} [virtualNow]  The virtual time in milliseconds while timed playback is running.
+ * @property {number | null} [clock]  The virtual time to display, in milliseconds.
+ * @property {string} [name]  The name of the run, when two runs are shown side by side.
+ * @property {number} [divergence]  The first event at which two compared runs differ.
  */
-import { pending } from '../model/pending.js'
-import { atNextFrame, emit, html } from './elements.js'
-import { watchGestures } from './gestures.js'
-import { Handles } from './handles.js'
+import { listPendingMessages } from '../model/pending.js'
+import { createFrameScheduler, emit, html } from './elements.js'
+import { watchGestures, watchRovingFocus, watchRowClicks, watchZoom } from './gestures.js'
+import { MessageHandles } from './handles.js'
 import { FoldButtons } from './fold-buttons.js'
-import { HeaderButtons, aboutNodes } from './header-buttons.js'
-import { MAGNIFIED, WORDLESS, ZOOMS } from './metrics.js'
-import { watchRoving } from './roving.js'
-import { watchRowClicks } from './row-clicks.js'
-import { TOP } from './scene.js'
-import { Folding } from './folding.js'
-import { Following } from './following.js'
-import { futureHeight, planFuture } from './future.js'
-import { sightOf } from './layout.js'
+import { HeaderButtons, buildHeaderContext } from './header-buttons.js'
+import { CANVAS_ZOOM_STEP, MAGNIFICATIONS, ROW_HEIGHTS } from './metrics.js'
+import { TOP_PADDING } from './scene.js'
+import { FoldState } from './fold-state.js'
+import { AutoScroller } from './autoscroll.js'
+import { pendingRowsHeight, planPendingRows } from './pending-rows.js'
+import { visibleEventRange } from './layout.js'
 import { Overlay } from './overlay.js'
-import { BEYOND, Surface } from './surface.js'
+import { DiagramRenderer, OVERSCAN } from './renderer.js'
 import { Announcer } from './announcer.js'
 import { Viewport } from './viewport.js'
-import { watchZoom } from './zoom-gestures.js'
 
 export class Diagram extends HTMLElement {
   /** @type {DiagramModel | null} */
   #model = null
   #zoom = 0
   #expanded = false
-  #drawSoon = atNextFrame(this, () => this.#draw(true))
-  /** @type {Folding | null} */
-  #folding = null
+  #drawSoon = createFrameScheduler(this, () => this.#draw(true))
+  /** @type {FoldState | null} */
+  #foldState = null
   /** @type {Scene | null} */
   #scene = null
-  /** @type {{top: number, bottom: number}} what is drawn */
-  #drawn = { top: 0, bottom: -1 }
-  #following = new Following()
-  /** The first and the last event to bring into sight. @type {[number, number]|null} */
-  #revealed = null
-  #row = ZOOMS[0] // its height
-  #scroll = html('div', { class: 'dg-scroll', role: 'region', 'aria-label': 'Sequence diagram', tabindex: -1 })
+  /** @type {{top: number, bottom: number}} The vertical range that is currently rendered, in pixels. */
+  #renderedRange = { top: 0, bottom: -1 }
+  #autoScroller = new AutoScroller()
+  /** The first and last events to scroll into view on the next draw. @type {[number, number]|null} */
+  #revealRange = null
+  #rowHeight = ROW_HEIGHTS[0]
+  #scroller = html('div', { class: 'dg-scroll', role: 'region', 'aria-label': 'Sequence diagram', tabindex: -1 })
   #headerRoot = html('div', { class: 'dg-headers', role: 'group', 'aria-label': 'Nodes' })
   #body = html('div', { class: 'dg-body' })
-  #handleRoot = html('div', { class: 'dg-handles', role: 'group', 'aria-label': 'Waiting messages' })
+  #handleRoot = html('div', { class: 'dg-handles', role: 'group', 'aria-label': 'Pending messages' })
   #headers = new HeaderButtons(this.#headerRoot)
-  #handles = new Handles(this.#handleRoot, this.#scroll)
-  #surface = new Surface(this.#body)
+  #handles = new MessageHandles(this.#handleRoot, this.#scroller)
+  #renderer = new DiagramRenderer(this.#body)
   #overlay = new Overlay(this, this.#body)
   #announcer = new Announcer()
-  #viewport = new Viewport(this.#scroll, this.#headerRoot)
-  #folds = new FoldButtons()
-  #resized = new ResizeObserver(() => {
-    if (this.#nearNow(0.5)) this.#following.again()
-    this.#viewport.magnify(this, MAGNIFIED[-this.#zoom] ?? 1)
+  #viewport = new Viewport(this.#scroller, this.#headerRoot)
+  #foldButtons = new FoldButtons()
+  #resizeObserver = new ResizeObserver(() => {
+    if (this.#isNearNowLine(0.5)) this.#autoScroller.resume()
+    this.#viewport.magnify(this, MAGNIFICATIONS[-this.#zoom] ?? 1)
     this.#draw(true)
   })
-  #coarse = matchMedia('(pointer: coarse)')
-  #still = matchMedia('(prefers-reduced-motion: reduce)')
+  #coarsePointer = matchMedia('(pointer: coarse)')
+  #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
 
   connectedCallback() {
-    if (!this.#scroll.isConnected) this.#build()
-    this.#resized.observe(this.#scroll)
+    if (!this.#scroller.isConnected) this.#build()
+    this.#resizeObserver.observe(this.#scroller)
   }
 
   disconnectedCallback() {
-    this.#resized.disconnect()
+    this.#resizeObserver.disconnect()
   }
 
   #build() {
-    this.#body.append(this.#folds.root, this.#handleRoot)
-    this.#scroll.append(this.#headerRoot, this.#body)
-    this.append(this.#scroll, this.#overlay.zoomButtons, this.#overlay.follow, this.#announcer.root)
-    this.#scroll.addEventListener('scroll', () => this.#scrolled(), { passive: true })
+    this.#body.append(this.#foldButtons.root, this.#handleRoot)
+    this.#scroller.append(this.#headerRoot, this.#body)
+    this.append(this.#scroller, this.#overlay.zoomButtons, this.#overlay.followButton, this.#announcer.root)
+    this.#scroller.addEventListener('scroll', () => this.#onScroll(), { passive: true })
     watchRowClicks(this.#body, y => this.#seqAt(y))
-    watchGestures(this.#scroll, this.#handles)
+    watchGestures(this.#scroller, this.#handles)
     watchZoom(this, steps => (this.zoom += steps))
-    watchRoving(
-      this.#scroll,
+    watchRovingFocus(
+      this.#scroller,
       () => this.#headers.buttons,
-      () => this.#folds.buttons,
+      () => this.#foldButtons.buttons,
       () => this.#handles.buttons,
     )
-    /** @param {string} name  what an overlay asks for @param {(detail: any) => void} then */
-    const on = (name, then) =>
+    /**
+     * @param {string} name  The name of a custom event from the overlay or a fold button.
+     * @param {(detail: any) => void} handler
+     */
+    const on = (name, handler) =>
       this.addEventListener(name, e => {
-        then(/** @type {CustomEvent} */ (e).detail)
+        handler(/** @type {CustomEvent} */ (e).detail)
         this.#draw(true)
       })
     on('dg-expand', () => (this.#expanded = true))
-    on('dg-fold', fold => this.#folding?.toggle(fold))
-    on('dg-follow', () => this.#following.again())
+    on('dg-fold', fold => this.#foldState?.toggle(fold))
+    on('dg-follow', () => this.#autoScroller.resume())
   }
 
   /** @param {DiagramModel | null} model */
   set model(model) {
-    if (!this.#folding || this.#model?.journal !== model?.journal) {
-      this.#folding = model && new Folding(model.journal.first)
-      this.#following.again()
+    if (!this.#foldState || this.#model?.journal !== model?.journal) {
+      this.#foldState = model && new FoldState(model.journal.initialNodeCount)
+      this.#autoScroller.resume()
       this.#expanded = false
     }
     this.#model = model
-    this.#scroll.ariaLabel = model?.name ? `Sequence diagram of ${model.name}` : 'Sequence diagram'
+    this.#scroller.ariaLabel = model?.name ? `Sequence diagram of ${model.name}` : 'Sequence diagram'
     this.#drawSoon()
   }
 
@@ -128,77 +128,93 @@ export class Diagram extends HTMLElement {
     return this.#model
   }
 
-  /** The zoom step: 0 is 100 %, those below are larger, up to 250 %, those above show more of the run. */
+  /** The zoom step. Step 0 is 100%, negative steps magnify up to 250%, and positive steps show more of the run. */
   get zoom() {
     return this.#zoom
   }
 
-  set zoom(wanted) {
-    const zoom = Math.max(1 - MAGNIFIED.length, Math.min(ZOOMS.length - 1, wanted))
+  set zoom(requested) {
+    const zoom = Math.max(1 - MAGNIFICATIONS.length, Math.min(ROW_HEIGHTS.length - 1, requested))
     if (zoom === this.#zoom) return
-    const { middle } = this.#viewport
-    const [near, before] = [this.#nearNow(1), this.#row]
+    const { centerY: middle } = this.#viewport
+    const [wasNear, oldRowHeight] = [this.#isNearNowLine(1), this.#rowHeight]
     this.#zoom = zoom
-    this.#viewport.magnify(this, MAGNIFIED[-zoom] ?? 1)
-    if (near) this.#following.again()
+    this.#viewport.magnify(this, MAGNIFICATIONS[-zoom] ?? 1)
+    if (wasNear) this.#autoScroller.resume()
     this.#draw(true)
-    if (!near) this.#viewport.scrollTo((middle * this.#row) / before - this.#viewport.room / 2)
-    emit(this, 'rp-zoom', { zoom, rowHeight: this.#row })
+    if (!wasNear) this.#viewport.scrollTo((middle * this.#rowHeight) / oldRowHeight - this.#viewport.rowsHeight / 2)
+    emit(this, 'rp-zoom', { zoom, rowHeight: this.#rowHeight })
   }
 
-  /** Brings events into sight: all of them if there is room, else the last. @param {number} from @param {number} to */
+  /**
+   * Scrolls the events `from` through `to` into view. If they do not all fit, the last events take priority.
+   * @param {number} from
+   * @param {number} to
+   */
   reveal(from, to) {
-    this.#revealed = [from, to]
+    this.#revealRange = [from, to]
     this.#drawSoon()
   }
 
-  /** The events in sight. */
-  get sight() {
-    const { top, room } = this.#viewport
-    return this.#folding && this.#model
-      ? sightOf(this.#folding.rows, this.#model.cursor, this.#row, top, top + room)
+  /** The range of events that is currently visible. */
+  get visibleEvents() {
+    const { top, rowsHeight } = this.#viewport
+    return this.#foldState && this.#model
+      ? visibleEventRange(this.#foldState.rows, this.#model.cursor, this.#rowHeight, top, top + rowsHeight)
       : { from: 0, to: 0 }
   }
 
-  /** @param {number} rooms @returns {boolean} whether the now line is so near to the middle of what is in sight */
-  #nearNow(rooms) {
-    return this.#scene !== null && this.#viewport.near(this.#scene.nowY, rooms)
+  /**
+   * @param {number} screens
+   * @returns {boolean} whether the now line is within `screens` viewport heights of the viewport's center
+   */
+  #isNearNowLine(screens) {
+    return this.#scene !== null && this.#viewport.isNear(this.#scene.nowY, screens)
   }
 
-  #scrolled() {
-    this.#viewport.scrolled()
-    if (this.#following.scrolled(this.#viewport.top)) this.#draw(true)
-    const { top, room } = this.#viewport
-    if (top < this.#drawn.top || top + room > this.#drawn.bottom) this.#draw(false)
+  #onScroll() {
+    this.#viewport.readScrollPosition()
+    if (this.#autoScroller.onScroll(this.#viewport.top)) this.#draw(true)
+    const { top, rowsHeight } = this.#viewport
+    if (top < this.#renderedRange.top || top + rowsHeight > this.#renderedRange.bottom) this.#draw(false)
     this.#overlay.scrolled(top)
   }
 
-  /** @param {boolean} changed  the model, or the room */
+  /** @param {boolean} changed  Whether the model or the size changed, as opposed to only the scroll position. */
   #draw(changed) {
     const model = this.#model
-    const folding = this.#folding
+    const foldState = this.#foldState
     const viewport = this.#viewport
-    if (!model || !folding || !viewport.width) return
-    const { rows } = folding
+    if (!model || !foldState || !viewport.width) return
+    const { rows } = foldState
     const { journal, cursor } = model
-    const m = viewport.metrics(model, Math.max(0, this.#zoom), this.#coarse.matches)
-    const follows = this.#following.begins(model)
-    const kept = folding.update(model, this.#following.stays ? null : cursor, (viewport.top - TOP) / this.#row)
-    this.#row = m.row
+    const m = viewport.metrics(model, Math.max(0, this.#zoom), this.#coarsePointer.matches)
+    const followsCursor = this.#autoScroller.beginDraw(model)
+    const anchorRow = foldState.update(
+      model,
+      this.#autoScroller.suspended ? null : cursor,
+      (viewport.top - TOP_PADDING) / this.#rowHeight,
+    )
+    this.#rowHeight = m.rowHeight
     const state = journal.at(cursor)
     const now = model.virtualNow ?? null
-    if (changed) this.#headers.update(state, m, aboutNodes(model, state, rows.walls))
-    const open = { now, still: this.#still.matches, expanded: this.#expanded, heldOpen: folding.heldOpen }
-    const moves = this.#following.place(viewport, rows, m, model, {
-      follows,
-      height: futureHeight(planFuture(pending(state), open), m),
-      least: this.#coarse.matches ? 62 : 46, // the zoom buttons stay clear of the now line
-      kept,
-      revealed: this.#revealed,
+    if (changed) this.#headers.update(state, m, buildHeaderContext(model, state, rows.partitions))
+    const pendingOptions = {
+      now,
+      reducedMotion: this.#reducedMotion.matches,
+      expanded: this.#expanded,
+      showHeldHeartbeats: foldState.showHeldHeartbeats,
+    }
+    const shouldScroll = this.#autoScroller.updateScrollPosition(viewport, rows, m, model, {
+      followsCursor,
+      height: pendingRowsHeight(planPendingRows(listPendingMessages(state), pendingOptions), m),
+      minHeight: this.#coarsePointer.matches ? 62 : 46, // The minimum height keeps the zoom buttons below the now line.
+      anchorRow,
+      revealRange: this.#revealRange,
     })
-    this.#revealed = null
-    const top = Math.max(0, viewport.top - BEYOND)
-    const bottom = viewport.top + viewport.room + BEYOND
+    this.#revealRange = null
+    const top = Math.max(0, viewport.top - OVERSCAN)
+    const bottom = viewport.top + viewport.rowsHeight + OVERSCAN
     /** @type {View} */
     const view = {
       journal,
@@ -207,35 +223,38 @@ export class Diagram extends HTMLElement {
       top,
       bottom,
       m,
-      why: model.why?.size ? model.why : null,
-      ...open,
-      broken: rows.broken(model.violations),
-      warned: new Map((model.warnings ?? []).map(w => [rows.rowOf(w.event), w.lemma])),
+      explanation: model.explanation?.size ? model.explanation : null,
+      ...pendingOptions,
+      violationsByRow: rows.violationsByRow(model.violations),
+      warningsByRow: new Map((model.warnings ?? []).map(w => [rows.rowOf(w.event), w.lemma])),
     }
     const selected = model.selection?.kind === 'message' ? model.selection.id : 0
-    const scene = this.#surface.draw(view, { zoom: this.#zoom, selected })
-    this.#folds.update(m.words ? scene.folds : [], m.row)
+    const scene = this.#renderer.draw(view, { zoom: this.#zoom, selected })
+    this.#foldButtons.update(m.showsText ? scene.folds : [], m.rowHeight)
     this.#scene = scene
-    this.#drawn = { top, bottom }
-    this.#body.style.height = `${Math.ceil(Math.max(scene.height, viewport.top + viewport.room))}px`
-    const watching = model.may !== undefined && model.may !== 'act'
-    this.#handles.update(scene.handles, m.handle, watching, selected)
+    this.#renderedRange = { top, bottom }
+    this.#body.style.height = `${Math.ceil(Math.max(scene.height, viewport.top + viewport.rowsHeight))}px`
+    const readOnly = model.access !== undefined && model.access !== 'act'
+    this.#handles.update(scene.handles, m.handleRadius, readOnly, selected)
     this.#overlay.update(scene, view, {
       time: model.clock ?? state.t,
-      mark: model.mark ?? 0,
+      divergence: model.divergence ?? 0,
       top: viewport.top,
-      watching,
-      stays: this.#following.stays,
+      readOnly,
+      suspended: this.#autoScroller.suspended,
     })
     this.#announcer.update(journal, cursor)
-    if (moves) viewport.scrollTo(viewport.top)
+    if (shouldScroll) viewport.scrollTo(viewport.top)
   }
 
-  /** @param {number} y @returns {number} the event drawn there on the canvas, whose rows are no elements; 0 if none is */
+  /**
+   * @param {number} y
+   * @returns {number} the event at that height in canvas mode, where rows have no DOM elements, or 0 if there is none
+   */
   #seqAt(y) {
-    const row = Math.floor((y - TOP) / this.#row)
-    const rows = this.#folding?.rows
-    return this.#zoom >= WORDLESS && rows && row >= 0 && row < rows.length ? rows.last(row) : 0
+    const row = Math.floor((y - TOP_PADDING) / this.#rowHeight)
+    const rows = this.#foldState?.rows
+    return this.#zoom >= CANVAS_ZOOM_STEP && rows && row >= 0 && row < rows.length ? rows.lastEvent(row) : 0
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * A layout's shapes as SVG, layer by layer: rows below, what lies in the future, walls, lifelines,
- * arrows, words, and the bands of sections.
+ * Draws a laid-out scene as SVG, one layer at a time: rows, the pending area, partitions, lifelines, arrows, labels
+ * and section bands.
  *
  * @typedef {import('./scene.js').Scene} Scene
  * @typedef {import('./metrics.js').Metrics} Metrics
@@ -8,67 +8,82 @@
  */
 /**
  * @template T
- * @typedef {import('./draw-shapes.js').Make<T>} Make
+ * @typedef {import('./draw-shapes.js').ElementFactory<T>} ElementFactory
  */
-import { drawArrow, drawLabel, drawLine, drawMark, drawTag, drawText, rounded } from './draw-shapes.js'
-import { AHEAD, CHAIN, CHEVRON, NOW, RAIL, SHEET, lifelineStyle, termInk, wallStyle } from './shape-styles.js'
+import { drawArrow, drawLabel, drawVerticalLine, drawMark, drawTag, drawText, roundToTenth } from './draw-shapes.js'
+import {
+  FUTURE_LIFELINE,
+  EXPLANATION_HIGHLIGHT,
+  CHEVRON,
+  NOW_LINE,
+  FOLD_LINE,
+  FOLD_CARD,
+  lifelineStyle,
+  termColorVar,
+  partitionStyle,
+} from './shape-styles.js'
 
 /**
  * @template T
- * @param {Make<T>} make
+ * @param {ElementFactory<T>} make
  * @param {Scene} scene
  * @param {Metrics} m
- * @param {{cursorRow: number, selected: number, asked: boolean}} state  asked: "why?" lights some and dims the others
+ * @param {{cursorRow: number, selected: number, explaining: boolean}} state  When `explaining` is true, shapes outside
+ *   the "Why?" explanation are dimmed.
  * @returns {T[]}
  */
-export function drawScene(make, scene, m, { cursorRow, selected, asked }) {
+export function drawScene(make, scene, m, { cursorRow, selected, explaining }) {
   return [
-    ...drawGround(make, scene, m, cursorRow),
+    ...drawBackground(make, scene, m, cursorRow),
     make(
       'g',
-      { class: asked ? 'arrows asked' : 'arrows' },
+      { class: explaining ? 'arrows asked' : 'arrows' },
       ...scene.arrows.flatMap(a => drawArrow(make, a, a.id === selected, m.scale)),
     ),
-    make('g', { class: asked ? 'words asked' : 'words' }, ...drawWords(make, scene, m, selected)),
+    make('g', { class: explaining ? 'words asked' : 'words' }, ...drawAnnotations(make, scene, m, selected)),
     ...drawBands(make, scene, m),
   ]
 }
 
 /**
- * What lies under the arrows.
+ * Draws the layers below the arrows: rows, the pending area, partitions, explanation highlights and lifelines.
  * @template T
- * @param {Make<T>} make @param {Scene} scene @param {Metrics} m @param {number} cursorRow @returns {T[]}
+ * @param {ElementFactory<T>} make @param {Scene} scene @param {Metrics} m @param {number} cursorRow @returns {T[]}
  */
-export const drawGround = (make, scene, m, cursorRow) => [
+export const drawBackground = (make, scene, m, cursorRow) => [
   make('g', { class: 'rows' }, ...scene.rows.map(r => drawRow(make, r, m, r.row === cursorRow))),
-  ...drawFuture(make, scene, m),
-  make('g', { class: 'walls' }, ...scene.walls.map(w => drawWall(make, w, m))),
-  make('g', { class: 'chains' }, ...scene.chains.map(c => drawLine(make, m.x(c.node), c.from, c.to, CHAIN))),
+  ...drawPendingArea(make, scene, m),
+  make('g', { class: 'walls' }, ...scene.partitions.map(w => drawPartition(make, w, m))),
+  make(
+    'g',
+    { class: 'chains' },
+    ...scene.highlights.map(c => drawVerticalLine(make, m.x(c.node), c.from, c.to, EXPLANATION_HIGHLIGHT)),
+  ),
   make('g', { class: 'lifelines' }, ...drawLifelines(make, scene.lifelines, m)),
 ]
 
 /**
  * @template T
- * @param {Make<T>} make @param {Scene['lifelines']} lifelines @param {Metrics} m @returns {T[]}
+ * @param {ElementFactory<T>} make @param {Scene['lifelines']} lifelines @param {Metrics} m @returns {T[]}
  */
 export const drawLifelines = (make, lifelines, m) =>
-  lifelines.map(l => drawLine(make, m.x(l.node), l.from, l.to, lifelineStyle(l)))
+  lifelines.map(l => drawVerticalLine(make, m.x(l.node), l.from, l.to, lifelineStyle(l)))
 
 /**
- * What lies over the arrows, beside the lifelines.
+ * Draws the marks, labels and tags, which appear on top of the arrows.
  * @template T
- * @param {Make<T>} make @param {Pick<Scene, 'marks'|'labels'|'tags'>} scene @param {Metrics} m @param {number} selected @returns {T[]}
+ * @param {ElementFactory<T>} make @param {Pick<Scene, 'marks'|'labels'|'tags'>} scene @param {Metrics} m @param {number} selected @returns {T[]}
  */
-export const drawWords = (make, { marks, labels, tags }, m, selected) => [
+export const drawAnnotations = (make, { marks, labels, tags }, m, selected) => [
   ...marks.map(k => drawMark(make, k, m.scale)),
   ...labels.map(l => drawLabel(make, l, m, l.id === selected)),
   ...tags.map(t => drawTag(make, t, m)),
 ]
 
 /**
- * What lies across the lifelines.
+ * Draws the folds and section bands, which span all lifelines.
  * @template T
- * @param {Make<T>} make @param {Scene} scene @param {Metrics} m @returns {T[]}
+ * @param {ElementFactory<T>} make @param {Scene} scene @param {Metrics} m @returns {T[]}
  */
 export const drawBands = (make, scene, m) => [
   make('g', { class: 'folds' }, ...scene.folds.flatMap(f => drawFold(make, f, m))),
@@ -76,134 +91,150 @@ export const drawBands = (make, scene, m) => [
 ]
 
 /**
- * The lines of waiting messages alone, over a canvas that has the rest.
+ * Draws the pending messages and milestones as an SVG layer above the canvas, which shows the rest of the diagram.
  * @template T
- * @param {Make<T>} make @param {Scene} scene @param {Metrics} m @param {number} selected @returns {T[]}
+ * @param {ElementFactory<T>} make @param {Scene} scene @param {Metrics} m @param {number} selected @returns {T[]}
  */
-export function drawWaitingLines(make, scene, m, selected) {
+export function drawCanvasOverlay(make, scene, m, selected) {
   return [
-    ...drawFuture(make, scene, m),
+    ...drawPendingArea(make, scene, m),
     make(
       'g',
       { class: 'arrows' },
-      ...scene.arrows.filter(a => a.waits).flatMap(a => drawArrow(make, a, a.id === selected, m.scale)),
+      ...scene.arrows.filter(a => a.isPending).flatMap(a => drawArrow(make, a, a.id === selected, m.scale)),
     ),
     make('g', { class: 'words' }, ...scene.labels.map(l => drawLabel(make, l, m, false))),
-    make('g', { class: 'signposts' }, ...scene.signposts.map(s => drawSignpost(make, s, m))),
+    make('g', { class: 'signposts' }, ...scene.milestones.map(s => drawMilestone(make, s, m))),
   ]
 }
 
 /**
  * @template T
- * @param {Make<T>} make @param {Scene['walls'][number]} w @param {Metrics} m @returns {T}
+ * @param {ElementFactory<T>} make @param {Scene['partitions'][number]} w @param {Metrics} m @returns {T}
  */
-function drawWall(make, w, m) {
-  const [x, y] = [rounded(m.x(w.first) - m.wall), rounded(w.from)]
+function drawPartition(make, w, m) {
+  const [x, y] = [roundToTenth(m.x(w.first) - m.partitionHalfWidth), roundToTenth(w.from)]
   return make('rect', {
     x,
     y,
-    width: rounded(m.x(w.last) - m.x(w.first) + 2 * m.wall),
-    height: rounded(Math.max(0, w.to - w.from)),
-    ...wallStyle(w.holds),
+    width: roundToTenth(m.x(w.last) - m.x(w.first) + 2 * m.partitionHalfWidth),
+    height: roundToTenth(Math.max(0, w.to - w.from)),
+    ...partitionStyle(w.holds),
   })
 }
 
 /**
- * Folded rows: a pile of paper over the lifelines; a single sheet when it is open.
+ * Draws a fold as a faint line across the lifelines, with a label that looks like a stack of cards while it is
+ * collapsed.
  * @template T
- * @param {Make<T>} make @param {Scene['folds'][number]} f @param {Metrics} m @returns {T[]}
+ * @param {ElementFactory<T>} make @param {Scene['folds'][number]} f @param {Metrics} m @returns {T[]}
  */
 function drawFold(make, f, m) {
   const rail = make('path', {
-    d: `M${rounded(m.x(1))} ${rounded(f.y)}H${rounded(m.x(m.nodes))}`,
-    'stroke-width': rounded(foldHeight(m) / 4),
-    ...RAIL,
+    d: `M${roundToTenth(m.x(1))} ${roundToTenth(f.y)}H${roundToTenth(m.x(m.nodes))}`,
+    'stroke-width': roundToTenth(foldHeight(m) / 4),
+    ...FOLD_LINE,
   })
-  return [...(f.open && m.words ? [] : [rail]), ...(m.words ? drawPile(make, f, m) : [])]
+  return [...(f.open && m.showsText ? [] : [rail]), ...(m.showsText ? drawFoldLabel(make, f, m) : [])]
 }
 
 /** @param {Metrics} m */
-const foldHeight = m => Math.min(m.row - 4, m.small * 1.9)
+const foldHeight = m => Math.min(m.rowHeight - 4, m.smallFontSize * 1.9)
 
-/** @template T @param {Make<T>} make @param {Pick<Scene['folds'][number], 'open'|'text'|'x'|'y'|'w'>} f @param {Metrics} m @returns {T[]} */
-export function drawPile(make, f, m) {
+/**
+ * @template T
+ * @param {ElementFactory<T>} make
+ * @param {Pick<Scene['folds'][number], 'open'|'text'|'x'|'y'|'w'>} f
+ * @param {Metrics} m
+ * @returns {T[]}
+ */
+export function drawFoldLabel(make, f, m) {
   const h = foldHeight(m)
-  const [x, y, r] = [rounded(f.x), f.y - h / 2, m.small * 0.36]
+  const [x, y, r] = [roundToTenth(f.x), f.y - h / 2, m.smallFontSize * 0.36]
   /** @param {number} left @param {number} top @param {number} width */
-  const sheet = (left, top, width) =>
-    make('rect', { x: rounded(left), y: rounded(top), width: rounded(width), height: rounded(h), rx: 4, ...SHEET })
-  const [signX, signY] = [rounded(f.x + 1.05 * m.small), rounded(f.y)]
-  const sign = f.open
-    ? `M${rounded(signX - r)} ${rounded(signY - r / 2)}l${rounded(r)} ${rounded(r)}l${rounded(r)} ${rounded(-r)}`
-    : `M${rounded(signX - r / 2)} ${rounded(signY - r)}l${rounded(r)} ${rounded(r)}l${rounded(-r)} ${rounded(r)}`
+  const card = (left, top, width) =>
+    make('rect', {
+      x: roundToTenth(left),
+      y: roundToTenth(top),
+      width: roundToTenth(width),
+      height: roundToTenth(h),
+      rx: 4,
+      ...FOLD_CARD,
+    })
+  const [chevronX, chevronY] = [roundToTenth(f.x + 1.05 * m.smallFontSize), roundToTenth(f.y)]
+  const chevron = f.open
+    ? `M${roundToTenth(chevronX - r)} ${roundToTenth(chevronY - r / 2)}l${roundToTenth(r)} ${roundToTenth(r)}l${roundToTenth(r)} ${roundToTenth(-r)}`
+    : `M${roundToTenth(chevronX - r / 2)} ${roundToTenth(chevronY - r)}l${roundToTenth(r)} ${roundToTenth(r)}l${roundToTenth(-r)} ${roundToTenth(r)}`
   return [
-    ...(f.open ? [] : [sheet(x + 3, y + 3, f.w - 6)]),
-    sheet(x, y, f.w),
-    make('path', { d: sign, ...CHEVRON }),
-    drawText(make, f.text, f.x + 1.9 * m.small, f.y, m.small, { fill: '--ink' }),
+    ...(f.open ? [] : [card(x + 3, y + 3, f.w - 6)]),
+    card(x, y, f.w),
+    make('path', { d: chevron, ...CHEVRON }),
+    drawText(make, f.text, f.x + 1.9 * m.smallFontSize, f.y, m.smallFontSize, { fill: '--ink' }),
   ]
 }
 
 /**
  * @template T
- * @param {Make<T>} make @param {Scene['rows'][number]} r @param {Metrics} m @param {boolean} current @returns {T}
+ * @param {ElementFactory<T>} make @param {Scene['rows'][number]} r @param {Metrics} m @param {boolean} current @returns {T}
  */
 function drawRow(make, r, m, current) {
-  const name = ['row', r.bad && 'bad', r.lit && 'lit', current && 'current'].filter(Boolean).join(' ')
+  const name = ['row', r.hasViolation && 'bad', r.highlighted && 'lit', current && 'current'].filter(Boolean).join(' ')
   /** @type {Style} */
-  const number = r.bad ? { fill: '--warn', 'font-weight': 700 } : { fill: '--muted' }
+  const number = r.hasViolation ? { fill: '--warn', 'font-weight': 700 } : { fill: '--muted' }
   const parts = [
     make('rect', {
       class: 'hit',
       x: 0,
-      y: rounded(r.y - m.row / 2),
+      y: roundToTenth(r.y - m.rowHeight / 2),
       width: m.width,
-      height: m.row,
-      fill: r.bad ? '--warn-soft' : 'none',
+      height: m.rowHeight,
+      fill: r.hasViolation ? '--warn-soft' : 'none',
     }),
-    drawText(make, String(r.seq), m.seqX, r.y, m.small, { class: 'seq', 'text-anchor': 'end', ...number }),
+    drawText(make, String(r.seq), m.seqX, r.y, m.smallFontSize, { class: 'seq', 'text-anchor': 'end', ...number }),
   ]
-  if (m.timeX && r.moved)
-    parts.push(drawText(make, `${r.time} ms`, m.timeX, r.y, m.small, { class: 'time', fill: '--muted' }))
+  if (m.timeX && r.timeChanged)
+    parts.push(drawText(make, `${r.time} ms`, m.timeX, r.y, m.smallFontSize, { class: 'time', fill: '--muted' }))
   return make('g', { class: name, 'data-seq': r.last }, ...parts)
 }
 
 /**
  * @template T
- * @param {Make<T>} make @param {Scene['signposts'][number]} s @param {Metrics} m @returns {T}
+ * @param {ElementFactory<T>} make @param {Scene['milestones'][number]} s @param {Metrics} m @returns {T}
  */
-function drawSignpost(make, s, m) {
-  const fill = s.kind === 'leader' ? termInk(s.term) : s.kind === 'commit' ? '--good' : '--warn'
-  return drawText(make, s.text, 6, s.y, m.small, { 'data-seq': s.seq, fill, 'font-weight': 600 })
+function drawMilestone(make, s, m) {
+  const fill = s.kind === 'leader' ? termColorVar(s.term) : s.kind === 'commit' ? '--good' : '--warn'
+  return drawText(make, s.text, 6, s.y, m.smallFontSize, { 'data-seq': s.seq, fill, 'font-weight': 600 })
 }
 
 /**
  * @template T
- * @param {Make<T>} make @param {Scene['bands'][number]} b @param {Metrics} m @returns {T}
+ * @param {ElementFactory<T>} make @param {Scene['bands'][number]} b @param {Metrics} m @returns {T}
  */
 function drawBand(make, b, m) {
   return make(
     'g',
     { class: 'band' },
-    make('rect', { x: 0, y: rounded(b.y + 2), width: m.width, height: rounded(b.h - 4), fill: '--soft' }),
-    drawText(make, `${b.number} · ${b.title}`, 12, b.y + b.h / 2, m.font, { fill: '--ink', 'font-weight': 600 }),
+    make('rect', { x: 0, y: roundToTenth(b.y + 2), width: m.width, height: roundToTenth(b.h - 4), fill: '--soft' }),
+    drawText(make, `${b.number} · ${b.title}`, 12, b.y + b.h / 2, m.fontSize, { fill: '--ink', 'font-weight': 600 }),
   )
 }
 
 /**
- * What lies below the now line, without what waits there.
+ * Draws the now line and the background of the pending area below it.
  * @template T
- * @param {Make<T>} make @param {Pick<Scene, 'nowY'|'bottom'|'nodes'>} scene @param {Metrics} m @returns {T[]}
+ * @param {ElementFactory<T>} make @param {Pick<Scene, 'nowY'|'bottom'|'nodes'>} scene @param {Metrics} m @returns {T[]}
  */
-export function drawFuture(make, scene, m) {
+export function drawPendingArea(make, scene, m) {
   if (scene.nowY > scene.bottom) return []
   return [
     make(
       'g',
       { class: 'future' },
       make('rect', { x: 0, y: scene.nowY, width: m.width, height: scene.bottom - scene.nowY, fill: '--future' }),
-      ...Array.from({ length: scene.nodes }, (_, i) => drawLine(make, m.x(i + 1), scene.nowY, scene.bottom, AHEAD)),
-      make('path', { d: `M0 ${scene.nowY}H${m.width}`, ...NOW }),
+      ...Array.from({ length: scene.nodes }, (_, i) =>
+        drawVerticalLine(make, m.x(i + 1), scene.nowY, scene.bottom, FUTURE_LIFELINE),
+      ),
+      make('path', { d: `M0 ${scene.nowY}H${m.width}`, ...NOW_LINE }),
     ),
   ]
 }

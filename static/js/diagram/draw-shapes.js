@@ -1,7 +1,6 @@
 /**
- * Single shapes of a drawing as SVG, made by whatever makes elements: the page's, which it
- * adds to the document, or a picture's, which are text. How shapes look is in
- * shape-styles.js; classes are for what a pointer does to them.
+ * Draws individual shapes as SVG. Each function takes an element factory, so the same code builds DOM nodes for the
+ * page and markup for exported images. The styles are in shape-styles.js; CSS classes only add interactive effects.
  *
  * @typedef {import('./scene.js').Scene} Scene
  * @typedef {import('./scene.js').Arrow} Arrow
@@ -11,169 +10,185 @@
  */
 /**
  * @template T
- * @typedef {(name: string, attributes?: Style, ...children: (T | string)[]) => T} Make
+ * @typedef {(name: string, attributes?: Style, ...children: (T | string)[]) => T} ElementFactory
  */
-import { CHIP } from './labels.js'
+import { TERM_CHIP_SCALE } from './labels.js'
 import {
   CROSS,
-  DEPARTS,
-  DEPARTS_BARS,
+  DEVIATION_TRIANGLE,
+  DEVIATION_EXCLAMATION,
   DOT,
-  DOWN,
+  CRASH_CROSS,
   PAUSE,
   PAUSE_BARS,
   arrowStyle,
-  headStyle,
+  arrowheadStyle,
   tagStyle,
   termStyle,
 } from './shape-styles.js'
 
 /**
- * Text whose middle is at y, whatever its letters.
+ * Draws text that is vertically centered on `y`.
  * @template T
- * @param {Make<T>} make @param {string} text @param {number} x @param {number} y @param {number} size @param {Style} style @returns {T}
+ * @param {ElementFactory<T>} make @param {string} text @param {number} x @param {number} y @param {number} size @param {Style} style @returns {T}
  */
 export function drawText(make, text, x, y, size, style) {
-  return make('text', { x: rounded(x), y: rounded(y + 0.35 * size), 'font-size': size, ...style }, text)
+  return make('text', { x: roundToTenth(x), y: roundToTenth(y + 0.35 * size), 'font-size': size, ...style }, text)
 }
 
 /** @param {number} v */
-export const rounded = v => Math.round(v * 10) / 10
+export const roundToTenth = v => Math.round(v * 10) / 10
 
 /**
  * @template T
- * @param {Make<T>} make @param {number} x @param {number} from @param {number} to @param {Style} style @returns {T}
+ * @param {ElementFactory<T>} make @param {number} x @param {number} from @param {number} to @param {Style} style @returns {T}
  */
-export const drawLine = (make, x, from, to, style) =>
-  make('path', { d: `M${rounded(x)} ${rounded(from)}V${rounded(to)}`, ...style })
+export const drawVerticalLine = (make, x, from, to, style) =>
+  make('path', { d: `M${roundToTenth(x)} ${roundToTenth(from)}V${roundToTenth(to)}`, ...style })
 
 /**
  * @template T
- * @param {Make<T>} make @param {Arrow} a @param {boolean} selected @param {number} [scale] @returns {T[]}
+ * @param {ElementFactory<T>} make @param {Arrow} a @param {boolean} selected @param {number} [scale] @returns {T[]}
  */
 export function drawArrow(make, a, selected, scale = 1) {
-  const style = arrowStyle(a.family, a.stroke, a.waits)
-  if (scale !== 1) style['stroke-width'] = rounded(Number(style['stroke-width']) * scale)
-  const name = `arrow${a.lit ? ' lit' : ''}${selected ? ' selected' : ''}`
+  const style = arrowStyle(a.family, a.stroke, a.isPending)
+  if (scale !== 1) style['stroke-width'] = roundToTenth(Number(style['stroke-width']) * scale)
+  const name = `arrow${a.highlighted ? ' lit' : ''}${selected ? ' selected' : ''}`
   const parts = [
     make(
       'path',
       { class: name, d: a.d, 'data-message': a.id, ...style },
-      ...(a.says ? [make('title', {}, a.says)] : []),
+      ...(a.description ? [make('title', {}, a.description)] : []),
     ),
   ]
   if (a.head) {
-    const [x, y, way] = a.head
+    const [x, y, direction] = a.head
     parts.push(
       make('path', {
-        class: `head${a.lit ? ' lit' : ''}`,
-        d: headPath(a.family, x, y, way * scale, scale),
-        ...headStyle(a.family),
+        class: `head${a.highlighted ? ' lit' : ''}`,
+        d: headPath(a.family, x, y, direction * scale, scale),
+        ...arrowheadStyle(a.family),
       }),
     )
   }
   return parts
 }
 
-/** @param {Arrow['family']} family @param {number} x @param {number} y @param {number} way  longer where all is larger @param {number} scale */
-function headPath(family, x, y, way, scale) {
-  const [long, half] = [rounded(9 * way), rounded(4.5 * scale)]
+/**
+ * @param {Arrow['family']} family
+ * @param {number} x
+ * @param {number} y
+ * @param {number} direction  The arrow's direction (1 or -1) multiplied by the scale.
+ * @param {number} scale
+ */
+function headPath(family, x, y, direction, scale) {
+  const [length, half] = [roundToTenth(9 * direction), roundToTenth(4.5 * scale)]
   return family === 'client'
-    ? `M${rounded(x - long)} ${rounded(y - half)}l${long} ${half}l${-long} ${half}`
-    : `M${rounded(x)} ${rounded(y)}l${-long} ${-half}v${2 * half}z`
+    ? `M${roundToTenth(x - length)} ${roundToTenth(y - half)}l${length} ${half}l${-length} ${half}`
+    : `M${roundToTenth(x)} ${roundToTenth(y)}l${-length} ${-half}v${2 * half}z`
 }
 
 /**
  * @template T
- * @param {Make<T>} make @param {Mark} k @param {number} [scale] @returns {T}
+ * @param {ElementFactory<T>} make @param {Mark} k @param {number} [scale] @returns {T}
  */
 export function drawMark(make, k, scale = 1) {
   if (scale !== 1) {
-    const at = `translate(${rounded(k.x)} ${rounded(k.y)}) scale(${rounded(scale)})`
+    const at = `translate(${roundToTenth(k.x)} ${roundToTenth(k.y)}) scale(${roundToTenth(scale)})`
     return make('g', { transform: at }, drawMark(make, { ...k, x: 0, y: 0 }))
   }
-  const lit = k.lit ? ' lit' : ''
-  const [x, y] = [rounded(k.x), rounded(k.y)]
+  const highlighted = k.highlighted ? ' lit' : ''
+  const [x, y] = [roundToTenth(k.x), roundToTenth(k.y)]
   switch (k.shape) {
     case 'dot':
-      return make('circle', { class: 'dot' + lit, cx: x, cy: y, r: 3.2, ...DOT })
+      return make('circle', { class: 'dot' + highlighted, cx: x, cy: y, r: 3.2, ...DOT })
     case 'cross':
-      return make('path', { class: 'cross' + lit, d: `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`, ...CROSS })
+      return make('path', { class: 'cross' + highlighted, d: `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`, ...CROSS })
     case 'down':
-      return make('path', { class: 'cross' + lit, d: `M${x - 6} ${y - 6}l12 12m0 -12l-12 12`, ...DOWN })
-    case 'departs':
+      return make('path', { class: 'cross' + highlighted, d: `M${x - 6} ${y - 6}l12 12m0 -12l-12 12`, ...CRASH_CROSS })
+    case 'deviation':
       return make(
         'g',
-        { class: 'departs' + lit, 'data-seq': k.seq ?? 0 },
-        make('title', {}, k.says ?? ''),
-        make('path', { d: `M${x} ${rounded(y - 7)}l7.5 13h-15z`, ...DEPARTS }),
-        make('path', { d: `M${x} ${rounded(y - 2)}v3.4m0 2.8v.1`, ...DEPARTS_BARS }),
+        { class: 'departs' + highlighted, 'data-seq': k.seq ?? 0 },
+        make('title', {}, k.description ?? ''),
+        make('path', { d: `M${x} ${roundToTenth(y - 7)}l7.5 13h-15z`, ...DEVIATION_TRIANGLE }),
+        make('path', { d: `M${x} ${roundToTenth(y - 2)}v3.4m0 2.8v.1`, ...DEVIATION_EXCLAMATION }),
       )
     default:
       return make(
         'g',
-        { class: 'pause' + lit },
+        { class: 'pause' + highlighted },
         make('circle', { cx: x, cy: y, r: 7, ...PAUSE }),
-        make('path', { d: `M${rounded(x - 2.2)} ${y - 3}v6m4.4 -6v6`, ...PAUSE_BARS }),
+        make('path', { d: `M${roundToTenth(x - 2.2)} ${y - 3}v6m4.4 -6v6`, ...PAUSE_BARS }),
       )
   }
 }
 
 /**
- * A rounded box with words in its middle.
+ * Draws a rounded rectangle with centered text.
  * @template T
- * @param {Make<T>} make @param {{x: number, y: number, w: number, text: string}} p @param {Metrics} m
- * @param {{rect: Style, text: Style}} style @param {number} [size]  of the usual @returns {T[]}
+ * @param {ElementFactory<T>} make @param {{x: number, y: number, w: number, text: string}} p @param {Metrics} m
+ * @param {{rect: Style, text: Style}} style @param {number} [size]  A scale factor relative to the default size. @returns {T[]}
  */
-export function drawPlate(make, p, m, style, size = 1) {
-  const h = rounded(plateHeight(m) * size ** 2)
+export function drawChip(make, p, m, style, size = 1) {
+  const h = roundToTenth(chipHeight(m) * size ** 2)
   return [
     make('rect', {
-      x: rounded(p.x),
-      y: rounded(p.y - h / 2),
-      width: rounded(p.w),
+      x: roundToTenth(p.x),
+      y: roundToTenth(p.y - h / 2),
+      width: roundToTenth(p.w),
       height: h,
       rx: h / 2,
       ...style.rect,
     }),
-    drawText(make, p.text, p.x + p.w / 2, p.y, rounded(m.small * size), { 'text-anchor': 'middle', ...style.text }),
+    drawText(make, p.text, p.x + p.w / 2, p.y, roundToTenth(m.smallFontSize * size), {
+      'text-anchor': 'middle',
+      ...style.text,
+    }),
   ]
 }
 
 /**
  * @template T
- * @param {Make<T>} make @param {Scene['labels'][number]} l @param {Metrics} m @param {boolean} selected @returns {T}
+ * @param {ElementFactory<T>} make @param {Scene['labels'][number]} l @param {Metrics} m @param {boolean} selected @returns {T}
  */
 export function drawLabel(make, l, m, selected) {
-  const name = `label${l.lit ? ' lit' : ''}${selected ? ' selected' : ''}`
-  const h = plateHeight(m)
+  const name = `label${l.highlighted ? ' lit' : ''}${selected ? ' selected' : ''}`
+  const h = chipHeight(m)
   return make(
     'g',
     { class: name, 'data-message': l.id },
-    make('title', {}, l.says),
-    make('rect', { x: rounded(l.x), y: rounded(l.y - h / 2), width: rounded(l.w), height: h, rx: h / 2, fill: '--bg' }),
+    make('title', {}, l.description),
+    make('rect', {
+      x: roundToTenth(l.x),
+      y: roundToTenth(l.y - h / 2),
+      width: roundToTenth(l.w),
+      height: h,
+      rx: h / 2,
+      fill: '--bg',
+    }),
     ...l.parts.flatMap(part =>
       part.term < 0
-        ? [drawText(make, part.text, part.x, l.y, m.small, { fill: `--${l.family}` })]
-        : drawPlate(make, { ...part, y: l.y }, m, termStyle(part.term), CHIP),
+        ? [drawText(make, part.text, part.x, l.y, m.smallFontSize, { fill: `--${l.family}` })]
+        : drawChip(make, { ...part, y: l.y }, m, termStyle(part.term), TERM_CHIP_SCALE),
     ),
   )
 }
 
 /**
- * What a shortened tag means shows on hovering.
+ * Draws a tag. If its text is abbreviated, the full text appears as a tooltip.
  * @template T
- * @param {Make<T>} make @param {Scene['tags'][number]} t @param {Metrics} m @returns {T}
+ * @param {ElementFactory<T>} make @param {Scene['tags'][number]} t @param {Metrics} m @returns {T}
  */
 export function drawTag(make, t, m) {
-  const full = t.full === t.text ? [] : [make('title', {}, t.full)]
+  const fullText = t.fullText === t.text ? [] : [make('title', {}, t.fullText)]
   return make(
     'g',
-    { class: `tag${t.lit ? ' lit' : ''}`, 'data-seq': t.seq },
-    ...full,
-    ...drawPlate(make, t, m, tagStyle(t.style, t.term)),
+    { class: `tag${t.highlighted ? ' lit' : ''}`, 'data-seq': t.seq },
+    ...fullText,
+    ...drawChip(make, t, m, tagStyle(t.style, t.term)),
   )
 }
 
-/** @internal @param {Metrics} m @returns {number} how high the plates of labels and tags are */
-export const plateHeight = m => Math.min(m.small + 8, Math.max(m.row - 2, m.small + 4))
+/** @internal @param {Metrics} m @returns {number} the height of labels and tags, in pixels */
+export const chipHeight = m => Math.min(m.smallFontSize + 8, Math.max(m.rowHeight - 2, m.smallFontSize + 4))

@@ -1,15 +1,16 @@
-/** Making elements: text is always text, never markup. */
+/** DOM helpers for the diagram and cluster views. Strings are always inserted as text, never parsed as markup. */
 
-const SVG = 'http://www.w3.org/2000/svg'
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg'
 
 /**
  * @param {string} name
- * @param {Record<string, string | number>} [attributes]  a value that begins with "--" is a colour of the style sheet
+ * @param {Record<string, string | number>} [attributes]  A value that starts with "--" refers to a CSS custom
+ *   property.
  * @param {...(Node | string)} children
  * @returns {SVGElement}
  */
 export function svg(name, attributes = {}, ...children) {
-  const e = /** @type {SVGElement} */ (document.createElementNS(SVG, name))
+  const e = /** @type {SVGElement} */ (document.createElementNS(SVG_NAMESPACE, name))
   for (const [key, value] of Object.entries(attributes)) {
     const text = String(value)
     e.setAttribute(key, text.startsWith('--') ? `var(${text})` : text)
@@ -33,7 +34,7 @@ export function html(name, attributes = {}, ...children) {
 }
 
 /**
- * Announces something to the page around the diagram.
+ * Dispatches a bubbling custom event.
  * @param {Element} from @param {string} type @param {object} detail
  */
 export function emit(from, type, detail) {
@@ -41,10 +42,11 @@ export function emit(from, type, detail) {
 }
 
 /**
- * How a view asks to be drawn: at the next frame, once however often it asks, if it is in the page then.
+ * Returns a function that schedules `draw` for the next animation frame. Repeated calls are coalesced, and the draw
+ * is skipped if `view` has left the document.
  * @param {Element} view @param {() => void} draw @returns {() => void}
  */
-export function atNextFrame(view, draw) {
+export function createFrameScheduler(view, draw) {
   let frame = 0
   return () => {
     frame ||= requestAnimationFrame(() => {
@@ -54,25 +56,30 @@ export function atNextFrame(view, draw) {
   }
 }
 
-/** @param {string} text @param {number} size @param {number} [weight] @returns {number} its width in the page's font */
+/**
+ * @param {string} text
+ * @param {number} size
+ * @param {number} [weight]
+ * @returns {number} the width of the text in the page's font, in pixels
+ */
 export function measure(text, size, weight = 400) {
-  const font = `${weight} ${size}px ${family()}`
+  const font = `${weight} ${size}px ${getFontFamily()}`
   const key = font + text
-  let width = widths.get(key)
+  let width = widthCache.get(key)
   if (width === undefined) {
-    if (widths.size > 5000) widths.clear()
-    pen ??= /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'))
-    pen.font = font
-    width = pen.measureText(text).width
-    widths.set(key, width)
+    if (widthCache.size > 5000) widthCache.clear()
+    ctx ??= /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'))
+    ctx.font = font
+    width = ctx.measureText(text).width
+    widthCache.set(key, width)
   }
   return width
 }
 
 /** @type {Map<string, number>} */
-const widths = new Map()
+const widthCache = new Map()
 /** @type {CanvasRenderingContext2D | undefined} */
-let pen
+let ctx
 let fontFamily = ''
 
-const family = () => (fontFamily ||= getComputedStyle(document.body).fontFamily || 'sans-serif')
+const getFontFamily = () => (fontFamily ||= getComputedStyle(document.body).fontFamily || 'sans-serif')

@@ -1,5 +1,5 @@
 /**
- * The buttons that open and close what is folded: real ones over the drawing, which has their words.
+ * Places a transparent HTML button over each fold in the diagram so that the user can expand and collapse it.
  *
  * @typedef {import('./scene.js').PlacedFold} PlacedFold
  */
@@ -10,7 +10,7 @@ export class FoldButtons {
   buttons = []
   /** @type {PlacedFold[]} */
   #folds = []
-  root = html('div', { class: 'dg-folds', role: 'group', 'aria-label': 'Folded rows' })
+  root = html('div', { class: 'dg-folds', role: 'group', 'aria-label': 'Collapsed rows' })
 
   constructor() {
     this.root.addEventListener('click', e => {
@@ -28,12 +28,12 @@ export class FoldButtons {
       this.buttons.push(button)
       this.root.append(button)
     }
-    folds.forEach(({ full, open, x, y, w }, i) => {
+    folds.forEach(({ fullText, open, x, y, w }, i) => {
       const button = this.buttons[i]
       button.style.transform = `translate(${x.toFixed(1)}px, ${(y - height / 2).toFixed(1)}px)`
       button.style.width = `${w}px`
       button.style.height = `${height}px`
-      if (button.title !== full) button.title = button.ariaLabel = full
+      if (button.title !== fullText) button.title = button.ariaLabel = fullText
       button.ariaExpanded = String(open)
     })
     if (folds.length && !this.buttons.some(button => button.tabIndex === 0)) this.buttons[0].tabIndex = 0

@@ -1,5 +1,5 @@
 /**
- * Where folded rows stand, and which events are left for the others.
+ * Lays out folds, which are rows that summarize several collapsed rows.
  *
  * @typedef {import('../model/types.js').Event} Event
  * @typedef {import('./layout.js').View} View
@@ -7,37 +7,42 @@
  * @typedef {import('./scene.js').PlacedFold} PlacedFold
  * @typedef {import('./scene.js').Scene} Scene
  */
-import { TOP } from './scene.js'
+import { TOP_PADDING } from './scene.js'
 
-/** @param {View} view @param {number} from  row @param {number} to  row, exclusive @returns {Generator<Event>} the events of rows that are not folded */
-export function* shownEvents({ journal, rows, cursor }, from, to) {
-  for (const [first, last] of rows.unfolded(from, to, cursor))
+/**
+ * @param {View} view
+ * @param {number} from  The first row.
+ * @param {number} to  The row after the last row.
+ * @returns {Generator<Event>} the events in those rows, excluding events inside collapsed folds
+ */
+export function* unfoldedEvents({ journal, rows, cursor }, from, to) {
+  for (const [first, last] of rows.unfoldedRanges(from, to, cursor))
     for (let seq = first; seq <= last; seq++) yield journal.event(seq)
 }
 
 /** @param {Scene} scene @param {View} view @param {number} row @param {import('./folded-rows.js').Fold} fold */
 export function layoutFold(scene, view, row, fold) {
   const { journal, rows, m } = view
-  const y = TOP + (row + 0.5) * m.row
+  const y = TOP_PADDING + (row + 0.5) * m.rowHeight
   if (!fold.open) {
-    const [seq, last] = [rows.first(row), rows.last(row)]
+    const [seq, last] = [rows.firstEvent(row), rows.lastEvent(row)]
     const time = journal.event(seq).t ?? 0
-    const moved = row > 0 && time !== (journal.event(rows.first(row - 1)).t ?? 0)
-    scene.rows.push({ row, seq, last, y, time, moved, lit: false, bad: false })
+    const timeChanged = row > 0 && time !== (journal.event(rows.firstEvent(row - 1)).t ?? 0)
+    scene.rows.push({ row, seq, last, y, time, timeChanged, highlighted: false, hasViolation: false })
   }
   scene.folds.push(placeFold(fold.texts, fold.open, fold.units, y, m))
 }
 
 /**
- * Right of the first lifeline, over the others.
- * @param {string[]} texts  from the longest to the shortest @param {boolean} open @param {number[]} units @param {number} y @param {Metrics} m
+ * Positions a fold's label to the right of the first lifeline, using the longest text that fits.
+ * @param {string[]} texts  Alternative labels, from longest to shortest. @param {boolean} open @param {number[]} units @param {number} y @param {Metrics} m
  * @returns {PlacedFold}
  */
 export function placeFold(texts, open, units, y, m) {
   const x = m.slot(1, 1)[0]
-  const room = m.width - x - 6
+  const maxWidth = m.width - x - 6
   /** @param {string} text */
-  const widthOf = text => Math.ceil(m.measure(text, m.small)) + 2.6 * m.small
-  const text = texts.find(one => widthOf(one) <= room) ?? ''
-  return { open, units, text, full: texts[0], x, y, w: Math.min(room, widthOf(text)) }
+  const widthOf = text => Math.ceil(m.measure(text, m.smallFontSize)) + 2.6 * m.smallFontSize
+  const text = texts.find(candidate => widthOf(candidate) <= maxWidth) ?? ''
+  return { open, units, text, fullText: texts[0], x, y, w: Math.min(maxWidth, widthOf(text)) }
 }

@@ -1,69 +1,77 @@
 /**
- * The rows as they are shown: those of the index, but what is folded is one row, and what a reader has
- * opened has a row above it that closes it again. Which these are follows from the journal, the event
- * that is looked at, and what the reader has opened.
+ * Maps events to displayed rows after folding. A collapsed fold takes a single row, and an expanded fold adds a
+ * header row that collapses it again.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
- * @typedef {import('./folds.js').Unit} Unit
+ * @typedef {import('./fold-index.js').FoldUnit} FoldUnit
  *
  * @typedef {object} Fold
- * @property {boolean} open  its rows follow
- * @property {number[]} units  the rows at which its units begin
- * @property {string[]} texts  what stands there, from the longest to the shortest
+ * @property {boolean} open  Whether the fold is expanded, in which case its rows follow it.
+ * @property {number[]} units  The first base row of each unit in the fold.
+ * @property {string[]} texts  Alternative labels, from longest to shortest.
  *
- * @typedef {{row: number, base: number, fold: Fold | null}} Piece  from row on stand the rows of the index from base on; a fold has one row
+ * @typedef {{row: number, base: number, fold: Fold | null}} Segment  A run of displayed rows that starts at `row` and
+ *   corresponds to the RowIndex rows from `base` on. A segment with a fold is one row long.
  *
- * @typedef {object} Wanted
- * @property {number} seq  the event that is looked at: what is right behind it is not folded
- * @property {Set<number>} [opened]  units that the reader opened, by the rows at which they begin
- * @property {Set<number>} [shut]  units that the reader closed although something in them is needed
- * @property {number[]} [needed]  events that must be seen
+ * @typedef {object} FoldOptions
+ * @property {number} seq  The current event. Rows shortly before this event are not folded.
+ * @property {Set<number>} [opened]  The units that the user expanded, identified by their first base row.
+ * @property {Set<number>} [collapsed]  The units that the user collapsed even though they contain a required event.
+ * @property {number[]} [required]  The events that must stay visible.
  */
-import { foldTexts } from './folds.js'
+import { foldLabels } from './fold-index.js'
 import { RowIndex } from './row-index.js'
 
-/** So many rows have come after a round of heartbeats before it is folded: nothing vanishes while one reads it. */
-const BEHIND = 6
-/** Fewer rows are not worth folding. */
-const LEAST = 3
+/**
+ * The number of rows that must follow a heartbeat round before it is folded, so that rows do not vanish while the
+ * user is reading them.
+ */
+const FOLD_DELAY_ROWS = 6
+/** The minimum number of rows in a fold. */
+const MIN_FOLD_ROWS = 3
 
 /** @type {Set<number>} */
-const NONE = new Set()
+const EMPTY_SET = new Set()
 
 export class FoldedRows {
   #index
-  /** @type {Piece[]} */
-  #pieces = [{ row: 0, base: 0, fold: null }]
+  /** @type {Segment[]} */
+  #segments = [{ row: 0, base: 0, fold: null }]
 
   /** @param {number} nodes */
   constructor(nodes) {
     this.#index = new RowIndex(nodes)
-    this.walls = this.#index.walls
-    this.signposts = this.#index.signposts
+    this.partitions = this.#index.partitions
+    this.milestones = this.#index.milestones
   }
 
-  /** Takes in the events that a journal has got since the last call. @param {Journal} journal @returns {boolean} whether there were any */
+  /**
+   * Indexes the events that were appended to the journal since the last call.
+   * @param {Journal} journal
+   * @returns {boolean} whether any new rows were added
+   */
   update(journal) {
     const { length } = this.#index
     this.#index.update(journal)
     return this.#index.length > length
   }
 
-  /** Folds anew. @param {Wanted} wanted */
-  fold({ seq, opened = NONE, shut = NONE, needed = [] }) {
+  /** Recomputes which rows are folded. @param {FoldOptions} options */
+  refold({ seq, opened = EMPTY_SET, collapsed = EMPTY_SET, required = [] }) {
     const { folds } = this.#index
     const { units } = folds
-    const begun = this.#index.upTo(seq)
-    const rows = new Set(needed.map(one => this.#index.rowOf(one)))
-    const asked = needed.length ? unitsWith(units, rows) : NONE
-    /** @param {Unit} unit @returns {'open' | 'shown' | 'folded'} */
+    const rowCount = this.#index.countUpTo(seq)
+    const rows = new Set(required.map(event => this.#index.rowOf(event)))
+    const requiredUnits = required.length ? findUnitsContaining(units, rows) : EMPTY_SET
+    /** @param {FoldUnit} unit @returns {'open' | 'shown' | 'folded'} */
     const stateOf = unit => {
-      if (unit.to + (unit.kind === 'beats' || unit.kind === 'late' ? BEHIND : 0) > begun) return 'shown'
+      if (unit.to + (unit.kind === 'heartbeats' || unit.kind === 'late' ? FOLD_DELAY_ROWS : 0) > rowCount)
+        return 'shown'
       if (opened.has(unit.from)) return 'open'
-      return asked.has(unit.from) && !shut.has(unit.from) ? 'shown' : 'folded'
+      return requiredUnits.has(unit.from) && !collapsed.has(unit.from) ? 'shown' : 'folded'
     }
-    this.#pieces = [{ row: 0, base: 0, fold: null }]
-    for (let i = 0; i < units.length && units[i].from < begun;) {
+    this.#segments = [{ row: 0, base: 0, fold: null }]
+    for (let i = 0; i < units.length && units[i].from < rowCount;) {
       const { kind, from } = units[i]
       const state = stateOf(units[i])
       let last = i
@@ -73,16 +81,20 @@ export class FoldedRows {
         stateOf(units[last + 1]) === state
       )
         last++
-      if (state !== 'shown' && units[last].to - from >= LEAST) this.#add(i, last, state === 'open')
+      if (state !== 'shown' && units[last].to - from >= MIN_FOLD_ROWS) this.#addFold(i, last, state === 'open')
       i = last + 1
     }
   }
 
-  /** @param {number} first  unit @param {number} last  unit @param {boolean} open */
-  #add(first, last, open) {
+  /**
+   * @param {number} first  The index of the fold's first unit.
+   * @param {number} last  The index of the fold's last unit.
+   * @param {boolean} open
+   */
+  #addFold(first, last, open) {
     const { folds } = this.#index
     const [{ from, kind }, { to }] = [folds.units[first], folds.units[last]]
-    const { row, base } = this.#pieces[this.#pieces.length - 1]
+    const { row, base } = this.#segments[this.#segments.length - 1]
     const at = row + from - base
     const fold = {
       open,
@@ -90,100 +102,120 @@ export class FoldedRows {
         return folds.units.slice(first, last + 1).map(unit => unit.from)
       },
       get texts() {
-        return foldTexts(kind, folds.sum(first, last))
+        return foldLabels(kind, folds.sum(first, last))
       },
     }
-    this.#pieces.push({ row: at, base: from, fold }, { row: at + 1, base: open ? from : to, fold: null })
+    this.#segments.push({ row: at, base: from, fold }, { row: at + 1, base: open ? from : to, fold: null })
   }
 
-  /** @param {number} value @param {'row' | 'base'} key @returns {Piece} the last that begins at or before a row */
-  #piece(value, key) {
-    let [low, high] = [0, this.#pieces.length - 1]
+  /**
+   * @param {number} value
+   * @param {'row' | 'base'} key
+   * @returns {Segment} the last segment that starts at or before the given displayed row or base row
+   */
+  #findSegment(value, key) {
+    let [low, high] = [0, this.#segments.length - 1]
     while (low < high) {
       const middle = (low + high + 1) >> 1
-      if (this.#pieces[middle][key] <= value) low = middle
+      if (this.#segments[middle][key] <= value) low = middle
       else high = middle - 1
     }
-    return this.#pieces[low]
+    return this.#segments[low]
   }
 
-  /** @param {number} base  a row of the index @returns {number} where it is shown */
-  #shown(base) {
+  /** @param {number} base  A row number before folding. @returns {number} the displayed row number */
+  #toDisplayedRow(base) {
     if (base < 0) return base
-    const piece = this.#piece(base, 'base')
-    return piece.fold ? piece.row : piece.row + base - piece.base
+    const segment = this.#findSegment(base, 'base')
+    return segment.fold ? segment.row : segment.row + base - segment.base
   }
 
   get length() {
-    const { row, base } = this.#pieces[this.#pieces.length - 1]
+    const { row, base } = this.#segments[this.#segments.length - 1]
     return row + this.#index.length - base
   }
 
-  /** @param {number} row @returns {Fold | null} what is folded, or was opened, there */
+  /** @param {number} row @returns {Fold | null} the fold in that row, or null for an ordinary row */
   foldAt(row) {
-    return this.#piece(row, 'row').fold
+    return this.#findSegment(row, 'row').fold
   }
 
-  /** @param {number} seq @returns {number} its row, from 0; -1 before the first event */
+  /** @param {number} seq @returns {number} the zero-based row of the event, or -1 if `seq` is 0 */
   rowOf(seq) {
-    return this.#shown(this.#index.rowOf(seq))
+    return this.#toDisplayedRow(this.#index.rowOf(seq))
   }
 
-  /** @param {number} row @returns {number} its first event */
-  first(row) {
-    const { row: from, base } = this.#piece(row, 'row')
-    return this.#index.first(base + row - from)
+  /** @param {number} row @returns {number} the sequence number of the row's first event */
+  firstEvent(row) {
+    const { row: from, base } = this.#findSegment(row, 'row')
+    return this.#index.firstEvent(base + row - from)
   }
 
-  /** @param {number} row @returns {number} the last event before the next row begins */
-  last(row) {
-    const piece = this.#piece(row, 'row')
-    if (!piece.fold) return this.#index.last(piece.base + row - piece.row)
-    if (piece.fold.open) return this.#index.first(piece.base) - 1
-    const next = this.#piece(row + 1, 'row')
-    return this.#index.last(next.base - 1)
+  /** @param {number} row @returns {number} the sequence number of the last event before the next row */
+  lastEvent(row) {
+    const segment = this.#findSegment(row, 'row')
+    if (!segment.fold) return this.#index.lastEvent(segment.base + row - segment.row)
+    if (segment.fold.open) return this.#index.firstEvent(segment.base) - 1
+    const next = this.#findSegment(row + 1, 'row')
+    return this.#index.lastEvent(next.base - 1)
   }
 
-  /** @param {number} cursor @returns {number} how many rows have begun by that event */
-  upTo(cursor) {
-    return this.#shown(this.#index.upTo(cursor) - 1) + 1
+  /** @param {number} cursor @returns {number} the number of rows that start at or before the event `cursor` */
+  countUpTo(cursor) {
+    return this.#toDisplayedRow(this.#index.countUpTo(cursor) - 1) + 1
   }
 
-  /** The events of rows that are not folded. @param {number} from  row @param {number} to  row, exclusive @param {number} cursor @returns {[first: number, last: number][]} */
-  unfolded(from, to, cursor) {
+  /**
+   * Returns the inclusive event ranges of the rows that are not folded, up to `cursor`.
+   * @param {number} from  The first row.
+   * @param {number} to  The row after the last row.
+   * @param {number} cursor
+   * @returns {[first: number, last: number][]}
+   */
+  unfoldedRanges(from, to, cursor) {
     /** @type {[number, number][]} */
     const spans = []
     for (let row = from; row < to;) {
-      const begins = row
+      const start = row
       while (row < to && !this.foldAt(row)) row++
-      if (row > begins) spans.push([this.first(begins), Math.min(cursor, this.last(row - 1))])
+      if (row > start) spans.push([this.firstEvent(start), Math.min(cursor, this.lastEvent(row - 1))])
       else row++
     }
     return spans
   }
 
-  /** Which invariants break in which row: one event can break several. @param {{invariant: string, event: number}[]} [violations] */
-  broken(violations = []) {
+  /**
+   * Maps each row to the names of the invariants that are violated in it, joined by "and".
+   * @param {{invariant: string, event: number}[]} [violations]
+   */
+  violationsByRow(violations = []) {
     /** @type {Map<number, string>} */
-    const broken = new Map()
+    const violationsByRow = new Map()
     for (const { invariant, event } of violations) {
       const row = this.rowOf(event)
-      broken.set(row, broken.has(row) ? `${broken.get(row)} and ${invariant}` : invariant)
+      violationsByRow.set(row, violationsByRow.has(row) ? `${violationsByRow.get(row)} and ${invariant}` : invariant)
     }
-    return broken
+    return violationsByRow
   }
 
-  /** @param {number} seq @returns {{seq: number, number: number} | null} the section that an event is in */
-  section(seq) {
-    return this.#index.section(seq)
+  /**
+   * @param {number} seq
+   * @returns {{seq: number, number: number} | null} the section that contains the event, or null if there is none
+   */
+  sectionAt(seq) {
+    return this.#index.sectionAt(seq)
   }
 }
 
-/** @param {Unit[]} units  in order @param {Set<number>} rows @returns {Set<number>} where the units begin that have these rows */
-function unitsWith(units, rows) {
+/**
+ * @param {FoldUnit[]} units  The fold units, in ascending order.
+ * @param {Set<number>} rows
+ * @returns {Set<number>} the first base row of each unit that contains one of the rows
+ */
+function findUnitsContaining(units, rows) {
   const found = new Set()
   for (const row of rows) {
-    const unit = units[units.findLastIndex(one => one.from <= row)]
+    const unit = units[units.findLastIndex(unit => unit.from <= row)]
     if (unit && row < unit.to) found.add(unit.from)
   }
   return found

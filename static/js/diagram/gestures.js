@@ -1,39 +1,49 @@
 /**
- * What a pointer or a keyboard does to the diagram: clicks, long presses, letters, and dragging a
- * handle down past others (Alt and the down arrow by keyboard). It only announces what is wanted.
+ * Translates pointer and keyboard input on the diagram into events: clicks, long presses, shortcut keys,
+ * drag-to-reorder, focus movement and zooming. The handlers never change the run themselves.
  *
- * @typedef {import('../model/pending.js').Waiting} Waiting
- * @typedef {{buttons: HTMLButtonElement[], waiting: (id: number) => Waiting | undefined}} Handles  the buttons from top to bottom
+ * @typedef {import('../model/pending.js').PendingMessage} PendingMessage
+ *
+ * @typedef {{buttons: HTMLButtonElement[], pendingMessage: (id: number) => PendingMessage | undefined}} Handles  The
+ *   handles of pending messages. `buttons` is ordered from top to bottom.
  */
+
 import { HELD } from '../model/types.js'
 import { emit, html } from './elements.js'
 
 const LONG_PRESS_MS = 500
-const DRAG_PX = 8
+const DRAG_THRESHOLD_PX = 8
 
 /** @param {HTMLElement} button @returns {{kind: 'node' | 'message', id: number}} */
-const target = button =>
+const selectionOf = button =>
   button.dataset.node
     ? { kind: 'node', id: Number(button.dataset.node) }
     : { kind: 'message', id: Number(button.dataset.message) }
 
-/** @param {EventTarget | null} t @returns {HTMLElement | null} the header or handle that an event is about */
-const buttonOf = t => (t instanceof Element ? t.closest('button[data-node], button[data-message]') : null)
+/**
+ * @param {EventTarget | null} t
+ * @returns {HTMLElement | null} the node header or message handle that contains the event target
+ */
+const closestButton = t => (t instanceof Element ? t.closest('button[data-node], button[data-message]') : null)
 
 /** @param {HTMLElement} button */
 function openMenu(button) {
-  emit(button, 'rp-select', target(button))
-  emit(button, 'rp-menu', { ...target(button), anchor: button.getBoundingClientRect(), element: button })
+  emit(button, 'rp-select', selectionOf(button))
+  emit(button, 'rp-menu', { ...selectionOf(button), anchor: button.getBoundingClientRect(), element: button })
 }
 
-/** Delivers a message, or shows what else can be done if it cannot be delivered. @param {HTMLElement} button @param {Waiting} w */
+/**
+ * Requests delivery of a message, or opens its menu if it cannot be delivered.
+ * @param {HTMLElement} button
+ * @param {PendingMessage} w
+ */
 function deliver(button, w) {
   if (w.whyNot.deliver) openMenu(button)
   else emit(button, 'rp-act', { action: { do: 'deliver', message: w.m.id } })
 }
 
-/** @type {Record<string, (w: Waiting) => {do: string, message: number} | null>} */
-const LETTERS = {
+/** @type {Record<string, (w: PendingMessage) => {do: string, message: number} | null>} */
+const SHORTCUT_ACTIONS = {
   d: w => ({ do: 'deliver', message: w.m.id }),
   l: w => ({ do: w.hold === HELD ? 'release' : 'delay', message: w.m.id }),
   x: w => ({ do: 'drop', message: w.m.id }),
@@ -42,107 +52,111 @@ const LETTERS = {
 
 /** @param {HTMLElement} root @param {Handles} handles */
 export function watchGestures(root, handles) {
-  let press = 0
-  let swallow = false // the click that ends a long press or a drag
+  let longPressTimer = 0
+  let suppressClick = false // Set to ignore the click that ends a long press or a drag.
   root.addEventListener(
     'click',
     e => {
-      if (!swallow) return
-      swallow = false
+      if (!suppressClick) return
+      suppressClick = false
       e.stopPropagation()
     },
     true,
   )
   root.addEventListener('click', e => {
-    const button = buttonOf(e.target)
+    const button = closestButton(e.target)
     if (!button) return
-    const w = handles.waiting(target(button).id)
+    const w = handles.pendingMessage(selectionOf(button).id)
     if (button.dataset.node) openMenu(button)
     else if (w) deliver(button, w)
   })
   root.addEventListener('contextmenu', e => {
-    const button = buttonOf(e.target)
+    const button = closestButton(e.target)
     if (!button) return
     e.preventDefault()
     openMenu(button)
   })
   root.addEventListener('pointerdown', e => {
-    const button = buttonOf(e.target)
-    swallow = false
-    clearTimeout(press)
+    const button = closestButton(e.target)
+    suppressClick = false
+    clearTimeout(longPressTimer)
     if (!button || e.button !== 0 || !e.isPrimary) return
     if (e.pointerType !== 'mouse') {
-      press = window.setTimeout(() => {
-        swallow = true
+      longPressTimer = window.setTimeout(() => {
+        suppressClick = true
         openMenu(button)
       }, LONG_PRESS_MS)
     }
     if (button.dataset.message)
-      drag(button, e, handles, () => {
-        clearTimeout(press)
-        swallow = true
+      trackDrag(button, e, handles, () => {
+        clearTimeout(longPressTimer)
+        suppressClick = true
       })
   })
-  for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, () => clearTimeout(press))
+  for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, () => clearTimeout(longPressTimer))
   root.addEventListener('keydown', e => onKey(e, handles))
 }
 
 /** @param {KeyboardEvent} e @param {Handles} handles */
 function onKey(e, handles) {
-  const button = buttonOf(e.target)
+  const button = closestButton(e.target)
   if (!button || e.ctrlKey || e.metaKey) return
-  const w = button.dataset.message ? handles.waiting(target(button).id) : undefined
+  const w = button.dataset.message ? handles.pendingMessage(selectionOf(button).id) : undefined
   const letter = e.key.toLowerCase()
   if (e.altKey) {
-    const next = w && e.key === 'ArrowDown' ? queue(handles, w)[0] : undefined
+    const next = w && e.key === 'ArrowDown' ? handlesBehind(handles, w)[0] : undefined
     if (!w || !next) return
-    emit(button, 'rp-act', { action: { do: 'reorder', message: w.m.id, after: target(next).id } })
+    emit(button, 'rp-act', { action: { do: 'reorder', message: w.m.id, after: selectionOf(next).id } })
   } else if (e.key === 'ContextMenu' || (e.key === 'F10' && e.shiftKey)) openMenu(button)
-  else if (w && letter === 'i') emit(button, 'rp-select', target(button))
-  else if (w && LETTERS[letter]) emit(button, 'rp-act', { action: LETTERS[letter](w) })
+  else if (w && letter === 'i') emit(button, 'rp-select', selectionOf(button))
+  else if (w && SHORTCUT_ACTIONS[letter]) emit(button, 'rp-act', { action: SHORTCUT_ACTIONS[letter](w) })
   else return
   e.preventDefault()
   e.stopPropagation()
 }
 
-/** @param {Handles} handles @param {Waiting} w @returns {HTMLButtonElement[]} those behind a message in its queue, in order */
-function queue(handles, w) {
+/**
+ * @param {Handles} handles
+ * @param {PendingMessage} w
+ * @returns {HTMLButtonElement[]} the handles of the messages queued behind `w`, in queue order
+ */
+function handlesBehind(handles, w) {
   return handles.buttons.filter(b => {
-    const other = handles.waiting(target(b).id)
-    return other && other.at === w.at && other.outbox === w.outbox && other.place > w.place
+    const other = handles.pendingMessage(selectionOf(b).id)
+    return other && other.at === w.at && other.outbox === w.outbox && other.position > w.position
   })
 }
 
 /**
- * Follows a pointer that drags a handle. Let go below others of its queue, the
- * message goes behind the last of them.
- * @param {HTMLElement} button @param {PointerEvent} down @param {Handles} handles @param {() => void} begun
+ * Tracks a drag of a message handle. If the handle is dropped below other messages in the same queue, its message
+ * moves behind the last of them.
+ * @param {HTMLElement} button @param {PointerEvent} down @param {Handles} handles @param {() => void} onDragStart
  */
-function drag(button, down, handles, begun) {
-  const moved = handles.waiting(target(button).id)
-  if (!moved || queue(handles, moved).length === 0) return
+function trackDrag(button, down, handles, onDragStart) {
+  const moved = handles.pendingMessage(selectionOf(button).id)
+  if (!moved || handlesBehind(handles, moved).length === 0) return
   let dragging = false
   const list = /** @type {HTMLElement} */ (button.parentElement)
-  const landing = html('div', { class: 'dg-landing' }, html('span', {}, 'lands here'))
+  const dropIndicator = html('div', { class: 'dg-landing' }, html('span', {}, 'move here'))
   /** @param {PointerEvent} e */
-  const behind = e =>
-    queue(handles, moved)
+  const findDropTarget = e =>
+    handlesBehind(handles, moved)
       .filter(b => b.getBoundingClientRect().top < e.clientY)
       .pop()
   /** @param {PointerEvent} e */
   const move = e => {
-    if (!dragging && Math.abs(e.clientY - down.clientY) < DRAG_PX) return
+    if (!dragging && Math.abs(e.clientY - down.clientY) < DRAG_THRESHOLD_PX) return
     if (!dragging) {
-      begun()
+      onDragStart()
       button.classList.add('dragged')
-      list.append(landing)
+      list.append(dropIndicator)
     }
     dragging = true
     button.style.translate = `0 ${e.clientY - down.clientY}px`
-    const over = behind(e)
-    const place = (over ?? button).getBoundingClientRect()
-    landing.hidden = !over
-    landing.style.transform = `translateY(${place.bottom + 3 - list.getBoundingClientRect().top}px)`
+    const over = findDropTarget(e)
+    const box = (over ?? button).getBoundingClientRect()
+    dropIndicator.hidden = !over
+    dropIndicator.style.transform = `translateY(${box.bottom + 3 - list.getBoundingClientRect().top}px)`
   }
   /** @param {PointerEvent} e */
   const end = e => {
@@ -151,11 +165,136 @@ function drag(button, down, handles, begun) {
     document.removeEventListener('pointercancel', end)
     button.style.translate = ''
     button.classList.remove('dragged')
-    landing.remove()
-    const over = dragging && e.type === 'pointerup' ? behind(e) : undefined
-    if (over) emit(button, 'rp-act', { action: { do: 'reorder', message: moved.m.id, after: target(over).id } })
+    dropIndicator.remove()
+    const over = dragging && e.type === 'pointerup' ? findDropTarget(e) : undefined
+    if (over) emit(button, 'rp-act', { action: { do: 'reorder', message: moved.m.id, after: selectionOf(over).id } })
   }
   document.addEventListener('pointermove', move)
   document.addEventListener('pointerup', end)
   document.addEventListener('pointercancel', end)
+}
+
+/**
+ * Implements a roving tabindex with one tab stop each for the headers, folds and handles. The arrow keys move
+ * within a group, and the up and down keys also move between the headers and the handles.
+ * @param {HTMLElement} root
+ * @param {() => HTMLElement[]} headers
+ * @param {() => HTMLElement[]} folds
+ * @param {() => HTMLElement[]} handles
+ */
+export function watchRovingFocus(root, headers, folds, handles) {
+  root.addEventListener('keydown', e => {
+    if (e.ctrlKey || e.metaKey || e.altKey || !(e.target instanceof HTMLElement)) return
+    const next = nextInColumn(e.key, e.target, folds()) ?? nextHeaderOrHandle(e.key, e.target, headers(), handles())
+    if (!next) return
+    e.preventDefault()
+    e.stopPropagation()
+    next.focus()
+  })
+  root.addEventListener('focusin', e => {
+    for (const group of [headers(), folds(), handles()]) {
+      if (group.some(b => b === e.target)) for (const b of group) b.tabIndex = b === e.target ? 0 : -1
+    }
+  })
+}
+
+/** @param {string} key @param {HTMLElement} from @param {HTMLElement[]} column @returns {HTMLElement | undefined} */
+function nextInColumn(key, from, column) {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[key]
+  return step && column.includes(from) ? column[column.indexOf(from) + step] : undefined
+}
+
+/**
+ * @param {string} key @param {HTMLElement} from @param {HTMLElement[]} headers @param {HTMLElement[]} handles
+ * @returns {HTMLElement | undefined}
+ */
+function nextHeaderOrHandle(key, from, headers, handles) {
+  const h = headers.indexOf(from)
+  if (h >= 0) {
+    if (key === 'ArrowRight') return headers[(h + 1) % headers.length]
+    if (key === 'ArrowLeft') return headers[(h + headers.length - 1) % headers.length]
+    return key === 'ArrowDown' ? handles[0] : undefined
+  }
+  const i = handles.indexOf(from)
+  if (i < 0) return undefined
+  if (key === 'ArrowDown') return handles[Math.min(i + 1, handles.length - 1)]
+  if (key === 'ArrowUp') return i ? handles[i - 1] : (headers.find(b => b.tabIndex === 0) ?? headers[0])
+  return undefined
+}
+
+/**
+ * Selects the message whose arrow or label is clicked. A click elsewhere in a row seeks to that row's event.
+ * @param {HTMLElement} body
+ * @param {(y: number) => number} seqAt  Returns the event at a y coordinate in canvas mode, or 0 if there is none.
+ */
+export function watchRowClicks(body, seqAt) {
+  body.addEventListener('click', e => {
+    if (!(e.target instanceof Element) || e.target.closest('button')) return
+    const message = e.target.closest('[data-message]')
+    const row = e.target.closest('[data-seq]')
+    if (message instanceof SVGElement) emit(body, 'rp-select', { kind: 'message', id: Number(message.dataset.message) })
+    else {
+      const seq =
+        row instanceof SVGElement ? Number(row.dataset.seq) : seqAt(e.clientY - body.getBoundingClientRect().top)
+      if (seq) emit(body, 'rp-seek', { seq })
+    }
+  })
+}
+
+/** The factor by which the distance between two fingers must change to zoom by one step. */
+const PINCH_STEP_RATIO = 1.35
+
+/**
+ * Handles zooming by pinch, Ctrl+wheel and the plus and minus keys.
+ * @param {HTMLElement} root
+ * @param {(steps: number) => void} zoom  Called with the number of steps to zoom out, which is negative to zoom in.
+ */
+export function watchZoom(root, zoom) {
+  watchPinch(root, zoom)
+  root.addEventListener(
+    'wheel',
+    e => {
+      if (!e.ctrlKey && !e.metaKey) return
+      e.preventDefault()
+      zoom(e.deltaY > 0 ? 1 : -1)
+    },
+    { passive: false },
+  )
+  root.addEventListener('keydown', e => {
+    if (e.ctrlKey || e.metaKey || e.altKey) return
+    if (e.key === '+' || e.key === '=') zoom(-1)
+    else if (e.key === '-') zoom(1)
+  })
+}
+
+/**
+ * Zooms in when two fingers spread apart and out when they pinch together.
+ * @param {HTMLElement} root
+ * @param {(steps: number) => void} zoom
+ */
+function watchPinch(root, zoom) {
+  let startDistance = 0
+  /** @param {TouchEvent} e */
+  const touchDistance = ({ touches: [a, b] }) => Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY)
+  /** @param {Event} event */
+  const move = event => {
+    const e = /** @type {TouchEvent} */ (event)
+    if (e.touches.length !== 2 || !startDistance) return
+    e.preventDefault()
+    const ratio = touchDistance(e) / startDistance
+    if (ratio < PINCH_STEP_RATIO && ratio > 1 / PINCH_STEP_RATIO) return
+    startDistance = touchDistance(e)
+    zoom(ratio > 1 ? -1 : 1)
+  }
+  root.addEventListener(
+    'touchstart',
+    e => {
+      startDistance = e.touches.length === 2 ? touchDistance(e) : 0
+      // Listen on the touched elements, because a zoom step removes them from the DOM and their events then stop
+      // bubbling to the root.
+      if (startDistance)
+        for (const { target } of e.touches) target.addEventListener('touchmove', move, { passive: false })
+    },
+    { passive: true },
+  )
 }

@@ -1,85 +1,94 @@
 /**
- * The handles of waiting messages: real buttons over the drawing.
+ * Manages the handles of pending messages, which are HTML buttons positioned over the diagram.
  *
  * @typedef {import('./scene.js').Handle} Handle
- * @typedef {import('../model/pending.js').Waiting} Waiting
+ * @typedef {import('../model/pending.js').PendingMessage} PendingMessage
  */
-import { handleName, messageFamily } from '../model/words.js'
+import { describePendingMessage, messageFamily } from '../model/format.js'
 import { html, svg } from './elements.js'
-import { ICONS, iconOf } from './handle-icons.js'
+import { HANDLE_ICONS, handleIconName } from './symbols.js'
 
-export class Handles {
+export class MessageHandles {
   /** @type {Map<number, HTMLButtonElement>} */
   #buttons = new Map()
-  /** @type {Map<number, Waiting>} */
-  #waiting = new Map()
+  /** @type {Map<number, PendingMessage>} */
+  #messages = new Map()
 
-  /** @param {HTMLElement} root @param {HTMLElement} rest  has the focus once no message waits any more */
-  constructor(root, rest) {
+  /**
+   * @param {HTMLElement} root
+   * @param {HTMLElement} focusFallback  The element that receives focus when the last handle is removed.
+   */
+  constructor(root, focusFallback) {
     this.root = root
-    this.rest = rest
+    this.focusFallback = focusFallback
   }
 
-  /** @returns {HTMLButtonElement[]} from top to bottom */
+  /** @returns {HTMLButtonElement[]} the handle buttons, from top to bottom */
   get buttons() {
     return [...this.#buttons.values()]
   }
 
-  /** @param {number} id @returns {Waiting | undefined} */
-  waiting(id) {
-    return this.#waiting.get(id)
+  /** @param {number} id @returns {PendingMessage | undefined} */
+  pendingMessage(id) {
+    return this.#messages.get(id)
   }
 
-  /** @param {Handle[]} handles @param {number} radius @param {boolean} watching @param {number} selected */
-  update(handles, radius, watching, selected) {
+  /** @param {Handle[]} handles @param {number} radius @param {boolean} readOnly @param {number} selected */
+  update(handles, radius, readOnly, selected) {
     const focused = document.activeElement
-    const lost = this.buttons.findIndex(b => b === focused)
+    const focusedIndex = this.buttons.findIndex(b => b === focused)
     const old = this.#buttons
     this.#buttons = new Map()
-    this.#waiting = new Map()
+    this.#messages = new Map()
     for (const h of handles) {
-      const { id } = h.waiting.m
+      const { id } = h.message.m
       const button = old.get(id) ?? html('button', { class: 'dg-handle', type: 'button', 'data-message': id })
       old.delete(id)
       this.#buttons.set(id, button)
-      this.#waiting.set(id, h.waiting)
-      dress(button, h, radius, watching, selected === id)
+      this.#messages.set(id, h.message)
+      renderHandle(button, h, radius, readOnly, selected === id)
     }
-    for (const gone of old.values()) gone.remove()
-    this.#arrange()
-    const next = this.buttons[Math.min(lost, this.buttons.length - 1)] ?? this.rest
-    if (lost >= 0 && !this.root.contains(document.activeElement)) next.focus({ preventScroll: true })
+    for (const stale of old.values()) stale.remove()
+    this.#reorderButtons()
+    const next = this.buttons[Math.min(focusedIndex, this.buttons.length - 1)] ?? this.focusFallback
+    if (focusedIndex >= 0 && !this.root.contains(document.activeElement)) next.focus({ preventScroll: true })
   }
 
-  /** Keeps the buttons' order that of the rows, moving as few as possible: moving one loses its focus. */
-  #arrange() {
+  /** Sorts the buttons into row order. It moves as few as possible because moving a button drops its focus. */
+  #reorderButtons() {
     let next = /** @type {ChildNode | null} */ (this.root.firstChild)
     for (const button of this.#buttons.values()) {
       if (button === next) next = next.nextSibling
       else this.root.insertBefore(button, next)
     }
     const all = this.buttons
-    const stop = all.find(b => b === document.activeElement) ?? all[0]
-    for (const b of all) b.tabIndex = b === stop ? 0 : -1
+    const tabStop = all.find(b => b === document.activeElement) ?? all[0]
+    for (const b of all) b.tabIndex = b === tabStop ? 0 : -1
   }
 }
 
-/** @param {HTMLButtonElement} button @param {Handle} h @param {number} radius @param {boolean} watching @param {boolean} selected */
-function dress(button, { waiting: w, x, y, hint }, radius, watching, selected) {
+/**
+ * @param {HTMLButtonElement} button
+ * @param {Handle} h
+ * @param {number} radius
+ * @param {boolean} readOnly
+ * @param {boolean} selected
+ */
+function renderHandle(button, { message: w, x, y, hint }, radius, readOnly, selected) {
   button.style.transform = `translate(${(x - radius).toFixed(1)}px, ${(y - radius).toFixed(1)}px)`
   button.style.width = button.style.height = `${2 * radius}px`
-  const icon = iconOf(w)
+  const icon = handleIconName(w)
   button.className = `dg-handle ${messageFamily(w.m)} ${icon}${hint ? ' hint' : ''}${selected ? ' selected' : ''}`
-  const name = handleName(w)
+  const name = describePendingMessage(w)
   if (button.getAttribute('aria-label') !== name) {
     button.setAttribute('aria-label', name)
     button.title = name
   }
-  button.setAttribute('aria-disabled', String(watching))
+  button.setAttribute('aria-disabled', String(readOnly))
   if (button.dataset.icon !== icon) {
     button.dataset.icon = icon
     button.replaceChildren(
-      svg('svg', { viewBox: '-9 -9 18 18', 'aria-hidden': 'true' }, svg('path', { d: ICONS[icon] })),
+      svg('svg', { viewBox: '-9 -9 18 18', 'aria-hidden': 'true' }, svg('path', { d: HANDLE_ICONS[icon] })),
     )
   }
 }

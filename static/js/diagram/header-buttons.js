@@ -1,42 +1,43 @@
 /**
- * The headers of the nodes: one button each, always in sight.
+ * Renders the sticky row of node headers above the diagram, with one button per node and client.
  *
  * @typedef {import('../model/types.js').NodeState} NodeState
  * @typedef {import('../model/types.js').State} State
  * @typedef {import('./metrics.js').Metrics} Metrics
  *
- * @typedef {object} About  standings: what those are that have no vote, by node
+ * @typedef {object} HeaderContext  The data that a header needs in addition to the node's state. `memberStatuses` holds
+ *   each node's non-voter status, or '' for a voter.
  * @property {number} electionMax
  * @property {number} now
  * @property {number} selected
- * @property {number[]} walled
+ * @property {number[]} partitioned
  * @property {number[]} held
- * @property {string[]} standings
- * @property {boolean} menus
+ * @property {string[]} memberStatuses
+ * @property {boolean} hasMenus
  */
-import { standing } from '../model/membership.js'
+import { nonVoterStatus } from '../model/membership.js'
 import { nodeName } from '../model/names.js'
-import { stateWords, termColour } from '../model/words.js'
+import { describeNodeState, termColor } from '../model/format.js'
 import { html, measure, svg } from './elements.js'
 import {
-  DISK,
-  OWN,
-  SHAPES,
-  clientWord,
+  DISK_ICON,
+  OVERRIDES_ICON,
+  ROLE_ICONS,
+  clientLabel,
   headerName,
   headerSize,
   headerWidth,
-  shapeOf,
-  signOf,
-  stateLine,
-  timerLeft,
+  displayRole,
+  nodeIconName,
+  formatStatusLine,
+  electionTimerFraction,
 } from './node-header.js'
 
-/** Type, and what stands in the line beside name, role and signs: the role's sign, the term and the space between all of them. */
+/** Font sizes and reserved widths, in pixels, that determine whether the role text fits in a header. */
 const NAME_PX = 14
 const ROLE_PX = 11.5
-const BESIDE_ROLE = 84
-const SIGN_PX = 18
+const RESERVED_WIDTH_PX = 84
+const BADGE_PX = 18
 
 export class HeaderButtons {
   /** @type {HTMLButtonElement[]} */
@@ -55,66 +56,66 @@ export class HeaderButtons {
   /**
    * @param {State} state
    * @param {Metrics} m
-   * @param {About} about
+   * @param {HeaderContext} context
    */
-  update(state, m, about) {
+  update(state, m, context) {
     /** @param {HTMLButtonElement[]} old @param {string} name @param {number[]} ids */
-    const buttons = (old, name, ids) => ids.map((id, i) => old[i] ?? this.#button(name, id, about.menus))
-    const all = this.buttons.length
+    const buttons = (old, name, ids) => ids.map((id, i) => old[i] ?? this.#createButton(name, id, context.hasMenus))
+    const oldCount = this.buttons.length
     this.#clients = buttons(this.#clients, 'dg-client', m.clients)
     this.#buttons = buttons(
       this.#buttons,
       'dg-header',
       state.nodes.slice(1).map(n => n.id),
     )
-    if (this.buttons.length !== all || !all) this.#arrange()
+    if (this.buttons.length !== oldCount || !oldCount) this.#syncButtons()
     const width = headerWidth(m)
     const size = headerSize(width / m.scale)
     this.root.dataset.size = size
     m.clients.forEach((id, i) => {
       const button = this.#clients[i]
       button.style.left = `${m.x(id)}px`
-      button.textContent = clientWord(m, id) || (i ? `C${i + 1}` : 'C')
+      button.textContent = clientLabel(m, id) || (i ? `C${i + 1}` : 'C')
       button.ariaLabel = nodeName(id)
-      button.classList.toggle('selected', about.selected === id)
+      button.classList.toggle('selected', context.selected === id)
     })
     this.#buttons.forEach((button, i) => {
       const n = state.nodes[i + 1]
       button.style.left = `${Math.round(m.x(n.id) - width / 2)}px`
       button.style.width = `${width}px`
-      const key = this.#key(n, width, about)
+      const key = this.#renderKey(n, width, context)
       if (button.dataset.key !== key) {
         button.dataset.key = key
-        fill(button, n, width / m.scale, size, about)
+        renderHeader(button, n, width / m.scale, size, context)
       }
-      turn(button, n, about)
+      updateTimerBar(button, n, context)
     })
   }
 
-  /** @param {string} name @param {number} id @param {boolean} menus */
-  #button(name, id, menus) {
+  /** @param {string} name @param {number} id @param {boolean} hasMenus */
+  #createButton(name, id, hasMenus) {
     return html('button', {
       class: name,
       type: 'button',
       'data-node': id,
       tabindex: id === 1 ? 0 : -1,
-      ...(menus ? { 'aria-haspopup': 'menu' } : {}),
+      ...(hasMenus ? { 'aria-haspopup': 'menu' } : {}),
     })
   }
 
-  /** Adds and removes buttons; those that stay keep their focus. */
-  #arrange() {
-    const wanted = this.buttons
-    for (const old of [...this.root.children]) if (!wanted.some(one => one === old)) old.remove()
-    wanted.forEach((one, i) => {
-      if (this.root.children[i] !== one) this.root.insertBefore(one, this.root.children[i] ?? null)
+  /** Adds and removes header buttons without moving the remaining ones, which would drop their focus. */
+  #syncButtons() {
+    const buttons = this.buttons
+    for (const old of [...this.root.children]) if (!buttons.some(button => button === old)) old.remove()
+    buttons.forEach((button, i) => {
+      if (this.root.children[i] !== button) this.root.insertBefore(button, this.root.children[i] ?? null)
     })
-    if (!wanted.some(one => one.tabIndex === 0)) wanted[0].tabIndex = 0
+    if (!buttons.some(button => button.tabIndex === 0)) buttons[0].tabIndex = 0
   }
 
-  /** @param {NodeState} n @param {number} width @param {About} about */
-  #key(n, width, about) {
-    const wall = about.walled.includes(n.id) ? 1 + Number(about.held.includes(n.id)) : 0
+  /** @param {NodeState} n @param {number} width @param {HeaderContext} context */
+  #renderKey(n, width, context) {
+    const partition = context.partitioned.includes(n.id) ? 1 + Number(context.held.includes(n.id)) : 0
     return [
       n.role,
       n.term,
@@ -123,70 +124,85 @@ export class HeaderButtons {
       n.own,
       n.target,
       n.writes,
-      about.standings[n.id],
+      context.memberStatuses[n.id],
       width,
-      about.selected === n.id,
-      wall,
+      context.selected === n.id,
+      partition,
     ].join()
   }
 }
 
-/** @param {import('./diagram.js').DiagramModel} model @param {State} state @param {import('./walls.js').WallIndex} walls @returns {About} */
-export function aboutNodes({ journal, cursor, config, selection, may, virtualNow }, state, walls) {
-  const wall = walls.at(cursor)
+/**
+ * @param {import('./diagram.js').DiagramModel} model
+ * @param {State} state
+ * @param {import('./partitions.js').PartitionIndex} partitions
+ * @returns {HeaderContext}
+ */
+export function buildHeaderContext({ journal, cursor, config, selection, access, virtualNow }, state, partitions) {
+  const partition = partitions.at(cursor)
   return {
     electionMax: config?.timers?.election?.[1] ?? 300,
     now: virtualNow ?? state.t,
     selected: selection?.kind === 'node' ? selection.id : 0,
-    walled: wall.nodes,
-    held: wall.held,
-    standings: state.nodes.map(n => standing(journal, state, n)),
-    menus: may !== 'look',
+    partitioned: partition.nodes,
+    held: partition.held,
+    memberStatuses: state.nodes.map(n => nonVoterStatus(journal, state, n)),
+    hasMenus: access !== 'look',
   }
 }
 
-/** @param {HTMLButtonElement} button @param {NodeState} n @param {number} width  at scale 1 @param {string} size
- *  @param {About} about */
-function fill(button, n, width, size, about) {
-  const standing = about.standings[n.id]
-  const walled = about.walled.includes(n.id)
-  const name = `${nodeName(n.id)}, ${stateWords(n, standing)}${walled ? ', cut off' : ''}`
-  button.className = `dg-header ${shapeOf(n)} t${termColour(n.term)}`
-  button.classList.toggle('selected', about.selected === n.id)
-  button.classList.toggle('walled', walled)
+/** @param {HTMLButtonElement} button @param {NodeState} n @param {number} width  The header's width at scale 1, in pixels. @param {string} size
+ *  @param {HeaderContext} context */
+function renderHeader(button, n, width, size, context) {
+  const memberStatus = context.memberStatuses[n.id]
+  const partitioned = context.partitioned.includes(n.id)
+  const name = `${nodeName(n.id)}, ${describeNodeState(n, memberStatus)}${partitioned ? ', partitioned' : ''}`
+  button.className = `dg-header ${displayRole(n)} t${termColor(n.term)}`
+  button.classList.toggle('selected', context.selected === n.id)
+  button.classList.toggle('walled', partitioned)
   button.classList.toggle('paused', Boolean(n.paused))
-  button.classList.toggle('outside', Boolean(standing))
+  button.classList.toggle('outside', Boolean(memberStatus))
   button.title = [name, n.own].filter(Boolean).join(': ')
-  const signs = [...(n.own ? [sign('own', OWN)] : []), ...(n.writes ? [sign('disk', DISK)] : [])]
-  const word = stateLine(n, standing, walled, about.held.includes(n.id))
-  const free = width - BESIDE_ROLE - measure(nodeName(n.id), NAME_PX, 650) - SIGN_PX * signs.length
+  const badges = [
+    ...(n.own ? [createBadge('own', OVERRIDES_ICON)] : []),
+    ...(n.writes ? [createBadge('disk', DISK_ICON)] : []),
+  ]
+  const statusText = formatStatusLine(n, memberStatus, partitioned, context.held.includes(n.id))
+  const freeWidth = width - RESERVED_WIDTH_PX - measure(nodeName(n.id), NAME_PX, 650) - BADGE_PX * badges.length
   const parts = [
-    ...(size === 'slim' ? [] : [glyph(n, standing)]),
+    ...(size === 'slim' ? [] : [createRoleIcon(n, memberStatus)]),
     html('span', { class: 'name' }, headerName(n.id, width)),
-    ...(size === 'wide' && measure(word, ROLE_PX) <= free ? [html('span', { class: 'role' }, word)] : []),
-    ...(size === 'slim' ? [] : signs),
-    html('span', { class: `chip t${termColour(n.term)}` }, width < 34 ? `${n.term}` : `t${n.term}`),
+    ...(size === 'wide' && measure(statusText, ROLE_PX) <= freeWidth
+      ? [html('span', { class: 'role' }, statusText)]
+      : []),
+    ...(size === 'slim' ? [] : badges),
+    html('span', { class: `chip t${termColor(n.term)}` }, width < 34 ? `${n.term}` : `t${n.term}`),
     html('span', { class: 'timer' }),
   ]
-  for (const part of parts) part.ariaHidden = 'true' // the name says what matters of it
+  for (const part of parts) part.ariaHidden = 'true' // The hidden label already describes the node to screen readers.
   button.replaceChildren(html('span', { class: 'unseen' }, name), ...parts)
 }
 
 /** @param {string} name @param {string} d */
-const sign = (name, d) => svg('svg', { class: name, viewBox: '-6 -6 12 12' }, svg('path', { d }))
+const createBadge = (name, d) => svg('svg', { class: name, viewBox: '-6 -6 12 12' }, svg('path', { d }))
 
-/** The role as a shape. @param {NodeState} n @param {string} standing */
-function glyph(n, standing) {
-  const shape = signOf(n, standing)
+/** Creates the SVG icon for a node's role. @param {NodeState} n @param {string} memberStatus */
+function createRoleIcon(n, memberStatus) {
+  const shape = nodeIconName(n, memberStatus)
   return svg(
     'svg',
     { class: 'glyph', viewBox: '-7 -7 14 14' },
-    svg('path', { class: `shape ${shape}`, d: SHAPES[shape] }),
+    svg('path', { class: `shape ${shape}`, d: ROLE_ICONS[shape] }),
   )
 }
 
-/** Draws what is left of the timer as a line. @param {HTMLElement} button @param {NodeState} n @param {{electionMax: number, now: number}} about */
-function turn(button, n, { electionMax, now }) {
+/**
+ * Scales the header's timer bar to the fraction of the election timeout that remains.
+ * @param {HTMLElement} button
+ * @param {NodeState} n
+ * @param {{electionMax: number, now: number}} context
+ */
+function updateTimerBar(button, n, { electionMax, now }) {
   const line = /** @type {HTMLElement} */ (button.lastChild)
-  line.style.transform = `scaleX(${timerLeft(n, electionMax, now).toFixed(3)})`
+  line.style.transform = `scaleX(${electionTimerFraction(n, electionMax, now).toFixed(3)})`
 }

@@ -1,53 +1,63 @@
 /**
- * Labels of messages, fitted to the room beside a lifeline: a word, the term as a chip, and more where there is room.
+ * Fits message labels into the space beside a lifeline. A label consists of a name, a term chip and, if they fit,
+ * details.
  *
  * @typedef {import('./metrics.js').Metrics} Metrics
- * @typedef {import('../model/words.js').Label} Label
- * @typedef {{text: string, x: number, w: number, term: number}} Part  term: of a chip, -1 for words
+ * @typedef {import('../model/format.js').MessageLabel} MessageLabel
+ * @typedef {{text: string, x: number, w: number, term: number}} LabelPart  One part of a label. `term` is the term of a
+ *   chip, or -1 for plain text.
  */
-import { labelText } from '../model/words.js'
+import { labelText } from '../model/format.js'
 
-/** The space between the words and the chip, and in the chip beside its text, at scale 1. */
-const SPACE = 4
-/** The room that an arrow's head needs before its lifeline. @param {Metrics} m */
-export const headRoom = m => 9 * m.scale
-/** A chip is a little smaller than the words beside it. */
-export const CHIP = 0.92
+/** The gap between the parts of a label, and the padding inside a term chip, in pixels at scale 1. */
+const PART_GAP = 4
+/** Returns the horizontal space that an arrowhead needs next to a lifeline, in pixels. @param {Metrics} m */
+export const arrowheadWidth = m => 9 * m.scale
+/** The font size of a term chip relative to the rest of the label. */
+export const TERM_CHIP_SCALE = 0.92
 
 /**
- * @param {Label[]} labels  from the longest to the shortest
+ * @param {MessageLabel[]} labels  Alternative labels, from longest to shortest.
  * @param {[number, number]} slot
- * @param {-1 | 1} side  the side of the thing it belongs to, next to which it is put
+ * @param {-1 | 1} side  The side of the lifeline or handle on which the label is placed: -1 for left, 1 for right.
  * @param {Metrics} m
- * @param {number} [most]  no wider than this: as wide as the narrowest room, so that messages of a kind look alike
- * @returns {{text: string, x: number, w: number, parts: Part[]} | null} null if not even the shortest fits
+ * @param {number} [maxWidth]  The preferred maximum width. The default fits every lane, so messages of one type get the
+ *   same label.
+ * @returns {{text: string, x: number, w: number, parts: LabelPart[]} | null} the longest label that fits, or null if
+ *   none does
  */
-export function fitLabel(labels, [from, to], side, m, most = alike(m)) {
+export function fitLabel(labels, [from, to], side, m, maxWidth = defaultLabelWidth(m)) {
   const pad = to - from < 60 ? 2 : 5
   for (const label of labels) {
-    const parts = partsOf(label, m)
+    const parts = layoutLabelParts(label, m)
     const last = parts[parts.length - 1]
     const w = last.x + last.w + 2 * pad
-    if (w > to - from || (label.term >= 0 && w > most && label !== labels[labels.length - 1])) continue
+    if (w > to - from || (label.term >= 0 && w > maxWidth && label !== labels[labels.length - 1])) continue
     const x = side > 0 ? from : to - w
     return { text: labelText(label), w, x, parts: parts.map(part => ({ ...part, x: x + pad + part.x })) }
   }
   return null
 }
 
-/** The room beside a lifeline where an arrow's head stands, too. @param {Metrics} m */
-const alike = m => m.gap - 2 * m.inset - headRoom(m)
+/** Returns the width available for a label between two lifelines, excluding the arrowhead. @param {Metrics} m */
+const defaultLabelWidth = m => m.laneGap - 2 * m.inset - arrowheadWidth(m)
 
-/** @param {Label} label @param {Metrics} m @returns {Part[]} side by side, from 0 on */
-function partsOf({ word, term, more }, m) {
-  /** @type {Part[]} */
+/**
+ * @param {MessageLabel} label
+ * @param {Metrics} m
+ * @returns {LabelPart[]} the parts of the label, laid out from left to right starting at x = 0
+ */
+function layoutLabelParts({ word, term, more }, m) {
+  /** @type {LabelPart[]} */
   const parts = []
-  const space = SPACE * m.scale
+  const space = PART_GAP * m.scale
   let x = 0
   /** @param {string} text @param {number} term */
   const add = (text, term) => {
     const w =
-      term < 0 ? Math.ceil(m.measure(text, m.small)) : Math.ceil(m.measure(text, CHIP * m.small, 600)) + 2 * space
+      term < 0
+        ? Math.ceil(m.measure(text, m.smallFontSize))
+        : Math.ceil(m.measure(text, TERM_CHIP_SCALE * m.smallFontSize, 600)) + 2 * space
     parts.push({ text, x, w, term })
     x += w + space
   }

@@ -1,6 +1,6 @@
 /**
- * The diagram of the visible part of a run, as shapes: rows of events, the lines
- * of messages between them, lifelines, and what waits below the now line.
+ * Lays out the visible part of a run as a scene of shapes: event rows, message arrows, lifelines and pending
+ * messages.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').Event} Event
@@ -10,65 +10,70 @@
  *
  * @typedef {object} View
  * @property {Journal} journal
- * @property {FoldedRows} rows  of the journal
- * @property {number} cursor  the event that is looked at
- * @property {number} top  visible part, in pixels
+ * @property {FoldedRows} rows  The displayed rows of the journal.
+ * @property {number} cursor  The sequence number of the current event.
+ * @property {number} top  The top of the range to lay out, in pixels.
  * @property {number} bottom
  * @property {Metrics} m
- * @property {Set<number> | null} why  events of the explanation on show
- * @property {Map<number, string>} broken  invariants by the row in which they broke
- * @property {Map<number, string>} warned  lemmas by the row in which they did not hold
- * @property {number | null} now  virtual time while it flows
- * @property {boolean} [still]  with reduced motion
- * @property {boolean} expanded  show every waiting message
- * @property {boolean} heldOpen  those at a wall, too
+ * @property {Set<number> | null} explanation  The events to highlight as part of a "Why?" explanation.
+ * @property {Map<number, string>} violationsByRow  The names of the violated invariants, by row.
+ * @property {Map<number, string>} warningsByRow  The names of the lemmas that failed to hold, by row.
+ * @property {number | null} now  The virtual time in milliseconds while timed playback is running.
+ * @property {boolean} [reducedMotion]  Whether the user prefers reduced motion.
+ * @property {boolean} expanded  Whether to list every pending message instead of only the first few.
+ * @property {boolean} showHeldHeartbeats  Whether to list heartbeats held by a partition individually.
  */
-import { pending } from '../model/pending.js'
+import { listPendingMessages } from '../model/pending.js'
 import { layoutArrows } from './arrows.js'
 import { layoutFold } from './fold-layout.js'
-import { layoutFuture } from './future.js'
+import { layoutPendingRows } from './pending-rows.js'
 import { layoutLifelines } from './lifelines.js'
 import { layoutRow } from './row-layout.js'
-import { TOP, emptyScene } from './scene.js'
-
-/** @param {FoldedRows} rows @param {number} cursor @param {Metrics} m @returns {number} where the now line is */
-export const nowAt = (rows, cursor, m) => TOP + rows.upTo(cursor) * m.row + 10
+import { TOP_PADDING, emptyScene } from './scene.js'
 
 /**
- * @param {FoldedRows} rows @param {number} cursor @param {number} row  height @param {number} top @param {number} bottom
- * @returns {{from: number, to: number}} the events whose rows have their middle between top and bottom
+ * @param {FoldedRows} rows
+ * @param {number} cursor
+ * @param {Metrics} m
+ * @returns {number} the y coordinate of the now line
  */
-export function sightOf(rows, cursor, row, top, bottom) {
-  const begun = rows.upTo(cursor)
-  if (!begun) return { from: 0, to: 0 }
-  const first = Math.max(0, Math.min(begun - 1, Math.ceil((top - TOP) / row - 0.5)))
-  const last = Math.max(first, Math.min(begun - 1, Math.floor((bottom - TOP) / row - 0.5)))
-  return { from: rows.first(first), to: last === begun - 1 ? cursor : rows.last(last) }
+export const nowLineY = (rows, cursor, m) => TOP_PADDING + rows.countUpTo(cursor) * m.rowHeight + 10
+
+/**
+ * @param {FoldedRows} rows @param {number} cursor @param {number} rowHeight  The row height, in pixels. @param {number} top @param {number} bottom
+ * @returns {{from: number, to: number}} the range of events whose rows are centered between `top` and `bottom`
+ */
+export function visibleEventRange(rows, cursor, rowHeight, top, bottom) {
+  const rowCount = rows.countUpTo(cursor)
+  if (!rowCount) return { from: 0, to: 0 }
+  const first = Math.max(0, Math.min(rowCount - 1, Math.ceil((top - TOP_PADDING) / rowHeight - 0.5)))
+  const last = Math.max(first, Math.min(rowCount - 1, Math.floor((bottom - TOP_PADDING) / rowHeight - 0.5)))
+  return { from: rows.firstEvent(first), to: last === rowCount - 1 ? cursor : rows.lastEvent(last) }
 }
 
 /** @param {View} view @returns {Scene} */
-export function layout(view) {
+export function layoutDiagram(view) {
   const { journal, rows, cursor, m } = view
   const scene = emptyScene()
-  const begun = rows.upTo(cursor)
+  const rowCount = rows.countUpTo(cursor)
   const state = journal.at(cursor)
-  scene.nowY = nowAt(rows, cursor, m)
+  scene.nowY = nowLineY(rows, cursor, m)
   scene.nodes = state.nodes.length - 1
   /** @param {number} seq */
-  const yOf = seq => TOP + (rows.rowOf(seq) + 0.5) * m.row
-  const from = Math.max(0, Math.min(begun - 1, Math.floor((view.top - TOP) / m.row)))
-  const to = Math.max(from, Math.min(begun, Math.ceil((view.bottom - TOP) / m.row)))
-  const before = journal.at(begun ? Math.min(cursor, rows.first(from) - 1) : 0)
+  const yOf = seq => TOP_PADDING + (rows.rowOf(seq) + 0.5) * m.rowHeight
+  const from = Math.max(0, Math.min(rowCount - 1, Math.floor((view.top - TOP_PADDING) / m.rowHeight)))
+  const to = Math.max(from, Math.min(rowCount, Math.ceil((view.bottom - TOP_PADDING) / m.rowHeight)))
+  const before = journal.at(rowCount ? Math.min(cursor, rows.firstEvent(from) - 1) : 0)
   layoutLifelines(scene, view, before, from, to, yOf)
-  const live = before.nodes.map(n => ({ term: n.term, role: n.role }))
+  const nodeRoles = before.nodes.map(n => ({ term: n.term, role: n.role }))
   for (let row = from; row < to; row++) {
     const fold = rows.foldAt(row)
     if (fold) layoutFold(scene, view, row, fold)
-    else layoutRow(scene, view, row, live)
+    else layoutRow(scene, view, row, nodeRoles)
   }
   layoutArrows(scene, view, before, from, to, yOf)
-  layoutFuture(scene, pending(state), view, yOf)
-  scene.bottom = Math.max(view.bottom, scene.futureEnd)
-  scene.height = scene.futureEnd
+  layoutPendingRows(scene, listPendingMessages(state), view, yOf)
+  scene.bottom = Math.max(view.bottom, scene.pendingEndY)
+  scene.height = scene.pendingEndY
   return scene
 }

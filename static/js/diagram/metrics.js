@@ -1,62 +1,69 @@
 /**
- * Where things stand: lanes, rows and type, for a given width.
+ * Computes the diagram's geometry for a given width and zoom level: lane positions, row heights and font sizes. All
+ * lengths are in pixels.
  *
- * @typedef {(text: string, size: number, weight?: number) => number} Measure  a text's width in pixels
+ * @typedef {(text: string, size: number, weight?: number) => number} Measure  Returns the width of a text, in
+ *   pixels.
  *
  * @typedef {{timers?: {election?: [number, number]}, clients?: {count?: number}} & Record<string, any>} RunConfig
  *
  * @typedef {object} Metrics
  * @property {number} width
  * @property {number} nodes
- * @property {number[]} clients  their ids
- * @property {number} scale  1, or more in a wide room
- * @property {number} row  height of a row
- * @property {number} pending  height of the row of a waiting message
- * @property {number} handle  radius of a handle
- * @property {boolean} words  there is room for labels and tags
- * @property {number} font  size of type in pixels
- * @property {number} small
- * @property {number} gap  between two lanes
- * @property {number} inset  kept free on either side of a lane
- * @property {number} wall  half the width of the wall around a lane
- * @property {number} seqX  right edge of the event numbers
- * @property {number} timeX  left edge of the times, 0 where there is no room
- * @property {(id: number) => number} x  of a lane
- * @property {(id: number, side: -1 | 1) => [number, number]} slot  the room beside a lane, up to the next one
- * @property {(id: number, side: -1 | 1) => [number, number]} tagSlot  the room for tags, which may lie over the clients' lanes
+ * @property {number[]} clients  The IDs of the clients.
+ * @property {number} scale  The UI scale factor, which is greater than 1 on large screens.
+ * @property {number} rowHeight  The height of an event row.
+ * @property {number} pendingRowHeight  The height of a pending message's row.
+ * @property {number} handleRadius  The radius of a message handle.
+ * @property {boolean} showsText  Whether rows are tall enough for labels and tags.
+ * @property {number} fontSize  The regular font size.
+ * @property {number} smallFontSize
+ * @property {number} laneGap  The distance between adjacent node lanes.
+ * @property {number} inset  The margin on each side of a lifeline.
+ * @property {number} partitionHalfWidth  The distance from a lifeline to the edge of its partition band.
+ * @property {number} seqX  The right edge of the event number column.
+ * @property {number} timeX  The left edge of the time column, or 0 if the column is hidden.
+ * @property {(id: number) => number} x  Returns the x coordinate of a node's or client's lane.
+ * @property {(id: number, side: -1 | 1) => [number, number]} slot  Returns the horizontal space between a lane and
+ *   its neighbor on the given side.
+ * @property {(id: number, side: -1 | 1) => [number, number]} tagSlot  Returns the horizontal space for tags, which
+ *   unlike labels may overlap the client lanes.
  * @property {Measure} measure
  */
 import { clientIds, isClient } from '../model/types.js'
 
-/** Row heights by zoom step: two of words, one of arrows, and three that only show density. */
-export const ZOOMS = [30, 20, 10, 4, 1, 0.25]
-/** How much larger everything is, by the steps that zoom further in. */
-export const MAGNIFIED = [1, 1.25, 1.5, 2, 2.5]
-/** The first zoom step that is drawn without words. */
-export const WORDLESS = 2
-/** The first zoom step that adds rows up. */
-export const DENSE = 3
+/**
+ * The row height at each zoom step. The first two steps show text, the third only arrows, and the rest only message
+ * density.
+ */
+export const ROW_HEIGHTS = [30, 20, 10, 4, 1, 0.25]
+/** The scale factor at each magnifying zoom step, indexed by the negated step. */
+export const MAGNIFICATIONS = [1, 1.25, 1.5, 2, 2.5]
+/** The first zoom step at which the diagram is painted on a canvas without text. */
+export const CANVAS_ZOOM_STEP = 2
+/** The first zoom step at which message-count bars replace individual arrows. */
+export const DENSITY_ZOOM_STEP = 3
 
-/** The gap between two clients' lanes, of that between two nodes. */
-const BETWEEN_CLIENTS = 0.6
+/** The distance between client lanes, as a fraction of the distance between node lanes. */
+const CLIENT_LANE_RATIO = 0.6
 
-/** An upper estimate where there is no canvas. @type {Measure} */
-const estimate = (text, size, weight = 400) => [...text].length * size * (weight > 500 ? 0.66 : 0.61)
+/** Estimates an upper bound on text width, for use when no canvas is available to measure it. @type {Measure} */
+const estimateWidth = (text, size, weight = 400) => [...text].length * size * (weight > 500 ? 0.66 : 0.61)
 
 /**
- * @param {object} room
- * @param {number} room.width
- * @param {number} room.nodes
- * @param {number} [room.clients]
- * @param {number} [room.scale]  of type, more than 1 in a wide room
- * @param {number} [room.zoom]  a step of ZOOMS, from 0
- * @param {boolean} [room.coarse]  fingers, not a mouse
- * @param {boolean} [room.timed]  virtual time has moved
- * @param {number} [room.events]
- * @param {Measure} [room.measure]
+ * @param {object} options
+ * @param {number} options.width
+ * @param {number} options.nodes
+ * @param {number} [options.clients]
+ * @param {number} [options.scale]  The UI scale factor.
+ * @param {number} [options.zoom]  An index into ROW_HEIGHTS.
+ * @param {boolean} [options.coarse]  Whether the primary pointer is a touch screen.
+ * @param {boolean} [options.timed]  Whether virtual time has advanced, so that a time column is needed.
+ * @param {number} [options.events]
+ * @param {Measure} [options.measure]
  * @returns {Metrics}
  */
-export function metrics({
+export function computeMetrics({
   width,
   nodes,
   clients: clientCount = 1,
@@ -65,32 +72,32 @@ export function metrics({
   coarse = false,
   timed = false,
   events = 0,
-  measure = estimate,
+  measure = estimateWidth,
 }) {
-  const phone = width < 600
-  const font = 12 * scale
-  const small = 11.5 * scale
+  const isNarrow = width < 600
+  const fontSize = 12 * scale
+  const smallFontSize = 11.5 * scale
   const digits = Math.max(2, String(events).length)
-  const seqX = 10 + Math.ceil(digits * small * 0.62)
-  const timeX = timed && !phone ? seqX + 10 : 0
-  const gutter = timeX ? timeX + Math.ceil(8 * small * 0.6) : seqX
+  const seqX = 10 + Math.ceil(digits * smallFontSize * 0.62)
+  const timeX = timed && !isNarrow ? seqX + 10 : 0
+  const gutter = timeX ? timeX + Math.ceil(8 * smallFontSize * 0.6) : seqX
   const clients = clientIds(clientCount)
-  const client = gutter + (phone ? 12 : 26 * scale)
-  const beside = (clientCount - 1) * BETWEEN_CLIENTS
-  const lanes = beside + nodes - 1 + 0.8 + 0.7
-  const gap = Math.min((width - client - 6) / lanes, 300 * scale)
-  const left = client + Math.max(0, (width - client - 6 - gap * lanes) / 2)
+  const clientX = gutter + (isNarrow ? 12 : 26 * scale)
+  const clientLanes = (clientCount - 1) * CLIENT_LANE_RATIO
+  const lanes = clientLanes + nodes - 1 + 0.8 + 0.7
+  const laneGap = Math.min((width - clientX - 6) / lanes, 300 * scale)
+  const left = clientX + Math.max(0, (width - clientX - 6 - laneGap * lanes) / 2)
   /** @param {number} id */
-  const x = id => left + (isClient(id) ? (id - clients[0]) * BETWEEN_CLIENTS : beside + id - 0.2) * gap
-  /** The lanes from left to right. */
-  const order = [...clients, ...Array.from({ length: nodes }, (_, i) => i + 1)]
-  const inset = Math.min(9, gap * 0.1)
+  const x = id => left + (isClient(id) ? (id - clients[0]) * CLIENT_LANE_RATIO : clientLanes + id - 0.2) * laneGap
+  /** The IDs of all lanes, from left to right. */
+  const laneOrder = [...clients, ...Array.from({ length: nodes }, (_, i) => i + 1)]
+  const inset = Math.min(9, laneGap * 0.1)
   /** @param {number} id @param {-1 | 1} side @returns {[number, number]} */
   const slot = (id, side) => {
     const at = x(id)
-    const neighbour = order[order.indexOf(id) + side]
-    if (side < 0) return [(neighbour ? x(neighbour) : gutter) + inset, at - inset]
-    return [at + inset, neighbour ? x(neighbour) - inset : Math.min(width - 2, at + 0.9 * gap)]
+    const neighbor = laneOrder[laneOrder.indexOf(id) + side]
+    if (side < 0) return [(neighbor ? x(neighbor) : gutter) + inset, at - inset]
+    return [at + inset, neighbor ? x(neighbor) - inset : Math.min(width - 2, at + 0.9 * laneGap)]
   }
   /** @param {number} id @param {-1 | 1} side @returns {[number, number]} */
   const tagSlot = (id, side) => (id === 1 && side < 0 ? [gutter + inset, x(1) - inset] : slot(id, side))
@@ -99,20 +106,20 @@ export function metrics({
     nodes,
     clients,
     scale,
-    font,
-    small,
-    gap,
+    fontSize,
+    smallFontSize,
+    laneGap,
     seqX,
     timeX,
     x,
     slot,
     tagSlot,
     measure,
-    row: (phone && !zoom ? 36 : ZOOMS[zoom]) * (zoom < WORDLESS ? scale : 1),
-    pending: coarse ? 46 : 36 * scale,
-    handle: coarse ? 15 : 12 * scale,
-    words: zoom < WORDLESS,
+    rowHeight: (isNarrow && !zoom ? 36 : ROW_HEIGHTS[zoom]) * (zoom < CANVAS_ZOOM_STEP ? scale : 1),
+    pendingRowHeight: coarse ? 46 : 36 * scale,
+    handleRadius: coarse ? 15 : 12 * scale,
+    showsText: zoom < CANVAS_ZOOM_STEP,
     inset,
-    wall: 0.42 * gap,
+    partitionHalfWidth: 0.42 * laneGap,
   }
 }

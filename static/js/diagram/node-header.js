@@ -1,16 +1,19 @@
 /**
- * What a node's header shows, before it is drawn: signs and words.
+ * Provides the icons, text and sizes of node headers, which the page and exported images share.
  *
  * @typedef {import('../model/types.js').NodeState} NodeState
- * @typedef {'leader'|'candidate'|'follower'|'down'} Shape
+ * @typedef {'leader'|'candidate'|'follower'|'down'} DisplayRole
  * @typedef {import('./metrics.js').Metrics} Metrics
  */
 import { FOLLOWER, LEADER } from '../model/types.js'
 import { nodeName } from '../model/names.js'
-import { roleName } from '../model/words.js'
+import { roleName } from '../model/format.js'
 
-/** The roles as shapes, around 0 0; outside: a follower without a vote. @type {Record<Shape | 'paused' | 'outside', string>} */
-export const SHAPES = {
+/**
+ * SVG paths of the role icons, centered on the origin. 'outside' is the icon of a non-voter.
+ * @type {Record<DisplayRole | 'paused' | 'outside', string>}
+ */
+export const ROLE_ICONS = {
   leader: 'M-6 4.5v-8l3.6 3.4L0 -5.5L2.4 -.1L6 -3.5v8z',
   candidate: 'M0 -6L6 0L0 6L-6 0z',
   follower: 'M-3.6 0a3.6 3.6 0 1 0 7.2 0a3.6 3.6 0 1 0 -7.2 0',
@@ -19,51 +22,73 @@ export const SHAPES = {
   outside: 'M-3.6 0a3.6 3.6 0 1 0 7.2 0a3.6 3.6 0 1 0 -7.2 0',
 }
 
-/** The sign of settings of its own, around 0 0: two sliders. */
-export const OWN = 'M-5 -2.5H5M-5 2.5H5M-2 -4.7v4.4M2 .3v4.4'
+/** The SVG path of the sliders icon that marks a node with per-node overrides, centered on the origin. */
+export const OVERRIDES_ICON = 'M-5 -2.5H5M-5 2.5H5M-2 -4.7v4.4M2 .3v4.4'
 
-/** The sign of writes that wait for a disk, around 0 0: the disk. */
-export const DISK = 'M-4 -3c0 -2 8 -2 8 0s-8 2 -8 0v6c0 2 8 2 8 0v-6'
+/** The SVG path of the disk icon that marks a node with unflushed writes, centered on the origin. */
+export const DISK_ICON = 'M-4 -3c0 -2 8 -2 8 0s-8 2 -8 0v6c0 2 8 2 8 0v-6'
 
-/** @param {NodeState} n @returns {Shape} */
-export const shapeOf = n =>
+/** @param {NodeState} n @returns {DisplayRole} */
+export const displayRole = n =>
   !n.up ? 'down' : n.role === LEADER ? 'leader' : n.role === FOLLOWER ? 'follower' : 'candidate'
 
-/** @param {NodeState} n @param {string} standing  of one without a vote, '' of others @returns {keyof typeof SHAPES} the sign in the ring */
-export const signOf = (n, standing) => (!n.up ? 'down' : n.paused ? 'paused' : standing ? 'outside' : shapeOf(n))
+/**
+ * @param {NodeState} n
+ * @param {string} memberStatus  The node's non-voter status, or '' for a voter.
+ * @returns {keyof typeof ROLE_ICONS} the name of the icon for the node's current state
+ */
+export const nodeIconName = (n, memberStatus) =>
+  !n.up ? 'down' : n.paused ? 'paused' : memberStatus ? 'outside' : displayRole(n)
 
-/** @param {NodeState} n @param {string} standing */
-export const stateName = (n, standing) => (n.up ? standing || roleName(n.role) : 'down')
+/** @param {NodeState} n @param {string} memberStatus */
+export const stateName = (n, memberStatus) => (n.up ? memberStatus || roleName(n.role) : 'down')
 
-/** @param {NodeState} n @param {string} standing @param {boolean} walled @param {boolean} holds  its messages are held there @returns {string} "leader · paused · cut off" */
-export const stateLine = (n, standing, walled, holds) =>
+/**
+ * @param {NodeState} n
+ * @param {string} memberStatus
+ * @param {boolean} partitioned
+ * @param {boolean} holds  Whether the partition holds the node's messages instead of dropping them.
+ * @returns {string} a status line such as "leader · paused · partitioned"
+ */
+export const formatStatusLine = (n, memberStatus, partitioned, holds) =>
   [
-    stateName(n, standing),
+    stateName(n, memberStatus),
     n.target && `⇢ ${nodeName(n.target)}`,
     n.paused && 'paused',
-    walled && (holds ? 'held' : 'cut off'),
+    partitioned && (holds ? 'held' : 'partitioned'),
   ]
     .filter(Boolean)
     .join(' · ')
 
 /**
- * @param {NodeState} n @param {number} electionMax  ms @param {number} now  virtual ms
- * @returns {number} what is left of its election timer, 0 to 1
+ * @param {NodeState} n @param {number} electionMax  The maximum election timeout, in milliseconds. @param {number} now  The virtual time, in milliseconds.
+ * @returns {number} the time left on the node's election timer, as a fraction of `electionMax`
  */
-export const timerLeft = (n, electionMax, now) =>
+export const electionTimerFraction = (n, electionMax, now) =>
   n.up && n.electionDue ? Math.max(0, Math.min(1, (n.electionDue - now) / electionMax)) : 0
 
-/** @param {number} width  of a header at scale 1 @returns {'wide'|'mid'|'slim'} one line, or the term under the name, or these two alone */
+/**
+ * @param {number} width  The header's width at scale 1, in pixels.
+ * @returns {'wide'|'mid'|'slim'} 'wide' for a single line, 'mid' for the term below the name, or 'slim' for two lines without icons
+ */
 export const headerSize = width => (width >= 94 ? 'wide' : width >= 50 ? 'mid' : 'slim')
 
-/** @param {number} id @param {number} width  of its header at scale 1 @returns {string} its name; in the narrowest its number */
+/**
+ * @param {number} id
+ * @param {number} width  The header's width at scale 1, in pixels.
+ * @returns {string} the node's name, or only its number if the header is very narrow
+ */
 export const headerName = (id, width) => (width >= 34 ? nodeName(id) : String(id))
 
-/** @param {Metrics} m @param {number} id  of a client @returns {string} its name above its lane, '' if there is no room */
-export function clientWord(m, id) {
+/**
+ * @param {Metrics} m
+ * @param {number} id  The client's ID.
+ * @returns {string} the label above the client's lane, or '' if it does not fit
+ */
+export function clientLabel(m, id) {
   const next = m.clients.includes(id + 1) ? (m.x(id) + m.x(id + 1)) / 2 : m.x(1) - headerWidth(m) / 2
   return m.x(id) + 22 * m.scale > next ? '' : nodeName(id)
 }
 
-/** @param {Metrics} m @returns {number} how wide the headers are */
-export const headerWidth = m => Math.floor(Math.min(m.gap - (m.gap < 110 ? 4 : 14), 220 * m.scale))
+/** @param {Metrics} m @returns {number} the width of a node header, in pixels */
+export const headerWidth = m => Math.floor(Math.min(m.laneGap - (m.laneGap < 110 ? 4 : 14), 220 * m.scale))

@@ -1,85 +1,95 @@
 /**
- * What lies over the drawing: the now line's chip, the title of the section one is
- * in, how much more there is, and the zoom buttons.
+ * Renders the HTML controls on top of the diagram: the now line's label, the current section title, the "show more"
+ * button and the zoom buttons.
  *
  * @typedef {import('./layout.js').View} View
  * @typedef {import('./scene.js').Scene} Scene
  */
-import { MAGNIFIED, ZOOMS } from './metrics.js'
+import { MAGNIFICATIONS, ROW_HEIGHTS } from './metrics.js'
 import { emit, html } from './elements.js'
-import { TOP } from './scene.js'
+import { TOP_PADDING } from './scene.js'
 
 export class Overlay {
-  #chip = html('span', { class: 'dg-now' })
-  #past = html('span', { class: 'dg-past' })
-  #later = html('button', { class: 'dg-later', type: 'button' })
-  #now = html('div', { class: 'dg-nowline' }, this.#chip, this.#past, this.#later)
-  #more = html('button', { class: 'dg-more', type: 'button' })
-  #section = html('div', { class: 'dg-section', 'aria-hidden': 'true' })
-  /** Takes the reader back to where events come. */
-  follow = html('button', { class: 'dg-follow', type: 'button' }, '↓ follow')
-  #mark = html('div', { class: 'dg-mark' }, html('span', {}, 'first difference'))
+  #nowLabel = html('span', { class: 'dg-now' })
+  #pastHint = html('span', { class: 'dg-past' })
+  #laterButton = html('button', { class: 'dg-later', type: 'button' })
+  #nowLine = html('div', { class: 'dg-nowline' }, this.#nowLabel, this.#pastHint, this.#laterButton)
+  #moreButton = html('button', { class: 'dg-more', type: 'button' })
+  #sectionTitle = html('div', { class: 'dg-section', 'aria-hidden': 'true' })
+  /** The button that scrolls back to the now line and resumes auto-scrolling. */
+  followButton = html('button', { class: 'dg-follow', type: 'button' }, '↓ Jump to latest')
+  #divergenceMarker = html('div', { class: 'dg-mark' }, html('span', {}, 'first difference'))
   /** @type {View | null} */
   #view = null
 
   /** @param {import('./diagram.js').Diagram} host @param {HTMLElement} body */
   constructor(host, body) {
-    const out = html('button', { type: 'button', 'aria-label': 'Zoom out' }, '−')
-    const back = html('button', { type: 'button', 'aria-label': 'Zoom in' }, '+')
-    this.zoomButtons = html('div', { class: 'dg-zoom', role: 'group', 'aria-label': 'Zoom' }, back, out)
-    out.addEventListener('click', () => host.zoom++)
-    back.addEventListener('click', () => host.zoom--)
+    const zoomOut = html('button', { type: 'button', 'aria-label': 'Zoom out' }, '−')
+    const zoomIn = html('button', { type: 'button', 'aria-label': 'Zoom in' }, '+')
+    this.zoomButtons = html('div', { class: 'dg-zoom', role: 'group', 'aria-label': 'Zoom' }, zoomIn, zoomOut)
+    zoomOut.addEventListener('click', () => host.zoom++)
+    zoomIn.addEventListener('click', () => host.zoom--)
     host.addEventListener('rp-zoom', e => {
       const { zoom } = /** @type {CustomEvent} */ (e).detail
-      out.disabled = zoom === ZOOMS.length - 1
-      back.disabled = zoom === 1 - MAGNIFIED.length
+      zoomOut.disabled = zoom === ROW_HEIGHTS.length - 1
+      zoomIn.disabled = zoom === 1 - MAGNIFICATIONS.length
     })
-    this.follow.addEventListener('click', () => emit(this.follow, 'dg-follow', {}))
-    this.#more.addEventListener('click', () => emit(this.#more, 'dg-expand', {}))
-    this.#later.addEventListener('click', () => emit(this.#later, 'rp-seek', { seq: this.#view?.journal.length ?? 0 }))
-    // They have neither words nor a place until the diagram is drawn.
-    for (const part of [this.#now, this.#more, this.#mark, this.follow]) part.hidden = true
-    body.append(this.#now, this.#more, this.#mark)
+    this.followButton.addEventListener('click', () => emit(this.followButton, 'dg-follow', {}))
+    this.#moreButton.addEventListener('click', () => emit(this.#moreButton, 'dg-expand', {}))
+    this.#laterButton.addEventListener('click', () =>
+      emit(this.#laterButton, 'rp-seek', { seq: this.#view?.journal.length ?? 0 }),
+    )
+    // Hide the controls until the first update gives them text and a position.
+    for (const part of [this.#nowLine, this.#moreButton, this.#divergenceMarker, this.followButton]) part.hidden = true
+    body.append(this.#nowLine, this.#moreButton, this.#divergenceMarker)
     this.body = body
   }
 
-  /** @param {Scene} scene @param {View} view @param {{time: number, mark: number, top: number, watching: boolean, stays: boolean}} about */
-  update(scene, view, { time, mark, top, watching, stays }) {
+  /**
+   * @param {Scene} scene
+   * @param {View} view
+   * @param {{time: number, divergence: number, top: number, readOnly: boolean, suspended: boolean}} state
+   */
+  update(scene, view, { time, divergence, top, readOnly, suspended }) {
     this.#view = view
     const { journal, cursor, rows, m } = view
     const later = journal.length - cursor
     const narrow = m.width < 600
     const clock = time && !(narrow && later) ? ` · ${Math.round(time)} ms` : ''
-    const rest = `${later} later ${later === 1 ? 'event' : 'events'}`
-    this.#now.hidden = false
-    this.#now.style.transform = `translateY(${scene.nowY}px)`
-    this.#chip.textContent = later ? `event ${cursor}${clock}` : `now${clock}`
-    const past = watching ? 'the past' : narrow ? 'acting here branches' : 'the past · acting here starts a branch'
-    this.#past.textContent = later ? past : ''
-    this.#now.classList.toggle('past', later > 0)
-    this.#later.hidden = !later
-    this.follow.hidden = !stays
-    this.#later.textContent = narrow ? `${later} ⇥` : `${rest} ⇥`
-    this.#later.setAttribute('aria-label', `${rest}, go to the end`)
-    this.#more.hidden = !scene.more
-    this.#more.textContent = `+${scene.more} more`
-    this.#more.setAttribute('aria-label', `Show ${scene.more} more waiting messages`)
-    this.#more.style.transform = `translateY(${scene.moreY - 16}px)`
-    this.#mark.hidden = !mark || mark > journal.length
-    this.#mark.style.transform = `translateY(${TOP + rows.rowOf(mark) * m.row}px)`
-    if (!this.#section.isConnected) this.body.before(this.#section)
+    const laterText = `${later} later ${later === 1 ? 'event' : 'events'}`
+    this.#nowLine.hidden = false
+    this.#nowLine.style.transform = `translateY(${scene.nowY}px)`
+    this.#nowLabel.textContent = later ? `event ${cursor}${clock}` : `now${clock}`
+    const past = readOnly
+      ? 'earlier state'
+      : narrow
+        ? 'actions create a branch'
+        : 'earlier state · any action here creates a branch'
+    this.#pastHint.textContent = later ? past : ''
+    this.#nowLine.classList.toggle('past', later > 0)
+    this.#laterButton.hidden = !later
+    this.followButton.hidden = !suspended
+    this.#laterButton.textContent = narrow ? `${later} ⇥` : `${laterText} ⇥`
+    this.#laterButton.setAttribute('aria-label', `${laterText}, jump to the end`)
+    this.#moreButton.hidden = !scene.omittedCount
+    this.#moreButton.textContent = `+${scene.omittedCount} more`
+    this.#moreButton.setAttribute('aria-label', `Show ${scene.omittedCount} more pending messages`)
+    this.#moreButton.style.transform = `translateY(${scene.omittedY - 16}px)`
+    this.#divergenceMarker.hidden = !divergence || divergence > journal.length
+    this.#divergenceMarker.style.transform = `translateY(${TOP_PADDING + rows.rowOf(divergence) * m.rowHeight}px)`
+    if (!this.#sectionTitle.isConnected) this.body.before(this.#sectionTitle)
     this.scrolled(top)
   }
 
-  /** @param {number} top  of what is visible */
+  /** @param {number} top  The scroll position, in pixels. */
   scrolled(top) {
     const view = this.#view
     if (!view) return
-    const row = Math.max(0, Math.floor((top - TOP) / view.m.row))
-    const first = row < view.rows.length ? view.rows.first(row) : view.journal.length
-    const section = first ? view.rows.section(Math.min(first, view.cursor)) : null
-    const above = section && view.rows.rowOf(section.seq) < row
-    this.#section.hidden = !above
-    if (above) this.#section.textContent = `${section.number} · ${view.journal.event(section.seq).text}`
+    const row = Math.max(0, Math.floor((top - TOP_PADDING) / view.m.rowHeight))
+    const first = row < view.rows.length ? view.rows.firstEvent(row) : view.journal.length
+    const section = first ? view.rows.sectionAt(Math.min(first, view.cursor)) : null
+    const headingIsAbove = section && view.rows.rowOf(section.seq) < row
+    this.#sectionTitle.hidden = !headingIsAbove
+    if (headingIsAbove) this.#sectionTitle.textContent = `${section.number} · ${view.journal.event(section.seq).text}`
   }
 }

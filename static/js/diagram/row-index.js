@@ -1,58 +1,61 @@
 /**
- * Which event stands in which row. Every event has a row of its own, except
- * those that only complete another one in the same move: the sending of a message
- * as soon as it is created, and the arrival of a client's request as soon as it is asked.
+ * Assigns events to diagram rows. Each event gets its own row, except that a message sent immediately shares the row
+ * that created it, and a client request delivered immediately shares the row of the request.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').Event} Event
  */
 
-import { FoldIndex } from './folds.js'
-import { Signposts } from './signposts.js'
-import { WallIndex } from './walls.js'
+import { FoldIndex } from './fold-index.js'
+import { MilestoneIndex } from './milestones.js'
+import { PartitionIndex } from './partitions.js'
 
 export class RowIndex {
-  #rowOf = new Int32Array(1024)
-  #first = new Int32Array(1024)
-  #rows = 0
-  #events = 0
-  /** @type {number[]} the events at which sections begin */
+  #rowByEvent = new Int32Array(1024)
+  #firstEventByRow = new Int32Array(1024)
+  #rowCount = 0
+  #eventCount = 0
+  /** @type {number[]} The sequence numbers of the events that start sections. */
   #sections = []
   folds = new FoldIndex()
-  signposts = new Signposts()
+  milestones = new MilestoneIndex()
 
   /** @param {number} nodes */
   constructor(nodes) {
-    this.walls = new WallIndex(nodes)
+    this.partitions = new PartitionIndex(nodes)
   }
 
   get length() {
-    return this.#rows
+    return this.#rowCount
   }
 
-  /** Takes in the events that a journal has got since the last call. @param {Journal} journal */
+  /** Indexes the events that were appended to the journal since the last call. @param {Journal} journal */
   update(journal) {
-    for (let seq = this.#events + 1; seq <= journal.length; seq++) this.#add(journal, journal.event(seq))
+    for (let seq = this.#eventCount + 1; seq <= journal.length; seq++) this.#add(journal, journal.event(seq))
   }
 
   /** @param {Journal} journal @param {Event} e */
   #add(journal, e) {
-    const shared = this.#shared(journal, e)
+    const shared = this.#findSharedRowEvent(journal, e)
     if (!shared) {
-      if (this.#rows === this.#first.length) this.#first = grown(this.#first)
-      this.folds.add(journal, e, this.#rows)
-      this.#first[this.#rows++] = e.n
+      if (this.#rowCount === this.#firstEventByRow.length) this.#firstEventByRow = doubleCapacity(this.#firstEventByRow)
+      this.folds.add(journal, e, this.#rowCount)
+      this.#firstEventByRow[this.#rowCount++] = e.n
       if (e.k === 'section') this.#sections.push(e.n)
     }
-    if (e.n === this.#rowOf.length) this.#rowOf = grown(this.#rowOf)
-    this.#rowOf[e.n] = shared ? this.#rowOf[shared] : this.#rows - 1
-    this.#events = e.n
-    this.walls.add(e)
-    this.signposts.add(e)
+    if (e.n === this.#rowByEvent.length) this.#rowByEvent = doubleCapacity(this.#rowByEvent)
+    this.#rowByEvent[e.n] = shared ? this.#rowByEvent[shared] : this.#rowCount - 1
+    this.#eventCount = e.n
+    this.partitions.add(e)
+    this.milestones.add(e)
   }
 
-  /** @param {Journal} journal @param {Event} e @returns {number} the event in whose row it stands, 0 if in its own */
-  #shared(journal, e) {
+  /**
+   * @param {Journal} journal
+   * @param {Event} e
+   * @returns {number} the earlier event whose row `e` shares, or 0 if `e` starts a new row
+   */
+  #findSharedRowEvent(journal, e) {
     if (e.k === 'start' && e.n > 1) return 1
     if ((e.k !== 'send' && e.k !== 'handle') || !e.m) return 0
     const { created } = journal.message(e.m)
@@ -62,35 +65,38 @@ export class RowIndex {
     return from.k === 'ask' && created === e.n - 1 ? created : 0
   }
 
-  /** @param {number} seq @returns {number} its row, from 0; -1 before the first event */
+  /** @param {number} seq @returns {number} the zero-based row of the event, or -1 if `seq` is 0 */
   rowOf(seq) {
-    return seq > 0 ? this.#rowOf[seq] : -1
+    return seq > 0 ? this.#rowByEvent[seq] : -1
   }
 
-  /** @param {number} row @returns {number} its first event */
-  first(row) {
-    return this.#first[row]
+  /** @param {number} row @returns {number} the sequence number of the row's first event */
+  firstEvent(row) {
+    return this.#firstEventByRow[row]
   }
 
-  /** @param {number} row @returns {number} the last event before the next row begins */
-  last(row) {
-    return row + 1 < this.#rows ? this.#first[row + 1] - 1 : this.#events
+  /** @param {number} row @returns {number} the sequence number of the last event before the next row */
+  lastEvent(row) {
+    return row + 1 < this.#rowCount ? this.#firstEventByRow[row + 1] - 1 : this.#eventCount
   }
 
-  /** @param {number} cursor @returns {number} how many rows have begun by that event */
-  upTo(cursor) {
+  /** @param {number} cursor @returns {number} the number of rows that start at or before the event `cursor` */
+  countUpTo(cursor) {
     let low = 0
-    let high = this.#rows
+    let high = this.#rowCount
     while (low < high) {
       const middle = (low + high) >> 1
-      if (this.#first[middle] <= cursor) low = middle + 1
+      if (this.#firstEventByRow[middle] <= cursor) low = middle + 1
       else high = middle
     }
     return low
   }
 
-  /** @param {number} seq @returns {{seq: number, number: number} | null} the section that an event is in */
-  section(seq) {
+  /**
+   * @param {number} seq
+   * @returns {{seq: number, number: number} | null} the section that contains the event, or null if there is none
+   */
+  sectionAt(seq) {
     let number = this.#sections.length
     while (number > 0 && this.#sections[number - 1] > seq) number--
     return number ? { seq: this.#sections[number - 1], number } : null
@@ -98,7 +104,7 @@ export class RowIndex {
 }
 
 /** @param {Int32Array} a */
-function grown(a) {
+function doubleCapacity(a) {
   const b = new Int32Array(2 * a.length)
   b.set(a)
   return b

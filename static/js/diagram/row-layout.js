@@ -1,169 +1,205 @@
 /**
- * One row: the number of its event, the label of its message on the side it came
- * from, and on the other side tags for what it changed.
+ * Lays out one row of the diagram: the event number, the message label on the sender's side of the lifeline, and
+ * tags for the state changes on the other side.
  *
  * @typedef {import('../model/types.js').Event} Event
  * @typedef {import('../model/types.js').Message} Message
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('./layout.js').View} View
  * @typedef {import('./scene.js').Scene} Scene
- * @typedef {{term: number, role: number}[]} Live  by node, as of the row before; kept up here
+ * @typedef {{term: number, role: number}[]} NodeRoles  The term and role of each node, indexed by node ID. layoutRow
+ *   updates them in place.
  */
-import { REGISTER } from '../model/entries.js'
+import { REGISTER_COMMAND } from '../model/entries.js'
 import { CLIENT } from '../model/types.js'
-import { valueOf } from '../model/fold.js'
+import { changedValue } from '../model/state.js'
 import { nodeName } from '../model/names.js'
-import { departures, messageFamily, messageLabels, messageWhole } from '../model/words.js'
-import { heading, wallStop } from './arrow-path.js'
-import { fitLabel, headRoom } from './labels.js'
-import { placeTags, tags } from './tags.js'
-import { TOP } from './scene.js'
+import { deviationTexts, messageFamily, messageLabels, describeMessage } from '../model/format.js'
+import { messageDirection, findPartitionStop } from './arrows.js'
+import { fitLabel, arrowheadWidth } from './labels.js'
+import { placeTags, eventTags } from './tags.js'
+import { TOP_PADDING } from './scene.js'
 
-/** How far the sign of a departure from Raft is from its lifeline. */
-const DEPARTS = 13
+/** The distance from a lifeline to the icon that marks a deviation from Raft, in pixels. */
+const DEVIATION_OFFSET = 13
 
-/** @param {Scene} scene @param {View} view @param {number} row @param {Live} live */
-export function layoutRow(scene, view, row, live) {
-  const { journal, rows, cursor, m, why, broken, warned } = view
-  const first = rows.first(row)
-  const last = Math.min(cursor, rows.last(row))
-  const y = TOP + (row + 0.5) * m.row
+/** @param {Scene} scene @param {View} view @param {number} row @param {NodeRoles} nodeRoles */
+export function layoutRow(scene, view, row, nodeRoles) {
+  const { journal, rows, cursor, m, explanation, violationsByRow, warningsByRow } = view
+  const first = rows.firstEvent(row)
+  const last = Math.min(cursor, rows.lastEvent(row))
+  const y = TOP_PADDING + (row + 0.5) * m.rowHeight
   const e = mainEvent(view, first, last)
-  const lit = Boolean(why?.has(first) || why?.has(e.n))
+  const highlighted = Boolean(explanation?.has(first) || explanation?.has(e.n))
   const time = e.t ?? 0
   const before = rows.foldAt(row - 1)?.open ? row - 2 : row - 1
-  const moved = before >= 0 && time !== (journal.event(rows.first(before)).t ?? 0)
-  const violated = broken.get(row) ?? ''
-  scene.rows.push({ row, seq: first, last: rows.last(row), y, time, moved, lit, bad: Boolean(violated) })
+  const timeChanged = before >= 0 && time !== (journal.event(rows.firstEvent(before)).t ?? 0)
+  const violated = violationsByRow.get(row) ?? ''
+  scene.rows.push({
+    row,
+    seq: first,
+    last: rows.lastEvent(row),
+    y,
+    time,
+    timeChanged,
+    highlighted,
+    hasViolation: Boolean(violated),
+  })
   if (e.k === 'section') {
     scene.bands.push({
       seq: first,
-      number: rows.section(first)?.number ?? 0,
+      number: rows.sectionAt(first)?.number ?? 0,
       title: e.text ?? '',
-      y: y - m.row / 2,
-      h: m.row,
+      y: y - m.rowHeight / 2,
+      h: m.rowHeight,
     })
     return
   }
-  follow(live, journal.events(first - 1, last))
+  applyRoleChanges(nodeRoles, journal.events(first - 1, last))
   const message = e.m ? journal.message(e.m).message : undefined
   const node = laneOf(e, message, view)
-  const state = live[e.at ?? 0] ?? { term: 0, role: 0 }
-  const side = message ? layoutMessage(scene, view, e, message, y, lit) : 1
-  const list = m.words ? tags(e, state, violated, warned.get(row) ?? '') : []
-  if (m.words && message) messageTags(e, list)
-  const seq = rows.last(row)
-  const says = departures(e).join('; ')
-  if (says) scene.marks.push({ shape: 'departs', x: m.x(node) + side * DEPARTS, y, lit, says, seq })
-  const slot = shrink(m.tagSlot(node, side), side, says ? 2 * DEPARTS - 4 : 0)
-  for (const t of placeTags(list, slot, side, m)) scene.tags.push({ ...t, y, node, lit, seq })
+  const state = nodeRoles[e.at ?? 0] ?? { term: 0, role: 0 }
+  const side = message ? layoutMessage(scene, view, e, message, y, highlighted) : 1
+  const list = m.showsText ? eventTags(e, state, violated, warningsByRow.get(row) ?? '') : []
+  if (m.showsText && message) addMessageTag(e, list)
+  const seq = rows.lastEvent(row)
+  const description = deviationTexts(e).join('; ')
+  if (description)
+    scene.marks.push({ shape: 'deviation', x: m.x(node) + side * DEVIATION_OFFSET, y, highlighted, description, seq })
+  const slot = trimSlot(m.tagSlot(node, side), side, description ? 2 * DEVIATION_OFFSET - 4 : 0)
+  for (const t of placeTags(list, slot, side, m)) scene.tags.push({ ...t, y, node, highlighted, seq })
   if ((e.at || e.k === 'ask') && e.k !== 'lose' && e.k !== 'drop' && e.k !== 'park') {
-    scene.marks.push({ shape: e.k === 'crash' ? 'down' : 'dot', x: m.x(node), y, lit })
+    scene.marks.push({ shape: e.k === 'crash' ? 'down' : 'dot', x: m.x(node), y, highlighted })
   }
 }
 
-/** @param {Event} e @param {Message | undefined} message @param {View} view @returns {number} whose lane it belongs to */
+/**
+ * @param {Event} e
+ * @param {Message | undefined} message
+ * @param {View} view
+ * @returns {number} the ID of the node or client in whose lane the event is drawn
+ */
 function laneOf(e, message, { journal }) {
   if (e.k === 'ask') return message?.f ?? CLIENT
   if (e.k === 'forget') return journal.message(journal.event(e.by ?? 0).m ?? 0).message.f
   return e.at || CLIENT
 }
 
-/** @param {View} view @param {number} first @param {number} last @returns {Event} the one that a row is about */
+/**
+ * @param {View} view
+ * @param {number} first
+ * @param {number} last
+ * @returns {Event} the event that the row displays, out of the events that share the row
+ */
 function mainEvent({ journal, rows }, first, last) {
   const e = journal.event(first)
   const next = first < last ? journal.event(first + 1) : e
   return e.k === 'ask' && next.k === 'handle' && rows.rowOf(next.n) === rows.rowOf(first) ? next : e
 }
 
-/** @param {Live} live @param {Event[]} events */
-function follow(live, events) {
+/** @param {NodeRoles} nodeRoles @param {Event[]} events */
+function applyRoleChanges(nodeRoles, events) {
   for (const e of events) {
-    if (e.k === 'arrive') live.push({ term: 0, role: 0 })
-    const node = live[e.at ?? 0]
+    if (e.k === 'arrive') nodeRoles.push({ term: 0, role: 0 })
+    const node = nodeRoles[e.at ?? 0]
     if (!node) continue
-    node.term = valueOf(e, 'term') ?? node.term
-    node.role = valueOf(e, 'role') ?? node.role
+    node.term = changedValue(e, 'term') ?? node.term
+    node.role = changedValue(e, 'role') ?? node.role
   }
-}
-
-/** What was done to a message that goes on waiting. @param {Event} e @param {import('./tags.js').Tag[]} list */
-function messageTags(e, list) {
-  const due = valueOf(e, 'due')
-  /** @type {Record<string, string[]>} */
-  const words = {
-    delay: due === undefined ? ['held back', 'held', '‖'] : [`held until ${due} ms`, `until ${due}`, '‖'],
-    release: ['may go on', 'released', '▸'],
-    reorder: ['put behind', 'later', '↓'],
-    duplicate: ['repeated', 'copy', '×2'],
-  }
-  if (words[e.k]) list.unshift({ texts: words[e.k], style: 'warn' })
 }
 
 /**
- * Places the label of a row's message.
- * @param {Scene} scene @param {View} view @param {Event} e @param {Message} message @param {number} y @param {boolean} lit
- * @returns {-1 | 1} the side that is left for tags
+ * Prepends a tag to `list` if the event delays, releases, reorders or duplicates a pending message.
+ * @param {Event} e
+ * @param {import('./tags.js').Tag[]} list
  */
-function layoutMessage(scene, view, e, message, y, lit) {
+function addMessageTag(e, list) {
+  const due = changedValue(e, 'due')
+  /** @type {Record<string, string[]>} */
+  const textsByKind = {
+    delay: due === undefined ? ['delayed', 'held', '‖'] : [`delayed until ${due} ms`, `until ${due}`, '‖'],
+    release: ['released', '▸'],
+    reorder: ['reordered', 'later', '↓'],
+    duplicate: ['duplicated', 'copy', '×2'],
+  }
+  if (textsByKind[e.k]) list.unshift({ texts: textsByKind[e.k], style: 'warn' })
+}
+
+/**
+ * Adds the label of a row's message to the scene, along with a mark if the message is lost or held.
+ * @param {Scene} scene @param {View} view @param {Event} e @param {Message} message @param {number} y @param {boolean} highlighted
+ * @returns {-1 | 1} the side of the lifeline that remains free for tags
+ */
+function layoutMessage(scene, view, e, message, y, highlighted) {
   const { m, rows, journal } = view
-  const way = heading(m, message)
-  const back = /** @type {-1 | 1} */ (-way)
+  const direction = messageDirection(m, message)
+  const opposite = /** @type {-1 | 1} */ (-direction)
   const lost = e.k === 'lose' || e.k === 'drop'
-  const texts = labelsOf(e, message, journal)
+  const texts = rowLabels(e, message, journal)
   /** @param {[number, number]} slot @param {-1 | 1} side */
   const label = (slot, side) => {
-    const fit = m.words ? fitLabel(texts, slot, side, m) : null
+    const fit = m.showsText ? fitLabel(texts, slot, side, m) : null
     if (fit)
       scene.labels.push({
         id: message.id,
         ...fit,
-        says: messageWhole(message),
+        description: describeMessage(message),
         y,
         family: messageFamily(message),
-        lit,
+        highlighted,
       })
     return fit
   }
   if (e.k === 'handle') {
-    label(shrink(m.slot(message.o, back), back, headRoom(m)), back)
-    return way
+    label(trimSlot(m.slot(message.o, opposite), opposite, arrowheadWidth(m)), opposite)
+    return direction
   }
   if (e.k === 'send' || (lost && !journal.message(message.id).sent)) {
-    if (lost) scene.marks.push({ shape: 'cross', x: m.x(message.f) + way * 12, y, lit })
-    label(shrink(m.slot(message.f, way), way, lost ? 16 : 4), way)
-    return back
+    if (lost) scene.marks.push({ shape: 'cross', x: m.x(message.f) + direction * 12, y, highlighted })
+    label(trimSlot(m.slot(message.f, direction), direction, lost ? 16 : 4), direction)
+    return opposite
   }
   if (lost || e.k === 'park') {
     const shape = lost ? 'cross' : 'pause'
-    const stop = wallStop(m, rows.walls, message, e.n)
+    const stop = findPartitionStop(m, rows.partitions, message, e.n)
     if (stop) {
-      scene.marks.push({ shape, x: stop.x, y, lit })
+      scene.marks.push({ shape, x: stop.x, y, highlighted })
       label(stop.slot, stop.side)
     } else {
-      const slot = shrink(m.slot(message.o, back), back, 4)
-      const fit = label(shrink(slot, way, 22), back)
-      const x = fit ? (back > 0 ? fit.x + fit.w + 10 : fit.x - 10) : (slot[0] + slot[1]) / 2
-      scene.marks.push({ shape, x, y, lit })
+      const slot = trimSlot(m.slot(message.o, opposite), opposite, 4)
+      const fit = label(trimSlot(slot, direction, 22), opposite)
+      const x = fit ? (opposite > 0 ? fit.x + fit.w + 10 : fit.x - 10) : (slot[0] + slot[1]) / 2
+      scene.marks.push({ shape, x, y, highlighted })
     }
-    return way
+    return direction
   }
-  const atSender = e.k === 'ask' || e.at === message.f // in its outbox, or the client's request
-  if (atSender) label(shrink(m.slot(message.f, way), way, 4), way)
-  else label(shrink(m.slot(message.o, back), back, 4), back)
-  return atSender ? back : way
+  const atSender = e.k === 'ask' || e.at === message.f // The message is a new client request or is still in the sender's outbox.
+  if (atSender) label(trimSlot(m.slot(message.f, direction), direction, 4), direction)
+  else label(trimSlot(m.slot(message.o, opposite), opposite, 4), opposite)
+  return atSender ? opposite : direction
 }
 
-/** A request also says where it goes, and why its client sends it by itself. @param {Event} e @param {Message} message @param {Journal} journal */
-function labelsOf(e, message, journal) {
+/**
+ * Returns alternative labels for a message. The longest label of a client request also shows its destination and the
+ * reason for an automatic retry.
+ * @param {Event} e
+ * @param {Message} message
+ * @param {Journal} journal
+ */
+function rowLabels(e, message, journal) {
   const labels = messageLabels(message)
-  const again = message.y === 'cq' && journal.event(journal.message(message.id).created).text
+  const retryReason = message.y === 'cq' && journal.event(journal.message(message.id).created).text
   const [first] = labels
-  const full = e.k === 'ask' ? { ...first, word: `${first.word} → ${nodeName(message.o)}` } : first
-  if (!again) return [full, ...labels]
-  const sign = { ...first, word: `↻ ${first.word}` }
-  return [{ ...full, more: again }, ...(message.x === REGISTER ? [] : [sign]), ...labels]
+  const longest = e.k === 'ask' ? { ...first, word: `${first.word} → ${nodeName(message.o)}` } : first
+  if (!retryReason) return [longest, ...labels]
+  const retryLabel = { ...first, word: `↻ ${first.word}` }
+  return [{ ...longest, more: retryReason }, ...(message.x === REGISTER_COMMAND ? [] : [retryLabel]), ...labels]
 }
 
-/** @param {[number, number]} slot @param {-1 | 1} side  at the lifeline's end @param {number} by @returns {[number, number]} */
-const shrink = ([a, b], side, by) => (side > 0 ? [a + by, b] : [a, b - by])
+/**
+ * @param {[number, number]} slot
+ * @param {-1 | 1} side  The side of the lifeline that the slot is on. The end nearest the lifeline is trimmed.
+ * @param {number} amount
+ * @returns {[number, number]}
+ */
+const trimSlot = ([a, b], side, amount) => (side > 0 ? [a + amount, b] : [a, b - amount])

@@ -1,116 +1,122 @@
 /**
- * What a layout consists of: plain shapes with a place, nothing of how they are
- * drawn. Coordinates are pixels in the whole diagram, y from the top of its first row.
+ * Defines the scene, a renderer-independent list of positioned shapes that the layout produces. Coordinates are in
+ * pixels from the top left corner of the whole diagram.
  *
- * @typedef {import('../model/pending.js').Waiting} Waiting
+ * @typedef {import('../model/pending.js').PendingMessage} PendingMessage
  * @typedef {import('./tags.js').PlacedTag} PlacedTag
  *
  * @typedef {object} Row
  * @property {number} row
- * @property {number} seq  its first event
- * @property {number} last  the event to go to when it is chosen
- * @property {number} y  its middle
+ * @property {number} seq  The sequence number of the row's first event.
+ * @property {number} last  The event to seek to when the row is clicked.
+ * @property {number} y  The vertical center of the row.
  * @property {number} time
- * @property {boolean} moved  time has moved since the row before
- * @property {boolean} lit  part of the explanation on show
- * @property {boolean} bad  an invariant breaks here
+ * @property {boolean} timeChanged  Whether virtual time has advanced since the previous row.
+ * @property {boolean} highlighted  Whether the row is part of the current explanation.
+ * @property {boolean} hasViolation  Whether an invariant is violated in this row.
  *
  * @typedef {object} Arrow
- * @property {number} id  the message
- * @property {string} d  the path
- * @property {number} y  where it ends
+ * @property {number} id  The message ID.
+ * @property {string} d  The SVG path data.
+ * @property {number} y  The y coordinate at which the arrow ends.
  * @property {'vote'|'append'|'client'} family
  * @property {'sent'|'reply'|'copy'|'held'} stroke
- * @property {boolean} lit
- * @property {boolean} waits
- * @property {string} says  the whole message
- * @property {[number, number, number] | null} head  x, y, 1 to the right or -1 to the left
+ * @property {boolean} highlighted
+ * @property {boolean} isPending
+ * @property {string} description  The full description of the message, shown as a tooltip.
+ * @property {[number, number, number] | null} head  The arrowhead's x, y and direction (1 for right, -1 for left),
+ *   or null for no arrowhead.
  *
  * @typedef {object} Label
- * @property {number} id  the message
+ * @property {number} id  The message ID.
  * @property {string} text
- * @property {import('./labels.js').Part[]} parts  of which it consists
- * @property {string} says  the whole message
+ * @property {import('./labels.js').LabelPart[]} parts  The text runs and term chip that make up the label.
+ * @property {string} description  The full description of the message, shown as a tooltip.
  * @property {'vote'|'append'|'client'} family
  * @property {number} x
  * @property {number} y
  * @property {number} w
- * @property {boolean} lit
+ * @property {boolean} highlighted
  *
  * @typedef {object} Mark
- * @property {'cross'|'pause'|'dot'|'down'|'departs'} shape
+ * @property {'cross'|'pause'|'dot'|'down'|'deviation'} shape
  * @property {number} x
  * @property {number} y
- * @property {boolean} lit
- * @property {string} [says]  of a departure from Raft: what it is
- * @property {number} [seq]  and the event to go to when it is chosen
+ * @property {boolean} highlighted
+ * @property {string} [description]  The tooltip of a deviation mark.
+ * @property {number} [seq]  The event to seek to when a deviation mark is clicked.
  *
- * @typedef {object} Lifeline  a piece of a lifeline
+ * @typedef {object} Lifeline  A segment of a lifeline during which the node's role does not change.
  * @property {number} node
  * @property {number} from
  * @property {number} to
- * @property {'client'|'follower'|'candidate'|'leader'|'down'|'outside'} role  outside: a follower without a vote
+ * @property {'client'|'follower'|'candidate'|'leader'|'down'|'outside'} role  The role during this segment.
+ *   'outside' is a non-voting follower.
  * @property {number} term
- * @property {boolean} still  it is paused
+ * @property {boolean} isPaused  Whether the node is paused.
  *
- * @typedef {object} Handle  of a waiting message
- * @property {Waiting} waiting
+ * @typedef {object} Handle  The position of a pending message's button.
+ * @property {PendingMessage} message
  * @property {number} x
  * @property {number} y
- * @property {boolean} hint  the first that can be delivered
+ * @property {boolean} hint  Whether this is the first deliverable message, which is emphasized as a hint.
  *
- * @typedef {object} PlacedFold  rows that are folded, or the sign over those that were opened
+ * @typedef {object} PlacedFold  The label of a collapsed fold, or the header row of an expanded fold.
  * @property {boolean} open
- * @property {number[]} units  what it opens or closes; none are the messages that wait at a wall
+ * @property {number[]} units  The fold units that the label toggles. The list is empty for the fold of held
+ *   heartbeats.
  * @property {string} text
- * @property {string} full  what it says where there is room
+ * @property {string} fullText  The unabbreviated label.
  * @property {number} x
  * @property {number} y
  * @property {number} w
  *
  * @typedef {object} Scene
  * @property {{seq: number, number: number, title: string, y: number, h: number}[]} bands
- * @property {(import('./walls.js').Band & {from: number, to: number})[]} walls
+ * @property {(import('./partitions.js').Band & {from: number, to: number})[]} partitions
  * @property {PlacedFold[]} folds
- * @property {(import('./signposts.js').Signpost & {y: number})[]} signposts  where there are no words
+ * @property {(import('./milestones.js').Milestone & {y: number})[]} milestones  The margin labels that are shown at
+ *   zoom levels without text.
  * @property {Lifeline[]} lifelines
- * @property {{node: number, from: number, to: number}[]} chains  pieces of lifelines between lit events
+ * @property {{node: number, from: number, to: number}[]} highlights  The lifeline segments that connect the events of
+ *   an explanation.
  * @property {Row[]} rows
  * @property {Arrow[]} arrows
  * @property {Label[]} labels
- * @property {(PlacedTag & {y: number, node: number, lit: boolean, seq: number})[]} tags
+ * @property {(PlacedTag & {y: number, node: number, highlighted: boolean, seq: number})[]} tags
  * @property {Mark[]} marks
  * @property {Handle[]} handles
- * @property {number} more  waiting messages that are not shown
- * @property {number} moreY
+ * @property {number} omittedCount  The number of pending messages that are not listed.
+ * @property {number} omittedY
  * @property {number} nowY
- * @property {number} nodes  how many there are now
- * @property {number} futureEnd
- * @property {number} bottom  of what is visible
+ * @property {number} nodes  The number of nodes at the cursor.
+ * @property {number} pendingEndY
+ * @property {number} bottom  The y coordinate of the bottom of the rendered area.
  * @property {number} height
  */
-export const TOP = 8
+/** The padding above the first row, in pixels. */
+export const TOP_PADDING = 8
 
 /** @returns {Scene} */
 export function emptyScene() {
   return {
     bands: [],
-    walls: [],
+    partitions: [],
     folds: [],
-    signposts: [],
+    milestones: [],
     lifelines: [],
-    chains: [],
+    highlights: [],
     rows: [],
     arrows: [],
     labels: [],
     tags: [],
     marks: [],
     handles: [],
-    more: 0,
-    moreY: 0,
+    omittedCount: 0,
+    omittedY: 0,
     nowY: 0,
     nodes: 0,
-    futureEnd: 0,
+    pendingEndY: 0,
     bottom: 0,
     height: 0,
   }

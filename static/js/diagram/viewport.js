@@ -1,75 +1,104 @@
 /**
- * What of the diagram is in sight. Its measures are kept, because asking for them makes the browser lay out the page.
+ * Tracks the diagram's size and scroll position. The values are cached because reading them from the DOM forces a
+ * layout.
  */
 
 import { measure } from './elements.js'
-import { metrics } from './metrics.js'
+import { computeMetrics } from './metrics.js'
 
-/** How high the headers are, by their size, as the style sheet has them. @type {Record<string, number>} */
+/**
+ * The height of the header row for each header size, in pixels at scale 1. The values must match the style sheet.
+ * @type {Record<string, number>}
+ */
 const HEADER_HEIGHT = { wide: 52, mid: 64, slim: 64 }
 
 export class Viewport {
-  #scroll
+  #scroller
   #headers
   #height = 0
   width = 0
   scale = 1
-  /** The scroll position. */
+  /** The scroll position, in pixels. */
   top = 0
 
-  /** @param {HTMLElement} scroll @param {HTMLElement} headers  over its upper end */
-  constructor(scroll, headers) {
-    this.#scroll = scroll
+  /**
+   * @param {HTMLElement} scroller
+   * @param {HTMLElement} headers  The sticky header row at the top of the scroll container.
+   */
+  constructor(scroller, headers) {
+    this.#scroller = scroller
     this.#headers = headers
   }
 
-  /** Takes the measures anew. */
+  /** Reads the size and scale factor from the DOM again. */
   measure() {
-    this.width = this.#scroll.clientWidth
-    this.#height = this.#scroll.clientHeight
-    this.scale = Number(getComputedStyle(this.#scroll).getPropertyValue('--scale')) || 1
+    this.width = this.#scroller.clientWidth
+    this.#height = this.#scroller.clientHeight
+    this.scale = Number(getComputedStyle(this.#scroller).getPropertyValue('--scale')) || 1
   }
 
-  /** Makes all type and every shape so many times as large as around the diagram. @param {HTMLElement} host @param {number} times */
-  magnify(host, times) {
+  /**
+   * Scales the diagram by `factor` relative to the surrounding page.
+   * @param {HTMLElement} host
+   * @param {number} factor
+   */
+  magnify(host, factor) {
     host.style.removeProperty('--scale')
-    if (times !== 1) {
-      const around = Number(getComputedStyle(host).getPropertyValue('--scale')) || 1
-      host.style.setProperty('--scale', String(around * times))
+    if (factor !== 1) {
+      const inheritedScale = Number(getComputedStyle(host).getPropertyValue('--scale')) || 1
+      host.style.setProperty('--scale', String(inheritedScale * factor))
     }
     this.measure()
   }
 
-  /** @param {import('./diagram.js').DiagramModel} model @param {number} zoom @param {boolean} coarse  fingers, not a mouse */
+  /**
+   * @param {import('./diagram.js').DiagramModel} model
+   * @param {number} zoom
+   * @param {boolean} coarse  Whether the primary pointer is a touch screen.
+   */
   metrics({ journal, config }, zoom, coarse) {
     const { width, scale } = this
     const { nodes, length: events } = journal
     const timed = Boolean(events && journal.event(events).t)
-    return metrics({ width, scale, nodes, clients: config?.clients?.count, zoom, coarse, events, measure, timed })
+    return computeMetrics({
+      width,
+      scale,
+      nodes,
+      clients: config?.clients?.count,
+      zoom,
+      coarse,
+      events,
+      measure,
+      timed,
+    })
   }
 
-  /** The height in which rows can be seen. */
-  get room() {
+  /** The visible height below the headers, in pixels. */
+  get rowsHeight() {
     return Math.max(60, this.#height - HEADER_HEIGHT[this.#headers.dataset.size ?? 'wide'] * this.scale)
   }
 
-  /** The middle of what is in sight. */
-  get middle() {
-    return this.top + this.room / 2
+  /** The y coordinate of the viewport's center. */
+  get centerY() {
+    return this.top + this.rowsHeight / 2
   }
 
-  /** Takes note of where the reader has scrolled to. */
-  scrolled() {
-    this.top = Math.max(0, this.#scroll.scrollTop)
+  /** Reads the scroll position after a scroll event. */
+  readScrollPosition() {
+    this.top = Math.max(0, this.#scroller.scrollTop)
   }
 
   /** @param {number} top */
   scrollTo(top) {
-    this.#scroll.scrollTop = top
+    this.#scroller.scrollTop = top
   }
 
-  /** @param {number} y @param {number} rooms @returns {boolean} whether y is so near to the middle of what is in sight */
-  near(y, rooms) {
-    return Math.abs(y - this.middle) < this.room * rooms
+  /**
+   * @param {number} y
+   * @param {number} screens
+   * @returns {boolean} whether `y` is within `screens` viewport heights of the viewport's center
+   */
+  isNear(y, screens) {
+    return Math.abs(y - this.centerY) < this.rowsHeight * screens
   }
 }

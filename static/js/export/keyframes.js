@@ -1,73 +1,95 @@
 /**
- * When the parts of a moving picture are seen. Each has a class, and one style sheet shows, hides and moves them, in a loop.
- * Where nothing is to move, the picture is as it is at the end: for those who ask for less motion, on paper, and in programs
- * that know no animations.
+ * Generates the looping CSS animations that show, hide and move the parts of an animated SVG. When animations do not
+ * run (with reduced motion, in print, or in viewers without CSS support), the image shows its final state.
  *
- * @typedef {import('./markup.js').Element} Element
- * @typedef {[from: number, to: number]} Span  milliseconds from the beginning of the loop
- * @typedef {{time: number, takes: number, y: number}} Glide  y: pixels from where it is in the end
+ * @typedef {import('./markup.js').SvgNode} SvgNode
+ * @typedef {[from: number, to: number]} TimeRange  A time range in milliseconds from the start of the loop.
+ * @typedef {{time: number, duration: number, y: number}} Slide  A vertical movement. `y` is the offset from the final
+ *   position, in pixels.
  */
 import { element as make } from './markup.js'
 
-/** Room around what is uncovered: half of a thick line, and more. */
-const ROOM = '-9px'
+/** The inset of the clip path. It is negative so that thick strokes are not clipped. */
+const CLIP_INSET = '-9px'
 
 export class Keyframes {
-  #name
+  #prefix
   #begin
   #end
   #travel
-  /** By what they say. @type {Map<string, {name: string, frames: string, more: string}>} */
+  /**
+   * The generated CSS classes, keyed by their animation so that identical ones are shared.
+   * @type {Map<string, {name: string, frames: string, extraCss: string}>}
+   */
   #classes = new Map()
 
   /**
-   * @param {string} name  what all names begin with, as a page can hold several pictures
-   * @param {{begin: number, end: number, travel: number}} times  until it begins, the loop shows the end; travel: how long parts that arrive take
+   * @param {string} prefix  A prefix for class and keyframe names, which keeps several images on one page
+   *   independent.
+   * @param {{begin: number, end: number, travel: number}} times  Times in milliseconds. The loop shows the final
+   *   state until `begin`, and `travel` is the duration of a message's wipe-in.
    */
-  constructor(name, { begin, end, travel }) {
-    this.#name = name
+  constructor(prefix, { begin, end, travel }) {
+    this.#prefix = prefix
     this.#begin = begin
     this.#end = end
     this.#travel = travel
   }
 
-  /** Parts that are seen from time to time. @param {Span[]} spans  ascending @param {Element[]} parts @returns {Element[]} */
-  during(spans, parts) {
-    const frames = this.#shown(spans)
-    return frames && parts.length ? [this.#moved(parts, frames, '', !this.#lasts(spans))] : parts
+  /**
+   * Wraps elements so that they are visible only during the given time ranges.
+   * @param {TimeRange[]} spans  The time ranges, in ascending order.
+   * @param {SvgNode[]} parts
+   * @returns {SvgNode[]}
+   */
+  showDuring(spans, parts) {
+    const frames = this.#visibilityFrames(spans)
+    return frames && parts.length ? [this.#wrapAnimated(parts, frames, '', !this.#isVisibleAtEnd(spans))] : parts
   }
 
-  /** Parts that appear from one side to the other, as a message travels, and stay. @param {number} time @param {-1|1} way @param {Element[]} parts @returns {Element[]} */
-  arriving(time, way, parts) {
-    const travels = `,${this.#name}${way > 0 ? 'R' : 'L'};animation-delay:0s,${time / 1000}s`
-    return parts.length ? [this.#moved(parts, this.#shown([[time, this.#end]]), travels)] : []
+  /**
+   * Wraps elements so that they are revealed from one side at `time`, like a traveling message, and then stay
+   * visible.
+   * @param {number} time
+   * @param {-1|1} direction
+   * @param {SvgNode[]} parts
+   * @returns {SvgNode[]}
+   */
+  wipeIn(time, direction, parts) {
+    const wipeCss = `,${this.#prefix}${direction > 0 ? 'R' : 'L'};animation-delay:0s,${time / 1000}s`
+    return parts.length ? [this.#wrapAnimated(parts, this.#visibilityFrames([[time, this.#end]]), wipeCss)] : []
   }
 
-  /** Parts that glide up and down. @param {Glide[]} glides  ascending; the last ends at 0 @param {Element[]} parts @returns {Element} */
-  gliding(glides, parts) {
-    const frames = glides.map(({ time, takes, y }, i) => {
-      const from = `${this.#at(time)}{transform:translateY(${glides[i - 1]?.y ?? 0}px);animation-timing-function:ease-in-out}`
-      return `${from}${this.#at(time + takes)}{transform:translateY(${y}px)}`
+  /**
+   * Wraps elements so that they slide vertically.
+   * @param {Slide[]} slides  The movements in time order. The last one must end at y = 0.
+   * @param {SvgNode[]} parts
+   * @returns {SvgNode}
+   */
+  slide(slides, parts) {
+    const frames = slides.map(({ time, duration, y }, i) => {
+      const from = `${this.#toPercent(time)}{transform:translateY(${slides[i - 1]?.y ?? 0}px);animation-timing-function:ease-in-out}`
+      return `${from}${this.#toPercent(time + duration)}{transform:translateY(${y}px)}`
     })
-    return this.#moved(parts, frames.join(''))
+    return this.#wrapAnimated(parts, frames.join(''))
   }
 
-  /** @returns {Element} the style sheet of all that has been moved */
-  style() {
-    const all = `[class^=${this.#name}]`
+  /** @returns {SvgNode} a <style> element with the animations of all wrapped elements */
+  buildStyleSheet() {
+    const all = `[class^=${this.#prefix}]`
     const classes = [...this.#classes.values()]
-    const arrives = (/** @type {string} */ way, /** @type {string} */ covered) =>
-      `@keyframes ${this.#name}${way}{0%{clip-path:inset(${covered});animation-timing-function:ease-in-out}` +
-      `${this.#at(this.#travel)},to{clip-path:inset(${ROOM})}}`
+    const wipeKeyframes = (/** @type {string} */ direction, /** @type {string} */ covered) =>
+      `@keyframes ${this.#prefix}${direction}{0%{clip-path:inset(${covered});animation-timing-function:ease-in-out}` +
+      `${this.#toPercent(this.#travel)},to{clip-path:inset(${CLIP_INSET})}}`
     const rules = [
       '@media screen and (prefers-reduced-motion:no-preference){',
       `${all}{animation:${this.#end / 1000}s step-end infinite}`,
-      ...classes.map(({ name, more }) => `.${name}{animation-name:${name}${more}}`),
+      ...classes.map(({ name, extraCss }) => `.${name}{animation-name:${name}${extraCss}}`),
       '}',
       ...classes.map(({ name, frames }) => `@keyframes ${name}{${frames}}`),
-      arrives('R', `${ROOM} 100% ${ROOM} ${ROOM}`),
-      arrives('L', `${ROOM} ${ROOM} ${ROOM} 100%`),
-      // Firefox prints what moves as it stands, and only what is important is stronger.
+      wipeKeyframes('R', `${CLIP_INSET} 100% ${CLIP_INSET} ${CLIP_INSET}`),
+      wipeKeyframes('L', `${CLIP_INSET} ${CLIP_INSET} ${CLIP_INSET} 100%`),
+      // Firefox prints the current animation frame, and only !important overrides an animation.
       `@media print{${all}{visibility:visible!important;transform:none!important;clip-path:none!important}`,
       `${all}[visibility]{visibility:hidden!important}}`,
     ]
@@ -75,33 +97,39 @@ export class Keyframes {
   }
 
   /** @param {number} time @returns {string} "12.5%" */
-  #at = time => `${Math.round((time / this.#end) * 1e4) / 100}%`
+  #toPercent = time => `${Math.round((time / this.#end) * 1e4) / 100}%`
 
-  /** Whether something is seen in the end. @param {Span[]} spans */
-  #lasts = spans => spans[spans.length - 1][1] >= this.#end
+  /** Reports whether the last time range extends to the end of the loop. @param {TimeRange[]} spans */
+  #isVisibleAtEnd = spans => spans[spans.length - 1][1] >= this.#end
 
-  /** @param {Span[]} spans @returns {string} '' for what is always seen */
-  #shown(spans) {
-    let seen = this.#lasts(spans)
+  /** @param {TimeRange[]} spans @returns {string} the visibility keyframes, or '' if the elements are always visible */
+  #visibilityFrames(spans) {
+    let visible = this.#isVisibleAtEnd(spans)
     let frames = ''
-    /** @param {number} time @param {boolean} now */
-    const turn = (time, now) => {
-      if (now !== seen) frames += `${this.#at(time)}{visibility:${now ? 'visible' : 'hidden'}}`
-      seen = now
+    /** @param {number} time @param {boolean} nextVisible */
+    const setVisible = (time, nextVisible) => {
+      if (nextVisible !== visible)
+        frames += `${this.#toPercent(time)}{visibility:${nextVisible ? 'visible' : 'hidden'}}`
+      visible = nextVisible
     }
-    if (spans[0][0] > this.#begin) turn(this.#begin, false)
+    if (spans[0][0] > this.#begin) setVisible(this.#begin, false)
     spans.forEach(([from, to], i) => {
-      turn(from, true)
-      if (to < this.#end && to !== spans[i + 1]?.[0]) turn(to, false)
+      setVisible(from, true)
+      if (to < this.#end && to !== spans[i + 1]?.[0]) setVisible(to, false)
     })
     return frames
   }
 
-  /** @param {Element[]} parts @param {string} frames @param {string} [more]  of the animation @param {boolean} [hidden]  where nothing moves */
-  #moved(parts, frames, more = '', hidden = false) {
-    const known = this.#classes.get(frames + more)
-    const name = known?.name ?? this.#name + this.#classes.size.toString(36)
-    if (!known) this.#classes.set(frames + more, { name, frames, more })
+  /**
+   * @param {SvgNode[]} parts
+   * @param {string} frames
+   * @param {string} [extraCss]  Additional CSS appended to the animation-name declaration.
+   * @param {boolean} [hidden]  Whether the elements are hidden when animations do not run.
+   */
+  #wrapAnimated(parts, frames, extraCss = '', hidden = false) {
+    const known = this.#classes.get(frames + extraCss)
+    const name = known?.name ?? this.#prefix + this.#classes.size.toString(36)
+    if (!known) this.#classes.set(frames + extraCss, { name, frames, extraCss })
     const group = make('g', hidden ? { visibility: 'hidden' } : {}, ...parts)
     return { ...group, attributes: { class: name, ...group.attributes } }
   }

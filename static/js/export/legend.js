@@ -1,96 +1,110 @@
 /**
- * What the signs of a picture mean: those that occur in it.
+ * Draws the legend of an exported image, which lists only the symbols that appear in the image.
  *
  * @typedef {import('../diagram/scene.js').Scene} Scene
  * @typedef {import('../diagram/metrics.js').Metrics} Metrics
  * @typedef {import('../diagram/scene.js').Arrow} Arrow
- * @typedef {import('./markup.js').Element} Element
+ * @typedef {import('./markup.js').SvgNode} SvgNode
  * @typedef {import('../model/types.js').State} State
  * @typedef {import('../model/types.js').NodeState} NodeState
- * @typedef {import('./final-log.js').Cell} Cell
- * @typedef {{w: number, text: string, draw: (x: number, y: number) => Element[]}} Item  w: of the sign
+ * @typedef {import('./node-cards.js').CardLogCell} CardLogCell
+ * @typedef {{w: number, text: string, draw: (x: number, y: number) => SvgNode[]}} LegendItem  A legend entry. `w` is the
+ *   width of its symbol, in pixels.
  */
-import { MEANINGS } from '../cluster/meanings.js'
-import { drawArrow, drawMark, drawPlate, drawText, rounded } from '../diagram/draw-shapes.js'
-import { drawPile } from '../diagram/draw-scene.js'
-import { lifelineStyle, tagStyle, wallStyle } from '../diagram/shape-styles.js'
-import { drawCell, drawOwn, drawShape, drawWrites } from './picture-outcome.js'
+import { LEGEND_TEXT } from '../cluster/legend-text.js'
+import { drawArrow, drawMark, drawChip, drawText, roundToTenth } from '../diagram/draw-shapes.js'
+import { drawFoldLabel } from '../diagram/draw-scene.js'
+import { lifelineStyle, tagStyle, partitionStyle } from '../diagram/shape-styles.js'
+import { drawLogCell, drawOverridesIcon, drawRoleShape, drawUnflushedWrites } from './node-cards.js'
 import { element as make } from './markup.js'
-import { drawHandle } from './picture-pending.js'
+import { drawHandle } from './pending-handles.js'
 
-const LINE = 28
-const GAP = 22
+const LINE_HEIGHT = 28
+const ITEM_GAP = 22
 
-/** @type {import('../cluster/meanings.js').Tag[]} */
-const TAGS = ['term', 'candidate', 'commit', 'warn', 'edit', 'doubt', 'bad']
+/** @type {import('../cluster/legend-text.js').Tag[]} */
+const TAG_STYLES = ['term', 'candidate', 'commit', 'warn', 'edit', 'lemma', 'violation']
 
-/** @param {import('../cluster/meanings.js').Sign} sign */
-const named = sign => MEANINGS[sign][0]
+/** @param {import('../cluster/legend-text.js').LegendSymbol} symbol */
+const symbolName = symbol => LEGEND_TEXT[symbol][0]
 
-/** @param {Scene} scene @param {State} state @param {Metrics} m @returns {Item[]} */
-function items(scene, state, m) {
+/** @param {Scene} scene @param {State} state @param {Metrics} m @returns {LegendItem[]} */
+function legendItems(scene, state, m) {
   return [
-    ...roles(scene),
-    ...own(state),
-    ...terms(scene, state, m),
-    ...messages(scene),
-    ...waiting(scene, m),
-    ...marks(scene),
-    ...folds(scene, m),
-    ...cells(state),
-    ...tags(scene, m),
+    ...roleItems(scene),
+    ...overrideItems(state),
+    ...termItems(scene, state, m),
+    ...messageItems(scene),
+    ...pendingItems(scene, m),
+    ...markItems(scene),
+    ...foldItems(scene, m),
+    ...logCellItems(state),
+    ...tagItems(scene, m),
   ]
 }
 
-/** @param {Scene} scene @returns {Item[]} */
-function roles({ lifelines }) {
-  return /** @type {const} */ (['follower', 'candidate', 'leader', 'outside', 'down', 'paused']).flatMap(sign => {
-    const still = sign === 'paused'
-    const lifeline = lifelines.find(l => (still ? l.still : l.role === sign))
+/** @param {Scene} scene @returns {LegendItem[]} */
+function roleItems({ lifelines }) {
+  return /** @type {const} */ (['follower', 'candidate', 'leader', 'outside', 'down', 'paused']).flatMap(symbol => {
+    const isPaused = symbol === 'paused'
+    const lifeline = lifelines.find(l => (isPaused ? l.isPaused : l.role === symbol))
     if (!lifeline) return []
     /** @param {number} x @param {number} y */
     const draw = (x, y) => [
-      make('g', { transform: `translate(${rounded(x + 8)} ${rounded(y)})` }, drawShape(sign, lifeline.term)),
+      make(
+        'g',
+        { transform: `translate(${roundToTenth(x + 8)} ${roundToTenth(y)})` },
+        drawRoleShape(symbol, lifeline.term),
+      ),
       make('path', {
-        d: `M${rounded(x + 22)} ${rounded(y - 9)}V${rounded(y + 9)}`,
-        ...lifelineStyle({ ...lifeline, still }),
+        d: `M${roundToTenth(x + 22)} ${roundToTenth(y - 9)}V${roundToTenth(y + 9)}`,
+        ...lifelineStyle({ ...lifeline, isPaused }),
       }),
     ]
-    return [{ w: 26, text: named(sign), draw }]
+    return [{ w: 26, text: symbolName(symbol), draw }]
   })
 }
 
-/** @param {State} state @returns {Item[]} */
-function own({ nodes }) {
+/** @param {State} state @returns {LegendItem[]} */
+function overrideItems({ nodes }) {
   const node = nodes.find(n => n.own)
-  return node ? [{ w: 14, text: named('own'), draw: (x, y) => drawOwn(node, x + 7, y) }] : []
+  return node ? [{ w: 14, text: symbolName('overrides'), draw: (x, y) => drawOverridesIcon(node, x + 7, y) }] : []
 }
 
-/** @param {Scene} scene @param {State} state @param {Metrics} m @returns {Item[]} */
-function terms({ lifelines, tags: all }, state, m) {
-  const found = new Set([...lifelines.filter(l => l.role === 'leader'), ...all, ...state.nodes].map(one => one.term))
+/** @param {Scene} scene @param {State} state @param {Metrics} m @returns {LegendItem[]} */
+function termItems({ lifelines, tags: all }, state, m) {
+  const found = new Set([...lifelines.filter(l => l.role === 'leader'), ...all, ...state.nodes].map(item => item.term))
   return [...found]
     .filter(term => term > 0)
     .sort((a, b) => a - b)
     .slice(0, 8)
     .map(term => {
       const text = `term ${term}`
-      return plate(text, tagStyle('leader', term), m)
+      return chipItem(text, tagStyle('leader', term), m)
     })
 }
 
-/** @param {string} text @param {ReturnType<typeof tagStyle>} style @param {Metrics} m @returns {Item} words that explain themselves */
-function plate(text, style, m) {
-  const w = Math.ceil(m.measure(text, m.small, 600)) + 14
-  return { w, text: '', draw: (x, y) => drawPlate(make, { x, y, w, text }, m, style) }
+/**
+ * @param {string} text
+ * @param {ReturnType<typeof tagStyle>} style
+ * @param {Metrics} m
+ * @returns {LegendItem} a legend entry that consists of a labeled chip with no separate caption
+ */
+function chipItem(text, style, m) {
+  const w = Math.ceil(m.measure(text, m.smallFontSize, 600)) + 14
+  return { w, text: '', draw: (x, y) => drawChip(make, { x, y, w, text }, m, style) }
 }
 
-/** @param {Scene} scene @returns {Item[]} */
-function messages({ arrows }) {
+/** @param {Scene} scene @returns {LegendItem[]} */
+function messageItems({ arrows }) {
   const families = /** @type {const} */ (['vote', 'append', 'client'])
-  /** @param {import('../cluster/meanings.js').Sign} sign @param {(a: Arrow) => boolean} which @returns {Item[]} */
-  const one = (sign, which) => {
-    const arrow = arrows.find(which)
+  /**
+   * @param {import('../cluster/legend-text.js').LegendSymbol} symbol
+   * @param {(a: Arrow) => boolean} matches
+   * @returns {LegendItem[]}
+   */
+  const itemFor = (symbol, matches) => {
+    const arrow = arrows.find(matches)
     if (!arrow) return []
     /** @param {number} x @param {number} y */
     const draw = (x, y) =>
@@ -98,137 +112,152 @@ function messages({ arrows }) {
         make,
         {
           ...arrow,
-          says: '',
-          d: `M${rounded(x)} ${rounded(y)}H${rounded(x + 32)}`,
-          waits: false,
+          description: '',
+          d: `M${roundToTenth(x)} ${roundToTenth(y)}H${roundToTenth(x + 32)}`,
+          isPending: false,
           head: [x + 36, y, 1],
         },
         false,
       )
-    return [{ w: 36, text: named(sign), draw }]
+    return [{ w: 36, text: symbolName(symbol), draw }]
   }
   return [
-    ...families.flatMap(family => one(`asks ${family}`, a => a.family === family && a.stroke === 'sent')),
-    ...one('reply', a => a.stroke === 'reply'),
-    ...one('copy', a => a.stroke === 'copy'),
+    ...families.flatMap(family => itemFor(`request ${family}`, a => a.family === family && a.stroke === 'sent')),
+    ...itemFor('reply', a => a.stroke === 'reply'),
+    ...itemFor('copy', a => a.stroke === 'copy'),
   ]
 }
 
-/** @param {Scene} scene @param {Metrics} m @returns {Item[]} */
-function waiting({ handles }, m) {
-  const handle = handles.find(h => h.waiting.deliverable) ?? handles[0]
+/** @param {Scene} scene @param {Metrics} m @returns {LegendItem[]} */
+function pendingItems({ handles }, m) {
+  const handle = handles.find(h => h.message.deliverable) ?? handles[0]
   return handle
     ? [
         {
           w: 24,
-          text: named('handle'),
-          draw: (x, y) => [drawHandle(make, { ...handle, x: x + 12, y }, { ...m, handle: 12 })],
+          text: symbolName('handle'),
+          draw: (x, y) => [drawHandle(make, { ...handle, x: x + 12, y }, { ...m, handleRadius: 12 })],
         },
       ]
     : []
 }
 
-/** @param {Scene} scene @returns {Item[]} */
-function marks({ marks: all, walls }) {
-  const found = /** @type {const} */ (['cross', 'down', 'pause', 'departs'])
+/** @param {Scene} scene @returns {LegendItem[]} */
+function markItems({ marks: all, partitions }) {
+  const found = /** @type {const} */ (['cross', 'down', 'pause', 'deviation'])
     .filter(shape => all.some(k => k.shape === shape))
     .map(shape => ({
       w: 16,
-      text: named(`mark ${shape}`),
-      draw: (/** @type {number} */ x, /** @type {number} */ y) => [drawMark(make, { shape, x: x + 8, y, lit: false })],
+      text: symbolName(`mark ${shape}`),
+      draw: (/** @type {number} */ x, /** @type {number} */ y) => [
+        drawMark(make, { shape, x: x + 8, y, highlighted: false }),
+      ],
     }))
-  if (!walls.length) return found
-  const { holds } = walls[walls.length - 1]
+  if (!partitions.length) return found
+  const { holds } = partitions[partitions.length - 1]
   return [
     ...found,
     {
       w: 26,
-      text: named('band'),
-      draw: (x, y) => [make('rect', { x: rounded(x), y: rounded(y - 9), width: 26, height: 18, ...wallStyle(holds) })],
+      text: symbolName('band'),
+      draw: (x, y) => [
+        make('rect', { x: roundToTenth(x), y: roundToTenth(y - 9), width: 26, height: 18, ...partitionStyle(holds) }),
+      ],
     },
   ]
 }
 
-/** @param {Scene} scene @param {Metrics} m @returns {Item[]} */
-const folds = ({ folds: all }, m) =>
+/** @param {Scene} scene @param {Metrics} m @returns {LegendItem[]} */
+const foldItems = ({ folds: all }, m) =>
   all.length
-    ? [{ w: 30, text: named('fold'), draw: (x, y) => drawPile(make, { open: false, text: '', x, y, w: 26 }, m) }]
+    ? [
+        {
+          w: 30,
+          text: symbolName('fold'),
+          draw: (x, y) => drawFoldLabel(make, { open: false, text: '', x, y, w: 26 }, m),
+        },
+      ]
     : []
 
-/** @param {State} state @returns {Item[]} */
-function cells({ nodes }) {
-  /** @param {import('../cluster/meanings.js').Sign} sign @param {NodeState|undefined} node @param {(node: NodeState) => Partial<Cell>} look @returns {Item[]} */
-  const one = (sign, node, look) => {
+/** @param {State} state @returns {LegendItem[]} */
+function logCellItems({ nodes }) {
+  /**
+   * @param {import('../cluster/legend-text.js').LegendSymbol} symbol
+   * @param {NodeState|undefined} node
+   * @param {(node: NodeState) => Partial<CardLogCell>} overrides
+   * @returns {LegendItem[]}
+   */
+  const itemFor = (symbol, node, overrides) => {
     if (!node) return []
-    /** @type {Cell} */
-    const cell = { index: 1, text: '1', term: 0, committed: true, kind: 'entry', waits: false, ...look(node) }
-    return [{ w: 21, text: named(sign), draw: (x, y) => drawCell(cell, x, y) }]
+    /** @type {CardLogCell} */
+    const cell = { index: 1, text: '1', term: 0, committed: true, kind: 'entry', unflushed: false, ...overrides(node) }
+    return [{ w: 21, text: symbolName(symbol), draw: (x, y) => drawLogCell(cell, x, y) }]
   }
-  const slow = nodes.find(n => n.writes > 0)
+  const nodeWithWrites = nodes.find(n => n.writes > 0)
   return [
-    ...one(
+    ...itemFor(
       'snapshot',
       nodes.find(n => n.log.snapshotIndex > 0),
       ({ log }) => ({ text: '≤1', term: log.snapshotTerm, kind: 'snapshot' }),
     ),
-    ...one(
+    ...itemFor(
       'committed',
       nodes.find(n => n.commit >= n.log.firstIndex),
       ({ log, commit }) => ({ term: log.term(Math.min(log.firstIndex, commit)) }),
     ),
-    ...one(
-      'open',
+    ...itemFor(
+      'uncommitted',
       nodes.find(n => n.log.lastIndex > n.commit),
       ({ log }) => ({ term: log.lastTerm, committed: false }),
     ),
-    ...one(
-      'unsaved',
+    ...itemFor(
+      'unflushed',
       nodes.find(n => n.writes > 0 && n.log.lastIndex > n.diskLast),
-      ({ log, commit }) => ({ term: log.lastTerm, committed: commit >= log.lastIndex, waits: true }),
+      ({ log, commit }) => ({ term: log.lastTerm, committed: commit >= log.lastIndex, unflushed: true }),
     ),
-    ...(slow
+    ...(nodeWithWrites
       ? [
           {
             w: 20,
-            text: named('disk'),
-            draw: (/** @type {number} */ x, /** @type {number} */ y) => drawWrites(slow, x + 20, y),
+            text: symbolName('disk'),
+            draw: (/** @type {number} */ x, /** @type {number} */ y) => drawUnflushedWrites(nodeWithWrites, x + 20, y),
           },
         ]
       : []),
   ]
 }
 
-/** @param {Scene} scene @param {Metrics} m @returns {Item[]} */
-function tags({ tags: all }, m) {
-  return TAGS.flatMap(style => {
+/** @param {Scene} scene @param {Metrics} m @returns {LegendItem[]} */
+function tagItems({ tags: all }, m) {
+  return TAG_STYLES.flatMap(style => {
     const tag = all.find(t => t.style === style)
-    return tag ? [plate(named(`tag ${style}`), tagStyle(style, tag.term), m)] : []
+    return tag ? [chipItem(symbolName(`tag ${style}`), tagStyle(style, tag.term), m)] : []
   })
 }
 
 /**
  * @param {Scene} scene @param {State} state @param {Metrics} m @param {number} top
- * @returns {{elements: Element[], height: number}} lines of signs, each with its meaning
+ * @returns {{elements: SvgNode[], height: number}} the legend's elements, wrapped into lines, and its total height
  */
 export function drawLegend(scene, state, m, top) {
-  const side = 14
-  const line = LINE * m.scale
-  /** @type {Element[]} */
+  const margin = 14
+  const line = LINE_HEIGHT * m.scale
+  /** @type {SvgNode[]} */
   const elements = [
     make('path', {
-      d: `M${side} ${rounded(top + 6)}H${m.width - side}`,
+      d: `M${margin} ${roundToTenth(top + 6)}H${m.width - margin}`,
       stroke: '--line',
       'stroke-width': 1,
       fill: 'none',
     }),
   ]
-  let [x, y] = [side, top + 6 + line * 0.75]
-  for (const { w, text, draw } of items(scene, state, m)) {
-    const wide = w + (text ? 7 + Math.ceil(m.measure(text, m.small)) : 0)
-    if (x > side && x + wide > m.width - side) [x, y] = [side, y + line]
+  let [x, y] = [margin, top + 6 + line * 0.75]
+  for (const { w, text, draw } of legendItems(scene, state, m)) {
+    const itemWidth = w + (text ? 7 + Math.ceil(m.measure(text, m.smallFontSize)) : 0)
+    if (x > margin && x + itemWidth > m.width - margin) [x, y] = [margin, y + line]
     elements.push(...draw(x, y))
-    if (text) elements.push(drawText(make, text, x + w + 7, y, m.small, { fill: '--ink' }))
-    x += wide + GAP
+    if (text) elements.push(drawText(make, text, x + w + 7, y, m.smallFontSize, { fill: '--ink' }))
+    x += itemWidth + ITEM_GAP
   }
   return { elements, height: y + line * 0.65 - top }
 }

@@ -1,44 +1,50 @@
 /**
- * Elements that become text: SVG that stands alone, without scripts, styles or
- * references. Whatever a person typed is text in it, never markup.
+ * Builds a plain element tree and serializes it as standalone SVG. All text is escaped, so user input can never
+ * become markup.
  *
- * @typedef {{name: string, attributes: Record<string, string | number>, children: (Element | string)[]}} Element
+ * @typedef {{name: string, attributes: Record<string, string | number>, children: (SvgNode | string)[]}} SvgNode
  */
 
-/** What a picture leaves out: these are for the page. @param {string} key */
-const kept = key => key !== 'class' && !key.startsWith('data-')
+/**
+ * Reports whether an attribute is exported. Classes and data attributes are only used by the live page.
+ * @param {string} key
+ */
+const isExportedAttribute = key => key !== 'class' && !key.startsWith('data-')
 
-/** @type {import('../diagram/draw-shapes.js').Make<Element>} */
+/** @type {import('../diagram/draw-shapes.js').ElementFactory<SvgNode>} */
 export const element = (name, attributes = {}, ...children) => ({
   name,
-  attributes: Object.fromEntries(Object.entries(attributes).filter(([key]) => kept(key))),
+  attributes: Object.fromEntries(Object.entries(attributes).filter(([key]) => isExportedAttribute(key))),
   children,
 })
 
-/** Without the ground of a row that has no colour, which is there to be clicked. @param {Element | string} e */
-const seen = e => typeof e === 'string' || e.name !== 'rect' || e.attributes.fill !== 'none'
+/**
+ * Reports whether a child is visible. Unfilled rectangles exist only as click targets on the live page.
+ * @param {SvgNode | string} e
+ */
+const isVisible = e => typeof e === 'string' || e.name !== 'rect' || e.attributes.fill !== 'none'
 
 /**
- * @param {Element | string} e
- * @param {Record<string, string>} colours  by name: a value that begins with "--" is one of them
+ * @param {SvgNode | string} e
+ * @param {Record<string, string>} colors  The theme's colors, which replace attribute values such as "--ink".
  * @returns {string}
  */
-export function markup(e, colours) {
-  if (typeof e === 'string') return escaped(e)
+export function serializeSvg(e, colors) {
+  if (typeof e === 'string') return escapeXml(e)
   const attributes = Object.entries(e.attributes)
-    .map(([key, value]) => ` ${key}="${escaped(colours[value] ?? String(value))}"`)
+    .map(([key, value]) => ` ${key}="${escapeXml(colors[value] ?? String(value))}"`)
     .join('')
-  const inside = e.children
-    .filter(seen)
-    .map(child => markup(child, colours))
+  const content = e.children
+    .filter(isVisible)
+    .map(child => serializeSvg(child, colors))
     .join('')
-  if (e.name === 'g' && (!inside || !(attributes || inside.startsWith('<title>')))) return inside
-  return inside
-    ? `<${e.name}${attributes}>${inside}</${e.name}>${e.name === 'svg' ? '' : '\n'}`
+  if (e.name === 'g' && (!content || !(attributes || content.startsWith('<title>')))) return content
+  return content
+    ? `<${e.name}${attributes}>${content}</${e.name}>${e.name === 'svg' ? '' : '\n'}`
     : `<${e.name}${attributes}/>\n`
 }
 
-const SIGNS = /** @type {Record<string, string>} */ ({
+const XML_ENTITIES = /** @type {Record<string, string>} */ ({
   '&': '&amp;',
   '<': '&lt;',
   '>': '&gt;',
@@ -46,9 +52,9 @@ const SIGNS = /** @type {Record<string, string>} */ ({
   "'": '&#39;',
 })
 
-/** Everything that XML does not allow, or reads as markup. @param {string} text */
-function escaped(text) {
+/** Escapes markup characters and replaces characters that are invalid in XML. @param {string} text */
+function escapeXml(text) {
   return text
     .replace(/[\u0000-\u001f\u007f-\u009f\ufffe\uffff\p{Cs}]/gu, '\ufffd')
-    .replace(/[&<>"']/g, sign => SIGNS[sign])
+    .replace(/[&<>"']/g, char => XML_ENTITIES[char])
 }

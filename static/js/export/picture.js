@@ -1,94 +1,97 @@
 /**
- * A picture of a run, or of a part of it: a complete SVG document that stands
- * alone. It is made of text only, without a page, so that every program can make
- * the same one.
+ * Exports a run, or part of one, as a standalone SVG image. The code does not use the DOM, so the browser and the Go
+ * command line produce identical output.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../diagram/metrics.js').Metrics} Metrics
  * @typedef {import('../model/types.js').State} State
- * @typedef {import('./markup.js').Element} Element
+ * @typedef {import('./markup.js').SvgNode} SvgNode
  *
  * @typedef {object} PictureOptions
- * @property {import('../diagram/metrics.js').RunConfig} [config]  what the run started from
- * @property {string} [title]  of the scenario or the run
+ * @property {import('../diagram/metrics.js').RunConfig} [config]  The run's initial configuration.
+ * @property {string} [title]  The title of the scenario or run.
  * @property {import('./themes.js').Theme} [theme]
- * @property {number} [section]  from 1, as it stood at its end; or else, what the next three say
- * @property {number} [cursor]  the event that is looked at: the picture shows nothing later. The last one if not given
- * @property {number} [from]  the first event in sight
- * @property {number} [to]  the last; what waits is shown only if it is the cursor
- * @property {number} [width]  480 to 2400 pixels; as the nodes need it if not given
+ * @property {number} [section]  The 1-based section to draw. It overrides `cursor`, `from` and `to`.
+ * @property {number} [cursor]  The current event; later events are not drawn. It defaults to the last event.
+ * @property {number} [from]  The first event to draw.
+ * @property {number} [to]  The last event to draw. Pending messages are drawn only if this equals the cursor.
+ * @property {number} [width]  The width, from 480 to 2400 pixels. The default depends on the number of nodes.
  * @property {boolean} [legend]
- * @property {boolean} [animate]  it moves, and is complete where it does not
- * @property {boolean} [unfolded]  rounds of heartbeats are shown message by message
+ * @property {boolean} [animate]  Whether to animate the image. Viewers without animation support show the final
+ *   state.
+ * @property {boolean} [unfolded]  Whether to show idle heartbeat rounds in full instead of folding them.
  * @property {{invariant: string, event: number}[]} [violations]
  * @property {{lemma: string, event: number}[]} [warnings]
  * @property {import('../diagram/metrics.js').Measure} [measure]
  *
- * @typedef {object} Below  what stands below the diagram
- * @property {number} bottom  of the diagram
- * @property {number} under  the nodes
- * @property {(y: number) => Element} groundFrom  covers all from there on
- * @property {(seq: number) => Element[]} drawNodes  as they are after an event
+ * @typedef {object} FooterLayout  The geometry and drawing callbacks for the area below the diagram.
+ * @property {number} bottom  The y coordinate of the bottom of the diagram.
+ * @property {number} cardsBottom  The y coordinate of the bottom of the node cards.
+ * @property {(y: number) => SvgNode} drawBackgroundFrom  Draws a background rectangle from `y` to the bottom of the image.
+ * @property {(seq: number) => SvgNode[]} drawNodes  Draws the node cards for the state after an event.
  *
- * @typedef {object} Drawing  how the parts are drawn that can move
- * @property {number} height  of what stands between the diagram and the nodes
- * @property {(scene: import('../diagram/scene.js').Scene, handles: Element[]) => Element[]} drawScene
- * @property {(below: Below) => Element[]} drawBelow  after drawScene
+ * @typedef {object} PictureRenderer  Draws the parts of an image that differ between static and animated output.
+ * @property {number} height  The height of the caption band between the diagram and the node cards.
+ * @property {(scene: import('../diagram/scene.js').Scene, handles: SvgNode[]) => SvgNode[]} drawScene
+ * @property {(footer: FooterLayout) => SvgNode[]} drawFooter  Draws the area below the diagram. It must be called after
+ *   drawScene.
  */
 import { drawScene } from '../diagram/draw-scene.js'
-import { drawText, rounded } from '../diagram/draw-shapes.js'
-import { layout } from '../diagram/layout.js'
-import { standing } from '../model/membership.js'
-import { drawHeads, headsHeight } from './picture-heads.js'
-import { drawOutcome, outcomeHeight } from './picture-outcome.js'
-import { BEYOND, partOf, partWords, shownOf } from './picture-part.js'
+import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
+import { layoutDiagram } from '../diagram/layout.js'
+import { nonVoterStatus } from '../model/membership.js'
+import { drawHeaders, drawNodeCards, headersHeight, nodeCardsHeight } from './node-cards.js'
+import { OVERHANG, cropScene, describeExcerpt, selectExcerpt } from './excerpt.js'
 import { drawLegend } from './legend.js'
-import { element as make, markup } from './markup.js'
-import { MovingPicture } from './moving-picture.js'
+import { element as make, serializeSvg } from './markup.js'
+import { AnimatedPicture } from './animation.js'
 import { FONT, THEMES } from './themes.js'
-import { estimate, fitted } from './text-width.js'
-import { drawWaitingHandles } from './picture-pending.js'
+import { estimateTextWidth, truncateText } from './text-width.js'
+import { drawPendingHandles } from './pending-handles.js'
 
-export const WIDTHS = { least: 480, most: 2400 }
+export const WIDTH_LIMITS = { min: 480, max: 2400 }
 
-/** @param {number} nodes @returns {number} a width at which words have room */
-export const usualWidth = nodes => Math.min(WIDTHS.most, 340 + 190 * nodes)
+/** @param {number} nodes @returns {number} the default image width, in pixels, which leaves space for labels */
+export const defaultWidth = nodes => Math.min(WIDTH_LIMITS.max, 340 + 190 * nodes)
 
 /**
  * @param {Journal} journal
  * @param {PictureOptions} [options]
- * @returns {string} It throws a RangeError that says what is wrong if the picture would be too large, or an option is none.
+ * @returns {string} the SVG document. It throws a RangeError if an option is invalid or the image would be too
+ *   large.
  */
 export function drawPicture(journal, options = {}) {
-  const { theme = 'light', width = usualWidth(journal.nodes), title = '', measure = estimate } = options
-  if (!(width >= WIDTHS.least && width <= WIDTHS.most))
-    throw new RangeError(`a picture is ${WIDTHS.least} to ${WIDTHS.most} pixels wide, not ${width}`)
-  if (!THEMES[theme]) throw new RangeError(`there is no theme "${theme}": the themes are light and dark`)
-  const view = partOf(journal, options, Math.round(width), measure)
-  const { m, ends } = view
-  const drawing = options.animate ? new MovingPicture(view) : still(view)
-  const scene = layout(view)
-  const shown = shownOf(scene, view)
-  const broken = (options.violations ?? []).filter(one => one.event >= view.from && one.event <= view.to)
-  const header = drawTitle(title, partWords(view), broken, m)
-  const top = header.height + headsHeight(m) + (view.top ? BEYOND : 0)
-  const bottom = top + view.bottom - view.top + (ends ? 0 : BEYOND)
-  const under = bottom + drawing.height + outcomeHeight(m)
-  const legend = options.legend ? drawLegend(shown, view.state, m, under) : { elements: [], height: 0 }
-  const height = Math.ceil(under + legend.height)
+  const { theme = 'light', width = defaultWidth(journal.nodes), title = '', measure = estimateTextWidth } = options
+  if (!(width >= WIDTH_LIMITS.min && width <= WIDTH_LIMITS.max))
+    throw new RangeError(`the image width must be ${WIDTH_LIMITS.min} to ${WIDTH_LIMITS.max} pixels, not ${width}`)
+  if (!THEMES[theme]) throw new RangeError(`unknown theme "${theme}" (expected light or dark)`)
+  const view = selectExcerpt(journal, options, Math.round(width), measure)
+  const { m, showsPending } = view
+  const renderer = options.animate ? new AnimatedPicture(view) : staticRenderer(view)
+  const scene = layoutDiagram(view)
+  const cropped = cropScene(scene, view)
+  const violations = (options.violations ?? []).filter(
+    violation => violation.event >= view.from && violation.event <= view.to,
+  )
+  const header = drawTitle(title, describeExcerpt(view), violations, m)
+  const top = header.height + headersHeight(m) + (view.top ? OVERHANG : 0)
+  const bottom = top + view.bottom - view.top + (showsPending ? 0 : OVERHANG)
+  const cardsBottom = bottom + renderer.height + nodeCardsHeight(m)
+  const legend = options.legend ? drawLegend(cropped, view.state, m, cardsBottom) : { elements: [], height: 0 }
+  const height = Math.ceil(cardsBottom + legend.height)
   /** @param {State} state */
-  const about = state => {
-    const { nodes: walled, held } = view.rows.walls.at(state.n)
+  const contextFor = state => {
+    const { nodes: partitioned, held } = view.rows.partitions.at(state.n)
     const electionMax = options.config?.timers?.election?.[1] ?? 300
-    return { electionMax, walled, held, standings: state.nodes.map(n => standing(journal, state, n)) }
+    return { electionMax, partitioned, held, memberStatuses: state.nodes.map(n => nonVoterStatus(journal, state, n)) }
   }
   /** @param {number} seq */
   const drawNodes = seq => {
     const state = journal.at(seq)
-    return drawOutcome(state, m, under - outcomeHeight(m), about(state))
+    return drawNodeCards(state, m, cardsBottom - nodeCardsHeight(m), contextFor(state))
   }
   /** @param {number} y */
-  const groundFrom = y => cover(y, height - y, m)
+  const drawBackgroundFrom = y => drawBackgroundRect(y, height - y, m)
   const document = make(
     'svg',
     {
@@ -99,65 +102,75 @@ export function drawPicture(journal, options = {}) {
       role: 'img',
       'font-family': FONT,
     },
-    make('title', {}, title || 'A run of Raft'),
+    make('title', {}, title || 'Raft run'),
     make(
       'desc',
       {},
-      `A sequence diagram of ${journal.nodes} ${journal.nodes === 1 ? 'node' : 'nodes'}, events ${view.from} to ${view.to}. Time runs down.`,
+      `A sequence diagram of ${journal.nodes} ${journal.nodes === 1 ? 'node' : 'nodes'}, events ${view.from} to ${view.to}. Time flows from top to bottom.`,
     ),
-    cover(0, height, m),
+    drawBackgroundRect(0, height, m),
     make(
       'g',
-      { transform: `translate(0 ${rounded(top - view.top)})` },
-      ...drawing.drawScene(shown, ends ? drawWaitingHandles(scene, view) : []),
+      { transform: `translate(0 ${roundToTenth(top - view.top)})` },
+      ...renderer.drawScene(cropped, showsPending ? drawPendingHandles(scene, view) : []),
     ),
-    cover(0, header.height + headsHeight(m), m),
-    ...drawing.drawBelow({ bottom, under, groundFrom, drawNodes }),
+    drawBackgroundRect(0, header.height + headersHeight(m), m),
+    ...renderer.drawFooter({ bottom, cardsBottom, drawBackgroundFrom, drawNodes }),
     ...header.elements,
-    ...drawHeads(view.begins, m, header.height, about(view.begins)),
+    ...drawHeaders(view.startState, m, header.height, contextFor(view.startState)),
     ...legend.elements,
   )
-  return `${markup(document, THEMES[theme])}\n`
+  return `${serializeSvg(document, THEMES[theme])}\n`
 }
 
-/** What a picture is drawn with that stands still. @param {import('./picture-part.js').Part} part @returns {Drawing} */
-const still = ({ m, to }) => ({
+/**
+ * Returns the renderer for a static image.
+ * @param {import('./excerpt.js').Excerpt} excerpt
+ * @returns {PictureRenderer}
+ */
+const staticRenderer = ({ m, to }) => ({
   height: 0,
   drawScene: (scene, handles) => [
-    ...drawScene(make, scene, m, { cursorRow: -1, selected: 0, asked: false }),
+    ...drawScene(make, scene, m, { cursorRow: -1, selected: 0, explaining: false }),
     ...handles,
   ],
-  drawBelow: ({ bottom, groundFrom, drawNodes }) => [groundFrom(bottom), ...drawNodes(to)],
+  drawFooter: ({ bottom, drawBackgroundFrom, drawNodes }) => [drawBackgroundFrom(bottom), ...drawNodes(to)],
 })
 
-/** The ground, over what lies beyond the part that is shown. @param {number} y @param {number} height @param {Metrics} m */
-const cover = (y, height, m) =>
-  make('rect', { x: 0, y: rounded(y), width: m.width, height: rounded(height), fill: '--bg' })
+/**
+ * Draws a full-width rectangle in the background color, which also hides lines that extend past the excerpt.
+ * @param {number} y
+ * @param {number} height
+ * @param {Metrics} m
+ */
+const drawBackgroundRect = (y, height, m) =>
+  make('rect', { x: 0, y: roundToTenth(y), width: m.width, height: roundToTenth(height), fill: '--bg' })
 
 /**
- * Beside its row, a broken invariant may have no room for its name: it is told here too.
- * @param {string} title @param {string} words @param {{invariant: string, event: number}[]} broken @param {Metrics} m
+ * Draws the title, the subtitle and a list of invariant violations. The list is needed because a row may be too
+ * narrow for an invariant's name.
+ * @param {string} title @param {string} subtitle @param {{invariant: string, event: number}[]} violations @param {Metrics} m
  */
-function drawTitle(title, words, broken, m) {
-  const room = m.width - 28
+function drawTitle(title, subtitle, violations, m) {
+  const maxWidth = m.width - 28
   const [large, small] = [16 * m.scale, 12 * m.scale]
-  /** @type {Element[]} */
+  /** @type {SvgNode[]} */
   const elements = []
-  let height = title || words || broken.length ? 8 * m.scale : 0
+  let height = title || subtitle || violations.length ? 8 * m.scale : 0
   if (title) {
     elements.push(
-      drawText(make, fitted(title, room, large, 600), 14, height + large * 0.8, large, {
+      drawText(make, truncateText(title, maxWidth, large, 600), 14, height + large * 0.8, large, {
         fill: '--ink',
         'font-weight': 600,
       }),
     )
     height += large * 1.6
   }
-  const lines = words ? [{ text: words, fill: '--muted' }] : []
-  for (const { invariant, event } of broken)
-    lines.push({ text: `${invariant} is broken at event ${event}`, fill: '--warn' })
+  const lines = subtitle ? [{ text: subtitle, fill: '--muted' }] : []
+  for (const { invariant, event } of violations)
+    lines.push({ text: `${invariant} is violated at event ${event}`, fill: '--warn' })
   for (const { text, fill } of lines) {
-    elements.push(drawText(make, fitted(text, room, small, 400), 14, height + small * 0.7, small, { fill }))
+    elements.push(drawText(make, truncateText(text, maxWidth, small, 400), 14, height + small * 0.7, small, { fill }))
     height += small * 1.6
   }
   return { elements, height }

@@ -1,30 +1,31 @@
-/** Pictures as PNG, by the browser's own drawing. */
+/** Converts exported SVG images to PNG in the browser. */
 
-/** What browsers agree to: pixels in all, and on a side. */
-const MOST_PIXELS = 48 << 20
-const LONGEST_SIDE = 16384
+/** The canvas limits that all major browsers support: the total number of pixels and the length of a side. */
+const MAX_PIXELS = 48 << 20
+const MAX_SIDE = 16384
 
-/** @param {string} svg  of drawPicture @returns {{width: number, height: number}} */
-export function sizeOf(svg) {
-  const found = /^<svg [^>]*?width="(\d+)" height="(\d+)"/.exec(svg)
-  return { width: Number(found?.[1]), height: Number(found?.[2]) }
+/** @param {string} svg  An SVG document returned by drawPicture. @returns {{width: number, height: number}} */
+export function parseSvgSize(svg) {
+  const match = /^<svg [^>]*?width="(\d+)" height="(\d+)"/.exec(svg)
+  return { width: Number(match?.[1]), height: Number(match?.[2]) }
 }
 
-/** @param {{width: number, height: number}} size @returns {number} how many pixels there are for one of the picture's, 0 if it is too large */
-export function scaleFor({ width, height }) {
+/**
+ * @param {{width: number, height: number}} size
+ * @returns {number} the scale factor for the PNG (2 or 1), or 0 if the image is too large to convert
+ */
+export function choosePngScale({ width, height }) {
   return (
-    [2, 1].find(
-      scale => width * height * scale ** 2 <= MOST_PIXELS && Math.max(width, height) * scale <= LONGEST_SIDE,
-    ) ?? 0
+    [2, 1].find(scale => width * height * scale ** 2 <= MAX_PIXELS && Math.max(width, height) * scale <= MAX_SIDE) ?? 0
   )
 }
 
 /**
- * @param {string} svg  of drawPicture @param {number} scale
+ * @param {string} svg  An SVG document returned by drawPicture. @param {number} scale
  * @returns {Promise<Blob>}
  */
-export async function pngOf(svg, scale) {
-  const { width, height } = sizeOf(svg)
+export async function convertToPng(svg, scale) {
+  const { width, height } = parseSvgSize(svg)
   const url = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }))
   try {
     const image = new Image(width, height)
@@ -34,9 +35,15 @@ export async function pngOf(svg, scale) {
     canvas.width = width * scale
     canvas.height = height * scale
     canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height)
-    return await new Promise((done, fail) =>
+    return await new Promise((resolve, reject) =>
       canvas.toBlob(blob =>
-        blob ? done(blob) : fail(new Error('The browser cannot make this PNG: choose a part of the run, or SVG.')),
+        blob
+          ? resolve(blob)
+          : reject(
+              new Error(
+                'The browser could not create this PNG. Choose a shorter part of the run, or export SVG instead.',
+              ),
+            ),
       ),
     )
   } finally {

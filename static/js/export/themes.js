@@ -1,6 +1,6 @@
 /**
- * The page's colours and type for pictures, which have no style sheet. They are
- * those of css/tokens.css and css/dark.css; a test holds them to it.
+ * Defines the colors and font of exported images, which cannot use the page's style sheets. A test checks that they
+ * match css/tokens.css and css/dark.css.
  *
  * @typedef {'light'|'dark'} Theme
  */

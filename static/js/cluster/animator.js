@@ -1,0 +1,132 @@
+/**
+ * Animates the cluster view's messages as the user steps through a run.
+ *
+ * @typedef {import('./moves.js').Move} Move
+ * @typedef {import('./moves.js').CursorChange} CursorChange
+ * @typedef {import('./node-buttons.js').NodeButtons} NodeButtons
+ * @typedef {import('./pill-buttons.js').PillButtons} PillButtons
+ * @typedef {import('./pill-buttons.js').PillView} PillView
+ */
+import { RenderQueue } from './render-queue.js'
+import { planMoves } from './moves.js'
+import { trailTransform } from './pill-buttons.js'
+import { pillSize } from './pill-layout.js'
+
+const SEEK_FADE_MS = 120
+const FLASH_MS = 160
+/** The fraction of the arrival animation after which the message touches the node. */
+const CONTACT_FRACTION = 0.7
+const EASE = 'cubic-bezier(0.33, 1, 0.68, 1)'
+
+export class MessageAnimator {
+  /** @type {PillView[]} */
+  #previousViews = []
+  /** @type {Animation[]} */
+  #running = []
+  #renderQueue = new RenderQueue()
+
+  /** @param {PillButtons} pills @param {NodeButtons} nodes */
+  constructor(pills, nodes) {
+    this.pills = pills
+    this.nodes = nodes
+  }
+
+  /**
+   * Records the current message positions. When stepping manually, it also finishes any running animations.
+   * @param {boolean} timeIsRunning
+   */
+  begin(timeIsRunning) {
+    if (!timeIsRunning) {
+      for (const animation of this.#running) animation.finish()
+      this.#renderQueue.flush()
+    }
+    this.#running = this.#running.filter(animation => animation.playState === 'running')
+    this.#previousViews = this.pills.views.map(view => ({ ...view }))
+  }
+
+  /**
+   * Animates the messages from the positions recorded by `begin` to their current positions.
+   * @param {CursorChange} step
+   * @param {() => void} show  Renders the nodes and tallies. It is called once the arriving messages have reached their nodes.
+   */
+  end(step, show) {
+    const { views: shown, root } = this.pills
+    const pillsOf = (/** @type {PillView[]} */ views) => views.map(({ pill }) => pill)
+    const { crossfade, moves } = planMoves(step, pillsOf(this.#previousViews), pillsOf(shown))
+    if (crossfade) this.#play(root, [{ opacity: 0.35 }, { opacity: 1 }], SEEK_FADE_MS)
+    const viewsById = new Map([...this.#previousViews, ...shown].map(view => [view.pill.flight.messages[0].m.id, view]))
+    /** @type {Promise<unknown>[]} */
+    const arrivals = []
+    for (const move of moves) {
+      const view = viewsById.get(move.id)
+      if (!view) continue
+      if (move.kind === 'shifts') this.#animateShift(view, move)
+      else if (move.kind === 'leaves' || move.kind === 'returns') this.#animateEntry(view, move)
+      else {
+        const { finished } = this.#animateExit(view, move)
+        if (move.kind === 'arrives') arrivals.push(finished)
+      }
+    }
+    this.#renderQueue.add(show, arrivals)
+  }
+
+  /** @param {PillView} one  The pill that has just been removed. @param {Move} move @returns {Animation} */
+  #animateExit({ pill, button }, { kind, node, duration }) {
+    const to = this.nodes.button(node)
+    const ghost = /** @type {HTMLElement} */ (button.cloneNode(true))
+    ghost.inert = true
+    ghost.style.opacity = '0'
+    delete ghost.dataset.message
+    this.pills.root.append(ghost)
+    const start = button.style.transform
+    const end = kind === 'falls' ? `${start} translateY(12px)` : to ? centerOnNode(to, pill) : start
+    const frames = [
+      { transform: start, opacity: 1 },
+      { opacity: 1, offset: 0.6 },
+      { transform: end, opacity: 0 },
+    ]
+    if (to && kind === 'arrives')
+      this.#play(to, [{ scale: 1 }, { scale: 1.08 }, { scale: 1 }], FLASH_MS, CONTACT_FRACTION * duration)
+    const animation = this.#play(ghost, frames, duration)
+    animation.onfinish = () => ghost.remove()
+    return animation
+  }
+
+  /** @param {PillView} one  A pill that was already displayed. @param {Move} move */
+  #animateShift({ button }, { offset: [dx, dy] = [0, 0], duration }) {
+    const { transform } = button.style
+    this.#play(button, [{ transform: `translate(${dx}px, ${dy}px) ${transform}` }, { transform }], duration)
+  }
+
+  /** @param {PillView} one  The pill that has just been added. @param {Move} move */
+  #animateEntry({ pill, button, path, trail }, { kind, node, delay, duration }) {
+    const from = this.nodes.button(node)
+    if (!from) return
+    const { transform } = button.style
+    const start = { transform: centerOnNode(from, pill), opacity: 0 }
+    this.#play(button, [start, { opacity: 1, offset: 0.2 }, { transform }], duration, delay)
+    const fadeIn = [{ opacity: 0 }, { opacity: 1 }]
+    this.#play(path, fadeIn, duration, delay)
+    const growFrames = [0, 1].map(fraction => ({ transform: trailTransform(pill.from, pill.x, pill.y, fraction) }))
+    this.#play(trail, kind === 'leaves' ? growFrames : fadeIn, duration, delay)
+  }
+
+  /** @param {Element} element @param {Keyframe[]} frames @param {number} duration @param {number} [delay] */
+  #play(element, frames, duration, delay = 0) {
+    const animation = element.animate(frames, { duration, delay, easing: EASE, fill: 'backwards' })
+    this.#running.push(animation)
+    return animation
+  }
+}
+
+/**
+ * @param {HTMLElement} node
+ * @param {PillView['pill']} pill
+ * @returns {string} the CSS transform that centers the pill on the node
+ */
+function centerOnNode(node, pill) {
+  const [x, y] = node.style.translate.split(' ').map(parseFloat)
+  const r = parseFloat(node.style.width) / 2
+  const { w, h } = pillSize(pill)
+  return `translate(${x + r - w / 2}px, ${y + r - h / 2}px)`
+}

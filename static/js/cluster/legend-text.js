@@ -1,0 +1,80 @@
+/**
+ * Defines the legend text for every symbol in the cluster view, diagram and log table. Exported images show only the
+ * names, and the page also shows the descriptions.
+ *
+ * @typedef {import('../diagram/scene.js').Arrow} Arrow
+ * @typedef {Exclude<import('../diagram/scene.js').Mark['shape'], 'dot'>} Mark  The diagram marks that have a legend
+ *   entry. The dot, which only locates an event, has none.
+ * @typedef {Exclude<import('../diagram/tags.js').Tag['style'], 'plain' | 'leader'>} Tag  The tag styles that have a
+ *   legend entry. A leader tag uses its term's color and has none.
+ * @typedef {keyof typeof import('../diagram/node-header.js').ROLE_ICONS} Role
+ * @typedef {import('./tallies.js').PipState} PipState
+ * @typedef {Role | `mark ${Mark}` | `tag ${Tag}` | `vote ${PipState}` | `request ${Arrow['family']}` | `arrowhead ${Arrow['family']}` | 'reply' | 'copy' | 'held' | 'handle'
+ *   | 'term' | 'timer' | 'heartbeat' | 'client' | 'overrides' | 'disk' | 'highlight' | 'majority' | 'partition' | 'cut' | 'band' | 'fold'
+ *   | 'committed' | 'uncommitted' | 'snapshot' | 'unflushed' | 'match' | 'next' | 'changed' | 'decided' | 'gone'} LegendSymbol
+ */
+
+/** @type {Record<LegendSymbol, [name: string, description: string]>} */
+export const LEGEND_TEXT = {
+  leader: ['leader', 'Handles client requests and replicates the log.'],
+  candidate: ['candidate', 'Is requesting votes to become the leader.'],
+  follower: ['follower', 'Responds to the leader and to candidates.'],
+  down: ['down', 'The node has crashed. The state on its disk survives.'],
+  paused: ['paused', 'Incoming messages queue up until the node resumes.'],
+  outside: ['non-voter', 'A learner, or a node that was removed from the cluster.'],
+  client: ['client', 'Sends commands to the cluster.'],
+  term: ['term', 'Each election starts a new term. Each term has its own color.'],
+  timer: ['election timer', 'When the blue ring runs out, the node starts an election. The timeout is random.'],
+  heartbeat: ['heartbeat timer', 'When the green ring runs out, the leader sends heartbeats.'],
+  overrides: ['custom settings', 'Click the node to see them.'],
+  disk: ['unflushed writes', 'Replies that depend on them wait for fsync.'],
+  highlight: ['highlight', 'The node involved in the current event or its causes.'],
+
+  'request vote': ['RequestVote', 'A candidate asks for a vote. Requests are solid.'],
+  'request append': ['AppendEntries', 'The leader replicates log entries or sends a heartbeat.'],
+  'request client': ['client request', ''],
+  reply: ['reply', 'Replies are outlined, and their arrows are dashed.'],
+  'arrowhead vote': ['election message', 'Vote requests and replies have a hollow arrowhead.'],
+  'arrowhead append': ['replication message', 'AppendEntries, heartbeats and their replies have a solid arrowhead.'],
+  'arrowhead client': ['client message', 'Client requests and responses have an open arrowhead.'],
+  copy: ['duplicate message', ''],
+  held: ['held', 'The message is blocked by a cut link or was delayed manually.'],
+  handle: [
+    'pending message',
+    'Click to deliver it, or drag to reorder it. Right-click or long-press for more actions.',
+  ],
+
+  partition: ['network partition', 'Nodes on opposite sides cannot communicate.'],
+  cut: ['cut link', 'Messages on this link cannot reach the node next to the bar.'],
+  band: ['partitioned', 'The node could not reach a majority during this period.'],
+
+  'vote yes': ['granted', ''],
+  'vote yesInFlight': ['granted, reply in flight', ''],
+  'vote waits': ['no reply yet', ''],
+  'vote noInFlight': ['rejected, reply in flight', ''],
+  'vote no': ['rejected', ''],
+  majority: ['majority', 'A candidate wins, or an entry commits, once enough nodes agree to reach this line.'],
+
+  committed: ['committed', 'The node knows that the entry is permanent.'],
+  uncommitted: ['uncommitted', 'A future leader may still overwrite the entry.'],
+  snapshot: ['snapshot', 'Replaces all log entries up to its index.'],
+  unflushed: ['not yet on disk', 'A crash would lose the entry.'],
+  match: ['matchIndex', 'The log matches the leader’s up to here. Hollow markers belong to a stale leader.'],
+  next: ['nextIndex', 'The next entry that the leader will send.'],
+  changed: ['just changed', 'The latest event added or committed the entry.'],
+  decided: ['deciding entry', 'The entry that determined the outcome of the event.'],
+  gone: ['removed', 'The latest event deleted the entry, usually because it conflicted with the leader’s log.'],
+
+  fold: ['collapsed rows', 'Repetitive events, such as idle heartbeats. Click to expand them.'],
+  'mark cross': ['lost or dropped', ''],
+  'mark down': ['crash', ''],
+  'mark pause': ['held by a partition', ''],
+  'mark deviation': ['deviation from Raft', 'A rule is disabled, so the node does something that Raft forbids.'],
+  'tag term': ['term, vote or log change', ''],
+  'tag candidate': ['election', ''],
+  'tag commit': ['commit', ''],
+  'tag warn': ['timeout or fault', ''],
+  'tag edit': ['manual change', 'The node’s state was changed outside the protocol.'],
+  'tag lemma': ['warning (no violation yet)', ''],
+  'tag violation': ['invariant violation', 'One of Raft’s safety guarantees no longer holds.'],
+}

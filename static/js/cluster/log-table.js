@@ -1,0 +1,201 @@
+/**
+ * Renders the log table into the DOM, updating only the cells whose content has changed.
+ *
+ * @typedef {import('../model/types.js').NodeState} NodeState
+ * @typedef {import('./log-columns.js').Column} Column
+ * @typedef {import('./log-layout.js').GridCell} GridCell
+ * @typedef {import('./log-layout.js').LogTable} LogTable
+ * @typedef {import('./log-layout.js').TableSizing} TableSizing
+ *
+ * @typedef {{key: string, span?: number, class: string, name?: string, createChildren: () => (Node | string)[]}} CellSpec
+ *   Describes a table cell. `key` changes whenever the content does, and `name` is an optional label for screen
+ *   readers.
+ */
+
+import { UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
+import { ROLE_ICONS, displayRole, nodeIconName } from '../diagram/node-header.js'
+import { html, svg } from '../diagram/elements.js'
+import { nodeName } from '../model/names.js'
+import { describeNodeState, termColor } from '../model/format.js'
+import { HIDDEN_COLUMN_RATIO } from './log-layout.js'
+import { markerSymbol } from './log-cell.js'
+
+/**
+ * @param {HTMLTableElement} element @param {LogTable & TableSizing} table
+ * @param {{nodes: NodeState[], memberStatuses: string[], selected: number}} context
+ */
+export function renderLogTable(
+  element,
+  { columns, rows, leaders, statusLabels, headerWidth, columnWidth },
+  { nodes, memberStatuses, selected },
+) {
+  const shown = columns.findLastIndex(({ hidden }) => !hidden)
+  const index = { key: 'index', class: '', createChildren: () => ['index'] }
+  const widths = [
+    headerWidth,
+    ...columns.map(({ hidden }) => (hidden ? HIDDEN_COLUMN_RATIO * columnWidth : columnWidth)),
+  ]
+  const lines = [
+    [index, ...columns.map((col, i) => columnHeader(col, i < shown))],
+    ...rows.map(({ cells }, i) => [rowHeader(nodes[i], memberStatuses[i], statusLabels[i]), ...cells.map(entryCell)]),
+  ]
+  lines.forEach((cells, i) => {
+    const row = element.rows[i] ?? element.insertRow()
+    renderRow(row, cells)
+    row.classList.toggle('selected', rows[i - 1]?.id === selected)
+    row.classList.toggle(
+      'leads',
+      leaders.some(({ id }) => id === rows[i - 1]?.id),
+    )
+  })
+  while (element.rows.length > lines.length) element.deleteRow(-1)
+  widths.forEach((width, i) => (element.rows[0].cells[i].style.width = `${width}px`))
+  element.style.width = `${widths.reduce((a, b) => a + b)}px`
+  element.style.setProperty('--lines', `${Math.max(1, leaders.length)}`)
+  if (!element.querySelector('[tabindex="0"]')) element.rows[1].cells[0].tabIndex = 0
+}
+
+/**
+ * Renders the legend that explains the symbols in the log table.
+ * @param {HTMLElement} element
+ * @param {LogTable} table
+ */
+export function renderLogLegend(element, { rows, leaders }) {
+  const items = leaders.map(({ id }, line) => {
+    const [matches, next] = [markerSymbol({ sign: 'match', line }), markerSymbol({ sign: 'next', line })]
+    return `${matches} matchIndex, ${next} nextIndex (${nodeName(id)}’s view)`
+  })
+  if (rows.some(({ cells }) => cells.some(cell => cell.unflushed))) items.push(`${UNFLUSHED_SYMBOL} not on disk`)
+  items.push('dashed: not committed')
+  if (element.dataset.key === items.join()) return
+  element.dataset.key = items.join()
+  element.replaceChildren(...items.map(item => html('span', {}, item)))
+}
+
+/**
+ * Updates a table row in place so that existing cells keep their focus.
+ * @param {HTMLTableRowElement} row
+ * @param {CellSpec[]} cells
+ */
+function renderRow(row, cells) {
+  while (row.cells.length > cells.length) {
+    const last = row.cells[row.cells.length - 1]
+    if (last === document.activeElement) row.cells[cells.length - 1].focus()
+    last.remove()
+  }
+  cells.forEach(({ key, span = 1, class: className, name, createChildren }, i) => {
+    const headerWidth = i === 0 || !row.rowIndex
+    const cell =
+      row.cells[i] ??
+      row.appendChild(
+        html(headerWidth ? 'th' : 'td', { tabindex: -1, ...(headerWidth && { scope: row.rowIndex ? 'row' : 'col' }) }),
+      )
+    if (cell.dataset.key === key) return
+    cell.dataset.key = key
+    cell.className = className
+    cell.colSpan = span
+    cell.title = name ?? ''
+    cell.replaceChildren(...createChildren())
+    if (!name) return
+    for (const part of cell.children) part.ariaHidden = 'true'
+    cell.prepend(html('span', { class: 'unseen' }, name))
+  })
+}
+
+/**
+ * @param {Column} column
+ * @param {boolean} earlier  Whether the column comes before the last visible column.
+ * @returns {CellSpec}
+ */
+function columnHeader({ from, to, hidden }, earlier) {
+  const range = from === to ? `${from}` : `${from}–${to}`
+  if (!hidden) return { key: range, class: '', createChildren: () => [range] }
+  const name = `Show ${earlier ? 'earlier' : 'later'} entries: ${range}`
+  return { key: name, class: 'lg-more', name, createChildren: () => [html('span', {}, earlier ? '‹' : '›')] }
+}
+
+/**
+ * @param {NodeState} n
+ * @param {string} memberStatus  The node's non-voter status, or '' for a voter.
+ * @param {string} statusLabel  The abbreviated status to display, or '' if it does not fit.
+ * @returns {CellSpec}
+ */
+function rowHeader(n, memberStatus, statusLabel) {
+  const name = `${nodeName(n.id)}, ${describeNodeState(n, memberStatus)}`
+  const icon = nodeIconName(n, memberStatus)
+  return {
+    key: name + statusLabel,
+    class: `lg-node ${displayRole(n)} t${termColor(n.term)}`,
+    name,
+    createChildren: () => [
+      svg('svg', { viewBox: '-7 -7 14 14' }, svg('path', { class: icon, d: ROLE_ICONS[icon] })),
+      html('b', {}, nodeName(n.id)),
+      ...(statusLabel ? [html('span', { class: 'lg-standing' }, statusLabel)] : []),
+      html('span', { class: 'lg-term' }, `t${n.term}`),
+    ],
+  }
+}
+
+/** @param {GridCell} c @returns {CellSpec} */
+function entryCell(c) {
+  const gone = c.change === 'gone'
+  const className = [c.kind, !c.committed && 'open', c.change && 'changed', gone && 'gone', c.decided && 'decided']
+  return {
+    key: JSON.stringify(c),
+    span: c.span,
+    class: [...className.filter(Boolean).map(name => `lg-${name}`), `t${termColor(c.term)}`].join(' '),
+    name: c.name,
+    createChildren: () => [
+      html(
+        'span',
+        { class: 'lg-box' },
+        ...(c.kind !== 'snapshot' && c.term ? [html('b', {}, `${c.term}`)] : []),
+        html('span', {}, c.text),
+      ),
+      ...c.marks.map(mark => {
+        const marker = html('i', { class: `lg-mark t${termColor(mark.term)}` }, markerSymbol(mark))
+        marker.style.left = `${mark.at * 100}%`
+        marker.style.setProperty('--line', `${mark.line}`)
+        return marker
+      }),
+    ],
+  }
+}
+
+/**
+ * Makes the log table a single tab stop whose cells are navigated with the arrow keys.
+ * @param {HTMLTableElement} table
+ */
+export function watchTableKeys(table) {
+  table.addEventListener('keydown', e => {
+    const { target, key } = e
+    if (e.ctrlKey || e.metaKey || e.altKey || !(target instanceof HTMLTableCellElement)) return
+    const row = /** @type {HTMLTableRowElement} */ (target.parentElement)
+    const [dx, dy] = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] }[key] ?? []
+    if (dx === undefined) return
+    e.preventDefault()
+    e.stopPropagation()
+    const next = dx ? row.cells[target.cellIndex + dx] : table.rows[row.rowIndex + (dy ?? 0)]
+    if (next instanceof HTMLTableRowElement) cellAt(next, columnOf(target))?.focus()
+    else next?.focus()
+  })
+  table.addEventListener('focusin', ({ target }) => {
+    for (const cell of table.querySelectorAll('th, td'))
+      /** @type {HTMLElement} */ (cell).tabIndex = cell === target ? 0 : -1
+  })
+}
+
+/**
+ * Returns the index of the first column that a cell occupies, allowing for snapshot cells that span several columns.
+ * @param {HTMLTableCellElement} cell
+ * @returns {number}
+ */
+const columnOf = cell => {
+  let column = 0
+  for (let before = cell.previousElementSibling; before; before = before.previousElementSibling)
+    column += /** @type {HTMLTableCellElement} */ (before).colSpan
+  return column
+}
+
+/** @param {HTMLTableRowElement} row @param {number} column */
+const cellAt = (row, column) => [...row.cells].findLast(cell => columnOf(cell) <= column)

@@ -1,0 +1,39 @@
+/**
+ * Defers renders until the animations that lead up to them have finished. Renders stay in order, and a render is
+ * skipped if a later one is ready at the same time.
+ *
+ * @typedef {{render: () => void, ready: boolean}} PendingRender
+ */
+export class RenderQueue {
+  /** @type {PendingRender[]} */
+  #queue = []
+
+  /**
+   * @param {() => void} render
+   * @param {Promise<unknown>[]} arrivals  The animations to wait for. The render also waits for all earlier renders.
+   */
+  add(render, arrivals) {
+    if (!arrivals.length && !this.#queue.length) {
+      render()
+      return
+    }
+    const entry = { render, ready: false }
+    this.#queue.push(entry)
+    void Promise.all(arrivals).then(() => {
+      entry.ready = true
+      this.#runReady()
+    })
+  }
+
+  /** Runs the most recent render immediately and discards the earlier ones. */
+  flush() {
+    for (const entry of this.#queue) entry.ready = true
+    this.#runReady()
+  }
+
+  #runReady() {
+    const firstBlocked = this.#queue.findIndex(({ ready }) => !ready)
+    const ready = this.#queue.splice(0, firstBlocked < 0 ? this.#queue.length : firstBlocked)
+    ready.at(-1)?.render()
+  }
+}

@@ -1,0 +1,93 @@
+/**
+ * Scrolls the diagram automatically to keep the now line near the bottom, with space for the pending messages below
+ * it. Auto-scrolling is suspended while the user is scrolled up during playback.
+ *
+ * @typedef {import('./diagram.js').DiagramModel} DiagramModel
+ */
+import { pendingAreaHeight } from './pending-rows.js'
+import { nowLineY } from './layout.js'
+import { TOP_PADDING } from './scene.js'
+
+/** The scroll distance, in pixels, that is ignored as accidental. */
+const SCROLL_TOLERANCE = 8
+
+export class AutoScroller {
+  #cursor = -1
+  /** The scroll position that auto-scrolling last chose. */
+  #targetTop = 0
+  #scrolledAway = false
+  #autoAdvancing = false
+  /** The height reserved below the now line since playback was last idle, in pixels. */
+  #reservedHeight = 0
+  /** Whether auto-scrolling is suspended because the user scrolled up during playback. */
+  suspended = false
+
+  /** Resumes auto-scrolling on the next draw. */
+  resume() {
+    this.#cursor = -1
+    this.#scrolledAway = false
+  }
+
+  /**
+   * @param {number} top  The new scroll position, in pixels.
+   * @returns {boolean} whether the user has just scrolled away from the now line or back to it
+   */
+  onScroll(top) {
+    const scrolledAway = top < this.#targetTop - SCROLL_TOLERANCE
+    if (scrolledAway === this.#scrolledAway) return false
+    this.#scrolledAway = scrolledAway
+    if (this.suspended) this.resume()
+    return true
+  }
+
+  /** @param {DiagramModel} model @returns {boolean} whether this draw must scroll to the cursor */
+  beginDraw({ cursor, playing, live, access }) {
+    const autoAdvancing = Boolean(playing || (live && access === 'watch'))
+    if (autoAdvancing && !this.#autoAdvancing) this.#scrolledAway = false
+    this.#autoAdvancing = autoAdvancing
+    this.suspended = this.#scrolledAway && autoAdvancing
+    const followsCursor = this.#cursor !== cursor && !this.suspended
+    if (followsCursor) this.#cursor = cursor
+    return followsCursor
+  }
+
+  /**
+   * Computes the scroll position and stores it in `viewport.top`.
+   * @param {import('./viewport.js').Viewport} viewport @param {import('./folded-rows.js').FoldedRows} rows
+   * @param {import('./metrics.js').Metrics} m @param {DiagramModel} model
+   * @param {{followsCursor: boolean, height: number, minHeight: number, anchorRow: number | null, revealRange: [number, number] | null}} options  `height`
+   *   is the height of the pending rows, and `minHeight` is the minimum space below the now line. `anchorRow` must
+   *   stay at the top of the viewport, and `revealRange` is a range of events to scroll into view.
+   * @returns {boolean} whether the caller must apply the scroll position
+   */
+  updateScrollPosition(viewport, rows, m, model, { followsCursor, height, minHeight, anchorRow, revealRange }) {
+    const { rowsHeight } = viewport
+    if (followsCursor) {
+      this.#targetTop = Math.max(
+        0,
+        Math.round(
+          nowLineY(rows, model.cursor, m) + this.#reserveHeight(rowsHeight, height, minHeight, model) - rowsHeight,
+        ),
+      )
+      this.#scrolledAway = false
+      viewport.top = this.#targetTop
+    } else if (anchorRow !== null) viewport.top = Math.max(0, TOP_PADDING + anchorRow * m.rowHeight)
+    if (revealRange) {
+      const [first, last] = revealRange.map(seq => rows.rowOf(seq) * m.rowHeight)
+      if (first < viewport.top + m.rowHeight || last > viewport.top + rowsHeight - 40)
+        viewport.top = Math.max(0, first - 2 * m.rowHeight, last - Math.max(rowsHeight - 80, rowsHeight / 2))
+    }
+    return followsCursor || anchorRow !== null || revealRange !== null
+  }
+
+  /**
+   * @param {number} rowsHeight @param {number} height @param {number} minHeight @param {DiagramModel} model
+   * @returns {number} the height to reserve below the now line, which grows with the pending rows and shrinks only
+   *   when playback is idle
+   */
+  #reserveHeight(rowsHeight, height, minHeight, { playing }) {
+    if (height <= minHeight && !playing) this.#reservedHeight = minHeight
+    this.#reservedHeight = Math.max(this.#reservedHeight, Math.min(height, rowsHeight * 0.4))
+    return pendingAreaHeight(rowsHeight, height, this.#reservedHeight)
+  }
+}

@@ -1,0 +1,68 @@
+/**
+ * Merges the frames of an animation into one element tree, in which an element shared by several frames appears only
+ * once.
+ *
+ * @typedef {import('./markup.js').SvgNode} SvgNode
+ * @typedef {{key: string, element: SvgNode, frameIndexes: number[], childrenByFrame: Map<number, SvgNode[]>}} MergedElement  An element
+ *   together with the indexes of the frames that contain it.
+ */
+
+/**
+ * Returns the key by which elements are matched across frames. Groups match on their attributes alone.
+ * @param {SvgNode} element
+ */
+const keyOf = element => JSON.stringify(element.name === 'g' ? element.attributes : element)
+
+/**
+ * @param {SvgNode[][]} frames
+ * @param {(frameIndexes: number[], elements: SvgNode[]) => SvgNode[]} showInFrames  Wraps elements so that they are visible only in
+ *   the given frames.
+ * @returns {SvgNode[]} the merged elements, in an order that is consistent with every frame
+ */
+export function mergeFrames(frames, showInFrames) {
+  /** @type {MergedElement[]} */
+  const entries = []
+  frames.forEach((frame, i) => {
+    let searchFrom = 0
+    for (const element of frame) {
+      const key = keyOf(element)
+      let at = entries.findIndex((entry, k) => k >= searchFrom && entry.key === key)
+      if (at < 0) entries.splice((at = searchFrom), 0, { key, element, frameIndexes: [], childrenByFrame: new Map() })
+      entries[at].frameIndexes.push(i)
+      entries[at].childrenByFrame.set(i, /** @type {SvgNode[]} */ (element.children))
+      searchFrom = at + 1
+    }
+  })
+  return groupByFrames(entries).flatMap(run =>
+    showInFrames(
+      run[0].frameIndexes,
+      run.map(({ element, frameIndexes, childrenByFrame }) => {
+        if (element.name !== 'g') return element
+        const first = childrenByFrame.get(frameIndexes[0]) ?? []
+        return {
+          ...element,
+          children: mergeFrames(
+            Array.from(frames, (_, i) => childrenByFrame.get(i) ?? first),
+            showInFrames,
+          ),
+        }
+      }),
+    ),
+  )
+}
+
+/**
+ * Groups consecutive elements that appear in exactly the same frames.
+ * @param {MergedElement[]} entries
+ * @returns {MergedElement[][]}
+ */
+function groupByFrames(entries) {
+  /** @type {MergedElement[][]} */
+  const groups = []
+  for (const element of entries) {
+    const last = groups[groups.length - 1]
+    if (last && String(last[0].frameIndexes) === String(element.frameIndexes)) last.push(element)
+    else groups.push([element])
+  }
+  return groups
+}

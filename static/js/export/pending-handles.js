@@ -1,0 +1,69 @@
+/**
+ * Draws the pending messages below the now line of an exported image.
+ *
+ * @typedef {import('../model/journal.js').Journal} Journal
+ * @typedef {import('../model/types.js').State} State
+ * @typedef {import('../diagram/metrics.js').Metrics} Metrics
+ * @typedef {import('../diagram/scene.js').Scene} Scene
+ * @typedef {import('./markup.js').SvgNode} SvgNode
+ */
+import { drawChip, drawText, roundToTenth } from '../diagram/draw-shapes.js'
+import { HANDLE_ICONS, handleIconName } from '../diagram/symbols.js'
+import { messageFamily } from '../model/format.js'
+import { element as make } from './markup.js'
+
+/**
+ * Draws the handles of the pending messages and the label of the now line.
+ * @param {Scene} scene
+ * @param {{m: Metrics, cursor: number, journal: Journal, state: State}} view
+ * @returns {SvgNode[]}
+ */
+export function drawPendingHandles(scene, { m, cursor, journal, state }) {
+  const time = state.t ? ` · ${Math.round(state.t)} ms` : ''
+  const text = `${cursor < journal.length ? `event ${cursor}` : 'now'}${time}`
+  const w = Math.ceil(m.measure(text, m.smallFontSize, 600)) + 18
+  const style = { rect: { fill: '--accent' }, text: { fill: '--accent-ink', 'font-weight': 600 } }
+  const omittedLabel = scene.omittedCount
+    ? [
+        drawText(make, `and ${scene.omittedCount} more pending`, m.width / 2, scene.omittedY, m.fontSize, {
+          fill: '--accent',
+          'text-anchor': 'middle',
+        }),
+      ]
+    : []
+  return [
+    ...scene.handles.map(handle => drawHandle(make, handle, m)),
+    ...drawChip(make, { x: 10, y: scene.nowY, w, text }, m, style),
+    ...omittedLabel,
+  ]
+}
+
+/**
+ * @template T
+ * @param {import('../diagram/draw-shapes.js').ElementFactory<T>} make
+ * @param {import('../diagram/scene.js').Handle} handle @param {Metrics} m @returns {T}
+ */
+export function drawHandle(make, { message, x, y }, m) {
+  const icon = handleIconName(message)
+  const color = `--${messageFamily(message.m)}`
+  const scale = Math.round(m.handleRadius * 6.5) / 100
+  /** @type {import('../diagram/shape-styles.js').Style} */
+  const iconStyle =
+    icon === 'play'
+      ? { fill: color, stroke: color, 'stroke-width': 1 }
+      : { fill: 'none', stroke: color, 'stroke-width': 2.4, 'stroke-linecap': 'round' }
+  return make(
+    'g',
+    { transform: `translate(${roundToTenth(x)} ${roundToTenth(y)})` },
+    make('circle', {
+      cx: 0,
+      cy: 0,
+      r: m.handleRadius - 1,
+      fill: '--panel',
+      stroke: color,
+      'stroke-width': 2,
+      ...(icon === 'play' ? {} : { 'stroke-dasharray': '4 3' }),
+    }),
+    make('g', { transform: `scale(${scale})` }, make('path', { d: HANDLE_ICONS[icon], ...iconStyle })),
+  )
+}

@@ -1,0 +1,310 @@
+// Benchmarks the page against its performance budgets and prints a table. Run it with `npm run measure [events]`. It
+// exits with status 1 if a budget is exceeded.
+
+import { chromium } from 'playwright-core'
+import { BROWSER, serve } from '../e2e/server.js'
+import { Wire } from '../e2e/wire.js'
+import { measureFrames } from './frames.js'
+import { createRunLink } from './link.js'
+import { measureMermaid } from './mermaid.js'
+import { createLongRun } from './run.js'
+import { measureLongestTask } from './tasks.js'
+
+/** @typedef {import('playwright-core').Browser} Browser */
+/** @typedef {import('playwright-core').Page} Page */
+
+const EVENTS = Number(process.argv[2] ?? 100_000)
+const CLICKS = 200
+/**
+ * The number of passes per measurement. The best pass counts, because another process can slow down one pass but a
+ * slow page affects them all.
+ */
+const PASSES = 3
+
+/** The number of page loads measured with an empty browser cache. */
+const COLD_LOADS = 9
+
+/** The interactions whose frame times are measured, as code that runs once per frame. */
+const INTERACTIONS = {
+  'scrolling one screen per frame': 'tools.scroll.scrollTop -= 700',
+  'scrolling to random positions': 'tools.scroll.scrollTop = tools.random() * tools.scroll.scrollHeight',
+  seeking: 'tools.seek(Math.floor(tools.random() * tools.find(".scrub-input").max))',
+  zooming: `if (i % 8 === 0) tools.find(\`#diagram [aria-label="Zoom \${i % 96 < 48 ? 'out' : 'in'}"]\`).click()`,
+}
+
+/** @param {number} length */
+const renderedAtEnd = length =>
+  `document.querySelector('.position')?.textContent === 'event ${length} of ${length}' && document.querySelector('#diagram .dg-svg text')`
+
+/** @type {{name: string, value: string, budget: string, met: boolean}[]} */
+const results = []
+/** @param {string} name @param {number} value @param {string} unit @param {number} [limit] */
+function report(name, value, unit, limit) {
+  const met = limit === undefined || value < limit
+  results.push({
+    name,
+    value: `${Math.round(value * 10) / 10} ${unit}`,
+    budget: limit === undefined ? '' : `< ${limit} ${unit}`,
+    met,
+  })
+  console.log(
+    `${name.padEnd(58)} ${results[results.length - 1].value.padStart(12)}   ${results[results.length - 1].budget.padEnd(10)} ${met ? '' : 'MISSED'}`,
+  )
+}
+
+const server = await serve('-max-events', String(2 * EVENTS), '-host', '127.0.0.1:*')
+const browser = await chromium.launch({ ...BROWSER, args: [...BROWSER.args, '--enable-precise-memory-info'] })
+try {
+  await measureFirstVisit(browser)
+  await measurePlaying(browser)
+  await measureLink(browser)
+  await measureClicks(browser)
+  await measureLongRun(browser)
+} finally {
+  await browser.close()
+  await server.stop()
+}
+process.exitCode = results.every(({ met }) => met) ? 0 : 1
+
+/**
+ * Opens `address` in a new browser context and measures the milliseconds until the expression `readyCondition` is
+ * true.
+ * @param {Browser} browser @param {string} address @param {string} readyCondition
+ * @returns {Promise<{page: Page, ms: number}>}
+ */
+async function openPage(browser, address, readyCondition) {
+  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, bypassCSP: true })
+  const page = await context.newPage()
+  await page.addInitScript(condition => {
+    const ready = new Function(`return ${condition}`)
+    const poll = () => {
+      if (ready())
+        requestAnimationFrame(() => {
+          ;/** @type {any} */ (window).drawnAt = performance.now()
+        })
+      else requestAnimationFrame(poll)
+    }
+    requestAnimationFrame(poll)
+  }, readyCondition)
+  await page.goto(`${server.url}${address}`)
+  await page.waitForFunction('window.drawnAt', null, { timeout: 60_000 })
+  return { page, ms: Number(await page.evaluate('window.drawnAt')) }
+}
+
+/**
+ * Measures cold page loads of `address`, alternating with an empty page as a baseline for the machine's current
+ * load.
+ * @param {Browser} browser @param {string} address @param {string} readyCondition
+ * @returns {Promise<{ms: number, baseline: number}>} the median load times of the page and the baseline, in
+ *   milliseconds
+ */
+async function openCold(browser, address, readyCondition) {
+  /** @type {number[]} */
+  const times = []
+  /** @type {number[]} */
+  const baseline = []
+  for (let pass = 0; pass < COLD_LOADS; pass++) {
+    for (const [to, path, condition] of /** @type {[number[], string, string][]} */ ([
+      [times, address, readyCondition],
+      [baseline, '/healthz', 'true'],
+    ])) {
+      const { page, ms } = await openPage(browser, path, condition)
+      to.push(ms)
+      await page.context().close()
+    }
+  }
+  return { ms: median(times), baseline: median(baseline) }
+}
+
+/** @param {number[]} values */
+function median(values) {
+  return values.toSorted((a, b) => a - b)[values.length >> 1]
+}
+
+/** @param {string} name @param {{ms: number, baseline: number}} cold @param {number} limit */
+function reportCold(name, { ms, baseline }, limit) {
+  report(`${name}, median of ${COLD_LOADS}`, ms, 'ms', limit)
+  report('   baseline (empty page), median', baseline, 'ms')
+  report('   ratio to the baseline', ms / baseline, '')
+}
+
+/** @param {Browser} browser */
+async function measureFirstVisit(browser) {
+  const readyCondition =
+    'document.querySelectorAll("#diagram .dg-header").length === 3 && document.querySelectorAll("#cluster [data-node]").length > 2'
+  reportCold('first visit: time to first render', await openCold(browser, '/#/new', readyCondition), 500)
+  const wire = new Wire(Number(new URL(server.url).port))
+  const page = await browser.newPage()
+  await page.goto(`${await wire.open()}/#/new`)
+  await page.waitForFunction(readyCondition)
+  report('   requests before first render', wire.requests.length, '', 16)
+  report('   bytes transferred, including headers', wire.bytes / 1000, 'KB', 200)
+  await page.close()
+  await wire.close()
+}
+
+/**
+ * Measures frame times during playback of a nine-node cluster in both views, with an empty page as a baseline.
+ * @param {Browser} browser
+ */
+async function measurePlaying(browser) {
+  const { page: baselinePage } = await openPage(browser, '/healthz', 'true')
+  const run = await createRun(browser, 200, 9, false)
+  const { page } = await openPage(browser, run.address, renderedAtEnd(run.length))
+  await page.getByRole('button', { name: 'Play', exact: true }).click()
+  await page.waitForTimeout(1000)
+  const [playing, baseline] = [await measureFrames(page, 400, ''), await measureFrames(baselinePage, 400, '')]
+  report('playback, nine nodes, both views: worst of 400 frames', playing.worst, 'ms')
+  report('   frames over 50 ms', playing.over50, '')
+  report('   baseline: worst frame', baseline.worst, 'ms')
+  report('   baseline: frames over 50 ms', baseline.over50, '')
+  report('   longest task, CPU time', await measureLongestTask(browser, page, 8000), 'ms', 50)
+  await page.context().close()
+  await baselinePage.context().close()
+}
+
+/** @param {Browser} browser @param {number} events @param {number} nodes @param {boolean} stopTimers */
+async function createRun(browser, events, nodes, stopTimers) {
+  const page = await browser.newPage()
+  await page.goto(`${server.url}/healthz`)
+  const run = await createLongRun(page, { events, nodes, stopTimers })
+  await page.close()
+  return run
+}
+
+/**
+ * Measures the length of a share link for a manual run, and the time to open it in an already loaded page and in a
+ * new browser.
+ * @param {Browser} browser
+ */
+async function measureLink(browser) {
+  const { page } = await openPage(browser, '/#/new', 'document.querySelector("#diagram .dg-header")')
+  for (const actions of [400, 1000]) {
+    const { payload, length } = await createRunLink(page, actions)
+    report(
+      `${actions} manual actions, ${length} events: link length`,
+      `${server.url}/#/r/${payload}`.length,
+      '',
+      actions === 400 ? 2000 : undefined,
+    )
+    if (actions === 400) continue
+    const warmTimes = []
+    for (let pass = 0; pass < PASSES; pass++) {
+      await page.goto(`${server.url}/?${pass}#/new`)
+      await page.waitForFunction('document.querySelector("#diagram .dg-header")')
+      warmTimes.push(
+        await page.evaluate(
+          ({ address, readyCondition }) =>
+            new Promise((/** @type {(ms: number) => void} */ done) => {
+              const ready = new Function(`return ${readyCondition}`)
+              const start = performance.now()
+              location.hash = address
+              const poll = () =>
+                requestAnimationFrame(() =>
+                  ready() ? requestAnimationFrame(() => done(performance.now() - start)) : poll(),
+                )
+              poll()
+            }),
+          { address: `#/r/${payload}`, readyCondition: renderedAtEnd(length) },
+        ),
+      )
+    }
+    report(`   opened in a loaded page, best of ${PASSES}`, Math.min(...warmTimes), 'ms', 500)
+    reportCold('   opened with a cold cache', await openCold(browser, `/#/r/${payload}`, renderedAtEnd(length)), 450)
+  }
+  await page.context().close()
+}
+
+/** @param {Browser} browser */
+async function measureClicks(browser) {
+  const run = await createRun(browser, 10_000, 3, true)
+  const { page } = await openPage(browser, run.address, renderedAtEnd(run.length))
+  const passes = []
+  for (let pass = 0; pass < PASSES; pass++) passes.push(await measureClickLatency(page))
+  const best = passes.reduce((a, b) => (b.p99 < a.p99 ? b : a))
+  report(`${run.length} events: click to render, p50 of ${CLICKS}`, best.p50, 'ms')
+  report(`${run.length} events: click to render, p99, best of ${PASSES}`, best.p99, 'ms', 100)
+  report(
+    `${run.length} events: click to render, p99, worst of ${PASSES}`,
+    Math.max(...passes.map(({ p99 }) => p99)),
+    'ms',
+  )
+  await page.context().close()
+}
+
+/**
+ * Repeatedly delivers a pending message, or triggers a heartbeat if there is none, and returns the latency
+ * percentiles in milliseconds.
+ * @param {Page} page
+ * @returns {Promise<{p50: number, p99: number}>}
+ */
+async function measureClickLatency(page) {
+  const times = await page.evaluate(async count => {
+    /** @param {() => boolean} readyCondition */
+    const until = readyCondition =>
+      new Promise((/** @type {(done?: undefined) => void} */ done) => {
+        const poll = () => (readyCondition() ? requestAnimationFrame(() => done()) : requestAnimationFrame(poll))
+        poll()
+      })
+    /** @param {string} name @returns {any} */
+    const button = name => document.querySelector(`#diagram .dg-${name}`)
+    /** @type {number[]} */
+    const latencies = []
+    while (latencies.length < count) {
+      const handle = button('handle')
+      const start = performance.now()
+      if (handle) {
+        const { message } = handle.dataset
+        handle.click()
+        await until(() => !document.querySelector(`.dg-handle[data-message="${message}"]`))
+      } else {
+        button('header.leader').dispatchEvent(
+          new KeyboardEvent('keydown', { key: 'h', bubbles: true, cancelable: true }),
+        )
+        await until(() => button('handle'))
+      }
+      latencies.push(performance.now() - start)
+    }
+    return latencies.sort((a, b) => a - b)
+  }, CLICKS)
+  return { p50: times[Math.floor(CLICKS * 0.5)], p99: times[Math.floor(CLICKS * 0.99)] }
+}
+
+/** @param {Browser} browser */
+async function measureLongRun(browser) {
+  const run = await createRun(browser, EVENTS, 5, true)
+  /** @type {number[]} */
+  const times = []
+  /** @type {Page|undefined} */
+  let page
+  for (let pass = 0; pass < PASSES; pass++) {
+    await page?.context().close()
+    const opened = await openPage(browser, run.address, renderedAtEnd(run.length))
+    page = opened.page
+    times.push(opened.ms)
+  }
+  if (!page) return
+  report(`${run.length} events: open, best of ${PASSES}`, Math.min(...times), 'ms', 2000)
+  const memory = await page.context().newCDPSession(page)
+  const heap = async () => {
+    await memory.send('HeapProfiler.collectGarbage')
+    return (await memory.send('Runtime.getHeapUsage')).usedSize / 2 ** 20
+  }
+  report('   heap after opening', await heap(), 'MB', 200)
+  for (const [name, step] of Object.entries(INTERACTIONS)) {
+    const passes = []
+    for (let pass = 0; pass < PASSES; pass++) passes.push(await measureFrames(page, 96, step))
+    const best = passes.reduce((a, b) => (b.worst < a.worst ? b : a))
+    report(`   ${name}: worst frame, best of ${PASSES}`, best.worst, 'ms', 50)
+    report(`   ${name}: worst frame, all passes`, Math.max(...passes.map(({ worst }) => worst)), 'ms')
+    report(`   ${name}: longest task, best of ${PASSES}`, best.longTask, 'ms')
+  }
+  report('   heap after all interactions', await heap(), 'MB', 200)
+  const response = await page.request.get(`${server.url}/api/sessions/${run.session}/export?format=mermaid&branch=1`, {
+    headers: { Authorization: `Bearer ${run.key}` },
+  })
+  const mermaid = await measureMermaid(browser, await response.text())
+  report(`Mermaid: largest prefix of the run that renders`, mermaid.messages, 'messages')
+  report('   render time', mermaid.ms, 'ms')
+  if (mermaid.error) console.log(`   ${mermaid.failed} messages: ${mermaid.error}`)
+}
