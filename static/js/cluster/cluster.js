@@ -173,7 +173,7 @@ const ARROW_KEY_STEPS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -
  * @param {NodeButtons} nodes
  * @param {PillButtons} pills
  */
-export function watchClusterKeys(root, nodes, pills) {
+function watchClusterKeys(root, nodes, pills) {
   const messages = () => pills.views.map(view => view.button)
   root.addEventListener('keydown', e => {
     const step = ARROW_KEY_STEPS[e.key]

@@ -140,7 +140,7 @@ function buildTally(node, family, subject, { group, needed, count, voters }, inF
 }
 
 /** @param {Tally} tally @returns {string} text such as "2 of 5, needs 3" */
-export const formatScore = ({ family, count, needed, pips }) =>
+const formatScore = ({ family, count, needed, pips }) =>
   `${family === 'append' ? 'on ' : ''}${count} of ${pips.length}${count < needed ? `, needs ${needed}` : ', a majority'}`
 
 /** @type {Record<PipState, string>} */

@@ -111,7 +111,7 @@ export function paintScene(ctx, colors, scene, m) {
 }
 
 /** @param {CanvasRenderingContext2D} ctx @param {Colors} colors @param {Scene} scene @param {Metrics} m */
-export function paintPartitions(ctx, colors, scene, m) {
+function paintPartitions(ctx, colors, scene, m) {
   ctx.fillStyle = colors.wall
   for (const w of scene.partitions) {
     const to = Math.min(w.to, scene.nowY)
@@ -127,7 +127,7 @@ export function paintPartitions(ctx, colors, scene, m) {
 /**
  * @param {CanvasRenderingContext2D} ctx @param {Colors} colors @param {import('./scene.js').Lifeline} segment @param {number} x
  */
-export function paintLifeline(ctx, colors, { role, term, isPaused, from, to }, x) {
+function paintLifeline(ctx, colors, { role, term, isPaused, from, to }, x) {
   if (role === 'down') return
   ctx.fillStyle =
     role === 'leader'

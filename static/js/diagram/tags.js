@@ -247,7 +247,7 @@ function positionTags(sized, from, to, side) {
 }
 
 /** @param {Event} e @returns {Tag[]} */
-export function logTags(e) {
+function logTags(e) {
   /** @type {Tag[]} */
   const out = []
   const snapshot = changedValue(e, 'snapshot')
@@ -273,11 +273,11 @@ const READ_TAG_TEXTS = {
 }
 
 /** @param {Event} e @returns {Tag[]} */
-export const readTags = ({ why = [] }) =>
+const readTags = ({ why = [] }) =>
   why.filter(([name]) => READ_TAG_TEXTS[name]).map(([name]) => ({ texts: READ_TAG_TEXTS[name], style: 'plain' }))
 
 /** @param {Event} e @returns {Tag[]} */
-export function membershipTags({ why = [] }) {
+function membershipTags({ why = [] }) {
   return why.flatMap(([name, set]) => {
     if (name === 'joint') return [{ texts: ['joint configuration', 'joint', '&'], style: 'plain' }]
     if (name !== 'membership-changed') return []

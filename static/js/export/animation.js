@@ -194,23 +194,23 @@ function cssPrefix({ journal, from, to, m, showHeldHeartbeats }) {
  */
 
 /** The time for which the loop shows the final state, and the time it then takes to rewind, in milliseconds. */
-export const FINAL_HOLD_MS = 3500
-export const REWIND_MS = 700
+const FINAL_HOLD_MS = 3500
+const REWIND_MS = 700
 /** The time it takes to uncover a row, and for a message to travel, in milliseconds. */
-export const ROW_REVEAL_MS = 250
-export const TRAVEL_MS = 500
+const ROW_REVEAL_MS = 250
+const TRAVEL_MS = 500
 /** The pause after each row, and the extra pause per caption character, in milliseconds. */
 const ROW_PAUSE_MS = 450
 const MS_PER_CHARACTER = 50
 
 /** The maximum number of steps in an animation. Longer animations would take minutes to watch. */
-export const MAX_STEPS = 60
+const MAX_STEPS = 60
 
 /**
  * @param {Excerpt} excerpt
  * @returns {{steps: AnimationStep[], end: number}} the steps, starting with the initial state, and the length of the loop in milliseconds
  */
-export function buildTimeline({ journal, rows, first, last, from, to, showsPending }) {
+function buildTimeline({ journal, rows, first, last, from, to, showsPending }) {
   /** @param {number} row */
   const title = row => {
     const e = row <= last ? journal.event(rows.firstEvent(row)) : null

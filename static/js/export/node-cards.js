@@ -150,7 +150,7 @@ export const drawOverridesIcon = (n, x, y) =>
  * @param {boolean} partitioned
  * @param {string} memberStatus
  */
-export function drawCardFrame(n, width, height, partitioned, memberStatus) {
+function drawCardFrame(n, width, height, partitioned, memberStatus) {
   /** @type {Record<ReturnType<typeof displayRole>, Style>} */
   const styles = {
     leader: { stroke: termColorVar(n.term), 'stroke-width': 2 },
@@ -227,7 +227,7 @@ function arcPath(fraction) {
  * @param {Metrics} m
  * @param {'middle'|'end'} anchor  The point of the chip that is aligned with `x`.
  */
-export function drawTermChip(n, text, x, y, size, m, anchor) {
+function drawTermChip(n, text, x, y, size, m, anchor) {
   const w = Math.ceil(m.measure(text, size, 600)) + 12
   const from = anchor === 'end' ? x - w : x - w / 2
   return [
