@@ -142,14 +142,20 @@ func withOneField(kind MessageType) iter.Seq2[string, Message] {
 
 // Every field of Message except Type appears exactly once in MessageFields.
 func TestMessageFieldsAreComplete(t *testing.T) {
+	// The probe build tag adds computed fields, numbered from here on, that Message does not store.
+	const firstTestOnlyNumber = 60
+	stored := 0
 	numbers, keys := map[int]bool{}, map[string]bool{}
 	for _, f := range MessageFields {
+		if f.Number < firstTestOnlyNumber {
+			stored++
+		}
 		if numbers[f.Number] || keys[f.Key] || f.Number < 1 || f.Description == "" {
 			t.Errorf("field %q has a duplicate number or key, or no description", f.Key)
 		}
 		numbers[f.Number], keys[f.Key] = true, true
 	}
-	expect(t, "fields in the table", len(MessageFields), reflect.TypeFor[Message]().NumField()-1)
+	expect(t, "fields in the table", stored, reflect.TypeFor[Message]().NumField()-1)
 	for name, m := range withOneField(PreVote) {
 		shown := 0
 		for k := range MessageFields {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftplay/raft/alias"
 	"raftplay/raft/sim"
 )
 
@@ -37,7 +38,7 @@ func (s *scenarioReader) parseRejected(v value, add addFunc) {
 		add(item, text, predicate{
 			holds: func(m *evalContext) bool {
 				err, changed := step.dryRun(m)
-				return err != nil && !changed && strings.Contains(err.Error(), reason)
+				return err != nil && !changed && matchesReason(err, reason)
 			},
 			got: func(m *evalContext) string {
 				err, changed := step.dryRun(m)
@@ -51,6 +52,11 @@ func (s *scenarioReader) parseRejected(v value, add addFunc) {
 			},
 		})
 	})
+}
+
+// matchesReason reports whether err contains reason, in either its current or its former wording.
+func matchesReason(err error, reason string) bool {
+	return strings.Contains(err.Error(), reason) || strings.Contains(alias.FormerRejection(err.Error()), reason)
 }
 
 // dryRun applies the step to a copy of the cluster. It returns the step's error, if any, and

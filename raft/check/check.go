@@ -1,8 +1,9 @@
-// Package check watches a run for violations of Raft's invariants, and warns of what
-// their proof rules out.
+// Package check verifies Raft's safety invariants against the journal of a run. It also warns when
+// a lemma of the safety proof fails, which often precedes a violation.
 //
-// A [Checker] reads the journal, event by event, and nothing else. What it does
-// for an event costs as much as the event changed, however long the run is.
+// Use [Journal] to check a finished run, or create a [Checker] with [New] and pass it each event in
+// order. A checker reads only the journal, never the nodes. The cost of checking an event depends
+// on how much the event changed, not on the length of the run.
 package check
 
 import (
@@ -13,124 +14,124 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Checker keeps the invariants up with a run. It remembers the first violation
-// of each and counts the others, so what it keeps grows only with the logs, the
-// votes and the number of leaders. It is not safe for concurrent use.
+// Checker checks the invariants incrementally as events arrive. It stores the first violation of
+// each invariant and only counts later ones, so its memory grows only with the logs, the votes and
+// the number of leaders. It is not safe for concurrent use.
 //
-// An edit and the wiping of a disk are interventions from outside the protocol: by
-// themselves they break nothing, but what follows can, and names them as its cause. So is a
-// crash in which a disk loses what the server had said it stores.
+// Editing a node, wiping its disk, and a crash that loses acknowledged entries are interventions
+// from outside the protocol. An intervention is not itself a violation, but later violations report
+// it as their likely cause.
 type Checker struct {
-	nodes    [raft.MaxNodes + 1]node
-	progress [raft.MaxNodes + 1][raft.MaxNodes + 1]raft.Progress // of each server, if it leads: what it knows of the others
-	last     raft.NodeID                                         // the cluster's largest id
-	edited   intervention                                        // the last one anywhere
-	appends  []appendTerm                                        // ascending by message
-	leaders  []leader                                            // ascending by term, and in one term by event
-	commits  []commit                                            // ascending by term and by length
-	torn     *commit                                             // contradicts one of them: no leader of a later term can have both
-	applied  []applied
-	history  history     // of the clients
-	broken   []Violation // in the order of events
-	warned   []Warning   // in the order of events
+	nodes             [raft.MaxNodes + 1]node
+	progress          [raft.MaxNodes + 1][raft.MaxNodes + 1]raft.Progress // progress[l][f] is leader l's nextIndex and matchIndex for follower f.
+	maxID             raft.NodeID                                         // maxID is the highest node ID in the cluster.
+	lastIntervention  intervention                                        // lastIntervention is the latest intervention on any node.
+	appendTerms       []appendTerm                                        // appendTerms is sorted by message ID.
+	leaders           []leader                                            // leaders is sorted by term, then by event.
+	commits           []commit                                            // commits is sorted by term, and the committed logs grow in length.
+	conflictingCommit *commit                                             // conflictingCommit contradicts an element of commits, so no later leader can have both.
+	applied           []appliedEntry
+	history           history     // history holds the client operations for the linearizability check.
+	violations        []Violation // violations is in event order.
+	warnings          []Warning   // warnings is in event order.
 }
 
-// node is what the checker knows of one server.
+// node is the checker's copy of the state of one Raft node.
 type node struct {
-	role     raft.Role
-	term     raft.Term
-	votedFor raft.NodeID
-	commit   raft.Index
-	applied  raft.Index
-	log      []slot     // log[i-1] is entry i, whether a snapshot covers it or not; clones share it
-	covered  raft.Index // the log up to here came as a snapshot, and is another server's
-	snapshot raft.Index // the last index of its own
-	servers  raft.Configuration
-	named    []named      // the servers that its log names, ascending
-	disk     raft.Disk    // what waits for it
-	told     raft.Index   // it has said that it stores the log up to here
-	votes    []vote       // that it ever granted, ascending by term
-	edited   intervention // the last one here
+	role             raft.Role
+	term             raft.Term
+	votedFor         raft.NodeID
+	commit           raft.Index
+	applied          raft.Index
+	log              []logEntry // log[i-1] is entry i, even if a snapshot covers it. Clones share the slice.
+	installedUpTo    raft.Index // installedUpTo is the last index that came from another node's snapshot.
+	snapshotIndex    raft.Index // snapshotIndex is the last index covered by the node's snapshot.
+	config           raft.Configuration
+	configEntries    []configEntry // configEntries lists the configurations in the log, in index order.
+	disk             raft.Disk     // disk describes the durable state while writes are unflushed.
+	ackedUpTo        raft.Index    // ackedUpTo is the highest index that the node has acknowledged to a leader.
+	votes            []vote        // votes lists every vote that the node has granted, sorted by term.
+	lastIntervention intervention  // lastIntervention is the latest intervention on this node.
 }
 
-// intervention is an edit, the wiping of a disk, or a crash in which that loses entries.
+// intervention is a change from outside the protocol, namely an edit, a disk wipe, or a crash that
+// loses acknowledged entries.
 type intervention struct {
-	seq  int // 0 if there was none
+	seq  int // seq is the Seq of the event, or 0 if there has been no intervention.
 	kind trace.Kind
 }
 
-// named is an entry of a log that names the servers from there on.
-type named struct {
-	index   raft.Index
-	servers raft.Configuration
+// configEntry is a configuration and the log index at which it takes effect.
+type configEntry struct {
+	index  raft.Index
+	config raft.Configuration
 }
 
-// slot is one entry of a log.
-type slot struct {
-	term   raft.Term
-	digest uint64 // of the entry alone
-	chain  uint64 // of all entries up to this one
-	own    bool   // it came from the leader of its own term
+// logEntry is the checker's summary of one log entry.
+type logEntry struct {
+	term               raft.Term
+	digest             uint64 // digest is the hash of this entry alone.
+	prefixDigest       uint64 // prefixDigest is the hash of the log up to and including this entry.
+	fromOriginalLeader bool   // fromOriginalLeader is true if the node got the entry from the leader of the entry's term.
 }
 
-// applied is the entry that was first applied at an index.
-type applied struct {
+// appliedEntry records the first entry that any node applied at a given index.
+type appliedEntry struct {
 	term   raft.Term
 	digest uint64
 	node   raft.NodeID
 	event  int
 }
 
-// New returns a checker for a run of the servers 1 to nodes, before its first
-// event.
+// New returns a checker for a run that starts with the given number of nodes and has no events yet.
 func New(nodes int) *Checker {
-	c := &Checker{last: raft.NodeID(nodes)}
+	c := &Checker{maxID: raft.NodeID(nodes)}
 	first := raft.Configuration{Voters: raft.FirstNodes(nodes)}
 	for id := 1; id <= nodes; id++ {
-		c.nodes[id].servers, c.nodes[id].named = first, []named{{0, first}}
+		c.nodes[id].config, c.nodes[id].configEntries = first, []configEntry{{0, first}}
 	}
 	return c
 }
 
-// Clone returns an independent copy. What both know is shared, so the cost does
-// not depend on how long the run is.
+// Clone returns an independent copy of the checker. The copy shares immutable data with c, so the
+// cost does not depend on the length of the run.
 func (c *Checker) Clone() *Checker {
 	d := *c
 	for i := range d.nodes {
 		n := &d.nodes[i]
-		n.log, n.votes, n.named = slices.Clip(n.log), slices.Clip(n.votes), slices.Clip(n.named)
+		n.log, n.votes, n.configEntries = slices.Clip(n.log), slices.Clip(n.votes), slices.Clip(n.configEntries)
 	}
-	d.appends, d.leaders, d.applied = slices.Clip(c.appends), slices.Clip(c.leaders), slices.Clip(c.applied)
+	d.appendTerms, d.leaders, d.applied = slices.Clip(c.appendTerms), slices.Clip(c.leaders), slices.Clip(c.applied)
 	d.history = c.history.clone()
-	d.commits, d.broken, d.warned = slices.Clone(c.commits), slices.Clone(c.broken), slices.Clone(c.warned)
+	d.commits, d.violations, d.warnings = slices.Clone(c.commits), slices.Clone(c.violations), slices.Clone(c.warnings)
 	return &d
 }
 
-// Violations returns the first violation of every invariant that was broken, in
-// the order of their events. It must not be changed.
-func (c *Checker) Violations() []Violation { return c.broken }
+// Violations returns the first violation of each violated invariant, in event order. The caller
+// must not modify the slice.
+func (c *Checker) Violations() []Violation { return c.violations }
 
-// Warnings returns the first time that each lemma did not hold, in the order of
-// their events. It must not be changed.
-func (c *Checker) Warnings() []Warning { return c.warned }
+// Warnings returns the first failure of each lemma that has failed, in event order. The caller must
+// not modify the slice.
+func (c *Checker) Warnings() []Warning { return c.warnings }
 
-// Check looks at the next event.
+// Check processes the next event of the run. Events must be passed in order, without gaps.
 func (c *Checker) Check(e *trace.Event) {
-	if e.Kind == trace.Arrive {
-		c.last = e.Node
+	if e.Kind == trace.AddNode {
+		c.maxID = e.Node
 	}
-	c.see(e)
-	if e.Node == raft.None || e.Node > c.last {
+	c.trackClients(e)
+	if e.Node == raft.None || e.Node > c.maxID {
 		return
 	}
 	n := &c.nodes[e.Node]
-	byHand := e.Kind == trace.Edit || e.Kind == trace.Wipe
-	if byHand {
-		c.edited = intervention{e.Seq, e.Kind}
-		n.edited = c.edited
+	isIntervention := e.Kind == trace.Edit || e.Kind == trace.Wipe
+	if isIntervention {
+		c.lastIntervention = intervention{e.Seq, e.Kind}
+		n.lastIntervention = c.lastIntervention
 	}
-	was := *n
-	c.snapshot(e, n)
+	old := *n
+	c.checkSnapshot(e, n)
 	for _, change := range e.Changes {
 		switch change.Field {
 		case trace.Role:
@@ -148,13 +149,13 @@ func (c *Checker) Check(e *trace.Event) {
 		case trace.MatchIndex:
 			c.progress[e.Node][change.Peer].MatchIndex = raft.Index(change.Value)
 		case trace.LastLogIndex:
-			n.log = slices.Clip(n.log[:change.Value]) // clones still see what is cut off
-			n.covered = min(n.covered, raft.Index(change.Value))
-			n.forgetServers()
+			n.log = slices.Clip(n.log[:change.Value]) // Clip the slice so that appends cannot overwrite entries that clones share.
+			n.installedUpTo = min(n.installedUpTo, raft.Index(change.Value))
+			n.truncateConfigEntries()
 		case trace.Voters:
-			n.servers.Voters = raft.NodeSet(change.Value)
+			n.config.Voters = raft.NodeSet(change.Value)
 		case trace.OldVoters:
-			n.servers.Old = raft.NodeSet(change.Value)
+			n.config.Old = raft.NodeSet(change.Value)
 		case trace.Writes:
 			n.disk.Writes = uint8(change.Value)
 		case trace.DiskTerm:
@@ -165,171 +166,171 @@ func (c *Checker) Check(e *trace.Event) {
 			n.disk.LastIndex = raft.Index(change.Value)
 		}
 	}
-	if !byHand {
-		c.checkSteps(e, &was, n)
-		c.countVotes(e, &was, n)
+	if !isIntervention {
+		c.checkLocalInvariants(e, &old, n)
+		c.recordVotes(e, &old, n)
 	}
-	c.noteAppends(e)
-	stored := min(was.stored(), raft.Index(len(n.log)))
+	c.recordAppendTerms(e)
+	stored := min(old.durableIndex(), raft.Index(len(n.log)))
 	if len(e.Entries) > 0 {
-		c.appended(e, was.log, n)
+		c.appendEntries(e, old.log, n)
 	}
-	if n.role == raft.Leader && (was.role != raft.Leader || was.term != n.term) {
-		c.leads(e, n)
-	} else if n.role == raft.Leader && was.servers != n.servers {
-		c.leadsOthers(n)
+	if n.role == raft.Leader && (old.role != raft.Leader || old.term != n.term) {
+		c.checkNewLeader(e, n)
+	} else if n.role == raft.Leader && old.config != n.config {
+		c.updateLeaderConfig(n)
 	}
-	spread := c.spread(n, stored)
-	if spread > 0 {
-		t := n.log[spread-1].term
+	replicated := c.majorityIndex(n, stored)
+	if replicated > 0 {
+		t := n.log[replicated-1].term
 		if l := c.leaderOf(t); l != nil {
-			c.committed(e, commit{t, n.log[:spread:spread], l.node, e.Seq, true})
+			c.recordCommit(e, commit{t, n.log[:replicated:replicated], l.node, e.Seq, true})
 		}
 	}
-	if index := min(n.commit, raft.Index(len(n.log))); index > was.commit {
+	if index := min(n.commit, raft.Index(len(n.log))); index > old.commit {
 		if n.role == raft.Leader {
-			c.committed(e, commit{n.term, n.log[:index:index], e.Node, e.Seq, false})
+			c.recordCommit(e, commit{n.term, n.log[:index:index], e.Node, e.Seq, false})
 		}
 		c.checkCommit(e, n, index)
 	}
-	if n.applied > was.applied {
-		c.appliedUpTo(e, n, was.applied)
+	if n.applied > old.applied {
+		c.checkApplied(e, n, old.applied)
 	}
-	if !byHand {
+	if !isIntervention {
 		c.checkProgress(e, n)
 	}
-	if last := raft.Index(len(n.log)); e.Kind == trace.Crash && n.told > last {
-		c.edited = intervention{e.Seq, e.Kind}
-		n.edited = c.edited
+	if last := raft.Index(len(n.log)); e.Kind == trace.Crash && n.ackedUpTo > last {
+		c.lastIntervention = intervention{e.Seq, e.Kind}
+		n.lastIntervention = c.lastIntervention
 	}
-	n.told = min(n.told, raft.Index(kept(was.log, n.log)))
+	n.ackedUpTo = min(n.ackedUpTo, raft.Index(commonPrefixLen(old.log, n.log)))
 	for i := range e.Created {
 		if m := &e.Created[i]; m.Type == raft.AppendEntriesReply && m.OK {
-			n.told = max(n.told, m.MatchIndex)
+			n.ackedUpTo = max(n.ackedUpTo, m.MatchIndex)
 		}
 	}
 }
 
-// checkSteps looks at what a server must not do by itself: Terms Never Go Back,
-// Commit Never Goes Back and Leader Append-Only.
-func (c *Checker) checkSteps(e *trace.Event, was, n *node) {
-	if n.term < was.term && !(e.Kind == trace.Crash && was.disk.Writes > 0 && n.term >= was.disk.Term) {
+// checkLocalInvariants checks the invariants that compare one node before and after an event. They
+// are Terms Never Go Back, Commit Never Goes Back, State Never Goes Back and Leader Append-Only.
+func (c *Checker) checkLocalInvariants(e *trace.Event, old, n *node) {
+	if n.term < old.term && !(e.Kind == trace.Crash && old.disk.Writes > 0 && n.term >= old.disk.Term) {
 		c.report(TermsNeverGoBack, e, func(f *Finding) {
-			f.Text = fmt.Sprintf("currentTerm of %s goes from %d back to %d", e.Node, was.term, n.term)
+			f.Text = fmt.Sprintf("currentTerm of %s decreases from %d to %d", e.Node, old.term, n.term)
 		})
 	}
-	if n.commit < was.commit && e.Kind != trace.Crash {
+	if n.commit < old.commit && e.Kind != trace.Crash {
 		c.report(CommitNeverGoesBack, e, func(f *Finding) {
-			f.Text = fmt.Sprintf("commitIndex of %s goes from %d back to %d", e.Node, was.commit, n.commit)
+			f.Text = fmt.Sprintf("commitIndex of %s decreases from %d to %d", e.Node, old.commit, n.commit)
 		})
 	}
-	if len(e.Writes) > 0 && e.Writes[0].Request == 0 && n.applied == was.applied && (e.Kind == trace.Handle || e.Kind == trace.Timeout || e.Kind == trace.Heartbeat) {
+	if len(e.Writes) > 0 && e.Writes[0].Request == 0 && n.applied == old.applied && (e.Kind == trace.Handle || e.Kind == trace.Timeout || e.Kind == trace.Heartbeat) {
 		c.report(StateNeverGoesBack, e, func(f *Finding) {
-			f.Text = fmt.Sprintf("the state machine of %s changes although it applies nothing: lastApplied stays %d", e.Node, n.applied)
+			f.Text = fmt.Sprintf("the state machine of %s changes without applying an entry (lastApplied is still %d)", e.Node, n.applied)
 		})
 	}
-	if kept := kept(was.log, n.log); n.role == raft.Leader && kept < len(was.log) {
+	if retained := commonPrefixLen(old.log, n.log); n.role == raft.Leader && retained < len(old.log) {
 		c.report(LeaderAppendOnly, e, func(f *Finding) {
-			for i := kept; i < len(was.log); i++ {
-				f.Entries = append(f.Entries, EntryID{raft.Index(i + 1), was.log[i].term})
+			for i := retained; i < len(old.log); i++ {
+				f.Entries = append(f.Entries, EntryID{raft.Index(i + 1), old.log[i].term})
 			}
-			f.Text = fmt.Sprintf("%s, leader of term %d, removes %s from its log", e.Node, n.term, listed(f.Entries))
+			f.Text = fmt.Sprintf("%s, leader of term %d, removes %s from its log", e.Node, n.term, formatEntries(f.Entries))
 		})
 	}
 }
 
-// kept returns how many of the first entries of a log the log that came of it has.
-func kept(was, is []slot) int {
-	n := min(len(was), len(is))
-	for n > 0 && was[n-1].chain != is[n-1].chain {
+// commonPrefixLen returns the number of leading entries that two logs have in common.
+func commonPrefixLen(old, current []logEntry) int {
+	n := min(len(old), len(current))
+	for n > 0 && old[n-1].prefixDigest != current[n-1].prefixDigest {
 		n--
 	}
 	return n
 }
 
-// appended adds the event's entries to the server's log. Log Matching: wherever
-// another log has an entry with the same index and term, both must be the same
-// up to there.
-func (c *Checker) appended(e *trace.Event, was []slot, n *node) {
+// appendEntries adds the event's entries to the node's log and checks Log Matching, which requires
+// two logs that have an entry with the same index and term to be identical up to that entry.
+func (c *Checker) appendEntries(e *trace.Event, old []logEntry, n *node) {
 	var chain uint64
 	if len(n.log) > 0 {
-		chain = n.log[len(n.log)-1].chain
+		chain = n.log[len(n.log)-1].prefixDigest
 	}
-	source := c.sourceOf(e, n)
+	source := c.sourceTerm(e, n)
 	for i := range e.Entries {
-		s := slot{term: e.Entries[i].Term, digest: e.Entries[i].Digest()}
+		s := logEntry{term: e.Entries[i].Term, digest: e.Entries[i].Digest()}
 		chain = e.Entries[i].DigestAfter(chain)
 		at := len(n.log)
-		s.chain, s.own = chain, s.term == source || at < len(was) && was[at].chain == chain && was[at].own // it may only be back
+		s.prefixDigest, s.fromOriginalLeader = chain, s.term == source || at < len(old) && old[at].prefixDigest == chain && old[at].fromOriginalLeader // An entry that was truncated and re-appended retains its origin.
 		n.log = append(n.log, s)
-		if e.Entries[i].Kind == raft.ServersEntry {
-			n.named = append(n.named, named{raft.Index(at + 1), raft.ServersOf(e.Entries[i])})
+		if e.Entries[i].Kind == raft.ConfigurationEntry {
+			n.configEntries = append(n.configEntries, configEntry{raft.Index(at + 1), raft.ConfigurationOf(e.Entries[i])})
 		}
-		for id := raft.NodeID(1); id <= c.last; id++ {
+		for id := raft.NodeID(1); id <= c.maxID; id++ {
 			other := &c.nodes[id]
 			switch {
 			case at >= len(other.log) || other.log[at].term != s.term:
-			case other.log[at].chain != s.chain:
+			case other.log[at].prefixDigest != s.prefixDigest:
 				c.report(LogMatching, e, func(f *Finding) {
 					differ := at
-					for differ > 0 && other.log[differ-1].chain != n.log[differ-1].chain {
+					for differ > 0 && other.log[differ-1].prefixDigest != n.log[differ-1].prefixDigest {
 						differ--
 					}
 					f.Nodes = append(f.Nodes, id)
 					f.Entries = []EntryID{{raft.Index(at + 1), s.term}, {raft.Index(differ + 1), n.log[differ].term}}
-					f.Text = fmt.Sprintf("%s and %s both have an entry %s, but their logs differ at index %d", e.Node, id, f.Entries[0], differ+1)
+					f.Text = fmt.Sprintf("%s and %s both have entry %s, but their logs differ at index %d", e.Node, id, f.Entries[0], differ+1)
 				})
 			}
 		}
 	}
 }
 
-// stored returns up to where the server's log is on its disk.
-func (n *node) stored() raft.Index {
+// durableIndex returns the index of the last log entry that is on the node's disk.
+func (n *node) durableIndex() raft.Index {
 	if n.disk.Writes > 0 {
 		return min(n.disk.LastIndex, raft.Index(len(n.log)))
 	}
 	return raft.Index(len(n.log))
 }
 
-// forgetServers forgets the servers that are named behind the log's end.
-func (n *node) forgetServers() {
-	i := len(n.named)
-	for i > 0 && n.named[i-1].index > raft.Index(len(n.log)) {
+// truncateConfigEntries discards the configurations whose entries lie beyond the end of the log.
+func (n *node) truncateConfigEntries() {
+	i := len(n.configEntries)
+	for i > 0 && n.configEntries[i-1].index > raft.Index(len(n.log)) {
 		i--
 	}
-	n.named = slices.Clip(n.named[:i])
+	n.configEntries = slices.Clip(n.configEntries[:i])
 }
 
-// spread returns the last of the entries behind an index that a majority now stores, each
-// from the leader of the entry's own term; 0 if there is none.
-func (c *Checker) spread(n *node, behind raft.Index) (last raft.Index) {
-	for i := n.stored(); i > behind; i-- {
+// majorityIndex returns the highest index greater than after whose entry a majority has stored,
+// counting only copies received from the leader of the entry's term. Such an entry is committed
+// (§5.3). It returns 0 if there is none.
+func (c *Checker) majorityIndex(n *node, after raft.Index) (last raft.Index) {
+	for i := n.durableIndex(); i > after; i-- {
 		s := &n.log[i-1]
 		l := c.leaderOf(s.term)
-		if !s.own || l == nil {
+		if !s.fromOriginalLeader || l == nil {
 			continue
 		}
-		var copies raft.NodeSet
-		for id := raft.NodeID(1); id <= c.last; id++ {
-			if other := &c.nodes[id]; i <= other.stored() && i > other.covered && other.log[i-1].own && other.log[i-1].chain == s.chain {
-				copies = copies.With(id)
+		var replicas raft.NodeSet
+		for id := raft.NodeID(1); id <= c.maxID; id++ {
+			if other := &c.nodes[id]; i <= other.durableIndex() && i > other.installedUpTo && other.log[i-1].fromOriginalLeader && other.log[i-1].prefixDigest == s.prefixDigest {
+				replicas = replicas.With(id)
 			}
 		}
-		if l.servers.IsQuorum(copies) {
+		if l.config.IsQuorum(replicas) {
 			return i
 		}
 	}
 	return 0
 }
 
-// appliedUpTo notes the entries that the server has applied since index before.
-// State Machine Safety: nobody else applied another one there.
-func (c *Checker) appliedUpTo(e *trace.Event, n *node, before raft.Index) {
+// checkApplied records the entries that the node has applied after index before. It checks State
+// Machine Safety, which forbids applying different entries at the same index.
+func (c *Checker) checkApplied(e *trace.Event, n *node, before raft.Index) {
 	for i := before; i < n.applied && int(i) < len(n.log); i++ {
 		s := n.log[i]
 		if int(i) == len(c.applied) {
-			c.applied = append(c.applied, applied{s.term, s.digest, e.Node, e.Seq})
+			c.applied = append(c.applied, appliedEntry{s.term, s.digest, e.Node, e.Seq})
 			continue
 		}
 		if first := &c.applied[i]; first.digest != s.digest {
@@ -338,45 +339,56 @@ func (c *Checker) appliedUpTo(e *trace.Event, n *node, before raft.Index) {
 					f.Nodes = append(f.Nodes, first.node)
 				}
 				f.Entries = []EntryID{{i + 1, s.term}, {i + 1, first.term}}
-				f.Text = fmt.Sprintf("%s applies entry %s, where %s applied %s at event %d",
+				f.Text = fmt.Sprintf("%s applies entry %s, but %s applied entry %s at event %d",
 					e.Node, f.Entries[0], first.node, f.Entries[1], first.event)
 			})
 		}
 	}
 }
 
-// report counts a violation; the first of its invariant is kept, described by
-// tell. Nodes begins with the event's.
-func (c *Checker) report(broken Invariant, e *trace.Event, tell func(*Finding)) {
-	for i := range c.broken {
-		if c.broken[i].Invariant == broken {
-			c.broken[i].again(e.Seq)
+// report counts a violation of the invariant at event e. For the invariant's first violation, it
+// calls describe to fill in the details.
+func (c *Checker) report(invariant Invariant, e *trace.Event, describe func(*Finding)) {
+	for i := range c.violations {
+		if c.violations[i].Invariant == invariant {
+			c.violations[i].countOccurrence(e.Seq)
 			return
 		}
 	}
-	c.broken = append(c.broken, Violation{broken, c.find(e, tell)})
+	c.violations = append(c.violations, Violation{invariant, c.newFinding(e, describe)})
 }
 
-// find returns what tell says of the event, with the intervention before it.
-func (c *Checker) find(e *trace.Event, tell func(*Finding)) Finding {
-	f := Finding{Event: e.Seq, Nodes: []raft.NodeID{e.Node}, Count: 1, latest: e.Seq}
-	tell(&f)
-	var near intervention
+// newFinding creates a finding for event e and its node, lets describe fill in the details, and
+// attributes the finding to the most relevant earlier intervention.
+func (c *Checker) newFinding(e *trace.Event, describe func(*Finding)) Finding {
+	f := Finding{Event: e.Seq, Nodes: []raft.NodeID{e.Node}, Count: 1, lastEvent: e.Seq}
+	describe(&f)
+	var cause intervention
 	for _, id := range f.Nodes {
-		if at := c.nodes[id].edited; at.seq > near.seq {
-			near = at
+		if at := c.nodes[id].lastIntervention; at.seq > cause.seq {
+			cause = at
 		}
 	}
-	if near.seq == 0 {
-		near = c.edited
+	if cause.seq == 0 {
+		cause = c.lastIntervention
 	}
-	f.Cause, f.Means = near.seq, near.kind
+	f.Cause, f.CauseKind = cause.seq, cause.kind
 	return f
 }
 
-func listed(entries []EntryID) string {
+func formatEntries(entries []EntryID) string {
 	if len(entries) == 1 {
 		return "entry " + entries[0].String()
 	}
 	return fmt.Sprintf("entries %s to %s", entries[0], entries[len(entries)-1])
+}
+
+// Journal checks every event in j and returns the checker, which holds the violations and warnings
+// found.
+func Journal(j *trace.Journal) *Checker {
+	c := New(j.Nodes())
+	for e := range j.Events(0) {
+		c.Check(e)
+	}
+	return c
 }

@@ -10,27 +10,27 @@ import (
 	"raftplay/raft/trace"
 )
 
-// story is a journal written by hand, one event at a time.
-type story struct {
+// fixture feeds hand-written events to a checker.
+type fixture struct {
 	*check.Checker
 	seq     int
-	message trace.MessageID // the last one
+	message trace.MessageID // message is the ID of the latest message.
 }
 
-func newStory() *story { return &story{Checker: check.New(5)} }
+func newFixture() *fixture { return &fixture{Checker: check.New(5)} }
 
-// tell adds an event with changes and entries at a node.
-func (s *story) tell(kind trace.Kind, node raft.NodeID, changes []trace.Change, entries ...raft.Entry) int {
+// addEvent checks an event with the given changes and new entries at a node, and returns its Seq.
+func (s *fixture) addEvent(kind trace.Kind, node raft.NodeID, changes []trace.Change, entries ...raft.Entry) int {
 	s.seq++
 	s.Check(&trace.Event{Seq: s.seq, Kind: kind, Node: node, Changes: changes, Entries: entries})
 	return s.seq
 }
 
-func (s *story) handle(node raft.NodeID, changes []trace.Change, entries ...raft.Entry) int {
-	return s.tell(trace.Handle, node, changes, entries...)
+func (s *fixture) handle(node raft.NodeID, changes []trace.Change, entries ...raft.Entry) int {
+	return s.addEvent(trace.Handle, node, changes, entries...)
 }
 
-// set is a list of changes, field by field.
+// set builds a list of changes from alternating fields and values.
 func set(pairs ...uint64) []trace.Change {
 	var out []trace.Change
 	for i := 0; i < len(pairs); i += 2 {
@@ -47,105 +47,105 @@ const (
 	applied  = uint64(trace.LastApplied)
 	last     = uint64(trace.LastLogIndex)
 	leader   = uint64(raft.Leader)
-	follow   = uint64(raft.Follower)
+	follower = uint64(raft.Follower)
 )
 
 func entry(t raft.Term, command string) raft.Entry { return raft.Entry{Term: t, Command: command} }
 
-// want fails unless exactly these invariants are broken, in this order.
-func (s *story) want(t *testing.T, want ...check.Invariant) {
+// wantViolations fails the test unless exactly the given invariants were violated, in that order.
+func (s *fixture) wantViolations(t *testing.T, want ...check.Invariant) {
 	t.Helper()
 	var got []check.Invariant
 	for _, v := range s.Violations() {
 		got = append(got, v.Invariant)
 	}
 	if !slices.Equal(got, want) {
-		t.Errorf("broken: %v, want %v\n%v", got, want, s.Violations())
+		t.Errorf("violations = %v, want %v\n%v", got, want, s.Violations())
 	}
 }
 
 func TestElectionSafetyNamesBothLeaders(t *testing.T) {
-	s := newStory()
+	s := newFixture()
 	s.handle(1, set(term, 3, role, leader))
-	s.handle(1, set(role, follow))
+	s.handle(1, set(role, follower))
 	s.handle(2, set(term, 4, role, leader))
-	s.want(t)
+	s.wantViolations(t)
 	s.handle(3, set(term, 3, role, leader))
-	s.want(t, check.ElectionSafety)
+	s.wantViolations(t, check.ElectionSafety)
 	if v := s.Violations()[0]; !slices.Equal(v.Nodes, []raft.NodeID{3, 1}) || v.Event != 4 ||
-		v.String() != "Election Safety (§5.2) is broken at event 4: N-3 leads term 3, which N-1 leads since event 1" {
+		v.String() != "Election Safety (§5.2) is violated at event 4: N-3 becomes leader of term 3, but N-1 already won that term at event 1" {
 		t.Errorf("%+v", v)
 	}
 }
 
-// A leader that goes on in a later term counts as a leader of that term.
-func TestElectionSafetySeesALeaderThatChangesItsTerm(t *testing.T) {
-	s := newStory()
+// A node that remains leader while its term increases counts as a leader of the new term.
+func TestElectionSafetyDetectsLeaderChangingTerm(t *testing.T) {
+	s := newFixture()
 	s.handle(1, set(term, 1, role, leader))
 	s.handle(2, set(term, 2, role, leader))
 	s.handle(1, set(term, 2))
-	s.want(t, check.ElectionSafety)
+	s.wantViolations(t, check.ElectionSafety)
 }
 
-func TestLeaderAppendOnlyNamesWhatIsRemoved(t *testing.T) {
-	s := newStory()
+func TestLeaderAppendOnlyReportsRemovedEntries(t *testing.T) {
+	s := newFixture()
 	s.handle(1, nil, entry(1, "a"), entry(1, "b"), entry(1, "c"))
 	s.handle(1, set(last, 2))
-	s.want(t)
+	s.wantViolations(t)
 	s.handle(1, set(term, 2, role, leader))
 	s.handle(1, set(last, 0))
-	s.want(t, check.LeaderAppendOnly)
+	s.wantViolations(t, check.LeaderAppendOnly)
 	if text := s.Violations()[0].Text; text != "N-1, leader of term 2, removes entries 1/t1 to 2/t1 from its log" {
 		t.Error(text)
 	}
 }
 
-func TestLogMatchingNamesWhereTheLogsDiffer(t *testing.T) {
-	s := newStory()
+func TestLogMatchingReportsFirstDifference(t *testing.T) {
+	s := newFixture()
 	s.handle(1, nil, entry(1, "a"), entry(2, "b"))
 	s.handle(2, nil, entry(1, "a"), entry(1, "x"))
-	s.want(t)
+	s.wantViolations(t)
 	s.handle(1, nil, entry(3, "c"))
 	s.handle(2, nil, entry(3, "c"))
-	s.want(t, check.LogMatching)
-	if text := s.Violations()[0].Text; text != "N-2 and N-1 both have an entry 3/t3, but their logs differ at index 2" {
+	s.wantViolations(t, check.LogMatching)
+	if text := s.Violations()[0].Text; text != "N-2 and N-1 both have entry 3/t3, but their logs differ at index 2" {
 		t.Error(text)
 	}
 }
 
-func TestLeaderCompletenessOfANewLeader(t *testing.T) {
-	s := newStory()
+func TestLeaderCompletenessChecksNewLeader(t *testing.T) {
+	s := newFixture()
 	s.handle(1, set(term, 2, role, leader), entry(1, "a"), entry(2, "b"))
 	s.handle(1, set(commit, 2))
 	s.handle(2, set(term, 3, role, leader), entry(1, "a"), entry(2, "b"), entry(3, "c"))
-	s.want(t)
+	s.wantViolations(t)
 	s.handle(3, set(term, 4, role, leader), entry(1, "a"))
-	s.want(t, check.LeaderCompleteness)
+	s.wantViolations(t, check.LeaderCompleteness)
 	v := s.Violations()[0]
 	if !slices.Equal(v.Nodes, []raft.NodeID{3, 1}) || v.Entries[0] != (check.EntryID{Index: 2, Term: 2}) ||
-		v.Text != "N-3, leader of term 4, lacks entry 2/t2 which N-1 committed in term 2 at event 2" {
+		v.Text != "N-3, leader of term 4, is missing entry 2/t2, which N-1 committed in term 2 at event 2" {
 		t.Errorf("%+v", v)
 	}
 }
 
-// The entry of term 1 is committed in term 4. A leader of term 3 that knows
-// nothing of it, and of nothing else, breaks nothing.
-func TestLeaderCompletenessCountsTheTermOfTheCommitNotOfTheEntry(t *testing.T) {
-	s := newStory()
+// The entry from term 1 is committed in term 4, so a leader of term 3 may lack it without violating
+// Leader Completeness.
+func TestLeaderCompletenessUsesTermOfCommit(t *testing.T) {
+	s := newFixture()
 	s.handle(1, set(term, 4, role, leader), entry(1, "a"), entry(4, "b"))
 	s.handle(1, set(commit, 2))
 	s.handle(2, set(term, 3, role, leader))
-	s.want(t)
+	s.wantViolations(t)
 	s.handle(2, set(term, 5))
-	s.want(t, check.LeaderCompleteness)
+	s.wantViolations(t, check.LeaderCompleteness)
 }
 
-// A deposed leader hears late that its entry is stored. The leader of the next
-// term must have it.
-func TestLeaderCompletenessOfALeaderWhoCameBeforeTheCommit(t *testing.T) {
+// A deposed leader commits its entry late. The leader of the next term, although already elected,
+// must have that entry.
+func TestLeaderCompletenessChecksLeaderElectedBeforeCommit(t *testing.T) {
 	for name, lacks := range map[string]bool{"has the entry": false, "lacks the entry": true} {
 		t.Run(name, func(t *testing.T) {
-			s := newStory()
+			s := newFixture()
 			s.handle(1, set(term, 1, role, leader), entry(1, "a"))
 			if lacks {
 				s.handle(2, set(term, 2, role, leader))
@@ -154,210 +154,221 @@ func TestLeaderCompletenessOfALeaderWhoCameBeforeTheCommit(t *testing.T) {
 			}
 			s.handle(1, set(commit, 1))
 			if lacks {
-				s.want(t, check.LeaderCompleteness)
+				s.wantViolations(t, check.LeaderCompleteness)
 			} else {
-				s.want(t)
+				s.wantViolations(t)
 			}
 		})
 	}
 }
 
 func TestStateMachineSafetyNamesBothEntries(t *testing.T) {
-	s := newStory()
+	s := newFixture()
 	s.handle(1, set(applied, 2), entry(1, "a"), entry(1, "b"))
 	s.handle(2, set(applied, 1), entry(1, "a"), entry(2, "c"))
-	s.want(t)
+	s.wantViolations(t)
 	s.handle(2, set(applied, 2))
-	s.want(t, check.StateMachineSafety)
-	if text := s.Violations()[0].Text; text != "N-2 applies entry 2/t2, where N-1 applied 2/t1 at event 1" {
+	s.wantViolations(t, check.StateMachineSafety)
+	if text := s.Violations()[0].Text; text != "N-2 applies entry 2/t2, but N-1 applied entry 2/t1 at event 1" {
 		t.Error(text)
 	}
 }
 
 func TestTermsNeverGoBackAcrossACrash(t *testing.T) {
-	s := newStory()
+	s := newFixture()
 	s.handle(1, set(term, 3))
-	s.tell(trace.Crash, 1, set(term, 2))
-	s.want(t, check.TermsNeverGoBack)
+	s.addEvent(trace.Crash, 1, set(term, 2))
+	s.wantViolations(t, check.TermsNeverGoBack)
 }
 
 func TestCommitNeverGoesBackExceptInACrash(t *testing.T) {
-	s := newStory()
+	s := newFixture()
 	s.handle(1, set(commit, 1), entry(1, "a"))
-	s.tell(trace.Crash, 1, set(commit, 0))
-	s.want(t)
+	s.addEvent(trace.Crash, 1, set(commit, 0))
+	s.wantViolations(t)
 	s.handle(1, set(commit, 1))
 	s.handle(1, set(commit, 0))
-	s.want(t, check.CommitNeverGoesBack)
+	s.wantViolations(t, check.CommitNeverGoesBack)
 }
 
-// An edit breaks nothing by itself; what follows from it names it.
-func TestAnEditIsExceptedAndNamedAsTheCause(t *testing.T) {
-	s := newStory()
+// An edit is not itself a violation, but a later violation reports it as the cause.
+func TestEditIsReportedAsCause(t *testing.T) {
+	s := newFixture()
 	s.handle(1, set(term, 2, role, leader), entry(1, "a"), entry(2, "b"))
 	s.handle(1, set(commit, 2, applied, 2))
-	edited := s.tell(trace.Edit, 1, set(term, 1, commit, 0, last, 1))
-	s.tell(trace.Wipe, 2, nil)
-	s.want(t)
+	edited := s.addEvent(trace.Edit, 1, set(term, 1, commit, 0, last, 1))
+	s.addEvent(trace.Wipe, 2, nil)
+	s.wantViolations(t)
 	s.handle(1, set(applied, 1), entry(1, "c"))
 	s.handle(1, set(applied, 2))
-	s.want(t, check.StateMachineSafety)
+	s.wantViolations(t, check.StateMachineSafety)
 	v := s.Violations()[0]
 	if v.Cause != edited || !strings.HasSuffix(v.String(), ", after the edit at event 3") {
 		t.Errorf("%s", v)
 	}
 }
 
-// The cause is the last intervention at one of the nodes; if there was none, the last
-// one anywhere.
-func TestTheCauseIsTheNearestIntervention(t *testing.T) {
+// The cause is the latest intervention on one of the nodes involved, or on any node if there was
+// none.
+func TestCausePrefersInvolvedNodes(t *testing.T) {
 	for name, c := range map[string]struct {
 		edited []raft.NodeID
 		cause  int
 	}{
-		"at the leader that lacks the entry": {[]raft.NodeID{2, 3}, 3},
-		"at the one that committed it":       {[]raft.NodeID{1, 3}, 3},
-		"at both, the last one":              {[]raft.NodeID{1, 2}, 4},
-		"elsewhere, the last one":            {[]raft.NodeID{3, 4}, 4},
+		"on the leader that lacks the entry":   {[]raft.NodeID{2, 3}, 3},
+		"on the node that committed the entry": {[]raft.NodeID{1, 3}, 3},
+		"on both nodes":                        {[]raft.NodeID{1, 2}, 4},
+		"on other nodes only":                  {[]raft.NodeID{3, 4}, 4},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newStory()
+			s := newFixture()
 			s.handle(1, set(term, 1, role, leader), entry(1, "a"))
 			s.handle(1, set(commit, 1))
 			for _, id := range c.edited {
-				s.tell(trace.Edit, id, nil)
+				s.addEvent(trace.Edit, id, nil)
 			}
 			s.handle(2, set(term, 2, role, leader))
-			s.want(t, check.LeaderCompleteness)
-			if v := s.Violations()[0]; v.Cause != c.cause || v.Means != trace.Edit {
-				t.Errorf("the cause is event %d, not %d", v.Cause, c.cause)
+			s.wantViolations(t, check.LeaderCompleteness)
+			if v := s.Violations()[0]; v.Cause != c.cause || v.CauseKind != trace.Edit {
+				t.Errorf("Cause = event %d, want %d", v.Cause, c.cause)
 			}
 		})
 	}
 }
 
-// The largest cluster has its last server watched like the others.
-func TestTheLargestCluster(t *testing.T) {
-	s := &story{Checker: check.New(raft.MaxNodes)}
+// The checker covers the highest node ID of a cluster of the maximum size.
+func TestCheckerSupportsMaxNodes(t *testing.T) {
+	s := &fixture{Checker: check.New(raft.MaxNodes)}
 	s.handle(1, set(term, 1, role, leader))
-	s.handle(1, follows(raft.MaxNodes, 2, 1))
-	s.handle(raft.MaxNodes, follows(1, 2, 1))
+	s.handle(1, progress(raft.MaxNodes, 2, 1))
+	s.handle(raft.MaxNodes, progress(1, 2, 1))
 	s.handle(raft.MaxNodes, set(term, 1, role, leader))
-	s.want(t, check.ElectionSafety)
+	s.wantViolations(t, check.ElectionSafety)
 }
 
-// An event that breaks an invariant in several ways counts once.
-func TestCountsEvents(t *testing.T) {
-	s := newStory()
+// An event that violates an invariant in several ways is counted once.
+func TestViolationIsCountedOncePerEvent(t *testing.T) {
+	s := newFixture()
 	s.handle(1, nil, entry(1, "a"), entry(1, "b"))
 	s.handle(2, nil, entry(1, "x"), entry(1, "b"))
 	if v := s.Violations()[0]; v.Count != 1 {
-		t.Errorf("one event counts %d times", v.Count)
+		t.Errorf("Count = %d, want 1", v.Count)
 	}
 }
 
-// What happens again is counted, not kept.
-func TestOnlyTheFirstViolationOfAnInvariantIsKept(t *testing.T) {
-	s := newStory()
+// Repeated violations of an invariant are counted but not stored.
+func TestOnlyFirstViolationIsStored(t *testing.T) {
+	s := newFixture()
 	for i := range 5 {
 		s.handle(1, set(term, uint64(10-i)))
 	}
-	s.want(t, check.TermsNeverGoBack)
+	s.wantViolations(t, check.TermsNeverGoBack)
 	if v := s.Violations()[0]; v.Event != 2 || v.Count != 4 {
-		t.Errorf("event %d, count %d", v.Event, v.Count)
+		t.Errorf("got event %d and count %d, want 2 and 4", v.Event, v.Count)
 	}
 }
 
-// A clone and its original go their own ways.
+// A checker and its clone process different events without affecting each other.
 func TestCloneIsIndependent(t *testing.T) {
-	s := newStory()
+	s := newFixture()
 	s.handle(1, set(term, 2, role, leader), entry(1, "a"), entry(2, "b"))
 	s.handle(1, set(commit, 2, applied, 2))
-	twin := &story{Checker: s.Clone(), seq: s.seq}
+	clone := &fixture{Checker: s.Clone(), seq: s.seq}
 
-	twin.handle(2, set(last, 0, applied, 1), entry(2, "x"))
-	twin.handle(3, set(term, 3, role, leader))
-	twin.want(t, check.StateMachineSafety, check.LeaderCompleteness)
+	clone.handle(2, set(last, 0, applied, 1), entry(2, "x"))
+	clone.handle(3, set(term, 3, role, leader))
+	clone.wantViolations(t, check.StateMachineSafety, check.LeaderCompleteness)
 
-	s.want(t)
+	s.wantViolations(t)
 	s.handle(2, set(applied, 1), entry(1, "a"))
 	s.handle(3, set(term, 3, role, leader), entry(1, "a"), entry(2, "b"))
 	s.handle(1, nil, entry(2, "c"))
-	s.want(t)
+	s.wantViolations(t)
 
-	twin.handle(1, nil, entry(2, "d"))
-	twin.handle(4, nil, entry(1, "a"), entry(2, "b"), entry(2, "d"))
-	twin.want(t, check.StateMachineSafety, check.LeaderCompleteness)
+	clone.handle(1, nil, entry(2, "d"))
+	clone.handle(4, nil, entry(1, "a"), entry(2, "b"), entry(2, "d"))
+	clone.wantViolations(t, check.StateMachineSafety, check.LeaderCompleteness)
 }
 
-func TestInvariantNamed(t *testing.T) {
+func TestInvariantByName(t *testing.T) {
 	for _, i := range check.Invariants {
-		if got, err := check.InvariantNamed(i.String()); err != nil || got != i || i.Section() == "" || i.Statement() == "" || i.Breach() == "" {
+		if got, err := check.InvariantByName(i.String()); err != nil || got != i || i.Section() == "" || i.Statement() == "" || i.ViolationClause() == "" {
 			t.Errorf("%s: %v, %v", i, got, err)
 		}
 	}
-	if _, err := check.InvariantNamed("Safety"); err == nil || !strings.Contains(err.Error(), "Log Matching") {
-		t.Errorf("the error does not say what is allowed: %v", err)
+	if _, err := check.InvariantByName("Safety"); err == nil || !strings.Contains(err.Error(), "Log Matching") {
+		t.Errorf("the error does not list the valid names: %v", err)
 	}
 }
 
-// Leader Completeness speaks of the leaders of higher-numbered terms: a second one
-// of the same term breaks Election Safety, and that alone.
-func TestLeaderCompletenessIsAboutLaterTerms(t *testing.T) {
-	s := newStory()
+// Leader Completeness applies only to leaders of higher terms. A second leader in the same term
+// violates only Election Safety.
+func TestLeaderCompletenessIgnoresSameTerm(t *testing.T) {
+	s := newFixture()
 	s.handle(1, set(term, 2, role, leader), entry(2, "a"))
 	s.handle(1, set(commit, 1))
 	s.handle(2, set(term, 2, role, leader))
-	s.want(t, check.ElectionSafety)
+	s.wantViolations(t, check.ElectionSafety)
 	s.handle(1, nil, entry(2, "b"))
 	s.handle(1, set(commit, 2))
-	s.want(t, check.ElectionSafety)
+	s.wantViolations(t, check.ElectionSafety)
 }
 
-// What a checker sees later, its clone does not know, and the other way round.
-func TestCloneKnowsNothingOfWhatComesLater(t *testing.T) {
-	s := newStory()
+// A commit that the original checker sees after cloning does not affect the clone.
+func TestCloneDoesNotSeeLaterCommits(t *testing.T) {
+	s := newFixture()
 	s.handle(1, set(term, 3, role, leader), entry(3, "a"))
 	s.handle(1, set(commit, 1))
-	clone := &story{Checker: s.Clone(), seq: s.seq}
+	clone := &fixture{Checker: s.Clone(), seq: s.seq}
 	s.handle(1, nil, entry(3, "b"))
 	s.handle(1, set(commit, 2))
 	clone.handle(2, nil, entry(3, "a"))
 	clone.handle(2, set(term, 4, role, leader))
-	clone.want(t)
+	clone.wantViolations(t)
 	s.handle(2, nil, entry(3, "a"))
 	s.handle(2, set(term, 4, role, leader))
-	s.want(t, check.LeaderCompleteness)
-	clone.want(t)
+	s.wantViolations(t, check.LeaderCompleteness)
+	clone.wantViolations(t)
 }
 
-// A clone learns of a leader between two that both know; the original does not.
-func TestCloneInsertsIntoAListOfItsOwn(t *testing.T) {
-	s := newStory()
+// Inserting a leader in the middle of the shared list of leaders does not affect a clone.
+func TestCloneHasIndependentLeaderList(t *testing.T) {
+	s := newFixture()
 	for _, t := range []uint64{1, 3, 4} {
 		s.handle(1, set(term, t, role, leader))
 	}
-	clone := &story{Checker: s.Clone(), seq: s.seq}
+	clone := &fixture{Checker: s.Clone(), seq: s.seq}
 	s.handle(2, set(term, 2, role, leader))
 	clone.handle(3, set(term, 2, role, leader))
-	clone.want(t)
+	clone.wantViolations(t)
 	clone.handle(3, set(term, 4))
-	clone.want(t, check.ElectionSafety)
-	s.want(t)
+	clone.wantViolations(t, check.ElectionSafety)
+	s.wantViolations(t)
 }
 
-// A disk that loses in a crash what its server had said it stores is the cause of what comes of it.
-func TestALostWriteIsNamedAsTheCause(t *testing.T) {
-	s := newStory()
+// A crash that loses acknowledged entries is reported as the cause of the resulting violation.
+func TestLostWriteIsReportedAsCause(t *testing.T) {
+	s := newFixture()
 	s.handle(1, set(term, 1, role, leader, last, 0), entry(1, ""))
 	m := s.send(1, 1)
 	s.store(2, m, entry(1, ""))
-	s.create(trace.Flush, 2, 0, raft.Message{Type: raft.AppendEntriesReply, From: 2, To: 1, Term: 1, OK: true, MatchIndex: 1})
+	s.createMessage(trace.Flush, 2, 0, raft.Message{Type: raft.AppendEntriesReply, From: 2, To: 1, Term: 1, OK: true, MatchIndex: 1})
 	s.handle(1, set(commit, 1))
-	lost := s.tell(trace.Crash, 2, set(last, 0))
+	lost := s.addEvent(trace.Crash, 2, set(last, 0))
 	s.handle(2, set(term, 2, role, leader))
-	s.want(t, check.LeaderCompleteness)
-	if v := s.Violations()[0]; v.Cause != lost || v.Means != trace.Crash {
+	s.wantViolations(t, check.LeaderCompleteness)
+	if v := s.Violations()[0]; v.Cause != lost || v.CauseKind != trace.Crash {
 		t.Errorf("%v", v)
+	}
+}
+
+// Journal checks every event, including the first and the last.
+func TestJournalChecksAllEvents(t *testing.T) {
+	j := trace.NewJournal(3)
+	for i, value := range []uint64{3, 2} {
+		j.Append(&trace.Event{Seq: i + 1, Kind: trace.Timeout, Node: 1, Changes: set(term, value)})
+	}
+	if violations := check.Journal(j).Violations(); len(violations) != 1 || violations[0].Invariant != check.TermsNeverGoBack || violations[0].Event != 2 {
+		t.Errorf("violations = %v, want Terms Never Go Back at event 2", violations)
 	}
 }

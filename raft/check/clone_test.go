@@ -10,44 +10,43 @@ import (
 	"raftplay/raft/sim"
 )
 
-// A checker and its clone see two runs that part at some event, in turns. Each knows
-// afterwards what a checker knows that has read its run alone: nothing that one
-// learns gets into what the other has.
-func TestACloneAndItsOriginalDoNotMix(t *testing.T) {
+// A checker and its clone alternately process two runs that fork at some event. Each must end up
+// equal to a fresh checker that processed only its own run.
+func TestInterleavedClonesStayIndependent(t *testing.T) {
 	const events = 700
 	found := 0
 	for seed := range uint64(8) {
-		run := wild(t, seed)
-		goOn(run, 1, events)
+		run := newFaultyRun(t, seed)
+		extendRun(run, 1, events)
 		for at := 60; at < events; at += 40 {
 			fork, err := run.Fork(at)
 			if err != nil {
 				t.Fatal(err)
 			}
-			parted := fork.Journal().Len()
-			goOn(fork, 2, events)
-			original := read(run, parted)
+			forkSeq := fork.Journal().Len()
+			extendRun(fork, 2, events)
+			original := checkPrefix(run, forkSeq)
 			clone := original.Clone()
-			for seq := parted + 1; seq <= events; seq++ {
+			for seq := forkSeq + 1; seq <= events; seq++ {
 				clone.Check(fork.Journal().Event(seq))
 				original.Check(run.Journal().Event(seq))
 			}
-			if !reflect.DeepEqual(original, read(run, events)) {
-				t.Errorf("seed %d, parted after event %d: the original has learnt from its clone", seed, parted)
+			if !reflect.DeepEqual(original, checkPrefix(run, events)) {
+				t.Errorf("seed %d, fork at event %d: the clone modified the original", seed, forkSeq)
 			}
-			if !reflect.DeepEqual(clone, read(fork, events)) {
-				t.Errorf("seed %d, parted after event %d: the clone has learnt from its original", seed, parted)
+			if !reflect.DeepEqual(clone, checkPrefix(fork, events)) {
+				t.Errorf("seed %d, fork at event %d: the original modified the clone", seed, forkSeq)
 			}
 			found += len(clone.Violations()) + len(clone.Warnings())
 		}
 	}
 	if found < 50 {
-		t.Errorf("only %d things were found: the test says little", found)
+		t.Errorf("only %d violations and warnings were found, which is too few for a meaningful test", found)
 	}
 }
 
-// wild returns a run in which much goes wrong.
-func wild(t *testing.T, seed uint64) *sim.Run {
+// newFaultyRun returns a run with several safety rules turned off and an unreliable network.
+func newFaultyRun(t *testing.T, seed uint64) *sim.Run {
 	t.Helper()
 	config := sim.DefaultConfig()
 	config.Rules.VotesOncePerTerm, config.Rules.CommitNeedsMajority, config.Rules.PersistsLog = false, false, false
@@ -61,13 +60,13 @@ func wild(t *testing.T, seed uint64) *sim.Run {
 	return run
 }
 
-// goOn takes a run to so many events, with a server crashing now and then. What it
-// asks for is its own. What cannot be done is left out.
-func goOn(run *sim.Run, own, events int) {
-	for round := own; run.Journal().Len() < events; round++ {
+// extendRun applies client requests and occasional crashes until the run has at least the given
+// number of events. Different variants produce different commands. Rejected actions are ignored.
+func extendRun(run *sim.Run, variant, events int) {
+	for round := variant; run.Journal().Len() < events; round++ {
 		id := raft.NodeID(1 + round%3)
 		for _, a := range []sim.Action{
-			{Do: sim.Ask, Node: id, Command: fmt.Sprintf("set x %d.%d", own, round)},
+			{Do: sim.Request, Node: id, Command: fmt.Sprintf("set x %d.%d", variant, round)},
 			{Do: sim.RunPolicy, Policy: sim.Timed, Count: 10},
 		} {
 			_ = run.Apply(a)
@@ -80,8 +79,9 @@ func goOn(run *sim.Run, own, events int) {
 	}
 }
 
-// read returns a checker that has read the first events of a run.
-func read(run *sim.Run, events int) *check.Checker {
+// checkPrefix returns a checker that has processed the given number of events from the start of
+// run.
+func checkPrefix(run *sim.Run, events int) *check.Checker {
 	c := check.New(run.Config().Nodes)
 	for seq := 1; seq <= events; seq++ {
 		c.Check(run.Journal().Event(seq))

@@ -9,91 +9,94 @@ import (
 	"raftplay/raft/trace"
 )
 
-// leader is a server that led a term, with the log that it had when it took office.
+// leader records a node that won a term, and its log at the time of the election.
 type leader struct {
 	term  raft.Term
 	node  raft.NodeID
 	event int
-	log   []slot
+	log   []logEntry
 
-	servers raft.Configuration // by which it counts, the last as long as it leads
+	config raft.Configuration // config is the latest configuration that the node used while it was leader.
 }
 
-// commit is the longest log that was committed up to a term. Leader Completeness
-// speaks of the term in which an entry is committed, which may be later than its
-// own.
+// commit records the longest log prefix that was committed in or before a term. Leader Completeness
+// depends on the term in which an entry was committed, which may be later than the entry's own
+// term.
 type commit struct {
-	term   raft.Term
-	log    []slot      // up to the entry
-	node   raft.NodeID // the leader of the term
-	event  int
-	spread bool // by its copies; the leader's commitIndex did not cover it yet
+	term          raft.Term
+	log           []logEntry  // log ends with the last committed entry.
+	node          raft.NodeID // node is the leader of the term.
+	event         int
+	byReplication bool // byReplication is true if a majority stored the entry before the leader's commitIndex covered it.
 }
 
-// appendTerm is the term of all AppendEntries from a message on, up to that of the
-// next appendTerm.
+// appendTerm is a run-length encoding of AppendEntries terms. Every AppendEntries message from the
+// ID from up to the next appendTerm has this term.
 type appendTerm struct {
 	from trace.MessageID
 	term raft.Term
 }
 
-// noteAppends remembers the terms of AppendEntries that are sent, or repeated.
-func (c *Checker) noteAppends(e *trace.Event) {
+// recordAppendTerms records the terms of the AppendEntries messages that the event created or
+// duplicated.
+func (c *Checker) recordAppendTerms(e *trace.Event) {
 	for i := range e.Created {
-		m, last := &e.Created[i], len(c.appends)-1
-		if m.Type == raft.AppendEntries && (last < 0 || c.appends[last].term != m.Term) {
-			c.appends = append(c.appends, appendTerm{m.ID, m.Term})
+		m, last := &e.Created[i], len(c.appendTerms)-1
+		if m.Type == raft.AppendEntries && (last < 0 || c.appendTerms[last].term != m.Term) {
+			c.appendTerms = append(c.appendTerms, appendTerm{m.ID, m.Term})
 		}
 	}
 }
 
-// sourceOf returns the term of the leader that the event's entries come from: of
-// the server itself, or of the AppendEntries that it handles. It is 0 if they come
-// from no leader.
-func (c *Checker) sourceOf(e *trace.Event, n *node) raft.Term {
+// sourceTerm returns the term of the leader that supplied the event's entries. That leader is
+// either the node itself or the sender of the AppendEntries being handled. It returns 0 if the
+// entries did not come from a leader.
+func (c *Checker) sourceTerm(e *trace.Event, n *node) raft.Term {
 	switch {
 	case e.Kind == trace.Edit:
 		return 0
 	case n.role == raft.Leader:
 		return n.term
 	}
-	after := sort.Search(len(c.appends), func(i int) bool { return c.appends[i].from > e.Message })
+	after := sort.Search(len(c.appendTerms), func(i int) bool { return c.appendTerms[i].from > e.Message })
 	if after == 0 {
 		return 0
 	}
-	return c.appends[after-1].term
+	return c.appendTerms[after-1].term
 }
 
-// leads notes that the server leads its term. Election Safety: nobody else ever
-// did. Leader Completeness: it has every entry committed in an earlier term.
-func (c *Checker) leads(e *trace.Event, n *node) {
+// checkNewLeader records that the event's node became leader. It checks that no other node has led
+// the same term (Election Safety) and that the new leader has every entry committed in earlier
+// terms (Leader Completeness).
+func (c *Checker) checkNewLeader(e *trace.Event, n *node) {
 	if first := c.leaderOf(n.term); first != nil && first.node != e.Node {
 		c.report(ElectionSafety, e, func(f *Finding) {
 			f.Nodes = append(f.Nodes, first.node)
-			f.Text = fmt.Sprintf("%s leads term %d, which %s leads since event %d", e.Node, n.term, first.node, first.event)
+			f.Text = fmt.Sprintf("%s becomes leader of term %d, but %s already won that term at event %d", e.Node, n.term, first.node, first.event)
 		})
 	}
 	c.checkElection(e, n)
-	now := leader{n.term, e.Node, e.Seq, n.log, n.servers}
-	c.leaders = insert(c.leaders, sort.Search(len(c.leaders), func(i int) bool { return c.leaders[i].term > n.term }), now)
+	elected := leader{n.term, e.Node, e.Seq, n.log, n.config}
+	c.leaders = insertShared(c.leaders, sort.Search(len(c.leaders), func(i int) bool { return c.leaders[i].term > n.term }), elected)
 	earlier := sort.Search(len(c.commits), func(i int) bool { return c.commits[i].term >= n.term })
 	if earlier > 0 {
-		c.mustHold(e, &now, &c.commits[earlier-1])
+		c.checkCompleteness(e, &elected, &c.commits[earlier-1])
 	}
-	if c.torn != nil && c.torn.term < n.term {
-		c.mustHold(e, &now, c.torn)
+	if c.conflictingCommit != nil && c.conflictingCommit.term < n.term {
+		c.checkCompleteness(e, &elected, c.conflictingCommit)
 	}
 }
 
-// leadsOthers notes that the leader counts by other servers from now on.
-func (c *Checker) leadsOthers(n *node) {
-	c.leaders = slices.Clone(c.leaders) // clones have the old ones
+// updateLeaderConfig records the new configuration of the leader n, which determines its quorums
+// from now on.
+func (c *Checker) updateLeaderConfig(n *node) {
+	c.leaders = slices.Clone(c.leaders) // Copy the slice, because clones share it.
 	if l := c.leaderOf(n.term); l != nil {
-		l.servers = n.servers
+		l.config = n.config
 	}
 }
 
-// leaderOf returns who led a term, the first if there are several; nil if nobody did.
+// leaderOf returns the first leader of term t, or nil if the term has had no leader.
 func (c *Checker) leaderOf(t raft.Term) *leader {
 	i := sort.Search(len(c.leaders), func(i int) bool { return c.leaders[i].term >= t })
 	if i == len(c.leaders) || c.leaders[i].term != t {
@@ -102,70 +105,72 @@ func (c *Checker) leaderOf(t raft.Term) *leader {
 	return &c.leaders[i]
 }
 
-// insert puts v at a place of a list that clones may share.
-func insert[T any](list []T, at int, v T) []T {
+// insertShared inserts v at index at without shifting elements in place, because clones may share
+// the list.
+func insertShared[T any](list []T, at int, v T) []T {
 	if at == len(list) {
 		return append(list, v)
 	}
 	return slices.Insert(slices.Clip(list), at, v)
 }
 
-// committed notes what was committed. Leader Completeness: the leaders of later
-// terms, of whom the one that commits may know nothing, must have it.
-func (c *Checker) committed(e *trace.Event, made commit) {
-	from := sort.Search(len(c.commits), func(i int) bool { return c.commits[i].term > made.term })
+// recordCommit records a newly committed log prefix. It checks Leader Completeness for the leaders
+// of later terms that were elected before this commit happened.
+func (c *Checker) recordCommit(e *trace.Event, committed commit) {
+	from := sort.Search(len(c.commits), func(i int) bool { return c.commits[i].term > committed.term })
 	switch {
-	case from > 0 && begins(c.commits[from-1].log, made.log):
-		return // it is known
-	case from > 0 && !begins(made.log, c.commits[from-1].log):
-		if c.torn == nil || c.torn.term > made.term {
-			torn := made
-			c.torn = &torn
+	case from > 0 && hasPrefix(c.commits[from-1].log, committed.log):
+		return // An earlier commit already covers this prefix.
+	case from > 0 && !hasPrefix(committed.log, c.commits[from-1].log):
+		if c.conflictingCommit == nil || c.conflictingCommit.term > committed.term {
+			conflicting := committed
+			c.conflictingCommit = &conflicting
 		}
 	default:
 		to := from
-		for to < len(c.commits) && begins(made.log, c.commits[to].log) {
+		for to < len(c.commits) && hasPrefix(committed.log, c.commits[to].log) {
 			to++
 		}
-		if from > 0 && c.commits[from-1].term == made.term {
+		if from > 0 && c.commits[from-1].term == committed.term {
 			from--
 		}
-		c.commits = slices.Replace(c.commits, from, to, made)
+		c.commits = slices.Replace(c.commits, from, to, committed)
 	}
-	for i := len(c.leaders) - 1; i >= 0 && c.leaders[i].term > made.term; i-- {
-		c.mustHold(e, &c.leaders[i], &made)
+	for i := len(c.leaders) - 1; i >= 0 && c.leaders[i].term > committed.term; i-- {
+		c.checkCompleteness(e, &c.leaders[i], &committed)
 	}
 }
 
-// begins reports whether a log begins with another one.
-func begins(log, with []slot) bool {
-	n := len(with)
-	return n == 0 || n <= len(log) && log[n-1].chain == with[n-1].chain
+// hasPrefix reports whether log begins with prefix.
+func hasPrefix(log, prefix []logEntry) bool {
+	n := len(prefix)
+	return n == 0 || n <= len(log) && log[n-1].prefixDigest == prefix[n-1].prefixDigest
 }
 
-// mustHold checks that a leader had what was committed when it took office: later it
-// only adds entries of its own.
-func (c *Checker) mustHold(e *trace.Event, l *leader, made *commit) {
-	if begins(l.log, made.log) {
+// checkCompleteness reports a Leader Completeness violation unless the leader l had the committed
+// entries when it was elected. Its log at that time is sufficient, because a leader only appends
+// entries of its own term.
+func (c *Checker) checkCompleteness(e *trace.Event, l *leader, committed *commit) {
+	if hasPrefix(l.log, committed.log) {
 		return
 	}
 	c.report(LeaderCompleteness, e, func(f *Finding) {
 		f.Nodes = []raft.NodeID{l.node}
-		if made.node != l.node {
-			f.Nodes = append(f.Nodes, made.node)
+		if committed.node != l.node {
+			f.Nodes = append(f.Nodes, committed.node)
 		}
-		at := len(made.log) - 1
-		entry := EntryID{raft.Index(at + 1), made.log[at].term}
+		at := len(committed.log) - 1
+		entry := EntryID{raft.Index(at + 1), committed.log[at].term}
 		f.Entries = []EntryID{entry}
-		lacks := "lacks entry " + entry.String()
-		if at < len(l.log) && l.log[at].digest == made.log[at].digest {
-			lacks = fmt.Sprintf("has entry %s, but lacks one before it,", entry)
+		missing := "is missing entry " + entry.String()
+		if at < len(l.log) && l.log[at].digest == committed.log[at].digest {
+			missing = fmt.Sprintf("has entry %s but is missing an earlier entry", entry)
 		}
-		how := "committed"
-		if made.spread {
-			how = "got to a majority"
+		verb := "committed"
+		if committed.byReplication {
+			verb = "replicated to a majority"
 		}
-		f.Text = fmt.Sprintf("%s, leader of term %d, %s which %s %s in term %d at event %d",
-			l.node, l.term, lacks, made.node, how, made.term, made.event)
+		f.Text = fmt.Sprintf("%s, leader of term %d, %s, which %s %s in term %d at event %d",
+			l.node, l.term, missing, committed.node, verb, committed.term, committed.event)
 	})
 }

@@ -8,11 +8,12 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Invariant is one property that holds at all times.
+// Invariant is a safety property that Raft guarantees at all times. Invariant names appear in
+// scenario files and must not change.
 type Invariant uint8
 
-// The invariants: the five of Figure 3, three that Figure 2 states of single
-// servers, and what clients see of all that (§8).
+// The invariants are the five properties in Figure 3 of the Raft paper, three per-node properties
+// from Figure 2, and linearizability as seen by clients (§8).
 const (
 	ElectionSafety Invariant = iota
 	LeaderAppendOnly
@@ -23,49 +24,51 @@ const (
 	CommitNeverGoesBack
 	StateNeverGoesBack
 	Linearizable
-	invariants
+	numInvariants
 )
 
 // Invariants lists every invariant.
-var Invariants = [invariants]Invariant{ElectionSafety, LeaderAppendOnly, LogMatching,
+var Invariants = [numInvariants]Invariant{ElectionSafety, LeaderAppendOnly, LogMatching,
 	LeaderCompleteness, StateMachineSafety, TermsNeverGoBack, CommitNeverGoesBack, StateNeverGoesBack, Linearizable}
 
-var texts = [invariants]struct{ name, section, statement, breach string }{
+var invariantTexts = [numInvariants]struct{ name, section, statement, violation string }{
 	{"Election Safety", "§5.2", "At most one leader can be elected in a given term.",
-		"two servers lead the same term"},
+		"two nodes become leader in the same term"},
 	{"Leader Append-Only", "§5.3", "A leader never overwrites or deletes entries in its log; it only appends new entries.",
-		"a leader changes or removes entries of its own log"},
+		"a leader overwrites or deletes entries in its own log"},
 	{"Log Matching", "§5.3", "If two logs contain an entry with the same index and term, then the logs are identical in all entries up through the given index.",
-		"two logs have the same entry, and differ before it"},
+		"two logs contain the same entry but differ before it"},
 	{"Leader Completeness", "§5.4", "If a log entry is committed in a given term, then that entry will be present in the logs of the leaders for all higher-numbered terms.",
-		"a leader lacks an entry that was committed"},
-	{"State Machine Safety", "§5.4.3", "If a server has applied a log entry at a given index to its state machine, no other server will ever apply a different log entry for the same index.",
-		"two servers apply different entries at the same index"},
-	{"Terms Never Go Back", "§5.1", "A server's currentTerm increases monotonically, across crashes too.",
-		"a server’s term goes back"},
-	{"Commit Never Goes Back", "Figure 2", "A running server's commitIndex increases monotonically.",
-		"a running server’s commit index goes back"},
-	{"State Never Goes Back", "Figure 2, §7", "A running server's state machine changes only when it applies the entries that come next.",
-		"a running server’s state machine skips entries, or loses some"},
+		"a leader is missing a committed entry"},
+	{"State Machine Safety", "§5.4.3", "If a node has applied a log entry at a given index to its state machine, no other node will ever apply a different log entry for the same index.",
+		"two nodes apply different entries at the same index"},
+	{"Terms Never Go Back", "§5.1", "A node's currentTerm never decreases, even across crashes.",
+		"a node’s term decreases"},
+	{"Commit Never Goes Back", "Figure 2", "A node's commitIndex never decreases while the node is running.",
+		"a running node’s commit index decreases"},
+	{"State Never Goes Back", "Figure 2, §7", "A running node's state machine changes only by applying the next log entries in order.",
+		"a running node’s state machine skips or loses entries"},
 	{"Linearizable", "§8", "Each operation appears to execute instantaneously, exactly once, at some point between its invocation and its response.",
-		"clients are told what contradicts itself"},
+		"clients receive responses that are not linearizable"},
 }
 
 // String returns the invariant's name.
-func (i Invariant) String() string { return texts[i].name }
+func (i Invariant) String() string { return invariantTexts[i].name }
 
-// Section returns the place in the paper that states the invariant.
-func (i Invariant) Section() string { return texts[i].section }
+// Section returns the section or figure of the Raft paper that states the invariant.
+func (i Invariant) Section() string { return invariantTexts[i].section }
 
-// Statement returns what the invariant says, in one sentence.
-func (i Invariant) Statement() string { return texts[i].statement }
+// Statement returns the invariant's definition as one sentence.
+func (i Invariant) Statement() string { return invariantTexts[i].statement }
 
-// Breach returns what happens when the invariant breaks, as the question of whether it can does: "two servers lead the same term".
-func (i Invariant) Breach() string { return texts[i].breach }
+// ViolationClause describes a violation of the invariant as a lowercase clause for use in a
+// sentence, such as "two nodes become leader in the same term".
+func (i Invariant) ViolationClause() string { return invariantTexts[i].violation }
 
-// InvariantNamed returns the invariant with this name.
-func InvariantNamed(name string) (Invariant, error) {
-	names := make([]string, invariants)
+// InvariantByName returns the invariant with the given name. If there is none, the error lists the
+// valid names.
+func InvariantByName(name string) (Invariant, error) {
+	names := make([]string, numInvariants)
 	for i, v := range Invariants {
 		if v.String() == name {
 			return v, nil
@@ -75,55 +78,55 @@ func InvariantNamed(name string) (Invariant, error) {
 	return 0, fmt.Errorf("unknown invariant %q: the invariants are %s", name, strings.Join(names, ", "))
 }
 
-// EntryID names an entry of a log.
+// EntryID identifies a log entry by its index and term.
 type EntryID struct {
 	Index raft.Index
 	Term  raft.Term
 }
 
-// String returns the entry as every note writes it: "3/t2".
+// String formats the entry as index and term, such as "3/t2".
 func (e EntryID) String() string { return fmt.Sprintf("%d/t%d", e.Index, e.Term) }
 
-// Violation tells how an invariant was first broken.
+// Violation describes the first time that an invariant was violated in a run.
 type Violation struct {
 	Invariant Invariant
 	Finding
 }
 
-// String returns the whole violation as one sentence.
+// String describes the violation in one sentence.
 func (v Violation) String() string {
-	return fmt.Sprintf("%s (%s) is broken at %s", v.Invariant, v.Invariant.Section(), v.Finding)
+	return fmt.Sprintf("%s (%s) is violated at %s", v.Invariant, v.Invariant.Section(), v.Finding)
 }
 
-// Finding is what the checker has found at an event.
+// Finding holds the details of a [Violation] or a [Warning].
 type Finding struct {
-	Event   int // its Seq
-	Nodes   []raft.NodeID
-	Entries []EntryID
-	Asked   []int  // the events at which clients asked what contradicts itself
-	Text    string // what happened, in words
-	// Cause is the Seq of the last intervention from outside the protocol that came
-	// before: at one of the nodes if there was one, else anywhere. 0 if there was none.
-	Cause int
-	Means trace.Kind // of the intervention: an edit, the wiping of a disk, or a crash in which that lost entries
-	Count int        // events so far at which the same was found, this one included
+	Event    int // Event is the Seq of the event at which the problem was detected.
+	Nodes    []raft.NodeID
+	Entries  []EntryID
+	Requests []int  // Requests holds the Seqs of the client requests involved in a linearizability violation.
+	Text     string // Text describes the problem to the user.
+	// Cause is the Seq of the latest earlier intervention from outside the protocol, or 0 if there
+	// was none. An intervention on one of Nodes takes precedence over one elsewhere.
+	Cause     int
+	CauseKind trace.Kind // CauseKind is the kind of the Cause event, which is Edit, Wipe or Crash.
+	Count     int        // Count is the number of events with the same problem so far, including the first.
 
-	latest int // of these events
+	lastEvent int // lastEvent is the Seq of the latest event included in Count.
 }
 
-// String returns where it was found and what happened, for the end of a sentence.
+// String formats the event number, the description and the cause, for use at the end of a sentence.
 func (f Finding) String() string {
 	s := fmt.Sprintf("event %d: %s", f.Event, f.Text)
 	if f.Cause > 0 {
-		s += fmt.Sprintf(", after the %s at event %d", f.Means, f.Cause)
+		s += fmt.Sprintf(", after the %s at event %d", f.CauseKind, f.Cause)
 	}
 	return s
 }
 
-// again counts that the same was found at an event.
-func (f *Finding) again(event int) {
-	if f.latest != event {
-		f.latest = event
+// countOccurrence increments Count, at most once per event.
+func (f *Finding) countOccurrence(event int) {
+	if f.lastEvent != event {
+		f.lastEvent = event
 		f.Count++
 	}
 }

@@ -8,95 +8,98 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Lemma is a step of the proof that the invariants hold. Where one does not hold,
-// nothing is broken yet, but an invariant can break.
+// Lemma is an intermediate property in Raft's safety proof. A failed lemma is not yet a safety
+// violation, but it makes one possible.
 type Lemma uint8
 
-// The lemmas.
+// These are the lemmas that the checker monitors. [Lemma.Statement] defines each of them.
 const (
 	OneVote Lemma = iota
 	ElectedByMajority
 	CommittedIsStored
 	MatchIsStored
 	NextAboveMatch
-	lemmas
+	numLemmas
 )
 
 // Lemmas lists every lemma.
-var Lemmas = [lemmas]Lemma{OneVote, ElectedByMajority, CommittedIsStored, MatchIsStored, NextAboveMatch}
+var Lemmas = [numLemmas]Lemma{OneVote, ElectedByMajority, CommittedIsStored, MatchIsStored, NextAboveMatch}
 
-var lemmaTexts = [lemmas]struct{ name, section, statement string }{
-	{"One Vote Per Term", "§5.2", "A server votes for at most one candidate in a term."},
-	{"Elected By a Majority", "§5.2", "A majority of the voters has voted for a leader in its term."},
-	{"Committed Is Stored", "§5.3", "A majority of the voters stores what a server takes for committed."},
-	{"Match Is Stored", "§5.3", "A follower stores its leader's log up to the matchIndex that the leader has for it."},
+var lemmaTexts = [numLemmas]struct{ name, section, statement string }{
+	{"One Vote Per Term", "§5.2", "A node votes for at most one candidate per term."},
+	{"Elected By a Majority", "§5.2", "Every leader has received votes from a majority of the voters in its term."},
+	{"Committed Is Stored", "§5.3", "Every entry that a node considers committed is stored on a majority of the voters."},
+	{"Match Is Stored", "§5.3", "A follower's log matches the leader's log up to the leader's matchIndex for that follower."},
 	{"Next Is Above Match", "Figure 2", "A leader's nextIndex for a follower is greater than its matchIndex."},
 }
 
 // String returns the lemma's name.
 func (l Lemma) String() string { return lemmaTexts[l].name }
 
-// Section returns the place in the paper that the lemma is from.
+// Section returns the section or figure of the Raft paper that the lemma comes from.
 func (l Lemma) Section() string { return lemmaTexts[l].section }
 
-// Statement returns what the lemma says, in one sentence.
+// Statement returns the lemma's definition as one sentence.
 func (l Lemma) Statement() string { return lemmaTexts[l].statement }
 
-// Warning tells how a lemma first did not hold.
+// Warning describes the first time that a lemma failed in a run.
 type Warning struct {
 	Lemma Lemma
 	Finding
 }
 
-// String returns the whole warning as one sentence.
+// String describes the warning in one sentence.
 func (w Warning) String() string {
 	return fmt.Sprintf("%s (%s) does not hold at %s", w.Lemma, w.Lemma.Section(), w.Finding)
 }
 
-// warn counts a lemma that does not hold; the first time is kept, described by tell.
-func (c *Checker) warn(l Lemma, e *trace.Event, tell func(*Finding)) {
-	for i := range c.warned {
-		if c.warned[i].Lemma == l {
-			c.warned[i].again(e.Seq)
+// warn counts a failure of the lemma l at event e. For the lemma's first failure, it calls describe
+// to fill in the details.
+func (c *Checker) warn(l Lemma, e *trace.Event, describe func(*Finding)) {
+	for i := range c.warnings {
+		if c.warnings[i].Lemma == l {
+			c.warnings[i].countOccurrence(e.Seq)
 			return
 		}
 	}
-	c.warned = append(c.warned, Warning{l, c.find(e, tell)})
+	c.warnings = append(c.warnings, Warning{l, c.newFinding(e, describe)})
 }
 
-// vote is a vote that a server granted.
+// vote is a vote that a node granted to a candidate in a term.
 type vote struct {
 	term      raft.Term
 	candidate raft.NodeID
 }
 
-// countVotes notes the votes that the event's server grants: to others by its
-// replies, and to itself when it becomes a candidate.
-func (c *Checker) countVotes(e *trace.Event, was, n *node) {
-	// A vote for itself counts once it is on disk: until then nobody knows of it.
+// recordVotes records the votes that the event's node grants, either to others in RequestVote
+// replies or to itself when it becomes a candidate.
+func (c *Checker) recordVotes(e *trace.Event, old, n *node) {
+	// A node's vote for itself counts only once it is durable, because no other node can learn of
+	// it earlier.
 	campaigns := n.role == raft.Candidate || n.role == raft.Leader
-	is, before := n.promised(), was.promised()
-	if (campaigns || is != (vote{n.term, n.votedFor}) || before != (vote{was.term, was.votedFor})) && is.candidate == e.Node && is.term != before.term {
-		c.voted(e, e.Node, is)
+	durable, before := n.durableVote(), old.durableVote()
+	if (campaigns || durable != (vote{n.term, n.votedFor}) || before != (vote{old.term, old.votedFor})) && durable.candidate == e.Node && durable.term != before.term {
+		c.recordVote(e, e.Node, durable)
 	}
 	for i := range e.Created {
 		if m := &e.Created[i]; m.Type == raft.RequestVoteReply && m.OK {
-			c.voted(e, m.From, vote{m.Term, m.To})
+			c.recordVote(e, m.From, vote{m.Term, m.To})
 		}
 	}
 }
 
-// promised returns the vote that a crash leaves.
-func (n *node) promised() vote {
+// durableVote returns the term and vote that would survive a crash of the node.
+func (n *node) durableVote() vote {
 	if n.disk.Writes > 0 {
 		return vote{n.disk.Term, n.disk.VotedFor}
 	}
 	return vote{n.term, n.votedFor}
 }
 
-// voted notes a vote, which may be known already. One Vote Per Term.
-func (c *Checker) voted(e *trace.Event, by raft.NodeID, v vote) {
-	n := &c.nodes[by]
+// recordVote records that the node voter granted v, ignoring repeats, and checks the lemma One Vote
+// Per Term.
+func (c *Checker) recordVote(e *trace.Event, voter raft.NodeID, v vote) {
+	n := &c.nodes[voter]
 	after := sort.Search(len(n.votes), func(i int) bool { return n.votes[i].term > v.term })
 	for i := after - 1; i >= 0 && n.votes[i].term == v.term; i-- {
 		if n.votes[i] == v {
@@ -105,16 +108,16 @@ func (c *Checker) voted(e *trace.Event, by raft.NodeID, v vote) {
 	}
 	if after > 0 && n.votes[after-1].term == v.term {
 		c.warn(OneVote, e, func(f *Finding) {
-			f.Text = fmt.Sprintf("%s votes for %s in term %d, in which it has voted for %s", by, v.candidate, v.term, n.votes[after-1].candidate)
+			f.Text = fmt.Sprintf("%s votes for %s in term %d, but it already voted for %s in that term", voter, v.candidate, v.term, n.votes[after-1].candidate)
 		})
 	}
-	n.votes = insert(n.votes, after, v)
+	n.votes = insertShared(n.votes, after, v)
 }
 
-// checkElection looks who voted for a new leader. Elected By a Majority.
+// checkElection checks the lemma Elected By a Majority for the new leader n.
 func (c *Checker) checkElection(e *trace.Event, n *node) {
 	v := vote{n.term, e.Node}
-	votes := c.those(func(voter *node) bool {
+	votes := c.nodesWhere(func(voter *node) bool {
 		i := sort.Search(len(voter.votes), func(i int) bool { return voter.votes[i].term >= v.term })
 		for i < len(voter.votes) && voter.votes[i].term == v.term && voter.votes[i] != v {
 			i++
@@ -122,51 +125,52 @@ func (c *Checker) checkElection(e *trace.Event, n *node) {
 		return i < len(voter.votes) && voter.votes[i] == v
 	})
 	if n.disk.Writes > 0 {
-		votes = votes.With(e.Node) // its own may still be on the way to the disk
+		votes = votes.With(e.Node) // The leader's vote for itself may not be durable yet.
 	}
-	if !n.servers.IsQuorum(votes) {
+	if !n.config.IsQuorum(votes) {
 		c.warn(ElectedByMajority, e, func(f *Finding) {
-			f.Text = fmt.Sprintf("%s leads term %d, but got the votes of %d of %d voters", e.Node, n.term, (votes & n.servers.Voters).Len(), n.servers.Voters.Len())
+			f.Text = fmt.Sprintf("%s becomes leader of term %d with votes from only %d of %d voters", e.Node, n.term, (votes & n.config.Voters).Len(), n.config.Voters.Len())
 		})
 	}
 }
 
-// those returns the servers of which is is true.
-func (c *Checker) those(is func(*node) bool) raft.NodeSet {
+// nodesWhere returns the set of nodes that satisfy the predicate match.
+func (c *Checker) nodesWhere(match func(*node) bool) raft.NodeSet {
 	var found raft.NodeSet
-	for id := raft.NodeID(1); id <= c.last; id++ {
-		if is(&c.nodes[id]) {
+	for id := raft.NodeID(1); id <= c.maxID; id++ {
+		if match(&c.nodes[id]) {
 			found = found.With(id)
 		}
 	}
 	return found
 }
 
-// checkCommit looks who stores what the server takes for committed up to the index.
-// Committed Is Stored.
+// checkCommit checks the lemma Committed Is Stored for a node whose commitIndex has advanced to
+// index.
 func (c *Checker) checkCommit(e *trace.Event, n *node, index raft.Index) {
-	copies := c.those(func(voter *node) bool { return begins(voter.log, n.log[:index]) })
-	if !c.someQuorum(n, index, copies) {
+	replicas := c.nodesWhere(func(voter *node) bool { return hasPrefix(voter.log, n.log[:index]) })
+	if !c.isQuorumAt(n, index, replicas) {
 		c.warn(CommittedIsStored, e, func(f *Finding) {
 			f.Entries = []EntryID{{index, n.log[index-1].term}}
-			f.Text = fmt.Sprintf("%s takes entry %s for committed, but it is stored by %d of %d voters", e.Node, f.Entries[0], (copies & n.servers.Voters).Len(), n.servers.Voters.Len())
+			f.Text = fmt.Sprintf("%s considers entry %s committed, but it is stored on only %d of %d voters", e.Node, f.Entries[0], (replicas & n.config.Voters).Len(), n.config.Voters.Len())
 		})
 	}
 }
 
-// someQuorum reports whether the servers are a majority of those that were the servers when
-// the entry at the index was committed: those that some log names there, or later.
-func (c *Checker) someQuorum(n *node, index raft.Index, copies raft.NodeSet) bool {
-	if n.servers.IsQuorum(copies) {
+// isQuorumAt reports whether replicas is a quorum of any configuration that could have committed
+// the entry at index. Those are n's current configuration and the configurations in effect at or
+// after index in any node's log.
+func (c *Checker) isQuorumAt(n *node, index raft.Index, replicas raft.NodeSet) bool {
+	if n.config.IsQuorum(replicas) {
 		return true
 	}
-	for id := raft.NodeID(1); id <= c.last; id++ {
-		named := c.nodes[id].named
-		for i := len(named) - 1; i >= 0; i-- {
-			if named[i].servers.IsQuorum(copies) {
+	for id := raft.NodeID(1); id <= c.maxID; id++ {
+		configs := c.nodes[id].configEntries
+		for i := len(configs) - 1; i >= 0; i-- {
+			if configs[i].config.IsQuorum(replicas) {
 				return true
 			}
-			if named[i].index <= index {
+			if configs[i].index <= index {
 				break
 			}
 		}
@@ -174,21 +178,21 @@ func (c *Checker) someQuorum(n *node, index raft.Index, copies raft.NodeSet) boo
 	return false
 }
 
-// checkProgress looks whether what a leader knows of a follower is still true, after
-// the event has changed one or the other.
+// checkProgress rechecks a leader's nextIndex and matchIndex after an event that changes them or
+// truncates a follower's log.
 func (c *Checker) checkProgress(e *trace.Event, n *node) {
 	for _, change := range e.Changes {
 		switch change.Field {
 		case trace.NextIndex, trace.MatchIndex:
 			if n.role != raft.Leader {
-				continue // it stepped down, and forgets them
+				continue // The node stepped down and is clearing its leader state.
 			}
 			c.checkNext(e, change.Peer)
 			if change.Field == trace.MatchIndex {
 				c.checkMatch(e, e.Node, change.Peer)
 			}
 		case trace.LastLogIndex:
-			for id := raft.NodeID(1); id <= c.last; id++ {
+			for id := raft.NodeID(1); id <= c.maxID; id++ {
 				if c.nodes[id].role == raft.Leader {
 					c.checkMatch(e, id, e.Node)
 				}
@@ -197,7 +201,7 @@ func (c *Checker) checkProgress(e *trace.Event, n *node) {
 	}
 }
 
-// checkNext: Next Is Above Match.
+// checkNext checks the lemma Next Is Above Match for the event's leader and the given follower.
 func (c *Checker) checkNext(e *trace.Event, follower raft.NodeID) {
 	if p := c.progress[e.Node][follower]; p.NextIndex <= p.MatchIndex && p != (raft.Progress{}) {
 		c.warn(NextAboveMatch, e, func(f *Finding) {
@@ -207,15 +211,15 @@ func (c *Checker) checkNext(e *trace.Event, follower raft.NodeID) {
 	}
 }
 
-// checkMatch: Match Is Stored. A follower that is in a later term may have replaced
-// by now what it acknowledged to this leader.
+// checkMatch checks the lemma Match Is Stored. It skips a follower in a later term, which may
+// legitimately have replaced entries that it acknowledged to this leader.
 func (c *Checker) checkMatch(e *trace.Event, leader, follower raft.NodeID) {
 	l, n, match := &c.nodes[leader], &c.nodes[follower], c.progress[leader][follower].MatchIndex
-	if n.term > l.term || int(match) <= len(l.log) && begins(n.log, l.log[:match]) {
+	if n.term > l.term || int(match) <= len(l.log) && hasPrefix(n.log, l.log[:match]) {
 		return
 	}
 	c.warn(MatchIsStored, e, func(f *Finding) {
 		f.Nodes = []raft.NodeID{leader, follower}
-		f.Text = fmt.Sprintf("%s has matchIndex %d for %s, whose log is the same only up to %d", leader, match, follower, kept(n.log, l.log))
+		f.Text = fmt.Sprintf("%s has matchIndex %d for %s, but their logs match only up to index %d", leader, match, follower, commonPrefixLen(n.log, l.log))
 	})
 }

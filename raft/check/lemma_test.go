@@ -9,18 +9,18 @@ import (
 	"raftplay/raft/trace"
 )
 
-// vote makes a server grant its vote in a term.
-func (s *story) vote(by, candidate raft.NodeID, t raft.Term) {
-	s.create(trace.Handle, by, 0, raft.Message{Type: raft.RequestVoteReply, From: by, To: candidate, Term: t, OK: true})
+// vote makes the node by grant its vote to candidate in term t.
+func (s *fixture) vote(by, candidate raft.NodeID, t raft.Term) {
+	s.createMessage(trace.Handle, by, 0, raft.Message{Type: raft.RequestVoteReply, From: by, To: candidate, Term: t, OK: true})
 }
 
-// campaign makes a server a candidate in a term.
-func (s *story) campaign(node raft.NodeID, t uint64) {
-	s.tell(trace.Timeout, node, set(role, uint64(raft.Candidate), term, t, votedFor, uint64(node)))
+// campaign makes a node a candidate in term t.
+func (s *fixture) campaign(node raft.NodeID, t uint64) {
+	s.addEvent(trace.Timeout, node, set(role, uint64(raft.Candidate), term, t, votedFor, uint64(node)))
 }
 
-// elect makes a server the leader of term 1, with the votes of the first three.
-func (s *story) elect(node raft.NodeID) {
+// elect makes a node the leader of term 1, with votes from N-1, N-2 and N-3.
+func (s *fixture) elect(node raft.NodeID) {
 	s.campaign(node, 1)
 	for id := raft.NodeID(1); id <= 3; id++ {
 		s.vote(id, node, 1)
@@ -28,13 +28,13 @@ func (s *story) elect(node raft.NodeID) {
 	s.handle(node, set(role, leader))
 }
 
-// follows is what a leader knows of a follower.
-func follows(peer raft.NodeID, next, match uint64) []trace.Change {
+// progress returns the changes that set a leader's nextIndex and matchIndex for peer.
+func progress(peer raft.NodeID, next, match uint64) []trace.Change {
 	return []trace.Change{{Field: trace.NextIndex, Peer: peer, Value: next}, {Field: trace.MatchIndex, Peer: peer, Value: match}}
 }
 
-// warns fails unless these are all warnings, in this order.
-func (s *story) warns(t *testing.T, want ...string) {
+// wantWarnings fails the test unless the checker has exactly the given warnings, in that order.
+func (s *fixture) wantWarnings(t *testing.T, want ...string) {
 	t.Helper()
 	var got []string
 	for _, w := range s.Warnings() {
@@ -45,66 +45,65 @@ func (s *story) warns(t *testing.T, want ...string) {
 	}
 }
 
-// A vote that is granted again, to the same candidate or in another term, is a
-// server's right; a second one in a term is not, and breaks nothing yet.
+// A node may repeat a vote or vote again in another term. Voting for two candidates in one term
+// causes a warning but not a violation.
 func TestWarnsOfASecondVote(t *testing.T) {
-	s := newStory()
+	s := newFixture()
 	s.vote(1, 2, 3)
 	s.vote(1, 2, 3)
 	s.vote(1, 4, 4)
 	s.campaign(1, 5)
 	s.vote(2, 1, 5)
-	s.warns(t)
+	s.wantWarnings(t)
 	s.vote(1, 3, 3)
 	s.vote(1, 2, 5)
-	s.warns(t, "One Vote Per Term (§5.2) does not hold at event 6: N-1 votes for N-3 in term 3, in which it has voted for N-2")
+	s.wantWarnings(t, "One Vote Per Term (§5.2) does not hold at event 6: N-1 votes for N-3 in term 3, but it already voted for N-2 in that term")
 	if w := s.Warnings()[0]; w.Count != 2 {
-		t.Errorf("counted %d times, not 2: a candidate has voted for itself", w.Count)
+		t.Errorf("Count = %d, want 2 because a candidate's vote for itself counts", w.Count)
 	}
-	s.want(t)
+	s.wantViolations(t)
 }
 
-// Neither a rejection is a vote, nor that entries are accepted, nor a term that a crash
-// takes back to one in which somebody else was voted for.
-func TestWhatIsNoVote(t *testing.T) {
-	s := newStory()
+// A rejected vote request, a successful AppendEntries reply, and a crash that reverts to an earlier
+// term do not count as votes.
+func TestOnlyGrantedVotesCount(t *testing.T) {
+	s := newFixture()
 	s.vote(1, 2, 1)
-	s.create(trace.Handle, 1, 0, raft.Message{Type: raft.RequestVoteReply, From: 1, To: 3, Term: 1})
-	s.create(trace.Handle, 1, 0, raft.Message{Type: raft.AppendEntriesReply, From: 1, To: 3, Term: 1, OK: true})
+	s.createMessage(trace.Handle, 1, 0, raft.Message{Type: raft.RequestVoteReply, From: 1, To: 3, Term: 1})
+	s.createMessage(trace.Handle, 1, 0, raft.Message{Type: raft.AppendEntriesReply, From: 1, To: 3, Term: 1, OK: true})
 	s.campaign(1, 2)
-	s.tell(trace.Crash, 1, set(role, follow, term, 1))
-	s.warns(t)
+	s.addEvent(trace.Crash, 1, set(role, follower, term, 1))
+	s.wantWarnings(t)
 }
 
-// A crash loses no vote; a disk that is lost does, and is named.
-func TestASecondVoteAfterALostDiskNamesIt(t *testing.T) {
-	s := newStory()
+// A second vote after a disk wipe reports the wipe as its cause.
+func TestSecondVoteAfterWipeReportsCause(t *testing.T) {
+	s := newFixture()
 	s.vote(1, 2, 3)
-	s.tell(trace.Wipe, 1, set(term, 0))
+	s.addEvent(trace.Wipe, 1, set(term, 0))
 	s.vote(1, 3, 3)
-	s.warns(t, "One Vote Per Term (§5.2) does not hold at event 3: N-1 votes for N-3 in term 3, in which it has voted for N-2, after the wipe at event 2")
+	s.wantWarnings(t, "One Vote Per Term (§5.2) does not hold at event 3: N-1 votes for N-3 in term 3, but it already voted for N-2 in that term, after the wipe at event 2")
 }
 
-// Votes of the leader's own term count, and no others.
+// Only votes cast for the leader in its own term count toward its majority.
 func TestWarnsOfALeaderWithoutAMajority(t *testing.T) {
-	s := newStory()
+	s := newFixture()
 	s.campaign(1, 2)
 	s.vote(2, 1, 2)
 	s.vote(3, 1, 2)
 	s.handle(1, set(role, leader))
-	s.warns(t)
+	s.wantWarnings(t)
 	s.campaign(4, 3)
 	s.vote(2, 4, 3)
 	s.vote(3, 1, 3)
 	s.vote(5, 4, 2)
 	s.handle(4, set(role, leader))
-	s.warns(t, "Elected By a Majority (§5.2) does not hold at event 9: N-4 leads term 3, but got the votes of 2 of 5 voters")
+	s.wantWarnings(t, "Elected By a Majority (§5.2) does not hold at event 9: N-4 becomes leader of term 3 with votes from only 2 of 5 voters")
 }
 
-// A candidate votes for itself in each term anew, and a server that votes twice has
-// voted for both.
+// A candidate votes for itself again in each term, and both votes of a node that votes twice count.
 func TestEveryVoteOfTheTermCounts(t *testing.T) {
-	s := newStory()
+	s := newFixture()
 	s.campaign(1, 2)
 	s.campaign(1, 3)
 	s.vote(2, 4, 3)
@@ -116,16 +115,17 @@ func TestEveryVoteOfTheTermCounts(t *testing.T) {
 	}
 }
 
-// A follower that believes too much warns before it applies it.
+// Committing an entry that a majority does not store causes a warning, even before the entry is
+// applied.
 func TestWarnsOfACommitThatNoMajorityStores(t *testing.T) {
-	s := newStory()
+	s := newFixture()
 	s.handle(1, nil, entry(1, "a"), entry(1, "b"))
 	s.handle(2, nil, entry(1, "a"), entry(1, "b"))
 	s.handle(3, nil, entry(1, "a"), entry(2, "c"))
 	s.handle(1, set(commit, 1))
-	s.warns(t)
+	s.wantWarnings(t)
 	s.handle(1, set(commit, 2))
-	s.warns(t, "Committed Is Stored (§5.3) does not hold at event 5: N-1 takes entry 2/t1 for committed, but it is stored by 2 of 5 voters")
+	s.wantWarnings(t, "Committed Is Stored (§5.3) does not hold at event 5: N-1 considers entry 2/t1 committed, but it is stored on only 2 of 5 voters")
 	if w := s.Warnings()[0]; !slices.Equal(w.Entries, []check.EntryID{{Index: 2, Term: 1}}) {
 		t.Errorf("%+v", w)
 	}
@@ -133,65 +133,65 @@ func TestWarnsOfACommitThatNoMajorityStores(t *testing.T) {
 
 func TestWarnsOfAMatchIndexThatIsNotStored(t *testing.T) {
 	two := []raft.Entry{entry(1, "a"), entry(1, "b")}
-	const up = "Match Is Stored (§5.3) does not hold at event "
+	const prefix = "Match Is Stored (§5.3) does not hold at event "
 	for name, c := range map[string]struct {
-		then func(s *story)
+		then func(s *fixture)
 		want []string
 	}{
-		"it is stored": {func(s *story) {
-			s.handle(1, follows(2, 3, 2))
+		"follower has the entry": {func(s *fixture) {
+			s.handle(1, progress(2, 3, 2))
 		}, nil},
-		"it is not": {func(s *story) {
-			s.handle(1, follows(3, 3, 2)[:1])
-			s.handle(1, follows(3, 3, 2)[1:])
-		}, []string{up + "10: N-1 has matchIndex 2 for N-3, whose log is the same only up to 1"}},
-		"it is not even in the leader's log": {func(s *story) {
-			s.handle(1, follows(2, 4, 3))
-		}, []string{up + "9: N-1 has matchIndex 3 for N-2, whose log is the same only up to 2"}},
-		"the follower removes it": {func(s *story) {
-			s.handle(1, follows(2, 3, 2))
+		"follower lacks the entry": {func(s *fixture) {
+			s.handle(1, progress(3, 3, 2)[:1])
+			s.handle(1, progress(3, 3, 2)[1:])
+		}, []string{prefix + "10: N-1 has matchIndex 2 for N-3, but their logs match only up to index 1"}},
+		"matchIndex is beyond the leader's log": {func(s *fixture) {
+			s.handle(1, progress(2, 4, 3))
+		}, []string{prefix + "9: N-1 has matchIndex 3 for N-2, but their logs match only up to index 2"}},
+		"follower truncates the entry": {func(s *fixture) {
+			s.handle(1, progress(2, 3, 2))
 			s.handle(2, set(last, 1))
-		}, []string{up + "10: N-1 has matchIndex 2 for N-2, whose log is the same only up to 1"}},
-		"the follower replaces it for the leader of a later term": {func(s *story) {
-			s.handle(1, follows(2, 3, 2))
+		}, []string{prefix + "10: N-1 has matchIndex 2 for N-2, but their logs match only up to index 1"}},
+		"follower replaces the entry in a later term": {func(s *fixture) {
+			s.handle(1, progress(2, 3, 2))
 			s.handle(2, set(last, 1, term, 2), entry(2, "c"))
-			s.handle(1, follows(2, 3, 2))
+			s.handle(1, progress(2, 3, 2))
 		}, nil},
-		"the leader has stepped down": {func(s *story) {
-			s.handle(1, set(role, follow))
-			s.handle(1, follows(3, 3, 2))
+		"leader has stepped down": {func(s *fixture) {
+			s.handle(1, set(role, follower))
+			s.handle(1, progress(3, 3, 2))
 			s.handle(3, set(last, 0))
 		}, nil},
-		"a hand removes it": {func(s *story) {
-			s.handle(1, follows(2, 3, 2))
-			s.tell(trace.Edit, 2, set(last, 1))
+		"edit removes the entry": {func(s *fixture) {
+			s.handle(1, progress(2, 3, 2))
+			s.addEvent(trace.Edit, 2, set(last, 1))
 		}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newStory()
+			s := newFixture()
 			s.elect(1)
 			s.handle(1, nil, two...)
 			s.handle(2, set(term, 1), two...)
 			s.handle(3, set(term, 1), entry(1, "a"), entry(1, "x"))
 			c.then(s)
-			s.warns(t, c.want...)
+			s.wantWarnings(t, c.want...)
 			for _, w := range s.Warnings() {
 				if len(w.Nodes) != 2 || w.Nodes[0] != 1 {
-					t.Errorf("the leader and its follower are concerned, not %v", w.Nodes)
+					t.Errorf("Nodes = %v, want the leader and its follower", w.Nodes)
 				}
 			}
 		})
 	}
 }
 
-// Whichever leader it was, it hears nothing of what its follower has lost.
+// A follower that loses an acknowledged entry causes a warning, whichever node is the leader.
 func TestWarnsOfALostEntryAtEveryLeader(t *testing.T) {
 	for id := raft.NodeID(2); id <= 5; id++ {
-		s := newStory()
+		s := newFixture()
 		s.elect(id)
 		s.handle(id, nil, entry(1, "a"))
 		s.handle(1, set(term, 1), entry(1, "a"))
-		s.handle(id, follows(1, 2, 1))
+		s.handle(id, progress(1, 2, 1))
 		s.handle(1, set(last, 0))
 		if w := s.Warnings(); len(w) == 0 || w[len(w)-1].Lemma != check.MatchIsStored {
 			t.Errorf("%s: %v", id, w)
@@ -199,22 +199,23 @@ func TestWarnsOfALostEntryAtEveryLeader(t *testing.T) {
 	}
 }
 
-// A nextIndex that falls to matchIndex sends what is stored already.
+// A nextIndex at or below matchIndex causes a warning, because the leader would resend entries that
+// are already replicated.
 func TestWarnsOfANextIndexThatIsNotAboveMatchIndex(t *testing.T) {
-	s := newStory()
+	s := newFixture()
 	s.elect(1)
 	s.handle(1, nil, entry(1, "a"), entry(1, "b"))
 	s.handle(2, set(term, 1), entry(1, "a"), entry(1, "b"))
-	s.handle(1, follows(2, 3, 2))
-	s.warns(t)
-	s.handle(1, follows(2, 2, 2)[:1])
-	s.warns(t, "Next Is Above Match (Figure 2) does not hold at event 9: N-1 has nextIndex 2 and matchIndex 2 for N-2")
+	s.handle(1, progress(2, 3, 2))
+	s.wantWarnings(t)
+	s.handle(1, progress(2, 2, 2)[:1])
+	s.wantWarnings(t, "Next Is Above Match (Figure 2) does not hold at event 9: N-1 has nextIndex 2 and matchIndex 2 for N-2")
 	if nodes := s.Warnings()[0].Nodes; !slices.Equal(nodes, []raft.NodeID{1, 2}) {
-		t.Errorf("the leader and its follower are concerned, not %v", nodes)
+		t.Errorf("Nodes = %v, want the leader and its follower", nodes)
 	}
 }
 
-func TestLemmasSayWhatTheyAre(t *testing.T) {
+func TestLemmasHaveDescriptions(t *testing.T) {
 	for _, l := range check.Lemmas {
 		if l.String() == "" || l.Section() == "" || l.Statement() == "" {
 			t.Errorf("%d: %q, %q, %q", l, l, l.Section(), l.Statement())

@@ -8,48 +8,47 @@ import (
 	"raftplay/raft/trace"
 )
 
-// snapshot looks at a snapshot that the event put into the server's log. The
-// checker keeps the whole log all the same: a server that compacts its own log
-// loses nothing, and one that gets a snapshot from another has from then on the
-// entries that the snapshot stands for. They are found by their digest.
-func (c *Checker) snapshot(e *trace.Event, n *node) {
-	index, taken := e.Value(trace.SnapshotIndex)
-	if !taken {
+// checkSnapshot processes a snapshot that the event's node took or installed. The checker retains
+// complete logs, so compaction changes nothing. For an installed snapshot, it finds the log with
+// the same digest and adopts that log's entries. A snapshot that matches no log violates State
+// Machine Safety.
+func (c *Checker) checkSnapshot(e *trace.Event, n *node) {
+	index, changed := e.Value(trace.SnapshotIndex)
+	if !changed {
 		return
 	}
-	if index == 0 { // the disk was emptied
-		n.log, n.covered, n.snapshot = nil, 0, 0
-		n.forgetServers()
+	if index == 0 { // The disk was wiped.
+		n.log, n.installedUpTo, n.snapshotIndex = nil, 0, 0
+		n.truncateConfigEntries()
 		return
 	}
-	if raft.Index(index) < n.snapshot { // the last one was not on disk yet: what the log has behind the earlier one follows
+	if raft.Index(index) < n.snapshotIndex { // A crash lost the latest snapshot. The event's entries restore the rest of the log.
 		n.log = slices.Clip(n.log[:index])
-		n.covered = min(n.covered, raft.Index(index))
+		n.installedUpTo = min(n.installedUpTo, raft.Index(index))
 	}
-	n.snapshot = raft.Index(index)
+	n.snapshotIndex = raft.Index(index)
 	digest, _ := e.Value(trace.SnapshotDigest)
-	if stands(n.log, index, digest) {
+	if matchesSnapshot(n.log, index, digest) {
 		return
 	}
-	for id := raft.NodeID(1); id <= c.last; id++ {
-		if other := c.nodes[id].log; stands(other, index, digest) {
-			n.log, n.covered = other[:index:index], raft.Index(index) // no append of one reaches the other
-			n.named = c.nodes[id].named
-			n.forgetServers()
+	for id := raft.NodeID(1); id <= c.maxID; id++ {
+		if other := c.nodes[id].log; matchesSnapshot(other, index, digest) {
+			n.log, n.installedUpTo = other[:index:index], raft.Index(index) // Limit the capacity so that appends to either log do not affect the other.
+			n.configEntries = c.nodes[id].configEntries
+			n.truncateConfigEntries()
 			return
 		}
 	}
 	c.report(StateMachineSafety, e, func(f *Finding) {
 		term, _ := e.Value(trace.SnapshotTerm)
 		f.Entries = []EntryID{{raft.Index(index), raft.Term(term)}}
-		f.Text = fmt.Sprintf("%s has a snapshot up to entry %s that stands for no log that any server had", e.Node, f.Entries[0])
+		f.Text = fmt.Sprintf("%s has a snapshot through entry %s that does not match any node's log", e.Node, f.Entries[0])
 	})
-	n.log = make([]slot, index) // of which nothing is known
-	n.forgetServers()
+	n.log = make([]logEntry, index) // The covered entries are unknown, so use placeholders.
+	n.truncateConfigEntries()
 }
 
-// stands reports whether a snapshot with this digest stands for the beginning of
-// the log up to the index.
-func stands(log []slot, index, digest uint64) bool {
-	return uint64(len(log)) >= index && trace.DigestOfSnapshot(log[index-1].chain) == digest
+// matchesSnapshot reports whether the prefix of log through index has the given snapshot digest.
+func matchesSnapshot(log []logEntry, index, digest uint64) bool {
+	return uint64(len(log)) >= index && trace.DigestOfSnapshot(log[index-1].prefixDigest) == digest
 }

@@ -9,9 +9,9 @@ import (
 	"raftplay/raft/trace"
 )
 
-// compacted is a log of which a snapshot covers the entries up to the index, and
-// what the journal says of that snapshot.
-func compacted(to raft.Index, entries ...raft.Entry) []trace.Change {
+// snapshotChanges returns the journal changes for a snapshot that covers the given entries through
+// index to.
+func snapshotChanges(to raft.Index, entries ...raft.Entry) []trace.Change {
 	var l raft.Log
 	l.Append(entries...)
 	l.Compact(to, raft.StateMachine{})
@@ -20,88 +20,86 @@ func compacted(to raft.Index, entries ...raft.Entry) []trace.Change {
 		uint64(trace.SnapshotDigest), trace.DigestOfSnapshot(s.Digest))
 }
 
-var three = []raft.Entry{entry(1, "set x 1"), entry(1, "set x 2"), entry(1, "set x 3")}
+var threeEntries = []raft.Entry{entry(1, "set x 1"), entry(1, "set x 2"), entry(1, "set x 3")}
 
-// A leader that compacts its log has removed nothing from it, and the entries that
-// it no longer holds still count.
-func TestCompactionBreaksNothing(t *testing.T) {
-	s := newStory()
-	s.handle(1, set(term, 1, role, leader), three...)
-	s.handle(2, set(term, 1), three...)
+// Compaction does not violate Leader Append-Only, and compacted entries still count for Leader
+// Completeness.
+func TestCompactionViolatesNothing(t *testing.T) {
+	s := newFixture()
+	s.handle(1, set(term, 1, role, leader), threeEntries...)
+	s.handle(2, set(term, 1), threeEntries...)
 	s.handle(1, set(commit, 3, applied, 3))
-	s.handle(1, compacted(2, three...))
+	s.handle(1, snapshotChanges(2, threeEntries...))
 	s.handle(1, nil, entry(1, "set x 4"))
 	s.handle(2, set(commit, 3, applied, 3))
 	s.handle(2, set(term, 2, role, leader))
-	s.want(t)
+	s.wantViolations(t)
 	s.handle(3, set(term, 3, role, leader))
-	s.want(t, check.LeaderCompleteness)
+	s.wantViolations(t, check.LeaderCompleteness)
 }
 
-// A server that gets a snapshot has what it stands for: as a leader it lacks
-// nothing, and another entry in its log's place is noticed.
-func TestASnapshotStandsForItsEntries(t *testing.T) {
-	s := newStory()
-	s.handle(1, set(term, 1, role, leader), three...)
+// A node that installs a snapshot counts as having the entries that it covers, for both Leader
+// Completeness and Log Matching.
+func TestInstalledSnapshotCountsAsItsEntries(t *testing.T) {
+	s := newFixture()
+	s.handle(1, set(term, 1, role, leader), threeEntries...)
 	s.handle(1, set(commit, 3, applied, 3))
-	s.handle(3, set(term, 1), entry(1, "set x 1"), entry(1, "set y 9")) // never mind how
-	s.want(t, check.LogMatching)
-	s.handle(3, append(compacted(3, three...), set(applied, 3, commit, 3)...))
+	s.handle(3, set(term, 1), entry(1, "set x 1"), entry(1, "set y 9")) // N-3 starts with a conflicting entry.
+	s.wantViolations(t, check.LogMatching)
+	s.handle(3, append(snapshotChanges(3, threeEntries...), set(applied, 3, commit, 3)...))
 	s.handle(3, set(term, 2, role, leader), entry(2, "set x 4"))
-	s.handle(2, set(term, 2), three...)
-	s.want(t, check.LogMatching) // and no more
+	s.handle(2, set(term, 2), threeEntries...)
+	s.wantViolations(t, check.LogMatching) // There is no new kind of violation.
 	s.handle(2, nil, entry(2, "set x 5"))
 	if v := s.Violations()[0]; v.Count != 2 {
-		t.Errorf("the entry that differs from the one behind the snapshot was not noticed: %+v", v)
+		t.Errorf("the conflicting entry after the snapshot was not detected: %+v", v)
 	}
 }
 
-// A leader that installs a snapshot in the place of its own entries has removed
-// them.
-func TestALeaderThatInstallsASnapshotRemovesEntries(t *testing.T) {
-	s := newStory()
-	s.handle(2, set(term, 1), three...)
+// A leader that installs a snapshot over its own conflicting entries violates Leader Append-Only.
+func TestLeaderInstallingSnapshotViolatesAppendOnly(t *testing.T) {
+	s := newFixture()
+	s.handle(2, set(term, 1), threeEntries...)
 	s.handle(1, set(term, 2, role, leader), entry(1, "set x 1"), entry(2, "set y 1"), entry(2, "set y 2"), entry(2, "set y 3"))
-	s.handle(1, compacted(3, three...))
-	s.want(t, check.LeaderAppendOnly)
+	s.handle(1, snapshotChanges(3, threeEntries...))
+	s.wantViolations(t, check.LeaderAppendOnly)
 	if got := s.Violations()[0].Text; !strings.Contains(got, "removes entries 2/t2 to 4/t2") {
 		t.Error(got)
 	}
 }
 
-// A snapshot that stands for a log that nobody ever had is no snapshot of this
-// cluster's state machine.
-func TestASnapshotOfNothingIsNoticed(t *testing.T) {
-	s := newStory()
-	s.handle(1, set(term, 1, role, leader), three...)
-	s.handle(2, compacted(2, entry(1, "set x 1"), entry(1, "set z 1")))
-	s.want(t, check.StateMachineSafety)
-	if got := s.Violations()[0].Text; !strings.Contains(got, "N-2 has a snapshot up to entry 2/t1 that stands for no log") {
+// A snapshot that matches no node's log violates State Machine Safety.
+func TestUnknownSnapshotIsViolation(t *testing.T) {
+	s := newFixture()
+	s.handle(1, set(term, 1, role, leader), threeEntries...)
+	s.handle(2, snapshotChanges(2, entry(1, "set x 1"), entry(1, "set z 1")))
+	s.wantViolations(t, check.StateMachineSafety)
+	if got := s.Violations()[0].Text; !strings.Contains(got, "N-2 has a snapshot through entry 2/t1 that does not match any node's log") {
 		t.Error(got)
 	}
-	s.handle(2, nil, entry(1, "set x 3")) // what follows is still looked at, without a panic
+	s.handle(2, nil, entry(1, "set x 3")) // Later events must still be checked without a panic.
 }
 
-// A disk that is emptied loses its snapshot too, and all that it stood for.
-func TestAnEmptiedDiskHasNoSnapshot(t *testing.T) {
-	s := newStory()
-	s.handle(2, set(term, 1, role, leader), three...)
+// Wiping a disk removes the snapshot and the entries that it covered.
+func TestWipeRemovesSnapshot(t *testing.T) {
+	s := newFixture()
+	s.handle(2, set(term, 1, role, leader), threeEntries...)
 	s.handle(2, set(commit, 3, applied, 3))
-	s.handle(1, set(term, 1), three...)
-	s.handle(1, compacted(3, three...))
-	s.tell(trace.Wipe, 1, set(uint64(trace.SnapshotIndex), 0, uint64(trace.SnapshotTerm), 0, uint64(trace.SnapshotDigest), 0))
+	s.handle(1, set(term, 1), threeEntries...)
+	s.handle(1, snapshotChanges(3, threeEntries...))
+	s.addEvent(trace.Wipe, 1, set(uint64(trace.SnapshotIndex), 0, uint64(trace.SnapshotTerm), 0, uint64(trace.SnapshotDigest), 0))
 	s.handle(1, nil, entry(2, "set a 1"))
-	s.want(t)
+	s.wantViolations(t)
 	s.handle(1, set(term, 3, role, leader))
-	s.want(t, check.LeaderCompleteness)
+	s.wantViolations(t, check.LeaderCompleteness)
 }
 
-// A server that goes on behind a snapshot of another's log writes nothing into that.
-func TestASnapshotIsALogOfItsOwn(t *testing.T) {
-	s := newStory()
-	s.handle(1, set(term, 1, role, leader), three...)
-	s.handle(2, append(compacted(2, three...), set(term, 5)...), entry(5, "set y 1"))
+// Appending after an installed snapshot does not modify the log of the node that supplied it.
+func TestInstalledSnapshotDoesNotAliasSourceLog(t *testing.T) {
+	s := newFixture()
+	s.handle(1, set(term, 1, role, leader), threeEntries...)
+	s.handle(2, append(snapshotChanges(2, threeEntries...), set(term, 5)...), entry(5, "set y 1"))
 	s.handle(1, nil, entry(1, "set x 4"))
-	s.handle(3, set(term, 1), append(three[:3:3], entry(1, "set x 4"))...)
-	s.want(t)
+	s.handle(3, set(term, 1), append(threeEntries[:3:3], entry(1, "set x 4"))...)
+	s.wantViolations(t)
 }

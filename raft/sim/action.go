@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -10,51 +11,53 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Verb names an action.
+// Verb identifies the kind of an [Action]. Its string value is stored in links and data files and
+// must not change.
 type Verb string
 
-// The actions. Everything that happens in a run begins with one of them.
+// These are the action verbs. Every event after a cluster's start is caused by an action. Each
+// comment names the [Action] fields that the verb uses.
 const (
-	Deliver   Verb = "deliver"   // Message: send it if it waits in an outbox, else handle it
-	Send      Verb = "send"      // Node: send the messages of its outbox, at most Count (0: all)
-	Drop      Verb = "drop"      // Message
-	Delay     Verb = "delay"     // Message: hold it back for Ms, or until released if 0
-	Release   Verb = "release"   // Message: let a delayed one go on
-	Duplicate Verb = "duplicate" // Message
-	Reorder   Verb = "reorder"   // Message: put it behind After in the same queue
-	Timeout   Verb = "timeout"   // Node: its election timer runs out
-	Campaign  Verb = "campaign"  // Node: it starts an election whatever it has heard
-	Heartbeat Verb = "heartbeat" // Node, To: its heartbeat timer runs out, or it sends one to To alone
-	StepDown  Verb = "stepdown"  // Node: a leader or a candidate becomes a follower of its term
-	Ask       Verb = "ask"       // Node, Client, Command, Hold: a client asks
-	Retry     Verb = "retry"     // Node, Client, Request: a client sends the same request once more, to this node
-	Forget    Verb = "forget"    // Client, Request: a client gives up a request; an answer that comes late is lost
-	Crash     Verb = "crash"     // Node, Count: of its writes that wait for the disk, so many make it yet (-1: chance says how many)
-	Restart   Verb = "restart"   // Node
-	Wipe      Verb = "wipe"      // Node, while it is down: empty its disk
-	Pause     Verb = "pause"     // Node, ClockStands: it stands still, as a process that is stopped
-	Resume    Verb = "resume"    // Node: it goes on
-	SetNode   Verb = "set"       // Node, Own: it has these settings of its own from now on
-	Isolate   Verb = "isolate"   // Node, Keep: cut all its links
-	Rejoin    Verb = "rejoin"    // Node, Keep: mend all its links
-	Partition Verb = "partition" // Groups, Keep: cut all links between groups
-	Heal      Verb = "heal"      // Keep: mend all links
-	CutLink   Verb = "cut"       // Node, To, Keep: cut the directed link
-	MendLink  Verb = "mend"      // Node, To, Keep: mend the directed link
-	SetTimers Verb = "timers"    // Running: switch the timers on or off
-	SetLinks  Verb = "links"     // Links: what happens to messages sent from now on
-	EditNode  Verb = "edit"      // Node, Edit, Clear: change its state by hand
-	RunPolicy Verb = "run"       // Policy, Nodes or Order, Until, Count: move messages by rule
-	Begin     Verb = "section"   // Title: a section of a scenario begins
-	Compact   Verb = "compact"   // Node: it takes a snapshot
-	Transfer  Verb = "transfer"  // Node, To: a leader hands its office over
-	Join      Verb = "join"      // Node, To: with the rule serversAsk, a server asks a leader to take it in
-	Leave     Verb = "leave"     // Node, To: and to let it go
-	Flush     Verb = "flush"     // Node, Count: of its writes that wait for the disk, the Count-th is there (0: the oldest)
+	Deliver       Verb = "deliver"   // Deliver sends Message if it is in an outbox, and otherwise delivers it to its receiver.
+	Send          Verb = "send"      // Send sends up to Count messages from Node's outbox, or all of them if Count is 0.
+	Drop          Verb = "drop"      // Drop discards Message.
+	Delay         Verb = "delay"     // Delay postpones Message by Ms milliseconds, or holds it until a Release if Ms is 0.
+	Release       Verb = "release"   // Release makes a delayed Message deliverable again.
+	Duplicate     Verb = "duplicate" // Duplicate appends a copy of Message to the same queue.
+	Reorder       Verb = "reorder"   // Reorder moves Message behind the message After in the same queue.
+	Timeout       Verb = "timeout"   // Timeout fires Node's election timer.
+	Campaign      Verb = "campaign"  // Campaign forces Node to start an election, even if it has heard from a leader.
+	Heartbeat     Verb = "heartbeat" // Heartbeat fires Node's heartbeat timer, or sends a heartbeat only to To if To is set.
+	StepDown      Verb = "stepdown"  // StepDown turns Node from a leader or candidate into a follower of the same term.
+	Request       Verb = "ask"       // Request sends Command from Client to Node, holding the messages that Hold selects.
+	Retry         Verb = "retry"     // Retry resends Client's request number Request to Node.
+	Abandon       Verb = "forget"    // Abandon makes Client stop waiting for request number Request. A late response is lost.
+	Crash         Verb = "crash"     // Crash stops Node. Count of its unflushed writes survive, or a random number if Count is -1.
+	Restart       Verb = "restart"   // Restart boots a crashed Node from its disk.
+	Wipe          Verb = "wipe"      // Wipe erases the disk of a crashed Node.
+	Pause         Verb = "pause"     // Pause suspends Node like a stopped process. FreezeClock also stops the node's clock.
+	Resume        Verb = "resume"    // Resume continues a paused Node.
+	Override      Verb = "set"       // Override replaces Node's per-node settings with Overrides.
+	Isolate       Verb = "isolate"   // Isolate cuts every link to and from Node. See Keep.
+	Rejoin        Verb = "rejoin"    // Rejoin reconnects every link to and from Node. See Keep.
+	Partition     Verb = "partition" // Partition cuts every link between different Groups. See Keep.
+	Heal          Verb = "heal"      // Heal reconnects every link. See Keep.
+	CutLink       Verb = "cut"       // CutLink cuts the directed link from Node to To. See Keep.
+	ReconnectLink Verb = "mend"      // ReconnectLink restores the directed link from Node to To. See Keep.
+	SetTimers     Verb = "timers"    // SetTimers switches between running and manual timers according to Running.
+	SetLinks      Verb = "links"     // SetLinks applies the network settings in Links to messages sent from now on.
+	EditNode      Verb = "edit"      // EditNode overwrites Node's state with Edit and empties the queues named by Clear.
+	RunPolicy     Verb = "run"       // RunPolicy delivers messages automatically. It uses Policy, Nodes or Order, Until and Count.
+	BeginSection  Verb = "section"   // BeginSection starts a scenario section named Title.
+	Compact       Verb = "compact"   // Compact makes Node take a snapshot.
+	Transfer      Verb = "transfer"  // Transfer makes the leader Node transfer leadership to To.
+	Join          Verb = "join"      // Join makes Node ask the leader To to add it. It needs the rule nodesRequestMembership.
+	Leave         Verb = "leave"     // Leave makes Node ask the leader To to remove it. It needs the rule nodesRequestMembership.
+	Flush         Verb = "flush"     // Flush makes Node's Count-th unflushed write durable, or the oldest if Count is 0.
 )
 
-// Action is something that the world does to the cluster. Which fields have a
-// meaning depends on Do; the rest are zero.
+// Action is an external input to the cluster, such as a timeout, a message delivery or a crash. Do
+// determines which other fields are used, and the unused fields should be zero.
 type Action struct {
 	Do      Verb            `json:"do"`
 	Node    raft.NodeID     `json:"node,omitempty"`
@@ -63,51 +66,52 @@ type Action struct {
 	After   trace.MessageID `json:"after,omitempty"`
 	Ms      int64           `json:"ms,omitempty"`
 	Command string          `json:"command,omitempty"`
-	Hold    Holding         `json:"hold,omitempty"`
-	Client  raft.NodeID     `json:"client,omitempty"`  // who asks, 0: the first client
-	Request uint32          `json:"request,omitempty"` // its number among the client's, 0: the last
-	// Keep: messages on a cut link are held instead of being lost; on a
-	// mended one they go on instead of being discarded.
+	Hold    HoldMode        `json:"hold,omitempty"`
+	Client  raft.NodeID     `json:"client,omitempty"`  // Client is the client that acts. Zero selects the first client.
+	Request uint32          `json:"request,omitempty"` // Request is the client's request number. Zero selects its latest request.
+	// Keep preserves in-flight messages when links change. Cutting a link then holds its messages
+	// instead of losing them, and reconnecting a link releases its held messages instead of
+	// discarding them.
 	Keep    bool           `json:"keep,omitempty"`
-	Groups  []raft.NodeSet `json:"groups,omitempty"` // servers in none of them form one more
+	Groups  []raft.NodeSet `json:"groups,omitempty"` // Groups are the sides of a partition. Unlisted nodes form one more group.
 	Running bool           `json:"running,omitempty"`
 	Links   *Links         `json:"links,omitempty"`
 	Edit    *raft.Edit     `json:"edit,omitempty"`
 	Clear   Queues         `json:"clear,omitempty"`
 	Policy  Policy         `json:"policy,omitempty"`
-	Nodes   raft.NodeSet   `json:"nodes,omitempty"` // whose queues a policy moves, 0: all
-	Order   Order          `json:"order,omitempty"` // the same for drain and bounce, in the order of their turns
+	Nodes   raft.NodeSet   `json:"nodes,omitempty"` // Nodes limits a policy to these nodes' queues. Zero selects all nodes.
+	Order   Order          `json:"order,omitempty"` // Order is like Nodes, but also sets the turn order of Drain and RoundRobin.
 	Until   *Until         `json:"until,omitempty"`
-	Count   int            `json:"count,omitempty"` // moves at most, 0: no limit
+	Count   int            `json:"count,omitempty"` // Count is the maximum number of moves of a policy (0 is unlimited). Send, Crash and Flush also use it.
 	Title   string         `json:"title,omitempty"`
 
-	ClockStands bool          `json:"clockStands,omitempty"` // for a node that is paused, no time passes
-	Own         *NodeSettings `json:"own,omitempty"`         // nil or empty: as the others
+	FreezeClock bool          `json:"clockStands,omitempty"` // FreezeClock stops the clock of a paused node.
+	Overrides   *NodeSettings `json:"own,omitempty"`         // Overrides are per-node settings. Nil or empty restores the cluster's settings.
 
-	Unrecorded bool `json:"unrecorded,omitempty"` // its events have no rows in the trace table
+	Unrecorded bool `json:"unrecorded,omitempty"` // Unrecorded omits the action's events from the trace table.
 }
 
-// MaxTitle is the longest title of a section, in bytes. It is one line, so that a
-// scenario file can have it.
+// MaxTitle is the maximum length of a section title in bytes.
 const MaxTitle = 200
 
-// check returns an error if a text or a list is none that an action of any kind
-// can have: a run keeps its actions, so they are small.
-func (a Action) check() error {
+// validate checks the limits that apply to every verb. A run stores all its actions, so strings and
+// lists must be small, and a title must be a single line so that it can be written to a scenario
+// file.
+func (a Action) validate() error {
 	switch {
 	case len(a.Title) > MaxTitle:
-		return fmt.Errorf("the title has %d bytes: it may have %d", len(a.Title), MaxTitle)
+		return fmt.Errorf("the title is %d bytes long: the maximum is %d", len(a.Title), MaxTitle)
 	case !utf8.ValidString(a.Title) || strings.ContainsFunc(a.Title, unicode.IsControl) || strings.TrimSpace(a.Title) != a.Title:
-		return fmt.Errorf("the title %q is not one line of text, without spaces at its ends", a.Title)
+		return fmt.Errorf("the title %q must be a single line without leading or trailing spaces", a.Title)
 	case len(a.Command) > raft.MaxCommand:
 		return raft.CheckCommand(a.Command)
 	case len(a.Groups) > raft.MaxNodes:
-		return fmt.Errorf("there are %d groups: there may be %d", len(a.Groups), raft.MaxNodes)
+		return fmt.Errorf("the partition has %d groups: the maximum is %d", len(a.Groups), raft.MaxNodes)
 	}
 	switch a.Hold {
-	case HoldNone, HoldRequest, HoldAnswer, HoldBoth:
+	case HoldNone, HoldRequest, HoldResponse, HoldBoth:
 	default:
-		return fmt.Errorf("hold is %q: it must be request, answer or both", a.Hold)
+		return fmt.Errorf("hold is %q: it must be request, response or both", a.Hold)
 	}
 	switch a.Clear {
 	case NoQueue, InboxOnly, OutboxOnly, BothQueues:
@@ -115,28 +119,28 @@ func (a Action) check() error {
 		return fmt.Errorf("clear is %q: it must be inbox, outbox or both", a.Clear)
 	}
 	if a.Do != RunPolicy && (a.Policy != "" || a.Until != nil || a.Order != nil) {
-		return fmt.Errorf("a policy, its condition and its order belong to the action %q", RunPolicy)
+		return fmt.Errorf("policy, until and order are only allowed in the %q action", RunPolicy)
 	}
 	return nil
 }
 
-// Holding tells which of a client's messages wait until they are delivered by
-// hand; the others arrive at once while timers are manual, and with the links'
-// latency while they run.
-type Holding string
+// HoldMode selects whether a client's request, its response or both are held for manual delivery.
+// Messages that are not held arrive immediately while timers are manual, and after the network
+// latency while timers run.
+type HoldMode string
 
-// What can be held.
+// These hold modes hold no message, the request, the response, or both.
 const (
-	HoldNone    Holding = ""
-	HoldRequest Holding = "request"
-	HoldAnswer  Holding = "answer"
-	HoldBoth    Holding = "both"
+	HoldNone     HoldMode = ""
+	HoldRequest  HoldMode = "request"
+	HoldResponse HoldMode = "answer"
+	HoldBoth     HoldMode = "both"
 )
 
-// Queues names queues of a node.
+// Queues selects a node's inbox, its outbox or both.
 type Queues string
 
-// Queues that an edit can empty.
+// These values select the queues that an [EditNode] action empties.
 const (
 	NoQueue    Queues = ""
 	InboxOnly  Queues = "inbox"
@@ -144,42 +148,116 @@ const (
 	BothQueues Queues = "both"
 )
 
-// Policy is a rule by which messages are moved.
+// Policy is a strategy for delivering messages automatically. A policy runs as a series of moves,
+// each of which sends or delivers one message, flushes one write or fires one timer.
 type Policy string
 
-// The policies. A node that is down loses what reaches it; held messages stay.
+// These are the delivery policies. Every policy skips held messages, and a message delivered to a
+// crashed node is lost.
 const (
-	// Drain: each node in turn, by its number or in the action's order, sends all its
-	// outbox, else handles the head of its inbox, and goes on until it has neither.
+	// Drain visits the nodes in ID order, or in the action's Order. Each node sends its outbox and
+	// handles its inbox until both are empty.
 	Drain Policy = "drain"
-	// Bounce: each node in turn handles at most one message and then sends at most one.
-	Bounce Policy = "bounce"
-	// Timed: whatever is due next happens next, and time moves on to it.
+	// RoundRobin visits the nodes in turn. Each node handles at most one message and then sends at
+	// most one.
+	RoundRobin Policy = "bounce"
+	// Timed advances virtual time to the next message arrival or timer deadline and processes it.
 	Timed Policy = "timed"
-	// Random: any message that can move moves, drawn from the seed.
+	// Random picks any deliverable message, using the run's seed.
 	Random Policy = "random"
 )
 
-// Until is the condition at which a policy stops.
+// Until is the stop condition of a policy.
 type Until struct {
-	When  Condition        `json:"when"`
-	Node  raft.NodeID      `json:"node,omitempty"`  // for Elected, Committed, Applied: this one; None: any
-	Every bool             `json:"every,omitempty"` // for Committed, Applied: every server that is up
-	Index raft.Index       `json:"index,omitempty"` // for Committed, Applied
-	Type  raft.MessageType `json:"type,omitempty"`  // for Sent, Handled
-	Ms    int64            `json:"ms,omitempty"`    // for Passed, with the timed policy
+	When     Condition        `json:"when"`
+	Node     raft.NodeID      `json:"node,omitempty"`  // Node restricts the condition to one node. None matches any node.
+	AllNodes bool             `json:"every,omitempty"` // AllNodes requires Committed or Applied to hold on every running node.
+	Index    raft.Index       `json:"index,omitempty"` // Index is the log index that Committed and Applied wait for.
+	Type     raft.MessageType `json:"type,omitempty"`  // Type is the message type that Sent and Handled wait for.
+	Ms       int64            `json:"ms,omitempty"`    // Ms is the number of virtual milliseconds that Elapsed waits for.
 }
 
-// Condition names what a policy waits for.
+// Condition is the kind of event or state at which a policy stops.
 type Condition string
 
-// The conditions.
+// These are the stop conditions. Their parameters are fields of [Until].
 const (
-	Elected   Condition = "elected"   // a server, or Node, became leader during this run
-	Committed Condition = "committed" // commitIndex is at least Index
-	Applied   Condition = "applied"   // lastApplied is at least Index
-	Sent      Condition = "sent"      // a message of Type was sent (by Node, if given)
-	Handled   Condition = "handled"   // a message of Type was handled (by Node, if given)
-	Answered  Condition = "answered"  // the client got an answer
-	Passed    Condition = "passed"    // Ms have passed since the policy began
+	Elected   Condition = "elected"   // Elected holds when a node becomes leader while the policy runs.
+	Committed Condition = "committed" // Committed holds when commitIndex is at least Index.
+	Applied   Condition = "applied"   // Applied holds when lastApplied is at least Index.
+	Sent      Condition = "sent"      // Sent holds when a node sends a message of the given Type.
+	Handled   Condition = "handled"   // Handled holds when a node handles a message of the given Type.
+	Responded Condition = "answered"  // Responded holds when a client receives a response.
+	Elapsed   Condition = "passed"    // Elapsed holds Ms milliseconds after the policy started. It needs the Timed policy.
 )
+
+// Normalize returns a copy of the action without the fields that its verb does not use. Call it on
+// actions from untrusted sources, because an unused field would be stored with the run but could
+// not be expressed in a scenario file.
+func (a Action) Normalize() Action {
+	p := Action{Do: a.Do, Unrecorded: a.Unrecorded}
+	switch a.Do {
+	case Deliver, Drop, Release, Duplicate:
+		p.Message = a.Message
+	case Delay:
+		p.Message, p.Ms = a.Message, a.Ms
+	case Reorder:
+		p.Message, p.After = a.Message, a.After
+	case Timeout, Campaign, StepDown, Restart, Wipe, Resume, Compact:
+		p.Node = a.Node
+	case Send:
+		p.Node, p.Count = a.Node, max(a.Count, 0)
+	case Crash, Flush:
+		p.Node, p.Count = a.Node, a.Count
+	case Heartbeat, Transfer, Join, Leave:
+		p.Node, p.To = a.Node, a.To
+	case Request:
+		p.Node, p.Client, p.Command, p.Hold = a.Node, a.Client, a.Command, a.Hold
+	case Retry:
+		p.Node, p.Client, p.Request, p.Hold = a.Node, a.Client, a.Request, a.Hold
+	case Abandon:
+		p.Client, p.Request = a.Client, a.Request
+	case Pause:
+		p.Node, p.FreezeClock = a.Node, a.FreezeClock
+	case Override:
+		p.Node, p.Overrides = a.Node, a.Overrides
+	case Isolate, Rejoin:
+		p.Node, p.Keep = a.Node, a.Keep
+	case Partition:
+		p.Groups, p.Keep = a.Groups, a.Keep
+	case Heal:
+		p.Keep = a.Keep
+	case CutLink, ReconnectLink:
+		p.Node, p.To, p.Keep = a.Node, a.To, a.Keep
+	case SetTimers:
+		p.Running = a.Running
+	case SetLinks:
+		p.Links = a.Links
+	case EditNode:
+		p.Node, p.Edit, p.Clear = a.Node, normalizeEdit(a.Edit), a.Clear
+	case BeginSection:
+		p.Title = a.Title
+	case RunPolicy:
+		p.Policy, p.Nodes, p.Order, p.Until, p.Count = a.Policy, a.Nodes, a.Order, a.Until, a.Count
+	default:
+		return a // Apply reports the unknown verb.
+	}
+	if p.Client == raft.Client { // The first client is the default.
+		p.Client = raft.None
+	}
+	return p
+}
+
+// normalizeEdit returns e with whitespace trimmed from the commands of its entries. It does not
+// modify e.
+func normalizeEdit(e *raft.Edit) *raft.Edit {
+	if e == nil || len(e.Append) == 0 {
+		return e
+	}
+	trimmed := *e
+	trimmed.Append = slices.Clone(e.Append)
+	for i := range trimmed.Append {
+		trimmed.Append[i].Command = strings.TrimSpace(trimmed.Append[i].Command)
+	}
+	return &trimmed
+}

@@ -9,27 +9,26 @@ import (
 	"raftplay/raft/trace"
 )
 
-// ErrNothing is returned by an action that would change nothing because there is
-// nothing to move: a policy on a quiet cluster, or one whose condition holds
-// already.
-var ErrNothing = errors.New("there is nothing to move")
+// ErrNothingToDo is returned by a [RunPolicy] action that would make no move, because no message is
+// deliverable or the stop condition already holds.
+var ErrNothingToDo = errors.New("there are no messages to deliver")
 
-// Apply carries out one action. Either it changes the cluster, or it returns an
-// error that says why not and changes nothing.
+// Apply performs one action. If the action is not possible in the current state, Apply returns an
+// error that explains why and leaves the cluster unchanged.
 func (c *Cluster) Apply(a Action) error {
 	if a.Do == RunPolicy {
 		return c.runPolicy(a)
 	}
-	return c.act(a)
+	return c.applySingle(a)
 }
 
-// act carries out an action other than a policy's.
-func (c *Cluster) act(a Action) error {
-	if err := a.check(); err != nil {
+// applySingle validates and performs an action other than [RunPolicy].
+func (c *Cluster) applySingle(a Action) error {
+	if err := a.validate(); err != nil {
 		return err
 	}
 	c.beginAction(a)
-	err := c.apply(a)
+	err := c.dispatch(a)
 	if err != nil {
 		c.action--
 	}
@@ -42,153 +41,153 @@ func (c *Cluster) beginAction(a Action) {
 	c.unrecorded = a.Unrecorded
 }
 
-func (c *Cluster) apply(a Action) error {
+func (c *Cluster) dispatch(a Action) error {
 	switch a.Do {
 	case Deliver, Drop, Delay, Release, Duplicate, Reorder:
-		at, found := c.find(a.Message)
+		pos, found := c.findMessage(a.Message)
 		if !found {
-			return c.noSuchMessage(a.Message)
+			return c.unknownMessageError(a.Message)
 		}
-		return c.onMessage(a, at)
-	case Send, Timeout, Campaign, Heartbeat, StepDown, Ask, Retry, Crash, Restart, Wipe, Pause, Resume, SetNode, EditNode, Compact, Transfer, Flush:
-		if err := c.knows(a.Node); err != nil {
+		return c.applyToMessage(a, pos)
+	case Send, Timeout, Campaign, Heartbeat, StepDown, Request, Retry, Crash, Restart, Wipe, Pause, Resume, Override, EditNode, Compact, Transfer, Flush:
+		if err := c.checkNodeID(a.Node); err != nil {
 			return err
 		}
-		return c.onNode(a)
+		return c.applyToNode(a)
 	case Join, Leave:
-		return c.petition(a)
-	case Forget:
-		return c.forget(a)
-	case Isolate, Rejoin, Partition, Heal, CutLink, MendLink:
-		return c.onNetwork(a)
+		return c.requestMembership(a)
+	case Abandon:
+		return c.abandonRequest(a)
+	case Isolate, Rejoin, Partition, Heal, CutLink, ReconnectLink:
+		return c.applyToNetwork(a)
 	case SetTimers:
 		return c.setTimers(a.Running)
 	case SetLinks:
 		if a.Links == nil {
-			return errors.New("the settings are missing")
+			return errors.New("the network settings are missing")
 		}
-		if err := a.Links.check(); err != nil {
+		if err := a.Links.validate(); err != nil {
 			return err
 		}
 		c.links = *a.Links
 		c.record(event{kind: trace.Clock})
 		return nil
-	case Begin:
+	case BeginSection:
 		if a.Title == "" {
-			return errors.New("the title is missing")
+			return errors.New("the section title is missing")
 		}
-		c.record(event{kind: trace.Section, more: &more{text: a.Title}})
+		c.record(event{kind: trace.Section, extra: &eventExtra{text: a.Title}})
 		return nil
 	}
 	return fmt.Errorf("unknown action %q", a.Do)
 }
 
-func (c *Cluster) noSuchMessage(id trace.MessageID) error {
-	if id >= 1 && id <= c.lastID {
-		return fmt.Errorf("message m%d is no longer waiting: it was handled, lost or dropped", id)
+func (c *Cluster) unknownMessageError(id trace.MessageID) error {
+	if id >= 1 && id <= c.lastMessageID {
+		return fmt.Errorf("message m%d is no longer pending: it was already delivered, lost or dropped", id)
 	}
-	return fmt.Errorf("there is no message m%d: the last one is m%d", id, c.lastID)
+	return fmt.Errorf("there is no message m%d: the latest message is m%d", id, c.lastMessageID)
 }
 
-func (c *Cluster) knows(id raft.NodeID) error {
+func (c *Cluster) checkNodeID(id raft.NodeID) error {
 	if id < 1 || int(id) > c.size {
 		return fmt.Errorf("there is no node %d: the nodes are N-1 to N-%d", id, c.size)
 	}
 	return nil
 }
 
-// onMessage carries out what a hand does to a waiting message.
-func (c *Cluster) onMessage(a Action, at place) error {
-	p := *c.waiting(at)
+// applyToMessage performs an action on the pending message at the given position.
+func (c *Cluster) applyToMessage(a Action, pos queuePos) error {
+	p := *c.packetAt(pos)
 	cause := p.cause
 	switch a.Do {
 	case Deliver:
-		if c.paused.Has(at.at) {
-			return fmt.Errorf("%s is paused: resume it first", at.at)
+		if c.paused.Has(pos.node) {
+			return fmt.Errorf("%s is paused: resume it first", pos.node)
 		}
-		if at.outbox {
-			c.send(at.at, at.i)
+		if pos.outbox {
+			c.send(pos.node, pos.index)
 			return nil
 		}
-		if p.hold == trace.AtLink {
-			return fmt.Errorf("message m%d is held at a cut link: mend the link from %s to %s first", p.id, p.msg.From, p.msg.To)
+		if p.hold == trace.HeldOnLink {
+			return fmt.Errorf("message m%d is held on a cut link: reconnect the link from %s to %s first", p.id, p.msg.From, p.msg.To)
 		}
-		c.handle(at)
+		c.deliver(pos)
 	case Drop:
-		c.lose(at, trace.Drop, cause)
+		c.discard(pos, trace.Drop, cause)
 	case Delay:
-		return c.delay(at, a.Ms)
+		return c.delayMessage(pos, a.Ms)
 	case Release:
-		if at.outbox || p.hold != trace.ByHand && p.due <= c.now {
-			return fmt.Errorf("message m%d is not held back", p.id)
+		if pos.outbox || p.hold != trace.HeldManually && p.due <= c.now {
+			return fmt.Errorf("message m%d is not delayed or held", p.id)
 		}
-		if p.hold == trace.AtLink {
-			return fmt.Errorf("message m%d is held at a cut link: mend the link from %s to %s first", p.id, p.msg.From, p.msg.To)
+		if p.hold == trace.HeldOnLink {
+			return fmt.Errorf("message m%d is held on a cut link: reconnect the link from %s to %s first", p.id, p.msg.From, p.msg.To)
 		}
-		c.release(at)
+		c.releaseMessage(pos)
 	case Duplicate:
 		if p.msg.To.IsClient() {
-			return fmt.Errorf("message m%d is an answer to the client: only requests can be repeated", p.id)
+			return fmt.Errorf("message m%d is a response to a client, which cannot be duplicated", p.id)
 		}
-		c.duplicate(at, cause)
+		c.duplicateMessage(pos, cause)
 	case Reorder:
-		return c.reorder(at, a.After)
+		return c.reorderMessage(pos, a.After)
 	}
 	return nil
 }
 
-func (c *Cluster) delay(at place, ms int64) error {
-	p := c.waiting(at)
+func (c *Cluster) delayMessage(pos queuePos, ms int64) error {
+	p := c.packetAt(pos)
 	switch {
-	case at.outbox:
-		return fmt.Errorf("message m%d has not been sent yet: it waits in the outbox of %s anyway", p.id, at.at)
-	case p.hold == trace.AtLink:
-		return fmt.Errorf("message m%d is held at a cut link already", p.id)
+	case pos.outbox:
+		return fmt.Errorf("message m%d cannot be delayed: it is still in the outbox of %s", p.id, pos.node)
+	case p.hold == trace.HeldOnLink:
+		return fmt.Errorf("message m%d is already held on a cut link", p.id)
 	case ms < 0 || ms > 600_000:
-		return fmt.Errorf("a message can be delayed by 1 to 600000 ms, or by 0 until it is released, not by %d", ms)
+		return fmt.Errorf("the delay is %d ms: it must be 1 to 600000 ms, or 0 to hold the message until it is released", ms)
 	}
-	e := event{kind: trace.Delay, node: where(at, p), message: p.id, cause: p.cause}
+	e := event{kind: trace.Delay, node: queueOwner(pos, p), message: p.id, cause: p.cause}
 	if ms == 0 {
-		p.hold = trace.ByHand
+		p.hold = trace.HeldManually
 	} else {
-		p.hold, p.due = trace.Free, max(c.now, p.due)+ms
+		p.hold, p.due = trace.NotHeld, max(c.now, p.due)+ms
 		e.change = trace.Change{Field: trace.Due, Value: uint64(p.due)}
-		c.disorder |= 1 << at.at
+		c.unordered |= 1 << pos.node
 	}
 	c.record(e)
 	return nil
 }
 
-func (c *Cluster) release(at place) {
-	p := c.waiting(at)
-	p.hold, p.due = trace.Free, c.now
-	c.disorder |= 1 << at.at
-	c.record(event{kind: trace.Release, node: where(at, p), message: p.id, cause: p.cause, change: trace.Change{Field: trace.Due, Value: uint64(p.due)}})
+func (c *Cluster) releaseMessage(pos queuePos) {
+	p := c.packetAt(pos)
+	p.hold, p.due = trace.NotHeld, c.now
+	c.unordered |= 1 << pos.node
+	c.record(event{kind: trace.Release, node: queueOwner(pos, p), message: p.id, cause: p.cause, change: trace.Change{Field: trace.Due, Value: uint64(p.due)}})
 }
 
-func (c *Cluster) reorder(at place, after trace.MessageID) error {
-	other, found := c.find(after)
+func (c *Cluster) reorderMessage(pos queuePos, after trace.MessageID) error {
+	other, found := c.findMessage(after)
 	if !found {
-		return c.noSuchMessage(after)
+		return c.unknownMessageError(after)
 	}
-	if other.at != at.at || other.outbox != at.outbox || other.i == at.i || c.waiting(other).msg.To != c.waiting(at).msg.To {
-		return fmt.Errorf("message m%d cannot be put behind m%d: they do not wait in the same queue", c.waiting(at).id, after)
+	if other.node != pos.node || other.outbox != pos.outbox || other.index == pos.index || c.packetAt(other).msg.To != c.packetAt(pos).msg.To {
+		return fmt.Errorf("message m%d cannot be moved behind m%d: they must be two different messages in the same queue", c.packetAt(pos).id, after)
 	}
-	p := c.take(at)
-	if other.i > at.i {
-		other.i--
+	p := c.removePacket(pos)
+	if other.index > pos.index {
+		other.index--
 	}
-	c.queue(other).Insert(other.i+1, p)
-	c.disorder |= 1 << at.at
-	c.record(event{kind: trace.Reorder, node: where(at, &p), message: p.id, cause: p.cause, change: trace.Change{Field: trace.After, Value: uint64(after)}})
+	c.mutableQueue(other).Insert(other.index+1, p)
+	c.unordered |= 1 << pos.node
+	c.record(event{kind: trace.Reorder, node: queueOwner(pos, &p), message: p.id, cause: p.cause, change: trace.Change{Field: trace.After, Value: uint64(after)}})
 	return nil
 }
 
-// onNode carries out what can be done to one server.
-func (c *Cluster) onNode(a Action) error {
+// applyToNode performs an action that targets a single node.
+func (c *Cluster) applyToNode(a Action) error {
 	id, up := a.Node, c.up.Has(a.Node)
 	switch a.Do {
-	case Restart, Wipe, EditNode, Ask, Retry, SetNode:
+	case Restart, Wipe, EditNode, Request, Retry, Override:
 	default:
 		if !up {
 			return fmt.Errorf("%s is down: restart it first", id)
@@ -206,154 +205,154 @@ func (c *Cluster) onNode(a Action) error {
 			c.send(id, 0)
 		}
 	case Timeout:
-		c.step(id, trace.Timeout, engine.Input{Kind: engine.ElectionTimeout})
+		c.stepAndRecord(id, trace.Timeout, engine.Input{Kind: engine.ElectionTimeout})
 	case Campaign:
-		c.step(id, trace.Timeout, engine.Input{Kind: engine.Campaign})
+		c.stepAndRecord(id, trace.Timeout, engine.Input{Kind: engine.Campaign})
 	case Heartbeat:
-		return c.heartbeat(a)
+		return c.sendHeartbeat(a)
 	case StepDown:
 		if c.nodes[id].Observe().Role == raft.Follower {
-			return fmt.Errorf("%s is a follower already", id)
+			return fmt.Errorf("%s is already a follower", id)
 		}
-		c.step(id, trace.StepDown, engine.Input{Kind: engine.StepDown})
-	case Ask:
-		return c.ask(a)
+		c.stepAndRecord(id, trace.StepDown, engine.Input{Kind: engine.StepDown})
+	case Request:
+		return c.submitRequest(a)
 	case Retry:
-		return c.retry(a)
+		return c.retryRequest(a)
 	case Pause:
 		return c.pause(a)
 	case Resume:
 		return c.resume(id)
-	case SetNode:
-		return c.setNode(a)
+	case Override:
+		return c.applyOverrides(a)
 	case Compact:
-		return c.compact(id)
+		return c.takeSnapshot(id)
 	case Transfer:
-		return c.transfer(a)
+		return c.transferLeadership(a)
 	case Flush:
-		return c.flushByHand(a)
+		return c.applyFlush(a)
 	case Crash:
 		return c.crash(a)
 	case Restart:
 		if up {
-			return fmt.Errorf("%s is running already", id)
+			return fmt.Errorf("%s is already running", id)
 		}
 		c.up = c.up.With(id)
-		c.step(id, trace.Restart, engine.Input{Kind: engine.Boot})
+		c.stepAndRecord(id, trace.Restart, engine.Input{Kind: engine.Boot})
 	case Wipe:
 		if up {
-			return fmt.Errorf("%s is running: crash it before its disk is wiped", id)
+			return fmt.Errorf("%s is running: crash it before wiping its disk", id)
 		}
-		c.step(id, trace.Wipe, engine.Input{Kind: engine.Wipe})
+		c.stepAndRecord(id, trace.Wipe, engine.Input{Kind: engine.Wipe})
 	case EditNode:
-		return c.edit(a)
+		return c.editNode(a)
 	}
 	return nil
 }
 
-// heartbeat makes a leader send heartbeats, or one to a single follower.
-func (c *Cluster) heartbeat(a Action) error {
-	if !c.leading.Has(a.Node) {
-		return fmt.Errorf("%s is no leader: only a leader sends heartbeats", a.Node)
+// sendHeartbeat makes a leader send a heartbeat to every follower, or only to a.To if it is set.
+func (c *Cluster) sendHeartbeat(a Action) error {
+	if !c.leaders.Has(a.Node) {
+		return fmt.Errorf("%s is not a leader: only a leader can send heartbeats", a.Node)
 	}
 	if a.To == raft.None {
-		c.step(a.Node, trace.Heartbeat, engine.Input{Kind: engine.HeartbeatTimeout})
+		c.stepAndRecord(a.Node, trace.Heartbeat, engine.Input{Kind: engine.HeartbeatTimeout})
 		return nil
 	}
-	if err := c.knows(a.To); err != nil {
+	if err := c.checkNodeID(a.To); err != nil {
 		return err
 	}
 	if a.To == a.Node {
-		return fmt.Errorf("%s sends no heartbeat to itself", a.Node)
+		return fmt.Errorf("%s cannot send a heartbeat to itself", a.Node)
 	}
-	c.step(a.Node, trace.Heartbeat, engine.Input{Kind: engine.HeartbeatTo, To: a.To})
+	c.stepAndRecord(a.Node, trace.Heartbeat, engine.Input{Kind: engine.HeartbeatTo, To: a.To})
 	return nil
 }
 
-// crash stops a server. What waits in its outbox dies with it; what is under way
-// to it stays on the network.
+// crash stops a node. The messages in its outbox are lost, while messages in flight to the node
+// stay in the network.
 func (c *Cluster) crash(a Action) error {
 	id, writes := a.Node, int(c.nodes[a.Node].Observe().Disk.Writes)
 	switch {
 	case a.Count < 0:
-		a.Count = c.chance.below(writes + 1)
+		a.Count = c.rand.intN(writes + 1)
 	case a.Count > writes:
-		return fmt.Errorf("there are not %d writes of %s that wait for its disk, but %d", a.Count, id, writes)
+		return fmt.Errorf("cannot keep %d unflushed writes: %s has %d", a.Count, id, writes)
 	}
 	c.up = c.up.Without(id)
-	c.paused, c.clockStands = c.paused.Without(id), c.clockStands.Without(id)
+	c.paused, c.frozenClocks = c.paused.Without(id), c.frozenClocks.Without(id)
 	c.electionDue[id], c.heartbeatDue[id], c.diskDue[id] = 0, 0, 0
-	out := c.give(id, engine.Input{Kind: engine.Crash, Writes: a.Count})
-	seq := c.record(event{kind: trace.Crash, node: id, more: &more{notes: out.Notes}})
+	out := c.stepNode(id, engine.Input{Kind: engine.Crash, Writes: a.Count})
+	seq := c.record(event{kind: trace.Crash, node: id, extra: &eventExtra{notes: out.Notes}})
 	for c.outbox[id].Len() > 0 {
-		c.lose(place{id, true, 0}, trace.Lose, seq)
+		c.discard(queuePos{id, true, 0}, trace.Lose, seq)
 	}
 	return nil
 }
 
-// edit changes a server's state and queues by hand.
-func (c *Cluster) edit(a Action) error {
-	if who := c.config.implementation(); !who.Can().Edits {
-		return fmt.Errorf("%s is played by %s, whose state cannot be changed by hand", a.Node, who.Name())
+// editNode overwrites a node's state and empties its queues, bypassing the protocol.
+func (c *Cluster) editNode(a Action) error {
+	if impl := c.config.implementation(); !impl.Capabilities().Edits {
+		return fmt.Errorf("%s runs the implementation %s, whose state cannot be edited", a.Node, impl.Name())
 	}
 	if a.Edit == nil && a.Clear == NoQueue {
-		return errors.New("nothing to change is given: a term, a vote, where to cut the log, or a queue to empty")
+		return errors.New("the edit is empty: set a term or a vote, change the log, or clear a queue")
 	}
 	e := a.Edit
 	if e == nil {
-		e = &raft.Edit{} // of the queues only
+		e = &raft.Edit{} // The action only clears queues.
 	}
 	if e.Vote != nil && *e.Vote != raft.None {
-		if err := c.knows(*e.Vote); err != nil {
+		if err := c.checkNodeID(*e.Vote); err != nil {
 			return fmt.Errorf("votedFor: %w", err)
 		}
 	}
 	if e.Term != nil && *e.Term > 1_000_000 {
-		return fmt.Errorf("currentTerm can be at most 1000000, not %d", *e.Term)
+		return fmt.Errorf("currentTerm is %d: the maximum is 1000000", *e.Term)
 	}
-	if err := c.checkAppend(a.Node, e); err != nil {
-		return fmt.Errorf("edit of the log: %w", err)
+	if err := c.validateLogEdit(a.Node, e); err != nil {
+		return fmt.Errorf("invalid log edit: %w", err)
 	}
-	c.step(a.Node, trace.Edit, engine.Input{Kind: engine.Edit, Edit: e})
+	c.stepAndRecord(a.Node, trace.Edit, engine.Input{Kind: engine.Edit, Edit: e})
 	seq := c.seq
 	if a.Clear == OutboxOnly || a.Clear == BothQueues {
 		for c.outbox[a.Node].Len() > 0 {
-			c.lose(place{a.Node, true, 0}, trace.Drop, seq)
+			c.discard(queuePos{a.Node, true, 0}, trace.Drop, seq)
 		}
 	}
 	if a.Clear == InboxOnly || a.Clear == BothQueues {
 		for c.inbox[a.Node].Len() > 0 {
-			c.lose(place{a.Node, false, 0}, trace.Drop, seq)
+			c.discard(queuePos{a.Node, false, 0}, trace.Drop, seq)
 		}
 	}
 	return nil
 }
 
-// maxEdited is how many entries an edit may put into a log.
-const maxEdited = 1000
+// maxEditEntries is the maximum number of entries that one edit can append to a log.
+const maxEditEntries = 1000
 
-// checkAppend checks entries that are to be put into a log by hand: it may be any log
-// that a server of its term can have.
-func (c *Cluster) checkAppend(id raft.NodeID, e *raft.Edit) error {
-	if len(e.Append) > maxEdited {
-		return fmt.Errorf("there are %d entries: %d can be put into it at once", len(e.Append), maxEdited)
+// validateLogEdit checks the entries that an edit appends. Their terms must not decrease or exceed
+// the node's term, and their commands must be valid.
+func (c *Cluster) validateLogEdit(id raft.NodeID, e *raft.Edit) error {
+	if len(e.Append) > maxEditEntries {
+		return fmt.Errorf("cannot append %d entries: the maximum per edit is %d", len(e.Append), maxEditEntries)
 	}
-	seen := c.nodes[id].Observe()
-	term, last := seen.CurrentTerm, seen.Log.LastTerm()
+	state := c.nodes[id].Observe()
+	term, last := state.CurrentTerm, state.Log.LastTerm()
 	if e.Term != nil {
 		term = *e.Term
 	}
-	if from := max(e.TruncateFrom, seen.Log.FirstIndex()); e.TruncateFrom > 0 && from <= seen.Log.LastIndex() {
-		left := seen.Log
+	if from := max(e.TruncateFrom, state.Log.FirstIndex()); e.TruncateFrom > 0 && from <= state.Log.LastIndex() {
+		left := state.Log
 		left.Entries = left.Entries[:from-left.FirstIndex()]
 		last = left.LastTerm()
 	}
 	for _, entry := range e.Append {
 		switch {
 		case entry.Term < 1 || entry.Term > term:
-			return fmt.Errorf("an entry of term %d cannot be in the log of a node of term %d: give the node a term, too", entry.Term, term)
+			return fmt.Errorf("an entry of term %d cannot be in the log of a node in term %d: set the node's term too", entry.Term, term)
 		case entry.Term < last:
-			return fmt.Errorf("an entry of term %d cannot follow one of term %d", entry.Term, last)
+			return fmt.Errorf("an entry of term %d cannot follow an entry of term %d", entry.Term, last)
 		case entry.Command != "":
 			if err := raft.CheckCommand(entry.Command); err != nil {
 				return err

@@ -6,21 +6,22 @@ import (
 	"raftplay/raft"
 )
 
-// session is what a client knows of its session (diss. §6.3).
-type session struct {
-	request uint32 // its number for the request that opens it, 0 before there is one
-	open    bool
-	queued  []queued // what it asks once it is open
+// clientSession is a client's view of its session with the cluster (dissertation §6.3).
+type clientSession struct {
+	registerRequest uint32 // registerRequest is the number of the request that opens the session, or 0 if none was sent.
+	open            bool
+	queued          []queuedCommand // queued holds the commands to send once the session is open.
 }
 
-// queued is what a client wants to ask. It gets its number when it is sent.
-type queued struct {
+// queuedCommand is a command that waits for its client's session to open. It is assigned a request
+// number only when it is sent.
+type queuedCommand struct {
 	command string
-	hold    Holding
+	hold    HoldMode
 }
 
-func (s *session) digest(h uint64) uint64 {
-	h = raft.Mix(h, uint64(s.request)<<1|uint64(len(s.queued))<<32)
+func (s *clientSession) mixFingerprint(h uint64) uint64 {
+	h = raft.Mix(h, uint64(s.registerRequest)<<1|uint64(len(s.queued))<<32)
 	if s.open {
 		h = raft.Mix(h, 1)
 	}
@@ -30,45 +31,47 @@ func (s *session) digest(h uint64) uint64 {
 	return h
 }
 
-// forget gives up a session that is not open yet, with all that waits for it.
-func (s *session) forget(request raft.Serial) {
-	if request.Number() == s.request && !s.open {
-		*s = session{}
+// abandon resets a session that is not open yet, and discards its queued commands, if request is
+// the session's registration request.
+func (s *clientSession) abandon(request raft.RequestID) {
+	if request.Number() == s.registerRequest && !s.open {
+		*s = clientSession{}
 	}
 }
 
-// askInSession lets a client that has no session ask for one, and for the rest once it is
-// open. If it waits for one already, it asks again: at the server that it is sent to now.
-// If it was sent away, so was what it wanted then.
-func (c *Cluster) askInSession(client raft.NodeID, a Action) {
+// registerAndQueue sends a registration request for a client that has no open session, and queues
+// the action's command until the session opens. If a registration is already outstanding, it is
+// resent to a.Node. If the previous registration was redirected, the commands queued behind it are
+// discarded.
+func (c *Cluster) registerAndQueue(client raft.NodeID, a Action) {
 	s := &c.clients.sessions[client-raft.Client]
-	if s.request == 0 {
-		s.request = c.clients.number(client, raft.Register).Number()
+	if s.registerRequest == 0 {
+		s.registerRequest = c.clients.assignRequestID(client, raft.Register).Number()
 	}
-	serial := raft.SerialOf(client, s.request)
-	r, waits := c.clients.close(serial)
-	if !waits {
+	requestID := raft.NewRequestID(client, s.registerRequest)
+	r, pending := c.clients.removePending(requestID)
+	if !pending {
 		s.queued = nil
 	}
-	s.queued = append(slices.Clip(s.queued), queued{a.Command, a.Hold})
-	c.sendRequest(openRequest{serial: serial, at: a.Node, cause: r.cause}, false, "opens a session first, to ask "+a.Command)
+	s.queued = append(slices.Clip(s.queued), queuedCommand{a.Command, a.Hold})
+	c.sendRequest(pendingRequest{id: requestID, target: a.Node, cause: r.cause}, false, textRegistering+a.Command)
 }
 
-// inSession is what a client does with an answer that is about its session. It reports
-// whether that is so.
-func (c *Cluster) inSession(m *raft.Message) bool {
+// handleSessionResponse updates the client's session from the response m. It reports whether m
+// completed a registration, in which case the queued commands have been sent.
+func (c *Cluster) handleSessionResponse(m *raft.Message) bool {
 	client := m.Serial.Client()
 	s := &c.clients.sessions[client-raft.Client]
-	switch opens := m.Serial.Number() == s.request; {
-	case opens && m.Status == raft.Result:
+	switch isRegistration := m.Serial.Number() == s.registerRequest; {
+	case isRegistration && m.Status == raft.Result:
 		waiting := s.queued
 		s.open, s.queued = true, nil
 		for _, q := range waiting {
-			c.sendNew(client, m.From, q.command, q.hold, c.seq)
+			c.sendNewRequest(client, m.From, q.command, q.hold, c.seq)
 		}
 		return true
-	case m.Status == raft.Rejected && m.Text == raft.NoSession && m.Serial.Number() >= s.request:
-		s.open, s.request = false, 0 // its next request opens another one
+	case m.Status == raft.Rejected && m.Text == raft.NoSession && m.Serial.Number() >= s.registerRequest:
+		s.open, s.registerRequest = false, 0 // The session has expired, so the client's next request opens a new one.
 	}
 	return false
 }

@@ -8,246 +8,258 @@ import (
 	"raftplay/raft/trace"
 )
 
-// clients is what the clients know.
-type clients struct {
-	asked  [raft.MaxClients][]string // the commands of each, by the numbers of its requests less 1
-	held   []raft.Serial             // the requests whose answers are held
-	gone   []raft.Serial             // the requests that were given up
-	open   []openRequest             // those that wait for an answer, in the order in which they were sent last
-	shared bool                      // a clone may read open too
+// These strings appear in the Text field of events. They are part of the journal's JSON format,
+// which exports and hashes depend on, so they must not be reworded.
+const (
+	textRetry       = "sent again"
+	textRedirected  = "goes where it was sent"
+	textTimedOut    = "no answer for %d ms"
+	textRegistering = "opens a session first, to ask "
+	textAbandoned   = "nobody waits for it any more"
+)
 
-	sessions [raft.MaxClients]session
+// clients is the state of all simulated clients.
+type clientState struct {
+	commands  [raft.MaxClients][]string // commands holds each client's commands, indexed by request number minus 1.
+	held      []raft.RequestID          // held lists the requests whose responses are held for manual delivery.
+	abandoned []raft.RequestID          // abandoned lists the requests that their clients no longer wait for.
+	pending   []pendingRequest          // pending lists the requests that await a response, ordered by their latest send.
+	shared    bool                      // shared is true if a clone shares the pending slice, which must then be copied before a write.
+
+	sessions [raft.MaxClients]clientSession
 }
 
-// openRequest is a request that its client waits for.
-type openRequest struct {
-	serial raft.Serial
-	at     raft.NodeID // the server that was asked last
-	due    int64       // when the client asks another one, 0 if it waits for ever
-	hops   int         // redirects that it followed since it last lost patience
-	cause  int         // Seq of the event in which it was sent last
+// pendingRequest is a client request that has not received a response yet.
+type pendingRequest struct {
+	id        raft.RequestID
+	target    raft.NodeID // target is the node that the request was last sent to.
+	deadline  int64       // deadline is the virtual time at which the client tries the next node, or 0 for no timeout.
+	redirects int         // redirects counts the redirects followed since the last timeout.
+	cause     int         // cause is the Seq of the event that last sent the request.
 }
 
-func (s *clients) clone() clients {
+func (s *clientState) clone() clientState {
 	s.shared = true
 	c := *s
-	for i, asked := range c.asked {
-		c.asked[i] = asked[:len(asked):len(asked)]
+	for i, commands := range c.commands {
+		c.commands[i] = commands[:len(commands):len(commands)]
 	}
-	c.held, c.gone = c.held[:len(c.held):len(c.held)], c.gone[:len(c.gone):len(c.gone)]
+	c.held, c.abandoned = c.held[:len(c.held):len(c.held)], c.abandoned[:len(c.abandoned):len(c.abandoned)]
 	return c
 }
 
-// digest folds what makes a difference to what happens next into a hash.
-func (s *clients) digest(h uint64) uint64 {
+// mixFingerprint mixes the client state that affects future behavior into the hash h.
+func (s *clientState) mixFingerprint(h uint64) uint64 {
 	for _, serial := range s.held {
 		h = raft.Mix(h, uint64(serial))
 	}
-	for i := range s.open {
-		h = raft.Mix(h, uint64(s.open[i].serial)<<8|uint64(s.open[i].at))
+	for i := range s.pending {
+		h = raft.Mix(h, uint64(s.pending[i].id)<<8|uint64(s.pending[i].target))
 	}
 	for i := range s.sessions {
-		if s.sessions[i].request > 0 {
-			h = s.sessions[i].digest(raft.Mix(h, uint64(i)))
+		if s.sessions[i].registerRequest > 0 {
+			h = s.sessions[i].mixFingerprint(raft.Mix(h, uint64(i)))
 		}
 	}
 	return h
 }
 
-// close takes a request out of those that are waited for, and returns it; false if it
-// is none.
-func (s *clients) close(serial raft.Serial) (openRequest, bool) {
-	i := slices.IndexFunc(s.open, func(r openRequest) bool { return r.serial == serial })
+// removePending removes a request from the pending list and returns it. The boolean is false if the
+// request is not pending.
+func (s *clientState) removePending(serial raft.RequestID) (pendingRequest, bool) {
+	i := slices.IndexFunc(s.pending, func(r pendingRequest) bool { return r.id == serial })
 	if i < 0 {
-		return openRequest{}, false
+		return pendingRequest{}, false
 	}
-	r := s.open[i]
+	r := s.pending[i]
 	if s.shared {
-		s.open, s.shared = slices.Clone(s.open), false
+		s.pending, s.shared = slices.Clone(s.pending), false
 	}
-	s.open = slices.Delete(s.open, i, i+1)
+	s.pending = slices.Delete(s.pending, i, i+1)
 	return r, true
 }
 
-// wait adds a request to those that are waited for.
-func (s *clients) wait(r openRequest) {
+// addPending appends r to the requests that await a response.
+func (s *clientState) addPending(r pendingRequest) {
 	if s.shared {
-		s.open, s.shared = slices.Clone(s.open), false
+		s.pending, s.shared = slices.Clone(s.pending), false
 	}
-	s.open = append(s.open, r)
+	s.pending = append(s.pending, r)
 }
 
-// hold says whether the answers to a request are held from now on.
-func (s *clients) hold(serial raft.Serial, h Holding) {
-	held := h == HoldAnswer || h == HoldBoth
+// setHold records whether future responses to the request are held for manual delivery.
+func (s *clientState) setHold(serial raft.RequestID, h HoldMode) {
+	held := h == HoldResponse || h == HoldBoth
 	switch i := slices.Index(s.held, serial); {
 	case held && i < 0:
 		s.held = append(s.held, serial)
 	case !held && i >= 0:
-		s.held = slices.Concat(s.held[:i], s.held[i+1:]) // clones still see the old list
+		s.held = slices.Concat(s.held[:i], s.held[i+1:]) // Copy the list, because clones share it.
 	}
 }
 
-// client returns the client of an action. The error tells that there is none.
-func (c *Cluster) client(a Action) (raft.NodeID, error) {
+// resolveClient returns the ID of the action's client, or an error if that client does not exist.
+func (c *Cluster) resolveClient(a Action) (raft.NodeID, error) {
 	id := a.Client
 	if id == raft.None {
 		id = raft.Client
 	}
 	if !id.IsClient() || int(id-raft.Client) >= c.config.Clients.Count {
-		return id, fmt.Errorf("there is no client %d: there are C-1 to C-%d", id, c.config.Clients.Count)
+		return id, fmt.Errorf("there is no client %d: the clients are C-1 to C-%d", id, c.config.Clients.Count)
 	}
 	return id, nil
 }
 
-// request returns the request that an action names. The error tells that there is none.
-func (c *Cluster) request(a Action) (raft.Serial, error) {
-	id, err := c.client(a)
+// resolveRequest returns the ID of the request that the action refers to, or an error if the client
+// has not sent that request.
+func (c *Cluster) resolveRequest(a Action) (raft.RequestID, error) {
+	id, err := c.resolveClient(a)
 	if err != nil {
 		return 0, err
 	}
-	asked := len(c.clients.asked[id-raft.Client])
+	sent := len(c.clients.commands[id-raft.Client])
 	if a.Request == 0 {
-		a.Request = uint32(asked)
+		a.Request = uint32(sent)
 	}
-	if a.Request == 0 || int(a.Request) > asked {
-		return 0, fmt.Errorf("the %s has sent %d requests: there is no number %d", id, asked, a.Request)
+	if a.Request == 0 || int(a.Request) > sent {
+		return 0, fmt.Errorf("%s has no request %d: it has sent %d so far", id, a.Request, sent)
 	}
-	return raft.SerialOf(id, a.Request), nil
+	return raft.NewRequestID(id, a.Request), nil
 }
 
-// ask sends a client's new request.
-func (c *Cluster) ask(a Action) error {
-	id, err := c.client(a)
+// submitRequest performs a [Request] action. It first opens a session if the command needs one.
+func (c *Cluster) submitRequest(a Action) error {
+	id, err := c.resolveClient(a)
 	if err != nil {
 		return err
 	}
 	if err := raft.CheckCommand(a.Command); err != nil {
 		return err
 	}
-	if err := c.arrive(a.Command); err != nil {
+	if err := c.startNewNodes(a.Command); err != nil {
 		return err
 	}
 	if c.config.Rules.NeedsSession(a.Command) && !c.clients.sessions[id-raft.Client].open {
-		c.askInSession(id, a)
+		c.registerAndQueue(id, a)
 		return nil
 	}
-	c.sendNew(id, a.Node, a.Command, a.Hold, 0)
+	c.sendNewRequest(id, a.Node, a.Command, a.Hold, 0)
 	if s := &c.clients.sessions[id-raft.Client]; a.Command == raft.Register {
-		s.request, s.open = uint32(len(c.clients.asked[id-raft.Client])), false
+		s.registerRequest, s.open = uint32(len(c.clients.commands[id-raft.Client])), false
 	}
 	return nil
 }
 
-// sendNew sends a request for the first time.
-func (c *Cluster) sendNew(client, at raft.NodeID, command string, h Holding, cause int) {
-	serial := c.clients.number(client, command)
-	c.clients.hold(serial, h)
-	c.sendRequest(openRequest{serial: serial, at: at, cause: cause}, h == HoldRequest || h == HoldBoth, "")
+// sendNewRequest assigns the next request ID to command and sends it for the first time.
+func (c *Cluster) sendNewRequest(client, at raft.NodeID, command string, h HoldMode, cause int) {
+	serial := c.clients.assignRequestID(client, command)
+	c.clients.setHold(serial, h)
+	c.sendRequest(pendingRequest{id: serial, target: at, cause: cause}, h == HoldRequest || h == HoldBoth, "")
 }
 
-// number gives a client's new request the next number.
-func (s *clients) number(id raft.NodeID, command string) raft.Serial {
-	asked := &s.asked[id-raft.Client]
-	*asked = append(*asked, command)
-	return raft.SerialOf(id, uint32(len(*asked)))
+// assignRequestID records a new command of client id and returns its request ID.
+func (s *clientState) assignRequestID(id raft.NodeID, command string) raft.RequestID {
+	commands := &s.commands[id-raft.Client]
+	*commands = append(*commands, command)
+	return raft.NewRequestID(id, uint32(len(*commands)))
 }
 
-// retry sends a request once more, as a client does that has had no answer (§8).
-func (c *Cluster) retry(a Action) error {
-	serial, err := c.request(a)
+// retryRequest resends a request under the same ID, as a client does after a timeout (§8).
+func (c *Cluster) retryRequest(a Action) error {
+	serial, err := c.resolveRequest(a)
 	if err != nil {
 		return err
 	}
-	r, _ := c.clients.close(serial)
-	c.clients.hold(serial, a.Hold)
-	c.sendRequest(openRequest{serial: serial, at: a.Node, cause: r.cause}, a.Hold == HoldRequest || a.Hold == HoldBoth, "sent again")
+	r, _ := c.clients.removePending(serial)
+	c.clients.setHold(serial, a.Hold)
+	c.sendRequest(pendingRequest{id: serial, target: a.Node, cause: r.cause}, a.Hold == HoldRequest || a.Hold == HoldBoth, textRetry)
 	return nil
 }
 
-// forget lets a client give up a request.
-func (c *Cluster) forget(a Action) error {
-	serial, err := c.request(a)
+// abandonRequest makes a client stop waiting for the response to a request.
+func (c *Cluster) abandonRequest(a Action) error {
+	serial, err := c.resolveRequest(a)
 	if err != nil {
 		return err
 	}
-	r, waits := c.clients.close(serial)
-	if !waits {
-		return fmt.Errorf("the %s no longer waits for an answer to its request %d", serial.Client(), serial.Number())
+	r, pending := c.clients.removePending(serial)
+	if !pending {
+		return fmt.Errorf("%s is no longer waiting for a response to request %d", serial.Client(), serial.Number())
 	}
-	c.clients.gone = append(c.clients.gone, serial)
-	c.clients.sessions[serial.Client()-raft.Client].forget(serial)
-	c.record(event{kind: trace.Forget, node: r.at, cause: r.cause, more: &more{text: fmt.Sprintf("request %s: %s", serial, c.clients.command(serial))}})
+	c.clients.abandoned = append(c.clients.abandoned, serial)
+	c.clients.sessions[serial.Client()-raft.Client].abandon(serial)
+	c.record(event{kind: trace.Abandon, node: r.target, cause: r.cause, extra: &eventExtra{text: fmt.Sprintf("request %s: %s", serial, c.clients.commandOf(serial))}})
 	return nil
 }
 
-func (s *clients) command(serial raft.Serial) string {
-	return s.asked[serial.Client()-raft.Client][serial.Number()-1]
+func (s *clientState) commandOf(serial raft.RequestID) string {
+	return s.commands[serial.Client()-raft.Client][serial.Number()-1]
 }
 
-// sendRequest sends a request to the server r.at. It arrives at once unless it is held,
-// or takes the links' time while the clock runs. At a server that is down it is lost.
-// why tells why it is not the first time, "" if it is.
-func (c *Cluster) sendRequest(r openRequest, held bool, why string) {
-	from := r.serial.Client()
-	c.lastID++
-	p := packet{id: c.lastID, from: from, due: c.now, cause: c.seq + 1,
-		msg: c.message(&raft.Message{Type: raft.ClientRequest, From: from, To: r.at, Serial: r.serial, Text: c.clients.command(r.serial)})}
-	if c.running {
-		p.due = c.arrival(from, r.at)
-		if c.config.Clients.Patience > 0 {
-			r.due = c.now + c.config.Clients.Patience
+// sendRequest sends the request r to the node r.target. Unless it is held, the request arrives
+// immediately while timers are manual, and after the network latency while they run. reason
+// explains why the request is being resent, and is empty for the first attempt.
+func (c *Cluster) sendRequest(r pendingRequest, held bool, reason string) {
+	from := r.id.Client()
+	c.lastMessageID++
+	p := packet{id: c.lastMessageID, from: from, due: c.now, cause: c.seq + 1,
+		msg: c.allocMessage(&raft.Message{Type: raft.ClientRequest, From: from, To: r.target, Serial: r.id, Text: c.clients.commandOf(r.id)})}
+	if c.timersRunning {
+		p.due = c.pickArrivalTime(from, r.target)
+		if c.config.Clients.Timeout > 0 {
+			r.deadline = c.now + c.config.Clients.Timeout
 		}
 	}
-	at := c.enqueue(r.at, p, c.running && !c.links.Reorder)
+	at := c.enqueue(r.target, p, c.timersRunning && !c.links.Reorder)
 	c.created = append(c.created[:0], trace.Message{ID: p.id, Message: p.msg})
 	cause := r.cause
 	r.cause = c.seq + 1
-	c.clients.wait(r)
-	c.record(event{kind: trace.Ask, node: r.at, message: p.id, cause: cause,
-		change: trace.Change{Field: trace.Due, Value: uint64(p.due)}, more: &more{created: c.created, text: why}})
+	c.clients.addPending(r)
+	c.record(event{kind: trace.Request, node: r.target, message: p.id, cause: cause,
+		change: trace.Change{Field: trace.Due, Value: uint64(p.due)}, extra: &eventExtra{created: c.created, text: reason}})
 	switch {
 	case held:
-		c.waiting(at).hold = trace.ByHand
-		c.record(event{kind: trace.Delay, node: r.at, message: p.id, cause: p.cause})
-	case !c.running && !c.paused.Has(r.at):
-		c.handle(at)
+		c.packetAt(at).hold = trace.HeldManually
+		c.record(event{kind: trace.Delay, node: r.target, message: p.id, cause: p.cause})
+	case !c.timersRunning && !c.paused.Has(r.target):
+		c.deliver(at)
 	}
 }
 
-// answered is what a client does with an answer that it got in the event before. One
-// with patience goes where a redirect sends it; told to retry, it waits until its
-// patience ends.
-func (c *Cluster) answered(m *raft.Message) {
-	if m.Status != raft.Result && m.Status != raft.Rejected && c.config.Clients.Patience > 0 {
-		i := slices.IndexFunc(c.clients.open, func(r openRequest) bool { return r.serial == m.Serial })
-		if i < 0 || m.Status == raft.Retry || c.clients.open[i].hops > c.size {
+// handleResponse processes the response that a client received in the previous event. A client that
+// has a timeout follows a redirect immediately, and waits for its timeout if the node asks it to
+// retry. Any other response completes the request.
+func (c *Cluster) handleResponse(m *raft.Message) {
+	if m.Status != raft.Result && m.Status != raft.Rejected && c.config.Clients.Timeout > 0 {
+		i := slices.IndexFunc(c.clients.pending, func(r pendingRequest) bool { return r.id == m.Serial })
+		if i < 0 || m.Status == raft.Retry || c.clients.pending[i].redirects > c.size {
 			return
 		}
-		r, _ := c.clients.close(m.Serial)
-		r.at, r.cause, r.hops = m.Leader, c.seq, r.hops+1
-		c.sendRequest(r, false, "goes where it was sent")
+		r, _ := c.clients.removePending(m.Serial)
+		r.target, r.cause, r.redirects = m.Leader, c.seq, r.redirects+1
+		c.sendRequest(r, false, textRedirected)
 		return
 	}
-	c.clients.close(m.Serial)
+	c.clients.removePending(m.Serial)
 }
 
-// askNext lets a client that has lost its patience ask the next server.
-func (c *Cluster) askNext(serial raft.Serial) {
-	r, _ := c.clients.close(serial)
-	r.at, r.hops = r.at%raft.NodeID(c.size)+1, 0
-	c.sendRequest(r, false, fmt.Sprintf("no answer for %d ms", c.config.Clients.Patience))
+// retryAtNextNode resends a request to the next node after the client's timeout expires.
+func (c *Cluster) retryAtNextNode(serial raft.RequestID) {
+	r, _ := c.clients.removePending(serial)
+	r.target, r.redirects = r.target%raft.NodeID(c.size)+1, 0
+	c.sendRequest(r, false, fmt.Sprintf(textTimedOut, c.config.Clients.Timeout))
 }
 
-// patience sets for all who wait how long they do, from now on.
-func (s *clients) patience(now, patience int64, running bool) {
+// resetDeadlines restarts the timeout of every pending request at time now. It clears the deadlines
+// if timeout is 0 or timers are not running.
+func (s *clientState) resetDeadlines(now, timeout int64, running bool) {
 	if s.shared {
-		s.open, s.shared = slices.Clone(s.open), false
+		s.pending, s.shared = slices.Clone(s.pending), false
 	}
-	for i := range s.open {
-		s.open[i].due = 0
-		if running && patience > 0 {
-			s.open[i].due = now + patience
+	for i := range s.pending {
+		s.pending[i].deadline = 0
+		if running && timeout > 0 {
+			s.pending[i].deadline = now + timeout
 		}
 	}
 }

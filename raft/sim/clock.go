@@ -8,110 +8,110 @@ import (
 	"raftplay/raft/trace"
 )
 
-// setTimers switches all timers on or off. A timer that is switched on starts
-// anew.
+// setTimers switches the cluster between running and manual timers. Switching to running restarts
+// every active timer from its full duration.
 func (c *Cluster) setTimers(running bool) error {
-	if c.running == running {
-		return fmt.Errorf("the timers are %s already", map[bool]string{true: "running", false: "manual"}[running])
+	if c.timersRunning == running {
+		return fmt.Errorf("the timers are already %s", map[bool]string{true: "running", false: "manual"}[running])
 	}
-	c.running = running
+	c.timersRunning = running
 	c.record(event{kind: trace.Clock})
 	for id := c.up.Next(raft.None); id != raft.None; id = c.up.Next(id) {
 		if running {
-			seen := c.nodes[id].Observe()
-			c.timer(id, started(seen.ElectionTimer), started(seen.HeartbeatTimer))
+			state := c.nodes[id].Observe()
+			c.updateTimers(id, timerOpFor(state.ElectionTimer), timerOpFor(state.HeartbeatTimer))
 		} else {
 			c.electionDue[id], c.heartbeatDue[id] = 0, 0
 		}
 		c.record(event{kind: trace.Clock, node: id})
 	}
-	c.clients.patience(c.now, c.config.Clients.Patience, running)
+	c.clients.resetDeadlines(c.now, c.config.Clients.Timeout, running)
 	return nil
 }
 
-// started returns what to do with a timer when timers begin to run.
-func started(wanted bool) raft.TimerOp {
-	if wanted {
+// timerOpFor returns the operation that starts an active timer or stops an inactive one.
+func timerOpFor(active bool) raft.TimerOp {
+	if active {
 		return raft.Restart
 	}
 	return raft.Stop
 }
 
-// due is something that the clock will bring about.
-type due struct {
-	at      int64
+// scheduledEvent is a future message transfer, timer expiry, disk flush or client timeout.
+type scheduledEvent struct {
+	time    int64
 	node    raft.NodeID
-	message place // of a message that arrives
+	message queuePos // message is the position of the message to send or deliver.
 	timer   trace.Kind
-	request raft.Serial // whose client loses its patience
+	request raft.RequestID // request is the client request that times out, or 0.
 }
 
-// nextDue returns what the clock brings about next among the given nodes: a
-// message's arrival before a timer of the same moment, the smaller node first.
-func (c *Cluster) nextDue(nodes raft.NodeSet) (due, bool) {
-	var next due
+// nextScheduled returns the earliest scheduled event for the given nodes and the clients, or false
+// if there is none. Ties go to messages before timers, and then to the lowest node ID.
+func (c *Cluster) nextScheduled(nodes raft.NodeSet) (scheduledEvent, bool) {
+	var next scheduledEvent
 	found := false
-	consider := func(d due) {
-		d.at = max(d.at, c.now)
-		if !found || d.at < next.at {
+	consider := func(d scheduledEvent) {
+		d.time = max(d.time, c.now)
+		if !found || d.time < next.time {
 			next, found = d, true
 		}
 	}
 	arrivals := func(id raft.NodeID) {
-		waiting := c.inbox[id].All()
-		for i := range waiting {
-			if p := &waiting[i]; p.hold == trace.Free {
-				consider(due{at: p.due, node: id, message: place{id, false, i}})
+		inbox := c.inbox[id].All()
+		for i := range inbox {
+			if p := &inbox[i]; p.hold == trace.NotHeld {
+				consider(scheduledEvent{time: p.due, node: id, message: queuePos{id, false, i}})
 			}
 		}
 	}
 	nodes &^= c.paused
 	for id := nodes.Next(raft.None); id != raft.None; id = nodes.Next(id) {
 		if c.outbox[id].Len() > 0 {
-			consider(due{at: c.now, node: id, message: place{id, true, 0}})
+			consider(scheduledEvent{time: c.now, node: id, message: queuePos{id, true, 0}})
 		}
 		arrivals(id)
 		if at := c.diskDue[id]; at > 0 {
-			consider(due{at: at, node: id, timer: trace.Flush})
+			consider(scheduledEvent{time: at, node: id, timer: trace.Flush})
 		}
 	}
 	arrivals(raft.Client)
-	if !c.running {
+	if !c.timersRunning {
 		return next, found
 	}
 	for id := nodes.Next(raft.None); id != raft.None; id = nodes.Next(id) {
 		if at := c.heartbeatDue[id]; at > 0 {
-			consider(due{at: at, node: id, timer: trace.Heartbeat})
+			consider(scheduledEvent{time: at, node: id, timer: trace.Heartbeat})
 		}
 		if at := c.electionDue[id]; at > 0 {
-			consider(due{at: at, node: id, timer: trace.Timeout})
+			consider(scheduledEvent{time: at, node: id, timer: trace.Timeout})
 		}
 	}
-	for i := range c.clients.open {
-		if r := &c.clients.open[i]; r.due > 0 {
-			consider(due{at: r.due, request: r.serial})
+	for i := range c.clients.pending {
+		if r := &c.clients.pending[i]; r.deadline > 0 {
+			consider(scheduledEvent{time: r.deadline, request: r.id})
 		}
 	}
 	return next, found
 }
 
-// bring makes what is due happen, at its time.
-func (c *Cluster) bring(d due) {
-	c.now = d.at
+// fire advances virtual time to the scheduled event d and performs it.
+func (c *Cluster) fire(d scheduledEvent) {
+	c.now = d.time
 	switch {
 	case d.request != 0:
-		c.askNext(d.request)
+		c.retryAtNextNode(d.request)
 	case d.timer == trace.Heartbeat:
 		c.heartbeatDue[d.node] = 0
-		c.step(d.node, trace.Heartbeat, engine.Input{Kind: engine.HeartbeatTimeout})
+		c.stepAndRecord(d.node, trace.Heartbeat, engine.Input{Kind: engine.HeartbeatTimeout})
 	case d.timer == trace.Timeout:
 		c.electionDue[d.node] = 0
-		c.step(d.node, trace.Timeout, engine.Input{Kind: engine.ElectionTimeout})
+		c.stepAndRecord(d.node, trace.Timeout, engine.Input{Kind: engine.ElectionTimeout})
 	case d.timer == trace.Flush:
 		c.flush(d.node, 0)
 	case d.message.outbox:
-		c.send(d.node, d.message.i)
+		c.send(d.node, d.message.index)
 	default:
-		c.handle(d.message)
+		c.deliver(d.message)
 	}
 }

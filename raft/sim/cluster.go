@@ -6,139 +6,138 @@ import (
 	"raftplay/raft/trace"
 )
 
-// packet is a message that waits in a queue.
+// packet is a pending message in a node's inbox or outbox.
 type packet struct {
 	id, parent trace.MessageID
 	from       raft.NodeID
 	hold       trace.Hold
 	due        int64
-	cause      int // Seq of the event that put it where it is
+	cause      int // cause is the Seq of the event that put the message in its current queue.
 	msg        *raft.Message
 }
 
-const addresses = int(raft.Client) + raft.MaxClients // servers by id, place 0 empty, clients last
+const numAddresses = int(raft.Client) + raft.MaxClients // Index 0 is unused, nodes are indexed by ID, and clients come last.
 
-// queueOf returns at whose address a queue is kept: all clients share one.
-func queueOf(id raft.NodeID) raft.NodeID { return min(id, raft.Client) }
+// inboxIndex returns the index of the inbox for the address id. All clients share one inbox.
+func inboxIndex(id raft.NodeID) raft.NodeID { return min(id, raft.Client) }
 
-// Cluster is one simulated cluster at one moment. It is not safe for concurrent
-// use. A copy made with [Cluster.Clone] shares nodes and queues until one of the
-// two changes them.
+// Cluster is the current state of a simulated cluster, including its nodes, network, clients and
+// virtual clock. It is not safe for concurrent use. [Cluster.Clone] makes a cheap copy-on-write
+// copy.
 type Cluster struct {
-	config  *Config
-	size    int   // how many servers there are: new ones come behind the others
-	links   Links // as set last
-	now     int64
-	running bool
-	chance  rng
-	lastID  trace.MessageID
-	clients clients
+	config        *Config
+	size          int   // size is the number of nodes, including those added by membership changes.
+	links         Links // links holds the current network settings.
+	now           int64
+	timersRunning bool
+	rand          rng
+	lastMessageID trace.MessageID
+	clients       clientState
 
 	up           raft.NodeSet
-	nodes        [addresses]engine.Server
-	leading      raft.NodeSet // those that were leaders after their last input
-	gone         raft.NodeSet // those that had left the cluster, and take no part any more
-	electionDue  [addresses]int64
-	heartbeatDue [addresses]int64
-	diskDue      [addresses]int64       // when the oldest write that waits is on disk
-	own          [addresses]*NodeConfig // what each server goes by
+	nodes        [numAddresses]engine.Node
+	leaders      raft.NodeSet // leaders holds the nodes that were leaders after their last input.
+	removed      raft.NodeSet // removed holds the nodes that have left the cluster and ignore all messages.
+	electionDue  [numAddresses]int64
+	heartbeatDue [numAddresses]int64
+	diskDue      [numAddresses]int64       // diskDue is the virtual time at which each node's oldest unflushed write becomes durable.
+	nodeConfigs  [numAddresses]*NodeConfig // nodeConfigs holds each node's effective settings.
 	paused       raft.NodeSet
-	pausedAt     [addresses]int64
-	clockStands  raft.NodeSet // of those that are paused
-	outbox       [addresses]trace.Queue[packet]
-	inbox        [addresses]trace.Queue[packet]
-	disorder     uint32 // bit id: messages of one sender in this inbox may arrive in another order than they wait
-	linkStates   [addresses][addresses]trace.LinkState
+	pausedAt     [numAddresses]int64
+	frozenClocks raft.NodeSet // frozenClocks holds the paused nodes whose clocks are stopped too.
+	outbox       [numAddresses]trace.Queue[packet]
+	inbox        [numAddresses]trace.Queue[packet]
+	unordered    uint32 // unordered has a bit for each inbox in which a sender's messages may not be sorted by arrival time.
+	linkStates   [numAddresses][numAddresses]trace.LinkState
 
-	sharedNodes, sharedOut, sharedIn uint32 // bit id: a clone may read it too
-	successors                       uint32 // bit id: the node's successor is this cluster's, no clone's
+	sharedNodes, sharedOut, sharedIn uint32 // These bitmasks mark the nodes, outboxes and inboxes that must be copied before a write.
+	ownsSuccessor                    uint32 // ownsSuccessor has a bit for each node that this cluster may copy with Successor instead of Clone.
 
-	seq        int // of the last event
-	action     int
-	move       int
-	unrecorded bool
-	awaited    raft.MessageType // by the condition of the policy that runs
-	seen       happened
-	slab       []raft.Message  // room for messages to come
-	created    []trace.Message // room for those of one input
-	input      engine.Input    // room for one
-	stepped    bool            // a server took an input that no event tells of yet
-	recorder   *recorder       // nil: there is no journal
+	seq         int // seq is the Seq of the latest event.
+	action      int
+	move        int
+	unrecorded  bool
+	awaitedType raft.MessageType // awaitedType is the message type in the running policy's stop condition.
+	outcome     moveOutcome
+	slab        []raft.Message  // slab is the current allocation block for messages.
+	created     []trace.Message // created is a scratch buffer for the messages that one input produces.
+	input       engine.Input    // input is a scratch value that avoids an allocation per input.
+	stepped     bool            // stepped is true if a node has processed an input that is not yet recorded as an event.
+	recorder    *recorder       // recorder writes the journal. It is nil if the cluster has no journal.
 }
 
-// happened is what a policy's condition can have seen during one move.
-type happened struct {
+// moveOutcome records the occurrences during one policy move that a stop condition can test.
+type moveOutcome struct {
 	elected       raft.NodeID
-	sent, handled raft.NodeSet // who sent, who handled one of the awaited type
-	answered      bool
+	sent, handled raft.NodeSet // These sets hold the nodes that sent or handled a message of the awaited type.
+	responded     bool
 }
 
-// New returns a cluster that has just started, without a journal: for that, see
-// [NewRun].
-func New(config Config) (*Cluster, error) { return start(config, nil) }
+// New returns a freshly started cluster that does not record a journal. Use [NewRun] to record one.
+// New returns an error if config is invalid.
+func New(config Config) (*Cluster, error) { return newCluster(config, nil) }
 
-// start returns a cluster that has just started, and that writes a journal unless
-// it is nil.
-func start(config Config, journal *trace.Journal) (*Cluster, error) {
-	if err := config.Check(); err != nil {
+// newCluster starts a cluster that records its events in journal, unless journal is nil.
+func newCluster(config Config, journal *trace.Journal) (*Cluster, error) {
+	if err := config.Validate(); err != nil {
 		return nil, err
 	}
-	c := &Cluster{config: &config, size: config.Nodes, links: config.Links, running: config.Timers.Running, chance: seedOf(config.Seed), successors: ^uint32(0)}
-	c.write(journal)
+	c := &Cluster{config: &config, size: config.Nodes, links: config.Links, timersRunning: config.Timers.Running, rand: newRNG(config.Seed), ownsSuccessor: ^uint32(0)}
+	c.attachJournal(journal)
 	voters := raft.FirstNodes(config.Nodes)
 	for id := voters.Next(raft.None); id != raft.None; id = voters.Next(id) {
-		c.create(id, raft.Configuration{Voters: voters})
+		c.createNode(id, raft.Configuration{Voters: voters})
 	}
 	for id := voters.Next(raft.None); id != raft.None; id = voters.Next(id) {
 		c.up = c.up.With(id)
-		c.timer(id, raft.Restart, raft.Keep)
-		c.record(event{kind: trace.Start, node: id, more: &more{text: c.own[id].words(c.config)}})
+		c.updateTimers(id, raft.Restart, raft.Keep)
+		c.record(event{kind: trace.Start, node: id, extra: &eventExtra{text: c.nodeConfigs[id].describeOverrides(c.config)}})
 	}
 	return c, nil
 }
 
-// create makes a server that starts for the first time, and knows these servers.
-func (c *Cluster) create(id raft.NodeID, servers raft.Configuration) {
-	own := c.config.node(id)
-	c.own[id] = &own
-	c.nodes[id] = c.config.implementation().New(engine.Options{ID: id, Rules: own.Rules, Configuration: servers,
-		MinElectionTimeout: own.lasts(own.ElectionMin), SlowDisk: c.config.Disk.Steps})
+// createNode creates the node id with an empty log and the given initial membership.
+func (c *Cluster) createNode(id raft.NodeID, members raft.Configuration) {
+	nodeConfig := c.config.initialNodeConfig(id)
+	c.nodeConfigs[id] = &nodeConfig
+	c.nodes[id] = c.config.implementation().New(engine.Options{ID: id, Rules: nodeConfig.Rules, Configuration: members,
+		MinElectionTimeout: nodeConfig.toClusterTime(nodeConfig.ElectionMin), SlowDisk: c.config.Disk.Buffered})
 }
 
-// write makes the cluster write a journal from now on, which must stand where the
-// cluster does; nil for none.
-func (c *Cluster) write(journal *trace.Journal) {
+// attachJournal makes the cluster record its future events in journal, which must end at the
+// cluster's current state. It does nothing if journal is nil.
+func (c *Cluster) attachJournal(journal *trace.Journal) {
 	if journal != nil {
 		c.recorder = &recorder{journal: journal}
 	}
 }
 
-// Config returns the configuration that the cluster started from.
+// Config returns the cluster's initial configuration.
 func (c *Cluster) Config() Config { return *c.config }
 
 // Now returns the virtual time in milliseconds.
 func (c *Cluster) Now() int64 { return c.now }
 
-// Seq returns the number of events so far, whether they were recorded or not.
+// Seq returns the number of events so far. Events are counted even if the cluster has no journal.
 func (c *Cluster) Seq() int { return c.seq }
 
-// Observe returns what can be seen of a server. It is shared and changes with the
-// next action.
+// Observe returns the visible state of the node id. The result shares memory with the node and is
+// valid only until the next action.
 func (c *Cluster) Observe(id raft.NodeID) engine.Observation { return c.nodes[id].Observe() }
 
-// Clone returns an independent copy, which writes no journal.
+// Clone returns an independent copy of the cluster. The copy does not record a journal.
 func (c *Cluster) Clone() *Cluster {
 	d := *c
 	d.recorder, d.slab, d.created = nil, nil, nil
 	c.sharedNodes, c.sharedOut, c.sharedIn = ^uint32(0), ^uint32(0), ^uint32(0)
-	d.sharedNodes, d.sharedOut, d.sharedIn, d.successors = ^uint32(0), ^uint32(0), ^uint32(0), 0
+	d.sharedNodes, d.sharedOut, d.sharedIn, d.ownsSuccessor = ^uint32(0), ^uint32(0), ^uint32(0), 0
 	d.clients = c.clients.clone()
 	return &d
 }
 
-// frozen returns a clone to be kept. It has queues of its own, so that the cluster
-// goes on with the room that its queues have.
-func (c *Cluster) frozen() *Cluster {
+// cloneForCheckpoint returns a clone for long-term storage. It copies the queues eagerly, so that c
+// can keep using its allocated queue buffers.
+func (c *Cluster) cloneForCheckpoint() *Cluster {
 	sharedOut, sharedIn := c.sharedOut, c.sharedIn
 	d := c.Clone()
 	c.sharedOut, c.sharedIn = sharedOut, sharedIn
@@ -148,28 +147,27 @@ func (c *Cluster) frozen() *Cluster {
 	return d
 }
 
-// Fingerprint returns a hash of everything that can make a difference to what
-// happens next, other than chance, time and the numbers of messages and requests:
-// two clusters of one configuration with the same fingerprint answer the same
-// actions alike. Work: proportional to the number of servers, of waiting messages
-// and of requests that clients wait for.
+// Fingerprint returns a hash of the state that determines the cluster's future behavior, excluding
+// the random number generator, virtual time, and message and request IDs. Two clusters with the
+// same configuration and fingerprint respond identically to the same actions. The cost is linear in
+// the number of nodes, pending messages and pending requests.
 func (c *Cluster) Fingerprint() uint64 {
-	h := raft.Mix(uint64(c.up)<<1|truth(c.running), uint64(c.size))
+	h := raft.Mix(uint64(c.up)<<1|boolToUint(c.timersRunning), uint64(c.size))
 	h = raft.Mix(raft.Mix(h, uint64(c.links.LatencyMin)), uint64(c.links.LatencyMax))
-	h = raft.Mix(h, uint64(c.links.Loss)<<32|uint64(c.links.Duplicate)<<1|truth(c.links.Reorder))
-	h = raft.Mix(h, uint64(c.paused)<<16|uint64(c.clockStands))
-	h = c.clients.digest(h)
+	h = raft.Mix(h, uint64(c.links.Loss)<<32|uint64(c.links.Duplicate)<<1|boolToUint(c.links.Reorder))
+	h = raft.Mix(h, uint64(c.paused)<<16|uint64(c.frozenClocks))
+	h = c.clients.mixFingerprint(h)
 	for id := 1; id <= c.size; id++ {
 		h = raft.Mix(h, c.nodes[id].Fingerprint())
 		for to := 1; to <= c.size; to++ {
 			h = h*3 + uint64(c.linkStates[id][to])
 		}
-		h = queueDigest(queueDigest(h, c.outbox[id].All()), c.inbox[id].All())
+		h = mixQueue(mixQueue(h, c.outbox[id].All()), c.inbox[id].All())
 	}
-	return queueDigest(h, c.inbox[raft.Client].All())
+	return mixQueue(h, c.inbox[raft.Client].All())
 }
 
-func queueDigest(h uint64, q []packet) uint64 {
+func mixQueue(h uint64, q []packet) uint64 {
 	h = raft.Mix(h, uint64(len(q)))
 	for i := range q {
 		h = raft.Mix(h, q[i].msg.Digest()+uint64(q[i].hold))
@@ -177,33 +175,33 @@ func queueDigest(h uint64, q []packet) uint64 {
 	return h
 }
 
-// State returns the whole visible state, read from the cluster itself. It equals
-// the fold of the cluster's events.
+// State returns the complete visible state, read directly from the cluster. It equals the state
+// obtained by applying all of the cluster's events in order.
 func (c *Cluster) State() *trace.State {
 	s := trace.NewState(c.config.Nodes)
 	for len(s.Nodes) <= c.size {
 		s.Nodes = append(s.Nodes, trace.NodeState{})
 	}
-	s.Seq, s.Time, s.Running = c.seq, c.now, c.running
+	s.Seq, s.Time, s.Running = c.seq, c.now, c.timersRunning
 	for id := raft.NodeID(1); int(id) <= c.size; id++ {
-		seen, n := c.nodes[id].Observe(), &s.Nodes[id]
-		n.Visible = *seen.Visible
+		observed, n := c.nodes[id].Observe(), &s.Nodes[id]
+		n.Visible = *observed.Visible
 		n.Up = c.up.Has(id)
-		n.Log = seen.Log
-		n.StateMachine = append(n.StateMachine, seen.Pairs...)
-		n.Answered = append(n.Answered, seen.Answered...)
-		n.Paused, n.Own = c.stillness(id), c.own[id].words(c.config)
+		n.Log = observed.Log
+		n.StateMachine = append(n.StateMachine, observed.Pairs...)
+		n.Responses = append(n.Responses, observed.Responses...)
+		n.Paused, n.Overrides = c.pauseState(id), c.nodeConfigs[id].describeOverrides(c.config)
 		n.ElectionDue, n.HeartbeatDue, n.DiskDue = c.electionDue[id], c.heartbeatDue[id], c.diskDue[id]
-		n.Outbox, n.Inbox = packets(c.outbox[id].All()), packets(c.inbox[id].All())
+		n.Outbox, n.Inbox = toTraceQueue(c.outbox[id].All()), toTraceQueue(c.inbox[id].All())
 		for to := 1; to <= c.size; to++ {
 			s.Links[id][to] = c.linkStates[id][to]
 		}
 	}
-	s.Client = packets(c.inbox[raft.Client].All())
+	s.Client = toTraceQueue(c.inbox[raft.Client].All())
 	return s
 }
 
-func packets(q []packet) trace.Queue[trace.Packet] {
+func toTraceQueue(q []packet) trace.Queue[trace.Packet] {
 	var out []trace.Packet
 	for _, p := range q {
 		out = append(out, trace.Packet{Message: trace.Message{ID: p.id, Parent: p.parent, Message: p.msg}, Due: p.due, Hold: p.hold})
@@ -211,22 +209,22 @@ func packets(q []packet) trace.Queue[trace.Packet] {
 	return trace.QueueOf(out)
 }
 
-// node returns a server that may be stepped.
-func (c *Cluster) node(id raft.NodeID) engine.Server {
+// mutableNode returns the node id, first copying it if it is shared with a clone.
+func (c *Cluster) mutableNode(id raft.NodeID) engine.Node {
 	if c.sharedNodes&(1<<id) != 0 {
-		if c.successors&(1<<id) != 0 {
+		if c.ownsSuccessor&(1<<id) != 0 {
 			c.nodes[id] = c.nodes[id].Successor()
 		} else {
 			c.nodes[id] = c.nodes[id].Clone()
 		}
 		c.sharedNodes &^= 1 << id
-		c.successors |= 1 << id
+		c.ownsSuccessor |= 1 << id
 	}
 	return c.nodes[id]
 }
 
-// out returns a server's outbox, which may be changed.
-func (c *Cluster) out(id raft.NodeID) *trace.Queue[packet] {
+// mutableOutbox returns a node's outbox, first copying it if it is shared with a clone.
+func (c *Cluster) mutableOutbox(id raft.NodeID) *trace.Queue[packet] {
 	if c.sharedOut&(1<<id) != 0 {
 		c.outbox[id] = c.outbox[id].Clone()
 		c.sharedOut &^= 1 << id
@@ -234,8 +232,9 @@ func (c *Cluster) out(id raft.NodeID) *trace.Queue[packet] {
 	return &c.outbox[id]
 }
 
-// in returns a server's or the client's inbox, which may be changed.
-func (c *Cluster) in(id raft.NodeID) *trace.Queue[packet] {
+// mutableInbox returns the inbox of a node or of the clients, first copying it if it is shared with
+// a clone.
+func (c *Cluster) mutableInbox(id raft.NodeID) *trace.Queue[packet] {
 	if c.sharedIn&(1<<id) != 0 {
 		c.inbox[id] = c.inbox[id].Clone()
 		c.sharedIn &^= 1 << id
@@ -243,52 +242,62 @@ func (c *Cluster) in(id raft.NodeID) *trace.Queue[packet] {
 	return &c.inbox[id]
 }
 
-// place is where a message waits.
-type place struct {
-	at     raft.NodeID
+// queuePos is the position of a pending message in an inbox or outbox.
+type queuePos struct {
+	node   raft.NodeID
 	outbox bool
-	i      int
+	index  int
 }
 
-func (c *Cluster) find(id trace.MessageID) (place, bool) {
+// findMessage returns the position of the pending message id, or false if it is not pending.
+func (c *Cluster) findMessage(id trace.MessageID) (queuePos, bool) {
 	for at := raft.NodeID(1); at <= raft.Client; at++ {
 		for i, p := range c.outbox[at].All() {
 			if p.id == id {
-				return place{at, true, i}, true
+				return queuePos{at, true, i}, true
 			}
 		}
 		for i, p := range c.inbox[at].All() {
 			if p.id == id {
-				return place{at, false, i}, true
+				return queuePos{at, false, i}, true
 			}
 		}
 	}
-	return place{}, false
+	return queuePos{}, false
 }
 
-// queue returns the queue of a place, which may be changed.
-func (c *Cluster) queue(p place) *trace.Queue[packet] {
+// mutableQueue returns the queue that contains position p, ready for modification.
+func (c *Cluster) mutableQueue(p queuePos) *trace.Queue[packet] {
 	if p.outbox {
-		return c.out(p.at)
+		return c.mutableOutbox(p.node)
 	}
-	return c.in(p.at)
+	return c.mutableInbox(p.node)
 }
 
-// waiting returns the message at a place. It may be changed there.
-func (c *Cluster) waiting(p place) *packet { return c.queue(p).At(p.i) }
+// packetAt returns the pending message at position p. The caller may modify it in place.
+func (c *Cluster) packetAt(p queuePos) *packet { return c.mutableQueue(p).At(p.index) }
 
-// take removes a message from where it waits.
-func (c *Cluster) take(p place) packet { return c.queue(p).Take(p.i) }
+// removePacket removes the pending message at position p from its queue and returns it.
+func (c *Cluster) removePacket(p queuePos) packet { return c.mutableQueue(p).Take(p.index) }
 
-// slabLength is how many messages lie together in memory: as many as fit into 8192
-// bytes with what the allocator adds.
-const slabLength = 63
+// maxSlabLen is the maximum number of messages per allocation block. A full block fits in 8192
+// bytes, including the allocator's header.
+const maxSlabLen = 63
 
-// message keeps a copy of m for as long as anyone refers to it.
-func (c *Cluster) message(m *raft.Message) *raft.Message {
+// allocMessage returns a copy of m allocated from the cluster's slab.
+func (c *Cluster) allocMessage(m *raft.Message) *raft.Message {
 	if len(c.slab) == cap(c.slab) {
-		c.slab = make([]raft.Message, 0, min(slabLength, 4+2*cap(c.slab)))
+		c.slab = make([]raft.Message, 0, min(maxSlabLen, 4+2*cap(c.slab)))
 	}
 	c.slab = append(c.slab, *m)
 	return &c.slab[len(c.slab)-1]
+}
+
+// CloneNode returns an independent copy of the node id, which the caller may step without affecting
+// the cluster.
+func (c *Cluster) CloneNode(id raft.NodeID) engine.Node { return c.nodes[id].Clone() }
+
+// RequestCount returns the number of requests that client has sent so far.
+func (c *Cluster) RequestCount(client raft.NodeID) int {
+	return len(c.clients.commands[client-raft.Client])
 }

@@ -2,92 +2,97 @@ package sim
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 
 	"raftplay/raft"
 	"raftplay/raft/engine"
 )
 
-// Config is what a run starts from. It never changes afterwards.
+// Config is the initial configuration of a run. Start from [DefaultConfig] or [Settings.Config],
+// because the zero value is not valid.
 type Config struct {
-	Nodes int // servers, 1 to raft.MaxNodes
-	// Implementation plays the servers, all of them; nil: this repository's own.
+	Nodes int // Nodes is the initial cluster size, from 1 to raft.MaxNodes.
+	// Implementation is the Raft implementation that every node runs. Nil selects package raft.
 	Implementation engine.Implementation
 	Rules          raft.Rules
 	Timers         Timers
 	Links          Links
-	// Each is what single servers have of their own, by their ids; zero: nothing.
-	Each    [raft.MaxNodes + 1]NodeConfig
-	Clients Clients
-	Disk    Disk
-	// HeldSending makes messages wait in their sender's outbox until an action or
-	// a policy sends them. Otherwise they are sent at once.
-	HeldSending bool
-	Seed        uint64
+	// Overrides holds per-node settings, indexed by node ID. A zero element means that the node
+	// uses the cluster-wide settings.
+	Overrides [raft.MaxNodes + 1]NodeConfig
+	Clients   Clients
+	Disk      Disk
+	// ManualSend keeps messages in their sender's outbox until an action or a policy sends them. If
+	// it is false, messages are sent immediately.
+	ManualSend bool
+	Seed       uint64
 }
 
-// Timers are the virtual clocks of the nodes, in milliseconds.
+// Timers configures the nodes' election and heartbeat timers. Durations are in virtual
+// milliseconds.
 type Timers struct {
-	Running     bool  // time flows and fires timers; otherwise only an action fires one
-	ElectionMin int64 // an election timeout is drawn between these two, 1 to 60000
+	Running     bool  // Running makes timers fire as virtual time passes. Otherwise only actions fire them.
+	ElectionMin int64 // Each election timeout is picked at random from ElectionMin to ElectionMax (1 to 60000).
 	ElectionMax int64
-	Heartbeat   int64 // between two heartbeats of a leader, 1 to 60000
+	Heartbeat   int64 // Heartbeat is the interval between a leader's heartbeats (1 to 60000).
 }
 
-// Clients are those who ask.
+// Clients configures the simulated clients.
 type Clients struct {
-	Count int // 1 to raft.MaxClients
-	// Patience is after how many milliseconds without an answer a client asks the next
-	// server, while timers run; it also follows redirects by itself then. 0: a client
-	// does only what an action says.
-	Patience int64
+	Count int // Count is the number of clients, from 1 to raft.MaxClients.
+	// Timeout is the number of milliseconds that a client waits for a response before it tries the
+	// next node. It applies only while timers run. A nonzero Timeout also makes clients follow
+	// redirects. If it is 0, clients send requests only in response to actions.
+	Timeout int64
 }
 
-// Disk is how servers write what must outlive a crash.
+// Disk configures how nodes persist their state.
 type Disk struct {
-	// Steps: what a server writes waits until it is flushed, by an action, a policy or time.
-	// Otherwise it is on disk at once, as Figure 2 assumes.
-	Steps      bool
-	LatencyMin int64 // milliseconds that a flush takes, 0 to 60000
+	// Buffered keeps each write pending until an action, a policy or the passage of time flushes
+	// it. If it is false, writes are durable immediately, as Figure 2 assumes.
+	Buffered   bool
+	LatencyMin int64 // A flush takes from LatencyMin to LatencyMax milliseconds (0 to 60000).
 	LatencyMax int64
 }
 
-func (d Disk) check() error {
-	return first(
-		within("disk latency", d.LatencyMin, 0, longest),
-		within("disk latency maximum", d.LatencyMax, d.LatencyMin, longest))
+func (d Disk) validate() error {
+	return firstError(
+		checkRange("disk.latency minimum", d.LatencyMin, 0, maxDurationMs),
+		checkRange("disk.latency maximum", d.LatencyMax, d.LatencyMin, maxDurationMs))
 }
 
-// Links is what happens to messages on every link, drawn from the seed.
+// Links configures the latency and reliability of every network link. Random choices are derived
+// from the run's seed.
 type Links struct {
-	LatencyMin int64 `json:"latencyMin,omitempty"` // milliseconds from sending to arrival, 0 to 60000
+	LatencyMin int64 `json:"latencyMin,omitempty"` // A message takes from LatencyMin to LatencyMax milliseconds (0 to 60000).
 	LatencyMax int64 `json:"latencyMax,omitempty"`
-	Loss       int   `json:"loss,omitempty"`      // of a thousand messages, how many are lost
-	Duplicate  int   `json:"duplicate,omitempty"` // of a thousand messages, how many arrive twice
-	Reorder    bool  `json:"reorder,omitempty"`   // a message may overtake an earlier one of the same link
+	Loss       int   `json:"loss,omitempty"`      // Loss is the number of messages lost per 1000.
+	Duplicate  int   `json:"duplicate,omitempty"` // Duplicate is the number of messages duplicated per 1000.
+	Reorder    bool  `json:"reorder,omitempty"`   // Reorder lets a message overtake an earlier message on the same link.
 }
 
-// DefaultConfig returns what the newest engine takes if nothing is said: three
-// servers under the paper's rules, with timers in manual mode and the paper's
-// times for when they run (§5.6, §9.3).
-func DefaultConfig() Config { return Newest().Defaults }
+// DefaultConfig returns the defaults of the latest behavior version, which are three nodes, the
+// paper profile, manual timers and the timeouts that the paper suggests (§5.6, §9.3).
+func DefaultConfig() Config { return LatestVersion().Defaults }
 
-// Check returns an error that names the first setting that is out of range, and
-// the range.
-func (c Config) Check() error {
-	if who := c.implementation(); !who.Can().Rules && c.Rules != DefaultConfig().Rules {
-		return fmt.Errorf("the rules cannot be switched: the servers are played by %s, which has its own", who.Name())
+// Validate returns an error for the first invalid setting. The error names the setting and its
+// allowed range.
+func (c Config) Validate() error {
+	if impl := c.implementation(); !impl.Capabilities().Rules && c.Rules != DefaultConfig().Rules {
+		return fmt.Errorf("the rules cannot be changed: the nodes run the implementation %s, which has no configurable rules", impl.Name())
 	}
-	return first(
-		within("nodes", int64(c.Nodes), 1, raft.MaxNodes),
-		checkSizes(c.Rules),
-		within("timers.election minimum", c.Timers.ElectionMin, 1, longest),
-		within("timers.election maximum", c.Timers.ElectionMax, c.Timers.ElectionMin, longest),
-		within("timers.heartbeat", c.Timers.Heartbeat, 1, longest),
-		c.Links.check(),
-		c.Disk.check(),
-		within("clients", int64(c.Clients.Count), 1, raft.MaxClients),
-		within("clients.patience", c.Clients.Patience, 0, longest),
-		c.checkEach())
+	return firstError(
+		checkRange("nodes", int64(c.Nodes), 1, raft.MaxNodes),
+		validateParams(c.Rules),
+		checkRange("timers.electionTimeout minimum", c.Timers.ElectionMin, 1, maxDurationMs),
+		checkRange("timers.electionTimeout maximum", c.Timers.ElectionMax, c.Timers.ElectionMin, maxDurationMs),
+		checkRange("timers.heartbeatInterval", c.Timers.Heartbeat, 1, maxDurationMs),
+		c.Links.validate(),
+		c.Disk.validate(),
+		checkRange("clients", int64(c.Clients.Count), 1, raft.MaxClients),
+		checkRange("clients.timeout", c.Clients.Timeout, 0, maxDurationMs),
+		c.validateOverrides())
 }
 
 func (c Config) implementation() engine.Implementation {
@@ -97,43 +102,57 @@ func (c Config) implementation() engine.Implementation {
 	return c.Implementation
 }
 
-func (l Links) check() error {
+func (l Links) validate() error {
 	switch {
 	case l.LatencyMin < 0 || l.LatencyMax < l.LatencyMin || l.LatencyMax > 60_000:
-		return fmt.Errorf("links.latency is %d to %d: it must rise, from 0 to 60000", l.LatencyMin, l.LatencyMax)
+		return fmt.Errorf("network.latency is %d to %d: it must be an ascending range within 0 to 60000", l.LatencyMin, l.LatencyMax)
 	case l.Loss < 0 || l.Loss > 1000:
-		return fmt.Errorf("links.loss is %d: it must be from 0 to 1000, of a thousand messages", l.Loss)
+		return fmt.Errorf("network.lossPercent is %g: it must be from 0 to 100", float64(l.Loss)/10)
 	case l.Duplicate < 0 || l.Duplicate > 1000:
-		return fmt.Errorf("links.duplicate is %d: it must be from 0 to 1000, of a thousand messages", l.Duplicate)
+		return fmt.Errorf("network.duplicatePercent is %g: it must be from 0 to 100", float64(l.Duplicate)/10)
 	}
 	return nil
 }
 
-// longest is the longest time that a setting can have, in milliseconds.
-const longest = 60_000
+// maxDurationMs is the upper limit of every duration setting, in milliseconds.
+const maxDurationMs = 60_000
 
-func checkSizes(r raft.Rules) error {
-	for _, size := range raft.SizeList {
-		if err := within(size.Name, int64(size.In(r)), int64(size.Least), int64(size.Most)); err != nil {
+func validateParams(r raft.Rules) error {
+	for _, param := range raft.Params {
+		if err := checkRange(param.Name, int64(param.Get(r)), int64(param.Min), int64(param.Max)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func within(name string, value, low, high int64) error {
+func checkRange(name string, value, low, high int64) error {
 	if value < low || value > high {
 		return fmt.Errorf("%s is %d: it must be from %d to %d", name, value, low, high)
 	}
 	return nil
 }
 
-// first returns the first error of those given, nil if there is none.
-func first(errs ...error) error {
+// firstError returns the first non-nil error in errs, or nil if there is none.
+func firstError(errs ...error) error {
 	for _, err := range errs {
 		if err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// WithRules returns a copy of the configuration with the named rules turned on or off. The names
+// are those in [raft.RuleList]. It returns an error if a name is unknown or the implementation has
+// no configurable rules.
+func (c Config) WithRules(rules map[string]bool) (Config, error) {
+	for _, name := range slices.Sorted(maps.Keys(rules)) {
+		rule, err := raft.RuleByName(name)
+		if err != nil {
+			return c, err
+		}
+		c.SetRule(rule, rules[name])
+	}
+	return c, c.Validate()
 }

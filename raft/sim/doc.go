@@ -1,11 +1,12 @@
-// Package sim is one simulated cluster: nodes, their disks, the network between
-// them, the clock and the client. [Cluster.Apply] is the only way to change it. Who
-// plays the servers is for package engine to know: a cluster gives them inputs, and
-// does with messages and timers what they want done.
+// Package sim is a deterministic simulator of a Raft cluster. It models the nodes' disks, the
+// network, a virtual clock and the clients. The nodes themselves are accessed through the interface
+// in package engine.
 //
-// A [Run] is a cluster with its history: after each event a recorder compares the
-// server where it happened with what the journal so far says, and writes down what
-// is different. A run is a function of the engine's version, the configuration
-// (with its seed) and the actions: the same three give the same journal, byte for
-// byte, on every machine.
+// A [Cluster] changes only when the caller applies an [Action], such as firing a timer, delivering
+// a message, crashing a node or running a delivery [Policy]. A [Run] wraps a cluster, records each
+// resulting event in a [trace.Journal], and can be forked at any earlier event. Most callers create
+// a run with [NewRun] and drive it with [Run.Apply].
+//
+// A run depends only on its [BehaviorVersion], its [Config] (including the seed) and its actions.
+// The same inputs produce the same journal, byte for byte, on every machine.
 package sim

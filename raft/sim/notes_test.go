@@ -6,16 +6,17 @@ import (
 	"testing"
 )
 
-// The decisions of a run, in words: each number is where its words want it.
-func TestDecisionsInWords(t *testing.T) {
+// The notes of a sample run match a golden file, which verifies that each argument lands in the
+// right placeholder.
+func TestNoteTextMatchesGoldenFile(t *testing.T) {
 	run, err := NewRun(DefaultConfig())
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, a := range []Action{
 		{Do: Timeout, Node: 1}, {Do: RunPolicy, Policy: Drain},
-		{Do: Ask, Node: 2, Command: "set x 1"}, {Do: Ask, Node: 1, Command: "set x 1"}, {Do: RunPolicy, Policy: Drain},
-		{Do: Isolate, Node: 1}, {Do: Ask, Node: 1, Command: "set y 1"},
+		{Do: Request, Node: 2, Command: "set x 1"}, {Do: Request, Node: 1, Command: "set x 1"}, {Do: RunPolicy, Policy: Drain},
+		{Do: Isolate, Node: 1}, {Do: Request, Node: 1, Command: "set y 1"},
 		{Do: Crash, Node: 3}, {Do: Restart, Node: 3}, {Do: Timeout, Node: 3}, {Do: RunPolicy, Policy: Drain},
 		{Do: Rejoin, Node: 1}, {Do: Heartbeat, Node: 3}, {Do: RunPolicy, Policy: Drain},
 	} {
@@ -23,17 +24,17 @@ func TestDecisionsInWords(t *testing.T) {
 			t.Fatal(a.Do, err)
 		}
 	}
-	var said strings.Builder
+	var got strings.Builder
 	for e := range run.Journal().Events(0) {
 		for note := range e.Notes.All() {
-			said.WriteString(e.Node.String() + " " + note.String() + "\n")
+			got.WriteString(e.Node.String() + " " + note.String() + "\n")
 		}
 	}
 	want, err := os.ReadFile("testdata/decisions.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if said.String() != string(want) {
-		t.Errorf("testdata/decisions.txt has other decisions than these:\n%s", said.String())
+	if got.String() != string(want) {
+		t.Errorf("the notes differ from testdata/decisions.txt; got:\n%s", got.String())
 	}
 }

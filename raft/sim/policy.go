@@ -1,27 +1,29 @@
 package sim
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	"raftplay/raft"
 	"raftplay/raft/trace"
 )
 
-// policyRun is how far a policy's run has got. It is a value, so that a
-// checkpoint can hold one.
+// policyRun is the progress of a running policy. It is a plain value, so that a checkpoint can copy
+// it.
 type policyRun struct {
-	action Action
-	nodes  raft.NodeSet
-	at     raft.NodeID // drain, bounce: whose turn it is
-	sends  bool        // bounce: it has handled and may now send
-	moved  bool        // drain, bounce: something moved in this round
-	moves  int
-	begun  int64 // virtual time
+	action    Action
+	nodes     raft.NodeSet
+	current   raft.NodeID // current is the node that Drain or RoundRobin is visiting.
+	sendPhase bool        // sendPhase is true if RoundRobin has finished the current node's receive phase.
+	moved     bool        // moved is true if Drain or RoundRobin has made a move in the current round.
+	moves     int
+	startTime int64 // startTime is the virtual time at which the policy started.
 }
 
-// runPolicy moves messages by rule until nothing moves, the condition holds or
-// the count is reached.
+// runPolicy runs the action's policy until no move is possible, the stop condition holds, or it has
+// made a.Count moves.
 func (c *Cluster) runPolicy(a Action) error {
 	p, err := c.beginPolicy(a)
 	if err != nil {
@@ -32,16 +34,16 @@ func (c *Cluster) runPolicy(a Action) error {
 	return nil
 }
 
-// beginPolicy checks a policy's action and starts its run. It returns an error,
-// and changes nothing, if no move would follow.
+// beginPolicy validates a [RunPolicy] action and returns its initial state. It returns an error and
+// leaves the cluster unchanged if the action is invalid or no move is possible.
 func (c *Cluster) beginPolicy(a Action) (policyRun, error) {
-	p := policyRun{action: a, nodes: a.Nodes, begun: c.now}
-	if err := a.check(); err != nil {
+	p := policyRun{action: a, nodes: a.Nodes, startTime: c.now}
+	if err := a.validate(); err != nil {
 		return p, err
 	}
 	all := raft.FirstNodes(c.size)
 	if a.Order != nil {
-		if err := a.Order.check(c, a); err != nil {
+		if err := a.Order.validate(c, a); err != nil {
 			return p, err
 		}
 		p.nodes = raft.SetOf(a.Order...)
@@ -50,112 +52,113 @@ func (c *Cluster) beginPolicy(a Action) (policyRun, error) {
 		p.nodes = all
 	}
 	if p.nodes&^all != 0 {
-		return p, fmt.Errorf("the nodes are N-1 to N-%d", c.size)
+		return p, fmt.Errorf("the policy names an unknown node: the nodes are N-1 to N-%d", c.size)
 	}
 	if p.nodes&^c.paused == 0 && a.Policy != Timed {
-		return p, ErrNothing
+		return p, ErrNothingToDo
 	}
 	if a.Count < 0 {
 		return p, fmt.Errorf("count is %d: it must not be negative", a.Count)
 	}
 	switch a.Policy {
-	case Drain, Bounce, Timed, Random:
+	case Drain, RoundRobin, Timed, Random:
 	default:
-		return p, fmt.Errorf("unknown policy %q: use drain, bounce, timed or random", a.Policy)
+		return p, fmt.Errorf("unknown policy %q: use drain, roundRobin, timed or random", a.Policy)
 	}
-	if err := c.checkUntil(a); err != nil {
+	if err := c.validateUntil(a); err != nil {
 		return p, err
 	}
-	p.at = p.next(raft.None)
-	if c.lookAhead(p) {
+	p.current = p.nextNode(raft.None)
+	if c.hasFirstMove(p) {
 		c.beginAction(a)
 		return p, nil
 	}
-	return p, ErrNothing
+	return p, ErrNothingToDo
 }
 
-func (c *Cluster) checkUntil(a Action) error {
+func (c *Cluster) validateUntil(a Action) error {
 	u := a.Until
 	switch {
 	case u == nil:
-		if a.Policy == Timed && a.Count == 0 && c.running {
-			return errors.New("with running timers something is always due: give a condition or a count")
+		if a.Policy == Timed && a.Count == 0 && c.timersRunning {
+			return errors.New("the timed policy never ends while timers are running: add a condition or a count")
 		}
 		return nil
-	case u.Node != raft.None && c.knows(u.Node) != nil:
-		return fmt.Errorf("until: %w", c.knows(u.Node))
+	case u.Node != raft.None && c.checkNodeID(u.Node) != nil:
+		return fmt.Errorf("until: %w", c.checkNodeID(u.Node))
 	}
 	switch u.When {
 	case Committed, Applied:
 		if u.Index == 0 {
-			return fmt.Errorf("until %s needs an index", u.When)
+			return fmt.Errorf("until %s needs a log index", u.When)
 		}
 	case Sent, Handled:
 		if !u.Type.Known() {
-			return fmt.Errorf("until %s needs the type of a message", u.When)
+			return fmt.Errorf("until %s needs a message type", u.When)
 		}
-	case Passed:
+	case Elapsed:
 		if a.Policy != Timed || u.Ms < 1 || u.Ms > 3_600_000 {
-			return errors.New("until passed needs the timed policy and 1 to 3600000 ms")
+			return errors.New("until elapsed needs the timed policy and a duration of 1 to 3600000 ms")
 		}
-	case Elected, Answered:
+	case Elected, Responded:
 	default:
-		return fmt.Errorf("unknown condition %q: use elected, committed, applied, sent, handled, answered or passed", u.When)
+		return fmt.Errorf("unknown condition %q: use elected, committed, applied, sent, handled, responded or elapsed", u.When)
 	}
-	if a.Policy == Timed && a.Count == 0 && c.running && u.When != Passed {
-		return fmt.Errorf("with running timers the condition %q may never hold: give a count too", u.When)
+	if a.Policy == Timed && a.Count == 0 && c.timersRunning && u.When != Elapsed {
+		return fmt.Errorf("the condition %q may never hold while timers are running: add a count as well", u.When)
 	}
 	return nil
 }
 
-// lookAhead reports whether the policy has a first move to make.
-func (c *Cluster) lookAhead(p policyRun) bool {
-	if c.holds(&p, &happened{}) {
+// hasFirstMove reports whether the policy can make a move and its stop condition does not already
+// hold.
+func (c *Cluster) hasFirstMove(p policyRun) bool {
+	if c.conditionHolds(&p, &moveOutcome{}) {
 		return false
 	}
 	if p.action.Policy == Timed {
-		_, found := c.nextDue(p.nodes)
-		return found || p.action.Until != nil && p.action.Until.When == Passed
+		_, found := c.nextScheduled(p.nodes)
+		return found || p.action.Until != nil && p.action.Until.When == Elapsed
 	}
 	for id := p.nodes.Next(raft.None); id != raft.None; id = p.nodes.Next(id) {
-		if c.sends(id) || c.head(id) >= 0 || c.flushes(id) {
+		if c.canSend(id) || c.firstDeliverable(id) >= 0 || c.canFlush(id) {
 			return true
 		}
 	}
 	return false
 }
 
-// head returns the place of the first message in a server's inbox that can be
-// handled, -1 if there is none.
-func (c *Cluster) head(id raft.NodeID) int {
+// firstDeliverable returns the index of the first message in the node's inbox that is not held. It
+// returns -1 if there is none or the node is paused.
+func (c *Cluster) firstDeliverable(id raft.NodeID) int {
 	if c.paused.Has(id) {
 		return -1
 	}
-	waiting := c.inbox[id].All()
-	for i := range waiting {
-		if waiting[i].hold == trace.Free {
+	inbox := c.inbox[id].All()
+	for i := range inbox {
+		if inbox[i].hold == trace.NotHeld {
 			return i
 		}
 	}
 	return -1
 }
 
-// sends reports whether a server has something to send, and can.
-func (c *Cluster) sends(id raft.NodeID) bool { return c.outbox[id].Len() > 0 && !c.paused.Has(id) }
+// canSend reports whether the node has a message in its outbox and is not paused.
+func (c *Cluster) canSend(id raft.NodeID) bool { return c.outbox[id].Len() > 0 && !c.paused.Has(id) }
 
-// advance makes the next move. It reports false when the run is over; the last
-// move may have been made by the same call.
+// advance makes the policy's next move, if there is one, and reports whether the policy should
+// continue.
 func (c *Cluster) advance(p *policyRun) bool {
-	c.move, c.seen, c.awaited = p.moves+1, happened{}, 0
+	c.move, c.outcome, c.awaitedType = p.moves+1, moveOutcome{}, 0
 	if p.action.Until != nil {
-		c.awaited = p.action.Until.Type
+		c.awaitedType = p.action.Until.Type
 	}
 	var moved bool
 	switch p.action.Policy {
 	case Drain:
 		moved = c.drainMove(p)
-	case Bounce:
-		moved = c.bounceMove(p)
+	case RoundRobin:
+		moved = c.roundRobinMove(p)
 	case Timed:
 		moved = c.timedMove(p)
 	case Random:
@@ -165,56 +168,57 @@ func (c *Cluster) advance(p *policyRun) bool {
 		return false
 	}
 	p.moves++
-	return (p.action.Count == 0 || p.moves < p.action.Count) && !c.holds(p, &c.seen)
+	return (p.action.Count == 0 || p.moves < p.action.Count) && !c.conditionHolds(p, &c.outcome)
 }
 
-// drainMove: the node whose turn it is sends, else handles; when it has neither
-// the turn passes on, until a whole round has brought nothing.
+// drainMove makes one move of the Drain policy. The current node sends a message if it can,
+// otherwise handles one, and otherwise flushes a write. drainMove returns false after a full round
+// in which no node could move.
 func (c *Cluster) drainMove(p *policyRun) bool {
 	for {
-		if c.sends(p.at) {
-			c.send(p.at, 0)
+		if c.canSend(p.current) {
+			c.send(p.current, 0)
 			p.moved = true
 			return true
 		}
-		if i := c.head(p.at); i >= 0 {
-			c.handle(place{p.at, false, i})
+		if i := c.firstDeliverable(p.current); i >= 0 {
+			c.deliver(queuePos{p.current, false, i})
 			p.moved = true
 			return true
 		}
-		if c.flushes(p.at) {
-			c.flush(p.at, 0)
+		if c.canFlush(p.current) {
+			c.flush(p.current, 0)
 			p.moved = true
 			return true
 		}
-		if !p.pass() {
+		if !p.nextTurn() {
 			return false
 		}
 	}
 }
 
-// bounceMove: the node whose turn it is handles at most one message, then sends
-// at most one.
-func (c *Cluster) bounceMove(p *policyRun) bool {
+// roundRobinMove makes one move of the RoundRobin policy, in which each node handles at most one
+// message and then sends at most one. It returns false if no node can move.
+func (c *Cluster) roundRobinMove(p *policyRun) bool {
 	for {
-		if !p.sends {
-			p.sends = true
-			if i := c.head(p.at); i >= 0 {
-				c.handle(place{p.at, false, i})
+		if !p.sendPhase {
+			p.sendPhase = true
+			if i := c.firstDeliverable(p.current); i >= 0 {
+				c.deliver(queuePos{p.current, false, i})
 				p.moved = true
 				return true
 			}
-			if c.flushes(p.at) {
-				c.flush(p.at, 0)
+			if c.canFlush(p.current) {
+				c.flush(p.current, 0)
 				p.moved = true
 				return true
 			}
 		}
-		p.sends = false
-		at := p.at
-		sends := c.sends(at)
+		p.sendPhase = false
+		at := p.current
+		sends := c.canSend(at)
 		p.moved = p.moved || sends
-		over := !p.pass()
+		over := !p.nextTurn()
 		if sends {
 			c.send(at, 0)
 			return true
@@ -225,34 +229,36 @@ func (c *Cluster) bounceMove(p *policyRun) bool {
 	}
 }
 
-// pass gives the turn to the next node. It reports false after a round in which
-// nothing moved.
-func (p *policyRun) pass() bool {
-	p.at = p.next(p.at)
-	if p.at != raft.None {
+// nextTurn moves on to the next node. It returns false at the end of a round in which no node
+// moved.
+func (p *policyRun) nextTurn() bool {
+	p.current = p.nextNode(p.current)
+	if p.current != raft.None {
 		return true
 	}
-	p.at = p.next(raft.None)
+	p.current = p.nextNode(raft.None)
 	moved := p.moved
 	p.moved = false
 	return moved
 }
 
-// timedMove: the clock goes on to what is due next.
+// timedMove advances virtual time to the next scheduled event and performs it. If the policy's
+// Elapsed deadline comes first, time advances only to that deadline.
 func (c *Cluster) timedMove(p *policyRun) bool {
-	d, found := c.nextDue(p.nodes)
-	if u := p.action.Until; u != nil && u.When == Passed && (!found || d.at > p.begun+u.Ms) {
-		c.now = p.begun + u.Ms
+	d, found := c.nextScheduled(p.nodes)
+	if u := p.action.Until; u != nil && u.When == Elapsed && (!found || d.time > p.startTime+u.Ms) {
+		c.now = p.startTime + u.Ms
 		c.record(event{kind: trace.Clock})
 		return true
 	}
 	if found {
-		c.bring(d)
+		c.fire(d)
 	}
 	return found
 }
 
-// randomMove: one of the messages that can move does.
+// randomMove makes a move chosen uniformly from all possible sends, deliveries and flushes. The
+// first pass counts the choices, and the second pass performs the selected one.
 func (c *Cluster) randomMove(p *policyRun) bool {
 	choices := 0
 	pick := -1
@@ -261,7 +267,7 @@ func (c *Cluster) randomMove(p *policyRun) bool {
 			if c.paused.Has(id) {
 				continue
 			}
-			if c.flushes(id) {
+			if c.canFlush(id) {
 				if choices == pick {
 					c.flush(id, 0)
 					return true
@@ -276,9 +282,9 @@ func (c *Cluster) randomMove(p *policyRun) bool {
 				choices++
 			}
 			for i, p := range c.inbox[id].All() {
-				if p.hold == trace.Free {
+				if p.hold == trace.NotHeld {
 					if choices == pick {
-						c.handle(place{id, false, i})
+						c.deliver(queuePos{id, false, i})
 						return true
 					}
 					choices++
@@ -288,13 +294,13 @@ func (c *Cluster) randomMove(p *policyRun) bool {
 		if choices == 0 {
 			return false
 		}
-		pick, choices = c.chance.below(choices), 0
+		pick, choices = c.rand.intN(choices), 0
 	}
 }
 
-// holds reports whether the run's condition is met, given what the last move
-// brought.
-func (c *Cluster) holds(p *policyRun, seen *happened) bool {
+// conditionHolds reports whether the policy's stop condition is met, given the outcome of the last
+// move.
+func (c *Cluster) conditionHolds(p *policyRun, outcome *moveOutcome) bool {
 	u := p.action.Until
 	if u == nil {
 		return false
@@ -303,27 +309,75 @@ func (c *Cluster) holds(p *policyRun, seen *happened) bool {
 	among := func(s raft.NodeSet) bool { return s.Has(u.Node) || u.Node == raft.None && s != 0 }
 	switch u.When {
 	case Elected:
-		return matches(seen.elected)
+		return matches(outcome.elected)
 	case Sent:
-		return among(seen.sent)
+		return among(outcome.sent)
 	case Handled:
-		return among(seen.handled)
-	case Answered:
-		return seen.answered
-	case Passed:
-		return c.now >= p.begun+u.Ms
+		return among(outcome.handled)
+	case Responded:
+		return outcome.responded
+	case Elapsed:
+		return c.now >= p.startTime+u.Ms
 	}
-	any := false
+	anyReached := false
 	for id := c.up.Next(raft.None); id != raft.None; id = c.up.Next(id) {
 		s := c.nodes[id].Observe()
 		reached := s.CommitIndex
 		if u.When == Applied {
 			reached = s.LastApplied
 		}
-		if u.Every && reached < u.Index {
+		if u.AllNodes && reached < u.Index {
 			return false
 		}
-		any = any || reached >= u.Index && matches(id)
+		anyReached = anyReached || reached >= u.Index && matches(id)
 	}
-	return any
+	return anyReached
+}
+
+// Order lists nodes in the sequence in which the Drain and RoundRobin policies visit them.
+type Order []raft.NodeID
+
+// MarshalJSON encodes the node IDs as an array of numbers. The default encoding of a byte slice
+// would be a base64 string.
+func (o Order) MarshalJSON() ([]byte, error) {
+	ids := make([]int, len(o))
+	for i, id := range o {
+		ids[i] = int(id)
+	}
+	return json.Marshal(ids)
+}
+
+// validate returns an error if the order is empty, repeats a node, names an unknown node, or cannot
+// be combined with the action a.
+func (o Order) validate(c *Cluster, a Action) error {
+	switch {
+	case a.Nodes != 0:
+		return errors.New("nodes and order cannot be combined: order already selects the nodes")
+	case a.Policy != Drain && a.Policy != RoundRobin:
+		return fmt.Errorf("the policy %q does not take an order: only drain and roundRobin do", a.Policy)
+	case len(o) == 0:
+		return errors.New("the order is empty: list at least one node")
+	}
+	for i, id := range o {
+		if err := c.checkNodeID(id); err != nil {
+			return err
+		}
+		if slices.Contains(o[:i], id) {
+			return fmt.Errorf("the order lists %s twice", id)
+		}
+	}
+	return nil
+}
+
+// nextNode returns the node that the policy visits after the node at. It returns the first node if
+// at is [raft.None], and [raft.None] after the last node.
+func (p *policyRun) nextNode(at raft.NodeID) raft.NodeID {
+	order := p.action.Order
+	if order == nil {
+		return p.nodes.Next(at)
+	}
+	if i := slices.Index(order, at) + 1; i < len(order) {
+		return order[i]
+	}
+	return raft.None
 }

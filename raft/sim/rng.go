@@ -2,9 +2,9 @@ package sim
 
 import "raftplay/raft"
 
-// rng is the source of everything that is left to chance, SplitMix64 (Steele,
-// Lea and Flood, "Fast Splittable Pseudorandom Number Generators"). It is here,
-// and not from the standard library, so that a run stays the same for ever.
+// rng is a SplitMix64 pseudorandom number generator (Steele, Lea and Flood, "Fast Splittable
+// Pseudorandom Number Generators"). The simulator has its own generator so that changes to the
+// standard library cannot alter recorded runs.
 type rng uint64
 
 func (r *rng) next() uint64 {
@@ -15,11 +15,11 @@ func (r *rng) next() uint64 {
 	return z ^ z>>31
 }
 
-// below returns a number from 0 to n-1.
-func (r *rng) below(n int) int { return int(r.next() % uint64(n)) }
+// intN returns a random number in [0, n).
+func (r *rng) intN(n int) int { return int(r.next() % uint64(n)) }
 
-// between returns a number from low to high, both included. It draws nothing if
-// there is nothing to choose.
+// between returns a random number in [low, high]. If the range has only one value, the generator's
+// state does not advance.
 func (r *rng) between(low, high int64) int64 {
 	if high <= low {
 		return low
@@ -27,8 +27,10 @@ func (r *rng) between(low, high int64) int64 {
 	return low + int64(r.next()%uint64(high-low+1))
 }
 
-// chance is true perMille times out of a thousand. It draws nothing for never.
-func (r *rng) chance(perMille int) bool { return perMille > 0 && r.below(1000) < perMille }
+// chance returns true with a probability of perMille/1000. If perMille is 0, the generator's state
+// does not advance.
+func (r *rng) chance(perMille int) bool { return perMille > 0 && r.intN(1000) < perMille }
 
-// seedOf spreads a seed that a person typed over all bits.
-func seedOf(seed uint64) rng { return rng(raft.Mix(seed, 0x5241465450)) }
+// newRNG returns a generator for seed. It hashes the seed, because users tend to pick small
+// numbers.
+func newRNG(seed uint64) rng { return rng(raft.Mix(seed, 0x5241465450)) }

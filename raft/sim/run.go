@@ -6,108 +6,111 @@ import (
 	"raftplay/raft/trace"
 )
 
-// checkpointEvery is how many events lie at least between two checkpoints of a
-// run: few enough to seek quickly, enough to cost little.
-const checkpointEvery = 1024
+// checkpointInterval is the minimum number of events between two checkpoints of a run. It trades
+// the memory used by checkpoints against the time needed to fork.
+const checkpointInterval = 1024
 
-// Run is a cluster with its history: the configuration, the actions, the journal,
-// and checkpoints from which any earlier position is reached again quickly.
+// Run is a cluster together with its history, which consists of the initial configuration, the
+// applied actions and the journal of events. Periodic checkpoints make it cheap to fork at any
+// event. A Run is not safe for concurrent use.
 type Run struct {
 	cluster     *Cluster
 	journal     *trace.Journal
-	past        past
+	actions     actionLog
 	checkpoints []checkpoint
-	spacing     int // events at least between two checkpoints
+	interval    int // interval is the minimum number of events between checkpoints. Tests lower it.
 }
 
-// checkpoint is the cluster at a place between two moves.
+// checkpoint is a saved copy of the cluster, taken between two actions or two policy moves.
 type checkpoint struct {
 	cluster *Cluster
-	actions int        // completed before it
-	policy  *policyRun // of the next action, if it had begun
+	actions int        // actions is the number of actions completed before the checkpoint.
+	policy  *policyRun // policy is the state of the policy that was running, or nil between actions.
 }
 
-// NewRun returns a run that has just started.
+// NewRun starts a cluster with the given configuration and records its events. It returns an error
+// if config is invalid.
 func NewRun(config Config) (*Run, error) {
 	journal := trace.NewJournal(config.Nodes)
-	c, err := start(config, journal)
+	c, err := newCluster(config, journal)
 	if err != nil {
 		return nil, err
 	}
-	r := &Run{cluster: c, journal: journal, spacing: checkpointEvery}
+	r := &Run{cluster: c, journal: journal, interval: checkpointInterval}
 	r.checkpoints = []checkpoint{{cluster: c.Clone()}}
 	return r, nil
 }
 
-// Config returns the configuration that the run started from.
+// Config returns the run's initial configuration.
 func (r *Run) Config() Config { return r.cluster.Config() }
 
-// Cluster returns the cluster at the end of the run, to be looked at.
+// Cluster returns the cluster after the run's last event. The caller must not apply actions to it
+// directly.
 func (r *Run) Cluster() *Cluster { return r.cluster }
 
-// Journal returns the run's journal. It grows with the run.
+// Journal returns the run's journal, which grows as actions are applied.
 func (r *Run) Journal() *trace.Journal { return r.journal }
 
-// Actions returns a copy of the actions so far.
-func (r *Run) Actions() []Action { return r.past.list() }
+// Actions returns a copy of the actions applied so far.
+func (r *Run) Actions() []Action { return r.actions.all() }
 
-// Acted returns how many actions there were so far.
-func (r *Run) Acted() int { return r.past.len() }
+// ActionCount returns the number of actions applied so far.
+func (r *Run) ActionCount() int { return r.actions.len() }
 
-// Action returns the n-th action, counted from 1 as events name it.
-func (r *Run) Action(n int) Action { return r.past.at(n).Action }
+// Action returns the n-th action, counting from 1 like [trace.Event.Action].
+func (r *Run) Action(n int) Action { return r.actions.at(n).Action }
 
-// LastAction returns the last action, as it is kept: a policy that was cut has a
-// count. There must be one.
-func (r *Run) LastAction() Action { return r.past.at(r.past.len()).Action }
+// LastAction returns the most recent action as it was stored, so an interrupted policy has its
+// Count set. It panics if the run has no actions.
+func (r *Run) LastAction() Action { return r.actions.at(r.actions.len()).Action }
 
-// Apply carries out one action. If it returns an error, nothing has changed.
+// Apply performs one action and records its events. If it returns an error, the run is unchanged.
 func (r *Run) Apply(a Action) error { return r.ApplyWhile(a, func() bool { return true }) }
 
-// ApplyWhile is Apply, but asks after each move of a policy's run that has more to
-// come whether to go on, and cuts it if not. An action that was cut keeps a count
-// of its moves.
-func (r *Run) ApplyWhile(a Action, goOn func() bool) error {
+// ApplyWhile is like [Run.Apply], but calls shouldContinue between the moves of a policy and
+// interrupts the policy if it returns false. An interrupted action is stored with Count set to the
+// number of moves made, so that it replays identically.
+func (r *Run) ApplyWhile(a Action, shouldContinue func() bool) error {
 	if a.Do == RunPolicy {
 		p, err := r.cluster.beginPolicy(a)
 		if err != nil {
 			return err
 		}
-		r.past.add(&a)
-		r.play(&p, goOn)
+		r.actions.add(&a)
+		r.runPolicy(&p, shouldContinue)
 	} else {
-		if err := r.cluster.act(a); err != nil {
+		if err := r.cluster.applySingle(a); err != nil {
 			return err
 		}
-		r.past.add(&a)
+		r.actions.add(&a)
 	}
-	r.past.at(r.past.len()).end = r.journal.Len()
-	r.checkpoint(nil)
+	r.actions.at(r.actions.len()).lastSeq = r.journal.Len()
+	r.maybeCheckpoint(nil)
 	return nil
 }
 
-// play runs a policy to its end, or cuts it when goOn says so.
-func (r *Run) play(p *policyRun, goOn func() bool) {
+// runPolicy runs a policy until it ends or shouldContinue returns false.
+func (r *Run) runPolicy(p *policyRun, shouldContinue func() bool) {
 	for more := true; more; {
 		more = r.cluster.advance(p)
-		if more && !goOn() {
-			r.past.at(r.past.len()).Count = p.moves
+		if more && !shouldContinue() {
+			r.actions.at(r.actions.len()).Count = p.moves
 			more = false
 		}
 		if more {
-			r.checkpoint(p)
+			r.maybeCheckpoint(p)
 		}
 	}
 }
 
-// checkpoint makes a checkpoint here if the last one is far enough away. p is the
-// policy in whose run this is, nil between actions.
-func (r *Run) checkpoint(p *policyRun) {
+// maybeCheckpoint saves a checkpoint if enough events have occurred since the previous one. p is
+// the running policy, or nil between actions.
+func (r *Run) maybeCheckpoint(p *policyRun) {
 	last := r.checkpoints[len(r.checkpoints)-1]
-	if r.cluster.seq-last.cluster.seq < r.spacing {
+	if r.cluster.seq-last.cluster.seq < r.interval {
 		return
 	}
-	c := checkpoint{cluster: r.cluster.frozen(), actions: r.past.len()}
+	c := checkpoint{cluster: r.cluster.cloneForCheckpoint(), actions: r.actions.len()}
 	if p != nil {
 		c.actions--
 		q := *p
@@ -116,48 +119,50 @@ func (r *Run) checkpoint(p *policyRun) {
 	r.checkpoints = append(r.checkpoints, c)
 }
 
-// Fork returns a new run that is the same as this one up to event seq, and to the
-// end of the move or action which that event belongs to, and that may go on
-// otherwise. An action that is cut in its middle keeps a count of its moves.
-// However long the run is, no more is played again than lies between two
-// checkpoints; what grows with it is one copy of the servers' logs.
+// Fork returns an independent run that shares this run's history through event seq, extended to the
+// end of the action or policy move that contains seq. A policy that is cut short is stored with
+// Count set to the number of moves retained. Fork returns an error if seq is out of range.
+//
+// Fork replays only the events since the nearest checkpoint. The only cost that grows with the
+// length of the run is one copy of the nodes' logs.
 func (r *Run) Fork(seq int) (*Run, error) {
 	if seq < 0 || seq > r.journal.Len() {
-		return nil, fmt.Errorf("there is no event %d: the run has %d", seq, r.journal.Len())
+		return nil, fmt.Errorf("there is no event %d: the run has %d events", seq, r.journal.Len())
 	}
-	action, move, end := r.cut(seq)
+	action, move, end := r.forkPoint(seq)
 	k := len(r.checkpoints) - 1
 	for r.checkpoints[k].cluster.seq > end {
 		k--
 	}
 	from := r.checkpoints[k]
 	c := from.cluster.Clone()
-	f := &Run{cluster: c, past: r.past.prefix(action), spacing: r.spacing}
+	f := &Run{cluster: c, actions: r.actions.prefix(action), interval: r.interval}
 	if move > 0 {
-		f.past = r.past.prefix(action - 1)
-		last := f.past.add(&r.past.at(action).Action)
-		last.Count, last.end = move, end
+		f.actions = r.actions.prefix(action - 1)
+		last := f.actions.add(&r.actions.at(action).Action)
+		last.Count, last.lastSeq = move, end
 	}
-	if err := c.replay(&f.past, from); err != nil {
+	if err := c.replay(&f.actions, from); err != nil {
 		return nil, err
 	}
 	f.journal = r.journal.Prefix(end)
 	f.checkpoints = r.checkpoints[: k+1 : k+1]
-	c.write(f.journal)
+	c.attachJournal(f.journal)
 	return f, nil
 }
 
-// cut returns the last action to keep so that event seq is kept, the number of
-// its moves to keep (0: all of it), and the number of events up to there.
-func (r *Run) cut(seq int) (action, move, end int) {
+// forkPoint finds the first action or move boundary at or after event seq. It returns the last
+// action to retain, the number of that action's moves to retain (0 for all), and the Seq of the
+// last retained event.
+func (r *Run) forkPoint(seq int) (action, move, end int) {
 	if seq == 0 {
-		return 0, 0, r.start()
+		return 0, 0, r.startupEvents()
 	}
 	e := r.journal.Event(seq)
 	if e.Action == 0 {
-		return 0, 0, r.start()
+		return 0, 0, r.startupEvents()
 	}
-	end = r.past.at(e.Action).end
+	end = r.actions.at(e.Action).lastSeq
 	if e.Move == 0 || e.Move == r.journal.Event(end).Move {
 		return e.Action, 0, end
 	}
@@ -167,13 +172,14 @@ func (r *Run) cut(seq int) (action, move, end int) {
 	return e.Action, e.Move, end
 }
 
-// start returns the number of events before the first action.
-func (r *Run) start() int { return r.cluster.config.Nodes }
+// startupEvents returns the number of events that precede the first action, which is one per node.
+func (r *Run) startupEvents() int { return r.cluster.config.Nodes }
 
-// replay brings the clone of a checkpoint to the end of the given actions.
-func (c *Cluster) replay(past *past, from checkpoint) error {
-	for i := from.actions + 1; i <= past.len(); i++ {
-		action := past.at(i).Action
+// replay applies to c, which must be a clone of the checkpoint from, the actions and moves that
+// follow the checkpoint.
+func (c *Cluster) replay(actions *actionLog, from checkpoint) error {
+	for i := from.actions + 1; i <= actions.len(); i++ {
+		action := actions.at(i).Action
 		if i == from.actions+1 && from.policy != nil {
 			p := *from.policy
 			p.action = action
@@ -184,7 +190,7 @@ func (c *Cluster) replay(past *past, from checkpoint) error {
 			continue
 		}
 		if err := c.Apply(action); err != nil {
-			return fmt.Errorf("action %d no longer applies: %w", i, err)
+			return fmt.Errorf("action %d cannot be replayed: %w", i, err)
 		}
 	}
 	return nil

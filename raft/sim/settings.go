@@ -9,67 +9,68 @@ import (
 	"raftplay/raft/engine"
 )
 
-// Settings is a configuration as people write it: every part can be left out.
+// Settings is the serialized form of a [Config], used in the API, links and data files. Every field
+// is optional.
 type Settings struct {
-	Engine  string          `json:"engine,omitempty"` // the version whose profiles and defaults are meant, the newest if it is left out
+	Version string          `json:"engine,omitempty"` // Version is the behavior version that supplies profiles and defaults. Empty selects the latest.
 	Nodes   *int            `json:"nodes,omitempty"`
 	Profile string          `json:"profile,omitempty"`
-	Rules   map[string]bool `json:"rules,omitempty"` // by the names of raft.RuleList
-	Sizes
+	Rules   map[string]bool `json:"rules,omitempty"` // Rules turns individual rules on or off, using the names in raft.RuleList.
+	Params
 	Timers *TimerSettings `json:"timers,omitempty"`
 	Links  *LinkSettings  `json:"links,omitempty"`
-	// Each is what single servers have of their own, by their names: "N-2".
-	Each    map[string]*NodeSettings `json:"each,omitempty"`
-	Clients *ClientSettings          `json:"clients,omitempty"`
-	Disk    *DiskSettings            `json:"disk,omitempty"`
-	Sending string                   `json:"sending,omitempty"` // "immediate" or "held"
-	// Implementation names who plays the servers; "": this repository's own.
+	// Overrides holds per-node settings, keyed by node name, such as "N-2".
+	Overrides map[string]*NodeSettings `json:"each,omitempty"`
+	Clients   *ClientSettings          `json:"clients,omitempty"`
+	Disk      *DiskSettings            `json:"disk,omitempty"`
+	Sending   string                   `json:"sending,omitempty"` // Sending is "immediate" or "held". See Config.ManualSend.
+	// Implementation names the Raft implementation that the nodes run. Empty selects package raft.
 	Implementation string  `json:"implementation,omitempty"`
 	Seed           *uint64 `json:"seed,omitempty"`
 }
 
-// TimerSettings are the timers of a configuration, in virtual milliseconds.
+// TimerSettings is the serialized form of [Timers]. Durations are in virtual milliseconds.
 type TimerSettings struct {
 	Running   *bool     `json:"running,omitempty"`
 	Election  *[2]int64 `json:"election,omitempty"`
 	Heartbeat *int64    `json:"heartbeat,omitempty"`
 }
 
-// ClientSettings are the clients of a configuration.
+// ClientSettings is the serialized form of [Clients].
 type ClientSettings struct {
-	Count    *int   `json:"count,omitempty"`
-	Patience *int64 `json:"patience,omitempty"` // milliseconds, 0 for none
+	Count   *int   `json:"count,omitempty"`
+	Timeout *int64 `json:"patience,omitempty"` // Timeout is in milliseconds. Zero disables it.
 }
 
-// DiskSettings are the disks of a configuration.
+// DiskSettings is the serialized form of [Disk].
 type DiskSettings struct {
-	Steps   *bool     `json:"steps,omitempty"`   // what is written waits until it is flushed
-	Latency *[2]int64 `json:"latency,omitempty"` // milliseconds that a flush takes
+	Buffered *bool     `json:"steps,omitempty"`   // Buffered keeps writes pending until they are flushed.
+	Latency  *[2]int64 `json:"latency,omitempty"` // Latency is the minimum and maximum flush time in milliseconds.
 }
 
-// LinkSettings are the links of a configuration.
+// LinkSettings is the serialized form of [Links].
 type LinkSettings struct {
-	Latency   *[2]int64 `json:"latency,omitempty"`   // milliseconds
-	Loss      *int      `json:"loss,omitempty"`      // of a thousand messages
-	Duplicate *int      `json:"duplicate,omitempty"` // of a thousand messages
+	Latency   *[2]int64 `json:"latency,omitempty"`   // Latency is the minimum and maximum message delay in milliseconds.
+	Loss      *int      `json:"loss,omitempty"`      // Loss is the number of messages lost per 1000.
+	Duplicate *int      `json:"duplicate,omitempty"` // Duplicate is the number of messages duplicated per 1000.
 	Reorder   *bool     `json:"reorder,omitempty"`
 }
 
-func set[T any](to *T, from *T) {
+func setIfPresent[T any](to *T, from *T) {
 	if from != nil {
 		*to = *from
 	}
 }
 
-// Config returns the configuration that the settings describe, with the defaults
-// of their version of the engine, or an error that names what is wrong.
+// Config converts the settings to a validated [Config], filling in the defaults of their behavior
+// version. It returns an error that names the first invalid setting.
 func (s Settings) Config() (Config, error) {
-	version, err := EngineNamed(s.Engine)
+	version, err := VersionByName(s.Version)
 	if err != nil {
 		return DefaultConfig(), err
 	}
 	c := version.Defaults
-	set(&c.Nodes, s.Nodes)
+	setIfPresent(&c.Nodes, s.Nodes)
 	if s.Profile != "" {
 		p, err := version.Profile(s.Profile)
 		if err != nil {
@@ -80,28 +81,28 @@ func (s Settings) Config() (Config, error) {
 	if err := setRules(&c.Rules, s.Rules); err != nil {
 		return c, err
 	}
-	s.apply(&c.Rules)
+	s.applyTo(&c.Rules)
 	if t := s.Timers; t != nil {
-		set(&c.Timers.Running, t.Running)
-		set(&c.Timers.Heartbeat, t.Heartbeat)
+		setIfPresent(&c.Timers.Running, t.Running)
+		setIfPresent(&c.Timers.Heartbeat, t.Heartbeat)
 		if t.Election != nil {
 			c.Timers.ElectionMin, c.Timers.ElectionMax = t.Election[0], t.Election[1]
 		}
 	}
 	if l := s.Links; l != nil {
-		set(&c.Links.Loss, l.Loss)
-		set(&c.Links.Duplicate, l.Duplicate)
-		set(&c.Links.Reorder, l.Reorder)
+		setIfPresent(&c.Links.Loss, l.Loss)
+		setIfPresent(&c.Links.Duplicate, l.Duplicate)
+		setIfPresent(&c.Links.Reorder, l.Reorder)
 		if l.Latency != nil {
 			c.Links.LatencyMin, c.Links.LatencyMax = l.Latency[0], l.Latency[1]
 		}
 	}
 	if s.Clients != nil {
-		set(&c.Clients.Count, s.Clients.Count)
-		set(&c.Clients.Patience, s.Clients.Patience)
+		setIfPresent(&c.Clients.Count, s.Clients.Count)
+		setIfPresent(&c.Clients.Timeout, s.Clients.Timeout)
 	}
 	if s.Disk != nil {
-		set(&c.Disk.Steps, s.Disk.Steps)
+		setIfPresent(&c.Disk.Buffered, s.Disk.Buffered)
 		if s.Disk.Latency != nil {
 			c.Disk.LatencyMin, c.Disk.LatencyMax = s.Disk.Latency[0], s.Disk.Latency[1]
 		}
@@ -109,74 +110,76 @@ func (s Settings) Config() (Config, error) {
 	switch s.Sending {
 	case "", "immediate":
 	case "held":
-		c.HeldSending = true
+		c.ManualSend = true
 	default:
 		return c, fmt.Errorf("sending is %q: it must be immediate or held", s.Sending)
 	}
-	who, err := engine.Named(s.Implementation)
+	impl, err := engine.ByName(s.Implementation)
 	if err != nil {
 		return c, err
 	}
-	if who != DefaultConfig().implementation() {
-		c.Implementation = who
+	if impl != DefaultConfig().implementation() {
+		c.Implementation = impl
 	}
-	set(&c.Seed, s.Seed)
-	if err := c.SetEach(s.Each); err != nil {
+	setIfPresent(&c.Seed, s.Seed)
+	if err := c.SetOverrides(s.Overrides); err != nil {
 		return c, err
 	}
-	if err := c.Check(); err != nil {
+	if err := c.Validate(); err != nil {
 		return c, err
 	}
 	return c, nil
 }
 
-// setRules switches the rules that are named.
-func setRules(r *raft.Rules, by map[string]bool) error {
-	for _, name := range slices.Sorted(maps.Keys(by)) {
-		rule, err := raft.RuleNamed(name)
+// setRules turns the named rules in r on or off. It accepts former rule names, but returns an error
+// if a rule appears under both names.
+func setRules(r *raft.Rules, states map[string]bool) error {
+	for _, name := range slices.Sorted(maps.Keys(states)) {
+		rule, err := raft.RuleByName(name)
 		if err != nil {
 			return err
 		}
-		if _, twice := by[rule.Name]; twice && name != rule.Name {
+		if _, twice := states[rule.Name]; twice && name != rule.Name {
 			return fmt.Errorf("rule %q is given twice: %q is its former name", rule.Name, name)
 		}
-		rule.Set(r, by[name])
+		rule.Set(r, states[name])
 	}
 	return nil
 }
 
-// each returns what single servers of a configuration have of their own.
-func each(c *Config) map[string]*NodeSettings {
+// overrideSettings returns the per-node overrides of c, keyed by node name, or nil if there are
+// none.
+func overrideSettings(c *Config) map[string]*NodeSettings {
 	var out map[string]*NodeSettings
-	for id := range c.Each {
-		if own := c.Each[id].settings(c); own != nil {
+	for id := range c.Overrides {
+		if overrides := c.Overrides[id].overrides(c); overrides != nil {
 			if out == nil {
 				out = map[string]*NodeSettings{}
 			}
-			out[raft.NodeID(id).String()] = own
+			out[raft.NodeID(id).String()] = overrides
 		}
 	}
 	return out
 }
 
-// SettingsOf returns the complete settings of a configuration: every rule by
-// name, and the newest engine's profile if the rules are exactly one's.
+// SettingsOf returns settings that spell out every value of c, including every rule. It sets
+// Profile only if the rules exactly match a profile of the latest behavior version.
 func SettingsOf(c Config) Settings {
 	s := Settings{
-		Nodes: &c.Nodes, Rules: RulesByName(c.Rules), Sizes: SizesOf(c.Rules),
+		Nodes: &c.Nodes, Rules: RulesByName(c.Rules), Params: ParamsOf(c.Rules),
 		Timers: &TimerSettings{&c.Timers.Running, &[2]int64{c.Timers.ElectionMin, c.Timers.ElectionMax}, &c.Timers.Heartbeat},
 		Links:  &LinkSettings{&[2]int64{c.Links.LatencyMin, c.Links.LatencyMax}, &c.Links.Loss, &c.Links.Duplicate, &c.Links.Reorder},
 		Seed:   &c.Seed, Sending: "immediate",
-		Each: each(&c), Clients: &ClientSettings{&c.Clients.Count, &c.Clients.Patience},
-		Disk: &DiskSettings{&c.Disk.Steps, &[2]int64{c.Disk.LatencyMin, c.Disk.LatencyMax}},
+		Overrides: overrideSettings(&c), Clients: &ClientSettings{&c.Clients.Count, &c.Clients.Timeout},
+		Disk: &DiskSettings{&c.Disk.Buffered, &[2]int64{c.Disk.LatencyMin, c.Disk.LatencyMax}},
 	}
-	if c.HeldSending {
+	if c.ManualSend {
 		s.Sending = "held"
 	}
 	if c.Implementation != nil {
 		s.Implementation = c.Implementation.Name()
 	}
-	for _, p := range Newest().Profiles {
+	for _, p := range LatestVersion().Profiles {
 		if p.Rules == c.Rules {
 			s.Profile = p.Name
 		}
@@ -184,7 +187,7 @@ func SettingsOf(c Config) Settings {
 	return s
 }
 
-// RulesByName returns every switch of r under its name.
+// RulesByName returns the on/off state of every rule in r, keyed by rule name.
 func RulesByName(r raft.Rules) map[string]bool {
 	rules := map[string]bool{}
 	for _, rule := range raft.RuleList {
@@ -193,66 +196,65 @@ func RulesByName(r raft.Rules) map[string]bool {
 	return rules
 }
 
-// BriefSettings returns the settings of a configuration that say only what
-// differs from a profile, the one that leaves least to say, and from the defaults
-// of the newest engine.
+// BriefSettings returns minimal settings for c. They name the closest profile and contain only the
+// values that differ from that profile and from the latest version's defaults.
 func BriefSettings(c Config) Settings {
 	var s Settings
 	d := DefaultConfig()
-	profiles := Newest().Profiles
-	profile, rules := profiles[0], differences(c.Rules, profiles[0].Rules)
+	profiles := LatestVersion().Profiles
+	profile, rules := profiles[0], diffRules(c.Rules, profiles[0].Rules)
 	for _, p := range profiles[1:] {
-		if other := differences(c.Rules, p.Rules); len(other) < len(rules) {
+		if other := diffRules(c.Rules, p.Rules); len(other) < len(rules) {
 			profile, rules = p, other
 			s.Profile = p.Name
 		}
 	}
 	s.Rules = rules
-	s.Nodes = unless(d.Nodes, c.Nodes)
-	s.Sizes = sizesOf(c.Rules, profile.Rules)
-	s.Seed = unless(d.Seed, c.Seed)
-	s.Each = each(&c)
-	if clients := (ClientSettings{unless(d.Clients.Count, c.Clients.Count), unless(d.Clients.Patience, c.Clients.Patience)}); clients != (ClientSettings{}) {
+	s.Nodes = unlessDefault(d.Nodes, c.Nodes)
+	s.Params = diffParams(c.Rules, profile.Rules)
+	s.Seed = unlessDefault(d.Seed, c.Seed)
+	s.Overrides = overrideSettings(&c)
+	if clients := (ClientSettings{unlessDefault(d.Clients.Count, c.Clients.Count), unlessDefault(d.Clients.Timeout, c.Clients.Timeout)}); clients != (ClientSettings{}) {
 		s.Clients = &clients
 	}
-	if disk := (DiskSettings{unless(d.Disk.Steps, c.Disk.Steps),
-		unless([2]int64{d.Disk.LatencyMin, d.Disk.LatencyMax}, [2]int64{c.Disk.LatencyMin, c.Disk.LatencyMax})}); disk != (DiskSettings{}) {
+	if disk := (DiskSettings{unlessDefault(d.Disk.Buffered, c.Disk.Buffered),
+		unlessDefault([2]int64{d.Disk.LatencyMin, d.Disk.LatencyMax}, [2]int64{c.Disk.LatencyMin, c.Disk.LatencyMax})}); disk != (DiskSettings{}) {
 		s.Disk = &disk
 	}
-	if c.HeldSending {
+	if c.ManualSend {
 		s.Sending = "held"
 	}
 	if c.Implementation != nil {
 		s.Implementation = c.Implementation.Name()
 	}
 	if t := (TimerSettings{
-		unless(d.Timers.Running, c.Timers.Running),
-		unless([2]int64{d.Timers.ElectionMin, d.Timers.ElectionMax}, [2]int64{c.Timers.ElectionMin, c.Timers.ElectionMax}),
-		unless(d.Timers.Heartbeat, c.Timers.Heartbeat),
+		unlessDefault(d.Timers.Running, c.Timers.Running),
+		unlessDefault([2]int64{d.Timers.ElectionMin, d.Timers.ElectionMax}, [2]int64{c.Timers.ElectionMin, c.Timers.ElectionMax}),
+		unlessDefault(d.Timers.Heartbeat, c.Timers.Heartbeat),
 	}); t != (TimerSettings{}) {
 		s.Timers = &t
 	}
 	if l := (LinkSettings{
-		unless([2]int64{d.Links.LatencyMin, d.Links.LatencyMax}, [2]int64{c.Links.LatencyMin, c.Links.LatencyMax}),
-		unless(d.Links.Loss, c.Links.Loss),
-		unless(d.Links.Duplicate, c.Links.Duplicate),
-		unless(d.Links.Reorder, c.Links.Reorder),
+		unlessDefault([2]int64{d.Links.LatencyMin, d.Links.LatencyMax}, [2]int64{c.Links.LatencyMin, c.Links.LatencyMax}),
+		unlessDefault(d.Links.Loss, c.Links.Loss),
+		unlessDefault(d.Links.Duplicate, c.Links.Duplicate),
+		unlessDefault(d.Links.Reorder, c.Links.Reorder),
 	}); l != (LinkSettings{}) {
 		s.Links = &l
 	}
 	return s
 }
 
-// unless returns value, or nothing if it is the usual one.
-func unless[T comparable](usual, value T) *T {
-	if value == usual {
+// unlessDefault returns a pointer to value, or nil if value equals defaultValue.
+func unlessDefault[T comparable](defaultValue, value T) *T {
+	if value == defaultValue {
 		return nil
 	}
 	return &value
 }
 
-// differences returns the rules of r that are not as in other, nil if there are none.
-func differences(r, other raft.Rules) map[string]bool {
+// diffRules returns the state of each rule in r that differs from other, or nil if none differs.
+func diffRules(r, other raft.Rules) map[string]bool {
 	var rules map[string]bool
 	for _, rule := range raft.RuleList {
 		if on := rule.On(r); on != rule.On(other) {
@@ -263,4 +265,46 @@ func differences(r, other raft.Rules) map[string]bool {
 		}
 	}
 	return rules
+}
+
+// Params is the serialized form of the numeric parameters in [raft.Params]. A nil field leaves the
+// parameter at its default.
+type Params struct {
+	MaxEntries    *int `json:"maxEntries,omitempty"`
+	SnapshotAfter *int `json:"snapshotAfter,omitempty"`
+	ChunkSize     *int `json:"chunkSize,omitempty"`
+	ClockDrift    *int `json:"clockDrift,omitempty"`
+	MaxSessions   *int `json:"maxSessions,omitempty"`
+}
+
+// Fields returns pointers to the fields in the order of [raft.Params], so that callers can read or
+// set them in a loop.
+func (s *Params) Fields() []**int {
+	return []**int{&s.MaxEntries, &s.SnapshotAfter, &s.ChunkSize, &s.ClockDrift, &s.MaxSessions}
+}
+
+// applyTo copies the non-nil parameters into r.
+func (s *Params) applyTo(r *raft.Rules) {
+	for i, n := range s.Fields() {
+		if *n != nil {
+			raft.Params[i].Set(r, **n)
+		}
+	}
+}
+
+// diffParams returns the parameters of r that differ from those of defaults.
+func diffParams(r, defaults raft.Rules) (s Params) {
+	for i, n := range s.Fields() {
+		*n = unlessDefault(raft.Params[i].Get(defaults), raft.Params[i].Get(r))
+	}
+	return s
+}
+
+// ParamsOf returns every numeric parameter of r.
+func ParamsOf(r raft.Rules) (s Params) {
+	for i, n := range s.Fields() {
+		value := raft.Params[i].Get(r)
+		*n = &value
+	}
+	return s
 }

@@ -9,8 +9,8 @@ import (
 	"raftplay/raft"
 )
 
-// Rules are read under their former names, but not under both at once.
-func TestSettingsReadFormerNames(t *testing.T) {
+// Settings accept a rule's former name, but not the former and the current name together.
+func TestSettingsAcceptFormerRuleNames(t *testing.T) {
 	c, err := Settings{Rules: map[string]bool{"refusesStaleLeaders": false, "resendsOnAnswer": true}}.Config()
 	if err != nil || c.Rules.RejectsStaleLeaders || !c.Rules.ResendsOnReply {
 		t.Errorf("%v, %+v", err, c.Rules)
@@ -21,22 +21,22 @@ func TestSettingsReadFormerNames(t *testing.T) {
 	}
 }
 
-// Settings name an implementation; the default one need not be named.
+// Settings can select an implementation by name, and naming the default is the same as omitting it.
 func TestSettingsNameTheImplementation(t *testing.T) {
 	c, err := Settings{Implementation: "raftplay"}.Config()
 	if err != nil || c != DefaultConfig() {
-		t.Errorf("the default by its name: %v, %+v", err, c)
+		t.Errorf("naming the default implementation: error %v, config %+v", err, c)
 	}
-	if _, err := (Settings{Implementation: "nobody"}).Config(); err == nil || !strings.Contains(err.Error(), `unknown implementation "nobody": there is raftplay`) {
-		t.Errorf("a name that nobody has: %v", err)
+	if _, err := (Settings{Implementation: "nobody"}).Config(); err == nil || !strings.Contains(err.Error(), `unknown implementation "nobody"`) {
+		t.Errorf("naming an unknown implementation: unexpected error %v", err)
 	}
-	if got := [2]string{SettingsOf(bullies(3)).Implementation, BriefSettings(bullies(3)).Implementation}; got != [2]string{"bully", "bully"} {
-		t.Errorf("another one is named %q", got)
+	if got := [2]string{SettingsOf(bullyConfig(3)).Implementation, BriefSettings(bullyConfig(3)).Implementation}; got != [2]string{"bully", "bully"} {
+		t.Errorf("implementation names = %q, want bully twice", got)
 	}
 }
 
-// Whatever a configuration is, its settings give it back, complete or brief.
-func TestSettingsGiveTheConfigurationBack(t *testing.T) {
+// Converting a random configuration to complete or brief settings and back reproduces it.
+func TestSettingsRoundTripConfig(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	maybe := func() bool { return r.IntN(4) == 0 }
 	for range 2000 {
@@ -57,22 +57,22 @@ func TestSettingsGiveTheConfigurationBack(t *testing.T) {
 			c.Links = Links{LatencyMin: r.Int64N(9), LatencyMax: 9 + r.Int64N(9), Loss: r.IntN(3), Duplicate: r.IntN(3), Reorder: maybe()}
 		}
 		if maybe() {
-			c.Clients = Clients{Count: 1 + r.IntN(raft.MaxClients), Patience: r.Int64N(3)}
+			c.Clients = Clients{Count: 1 + r.IntN(raft.MaxClients), Timeout: r.Int64N(3)}
 		}
 		if maybe() {
 			id := 1 + r.IntN(c.Nodes)
-			c.Each[id] = c.usual()
-			c.Each[id].ClockPerMille = 100 + r.Int64N(900)
-			if own := &c.Each[id]; maybe() {
-				own.Rules.PreVote, own.Rules.MaxEntries = !own.Rules.PreVote, 1+r.IntN(1000)
-				own.ElectionMin, own.ElectionMax, own.Heartbeat = 1+r.Int64N(300), 300+r.Int64N(300), 1+r.Int64N(90)
+			c.Overrides[id] = c.defaultNodeConfig()
+			c.Overrides[id].ClockPerMille = 100 + r.Int64N(900)
+			if override := &c.Overrides[id]; maybe() {
+				override.Rules.PreVote, override.Rules.MaxEntries = !override.Rules.PreVote, 1+r.IntN(1000)
+				override.ElectionMin, override.ElectionMax, override.Heartbeat = 1+r.Int64N(300), 300+r.Int64N(300), 1+r.Int64N(90)
 			}
 		}
 		if maybe() {
 			c.Disk = Disk{maybe(), r.Int64N(9), 9 + r.Int64N(9)}
 			c.Rules.SnapshotAfter, c.Rules.ChunkSize, c.Rules.ClockDrift = r.IntN(9), 1+r.IntN(9), r.IntN(900)
 		}
-		c.HeldSending = maybe()
+		c.ManualSend = maybe()
 		c.Seed = uint64(r.IntN(3))
 		for _, settings := range []Settings{SettingsOf(c), BriefSettings(c)} {
 			if got, err := settings.Config(); err != nil || got != c {
@@ -82,8 +82,8 @@ func TestSettingsGiveTheConfigurationBack(t *testing.T) {
 	}
 }
 
-// Brief settings say what differs from the nearest profile, and no more.
-func TestBriefSettings(t *testing.T) {
+// Brief settings contain only the differences from the closest profile.
+func TestBriefSettingsOmitDefaults(t *testing.T) {
 	plain := DefaultConfig()
 	large := plain
 	large.Nodes, large.Seed = 5, 7
@@ -101,10 +101,9 @@ func TestBriefSettings(t *testing.T) {
 	}
 }
 
-// Settings are the same again after a way as JSON.
-func TestSettingsAsJSON(t *testing.T) {
+func TestSettingsRoundTripThroughJSON(t *testing.T) {
 	c := DefaultConfig()
-	c.Rules.PreVote, c.HeldSending, c.Seed = true, true, 99
+	c.Rules.PreVote, c.ManualSend, c.Seed = true, true, 99
 	text, err := json.Marshal(SettingsOf(c))
 	if err != nil {
 		t.Fatal(err)
@@ -118,144 +117,144 @@ func TestSettingsAsJSON(t *testing.T) {
 	}
 }
 
-// Every number has a range, both ends included. Out of it, the error names the setting.
-func TestSettingsHaveRanges(t *testing.T) {
-	own := func(change func(*NodeConfig, int64)) func(*Config, int64) {
+// Every numeric setting has an inclusive range. The error for an out-of-range value starts with the
+// setting's name.
+func TestOutOfRangeSettingsAreRejected(t *testing.T) {
+	override := func(change func(*NodeConfig, int64)) func(*Config, int64) {
 		return func(c *Config, v int64) {
-			c.Each[2] = c.usual()
-			change(&c.Each[2], v)
+			c.Overrides[2] = c.defaultNodeConfig()
+			change(&c.Overrides[2], v)
 		}
 	}
 	for name, s := range map[string]struct {
 		low, high int64
 		set       func(*Config, int64)
 	}{
-		"nodes":                                {1, 15, func(c *Config, v int64) { c.Nodes = int(v) }},
-		"maxEntries":                           {1, 1000, func(c *Config, v int64) { c.Rules.MaxEntries = int(v) }},
-		"timers.election minimum":              {1, 60_000, func(c *Config, v int64) { c.Timers.ElectionMin, c.Timers.ElectionMax = v, max(v, 1) }},
-		"timers.election maximum":              {150, 60_000, func(c *Config, v int64) { c.Timers.ElectionMax = v }},
-		"timers.heartbeat":                     {1, 60_000, func(c *Config, v int64) { c.Timers.Heartbeat = v }},
-		"links.latency":                        {0, 15, func(c *Config, v int64) { c.Links.LatencyMin = v }},
-		"links.latency is 5":                   {5, 60_000, func(c *Config, v int64) { c.Links.LatencyMax = v }},
-		"links.loss":                           {0, 1000, func(c *Config, v int64) { c.Links.Loss = int(v) }},
-		"links.duplicate":                      {0, 1000, func(c *Config, v int64) { c.Links.Duplicate = int(v) }},
-		"clients":                              {1, 5, func(c *Config, v int64) { c.Clients.Count = int(v) }},
-		"clients.patience":                     {0, 60_000, func(c *Config, v int64) { c.Clients.Patience = v }},
-		"settings of N-2: maxEntries":          {1, 1000, own(func(n *NodeConfig, v int64) { n.Rules.MaxEntries = int(v) })},
-		"settings of N-2: election minimum":    {1, 60_000, own(func(n *NodeConfig, v int64) { n.ElectionMin, n.ElectionMax = v, max(v, 1) })},
-		"settings of N-2: election maximum is": {150, 60_000, own(func(n *NodeConfig, v int64) { n.ElectionMax = v })},
-		"settings of N-2: heartbeat":           {1, 60_000, own(func(n *NodeConfig, v int64) { n.Heartbeat = v })},
-		"settings of N-2: clock":               {100, 10_000, own(func(n *NodeConfig, v int64) { n.ClockPerMille = v })},
+		"nodes":                                         {1, 15, func(c *Config, v int64) { c.Nodes = int(v) }},
+		"maxEntries":                                    {1, 1000, func(c *Config, v int64) { c.Rules.MaxEntries = int(v) }},
+		"timers.electionTimeout minimum":                {1, 60_000, func(c *Config, v int64) { c.Timers.ElectionMin, c.Timers.ElectionMax = v, max(v, 1) }},
+		"timers.electionTimeout maximum":                {150, 60_000, func(c *Config, v int64) { c.Timers.ElectionMax = v }},
+		"timers.heartbeatInterval":                      {1, 60_000, func(c *Config, v int64) { c.Timers.Heartbeat = v }},
+		"network.latency":                               {0, 15, func(c *Config, v int64) { c.Links.LatencyMin = v }},
+		"network.latency is 5":                          {5, 60_000, func(c *Config, v int64) { c.Links.LatencyMax = v }},
+		"network.lossPercent":                           {0, 1000, func(c *Config, v int64) { c.Links.Loss = int(v) }},
+		"network.duplicatePercent":                      {0, 1000, func(c *Config, v int64) { c.Links.Duplicate = int(v) }},
+		"clients":                                       {1, 5, func(c *Config, v int64) { c.Clients.Count = int(v) }},
+		"clients.timeout":                               {0, 60_000, func(c *Config, v int64) { c.Clients.Timeout = v }},
+		"overrides for N-2: maxEntries":                 {1, 1000, override(func(n *NodeConfig, v int64) { n.Rules.MaxEntries = int(v) })},
+		"overrides for N-2: electionTimeout minimum":    {1, 60_000, override(func(n *NodeConfig, v int64) { n.ElectionMin, n.ElectionMax = v, max(v, 1) })},
+		"overrides for N-2: electionTimeout maximum is": {150, 60_000, override(func(n *NodeConfig, v int64) { n.ElectionMax = v })},
+		"overrides for N-2: heartbeatInterval":          {1, 60_000, override(func(n *NodeConfig, v int64) { n.Heartbeat = v })},
+		"overrides for N-2: clockSpeed":                 {100, 10_000, override(func(n *NodeConfig, v int64) { n.ClockPerMille = v })},
 	} {
 		for _, v := range []int64{s.low - 1, s.low, s.high, s.high + 1} {
 			c := DefaultConfig()
 			s.set(&c, v)
-			err := c.Check()
+			err := c.Validate()
 			if within := v >= s.low && v <= s.high; within && err != nil {
-				t.Errorf("%s cannot be %d: %v", name, v, err)
+				t.Errorf("%s = %d was rejected: %v", name, v, err)
 			} else if !within && (err == nil || !strings.HasPrefix(err.Error(), name)) {
-				t.Errorf("%s is %d: %v", name, v, err)
+				t.Errorf("%s = %d: got error %v, want one that names the setting", name, v, err)
 			}
 		}
 	}
 }
 
-// Settings of a single node name a node that there is; what they say must be possible.
-func TestSettingsOfNodesThatAreNot(t *testing.T) {
-	for want, each := range map[string]map[string]*NodeSettings{
-		`there is no "N-4"`:               {"N-4": {}},
-		`there is no "two"`:               {"two": {}},
-		`there is no "N-1"`:               {"N-1": nil},
-		"settings of N-2: unknown rule":   {"N-2": {Rules: map[string]bool{"luck": true}}},
-		"settings of N-2: clock is 99":    {"N-2": {Clock: new(int64(99))}},
-		"settings of N-3: maxEntries is ": {"N-1": {}, "N-3": {Sizes: Sizes{MaxEntries: new(0)}}},
+// Overrides must refer to an existing node and contain valid values.
+func TestInvalidOverridesAreRejected(t *testing.T) {
+	for want, overrides := range map[string]map[string]*NodeSettings{
+		`cannot override the settings of unknown node "N-4"`: {"N-4": {}},
+		`cannot override the settings of unknown node "two"`: {"two": {}},
+		`cannot override the settings of unknown node "N-1"`: {"N-1": nil},
+		"overrides for N-2: unknown rule":                    {"N-2": {Rules: map[string]bool{"luck": true}}},
+		"overrides for N-2: clockSpeed is 0.099":             {"N-2": {Clock: new(int64(99))}},
+		"overrides for N-3: maxEntries is ":                  {"N-1": {}, "N-3": {Params: Params{MaxEntries: new(0)}}},
 	} {
-		if _, err := (Settings{Each: each}).Config(); err == nil || !strings.HasPrefix(err.Error(), want) {
+		if _, err := (Settings{Overrides: overrides}).Config(); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%v, want %s", err, want)
 		}
 	}
 	for _, id := range []int{0, 4} {
 		c := DefaultConfig()
-		c.Each[id] = c.usual()
-		if err := c.Check(); err == nil || !strings.Contains(err.Error(), "the nodes are N-1 to N-3") {
-			t.Errorf("node %d has settings of its own: %v", id, err)
+		c.Overrides[id] = c.defaultNodeConfig()
+		if err := c.Validate(); err == nil || !strings.Contains(err.Error(), "the nodes are N-1 to N-3") {
+			t.Errorf("overrides for nonexistent node %d: unexpected error %v", id, err)
 		}
 	}
-	c := bullies(3)
-	c.Each[2] = c.usual()
-	c.Each[2].Rules.PreVote = true
-	if err := c.Check(); err == nil || !strings.Contains(err.Error(), "settings of N-2: the rules cannot be switched") {
-		t.Errorf("a node of another implementation has rules of its own: %v", err)
+	c := bullyConfig(3)
+	c.Overrides[2] = c.defaultNodeConfig()
+	c.Overrides[2].Rules.PreVote = true
+	if err := c.Validate(); err == nil || !strings.Contains(err.Error(), "overrides for N-2: the rules cannot be changed") {
+		t.Errorf("overriding a rule of an implementation without rules: unexpected error %v", err)
 	}
-	if c, err := (Settings{Each: map[string]*NodeSettings{"N-2": {Heartbeat: new(int64(50)), Clock: new(int64(1000))}}}).Config(); err != nil || c != DefaultConfig() {
-		t.Errorf("settings that are as everybody's: %v, %+v", err, c.Each[2])
+	if c, err := (Settings{Overrides: map[string]*NodeSettings{"N-2": {Heartbeat: new(int64(50)), Clock: new(int64(1000))}}}).Config(); err != nil || c != DefaultConfig() {
+		t.Errorf("overrides equal to the defaults should be dropped: error %v, overrides %+v", err, c.Overrides[2])
 	}
 }
 
-// What a node has of its own is told in words, for its panel.
-func TestSettingsOfANodeInWords(t *testing.T) {
+// The description of a node's overrides is stored in the journal, so its format must not change.
+func TestOverrideDescriptionFormat(t *testing.T) {
 	c := DefaultConfig()
 	for want, s := range map[string]NodeSettings{
-		"":                                   {},
-		"leaderStickiness on, fastBackup on": {Rules: map[string]bool{"fastBackup": true, "leaderStickiness": true}},
-		"keepsVote off, maxEntries 7":        {Rules: map[string]bool{"keepsVote": false}, Sizes: Sizes{MaxEntries: new(7)}},
+		"":                                      {},
+		"leaderStickiness on, fastBackup on":    {Rules: map[string]bool{"fastBackup": true, "leaderStickiness": true}},
+		"keepsVoteOnStepDown off, maxEntries 7": {Rules: map[string]bool{"keepsVoteOnStepDown": false}, Params: Params{MaxEntries: new(7)}},
 		"election timeout 100 to 200 ms, heartbeat every 9 ms": {Election: &[2]int64{100, 200}, Heartbeat: new(int64(9))},
 		"election timeout 100 ms, clock at 2000 ‰":             {Election: &[2]int64{100, 100}, Clock: new(int64(2000))},
 	} {
-		if own, err := c.own(&s); err != nil || own.words(&c) != want {
-			t.Errorf("%q, %v; want %q", own.words(&c), err, want)
+		if override, err := c.resolveOverrides(&s); err != nil || override.describeOverrides(&c) != want {
+			t.Errorf("%q, %v; want %q", override.describeOverrides(&c), err, want)
 		}
 	}
 }
 
-// A rule that is switched for the cluster is switched for whoever has it as the others, and
-// stays for whoever has it otherwise.
-func TestARuleIsSwitchedForThoseWhoHaveItAsTheOthers(t *testing.T) {
-	c, err := Settings{Each: map[string]*NodeSettings{"N-1": {Heartbeat: new(int64(9))}, "N-2": {Rules: map[string]bool{"preVote": true}}}}.Config()
+// Changing a cluster-wide rule affects every node except those that override that rule.
+func TestWithRulesPreservesOverrides(t *testing.T) {
+	c, err := Settings{Overrides: map[string]*NodeSettings{"N-1": {Heartbeat: new(int64(9))}, "N-2": {Rules: map[string]bool{"preVote": true}}}}.Config()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, on := range []bool{false, true} { // at first it is off, but for N-2
-		if c, err = c.Switch(map[string]bool{"preVote": on}); err != nil {
+	for _, on := range []bool{false, true} { // Initially preVote is off for every node except N-2.
+		if c, err = c.WithRules(map[string]bool{"preVote": on}); err != nil {
 			t.Fatal(err)
 		}
 		for id := raft.NodeID(1); id <= 3; id++ {
-			if got, want := c.node(id).Rules.PreVote, on || id == 2; got != want {
-				t.Errorf("preVote is switched to %t: %s has it %t", on, id, got)
+			if got, want := c.initialNodeConfig(id).Rules.PreVote, on || id == 2; got != want {
+				t.Errorf("after setting preVote to %t, %s has preVote=%t", on, id, got)
 			}
 		}
 	}
-	if _, err := c.Switch(map[string]bool{"luck": true}); err == nil {
-		t.Error("a rule that is none is switched")
+	if _, err := c.WithRules(map[string]bool{"luck": true}); err == nil {
+		t.Error("WithRules accepted an unknown rule")
 	}
 }
 
-// A time by a node's own clock takes as long as that clock is slow, and at least 1 ms.
-func TestTimesByAClockOfItsOwn(t *testing.T) {
+// A duration on a node's clock is scaled by the clock's speed and lasts at least 1 ms.
+func TestClockSpeedScalesDurations(t *testing.T) {
 	for perMille, want := range map[int64]int64{1000: 150, 500: 300, 100: 1500, 10_000: 15} {
-		if got := (&NodeConfig{ClockPerMille: perMille}).lasts(150); got != want {
-			t.Errorf("150 ms by a clock at %d ‰ last %d ms, want %d", perMille, got, want)
+		if got := (&NodeConfig{ClockPerMille: perMille}).toClusterTime(150); got != want {
+			t.Errorf("150 ms at a clock speed of %d/1000 lasts %d ms, want %d", perMille, got, want)
 		}
 	}
-	if got := (&NodeConfig{ClockPerMille: 10_000}).lasts(1); got != 1 {
-		t.Errorf("1 ms by a fast clock lasts %d ms", got)
+	if got := (&NodeConfig{ClockPerMille: 10_000}).toClusterTime(1); got != 1 {
+		t.Errorf("1 ms on a fast clock lasts %d ms, want 1", got)
 	}
 }
 
-// Complete settings name the profile whose rules they are, none if they are nobody's.
+// SettingsOf names a profile only if the rules match it exactly.
 func TestCompleteSettingsNameTheProfile(t *testing.T) {
-	for _, p := range Newest().Profiles {
+	for _, p := range LatestVersion().Profiles {
 		c := DefaultConfig()
 		c.Rules = p.Rules
 		if got := SettingsOf(c).Profile; got != p.Name {
-			t.Errorf("the profile of the rules of %s is %q", p.Name, got)
+			t.Errorf("the rules of %s have the profile %q", p.Name, got)
 		}
 		c.Rules.MaxEntries = 999
 		if got := SettingsOf(c).Profile; got != "" {
-			t.Errorf("the profile of rules of nobody is %q", got)
+			t.Errorf("custom rules have the profile %q, want none", got)
 		}
 	}
-	for want, s := range map[string]Settings{"unknown engine": {Engine: "0"}, "sending is": {Sending: "later"}, "unknown profile": {Profile: "fast"}, "unknown rule": {Rules: map[string]bool{"luck": true}}} {
+	for want, s := range map[string]Settings{"unknown behavior version": {Version: "0"}, "sending is": {Sending: "later"}, "unknown profile": {Profile: "fast"}, "unknown rule": {Rules: map[string]bool{"luck": true}}} {
 		if _, err := s.Config(); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%v, want %s", err, want)
 		}

@@ -8,61 +8,62 @@ import (
 	"raftplay/raft/trace"
 )
 
-// give gives a server an input, and returns what it wants done.
-func (c *Cluster) give(id raft.NodeID, in engine.Input) *engine.Output {
-	n := c.node(id)
+// stepNode passes an input to the node id and returns the node's output without acting on it.
+func (c *Cluster) stepNode(id raft.NodeID, in engine.Input) *engine.Output {
+	n := c.mutableNode(id)
 	c.input = in
 	c.input.Now = c.now
 	out := n.Step(&c.input)
 	c.stepped = true
-	switch leads := out.Role == raft.Leader; {
-	case leads && !c.leading.Has(id):
-		c.leading = c.leading.With(id)
-		c.seen.elected = id
-	case !leads:
-		c.leading = c.leading.Without(id)
+	switch isLeader := out.Role == raft.Leader; {
+	case isLeader && !c.leaders.Has(id):
+		c.leaders = c.leaders.With(id)
+		c.outcome.elected = id
+	case !isLeader:
+		c.leaders = c.leaders.Without(id)
 	}
-	if c.gone = c.gone.Without(id); out.Gone {
-		c.gone = c.gone.With(id)
+	if c.removed = c.removed.Without(id); out.Gone {
+		c.removed = c.removed.With(id)
 	}
 	return out
 }
 
-// step gives a server an input other than a message, and records it as kind.
-func (c *Cluster) step(id raft.NodeID, kind trace.Kind, in engine.Input) {
-	c.follow(event{kind: kind, node: id}, c.give(id, in))
+// stepAndRecord passes an input other than a message to the node id, and records the result as an
+// event of the given kind.
+func (c *Cluster) stepAndRecord(id raft.NodeID, kind trace.Kind, in engine.Input) {
+	c.processOutput(event{kind: kind, node: id}, c.stepNode(id, in))
 }
 
-// follow records what an input led to, and does what the server wants done. e says
-// what the input was.
-func (c *Cluster) follow(e event, out *engine.Output) {
-	c.timer(e.node, out.Election, out.Heartbeat)
-	if c.config.Disk.Steps {
-		c.awaitDisk(e.node)
+// processOutput applies a node's timer operations, records the event e that produced out, and
+// queues or sends the node's messages.
+func (c *Cluster) processOutput(e event, out *engine.Output) {
+	c.updateTimers(e.node, out.Election, out.Heartbeat)
+	if c.config.Disk.Buffered {
+		c.scheduleFlush(e.node)
 	}
 	created := c.created[:0]
 	if len(out.Messages) > 0 {
-		box := c.out(e.node)
+		outbox := c.mutableOutbox(e.node)
 		for i := range out.Messages {
-			c.lastID++
+			c.lastMessageID++
 			m := &out.Messages[i]
-			created = append(created, trace.Message{ID: c.lastID, Message: m})
-			box.Push(packet{id: c.lastID, from: e.node, cause: c.seq + 1, msg: m})
+			created = append(created, trace.Message{ID: c.lastMessageID, Message: m})
+			outbox.Push(packet{id: c.lastMessageID, from: e.node, cause: c.seq + 1, msg: m})
 		}
 	}
 	c.created = created
-	e.more = &more{notes: out.Notes, created: created}
+	e.extra = &eventExtra{notes: out.Notes, created: created}
 	c.record(e)
 	for _, m := range created {
 		if m.Type == raft.ClientReply {
-			c.sendAnswer(m)
-		} else if !c.config.HeldSending {
+			c.sendResponse(m)
+		} else if !c.config.ManualSend {
 			c.sendByID(e.node, m.ID)
 		}
 	}
 }
 
-// sendByID sends a message of a server's outbox.
+// sendByID sends the message id from the outbox of the node from.
 func (c *Cluster) sendByID(from raft.NodeID, id trace.MessageID) {
 	for i, p := range c.outbox[from].All() {
 		if p.id == id {
@@ -72,164 +73,166 @@ func (c *Cluster) sendByID(from raft.NodeID, id trace.MessageID) {
 	}
 }
 
-// send moves the i-th message of a server's outbox to its receiver's inbox, or
-// to whatever the link does with it.
+// send moves the i-th message in a node's outbox to the receiver's inbox. Depending on the link's
+// state and settings, the message is then lost, held or duplicated.
 func (c *Cluster) send(from raft.NodeID, i int) {
-	p := c.take(place{from, true, i})
+	p := c.removePacket(queuePos{from, true, i})
 	to := p.msg.To
-	if p.msg.Type == c.awaited {
-		c.seen.sent = c.seen.sent.With(from)
+	if p.msg.Type == c.awaitedType {
+		c.outcome.sent = c.outcome.sent.With(from)
 	}
 	cause := p.cause
-	p.hold, p.due, p.cause = trace.Free, c.arrival(from, to), c.seq+1
-	at := c.enqueue(to, p, !c.links.Reorder)
+	p.hold, p.due, p.cause = trace.NotHeld, c.pickArrivalTime(from, to), c.seq+1
+	pos := c.enqueue(to, p, !c.links.Reorder)
 	c.record(event{kind: trace.Send, node: from, message: p.id, cause: cause, change: trace.Change{Field: trace.Due, Value: uint64(p.due)}})
 	if to.IsClient() {
 		return
 	}
 	switch {
-	case c.linkStates[from][to] == trace.Cut, c.chance.chance(c.links.Loss):
-		c.lose(at, trace.Lose, p.cause)
-	case c.linkStates[from][to] == trace.Holds:
-		c.holdAtLink(at, p.cause)
-	case c.chance.chance(c.links.Duplicate):
-		c.duplicate(at, p.cause)
+	case c.linkStates[from][to] == trace.Cut, c.rand.chance(c.links.Loss):
+		c.discard(pos, trace.Lose, p.cause)
+	case c.linkStates[from][to] == trace.Holding:
+		c.holdAtLink(pos, p.cause)
+	case c.rand.chance(c.links.Duplicate):
+		c.duplicateMessage(pos, p.cause)
 	}
 }
 
-// enqueue puts a message at the end of an inbox. inOrder tells that it arrives no
-// earlier than those of its sender that can arrive before it.
-func (c *Cluster) enqueue(to raft.NodeID, p packet, inOrder bool) place {
-	to = queueOf(to)
-	q := c.in(to)
+// enqueue appends p to the inbox of to and returns its position. inOrder must be true only if p
+// arrives no earlier than the deliverable messages from the same sender.
+func (c *Cluster) enqueue(to raft.NodeID, p packet, inOrder bool) queuePos {
+	to = inboxIndex(to)
+	q := c.mutableInbox(to)
 	if q.Len() == 0 {
-		c.disorder &^= 1 << to
+		c.unordered &^= 1 << to
 	} else if !inOrder {
-		c.disorder |= 1 << to
+		c.unordered |= 1 << to
 	}
 	q.Push(p)
-	return place{to, false, q.Len() - 1}
+	return queuePos{to, false, q.Len() - 1}
 }
 
-// arrival draws when a message sent now arrives. Without reordering it does not
-// overtake those before it on the same link.
-func (c *Cluster) arrival(from, to raft.NodeID) int64 {
-	due := c.now + c.chance.between(c.links.LatencyMin, c.links.LatencyMax)
+// pickArrivalTime returns a random arrival time for a message sent now. Unless reordering is
+// enabled, the message does not overtake earlier messages on the same link.
+func (c *Cluster) pickArrivalTime(from, to raft.NodeID) int64 {
+	due := c.now + c.rand.between(c.links.LatencyMin, c.links.LatencyMax)
 	if c.links.Reorder {
 		return due
 	}
-	before := c.inbox[queueOf(to)].All()
+	before := c.inbox[inboxIndex(to)].All()
 	for i := len(before) - 1; i >= 0; i-- {
-		if p := &before[i]; p.from == from && p.msg.To == to && p.hold == trace.Free {
+		if p := &before[i]; p.from == from && p.msg.To == to && p.hold == trace.NotHeld {
 			due = max(due, p.due)
-			if c.disorder&(1<<queueOf(to)) == 0 {
-				break // the others of this sender arrive no later
+			if c.unordered&(1<<inboxIndex(to)) == 0 {
+				break // The sender's earlier messages arrive no later than this one.
 			}
 		}
 	}
 	return due
 }
 
-// sendAnswer sends an answer to the client; unless it is held or takes its time,
-// it arrives at once.
-func (c *Cluster) sendAnswer(m trace.Message) {
+// sendResponse sends a node's response to a client. The response is delivered immediately unless it
+// is held or timers are running.
+func (c *Cluster) sendResponse(m trace.Message) {
 	c.sendByID(m.From, m.ID)
-	at := place{raft.Client, false, c.inbox[raft.Client].Len() - 1}
-	for _, serial := range c.clients.held {
-		if serial == m.Serial {
-			p := c.waiting(at)
-			p.hold = trace.ByHand
+	pos := queuePos{raft.Client, false, c.inbox[raft.Client].Len() - 1}
+	for _, requestID := range c.clients.held {
+		if requestID == m.Serial {
+			p := c.packetAt(pos)
+			p.hold = trace.HeldManually
 			c.record(event{kind: trace.Delay, node: m.To, message: m.ID, cause: p.cause})
 			return
 		}
 	}
-	if !c.running {
-		c.handle(at)
+	if !c.timersRunning {
+		c.deliver(pos)
 	}
 }
 
-// handle makes the receiver handle a message of its inbox. A server that is down, or has
-// left the cluster for good, loses it.
-func (c *Cluster) handle(at place) {
-	if !at.at.IsClient() && (!c.up.Has(at.at) || c.gone.Has(at.at)) {
-		c.lose(at, trace.Lose, c.inbox[at.at].At(at.i).cause)
+// deliver passes the inbox message at pos to its receiver. The message is lost if the receiver is
+// down or has been removed from the cluster.
+func (c *Cluster) deliver(pos queuePos) {
+	if !pos.node.IsClient() && (!c.up.Has(pos.node) || c.removed.Has(pos.node)) {
+		c.discard(pos, trace.Lose, c.inbox[pos.node].At(pos.index).cause)
 		return
 	}
-	p := c.take(at)
-	if p.msg.Type == c.awaited {
-		c.seen.handled = c.seen.handled.With(at.at)
+	p := c.removePacket(pos)
+	if p.msg.Type == c.awaitedType {
+		c.outcome.handled = c.outcome.handled.With(pos.node)
 	}
-	e := event{kind: trace.Handle, node: at.at, message: p.id, cause: p.cause}
-	if at.at.IsClient() {
+	e := event{kind: trace.Handle, node: pos.node, message: p.id, cause: p.cause}
+	if pos.node.IsClient() {
 		e.node = p.msg.To
-		if slices.Contains(c.clients.gone, p.msg.Serial) {
-			e.kind, e.more = trace.Lose, &more{text: "nobody waits for it any more"}
+		if slices.Contains(c.clients.abandoned, p.msg.Serial) {
+			e.kind, e.extra = trace.Lose, &eventExtra{text: textAbandoned}
 			c.record(e)
 			return
 		}
 		c.record(e)
-		c.answered(p.msg)
-		if !c.inSession(p.msg) {
-			c.seen.answered = true
+		c.handleResponse(p.msg)
+		if !c.handleSessionResponse(p.msg) {
+			c.outcome.responded = true
 		}
 		return
 	}
-	c.follow(e, c.give(at.at, engine.Input{Kind: engine.Receive, Message: p.msg}))
+	c.processOutput(e, c.stepNode(pos.node, engine.Input{Kind: engine.Receive, Message: p.msg}))
 }
 
-// where returns at whose place a message waits: that of its own client.
-func where(at place, p *packet) raft.NodeID {
-	if at.at.IsClient() {
+// queueOwner returns the node or client whose queue holds p. Clients share one inbox, so for them
+// it returns the message's addressee.
+func queueOwner(pos queuePos, p *packet) raft.NodeID {
+	if pos.node.IsClient() {
 		return p.msg.To
 	}
-	return at.at
+	return pos.node
 }
 
-// lose removes a message that nobody will ever get.
-func (c *Cluster) lose(at place, kind trace.Kind, cause int) {
-	p := c.take(at)
-	c.record(event{kind: kind, node: where(at, &p), message: p.id, cause: cause})
+// discard removes the pending message at pos and records an event of the given kind, which is Lose
+// or Drop.
+func (c *Cluster) discard(pos queuePos, kind trace.Kind, cause int) {
+	p := c.removePacket(pos)
+	c.record(event{kind: kind, node: queueOwner(pos, &p), message: p.id, cause: cause})
 }
 
-func (c *Cluster) holdAtLink(at place, cause int) {
-	p := c.waiting(at)
-	p.hold = trace.AtLink
-	c.record(event{kind: trace.HoldAtLink, node: at.at, message: p.id, cause: cause})
+func (c *Cluster) holdAtLink(pos queuePos, cause int) {
+	p := c.packetAt(pos)
+	p.hold = trace.HeldOnLink
+	c.record(event{kind: trace.HoldAtLink, node: pos.node, message: p.id, cause: cause})
 }
 
-// duplicate puts a copy of a message at the end of its queue.
-func (c *Cluster) duplicate(at place, cause int) {
-	c.lastID++
-	p := *c.waiting(at)
-	copied := packet{id: c.lastID, parent: p.id, from: p.from, hold: p.hold, cause: c.seq + 1, msg: p.msg}
-	e := event{kind: trace.Duplicate, node: at.at, message: p.id, cause: cause,
-		more: &more{created: []trace.Message{{ID: copied.id, Parent: p.id, Message: p.msg}}}}
-	if at.outbox {
-		c.out(at.at).Push(copied)
+// duplicateMessage appends a copy of the message at pos to the same queue.
+func (c *Cluster) duplicateMessage(pos queuePos, cause int) {
+	c.lastMessageID++
+	p := *c.packetAt(pos)
+	copied := packet{id: c.lastMessageID, parent: p.id, from: p.from, hold: p.hold, cause: c.seq + 1, msg: p.msg}
+	e := event{kind: trace.Duplicate, node: pos.node, message: p.id, cause: cause,
+		extra: &eventExtra{created: []trace.Message{{ID: copied.id, Parent: p.id, Message: p.msg}}}}
+	if pos.outbox {
+		c.mutableOutbox(pos.node).Push(copied)
 	} else {
-		copied.due = c.arrival(p.from, p.msg.To)
+		copied.due = c.pickArrivalTime(p.from, p.msg.To)
 		e.change = trace.Change{Field: trace.Due, Value: uint64(copied.due)}
-		c.enqueue(at.at, copied, !c.links.Reorder)
+		c.enqueue(pos.node, copied, !c.links.Reorder)
 	}
 	c.record(e)
 }
 
-// timer carries out what a node wants done with its timers. In manual mode none
-// runs.
-func (c *Cluster) timer(id raft.NodeID, election, heartbeat raft.TimerOp) {
-	if !c.running {
+// updateTimers applies a node's election and heartbeat timer operations. It does nothing while
+// timers are manual.
+func (c *Cluster) updateTimers(id raft.NodeID, election, heartbeat raft.TimerOp) {
+	if !c.timersRunning {
 		return
 	}
 	switch election {
 	case raft.Restart:
-		own := c.own[id]
-		c.electionDue[id] = c.now + own.lasts(c.chance.between(own.ElectionMin, own.ElectionMax))
+		nodeConfig := c.nodeConfigs[id]
+		c.electionDue[id] = c.now + nodeConfig.toClusterTime(c.rand.between(nodeConfig.ElectionMin, nodeConfig.ElectionMax))
 	case raft.Stop:
 		c.electionDue[id] = 0
 	}
 	switch heartbeat {
 	case raft.Restart:
-		c.heartbeatDue[id] = c.now + c.own[id].lasts(c.own[id].Heartbeat)
+		c.heartbeatDue[id] = c.now + c.nodeConfigs[id].toClusterTime(c.nodeConfigs[id].Heartbeat)
 	case raft.Stop:
 		c.heartbeatDue[id] = 0
 	}

@@ -14,17 +14,17 @@ import (
 // default changes.
 type BehaviorVersion struct {
 	Version  string
-	Profiles []raft.Profile // the first is the default
-	Defaults Config         // values for omitted settings, with the rules of the default profile
-	Fixes    string         // user-facing description of the bugs that this version fixed, or ""
-	Schema   trace.Knows    // journal fields that this version's hashes cover; the zero value means all
+	Profiles []raft.Profile      // the first is the default
+	Defaults Config              // values for omitted settings, with the rules of the default profile
+	Fixes    string              // user-facing description of the bugs that this version fixed, or ""
+	Schema   trace.SchemaVersion // journal fields that this version's hashes cover; the zero value means all
 }
 
 // versionDelta defines a behavior version by its differences from the next one.
 type versionDelta struct {
 	version        string
 	fixes          string
-	schema         trace.Knows
+	schema         trace.SchemaVersion
 	revertRules    map[string]func(*raft.Rules) // by profile name; undoes the next version's changes
 	revertDefaults func(*Config)                // undoes the next version's changes to the defaults; may be nil
 }
@@ -40,7 +40,7 @@ type versionDelta struct {
 //  3. Add fixtures for it in tests/compat, and record any old fixture whose result has changed.
 var versionDeltas = []versionDelta{{
 	version: "1",
-	schema:  trace.Knows{MessageFields: 18, Fields: trace.SnapshotDigest, Notes: raft.NoteFreeText},
+	schema:  trace.SchemaVersion{MessageFields: 18, Fields: trace.SnapshotDigest, Notes: raft.NoteFreeText},
 	revertRules: map[string]func(*raft.Rules){
 		"paper":      func(r *raft.Rules) { r.FailPendingOnStepDown, r.PreVotesWhenForced = false, true },
 		"production": func(r *raft.Rules) { r.FailPendingOnStepDown, r.PreVotesWhenForced = false, true },
@@ -53,7 +53,7 @@ var versionDeltas = []versionDelta{{
 }, {
 	version: "2",
 	fixes:   "The leader now resends entries to a follower that has lost them, and a rejection for a stale term no longer changes nextIndex.",
-	schema:  trace.Knows{MessageFields: 21, Fields: trace.AnswersEmptied, Notes: raft.NoteResumed, Answers: true},
+	schema:  trace.SchemaVersion{MessageFields: 21, Fields: trace.ResponsesEmptied, Notes: raft.NoteResumed, Responses: true},
 	revertRules: map[string]func(*raft.Rules){
 		"paper": func(r *raft.Rules) { r.JointConsensus = false },
 		"production": func(r *raft.Rules) {

@@ -7,78 +7,78 @@ import (
 	"raftplay/raft"
 )
 
-// The numbers of what an event says, in its canonical form. They never change;
-// what is new gets a new number, so that an event which lacks it stays the same.
+// These tags identify the parts of an event in the canonical encoding. Stored hashes depend on
+// them, so they must never change. Add a new tag for new data, so that events without that data
+// hash as before.
 const (
-	tagEnd     = 0
-	tagTime    = 1
-	tagNode    = 2
-	tagMessage = 3  // id
-	tagChange  = 4  // field, value
-	tagPeer    = 5  // field, peer, value
-	tagEntry   = 6  // number of an entry's kind, term, serial, command
-	tagWrite   = 7  // key, value
-	tagDelete  = 8  // key
-	tagCreated = 9  // id, parent, type, and its fields by their numbers in [raft.MessageFields]
-	tagLink    = 10 // from, to, state
-	tagAnswer  = 11 // request, result
-	tagForget  = 12 // request
+	tagEnd           = 0
+	tagTime          = 1
+	tagNode          = 2
+	tagMessage       = 3  // The tag is followed by the message ID.
+	tagChange        = 4  // The tag is followed by a field and its value.
+	tagPeer          = 5  // The tag is followed by a field, a peer and the value.
+	tagEntry         = 6  // The tag is followed by an entry's kind, term, request ID and command.
+	tagWrite         = 7  // The tag is followed by a key and its value.
+	tagDelete        = 8  // The tag is followed by the deleted key.
+	tagCreated       = 9  // The tag is followed by a message's ID, parent, type and numbered fields.
+	tagLink          = 10 // The tag is followed by a link's source, destination and state.
+	tagCacheResponse = 11 // The tag is followed by a request ID and its cached result.
+	tagEvictResponse = 12 // The tag is followed by the ID of the request whose cached result was evicted.
 )
 
-// Knows tells how much there was to say when a run was made: the largest numbers of
-// what messages say and of what is visible. What came later had no part in the run, and
-// its hashes do not cover it. The zero value is all there is.
-type Knows struct {
+// SchemaVersion describes which parts of the journal existed in a behavior version, as the highest
+// message field, state field and note code. Hashes recorded under that version exclude everything
+// added later. The zero value includes everything.
+type SchemaVersion struct {
 	MessageFields int
 	Fields        Field
 	Notes         raft.NoteCode
-	Answers       bool // that a state machine remembers
+	Responses     bool // Responses is true if the version recorded the state machine's response cache.
 }
 
-func (k Knows) all() bool { return k == Knows{} }
+func (k SchemaVersion) isLatest() bool { return k == SchemaVersion{} }
 
-// messageFields are the fields of a message in the order of their numbers, which is
-// that of the canonical form, whatever order a journal writes them in.
+// messageFields lists the message fields sorted by number. The canonical encoding uses this order,
+// which may differ from the order in the JSON form.
 var messageFields = slices.SortedFunc(slices.Values(raft.MessageFields), func(a, b raft.MessageField) int { return a.Number - b.Number })
 
-// canonical appends numbers and texts.
-type canonical struct {
-	b     []byte
-	knows Knows
+// canonicalEncoder appends varints and length-prefixed strings to a buffer.
+type canonicalEncoder struct {
+	b      []byte
+	schema SchemaVersion
 }
 
-func (c *canonical) uint(v uint64) { c.b = binary.AppendUvarint(c.b, v) }
+func (c *canonicalEncoder) uint(v uint64) { c.b = binary.AppendUvarint(c.b, v) }
 
-func (c *canonical) string(s string) {
+func (c *canonicalEncoder) string(s string) {
 	c.uint(uint64(len(s)))
 	c.b = append(c.b, s...)
 }
 
-func (c *canonical) num(tag, v uint64) {
+func (c *canonicalEncoder) taggedUint(tag, v uint64) {
 	if v != 0 {
 		c.uint(tag)
 		c.uint(v)
 	}
 }
 
-// AppendCanonical appends what the event did to messages and to the visible state,
-// in the one form that is hashed. Two events have the same form if and only if the
-// same happened, whatever words, notes, causes and order of changes they have, as far
-// as there was something to say of it.
-func (e *Event) AppendCanonical(b []byte, knows Knows) []byte {
-	c := &canonical{b, knows}
+// AppendCanonical appends to b the binary encoding of the event that is used for hashing. The
+// encoding covers the event's effects on messages and visible state, limited to the fields in
+// schema. It ignores text, notes, causes and the order of changes.
+func (e *Event) AppendCanonical(b []byte, schema SchemaVersion) []byte {
+	c := &canonicalEncoder{b, schema}
 	c.uint(uint64(e.Kind))
-	c.num(tagTime, uint64(e.Time))
-	c.num(tagNode, uint64(e.Node))
-	c.num(tagMessage, uint64(e.Message))
+	c.taggedUint(tagTime, uint64(e.Time))
+	c.taggedUint(tagNode, uint64(e.Node))
+	c.taggedUint(tagMessage, uint64(e.Message))
 	c.changes(e.Changes)
 	for i := range e.Entries {
 		c.entry(tagEntry, &e.Entries[i])
 	}
 	for _, w := range e.Writes {
 		if w.Request != 0 {
-			if knows.all() || knows.Answers {
-				c.answer(w)
+			if schema.isLatest() || schema.Responses {
+				c.cachedResponse(w)
 			}
 			continue
 		}
@@ -105,24 +105,24 @@ func (e *Event) AppendCanonical(b []byte, knows Knows) []byte {
 	return c.b
 }
 
-// answer appends what became of the answer to a request.
-func (c *canonical) answer(w Write) {
+// cachedResponse encodes an insertion into, or an eviction from, the response cache.
+func (c *canonicalEncoder) cachedResponse(w Write) {
 	if w.Deleted {
-		c.uint(tagForget)
+		c.uint(tagEvictResponse)
 		c.uint(uint64(w.Request))
 		return
 	}
-	c.uint(tagAnswer)
+	c.uint(tagCacheResponse)
 	c.uint(uint64(w.Request))
 	c.string(w.Value)
 }
 
-// changes appends changes in the order of their fields' numbers and their peers.
-func (c *canonical) changes(of []Change) {
-	var room [16]Change
-	sorted := room[:0]
-	for _, change := range of {
-		if !c.knows.all() && change.Field > c.knows.Fields {
+// changes encodes the state changes, sorted by field number and then by peer.
+func (c *canonicalEncoder) changes(changes []Change) {
+	var buf [16]Change
+	sorted := buf[:0]
+	for _, change := range changes {
+		if !c.schema.isLatest() && change.Field > c.schema.Fields {
 			continue
 		}
 		i := len(sorted)
@@ -145,7 +145,7 @@ func (c *canonical) changes(of []Change) {
 	}
 }
 
-func (c *canonical) entry(tag uint64, e *raft.Entry) {
+func (c *canonicalEncoder) entry(tag uint64, e *raft.Entry) {
 	c.uint(tag)
 	c.uint(uint64(e.Kind))
 	c.uint(uint64(e.Term))
@@ -153,8 +153,8 @@ func (c *canonical) entry(tag uint64, e *raft.Entry) {
 	c.string(e.Command)
 }
 
-// message appends a message: its place in the run, its type and its fields.
-func (c *canonical) message(m *Message) {
+// message encodes a message's ID, parent, type and nonzero fields.
+func (c *canonicalEncoder) message(m *Message) {
 	c.uint(uint64(m.ID))
 	c.uint(uint64(m.Parent))
 	c.uint(uint64(m.Type))
@@ -162,7 +162,7 @@ func (c *canonical) message(m *Message) {
 		f := &messageFields[i]
 		v := f.Value(m.Message)
 		switch {
-		case v == 0 || !c.knows.all() && f.Number > c.knows.MessageFields:
+		case v == 0 || !c.schema.isLatest() && f.Number > c.schema.MessageFields:
 		case f.Unit == raft.UnitEntries:
 			entries := f.Entries(m.Message)
 			for k := range entries {
@@ -172,7 +172,7 @@ func (c *canonical) message(m *Message) {
 			c.uint(uint64(f.Number))
 			c.string(f.Text(m.Message))
 		default:
-			c.num(uint64(f.Number), v)
+			c.taggedUint(uint64(f.Number), v)
 		}
 	}
 	c.uint(tagEnd)

@@ -8,14 +8,13 @@ import (
 	"slices"
 )
 
-// Digest tells of a part of a journal what happened in it, in few bytes: enough to
-// say later whether it comes out the same, and if not, from about which event on.
-// It covers the messages and the visible state after every event, as
-// [Event.AppendCanonical] writes them; not words, names of notes, or causes.
+// Digest is a compact hash of a range of events. It can show later whether a replay produces the
+// same events and, if not, approximately where the replay diverges. It covers the encoding of
+// [Event.AppendCanonical], so it ignores text, notes and causes.
 type Digest struct {
-	Events int    // that it covers
-	Sum    []byte // of all of them, [sumSize] bytes
-	Checks []byte // of those up to every k-th event, one byte each, where k is the least that gives at most [maxChecks]
+	Events int    // Events is the number of events covered.
+	Sum    []byte // Sum is the hash of all covered events, truncated to [sumSize] bytes.
+	Checks []byte // Checks holds one byte of the running hash at up to [maxChecks] evenly spaced events.
 }
 
 const (
@@ -23,16 +22,17 @@ const (
 	maxChecks = 240
 )
 
-// spacing is how many events lie between two checks of a digest of so many events.
-func spacing(events int) int { return max(1, (events+maxChecks-1)/maxChecks) }
+// checkInterval returns the number of events between two check bytes in a digest that covers the
+// given number of events.
+func checkInterval(events int) int { return max(1, (events+maxChecks-1)/maxChecks) }
 
-// Digest returns the digest of the events after from, up to event to. Work:
-// proportional to their number; pause is called after each.
+// Digest returns the digest of the events from+1 through to. It takes time linear in the number of
+// events, and calls pause after each event so that the caller can yield the CPU.
 func (j *Journal) Digest(from, to int, pause func()) Digest {
 	d := Digest{Events: to - from}
-	every := spacing(d.Events)
-	d.Sum = j.walk(from, to, Knows{}, func(n int, sum func() []byte) bool {
-		if n%every == 0 {
+	interval := checkInterval(d.Events)
+	d.Sum = j.hashEvents(from, to, SchemaVersion{}, func(n int, sum func() []byte) bool {
+		if n%interval == 0 {
 			d.Checks = append(d.Checks, sum()[0])
 		}
 		pause()
@@ -41,36 +41,35 @@ func (j *Journal) Digest(from, to int, pause func()) Digest {
 	return d
 }
 
-// walk hashes the events after from, up to event to, and asks after each of them,
-// the n-th, whether to go on. It returns the sum of those that it has seen.
-func (j *Journal) walk(from, to int, knows Knows, goOn func(n int, sum func() []byte) bool) []byte {
+// hashEvents hashes the events from+1 through to and returns the truncated hash. After the n-th
+// event it calls visit, which can read the running hash and returns false to stop early.
+func (j *Journal) hashEvents(from, to int, schema SchemaVersion, visit func(n int, sum func() []byte) bool) []byte {
 	h := sha256.New()
-	var room [sha256.Size]byte
+	var buf [sha256.Size]byte
 	var text []byte
 	for seq := from + 1; seq <= to; seq++ {
-		text = j.Event(seq).AppendCanonical(text[:0], knows)
+		text = j.Event(seq).AppendCanonical(text[:0], schema)
 		h.Write(text)
-		if !goOn(seq-from, func() []byte { return h.Sum(room[:0]) }) {
+		if !visit(seq-from, func() []byte { return h.Sum(buf[:0]) }) {
 			break
 		}
 	}
 	return h.Sum(nil)[:sumSize]
 }
 
-// Differs compares what the journal has after event from with the digest, which is
-// of another journal that began there. It returns between which two events the
-// first one lies that is another, 0 and 0 if there is none. If first and last are
-// the same, it is that one, but for one chance in 256 that it lies before. knows is
-// how much there was to say when the other one was made.
-func (d Digest) Differs(j *Journal, from int, knows Knows) (first, last int) {
+// FindDivergence compares the events of j after event from with the digest, which was recorded
+// under schema. It returns the range of Seqs that contains the first differing event, or 0, 0 if
+// all events match. Each check is one byte, so with probability 1/256 the difference lies before
+// the returned range.
+func (d Digest) FindDivergence(j *Journal, from int, schema SchemaVersion) (first, last int) {
 	n := min(d.Events, j.Len()-from)
-	every := spacing(d.Events)
-	agreed := 0 // of the events, so many are known to be the same
+	interval := checkInterval(d.Events)
+	agreed := 0 // agreed is the number of leading events whose checks match.
 	found := false
-	sum := j.walk(from, from+n, knows, func(n int, sum func() []byte) bool {
+	sum := j.hashEvents(from, from+n, schema, func(n int, sum func() []byte) bool {
 		switch {
-		case n%every != 0:
-		case n/every > len(d.Checks) || d.Checks[n/every-1] != sum()[0]:
+		case n%interval != 0:
+		case n/interval > len(d.Checks) || d.Checks[n/interval-1] != sum()[0]:
 			last, found = n, true
 		default:
 			agreed = n
@@ -79,35 +78,36 @@ func (d Digest) Differs(j *Journal, from int, knows Knows) (first, last int) {
 	})
 	switch {
 	case found:
-	case d.Events != j.Len()-from: // one has more
+	case d.Events != j.Len()-from: // The journals have different lengths.
 		last = n + 1
 	case string(sum) == string(d.Sum):
 		return 0, 0
 	default:
-		if last = n; agreed == n { // the checks agree, and cannot all be right
+		if last = n; agreed == n { // Every check matches but the sum does not, so the difference could be anywhere.
 			agreed = 0
 		}
 	}
 	return from + agreed + 1, max(from+last, from+1)
 }
 
-// AppendBinary appends the digest: a uvarint of its events, its sum and its checks.
+// AppendBinary appends the digest to b as a uvarint event count, followed by the sum and the check
+// bytes.
 func (d Digest) AppendBinary(b []byte) ([]byte, error) {
 	return append(append(binary.AppendUvarint(b, uint64(d.Events)), d.Sum...), d.Checks...), nil
 }
 
-var errDigest = errors.New("it has no digest of what happened")
+var errInvalidDigest = errors.New("the event digest is missing or malformed")
 
-// UnmarshalBinary reads what [Digest.AppendBinary] wrote, all of b. The error tells
-// of anything else.
+// UnmarshalBinary decodes the output of [Digest.AppendBinary]. It returns an error unless b
+// contains exactly one digest.
 func (d *Digest) UnmarshalBinary(b []byte) error {
 	events, n := binary.Uvarint(b)
 	if n <= 0 || events > 1<<31-1 {
-		return errDigest
+		return errInvalidDigest
 	}
-	checks := int(events) / spacing(int(events))
+	checks := int(events) / checkInterval(int(events))
 	if len(b) != n+sumSize+checks {
-		return errDigest
+		return errInvalidDigest
 	}
 	*d = Digest{Events: int(events), Sum: slices.Clone(b[n : n+sumSize])}
 	if checks > 0 {
@@ -116,17 +116,18 @@ func (d *Digest) UnmarshalBinary(b []byte) error {
 	return nil
 }
 
-// MarshalText returns the digest in base64url.
+// MarshalText encodes the digest as unpadded base64url.
 func (d Digest) MarshalText() ([]byte, error) {
 	b, err := d.AppendBinary(nil)
 	return base64.RawURLEncoding.AppendEncode(nil, b), err
 }
 
-// UnmarshalText reads a digest. The error tells of a text that is none.
+// UnmarshalText decodes the output of [Digest.MarshalText]. It returns an error if text is not a
+// valid digest.
 func (d *Digest) UnmarshalText(text []byte) error {
 	b, err := base64.RawURLEncoding.DecodeString(string(text))
 	if err != nil {
-		return errDigest
+		return errInvalidDigest
 	}
 	return d.UnmarshalBinary(b)
 }

@@ -9,8 +9,8 @@ import (
 	"raftplay/raft"
 )
 
-// full is an event that says everything that one can say.
-func full() Event {
+// fullEvent returns an event with a value in each of its fields.
+func fullEvent() Event {
 	message := &raft.Message{Type: 1, From: 2, To: 3, Term: 4, LastLogIndex: 5, LastLogTerm: 6, Forced: true, PrevLogIndex: 7, PrevLogTerm: 8,
 		LeaderCommit: 9, Entries: []raft.Entry{{Term: 1, Kind: 1, Serial: 2, Command: "c"}}, OK: true, MatchIndex: 10, ConflictIndex: 11, ConflictTerm: 12,
 		Serial: 13, Status: 1, Leader: 14, Text: "x"}
@@ -20,25 +20,25 @@ func full() Event {
 		Links: []Link{{From: 1, To: 2, State: Cut}}, Notes: NotesOf(raft.Note{Code: 1}), Text: "t"}
 }
 
-// unhashed are the parts of an event that only tell of it.
-var unhashed = []string{"Seq", "Cause", "Action", "Move", "Unrecorded", "Notes", "Text"}
+// unhashedFields lists the Event fields that the canonical encoding deliberately omits.
+var unhashedFields = []string{"Seq", "Cause", "Action", "Move", "Unrecorded", "Notes", "Text"}
 
-// Every part of an event counts, but for those that only tell of what happened: a
-// field that is added, also to a message or an entry, gets a number.
-func TestCanonicalFormCoversWhatHappened(t *testing.T) {
-	var check func(path string, of func(*Event) reflect.Value)
-	check = func(path string, of func(*Event) reflect.Value) {
-		e := full()
-		before := string(e.AppendCanonical(nil, Knows{}))
-		v := of(&e)
+// Changing any field outside unhashedFields changes the canonical encoding. This test fails if a
+// field is added to an event, a message or an entry without being encoded.
+func TestCanonicalEncodingCoversEveryField(t *testing.T) {
+	var check func(path string, get func(*Event) reflect.Value)
+	check = func(path string, get func(*Event) reflect.Value) {
+		e := fullEvent()
+		before := string(e.AppendCanonical(nil, SchemaVersion{}))
+		v := get(&e)
 		switch v.Kind() {
 		case reflect.Struct:
 			for i := range v.NumField() {
 				name := v.Type().Field(i).Name
-				if path == "" && slices.Contains(unhashed, name) {
+				if path == "" && slices.Contains(unhashedFields, name) {
 					continue
 				}
-				check(path+"."+name, func(e *Event) reflect.Value { return of(e).Field(i) })
+				check(path+"."+name, func(e *Event) reflect.Value { return get(e).Field(i) })
 			}
 			return
 		case reflect.Pointer:
@@ -46,13 +46,13 @@ func TestCanonicalFormCoversWhatHappened(t *testing.T) {
 				v.Set(reflect.New(v.Type().Elem()))
 				break
 			}
-			check(path, func(e *Event) reflect.Value { return of(e).Elem() })
+			check(path, func(e *Event) reflect.Value { return get(e).Elem() })
 			return
 		case reflect.Slice:
 			if v.Len() != 1 {
-				t.Fatalf("%s has %d elements", path, v.Len())
+				t.Fatalf("%s has %d elements, want 1", path, v.Len())
 			}
-			check(path+"[0]", func(e *Event) reflect.Value { return of(e).Index(0) })
+			check(path+"[0]", func(e *Event) reflect.Value { return get(e).Index(0) })
 			v.SetLen(0)
 		case reflect.String:
 			v.SetString(v.String() + "!")
@@ -63,37 +63,37 @@ func TestCanonicalFormCoversWhatHappened(t *testing.T) {
 		default:
 			v.SetUint(v.Uint() + 1)
 		}
-		if path == ".Writes[0].Value" { // of a key that is deleted, it has none
+		if path == ".Writes[0].Value" { // The write is a deletion, so its value is not encoded.
 			return
 		}
-		if after := string(e.AppendCanonical(nil, Knows{})); after == before {
-			t.Errorf("%s makes no difference", path)
+		if after := string(e.AppendCanonical(nil, SchemaVersion{})); after == before {
+			t.Errorf("changing %s does not change the canonical encoding", path)
 		}
 	}
 	check("", func(e *Event) reflect.Value { return reflect.ValueOf(e).Elem() })
 }
 
-// Words, notes, causes and the order in which changes are told make no difference.
-func TestCanonicalFormLeavesOutWords(t *testing.T) {
-	e, other := full(), full()
-	other.Seq, other.Cause, other.Action, other.Move, other.Unrecorded, other.Notes, other.Text = 9, 9, 9, 9, false, Notes{}, "other words"
-	if string(e.AppendCanonical(nil, Knows{})) != string(other.AppendCanonical(nil, Knows{})) {
-		t.Error("words make a difference")
+// The canonical encoding ignores text, notes, causes and the order of changes.
+func TestCanonicalEncodingIgnoresDescriptions(t *testing.T) {
+	e, other := fullEvent(), fullEvent()
+	other.Seq, other.Cause, other.Action, other.Move, other.Unrecorded, other.Notes, other.Text = 9, 9, 9, 9, false, Notes{}, "other text"
+	if string(e.AppendCanonical(nil, SchemaVersion{})) != string(other.AppendCanonical(nil, SchemaVersion{})) {
+		t.Error("descriptive fields change the canonical encoding")
 	}
 	e.Changes = []Change{{Role, 0, 1}, {CommitIndex, 0, 2}, {NextIndex, 1, 3}, {NextIndex, 2, 4}}
 	other.Changes = []Change{{NextIndex, 2, 4}, {CommitIndex, 0, 2}, {NextIndex, 1, 3}, {Role, 0, 1}}
-	if string(e.AppendCanonical(nil, Knows{})) != string(other.AppendCanonical(nil, Knows{})) {
-		t.Error("the order of changes makes a difference")
+	if string(e.AppendCanonical(nil, SchemaVersion{})) != string(other.AppendCanonical(nil, SchemaVersion{})) {
+		t.Error("the order of changes affects the canonical encoding")
 	}
 }
 
-// journalOf returns a journal of n events of the clock, the one at other, if it is
-// not 0, at another time than usual.
-func journalOf(n, other int) *Journal {
+// clockJournal returns a journal of n Clock events. If altered is not 0, the event with that Seq
+// has a different time.
+func clockJournal(n, altered int) *Journal {
 	j := NewJournal(3)
-	events := ticks(1, n)
-	if other > 0 {
-		events[other-1].Time += 1000
+	events := clockEvents(1, n)
+	if altered > 0 {
+		events[altered-1].Time += 1000
 	}
 	for i := range events {
 		j.Append(&events[i])
@@ -101,65 +101,65 @@ func journalOf(n, other int) *Journal {
 	return j
 }
 
-// A digest finds the event from which on a journal is another, exactly in short
-// ones and as closely as its size allows in long ones.
+// A digest locates the first differing event exactly in a short journal, and within its check
+// interval in a long one.
 func TestDigestFindsTheDifference(t *testing.T) {
 	for _, n := range []int{1, 2, 7, maxChecks, maxChecks + 1, 1000, 3001} {
-		d := journalOf(n, 0).Digest(0, n, func() {})
+		d := clockJournal(n, 0).Digest(0, n, func() {})
 		if len(d.Checks) > maxChecks || len(d.Sum) != sumSize {
 			t.Fatalf("the digest of %d events has %d checks", n, len(d.Checks))
 		}
-		if first, last := d.Differs(journalOf(n, 0), 0, Knows{}); first != 0 || last != 0 {
-			t.Errorf("%d events differ from themselves at %d to %d", n, first, last)
+		if first, last := d.FindDivergence(clockJournal(n, 0), 0, SchemaVersion{}); first != 0 || last != 0 {
+			t.Errorf("a journal of %d events diverges from its own digest at %d to %d", n, first, last)
 		}
 		missed := 0
 		for at := 1; at <= n; at += 1 + n/100 {
-			first, last := d.Differs(journalOf(n, at), 0, Knows{})
-			if first == 0 || first > last || last-first >= max(2*spacing(n), n%spacing(n)+spacing(n)) {
-				t.Fatalf("%d events, another one at %d: it is said to be between %d and %d", n, at, first, last)
+			first, last := d.FindDivergence(clockJournal(n, at), 0, SchemaVersion{})
+			if first == 0 || first > last || last-first >= max(2*checkInterval(n), n%checkInterval(n)+checkInterval(n)) {
+				t.Fatalf("%d events with a difference at %d: got the range %d to %d", n, at, first, last)
 			}
 			if at < first || at > last {
 				missed++
 			}
 		}
 		if missed > 3 {
-			t.Errorf("%d events: %d differences were not found where they are", n, missed)
+			t.Errorf("%d events: %d differences were outside the reported range", n, missed)
 		}
 	}
 }
 
-// A journal that has fewer events, or more, differs behind the last one that both have.
-func TestDigestNoticesLengths(t *testing.T) {
-	d := journalOf(20, 0).Digest(0, 20, func() {})
+// A shorter or longer journal diverges just after the last event that both journals have.
+func TestDigestDetectsLengthMismatch(t *testing.T) {
+	d := clockJournal(20, 0).Digest(0, 20, func() {})
 	for n, want := range map[int]int{19: 20, 5: 6, 0: 1, 21: 21, 40: 21} {
-		if first, last := d.Differs(journalOf(n, 0), 0, Knows{}); first != want || last != want {
-			t.Errorf("%d events instead of 20 differ at %d to %d, not at %d", n, first, last, want)
+		if first, last := d.FindDivergence(clockJournal(n, 0), 0, SchemaVersion{}); first != want || last != want {
+			t.Errorf("%d events instead of 20: got the range %d to %d, want %d", n, first, last, want)
 		}
 	}
-	long := journalOf(1000, 0).Digest(0, 1000, func() {})
-	if first, last := long.Differs(journalOf(998, 0), 0, Knows{}); first > 999 || last != 999 || last-first > 5 {
-		t.Errorf("998 events instead of 1000 differ at %d to %d", first, last)
+	long := clockJournal(1000, 0).Digest(0, 1000, func() {})
+	if first, last := long.FindDivergence(clockJournal(998, 0), 0, SchemaVersion{}); first > 999 || last != 999 || last-first > 5 {
+		t.Errorf("998 events instead of 1000: got the range %d to %d", first, last)
 	}
-	if first, last := (Digest{Sum: make([]byte, sumSize)}).Differs(journalOf(0, 0), 0, Knows{}); first != 1 || last != 1 {
-		t.Errorf("a wrong sum of nothing differs at %d to %d", first, last)
-	}
-}
-
-// A digest of the end of a journal does not depend on what came before.
-func TestDigestOfAPart(t *testing.T) {
-	d := journalOf(50, 0).Digest(30, 50, func() {})
-	if first, _ := d.Differs(journalOf(50, 10), 30, Knows{}); first != 0 {
-		t.Errorf("what came before makes a difference at %d", first)
-	}
-	if first, last := d.Differs(journalOf(50, 33), 30, Knows{}); first != 33 || last != 33 {
-		t.Errorf("another event 33 is said to be between %d and %d", first, last)
+	if first, last := (Digest{Sum: make([]byte, sumSize)}).FindDivergence(clockJournal(0, 0), 0, SchemaVersion{}); first != 1 || last != 1 {
+		t.Errorf("empty digest with a wrong sum: got the range %d to %d, want 1 to 1", first, last)
 	}
 }
 
-// A digest is a short text, and comes back from it; any other text is none.
-func TestDigestsAsText(t *testing.T) {
+// The digest of a range of events does not depend on the events before that range.
+func TestDigestIgnoresEarlierEvents(t *testing.T) {
+	d := clockJournal(50, 0).Digest(30, 50, func() {})
+	if first, _ := d.FindDivergence(clockJournal(50, 10), 30, SchemaVersion{}); first != 0 {
+		t.Errorf("a change before the range was reported at event %d", first)
+	}
+	if first, last := d.FindDivergence(clockJournal(50, 33), 30, SchemaVersion{}); first != 33 || last != 33 {
+		t.Errorf("difference at event 33: got the range %d to %d", first, last)
+	}
+}
+
+// A digest round-trips through its text form, and malformed text is rejected.
+func TestDigestRoundTripsThroughText(t *testing.T) {
 	for _, n := range []int{0, 1, 3, 300, 5000} {
-		d := journalOf(n, 0).Digest(0, n, func() {})
+		d := clockJournal(n, 0).Digest(0, n, func() {})
 		text, err := d.MarshalText()
 		if err != nil {
 			t.Fatal(err)
@@ -170,49 +170,49 @@ func TestDigestsAsText(t *testing.T) {
 		}
 		for _, wrong := range []string{"", "!", string(text[:len(text)-2]), string(text) + "AA", "____________________"} {
 			if err := again.UnmarshalText([]byte(wrong)); err == nil {
-				t.Errorf("%q is read as a digest", wrong)
+				t.Errorf("UnmarshalText accepted %q", wrong)
 			}
 		}
 	}
 }
 
-// BenchmarkDigest tells what it costs to hash what happened, per event.
-// How far the checks of a digest lie apart is a part of its form: links hold some.
-func TestChecksOfADigest(t *testing.T) {
+// The check interval is part of the digest format, which links contain, so it must not change.
+func TestCheckIntervalIsStable(t *testing.T) {
 	for events, want := range map[int]int{0: 1, 1: 1, 240: 1, 241: 2, 480: 2, 481: 3, 100_000: 417} {
-		if got := spacing(events); got != want {
-			t.Errorf("with %d events, there is a check every %d, want %d", events, got, want)
+		if got := checkInterval(events); got != want {
+			t.Errorf("%d events: the check interval is %d, want %d", events, got, want)
 		}
 	}
 }
 
-// Checks that all agree cannot be right if the sum is another: it may be any event.
-func TestADigestOfWhichOnlyTheSumDiffers(t *testing.T) {
-	j := journalOf(500, 0)
+// If every check byte matches but the sum does not, the reported range covers all events.
+func TestSumMismatchReportsWholeRange(t *testing.T) {
+	j := clockJournal(500, 0)
 	d := j.Digest(100, 500, func() {})
 	d.Sum = slices.Clone(d.Sum)
 	d.Sum[0]++
-	if first, last := d.Differs(j, 100, Knows{}); first != 101 || last != 500 {
-		t.Errorf("the first difference is one of %d to %d", first, last)
+	if first, last := d.FindDivergence(j, 100, SchemaVersion{}); first != 101 || last != 500 {
+		t.Errorf("got the range %d to %d, want 101 to 500", first, last)
 	}
 }
 
-// A digest of more events than any run has is none.
-func TestDigestsOfTooMuch(t *testing.T) {
+// A digest whose event count exceeds 31 bits is rejected.
+func TestDigestRejectsHugeEventCount(t *testing.T) {
 	for _, events := range []uint64{1 << 31, 1 << 63, 1<<64 - 1} {
 		for length := range 300 {
 			var d Digest
 			if err := d.UnmarshalBinary(append(binary.AppendUvarint(nil, events), make([]byte, length)...)); err == nil {
-				t.Fatalf("%d bytes behind %d events are a digest", length, events)
+				t.Fatalf("UnmarshalBinary accepted %d bytes after an event count of %d", length, events)
 			}
 		}
 	}
 }
 
+// BenchmarkDigest measures the cost of hashing a journal, per event.
 func BenchmarkDigest(b *testing.B) {
 	j := NewJournal(3)
 	for seq := range 2300 {
-		e := full()
+		e := fullEvent()
 		e.Seq, e.Kind, e.Message, e.Changes, e.Entries, e.Created = seq+1, Timeout, 0, []Change{{CurrentTerm, 0, 7}}, nil, []Message{{ID: MessageID(seq + 1), Message: e.Created[0].Message}}
 		j.Append(&e)
 	}

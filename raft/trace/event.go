@@ -1,53 +1,52 @@
-// Package trace is the journal of a run: what happened, in order, with the exact
-// change of visible state that each event made and the event that caused it.
-// Folding the events gives the visible state at any point ([State]); the trace
-// table ([Tables]) and everything else that a person sees are readings of them.
+// Package trace defines the journal of a simulated run. The journal is an ordered list of events,
+// each with the exact changes that it made to the visible state and a reference to the event that
+// caused it. Applying the events in order reconstructs the [State] at any point. The trace tables
+// ([Tables]), the exports and the front end are all derived from the journal.
 //
-// A [Journal] is written once and read often. It keeps events as records of fixed
-// length, and what they hold in long lists that all of them share, so that writing
-// one costs little more than what it says; an [Event] is put together when it is
-// read. What is written never changes: branches share their beginnings, and events,
-// messages and states share the servers' logs.
+// Package sim appends to a [Journal], and other packages read it with [Journal.Events] and
+// [Journal.At]. A journal stores each event as a fixed-size header plus ranges of shared lists, and
+// assembles an [Event] when it is read. Appended data is immutable, so branches share their common
+// prefix, and events, messages and states share the nodes' log entries.
 package trace
 
 import "raftplay/raft"
 
-// MessageID names a message for the length of a run: m17 is 17. Ids start at 1.
+// MessageID identifies a message within a run. IDs start at 1, and ID 17 is displayed as m17.
 type MessageID uint32
 
-// Message is a message with its place in the run. It never changes.
+// Message is a Raft message together with its ID in the run. It is immutable.
 type Message struct {
 	ID     MessageID
-	Parent MessageID // the message that this is a duplicate of, 0 if none
+	Parent MessageID // Parent is the ID of the original if this message is a duplicate, and 0 otherwise.
 	*raft.Message
 }
 
-// Change is one field's new value.
+// Change is the new value of one field of the visible state.
 type Change struct {
 	Field Field
-	Peer  raft.NodeID // for NextIndex and MatchIndex
+	Peer  raft.NodeID // Peer is the follower that a NextIndex or MatchIndex change refers to.
 	Value uint64
 }
 
-// Write is one key's new value in a node's state machine, or the answer to a request
-// that it remembers from now on (§8).
+// Write is an update to a node's state machine. It sets or deletes either a key or the cached
+// response to a client request (§8).
 type Write struct {
 	Key, Value string
 	Deleted    bool
-	Request    raft.Serial // instead of a key
+	Request    raft.RequestID // Request, if nonzero, identifies a cached response and replaces Key.
 }
 
-// LinkState tells what a directed link does with messages.
+// LinkState determines how a directed network link treats messages.
 type LinkState uint8
 
-// The states of a link. The numbers never change.
+// These are the link states. Their values are stored in hashes and must not change.
 const (
-	Open  LinkState = 0 // messages pass
-	Cut   LinkState = 1 // messages are lost
-	Holds LinkState = 2 // messages are held until the link is mended
+	Open    LinkState = 0 // Open links deliver messages.
+	Cut     LinkState = 1 // Cut links lose messages.
+	Holding LinkState = 2 // Holding links hold messages until the link is reconnected.
 )
 
-// String returns the state as one lower-case word.
+// String returns "open", "cut" or "holds".
 func (s LinkState) String() string { return [...]string{"open", "cut", "holds"}[s] }
 
 // Link is the new state of one directed link.
@@ -56,30 +55,30 @@ type Link struct {
 	State    LinkState
 }
 
-// Event is one thing that happened, as it is read from a [Journal]. Its slices are
-// shared and must not be changed.
+// Event is one step of a run, as read from a [Journal]. Its slices are shared with the journal and
+// must not be modified.
 type Event struct {
-	Seq     int         // 1, 2, 3, …
-	Time    int64       // virtual milliseconds
-	Kind    Kind        // what happened
-	Node    raft.NodeID // where; [raft.Client] at the client, [raft.None] for the cluster
-	Message MessageID   // which message it happened to, 0 if none
-	Cause   int         // Seq of the event that made this one possible, 0 if it came from outside
-	Action  int         // the action that led to it, counted from 1; 0 at the start
-	Move    int         // the move within a policy's run, counted from 1; 0 outside one
+	Seq     int         // Seq is the event's position in the journal, starting at 1.
+	Time    int64       // Time is the virtual time in milliseconds.
+	Kind    Kind        // Kind is the type of the event.
+	Node    raft.NodeID // Node is the node or client where the event occurred, or [raft.None] for the whole cluster.
+	Message MessageID   // Message is the message that the event affects, or 0.
+	Cause   int         // Cause is the Seq of the event that enabled this event, or 0 for an external input.
+	Action  int         // Action is the 1-based number of the action that produced the event, or 0 during startup.
+	Move    int         // Move is the 1-based number of the policy move that produced the event, or 0 outside a policy.
 
-	Unrecorded bool // has no row in the trace table
+	Unrecorded bool // Unrecorded omits the event from the trace table.
 
 	Changes []Change
-	Entries []raft.Entry // added to the node's log
-	Writes  []Write      // made to the node's state machine
-	Created []Message    // put at the end of the node's outbox; of Ask and Duplicate: of the receiver's inbox
+	Entries []raft.Entry // Entries are appended to the node's log.
+	Writes  []Write      // Writes are applied to the node's state machine.
+	Created []Message    // Created holds new messages, which join the node's outbox except in Request and Duplicate events.
 	Links   []Link
-	Notes   Notes  // the node's decisions
-	Text    string // a section's title; what a node has of its own; why the client asks again
+	Notes   Notes  // Notes explain the decisions that the node made.
+	Text    string // Text is a section title, a description of a node's overrides, or the reason for a client's retry.
 }
 
-// Value returns the new value of a field, if the event changed it.
+// Value returns the new value of the field f and whether the event changed that field.
 func (e *Event) Value(f Field) (value uint64, changed bool) {
 	for i := range e.Changes {
 		if e.Changes[i].Field == f {
@@ -89,9 +88,8 @@ func (e *Event) Value(f Field) (value uint64, changed bool) {
 	return 0, false
 }
 
-// Weight returns how many events an event counts for where their number is
-// limited: one, and one more for every eight entries and writes that it carries,
-// which may fill a kilobyte.
+// Weight returns the cost of the event for event quotas. An event costs 1, plus 1 for every eight
+// entries and writes that it carries, because eight of them can occupy a kilobyte.
 func (e *Event) Weight() int {
 	carried := len(e.Entries) + len(e.Writes)
 	for i := range e.Created {

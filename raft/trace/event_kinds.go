@@ -1,95 +1,95 @@
 package trace
 
-// Kind tells what happened. What each kind is stands in [Kinds]. The numbers are
-// in hashes of what happened: they never change, and none is used again.
+// Kind is the type of an [Event]. [Kinds] describes each of them. The numeric values are stored in
+// hashes, so they must never be changed or reused.
 type Kind uint8
 
-// The kinds of events. "By hand" means by an action that names the message.
+// These are the event kinds.
 const (
-	Start      Kind = 1  // the cluster starts
-	Section    Kind = 2  // a section of a scenario begins; Text is its title
-	Timeout    Kind = 3  // a node's election timer ran out, or it was made to campaign
-	Heartbeat  Kind = 4  // a leader's heartbeat timer ran out
-	Ask        Kind = 5  // the client's request arrives at a node
-	Send       Kind = 6  // a message leaves its sender's outbox
-	Handle     Kind = 7  // a message is handled by its receiver
-	Lose       Kind = 8  // the network, or a node that is down, loses a message
-	Drop       Kind = 9  // a message is dropped by hand, or by an edit that empties a queue
-	Duplicate  Kind = 10 // the network or a hand repeats a message; Created has the copy
-	Delay      Kind = 11 // a message is held back, until Due or for ever
-	Release    Kind = 12 // a message that was held back may go on
-	Reorder    Kind = 13 // a message is put behind another one (After) in its queue
-	HoldAtLink Kind = 14 // a message is held at a link that holds messages
-	Crash      Kind = 15 // a node loses its volatile state
-	Restart    Kind = 16 // a node starts again from its disk
-	Wipe       Kind = 17 // a node's disk is emptied
-	Network    Kind = 18 // links are cut or mended
-	Edit       Kind = 19 // a node's state is changed by hand
-	Clock      Kind = 20 // time passes, or timers are switched on or off
-	StepDown   Kind = 21 // a node is made to become a follower of its term
-	Forget     Kind = 22 // a client gives up a request that it has sent to the node
-	Pause      Kind = 23 // a node stands still: it keeps what it has, and does nothing
-	Resume     Kind = 24 // a node that stood still goes on
-	Configure  Kind = 25 // a node gets settings of its own; Text tells them
-	Arrive     Kind = 26 // a new server starts: it knows nobody, and takes no part yet
-	Compact    Kind = 27 // a node is made to take a snapshot
-	Transfer   Kind = 28 // a leader is made to hand its office over
-	Flush      Kind = 29 // what a node has written is on its disk
-	Petition   Kind = 30 // a node is made to ask a leader for itself: to join the cluster or to leave it
+	Start             Kind = 1  // Start means that a node starts with the cluster.
+	Section           Kind = 2  // Section begins a scenario section, whose title is in Text.
+	Timeout           Kind = 3  // Timeout means that a node's election timer fired or that it was forced to campaign.
+	Heartbeat         Kind = 4  // Heartbeat means that a leader's heartbeat timer fired.
+	Request           Kind = 5  // Request means that a client sends a request to a node.
+	Send              Kind = 6  // Send means that a message leaves its sender's outbox.
+	Handle            Kind = 7  // Handle means that a message is processed by its receiver.
+	Lose              Kind = 8  // Lose means that the network or a crashed node loses a message.
+	Drop              Kind = 9  // Drop means that an action discards a message.
+	Duplicate         Kind = 10 // Duplicate means that the network or an action copies a message. The copy is in Created.
+	Delay             Kind = 11 // Delay means that a message is postponed until Due, or held if Due is not set.
+	Release           Kind = 12 // Release means that a delayed or held message becomes deliverable.
+	Reorder           Kind = 13 // Reorder means that a message moves behind the message After in its queue.
+	HoldAtLink        Kind = 14 // HoldAtLink means that a message is held on a link in the Holding state.
+	Crash             Kind = 15 // Crash means that a node stops and loses its volatile state.
+	Restart           Kind = 16 // Restart means that a node boots from its disk.
+	Wipe              Kind = 17 // Wipe means that a node's disk is erased.
+	Network           Kind = 18 // Network means that links are cut or reconnected.
+	Edit              Kind = 19 // Edit means that an action overwrites a node's state.
+	Clock             Kind = 20 // Clock means that time passes, or that the timer mode or network settings change.
+	StepDown          Kind = 21 // StepDown means that a node is forced to become a follower in its current term.
+	Abandon           Kind = 22 // Abandon means that a client stops waiting for a request that it sent to the node.
+	Pause             Kind = 23 // Pause means that a node is suspended with its state intact.
+	Resume            Kind = 24 // Resume means that a paused node continues.
+	Configure         Kind = 25 // Configure means that a node's overrides change. Text describes the new overrides.
+	AddNode           Kind = 26 // AddNode means that a new node starts with an empty configuration.
+	Compact           Kind = 27 // Compact means that a node is told to take a snapshot.
+	Transfer          Kind = 28 // Transfer means that a leader is told to transfer leadership.
+	Flush             Kind = 29 // Flush means that one of a node's writes becomes durable.
+	MembershipRequest Kind = 30 // MembershipRequest means that a node is told to ask a leader to add or remove it.
 )
 
-// KindInfo is all that is said of a kind of event.
+// KindInfo holds the names and the description of an event kind.
 type KindInfo struct {
-	Kind Kind
-	Name string // as the journal writes it; it never changes
-	Row  string // its row in the trace table, "" if it has none of its own
-	Says string // what happened, for those who read a journal
+	Kind        Kind
+	Name        string // Name identifies the kind in the journal's JSON and must not change.
+	Row         string // Row is the kind's fixed label in the trace table, or "" if it has none.
+	Description string // Description explains the kind in one phrase.
 }
 
-// Kinds says what each kind of event is.
+// Kinds describes every event kind.
 var Kinds = []KindInfo{
 	{Start, "start", "", "a node starts with the cluster"},
-	{Section, "section", "", "a section of a scenario begins, with its title"},
-	{Timeout, "timeout", "", "an election timer ran out, or the node was made to campaign"},
-	{Heartbeat, "heartbeat", "", "a heartbeat timer ran out"},
-	{Ask, "ask", "CMD START", "a client's request arrives"},
+	{Section, "section", "", "a scenario section begins"},
+	{Timeout, "timeout", "", "an election timer fires, or the node is forced to campaign"},
+	{Heartbeat, "heartbeat", "", "a heartbeat timer fires"},
+	{Request, "ask", "CMD START", "a client sends a request"},
 	{Send, "send", "", "a message leaves its sender's outbox"},
 	{Handle, "handle", "", "a message is handled by its receiver"},
-	{Lose, "lose", "", "the network, or a node that is down, loses a message"},
-	{Drop, "drop", "", "a message is dropped by hand"},
-	{Duplicate, "duplicate", "", "a message is repeated"},
-	{Delay, "delay", "", "a message is held back, until it is due or for ever"},
-	{Release, "release", "", "a message that was held back may go on"},
-	{Reorder, "reorder", "", "a message is put behind another one in its queue"},
-	{HoldAtLink, "park", "", "a message is held at a cut link until that is mended"},
-	{Crash, "crash", "CRASH", "a node loses its volatile state"},
-	{Restart, "restart", "RESTART", "a node starts again from its disk"},
-	{Wipe, "wipe", "", "a node's disk is emptied"},
-	{Network, "network", "", "links are cut or mended"},
-	{Edit, "edit", "", "a node's state is changed by hand, outside the protocol"},
+	{Lose, "lose", "", "the network or a crashed node loses a message"},
+	{Drop, "drop", "", "a message is dropped manually"},
+	{Duplicate, "duplicate", "", "a message is duplicated"},
+	{Delay, "delay", "", "a message is delayed for a fixed time or held until it is released"},
+	{Release, "release", "", "a delayed or held message is released"},
+	{Reorder, "reorder", "", "a message moves behind another message in its queue"},
+	{HoldAtLink, "park", "", "a message is held on a cut link until the link is reconnected"},
+	{Crash, "crash", "CRASH", "a node crashes and loses its volatile state"},
+	{Restart, "restart", "RESTART", "a node restarts from its disk"},
+	{Wipe, "wipe", "", "a node's disk is erased"},
+	{Network, "network", "", "links are cut or reconnected"},
+	{Edit, "edit", "", "a node's state is edited manually, outside the protocol"},
 	{Clock, "clock", "", "time passes, or timers are switched on or off"},
-	{StepDown, "stepdown", "", "a node is made to become a follower of its term"},
-	{Forget, "forget", "CMD DONE", "a client gives up a request that it has sent to the node"},
-	{Pause, "pause", "", "a node stands still: it keeps what it has, and does nothing"},
-	{Resume, "resume", "", "a node that stood still goes on"},
-	{Configure, "configure", "", "a node gets settings of its own, or those of the others again"},
-	{Arrive, "arrive", "", "a new server starts: it knows nobody, and takes no part yet"},
-	{Compact, "compact", "", "a node is made to take a snapshot"},
-	{Transfer, "transfer", "", "a leader is made to hand its office over"},
-	{Flush, "flush", "", "what a node has written is on its disk"},
-	{Petition, "petition", "", "a node is made to ask a leader for itself: to join the cluster or to leave it"},
+	{StepDown, "stepdown", "", "a node is forced to become a follower in its current term"},
+	{Abandon, "forget", "CMD DONE", "a client abandons a request that it sent to the node"},
+	{Pause, "pause", "", "a node is paused with its state intact"},
+	{Resume, "resume", "", "a paused node resumes"},
+	{Configure, "configure", "", "a node's setting overrides are changed or removed"},
+	{AddNode, "arrive", "", "a new node starts, before it is a member of the cluster"},
+	{Compact, "compact", "", "a node is told to take a snapshot"},
+	{Transfer, "transfer", "", "a leader is told to transfer leadership"},
+	{Flush, "flush", "", "a node's write becomes durable"},
+	{MembershipRequest, "petition", "", "a node is told to ask a leader to add it to or remove it from the cluster"},
 }
 
-// kinds are the kinds by their numbers.
-var kinds = func() (byNumber [256]*KindInfo) {
+// kindsByNumber indexes [Kinds] by the numeric value of each kind.
+var kindsByNumber = func() (byNumber [256]*KindInfo) {
 	for i := range Kinds {
 		byNumber[Kinds[i].Kind] = &Kinds[i]
 	}
 	return byNumber
 }()
 
-// Info returns what the kind is.
-func (k Kind) Info() *KindInfo { return kinds[k] }
+// Info returns the entry of [Kinds] for k, or nil if k is unknown.
+func (k Kind) Info() *KindInfo { return kindsByNumber[k] }
 
-// String returns the kind as the journal writes it.
+// String returns the kind's name in the journal's JSON.
 func (k Kind) String() string { return k.Info().Name }

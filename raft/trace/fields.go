@@ -2,13 +2,11 @@ package trace
 
 import "raftplay/raft"
 
-// Field names a field of the visible state. What each field is stands in
-// [Fields]. The numbers are in hashes of what happened: they never change, and
-// none is used again.
+// Field identifies a field of the visible state. [Fields] describes each of them. The numeric
+// values are stored in hashes, so they must never be changed or reused.
 type Field uint8
 
-// The fields that a [Change] can set. Those of one node belong to the event's
-// node; NextIndex and MatchIndex also name a peer.
+// These are the fields that a [Change] can set. Per-node fields refer to the event's node.
 const (
 	Role                Field = 1
 	CurrentTerm         Field = 2
@@ -20,110 +18,110 @@ const (
 	Granted             Field = 8
 	Rejected            Field = 9
 	Active              Field = 10
-	NextIndex           Field = 11 // of Peer
-	MatchIndex          Field = 12 // of Peer
-	LastLogIndex        Field = 13 // the log ends here, before the event's Entries are added
+	NextIndex           Field = 11 // NextIndex is the leader's nextIndex for Change.Peer.
+	MatchIndex          Field = 12 // MatchIndex is the leader's matchIndex for Change.Peer.
+	LastLogIndex        Field = 13 // LastLogIndex truncates the log to this index before the event's Entries are appended.
 	StateMachineEmptied Field = 14
-	Up                  Field = 15 // 1 running, 0 down
-	ElectionDue         Field = 16 // virtual ms at which the election timer runs out, 0 if it does not run
-	HeartbeatDue        Field = 17 // virtual ms at which the heartbeat timer runs out, 0 if it does not run
-	Timers              Field = 18 // of the cluster: 1 running, 0 manual
-	Due                 Field = 19 // of the event's message: virtual ms at which it arrives
-	After               Field = 20 // the message behind which the event's message is put
-	SnapshotIndex       Field = 21 // a snapshot covers the log up to here
-	SnapshotTerm        Field = 22 // the term of the last entry that it covers
-	SnapshotDigest      Field = 23 // of the entries that it covers
-	Paused              Field = 24 // a [Stillness]
-	AnswersEmptied      Field = 25 // no answer is remembered any more
+	Up                  Field = 15 // Up is 1 if the node is running and 0 if it has crashed.
+	ElectionDue         Field = 16 // ElectionDue is the election timer's deadline in virtual ms, or 0 if it is stopped.
+	HeartbeatDue        Field = 17 // HeartbeatDue is the heartbeat timer's deadline in virtual ms, or 0 if it is stopped.
+	Timers              Field = 18 // Timers is 1 if the cluster's timers are running and 0 if they are manual.
+	Due                 Field = 19 // Due is the arrival time of the event's message in virtual ms.
+	After               Field = 20 // After is the ID of the message that the event's message moves behind.
+	SnapshotIndex       Field = 21 // SnapshotIndex is the last index that the node's snapshot covers.
+	SnapshotTerm        Field = 22 // SnapshotTerm is the term of the last entry that the snapshot covers.
+	SnapshotDigest      Field = 23 // SnapshotDigest is the hash of the entries that the snapshot covers.
+	Paused              Field = 24 // Paused holds the node's [PauseState].
+	ResponsesEmptied    Field = 25 // ResponsesEmptied means that the node's response cache is cleared.
 	Voters              Field = 26
-	OldVoters           Field = 27 // while two configurations are joint
+	OldVoters           Field = 27 // OldVoters is the old configuration during joint consensus.
 	Joining             Field = 28
-	Target              Field = 29 // of a transfer
+	Target              Field = 29 // Target is the target node of a leadership transfer.
 	LeaseUntil          Field = 30
-	Writes              Field = 31 // how many wait for the disk; while none does, the next three are 0
+	Writes              Field = 31 // Writes counts unflushed writes. When it is 0, so are DiskTerm, DiskVote and DiskLast.
 	DiskTerm            Field = 32
 	DiskVote            Field = 33
-	DiskLast            Field = 34 // the log is on disk up to here
-	DiskDue             Field = 35 // virtual ms at which the oldest write is on disk
+	DiskLast            Field = 34 // DiskLast is the index of the last durable log entry.
+	DiskDue             Field = 35 // DiskDue is the time in virtual ms at which the oldest unflushed write becomes durable.
 )
 
-// Scope tells what a field belongs to.
+// Scope is the part of the state that a [Field] belongs to.
 type Scope string
 
-// The scopes.
+// These are the field scopes.
 const (
-	OfNode    Scope = "node"    // a plain value of the event's node
-	OfPeer    Scope = "peer"    // of the event's node, one for each peer
-	OfLog     Scope = "log"     // what becomes of the node's log or state machine
-	OfCluster Scope = "cluster" // of the whole cluster
-	OfMessage Scope = "message" // of the event's message
+	NodeScope    Scope = "node"    // NodeScope fields are scalar values of the event's node.
+	PeerScope    Scope = "peer"    // PeerScope fields have one value for each peer of the event's node.
+	LogScope     Scope = "log"     // LogScope fields modify the node's log or state machine.
+	ClusterScope Scope = "cluster" // ClusterScope fields apply to the whole cluster.
+	MessageScope Scope = "message" // MessageScope fields apply to the event's message.
 )
 
-// FieldInfo is all that is said of a field of the visible state.
+// FieldInfo holds the name, type and description of a field of the visible state.
 type FieldInfo struct {
-	Field Field
-	Name  string // as the journal writes it; it never changes
-	Scope Scope
-	Unit  raft.Unit
-	Says  string // what it is, in Figure 2's words where it is there
+	Field       Field
+	Name        string // Name identifies the field in the journal's JSON and must not change.
+	Scope       Scope
+	Unit        raft.Unit
+	Description string // Description explains the field, using the terms of Figure 2 where they apply.
 
-	get func(*NodeState) uint64 // of a plain value of a node
+	get func(*NodeState) uint64 // get reads a NodeScope field. It is nil for other scopes.
 }
 
-// Fields lists the fields in the order in which a journal writes those of a node.
+// Fields describes every field. A node's fields appear in this order in the journal's JSON.
 var Fields = []FieldInfo{
-	{Role, "role", OfNode, raft.UnitRole, "follower, pre-candidate, candidate or leader", func(n *NodeState) uint64 { return uint64(n.Role) }},
-	{CurrentTerm, "term", OfNode, raft.UnitTerm, "currentTerm", func(n *NodeState) uint64 { return uint64(n.CurrentTerm) }},
-	{VotedFor, "vote", OfNode, raft.UnitNode, "votedFor", func(n *NodeState) uint64 { return uint64(n.VotedFor) }},
-	{Leader, "leader", OfNode, raft.UnitNode, "the leader of the term, as far as known", func(n *NodeState) uint64 { return uint64(n.Leader) }},
-	{CommitIndex, "commit", OfNode, raft.UnitIndex, "commitIndex", func(n *NodeState) uint64 { return uint64(n.CommitIndex) }},
-	{LastApplied, "applied", OfNode, raft.UnitIndex, "lastApplied", func(n *NodeState) uint64 { return uint64(n.LastApplied) }},
-	{ContactUntil, "contact", OfNode, raft.UnitTime, "until when it counts as in contact with its leader, 0 when it is not", func(n *NodeState) uint64 { return uint64(n.ContactUntil) }},
-	{Granted, "granted", OfNode, raft.UnitNodes, "whose votes it has", func(n *NodeState) uint64 { return uint64(n.Granted) }},
-	{Rejected, "refused", OfNode, raft.UnitNodes, "who rejected it", func(n *NodeState) uint64 { return uint64(n.Rejected) }},
-	{Active, "active", OfNode, raft.UnitNodes, "who was heard from since the last quorum check", func(n *NodeState) uint64 { return uint64(n.Active) }},
-	{Voters, "voters", OfNode, raft.UnitNodes, "the servers whose votes and copies count, as its log says", func(n *NodeState) uint64 { return uint64(n.Configuration.Voters) }},
-	{OldVoters, "oldVoters", OfNode, raft.UnitNodes, "in joint consensus, the old voters: a majority of them is needed, too", func(n *NodeState) uint64 { return uint64(n.Configuration.Old) }},
-	{Joining, "joining", OfNode, raft.UnitNodes, "new servers that catch up at a leader, and have no vote yet", func(n *NodeState) uint64 { return uint64(n.Joining) }},
-	{Target, "target", OfNode, raft.UnitNode, "whom a leader hands its office over to", func(n *NodeState) uint64 { return uint64(n.Target) }},
-	{LeaseUntil, "lease", OfNode, raft.UnitTime, "until when a leader trusts that nobody else can lead", func(n *NodeState) uint64 { return uint64(n.LeaseUntil) }},
-	{Writes, "writes", OfNode, raft.UnitNumber, "how many writes wait for its disk", func(n *NodeState) uint64 { return uint64(n.Disk.Writes) }},
-	{DiskTerm, "diskTerm", OfNode, raft.UnitTerm, "while writes wait, currentTerm as it is on disk", func(n *NodeState) uint64 { return uint64(n.Disk.Term) }},
-	{DiskVote, "diskVote", OfNode, raft.UnitNode, "while writes wait, votedFor as it is on disk", func(n *NodeState) uint64 { return uint64(n.Disk.VotedFor) }},
-	{DiskLast, "diskLast", OfNode, raft.UnitIndex, "while writes wait, up to where the log is on disk", func(n *NodeState) uint64 { return uint64(n.Disk.LastIndex) }},
-	{DiskDue, "diskDue", OfNode, raft.UnitTime, "when the oldest write that waits is on disk, 0 if none does", func(n *NodeState) uint64 { return uint64(n.DiskDue) }},
-	{NextIndex, "next", OfPeer, raft.UnitIndex, "nextIndex", nil},
-	{MatchIndex, "match", OfPeer, raft.UnitIndex, "matchIndex", nil},
-	{LastLogIndex, "last", OfLog, raft.UnitIndex, "the log is cut back to this index, before entries are added", nil},
-	{SnapshotIndex, "snapshot", OfLog, raft.UnitIndex, "a snapshot covers the log up to here", nil},
-	{SnapshotTerm, "snapshotTerm", OfLog, raft.UnitTerm, "the term of the last entry that it covers", nil},
-	{SnapshotDigest, "snapshotDigest", OfLog, raft.UnitNumber, "of the entries that it covers", nil},
-	{StateMachineEmptied, "emptied", OfLog, raft.UnitFlag, "the state machine is empty again", nil},
-	{Up, "up", OfNode, raft.UnitFlag, "it runs", func(n *NodeState) uint64 { return truth(n.Up) }},
-	{ElectionDue, "electionDue", OfNode, raft.UnitTime, "when its election timer runs out, 0 if it does not run", func(n *NodeState) uint64 { return uint64(n.ElectionDue) }},
-	{HeartbeatDue, "heartbeatDue", OfNode, raft.UnitTime, "when its heartbeat timer runs out, 0 if it does not run", func(n *NodeState) uint64 { return uint64(n.HeartbeatDue) }},
-	{Paused, "paused", OfNode, raft.UnitNumber, "1 while it stands still, 2 if its clock does, too", func(n *NodeState) uint64 { return uint64(n.Paused) }},
-	{AnswersEmptied, "answersEmptied", OfLog, raft.UnitFlag, "no answer is remembered any more", nil},
-	{Timers, "timers", OfCluster, raft.UnitFlag, "the timers run", nil},
-	{Due, "due", OfMessage, raft.UnitTime, "when the message arrives", nil},
-	{After, "after", OfMessage, raft.UnitMessage, "the message behind which it is put", nil},
+	{Role, "role", NodeScope, raft.UnitRole, "follower, pre-candidate, candidate or leader", func(n *NodeState) uint64 { return uint64(n.Role) }},
+	{CurrentTerm, "term", NodeScope, raft.UnitTerm, "currentTerm", func(n *NodeState) uint64 { return uint64(n.CurrentTerm) }},
+	{VotedFor, "vote", NodeScope, raft.UnitNode, "votedFor", func(n *NodeState) uint64 { return uint64(n.VotedFor) }},
+	{Leader, "leader", NodeScope, raft.UnitNode, "the leader of the current term, if the node knows it", func(n *NodeState) uint64 { return uint64(n.Leader) }},
+	{CommitIndex, "commit", NodeScope, raft.UnitIndex, "commitIndex", func(n *NodeState) uint64 { return uint64(n.CommitIndex) }},
+	{LastApplied, "applied", NodeScope, raft.UnitIndex, "lastApplied", func(n *NodeState) uint64 { return uint64(n.LastApplied) }},
+	{ContactUntil, "contact", NodeScope, raft.UnitTime, "the time until which the node considers its leader active, or 0", func(n *NodeState) uint64 { return uint64(n.ContactUntil) }},
+	{Granted, "granted", NodeScope, raft.UnitNodes, "the nodes that granted this candidate their vote", func(n *NodeState) uint64 { return uint64(n.Granted) }},
+	{Rejected, "refused", NodeScope, raft.UnitNodes, "the nodes that rejected this candidate's vote request", func(n *NodeState) uint64 { return uint64(n.Rejected) }},
+	{Active, "active", NodeScope, raft.UnitNodes, "the nodes that the leader has heard from since its last quorum check", func(n *NodeState) uint64 { return uint64(n.Active) }},
+	{Voters, "voters", NodeScope, raft.UnitNodes, "the voting members according to the node's log", func(n *NodeState) uint64 { return uint64(n.Configuration.Voters) }},
+	{OldVoters, "oldVoters", NodeScope, raft.UnitNodes, "the old voters during joint consensus, of which a majority is also required", func(n *NodeState) uint64 { return uint64(n.Configuration.Old) }},
+	{Joining, "joining", NodeScope, raft.UnitNodes, "the learners that the leader is catching up before they can vote", func(n *NodeState) uint64 { return uint64(n.Joining) }},
+	{Target, "target", NodeScope, raft.UnitNode, "the target of the leader's leadership transfer", func(n *NodeState) uint64 { return uint64(n.Target) }},
+	{LeaseUntil, "lease", NodeScope, raft.UnitTime, "the time at which the leader's lease expires", func(n *NodeState) uint64 { return uint64(n.LeaseUntil) }},
+	{Writes, "writes", NodeScope, raft.UnitNumber, "the number of unflushed writes", func(n *NodeState) uint64 { return uint64(n.Disk.Writes) }},
+	{DiskTerm, "diskTerm", NodeScope, raft.UnitTerm, "the durable currentTerm, while writes are unflushed", func(n *NodeState) uint64 { return uint64(n.Disk.Term) }},
+	{DiskVote, "diskVote", NodeScope, raft.UnitNode, "the durable votedFor, while writes are unflushed", func(n *NodeState) uint64 { return uint64(n.Disk.VotedFor) }},
+	{DiskLast, "diskLast", NodeScope, raft.UnitIndex, "the last durable log index, while writes are unflushed", func(n *NodeState) uint64 { return uint64(n.Disk.LastIndex) }},
+	{DiskDue, "diskDue", NodeScope, raft.UnitTime, "the time at which the oldest unflushed write becomes durable, or 0 if there is none", func(n *NodeState) uint64 { return uint64(n.DiskDue) }},
+	{NextIndex, "next", PeerScope, raft.UnitIndex, "nextIndex", nil},
+	{MatchIndex, "match", PeerScope, raft.UnitIndex, "matchIndex", nil},
+	{LastLogIndex, "last", LogScope, raft.UnitIndex, "the index to which the log is truncated before entries are appended", nil},
+	{SnapshotIndex, "snapshot", LogScope, raft.UnitIndex, "the last index that the snapshot covers", nil},
+	{SnapshotTerm, "snapshotTerm", LogScope, raft.UnitTerm, "the term of the last entry that the snapshot covers", nil},
+	{SnapshotDigest, "snapshotDigest", LogScope, raft.UnitNumber, "the hash of the entries that the snapshot covers", nil},
+	{StateMachineEmptied, "emptied", LogScope, raft.UnitFlag, "the state machine is cleared", nil},
+	{Up, "up", NodeScope, raft.UnitFlag, "whether the node is running", func(n *NodeState) uint64 { return boolToUint(n.Up) }},
+	{ElectionDue, "electionDue", NodeScope, raft.UnitTime, "the election timer's deadline, or 0 if the timer is stopped", func(n *NodeState) uint64 { return uint64(n.ElectionDue) }},
+	{HeartbeatDue, "heartbeatDue", NodeScope, raft.UnitTime, "the heartbeat timer's deadline, or 0 if the timer is stopped", func(n *NodeState) uint64 { return uint64(n.HeartbeatDue) }},
+	{Paused, "paused", NodeScope, raft.UnitNumber, "1 if the node is paused, or 2 if its clock is frozen too", func(n *NodeState) uint64 { return uint64(n.Paused) }},
+	{ResponsesEmptied, "answersEmptied", LogScope, raft.UnitFlag, "the response cache is cleared", nil},
+	{Timers, "timers", ClusterScope, raft.UnitFlag, "whether timers are running", nil},
+	{Due, "due", MessageScope, raft.UnitTime, "the arrival time of the message", nil},
+	{After, "after", MessageScope, raft.UnitMessage, "the message that the reordered message moves behind", nil},
 }
 
-// fields are the fields by their numbers.
-var fields = func() (byNumber [256]*FieldInfo) {
+// fieldsByNumber indexes [Fields] by the numeric value of each field.
+var fieldsByNumber = func() (byNumber [256]*FieldInfo) {
 	for i := range Fields {
 		byNumber[Fields[i].Field] = &Fields[i]
 	}
 	return byNumber
 }()
 
-// Info returns what the field is.
-func (f Field) Info() *FieldInfo { return fields[f] }
+// Info returns the entry of [Fields] for f, or nil if f is unknown.
+func (f Field) Info() *FieldInfo { return fieldsByNumber[f] }
 
-// String returns the field as the journal writes it.
+// String returns the field's name in the journal's JSON.
 func (f Field) String() string { return f.Info().Name }
 
-func truth(b bool) uint64 {
+func boolToUint(b bool) uint64 {
 	if b {
 		return 1
 	}

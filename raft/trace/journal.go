@@ -1,49 +1,50 @@
 package trace
 
 import (
+	"bytes"
 	"iter"
 
 	"raftplay/raft"
 )
 
-// snapshotEvery is how many events lie between two snapshots of the fold: few
-// enough that seeking is instant, enough that they cost little.
-const snapshotEvery = 1024
+// checkpointInterval is the number of events between two saved states of a journal. It trades
+// memory against the time that [Journal.At] needs.
+const checkpointInterval = 1024
 
-// Journal is a run's events in order, with snapshots of the fold so that any
-// position is reached quickly. Events are kept in a compact form (see record); an
-// [Event] is made when it is read, and its slices are shared.
+// Journal is the ordered list of a run's events. It saves the [State] periodically, so that the
+// state after any event can be rebuilt quickly. Events are stored in a packed form and assembled
+// when they are read.
 type Journal struct {
-	nodes     int
-	record    record
-	last      *State
-	snapshots []*State // snapshots[k] is the state after event (k+1)*snapshotEvery
+	nodes       int
+	storage     eventStorage
+	last        *State
+	checkpoints []*State // checkpoints[k] is the state after event (k+1)*checkpointInterval.
 }
 
-// NewJournal returns an empty journal of a cluster of servers 1 to nodes.
+// NewJournal returns an empty journal for a cluster that starts with the given number of nodes.
 func NewJournal(nodes int) *Journal {
 	return &Journal{nodes: nodes, last: NewState(nodes)}
 }
 
-// Nodes returns the number of servers at the start.
+// Nodes returns the number of nodes that the cluster started with.
 func (j *Journal) Nodes() int { return j.nodes }
 
-// Servers returns the number of servers in all, with those that came later.
-func (j *Journal) Servers() int { return len(j.last.Nodes) - 1 }
+// TotalNodes returns the number of nodes, including those added by membership changes.
+func (j *Journal) TotalNodes() int { return len(j.last.Nodes) - 1 }
 
 // Len returns the number of events.
 func (j *Journal) Len() int { return j.last.Seq }
 
-// crowd is how many waiting messages make an event as dear as one more: the one that it
-// happens to is looked for among them.
-const crowd = 1024
+// pendingPerWeight is the number of pending messages that adds 1 to the weight of each event.
+// Applying an event requires a linear search of the pending messages.
+const pendingPerWeight = 1024
 
-// Weight returns what the events count for where their number is limited: what each of them
-// does, see [Event.Weight], and one more for every 1024 messages that wait after it. It is
-// the same for a run, for a branch that has the same events, and whenever it is played again.
+// Weight returns the cost of the journal for event quotas. It is the sum of [Event.Weight] over all
+// events, plus 1 per event for every 1024 messages pending after that event. The weight depends
+// only on the events, so branches and replays agree on it.
 func (j *Journal) Weight() int { return j.last.weight }
 
-// Events returns the events after the first from ones, up to the last there is.
+// Events returns an iterator over the events whose Seq is greater than from.
 func (j *Journal) Events(from int) iter.Seq[*Event] {
 	return func(yield func(*Event) bool) {
 		for seq := from + 1; seq <= j.Len(); seq++ {
@@ -54,54 +55,73 @@ func (j *Journal) Events(from int) iter.Seq[*Event] {
 	}
 }
 
-// Event returns event seq, 1 to Len.
+// Event returns the event with the given Seq, which must be from 1 to Len.
 func (j *Journal) Event(seq int) *Event {
-	e := &Event{Seq: seq} // on the stack of a caller that does not keep it: this is short enough to be inlined
-	j.record.read(e)
+	e := &Event{Seq: seq} // This method is small enough to inline, so e stays on the stack unless the caller retains it.
+	j.storage.read(e)
 	return e
 }
 
-// Message returns the message with this id, whether it still waits or not.
-func (j *Journal) Message(id MessageID) Message { return j.record.message(id) }
+// Message returns the message with the given ID, whether or not it is still pending. The message
+// must exist.
+func (j *Journal) Message(id MessageID) Message { return j.storage.message(id) }
 
-// Append adds the next event. What its slices hold is copied, but for entries,
-// which are shared.
-func (j *Journal) Append(e *Event) { j.AppendWith(e, nil) }
+// Append adds the next event to the journal. It copies the contents of the event's slices, except
+// for Entries, which must not be modified afterward.
+func (j *Journal) Append(e *Event) { j.AppendWithLog(e, nil) }
 
-// AppendWith is Append, for an event after which the log of its node has the given
-// entries, if they are not nil. They are shared, and must never change: so the fold
-// needs no copy of them.
-func (j *Journal) AppendWith(e *Event, log []raft.Entry) {
-	j.record.add(e)
+// AppendWithLog is like [Journal.Append], but also takes the node's complete log after the event,
+// which may be nil. The journal shares that slice instead of building its own copy, so the entries
+// must never be modified.
+func (j *Journal) AppendWithLog(e *Event, log []raft.Entry) {
+	j.storage.add(e)
 	j.last.apply(e, log)
-	if j.last.Seq%snapshotEvery == 0 {
-		j.snapshots = append(j.snapshots, j.last.Clone())
+	if j.last.Seq%checkpointInterval == 0 {
+		j.checkpoints = append(j.checkpoints, j.last.Clone())
 	}
 }
 
-// Last returns the state after the last event. It must not be changed, and
-// changes with the next Append.
+// Last returns the state after the last event. The caller must not modify it, and the next Append
+// updates it in place.
 func (j *Journal) Last() *State { return j.last }
 
-// At returns the state after event seq, 0 to Len. The caller owns it.
+// At returns the state after event seq, which must be from 0 to Len. The caller owns the result.
 func (j *Journal) At(seq int) *State {
-	s, k := NewState(j.nodes), seq/snapshotEvery
+	s, k := NewState(j.nodes), seq/checkpointInterval
 	if k > 0 {
-		s = j.snapshots[k-1].Clone()
+		s = j.checkpoints[k-1].Clone()
 	}
 	later := j.last
-	if k < len(j.snapshots) {
-		later = j.snapshots[k]
+	if k < len(j.checkpoints) {
+		later = j.checkpoints[k]
 	}
 	for s.Seq < seq {
 		e := j.Event(s.Seq + 1)
-		s.apply(e, s.logIn(later, e))
+		s.apply(e, s.sharedLog(later, e))
 	}
 	return s
 }
 
-// Prefix returns a journal of the first n events, for a branch that starts there.
+// Prefix returns a journal of the first n events, for use by a new branch. Appending to either
+// journal does not affect the other.
 func (j *Journal) Prefix(n int) *Journal {
-	k := n / snapshotEvery
-	return &Journal{nodes: j.nodes, record: j.record.prefix(n), last: j.At(n), snapshots: j.snapshots[:k:k]}
+	k := n / checkpointInterval
+	return &Journal{nodes: j.nodes, storage: j.storage.prefix(n), last: j.At(n), checkpoints: j.checkpoints[:k:k]}
+}
+
+// FirstDifference returns the Seq of the first event whose JSON differs between the two journals,
+// or 0 if they are identical. If one journal is a prefix of the other, it returns the Seq of the
+// first extra event.
+func FirstDifference(a, b *Journal) int {
+	var jsonA, jsonB []byte
+	for seq := 1; seq <= min(a.Len(), b.Len()); seq++ {
+		jsonA, jsonB = a.Event(seq).AppendJSON(jsonA[:0]), b.Event(seq).AppendJSON(jsonB[:0])
+		if !bytes.Equal(jsonA, jsonB) {
+			return seq
+		}
+	}
+	if a.Len() == b.Len() {
+		return 0
+	}
+	return min(a.Len(), b.Len()) + 1
 }

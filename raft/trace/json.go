@@ -5,73 +5,77 @@ import (
 	"unicode/utf8"
 
 	"raftplay/raft"
+	"raftplay/raft/alias"
 )
 
-// The compact JSON form of events and states. Keys with the value zero are left
-// out.
+// This file encodes events and states as compact JSON. Keys whose value is zero are omitted. The
+// format is stored in exports and read by the front end, so it must not change.
 //
 //	event    {"n":seq,"t":ms,"k":kind,"at":node,"m":message,"by":cause,"a":action,"v":move,"q":1 if unrecorded,
 //	          "c":[[field,value],[field,value,peer]…],"log":[entry…],"kv":[[key,value],[deleted key]…],
-//	          "new":[message…],"net":[[from,to,state]…],"why":[[note,number…]…, ["says",text]…],"text":words}
-//	entry    [term] for a no-op, [term,serial,command] for a command, [term,serial,text,kind] for any other
+//	          "done":[[request,result],[evicted request]…],"new":[message…],"net":[[from,to,state]…],
+//	          "why":[[note,number…]…, ["free-text",text]…],"text":text}
+//	entry    [term] for a no-op, [term,request,command] for a command, [term,request,text,kind] otherwise
 //	message  {"id":id,"of":parent,"y":type, a key for each of [raft.MessageFields]: "f":from,"o":to,"t":term,
 //	          "e":[entry…],"st":status,"x":text …}
 //	state    {"n":seq,"t":ms,"run":1,"nodes":[node…],"client":[packet…],"net":[[from,to,state]…]}
-//	node     {"id":…, a key for each field that a change can name, "next":[[peer,index]…],"match":[[peer,index]…],"snapshot":index,"snapshotTerm":term,"snapshotDigest":number,
-//	          "log":[entry…],"kv":[[key,value]…],"out":[packet…],"in":[packet…]}
-//	packet   {"m":message,"due":ms,"hold":1 by hand, 2 at a cut link}
+//	node     {"id":…, a key for each node field,"next":[[peer,index]…],"match":[[peer,index]…],
+//	          "snapshot":index,"snapshotTerm":term,"snapshotDigest":number,"log":[entry…],"kv":[[key,value]…],
+//	          "done":[[request,result]…],"own":overrides,"out":[packet…],"in":[packet…]}
+//	packet   {"m":message,"due":ms,"hold":1 if held manually or 2 if held on a cut link}
 //
-// What can stand for the words kind, field, note and type is in the tables [Kinds],
-// [Fields], [raft.NoteKinds] and [raft.MessageKinds]; a link's state is its number.
+// The tables [Kinds], [Fields], [raft.NoteKinds] and [raft.MessageKinds] list the values of kind,
+// field, note and type. A link's state is its numeric [LinkState].
 
-// writer appends JSON, leaving out what is zero.
-type writer struct {
-	b     []byte
-	first bool // no comma yet in this object or array
-	knows Knows
+// jsonWriter appends JSON to a buffer, omitting keys whose value is zero.
+type jsonWriter struct {
+	b      []byte
+	first  bool // first is true if the next element of the current object or array needs no comma.
+	schema SchemaVersion
 }
 
-func (w *writer) open(c byte)  { w.b, w.first = append(w.b, c), true }
-func (w *writer) close(c byte) { w.b, w.first = append(w.b, c), false }
+func (w *jsonWriter) open(c byte)  { w.b, w.first = append(w.b, c), true }
+func (w *jsonWriter) close(c byte) { w.b, w.first = append(w.b, c), false }
 
-func (w *writer) comma() {
+func (w *jsonWriter) comma() {
 	if !w.first {
 		w.b = append(w.b, ',')
 	}
 	w.first = false
 }
 
-func (w *writer) key(k string) {
+func (w *jsonWriter) key(k string) {
 	w.comma()
 	w.b = append(append(append(w.b, '"'), k...), '"', ':')
 }
 
-func (w *writer) uint(v uint64) { w.comma(); w.b = strconv.AppendUint(w.b, v, 10) }
+func (w *jsonWriter) uint(v uint64) { w.comma(); w.b = strconv.AppendUint(w.b, v, 10) }
 
-func (w *writer) string(s string) { w.comma(); w.b = appendString(w.b, s) }
+func (w *jsonWriter) string(s string) { w.comma(); w.b = appendJSONString(w.b, s) }
 
-func (w *writer) num(k string, v uint64) {
+func (w *jsonWriter) num(k string, v uint64) {
 	if v != 0 {
 		w.key(k)
 		w.b = strconv.AppendUint(w.b, v, 10)
 	}
 }
 
-func (w *writer) flag(k string, on bool) {
+func (w *jsonWriter) flag(k string, on bool) {
 	if on {
 		w.num(k, 1)
 	}
 }
 
-func (w *writer) text(k, s string) {
+func (w *jsonWriter) text(k, s string) {
 	if s != "" {
 		w.key(k)
-		w.b = appendString(w.b, s)
+		w.b = appendJSONString(w.b, s)
 	}
 }
 
-// list writes an array of n elements under a key, unless n is 0.
-func (w *writer) list(k string, n int, element func(i int)) {
+// list writes an array of n elements under the key k, calling element for each index. It writes
+// nothing if n is 0.
+func (w *jsonWriter) list(k string, n int, element func(i int)) {
 	if n == 0 {
 		return
 	}
@@ -83,7 +87,7 @@ func (w *writer) list(k string, n int, element func(i int)) {
 	w.close(']')
 }
 
-func appendString(b []byte, s string) []byte {
+func appendJSONString(b []byte, s string) []byte {
 	b = append(b, '"')
 	for _, r := range s {
 		switch {
@@ -103,9 +107,9 @@ func appendString(b []byte, s string) []byte {
 }
 
 // AppendJSON appends the event's compact JSON form to b.
-func (e *Event) AppendJSON(b []byte) []byte { return e.append(&writer{b: b}) }
+func (e *Event) AppendJSON(b []byte) []byte { return e.writeJSON(&jsonWriter{b: b}) }
 
-func (e *Event) append(w *writer) []byte {
+func (e *Event) writeJSON(w *jsonWriter) []byte {
 	w.open('{')
 	w.num("n", uint64(e.Seq))
 	w.num("t", uint64(e.Time))
@@ -137,11 +141,12 @@ func (e *Event) append(w *writer) []byte {
 	return w.b
 }
 
-// MarshalJSON returns the compact JSON form.
+// MarshalJSON returns the event's compact JSON form.
 func (e *Event) MarshalJSON() ([]byte, error) { return e.AppendJSON(nil), nil }
 
-// writes writes the keys' new values, and behind them the answers that are remembered.
-func (w *writer) writes(writes []Write) {
+// writes encodes the state machine's key updates under "kv" and its response cache updates under
+// "done".
+func (w *jsonWriter) writes(writes []Write) {
 	pairs := 0
 	for pairs < len(writes) && writes[pairs].Request == 0 {
 		pairs++
@@ -155,36 +160,40 @@ func (w *writer) writes(writes []Write) {
 		}
 		w.close(']')
 	})
-	answers := writes[pairs:]
-	w.list("done", len(answers), func(i int) {
+	responses := writes[pairs:]
+	w.list("done", len(responses), func(i int) {
 		w.comma()
 		w.open('[')
-		w.uint(uint64(answers[i].Request))
-		if !answers[i].Deleted {
-			w.string(answers[i].Value)
+		w.uint(uint64(responses[i].Request))
+		if !responses[i].Deleted {
+			w.string(responses[i].Value)
 		}
 		w.close(']')
 	})
 }
 
-func (w *writer) notes(k string, e *Event) {
+func (w *jsonWriter) notes(k string, e *Event) {
 	if e.Notes.Empty() {
 		return
 	}
 	w.key(k)
 	w.open('[')
 	for note := range e.Notes.All() {
-		note, numbers, told := w.knows.former(note, e.Node)
-		if !told {
+		note, numArgs, exists := w.schema.legacyNote(note, e.Node)
+		if !exists {
 			continue
 		}
 		w.comma()
 		w.open('[')
-		w.string(note.Code.Kind().Name)
-		if note.Code == raft.NoteSays {
+		name := note.Code.Kind().Name
+		if !w.schema.isLatest() { // Hashes from earlier releases cover the original names.
+			name = alias.OriginalNoteName(name)
+		}
+		w.string(name)
+		if note.Code == raft.NoteFreeText {
 			w.string(note.Text)
 		} else {
-			for i := range numbers {
+			for i := range numArgs {
 				w.uint(note.Args[i])
 			}
 		}
@@ -193,14 +202,14 @@ func (w *writer) notes(k string, e *Event) {
 	w.close(']')
 }
 
-func (w *writer) entries(k string, entries []raft.Entry) {
+func (w *jsonWriter) entries(k string, entries []raft.Entry) {
 	w.list(k, len(entries), func(i int) {
 		e := entries[i]
 		w.comma()
 		w.open('[')
 		w.uint(uint64(e.Term))
 		kind := e.Kind.Info()
-		if kind.Form != raft.AloneForm {
+		if kind.Form != raft.TermOnlyForm {
 			w.uint(uint64(e.Serial))
 			w.string(e.Command)
 		}
@@ -211,7 +220,7 @@ func (w *writer) entries(k string, entries []raft.Entry) {
 	})
 }
 
-func (w *writer) links(k string, links []Link) {
+func (w *jsonWriter) links(k string, links []Link) {
 	w.list(k, len(links), func(i int) {
 		w.comma()
 		w.open('[')
@@ -222,14 +231,14 @@ func (w *writer) links(k string, links []Link) {
 	})
 }
 
-func (w *writer) message(m Message) {
+func (w *jsonWriter) message(m Message) {
 	w.open('{')
 	w.num("id", uint64(m.ID))
 	w.num("of", uint64(m.Parent))
 	w.text("y", m.Type.Kind().Code)
 	for i := range raft.MessageFields {
 		f := &raft.MessageFields[i]
-		if !w.knows.all() && f.Number > w.knows.MessageFields {
+		if !w.schema.isLatest() && f.Number > w.schema.MessageFields {
 			continue
 		}
 		switch f.Unit {
@@ -246,7 +255,7 @@ func (w *writer) message(m Message) {
 
 // AppendJSON appends the state's compact JSON form to b.
 func (s *State) AppendJSON(b []byte) []byte {
-	w := &writer{b: b}
+	w := &jsonWriter{b: b}
 	w.open('{')
 	w.num("n", uint64(s.Seq))
 	w.num("t", uint64(s.Time))
@@ -266,7 +275,7 @@ func (s *State) AppendJSON(b []byte) []byte {
 	return w.b
 }
 
-func (w *writer) node(n *NodeState) {
+func (w *jsonWriter) node(n *NodeState) {
 	w.open('{')
 	w.num("id", uint64(n.ID))
 	for i := range Fields {
@@ -297,30 +306,30 @@ func (w *writer) node(n *NodeState) {
 		w.string(n.StateMachine[i].Value)
 		w.close(']')
 	})
-	w.list("done", len(n.Answered), func(i int) {
+	w.list("done", len(n.Responses), func(i int) {
 		w.comma()
 		w.open('[')
-		w.uint(uint64(n.Answered[i].Serial))
-		w.string(n.Answered[i].Result)
+		w.uint(uint64(n.Responses[i].Serial))
+		w.string(n.Responses[i].Result)
 		w.close(']')
 	})
-	w.text("own", n.Own)
+	w.text("own", n.Overrides)
 	w.packets("out", n.Outbox.All())
 	w.packets("in", n.Inbox.All())
 	w.close('}')
 }
 
-func (w *writer) progress(k string, of []Change) {
-	w.list(k, len(of), func(i int) {
+func (w *jsonWriter) progress(k string, changes []Change) {
+	w.list(k, len(changes), func(i int) {
 		w.comma()
 		w.open('[')
-		w.uint(uint64(of[i].Peer))
-		w.uint(of[i].Value)
+		w.uint(uint64(changes[i].Peer))
+		w.uint(changes[i].Value)
 		w.close(']')
 	})
 }
 
-func (w *writer) packets(k string, q []Packet) {
+func (w *jsonWriter) packets(k string, q []Packet) {
 	w.list(k, len(q), func(i int) {
 		w.comma()
 		w.open('{')

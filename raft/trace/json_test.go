@@ -6,16 +6,16 @@ import (
 	"testing"
 )
 
-// Any text is JSON that reads back the same, and that may stand in a page.
-func TestTextsAsJSON(t *testing.T) {
+// Encoded strings decode to the original text and are safe to embed in HTML.
+func TestJSONStringsRoundTripAndAreHTMLSafe(t *testing.T) {
 	for r := range rune(0x2100) {
-		b := appendString(nil, string(r))
-		var back string
-		if err := json.Unmarshal(b, &back); err != nil || back != string(r) {
-			t.Errorf("%q is written %s and read %q (%v)", r, b, back, err)
+		b := appendJSONString(nil, string(r))
+		var decoded string
+		if err := json.Unmarshal(b, &decoded); err != nil || decoded != string(r) {
+			t.Errorf("%q is encoded as %s and decoded as %q (error %v)", r, b, decoded, err)
 		}
 		if bytes.ContainsAny(b, "<>&\u2028\u2029") {
-			t.Errorf("%q is written as it is", r)
+			t.Errorf("%q is not escaped", r)
 		}
 	}
 }

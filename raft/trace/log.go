@@ -2,28 +2,27 @@ package trace
 
 import "raftplay/raft"
 
-// Log is a node's log as the journal shows it: the entries behind a snapshot,
-// which is at index 0 until one is taken.
+// Log is a node's log as recorded in the journal. It consists of an optional snapshot and the
+// entries that follow it.
 type Log struct {
-	SnapshotIndex  raft.Index // the last index that the snapshot covers, 0 if there is none
-	SnapshotTerm   raft.Term  // the term of that entry
-	SnapshotDigest uint64     // of every entry that the snapshot covers, see [DigestOfSnapshot]
+	SnapshotIndex  raft.Index // SnapshotIndex is the last index that the snapshot covers, or 0 if there is no snapshot.
+	SnapshotTerm   raft.Term  // SnapshotTerm is the term of the entry at SnapshotIndex.
+	SnapshotDigest uint64     // SnapshotDigest is the hash of the covered entries. See [DigestOfSnapshot].
 	Entries        []raft.Entry
 }
 
-// DigestOfSnapshot returns a digest of a log (see [raft.Log.Digest]) as the journal
-// has it: as many of its bits as every reader of JSON takes for a whole number.
+// DigestOfSnapshot truncates a log digest (see [raft.Log.Digest]) to the 48 bits that the journal
+// stores, so that JavaScript can read it as an exact integer.
 func DigestOfSnapshot(digest uint64) uint64 { return digest & (1<<48 - 1) }
 
-// FirstIndex returns the index of the first entry that the log still holds, one
-// past the snapshot.
+// FirstIndex returns the index that follows the snapshot, which is the index of the first entry if
+// the log has any.
 func (l *Log) FirstIndex() raft.Index { return l.SnapshotIndex + 1 }
 
-// LastIndex returns the index of the last entry, or of the snapshot.
+// LastIndex returns the index of the last entry, or SnapshotIndex if there are no entries.
 func (l *Log) LastIndex() raft.Index { return l.SnapshotIndex + raft.Index(len(l.Entries)) }
 
-// LastTerm returns the term of the last entry, or of the snapshot; 0 for an empty
-// log.
+// LastTerm returns the term of the last entry, or SnapshotTerm if there are no entries.
 func (l *Log) LastTerm() raft.Term {
 	if len(l.Entries) == 0 {
 		return l.SnapshotTerm
@@ -31,17 +30,16 @@ func (l *Log) LastTerm() raft.Term {
 	return l.Entries[len(l.Entries)-1].Term
 }
 
-// From returns the entries from index i on, which must not be before FirstIndex.
-// They are shared.
+// From returns the entries from index i onward. i must be at least FirstIndex. The result shares
+// memory with the log.
 func (l *Log) From(i raft.Index) []raft.Entry {
 	rest := l.Entries[min(i-l.FirstIndex(), raft.Index(len(l.Entries))):]
 	return rest[:len(rest):len(rest)]
 }
 
-// covered puts a snapshot in the place of everything up to its last index. A
-// snapshot that ends before the one there is takes the log's place: the disk was
-// emptied.
-func (l *Log) covered(to raft.Index) {
+// setSnapshotIndex discards the entries through index to. If the snapshot index moves backward, as
+// after a disk wipe, or beyond the end of the log, it discards every entry.
+func (l *Log) setSnapshotIndex(to raft.Index) {
 	switch {
 	case to < l.SnapshotIndex || to > l.LastIndex():
 		l.Entries = nil
@@ -51,16 +49,15 @@ func (l *Log) covered(to raft.Index) {
 	l.SnapshotIndex = to
 }
 
-// cutBack removes the entries behind index to.
-func (l *Log) cutBack(to raft.Index) {
+// truncateAfter removes the entries after index to.
+func (l *Log) truncateAfter(to raft.Index) {
 	n := to - l.SnapshotIndex
-	l.Entries = l.Entries[:n:n] // clones still see what is cut off
+	l.Entries = l.Entries[:n:n] // Limit the capacity so that appends cannot overwrite entries that clones share.
 }
 
-// append adds entries.
 func (l *Log) append(entries []raft.Entry) { l.Entries = append(l.Entries, entries...) }
 
-// clone returns a log with the same entries, which grows apart.
+// clone returns a log that shares l's entries but can be appended to independently.
 func (l *Log) clone() Log {
 	c := *l
 	c.Entries = l.Entries[:len(l.Entries):len(l.Entries)]

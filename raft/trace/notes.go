@@ -6,20 +6,19 @@ import (
 	"raftplay/raft"
 )
 
-// Notes are the decisions of one event, in order, in as many numbers as they rest
-// on.
+// Notes is a packed list of the notes that explain a node's decisions during one event.
 type Notes struct {
-	words []uint64 // of each: its code, how many numbers follow, its text's place in texts counted from 1; the numbers
+	words []uint64 // Each note is a header word (code, argument count, 1-based index into texts) followed by its arguments.
 	texts []string
 }
 
-// NotesOf returns the given notes.
+// NotesOf packs the given notes.
 func NotesOf(notes ...raft.Note) Notes {
-	return Notes{}.Again(notes)
+	return Notes{}.Reset(notes)
 }
 
-// Again returns the given notes, in the room of those that were here.
-func (n Notes) Again(notes []raft.Note) Notes {
+// Reset packs notes into n's buffers, overwriting their previous contents, and returns the result.
+func (n Notes) Reset(notes []raft.Note) Notes {
 	n.words, n.texts = n.words[:0], n.texts[:0]
 	for i := range notes {
 		n.add(&notes[i])
@@ -27,23 +26,23 @@ func (n Notes) Again(notes []raft.Note) Notes {
 	return n
 }
 
-// add adds a note. A sentence of an implementation's own becomes one line,
-// whatever it is.
+// add appends a note, omitting its trailing zero arguments. The text of a free-text note is
+// sanitized to a single line.
 func (n *Notes) add(note *raft.Note) {
-	numbers := len(note.Args)
-	for numbers > 0 && note.Args[numbers-1] == 0 {
-		numbers--
+	numArgs := len(note.Args)
+	for numArgs > 0 && note.Args[numArgs-1] == 0 {
+		numArgs--
 	}
-	word := uint64(note.Code) | uint64(numbers)<<16
-	if note.Code == raft.NoteSays {
-		n.texts = append(n.texts, raft.Says(note.Text).Text)
+	word := uint64(note.Code) | uint64(numArgs)<<16
+	if note.Code == raft.NoteFreeText {
+		n.texts = append(n.texts, raft.FreeTextNote(note.Text).Text)
 		word |= uint64(len(n.texts)) << 24
 	}
-	n.words = append(append(n.words, word), note.Args[:numbers]...)
+	n.words = append(append(n.words, word), note.Args[:numArgs]...)
 }
 
-// behind returns the notes with their texts behind the given ones.
-func (n Notes) behind(texts []string) Notes {
+// rebase returns a copy of the notes whose strings are appended to texts and indexed accordingly.
+func (n Notes) rebase(texts []string) Notes {
 	moved := Notes{texts: texts}
 	for note := range n.All() {
 		moved.add(&note)
@@ -51,17 +50,17 @@ func (n Notes) behind(texts []string) Notes {
 	return moved
 }
 
-// All returns the notes in order.
+// All returns an iterator over the notes in order.
 func (n Notes) All() iter.Seq[raft.Note] {
 	return func(yield func(raft.Note) bool) {
 		for words := n.words; len(words) > 0; {
-			word, numbers := words[0], int(words[0]>>16&0xff)
+			word, numArgs := words[0], int(words[0]>>16&0xff)
 			note := raft.Note{Code: raft.NoteCode(word)}
-			copy(note.Args[:], words[1:1+numbers])
+			copy(note.Args[:], words[1:1+numArgs])
 			if text := word >> 24; text != 0 {
 				note.Text = n.texts[text-1]
 			}
-			words = words[1+numbers:]
+			words = words[1+numArgs:]
 			if !yield(note) {
 				return
 			}
@@ -69,5 +68,5 @@ func (n Notes) All() iter.Seq[raft.Note] {
 	}
 }
 
-// Empty reports whether there are none.
+// Empty reports whether the list contains no notes.
 func (n Notes) Empty() bool { return len(n.words) == 0 }

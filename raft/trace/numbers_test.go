@@ -2,15 +2,20 @@ package trace
 
 import (
 	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"raftplay/raft"
 )
 
-// numbers returns every number that leaves the process, with what it stands for.
-func numbers() []string {
+// wireNumbers returns a line of the form "table number name" for every enum value that is stored or
+// sent to other processes.
+func wireNumbers() []string {
 	var out []string
 	add := func(table string, number any, name string) {
 		out = append(out, fmt.Sprintf("%s %d %s", table, number, name))
@@ -21,7 +26,7 @@ func numbers() []string {
 	for _, f := range raft.MessageFields {
 		add("message-field", f.Number, f.Key)
 	}
-	for number, name := range raft.AnswerStatuses {
+	for number, name := range raft.ResponseStatuses {
 		if name != "" {
 			add("answer", number, name)
 		}
@@ -41,7 +46,7 @@ func numbers() []string {
 	for _, f := range Fields {
 		add("field", f.Field, f.Name)
 	}
-	for _, s := range []LinkState{Open, Cut, Holds} {
+	for _, s := range []LinkState{Open, Cut, Holding} {
 		add("link", s, s.String())
 	}
 	add("address", raft.None, "none")
@@ -51,94 +56,150 @@ func numbers() []string {
 	for _, r := range raft.RuleList {
 		add("rule", r.Number, r.Name)
 	}
-	for _, h := range []Hold{Free, ByHand, AtLink} {
+	for _, h := range []Hold{NotHeld, HeldManually, HeldOnLink} {
 		add("hold", h, h.String())
 	}
 	return out
 }
 
-// What a number stands for never changes: links and kept sessions hold them. The
-// file grows by a line for each new number; its lines stay.
-func TestNumbersNeverChange(t *testing.T) {
+// Links and stored sessions contain these numbers, so their meanings must never change. Lines may
+// be added to the golden file but never removed.
+func TestWireNumbersAreStable(t *testing.T) {
 	text, err := os.ReadFile("testdata/numbers.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
-	kept := map[string]bool{}
+	golden := map[string]bool{}
 	for line := range strings.Lines(string(text)) {
-		kept[strings.TrimSpace(line)] = true
+		golden[strings.TrimSpace(line)] = true
 	}
-	for _, number := range numbers() {
-		if !kept[number] {
-			t.Errorf("%q is not in testdata/numbers.txt: a new number gets a line there, an old one is never changed", number)
+	for _, number := range wireNumbers() {
+		if !golden[number] {
+			t.Errorf("%q is missing from testdata/numbers.txt; add a line for a new number, and never change an existing one", number)
 		}
-		delete(kept, number)
+		delete(golden, number)
 	}
-	for number := range kept {
-		t.Errorf("%q is in testdata/numbers.txt, and nothing has that number any more", number)
+	for number := range golden {
+		t.Errorf("%q is in testdata/numbers.txt but no longer exists in the code", number)
 	}
 }
 
-// Every kind of event and every field has words and a name and number of its own,
-// and the fold knows them all.
-func TestEveryKindOfEventAndFieldIsComplete(t *testing.T) {
-	taken := map[string]bool{}
-	own := func(table, name string, number any, says string) {
-		if name == "" || says == "" || taken[table+name] || taken[fmt.Sprint(table, number)] {
-			t.Errorf("%s %q (%d): something is missing, or taken", table, name, number)
+// Every event kind and field has a description, a unique name and a unique number, and State.Apply
+// handles it.
+func TestEventKindsAndFieldsAreFullyDefined(t *testing.T) {
+	seen := map[string]bool{}
+	checkUnique := func(table, name string, number any, description string) {
+		if name == "" || description == "" || seen[table+name] || seen[fmt.Sprint(table, number)] {
+			t.Errorf("%s %q (%d) has an empty name or description, or a duplicate name or number", table, name, number)
 		}
-		taken[table+name], taken[fmt.Sprint(table, number)] = true, true
+		seen[table+name], seen[fmt.Sprint(table, number)] = true, true
 	}
 	for _, k := range Kinds {
-		own("event", k.Name, k.Kind, k.Says)
-		waiting := NewState(1)
+		checkUnique("event", k.Name, k.Kind, k.Description)
+		state := NewState(1)
 		for id := range MessageID(2) {
-			waiting.Nodes[1].Inbox.Push(Packet{Message: Message{ID: id + 1, Message: &raft.Message{From: raft.Client, To: 1}}})
-			waiting.Nodes[1].Outbox.Push(Packet{Message: Message{ID: id + 3, Message: &raft.Message{From: 1, To: 1}}})
+			state.Nodes[1].Inbox.Push(Packet{Message: Message{ID: id + 1, Message: &raft.Message{From: raft.Client, To: 1}}})
+			state.Nodes[1].Outbox.Push(Packet{Message: Message{ID: id + 3, Message: &raft.Message{From: 1, To: 1}}})
 		}
 		moved := Event{Seq: 1, Kind: k.Kind, Node: 1, Message: 1, Changes: []Change{{Field: After, Value: 2}}}
 		if k.Kind == Send {
 			moved.Message = 3
 		}
-		waiting.Apply(&moved) // it panics if it does not know the kind
+		state.Apply(&moved) // Apply panics if it does not handle the kind.
 	}
 	for _, f := range Fields {
-		own("field", f.Name, f.Field, f.Says)
-		if (f.Scope == OfNode) != (f.get != nil) {
-			t.Errorf("field %q of a %s: can its value be read?", f.Name, f.Scope)
+		checkUnique("field", f.Name, f.Field, f.Description)
+		if (f.Scope == NodeScope) != (f.get != nil) {
+			t.Errorf("field %q has scope %s, but exactly the node-scoped fields must have a getter", f.Name, f.Scope)
 		}
 		s := NewState(1)
 		n := &s.Nodes[1]
-		n.Log.Entries, n.StateMachine, n.Answered = make([]raft.Entry, 2), make([]raft.Pair, 1), make([]raft.Answered, 1)
+		n.Log.Entries, n.StateMachine, n.Responses = make([]raft.Entry, 2), make([]raft.Pair, 1), make([]raft.CachedResponse, 1)
 		before := string(s.AppendJSON(nil))
 		change := Change{Field: f.Field, Value: 1}
-		if f.Scope == OfPeer {
+		if f.Scope == PeerScope {
 			change.Peer = 1
 		}
 		s.Apply(&Event{Seq: 1, Kind: Clock, Node: 1, Changes: []Change{change}})
 		s.Seq = 0
-		if after := string(s.AppendJSON(nil)); (after == before) != (f.Scope == OfMessage) {
-			t.Errorf("the state after a change of %q, of a %s, is %s", f.Name, f.Scope, after)
+		if after := string(s.AppendJSON(nil)); (after == before) != (f.Scope == MessageScope) {
+			t.Errorf("unexpected state after changing %q (scope %s): %s", f.Name, f.Scope, after)
 		}
 		if f.get != nil && f.get(n) != 1 {
-			t.Errorf("the fold of a change of %q to 1 gives %d", f.Name, f.get(n))
+			t.Errorf("after changing %q to 1, its getter returns %d", f.Name, f.get(n))
 		}
 	}
 }
 
-// What the fold does not know, it does not pass over.
-func TestTheFoldPassesOverNothing(t *testing.T) {
+// State.Apply panics on an unknown event kind or field instead of ignoring it.
+func TestApplyPanicsOnUnknownKindOrField(t *testing.T) {
 	for name, e := range map[string]Event{
-		"a kind of event": {Seq: 1, Kind: 200, Node: 1},
-		"a field":         {Seq: 1, Kind: Clock, Node: 1, Changes: []Change{{Field: 200}}},
+		"event kind": {Seq: 1, Kind: 200, Node: 1},
+		"field":      {Seq: 1, Kind: Clock, Node: 1, Changes: []Change{{Field: 200}}},
 	} {
 		func() {
 			defer func() {
 				if recover() == nil {
-					t.Errorf("%s that nobody knows is passed over", name)
+					t.Errorf("Apply did not panic on an unknown %s", name)
 				}
 			}()
 			NewState(1).Apply(&e)
 		}()
+	}
+}
+
+// tableByType maps each enum type to the name of its table in the output of wireNumbers.
+var tableByType = map[string]string{
+	"MessageType": "message", "ResponseStatus": "answer", "EntryKind": "entry", "Role": "role", "NoteCode": "note",
+	"Kind": "event", "Field": "field", "LinkState": "link", "Hold": "hold",
+}
+
+// Every enum constant that is stored or sent has a literal value rather than iota, and a row in its
+// table.
+func TestWireConstantsAreLiteralAndListed(t *testing.T) {
+	rows := map[string]bool{}
+	for _, number := range wireNumbers() {
+		table, rest, _ := strings.Cut(number, " ")
+		value, _, _ := strings.Cut(rest, " ")
+		rows[table+" "+value] = true
+	}
+	found := map[string]int{}
+	for _, dir := range []string{"..", "."} {
+		paths, err := filepath.Glob(dir + "/*.go")
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, path := range paths {
+			if strings.HasSuffix(path, "_test.go") || strings.HasSuffix(path, "_testonly.go") {
+				continue
+			}
+			file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, d := range file.Decls {
+				if g, ok := d.(*ast.GenDecl); ok && g.Tok == token.CONST {
+					for _, spec := range g.Specs {
+						v := spec.(*ast.ValueSpec)
+						kind, _ := v.Type.(*ast.Ident)
+						if kind == nil || tableByType[kind.Name] == "" {
+							continue
+						}
+						found[kind.Name]++
+						literal, _ := v.Values[0].(*ast.BasicLit)
+						if literal == nil {
+							t.Errorf("%s must have a literal value", v.Names[0].Name)
+						} else if !rows[tableByType[kind.Name]+" "+literal.Value] {
+							t.Errorf("%s has no row in its table", v.Names[0].Name)
+						}
+					}
+				}
+			}
+		}
+	}
+	for kind := range tableByType {
+		if found[kind] == 0 {
+			t.Errorf("found no constants of type %s", kind)
+		}
 	}
 }

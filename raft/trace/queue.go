@@ -1,56 +1,57 @@
 package trace
 
-// Queue is what waits in one place, in order. Taking the first one costs the same
-// however many wait behind it. The zero value is empty.
+// Queue is a FIFO queue that also supports access by index. Removing the first element takes
+// constant time. The zero value is an empty queue.
 type Queue[T any] struct {
-	room  []T // taken, then waiting
-	taken int
+	buf  []T // buf[head:] holds the queued elements.
+	head int
 }
 
-// QueueOf returns a queue of the given ones, which it takes over.
-func QueueOf[T any](waiting []T) Queue[T] { return Queue[T]{room: waiting} }
+// QueueOf returns a queue of the given elements. The queue takes ownership of the slice.
+func QueueOf[T any](elements []T) Queue[T] { return Queue[T]{buf: elements} }
 
-// All returns those that wait, in order, to be read until the queue changes.
-func (q *Queue[T]) All() []T { return q.room[q.taken:] }
+// All returns the queued elements in order. The slice is valid until the queue is modified.
+func (q *Queue[T]) All() []T { return q.buf[q.head:] }
 
-// Len returns how many wait.
-func (q *Queue[T]) Len() int { return len(q.room) - q.taken }
+// Len returns the number of queued elements.
+func (q *Queue[T]) Len() int { return len(q.buf) - q.head }
 
-// At returns the i-th, counted from 0. It may be changed in its place.
-func (q *Queue[T]) At(i int) *T { return &q.room[q.taken+i] }
+// At returns a pointer to the i-th element, counting from 0. The caller may modify the element in
+// place.
+func (q *Queue[T]) At(i int) *T { return &q.buf[q.head+i] }
 
-// Push puts one at the end.
-func (q *Queue[T]) Push(one T) {
-	if len(q.room) == cap(q.room) && q.taken > len(q.room)/2 {
-		q.room = q.room[:copy(q.room, q.All())]
-		q.taken = 0
+// Push appends v to the end of the queue.
+func (q *Queue[T]) Push(v T) {
+	if len(q.buf) == cap(q.buf) && q.head > len(q.buf)/2 {
+		q.buf = q.buf[:copy(q.buf, q.All())]
+		q.head = 0
 	}
-	q.room = append(q.room, one)
+	q.buf = append(q.buf, v)
 }
 
-// Take removes the i-th and returns it.
+// Take removes and returns the i-th element, counting from 0.
 func (q *Queue[T]) Take(i int) T {
-	one := *q.At(i)
+	v := *q.At(i)
 	if i == 0 {
-		q.taken++
+		q.head++
 	} else {
-		waiting := q.All()
-		copy(waiting[i:], waiting[i+1:])
-		q.room = q.room[:len(q.room)-1]
+		elements := q.All()
+		copy(elements[i:], elements[i+1:])
+		q.buf = q.buf[:len(q.buf)-1]
 	}
 	if q.Len() == 0 {
-		q.room, q.taken = q.room[:0], 0
+		q.buf, q.head = q.buf[:0], 0
 	}
-	return one
+	return v
 }
 
-// Insert puts one in the i-th place, before those that wait from there on.
-func (q *Queue[T]) Insert(i int, one T) {
-	q.Push(one)
-	waiting := q.All()
-	copy(waiting[i+1:], waiting[i:])
-	waiting[i] = one
+// Insert inserts v at index i and shifts the later elements back.
+func (q *Queue[T]) Insert(i int, v T) {
+	q.Push(v)
+	elements := q.All()
+	copy(elements[i+1:], elements[i:])
+	elements[i] = v
 }
 
-// Clone returns a queue of the same ones, which goes its own way.
-func (q *Queue[T]) Clone() Queue[T] { return Queue[T]{room: append([]T(nil), q.All()...)} }
+// Clone returns an independent copy of the queue.
+func (q *Queue[T]) Clone() Queue[T] { return Queue[T]{buf: append([]T(nil), q.All()...)} }

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// A queue is a slice that is cheap to take from, whatever is done to it.
-func TestQueueIsInOrder(t *testing.T) {
+// A Queue behaves like a slice under a random sequence of operations.
+func TestQueueMatchesSliceModel(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	var q Queue[int]
 	var want []int
@@ -18,13 +18,13 @@ func TestQueueIsInOrder(t *testing.T) {
 			want = append(want, n)
 		case k < 7:
 			if got := q.Take(0); got != want[0] {
-				t.Fatalf("the first is %d, want %d", got, want[0])
+				t.Fatalf("Take(0) = %d, want %d", got, want[0])
 			}
 			want = want[1:]
 		case k == 7:
 			i := r.IntN(len(want))
 			if got := q.Take(i); got != want[i] {
-				t.Fatalf("the one at %d is %d, want %d", i, got, want[i])
+				t.Fatalf("Take(%d) = %d, want %d", i, got, want[i])
 			}
 			want = slices.Delete(want, i, i+1)
 		case k == 8:
@@ -37,18 +37,18 @@ func TestQueueIsInOrder(t *testing.T) {
 			*clone.At(0) = -2
 		}
 		if !slices.Equal(q.All(), want) || q.Len() != len(want) {
-			t.Fatalf("%v wait, want %v", q.All(), want)
+			t.Fatalf("queue = %v, want %v", q.All(), want)
 		}
 	}
 }
 
-// A queue whose length stays the same needs no more room.
-func TestQueueUsesItsRoomAgain(t *testing.T) {
+// A queue of constant length reuses its buffer instead of allocating.
+func TestQueueReusesBuffer(t *testing.T) {
 	var q Queue[int]
 	for n := range 100 {
 		q.Push(n)
 	}
 	if got := testing.AllocsPerRun(10_000, func() { q.Push(q.Take(0)) }); got > 0.01 {
-		t.Errorf("taking one and putting it at the end makes room %v times", got)
+		t.Errorf("Take and Push allocate %v times per run, want 0", got)
 	}
 }

@@ -9,74 +9,74 @@ import (
 	"raftplay/raft"
 )
 
-// Hold tells why a message that waits cannot go on.
+// Hold is the reason why a pending message cannot be delivered.
 type Hold uint8
 
-// The reasons to wait. The numbers never change.
+// These are the hold states. Their values appear in the journal's JSON and must not change.
 const (
-	Free   Hold = 0 // it can be sent or handled
-	ByHand Hold = 1 // held back by hand until it is released
-	AtLink Hold = 2 // its link holds messages until it is mended
+	NotHeld      Hold = 0 // NotHeld means that the message can be sent or delivered.
+	HeldManually Hold = 1 // HeldManually means that an action is holding the message until it is released.
+	HeldOnLink   Hold = 2 // HeldOnLink means that the message is held until its link is reconnected.
 )
 
-// String returns the reason as one word.
+// String returns the hold state's stable one-word name.
 func (h Hold) String() string { return [...]string{"free", "held", "wall"}[h] }
 
-// Stillness tells whether a node stands still, as a process that is stopped does.
-type Stillness uint8
+// PauseState indicates whether a node is suspended like a stopped process.
+type PauseState uint8
 
-// The numbers never change.
+// These are the pause states. Their values appear in the journal's JSON and must not change.
 const (
-	Runs        Stillness = 0
-	Still       Stillness = 1 // its timers run out meanwhile, and it notices when it goes on
-	ClockStands Stillness = 2 // for it, no time passes
+	NotPaused PauseState = 0
+	Suspended PauseState = 1 // Suspended nodes' clocks keep running, so expired timers fire after the node resumes.
+	Frozen    PauseState = 2 // Frozen nodes' clocks are stopped too.
 )
 
-// Packet is a message that waits in a queue.
+// Packet is a pending message in an inbox or outbox.
 type Packet struct {
 	Message
-	Due  int64 // virtual ms at which it arrives; 0 in an outbox
-	Hold Hold
-	like MessageID // see Age; 0 if no Reorder moved it
+	Due     int64 // Due is the arrival time in virtual ms. It is 0 while the message is in an outbox.
+	Hold    Hold
+	orderID MessageID // orderID overrides the ID in OrderKey after a Reorder event, and is 0 otherwise.
 }
 
-// Age returns the number by which a message counts as older or younger than others
-// that wait: its id, or that of the message that it was put behind.
-func (p *Packet) Age() MessageID { return cmp.Or(p.like, p.ID) }
+// OrderKey returns the key that sorts pending messages from oldest to newest. It is the message's
+// ID, or the key of the message that a Reorder event moved it behind.
+func (p *Packet) OrderKey() MessageID { return cmp.Or(p.orderID, p.ID) }
 
-// NodeState is everything that can be seen of one node.
+// NodeState is the complete visible state of one node.
 type NodeState struct {
 	raft.Visible
 	Up           bool
 	Log          Log
 	StateMachine []raft.Pair
-	Answered     []raft.Answered // the requests whose answers it remembers (§8), ascending
-	Paused       Stillness
-	Own          string // what it has of its own, in words, "" if it is like the others
-	ElectionDue  int64  // virtual ms, 0 if the timer does not run
+	Responses    []raft.CachedResponse // Responses is the response cache (§8), sorted by request ID.
+	Paused       PauseState
+	Overrides    string // Overrides describes the node's per-node settings, or is "" if it has none.
+	ElectionDue  int64  // The deadlines are in virtual ms. Zero means that the timer is stopped.
 	HeartbeatDue int64
 	DiskDue      int64
-	Outbox       Queue[Packet] // of the node, in the order of sending
-	Inbox        Queue[Packet] // of the node, in the order of handling
+	Outbox       Queue[Packet] // Outbox holds the messages that the node has not sent yet, in order.
+	Inbox        Queue[Packet] // Inbox holds the messages in flight to the node, in delivery order.
 
-	sharedPairs bool // a clone has the same StateMachine
+	sharedPairs bool // sharedPairs is true if a clone shares StateMachine, which must then be copied before a write.
 }
 
-// State is the complete visible state of a run after an event. [NewState] makes
-// the one before the first event.
+// State is the complete visible state of a run after an event. [NewState] returns the state before
+// the first event.
 type State struct {
 	Seq     int
 	Time    int64
-	Running bool          // the timers run
-	Nodes   []NodeState   // Nodes[id] is server id; Nodes[0] is empty. New servers come behind the others
-	Client  Queue[Packet] // the answers on their way to clients
+	Running bool          // Running is true if timers fire automatically.
+	Nodes   []NodeState   // Nodes is indexed by node ID, so Nodes[0] is unused.
+	Client  Queue[Packet] // Client holds the responses in flight to all clients.
 	Links   [raft.MaxNodes + 1][raft.MaxNodes + 1]LinkState
 
-	queued int // messages that wait, anywhere
-	weight int // see [Journal.Weight]
+	queued int // queued is the total number of pending messages.
+	weight int // weight is the value of [Journal.Weight] after this event.
 }
 
-// NewState returns the state before the first event of a cluster of servers 1 to n.
+// NewState returns the state of a cluster of n nodes before its first event.
 func NewState(n int) *State {
 	s := &State{Nodes: make([]NodeState, n+1)}
 	for i := range s.Nodes {
@@ -88,8 +88,8 @@ func NewState(n int) *State {
 	return s
 }
 
-// Clone returns an independent copy. Logs and state machines are shared until
-// changed. Several goroutines may clone a clone that nobody changes.
+// Clone returns an independent copy that shares logs and state machines until they are modified. It
+// is safe to call concurrently on a state that is itself an unmodified clone.
 func (s *State) Clone() *State {
 	for i := range s.Nodes {
 		if n := &s.Nodes[i]; !n.sharedPairs {
@@ -101,19 +101,19 @@ func (s *State) Clone() *State {
 	for i := range c.Nodes {
 		n := &c.Nodes[i]
 		n.Log = n.Log.clone()
-		n.Answered = n.Answered[:len(n.Answered):len(n.Answered)]
+		n.Responses = n.Responses[:len(n.Responses):len(n.Responses)]
 		n.Outbox, n.Inbox = n.Outbox.Clone(), n.Inbox.Clone()
 	}
 	c.Client = s.Client.Clone()
 	return &c
 }
 
-// Apply folds the next event into the state. It panics if the event is not the
-// next one, or moves a message that does not wait: journals come from the engine.
+// Apply updates the state with the next event. It panics if the event is out of sequence or refers
+// to a message that is not pending, because either indicates a bug in the simulator.
 func (s *State) Apply(e *Event) { s.apply(e, nil) }
 
-// apply is Apply, for an event after which the log of its node has the given
-// entries, if they are not nil.
+// apply implements Apply. If log is not nil, it holds the node's entries after the event, and the
+// state shares it instead of appending the event's entries.
 func (s *State) apply(e *Event, log []raft.Entry) {
 	if e.Seq != s.Seq+1 {
 		panic(fmt.Sprintf("trace: event %d applied to the state after event %d", e.Seq, s.Seq))
@@ -127,38 +127,37 @@ func (s *State) apply(e *Event, log []raft.Entry) {
 			s.Running = v == 1
 		}
 	}
-	if e.Kind == Arrive {
+	if e.Kind == AddNode {
 		s.Nodes = append(s.Nodes[:len(s.Nodes):len(s.Nodes)], NodeState{Visible: raft.Visible{ID: e.Node}})
 	}
-	s.moveMessage(e)
+	s.updateQueues(e)
 	if e.Node != raft.None && int(e.Node) < len(s.Nodes) {
 		s.Nodes[e.Node].apply(e, log)
 	}
 	s.queued += len(e.Created)
-	s.weight += e.Weight() + s.queued/crowd
+	s.weight += e.Weight() + s.queued/pendingPerWeight
 }
 
-// logIn returns the entries of the node's log after the event, if they are the
-// beginning of those that the node has in a later state, and need no copy: the new
-// ones lie there in memory, behind as many as there were. Otherwise it returns nil.
-func (s *State) logIn(later *State, e *Event) []raft.Entry {
+// sharedLog returns the node's entries after the event e as a prefix of its log in the state later,
+// which avoids a copy. It returns nil unless e.Entries aliases the expected position of that log.
+func (s *State) sharedLog(later *State, e *Event) []raft.Entry {
 	if len(e.Entries) == 0 || int(e.Node) >= len(s.Nodes) {
 		return nil
 	}
-	old, will := len(s.Nodes[e.Node].Log.Entries), later.Nodes[e.Node].Log.Entries
+	old, laterEntries := len(s.Nodes[e.Node].Log.Entries), later.Nodes[e.Node].Log.Entries
 	n := old + len(e.Entries)
-	if n > len(will) || &will[old] != &e.Entries[0] {
+	if n > len(laterEntries) || &laterEntries[old] != &e.Entries[0] {
 		return nil
 	}
-	return will[:n:n]
+	return laterEntries[:n:n]
 }
 
-// moveMessage does what the event did to messages. The message that it happened to
-// waits at the event's node.
-func (s *State) moveMessage(e *Event) {
+// updateQueues applies the event's effect on pending messages. The affected message is in a queue
+// of the event's node.
+func (s *State) updateQueues(e *Event) {
 	switch e.Kind {
 	case Send, Handle, Lose, Drop:
-		p := s.take(e)
+		p := s.removePacket(e)
 		if e.Kind == Send {
 			p.Due = valueOf(e, Due)
 			s.inbox(p.To).Push(p)
@@ -166,23 +165,23 @@ func (s *State) moveMessage(e *Event) {
 			s.queued--
 		}
 	case Delay:
-		p := s.waiting(e)
+		p := s.packetOf(e)
 		if due, timed := e.Value(Due); timed {
-			p.Due, p.Hold = int64(due), Free
+			p.Due, p.Hold = int64(due), NotHeld
 		} else {
-			p.Hold = ByHand
+			p.Hold = HeldManually
 		}
 	case Release:
-		p := s.waiting(e)
-		p.Hold, p.Due = Free, valueOf(e, Due)
+		p := s.packetOf(e)
+		p.Hold, p.Due = NotHeld, valueOf(e, Due)
 	case HoldAtLink:
-		s.waiting(e).Hold = AtLink
+		s.packetOf(e).Hold = HeldOnLink
 	case Reorder:
-		p := s.take(e)
+		p := s.removePacket(e)
 		q, i := s.locate(e.Node, MessageID(valueOf(e, After)))
-		p.like = q.At(i).Age()
+		p.orderID = q.At(i).OrderKey()
 		q.Insert(i+1, p)
-	case Ask:
+	case Request:
 		for _, m := range e.Created {
 			s.inbox(m.To).Push(Packet{Message: m, Due: valueOf(e, Due)})
 		}
@@ -192,15 +191,15 @@ func (s *State) moveMessage(e *Event) {
 			q.Push(Packet{Message: m, Due: valueOf(e, Due), Hold: q.At(i).Hold})
 		}
 	case Start, Section, Timeout, Heartbeat, Crash, Restart, Wipe, Network, Edit, Clock,
-		StepDown, Forget, Pause, Resume, Configure, Arrive, Compact, Transfer, Flush, Petition: // nothing that waits moves
+		StepDown, Abandon, Pause, Resume, Configure, AddNode, Compact, Transfer, Flush, MembershipRequest: // These events do not affect pending messages.
 	default:
-		panic(fmt.Sprintf("trace: the fold does not know what becomes of messages in event %d, of the kind %d", e.Seq, e.Kind))
+		panic(fmt.Sprintf("trace: event %d has unknown kind %d", e.Seq, e.Kind))
 	}
 }
 
 func (n *NodeState) apply(e *Event, log []raft.Entry) {
-	if e.Kind == Start || e.Kind == Arrive || e.Kind == Configure {
-		n.Own = e.Text
+	if e.Kind == Start || e.Kind == AddNode || e.Kind == Configure {
+		n.Overrides = e.Text
 	}
 	for _, c := range e.Changes {
 		switch c.Field {
@@ -229,19 +228,19 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 		case MatchIndex:
 			n.Progress[c.Peer].MatchIndex = raft.Index(c.Value)
 		case LastLogIndex:
-			n.Log.cutBack(raft.Index(c.Value))
+			n.Log.truncateAfter(raft.Index(c.Value))
 		case SnapshotIndex:
-			n.Log.covered(raft.Index(c.Value))
+			n.Log.setSnapshotIndex(raft.Index(c.Value))
 		case SnapshotTerm:
 			n.Log.SnapshotTerm = raft.Term(c.Value)
 		case SnapshotDigest:
 			n.Log.SnapshotDigest = c.Value
 		case StateMachineEmptied:
 			n.StateMachine, n.sharedPairs = nil, false
-		case AnswersEmptied:
-			n.Answered = nil
+		case ResponsesEmptied:
+			n.Responses = nil
 		case Paused:
-			n.Paused = Stillness(c.Value)
+			n.Paused = PauseState(c.Value)
 		case Up:
 			n.Up = c.Value == 1
 		case ElectionDue:
@@ -268,9 +267,9 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.DiskDue = int64(c.Value)
 		case DiskLast:
 			n.Disk.LastIndex = raft.Index(c.Value)
-		case Timers, Due, After: // of the cluster, and of the message
+		case Timers, Due, After: // These fields belong to the cluster or to a message, not to a node.
 		default:
-			panic(fmt.Sprintf("trace: event %d changes field %d, which the fold does not know", e.Seq, c.Field))
+			panic(fmt.Sprintf("trace: event %d changes unknown field %d", e.Seq, c.Field))
 		}
 	}
 	if log != nil {
@@ -279,21 +278,21 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 		n.Log.append(e.Entries)
 	}
 	if len(e.Writes) > 0 {
-		n.write(e.Writes)
+		n.applyWrites(e.Writes)
 	}
-	if e.Kind != Ask && e.Kind != Duplicate {
+	if e.Kind != Request && e.Kind != Duplicate {
 		for _, m := range e.Created {
 			n.Outbox.Push(Packet{Message: m})
 		}
 	}
 }
 
-// write makes the event's writes.
-func (n *NodeState) write(writes []Write) {
+// applyWrites applies an event's writes to the node's state machine and response cache.
+func (n *NodeState) applyWrites(writes []Write) {
 	for i := range writes {
 		w := &writes[i]
 		if w.Request != 0 {
-			n.remember(w)
+			n.updateResponseCache(w)
 			continue
 		}
 		if n.sharedPairs {
@@ -312,22 +311,22 @@ func (n *NodeState) write(writes []Write) {
 	}
 }
 
-// remember keeps the answer to a request, or forgets it.
-func (n *NodeState) remember(w *Write) {
-	answer := raft.Answered{Serial: w.Request, Result: w.Value}
-	if last := len(n.Answered); last == 0 || n.Answered[last-1].Serial < w.Request {
-		n.Answered = append(n.Answered, answer)
+// updateResponseCache inserts or evicts the cached response that w describes.
+func (n *NodeState) updateResponseCache(w *Write) {
+	response := raft.CachedResponse{Serial: w.Request, Result: w.Value}
+	if last := len(n.Responses); last == 0 || n.Responses[last-1].Serial < w.Request {
+		n.Responses = append(n.Responses, response)
 		return
 	}
-	at, found := slices.BinarySearchFunc(n.Answered, w.Request, func(a raft.Answered, s raft.Serial) int { return cmp.Compare(a.Serial, s) })
-	before, after := n.Answered[:at:at], n.Answered[at:]
+	at, found := slices.BinarySearchFunc(n.Responses, w.Request, func(a raft.CachedResponse, s raft.RequestID) int { return cmp.Compare(a.Serial, s) })
+	before, after := n.Responses[:at:at], n.Responses[at:]
 	if found {
 		after = after[1:]
 	}
 	if !w.Deleted {
-		before = append(before, answer)
+		before = append(before, response)
 	}
-	n.Answered = append(before[:len(before):len(before)], after...)
+	n.Responses = append(before[:len(before):len(before)], after...)
 }
 
 func valueOf(e *Event, f Field) int64 {
@@ -335,7 +334,7 @@ func valueOf(e *Event, f Field) int64 {
 	return int64(v)
 }
 
-// Find returns the waiting message with this id, or nil.
+// Find returns the pending message with the given ID, or nil if it is not pending.
 func (s *State) Find(id MessageID) *Packet {
 	for node := range s.Nodes {
 		if q, i := s.locate(raft.NodeID(node), id); q != nil {
@@ -355,54 +354,54 @@ func (s *State) inbox(to raft.NodeID) *Queue[Packet] {
 	return &s.Nodes[to].Inbox
 }
 
-// locate returns the queue of a node in which a message waits, and its place there;
-// nil if it does not wait at that node.
+// locate returns the queue of the node at that contains the message id, and the message's index. It
+// returns nil, -1 if the message is not pending at that node.
 func (s *State) locate(at raft.NodeID, id MessageID) (*Queue[Packet], int) {
 	in := s.inbox(at)
-	if i := placeOf(in, id); i >= 0 {
+	if i := indexOf(in, id); i >= 0 {
 		return in, i
 	}
 	if !at.IsClient() {
 		out := &s.Nodes[at].Outbox
-		if i := placeOf(out, id); i >= 0 {
+		if i := indexOf(out, id); i >= 0 {
 			return out, i
 		}
 	}
 	return nil, -1
 }
 
-func placeOf(q *Queue[Packet], id MessageID) int {
-	waiting := q.All()
-	for i := range waiting {
-		if waiting[i].ID == id {
+func indexOf(q *Queue[Packet], id MessageID) int {
+	packets := q.All()
+	for i := range packets {
+		if packets[i].ID == id {
 			return i
 		}
 	}
 	return -1
 }
 
-// waiting returns the message that the event happened to.
-func (s *State) waiting(e *Event) *Packet {
-	q, i := s.located(e)
+// packetOf returns the pending message that the event affects.
+func (s *State) packetOf(e *Event) *Packet {
+	q, i := s.mustLocate(e)
 	return q.At(i)
 }
 
-// take removes the message that the event happened to.
-func (s *State) take(e *Event) Packet {
-	q, i := s.located(e)
+// removePacket removes the message that the event affects from its queue and returns it.
+func (s *State) removePacket(e *Event) Packet {
+	q, i := s.mustLocate(e)
 	return q.Take(i)
 }
 
-func (s *State) located(e *Event) (*Queue[Packet], int) {
-	if e.Kind == Send { // most messages leave an outbox at once, and it is short
+func (s *State) mustLocate(e *Event) (*Queue[Packet], int) {
+	if e.Kind == Send { // Check the outbox first, because it is usually much shorter than the inbox.
 		out := &s.Nodes[e.Node].Outbox
-		if i := placeOf(out, e.Message); i >= 0 {
+		if i := indexOf(out, e.Message); i >= 0 {
 			return out, i
 		}
 	}
 	q, i := s.locate(e.Node, e.Message)
 	if q == nil {
-		panic(fmt.Sprintf("trace: event %d moves message m%d, which is not waiting", s.Seq, e.Message))
+		panic(fmt.Sprintf("trace: event %d refers to message m%d, which is not pending", s.Seq, e.Message))
 	}
 	return q, i
 }

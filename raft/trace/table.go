@@ -7,33 +7,33 @@ import (
 	"raftplay/raft"
 )
 
-// Table is the trace table of one section: a row for each recorded event at a
-// node, in the form of the reference documents.
+// Table is the trace table of one scenario section. It has a row for each recorded event at a node,
+// in the format of the raftengine library's test documentation.
 type Table struct {
-	Title string // the section's title, "" before the first
-	First int    // Seq of the section's first event
-	Nodes int    // how many servers have columns: all that there are by its end
+	Title string // Title is the section's title, or "" for events before the first section.
+	First int    // First is the Seq of the section's first event.
+	Nodes int    // Nodes is the number of nodes at the end of the section. Each has its own columns.
 	Rows  []Row
 }
 
-// Row is one recorded event at one node.
+// Row is one row of a trace table. It describes an event at one node.
 type Row struct {
-	Event  int         // Seq
-	Node   raft.NodeID // where it happened
-	Op     string      // what happened, as "ae+N-2 t-1 i-1 lt-1 e-1 c-1"
-	Roles  []string    // FLWR, CNDI or LEAD of every node after the event, from N-1 on
-	Deltas []string    // what changed at every node since the row before, as "t-1 li-2"
+	Event  int         // Event is the Seq of the event.
+	Node   raft.NodeID // Node is the node in whose column the operation appears.
+	Op     string      // Op describes the operation, such as "ae+N-2 t-1 i-1 lt-1 e-1 c-1".
+	Roles  []string    // Roles holds each node's role after the event (FLWR, CNDI or LEAD), starting with N-1.
+	Deltas []string    // Deltas holds each node's changes since the previous row, such as "t-1 li-2".
 }
 
-// Sections returns the trace tables of a journal without their rows, which takes little time: one for each section, and one for
-// what stands before the first.
+// Sections returns a table without rows for each section of the journal, including the events
+// before the first section. It is much faster than [Tables].
 func Sections(j *Journal) (tables []Table) {
 	nodes := j.nodes
 	for e := range j.Events(0) {
 		if e.Kind == Section || len(tables) == 0 {
 			tables = append(tables, Table{Title: e.Text, First: e.Seq, Nodes: nodes})
 		}
-		if e.Kind == Arrive {
+		if e.Kind == AddNode {
 			nodes++
 			tables[len(tables)-1].Nodes = nodes
 		}
@@ -41,47 +41,47 @@ func Sections(j *Journal) (tables []Table) {
 	return tables
 }
 
-// Tables reads the trace tables out of a journal, one for each section.
+// Tables returns the trace table of each section of the journal.
 func Tables(j *Journal) []Table {
-	w := tableWriter{journal: j, sections: Sections(j), state: NewState(j.nodes), known: NewState(j.nodes), minority: make([]bool, j.nodes+1), roles: make([]string, j.nodes+1)}
+	w := tableWriter{journal: j, sections: Sections(j), state: NewState(j.nodes), recordedLinks: NewState(j.nodes), minority: make([]bool, j.nodes+1), roles: make([]string, j.nodes+1)}
 	for seq := 1; seq <= j.Len(); seq++ {
-		w.add(j.Event(seq))
+		w.addEvent(j.Event(seq))
 	}
 	if len(w.tables) > 1 && len(w.tables[0].Rows) == 0 && w.tables[0].Title == "" {
-		return w.tables[1:] // only the start of the cluster stands before the first section
+		return w.tables[1:] // Only the startup events precede the first section.
 	}
 	return w.tables
 }
 
-// tableWriter makes the rows, one event after the other.
+// tableWriter builds trace tables from a journal, one event at a time.
 type tableWriter struct {
-	journal  *Journal
-	state    *State
-	known    *State // has the links as far as they are recorded
-	sections []Table
-	minority []bool   // who is cut off from a majority by them
-	roles    []string // of each node, as long as it runs: a crash leaves it what it was
-	tables   []Table
-	seen     []digestOfNode // as of the last row; nil at the start of a section
+	journal       *Journal
+	state         *State
+	recordedLinks *State // recordedLinks reflects only the link changes that were not marked Unrecorded.
+	sections      []Table
+	minority      []bool   // minority marks the nodes that recordedLinks separates from a majority.
+	roles         []string // roles holds each node's role label. A crashed node retains its last role.
+	tables        []Table
+	previous      []nodeSummary // previous holds the nodes' values at the last row, or is nil at the start of a section.
 }
 
-// digestOfNode is what the Delta column speaks of.
-type digestOfNode struct {
+// nodeSummary holds the values whose changes appear in the Delta column.
+type nodeSummary struct {
 	term, lastTerm raft.Term
 	last, commit   raft.Index
 }
 
-func (w *tableWriter) add(e *Event) {
+func (w *tableWriter) addEvent(e *Event) {
 	if e.Kind == Section || len(w.tables) == 0 {
-		w.begin()
-		w.seen = nil
+		w.beginTable()
+		w.previous = nil
 	}
-	if e.Kind == Arrive {
-		w.arrives()
+	if e.Kind == AddNode {
+		w.addNodeColumns()
 	}
-	server := e.Node != raft.None && int(e.Node) < len(w.roles) // what is no server has no column
+	isNode := e.Node != raft.None && int(e.Node) < len(w.roles) // Clients have no column.
 	before := ""
-	if server {
+	if isNode {
 		before = w.roles[e.Node]
 	}
 	w.state.Apply(e)
@@ -94,23 +94,23 @@ func (w *tableWriter) add(e *Event) {
 		return
 	}
 	if e.Kind == Network {
-		w.network(e)
+		w.addNetworkRows(e)
 	}
-	if at, op := w.op(e); op != "" {
-		w.row(e, at, op)
+	if at, op := w.formatOp(e); op != "" {
+		w.addRow(e, at, op)
 	}
-	if server {
+	if isNode {
 		role := w.roles[e.Node]
-		byHand := e.Move == 0 // by a timer it has no row: the role is another one in the next
-		switched := role != before && (e.Kind == Handle || byHand && (e.Kind == Timeout || e.Kind == StepDown))
-		if switched || byHand && e.Kind == Timeout && role == "CNDI" {
-			w.row(e, e.Node, "NEW ROLE")
+		manual := e.Move == 0 // A role change caused by an automatic timer gets no row of its own.
+		switched := role != before && (e.Kind == Handle || manual && (e.Kind == Timeout || e.Kind == StepDown))
+		if switched || manual && e.Kind == Timeout && role == "CNDI" {
+			w.addRow(e, e.Node, "NEW ROLE")
 		}
 	}
 }
 
-// begin begins the next table, with room for its rows: many are not moved about.
-func (w *tableWriter) begin() {
+// beginTable starts the next table and preallocates its rows.
+func (w *tableWriter) beginTable() {
 	next := len(w.tables) + 1
 	end := w.journal.Len() + 1
 	if next < len(w.sections) {
@@ -120,12 +120,12 @@ func (w *tableWriter) begin() {
 	w.tables[next-1].Rows = make([]Row, 0, end-w.tables[next-1].First)
 }
 
-// arrives gives a new server its columns, which are empty until now.
-func (w *tableWriter) arrives() {
+// addNodeColumns adds columns for a new node, and leaves them empty in the table's earlier rows.
+func (w *tableWriter) addNodeColumns() {
 	w.minority, w.roles = append(w.minority, false), append(w.roles, "")
-	w.known.Nodes = append(w.known.Nodes, NodeState{})
-	if w.seen != nil {
-		w.seen = append(w.seen, digestOfNode{})
+	w.recordedLinks.Nodes = append(w.recordedLinks.Nodes, NodeState{})
+	if w.previous != nil {
+		w.previous = append(w.previous, nodeSummary{})
 	}
 	t := &w.tables[len(w.tables)-1]
 	for i := range t.Rows {
@@ -133,16 +133,17 @@ func (w *tableWriter) arrives() {
 	}
 }
 
-// network makes the rows of those that are cut off from a majority, once all are, or
-// rejoin one, one after the other.
-func (w *tableWriter) network(e *Event) {
+// addNetworkRows adds a NETSPLIT row for each node that the event separates from a majority, and a
+// NETJOIN row for each node that it reconnects. Splits take effect together, while joins take
+// effect one row at a time.
+func (w *tableWriter) addNetworkRows(e *Event) {
 	for _, l := range e.Links {
-		w.known.Links[l.From][l.To] = l.State
+		w.recordedLinks.Links[l.From][l.To] = l.State
 	}
-	for i := range w.known.Nodes {
-		w.known.Nodes[i].Configuration = w.state.Nodes[i].Configuration
+	for i := range w.recordedLinks.Nodes {
+		w.recordedLinks.Nodes[i].Configuration = w.state.Nodes[i].Configuration
 	}
-	split, now := w.minority, w.known.minorities()
+	split, now := w.minority, w.recordedLinks.minorities()
 	w.minority = make([]bool, len(now))
 	for i := range now {
 		w.minority[i] = now[i] || split[i]
@@ -150,24 +151,24 @@ func (w *tableWriter) network(e *Event) {
 	for i := range now {
 		switch {
 		case now[i] && !split[i]:
-			w.row(e, raft.NodeID(i), "NETSPLIT")
+			w.addRow(e, raft.NodeID(i), "NETSPLIT")
 		case !now[i] && split[i]:
 			w.minority[i] = false
-			w.row(e, raft.NodeID(i), "NETJOIN")
+			w.addRow(e, raft.NodeID(i), "NETJOIN")
 		}
 	}
 }
 
-// op returns the text of the event's own row and the node in whose column it
-// stands, or "" if it has none.
-func (w *tableWriter) op(e *Event) (raft.NodeID, string) {
+// formatOp returns the node in whose column the event appears and the text of its operation. The
+// text is "" if the event has no row.
+func (w *tableWriter) formatOp(e *Event) (raft.NodeID, string) {
 	switch e.Kind {
 	case Send, Handle:
 		m := w.journal.Message(e.Message)
 		row := m.Form().Row
 		switch {
-		case e.Kind == Send && !m.To.IsClient() && w.known.Links[m.From][m.To] != Open:
-			return e.Node, "" // it goes nowhere
+		case e.Kind == Send && !m.To.IsClient() && w.recordedLinks.Links[m.From][m.To] != Open:
+			return e.Node, "" // A message sent over a cut link has no row.
 		case e.Kind == Send:
 			return e.Node, m.Render(row.Sent)
 		case row.AtSender:
@@ -179,80 +180,81 @@ func (w *tableWriter) op(e *Event) (raft.NodeID, string) {
 	}
 }
 
-func (w *tableWriter) row(e *Event, at raft.NodeID, op string) {
+func (w *tableWriter) addRow(e *Event, at raft.NodeID, op string) {
 	row := Row{Event: e.Seq, Node: at, Op: op}
-	now := make([]digestOfNode, len(w.state.Nodes))
+	now := make([]nodeSummary, len(w.state.Nodes))
 	row.Roles, row.Deltas = make([]string, 0, len(now)-1), make([]string, 0, len(now)-1)
 	for i := 1; i < len(now); i++ {
 		n := &w.state.Nodes[i]
-		now[i] = digestOfNode{term: n.CurrentTerm, commit: n.CommitIndex}
-		if len(n.Log.Entries) > 0 { // what a snapshot covers is not counted
+		now[i] = nodeSummary{term: n.CurrentTerm, commit: n.CommitIndex}
+		if len(n.Log.Entries) > 0 { // Entries covered by a snapshot are not shown.
 			now[i].lastTerm, now[i].last = n.Log.LastTerm(), n.Log.LastIndex()
 		}
 		row.Roles = append(row.Roles, w.roles[i])
 		delta := ""
-		if w.seen != nil {
-			delta = deltaText(w.seen[i], now[i])
+		if w.previous != nil {
+			delta = formatDelta(w.previous[i], now[i])
 		}
-		// Who is in the minority says so in every row but the first of a section and that
-		// of its own crash; who rejoined, in the row in which it did.
+		// A node in the minority shows n=2 in every row except the first of a section and the row
+		// of its own crash. A node that rejoins shows n=1 in its NETJOIN row.
 		switch {
 		case op == "NETJOIN" && at == raft.NodeID(i):
 			delta = strings.TrimSpace(delta + " n=1")
-		case w.minority[i] && w.seen != nil && !(e.Kind == Crash && e.Node == raft.NodeID(i)):
+		case w.minority[i] && w.previous != nil && !(e.Kind == Crash && e.Node == raft.NodeID(i)):
 			delta = strings.TrimSpace(delta + " n=2")
 		}
 		row.Deltas = append(row.Deltas, delta)
 	}
-	w.seen = now
+	w.previous = now
 	t := &w.tables[len(w.tables)-1]
 	t.Rows = append(t.Rows, row)
 }
 
-func deltaText(was, is digestOfNode) string {
+func formatDelta(before, after nodeSummary) string {
 	var parts []string
 	add := func(changed bool, name string, value uint64) {
 		if changed {
 			parts = append(parts, name+strconv.FormatUint(value, 10))
 		}
 	}
-	add(was.term != is.term, "t-", uint64(is.term))
-	add(was.lastTerm != is.lastTerm, "lt-", uint64(is.lastTerm))
-	add(was.last != is.last, "li-", uint64(is.last))
-	add(was.commit != is.commit, "ci-", uint64(is.commit))
+	add(before.term != after.term, "t-", uint64(after.term))
+	add(before.lastTerm != after.lastTerm, "lt-", uint64(after.lastTerm))
+	add(before.last != after.last, "li-", uint64(after.last))
+	add(before.commit != after.commit, "ci-", uint64(after.commit))
 	return strings.Join(parts, " ")
 }
 
 func tableRole(r raft.Role) string { return raft.RoleKinds[r].Table }
 
-// minorities tells of each node whether it is cut off from a majority: those in two-way
-// contact with it are no majority of the servers that its log names (while two configurations
-// are joint, of neither), or of those that theirs name if its own names none yet. Where that is not Raft any more, and two groups have a
-// quorum each, the smaller is cut off.
+// minorities reports, by node ID, whether each node is separated from a majority. A node is in a
+// minority if the nodes that it can reach are not a majority of its configuration, or of either
+// half of a joint configuration. A node that has no configuration yet uses those of the nodes that
+// it can reach. If two disjoint groups each have a quorum, the smaller group is the minority.
 func (s *State) minorities() []bool {
-	reached, wins := make([]raft.NodeSet, len(s.Nodes)), make([]bool, len(s.Nodes))
+	reached, hasQuorum := make([]raft.NodeSet, len(s.Nodes)), make([]bool, len(s.Nodes))
 	for i := 1; i < len(s.Nodes); i++ {
-		reached[i] = s.Reached(raft.NodeID(i))
+		reached[i] = s.Reachable(raft.NodeID(i))
 		c := s.Nodes[i].Configuration
-		wins[i] = raft.Configuration{Voters: c.Voters}.IsQuorum(reached[i]) || raft.Configuration{Voters: c.Old}.IsQuorum(reached[i])
+		hasQuorum[i] = raft.Configuration{Voters: c.Voters}.IsQuorum(reached[i]) || raft.Configuration{Voters: c.Old}.IsQuorum(reached[i])
 	}
 	for i := 1; i < len(s.Nodes); i++ {
 		for k := 1; k < len(s.Nodes) && s.Nodes[i].Configuration.Voters == 0; k++ {
-			wins[i] = wins[i] || wins[k] && reached[i].Has(raft.NodeID(k))
+			hasQuorum[i] = hasQuorum[i] || hasQuorum[k] && reached[i].Has(raft.NodeID(k))
 		}
 	}
 	out := make([]bool, len(s.Nodes))
 	for i := 1; i < len(s.Nodes); i++ {
-		out[i] = !wins[i]
+		out[i] = !hasQuorum[i]
 		for k, other := range reached {
-			out[i] = out[i] || wins[k] && other&reached[i] == 0 && other.Len() > reached[i].Len()
+			out[i] = out[i] || hasQuorum[k] && other&reached[i] == 0 && other.Len() > reached[i].Len()
 		}
 	}
 	return out
 }
 
-// Reached returns those in two-way contact with a node, also by way of others.
-func (s *State) Reached(id raft.NodeID) raft.NodeSet {
+// Reachable returns the nodes connected to id, directly or indirectly, by links that are open in
+// both directions. The result includes id.
+func (s *State) Reachable(id raft.NodeID) raft.NodeSet {
 	reached := raft.SetOf(id)
 	for grown := true; grown; {
 		grown = false

@@ -1,10 +1,10 @@
-// Command parity prints every scenario of the library and random runs, and a digest of Go's fold after each of
-// their events, one JSON value per line, so that a test can hold the page's model
-// against it.
+// Command parity generates test data for comparing the front end's JavaScript model with the Go
+// implementation. It plays every library scenario and a number of random runs, and prints one JSON
+// value per line:
 //
-//	{"nodes":3,"clients":1,"rules":…}  a run begins, under these rules
-//	{"event":…,"sha":…}                its next event, the SHA-1 of the state's compact JSON after it
-//	{"tables":[…]}                     the run is over: its trace tables
+//	{"nodes":3,"clients":1,"rules":…}  starts a run with these rules
+//	{"event":…,"sha":…}                the next event, and the SHA-1 of the state's JSON after it
+//	{"tables":[…]}                     ends the run and gives its trace tables
 package main
 
 import (
@@ -24,8 +24,8 @@ import (
 )
 
 func main() {
-	runs := flag.Uint64("runs", 200, "random runs")
-	actions := flag.Int("actions", 120, "actions that each run tries")
+	runs := flag.Uint64("runs", 200, "number of random runs")
+	actions := flag.Int("actions", 120, "number of actions to attempt in each random run")
 	flag.Parse()
 	out := bufio.NewWriter(os.Stdout)
 	defer out.Flush()
@@ -38,31 +38,31 @@ func main() {
 		if err != nil {
 			log.Fatal(err)
 		}
-		write(out, player.Run().Config(), player.Run().Journal())
+		writeRun(out, player.Run().Config(), player.Run().Journal())
 	}
-	for _, journal := range more {
-		write(out, sim.Config{Clients: sim.Clients{Count: 1}}, journal())
+	for _, journal := range extraJournals {
+		writeRun(out, sim.Config{Clients: sim.Clients{Count: 1}}, journal())
 	}
 	for seed := range *runs {
-		run, err := sim.NewRun(config(seed))
+		run, err := sim.NewRun(configForSeed(seed))
 		if err != nil {
 			log.Fatal(err)
 		}
 		r := rand.New(rand.NewPCG(seed, 1))
 		for range *actions {
-			// Much of what is drawn is refused, which changes nothing.
-			_ = run.Apply(action(r, run.Cluster().State(), run.Config().Nodes))
+			// Many random actions are rejected, which leaves the run unchanged.
+			_ = run.Apply(randomAction(r, run.Cluster().State(), run.Config().Nodes))
 		}
-		write(out, run.Config(), run.Journal())
+		writeRun(out, run.Config(), run.Journal())
 	}
 }
 
-// more are journals that no scenario and no random run gives.
-var more = []func() *trace.Journal{compacted}
+// extraJournals build journals with cases that the scenarios and random runs do not cover.
+var extraJournals = []func() *trace.Journal{snapshotJournal}
 
-// compacted is a journal in which snapshots cover the beginnings of logs, all of
-// one, and more than there was; logs grow, are cut and are emptied behind them.
-func compacted() *trace.Journal {
+// snapshotJournal returns a journal whose snapshots cover part of a log, all of a log, and more
+// than a log. The logs are then extended, truncated and wiped.
+func snapshotJournal() *trace.Journal {
 	j := trace.NewJournal(2)
 	seq := 0
 	event := func(kind trace.Kind, node raft.NodeID, entries []raft.Entry, changes ...trace.Change) {
@@ -71,7 +71,7 @@ func compacted() *trace.Journal {
 	}
 	commands := func(terms ...raft.Term) (out []raft.Entry) {
 		for i, t := range terms {
-			out = append(out, raft.Entry{Term: t, Serial: raft.Serial(i + 1), Command: fmt.Sprintf("set x %d", seq)})
+			out = append(out, raft.Entry{Term: t, Serial: raft.RequestID(i + 1), Command: fmt.Sprintf("set x %d", seq)})
 		}
 		return out
 	}
@@ -95,13 +95,13 @@ func compacted() *trace.Journal {
 	return j
 }
 
-func write(out *bufio.Writer, c sim.Config, j *trace.Journal) {
+func writeRun(out *bufio.Writer, c sim.Config, j *trace.Journal) {
 	state := trace.NewState(j.Nodes())
-	named, err := json.Marshal(sim.RulesByName(c.Rules))
+	rules, err := json.Marshal(sim.RulesByName(c.Rules))
 	if err != nil {
 		log.Fatal(err)
 	}
-	fmt.Fprintf(out, "{\"nodes\":%d,\"clients\":%d,\"rules\":%s}\n", j.Nodes(), c.Clients.Count, named)
+	fmt.Fprintf(out, "{\"nodes\":%d,\"clients\":%d,\"rules\":%s}\n", j.Nodes(), c.Clients.Count, rules)
 	var event, after []byte
 	for e := range j.Events(0) {
 		state.Apply(e)
@@ -115,62 +115,62 @@ func write(out *bufio.Writer, c sim.Config, j *trace.Journal) {
 	fmt.Fprintf(out, "{\"tables\":%s}\n", tables)
 }
 
-func config(seed uint64) sim.Config {
+func configForSeed(seed uint64) sim.Config {
 	c := sim.DefaultConfig()
 	c.Nodes = 1 + int(seed%7)
 	c.Rules = raft.Profiles[int(seed/7)%len(raft.Profiles)].Rules
 	c.Timers.Running = seed%3 == 1
-	c.HeldSending = seed%4 == 2
-	c.Clients = sim.Clients{Count: 1 + int(seed%3), Patience: int64(seed%2) * 120}
+	c.ManualSend = seed%4 == 2
+	c.Clients = sim.Clients{Count: 1 + int(seed%3), Timeout: int64(seed%2) * 120}
 	c.Links.Loss, c.Links.Duplicate, c.Links.Reorder = int(seed%5)*30, int(seed%3)*40, seed%2 == 0
-	c.Disk.Steps, c.Rules.SnapshotAfter, c.Rules.SendsChunks = seed%4 == 1, int(seed%3)*2, seed%2 == 0
+	c.Disk.Buffered, c.Rules.SnapshotAfter, c.Rules.ChunkedSnapshots = seed%4 == 1, int(seed%3)*2, seed%2 == 0
 	c.Seed = seed
 	return c
 }
 
-// action draws something to do; messages are drawn from those that wait.
-func action(r *rand.Rand, s *trace.State, nodes int) sim.Action {
-	var waiting []trace.MessageID
+// randomAction returns a random action. If it needs a message, it picks one that is pending in s.
+func randomAction(r *rand.Rand, s *trace.State, nodes int) sim.Action {
+	var pending []trace.MessageID
 	for i := range s.Nodes {
 		for _, q := range [][]trace.Packet{s.Nodes[i].Inbox.All(), s.Nodes[i].Outbox.All()} {
 			for _, p := range q {
-				waiting = append(waiting, p.ID)
+				pending = append(pending, p.ID)
 			}
 		}
 	}
 	for _, p := range s.Client.All() {
-		waiting = append(waiting, p.ID)
+		pending = append(pending, p.ID)
 	}
-	if len(waiting) == 0 {
-		waiting = append(waiting, 1)
+	if len(pending) == 0 {
+		pending = append(pending, 1)
 	}
-	message := func() trace.MessageID { return waiting[r.IntN(len(waiting))] }
+	message := func() trace.MessageID { return pending[r.IntN(len(pending))] }
 	keep, term := r.IntN(2) == 0, raft.Term(r.IntN(9))
 	a := sim.Action{Node: raft.NodeID(1 + r.IntN(nodes)), Message: message(), Keep: keep}
-	verbs := []sim.Verb{sim.Timeout, sim.Campaign, sim.Heartbeat, sim.Ask, sim.Ask, sim.Crash, sim.Restart, sim.Wipe,
-		sim.Isolate, sim.Rejoin, sim.CutLink, sim.MendLink, sim.Heal, sim.Partition, sim.Drop, sim.Duplicate, sim.Delay, sim.Release, sim.Reorder,
-		sim.Send, sim.SetTimers, sim.EditNode, sim.RunPolicy, sim.RunPolicy, sim.RunPolicy, sim.Begin,
-		sim.StepDown, sim.Retry, sim.Retry, sim.Forget, sim.Pause, sim.Resume, sim.Resume, sim.SetNode,
+	verbs := []sim.Verb{sim.Timeout, sim.Campaign, sim.Heartbeat, sim.Request, sim.Request, sim.Crash, sim.Restart, sim.Wipe,
+		sim.Isolate, sim.Rejoin, sim.CutLink, sim.ReconnectLink, sim.Heal, sim.Partition, sim.Drop, sim.Duplicate, sim.Delay, sim.Release, sim.Reorder,
+		sim.Send, sim.SetTimers, sim.EditNode, sim.RunPolicy, sim.RunPolicy, sim.RunPolicy, sim.BeginSection,
+		sim.StepDown, sim.Retry, sim.Retry, sim.Abandon, sim.Pause, sim.Resume, sim.Resume, sim.Override,
 		sim.Compact, sim.Transfer, sim.Flush, sim.Flush}
 	a.Do = sim.Deliver
 	if i := r.IntN(2 * len(verbs)); i < len(verbs) {
 		a.Do = verbs[i]
 	}
 	switch a.Do {
-	case sim.Ask:
+	case sim.Request:
 		a.Command = fmt.Sprintf([]string{"set k%d <é&ü>", "add k%d 2", "delete k%d", "get k%d", "join N-%d", "leave N-%d"}[r.IntN(6)], 1+r.IntN(5))
-		a.Hold = []sim.Holding{sim.HoldNone, sim.HoldRequest, sim.HoldAnswer, sim.HoldBoth}[r.IntN(4)]
+		a.Hold = []sim.HoldMode{sim.HoldNone, sim.HoldRequest, sim.HoldResponse, sim.HoldBoth}[r.IntN(4)]
 		a.Client = raft.Client + raft.NodeID(r.IntN(3))
-	case sim.Retry, sim.Forget:
+	case sim.Retry, sim.Abandon:
 		a.Client = raft.Client + raft.NodeID(r.IntN(3))
 	case sim.Pause:
-		a.ClockStands = keep
-	case sim.SetNode:
+		a.FreezeClock = keep
+	case sim.Override:
 		clock := int64(500 + 500*r.IntN(3))
-		a.Own = &sim.NodeSettings{Rules: map[string]bool{"votesOncePerTerm": keep}, Clock: &clock}
+		a.Overrides = &sim.NodeSettings{Rules: map[string]bool{"votesOncePerTerm": keep}, Clock: &clock}
 	case sim.Partition:
 		a.Groups = []raft.NodeSet{raft.SetOf(a.Node)}
-	case sim.CutLink, sim.MendLink, sim.Transfer:
+	case sim.CutLink, sim.ReconnectLink, sim.Transfer:
 		a.To = raft.NodeID(1 + r.IntN(nodes))
 	case sim.Delay:
 		a.Ms = int64(r.IntN(3) * 20)
@@ -182,9 +182,9 @@ func action(r *rand.Rand, s *trace.State, nodes int) sim.Action {
 		a.Edit = &raft.Edit{Term: &term, TruncateFrom: raft.Index(r.IntN(5))}
 		a.Clear = []sim.Queues{sim.NoQueue, sim.InboxOnly, sim.OutboxOnly, sim.BothQueues}[r.IntN(4)]
 	case sim.RunPolicy:
-		a.Policy = []sim.Policy{sim.Drain, sim.Bounce, sim.Timed, sim.Random}[r.IntN(4)]
+		a.Policy = []sim.Policy{sim.Drain, sim.RoundRobin, sim.Timed, sim.Random}[r.IntN(4)]
 		a.Count = 1 + r.IntN(20)
-	case sim.Begin:
+	case sim.BeginSection:
 		a.Title = "section"
 	}
 	return a

@@ -11,56 +11,57 @@ import (
 	"raftplay/raft/trace"
 )
 
-// With the tag probe there is a type of message that only tests know; this run has
-// it, so that the page's model can be held against it too.
+// The probe build tag adds a test-only message type. Include a run that uses it, so that the
+// JavaScript model is compared on that type too.
 func init() {
-	more = append(more, func() *trace.Journal { return probed().Journal() })
+	extraJournals = append(extraJournals, func() *trace.Journal { return probeRun().Journal() })
 }
 
-// probing is this repository's own implementation, whose leaders send a probe after
-// every heartbeat.
-type probing struct{}
+// probingImplementation wraps package raft so that leaders send Probe messages after every
+// heartbeat.
+type probingImplementation struct{}
 
-func (probing) Name() string          { return "probing" }
-func (probing) Can() engine.Abilities { return engine.Raftplay{}.Can() }
-func (probing) New(o engine.Options) engine.Server {
-	return probingServer{engine.Raftplay{}.New(o)}
+func (probingImplementation) Name() string { return "probing" }
+func (probingImplementation) Capabilities() engine.Capabilities {
+	return engine.Raftplay{}.Capabilities()
+}
+func (probingImplementation) New(o engine.Options) engine.Node {
+	return probingNode{engine.Raftplay{}.New(o)}
 }
 
-type probingServer struct{ engine.Server }
+type probingNode struct{ engine.Node }
 
-func (s probingServer) Clone() engine.Server     { return probingServer{s.Server.Clone()} }
-func (s probingServer) Successor() engine.Server { return probingServer{s.Server.Successor()} }
+func (s probingNode) Clone() engine.Node     { return probingNode{s.Node.Clone()} }
+func (s probingNode) Successor() engine.Node { return probingNode{s.Node.Successor()} }
 
-func (s probingServer) Step(in *engine.Input) *engine.Output {
-	out := s.Server.Step(in)
+func (s probingNode) Step(in *engine.Input) *engine.Output {
+	out := s.Node.Step(in)
 	if in.Kind == engine.HeartbeatTimeout {
 		v := s.Observe().Visible
-		out.Messages = append(out.Messages, raft.Probes(v.ID, v.CurrentTerm, v.CommitIndex, question)...)
+		out.Messages = append(out.Messages, raft.Probes(v.ID, v.CurrentTerm, v.CommitIndex, probeText)...)
 	}
 	return out
 }
 
-const question = "is \"anyone\" <there>?"
+const probeText = "is \"anyone\" <there>?"
 
-// probed is a run of three servers in which the leader sends probes: two with its
-// heartbeat, one of them lost.
-func probed() *sim.Run {
+// probeRun returns a three-node run in which the leader sends two probes, one of which is lost.
+func probeRun() *sim.Run {
 	config := sim.DefaultConfig()
-	config.Implementation = probing{}
+	config.Implementation = probingImplementation{}
 	run, err := sim.NewRun(config)
 	if err != nil {
 		log.Fatal(err)
 	}
 	for _, a := range []sim.Action{
-		{Do: sim.Begin, Title: "Probes"},
+		{Do: sim.BeginSection, Title: "Probes"},
 		{Do: sim.Timeout, Node: 1},
 		{Do: sim.RunPolicy, Policy: sim.Drain},
 		{Do: sim.CutLink, Node: 1, To: 3},
 		{Do: sim.Heartbeat, Node: 1},
 		{Do: sim.RunPolicy, Policy: sim.Drain, Until: &sim.Until{When: sim.Handled, Type: raft.Probe}},
 		{Do: sim.RunPolicy, Policy: sim.Drain},
-		{Do: sim.Ask, Node: 1, Command: "get x"},
+		{Do: sim.Request, Node: 1, Command: "get x"},
 	} {
 		if err := run.Apply(a); err != nil {
 			log.Fatalf("%s: %v", a.Do, err)

@@ -18,14 +18,13 @@ import (
 	"raftplay/server/link"
 )
 
-// These tests build the program with a type of message that only tests know: what
-// raft/doc.go lists is all that a new type of message touches. Run them with
-// go test -tags probe ./tests/parity; without the tag there is nothing here.
+// These tests add a test-only message type to verify that the steps listed in raft/doc.go are
+// sufficient. Run them with "go test -tags probe ./tests/parity".
 
-// The simulation sends, handles and loses it; the fold, the checker and the digest
-// know it; the journal and the trace table say what it says.
-func TestANewTypeOfMessageIsPlayed(t *testing.T) {
-	run := probed()
+// The simulator, the journal, the checker, the digest and the trace table all support the new
+// message type.
+func TestNewMessageTypeIsSimulated(t *testing.T) {
+	run := probeRun()
 	j := run.Journal()
 	checker := check.New(3)
 	handled, lost := 0, 0
@@ -46,13 +45,13 @@ func TestANewTypeOfMessageIsPlayed(t *testing.T) {
 		}
 	}
 	if handled != 1 || lost != 1 || noted != "is probed by N-1 in term 1, tests" || len(checker.Violations()) > 0 {
-		t.Errorf("%d handled, %d lost, %q, %v", handled, lost, noted, checker.Violations())
+		t.Errorf("got %d handled, %d lost, note %q and violations %v; want 1, 1, the probe note and none", handled, lost, noted, checker.Violations())
 	}
 	if !bytes.Equal(j.Last().AppendJSON(nil), run.Cluster().State().AppendJSON(nil)) {
-		t.Error("the fold and the cluster differ")
+		t.Error("the journal's final state differs from the cluster's")
 	}
 	table := fmt.Sprint(trace.Tables(j))
-	for _, want := range []string{`probe+N-2 t-1 c-1 x-` + question + " of N-1, N-2 ✓", `N-1+probe t-1 c-1 x-` + question} {
+	for _, want := range []string{`probe+N-2 t-1 c-1 x-` + probeText + " of N-1, N-2 ✓", `N-1+probe t-1 c-1 x-` + probeText} {
 		if !strings.Contains(table, want) {
 			t.Errorf("the trace table lacks %q", want)
 		}
@@ -62,25 +61,25 @@ func TestANewTypeOfMessageIsPlayed(t *testing.T) {
 	}
 }
 
-// Every export says what it is, and takes it for nothing else.
-func TestANewTypeOfMessageIsExported(t *testing.T) {
-	run := probed()
+// Every export format renders the new message type under its own name.
+func TestNewMessageTypeIsExported(t *testing.T) {
+	run := probeRun()
 	document := export.Document{Title: "Probes", Journal: run.Journal(), Config: sim.SettingsOf(run.Config()), Actions: run.Actions()}
-	says := map[string]string{
+	expected := map[string]string{
 		"table": "N-1+probe t-1", "rst": "N-1+probe t-1", "csv": "N-1+probe t-1", "json": `"y":"pb"`,
 		"puml": "N1 -> N2 : Probe t1 ·", "mermaid": "N1->>N2: Probe t1 ·", "markdown": "N1->>N2: Probe t1 ·",
 	}
 	for _, format := range export.Formats {
 		text, err := export.Export(format, document, 0)
-		if err != nil || !strings.Contains(string(text), says[format]) {
-			t.Errorf("%s: %v, and it lacks %q:\n%s", format, err, says[format], text)
+		if err != nil || !strings.Contains(string(text), expected[format]) {
+			t.Errorf("%s: error %v; want the output to contain %q:\n%s", format, err, expected[format], text)
 		}
 	}
 }
 
-// A scenario can wait for it, a run that did is written as a scenario, and a link
-// carries it by its number.
-func TestANewTypeOfMessageIsWaitedFor(t *testing.T) {
+// A scenario can use the new message type in an until condition, and the condition survives
+// encoding as a scenario and as a link.
+func TestNewMessageTypeWorksInScenariosAndLinks(t *testing.T) {
 	s, err := scenarios.Parse("f", []byte("title: T\nsteps:\n  - timeout: N-1\n  - drain: {until: {handled: Probe}}\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -93,7 +92,7 @@ func TestANewTypeOfMessageIsWaitedFor(t *testing.T) {
 	if err != nil || !strings.Contains(string(text), "handled: Probe") {
 		t.Errorf("%v: %s", err, text)
 	}
-	payload, err := link.Of(player.Run(), 1).Pack()
+	payload, err := link.FromRun(player.Run(), 1).Pack()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -102,33 +101,33 @@ func TestANewTypeOfMessageIsWaitedFor(t *testing.T) {
 		t.Fatal(err)
 	}
 	if u := unpacked.Actions[1].Until; u == nil || u.Type != 60 {
-		t.Errorf("the link has %+v", unpacked.Actions)
+		t.Errorf("the unpacked link has the actions %+v, want an until condition with type 60", unpacked.Actions)
 	}
 }
 
-// What raft/doc.go lists is what it takes: each place is named there, and there are
-// at most seven.
-func TestWhatANewTypeOfMessageTouchesIsListed(t *testing.T) {
+// The list in raft/doc.go names every table that the test-only message type changes, and has at
+// most seven steps.
+func TestDocListsStepsForNewMessageType(t *testing.T) {
 	doc, err := os.ReadFile("../../raft/doc.go")
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, list, found := strings.Cut(string(doc), "# Adding a message")
 	if !found {
-		t.Fatal("doc.go does not tell how a message is added")
+		t.Fatal("raft/doc.go has no section on adding a message type")
 	}
 	list, _, _ = strings.Cut(list, "\n//\n// #")
-	places := strings.Count(list, "\n//  ")
-	if places == 0 || places > 7 {
-		t.Errorf("it lists %d places: seven at most are allowed", places)
+	steps := strings.Count(list, "\n//  ")
+	if steps == 0 || steps > 7 {
+		t.Errorf("raft/doc.go lists %d steps, want 1 to 7", steps)
 	}
-	probe, err := os.ReadFile("../../raft/message_probe.go")
+	probe, err := os.ReadFile("../../raft/message_testonly.go")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, name := range []string{"MessageKinds", "messageHandlers", "NoteKinds", "MessageType", "NoteCode"} {
 		if !strings.Contains(list, name) || !strings.Contains(string(probe), name) {
-			t.Errorf("%s is not both in the list and in message_probe.go", name)
+			t.Errorf("%s must appear in both raft/doc.go and raft/message_testonly.go", name)
 		}
 	}
 }

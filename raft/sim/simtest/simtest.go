@@ -1,5 +1,6 @@
-// Package simtest raises the engine for the length of a test, so that everything
-// that keeps runs can be tried with a version that does not exist yet.
+// Package simtest adds a fake behavior version for the duration of a test. Packages that store runs
+// use it to test upgrades. Its functions modify [sim.BehaviorVersions], so they must not be used in
+// parallel tests.
 package simtest
 
 import (
@@ -9,46 +10,45 @@ import (
 	"raftplay/raft/sim"
 )
 
-// Raised is the version that [Raise] and [Mend] add.
-const Raised = "next"
+// NextVersion is the name of the version that [AddVersion] and [AddVersionWithFix] add.
+const NextVersion = "next"
 
-// Mended is what it says of what it mended, with [Mend].
-const Mended = "Leaders no longer begin their term with a no-op."
+// FixText is the description of the fake fix in the version that [AddVersionWithFix] adds.
+const FixText = "Leaders no longer begin their term with a no-op."
 
-// Raise adds a version in which profiles and defaults are others: every profile has
-// fast back-up the other way, and a cluster has five servers. Runs of older
-// versions play as they did.
-func Raise(t testing.TB) {
+// AddVersion adds a behavior version with different defaults. It inverts fastBackup in every
+// profile and uses five nodes. Runs from older versions replay unchanged.
+func AddVersion(t testing.TB) {
 	t.Helper()
-	add(t, slices.Clone(sim.EngineVersions), "")
+	installVersions(t, slices.Clone(sim.BehaviorVersions), "")
 }
 
-// Mend adds a version like that of Raise, which also plays runs of older versions
-// otherwise, as if a mistake had been mended: a new leader appends no no-op.
-func Mend(t testing.TB) {
+// AddVersionWithFix is like [AddVersion], but also simulates a bug fix that changes how older runs
+// replay. After the fix, a new leader does not append a no-op entry.
+func AddVersionWithFix(t testing.TB) {
 	t.Helper()
-	versions := slices.Clone(sim.EngineVersions)
+	versions := slices.Clone(sim.BehaviorVersions)
 	for i, v := range versions {
 		v.Profiles = slices.Clone(v.Profiles)
 		for k := range v.Profiles {
-			v.Profiles[k].Rules.TermStartEntry = false
+			v.Profiles[k].Rules.LeaderNoOp = false
 		}
-		v.Defaults.Rules.TermStartEntry = false
+		v.Defaults.Rules.LeaderNoOp = false
 		versions[i] = v
 	}
-	add(t, versions, Mended)
+	installVersions(t, versions, FixText)
 }
 
-func add(t testing.TB, versions []sim.EngineVersion, mended string) {
-	was := sim.EngineVersions
-	t.Cleanup(func() { sim.EngineVersions = was })
+func installVersions(t testing.TB, versions []sim.BehaviorVersion, fixes string) {
+	original := sim.BehaviorVersions
+	t.Cleanup(func() { sim.BehaviorVersions = original })
 	next := versions[len(versions)-1]
-	next.Version, next.Mended = Raised, mended
+	next.Version, next.Fixes = NextVersion, fixes
 	next.Profiles = slices.Clone(next.Profiles)
 	for i := range next.Profiles {
 		r := &next.Profiles[i].Rules
 		r.FastBackup = !r.FastBackup
 	}
 	next.Defaults.Rules, next.Defaults.Nodes = next.Profiles[0].Rules, 5
-	sim.EngineVersions = append(versions, next)
+	sim.BehaviorVersions = append(versions, next)
 }

@@ -10,7 +10,7 @@ import (
 	"raftplay/raft/trace"
 )
 
-// What a snapshot did to a log is recorded so that the fold comes to the same log.
+// Applying the recorded changes of a snapshot to the old log reproduces the new log.
 func TestSnapshotsAreRecorded(t *testing.T) {
 	entries := func(terms ...raft.Term) (out []raft.Entry) {
 		for _, term := range terms {
@@ -19,52 +19,52 @@ func TestSnapshotsAreRecorded(t *testing.T) {
 		return out
 	}
 	for name, c := range map[string]struct {
-		was, is trace.Log
-		changed raft.Index
-		changes []trace.Change
-		added   int
+		before, after trace.Log
+		changed       raft.Index
+		changes       []trace.Change
+		added         int
 	}{
-		"it covers a part": {
+		"snapshot covers a prefix": {
 			trace.Log{Entries: entries(1, 1, 2)}, trace.Log{SnapshotIndex: 2, SnapshotTerm: 1, Entries: entries(2)}, 0,
 			[]trace.Change{{Field: trace.SnapshotIndex, Value: 2}, {Field: trace.SnapshotTerm, Value: 1}, {Field: trace.SnapshotDigest}}, 0,
 		},
-		"it covers more than there was, and the log grows": {
+		"snapshot extends past the log, then entries are appended": {
 			trace.Log{Entries: entries(1)}, trace.Log{SnapshotIndex: 5, SnapshotTerm: 3, Entries: entries(4, 4)}, 2,
 			[]trace.Change{{Field: trace.SnapshotIndex, Value: 5}, {Field: trace.SnapshotTerm, Value: 3}, {Field: trace.SnapshotDigest}}, 2,
 		},
-		"it takes the place of other entries": {
+		"snapshot replaces conflicting entries": {
 			trace.Log{Entries: entries(1, 2, 2)}, trace.Log{SnapshotIndex: 2, SnapshotTerm: 3}, 2,
 			[]trace.Change{{Field: trace.SnapshotIndex, Value: 2}, {Field: trace.SnapshotTerm, Value: 3}, {Field: trace.SnapshotDigest}, {Field: trace.LastLogIndex, Value: 2}}, 0,
 		},
-		"the disk is emptied": {
+		"disk is wiped": {
 			trace.Log{SnapshotIndex: 2, SnapshotTerm: 3, Entries: entries(3)}, trace.Log{}, 1,
 			[]trace.Change{{Field: trace.SnapshotIndex}, {Field: trace.SnapshotTerm}, {Field: trace.SnapshotDigest}}, 0,
 		},
 	} {
 		var r recorder
-		added := r.compareLog(&c.was, &engine.Observation{Log: c.is, Changed: c.changed})
+		added := r.diffLog(&c.before, &engine.Observation{Log: c.after, Changed: c.changed})
 		if !slices.Equal(r.changes, c.changes) || len(added) != c.added {
-			t.Errorf("%s: %+v, and %d entries are new", name, r.changes, len(added))
+			t.Errorf("%s: got changes %+v and %d new entries", name, r.changes, len(added))
 		}
 		s := trace.NewState(1)
-		s.Nodes[1].Log = c.was
+		s.Nodes[1].Log = c.before
 		s.Apply(&trace.Event{Seq: 1, Kind: trace.Edit, Node: 1, Changes: r.changes, Entries: added})
-		if got := s.Nodes[1].Log; got.SnapshotIndex != c.is.SnapshotIndex || got.SnapshotTerm != c.is.SnapshotTerm || !slices.Equal(got.Entries, c.is.Entries) {
-			t.Errorf("%s: the fold has %+v", name, got)
+		if got := s.Nodes[1].Log; got.SnapshotIndex != c.after.SnapshotIndex || got.SnapshotTerm != c.after.SnapshotTerm || !slices.Equal(got.Entries, c.after.Entries) {
+			t.Errorf("%s: applying the changes produced the log %+v", name, got)
 		}
 	}
 }
 
-// What changed in a state machine, and in what it remembers of requests, is recorded as so
-// many writes, in order.
-func TestWhatChangedInAStateMachineIsRecorded(t *testing.T) {
+// Changes to a state machine and to its response cache are recorded as a minimal, sorted list of
+// writes.
+func TestStateMachineChangesAreRecordedAsWrites(t *testing.T) {
 	pairs := func(text string) (out []raft.Pair) {
 		for _, kv := range strings.Fields(text) {
 			out = append(out, raft.Pair{Key: kv[:1], Value: kv[1:]})
 		}
 		return out
 	}
-	for _, c := range []struct{ was, is, want string }{
+	for _, c := range []struct{ before, after, want string }{
 		{"", "", ""},
 		{"", "a1 b2", "a1 b2"},
 		{"a1 b2", "", "a- b-"},
@@ -75,32 +75,32 @@ func TestWhatChangedInAStateMachineIsRecorded(t *testing.T) {
 		{"b2 c3", "c3", "b-"},
 	} {
 		var keys, requests []string
-		var was, is []raft.Answered
-		for _, p := range pairs(c.was) {
-			was = append(was, raft.Answered{Serial: raft.Serial(p.Key[0]), Result: p.Key})
+		var before, after []raft.CachedResponse
+		for _, p := range pairs(c.before) {
+			before = append(before, raft.CachedResponse{Serial: raft.RequestID(p.Key[0]), Result: p.Key})
 		}
-		for _, p := range pairs(c.is) {
-			is = append(is, raft.Answered{Serial: raft.Serial(p.Key[0]), Result: p.Key})
+		for _, p := range pairs(c.after) {
+			after = append(after, raft.CachedResponse{Serial: raft.RequestID(p.Key[0]), Result: p.Key})
 		}
-		for _, w := range writes(nil, pairs(c.was), pairs(c.is)) {
-			keys = append(keys, w.Key+w.Value+strings.Repeat("-", int(truth(w.Deleted))))
+		for _, w := range appendPairDiff(nil, pairs(c.before), pairs(c.after)) {
+			keys = append(keys, w.Key+w.Value+strings.Repeat("-", int(boolToUint(w.Deleted))))
 		}
 		if got := strings.Join(keys, " "); got != c.want {
-			t.Errorf("from %q to %q it writes %q, want %q", c.was, c.is, got, c.want)
+			t.Errorf("from %q to %q: key writes = %q, want %q", c.before, c.after, got, c.want)
 		}
-		for _, w := range remembered(nil, was, is, len(was) > len(is) || !slices.Equal(was, is[:len(was)])) {
-			requests = append(requests, string(rune(w.Request))+strings.Repeat("-", int(truth(w.Deleted))))
+		for _, w := range appendResponseDiff(nil, before, after, len(before) > len(after) || !slices.Equal(before, after[:len(before)])) {
+			requests = append(requests, string(rune(w.Request))+strings.Repeat("-", int(boolToUint(w.Deleted))))
 		}
-		var want []string // an answer never changes
+		var want []string // A cached response is never updated, only inserted or evicted.
 		for _, w := range strings.Fields(c.want) {
 			if strings.HasSuffix(w, "-") {
 				want = append(want, w)
-			} else if !strings.Contains(c.was, w[:1]) {
+			} else if !strings.Contains(c.before, w[:1]) {
 				want = append(want, w[:1])
 			}
 		}
 		if !slices.Equal(requests, want) {
-			t.Errorf("from %q to %q it remembers %q, want %q", c.was, c.is, requests, want)
+			t.Errorf("from %q to %q: response cache writes = %q, want %q", c.before, c.after, requests, want)
 		}
 	}
 }

@@ -1,0 +1,39 @@
+package check
+
+import "raftplay/raft"
+
+// FindingJSON is the form of a [Finding] that exports and the server's API use.
+type FindingJSON struct {
+	Section  string        `json:"section"` // Section is the relevant section of the Raft paper.
+	Event    int           `json:"event"`
+	Nodes    []raft.NodeID `json:"nodes"`
+	Requests []int         `json:"asked,omitempty"` // Requests holds the Seqs of the client requests involved in a linearizability violation.
+	Text     string        `json:"text"`
+	Cause    int           `json:"edit,omitempty"` // Cause is the Seq of the preceding intervention, or 0.
+}
+
+// ViolationJSON is the form of a [Violation] that exports and the server's API use.
+type ViolationJSON struct {
+	Invariant string `json:"invariant"`
+	FindingJSON
+}
+
+// ToJSON converts the violation to its serializable form.
+func (v Violation) ToJSON() ViolationJSON {
+	return ViolationJSON{v.Invariant.String(), v.toJSON(v.Invariant.Section())}
+}
+
+// WarningJSON is the form of a [Warning] that exports and the server's API use.
+type WarningJSON struct {
+	Lemma string `json:"lemma"`
+	FindingJSON
+}
+
+// ToJSON converts the warning to its serializable form.
+func (w Warning) ToJSON() WarningJSON {
+	return WarningJSON{w.Lemma.String(), w.toJSON(w.Lemma.Section())}
+}
+
+func (f Finding) toJSON(section string) FindingJSON {
+	return FindingJSON{section, f.Event, f.Nodes, f.Requests, f.Text, f.Cause}
+}

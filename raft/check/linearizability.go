@@ -1,0 +1,320 @@
+package check
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/anishathalye/porcupine"
+
+	"raftplay/raft"
+	"raftplay/raft/trace"
+)
+
+// These constants limit the cost of one linearizability check. They are counts rather than time
+// limits, so that a run gets the same verdict on every machine.
+const (
+	maxOperations = 100     // maxOperations limits the unsettled operations on one key.
+	maxSteps      = 100_000 // maxSteps limits the model steps that Porcupine may evaluate.
+)
+
+// operation is one client command on a single key of the state machine, and its result.
+type operation struct {
+	request  raft.RequestID
+	command  string
+	result   string
+	invoked  int // invoked is the Seq of the event in which the client sent the command.
+	returned int // returned is the Seq at which the client received the result, or 0 if it has not yet.
+}
+
+// register is one key of the state machine, with the operations on it whose order is not yet
+// settled.
+type register struct {
+	key        string
+	value      string // value is the key's value before the operations, or "" if it was not set.
+	operations []operation
+	disabled   bool // disabled stops checking this key after a violation or after a limit is exceeded.
+	// sequentialValue is the key's value if operations take effect in completion order. While every
+	// result matches that order, the history is linearizable and the full search is skipped.
+	sequentialValue string
+	needsSearch     bool // needsSearch is true once completion order has failed to explain a result.
+}
+
+// reply is a successful response that is in flight to a client.
+type reply struct {
+	message trace.MessageID
+	request raft.RequestID
+	result  string
+	from    raft.NodeID
+}
+
+// history holds the client operations needed to check linearizability (§8). Clones share the
+// elements of its slices, so those must not be modified in place.
+type history struct {
+	registers      []register
+	replies        []reply
+	latestRequest  [raft.MaxClients]uint32 // latestRequest is each client's highest request number so far.
+	uncheckedSince int
+}
+
+// clone returns a copy that has its own registers. The original can continue to append to its
+// slices in place.
+func (h *history) clone() history {
+	c := *h
+	c.replies, c.registers = slices.Clip(h.replies), slices.Clone(h.registers)
+	for i := range c.registers {
+		c.registers[i].operations = slices.Clip(c.registers[i].operations)
+	}
+	return c
+}
+
+// UncheckedSince returns the Seq of the event at which the linearizability check gave up on a key
+// because too many operations overlapped. It returns 0 if the whole history was checked.
+func (c *Checker) UncheckedSince() int { return c.history.uncheckedSince }
+
+// trackClients adds the event's client requests and responses to the history, and checks
+// linearizability whenever a client receives a result. A retry counts as the same operation as the
+// original request.
+func (c *Checker) trackClients(e *trace.Event) {
+	h := &c.history
+	for i := range e.Created {
+		m := &e.Created[i]
+		switch {
+		case m.Type == raft.ClientRequest && e.Kind == trace.Request:
+			if newest := &h.latestRequest[m.Serial.Client()-raft.Client]; m.Serial.Number() > *newest {
+				*newest = m.Serial.Number()
+				h.beginOperation(operation{request: m.Serial, command: m.Text, invoked: e.Seq})
+			}
+		case m.Type == raft.ClientReply && m.Status == raft.Result && e.Kind != trace.Duplicate:
+			h.replies = append(h.replies, reply{m.ID, m.Serial, m.Text, m.From})
+		}
+	}
+	if !e.Node.IsClient() || e.Message == 0 {
+		return
+	}
+	i := slices.IndexFunc(h.replies, func(r reply) bool { return r.message == e.Message })
+	if i < 0 || e.Kind != trace.Handle && e.Kind != trace.Lose && e.Kind != trace.Drop {
+		return
+	}
+	r := h.replies[i]
+	if i == 0 {
+		h.replies = h.replies[1:]
+	} else { // Copy the list, because clones share it.
+		h.replies = slices.Concat(h.replies[:i], h.replies[i+1:])
+	}
+	if e.Kind == trace.Handle {
+		c.completeOperation(e, r)
+	}
+}
+
+// keyOf returns the state machine key that command reads or writes, or "" if it has none.
+func keyOf(command string) string {
+	verb, rest, _ := strings.Cut(strings.TrimLeft(command, " "), " ")
+	switch verb {
+	case "get", "set", "add", "delete":
+		key, _, _ := strings.Cut(strings.TrimSpace(rest), " ")
+		return key
+	}
+	return ""
+}
+
+func (h *history) beginOperation(o operation) {
+	key := keyOf(o.command)
+	if key == "" {
+		return
+	}
+	i := slices.IndexFunc(h.registers, func(r register) bool { return r.key == key })
+	if i < 0 {
+		i = len(h.registers)
+		h.registers = append(h.registers, register{key: key})
+	}
+	r := &h.registers[i]
+	if r.disabled {
+		return
+	}
+	if r.operations = append(r.operations, o); len(r.operations) > maxOperations {
+		h.giveUp(r, o.invoked)
+	}
+}
+
+// giveUp stops checking the register r, starting at the event whose Seq is at.
+func (h *history) giveUp(r *register, at int) {
+	if r.disabled = true; h.uncheckedSince == 0 {
+		h.uncheckedSince = at
+	}
+}
+
+// completeOperation records the result that a client received in event e, and checks that the key's
+// history is still linearizable.
+func (c *Checker) completeOperation(e *trace.Event, response reply) {
+	h := &c.history
+	for i := range h.registers {
+		at := slices.IndexFunc(h.registers[i].operations, func(o operation) bool { return o.request == response.request })
+		if at < 0 || h.registers[i].disabled || h.registers[i].operations[at].returned != 0 {
+			continue
+		}
+		r := &h.registers[i]
+		r.operations = slices.Clone(r.operations)
+		r.operations[at].result, r.operations[at].returned = response.result, e.Seq
+		switch holds, known := r.checkResult(r.operations[at]); {
+		case !known:
+			h.giveUp(r, e.Seq)
+		case !holds:
+			r.disabled = true
+			c.report(Linearizable, &trace.Event{Seq: e.Seq, Node: response.from}, func(f *Finding) { f.Text, f.Requests = r.describeViolation() })
+		default:
+			r.settle(at)
+		}
+		return
+	}
+}
+
+// settle replaces the register's operations with a known value if the operation at index at began
+// after all the others had returned.
+func (r *register) settle(at int) {
+	o := r.operations[at]
+	for i, other := range r.operations {
+		if i != at && (other.returned == 0 || other.returned > o.invoked) {
+			return
+		}
+	}
+	value, found := strings.CutPrefix(o.result, r.key+" = ")
+	if !found {
+		_, value, _ = strings.Cut(o.result, " holds no number: ")
+	}
+	r.value, r.operations = value, nil
+	r.sequentialValue, r.needsSearch = value, false
+}
+
+// checkResult reports whether the key's history is still linearizable after the operation o
+// returns. known is false if the search exceeded maxSteps.
+func (r *register) checkResult(o operation) (holds, known bool) {
+	if !r.needsSearch {
+		after, result := raft.ApplyTo(r.key, r.sequentialValue, o.command)
+		if r.sequentialValue = after; result == o.result {
+			return true, true
+		}
+		r.needsSearch = true
+	}
+	return r.isLinearizable(r.operations)
+}
+
+// isLinearizable reports whether the operations can be ordered so that each takes effect between
+// its invocation and its response. known is false if the search exceeded maxSteps.
+func (r *register) isLinearizable(operations []operation) (holds, known bool) {
+	steps := 0
+	model := porcupine.Model{
+		Init: func() any { return r.value },
+		Step: func(state, input, output any) (bool, any) {
+			if steps++; steps > maxSteps {
+				return false, state
+			}
+			value, result := raft.ApplyTo(r.key, state.(string), input.(string))
+			return output.(string) == "" || output.(string) == result, value
+		},
+	}
+	history := make([]porcupine.Operation, len(operations))
+	for i, o := range operations {
+		history[i] = porcupine.Operation{Input: o.command, Call: int64(o.invoked), Output: o.result, Return: math.MaxInt64}
+		if o.returned > 0 {
+			history[i].Return = int64(o.returned)
+		}
+	}
+	holds = porcupine.CheckOperations(model, history)
+	return holds, holds || steps <= maxSteps
+}
+
+// describeViolation shrinks a non-linearizable history by dropping every result that is not needed
+// for the contradiction. It returns a description of the remaining operations and the Seqs of their
+// invocations.
+func (r *register) describeViolation() (text string, events []int) {
+	operations := slices.Clone(r.operations)
+	for i := range operations {
+		original := operations[i]
+		operations[i].result, operations[i].returned = "", 0
+		if holds, known := r.isLinearizable(operations); holds || !known {
+			operations[i] = original
+		}
+	}
+	var parts []string
+	for _, o := range operations {
+		invocation := fmt.Sprintf("%s sent %q at event %d", clientName(o.request), o.command, o.invoked)
+		_, result := raft.ApplyTo(r.key, r.value, o.command)
+		switch {
+		case o.returned > 0:
+			parts = append(parts, fmt.Sprintf("%s and received %q at event %d", invocation, o.result, o.returned))
+			events = append(events, o.invoked)
+		case !strings.HasPrefix(o.command, "get ") && slices.ContainsFunc(operations, func(other operation) bool { return other.result == result }):
+			parts = append(parts, invocation) // Mention the unfinished write, because it explains where a value came from.
+			events = append(events, o.invoked)
+		}
+	}
+	before := r.key + " was not set"
+	if r.value != "" {
+		before = r.key + " was " + r.value
+	}
+	return "no sequential order explains these responses: " + before + "; " + strings.Join(parts, "; "), events
+}
+
+func clientName(request raft.RequestID) string {
+	if id := request.Client(); id != raft.Client {
+		return id.String()
+	}
+	return "the client"
+}
+
+// Operation is a client command and its result. It is the input of [CheckHistory], for callers such
+// as the model checker that have no journal.
+type Operation struct {
+	Request  raft.RequestID
+	Command  string
+	Result   string
+	Invoked  int // Invoked is the logical time at which the client sent the command.
+	Returned int // Returned is the logical time of the response, or 0 if the operation is still pending.
+}
+
+// Key returns the state machine key that the operation reads or writes, or "" if it has none.
+func (o Operation) Key() string { return keyOf(o.Command) }
+
+// CheckHistory reports whether the operations are linearizable, checking each key independently. A
+// search that exceeds its step limit counts as success. CheckHistory also returns a reduced history
+// that is equivalent for checking later operations.
+func CheckHistory(operations []Operation) (reduced []Operation, holds bool) {
+	holds = true
+	for len(operations) > 0 {
+		key := operations[0].Key()
+		var others []Operation
+		r := register{key: key}
+		for _, o := range operations {
+			if o.Key() == key {
+				r.operations = append(r.operations, operation{o.Request, o.Command, o.Result, o.Invoked, o.Returned})
+			} else {
+				others = append(others, o)
+			}
+		}
+		operations = others
+		linearizable, known := r.isLinearizable(r.operations)
+		holds = holds && (linearizable || !known)
+		reduced = append(reduced, r.reduce()...)
+	}
+	slices.SortStableFunc(reduced, func(a, b Operation) int { return a.Invoked - b.Invoked })
+	return reduced, holds
+}
+
+// reduce returns a single "set" operation if the key's value is settled, and all of the register's
+// operations otherwise.
+func (r *register) reduce() (all []Operation) {
+	for i, o := range r.operations {
+		if o.returned > 0 {
+			if r.settle(i); r.operations == nil {
+				if r.value == "" {
+					return nil // The key is unset, as in the initial state.
+				}
+				return []Operation{{0, "set " + r.key + " " + r.value, r.key + " = " + r.value, o.invoked, o.returned}}
+			}
+		}
+		all = append(all, Operation{o.request, o.command, o.result, o.invoked, o.returned})
+	}
+	return all
+}

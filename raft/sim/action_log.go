@@ -1,0 +1,63 @@
+package sim
+
+// actionsPerPage is the number of actions in one page of an actionLog. A full page fits in 16384
+// bytes, including the allocator's header.
+const actionsPerPage = 68
+
+// actionLog stores the actions of a run. It is paged so that a long log grows without being copied,
+// and so that [actionLog.prefix] can share pages with a fork.
+type actionLog struct {
+	pages [][]loggedAction // Every page except the last is full.
+}
+
+// loggedAction is an applied action and the Seq of its last event.
+type loggedAction struct {
+	Action
+	lastSeq int
+}
+
+func (p *actionLog) len() int {
+	if len(p.pages) == 0 {
+		return 0
+	}
+	last := len(p.pages) - 1
+	return last*actionsPerPage + len(p.pages[last])
+}
+
+// at returns the i-th action, counting from 1.
+func (p *actionLog) at(i int) *loggedAction {
+	return &p.pages[(i-1)/actionsPerPage][(i-1)%actionsPerPage]
+}
+
+func (p *actionLog) add(a *Action) *loggedAction {
+	switch n := p.len(); {
+	case n == 0:
+		p.pages = append(p.pages, nil) // Grow the first page on demand, so that a short run stays small.
+	case n%actionsPerPage == 0:
+		p.pages = append(p.pages, make([]loggedAction, 0, actionsPerPage))
+	}
+	last := &p.pages[len(p.pages)-1]
+	*last = append(*last, loggedAction{Action: *a})
+	return &(*last)[len(*last)-1]
+}
+
+// prefix returns a log of the first n actions. Appending to the result does not affect p.
+func (p *actionLog) prefix(n int) actionLog {
+	full, rest := n/actionsPerPage, n%actionsPerPage
+	q := actionLog{pages: p.pages[:full:full]}
+	if rest > 0 {
+		q.pages = append(q.pages, p.pages[full][:rest:rest])
+	}
+	return q
+}
+
+// all returns a copy of the actions in order.
+func (p *actionLog) all() []Action {
+	all := make([]Action, 0, p.len())
+	for _, page := range p.pages {
+		for i := range page {
+			all = append(all, page[i].Action)
+		}
+	}
+	return all
+}

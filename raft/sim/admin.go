@@ -1,0 +1,94 @@
+package sim
+
+import (
+	"fmt"
+
+	"raftplay/raft"
+	"raftplay/raft/engine"
+	"raftplay/raft/trace"
+)
+
+// takeSnapshot makes the node id snapshot its state machine and compact its log.
+func (c *Cluster) takeSnapshot(id raft.NodeID) error {
+	if state := c.nodes[id].Observe(); min(state.LastApplied, state.Log.LastIndex()) <= state.Log.SnapshotIndex {
+		return fmt.Errorf("%s has no applied entries to include in a snapshot: %s", id, map[bool]string{
+			true: "its log has no committed entries", false: "its current snapshot already covers them all"}[state.LastApplied == 0])
+	}
+	c.stepAndRecord(id, trace.Compact, engine.Input{Kind: engine.Compact})
+	return nil
+}
+
+// transferLeadership makes the leader a.Node start a leadership transfer to a.To.
+func (c *Cluster) transferLeadership(a Action) error {
+	if err := c.checkNodeID(a.To); err != nil {
+		return err
+	}
+	state := c.nodes[a.Node].Observe()
+	switch {
+	case state.Role != raft.Leader:
+		return fmt.Errorf("%s is not a leader: only a leader can transfer leadership", a.Node)
+	case a.To == a.Node:
+		return fmt.Errorf("%s is already the leader", a.Node)
+	case !state.Configuration.Voters.Has(a.To):
+		return fmt.Errorf("%s is not a voter, so it cannot become leader", a.To)
+	}
+	c.stepAndRecord(a.Node, trace.Transfer, engine.Input{Kind: engine.Transfer, To: a.To})
+	return nil
+}
+
+// requestMembership makes a.Node ask the leader a.To to add or remove it. If a.To is not set, the
+// request goes to the leader with the highest term.
+func (c *Cluster) requestMembership(a Action) error {
+	command := string(a.Do) + " " + a.Node.String()
+	leader := a.To
+	for id := c.leaders.Next(raft.None); id != raft.None && a.To == raft.None; id = c.leaders.Next(id) {
+		if leader == raft.None || c.nodes[id].Observe().CurrentTerm > c.nodes[leader].Observe().CurrentTerm {
+			leader = id
+		}
+	}
+	switch {
+	case !c.config.Rules.NodesRequestMembership:
+		return fmt.Errorf("%s cannot request its own membership change without the rule nodesRequestMembership: have a client send %q to the leader", a.Node, command)
+	case leader == raft.None:
+		return fmt.Errorf("there is no leader for %s to contact: specify a node with \"to\"", a.Node)
+	case leader == a.Node && (a.Do == Join || !c.leaders.Has(leader)):
+		return fmt.Errorf("%s cannot send a membership request to itself", a.Node)
+	}
+	if err := c.checkNodeID(leader); err != nil {
+		return err
+	}
+	in, joinCommand := engine.Input{Kind: engine.Leave, To: leader}, ""
+	if a.Do == Join {
+		in.Kind, joinCommand = engine.Join, command
+	}
+	if err := c.startNewNodes(joinCommand); err != nil {
+		return err
+	}
+	switch {
+	case !c.up.Has(a.Node):
+		return fmt.Errorf("%s is down: restart it first", a.Node)
+	case c.paused.Has(a.Node):
+		return fmt.Errorf("%s is paused: resume it first", a.Node)
+	}
+	c.processOutput(event{kind: trace.MembershipRequest, node: a.Node}, c.stepNode(a.Node, in))
+	return nil
+}
+
+// startNewNodes starts the nodes that a membership command adds and that do not exist yet. It
+// returns an error unless their IDs directly follow those of the existing nodes.
+func (c *Cluster) startNewNodes(command string) error {
+	added := raft.NodesAddedBy(command)
+	newNodes := added &^ raft.FirstNodes(c.size)
+	for id := newNodes.Next(raft.None); id != raft.None; id = newNodes.Next(id) {
+		if next := c.size + 1; int(id) != next+int((newNodes&(1<<id-1)).Len()) {
+			return fmt.Errorf("cannot add %s yet: the next new node must be %s", id, raft.NodeID(next))
+		}
+	}
+	for id := newNodes.Next(raft.None); id != raft.None; id = newNodes.Next(id) {
+		c.size++
+		c.createNode(id, raft.Configuration{})
+		c.up = c.up.With(id)
+		c.record(event{kind: trace.AddNode, node: id, extra: &eventExtra{text: c.nodeConfigs[id].describeOverrides(c.config)}})
+	}
+	return nil
+}

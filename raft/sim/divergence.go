@@ -1,0 +1,77 @@
+package sim
+
+import (
+	"fmt"
+
+	"raftplay/raft/trace"
+)
+
+// Divergence describes where the replay of a recorded run differs from the recording.
+type Divergence struct {
+	Version string `json:"engine"`           // Version is the behavior version that recorded the run.
+	Event   int    `json:"event"`            // Event is the earliest event that may differ, or 0 if the replay cannot be verified.
+	Last    int    `json:"last"`             // Last is the latest event that may be the first to differ.
+	Action  int    `json:"action,omitempty"` // Action is the 1-based number of the action that cannot be replayed, or 0.
+	Text    string `json:"text"`             // Text explains the divergence to the user.
+}
+
+// FindDivergence compares the run's events after event from with the digest d, which was recorded
+// under the given behavior version. It returns nil if they match.
+func (r *Run) FindDivergence(version string, from int, d trace.Digest) *Divergence {
+	var schema trace.SchemaVersion // For an unknown version, the zero value compares every field.
+	if v, err := VersionByName(version); err == nil {
+		schema = v.Schema
+	}
+	first, last := d.FindDivergence(r.journal, from, schema)
+	if first == 0 {
+		return nil
+	}
+	where := fmt.Sprintf("starting at event %d", first)
+	if first != last {
+		where = fmt.Sprintf("starting between events %d and %d", first, last)
+	}
+	return &Divergence{Version: version, Event: first, Last: last,
+		Text: fmt.Sprintf("The replay differs from the recorded run, %s. %s", where, divergenceCause(version))}
+}
+
+// RejectedActionDivergence describes a recorded action that the replay rejected with err after
+// event at. action is the action's 1-based number and description is its display text. If found is
+// an earlier divergence, it is extended and returned.
+func RejectedActionDivergence(found *Divergence, version string, at, action int, description string, err error) *Divergence {
+	if found == nil || found.Event == 0 || found.Event > at {
+		found = &Divergence{Version: version, Event: at + 1, Last: at + 1, Text: divergenceCause(version)}
+	}
+	found.Action = action
+	found.Text = fmt.Sprintf("Action %d (%.40s) cannot be replayed, so the rest of the run is omitted: %.300v. %s", action, description, err, found.Text)
+	return found
+}
+
+// LengthDivergence describes a replay that produced got events instead of want. The replay is known
+// to match the recording up to event from.
+func LengthDivergence(version string, from, got, want int) *Divergence {
+	return &Divergence{Version: version, Event: from + 1, Last: min(got, want) + 1,
+		Text: fmt.Sprintf("The replay has %d events, but the recorded run had %d. %s", got, want, divergenceCause(version))}
+}
+
+// UnverifiableDivergence describes a mismatch with a legacy hash. Such hashes also cover the
+// wording of events, so a mismatch does not prove that the behavior differs.
+func UnverifiableDivergence(version string) *Divergence {
+	return &Divergence{Version: version, Text: "The replay cannot be verified. The run was recorded with a hash that also covers wording, " +
+		"so the mismatch may be in the events or only in their descriptions. " + divergenceCause(version)}
+}
+
+// divergenceCause explains why a run recorded under the given behavior version may replay
+// differently.
+func divergenceCause(version string) string {
+	switch _, err := VersionByName(version); {
+	case version == LatestVersion().Version:
+		return fmt.Sprintf("The run was created with behavior version %s, which is the current version, so either the recording is corrupted or Raftplay has a bug.", version)
+	case err != nil:
+		return fmt.Sprintf("The run was created with behavior version %.20s, which this program does not support; the current version is %s.", version, LatestVersion().Version)
+	}
+	text := fmt.Sprintf("The run was created with behavior version %s; the current version is %s.", version, LatestVersion().Version)
+	if fixes := FixesSince(version); fixes != "" {
+		text += " Changes since then: " + fixes
+	}
+	return text
+}

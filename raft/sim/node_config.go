@@ -1,0 +1,178 @@
+package sim
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"raftplay/raft"
+)
+
+// NodeConfig is the complete set of effective settings of one node, which combines the cluster-wide
+// settings with the node's overrides.
+type NodeConfig struct {
+	Rules         raft.Rules
+	ElectionMin   int64 // The durations are as in [Timers], measured on the node's own clock.
+	ElectionMax   int64
+	Heartbeat     int64
+	ClockPerMille int64 // ClockPerMille is the node's clock speed, from 100 to 10000. 1000 is normal speed.
+}
+
+// NodeSettings is the serialized form of a node's overrides. Omitted fields inherit the
+// cluster-wide settings.
+type NodeSettings struct {
+	Rules map[string]bool `json:"rules,omitempty"`
+	Params
+	Election  *[2]int64 `json:"election,omitempty"`
+	Heartbeat *int64    `json:"heartbeat,omitempty"`
+	Clock     *int64    `json:"clock,omitempty"`
+}
+
+// defaultNodeConfig returns the settings of a node that has no overrides.
+func (c *Config) defaultNodeConfig() NodeConfig {
+	return NodeConfig{c.Rules, c.Timers.ElectionMin, c.Timers.ElectionMax, c.Timers.Heartbeat, 1000}
+}
+
+// initialNodeConfig returns the settings that the node id starts with.
+func (c *Config) initialNodeConfig(id raft.NodeID) NodeConfig {
+	if nodeConfig := c.Overrides[id]; nodeConfig != (NodeConfig{}) {
+		return nodeConfig
+	}
+	return c.defaultNodeConfig()
+}
+
+// resolveOverrides applies the overrides s to the cluster-wide settings and returns the result. It
+// returns an error that names the first invalid setting.
+func (c *Config) resolveOverrides(s *NodeSettings) (NodeConfig, error) {
+	n := c.defaultNodeConfig()
+	if err := setRules(&n.Rules, s.Rules); err != nil {
+		return n, err
+	}
+	s.applyTo(&n.Rules)
+	setIfPresent(&n.Heartbeat, s.Heartbeat)
+	setIfPresent(&n.ClockPerMille, s.Clock)
+	if s.Election != nil {
+		n.ElectionMin, n.ElectionMax = s.Election[0], s.Election[1]
+	}
+	return n, n.validate(c)
+}
+
+// SetOverrides sets per-node overrides, keyed by node name, such as "N-2". Call it after setting
+// the cluster-wide fields, because omitted settings are copied from them. It returns an error for
+// an unknown node or an invalid setting.
+func (c *Config) SetOverrides(overrides map[string]*NodeSettings) error {
+	for _, name := range slices.Sorted(maps.Keys(overrides)) {
+		id, known := raft.ParseNodeID(name)
+		if !known || int(id) > c.Nodes || overrides[name] == nil {
+			return fmt.Errorf("cannot override the settings of unknown node %.20q: the nodes are N-1 to N-%d", name, c.Nodes)
+		}
+		nodeConfig, err := c.resolveOverrides(overrides[name])
+		if err != nil {
+			return fmt.Errorf("overrides for %s: %w", id, err)
+		}
+		if nodeConfig != c.defaultNodeConfig() {
+			c.Overrides[id] = nodeConfig
+		}
+	}
+	return nil
+}
+
+// SetRule turns a rule on or off for every node, except those that override the rule.
+func (c *Config) SetRule(rule raft.Rule, on bool) {
+	for id := range c.Overrides {
+		if nodeConfig := &c.Overrides[id]; *nodeConfig != (NodeConfig{}) && rule.On(nodeConfig.Rules) == rule.On(c.Rules) {
+			rule.Set(&nodeConfig.Rules, on)
+		}
+	}
+	rule.Set(&c.Rules, on)
+}
+
+func (n NodeConfig) validate(c *Config) error {
+	if impl := c.implementation(); !impl.Capabilities().Rules && n.Rules != c.Rules {
+		return fmt.Errorf("the rules cannot be changed: the nodes run the implementation %s, which has no configurable rules", impl.Name())
+	}
+	if n.ClockPerMille < 100 || n.ClockPerMille > 10_000 {
+		return fmt.Errorf("clockSpeed is %g: it must be from 0.1 to 10", float64(n.ClockPerMille)/1000)
+	}
+	return firstError(
+		validateParams(n.Rules),
+		checkRange("electionTimeout minimum", n.ElectionMin, 1, maxDurationMs),
+		checkRange("electionTimeout maximum", n.ElectionMax, n.ElectionMin, maxDurationMs),
+		checkRange("heartbeatInterval", n.Heartbeat, 1, maxDurationMs))
+}
+
+func (c *Config) validateOverrides() error {
+	for id := range c.Overrides {
+		nodeConfig := c.Overrides[id]
+		switch {
+		case nodeConfig == (NodeConfig{}):
+		case id == 0 || id > c.Nodes:
+			return fmt.Errorf("cannot override the settings of unknown node %s: the nodes are N-1 to N-%d", raft.NodeID(id), c.Nodes)
+		default:
+			if err := nodeConfig.validate(c); err != nil {
+				return fmt.Errorf("overrides for %s: %w", raft.NodeID(id), err)
+			}
+		}
+	}
+	return nil
+}
+
+// overrides returns the settings in which n differs from the cluster-wide settings in c, or nil if
+// there are none.
+func (n NodeConfig) overrides(c *Config) *NodeSettings {
+	defaults := c.defaultNodeConfig()
+	if n == defaults || n == (NodeConfig{}) {
+		return nil
+	}
+	return &NodeSettings{
+		Rules:     diffRules(n.Rules, defaults.Rules),
+		Params:    diffParams(n.Rules, defaults.Rules),
+		Election:  unlessDefault([2]int64{defaults.ElectionMin, defaults.ElectionMax}, [2]int64{n.ElectionMin, n.ElectionMax}),
+		Heartbeat: unlessDefault(defaults.Heartbeat, n.Heartbeat),
+		Clock:     unlessDefault(defaults.ClockPerMille, n.ClockPerMille),
+	}
+}
+
+// describeOverrides formats the node's overrides as a comma-separated list, or returns "" if there
+// are none. The text is stored in the journal and parsed by the front end, so its format must not
+// change.
+func (n NodeConfig) describeOverrides(c *Config) string {
+	s := n.overrides(c)
+	if s == nil {
+		return ""
+	}
+	var parts []string
+	add := func(format string, values ...any) { parts = append(parts, fmt.Sprintf(format, values...)) }
+	for _, rule := range raft.RuleList {
+		if on, overridden := s.Rules[rule.Name]; overridden {
+			add("%s %s", rule.Name, map[bool]string{true: "on", false: "off"}[on])
+		}
+	}
+	for i, n := range s.Fields() {
+		if *n != nil {
+			add("%s %d", raft.Params[i].Name, **n)
+		}
+	}
+	if e := s.Election; e != nil && e[0] == e[1] {
+		add("election timeout %d ms", e[0])
+	} else if e != nil {
+		add("election timeout %d to %d ms", e[0], e[1])
+	}
+	if s.Heartbeat != nil {
+		add("heartbeat every %d ms", *s.Heartbeat)
+	}
+	if s.Clock != nil {
+		add("clock at %d ‰", *s.Clock)
+	}
+	return strings.Join(parts, ", ")
+}
+
+// toClusterTime converts ms milliseconds on the node's clock to cluster time. The result is at
+// least 1 ms for a clock that runs fast.
+func (n *NodeConfig) toClusterTime(ms int64) int64 {
+	if n.ClockPerMille == 1000 {
+		return ms
+	}
+	return max(1, ms*1000/n.ClockPerMille)
+}

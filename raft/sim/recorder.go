@@ -1,0 +1,233 @@
+package sim
+
+import (
+	"raftplay/raft"
+	"raftplay/raft/engine"
+	"raftplay/raft/trace"
+)
+
+// event is the simulator's partial description of an event. The recorder completes it with the
+// state changes that it detects.
+type event struct {
+	kind    trace.Kind
+	node    raft.NodeID
+	message trace.MessageID
+	cause   int          // cause is the Seq of the event that enabled this event.
+	change  trace.Change // change is the change to the message, if change.Field is nonzero.
+	extra   *eventExtra  // extra holds the optional parts of the event and may be nil.
+}
+
+// eventExtra holds the parts that only some events have.
+type eventExtra struct {
+	created []trace.Message
+	notes   []raft.Note
+	links   []trace.Link
+	text    string
+}
+
+// recorder appends events to a journal. It derives each event's changes by comparing the affected
+// node with the journal's latest state.
+type recorder struct {
+	journal *trace.Journal
+	onEvent func(*trace.Event) // onEvent, if not nil, is called after each event is appended.
+
+	// These scratch buffers are reused for every event.
+	changes []trace.Change
+	writes  []trace.Write
+	notes   trace.Notes
+}
+
+// record assigns the next Seq to e, appends it to the journal if there is one, and returns the Seq.
+// The caller must already have applied the event's effects to the cluster.
+func (c *Cluster) record(e event) int {
+	c.seq++
+	if c.recorder != nil {
+		c.recorder.record(c, &e)
+	}
+	c.stepped = false
+	return c.seq
+}
+
+func (r *recorder) record(c *Cluster, from *event) {
+	e := trace.Event{
+		Seq: c.seq, Time: c.now, Kind: from.kind, Node: from.node, Message: from.message,
+		Cause: from.cause, Action: c.action, Move: c.move, Unrecorded: c.unrecorded,
+	}
+	if more := from.extra; more != nil {
+		r.notes = r.notes.Reset(more.notes)
+		e.Created, e.Links, e.Notes, e.Text = more.created, more.links, r.notes, more.text
+	}
+	r.changes = r.changes[:0]
+	if from.change.Field != 0 {
+		r.changes = append(r.changes, from.change)
+	}
+	r.addChange(trace.Timers, r.journal.Last().Running != c.timersRunning, boolToUint(c.timersRunning))
+	var log []raft.Entry // log holds the node's entries if the event changed them.
+	if from.node != raft.None && !from.node.IsClient() && from.kind != trace.Send {
+		log = r.diffNode(c, &e)
+	}
+	e.Changes = r.changes
+	r.journal.AppendWithLog(&e, log)
+	if r.onEvent != nil {
+		copied := e // Pass a copy, so that e does not escape to the heap when onEvent is nil.
+		r.onEvent(&copied)
+	}
+}
+
+// diffNode adds to e every difference between e's node and the journal's latest state. It returns
+// the node's log entries if they changed. The node's Raft state is compared only if the node
+// processed an input.
+func (r *recorder) diffNode(c *Cluster, e *trace.Event) (log []raft.Entry) {
+	nodes := r.journal.Last().Nodes
+	if int(e.Node) == len(nodes) { // The node is new, so the journal has no state for it yet.
+		nodes = append(nodes[:len(nodes):len(nodes)], trace.NodeState{})
+	}
+	before, up := &nodes[e.Node], c.up.Has(e.Node)
+	r.addChange(trace.Up, before.Up != up, boolToUint(up))
+	pauseState := c.pauseState(e.Node)
+	r.addChange(trace.Paused, before.Paused != pauseState, uint64(pauseState))
+	var after engine.Observation
+	if c.stepped {
+		after = c.nodes[e.Node].Observe()
+		r.diffRole(before, &after)
+		e.Entries = r.diffLog(&before.Log, &after)
+		r.diffProgress(before, &after)
+		r.diffMembershipAndDisk(before, &after)
+		if after.Changed != 0 {
+			log = after.Log.Entries
+		}
+	}
+	r.addChange(trace.ElectionDue, before.ElectionDue != c.electionDue[e.Node], uint64(c.electionDue[e.Node]))
+	r.addChange(trace.HeartbeatDue, before.HeartbeatDue != c.heartbeatDue[e.Node], uint64(c.heartbeatDue[e.Node]))
+	r.addChange(trace.DiskDue, before.DiskDue != c.diskDue[e.Node], uint64(c.diskDue[e.Node]))
+	if c.stepped {
+		r.addChange(trace.StateMachineEmptied, len(after.Pairs) == 0 && len(before.StateMachine) > 0, 1)
+		r.addChange(trace.ResponsesEmptied, len(after.Responses) == 0 && len(before.Responses) > 0, 1)
+		r.writes = r.writes[:0]
+		if len(after.Pairs) > 0 {
+			r.writes = appendPairDiff(r.writes, before.StateMachine, after.Pairs)
+		}
+		if len(after.Responses) > 0 {
+			r.writes = appendResponseDiff(r.writes, before.Responses, after.Responses, after.ResponsesEvicted)
+		}
+		e.Writes = r.writes
+	}
+	return log
+}
+
+// addChange appends the new value of field f to the event's changes if changed is true.
+func (r *recorder) addChange(f trace.Field, changed bool, value uint64) {
+	if changed {
+		r.changes = append(r.changes, trace.Change{Field: f, Value: value})
+	}
+}
+
+func (r *recorder) diffRole(before *trace.NodeState, after *engine.Observation) {
+	r.addChange(trace.Role, before.Role != after.Role, uint64(after.Role))
+	r.addChange(trace.CurrentTerm, before.CurrentTerm != after.CurrentTerm, uint64(after.CurrentTerm))
+	r.addChange(trace.VotedFor, before.VotedFor != after.VotedFor, uint64(after.VotedFor))
+	r.addChange(trace.Leader, before.Leader != after.Leader, uint64(after.Leader))
+}
+
+// diffLog records snapshot changes and log truncation, and returns the newly appended entries.
+func (r *recorder) diffLog(before *trace.Log, after *engine.Observation) []raft.Entry {
+	last := before.LastIndex()
+	if covered := after.Log.SnapshotIndex; covered != before.SnapshotIndex {
+		r.addChange(trace.SnapshotIndex, true, uint64(covered))
+		r.addChange(trace.SnapshotTerm, true, uint64(after.Log.SnapshotTerm))
+		r.addChange(trace.SnapshotDigest, true, after.Log.SnapshotDigest)
+		if covered < before.SnapshotIndex || covered > last {
+			last = covered // The snapshot replaces the whole log.
+		}
+	}
+	if after.Changed == 0 {
+		return nil
+	}
+	retained := min(max(after.Changed-1, after.Log.SnapshotIndex), last)
+	r.addChange(trace.LastLogIndex, retained < last, uint64(retained))
+	return after.Log.From(retained + 1)
+}
+
+func (r *recorder) diffProgress(before *trace.NodeState, after *engine.Observation) {
+	r.addChange(trace.CommitIndex, before.CommitIndex != after.CommitIndex, uint64(after.CommitIndex))
+	r.addChange(trace.LastApplied, before.LastApplied != after.LastApplied, uint64(after.LastApplied))
+	r.addChange(trace.ContactUntil, before.ContactUntil != after.ContactUntil, uint64(after.ContactUntil))
+	r.addChange(trace.Granted, before.Granted != after.Granted, uint64(after.Granted))
+	r.addChange(trace.Rejected, before.Rejected != after.Rejected, uint64(after.Rejected))
+	r.addChange(trace.Active, before.Active != after.Active, uint64(after.Active))
+	if before.Role != raft.Leader && after.Role != raft.Leader {
+		return
+	}
+	for id := range after.Progress {
+		a, b, peer := &before.Progress[id], &after.Progress[id], raft.NodeID(id)
+		if a.NextIndex != b.NextIndex {
+			r.changes = append(r.changes, trace.Change{Field: trace.NextIndex, Peer: peer, Value: uint64(b.NextIndex)})
+		}
+		if a.MatchIndex != b.MatchIndex {
+			r.changes = append(r.changes, trace.Change{Field: trace.MatchIndex, Peer: peer, Value: uint64(b.MatchIndex)})
+		}
+	}
+}
+
+// diffMembershipAndDisk records changes to the node's configuration, learners, transfer target,
+// lease and disk state.
+func (r *recorder) diffMembershipAndDisk(before *trace.NodeState, after *engine.Observation) {
+	if before.Configuration != after.Configuration {
+		r.addChange(trace.Voters, before.Configuration.Voters != after.Configuration.Voters, uint64(after.Configuration.Voters))
+		r.addChange(trace.OldVoters, before.Configuration.Old != after.Configuration.Old, uint64(after.Configuration.Old))
+	}
+	r.addChange(trace.Joining, before.Joining != after.Joining, uint64(after.Joining))
+	r.addChange(trace.Target, before.Target != after.Target, uint64(after.Target))
+	r.addChange(trace.LeaseUntil, before.LeaseUntil != after.LeaseUntil, uint64(after.LeaseUntil))
+	if before.Disk != after.Disk {
+		r.addChange(trace.Writes, before.Disk.Writes != after.Disk.Writes, uint64(after.Disk.Writes))
+		r.addChange(trace.DiskTerm, before.Disk.Term != after.Disk.Term, uint64(after.Disk.Term))
+		r.addChange(trace.DiskVote, before.Disk.VotedFor != after.Disk.VotedFor, uint64(after.Disk.VotedFor))
+		r.addChange(trace.DiskLast, before.Disk.LastIndex != after.Disk.LastIndex, uint64(after.Disk.LastIndex))
+	}
+}
+
+// appendPairDiff appends to out the writes that turn the state machine old into now. The inputs and
+// the writes are sorted by key.
+func appendPairDiff(out []trace.Write, old, now []raft.Pair) []trace.Write {
+	for len(old) > 0 || len(now) > 0 {
+		switch {
+		case len(now) == 0 || len(old) > 0 && old[0].Key < now[0].Key:
+			out, old = append(out, trace.Write{Key: old[0].Key, Deleted: true}), old[1:]
+		case len(old) == 0 || now[0].Key < old[0].Key:
+			out, now = append(out, trace.Write{Key: now[0].Key, Value: now[0].Value}), now[1:]
+		default:
+			if old[0] != now[0] {
+				out = append(out, trace.Write{Key: now[0].Key, Value: now[0].Value})
+			}
+			old, now = old[1:], now[1:]
+		}
+	}
+	return out
+}
+
+// appendResponseDiff appends to out the insertions and deletions that turn the response cache
+// before into after. evicted reports whether the node has evicted any responses.
+func appendResponseDiff(out []trace.Write, before, after []raft.CachedResponse, evicted bool) []trace.Write {
+	if n := len(before); !evicted && n <= len(after) && (n == 0 || after[n-1] == before[n-1]) { // In the common case, responses were only appended.
+		before, after = nil, after[n:]
+	}
+	for len(before) > 0 || len(after) > 0 {
+		switch {
+		case len(after) == 0 || len(before) > 0 && before[0].Serial < after[0].Serial:
+			out, before = append(out, trace.Write{Request: before[0].Serial, Deleted: true}), before[1:]
+		case len(before) == 0 || after[0].Serial < before[0].Serial:
+			out, after = append(out, trace.Write{Request: after[0].Serial, Value: after[0].Result}), after[1:]
+		default:
+			before, after = before[1:], after[1:]
+		}
+	}
+	return out
+}
+
+func boolToUint(b bool) uint64 {
+	if b {
+		return 1
+	}
+	return 0
+}

@@ -1,0 +1,168 @@
+package trace
+
+import (
+	"sort"
+
+	"raftplay/raft"
+)
+
+// eventsPerPage is the number of event headers in one page.
+const eventsPerPage = 128
+
+// eventStorage stores a journal's events compactly. The fixed-size part of each event is a header
+// in a page. The variable-size parts are consecutive ranges of lists that all events share.
+type eventStorage struct {
+	pages   []*page // Every page except the last is full.
+	changes chunkedList[Change]
+	notes   chunkedList[uint64]  // notes holds the packed words of every event's [Notes].
+	texts   []string             // texts holds the strings of free-text notes.
+	created chunkedList[Message] // created holds every message, in ID order.
+	writes  chunkedList[Write]
+	entries chunkedList[[]raft.Entry] // entries has one element for each event that appends log entries.
+	extras  []eventExtra              // extras is sorted by Seq.
+}
+
+// These are the maximum chunk lengths of the shared lists. Each full chunk fits in about 8192
+// bytes, including the allocator's header.
+const (
+	changesPerChunk   = 512
+	noteWordsPerChunk = 1024
+	messagesPerChunk  = 511
+	writesPerChunk    = 204
+	entriesPerChunk   = 341
+)
+
+// page holds the headers of up to eventsPerPage consecutive events.
+type page struct {
+	headers    []eventHeader
+	start      listOffsets // start holds the length of each list before the page's first event.
+	chunkHints listOffsets // chunkHints holds the index of each list's last chunk when the page was created.
+}
+
+// eventHeader holds the fixed-size fields of an event and the offsets at which its ranges of the
+// shared lists end. Each range starts where the previous event's range ends.
+type eventHeader struct {
+	time                 int64
+	message              MessageID
+	cause, action, move  uint32
+	kind                 Kind
+	node                 raft.NodeID
+	unrecorded, hasExtra bool
+	listOffsets
+}
+
+// listOffsets holds one position for each of the shared lists.
+type listOffsets struct{ changes, notes, created, writes, entries uint32 }
+
+// eventExtra holds the link changes and the text, which few events have.
+type eventExtra struct {
+	seq   int
+	links []Link
+	text  string
+}
+
+// add appends an event. It copies the contents of the event's slices, except for Entries, which it
+// shares.
+func (r *eventStorage) add(e *Event) {
+	p := r.pageFor(e.Seq)
+	if len(e.Changes) > 0 {
+		r.changes.add(e.Changes, changesPerChunk)
+	}
+	if !e.Notes.Empty() {
+		r.addNotes(e.Notes)
+	}
+	if len(e.Created) > 0 {
+		r.created.add(e.Created, messagesPerChunk)
+	}
+	if len(e.Writes) > 0 {
+		r.writes.add(e.Writes, writesPerChunk)
+	}
+	if len(e.Entries) > 0 {
+		r.entries.add([][]raft.Entry{e.Entries}, entriesPerChunk)
+	}
+	hasExtra := len(e.Links) > 0 || e.Text != ""
+	if hasExtra {
+		r.extras = append(r.extras, eventExtra{e.Seq, append([]Link(nil), e.Links...), e.Text})
+	}
+	p.headers = append(p.headers, eventHeader{
+		time: e.Time, message: e.Message, cause: uint32(e.Cause), action: uint32(e.Action), move: uint32(e.Move),
+		kind: e.Kind, node: e.Node, unrecorded: e.Unrecorded, hasExtra: hasExtra, listOffsets: r.listLengths(),
+	})
+}
+
+// addNotes appends an event's notes and rewrites their text indexes to refer to r.texts.
+func (r *eventStorage) addNotes(notes Notes) {
+	if len(notes.texts) > 0 {
+		notes = notes.rebase(r.texts)
+		r.texts = notes.texts
+	}
+	r.notes.add(notes.words, noteWordsPerChunk)
+}
+
+// pageFor returns the page for the next event, whose Seq is seq. It starts a new page if the last
+// one is full.
+func (r *eventStorage) pageFor(seq int) *page {
+	if (seq-1)%eventsPerPage == 0 {
+		p := &page{start: r.listLengths(), chunkHints: listOffsets{r.changes.lastChunk(), r.notes.lastChunk(), r.created.lastChunk(), r.writes.lastChunk(), r.entries.lastChunk()}}
+		if seq > 1 { // The first page grows on demand, so that a short journal stays small.
+			p.headers = make([]eventHeader, 0, eventsPerPage)
+		}
+		r.pages = append(r.pages, p)
+	}
+	return r.pages[len(r.pages)-1]
+}
+
+func (r *eventStorage) listLengths() listOffsets {
+	return listOffsets{r.changes.length, r.notes.length, r.created.length, r.writes.length, r.entries.length}
+}
+
+// read fills in the event whose Seq is e.Seq. The event's slices share memory with the storage.
+func (r *eventStorage) read(e *Event) {
+	p, i := r.pages[(e.Seq-1)/eventsPerPage], (e.Seq-1)%eventsPerPage
+	from, to, hints := &p.start, &p.headers[i], &p.chunkHints
+	if i > 0 {
+		from = &p.headers[i-1].listOffsets
+	}
+	e.Time, e.Kind, e.Node, e.Message = to.time, to.kind, to.node, to.message
+	e.Cause, e.Action, e.Move, e.Unrecorded = int(to.cause), int(to.action), int(to.move), to.unrecorded
+	e.Changes = r.changes.slice(from.changes, to.changes, hints.changes)
+	e.Notes = Notes{r.notes.slice(from.notes, to.notes, hints.notes), r.texts}
+	e.Created = r.created.slice(from.created, to.created, hints.created)
+	e.Writes = r.writes.slice(from.writes, to.writes, hints.writes)
+	if to.entries > from.entries {
+		e.Entries = r.entries.slice(from.entries, to.entries, hints.entries)[0]
+	}
+	if to.hasExtra {
+		k := r.countExtras(e.Seq) - 1
+		e.Links, e.Text = r.extras[k].links, r.extras[k].text
+	}
+}
+
+// countExtras returns the number of events through seq that have an eventExtra.
+func (r *eventStorage) countExtras(seq int) int {
+	return sort.Search(len(r.extras), func(k int) bool { return r.extras[k].seq > seq })
+}
+
+// message returns the message with the given ID, which must exist.
+func (r *eventStorage) message(id MessageID) Message {
+	at := uint32(id - 1)
+	k := sort.Search(len(r.created.offsets), func(k int) bool { return r.created.offsets[k] > at }) - 1
+	return r.created.chunks[k][at-r.created.offsets[k]]
+}
+
+// prefix returns a storage of the first n events. Appending to the result does not affect r.
+func (r *eventStorage) prefix(n int) eventStorage {
+	p := eventStorage{pages: append([]*page(nil), r.pages[:(n+eventsPerPage-1)/eventsPerPage]...)}
+	if n == 0 {
+		return p
+	}
+	last := &p.pages[len(p.pages)-1]
+	rest := n - (len(p.pages)-1)*eventsPerPage
+	*last = &page{(*last).headers[:rest:rest], (*last).start, (*last).chunkHints} // Copy the last page, because the branch appends different events to it.
+	end := &(*last).headers[rest-1]
+	p.changes, p.notes, p.created = r.changes.prefix(end.changes), r.notes.prefix(end.notes), r.created.prefix(end.created)
+	p.writes, p.entries = r.writes.prefix(end.writes), r.entries.prefix(end.entries)
+	numExtras := r.countExtras(n)
+	p.extras, p.texts = r.extras[:numExtras:numExtras], r.texts[:len(r.texts):len(r.texts)]
+	return p
+}
