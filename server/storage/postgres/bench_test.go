@@ -10,8 +10,8 @@ import (
 	"raftplay/server/storage/storagetest"
 )
 
-// What an append costs, by how many servers there are, each of which hears of the others, and how many sessions append at once; and
-// what it would cost if nobody was told.
+// BenchmarkAppend measures the cost of an append for different numbers of replicas and concurrent
+// sessions. One case disables notifications to show their cost.
 func BenchmarkAppend(b *testing.B) {
 	server := postgrestest.Start(b)
 	server.Stop()
@@ -19,33 +19,33 @@ func BenchmarkAppend(b *testing.B) {
 		b.Fatal(err)
 	}
 	for _, c := range []struct {
-		name    string
-		servers int
-		silent  bool
-	}{{"one server, nobody told", 1, true}, {"one server", 1, false}, {"three servers", 3, false}} {
+		name     string
+		replicas int
+		silent   bool
+	}{{"one replica without notifications", 1, true}, {"one replica", 1, false}, {"three replicas", 3, false}} {
 		for _, sessions := range []int{1, 16, 256} {
 			b.Run(fmt.Sprintf("%s/%d", c.name, sessions), func(b *testing.B) {
-				address := server.Database(b)
+				address := server.CreateDatabase(b)
 				var stores []storage.Store
-				for range c.servers {
+				for range c.replicas {
 					s, err := postgres.Open(address, postgrestest.Password, 1<<30)
 					if err != nil {
 						b.Fatal(err)
 					}
 					defer s.Close()
-					listens := make(chan struct{}, 1)
+					listening := make(chan struct{}, 1)
 					s.Watch(func(id string) {
 						if id == "" {
-							listens <- struct{}{}
+							listening <- struct{}{}
 						}
 					})
-					<-listens
+					<-listening
 					stores = append(stores, s)
 				}
 				if c.silent {
-					server.Do(b, address, "CREATE OR REPLACE FUNCTION raftplay.tell(session bytea) RETURNS void LANGUAGE sql AS ''")
+					server.Exec(b, address, "CREATE OR REPLACE FUNCTION raftplay.tell(session bytea) RETURNS void LANGUAGE sql AS ''")
 				}
-				storagetest.Append(b, sessions, stores...)
+				storagetest.BenchmarkAppend(b, sessions, stores...)
 			})
 		}
 	}

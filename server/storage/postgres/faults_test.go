@@ -14,39 +14,40 @@ import (
 	"raftplay/server/storage/postgres/postgrestest"
 )
 
-// explains: whoever gives an address that does not do is told what is wrong with it, and what to do. No password is told.
-func explains(t *testing.T, server *postgrestest.Server) {
-	others, newer, fixed, good := server.Database(t), server.Database(t), server.Database(t), server.Database(t)
-	server.Do(t, others, "CREATE SCHEMA raftplay")
-	server.Do(t, good, "CREATE ROLE guest LOGIN PASSWORD 'guest'")
-	if err := opens(newer, postgrestest.Password); err != nil {
+// testOpenErrors checks that Open explains each kind of misconfiguration in one line that does not
+// contain the password.
+func testOpenErrors(t *testing.T, server *postgrestest.Server) {
+	foreign, newer, readOnly, good := server.CreateDatabase(t), server.CreateDatabase(t), server.CreateDatabase(t), server.CreateDatabase(t)
+	server.Exec(t, foreign, "CREATE SCHEMA raftplay")
+	server.Exec(t, good, "CREATE ROLE guest LOGIN PASSWORD 'guest'")
+	if err := openAndClose(newer, postgrestest.Password); err != nil {
 		t.Fatal(err)
 	}
-	server.Do(t, newer, "UPDATE raftplay.store SET version = 99")
-	server.Do(t, good, "ALTER DATABASE "+fixed[strings.Index(fixed, "/test")+1:strings.Index(fixed, "?")]+" SET default_transaction_read_only = on")
-	for _, c := range []struct{ address, password, why string }{
-		{"/var/lib/raftplay", "", "must be like postgres://USER@HOST:5432/DATABASE"},
-		{"mysql://db/raftplay", "", "must be like postgres://"},
-		{"postgres://me:secret@db/raftplay", "", "leave it out, and give it in the environment, as PGPASSWORD"},
-		{"postgres://db/raftplay?password=secret", "", "leave it out"},
-		{"postgres://db:port/raftplay", "", "cannot be read"},
+	server.Exec(t, newer, "UPDATE raftplay.store SET version = 99")
+	server.Exec(t, good, "ALTER DATABASE "+readOnly[strings.Index(readOnly, "/test")+1:strings.Index(readOnly, "?")]+" SET default_transaction_read_only = on")
+	for _, c := range []struct{ address, password, wantErr string }{
+		{"/var/lib/raftplay", "", "use the form postgres://USER@HOST:5432/DATABASE"},
+		{"mysql://db/raftplay", "", "use the form postgres://"},
+		{"postgres://me:secret@db/raftplay", "", "remove it and use PGPASSWORD"},
+		{"postgres://db/raftplay?password=secret", "", "contains a password"},
+		{"postgres://db:port/raftplay", "", "invalid PostgreSQL URL"},
 		{"postgres://db/raftplay?sslmode=perhaps", "secret", "sslmode is invalid"},
-		{"postgres://raftplay@/raftplay?host=/no/such/place", "secret", "PostgreSQL cannot be reached: see that it runs"},
-		{good, "secret", "give the right password"},
-		{server.Address("nothing"), postgrestest.Password, "PostgreSQL has no such database: make it with createdb"},
-		{strings.Replace(good, "raftplay@", "guest@", 1), "guest", "make it the database's owner"},
-		{others, postgrestest.Password, "give the servers a database of their own"},
-		{newer, postgrestest.Password, "written by a newer version of this program (99, this one knows 3)"},
-		{fixed, postgrestest.Password, "cannot be written to, because it is a standby"},
+		{"postgres://raftplay@/raftplay?host=/no/such/place", "secret", "cannot connect to PostgreSQL; check that it is running"},
+		{good, "secret", "authentication failed; check the password"},
+		{server.Address("nothing"), postgrestest.Password, "database does not exist; create it with createdb"},
+		{strings.Replace(good, "raftplay@", "guest@", 1), "guest", "make that user the owner of the database"},
+		{foreign, postgrestest.Password, "give Raftplay its own database"},
+		{newer, postgrestest.Password, "written by a newer version of Raftplay (schema version 99; this binary supports up to 3)"},
+		{readOnly, postgrestest.Password, "is read-only or a standby"},
 	} {
-		err := opens(c.address, c.password)
-		if err == nil || !strings.Contains(err.Error(), c.why) || strings.Contains(err.Error(), "secret") || strings.Contains(err.Error(), "\n") {
-			t.Errorf("%s: %v", c.address, err)
+		err := openAndClose(c.address, c.password)
+		if err == nil || !strings.Contains(err.Error(), c.wantErr) || strings.Contains(err.Error(), "secret") || strings.Contains(err.Error(), "\n") {
+			t.Errorf("Open(%q) returned %v", c.address, err)
 		}
 	}
 }
 
-func opens(address, password string) error {
+func openAndClose(address, password string) error {
 	s, err := postgres.Open(address, password, 1<<20)
 	if err != nil {
 		return err
@@ -54,10 +55,10 @@ func opens(address, password string) error {
 	return s.Close()
 }
 
-// restarts: PostgreSQL stops, and is killed, while many append. Each entry that a store has said it kept is there, once, and
-// whoever appends notices nothing but that it takes a little longer.
-func restarts(t *testing.T, server *postgrestest.Server) {
-	address := server.Database(t)
+// testRestarts stops and kills PostgreSQL during concurrent appends. No append may fail, and every
+// acknowledged entry must be stored exactly once.
+func testRestarts(t *testing.T, server *postgrestest.Server) {
+	address := server.CreateDatabase(t)
 	var stores []storage.Store
 	for range 2 {
 		s, err := postgres.Open(address, postgrestest.Password, 1<<30)
@@ -68,8 +69,8 @@ func restarts(t *testing.T, server *postgrestest.Server) {
 		stores = append(stores, s)
 	}
 	const writers = 8
-	over := make(chan struct{})
-	kept := make([]int, writers)
+	stop := make(chan struct{})
+	acknowledged := make([]int, writers)
 	var writing sync.WaitGroup
 	for i := range writers {
 		id := fmt.Sprint(i)
@@ -79,15 +80,15 @@ func restarts(t *testing.T, server *postgrestest.Server) {
 		writing.Go(func() {
 			for {
 				select {
-				case <-over:
+				case <-stop:
 					return
 				default:
 				}
-				if err := stores[i%2].Append(id, kept[i], fmt.Append(nil, kept[i])); err != nil {
-					t.Errorf("entry %d of session %d: %v", kept[i], i, err)
+				if err := stores[i%2].Append(id, acknowledged[i], fmt.Append(nil, acknowledged[i])); err != nil {
+					t.Errorf("entry %d of session %d: %v", acknowledged[i], i, err)
 					return
 				}
-				kept[i]++
+				acknowledged[i]++
 			}
 		})
 	}
@@ -100,13 +101,13 @@ func restarts(t *testing.T, server *postgrestest.Server) {
 		if err := server.Run(); err != nil {
 			t.Fatal(err)
 		}
-		if err := stores[1].Append("0", -1, nil); !errors.Is(err, storage.ErrConflict) { // it is back
+		if err := stores[1].Append("0", -1, nil); !errors.Is(err, storage.ErrConflict) { // the conflict shows that PostgreSQL is reachable again
 			t.Error(err)
 		}
 	}
-	close(over)
+	close(stop)
 	writing.Wait()
-	for i, n := range kept {
+	for i, n := range acknowledged {
 		_, entries, err := stores[0].Read(fmt.Sprint(i), 0)
 		if err != nil || len(entries) != n || n == 0 {
 			t.Errorf("session %d has %d entries, want %d: %v", i, len(entries), n, err)
@@ -119,37 +120,39 @@ func restarts(t *testing.T, server *postgrestest.Server) {
 	}
 }
 
-// isAway: while PostgreSQL is away for long, a store says so. When it is back, all goes on.
-func isAway(t *testing.T, server *postgrestest.Server) {
-	s, err := postgres.Open(server.Database(t), postgrestest.Password, 1<<20)
+// testOutage checks that the store reports a long PostgreSQL outage and recovers when the outage
+// ends.
+func testOutage(t *testing.T, server *postgrestest.Server) {
+	s, err := postgres.Open(server.CreateDatabase(t), postgrestest.Password, 1<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	if err := errors.Join(s.Create("a", "", nil), s.Away()); err != nil {
+	if err := errors.Join(s.Create("a", "", nil), s.Health()); err != nil {
 		t.Fatal(err)
 	}
 	server.Stop()
-	if err := s.Append("a", 0, nil); !errors.Is(err, storage.ErrAway) && !errors.Is(err, storage.ErrUnsure) || !strings.Contains(err.Error(), "see that it runs") {
-		t.Errorf("it is away: %v", err)
+	if err := s.Append("a", 0, nil); !errors.Is(err, storage.ErrUnavailable) && !errors.Is(err, storage.ErrAmbiguousCommit) || !strings.Contains(err.Error(), "check that it is running") {
+		t.Errorf("first Append during the outage returned %v, want ErrUnavailable or ErrAmbiguousCommit with a hint", err)
 	}
 	_, _, read := s.Read("a", 0)
-	for _, err := range []error{s.Append("a", 0, nil), read, s.Away()} {
-		if !errors.Is(err, storage.ErrAway) {
-			t.Errorf("it is still away: %v", err)
+	for _, err := range []error{s.Append("a", 0, nil), read, s.Health()} {
+		if !errors.Is(err, storage.ErrUnavailable) {
+			t.Errorf("later call during the outage returned %v, want ErrUnavailable", err)
 		}
 	}
 	if err := server.Run(); err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(s.Append("a", 0, nil), s.Away()); err != nil {
-		t.Errorf("it is back: %v", err)
+	if err := errors.Join(s.Append("a", 0, nil), s.Health()); err != nil {
+		t.Errorf("after the outage: %v", err)
 	}
 }
 
-// forgets: what servers tell each other is soon nobody's any more, and then it is gone.
-func forgets(t *testing.T, server *postgrestest.Server) {
-	address := server.Database(t)
+// testPresenceExpiry checks that a presence record becomes invisible after PresenceTTL and that
+// Prune then deletes it.
+func testPresenceExpiry(t *testing.T, server *postgrestest.Server) {
+	address := server.CreateDatabase(t)
 	var stores [2]storage.Store
 	for i := range stores {
 		s, err := postgres.Open(address, postgrestest.Password, 1<<20)
@@ -159,31 +162,32 @@ func forgets(t *testing.T, server *postgrestest.Server) {
 		defer s.Close()
 		stores[i] = s
 	}
-	others := func(want int) {
+	checkPeers := func(want int) {
 		t.Helper()
-		if told, err := stores[1].Meet("class", nil); err != nil || len(told) != want {
-			t.Errorf("%d others are there, want %d: %v", len(told), want, err)
+		if records, err := stores[1].ExchangePresence("class", nil); err != nil || len(records) != want {
+			t.Errorf("got %d presence records, want %d: %v", len(records), want, err)
 		}
 	}
-	if _, err := stores[0].Meet("class", []byte("here")); err != nil {
+	if _, err := stores[0].ExchangePresence("class", []byte("here")); err != nil {
 		t.Fatal(err)
 	}
-	others(1)
-	server.Do(t, address, "UPDATE raftplay.news SET told = told - interval '5 s'")
-	others(0)
+	checkPeers(1)
+	server.Exec(t, address, "UPDATE raftplay.news SET told = told - interval '5 s'")
+	checkPeers(0)
 	if _, err := stores[0].Prune(time.Hour); err != nil {
 		t.Error(err)
 	}
-	server.Do(t, address, "DO $$ BEGIN ASSERT (SELECT count(*) FROM raftplay.news) = 1; END $$")
+	server.Exec(t, address, "DO $$ BEGIN ASSERT (SELECT count(*) FROM raftplay.news) = 1; END $$")
 }
 
-// startsAtOnce: of several servers that find an empty database, one makes what is missing, and the others wait for it.
-func startsAtOnce(t *testing.T, server *postgrestest.Server) {
-	address := server.Database(t)
+// testConcurrentOpen checks that several replicas can open an empty database at once. One replica
+// creates the schema while the others wait.
+func testConcurrentOpen(t *testing.T, server *postgrestest.Server) {
+	address := server.CreateDatabase(t)
 	var starting sync.WaitGroup
 	for range 5 {
 		starting.Go(func() {
-			if err := opens(address, postgrestest.Password); err != nil {
+			if err := openAndClose(address, postgrestest.Password); err != nil {
 				t.Error(err)
 			}
 		})
@@ -191,25 +195,26 @@ func startsAtOnce(t *testing.T, server *postgrestest.Server) {
 	starting.Wait()
 }
 
-// comesFrom1: servers bring a database of the first version up to date, while one of that version goes on with it.
-func comesFrom1(t *testing.T, server *postgrestest.Server) {
-	address := server.Database(t)
-	first, err := os.ReadFile("schema1.sql")
+// testMigrationFromV1 checks that Open migrates a version 1 database, and that the calls of a
+// version 1 replica still work afterward.
+func testMigrationFromV1(t *testing.T, server *postgrestest.Server) {
+	address := server.CreateDatabase(t)
+	schemaV1, err := os.ReadFile("schema1.sql")
 	if err != nil {
 		t.Fatal(err)
 	}
-	server.Do(t, address, string(first))
-	server.Do(t, address, "SELECT raftplay.create_session('a', '', 'head', 1, 1000000)")
+	server.Exec(t, address, string(schemaV1))
+	server.Exec(t, address, "SELECT raftplay.create_session('a', '', 'head', 1, 1000000)")
 	s, err := postgres.Open(address, postgrestest.Password, 1<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	server.Do(t, address, "SELECT raftplay.append('a', 0, 'one', 2, 1000000)")
+	server.Exec(t, address, "SELECT raftplay.append('a', 0, 'one', 2, 1000000)")
 	if _, entries, err := s.Read("a", 0); err != nil || len(entries) != 1 {
-		t.Errorf("%q: %v", entries, err)
+		t.Errorf("Read() = %q, %v; want one entry", entries, err)
 	}
-	if _, err := s.Meet("a", nil); err != nil {
+	if _, err := s.ExchangePresence("a", nil); err != nil {
 		t.Error(err)
 	}
 }

@@ -1,7 +1,8 @@
-// Package postgres keeps sessions and blobs in PostgreSQL, for several servers at once.
+// Package postgres implements [storage.Store] on a PostgreSQL database that several replicas can
+// share. Call [Open] to connect and to create or migrate the schema.
 //
-// [Open] returns a [storage.Store]. What is done to what is kept stands in the files schema….sql, as functions
-// of the database: each call is one statement, so no server ever holds a lock while it thinks.
+// The write logic is in database functions, which the schema*.sql files define. Each write is a
+// single statement, so no replica holds a lock across a network round trip.
 package postgres
 
 import (
@@ -13,50 +14,50 @@ import (
 	"raftplay/server/storage"
 )
 
-// store is a storage.Store. One goroutine writes: whatever waits for it when it begins a transaction
-// shares that transaction, and so the wait for the disk. Whoever reads does so by itself.
+// store implements [storage.Store]. A single writer goroutine sends all waiting writes in one
+// transaction, so that they share a disk sync (group commit). Reads use the connection pool
+// directly.
 type store struct {
-	pool  *pgxpool.Pool
-	name  string // of this store among all that use the database
-	most  int64  // bytes
-	jobs  chan *job
-	over  context.Context // ends when the store is closed
-	end   context.CancelFunc
-	wrote chan struct{} // closed when the goroutine that writes has ended
-	reach reach
+	pool         *pgxpool.Pool
+	replicaName  string // unique application_name of this replica
+	maxBytes     int64  // capacity of the store
+	jobs         chan *job
+	lifetime     context.Context // canceled when the store is closed
+	stop         context.CancelFunc
+	writerDone   chan struct{} // closed when the writer goroutine has exited
+	availability availability
 }
 
-// Open opens the store in a database, and makes there what is missing. address is
-// postgres://USER@HOST:PORT/DATABASE, with the settings that libpq knows; all that it does not
-// say comes from the environment and the files that libpq reads. password, if there is
-// one, goes before those. most is how many bytes may be kept: half of them at most are
-// blobs. The error says what is wrong, and never the password.
-func Open(address, password string, most int64) (storage.Store, error) {
-	config, err := configOf(address, password)
+// Open connects to a database and creates or migrates the schema. address has the form
+// postgres://USER@HOST:PORT/DATABASE and accepts libpq's parameters. Settings that it omits come
+// from libpq's environment variables and files, and a non-empty password overrides those. maxBytes
+// is the store's capacity, of which blobs may use at most half. Errors never contain the password.
+func Open(address, password string, maxBytes int64) (storage.Store, error) {
+	config, err := parseConfig(address, password)
 	if err != nil {
 		return nil, err
 	}
-	over, end := context.WithCancel(context.Background())
-	s := &store{name: config.ConnConfig.RuntimeParams["application_name"], most: most, jobs: make(chan *job), over: over, end: end, wrote: make(chan struct{})}
-	if s.pool, err = pgxpool.NewWithConfig(over, config); err != nil {
-		end()
+	lifetime, stop := context.WithCancel(context.Background())
+	s := &store{replicaName: config.ConnConfig.RuntimeParams["application_name"], maxBytes: maxBytes, jobs: make(chan *job), lifetime: lifetime, stop: stop, writerDone: make(chan struct{})}
+	if s.pool, err = pgxpool.NewWithConfig(lifetime, config); err != nil {
+		stop()
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(over, time.Minute)
+	ctx, cancel := context.WithTimeout(lifetime, time.Minute)
 	defer cancel()
-	if err := s.prepare(ctx); err != nil {
-		end()
+	if err := s.initialize(ctx); err != nil {
+		stop()
 		s.pool.Close()
-		return nil, explain(err)
+		return nil, explainError(err)
 	}
-	go s.serve()
+	go s.writeLoop()
 	return s, nil
 }
 
-// Close ends the store. What was asked for before is done.
+// Close implements [storage.Store]. It waits for writes that are already in progress.
 func (s *store) Close() error {
-	s.end()
-	<-s.wrote
-	s.pool.Close() // which waits for those who read
+	s.stop()
+	<-s.writerDone
+	s.pool.Close() // waits for reads in progress
 	return nil
 }

@@ -10,17 +10,18 @@ import (
 	"raftplay/server/storage"
 )
 
-// look reads something, while the store is open.
-func (s *store) look(read func(context.Context) error) error {
-	if s.over.Err() != nil {
+// runRead calls read with retries, or returns ErrClosed if the store is closed.
+func (s *store) runRead(read func(context.Context) error) error {
+	if s.lifetime.Err() != nil {
 		return storage.ErrClosed
 	}
-	return s.again(s.over, read)
+	return s.withRetry(s.lifetime, read)
 }
 
-// readSession finds what there is of a session from a place on: its record, and its entries, each with whether it adds up with the
-// one before. There is at least one row.
-const readSession = `
+// readSessionSQL selects a session's record joined with its entries from index $2 on. Each row says
+// whether the entry's checksum follows from the previous row's. The query always returns at least
+// one row.
+const readSessionSQL = `
 SELECT s.entries, s.sum, e.at, CASE WHEN e.at >= $3 OR e.at < 0 THEN e.entry END, e.sum,
 	e.sum = raftplay.chain(lag(e.sum, 1, '') OVER (ORDER BY e.at), e.session, e.at, e.entry)
 FROM (SELECT $1::bytea AS id) AS asked
@@ -28,62 +29,62 @@ LEFT JOIN raftplay.sessions AS s ON s.id = asked.id
 LEFT JOIN raftplay.entries AS e ON e.session = asked.id AND e.at >= $2
 ORDER BY e.at`
 
-// Read returns a session's head, or its entries without the first from.
+// Read implements [storage.Store].
 func (s *store) Read(id string, from int) (head []byte, entries [][]byte, err error) {
-	var r *reader
-	err = s.look(func(ctx context.Context) error {
-		r = &reader{from: from, next: from - 1} // the one before tells what the first has to add up with
-		rows, err := s.pool.Query(ctx, readSession, []byte(id), r.next, from)
+	var r *sessionReader
+	err = s.runRead(func(ctx context.Context) error {
+		r = &sessionReader{from: from, next: from - 1} // start one entry early, because the checksum chain needs the preceding checksum
+		rows, err := s.pool.Query(ctx, readSessionSQL, []byte(id), r.next, from)
 		if err != nil {
 			return err
 		}
-		_, err = pgx.ForEachRow(rows, []any{&r.kept, &r.last, &r.at, &r.entry, &r.sum, &r.fits}, r.take)
+		_, err = pgx.ForEachRow(rows, []any{&r.recordedEntries, &r.recordedSum, &r.index, &r.entry, &r.sum, &r.sumValid}, r.addRow)
 		return err
 	})
 	if err == nil {
-		err = r.verdict()
+		err = r.finalError()
 	}
-	if errors.As(err, new(*storage.Damage)) || err == nil {
+	if errors.As(err, new(*storage.CorruptionError)) || err == nil {
 		return r.head, r.entries, err
 	}
-	return nil, nil, damageOr(err)
+	return nil, nil, translateError(err)
 }
 
-// reader takes what is there of a session, up to where it is damaged.
-type reader struct {
-	// The row that is read. All is nil that is not there.
-	kept  *int   // entries, as the session's record says
-	last  []byte // sum of the last one, as it says
-	at    *int
-	entry []byte
-	sum   []byte
-	fits  *bool
+// sessionReader collects a session's entries up to the first corrupt entry.
+type sessionReader struct {
+	// These fields hold the current row. A NULL column is nil.
+	recordedEntries *int   // entry count in the session's record
+	recordedSum     []byte // checksum of the last entry, according to the session's record
+	index           *int
+	entry           []byte
+	sum             []byte
+	sumValid        *bool
 
-	from    int
-	next    int    // where the next one must be
-	before  []byte // sum of the last one that was whole
-	there   int    // entries, whole or not
-	broken  bool
-	head    []byte
-	entries [][]byte
+	from     int
+	next     int    // expected index of the next row
+	prevSum  []byte // checksum of the last intact entry
+	rowCount int    // number of entries found, whether intact or not
+	corrupt  bool
+	head     []byte
+	entries  [][]byte
 }
 
-// take takes the row that was read.
-func (r *reader) take() error {
-	if r.at == nil {
+// addRow verifies the current row and adds its head or entry to the result.
+func (r *sessionReader) addRow() error {
+	if r.index == nil {
 		return nil
 	}
-	at := *r.at
-	if at >= r.from {
-		r.there++
+	index := *r.index
+	if index >= r.from {
+		r.rowCount++
 	}
-	first := at == r.from-1
-	if r.broken = r.broken || at != r.next || !*r.fits && (at < 0 || !first); r.broken {
+	first := index == r.from-1
+	if r.corrupt = r.corrupt || index != r.next || !*r.sumValid && (index < 0 || !first); r.corrupt {
 		return nil
 	}
-	r.next, r.before = at+1, r.sum
+	r.next, r.prevSum = index+1, r.sum
 	switch {
-	case at < 0:
+	case index < 0:
 		r.head = r.entry
 	case !first:
 		r.entries = append(r.entries, r.entry)
@@ -91,17 +92,18 @@ func (r *reader) take() error {
 	return nil
 }
 
-// verdict returns a [storage.Damage] if what was read is not all.
-func (r *reader) verdict() error {
-	kept := 0
+// finalError returns ErrNotFound if the session does not exist, a [storage.CorruptionError] if the
+// rows do not match the session's record, and otherwise nil.
+func (r *sessionReader) finalError() error {
+	recorded := 0
 	switch {
-	case r.kept == nil && r.at == nil:
-		return storage.ErrNone
-	case r.kept != nil:
-		kept = *r.kept
+	case r.recordedEntries == nil && r.index == nil:
+		return storage.ErrNotFound
+	case r.recordedEntries != nil:
+		recorded = *r.recordedEntries
 	}
-	if r.kept != nil && (kept < r.from || !r.broken && r.next == kept && bytes.Equal(r.before, r.last)) {
+	if r.recordedEntries != nil && (recorded < r.from || !r.corrupt && r.next == recorded && bytes.Equal(r.prevSum, r.recordedSum)) {
 		return nil
 	}
-	return &storage.Damage{Lost: max(0, max(kept, r.from+r.there)-max(r.next, r.from))}
+	return &storage.CorruptionError{LostEntries: max(0, max(recorded, r.from+r.rowCount)-max(r.next, r.from))}
 }

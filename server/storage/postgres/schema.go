@@ -2,7 +2,7 @@ package postgres
 
 import (
 	"context"
-	_ "embed" // for the steps
+	_ "embed" // for the migration files
 	"errors"
 	"fmt"
 	"time"
@@ -10,8 +10,9 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-// steps bring the database from each version to the next.
-var steps = []string{schema1, schema2, schema3}
+// migrations lists the SQL scripts in order. migrations[i] upgrades the schema from version i to
+// version i+1.
+var migrations = []string{schema1, schema2, schema3}
 
 //go:embed schema1.sql
 var schema1 string
@@ -22,67 +23,68 @@ var schema2 string
 //go:embed schema3.sql
 var schema3 string
 
-// oldest is the first version of PostgreSQL that this is for, as it numbers them.
-const oldest = 140000
+// minServerVersion is the oldest supported PostgreSQL version, in the format of server_version_num.
+const minServerVersion = 140000
 
-// preparing is the advisory lock of whoever looks at the schema, and may change it.
-const preparing = 0x7261667470 // "raftp"
+// migrationLockID identifies the advisory lock that serializes schema migrations.
+const migrationLockID = 0x7261667470 // "raftp"
 
-// prepare makes the schema, or brings it up to date, and counts what is there. Of several servers that start at
-// once, one does. It waits for a PostgreSQL that is just starting, too.
-func (s *store) prepare(ctx context.Context) error {
+// initialize creates or migrates the schema and recomputes the usage counters. An advisory lock
+// serializes replicas that start at the same time. If PostgreSQL is still starting up, initialize
+// retries until ctx ends.
+func (s *store) initialize(ctx context.Context) error {
 	for {
 		err := pgx.BeginFunc(ctx, s.pool, func(tx pgx.Tx) error {
-			if err := bring(ctx, tx); err != nil {
+			if err := migrate(ctx, tx); err != nil {
 				return err
 			}
 			_, err := tx.Exec(ctx, "SELECT raftplay.count()")
 			return err
 		})
-		if codeOf(err) != starting {
+		if sqlState(err) != codeCannotConnectNow {
 			return err
 		}
 		select {
-		case <-time.After(between):
+		case <-time.After(retryDelay):
 		case <-ctx.Done():
 			return err
 		}
 	}
 }
 
-// starting is PostgreSQL's code for not yet.
-const starting = "57P03"
+// codeCannotConnectNow is the SQLSTATE that PostgreSQL returns while it is starting up.
+const codeCannotConnectNow = "57P03"
 
-// bring brings the schema up to date.
-func bring(ctx context.Context, tx pgx.Tx) error {
-	var postgres, version int
-	var ours, others bool
-	err := tx.QueryRow(ctx, "SELECT current_setting('server_version_num')::int").Scan(&postgres)
+// migrate checks the server version and applies all pending migrations.
+func migrate(ctx context.Context, tx pgx.Tx) error {
+	var serverVersion, version int
+	var hasStoreTable, hasSchema bool
+	err := tx.QueryRow(ctx, "SELECT current_setting('server_version_num')::int").Scan(&serverVersion)
 	switch {
 	case err != nil:
 		return err
-	case postgres < oldest:
-		return fmt.Errorf("PostgreSQL has version %d, which is too old: upgrade it to %d or later", postgres/10000, oldest/10000)
+	case serverVersion < minServerVersion:
+		return fmt.Errorf("PostgreSQL %d is too old; upgrade to version %d or later", serverVersion/10000, minServerVersion/10000)
 	}
-	if _, err := tx.Exec(ctx, "SELECT pg_advisory_xact_lock($1)", preparing); err != nil {
+	if _, err := tx.Exec(ctx, "SELECT pg_advisory_xact_lock($1)", migrationLockID); err != nil {
 		return err
 	}
-	if err := tx.QueryRow(ctx, "SELECT to_regclass('raftplay.store') IS NOT NULL, to_regnamespace('raftplay') IS NOT NULL").Scan(&ours, &others); err != nil {
+	if err := tx.QueryRow(ctx, "SELECT to_regclass('raftplay.store') IS NOT NULL, to_regnamespace('raftplay') IS NOT NULL").Scan(&hasStoreTable, &hasSchema); err != nil {
 		return err
 	}
 	switch {
-	case ours:
+	case hasStoreTable:
 		if err := tx.QueryRow(ctx, "SELECT version FROM raftplay.store").Scan(&version); err != nil {
 			return err
 		}
-	case others:
-		return errors.New("the database has a schema named raftplay that is not this program's: give the servers a database of their own")
+	case hasSchema:
+		return errors.New("the database has a schema named raftplay that Raftplay did not create; give Raftplay its own database")
 	}
-	if version > len(steps) {
-		return fmt.Errorf("the database was written by a newer version of this program (%d, this one knows %d): use that one", version, len(steps))
+	if version > len(migrations) {
+		return fmt.Errorf("the database was written by a newer version of Raftplay (schema version %d; this binary supports up to %d); upgrade Raftplay", version, len(migrations))
 	}
-	for _, step := range steps[version:] {
-		if _, err := tx.Exec(ctx, step); err != nil {
+	for _, migration := range migrations[version:] {
+		if _, err := tx.Exec(ctx, migration); err != nil {
 			return err
 		}
 	}

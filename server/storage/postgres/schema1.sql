@@ -1,47 +1,51 @@
--- Everything that servers keep, and all that is done to it. Whoever writes calls raftplay.tick first, which locks
--- the one row of raftplay.store until the transaction ends: so all servers write in one order, and none waits for
--- another in a circle. It costs little, because PostgreSQL lets transactions that notify end one after the other anyway.
+-- Version 1 of the schema defines the tables and the functions that write to them.
 --
--- What comes of a call is '' if it was done, or one of the words that package postgres knows.
+-- Every writer first calls raftplay.tick, which locks the only row of raftplay.store until the transaction
+-- ends. This serializes the writes of all replicas and rules out deadlocks. It costs little, because
+-- PostgreSQL already serializes the commits of transactions that send notifications.
 --
--- Servers of the version before go on while this one is upgraded: what they call stays as it is.
+-- A write function returns '' on success, and otherwise a key of statusErrors in writer.go. A parameter named
+-- most is the store's capacity in bytes, and a parameter named request is an idempotency token.
+--
+-- Older replicas continue to run during a rolling upgrade, so a later migration must not change these
+-- functions.
 
 CREATE SCHEMA raftplay;
 
-CREATE TABLE raftplay.store ( -- one row
-	version       integer NOT NULL, -- of all this
-	clock         bigint NOT NULL, -- microseconds in which a server was there
-	seen          timestamptz NOT NULL, -- when the clock was at that
+CREATE TABLE raftplay.store ( -- has exactly one row
+	version       integer NOT NULL, -- schema version
+	clock         bigint NOT NULL, -- total microseconds for which a replica has been running
+	seen          timestamptz NOT NULL, -- wall-clock time of the last update of clock
 	sessions      bigint NOT NULL,
 	session_bytes bigint NOT NULL,
 	blobs         bigint NOT NULL,
 	blob_bytes    bigint NOT NULL,
-	removed       bigint NOT NULL -- sessions, since somebody asked
+	removed       bigint NOT NULL -- number of sessions pruned or evicted since raftplay.removed was last called
 );
 INSERT INTO raftplay.store VALUES (1, 0, now(), 0, 0, 0, 0, 0);
 
 CREATE TABLE raftplay.sessions (
 	id      bytea PRIMARY KEY,
 	holder  bytea NOT NULL,
-	entries integer NOT NULL, -- how many there are
+	entries integer NOT NULL, -- number of entries, excluding the head
 	bytes   bigint NOT NULL,
-	used    bigint NOT NULL, -- by the clock; no two sessions have the same
-	sum     bytea NOT NULL -- of the last entry
+	used    bigint NOT NULL, -- last use on the store's clock; unique per session
+	sum     bytea NOT NULL -- checksum of the last entry
 ) WITH (fillfactor = 80);
 CREATE INDEX sessions_used ON raftplay.sessions (used);
 CREATE INDEX sessions_held ON raftplay.sessions (holder, used);
 
 CREATE TABLE raftplay.holders (
 	holder bytea PRIMARY KEY,
-	bytes  bigint NOT NULL -- of the sessions of each
+	bytes  bigint NOT NULL -- total size of the owner's sessions
 ) WITH (fillfactor = 80);
 CREATE INDEX holders_bytes ON raftplay.holders (bytes);
 
-CREATE TABLE raftplay.entries ( -- of a session, from 0 on, and its head at -1
+CREATE TABLE raftplay.entries ( -- entries are indexed from 0, and the head has index -1
 	session bytea NOT NULL,
 	at      integer NOT NULL,
-	token   bigint NOT NULL, -- of the request that appended it: who asks again because no answer came is known by it
-	sum     bytea NOT NULL, -- of it and all before it
+	token   bigint NOT NULL, -- idempotency token of the request that wrote the entry
+	sum     bytea NOT NULL, -- checksum chained over this entry and all earlier entries
 	entry   bytea NOT NULL,
 	PRIMARY KEY (session, at)
 );
@@ -52,19 +56,22 @@ CREATE TABLE raftplay.blobs (
 	blob bytea NOT NULL
 );
 
--- chain returns the sum of an entry, given that of the one before it in its session, '' for the head. So it covers
--- all up to here, and where it is: what a disk has changed or lost does not add up.
+-- chain returns the checksum of an entry, given the checksum of the preceding entry, or '' for a head or
+-- blob. The checksum covers the entry's position and all earlier entries, so it detects altered and missing
+-- rows.
 CREATE FUNCTION raftplay.chain(before bytea, session bytea, at integer, entry bytea) RETURNS bytea
 LANGUAGE sql IMMUTABLE PARALLEL SAFE AS $$
 	SELECT substring(sha256(before || int4send(at) || int4send(length(session)) || session || entry) FROM 1 FOR 8)
 $$;
 
--- weight returns what a head, an entry or a blob counts for: its bytes, and keys, indexes and the table's own order.
+-- weight returns the number of bytes charged for a head, entry or blob, including a fixed overhead for keys
+-- and indexes.
 CREATE FUNCTION raftplay.weight(what bytea) RETURNS bigint
 LANGUAGE sql IMMUTABLE PARALLEL SAFE AS 'SELECT length(what)::bigint + 64';
 
--- tick locks the store, and returns its time: each time more. It stands still while no server is there to prune each
--- minute, and neither does a clock that is set move it far.
+-- tick locks the store and advances its strictly increasing clock. One tick adds at most two minutes, so
+-- neither downtime nor a change of the system clock ages sessions. A running replica prunes every minute,
+-- which advances the clock at its normal rate.
 CREATE FUNCTION raftplay.tick() RETURNS bigint
 LANGUAGE sql AS $$
 	UPDATE raftplay.store SET seen = clock_timestamp(),
@@ -72,13 +79,15 @@ LANGUAGE sql AS $$
 	RETURNING clock
 $$;
 
--- tell has the other servers look at a session.
+-- tell notifies the other replicas that a session has changed. The payload is the session ID in hex and the
+-- sender's application_name, separated by a space.
 CREATE FUNCTION raftplay.tell(session bytea) RETURNS void
 LANGUAGE sql AS $$
 	SELECT pg_notify('raftplay', encode(session, 'hex') || ' ' || current_setting('application_name'))
 $$;
 
--- weigh notes that a holder keeps so many more bytes, and sessions.
+-- weigh adds more bytes to the usage of the owner who and of the store, and adds more_sessions to the session
+-- count.
 CREATE FUNCTION raftplay.weigh(who bytea, more bigint, more_sessions integer) RETURNS void
 LANGUAGE sql AS $$
 	UPDATE raftplay.store SET sessions = sessions + more_sessions, session_bytes = session_bytes + more;
@@ -86,7 +95,7 @@ LANGUAGE sql AS $$
 	DELETE FROM raftplay.holders WHERE holder = who AND bytes <= 0;
 $$;
 
--- remove removes whatever is there of a session.
+-- remove deletes a session's record and all of its entries.
 CREATE FUNCTION raftplay.remove(session_id bytea) RETURNS void
 LANGUAGE plpgsql AS $$
 DECLARE
@@ -100,8 +109,9 @@ BEGIN
 	DELETE FROM raftplay.entries WHERE session = session_id;
 END $$;
 
--- next returns the session that has to go next from a store that keeps so many bytes: that unused longest, of those
--- whose holder keeps most, if that is more than a sixteenth, else of all. NULL: there is none but that which is written.
+-- next returns the session to evict next, which is the least recently used session. If some owner uses more
+-- than 1/16 of the capacity, it prefers the sessions of the largest owner. It returns NULL if there is no
+-- session other than written.
 CREATE FUNCTION raftplay.next(most bigint, written bytea) RETURNS bytea
 LANGUAGE sql AS $$
 	SELECT coalesce(
@@ -110,8 +120,8 @@ LANGUAGE sql AS $$
 		(SELECT id FROM raftplay.sessions WHERE id IS DISTINCT FROM written ORDER BY used LIMIT 1))
 $$;
 
--- make_room removes sessions until there is room for so many more bytes, but not the one that is written. It returns
--- false if there is none.
+-- make_room evicts sessions until the given number of additional bytes fits. It never evicts the session
+-- written, and returns false if eviction cannot free enough space.
 CREATE FUNCTION raftplay.make_room(more bigint, most bigint, written bytea) RETURNS boolean
 LANGUAGE plpgsql AS $$
 DECLARE
@@ -133,7 +143,7 @@ BEGIN
 	END LOOP;
 END $$;
 
--- retire removes a session that nobody has asked to remove.
+-- retire evicts a session and counts it for the result of raftplay.removed.
 CREATE FUNCTION raftplay.retire(session_id bytea) RETURNS void
 LANGUAGE sql AS $$
 	SELECT raftplay.remove(session_id);
@@ -181,7 +191,7 @@ BEGIN
 	END IF;
 	kept.sum := raftplay.chain(kept.sum, session_id, place, what);
 	INSERT INTO raftplay.entries VALUES (session_id, place, request, kept.sum, what);
-	IF now - kept.used >= 60000000 THEN -- the indexes by use need not change with every entry
+	IF now - kept.used >= 60000000 THEN -- avoid updating two indexes for every entry
 		UPDATE raftplay.sessions SET used = now WHERE id = session_id;
 	END IF;
 	UPDATE raftplay.sessions SET entries = place + 1, bytes = bytes + more, sum = kept.sum WHERE id = session_id;
@@ -221,7 +231,7 @@ BEGIN
 	SELECT * INTO kept FROM raftplay.blobs WHERE id = blob_id;
 	IF FOUND AND kept.sum = raftplay.chain('', blob_id, 0, kept.blob) THEN
 		RETURN CASE WHEN kept.blob = what THEN '' ELSE 'exists' END;
-	ELSIF FOUND THEN -- it is whole again
+	ELSIF FOUND THEN -- replace the corrupt copy
 		DELETE FROM raftplay.blobs WHERE id = blob_id;
 		UPDATE raftplay.store SET blobs = blobs - 1, blob_bytes = blob_bytes - raftplay.weight(kept.blob);
 	END IF;
@@ -233,8 +243,8 @@ BEGIN
 	RETURN '';
 END $$;
 
--- prune removes some of the sessions that were not used for so many microseconds, or are too many, and returns 'more'
--- if there may be more of them.
+-- prune removes up to 64 sessions that have been idle for more than unused microseconds or that exceed the
+-- capacity. It returns 'more' if further sessions may remain to be removed.
 CREATE FUNCTION raftplay.prune(unused bigint, most bigint) RETURNS text
 LANGUAGE plpgsql AS $$
 DECLARE
@@ -254,7 +264,7 @@ BEGIN
 	RETURN 'more';
 END $$;
 
--- removed returns how many sessions were removed since it was called last, without being asked for.
+-- removed returns the number of sessions pruned or evicted since the previous call.
 CREATE FUNCTION raftplay.removed() RETURNS text
 LANGUAGE plpgsql AS $$
 DECLARE
@@ -266,7 +276,7 @@ BEGIN
 	RETURN sessions;
 END $$;
 
--- count counts everything anew: what a disk has lost is no longer there.
+-- count recomputes the usage counters from the tables, because disk corruption may have removed rows.
 CREATE FUNCTION raftplay.count() RETURNS text
 LANGUAGE plpgsql AS $$
 BEGIN

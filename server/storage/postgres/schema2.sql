@@ -1,15 +1,17 @@
--- What servers tell each other of the moment, such as who is in a class. None of it is kept: it is told again all the time, takes no
--- lock that who writes waits for, and PostgreSQL may forget it when it is killed.
+-- Version 2 adds presence records, such as the list of students connected to a class. Replicas republish them
+-- continually, so the table is unlogged and PostgreSQL may empty it after a crash. Presence updates do not
+-- take the writers' lock.
 
 CREATE UNLOGGED TABLE raftplay.news (
 	id     bytea NOT NULL,
-	server text NOT NULL, -- that tells it
+	server text NOT NULL, -- application_name of the publishing replica
 	told   timestamptz NOT NULL,
 	news   bytea NOT NULL,
 	PRIMARY KEY (id, server)
 ) WITH (fillfactor = 50);
 
--- meet has a server tell what it knows in the place of what it told before, and returns what others have told in so many microseconds.
+-- meet replaces the presence record of replica me for the ID what, and returns the records that other
+-- replicas published for that ID in the last recent microseconds.
 CREATE FUNCTION raftplay.meet(what bytea, me text, mine bytea, recent bigint) RETURNS SETOF bytea
 LANGUAGE sql AS $$
 	INSERT INTO raftplay.news VALUES (what, me, clock_timestamp(), mine)
@@ -18,7 +20,7 @@ LANGUAGE sql AS $$
 		WHERE id = what AND server <> me AND told > clock_timestamp() - recent * interval '1 microsecond' ORDER BY server
 $$;
 
--- forget removes what was told more than so many microseconds ago.
+-- forget deletes the presence records that are more than recent microseconds old.
 CREATE FUNCTION raftplay.forget(recent bigint) RETURNS text
 LANGUAGE plpgsql AS $$
 BEGIN

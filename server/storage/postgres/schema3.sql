@@ -1,16 +1,17 @@
--- rewrite puts other entries in the place of all that a session has, and adds the last of them. Each keeps its token: whoever has
--- appended it may still ask again.
+-- Version 3 adds rewrite, which replaces all of a session's entries and appends the last element of texts.
+-- Existing entries retain their idempotency tokens, because the requests that appended them may still be
+-- retried.
 CREATE FUNCTION raftplay.rewrite(session_id bytea, texts bytea[], request bigint, most bigint) RETURNS text
 LANGUAGE plpgsql AS $$
 DECLARE
-	place integer := coalesce(cardinality(texts), 0) - 1; -- of the last
+	place integer := coalesce(cardinality(texts), 0) - 1; -- index of the new entry
 	now bigint := raftplay.tick();
 	kept raftplay.sessions;
 	more bigint;
 BEGIN
 	SELECT * INTO kept FROM raftplay.sessions WHERE id = session_id;
 	IF kept.entries IS DISTINCT FROM place THEN
-		RETURN raftplay.append(session_id, place, '', request, most); -- which says why not, or that it was done
+		RETURN raftplay.append(session_id, place, '', request, most); -- append returns the error status, or '' for a retried request
 	END IF;
 	SELECT sum(raftplay.weight(what)) INTO more FROM unnest(texts) AS what;
 	more := more - (SELECT coalesce(sum(raftplay.weight(entry)), 0) FROM raftplay.entries WHERE session = session_id AND at >= 0);

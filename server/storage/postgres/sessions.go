@@ -11,93 +11,94 @@ import (
 	"raftplay/server/storage"
 )
 
-// filled returns bytes that are not nil, which PostgreSQL would take for NULL.
-func filled(b []byte) []byte {
+// emptyIfNil replaces a nil slice with an empty slice, because the driver sends nil as NULL.
+func emptyIfNil(b []byte) []byte {
 	if b == nil {
 		return []byte{}
 	}
 	return b
 }
 
-// Create keeps a new session.
-func (s *store) Create(id, holder string, head []byte) error {
-	return s.do("create_session($1, $2, $3, $4, $5)", []byte(id), []byte(holder), filled(head), token(), s.most)
+// Create implements [storage.Store].
+func (s *store) Create(id, owner string, head []byte) error {
+	return s.write("create_session($1, $2, $3, $4, $5)", []byte(id), []byte(owner), emptyIfNil(head), newRequestToken(), s.maxBytes)
 }
 
-// Append adds an entry to a session.
-func (s *store) Append(id string, at int, entry []byte) error {
-	return s.do("append($1, $2, $3, $4, $5)", []byte(id), at, filled(entry), token(), s.most)
+// Append implements [storage.Store].
+func (s *store) Append(id string, index int, entry []byte) error {
+	return s.write("append($1, $2, $3, $4, $5)", []byte(id), index, emptyIfNil(entry), newRequestToken(), s.maxBytes)
 }
 
-// Rewrite puts other entries in the place of a session's, and adds one.
+// Rewrite implements [storage.Store].
 func (s *store) Rewrite(id string, entries [][]byte) error {
 	texts := make([][]byte, len(entries))
 	for i, entry := range entries {
-		texts[i] = filled(entry)
+		texts[i] = emptyIfNil(entry)
 	}
-	return s.do("rewrite($1, $2, $3, $4)", []byte(id), texts, token(), s.most)
+	return s.write("rewrite($1, $2, $3, $4)", []byte(id), texts, newRequestToken(), s.maxBytes)
 }
 
-// Touch notes that sessions are used.
+// Touch implements [storage.Store].
 func (s *store) Touch(ids ...string) error {
-	used := make([][]byte, len(ids))
+	keys := make([][]byte, len(ids))
 	for i, id := range ids {
-		used[i] = []byte(id)
+		keys[i] = []byte(id)
 	}
-	return s.do("touch($1)", used)
+	return s.write("touch($1)", keys)
 }
 
-// Delete removes a session.
-func (s *store) Delete(id string) error { return s.do("delete_session($1)", []byte(id)) }
+// Delete implements [storage.Store].
+func (s *store) Delete(id string) error { return s.write("delete_session($1)", []byte(id)) }
 
-// Put keeps a blob for good.
+// Put implements [storage.Store].
 func (s *store) Put(id string, blob []byte) error {
-	if len(blob) > storage.MaxBlob {
-		return storage.ErrLarge
+	if len(blob) > storage.MaxBlobBytes {
+		return storage.ErrTooLarge
 	}
-	return s.do("put($1, $2, $3)", []byte(id), filled(blob), s.most)
+	return s.write("put($1, $2, $3)", []byte(id), emptyIfNil(blob), s.maxBytes)
 }
 
-// Get returns a blob.
+// Get implements [storage.Store].
 func (s *store) Get(id string) (blob []byte, err error) {
-	var whole bool
-	err = s.look(func(ctx context.Context) error {
-		return s.pool.QueryRow(ctx, "SELECT blob, sum = raftplay.chain('', id, 0, blob) FROM raftplay.blobs WHERE id = $1", []byte(id)).Scan(&blob, &whole)
+	var intact bool
+	err = s.runRead(func(ctx context.Context) error {
+		return s.pool.QueryRow(ctx, "SELECT blob, sum = raftplay.chain('', id, 0, blob) FROM raftplay.blobs WHERE id = $1", []byte(id)).Scan(&blob, &intact)
 	})
 	switch {
 	case errors.Is(err, pgx.ErrNoRows):
-		return nil, storage.ErrNone
-	case err == nil && !whole:
-		return nil, &storage.Damage{}
+		return nil, storage.ErrNotFound
+	case err == nil && !intact:
+		return nil, &storage.CorruptionError{}
 	}
-	return blob, damageOr(err)
+	return blob, translateError(err)
 }
 
-// Prune removes sessions that were not used for long, and those that are too many for a store that has become smaller.
-func (s *store) Prune(unused time.Duration) (int, error) {
+// Prune implements [storage.Store]. It also evicts sessions if the capacity has been lowered, and
+// deletes expired presence records.
+func (s *store) Prune(maxIdle time.Duration) (int, error) {
 	for more := "more"; more != ""; {
 		var err error
-		if more, err = s.ask("prune($1, $2)", unused.Microseconds(), s.most); err != nil {
+		if more, err = s.callFunction("prune($1, $2)", maxIdle.Microseconds(), s.maxBytes); err != nil {
 			return 0, err
 		}
 	}
-	if _, err := s.ask("forget($1)", storage.MeetsFor.Microseconds()); err != nil {
+	if _, err := s.callFunction("forget($1)", storage.PresenceTTL.Microseconds()); err != nil {
 		return 0, err
 	}
-	removed, err := s.ask("removed()")
+	removed, err := s.callFunction("removed()")
 	if err != nil {
 		return 0, err
 	}
 	return strconv.Atoi(removed)
 }
 
-// Stats tells how much is kept.
+// Stats implements [storage.Store].
 func (s *store) Stats() (stats storage.Stats, err error) {
 	var blobs int64
-	err = s.look(func(ctx context.Context) error {
+	err = s.runRead(func(ctx context.Context) error {
 		return s.pool.QueryRow(ctx, "SELECT sessions, blobs, session_bytes + blob_bytes, blob_bytes FROM raftplay.store").
 			Scan(&stats.Sessions, &stats.Blobs, &stats.Bytes, &blobs)
 	})
-	stats.BlobRoom = s.most/2 - blobs
-	return stats, damageOr(err)
+	stats.FreeBlobBytes = s.maxBytes/2 - blobs
+	return stats, translateError(err)
 }

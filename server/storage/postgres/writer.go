@@ -10,87 +10,90 @@ import (
 	"raftplay/server/storage"
 )
 
-// maxBatch is how many jobs share a transaction at most.
+// maxBatch is the maximum number of jobs in one transaction.
 const maxBatch = 128
 
-// job is a call of one of the database's functions that write. Each returns a word.
+// job is a call to a database function that writes. Every such function returns a text result.
 type job struct {
 	call   string
 	args   []any
-	answer string
+	result string
 	err    error
 	done   chan struct{}
 }
 
-// outcomes are what the words mean.
-var outcomes = map[string]error{
-	"none": storage.ErrNone, "exists": storage.ErrExists, "conflict": storage.ErrConflict, "full": storage.ErrFull, "damage": &storage.Damage{},
+// statusErrors maps the status that a database function returns to an error. The empty status means
+// success.
+var statusErrors = map[string]error{
+	"none": storage.ErrNotFound, "exists": storage.ErrExists, "conflict": storage.ErrConflict, "full": storage.ErrFull, "damage": &storage.CorruptionError{},
 }
 
-// ask calls a function, and returns the word that it returns when what it did is kept.
-func (s *store) ask(call string, args ...any) (string, error) {
+// callFunction runs a database function on the writer goroutine, and returns its result after the
+// transaction commits.
+func (s *store) callFunction(call string, args ...any) (string, error) {
 	j := &job{call: "SELECT raftplay." + call, args: args, done: make(chan struct{})}
-	if s.over.Err() != nil {
+	if s.lifetime.Err() != nil {
 		return "", storage.ErrClosed
 	}
 	select {
 	case s.jobs <- j:
 		<-j.done
-		return j.answer, j.err
-	case <-s.over.Done():
+		return j.result, j.err
+	case <-s.lifetime.Done():
 		return "", storage.ErrClosed
 	}
 }
 
-// do calls a function, and returns the error that its word means.
-func (s *store) do(call string, args ...any) error {
-	word, err := s.ask(call, args...)
+// write calls a database function and converts its status to an error.
+func (s *store) write(call string, args ...any) error {
+	status, err := s.callFunction(call, args...)
 	if err != nil {
 		return err
 	}
-	return outcomes[word]
+	return statusErrors[status]
 }
 
-// serve does jobs until the store is closed.
-func (s *store) serve() {
-	defer close(s.wrote)
+// writeLoop runs jobs in batches until the store is closed.
+func (s *store) writeLoop() {
+	defer close(s.writerDone)
 	for {
 		select {
 		case j := <-s.jobs:
-			batch := storage.Gather(j, s.jobs, maxBatch)
+			batch := storage.DrainBatch(j, s.jobs, maxBatch)
 			s.commit(batch)
 			for _, j := range batch {
 				close(j.done)
 			}
-		case <-s.over.Done():
+		case <-s.lifetime.Done():
 			return
 		}
 	}
 }
 
-// commit does the jobs in one transaction. If it fails, each gets one of its own: what
-// cannot be kept is nobody else's trouble.
+// commit runs a batch of jobs in one transaction. If PostgreSQL rejects the transaction, commit
+// retries each job separately, so that one bad job does not fail the others.
 func (s *store) commit(batch []*job) {
-	err := s.again(context.WithoutCancel(s.over), func(ctx context.Context) error { return s.try(ctx, batch) })
-	if err != nil && len(batch) > 1 && !errors.Is(err, storage.ErrAway) && !errors.Is(err, storage.ErrUnsure) {
+	err := s.withRetry(context.WithoutCancel(s.lifetime), func(ctx context.Context) error { return s.sendBatch(ctx, batch) })
+	if err != nil && len(batch) > 1 && !errors.Is(err, storage.ErrUnavailable) && !errors.Is(err, storage.ErrAmbiguousCommit) {
 		for _, j := range batch {
 			s.commit([]*job{j})
 		}
 		return
 	}
 	for _, j := range batch {
-		j.err = damageOr(err)
+		j.err = translateError(err)
 	}
 }
 
-// try does the jobs in one transaction, which PostgreSQL gets as a whole.
-func (s *store) try(ctx context.Context, batch []*job) error {
-	var all pgx.Batch
+// sendBatch sends a batch of jobs to PostgreSQL as one pipelined transaction.
+func (s *store) sendBatch(ctx context.Context, batch []*job) error {
+	var pipeline pgx.Batch
 	for _, j := range batch {
-		all.Queue(j.call, j.args...).QueryRow(func(row pgx.Row) error { return row.Scan(&j.answer) })
+		pipeline.Queue(j.call, j.args...).QueryRow(func(row pgx.Row) error { return row.Scan(&j.result) })
 	}
-	return s.pool.SendBatch(ctx, &all).Close()
+	return s.pool.SendBatch(ctx, &pipeline).Close()
 }
 
-// token returns a word for a request, by which the database knows one that is made again.
-func token() int64 { return rand.Int64() }
+// newRequestToken returns a random idempotency token, by which the database recognizes a retried
+// write.
+func newRequestToken() int64 { return rand.Int64() }

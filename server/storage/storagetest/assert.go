@@ -12,8 +12,9 @@ import (
 	"raftplay/server/storage"
 )
 
-// first returns the first error. What it is given has been done in order.
-func first(errs ...error) error {
+// firstError returns the first non-nil error. Go evaluates the arguments in order, so a call can
+// list the steps of a test.
+func firstError(errs ...error) error {
 	for _, err := range errs {
 		if err != nil {
 			return err
@@ -22,101 +23,103 @@ func first(errs ...error) error {
 	return nil
 }
 
-// is returns an error if got is not the error that is wanted.
-func is(want, got error) error {
+// expectErr returns an error unless got matches want. A nil want expects success.
+func expectErr(want, got error) error {
 	if !errors.Is(got, want) {
-		return fmt.Errorf("the error is %v, want %v", got, want)
+		return fmt.Errorf("got error %v, want %v", got, want)
 	}
 	return nil
 }
 
-func holds(s storage.Store, id, head string, entries ...string) error {
+func expectSession(s storage.Store, id, head string, entries ...string) error {
 	gotHead, got, err := s.Read(id, 0)
 	text := make([]string, len(got))
 	for i, e := range got {
 		text[i] = string(e)
 	}
 	if err != nil || string(gotHead) != head || strings.Join(text, "\n") != strings.Join(entries, "\n") || len(text) != len(entries) {
-		return fmt.Errorf("session %q is %q with %q, want %q with %q: %v", id, gotHead, text, head, entries, err)
+		return fmt.Errorf("session %q has head %q and entries %q, want %q and %q: %v", id, gotHead, text, head, entries, err)
 	}
 	return nil
 }
 
-func gives(s storage.Store, id, want string) error {
+func expectBlob(s storage.Store, id, want string) error {
 	if got, err := s.Get(id); err != nil || string(got) != want {
 		return fmt.Errorf("blob %q is %.50q, want %.50q: %v", id, got, want, err)
 	}
 	return nil
 }
 
-func counts(s storage.Store, sessions, blobs int) error {
+func expectCounts(s storage.Store, sessions, blobs int) error {
 	stats, err := s.Stats()
 	if err != nil || stats.Sessions != sessions || stats.Blobs != blobs || (stats.Bytes > 0) != (sessions+blobs > 0) {
-		return fmt.Errorf("the store says %+v, want %d sessions and %d blobs: %v", stats, sessions, blobs, err)
+		return fmt.Errorf("Stats() = %+v, want %d sessions and %d blobs: %v", stats, sessions, blobs, err)
 	}
 	return nil
 }
 
-// meets returns an error unless a store that tells something finds what others have told.
-func meets(s storage.Store, id, tells string, finds ...string) error {
-	others, err := s.Meet(id, []byte(tells))
+// expectPresence publishes data under id, and returns an error unless the records of the other
+// replicas equal want, which must be sorted.
+func expectPresence(s storage.Store, id, data string, want ...string) error {
+	others, err := s.ExchangePresence(id, []byte(data))
 	got := make([]string, len(others))
-	for i, told := range others {
-		got[i] = string(told)
+	for i, record := range others {
+		got[i] = string(record)
 	}
-	if slices.Sort(got); err != nil || !slices.Equal(got, finds) {
-		return fmt.Errorf("of %s it finds %q, want %q: %v", id, got, finds, err)
-	}
-	return nil
-}
-
-// prunes returns an error unless so many sessions go that were unused for so long.
-func prunes(s storage.Store, unused time.Duration, want int) error {
-	if got, err := s.Prune(unused); err != nil || got != want {
-		return fmt.Errorf("%d sessions are pruned, want %d: %v", got, want, err)
+	if slices.Sort(got); err != nil || !slices.Equal(got, want) {
+		return fmt.Errorf("presence records for %s are %q, want %q: %v", id, got, want, err)
 	}
 	return nil
 }
 
-// fits returns an error if a store is larger than it may be.
-func fits(s storage.Store, most int64) error {
-	if stats, err := s.Stats(); err != nil || stats.Bytes > most {
-		return fmt.Errorf("it keeps %d bytes, and may keep %d: %v", stats.Bytes, most, err)
+// expectPruned returns an error unless Prune(maxIdle) reports want sessions.
+func expectPruned(s storage.Store, maxIdle time.Duration, want int) error {
+	if got, err := s.Prune(maxIdle); err != nil || got != want {
+		return fmt.Errorf("Prune removed %d sessions, want %d: %v", got, want, err)
 	}
 	return nil
 }
 
-// damages returns an error unless a store says of a session with four entries, to which
-// harm is done, how many are lost, and gives those that are left. All others are whole.
-func damages(p Place, id string, harm Harm, lost int, left []string) error {
-	err := with(func(s storage.Store) error {
-		errs := []error{s.Create(id, "", []byte("head")), s.Create(id+" not", "", []byte("head"))}
+// expectWithinCapacity returns an error if the store uses more than maxBytes.
+func expectWithinCapacity(s storage.Store, maxBytes int64) error {
+	if stats, err := s.Stats(); err != nil || stats.Bytes > maxBytes {
+		return fmt.Errorf("the store uses %d bytes, want at most %d: %v", stats.Bytes, maxBytes, err)
+	}
+	return nil
+}
+
+// expectCorruptionDetected creates a session with four entries and corrupts it. It returns an error
+// unless Read reports lost entries as lost and returns the intact entries, and a second session is
+// unaffected. A nil intact means that the head is lost too.
+func expectCorruptionDetected(b Backend, id string, kind Corruption, lost int, intact []string) error {
+	err := withStore(func(s storage.Store) error {
+		errs := []error{s.Create(id, "", []byte("head")), s.Create(id+" control", "", []byte("head"))}
 		for i, entry := range []string{"one", "two", "three", "four"} {
 			errs = append(errs, s.Append(id, i, []byte(entry)))
 		}
 		return errors.Join(errs...)
-	})(p)
+	})(b)
 	if err != nil {
 		return err
 	}
-	if err := p.Spoil(id, harm); err != nil {
+	if err := b.Corrupt(id, kind); err != nil {
 		return err
 	}
-	return with(func(s storage.Store) error {
+	return withStore(func(s storage.Store) error {
 		head, entries, err := s.Read(id, 0)
-		var damage *storage.Damage
-		if !errors.As(err, &damage) || damage.Lost != lost {
-			return fmt.Errorf("it says %v, want that %d entries are lost", err, lost)
+		var corruption *storage.CorruptionError
+		if !errors.As(err, &corruption) || corruption.LostEntries != lost {
+			return fmt.Errorf("Read returned %v, want a CorruptionError with %d lost entries", err, lost)
 		}
-		if (string(head) == "head") != (left != nil) || string(bytes.Join(entries, []byte(" "))) != strings.Join(left, " ") {
-			return fmt.Errorf("%q with %q is left, want %q", head, entries, left)
+		if (string(head) == "head") != (intact != nil) || string(bytes.Join(entries, []byte(" "))) != strings.Join(intact, " ") {
+			return fmt.Errorf("Read returned head %q and entries %q, want entries %q", head, entries, intact)
 		}
-		return first(holds(s, id+" not", "head"), is(nil, s.Delete(id)), is(nil, s.Create(id, "", nil)), holds(s, id, ""))
-	})(p)
+		return firstError(expectSession(s, id+" control", "head"), expectErr(nil, s.Delete(id)), expectErr(nil, s.Create(id, "", nil)), expectSession(s, id, ""))
+	})(b)
 }
 
-// atOnce does something n times at once.
-func atOnce(n int, do func(i int) error) []error {
+// runConcurrently calls do(0) through do(n-1) in separate goroutines and returns their errors.
+func runConcurrently(n int, do func(i int) error) []error {
 	errs := make([]error, n)
 	var wait sync.WaitGroup
 	for i := range n {

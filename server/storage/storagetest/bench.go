@@ -8,13 +8,14 @@ import (
 	"raftplay/server/storage"
 )
 
-// Append has so many sessions appended to at once, b.N times in all, through stores of one place in turn.
-func Append(b *testing.B, sessions int, through ...storage.Store) {
+// BenchmarkAppend appends about b.N entries in total to the given number of concurrent sessions. It
+// assigns the sessions round-robin to stores, which must share one backend.
+func BenchmarkAppend(b *testing.B, sessions int, stores ...storage.Store) {
 	b.Helper()
 	entry := bytes.Repeat([]byte{'x'}, 120)
 	b.ResetTimer()
-	for _, err := range atOnce(sessions, func(i int) error {
-		s, id := through[i%len(through)], fmt.Sprint(i)
+	for _, err := range runConcurrently(sessions, func(i int) error {
+		s, id := stores[i%len(stores)], fmt.Sprint(i)
 		err := s.Create(id, "", nil)
 		for n := 0; n < b.N/sessions && err == nil; n++ {
 			err = s.Append(id, n, entry)

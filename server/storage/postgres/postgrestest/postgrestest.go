@@ -1,5 +1,8 @@
-// Package postgrestest starts a PostgreSQL for tests and measurements: from the system's package, in a directory
-// of its own, at a Unix socket there. No service of the system has to do with it.
+// Package postgrestest runs a private PostgreSQL server for tests and benchmarks. It uses the
+// installed PostgreSQL programs with a temporary directory and a Unix socket, and does not touch
+// any system service.
+//
+// A test calls [Start] and then [Server.CreateDatabase] for each database that it needs.
 package postgrestest
 
 import (
@@ -19,24 +22,32 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"raftplay/tests/testenv"
 )
 
-// Password is that of the one user, who is called raftplay.
+// Password is the password of the server's only user, raftplay.
 const Password = "a secret: 'quoted'"
 
-// Server is a PostgreSQL that listens at a socket in its directory.
+// Server is a PostgreSQL server that listens on a Unix socket in its temporary directory.
 type Server struct {
-	dir  string
-	as   *syscall.SysProcAttr // whoever it runs as
-	runs *exec.Cmd
-	said bytes.Buffer
-	over chan struct{} // closed when it has ended
-	made atomic.Int64  // databases
+	dir       string
+	procAttr  *syscall.SysProcAttr // credentials of the user that runs PostgreSQL; nil for the current user
+	cmd       *exec.Cmd
+	stderr    bytes.Buffer
+	exited    chan struct{} // closed when the server process has exited
+	databases atomic.Int64  // number of databases created so far
 }
 
-// Start starts a server that ends with the test.
+// Start starts a server that is stopped when the test ends. If PostgreSQL is not installed, Start
+// ends the test with [testenv.MissingTool].
 func Start(t testing.TB) *Server {
 	t.Helper()
+	for _, name := range []string{"initdb", "postgres"} {
+		if _, err := findProgram(name); err != nil {
+			testenv.MissingTool(t, "PostgreSQL's "+name+" program", "postgresql")
+		}
+	}
 	s, err := Open()
 	if err != nil {
 		t.Fatal(err)
@@ -49,155 +60,167 @@ func Start(t testing.TB) *Server {
 	return s
 }
 
-// Open makes a database cluster and starts a server there.
+// Open initializes a database cluster and starts a server on it. The caller must call Close.
 func Open() (*Server, error) {
-	dir, err := os.MkdirTemp("", "pg") // the path of a socket must be short
+	dir, err := os.MkdirTemp("", "pg") // short name, because the length of a socket path is limited
 	if err != nil {
 		return nil, err
 	}
 	s := &Server{dir: dir}
-	if err := s.begin(); err != nil {
-		return nil, errors.Join(fmt.Errorf("there is no PostgreSQL for the tests (apt-get install postgresql): %w", err), s.Close())
+	if err := s.initCluster(); err != nil {
+		return nil, errors.Join(fmt.Errorf("cannot start PostgreSQL for testing (apt-get install postgresql): %w", err), s.Close())
 	}
 	return s, nil
 }
 
-// Close ends the server, and leaves nothing of it.
+// Close kills the server and deletes its directory.
 func (s *Server) Close() error {
-	if s.runs != nil {
+	if s.cmd != nil {
 		s.Kill()
 	}
 	return os.RemoveAll(s.dir)
 }
 
-func (s *Server) begin() error {
-	secret := filepath.Join(s.dir, "password")
-	if err := os.WriteFile(secret, []byte(Password), 0o600); err != nil {
+func (s *Server) initCluster() error {
+	passwordFile := filepath.Join(s.dir, "password")
+	if err := os.WriteFile(passwordFile, []byte(Password), 0o600); err != nil {
 		return err
 	}
-	if os.Getuid() == 0 { // PostgreSQL does not run as root
-		if err := s.become("postgres", s.dir, secret); err != nil {
+	if os.Getuid() == 0 { // PostgreSQL refuses to run as root
+		if err := s.runAsUser("postgres", s.dir, passwordFile); err != nil {
 			return err
 		}
 	}
-	made, err := s.command("initdb", "-D", s.data(), "-U", "raftplay", "-A", "scram-sha-256", "--pwfile="+secret, "-E", "UTF8", "--locale=C", "--no-sync", "--no-instructions")
+	initdb, err := s.command("initdb", "-D", s.dataDir(), "-U", "raftplay", "-A", "scram-sha-256", "--pwfile="+passwordFile, "-E", "UTF8", "--locale=C", "--no-sync", "--no-instructions")
 	if err != nil {
 		return err
 	}
-	if said, err := made.CombinedOutput(); err != nil {
-		return fmt.Errorf("%w: %s", err, said)
+	if output, err := initdb.CombinedOutput(); err != nil {
+		return fmt.Errorf("%w: %s", err, output)
 	}
 	return s.Run()
 }
 
-func (s *Server) data() string { return filepath.Join(s.dir, "data") }
+func (s *Server) dataDir() string { return filepath.Join(s.dir, "data") }
 
-// become has the server run as another user, who gets some files.
-func (s *Server) become(name string, files ...string) error {
-	who, err := user.Lookup(name)
+// runAsUser makes later commands run as the named user, and gives that user ownership of files.
+func (s *Server) runAsUser(name string, files ...string) error {
+	account, err := user.Lookup(name)
 	if err != nil {
 		return err
 	}
-	uid, uidErr := strconv.Atoi(who.Uid)
-	gid, gidErr := strconv.Atoi(who.Gid)
+	uid, uidErr := strconv.Atoi(account.Uid)
+	gid, gidErr := strconv.Atoi(account.Gid)
 	err = errors.Join(uidErr, gidErr)
 	for _, file := range files {
 		err = errors.Join(err, os.Chown(file, uid, gid))
 	}
-	s.as = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}}
+	s.procAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}}
 	return err
 }
 
-// command returns one of PostgreSQL's programs: the newest that is there. Debian has them beside the path.
+// command returns a command that runs one of PostgreSQL's programs as the server's user.
 func (s *Server) command(name string, args ...string) (*exec.Cmd, error) {
-	program, err := exec.LookPath(name)
-	if found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/" + name); err != nil && len(found) > 0 {
-		program, err = found[len(found)-1], nil
-	}
+	program, err := findProgram(name)
 	if err != nil {
 		return nil, err
 	}
 	cmd := exec.Command(program, args...)
-	cmd.Dir, cmd.SysProcAttr, cmd.Env = s.dir, s.as, append(os.Environ(), "LC_ALL=C")
+	cmd.Dir, cmd.SysProcAttr, cmd.Env = s.dir, s.procAttr, append(os.Environ(), "LC_ALL=C")
 	return cmd, nil
 }
 
-// Run starts the server again where it was, with some more settings, as "-c", "name=value". It does not wait for the disk: no
-// test lets the power fail.
+// debianBinDirs matches the directories in which Debian installs PostgreSQL's server programs.
+// They are not on the PATH.
+var debianBinDirs = "/usr/lib/postgresql/*/bin"
+
+// findProgram returns the path of a PostgreSQL program. It searches the PATH first, and then the
+// newest version in debianBinDirs.
+func findProgram(name string) (string, error) {
+	program, err := exec.LookPath(name)
+	if found, _ := filepath.Glob(filepath.Join(debianBinDirs, name)); err != nil && len(found) > 0 {
+		return found[len(found)-1], nil
+	}
+	return program, err
+}
+
+// Run starts the server on its existing data. Extra settings have the form "-c", "name=value". By
+// default fsync is off, because no test simulates a power failure.
 func (s *Server) Run(settings ...string) error {
-	cmd, err := s.command("postgres", append([]string{"-D", s.data(), "-k", s.dir, "-c", "listen_addresses=", "-c", "max_connections=60", "-c", "fsync=off", "-c", "full_page_writes=off"}, settings...)...)
+	cmd, err := s.command("postgres", append([]string{"-D", s.dataDir(), "-k", s.dir, "-c", "listen_addresses=", "-c", "max_connections=60", "-c", "fsync=off", "-c", "full_page_writes=off"}, settings...)...)
 	if err != nil {
 		return err
 	}
-	s.said.Reset()
-	cmd.Stderr = &s.said
+	s.stderr.Reset()
+	cmd.Stderr = &s.stderr
 	if err := cmd.Start(); err != nil {
 		return err
 	}
-	s.runs, s.over = cmd, make(chan struct{})
+	s.cmd, s.exited = cmd, make(chan struct{})
 	go func() {
-		_ = cmd.Wait() // however it ends
-		close(s.over)
+		_ = cmd.Wait() // the exit status does not matter
+		close(s.exited)
 	}()
-	return s.ready()
+	return s.waitUntilReady()
 }
 
-// ready waits until the server lets somebody in.
-func (s *Server) ready() error {
+// waitUntilReady blocks until the server accepts a connection or exits.
+func (s *Server) waitUntilReady() error {
 	for {
 		conn, err := connect(s.Address("postgres"))
 		if err == nil {
 			return conn.Close(context.Background())
 		}
 		select {
-		case <-s.over:
-			return fmt.Errorf("it ends at once: %s", s.said.Bytes())
+		case <-s.exited:
+			return fmt.Errorf("PostgreSQL exited during startup: %s", s.stderr.Bytes())
 		case <-time.After(10 * time.Millisecond):
 		}
 	}
 }
 
-// Stop ends the server as a restart does: whoever is connected is sent away.
-func (s *Server) Stop() { s.end(syscall.SIGINT) }
+// Stop performs a fast shutdown, which disconnects all clients as a restart does.
+func (s *Server) Stop() { s.signalAndWait(syscall.SIGINT) }
 
-// Kill ends the server in the middle of whatever it does.
-func (s *Server) Kill() { s.end(syscall.SIGQUIT) }
+// Kill performs an immediate shutdown, so the next start needs crash recovery.
+func (s *Server) Kill() { s.signalAndWait(syscall.SIGQUIT) }
 
-func (s *Server) end(how os.Signal) {
-	_ = s.runs.Process.Signal(how) // it may have ended
-	<-s.over
+func (s *Server) signalAndWait(signal os.Signal) {
+	_ = s.cmd.Process.Signal(signal) // fails only if the process has already exited
+	<-s.exited
 }
 
-// Database makes a new database, and returns its address.
-func (s *Server) Database(t testing.TB) string {
+// CreateDatabase creates an empty database and returns its URL. It fails the test on error.
+func (s *Server) CreateDatabase(t testing.TB) string {
 	t.Helper()
-	address, err := s.Make()
+	address, err := s.NewDatabase()
 	if err != nil {
 		t.Fatal(err)
 	}
 	return address
 }
 
-// Make makes a new database, and returns its address.
-func (s *Server) Make() (address string, err error) {
-	name := fmt.Sprint("test", s.made.Add(1))
-	return s.Address(name), do(s.Address("postgres"), "CREATE DATABASE "+name)
+// NewDatabase creates an empty database and returns its URL. It is for callers that have no
+// testing.TB.
+func (s *Server) NewDatabase() (address string, err error) {
+	name := fmt.Sprint("test", s.databases.Add(1))
+	return s.Address(name), execSQL(s.Address("postgres"), "CREATE DATABASE "+name)
 }
 
-// Address returns the address of a database. The password is not in it.
+// Address returns the URL of the named database, without the password.
 func (s *Server) Address(database string) string {
 	return "postgres://raftplay@/" + database + "?" + url.Values{"host": {s.dir}}.Encode()
 }
 
-// Do executes SQL in the database at an address.
-func (s *Server) Do(t testing.TB, address, sql string, args ...any) {
+// Exec executes SQL in the database at address. It fails the test on error.
+func (s *Server) Exec(t testing.TB, address, sql string, args ...any) {
 	t.Helper()
-	if err := do(address, sql, args...); err != nil {
+	if err := execSQL(address, sql, args...); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func do(address, sql string, args ...any) error {
+func execSQL(address, sql string, args ...any) error {
 	conn, err := connect(address)
 	if err != nil {
 		return err

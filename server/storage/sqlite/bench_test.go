@@ -1,16 +1,16 @@
-package storage
+package sqlite
 
 import (
 	"fmt"
 	"testing"
 )
 
-// What an append costs in a store that is full, by how many sessions it has: each new
-// entry takes the room of an old session.
+// BenchmarkAppendInFullStore measures appends that must evict old sessions, for stores with
+// different numbers of sessions.
 func BenchmarkAppendInFullStore(b *testing.B) {
 	for _, sessions := range []int{10_000, 100_000} {
 		b.Run(fmt.Sprint(sessions), func(b *testing.B) {
-			s := fullStore(b, sessions)
+			s := newFullStore(b, sessions)
 			defer s.Close()
 			entry := make([]byte, 1000)
 			i := 0
@@ -30,11 +30,12 @@ func BenchmarkAppendInFullStore(b *testing.B) {
 	}
 }
 
-// fullStore returns a store in memory that sessions of as many holders fill.
-func fullStore(b *testing.B, sessions int) *store {
+// newFullStore returns an in-memory store that is filled to capacity with the given number of
+// sessions, each with a different owner.
+func newFullStore(b *testing.B, sessions int) *store {
 	b.Helper()
 	head := make([]byte, 1000)
-	opened, err := Open("", int64(sessions*(len(head)+perItem)))
+	opened, err := Open("", int64(sessions*(len(head)+itemOverhead)))
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -1,0 +1,97 @@
+package postgres
+
+import (
+	"context"
+	"encoding/hex"
+	"strings"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"raftplay/server/storage"
+)
+
+// Notify implements [storage.Store].
+func (s *store) Notify(id string) error { return s.write("tell($1)::text", []byte(id)) }
+
+// ExchangePresence implements [storage.Store]. It does not retry while PostgreSQL is unavailable,
+// because the caller will soon publish a newer record.
+func (s *store) ExchangePresence(id string, data []byte) (others [][]byte, err error) {
+	if s.lifetime.Err() != nil {
+		return nil, storage.ErrClosed
+	}
+	ctx, cancel := context.WithTimeout(s.lifetime, storage.PresenceTTL)
+	defer cancel()
+	rows, err := s.pool.Query(ctx, "SELECT raftplay.meet($1, $2, $3, $4)", []byte(id), s.replicaName, emptyIfNil(data), storage.PresenceTTL.Microseconds())
+	if err == nil {
+		others, err = pgx.CollectRows(rows, pgx.RowTo[[]byte])
+	}
+	return others, translateError(err)
+}
+
+// pingInterval is how long the listening connection may be idle before it is pinged.
+const pingInterval = 10 * time.Second
+
+// Watch implements [storage.Store] with PostgreSQL's LISTEN and NOTIFY.
+func (s *store) Watch(onChange func(id string)) bool {
+	go s.listenLoop(onChange)
+	return true
+}
+
+// listenLoop listens for notifications until the store is closed, and reconnects whenever the
+// connection fails.
+func (s *store) listenLoop(onChange func(id string)) {
+	for s.lifetime.Err() == nil {
+		start := time.Now()
+		err := s.listen(onChange)
+		if s.lifetime.Err() == nil {
+			s.availability.record(err, start)
+		}
+		select {
+		case <-time.After(retryDelay):
+		case <-s.lifetime.Done():
+		}
+	}
+}
+
+// listen delivers notifications from a dedicated connection until that connection fails.
+func (s *store) listen(onChange func(id string)) error {
+	conn, err := pgx.ConnectConfig(s.lifetime, s.pool.Config().ConnConfig)
+	if err != nil {
+		return err
+	}
+	defer conn.Close(context.WithoutCancel(s.lifetime))
+	if _, err := conn.Exec(s.lifetime, "LISTEN raftplay"); err != nil {
+		return err
+	}
+	s.availability.record(nil, time.Time{})
+	onChange("") // notifications may have been missed while there was no connection
+	for {
+		notification, err := waitForNotification(s.lifetime, conn)
+		if err != nil {
+			return err
+		}
+		if notification == nil {
+			continue
+		}
+		session, sender, _ := strings.Cut(notification.Payload, " ")
+		if id, err := hex.DecodeString(session); err == nil && sender != s.replicaName {
+			onChange(string(id))
+		}
+	}
+}
+
+// waitForNotification returns the next notification. If none arrives within pingInterval, it pings
+// the server and returns nil. An error means that the connection is lost.
+func waitForNotification(ctx context.Context, conn *pgx.Conn) (*pgconn.Notification, error) {
+	timeoutCtx, cancel := context.WithTimeout(ctx, pingInterval)
+	defer cancel()
+	notification, err := conn.WaitForNotification(timeoutCtx)
+	if ctx.Err() != nil || !pgconn.Timeout(err) {
+		return notification, err
+	}
+	timeoutCtx, cancel = context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	return nil, conn.Ping(timeoutCtx)
+}

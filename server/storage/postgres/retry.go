@@ -1,0 +1,102 @@
+package postgres
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"raftplay/server/storage"
+)
+
+const (
+	// retryWindow is how long requests are retried after PostgreSQL becomes unavailable, which is
+	// long enough for a restart. Once an outage has lasted longer, requests fail after one attempt.
+	retryWindow = 5 * time.Second
+	// retryDelay is the pause between attempts.
+	retryDelay = 50 * time.Millisecond
+	// requestTimeout limits the duration of one attempt.
+	requestTimeout = 10 * time.Second
+)
+
+// availability tracks whether PostgreSQL is reachable.
+type availability struct {
+	mu        sync.Mutex
+	downSince time.Time // start of the current outage; zero if PostgreSQL is reachable
+	lastErr   error
+}
+
+// record stores the outcome of an attempt that began at start, where a nil err means that
+// PostgreSQL responded. It returns the duration of the current outage.
+func (r *availability) record(err error, start time.Time) time.Duration {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.lastErr = err
+	switch {
+	case err == nil:
+		r.downSince = time.Time{}
+		return 0
+	case r.downSince.IsZero():
+		r.downSince = start
+	}
+	return time.Since(r.downSince)
+}
+
+// Health implements [storage.Store]. It reports the outcome of the latest attempt and does not
+// contact the database.
+func (s *store) Health() error {
+	s.availability.mu.Lock()
+	defer s.availability.mu.Unlock()
+	if s.availability.lastErr == nil {
+		return nil
+	}
+	return fmt.Errorf("%w: %w", storage.ErrUnavailable, explainError(s.availability.lastErr))
+}
+
+// withRetry calls do, which must be idempotent, and retries while PostgreSQL is unavailable. When
+// the outage exceeds retryWindow, it returns ErrUnavailable if no request can have reached
+// PostgreSQL, and ErrAmbiguousCommit otherwise.
+func (s *store) withRetry(ctx context.Context, do func(context.Context) error) error {
+	for sent := false; ; {
+		attemptCtx, cancel := context.WithTimeout(ctx, requestTimeout)
+		start := time.Now()
+		err := do(attemptCtx)
+		cancel()
+		switch {
+		case !isUnavailable(err):
+			s.availability.record(nil, start)
+			return err
+		case ctx.Err() != nil:
+			return storage.ErrClosed
+		}
+		sent = sent || !wasNeverSent(err)
+		if s.availability.record(err, start) > retryWindow {
+			sentinel := storage.ErrUnavailable
+			if sent {
+				sentinel = storage.ErrAmbiguousCommit
+			}
+			return fmt.Errorf("%w: %w", sentinel, explainError(err))
+		}
+		select {
+		case <-time.After(retryDelay):
+		case <-ctx.Done():
+		}
+	}
+}
+
+// isUnavailable reports whether err means that PostgreSQL is unreachable, restarting or out of
+// connections, as opposed to having rejected the request.
+func isUnavailable(err error) bool {
+	code := sqlState(err)
+	return err != nil && !errors.Is(err, pgx.ErrNoRows) && (code == "" || strings.HasPrefix(code, "08") || strings.HasPrefix(code, "57P") || code == "53300")
+}
+
+// wasNeverSent reports whether the request that failed with err cannot have reached PostgreSQL.
+func wasNeverSent(err error) bool {
+	return errors.As(err, new(*pgconn.ConnectError)) || pgconn.SafeToRetry(err)
+}

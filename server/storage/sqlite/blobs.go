@@ -1,0 +1,78 @@
+package sqlite
+
+import (
+	"bytes"
+	"errors"
+
+	"raftplay/server/storage"
+)
+
+// Put implements [storage.Store].
+func (s *store) Put(id string, blob []byte) error {
+	if len(blob) > storage.MaxBlobBytes {
+		return storage.ErrTooLarge
+	}
+	return s.submit(func() error {
+		switch stored, err := s.readBlob(id); {
+		case err == nil && bytes.Equal(stored, blob):
+			return nil
+		case err == nil:
+			return storage.ErrExists
+		case errors.As(err, new(*storage.CorruptionError)): // replace the corrupt copy
+			if err := s.deleteBlob(id); err != nil {
+				return err
+			}
+		case err != storage.ErrNotFound:
+			return err
+		}
+		size := int64(len(blob)) + itemOverhead
+		if s.usage.blobBytes+size > s.ledger.maxBytes/2 {
+			return storage.ErrFull
+		}
+		if err := s.ensureCapacity(size, ""); err != nil {
+			return err
+		}
+		if err := s.insertBlob(id, blob); err != nil {
+			return err
+		}
+		s.guard.record(id, markBlob)
+		s.usage.blobs++
+		s.usage.blobBytes += size
+		return nil
+	})
+}
+
+func (s *store) deleteBlob(id string) error {
+	var bytes int64
+	err := s.scanRow("DELETE FROM blobs WHERE id = ? RETURNING length(blob)", []any{id}, &bytes)
+	if err == nil {
+		s.usage.blobs--
+		s.usage.blobBytes -= bytes + itemOverhead
+	}
+	return err
+}
+
+func (s *store) insertBlob(id string, blob []byte) error {
+	_, err := s.execCached("INSERT INTO blobs (id, sum, blob) VALUES (?, ?, ?)", id, chainChecksum(0, id, 0, blob), emptyIfNil(blob))
+	return err
+}
+
+// Get implements [storage.Store].
+func (s *store) Get(id string) (blob []byte, err error) {
+	err = s.submit(func() error {
+		blob, err = s.readBlob(id)
+		return err
+	})
+	return blob, translateCorruption(err)
+}
+
+func (s *store) readBlob(id string) (blob []byte, err error) {
+	var sum int64
+	if err := s.scanRow("SELECT sum, blob FROM blobs WHERE id = ?", []any{id}, &sum, &blob); err != nil {
+		return nil, err
+	}
+	if sum != chainChecksum(0, id, 0, blob) {
+		return nil, &storage.CorruptionError{}
+	}
+	return blob, nil
+}

@@ -1,0 +1,22 @@
+package sqlite
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+)
+
+// chainChecksum returns the checksum of an entry, given the checksum prev of the preceding entry,
+// or 0 for a head or blob. The checksum covers the entry's session, its index and all earlier
+// entries, so it detects altered, missing, stale and misplaced rows. The algorithm is part of the
+// file format and must not change.
+func chainChecksum(prev int64, id string, index int, entry []byte) int64 {
+	h := sha256.New()
+	var header [24]byte
+	binary.BigEndian.PutUint64(header[:], uint64(prev))
+	binary.BigEndian.PutUint64(header[8:], uint64(index))
+	binary.BigEndian.PutUint64(header[16:], uint64(len(id)))
+	h.Write(header[:])
+	h.Write([]byte(id))
+	h.Write(entry)
+	return int64(binary.BigEndian.Uint64(h.Sum(nil)))
+}

@@ -1,0 +1,162 @@
+package sqlite
+
+import (
+	"fmt"
+	"time"
+
+	"raftplay/server/storage"
+)
+
+// pruneBatchSize is the number of sessions pruned per transaction, which bounds how long other
+// writes wait.
+const pruneBatchSize = 64
+
+// Prune implements [storage.Store]. It also evicts sessions if the capacity has been lowered, and
+// returns the freed space to the file system.
+func (s *store) Prune(maxIdle time.Duration) (pruned int, err error) {
+	for more := true; more && err == nil; {
+		err = s.submit(func() error {
+			if err := s.saveClock(); err != nil {
+				return err
+			}
+			more, err = s.pruneBatch(s.lastTick - int64(maxIdle))
+			return err
+		})
+	}
+	if err == nil {
+		err = s.submit(func() error {
+			pruned, s.evicted = s.evicted, 0
+			return nil
+		})
+	}
+	if err == nil && pruned > 0 {
+		err = s.shrinkFile()
+	}
+	return pruned, err
+}
+
+// pruneBatch removes up to pruneBatchSize sessions that were last used before cutoff or that exceed
+// the capacity. It reports whether more work remains.
+func (s *store) pruneBatch(cutoff int64) (more bool, err error) {
+	for range pruneBatchSize {
+		var id string
+		var used int64
+		err := s.scanRow("SELECT id, used FROM sessions ORDER BY used LIMIT 1", nil, &id, &used)
+		if err == nil && used >= cutoff {
+			if s.usage.bytes() <= s.ledger.maxBytes {
+				return s.hasGarbage, nil
+			}
+			id, err = s.nextVictim("")
+		}
+		if err == storage.ErrNotFound {
+			return s.hasGarbage, nil
+		}
+		if err == nil {
+			err = s.evict(id)
+		}
+		if err != nil {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+// evict removes a session that an index lookup returned, and counts it for the result of Prune.
+func (s *store) evict(id string) error {
+	err := s.remove(id)
+	if err == storage.ErrNotFound {
+		return fmt.Errorf("%w: an index refers to a missing session", errCorruptRow)
+	}
+	s.evicted++
+	return err
+}
+
+// deleteBatchSize is the number of entries deleted per transaction. A longer session is deleted
+// over several transactions.
+const deleteBatchSize = 500
+
+// remove deletes a session, or returns ErrNotFound if it does not exist. If the session has more
+// than deleteBatchSize entries, remove leaves them for [store.collectGarbage].
+func (s *store) remove(id string) error {
+	r, err := s.loadRecord(id)
+	if err != nil {
+		return err
+	}
+	if _, err := s.execCached("DELETE FROM sessions WHERE id = ?", id); err != nil {
+		return err
+	}
+	delete(s.recordCache, id)
+	s.guard.record(id, markRemoved)
+	s.usage.sessions--
+	s.charge(r.owner, -r.bytes)
+	if r.entries <= deleteBatchSize {
+		return s.deleteEntries(id)
+	}
+	s.hasGarbage = true
+	_, err = s.execCached("INSERT INTO removed (session, entries) VALUES (?, ?)", id, r.entries)
+	return err
+}
+
+// deleteEntries deletes the head and all entries of a session, and clears its row in the removed
+// table.
+func (s *store) deleteEntries(id string) error {
+	_, err := s.execCached("DELETE FROM entries WHERE session = ?", id)
+	if err == nil {
+		_, err = s.execCached("DELETE FROM removed WHERE session = ?", id)
+	}
+	return err
+}
+
+// collectGarbage deletes the last deleteBatchSize entries of one removed session.
+func (s *store) collectGarbage() error {
+	var id string
+	var entries int
+	switch err := s.scanRow("SELECT session, entries FROM removed LIMIT 1", nil, &id, &entries); {
+	case err == storage.ErrNotFound:
+		s.hasGarbage = false
+		return nil
+	case err != nil:
+		return err
+	}
+	entries -= deleteBatchSize
+	if entries <= 0 {
+		return s.deleteEntries(id)
+	}
+	_, err := s.execCached("DELETE FROM entries WHERE session = ? AND at >= ?", id, entries)
+	if err == nil {
+		_, err = s.execCached("UPDATE removed SET entries = ? WHERE session = ?", entries, id)
+	}
+	return err
+}
+
+// shrinkFile returns free pages to the file system, using several short transactions.
+func (s *store) shrinkFile() error {
+	for freePages := -1; ; {
+		previous := freePages
+		err := s.submit(func() error {
+			if err := s.vacuum(); err != nil {
+				return err
+			}
+			return s.scanRow("PRAGMA freelist_count", nil, &freePages)
+		})
+		if err != nil || freePages == 0 || freePages == previous {
+			return err
+		}
+	}
+}
+
+// vacuum releases up to 512 free pages (2 MB).
+func (s *store) vacuum() error {
+	p, err := s.prepareCached("PRAGMA incremental_vacuum(512)")
+	if err != nil {
+		return err
+	}
+	rows, err := p.Query()
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	for rows.Next() { // SQLite frees one page for each row read
+	}
+	return rows.Err()
+}

@@ -1,0 +1,120 @@
+package sqlite
+
+import "raftplay/server/storage"
+
+// itemOverhead is the number of bytes charged for each head, entry or blob in addition to its
+// length. It approximates the size of keys, indexes and page structure.
+const itemOverhead = 64
+
+// usage counts the sessions and blobs in a store and their sizes.
+type usage struct {
+	sessions, blobs         int
+	sessionBytes, blobBytes int64
+}
+
+func (s usage) bytes() int64 { return s.sessionBytes + s.blobBytes }
+
+// fairShareDivisor defines an owner's fair share as the capacity divided by this number. The
+// sessions of owners that exceed their share are evicted first.
+const fairShareDivisor = 16
+
+// ownerLedger tracks the bytes stored by each owner.
+type ownerLedger struct {
+	maxBytes     int64            // capacity of the store
+	bytesByOwner map[string]int64 // total size of each owner's sessions
+	overShare    map[string]bool  // owners that exceed their fair share; there are fewer than fairShareDivisor
+}
+
+// add adjusts an owner's total by bytes, which may be negative.
+func (s *ownerLedger) add(owner string, bytes int64) {
+	s.bytesByOwner[owner] += bytes
+	delete(s.overShare, owner)
+	switch total := s.bytesByOwner[owner]; {
+	case total > s.maxBytes/fairShareDivisor:
+		s.overShare[owner] = true
+	case total == 0:
+		delete(s.bytesByOwner, owner)
+	}
+}
+
+// largestOverShare returns the owner that stores the most bytes. found is false if no owner exceeds
+// its fair share.
+func (s *ownerLedger) largestOverShare() (owner string, found bool) {
+	for h := range s.overShare {
+		if !found || s.bytesByOwner[h] > s.bytesByOwner[owner] || s.bytesByOwner[h] == s.bytesByOwner[owner] && h < owner {
+			owner, found = h, true
+		}
+	}
+	return owner, found
+}
+
+// usageDelta is a change in the number of bytes that an owner stores.
+type usageDelta struct {
+	owner string
+	bytes int64
+}
+
+// charge adds bytes to an owner's usage, and logs the change so that a rollback can undo it.
+func (s *store) charge(owner string, bytes int64) {
+	s.usage.sessionBytes += bytes
+	s.ledger.add(owner, bytes)
+	s.undoLog = append(s.undoLog, usageDelta{owner, bytes})
+}
+
+// ensureCapacity evicts sessions until bytes more bytes fit in the store. It never evicts the
+// session exceptID. It returns ErrFull if eviction cannot free enough space.
+func (s *store) ensureCapacity(bytes int64, exceptID string) error {
+	if s.usage.blobBytes+bytes > s.ledger.maxBytes {
+		return storage.ErrFull
+	}
+	for s.usage.bytes()+bytes > s.ledger.maxBytes {
+		switch id, err := s.nextVictim(exceptID); {
+		case err == storage.ErrNotFound:
+			return storage.ErrFull
+		case err != nil:
+			return err
+		default:
+			if err := s.evict(id); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// nextVictim returns the session to evict next under the policy described at [storage.Store]. It
+// returns ErrNotFound if there is no session other than exceptID.
+func (s *store) nextVictim(exceptID string) (id string, err error) {
+	if owner, large := s.ledger.largestOverShare(); large {
+		err = s.scanRow("SELECT id FROM sessions WHERE holder = ? AND id <> ? ORDER BY used LIMIT 1", []any{owner, exceptID}, &id)
+		if err != storage.ErrNotFound {
+			return id, err
+		}
+	}
+	err = s.scanRow("SELECT id FROM sessions WHERE id <> ? ORDER BY used LIMIT 1", []any{exceptID}, &id)
+	return id, err
+}
+
+// loadUsage computes the total and per-owner usage from the database.
+func (s *store) loadUsage() error {
+	if err := s.queryRow("SELECT count(*), coalesce(sum(length(blob) + ?), 0) FROM blobs", itemOverhead).Scan(&s.usage.blobs, &s.usage.blobBytes); err != nil {
+		return err
+	}
+	rows, err := s.query("SELECT holder, count(*), sum(bytes) FROM sessions NOT INDEXED GROUP BY holder")
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	for rows.Next() {
+		var owner string
+		var sessions int
+		var bytes int64
+		if err := rows.Scan(&owner, &sessions, &bytes); err != nil {
+			return err
+		}
+		s.usage.sessions += sessions
+		s.usage.sessionBytes += bytes
+		s.ledger.add(owner, bytes)
+	}
+	return rows.Err()
+}

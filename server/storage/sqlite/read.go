@@ -1,0 +1,104 @@
+package sqlite
+
+import (
+	"errors"
+
+	"raftplay/server/storage"
+)
+
+// readBatchSize is the number of entries read per job, so that reading a long session does not
+// block other sessions.
+const readBatchSize = 500
+
+// Read implements [storage.Store].
+func (s *store) Read(id string, from int) (head []byte, entries [][]byte, err error) {
+	r := sessionReader{store: s, id: id, from: from, next: headIndex}
+	for !r.ended {
+		var after sessionReader
+		if err := s.submit(func() error { after = r; return after.readBatch() }); err != nil {
+			return nil, nil, translateCorruption(err)
+		}
+		r = after
+	}
+	if _, marked := s.corruptSessions.Load(id); marked || r.corrupt {
+		return r.head, r.entries, &storage.CorruptionError{r.lostEntries}
+	}
+	return r.head, r.entries, nil
+}
+
+// sessionReader reads a session in batches and verifies its checksum chain. It starts at the head
+// and stops at the end or at the first corrupt entry.
+type sessionReader struct {
+	store       *store
+	id          string
+	from        int
+	head        []byte
+	entries     [][]byte // verified entries, starting at index from
+	next        int      // index of the next entry to read
+	sum         int64    // checksum of the last verified entry
+	ended       bool
+	corrupt     bool
+	lostEntries int
+
+	rewrites int // value of store.rewrites when the read started
+}
+
+// readBatch reads the next batch of entries. After the last batch, it sets r.ended and compares the
+// result with the session's record.
+func (r *sessionReader) readBatch() error {
+	if r.rewrites != r.store.rewrites { // a rewrite may have changed the checksum chain, so start over
+		*r = sessionReader{store: r.store, id: r.id, from: r.from, next: headIndex, rewrites: r.store.rewrites}
+	}
+	stored, err := r.store.loadRecord(r.id)
+	if err != nil && !errors.As(err, new(*storage.CorruptionError)) {
+		return err
+	}
+	start := r.next
+	err = r.scanEntries()
+	switch {
+	case err == nil && r.next == start+readBatchSize:
+		return nil
+	case err != nil && !isCorruption(err):
+		return err
+	}
+	r.ended = true
+	r.corrupt = err != nil || r.next != stored.entries || r.sum != stored.sum
+	if r.corrupt && r.sum != stored.sum { // if the checksums match, only the recorded entry count is wrong
+		var rowCount int // count the rows, because the session's record may be stale
+		_ = r.store.scanRow("SELECT count(*) FROM entries WHERE session = ? AND at >= 0", []any{r.id}, &rowCount)
+		r.lostEntries = max(0, max(stored.entries, rowCount)-max(r.next, 0))
+	}
+	return nil
+}
+
+// scanEntries reads up to readBatchSize entries, and stops early at a gap or a checksum mismatch.
+func (r *sessionReader) scanEntries() error {
+	p, err := r.store.prepareCached("SELECT at, sum, entry FROM entries WHERE session = ? AND at >= ? ORDER BY at LIMIT ?")
+	if err != nil {
+		return err
+	}
+	rows, err := p.Query(r.id, r.next, readBatchSize)
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	for rows.Next() {
+		var index int
+		var sum int64
+		var entry []byte
+		if err := rows.Scan(&index, &sum, &entry); err != nil {
+			return wrapScanError(err)
+		}
+		if index != r.next || sum != chainChecksum(r.sum, r.id, index, entry) {
+			return nil
+		}
+		r.next, r.sum = index+1, sum
+		switch {
+		case index == headIndex && r.from == 0:
+			r.head = entry
+		case index >= r.from:
+			r.entries = append(r.entries, entry)
+		}
+	}
+	return rows.Err()
+}

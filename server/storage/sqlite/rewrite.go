@@ -1,0 +1,69 @@
+package sqlite
+
+import (
+	"fmt"
+	"time"
+
+	"raftplay/server/storage"
+)
+
+// Rewrite implements [storage.Store].
+func (s *store) Rewrite(id string, entries [][]byte) error {
+	return s.writeSession(id, func() error {
+		last := len(entries) - 1
+		r, err := s.expectRecord(id, last)
+		if err != nil {
+			return err
+		}
+		previous := r
+		var headBytes int64
+		switch err := s.scanRow("SELECT length(entry), sum FROM entries WHERE session = ? AND at = ?", []any{id, headIndex}, &headBytes, &r.sum); {
+		case err == storage.ErrNotFound:
+			return fmt.Errorf("%w: the session's head is missing", errCorruptRow)
+		case err != nil:
+			return err
+		}
+		r.bytes = headBytes + itemOverhead
+		for _, entry := range entries[:last] {
+			r.bytes += int64(len(entry)) + itemOverhead
+		}
+		if err := s.ensureCapacity(max(0, r.bytes-previous.bytes)+int64(len(entries[last]))+itemOverhead, id); err != nil {
+			return err
+		}
+		for index, entry := range entries[:last] {
+			r.sum = chainChecksum(r.sum, id, index, entry)
+			switch n, err := s.execCached("UPDATE entries SET sum = ?, entry = ? WHERE session = ? AND at = ?", r.sum, emptyIfNil(entry), id, index); {
+			case err != nil:
+				return err
+			case n == 0:
+				return fmt.Errorf("%w: entry %d is missing", errCorruptRow, index)
+			}
+		}
+		s.charge(r.owner, r.bytes-previous.bytes)
+		s.cacheRecord(id, r)
+		s.rewrites++
+		s.needsScrub = true
+		return s.appendEntry(id, last, entries[last])
+	})
+}
+
+// scrubRetryDelay is how long scrubWAL waits before it retries a blocked checkpoint.
+const scrubRetryDelay = time.Minute
+
+// scrubWAL checkpoints and truncates the WAL, so that deleted data does not remain in it. If a
+// reader such as a backup blocks the checkpoint, scrubWAL schedules a retry.
+func (s *store) scrubWAL() {
+	s.needsScrub = false
+	if s.lock == nil { // in-memory store
+		return
+	}
+	var busy, walFrames, checkpointed int
+	_ = s.exec("PRAGMA busy_timeout=0")
+	err := s.queryRow("PRAGMA wal_checkpoint(TRUNCATE)").Scan(&busy, &walFrames, &checkpointed)
+	_ = s.exec(setBusyTimeout)
+	if err != nil || busy != 0 {
+		time.AfterFunc(scrubRetryDelay, func() {
+			_ = s.submit(func() error { s.needsScrub = true; return nil }) // ErrClosed is harmless, because a closed store has no WAL
+		})
+	}
+}

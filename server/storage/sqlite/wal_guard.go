@@ -1,0 +1,159 @@
+package sqlite
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"raftplay/server/storage"
+)
+
+// guardFileName is the name of the WAL guard's file in the data directory.
+const guardFileName = "raftplay.recent"
+
+// maxGuardBytes is the size at which the WAL guard file is truncated. It is enough to describe more
+// writes than the WAL holds between checkpoints.
+const maxGuardBytes = 8 << 20
+
+// walGuard is a second record of recent commits, used to detect a corrupt write-ahead log (WAL).
+// After a crash, SQLite silently discards everything that follows a corrupt WAL frame, and the
+// guard file reveals which commits were lost. The file is never synced, because it lists only
+// committed writes and a missing line only weakens detection. A nil walGuard records nothing.
+type walGuard struct {
+	file    *os.File
+	pending []byte // lines for the current transaction, written after it commits
+	size    int64
+}
+
+// The guard file uses these values in place of an entry count to mark a removed session and a
+// stored blob.
+const (
+	markRemoved = -1
+	markBlob    = -2
+)
+
+func openWALGuard(dir string) (*walGuard, error) {
+	file, err := os.OpenFile(filepath.Join(dir, guardFileName), os.O_CREATE|os.O_RDWR, 0o600)
+	if err != nil {
+		return nil, fmt.Errorf("cannot use the data directory: %w", err)
+	}
+	info, err := file.Stat()
+	if err != nil {
+		return nil, errors.Join(err, file.Close())
+	}
+	return &walGuard{file: file, size: info.Size()}, nil
+}
+
+// record buffers a line with the new entry count of id, or with markRemoved or markBlob.
+func (r *walGuard) record(id string, entries int) {
+	if r != nil {
+		r.pending = fmt.Appendf(r.pending, "%q %d %d\n", id, entries, chainChecksum(0, id, entries, nil))
+	}
+}
+
+// discardPending drops the buffered lines.
+func (r *walGuard) discardPending() {
+	if r != nil {
+		r.pending = r.pending[:0]
+	}
+}
+
+// flushGuard appends the lines of a committed transaction to the guard file. It ignores errors,
+// because the data itself is already durable.
+func (s *store) flushGuard() {
+	r := s.guard
+	if r == nil || len(r.pending) == 0 {
+		return
+	}
+	n, _ := r.file.WriteAt(r.pending, r.size)
+	r.size += int64(n)
+	r.discardPending()
+	if r.size > maxGuardBytes {
+		_ = s.checkpoint()
+	}
+}
+
+// guardKey identifies a session or blob in the guard file.
+type guardKey struct {
+	id   string
+	blob bool
+}
+
+// read returns the last value recorded for each session and blob. It skips lines that fail their
+// checksum, which a power failure can cause.
+func (r *walGuard) read() (map[guardKey]int, error) {
+	last := map[guardKey]int{}
+	text, err := io.ReadAll(io.NewSectionReader(r.file, 0, r.size))
+	for line := range bytes.Lines(text) {
+		var id string
+		var entries int
+		var sum int64
+		if _, err := fmt.Sscanf(string(line), "%q %d %d", &id, &entries, &sum); err == nil && sum == chainChecksum(0, id, entries, nil) {
+			last[guardKey{id, entries == markBlob}] = entries
+		}
+	}
+	return last, err
+}
+
+// reconcileWithGuard compares the database with the guard file at startup. It marks every session
+// or blob that lost a commit, so that reading it reports corruption.
+func (s *store) reconcileWithGuard() error {
+	if s.guard == nil {
+		return nil
+	}
+	last, err := s.guard.read()
+	if err != nil || len(last) == 0 {
+		return err
+	}
+	if err := s.exec("BEGIN IMMEDIATE"); err != nil {
+		return err
+	}
+	for key, entries := range last {
+		if err := s.reconcileItem(key, entries); err != nil && !isCorruption(err) { // corruption is reported later, when the session is read
+			return err
+		}
+	}
+	if err := s.exec("COMMIT"); err != nil {
+		return err
+	}
+	return s.checkpoint()
+}
+
+// reconcileItem applies the guard's last value for one session or blob. It repeats a lost removal,
+// and marks any other lost write by storing a row with an invalid checksum.
+func (s *store) reconcileItem(key guardKey, entries int) error {
+	if key.blob {
+		added, err := s.execCached("INSERT INTO blobs (id, sum, blob) VALUES (?, 0, x'') ON CONFLICT DO NOTHING", key.id)
+		s.usage.blobs += int(added)
+		s.usage.blobBytes += added * itemOverhead
+		return err
+	}
+	r, err := s.loadRecord(key.id)
+	switch {
+	case err == nil && entries == markRemoved:
+		return s.remove(key.id)
+	case err == nil && r.entries < entries:
+		_, err = s.execCached("UPDATE sessions SET entries = ?, sum = 0 WHERE id = ?", entries, key.id)
+	case err == storage.ErrNotFound && entries != markRemoved:
+		s.usage.sessions++
+		s.charge("", itemOverhead)
+		_, err = s.execCached("INSERT INTO sessions (id, holder, entries, bytes, used, sum) VALUES (?, '', ?, ?, ?, 0)", key.id, entries, itemOverhead, s.now())
+	case err == storage.ErrNotFound, errors.As(err, new(*storage.CorruptionError)):
+		return nil
+	}
+	return err
+}
+
+// checkpoint flushes the WAL into the data file and then truncates the guard file. If a reader such
+// as a backup prevents a full checkpoint, the guard file is left unchanged.
+func (s *store) checkpoint() error {
+	var busy, walFrames, checkpointed int
+	if err := s.queryRow("PRAGMA wal_checkpoint").Scan(&busy, &walFrames, &checkpointed); err != nil || checkpointed < walFrames {
+		return err
+	}
+	s.guard.size = 0
+	return s.guard.file.Truncate(0)
+}

@@ -1,0 +1,139 @@
+package storagetest
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+
+	"raftplay/server/storage"
+)
+
+// These predicates select the backends to which a case applies.
+var (
+	anyBackend   = func(Backend) bool { return true }
+	isPersistent = func(b Backend) bool { return b.Persistent }
+	isExclusive  = func(b Backend) bool { return b.Persistent && !b.Shared }
+	isShared     = func(b Backend) bool { return b.Shared }
+)
+
+// withThreeReplicas returns a check that runs on three stores that share a backend with a total
+// capacity of maxBytes.
+func withThreeReplicas(maxBytes int64, check func(s []storage.Store) error) func(Backend) error {
+	return func(b Backend) error {
+		var stores []storage.Store
+		var err error
+		for range 3 {
+			s, openErr := b.Open(maxBytes)
+			if err = errors.Join(err, openErr); openErr == nil {
+				stores = append(stores, s)
+			}
+		}
+		if err == nil {
+			err = check(stores)
+		}
+		for _, s := range stores {
+			err = errors.Join(err, s.Close())
+		}
+		return err
+	}
+}
+
+// replicaCases lists the requirements for several servers that open the same backend.
+var replicaCases = []Case{
+	{"an exclusive backend cannot be opened twice", isExclusive, func(b Backend) error {
+		s, err := b.Open(ampleCapacity)
+		if err != nil {
+			return err
+		}
+		defer s.Close()
+		second, err := b.Open(ampleCapacity)
+		if err == nil {
+			return errors.Join(errors.New("the second Open succeeded"), second.Close())
+		}
+		return expectErr(nil, s.Create("a", "", nil))
+	}},
+	{"writes are visible to all replicas", isShared, withThreeReplicas(ampleCapacity, func(s []storage.Store) error {
+		return firstError(
+			expectErr(nil, s[0].Create("a", "", []byte("head"))),
+			expectErr(storage.ErrExists, s[1].Create("a", "", []byte("head"))),
+			expectErr(nil, s[1].Append("a", 0, []byte("one"))),
+			expectErr(storage.ErrConflict, s[0].Append("a", 0, []byte("late"))),
+			expectErr(nil, s[2].Append("a", 1, []byte("two"))),
+			expectSession(s[0], "a", "head", "one", "two"),
+			expectErr(nil, s[0].Put("b", []byte("blob"))),
+			expectBlob(s[1], "b", "blob"),
+			expectCounts(s[2], 1, 1),
+			expectErr(nil, s[2].Delete("a")),
+			expectErr(storage.ErrNotFound, s[0].Append("a", 2, nil)),
+		)
+	})},
+	{"exactly one replica's append at an index succeeds", isShared, withThreeReplicas(ampleCapacity, func(s []storage.Store) error {
+		if err := s[0].Create("a", "", nil); err != nil {
+			return err
+		}
+		const rounds, writers = 20, 12
+		for round := range rounds {
+			won := 0
+			for _, err := range runConcurrently(writers, func(i int) error { return s[i%len(s)].Append("a", round, []byte("the same")) }) {
+				switch {
+				case err == nil:
+					won++
+				case !errors.Is(err, storage.ErrConflict):
+					return err
+				}
+			}
+			if won != 1 {
+				return fmt.Errorf("round %d: %d appends succeeded, want 1", round, won)
+			}
+		}
+		return nil
+	})},
+	{"concurrent replicas never exceed the capacity", isShared, withThreeReplicas(100_000, func(s []storage.Store) error {
+		errs := runConcurrently(60, func(i int) error {
+			id := fmt.Sprint("session ", i)
+			err := s[i%3].Create(id, id, bytes.Repeat([]byte{'x'}, 2000))
+			if err == nil {
+				err = s[(i+1)%3].Append(id, 0, bytes.Repeat([]byte{'x'}, 2000))
+			}
+			if errors.Is(err, storage.ErrNotFound) { // the session has already been evicted
+				err = nil
+			}
+			return errors.Join(err, expectWithinCapacity(s[i%3], 100_000))
+		})
+		return errors.Join(errs...)
+	})},
+	{"replicas are notified of other replicas' changes", isShared, withThreeReplicas(ampleCapacity, func(s []storage.Store) error {
+		notifications := make(chan string, 100)
+		if !s[0].Watch(func(id string) { notifications <- id }) {
+			return errors.New("Watch returned false for a shared backend")
+		}
+		expectNotification := func(want string) error {
+			if got := <-notifications; got != want {
+				return fmt.Errorf("got a notification for %q, want %q", got, want)
+			}
+			return nil
+		}
+		return firstError(
+			expectNotification(""), // the initial notification covers any earlier changes
+			expectErr(nil, s[1].Create("a\x00", "", nil)),
+			expectErr(nil, s[1].Append("a\x00", 0, nil)),
+			expectNotification("a\x00"),
+			expectErr(nil, s[0].Append("a\x00", 1, nil)), // a replica is not notified of its own write
+			expectErr(nil, s[2].Delete("a\x00")),
+			expectNotification("a\x00"),
+			expectErr(nil, s[0].Notify("mine")),
+			expectErr(nil, s[2].Notify("a word")),
+			expectNotification("a word"),
+		)
+	})},
+	{"replicas see each other's latest presence record", isShared, withThreeReplicas(ampleCapacity, func(s []storage.Store) error {
+		return firstError(
+			expectPresence(s[0], "a", "zero"),
+			expectPresence(s[1], "b", "elsewhere"),
+			expectPresence(s[1], "a", "one", "zero"),
+			expectPresence(s[0], "a", "zero again", "one"),
+			expectPresence(s[2], "a", "", "one", "zero again"),
+			expectCounts(s[0], 0, 0),
+		)
+	})},
+}

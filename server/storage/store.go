@@ -1,0 +1,130 @@
+// Package storage defines [Store], the interface through which the server persists sessions and
+// short links.
+//
+// A session is stored as a head followed by an append-only list of entries, and a short link is
+// stored as an immutable blob. A store treats all three as opaque bytes.
+//
+// Package sqlite implements Store for a single server, in a file or in memory. Package postgres
+// implements it for several replicas that share a database. Package storagetest is the conformance
+// suite that both must pass.
+package storage
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+)
+
+// Store persists sessions and blobs. Its methods are safe for concurrent use. A write that returns
+// nil is durable even if the process crashes afterward. A method that returns an error other than
+// ErrAmbiguousCommit has changed nothing, except that it may have evicted sessions.
+//
+// A store never exceeds its capacity in bytes. When a write needs space, the store evicts the least
+// recently used session. If some owner uses more than 1/16 of the capacity, the store evicts the
+// sessions of the largest owner first.
+type Store interface {
+	// Create stores a new session and charges its size to owner, a short opaque ID. It returns
+	// ErrExists if id is in use, and ErrFull if evicting other sessions cannot free enough space.
+	Create(id, owner string, head []byte) error
+	// Append adds an entry to a session, provided that the session has exactly index entries.
+	// Otherwise it returns ErrConflict. It returns ErrNotFound if the session does not exist,
+	// ErrFull if evicting other sessions cannot free enough space, and a [CorruptionError] if the
+	// session is corrupt.
+	Append(id string, index int, entry []byte) error
+	// Rewrite replaces all of a session's entries and appends a new entry, so entries must have
+	// exactly one more element than the session has now. A reader that resumes from its last index
+	// sees the new entry as if it had been appended. The old contents are erased as by Delete.
+	// Rewrite returns the same errors as Append.
+	Rewrite(id string, entries [][]byte) error
+	// Read returns a session's entries starting at index from. It also returns the head if from is
+	// 0. It returns ErrNotFound if the session does not exist. If the session is corrupt, Read
+	// returns the intact prefix with a [CorruptionError], and head is nil if the head is corrupt
+	// too.
+	Read(id string, from int) (head []byte, entries [][]byte, err error)
+	// Touch updates the last-used time of the given sessions and ignores unknown IDs. Create also
+	// sets that time, and Append updates it at most once a minute.
+	Touch(ids ...string) error
+	// Delete removes a session, and does nothing if the session does not exist. A store that
+	// manages its own files also overwrites the data in them. If another process is reading those
+	// files, the store overwrites the data shortly afterward.
+	Delete(id string) error
+
+	// Put stores a blob permanently. Storing the same blob again succeeds. Put returns ErrExists if
+	// id belongs to a different blob, ErrTooLarge if the blob exceeds MaxBlobBytes, and ErrFull if
+	// blobs would exceed their share of the capacity.
+	Put(id string, blob []byte) error
+	// Get returns the blob with the given ID. It returns ErrNotFound if there is no such blob, and
+	// a [CorruptionError] if the blob fails its checksum.
+	Get(id string) ([]byte, error)
+
+	// Prune removes the sessions that have been unused for longer than maxIdle. Only time during
+	// which the store was open counts, so neither downtime nor a change of the system clock expires
+	// a session. Blobs are never pruned. Prune returns the number of sessions pruned or evicted
+	// since the previous call.
+	Prune(maxIdle time.Duration) (int, error)
+	// Check verifies the structural integrity of the store without blocking other methods, and
+	// returns an error that describes any problem. It does not verify checksums, which Read and Get
+	// do.
+	Check(ctx context.Context) error
+	// Stats returns the store's current usage.
+	Stats() (Stats, error)
+
+	// Watch subscribes to changes made by other replicas, and reports whether the store can be
+	// shared at all. The store calls onChange with a session's ID when another replica may have
+	// appended to or removed that session, and with "" when any session may have changed. onChange
+	// must return quickly. Call Watch at most once.
+	Watch(onChange func(id string)) bool
+	// Notify sends id to the Watch callbacks of the other replicas, as if a session with that ID
+	// had changed. Delivery may be delayed and is not guaranteed.
+	Notify(id string) error
+	// ExchangePresence replaces this replica's presence record for id with data, and returns the
+	// records that the other replicas published for id within [PresenceTTL]. Presence records are
+	// not durable and do not count toward the capacity.
+	ExchangePresence(id string, data []byte) (others [][]byte, err error)
+	// Health returns nil if the store is reachable, and otherwise an error that explains why it is
+	// not.
+	Health() error
+	// Close releases the store's resources. Later reads and writes return ErrClosed.
+	Close() error
+}
+
+// PresenceTTL is how long a presence record stays visible to other replicas. A replica must publish
+// its record again within this time.
+const PresenceTTL = 5 * time.Second
+
+// MaxBlobBytes is the maximum size of a blob. It is large enough for the longest share link.
+const MaxBlobBytes = 1088 << 10
+
+// Stats describes a store's current usage.
+type Stats struct {
+	Sessions      int
+	Blobs         int
+	Bytes         int64 // total size of all heads, entries and blobs, including per-item overhead
+	FreeBlobBytes int64 // capacity that remains for new blobs
+	InMemory      bool  // true if the data is lost when the process exits
+}
+
+// Errors returned by the methods of [Store].
+var (
+	ErrNotFound        = errors.New("not found in the store")
+	ErrExists          = errors.New("the ID is already in use")
+	ErrConflict        = errors.New("another writer appended to the session first")
+	ErrTooLarge        = errors.New("the data is too large to store")
+	ErrFull            = errors.New("the server's storage is full; try again later, or save the run as a file")
+	ErrClosed          = errors.New("the store is closed")
+	ErrUnavailable     = errors.New("the store is unavailable")
+	ErrAmbiguousCommit = errors.New("the store did not respond, so the write may or may not have been committed")
+)
+
+// CorruptionError reports that stored data is missing or fails its checksum.
+type CorruptionError struct {
+	LostEntries int // number of session entries known to be lost; 0 for a blob
+}
+
+func (e *CorruptionError) Error() string {
+	if e.LostEntries == 0 {
+		return "the stored data is corrupt"
+	}
+	return fmt.Sprintf("the stored data is corrupt: %d entries are lost", e.LostEntries)
+}
