@@ -1,0 +1,130 @@
+package fairshare
+
+import (
+	"context"
+	"sync"
+	"time"
+)
+
+// AdmissionQueue limits the rate at which each client's applicants, such as connections, are
+// admitted, and how many are active at once. The remaining applicants wait in FIFO order. Waiting
+// applicants share one goroutine per client, so a long queue is cheap.
+type AdmissionQueue struct {
+	slotsPerClient int
+	limiter        *RateLimiter
+	timeout        time.Duration
+
+	mu      sync.Mutex
+	clients map[string]*clientQueue // clients that have waiting or admitted applicants, by key
+}
+
+// Applicant is an item that waits in an [AdmissionQueue]. The queue calls exactly one of its
+// methods, once, and does not process the same client's next applicant until that call returns.
+type Applicant interface {
+	// Admit gives the applicant a slot. active is the number of slots that its client now holds,
+	// including this slot. The applicant holds the slot until it calls release, which is
+	// idempotent.
+	Admit(active int, release func())
+	// Reject reports that no slot became free before the timeout.
+	Reject()
+}
+
+// clientQueue holds the waiting and admitted applicants of one client.
+type clientQueue struct {
+	slots       chan struct{} // semaphore with one element per occupied slot
+	waiting     []waiter
+	loopRunning bool // an admitLoop goroutine is running for this client
+}
+
+type waiter struct {
+	Applicant
+	deadline time.Time
+}
+
+// admissionBurst is the number of applicants admitted without delay. It covers the six connections
+// that a browser opens at once.
+const admissionBurst = 8
+
+// NewAdmissionQueue returns a queue that gives each client the given number of slots and admits
+// perSecond applicants per second and client. An applicant that finds no free slot within timeout
+// is rejected.
+func NewAdmissionQueue(slots, perSecond int, timeout time.Duration) *AdmissionQueue {
+	return &AdmissionQueue{slotsPerClient: slots, limiter: NewRateLimiter(perSecond, admissionBurst, timeout), timeout: timeout, clients: map[string]*clientQueue{}}
+}
+
+// Enqueue adds an applicant to the back of client's queue and returns without waiting. An applicant
+// of the local client "" is admitted immediately.
+func (q *AdmissionQueue) Enqueue(client string, a Applicant) {
+	if client == "" {
+		a.Admit(1, func() {})
+		return
+	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	c := q.clients[client]
+	if c == nil {
+		c = &clientQueue{slots: make(chan struct{}, q.slotsPerClient)}
+		q.clients[client] = c
+	}
+	c.waiting = append(c.waiting, waiter{a, time.Now().Add(q.timeout)})
+	if !c.loopRunning {
+		c.loopRunning = true
+		go q.admitLoop(client, c)
+	}
+}
+
+// admitLoop admits or rejects a client's applicants until none is waiting.
+func (q *AdmissionQueue) admitLoop(client string, c *clientQueue) {
+	release := func() {
+		q.mu.Lock()
+		defer q.mu.Unlock()
+		<-c.slots
+		q.deleteIfIdle(client, c)
+	}
+	for w, ok := q.dequeue(client, c); ok; w, ok = q.dequeue(client, c) {
+		_ = q.limiter.Wait(context.Background(), client, 1) // waiting for a single token cannot time out, because no other goroutine uses this bucket
+		if c.acquireSlot(w.deadline) {
+			w.Admit(len(c.slots), sync.OnceFunc(release))
+		} else {
+			w.Reject()
+		}
+	}
+}
+
+// dequeue removes and returns the client's oldest waiting applicant. If there is none, it marks the
+// client's admitLoop as stopped and returns false.
+func (q *AdmissionQueue) dequeue(client string, c *clientQueue) (w waiter, ok bool) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if len(c.waiting) == 0 {
+		c.loopRunning, c.waiting = false, nil
+		q.deleteIfIdle(client, c)
+		return w, false
+	}
+	w, c.waiting[0] = c.waiting[0], waiter{}
+	c.waiting = c.waiting[1:]
+	return w, true
+}
+
+// acquireSlot takes a slot, waiting until deadline if none is free. It reports whether it
+// succeeded.
+func (c *clientQueue) acquireSlot(deadline time.Time) bool {
+	var expired <-chan time.Time
+	if len(c.slots) == cap(c.slots) {
+		expired = time.After(time.Until(deadline))
+	}
+	select {
+	case c.slots <- struct{}{}:
+		return true
+	case <-expired:
+		return false
+	}
+}
+
+// deleteIfIdle deletes the state of a client that has no waiting or admitted applicants. The caller
+// must hold q.mu.
+func (q *AdmissionQueue) deleteIfIdle(client string, c *clientQueue) {
+	if !c.loopRunning && len(c.slots) == 0 {
+		delete(q.clients, client)
+	}
+}

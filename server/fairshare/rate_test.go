@@ -1,0 +1,70 @@
+package fairshare
+
+import (
+	"context"
+	"fmt"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+// Concurrent callers with the same client key share one bucket, and do not delay other clients.
+func TestRateLimitIsPerClient(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		limiter := NewRateLimiter(100, 50, 10*time.Second)
+		start := time.Now()
+		done := make(chan error)
+		for range 10 {
+			go func() { done <- limiter.Wait(t.Context(), "greedy", 40) }()
+		}
+		for range 10 {
+			if err := <-done; err != nil {
+				t.Error(err)
+			}
+		}
+		if took := time.Since(start); took < 3400*time.Millisecond || took > 3600*time.Millisecond {
+			t.Errorf("400 tokens at 100 per second with a burst of 50 took %v, want about 3.5 s", took)
+		}
+		before := time.Now()
+		for _, client := range []string{"other", "", "", ""} {
+			if err := limiter.Wait(t.Context(), client, 50); err != nil || time.Since(before) > 0 {
+				t.Errorf("client %q waited for %v, want no delay: %v", client, time.Since(before), err)
+			}
+		}
+	})
+}
+
+// Wait returns when the timeout passes or the context ends, and then consumes no tokens.
+func TestRateLimiterWaitIsBounded(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		limiter := NewRateLimiter(1, 10, 5*time.Second)
+		if err := limiter.Wait(t.Context(), "a", 10); err != nil {
+			t.Error(err)
+		}
+		ctx, stop := context.WithTimeout(t.Context(), time.Second)
+		defer stop()
+		if err := limiter.Wait(ctx, "a", 4); err != context.DeadlineExceeded {
+			t.Errorf("Wait with an expiring context returned %v, want context.DeadlineExceeded", err)
+		}
+		if err := limiter.Wait(t.Context(), "a", 7); err != ErrRateLimited {
+			t.Errorf("Wait beyond the timeout returned %v, want ErrRateLimited", err)
+		}
+		if err := limiter.Wait(t.Context(), "a", 4); err != nil {
+			t.Errorf("Wait after two failed calls returned %v, want their tokens to be refunded", err)
+		}
+	})
+}
+
+// The limiter deletes the buckets of idle clients.
+func TestRateLimiterDeletesIdleBuckets(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		limiter := NewRateLimiter(10, 10, time.Second)
+		for i := range 5000 {
+			_ = limiter.Wait(t.Context(), fmt.Sprint(i), 10)
+			time.Sleep(10 * time.Millisecond)
+		}
+		if n := len(limiter.buckets); n > 400 {
+			t.Errorf("the limiter retains %d buckets, want at most 400", n)
+		}
+	})
+}

@@ -1,0 +1,279 @@
+package fairshare
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+)
+
+// Scheduling intervals.
+const (
+	// TimeSlice is how long a task runs before [Task.Yield] lets another client's task run.
+	TimeSlice = 2 * time.Millisecond
+	// cpuYieldInterval is how often a task yields the CPU to goroutines and processes that the
+	// scheduler does not manage.
+	cpuYieldInterval = 300 * time.Microsecond
+	// longTaskThreshold is the run time after which a task moves to the queue for long tasks.
+	longTaskThreshold = 5 * time.Millisecond
+	// rotationInterval is how long a task runs before it moves behind the same client's other
+	// tasks. A client's tasks therefore run in order, but a very long task cannot starve the rest.
+	rotationInterval = time.Second
+)
+
+// Scheduler is a cooperative fair-share CPU scheduler. It always runs the waiting client that has
+// used the least CPU time, regardless of how many tasks each client submits.
+//
+// Long tasks move to a separate queue with one slot fewer than there are processors (but at least
+// one), so that they do not delay short tasks.
+type Scheduler struct {
+	mu         sync.Mutex
+	short      runQueue
+	long       runQueue
+	clients    map[string]*clientState // clients that have unfinished tasks, by key
+	minRuntime time.Duration           // minimum virtual runtime; a new client starts here, so it cannot starve the others
+}
+
+// runQueue holds the running and waiting tasks of one class, short or long.
+type runQueue struct {
+	maxPerClient  int           // maximum number of tasks that one client may run at once
+	overrunLimit  time.Duration // how long a task may run without yielding before its slot is reassigned
+	freeSlots     int
+	waiting       []*clientState // clients that have tasks waiting in this queue
+	running       []*Task
+	watchdogArmed bool // a timer is pending that checks for overrunning tasks
+}
+
+// clientState is the scheduler's state for a client that has unfinished tasks.
+type clientState struct {
+	key     string
+	runtime time.Duration // virtual runtime: CPU time used, on a scale shared by all clients
+	tasks   int           // number of unfinished tasks
+	waiting map[*runQueue][]*Task
+}
+
+// Task is a unit of work that a [Scheduler] runs. Only one goroutine may call its methods. Yield
+// and MarkLong do nothing on a nil Task, which stands for unscheduled work.
+type Task struct {
+	scheduler        *Scheduler
+	queue            *runQueue
+	client           *clientState
+	ready            chan struct{} // receives a value when the task may run
+	sliceStart       time.Time     // start of the current time slice
+	overdue          bool          // the task did not yield in time, so its slot was reassigned
+	lastCPUYield     time.Duration // time into the current slice at which the task last called yieldCPU
+	runtime          time.Duration // run time before the current slice
+	runtimeAtRequeue time.Duration // value of runtime when the task last moved to the back of a queue
+}
+
+// NewScheduler returns a scheduler for the given number of processors.
+func NewScheduler(processors int) *Scheduler {
+	long := max(1, processors-1)
+	return &Scheduler{short: runQueue{maxPerClient: long, overrunLimit: 2 * TimeSlice, freeSlots: processors}, long: runQueue{maxPerClient: long, overrunLimit: 10 * TimeSlice, freeSlots: long}, clients: map[string]*clientState{}}
+}
+
+// Begin blocks until a new task for client may run. The caller must call End on the task. Begin
+// returns ctx.Err() if ctx ends first.
+func (s *Scheduler) Begin(ctx context.Context, client string) (*Task, error) {
+	s.mu.Lock()
+	c := s.clients[client]
+	if c == nil {
+		c = &clientState{key: client, runtime: s.minRuntime, waiting: map[*runQueue][]*Task{}}
+		s.clients[client] = c
+	}
+	c.tasks++
+	t := &Task{scheduler: s, client: c, ready: make(chan struct{}, 1)}
+	s.enqueue(t, &s.short, false)
+	s.mu.Unlock()
+	select {
+	case <-t.ready:
+	case <-ctx.Done():
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if i := slices.Index(c.waiting[t.queue], t); i >= 0 {
+			c.removeWaiting(t.queue, i)
+			s.finishTask(c)
+			return nil, ctx.Err()
+		}
+		<-t.ready // the task was scheduled just as ctx ended
+	}
+	return t, nil
+}
+
+// Yield lets other tasks run if the current time slice has expired, and blocks until this task is
+// scheduled again. Long computations must call it often.
+func (t *Task) Yield() {
+	if t == nil {
+		return
+	}
+	slice := time.Since(t.sliceStart)
+	if slice < TimeSlice {
+		if slice > t.lastCPUYield+cpuYieldInterval { // give unscheduled work, such as network I/O, a chance to run
+			t.lastCPUYield = slice
+			yieldCPU()
+		}
+		return
+	}
+	s := t.scheduler
+	s.mu.Lock()
+	t.charge(slice)
+	to := t.queue
+	if t.runtime > longTaskThreshold {
+		to = &s.long
+	}
+	rotate := t.runtime-t.runtimeAtRequeue >= rotationInterval
+	if rotate || to != t.queue {
+		t.runtimeAtRequeue = t.runtime
+	}
+	s.releaseSlot(t)
+	s.enqueue(t, to, !rotate && to == t.queue)
+	s.mu.Unlock()
+	<-t.ready
+}
+
+// MarkLong moves the task to the queue for long tasks and blocks until it is scheduled there. Call
+// it before a long computation that cannot yield.
+func (t *Task) MarkLong() {
+	if t == nil || t.queue == &t.scheduler.long {
+		return
+	}
+	s := t.scheduler
+	s.mu.Lock()
+	t.charge(time.Since(t.sliceStart))
+	s.releaseSlot(t)
+	s.enqueue(t, &s.long, false)
+	s.mu.Unlock()
+	<-t.ready
+}
+
+// Block releases the task's slot while it calls wait, and then blocks until the task is scheduled
+// again. It prevents deadlock when wait depends on another task.
+func (t *Task) Block(wait func()) {
+	s := t.scheduler
+	s.mu.Lock()
+	t.charge(time.Since(t.sliceStart))
+	s.releaseSlot(t)
+	s.mu.Unlock()
+	wait()
+	s.mu.Lock()
+	s.enqueue(t, t.queue, true)
+	s.mu.Unlock()
+	<-t.ready
+}
+
+// End finishes the task and releases its slot.
+func (t *Task) End() {
+	s := t.scheduler
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	t.charge(time.Since(t.sliceStart))
+	s.releaseSlot(t)
+	s.finishTask(t.client)
+}
+
+func (t *Task) charge(slice time.Duration) {
+	t.runtime += slice
+	t.client.runtime += slice
+}
+
+// enqueue adds t to q, at the front or back of its client's waiting tasks. The caller must hold
+// s.mu.
+func (s *Scheduler) enqueue(t *Task, q *runQueue, atFront bool) {
+	c := t.client
+	t.queue = q
+	if len(c.waiting[q]) == 0 {
+		q.waiting = append(q.waiting, c)
+	}
+	if atFront {
+		c.waiting[q] = append([]*Task{t}, c.waiting[q]...)
+	} else {
+		c.waiting[q] = append(c.waiting[q], t)
+	}
+	s.dispatch(q)
+}
+
+// releaseSlot removes t from the running tasks and dispatches the next task. The caller must hold
+// s.mu.
+func (s *Scheduler) releaseSlot(t *Task) {
+	q := t.queue
+	q.running = slices.DeleteFunc(q.running, func(other *Task) bool { return other == t })
+	if t.overdue {
+		t.overdue = false
+	} else {
+		q.freeSlots++
+	}
+	s.dispatch(q)
+}
+
+// dispatch assigns the free slots of q to the waiting clients with the lowest virtual runtime. The
+// caller must hold s.mu.
+func (s *Scheduler) dispatch(q *runQueue) {
+	for q.freeSlots > 0 {
+		var next *clientState
+		for _, c := range q.waiting {
+			if (next == nil || c.runtime < next.runtime) && q.runningFor(c) < q.maxPerClient {
+				next = c
+			}
+		}
+		if next == nil {
+			return
+		}
+		t := next.waiting[q][0]
+		next.removeWaiting(q, 0)
+		q.freeSlots--
+		q.running = append(q.running, t)
+		s.minRuntime = max(s.minRuntime, next.runtime)
+		t.sliceStart, t.lastCPUYield = time.Now(), 0
+		t.ready <- struct{}{}
+	}
+	s.armWatchdog(q)
+}
+
+// runningFor returns the number of tasks that client c is running in the queue.
+func (q *runQueue) runningFor(c *clientState) (n int) {
+	for _, t := range q.running {
+		if t.client == c {
+			n++
+		}
+	}
+	return n
+}
+
+// armWatchdog starts a timer that reassigns the slots of tasks that do not yield, so that such a
+// task delays only its own client. The queue for long tasks has a longer limit, because the
+// operating system may merely have descheduled a task, and starting another long task would take
+// the processor reserved for short tasks.
+func (s *Scheduler) armWatchdog(q *runQueue) {
+	if q.watchdogArmed || len(q.waiting) == 0 {
+		return
+	}
+	q.watchdogArmed = true
+	time.AfterFunc(q.overrunLimit, func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		q.watchdogArmed = false
+		for _, t := range q.running {
+			if !t.overdue && time.Since(t.sliceStart) >= q.overrunLimit {
+				t.overdue = true
+				q.freeSlots++
+			}
+		}
+		s.dispatch(q)
+	})
+}
+
+// removeWaiting removes the client's ith waiting task from q.
+func (c *clientState) removeWaiting(q *runQueue, i int) {
+	if c.waiting[q] = slices.Delete(c.waiting[q], i, i+1); len(c.waiting[q]) == 0 {
+		delete(c.waiting, q)
+		q.waiting = slices.DeleteFunc(q.waiting, func(other *clientState) bool { return other == c })
+	}
+}
+
+// finishTask decrements the client's task count, and deletes the client's state when the count
+// reaches zero.
+func (s *Scheduler) finishTask(c *clientState) {
+	if c.tasks--; c.tasks == 0 {
+		delete(s.clients, c.key)
+	}
+}
