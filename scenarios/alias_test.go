@@ -248,3 +248,20 @@ func TestFormerRuleAndScenarioNamesAreAccepted(t *testing.T) {
 		}
 	}
 }
+
+// A "rejected" expectation accepts a reason that quotes the former wording of the error.
+func TestFormerRejectionWordingIsAccepted(t *testing.T) {
+	for reason, wantErr := range map[string]bool{"N-2 is no leader": false, "N-2 is not a leader": false, "N-1 is no leader": true} {
+		s, err := Parse("f", []byte("title: T\nsteps:\n  - expect: {rejected: {heartbeat: N-2, because: "+reason+"}}\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		player, err := s.Play()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if failures := player.Failures(); (len(failures) > 0) != wantErr {
+			t.Errorf("reason %q: failures = %q, want a failure: %t", reason, failures, wantErr)
+		}
+	}
+}

@@ -32,14 +32,14 @@ func twoLeadersRun(t *testing.T, unrecorded bool) Document {
 // Every text format reports a violation exactly once, directly after the violating event, even if
 // that event has no table row.
 func TestViolationsAreReportedAtTheirEvent(t *testing.T) {
-	const explanation = "N-2 leads term 1, which N-1 leads since event 5"
+	const explanation = "N-2 becomes leader of term 1, but N-1 already won that term at event 5"
 	for format, form := range map[string]struct{ before, reported, after string }{
-		"table":    {"\nN-1  | ae+N-3", "\n✗    Election Safety (§5.2) is broken at event 8: " + explanation + "\n", "N-3  | CRASH"},
-		"rst":      {"| ae+N-3", "\n\n.. warning::\n\n   Election Safety (§5.2) is broken at event 8: " + explanation + "\n\n", "| CRASH"},
-		"csv":      {"1,7,0,N-1,ae+N-3", "\n1,8,0,N-2,\"✗ Election Safety (§5.2) is broken at event 8: " + explanation + "\",,,,,,\n", "N-3,CRASH"},
-		"puml":     {"note over N2 ", "\nnote over N1, N2 #FF9999 : ✗ Election Safety (§5.2) is broken at event 8:\\n" + explanation + "\n", "note over N3"},
-		"mermaid":  {"Note over N2: ", "\n    Note over N1,N2: ✗ Election Safety (§5.2) is broken at event 8:<br/>" + explanation + "\n", "Note over N3"},
-		"markdown": {"| N-1 | ae+N-3", "\n\n> [!WARNING]\n> Election Safety (§5.2) is broken at event 8: " + explanation + "\n\n", "| N-3 | CRASH"},
+		"table":    {"\nN-1  | ae+N-3", "\n✗    Election Safety (§5.2) is violated at event 8: " + explanation + "\n", "N-3  | CRASH"},
+		"rst":      {"| ae+N-3", "\n\n.. warning::\n\n   Election Safety (§5.2) is violated at event 8: " + explanation + "\n\n", "| CRASH"},
+		"csv":      {"1,7,0,N-1,ae+N-3", "\n1,8,0,N-2,\"✗ Election Safety (§5.2) is violated at event 8: " + explanation + "\",,,,,,\n", "N-3,CRASH"},
+		"puml":     {"note over N2 ", "\nnote over N1, N2 #FF9999 : ✗ Election Safety (§5.2) is violated at event 8:\\n" + explanation + "\n", "note over N3"},
+		"mermaid":  {"Note over N2: ", "\n    Note over N1,N2: ✗ Election Safety (§5.2) is violated at event 8:<br/>" + explanation + "\n", "Note over N3"},
+		"markdown": {"| N-1 | ae+N-3", "\n\n> [!WARNING]\n> Election Safety (§5.2) is violated at event 8: " + explanation + "\n\n", "| N-3 | CRASH"},
 	} {
 		for _, unrecorded := range []bool{false, true} {
 			d := twoLeadersRun(t, unrecorded)
@@ -81,7 +81,7 @@ func TestViolationIsReportedInSectionWithoutRows(t *testing.T) {
 		if got := mustExport(t, format, d, 1); !strings.Contains(got, "Election Safety") {
 			t.Errorf("%s does not report the violation:\n%s", format, got)
 		}
-		if whole := mustExport(t, format, d, 0); strings.Count(whole, "N-2 leads term 1, which") != strings.Count(mustExport(t, format, d, 1), "N-2 leads term 1, which") {
+		if whole := mustExport(t, format, d, 0); strings.Count(whole, "N-2 becomes leader of term 1, but") != strings.Count(mustExport(t, format, d, 1), "N-2 becomes leader of term 1, but") {
 			t.Errorf("%s also reports the violation outside its section:\n%s", format, whole)
 		}
 	}
@@ -89,11 +89,11 @@ func TestViolationIsReportedInSectionWithoutRows(t *testing.T) {
 
 // The JSON export lists violations in the same form as the HTTP API.
 func TestJSONListsViolations(t *testing.T) {
-	var got struct{ Violations []check.ToldViolation }
+	var got struct{ Violations []check.ViolationJSON }
 	if err := json.Unmarshal([]byte(mustExport(t, "json", twoLeadersRun(t, false), 1)), &got); err != nil {
 		t.Fatal(err)
 	}
-	want := check.ToldViolation{Invariant: "Election Safety", Told: check.Told{Section: "§5.2", Event: 8, Nodes: []raft.NodeID{2, 1}, Text: "N-2 leads term 1, which N-1 leads since event 5"}}
+	want := check.ViolationJSON{Invariant: "Election Safety", FindingJSON: check.FindingJSON{Section: "§5.2", Event: 8, Nodes: []raft.NodeID{2, 1}, Text: "N-2 becomes leader of term 1, but N-1 already won that term at event 5"}}
 	if len(got.Violations) != 1 || fmt.Sprint(got.Violations[0]) != fmt.Sprint(want) {
 		t.Errorf("got %v, want %v", got.Violations, want)
 	}

@@ -50,8 +50,8 @@ func (s *clientState) clone() clientState {
 
 // mixFingerprint mixes the client state that affects future behavior into the hash h.
 func (s *clientState) mixFingerprint(h uint64) uint64 {
-	for _, serial := range s.held {
-		h = raft.Mix(h, uint64(serial))
+	for _, requestID := range s.held {
+		h = raft.Mix(h, uint64(requestID))
 	}
 	for i := range s.pending {
 		h = raft.Mix(h, uint64(s.pending[i].id)<<8|uint64(s.pending[i].target))
@@ -66,8 +66,8 @@ func (s *clientState) mixFingerprint(h uint64) uint64 {
 
 // removePending removes a request from the pending list and returns it. The boolean is false if the
 // request is not pending.
-func (s *clientState) removePending(serial raft.RequestID) (pendingRequest, bool) {
-	i := slices.IndexFunc(s.pending, func(r pendingRequest) bool { return r.id == serial })
+func (s *clientState) removePending(requestID raft.RequestID) (pendingRequest, bool) {
+	i := slices.IndexFunc(s.pending, func(r pendingRequest) bool { return r.id == requestID })
 	if i < 0 {
 		return pendingRequest{}, false
 	}
@@ -88,11 +88,11 @@ func (s *clientState) addPending(r pendingRequest) {
 }
 
 // setHold records whether future responses to the request are held for manual delivery.
-func (s *clientState) setHold(serial raft.RequestID, h HoldMode) {
+func (s *clientState) setHold(requestID raft.RequestID, h HoldMode) {
 	held := h == HoldResponse || h == HoldBoth
-	switch i := slices.Index(s.held, serial); {
+	switch i := slices.Index(s.held, requestID); {
 	case held && i < 0:
-		s.held = append(s.held, serial)
+		s.held = append(s.held, requestID)
 	case !held && i >= 0:
 		s.held = slices.Concat(s.held[:i], s.held[i+1:]) // Copy the list, because clones share it.
 	}
@@ -152,9 +152,9 @@ func (c *Cluster) submitRequest(a Action) error {
 
 // sendNewRequest assigns the next request ID to command and sends it for the first time.
 func (c *Cluster) sendNewRequest(client, at raft.NodeID, command string, h HoldMode, cause int) {
-	serial := c.clients.assignRequestID(client, command)
-	c.clients.setHold(serial, h)
-	c.sendRequest(pendingRequest{id: serial, target: at, cause: cause}, h == HoldRequest || h == HoldBoth, "")
+	requestID := c.clients.assignRequestID(client, command)
+	c.clients.setHold(requestID, h)
+	c.sendRequest(pendingRequest{id: requestID, target: at, cause: cause}, h == HoldRequest || h == HoldBoth, "")
 }
 
 // assignRequestID records a new command of client id and returns its request ID.
@@ -166,34 +166,34 @@ func (s *clientState) assignRequestID(id raft.NodeID, command string) raft.Reque
 
 // retryRequest resends a request under the same ID, as a client does after a timeout (§8).
 func (c *Cluster) retryRequest(a Action) error {
-	serial, err := c.resolveRequest(a)
+	requestID, err := c.resolveRequest(a)
 	if err != nil {
 		return err
 	}
-	r, _ := c.clients.removePending(serial)
-	c.clients.setHold(serial, a.Hold)
-	c.sendRequest(pendingRequest{id: serial, target: a.Node, cause: r.cause}, a.Hold == HoldRequest || a.Hold == HoldBoth, textRetry)
+	r, _ := c.clients.removePending(requestID)
+	c.clients.setHold(requestID, a.Hold)
+	c.sendRequest(pendingRequest{id: requestID, target: a.Node, cause: r.cause}, a.Hold == HoldRequest || a.Hold == HoldBoth, textRetry)
 	return nil
 }
 
 // abandonRequest makes a client stop waiting for the response to a request.
 func (c *Cluster) abandonRequest(a Action) error {
-	serial, err := c.resolveRequest(a)
+	requestID, err := c.resolveRequest(a)
 	if err != nil {
 		return err
 	}
-	r, pending := c.clients.removePending(serial)
+	r, pending := c.clients.removePending(requestID)
 	if !pending {
-		return fmt.Errorf("%s is no longer waiting for a response to request %d", serial.Client(), serial.Number())
+		return fmt.Errorf("%s is no longer waiting for a response to request %d", requestID.Client(), requestID.Number())
 	}
-	c.clients.abandoned = append(c.clients.abandoned, serial)
-	c.clients.sessions[serial.Client()-raft.Client].abandon(serial)
-	c.record(event{kind: trace.Abandon, node: r.target, cause: r.cause, extra: &eventExtra{text: fmt.Sprintf("request %s: %s", serial, c.clients.commandOf(serial))}})
+	c.clients.abandoned = append(c.clients.abandoned, requestID)
+	c.clients.sessions[requestID.Client()-raft.Client].abandon(requestID)
+	c.record(event{kind: trace.Abandon, node: r.target, cause: r.cause, extra: &eventExtra{text: fmt.Sprintf("request %s: %s", requestID, c.clients.commandOf(requestID))}})
 	return nil
 }
 
-func (s *clientState) commandOf(serial raft.RequestID) string {
-	return s.commands[serial.Client()-raft.Client][serial.Number()-1]
+func (s *clientState) commandOf(requestID raft.RequestID) string {
+	return s.commands[requestID.Client()-raft.Client][requestID.Number()-1]
 }
 
 // sendRequest sends the request r to the node r.target. Unless it is held, the request arrives
@@ -244,8 +244,8 @@ func (c *Cluster) handleResponse(m *raft.Message) {
 }
 
 // retryAtNextNode resends a request to the next node after the client's timeout expires.
-func (c *Cluster) retryAtNextNode(serial raft.RequestID) {
-	r, _ := c.clients.removePending(serial)
+func (c *Cluster) retryAtNextNode(requestID raft.RequestID) {
+	r, _ := c.clients.removePending(requestID)
 	r.target, r.redirects = r.target%raft.NodeID(c.size)+1, 0
 	c.sendRequest(r, false, fmt.Sprintf(textTimedOut, c.config.Clients.Timeout))
 }

@@ -203,7 +203,11 @@ func TestJournalStateEqualsClusterAfterEveryEvent(t *testing.T) {
 
 // The same configuration, seed and actions produce a byte-identical journal.
 func TestReplayIsDeterministic(t *testing.T) {
-	for seed := range uint64(300) {
+	seeds := uint64(300)
+	if testing.Short() {
+		seeds = 50
+	}
+	for seed := range seeds {
 		first := randomRun(t, seed, 120)
 		replay, err := NewRun(first.Config())
 		if err != nil {

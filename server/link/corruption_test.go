@@ -128,7 +128,7 @@ func TestUnpackRejectsInvalidFormat2Fields(t *testing.T) {
 	}
 	assertRejected(t, []invalidPayload{
 		{"no digest", packFormat2(t, "", begin), "the link does not contain a valid run: "},
-		{"half a digest", packFormat2(t, validDigest[:5], begin), "it has no digest"},
+		{"half a digest", packFormat2(t, validDigest[:5], begin), "the event digest is missing or malformed"},
 		{"a decompression bomb", packFormat2(t, validDigest, strings.Repeat(" ", 8<<20)), "too large when decompressed: the limit is 819200 bytes"},
 		{"no behavior version", packFormat2(t, validDigest, ""), "the link does not contain a valid run: the behavior version is missing"},
 		{"a malformed behavior version", packFormat2(t, validDigest, "\x03\x03a\nb"), `the link does not contain a valid run: "a\nb" is not a valid behavior version`},

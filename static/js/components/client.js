@@ -6,10 +6,11 @@ import { renderClientHistory } from './client-history.js'
 import { openNodeMenu, activateCommand, clientRequests } from './context-menus.js'
 import { whyButton } from './why.js'
 import { requestCommands } from '../app/menu-commands.js'
+import { clientReasonText } from '../model/format.js'
 import { nodeName, requestName } from '../model/names.js'
 import { CLIENT, isClient } from '../model/types.js'
 
-/** @typedef {import('../model/requests.js').ClientRequest} Request */
+/** @typedef {import('../model/requests.js').ClientRequest} ClientRequest */
 
 class ClientPanel extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection', 'access', 'connection', 'config')
@@ -60,14 +61,14 @@ class ClientPanel extends Component {
     ]
   }
 
-  /** @param {number} client @param {Request} request */
+  /** @param {number} client @param {ClientRequest} request */
   #renderRequest(client, request) {
     const { serial, command, node, sent, ended, response: answer, succeeded: done } = request
     const { state, disabledReason } = this.app.store
     const status = answer || (ended ? 'abandoned' : `waiting for ${nodeName(node)}`)
     /** @param {number} seq */
     const event = seq => {
-      const reason = this.app.store.branch?.journal.event(seq).text
+      const reason = clientReasonText(this.app.store.branch?.journal.event(seq) ?? {})
       return [
         h('button', { class: 'link', onclick: () => this.app.seek(seq) }, `event ${seq}`),
         reason && ` (${reason})`,

@@ -14,7 +14,7 @@ import { REGISTER_COMMAND } from '../model/entries.js'
 import { CLIENT } from '../model/types.js'
 import { changedValue } from '../model/state.js'
 import { nodeName } from '../model/names.js'
-import { deviationTexts, messageFamily, messageLabels, describeMessage } from '../model/format.js'
+import { clientReasonText, deviationTexts, messageFamily, messageLabels, describeMessage } from '../model/format.js'
 import { messageDirection, findPartitionStop } from './arrows.js'
 import { fitLabel, arrowheadWidth } from './labels.js'
 import { placeTags, eventTags } from './tags.js'
@@ -188,7 +188,7 @@ function layoutMessage(scene, view, e, message, y, highlighted) {
  */
 function rowLabels(e, message, journal) {
   const labels = messageLabels(message)
-  const retryReason = message.y === 'cq' && journal.event(journal.message(message.id).created).text
+  const retryReason = message.y === 'cq' && clientReasonText(journal.event(journal.message(message.id).created))
   const [first] = labels
   const longest = e.k === 'ask' ? { ...first, word: `${first.word} → ${nodeName(message.o)}` } : first
   if (!retryReason) return [longest, ...labels]

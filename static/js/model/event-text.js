@@ -11,6 +11,7 @@ import { nodeName, nodeIdsInSet } from './names.js'
 import { describeNetwork } from './network-text.js'
 import {
   capitalize,
+  clientReasonText,
   deviationTexts,
   messageText,
   noteTexts,
@@ -55,7 +56,7 @@ export function describeEvent(e, journal) {
     case 'heartbeat':
       return `${at}’s heartbeat timer fires`
     case 'ask':
-      return `${clientName(m?.f)} sends ${at} a request: ${m?.x ?? ''}${e.text ? ` (${e.text})` : ''}`
+      return `${clientName(m?.f)} sends ${at} a request: ${m?.x ?? ''}${e.text ? ` (${clientReasonText(e)})` : ''}`
     case 'send':
       return `${at} sends ${m ? `the ${messageNoun(m)} to ${endpointName(m.o)}` : 'a message'}`
     case 'handle':
@@ -63,7 +64,7 @@ export function describeEvent(e, journal) {
         ? `${clientName(e.at)} receives ${nodeName(m.f)}’s response: ${messageText(m)}`
         : `${at} handles the ${m ? `${messageNoun(m)} from ${endpointName(m.f)} (${messageText(m)})` : ''}`
     case 'lose':
-      return `${capitalize(name)} is lost${e.text ? `: ${e.text}` : ''}`
+      return `${capitalize(name)} is lost${e.text ? `: ${clientReasonText(e)}` : ''}`
     case 'drop':
       return `${capitalize(name)} is dropped manually`
     case 'duplicate':

@@ -177,3 +177,18 @@ export function toSentence(text) {
 
 /** @param {string} text @returns {string} the text with its first letter in uppercase */
 export const capitalize = text => text.charAt(0).toUpperCase() + text.slice(1)
+
+/**
+ * Returns the display text for the reason why a client sent a request or ignored a response. The journal stores these
+ * reasons in a fixed wording (see raft/sim/clients.go), which is not meant for display.
+ * @param {{text?: string}} e  an event that sends a client request or loses a response
+ * @returns {string} the reason, or '' if the event has none
+ */
+export function clientReasonText(e) {
+  return (e.text ?? '')
+    .replace(/^sent again$/, 'retry')
+    .replace(/^goes where it was sent$/, 'following a redirect')
+    .replace(/^no answer for /, 'no response for ')
+    .replace(/^opens a session first, to ask /, 'opening a session before sending ')
+    .replace(/^nobody waits for it any more$/, 'the client abandoned the request')
+}
