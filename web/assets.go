@@ -22,102 +22,107 @@ import (
 	"raftplay/web/bundle"
 )
 
-// asset is something that is sent as it is.
+// asset is a fixed response body with its cached compressed forms.
 type asset struct {
-	kind   string // its Content-Type
-	tag    string // its ETag
-	plain  []byte
-	packed func() []byte // with gzip, nil if that does not make it smaller; made once it is asked for
-	tight  func() []byte // with Brotli, the same: it saves an eighth, and takes so long that only the page's files have it
+	contentType string // value of the Content-Type header
+	etag        string // hash of body, used for the ETag header
+	body        []byte
+	gzipBody    func() []byte // gzipBody compresses body on first use. It returns nil if gzip does not make it smaller.
+	brotliBody  func() []byte // brotliBody is like gzipBody, but slower and about 12% smaller. It is set only for front-end files.
 }
 
-// assets serve the page. The browser asks each time whether a document that it
-// keeps is still true. Documents name packed files that never change: these are
-// kept for good, and nobody gets a mixture of two editions.
-type assets struct {
-	fresh fs.FS // the sources, read anew for each request, nil if they are packed
-	files map[string]*asset
+// assetServer serves the front end. Browsers revalidate HTML documents on every visit. The
+// documents refer to bundles with content-hashed names, which are cached forever, so a browser
+// never mixes files from two releases.
+type assetServer struct {
+	sources fs.FS // unbundled source files, reread on every request; nil when serving bundles
+	files   map[string]*asset
 }
 
-// forGood is said of files that never change.
-const forGood = "max-age=31536000, immutable"
+// cacheForever is the Cache-Control value for files with content-hashed names.
+const cacheForever = "max-age=31536000, immutable"
 
-// newAssets packs the page. Near visitors get it with gzip alone.
-func newAssets(from fs.FS, fresh, near bool) (*assets, error) {
-	if fresh {
-		return &assets{fresh: from}, nil
+// newAssetServer bundles the front end in from. If reload is true, it serves the source files
+// unbundled instead. If localOnly is true, it skips Brotli compression.
+func newAssetServer(from fs.FS, reload, localOnly bool) (*assetServer, error) {
+	if reload {
+		return &assetServer{sources: from}, nil
 	}
-	packed, err := bundle.Page(from)
+	bundled, err := bundle.Build(from)
 	if err != nil {
 		return nil, err
 	}
-	a := &assets{files: map[string]*asset{}}
-	for name, content := range packed {
-		file := newAsset(kindOf(name), content)
-		if !near {
-			file.tight = sync.OnceValue(func() []byte { return tightened(content) })
+	a := &assetServer{files: map[string]*asset{}}
+	for name, content := range bundled {
+		file := newAsset(contentTypeOf(name), content)
+		if !localOnly {
+			file.brotliBody = sync.OnceValue(func() []byte { return compressBrotli(content) })
 		}
 		a.files[name] = file
 	}
-	if !near {
-		go a.ready()
+	if !localOnly {
+		go a.precompress()
 	}
 	return a, nil
 }
 
-// ready packs what a visit begins with before anybody waits for it. It takes a quarter of a processor's time: a
-// server that has just started has people who come back from another one.
-func (a *assets) ready() {
+// precompress compresses all files except source maps with Brotli, so that the first requests do
+// not have to wait. It uses at most a quarter of one CPU, because a server that has just started is
+// often busy with reconnecting clients.
+func (a *assetServer) precompress() {
 	for name, file := range a.files {
 		if path.Ext(name) != ".map" {
-			began := time.Now()
-			file.tight()
-			time.Sleep(3 * time.Since(began))
+			start := time.Now()
+			file.brotliBody()
+			time.Sleep(3 * time.Since(start))
 		}
 	}
 }
 
-func newAsset(kind string, plain []byte) *asset {
-	sum := sha256.Sum256(plain)
-	return &asset{kind: kind, plain: plain, tag: base64.RawURLEncoding.EncodeToString(sum[:12]),
-		packed: sync.OnceValue(func() []byte { return zipped(plain) })}
+func newAsset(contentType string, body []byte) *asset {
+	sum := sha256.Sum256(body)
+	return &asset{contentType: contentType, body: body, etag: base64.RawURLEncoding.EncodeToString(sum[:12]),
+		gzipBody: sync.OnceValue(func() []byte { return compressGzip(body) })}
 }
 
-// zipped returns content with gzip, nil if that does not make it smaller.
-func zipped(plain []byte) []byte {
-	var packed bytes.Buffer
-	z, err := gzip.NewWriterLevel(&packed, gzip.BestCompression)
+// compressGzip returns plain compressed with gzip, or nil if the result is not smaller.
+func compressGzip(plain []byte) []byte {
+	var buf bytes.Buffer
+	z, err := gzip.NewWriterLevel(&buf, gzip.BestCompression)
 	if err != nil {
 		return nil
 	}
 	_, err = z.Write(plain)
-	if z.Close() != nil || err != nil || packed.Len() >= len(plain) {
+	if z.Close() != nil || err != nil || buf.Len() >= len(plain) {
 		return nil
 	}
-	return packed.Bytes()
+	return buf.Bytes()
 }
 
-// tightness is the second best of Brotli: the best takes half as long again for 2 %.
-const tightness = brotli.BestCompression - 1
+// brotliQuality is one level below the maximum, which takes 50% longer to save 2%.
+const brotliQuality = brotli.BestCompression - 1
 
-// beyondWindow is how many bytes of its window Brotli does not use.
-const beyondWindow = 16
+// brotliWindowGap is the number of bytes by which Brotli's usable window is smaller than its
+// nominal size.
+const brotliWindowGap = 16
 
-// tightened returns content with Brotli, nil if that does not make it smaller.
-func tightened(plain []byte) []byte {
-	var packed bytes.Buffer
-	// Memory for a window larger than the content takes a third of the time.
-	window := min(max(bits.Len(uint(len(plain)+beyondWindow)), 16), 22)
-	b := brotli.NewWriterOptions(&packed, brotli.WriterOptions{Quality: tightness, LGWin: window})
+// compressBrotli returns plain compressed with Brotli, or nil if the result is not smaller.
+func compressBrotli(plain []byte) []byte {
+	var buf bytes.Buffer
+	// Fit the window to the content, because allocating a larger window takes a third of the total
+	// time.
+	window := min(max(bits.Len(uint(len(plain)+brotliWindowGap)), 16), 22)
+	b := brotli.NewWriterOptions(&buf, brotli.WriterOptions{Quality: brotliQuality, LGWin: window})
 	_, err := b.Write(plain)
-	if b.Close() != nil || err != nil || packed.Len() >= len(plain) {
+	if b.Close() != nil || err != nil || buf.Len() >= len(plain) {
 		return nil
 	}
-	return packed.Bytes()
+	return buf.Bytes()
 }
 
-// kindOf does not depend on what the machine knows of file names.
-func kindOf(name string) string {
+// contentTypeOf returns the Content-Type for a file name. The front end's file types are hard-coded
+// because the operating system's MIME table varies between machines.
+func contentTypeOf(name string) string {
 	switch path.Ext(name) {
 	case ".html":
 		return "text/html; charset=utf-8"
@@ -136,13 +141,13 @@ func kindOf(name string) string {
 	return "application/octet-stream"
 }
 
-func (a *assets) find(name string) (*asset, error) {
-	if a.fresh != nil {
-		text, err := fs.ReadFile(a.fresh, name)
+func (a *assetServer) lookup(name string) (*asset, error) {
+	if a.sources != nil {
+		text, err := fs.ReadFile(a.sources, name)
 		if err != nil {
 			return nil, err
 		}
-		return newAsset(kindOf(name), text), nil
+		return newAsset(contentTypeOf(name), text), nil
 	}
 	if file, found := a.files[name]; found {
 		return file, nil
@@ -150,53 +155,54 @@ func (a *assets) find(name string) (*asset, error) {
 	return nil, fs.ErrNotExist
 }
 
-func (a *assets) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (a *assetServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	name := strings.TrimPrefix(path.Clean(r.URL.Path), "/")
 	if name == "" {
 		name = "index.html"
 	}
 	if path.Ext(name) == ".html" {
-		documentHeaders(w, r, false)
+		setDocumentHeaders(w, r, false)
 	}
-	a.serve(w, r, name)
+	a.serveFile(w, r, name)
 }
 
-// serve answers with a file.
-func (a *assets) serve(w http.ResponseWriter, r *http.Request, name string) {
-	file, err := a.find(name)
+// serveFile responds with the named front-end file, or with status 404.
+func (a *assetServer) serveFile(w http.ResponseWriter, r *http.Request, name string) {
+	file, err := a.lookup(name)
 	switch {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, fs.ErrInvalid):
-		writeProblem(w, http.StatusNotFound, api.NotFound, "there is no such page")
+		writeErrorStatus(w, http.StatusNotFound, api.NotFound, "page not found")
 		return
 	case err != nil:
-		writeProblem(w, http.StatusNotFound, api.NotFound, "this cannot be read")
+		writeErrorStatus(w, http.StatusNotFound, api.NotFound, "the file could not be read")
 		return
 	}
-	if a.fresh == nil && strings.HasPrefix(name, bundle.Kept) {
-		w.Header().Set("Cache-Control", forGood)
+	if a.sources == nil && strings.HasPrefix(name, bundle.HashedPrefix) {
+		w.Header().Set("Cache-Control", cacheForever)
 	}
 	file.ServeHTTP(w, r)
 }
 
-// ServeHTTP answers with the asset, unless the browser has it.
+// ServeHTTP writes the asset in the best encoding that the client accepts, or responds with status
+// 304 if the client's cached copy is current.
 func (a *asset) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
-	content, tag := a.plain, `"`+a.tag+`"`
+	content, tag := a.body, `"`+a.etag+`"`
 	h.Set("Vary", "Accept-Encoding")
-	for _, way := range []struct {
-		name, mark string
-		packed     func() []byte
-	}{{"br", "-br", a.tight}, {"gzip", "-gz", a.packed}} {
-		if way.packed == nil || !strings.Contains(r.Header.Get("Accept-Encoding"), way.name) {
+	for _, encoding := range []struct {
+		name, etagSuffix string
+		compressed       func() []byte
+	}{{"br", "-br", a.brotliBody}, {"gzip", "-gz", a.gzipBody}} {
+		if encoding.compressed == nil || !strings.Contains(r.Header.Get("Accept-Encoding"), encoding.name) {
 			continue
 		}
-		if packed := way.packed(); packed != nil {
-			h.Set("Content-Encoding", way.name)
-			content, tag = packed, `"`+a.tag+way.mark+`"`
+		if compressed := encoding.compressed(); compressed != nil {
+			h.Set("Content-Encoding", encoding.name)
+			content, tag = compressed, `"`+a.etag+encoding.etagSuffix+`"`
 			break
 		}
 	}
-	if h.Get("Cache-Control") != forGood {
+	if h.Get("Cache-Control") != cacheForever {
 		h.Set("ETag", tag)
 		if strings.Contains(r.Header.Get("If-None-Match"), tag) {
 			h.Del("Content-Encoding")
@@ -204,7 +210,7 @@ func (a *asset) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
-	h.Set("Content-Type", a.kind)
+	h.Set("Content-Type", a.contentType)
 	h.Set("Content-Length", strconv.Itoa(len(content)))
-	_, _ = w.Write(content) // the reader may have gone
+	_, _ = w.Write(content) // a write error only means that the client disconnected
 }

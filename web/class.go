@@ -12,43 +12,44 @@ import (
 	"raftplay/server/class"
 )
 
-// How often a visitor may knock at the doors of classes, or try a key that does not fit, in a second and at once: five hundred
-// people behind one address can join at the same moment, and who tries out codes needs months.
+// These constants limit how often one client IP may look up a class code or try an invalid class
+// key. The burst lets 500 students behind one IP address join at once, while the low rate makes
+// guessing a code take months.
 const (
-	knocksPerSecond = 5
-	knocksAtOnce    = 1500
+	classLookupsPerSecond = 5
+	classLookupBurst      = 1500
 )
 
-// classRequest asks for a class.
-type classRequest struct {
-	Title      string     `json:"title"`
-	Door       class.Door `json:"door"`
-	Scenario   string     `json:"scenario"`
-	Challenges []string   `json:"challenges"`
+// createClassRequest is the body of POST /api/classes.
+type createClassRequest struct {
+	Title      string           `json:"title"`
+	Access     class.JoinPolicy `json:"door"`
+	Scenario   string           `json:"scenario"`
+	Challenges []string         `json:"challenges"`
 }
 
-// classKeys answers it.
+// classKeys is the response to POST /api/classes. It holds the class code and the teacher's key.
 type classKeys struct {
 	Class string `json:"class"`
 	Key   string `json:"key"`
 }
 
-func (s *Server) openClass(w http.ResponseWriter, r *http.Request) {
-	var asked classRequest
+func (s *Server) createClass(w http.ResponseWriter, r *http.Request) {
+	var req createClassRequest
 	var keys classKeys
-	err := s.readJSON(w, r, &asked)
-	if err == nil && s.seldom.Wait(r.Context(), visitor(r.Context()), 1) != nil {
-		err = api.Errorf(api.Rate, "too many classes are opened at your address at once: wait a moment")
+	err := s.readJSON(w, r, &req)
+	if err == nil && s.creationRate.Wait(r.Context(), clientKey(r.Context()), 1) != nil {
+		err = api.Errorf(api.Rate, "too many classes are being created from your IP address: try again in a moment")
 	}
-	if err == nil && asked.Scenario != "" {
-		_, err = s.load(asked.Scenario)
-	}
-	if err == nil {
-		err = s.areChallenges(asked.Challenges)
+	if err == nil && req.Scenario != "" {
+		_, err = s.loadScenario(req.Scenario)
 	}
 	if err == nil {
-		keys.Class, keys.Key, err = s.classes.Open(visitor(r.Context()),
-			class.Opening{Title: asked.Title, Door: asked.Door, Scenario: asked.Scenario, Challenges: asked.Challenges})
+		err = s.validateChallenges(req.Challenges)
+	}
+	if err == nil {
+		keys.Class, keys.Key, err = s.classes.Create(clientKey(r.Context()),
+			class.Header{Title: req.Title, JoinPolicy: req.Access, Scenario: req.Scenario, Challenges: req.Challenges})
 	}
 	if err != nil {
 		writeError(w, err)
@@ -57,69 +58,73 @@ func (s *Server) openClass(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, http.StatusCreated, keys)
 }
 
-// areChallenges returns an error that names the first scenario that is no challenge.
-func (s *Server) areChallenges(names []string) error {
+// validateChallenges returns an error for the first name that does not refer to a challenge.
+func (s *Server) validateChallenges(names []string) error {
 	for _, name := range names {
-		scenario, err := s.load(name)
+		scenario, err := s.loadScenario(name)
 		if err != nil {
 			return err
 		}
 		if scenario.Challenge == nil {
-			return api.Errorf(api.Impossible, "%q is no challenge: give the names of challenges", name)
+			return api.Errorf(api.Impossible, "scenario %q is not a challenge: only challenges can be assigned", name)
 		}
 	}
 	return nil
 }
 
-// knock waits until a visitor may try one more code, or key: whether there is a class behind it is not told before.
-func (s *Server) knock(ctx context.Context) error {
-	if s.knocks.Wait(ctx, visitor(ctx), 1) != nil {
-		return api.Errorf(api.Rate, "too many codes of classes are tried at your address: wait a moment")
+// waitForClassLookup blocks until the client may try another class code or key. Callers must not
+// reveal whether the class exists until it returns.
+func (s *Server) waitForClassLookup(ctx context.Context) error {
+	if s.classLookupRate.Wait(ctx, clientKey(ctx), 1) != nil {
+		return api.Errorf(api.Rate, "too many class codes have been tried from your IP address: try again in a moment")
 	}
 	return nil
 }
 
-// atDoor does something with the class that a request names, for whoever has its code.
-func (s *Server) atDoor(r *http.Request, do func(*class.Class) error) error {
-	if err := s.knock(r.Context()); err != nil {
+// withClassByCode calls do with the class whose code is in the URL. It requires no key, so every
+// call counts toward the lookup rate limit.
+func (s *Server) withClassByCode(r *http.Request, do func(*class.Class) error) error {
+	if err := s.waitForClassLookup(r.Context()); err != nil {
 		return err
 	}
-	return s.classes.Use(visitor(r.Context()), class.CodeOf(chi.URLParam(r, "code")), do)
+	return s.classes.Use(clientKey(r.Context()), class.NormalizeCode(chi.URLParam(r, "code")), do)
 }
 
-// withKey does something with a class for somebody who has a key to it. Who has none learns no sooner than at the door whether there is such a class.
-func (s *Server) withKey(ctx context.Context, code string, do func(*class.Class) error) error {
-	err := s.classes.Use(visitor(ctx), class.CodeOf(code), do)
-	if is := api.CodeOf(err); err != nil && (is == api.NotFound || is == api.Rights) {
-		if late := s.knock(ctx); late != nil {
-			return late
+// withClassByKey calls do, which must check the client's key, with the class that has the given
+// code. Only failed attempts count toward the lookup rate limit, which prevents using these routes
+// to guess codes.
+func (s *Server) withClassByKey(ctx context.Context, code string, do func(*class.Class) error) error {
+	err := s.classes.Use(clientKey(ctx), class.NormalizeCode(code), do)
+	if ok := api.CodeOf(err); err != nil && (ok == api.NotFound || ok == api.Rights) {
+		if limitErr := s.waitForClassLookup(ctx); limitErr != nil {
+			return limitErr
 		}
 	}
 	return err
 }
 
-func (s *Server) classDoor(w http.ResponseWriter, r *http.Request) {
-	var door class.Entrance
-	err := s.atDoor(r, func(c *class.Class) error {
-		door = c.Entrance()
+func (s *Server) getClassInfo(w http.ResponseWriter, r *http.Request) {
+	var info class.PublicInfo
+	err := s.withClassByCode(r, func(c *class.Class) error {
+		info = c.PublicInfo()
 		return nil
 	})
 	if err != nil {
 		writeError(w, err)
 		return
 	}
-	writeJSON(w, http.StatusOK, door)
+	writeJSON(w, http.StatusOK, info)
 }
 
 func (s *Server) joinClass(w http.ResponseWriter, r *http.Request) {
-	var asked struct {
+	var req struct {
 		Name string `json:"name"`
 	}
-	var joined class.Joined
-	err := s.readJSON(w, r, &asked)
+	var joined class.JoinResult
+	err := s.readJSON(w, r, &req)
 	if err == nil {
-		err = s.atDoor(r, func(c *class.Class) error {
-			joined, err = c.Join(asked.Name)
+		err = s.withClassByCode(r, func(c *class.Class) error {
+			joined, err = c.Join(req.Name)
 			return err
 		})
 	}
@@ -130,8 +135,8 @@ func (s *Server) joinClass(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, http.StatusCreated, joined)
 }
 
-func (s *Server) closeClass(w http.ResponseWriter, r *http.Request) {
-	err := s.withKey(r.Context(), chi.URLParam(r, "code"), func(c *class.Class) error { return c.Close(bearer(r)) })
+func (s *Server) deleteClass(w http.ResponseWriter, r *http.Request) {
+	err := s.withClassByKey(r.Context(), chi.URLParam(r, "code"), func(c *class.Class) error { return c.Close(bearerKey(r)) })
 	if err != nil {
 		writeError(w, err)
 		return
@@ -139,37 +144,39 @@ func (s *Server) closeClass(w http.ResponseWriter, r *http.Request) {
 	w.WriteHeader(http.StatusNoContent)
 }
 
-// connectClass opens a live connection to a class.
+// connectClass upgrades the request to a WebSocket connection to a class.
 func (s *Server) connectClass(w http.ResponseWriter, r *http.Request) {
-	code, ctx := class.CodeOf(chi.URLParam(r, "code")), context.WithoutCancel(r.Context())
-	s.upgrade(w, r, "a class", func(c *conn) {
-		c.run(nil, func(key string, _ map[int]int) (participant, []byte, error) {
-			m, welcome, err := s.classes.Member(c.who, code, key)
+	code, ctx := class.NormalizeCode(chi.URLParam(r, "code")), context.WithoutCancel(r.Context())
+	s.upgrade(w, r, "class", func(c *socket) {
+		c.serve(nil, func(key string, _ map[int]int) (participant, []byte, error) {
+			m, welcome, err := s.classes.Connect(c.client, code, key)
 			if err != nil {
-				return nil, nil, cmp.Or(s.knock(ctx), err)
+				return nil, nil, cmp.Or(s.waitForClassLookup(ctx), err)
 			}
-			c.countFor(m.Share())
-			return inClass{m, s, c.who}, welcome, nil
+			c.chargeTo(m.QuotaKey())
+			return classParticipant{m, s, c.client}, welcome, nil
 		})
 	})
 }
 
-// memberHeader tells, in requests for a session, that it is for a member of a class: its code, a space, and their key.
+// memberHeader identifies the class member who creates a session. Its value is the class code, a
+// space and the member's key.
 const memberHeader = "Raftplay-Class"
 
-// forMembers has what a member of a class begins count for the class, not for their address.
-func (s *Server) forMembers(next http.Handler) http.Handler {
+// chargeToClass is middleware that charges a request with a valid memberHeader to the quotas of the
+// class instead of those of the client IP.
+func (s *Server) chargeToClass(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		code, key, given := strings.Cut(r.Header.Get(memberHeader), " ")
-		if !given {
+		code, key, found := strings.Cut(r.Header.Get(memberHeader), " ")
+		if !found {
 			next.ServeHTTP(w, r)
 			return
 		}
-		err := s.withKey(r.Context(), code, func(c *class.Class) error {
-			if !c.Has(key) {
-				return api.Errorf(api.Rights, "this key does not open the class: leave %s out, or join again", memberHeader)
+		err := s.withClassByKey(r.Context(), code, func(c *class.Class) error {
+			if !c.IsMember(key) {
+				return api.Errorf(api.Rights, "invalid class key: omit the %s header or join the class again", memberHeader)
 			}
-			next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), inClassKey{}, c)))
+			next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), classKey{}, c)))
 			return nil
 		})
 		if err != nil {
@@ -178,24 +185,24 @@ func (s *Server) forMembers(next http.Handler) http.Handler {
 	})
 }
 
-// classLink leads to the class's door in the page.
-func (s *Server) classLink(w http.ResponseWriter, r *http.Request) {
-	code := class.CodeOf(chi.URLParam(r, "code"))
+// redirectToClass redirects /c/CODE to the front end's join screen for that class.
+func (s *Server) redirectToClass(w http.ResponseWriter, r *http.Request) {
+	code := class.NormalizeCode(chi.URLParam(r, "code"))
 	if code == "" {
-		writeProblem(w, http.StatusNotFound, api.NotFound, "this is no code of a class: it has six letters")
+		writeErrorStatus(w, http.StatusNotFound, api.NotFound, "invalid class code: a code has six letters")
 		return
 	}
 	http.Redirect(w, r, "/#/c/"+code, http.StatusFound)
 }
 
-// loggedPath returns what the log tells of where a request went: no code of a class.
+// loggedPath returns the request path with any class code redacted, for use in logs.
 func loggedPath(r *http.Request) string {
 	if route := chi.RouteContext(r.Context()); route != nil && route.URLParam("code") != "" {
 		return route.RoutePattern()
 	}
-	for _, place := range []string{"/c/", "/api/classes/"} { // mistyped, perhaps
-		if strings.HasPrefix(r.URL.Path, place) {
-			return place + "{code}?"
+	for _, prefix := range []string{"/c/", "/api/classes/"} { // a path that matches no route may still contain a code
+		if strings.HasPrefix(r.URL.Path, prefix) {
+			return prefix + "{code}?"
 		}
 	}
 	return r.URL.Path

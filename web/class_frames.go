@@ -8,87 +8,90 @@ import (
 	"raftplay/server/session"
 )
 
-// inClass is who takes part in a class.
-type inClass struct {
+// classParticipant adapts a class member to the participant interface.
+type classParticipant struct {
 	*class.Member
 	server *Server
-	who    string
+	client string
 }
 
-// handle has the class do what a frame asks for.
-func (p inClass) handle(text []byte) any {
-	e, err := readEnvelope(text)
-	var asked class.Request
+// handle executes one request frame and returns the done or rejected frame to send back.
+func (p classParticipant) handle(text []byte) any {
+	e, err := decodeEnvelope(text)
+	var req class.Request
 	var verdict *class.Verdict
 	if err == nil {
-		asked, verdict, err = p.read(e.Do, text)
+		req, verdict, err = p.decodeRequest(e.Do, text)
 	}
 	var done class.Done
 	if err == nil {
-		done, err = p.Do(context.Background(), asked)
+		done, err = p.Do(context.Background(), req)
 	}
 	if err != nil {
-		return rejected(e.number(), err)
+		return rejectedFrame(e.requestID(), err)
 	}
-	done.ID, done.Verdict = e.number(), verdict
+	done.ID, done.Verdict = e.requestID(), verdict
 	return done
 }
 
-// classRequests read the frames of a class, by what they do.
-var classRequests = map[string]func(text []byte) (class.Request, error){
-	"name": classFrame[class.Name], "hand": classFrame[class.Hand], "answer": classFrame[class.Answer], "work": classFrame[class.Work],
-	"stage": classFrame[class.Stage], "show": classFrame[class.Show], "ask": classFrame[class.Ask], "reveal": classFrame[class.Reveal],
-	"put-away": classFrame[class.PutAway], "assign": classFrame[class.Assign], "lock": classFrame[class.Lock], "door": classFrame[class.SetDoor],
-	"title": classFrame[class.SetTitle], "admit": classFrame[class.Admit], "rename": classFrame[class.Rename], "remove": classFrame[class.Remove],
-	"lower": classFrame[class.Lower], "leave": classFrame[class.Leave], "close": classFrame[class.Close],
+// classRequestDecoders maps the "do" value of a class frame to its decoder.
+var classRequestDecoders = map[string]func(text []byte) (class.Request, error){
+	"name": decodeClassFrame[class.SetNickname], "hand": decodeClassFrame[class.RaiseHand], "answer": decodeClassFrame[class.Answer], "work": decodeClassFrame[class.SetOwnRun],
+	"stage": decodeClassFrame[class.SetTeacherView], "show": decodeClassFrame[class.ShowStudentRun], "ask": decodeClassFrame[class.AskQuestion], "reveal": decodeClassFrame[class.RevealAnswer],
+	"put-away": decodeClassFrame[class.CloseQuestion], "assign": decodeClassFrame[class.AssignChallenges], "lock": decodeClassFrame[class.LockControls], "door": decodeClassFrame[class.SetJoinPolicy],
+	"title": decodeClassFrame[class.SetTitle], "admit": decodeClassFrame[class.AdmitStudent], "rename": decodeClassFrame[class.RenameStudent], "remove": decodeClassFrame[class.RemoveStudent],
+	"lower": decodeClassFrame[class.LowerHand], "leave": decodeClassFrame[class.Leave], "close": decodeClassFrame[class.EndClass],
 }
 
-func classFrame[R class.Request](text []byte) (class.Request, error) { return readFrame[R](text) }
+func decodeClassFrame[R class.Request](text []byte) (class.Request, error) {
+	return decodeFrame[R](text)
+}
 
-// read reads what a frame asks a class for. A hand-in is judged.
-func (p inClass) read(do string, text []byte) (asked class.Request, verdict *class.Verdict, err error) {
+// decodeRequest decodes a class request of kind do. For a submission, it also grades the run and
+// returns the verdict.
+func (p classParticipant) decodeRequest(do string, text []byte) (req class.Request, verdict *class.Verdict, err error) {
 	if do == "hand-in" {
-		return p.readHandIn(text)
+		return p.decodeSubmission(text)
 	}
-	read, known := classRequests[do]
+	decode, known := classRequestDecoders[do]
 	if !known {
-		return nil, nil, badRequest("do is %q: web/CLASS.md lists what a class can be asked for", do)
+		return nil, nil, badRequest("unknown class request %q: see docs/api.md for the list of requests", do)
 	}
-	if asked, err = read(text); err != nil {
+	if req, err = decode(text); err != nil {
 		return nil, nil, err
 	}
-	if assign, is := asked.(class.Assign); is {
-		if err = p.Check(asked); err == nil {
-			err = p.server.areChallenges(assign.Challenges)
+	if assign, ok := req.(class.AssignChallenges); ok {
+		if err = p.Check(req); err == nil {
+			err = p.server.validateChallenges(assign.Challenges)
 		}
 	}
-	return asked, nil, err
+	return req, nil, err
 }
 
-// handInFrame hands in a run.
-type handInFrame struct {
+// submissionFrame is the "hand-in" request, which submits a run as a solution to a challenge.
+type submissionFrame struct {
 	api.FrameHead
 	sharedRun
 	Challenge string `json:"challenge"`
 }
 
-func (p inClass) readHandIn(text []byte) (class.Request, *class.Verdict, error) {
-	f, err := readFrame[handInFrame](text)
-	if err == nil && given(f.Link != nil, f.Run != nil) != 1 {
-		err = badRequest("give a link, or the id of a run: one of them")
+func (p classParticipant) decodeSubmission(text []byte) (class.Request, *class.Verdict, error) {
+	f, err := decodeFrame[submissionFrame](text)
+	if err == nil && countTrue(f.Link != nil, f.Run != nil) != 1 {
+		err = badRequest("specify exactly one of link and run")
 	}
-	var handIn class.HandIn
+	var submission class.Submission
 	if err == nil {
-		err = p.Check(class.Hands{HandIn: class.HandIn{Challenge: f.Challenge}})
+		err = p.Check(class.Submit{Submission: class.Submission{Challenge: f.Challenge}})
 	}
 	if err == nil {
-		err = p.server.Hub.Work(context.Background(), p.who, func(work *session.Work) error {
-			handIn, err = p.server.judge(work, f.Challenge, f.sharedRun)
+		err = p.server.Hub.RunJob(context.Background(), p.client, func(job *session.Job) error {
+			submission, err = p.server.gradeSubmission(job, f.Challenge, f.sharedRun)
 			return err
 		})
 	}
 	if err != nil {
 		return nil, nil, err
 	}
-	return class.Hands{HandIn: handIn}, &class.Verdict{Solved: handIn.Solved, Stars: handIn.Stars, Actions: handIn.Actions, Why: handIn.Why}, nil
+	return class.Submit{Submission: submission}, &class.Verdict{Solved: submission.Solved, Stars: submission.Stars, Actions: submission.Actions, Explanation: submission.Explanation}, nil
 }

@@ -13,134 +13,137 @@ import (
 	"raftplay/server/session"
 )
 
-// A teacher leads, two students watch, one tries for themselves, and comes back after a lost connection.
-func TestAClass(t *testing.T) {
-	inSimulatedTime(t, nil, func(t *testing.T, s *site) {
-		keys := s.openClass(`{"title":"Week 5"}`)
-		teacher := s.enter(keys.Class, keys.Key)
+// Two students follow the teacher's view. One of them then works on a private copy, which is
+// restored after a reconnect and which the teacher can show to the class.
+func TestStudentsFollowTeacherAndWorkOnOwnCopy(t *testing.T) {
+	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
+		keys := s.createClass(`{"title":"Week 5"}`)
+		teacher := s.connectToClass(keys.Class, keys.Key)
 		stage := s.start(`{}`)
-		teacher.must(`{"do":"stage","session":"` + stage.Session + `","viewKey":"` + stage.ViewKey + `","branch":1,"at":2,"shows":"cluster"}`)
-		lynx, other := s.join(keys.Class, "Lynx"), s.join(keys.Class, "lynx")
+		teacher.mustCall(`{"do":"stage","session":"` + stage.Session + `","viewKey":"` + stage.ViewKey + `","branch":1,"at":2,"shows":"cluster"}`)
+		lynx, other := s.joinClassAs(keys.Class, "Lynx"), s.joinClassAs(keys.Class, "lynx")
 		if lynx.Name != "Lynx" || other.Name != "lynx 2" || lynx.Key == other.Key {
 			t.Fatalf("%+v, %+v", lynx, other)
 		}
-		one, two := s.enter(keys.Class, lynx.Key), s.enter(keys.Class, other.Key)
-		one.until(func() bool { return one.stage.Session == stage.Session && *one.stage.At == 2 })
-		teacher.must(`{"do":"stage","session":"` + stage.Session + `","viewKey":"` + stage.ViewKey + `","branch":1,"at":3}`)
-		for _, m := range []*member{one, two} {
-			m.until(func() bool { return m.stage.At != nil && *m.stage.At == 3 })
+		first, second := s.connectToClass(keys.Class, lynx.Key), s.connectToClass(keys.Class, other.Key)
+		first.readUntil(func() bool { return first.stage.Session == stage.Session && *first.stage.At == 2 })
+		teacher.mustCall(`{"do":"stage","session":"` + stage.Session + `","viewKey":"` + stage.ViewKey + `","branch":1,"at":3}`)
+		for _, m := range []*classClient{first, second} {
+			m.readUntil(func() bool { return m.stage.At != nil && *m.stage.At == 3 })
 		}
 		own := s.start(`{}`)
 		page := s.open(own.Session, own.Key, nil)
-		page.reach(1, 3)
-		page.must(page.act(1, campaign(2)))
-		page.must(page.act(1, drain))
-		one.must(`{"do":"work","session":"` + own.Session + `","viewKey":"` + own.ViewKey + `"}`)
-		one.must(`{"do":"hand","up":true}`)
-		teacher.until(func() bool { return strings.HasPrefix(teacher.desk[1].Says, "N-2 leads term 1") })
-		if p := teacher.desk[1]; !p.Here || !p.Hand || p.Where != "own" || len(p.Look.Nodes) != 3 || teacher.desk[2].Where != "stage" {
+		page.waitForEvents(1, 3)
+		page.requireDone(page.act(1, campaign(2)))
+		page.requireDone(page.act(1, drain))
+		first.mustCall(`{"do":"work","session":"` + own.Session + `","viewKey":"` + own.ViewKey + `"}`)
+		first.mustCall(`{"do":"hand","up":true}`)
+		teacher.readUntil(func() bool { return strings.HasPrefix(teacher.students[1].Says, "N-2 leads term 1") })
+		if p := teacher.students[1]; !p.Here || !p.Hand || p.Where != "own" || len(p.Look.Nodes) != 3 || teacher.students[2].Where != "stage" {
 			t.Errorf("%+v", p)
 		}
-		one.Close()
-		teacher.until(func() bool { return !teacher.desk[1].Here })
-		if again := s.enter(keys.Class, lynx.Key); again.class.Me.Own.Session != own.Session || !again.class.Me.Hand {
+		first.Close()
+		teacher.readUntil(func() bool { return !teacher.students[1].Here })
+		if again := s.connectToClass(keys.Class, lynx.Key); again.class.Me.Own.Session != own.Session || !again.class.Me.Hand {
 			t.Errorf("%+v", again.class.Me)
 		}
-		teacher.must(`{"do":"show","who":1,"named":true}`)
-		two.until(func() bool { return two.stage.Session == own.Session && two.stage.By == "Lynx" })
+		teacher.mustCall(`{"do":"show","who":1,"named":true}`)
+		second.readUntil(func() bool { return second.stage.Session == own.Session && second.stage.By == "Lynx" })
 	})
 }
 
-// The door is open, asks, or is closed.
-func TestTheDoorOfAClass(t *testing.T) {
-	inSimulatedTime(t, nil, func(t *testing.T, s *site) {
-		keys := s.openClass(`{"title":"Week 5","door":"ask"}`)
-		teacher := s.enter(keys.Class, keys.Key)
-		waits := s.join(keys.Class, "Kiwi")
-		kiwi := s.enter(keys.Class, waits.Key)
-		if !waits.Waits || !kiwi.class.Me.Waits || kiwi.class.Challenges != nil {
-			t.Errorf("%+v, %+v", waits, kiwi.class)
+// A student who joins in approval mode has no access until the teacher admits them, and a closed
+// class rejects new students.
+func TestClassAccessModesAreEnforced(t *testing.T) {
+	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
+		keys := s.createClass(`{"title":"Week 5","door":"ask"}`)
+		teacher := s.connectToClass(keys.Class, keys.Key)
+		pending := s.joinClassAs(keys.Class, "Kiwi")
+		kiwi := s.connectToClass(keys.Class, pending.Key)
+		if !pending.Waiting || !kiwi.class.Me.Waits || kiwi.class.Challenges != nil {
+			t.Errorf("%+v, %+v", pending, kiwi.class)
 		}
-		if f := kiwi.ask(`{"do":"hand","up":true}`); f.Code != api.Rights || !strings.Contains(f.Why, "wait at the door") {
+		if f := kiwi.call(`{"do":"hand","up":true}`); f.Code != api.Rights || !strings.Contains(f.Why, "waiting for the teacher") {
 			t.Errorf("%+v", f)
 		}
 		if kiwi.stage.Is != "" {
-			t.Errorf("who waits sees the stage: %s", kiwi.last["stage"])
+			t.Errorf("a student awaiting approval received the teacher's view: %s", kiwi.lastFrame["stage"])
 		}
-		teacher.until(func() bool { return teacher.desk[1].Waits })
-		teacher.must(`{"do":"admit"}`)
-		kiwi.until(func() bool { return !kiwi.class.Me.Waits })
-		kiwi.until(func() bool { return kiwi.stage.Is == "stage" })
-		teacher.must(`{"do":"door","door":"closed"}`)
+		teacher.readUntil(func() bool { return teacher.students[1].Waits })
+		teacher.mustCall(`{"do":"admit"}`)
+		kiwi.readUntil(func() bool { return !kiwi.class.Me.Waits })
+		kiwi.readUntil(func() bool { return kiwi.stage.Is == "stage" })
+		teacher.mustCall(`{"do":"door","door":"closed"}`)
 		status, text := s.request(http.MethodPost, "/api/classes/"+keys.Class+"/people", "", `{"name":"Late"}`)
 		if status != http.StatusForbidden || !strings.Contains(text, "is closed") {
 			t.Errorf("status %d, %s", status, text)
 		}
-		teacher.must(`{"do":"remove","who":1}`)
-		if why, code := kiwi.ended(); code != api.CloseNotAllowed || !strings.Contains(why, "removed") {
-			t.Errorf("%d, %s", code, why)
+		teacher.mustCall(`{"do":"remove","who":1}`)
+		if message, code := kiwi.waitClosed(); code != api.CloseNotAllowed || !strings.Contains(message, "removed") {
+			t.Errorf("%d, %s", code, message)
 		}
-		teacher.until(func() bool { _, there := teacher.desk[1]; return !there })
+		teacher.readUntil(func() bool { _, there := teacher.students[1]; return !there })
 	})
 }
 
-// A whole lecture hall comes in at once. Who tries out codes, or keys, waits for each answer, whether there is such a class or not. Others
-// do not notice, and the log has no codes.
-func TestGuessingCodes(t *testing.T) {
-	inSimulatedTime(t, nil, func(t *testing.T, s *site) {
+// A large class can look up its code at once, but further lookups from that IP address are delayed
+// whether or not the class exists. Other IP addresses are unaffected, and codes never appear in the
+// log.
+func TestGuessingClassCodesIsRateLimited(t *testing.T) {
+	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
 		var log strings.Builder
 		s.Log = slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelDebug}))
 		var keys classKeys
-		if err := json.Unmarshal(s.from("203.0.113.7:1", "", http.MethodPost, "/api/classes", `{"title":"Week 5"}`).Body.Bytes(), &keys); err != nil {
+		if err := json.Unmarshal(s.requestFrom("203.0.113.7:1", "", http.MethodPost, "/api/classes", `{"title":"Week 5"}`).Body.Bytes(), &keys); err != nil {
 			t.Fatal(err)
 		}
-		try := func(who, method, code string, want int) time.Duration {
+		try := func(client, method, code string, want int) time.Duration {
 			t.Helper()
-			began := time.Now()
-			if answer := s.from(who+":1", "", method, "/api/classes/"+code, ""); answer.Code != want {
-				t.Errorf("%s: status %d, %s", code, answer.Code, answer.Body)
+			start := time.Now()
+			if resp := s.requestFrom(client+":1", "", method, "/api/classes/"+code, ""); resp.Code != want {
+				t.Errorf("%s: status %d, %s", code, resp.Code, resp.Body)
 			}
-			return time.Since(began)
+			return time.Since(start)
 		}
-		const noticed = time.Second / knocksPerSecond / 2
-		for range knocksAtOnce {
-			if wait := try("203.0.113.7", http.MethodGet, "BBBBBB", http.StatusNotFound); wait > noticed {
-				t.Fatalf("who mistypes waits for %v", wait)
+		const threshold = time.Second / classLookupsPerSecond / 2
+		for range classLookupBurst {
+			if wait := try("203.0.113.7", http.MethodGet, "BBBBBB", http.StatusNotFound); wait > threshold {
+				t.Fatalf("a lookup within the burst was delayed by %v", wait)
 			}
 		}
-		for range knocksPerSecond { // that took a moment, too
+		for range classLookupsPerSecond { // use up the tokens that were added in the meantime
 			try("203.0.113.7", http.MethodGet, "BBBBBB", http.StatusNotFound)
 		}
 		for _, wait := range []time.Duration{
 			try("203.0.113.7", http.MethodGet, "BBBBBB", http.StatusNotFound), try("203.0.113.7", http.MethodGet, keys.Class, http.StatusOK),
 			try("203.0.113.7", http.MethodDelete, "BBBBBB", http.StatusNotFound), try("203.0.113.7", http.MethodDelete, keys.Class, http.StatusForbidden),
 		} {
-			if wait < noticed {
-				t.Errorf("who guesses waits for %v", wait)
+			if wait < threshold {
+				t.Errorf("a lookup beyond the burst was delayed by only %v", wait)
 			}
 		}
-		if wait := try("203.0.113.8", http.MethodGet, strings.ToLower(keys.Class), http.StatusOK); wait > noticed {
-			t.Errorf("somebody else waits for %v", wait)
+		if wait := try("203.0.113.8", http.MethodGet, strings.ToLower(keys.Class), http.StatusOK); wait > threshold {
+			t.Errorf("another IP address was delayed by %v", wait)
 		}
 		for _, path := range []string{"/c/" + keys.Class, "/c/" + keys.Class + "/", "/c/" + keys.Class + "/x", "/api/classes/" + keys.Class + "/x"} {
-			s.from("203.0.113.8:1", "", http.MethodGet, path, "")
+			s.requestFrom("203.0.113.8:1", "", http.MethodGet, path, "")
 		}
-		if text := log.String(); strings.Contains(strings.ToUpper(text), keys.Class) || strings.Count(text, "{code}") < knocksAtOnce+6 {
-			t.Errorf("the log has codes, or lacks requests:\n%.2000s", text)
+		if text := log.String(); strings.Contains(strings.ToUpper(text), keys.Class) || strings.Count(text, "{code}") < classLookupBurst+6 {
+			t.Errorf("the log contains a class code or is missing requests:\n%.2000s", text)
 		}
 	})
 }
 
-// A key opens its class, and neither another one nor a session.
-func TestKeysOfClasses(t *testing.T) {
-	s := newSite(t, nil)
-	keys, other, session := s.openClass(`{"title":"Week 5"}`), s.openClass(`{"title":"Week 6"}`), s.start(`{}`)
-	lynx := s.join(keys.Class, "Lynx")
+// A class accepts only its own keys, and a class key does not open a session.
+func TestClassAcceptsOnlyItsOwnKeys(t *testing.T) {
+	s := newTestServer(t, nil)
+	keys, other, session := s.createClass(`{"title":"Week 5"}`), s.createClass(`{"title":"Week 6"}`), s.start(`{}`)
+	lynx := s.joinClassAs(keys.Class, "Lynx")
 	for _, key := range []string{"", "x", other.Key, session.Key, keys.Class, keys.Key[:25]} {
-		p := &page{Conn: s.dialAt("/api/classes/" + keys.Class + "/live"), t: t}
+		p := &sessionClient{Conn: s.dialAt("/api/classes/" + keys.Class + "/live"), t: t}
 		p.write(map[string]any{"do": "hello", "v": 1, "key": key})
-		if why, code := p.closed(); code != api.CloseNotAllowed || why == "" {
-			t.Errorf("key %q: closed with %d, %q", key, code, why)
+		if message, code := p.waitClosed(); code != api.CloseNotAllowed || message == "" {
+			t.Errorf("key %q: closed with %d, %q", key, code, message)
 		}
 		for method, path := range map[string]string{http.MethodDelete: "", http.MethodGet: "/hand-ins"} {
 			if status, text := s.request(method, "/api/classes/"+keys.Class+path, key, nil); status != http.StatusForbidden {
@@ -149,72 +152,73 @@ func TestKeysOfClasses(t *testing.T) {
 		}
 	}
 	if status, _ := s.request(http.MethodDelete, "/api/classes/"+keys.Class, lynx.Key, nil); status != http.StatusForbidden {
-		t.Errorf("a student closes the class: status %d", status)
+		t.Errorf("a student deleting the class got status %d", status)
 	}
 	if status, text := s.request(http.MethodGet, "/api/sessions/+class-"+keys.Class, keys.Key, nil); status != http.StatusNotFound {
-		t.Errorf("a class is a session: status %d, %s", status, text)
+		t.Errorf("reading a class as a session got status %d, %s", status, text)
 	}
-	p := &page{Conn: s.dialAt("/api/classes/BBBBBB/live"), t: t}
+	p := &sessionClient{Conn: s.dialAt("/api/classes/BBBBBB/live"), t: t}
 	p.write(map[string]any{"do": "hello", "v": 1, "key": keys.Key})
-	if why, code := p.closed(); code != api.CloseNotFound || !strings.Contains(why, "no class with this code") {
-		t.Errorf("closed with %d, %q", code, why)
+	if message, code := p.waitClosed(); code != api.CloseNotFound || !strings.Contains(message, "no class has this code") {
+		t.Errorf("closed with %d, %q", code, message)
 	}
 }
 
-// A class that its teacher closes is gone, for all.
-func TestClosingAClass(t *testing.T) {
-	s := newSite(t, nil)
-	keys := s.openClass(`{"title":"Week 5"}`)
-	learner := s.enter(keys.Class, s.join(keys.Class, "Lynx").Key)
+// Deleting a class disconnects its students and makes its code unknown.
+func TestDeletingClassDisconnectsStudents(t *testing.T) {
+	s := newTestServer(t, nil)
+	keys := s.createClass(`{"title":"Week 5"}`)
+	student := s.connectToClass(keys.Class, s.joinClassAs(keys.Class, "Lynx").Key)
 	if status, text := s.request(http.MethodDelete, "/api/classes/"+keys.Class, keys.Key, nil); status != http.StatusNoContent {
 		t.Fatalf("status %d, %s", status, text)
 	}
-	if why, code := learner.ended(); code != api.CloseEnded || !strings.Contains(why, "closed it") {
-		t.Errorf("%d, %s", code, why)
+	if message, code := student.waitClosed(); code != api.CloseEnded || !strings.Contains(message, "has ended the class") {
+		t.Errorf("%d, %s", code, message)
 	}
 	if status, _ := s.request(http.MethodGet, "/api/classes/"+keys.Class, "", nil); status != http.StatusNotFound {
 		t.Errorf("status %d", status)
 	}
 }
 
-// When the server restarts, pages connect again.
-func TestClassesWhenTheServerRestarts(t *testing.T) {
-	s := newSite(t, nil)
-	keys := s.openClass(`{"title":"Week 5"}`)
-	teacher := s.enter(keys.Class, keys.Key)
+// On shutdown, class connections close with the code that tells clients to reconnect.
+func TestShutdownClosesClassConnections(t *testing.T) {
+	s := newTestServer(t, nil)
+	keys := s.createClass(`{"title":"Week 5"}`)
+	teacher := s.connectToClass(keys.Class, keys.Key)
 	s.Hub.Close()
-	if why, code := teacher.ended(); code != api.CloseRestart || !strings.Contains(why, "restarts") {
-		t.Errorf("%d, %s", code, why)
+	if message, code := teacher.waitClosed(); code != api.CloseRestart || !strings.Contains(message, "is restarting") {
+		t.Errorf("%d, %s", code, message)
 	}
 	if status, text := s.request(http.MethodGet, "/api/classes/"+keys.Class, "", nil); status != http.StatusServiceUnavailable {
 		t.Errorf("status %d, %s", status, text)
 	}
 }
 
-// A hand-in is judged by the challenge as the server has it. The teacher has a table of all.
-func TestHandIns(t *testing.T) {
-	s := newSite(t, nil)
-	keys := s.openClass(`{"title":"Week 5","challenges":["two-leaders"]}`)
-	learner := s.enter(keys.Class, s.join(keys.Class, "Lynx").Key)
-	payload := solution(t, "two-leaders")
-	for why, request := range map[string]string{
-		"no challenge \"elect-n2\"": `{"do":"hand-in","challenge":"elect-n2","link":"` + solution(t, "elect-n2") + `"}`,
-		"does not go on from":       `{"do":"hand-in","challenge":"two-leaders","link":"` + solution(t, "elect-n2") + `"}`,
-		"give a link, or the id":    `{"do":"hand-in","challenge":"two-leaders"}`,
-		"no run is kept here":       `{"do":"hand-in","challenge":"two-leaders","run":"abc"}`,
-		"links begin with":          `{"do":"hand-in","challenge":"two-leaders","link":"abc"}`,
-		"no challenge \"nothing\"":  `{"do":"hand-in","challenge":"nothing","link":"` + payload + `"}`,
-		"web/CLASS.md lists":        `{"do":"fly"}`,
-		"only the class's teacher":  `{"do":"assign","challenges":["two-leaders"]}`,
+// The server grades a submission against its own copy of the challenge, and the teacher can export
+// all submissions as CSV.
+func TestSubmissionsAreGradedAndExported(t *testing.T) {
+	s := newTestServer(t, nil)
+	keys := s.createClass(`{"title":"Week 5","challenges":["two-leaders"]}`)
+	student := s.connectToClass(keys.Class, s.joinClassAs(keys.Class, "Lynx").Key)
+	payload := solutionPayload(t, "two-leaders")
+	for message, request := range map[string]string{
+		"\"elect-n2\" is not assigned": `{"do":"hand-in","challenge":"elect-n2","link":"` + solutionPayload(t, "elect-n2") + `"}`,
+		"does not continue from":       `{"do":"hand-in","challenge":"two-leaders","link":"` + solutionPayload(t, "elect-n2") + `"}`,
+		"exactly one of link and run":  `{"do":"hand-in","challenge":"two-leaders"}`,
+		"short link not found":         `{"do":"hand-in","challenge":"two-leaders","run":"abc"}`,
+		"links start with":             `{"do":"hand-in","challenge":"two-leaders","link":"abc"}`,
+		"\"nothing\" is not assigned":  `{"do":"hand-in","challenge":"nothing","link":"` + payload + `"}`,
+		"see docs/api.md":              `{"do":"fly"}`,
+		"only the teacher":             `{"do":"assign","challenges":["two-leaders"]}`,
 	} {
-		if f := learner.ask(request); !strings.Contains(f.Why, why) {
-			t.Errorf("%.60s: %q, want %q", request, f.Why, why)
+		if f := student.call(request); !strings.Contains(f.Why, message) {
+			t.Errorf("%.60s: %q, want %q", request, f.Why, message)
 		}
 	}
-	if f := s.enter(keys.Class, keys.Key).ask(`{"do":"assign","challenges":["first-election"]}`); !strings.Contains(f.Why, "\"first-election\" is no challenge") {
+	if f := s.connectToClass(keys.Class, keys.Key).call(`{"do":"assign","challenges":["first-election"]}`); !strings.Contains(f.Why, "\"first-election\" is not a challenge") {
 		t.Errorf("%+v", f)
 	}
-	if f := learner.must(`{"do":"hand-in","challenge":"two-leaders","link":"` + payload + `"}`); !f.Solved || f.Stars != 3 {
+	if f := student.mustCall(`{"do":"hand-in","challenge":"two-leaders","link":"` + payload + `"}`); !f.Solved || f.Stars != 3 {
 		t.Errorf("%+v", f)
 	}
 	status, table := s.request(http.MethodGet, "/api/classes/"+keys.Class+"/hand-ins", keys.Key, nil)
@@ -223,13 +227,14 @@ func TestHandIns(t *testing.T) {
 	}
 }
 
-// Who reads slowly misses nothing that still matters, and holds up nobody: of two hundred steps on the stage it gets the last.
-func TestSlowReadersOfAStage(t *testing.T) {
-	inSimulatedTime(t, nil, func(t *testing.T, s *site) {
-		keys, stage := s.openClass(`{"title":"Week 5"}`), s.start(`{}`)
-		teacher, slow := s.enter(keys.Class, keys.Key), s.enter(keys.Class, s.join(keys.Class, "Sloth").Key)
+// Updates of the teacher's view are coalesced, so a slow client gets the last of 200 updates
+// without delaying the teacher.
+func TestSlowStudentGetsLatestTeacherView(t *testing.T) {
+	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
+		keys, stage := s.createClass(`{"title":"Week 5"}`), s.start(`{}`)
+		teacher, slow := s.connectToClass(keys.Class, keys.Key), s.connectToClass(keys.Class, s.joinClassAs(keys.Class, "Sloth").Key)
 		for at := range 200 {
-			teacher.must(`{"do":"stage","session":"` + stage.Session + `","viewKey":"` + stage.ViewKey + `","branch":1,"at":` + itoa(at) + `}`)
+			teacher.mustCall(`{"do":"stage","session":"` + stage.Session + `","viewKey":"` + stage.ViewKey + `","branch":1,"at":` + itoa(at) + `}`)
 		}
 		frames := 0
 		for slow.stage.At == nil || *slow.stage.At != 199 {
@@ -237,20 +242,21 @@ func TestSlowReadersOfAStage(t *testing.T) {
 			frames++
 		}
 		if frames > 10 {
-			t.Errorf("%d frames came", frames)
+			t.Errorf("received %d frames, want at most 10", frames)
 		}
 	})
 }
 
-// What the members of a class begin counts for the class: a limit for one address is none for them.
-func TestMembersCountForTheirClass(t *testing.T) {
-	s := newSite(t, func(l *api.Limits) { l.PerVisitor = 1 })
+// Sessions created by class members count toward the class's quota, so the per-IP session limit
+// does not apply to them.
+func TestMemberSessionsAreChargedToClass(t *testing.T) {
+	s := newTestServer(t, func(l *api.Limits) { l.PerVisitor = 1 })
 	var keys classKeys
-	if err := json.Unmarshal(s.from("203.0.113.7:1", "", http.MethodPost, "/api/classes", `{"title":"Week 5","door":"ask"}`).Body.Bytes(), &keys); err != nil {
+	if err := json.Unmarshal(s.requestFrom("203.0.113.7:1", "", http.MethodPost, "/api/classes", `{"title":"Week 5","door":"ask"}`).Body.Bytes(), &keys); err != nil {
 		t.Fatal(err)
 	}
-	s.from("203.0.113.7:1", "", http.MethodGet, "/api/classes/"+keys.Class, "") // who comes first, for whom the others count
-	waits := s.join(keys.Class, "Kiwi")
+	s.requestFrom("203.0.113.7:1", "", http.MethodGet, "/api/classes/"+keys.Class, "") // the first client to load the class determines its quota key
+	pending := s.joinClassAs(keys.Class, "Kiwi")
 	start := func(member string) (int, string) {
 		r := httptest.NewRequest(http.MethodPost, s.http.URL+"/api/sessions", strings.NewReader("{}"))
 		r.RemoteAddr = "203.0.113.7:1"
@@ -258,13 +264,13 @@ func TestMembersCountForTheirClass(t *testing.T) {
 		if member != "" {
 			r.Header.Set(memberHeader, member)
 		}
-		answer := httptest.NewRecorder()
-		s.ServeHTTP(answer, r)
+		resp := httptest.NewRecorder()
+		s.ServeHTTP(resp, r)
 		var started sessionKeys
-		if answer.Code == http.StatusCreated && json.Unmarshal(answer.Body.Bytes(), &started) == nil {
-			s.open(started.Session, started.Key, nil) // one that nobody watches would make room
+		if resp.Code == http.StatusCreated && json.Unmarshal(resp.Body.Bytes(), &started) == nil {
+			s.open(started.Session, started.Key, nil) // keep the session open so that it cannot be evicted
 		}
-		return answer.Code, answer.Body.String()
+		return resp.Code, resp.Body.String()
 	}
 	for _, c := range []struct {
 		member string
@@ -272,13 +278,13 @@ func TestMembersCountForTheirClass(t *testing.T) {
 	}{
 		{"", http.StatusCreated}, {"", http.StatusTooManyRequests},
 		{keys.Class + " " + keys.Key, http.StatusCreated}, {keys.Class + " " + keys.Key, http.StatusCreated},
-		{keys.Class + " " + waits.Key, http.StatusForbidden}, {keys.Class + " x", http.StatusForbidden}, {"BBBBBB " + keys.Key, http.StatusNotFound},
+		{keys.Class + " " + pending.Key, http.StatusForbidden}, {keys.Class + " x", http.StatusForbidden}, {"BBBBBB " + keys.Key, http.StatusNotFound},
 	} {
 		if status, text := start(c.member); status != c.status {
 			t.Errorf("%q: status %d, want %d: %s", c.member, status, c.status, text)
 		}
 	}
-	if _, connected := s.connections.Used(session.ManyOf("203.0.113.7")); connected != 2 {
-		t.Errorf("%d connections to runs of the class count for it, not 2", connected)
+	if _, connected := s.webSocketQuota.Used(session.GroupKey("203.0.113.7")); connected != 2 {
+		t.Errorf("%d connections are charged to the class, want 2", connected)
 	}
 }

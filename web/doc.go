@@ -1,4 +1,9 @@
-// Package web speaks HTTP and WebSocket: it brings requests to package server
-// and the server's frames to the page. PROTOCOL.md documents the frames,
-// openapi.yaml the routes.
+// Package web implements Raftplay's HTTP and WebSocket server. It serves the front end, exposes the
+// sessions and classes of the server packages as a JSON API, and enforces per-IP limits on
+// connections, requests and bandwidth.
+//
+// Create a [Server] with [New] and use it as the handler of an [net/http.Server]. Wrap the listener
+// with [Server.WrapListener] and set ConnContext to [ConnContext].
+//
+// The HTTP routes are specified in openapi.yaml, and the WebSocket protocols in docs/api.md.
 package web

@@ -10,27 +10,27 @@ import (
 	"raftplay/server/session"
 )
 
-// editRequest asks for the outline of a scenario's text, after an edit if one is given.
+// editRequest is the body of POST /api/edit. Edit is optional.
 type editRequest struct {
 	Source *string         `json:"source"`
 	Edit   *scenarios.Edit `json:"edit"`
 }
 
-// edit answers with a scenario's text and its outline, and keeps nothing: for those
-// who write one.
-func (s *Server) edit(w http.ResponseWriter, r *http.Request) {
-	var asked editRequest
-	err := s.readJSON(w, r, &asked)
-	if err == nil && asked.Source == nil {
-		err = badRequest("give the source of a scenario")
+// editScenario applies an optional edit to a scenario's source and responds with the new source and
+// its outline. The scenario editor uses it; nothing is stored.
+func (s *Server) editScenario(w http.ResponseWriter, r *http.Request) {
+	var req editRequest
+	err := s.readJSON(w, r, &req)
+	if err == nil && req.Source == nil {
+		err = badRequest("source is required: send the scenario as YAML text")
 	}
-	var answer large
+	var resp responseBuffer
 	if err == nil {
-		err = s.work(r.Context(), func(ctx context.Context, work *session.Work) error {
-			work.Reads(*asked.Source)
-			edited, err := replay.Edit(ctx, *asked.Source, asked.Edit, work.Limits())
+		err = s.runJob(r.Context(), func(ctx context.Context, job *session.Job) error {
+			job.BeginParse(*req.Source)
+			edited, err := replay.Edit(ctx, *req.Source, req.Edit, job.Limits())
 			if err == nil {
-				answer, err = made(work, r, text(api.Encode(edited)).write)
+				resp, err = bufferResponse(job, r, rawBody(api.Encode(edited)).write)
 			}
 			return err
 		})
@@ -40,5 +40,5 @@ func (s *Server) edit(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	w.Header().Set("Content-Type", "application/json")
-	s.writeLarge(w, r, answer)
+	s.sendBuffered(w, r, resp)
 }

@@ -14,8 +14,9 @@ import (
 	"raftplay/server/session"
 )
 
-// mediaTypes are the types of what is exported, by format; of the others it is text.
-var mediaTypes = map[string]string{
+// exportContentTypes maps export formats to media types. Formats that are not listed are plain
+// text.
+var exportContentTypes = map[string]string{
 	"json":     "application/json",
 	"csv":      "text/csv; charset=utf-8",
 	"markdown": "text/markdown; charset=utf-8",
@@ -23,110 +24,112 @@ var mediaTypes = map[string]string{
 	"html":     "text/html; charset=utf-8",
 }
 
-// endings are those of the files that are not the journal in another form.
-var endings = map[string]string{"scenario": "yaml", "html": "html"}
+// extraExtensions holds the file extensions of the formats that package export does not implement.
+var extraExtensions = map[string]string{"scenario": "yaml", "html": "html"}
 
 func (s *Server) exportSession(w http.ResponseWriter, r *http.Request) {
 	format := r.URL.Query().Get("format")
-	answer, err := s.exportOf(r, format)
+	resp, err := s.buildExport(r, format)
 	if err != nil {
 		writeError(w, err)
 		return
 	}
-	w.Header().Set("Content-Type", cmp.Or(mediaTypes[format], "text/plain; charset=utf-8"))
-	w.Header().Set("Content-Disposition", fmt.Sprintf(`attachment; filename="raftplay.%s"`, cmp.Or(export.Endings[format], endings[format])))
-	s.writeLarge(w, r, answer)
+	w.Header().Set("Content-Type", cmp.Or(exportContentTypes[format], "text/plain; charset=utf-8"))
+	w.Header().Set("Content-Disposition", fmt.Sprintf(`attachment; filename="raftplay.%s"`, cmp.Or(export.Extensions[format], extraExtensions[format])))
+	s.sendBuffered(w, r, resp)
 }
 
-func (s *Server) exportOf(r *http.Request, format string) (answer large, err error) {
-	branch, err := number(r, "branch", 1)
+func (s *Server) buildExport(r *http.Request, format string) (resp responseBuffer, err error) {
+	branch, err := queryInt(r, "branch", 1)
 	if err != nil {
-		return answer, err
+		return resp, err
 	}
-	section, err := number(r, "section", 0)
+	section, err := queryInt(r, "section", 0)
 	if err != nil {
-		return answer, err
+		return resp, err
 	}
-	cursor, err := number(r, "cursor", 0)
+	cursor, err := queryInt(r, "cursor", 0)
 	if err != nil {
-		return answer, err
+		return resp, err
 	}
 	if format == "html" && section != 0 {
-		return answer, badRequest("a page has all sections: leave out section, and choose with cursor where it opens")
+		return resp, badRequest("the html format always includes every section: omit section, and use cursor to set the initial event")
 	}
-	err = s.workIn(r, func(work *session.Work, session *session.Session, key string) error {
+	err = s.runSessionJob(r, func(job *session.Job, session *session.Session, key string) error {
 		var write func(io.Writer) error
 		switch format {
 		case "html":
-			work.Long(math.MaxInt) // a page takes long, however short its run is
-			write, err = s.handout(work, session, key, branch, cursor)
+			job.BeginUninterruptible(math.MaxInt) // building a handout is slow even for a short run
+			write, err = s.handoutExporter(job, session, key, branch, cursor)
 		case "scenario":
-			var source text
-			source, err = session.Scenario(work, key, branch)
+			var source rawBody
+			source, err = session.ExportScenario(job, key, branch)
 			write = source.write
 		default:
-			write, err = document(work, session, key, branch, section, format, work.Limits().Written)
+			write, err = documentExporter(job, session, key, branch, section, format, job.Limits().Written)
 		}
 		if err == nil {
-			answer, err = made(work, r, write)
+			resp, err = bufferResponse(job, r, write)
 		}
 		return err
 	})
-	return answer, err
+	return resp, err
 }
 
-// handout returns what writes a branch as a page that needs no server, and opens at an event.
-func (s *Server) handout(work *session.Work, session *session.Session, key string, branch, cursor int) (func(io.Writer) error, error) {
-	shared, err := session.Link(work, key, branch, cursor)
+// handoutExporter returns a function that writes a branch as a standalone HTML file, which opens at
+// event number cursor.
+func (s *Server) handoutExporter(job *session.Job, session *session.Session, key string, branch, cursor int) (func(io.Writer) error, error) {
+	shared, err := session.Link(job, key, branch, cursor)
 	if err != nil {
 		return nil, err
 	}
-	run, err := replay.OfLink(shared, work.Limits())
+	run, err := replay.FromLink(shared, job.Limits())
 	if err != nil {
 		return nil, err
 	}
-	maker, err := s.handouts()
+	generator, err := s.handoutGenerator()
 	if err != nil {
 		return nil, err
 	}
-	return func(to io.Writer) error { return maker.Write(to, run) }, nil
+	return func(to io.Writer) error { return generator.Write(to, run) }, nil
 }
 
-// document returns what writes a branch in a format, for people to read if it has at most so many
-// events.
-func document(work *session.Work, session *session.Session, key string, branch, section int, format string, most int) (func(io.Writer) error, error) {
-	doc, err := session.Document(work, key, branch)
+// documentExporter returns a function that writes a branch in one of package export's formats. It
+// returns an error if the branch has more than maxEvents events, except for JSON and CSV.
+func documentExporter(job *session.Job, session *session.Session, key string, branch, section int, format string, maxEvents int) (func(io.Writer) error, error) {
+	doc, err := session.Document(job, key, branch)
 	if err != nil {
 		return nil, err
 	}
-	if n := doc.Journal.Len(); n > most && format != "json" && format != "csv" {
-		return nil, api.Errorf(api.Impossible, "the run has %d events: the server writes at most %d in this format; "+
-			"export it as JSON or CSV, or give its link to raftplay export", n, most)
+	if n := doc.Journal.Len(); n > maxEvents && format != "json" && format != "csv" {
+		return nil, api.Errorf(api.Impossible, "the run has %d events, but this server exports at most %d in this format: "+
+			"export it as JSON or CSV, or pass its link to raftplay export", n, maxEvents)
 	}
 	return func(to io.Writer) error {
-		work.Long(doc.Journal.Len())
-		var failed error
-		hand := func(page []byte) {
-			if failed == nil {
-				_, failed = to.Write(page)
+		job.BeginUninterruptible(doc.Journal.Len())
+		var writeErr error
+		emit := func(page []byte) {
+			if writeErr == nil {
+				_, writeErr = to.Write(page)
 			}
 		}
-		if err := export.Write(hand, format, doc, section); err != nil {
+		if err := export.Write(emit, format, doc, section); err != nil {
 			return api.Errorf(api.Impossible, "%v", err)
 		}
-		return failed
+		return writeErr
 	}, nil
 }
 
-// number reads a whole number of the query.
-func number(r *http.Request, name string, otherwise int) (int, error) {
+// queryInt parses a query parameter as a non-negative integer. It returns fallback if the parameter
+// is missing.
+func queryInt(r *http.Request, name string, fallback int) (int, error) {
 	text := r.URL.Query().Get(name)
 	if text == "" {
-		return otherwise, nil
+		return fallback, nil
 	}
 	n, err := strconv.Atoi(text)
 	if err != nil || n < 0 {
-		return 0, badRequest("%s is %q: it must be a whole number", name, text)
+		return 0, badRequest("invalid %s %q: expected a non-negative integer", name, text)
 	}
 	return n, nil
 }

@@ -11,83 +11,85 @@ import (
 	"raftplay/server/session"
 )
 
-// envelope is what can be read of any frame.
+// envelope holds the fields that all request frames share.
 type envelope struct {
 	Do string `json:"do"`
 	ID any    `json:"id"`
 }
 
-// number returns the page's number for the frame, 0 if it has none.
-func (e envelope) number() int64 {
-	if n, is := e.ID.(float64); is && n == math.Trunc(n) && math.Abs(n) < 1<<53 {
+// requestID returns the ID that the client chose for the request. It returns 0 if the ID is missing
+// or is not a safe JavaScript integer.
+func (e envelope) requestID() int64 {
+	if n, ok := e.ID.(float64); ok && n == math.Trunc(n) && math.Abs(n) < 1<<53 {
 		return int64(n)
 	}
 	return 0
 }
 
-// readEnvelope reads what any frame has. The error tells what is wrong with the
-// frame as a whole.
-func readEnvelope(text []byte) (envelope, error) {
+// decodeEnvelope decodes the shared fields of a request frame and ignores the others. It returns an
+// error if the frame is not a valid JSON object.
+func decodeEnvelope(text []byte) (envelope, error) {
 	var e envelope
 	if err := json.Unmarshal(text, &e); err != nil {
-		return envelope{}, badRequest("the frame cannot be read: %s", wrongJSON(err))
+		return envelope{}, badRequest("invalid frame: %s", describeJSONError(err))
 	}
 	return e, nil
 }
 
-// readFrame reads a frame whose envelope was read. Unknown keys are errors.
-func readFrame[F any](text []byte) (frame F, err error) {
+// decodeFrame decodes a request frame into F and rejects unknown keys.
+func decodeFrame[F any](text []byte) (frame F, err error) {
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&frame); err != nil {
-		return frame, badRequest("the frame cannot be read: %s", wrongJSON(err))
+		return frame, badRequest("invalid frame: %s", describeJSONError(err))
 	}
 	return frame, nil
 }
 
-// hello is the first frame of a connection.
-type hello struct {
+// helloFrame is the first frame that a client sends on a connection.
+type helloFrame struct {
 	api.FrameHead
 	Version int            `json:"v"`
 	Key     string         `json:"key"`
-	Have    map[string]int `json:"have"` // events of each branch
+	Have    map[string]int `json:"have"` // number of events that the client already has, by branch ID
 }
 
-// readHello reads the first frame of a connection.
-func readHello(text []byte) (key string, have map[int]int, err error) {
-	e, err := readEnvelope(text)
+// decodeHello decodes and validates a hello frame.
+func decodeHello(text []byte) (key string, have map[int]int, err error) {
+	e, err := decodeEnvelope(text)
 	if err != nil {
 		return "", nil, err
 	}
 	if e.Do != "hello" {
-		return "", nil, badRequest("the first frame must be hello, with the session's key")
+		return "", nil, badRequest("the first frame must be hello, with a key")
 	}
-	h, err := readFrame[hello](text)
+	h, err := decodeFrame[helloFrame](text)
 	if err != nil {
 		return "", nil, err
 	}
 	if h.Version != api.Version {
-		return "", nil, badRequest("the frames have version %d here, not %d: load the page again", api.Version, h.Version)
+		return "", nil, badRequest("this server uses protocol version %d, not %d: reload the page", api.Version, h.Version)
 	}
 	have = map[int]int{}
 	for name, length := range h.Have {
 		branch, err := strconv.Atoi(name)
 		if err != nil {
-			return "", nil, badRequest("have: %q is not the number of a branch", name)
+			return "", nil, badRequest("invalid branch ID %q in have", name)
 		}
 		have[branch] = length
 	}
 	return h.Key, have, nil
 }
 
-// handleFrame has the session do what a frame asks for, and returns the answer.
-func (s *Server) handleFrame(p *session.Participant, who string, text []byte) any {
+// handleSessionFrame executes one session request and returns the done or rejected frame to send
+// back.
+func (s *Server) handleSessionFrame(p *session.Participant, client string, text []byte) any {
 	var e envelope
 	var r session.Request
 	var done api.Done
-	err := s.Hub.Work(context.Background(), who, func(*session.Work) (err error) { // a frame can be long
-		if e, err = readEnvelope(text); err == nil {
-			r, err = readRequest(e.Do, text)
+	err := s.Hub.RunJob(context.Background(), client, func(*session.Job) (err error) { // decode as a scheduled job, because a frame can be large
+		if e, err = decodeEnvelope(text); err == nil {
+			r, err = decodeSessionRequest(e.Do, text)
 		}
 		return err
 	})
@@ -95,36 +97,37 @@ func (s *Server) handleFrame(p *session.Participant, who string, text []byte) an
 		done, err = p.Do(r)
 	}
 	if err != nil {
-		return rejected(e.number(), err)
+		return rejectedFrame(e.requestID(), err)
 	}
-	done.ID = e.number()
+	done.ID = e.requestID()
 	return done
 }
 
-// readRequest reads what a frame asks a session for.
-func readRequest(do string, text []byte) (r session.Request, err error) {
+// decodeSessionRequest decodes a session request of kind do.
+func decodeSessionRequest(do string, text []byte) (r session.Request, err error) {
 	switch do {
 	case "act":
 		var act session.Act
-		if act, err = readFrame[session.Act](text); err == nil {
-			err = act.Check()
+		if act, err = decodeFrame[session.Act](text); err == nil {
+			err = act.Validate()
 		}
 		r = act
 	case "script":
-		r, err = readFrame[session.PlayScript](text)
+		r, err = decodeFrame[session.PlayScript](text)
 	case "replay":
-		r, err = readFrame[session.PlayAgain](text)
+		r, err = decodeFrame[session.Rerun](text)
 	case "name":
-		r, err = readFrame[session.NameBranch](text)
+		r, err = decodeFrame[session.RenameBranch](text)
 	case "hello":
-		err = badRequest("hello was said already: open a new connection to say it again")
+		err = badRequest("hello was already sent on this connection: open a new connection to send it again")
 	default:
-		err = badRequest("do is %q: it must be act, script, replay or name", do)
+		err = badRequest("unknown request %q: expected act, script, replay or name", do)
 	}
 	return r, err
 }
 
-// rejected answers a frame, 0 for one without a number, that was not done.
-func rejected(id int64, why error) api.Rejected {
-	return api.Rejected{Is: "rejected", ID: id, Why: why.Error(), Code: api.CodeOf(why)}
+// rejectedFrame returns the response to a failed request. The id is 0 if the request had no usable
+// ID.
+func rejectedFrame(id int64, err error) api.Rejected {
+	return api.Rejected{Is: "rejected", ID: id, Why: err.Error(), Code: api.CodeOf(err)}
 }

@@ -16,24 +16,24 @@ import (
 	"raftplay/server/session"
 )
 
-// bystander is a session that nothing may happen to.
+// bystander is an unrelated session that fuzz inputs must never change.
 type bystander struct {
 	session *session.Session
 	before  string
 }
 
-func newBystander(f *testing.F, s *site) bystander {
+func newBystander(f *testing.F, s *testServer) bystander {
 	var b bystander
 	keys := s.start(`{"config":{"nodes":5}}`)
 	var err error
 	if b.session, err = s.Hub.Session("", keys.Session); err != nil {
 		f.Fatal(err)
 	}
-	b.before = b.now()
+	b.before = b.snapshot()
 	return b
 }
 
-func (b bystander) now() string {
+func (b bystander) snapshot() string {
 	info, err := b.session.Info(b.session.Key)
 	if err != nil {
 		return err.Error()
@@ -41,23 +41,23 @@ func (b bystander) now() string {
 	return string(api.Encode(info))
 }
 
-func (b bystander) unharmed(t *testing.T) {
+func (b bystander) checkUnchanged(t *testing.T) {
 	t.Helper()
-	if now := b.now(); now != b.before {
-		t.Fatalf("another session has changed:\n%s\nwas\n%s", now, b.before)
+	if now := b.snapshot(); now != b.before {
+		t.Fatalf("an unrelated session changed:\n%s\nwas\n%s", now, b.before)
 	}
 }
 
-// fuzzSite is a site whose sessions have little room, so that no input costs much.
-func fuzzSite(f *testing.F) *site {
-	return newSite(f, func(l *api.Limits) {
+// newFuzzServer returns a server with low limits, so that no input is expensive to run.
+func newFuzzServer(f *testing.F) *testServer {
+	return newTestServer(f, func(l *api.Limits) {
 		l.Actions, l.Events, l.Moves, l.Sessions, l.Nodes = 1e6, 300, 50, 8, 5
 	})
 }
 
-// Whatever a page sends is answered once, and touches its own session only.
+// FuzzFrames checks that every frame gets exactly one response and affects only its own session.
 func FuzzFrames(f *testing.F) {
-	s := fuzzSite(f)
+	s := newFuzzServer(f)
 	other := newBystander(f, s)
 	samples, err := filepath.Glob(filepath.Join("testdata", "frames", "page-*.json"))
 	if err != nil || len(samples) == 0 {
@@ -82,37 +82,38 @@ func FuzzFrames(f *testing.F) {
 		}
 		defer func() {
 			if err := started.Delete(started.Key); err != nil {
-				t.Fatalf("%q broke its session: %v", text, err)
+				t.Fatalf("%q corrupted its session: %v", text, err)
 			}
 		}()
-		if key, _, err := readHello(text); err == nil && key == started.Key {
-			t.Fatal("the key was guessed")
+		if key, _, err := decodeHello(text); err == nil && key == started.Key {
+			t.Fatal("the fuzz input contains the session key")
 		}
 		reader, _, err := started.Join("", started.Key, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for range 2 {
-			switch answer := s.handleFrame(reader, "", text).(type) {
+			switch resp := s.handleSessionFrame(reader, "", text).(type) {
 			case api.Done:
 			case api.Rejected:
-				if answer.Why == "" || answer.Code == "" {
-					t.Fatalf("%q is rejected without a reason: %+v", text, answer)
+				if resp.Why == "" || resp.Code == "" {
+					t.Fatalf("%q was rejected without a reason: %+v", text, resp)
 				}
 			default:
-				t.Fatalf("%q is answered with %T", text, answer)
+				t.Fatalf("%q got a response of type %T", text, resp)
 			}
 		}
 		if info, err := started.Info(started.Key); err != nil || len(info.Branches) < 1 {
-			t.Fatalf("%q broke its session: %v", text, err)
+			t.Fatalf("%q corrupted its session: %v", text, err)
 		}
-		other.unharmed(t)
+		other.checkUnchanged(t)
 	})
 }
 
-// Whatever asks for a session gets one or is told why not.
+// FuzzBodies checks that every request to create a session either succeeds or gets an error
+// message.
 func FuzzBodies(f *testing.F) {
-	s := fuzzSite(f)
+	s := newFuzzServer(f)
 	other := newBystander(f, s)
 	for _, body := range []string{`{}`, `{"scenario":"first-election"}`, `{"link":""}`, `{"run":"k7fzqdsbsm5onhrc"}`, `{"run":null,"link":"1eJw"}`, `{"source":"title: T\nsteps:\n  - campaign: N-1\n"}`,
 		`{"config":{"nodes":5,"profile":"production","rules":{"preVote":false},"maxEntries":3,"timers":{"running":true,"election":[100,200],"heartbeat":20},"links":{"latency":[1,2],"loss":10,"duplicate":20,"reorder":true},"sending":"held","seed":7}}`} {
@@ -120,14 +121,14 @@ func FuzzBodies(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, body []byte) {
 		r := httptest.NewRequest(http.MethodPost, s.http.URL+"/api/sessions", strings.NewReader(string(body)))
-		r.RemoteAddr = "127.0.0.1:1" // who sits here is not limited
+		r.RemoteAddr = "127.0.0.1:1" // loopback clients are exempt from limits
 		r.Header.Set("Content-Type", "application/json")
-		answer := httptest.NewRecorder()
-		s.ServeHTTP(answer, r)
-		switch answer.Code {
+		resp := httptest.NewRecorder()
+		s.ServeHTTP(resp, r)
+		switch resp.Code {
 		case http.StatusCreated:
 			var keys sessionKeys
-			if err := json.Unmarshal(answer.Body.Bytes(), &keys); err != nil {
+			if err := json.Unmarshal(resp.Body.Bytes(), &keys); err != nil {
 				t.Fatal(err)
 			}
 			started, err := s.Hub.Session("", keys.Session)
@@ -135,22 +136,23 @@ func FuzzBodies(f *testing.F) {
 				err = started.Delete(keys.Key)
 			}
 			if err != nil {
-				t.Fatalf("%q broke its session: %v", body, err)
+				t.Fatalf("%q corrupted its session: %v", body, err)
 			}
 		case http.StatusBadRequest, http.StatusNotFound, http.StatusUnprocessableEntity, http.StatusServiceUnavailable:
-			if !strings.Contains(answer.Body.String(), `"message":"`) {
-				t.Fatalf("%q: status %d without a reason: %s", body, answer.Code, answer.Body)
+			if !strings.Contains(resp.Body.String(), `"message":"`) {
+				t.Fatalf("%q: status %d without a reason: %s", body, resp.Code, resp.Body)
 			}
 		default:
-			t.Fatalf("%q: status %d, %s", body, answer.Code, answer.Body)
+			t.Fatalf("%q: status %d, %s", body, resp.Code, resp.Body)
 		}
-		other.unharmed(t)
+		other.checkUnchanged(t)
 	})
 }
 
-// No path, key or query opens a session that it should not.
+// FuzzIDs checks that no combination of path, key and query gives access to a session without its
+// key.
 func FuzzIDs(f *testing.F) {
-	s := fuzzSite(f)
+	s := newFuzzServer(f)
 	other := newBystander(f, s)
 	f.Add("GET", "x", "key", "branch=1&format=json")
 	f.Add("DELETE", other.session.ID, "key", "")
@@ -158,51 +160,50 @@ func FuzzIDs(f *testing.F) {
 	f.Add("GET", "../scenarios/first-election", "key", "")
 	f.Fuzz(func(t *testing.T, method, id, key, query string) {
 		if key == other.session.Key || key == other.session.ViewKey {
-			t.Skip("a right key")
+			t.Skip("the input contains a valid key")
 		}
 		r := httptest.NewRequest(http.MethodGet, s.http.URL+"/api/sessions/x", nil)
 		r.RemoteAddr = "127.0.0.1:1"
 		r.Method, r.URL.Path, r.URL.RawQuery = method, "/api/sessions/"+id, query
 		r.Header.Set("Authorization", "Bearer "+key)
-		answer := httptest.NewRecorder()
-		s.ServeHTTP(answer, r)
-		if answer.Code < 400 || answer.Code >= 500 {
-			t.Fatalf("%s %q with key %q: status %d, %s", method, id, key, answer.Code, answer.Body)
+		resp := httptest.NewRecorder()
+		s.ServeHTTP(resp, r)
+		if resp.Code < 400 || resp.Code >= 500 {
+			t.Fatalf("%s %q with key %q: status %d, %s", method, id, key, resp.Code, resp.Body)
 		}
-		other.unharmed(t)
+		other.checkUnchanged(t)
 	})
 }
 
-// Whatever is asked to be drawn as a code, or stands in a short link, leads to this
-// server or nowhere.
+// FuzzAddresses checks that QR codes and short link redirects only ever point to this server.
 func FuzzAddresses(f *testing.F) {
-	s := fuzzSite(f)
+	s := newFuzzServer(f)
 	for _, text := range []string{s.http.URL + "/s/k7fzqdsbsm5onhrc", s.http.URL + "/#/r/1abc", "//" + s.http.Listener.Addr().String(), "https://example.org/", "javascript:alert(1)",
 		"http://user@127.0.0.1/", "http://127.0.0.1@example.org", "http://[::1]:80/%00", s.http.URL + "/" + strings.Repeat("é", 200), "k7fzqdsbsm5onhrc", "../x", "A", "\r\nX: y"} {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		ask := func(path string, query url.Values) *httptest.ResponseRecorder {
+		get := func(path string, query url.Values) *httptest.ResponseRecorder {
 			r := httptest.NewRequest(http.MethodGet, s.http.URL, nil)
 			r.RemoteAddr = "127.0.0.1:1"
 			r.URL.Path, r.URL.RawQuery = path, query.Encode()
-			answer := httptest.NewRecorder()
-			s.ServeHTTP(answer, r)
-			return answer
+			resp := httptest.NewRecorder()
+			s.ServeHTTP(resp, r)
+			return resp
 		}
-		switch code := ask("/api/qr.svg", url.Values{"text": {text}}); {
+		switch code := get("/api/qr.svg", url.Values{"text": {text}}); {
 		case code.Code == http.StatusOK:
-			if at, err := url.Parse(text); err != nil || !s.Hosts.allow(at.Host) || len(text) > longestQR || strings.Contains(code.Body.String(), text) {
-				t.Fatalf("%q is drawn: %s", text, code.Body)
+			if at, err := url.Parse(text); err != nil || !s.Hosts.allowsHost(at.Host) || len(text) > maxQRBytes || strings.Contains(code.Body.String(), text) {
+				t.Fatalf("unexpected QR code for %q: %s", text, code.Body)
 			}
 		case code.Code != http.StatusBadRequest:
 			t.Fatalf("%q: status %d, %s", text, code.Code, code.Body)
 		}
-		answer := ask("/s/"+text, nil)
-		if to := answer.Header().Get("Location"); answer.Code == http.StatusFound && !regexp.MustCompile(`^/#/k/[a-z0-9]{1,64}$`).MatchString(to) {
-			t.Fatalf("%q leads to %q", text, to)
-		} else if answer.Code != http.StatusFound && answer.Code != http.StatusNotFound && !strings.Contains(text, "/") {
-			t.Fatalf("%q: status %d, %s", text, answer.Code, answer.Body)
+		resp := get("/s/"+text, nil)
+		if to := resp.Header().Get("Location"); resp.Code == http.StatusFound && !regexp.MustCompile(`^/#/k/[a-z0-9]{1,64}$`).MatchString(to) {
+			t.Fatalf("%q redirects to %q", text, to)
+		} else if resp.Code != http.StatusFound && resp.Code != http.StatusNotFound && !strings.Contains(text, "/") {
+			t.Fatalf("%q: status %d, %s", text, resp.Code, resp.Body)
 		}
 	})
 }

@@ -13,26 +13,29 @@ import (
 	"github.com/gorilla/websocket"
 
 	"raftplay/raft/sim"
+	"raftplay/scenarios"
 	"raftplay/server/api"
 	"raftplay/server/link"
 	"raftplay/server/storage"
 )
 
-var update = flag.Bool("update", false, "write the server's sample frames anew")
+var update = flag.Bool("update", false, "rewrite the golden files of server frames")
 
-// samples are the sample frames in testdata/frames: those of the page, which the
-// tests send, and those that the server answers with. PROTOCOL.md refers to them,
-// and the page's tests read them.
-type samples struct {
-	t    *testing.T
-	conn *websocket.Conn
-	hide *strings.Replacer // of what is random
+// goldenConn exchanges the sample frames in testdata/frames over a connection. Files named page-*
+// are requests to send, and the others are the expected responses. docs/api.md refers to these
+// files, and the front end's tests read them.
+type goldenConn struct {
+	t      *testing.T
+	conn   *websocket.Conn
+	redact *strings.Replacer // replaces random IDs and keys with placeholders
 }
 
-func (s samples) file(name string) string { return filepath.Join("testdata", "frames", name+".json") }
+func (s goldenConn) file(name string) string {
+	return filepath.Join("testdata", "frames", name+".json")
+}
 
-// send sends a frame of the page.
-func (s samples) send(name, key string) {
+// send sends the named sample request, with its KEY placeholder replaced by key.
+func (s goldenConn) send(name, key string) {
 	s.t.Helper()
 	text, err := os.ReadFile(s.file(name))
 	if err != nil {
@@ -43,8 +46,8 @@ func (s samples) send(name, key string) {
 	}
 }
 
-// expect expects these frames, in this order.
-func (s samples) expect(names ...string) {
+// expect reads one frame per name and compares it with that golden file.
+func (s goldenConn) expect(names ...string) {
 	s.t.Helper()
 	for _, name := range names {
 		_, text, err := s.conn.ReadMessage()
@@ -55,10 +58,10 @@ func (s samples) expect(names ...string) {
 	}
 }
 
-// match expects that a frame is the sample of this name.
-func (s samples) match(name, text string) {
+// match compares text with the named golden file, after rewriting the file if -update is set.
+func (s goldenConn) match(name, text string) {
 	s.t.Helper()
-	got := s.hide.Replace(text) + "\n"
+	got := s.redact.Replace(text) + "\n"
 	if *update {
 		if err := os.WriteFile(s.file(name), []byte(got), 0o644); err != nil {
 			s.t.Fatal(err)
@@ -69,12 +72,12 @@ func (s samples) match(name, text string) {
 		s.t.Fatal(err)
 	}
 	if got != string(want) {
-		s.t.Errorf("%s:\n got %s\nwant %s(go test ./web -run Sample -update writes it anew)", name, got, want)
+		s.t.Errorf("%s:\n got %s\nwant %s(to update the file, run go test ./web -run Golden -update)", name, got, want)
 	}
 }
 
-// skip reads frames that are samples of nothing new.
-func (s samples) skip(n int) {
+// skip reads and discards n frames.
+func (s goldenConn) skip(n int) {
 	s.t.Helper()
 	for range n {
 		if _, _, err := s.conn.ReadMessage(); err != nil {
@@ -83,10 +86,10 @@ func (s samples) skip(n int) {
 	}
 }
 
-func TestSampleFrames(t *testing.T) {
-	s := newSite(t, nil)
+func TestGoldenFramesForSession(t *testing.T) {
+	s := newTestServer(t, nil)
 	keys := s.start(`{}`)
-	f := samples{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
+	f := goldenConn{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
 	f.send("page-hello", keys.Key)
 	f.expect("welcome", "events-start")
 	f.send("page-act", "")
@@ -99,7 +102,7 @@ func TestSampleFrames(t *testing.T) {
 	f.expect("events-policy", "branch-last-again", "branch-not-last", "done-policy")
 	f.send("page-name", "")
 	f.expect("branch-named", "done-name")
-	other := samples{t, s.dial(keys.Session), f.hide}
+	other := goldenConn{t, s.dial(keys.Session), f.redact}
 	other.send("page-hello-again", keys.ViewKey)
 	other.expect("welcome-watch", "events-resumed")
 	f.expect("viewers")
@@ -108,36 +111,37 @@ func TestSampleFrames(t *testing.T) {
 	other.expect("goodbye")
 }
 
-func TestSampleFramesOfScript(t *testing.T) {
-	s := newSite(t, nil)
-	keys := s.start(`{"source":"title: A first election\nabout: N-1 is elected.\ntags: [election]\nsections:\n  - title: The election\n    prose: It needs a *majority*.\n    uses: [leader election]\n    tests: [majority]\n    steps:\n      - campaign: N-1\n      - drain\n      - expect: {roles: {N-1: leader}}\n      - expect: {roles: {N-2: leader}}\n"}`)
-	f := samples{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
+func TestGoldenFramesForScript(t *testing.T) {
+	s := newTestServer(t, nil)
+	keys := s.start(`{"source":"title: A first election\ndescription: N-1 is elected.\ntags: [election]\nsections:\n  - title: The election\n    text: It needs a *majority*.\n    uses: [leader election]\n    tests: [majority]\n    steps:\n      - campaign: N-1\n      - drain\n      - expect: {roles: {N-1: leader}}\n      - expect: {roles: {N-2: leader}}\n"}`)
+	f := goldenConn{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
 	f.send("page-hello", keys.Key)
 	f.expect("welcome-scenario", "events-start")
 	f.send("page-script", "")
 	f.expect("events-script", "branch-script", "done-script")
 }
 
-// A question is met before the step that answers it. The page asks it, and plays on.
-func TestSampleFramesOfQuestions(t *testing.T) {
-	s := newSite(t, nil)
-	keys := s.start(`{"source":` + quoted(`title: Who answers?
+// With "ask" set, the script stops at each question so that the client can show it before the next
+// step reveals the answer.
+func TestGoldenFramesForQuestions(t *testing.T) {
+	s := newTestServer(t, nil)
+	keys := s.start(`{"source":` + jsonString(`title: Who answers?
 steps:
   - timeout: N-1
   - question:
-      words: Will N-2 vote for N-1?
+      prompt: Will N-2 vote for N-1?
       choices:
-        - {right: Yes, why: It has not voted in term 1.}
-        - {wrong: No, why: Nothing keeps it from voting.}
+        - {correct: Yes, explanation: It has not voted in term 1.}
+        - {incorrect: No, explanation: Nothing keeps it from voting.}
   - handle: N-2
   - question:
-      words: Which message makes N-1 a leader?
+      prompt: Which message makes N-1 a leader?
       message: {from: N-2}
-      why: It is the second vote of three.
-      wrong: {N-3: That one asks for a vote., others: No.}
+      explanation: It is the second vote of three.
+      incorrect: {N-3: That one asks for a vote., others: No.}
   - drain
 `) + `}`)
-	f := samples{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
+	f := goldenConn{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
 	f.send("page-hello", keys.Key)
 	f.expect("welcome-question")
 	f.skip(1) // events
@@ -150,24 +154,24 @@ steps:
 	f.expect("branch-question-message")
 }
 
-// A challenge is judged with each change: here its goal is reached with the second action.
-func TestSampleFramesOfAChallenge(t *testing.T) {
-	s := newSite(t, nil)
-	keys := s.start(`{"source":` + quoted(`title: A leader
+// A challenge attempt is evaluated after every action. Here the second action reaches the goal.
+func TestGoldenFramesForChallenge(t *testing.T) {
+	s := newTestServer(t, nil)
+	keys := s.start(`{"source":` + jsonString(`title: A leader
 steps: [drain]
 challenge:
-  grade: 1
+  difficulty: 1
   goal: N-1 leads.
-  parts:
-    - {words: N-1 is elected, expect: {elected: N-1}, when: once}
-    - {words: N-1 leads, expect: {leaders: N-1}}
-  may: {timeout: 1, drain: any}
+  conditions:
+    - {description: N-1 is elected, expect: {elected: N-1}, when: once}
+    - {description: N-1 leads, expect: {leaders: N-1}}
+  allowed: {timeout: 1, drain: any}
   stars: [2, 3, 4]
   hints: [Nobody leads before somebody loses patience.]
-  solved: Two of three voted for it.
+  successMessage: Two of three voted for it.
   solution: [timeout: N-1, drain]
 `) + `}`)
-	f := samples{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
+	f := goldenConn{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
 	f.send("page-hello", keys.Key)
 	f.expect("welcome-challenge")
 	f.skip(1) // events
@@ -181,27 +185,27 @@ challenge:
 	f.expect("branch-solved")
 }
 
-// quoted returns a text as JSON.
-func quoted(text string) string { return string(api.Encode(text)) }
+// jsonString returns text as a JSON string literal.
+func jsonString(text string) string { return string(api.Encode(text)) }
 
-// A voter says yes to two candidates, and then the same actions with the rule that it
-// has one vote: the second does not lead, and its heartbeat is not possible.
-func TestSampleFramesOfOtherRules(t *testing.T) {
-	s := newSite(t, nil)
+// In this run, N-3 votes for two candidates in one term. When the run is replayed with
+// votesOncePerTerm enabled, N-2 is not elected, so the new branch stops at N-2's heartbeat.
+func TestGoldenFramesForReplayWithOtherRules(t *testing.T) {
+	s := newTestServer(t, nil)
 	keys := s.start(`{"source":"title: Two votes\nrules: {votesOncePerTerm: false}\nsteps:\n  - timeout: N-1\n  - timeout: N-2\n  - handle: N-3\n  - handle: N-3\n  - deliver: {from: N-3, to: N-2}\n  - heartbeat: N-2\n"}`)
-	f := samples{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
+	f := goldenConn{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
 	f.send("page-hello", keys.Key)
 	f.skip(2) // welcome, events
 	f.send("page-script", "")
 	f.skip(3) // events, branch, done
 	f.send("page-replay", "")
-	f.skip(1) // branch: the first is no longer the last
+	f.skip(1) // branch frame that clears "last" on branch 1
 	f.expect("branch-replay", "events-replay", "done-replay")
 }
 
-// A shared run that comes out otherwise than it did, from its fourth event on.
-func TestSampleFramesOfADifference(t *testing.T) {
-	s := newSite(t, nil)
+// The welcome frame reports a shared run whose replay diverges at the fourth event.
+func TestGoldenFramesForDivergedLink(t *testing.T) {
+	s := newTestServer(t, nil)
 	run, err := sim.NewRun(sim.DefaultConfig())
 	if err != nil {
 		t.Fatal(err)
@@ -209,36 +213,106 @@ func TestSampleFramesOfADifference(t *testing.T) {
 	if err := run.Apply(sim.Action{Do: sim.Timeout, Node: 1}); err != nil {
 		t.Fatal(err)
 	}
-	r := link.Of(run, 4)
+	r := link.FromRun(run, 4)
 	r.Engine = "0"
 	r.Digest.Checks[3]++
-	packed, err := r.Pack()
+	payload, err := r.Pack()
 	if err != nil {
 		t.Fatal(err)
 	}
-	keys := s.start(`{"link":"` + packed + `"}`)
-	f := samples{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
+	keys := s.start(`{"link":"` + payload + `"}`)
+	f := goldenConn{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
 	f.send("page-hello", keys.Key)
 	f.expect("welcome-differs")
 }
 
-// damagedStore is a store whose disk has lost the last two changes of every session.
-type damagedStore struct{ storage.Store }
+// corruptedStore simulates a store that has lost the last two changes of every session and cannot
+// read any short link.
+type corruptedStore struct{ storage.Store }
 
-func (d damagedStore) Read(id string, from int) ([]byte, [][]byte, error) {
+func (d corruptedStore) Read(id string, from int) ([]byte, [][]byte, error) {
 	head, changes, err := d.Store.Read(id, from)
-	return head, changes, errors.Join(err, &storage.Damage{Lost: 2})
+	return head, changes, errors.Join(err, &storage.CorruptionError{LostEntries: 2})
 }
 
-func (damagedStore) Get(string) ([]byte, error) { return nil, &storage.Damage{} }
+func (corruptedStore) Get(string) ([]byte, error) { return nil, &storage.CorruptionError{} }
 
-func TestSampleFrameOfDamage(t *testing.T) {
-	s := newSite(t, nil)
-	s.Hub.Store, s.Hub.Log = damagedStore{s.Hub.Store}, slog.New(slog.DiscardHandler)
+func TestGoldenFramesForCorruptedSession(t *testing.T) {
+	s := newTestServer(t, nil)
+	s.Hub.Store, s.Hub.Log = corruptedStore{s.Hub.Store}, slog.New(slog.DiscardHandler)
 	if err := s.Hub.Store.Create("SESSION", "", []byte(`{"v":1,"engine":"3","key":"KEY","viewKey":"VIEW-KEY","config":{}}`)); err != nil {
 		t.Fatal(err)
 	}
-	f := samples{t, s.dial("SESSION"), strings.NewReplacer()}
+	f := goldenConn{t, s.dial("SESSION"), strings.NewReplacer()}
 	f.send("page-hello", "KEY")
 	f.expect("welcome-damaged")
+}
+
+// This test compares the class protocol's frames with the golden files. The student Lynx joins,
+// answers a question and submits a solution, and the student Kiwi then waits for approval.
+func TestGoldenFramesForClass(t *testing.T) {
+	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
+		keys := s.createClass(`{"title":"Distributed systems, week 5","scenario":"leader-crash","challenges":["two-leaders"]}`)
+		lynx := s.joinClassAs(keys.Class, "Lynx")
+		stage, own := s.start(`{}`), s.start(`{}`)
+		f := goldenConn{t: t, redact: strings.NewReplacer(keys.Class, "KQMRWF", keys.Key, "KEY", stage.Session, "SESSION", stage.ViewKey, "VIEW-KEY", own.Session, "OWN-SESSION", own.ViewKey, "OWN-VIEW-KEY")}
+		// exchange sends a sample request and compares the response with a golden file, if one is
+		// named.
+		exchange := func(m *classClient, request, resp string) {
+			t.Helper()
+			text, err := os.ReadFile(f.file(request))
+			if err != nil {
+				t.Fatal(err)
+			}
+			fill := strings.NewReplacer("OWN-SESSION", own.Session, "OWN-VIEW-KEY", own.ViewKey, "SESSION", stage.Session, "VIEW-KEY", stage.ViewKey, "PAYLOAD", solutionPayload(t, "two-leaders"))
+			m.call(fill.Replace(string(text)))
+			if resp != "" {
+				f.match(resp, m.lastFrame["done"]+m.lastFrame["rejected"])
+			}
+		}
+		teacher, student := s.connectToClass(keys.Class, keys.Key), s.connectToClass(keys.Class, lynx.Key)
+		student.readUntil(func() bool { return student.stage.Is != "" })
+		f.match("class-stage-empty", student.lastFrame["stage"])
+		exchange(teacher, "page-class-stage", "class-done")
+		student.readUntil(func() bool { return student.stage.Session != "" })
+		f.match("class-stage", student.lastFrame["stage"])
+		student.readUntil(func() bool { return student.class.Here == 1 })
+		f.match("class-learn", student.lastFrame["class"])
+		exchange(teacher, "page-class-ask", "class-done-ask")
+		student.readUntil(func() bool { return student.class.question().ID == 1 })
+		f.match("class-question", student.lastFrame["class"])
+		exchange(student, "page-class-answer", "")
+		exchange(student, "page-class-work", "")
+		exchange(student, "page-class-hand", "")
+		exchange(student, "page-class-hand-in", "class-done-hand-in")
+		teacher.readUntil(func() bool { return teacher.class.question().Answered == 1 && len(teacher.students[1].HandIns) == 1 })
+		f.match("class-lead", teacher.lastFrame["class"])
+		f.match("class-people", teacher.lastFrame["people"])
+		exchange(teacher, "page-class-reveal", "")
+		student.readUntil(func() bool { return student.class.question().Shown })
+		f.match("class-shown", student.lastFrame["class"])
+		delete(student.lastFrame, "done")
+		exchange(student, "page-class-answer", "class-rejected")
+		teacher.mustCall(`{"do":"door","door":"ask"}`)
+		kiwi := s.connectToClass(keys.Class, s.joinClassAs(keys.Class, "Kiwi").Key)
+		f.match("class-waits", kiwi.lastFrame["class"])
+	})
+}
+
+// solutionPayload returns the link payload of a challenge's reference solution.
+func solutionPayload(t *testing.T, name string) string {
+	t.Helper()
+	challenge, err := scenarios.Load(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	run, _, err := challenge.PlaySolution()
+	if err != nil {
+		t.Fatal(err)
+	}
+	payload, err := link.FromRun(run, run.Journal().Len()).Pack()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return payload
 }

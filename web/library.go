@@ -9,6 +9,7 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
+	"raftplay/raft/alias"
 	"raftplay/scenarios"
 	"raftplay/server/api"
 	"raftplay/server/link"
@@ -16,106 +17,109 @@ import (
 	"raftplay/server/session"
 )
 
-// book is a scenario of the library, with the answers that are the same for everybody: each is
-// made once.
-type book struct {
+// cachedScenario is a built-in scenario with its API responses. Each field computes its value on
+// first use and caches it.
+type cachedScenario struct {
 	parsed   func() (*scenarios.Scenario, error)
-	text     func() (*asset, error)
-	played   func() (*asset, error)
+	details  func() (*asset, error)
+	run      func() (*asset, error)
 	solution func() (*asset, error)
 }
 
-// libraryOf returns the scenarios of the library by their names.
-func libraryOf(limits api.Limits) map[string]book {
-	books := map[string]book{}
+// newLibraryCache returns a cache entry for each built-in scenario, keyed by name.
+func newLibraryCache(limits api.Limits) map[string]cachedScenario {
+	cache := map[string]cachedScenario{}
 	for _, name := range scenarios.List() {
-		b := book{parsed: sync.OnceValues(func() (*scenarios.Scenario, error) { return scenarios.Load(name) })}
-		of := func(answer func(*scenarios.Scenario) (any, error)) func() (*asset, error) {
+		b := cachedScenario{parsed: sync.OnceValues(func() (*scenarios.Scenario, error) { return scenarios.Load(name) })}
+		memoize := func(compute func(*scenarios.Scenario) (any, error)) func() (*asset, error) {
 			return sync.OnceValues(func() (*asset, error) {
 				scenario, err := b.parsed()
 				if err != nil {
 					return nil, err
 				}
-				return assetOf(answer(scenario))
+				return jsonAsset(compute(scenario))
 			})
 		}
-		b.text, b.solution = of(textOf), of(solutionOf)
-		b.played = of(func(scenario *scenarios.Scenario) (any, error) { return replay.OfLibrary(scenario.Text, limits) })
-		books[name] = b
+		b.details, b.solution = memoize(scenarioDetails), memoize(solutionLink)
+		b.run = memoize(func(scenario *scenarios.Scenario) (any, error) { return replay.FromLibrary(scenario.Text, limits) })
+		cache[name] = b
 	}
-	return books
+	return cache
 }
 
-// assetOf returns an answer as what is sent.
-func assetOf(answer any, err error) (*asset, error) {
+// jsonAsset encodes a value as a JSON asset. It returns err unchanged if err is not nil.
+func jsonAsset(value any, err error) (*asset, error) {
 	if err != nil {
 		return nil, err
 	}
-	if played, is := answer.(replay.Replay); is {
+	if played, ok := value.(replay.Replay); ok {
 		var text bytes.Buffer
 		err := played.Encode(&text)
 		return newAsset("application/json", text.Bytes()), err
 	}
-	return newAsset("application/json", api.Encode(answer)), nil
+	return newAsset("application/json", api.Encode(value)), nil
 }
 
-// textOf returns a scenario as it is read.
-func textOf(loaded *scenarios.Scenario) (any, error) {
+// scenarioDetails returns the API form of a scenario, including its source.
+func scenarioDetails(loaded *scenarios.Scenario) (any, error) {
 	scenario := api.ScenarioOf(loaded)
-	scenario.Source = withoutSchema(loaded.Text)
+	scenario.Source = stripSchemaComment(loaded.Text)
 	return scenario, nil
 }
 
-// withoutSchema returns a text of the library without the line that tells editors where the schema is: there it is not.
-func withoutSchema(text string) string {
+// stripSchemaComment removes the leading comment that points editors to the JSON Schema, because
+// its relative path is valid only inside the repository.
+func stripSchemaComment(text string) string {
 	if first, rest, _ := strings.Cut(text, "\n"); strings.HasPrefix(first, scenarios.SchemaComment) {
 		return rest
 	}
 	return text
 }
 
-// solutionOf returns the link of a run that solves a scenario's challenge. It opens where the start ends.
-func solutionOf(loaded *scenarios.Scenario) (any, error) {
+// solutionLink returns a link to a run that solves the scenario's challenge. The link opens at the
+// end of the challenge's setup steps.
+func solutionLink(loaded *scenarios.Scenario) (any, error) {
 	if loaded.Challenge == nil {
-		return nil, api.Errorf(api.NotFound, "the scenario %q is no challenge", loaded.Name)
+		return nil, api.Errorf(api.NotFound, "scenario %q is not a challenge", loaded.Name)
 	}
 	run, start, err := loaded.PlaySolution()
 	if err != nil {
 		return nil, err
 	}
-	solution := link.Of(run, start)
+	solution := link.FromRun(run, start)
 	solution.Scenario = loaded.Name
 	payload, err := solution.Pack()
-	return linkAnswer{Link: payload}, err
+	return linkResponse{Link: payload}, err
 }
 
 func (s *Server) getScenario(w http.ResponseWriter, r *http.Request) {
-	s.tell(w, r, func(b book) func() (*asset, error) { return b.text }, textOf)
+	s.serveScenario(w, r, func(b cachedScenario) func() (*asset, error) { return b.details }, scenarioDetails)
 }
 
 func (s *Server) getSolution(w http.ResponseWriter, r *http.Request) {
-	s.tell(w, r, func(b book) func() (*asset, error) { return b.solution }, solutionOf)
+	s.serveScenario(w, r, func(b cachedScenario) func() (*asset, error) { return b.solution }, solutionLink)
 }
 
-func (s *Server) playedScenario(w http.ResponseWriter, r *http.Request) {
-	s.tell(w, r, func(b book) func() (*asset, error) { return b.played }, nil)
+func (s *Server) getScenarioRun(w http.ResponseWriter, r *http.Request) {
+	s.serveScenario(w, r, func(b cachedScenario) func() (*asset, error) { return b.run }, nil)
 }
 
-// tell answers about a scenario: with what is the same for everybody, or for one of the shelf
-// with what is found out now; nil: it is played.
-func (s *Server) tell(w http.ResponseWriter, r *http.Request, same func(book) func() (*asset, error), own func(*scenarios.Scenario) (any, error)) {
+// serveScenario responds to a request about the scenario named in the URL. For a built-in scenario,
+// it sends the response that cached selects. For a local scenario, it sends the result of compute,
+// or the played run if compute is nil.
+func (s *Server) serveScenario(w http.ResponseWriter, r *http.Request, cached func(cachedScenario) func() (*asset, error), compute func(*scenarios.Scenario) (any, error)) {
 	name := chi.URLParam(r, "name")
-	s.answer(w, r, func(ctx context.Context, work *session.Work) (*asset, error) {
-		if b, known := s.library[name]; known && s.own(name) == nil {
-			return same(b)()
+	s.serveFromJob(w, r, func(ctx context.Context, job *session.Job) (*asset, error) {
+		if b, known := s.library[alias.Scenarios.Resolve(name)]; known && s.localScenario(name) == nil {
+			return cached(b)()
 		}
-		loaded, err := s.load(name)
+		loaded, err := s.loadScenario(name)
 		switch {
 		case err != nil:
 			return nil, err
-		case own == nil:
-			return assetOf(replay.OfFile(ctx, loaded.Text, work.Limits()))
+		case compute == nil:
+			return jsonAsset(replay.FromFile(ctx, loaded.Text, job.Limits()))
 		}
-		return assetOf(own(loaded))
+		return jsonAsset(compute(loaded))
 	})
 }

@@ -16,156 +16,159 @@ import (
 	"raftplay/server/storage"
 )
 
-// sharedRun names a shared run: by the link that carries it, or by the
-// id under which the server keeps it.
+// sharedRun identifies a shared run, either by its link payload or by the ID of a short link.
 type sharedRun struct {
 	Link *string `json:"link"`
 	Run  *string `json:"run"`
 }
 
-// openShared returns the run.
-func (s *Server) openShared(p sharedRun) (r link.Run, err error) {
-	payload, err := s.payloadOf(p)
+// decodeSharedRun decodes a shared run and restores the source of a local scenario that it refers
+// to.
+func (s *Server) decodeSharedRun(p sharedRun) (r link.Run, err error) {
+	payload, err := s.resolvePayload(p)
 	if err != nil {
 		return r, err
 	}
 	if r, err = link.Unpack(payload); err != nil {
 		return r, api.Errorf(api.Impossible, "%v", err)
 	}
-	s.findWords(&r)
+	s.restoreLocalSource(&r)
 	return r, nil
 }
 
-// payloadOf returns the link that carries the run.
-func (s *Server) payloadOf(p sharedRun) (string, error) {
+// resolvePayload returns the link payload of a shared run, loading it from the store for a short
+// link.
+func (s *Server) resolvePayload(p sharedRun) (string, error) {
 	if p.Run != nil {
-		return s.keptLink(*p.Run)
+		return s.loadShortLink(*p.Run)
 	}
 	return *p.Link, nil
 }
 
-// keptLink returns the link that the server keeps under an id.
-func (s *Server) keptLink(id string) (payload string, err error) {
-	kept, err := s.Hub.Store.Get(id)
+// loadShortLink returns the link payload stored under id.
+func (s *Server) loadShortLink(id string) (payload string, err error) {
+	stored, err := s.Hub.Store.Get(id)
 	switch {
-	case errors.Is(err, storage.ErrNone):
-		return "", api.Errorf(api.NotFound, "no run is kept here under this short link: see whether it was copied whole, and from this server")
-	case errors.As(err, new(*storage.Damage)):
-		s.Log.Error("a short link is damaged", "link", id)
-		return "", api.Errorf(api.Broken, "the server’s disk has damaged the run behind this short link: ask whoever made it for a new one, or for the long link")
+	case errors.Is(err, storage.ErrNotFound):
+		return "", api.Errorf(api.NotFound, "short link not found: check that it was copied completely and belongs to this server")
+	case errors.As(err, new(*storage.CorruptionError)):
+		s.Log.Error("stored short link is corrupted", "link", id)
+		return "", api.Errorf(api.Broken, "the run stored for this short link is corrupted: ask its author for a new link or for the full link")
 	case err != nil:
-		return "", api.Errorf(api.Limit, "the server cannot read what it keeps: try again later")
+		return "", api.Errorf(api.Limit, "the server’s storage is unavailable: try again later")
 	}
-	return string(kept), nil
+	return string(stored), nil
 }
 
-// startRun starts a session that goes on from a shared run.
-func (s *Server) startRun(ctx context.Context, p sharedRun) (started *session.Session, cursor int, err error) {
-	err = s.work(ctx, func(_ context.Context, work *session.Work) error {
-		r, err := s.openShared(p)
+// startFromLink starts a session that continues a shared run.
+func (s *Server) startFromLink(ctx context.Context, p sharedRun) (started *session.Session, cursor int, err error) {
+	err = s.runJob(ctx, func(_ context.Context, job *session.Job) error {
+		r, err := s.decodeSharedRun(p)
 		if err == nil {
-			work.Reads(r.Source)
-			started, cursor, err = s.Hub.StartRun(work, r)
+			job.BeginParse(r.Source)
+			started, cursor, err = s.Hub.StartRun(job, r)
 		}
 		return err
 	})
 	return started, cursor, err
 }
 
-// linkRequest asks for the link of a branch, at an event. Short has the server keep it.
+// linkRequest is the body of POST /api/sessions/{id}/link. If Short is true, the server also stores
+// the run as a short link.
 type linkRequest struct {
 	Branch int  `json:"branch"`
 	Cursor int  `json:"cursor"`
 	Short  bool `json:"short"`
 }
 
-// linkAnswer answers it.
-type linkAnswer struct {
-	Link string `json:"link"`
-	Run  string `json:"run,omitempty"`
-	Stay string `json:"stay,omitempty"` // the file of the shelf whose words stay here
+// linkResponse holds a link payload and, for a short link, its ID.
+type linkResponse struct {
+	Link      string `json:"link"`
+	Run       string `json:"run,omitempty"`
+	LocalFile string `json:"stay,omitempty"` // file name of the local scenario whose source the link omits
 }
 
-func (s *Server) makeLink(w http.ResponseWriter, r *http.Request) {
-	var asked linkRequest
-	err := s.readJSON(w, r, &asked)
-	var answer linkAnswer
+func (s *Server) createLink(w http.ResponseWriter, r *http.Request) {
+	var req linkRequest
+	err := s.readJSON(w, r, &req)
+	var resp linkResponse
 	if err == nil {
-		answer.Link, answer.Stay, err = s.linkOf(r, asked)
+		resp.Link, resp.LocalFile, err = s.encodeLink(r, req)
 	}
-	if who := visitor(r.Context()); err == nil && asked.Short {
-		weighed := r.WithContext(httprate.WithIncrement(r.Context(), 1+len(answer.Link)>>10))
-		if who != "" && s.keeping.RespondOnLimit(w, weighed, who) {
+	if client := clientKey(r.Context()); err == nil && req.Short {
+		weighted := r.WithContext(httprate.WithIncrement(r.Context(), 1+len(resp.Link)>>10))
+		if client != "" && s.shortLinkRate.RespondOnLimit(w, weighted, client) {
 			return
 		}
-		answer.Run, err = s.keepLink(who, answer.Link)
+		resp.Run, err = s.saveShortLink(client, resp.Link)
 	}
 	if err != nil {
 		writeError(w, err)
 		return
 	}
-	writeJSON(w, http.StatusOK, answer)
+	writeJSON(w, http.StatusOK, resp)
 }
 
-// linkOf returns what carries the run, and whose words it leaves here.
-func (s *Server) linkOf(r *http.Request, asked linkRequest) (payload, stay string, err error) {
-	err = s.workIn(r, func(work *session.Work, session *session.Session, key string) error {
-		run, err := session.Link(work, key, asked.Branch, asked.Cursor)
+// encodeLink returns the link payload of the requested branch. If the link omits the source of a
+// local scenario, it also returns that scenario's file name.
+func (s *Server) encodeLink(r *http.Request, req linkRequest) (payload, localFile string, err error) {
+	err = s.runSessionJob(r, func(job *session.Job, session *session.Session, key string) error {
+		run, err := session.Link(job, key, req.Branch, req.Cursor)
 		if err != nil {
 			return err
 		}
-		stay = s.leaveWords(&run)
-		work.Pause()
+		localFile = s.omitLocalSource(&run)
+		job.Yield()
 		if payload, err = run.Pack(); err != nil {
 			return api.Errorf(api.Impossible, "%v", err)
 		}
 		return nil
 	})
-	return payload, stay, err
+	return payload, localFile, err
 }
 
-// keepLink keeps a run for a visitor, and returns its id. All that somebody has kept here may take as much room as is
-// left for all others, however slowly it came together.
-func (s *Server) keepLink(who, payload string) (string, error) {
+// saveShortLink stores payload for a client and returns its ID. One client's links may never take
+// up more space than remains free for all other clients.
+func (s *Server) saveShortLink(client, payload string) (string, error) {
 	id := link.ID(payload)
-	_, err, _ := s.putting.Do(who+" "+id, func() (any, error) { return nil, s.putLink(who, id, payload) })
+	_, err, _ := s.shortLinkWrites.Do(client+" "+id, func() (any, error) { return nil, s.writeShortLink(client, id, payload) })
 	return id, err
 }
 
-func (s *Server) putLink(who, id, payload string) error {
-	if kept, err := s.Hub.Store.Get(id); err == nil && string(kept) == payload {
+func (s *Server) writeShortLink(client, id, payload string) error {
+	if stored, err := s.Hub.Store.Get(id); err == nil && string(stored) == payload {
 		return nil
 	}
-	if store, err := s.Hub.Store.Stats(); err == nil { // other servers keep links there, too
-		s.kept.HasLeft(store.BlobRoom)
+	if store, err := s.Hub.Store.Stats(); err == nil { // refresh the free space, because other replicas store links too
+		s.shortLinkQuota.SetAvailable(store.FreeBlobBytes)
 	}
-	holder, size := s.Hub.Holder(who), int64(len(payload))
-	if s.kept.Take(holder, size) != nil {
-		return api.Errorf(api.Limit, "the runs that the server keeps for your address take as much room as is left for all others: pass on the link that carries this one")
+	owner, size := s.Hub.OwnerID(client), int64(len(payload))
+	if s.shortLinkQuota.Acquire(owner, size) != nil {
+		return api.Errorf(api.Limit, "your IP address has reached its storage quota for short links: share the full link instead")
 	}
 	if err := s.Hub.Store.Put(id, []byte(payload)); err != nil {
-		s.kept.Add(holder, -size)
-		s.Log.Warn("a link was not kept", "cause", err)
-		return api.Errorf(api.Limit, "the server cannot keep this run: pass on the link that carries it")
+		s.shortLinkQuota.Add(owner, -size)
+		s.Log.Warn("failed to store short link", "cause", err)
+		return api.Errorf(api.Limit, "the server could not store the short link: share the full link instead")
 	}
 	return nil
 }
 
 var (
-	anyID   = regexp.MustCompile(`^[A-Za-z0-9]{1,64}$`)
-	anyView = regexp.MustCompile(`^[a-z]{1,16}$`)
+	shortLinkIDPattern = regexp.MustCompile(`^[A-Za-z0-9]{1,64}$`)
+	viewNamePattern    = regexp.MustCompile(`^[a-z]{1,16}$`)
 )
 
-// shortLink leads to the page, which opens the run or says why it cannot. Ids are
-// often typed by hand.
-func (s *Server) shortLink(w http.ResponseWriter, r *http.Request) {
+// redirectShortLink redirects to the front end, which opens the run or shows an error. It accepts
+// uppercase IDs because they are often typed by hand.
+func (s *Server) redirectShortLink(w http.ResponseWriter, r *http.Request) {
 	id := chi.URLParam(r, "id")
-	if !anyID.MatchString(id) {
-		writeProblem(w, http.StatusNotFound, api.NotFound, "there is no such short link")
+	if !shortLinkIDPattern.MatchString(id) {
+		writeErrorStatus(w, http.StatusNotFound, api.NotFound, "short link not found")
 		return
 	}
 	to := "/#/k/" + strings.ToLower(id)
-	if view := r.URL.Query().Get("view"); anyView.MatchString(view) {
+	if view := r.URL.Query().Get("view"); viewNamePattern.MatchString(view) {
 		to += "?view=" + view
 	}
 	http.Redirect(w, r, to, http.StatusFound)

@@ -6,15 +6,15 @@ import (
 	"testing"
 )
 
-// The metrics tell what happened.
-func TestMetrics(t *testing.T) {
-	s := newSite(t, nil)
+// The Prometheus metrics count sessions, viewers, events, actions and rejections.
+func TestMetricsReflectActivity(t *testing.T) {
+	s := newTestServer(t, nil)
 	keys := s.start(`{}`)
 	s.start(`{}`)
 	p := s.open(keys.Session, keys.Key, nil)
 	s.open(keys.Session, keys.ViewKey, nil)
-	p.reach(1, 3)
-	p.must(p.act(1, campaign(1)))
+	p.waitForEvents(1, 3)
+	p.requireDone(p.act(1, campaign(1)))
 	if f := p.act(1, heartbeat(1)); f.Is != "rejected" {
 		t.Fatalf("%+v", f)
 	}
@@ -25,20 +25,19 @@ func TestMetrics(t *testing.T) {
 		"raftplay_sessions_broken_total 0", "raftplay_request_seconds_count 2", "# TYPE raftplay_delivery_seconds histogram",
 	} {
 		if !strings.Contains(text, line+"\n") {
-			t.Errorf("the metrics lack %q:\n%s", line, grep(text, "raftplay_"))
+			t.Errorf("the metrics do not contain %q:\n%s", line, filterMetrics(text, "raftplay_"))
 		}
 	}
 }
 
-// Those who watch over a server are told that it is well.
-func TestHealth(t *testing.T) {
-	s := newSite(t, nil)
+func TestHealthCheckReportsOK(t *testing.T) {
+	s := newTestServer(t, nil)
 	if status, text := s.request(http.MethodGet, "/healthz", "", nil); status != http.StatusOK || text != "{\"status\":\"ok\"}\n" {
 		t.Errorf("status %d, %s", status, text)
 	}
 }
 
-func grep(text, word string) string {
+func filterMetrics(text, word string) string {
 	var found []string
 	for line := range strings.Lines(text) {
 		if strings.Contains(line, word) && !strings.Contains(line, "_bucket") {

@@ -165,6 +165,11 @@ paths:
       summary: How a scenario is written
       responses:
         "200": {description: The reference., content: {text/markdown: {schema: {type: string}}}}
+  /api/scenario-format.json:
+    get:
+      summary: Get the scenario format reference as parsed Markdown
+      responses:
+        "200": {description: The blocks of the reference., content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/MarkdownNode"}}}}}
   /api/scenarios/{name}:
     get:
       summary: One scenario with its sections, steps and source
@@ -851,7 +856,7 @@ components:
         rules: {type: object, additionalProperties: {type: boolean}, description: Overrides of the profile's rules.}
         maxEntries: {type: integer, minimum: 1, maximum: 1000, description: The most entries in one AppendEntries.}
         snapshotAfter: {type: integer, minimum: 0, maximum: 10000, description: "With more entries in its log than this a server takes a snapshot; 0: only when it is told to."}
-        chunkSize: {type: integer, minimum: 1, maximum: 1000, description: "The most keys of the state machine in one chunk of a snapshot, with the rule sendsChunks."}
+        chunkSize: {type: integer, minimum: 1, maximum: 1000, description: "The most keys of the state machine in one chunk of a snapshot, with the rule chunkedSnapshots."}
         clockDrift: {type: integer, minimum: 0, maximum: 900, description: By how many thousandths a clock may go wrong before a lease is no longer safe.}
         maxSessions: {type: integer, minimum: 1, maximum: 1000, description: "The most clients that have a session at a time, with the rule sessions."}
         timers:
@@ -903,12 +908,23 @@ components:
         rules: {type: object, additionalProperties: {type: boolean}}
         maxEntries: {type: integer, minimum: 1, maximum: 1000, description: The most entries in one AppendEntries.}
         snapshotAfter: {type: integer, minimum: 0, maximum: 10000, description: "With more entries in its log than this a server takes a snapshot; 0: only when it is told to."}
-        chunkSize: {type: integer, minimum: 1, maximum: 1000, description: "The most keys of the state machine in one chunk of a snapshot, with the rule sendsChunks."}
+        chunkSize: {type: integer, minimum: 1, maximum: 1000, description: "The most keys of the state machine in one chunk of a snapshot, with the rule chunkedSnapshots."}
         clockDrift: {type: integer, minimum: 0, maximum: 900, description: By how many thousandths a clock may go wrong before a lease is no longer safe.}
         maxSessions: {type: integer, minimum: 1, maximum: 1000, description: "The most clients that have a session at a time, with the rule sessions."}
         election: {type: array, items: {type: integer}, minItems: 2, maxItems: 2}
         heartbeat: {type: integer, minimum: 1, maximum: 60000}
         clock: {type: integer, minimum: 100, maximum: 10000, default: 1000, description: "How fast its clock goes, in thousandths of the others'."}
+    MarkdownNode:
+      type: object
+      description: A block or an inline element of parsed Markdown (CommonMark with tables, without raw HTML or images).
+      required: [kind]
+      properties:
+        kind: {enum: [paragraph, heading, codeBlock, quote, bulletList, orderedList, item, divider, table, row, cell, text, code, emphasis, strong, link, lineBreak]}
+        text: {type: string, description: "The content of a text, code or codeBlock node. It is plain text, not HTML."}
+        url: {type: string, description: "The target of a link. Its scheme is http, https or mailto."}
+        level: {type: integer, minimum: 1, maximum: 6, description: The level of a heading.}
+        start: {type: integer, default: 0, description: The first number of an orderedList.}
+        children: {type: array, items: {$ref: "#/components/schemas/MarkdownNode"}, description: "The nested nodes. The first row of a table is its header."}
     ScenarioHead:
       type: object
       required: [name, title, about, tags, nodes, profile]
@@ -916,6 +932,10 @@ components:
         name: {type: string}
         title: {type: string}
         about: {type: string, description: Markdown.}
+        markdown:
+          type: object
+          description: Maps each Markdown text in this object to its blocks. A text that is a single paragraph without markup has no entry.
+          additionalProperties: {type: array, items: {$ref: "#/components/schemas/MarkdownNode"}}
         tags: {type: array, items: {type: string}}
         nodes: {type: integer}
         profile: {type: string}

@@ -15,16 +15,16 @@ import (
 )
 
 const (
-	longestQR = 300 // bytes of an address
-	quietZone = 4   // cells around the code
+	maxQRBytes = 300 // maximum length of the encoded URL
+	quietZone  = 4   // width of the blank margin around the code, in modules
 )
 
-// qrCode answers with the QR code of an address of this server.
-func (s *Server) qrCode(w http.ResponseWriter, r *http.Request) {
+// serveQRCode responds with an SVG QR code for a URL on this server.
+func (s *Server) serveQRCode(w http.ResponseWriter, r *http.Request) {
 	text := r.URL.Query().Get("text")
-	svg, err := "", s.ownAddress(text)
+	svg, err := "", s.validateQRURL(text)
 	if err == nil {
-		err = s.work(r.Context(), func(context.Context, *session.Work) error {
+		err = s.runJob(r.Context(), func(context.Context, *session.Job) error {
 			svg, err = qrSVG(text)
 			return err
 		})
@@ -34,37 +34,38 @@ func (s *Server) qrCode(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	w.Header().Set("Content-Type", "image/svg+xml")
-	_, _ = w.Write([]byte(svg)) // the reader may have gone
+	_, _ = w.Write([]byte(svg)) // a write error only means that the client disconnected
 }
 
-// ownAddress returns an error unless a text is an address under a name of this
-// server: its codes lead nowhere else.
-func (s *Server) ownAddress(text string) error {
-	if len(text) > longestQR {
-		return badRequest("the address has %d bytes: a code that can be read from afar holds %d; keep the run, and take its short link", len(text), longestQR)
+// validateQRURL returns an error unless text is a short enough URL on this server. This prevents
+// using the server to generate QR codes for other sites.
+func (s *Server) validateQRURL(text string) error {
+	if len(text) > maxQRBytes {
+		return badRequest("the URL has %d bytes, but a QR code can hold at most %d: use a short link instead", len(text), maxQRBytes)
 	}
 	u, err := url.Parse(text)
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.User != nil || !s.Hosts.allow(u.Host) {
-		return badRequest("text must be an address of this server")
+	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.User != nil || !s.Hosts.allowsHost(u.Host) {
+		return badRequest("text must be a URL on this server")
 	}
 	return nil
 }
 
-// qrSVG returns the QR code of a text as a picture: black on white whatever the
-// page's theme is, because that is what cameras read.
+// qrSVG renders text as a QR code in SVG. The code is black on white in every theme, because
+// scanners read that most reliably.
 func qrSVG(text string) (string, error) {
 	code, err := qr.Encode(text, qr.M, qr.Auto)
 	if err != nil {
-		return "", badRequest("the address has no code: %v", err)
+		return "", badRequest("cannot encode the URL as a QR code: %v", err)
 	}
 	cells := code.Bounds().Dx()
 	side := cells + 2*quietZone
 	return fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" shape-rendering="crispEdges">`+
-		`<path fill="#fff" d="M0 0h%dv%dH0z"/><path d="%s"/></svg>`, side, side, side, side, darkPath(code, cells)), nil
+		`<path fill="#fff" d="M0 0h%dv%dH0z"/><path d="%s"/></svg>`, side, side, side, side, darkModulesPath(code, cells)), nil
 }
 
-// darkPath draws the dark cells, those beside each other as one.
-func darkPath(code barcode.Barcode, cells int) string {
+// darkModulesPath returns SVG path data for the dark modules of code, with one rectangle per
+// horizontal run.
+func darkModulesPath(code barcode.Barcode, cells int) string {
 	var b strings.Builder
 	dark := func(x, y int) bool { return x < cells && code.At(x, y) == color.Black }
 	for y := range cells {

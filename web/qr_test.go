@@ -13,9 +13,9 @@ import (
 	"github.com/boombuler/barcode/qr"
 )
 
-// The picture of a code has exactly the code's dark cells, inside a quiet zone.
-func TestQRCodes(t *testing.T) {
-	s := newSite(t, nil)
+// The SVG contains exactly the dark modules of the QR code, surrounded by a quiet zone.
+func TestQRCodeSVGMatchesModules(t *testing.T) {
+	s := newTestServer(t, nil)
 	for _, text := range []string{s.http.URL + "/s/k7fzqdsbsm5onhrc", "https://raft.example.org/s/k7fzqdsbsm5onhrc", "https://raft.example.org/#/r/" + strings.Repeat("Az09_-", 40)} {
 		status, svg := s.request(http.MethodGet, "/api/qr.svg?text="+url.QueryEscape(text), "", nil)
 		var picture struct {
@@ -34,7 +34,7 @@ func TestQRCodes(t *testing.T) {
 		}
 		cells := code.Bounds().Dx()
 		if side := strconv.Itoa(cells + 8); picture.ViewBox != "0 0 "+side+" "+side {
-			t.Errorf("%s: %d cells in %q", text, cells, picture.ViewBox)
+			t.Errorf("%s: %d modules, but the viewBox is %q", text, cells, picture.ViewBox)
 		}
 		drawn := map[[2]int]bool{}
 		for _, run := range regexp.MustCompile(`M(\d+) (\d+)h(\d+)v1h-(\d+)z`).FindAllStringSubmatch(picture.Paths[1].D, -1) {
@@ -49,44 +49,44 @@ func TestQRCodes(t *testing.T) {
 		dark := 0
 		for y := range cells {
 			for x := range cells {
-				is := code.At(x, y) == color.Black
-				if drawn[[2]int{x, y}] != is {
-					t.Fatalf("%s: the cell at %d, %d is drawn dark: %v", text, x, y, !is)
+				ok := code.At(x, y) == color.Black
+				if drawn[[2]int{x, y}] != ok {
+					t.Fatalf("%s: module (%d, %d) has the wrong color: dark=%v", text, x, y, !ok)
 				}
-				if is {
+				if ok {
 					dark++
 				}
 			}
 		}
 		if dark != len(drawn) || dark < cells*cells/4 {
-			t.Errorf("%s: %d dark cells of %d are drawn as %d", text, dark, cells*cells, len(drawn))
+			t.Errorf("%s: %d of %d modules are dark, but %d were drawn", text, dark, cells*cells, len(drawn))
 		}
 	}
 }
 
-// Codes lead to this server only.
-func TestQRCodesLeadNowhereElse(t *testing.T) {
-	s := newSite(t, nil)
-	for text, why := range map[string]string{
-		"":                               "an address of this server",
-		"hello":                          "an address of this server",
-		"https://evil.example/s/abc":     "an address of this server",
-		"javascript:alert(1)":            "an address of this server",
-		"//raft.example.org/s/abc":       "an address of this server",
-		"ftp://raft.example.org/s/abc":   "an address of this server",
-		"https://me@raft.example.org/":   "an address of this server",
-		"https://raft.example.org.evil/": "an address of this server",
-		"https://raft.example.org/" + strings.Repeat("a", 300): "take its short link",
+// The server generates QR codes only for its own URLs.
+func TestQRCodeRejectsForeignURLs(t *testing.T) {
+	s := newTestServer(t, nil)
+	for text, message := range map[string]string{
+		"":                               "a URL on this server",
+		"hello":                          "a URL on this server",
+		"https://evil.example/s/abc":     "a URL on this server",
+		"javascript:alert(1)":            "a URL on this server",
+		"//raft.example.org/s/abc":       "a URL on this server",
+		"ftp://raft.example.org/s/abc":   "a URL on this server",
+		"https://me@raft.example.org/":   "a URL on this server",
+		"https://raft.example.org.evil/": "a URL on this server",
+		"https://raft.example.org/" + strings.Repeat("a", 300): "use a short link",
 	} {
-		if status, text := s.request(http.MethodGet, "/api/qr.svg?text="+url.QueryEscape(text), "", nil); status != http.StatusBadRequest || !strings.Contains(text, why) {
+		if status, text := s.request(http.MethodGet, "/api/qr.svg?text="+url.QueryEscape(text), "", nil); status != http.StatusBadRequest || !strings.Contains(text, message) {
 			t.Errorf("%.60s: status %d, %s", text, status, text)
 		}
 	}
 	longest := s.http.URL + "/" + strings.Repeat("a", 299-len(s.http.URL))
-	if err := s.ownAddress(longest); err != nil {
-		t.Errorf("an address of 300 bytes: %v", err)
+	if err := s.validateQRURL(longest); err != nil {
+		t.Errorf("300-byte URL: %v", err)
 	}
-	if err := s.ownAddress(longest + "a"); err == nil || !strings.Contains(err.Error(), "has 301 bytes: a code that can be read from afar holds 300") {
-		t.Errorf("one of 301: %v", err)
+	if err := s.validateQRURL(longest + "a"); err == nil || !strings.Contains(err.Error(), "has 301 bytes, but a QR code can hold at most 300") {
+		t.Errorf("301-byte URL: %v", err)
 	}
 }

@@ -15,25 +15,25 @@ import (
 	"raftplay/server/session"
 )
 
-// problem is the body of an answer that tells of an error.
-type problem struct {
-	Error problemError `json:"error"`
+// errorResponse is the JSON body of every HTTP error response.
+type errorResponse struct {
+	Error errorDetail `json:"error"`
 }
 
-type problemError struct {
-	Code    api.Code `json:"code"`
-	Message string   `json:"message"`
-	At      *place   `json:"at,omitempty"`
+type errorDetail struct {
+	Code    api.Code        `json:"code"`
+	Message string          `json:"message"`
+	At      *sourcePosition `json:"at,omitempty"`
 }
 
-// place is where a scenario's first mistake is.
-type place struct {
+// sourcePosition is the position of the first error in a scenario file.
+type sourcePosition struct {
 	File   string `json:"file"`
 	Line   int    `json:"line"`
 	Column int    `json:"column"`
 }
 
-var statuses = map[api.Code]int{
+var statusByCode = map[api.Code]int{
 	api.Impossible: http.StatusUnprocessableEntity,
 	api.Stale:      http.StatusConflict,
 	api.Rights:     http.StatusForbidden,
@@ -44,67 +44,70 @@ var statuses = map[api.Code]int{
 	api.Broken:     http.StatusInternalServerError,
 }
 
-// writeJSON answers with JSON.
+// writeJSON responds with the given status and body encoded as JSON.
 func writeJSON(w http.ResponseWriter, status int, body any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(body) // the reader may have gone
+	_ = json.NewEncoder(w).Encode(body) // a write error only means that the client disconnected
 }
 
-// writeProblem answers with an error of the given status.
-func writeProblem(w http.ResponseWriter, status int, code api.Code, why string) {
-	writeJSON(w, status, problem{problemError{Code: code, Message: why}})
+// writeErrorStatus sends an error response with an explicit HTTP status.
+func writeErrorStatus(w http.ResponseWriter, status int, code api.Code, message string) {
+	writeJSON(w, status, errorResponse{errorDetail{Code: code, Message: message}})
 }
 
-// writeError answers with an error, and the place of a scenario's first mistake.
+// writeError sends an error response with the HTTP status that matches the error's code. For
+// scenario errors, it includes the position of the first one.
 func writeError(w http.ResponseWriter, err error) {
-	var mistakes scenarios.Mistakes
-	if !errors.As(err, &mistakes) || len(mistakes) == 0 {
+	var parseErrors scenarios.ErrorList
+	if !errors.As(err, &parseErrors) || len(parseErrors) == 0 {
 		code := api.CodeOf(err)
-		writeProblem(w, statuses[code], code, err.Error())
+		writeErrorStatus(w, statusByCode[code], code, err.Error())
 		return
 	}
-	first := mistakes[0]
-	words := []string{first.Text}
-	for _, m := range mistakes[1:] {
-		words = append(words, m.Error())
+	first := parseErrors[0]
+	messages := []string{first.Text}
+	for _, m := range parseErrors[1:] {
+		messages = append(messages, m.Error())
 	}
-	writeJSON(w, http.StatusUnprocessableEntity, problem{problemError{api.Impossible, strings.Join(words, "\n"),
-		&place{first.File, first.Line, first.Column}}})
+	writeJSON(w, http.StatusUnprocessableEntity, errorResponse{errorDetail{api.Impossible, strings.Join(messages, "\n"),
+		&sourcePosition{first.File, first.Line, first.Column}}})
 }
 
-// badRequest returns the error of a request that cannot be read.
+// badRequest returns an error for a malformed request or frame.
 func badRequest(format string, args ...any) error {
 	return api.Errorf(api.Frame, format, args...)
 }
 
-// readJSON reads a JSON body of bounded size into to, when it is its visitor's turn. Unknown keys are errors.
+// readJSON decodes the request body into to. It enforces the size limit, rejects unknown keys, and
+// runs the decoding as a scheduled job.
 func (s *Server) readJSON(w http.ResponseWriter, r *http.Request, to any) error {
 	if kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err != nil || kind != "application/json" {
-		return badRequest("the body must be JSON: send Content-Type: application/json")
+		return badRequest("the request body must be JSON: set Content-Type to application/json")
 	}
 	limit := s.Hub.Limits.BodyBytes
 	text, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
-	var large *http.MaxBytesError
+	var tooLarge *http.MaxBytesError
 	switch {
-	case errors.As(err, &large):
-		return badRequest("the body is too large: %d bytes are allowed", limit)
+	case errors.As(err, &tooLarge):
+		return badRequest("the request body is too large: the limit is %d bytes", limit)
 	case err != nil:
-		return badRequest("the body cannot be read: %v", err)
+		return badRequest("cannot read the request body: %v", err)
 	}
-	return s.work(r.Context(), func(_ context.Context, work *session.Work) error {
-		work.Long(len(text) / quickBytes)
+	return s.runJob(r.Context(), func(_ context.Context, job *session.Job) error {
+		job.BeginUninterruptible(len(text) / jsonBytesPerEvent)
 		d := json.NewDecoder(bytes.NewReader(text))
 		d.DisallowUnknownFields()
 		if err := d.Decode(to); err != nil {
-			return badRequest("the body cannot be read: %s", wrongJSON(err))
+			return badRequest("invalid request body: %s", describeJSONError(err))
 		}
 		if _, more := d.Token(); more != io.EOF {
-			return badRequest("the body cannot be read: there is something behind its end")
+			return badRequest("invalid request body: unexpected data after the JSON value")
 		}
 		return nil
 	})
 }
 
-// quickBytes of JSON are read as quickly as an event is gone through.
-const quickBytes = 64
+// jsonBytesPerEvent converts a body size to the scheduler's unit of work. Decoding this many bytes
+// takes about as long as processing one event.
+const jsonBytesPerEvent = 64

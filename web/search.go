@@ -11,37 +11,39 @@ import (
 	"raftplay/server/session"
 )
 
-// searchLine is one line of the answer to a question: how far the search is, and last what came of it.
+// searchLine is one line of the model checker's streamed response. Every line reports progress
+// except the last, which holds the result or an error.
 type searchLine struct {
 	Progress *search.Progress `json:"progress,omitempty"`
-	Answer   *search.Answer   `json:"answer,omitempty"`
-	Error    *problemError    `json:"error,omitempty"`
+	Result   *search.Response `json:"answer,omitempty"`
+	Error    *errorDetail     `json:"error,omitempty"`
 }
 
-// search finds out whether something can happen. It ends when its asker leaves.
-func (s *Server) search(w http.ResponseWriter, r *http.Request) {
-	var asked session.Search
-	err := s.readJSON(w, r, &asked)
-	lines := searchLines{ResponseController: http.NewResponseController(w), to: w, wait: s.Hub.Limits.WriteWait}
+// runSearch runs the model checker and streams its progress and result. The search is canceled if
+// the client disconnects.
+func (s *Server) runSearch(w http.ResponseWriter, r *http.Request) {
+	var req session.SearchRequest
+	err := s.readJSON(w, r, &req)
+	stream := searchStream{ResponseController: http.NewResponseController(w), to: w, writeTimeout: s.Hub.Limits.WriteWait}
 	if err == nil {
-		err = s.workIn(r, func(work *session.Work, session *session.Session, key string) error {
-			answer, err := session.Search(r.Context(), work, key, asked, func(p search.Progress) { lines.write(searchLine{Progress: &p}) })
+		err = s.runSessionJob(r, func(job *session.Job, session *session.Session, key string) error {
+			result, err := session.Search(r.Context(), job, key, req, func(p search.Progress) { stream.write(searchLine{Progress: &p}) })
 			if err == nil {
-				lines.write(searchLine{Answer: &answer})
+				stream.write(searchLine{Result: &result})
 			}
 			return err
 		})
 	}
 	switch {
 	case err == nil:
-	case lines.begun:
-		lines.write(searchLine{Error: &problemError{Code: api.CodeOf(err), Message: err.Error()}})
+	case stream.started:
+		stream.write(searchLine{Error: &errorDetail{Code: api.CodeOf(err), Message: err.Error()}})
 	default:
 		writeError(w, err)
 	}
 }
 
-// pauseSearch pauses a search that is under way, or has it go on.
+// pauseSearch returns a handler that pauses a running search or, if paused is false, resumes it.
 func (s *Server) pauseSearch(paused bool) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		if err := s.Hub.PauseSearch(chi.URLParam(r, "search"), paused); err != nil {
@@ -52,23 +54,25 @@ func (s *Server) pauseSearch(paused bool) http.HandlerFunc {
 	}
 }
 
-// searchLines is an answer that comes line by line, and may take longer than others.
-type searchLines struct {
+// searchStream writes a response as newline-delimited JSON. The response may outlast the HTTP
+// server's usual timeouts.
+type searchStream struct {
 	*http.ResponseController
-	to    http.ResponseWriter
-	wait  time.Duration // for the reader to take a line
-	begun bool
+	to           http.ResponseWriter
+	writeTimeout time.Duration // write timeout for each line
+	started      bool
 }
 
-// write sends a line. A reader who has gone ends the request, so errors tell nothing new.
-func (l *searchLines) write(line searchLine) {
-	if !l.begun {
-		l.begun = true
-		_ = l.SetReadDeadline(time.Time{}) // whether the reader is still there is found out by reading
+// write sends and flushes one line. It ignores errors because a disconnected client also cancels
+// the request's context.
+func (l *searchStream) write(line searchLine) {
+	if !l.started {
+		l.started = true
+		_ = l.SetReadDeadline(time.Time{}) // the server's background read, which detects disconnects, must not time out
 		l.to.Header().Set("Content-Type", "application/x-ndjson")
-		l.to.Header().Set("X-Accel-Buffering", "no") // else nginx would keep the lines until there are many
+		l.to.Header().Set("X-Accel-Buffering", "no") // stop nginx from buffering the lines
 	}
-	_ = l.SetWriteDeadline(time.Now().Add(l.wait))
+	_ = l.SetWriteDeadline(time.Now().Add(l.writeTimeout))
 	_, _ = l.to.Write(append(api.Encode(line), '\n'))
 	_ = l.Flush()
 }

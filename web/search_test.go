@@ -10,8 +10,9 @@ import (
 	"raftplay/server/api"
 )
 
-// lines asks for a search, and returns what is answered, line by line.
-func (s *site) lines(ctx context.Context, keys sessionKeys, body string) (*json.Decoder, func()) {
+// startSearch starts a search and returns a decoder for the streamed lines and a function that
+// closes the response.
+func (s *testServer) startSearch(ctx context.Context, keys sessionKeys, body string) (*json.Decoder, func()) {
 	s.t.Helper()
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, s.http.URL+"/api/sessions/"+keys.Session+"/search", strings.NewReader(body))
 	if err != nil {
@@ -19,37 +20,37 @@ func (s *site) lines(ctx context.Context, keys sessionKeys, body string) (*json.
 	}
 	r.Header.Set("Content-Type", "application/json")
 	r.Header.Set("Authorization", "Bearer "+keys.ViewKey)
-	answer, err := s.http.Client().Do(r)
+	resp, err := s.http.Client().Do(r)
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	if kind := answer.Header.Get("Content-Type"); answer.StatusCode != http.StatusOK || kind != "application/x-ndjson" {
-		s.t.Errorf("status %d, %s", answer.StatusCode, kind)
+	if kind := resp.Header.Get("Content-Type"); resp.StatusCode != http.StatusOK || kind != "application/x-ndjson" {
+		s.t.Errorf("status %d, %s", resp.StatusCode, kind)
 	}
-	return json.NewDecoder(answer.Body), func() { _ = answer.Body.Close() }
+	return json.NewDecoder(resp.Body), func() { _ = resp.Body.Close() }
 }
 
 const endlessSearch = `{"branch":1,"moves":{"timeouts":9,"crashes":9,"heartbeats":9},"goal":"Log Matching"}`
 
-// Whoever watches a session can ask whether something can happen, and hears how far the search is before it is over.
-func TestSearch(t *testing.T) {
-	s := newSite(t, func(l *api.Limits) { l.SearchStates = 20_000 })
+// A view key can start a search, and progress lines arrive before the result.
+func TestSearchStreamsProgress(t *testing.T) {
+	s := newTestServer(t, func(l *api.Limits) { l.SearchStates = 20_000 })
 	keys := s.start(`{"config":{"rules":{"votesOncePerTerm":false}}}`)
-	told := 0
-	lines, end := s.lines(t.Context(), keys, endlessSearch)
+	progressLines := 0
+	lines, end := s.startSearch(t.Context(), keys, endlessSearch)
 	defer end()
 	for {
 		var line searchLine
 		if err := lines.Decode(&line); err != nil {
-			t.Fatalf("after %d lines: %v", told, err)
+			t.Fatalf("after %d lines: %v", progressLines, err)
 		}
-		if line.Answer != nil {
-			if told == 0 || line.Answer.Ended != "memory" || line.Answer.Found != nil {
-				t.Errorf("%d lines, and %+v", told, line.Answer)
+		if line.Result != nil {
+			if progressLines == 0 || line.Result.StopReason != "memory" || line.Result.Trace != nil {
+				t.Errorf("%d progress lines, result %+v", progressLines, line.Result)
 			}
 			break
 		}
-		if told++; line.Progress == nil || line.Progress.Bytes == 0 {
+		if progressLines++; line.Progress == nil || line.Progress.Bytes == 0 {
 			t.Fatalf("%+v", line)
 		}
 	}
@@ -62,16 +63,17 @@ func TestSearch(t *testing.T) {
 	}
 }
 
-// A search ends when its asker leaves: another one would be rejected while it goes on.
-func TestSearchEndsWithItsAsker(t *testing.T) {
-	s := newSite(t, nil)
+// A search must stop when its client disconnects, because it would otherwise block the client's
+// next search.
+func TestSearchStopsWhenClientDisconnects(t *testing.T) {
+	s := newTestServer(t, nil)
 	keys := s.start(`{}`)
-	ctx, leave := context.WithCancel(t.Context())
-	lines, end := s.lines(ctx, keys, endlessSearch)
+	ctx, cancel := context.WithCancel(t.Context())
+	lines, end := s.startSearch(ctx, keys, endlessSearch)
 	defer end()
 	if err := lines.Decode(&searchLine{}); err != nil {
 		t.Fatal(err)
 	}
-	leave()
-	s.http.Close() // waits for requests that are under way
+	cancel()
+	s.http.Close() // blocks until all requests have finished
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 	"golang.org/x/sync/singleflight"
 
+	"raftplay/raft/export/markdown"
 	"raftplay/scenarios"
 	"raftplay/scenarios/watch"
 	"raftplay/server/api"
@@ -29,58 +30,59 @@ import (
 //go:embed openapi.yaml
 var openAPI []byte
 
-// Options are what a [Server] is made of.
+// Options configures a [Server].
 type Options struct {
-	Hub     *session.Hub
-	Hosts   Hosts
-	Assets  fs.FS // the page
-	Fresh   bool  // read the page anew for each request, to work on it
-	Metrics prometheus.Gatherer
-	Log     *slog.Logger
-	// BehindProxy: visitors are told apart by the address that a proxy in front of
-	// the server passes on in X-Forwarded-For; nobody else can reach the server.
+	Hub          *session.Hub
+	Hosts        Hosts
+	Assets       fs.FS // Assets holds the front end's source files.
+	ReloadAssets bool  // ReloadAssets rereads Assets on every request, for front-end development.
+	Metrics      prometheus.Gatherer
+	Log          *slog.Logger
+	// BehindProxy takes the client IP from the X-Forwarded-For header. Set it only if the server is
+	// reachable solely through a reverse proxy.
 	BehindProxy bool
-	// Near: visitors are on the server's own machine. To make the page as small as it
-	// can be would take longer than to send it.
-	Near bool
-	// Shelf holds scenarios that the library lacks; nil if there are none. OnlyShelf: the
-	// gallery shows no others.
-	Shelf     *watch.Shelf
-	OnlyShelf bool
+	// LocalOnly indicates that all clients run on the same machine. It disables Brotli, which would
+	// take longer than the transfer time that it saves.
+	LocalOnly bool
+	// LocalScenarios provides scenarios from local files and may be nil. If NoLibrary is true, the
+	// catalog lists only those scenarios.
+	LocalScenarios *watch.Watcher
+	NoLibrary      bool
 }
 
-// Server answers requests.
+// Server is the [http.Handler] for Raftplay's front end and API.
 type Server struct {
 	Options
-	router  chi.Router
-	assets  *assets
-	cards   func() *asset // the list of the library's scenarios
-	library map[string]book
-	// handouts returns what makes runs into files.
-	handouts func() (*handout.Maker, error)
-	live     sync.WaitGroup // connections to sessions
-	ending   sync.Mutex
-	ends     bool // no more of them begin
+	router         chi.Router
+	assets         *assetServer
+	libraryCatalog func() *asset // libraryCatalog returns the encoded list of built-in scenarios.
+	library        map[string]cachedScenario
+	// handoutGenerator returns the generator for standalone HTML exports.
+	handoutGenerator func() (*handout.Generator, error)
+	webSockets       sync.WaitGroup // open WebSocket connections
+	closeMu          sync.Mutex
+	closing          bool // true once Close is called; guarded by closeMu
 
-	ownCards ownCards
+	localCatalog localCatalogCache
 
-	keeping     *httprate.RateLimiter // of links that the server keeps, in kilobytes
-	putting     singleflight.Group    // of links that are just being kept, by who asks
-	kept        *fairshare.Pool       // bytes of those that came since it started, by [session.Hub.Holder]
-	requests    *fairshare.Pool       // under way
-	underWay    *fairshare.Pool       // bytes of requests and answers
-	connections *fairshare.Pool       // live ones
-	answers     *fairshare.Pace       // bytes that go out
-	frames      *fairshare.Pace
-	asks        *fairshare.Pace // what sessions are asked for
-	seldom      *fairshare.Pace // sessions that begin, and what is turned away
-	knocks      *fairshare.Pace // at the doors of classes
-	classes     *class.Hall
+	shortLinkRate     *httprate.RateLimiter  // kilobytes of short links created per hour
+	shortLinkWrites   singleflight.Group     // deduplicates concurrent writes of one link by one client
+	shortLinkQuota    *fairshare.Quota       // bytes of short links stored since startup, by [session.Hub.OwnerID]
+	requestQuota      *fairshare.Quota       // HTTP requests in progress
+	bodyQuota         *fairshare.Quota       // bytes of request and response bodies in memory
+	webSocketQuota    *fairshare.Quota       // open WebSocket connections
+	httpBandwidth     *fairshare.RateLimiter // bytes of HTTP traffic per second
+	frameBandwidth    *fairshare.RateLimiter
+	socketRequestRate *fairshare.RateLimiter // WebSocket requests per second
+	creationRate      *fairshare.RateLimiter // new sessions, new classes and rejected requests per second
+	classLookupRate   *fairshare.RateLimiter // attempted class codes and keys per second
+	classes           *class.Registry
 }
 
-// New returns a server. The error tells of a page or a store that cannot be read.
+// New returns a Server. It returns an error if the front end cannot be bundled or the store cannot
+// be read.
 func New(o Options) (*Server, error) {
-	a, err := newAssets(o.Assets, o.Fresh, o.Near)
+	a, err := newAssetServer(o.Assets, o.ReloadAssets, o.LocalOnly)
 	if err != nil {
 		return nil, err
 	}
@@ -88,106 +90,107 @@ func New(o Options) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{Options: o, assets: a, kept: fairshare.NewPool(store.BlobRoom), cards: sync.OnceValue(func() *asset { return newAsset("application/json", api.Encode(libraryCards())) }), library: libraryOf(o.Hub.Limits),
-		requests: fairshare.NewPool(requestsAtOnce), underWay: fairshare.NewPool(underWayBytes), connections: fairshare.NewPool(int64(o.Hub.Limits.Connections)),
-		answers: fairshare.NewPace(sentPerSecond, sentAtOnce, answerPatience), frames: fairshare.NewPace(sentPerSecond, sentAtOnce, framePatience),
-		asks: fairshare.NewPace(asksPerSecond, asksAtOnce, framePatience), seldom: fairshare.NewPace(seldomPerSecond, seldomAtOnce, answerPatience),
-		knocks: fairshare.NewPace(knocksPerSecond, knocksAtOnce, answerPatience), classes: class.NewHall(o.Hub),
-		keeping: limiter(keptPerHour, time.Hour, "the server keeps no more runs for your address within an hour: pass on the link that carries this one")}
-	s.handouts = func() (*handout.Maker, error) { return handout.New(o.Assets) }
-	if !o.Fresh {
-		s.handouts = sync.OnceValues(s.handouts)
+	s := &Server{Options: o, assets: a, shortLinkQuota: fairshare.NewQuota(store.FreeBlobBytes), libraryCatalog: sync.OnceValue(func() *asset { return newAsset("application/json", api.Encode(builtinCatalog())) }), library: newLibraryCache(o.Hub.Limits),
+		requestQuota: fairshare.NewQuota(maxConcurrentRequests), bodyQuota: fairshare.NewQuota(maxBufferedBytes), webSocketQuota: fairshare.NewQuota(int64(o.Hub.Limits.Connections)),
+		httpBandwidth: fairshare.NewRateLimiter(bytesPerSecond, bytesBurst, maxHTTPDelay), frameBandwidth: fairshare.NewRateLimiter(bytesPerSecond, bytesBurst, maxFrameDelay),
+		socketRequestRate: fairshare.NewRateLimiter(socketRequestsPerSecond, socketRequestBurst, maxFrameDelay), creationRate: fairshare.NewRateLimiter(creationsPerSecond, creationBurst, maxHTTPDelay),
+		classLookupRate: fairshare.NewRateLimiter(classLookupsPerSecond, classLookupBurst, maxHTTPDelay), classes: class.NewRegistry(o.Hub),
+		shortLinkRate: newWindowLimiter(shortLinkKBPerHour, time.Hour, "your IP address has reached its hourly limit for short links: share the full link instead")}
+	s.handoutGenerator = func() (*handout.Generator, error) { return handout.New(o.Assets) }
+	if !o.ReloadAssets {
+		s.handoutGenerator = sync.OnceValues(s.handoutGenerator)
 	}
 	s.router = s.routes()
 	return s, nil
 }
 
-// health tells that the server runs. While its store is away it says so, and is well all the same: it shows what it has, and
-// another server would be no better off.
-func (s *Server) health(w http.ResponseWriter, _ *http.Request) {
+// serveHealth responds with status 200 while the server runs. An unavailable store is reported in
+// the body but does not fail the check, because the server can still serve loaded sessions and
+// another replica would have the same problem.
+func (s *Server) serveHealth(w http.ResponseWriter, _ *http.Request) {
 	status := "ok"
-	if s.Hub.Store.Away() != nil {
+	if s.Hub.Store.Health() != nil {
 		status = "store away"
 	}
 	writeJSON(w, http.StatusOK, map[string]string{"status": status})
 }
 
-// compressed compresses answers that can be long.
-var compressed = middleware.Compress(5, "application/json", "application/yaml", "image/svg+xml", "text/*")
+// compressResponse is middleware that compresses text responses.
+var compressResponse = middleware.Compress(5, "application/json", "application/yaml", "image/svg+xml", "text/*")
 
 func (s *Server) routes() chi.Router {
 	r := chi.NewRouter()
-	r.Use(headers, seeOut, s.logger, s.recoverer, clientAddress(s.BehindProxy), s.noticeProxy, s.Hosts.guard, middleware.GetHead, s.paced)
-	r.Get("/healthz", s.health)
+	r.Use(commonHeaders, limitKeepAlive, s.logRequests, s.recoverer, resolveClientIP(s.BehindProxy), s.warnProxyMisconfigured, s.Hosts.checkOrigin, middleware.GetHead, s.limitBandwidth)
+	r.Get("/healthz", s.serveHealth)
 	r.Method(http.MethodGet, "/metrics", promhttp.HandlerFor(s.Metrics, promhttp.HandlerOpts{}))
 	r.Route("/api", func(r chi.Router) {
 		r.NotFound(func(w http.ResponseWriter, _ *http.Request) {
-			writeError(w, api.Errorf(api.NotFound, "there is no such route: /api/openapi.yaml lists them"))
+			writeError(w, api.Errorf(api.NotFound, "unknown API route: see /api/openapi.yaml for the list of routes"))
 		})
-		r.Method(http.MethodGet, "/", http.RedirectHandler(referencePlace, http.StatusFound))
-		r.Get("/reference/*", func(w http.ResponseWriter, r *http.Request) { reference().ServeHTTP(w, r) })
+		r.Method(http.MethodGet, "/", http.RedirectHandler(swaggerUIPath, http.StatusFound))
+		r.Get("/reference/*", func(w http.ResponseWriter, r *http.Request) { swaggerUI().ServeHTTP(w, r) })
 		r.Method(http.MethodGet, "/openapi.yaml", newAsset("application/yaml", openAPI))
-		r.Method(http.MethodGet, "/scenario-format.md", newAsset("text/markdown; charset=utf-8", scenarios.Format))
-		r.Method(http.MethodGet, "/vocabulary", newAsset("application/json", api.Encode(words(s.Hub.Limits))))
+		r.Method(http.MethodGet, "/scenario-format.md", newAsset("text/markdown; charset=utf-8", scenarios.FormatReference))
+		r.Method(http.MethodGet, "/scenario-format.json", newAsset("application/json", api.Encode(markdown.Parse(string(scenarios.FormatReference)))))
+		r.Method(http.MethodGet, "/vocabulary", newAsset("application/json", api.Encode(newVocabulary(s.Hub.Limits))))
 		r.Get("/scenarios", s.listScenarios)
-		r.Get("/shelf", s.getShelf)
+		r.Get("/shelf", s.listLocalScenarios)
 		r.Get("/scenarios/{name}", s.getScenario)
-		r.Get("/scenarios/{name}/run", s.playedScenario)
+		r.Get("/scenarios/{name}/run", s.getScenarioRun)
 		r.Get("/scenarios/{name}/solution", s.getSolution)
-		r.With(s.forMembers, s.carried).Post("/sessions", s.startSession)
-		r.Get("/sessions/{id}", s.sessionInfo)
+		r.With(s.chargeToClass, s.reserveRequestBody).Post("/sessions", s.createSession)
+		r.Get("/sessions/{id}", s.getSession)
 		r.Delete("/sessions/{id}", s.deleteSession)
 		r.Get("/sessions/{id}/export", s.exportSession)
-		r.With(s.carried).Post("/sessions/{id}/link", s.makeLink)
-		r.With(s.carried).Post("/sessions/{id}/search", s.search)
+		r.With(s.reserveRequestBody).Post("/sessions/{id}/link", s.createLink)
+		r.With(s.reserveRequestBody).Post("/sessions/{id}/search", s.runSearch)
 		r.Put("/searches/{search}/pause", s.pauseSearch(true))
 		r.Delete("/searches/{search}/pause", s.pauseSearch(false))
-		r.Get("/sessions/{id}/live", s.connect)
-		r.Post("/classes", s.openClass)
-		r.Get("/classes/{code}", s.classDoor)
-		r.Delete("/classes/{code}", s.closeClass)
+		r.Get("/sessions/{id}/live", s.connectSession)
+		r.Post("/classes", s.createClass)
+		r.Get("/classes/{code}", s.getClassInfo)
+		r.Delete("/classes/{code}", s.deleteClass)
 		r.Post("/classes/{code}/people", s.joinClass)
-		r.Get("/classes/{code}/hand-ins", s.handIns)
+		r.Get("/classes/{code}/hand-ins", s.exportSubmissions)
 		r.Get("/classes/{code}/live", s.connectClass)
-		r.With(s.carried).Post("/play", s.replay)
-		r.With(s.carried).Post("/edit", s.edit)
-		r.With(compressed).Get("/qr.svg", s.qrCode)
+		r.With(s.reserveRequestBody).Post("/play", s.playRun)
+		r.With(s.reserveRequestBody).Post("/edit", s.editScenario)
+		r.With(compressResponse).Get("/qr.svg", s.serveQRCode)
 	})
 	r.Get("/schema/scenario.json", func(w http.ResponseWriter, r *http.Request) { scenarioSchema().ServeHTTP(w, r) })
-	r.Get("/s/{id}", s.shortLink)
-	r.Get("/c/{code}", s.classLink)
-	r.Get("/c/{code}/", s.classLink)
+	r.Get("/s/{id}", s.redirectShortLink)
+	r.Get("/c/{code}", s.redirectToClass)
+	r.Get("/c/{code}/", s.redirectToClass)
 	for from, to := range map[string]string{"/c": "/#/c", "/c/": "/#/c", "/class": "/#/class/new", "/class/new": "/#/class/new"} {
 		r.Method(http.MethodGet, from, http.RedirectHandler(to, http.StatusFound))
 	}
-	r.Get("/embed", s.embed)
+	r.Get("/embed", s.serveEmbed)
 	r.Get("/*", s.assets.ServeHTTP)
 	return r
 }
 
-// scenarioSchema is what editors complete and check scenarios by.
+// scenarioSchema returns the JSON Schema that editors use to complete and validate scenario files.
 var scenarioSchema = sync.OnceValue(func() *asset { return newAsset("application/json", scenarios.Schema()) })
 
-// ServeHTTP answers one request.
+// ServeHTTP implements [http.Handler].
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.router.ServeHTTP(w, r) }
 
-// Close ends all sessions, tells those who take part, and waits until they have gone or
-// ctx is done.
+// Close shuts down all sessions and notifies their clients. It waits until all WebSocket
+// connections have closed or ctx is done.
 func (s *Server) Close(ctx context.Context) {
 	s.Hub.Close()
-	s.ending.Lock()
-	s.ends = true
-	s.ending.Unlock()
-	gone := make(chan struct{})
-	go func() { s.live.Wait(); close(gone) }()
+	s.closeMu.Lock()
+	s.closing = true
+	s.closeMu.Unlock()
+	done := make(chan struct{})
+	go func() { s.webSockets.Wait(); close(done) }()
 	select {
-	case <-gone:
+	case <-done:
 	case <-ctx.Done():
 	}
 }
 
-// recoverer answers where an error inside the server broke a request, which harms
-// no other.
+// recoverer is middleware that logs a panic in a handler and responds with status 500.
 func (s *Server) recoverer(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		defer func() {
@@ -198,23 +201,23 @@ func (s *Server) recoverer(next http.Handler) http.Handler {
 			if cause == http.ErrAbortHandler {
 				panic(cause)
 			}
-			s.Log.Error("request broke", "method", r.Method, "path", loggedPath(r), "cause", cause, "stack", string(debug.Stack()))
+			s.Log.Error("panic in HTTP handler", "method", r.Method, "path", loggedPath(r), "cause", cause, "stack", string(debug.Stack()))
 			if r.Header.Get("Connection") != "Upgrade" {
-				writeProblem(w, http.StatusInternalServerError, api.Broken, "an error inside the server broke the request: please report it")
+				writeErrorStatus(w, http.StatusInternalServerError, api.Broken, "internal server error: please report this as a bug")
 			}
 		}()
 		next.ServeHTTP(w, r)
 	})
 }
 
-// logger writes a line for each request, without its keys: they travel in headers
-// and frames only. Nor does it have the codes of classes.
-func (s *Server) logger(next http.Handler) http.Handler {
+// logRequests is middleware that logs each request at debug level. Class codes are redacted, and
+// keys never appear because they are sent only in headers and frames.
+func (s *Server) logRequests(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		began := time.Now()
-		watched := middleware.NewWrapResponseWriter(w, r.ProtoMajor)
-		next.ServeHTTP(watched, r)
-		s.Log.Debug("request", "method", r.Method, "path", loggedPath(r), "status", watched.Status(),
-			"bytes", watched.BytesWritten(), "took", time.Since(began))
+		start := time.Now()
+		recorder := middleware.NewWrapResponseWriter(w, r.ProtoMajor)
+		next.ServeHTTP(recorder, r)
+		s.Log.Debug("request", "method", r.Method, "path", loggedPath(r), "status", recorder.Status(),
+			"bytes", recorder.BytesWritten(), "took", time.Since(start))
 	})
 }

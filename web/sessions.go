@@ -16,36 +16,36 @@ import (
 	"raftplay/server/session"
 )
 
-// sessionRequest asks for a session: from a scenario of the library, from the source
-// of one, from a configuration, or from a shared run. At most one is
-// given; none means the defaults.
+// sessionRequest is the body of POST /api/sessions. At most one of Scenario, Source, Config, Link
+// and Run may be set. An empty request starts the default cluster.
 type sessionRequest struct {
 	sharedRun
 	Scenario string        `json:"scenario"`
-	Section  int           `json:"section"` // of the scenario: it is played up to here,
-	Step     int           `json:"step"`    // and to this step, both from 1
+	Section  int           `json:"section"` // play the scenario up to this section, starting at 1
+	Step     int           `json:"step"`    // play up to this step of that section, starting at 1
 	Source   string        `json:"source"`
 	Config   *sim.Settings `json:"config"`
 }
 
-// sessionKeys answers it.
+// sessionKeys is the response to POST /api/sessions. Key allows changes, while ViewKey is
+// read-only.
 type sessionKeys struct {
 	Session string `json:"session"`
 	Key     string `json:"key"`
 	ViewKey string `json:"viewKey"`
-	Cursor  *int   `json:"cursor,omitempty"` // of a shared run: the event to look at
+	Cursor  *int   `json:"cursor,omitempty"` // event to show first, for a shared run or a partly played scenario
 }
 
-func (s *Server) startSession(w http.ResponseWriter, r *http.Request) {
-	var asked sessionRequest
-	err := s.readJSON(w, r, &asked)
+func (s *Server) createSession(w http.ResponseWriter, r *http.Request) {
+	var req sessionRequest
+	err := s.readJSON(w, r, &req)
 	var started *session.Session
 	var cursor *int
-	if err == nil && s.seldom.Wait(r.Context(), visitor(r.Context()), 1) != nil {
-		err = api.Errorf(api.Rate, "too many sessions begin at your address at once: wait a moment")
+	if err == nil && s.creationRate.Wait(r.Context(), clientKey(r.Context()), 1) != nil {
+		err = api.Errorf(api.Rate, "too many sessions are being created from your IP address: try again in a moment")
 	}
 	if err == nil {
-		started, cursor, err = s.start(r.Context(), asked)
+		started, cursor, err = s.startFromRequest(r.Context(), req)
 	}
 	if err != nil {
 		writeError(w, err)
@@ -54,47 +54,48 @@ func (s *Server) startSession(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, http.StatusCreated, sessionKeys{started.ID, started.Key, started.ViewKey, cursor})
 }
 
-func (s *Server) start(ctx context.Context, asked sessionRequest) (started *session.Session, cursor *int, err error) {
-	if given(asked.Scenario != "", asked.Source != "", asked.Config != nil, asked.Link != nil, asked.Run != nil) > 1 {
-		return nil, nil, badRequest("give a scenario, the source of one, a configuration, a link, or the id of a run: one of them")
+func (s *Server) startFromRequest(ctx context.Context, req sessionRequest) (started *session.Session, cursor *int, err error) {
+	if countTrue(req.Scenario != "", req.Source != "", req.Config != nil, req.Link != nil, req.Run != nil) > 1 {
+		return nil, nil, badRequest("specify at most one of scenario, source, config, link and run")
 	}
 	var scenario *scenarios.Scenario
 	switch {
-	case asked.Link != nil || asked.Run != nil:
+	case req.Link != nil || req.Run != nil:
 		at := 0
-		started, at, err = s.startRun(ctx, asked.sharedRun)
+		started, at, err = s.startFromLink(ctx, req.sharedRun)
 		return started, &at, err
-	case asked.Scenario != "":
-		scenario, err = s.load(asked.Scenario)
-	case asked.Source != "":
-		err = s.work(ctx, func(_ context.Context, work *session.Work) error {
-			work.Reads(asked.Source)
-			if scenario, err = scenarios.Parse("scenario.yaml", []byte(asked.Source)); err != nil {
+	case req.Scenario != "":
+		scenario, err = s.loadScenario(req.Scenario)
+	case req.Source != "":
+		err = s.runJob(ctx, func(_ context.Context, job *session.Job) error {
+			job.BeginParse(req.Source)
+			if scenario, err = scenarios.Parse("scenario.yaml", []byte(req.Source)); err != nil {
 				return err
 			}
 			return api.CheckTexts(scenario.Actions()...)
 		})
 	default:
-		started, err = s.startConfig(ctx, asked.Config)
+		started, err = s.startFromConfig(ctx, req.Config)
 		return started, nil, err
 	}
-	if err == nil && asked.Section > 0 {
+	if err == nil && req.Section > 0 {
 		at := 0
-		started, at, err = s.startWithin(ctx, scenario, asked.Section, asked.Step)
+		started, at, err = s.startAtStep(ctx, scenario, req.Section, req.Step)
 		return started, &at, err
 	}
 	if err == nil {
-		err = s.work(ctx, func(_ context.Context, work *session.Work) error {
-			started, err = s.Hub.StartScenario(work, scenario)
+		err = s.runJob(ctx, func(_ context.Context, job *session.Job) error {
+			started, err = s.Hub.StartScenario(job, scenario)
 			return err
 		})
 	}
 	return started, nil, err
 }
 
-// startWithin starts a session in which a scenario has been played up to a step: or as far as it can be played, or goes.
-func (s *Server) startWithin(ctx context.Context, scenario *scenarios.Scenario, section, step int) (started *session.Session, cursor int, err error) {
-	err = s.work(ctx, func(_ context.Context, work *session.Work) error {
+// startAtStep starts a session with scenario played up to the given section and step. Playing stops
+// early if a step fails or the scenario ends.
+func (s *Server) startAtStep(ctx context.Context, scenario *scenarios.Scenario, section, step int) (started *session.Session, cursor int, err error) {
+	err = s.runJob(ctx, func(_ context.Context, job *session.Job) error {
 		if err := s.Hub.Limits.Allow(scenario.Config, scenario.Actions()...); err != nil {
 			return err
 		}
@@ -102,20 +103,20 @@ func (s *Server) startWithin(ctx context.Context, scenario *scenarios.Scenario, 
 		if err != nil {
 			return err
 		}
-		cost := work.Limits().Budget().For(playing.Run().Journal())
-		playing.ContinueWhile(cost.Left)
-		for p := &playing.Progress; err == nil && !p.Done && cost.Left() && (p.Section < section || p.Section == section && p.Step < step); {
+		cost := job.Limits().Budget().NewBudget(playing.Run().Journal())
+		playing.ContinueWhile(cost.HasRemaining)
+		for p := &playing.Progress; err == nil && !p.Done && cost.HasRemaining() && (p.Section < section || p.Section == section && p.Step < step); {
 			err = playing.Step()
 		}
-		run := link.OfPausing(playing.Run(), playing.Run().Journal().Len(), work.Pause)
+		run := link.FromRunYielding(playing.Run(), playing.Run().Journal().Len(), job.Yield)
 		run.Scenario, run.Source = scenario.Name, scenario.Text
-		started, cursor, err = s.Hub.StartRun(work, run)
+		started, cursor, err = s.Hub.StartRun(job, run)
 		return err
 	})
 	return started, cursor, err
 }
 
-func (s *Server) startConfig(ctx context.Context, settings *sim.Settings) (started *session.Session, err error) {
+func (s *Server) startFromConfig(ctx context.Context, settings *sim.Settings) (started *session.Session, err error) {
 	if settings == nil {
 		settings = &sim.Settings{}
 	}
@@ -123,29 +124,29 @@ func (s *Server) startConfig(ctx context.Context, settings *sim.Settings) (start
 	if err != nil {
 		return nil, api.Errorf(api.Impossible, "%v", err)
 	}
-	err = s.work(ctx, func(_ context.Context, work *session.Work) error {
-		started, err = s.Hub.Start(work, config)
+	err = s.runJob(ctx, func(_ context.Context, job *session.Job) error {
+		started, err = s.Hub.Start(job, config)
 		return err
 	})
 	return started, err
 }
 
-// in does something with the session that a request names, and the key that it carries. If the
-// session leaves memory at that moment, it is taken up again.
-func (s *Server) in(r *http.Request, do func(sess *session.Session, key string) error) error {
+// withSession calls do with the session named in the URL and the request's bearer key. If the
+// session is evicted from memory in the meantime, it reloads the session and retries.
+func (s *Server) withSession(r *http.Request, do func(sess *session.Session, key string) error) error {
 	for {
-		sess, key, err := s.open(r)
+		sess, key, err := s.lookupSession(r)
 		if err == nil {
 			err = do(sess, key)
 		}
-		if !errors.Is(err, session.ErrOver) || r.Context().Err() != nil {
+		if !errors.Is(err, session.ErrUnloaded) || r.Context().Err() != nil {
 			return err
 		}
 	}
 }
 
-// bearer returns the key that a request carries, "" if there is none.
-func bearer(r *http.Request) string {
+// bearerKey returns the bearer token in the Authorization header, or "" if there is none.
+func bearerKey(r *http.Request) string {
 	scheme, key, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	if !strings.EqualFold(scheme, "Bearer") {
 		return ""
@@ -153,18 +154,18 @@ func bearer(r *http.Request) string {
 	return key
 }
 
-func (s *Server) open(r *http.Request) (*session.Session, string, error) {
-	key := bearer(r)
+func (s *Server) lookupSession(r *http.Request) (*session.Session, string, error) {
+	key := bearerKey(r)
 	if key == "" {
-		return nil, "", api.Errorf(api.Rights, "the session's key is missing: send Authorization: Bearer KEY")
+		return nil, "", api.Errorf(api.Rights, "missing session key: send the header Authorization: Bearer KEY")
 	}
-	session, err := s.Hub.Session(visitor(r.Context()), chi.URLParam(r, "id"))
+	session, err := s.Hub.Session(clientKey(r.Context()), chi.URLParam(r, "id"))
 	return session, key, err
 }
 
-func (s *Server) sessionInfo(w http.ResponseWriter, r *http.Request) {
+func (s *Server) getSession(w http.ResponseWriter, r *http.Request) {
 	var info api.Session
-	err := s.in(r, func(session *session.Session, key string) (err error) {
+	err := s.withSession(r, func(session *session.Session, key string) (err error) {
 		info, err = session.Info(key)
 		return err
 	})
@@ -176,7 +177,7 @@ func (s *Server) sessionInfo(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *Server) deleteSession(w http.ResponseWriter, r *http.Request) {
-	err := s.in(r, (*session.Session).Delete)
+	err := s.withSession(r, (*session.Session).Delete)
 	if err != nil {
 		writeError(w, err)
 		return

@@ -7,41 +7,42 @@ import (
 	"raftplay/server/api"
 )
 
-// vocabulary is what the page needs to put a journal into words.
+// vocabulary is the response to GET /api/vocabulary. It holds the names and descriptions that a
+// client needs to display events, as well as the server's limits.
 type vocabulary struct {
-	Engine     string          `json:"engine"`
-	Notes      map[string]note `json:"notes"`
-	Rules      []rule          `json:"rules"`
-	Profiles   []profile       `json:"profiles"`
-	Invariants []statement     `json:"invariants"`
-	Lemmas     []statement     `json:"lemmas"`
-	Messages   []messageType   `json:"messages"`
-	Limits     api.Limits      `json:"limits"`
+	BehaviorVersion string              `json:"engine"`
+	Notes           map[string]noteInfo `json:"notes"`
+	Rules           []ruleInfo          `json:"rules"`
+	Profiles        []profileInfo       `json:"profiles"`
+	Invariants      []propertyInfo      `json:"invariants"`
+	Lemmas          []propertyInfo      `json:"lemmas"`
+	Messages        []messageType       `json:"messages"`
+	Limits          api.Limits          `json:"limits"`
 }
 
-type note struct {
+type noteInfo struct {
 	Name    string `json:"name"`
 	Text    string `json:"text"`
 	Section string `json:"section"`
 }
 
-type rule struct {
-	Name    string        `json:"name"`
-	Kind    raft.RuleKind `json:"kind"`
-	Section string        `json:"section"`
-	Does    string        `json:"does"`
-	Without string        `json:"without"`
+type ruleInfo struct {
+	Name        string        `json:"name"`
+	Kind        raft.RuleKind `json:"kind"`
+	Section     string        `json:"section"`
+	Description string        `json:"does"`
+	WhenOff     string        `json:"without"`
 }
 
-type profile struct {
-	Name  string          `json:"name"`
-	About string          `json:"about"`
-	Rules map[string]bool `json:"rules"`
-	Sizes sim.Sizes       `json:"sizes"`
+type profileInfo struct {
+	Name        string          `json:"name"`
+	Description string          `json:"about"`
+	Rules       map[string]bool `json:"rules"`
+	Params      sim.Params      `json:"sizes"`
 }
 
-// statement is an invariant, or a lemma of the proof that they hold.
-type statement struct {
+// propertyInfo describes a safety invariant or a lemma used in its proof.
+type propertyInfo struct {
 	Name      string `json:"name"`
 	Section   string `json:"section"`
 	Statement string `json:"statement"`
@@ -52,22 +53,22 @@ type messageType struct {
 	Name string `json:"name"`
 }
 
-func words(limits api.Limits) vocabulary {
-	v := vocabulary{Engine: sim.Newest().Version, Notes: map[string]note{}, Limits: limits}
+func newVocabulary(limits api.Limits) vocabulary {
+	v := vocabulary{BehaviorVersion: sim.LatestVersion().Version, Notes: map[string]noteInfo{}, Limits: limits}
 	for _, n := range raft.NoteKinds {
-		v.Notes[n.Name] = note{n.Name, n.Text, n.Section}
+		v.Notes[n.Name] = noteInfo{n.Name, n.Text, n.Section}
 	}
 	for _, r := range raft.RuleList {
-		v.Rules = append(v.Rules, rule{r.Name, r.Kind, r.Section, r.Does, r.Without})
+		v.Rules = append(v.Rules, ruleInfo{r.Name, r.Kind, r.Section, r.Description, r.WhenOff})
 	}
 	for _, p := range raft.Profiles {
-		v.Profiles = append(v.Profiles, profile{p.Name, p.About, sim.RulesByName(p.Rules), sim.SizesOf(p.Rules)})
+		v.Profiles = append(v.Profiles, profileInfo{p.Name, p.Description, sim.RulesByName(p.Rules), sim.ParamsOf(p.Rules)})
 	}
 	for _, i := range check.Invariants {
-		v.Invariants = append(v.Invariants, statement{i.String(), i.Section(), i.Statement()})
+		v.Invariants = append(v.Invariants, propertyInfo{i.String(), i.Section(), i.Statement()})
 	}
 	for _, l := range check.Lemmas {
-		v.Lemmas = append(v.Lemmas, statement{l.String(), l.Section(), l.Statement()})
+		v.Lemmas = append(v.Lemmas, propertyInfo{l.String(), l.Section(), l.Statement()})
 	}
 	for _, k := range raft.MessageKinds {
 		v.Messages = append(v.Messages, messageType{k.Code, k.Name})

@@ -13,49 +13,49 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 )
 
-// bundle is what the sources of a document have become.
+// bundle is the esbuild output for one HTML document.
 type bundle struct {
 	files   map[string][]byte
-	entries map[int]string      // the file of each part of the document that names sources
-	chunks  map[string][]string // of each file: the others that it needs at once
+	entries map[int]string      // output file for each document part that references sources, by part index
+	chunks  map[string][]string // static imports of each output file, including indirect ones
 }
 
-// esbuild looks for files by absolute names; ours have no other root.
+// root is the virtual root directory of the sources. esbuild requires absolute paths.
 const root = "/"
 
-// namespace marks sources for esbuild, so that it leaves reading them to us. It
-// begins their names in source maps.
+// namespace is the esbuild namespace of the sources, which makes esbuild load them through our
+// plugin. It is also the prefix of file names in source maps.
 const namespace = "raftplay"
 
-// oldest are the oldest browsers that the page is for: the first that know popovers.
-// The documents say so to those who come with an older one.
-var oldest = []api.Engine{
+// minBrowsers lists the oldest supported browsers, which are the first versions with the Popover
+// API. The HTML documents show the same versions to users of older browsers.
+var minBrowsers = []api.Engine{
 	{Name: api.EngineChrome, Version: "114"},
 	{Name: api.EngineEdge, Version: "114"},
 	{Name: api.EngineFirefox, Version: "125"},
 	{Name: api.EngineSafari, Version: "17"},
 }
 
-// bundled bundles the sources of a document.
-func bundled(from fs.FS, d *document) (*bundle, error) {
-	entries := map[string]int{}   // the parts, by the name of what they are bundled from
-	sheets := map[string]string{} // the style sheets that hold others, by the same
+// bundleDocument bundles the scripts, style sheets and icon that d references.
+func bundleDocument(from fs.FS, d *document) (*bundle, error) {
+	entries := map[string]int{}   // part index by entry point path
+	sheets := map[string]string{} // generated style sheets of @import rules, by entry point path
 	var points []api.EntryPoint
 	for i, p := range d.parts {
 		if p.sources == nil {
 			continue
 		}
 		name := root + p.sources[0]
-		if p.sheet() {
+		if p.isStyleSheet() {
 			name = fmt.Sprint(root, d.name, ".", i, ".css")
 			for _, source := range p.sources {
 				sheets[name] += fmt.Sprintf("@import %q;", root+source)
 			}
 		}
 		entries[name] = i
-		points = append(points, api.EntryPoint{InputPath: name, OutputPath: p.output(d)})
+		points = append(points, api.EntryPoint{InputPath: name, OutputPath: p.outputName(d)})
 	}
-	made := api.Build(options(from, sheets, api.BuildOptions{
+	result := api.Build(withCommonOptions(from, sheets, api.BuildOptions{
 		EntryPointsAdvanced: points,
 		Splitting:           true,
 		Format:              api.FormatESModule,
@@ -64,64 +64,66 @@ func bundled(from fs.FS, d *document) (*bundle, error) {
 		ChunkNames:          "[name]-[hash]",
 		Metafile:            true,
 	}))
-	// What it warns of is a mistake, too.
-	if err := failure(d.name, slices.Concat(made.Errors, made.Warnings)); err != nil {
+	// Treat warnings as errors.
+	if err := buildError(d.name, slices.Concat(result.Errors, result.Warnings)); err != nil {
 		return nil, err
 	}
 	b := &bundle{files: map[string][]byte{}, entries: map[int]string{}, chunks: map[string][]string{}}
-	for _, file := range made.OutputFiles {
+	for _, file := range result.OutputFiles {
 		b.files[strings.TrimPrefix(file.Path, root)] = file.Contents
 	}
-	return b, b.read(made.Metafile, entries)
+	return b, b.parseMetafile(result.Metafile, entries)
 }
 
-// options adds what all bundles have in common.
-func options(from fs.FS, sheets map[string]string, o api.BuildOptions) api.BuildOptions {
-	o.Plugins = []api.Plugin{sources(from, sheets)}
+// withCommonOptions adds the esbuild options that all bundles share to o.
+func withCommonOptions(from fs.FS, sheets map[string]string, o api.BuildOptions) api.BuildOptions {
+	o.Plugins = []api.Plugin{sourcePlugin(from, sheets)}
 	o.Bundle = true
-	o.Engines = oldest
+	o.Engines = minBrowsers
 	o.MinifyWhitespace, o.MinifyIdentifiers, o.MinifySyntax = true, true, true
 	o.Charset = api.CharsetUTF8
 	o.LegalComments = api.LegalCommentsNone
-	o.AbsWorkingDir, o.Outdir = root, root+Kept
+	o.AbsWorkingDir, o.Outdir = root, root+HashedPrefix
 	o.LogLevel = api.LogLevelSilent
 	return o
 }
 
-// loaders tell how files are read, by their endings.
+// loaders maps file extensions to esbuild loaders.
 var loaders = map[string]api.Loader{".js": api.LoaderJS, ".css": api.LoaderCSS, ".svg": api.LoaderCopy}
 
-// sources has esbuild read from the page's sources, and from nowhere else.
-func sources(from fs.FS, sheets map[string]string) api.Plugin {
+// sourcePlugin returns an esbuild plugin that loads files only from the generated sheets and the
+// file system from.
+func sourcePlugin(from fs.FS, sheets map[string]string) api.Plugin {
 	return api.Plugin{Name: "sources", Setup: func(build api.PluginBuild) {
-		build.OnResolve(api.OnResolveOptions{Filter: ".*"}, func(asked api.OnResolveArgs) (api.OnResolveResult, error) {
-			name := asked.Path
+		build.OnResolve(api.OnResolveOptions{Filter: ".*"}, func(args api.OnResolveArgs) (api.OnResolveResult, error) {
+			name := args.Path
 			if strings.HasPrefix(name, ".") {
-				name = path.Join(path.Dir(asked.Importer), name)
+				name = path.Join(path.Dir(args.Importer), name)
 			}
 			if !path.IsAbs(name) {
-				return api.OnResolveResult{}, fmt.Errorf("%q is no path from here: the page loads nothing from elsewhere", asked.Path)
+				return api.OnResolveResult{}, fmt.Errorf("cannot import %q: only local paths are allowed", args.Path)
 			}
 			return api.OnResolveResult{Path: name, Namespace: namespace}, nil
 		})
-		build.OnLoad(api.OnLoadOptions{Filter: ".*", Namespace: namespace}, func(asked api.OnLoadArgs) (api.OnLoadResult, error) {
-			text, made := sheets[asked.Path]
-			if !made {
-				read, err := fs.ReadFile(from, strings.TrimPrefix(asked.Path, root))
+		build.OnLoad(api.OnLoadOptions{Filter: ".*", Namespace: namespace}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
+			text, generated := sheets[args.Path]
+			if !generated {
+				read, err := fs.ReadFile(from, strings.TrimPrefix(args.Path, root))
 				if err != nil {
 					return api.OnLoadResult{}, err
 				}
 				text = string(read)
 			}
-			return api.OnLoadResult{Contents: &text, Loader: loaders[path.Ext(asked.Path)]}, nil
+			return api.OnLoadResult{Contents: &text, Loader: loaders[path.Ext(args.Path)]}, nil
 		})
 	}}
 }
 
-// failure returns what esbuild says, with its places, nil if it says nothing.
-func failure(document string, said []api.Message) error {
+// buildError converts esbuild messages to an error with file positions. It returns nil if there are
+// no messages.
+func buildError(document string, messages []api.Message) error {
 	var all []error
-	for _, m := range said {
+	for _, m := range messages {
 		if at := m.Location; at != nil {
 			all = append(all, fmt.Errorf("%s:%d:%d: %s", strings.TrimPrefix(at.File, namespace+":"+root), at.Line, at.Column+1, m.Text))
 		} else {
@@ -131,7 +133,7 @@ func failure(document string, said []api.Message) error {
 	return errors.Join(all...)
 }
 
-// metafile is what esbuild tells of its output.
+// metafile is the part of esbuild's metafile that describes the output files.
 type metafile struct {
 	Outputs map[string]struct {
 		EntryPoint string
@@ -139,29 +141,29 @@ type metafile struct {
 	}
 }
 
-// read finds out which file is whose, and what each needs.
-func (b *bundle) read(text string, entries map[string]int) error {
+// parseMetafile fills in b.entries and b.chunks from esbuild's metafile.
+func (b *bundle) parseMetafile(text string, entries map[string]int) error {
 	var meta metafile
 	if err := json.Unmarshal([]byte(text), &meta); err != nil {
-		return fmt.Errorf("what esbuild tells of its output: %w", err)
+		return fmt.Errorf("parsing the esbuild metafile: %w", err)
 	}
-	for file, made := range meta.Outputs {
-		if part, is := entries[strings.TrimPrefix(made.EntryPoint, namespace+":")]; is {
+	for file, output := range meta.Outputs {
+		if part, is := entries[strings.TrimPrefix(output.EntryPoint, namespace+":")]; is {
 			b.entries[part] = file
 		}
 		needed := map[string]bool{}
-		meta.need(file, needed)
+		meta.collectImports(file, needed)
 		b.chunks[file] = slices.Sorted(maps.Keys(needed))
 	}
 	return nil
 }
 
-// need adds the files that a file needs before it can run.
-func (m *metafile) need(file string, needed map[string]bool) {
+// collectImports adds the direct and indirect static imports of file to needed.
+func (m *metafile) collectImports(file string, needed map[string]bool) {
 	for _, other := range m.Outputs[file].Imports {
 		if other.Kind == "import-statement" && !needed[other.Path] {
 			needed[other.Path] = true
-			m.need(other.Path, needed)
+			m.collectImports(other.Path, needed)
 		}
 	}
 }

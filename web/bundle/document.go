@@ -12,28 +12,27 @@ import (
 	"golang.org/x/net/html"
 )
 
-// document is an HTML file, cut where it names modules, style sheets and its icon.
+// document is an HTML file, split at the tags that reference modules, style sheets and the icon.
 type document struct {
 	name  string
 	parts []part
 }
 
-// part is a piece of a document: HTML that stays as it is, or a tag that names
-// sources.
+// part is a piece of a document, either literal HTML or a tag that references source files.
 type part struct {
-	text []byte     // as it is, if there is no tag
-	tag  html.Token // that names sources
-	// sources are what the tag stands for: one, or the style sheets of tags that follow
-	// one another and hold in the same cases.
+	text []byte     // literal HTML; nil for a tag
+	tag  html.Token // the tag that references the sources
+	// sources lists the referenced files. It has several entries when consecutive style sheet links
+	// with the same attributes were merged.
 	sources []string
 }
 
-// sheet reports whether the part names style sheets.
-func (p *part) sheet() bool { return attribute(p.tag, "rel") == "stylesheet" }
+// isStyleSheet reports whether the part links to style sheets.
+func (p *part) isStyleSheet() bool { return attribute(p.tag, "rel") == "stylesheet" }
 
-// output returns what the part's file is called, but for its hash and its ending: style
-// sheets with a class are named after what they come with.
-func (p *part) output(d *document) string {
+// outputName returns the base name of the part's output file, without hash or extension. A tag with
+// a class attribute is named after that class, and merged style sheets after the document.
+func (p *part) outputName(d *document) string {
 	name := path.Base(p.sources[0])
 	if class := attribute(p.tag, "class"); class != "" {
 		name = class
@@ -43,8 +42,8 @@ func (p *part) output(d *document) string {
 	return strings.TrimSuffix(name, path.Ext(name))
 }
 
-// readDocument cuts a document.
-func readDocument(name string, text []byte) (*document, error) {
+// parseDocument splits an HTML file into parts.
+func parseDocument(name string, text []byte) (*document, error) {
 	d := &document{name: name}
 	tokens := html.NewTokenizer(bytes.NewReader(text))
 	for {
@@ -57,7 +56,7 @@ func readDocument(name string, text []byte) (*document, error) {
 			return d, nil
 		}
 		if kind == html.StartTagToken {
-			if tag := tokens.Token(); d.names(tag) {
+			if tag := tokens.Token(); d.addSourceTag(tag) {
 				continue
 			}
 		}
@@ -65,15 +64,16 @@ func readDocument(name string, text []byte) (*document, error) {
 	}
 }
 
-// names takes up a tag that names a source, and reports whether it does.
-func (d *document) names(tag html.Token) bool {
+// addSourceTag appends tag to the document if it references a source file, and reports whether it
+// does.
+func (d *document) addSourceTag(tag html.Token) bool {
 	switch {
 	case tag.Data == "script" && attribute(tag, "type") == "module" && attribute(tag, "src") != "":
 		d.parts = append(d.parts, part{tag: tag, sources: []string{attribute(tag, "src")}})
 	case tag.Data == "link" && attribute(tag, "rel") == "stylesheet" && attribute(tag, "href") != "":
 		source := attribute(tag, "href")
-		if i := d.sheets(); i >= 0 && alike(d.parts[i].tag, tag) {
-			d.parts = d.parts[:i+1] // without the space between them
+		if i := d.trailingStyleSheet(); i >= 0 && canMerge(d.parts[i].tag, tag) {
+			d.parts = d.parts[:i+1] // drop the white space between the two tags
 			d.parts[i].sources = append(d.parts[i].sources, source)
 			return true
 		}
@@ -86,31 +86,30 @@ func (d *document) names(tag html.Token) bool {
 	return true
 }
 
-// sheets returns the index of the part that names style sheets, if the document so
-// far ends with one, and otherwise -1.
-func (d *document) sheets() int {
+// trailingStyleSheet returns the index of the last part if that part links to style sheets, and
+// otherwise -1. It ignores trailing white space.
+func (d *document) trailingStyleSheet() int {
 	i := len(d.parts) - 1
 	for i >= 0 && d.parts[i].sources == nil && len(bytes.TrimSpace(d.parts[i].text)) == 0 {
 		i--
 	}
-	if i < 0 || !d.parts[i].sheet() {
+	if i < 0 || !d.parts[i].isStyleSheet() {
 		return -1
 	}
 	return i
 }
 
-// alike reports whether two links to style sheets say the same but for where they are, so
-// that they can be one.
-func alike(a, b html.Token) bool {
-	but := func(t html.Token) []html.Attribute {
+// canMerge reports whether two style sheet links have the same attributes apart from href.
+func canMerge(a, b html.Token) bool {
+	withoutHref := func(t html.Token) []html.Attribute {
 		return slices.DeleteFunc(slices.Clone(t.Attr), func(a html.Attribute) bool { return a.Key == "href" })
 	}
-	return slices.Equal(but(a), but(b))
+	return slices.Equal(withoutHref(a), withoutHref(b))
 }
 
-// write returns the document with the bundle's files in the place of its sources.
-// A module's chunks are named before it, so that all are fetched at once.
-func (d *document) write(b *bundle) []byte {
+// rewrite returns the document with its source references replaced by the output files of b. It
+// adds preload links for each module's imports, so that the browser fetches them in parallel.
+func (d *document) rewrite(b *bundle) []byte {
 	var to bytes.Buffer
 	for i, p := range d.parts {
 		if p.sources == nil {

@@ -8,24 +8,23 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 )
 
-// Inline packs a module and a style sheet, each with all that it imports, as texts
-// that can stand in a document which has nothing beside it. The error names the place
-// in the sources that cannot be packed.
+// Inline bundles a module and a style sheet with all their imports, and returns text that is safe
+// to place in script and style elements. Errors include the source position.
 func Inline(from fs.FS, module, sheet string) (script, style string, err error) {
-	made := api.Build(options(from, nil, api.BuildOptions{
+	result := api.Build(withCommonOptions(from, nil, api.BuildOptions{
 		EntryPoints: []string{root + module, root + sheet},
-		// A module alone would otherwise give its names to the page.
+		// Wrap the code in a function so that its names do not become globals.
 		Format: api.FormatIIFE,
 	}))
-	if err := failure(module, append(made.Errors, made.Warnings...)); err != nil {
+	if err := buildError(module, append(result.Errors, result.Warnings...)); err != nil {
 		return "", "", err
 	}
 	texts := map[string]string{}
-	for _, file := range made.OutputFiles {
+	for _, file := range result.OutputFiles {
 		texts[path.Ext(file.Path)] += string(file.Contents)
 	}
-	if len(made.OutputFiles) != 2 {
-		return "", "", fmt.Errorf("%s and %s need files beside them, which a document alone has not", module, sheet)
+	if len(result.OutputFiles) != 2 {
+		return "", "", fmt.Errorf("cannot inline %s and %s because they reference other files", module, sheet)
 	}
 	return texts[".js"], texts[".css"], nil
 }

@@ -8,31 +8,29 @@ import (
 	"golang.org/x/image/vector"
 )
 
-// filler fills areas: with the Go team's rasterizer, over the areas' part of the
-// picture only.
+// filler fills polygons in an image. It rasterizes only their bounding box.
 type filler struct {
-	to         *image.RGBA
+	dst        *image.RGBA
 	rasterizer vector.Rasterizer
 }
 
-// fill fills areas with one colour, as one: where they overlap, the colour lies
-// there once.
-func (f *filler) fill(areas [][]point, ink color.Color) {
-	least, most := point{math.Inf(1), math.Inf(1)}, point{math.Inf(-1), math.Inf(-1)}
-	for _, area := range areas {
-		for _, p := range area {
-			least = point{min(least.x, p.x), min(least.y, p.y)}
-			most = point{max(most.x, p.x), max(most.y, p.y)}
+// fill paints the union of the polygons in one color. Overlapping regions are painted only once.
+func (f *filler) fill(polygons [][]point, paint color.Color) {
+	lo, hi := point{math.Inf(1), math.Inf(1)}, point{math.Inf(-1), math.Inf(-1)}
+	for _, polygon := range polygons {
+		for _, p := range polygon {
+			lo = point{min(lo.x, p.x), min(lo.y, p.y)}
+			hi = point{max(hi.x, p.x), max(hi.y, p.y)}
 		}
 	}
-	part := image.Rect(floor(least.x), floor(least.y), floor(most.x)+1, floor(most.y)+1).Intersect(f.to.Bounds())
-	if part.Empty() {
+	bounds := image.Rect(clampedFloor(lo.x), clampedFloor(lo.y), clampedFloor(hi.x)+1, clampedFloor(hi.y)+1).Intersect(f.dst.Bounds())
+	if bounds.Empty() {
 		return
 	}
-	f.rasterizer.Reset(part.Dx(), part.Dy())
-	for _, area := range areas {
-		for i, p := range area {
-			x, y := float32(p.x-float64(part.Min.X)), float32(p.y-float64(part.Min.Y))
+	f.rasterizer.Reset(bounds.Dx(), bounds.Dy())
+	for _, polygon := range polygons {
+		for i, p := range polygon {
+			x, y := float32(p.x-float64(bounds.Min.X)), float32(p.y-float64(bounds.Min.Y))
 			if i == 0 {
 				f.rasterizer.MoveTo(x, y)
 			} else {
@@ -41,10 +39,12 @@ func (f *filler) fill(areas [][]point, ink color.Color) {
 		}
 		f.rasterizer.ClosePath()
 	}
-	f.rasterizer.Draw(f.to, part, image.NewUniform(ink), image.Point{})
+	f.rasterizer.Draw(f.dst, bounds, image.NewUniform(paint), image.Point{})
 }
 
-// farthest is beyond every picture, and within every int.
-const farthest = 1 << 30
+// maxCoordinate is larger than any image dimension and still fits in a 32-bit int.
+const maxCoordinate = 1 << 30
 
-func floor(v float64) int { return int(math.Floor(max(-farthest, min(farthest-1, v)))) }
+func clampedFloor(v float64) int {
+	return int(math.Floor(max(-maxCoordinate, min(maxCoordinate-1, v))))
+}

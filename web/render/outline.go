@@ -2,112 +2,113 @@ package render
 
 import "math"
 
-// flat is how far a straight piece may lie from the curve that it stands for, in
-// pixels of the PNG.
-const flat = 0.02
+// flatness is the maximum distance, in PNG pixels, between a curve and the line segments that
+// approximate it.
+const flatness = 0.02
 
-// point is a place, or a way.
+// point is a position or a vector in two dimensions.
 type point struct{ x, y float64 }
 
 func (p point) plus(q point) point     { return point{p.x + q.x, p.y + q.y} }
 func (p point) minus(q point) point    { return point{p.x - q.x, p.y - q.y} }
 func (p point) times(by float64) point { return point{p.x * by, p.y * by} }
 func (p point) dot(q point) float64    { return p.x*q.x + p.y*q.y }
-func (p point) cross(q point) float64  { return p.x*q.y - p.y*q.x } // above 0 if q turns from x to y
+func (p point) cross(q point) float64  { return p.x*q.y - p.y*q.x } // positive if q points clockwise from p on screen
 func (p point) length() float64        { return math.Hypot(p.x, p.y) }
-func (p point) turned(by float64) point {
+func (p point) rotate(by float64) point {
 	s, c := math.Sincos(by)
 	return point{p.x*c - p.y*s, p.x*s + p.y*c}
 }
-func (p point) to(q point, part float64) point { return p.plus(q.minus(p).times(part)) }
+func (p point) lerp(q point, t float64) point { return p.plus(q.minus(p).times(t)) }
 
-// frame puts an element's coordinates on the PNG: scaled, then moved.
-type frame struct {
+// transform maps an element's coordinates to PNG pixels by scaling and then translating them.
+type transform struct {
 	origin point
-	scale  float64 // above 0
+	scale  float64 // always positive
 }
 
-func (f frame) place(p point) point { return f.origin.plus(p.times(f.scale)) }
+func (f transform) apply(p point) point { return f.origin.plus(p.times(f.scale)) }
 
-// line is a row of straight pieces, from point to point; a closed one goes on from
-// its last point to its first.
-type line struct {
+// polyline is a sequence of connected points. If it is closed, the last point connects back to the
+// first.
+type polyline struct {
 	points []point
 	closed bool
 }
 
-// outline collects a shape's lines, in pixels: it is told of the shape in the
-// element's coordinates.
+// outline flattens a shape into polylines in pixel coordinates. Its methods take the element's
+// coordinates.
 type outline struct {
-	frame
-	lines     []line
-	start, at point // where the line began, and where it is: the element's coordinates
+	transform
+	lines          []polyline
+	start, current point // start of the subpath and current point, in the element's coordinates
 }
 
 func (o *outline) moveTo(p point) {
-	o.start, o.at = p, p
-	o.lines = append(o.lines, line{points: []point{o.place(p)}})
+	o.start, o.current = p, p
+	o.lines = append(o.lines, polyline{points: []point{o.apply(p)}})
 }
 
 func (o *outline) lineTo(p point) {
 	last := &o.lines[len(o.lines)-1]
-	if last.closed { // what follows begins where the closed one began
-		o.moveTo(o.at)
+	if last.closed { // a segment after a closed subpath starts a new subpath at the same start point
+		o.moveTo(o.current)
 		last = &o.lines[len(o.lines)-1]
 	}
-	last.points = append(last.points, o.place(p))
-	o.at = p
+	last.points = append(last.points, o.apply(p))
+	o.current = p
 }
 
 func (o *outline) close() {
 	o.lines[len(o.lines)-1].closed = true
-	o.at = o.start
+	o.current = o.start
 }
 
-// quadTo draws a quadratic curve, which is a cubic one too.
-func (o *outline) quadTo(b, c point) { o.cubeTo(o.at.to(b, 2./3), c.to(b, 2./3), c) }
+// quadTo adds a quadratic Bézier curve by converting it to a cubic one.
+func (o *outline) quadTo(b, c point) { o.cubeTo(o.current.lerp(b, 2./3), c.lerp(b, 2./3), c) }
 
-// cubeTo draws a cubic curve: as many pieces, by Wang's formula, as keep to [flat].
+// cubeTo adds a cubic Bézier curve. Wang's formula gives the number of segments needed to stay
+// within [flatness].
 func (o *outline) cubeTo(b, c, d point) {
-	a := o.at
+	a := o.current
 	bend := max(a.plus(c).minus(b.times(2)).length(), b.plus(d).minus(c.times(2)).length()) * o.scale
-	pieces := max(1, math.Ceil(math.Sqrt(0.75*bend/flat)))
-	for i := 1.; i < pieces; i++ {
-		t := i / pieces
-		ab, bc, cd := a.to(b, t), b.to(c, t), c.to(d, t)
-		o.lineTo(ab.to(bc, t).to(bc.to(cd, t), t))
+	segments := max(1, math.Ceil(math.Sqrt(0.75*bend/flatness)))
+	for i := 1.; i < segments; i++ {
+		t := i / segments
+		ab, bc, cd := a.lerp(b, t), b.lerp(c, t), c.lerp(d, t)
+		o.lineTo(ab.lerp(bc, t).lerp(bc.lerp(cd, t), t))
 	}
 	o.lineTo(d)
 }
 
-// arc draws a part of an ellipse around the centre, from where the outline is: its
-// radii are r, turned by tilt; angles are radians, from x to y.
-func (o *outline) arc(centre, r point, tilt, from, sweep float64) {
-	step := 2 * math.Acos(1-min(1, flat/(max(r.x, r.y)*o.scale)))
-	pieces := max(1, math.Ceil(math.Abs(sweep)/step))
-	for i := 1.; i <= pieces; i++ {
-		s, c := math.Sincos(from + sweep*i/pieces)
-		o.lineTo(centre.plus(point{r.x * c, r.y * s}.turned(tilt)))
+// arc adds an elliptical arc with the given center and radii r, rotated by tilt. The arc starts at
+// the angle from and spans sweep. Angles are in radians, clockwise on screen.
+func (o *outline) arc(center, r point, tilt, from, sweep float64) {
+	step := 2 * math.Acos(1-min(1, flatness/(max(r.x, r.y)*o.scale)))
+	segments := max(1, math.Ceil(math.Abs(sweep)/step))
+	for i := 1.; i <= segments; i++ {
+		s, c := math.Sincos(from + sweep*i/segments)
+		o.lineTo(center.plus(point{r.x * c, r.y * s}.rotate(tilt)))
 	}
 }
 
-// arcTo draws an arc as path data tell it, by its end and its radii: SVG 2, B.2.4.
+// arcTo adds an arc given by its radii and end point, as in SVG path data (SVG 2, §B.2.4).
 func (o *outline) arcTo(r point, tilt float64, large, clockwise bool, end point) {
 	r = point{math.Abs(r.x), math.Abs(r.y)}
-	if r.x == 0 || r.y == 0 || end == o.at {
+	if r.x == 0 || r.y == 0 || end == o.current {
 		o.lineTo(end)
 		return
 	}
-	half := o.at.minus(end).times(0.5).turned(-tilt) // from the middle to the start
-	unit := point{half.x / r.x, half.y / r.y}        // in the ellipse as a circle of radius 1
-	if far := unit.length(); far > 1 {               // it does not reach: it grows
-		r, unit = r.times(far), unit.times(1/far)
+	half := o.current.minus(end).times(0.5).rotate(-tilt) // vector from the chord's midpoint to the start
+	unit := point{half.x / r.x, half.y / r.y}             // the same vector with the ellipse scaled to a unit circle
+	if distance := unit.length(); distance > 1 {          // the radii are too small to reach the end point, so scale them up
+		r, unit = r.times(distance), unit.times(1/distance)
 	}
-	aside := math.Sqrt(max(0, 1/unit.dot(unit)-1))
+	offset := math.Sqrt(max(0, 1/unit.dot(unit)-1))
 	if large == clockwise {
-		aside = -aside
+		offset = -offset
 	}
-	middle := point{unit.y, -unit.x}.times(aside)
+	middle := point{unit.y, -unit.x}.times(offset)
 	first, last := unit.minus(middle), unit.times(-1).minus(middle)
 	sweep := math.Atan2(first.cross(last), first.dot(last))
 	if clockwise && sweep < 0 {
@@ -115,27 +116,27 @@ func (o *outline) arcTo(r point, tilt float64, large, clockwise bool, end point)
 	} else if !clockwise && sweep > 0 {
 		sweep -= 2 * math.Pi
 	}
-	centre := o.at.to(end, 0.5).plus(point{middle.x * r.x, middle.y * r.y}.turned(tilt))
-	o.arc(centre, r, tilt, math.Atan2(first.y, first.x), sweep)
+	center := o.current.lerp(end, 0.5).plus(point{middle.x * r.x, middle.y * r.y}.rotate(tilt))
+	o.arc(center, r, tilt, math.Atan2(first.y, first.x), sweep)
 }
 
-// ellipse is a whole one, from its right.
-func (o *outline) ellipse(centre, r point) {
-	o.moveTo(centre.plus(point{r.x, 0}))
-	o.arc(centre, r, 0, 0, 2*math.Pi)
+// ellipse adds a full ellipse, starting at its rightmost point.
+func (o *outline) ellipse(center, r point) {
+	o.moveTo(center.plus(point{r.x, 0}))
+	o.arc(center, r, 0, 0, 2*math.Pi)
 	o.close()
 }
 
-// rectangle is one with corners of radius r, from its upper left.
+// rectangle adds a rectangle with corner radius r, starting at the top left.
 func (o *outline) rectangle(corner, size point, r float64) {
 	round := point{min(r, size.x/2), min(r, size.y/2)}
-	least, most := corner.plus(round), corner.plus(size).minus(round)
-	o.moveTo(point{least.x, corner.y})
-	for i, centre := range []point{{most.x, least.y}, most, {least.x, most.y}, least} {
+	lo, hi := corner.plus(round), corner.plus(size).minus(round)
+	o.moveTo(point{lo.x, corner.y})
+	for i, center := range []point{{hi.x, lo.y}, hi, {lo.x, hi.y}, lo} {
 		from := float64(i-1) * math.Pi / 2
 		s, c := math.Sincos(from)
-		o.lineTo(centre.plus(point{round.x * c, round.y * s}))
-		o.arc(centre, round, 0, from, math.Pi/2)
+		o.lineTo(center.plus(point{round.x * c, round.y * s}))
+		o.arc(center, round, 0, from, math.Pi/2)
 	}
 	o.close()
 }

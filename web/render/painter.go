@@ -10,26 +10,25 @@ import (
 	"strings"
 )
 
-// painter paints the elements of a picture one after the other. It knows what the
-// page's pictures are made of: groups that are moved and scaled, rectangles,
-// circles, paths and text. Whatever else it finds is an error, not a gap in the
-// picture.
+// painter rasterizes SVG elements in document order. It supports only the subset that the diagram
+// uses: translated and scaled groups, rectangles, circles, paths and text. Other elements cause an
+// error instead of being skipped.
 type painter struct {
-	filler  filler
-	letters letters
-	open    []element // the elements that the next one is in
+	filler     filler
+	textDrawer textDrawer
+	stack      []element // open elements, outermost first
 }
 
-// element is one that is open.
+// element is an SVG element whose end tag has not been read yet.
 type element struct {
 	name       string
 	attributes []xml.Attr
-	words      string
-	frame
+	content    string
+	transform
 }
 
-// get returns an attribute's value, "" without one.
-func (e *element) get(name string) string {
+// attr returns the value of an attribute, or "" if it is missing.
+func (e *element) attr(name string) string {
 	for _, a := range e.attributes {
 		if a.Name.Local == name {
 			return a.Value
@@ -38,112 +37,112 @@ func (e *element) get(name string) string {
 	return ""
 }
 
-// number returns an attribute's value, 0 without one.
+// number returns the numeric value of an attribute, or 0 if it is missing.
 func (e *element) number(name string) float64 {
-	v, _ := strconv.ParseFloat(e.get(name), 64) // 0 if it is none
+	v, _ := strconv.ParseFloat(e.attr(name), 64) // an invalid number is treated as 0
 	return v
 }
 
-// point returns the place that two attributes tell.
+// point returns the point whose coordinates are in the attributes named x and y.
 func (e *element) point(x, y string) point { return point{e.number(x), e.number(y)} }
 
-// begin opens an element.
-func (p *painter) begin(e element) error {
-	e.frame = p.open[len(p.open)-1].frame
-	for rest := e.get("transform"); rest != ""; {
+// startElement applies the transform attribute of e and pushes e onto the stack.
+func (p *painter) startElement(e element) error {
+	e.transform = p.stack[len(p.stack)-1].transform
+	for rest := e.attr("transform"); rest != ""; {
 		call, after, closed := strings.Cut(rest, ")")
 		var v point
 		if n, _ := fmt.Sscanf(call, "translate(%g %g", &v.x, &v.y); closed && n == 2 {
-			e.origin = e.place(v)
+			e.origin = e.apply(v)
 		} else if n, _ := fmt.Sscanf(call, "scale(%g", &v.x); closed && n == 1 && v.x > 0 {
 			e.scale *= v.x
 		} else {
-			return fmt.Errorf("its transform has %q: only to translate by two numbers and to scale by one above 0 are known", rest)
+			return fmt.Errorf("unsupported transform %q: expected translate(x y) or scale(s) with s > 0", rest)
 		}
 		rest = strings.TrimSpace(after)
 	}
-	p.open = append(p.open, e)
+	p.stack = append(p.stack, e)
 	return nil
 }
 
-// text adds words to the element that is open.
-func (p *painter) text(words string) { p.open[len(p.open)-1].words += words }
+// appendText adds character data to the innermost open element.
+func (p *painter) appendText(content string) { p.stack[len(p.stack)-1].content += content }
 
-// end paints the element that is open, and closes it.
-func (p *painter) end() error {
-	e := p.open[len(p.open)-1]
-	p.open = p.open[:len(p.open)-1]
-	o := outline{frame: e.frame}
+// endElement pops the innermost open element and paints it.
+func (p *painter) endElement() error {
+	e := p.stack[len(p.stack)-1]
+	p.stack = p.stack[:len(p.stack)-1]
+	o := outline{transform: e.transform}
 	switch e.name {
 	case "svg", "g", "title", "desc":
 		return nil
 	case "text":
-		return p.write(e)
+		return p.paintText(e)
 	case "rect":
 		o.rectangle(e.point("x", "y"), e.point("width", "height"), e.number("rx"))
 	case "circle":
 		o.ellipse(e.point("cx", "cy"), e.point("r", "r"))
 	case "path":
-		if err := o.path(e.get("d")); err != nil {
+		if err := o.addPath(e.attr("d")); err != nil {
 			return err
 		}
 	default:
-		return errors.New("pictures have no such element")
+		return errors.New("unsupported element")
 	}
-	return p.paint(e, o.lines)
+	return p.paintShape(e, o.lines)
 }
 
-func (p *painter) write(e element) error {
-	ink, _, err := e.colour("fill")
+func (p *painter) paintText(e element) error {
+	paint, _, err := e.color("fill")
 	if err != nil {
 		return err
 	}
-	at := e.place(e.point("x", "y"))
-	return p.letters.draw(e.words, at.x, at.y, e.get("text-anchor"), face{e.number("font-weight") > 500, e.number("font-size") * e.scale}, ink)
+	at := e.apply(e.point("x", "y"))
+	return p.textDrawer.draw(e.content, at.x, at.y, e.attr("text-anchor"), faceKey{e.number("font-weight") > 500, e.number("font-size") * e.scale}, paint)
 }
 
-// paint fills a shape and draws its lines.
-func (p *painter) paint(e element, lines []line) error {
-	fill, filled, err := e.colour("fill")
+// paintShape fills and strokes the polylines of element e.
+func (p *painter) paintShape(e element, lines []polyline) error {
+	fill, filled, err := e.color("fill")
 	if err != nil {
 		return err
 	}
-	ink, stroked, err := e.colour("stroke")
+	paint, stroked, err := e.color("stroke")
 	if err != nil {
 		return err
 	}
-	var areas [][]point
+	var polygons [][]point
 	if filled {
 		for _, l := range lines {
-			areas = append(areas, l.points)
+			polygons = append(polygons, l.points)
 		}
-		p.filler.fill(areas, fill)
+		p.filler.fill(polygons, fill)
 	}
 	if !stroked {
 		return nil
 	}
-	s, err := e.stroke()
+	s, err := e.strokeStyle()
 	if err != nil {
 		return err
 	}
-	areas = nil
+	polygons = nil
 	for _, l := range lines {
-		areas = append(areas, s.along(l)...)
+		polygons = append(polygons, s.toPolygons(l)...)
 	}
-	p.filler.fill(areas, ink)
+	p.filler.fill(polygons, paint)
 	return nil
 }
 
-// stroke returns how an element's lines are drawn.
-func (e *element) stroke() (stroke, error) {
-	s := stroke{width: e.scale, round: e.get("stroke-linecap") == "round"}
-	if e.get("stroke-width") != "" {
+// strokeStyle returns the element's stroke width, line cap and dash pattern in pixels.
+func (e *element) strokeStyle() (stroke, error) {
+	s := stroke{width: e.scale, roundCaps: e.attr("stroke-linecap") == "round"}
+	if e.attr("stroke-width") != "" {
 		s.width *= e.number("stroke-width")
 	}
-	for _, length := range strings.Fields(e.get("stroke-dasharray")) {
+	for _, length := range strings.Fields(e.attr("stroke-dasharray")) {
 		v, err := strconv.ParseFloat(length, 64)
 		if err != nil || !(v >= 0 && v <= math.MaxInt32) {
-			return s, fmt.Errorf("its stroke-dasharray has %q, no length", length)
+			return s, fmt.Errorf("invalid length %q in stroke-dasharray", length)
 		}
 		s.dashes = append(s.dashes, v*e.scale)
 	}
@@ -153,18 +152,18 @@ func (e *element) stroke() (stroke, error) {
 	return s, nil
 }
 
-// colour returns the colour of an element's fill or stroke, and whether it has
-// one: pictures name every one that they have.
-func (e *element) colour(name string) (color.NRGBA, bool, error) {
-	value := e.get(name)
+// color parses the element's fill or stroke attribute and reports whether it is set. Colors are not
+// inherited, because the diagram sets them on every element.
+func (e *element) color(name string) (color.NRGBA, bool, error) {
+	value := e.attr(name)
 	if value == "" || value == "none" {
 		return color.NRGBA{}, false, nil
 	}
 	c := color.NRGBA{A: 255}
 	if n, err := fmt.Sscanf(value, "#%2x%2x%2x", &c.R, &c.G, &c.B); n != 3 {
-		return c, false, fmt.Errorf("its %s is %q, no colour: %w", name, value, err)
+		return c, false, fmt.Errorf("invalid %s color %q: %w", name, value, err)
 	}
-	if e.get(name+"-opacity") != "" {
+	if e.attr(name+"-opacity") != "" {
 		c.A = uint8(255*e.number(name+"-opacity") + 0.5)
 	}
 	return c, true, nil

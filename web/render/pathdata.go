@@ -7,45 +7,47 @@ import (
 	"strings"
 )
 
-// pathData reads a path's data: commands, each with its numbers.
-type pathData struct {
+// pathScanner tokenizes SVG path data into commands and numbers.
+type pathScanner struct {
 	rest string
-	err  error // the first thing that was wrong
+	err  error // first error encountered
 }
 
-// arguments are how many numbers the commands take that pictures use; small
-// letters take theirs from where the path is.
-var arguments = map[byte]int{'M': 2, 'L': 2, 'H': 1, 'V': 1, 'C': 6, 'Q': 4, 'A': 7, 'Z': 0}
+// argumentCounts maps each supported path command to its number of arguments. The lowercase forms
+// take relative coordinates.
+var argumentCounts = map[byte]int{'M': 2, 'L': 2, 'H': 1, 'V': 1, 'C': 6, 'Q': 4, 'A': 7, 'Z': 0}
 
-// path draws path data. The error names what cannot be read, or drawn.
-func (o *outline) path(data string) error {
-	d := pathData{rest: data}
-	for command := d.command(0); d.err == nil && command != 0; command = d.command(command) {
+// addPath adds SVG path data to the outline. It returns an error for invalid data or an unsupported
+// command.
+func (o *outline) addPath(data string) error {
+	d := pathScanner{rest: data}
+	for command := d.nextCommand(0); d.err == nil && command != 0; command = d.nextCommand(command) {
 		upper := command &^ 0x20
-		n, known := arguments[upper]
+		n, known := argumentCounts[upper]
 		if !known || len(o.lines) == 0 && upper != 'M' {
-			return fmt.Errorf("its path has %q where %.20q begins: it is no command there", command, d.rest)
+			return fmt.Errorf("unexpected path command %q before %.20q", command, d.rest)
 		}
 		var v [7]float64
 		for i := range n {
 			if upper == 'A' && (i == 3 || i == 4) {
-				v[i] = d.flag()
+				v[i] = d.nextFlag()
 			} else {
-				v[i] = d.number()
+				v[i] = d.nextNumber()
 			}
 		}
 		if d.err == nil {
-			o.draw(upper, v, command != upper)
+			o.addCommand(upper, v, command != upper)
 		}
 	}
 	return d.err
 }
 
-// draw draws one command; a relative one counts from where the path is.
-func (o *outline) draw(command byte, v [7]float64, relative bool) {
+// addCommand adds one path command with arguments v. If relative is true, the coordinates are
+// relative to the current point.
+func (o *outline) addCommand(command byte, v [7]float64, relative bool) {
 	from := point{}
 	if relative {
-		from = o.at
+		from = o.current
 	}
 	p := func(i int) point { return from.plus(point{v[i], v[i+1]}) }
 	switch command {
@@ -54,9 +56,9 @@ func (o *outline) draw(command byte, v [7]float64, relative bool) {
 	case 'L':
 		o.lineTo(p(0))
 	case 'H':
-		o.lineTo(point{from.x + v[0], o.at.y})
+		o.lineTo(point{from.x + v[0], o.current.y})
 	case 'V':
-		o.lineTo(point{o.at.x, from.y + v[0]})
+		o.lineTo(point{o.current.x, from.y + v[0]})
 	case 'C':
 		o.cubeTo(p(0), p(2), p(4))
 	case 'Q':
@@ -68,59 +70,60 @@ func (o *outline) draw(command byte, v [7]float64, relative bool) {
 	}
 }
 
-const between = " ,\t\r\n"
+const pathSeparators = " ,\t\r\n"
 
-// command returns the next command: a letter, or the one before where only more
-// numbers follow. 0 is the end.
-func (d *pathData) command(before byte) byte {
-	d.rest = strings.TrimLeft(d.rest, between)
+// nextCommand returns the next command letter, or 0 at the end of the data. If a number comes next,
+// it returns the command that previous implies.
+func (d *pathScanner) nextCommand(previous byte) byte {
+	d.rest = strings.TrimLeft(d.rest, pathSeparators)
 	if d.rest == "" {
 		return 0
 	}
-	if c := d.rest[0]; c >= 'A' || before == 0 || before&^0x20 == 'Z' {
+	if c := d.rest[0]; c >= 'A' || previous == 0 || previous&^0x20 == 'Z' {
 		d.rest = d.rest[1:]
 		return c
 	}
-	switch before { // a move that goes on is a line
+	switch previous { // extra coordinates after a moveto are implicit lineto commands
 	case 'M':
 		return 'L'
 	case 'm':
 		return 'l'
 	}
-	return before
+	return previous
 }
 
-// number takes a number: it ends where the next one cannot belong to it.
-func (d *pathData) number() float64 {
-	d.rest = strings.TrimLeft(d.rest, between)
-	end, point, power := 0, false, false
+// nextNumber scans a number. It stops at the first character that cannot continue the number, so
+// separators are optional.
+func (d *pathScanner) nextNumber() float64 {
+	d.rest = strings.TrimLeft(d.rest, pathSeparators)
+	end, sawDot, sawExponent := 0, false, false
 scan:
 	for ; end < len(d.rest); end++ {
 		switch c := d.rest[end]; {
 		case c >= '0' && c <= '9':
 		case (c == '-' || c == '+') && (end == 0 || d.rest[end-1]|0x20 == 'e'):
-		case c == '.' && !point && !power:
-			point = true
-		case c|0x20 == 'e' && !power && end > 0:
-			power = true
+		case c == '.' && !sawDot && !sawExponent:
+			sawDot = true
+		case c|0x20 == 'e' && !sawExponent && end > 0:
+			sawExponent = true
 		default:
 			break scan
 		}
 	}
 	v, err := strconv.ParseFloat(d.rest[:end], 64)
 	if err != nil && d.err == nil {
-		d.err = fmt.Errorf("its path has no number where %.20q begins", d.rest)
+		d.err = fmt.Errorf("expected a number in path data at %.20q", d.rest)
 	}
 	d.rest = d.rest[end:]
 	return v
 }
 
-// flag takes a 0 or a 1, which needs nothing between it and what follows.
-func (d *pathData) flag() float64 {
-	d.rest = strings.TrimLeft(d.rest, between)
+// nextFlag scans an arc flag, which is a single 0 or 1 that needs no separator after it.
+func (d *pathScanner) nextFlag() float64 {
+	d.rest = strings.TrimLeft(d.rest, pathSeparators)
 	if d.rest == "" || d.rest[0] != '0' && d.rest[0] != '1' {
 		if d.err == nil {
-			d.err = fmt.Errorf("its path has no 0 or 1 where %.20q begins", d.rest)
+			d.err = fmt.Errorf("expected 0 or 1 in path data at %.20q", d.rest)
 		}
 		return 0
 	}

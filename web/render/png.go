@@ -12,12 +12,12 @@ import (
 	"golang.org/x/image/font"
 )
 
-// maxPixels bounds a PNG: 4 bytes of memory for each.
+// maxPixels limits the size of a PNG. Each pixel takes 4 bytes of memory.
 const maxPixels = 48 << 20
 
-// PNG returns a picture that [SVG] has drawn as a PNG: with two pixels for each of
-// its own, or one if it is large. The error tells that it is too large for that,
-// or that the SVG is not one of ours.
+// PNG rasterizes a document produced by [SVG]. It renders at twice the SVG's size, or at the
+// original size if the image is large. It returns an error if the image is too large or uses
+// unsupported SVG features.
 func PNG(svg []byte) ([]byte, error) {
 	decoder := xml.NewDecoder(bytes.NewReader(svg))
 	var p *painter
@@ -27,7 +27,7 @@ func PNG(svg []byte) ([]byte, error) {
 			break
 		}
 		if err != nil {
-			return nil, fmt.Errorf("the picture is no SVG: %w", err)
+			return nil, fmt.Errorf("invalid SVG: %w", err)
 		}
 		switch t := token.(type) {
 		case xml.StartElement:
@@ -37,43 +37,43 @@ func PNG(svg []byte) ([]byte, error) {
 					return nil, err
 				}
 			}
-			if err := p.begin(e); err != nil {
-				return nil, fmt.Errorf("the picture's <%s> cannot be drawn: %w", e.name, err)
+			if err := p.startElement(e); err != nil {
+				return nil, fmt.Errorf("cannot draw <%s>: %w", e.name, err)
 			}
 		case xml.CharData:
 			if p != nil {
-				p.text(string(t))
+				p.appendText(string(t))
 			}
 		case xml.EndElement:
-			if err := p.end(); err != nil {
-				return nil, fmt.Errorf("the picture's <%s> cannot be drawn: %w", t.Name.Local, err)
+			if err := p.endElement(); err != nil {
+				return nil, fmt.Errorf("cannot draw <%s>: %w", t.Name.Local, err)
 			}
 		}
 	}
 	if p == nil {
-		return nil, errors.New("the picture is no SVG: it is empty")
+		return nil, errors.New("invalid SVG: the document is empty")
 	}
 	var out bytes.Buffer
-	err := png.Encode(&out, p.filler.to)
+	err := png.Encode(&out, p.filler.dst)
 	return out.Bytes(), err
 }
 
-// newPainter returns a painter of the picture whose outermost element this is.
+// newPainter returns a painter with an image sized for the root element e.
 func newPainter(e element) (*painter, error) {
 	w, h := e.number("width"), e.number("height")
 	if e.name != "svg" || !(w >= 1 && h >= 1) {
-		return nil, fmt.Errorf("the picture is no SVG with a size: it begins with <%s>", e.name)
+		return nil, fmt.Errorf("invalid SVG: expected <svg> with a width and height, found <%s>", e.name)
 	}
 	scale := 2.0
 	if w*h*scale*scale > maxPixels {
 		scale = 1
 	}
 	if w*h > maxPixels {
-		return nil, fmt.Errorf("the picture has %.0f × %.0f pixels, more than a PNG may have: choose one section, or SVG", w, h)
+		return nil, fmt.Errorf("the image is too large for PNG (%.0f × %.0f pixels): export a single section or use SVG", w, h)
 	}
 	to := image.NewRGBA(image.Rect(0, 0, int(w*scale), int(h*scale)))
 	return &painter{
-		filler: filler{to: to}, letters: letters{to, map[face]font.Face{}},
-		open: []element{{frame: frame{scale: scale}}},
+		filler: filler{dst: to}, textDrawer: textDrawer{to, map[faceKey]font.Face{}},
+		stack: []element{{transform: transform{scale: scale}}},
 	}, nil
 }

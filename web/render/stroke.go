@@ -2,64 +2,63 @@ package render
 
 import "math"
 
-// miterLimit is SVG's: corners that would reach further than this many halves of
-// the line's width are cut off.
+// miterLimit is SVG's default miter limit. A corner that would extend more than this many half
+// widths from its vertex is beveled.
 const miterLimit = 4
 
-// stroke is how a line is drawn. Lengths are pixels of the PNG.
+// stroke is the style of a line. All lengths are in PNG pixels.
 type stroke struct {
-	width  float64
-	round  bool      // its ends, and those of its dashes
-	dashes []float64 // dash and gap by turns, so an even number of them; none below 0
+	width     float64
+	roundCaps bool      // whether the line and its dashes have round caps
+	dashes    []float64 // alternating non-negative dash and gap lengths; the count is even
 }
 
-// along returns the areas that the line covers. All of them turn the same way, so
-// that where they overlap they add up, and nowhere cancel out.
-func (s stroke) along(l line) [][]point {
-	var areas [][]point
-	for _, part := range s.dashed(l) {
-		areas = append(areas, s.solid(part)...)
+// toPolygons returns the polygons that the stroked line covers. They all have the same winding
+// direction, so overlaps never cancel out.
+func (s stroke) toPolygons(l polyline) [][]point {
+	var polygons [][]point
+	for _, part := range s.splitDashes(l) {
+		polygons = append(polygons, s.solidPolygons(part)...)
 	}
-	return areas
+	return polygons
 }
 
-// piece is a straight piece of a line, with a width.
-type piece struct {
-	from, to, way point // way has length 1
-	side          point // half the width, square to the way: a turn from x to y leads there
-	length        float64
+// segment is a straight part of a stroked line.
+type segment struct {
+	from, to, direction point // direction is the unit vector from the start to the end.
+	normal              point // normal is perpendicular to direction (clockwise) and half the stroke width long.
+	length              float64
 }
 
-// solid returns the areas of a line without gaps: of its pieces, its corners and
-// its ends.
-func (s stroke) solid(l line) [][]point {
-	pieces := s.pieces(l)
-	if len(pieces) == 0 { // a dot: its ends
+// solidPolygons returns the polygons for the segments, joins and caps of an undashed line.
+func (s stroke) solidPolygons(l polyline) [][]point {
+	segments := s.segments(l)
+	if len(segments) == 0 { // a zero-length line consists of its two caps
 		side := point{0, s.width / 2}
-		return [][]point{s.end(l.points[0], side), s.end(l.points[0], side.times(-1))}
+		return [][]point{s.capPolygon(l.points[0], side), s.capPolygon(l.points[0], side.times(-1))}
 	}
-	var areas [][]point
-	for i, p := range pieces {
-		areas = append(areas, []point{p.from.plus(p.side), p.from.minus(p.side), p.to.minus(p.side), p.to.plus(p.side)})
-		if next := (i + 1) % len(pieces); next > 0 || l.closed {
-			areas = append(areas, corner(p, pieces[next]))
+	var polygons [][]point
+	for i, p := range segments {
+		polygons = append(polygons, []point{p.from.plus(p.normal), p.from.minus(p.normal), p.to.minus(p.normal), p.to.plus(p.normal)})
+		if next := (i + 1) % len(segments); next > 0 || l.closed {
+			polygons = append(polygons, joinPolygon(p, segments[next]))
 		} else {
-			areas = append(areas, s.end(pieces[0].from, pieces[0].side), s.end(p.to, p.side.times(-1)))
+			polygons = append(polygons, s.capPolygon(segments[0].from, segments[0].normal), s.capPolygon(p.to, p.normal.times(-1)))
 		}
 	}
-	return areas
+	return polygons
 }
 
-// pieces returns a line's pieces, without those that lead nowhere.
-func (s stroke) pieces(l line) []piece {
-	var pieces []piece
+// segments splits l into segments and omits those of zero length.
+func (s stroke) segments(l polyline) []segment {
+	var segments []segment
 	add := func(from, to point) {
 		length := to.minus(from).length()
 		if length < 1e-9 {
 			return
 		}
-		way := to.minus(from).times(1 / length)
-		pieces = append(pieces, piece{from, to, way, point{-way.y, way.x}.times(s.width / 2), length})
+		direction := to.minus(from).times(1 / length)
+		segments = append(segments, segment{from, to, direction, point{-direction.y, direction.x}.times(s.width / 2), length})
 	}
 	for i, p := range l.points[1:] {
 		add(l.points[i], p)
@@ -67,18 +66,18 @@ func (s stroke) pieces(l line) []piece {
 	if l.closed {
 		add(l.points[len(l.points)-1], l.points[0])
 	}
-	return pieces
+	return segments
 }
 
-// corner returns what two pieces leave open outside, where they meet.
-func corner(a, b piece) []point {
-	first, last := a.side.times(-1), b.side.times(-1)
-	if a.way.cross(b.way) < 0 { // it turns the other way: so does the area
-		first, last = b.side, a.side
+// joinPolygon returns the miter or bevel that fills the outer corner between two segments.
+func joinPolygon(a, b segment) []point {
+	first, last := a.normal.times(-1), b.normal.times(-1)
+	if a.direction.cross(b.direction) < 0 { // for a counterclockwise turn, use the other side and keep the winding direction
+		first, last = b.normal, a.normal
 	}
 	at := a.to
-	if along := a.way.dot(b.way); along > -1+1e-9 { // it does not go straight back
-		tip := first.plus(last).times(1 / (1 + along))
+	if cosine := a.direction.dot(b.direction); cosine > -1+1e-9 { // a full reversal has no miter
+		tip := first.plus(last).times(1 / (1 + cosine))
 		if tip.length() <= miterLimit*first.length() {
 			return []point{at, at.plus(first), at.plus(tip), at.plus(last)}
 		}
@@ -86,47 +85,47 @@ func corner(a, b piece) []point {
 	return []point{at, at.plus(first), at.plus(last)}
 }
 
-// end returns half a circle beyond the end of a line, nothing if ends are not
-// round: from side, turned from x to y, to the other side.
-func (s stroke) end(at, side point) []point {
-	if !s.round {
+// capPolygon returns the semicircle that caps a line end, or nil if caps are not round. It sweeps
+// clockwise from at+side to at-side.
+func (s stroke) capPolygon(at, side point) []point {
+	if !s.roundCaps {
 		return nil
 	}
-	pieces := max(2, math.Ceil(math.Pi/(2*math.Acos(1-min(1, flat/(s.width/2))))))
-	var area []point
-	for i := 0.; i <= pieces; i++ {
-		area = append(area, at.plus(side.turned(math.Pi*i/pieces)))
+	segments := max(2, math.Ceil(math.Pi/(2*math.Acos(1-min(1, flatness/(s.width/2))))))
+	var polygon []point
+	for i := 0.; i <= segments; i++ {
+		polygon = append(polygon, at.plus(side.rotate(math.Pi*i/segments)))
 	}
-	return area
+	return polygon
 }
 
-// dashed returns what a line's dashes cover of it.
-func (s stroke) dashed(l line) []line {
-	whole := 0.0
+// splitDashes splits l into one polyline per dash.
+func (s stroke) splitDashes(l polyline) []polyline {
+	patternLength := 0.0
 	for _, length := range s.dashes {
-		whole += length
+		patternLength += length
 	}
-	if whole <= 0 {
-		return []line{l}
+	if patternLength <= 0 {
+		return []polyline{l}
 	}
-	var parts []line
-	dash, left := 0, s.dashes[0] // the even ones are drawn
+	var parts []polyline
+	dash, left := 0, s.dashes[0] // even indexes are dashes and odd indexes are gaps
 	current := []point{l.points[0]}
 	next := func() {
 		if dash%2 == 0 {
-			parts = append(parts, line{points: current})
+			parts = append(parts, polyline{points: current})
 		}
 		dash++
 		left = s.dashes[dash%len(s.dashes)]
 	}
-	pieces := s.pieces(l)
-	for i, p := range pieces {
+	segments := s.segments(l)
+	for i, p := range segments {
 		for done := 0.0; done < p.length; {
 			by := min(left, p.length-done)
 			done, left = done+by, left-by
-			at := p.from.plus(p.way.times(done))
+			at := p.from.plus(p.direction.times(done))
 			current = append(current, at)
-			if left <= 0 && (i+1 < len(pieces) || done < p.length) {
+			if left <= 0 && (i+1 < len(segments) || done < p.length) {
 				next()
 				current = []point{at}
 			}
@@ -137,8 +136,8 @@ func (s stroke) dashed(l line) []line {
 	case !l.closed:
 		next()
 	case len(parts) == 0:
-		return []line{l}
-	default: // the last dash meets the first one
+		return []polyline{l}
+	default: // on a closed line, the last dash continues into the first
 		parts[0].points = append(current, parts[0].points[1:]...)
 	}
 	return parts

@@ -1,0 +1,154 @@
+package web
+
+import (
+	"bufio"
+	"compress/gzip"
+	"errors"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+
+	"raftplay/server/api"
+	"raftplay/server/session"
+)
+
+// maxBufferedBytes limits the total size of the request and response bodies in memory. Bodies of up
+// to smallBodyBytes are counted but never rejected.
+const (
+	maxBufferedBytes = 256 << 20
+	smallBodyBytes   = 64 << 10
+)
+
+// reserveRequestBody is middleware that reserves memory for the request body until the handler
+// returns.
+func (s *Server) reserveRequestBody(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		size := min(r.ContentLength, s.Hub.Limits.BodyBytes)
+		if size < 0 { // the length is unknown, so assume the maximum
+			size = s.Hub.Limits.BodyBytes
+		}
+		s.withBodyQuota(w, r, size, func() { next.ServeHTTP(w, r) })
+	})
+}
+
+// withBodyQuota reserves size bytes of the client's memory quota while do runs. If the quota is
+// exhausted, it responds with status 503 instead.
+func (s *Server) withBodyQuota(w http.ResponseWriter, r *http.Request, size int64, do func()) {
+	client := clientKey(r.Context())
+	if size <= smallBodyBytes {
+		s.bodyQuota.Add(client, size)
+	} else if s.bodyQuota.Acquire(client, size) != nil {
+		closeAfterResponse(w)
+		writeError(w, api.Errorf(api.Limit, "too many large transfers are in progress for your IP address: let them finish or try again in a minute"))
+		return
+	}
+	defer s.bodyQuota.Add(client, -size)
+	do()
+}
+
+// responseBuffer holds a potentially large response body. It is stored in pages, so growing it
+// never copies data.
+type responseBuffer struct {
+	pages   [][]byte
+	size    int
+	gzipped bool
+}
+
+// bufferPageBytes is the maximum size of a responseBuffer page. yieldAfterBytes is the amount of
+// output after which a job yields to other jobs.
+const (
+	bufferPageBytes = 64 << 10
+	yieldAfterBytes = 16 << 10
+)
+
+// Write appends text to the buffer. It never fails.
+func (l *responseBuffer) Write(text []byte) (int, error) {
+	l.size += len(text)
+	for rest := text; len(rest) > 0; {
+		if last := len(l.pages) - 1; last < 0 || len(l.pages[last]) == cap(l.pages[last]) {
+			l.pages = append(l.pages, make([]byte, 0, min(max(len(rest), 4<<10), bufferPageBytes)))
+		}
+		last := &l.pages[len(l.pages)-1]
+		n := min(len(rest), cap(*last)-len(*last))
+		*last, rest = append(*last, rest[:n]...), rest[n:]
+	}
+	return len(text), nil
+}
+
+// bufferResponse collects the output of write, compressed with gzip if the client accepts that.
+func bufferResponse(job *session.Job, r *http.Request, write func(io.Writer) error) (responseBuffer, error) {
+	resp := responseBuffer{gzipped: strings.Contains(r.Header.Get("Accept-Encoding"), "gzip")}
+	if !resp.gzipped {
+		err := writeYielding(&resp, job, write)
+		return resp, err
+	}
+	z := gzipWriters.Get().(*gzip.Writer)
+	defer gzipWriters.Put(z)
+	z.Reset(&resp)
+	err := errors.Join(writeYielding(z, job, write), z.Close())
+	return resp, err
+}
+
+// gzipWriters pools gzip writers, because each one uses more memory than a typical response.
+var gzipWriters = sync.Pool{New: func() any {
+	z, err := gzip.NewWriterLevel(nil, gzip.BestSpeed)
+	if err != nil {
+		panic(err) // unreachable, because the level is valid
+	}
+	return z
+}}
+
+// writeYielding calls write with a buffered writer that periodically yields the job's time slice.
+func writeYielding(to io.Writer, job *session.Job, write func(io.Writer) error) error {
+	w := bufio.NewWriterSize(yieldingWriter{to, job}, yieldAfterBytes)
+	return errors.Join(write(w), w.Flush())
+}
+
+// yieldingWriter yields its job's time slice after every yieldAfterBytes bytes of output.
+type yieldingWriter struct {
+	to  io.Writer
+	job *session.Job
+}
+
+func (p yieldingWriter) Write(text []byte) (int, error) {
+	for page := range slices.Chunk(text, yieldAfterBytes) {
+		if _, err := p.to.Write(page); err != nil {
+			return 0, err
+		}
+		p.job.Yield()
+	}
+	return len(text), nil
+}
+
+// rawBody is a response body that is already fully in memory.
+type rawBody []byte
+
+func (t rawBody) write(to io.Writer) error {
+	_, err := to.Write(t)
+	return err
+}
+
+// sendBuffered sends a buffered response and charges it to the client's memory quota until it is
+// sent. A client that stops reading therefore exhausts only its own quota.
+func (s *Server) sendBuffered(w http.ResponseWriter, r *http.Request, resp responseBuffer) {
+	contentType, disposition := w.Header().Get("Content-Type"), w.Header().Get("Content-Disposition")
+	w.Header().Del("Content-Disposition")
+	s.withBodyQuota(w, r, int64(resp.size), func() {
+		h := w.Header()
+		h.Set("Content-Type", contentType)
+		h.Set("Vary", "Accept-Encoding")
+		if disposition != "" {
+			h.Set("Content-Disposition", disposition)
+		}
+		if resp.gzipped {
+			h.Set("Content-Encoding", "gzip")
+		}
+		for _, page := range resp.pages {
+			if _, err := w.Write(page); err != nil {
+				return // the client disconnected
+			}
+		}
+	})
+}

@@ -1,0 +1,115 @@
+package web
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"sync"
+
+	"raftplay/scenarios"
+	"raftplay/server/api"
+	"raftplay/server/budget"
+	"raftplay/server/session"
+)
+
+// catalogEntry is the summary of one scenario in the response to GET /api/scenarios.
+type catalogEntry struct {
+	Name        string   `json:"name"`
+	Title       string   `json:"title"`
+	Description string   `json:"about"`
+	Tags        []string `json:"tags"`
+	Nodes       int      `json:"nodes"`
+	Profile     string   `json:"profile"`
+	Sections    []string `json:"sections"`
+
+	Markdown api.MarkdownTrees `json:"markdown,omitempty"` // Markdown holds the parsed form of the description.
+
+	EventNames []string `json:"happens"` // names of the event kinds and notes that occur in the run
+
+	Questions    int `json:"questions,omitempty"` // number of questions in the scenario
+	Difficulty   int `json:"grade,omitempty"`     // difficulty of the challenge, from 1 to 4
+	LessonNumber int `json:"path,omitempty"`      // position in the lesson sequence, starting at 1
+
+	Local      bool `json:"own,omitempty"`      // true for a scenario loaded from a local file
+	ErrorCount int  `json:"mistakes,omitempty"` // number of errors that prevent the scenario from loading
+}
+
+func (s *Server) listScenarios(w http.ResponseWriter, r *http.Request) {
+	if s.LocalScenarios == nil {
+		s.libraryCatalog().ServeHTTP(w, r)
+		return
+	}
+	s.serveFromJob(w, r, func(context.Context, *session.Job) (*asset, error) {
+		all, _ := s.LocalScenarios.All()
+		entries := s.localCatalog.entriesFor(all, s.Hub.Limits.Events)
+		if !s.NoLibrary {
+			entries = slices.Concat(entries, builtinCatalog())
+		}
+		return jsonAsset(entries, nil)
+	})
+}
+
+// builtinCatalog returns the cached catalog entries of the built-in scenarios.
+var builtinCatalog = sync.OnceValue(func() []catalogEntry {
+	var entries []catalogEntry
+	for _, name := range scenarios.List() {
+		loaded, err := scenarios.Load(name)
+		if err != nil {
+			panic(err) // built-in scenarios are embedded in the binary and covered by tests
+		}
+		entries = append(entries, newCatalogEntry(loaded, scenarios.MaxEvents))
+	}
+	return entries
+})
+
+// newCatalogEntry summarizes a scenario. It plays at most maxEvents events to collect the event
+// names.
+func newCatalogEntry(loaded *scenarios.Scenario, maxEvents int) catalogEntry {
+	scenario := api.ScenarioOf(loaded)
+	entry := catalogEntry{Name: scenario.Name, Title: scenario.Title, Description: scenario.About, Tags: scenario.Tags, Nodes: scenario.Nodes,
+		Profile: scenario.Profile, Sections: []string{}, EventNames: collectEventNames(loaded, maxEvents), LessonNumber: scenario.Path}
+	if tree, found := scenario.Markdown[scenario.About]; found {
+		entry.Markdown = api.MarkdownTrees{scenario.About: tree}
+	}
+	for _, section := range scenario.Sections {
+		entry.Sections = append(entry.Sections, section.Title)
+		for _, step := range section.Steps {
+			if step.Question != nil {
+				entry.Questions++
+			}
+		}
+	}
+	if scenario.Challenge != nil {
+		entry.Difficulty = scenario.Challenge.Grade
+	}
+	return entry
+}
+
+// collectEventNames plays s and returns the names of its event kinds and notes in order of first
+// occurrence. It stops at a failing step or after maxEvents events.
+func collectEventNames(s *scenarios.Scenario, maxEvents int) []string {
+	names := []string{}
+	player, err := s.NewPlayer()
+	if err != nil {
+		return names
+	}
+	cost := budget.New(player.Run().Journal(), maxEvents)
+	player.Continue = cost.HasRemaining
+	for err == nil && cost.HasRemaining() && !player.Done() {
+		_, err = player.Step()
+	}
+	add := func(name string) {
+		if !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	journal := player.Run().Journal()
+	for seq := 1; seq <= journal.Len(); seq++ {
+		e := journal.Event(seq)
+		add(e.Kind.String())
+		for n := range e.Notes.All() {
+			add(n.Code.Kind().Name)
+		}
+	}
+	return names
+}

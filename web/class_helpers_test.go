@@ -1,0 +1,203 @@
+package web
+
+import (
+	"encoding/json"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gorilla/websocket"
+
+	"raftplay/server/api"
+	"raftplay/server/class"
+)
+
+// createClass creates a class from the given JSON body.
+func (s *testServer) createClass(body string) classKeys {
+	s.t.Helper()
+	var keys classKeys
+	s.mustDecode(http.MethodPost, "/api/classes", "", body, http.StatusCreated, &keys)
+	return keys
+}
+
+// joinClassAs joins a class as a student with the given name.
+func (s *testServer) joinClassAs(code, name string) class.JoinResult {
+	s.t.Helper()
+	var joined class.JoinResult
+	s.mustDecode(http.MethodPost, "/api/classes/"+code+"/people", "", map[string]string{"name": name}, http.StatusCreated, &joined)
+	return joined
+}
+
+// mustDecode sends a request, checks the response status and decodes the JSON response into resp.
+func (s *testServer) mustDecode(method, path, key string, body any, status int, resp any) {
+	s.t.Helper()
+	got, text := s.request(method, path, key, body)
+	if got != status {
+		s.t.Fatalf("%s %s: status %d, %s", method, path, got, text)
+	}
+	if err := json.Unmarshal([]byte(text), resp); err != nil {
+		s.t.Fatalf("%s %s: %v: %s", method, path, err, text)
+	}
+}
+
+// decodedClassFrame holds the fields of any frame that the server sends on a class connection.
+type decodedClassFrame struct {
+	frame
+	Class      string          `json:"class"`
+	Title      string          `json:"title"`
+	May        string          `json:"may"`
+	Door       string          `json:"door"`
+	Locked     bool            `json:"locked"`
+	People     json.RawMessage `json:"people"`
+	Here       int             `json:"here"`
+	Challenges []string        `json:"challenges"`
+	Me         *struct {
+		Who     int
+		Name    string
+		Hand    bool
+		Waits   bool
+		Own     *class.RunRef
+		HandIns []class.Verdict
+	} `json:"me"`
+	Question json.RawMessage `json:"question"` // an object in a class frame, or the question ID in a done frame
+	Session  string          `json:"session"`
+	At       *int            `json:"at"`
+	By       string          `json:"by"`
+	Shows    string          `json:"shows"`
+	Scenario json.RawMessage `json:"scenario"`
+	Gone     []int           `json:"gone"`
+	Solved   bool            `json:"solved"`
+	Stars    int             `json:"stars"`
+}
+
+// decodedQuestion is the current question of a class frame.
+type decodedQuestion struct {
+	ID       int
+	Find     string
+	Choices  []api.Choice
+	Answered int
+	Mine     *int
+	Shown    bool
+	Counts   map[int]int
+	Right    *int
+}
+
+func (f decodedClassFrame) question() (q decodedQuestion) {
+	_ = json.Unmarshal(f.Question, &q)
+	return q
+}
+
+// decodedStudent is one entry of the teacher's people frame.
+type decodedStudent struct {
+	Who     int
+	Name    string
+	Here    bool
+	Hand    bool
+	Waits   bool
+	Where   string
+	Session string
+	Look    *api.Look
+	Says    string
+	Answer  *int
+	HandIns []class.Verdict
+}
+
+// classClient is a WebSocket client for a class that records the latest state that it received.
+type classClient struct {
+	*websocket.Conn
+	t             testing.TB
+	class         decodedClassFrame
+	stage         decodedClassFrame
+	students      map[int]decodedStudent
+	lastRequestID int64
+	lastFrame     map[string]string // latest raw frame of each kind
+}
+
+// connectToClass connects to a class with key and waits for the first class frame.
+func (s *testServer) connectToClass(code, key string) *classClient {
+	s.t.Helper()
+	m := &classClient{Conn: s.dialAt("/api/classes/" + code + "/live"), t: s.t, students: map[int]decodedStudent{}, lastFrame: map[string]string{}}
+	m.write(map[string]any{"do": "hello", "v": 1, "key": key})
+	m.readUntil(func() bool { return m.class.Is != "" })
+	return m
+}
+
+func (m *classClient) write(frame any) {
+	m.t.Helper()
+	if err := m.WriteJSON(frame); err != nil {
+		m.t.Fatal(err)
+	}
+}
+
+// read reads the next frame and updates the client's state.
+func (m *classClient) read() decodedClassFrame {
+	m.t.Helper()
+	setReadTimeout(m.Conn)
+	_, text, err := m.ReadMessage()
+	if err != nil {
+		m.t.Fatalf("reading frame: %v", err)
+	}
+	var f decodedClassFrame
+	if err := json.Unmarshal(text, &f); err != nil {
+		m.t.Fatalf("%v: %s", err, text)
+	}
+	m.lastFrame[f.Is] = string(text)
+	switch f.Is {
+	case "class":
+		m.class = f
+	case "stage":
+		m.stage = f
+	case "people":
+		var people []decodedStudent
+		if err := json.Unmarshal(f.People, &people); err != nil {
+			m.t.Fatalf("%v: %s", err, text)
+		}
+		for _, p := range people {
+			m.students[p.Who] = p
+		}
+		for _, client := range f.Gone {
+			delete(m.students, client)
+		}
+	}
+	return f
+}
+
+// readUntil reads frames until cond returns true.
+func (m *classClient) readUntil(cond func() bool) {
+	m.t.Helper()
+	for !cond() {
+		m.read()
+	}
+}
+
+// call sends a request and returns its done or rejected frame.
+func (m *classClient) call(request string) decodedClassFrame {
+	m.t.Helper()
+	m.lastRequestID++
+	text := strings.Replace(request, "{", `{"id":`+itoa(int(m.lastRequestID))+`,`, 1)
+	if err := m.WriteMessage(websocket.TextMessage, []byte(text)); err != nil {
+		m.t.Fatal(err)
+	}
+	for {
+		if f := m.read(); slices.Contains([]string{"done", "rejected"}, f.Is) && f.ID == m.lastRequestID {
+			return f
+		}
+	}
+}
+
+// mustCall is like call but fails the test if the request is rejected.
+func (m *classClient) mustCall(request string) decodedClassFrame {
+	m.t.Helper()
+	f := m.call(request)
+	if f.Is != "done" {
+		m.t.Fatalf("%s: %s (%s)", request, f.Why, f.Code)
+	}
+	return f
+}
+
+// waitClosed reads until the connection closes and returns the goodbye message and the close code.
+func (m *classClient) waitClosed() (why string, code int) {
+	m.t.Helper()
+	return (&sessionClient{Conn: m.Conn, t: m.t}).waitClosed()
+}

@@ -1,0 +1,49 @@
+package web
+
+import (
+	"encoding/json"
+	"net/http"
+	"regexp"
+	"testing"
+
+	"raftplay/server/replay"
+)
+
+// exportHandout exports a session as HTML and returns the run embedded in the file.
+func (s *testServer) exportHandout(keys sessionKeys, query string) (embedded replay.Replay) {
+	s.t.Helper()
+	status, text := s.request(http.MethodGet, "/api/sessions/"+keys.Session+"/export?format=html"+query, keys.ViewKey, nil)
+	found := regexp.MustCompile(`<script type="application/json" id="run">(.*)</script>`).FindStringSubmatch(text)
+	if status != http.StatusOK || found == nil {
+		s.t.Fatalf("%s: status %d, %.300s", query, status, text)
+	}
+	if err := json.Unmarshal([]byte(found[1]), &embedded); err != nil {
+		s.t.Fatal(err)
+	}
+	return embedded
+}
+
+// A handout contains the requested branch and opens at the requested event, or at the start by
+// default.
+func TestHandoutContainsRequestedBranch(t *testing.T) {
+	s := newTestServer(t, nil)
+	keys, p := s.startForkedSession()
+	for branch := 1; branch <= 2; branch++ {
+		query := map[int]string{1: "", 2: "&branch=2&cursor=7"}[branch]
+		embedded := s.exportHandout(keys, query)
+		if want := map[int]int{1: 0, 2: 7}[branch]; embedded.Cursor != want || embedded.Events.Len() != len(p.journal[branch]) {
+			t.Errorf("%q: opens at event %d of %d, want %d of %d", query, embedded.Cursor, embedded.Events.Len(), want, len(p.journal[branch]))
+		}
+	}
+}
+
+// The handout of a lesson includes the lesson's questions.
+func TestHandoutIncludesQuestions(t *testing.T) {
+	s := newTestServer(t, nil)
+	keys := s.start(`{"scenario":"first-election"}`)
+	p := s.open(keys.Session, keys.Key, nil)
+	p.requireDone(p.call(map[string]any{"do": "script", "branch": 1, "to": "end"}))
+	if embedded := s.exportHandout(keys, ""); len(embedded.Questions) != 4 || embedded.Scenario == nil {
+		t.Errorf("got questions %+v, want 4", embedded.Questions)
+	}
+}

@@ -1,0 +1,50 @@
+package web
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"raftplay/server/class"
+	"raftplay/server/session"
+)
+
+// jobTimeout is the deadline for a request's job, including the time that it waits in the
+// scheduler.
+const jobTimeout = 20 * time.Second
+
+// runJob runs CPU-intensive work for the request's client under the fair-share scheduler.
+func (s *Server) runJob(ctx context.Context, do func(context.Context, *session.Job) error) error {
+	ctx, cancel := context.WithTimeout(ctx, jobTimeout)
+	defer cancel()
+	return s.Hub.RunJob(ctx, clientKey(ctx), func(w *session.Job) error {
+		if c, ok := ctx.Value(classKey{}).(*class.Class); ok {
+			w.SetClass(c.Code)
+		}
+		return do(ctx, w)
+	})
+}
+
+// runSessionJob is like runJob, but also passes do the session named in the URL and the request's
+// key.
+func (s *Server) runSessionJob(r *http.Request, do func(job *session.Job, sess *session.Session, key string) error) error {
+	return s.withSession(r, func(sess *session.Session, key string) error {
+		return s.runJob(r.Context(), func(_ context.Context, job *session.Job) error { return do(job, sess, key) })
+	})
+}
+
+// serveFromJob builds and compresses a response as a scheduled job, and then sends it.
+func (s *Server) serveFromJob(w http.ResponseWriter, r *http.Request, build func(context.Context, *session.Job) (*asset, error)) {
+	var result *asset
+	err := s.runJob(r.Context(), func(ctx context.Context, job *session.Job) (err error) {
+		if result, err = build(ctx, job); err == nil {
+			result.gzipBody() // compress now, so that the CPU time is charged to the job
+		}
+		return err
+	})
+	if err != nil {
+		writeError(w, err)
+		return
+	}
+	result.ServeHTTP(w, r)
+}

@@ -1,0 +1,325 @@
+package web
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"net"
+	"net/http"
+	"net/netip"
+	"os"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"raftplay/server/api"
+	"raftplay/server/fairshare"
+)
+
+// This file implements admission control for HTTP connections. Each connection in the HTTP server
+// costs one or two goroutines and 30 KB of memory, so a flood of them slows down garbage collection
+// for all clients. New connections therefore wait in a per-IP queue, where they cost only a file
+// descriptor and the buffered header of their first request.
+
+// These constants limit the HTTP connections of one client IP. WebSocket connections are not
+// counted.
+const (
+	maxConnsPerIP          = 1024
+	maxKeepAliveConnsPerIP = maxConnsPerIP / 2 // Connections beyond this number close after one response, so idle connections cannot fill all slots.
+	admissionsPerSecond    = 1000              // rate at which queued connections are admitted
+	admissionTimeout       = 30 * time.Second  // maximum time that a connection waits for a slot
+)
+
+// MaxHeaderBytes and ReadHeaderTimeout limit the size of a request's header and the time allowed to
+// send it. Use them for the [http.Server] fields of the same names.
+const (
+	MaxHeaderBytes    = 16 << 10
+	ReadHeaderTimeout = 10 * time.Second
+)
+
+// WrapListener returns a listener that admits the connections of inner fairly among client IPs. The
+// HTTP server that uses it must set [ConnContext].
+func (s *Server) WrapListener(inner net.Listener) net.Listener {
+	return s.newAdmissionListener(inner, maxOpenFiles()-reservedFiles)
+}
+
+// reservedFiles is the number of file descriptors set aside for uses other than client connections.
+const reservedFiles = 512
+
+// newAdmissionListener returns a listener that tries to keep the number of open connections at or
+// below maxFiles.
+func (s *Server) newAdmissionListener(inner net.Listener, maxFiles int) *admissionListener {
+	l := &admissionListener{Listener: inner, behindProxy: s.BehindProxy, maxFiles: maxFiles, webSocketQuota: s.webSocketQuota, connQuota: fairshare.NewQuota(maxConcurrentRequests),
+		queue: fairshare.NewAdmissionQueue(maxConnsPerIP, admissionsPerSecond, admissionTimeout), excess: make(chan excessConn, min(max(maxFiles, 0), maxExcessConns)), admitted: make(chan *trackedConn), acceptErrors: make(chan error)}
+	l.ctx, l.cancel = context.WithCancel(context.Background())
+	go l.acceptLoop()
+	go l.rejectLoop()
+	return l
+}
+
+// admissionListener is a net.Listener that queues new connections per client IP.
+type admissionListener struct {
+	net.Listener
+	behindProxy    bool
+	maxFiles       int
+	webSocketQuota *fairshare.Quota
+	openConns      atomic.Int64     // number of open connections, excluding WebSockets
+	connQuota      *fairshare.Quota // queued and admitted connections per client IP
+	queue          *fairshare.AdmissionQueue
+	excess         chan excessConn // over-quota connections that await rejection, oldest first
+	admitted       chan *trackedConn
+	acceptErrors   chan error
+	ctx            context.Context
+	cancel         func()
+}
+
+// Accept waits for the next admitted connection.
+func (l *admissionListener) Accept() (net.Conn, error) {
+	select {
+	case g := <-l.admitted:
+		return g, nil
+	case err := <-l.acceptErrors:
+		return nil, err
+	case <-l.ctx.Done():
+		return nil, net.ErrClosed
+	}
+}
+
+// Close stops accepting connections. Queued connections are closed when they reach the front of
+// their queue.
+func (l *admissionListener) Close() error {
+	l.cancel()
+	return l.Listener.Close()
+}
+
+// acceptLoop accepts connections as fast as they arrive, because all clients share the kernel's
+// accept backlog.
+func (l *admissionListener) acceptLoop() {
+	for {
+		conn, err := l.Listener.Accept()
+		if err == nil {
+			l.reserveFile()
+			go l.enqueue(&trackedConn{Conn: conn, listener: l, releaseSlot: func() {}})
+			continue
+		}
+		select {
+		case l.acceptErrors <- err: // the HTTP server backs off before it calls Accept again
+		case <-l.ctx.Done():
+			return
+		}
+	}
+}
+
+// enqueue waits for the first request header on g and then queues g for admission. Waiting first
+// means that the speculative connections of browsers take no slots.
+//
+// Behind a proxy, the client IP comes from that header. The proxy may later reuse the connection
+// for other clients, but it opened the connection because of this client's load.
+func (l *admissionListener) enqueue(g *trackedConn) {
+	switch {
+	case !l.behindProxy && !g.chargeTo(lastAddress(g.RemoteAddr().String())):
+		l.deferRejection(g)
+	case g.bufferHeader() != nil:
+		g.Close()
+	case l.behindProxy && !g.chargeTo(parseForwardedFor(g.header)):
+		l.deferRejection(g)
+	default:
+		l.queue.Enqueue(g.client, g)
+	}
+}
+
+// excessConn is a connection over its client's quota. Its rejection is delayed, because a client
+// that is rejected at once can retry thousands of times per second. It is rejected early if file
+// descriptors run short.
+type excessConn struct {
+	*trackedConn
+	deadline time.Time
+}
+
+// maxExcessConns is the capacity of the rejection queue. It equals the number of ports of one IP
+// address.
+const maxExcessConns = 1 << 16
+
+// deferRejection queues g for a delayed rejection. It discards the data received so far to free
+// both process and kernel memory.
+func (l *admissionListener) deferRejection(g *trackedConn) {
+	g.header = nil
+	if tcp, ok := g.Conn.(*net.TCPConn); ok {
+		_ = tcp.SetReadBuffer(1) // the kernel rounds this up to its minimum size
+	}
+	_ = g.SetReadDeadline(time.Now().Add(time.Millisecond)) // drain only the data that has already arrived
+	if _, err := io.CopyN(io.Discard, g, 2*smallBodyBytes); err != nil && !errors.Is(err, os.ErrDeadlineExceeded) {
+		g.Close()
+		return
+	}
+	select {
+	case l.excess <- excessConn{g, time.Now().Add(maxHTTPDelay)}:
+	default:
+		g.Reject()
+	}
+}
+
+// reserveFile counts a new connection and, if file descriptors are short, rejects the oldest excess
+// connection.
+func (l *admissionListener) reserveFile() {
+	if live, _ := l.webSocketQuota.Used(""); int(live+l.openConns.Add(1)) <= l.maxFiles {
+		return
+	}
+	select {
+	case oldest := <-l.excess:
+		oldest.Reject()
+	default:
+	}
+}
+
+// rejectLoop rejects each excess connection at its deadline, no faster than the admission rate.
+// Once the listener is closed, it rejects the remaining connections immediately.
+func (l *admissionListener) rejectLoop() {
+	for l.ctx.Err() == nil || len(l.excess) > 0 {
+		select {
+		case oldest := <-l.excess:
+			select {
+			case <-time.After(max(time.Until(oldest.deadline), time.Second/admissionsPerSecond)):
+			case <-l.ctx.Done():
+			}
+			oldest.Reject()
+		case <-l.ctx.Done():
+		}
+	}
+}
+
+// trackedConn is an HTTP connection that an admissionListener accounts for until it is closed or
+// upgraded to a WebSocket.
+type trackedConn struct {
+	net.Conn
+	listener  *admissionListener
+	client    string
+	header    []byte // buffered request header that the HTTP server has not read yet
+	keepAlive bool   // whether the connection may stay open after its first response
+
+	charged     bool   // whether the connection is charged to its client's quota
+	releaseSlot func() // releaseSlot frees the connection's admission slot.
+	releaseOnce sync.Once
+}
+
+// chargeTo charges the connection to the client at address and reports whether that client's quota
+// allows it.
+func (g *trackedConn) chargeTo(address netip.Addr) bool {
+	g.client = clientKeyForIP(address)
+	g.charged = g.listener.connQuota.Acquire(g.client, 1) == nil
+	return g.charged
+}
+
+// bufferHeader reads up to the first empty line or about MaxHeaderBytes bytes. It leaves validating
+// the header to the HTTP server.
+func (g *trackedConn) bufferHeader() error {
+	_ = g.SetReadDeadline(time.Now().Add(ReadHeaderTimeout)) // if this fails, so does the next read
+	for len(g.header) < MaxHeaderBytes {
+		had := len(g.header)
+		g.header = slices.Grow(g.header, 256)
+		n, err := g.Conn.Read(g.header[had:cap(g.header)])
+		if err != nil {
+			return err
+		}
+		g.header = g.header[:had+n]
+		if tail := g.header[max(0, had-2):]; bytes.Contains(tail, []byte("\n\r\n")) || bytes.Contains(tail, []byte("\n\n")) {
+			break
+		}
+	}
+	return g.SetReadDeadline(time.Time{})
+}
+
+// Admit hands the connection to the HTTP server. The client now has active admitted connections,
+// and releaseSlot frees this connection's slot.
+func (g *trackedConn) Admit(active int, releaseSlot func()) {
+	g.keepAlive, g.releaseSlot = active <= maxKeepAliveConnsPerIP, releaseSlot
+	select {
+	case g.listener.admitted <- g:
+	case <-g.listener.ctx.Done():
+		g.Close()
+	}
+}
+
+// Reject sends a 503 response and closes the connection.
+func (g *trackedConn) Reject() {
+	_ = g.SetWriteDeadline(time.Now().Add(lingerTimeout)) // the short response fits in the send buffer
+	_, _ = g.Write(overloadResponse())                    // a write error only means that the client disconnected
+	g.Close()
+}
+
+// overloadResponse returns the raw HTTP response for a connection that the listener rejects.
+var overloadResponse = sync.OnceValue(func() []byte {
+	body := api.Encode(errorResponse{errorDetail{Code: api.Limit, Message: "too many concurrent requests from your IP address: wait for some to finish"}})
+	resp := http.Response{StatusCode: statusByCode[api.Limit], ProtoMajor: 1, ProtoMinor: 1, Close: true,
+		Header: http.Header{"Content-Type": {"application/json"}}, ContentLength: int64(len(body)), Body: io.NopCloser(bytes.NewReader(body))}
+	setCommonHeaders(resp.Header)
+	var buf bytes.Buffer
+	_ = resp.Write(&buf) // writing to a bytes.Buffer cannot fail
+	return buf.Bytes()
+})
+
+// Read returns the buffered header first and then reads from the connection.
+func (g *trackedConn) Read(to []byte) (int, error) {
+	if len(g.header) == 0 {
+		g.header = nil
+		return g.Conn.Read(to)
+	}
+	n := copy(to, g.header)
+	g.header = g.header[n:]
+	return n, nil
+}
+
+// CloseWrite half-closes the connection. The HTTP server calls it to ensure that a response is
+// delivered when part of the request is still unread.
+func (g *trackedConn) CloseWrite() error {
+	if tcp, ok := g.Conn.(*net.TCPConn); ok {
+		return tcp.CloseWrite()
+	}
+	return nil
+}
+
+// Close closes the connection and frees its slot and quota.
+func (g *trackedConn) Close() error { return g.release().Close() }
+
+// release frees the connection's slot and quota, and returns the underlying connection without
+// closing it.
+func (g *trackedConn) release() net.Conn {
+	g.releaseOnce.Do(func() {
+		g.releaseSlot()
+		g.listener.openConns.Add(-1)
+		if g.charged {
+			g.listener.connQuota.Add(g.client, -1)
+		}
+	})
+	return g.Conn
+}
+
+// connKey is the context key for the connection on which a request arrived.
+type connKey struct{}
+
+// ConnContext stores conn in ctx so that handlers can find connections from [Server.WrapListener].
+// Use it as [http.Server.ConnContext].
+func ConnContext(ctx context.Context, conn net.Conn) context.Context {
+	return context.WithValue(ctx, connKey{}, conn)
+}
+
+// limitKeepAlive is middleware that closes the connection after the response if the client already
+// has too many keep-alive connections.
+func limitKeepAlive(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if g, ok := r.Context().Value(connKey{}).(*trackedConn); ok && !g.keepAlive {
+			w.Header().Set("Connection", "close")
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+// releaseAdmissionSlot frees the admission slot of a long-polling request. Every open tab has one
+// such request, so a large class behind one IP address would otherwise use up all slots.
+func releaseAdmissionSlot(r *http.Request) {
+	if g, ok := r.Context().Value(connKey{}).(*trackedConn); ok {
+		g.releaseSlot()
+	}
+}

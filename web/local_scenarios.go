@@ -1,0 +1,144 @@
+package web
+
+import (
+	"context"
+	"net/http"
+	"strconv"
+	"sync"
+	"time"
+
+	"raftplay/raft/alias"
+	"raftplay/scenarios"
+	"raftplay/scenarios/watch"
+	"raftplay/server/api"
+	"raftplay/server/link"
+	"raftplay/server/replay"
+	"raftplay/server/session"
+)
+
+// localCatalogCache caches the catalog entries of local scenarios. An entry is rebuilt when its
+// file changes.
+type localCatalogCache struct {
+	mu         sync.Mutex
+	byScenario map[*watch.Scenario]catalogEntry
+}
+
+// entriesFor returns the catalog entries of the given scenarios in order, and drops the cached
+// entries of all others.
+func (o *localCatalogCache) entriesFor(all []*watch.Scenario, maxEvents int) []catalogEntry {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	byScenario := map[*watch.Scenario]catalogEntry{}
+	entries := make([]catalogEntry, len(all))
+	for i, local := range all {
+		entry, known := o.byScenario[local]
+		if !known {
+			entry = localCatalogEntry(local, maxEvents)
+		}
+		byScenario[local], entries[i] = entry, entry
+	}
+	o.byScenario = byScenario
+	return entries
+}
+
+func localCatalogEntry(local *watch.Scenario, maxEvents int) catalogEntry {
+	entry := catalogEntry{Name: local.Name, Title: local.File, Tags: []string{}, Sections: []string{}, EventNames: []string{}}
+	if local.Parsed != nil {
+		entry = newCatalogEntry(local.Parsed, maxEvents)
+	}
+	entry.Local, entry.ErrorCount = true, len(local.Errors)
+	return entry
+}
+
+// loadScenario returns the local or built-in scenario with the given name. Local scenarios take
+// precedence.
+func (s *Server) loadScenario(name string) (*scenarios.Scenario, error) {
+	if local := s.localScenario(name); local != nil {
+		if local.Parsed == nil {
+			return nil, local.Errors
+		}
+		return local.Parsed, nil
+	}
+	if b, known := s.library[alias.Scenarios.Resolve(name)]; known {
+		return b.parsed()
+	}
+	if _, err := scenarios.Source(name); err != nil {
+		return nil, api.Errorf(api.NotFound, "%v", err)
+	}
+	return scenarios.Load(name) // the name is an alias of a renamed scenario
+}
+
+// localScenario returns the local scenario with the given name, or nil if there is none.
+func (s *Server) localScenario(name string) *watch.Scenario {
+	if s.LocalScenarios == nil {
+		return nil
+	}
+	return s.LocalScenarios.Lookup(name)
+}
+
+// localScenariosResponse is the response to GET /api/shelf.
+type localScenariosResponse struct {
+	Revision  int                   `json:"edition"`
+	Scenarios []localScenarioStatus `json:"scenarios"`
+}
+
+type localScenarioStatus struct {
+	Name        string               `json:"name"`
+	File        string               `json:"file"`
+	ContentHash string               `json:"saved"` // hash of the file's content
+	Errors      []replay.SourceError `json:"mistakes"`
+}
+
+// longPollTimeout is how long GET /api/shelf waits for a change. It is shorter than the usual proxy
+// timeouts.
+const longPollTimeout = 25 * time.Second
+
+// listLocalScenarios responds with the local scenarios and their errors. With the query parameter
+// after, it first waits for a revision other than that one.
+func (s *Server) listLocalScenarios(w http.ResponseWriter, r *http.Request) {
+	if s.LocalScenarios == nil {
+		w.WriteHeader(http.StatusNoContent)
+		return
+	}
+	if after, err := strconv.Atoi(r.URL.Query().Get("after")); err == nil {
+		ctx, cancel := context.WithTimeout(r.Context(), longPollTimeout)
+		defer cancel()
+		releaseAdmissionSlot(r)
+		s.LocalScenarios.Wait(ctx, after)
+	}
+	s.serveFromJob(w, r, func(context.Context, *session.Job) (*asset, error) {
+		all, revision := s.LocalScenarios.All()
+		resp := localScenariosResponse{revision, []localScenarioStatus{}}
+		for _, local := range all {
+			status := localScenarioStatus{local.Name, local.File, newAsset("", []byte(local.Text)).etag, []replay.SourceError{}}
+			for _, m := range local.Errors {
+				status.Errors = append(status.Errors, replay.SourceError{Line: m.Line, Column: m.Column, Text: m.Text})
+			}
+			resp.Scenarios = append(resp.Scenarios, status)
+		}
+		return jsonAsset(resp, nil)
+	})
+}
+
+// omitLocalSource replaces the scenario source in r with the scenario's name if the source matches
+// a local file. It returns the file name, or "" if no file matches.
+func (s *Server) omitLocalSource(r *link.Run) (file string) {
+	if s.LocalScenarios == nil || r.Source == "" {
+		return ""
+	}
+	all, _ := s.LocalScenarios.All()
+	for _, local := range all {
+		if local.Parsed != nil && local.Text == r.Source {
+			r.Scenario, r.Source = local.Name, ""
+			return local.File
+		}
+	}
+	return ""
+}
+
+// restoreLocalSource restores the scenario source that omitLocalSource removed from r.
+func (s *Server) restoreLocalSource(r *link.Run) {
+	if local := s.localScenario(r.Scenario); local != nil && local.Parsed != nil {
+		r.Source = local.Text
+	}
+}

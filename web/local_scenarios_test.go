@@ -1,0 +1,144 @@
+package web
+
+import (
+	"log/slog"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftplay/scenarios/watch"
+)
+
+const localLesson = "title: Own\nsections:\n  - title: One\n    steps: [timeout: N-1, drain]\n  - title: Two\n    steps: [crash: N-2]\n"
+
+// addLocalScenarios writes files to a temporary directory, serves them as local scenarios and
+// returns the directory.
+func (s *testServer) addLocalScenarios(files map[string]string) (dir string) {
+	s.t.Helper()
+	dir = s.t.TempDir()
+	for name, text := range files {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
+			s.t.Fatal(err)
+		}
+	}
+	opened, err := watch.Open([]string{dir}, slog.New(slog.DiscardHandler))
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	s.t.Cleanup(opened.Close)
+	s.LocalScenarios = opened
+	return dir
+}
+
+// Local scenarios are listed before the built-in ones, or alone with NoLibrary, and can be played
+// like them.
+func TestLocalScenariosAppearInCatalog(t *testing.T) {
+	s := newTestServer(t, nil)
+	if status, _ := s.request(http.MethodGet, "/api/shelf", "", nil); status != http.StatusNoContent {
+		t.Errorf("without local scenarios, /api/shelf has status %d", status)
+	}
+	s.addLocalScenarios(map[string]string{"own.yaml": localLesson, "wrong.yaml": "title: T\nsteps: [dance]\n"})
+	var entries []catalogEntry
+	s.requestJSON(http.StatusOK, http.MethodGet, "/api/scenarios", "", nil, &entries)
+	if local, invalid := entries[0], entries[1]; len(entries) < 10 || !local.Local || local.Title != "Own" || len(local.EventNames) == 0 || invalid.Title != "wrong.yaml" || invalid.ErrorCount != 1 || entries[2].Local {
+		t.Errorf("the catalog begins with %+v", entries[:3])
+	}
+	s.NoLibrary = true
+	if s.requestJSON(http.StatusOK, http.MethodGet, "/api/scenarios", "", nil, &entries); len(entries) != 2 {
+		t.Errorf("with NoLibrary, the catalog has %d entries, want 2", len(entries))
+	}
+	if status, text := s.request(http.MethodGet, "/api/scenarios/wrong", "", nil); status != http.StatusUnprocessableEntity || !strings.Contains(text, `"file":"wrong.yaml","line":2,"column":9`) {
+		t.Errorf("invalid scenario: status %d, %s", status, text)
+	}
+	if status, text := s.request(http.MethodGet, "/api/scenarios/own/run", "", nil); status != http.StatusOK || !strings.Contains(text, `"title":"Own"`) {
+		t.Errorf("playing the local scenario: status %d, %.200s", status, text)
+	}
+}
+
+// A long poll on /api/shelf returns the new revision when a file is saved.
+func TestLongPollReportsSavedFile(t *testing.T) {
+	s := newTestServer(t, nil)
+	dir := s.addLocalScenarios(map[string]string{"own.yaml": localLesson})
+	var before, after localScenariosResponse
+	s.requestJSON(http.StatusOK, http.MethodGet, "/api/shelf", "", nil, &before)
+	if err := os.WriteFile(filepath.Join(dir, "own.yaml"), []byte("title: ["), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	s.requestJSON(http.StatusOK, http.MethodGet, "/api/shelf?after="+itoa(before.Revision), "", nil, &after)
+	if was, ok := before.Scenarios[0], after.Scenarios[0]; after.Revision == before.Revision || was.ContentHash == ok.ContentHash || len(ok.Errors) == 0 {
+		t.Errorf("before saving: %+v; after saving: %+v", before, after)
+	}
+}
+
+// A link to a run of a local scenario omits the scenario's source. Only a server that has the file
+// restores it.
+func TestLinkOmitsLocalScenarioSource(t *testing.T) {
+	withFile, withoutFile := newTestServer(t, nil), newTestServer(t, nil)
+	withFile.addLocalScenarios(map[string]string{"own.yaml": localLesson})
+	keys := withFile.start(`{"scenario":"own","section":1,"step":2}`)
+	shared := withFile.share(keys, keys.Key, 1, *keys.Cursor, false)
+	if shared.LocalFile != "own.yaml" {
+		t.Errorf("LocalFile is %q, want own.yaml", shared.LocalFile)
+	}
+	for site, title := range map[*testServer]string{withFile: "Own", withoutFile: ""} {
+		opened := site.start(`{"link":"` + shared.Link + `"}`)
+		got := ""
+		if scenario := site.open(opened.Session, opened.Key, nil).welcome.Scenario; scenario != nil {
+			got = scenario.Title
+		}
+		if got != title || *opened.Cursor != *keys.Cursor {
+			t.Errorf("the link opens at %d with title %q, want %q at %d", *opened.Cursor, got, title, *keys.Cursor)
+		}
+	}
+}
+
+const localChallenge = `title: Elect N-2
+steps: [timeout: N-1, drain]
+challenge: {difficulty: 1, goal: N-2 leads, conditions: [{description: N-2 leads, expect: {leaders: N-2}}],
+  allowed: {timeout: any, drain: any}, stars: [2, 3, 4], successMessage: A later term wins, solution: [timeout: N-2, drain]}
+`
+
+// A class can use local scenarios as its lesson and as assigned challenges.
+func TestClassCanUseLocalScenarios(t *testing.T) {
+	s := newTestServer(t, nil)
+	s.addLocalScenarios(map[string]string{"own.yaml": localLesson, "task.yaml": localChallenge})
+	keys := s.createClass(`{"title":"Week 5","scenario":"own","challenges":["task"]}`)
+	student := s.connectToClass(keys.Class, s.joinClassAs(keys.Class, "Lynx").Key)
+	var solution linkResponse
+	s.requestJSON(http.StatusOK, http.MethodGet, "/api/scenarios/task/solution", "", nil, &solution)
+	if f := student.mustCall(`{"do":"hand-in","challenge":"task","link":"` + solution.Link + `"}`); !f.Solved || f.Stars != 3 {
+		t.Errorf("%+v", f)
+	}
+}
+
+// A session can start partway through a scenario, with the script positioned at the requested step.
+func TestSessionCanStartAtScenarioStep(t *testing.T) {
+	s := newTestServer(t, nil)
+	s.addLocalScenarios(map[string]string{"own.yaml": localLesson})
+	for _, c := range []struct {
+		at            string
+		section, step int
+		done          bool
+	}{{`"section":1,"step":1`, 1, 1, false}, {`"section":2`, 2, 0, false}, {`"section":9,"step":9`, 2, 1, true}} {
+		keys := s.start(`{"scenario":"own",` + c.at + `}`)
+		p := s.open(keys.Session, keys.Key, nil)
+		if script := p.branches[1].Script; script == nil || script.Section != c.section || script.Step != c.step || script.Done != c.done {
+			t.Errorf("%s: the script is at %+v", c.at, script)
+		}
+	}
+}
+
+// The Swagger UI page allows its inline scripts by hash and loads nothing from other origins.
+func TestSwaggerUIHasStrictPolicy(t *testing.T) {
+	s := newTestServer(t, nil)
+	resp, err := s.http.Client().Get(s.http.URL + "/api/")
+	if err != nil {
+		t.Fatal(err)
+	}
+	resp.Body.Close()
+	if policy := resp.Header.Get("Content-Security-Policy"); resp.StatusCode != http.StatusOK || !strings.Contains(policy, "script-src 'self' 'sha256-") || strings.Contains(policy, "http") {
+		t.Errorf("status %d, %s", resp.StatusCode, policy)
+	}
+}

@@ -1,0 +1,229 @@
+package web
+
+import (
+	"fmt"
+	"log/slog"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"github.com/gorilla/websocket"
+)
+
+// Requests with an unknown Host or a foreign Origin are rejected, over both HTTP and WebSocket.
+func TestUnknownHostsAndOriginsAreRejected(t *testing.T) {
+	s := newTestServer(t, nil)
+	keys := s.start(`{}`)
+	at := strings.TrimPrefix(s.http.URL, "http://")
+	_, port, _ := strings.Cut(at, ":")
+	for _, c := range []struct {
+		host, origin string
+		allowed      bool
+	}{
+		{at, "", true},
+		{at, "http://" + at, true},
+		{"localhost:" + port, "http://localhost:" + port, true},
+		{"LOCALHOST:" + port, "", true},
+		{"[::1]:" + port, "http://[::1]:" + port, true},
+		{"raft.example.org", "https://raft.example.org", true},
+		{"raft.example.org:443", "https://raft.example.org", true},
+
+		{"evil.example:" + port, "http://evil.example:" + port, false}, // DNS rebinding, in which Origin matches Host
+		{"evil.example", "", false},
+		{at, "http://evil.example", false},
+		{at, "http://localhost:1", false}, // a different server on the same machine
+		{at, "null", false},
+		{at, "file://" + at, false},
+		{at, "http://" + at + ".evil.example", false},
+		{"localhost", "", false},
+		{"raft.example.org.evil.example", "", false},
+		{"127.0.0.1", "", false},
+		{"raft.example.org:8443", "https://raft.example.org:8443", false}, // a name configured without a port allows only ports 80 and 443
+	} {
+		header := []string{"Host", c.host}
+		upgrade := http.Header{"Host": {c.host}}
+		if c.origin != "" {
+			header = append(header, "Origin", c.origin)
+			upgrade.Set("Origin", c.origin)
+		}
+		for _, path := range []string{"/", "/healthz", "/metrics", "/api/vocabulary"} {
+			status, text := s.request(http.MethodGet, path, "", nil, header...)
+			if (status == http.StatusOK) != c.allowed {
+				t.Errorf("GET %s with Host %q and Origin %q: status %d, %.80s", path, c.host, c.origin, status, text)
+			}
+		}
+		if status, _ := s.request(http.MethodPost, "/api/sessions", "", `{}`, header...); (status == http.StatusCreated) != c.allowed {
+			t.Errorf("creating a session with Host %q and Origin %q: status %d", c.host, c.origin, status)
+		}
+		conn, _, err := websocket.DefaultDialer.Dial("ws://"+at+"/api/sessions/"+keys.Session+"/live", upgrade)
+		if (err == nil) != c.allowed {
+			t.Errorf("WebSocket with Host %q and Origin %q: %v", c.host, c.origin, err)
+		}
+		if err == nil {
+			conn.Close()
+		}
+	}
+}
+
+// An unknown Host gets status 421, and a foreign Origin gets status 403.
+func TestHostAndOriginRejectionsHaveDistinctStatuses(t *testing.T) {
+	s := newTestServer(t, nil)
+	for _, c := range []struct {
+		name, value string
+		status      int
+	}{{"Host", "evil.example", http.StatusMisdirectedRequest}, {"Origin", "http://evil.example", http.StatusForbidden}} {
+		if status, text := s.request(http.MethodGet, "/healthz", "", nil, c.name, c.value); status != c.status || !strings.Contains(text, `"code":"rights"`) {
+			t.Errorf("%s: status %d, %s", c.name, status, text)
+		}
+	}
+}
+
+// A name configured with a port is allowed only on that port, and a name without one on ports 80
+// and 443. Matching ignores case.
+func TestHostAllowlistMatchesPorts(t *testing.T) {
+	known := NewHosts(&net.TCPAddr{IP: net.IPv4(192, 0, 2, 1), Port: 8080}, []string{"Raft.example.org:8443", "Usual.example.org", "any.example.org:*", "2001:db8::1", "tls.example.org:443"})
+	for host, want := range map[string]bool{
+		"192.0.2.1:8080": true, "192.0.2.1": false, "localhost:8080": false,
+		"raft.example.org:8443": true, "RAFT.example.org:8443": true, "raft.example.org": false, "raft.example.org:80": false,
+		"usual.example.org": true, "usual.example.org:80": true, "usual.example.org:443": true, "usual.example.org:8080": false,
+		"any.example.org": true, "any.example.org:1": true, "[2001:db8::1]": true, "[2001:db8::1]:8080": false,
+		"tls.example.org": true, "tls.example.org:443": true, "tls.example.org:80": false,
+	} {
+		if known.allowsHost(host) != want {
+			t.Errorf("allowsHost(%q) = %t", host, !want)
+		}
+	}
+}
+
+// Every response, including errors, has the common security headers. Only HTML documents also have
+// the document policies.
+func TestResponsesHaveSecurityHeaders(t *testing.T) {
+	s := newTestServer(t, nil)
+	documentHeaders := map[string]string{"Referrer-Policy": "no-referrer", "Cross-Origin-Opener-Policy": "same-origin"}
+	for path, isDocument := range map[string]bool{"/": true, "/embed.html": true, "/nothing": false, "/api/vocabulary": false, "/api/nothing": false, "/healthz": false} {
+		resp, err := s.http.Client().Get(s.http.URL + path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		resp.Body.Close()
+		policy := resp.Header.Get("Content-Security-Policy")
+		for _, part := range []string{"default-src 'none'", "script-src 'self'", "style-src 'self'", "frame-ancestors 'none'",
+			"base-uri 'none'", "form-action 'none'", "connect-src 'self' ws://" + strings.TrimPrefix(s.http.URL, "http://")} {
+			if strings.Contains(policy, part) != isDocument {
+				t.Errorf("%s: policy %q has the wrong setting for %q", path, policy, part)
+			}
+		}
+		if strings.Contains(policy, "unsafe") {
+			t.Errorf("%s: unsafe policy %q", path, policy)
+		}
+		checkCommonHeaders(t, path, resp.Header)
+		for name, want := range documentHeaders {
+			if got := resp.Header.Get(name); (got == want) != isDocument || !isDocument && got != "" {
+				t.Errorf("%s: %s is %q", path, name, got)
+			}
+		}
+	}
+}
+
+// checkCommonHeaders checks the headers that every response must have.
+func checkCommonHeaders(t *testing.T, label string, h http.Header) {
+	t.Helper()
+	for name, want := range map[string]string{"X-Content-Type-Options": "nosniff", "Cross-Origin-Resource-Policy": "same-origin", "Cache-Control": "no-cache"} {
+		if got := h.Get(name); got != want {
+			t.Errorf("%s: %s is %q", label, name, got)
+		}
+	}
+}
+
+// Error responses have the common security headers no matter which layer rejects the request.
+func TestErrorResponsesHaveSecurityHeaders(t *testing.T) {
+	s := newTestServer(t, nil)
+	s.Log = slog.New(slog.DiscardHandler)
+	s.router.Get("/breaks", func(http.ResponseWriter, *http.Request) { panic("test panic") })
+	for _, c := range []struct {
+		method, path, host, origin string
+		status                     int
+	}{
+		{"GET", "/", "evil.example", "", http.StatusMisdirectedRequest},
+		{"GET", "/", "", "http://evil.example", http.StatusForbidden},
+		{"GET", "/breaks", "", "", http.StatusInternalServerError},
+		{"DELETE", "/healthz", "", "", http.StatusMethodNotAllowed},
+		{"BREW", "/", "", "", http.StatusMethodNotAllowed},
+		{"GET", "/api/nothing", "", "", http.StatusNotFound},
+		{"GET", "/api/sessions/x/live", "", "", http.StatusBadRequest},
+		{"POST", "/api/play", "", "", http.StatusBadRequest},
+	} {
+		r := httptest.NewRequest(c.method, s.http.URL+c.path, nil)
+		r.RemoteAddr = "192.0.2.1:1"
+		r.Header.Set("Origin", c.origin)
+		if c.host != "" {
+			r.Host = c.host
+		}
+		resp := httptest.NewRecorder()
+		s.ServeHTTP(resp, r)
+		if resp.Code != c.status {
+			t.Errorf("%s %s: status %d", c.method, c.path, resp.Code)
+		}
+		checkCommonHeaders(t, fmt.Sprint(c.method, " ", c.path, ": ", c.status), resp.Result().Header)
+	}
+}
+
+// Any page may frame /embed, including cross-origin isolated pages and local files. Its other
+// security headers match those of the main page.
+func TestEmbedMayBeFramed(t *testing.T) {
+	s := newTestServer(t, nil)
+	get := func(path string) http.Header {
+		resp, err := s.http.Client().Get(s.http.URL + path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		resp.Body.Close()
+		if resp.StatusCode != http.StatusOK || resp.Header.Get("Content-Type") != "text/html; charset=utf-8" {
+			t.Errorf("%s: status %d, %q", path, resp.StatusCode, resp.Header.Get("Content-Type"))
+		}
+		return resp.Header
+	}
+	page, embed, file := get("/"), get("/embed"), get("/embed.html")
+	const policy, resource = "Content-Security-Policy", "Cross-Origin-Resource-Policy"
+	if want := strings.Replace(page.Get(policy), "; frame-ancestors 'none'", "", 1); embed.Get(policy) != want || want == page.Get(policy) {
+		t.Errorf("the policy is %q, want %q", embed.Get(policy), want)
+	}
+	if embed.Get(resource) != "cross-origin" || embed.Get("X-Frame-Options") != "" {
+		t.Errorf("%s is %q, X-Frame-Options %q", resource, embed.Get(resource), embed.Get("X-Frame-Options"))
+	}
+	if got := embed.Get("Cross-Origin-Embedder-Policy"); got != "require-corp" {
+		t.Errorf("Cross-Origin-Embedder-Policy is %q, so cross-origin isolated pages cannot frame /embed", got)
+	}
+	for _, name := range []string{"X-Content-Type-Options", "Referrer-Policy", "Cross-Origin-Opener-Policy", "Cache-Control"} {
+		if embed.Get(name) != page.Get(name) {
+			t.Errorf("%s is %q", name, embed.Get(name))
+		}
+	}
+	if file.Get(policy) != page.Get(policy) || file.Get(resource) != page.Get(resource) {
+		t.Error("/embed.html may be framed, but only /embed should be")
+	}
+}
+
+// Browsers omit port 80 from the Host header, for names as well as for IPv4 and IPv6 addresses.
+func TestHostMayOmitPort80(t *testing.T) {
+	for addr, hosts := range map[string][]string{
+		"127.0.0.1:80": {"127.0.0.1", "localhost", "[::1]", "localhost:80"},
+		"[::1]:80":     {"[::1]", "[::1]:80", "127.0.0.1"},
+	} {
+		at, err := net.ResolveTCPAddr("tcp", addr)
+		if err != nil {
+			t.Fatal(err)
+		}
+		known := NewHosts(at, nil)
+		for _, host := range hosts {
+			if !known.allowsHost(host) {
+				t.Errorf("a server at %s rejects host %q", addr, host)
+			}
+		}
+		if known.allowsHost("localhost:8080") || known.allowsHost("evil.example") {
+			t.Errorf("a server at %s allows an unknown host", addr)
+		}
+	}
+}

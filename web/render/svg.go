@@ -1,0 +1,75 @@
+// Package render draws a run as a sequence diagram for the export command. [SVG] runs the front
+// end's drawing code, so the image matches the browser's, and [PNG] rasterizes the result.
+//
+// Polygons and text are rasterized with golang.org/x/image. Strokes are converted to polygons in
+// this package, because the alternatives are either unmaintained (oksvg, rasterx, fogleman/gg) or
+// have large dependencies (tdewolff/canvas).
+package render
+
+import (
+	"raftplay/raft/check"
+	"raftplay/raft/export"
+	"raftplay/web/render/jsvm"
+)
+
+// Options controls the content and appearance of a diagram.
+type Options struct {
+	Theme   string `json:"theme,omitempty"`   // "light" (the default) or "dark"
+	Section int    `json:"section,omitempty"` // section to draw, starting at 1; 0 draws the whole run
+	Width   int    `json:"width,omitempty"`   // width in pixels, from 480 to 2400; 0 fits the nodes
+	Legend  bool   `json:"legend,omitempty"`
+	// Animate plays the run in a loop using only CSS, with pauses at key events. Viewers that
+	// disable animation see the complete diagram. [PNG] does not support animated diagrams.
+	Animate bool `json:"animate,omitempty"`
+	// AllHeartbeats draws every idle heartbeat round instead of collapsing them.
+	AllHeartbeats bool `json:"unfolded,omitempty"`
+}
+
+// drawRequest is the argument passed to the JavaScript drawing function.
+type drawRequest struct {
+	Options
+	Title      string      `json:"title,omitempty"`
+	Config     any         `json:"config,omitempty"`
+	Violations []violation `json:"violations,omitempty"`
+	Warnings   []warning   `json:"warnings,omitempty"`
+}
+
+// violation names an invariant and the event that violated it.
+type violation struct {
+	Invariant string `json:"invariant"`
+	Event     int    `json:"event"`
+}
+
+// warning names a lemma and the event that violated it.
+type warning struct {
+	Lemma string `json:"lemma"`
+	Event int    `json:"event"`
+}
+
+// drawSVG is the front end's function that draws a diagram as SVG.
+var drawSVG = jsvm.Function{
+	Module: "js/export/picture.js",
+	Call:   "(journal, options, { drawPicture }) => drawPicture(journal, options)",
+}
+
+// SVG draws a run, or one of its sections, as a standalone SVG document. It returns an error if the
+// theme or section is unknown, the width is out of range, or the run is too long to draw or
+// animate.
+func SVG(d export.Document, o Options) ([]byte, error) {
+	violations, warnings := checkRun(d)
+	var svg string
+	err := drawSVG.Invoke(d.Journal, drawRequest{o, d.Title, d.Config, violations, warnings}, &svg)
+	return []byte(svg), err
+}
+
+// checkRun returns the run's invariant violations and lemma warnings.
+func checkRun(d export.Document) (violations []violation, warnings []warning) {
+	checker := check.Journal(d.Journal)
+	for _, v := range checker.Violations() {
+		violations = append(violations, violation{v.Invariant.String(), v.Event})
+	}
+	for _, w := range checker.Warnings() {
+		warnings = append(warnings, warning{w.Lemma.String(), w.Event})
+	}
+	return violations, warnings
+}

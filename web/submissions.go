@@ -1,0 +1,68 @@
+package web
+
+import (
+	"net/http"
+	"time"
+
+	"github.com/go-chi/chi/v5"
+
+	"raftplay/server/api"
+	"raftplay/server/class"
+	"raftplay/server/link"
+	"raftplay/server/script"
+	"raftplay/server/session"
+)
+
+// gradeSubmission replays a submitted run and grades it against the server's own copy of the
+// challenge.
+func (s *Server) gradeSubmission(job *session.Job, challenge string, shared sharedRun) (h class.Submission, err error) {
+	scenario, err := s.loadScenario(challenge)
+	if err != nil {
+		return h, err
+	}
+	payload, err := s.resolvePayload(shared)
+	if err != nil {
+		return h, err
+	}
+	run, err := link.Unpack(payload)
+	if err != nil {
+		return h, api.Errorf(api.Impossible, "%v", err)
+	}
+	played, err := run.Play(job.Limits().Budget())
+	if err != nil {
+		return h, api.Errorf(api.Impossible, "%v", err)
+	}
+	attempt, err := script.Judge(scenario, played.Run)
+	if err != nil {
+		return h, err
+	}
+	if attempt == nil {
+		return h, api.Errorf(api.Impossible, "this run does not continue from the start of %q: open the challenge and submit the run that you make there", scenario.Title)
+	}
+	return class.Submission{Challenge: challenge, Link: payload, Time: time.Now().UTC().Truncate(time.Second),
+		Solved: attempt.SolvedAt > 0, Stars: attempt.Stars, Actions: attempt.ActionCount, Explanation: attempt.String()}, nil
+}
+
+// exportSubmissions responds with the submissions of a class as CSV.
+func (s *Server) exportSubmissions(w http.ResponseWriter, r *http.Request) {
+	var table []byte
+	err := s.withClassByKey(r.Context(), chi.URLParam(r, "code"), func(c *class.Class) (err error) {
+		table, err = c.SubmissionsCSV(bearerKey(r), baseURL(r)+"/#/r/")
+		return err
+	})
+	if err != nil {
+		writeError(w, err)
+		return
+	}
+	w.Header().Set("Content-Type", "text/csv; charset=utf-8")
+	w.Header().Set("Content-Disposition", `attachment; filename="hand-ins.csv"`)
+	_, _ = w.Write(table) // a write error only means that the client disconnected
+}
+
+// baseURL returns the scheme and host that the client used to reach the server.
+func baseURL(r *http.Request) string {
+	if r.TLS != nil || r.Header.Get("X-Forwarded-Proto") == "https" {
+		return "https://" + r.Host
+	}
+	return "http://" + r.Host
+}

@@ -1,0 +1,213 @@
+package web
+
+import (
+	"context"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/gorilla/websocket"
+
+	"raftplay/server/api"
+)
+
+// pipeListener is an in-memory network for tests in simulated time. Writes block until the peer
+// reads, so a test controls exactly how slow a reader is.
+type pipeListener struct {
+	incoming chan net.Conn
+	closed   chan struct{}
+	close    func()
+}
+
+func newPipeListener() pipeListener {
+	closed := make(chan struct{})
+	return pipeListener{make(chan net.Conn), closed, sync.OnceFunc(func() { close(closed) })}
+}
+
+func (p pipeListener) Accept() (net.Conn, error) {
+	select {
+	case conn := <-p.incoming:
+		return conn, nil
+	case <-p.closed:
+		return nil, net.ErrClosed
+	}
+}
+
+func (p pipeListener) Close() error { p.close(); return nil }
+
+func (pipeListener) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 80} }
+
+func (p pipeListener) dial(context.Context, string, string) (net.Conn, error) {
+	clientEnd, there := net.Pipe()
+	p.incoming <- there
+	return clientEnd, nil
+}
+
+// inSimulatedTime runs test against a server inside a synctest bubble, where time advances only
+// when all goroutines are blocked.
+func inSimulatedTime(t *testing.T, limit func(*api.Limits), test func(*testing.T, *testServer)) {
+	t.Helper()
+	synctest.Test(t, func(t *testing.T) {
+		t.Cleanup(func() { time.Sleep(time.Second) }) // let the precompression goroutine finish its last sleep
+		p := newPipeListener()
+		s := newTestServerOn(t, &httptest.Server{Listener: p, Config: &http.Server{}}, limit)
+		s.http.Client().Transport.(*http.Transport).DialContext = p.dial
+		test(t, s)
+	})
+}
+
+// A client may take up to half of the write timeout to read a frame. A slower client is told to
+// reconnect, and one that exceeds the full timeout is dropped without a close code.
+func TestSlowReadsCloseConnectionByWriteTimeout(t *testing.T) {
+	const wait = 10 * time.Second
+	for _, c := range []struct {
+		delay time.Duration
+		code  int // expected close code, or 0 if the connection stays open
+	}{
+		{wait / 2, 0},
+		{wait/2 + 1, api.CloseSlow},
+		{wait - 1, api.CloseSlow},
+		{wait + 1, websocket.CloseAbnormalClosure},
+	} {
+		inSimulatedTime(t, func(l *api.Limits) { l.WriteWait, l.PingEvery = wait, time.Hour }, func(t *testing.T, s *testServer) {
+			keys := s.start(`{}`)
+			p := s.open(keys.Session, keys.Key, nil)
+			time.Sleep(c.delay) // the server is blocked writing the first events
+			if c.code == 0 {
+				p.waitForEvents(1, 3)
+				p.requireDone(p.act(1, campaign(1)))
+				return
+			}
+			if _, code := p.waitClosed(); code != c.code {
+				t.Errorf("read delay %v: closed with %d, want %d", c.delay, code, c.code)
+			}
+		})
+	}
+}
+
+// The server pings an idle connection regularly and leaves it open as long as the client responds.
+func TestIdleConnectionStaysOpen(t *testing.T) {
+	const every = 25 * time.Second
+	inSimulatedTime(t, func(l *api.Limits) { l.PingEvery = every }, func(t *testing.T, s *testServer) {
+		keys := s.start(`{}`)
+		p := s.open(keys.Session, keys.Key, nil)
+		p.waitForEvents(1, 3)
+		pings := 0
+		reply := p.PingHandler()
+		p.SetPingHandler(func(text string) error { pings++; return reply(text) })
+		if err := p.SetReadDeadline(time.Now().Add(40 * every)); err != nil {
+			t.Fatal(err)
+		}
+		if _, text, err := p.ReadMessage(); err == nil || websocket.IsUnexpectedCloseError(err) {
+			t.Errorf("the idle connection did not stay open: %s, %v", text, err)
+		}
+		if pings < 35 || pings > 46 { // the ping interval is jittered by ±1/8
+			t.Errorf("got %d pings in 40 intervals of %v", pings, every)
+		}
+	})
+}
+
+// The server closes a connection that misses two pings.
+func TestUnresponsiveConnectionIsClosed(t *testing.T) {
+	const every, wait = 25 * time.Second, 10 * time.Second
+	inSimulatedTime(t, func(l *api.Limits) { l.PingEvery, l.WriteWait = every, wait }, func(t *testing.T, s *testServer) {
+		keys := s.start(`{}`)
+		p := s.open(keys.Session, keys.Key, nil)
+		p.waitForEvents(1, 3)
+		p.SetPingHandler(func(string) error { return nil })
+		start := time.Now()
+		if err := p.SetReadDeadline(start.Add(10 * every)); err != nil {
+			t.Fatal(err)
+		}
+		_, _, err := p.ReadMessage()
+		if elapsed := time.Since(start); elapsed != 2*every+wait {
+			t.Errorf("the connection closed after %v: %v", elapsed, err)
+		}
+	})
+}
+
+// timeUntilEOF discards input until the server closes the connection, and returns how long that
+// took.
+func (p *sessionClient) timeUntilEOF() time.Duration {
+	start := time.Now()
+	_, _ = io.Copy(io.Discard, p.NetConn())
+	return time.Since(start)
+}
+
+// The server closes the connection after lingerTimeout if the client never acknowledges the close
+// message.
+func TestUnacknowledgedCloseTimesOut(t *testing.T) {
+	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
+		keys := s.start(`{}`)
+		p := s.open(keys.Session, keys.Key, nil)
+		p.waitForEvents(1, 3)
+		p.SetCloseHandler(func(int, string) error { return nil })
+		s.request(http.MethodDelete, "/api/sessions/"+keys.Session, keys.Key, nil)
+		if _, code := p.waitClosed(); code != api.CloseEnded {
+			t.Errorf("closed with %d", code)
+		}
+		setReadTimeout(p.Conn)
+		if elapsed := p.timeUntilEOF(); elapsed != lingerTimeout {
+			t.Errorf("the connection closed after %v", elapsed)
+		}
+	})
+}
+
+// A client that disconnects is removed immediately, and the disconnect does not count as a rejected
+// request.
+func TestDisconnectedClientIsRemovedImmediately(t *testing.T) {
+	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
+		keys := s.start(`{}`)
+		p := s.open(keys.Session, keys.Key, nil)
+		p.waitForEvents(1, 3)
+		p.Close()
+		synctest.Wait()
+		if _, metrics := s.request(http.MethodGet, "/metrics", "", nil); !strings.Contains(metrics, "raftplay_viewers 0\n") || strings.Contains(metrics, "raftplay_rejections_total{") {
+			t.Errorf("%s", filterMetrics(metrics, "raftplay_"))
+		}
+	})
+}
+
+// A client that does not even read a ping is dropped by the write timeout, before the read timeout
+// expires.
+func TestClientThatReadsNothingIsDropped(t *testing.T) {
+	const every, wait = 25 * time.Second, 10 * time.Second
+	inSimulatedTime(t, func(l *api.Limits) { l.PingEvery, l.WriteWait = every, wait }, func(t *testing.T, s *testServer) {
+		keys := s.start(`{}`)
+		s.open(keys.Session, keys.Key, nil).waitForEvents(1, 3)
+		connected := func() bool {
+			synctest.Wait()
+			_, metrics := s.request(http.MethodGet, "/metrics", "", nil)
+			return strings.Contains(metrics, "raftplay_viewers 1\n")
+		}
+		if !connected() {
+			t.Error("the viewer is not counted after connecting")
+		}
+		time.Sleep(every + wait + lingerTimeout)
+		if connected() {
+			t.Error("the viewer is still counted after an unread ping")
+		}
+	})
+}
+
+// Delivery latency is measured only for clients that were connected when the events happened.
+func TestDeliveryLatencyExcludesBacklog(t *testing.T) {
+	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {
+		keys := s.start(`{}`)
+		p := s.open(keys.Session, keys.Key, nil)
+		p.waitForEvents(1, 3)
+		p.requireDone(p.act(1, campaign(1)))
+		late := s.open(keys.Session, keys.ViewKey, nil)
+		late.waitForEvents(1, 6)
+		synctest.Wait()
+		if _, metrics := s.request(http.MethodGet, "/metrics", "", nil); !strings.Contains(metrics, "raftplay_delivery_seconds_count 1\n") {
+			t.Errorf("want one latency sample, got: %s", filterMetrics(metrics, "delivery"))
+		}
+	})
+}

@@ -1,0 +1,439 @@
+package web
+
+import (
+	"context"
+	"errors"
+	"math/rand/v2"
+	"net"
+	"net/http"
+	"runtime/debug"
+	"sync"
+	"time"
+	"unicode/utf8"
+
+	"github.com/go-chi/chi/v5"
+	"github.com/gorilla/websocket"
+	"golang.org/x/time/rate"
+
+	"raftplay/server/api"
+	"raftplay/server/class"
+	"raftplay/server/session"
+)
+
+// sendBufferBytes is the kernel send buffer size of a WebSocket connection. A small buffer exposes
+// slow clients early and limits the memory that they use.
+const sendBufferBytes = 64 << 10
+
+// upgrader accepts any origin because Hosts.checkOrigin has already validated the request.
+// Compression is off because its state would use too much memory per connection.
+var upgrader = websocket.Upgrader{
+	ReadBufferSize:  1024,
+	WriteBufferSize: 4096,
+	WriteBufferPool: &sync.Pool{},
+	CheckOrigin:     func(*http.Request) bool { return true },
+}
+
+// participant is the session or class side of a WebSocket connection. It produces the frames to
+// send to the client and executes the client's requests.
+type participant interface {
+	MayAct() bool
+	Wake() <-chan struct{}    // Wake signals that new frames may be available.
+	Refresh()                 // Refresh takes a snapshot of the current state for Next.
+	Next() []byte             // Next returns the next unsent frame as of the last Refresh, or nil.
+	Published() time.Time     // Published returns the time at which the snapshot's state was published.
+	CloseReason() *api.Ending // CloseReason returns the reason to close the connection, or nil.
+	Leave()                   // Leave unregisters the participant.
+	handle(text []byte) any   // handle executes a request frame and returns the response frame.
+}
+
+// joinFunc authenticates key and returns a participant and its welcome frame. The map have holds
+// the number of events of each branch that the client already has.
+type joinFunc func(key string, have map[int]int) (participant, []byte, error)
+
+// connectSession upgrades the request to a WebSocket connection to a session.
+func (s *Server) connectSession(w http.ResponseWriter, r *http.Request) {
+	id := chi.URLParam(r, "id")
+	s.upgrade(w, r, id, func(c *socket) {
+		session, err := s.Hub.Session(c.client, id)
+		if err != nil {
+			c.serve(err, nil)
+			return
+		}
+		s.withSessionClass(session, c.client, func(quotaKey string) {
+			c.serve(nil, func(key string, have map[int]int) (participant, []byte, error) {
+				if _, err := session.Authorize(key); err == nil && quotaKey != "" {
+					c.chargeTo(quotaKey)
+				}
+				p, welcome, err := session.Join(c.client, key, have)
+				return sessionParticipant{p, s, c.client}, welcome, err
+			})
+		})
+	})
+}
+
+// withSessionClass calls do with the quota key of the class that the session belongs to, or with ""
+// if there is no such class. The class stays loaded while do runs, so that a teacher on another
+// replica receives updates about the session.
+func (s *Server) withSessionClass(session *session.Session, client string, do func(quotaKey string)) {
+	if session.Class != "" && s.classes.Use(client, session.Class, func(c *class.Class) error { do(c.QuotaKey()); return nil }) == nil {
+		return
+	}
+	do("")
+}
+
+// sessionParticipant adapts a session viewer to the participant interface.
+type sessionParticipant struct {
+	*session.Participant
+	server *Server
+	client string
+}
+
+func (p sessionParticipant) handle(text []byte) any {
+	return p.server.handleSessionFrame(p.Participant, p.client, text)
+}
+
+// upgrade upgrades the request to a WebSocket connection and calls run in a new goroutine. The id
+// identifies the connection in logs. Errors after the upgrade are reported in frames, because
+// browsers do not let scripts see why a handshake failed.
+func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, id string, run func(*socket)) {
+	client := clientKey(r.Context())
+	if s.webSocketQuota.Acquire(client, 1) != nil {
+		writeError(w, api.Errorf(api.Limit, "too many open connections from your IP address: close some tabs or try again later"))
+		return
+	}
+	if !s.registerWebSocket() {
+		s.webSocketQuota.Add(client, -1)
+		writeError(w, api.Errorf(api.Limit, "the server is restarting: try again in a moment"))
+		return
+	}
+	ws, err := upgrader.Upgrade(throttlingHijacker{w, func(bytes int) {
+		_ = s.frameBandwidth.Wait(context.Background(), client, bytes) // the bytes are already read, so a timeout changes nothing
+	}}, r, nil)
+	if err != nil {
+		s.webSocketQuota.Add(client, -1)
+		s.webSockets.Done()
+		return // Upgrade has already sent an error response
+	}
+	if tcp, ok := ws.NetConn().(interface{ SetWriteBuffer(bytes int) error }); ok {
+		_ = tcp.SetWriteBuffer(sendBufferBytes) // on failure, the default buffer size is acceptable
+	}
+	// Continue in a new goroutine so that the handler returns and the HTTP server can free its
+	// per-request memory.
+	go func() {
+		c := &socket{Conn: ws, server: s, id: id, client: client, responses: make(chan []byte, maxQueuedResponses),
+			readDone: make(chan struct{}), writeDone: make(chan struct{})}
+		defer s.webSockets.Done()
+		defer func() { s.webSocketQuota.Add(c.client, -1) }()
+		defer ws.Close()
+		defer s.recoverPanic(id)
+		run(c)
+	}()
+}
+
+// chargeTo moves the connection to another client's quota, unless that quota is full.
+func (c *socket) chargeTo(client string) {
+	if c.server.webSocketQuota.Acquire(client, 1) == nil {
+		c.server.webSocketQuota.Add(c.client, -1)
+		c.client = client
+	}
+}
+
+// registerWebSocket adds a connection to the set that Close waits for. It returns false if the
+// server is already closing.
+func (s *Server) registerWebSocket() bool {
+	s.closeMu.Lock()
+	defer s.closeMu.Unlock()
+	if !s.closing {
+		s.webSockets.Add(1)
+	}
+	return !s.closing
+}
+
+// recoverPanic logs a panic in a connection's goroutine so that it does not crash the server. It
+// must be deferred.
+func (s *Server) recoverPanic(id string) {
+	if cause := recover(); cause != nil {
+		s.Log.Error("panic in WebSocket connection", "session", id, "cause", cause, "stack", string(debug.Stack()))
+	}
+}
+
+// maxQueuedResponses is the number of responses that may be queued for a slow client. While the
+// queue is full, the server reads no more requests from that client.
+const maxQueuedResponses = 16
+
+// lingerTimeout is how long a closing connection waits for the peer to close its side.
+const lingerTimeout = time.Second
+
+// framesPerSecond limits the average rate at which frames are read from one connection, so that a
+// flooding client cannot starve the others.
+const framesPerSecond = 500
+
+// maxInvalidHellos is the number of invalid hello frames after which the connection is closed.
+const maxInvalidHellos = 3
+
+// These constants limit abusive input on a connection.
+const (
+	maxReadOnlyFrameBytes  = 1 << 10 // frame size limit for read-only clients, which have no valid large requests
+	invalidFramesPerSecond = 1       // tolerated rate of malformed or unauthorized frames
+	invalidFrameBurst      = 50
+)
+
+// socket is a WebSocket connection to a session or a class. One goroutine reads from it and another
+// writes to it.
+type socket struct {
+	*websocket.Conn
+	server      *Server
+	id          string // identifies the session in logs
+	participant participant
+	client      string // client IP or class that the connection is charged to
+	caughtUp    bool   // whether the initial backlog has been sent
+	responses   chan []byte
+	violation   *api.Ending   // set when the server stops reading because of a protocol violation
+	readDone    chan struct{} // closed when the read loop has ended
+	writeDone   chan struct{} // closed when the write loop has ended
+}
+
+// serve runs the connection until it closes. If err is not nil, it only reports err to the client
+// and closes the connection.
+func (c *socket) serve(err error, join joinFunc) {
+	if err != nil {
+		code := api.CloseNotFound
+		if api.CodeOf(err) == api.Limit {
+			code = websocket.CloseTryAgainLater
+		}
+		c.sendGoodbye(api.Ending{Code: code, Why: err.Error()})
+		c.linger()
+		return
+	}
+	c.SetReadLimit(c.server.Hub.Limits.FrameBytes)
+	if !c.handshake(join) {
+		c.linger()
+		return
+	}
+	defer c.participant.Leave()
+	go c.writeLoop()
+	defer func() {
+		close(c.readDone)
+		<-c.writeDone
+		if c.violation != nil {
+			c.linger()
+		}
+	}()
+	c.readLoop()
+}
+
+// handshake waits for the hello frame, joins the session or class, and sends the welcome frame. It
+// reports whether the client joined.
+func (c *socket) handshake(join joinFunc) bool {
+	_ = c.SetReadDeadline(time.Now().Add(c.server.Hub.Limits.HelloWait)) // if this fails, so does the next read
+	for range maxInvalidHellos {
+		kind, text, err := c.ReadMessage()
+		if err != nil {
+			return false
+		}
+		if kind == websocket.TextMessage && !utf8.Valid(text) {
+			c.sendGoodbye(closeInvalidUTF8)
+			return false
+		}
+		var key string
+		var have map[int]int
+		if kind == websocket.TextMessage {
+			key, have, err = decodeHello(text)
+		} else {
+			err = errBinaryFrame
+		}
+		if err != nil {
+			if !c.send(api.Encode(rejectedFrame(0, err))) {
+				return false
+			}
+			continue
+		}
+		participant, welcome, err := join(key, have)
+		if err != nil {
+			c.sendGoodbye(api.Ending{Code: closeCodeFor(err), Why: err.Error()})
+			return false
+		}
+		c.participant = participant
+		if !c.waitForBandwidth(welcome) || !c.send(welcome) {
+			participant.Leave()
+			return false
+		}
+		return true
+	}
+	c.sendGoodbye(api.Ending{Code: api.CloseNotAllowed, Why: "no valid hello frame was received"})
+	return false
+}
+
+// closeCodeFor returns the WebSocket close code for a failed attempt to join.
+func closeCodeFor(err error) int {
+	switch {
+	case errors.Is(err, session.ErrUnloaded):
+		return api.CloseRestart
+	case api.CodeOf(err) == api.Rights:
+		return api.CloseNotAllowed
+	case api.CodeOf(err) == api.NotFound:
+		return api.CloseNotFound
+	}
+	return websocket.CloseTryAgainLater
+}
+
+// closeInvalidUTF8 is the close reason for a text message that is not valid UTF-8.
+var closeInvalidUTF8 = api.Ending{Code: websocket.CloseInvalidFramePayloadData, Why: "the frame is not valid UTF-8"}
+
+var errBinaryFrame = badRequest("frames must be JSON text messages, not binary messages")
+
+// readLoop executes the client's requests one at a time. It blocks while the response queue is
+// full, which applies backpressure to a client that does not read.
+func (c *socket) readLoop() {
+	metrics := c.server.Hub.Metrics
+	frameLimiter, invalidLimiter := rate.NewLimiter(framesPerSecond, 2*framesPerSecond), rate.NewLimiter(invalidFramesPerSecond, invalidFrameBurst)
+	if !c.participant.MayAct() {
+		c.SetReadLimit(maxReadOnlyFrameBytes)
+	}
+	readTimeout := 2*c.server.Hub.Limits.PingEvery + c.server.Hub.Limits.WriteWait
+	extendDeadline := func() { _ = c.SetReadDeadline(time.Now().Add(readTimeout)) } // if this fails, so does the next read
+	c.SetPongHandler(func(string) error { extendDeadline(); return nil })
+	sendPong := c.PingHandler()
+	c.SetPingHandler(func(text string) error {
+		_ = frameLimiter.Wait(context.Background()) // browsers never send pings, so this slows only other programs
+		return sendPong(text)
+	})
+	for {
+		extendDeadline()
+		kind, text, err := c.ReadMessage()
+		if err != nil {
+			return
+		}
+		if kind == websocket.TextMessage && !utf8.Valid(text) {
+			c.violation = &closeInvalidUTF8
+			return
+		}
+		_ = frameLimiter.Wait(context.Background())                            // cannot fail with a background context
+		_ = c.server.socketRequestRate.Wait(context.Background(), c.client, 1) // execute the request even if the wait times out
+		start := time.Now()
+		var resp any = rejectedFrame(0, errBinaryFrame)
+		if kind == websocket.TextMessage {
+			resp = c.participant.handle(text)
+		}
+		if rejection, ok := resp.(api.Rejected); ok {
+			metrics.Rejections.WithLabelValues(string(rejection.Code)).Inc()
+			if (rejection.Code == api.Frame || rejection.Code == api.Rights) && !invalidLimiter.Allow() {
+				c.violation = &api.Ending{Code: websocket.ClosePolicyViolation, Why: "too many invalid or unauthorized frames: " + rejection.Why}
+				return
+			}
+		}
+		metrics.RequestLatency.Observe(time.Since(start).Seconds())
+		select {
+		case c.responses <- api.Encode(resp):
+		case <-c.writeDone:
+			return
+		}
+	}
+}
+
+// writeLoop sends updates, responses and pings until either side closes. It then ensures that the
+// read loop ends too.
+func (c *socket) writeLoop() {
+	defer func() {
+		close(c.writeDone)
+		select {
+		case <-c.readDone:
+		case <-time.After(lingerTimeout):
+			c.Close()
+		}
+	}()
+	defer c.server.recoverPanic(c.id)
+	interval := c.server.Hub.Limits.PingEvery
+	ping := time.NewTimer(rand.N(interval))
+	for {
+		var resp []byte
+		select {
+		case <-c.participant.Wake():
+		case resp = <-c.responses:
+		case <-ping.C:
+			if c.WriteControl(websocket.PingMessage, nil, time.Now().Add(c.server.Hub.Limits.WriteWait)) != nil {
+				return
+			}
+			ping.Reset(interval - interval/8 + rand.N(interval/4+1))
+		case <-c.readDone:
+			if c.violation != nil {
+				c.sendGoodbye(*c.violation)
+			}
+			return
+		}
+		if !c.sendUpdates() || resp != nil && !c.send(resp) {
+			return
+		}
+		if e := c.participant.CloseReason(); e != nil {
+			c.sendGoodbye(*e)
+			return
+		}
+	}
+}
+
+// sendUpdates sends all frames that the client is missing. It returns false if the connection must
+// close.
+func (c *socket) sendUpdates() bool {
+	c.participant.Refresh()
+	sent := false
+	for f := c.participant.Next(); f != nil; f = c.participant.Next() {
+		if !c.waitForBandwidth(f) || !c.send(f) {
+			return false
+		}
+		sent = true
+	}
+	if since := c.participant.Published(); sent && c.caughtUp && !since.IsZero() { // the initial backlog predates the connection, so it is not measured
+		c.server.Hub.Metrics.DeliveryLatency.Observe(time.Since(since).Seconds())
+	}
+	c.caughtUp = true
+	return true
+}
+
+// waitForBandwidth blocks until the client's bandwidth limit allows sending frame. If the wait
+// would be too long, it sends a goodbye frame and returns false.
+func (c *socket) waitForBandwidth(frame []byte) bool {
+	if c.server.frameBandwidth.Wait(context.Background(), c.client, len(frame)) == nil {
+		return true
+	}
+	c.sendGoodbye(api.Ending{Code: api.CloseSlow, Why: "your IP address has exceeded its bandwidth limit: reconnect to resume"})
+	return false
+}
+
+// send writes one frame. It returns false if the client has disconnected or is too slow.
+func (c *socket) send(frame []byte) bool {
+	start, wait := time.Now(), c.server.Hub.Limits.WriteWait
+	_ = c.SetWriteDeadline(start.Add(wait)) // if this fails, so does the next write
+	err := c.WriteMessage(websocket.TextMessage, frame)
+	var failure net.Error
+	switch {
+	case errors.As(err, &failure) && failure.Timeout(): // the frame is partly written, so no goodbye frame can follow
+		c.server.Hub.Metrics.SlowReaders.Inc()
+		return false
+	case err == nil && time.Since(start) > wait/2:
+		c.server.Hub.Metrics.SlowReaders.Inc()
+		c.sendGoodbye(api.Ending{Code: api.CloseSlow, Why: "the connection is too slow: reconnect to resume"})
+		return false
+	}
+	return err == nil
+}
+
+// sendGoodbye sends the close reason in a goodbye frame, followed by a close message. A separate
+// frame is needed because a close message holds only 123 bytes of text.
+func (c *socket) sendGoodbye(e api.Ending) {
+	deadline := time.Now().Add(c.server.Hub.Limits.WriteWait)
+	_ = c.SetWriteDeadline(deadline)
+	if c.WriteMessage(websocket.TextMessage, api.Encode(api.Goodbye{Is: "goodbye", Why: e.Why})) == nil {
+		_ = c.WriteControl(websocket.CloseMessage, websocket.FormatCloseMessage(e.Code, ""), deadline) // the connection closes even if this fails
+	}
+}
+
+// linger discards input until the peer closes or lingerTimeout passes. Closing a socket with unread
+// data would reset it, and the peer could lose the goodbye frame.
+func (c *socket) linger() {
+	_ = c.SetReadDeadline(time.Now().Add(lingerTimeout)) // if this fails, so does the next read
+	for {
+		if _, _, err := c.NextReader(); err != nil {
+			return
+		}
+	}
+}
