@@ -10,115 +10,117 @@ import (
 	"raftplay/raft/sim"
 )
 
-// measure tells how many states a search has, how many moves it tries, in all and in a second, how deep it gets, and how
-// much memory the process has in use at its fullest moment.
-func measure(b *testing.B, q Question) (movesPerSecond float64) {
-	var answer Answer
-	most, each, searches := uint64(0), 0.0, 0
-	runtime.GC() // what was before takes no room
+// benchmarkSearch runs the search and reports its states, transitions, depth, throughput and peak
+// heap size.
+func benchmarkSearch(b *testing.B, opts Options) (rate float64) {
+	var result Result
+	peakHeap, bytesPerState, searches := uint64(0), 0.0, 0
+	runtime.GC() // Exclude the garbage of earlier benchmarks.
 	for b.Loop() {
-		looked := 0
-		q.Watch = func(now Answer) {
-			if now.States > looked+looked/8 {
-				looked = now.States
+		lastSample := 0
+		opts.OnProgress = func(partial Result) {
+			if partial.States > lastSample+lastSample/8 {
+				lastSample = partial.States
 				var memory runtime.MemStats
 				runtime.ReadMemStats(&memory)
-				if memory.HeapInuse > most {
-					most, each = memory.HeapInuse, float64(memory.HeapInuse)/float64(now.States)
+				if memory.HeapInuse > peakHeap {
+					peakHeap, bytesPerState = memory.HeapInuse, float64(memory.HeapInuse)/float64(partial.States)
 				}
 			}
 		}
-		answer = answerTo(b, q)
+		result = mustSearch(b, opts)
 		searches++
 	}
-	movesPerSecond = float64(answer.Moves) * float64(searches) / b.Elapsed().Seconds()
-	b.ReportMetric(movesPerSecond, "moves/s")
-	b.ReportMetric(float64(answer.States), "states")
-	b.ReportMetric(float64(answer.Moves), "moves")
-	b.ReportMetric(float64(answer.Depth), "deep")
-	b.ReportMetric(float64(most)/1e6, "MB")
-	if answer.States > 1_000_000 { // else it is what every search takes
-		b.ReportMetric(each, "bytes/state")
+	rate = float64(result.Transitions) * float64(searches) / b.Elapsed().Seconds()
+	b.ReportMetric(rate, "transitions/s")
+	b.ReportMetric(float64(result.States), "states")
+	b.ReportMetric(float64(result.Transitions), "transitions")
+	b.ReportMetric(float64(result.Depth), "depth")
+	b.ReportMetric(float64(peakHeap)/1e6, "MB")
+	if result.States > 1_000_000 { // In a smaller search, the fixed overhead dominates.
+		b.ReportMetric(bytesPerState, "bytes/state")
 	}
-	return movesPerSecond
+	return rate
 }
 
-// How fast a search is with all invariants on, up to five million states, and how many times as fast as one that copies
-// the cluster for each move.
-func BenchmarkMoves(b *testing.B) {
-	for _, servers := range []int{3, 5} {
-		b.Run(fmt.Sprint(servers, " servers"), func(b *testing.B) {
-			run := from(b, func(c *sim.Config) { c.Nodes = servers })
-			copies := cloning(b, run.Config(), 50_000)
-			search := measure(b, Question{From: run, Goals: Break(check.Invariants[:]...),
-				Moves: Moves{Timeouts: 6, Crashes: 1, Commands: []string{"set x 1", "set x 2"}}, Bounds: Bounds{Terms: 3, States: 5_000_000}})
-			b.ReportMetric(search/copies, "times-cloning")
+// BenchmarkThroughput measures the first five million states of a search with all invariants, and
+// compares its speed with a naive search that clones the cluster for every step.
+func BenchmarkThroughput(b *testing.B) {
+	for _, nodes := range []int{3, 5} {
+		b.Run(fmt.Sprint(nodes, " nodes"), func(b *testing.B) {
+			run := newRun(b, func(c *sim.Config) { c.Nodes = nodes })
+			naiveRate := naiveSearchRate(b, run.Config(), 50_000)
+			search := benchmarkSearch(b, Options{Start: run, Goals: ViolationGoals(check.Invariants[:]...),
+				Budget: Budget{Timeouts: 6, Crashes: 1, Commands: []string{"set x 1", "set x 2"}}, Bounds: Bounds{Terms: 3, States: 5_000_000}})
+			b.ReportMetric(search/naiveRate, "speedup")
 		})
 	}
 }
 
-var everyReduction = []struct {
-	name string
-	is   Reduction
-}{{"symmetry", Symmetry}, {"idle", Idle}, {"fields", Fields}, {"letters", Fields | Letters}, {"turns", Turns}}
+var allReductions = []struct {
+	name      string
+	reduction Reduction
+}{{"symmetry", Symmetry}, {"no-op steps", NoOpSteps}, {"dead fields", DeadFields}, {"dead messages", DeadFields | DeadMessages}}
 
-// What each reduction is worth: a space of three servers, two terms, two time-outs and a request, to its end, with none of
-// them, with each alone, with each left out, and with all. Letters need what servers forget to be gone.
+// BenchmarkReductions searches one state space with no reductions, with each reduction alone, with
+// each one disabled, and with all of them. DeadMessages requires DeadFields.
 func BenchmarkReductions(b *testing.B) {
-	const all = Symmetry | Idle | Fields | Letters | Turns
-	space := func(name string, without Reduction) {
+	const all = Symmetry | NoOpSteps | DeadFields | DeadMessages
+	space := func(name string, disabled Reduction) {
 		b.Run(name, func(b *testing.B) {
-			measure(b, Question{From: from(b, nil), Goals: Break(check.Invariants[:]...), Without: without,
-				Moves: Moves{Timeouts: 2, Commands: []string{"set x 1"}}, Bounds: Bounds{Terms: 2}})
+			benchmarkSearch(b, Options{Start: newRun(b, nil), Goals: ViolationGoals(check.Invariants[:]...), DisabledReductions: disabled,
+				Budget: Budget{Timeouts: 2, Commands: []string{"set x 1"}}, Bounds: Bounds{Terms: 2}})
 		})
 	}
 	space("none", all)
-	for _, r := range everyReduction {
-		space(r.name+" alone", all&^r.is)
+	for _, r := range allReductions {
+		space(r.name+" alone", all&^r.reduction)
 	}
-	for _, r := range everyReduction {
-		space("all but "+r.name, r.is)
+	for _, r := range allReductions {
+		space("all but "+r.name, r.reduction)
 	}
 	space("all", 0)
 }
 
-// How long it takes to search whole spaces in which every server can stand for election in each term.
-func BenchmarkSpaces(b *testing.B) {
-	one := []string{"set x 1"}
+// BenchmarkStateSpaces exhausts state spaces in which every node can start an election in each of
+// two terms.
+func BenchmarkStateSpaces(b *testing.B) {
+	oneCommand := []string{"set x 1"}
 	for _, c := range []struct {
-		name    string
-		servers int
-		moves   Moves
-		without Reduction
+		name     string
+		nodes    int
+		budget   Budget
+		disabled Reduction
 	}{
-		{"a request, symmetry alone", 3, Moves{Timeouts: 6, Commands: one}, Idle | Fields | Letters | Turns},
-		{"a request", 3, Moves{Timeouts: 6, Commands: one}, 0},
-		{"a request and a crash", 3, Moves{Timeouts: 6, Crashes: 1, Commands: one}, 0},
-		{"elections of four servers", 4, Moves{Timeouts: 8}, 0},
+		{"a request, symmetry alone", 3, Budget{Timeouts: 6, Commands: oneCommand}, NoOpSteps | DeadFields | DeadMessages},
+		{"a request", 3, Budget{Timeouts: 6, Commands: oneCommand}, 0},
+		{"a request and a crash", 3, Budget{Timeouts: 6, Crashes: 1, Commands: oneCommand}, 0},
+		{"elections of four nodes", 4, Budget{Timeouts: 8}, 0},
 	} {
 		b.Run(c.name, func(b *testing.B) {
-			measure(b, Question{From: from(b, func(config *sim.Config) { config.Nodes = c.servers }), Goals: Break(check.Invariants[:]...),
-				Moves: c.moves, Without: c.without, Bounds: Bounds{Terms: 2, States: 50_000_000}})
+			benchmarkSearch(b, Options{Start: newRun(b, func(config *sim.Config) { config.Nodes = c.nodes }), Goals: ViolationGoals(check.Invariants[:]...),
+				Budget: c.budget, DisabledReductions: c.disabled, Bounds: Bounds{Terms: 2, States: 50_000_000}})
 		})
 	}
 }
 
-// cloning returns how many moves a second a search tries that copies the cluster for each of them, and has no invariants.
-func cloning(b *testing.B, c sim.Config, most int) (movesPerSecond float64) {
+// naiveSearchRate returns the transitions per second of a breadth-first search that clones the
+// cluster for every step and checks no invariants.
+func naiveSearchRate(b *testing.B, c sim.Config, maxSteps int) (rate float64) {
 	start, err := sim.New(c)
 	if err != nil {
 		b.Fatal(err)
 	}
 	visited := map[uint64]bool{}
-	began, moves := time.Now(), 0
-	for level := []*sim.Cluster{start}; moves < most; level = level[1:] {
+	began, steps := time.Now(), 0
+	for level := []*sim.Cluster{start}; steps < maxSteps; level = level[1:] {
 		cluster := level[0]
 		try := func(a sim.Action) {
 			next := cluster.Clone()
 			if err := next.Apply(a); err != nil {
 				b.Fatal(err)
 			}
-			moves++
+			steps++
 			if f := next.Fingerprint(); !visited[f] {
 				visited[f] = true
 				level = append(level, next)
@@ -134,5 +136,5 @@ func cloning(b *testing.B, c sim.Config, most int) (movesPerSecond float64) {
 			}
 		}
 	}
-	return float64(moves) / time.Since(began).Seconds()
+	return float64(steps) / time.Since(began).Seconds()
 }

@@ -6,40 +6,41 @@ import (
 	"raftplay/raft/trace"
 )
 
-// Bounds say where the search goes no further, counted from where it begins. 0 is as far as there is to go.
+// Bounds limits the states that a search visits, relative to the initial state. A zero field means
+// no limit, except that no log can grow beyond 64 entries.
 type Bounds struct {
-	Depth  int `json:"depth"` // moves in all
-	Terms  int `json:"terms"` // how many later terms there may be
-	Log    int `json:"log"`   // how many entries longer than the longest log one may be
-	States int `json:"states"`
+	Depth  int `json:"depth"`  // maximum number of steps in a trace
+	Terms  int `json:"terms"`  // maximum increase over the highest initial term
+	Log    int `json:"log"`    // maximum number of entries beyond the longest initial log
+	States int `json:"states"` // number of visited states after which the search stops
 }
 
-// longest is how many entries a log can have in a search, with those that a snapshot covers: of each it is remembered in one bit whether
-// its server has it from the leader of its term.
-const longest = 64
+// maxLogLength is the maximum log length in a search, including compacted entries. The limit exists
+// because nodeState.ownTermBits has one bit per entry.
+const maxLogLength = 64
 
-// far is further than any search gets.
-const far = 1_000_000_000
+// unbounded stands in for a bound of zero, and is the largest valid bound.
+const unbounded = 1_000_000_000
 
-// check returns an error that names what is out of range, or that the search cannot begin with such logs.
-func (b Bounds) check(begin *trace.State) error {
+// validate returns an error if a bound is out of range or a log in the initial state is too long.
+func (b Bounds) validate(initial *trace.State) error {
 	for _, bound := range []struct {
 		name string
 		n    int
 	}{{"depth", b.Depth}, {"terms", b.Terms}, {"log", b.Log}, {"states", b.States}} {
-		if bound.n < 0 || bound.n > far {
-			return fmt.Errorf("the bound %s is %d: it must be from 1 to %d, or 0 for none", bound.name, bound.n, far)
+		if bound.n < 0 || bound.n > unbounded {
+			return fmt.Errorf("the bound %s is %d: it must be from 1 to %d, or 0 for none", bound.name, bound.n, unbounded)
 		}
 	}
-	if _, log := Reach(begin); log >= longest {
-		return fmt.Errorf("there is a log of %d entries where the search begins, and none can have more than %d in a search: begin earlier", log, longest)
+	if _, log := MaxTermAndIndex(initial); log >= maxLogLength {
+		return fmt.Errorf("the initial state has a log of %d entries, and the model checker's limit is %d; start from an earlier event", log, maxLogLength)
 	}
 	return nil
 }
 
-// Reach returns the last term in which a server is, and the length of the longest log, with what a snapshot covers: the bounds of
-// terms and logs count from there.
-func Reach(state *trace.State) (term, log int) {
+// MaxTermAndIndex returns the highest current term and the highest last log index of any node.
+// [Bounds.Terms] and [Bounds.Log] are relative to these values.
+func MaxTermAndIndex(state *trace.State) (term, log int) {
 	for i := range state.Nodes {
 		n := &state.Nodes[i]
 		term, log = max(term, int(n.CurrentTerm)), max(log, int(n.Log.LastIndex()))
@@ -47,14 +48,15 @@ func Reach(state *trace.State) (term, log int) {
 	return term, log
 }
 
-// from returns bounds that are there, however far away, with the last term and the longest log that there may be.
-func (b Bounds) from(begin *trace.State) Bounds {
+// absolute converts the term and log bounds to absolute values, and replaces a zero depth, term or
+// log bound with its maximum.
+func (b Bounds) absolute(initial *trace.State) Bounds {
 	for _, bound := range []*int{&b.Depth, &b.Terms, &b.Log} {
 		if *bound == 0 {
-			*bound = far
+			*bound = unbounded
 		}
 	}
-	term, log := Reach(begin)
-	b.Terms, b.Log = b.Terms+term, min(b.Log+log, longest)
+	term, log := MaxTermAndIndex(initial)
+	b.Terms, b.Log = b.Terms+term, min(b.Log+log, maxLogLength)
 	return b
 }

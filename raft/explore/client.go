@@ -7,64 +7,66 @@ import (
 	"raftplay/raft/check"
 )
 
-// client is what must be remembered of those who ask: the session that one has, and what they asked and were told, if
-// it is to make sense. It never changes.
-type client struct {
-	self    uint64      // of everything
-	session raft.Serial // the request that opens the session, or has opened it; 0 if there is none
-	open    bool
-	asked   []check.Operation
-	round   int  // goes up with the first request after an answer: so it tells what was over before what began
-	heard   bool // an answer has come in this round
+// clientState tracks the client's session and the operations needed to check linearizability. It is
+// immutable.
+type clientState struct {
+	hash        uint64         // hash of all other fields
+	session     raft.RequestID // the request that registers the session, or 0 if there is none
+	sessionOpen bool
+	operations  []check.Operation
+	round       int  // logical clock that orders operations; it advances on the first request after a response
+	responded   bool // whether a response has arrived in the current round
 }
 
-// asks returns the client after a request.
-func (c *client) asks(m *raft.Message, remembers bool) *client {
+// afterRequest returns the client state after it sends m. If recordOperation is false, only the
+// session is tracked.
+func (c *clientState) afterRequest(m *raft.Message, recordOperation bool) *clientState {
 	next := *c
 	if m.Text == raft.Register && m.From == raft.Client {
-		next.session, next.open = m.Serial, false
+		next.session, next.sessionOpen = m.Serial, false
 	}
-	asked := check.Operation{Request: m.Serial, Command: m.Text}
-	if remembers && asked.Key() != "" {
-		if next.heard {
-			next.round, next.heard = next.round+1, false
+	op := check.Operation{Request: m.Serial, Command: m.Text}
+	if recordOperation && op.Key() != "" {
+		if next.responded {
+			next.round, next.responded = next.round+1, false
 		}
-		asked.Began = 2*next.round + 1
-		next.asked = append(slices.Clip(next.asked), asked)
+		op.Invoked = 2*next.round + 1
+		next.operations = append(slices.Clip(next.operations), op)
 	}
-	return next.known()
+	return next.withHash()
 }
 
-// hears returns the client after an answer, and whether no order explains any more what it was told.
-func (c *client) hears(m *raft.Message) (after *client, broken bool) {
+// afterResponse returns the client state after it receives m, and whether its history is no longer
+// linearizable.
+func (c *clientState) afterResponse(m *raft.Message) (after *clientState, violated bool) {
 	next := *c
 	switch {
 	case m.Serial == next.session && m.Status == raft.Result:
-		next.open = true
+		next.sessionOpen = true
 	case m.Status == raft.Rejected && m.Text == raft.NoSession && m.To == raft.Client && m.Serial >= next.session:
-		next.session, next.open = 0, false
+		next.session, next.sessionOpen = 0, false
 	}
-	i := slices.IndexFunc(next.asked, func(o check.Operation) bool { return o.Request == m.Serial && o.Ended == 0 })
+	i := slices.IndexFunc(next.operations, func(o check.Operation) bool { return o.Request == m.Serial && o.Returned == 0 })
 	if m.Status == raft.Result && i >= 0 {
-		next.asked, next.heard = slices.Clone(next.asked), true
-		next.asked[i].Result, next.asked[i].Ended = m.Text, 2*next.round+2
-		matter, holds := check.Explain(next.asked)
-		next.asked, broken = matter, !holds
+		next.operations, next.responded = slices.Clone(next.operations), true
+		next.operations[i].Result, next.operations[i].Returned = m.Text, 2*next.round+2
+		relevant, holds := check.CheckHistory(next.operations)
+		next.operations, violated = relevant, !holds
 	}
-	return next.known(), broken
+	return next.withHash(), violated
 }
 
-// forgets returns the client with its session alone.
-func (c client) forgets() *client {
-	c.asked, c.round, c.heard = nil, 0, false
-	return c.known()
+// sessionOnly returns the client state without its operations.
+func (c clientState) sessionOnly() *clientState {
+	c.operations, c.round, c.responded = nil, 0, false
+	return c.withHash()
 }
 
-// known returns the client with what tells it from others.
-func (c client) known() *client {
-	c.self = raft.Mix(uint64(c.session)<<1|bit(c.open), uint64(c.round)<<1|bit(c.heard))
-	for _, o := range c.asked {
-		c.self = raft.MixString(raft.Mix(raft.Mix(c.self, uint64(o.Request)), uint64(o.Began)<<32|uint64(o.Ended)), o.Command+o.Result)
+// withHash returns a copy of c with an up-to-date hash.
+func (c clientState) withHash() *clientState {
+	c.hash = raft.Mix(uint64(c.session)<<1|boolToBit(c.sessionOpen), uint64(c.round)<<1|boolToBit(c.responded))
+	for _, o := range c.operations {
+		c.hash = raft.MixString(raft.Mix(raft.Mix(c.hash, uint64(o.Request)), uint64(o.Invoked)<<32|uint64(o.Returned)), o.Command+o.Result)
 	}
 	return &c
 }

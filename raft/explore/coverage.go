@@ -6,22 +6,23 @@ import (
 	"raftplay/raft"
 )
 
-// Coverage tells what servers have decided in a search: how many different steps have had each note, by its name. A step
-// is what one server does in one state, and counts once, in whatever company it is taken. The notes tell of elections and
-// the roles in them, of the phases of a change of the servers, and of each rule that is switched as Raft forbids and has
-// made a difference.
+// Coverage maps the name of each journal note to the number of distinct node transitions that
+// recorded it during a search. A transition is one input to one node state, and counts once however
+// many global states contain it. Notes mark decisions such as granting a vote, so Coverage shows
+// which parts of the protocol a search exercised.
 type Coverage map[string]int
 
-// byHand are notes of what only a hand does.
-var byHand = []raft.NoteCode{raft.NoteSays, raft.NoteWiped, raft.NoteEdited, raft.NoteFollowsAlready, raft.NoteMadeFollower, raft.NoteConfigured, raft.NoteContinues}
+// manualNotes are notes that only a user's intervention can cause, so no search reaches them.
+var manualNotes = []raft.NoteCode{raft.NoteFreeText, raft.NoteWiped, raft.NoteEdited, raft.NoteAlreadyFollower, raft.NoteForcedStepDown, raft.NoteConfigured, raft.NoteResumed}
 
-// Never returns the names of the notes that servers under these rules could have, but for what only a hand does, and have
-// never had, in the order of [raft.NoteKinds].
-func (c Coverage) Never(rules raft.Rules) (names []string) {
-	impossible := slices.Clone(byHand)
+// Unreached returns the names of the notes that never occurred, in the order of [raft.NoteKinds].
+// It omits notes that require a manual intervention, and the deviation notes of rules that conform
+// to Raft.
+func (c Coverage) Unreached(rules raft.Rules) (names []string) {
+	impossible := slices.Clone(manualNotes)
 	for _, rule := range raft.RuleList {
-		if !rule.DepartsIn(rules) {
-			impossible = append(impossible, rule.Departure())
+		if !rule.DeviatesIn(rules) {
+			impossible = append(impossible, rule.DeviationNote())
 		}
 	}
 	for _, kind := range raft.NoteKinds {
@@ -32,8 +33,8 @@ func (c Coverage) Never(rules raft.Rules) (names []string) {
 	return names
 }
 
-// Met returns the names of the notes that servers have had, in the order of [raft.NoteKinds].
-func (c Coverage) Met() (names []string) {
+// Reached returns the names of the notes that occurred, in the order of [raft.NoteKinds].
+func (c Coverage) Reached() (names []string) {
 	for _, kind := range raft.NoteKinds {
 		if c[kind.Name] > 0 {
 			names = append(names, kind.Name)
@@ -42,9 +43,9 @@ func (c Coverage) Met() (names []string) {
 	return names
 }
 
-// add adds what another search has met.
+// add adds the counts of another search to c.
 func (c Coverage) add(other Coverage) {
-	for _, name := range other.Met() {
+	for _, name := range other.Reached() {
 		c[name] += other[name]
 	}
 }

@@ -7,17 +7,16 @@ import (
 	"raftplay/raft/check"
 )
 
-// A search tells what servers have decided in it, and what they could have and never did.
-func TestCoverage(t *testing.T) {
-	run := from(t, without(t, "votesOncePerTerm"))
-	answer := answerTo(t, Question{From: run, Goals: Break(check.LogMatching), Moves: Moves{Timeouts: 2}, Bounds: Bounds{Terms: 1, Depth: 6}})
-	never := answer.Met.Never(run.Config().Rules)
-	for _, met := range []string{"elected", "vote-granted", "departs-votesOncePerTerm"} {
-		if answer.Met[met] == 0 || slices.Contains(never, met) || !slices.Contains(answer.Met.Met(), met) {
-			t.Errorf("%s was met, and is not told of: %v", met, answer.Met)
+func TestCoverageListsReachedAndUnreachedNotes(t *testing.T) {
+	run := newRun(t, toggleRule(t, "votesOncePerTerm"))
+	result := mustSearch(t, Options{Start: run, Goals: ViolationGoals(check.LogMatching), Budget: Budget{Timeouts: 2}, Bounds: Bounds{Terms: 1, Depth: 6}})
+	unreached := result.Coverage.Unreached(run.Config().Rules)
+	for _, note := range []string{"elected", "vote-granted", "deviation-votesOncePerTerm"} {
+		if result.Coverage[note] == 0 || slices.Contains(unreached, note) || !slices.Contains(result.Coverage.Reached(), note) {
+			t.Errorf("note %s is not reported as reached: %v", note, result.Coverage)
 		}
 	}
-	if !slices.Contains(never, "joint") || slices.Contains(never, "departs-persistsVote") || slices.Contains(never, "edited") {
-		t.Errorf("never met: %q", never)
+	if !slices.Contains(unreached, "joint") || slices.Contains(unreached, "deviation-persistsVote") || slices.Contains(unreached, "edited") {
+		t.Errorf("unexpected list of unreached notes: %q", unreached)
 	}
 }

@@ -1,60 +1,59 @@
 package explore
 
 import (
-	"slices"
-
-	"raftplay/raft"
 	"raftplay/raft/engine"
 	"raftplay/raft/sim"
 )
 
-// Reduction is a set of ways to try less and still find everything, at the same depth.
+// Reduction is a bit set of state-space reductions. A reduction lets the search visit fewer states,
+// while it still reaches the same goals at the same depths.
 type Reduction uint8
 
-// The reductions.
+// The reductions. A search applies each one only if it is sound for the goals and the
+// configuration.
 const (
-	// Symmetry: states that differ only in the names of servers that could change places are one.
+	// Symmetry merges states that differ only by a permutation of interchangeable node IDs.
 	Symmetry Reduction = 1 << iota
-	// Idle: a message that changes nothing at its receiver, who sends nothing either, may as well arrive later, or
-	// never. Messages that keep their order have to get out of the way.
-	Idle
-	// Fields: what a server remembers is forgotten once it can make no difference any more.
-	Fields
-	// Letters: those that can make no difference any more are no longer under way.
-	Letters
-	// Turns: when two servers take a step each that does not know of the other's, one of the two orders is tried. This is
-	// for searches in which no rule is missing, and no invariant can break.
-	Turns
+	// NoOpSteps skips a step that leaves the node unchanged and sends nothing, since the step can
+	// as well happen later or never. It does not apply to FIFO delivery, where such a message
+	// blocks the ones behind it.
+	NoOpSteps
+	// DeadFields clears the parts of a node's state that cannot affect its future behavior.
+	DeadFields
+	// DeadMessages removes in-flight messages that can no longer have an effect. It requires
+	// DeadFields.
+	DeadMessages
 )
 
-// reduces reports whether a question allows a reduction.
-func (q *Question) reduces(r Reduction) bool { return !q.Plain && q.Without&r == 0 }
+// allowsReduction reports whether the options leave reduction r enabled.
+func (opts *Options) allowsReduction(r Reduction) bool {
+	return !opts.NoReductions && opts.DisabledReductions&r == 0
+}
 
-// reduce chooses the reductions that leave the answer as it is. A goal that looks at the servers and at what waits
-// for them could see the difference, and so could a server that goes by other rules.
-func (s *search) reduce(q Question, c sim.Config) {
-	s.skips = q.reduces(Idle) && !q.InOrder && !s.looks && !s.listens
-	alike := c.Each == sim.Config{}.Each
-	for n := range q.From.Acted() {
-		alike = alike && q.From.Action(n+1).Do != sim.SetNode
+// selectReductions enables the reductions that cannot change the result. For example, a state goal
+// can observe dead fields and messages, and a node with overridden rules may react to them.
+func (s *search) selectReductions(opts Options, c sim.Config) {
+	s.skipsNoOps = opts.allowsReduction(NoOpSteps) && !opts.InOrder && !s.hasStateGoal && !s.observesNoOps
+	noOverrides := c.Overrides == sim.Config{}.Overrides
+	for n := range opts.Start.ActionCount() {
+		noOverrides = noOverrides && opts.Start.Action(n+1).Do != sim.Override
 	}
-	s.world.reduces = q.reduces(Fields) && !s.looks && !s.counts && alike && c.Clients.Patience == 0
-	s.buries = q.reduces(Letters) && s.world.reduces && !q.InOrder && !s.listens
-	// Whoever is in the last term that there can be learns of no later one. It is the last that there is once no
-	// election timer runs out any more, unless servers stand for election without that.
-	s.settles = !c.Rules.PreVote && s.allowed[transfer] == 0 && s.given.Acted() == 0 && !c.Rules.ServersAsk && !c.Rules.FollowersCompact
-	missing := slices.ContainsFunc(raft.RuleList, func(rule raft.Rule) bool { return rule.DepartsIn(c.Rules) })
-	s.orders = q.reduces(Turns) && !missing && alike && s.breaks>>firstHappening == 0 && q.choose == nil && !q.InOrder && !s.looks && !s.talks
-	s.world.order = renamings(s.size, c, q.Moves.Commands)
-	if !q.reduces(Symmetry) || s.looks || s.given.Acted() > 0 || c.Rules.ServersAsk || c.Rules.FollowersCompact {
-		s.world.order = s.world.order[:1]
+	s.table.clearsDeadFields = opts.allowsReduction(DeadFields) && !s.hasStateGoal && !s.tracksVotes && noOverrides && c.Clients.Timeout == 0
+	s.dropsDeadMessages = opts.allowsReduction(DeadMessages) && s.table.clearsDeadFields && !opts.InOrder && !s.observesNoOps
+	// Once the timeout budget is spent, no new term can begin, unless a node can start an election
+	// by another route. The conditions below exclude those routes.
+	s.termsNeedTimeouts = !c.Rules.PreVote && s.budget[stepTransfer] == 0 && s.originalRun.ActionCount() == 0 && !c.Rules.NodesRequestMembership && !c.Rules.OnlyFollowersSnapshot
+	s.table.permutations = nodePermutations(s.nodeCount, c, opts.Budget.Commands)
+	if !opts.allowsReduction(Symmetry) || s.hasStateGoal || s.originalRun.ActionCount() > 0 || c.Rules.NodesRequestMembership || c.Rules.OnlyFollowersSnapshot {
+		s.table.permutations = s.table.permutations[:1]
 	}
 }
 
-// reduced has a server forget what can make no difference any more, if it can.
-func (w *world) reduced(node engine.Server) engine.Reducer {
-	r, can := node.(engine.Reducer)
-	if can && w.reduces {
+// reduceNode clears the node's dead fields if that reduction is enabled. It returns the node as an
+// [engine.Reducer], or nil if the node does not implement that interface.
+func (t *internTable) reduceNode(node engine.Node) engine.Reducer {
+	r, ok := node.(engine.Reducer)
+	if ok && t.clearsDeadFields {
 		r.Reduce()
 	}
 	return r

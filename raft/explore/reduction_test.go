@@ -10,92 +10,68 @@ import (
 	"raftplay/raft/check"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
+	"raftplay/tests/testenv"
 )
 
-// soonest returns what a search finds, and in how many moves; false if it has too many states to find everything.
-func soonest(t *testing.T, q Question) (found []string, all bool) {
+// goalDepths returns a sorted description of each goal that the search reaches and its depth. The
+// second result is false if the search hit its state limit.
+func goalDepths(t *testing.T, opts Options) (found []string, complete bool) {
 	t.Helper()
-	answer := answerTo(t, q)
-	for _, f := range answer.Found {
-		found = append(found, fmt.Sprintf("%s in %d moves", f.Goal.Name, f.Moves))
+	result := mustSearch(t, opts)
+	for _, f := range result.Counterexamples {
+		found = append(found, fmt.Sprintf("%s in %d steps", f.Goal.Name, f.Steps))
 	}
 	slices.Sort(found)
-	return found, answer.Ended != "memory"
+	return found, result.StopReason != "memory"
 }
 
-// Whatever is searched, under whatever rules, the search finds the same with all reductions as without any, as soon.
-func TestReductionsFindTheSame(t *testing.T) {
-	// What a server says, or was promised, can be told only if nothing of it is left out: so every other question is not about that.
-	quiet := slices.DeleteFunc(slices.Clone(Happenings), func(h *Happening) bool { return h.departs || h.counts })
-	met := map[string]bool{}
+// With random rules and budgets, the search reaches the same goals at the same depths with and
+// without reductions.
+func TestReductionsPreserveResults(t *testing.T) {
+	testenv.SkipIfShort(t)
+	// Goals about deviation notes or votes disable some reductions, so every other search omits
+	// them.
+	quiet := slices.DeleteFunc(slices.Clone(TransitionGoals), func(h *TransitionGoal) bool { return h.needsDeviation || h.needsVotes })
+	distinct := map[string]bool{}
 	for seed := range uint64(40) {
-		chance := rand.New(rand.NewPCG(seed, 2))
-		goals := append(Break(check.Invariants[:]...), Happen([][]*Happening{quiet, Happenings}[seed%2]...)...)
-		var off []string
-		begin := from
-		if chance.IntN(2) == 0 {
-			begin = elected
+		rng := rand.New(rand.NewPCG(seed, 2))
+		goals := append(ViolationGoals(check.Invariants[:]...), GoalsFor([][]*TransitionGoal{quiet, TransitionGoals}[seed%2]...)...)
+		var toggled []string
+		start := newRun
+		if rng.IntN(2) == 0 {
+			start = newRunWithLeader
 		}
-		run := begin(t, func(c *sim.Config) {
+		run := start(t, func(c *sim.Config) {
 			for range 3 {
-				rule := raft.RuleList[chance.IntN(len(raft.RuleList))]
+				rule := raft.RuleList[rng.IntN(len(raft.RuleList))]
 				rule.Set(&c.Rules, !rule.On(c.Rules))
-				off = append(off, rule.Name)
+				toggled = append(toggled, rule.Name)
 			}
 		})
-		some := func(most int) int { return max(0, chance.IntN(2*most+1)-most) }
-		moves := Moves{1 + some(2), some(2), some(1), some(1), some(1), some(1), some(1), some(1), some(1),
-			[]string{"add x 1", "leave N-1", "set x 2", "get x"}[:some(3)]}
-		q := Question{From: run, Goals: goals, Moves: moves, Bounds: Bounds{Depth: 8, Terms: chance.IntN(4), States: 20_000}}
-		reduced, _ := soonest(t, q)
-		q.Plain = true
-		plain, all := soonest(t, q)
-		if all && !slices.Equal(plain, reduced) {
-			t.Errorf("seed %d, without %s, %+v: %v, and without reductions %v", seed, off, moves, reduced, plain)
+		randomCount := func(limit int) int { return max(0, rng.IntN(2*limit+1)-limit) }
+		budget := Budget{1 + randomCount(2), randomCount(2), randomCount(1), randomCount(1), randomCount(1), randomCount(1), randomCount(1), randomCount(1), randomCount(1),
+			[]string{"add x 1", "leave N-1", "set x 2", "get x"}[:randomCount(3)]}
+		opts := Options{Start: run, Goals: goals, Budget: budget, Bounds: Bounds{Depth: 8, Terms: rng.IntN(4), States: 20_000}}
+		reduced, _ := goalDepths(t, opts)
+		opts.NoReductions = true
+		plain, complete := goalDepths(t, opts)
+		if complete && !slices.Equal(plain, reduced) {
+			t.Errorf("seed %d, toggled %s, %+v: got %v with reductions and %v without", seed, toggled, budget, reduced, plain)
 		}
 		for _, f := range reduced {
-			met[f] = true
+			distinct[f] = true
 		}
 	}
-	if len(met) < 20 {
-		t.Errorf("only %d different findings: that says little", len(met))
+	if len(distinct) < 20 {
+		t.Errorf("only %d distinct results, want at least 20", len(distinct))
 	}
 }
 
-// Taking steps that do not know of each other in one order leaves out moves, but no state: whatever is searched, with
-// whatever other reductions, and whatever rules are on that Raft leaves open.
-func TestTurnsLoseNoState(t *testing.T) {
-	all, fewer := 0, 0
-	for seed := range uint64(40) {
-		chance := rand.New(rand.NewPCG(seed, 5))
-		run := from(t, func(c *sim.Config) {
-			for range chance.IntN(4) {
-				if rule := raft.RuleList[chance.IntN(len(raft.RuleList))]; rule.Kind != raft.Safety {
-					rule.Set(&c.Rules, !rule.On(c.Rules))
-				}
-			}
-		})
-		some := func(most int) int { return max(0, chance.IntN(2*most+1)-most) }
-		q := Question{From: run, Goals: Break(check.Invariants[:]...), Without: Reduction(chance.IntN(int(Turns))),
-			Moves:  Moves{1 + some(2), some(2), some(1), some(1), some(1), some(1), some(1), some(1), some(1), []string{"set x 1", "set x 2"}[:some(2)]},
-			Bounds: Bounds{Depth: 9, Terms: 1 + chance.IntN(2), States: 20_000}}
-		ordered := answerTo(t, q)
-		q.Without |= Turns
-		plain := answerTo(t, q)
-		if plain.Ended != "memory" && (ordered.States != plain.States || ordered.Depth != plain.Depth) {
-			t.Errorf("seed %d, %s: %d states up to %d moves, and %d up to %d in any order", seed, q.Moves, ordered.States, ordered.Depth, plain.States, plain.Depth)
-		}
-		all, fewer = all+plain.Moves, fewer+ordered.Moves
-	}
-	if t.Logf("%d moves, and %d in any order", fewer, all); fewer >= all {
-		t.Error("that is worth nothing")
-	}
-}
-
-// A goal that looks at what is under way sees it all: that everything has arrived takes as long as it takes.
-func TestGoalsThatLookAtMessages(t *testing.T) {
-	quiet := Goal{Name: "N-1 leads, and nothing is under way", Holds: func(s *trace.State) bool {
+// Reductions must not hide in-flight messages from a state goal, which would make the trace too
+// short.
+func TestStateGoalSeesAllInFlightMessages(t *testing.T) {
+	quiet := Goal{Name: "N-1 leads and no message is in flight", Holds: func(s *trace.State) bool {
 		return s.Nodes[1].Role == raft.Leader && s.Nodes[1].Inbox.Len()+s.Nodes[2].Inbox.Len()+s.Nodes[3].Inbox.Len() == 0
 	}}
-	finds(t, Question{From: from(t, nil), Goals: []Goal{quiet}, Moves: Moves{Timeouts: 1}, Bounds: Bounds{Terms: 1}}, 9)
+	expectTrace(t, Options{Start: newRun(t, nil), Goals: []Goal{quiet}, Budget: Budget{Timeouts: 1}, Bounds: Bounds{Terms: 1}}, 9)
 }

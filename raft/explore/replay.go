@@ -11,156 +11,159 @@ import (
 	"raftplay/raft/trace"
 )
 
-// deed is a move that can be played again where another one was left out. A message has another number there: it is
-// known by what it says.
-type deed struct {
+// replayStep is an action that can be replayed after other steps have been removed. Message IDs
+// change in such a replay, so the step identifies its message by content.
+type replayStep struct {
 	sim.Action
-	msg *raft.Message // that it is about, nil if there is none
+	msg *raft.Message // the message that the action refers to, or nil
 }
 
-// scene is a deed that was played, and what came of it.
-type scene struct {
-	deed
-	before, after []trace.NodeState // by the ids of the servers
+// stepRecord is a replayed step together with its effects.
+type stepRecord struct {
+	replayStep
+	before, after []trace.NodeState // indexed by node ID
 	events        []*trace.Event
 }
 
-// stage is a moment of a run from which moves are played again and again, to see whether they reach a goal.
-type stage struct {
-	from    *sim.Run
+// replayer replays candidate traces from the end of a run, to test whether they reach a goal.
+type replayer struct {
+	start   *sim.Run
 	goal    Goal
-	checker *check.Checker // has seen the run up to there
-	witness *witness       // has, too, if the goal is something that happens
+	checker *check.Checker  // has processed every event of the starting run
+	tracker *journalTracker // has processed the same events; nil unless the goal is a transition goal
 }
 
-func newStage(from *sim.Run, goal Goal) *stage {
-	s := &stage{from: from, goal: goal, checker: check.Journal(from.Journal())}
-	if goal.Happens != nil {
-		logs := newLogs(raft.Configuration{Voters: raft.FirstNodes(from.Journal().Nodes())})
-		s.witness = newWitness(from.Journal(), &logs)
+func newReplayer(from *sim.Run, goal Goal) *replayer {
+	r := &replayer{start: from, goal: goal, checker: check.Journal(from.Journal())}
+	if goal.Transition != nil {
+		logs := newLogTable(raft.Configuration{Voters: raft.FirstNodes(from.Journal().Nodes())})
+		r.tracker = newJournalTracker(from.Journal(), &logs)
 		for e := range from.Journal().Events(0) {
-			s.witness.see(e)
+			r.tracker.process(e)
 		}
 	}
-	return s
+	return r
 }
 
-// begin returns the run at its moment, to be gone on with.
-func (s *stage) begin() *attempt {
-	run, err := s.from.Fork(s.from.Journal().Len())
+// newReplay starts a replay on a fork of the starting run.
+func (r *replayer) newReplay() *replay {
+	run, err := r.start.Fork(r.start.Journal().Len())
 	if err != nil {
-		panic(err) // its own end
+		panic(err) // Forking a run at its end cannot fail.
 	}
-	p := &attempt{stage: s, run: run, checker: s.checker.Clone(), seen: run.Journal().Len()}
-	if s.witness != nil {
-		p.witness = s.witness.goOn(run.Journal())
+	p := &replay{replayer: r, run: run, checker: r.checker.Clone(), checkedEvents: run.Journal().Len()}
+	if r.tracker != nil {
+		p.tracker = r.tracker.fork(run.Journal())
 	}
 	return p
 }
 
-// attempt is a run that goes on from a stage.
-type attempt struct {
-	*stage
-	run     *sim.Run
-	checker *check.Checker
-	witness *witness
-	seen    int    // events
-	done    []deed // so far
-	loose   bool   // instead of a message that is not there, another one of its kind will do
+// replay is one execution of a candidate trace.
+type replay struct {
+	*replayer
+	run           *sim.Run
+	checker       *check.Checker
+	tracker       *journalTracker
+	checkedEvents int          // number of events that the checker has processed
+	steps         []replayStep // the steps applied so far
+	loose         bool         // whether a missing message may be replaced by another of the same type, sender and receiver
 }
 
-// do plays a deed, and reports whether the goal is reached by it. The error tells why it is not possible here; then
-// nothing has changed.
-func (p *attempt) do(d deed) (reached bool, err error) {
+// apply applies a step and reports whether that step reaches the goal. If the step is impossible in
+// the current state, apply returns an error and changes nothing.
+func (p *replay) apply(d replayStep) (reached bool, err error) {
 	if d.msg != nil {
-		found := p.find(d)
+		found := p.findMessage(d)
 		if found == nil {
-			return false, errors.New(missing(d.msg))
+			return false, errors.New(describeMissingMessage(d.msg))
 		}
 		d.Message, d.msg = found.ID, found.Message.Message
 	}
 	if err := p.run.Apply(d.Action); err != nil {
 		return false, err
 	}
-	p.done = append(p.done, d)
-	before, did := p.broken(), Broken(0)
-	for ; p.seen < p.run.Journal().Len(); p.seen++ {
-		e := p.run.Journal().Event(p.seen + 1)
+	p.steps = append(p.steps, d)
+	before, outcomes := p.violationCount(), outcomeSet(0)
+	for ; p.checkedEvents < p.run.Journal().Len(); p.checkedEvents++ {
+		e := p.run.Journal().Event(p.checkedEvents + 1)
 		p.checker.Check(e)
-		if p.witness != nil {
-			did |= p.witness.see(e)
+		if p.tracker != nil {
+			outcomes |= p.tracker.process(e)
 		}
 	}
 	switch {
-	case p.goal.Happens != nil:
-		return did&p.goal.by() != 0, nil
+	case p.goal.Transition != nil:
+		return outcomes&p.goal.outcomeBit() != 0, nil
 	case p.goal.Holds != nil:
 		return p.goal.Holds(p.run.Journal().Last()), nil
 	}
-	return p.broken() > before, nil
+	return p.violationCount() > before, nil
 }
 
-// missing says that a message is not there.
-func missing(m *raft.Message) string {
+// describeMissingMessage returns a clause that says that m is not in flight.
+func describeMissingMessage(m *raft.Message) string {
 	if m.From.IsClient() {
-		return fmt.Sprintf("no client asks %s", m.To)
+		return fmt.Sprintf("there is no client request to %s", m.To)
 	}
-	return fmt.Sprintf("there is no %s from %s to %s", m.Form().Spoken, m.From, m.To)
+	return fmt.Sprintf("there is no %s from %s to %s", m.Form().SpokenName, m.From, m.To)
 }
 
-// broken returns how often the goal's invariant was broken so far.
-func (p *attempt) broken() int {
+// violationCount returns how many times the goal's invariant has been violated so far.
+func (p *replay) violationCount() int {
 	for _, v := range p.checker.Violations() {
-		if v.Invariant == p.goal.Breaks {
+		if v.Invariant == p.goal.Invariant {
 			return v.Count
 		}
 	}
 	return 0
 }
 
-// find returns the message that a deed is about, or else the first that says the same; nil if there is none.
-func (p *attempt) find(d deed) (found *trace.Packet) {
+// findMessage returns the pending message that a step refers to, or nil. It prefers a message with
+// the same ID and content, then the first with the same content, and in a loose replay the first of
+// the same type.
+func (p *replay) findMessage(d replayStep) (found *trace.Packet) {
 	state, m, same := p.run.Journal().Last(), d.msg, false
 	queues := []*trace.Queue[trace.Packet]{&state.Client}
-	if int(m.To) < len(state.Nodes) { // otherwise it is a client, or a server that has not come here
+	if int(m.To) < len(state.Nodes) { // Otherwise the receiver is a client, or a node that has not joined in this replay.
 		queues[0] = &state.Nodes[m.To].Inbox
 	}
 	if int(m.From) < len(state.Nodes) {
 		queues = append(queues, &state.Nodes[m.From].Outbox)
 	}
-	for _, q := range queues {
-		for i := range q.All() {
-			other := q.At(i)
+	for _, opts := range queues {
+		for i := range opts.All() {
+			other := opts.At(i)
 			if other.From != m.From || other.To != m.To || other.Type != m.Type {
 				continue
 			}
-			switch is := saying(other.Message.Message) == saying(m); {
-			case is && other.ID == d.Message:
+			switch equal := messageDigest(other.Message.Message) == messageDigest(m); {
+			case equal && other.ID == d.Message:
 				return other
-			case is && !same, !is && found == nil && p.loose:
-				found, same = other, is
+			case equal && !same, !equal && found == nil && p.loose:
+				found, same = other, equal
 			}
 		}
 	}
 	return found
 }
 
-// about returns the message that an action is about, nil if there is none.
-func (p *attempt) about(a sim.Action) *raft.Message {
+// messageOf returns the pending message that an action refers to, or nil.
+func (p *replay) messageOf(a sim.Action) *raft.Message {
 	if a.Message != 0 {
-		if waits := p.run.Journal().Last().Find(a.Message); waits != nil {
-			return waits.Message.Message
+		if pending := p.run.Journal().Last().Find(a.Message); pending != nil {
+			return pending.Message.Message
 		}
 	}
 	return nil
 }
 
-// actions returns what was done, as it is applied to the run that the stage is on.
-func (p *attempt) actions() []sim.Action { return p.run.Actions()[p.from.Acted():] }
+// actions returns the actions that the replay has added to the starting run.
+func (p *replay) actions() []sim.Action { return p.run.Actions()[p.start.ActionCount():] }
 
-// moves returns how many moves were made. What is held back while time passes is none of its own.
-func (p *attempt) moves() (n int) {
-	for _, d := range p.done {
+// stepCount returns the number of model checker steps in the replay. Actions that only delay
+// messages or switch the timers to manual are not steps.
+func (p *replay) stepCount() (n int) {
+	for _, d := range p.steps {
 		if d.Do != sim.Delay && d.Do != sim.SetTimers {
 			n++
 		}
@@ -168,28 +171,28 @@ func (p *attempt) moves() (n int) {
 	return n
 }
 
-// watch plays actions as they are, and returns what came of each.
-func (s *stage) watch(actions []sim.Action) ([]scene, error) {
-	p := s.begin()
-	scenes := make([]scene, len(actions))
+// recordSteps replays actions in order and returns a record of each.
+func (r *replayer) recordSteps(actions []sim.Action) ([]stepRecord, error) {
+	p := r.newReplay()
+	records := make([]stepRecord, len(actions))
 	for i, a := range actions {
-		one, err := p.scene(deed{Action: a, msg: p.about(a)})
+		rec, err := p.record(replayStep{Action: a, msg: p.messageOf(a)})
 		if err != nil {
-			return nil, fmt.Errorf("move %d: %w", i+1, err)
+			return nil, fmt.Errorf("step %d: %w", i+1, err)
 		}
-		scenes[i] = one
+		records[i] = rec
 	}
-	return scenes, nil
+	return records, nil
 }
 
-// scene is do, and returns what came of it.
-func (p *attempt) scene(d deed) (scene, error) {
-	s := scene{deed: d, before: slices.Clone(p.run.Journal().Last().Nodes)}
-	begun := p.run.Journal().Len()
-	if _, err := p.do(d); err != nil {
+// record applies a step and returns its events and the node states before and after it.
+func (p *replay) record(d replayStep) (stepRecord, error) {
+	s := stepRecord{replayStep: d, before: slices.Clone(p.run.Journal().Last().Nodes)}
+	startSeq := p.run.Journal().Len()
+	if _, err := p.apply(d); err != nil {
 		return s, err
 	}
 	s.after = slices.Clone(p.run.Journal().Last().Nodes)
-	s.events = slices.Collect(p.run.Journal().Events(begun))
+	s.events = slices.Collect(p.run.Journal().Events(startSeq))
 	return s, nil
 }

@@ -2,127 +2,125 @@ package explore
 
 import (
 	"slices"
-
-	"raftplay/raft"
 )
 
-// state is what tells one from others, in numbers: those of what the world has met.
-type state struct {
-	at      ref
-	used    used
-	past    uint32
-	by      turn
-	servers []uint32 // each plus one, and 0 for one that has not come yet
-	letters []uint32 // under way, in the order in which they were sent
-	lying   packed   // the same, where they were unpacked from
+// globalState is the unpacked state of the whole cluster. It refers to node states, messages and
+// the history by their intern IDs.
+type globalState struct {
+	id             stateID
+	usage          budgetUsage
+	history        uint32
+	nodes          []uint32     // each node's intern ID plus one, or 0 if the node has not joined
+	messages       []uint32     // in-flight messages, oldest first
+	packedMessages packedStates // the packed form of messages, in the buffer that the state was unpacked from
 }
 
-// packed is states as they lie in memory, one after the other. Most numbers are small, and take two bytes.
-type packed []uint16
+// packedStates is a sequence of encoded global states. It uses 16-bit words because most intern IDs
+// fit in one.
+type packedStates []uint16
 
-// put adds a number below 1<<31.
-func (p packed) put(n uint32) packed {
+// appendVarint appends a number below 1<<31 in one or two words.
+func (p packedStates) appendVarint(n uint32) packedStates {
 	if n < 1<<15 {
 		return append(p, uint16(n))
 	}
 	return append(p, uint16(n>>16)|1<<15, uint16(n))
 }
 
-// next takes a number.
-func (p packed) next() (n uint32, rest packed) {
+// readVarint decodes a number written by appendVarint and returns the remaining words.
+func (p packedStates) readVarint() (n uint32, rest packedStates) {
 	if p[0] < 1<<15 {
 		return uint32(p[0]), p[1:]
 	}
 	return uint32(p[0]&^(1<<15))<<16 | uint32(p[1]), p[2:]
 }
 
-// fix adds a word that always takes as much room.
-func (p packed) fix(n uint32) packed { return append(p, uint16(n), uint16(n>>16)) }
+// appendUint32 appends n in exactly two words.
+func (p packedStates) appendUint32(n uint32) packedStates { return append(p, uint16(n), uint16(n>>16)) }
 
-// fixTwo adds two of them.
-func (p packed) fixTwo(n uint64) packed {
+// appendUint64 appends n in exactly four words.
+func (p packedStates) appendUint64(n uint64) packedStates {
 	return append(p, uint16(n), uint16(n>>16), uint16(n>>32), uint16(n>>48))
 }
 
-// word returns the i-th of them.
-func (p packed) word(i int) uint32 { return uint32(p[2*i]) | uint32(p[2*i+1])<<16 }
+// uint32At decodes the 32-bit value at offset i, measured in 32-bit units.
+func (p packedStates) uint32At(i int) uint32 { return uint32(p[2*i]) | uint32(p[2*i+1])<<16 }
 
-// two returns the i-th of them, and the next.
-func (p packed) two(i int) uint64 { return uint64(p.word(i)) | uint64(p.word(i+1))<<32 }
+// uint64At decodes the 64-bit value at offset i, measured in 32-bit units.
+func (p packedStates) uint64At(i int) uint64 {
+	return uint64(p.uint32At(i)) | uint64(p.uint32At(i+1))<<32
+}
 
-// pack adds a state.
-func (p packed) pack(s *state) packed {
-	p = p.fix(uint32(s.at)).fixTwo(uint64(s.used)).turn(s.by).put(s.past)
-	for _, n := range s.servers {
-		p = p.put(n)
+// appendState appends the encoding of s.
+func (p packedStates) appendState(s *globalState) packedStates {
+	p = p.appendUint32(uint32(s.id)).appendUint64(uint64(s.usage)).appendVarint(s.history)
+	for _, n := range s.nodes {
+		p = p.appendVarint(n)
 	}
-	p = p.put(uint32(len(s.letters)))
-	for _, n := range s.letters {
-		p = p.put(n)
+	p = p.appendVarint(uint32(len(s.messages)))
+	for _, n := range s.messages {
+		p = p.appendVarint(n)
 	}
 	return p
 }
 
-func (p packed) turn(t turn) packed {
-	return append(p.fix(t.rank), uint16(t.node)<<12|uint16(min(t.old, 1<<12-1)))
-}
-
-// unpack takes a state of so many servers, and returns those behind it.
-func (s *state) unpack(p packed, servers int) (rest packed) {
-	s.at, s.used = ref(p.word(0)), used(p.two(1))
-	s.by = turn{p.word(3), raft.NodeID(p[8] >> 12), int(p[8] & (1<<12 - 1))}
-	s.past, p = p[9:].next()
-	s.servers, p = p.numbers(s.servers, servers)
-	count, p := p.next()
-	s.letters, rest = p.numbers(s.letters, int(count))
-	s.lying = p[:len(p)-len(rest)]
+// unpack decodes the first state of p, which has nodeCount nodes, and returns the remaining states.
+func (s *globalState) unpack(p packedStates, nodeCount int) (rest packedStates) {
+	s.id, s.usage = stateID(p.uint32At(0)), budgetUsage(p.uint64At(1))
+	s.history, p = p[6:].readVarint()
+	s.nodes, p = p.readVarints(s.nodes, nodeCount)
+	count, p := p.readVarint()
+	s.messages, rest = p.readVarints(s.messages, int(count))
+	s.packedMessages = p[:len(p)-len(rest)]
 	return rest
 }
 
-// numbers takes so many, and puts them into room that is there.
-func (p packed) numbers(room []uint32, count int) (all []uint32, rest packed) {
-	all = slices.Grow(room[:0], count)[:count]
+// readVarints decodes count numbers, reusing the capacity of buf.
+func (p packedStates) readVarints(buf []uint32, count int) (all []uint32, rest packedStates) {
+	all = slices.Grow(buf[:0], count)[:count]
 	for i := range all {
-		all[i], p = p.next()
+		all[i], p = p.readVarint()
 	}
 	return all, p
 }
 
-// lettersBut adds the state's letters without the one that is gone, if that is not negative, and without a set of others.
-func (s *state) lettersBut(to packed, gone int, buried uint64) packed {
-	if buried == 0 && len(s.lying) == len(s.letters) { // as most of the time
-		return append(append(to, s.lying[:max(gone, 0)]...), s.lying[gone+1:]...)
+// appendMessagesExcept appends the state's messages to dst, except for the one at position removed
+// (if that is not negative) and those in the bit mask dead.
+func (s *globalState) appendMessagesExcept(dst packedStates, removed int, dead uint64) packedStates {
+	if dead == 0 && len(s.packedMessages) == len(s.messages) { // Fast path: every ID takes one word, so the packed form can be copied.
+		return append(append(dst, s.packedMessages[:max(removed, 0)]...), s.packedMessages[removed+1:]...)
 	}
-	for at, n := range s.letters {
-		if at != gone && buried&(1<<at) == 0 {
-			to = to.put(n)
+	for at, n := range s.messages {
+		if at != removed && dead&(1<<at) == 0 {
+			dst = dst.appendVarint(n)
 		}
 	}
-	return to
+	return dst
 }
 
-// place notes where the first state stands among those visited.
-func (p packed) place(at ref) { p[0], p[1] = uint16(at), uint16(at>>16) }
+// setID overwrites the ID of the first state in p.
+func (p packedStates) setID(id stateID) { p[0], p[1] = uint16(id), uint16(id>>16) }
 
-// pieces are room for states, to be used again.
-type pieces []packed
+// chunkPool is a free list of buffers for packed states.
+type chunkPool []packedStates
 
-const pieceLength = 1 << 13
+const chunkWords = 1 << 13
 
-func (p *pieces) get() (empty packed) {
+func (p *chunkPool) get() (empty packedStates) {
 	if last := len(*p) - 1; last >= 0 {
 		empty, *p = (*p)[last][:0], (*p)[:last]
 		return empty
 	}
-	return make(packed, 0, pieceLength)
+	return make(packedStates, 0, chunkWords)
 }
 
-// add adds a state behind others.
-func (p *pieces) add(to *[]packed, is packed) {
-	last := len(*to) - 1
-	if last < 0 || len((*to)[last])+len(is) > cap((*to)[last]) {
-		*to = append(*to, p.get())
+// appendState appends a packed state to the last of the chunks, and takes a new chunk from the pool
+// if the state does not fit.
+func (p *chunkPool) appendState(chunks *[]packedStates, encoded packedStates) {
+	last := len(*chunks) - 1
+	if last < 0 || len((*chunks)[last])+len(encoded) > cap((*chunks)[last]) {
+		*chunks = append(*chunks, p.get())
 		last++
 	}
-	(*to)[last] = append((*to)[last], is...)
+	(*chunks)[last] = append((*chunks)[last], encoded...)
 }

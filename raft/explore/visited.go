@@ -5,104 +5,110 @@ import (
 	"slices"
 )
 
-// parts is how many those visited have, in which states are looked up side by side.
-const parts = 16
+// shardCount is the number of shards in the visited set. Workers update different shards in
+// parallel.
+const shardCount = 16
 
-// visited is a part of the states that a search has been in: those whose sums end alike. Each takes at most 40 bytes,
-// with the way to it, and while there come to be more, too. What is needed no more is used again at once, and never left
-// to the garbage collector: it lets as much lie about as is in use.
-type visited struct {
-	// The sums are there in order, that of their second halves first, each at its home or as soon as possible behind it, and
-	// zeros between them. So a search for one ends early, whether it is there or not, and mostly where it begins.
-	sums []sumPage
-	// homes is how many there are, over which second halves are spread evenly. Behind the last of them is more room, and
-	// the very last place is always free.
-	homes   uint64
-	len     uint32
-	pause   func()   // called now and then while it grows
-	fetched uint64   // is never read: it keeps the compiler from leaving out what fetch does
-	_       [64]byte // the next part is another worker's: see [apart]
+// visitedShard is one shard of the set of visited states. It is an ordered hash table of
+// fingerprints with linear probing. A state takes at most 40 bytes including its parent edge, even
+// while the table grows. Growth reuses the old pages, because leaving them to the garbage collector
+// could double the memory use.
+type visitedShard struct {
+	// pages holds the fingerprints sorted by their second half, then their first. Each is in its
+	// home slot or as soon as possible after it, and empty slots are zero. The ordering lets a
+	// failed lookup stop early.
+	pages []fingerprintPage
+	// homeSlots is the number of slots that fingerprints can hash to. Overflow slots follow them,
+	// and the very last slot is always empty.
+	homeSlots    uint64
+	len          uint32
+	yield        func()   // called periodically while the table grows
+	prefetchSink uint64   // never read; prevents the compiler from removing the loads in prefetch
+	_            [64]byte // padding against false sharing with the next shard
 }
 
 const (
-	sumsPerPage = 1 << 12
-	behind      = 64 // places after the last home
+	slotsPerPage  = 1 << 12
+	overflowSlots = 64 // slots after the last home slot
 )
 
-// A page is a slice, and no array behind a pointer: before an array is used its beginning is looked at, which is far away.
-type sumPage []sum
+// fingerprintPage is a slice rather than a pointer to an array. Indexing through such a pointer
+// loads the start of the array as a nil check, which costs a cache miss.
+type fingerprintPage []fingerprint
 
-func (v *visited) at(place uint64) *sum { return &v.sums[place/sumsPerPage][place%sumsPerPage] }
+func (v *visitedShard) slotAt(slot uint64) *fingerprint {
+	return &v.pages[slot/slotsPerPage][slot%slotsPerPage]
+}
 
-func (v *visited) home(s sum) uint64 {
-	home, _ := bits.Mul64(s.second, v.homes)
+func (v *visitedShard) homeSlot(fp fingerprint) uint64 {
+	home, _ := bits.Mul64(fp.second, v.homeSlots)
 	return home
 }
 
-// batch is how many states are looked up at once.
-const batch = 64
+// prefetchBatch is the number of fingerprints that are prefetched at once.
+const prefetchBatch = 64
 
-// sift adds states, and puts zero in the place of those that were visited before.
-func (v *visited) sift(sums []sum) {
-	for some := range slices.Chunk(sums, batch) {
-		v.fetch(some)
-		for i, s := range some {
-			if !v.add(s) {
-				some[i] = sum{}
+// addAll adds the fingerprints to the set, and zeroes those in the slice that were already present.
+func (v *visitedShard) addAll(fingerprints []fingerprint) {
+	for batch := range slices.Chunk(fingerprints, prefetchBatch) {
+		v.prefetch(batch)
+		for i, fp := range batch {
+			if !v.add(fp) {
+				batch[i] = fingerprint{}
 			}
 		}
 	}
 }
 
-// fetch brings the places near where a batch of states can be: memory is slow, but it finds many things in the time of
-// one. So the places are worked out first, and then all are looked at in a loop that does nothing else.
-func (v *visited) fetch(sums []sum) {
+// prefetch loads the home slots of a batch of fingerprints into the CPU cache. It computes all
+// addresses first and then reads them in a tight loop, so that the cache misses overlap.
+func (v *visitedShard) prefetch(fingerprints []fingerprint) {
 	if v.len == 0 {
 		return
 	}
-	var places [2 * batch]*sum
-	for i, s := range sums {
-		home := v.home(s)
-		places[2*i], places[2*i+1] = v.at(home), v.at(home+3) // four lie side by side
+	var slots [2 * prefetchBatch]*fingerprint
+	for i, fp := range fingerprints {
+		home := v.homeSlot(fp)
+		slots[2*i], slots[2*i+1] = v.slotAt(home), v.slotAt(home+3) // A cache line holds four fingerprints.
 	}
 	fetched := uint64(0)
-	for _, place := range places[:2*len(sums)] {
-		fetched += place.second
+	for _, slot := range slots[:2*len(fingerprints)] {
+		fetched += slot.second
 	}
-	v.fetched = fetched
+	v.prefetchSink = fetched
 }
 
-// find returns where a state is, or would be.
-func (v *visited) find(s sum) (place uint64, known bool) {
-	for place = v.home(s); ; place++ {
-		is := v.at(place)
-		if is.second > s.second || is.second == s.second && is.first >= s.first || *is == (sum{}) {
-			return place, *is == s
+// find returns the slot where a fingerprint is stored or belongs, and whether it is present.
+func (v *visitedShard) find(fp fingerprint) (slot uint64, present bool) {
+	for slot = v.homeSlot(fp); ; slot++ {
+		entry := v.slotAt(slot)
+		if entry.second > fp.second || entry.second == fp.second && entry.first >= fp.first || *entry == (fingerprint{}) {
+			return slot, *entry == fp
 		}
 	}
 }
 
-// has reports whether a state was visited.
-func (v *visited) has(s sum) bool {
+// has reports whether the set contains the fingerprint.
+func (v *visitedShard) has(fp fingerprint) bool {
 	if v.len == 0 {
 		return false
 	}
-	_, known := v.find(s)
-	return known
+	_, present := v.find(fp)
+	return present
 }
 
-// add adds a state, unless it was visited before.
-func (v *visited) add(s sum) (added bool) {
-	if uint64(v.len) >= v.homes/5*4 {
+// add inserts a fingerprint and reports whether it was new.
+func (v *visitedShard) add(fp fingerprint) (added bool) {
+	if uint64(v.len) >= v.homeSlots/5*4 {
 		v.grow()
 	}
-	place, known := v.find(s)
-	if known {
+	slot, present := v.find(fp)
+	if present {
 		return false
 	}
-	for ; s != (sum{}); place++ { // those behind it move on
-		is := v.at(place)
-		s, *is = *is, s
+	for ; fp != (fingerprint{}); slot++ { // Shift the following entries up by one slot.
+		entry := v.slotAt(slot)
+		fp, *entry = *entry, fp
 	}
 	if v.isFull() {
 		v.grow()
@@ -111,58 +117,62 @@ func (v *visited) add(s sum) (added bool) {
 	return true
 }
 
-// isFull reports whether the last place is taken.
-func (v *visited) isFull() bool { return *v.at(uint64(len(v.sums))*sumsPerPage - 1) != (sum{}) }
+// isFull reports whether the last slot is occupied.
+func (v *visitedShard) isFull() bool {
+	return *v.slotAt(uint64(len(v.pages))*slotsPerPage - 1) != (fingerprint{})
+}
 
-// grow makes two fifths more room. The sums keep their order: so it goes through them once, and the pages that it has read
-// are those that it writes next.
-func (v *visited) grow() {
-	old := v.sums
-	pages := len(old) + max(1, 2*len(old)/5)
-	v.sums, v.homes = make([]sumPage, 0, pages+1), uint64(pages)*sumsPerPage-behind
-	var free []sumPage
-	more := func() {
+// grow enlarges the table by about 40%. The fingerprints stay in order, so one pass is enough, and
+// each old page is reused as soon as it has been read.
+func (v *visitedShard) grow() {
+	old := v.pages
+	pageCount := len(old) + max(1, 2*len(old)/5)
+	v.pages, v.homeSlots = make([]fingerprintPage, 0, pageCount+1), uint64(pageCount)*slotsPerPage-overflowSlots
+	var free []fingerprintPage
+	addPage := func() {
 		if last := len(free) - 1; last >= 0 {
-			v.sums, free = append(v.sums, free[last]), free[:last]
+			v.pages, free = append(v.pages, free[last]), free[:last]
 		} else {
-			v.sums = append(v.sums, make(sumPage, sumsPerPage))
+			v.pages = append(v.pages, make(fingerprintPage, slotsPerPage))
 		}
 	}
-	next, read := uint64(0), make(sumPage, sumsPerPage)
+	next, read := uint64(0), make(fingerprintPage, slotsPerPage)
 	for _, page := range old {
-		v.pause()
+		v.yield()
 		copy(read, page)
 		clear(page)
 		free = append(free, page)
-		for _, s := range read {
-			if s == (sum{}) {
+		for _, fp := range read {
+			if fp == (fingerprint{}) {
 				continue
 			}
-			next = max(next, v.home(s))
-			for next >= uint64(len(v.sums))*sumsPerPage {
-				more()
+			next = max(next, v.homeSlot(fp))
+			for next >= uint64(len(v.pages))*slotsPerPage {
+				addPage()
 			}
-			*v.at(next) = s
+			*v.slotAt(next) = fp
 			next++
 		}
 	}
-	for len(v.sums) < pages || v.isFull() {
-		more()
+	for len(v.pages) < pageCount || v.isFull() {
+		addPage()
 	}
 }
 
-// lately are the states that one worker has met last. Moves that do not know of each other lead to the same state soon after each
-// other: most look-ups end here, in memory that is near.
-type lately []sum
+// recentCache is a direct-mapped cache of the states that one worker generated most recently.
+// Independent steps often reach the same state in quick succession, so this cache avoids most
+// lookups in the much larger visited set.
+type recentCache []fingerprint
 
-const statesLately = 1 << 13
+const recentCacheSize = 1 << 13
 
-// meets reports whether a state was met lately, as it is from now on. Without room, none was.
-func (l lately) meets(s sum) (again bool) {
-	if len(l) == 0 {
+// checkAndAdd adds a fingerprint to the cache and reports whether it was already there. A nil cache
+// always reports false.
+func (c recentCache) checkAndAdd(fp fingerprint) (present bool) {
+	if len(c) == 0 {
 		return false
 	}
-	last := &l[s.first%statesLately]
-	again, *last = *last == s, s
-	return again
+	last := &c[fp.first%recentCacheSize]
+	present, *last = *last == fp, fp
+	return present
 }

@@ -6,48 +6,48 @@ import (
 	"testing"
 )
 
-// A state takes at most 40 bytes with the way to it, at every moment, while there come to be more, too: counted is all
-// that was ever asked for, whether it is still needed or not.
-func TestStatesTakeLittleMemory(t *testing.T) {
-	var before, now runtime.MemStats
+// A visited state and its parent edge take at most 40 bytes, counting every allocation, including
+// garbage from growing the table.
+func TestVisitedStateTakesAtMost40Bytes(t *testing.T) {
+	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
-	chance := rand.New(rand.NewPCG(1, 1))
-	v, w := visited{pause: func() {}}, ways{}
+	rng := rand.New(rand.NewPCG(1, 1))
+	v, w := visitedShard{yield: func() {}}, parentTable{}
 	for n := range 300_000 {
-		v.add(sum{chance.Uint64(), chance.Uint64()})
-		w.add(way{})
+		v.add(fingerprint{rng.Uint64(), rng.Uint64()})
+		w.add(parentEdge{})
 		if n < 50_000 || n%2_000 != 0 {
 			continue
 		}
-		runtime.ReadMemStats(&now)
-		if each := float64(now.TotalAlloc-before.TotalAlloc) / float64(n); each > 40 {
-			t.Fatalf("%.1f bytes for each of %d states", each, n)
+		runtime.ReadMemStats(&after)
+		if bytesPerState := float64(after.TotalAlloc-before.TotalAlloc) / float64(n); bytesPerState > 40 {
+			t.Fatalf("%.1f bytes per state at %d states, want at most 40", bytesPerState, n)
 		}
 	}
 }
 
-// What was added is there, under its number, however close together sums lie; and nothing else is.
-func TestVisitedStatesAreKnown(t *testing.T) {
-	chance := rand.New(rand.NewPCG(2, 2))
-	some := func() sum { return sum{1 + chance.Uint64N(3), chance.Uint64N(1<<14)<<50 | chance.Uint64N(4)} }
-	numbers := map[sum]ref{}
-	v, w := visited{pause: func() {}}, ways{}
+// The visited set behaves like a map even when the fingerprints are heavily clustered.
+func TestVisitedSetHandlesClusteredFingerprints(t *testing.T) {
+	rng := rand.New(rand.NewPCG(2, 2))
+	randomFingerprint := func() fingerprint { return fingerprint{1 + rng.Uint64N(3), rng.Uint64N(1<<14)<<50 | rng.Uint64N(4)} }
+	numbers := map[fingerprint]stateID{}
+	v, w := visitedShard{yield: func() {}}, parentTable{}
 	for range 200_000 {
-		s, other := some(), some()
+		s, other := randomFingerprint(), randomFingerprint()
 		added := v.add(s)
 		if _, known := numbers[s]; known == added {
-			t.Fatalf("%v is new: %v", s, added)
+			t.Fatalf("add(%v) = %v, want the opposite", s, added)
 		}
 		if added {
-			numbers[s] = w.add(way{move: move(s.first ^ s.second>>40)})
+			numbers[s] = w.add(parentEdge{step: step(s.first ^ s.second>>40)})
 		}
 		if _, known := numbers[other]; v.has(other) != known {
-			t.Fatalf("%v is there: %v", other, !known)
+			t.Fatalf("has(%v) = %v, want the opposite", other, !known)
 		}
 	}
 	for s, number := range numbers {
-		if w.to(number).move != move(s.first^s.second>>40) {
-			t.Fatalf("%v has another way", s)
+		if w.get(number).step != step(s.first^s.second>>40) {
+			t.Fatalf("%v has the wrong parent edge", s)
 		}
 	}
 }

@@ -6,56 +6,58 @@ import (
 	"raftplay/raft/explore"
 )
 
-// StateBytes is how much memory a search takes for each state, at most, and LeastBytes what it takes besides.
+// A search uses at most about BaseBytes of memory, plus StateBytes for each visited state.
 const (
 	StateBytes = 250
-	LeastBytes = 32 << 20
+	BaseBytes  = 32 << 20
 )
 
-// Progress tells how far a search is.
+// Progress is a status report of a running or finished search.
 type Progress struct {
-	ID     string `json:"id"` // of the search: who knows it can pause it
-	Paused bool   `json:"paused,omitempty"`
-	Depth  int    `json:"depth"` // moves up to which everything was tried
-	States int    `json:"states"`
-	Moves  int    `json:"moves"` // that were tried
-	New    []int  `json:"new"`   // states that were met first after one move, after two, and so on
-	Millis int64  `json:"ms"`    // since it began
-	Bytes  int64  `json:"bytes"` // of memory, about
-	// Chance: everything comes to no end, and the search has gone on by chance.
-	Chance bool `json:"chance,omitempty"`
+	ID               string `json:"id"` // identifies the search in a request to pause it
+	Paused           bool   `json:"paused,omitempty"`
+	Depth            int    `json:"depth"` // every trace of up to this many steps has been checked
+	States           int    `json:"states"`
+	Transitions      int    `json:"moves"` // number of steps tried, including those that led to a visited state
+	NewStatesByDepth []int  `json:"new"`   // number of states first reached at depth 1, depth 2, and so on
+	Millis           int64  `json:"ms"`    // running time in milliseconds, excluding pauses
+	Bytes            int64  `json:"bytes"` // estimated memory use
+	// Random is true once the exhaustive search has hit a limit and random search has taken over.
+	Random bool `json:"chance,omitempty"`
 }
 
-// Watch follows a search.
-type Watch struct {
-	began time.Time
-	known []int // states that take so many moves, or fewer
+// Tracker converts the model checker's partial results into [Progress] reports.
+type Tracker struct {
+	start         time.Time
+	statesByDepth []int // cumulative number of states at each completed depth
 }
 
-// Rest says that the search has rested for so long: that is no time that it took.
-func (w *Watch) Rest(long time.Duration) { w.began = w.began.Add(long) }
+// ExcludePause subtracts a pause of duration d from the reported running time.
+func (t *Tracker) ExcludePause(d time.Duration) { t.start = t.start.Add(d) }
 
-// NewWatch returns one for a search that begins now.
-func NewWatch() *Watch { return &Watch{began: time.Now()} }
+// NewTracker returns a Tracker for a search that starts now.
+func NewTracker() *Tracker { return &Tracker{start: time.Now()} }
 
-// Progress returns how far the search is. It is to be asked each time the search tells of itself.
-func (w *Watch) Progress(a explore.Answer) Progress {
-	for len(w.known) <= a.Depth {
-		w.known = append(w.known, a.States)
+// Progress returns the report for a partial or final result. Call it on every
+// [explore.Options.OnProgress] callback, so that the tracker sees the state count at each depth.
+func (t *Tracker) Progress(result explore.Result) Progress {
+	for len(t.statesByDepth) <= result.Depth {
+		t.statesByDepth = append(t.statesByDepth, result.States)
 	}
-	p := Progress{Depth: a.Depth, States: a.States, Moves: a.Moves, New: []int{}, Millis: time.Since(w.began).Milliseconds(), Bytes: LeastBytes + int64(a.States)*StateBytes}
-	before := w.known[0]
-	for _, states := range append(w.known[1:len(w.known):len(w.known)], a.States) { // the last ones as far as it is
+	p := Progress{Depth: result.Depth, States: result.States, Transitions: result.Transitions, NewStatesByDepth: []int{}, Millis: time.Since(t.start).Milliseconds(), Bytes: BaseBytes + int64(result.States)*StateBytes}
+	before := t.statesByDepth[0]
+	for _, states := range append(t.statesByDepth[1:len(t.statesByDepth):len(t.statesByDepth)], result.States) { // The last depth may be incomplete.
 		if states > before {
-			p.New = append(p.New, states-before)
+			p.NewStatesByDepth = append(p.NewStatesByDepth, states-before)
 		}
 		before = states
 	}
 	return p
 }
 
-// ByChance returns how far a search is that got so far by trying everything, and goes on by chance.
-func (w *Watch) ByChance(p Progress) Progress {
-	p.Chance, p.Millis = true, time.Since(w.began).Milliseconds()
+// RandomProgress returns p, the last report of the exhaustive search, marked as random search and
+// with the running time updated.
+func (t *Tracker) RandomProgress(p Progress) Progress {
+	p.Random, p.Millis = true, time.Since(t.start).Milliseconds()
 	return p
 }

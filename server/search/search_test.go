@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftplay/raft"
+	"raftplay/raft/alias"
 	"raftplay/raft/check"
 	"raftplay/raft/explore"
 	"raftplay/raft/sim"
@@ -16,12 +17,13 @@ import (
 	"raftplay/server/link"
 )
 
-// ask searches from the start of three servers, one of whose rules is off.
-func ask(t *testing.T, rule string, q Question) (Answer, *sim.Run) {
+// runRequest runs the request on a new three-node cluster. If rule is not empty, that rule is
+// disabled.
+func runRequest(t *testing.T, rule string, q Request) (Response, *sim.Run) {
 	t.Helper()
 	config := sim.DefaultConfig()
 	if rule != "" {
-		off, err := raft.RuleNamed(rule)
+		off, err := raft.RuleByName(rule)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -31,68 +33,68 @@ func ask(t *testing.T, rule string, q Question) (Answer, *sim.Run) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	question, err := q.From(run)
+	opts, err := q.Options(run)
 	if err != nil {
 		t.Fatal(err)
 	}
-	watch, last := NewWatch(), Progress{}
-	question.Watch = func(a explore.Answer) { last = watch.Progress(a) }
-	found, err := q.Search(t.Context(), question)
+	tracker, last := NewTracker(), Progress{}
+	opts.OnProgress = func(a explore.Result) { last = tracker.Progress(a) }
+	result, err := q.Search(t.Context(), opts)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if last.States > found.States || last.Depth > found.Depth {
-		t.Errorf("on its way it told of %+v, and ends with %+v", last, found)
+	if last.States > result.States || last.Depth > result.Depth {
+		t.Errorf("the last progress report %+v exceeds the final result %+v", last, result)
 	}
-	answer, err := q.Answer(run, found, watch.Progress(found))
+	resp, err := q.NewResponse(run, result, tracker.Progress(result))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return answer, run
+	return resp, run
 }
 
-// What was found is a run that breaks the invariant, and a link that opens where it does.
-func TestTheAnswerIsARun(t *testing.T) {
-	answer, run := ask(t, "votesOncePerTerm", Question{Goal: "Election Safety", Moves: explore.Moves{Timeouts: 2}, Bounds: explore.Bounds{Terms: 2}})
-	if answer.Found == nil || answer.Found.Goal != "two servers lead the same term" || answer.Ended != "" {
-		t.Fatalf("%+v", answer)
+// The response contains actions that violate the invariant, and a link that opens at the violation.
+func TestResponseContainsReplayableTrace(t *testing.T) {
+	resp, run := runRequest(t, "votesOncePerTerm", Request{Goal: "Election Safety", Budget: explore.Budget{Timeouts: 2}, Bounds: explore.Bounds{Terms: 2}})
+	if resp.Trace == nil || resp.Trace.Goal != check.ElectionSafety.ViolationClause() || resp.StopReason != "" {
+		t.Fatalf("%+v", resp)
 	}
 	checker := check.New(3)
 	for e := range run.Journal().Events(0) {
 		checker.Check(e)
 	}
-	last := answer.Found.Actions[len(answer.Found.Actions)-1]
-	if broken := checker.Violations(); len(broken) == 0 || broken[0].Event != answer.Found.At || last.Length != run.Journal().Len() {
-		t.Errorf("%v, and the last move is %+v", broken, last)
+	last := resp.Trace.Actions[len(resp.Trace.Actions)-1]
+	if violations := checker.Violations(); len(violations) == 0 || violations[0].Event != resp.Trace.GoalEvent || last.Length != run.Journal().Len() {
+		t.Errorf("violations %v do not match the trace, whose last action is %+v", violations, last)
 	}
-	if moves := len(answer.Found.Needs); moves != 6 || moves+len(answer.Found.Phases) != len(answer.Found.Actions) {
-		t.Errorf("%d moves, %+v", moves, answer.Found)
+	if steps := len(resp.Trace.Reasons); steps != 6 || steps+len(resp.Trace.Phases) != len(resp.Trace.Actions) {
+		t.Errorf("got %d steps, want 6 plus one section action per phase: %+v", steps, resp.Trace)
 	}
-	shared, err := link.Unpack(answer.Found.Link)
-	if err != nil || len(shared.Actions) != len(answer.Found.Actions) || shared.Cursor != answer.Found.At {
-		t.Errorf("%v: %+v", err, shared)
+	shared, err := link.Unpack(resp.Trace.Link)
+	if err != nil || len(shared.Actions) != len(resp.Trace.Actions) || shared.Cursor != resp.Trace.GoalEvent {
+		t.Errorf("the link does not match the trace (error %v): %+v", err, shared)
 	}
-	if want := "Can it happen that two servers lead the same term? Yes, in 6 moves, and in no fewer with 3 servers, 2 election time-outs, terms up to 2 and messages in any order."; answer.Says != want {
-		t.Errorf("it says %q", answer.Says)
+	if want := "Is it possible that " + check.ElectionSafety.ViolationClause() + "? Yes, in 6 steps. No shorter trace exists with 3 nodes, 2 election timeouts, terms up to 2 and messages in any order."; resp.Summary != want {
+		t.Errorf("unexpected summary %q", resp.Summary)
 	}
 }
 
-// Other ways that are as short are told like the first, each from where the question begins.
-func TestOtherWays(t *testing.T) {
-	answer, _ := ask(t, "votesOncePerTerm", Question{Goal: "Election Safety", Moves: explore.Moves{Timeouts: 2}, Bounds: explore.Bounds{Terms: 2}})
+// Alternative traces are distinct, and each is explained from the initial state like the first.
+func TestResponseListsAlternativeTraces(t *testing.T) {
+	resp, _ := runRequest(t, "votesOncePerTerm", Request{Goal: "Election Safety", Budget: explore.Budget{Timeouts: 2}, Bounds: explore.Bounds{Terms: 2}})
 	links := map[string]bool{}
-	for _, f := range append(answer.Others, answer.Found) {
-		if links[f.Link] = true; f.Moves != 6 || len(f.Needs) != 6 || len(f.Actions) <= 6 {
+	for _, f := range append(resp.Alternatives, resp.Trace) {
+		if links[f.Link] = true; f.Steps != 6 || len(f.Reasons) != 6 || len(f.Actions) <= 6 {
 			t.Errorf("%+v", f)
 		}
 	}
-	if len(links) < 2 || len(links) != 1+len(answer.Others) {
-		t.Errorf("%d ways, %d of them different", 1+len(answer.Others), len(links))
+	if len(links) < 2 || len(links) != 1+len(resp.Alternatives) {
+		t.Errorf("got %d traces with %d distinct links, want at least 2, all distinct", 1+len(resp.Alternatives), len(links))
 	}
 }
 
-// The goal of a challenge can be asked for from where it begins, and so can it that one entry goes which is there.
-func TestWhatARunIsAbout(t *testing.T) {
+// The goals that depend on the run are evaluated correctly along a challenge's solution.
+func TestChallengeAndEntryGoals(t *testing.T) {
 	s, err := scenarios.Load("three-entries")
 	if err != nil {
 		t.Fatal(err)
@@ -105,7 +107,7 @@ func TestWhatARunIsAbout(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	q := Question{Goal: "the challenge is solved", Moves: race.Moves, Bounds: race.Bounds, Challenge: s.Challenge}
+	q := Request{Goal: "the challenge is solved", Budget: race.Moves, Bounds: race.Bounds, Challenge: s.Challenge}
 	for text, holds := range map[string]map[int]bool{
 		q.Goal:                      {start: false, solution.Journal().Len(): true},
 		"entry 2 of N-1 is removed": {start: false, solution.Journal().Len(): false},
@@ -115,26 +117,26 @@ func TestWhatARunIsAbout(t *testing.T) {
 			t.Fatal(err)
 		}
 		q.Goal = text
-		asked, err := q.From(begin)
+		opts, err := q.Options(begin)
 		if err != nil {
 			t.Fatal(err)
 		}
-		for at, is := range holds {
-			if asked.Goals[0].Holds(solution.Journal().At(at)) != is {
-				t.Errorf("%s: after event %d it is %v", asked.Goals[0].Name, at, !is)
+		for at, want := range holds {
+			if opts.Goals[0].Holds(solution.Journal().At(at)) != want {
+				t.Errorf("%s: after event %d the goal evaluates to %v", opts.Goals[0].Name, at, !want)
 			}
 		}
 	}
 	q.Challenge, q.Goal = nil, "the challenge is solved"
-	if _, err := q.From(solution); err == nil || !strings.Contains(err.Error(), "has no challenge") {
+	if _, err := q.Options(solution); err == nil || !strings.Contains(err.Error(), "has no challenge") {
 		t.Error(err)
 	}
 }
 
-// An entry that somebody points at can be removed, by a leader that does not have it.
-func TestAnEntryIsRemoved(t *testing.T) {
+// A leader that lacks an uncommitted entry can remove it from another node's log.
+func TestSearchFindsEntryRemoval(t *testing.T) {
 	run, err := sim.NewRun(sim.DefaultConfig())
-	for _, a := range []sim.Action{{Do: sim.Timeout, Node: 1}, {Do: sim.RunPolicy, Policy: sim.Drain, Nodes: raft.FirstNodes(2)}, {Do: sim.Ask, Node: 1, Command: "set x 1"}} {
+	for _, a := range []sim.Action{{Do: sim.Timeout, Node: 1}, {Do: sim.RunPolicy, Policy: sim.Drain, Nodes: raft.FirstNodes(2)}, {Do: sim.Request, Node: 1, Command: "set x 1"}} {
 		if err == nil {
 			err = run.Apply(a)
 		}
@@ -143,89 +145,98 @@ func TestAnEntryIsRemoved(t *testing.T) {
 		t.Fatal(err)
 	}
 	last := run.Journal().Last().Nodes[1].Log.LastIndex()
-	q := Question{Goal: fmt.Sprintf("entry %d of N-1 is removed", last), Moves: explore.Moves{Timeouts: 1}, Bounds: explore.Bounds{Terms: 2}}
-	asked, err := q.From(run)
+	q := Request{Goal: fmt.Sprintf("entry %d of N-1 is removed", last), Budget: explore.Budget{Timeouts: 1}, Bounds: explore.Bounds{Terms: 2}}
+	opts, err := q.Options(run)
 	if err != nil {
 		t.Fatal(err)
 	}
-	found, err := q.Search(t.Context(), asked)
-	if err != nil || len(found.Found) == 0 || found.Found[0].Moves > 5 {
-		t.Errorf("%v, %+v", err, found)
+	result, err := q.Search(t.Context(), opts)
+	if err != nil || len(result.Counterexamples) == 0 || result.Counterexamples[0].Steps > 5 {
+		t.Errorf("%v, %+v", err, result)
 	}
 	for _, other := range []string{"entry 9 of N-1", "entry 1 of N-12"} {
 		q.Goal = other + " is removed"
-		if _, err := q.From(run); err == nil || !strings.Contains(err.Error(), "there is no entry ") {
+		if _, err := q.Options(run); err == nil || !strings.Contains(err.Error(), "there is no entry ") {
 			t.Errorf("%s: %v", other, err)
 		}
 	}
 }
 
-// That nothing was found is an answer, too: with its bounds, and whether there was more to try.
-func TestNothingIsAnAnswer(t *testing.T) {
-	q := Question{Moves: explore.Moves{Timeouts: 1, Commands: []string{"set x 1"}}, Bounds: explore.Bounds{Terms: 2, Log: 3}, InOrder: true}
-	answer, _ := ask(t, "", q)
-	if answer.Found != nil || answer.Ended != "" || !strings.HasPrefix(answer.Says, "Can it happen that an invariant breaks? Not with 3 servers, 1 election time-out, 1 client request, terms up to 2, logs of up to 3 entries and messages in order: all ") {
-		t.Errorf("%+v", answer)
+// A response without a trace states its bounds and whether the search was complete.
+func TestResponseWithoutTraceStatesBounds(t *testing.T) {
+	q := Request{Budget: explore.Budget{Timeouts: 1, Commands: []string{"set x 1"}}, Bounds: explore.Bounds{Terms: 2, Log: 3}, InOrder: true}
+	resp, _ := runRequest(t, "", q)
+	if resp.Trace != nil || resp.StopReason != "" || !strings.HasPrefix(resp.Summary, "Is it possible that an invariant is violated? Not with 3 nodes, 1 election timeout, 1 client request, terms up to 2, logs of up to 3 entries and messages in order. All ") {
+		t.Errorf("%+v", resp)
 	}
 	all := 1
-	for _, n := range answer.New {
+	for _, n := range resp.NewStatesByDepth {
 		all += n
 	}
-	if all != answer.States || len(answer.New) > answer.Depth || slices.Contains(answer.New, 0) {
-		t.Errorf("%d states by their depths, %+v", all, answer.Progress)
+	if all != resp.States || len(resp.NewStatesByDepth) > resp.Depth || slices.Contains(resp.NewStatesByDepth, 0) {
+		t.Errorf("the per-depth counts add up to %d states, which does not match %+v", all, resp.Progress)
 	}
 	q.Goal, q.Bounds.Depth = "{leaders: N-3, term: 2}", 3
-	answer, _ = ask(t, "", q)
-	if answer.Found != nil || answer.Ended != "depth" || !strings.Contains(answer.Says, "? Not in up to 3 moves with ") || !strings.HasSuffix(answer.Says, "there is more to try.") {
-		t.Errorf("%+v", answer)
+	resp, _ = runRequest(t, "", q)
+	if resp.Trace != nil || resp.StopReason != "depth" || !strings.Contains(resp.Summary, "? Not within 3 steps with ") || !strings.HasSuffix(resp.Summary, "stopped before it was complete.") {
+		t.Errorf("%+v", resp)
 	}
 }
 
-// Whether a cluster can get stuck for good is a question like the others.
-func TestNoLeaderAnyMore(t *testing.T) {
-	answer, _ := ask(t, "", Question{Goal: leaderless, Moves: explore.Moves{Timeouts: 2}, Bounds: explore.Bounds{Terms: 3}})
-	if answer.Found != nil || answer.Ended != "" || !strings.HasPrefix(answer.Says, "Can it happen that no leader can be elected any more? Not with 3 servers") {
-		t.Errorf("%+v", answer)
+// A liveness request has the same response format as other requests.
+func TestLivenessRequest(t *testing.T) {
+	resp, _ := runRequest(t, "", Request{Goal: livenessGoal, Budget: explore.Budget{Timeouts: 2}, Bounds: explore.Bounds{Terms: 3}})
+	if resp.Trace != nil || resp.StopReason != "" || !strings.HasPrefix(resp.Summary, "Is it possible that no leader can ever be elected? Not with 3 nodes") {
+		t.Errorf("%+v", resp)
 	}
 }
 
-func TestGoals(t *testing.T) {
+func TestFormerGoalNamesAreAccepted(t *testing.T) {
+	for former, current := range alias.Goals {
+		resp, _ := runRequest(t, "", Request{Goal: former, Bounds: explore.Bounds{Depth: 1}})
+		if !strings.Contains(resp.Summary, current) {
+			t.Errorf("goal %q: summary %q does not contain %q", former, resp.Summary, current)
+		}
+	}
+}
+
+func TestParseGoals(t *testing.T) {
 	for text, want := range map[string]int{"": len(check.Invariants), "Log Matching": 1, "a command is removed": 1, "leaders: one": 1, "{term: 3}": 1} {
-		if goals, err := Goals(text, 3); err != nil || len(goals) != want {
+		if goals, err := ParseGoals(text, 3); err != nil || len(goals) != want {
 			t.Errorf("%q: %v, %v", text, goals, err)
 		}
 	}
-	for text, why := range map[string]string{"leadrs: N-1": `no key "leadrs"`, "{leaders: N-4}": "N-4", "answers: ok": "answers", "log matchin": "(is it Log Matching?)"} {
-		if _, err := Goals(text, 3); err == nil || !strings.Contains(err.Error(), why) {
+	for text, wantErr := range map[string]string{"leadrs: N-1": `no key "leadrs"`, "{leaders: N-4}": "N-4", "responses: ok": "responses", "log matchin": "(did you mean Log Matching?)"} {
+		if _, err := ParseGoals(text, 3); err == nil || !strings.Contains(err.Error(), wantErr) {
 			t.Errorf("%q: %v", text, err)
 		}
 	}
 }
 
-// Everything that is offered can be asked for, and every budget can be set.
-func TestOffers(t *testing.T) {
-	var blanks []string
-	for _, b := range scenarios.Blanks {
-		blanks = append(blanks, "<"+b.Name+">", b.Start)
+// Every predefined goal and preset is valid, and BudgetKinds covers every field of explore.Budget.
+func TestGoalOptionsAndPresetsAreValid(t *testing.T) {
+	var placeholders []string
+	for _, b := range scenarios.Placeholders {
+		placeholders = append(placeholders, "<"+b.Name+">", b.Default)
 	}
-	for _, o := range Offers() {
-		text := strings.NewReplacer(blanks...).Replace(o.Text)
-		if strings.Contains(text, "<") || o.Says == "" {
+	for _, o := range GoalOptions() {
+		text := strings.NewReplacer(placeholders...).Replace(o.Text)
+		if strings.Contains(text, "<") || o.Label == "" {
 			t.Errorf("%+v", o)
 		}
-		ask(t, "", Question{Goal: text, Bounds: explore.Bounds{Depth: 1}})
+		runRequest(t, "", Request{Goal: text, Bounds: explore.Bounds{Depth: 1}})
 	}
 	var names []string
-	for _, b := range Budgets {
+	for _, b := range BudgetKinds {
 		names = append(names, b.Name)
 	}
 	slices.Sort(names)
-	if all := slices.Sorted(maps.Keys(new(explore.Moves).ByName())); !slices.Equal(names, all) {
-		t.Errorf("there are budgets for %v, and moves %v", names, all)
+	if all := slices.Sorted(maps.Keys(new(explore.Budget).ByName())); !slices.Equal(names, all) {
+		t.Errorf("BudgetKinds has %v, but explore.Budget has %v", names, all)
 	}
-	for _, size := range Sizes {
-		q := Question{Moves: size.Moves, Bounds: size.Bounds}
+	for _, preset := range Presets {
+		q := Request{Budget: preset.Budget, Bounds: preset.Bounds}
 		q.Bounds.Depth = 1
-		ask(t, "", q)
+		runRequest(t, "", q)
 	}
 }

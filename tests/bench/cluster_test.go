@@ -8,63 +8,63 @@ import (
 	"raftplay/raft/sim"
 )
 
-// cluster is a cluster whose leader is server 1. All engines run the same state machine,
-// with pre-vote and check-quorum on.
+// cluster is a Raft cluster under benchmark, with node 1 as its leader. Every implementation runs
+// the same state machine, with pre-vote and check-quorum enabled.
 type cluster interface {
-	propose(tb testing.TB, command string) // to the leader, delivering nothing
-	settle(tb testing.TB)                  // delivers until all is quiet
-	committed() int                        // commands that the leader has applied
-	messages() int                         // delivered between servers so far
-	value(key string) string               // in the leader's state machine
+	propose(tb testing.TB, command string) // submits a command to the leader without delivering any messages
+	deliverAll(tb testing.TB)              // delivers messages until none are in flight
+	committed() int                        // returns the number of commands that the leader has applied
+	messages() int                         // returns the number of messages delivered between nodes
+	value(key string) string               // reads a key from the leader's state machine
 }
 
-// engine makes clusters that have just elected their leader.
-type engine struct {
-	name string
-	make func(tb testing.TB, nodes int) cluster
+// implementation is a named constructor for a cluster that has just elected its leader.
+type implementation struct {
+	name       string
+	newCluster func(tb testing.TB, nodes int) cluster
 }
 
-var engines = []engine{
-	{"etcd", newEtcd},
-	{"nodes", newNodes},
-	{"cluster", newCluster},
-	{"journal", func(tb testing.TB, nodes int) cluster { return newRun(tb, nodes, nil) }},
-	{"invariants", func(tb testing.TB, nodes int) cluster { return newRun(tb, nodes, check.New(nodes)) }},
+var implementations = []implementation{
+	{"etcd", newEtcdCluster},
+	{"nodes", newNodeCluster},
+	{"cluster", newPlainCluster},
+	{"journal", func(tb testing.TB, nodes int) cluster { return newJournaledCluster(tb, nodes, nil) }},
+	{"invariants", func(tb testing.TB, nodes int) cluster { return newJournaledCluster(tb, nodes, check.New(nodes)) }},
 }
 
-// nodeCluster is the protocol alone: servers and a queue for each.
+// nodeCluster runs bare Raft nodes, each with an inbox, without the simulator.
 type nodeCluster struct {
-	servers   []*raft.Node
-	inboxes   [][]raft.Message
-	delivered int
-	serial    raft.Serial
+	nodes       []*raft.Node
+	inboxes     [][]raft.Message
+	delivered   int
+	lastRequest raft.RequestID
 }
 
-func newNodes(tb testing.TB, nodes int) cluster {
-	c := &nodeCluster{servers: make([]*raft.Node, nodes+1), inboxes: make([][]raft.Message, nodes+1)}
+func newNodeCluster(tb testing.TB, nodes int) cluster {
+	c := &nodeCluster{nodes: make([]*raft.Node, nodes+1), inboxes: make([][]raft.Message, nodes+1)}
 	for id := 1; id <= nodes; id++ {
-		c.servers[id] = raft.New(raft.Options{ID: raft.NodeID(id), Rules: config(nodes).Rules,
+		c.nodes[id] = raft.New(raft.Options{ID: raft.NodeID(id), Rules: benchConfig(nodes).Rules,
 			Configuration: raft.Configuration{Voters: raft.FirstNodes(nodes)}, MinElectionTimeout: 150})
 	}
-	c.servers[1].ElectionTimeout(0)
-	c.post(1)
-	c.settle(tb)
+	c.nodes[1].ElectionTimeout(0)
+	c.routeOutput(1)
+	c.deliverAll(tb)
 	return c
 }
 
 func (c *nodeCluster) propose(tb testing.TB, command string) {
-	c.serial++
-	c.servers[1].Receive(0, &raft.Message{Type: raft.ClientRequest, From: raft.Client, To: 1, Serial: c.serial, Text: command})
-	c.post(1)
+	c.lastRequest++
+	c.nodes[1].Receive(0, &raft.Message{Type: raft.ClientRequest, From: raft.Client, To: 1, Serial: c.lastRequest, Text: command})
+	c.routeOutput(1)
 }
 
-func (c *nodeCluster) settle(tb testing.TB) {
+func (c *nodeCluster) deliverAll(tb testing.TB) {
 	for moved := true; moved; {
 		moved = false
-		for id := 1; id < len(c.servers); id++ {
+		for id := 1; id < len(c.nodes); id++ {
 			for i := range c.inboxes[id] {
-				c.servers[id].Receive(0, &c.inboxes[id][i])
-				c.post(id)
+				c.nodes[id].Receive(0, &c.inboxes[id][i])
+				c.routeOutput(id)
 				moved = true
 			}
 			c.delivered += len(c.inboxes[id])
@@ -73,31 +73,32 @@ func (c *nodeCluster) settle(tb testing.TB) {
 	}
 }
 
-// post puts what a server sends into the others' inboxes.
-func (c *nodeCluster) post(id int) {
-	for _, m := range c.servers[id].Output().Messages {
+// routeOutput moves a node's outgoing messages to the receivers' inboxes.
+func (c *nodeCluster) routeOutput(id int) {
+	for _, m := range c.nodes[id].Output().Messages {
 		if m.To != raft.Client {
 			c.inboxes[m.To] = append(c.inboxes[m.To], m)
 		}
 	}
 }
 
-func (c *nodeCluster) committed() int { return int(c.servers[1].LastApplied) - 1 } // less the TermStart entry
+func (c *nodeCluster) committed() int { return int(c.nodes[1].LastApplied) - 1 } // Exclude the leader's no-op entry.
 func (c *nodeCluster) messages() int  { return c.delivered }
 func (c *nodeCluster) value(key string) string {
-	v, _ := c.servers[1].StateMachine.Get(key)
+	v, _ := c.nodes[1].StateMachine.Get(key)
 	return v
 }
 
-func config(nodes int) sim.Config {
+func benchConfig(nodes int) sim.Config {
 	c := sim.DefaultConfig()
-	production, err := raft.ProfileNamed("production")
+	production, err := raft.ProfileByName("production")
 	if err != nil {
 		panic(err)
 	}
 	c.Nodes, c.Rules = nodes, production.Rules
-	// As etcd's: it leaves snapshots and clients to others, and writes before it sends.
-	c.Rules.SnapshotAfter, c.Rules.Sessions, c.Rules.WritesInParallel = 0, false, false
+	// Match etcd's library, which leaves snapshots and sessions to the application and persists
+	// entries before it sends them.
+	c.Rules.SnapshotAfter, c.Rules.Sessions, c.Rules.ParallelLeaderWrite = 0, false, false
 	return c
 }
 
@@ -106,18 +107,18 @@ var (
 	drain    = sim.Action{Do: sim.RunPolicy, Policy: sim.Drain}
 )
 
-func ask(command string) sim.Action {
-	return sim.Action{Do: sim.Ask, Node: 1, Command: command}
+func requestAction(command string) sim.Action {
+	return sim.Action{Do: sim.Request, Node: 1, Command: command}
 }
 
-// simulated is what clusters with and without a journal have in common.
-type simulated struct {
+// simCluster implements the methods that simulated clusters with and without a journal share.
+type simCluster struct {
 	*sim.Cluster
 	requests int
 }
 
-func (c *simulated) committed() int { return int(c.Observe(1).LastApplied) - 1 }
-func (c *simulated) value(key string) string {
+func (c *simCluster) committed() int { return int(c.Observe(1).LastApplied) - 1 }
+func (c *simCluster) value(key string) string {
 	for _, p := range c.Observe(1).Pairs {
 		if p.Key == key {
 			return p.Value
@@ -126,56 +127,55 @@ func (c *simulated) value(key string) string {
 	return ""
 }
 
-// messages is told by the number of events: one for the start of each server and
-// for the election timeout; four for each request: asked, handled, answered, and
-// the answer handled; two for each message: sent and handled.
-func (c *simulated) messages() int {
+// messages derives the message count from the number of events. Each node's start and the election
+// timeout take one event, each client request takes four, and each message takes two.
+func (c *simCluster) messages() int {
 	return (c.Seq() - c.Config().Nodes - 1 - 4*c.requests) / 2
 }
 
-// unrecorded is a simulated cluster without a journal.
-type unrecorded struct{ simulated }
+// plainCluster is a simulated cluster without a journal.
+type plainCluster struct{ simCluster }
 
-func newCluster(tb testing.TB, nodes int) cluster {
-	c, err := sim.New(config(nodes))
+func newPlainCluster(tb testing.TB, nodes int) cluster {
+	c, err := sim.New(benchConfig(nodes))
 	must(tb, err)
-	u := &unrecorded{simulated{Cluster: c}}
-	u.act(tb, election)
-	u.settle(tb)
+	u := &plainCluster{simCluster{Cluster: c}}
+	u.mustApply(tb, election)
+	u.deliverAll(tb)
 	return u
 }
 
-func (c *unrecorded) act(tb testing.TB, a sim.Action) {
+func (c *plainCluster) mustApply(tb testing.TB, a sim.Action) {
 	err := c.Apply(a)
 	must(tb, err)
 }
 
-func (c *unrecorded) propose(tb testing.TB, command string) {
+func (c *plainCluster) propose(tb testing.TB, command string) {
 	c.requests++
-	c.act(tb, ask(command))
+	c.mustApply(tb, requestAction(command))
 }
 
-func (c *unrecorded) settle(tb testing.TB) { c.act(tb, drain) }
+func (c *plainCluster) deliverAll(tb testing.TB) { c.mustApply(tb, drain) }
 
-// recorded is a run: a simulated cluster with its journal, and with a checker that
-// looks at every event if it is not nil.
-type recorded struct {
-	simulated
+// journaledCluster is a simulated cluster that records a journal. If checker is not nil, it also
+// checks the invariants after every event.
+type journaledCluster struct {
+	simCluster
 	run     *sim.Run
 	checker *check.Checker
-	checked int // events
+	checked int // number of events that the checker has processed
 }
 
-func newRun(tb testing.TB, nodes int, checker *check.Checker) *recorded {
-	run, err := sim.NewRun(config(nodes))
+func newJournaledCluster(tb testing.TB, nodes int, checker *check.Checker) *journaledCluster {
+	run, err := sim.NewRun(benchConfig(nodes))
 	must(tb, err)
-	r := &recorded{simulated: simulated{Cluster: run.Cluster()}, run: run, checker: checker}
-	r.act(tb, election)
-	r.settle(tb)
+	r := &journaledCluster{simCluster: simCluster{Cluster: run.Cluster()}, run: run, checker: checker}
+	r.mustApply(tb, election)
+	r.deliverAll(tb)
 	return r
 }
 
-func (r *recorded) act(tb testing.TB, a sim.Action) {
+func (r *journaledCluster) mustApply(tb testing.TB, a sim.Action) {
 	must(tb, r.run.Apply(a))
 	if r.checker == nil {
 		return
@@ -185,12 +185,12 @@ func (r *recorded) act(tb testing.TB, a sim.Action) {
 	}
 }
 
-func (r *recorded) propose(tb testing.TB, command string) {
+func (r *journaledCluster) propose(tb testing.TB, command string) {
 	r.requests++
-	r.act(tb, ask(command))
+	r.mustApply(tb, requestAction(command))
 }
 
-func (r *recorded) settle(tb testing.TB) { r.act(tb, drain) }
+func (r *journaledCluster) deliverAll(tb testing.TB) { r.mustApply(tb, drain) }
 
 func must(tb testing.TB, err error) {
 	if err != nil {

@@ -9,64 +9,63 @@ import (
 )
 
 const (
-	commands = 1024 // committed by one cluster before it is thrown away
-	command  = "add x 1"
+	commandCount = 1024 // number of commands that each cluster commits
+	command      = "add x 1"
 )
 
-// load is how commands are proposed: burst of them, then everything is delivered
-// until all is quiet, and so on.
-type load struct{ nodes, burst int }
+// workload is a cluster size and a burst size. The benchmark proposes one burst of commands,
+// delivers all messages, and repeats.
+type workload struct{ nodes, burst int }
 
-var loads = []load{{3, 1}, {3, 64}, {5, 1}, {5, 64}}
+var workloads = []workload{{3, 1}, {3, 64}, {5, 1}, {5, 64}}
 
-func (l load) String() string { return fmt.Sprintf("nodes=%d/outstanding=%d", l.nodes, l.burst) }
+func (l workload) String() string { return fmt.Sprintf("nodes=%d/outstanding=%d", l.nodes, l.burst) }
 
-// serve runs one cluster from its election to the last of its commands.
-func serve(tb testing.TB, e engine, l load) cluster {
-	c := e.make(tb, l.nodes)
-	for done := 0; done < commands; done += l.burst {
+// runWorkload creates a cluster and commits all commands on it.
+func runWorkload(tb testing.TB, e implementation, l workload) cluster {
+	c := e.newCluster(tb, l.nodes)
+	for done := 0; done < commandCount; done += l.burst {
 		for range l.burst {
 			c.propose(tb, command)
 		}
-		c.settle(tb)
+		c.deliverAll(tb)
 	}
-	if c.committed() != commands {
-		tb.Fatalf("%s: the leader has applied %d of %d commands", e.name, c.committed(), commands)
+	if c.committed() != commandCount {
+		tb.Fatalf("%s: the leader has applied %d of %d commands", e.name, c.committed(), commandCount)
 	}
 	return c
 }
 
-// All engines do the same work: what is proposed is committed, in a known number
-// of messages. etcd's leader tells its followers at once what it has committed,
-// ours with the next AppendEntries.
-func TestEnginesCommitTheSame(t *testing.T) {
-	for _, e := range engines {
-		for _, l := range loads {
-			c := serve(t, e, l)
-			if got := c.value("x"); got != strconv.Itoa(commands) {
-				t.Errorf("%s %s: x = %s after adding 1 to it %d times", e.name, l, got, commands)
+// Every implementation commits all commands with the expected number of messages. etcd may send
+// more, because its leader announces a new commit index immediately, while Raftplay's waits for the
+// next AppendEntries.
+func TestImplementationsCommitTheSameWorkload(t *testing.T) {
+	for _, e := range implementations {
+		for _, l := range workloads {
+			c := runWorkload(t, e, l)
+			if got := c.value("x"); got != strconv.Itoa(commandCount) {
+				t.Errorf("%s %s: x = %s after adding 1 to it %d times", e.name, l, got, commandCount)
 			}
-			// Pre-votes, votes and the first entry of the term, with their answers.
+			// Startup takes three round trips per peer: the pre-vote, the vote and the no-op entry.
 			peers := l.nodes - 1
-			start, each := 3*2*peers, 2*peers
-			if e.name != "etcd" && c.messages() != start+commands*each {
+			start, perCommand := 3*2*peers, 2*peers
+			if e.name != "etcd" && c.messages() != start+commandCount*perCommand {
 				t.Errorf("%s %s: %d messages, want %d for the election and %d for each command",
-					e.name, l, c.messages(), start, each)
+					e.name, l, c.messages(), start, perCommand)
 			}
-			if e.name == "etcd" && c.messages() < start+commands*each {
-				t.Errorf("%s %s: only %d messages", e.name, l, c.messages())
+			if e.name == "etcd" && c.messages() < start+commandCount*perCommand {
+				t.Errorf("%s %s: got only %d messages", e.name, l, c.messages())
 			}
 		}
 	}
 }
 
-// One operation is one cluster's life: it elects its leader and commits 1,024
-// commands.
+// BenchmarkCommit measures a cluster that elects a leader and commits 1,024 commands.
 func BenchmarkCommit(b *testing.B) {
-	for _, l := range loads {
-		for _, e := range engines {
+	for _, l := range workloads {
+		for _, e := range implementations {
 			b.Run(l.String()+"/engine="+e.name, func(b *testing.B) {
-				var total cost
+				var total measurement
 				for range b.N {
 					total.add(measure(b, e, l))
 				}
@@ -76,19 +75,19 @@ func BenchmarkCommit(b *testing.B) {
 	}
 }
 
-// The engines take turns, so that a busy machine slows all of them: each figure
-// is how many times as fast as etcd's library an engine is.
+// BenchmarkAgainstEtcd reports each implementation's throughput as a multiple of etcd's. The
+// implementations are interleaved, so that load on the machine slows them equally.
 func BenchmarkAgainstEtcd(b *testing.B) {
-	for _, l := range loads {
+	for _, l := range workloads {
 		b.Run(l.String(), func(b *testing.B) {
-			totals := make([]cost, len(engines))
+			totals := make([]measurement, len(implementations))
 			for range b.N {
-				for i, e := range engines {
+				for i, e := range implementations {
 					totals[i].add(measure(b, e, l))
 				}
 			}
 			b.ReportMetric(0, "ns/op")
-			for i, e := range engines[1:] {
+			for i, e := range implementations[1:] {
 				ours, theirs := totals[i+1], totals[0]
 				b.ReportMetric(ours.perSecond(ours.entries)/theirs.perSecond(theirs.entries), e.name+"-entries/etcd")
 				b.ReportMetric(ours.perSecond(ours.messages)/theirs.perSecond(theirs.messages), e.name+"-msgs/etcd")
@@ -97,34 +96,34 @@ func BenchmarkAgainstEtcd(b *testing.B) {
 	}
 }
 
-// cost is what serving has taken.
-type cost struct {
-	took              time.Duration
+// measurement accumulates the time, work and allocations of workload runs.
+type measurement struct {
+	elapsed           time.Duration
 	entries, messages int
 	bytes, allocs     uint64
 }
 
-func measure(tb testing.TB, e engine, l load) cost {
+func measure(tb testing.TB, e implementation, l workload) measurement {
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	begin := time.Now()
-	c := serve(tb, e, l)
+	c := runWorkload(tb, e, l)
 	took := time.Since(begin)
 	runtime.ReadMemStats(&after)
-	return cost{took, c.committed(), c.messages(), after.TotalAlloc - before.TotalAlloc, after.Mallocs - before.Mallocs}
+	return measurement{took, c.committed(), c.messages(), after.TotalAlloc - before.TotalAlloc, after.Mallocs - before.Mallocs}
 }
 
-func (c *cost) add(d cost) {
-	c.took += d.took
+func (c *measurement) add(d measurement) {
+	c.elapsed += d.elapsed
 	c.entries += d.entries
 	c.messages += d.messages
 	c.bytes += d.bytes
 	c.allocs += d.allocs
 }
 
-func (c *cost) perSecond(n int) float64 { return float64(n) / c.took.Seconds() }
+func (c *measurement) perSecond(n int) float64 { return float64(n) / c.elapsed.Seconds() }
 
-func (c *cost) report(b *testing.B) {
+func (c *measurement) report(b *testing.B) {
 	b.ReportMetric(0, "ns/op")
 	b.ReportMetric(c.perSecond(c.entries), "entries/s")
 	b.ReportMetric(c.perSecond(c.messages), "msgs/s")

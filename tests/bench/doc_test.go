@@ -1,7 +1,6 @@
-// Package bench measures the engine: how fast it commits, side by side with etcd's
-// raft library (go.etcd.io/raft/v3) in one run, and what searching, seeking and
-// forking cost in a long run. It holds tests only, so that what it depends on
-// stays out of the program.
+// Package bench benchmarks the simulator. It compares commit throughput with etcd's raft library
+// (go.etcd.io/raft/v3), and measures seeking, forking and memory use in a long run. The package
+// contains only tests, so that etcd is not linked into the raftplay binary.
 //
 //	go test ./tests/bench -run '^$' -bench .
 package bench

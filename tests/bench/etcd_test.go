@@ -11,30 +11,29 @@ import (
 	"raftplay/raft"
 )
 
-// etcdCluster is etcd's library with its own in-memory storage. As its users do,
-// it steps everything that waits for a server before it asks that server what is
-// ready.
+// etcdCluster runs etcd's raft library with in-memory storage. Like a typical application, it steps
+// all of a node's pending messages before it calls Ready.
 type etcdCluster struct {
-	servers   []*etcdServer // servers[id]; servers[0] is nil
+	nodes     []*etcdNode // indexed by node ID; index 0 is nil
 	delivered int
 }
 
-type etcdServer struct {
+type etcdNode struct {
 	*etcd.RawNode
 	storage *etcd.MemoryStorage
 	machine raft.StateMachine
 	inbox   []*raftpb.Message
-	applied int // commands
+	applied int // number of commands applied
 }
 
-func newEtcd(tb testing.TB, nodes int) cluster {
-	c := &etcdCluster{servers: make([]*etcdServer, nodes+1)}
+func newEtcdCluster(tb testing.TB, nodes int) cluster {
+	c := &etcdCluster{nodes: make([]*etcdNode, nodes+1)}
 	var voters []uint64
 	for id := 1; id <= nodes; id++ {
 		voters = append(voters, uint64(id))
 	}
 	for id := 1; id <= nodes; id++ {
-		s := &etcdServer{storage: etcd.NewMemoryStorage()}
+		s := &etcdNode{storage: etcd.NewMemoryStorage()}
 		must(tb, s.storage.ApplySnapshot(&raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{
 			ConfState: &raftpb.ConfState{Voters: voters}, Index: new(uint64(1)), Term: new(uint64(1))}}))
 		var err error
@@ -43,21 +42,21 @@ func newEtcd(tb testing.TB, nodes int) cluster {
 			PreVote: true, CheckQuorum: true,
 			Logger: &etcd.DefaultLogger{Logger: log.New(io.Discard, "", 0)}})
 		must(tb, err)
-		c.servers[id] = s
+		c.nodes[id] = s
 	}
-	must(tb, c.servers[1].Campaign())
-	c.settle(tb)
+	must(tb, c.nodes[1].Campaign())
+	c.deliverAll(tb)
 	return c
 }
 
 func (c *etcdCluster) propose(tb testing.TB, command string) {
-	must(tb, c.servers[1].Propose([]byte(command)))
+	must(tb, c.nodes[1].Propose([]byte(command)))
 }
 
-func (c *etcdCluster) settle(tb testing.TB) {
+func (c *etcdCluster) deliverAll(tb testing.TB) {
 	for moved := true; moved; {
 		moved = false
-		for _, s := range c.servers[1:] {
+		for _, s := range c.nodes[1:] {
 			for _, m := range s.inbox {
 				must(tb, s.Step(m))
 			}
@@ -65,21 +64,21 @@ func (c *etcdCluster) settle(tb testing.TB) {
 			s.inbox = s.inbox[:0]
 			for s.HasReady() {
 				moved = true
-				c.ready(tb, s)
+				c.handleReady(tb, s)
 			}
 		}
 	}
 }
 
-// ready does what a server wants done.
-func (c *etcdCluster) ready(tb testing.TB, s *etcdServer) {
+// handleReady persists, sends and applies the contents of the node's next Ready.
+func (c *etcdCluster) handleReady(tb testing.TB, s *etcdNode) {
 	rd := s.Ready()
 	if !etcd.IsEmptyHardState(rd.HardState) {
 		must(tb, s.storage.SetHardState(rd.HardState))
 	}
 	must(tb, s.storage.Append(rd.Entries))
 	for _, m := range rd.Messages {
-		to := c.servers[m.GetTo()]
+		to := c.nodes[m.GetTo()]
 		to.inbox = append(to.inbox, m)
 	}
 	for _, e := range rd.CommittedEntries {
@@ -91,9 +90,9 @@ func (c *etcdCluster) ready(tb testing.TB, s *etcdServer) {
 	s.Advance(rd)
 }
 
-func (c *etcdCluster) committed() int { return c.servers[1].applied }
+func (c *etcdCluster) committed() int { return c.nodes[1].applied }
 func (c *etcdCluster) messages() int  { return c.delivered }
 func (c *etcdCluster) value(key string) string {
-	v, _ := c.servers[1].machine.Get(key)
+	v, _ := c.nodes[1].machine.Get(key)
 	return v
 }

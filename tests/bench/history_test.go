@@ -9,71 +9,71 @@ import (
 	"raftplay/raft/sim"
 )
 
-const longRun = 100_000 // events
+const longRunEvents = 100_000
 
-// long returns a run of longRun events, about 8,000 committed commands.
-func long(tb testing.TB) *sim.Run {
-	r := newRun(tb, 3, nil)
-	for r.run.Journal().Len() < longRun {
+// newLongRun returns a run of longRunEvents events, which is about 8,000 committed commands.
+func newLongRun(tb testing.TB) *sim.Run {
+	r := newJournaledCluster(tb, 3, nil)
+	for r.run.Journal().Len() < longRunEvents {
 		r.propose(tb, command)
-		r.settle(tb)
+		r.deliverAll(tb)
 	}
 	return r.run
 }
 
-// The state at any event of a long run, as a viewer who joins needs it.
+// BenchmarkSeek measures reconstructing the state at a random event of a long run.
 func BenchmarkSeek(b *testing.B) {
-	journal := long(b).Journal()
-	places := rand.New(rand.NewPCG(1, 2))
+	journal := newLongRun(b).Journal()
+	rng := rand.New(rand.NewPCG(1, 2))
 	b.ReportAllocs()
 	for b.Loop() {
-		at := places.IntN(journal.Len() + 1)
+		at := rng.IntN(journal.Len() + 1)
 		if s := journal.At(at); s.Seq != at {
-			b.Fatalf("sought %d, found %d", at, s.Seq)
+			b.Fatalf("At(%d) returned the state at event %d", at, s.Seq)
 		}
 	}
 }
 
-// A new branch from any event of a long run.
+// BenchmarkFork measures creating a branch at a random event of a long run.
 func BenchmarkFork(b *testing.B) {
-	run := long(b)
-	places := rand.New(rand.NewPCG(1, 2))
+	run := newLongRun(b)
+	rng := rand.New(rand.NewPCG(1, 2))
 	b.ReportAllocs()
 	for b.Loop() {
-		if _, err := run.Fork(places.IntN(run.Journal().Len() + 1)); err != nil {
+		if _, err := run.Fork(rng.IntN(run.Journal().Len() + 1)); err != nil {
 			b.Fatal(err)
 		}
 	}
 }
 
-// What a long run keeps in memory: events, messages, logs, snapshots of the fold
-// and checkpoints of the cluster.
+// BenchmarkMemory measures the heap that a long run retains per event, including messages, logs and
+// checkpoints.
 func BenchmarkMemory(b *testing.B) {
-	var kept uint64
+	var retained uint64
 	for range b.N {
-		before := heap()
-		run := long(b)
-		kept += heap() - before
+		before := liveHeapBytes()
+		run := newLongRun(b)
+		retained += liveHeapBytes() - before
 		runtime.KeepAlive(run)
 	}
 	b.ReportMetric(0, "ns/op")
-	b.ReportMetric(float64(kept)/float64(b.N)/longRun, "B/event")
+	b.ReportMetric(float64(retained)/float64(b.N)/longRunEvents, "B/event")
 }
 
-func heap() uint64 {
+func liveHeapBytes() uint64 {
 	runtime.GC()
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
 	return m.HeapAlloc
 }
 
-// crossroads returns a cluster in the middle of an election, with messages to
-// choose from, and those messages.
-func crossroads(tb testing.TB) (*sim.Cluster, []sim.Action) {
-	c, err := sim.New(config(5))
+// newContestedElection returns a five-node cluster in the middle of an election, and an action to
+// deliver each in-flight message.
+func newContestedElection(tb testing.TB) (*sim.Cluster, []sim.Action) {
+	c, err := sim.New(benchConfig(5))
 	must(tb, err)
-	for _, a := range []sim.Action{election, drain, ask(command), drain,
-		{Do: sim.Campaign, Node: 2}, {Do: sim.Campaign, Node: 3}, ask(command)} {
+	for _, a := range []sim.Action{election, drain, requestAction(command), drain,
+		{Do: sim.Campaign, Node: 2}, {Do: sim.Campaign, Node: 3}, requestAction(command)} {
 		err := c.Apply(a)
 		must(tb, err)
 	}
@@ -86,9 +86,10 @@ func crossroads(tb testing.TB) (*sim.Cluster, []sim.Action) {
 	return c, deliveries
 }
 
-// A search visits a state by copying the one before and taking one step.
+// BenchmarkVisit measures one step of a naive search: cloning a cluster, delivering a message and
+// computing the fingerprint.
 func BenchmarkVisit(b *testing.B) {
-	c, deliveries := crossroads(b)
+	c, deliveries := newContestedElection(b)
 	b.ReportAllocs()
 	seen := map[uint64]bool{}
 	n := 0
@@ -101,13 +102,13 @@ func BenchmarkVisit(b *testing.B) {
 		n++
 	}
 	if len(seen) < 2 {
-		b.Fatalf("%d steps led to %d states", n, len(seen))
+		b.Fatalf("%d steps led to only %d distinct states", n, len(seen))
 	}
 	b.ReportMetric(float64(n)/b.Elapsed().Seconds(), "states/s")
 }
 
 func BenchmarkFingerprint(b *testing.B) {
-	c, _ := crossroads(b)
+	c, _ := newContestedElection(b)
 	b.ReportAllocs()
 	var h uint64
 	for b.Loop() {

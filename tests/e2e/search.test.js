@@ -1,7 +1,7 @@
 // Can this happen? The server finds out, and what it finds lies beside the run.
 
 import assert from 'node:assert/strict'
-import { isAccessible } from './axe.js'
+import { assertAccessible } from './axe.js'
 import { journey } from './site.js'
 
 journey(
@@ -14,15 +14,15 @@ journey(
     await play.button('Search').press('Enter')
     await play.says('Yes. Shortest: 9 moves')
     await page.getByText('why each move?').press('Enter')
-    await play.says('N-1 is elected without N-3')
-    await isAccessible(play, 'an answer')
+    await play.says('N-1 is elected without a vote from N-3')
+    await assertAccessible(play, 'an answer')
     await play.button('Play it').press('Enter')
     await play.button(/^branch found: 9 moves/).waitFor()
-    await play.says(/^4 · N-2's first entry replaces it/)
+    await play.says(/^4 · N-2 overwrites conflicting entries in N-1's log/)
     const { at, of } = await play.position()
     assert.ok(at > of - 5, `event ${at} of ${of}: where it happens is on show`)
     await play.says(/N-1 .*replaces/)
-    await play.button(/^Without it, there is no vote request from N-1 to N-2/).press('Enter')
+    await play.button(/^Without this step, there is no vote request from N-1 to N-2/).press('Enter')
     await play.becomes(1, 'candidate', 1)
 
     await page.getByLabel('Can this happen?').selectOption('Log Matching') // which takes long to rule out
@@ -39,7 +39,7 @@ journey(
     await page.mouse.click((cancel?.x ?? 0) + 9, (cancel?.y ?? 0) + 9)
     await play.says(/^Cancelled/) // a click that comes too late begins nothing
 
-    const timeouts = page.getByLabel('election time-outs')
+    const timeouts = page.getByLabel('election timeouts')
     await page.getByText('What may happen, and how often').press('Enter')
     await timeouts.fill('99')
     await page.getByText('What may happen, and how often').press('Enter')
@@ -70,7 +70,7 @@ journey(
     await play.button('Find it').click()
     await play.says('Yes. Shortest: 6 moves')
     await play.button(/^Next one, 1 of \d$/).waitFor()
-    await isAccessible(play, 'an answer on a phone')
+    await assertAccessible(play, 'an answer on a phone')
     await play.button('Play it').click()
     await play.becomes(3, 'leader', 1)
     await play.page.getByRole('tab', { name: /^Rules.*invariants broken/ }).waitFor()

@@ -1,0 +1,227 @@
+package explore
+
+import (
+	"context"
+	"runtime"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/check"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+// Options configures a search.
+type Options struct {
+	Start     *sim.Run // the search starts at the end of this run, and does not modify it
+	Goals     []Goal   // 1 to 32 goals; the search finds a shortest trace to each
+	AnyGoal   bool     // whether to stop as soon as one of the goals is reached
+	MaxTraces int      // with AnyGoal, the maximum number of equally short traces to return; 0 means 1
+	Budget    Budget
+	Bounds    Bounds
+	InOrder   bool // whether messages between each pair of nodes are delivered in FIFO order
+	Workers   int  // number of search goroutines; 0 means GOMAXPROCS
+	// NoReductions disables all reductions, and DisabledReductions disables the given ones. The
+	// search then takes longer, but reaches the same goals at the same depths.
+	NoReductions       bool
+	DisabledReductions Reduction
+	// OnProgress, if not nil, is called with the partial result before each round of expansion,
+	// which is at least once per depth.
+	OnProgress func(Result)
+	// Yield, if not nil, is called frequently by every worker. It may block to share the CPU or to
+	// pause the search.
+	Yield func()
+
+	// filterFrontier, if not nil, is called after each depth and returns the states to expand next.
+	filterFrontier  func(*search, []packedStates) []packedStates
+	countDeviations bool // whether the number of steps that deviate from Raft is part of the state
+}
+
+// Goal is a condition to search for: an invariant violation, a kind of transition, or a predicate
+// on the state. Set at most one of Transition and Holds. If both are nil, the goal is a violation
+// of Invariant.
+type Goal struct {
+	Name       string
+	Invariant  check.Invariant
+	Transition *TransitionGoal         // the transition to find
+	Holds      func(*trace.State) bool // the state predicate; it sees nodes and their inboxes, and may be called concurrently
+}
+
+// outcomeBit returns the outcome that reaches the goal, or the empty set for a state predicate.
+func (g *Goal) outcomeBit() outcomeSet {
+	switch {
+	case g.Holds != nil:
+		return 0
+	case g.Transition != nil:
+		return g.Transition.outcomeBit()
+	}
+	return 1 << g.Invariant
+}
+
+// IsLemma reports whether the goal is the violation of a lemma from package check.
+func (g *Goal) IsLemma() bool {
+	return slices.ContainsFunc(check.Lemmas[:], func(l check.Lemma) bool { return l.String() == g.Name })
+}
+
+// ViolationGoals returns one goal for the violation of each invariant.
+func ViolationGoals(invariants ...check.Invariant) (goals []Goal) {
+	for _, i := range invariants {
+		goals = append(goals, Goal{Name: i.String(), Invariant: i})
+	}
+	return goals
+}
+
+// Result is the outcome of a search.
+type Result struct {
+	Counterexamples []Counterexample
+	States          int
+	Transitions     int // number of steps tried, including those that led to a visited state
+	Depth           int // every trace of up to this many steps has been checked
+	// StopReason is empty if the search reached its goals or exhausted the state space. Otherwise
+	// it is "depth" for [Bounds.Depth], "memory" for [Bounds.States], or "time" if the context was
+	// done.
+	StopReason string
+	Truncated  bool // whether the term or log bound excluded some states
+	Coverage   Coverage
+}
+
+// Counterexample is a trace that reaches a goal. Applying its actions to the starting run
+// reproduces it. Independent steps are ordered so that related steps are adjacent.
+type Counterexample struct {
+	Goal    Goal
+	Actions []sim.Action
+	Steps   int // number of steps; one wait step can take several actions
+}
+
+// goalHit is a step from a visited state that reaches at least one goal.
+type goalHit struct {
+	goals uint32 // bit i is set if the step reaches goal i
+	parentEdge
+	state fingerprint // the resulting state, for state predicates only
+}
+
+// search holds the state that the workers of one breadth-first search share.
+type search struct {
+	table             *internTable
+	visited           [shardCount]visitedShard
+	parents           parentTable
+	budget            [budgetedKinds]int
+	bounds            Bounds
+	inOrder           bool
+	goals             []Goal
+	anyGoal           bool
+	maxTraces         int                  // maximum number of traces to return if anyGoal is set
+	goalStates        map[fingerprint]bool // the final states of the traces found so far
+	openGoals         uint32               // bit i is set if goal i has not been reached yet
+	goalOutcomes      outcomeSet           // the outcomes that reach any goal
+	needsGlobalCheck  bool                 // whether a transition goal has a checkGlobal function
+	dropsDeadMessages bool                 // whether the DeadMessages reduction is active
+	termsNeedTimeouts bool                 // whether only an election timeout can start a new term
+	skipsNoOps        bool                 // whether the NoOpSteps reduction is active
+	countDeviations   bool                 // whether steps that deviate from Raft are counted in the state
+	hasStateGoal      bool                 // whether a goal is a state predicate
+	tracksVotes       bool                 // whether a goal depends on the votes cast
+	observesNoOps     bool                 // whether a step that changes no node state can reach a goal
+	requests          [][]*message         // client requests, indexed by command and then by receiving node
+	joiningNodes      []raft.NodeSet       // the nodes that each command adds to the cluster
+	needsSession      []bool               // whether each command needs a client session
+	tracksClient      bool                 // whether the history includes the client's state
+	tracksOperations  bool                 // whether the client's state includes its operations, to check linearizability
+	paused            raft.NodeSet
+	flushesInOrder    bool // whether each disk completes its writes in order
+	nodeCount         int
+	originalRun       *sim.Run // the run that the caller passed in
+	startRun          *sim.Run // originalRun with manual timers
+	yield             func()
+
+	frontier []packedStates    // the states to expand next, in chunks
+	pool     chunkPool         // expanded chunks, available for reuse
+	batches  []*successorBatch // reusable output buffers, one per chunk in a round
+}
+
+// Search runs an exhaustive breadth-first search. It returns an error if the options are invalid or
+// the run uses a feature that the model checker does not support. If ctx is done first, Search
+// returns the partial result and a nil error.
+func Search(ctx context.Context, opts Options) (Result, error) {
+	s, err := newSearch(opts)
+	if err != nil {
+		return Result{}, err
+	}
+	result := s.run(ctx, opts)
+	result.Coverage = s.table.coverage
+	return result, nil
+}
+
+// run expands the frontier depth by depth until the goals are reached, the frontier is empty or a
+// limit is hit.
+func (s *search) run(ctx context.Context, opts Options) Result {
+	workerCount := opts.Workers
+	if workerCount == 0 {
+		workerCount = runtime.GOMAXPROCS(0)
+	}
+	workers := make([]*worker, workerCount)
+	for i := range workers {
+		workers[i] = s.newWorker()
+		workers[i].recent = make(recentCache, recentCacheSize)
+	}
+	result := Result{States: 1}
+	if goals := s.goalsReachedBy(0, s.startRun.Journal().Last()); goals != 0 {
+		s.recordGoals(goals, &result, Counterexample{})
+	}
+	for result.Depth < s.bounds.Depth && len(s.frontier) > 0 && s.openGoals != 0 {
+		chunks := s.frontier
+		s.frontier = nil
+		for len(chunks) > 0 && (s.openGoals != 0 || len(result.Counterexamples) < s.maxTraces) {
+			if opts.OnProgress != nil {
+				opts.OnProgress(result)
+			}
+			n := min(chunksPerRound(result.States), len(chunks))
+			if s.expandRound(ctx, workers, chunks[:n], &result) != nil {
+				if s.openGoals != 0 {
+					result.StopReason = "time"
+				}
+				return result
+			}
+			chunks = chunks[n:]
+			if s.openGoals != 0 && s.bounds.States > 0 && result.States >= s.bounds.States {
+				result.StopReason = "memory"
+				return result
+			}
+		}
+		if opts.filterFrontier != nil {
+			s.frontier = opts.filterFrontier(s, s.frontier)
+		}
+		result.Depth++
+	}
+	if len(s.frontier) > 0 && s.openGoals != 0 {
+		result.StopReason = "depth"
+	}
+	return result
+}
+
+// goalsReachedBy returns a bit mask of the goals that are reached by a step's outcomes or hold in
+// state, which may be nil.
+func (s *search) goalsReachedBy(outcomes outcomeSet, state *trace.State) (goals uint32) {
+	for i, g := range s.goals {
+		if g.outcomeBit()&outcomes != 0 || g.Holds != nil && state != nil && g.Holds(state) {
+			goals |= 1 << i
+		}
+	}
+	return goals
+}
+
+// recordGoals adds a counterexample to result for each open goal in the mask, and closes those
+// goals. If anyGoal is set, it records only the first goal in the mask and closes all goals.
+func (s *search) recordGoals(goals uint32, result *Result, counterexample Counterexample) {
+	for i, g := range s.goals {
+		if goals&(1<<i) != 0 && (s.anyGoal || s.openGoals&(1<<i) != 0) {
+			counterexample.Goal = g
+			result.Counterexamples = append(result.Counterexamples, groupSteps(s.originalRun, counterexample))
+			if s.anyGoal {
+				s.openGoals = 0
+				return
+			}
+		}
+	}
+	s.openGoals &^= goals
+}

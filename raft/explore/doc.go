@@ -1,0 +1,27 @@
+// Package explore is a bounded, explicit-state model checker for simulated Raft clusters. Starting
+// from the end of a [sim.Run], [Search] explores every possible execution breadth-first. It returns
+// a shortest trace that violates an invariant or reaches another [Goal], or shows that none exists
+// within the [Budget] and [Bounds].
+//
+// [Explain] describes a trace in prose. [Swarm] searches randomly for traces that are too deep for
+// exhaustive search, and [Shrink] removes their unnecessary steps. [CheckLiveness] checks that a
+// leader can always be elected.
+//
+// # Steps
+//
+// A step is one event, such as a timeout, the delivery or loss of a message, a crash, a restart or
+// a disk flush. The messages that a node sends in reaction belong to the same step, and responses
+// to clients arrive immediately. A client request takes two steps, one to send it and one to
+// deliver it. Messages can be delayed indefinitely and, unless [Options.InOrder] is set, reordered.
+//
+// # Determinism
+//
+// Of all shortest traces, Search returns the first in lexicographic order of steps, so the result
+// is the same for any number of workers. The steps from each state are ordered as follows:
+//
+//  1. For each in-flight message, oldest first: deliver, drop, duplicate.
+//  2. For each node, in ID order: restart, election timeout, heartbeat, transfer, crash, flush,
+//     snapshot.
+//  3. Client requests, then retries.
+//  4. A wait.
+package explore

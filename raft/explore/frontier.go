@@ -1,0 +1,126 @@
+package explore
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+)
+
+// The search expands the frontier in rounds. In each round, the workers expand several chunks in
+// parallel, then deduplicate the successors shard by shard in parallel. Finally, one goroutine
+// enqueues the new states in the order in which they were generated.
+//
+// That order makes the result independent of the number of workers. It also improves cache
+// locality, because neighboring states share most of their node states and messages, and often have
+// the same successors.
+
+// chunksPerRound returns how many chunks to expand in one round. The workers synchronize after each
+// round, so rounds grow with the number of visited states, which keeps their buffers a small share
+// of the total memory.
+func chunksPerRound(states int) int { return min(max(32, states>>14), 128) }
+
+// successorBatch holds the successors of one chunk of the frontier.
+type successorBatch struct {
+	successors   []successor
+	states       packedStates              // the packed successors, in the same order
+	fingerprints [shardCount][]fingerprint // their fingerprints by shard; deduplication zeroes those already visited
+	hits         []goalHit
+}
+
+// successor describes a generated state that may not have been visited yet.
+type successor struct {
+	parentEdge
+	length uint16 // length of the packed state in 16-bit words
+	shard  uint8  // the shard of the visited set that the state belongs to
+}
+
+// reset empties the batch and keeps its buffers.
+func (batch *successorBatch) reset() {
+	batch.successors, batch.states, batch.hits = batch.successors[:0], batch.states[:0], batch.hits[:0]
+	for shard := range batch.fingerprints {
+		batch.fingerprints[shard] = batch.fingerprints[shard][:0]
+	}
+}
+
+// expandRound expands the chunks, appends the new states to the frontier and updates result. If ctx
+// is done during the expansion, it changes neither and returns the context's error.
+func (s *search) expandRound(ctx context.Context, workers []*worker, chunks []packedStates, result *Result) error {
+	for len(s.batches) < len(chunks) {
+		s.batches = append(s.batches, &successorBatch{})
+	}
+	batches, goalsDone := s.batches[:len(chunks)], s.openGoals == 0
+	for _, w := range workers {
+		w.refresh()
+	}
+	runParallel(len(workers), len(chunks), func(workerID, i int) { workers[workerID].expandChunk(ctx, chunks[i], batches[i]) })
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	s.pool = append(s.pool, chunks...)
+	for _, w := range workers {
+		result.Transitions += w.stepsTried
+		result.Truncated = result.Truncated || w.truncated
+		w.stepsTried = 0
+	}
+	for _, batch := range batches {
+		s.recordHits(batch.hits, result)
+	}
+	if goalsDone { // This round only collected additional traces, so the frontier is not needed.
+		return nil
+	}
+	runParallel(len(workers), shardCount, func(_, shard int) {
+		for _, batch := range batches {
+			s.yield()
+			s.visited[shard].addAll(batch.fingerprints[shard])
+		}
+	})
+	for _, batch := range batches {
+		s.yield()
+		s.enqueueNew(batch)
+	}
+	result.States = int(s.parents.len)
+	return nil
+}
+
+// runParallel runs the jobs on up to the given number of goroutines and waits for all of them. Each
+// worker takes its jobs in ascending order.
+func runParallel(workers, jobs int, do func(workerID, job int)) {
+	var taken atomic.Int64
+	work := func(workerID int) {
+		for job := int(taken.Add(1)); job <= jobs; job = int(taken.Add(1)) {
+			do(workerID, job-1)
+		}
+	}
+	var others sync.WaitGroup
+	for workerID := 1; workerID < min(workers, jobs); workerID++ {
+		others.Go(func() { work(workerID) })
+	}
+	work(0)
+	others.Wait()
+}
+
+// recordHits adds a counterexample to result for each hit that reaches an open goal, and for
+// further hits up to maxTraces.
+func (s *search) recordHits(hits []goalHit, result *Result) {
+	for _, hit := range hits {
+		if hit.goals&s.openGoals == 0 && (len(result.Counterexamples) >= s.maxTraces || hit.state != fingerprint{} && s.goalStates[hit.state]) {
+			continue
+		}
+		s.goalStates[hit.state] = true
+		s.recordGoals(hit.goals, result, s.buildCounterexample(hit.parentEdge))
+	}
+}
+
+// enqueueNew appends the batch's unvisited successors to the frontier and records their parents.
+func (s *search) enqueueNew(batch *successorBatch) {
+	var read [shardCount]int
+	states := batch.states
+	for _, succ := range batch.successors {
+		if batch.fingerprints[succ.shard][read[succ.shard]] != (fingerprint{}) {
+			states.setID(s.parents.add(succ.parentEdge))
+			s.pool.appendState(&s.frontier, states[:succ.length])
+		}
+		read[succ.shard]++
+		states = states[succ.length:]
+	}
+}

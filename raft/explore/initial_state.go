@@ -1,0 +1,272 @@
+package explore
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/check"
+	"raftplay/raft/engine"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+// newSearch validates the options and returns a search whose frontier holds the initial state.
+func newSearch(opts Options) (*search, error) {
+	if len(opts.Goals) == 0 || len(opts.Goals) > 32 {
+		return nil, errors.New("a search needs 1 to 32 goals")
+	}
+	original := opts.Start
+	opts.Start = withManualTimers(original)
+	cluster := opts.Start.Cluster()
+	initial, config := cluster.State(), cluster.Config()
+	if err := validateRun(opts.Start, opts.Budget); err != nil {
+		return nil, err
+	}
+	if err := opts.Bounds.validate(initial); err != nil {
+		return nil, err
+	}
+	s := &search{goalStates: map[fingerprint]bool{}, table: newInternTable(config, initial), bounds: opts.Bounds.absolute(initial), inOrder: opts.InOrder, flushesInOrder: config.Rules.AcksInOrder, originalRun: original, startRun: opts.Start, yield: opts.Yield}
+	if s.yield == nil {
+		s.yield = func() {}
+	}
+	for shard := range s.visited {
+		s.visited[shard].yield = s.yield
+	}
+	for id := range initial.Nodes {
+		if initial.Nodes[id].Paused != trace.NotPaused {
+			s.paused = s.paused.With(raft.NodeID(id))
+		}
+	}
+	s.setGoals(opts.Goals, opts.AnyGoal)
+	if opts.AnyGoal {
+		s.maxTraces = max(1, opts.MaxTraces)
+	}
+	hist, nodes := s.table.replayHistory(opts.Start.Journal())
+	opts.Budget.Commands = withSessionRegistration(config, hist.client, opts.Budget.Commands)
+	s.budget = opts.Budget.counts()
+	if err := opts.Budget.validate(); err != nil {
+		return nil, err
+	}
+	expanded, err := s.prepareRequests(cluster, opts.Budget.Commands)
+	if err != nil {
+		return nil, err
+	}
+	s.tracksOperations = s.goalOutcomes&(1<<check.Linearizable) != 0 && canViolateLinearizability(opts.Budget.Commands, hist.client)
+	if s.tracksClient = s.tracksOperations || slices.Contains(s.needsSession, true); !s.tracksClient {
+		hist.client = nil
+	} else if !s.tracksOperations {
+		hist.client = hist.client.sessionOnly()
+	}
+	if !s.tracksVotes {
+		hist.votes = nil
+	}
+	s.selectReductions(opts, config)
+	s.countDeviations = opts.countDeviations
+	var first globalState
+	for id := raft.NodeID(1); int(id) <= s.nodeCount; id++ {
+		if int(id) <= len(nodes) {
+			first.nodes = append(first.nodes, s.table.addInitialNode(cluster.CloneNode(id), nodes[id-1]).internID+1)
+		} else {
+			s.table.addInitialNode(expanded.CloneNode(id), &nodeState{id: id, up: true, log: s.table.logs.empty})
+			first.nodes = append(first.nodes, 0)
+		}
+	}
+	s.addInitialState(first, hist, initial)
+	return s, nil
+}
+
+// withManualTimers returns run if its timers are manual. Otherwise it returns a fork with manual
+// timers, so that the search decides when each timer fires.
+func withManualTimers(run *sim.Run) *sim.Run {
+	if !run.Journal().Last().Running {
+		return run
+	}
+	fork, err := run.Fork(run.Journal().Len())
+	if err == nil {
+		err = fork.Apply(sim.Action{Do: sim.SetTimers})
+	}
+	if err != nil {
+		panic(err) // Neither forking at the end nor stopping running timers can fail.
+	}
+	return fork
+}
+
+// setGoals stores the goals and determines which information the search must track for them.
+func (s *search) setGoals(goals []Goal, anyGoal bool) {
+	s.goals, s.anyGoal, s.openGoals = goals, anyGoal, uint32(1<<len(goals)-1)
+	for _, goal := range goals {
+		s.goalOutcomes |= goal.outcomeBit()
+		s.hasStateGoal = s.hasStateGoal || goal.Holds != nil
+		s.needsGlobalCheck = s.needsGlobalCheck || goal.Transition != nil && goal.Transition.checkGlobal != nil
+		s.tracksVotes = s.tracksVotes || goal.Transition != nil && goal.Transition.needsVotes
+		s.observesNoOps = s.observesNoOps || s.tracksVotes || goal.Transition != nil && goal.Transition.needsDeviation
+	}
+}
+
+// prepareRequests builds a client request for each pair of command and node. It returns a copy of
+// the cluster that includes the initial state of any nodes that the commands add, or an error if a
+// command is invalid.
+func (s *search) prepareRequests(cluster *sim.Cluster, commands []string) (*sim.Cluster, error) {
+	sentCount := uint32(cluster.RequestCount(raft.Client))
+	expanded, rules := cluster.Clone(), cluster.Config().Rules
+	s.nodeCount = len(expanded.State().Nodes) - 1
+	for _, command := range commands {
+		if err := expanded.Apply(sim.Action{Do: sim.Request, Node: 1, Command: command, Hold: sim.HoldRequest}); err != nil {
+			return nil, fmt.Errorf("%q: %w", command, err)
+		}
+		before := s.nodeCount
+		s.nodeCount = len(expanded.State().Nodes) - 1
+		s.joiningNodes = append(s.joiningNodes, raft.FirstNodes(s.nodeCount)&^raft.FirstNodes(before))
+		s.needsSession = append(s.needsSession, rules.NeedsSession(command))
+	}
+	for n, command := range commands {
+		requests := make([]*message, s.nodeCount)
+		for i := range requests {
+			requests[i] = s.table.internMessage(&raft.Message{Type: raft.ClientRequest, From: raft.Client, To: raft.NodeID(i + 1),
+				Serial: raft.NewRequestID(raft.Client, sentCount+uint32(n)+1), Text: command})
+		}
+		s.requests = append(s.requests, requests)
+	}
+	return expanded, nil
+}
+
+// withSessionRegistration prepends a Register command if a command needs a client session and the
+// client has none.
+func withSessionRegistration(c sim.Config, client *clientState, commands []string) []string {
+	firstNeeding := slices.IndexFunc(commands, c.Rules.NeedsSession)
+	if firstRegister := slices.Index(commands, raft.Register); firstNeeding < 0 || client.session != 0 || firstRegister >= 0 && firstRegister < firstNeeding {
+		return commands
+	}
+	return append([]string{raft.Register}, commands...)
+}
+
+// canViolateLinearizability reports whether any future or past command returns a value that depends
+// on the state machine. A history of only set commands is always linearizable.
+func canViolateLinearizability(commands []string, client *clientState) bool {
+	reads := func(command string) bool { return !strings.HasPrefix(command, "set ") }
+	return slices.ContainsFunc(commands, func(command string) bool { return check.Operation{Command: command}.Key() != "" && reads(command) }) ||
+		slices.ContainsFunc(client.operations, func(o check.Operation) bool { return reads(o.Command) })
+}
+
+// addInitialState adds the history and the in-flight messages to st, whose nodes are already set.
+// It then marks the state as visited and puts it on the frontier.
+func (s *search) addInitialState(st globalState, hist history, initial *trace.State) {
+	st.history = s.table.internHistory(hist).internID
+	for id := range initial.Nodes {
+		for _, p := range initial.Nodes[id].Inbox.All() {
+			if p.Hold != trace.HeldOnLink {
+				st.messages = append(st.messages, s.table.internMessage(p.Message.Message).internID)
+			}
+		}
+	}
+	encoded := packedStates{}.appendState(&st)
+	root := s.newWorker().fingerprintOf(encoded)
+	s.visited[root.shard()].add(root)
+	encoded.setID(s.parents.add(parentEdge{}))
+	s.pool.appendState(&s.frontier, encoded)
+}
+
+// replayHistory reads a journal and returns the history and the node states at its end.
+func (t *internTable) replayHistory(journal *trace.Journal) (history, nodeStates) {
+	tracker := newJournalTracker(journal, &t.logs)
+	for e := range journal.Events(0) {
+		tracker.process(e)
+	}
+	return tracker.history, tracker.nodes
+}
+
+// journalTracker derives the model checker's history and node states from the events of a simulated
+// run. It reads every event, because the history and the compacted log entries cannot be recovered
+// from the final state.
+type journalTracker struct {
+	journal     *trace.Journal
+	logs        *logTable
+	state       *trace.State
+	history     history
+	nodes       nodeStates
+	lastRequest [raft.MaxClients]uint32 // the highest request number of each client
+}
+
+// newJournalTracker returns a tracker that has processed no events.
+func newJournalTracker(journal *trace.Journal, logs *logTable) *journalTracker {
+	return &journalTracker{journal: journal, logs: logs, state: trace.NewState(journal.Nodes()), history: history{client: clientState{}.withHash()}, nodes: make(nodeStates, journal.TotalNodes())}
+}
+
+// fork returns a copy of the tracker that continues with journal, which must start with the events
+// already processed.
+func (t *journalTracker) fork(journal *trace.Journal) *journalTracker {
+	next := *t
+	next.journal, next.state, next.nodes = journal, t.state.Clone(), slices.Clone(t.nodes)
+	return &next
+}
+
+// process advances the tracker by one event and returns the transition goals that the event
+// reaches.
+func (t *journalTracker) process(e *trace.Event) (outcomes outcomeSet) {
+	t.state.Apply(e)
+	for i := range e.Created {
+		if m := e.Created[i].Message; m.Type == raft.ClientRequest && m.Serial.Number() > t.lastRequest[m.From-raft.Client] {
+			t.lastRequest[m.From-raft.Client] = m.Serial.Number()
+			t.history.client = t.history.client.afterRequest(m, true)
+		}
+	}
+	var m *raft.Message
+	if e.Kind == trace.Handle {
+		m = t.journal.Message(e.Message).Message
+	}
+	if e.Node.IsClient() && m != nil {
+		t.history.client, _ = t.history.client.afterResponse(m)
+	}
+	if e.Node == raft.None || e.Node.IsClient() {
+		return 0
+	}
+	for len(t.nodes) < int(e.Node) { // The node joined after the start of the run.
+		t.nodes = append(t.nodes, nil)
+	}
+	n, prev := &t.state.Nodes[e.Node], t.nodes[e.Node-1]
+	if prev == nil {
+		prev = &nodeState{id: e.Node, log: t.logs.empty, observed: engine.Observation{Visible: &raft.Visible{}}}
+	}
+	visible := n.Visible
+	cur := &nodeState{id: e.Node, up: n.Up, observed: engine.Observation{Visible: &visible, Log: n.Log, Changed: firstChangedIndex(e, prev)}}
+	cur.log = t.logs.intern(prev.log, n.Log)
+	source := raft.Term(0)
+	if m != nil && m.Type == raft.AppendEntries {
+		source = m.Term
+	}
+	if n.Role == raft.Leader {
+		source = n.CurrentTerm
+	}
+	cur.ownTermBits = ownTermBitsAfter(prev, cur, source)
+	t.nodes[e.Node-1] = cur
+	outcomes = globalTransitionOutcomes(localTransitionOutcomes(prev, cur, m, e.Notes.All()), ^outcomeSet(0), t.nodes, prev, cur, &t.history)
+	if e.Kind != trace.Edit && e.Kind != trace.Wipe { // A manual change to votedFor is not a vote.
+		var sent []raft.Message
+		for i := range e.Created {
+			sent = append(sent, *e.Created[i].Message)
+		}
+		var more outcomeSet
+		t.history, more = t.history.recordVotes(votesCast(prev, cur, sent), prev, cur)
+		outcomes |= more
+	}
+	if needsHistoryCheck(prev, cur) {
+		t.history, _ = t.history.checkStep(t.nodes, prev, cur)
+	}
+	return outcomes
+}
+
+// firstChangedIndex returns the lowest log index that an event removed or appended, or 0 if the log
+// is unchanged.
+func firstChangedIndex(e *trace.Event, prev *nodeState) raft.Index {
+	last, cut := e.Value(trace.LastLogIndex)
+	switch {
+	case cut:
+		return raft.Index(last) + 1
+	case len(e.Entries) > 0:
+		return raft.Index(prev.log.length) + 1
+	}
+	return 0
+}

@@ -1,0 +1,369 @@
+package explore
+
+import (
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"raftplay/raft"
+	"raftplay/raft/engine"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+// internTable gives each distinct node state, message and history an ID, and memoizes node
+// transitions. Many global states share few node states, so a global state is just a list of IDs,
+// and the Raft code runs only once per transition. The table is safe for concurrent use.
+type internTable struct {
+	startTime        int64
+	waitDuration     int64           // duration of a wait step in milliseconds
+	initial          *trace.State    // the initial state, whose cut links stay cut
+	permutations     [][]raft.NodeID // the node permutations for symmetry reduction; the first is the identity
+	clearsDeadFields bool            // whether the DeadFields reduction is active
+	initialNodes     []*nodeState    // the state of each node at the start of the search
+	nodes            appendOnlyList[nodeState]
+	messages         appendOnlyList[message]
+
+	mu              sync.Mutex
+	coverage        Coverage
+	histories       appendOnlyList[history]
+	nodesByHash     map[hash128]*nodeState
+	historiesByHash map[hash128]*history
+	messagesByHash  map[hash128]*message
+	transitions     map[transitionKey]*transition
+	logs            logTable
+}
+
+// hash128 identifies an interned value. It is wide enough that collisions are ignored.
+type hash128 [2]uint64
+
+// transitionKey identifies a transition by its node state and input.
+type transitionKey struct {
+	node uint32
+	in   input
+}
+
+// appendOnlyList holds interned values, indexed by intern ID. Readers need no lock.
+type appendOnlyList[T any] struct{ items atomic.Pointer[[]*T] }
+
+func (list *appendOnlyList[T]) get() []*T {
+	if all := list.items.Load(); all != nil {
+		return *all
+	}
+	return nil
+}
+
+// add appends a value and returns its index. Calls to add must not be concurrent.
+func (list *appendOnlyList[T]) add(item *T) uint32 {
+	all := append(list.get(), item)
+	list.items.Store(&all)
+	return uint32(len(all) - 1)
+}
+
+// nodeState is an interned state of one node. The most frequently read fields come first, so that
+// they share a cache line.
+type nodeState struct {
+	internID      uint32
+	id            raft.NodeID
+	role          raft.Role
+	up            bool
+	shutDown      bool // whether the node has left the cluster permanently and ignores all input
+	term          raft.Term
+	pendingWrites input                         // number of unflushed writes, capped at maxPendingWrites
+	logHash       uint64                        // hash of the fields that history checks read when another node steps
+	fingerprints  atomic.Pointer[[]fingerprint] // one per permutation, or nil until first needed
+	reducer       engine.Reducer                // node as a Reducer, or nil if it does not implement the interface
+	log           *logPrefix                    // the full log, including entries compacted into a snapshot
+
+	ownTermBits uint64      // bit i is set if entry i+1 came directly from the leader of its own term
+	hash        hash128     // identifies the state in the intern table
+	node        engine.Node // must be cloned before it is stepped
+	observed    engine.Observation
+
+	parent *nodeState // the state and input that first produced this state; nil for an initial state
+	cause  input
+}
+
+// message is an interned message. Messages with the same sender, receiver and content share one
+// instance.
+type message struct {
+	internID     uint32
+	hash         hash128
+	from         raft.NodeID
+	to           raft.NodeID
+	term         raft.Term
+	raw          *raft.Message
+	singleton    []*message // a preallocated slice that holds only this message
+	fingerprints atomic.Pointer[[]fingerprint]
+}
+
+// transition is the memoized result of giving one input to one node state.
+type transition struct {
+	next              *nodeState
+	sent              []*message
+	outcomes          outcomeSet      // the outcomes that the node's own states determine
+	needsHistoryCheck bool            // whether the transition must be checked against the history
+	deviates          bool            // whether the node deviated from Raft because of a toggled rule
+	votes             []vote          // the votes that the node casts
+	responses         []*raft.Message // messages to clients
+	sourceTerm        raft.Term
+	delta             atomic.Pointer[[]fingerprint] // the change to a state's fingerprints, or nil until first needed
+}
+
+func newInternTable(c sim.Config, state *trace.State) *internTable {
+	first := raft.Configuration{Voters: raft.FirstNodes(c.Nodes)}
+	return &internTable{startTime: state.Time, waitDuration: c.Timers.ElectionMin, initial: state, coverage: Coverage{}, nodesByHash: map[hash128]*nodeState{}, historiesByHash: map[hash128]*history{}, messagesByHash: map[hash128]*message{}, transitions: map[transitionKey]*transition{}, logs: newLogTable(first)}
+}
+
+// addInitialNode interns the state of a node at the start of the search. The tracked argument
+// supplies the fields that were derived from the journal.
+func (t *internTable) addInitialNode(node engine.Node, tracked *nodeState) *nodeState {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	reducer := t.reduceNode(node)
+	gone := node.Clone().Step(&engine.Input{Kind: engine.Flush, Now: t.startTime}).Gone // The flush on a clone only serves to read the Gone flag.
+	s := &nodeState{id: tracked.id, node: node, reducer: reducer, up: tracked.up, shutDown: gone, observed: node.Observe(), log: tracked.log, ownTermBits: tracked.ownTermBits}
+	s = t.internNodeLocked(s)
+	t.initialNodes = append(t.initialNodes, s)
+	return s
+}
+
+// internNodeLocked returns the interned node state that equals s, adding s if there is none. The
+// caller must hold the lock.
+func (t *internTable) internNodeLocked(s *nodeState) *nodeState {
+	h := raft.Mix(s.node.Fingerprint(), uint64(s.id)<<1|boolToBit(s.up))
+	s.hash = hash128{raft.Mix(h, s.ownTermBits), raft.Mix(s.ownTermBits+0x51ed270b, raft.Mix(h, s.log.chain))}
+	if existing := t.nodesByHash[s.hash]; existing != nil {
+		return existing
+	}
+	s.role, s.term, s.pendingWrites = s.observed.Role, s.observed.CurrentTerm, input(min(s.observed.Disk.Writes, maxPendingWrites))
+	s.logHash = raft.Mix(raft.Mix(s.log.chain, s.ownTermBits), uint64(s.durableLength())<<8|uint64(s.id))
+	s.internID = t.nodes.add(s)
+	t.nodesByHash[s.hash] = s
+	return s
+}
+
+// internMessageLocked is like internMessage, but the caller must hold the lock.
+func (t *internTable) internMessageLocked(m *raft.Message) *message {
+	h := messageDigest(m)
+	hash := hash128{raft.Mix(h, uint64(m.From)<<8|uint64(m.To)), raft.Mix(uint64(m.To)<<8|uint64(m.From), h^0x2545f491)}
+	if existing := t.messagesByHash[hash]; existing != nil {
+		return existing
+	}
+	msg := &message{hash: hash, from: m.From, to: m.To, term: m.Term, raw: m}
+	msg.singleton = []*message{msg}
+	msg.internID = t.messages.add(msg)
+	t.messagesByHash[hash] = msg
+	return msg
+}
+
+// messageDigest hashes a message's content. It includes the digest of the log that a snapshot
+// covers, because different logs can produce the same snapshot data.
+func messageDigest(m *raft.Message) uint64 {
+	if m.Data == nil {
+		return m.Digest()
+	}
+	return raft.Mix(m.Digest(), m.Data.Digest)
+}
+
+// internHistory returns the interned history that equals h, adding h if there is none.
+func (t *internTable) internHistory(h history) *history {
+	h.hash = h.hashUnder(t.permutations[0])
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if existing := t.historiesByHash[h.hash]; existing != nil {
+		return existing
+	}
+	h.fingerprints = make([]fingerprint, len(t.permutations))
+	for i, perm := range t.permutations {
+		h.fingerprints[i] = h.hashUnder(perm).fingerprint()
+	}
+	interned := &h
+	interned.internID = t.histories.add(interned)
+	t.historiesByHash[h.hash] = interned
+	return interned
+}
+
+// internMessage returns the interned message that equals m, adding m if there is none.
+func (t *internTable) internMessage(m *raft.Message) *message {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.internMessageLocked(m)
+}
+
+// applyInput returns the transition of node state s on an input, computing it on first use.
+func (t *internTable) applyInput(s *nodeState, in input) *transition {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.applyInputLocked(s, in)
+}
+
+func (t *internTable) applyInputLocked(s *nodeState, in input) *transition {
+	key := transitionKey{s.internID, in}
+	if existing := t.transitions[key]; existing != nil {
+		return existing
+	}
+	node := s.node.Clone()
+	decoded := t.decodeInput(in)
+	out := node.Step(&decoded)
+	reducer := t.reduceNode(node)
+	next := &nodeState{id: s.id, reducer: reducer, up: !in.isKind(inputCrash) && (s.up || in.withoutTime() == inputBoot), shutDown: out.Gone, node: node, observed: node.Observe(), parent: s, cause: in}
+	tr := &transition{}
+	if m := decoded.Message; m != nil && m.Type == raft.AppendEntries {
+		tr.sourceTerm = m.Term
+	}
+	if next.observed.Role == raft.Leader {
+		tr.sourceTerm = next.observed.CurrentTerm
+	}
+	next.log = t.logs.intern(s.log, next.observed.Log)
+	next.ownTermBits = ownTermBitsAfter(s, next, tr.sourceTerm)
+	tr.outcomes = localViolations(s, next, in) | localTransitionOutcomes(s, next, decoded.Message, slices.Values(out.Notes))
+	tr.votes = votesCast(s, next, out.Messages)
+	tr.next = t.internNodeLocked(next)
+	for i := range out.Messages {
+		switch m := &out.Messages[i]; {
+		case m.To.IsClient():
+			tr.responses = append(tr.responses, m) // Responses reach the client immediately.
+		case t.initial.Links[m.From][m.To] == trace.Open:
+			tr.sent = append(tr.sent, t.internMessageLocked(m))
+		}
+	}
+	for _, n := range out.Notes {
+		kind := n.Code.Kind()
+		tr.deviates = tr.deviates || kind.Flags&raft.Deviates != 0
+		t.coverage[kind.Name]++
+	}
+	tr.needsHistoryCheck = needsHistoryCheck(s, tr.next)
+	t.transitions[key] = tr
+	return tr
+}
+
+// nodeFingerprints returns the node state's contribution to a global state's fingerprint under each
+// permutation.
+func (t *internTable) nodeFingerprints(s *nodeState) []fingerprint {
+	if existing := s.fingerprints.Load(); existing != nil {
+		return *existing
+	}
+	return t.computeFingerprints(&s.fingerprints, func(perm []raft.NodeID) hash128 { return t.permuteNode(s, perm).hash })
+}
+
+// messageFingerprints returns the message's contribution to a global state's fingerprint under each
+// permutation.
+func (t *internTable) messageFingerprints(msg *message) []fingerprint {
+	if existing := msg.fingerprints.Load(); existing != nil {
+		return *existing
+	}
+	return t.computeFingerprints(&msg.fingerprints, func(perm []raft.NodeID) hash128 { return t.internMessageLocked(permuteMessage(msg.raw, perm)).hash })
+}
+
+// computeFingerprints evaluates hashUnder for each permutation and stores the fingerprints in
+// cache.
+func (t *internTable) computeFingerprints(cache *atomic.Pointer[[]fingerprint], hashUnder func(perm []raft.NodeID) hash128) []fingerprint {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	fingerprints := make([]fingerprint, len(t.permutations))
+	for i, perm := range t.permutations {
+		fingerprints[i] = hashUnder(perm).fingerprint()
+	}
+	cache.Store(&fingerprints)
+	return fingerprints
+}
+
+// permuteNode returns the state that s would have if the node IDs were mapped through perm. Node
+// states are opaque, so it replays the permuted inputs that produced s. The caller must hold the
+// lock.
+func (t *internTable) permuteNode(s *nodeState, perm []raft.NodeID) *nodeState {
+	if s.parent == nil {
+		return t.initialNodes[perm[s.id]-1]
+	}
+	return t.applyInputLocked(t.permuteNode(s.parent, perm), t.permuteInput(s.cause, perm)).next
+}
+
+// permuteMessage returns a copy of m with its node IDs mapped through perm.
+func permuteMessage(m *raft.Message, perm []raft.NodeID) *raft.Message {
+	r := *m
+	for _, id := range []*raft.NodeID{&r.From, &r.To, &r.Leader} {
+		if int(*id) < len(perm) {
+			*id = perm[*id]
+		}
+	}
+	return &r
+}
+
+func boolToBit(b bool) uint64 {
+	if b {
+		return 1
+	}
+	return 0
+}
+
+// logPrefix is a log up to a given entry, stored as a linked list. Prefixes are interned, so two
+// logs are equal up to an index exactly when their prefixes at that index are the same pointer.
+type logPrefix struct {
+	parent      *logPrefix
+	length      int
+	term        raft.Term
+	kind        raft.EntryKind
+	entryDigest uint64 // digest of the last entry
+	chain       uint64 // chained digest of all entries
+
+	config raft.Configuration // the configuration in the last entry, if it is a configuration entry
+}
+
+// logTable interns the prefixes of every log that a search has seen.
+type logTable struct {
+	empty      *logPrefix
+	byChain    map[uint64]*logPrefix
+	bySnapshot map[uint64]*logPrefix // keyed by the digest of a snapshot that covers the prefix
+}
+
+func newLogTable(first raft.Configuration) logTable {
+	empty := &logPrefix{config: first}
+	return logTable{empty: empty, byChain: map[uint64]*logPrefix{}, bySnapshot: map[uint64]*logPrefix{0: empty}}
+}
+
+// intern returns the full log that corresponds to a node's observed log. It recovers the compacted
+// entries from the node's previous log, or else from any interned log with the same snapshot
+// digest.
+func (t *logTable) intern(prev *logPrefix, observed trace.Log) *logPrefix {
+	p := t.empty
+	if covered := int(observed.SnapshotIndex); covered > 0 {
+		if prev != nil && prev.length >= covered && trace.DigestOfSnapshot(prev.at(covered).chain) == observed.SnapshotDigest {
+			p = prev.at(covered)
+		} else if other := t.bySnapshot[observed.SnapshotDigest]; other != nil && other.length == covered {
+			p = other
+		} else { // The snapshot matches no known log, so use a placeholder.
+			p = &logPrefix{length: covered, term: observed.SnapshotTerm, chain: observed.SnapshotDigest}
+		}
+	}
+	for _, e := range observed.Entries {
+		p = t.append(p, e)
+	}
+	return p
+}
+
+func (t *logTable) append(p *logPrefix, e raft.Entry) *logPrefix {
+	chain := e.DigestAfter(p.chain)
+	if existing := t.byChain[chain]; existing != nil {
+		return existing
+	}
+	next := &logPrefix{parent: p, length: p.length + 1, term: e.Term, kind: e.Kind, entryDigest: e.Digest(), chain: chain}
+	if e.Kind == raft.ConfigurationEntry {
+		next.config = raft.ConfigurationOf(e)
+	}
+	t.byChain[chain], t.bySnapshot[trace.DigestOfSnapshot(chain)] = next, next
+	return next
+}
+
+// at returns the prefix with the given length, which must not exceed the length of p.
+func (p *logPrefix) at(length int) *logPrefix {
+	for p != nil && p.length > length {
+		p = p.parent
+	}
+	return p
+}
+
+// hasPrefix reports whether the log p starts with other.
+func (p *logPrefix) hasPrefix(other *logPrefix) bool {
+	return other != nil && p.length >= other.length && p.at(other.length) == other
+}

@@ -1,0 +1,121 @@
+package explore
+
+import (
+	"fmt"
+	"math/bits"
+	"math/rand/v2"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/check"
+	"raftplay/raft/sim"
+	"raftplay/tests/testenv"
+)
+
+// On random walks with random rules toggled, the model checker reports the same violations at each
+// step as package check does on the simulator, and the node states are identical.
+func TestInvariantChecksAgreeWithSimulator(t *testing.T) {
+	testenv.SkipIfShort(t)
+	goals := ViolationGoals(check.Invariants[:]...)
+	for _, lemma := range check.Lemmas {
+		goals = append(goals, transitionGoal(t, lemma.String())...)
+	}
+	var allViolations outcomeSet
+	for seed := range uint64(250) {
+		rng := rand.New(rand.NewPCG(seed, 1))
+		run := newRun(t, func(c *sim.Config) {
+			c.Nodes = 2 + rng.IntN(4)
+			for range 12 {
+				if rule := raft.RuleList[rng.IntN(len(raft.RuleList))]; rule.Kind == raft.Safety {
+					rule.Set(&c.Rules, !rule.On(c.Rules))
+				}
+			}
+			for _, name := range []string{"sessions", "readIndex", "exactlyOnce", "leaderStickiness", "leaseReads", "preVote", "pipelining", "jointConsensus", "notifyRemoved"} {
+				if rng.IntN(4) == 0 {
+					toggleRule(t, name)(c)
+				}
+			}
+			c.Disk.Buffered = rng.IntN(4) == 0
+		})
+		budget := Budget{Timeouts: 6, Heartbeats: 6, Crashes: 3, Drops: 2, Duplicates: 4, Snapshots: 2, Transfers: 1, Retries: 2, Waits: 2}
+		if run.Config().Disk.Buffered {
+			budget.Waits = 0
+		}
+		joins := fmt.Sprintf("join N-%d", run.Config().Nodes+1)
+		for _, command := range []string{"add x 1", "get x", "leave N-1", "set x 2", joins, "delete x", "members N-1 N-2", "get x"} {
+			if rng.IntN(2) == 0 {
+				budget.Commands = append(budget.Commands, command)
+			}
+		}
+		s, err := newSearch(Options{Start: run, Budget: budget, Goals: goals})
+		if err != nil {
+			t.Fatal(err)
+		}
+		checker := check.New(run.Config().Nodes)
+		seen := 0
+		checkNewEvents := func() (violations outcomeSet) {
+			before, warned := len(checker.Violations()), len(checker.Warnings())
+			for ; seen < run.Journal().Len(); seen++ {
+				checker.Check(run.Journal().Event(seen + 1))
+			}
+			for _, v := range checker.Violations()[before:] {
+				violations |= 1 << v.Invariant
+			}
+			for _, w := range checker.Warnings()[warned:] {
+				violations |= 1 << (len(check.Invariants) + int(w.Lemma))
+			}
+			return violations
+		}
+		checkNewEvents()
+		encoded, violations := s.frontier[0], outcomeSet(0)
+		for step := range 60 {
+			if step == 30 { // A search that starts mid-run must reconstruct the history.
+				if s, err = newSearch(Options{Start: run, Budget: Budget{Timeouts: 1, Heartbeats: 2, Duplicates: 2}, Goals: goals}); err != nil {
+					t.Fatal(err)
+				}
+				encoded = s.frontier[0]
+			}
+			w := s.newWorker()
+			w.load(encoded)
+			w.expand()
+			next := w.successors()
+			if len(next) == 0 {
+				break
+			}
+			chosen := rng.IntN(len(next))
+			taken, successor := w.out.successors[chosen].step, next[chosen]
+			var stepViolations outcomeSet
+			for _, f := range w.out.hits {
+				if f.step == taken {
+					stepViolations |= outcomeSet(f.goals) // The goals are the invariants followed by the lemmas.
+				}
+			}
+			for _, a := range s.actionsFor(taken, run) {
+				if err := run.Apply(a); err != nil {
+					t.Fatalf("seed %d: %+v: %v", seed, a, err)
+				}
+			}
+			want := checkNewEvents()
+			if got := stepViolations &^ violations; got != want {
+				t.Fatalf("seed %d: the model checker reports violations %b, but package check reports %b: %v %v", seed, got, want, checker.Violations(), checker.Warnings())
+			}
+			violations |= stepViolations
+			encoded = successor
+			y := s.newWorker()
+			y.load(encoded)
+			for _, state := range y.nodes {
+				if state == nil {
+					continue
+				}
+				node := run.Cluster().CloneNode(state.id)
+				if s.table.reduceNode(node); node.Fingerprint() != state.node.Fingerprint() {
+					t.Fatalf("seed %d: the state of %s differs from the simulator's", seed, state.id)
+				}
+			}
+		}
+		allViolations |= violations
+	}
+	if n := bits.OnesCount16(uint16(allViolations)); n < 4 {
+		t.Errorf("the walks violate only %d invariants in total, want at least 4", n)
+	}
+}

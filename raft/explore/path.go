@@ -1,0 +1,129 @@
+package explore
+
+import (
+	"fmt"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+)
+
+// stateID numbers the states in the order in which they were first visited. The initial state is 0.
+type stateID uint32
+
+// parentEdge records a state's predecessor and the step that leads from the predecessor to the
+// state.
+type parentEdge struct {
+	parent stateID
+	step   step
+}
+
+// parentTable holds the parent edge of every visited state. It is paged, so that growing it never
+// copies.
+type parentTable struct {
+	pages [][]parentEdge
+	len   stateID
+}
+
+const edgesPerPage = 1 << 10
+
+// add stores the parent edge of a new state and returns the state's ID.
+func (t *parentTable) add(edge parentEdge) stateID {
+	if t.len%edgesPerPage == 0 {
+		t.pages = append(t.pages, make([]parentEdge, edgesPerPage))
+	}
+	t.pages[t.len/edgesPerPage][t.len%edgesPerPage] = edge
+	t.len++
+	return t.len - 1
+}
+
+// get returns the parent edge of a state.
+func (t *parentTable) get(id stateID) parentEdge {
+	return t.pages[id/edgesPerPage][id%edgesPerPage]
+}
+
+// path returns the steps from the initial state up to and including the given edge.
+func (t *parentTable) path(last parentEdge) []step {
+	steps := []step{last.step}
+	for id := last.parent; id != 0; id = t.get(id).parent {
+		steps = append(steps, t.get(id).step)
+	}
+	slices.Reverse(steps)
+	return steps
+}
+
+// buildCounterexample converts the path that ends with the given edge into simulator actions. The
+// caller fills in the goal.
+func (s *search) buildCounterexample(last parentEdge) Counterexample {
+	path := s.parents.path(last)
+	run, err := s.startRun.Fork(s.startRun.Journal().Len())
+	if err != nil {
+		panic(err) // Forking a run at its end cannot fail.
+	}
+	for _, st := range path {
+		for _, a := range s.actionsFor(st, run) {
+			if err := run.Apply(a); err != nil {
+				panic(fmt.Sprintf("explore: the simulator rejects action %+v: %v", a, err))
+			}
+		}
+	}
+	return Counterexample{Actions: run.Actions()[s.originalRun.ActionCount():], Steps: len(path)}
+}
+
+// actionsFor returns the simulator actions that perform a step at the end of run.
+func (s *search) actionsFor(st step, run *sim.Run) []sim.Action {
+	action := sim.Action{Node: st.node()}
+	switch st.kind() {
+	case stepTimeout:
+		action.Do = sim.Timeout
+	case stepHeartbeat:
+		action.Do = sim.Heartbeat
+	case stepCrash:
+		action.Do, action.Count = sim.Crash, int(st.arg())
+	case stepRestart:
+		action.Do = sim.Restart
+	case stepSnapshot:
+		action.Do = sim.Compact
+	case stepTransfer:
+		action.Do, action.To = sim.Transfer, raft.NodeID(st.arg())
+	case stepFlush:
+		action.Do, action.Count = sim.Flush, int(st.arg())+1
+	case stepRequest:
+		action.Do, action.Hold = sim.Request, sim.HoldRequest
+		action.Command = s.table.messages.get()[st.arg()].raw.Text
+	case stepRetry:
+		action.Do, action.Hold = sim.Retry, sim.HoldRequest
+		action.Request = s.table.messages.get()[st.arg()].raw.Serial.Number()
+	case stepWait:
+		return s.waitActions(run)
+	case stepDeliver, stepDrop, stepDuplicate:
+		id := findPending(run.Journal().Last(), s.table.messages.get()[st.arg()])
+		return []sim.Action{{Do: map[stepKind]sim.Verb{stepDeliver: sim.Deliver, stepDrop: sim.Drop, stepDuplicate: sim.Duplicate}[st.kind()], Message: id}}
+	}
+	return []sim.Action{action}
+}
+
+// waitActions returns the actions for a wait step. They delay every in-flight message, so that none
+// arrives, and then advance the clock.
+func (s *search) waitActions(run *sim.Run) (actions []sim.Action) {
+	state := run.Journal().Last()
+	for id := range state.Nodes {
+		for _, p := range state.Nodes[id].Inbox.All() {
+			if p.Hold == trace.NotHeld {
+				actions = append(actions, sim.Action{Do: sim.Delay, Message: p.ID})
+			}
+		}
+	}
+	return append(actions, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.Until{When: sim.Elapsed, Ms: s.table.waitDuration}})
+}
+
+// findPending returns the ID of the first pending message that equals msg, or 0 if there is none.
+func findPending(state *trace.State, msg *message) trace.MessageID {
+	for _, p := range state.Nodes[msg.to].Inbox.All() {
+		if p.Message.From == msg.from && messageDigest(p.Message.Message) == messageDigest(msg.raw) {
+			return p.Message.ID
+		}
+	}
+	return 0
+}

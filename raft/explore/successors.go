@@ -1,0 +1,309 @@
+package explore
+
+import (
+	"math/bits"
+	"slices"
+
+	"raftplay/raft"
+	"raftplay/raft/trace"
+)
+
+// expand tries every enabled step from the current state, in the order that the package
+// documentation specifies.
+func (w *worker) expand() {
+	for k, msg := range w.inFlight {
+		if w.isDuplicate(k) {
+			continue
+		}
+		deliverable := !w.inOrder || !w.wouldOvertake(k)
+		if deliverable && !w.paused.Has(msg.to) {
+			w.tryDelivery(k, msg)
+		}
+		if deliverable && w.hasBudget(stepDrop) {
+			w.tryNetworkStep(stepDrop.newStep(msg.to, msg.internID), k, w.usage.increment(stepDrop))
+		}
+		if w.hasBudget(stepDuplicate) && !msg.from.IsClient() {
+			w.trySend(stepDuplicate.newStep(msg.to, msg.internID), msg, w.history, 0, w.usage.increment(stepDuplicate))
+		}
+	}
+	for i, s := range w.nodes {
+		if s != nil && !w.paused.Has(s.id) {
+			w.tryNodeSteps(i, s)
+		}
+	}
+	w.tryClientRequests()
+	if w.hasBudget(stepWait) {
+		w.tryNetworkStep(stepWait.newStep(raft.None, 0), -1, w.usage.increment(stepWait))
+	}
+}
+
+// hasBudget reports whether the budget allows another step of kind k.
+func (w *worker) hasBudget(k stepKind) bool { return w.usage.count(k) < w.budget[k] }
+
+// tryNodeSteps tries the steps of node i that need no message: restarts, timeouts, transfers,
+// crashes, flushes and snapshots.
+func (w *worker) tryNodeSteps(i int, s *nodeState) {
+	if !s.up {
+		w.tryTransition(stepRestart.newStep(s.id, 0), i, w.transitionFor(i, inputBoot), -1, w.usage)
+		return
+	}
+	if s.role != raft.Leader || s.observed.ElectionTimer {
+		w.tryBudgeted(stepTimeout, i, inputElectionTimeout, 0)
+	}
+	if s.role == raft.Leader {
+		w.tryBudgeted(stepHeartbeat, i, inputHeartbeat, 0)
+		for _, other := range w.nodes {
+			if w.hasBudget(stepTransfer) && other != nil && other != s && s.observed.Configuration.Voters.Has(other.id) {
+				w.tryBudgeted(stepTransfer, i, inputTransfer+input(other.id), uint32(other.id))
+			}
+		}
+	}
+	for surviving := range s.pendingWrites + 1 {
+		w.tryBudgeted(stepCrash, i, inputCrash+surviving, uint32(surviving))
+	}
+	for write := range s.pendingWrites {
+		if write == 0 || !w.flushesInOrder {
+			w.tryTransition(stepFlush.newStep(s.id, uint32(write)), i, w.transitionFor(i, inputFlush+write), -1, w.usage)
+		}
+	}
+	if w.hasBudget(stepSnapshot) && min(int(s.observed.LastApplied), s.log.length) > int(s.observed.Log.SnapshotIndex) {
+		w.tryBudgeted(stepSnapshot, i, inputCompact, 0)
+	}
+}
+
+// tryClientRequests tries sending the client's next command to each node, and retrying each earlier
+// command.
+func (w *worker) tryClientRequests() {
+	n := w.usage.count(stepRequest)
+	if n < w.budget[stepRequest] && (!w.needsSession[n] || w.history.client.sessionOpen) {
+		hist := w.history
+		if w.tracksClient {
+			h := *w.history
+			h.client = h.client.afterRequest(w.requests[n][0].raw, w.tracksOperations)
+			hist = w.internHistory(h)
+		}
+		for i, s := range w.nodes {
+			if s != nil && !w.paused.Has(s.id) {
+				msg := w.requests[n][i]
+				w.trySend(stepRequest.newStep(s.id, msg.internID), msg, hist, w.joiningNodes[n], w.usage.increment(stepRequest))
+			}
+		}
+	}
+	if w.hasBudget(stepRetry) {
+		for _, sent := range w.requests[:n] {
+			for i, s := range w.nodes {
+				if s != nil && !w.paused.Has(s.id) {
+					w.trySend(stepRetry.newStep(s.id, sent[i].internID), sent[i], w.history, 0, w.usage.increment(stepRetry))
+				}
+			}
+		}
+	}
+}
+
+// tryDelivery tries delivering the k-th in-flight message.
+func (w *worker) tryDelivery(k int, msg *message) {
+	st, i := stepDeliver.newStep(msg.to, msg.internID), int(msg.to)-1
+	if s := w.nodes[i]; s == nil || !s.up || s.shutDown {
+		w.tryNetworkStep(st, k, w.usage) // The receiver is not running, so the message is lost.
+	} else if tr := w.transitionFor(i, inputMessage+input(msg.internID)); !w.isNoOp(tr, i) || w.tracksClient && len(tr.responses) > 0 {
+		w.tryTransition(st, i, tr, k, w.usage)
+	}
+}
+
+// tryBudgeted tries giving an input to node i, if the budget for kind k allows it.
+func (w *worker) tryBudgeted(k stepKind, i int, in input, arg uint32) {
+	if w.hasBudget(k) {
+		if tr := w.transitionFor(i, in); !w.isNoOp(tr, i) {
+			w.tryTransition(k.newStep(w.nodes[i].id, arg), i, tr, -1, w.usage.increment(k))
+		}
+	}
+}
+
+// isDuplicate reports whether an identical message precedes the k-th in-flight message.
+func (w *worker) isDuplicate(k int) bool {
+	for _, msg := range w.inFlight[:k] {
+		if msg == w.inFlight[k] {
+			return true
+		}
+	}
+	return false
+}
+
+// stateChange describes how a step changes the current state.
+type stateChange struct {
+	step    step
+	usage   budgetUsage
+	history *history
+	node    *nodeState // the new state of the stepping node, or nil if no node changes
+
+	joining raft.NodeSet // nodes that join the cluster in their initial state
+
+	consumed int    // position of the consumed message, or negative if there is none
+	dead     uint64 // bit mask of the in-flight messages that become dead
+	sent     []*message
+	deadSent uint64 // bit mask of the messages in sent that are already dead
+}
+
+// trySend tries a step that only puts a message in flight and adds the joining nodes, if any.
+func (w *worker) trySend(st step, msg *message, hist *history, joining raft.NodeSet, usage budgetUsage) {
+	for id := joining.Next(raft.None); id != raft.None; id = joining.Next(id) {
+		addFingerprints(w.mutableFingerprints(), w.table.nodeFingerprints(w.table.initialNodes[id-1]))
+	}
+	if fp, recent := w.finishStep(hist, w.fingerprintsBehind(msg, w.lastOnLink(w.inFlight, msg)), usage); !recent {
+		w.emitSuccessor(fp, &stateChange{step: st, usage: usage, history: hist, joining: joining, consumed: -1, sent: msg.singleton})
+	}
+}
+
+// tryNetworkStep tries a step in which no node acts, such as a drop or a wait. It removes the k-th
+// in-flight message unless k is negative.
+func (w *worker) tryNetworkStep(st step, k int, usage budgetUsage) {
+	if k >= 0 {
+		w.removeMessage(k)
+	}
+	if fp, recent := w.finishStep(w.history, w.zeroDelta, usage); !recent {
+		w.emitSuccessor(fp, &stateChange{step: st, usage: usage, history: w.history, consumed: k})
+	}
+}
+
+// tryTransition tries a step in which node i takes a transition. It consumes the k-th in-flight
+// message unless k is negative.
+func (w *worker) tryTransition(st step, i int, tr *cachedTransition, k int, usage budgetUsage) {
+	if tr.outOfBounds {
+		w.truncated = true
+		return
+	}
+	hist := w.history
+	if !tr.skipChecks {
+		var outcomes outcomeSet
+		if hist, outcomes = w.checkTransition(i, tr); outcomes&w.goalOutcomes != 0 {
+			w.out.hits = append(w.out.hits, goalHit{goals: w.goalsReachedBy(outcomes, nil), parentEdge: parentEdge{w.state.id, st}})
+		}
+	}
+	if w.countDeviations && tr.deviates && usage.count(deviationCounter) < maxBudget {
+		usage = usage.increment(deviationCounter)
+	}
+	if tr.cachedDelta == nil {
+		tr.cachedDelta = w.fingerprintDelta(tr.transition, w.nodes[i], k)
+	}
+	var dead, deadSent uint64
+	if w.inOrder {
+		w.replaceMessage(k, tr.sent)
+	} else if w.dropsDeadMessages {
+		maxTerm := w.maxReachableTerm(i, tr.next, usage)
+		dead, deadSent = w.dropDeadMessages(i, tr.next, k, maxTerm), w.deadOnSend(tr.next, tr.sent, maxTerm)
+		for rest := deadSent; rest != 0; rest &= rest - 1 {
+			subtractFingerprints(w.mutableFingerprints(), w.table.messageFingerprints(tr.sent[bits.TrailingZeros64(rest)]))
+		}
+	}
+	if fp, recent := w.finishStep(hist, tr.cachedDelta, usage); !recent {
+		w.emitSuccessor(fp, &stateChange{st, usage, hist, tr.next, 0, k, dead, tr.sent, deadSent})
+	}
+}
+
+// fingerprintDelta returns the change that a transition makes to a state's fingerprints. The delta
+// replaces the node's state and, unless delivery is FIFO, replaces the consumed message with the
+// sent messages.
+func (w *worker) fingerprintDelta(tr *transition, prev *nodeState, k int) []fingerprint {
+	if cached := tr.delta.Load(); cached != nil {
+		return *cached
+	}
+	delta := slices.Clone(w.table.nodeFingerprints(tr.next))
+	subtractFingerprints(delta, w.table.nodeFingerprints(prev))
+	if !w.inOrder {
+		if k >= 0 {
+			subtractFingerprints(delta, w.table.messageFingerprints(w.inFlight[k]))
+		}
+		for _, msg := range tr.sent {
+			addFingerprints(delta, w.table.messageFingerprints(msg))
+		}
+	}
+	tr.delta.Store(&delta)
+	return delta
+}
+
+// mutableFingerprints returns the successor's fingerprints for modification, copying them from the
+// current state on first use. Most steps need only their cached delta and avoid the copy.
+func (w *worker) mutableFingerprints() []fingerprint {
+	if !w.scratchInUse {
+		w.scratchInUse = true
+		copy(w.scratch, w.base)
+	}
+	return w.scratch
+}
+
+// finishStep counts a step and returns the successor's canonical fingerprint, and whether this
+// worker has generated that state recently.
+func (w *worker) finishStep(hist *history, delta []fingerprint, usage budgetUsage) (fp fingerprint, recent bool) {
+	if hist != w.history {
+		subtractFingerprints(w.mutableFingerprints(), w.history.fingerprints)
+		addFingerprints(w.mutableFingerprints(), hist.fingerprints)
+	}
+	fingerprints := w.base
+	if w.scratchInUse {
+		fingerprints, w.scratchInUse = w.scratch, false
+	}
+	w.stepsTried++
+	fp = canonicalFingerprint(fingerprints, delta, usage)
+	return fp, w.recent.checkAndAdd(fp)
+}
+
+// emitSuccessor appends the state that results from a change to the output batch, and evaluates the
+// state predicates on it.
+func (w *worker) emitSuccessor(fp fingerprint, c *stateChange) {
+	out, shard, edge := w.out, fp.shard(), parentEdge{w.state.id, c.step}
+	start := len(out.states)
+	out.states = w.packSuccessor(out.states, c)
+	out.successors = append(out.successors, successor{edge, uint16(len(out.states) - start), uint8(shard)})
+	out.fingerprints[shard] = append(out.fingerprints[shard], fp)
+	if w.hasStateGoal && !w.visited[shard].has(fp) {
+		if goals := w.goalsReachedBy(0, w.observe(out.states[start:])); goals != 0 {
+			out.hits = append(out.hits, goalHit{goals, edge, fp})
+		}
+	}
+}
+
+// packSuccessor appends the state that results from a change to out. The state's ID is filled in
+// when it is enqueued.
+func (w *worker) packSuccessor(out packedStates, c *stateChange) packedStates {
+	remaining := len(w.state.messages) - bits.OnesCount64(c.dead)
+	if c.consumed >= 0 {
+		remaining--
+	}
+	out = out.appendUint32(0).appendUint64(uint64(c.usage)).appendVarint(c.history.internID)
+	for j, n := range w.state.nodes {
+		if id := raft.NodeID(j + 1); c.node != nil && c.node.id == id {
+			n = c.node.internID + 1
+		} else if c.joining.Has(id) {
+			n = w.table.initialNodes[j].internID + 1
+		}
+		out = out.appendVarint(n)
+	}
+	out = out.appendVarint(uint32(remaining + len(c.sent) - bits.OnesCount64(c.deadSent)))
+	out = w.state.appendMessagesExcept(out, c.consumed, c.dead)
+	for j, msg := range c.sent {
+		if c.deadSent&(1<<j) == 0 {
+			out = out.appendVarint(msg.internID)
+		}
+	}
+	return out
+}
+
+// observe converts a packed state to the form that state predicates take. The result is valid only
+// until the next call.
+func (w *worker) observe(encoded packedStates) *trace.State {
+	w.viewState.unpack(encoded, w.nodeCount)
+	nodes, messages := w.table.nodes.get(), w.table.messages.get()
+	for i, n := range w.viewState.nodes {
+		if n == 0 {
+			w.view.Nodes[i+1] = trace.NodeState{}
+			continue
+		}
+		s := nodes[n-1]
+		w.view.Nodes[s.id] = trace.NodeState{Visible: *s.observed.Visible, Up: s.up, Log: s.observed.Log, StateMachine: s.observed.Pairs, Responses: s.observed.Responses}
+	}
+	for _, n := range w.viewState.messages {
+		msg := messages[n].raw
+		w.view.Nodes[msg.To].Inbox.Push(trace.Packet{Message: trace.Message{Message: msg}})
+	}
+	return w.view
+}

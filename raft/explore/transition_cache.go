@@ -1,0 +1,117 @@
+package explore
+
+import (
+	"raftplay/raft"
+	"raftplay/raft/engine"
+)
+
+// input encodes an event that a node handles. The top four bits hold the number of waits so far,
+// which determines the current time.
+type input uint32
+
+const (
+	inputElectionTimeout input = iota + 1
+	inputHeartbeat
+	inputBoot
+	inputCompact
+	inputCrash    input = 1 << 5 // plus the number of pending writes that survive the crash
+	inputFlush    input = 1 << 6 // plus the position of the pending write to flush
+	inputTransfer input = 1 << 7 // plus the ID of the target node
+	inputMessage  input = 1 << 8 // plus the intern ID of the message
+
+	maxPendingWrites = 31
+	timeShift        = 28
+)
+
+// withoutTime returns the input with its time bits cleared.
+func (in input) withoutTime() input { return in & (1<<timeShift - 1) }
+
+// isKind reports whether the input is of the given kind, which must be inputCrash, inputFlush or
+// inputTransfer.
+func (in input) isKind(kind input) bool { return in.withoutTime() >= kind && in.withoutTime() < 2*kind }
+
+// decodeInput converts an input to the form that [engine.Node] accepts.
+func (t *internTable) decodeInput(in input) engine.Input {
+	decoded := engine.Input{Now: t.startTime + int64(in>>timeShift)*t.waitDuration}
+	switch code := in.withoutTime(); {
+	case code >= inputMessage:
+		decoded.Kind, decoded.Message = engine.Receive, t.messages.get()[code-inputMessage].raw
+	case code >= inputTransfer:
+		decoded.Kind, decoded.To = engine.Transfer, raft.NodeID(code-inputTransfer)
+	case code >= inputFlush:
+		decoded.Kind, decoded.Writes = engine.Flush, int(code-inputFlush)
+	case code >= inputCrash:
+		decoded.Kind, decoded.Writes = engine.Crash, int(code-inputCrash)
+	default:
+		decoded.Kind = [...]engine.InputKind{inputElectionTimeout: engine.ElectionTimeout, inputHeartbeat: engine.HeartbeatTimeout, inputBoot: engine.Boot, inputCompact: engine.Compact}[code]
+	}
+	return decoded
+}
+
+// permuteInput returns the input with its node IDs mapped through perm. The caller must hold the
+// table's lock.
+func (t *internTable) permuteInput(in input, perm []raft.NodeID) input {
+	switch code := in.withoutTime(); {
+	case code >= inputMessage:
+		return in - code + inputMessage + input(t.internMessageLocked(permuteMessage(t.messages.get()[code-inputMessage].raw, perm)).internID)
+	case code >= inputTransfer:
+		return in - code + inputTransfer + input(perm[code-inputTransfer])
+	}
+	return in
+}
+
+// cachedTransition is a worker's cache entry for a transition, with flags precomputed for the
+// search's goals and bounds.
+type cachedTransition struct {
+	in input
+	*transition
+	cachedDelta []fingerprint // the change to a state's fingerprints, or nil until first needed
+	skipChecks  bool          // whether the transition never reaches a goal or changes the history
+	unchanged   bool          // whether the node's state is unchanged
+	outOfBounds bool          // whether the new node state exceeds the term or log bound
+	lastCheck   *historyCheck // the most recent history check, or nil
+}
+
+// transitionCache maps inputs to the transitions of one node state. It is a small open-addressing
+// hash table, which keeps the entries contiguous in memory.
+type transitionCache struct {
+	slots []cachedTransition // the length is a power of two, and at least one slot is empty
+	len   int
+}
+
+// slotFor returns the index of the input's entry, or of the empty slot where it belongs.
+func (c *transitionCache) slotFor(in input) int {
+	last := len(c.slots) - 1
+	at := int(uint32(in)*0x9e3779b1>>16) & last
+	for c.slots[at].transition != nil && c.slots[at].in != in {
+		at = (at + 1) & last
+	}
+	return at
+}
+
+// find returns the entry for an input, or nil. The next call to add may move the entry.
+func (c *transitionCache) find(in input) *cachedTransition {
+	if c.len == 0 {
+		return nil
+	}
+	if entry := &c.slots[c.slotFor(in)]; entry.transition != nil {
+		return entry
+	}
+	return nil
+}
+
+func (c *transitionCache) add(entry cachedTransition) *cachedTransition {
+	if 4*c.len >= 3*len(c.slots) {
+		old := c.slots
+		c.slots = make([]cachedTransition, max(4, 2*len(old)))
+		for i := range old {
+			if old[i].transition != nil {
+				c.slots[c.slotFor(old[i].in)] = old[i]
+			}
+		}
+	}
+	at := c.slotFor(entry.in)
+	c.slots[at] = entry
+	c.len++
+	return &c.slots[at]
+}

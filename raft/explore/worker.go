@@ -1,0 +1,128 @@
+package explore
+
+import (
+	"context"
+
+	"raftplay/raft"
+	"raftplay/raft/trace"
+)
+
+// worker generates the successors of one state at a time. Each search goroutine has its own worker,
+// so the worker's caches need no locks.
+type worker struct {
+	*search
+	knownNodes     []*nodeState // the intern table's contents at the start of the round, indexed by intern ID
+	knownMessages  []*message
+	knownHistories []*history
+
+	state        globalState
+	usage        budgetUsage
+	time         input // the time bits of every input in the current state
+	history      *history
+	nodes        nodeStates
+	inFlight     []*message
+	masks        [raft.Client + raft.MaxClients]messageMasks // indexed by node or client ID
+	terms        topTerms
+	logsHash     uint64        // sum of the log hashes of all nodes
+	base         []fingerprint // fingerprints of the current state, one per permutation
+	scratch      []fingerprint // fingerprints of the successor being built; valid only if scratchInUse
+	scratchInUse bool
+
+	zeroDelta []fingerprint // an all-zero delta, for steps in which no node acts
+
+	fifoScratch []fingerprint // result buffer of fingerprintsBehind
+
+	transitions   []transitionCache // cached transitions, indexed by the node state's intern ID
+	historyCache  [1 << 10]*history // direct-mapped cache of interned histories
+	reactionCache [1 << 13]reaction // direct-mapped cache for reactionTo
+	recent        recentCache
+	out           *successorBatch
+	viewState     globalState  // buffer in which observe unpacks a successor
+	view          *trace.State // result buffer of observe
+	stepsTried    int
+	truncated     bool // whether the term or log bound has excluded a step
+}
+
+// newWorker returns a worker that is in sync with the intern table.
+func (s *search) newWorker() *worker {
+	permCount := len(s.table.permutations)
+	w := &worker{search: s, out: &successorBatch{}, nodes: makePadded[*nodeState](s.nodeCount), inFlight: makePadded[*message](0),
+		base: makePadded[fingerprint](permCount), scratch: makePadded[fingerprint](permCount), zeroDelta: makePadded[fingerprint](permCount)}
+	w.state.nodes, w.state.messages = makePadded[uint32](0), makePadded[uint32](0)
+	w.view = trace.NewState(s.nodeCount)
+	w.refresh()
+	return w
+}
+
+// makePadded returns a slice with spare capacity. The padding prevents false sharing, which occurs
+// when the short slices of different workers lie in the same cache line.
+func makePadded[T any](length int) []T { return make([]T, length, length+64) }
+
+// refresh makes the worker see everything that has been interned so far.
+func (w *worker) refresh() {
+	w.knownNodes, w.knownMessages, w.knownHistories = w.table.nodes.get(), w.table.messages.get(), w.table.histories.get()
+	w.transitions = append(w.transitions, make([]transitionCache, len(w.knownNodes)-len(w.transitions))...)
+}
+
+// expandChunk writes the successors of every state in a chunk to batch. It returns early if ctx is
+// done.
+func (w *worker) expandChunk(ctx context.Context, states packedStates, batch *successorBatch) {
+	batch.reset()
+	w.out = batch
+	for len(states) > 0 {
+		if w.yield(); ctx.Err() != nil {
+			return
+		}
+		states = w.load(states)
+		w.expand()
+	}
+}
+
+// load unpacks the first state of from as the worker's current state, and returns the remaining
+// states.
+func (w *worker) load(from packedStates) (rest packedStates) {
+	rest = w.state.unpack(from, w.nodeCount)
+	w.usage, w.history = w.state.usage, w.knownHistories[w.state.history]
+	w.time = input(w.usage.count(stepWait)) << timeShift
+	copy(w.base, w.history.fingerprints)
+	w.logsHash = 0
+	for i, n := range w.state.nodes {
+		if w.nodes[i] = nil; n > 0 {
+			w.nodes[i] = w.knownNodes[n-1]
+			w.logsHash += w.nodes[i].logHash
+			addFingerprints(w.base, w.table.nodeFingerprints(w.nodes[i]))
+		}
+	}
+	w.inFlight = w.inFlight[:0]
+	for _, n := range w.state.messages {
+		msg := w.knownMessages[n]
+		addFingerprints(w.base, w.fingerprintsBehind(msg, w.lastOnLink(w.inFlight, msg)))
+		w.inFlight = append(w.inFlight, msg)
+	}
+	if w.dropsDeadMessages {
+		w.terms = topTermsOf(w.nodes)
+		w.indexMessages()
+	}
+	return rest
+}
+
+// fingerprintOf loads a state and returns its canonical fingerprint.
+func (w *worker) fingerprintOf(encoded packedStates) fingerprint {
+	w.load(encoded)
+	return canonicalFingerprint(w.base, w.zeroDelta, w.usage)
+}
+
+// transitionFor returns the result of giving an input to node i. The pointer is valid only until
+// the next call.
+func (w *worker) transitionFor(i int, in input) *cachedTransition {
+	in |= w.time
+	cache := &w.transitions[w.state.nodes[i]-1]
+	if tr := cache.find(in); tr != nil {
+		return tr
+	}
+	w.yield() // A cache miss costs as much as many cached steps.
+	tr := w.table.applyInput(w.nodes[i], in)
+	return cache.add(cachedTransition{in: in, transition: tr, unchanged: tr.next == w.nodes[i],
+		skipChecks:  tr.outcomes&w.goalOutcomes == 0 && !tr.needsHistoryCheck && !w.needsGlobalCheck && !w.tracksVotes && !w.tracksClient,
+		outOfBounds: int(tr.next.term) > w.bounds.Terms || tr.next.log.length > w.bounds.Log})
+}

@@ -1,0 +1,83 @@
+package search
+
+import (
+	"raftplay/raft/check"
+	"raftplay/raft/explore"
+)
+
+// GoalOption is a predefined goal that the page offers in its goal selector.
+type GoalOption struct {
+	Group       string `json:"group"`
+	Label       string `json:"says"`            // a clause that describes the goal, such as "a leader is elected"
+	Text        string `json:"text"`            // the input for [ParseGoals], which may contain placeholders from [scenarios.Placeholders] such as <node>
+	Description string `json:"about,omitempty"` // an optional longer description
+}
+
+// GoalOptions returns the predefined goals in display order: invariant violations, transition goals
+// and state conditions.
+func GoalOptions() []GoalOption {
+	const violationGroup, eventGroup, stateGroup = "Invariant violations", "Events", "State conditions"
+	options := []GoalOption{{violationGroup, anyViolation, "", ""}}
+	for _, i := range check.Invariants {
+		options = append(options, GoalOption{violationGroup, i.ViolationClause(), i.String(), i.String() + ": " + i.Statement()})
+	}
+	for _, h := range explore.TransitionGoals {
+		options = append(options, GoalOption{eventGroup, describeGoal(explore.GoalsFor(h)[0]), h.Name, h.Description})
+	}
+	return append(options, []GoalOption{
+		{eventGroup, livenessGoal, livenessGoal, "The cluster is permanently stuck: no sequence of timeouts, restarts and messages can elect a leader."},
+		{stateGroup, "<node> leads", "{roles: {<node>: leader}}", ""},
+		{stateGroup, "<node> leads term <term>", "{roles: {<node>: leader}, term: {<node>: <term>}}", ""},
+		{stateGroup, "<node> has voted for <other>", "{vote: {<node>: <other>}}", ""},
+		{stateGroup, "<node> knows that entry <index> is committed", "{commit: {<node>: <index>}}", ""},
+		{stateGroup, "<key> is <number> at <node>", "{stateMachine: {<node>: {<key>: <number>}}}", ""},
+		{stateGroup, "all nodes are in term <term>", "{term: <term>}", ""},
+	}...)
+}
+
+// anyViolation describes the default goal, which applies when the goal text is empty.
+const anyViolation = "an invariant is violated"
+
+// describeGoal returns a clause that can follow "Is it possible that", such as "a leader is
+// elected".
+func describeGoal(g explore.Goal) string {
+	switch {
+	case g.Transition == nil && g.Holds == nil:
+		return g.Invariant.ViolationClause()
+	case g.IsLemma():
+		return "“" + g.Name + "” no longer holds"
+	}
+	return g.Name
+}
+
+// Preset is a named combination of a budget and bounds.
+type Preset struct {
+	Name        string         `json:"name"`
+	Description string         `json:"about"` // a short description of the budget
+	Budget      explore.Budget `json:"moves"`
+	Bounds      explore.Bounds `json:"bounds"`
+}
+
+// Presets lists the presets from smallest to largest. The first is the default.
+var Presets = []Preset{
+	{"small", "two elections and one command, checked exhaustively", explore.Budget{Timeouts: 2, Commands: []string{"set x 1"}}, explore.Bounds{Terms: 2, Log: 6}},
+	{"medium", "adds a crash and a heartbeat, up to 13 steps",
+		explore.Budget{Timeouts: 2, Heartbeats: 1, Crashes: 1, Commands: []string{"set x 1"}}, explore.Bounds{Depth: 13, Terms: 3, Log: 6}},
+	{"large", "three elections, two commands, two heartbeats and a crash",
+		explore.Budget{Timeouts: 3, Heartbeats: 2, Crashes: 1, Commands: []string{"set x 1", "set x 2"}}, explore.Bounds{Terms: 4, Log: 8}},
+}
+
+// BudgetKind describes one kind of step that [explore.Budget] limits.
+type BudgetKind struct {
+	Name         string `json:"name"` // the key in [explore.Budget.ByName]
+	Singular     string `json:"says"` // the display name of one step
+	Plural       string `json:"many"`
+	GrowthFactor int    `json:"more"` // approximate factor by which one more step of this kind multiplies the number of states
+}
+
+// BudgetKinds lists every budgeted kind of step except client commands.
+var BudgetKinds = []BudgetKind{
+	{"timeouts", "election timeout", "election timeouts", 42}, {"heartbeats", "heartbeat", "heartbeats", 15}, {"crashes", "crash", "crashes", 13},
+	{"drops", "dropped message", "dropped messages", 4}, {"duplicates", "duplicated message", "duplicated messages", 10}, {"snapshots", "snapshot", "snapshots", 3}, {"transfers", "leadership transfer", "leadership transfers", 60},
+	{"retries", "client retry", "client retries", 4}, {"waits", "wait", "waits", 2},
+}

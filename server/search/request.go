@@ -1,0 +1,163 @@
+// Package search defines the JSON requests and responses of the model checker, and converts them to
+// and from the types of package [explore]. The HTTP API and the command line both use it to parse
+// goals.
+//
+// Decode a [Request], build the model checker's options with [Request.Options], run
+// [Request.Search], and convert the result with [Request.NewResponse]. A [Tracker] produces
+// progress reports while the search runs.
+package search
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/alias"
+	"raftplay/raft/check"
+	"raftplay/raft/explore"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+	"raftplay/scenarios"
+)
+
+// Request asks whether a goal is reachable from the end of a run.
+type Request struct {
+	Goal    string         `json:"goal"` // the goal text; see [ParseGoals]
+	Budget  explore.Budget `json:"moves"`
+	Bounds  explore.Bounds `json:"bounds"`
+	InOrder bool           `json:"inOrder"` // whether messages between each pair of nodes are delivered in FIFO order
+
+	Challenge *scenarios.Challenge `json:"-"` // the run's challenge, or nil; the goal "the challenge is solved" requires it
+}
+
+// ParseGoals parses a goal for a cluster with the given number of nodes. The text is the name of an
+// invariant to violate, the name of a transition goal such as "a command is removed", or a
+// condition in the syntax of an expect step such as "{leaders: N-3}". Empty text selects a
+// violation of any invariant.
+func ParseGoals(text string, nodes int) ([]explore.Goal, error) {
+	if text == "" {
+		return explore.ViolationGoals(check.Invariants[:]...), nil
+	}
+	if invariant, err := check.InvariantByName(text); err == nil {
+		return explore.ViolationGoals(invariant), nil
+	}
+	if goal, err := explore.TransitionGoalByName(text); err == nil {
+		return explore.GoalsFor(goal), nil
+	}
+	if !strings.ContainsAny(text, ":{") {
+		return nil, unknownGoalError(text)
+	}
+	c, err := scenarios.ParseCondition(text, nodes)
+	if err != nil {
+		return nil, err
+	}
+	return []explore.Goal{{Name: c.Text, Holds: c.Holds}}, nil
+}
+
+// unknownGoalError returns an error that suggests a similar goal name and lists the valid names.
+func unknownGoalError(text string) error {
+	const maxRunes = 60 // Longer input is truncated in the message.
+	if runes := []rune(text); len(runes) > maxRunes {
+		text = string(runes[:maxRunes]) + "…"
+	}
+	names := []string{livenessGoal}
+	for _, i := range check.Invariants {
+		names = append(names, i.String())
+	}
+	for _, h := range explore.TransitionGoals {
+		names = append(names, h.Name)
+	}
+	return fmt.Errorf("unknown goal %q%s; use a condition such as {leaders: N-3}, or one of: %s", text, scenarios.Suggest(text, names), strings.Join(names, "; "))
+}
+
+// livenessGoal is the goal text that selects [explore.CheckLiveness] instead of a safety search.
+const livenessGoal = explore.LivenessGoalName
+
+// isLivenessCheck reports whether the request's goal is livenessGoal or its former name.
+func (r Request) isLivenessCheck() bool { return alias.Goals.Resolve(r.Goal) == livenessGoal }
+
+// maxTraces is the maximum number of equally short traces in a response.
+const maxTraces = 10
+
+// challengeGoal is the goal text that selects the goal of the run's challenge.
+const challengeGoal = "the challenge is solved"
+
+// parseGoals extends [ParseGoals] with the goals that depend on the run: the removal of a log entry
+// and the solution of the challenge.
+func (r Request) parseGoals(run *sim.Run) ([]explore.Goal, error) {
+	state := run.Journal().Last()
+	if goal, err := parseEntryRemovedGoal(r.Goal, state); goal != nil || err != nil {
+		return goal, err
+	}
+	if r.Goal != challengeGoal {
+		return ParseGoals(r.Goal, len(state.Nodes)-1)
+	}
+	if r.Challenge == nil {
+		return nil, errors.New("this run has no challenge")
+	}
+	target := r.Challenge.SearchGoal()
+	switch {
+	case target == nil:
+		return nil, errors.New("the model checker cannot search for this challenge's goal")
+	case target.Violations != nil:
+		return explore.ViolationGoals(target.Violations...), nil
+	}
+	return []explore.Goal{{Name: target.Text, Holds: target.Holds}}, nil
+}
+
+// Options returns the model checker's options for a search from the end of run. The search stops as
+// soon as it reaches any of the goals. For a liveness request, the list of goals is nil. Options
+// returns an error if the goal text is invalid.
+func (r Request) Options(run *sim.Run) (opts explore.Options, err error) {
+	opts = explore.Options{Start: run, AnyGoal: true, MaxTraces: maxTraces, Budget: r.Budget, Bounds: r.Bounds, InOrder: r.InOrder}
+	if !r.isLivenessCheck() {
+		opts.Goals, err = r.parseGoals(run)
+	}
+	return opts, err
+}
+
+// Search runs the exhaustive search or the liveness check with the options from [Request.Options].
+func (r Request) Search(ctx context.Context, opts explore.Options) (explore.Result, error) {
+	if !r.isLivenessCheck() {
+		return explore.Search(ctx, opts)
+	}
+	liveness, err := explore.CheckLiveness(ctx, opts)
+	liveness.Truncated = liveness.Truncated || liveness.Unknown > 0
+	return liveness.Result, err
+}
+
+// entryRemovedPattern matches a goal about one log entry, such as "entry 2 of N-1 is removed". The
+// page builds this text when the user selects an entry.
+var entryRemovedPattern = regexp.MustCompile(`^entry ([0-9]{1,6}) of N-([1-9][0-9]?) is removed$`)
+
+// parseEntryRemovedGoal returns the goal that an entry of the initial state is deleted or
+// overwritten. Compacting the entry into a snapshot does not count. It returns nil if text does not
+// match entryRemovedPattern, and an error if the entry does not exist.
+func parseEntryRemovedGoal(text string, initial *trace.State) ([]explore.Goal, error) {
+	match := entryRemovedPattern.FindStringSubmatch(text)
+	if match == nil {
+		return nil, nil
+	}
+	number, _ := strconv.Atoi(match[1]) // The pattern allows only short digit strings, so Atoi cannot fail.
+	id, _ := strconv.Atoi(match[2])
+	index := raft.Index(number)
+	entry := func(state *trace.State) *raft.Entry {
+		log := &state.Nodes[id].Log
+		if index < log.FirstIndex() || index > log.LastIndex() {
+			return nil
+		}
+		return &log.From(index)[0]
+	}
+	if id >= len(initial.Nodes) || entry(initial) == nil {
+		return nil, fmt.Errorf("there is no entry %d in the log of N-%d in the initial state; start the search from an event at which the entry exists", index, id)
+	}
+	original := entry(initial).Digest()
+	return []explore.Goal{{Name: text, Holds: func(state *trace.State) bool {
+		current := entry(state)
+		return current == nil && index > state.Nodes[id].Log.SnapshotIndex || current != nil && current.Digest() != original
+	}}}, nil
+}
