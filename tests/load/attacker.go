@@ -8,96 +8,98 @@ import (
 	"time"
 )
 
-// attacker is one visitor who does one thing as hard as possible.
+// attacker is a client that repeats one kind of abusive request as fast as it can.
 type attacker struct {
-	*visitor
-	class  liveSession // of somebody else: only its view key is known
-	throng int         // connections of an attack by their number
+	*apiClient
+	victim    liveSession // Another user's session. The attacker has only its view key.
+	floodSize int         // The number of connections that a connection flood opens.
 
-	mu   sync.Mutex
-	done []tally
+	mu       sync.Mutex
+	counters []counter
 }
 
-// tally is how often something was done.
-type tally struct {
-	what  string
-	times int
+// counter counts the operations that have the same label.
+type counter struct {
+	label string
+	n     int
 }
 
-// count notes that something was done, so many times.
-func (a *attacker) count(what string, times int) {
+// count adds n to the counter with the given label.
+func (a *attacker) count(label string, n int) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	for i := range a.done {
-		if a.done[i].what == what {
-			a.done[i].times += times
+	for i := range a.counters {
+		if a.counters[i].label == label {
+			a.counters[i].n += n
 			return
 		}
 	}
-	a.done = append(a.done, tally{what, times})
+	a.counters = append(a.counters, counter{label, n})
 }
 
-// tried notes that something was done, or that the server turned it away, and returns
-// the error.
-func (a *attacker) tried(ctx context.Context, what string, err error) error {
+// record counts an operation under label if err is nil, and as rejected otherwise. It ignores
+// errors that occur after ctx is done. It returns err.
+func (a *attacker) record(ctx context.Context, label string, err error) error {
 	switch {
 	case err == nil:
-		a.count(what, 1)
+		a.count(label, 1)
 	case ctx.Err() == nil:
-		a.count("turned away", 1)
+		a.count("rejected", 1)
 	}
 	return err
 }
 
-// String tells what was done.
+// String lists the counters in order of first use.
 func (a *attacker) String() string {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	var told []string
-	for _, t := range a.done {
-		told = append(told, fmt.Sprintf("%s: %d", t.what, t.times))
+	var parts []string
+	for _, t := range a.counters {
+		parts = append(parts, fmt.Sprintf("%s: %d", t.label, t.n))
 	}
-	if told == nil {
+	if parts == nil {
 		return "nothing"
 	}
-	return strings.Join(told, ", ")
+	return strings.Join(parts, ", ")
 }
 
-// breather is how long somebody pauses who was turned away.
-const breather = 100 * time.Millisecond
+// retryDelay is how long the attacker waits after a failed operation.
+const retryDelay = 100 * time.Millisecond
 
-// crew has so many hands do something again and again until ctx is done.
-func crew(ctx context.Context, hands int, do func(hand int) error) {
-	var wait sync.WaitGroup
-	for hand := range hands {
-		wait.Go(func() {
+// runWorkers starts n goroutines that each call do in a loop until ctx is done. A worker waits for
+// retryDelay after an error.
+func runWorkers(ctx context.Context, n int, do func(worker int) error) {
+	var wg sync.WaitGroup
+	for worker := range n {
+		wg.Go(func() {
 			for ctx.Err() == nil {
-				if do(hand) != nil {
-					sleep(ctx, breather)
+				if do(worker) != nil {
+					sleep(ctx, retryDelay)
 				}
 			}
 		})
 	}
-	wait.Wait()
+	wg.Wait()
 }
 
-// again does something on a connection again and again until it is lost.
-func (a *attacker) again(ctx context.Context, what string, do func() error) error {
+// repeat calls do in a loop and records each result under label, until an error shows that the
+// connection is lost.
+func (a *attacker) repeat(ctx context.Context, label string, do func() error) error {
 	for {
-		err := a.tried(ctx, what, do())
+		err := a.record(ctx, label, do())
 		switch {
-		case lost(err):
+		case isConnLost(err):
 			return err
 		case err != nil:
-			sleep(ctx, breather)
+			sleep(ctx, retryDelay)
 		}
 	}
 }
 
-// playground starts a session with timers that run, and connects to it. What is to be
-// different from the default goes into config.
-func (a *attacker) playground(ctx context.Context, config map[string]any) (*liveSession, *live, error) {
-	s, err := a.start(ctx, running(config))
+// openSession creates a session with running timers and connects to it as the owner. The entries of
+// config override the default cluster configuration.
+func (a *attacker) openSession(ctx context.Context, config map[string]any) (*liveSession, *liveConn, error) {
+	s, err := a.createSession(ctx, withRunningTimers(config))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -105,18 +107,18 @@ func (a *attacker) playground(ctx context.Context, config map[string]any) (*live
 	return s, l, err
 }
 
-// grown returns a session whose run has at least so many events, or as many as the
-// server allows. Until there is one, it tries.
-func (a *attacker) grown(ctx context.Context, events int) *liveSession {
+// createLongSession returns a session whose run has at least the given number of events, or as many
+// as the server allows. It retries until it succeeds or ctx is done.
+func (a *attacker) createLongSession(ctx context.Context, events int) *liveSession {
 	for ctx.Err() == nil {
-		s, l, err := a.playground(ctx, nil)
-		if a.tried(ctx, "sessions", err) != nil {
-			sleep(ctx, breather)
+		s, l, err := a.openSession(ctx, nil)
+		if a.record(ctx, "sessions", err) != nil {
+			sleep(ctx, retryDelay)
 			continue
 		}
-		defer l.leave()
+		defer l.disconnect()
 		for err == nil && l.length < events {
-			err = l.act(timed(min(events-l.length, 5000)))
+			err = l.act(timedAction(min(events-l.length, 5000)))
 		}
 		return s
 	}

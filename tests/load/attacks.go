@@ -7,62 +7,63 @@ import (
 	"strings"
 )
 
-// attack is something that one visitor does at full rate, until ctx is done.
+// attack is a pattern of abusive traffic that runs at full rate until its context is done.
 type attack struct {
-	name string
-	does string                           // in a sentence
-	do   func(*attacker, context.Context) // nil: a lecture hall is there, which is no attack
-	// flags of the server, which make something happen soon that takes longer by default
+	name        string
+	description string                           // A one-sentence description, printed by -against list.
+	run         func(*attacker, context.Context) // Nil for the lecture hall, which is legitimate traffic.
+	// flags are extra server flags that lower a limit or timeout, so that a short attack reaches
+	// it.
 	flags []string
 }
 
-// attacks are all of them. What each does is chosen to hurt: the server is to take it
-// while nobody else notices.
+// attacks lists every attack. Each targets an expensive or scarce resource, and the server must
+// withstand it without slowing down other clients.
 var attacks = []attack{
-	{"policies", "190 sessions of nine servers whose messages come twice run policies of 20,000 moves", (*attacker).policies, nil},
-	{"events", "ten sessions take up events until there is no more room, and begin branches to go on", (*attacker).events, nil},
-	{"names", "190 sessions name their branch again and again, where 16 MB may be kept and not 1 GB", (*attacker).names, []string{"-max-data=16"}},
-	{"unread-exports", "60 connections ask for a large export, and do not read it", (*attacker).unreadExports, nil},
-	{"plays", "200 connections have large scenarios played", (*attacker).plays, nil},
-	{"watchers", "1,200 connections with the view key of a class keep its places taken, while its teacher connects again and again", (*attacker).watchers, nil},
-	{"junk-frames", "ten viewers of a class send frames of 56 KB that mean nothing", (*attacker).junkFrames, nil},
+	{"policies", "190 sessions with nine nodes and duplicated messages each run a policy for 20,000 steps", (*attacker).runPolicies, nil},
+	{"events", "10 sessions generate events up to the limit, then create branches to continue", (*attacker).generateEvents, nil},
+	{"renames", "190 sessions rename a branch repeatedly, with storage limited to 16 MB", (*attacker).renameBranches, []string{"--max-storage-mb=16"}},
+	{"unread-exports", "60 connections request a large export and never read it", (*attacker).stallExports, nil},
+	{"plays", "200 connections submit large scenarios to be played", (*attacker).playScenarios, nil},
+	{"viewer-slots", "1,200 viewers occupy the connection slots of a session whose owner keeps reconnecting", (*attacker).occupyViewerSlots, nil},
+	{"junk-frames", "10 viewers send meaningless 56 KB frames", (*attacker).sendJunkFrames, nil},
 
-	{"links", "the link of a long run is played, and opened in new sessions", (*attacker).links, nil},
-	{"replays", "20 sessions play a long run again under other rules", (*attacker).replays, nil},
-	{"handouts", "a run is made into a file with a page in it, again and again", (*attacker).handouts, nil},
-	{"solutions", "64 connections ask for the solution that takes longest to play", (*attacker).solutions, nil},
-	{"edits", "32 connections have a text of 400 KB edited", (*attacker).edits, nil},
-	{"scripts", "190 sessions play a long script to its end, and begin again", (*attacker).scripts, nil},
-	{"beginnings", "sessions begin in the middle of long scenarios, and are left", (*attacker).beginnings, nil},
-	{"resumes", "100 sessions with long runs are opened whenever they have left memory, which they do after a second and not half an hour", (*attacker).resumes, []string{"-idle=1s"}},
-	{"catch-ups", "100 connections ask for all events of a long run, and then again", (*attacker).catchUps, nil},
-	{"deaf-viewers", "1,000 connections ask for all events of a long run, and do not read them", (*attacker).deafViewers, nil},
-	{"churn", "connections to sessions that do not exist open and close as fast as they can", (*attacker).churn, nil},
-	{"fragments", "ten viewers send a message that never ends, in empty pieces, and pings between them", (*attacker).fragments, nil},
-	{"held-bodies", "requests with bodies of 500 KB stop before the last byte", (*attacker).heldBodies, nil},
-	{"endless-requests", "18,000 requests stop after the first byte of their bodies", (*attacker).endlessRequests, nil},
-	{"endless-heads", "18,000 requests stop before the end of their headers", (*attacker).endlessHeads, nil},
-	{"idle-connections", "18,000 connections ask for one thing, and stay", (*attacker).idleConnections, nil},
-	{"silent-viewers", "18,000 connections to a class never say hello", (*attacker).silentViewers, nil},
-	{"hit-and-run", "connections ask for a run, and close without waiting for it, as fast as they can", (*attacker).hitAndRun, nil},
-	{"knocks", "64 connections ask for new sessions without a pause, also when they are turned away", (*attacker).knocks, nil},
-	{"searches", "four visitors search without a pause for what cannot happen", (*attacker).searches, nil},
-	{"reads", "64 connections read the longest scenario again and again", (*attacker).reads, nil},
+	{"links", "32 connections create, play and open the share link of a long run", (*attacker).openLinks, nil},
+	{"replays", "20 sessions replay a long run under different rules", (*attacker).replayRuns, nil},
+	{"handouts", "32 connections export a long run as HTML and as text documents", (*attacker).exportHandouts, nil},
+	{"solutions", "64 connections request the challenge solution that takes longest to play", (*attacker).fetchSolutions, nil},
+	{"edits", "32 connections send a 400 KB scenario to the editor endpoint", (*attacker).editLargeScenarios, nil},
+	{"scripts", "190 clients each create a session, play a long script to its end, and start over", (*attacker).playScripts, nil},
+	{"late-starts", "32 connections create sessions at the end of a long scenario and abandon them", (*attacker).startLateInScenarios, nil},
+	{"resumes", "100 long sessions are reopened as soon as they are evicted, with an idle timeout of 1 s", (*attacker).resumeSessions, []string{"--idle-timeout=1s"}},
+	{"catch-ups", "100 connections repeatedly download all events of a long run", (*attacker).downloadEvents, nil},
+	{"slow-readers", "1,000 connections request all events of a long run and never read them", (*attacker).stallReads, nil},
+	{"churn", "64 clients open and close connections to a nonexistent session as fast as they can", (*attacker).churnConnections, nil},
+	{"fragments", "10 viewers send an endless message in empty fragments, mixed with pings", (*attacker).sendFragments, nil},
+	{"held-bodies", "1,500 requests send 500 KB of a body and then trickle the rest", (*attacker).holdLargeBodies, nil},
+	{"stalled-bodies", "18,000 requests stall after the first byte of the body", (*attacker).stallBodies, nil},
+	{"stalled-headers", "18,000 requests stall before the end of the headers", (*attacker).stallHeaders, nil},
+	{"idle-connections", "18,000 connections send one request and then stay open", (*attacker).holdIdleConnections, nil},
+	{"silent-viewers", "18,000 WebSocket connections never send a hello frame", (*attacker).withholdHello, nil},
+	{"early-close", "64 clients request a run and disconnect before the response, as fast as they can", (*attacker).closeEarly, nil},
+	{"session-flood", "64 connections create sessions without pausing, even when rejected", (*attacker).floodSessions, nil},
+	{"searches", "4 clients keep the model checker searching for a violation that does not exist", (*attacker).runSearches, nil},
+	{"reads", "64 connections fetch the longest scenario repeatedly", (*attacker).fetchScenarios, nil},
 
-	{"lecture-hall", "no attack: 300 people behind one address arrive within seconds, and each has a session", nil, nil},
+	{"lecture-hall", "not an attack: 300 users behind one IP address arrive within seconds, and each has a session", nil, nil},
 }
 
-// choose returns the attacks with these names, which have commas between them.
-func choose(names string) (chosen []attack, err error) {
+// selectAttacks returns the attacks in names, which is a comma-separated list or "all".
+func selectAttacks(names string) (selected []attack, err error) {
 	if names == "all" {
 		return attacks, nil
 	}
 	for name := range strings.SplitSeq(names, ",") {
-		at := slices.IndexFunc(attacks, func(a attack) bool { return a.name == name })
-		if at < 0 {
-			return nil, fmt.Errorf("there is no attack %q: -against list tells what there is", name)
+		i := slices.IndexFunc(attacks, func(a attack) bool { return a.name == name })
+		if i < 0 {
+			return nil, fmt.Errorf("unknown attack %q; run with -against list to see the attacks", name)
 		}
-		chosen = append(chosen, attacks[at])
+		selected = append(selected, attacks[i])
 	}
-	return chosen, nil
+	return selected, nil
 }

@@ -8,126 +8,129 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
-// capacity is how much a server, or several, are to hold at once.
-type capacity struct {
-	place
-	address  string // that a proxy would tell of whoever acts and watches
+// capacityConfig describes the sessions, viewers and action rate of a capacity measurement.
+type capacityConfig struct {
+	target
+	clientIP string // The client IP that all requests send in X-Forwarded-For.
 	sessions int
-	viewers  int           // of each session; the first of them acts
-	rate     float64       // actions per second, of all sessions together
-	during   time.Duration // of acting
+	viewers  int           // Connections per session. The first connection sends the actions.
+	rate     float64       // Actions per second across all sessions.
+	duration time.Duration // How long the sessions send actions.
 }
 
-func (c capacity) check() error {
+func (c capacityConfig) validate() error {
 	switch {
 	case c.sessions < 1 || c.sessions > 5000 || c.viewers < 1 || c.viewers > 5000 || c.sessions*c.viewers > 5000:
-		return fmt.Errorf("%d sessions with %d viewers: both, and their product, must be from 1 to 5000", c.sessions, c.viewers)
+		return fmt.Errorf("-sessions is %d and -viewers is %d; each value and their product must be between 1 and 5000", c.sessions, c.viewers)
 	case c.rate <= 0 || c.rate > 10_000:
-		return fmt.Errorf("the rate is %g: it must be more than 0, up to 10000", c.rate)
+		return fmt.Errorf("-rate is %g; it must be greater than 0 and at most 10000", c.rate)
 	}
 	return nil
 }
 
-// held is what was measured.
-type held struct {
-	capacity
-	before, started, connected, after float64       // bytes of memory: with nothing, with sessions, with viewers, at the end
-	opening                           time.Duration // until all viewers were connected
-	acting                            time.Duration // until the last action was done
-	actions, events                   int
-	deliveries                        *figures
-	changes, keeping                  float64 // that were kept, and how many seconds it took
+// capacityResult holds the results of a capacity measurement.
+type capacityResult struct {
+	capacityConfig
+	memoryAtStart, memoryWithSessions, memoryWithViewers, memoryAtEnd float64       // Server memory in bytes after each phase.
+	connectTime                                                       time.Duration // The time until all viewers were connected.
+	actionTime                                                        time.Duration // The time until the last action completed.
+	actions, events                                                   int
+	deliveries                                                        *latencyStats
+	changes, appendSeconds                                            float64 // The number of changes persisted, and the total time that took.
 }
 
-// measure starts sessions, connects viewers and has them act.
-func (c capacity) measure(ctx context.Context) (h held, err error) {
-	ctx, end := context.WithCancel(ctx)
-	defer end()
-	h.capacity, h.deliveries = c, newFigures()
-	if h.before, err = c.memory(); err != nil {
-		return h, fmt.Errorf("is the server running? %w", err)
+// measure creates the sessions, connects their viewers, and sends actions at the configured rate.
+func (c capacityConfig) measure(ctx context.Context) (h capacityResult, err error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	h.capacityConfig, h.deliveries = c, newLatencyStats()
+	if h.memoryAtStart, err = c.residentMemory(); err != nil {
+		return h, fmt.Errorf("cannot read the server's metrics (is it running?): %w", err)
 	}
-	began := time.Now()
-	v := c.visitor(c.address)
-	stages := make([]*stage, c.sessions)
-	if err := each(c.sessions, func(i int) (err error) {
-		stages[i], err = newStage(ctx, v)
+	start := time.Now()
+	v := c.newClient(c.clientIP)
+	shared := make([]*sharedSession, c.sessions)
+	if err := forEachParallel(c.sessions, func(i int) (err error) {
+		shared[i], err = newSharedSession(ctx, v)
 		return err
 	}); err != nil {
 		return h, err
 	}
-	if h.started, err = c.memory(); err != nil {
+	if h.memoryWithSessions, err = c.residentMemory(); err != nil {
 		return h, err
 	}
-	if err := each(c.sessions*c.viewers, func(i int) error {
-		return stages[i/c.viewers].join(ctx, v, i%c.viewers == 0, h.deliveries)
+	if err := forEachParallel(c.sessions*c.viewers, func(i int) error {
+		return shared[i/c.viewers].join(ctx, v, i%c.viewers == 0, h.deliveries)
 	}); err != nil {
 		return h, err
 	}
-	h.opening = time.Since(began)
-	if h.connected, err = c.memory(); err != nil {
+	h.connectTime = time.Since(start)
+	if h.memoryWithViewers, err = c.residentMemory(); err != nil {
 		return h, err
 	}
-	changes, keeping, err := c.appends()
+	changes, appendSeconds, err := c.appendStats()
 	if err != nil {
 		return h, err
 	}
-	if err := c.act(ctx, stages, &h); err != nil {
+	if err := c.sendActions(ctx, shared, &h); err != nil {
 		return h, err
 	}
-	if h.after, err = c.memory(); err != nil {
+	if h.memoryAtEnd, err = c.residentMemory(); err != nil {
 		return h, err
 	}
-	h.changes, h.keeping, err = c.appends()
-	h.changes, h.keeping = h.changes-changes, h.keeping-keeping
+	h.changes, h.appendSeconds, err = c.appendStats()
+	h.changes, h.appendSeconds = h.changes-changes, h.appendSeconds-appendSeconds
 	return h, err
 }
 
-// act has the sessions act in turn, until the time is over and all has arrived.
-func (c capacity) act(ctx context.Context, stages []*stage, h *held) error {
+// sendActions sends actions to the sessions in round-robin order for c.duration, and then waits
+// until every viewer has received their events.
+func (c capacityConfig) sendActions(ctx context.Context, shared []*sharedSession, h *capacityResult) error {
 	begin := time.Now()
-	turn := time.Duration(float64(time.Second) / c.rate)
-	var acting errgroup.Group
-	for i, s := range stages {
-		acting.Go(func() error {
-			return s.act(begin.Add(time.Duration(i)*turn), begin.Add(c.during), time.Duration(c.sessions)*turn)
+	interval := time.Duration(float64(time.Second) / c.rate)
+	var group errgroup.Group
+	for i, s := range shared {
+		group.Go(func() error {
+			return s.sendActions(begin.Add(time.Duration(i)*interval), begin.Add(c.duration), time.Duration(c.sessions)*interval)
 		})
 	}
-	if err := acting.Wait(); err != nil {
+	if err := group.Wait(); err != nil {
 		return err
 	}
-	h.acting = time.Since(begin)
-	for _, s := range stages {
+	h.actionTime = time.Since(begin)
+	for _, s := range shared {
 		h.actions += len(s.due)
 		h.events += s.length
 	}
-	if all := int64(h.actions * c.viewers); !soon(ctx, func() bool { return h.deliveries.count() >= all }) {
-		return fmt.Errorf("of %d deliveries, %d came", all, h.deliveries.count())
+	if want := int64(h.actions * c.viewers); !waitFor(ctx, func() bool { return h.deliveries.count() >= want }) {
+		return fmt.Errorf("expected %d deliveries, got %d", want, h.deliveries.count())
 	}
 	return nil
 }
 
-// tell tells what was measured, line by line; what each takes if it was a server alone.
-func (h held) tell(line func(what, came string), alone bool) {
+// report calls emit for each row of the results. If perSession is true, it includes the memory per
+// session and per viewer.
+func (h capacityResult) report(emit func(label, value string), perSession bool) {
 	sessions, viewers := float64(h.sessions), float64(h.sessions*h.viewers)
-	line("sessions, with viewers of each", fmt.Sprintf("%d, %d, there within %v", h.sessions, h.viewers, h.opening.Round(time.Millisecond)))
-	line("what was done", fmt.Sprintf("actions: %d, events: %d, in %v; deliveries: %d", h.actions, h.events, h.acting.Round(time.Millisecond), h.deliveries.count()))
-	line("from the moment at which an action is due to its events' arrival", h.deliveries.String())
-	line("changes that were kept a second, and how long each took", fmt.Sprintf("%.0f, %v on average", h.changes/h.acting.Seconds(),
-		time.Duration(h.keeping/max(1, h.changes)*float64(time.Second)).Round(time.Microsecond)))
-	line("memory of the server at first, with sessions, with viewers, at the end", fmt.Sprintf("%.1f MB, %.1f MB, %.1f MB, %.1f MB",
-		mega(h.before), mega(h.started), mega(h.connected), mega(h.after)))
-	if !alone {
-		return // several servers have just started, and give back memory meanwhile
+	emit("sessions, viewers per session", fmt.Sprintf("%d, %d (connected in %v)", h.sessions, h.viewers, h.connectTime.Round(time.Millisecond)))
+	emit("totals", fmt.Sprintf("%d actions and %d events in %v, %d deliveries", h.actions, h.events, h.actionTime.Round(time.Millisecond), h.deliveries.count()))
+	emit("event delivery latency (p50 / p99 / max)", h.deliveries.String())
+	emit("changes persisted per second, mean write latency", fmt.Sprintf("%.0f, %v", h.changes/h.actionTime.Seconds(),
+		time.Duration(h.appendSeconds/max(1, h.changes)*float64(time.Second)).Round(time.Microsecond)))
+	emit("server memory at start, with sessions, with viewers, at end", fmt.Sprintf("%.1f MB, %.1f MB, %.1f MB, %.1f MB",
+		megabytes(h.memoryAtStart), megabytes(h.memoryWithSessions), megabytes(h.memoryWithViewers), megabytes(h.memoryAtEnd)))
+	if !perSession {
+		return // Newly started replicas release memory during the measurement, which distorts the differences.
 	}
-	line("memory of a new session, of a viewer, of a session with its viewers and its run", fmt.Sprintf("%.1f KB, %.1f KB, %.1f KB",
-		(h.started-h.before)/1024/sessions, (h.connected-h.started)/1024/viewers, (h.after-h.before)/1024/sessions))
+	emit("memory per new session, per viewer, per session with its viewers and run", fmt.Sprintf("%.1f KB, %.1f KB, %.1f KB",
+		(h.memoryWithSessions-h.memoryAtStart)/1024/sessions, (h.memoryWithViewers-h.memoryWithSessions)/1024/viewers, (h.memoryAtEnd-h.memoryAtStart)/1024/sessions))
 }
 
-func mega(bytes float64) float64 { return bytes / (1 << 20) }
+func megabytes(bytes float64) float64 { return bytes / (1 << 20) }
 
-// each does something n times, some at once, until one fails.
-func each(n int, do func(i int) error) error {
+// forEachParallel calls do for every index below n, with at most 16 calls running at once. It stops
+// at the first error.
+func forEachParallel(n int, do func(i int) error) error {
 	group, ctx := errgroup.WithContext(context.Background())
 	group.SetLimit(16)
 	for i := 0; i < n && ctx.Err() == nil; i++ {

@@ -11,122 +11,128 @@ import (
 	"time"
 )
 
-// faults are what happens to servers while people use them.
-type faults struct {
-	kills    int // of a server
-	restarts int // of PostgreSQL
-	pairs    int // of pages, which share a session
+// faultConfig describes the faults to inject while simulated pages use the server.
+type faultConfig struct {
+	kills    int // How many times to kill a replica.
+	restarts int // How many times to restart PostgreSQL.
+	pairs    int // The number of sessions. Each is open on two pages.
 }
 
 const (
-	pageActs      = 200 * time.Millisecond // how often a page does something
-	soonReconnect = 2 * time.Second        // within which 99 of a hundred pages must be back
+	pageActionInterval = 200 * time.Millisecond // The time between two actions of a page.
+	maxReconnectTime   = 2 * time.Second        // The limit for the 99th percentile of reconnect time.
 )
 
-// pair is a session on two pages: one acts, the other one watches.
-type pair struct{ acts, watches *page }
+// pagePair is one session that is open on the owner's page and on a viewer's page.
+type pagePair struct{ owner, viewer *page }
 
-// openPairs opens sessions, each on two pages, and has them go on until end is called. Then both must come to show the same.
-func openPairs(until context.Context, at place, a *account, n int) (end func() error, err error) {
-	ctx, leave := context.WithCancel(until)
-	over, pairs := make(chan struct{}), make([]pair, n)
-	var acting, watching sync.WaitGroup
+// openPairs creates n sessions, opens each on two pages, and sends actions until the returned
+// function is called. That function waits for the pages to catch up, and reports an inconsistency
+// to a if the pages of a session show different events.
+func openPairs(parent context.Context, dest target, a *pageStats, n int) (end func() error, err error) {
+	ctx, cancel := context.WithCancel(parent)
+	stop, pairs := make(chan struct{}), make([]pagePair, n)
+	var owners, viewers sync.WaitGroup
 	for i := range pairs {
-		v := at.visitor(othersAddress(i))
-		s, err := v.start(ctx, running(nil))
-		pairs[i] = pair{&page{visitor: v, account: a, session: s, key: s.Key}, &page{visitor: v, account: a, session: s, key: s.ViewKey}}
+		v := dest.newClient(bystanderIP(i))
+		s, err := v.createSession(ctx, withRunningTimers(nil))
+		pairs[i] = pagePair{&page{apiClient: v, pageStats: a, session: s, key: s.Key}, &page{apiClient: v, pageStats: a, session: s, key: s.ViewKey}}
 		if err == nil {
-			err = errors.Join(pairs[i].acts.come(ctx), pairs[i].watches.come(ctx))
+			err = errors.Join(pairs[i].owner.ensureConnected(ctx), pairs[i].viewer.ensureConnected(ctx))
 		}
 		if err != nil {
-			leave()
+			cancel()
 			return nil, err
 		}
-		acting.Go(func() { pairs[i].acts.act(ctx, over, pageActs) })
-		watching.Go(func() { pairs[i].watches.watch(ctx) })
+		owners.Go(func() { pairs[i].owner.sendActions(ctx, stop, pageActionInterval) })
+		viewers.Go(func() { pairs[i].viewer.watch(ctx) })
 	}
 	return func() error {
-		close(over)
-		acting.Wait()
-		soon(ctx, func() bool { return !slices.ContainsFunc(pairs, pair.differ) })
-		leave()
-		watching.Wait()
+		close(stop)
+		owners.Wait()
+		waitFor(ctx, func() bool { return !slices.ContainsFunc(pairs, pagePair.differs) })
+		cancel()
+		viewers.Wait()
 		for i, p := range pairs {
-			if !slices.Equal(p.acts.events, p.watches.events) {
-				a.complain("the pages of session %d show %d and %d events, and not the same", i, len(p.acts.events), len(p.watches.events))
+			if !slices.Equal(p.owner.events, p.viewer.events) {
+				a.recordInconsistency("the two pages of session %d show different events (%d and %d in total)", i, len(p.owner.events), len(p.viewer.events))
 			}
 		}
-		return until.Err()
+		return parent.Err()
 	}, nil
 }
 
-func (p pair) differ() bool { return p.acts.shown.Load() != p.watches.shown.Load() }
+func (p pagePair) differs() bool { return p.owner.eventCount.Load() != p.viewer.eventCount.Load() }
 
-// tell writes what pages went through as a row, and returns an error if somebody was to notice more than a pause.
-func (a *account) tell(out io.Writer, what string, soon time.Duration) error {
-	fmt.Fprintf(out, "| %s | %d | %d | %s | %d: %s | %d |\n", what, a.done.Load(), len(a.wrong), a.answers, a.reconnects.count(), a.reconnects, a.answers.away)
-	for why, times := range a.goodbyes {
-		fmt.Fprintf(out, "| %s | | | | %d | |\n", why, times)
+// report writes the statistics to out as table rows. It returns an error if a page saw an
+// inconsistency, or if the 99th percentile of reconnect time exceeds limit.
+func (a *pageStats) report(out io.Writer, label string, limit time.Duration) error {
+	fmt.Fprintf(out, "| %s | %d | %d | %s | %d: %s | %d |\n", label, a.acknowledged.Load(), len(a.inconsistencies), a.responses, a.reconnects.count(), a.reconnects, a.responses.rejected)
+	for reason, n := range a.goodbyes {
+		fmt.Fprintf(out, "| %s | | | | %d | |\n", reason, n)
 	}
 	var err error
-	if a.answers.away > 0 {
-		_, err = fmt.Fprintf(out, "| the first who was turned away wanted %s | | | | | |\n", a.answers.why)
+	if a.responses.rejected > 0 {
+		_, err = fmt.Fprintf(out, "| first rejection: %s | | | | | |\n", a.responses.firstError)
 	}
-	if len(a.wrong) > 0 {
-		err = fmt.Errorf("%s: %s", what, a.wrong[0])
+	if len(a.inconsistencies) > 0 {
+		err = fmt.Errorf("%s: %s", label, a.inconsistencies[0])
 	}
-	if late := a.reconnects.quantile(99); late > soon {
-		err = errors.Join(err, fmt.Errorf("%s: pages were away for %s", what, short(late)))
+	if p99 := a.reconnects.percentile(99); p99 > limit {
+		err = errors.Join(err, fmt.Errorf("%s: pages were disconnected for %s", label, formatDuration(p99)))
 	}
 	return err
 }
 
-const faultsHead = `| | changes answered for | lost, missing, repeated or different | answers: half / 99 of a hundred / all within | reconnects | turned away |
+const faultTableHeader = `| | acknowledged changes | inconsistencies | response latency (p50 / p99 / max) | reconnects | rejected |
 |---|---|---|---|---|---|
 `
 
-// look keeps pages open at a place for a while, whatever is done to it meanwhile, and tells what they noticed.
-func (f faults) look(ctx context.Context, at place, during time.Duration, out io.Writer) error {
-	a := newAccount()
-	end, err := openPairs(ctx, at, a, f.pairs)
+// monitor keeps pages open against dest for the given duration and reports any disruption. It
+// injects no faults, so it can observe an upgrade or another manual operation.
+func (f faultConfig) monitor(ctx context.Context, dest target, duration time.Duration, out io.Writer) error {
+	a := newPageStats()
+	end, err := openPairs(ctx, dest, a, f.pairs)
 	if err != nil {
 		return err
 	}
-	sleep(ctx, during)
+	sleep(ctx, duration)
 	err = end()
-	fmt.Fprint(out, faultsHead)
-	return errors.Join(err, a.tell(out, at.base.String(), soonReconnect))
+	fmt.Fprint(out, faultTableHeader)
+	return errors.Join(err, a.report(out, dest.base.String(), maxReconnectTime))
 }
 
-// harm has servers be killed, and then PostgreSQL restart, and tells what pages noticed.
-func (f faults) harm(ctx context.Context, program string, servers int, out io.Writer) error {
-	c, err := newCluster(program, servers)
+// injectFaults starts a set of replicas, kills random replicas, restarts PostgreSQL, and reports
+// the effect on open pages.
+func (f faultConfig) injectFaults(ctx context.Context, binary string, replicas int, out io.Writer) error {
+	c, err := startReplicaSet(binary, replicas)
 	if err != nil {
 		return err
 	}
-	at := c.place()
-	fmt.Fprint(out, faultsHead)
+	dest := c.target()
+	fmt.Fprint(out, faultTableHeader)
 	err = errors.Join(
-		f.rounds(ctx, at, out, "servers killed", f.kills, func() error { return c.restartServer(rand.IntN(servers)) }, false),
-		f.rounds(ctx, at, out, "PostgreSQL restarted", f.restarts, c.restartDatabase, true))
+		f.runRounds(ctx, dest, out, "replica kills", f.kills, func() error { return c.restartReplica(rand.IntN(replicas)) }, false),
+		f.runRounds(ctx, dest, out, "PostgreSQL restarts", f.restarts, c.restartDatabase, true))
 	return errors.Join(err, c.stop())
 }
 
-// rounds does harm so many times, each after all pages have gone on since the last time. Where nobody can come back before harm is
-// over, they have as much longer.
-func (f faults) rounds(ctx context.Context, at place, out io.Writer, what string, times int, harm func() error, everybody bool) error {
-	if times == 0 {
+// runRounds calls inject n times. After each fault, it waits until the pages make progress again.
+// If affectsAll is true, no page can reconnect during the fault, so the duration of the fault is
+// added to the reconnect limit.
+func (f faultConfig) runRounds(ctx context.Context, dest target, out io.Writer, label string, n int, inject func() error, affectsAll bool) error {
+	if n == 0 {
 		return nil
 	}
-	a, soon := newAccount(), soonReconnect
-	end, err := openPairs(ctx, at, a, f.pairs)
-	for i := 0; i < times && err == nil && ctx.Err() == nil; i++ {
-		began := time.Now()
-		err = harm()
-		if everybody {
-			soon = max(soon, soonReconnect+time.Since(began))
+	a, limit := newPageStats(), maxReconnectTime
+	end, err := openPairs(ctx, dest, a, f.pairs)
+	for i := 0; i < n && err == nil && ctx.Err() == nil; i++ {
+		start := time.Now()
+		err = inject()
+		if affectsAll {
+			limit = max(limit, maxReconnectTime+time.Since(start))
 		}
-		for on := a.done.Load() + int64(3*f.pairs); a.done.Load() < on && ctx.Err() == nil; {
+		for goal := a.acknowledged.Load() + int64(3*f.pairs); a.acknowledged.Load() < goal && ctx.Err() == nil; {
 			sleep(ctx, 10*time.Millisecond)
 		}
 		sleep(ctx, rand.N(time.Second))
@@ -134,5 +140,5 @@ func (f faults) rounds(ctx context.Context, at place, out io.Writer, what string
 	if end != nil {
 		err = errors.Join(err, end())
 	}
-	return errors.Join(err, a.tell(out, fmt.Sprintf("%s: %d", what, times), soon))
+	return errors.Join(err, a.report(out, fmt.Sprintf("%s: %d", label, n), limit))
 }

@@ -7,36 +7,37 @@ import (
 	"time"
 )
 
-// Pages that nothing happens to go on, both of a pair show the same, and nobody has to connect again.
-func TestPagesOfACalmServer(t *testing.T) {
+// Without faults, the pages make progress, both pages of a session show the same events, and no
+// page reconnects.
+func TestPagesStayConnectedWithoutFaults(t *testing.T) {
 	var out strings.Builder
-	a := newAccount()
-	end, err := openPairs(t.Context(), place{base: serve(t)}, a, 3)
+	a := newPageStats()
+	end, err := openPairs(t.Context(), target{base: startTestServer(t)}, a, 3)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !soon(t.Context(), func() bool { return a.done.Load() >= 9 }) {
-		t.Errorf("the pages have done %d things", a.done.Load())
+	if !waitFor(t.Context(), func() bool { return a.acknowledged.Load() >= 9 }) {
+		t.Errorf("the pages completed %d actions, want at least 9", a.acknowledged.Load())
 	}
-	if err := errors.Join(end(), a.tell(&out, "calm", soonReconnect)); err != nil || a.reconnects.count() > 0 {
+	if err := errors.Join(end(), a.report(&out, "no faults", maxReconnectTime)); err != nil || a.reconnects.count() > 0 {
 		t.Errorf("%v\n%s", err, &out)
 	}
 }
 
-// What must not be is an error, and so is a long absence; a short one is not.
-func TestWhatPagesComplainOf(t *testing.T) {
-	for what, happens := range map[string]func(*account){
-		"": func(a *account) {
-			a.reconnects.note(time.Now().Add(-time.Second), "", nil)
-			a.goodbye("the server restarts")
+// An inconsistency or a long disconnection is an error, but a short disconnection is not.
+func TestReportFailsOnInconsistencyOrSlowReconnect(t *testing.T) {
+	for want, setUp := range map[string]func(*pageStats){
+		"": func(a *pageStats) {
+			a.reconnects.record(time.Now().Add(-time.Second), "", nil)
+			a.recordGoodbye("the server is restarting")
 		},
-		"it has 3 events": func(a *account) { a.complain("it has %d events", 3) },
-		"away for 3.0 s":  func(a *account) { a.reconnects.note(time.Now().Add(-3*time.Second), "", nil) },
+		"it has 3 events":        func(a *pageStats) { a.recordInconsistency("it has %d events", 3) },
+		"disconnected for 3.0 s": func(a *pageStats) { a.reconnects.record(time.Now().Add(-3*time.Second), "", nil) },
 	} {
-		a := newAccount()
-		happens(a)
-		if err := a.tell(&strings.Builder{}, "a server", soonReconnect); (err != nil) != (what != "") || err != nil && !strings.Contains(err.Error(), what) {
-			t.Errorf("%q: %v", what, err)
+		a := newPageStats()
+		setUp(a)
+		if err := a.report(&strings.Builder{}, "a server", maxReconnectTime); (err != nil) != (want != "") || err != nil && !strings.Contains(err.Error(), want) {
+			t.Errorf("want an error containing %q, got %v", want, err)
 		}
 	}
 }

@@ -1,42 +1,47 @@
-// Command raftplay-load measures what one Raftplay server holds, and what it takes. It
-// talks to loopback only, and counts every wait from the moment at which something was
-// due.
+// Load generates traffic against Raftplay servers and reports latency, memory use and failures. It
+// is a tool for developers, and it connects only to loopback addresses. Run it from the repository
+// root. All latencies are measured from the time at which an operation was scheduled, not from the
+// time at which it was sent.
 //
-// It keeps many sessions, or many viewers of one, busy for a while, and prints how long
-// events take to arrive and how much memory the server needs:
+// By default, it measures the capacity of a running server by keeping many sessions, or many
+// viewers of one session, busy:
 //
-//	raftplay serve -addr 127.0.0.1:8080 &
-//	raftplay-load -sessions 2000 -viewers 1
-//	raftplay-load -sessions 1 -viewers 1000
+//	raftplay serve --addr 127.0.0.1:8080 &
+//	go run ./tests/load -sessions 2000 -viewers 1
+//	go run ./tests/load -sessions 1 -viewers 1000
 //
-// Or a class of so many students behind one address comes, watches, answers and plays:
+// With -students, it simulates a class behind one IP address that joins, watches the teacher,
+// answers a question and practices:
 //
-//	raftplay serve -addr 127.0.0.1:8080 -behind-proxy -data DIR &
-//	raftplay-load -students 500
+//	raftplay serve --addr 127.0.0.1:8080 --behind-proxy --data DIR &
+//	go run ./tests/load -students 500
 //
-// Or all of that is done at one server, and then at several that share a PostgreSQL, all of which it starts by itself; or servers are killed
-// there, and PostgreSQL restarts, while people use them. It tells what their pages noticed:
+// With -replicas, it starts its own servers and compares a single server with replicas that share
+// PostgreSQL. With -kills or -restarts, it injects faults into the replicas instead:
 //
-//	go run ./tests/load -servers 3 -students 1500 -for 1m
-//	go run ./tests/load -servers 3 -sessions 1 -viewers 5000 -rate 10 -for 1m
-//	go run ./tests/load -servers 3 -sessions 300 -rate 10000 -for 1m
-//	go run ./tests/load -servers 3 -kills 200 -restarts 50
+//	go run ./tests/load -replicas 3 -students 1500 -for 1m
+//	go run ./tests/load -replicas 3 -sessions 1 -viewers 5000 -rate 4 -for 1m
+//	go run ./tests/load -replicas 3 -sessions 300 -rate 2000 -for 10s
+//	go run ./tests/load -replicas 3 -kills 200 -restarts 50
 //
-// Or it only keeps pages open, and tells what they noticed of whatever was done to the server meanwhile:
+// With -pages, it keeps sessions open on a running server and reports any disruption, for example
+// during an upgrade:
 //
-//	raftplay-load -pages 20 -for 5m
+//	go run ./tests/load -pages 20 -for 5m
 //
-// Or one visitor attacks a server, which it builds and starts by itself as compose.yaml
-// does, while twenty others do ordinary things; it prints what these notice. It is to be
-// run in the repository:
+// With -against, it builds a server, starts it with the settings in deploy/compose.yaml, and
+// measures how an attack by one client affects twenty ordinary users:
 //
 //	go run ./tests/load -against list
-//	go run ./tests/load -against policies,names -for 20s
+//	go run ./tests/load -against policies,renames -for 20s
 //	go run ./tests/load -against all
 //
-// Or people come and go at such a server for hours; it fails if anybody is turned away, or the server grows:
+// With -soak, it starts the same kind of server and runs a soak test, which fails if a request is
+// rejected or the server's resource use keeps growing:
 //
 //	go run ./tests/load -soak -for 2h
+//
+// The exit status is 2 if the flags are invalid or a measurement fails.
 package main
 
 import (
@@ -58,169 +63,172 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if err := run(ctx); err != nil {
-		fmt.Fprintf(os.Stderr, "raftplay-load: %v\n", err)
+		fmt.Fprintf(os.Stderr, "load: %v\n", err)
 		os.Exit(2)
 	}
 }
 
-// options are what the flags say.
+// options holds the command-line flags.
 type options struct {
-	capacity
+	capacityConfig
 	against  string
-	program  string
-	quiet    time.Duration
+	binary   string
+	baseline time.Duration
 	attack   string
-	class    string
-	soaks    bool
-	servers  int
-	students int // of a class
-	faults
+	victim   string
+	soak     bool
+	replicas int
+	students int // The size of the simulated class.
+	faultConfig
 }
 
-func readOptions() (o options, err error) {
-	address := flag.String("url", "http://127.0.0.1:8080", "where the server is, on loopback")
-	flag.IntVar(&o.sessions, "sessions", 2000, "live sessions, 1 to 5000")
-	flag.IntVar(&o.viewers, "viewers", 1, "connections to each session, 1 to 5000; the first one acts")
-	flag.Float64Var(&o.rate, "rate", 200, "actions per second, of all sessions together, up to 10000")
-	flag.DurationVar(&o.during, "for", 0, "how long, up to 10m (default 15s, and 1m with -against)")
-	flag.StringVar(&o.against, "against", "", "measure what others notice of these `attacks`: names with commas between them, or all; list tells what there is")
-	flag.StringVar(&o.program, "program", "", "with -against and -servers: a raftplay that is built already, in this `file`")
-	flag.DurationVar(&o.quiet, "quiet", 20*time.Second, "with -against: how long the others are timed before each attack")
-	flag.StringVar(&o.attack, "attack", "", "only attack the server at -url, by this `name`, until the standard input ends")
-	flag.StringVar(&o.class, "class", "", "with -attack: `ID:VIEWKEY` of somebody's session, which viewers attack")
-	flag.IntVar(&o.students, "students", 0, "measure a class of so many, up to 2000, behind one address")
-	flag.IntVar(&o.servers, "servers", 0, "measure so many servers with a PostgreSQL, up to 9, beside one without")
-	flag.IntVar(&o.kills, "kills", 0, "with -servers: kill one of them so many times while people use them")
-	flag.IntVar(&o.restarts, "restarts", 0, "with -servers: restart PostgreSQL so many times while people use them")
-	flag.IntVar(&o.pairs, "pages", 0, "keep so many sessions open, up to 1000, each on two pages, and tell what these notice (default 20 with -kills and -restarts)")
-	flag.BoolVar(&o.soaks, "soak", false, "have people come and go for the time of -for, up to 24h, and tell whether the server stays as it is")
+func parseOptions() (o options, err error) {
+	address := flag.String("url", "http://127.0.0.1:8080", "`URL` of a running server on a loopback address")
+	flag.IntVar(&o.sessions, "sessions", 2000, "number of sessions, from 1 to 5000")
+	flag.IntVar(&o.viewers, "viewers", 1, "connections per session, from 1 to 5000; the first one sends the actions")
+	flag.Float64Var(&o.rate, "rate", 200, "actions per second across all sessions, at most 10000")
+	flag.DurationVar(&o.duration, "for", 0, "`duration` of the measurement, at most 10m, or 24h with -soak (default 15s, or 1m with -against)")
+	flag.StringVar(&o.against, "against", "", "measure how these comma-separated `attacks` affect other users; \"all\" runs every attack and \"list\" describes them")
+	flag.StringVar(&o.binary, "binary", "", "use this raftplay `binary` instead of building one (with -against, -soak or -replicas)")
+	flag.DurationVar(&o.baseline, "baseline", 20*time.Second, "how long to measure latency before each attack (with -against)")
+	flag.StringVar(&o.attack, "attack", "", "run only the attack with this `name` against -url, until standard input is closed (used internally by -against)")
+	flag.StringVar(&o.victim, "victim", "", "`ID:VIEWKEY` of the session that viewer attacks connect to (with -attack)")
+	flag.IntVar(&o.students, "students", 0, "simulate a class of `N` students behind one IP address, at most 2000")
+	flag.IntVar(&o.replicas, "replicas", 0, "compare a single server with `N` replicas that share PostgreSQL, at most 9")
+	flag.IntVar(&o.kills, "kills", 0, "kill a random replica `N` times under load (with -replicas)")
+	flag.IntVar(&o.restarts, "restarts", 0, "restart PostgreSQL `N` times under load (with -replicas)")
+	flag.IntVar(&o.pairs, "pages", 0, "keep `N` sessions open on two pages each and report disruptions, at most 1000 (default 20 with -kills or -restarts)")
+	flag.BoolVar(&o.soak, "soak", false, "run a soak test for the duration of -for")
 	flag.Parse()
-	if o.during == 0 {
-		o.during = 15 * time.Second
+	if o.duration == 0 {
+		o.duration = 15 * time.Second
 		if o.against != "" {
-			o.during = time.Minute
+			o.duration = time.Minute
 		}
 	}
-	if o.during < 0 || o.during > 10*time.Minute && !o.soaks || o.during > 24*time.Hour || o.quiet <= 0 {
-		return o, errors.New("the times must be more than 0, and -for up to 10m, or 24h with -soak")
+	if o.duration < 0 || o.duration > 10*time.Minute && !o.soak || o.duration > 24*time.Hour || o.baseline <= 0 {
+		return o, errors.New("-for and -baseline must be positive, and -for must be at most 10m, or 24h with -soak")
 	}
 	if o.base, err = url.Parse(*address); err != nil {
 		return o, err
 	}
 	if ip, err := netip.ParseAddr(o.base.Hostname()); err != nil || !ip.IsLoopback() || o.base.Scheme != "http" {
-		return o, fmt.Errorf("%s is not on loopback: give http://127.0.0.1:PORT", *address)
+		return o, fmt.Errorf("-url %s is not a loopback URL; use http://127.0.0.1:PORT", *address)
 	}
 	if o.students < 0 || o.students > 2000 {
-		return o, fmt.Errorf("%d students: there must be up to 2000", o.students)
+		return o, fmt.Errorf("-students is %d; it must be between 0 and 2000", o.students)
 	}
-	harm := o.kills > 0 || o.restarts > 0
+	hasFaults := o.kills > 0 || o.restarts > 0
 	switch {
-	case o.servers < 0 || o.servers > 9 || o.kills < 0 || o.restarts < 0 || o.pairs < 0 || o.pairs > 1000:
-		return o, errors.New("there can be 0 to 9 servers, and 0 to 1000 pages")
-	case harm && o.servers == 0:
-		return o, errors.New("-kills and -restarts need -servers, which it starts itself")
-	case harm && o.pairs == 0:
+	case o.replicas < 0 || o.replicas > 9 || o.kills < 0 || o.restarts < 0 || o.pairs < 0 || o.pairs > 1000:
+		return o, errors.New("-replicas must be between 0 and 9, -pages must be between 0 and 1000, and -kills and -restarts must not be negative")
+	case hasFaults && o.replicas == 0:
+		return o, errors.New("-kills and -restarts require -replicas")
+	case hasFaults && o.pairs == 0:
 		o.pairs = 20
 	}
-	return o, o.check()
+	return o, o.validate()
 }
 
 func run(ctx context.Context) error {
-	o, err := readOptions()
+	o, err := parseOptions()
 	switch {
 	case err != nil:
 		return err
 	case o.attack != "":
-		return o.attackNow(ctx, os.Stdin, os.Stdout)
+		return o.runSingleAttack(ctx, os.Stdin, os.Stdout)
 	case o.against == "list":
 		for _, a := range attacks {
-			fmt.Printf("%-16s %s\n", a.name, a.does)
+			fmt.Printf("%-16s %s\n", a.name, a.description)
 		}
 		return nil
-	case o.soaks:
-		return o.hosted(ctx, func(t trials) error { return t.soak(ctx, os.Stdout) })
+	case o.soak:
+		return o.withTrialRunner(ctx, func(t trialRunner) error { return t.soak(ctx, os.Stdout) })
 	case o.against != "":
-		return o.notice(ctx)
-	case o.servers > 0:
-		return o.withProgram(ctx, func(program string) error {
+		return o.measureAttacks(ctx)
+	case o.replicas > 0:
+		return o.withBinary(ctx, func(binary string) error {
 			if o.kills > 0 || o.restarts > 0 {
-				return o.harm(ctx, program, o.servers, os.Stdout)
+				return o.injectFaults(ctx, binary, o.replicas, os.Stdout)
 			}
-			return o.compare(ctx, program, os.Stdout)
+			return o.compareDeployments(ctx, binary, os.Stdout)
 		})
 	case o.pairs > 0:
-		return o.look(ctx, o.place, o.during, os.Stdout)
+		return o.monitor(ctx, o.target, o.duration, os.Stdout)
 	case o.students > 0:
-		return lecture{o.place, o.students, o.during}.measure(ctx, printed)
+		return classConfig{o.target, o.students, o.duration}.measure(ctx, printRow)
 	}
 	h, err := o.measure(ctx)
 	if err == nil {
-		h.tell(printed, true)
+		h.report(printRow, true)
 	}
 	return err
 }
 
-func printed(what, came string) { fmt.Printf("%s: %s\n", what, came) }
+func printRow(label, value string) { fmt.Printf("%s: %s\n", label, value) }
 
-// withProgram does something with a server's program: the one that is given, or a new one.
-func (o options) withProgram(ctx context.Context, do func(program string) error) error {
-	if o.program != "" {
-		return do(o.program)
+// withBinary calls do with the path of a raftplay binary. It builds a temporary binary unless
+// -binary is set.
+func (o options) withBinary(ctx context.Context, do func(binary string) error) error {
+	if o.binary != "" {
+		return do(o.binary)
 	}
 	dir, err := os.MkdirTemp("", "raftplay-load-")
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	program, err := build(ctx, dir)
+	binary, err := buildServer(ctx, dir)
 	if err != nil {
 		return err
 	}
-	return do(program)
+	return do(binary)
 }
 
-// attackNow attacks until in ends, and then tells what was done.
-func (o options) attackNow(ctx context.Context, in io.Reader, out io.Writer) error {
-	chosen, err := choose(o.attack)
-	if err != nil || len(chosen) > 1 || chosen[0].do == nil {
-		return errors.Join(err, errors.New("-attack is one attack"))
+// runSingleAttack runs the attack named by -attack until in is closed, and then writes the
+// attacker's counters to out.
+func (o options) runSingleAttack(ctx context.Context, in io.Reader, out io.Writer) error {
+	selected, err := selectAttacks(o.attack)
+	if err != nil || len(selected) > 1 || selected[0].run == nil {
+		return errors.Join(err, errors.New("-attack must name exactly one attack"))
 	}
-	ctx, end := context.WithCancel(ctx)
+	ctx, cancel := context.WithCancel(ctx)
 	go func() {
-		_, _ = io.Copy(io.Discard, in) // however it ends
-		end()
+		_, _ = io.Copy(io.Discard, in) // A read error also ends the attack.
+		cancel()
 	}()
-	a := &attacker{throng: throng, visitor: newVisitor(o.base, attackerAddress)}
-	a.class.ID, a.class.ViewKey, _ = strings.Cut(o.class, ":")
-	chosen[0].do(a, ctx)
+	a := &attacker{floodSize: defaultFloodSize, apiClient: newAPIClient(o.base, attackerIP)}
+	a.victim.ID, a.victim.ViewKey, _ = strings.Cut(o.victim, ":")
+	selected[0].run(a, ctx)
 	_, err = fmt.Fprintln(out, a)
 	return err
 }
 
-// hosted does something with servers as compose.yaml runs them.
-func (o options) hosted(ctx context.Context, do func(trials) error) error {
-	text, err := os.ReadFile("compose.yaml")
+// withTrialRunner calls do with a trialRunner that starts servers with the settings in the Compose
+// file.
+func (o options) withTrialRunner(ctx context.Context, do func(trialRunner) error) error {
+	text, err := os.ReadFile("deploy/compose.yaml")
 	if err != nil {
-		return fmt.Errorf("run it in the repository: %w", err)
+		return fmt.Errorf("run this command from the repository root: %w", err)
 	}
-	hosted, err := readSettings(text)
+	config, err := parseComposeFile(text)
 	if err != nil {
-		return fmt.Errorf("compose.yaml: %w", err)
+		return fmt.Errorf("deploy/compose.yaml: %w", err)
 	}
-	return o.withProgram(ctx, func(program string) error {
-		return do(trials{program: program, settings: hosted, quiet: o.quiet, during: o.during})
+	return o.withBinary(ctx, func(binary string) error {
+		return do(trialRunner{binary: binary, settings: config, baseline: o.baseline, duration: o.duration})
 	})
 }
 
-// notice measures what others notice of attacks.
-func (o options) notice(ctx context.Context) error {
-	chosen, err := choose(o.against)
+// measureAttacks runs the attacks named by -against and prints their effect on other users.
+func (o options) measureAttacks(ctx context.Context) error {
+	selected, err := selectAttacks(o.against)
 	if err != nil {
 		return err
 	}
-	return o.hosted(ctx, func(t trials) error {
-		if !t.table(ctx, chosen, os.Stdout) {
-			return errors.Join(ctx.Err(), errors.New("nobody else was to notice any of it"))
+	return o.withTrialRunner(ctx, func(t trialRunner) error {
+		if !t.runAll(ctx, selected, os.Stdout) {
+			return errors.Join(ctx.Err(), errors.New("at least one attack affected other users or could not be measured"))
 		}
 		return nil
 	})

@@ -11,61 +11,62 @@ import (
 	"time"
 )
 
-// account is what pages have gone through together.
-type account struct {
-	answers    *figures // to what was asked for, from the moment at which it was due
-	reconnects *figures // from the loss of a connection to the welcome of the next
-	done       atomic.Int64
+// pageStats collects the results of all simulated pages.
+type pageStats struct {
+	responses    *latencyStats // The latency of actions, measured from their scheduled time.
+	reconnects   *latencyStats // The time from losing a connection to the next welcome frame.
+	acknowledged atomic.Int64
 
-	mu       sync.Mutex
-	wrong    []string       // what must not be
-	goodbyes map[string]int // what servers have said when they ended connections, and how often
+	mu              sync.Mutex
+	inconsistencies []string       // Descriptions of lost, missing or duplicated events.
+	goodbyes        map[string]int // The number of goodbye frames for each reason.
 }
 
-func newAccount() *account {
-	return &account{answers: newFigures(), reconnects: newFigures(), goodbyes: map[string]int{}}
+func newPageStats() *pageStats {
+	return &pageStats{responses: newLatencyStats(), reconnects: newLatencyStats(), goodbyes: map[string]int{}}
 }
 
-func (a *account) goodbye(why string) {
+func (a *pageStats) recordGoodbye(reason string) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.goodbyes[why]++
+	a.goodbyes[reason]++
 }
 
-func (a *account) complain(format string, args ...any) {
+func (a *pageStats) recordInconsistency(format string, args ...any) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.wrong = append(a.wrong, fmt.Sprintf(format, args...))
+	a.inconsistencies = append(a.inconsistencies, fmt.Sprintf(format, args...))
 }
 
-// page shows a session, as the page of the playground does: it connects again whenever its connection is lost, and says
-// what it has.
+// page simulates a browser page that shows a session. Like the real front end, it reconnects after
+// losing its connection and resumes from the last event that it received.
 type page struct {
-	*visitor
-	*account
-	session *liveSession
-	key     string
-	live    *live
-	events  []uint64     // sums of all that it was shown, as they came
-	told    int          // events that an answer has spoken of
-	shown   atomic.Int64 // len(events), for others
+	*apiClient
+	*pageStats
+	session     *liveSession
+	key         string
+	conn        *liveConn
+	events      []uint64     // The hashes of the received events, in order.
+	ackedLength int          // The branch length in the most recent acknowledgment.
+	eventCount  atomic.Int64 // A copy of len(events) that other goroutines can read.
 }
 
-// sums has equal events be known by equal sums.
-var sums = maphash.MakeSeed()
+// eventHashSeed is shared by all pages, so that their event hashes can be compared.
+var eventHashSeed = maphash.MakeSeed()
 
-// How long a page waits before it connects again, at first and at most.
+// These are the bounds of a page's exponential backoff between reconnect attempts.
 const (
-	firstWait   = 250 * time.Millisecond
-	longestWait = 8 * time.Second
+	minBackoff = 250 * time.Millisecond
+	maxBackoff = 8 * time.Second
 )
 
-// come connects until the page is welcome.
-func (p *page) come(ctx context.Context) error {
-	lost, again := time.Now(), p.live != nil
-	for wait := firstWait; ; wait = min(2*wait, longestWait) {
-		if again {
-			p.live.leave()
+// ensureConnected opens the page's connection. The first connection gets one attempt, whereas a
+// reconnect retries with backoff until ctx is done.
+func (p *page) ensureConnected(ctx context.Context) error {
+	lostAt, isReconnect := time.Now(), p.conn != nil
+	for wait := minBackoff; ; wait = min(2*wait, maxBackoff) {
+		if isReconnect {
+			p.conn.disconnect()
 			sleep(ctx, time.Duration((0.75+rand.Float64()/2)*float64(wait)))
 		}
 		l, err := p.connect(ctx, p.session, p.key, len(p.events))
@@ -73,27 +74,27 @@ func (p *page) come(ctx context.Context) error {
 			return ctx.Err()
 		}
 		if err != nil {
-			if !again {
+			if !isReconnect {
 				return err
 			}
 			continue
 		}
-		_ = l.SetReadDeadline(time.Time{}) // it reads until the end
-		p.live = l
-		if again {
-			p.reconnects.note(lost, "", nil)
+		_ = l.SetReadDeadline(time.Time{}) // Keep reading until the measurement ends.
+		p.conn = l
+		if isReconnect {
+			p.reconnects.record(lostAt, "", nil)
 		}
-		if l.length < max(p.told, len(p.events)) {
-			p.complain("a session has %d events: %d were answered for, %d were shown", l.length, p.told, len(p.events))
+		if l.length < max(p.ackedLength, len(p.events)) {
+			p.recordInconsistency("a session has only %d events, but %d were acknowledged and %d were received", l.length, p.ackedLength, len(p.events))
 		}
 		return nil
 	}
 }
 
-// read takes in frames up to an answer, or to the loss of the connection.
-func (p *page) read() (f frame, err error) {
+// readResponse processes frames until a response arrives or the connection is lost.
+func (p *page) readResponse() (f frame, err error) {
 	for {
-		text, err := p.live.next()
+		text, err := p.conn.readMessage()
 		if err != nil {
 			return f, err
 		}
@@ -104,54 +105,54 @@ func (p *page) read() (f frame, err error) {
 		switch f.Is {
 		case "events":
 			if f.From != len(p.events) {
-				p.complain("events after %d came to a page that had %d", f.From, len(p.events))
+				p.recordInconsistency("received events starting at %d, but the page has %d", f.From, len(p.events))
 			}
 			for _, e := range f.Events {
-				p.events = append(p.events, maphash.Bytes(sums, e))
+				p.events = append(p.events, maphash.Bytes(eventHashSeed, e))
 			}
-			p.shown.Store(int64(len(p.events)))
+			p.eventCount.Store(int64(len(p.events)))
 		case "goodbye":
-			p.goodbye(f.Why)
+			p.recordGoodbye(f.Why)
 		case "done", "rejected":
 			return f, nil
 		}
 	}
 }
 
-// watch shows the session until ctx ends.
+// watch receives the session's events until ctx is done.
 func (p *page) watch(ctx context.Context) {
-	for err := error(nil); err == nil; err = p.come(ctx) {
-		_, _ = p.read() // until it is lost
+	for err := error(nil); err == nil; err = p.ensureConnected(ctx) {
+		_, _ = p.readResponse() // A viewer gets no responses, so this returns only when the connection is lost.
 	}
 }
 
-// act has the page's session go on every so often until the time is over.
-func (p *page) act(ctx context.Context, over <-chan struct{}, every time.Duration) {
-	for due := time.Now(); ; due = due.Add(every) {
+// sendActions sends an action at the given interval until stop is closed or ctx is done.
+func (p *page) sendActions(ctx context.Context, stop <-chan struct{}, interval time.Duration) {
+	for due := time.Now(); ; due = due.Add(interval) {
 		sleep(ctx, time.Until(due))
 		select {
-		case <-over:
+		case <-stop:
 			return
 		case <-ctx.Done():
 			return
 		default:
 		}
 		var f frame
-		err := p.live.WriteJSON(map[string]any{"do": "act", "id": 1, "branch": 1, "at": len(p.events), "action": timed(3)})
+		err := p.conn.WriteJSON(map[string]any{"do": "act", "id": 1, "branch": 1, "at": len(p.events), "action": timedAction(3)})
 		if err == nil {
-			f, err = p.read()
+			f, err = p.readResponse()
 		}
 		switch {
 		case err != nil:
-			if p.come(ctx) != nil {
+			if p.ensureConnected(ctx) != nil {
 				return
 			}
 		case f.Is == "done":
-			p.told = f.Length
-			p.done.Add(1)
-			p.answers.note(due, "", nil)
-		case f.Code != "stale": // what was done when no answer came is known by then
-			p.answers.note(due, "to act", f.rejection)
+			p.ackedLength = f.Length
+			p.acknowledged.Add(1)
+			p.responses.record(due, "", nil)
+		case f.Code != "stale": // A stale rejection is expected when an unacknowledged action was applied before a reconnect.
+			p.responses.record(due, "send an action", f.rejection)
 		}
 	}
 }

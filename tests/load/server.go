@@ -19,18 +19,20 @@ import (
 	"github.com/prometheus/procfs"
 )
 
-// settings are how compose.yaml runs the server: it is measured as it is hosted.
-type settings struct {
+// serverSettings holds the server's configuration from deploy/compose.yaml, so that measurements
+// match a real deployment.
+type serverSettings struct {
 	flags       []string
 	environment []string
-	memory      uint64 // bytes, with more it would be killed
+	memoryLimit uint64 // The container's memory limit in bytes.
 }
 
-// ownFlags are set for each measurement; the file's are for its own network.
-var ownFlags = []string{"-addr", "-host", "-data"}
+// overriddenFlags are ignored in the Compose file, because each measurement uses its own address
+// and data directory.
+var overriddenFlags = []string{"--addr", "--host", "--data"}
 
-// readSettings reads them from the text of compose.yaml.
-func readSettings(text []byte) (settings, error) {
+// parseComposeFile extracts the settings of the raftplay service from the text of a Compose file.
+func parseComposeFile(text []byte) (serverSettings, error) {
 	var file struct {
 		Services struct {
 			Raftplay struct {
@@ -41,11 +43,11 @@ func readSettings(text []byte) (settings, error) {
 		}
 	}
 	if err := yaml.Unmarshal(text, &file); err != nil {
-		return settings{}, err
+		return serverSettings{}, err
 	}
-	var s settings
+	var s serverSettings
 	for _, flag := range file.Services.Raftplay.Command {
-		if name, _, _ := strings.Cut(flag, "="); strings.HasPrefix(flag, "-") && !slices.Contains(ownFlags, name) {
+		if name, _, _ := strings.Cut(flag, "="); strings.HasPrefix(flag, "-") && !slices.Contains(overriddenFlags, name) {
 			s.flags = append(s.flags, flag)
 		}
 	}
@@ -54,50 +56,52 @@ func readSettings(text []byte) (settings, error) {
 	}
 	gigabytes, err := strconv.ParseUint(strings.TrimSuffix(file.Services.Raftplay.Memory, "g"), 10, 16)
 	if err != nil || len(s.flags) == 0 || len(s.environment) == 0 {
-		return s, errors.New("it lacks raftplay's flags, environment or mem_limit, in gigabytes")
+		return s, errors.New("the raftplay service must have flags, an environment, and a mem_limit in gigabytes such as 2g")
 	}
-	s.memory = gigabytes << 30
+	s.memoryLimit = gigabytes << 30
 	return s, nil
 }
 
-// build builds the server from this module into a directory, and returns its path.
-func build(ctx context.Context, dir string) (string, error) {
-	program := filepath.Join(dir, "raftplay")
-	out, err := exec.CommandContext(ctx, "go", "build", "-o", program, "raftplay/cmd/raftplay").CombinedOutput()
+// buildServer builds the raftplay binary in dir and returns its path.
+func buildServer(ctx context.Context, dir string) (string, error) {
+	binary := filepath.Join(dir, "raftplay")
+	out, err := exec.CommandContext(ctx, "go", "build", "-o", binary, "raftplay/cmd/raftplay").CombinedOutput()
 	if err != nil {
-		return "", fmt.Errorf("the server cannot be built: %w: %s", err, out)
+		return "", fmt.Errorf("cannot build the server: %w: %s", err, out)
 	}
-	return program, nil
+	return binary, nil
 }
 
-// process is a server in a process of its own.
-type process struct {
+// serverProcess is a server that runs as a child process.
+type serverProcess struct {
 	base *url.URL
 	cmd  *exec.Cmd
-	dir  string // of its data, "" if they are not in a directory of its own
+	dir  string // The temporary data directory, or "" if there is none.
 }
 
-// launch starts a server at a free port of loopback, with more flags, and a data directory of its own.
-func launch(program string, s settings, more []string) (*process, error) {
+// launchServer starts a server on a free loopback port with a temporary data directory. It passes
+// extraFlags after the flags in s.
+func launchServer(binary string, s serverSettings, extraFlags []string) (*serverProcess, error) {
 	dir, err := os.MkdirTemp("", "raftplay-load-")
 	if err != nil {
 		return nil, err
 	}
-	p, err := begin(program, s.environment, slices.Concat([]string{"-addr=127.0.0.1:0", "-data=" + dir}, s.flags, more))
+	p, err := startProcess(binary, s.environment, slices.Concat([]string{"--addr=127.0.0.1:0", "--data=" + dir}, s.flags, extraFlags))
 	if err != nil {
-		_ = os.RemoveAll(dir) // nothing depends on it
+		_ = os.RemoveAll(dir) // Cleanup is best effort.
 		return nil, err
 	}
 	p.dir = dir
 	return p, nil
 }
 
-// begin starts a server, and waits until it serves.
-func begin(program string, environment, flags []string) (*process, error) {
-	p := &process{cmd: exec.Command(program, append([]string{"serve"}, flags...)...)}
+// startProcess runs "raftplay serve" with the given environment and flags, and waits until the
+// server prints its URL.
+func startProcess(binary string, environment, flags []string) (*serverProcess, error) {
+	p := &serverProcess{cmd: exec.Command(binary, append([]string{"serve"}, flags...)...)}
 	p.cmd.Env = append(os.Environ(), environment...)
-	said := &strings.Builder{}
-	p.cmd.Stderr = said
+	stderr := &strings.Builder{}
+	p.cmd.Stderr = stderr
 	out, err := p.cmd.StdoutPipe()
 	if err == nil {
 		err = p.cmd.Start()
@@ -106,19 +110,19 @@ func begin(program string, environment, flags []string) (*process, error) {
 		return nil, err
 	}
 	lines := bufio.NewReader(out)
-	line, _ := lines.ReadString('\n') // what there is of it
-	address, is := strings.CutPrefix(strings.TrimSpace(line), "Raftplay is at ")
-	if p.base, err = url.Parse(address); err != nil || !is {
+	line, _ := lines.ReadString('\n') // An incomplete line is reported below.
+	address, ok := strings.CutPrefix(strings.TrimSpace(line), "Raftplay is running at ")
+	if p.base, err = url.Parse(address); err != nil || !ok {
 		p.stop()
-		return nil, fmt.Errorf("the server does not start: %s%s", line, said)
+		return nil, fmt.Errorf("the server failed to start: %s%s", line, stderr)
 	}
 	go func() { _, _ = io.Copy(io.Discard, lines) }()
 	return p, nil
 }
 
-// mostMemory returns how much memory the server has had at most, in bytes; 0 if the
-// system does not tell.
-func (p *process) mostMemory() uint64 {
+// peakMemory returns the server's peak resident memory in bytes, or 0 if the operating system does
+// not report it.
+func (p *serverProcess) peakMemory() uint64 {
 	proc, err := procfs.NewProc(p.cmd.Process.Pid)
 	if err != nil {
 		return 0
@@ -130,17 +134,18 @@ func (p *process) mostMemory() uint64 {
 	return status.VmHWM
 }
 
-// kill ends the server in the middle of whatever it does.
-func (p *process) kill() {
-	_ = p.cmd.Process.Kill() // it may have ended
-	_ = p.cmd.Wait()         // however it ended
+// kill stops the server immediately, without a graceful shutdown.
+func (p *serverProcess) kill() {
+	_ = p.cmd.Process.Kill() // The process may have exited already.
+	_ = p.cmd.Wait()         // The exit status is irrelevant.
 }
 
-// stop ends the server and removes its data.
-func (p *process) stop() {
-	_ = p.cmd.Process.Signal(os.Interrupt) // it may have ended
-	late := time.AfterFunc(10*time.Second, func() { _ = p.cmd.Process.Kill() })
-	_ = p.cmd.Wait() // however it ended
-	late.Stop()
-	_ = os.RemoveAll(p.dir) // nothing depends on it
+// stop shuts the server down and deletes its data directory. It kills a server that has not exited
+// after ten seconds.
+func (p *serverProcess) stop() {
+	_ = p.cmd.Process.Signal(os.Interrupt) // The process may have exited already.
+	killTimer := time.AfterFunc(10*time.Second, func() { _ = p.cmd.Process.Kill() })
+	_ = p.cmd.Wait() // The exit status is irrelevant.
+	killTimer.Stop()
+	_ = os.RemoveAll(p.dir) // Cleanup is best effort.
 }

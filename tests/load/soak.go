@@ -10,140 +10,143 @@ import (
 	"time"
 )
 
-// flat is what must not grow with the hours.
-var flat = []struct{ metric, unit string }{
+// leakMetrics lists the metrics that must not keep growing during a soak test.
+var leakMetrics = []struct{ metric, unit string }{
 	{"process_resident_memory_bytes", "bytes of memory"},
 	{"go_goroutines", "goroutines"},
 	{"process_open_fds", "open files"},
 }
 
-// Who comes and goes in a soak.
+// These constants define the traffic of a soak test.
 const (
-	looks       = 24 // at the server
-	shiftPeople = 50 // who are there at a time
-	shiftEvery  = 300 * time.Millisecond
-	longestStay = time.Minute
+	soakReports           = 24 // The number of progress lines that the test prints.
+	usersPerWave          = 50 // The number of concurrent users.
+	waveOperationInterval = 300 * time.Millisecond
+	maxWaveDuration       = time.Minute
 )
 
-// soak has people come and go for hours, and tells whether the server serves them all and stays as it is. It is
-// told to forget sooner than usual, so that sessions leave its memory and its disk as fast as others come.
-func (t trials) soak(ctx context.Context, out io.Writer) error {
-	turns := int((t.during/looks-1)/longestStay) + 1 // shifts from one look to the next
-	stay := t.during / time.Duration(looks*turns)
-	over := stay + patience // nothing is taken from somebody who is still there
-	server, err := launch(t.program, t.settings, []string{
-		"-idle=" + max(time.Second, stay/4).String(), "-abandoned=" + over.String(), "-keep=" + max(over, t.during/8).String(),
+// soak sends successive waves of users to a new server for t.duration. It returns an error if a
+// request is rejected or a leak metric keeps growing. The server runs with short timeouts, so that
+// it evicts and deletes sessions as fast as users create them.
+func (t trialRunner) soak(ctx context.Context, out io.Writer) error {
+	wavesPerReport := int((t.duration/soakReports-1)/maxWaveDuration) + 1
+	waveDuration := t.duration / time.Duration(soakReports*wavesPerReport)
+	expiry := waveDuration + requestTimeout // Sessions must not expire while their users are still active.
+	server, err := launchServer(t.binary, t.settings, []string{
+		"--idle-timeout=" + max(time.Second, waveDuration/4).String(), "--inactive-timeout=" + expiry.String(), "--retention=" + max(expiry, t.duration/8).String(),
 	})
 	if err != nil {
 		return err
 	}
 	defer server.stop()
-	people := &shifts{server: place{base: server.base}, stay: stay}
-	if err := people.runIn(ctx, over); err != nil {
+	driver := &soakDriver{server: target{base: server.base}, waveDuration: waveDuration}
+	if err := driver.warmUp(ctx, expiry); err != nil {
 		return err
 	}
-	seen := make([][]float64, len(flat))
-	for turn := range looks * turns {
-		f, has, err := people.next(ctx)
+	samples := make([][]float64, len(leakMetrics))
+	for wave := range soakReports * wavesPerReport {
+		f, values, err := driver.runWave(ctx)
 		if err != nil {
 			return err
 		}
-		for i, n := range has {
-			seen[i] = append(seen[i], n)
+		for i, n := range values {
+			samples[i] = append(samples[i], n)
 		}
-		if (turn+1)%turns == 0 {
-			fmt.Fprintf(out, "%d people have done %d things, lately in %s", people.came, people.things, f)
-			for i, n := range has {
-				fmt.Fprintf(out, "; %.0f %s", n, flat[i].unit)
+		if (wave+1)%wavesPerReport == 0 {
+			fmt.Fprintf(out, "%d users, %d operations, latest p50 / p99 / max %s", driver.users, driver.operations, f)
+			for i, n := range values {
+				fmt.Fprintf(out, "; %.0f %s", n, leakMetrics[i].unit)
 			}
 			fmt.Fprintln(out)
 		}
 	}
-	for i, one := range flat {
-		if before, after, grows := grown(seen[i]); grows {
-			err = errors.Join(err, fmt.Errorf("the server has %.0f %s, and had %.0f: it grows", after, one.unit, before))
+	for i, m := range leakMetrics {
+		if before, after, grows := detectGrowth(samples[i]); grows {
+			err = errors.Join(err, fmt.Errorf("possible leak: the server grew to %.0f %s from %.0f", after, m.unit, before))
 		}
 	}
 	return err
 }
 
-// shifts are crowds that use a server one after the other. Nobody comes twice: what a server
-// remembers of an address has to go too.
-type shifts struct {
-	server place
-	stay   time.Duration
+// soakDriver sends waves of users to a server, one wave at a time. Every user has a new client IP,
+// so that leaks of per-IP state show up too.
+type soakDriver struct {
+	server       target
+	waveDuration time.Duration
 
-	came   int   // people so far
-	things int64 // that they did
+	users      int   // The number of users so far.
+	operations int64 // The number of operations so far.
 }
 
-// next has a crowd come, do things and leave. It returns their times, and how much the server had of all that is
-// flat before they left.
-func (s *shifts) next(ctx context.Context) (f *figures, has []float64, err error) {
-	there, leave := context.WithCancel(ctx)
-	defer leave()
-	people, err := newCrowd(there, s.server.base, shiftPeople, shiftEvery, s.newAddress)
+// runWave runs one wave of users. It returns their latencies and the values of leakMetrics just
+// before they disconnect.
+func (s *soakDriver) runWave(ctx context.Context) (f *latencyStats, values []float64, err error) {
+	waveCtx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	group, err := newUserGroup(waveCtx, s.server.base, usersPerWave, waveOperationInterval, s.nextClientIP)
 	if err == nil {
-		err = people.people[0].forgetTab(ctx)
+		err = group.users[0].leaveTabOpen(ctx)
 	}
 	if err != nil {
-		return nil, nil, fmt.Errorf("the first of a crowd was turned away: %w", err)
+		return nil, nil, fmt.Errorf("the first user of a wave was rejected: %w", err)
 	}
-	for i, p := range people.people {
-		p.chance = rand.New(rand.NewPCG(uint64(s.came), uint64(i))) // not what the crowd before has done
+	for i, p := range group.users {
+		p.rng = rand.New(rand.NewPCG(uint64(s.users), uint64(i))) // Give each wave different operations.
 	}
-	f = people.act(there, s.stay)
-	if err := s.count(f); err != nil {
+	f = group.run(waveCtx, s.waveDuration)
+	if err := s.addResults(f); err != nil {
 		return nil, nil, err
 	}
-	has = make([]float64, len(flat))
-	for i, one := range flat {
-		if has[i], err = s.server.metric(one.metric); err != nil {
+	values = make([]float64, len(leakMetrics))
+	for i, m := range leakMetrics {
+		if values[i], err = s.server.metric(m.metric); err != nil {
 			return nil, nil, err
 		}
 	}
-	for _, p := range people.people {
-		p.client.CloseIdleConnections()
+	for _, p := range group.users {
+		p.httpClient.CloseIdleConnections()
 	}
-	return f, has, ctx.Err()
+	return f, values, ctx.Err()
 }
 
-// count adds what a crowd has done. That anything was turned away is an error: a server that does nothing does not grow either.
-func (s *shifts) count(f *figures) error {
-	s.things += f.count()
-	if f.away > 0 {
-		return fmt.Errorf("%d of %d things were turned away: the first was %s", f.away, f.count(), f.why)
+// addResults adds a wave's operations to the total. Any rejection is an error, because a server
+// that rejects its work would pass the leak check trivially.
+func (s *soakDriver) addResults(f *latencyStats) error {
+	s.operations += f.count()
+	if f.rejected > 0 {
+		return fmt.Errorf("%d of %d operations were rejected; the first was %s", f.rejected, f.count(), f.firstError)
 	}
 	return nil
 }
 
-// newAddress returns that of one more who comes.
-func (s *shifts) newAddress(int) string {
-	s.came++
-	return fmt.Sprintf("10.%d.%d.%d", byte(s.came>>16), byte(s.came>>8), byte(s.came))
+// nextClientIP returns a client IP that has not been used before.
+func (s *soakDriver) nextClientIP(int) string {
+	s.users++
+	return fmt.Sprintf("10.%d.%d.%d", byte(s.users>>16), byte(s.users>>8), byte(s.users))
 }
 
-// runIn has people use the server for a time at least, and until it has collected its garbage twice: up to then it takes
-// more and more, and is right to.
-func (s *shifts) runIn(ctx context.Context, least time.Duration) error {
+// warmUp runs waves for at least minDuration and until the server has collected garbage twice.
+// Before that point, memory growth is normal.
+func (s *soakDriver) warmUp(ctx context.Context, minDuration time.Duration) error {
 	const collections = "go_gc_duration_seconds_count"
-	began := time.Now()
+	start := time.Now()
 	first, err := s.server.metric(collections)
-	for now := first; err == nil && (now < first+2 || time.Since(began) < least); now, err = s.server.metric(collections) {
-		if _, _, err := s.next(ctx); err != nil {
+	for now := first; err == nil && (now < first+2 || time.Since(start) < minDuration); now, err = s.server.metric(collections) {
+		if _, _, err := s.runWave(ctx); err != nil {
 			return err
 		}
 	}
 	return err
 }
 
-// grown compares the middle third of what was seen with the last: more than a tenth more is no chance.
-func grown(seen []float64) (before, after float64, grows bool) {
+// detectGrowth compares the medians of the middle third and the last third of samples. An increase
+// of more than 10% counts as growth.
+func detectGrowth(samples []float64) (before, after float64, grows bool) {
 	median := func(part []float64) float64 {
 		part = slices.Sorted(slices.Values(part))
 		return part[len(part)/2]
 	}
-	third := len(seen) / 3
-	before, after = median(seen[third:2*third]), median(seen[2*third:])
+	third := len(samples) / 3
+	before, after = median(samples[third:2*third]), median(samples[2*third:])
 	return before, after, after > before*1.1
 }

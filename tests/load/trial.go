@@ -11,133 +11,135 @@ import (
 	"time"
 )
 
-// The others, whose time is taken while one visitor attacks.
+// These constants describe the bystanders, the ordinary users whose latency is measured during an
+// attack.
 const (
-	others      = 20
-	othersEvery = 600 * time.Millisecond
-	warmUp      = 5 * time.Second // in which they arrive, and the server makes what it makes once
+	bystanders        = 20
+	bystanderInterval = 600 * time.Millisecond
+	warmUpTime        = 5 * time.Second // The bystanders connect and the server fills its caches during this time.
 )
 
-func othersAddress(i int) string { return fmt.Sprintf("10.1.0.%d", i+1) }
+func bystanderIP(i int) string { return fmt.Sprintf("10.1.0.%d", i+1) }
 
-// The lecture hall: behind one address, everybody has a session and does ordinary
-// things.
+// These constants describe the lecture hall, a large group of ordinary users who share one client
+// IP and each have a session.
 const (
-	hallPeople  = 300
-	hallEvery   = 4 * time.Second
-	hallAddress = "192.0.2.1"
+	lectureHallUsers    = 300
+	lectureHallInterval = 4 * time.Second
+	lectureHallIP       = "192.0.2.1"
 )
 
-// attackerAddress is that of the one visitor who attacks.
-const attackerAddress = "203.0.113.66"
+// attackerIP is the attacker's client IP.
+const attackerIP = "203.0.113.66"
 
-// trials measure what others notice of attacks: each on a server of its own.
-type trials struct {
-	program       string
-	settings      settings
-	quiet, during time.Duration
+// trialRunner measures how attacks affect other users. It starts a new server for each attack.
+type trialRunner struct {
+	binary             string
+	settings           serverSettings
+	baseline, duration time.Duration
 }
 
-// result is what came of one attack.
-type result struct {
+// trialResult holds the measurements for one attack.
+type trialResult struct {
 	attack
-	did         string
-	quiet, loud *figures // of the others, before and under the attack
-	hall        *figures // of the lecture hall, if there is one
-	memory      uint64   // of the server at most, in bytes
-	power       float64  // processors that the attacking program took
+	attackerSummary       string
+	baseline, underAttack *latencyStats // The bystanders' latencies before and during the attack.
+	lectureHall           *latencyStats // The lecture hall's latencies, or nil for a real attack.
+	peakMemory            uint64        // The server's peak memory in bytes.
+	attackerCPU           float64       // The mean number of CPU cores that the attacking process used.
 }
 
-// run measures one attack.
-func (t *trials) run(ctx context.Context, a attack) (r result, err error) {
-	server, err := launch(t.program, t.settings, a.flags)
+// run starts a server and measures the bystanders' latency before and during attack a.
+func (t *trialRunner) run(ctx context.Context, a attack) (r trialResult, err error) {
+	server, err := launchServer(t.binary, t.settings, a.flags)
 	if err != nil {
 		return r, err
 	}
 	defer server.stop()
-	people, err := newCrowd(ctx, server.base, others, othersEvery, othersAddress)
+	group, err := newUserGroup(ctx, server.base, bystanders, bystanderInterval, bystanderIP)
 	if err != nil {
-		return r, fmt.Errorf("the others cannot begin: %w", err)
+		return r, fmt.Errorf("cannot set up the ordinary users: %w", err)
 	}
-	people.act(ctx, warmUp)
-	r = result{attack: a, quiet: t.calm(ctx, people)}
-	if r.quiet.away > 0 {
-		return r, fmt.Errorf("somebody was turned away before the attack: %s", r.quiet.why)
+	group.run(ctx, warmUpTime)
+	r = trialResult{attack: a, baseline: t.measureBaseline(ctx, group)}
+	if r.baseline.rejected > 0 {
+		return r, fmt.Errorf("an operation was rejected before the attack: %s", r.baseline.firstError)
 	}
-	if a.do == nil {
-		err = t.lecture(ctx, server, people, &r)
+	if a.run == nil {
+		err = t.measureLectureHall(ctx, server, group, &r)
 	} else {
-		err = t.attack(ctx, server, people, &r)
+		err = t.measureAttack(ctx, server, group, &r)
 	}
-	r.memory = server.mostMemory()
+	r.peakMemory = server.peakMemory()
 	return r, errors.Join(err, ctx.Err())
 }
 
-// still is what 99 of a hundred things take at most on a machine that does nothing else.
-const still = 50 * time.Millisecond
+// maxBaselineP99 is the highest baseline 99th percentile latency that is expected on an idle
+// machine.
+const maxBaselineP99 = 50 * time.Millisecond
 
-// calm times the others before the attack, and again if something else keeps the machine
-// busy. It returns the best of three.
-func (t *trials) calm(ctx context.Context, people *crowd) *figures {
-	best := people.act(ctx, t.quiet)
+// measureBaseline measures the bystanders' latency without an attack. If the machine seems busy, it
+// measures up to three times and returns the best result.
+func (t *trialRunner) measureBaseline(ctx context.Context, group *userGroup) *latencyStats {
+	best := group.run(ctx, t.baseline)
 	for range 2 {
-		if best.away > 0 || best.quantile(99) <= still {
+		if best.rejected > 0 || best.percentile(99) <= maxBaselineP99 {
 			break
 		}
-		if next := people.act(ctx, t.quiet); next.away > 0 || next.quantile(99) < best.quantile(99) {
+		if next := group.run(ctx, t.baseline); next.rejected > 0 || next.percentile(99) < best.percentile(99) {
 			best = next
 		}
 	}
 	return best
 }
 
-// attack times the others while a program of its own attacks: at a low priority,
-// because a real attacker does not sit at the server's processors.
-func (t *trials) attack(ctx context.Context, server *process, people *crowd, r *result) error {
+// measureAttack measures the bystanders' latency while a child process attacks the server. The
+// child runs at low priority, because a real attacker would not share the server's CPUs.
+func (t *trialRunner) measureAttack(ctx context.Context, server *serverProcess, group *userGroup, r *trialResult) error {
 	self, err := os.Executable()
 	if err != nil {
 		return err
 	}
-	class := people.people[0].own
-	command := []string{self, "-attack", r.name, "-url", server.base.String(), "-class", class.ID + ":" + class.ViewKey}
+	victim := group.users[0].playground
+	command := []string{self, "-attack", r.name, "-url", server.base.String(), "-victim", victim.ID + ":" + victim.ViewKey}
 	if nice, err := exec.LookPath("nice"); err == nil {
 		command = append([]string{nice, "-n", "10"}, command...)
 	}
 	cmd := exec.CommandContext(ctx, command[0], command[1:]...)
-	var did, wrong bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &did, &wrong
-	end, err := cmd.StdinPipe() // it attacks until this ends, as it also does if this program is killed
+	var did, stderr bytes.Buffer
+	cmd.Stdout, cmd.Stderr = &did, &stderr
+	stdin, err := cmd.StdinPipe() // The child stops when this pipe closes, which also happens if this process is killed.
 	if err == nil {
 		err = cmd.Start()
 	}
 	if err != nil {
 		return err
 	}
-	began := time.Now()
-	r.loud = people.act(ctx, t.during)
-	took := time.Since(began)
-	end.Close()
+	start := time.Now()
+	r.underAttack = group.run(ctx, t.duration)
+	took := time.Since(start)
+	stdin.Close()
 	if err := cmd.Wait(); err != nil {
-		return fmt.Errorf("the attacking program failed: %w: %s", err, &wrong)
+		return fmt.Errorf("the attacking process failed: %w: %s", err, &stderr)
 	}
-	r.did = strings.TrimSpace(did.String())
-	r.power = (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds() / took.Seconds()
+	r.attackerSummary = strings.TrimSpace(did.String())
+	r.attackerCPU = (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds() / took.Seconds()
 	return nil
 }
 
-// lecture times the others while a lecture hall uses the server.
-func (t *trials) lecture(ctx context.Context, server *process, people *crowd, r *result) error {
-	hall, err := newCrowd(ctx, server.base, hallPeople, hallEvery, func(int) string { return hallAddress })
+// measureLectureHall measures the bystanders' latency while a lecture hall uses the server.
+func (t *trialRunner) measureLectureHall(ctx context.Context, server *serverProcess, group *userGroup, r *trialResult) error {
+	hall, err := newUserGroup(ctx, server.base, lectureHallUsers, lectureHallInterval, func(int) string { return lectureHallIP })
 	if err != nil {
 		return err
 	}
-	for _, p := range hall.people {
-		p.stays = true
+	for _, p := range hall.users {
+		p.singleSession = true
 	}
-	of := make(chan *figures)
-	go func() { of <- hall.act(ctx, t.during) }()
-	r.loud = people.act(ctx, t.during)
-	r.hall = <-of
-	r.did = fmt.Sprintf("things: %d, done in %s", r.hall.count(), r.hall)
+	hallStats := make(chan *latencyStats)
+	go func() { hallStats <- hall.run(ctx, t.duration) }()
+	r.underAttack = group.run(ctx, t.duration)
+	r.lectureHall = <-hallStats
+	r.attackerSummary = fmt.Sprintf("operations: %d, latency %s", r.lectureHall.count(), r.lectureHall)
 	return nil
 }

@@ -16,16 +16,19 @@ import (
 	"raftplay/server/storage/postgres/postgrestest"
 )
 
-// direct is somebody who talks to one server, past the balancer.
-type direct struct {
+// replicaClient sends requests directly to one replica, bypassing the load balancer.
+type replicaClient struct {
 	*testing.T
 	*network
 }
 
-func (d direct) dial(context.Context, string, string) (net.Conn, error) { return d.network.dial() }
+func (d replicaClient) dial(context.Context, string, string) (net.Conn, error) {
+	return d.network.dial()
+}
 
-// post sends a request, for a member of a class if it is not "", and reads the answer.
-func (d direct) post(path, member, body string, to any) {
+// post sends a POST request, expects status 201, and decodes the response into result. If member is
+// not empty, it is sent as the Raftplay-Class header.
+func (d replicaClient) post(path, member, body string, result any) {
 	d.Helper()
 	r, err := http.NewRequest(http.MethodPost, "http://"+host+path, bytes.NewBufferString(body))
 	if err != nil {
@@ -36,102 +39,105 @@ func (d direct) post(path, member, body string, to any) {
 		r.Header.Set("Raftplay-Class", member)
 	}
 	client := http.Client{Transport: &http.Transport{DialContext: d.dial, DisableKeepAlives: true}}
-	answer, err := client.Do(r)
+	resp, err := client.Do(r)
 	if err != nil {
 		d.Fatal(err)
 	}
-	defer answer.Body.Close()
-	if err := json.NewDecoder(answer.Body).Decode(to); err != nil || answer.StatusCode != http.StatusCreated {
-		d.Fatalf("%s: %s: %v", path, answer.Status, err)
+	defer resp.Body.Close()
+	if err := json.NewDecoder(resp.Body).Decode(result); err != nil || resp.StatusCode != http.StatusCreated {
+		d.Fatalf("POST %s: got status %s and decode error %v, want 201 Created", path, resp.Status, err)
 	}
 }
 
-// seen is what a connection to a class or a session says.
-type seen struct {
+// classFrame holds the fields that this test reads from a class or session frame.
+type classFrame struct {
 	Is, Why string
 	People  json.RawMessage
 }
 
-// live is a connection that is read all the time: this network holds nothing back.
-type live struct {
+// liveConn is a WebSocket connection that a goroutine reads continuously, because the simulated
+// network has no buffers and an unread frame would block the server.
+type liveConn struct {
 	*websocket.Conn
-	told chan seen
+	frames chan classFrame
 }
 
-// enter opens a live connection, which ends with the test.
-func (d direct) enter(path, key string) live {
+// connect opens a WebSocket connection and sends the hello frame. The connection closes when the
+// test ends.
+func (d replicaClient) connect(path, key string) liveConn {
 	d.Helper()
 	dialer := websocket.Dialer{NetDialContext: d.dial}
 	conn, _, err := dialer.Dial("ws://"+host+path+"/live", nil)
 	if err != nil {
 		d.Fatal(err)
 	}
-	l := live{conn, make(chan seen, 1000)}
+	l := liveConn{conn, make(chan classFrame, 1000)}
 	var reading sync.WaitGroup
 	reading.Go(func() {
-		defer close(l.told)
-		for f := (seen{}); conn.ReadJSON(&f) == nil; f = (seen{}) {
-			l.told <- f
+		defer close(l.frames)
+		for f := (classFrame{}); conn.ReadJSON(&f) == nil; f = (classFrame{}) {
+			l.frames <- f
 		}
 	})
 	d.Cleanup(func() { conn.Close(); reading.Wait() })
-	l.say(d.T, map[string]any{"do": "hello", "v": api.Version, "key": key})
+	l.send(d.T, map[string]any{"do": "hello", "v": api.Version, "key": key})
 	return l
 }
 
-func (l live) say(t *testing.T, frame map[string]any) {
+func (l liveConn) send(t *testing.T, frame map[string]any) {
 	t.Helper()
 	if err := l.WriteJSON(frame); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// until reads until a frame of a kind, and what it says of people, is as wanted.
-func (l live) until(t *testing.T, is string, wanted func(people string) bool) {
+// readUntil reads frames until it finds one of the given kind whose "people" field satisfies match.
+func (l liveConn) readUntil(t *testing.T, kind string, match func(people string) bool) {
 	t.Helper()
-	for f := range l.told {
-		if f.Is == is && wanted(string(f.People)) {
+	for f := range l.frames {
+		if f.Is == kind && match(string(f.People)) {
 			return
 		}
 		if f.Is == "rejected" || f.Is == "goodbye" {
 			t.Fatalf("%+v", f)
 		}
 	}
-	t.Fatalf("the connection ends, and no frame %s has come", is)
+	t.Fatalf("the connection closed before a matching %q frame arrived", kind)
 }
 
-// A teacher is connected to the first server, a student to the second, and their own run is opened at the third: the teacher sees that they
-// are here, and how their run stands.
-func theDesk(t *testing.T, address string) {
-	at := make([]direct, 3)
-	for i := range at {
+// testDashboardAcrossReplicas connects a teacher, a student and the student's session to three
+// different replicas. The teacher's dashboard must show that the student is present, along with the
+// state of the student's run.
+func testDashboardAcrossReplicas(t *testing.T, address string) {
+	clients := make([]replicaClient, 3)
+	for i := range clients {
 		store, err := postgres.Open(address, postgrestest.Password, 64<<20)
 		if err != nil {
 			t.Fatal(err)
 		}
-		at[i] = direct{t, &network{}}
-		s, err := begin(store, at[i].network)
+		clients[i] = replicaClient{t, &network{}}
+		s, err := startReplica(store, clients[i].network)
 		if err != nil {
 			t.Fatal(err)
 		}
 		t.Cleanup(s.stop)
 	}
 	var class struct{ Class, Key string }
-	at[0].post("/api/classes", "", `{"title":"Week 5"}`, &class)
+	clients[0].post("/api/classes", "", `{"title":"Week 5"}`, &class)
 	path := "/api/classes/" + class.Class
 	var student struct{ Key string }
-	at[1].post(path+"/people", "", `{"name":"Lynx"}`, &student)
+	clients[1].post(path+"/people", "", `{"name":"Lynx"}`, &student)
 	var run struct{ Session, Key, ViewKey string }
-	at[1].post("/api/sessions", class.Class+" "+student.Key, `{}`, &run)
+	clients[1].post("/api/sessions", class.Class+" "+student.Key, `{}`, &run)
 
-	whatever := func(string) bool { return true }
-	teacher, learns, own := at[0].enter(path, class.Key), at[1].enter(path, student.Key), at[2].enter("/api/sessions/"+run.Session, run.Key)
-	learns.say(t, map[string]any{"do": "work", "id": 1, "session": run.Session, "viewKey": run.ViewKey})
-	learns.until(t, "done", whatever)
-	own.until(t, "welcome", whatever)
-	own.say(t, map[string]any{"do": "act", "id": 1, "branch": 1, "at": 3, "action": map[string]any{"do": "campaign", "node": 2}})
-	own.until(t, "done", whatever)
-	teacher.until(t, "people", func(people string) bool {
+	matchAny := func(string) bool { return true }
+	teacher, studentConn, sessionConn := clients[0].connect(path, class.Key), clients[1].connect(path, student.Key), clients[2].connect("/api/sessions/"+run.Session, run.Key)
+	studentConn.send(t, map[string]any{"do": "work", "id": 1, "session": run.Session, "viewKey": run.ViewKey})
+	studentConn.readUntil(t, "done", matchAny)
+	sessionConn.readUntil(t, "welcome", matchAny)
+	sessionConn.send(t, map[string]any{"do": "act", "id": 1, "branch": 1, "at": 3, "action": map[string]any{"do": "campaign", "node": 2}})
+	sessionConn.readUntil(t, "done", matchAny)
+	teacher.readUntil(t, "people", func(people string) bool {
 		var all []struct {
 			Here bool
 			Says string
@@ -139,6 +145,6 @@ func theDesk(t *testing.T, address string) {
 		if err := json.Unmarshal([]byte(people), &all); err != nil {
 			t.Fatal(err)
 		}
-		return len(all) == 1 && all[0].Here && all[0].Says == "N-2 asks for votes in term 1"
+		return len(all) == 1 && all[0].Here && all[0].Says == "N-2 is a candidate in term 1"
 	})
 }

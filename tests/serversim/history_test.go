@@ -8,125 +8,127 @@ import (
 	"github.com/anishathalye/porcupine"
 )
 
-// history is what several people asked one session for, and what they were told. It must be
-// what one order of their requests explains, each between its being sent and its answer.
+// history records the requests that clients sent to one session and their outcomes, for the
+// linearizability checker.
 type history struct {
 	mu    sync.Mutex
-	clock int64 // counts what happens: several things can happen in one moment
+	clock int64 // A logical clock, because several operations can happen at the same simulated time.
 	ops   []porcupine.Operation
 }
 
-// request is what somebody asks a session for.
+// request is an operation on the session.
 type request struct {
-	Do     string `json:"do"` // act, name, look or delete
+	Do     string `json:"do"` // One of "act", "name", "look" and "delete".
 	Branch int    `json:"branch"`
 	At     int    `json:"at"`
 	Fork   bool   `json:"fork"`
 	Name   string `json:"name"`
 }
 
-// told is the answer.
-type told struct {
-	lost     bool // no answer came: it was done, or will be, or not
-	refused  bool // it was not done, for a reason beside the session
-	stale    bool // it was not done: the session is not as its sender thinks
-	gone     bool // there is no such session
+// outcome is the result of a request as the client saw it.
+type outcome struct {
+	lost     bool // No response arrived, so the request may or may not take effect.
+	refused  bool // The request was rejected for a reason unrelated to the session's state.
+	stale    bool // The request was rejected because the client's view was out of date.
+	gone     bool // The session does not exist.
 	branch   int
 	length   int
-	branches []branch // that one who looks is shown
+	branches []branch // The branches that a "look" request returned.
 }
 
-// branch is a branch as everyone must see it.
+// branch is the length and name of a branch in the model.
 type branch struct {
 	length int
 	name   string
 }
 
-// session is what a session is to those who ask.
-type sessionRecord struct {
+// sessionState is the state of a session in the sequential model.
+type sessionState struct {
 	gone     bool
 	branches []branch
 }
 
-func (h *history) now() int64 {
+func (h *history) tick() int64 {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.clock++
 	return h.clock
 }
 
-func (h *history) note(who int, asked request, began int64, answer told) {
-	ended := h.now()
-	if answer.lost {
-		ended = math.MaxInt64
+func (h *history) record(clientID int, r request, start int64, got outcome) {
+	end := h.tick()
+	if got.lost {
+		end = math.MaxInt64
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.ops = append(h.ops, porcupine.Operation{ClientId: who, Input: asked, Call: began, Output: answer, Return: ended})
+	h.ops = append(h.ops, porcupine.Operation{ClientId: clientID, Input: r, Call: start, Output: got, Return: end})
 }
 
-// eventsOfAct is how many events the one action brings that people do here.
-const eventsOfAct = 3
+// eventsPerAction is the number of events produced by the only action that these tests send.
+const eventsPerAction = 3
 
-// after returns the session after a request, and what its sender is told, if it is done.
-func (s sessionRecord) after(r request) (sessionRecord, told, bool) {
+// apply returns the state after r, the expected outcome, and whether r is valid in state s.
+func (s sessionState) apply(r request) (sessionState, outcome, bool) {
 	if s.gone {
-		return s, told{gone: true}, r.Do == "look" || r.Do == "delete"
+		return s, outcome{gone: true}, r.Do == "look" || r.Do == "delete"
 	}
 	if r.Branch > len(s.branches) {
-		return s, told{}, false
+		return s, outcome{}, false
 	}
-	next := sessionRecord{branches: slices.Clone(s.branches)}
+	next := sessionState{branches: slices.Clone(s.branches)}
 	switch r.Do {
 	case "look":
-		return s, told{branches: s.branches}, true
+		return s, outcome{branches: s.branches}, true
 	case "delete":
-		return sessionRecord{gone: true}, told{}, true
+		return sessionState{gone: true}, outcome{}, true
 	case "name":
 		next.branches[r.Branch-1].name = r.Name
-		return next, told{branch: r.Branch, length: next.branches[r.Branch-1].length}, true
+		return next, outcome{branch: r.Branch, length: next.branches[r.Branch-1].length}, true
 	}
 	b := &next.branches[r.Branch-1]
 	switch {
 	case r.At > b.length || r.At < b.length && !r.Fork:
-		return s, told{}, false
+		return s, outcome{}, false
 	case r.At < b.length:
 		next.branches = append(next.branches, branch{length: r.At})
 		r.Branch = len(next.branches)
 		b = &next.branches[r.Branch-1]
 	}
-	b.length += eventsOfAct
-	return next, told{branch: r.Branch, length: b.length}, true
+	b.length += eventsPerAction
+	return next, outcome{branch: r.Branch, length: b.length}, true
 }
 
-// model says which histories one order explains.
-var model = (&porcupine.NondeterministicModel{
-	Init: func() []any { return []any{sessionRecord{branches: []branch{{length: 3, name: "main"}}}} },
+// sessionModel is the sequential specification of a session. It is nondeterministic because a
+// request without a response may or may not have taken effect.
+var sessionModel = (&porcupine.NondeterministicModel{
+	Init: func() []any { return []any{sessionState{branches: []branch{{length: 3, name: "main"}}}} },
 	Step: func(state, input, output any) []any {
-		s, answer := state.(sessionRecord), output.(told)
-		next, want, possible := s.after(input.(request))
+		s, got := state.(sessionState), output.(outcome)
+		next, want, valid := s.apply(input.(request))
 		switch {
-		case answer.refused:
+		case got.refused:
 			return []any{s}
-		case answer.stale && !possible:
+		case got.stale && !valid:
 			return []any{s}
-		case answer.stale:
+		case got.stale:
 			return nil
-		case answer.lost && possible:
+		case got.lost && valid:
 			return []any{s, next}
-		case answer.lost:
+		case got.lost:
 			return []any{s}
-		case possible && answer.gone == want.gone && answer.branch == want.branch && answer.length == want.length && sameBranches(answer.branches, want.branches):
+		case valid && got.gone == want.gone && got.branch == want.branch && got.length == want.length && sameBranches(got.branches, want.branches):
 			return []any{next}
 		}
 		return nil
 	},
 	Equal: func(a, b any) bool {
-		return a.(sessionRecord).gone == b.(sessionRecord).gone && slices.Equal(a.(sessionRecord).branches, b.(sessionRecord).branches)
+		return a.(sessionState).gone == b.(sessionState).gone && slices.Equal(a.(sessionState).branches, b.(sessionState).branches)
 	},
 }).ToModel()
 
-// sameBranches compares branches. Names that the server gives are not known here.
+// sameBranches reports whether the observed branches a match the model's branches b. An empty name
+// in b matches any name, because the model does not know the server's default names.
 func sameBranches(a, b []branch) bool {
 	return slices.EqualFunc(a, b, func(a, b branch) bool { return a.length == b.length && (a.name == b.name || b.name == "") })
 }

@@ -18,39 +18,39 @@ import (
 	"raftplay/server/api"
 )
 
-// page is somebody's page: it shows a session as it is told of it, connects again whenever a
-// connection is lost, and asks for one thing at a time.
+// page simulates a browser page that shows a session. It reconnects whenever it loses its
+// connection, and it sends one request at a time.
 type page struct {
-	who     int
+	index   int
 	session string
 	key     string
 	proxy   *proxy
 	http    *http.Client
 	history *history
-	fault   func(format string, args ...any)
+	errorf  func(format string, args ...any)
 
-	waits atomic.Bool // for an answer
+	pending atomic.Bool // True while a request is waiting for its response.
 
-	writing  sync.Mutex
-	mu       sync.Mutex
-	news     sync.Cond // when it is told something
-	conn     *websocket.Conn
-	stopped  bool
-	gone     bool // the session has ended for good
-	branches map[int]*shown
-	answers  chan frame // to the one request, closed when the connection is lost
-	asked    int64
+	writeMu       sync.Mutex
+	mu            sync.Mutex
+	changed       sync.Cond // Signaled when a frame arrives or the connection closes.
+	conn          *websocket.Conn
+	stopped       bool
+	deleted       bool // True once the session has been deleted.
+	branches      map[int]*pageBranch
+	responses     chan frame // Receives the response to the pending request. It is closed if the connection is lost.
+	lastRequestID int64
 }
 
-// shown is a branch as a page has it.
-type shown struct {
-	parent, from int      // shares its first events with its parent
-	own          []string // events
+// pageBranch is a page's copy of a branch.
+type pageBranch struct {
+	parent, from int      // The branch shares its first `from` events with its parent.
+	events       []string // The events after the shared prefix.
 }
 
-func (b *shown) length() int { return b.from + len(b.own) }
+func (b *pageBranch) length() int { return b.from + len(b.events) }
 
-// frame is what a page is told.
+// frame holds the fields that a page reads from a server frame.
 type frame struct {
 	Is       string
 	ID       int64
@@ -62,28 +62,30 @@ type frame struct {
 	Length   int
 }
 
-// newPage returns the page of somebody who has a key.
-func (w *world) newPage(who int, session, key string) *page {
-	p := &page{who: who, session: session, key: key, proxy: w.proxy, http: w.client, history: w.history, fault: w.Errorf, branches: map[int]*shown{}}
-	p.news.L = &p.mu
+// newPage returns a page that accesses the session with the given key.
+func (w *simulation) newPage(index int, session, key string) *page {
+	p := &page{index: index, session: session, key: key, proxy: w.proxy, http: w.client, history: w.history, errorf: w.Errorf, branches: map[int]*pageBranch{}}
+	p.changed.L = &p.mu
 	return p
 }
 
-// run shows the session until the page is closed.
+// run keeps the page connected, with exponential backoff, until the page is closed or the session
+// is deleted.
 func (p *page) run() {
 	for wait := 10 * time.Millisecond; ; wait = min(2*wait, 30*time.Second) {
-		if p.show() {
+		if p.connectAndRead() {
 			wait = 10 * time.Millisecond
 		}
-		if p.ended() || p.isClosed() {
+		if p.isSessionDeleted() || p.isClosed() {
 			return
 		}
 		time.Sleep(wait)
 	}
 }
 
-// show connects, and reads until the connection is lost. It reports whether it was welcome.
-func (p *page) show() (welcome bool) {
+// connectAndRead connects and processes frames until the connection is lost. It reports whether a
+// welcome frame arrived.
+func (p *page) connectAndRead() (welcome bool) {
 	dialer := websocket.Dialer{NetDialContext: p.proxy.dial, HandshakeTimeout: 10 * time.Second}
 	conn, _, err := dialer.Dial("ws://"+host+"/api/sessions/"+p.session+"/live", p.header())
 	if err != nil {
@@ -96,97 +98,98 @@ func (p *page) show() (welcome bool) {
 	}
 	p.mu.Unlock()
 	var hello sync.WaitGroup
-	hello.Go(func() { // beside reading: the server may speak first, and this network holds nothing back
-		p.writing.Lock()
-		defer p.writing.Unlock()
-		_ = conn.WriteJSON(map[string]any{"do": "hello", "v": api.Version, "key": p.key, "have": have}) // a lost connection is noticed where it is read
+	hello.Go(func() { // Write concurrently, because the server may write first and the simulated network has no buffers.
+		p.writeMu.Lock()
+		defer p.writeMu.Unlock()
+		_ = conn.WriteJSON(map[string]any{"do": "hello", "v": api.Version, "key": p.key, "have": have}) // The read loop detects a lost connection.
 	})
 	defer func() {
 		conn.Close()
 		hello.Wait()
-		p.lose()
+		p.handleDisconnect()
 	}()
 	for {
 		_, text, err := conn.ReadMessage()
 		if err != nil {
 			p.mu.Lock()
 			defer p.mu.Unlock()
-			p.gone = p.gone || websocket.IsCloseError(err, api.CloseEnded, api.CloseNotFound)
-			p.news.Broadcast()
+			p.deleted = p.deleted || websocket.IsCloseError(err, api.CloseEnded, api.CloseNotFound)
+			p.changed.Broadcast()
 			return welcome
 		}
 		var f frame
 		if err := json.Unmarshal(text, &f); err != nil {
-			p.fault("page %d cannot read %s: %v", p.who, text, err)
+			p.errorf("page %d cannot decode %s: %v", p.index, text, err)
 			return welcome
 		}
-		p.take(f, conn)
+		p.handleFrame(f, conn)
 		welcome = welcome || f.Is == "welcome"
 	}
 }
 
 func (p *page) header() http.Header {
-	return http.Header{"X-Forwarded-For": {fmt.Sprint("192.0.2.", p.who+1)}, "Authorization": {"Bearer " + p.key}}
+	return http.Header{"X-Forwarded-For": {fmt.Sprint("192.0.2.", p.index+1)}, "Authorization": {"Bearer " + p.key}}
 }
 
-// take takes up a frame. Events must go on where the page is: none is missing, and none comes twice.
-func (p *page) take(f frame, conn *websocket.Conn) {
+// handleFrame applies a frame to the page. It fails the test if events are missing or duplicated.
+func (p *page) handleFrame(f frame, conn *websocket.Conn) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	defer p.news.Broadcast()
+	defer p.changed.Broadcast()
 	switch f.Is {
 	case "welcome":
 		for _, b := range f.Branches {
-			p.meet(b)
+			p.addBranch(b)
 		}
 		p.conn = conn
 	case "branch":
 		var b api.BranchInfo
 		if err := json.Unmarshal(f.Branch, &b); err != nil {
-			p.fault("page %d: %v", p.who, err)
+			p.errorf("page %d: %v", p.index, err)
 			return
 		}
-		p.meet(b)
+		p.addBranch(b)
 	case "events":
 		var id int
-		_ = json.Unmarshal(f.Branch, &id) // 0 is none that is known
+		_ = json.Unmarshal(f.Branch, &id) // On error, id stays 0 and the check below fails.
 		b := p.branches[id]
 		if b == nil || f.From != b.length() {
-			p.fault("page %d has %+v of branch %d, and gets the events after %d", p.who, b, id, f.From)
+			p.errorf("page %d has %+v for branch %d, but received events starting at %d", p.index, b, id, f.From)
 			return
 		}
 		for _, e := range f.Events {
-			b.own = append(b.own, string(e))
+			b.events = append(b.events, string(e))
 		}
 	case "done", "rejected":
-		if p.answers != nil && f.ID == p.asked {
-			p.answers <- f
+		if p.responses != nil && f.ID == p.lastRequestID {
+			p.responses <- f
 		}
 	}
 }
 
-// meet takes up a branch that the page does not know.
-func (p *page) meet(b api.BranchInfo) {
+// addBranch adds b to the page unless the page already has it.
+func (p *page) addBranch(b api.BranchInfo) {
 	if p.branches[b.ID] == nil {
-		p.branches[b.ID] = &shown{parent: b.Parent, from: b.At}
+		p.branches[b.ID] = &pageBranch{parent: b.Parent, from: b.ForkPoint}
 	}
 }
 
-// lose forgets a connection: no answer comes any more.
-func (p *page) lose() {
+// handleDisconnect clears the connection and ends the pending request without a response.
+func (p *page) handleDisconnect() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.conn = nil
-	if p.answers != nil {
-		close(p.answers)
-		p.answers = nil
+	if p.responses != nil {
+		close(p.responses)
+		p.responses = nil
 	}
 }
 
-// ask asks for one thing, and notes what came of it. It reports false if the page is not connected.
-func (p *page) ask(r request) bool {
+// send sends a request, waits for its outcome and records both in the history. It returns false if
+// the request needs a WebSocket connection and the page has none.
+func (p *page) send(r request) bool {
 	if r.Do == "look" || r.Do == "delete" {
-		p.request(r)
+		p.sendHTTP(r)
 		return true
 	}
 	p.mu.Lock()
@@ -195,88 +198,89 @@ func (p *page) ask(r request) bool {
 		p.mu.Unlock()
 		return false
 	}
-	p.asked++
-	answers := make(chan frame, 1)
-	p.answers = answers
-	text := map[string]any{"do": r.Do, "id": p.asked, "branch": r.Branch}
+	p.lastRequestID++
+	responses := make(chan frame, 1)
+	p.responses = responses
+	text := map[string]any{"do": r.Do, "id": p.lastRequestID, "branch": r.Branch}
 	if r.Do == "act" {
 		text["at"], text["fork"], text["action"] = r.At, r.Fork, sim.Action{Do: sim.Campaign, Node: 1}
 	} else {
 		text["name"] = r.Name
 	}
 	p.mu.Unlock()
-	began := p.history.now()
-	p.writing.Lock()
-	_ = conn.WriteJSON(text) // a lost connection is noticed where it is read
-	p.writing.Unlock()
-	f, answered := <-answers
-	answer := told{lost: !answered}
+	start := p.history.tick()
+	p.writeMu.Lock()
+	_ = conn.WriteJSON(text) // The read loop detects a lost connection.
+	p.writeMu.Unlock()
+	f, answered := <-responses
+	result := outcome{lost: !answered}
 	switch {
 	case !answered:
 	case f.Is == "done":
-		answer.length = f.Length
-		_ = json.Unmarshal(f.Branch, &answer.branch) // 0 is none that is expected
+		result.length = f.Length
+		_ = json.Unmarshal(f.Branch, &result.branch) // On error, the branch stays 0, which the model rejects.
 	case f.Code == api.Stale:
-		answer.stale = true
+		result.stale = true
 	default:
-		answer.refused = true
+		result.refused = true
 	}
-	p.history.note(p.who, r, began, answer)
+	p.history.record(p.index, r, start, result)
 	return true
 }
 
-// request looks at the session, or ends it, as a program does.
-func (p *page) request(r request) {
+// sendHTTP reads or deletes the session through the HTTP API and records the outcome in the
+// history.
+func (p *page) sendHTTP(r request) {
 	method := map[string]string{"look": http.MethodGet, "delete": http.MethodDelete}[r.Do]
-	ask, err := http.NewRequestWithContext(context.Background(), method, "http://"+host+"/api/sessions/"+p.session, nil)
+	req, err := http.NewRequestWithContext(context.Background(), method, "http://"+host+"/api/sessions/"+p.session, nil)
 	if err != nil {
-		p.fault("%v", err)
+		p.errorf("%v", err)
 		return
 	}
-	ask.Header = p.header()
-	began := p.history.now()
-	answer := told{lost: true}
-	if got, err := p.http.Do(ask); err == nil {
+	req.Header = p.header()
+	start := p.history.tick()
+	result := outcome{lost: true}
+	if resp, err := p.http.Do(req); err == nil {
 		var text bytes.Buffer
-		_, err = text.ReadFrom(got.Body)
-		got.Body.Close()
-		var info api.Session
+		_, err = text.ReadFrom(resp.Body)
+		resp.Body.Close()
+		var info api.SessionInfo
 		switch {
 		case err != nil:
-		case got.StatusCode == http.StatusNotFound:
-			answer = told{gone: true}
-		case got.StatusCode >= 300:
-			answer = told{refused: true}
+		case resp.StatusCode == http.StatusNotFound:
+			result = outcome{gone: true}
+		case resp.StatusCode >= 300:
+			result = outcome{refused: true}
 		default:
-			answer = told{}
+			result = outcome{}
 			if r.Do == "look" {
 				err = json.Unmarshal(text.Bytes(), &info)
 				for _, b := range info.Branches {
-					answer.branches = append(answer.branches, branch{b.Length, b.Name})
+					result.branches = append(result.branches, branch{b.Length, b.Name})
 				}
 			}
 		}
 		if err != nil {
-			answer = told{lost: true}
+			result = outcome{lost: true}
 		}
 	}
-	p.history.note(p.who, r, began, answer)
+	p.history.record(p.index, r, start, result)
 }
 
-// sees returns what the page shows: all events of each branch.
-func (p *page) sees() map[int][]string {
+// eventsByBranch returns all events of each branch that the page has, keyed by branch ID.
+func (p *page) eventsByBranch() map[int][]string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	all := map[int][]string{}
-	for id := 1; id <= len(p.branches); id++ { // a parent comes before its branches
+	for id := 1; id <= len(p.branches); id++ { // A parent has a lower ID than its children.
 		b := p.branches[id]
-		all[id] = append(slices.Clone(all[b.parent][:b.from]), b.own...)
+		all[id] = append(slices.Clone(all[b.parent][:b.from]), b.events...)
 	}
 	return all
 }
 
-// lengths returns how long the branches are, as the page knows it.
-func (p *page) lengths() (lengths []int) {
+// branchLengths returns the number of events that the page has for each branch, in ID order.
+func (p *page) branchLengths() (lengths []int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for id := 1; id <= len(p.branches); id++ {
@@ -285,31 +289,32 @@ func (p *page) lengths() (lengths []int) {
 	return lengths
 }
 
-// await waits until the page shows as many events of each branch as there are.
-func (p *page) await(branches []branch) {
+// waitForEvents blocks until the page has all events of the given branches or the session is
+// deleted.
+func (p *page) waitForEvents(branches []branch) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for id, b := range branches {
-		for !p.gone && (p.branches[id+1] == nil || p.branches[id+1].length() < b.length) {
-			p.news.Wait()
+		for !p.deleted && (p.branches[id+1] == nil || p.branches[id+1].length() < b.length) {
+			p.changed.Wait()
 		}
 	}
 }
 
-// connected waits until the page can ask for something.
-func (p *page) connected() {
+// waitUntilConnected blocks until the page has a connection or the session is deleted.
+func (p *page) waitUntilConnected() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for !p.gone && p.conn == nil {
-		p.news.Wait()
+	for !p.deleted && p.conn == nil {
+		p.changed.Wait()
 	}
 }
 
-// ended reports whether the session has ended for good.
-func (p *page) ended() bool {
+// isSessionDeleted reports whether the server has reported that the session no longer exists.
+func (p *page) isSessionDeleted() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.gone
+	return p.deleted
 }
 
 func (p *page) isClosed() bool {

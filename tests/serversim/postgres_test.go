@@ -11,36 +11,37 @@ import (
 	"raftplay/server/storage/postgres/postgrestest"
 )
 
-var faults = flag.Int("faults", 8, "how often a server is killed, or PostgreSQL restarts, in turn")
+var faultCount = flag.Int("faults", 8, "number of faults to inject, alternating between replica kills and PostgreSQL restarts")
 
-// Three servers share a PostgreSQL.
+// These tests run three replicas that share a real PostgreSQL database.
 func TestOnPostgreSQL(t *testing.T) {
 	database := postgrestest.Start(t)
-	t.Run("the desk sees people at other servers", func(t *testing.T) { theDesk(t, database.Database(t)) })
-	t.Run("nobody notices more than a pause", func(t *testing.T) { nobodyNotices(t, database) })
+	t.Run("dashboard shows students on other replicas", func(t *testing.T) { testDashboardAcrossReplicas(t, database.CreateDatabase(t)) })
+	t.Run("history is linearizable under faults", func(t *testing.T) { testFaultsWithPostgreSQL(t, database) })
 }
 
-// Servers are killed and PostgreSQL restarts while people act on all of them: one order of all
-// requests explains every answer, and every page shows the same events, none twice and none missing.
-func nobodyNotices(t *testing.T, database *postgrestest.Server) {
-	address := database.Database(t)
-	w := &world{T: t, chance: rand.New(rand.NewPCG(*first, 2)), proxy: &proxy{}, history: &history{}, stays: true}
-	w.join = func() storage.Store {
+// testFaultsWithPostgreSQL kills replicas and restarts PostgreSQL while pages send requests to all
+// replicas. The history must be linearizable, and every page must show the same events without gaps
+// or duplicates.
+func testFaultsWithPostgreSQL(t *testing.T, database *postgrestest.Server) {
+	address := database.CreateDatabase(t)
+	w := &simulation{T: t, rng: rand.New(rand.NewPCG(*firstSeed, 2)), proxy: &proxy{}, history: &history{}, keepSession: true}
+	w.openStore = func() storage.Store {
 		s, err := postgres.Open(address, postgrestest.Password, 64<<20)
 		if err != nil {
 			t.Error(err)
 		}
 		return s
 	}
-	defer w.begin(3)()
-	for round := range *faults {
-		at := w.chance.IntN(len(w.sites))
+	defer w.start(3)()
+	for round := range *faultCount {
+		i := w.rng.IntN(len(w.replicas))
 		var fault sync.WaitGroup
 		fault.Go(func() {
 			if round%2 == 0 {
-				w.sites[at].kill()
-				if s, err := begin(w.join(), w.sites[at].network); err == nil {
-					w.sites[at] = s
+				w.replicas[i].kill()
+				if s, err := startReplica(w.openStore(), w.replicas[i].network); err == nil {
+					w.replicas[i] = s
 				}
 				return
 			}
@@ -51,25 +52,25 @@ func nobodyNotices(t *testing.T, database *postgrestest.Server) {
 		})
 		for range 12 {
 			for _, p := range w.pages[:owners] {
-				p.connected()
+				p.waitUntilConnected()
 			}
 			for range owners {
-				w.somebodyAsks()
+				w.sendRandomRequest()
 			}
-			w.asking.Wait()
+			w.requestGroup.Wait()
 		}
 		fault.Wait()
 	}
-	var there []branch
-	for there == nil { // as soon as somebody can tell
-		w.pages[0].ask(request{Do: "look"})
-		there = w.history.ops[len(w.history.ops)-1].Output.(told).branches
+	var finalBranches []branch
+	for finalBranches == nil { // Retry until a replica can read the session.
+		w.pages[0].send(request{Do: "look"})
+		finalBranches = w.history.ops[len(w.history.ops)-1].Output.(outcome).branches
 	}
 	for _, p := range w.pages {
-		p.await(there)
+		p.waitForEvents(finalBranches)
 	}
-	w.compare(func(p *page) { p.await(there) })
+	w.verify(func(p *page) { p.waitForEvents(finalBranches) })
 	if n := len(w.history.ops); n < 100 {
-		t.Errorf("only %d things were asked for: the test says little", n)
+		t.Errorf("the history has only %d requests, want at least 100 for a meaningful test", n)
 	}
 }

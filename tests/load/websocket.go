@@ -1,0 +1,174 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/gorilla/websocket"
+
+	"raftplay/server/api"
+)
+
+// liveConn is a WebSocket connection that speaks the protocol in web/PROTOCOL.md. It is not safe
+// for concurrent use.
+type liveConn struct {
+	*websocket.Conn
+	branch     int // The branch of the most recent action.
+	length     int // The number of events in that branch.
+	buf        bytes.Buffer
+	lastID     int
+	stopCancel func() bool
+}
+
+// frame holds the fields that this program reads from any server frame.
+type frame struct {
+	Is string `json:"is"`
+	rejection
+	Length int               `json:"length"`
+	From   int               `json:"from"`
+	Events []json.RawMessage `json:"events"`
+}
+
+// response is a welcome frame or the response to a request. It is separate from frame because
+// "branch" is an object, not a number, in other frames.
+type response struct {
+	frame
+	Branch   int `json:"branch"`
+	Branches []struct {
+		Length int `json:"length"`
+	} `json:"branches"`
+}
+
+// rejection is the error in a "rejected" or "goodbye" frame.
+type rejection struct {
+	Code string `json:"code"`
+	Why  string `json:"why"`
+}
+
+func (r rejection) Error() string { return r.Why }
+
+// isConnLost reports whether err means that the connection is unusable. A rejected request leaves
+// the connection usable. A goodbye frame, which has no error code, does not.
+func isConnLost(err error) bool {
+	var rejected rejection
+	return err != nil && (!errors.As(err, &rejected) || rejected.Code == "")
+}
+
+// connect opens a connection to session s and completes the handshake, claiming to have the first
+// `have` events of branch 1. The connection closes when ctx is done.
+func (v *apiClient) connect(ctx context.Context, s *liveSession, key string, have int) (*liveConn, error) {
+	for {
+		l, err := v.dial(ctx, s.path("/live"))
+		if err != nil {
+			return nil, err
+		}
+		if err = l.hello(key, have); err == nil {
+			return l, nil
+		}
+		_, _, closeErr := l.NextReader()
+		l.disconnect()
+		if !websocket.IsCloseError(closeErr, api.CloseRestart) { // After CloseRestart, the session is available again immediately.
+			return nil, err
+		}
+	}
+}
+
+// dial opens a WebSocket connection to path without sending a hello frame.
+func (v *apiClient) dial(ctx context.Context, path string) (*liveConn, error) {
+	dialer := websocket.Dialer{NetDialContext: v.dialer, ReadBufferSize: 1024, WriteBufferSize: 512, HandshakeTimeout: requestTimeout}
+	conn, resp, err := dialer.DialContext(ctx, "ws://"+v.base.Host+path, v.headers(""))
+	if err != nil {
+		if resp != nil && resp.StatusCode != http.StatusSwitchingProtocols {
+			err = fmt.Errorf("%s: %w", resp.Status, err)
+		}
+		return nil, err
+	}
+	return &liveConn{Conn: conn, stopCancel: context.AfterFunc(ctx, func() { conn.Close() })}, nil
+}
+
+// hello sends the hello frame and waits for the welcome frame.
+func (l *liveConn) hello(key string, have int) error {
+	if err := l.WriteJSON(map[string]any{"do": "hello", "v": 1, "key": key, "have": map[string]int{"1": have}}); err != nil {
+		return err
+	}
+	welcome, err := l.readUntil("welcome")
+	if err == nil && len(welcome.Branches) > 0 {
+		l.branch, l.length = 1, welcome.Branches[0].Length
+	}
+	return err
+}
+
+// disconnect closes the connection and stops watching its context.
+func (l *liveConn) disconnect() {
+	l.stopCancel()
+	l.Close()
+}
+
+// readMessage returns the next message. The bytes are valid until the next call.
+func (l *liveConn) readMessage() ([]byte, error) {
+	_, message, err := l.NextReader()
+	if err != nil {
+		return nil, err
+	}
+	l.buf.Reset()
+	_, err = l.buf.ReadFrom(message)
+	return l.buf.Bytes(), err
+}
+
+// broadcastPrefixes identify the frames that readUntil skips without decoding them.
+var broadcastPrefixes = [][]byte{[]byte(`{"is":"events"`), []byte(`{"is":"branch"`), []byte(`{"is":"viewers"`)}
+
+// readUntil reads frames until it finds one of the given kind. It returns an error if the server
+// rejects the request, closes the connection or times out.
+func (l *liveConn) readUntil(kind string) (a response, err error) {
+	_ = l.SetReadDeadline(time.Now().Add(requestTimeout)) // A broken connection also fails the next read.
+	for {
+		text, err := l.readMessage()
+		if err != nil {
+			return a, err
+		}
+		if slices.ContainsFunc(broadcastPrefixes, func(kind []byte) bool { return bytes.HasPrefix(text, kind) }) {
+			continue
+		}
+		a = response{}
+		if err := json.Unmarshal(text, &a); err != nil {
+			return a, err
+		}
+		switch a.Is {
+		case kind:
+			return a, nil
+		case "rejected", "goodbye":
+			return a, a.rejection
+		}
+	}
+}
+
+// call sends a request and waits until the server has completed it.
+func (l *liveConn) call(request map[string]any) error {
+	l.lastID++
+	request["id"] = l.lastID
+	if err := l.WriteJSON(request); err != nil {
+		return err
+	}
+	done, err := l.readUntil("done")
+	if err == nil {
+		l.branch, l.length = done.Branch, done.Length
+	}
+	return err
+}
+
+// act applies an action at the end of the most recently used branch.
+func (l *liveConn) act(action map[string]any) error {
+	return l.call(map[string]any{"do": "act", "branch": l.branch, "at": l.length, "action": action})
+}
+
+// timedAction returns an action that runs the timed policy for count steps.
+func timedAction(count int) map[string]any {
+	return map[string]any{"do": "run", "policy": "timed", "count": count}
+}
