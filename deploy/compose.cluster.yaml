@@ -1,23 +1,30 @@
-# Three servers that share what they keep, for more people than one machine's memory holds, and for upgrades that nobody notices:
+# Runs three Raftplay replicas that share a PostgreSQL database, behind Caddy.
 #   RAFTPLAY_HOST=raft.example.org RAFTPLAY_PASSWORD=… docker compose -f deploy/compose.cluster.yaml up -d --build
-# docs/operating.md tells when one server is enough, which it mostly is, and the rest. Needs Docker Compose 2.23.1 or later.
+# You can also set the variables in deploy/.env. Requires Docker Compose 2.23.1 or later.
+# Most sites need only the single server in compose.yaml. See docs/self-hosting.md.
+
+# Volume names start with the project name, so changing it detaches the existing data.
 name: raftplay-cluster
 
-x-server: &server
+x-replica: &replica
   build: ..
   image: raftplay
   command:
     - serve
     - --addr=:8080
-    - --host=${RAFTPLAY_HOST:?the name that browsers call, as raft.example.org}
+    - --host=${RAFTPLAY_HOST:?set it to the public host name, such as raft.example.org}
+    # These names allow scraping /metrics from the Compose network.
+    - --host=raftplay-1:8080
+    - --host=raftplay-2:8080
+    - --host=raftplay-3:8080
     - --store=postgres://raftplay@postgres/raftplay
     - --behind-proxy
-    - --max-total-events=1500000 # what fits into mem_limit
+    - --max-total-events=1500000 # This many events fit within mem_limit.
   environment:
-    GOMEMLIMIT: 1700MiB
-    PGPASSWORD: ${RAFTPLAY_PASSWORD:?a password for the database, which nobody but the servers needs}
+    GOMEMLIMIT: 1700MiB # Keep this slightly below mem_limit.
+    PGPASSWORD: ${RAFTPLAY_PASSWORD:?set it to the password that the replicas use for PostgreSQL}
   healthcheck:
-    interval: 5s # an upgrade goes on as soon as a server is well
+    interval: 5s # A rolling upgrade waits for this check after each replica.
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
@@ -30,9 +37,9 @@ x-server: &server
       condition: service_healthy
 
 services:
-  raftplay-1: *server
-  raftplay-2: *server
-  raftplay-3: *server
+  raftplay-1: *replica
+  raftplay-2: *replica
+  raftplay-3: *replica
 
   postgres:
     image: postgres:17
@@ -69,7 +76,7 @@ services:
 configs:
   caddyfile:
     content: |
-      # Any server serves any session. One that does not answer is left out for a while, and its visitors wait for another.
+      # Any replica can serve any session. Caddy skips a failed replica for two seconds and retries the request on another.
       (any) {
         to raftplay-1:8080 raftplay-2:8080 raftplay-3:8080
         lb_try_duration 10s
@@ -77,13 +84,13 @@ configs:
       }
 
       ${RAFTPLAY_HOST} {
-        # What the servers count is not for everyone: scrape it from inside, at raftplay-1:8080 and so on.
+        # Hide the metrics from the public. Scrape each replica from the Compose network instead.
         handle /metrics {
           respond 404
         }
 
-        # While servers are upgraded one after the other, each has the page's files of its own build only. The first
-        # has the new ones then, and the last the old ones.
+        # A replica serves only the static files of its own build. During a rolling upgrade, raftplay-1 has the new
+        # files and raftplay-3 has the old ones, so try both after a 404.
         handle /v/* {
           reverse_proxy {
             import any

@@ -1,6 +1,9 @@
-# A hosted playground behind a proxy that speaks TLS and gets its own certificate:
+# Runs one Raftplay server behind Caddy, which obtains a TLS certificate automatically.
 #   RAFTPLAY_HOST=raft.example.org docker compose -f deploy/compose.yaml up -d --build
-# docs/operating.md tells the rest. Needs Docker Compose 2.23.1 or later.
+# You can also set the variable in deploy/.env. Requires Docker Compose 2.23.1 or later.
+# See docs/self-hosting.md.
+
+# Volume names start with the project name, so changing it detaches the existing data.
 name: raftplay
 
 services:
@@ -10,12 +13,13 @@ services:
     command:
       - serve
       - --addr=:8080
-      - --host=${RAFTPLAY_HOST:?the name that browsers call, as raft.example.org}
+      - --host=${RAFTPLAY_HOST:?set it to the public host name, such as raft.example.org}
+      - --host=raftplay:8080 # Allows scraping /metrics from the Compose network.
       - --data=/data
       - --behind-proxy
-      - --max-total-events=1500000 # what fits into mem_limit
+      - --max-total-events=1500000 # This many events fit within mem_limit.
     environment:
-      GOMEMLIMIT: 1700MiB
+      GOMEMLIMIT: 1700MiB # Keep this slightly below mem_limit.
     volumes:
       - data:/data
     read_only: true
@@ -49,11 +53,11 @@ configs:
     content: |
       ${RAFTPLAY_HOST}
 
-      # What the server counts is not for everyone: scrape it from inside, at raftplay:8080.
-      @inside path /metrics
-      respond @inside 404
+      # Hide the metrics from the public. Scrape raftplay:8080 from the Compose network instead.
+      @metrics path /metrics
+      respond @metrics 404
 
-      # The page's files come packed already.
+      # No encode directive is needed, because Raftplay compresses its own responses.
       reverse_proxy raftplay:8080
 
 volumes:
