@@ -8,6 +8,7 @@ import (
 	"maps"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"reflect"
 	"slices"
 	"strings"
@@ -59,6 +60,26 @@ func TestOpenAPIHasEveryRoute(t *testing.T) {
 	slices.Sort(served)
 	if !slices.Equal(documented, served) {
 		t.Errorf("documented:\n%s\nserved:\n%s", strings.Join(documented, "\n"), strings.Join(served, "\n"))
+	}
+}
+
+// The API reference must show every class request and list every error code.
+func TestAPIReferenceListsClassRequestsAndErrorCodes(t *testing.T) {
+	doc, err := os.ReadFile("../docs/api.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := []string{`{"do":"hand-in"`}
+	for do := range classRequestDecoders {
+		want = append(want, `{"do":"`+do+`"`)
+	}
+	for code, status := range statusByCode {
+		want = append(want, "| `"+string(code)+"` | "+itoa(status)+" |")
+	}
+	for _, text := range want {
+		if !strings.Contains(string(doc), text) {
+			t.Errorf("docs/api.md does not contain %s", text)
+		}
 	}
 }
 
@@ -208,7 +229,7 @@ func TestSolutionLinkSolvesChallenge(t *testing.T) {
 	var solution linkResponse
 	s.requestJSON(http.StatusOK, http.MethodGet, "/api/scenarios/two-leaders/solution", "", nil, &solution)
 	played := s.play(map[string]string{"link": solution.Link})
-	if a := played.Attempt; a == nil || a.Stars != 3 || played.Cursor != a.Start || played.Scenario.Challenge.Grade != 2 {
+	if a := played.Attempt; a == nil || a.Stars != 3 || played.Cursor != a.Start || played.Scenario.Challenge.Difficulty != 2 {
 		t.Errorf("cursor %d, attempt %+v", played.Cursor, a)
 	}
 	for _, name := range []string{"first-election", "nothing"} {
@@ -224,7 +245,7 @@ func TestSessionReportsCompleteConfig(t *testing.T) {
 	keys := s.start(`{"config":{"nodes":5,"profile":"production","rules":{"preVote":false},"maxEntries":3,"timers":{"running":true,"election":[100,200],"heartbeat":20},
 		"links":{"latency":[1,2],"loss":10,"duplicate":20,"reorder":true},"clients":{"count":2,"patience":90},
 		"each":{"N-3":{"rules":{"preVote":true},"clock":500}},"sending":"held","seed":7}}`)
-	var info api.Session
+	var info api.SessionInfo
 	s.requestJSON(http.StatusOK, http.MethodGet, "/api/sessions/"+keys.Session, keys.ViewKey, nil, &info)
 	rules, _ := raft.ProfileByName("production")
 	rules.Rules.PreVote, rules.Rules.MaxEntries = false, 3
@@ -235,7 +256,7 @@ func TestSessionReportsCompleteConfig(t *testing.T) {
 	if got, err := info.Config.Config(); err != nil || got != want {
 		t.Errorf("%v\n got %+v\nwant %+v", err, got, want)
 	}
-	if info.May != api.MayWatch || len(info.Branches) != 1 || len(info.Config.Rules) != len(raft.RuleList) {
+	if info.Permission != api.MayWatch || len(info.Branches) != 1 || len(info.Config.Rules) != len(raft.RuleList) {
 		t.Errorf("%+v", info)
 	}
 }

@@ -57,7 +57,7 @@ func (s *Server) limitBandwidth(next http.Handler) http.Handler {
 		client, cost := clientKey(r.Context()), requestCostBytes
 		if s.requestQuota.Acquire(client, 1) != nil {
 			closeAfterResponse(w)
-			writeError(w, api.Errorf(api.Limit, "too many concurrent requests from your IP address: wait for some to finish"))
+			writeError(w, api.Errorf(api.LimitReached, "too many concurrent requests from your IP address: wait for some to finish"))
 			return
 		}
 		defer s.requestQuota.Add(client, -1)
@@ -66,7 +66,7 @@ func (s *Server) limitBandwidth(next http.Handler) http.Handler {
 		}
 		if s.httpBandwidth.Wait(r.Context(), client, cost) == fairshare.ErrRateLimited {
 			w.Header().Set("Retry-After", "10")
-			writeError(w, api.Errorf(api.Rate, "too many requests from your IP address: try again in a moment"))
+			writeError(w, api.Errorf(api.RateLimited, "too many requests from your IP address: try again in a moment"))
 			return
 		}
 		wait := func(bytes int) { _ = s.httpBandwidth.Wait(r.Context(), client, bytes) } // finish a started transfer even if the wait times out

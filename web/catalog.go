@@ -65,11 +65,11 @@ var builtinCatalog = sync.OnceValue(func() []catalogEntry {
 // newCatalogEntry summarizes a scenario. It plays at most maxEvents events to collect the event
 // names.
 func newCatalogEntry(loaded *scenarios.Scenario, maxEvents int) catalogEntry {
-	scenario := api.ScenarioOf(loaded)
-	entry := catalogEntry{Name: scenario.Name, Title: scenario.Title, Description: scenario.About, Tags: scenario.Tags, Nodes: scenario.Nodes,
-		Profile: scenario.Profile, Sections: []string{}, EventNames: collectEventNames(loaded, maxEvents), LessonNumber: scenario.Path}
-	if tree, found := scenario.Markdown[scenario.About]; found {
-		entry.Markdown = api.MarkdownTrees{scenario.About: tree}
+	scenario := api.NewScenario(loaded)
+	entry := catalogEntry{Name: scenario.Name, Title: scenario.Title, Description: scenario.Description, Tags: scenario.Tags, Nodes: scenario.Nodes,
+		Profile: scenario.Profile, Sections: []string{}, EventNames: collectEventNames(loaded, maxEvents), LessonNumber: scenario.LessonNumber}
+	if tree, found := scenario.Markdown[scenario.Description]; found {
+		entry.Markdown = api.MarkdownTrees{scenario.Description: tree}
 	}
 	for _, section := range scenario.Sections {
 		entry.Sections = append(entry.Sections, section.Title)
@@ -80,7 +80,7 @@ func newCatalogEntry(loaded *scenarios.Scenario, maxEvents int) catalogEntry {
 		}
 	}
 	if scenario.Challenge != nil {
-		entry.Difficulty = scenario.Challenge.Grade
+		entry.Difficulty = scenario.Challenge.Difficulty
 	}
 	return entry
 }

@@ -39,7 +39,7 @@ func (s *Server) createClass(w http.ResponseWriter, r *http.Request) {
 	var keys classKeys
 	err := s.readJSON(w, r, &req)
 	if err == nil && s.creationRate.Wait(r.Context(), clientKey(r.Context()), 1) != nil {
-		err = api.Errorf(api.Rate, "too many classes are being created from your IP address: try again in a moment")
+		err = api.Errorf(api.RateLimited, "too many classes are being created from your IP address: try again in a moment")
 	}
 	if err == nil && req.Scenario != "" {
 		_, err = s.loadScenario(req.Scenario)
@@ -66,7 +66,7 @@ func (s *Server) validateChallenges(names []string) error {
 			return err
 		}
 		if scenario.Challenge == nil {
-			return api.Errorf(api.Impossible, "scenario %q is not a challenge: only challenges can be assigned", name)
+			return api.Errorf(api.Refused, "scenario %q is not a challenge: only challenges can be assigned", name)
 		}
 	}
 	return nil
@@ -76,7 +76,7 @@ func (s *Server) validateChallenges(names []string) error {
 // reveal whether the class exists until it returns.
 func (s *Server) waitForClassLookup(ctx context.Context) error {
 	if s.classLookupRate.Wait(ctx, clientKey(ctx), 1) != nil {
-		return api.Errorf(api.Rate, "too many class codes have been tried from your IP address: try again in a moment")
+		return api.Errorf(api.RateLimited, "too many class codes have been tried from your IP address: try again in a moment")
 	}
 	return nil
 }
@@ -95,7 +95,7 @@ func (s *Server) withClassByCode(r *http.Request, do func(*class.Class) error) e
 // to guess codes.
 func (s *Server) withClassByKey(ctx context.Context, code string, do func(*class.Class) error) error {
 	err := s.classes.Use(clientKey(ctx), class.NormalizeCode(code), do)
-	if ok := api.CodeOf(err); err != nil && (ok == api.NotFound || ok == api.Rights) {
+	if ok := api.CodeOf(err); err != nil && (ok == api.NotFound || ok == api.Forbidden) {
 		if limitErr := s.waitForClassLookup(ctx); limitErr != nil {
 			return limitErr
 		}
@@ -174,7 +174,7 @@ func (s *Server) chargeToClass(next http.Handler) http.Handler {
 		}
 		err := s.withClassByKey(r.Context(), code, func(c *class.Class) error {
 			if !c.IsMember(key) {
-				return api.Errorf(api.Rights, "invalid class key: omit the %s header or join the class again", memberHeader)
+				return api.Errorf(api.Forbidden, "invalid class key: omit the %s header or join the class again", memberHeader)
 			}
 			next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), classKey{}, c)))
 			return nil

@@ -97,7 +97,7 @@ type decodedStudent struct {
 	Waits   bool
 	Where   string
 	Session string
-	Look    *api.Look
+	Look    *api.ClusterSummary
 	Says    string
 	Answer  *int
 	HandIns []class.Verdict

@@ -63,7 +63,7 @@ func TestClassAccessModesAreEnforced(t *testing.T) {
 		if !pending.Waiting || !kiwi.class.Me.Waits || kiwi.class.Challenges != nil {
 			t.Errorf("%+v, %+v", pending, kiwi.class)
 		}
-		if f := kiwi.call(`{"do":"hand","up":true}`); f.Code != api.Rights || !strings.Contains(f.Why, "waiting for the teacher") {
+		if f := kiwi.call(`{"do":"hand","up":true}`); f.Code != api.Forbidden || !strings.Contains(f.Why, "waiting for the teacher") {
 			t.Errorf("%+v", f)
 		}
 		if kiwi.stage.Is != "" {
@@ -82,7 +82,7 @@ func TestClassAccessModesAreEnforced(t *testing.T) {
 		if message, code := kiwi.waitClosed(); code != api.CloseNotAllowed || !strings.Contains(message, "removed") {
 			t.Errorf("%d, %s", code, message)
 		}
-		teacher.readUntil(func() bool { _, there := teacher.students[1]; return !there })
+		teacher.readUntil(func() bool { _, present := teacher.students[1]; return !present })
 	})
 }
 
@@ -250,7 +250,7 @@ func TestSlowStudentGetsLatestTeacherView(t *testing.T) {
 // Sessions created by class members count toward the class's quota, so the per-IP session limit
 // does not apply to them.
 func TestMemberSessionsAreChargedToClass(t *testing.T) {
-	s := newTestServer(t, func(l *api.Limits) { l.PerVisitor = 1 })
+	s := newTestServer(t, func(l *api.Limits) { l.SessionsPerIP = 1 })
 	var keys classKeys
 	if err := json.Unmarshal(s.requestFrom("203.0.113.7:1", "", http.MethodPost, "/api/classes", `{"title":"Week 5","door":"ask"}`).Body.Bytes(), &keys); err != nil {
 		t.Fatal(err)

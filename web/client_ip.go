@@ -122,6 +122,6 @@ func newWindowLimiter(limit int, window time.Duration, message string) *httprate
 	return httprate.NewRateLimiter(limit, window,
 		httprate.WithResponseHeaders(httprate.ResponseHeaders{RetryAfter: "Retry-After"}),
 		httprate.WithLimitHandler(func(w http.ResponseWriter, _ *http.Request) {
-			writeErrorStatus(w, http.StatusTooManyRequests, api.Rate, message)
+			writeErrorStatus(w, http.StatusTooManyRequests, api.RateLimited, message)
 		}))
 }

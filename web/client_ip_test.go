@@ -33,7 +33,7 @@ func (s *testServer) requestFrom(addr, forwarded, method, path, body string) *ht
 // Behind a proxy, a client is identified by the last X-Forwarded-For address, and earlier addresses
 // are ignored.
 func TestProxyClientsAreIdentifiedByLastAddress(t *testing.T) {
-	s := newTestServer(t, func(l *api.Limits) { l.PerVisitor = 1 })
+	s := newTestServer(t, func(l *api.Limits) { l.SessionsPerIP = 1 })
 	s.BehindProxy, s.Log = true, slog.New(slog.DiscardHandler)
 	s.router = s.routes()
 	for _, c := range []struct {
@@ -187,7 +187,7 @@ func TestLargeResponsesAreLimitedPerClient(t *testing.T) {
 
 // Every error code maps to its HTTP status.
 func TestErrorCodesMapToStatuses(t *testing.T) {
-	for code, status := range map[api.Code]int{api.Impossible: 422, api.Stale: 409, api.Rights: 403, api.Rate: 429, api.Limit: 503, api.Frame: 400, api.NotFound: 404, api.Broken: 500} {
+	for code, status := range map[api.Code]int{api.Refused: 422, api.Stale: 409, api.Forbidden: 403, api.RateLimited: 429, api.LimitReached: 503, api.Malformed: 400, api.NotFound: 404, api.Internal: 500} {
 		resp := httptest.NewRecorder()
 		writeError(resp, api.Errorf(code, "test error"))
 		if resp.Code != status || !strings.Contains(resp.Body.String(), `"message":"test error"`) {

@@ -66,7 +66,7 @@ func (s *Server) buildExport(r *http.Request, format string) (resp responseBuffe
 			source, err = session.ExportScenario(job, key, branch)
 			write = source.write
 		default:
-			write, err = documentExporter(job, session, key, branch, section, format, job.Limits().Written)
+			write, err = documentExporter(job, session, key, branch, section, format, job.Limits().ExportEvents)
 		}
 		if err == nil {
 			resp, err = bufferResponse(job, r, write)
@@ -102,7 +102,7 @@ func documentExporter(job *session.Job, session *session.Session, key string, br
 		return nil, err
 	}
 	if n := doc.Journal.Len(); n > maxEvents && format != "json" && format != "csv" {
-		return nil, api.Errorf(api.Impossible, "the run has %d events, but this server exports at most %d in this format: "+
+		return nil, api.Errorf(api.Refused, "the run has %d events, but this server exports at most %d in this format: "+
 			"export it as JSON or CSV, or pass its link to raftplay export", n, maxEvents)
 	}
 	return func(to io.Writer) error {
@@ -114,7 +114,7 @@ func documentExporter(job *session.Job, session *session.Session, key string, br
 			}
 		}
 		if err := export.Write(emit, format, doc, section); err != nil {
-			return api.Errorf(api.Impossible, "%v", err)
+			return api.Errorf(api.Refused, "%v", err)
 		}
 		return writeErr
 	}, nil

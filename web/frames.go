@@ -129,5 +129,5 @@ func decodeSessionRequest(do string, text []byte) (r session.Request, err error)
 // rejectedFrame returns the response to a failed request. The id is 0 if the request had no usable
 // ID.
 func rejectedFrame(id int64, err error) api.Rejected {
-	return api.Rejected{Is: "rejected", ID: id, Why: err.Error(), Code: api.CodeOf(err)}
+	return api.Rejected{Type: "rejected", ID: id, Message: err.Error(), Code: api.CodeOf(err)}
 }

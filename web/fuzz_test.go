@@ -51,7 +51,7 @@ func (b bystander) checkUnchanged(t *testing.T) {
 // newFuzzServer returns a server with low limits, so that no input is expensive to run.
 func newFuzzServer(f *testing.F) *testServer {
 	return newTestServer(f, func(l *api.Limits) {
-		l.Actions, l.Events, l.Moves, l.Sessions, l.Nodes = 1e6, 300, 50, 8, 5
+		l.RequestRate, l.Events, l.PolicySteps, l.Sessions, l.Nodes = 1e6, 300, 50, 8, 5
 	})
 }
 
@@ -96,7 +96,7 @@ func FuzzFrames(f *testing.F) {
 			switch resp := s.handleSessionFrame(reader, "", text).(type) {
 			case api.Done:
 			case api.Rejected:
-				if resp.Why == "" || resp.Code == "" {
+				if resp.Message == "" || resp.Code == "" {
 					t.Fatalf("%q was rejected without a reason: %+v", text, resp)
 				}
 			default:

@@ -125,20 +125,20 @@ func TestGoldenFramesForScript(t *testing.T) {
 // step reveals the answer.
 func TestGoldenFramesForQuestions(t *testing.T) {
 	s := newTestServer(t, nil)
-	keys := s.start(`{"source":` + jsonString(`title: Who answers?
+	keys := s.start(`{"source":` + jsonString(`title: Granting a vote
 steps:
   - timeout: N-1
   - question:
       prompt: Will N-2 vote for N-1?
       choices:
         - {correct: Yes, explanation: It has not voted in term 1.}
-        - {incorrect: No, explanation: Nothing keeps it from voting.}
+        - {incorrect: No, explanation: It is free to vote.}
   - handle: N-2
   - question:
       prompt: Which message makes N-1 a leader?
       message: {from: N-2}
       explanation: It is the second vote of three.
-      incorrect: {N-3: That one asks for a vote., others: No.}
+      incorrect: {N-3: That message is a vote request., others: No.}
   - drain
 `) + `}`)
 	f := goldenConn{t, s.dial(keys.Session), strings.NewReplacer(keys.Session, "SESSION", keys.ViewKey, "VIEW-KEY")}
@@ -167,7 +167,7 @@ challenge:
     - {description: N-1 leads, expect: {leaders: N-1}}
   allowed: {timeout: 1, drain: any}
   stars: [2, 3, 4]
-  hints: [Nobody leads before somebody loses patience.]
+  hints: [An election starts when a timer fires.]
   successMessage: Two of three voted for it.
   solution: [timeout: N-1, drain]
 `) + `}`)

@@ -48,7 +48,7 @@ func newTestServer(t testing.TB, limit func(*api.Limits)) *testServer {
 func newTestServerOn(t testing.TB, httpServer *httptest.Server, limit func(*api.Limits)) *testServer {
 	t.Helper()
 	limits := api.DefaultLimits()
-	limits.Actions = 10_000
+	limits.RequestRate = 10_000
 	if limit != nil {
 		limit(&limits)
 	}
@@ -132,7 +132,7 @@ func (s *testServer) start(body string) sessionKeys {
 type frame struct {
 	Is       string            `json:"is"`
 	ID       int64             `json:"id"`
-	May      api.May           `json:"may"`
+	May      api.Permission    `json:"may"`
 	Code     api.Code          `json:"code"`
 	Why      string            `json:"why"`
 	From     int               `json:"from"`
@@ -217,7 +217,7 @@ func (p *sessionClient) write(frame any) {
 func (p *sessionClient) recordBranch(b api.BranchInfo) {
 	p.branches[b.ID] = b
 	if _, known := p.journal[b.ID]; !known {
-		p.journal[b.ID] = append([]string{}, p.journal[b.Parent][:b.At]...)
+		p.journal[b.ID] = append([]string{}, p.journal[b.Parent][:b.ForkPoint]...)
 	}
 }
 

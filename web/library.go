@@ -62,7 +62,7 @@ func jsonAsset(value any, err error) (*asset, error) {
 
 // scenarioDetails returns the API form of a scenario, including its source.
 func scenarioDetails(loaded *scenarios.Scenario) (any, error) {
-	scenario := api.ScenarioOf(loaded)
+	scenario := api.NewScenario(loaded)
 	scenario.Source = stripSchemaComment(loaded.Text)
 	return scenario, nil
 }

@@ -61,7 +61,7 @@ func TestEventLimitPerRunIsEnforced(t *testing.T) {
 	for f.Is != "rejected" {
 		f = p.act(1, campaign(1))
 	}
-	if f.Code != api.Limit || !strings.Contains(f.Why, "the run has reached its limit") || len(p.journal[1]) > 30 {
+	if f.Code != api.LimitReached || !strings.Contains(f.Why, "the run has reached its limit") || len(p.journal[1]) > 30 {
 		t.Errorf("after %d events: %+v", len(p.journal[1]), f)
 	}
 	// Forking from an earlier event still works.
@@ -69,11 +69,11 @@ func TestEventLimitPerRunIsEnforced(t *testing.T) {
 }
 
 func TestTotalEventLimitIsEnforced(t *testing.T) {
-	s := newTestServer(t, func(l *api.Limits) { l.AllEvents = 500 })
+	s := newTestServer(t, func(l *api.Limits) { l.TotalEvents = 500 })
 	keys := s.start(`{"config":{"timers":{"running":true}}}`)
 	p := s.open(keys.Session, keys.Key, nil)
 	p.waitForEvents(1, 3)
-	for f := (frame{}); f.Code != api.Limit; { // each run is truncated to the remaining quota until none is left
+	for f := (frame{}); f.Code != api.LimitReached; { // each run is truncated to the remaining quota until none is left
 		f = p.act(1, map[string]any{"do": "run", "policy": "timed", "count": 1000})
 	}
 	if n := len(p.journal[1]); n < 250 || n > 1000 {
@@ -84,7 +84,7 @@ func TestTotalEventLimitIsEnforced(t *testing.T) {
 
 // A policy that would run indefinitely stops at the step limit and can be run again.
 func TestPolicyStopsAtStepLimit(t *testing.T) {
-	s := newTestServer(t, func(l *api.Limits) { l.Moves = 50 })
+	s := newTestServer(t, func(l *api.Limits) { l.PolicySteps = 50 })
 	keys := s.start(`{"config":{"timers":{"running":true}}}`)
 	p := s.open(keys.Session, keys.Key, nil)
 	p.waitForEvents(1, 3)
@@ -105,18 +105,18 @@ func TestBranchLimitIsEnforced(t *testing.T) {
 	p.requireDone(p.act(1, campaign(1)))
 	fork := map[string]any{"do": "act", "branch": 1, "at": 3, "fork": true, "action": campaign(2)}
 	p.requireDone(p.call(fork))
-	if f := p.call(fork); f.Code != api.Limit || !strings.Contains(f.Why, "its limit of 2 branches") {
+	if f := p.call(fork); f.Code != api.LimitReached || !strings.Contains(f.Why, "its limit of 2 branches") {
 		t.Errorf("%+v", f)
 	}
 }
 
 func TestActionsAreRateLimited(t *testing.T) {
-	s := newTestServer(t, func(l *api.Limits) { l.Actions = 0.001 }) // allows a burst of one request
+	s := newTestServer(t, func(l *api.Limits) { l.RequestRate = 0.001 }) // allows a burst of one request
 	keys := s.start(`{}`)
 	p := s.open(keys.Session, keys.Key, nil)
 	p.waitForEvents(1, 3)
 	p.requireDone(p.act(1, campaign(1)))
-	if f := p.act(1, campaign(1)); f.Code != api.Rate || len(p.journal[1]) != 6 {
+	if f := p.act(1, campaign(1)); f.Code != api.RateLimited || len(p.journal[1]) != 6 {
 		t.Errorf("after %d events: %+v", len(p.journal[1]), f)
 	}
 }
@@ -135,7 +135,7 @@ func TestBodyAndFrameSizesAreLimited(t *testing.T) {
 
 // The server closes a connection that sends no hello frame in time.
 func TestConnectionWithoutHelloTimesOut(t *testing.T) {
-	s := newTestServer(t, func(l *api.Limits) { l.HelloWait = time.Millisecond })
+	s := newTestServer(t, func(l *api.Limits) { l.HelloTimeout = time.Millisecond })
 	conn := s.dial(s.start(`{}`).Session)
 	if _, _, err := conn.ReadMessage(); err == nil {
 		t.Error("received a frame without sending hello")
@@ -152,7 +152,7 @@ func TestThreeInvalidHellosCloseConnection(t *testing.T) {
 		map[string]any{"do": "hello", "v": 1, "key": keys.Key, "have": map[string]int{"main": 1}},
 	} {
 		p.write(invalid)
-		if f := p.read(); f.Is != "rejected" || f.Code != api.Frame {
+		if f := p.read(); f.Is != "rejected" || f.Code != api.Malformed {
 			t.Errorf("%v: %+v", invalid, f)
 		}
 	}
@@ -179,7 +179,7 @@ func TestHelloMayFollowInvalidFrame(t *testing.T) {
 // A client that stops reading is disconnected. Another client of the same session is not delayed
 // and misses no events.
 func TestSlowReaderIsDisconnected(t *testing.T) {
-	s := newTestServer(t, func(l *api.Limits) { l.WriteWait, l.Events = time.Second, 1_000_000 })
+	s := newTestServer(t, func(l *api.Limits) { l.WriteTimeout, l.Events = time.Second, 1_000_000 })
 	keys := s.start(`{"config":{"timers":{"running":true}}}`)
 	small := &websocket.Dialer{NetDialContext: func(ctx context.Context, network, addr string) (net.Conn, error) {
 		conn, err := (&net.Dialer{}).DialContext(ctx, network, addr)
@@ -263,7 +263,7 @@ func TestOnlyOwnerMayDeleteSession(t *testing.T) {
 // A run that exceeds the limit for human-readable formats can still be exported as JSON, CSV or a
 // scenario. Loopback clients are exempt from the limit.
 func TestTextExportsAreLimitedInLength(t *testing.T) {
-	s := newTestServer(t, func(l *api.Limits) { l.Written = 8 })
+	s := newTestServer(t, func(l *api.Limits) { l.ExportEvents = 8 })
 	keys, p := s.startForkedSession()
 	session, err := s.Hub.Session("", keys.Session)
 	if err != nil {

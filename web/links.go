@@ -30,7 +30,7 @@ func (s *Server) decodeSharedRun(p sharedRun) (r link.Run, err error) {
 		return r, err
 	}
 	if r, err = link.Unpack(payload); err != nil {
-		return r, api.Errorf(api.Impossible, "%v", err)
+		return r, api.Errorf(api.Refused, "%v", err)
 	}
 	s.restoreLocalSource(&r)
 	return r, nil
@@ -53,9 +53,9 @@ func (s *Server) loadShortLink(id string) (payload string, err error) {
 		return "", api.Errorf(api.NotFound, "short link not found: check that it was copied completely and belongs to this server")
 	case errors.As(err, new(*storage.CorruptionError)):
 		s.Log.Error("stored short link is corrupted", "link", id)
-		return "", api.Errorf(api.Broken, "the run stored for this short link is corrupted: ask its author for a new link or for the full link")
+		return "", api.Errorf(api.Internal, "the run stored for this short link is corrupted: ask its author for a new link or for the full link")
 	case err != nil:
-		return "", api.Errorf(api.Limit, "the server’s storage is unavailable: try again later")
+		return "", api.Errorf(api.LimitReached, "the server’s storage is unavailable: try again later")
 	}
 	return string(stored), nil
 }
@@ -120,7 +120,7 @@ func (s *Server) encodeLink(r *http.Request, req linkRequest) (payload, localFil
 		localFile = s.omitLocalSource(&run)
 		job.Yield()
 		if payload, err = run.Pack(); err != nil {
-			return api.Errorf(api.Impossible, "%v", err)
+			return api.Errorf(api.Refused, "%v", err)
 		}
 		return nil
 	})
@@ -144,12 +144,12 @@ func (s *Server) writeShortLink(client, id, payload string) error {
 	}
 	owner, size := s.Hub.OwnerID(client), int64(len(payload))
 	if s.shortLinkQuota.Acquire(owner, size) != nil {
-		return api.Errorf(api.Limit, "your IP address has reached its storage quota for short links: share the full link instead")
+		return api.Errorf(api.LimitReached, "your IP address has reached its storage quota for short links: share the full link instead")
 	}
 	if err := s.Hub.Store.Put(id, []byte(payload)); err != nil {
 		s.shortLinkQuota.Add(owner, -size)
 		s.Log.Warn("failed to store short link", "cause", err)
-		return api.Errorf(api.Limit, "the server could not store the short link: share the full link instead")
+		return api.Errorf(api.LimitReached, "the server could not store the short link: share the full link instead")
 	}
 	return nil
 }

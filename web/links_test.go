@@ -119,7 +119,7 @@ func TestLongestAllowedRunCanBeShared(t *testing.T) {
 	for f.Is != "rejected" {
 		f = p.act(1, map[string]any{"do": "run", "policy": "timed", "count": 500})
 	}
-	if f.Code != api.Limit || len(p.journal[1]) < 1500 {
+	if f.Code != api.LimitReached || len(p.journal[1]) < 1500 {
 		t.Fatalf("after %d events: %+v", len(p.journal[1]), f)
 	}
 	opened := s.start(`{"run":"` + s.share(keys, keys.ViewKey, 1, len(p.journal[1]), true).Run + `"}`)
@@ -214,7 +214,7 @@ func TestInvalidLinksAreRejected(t *testing.T) {
 		{`{"link":"` + with(func(r *link.Run) { r.Source = "title: [" }) + `"}`, "", impossible},
 		{`{"run":"k7fzqdsbsm5onhrc"}`, "short link not found", none},
 		{`{"run":""}`, "short link not found", none},
-		{`{"run":"x","link":"y"}`, "one of", bad},
+		{`{"run":"x","link":"y"}`, " one of ", bad},
 		{`{"link":1}`, "invalid request body", bad},
 		{`{"link":"` + strings.Repeat("1", 1200<<10) + `"}`, "too large", bad},
 	} {
@@ -261,7 +261,7 @@ func TestDivergedLinkOpensAndReportsDivergence(t *testing.T) {
 	opened := s.start(body)
 	p := s.open(opened.Session, opened.Key, nil)
 	b := p.welcome.Branches[0]
-	if d := b.Differs; d == nil || d.Version != "0" || d.Action != 3 || d.Event != b.Length+1 || !strings.Contains(d.Text, "behavior version 0, which this program does not support") || *opened.Cursor != b.Length {
+	if d := b.Divergence; d == nil || d.Version != "0" || d.Action != 3 || d.Event != b.Length+1 || !strings.Contains(d.Text, "behavior version 0, which this program does not support") || *opened.Cursor != b.Length {
 		t.Errorf("got divergence %+v with cursor %d of %d events", d, *opened.Cursor, b.Length)
 	}
 	status, text := s.request(http.MethodPost, "/api/play", "", body)
@@ -269,7 +269,7 @@ func TestDivergedLinkOpensAndReportsDivergence(t *testing.T) {
 	if err := json.Unmarshal([]byte(text), &played); err != nil || status != http.StatusOK {
 		t.Fatalf("status %d: %v", status, err)
 	}
-	if !reflect.DeepEqual(played.Divergence, b.Differs) || played.Cursor != b.Length || played.Events.Len() != b.Length {
+	if !reflect.DeepEqual(played.Divergence, b.Divergence) || played.Cursor != b.Length || played.Events.Len() != b.Length {
 		t.Errorf("/api/play returned divergence %+v with %d events and cursor %d", played.Divergence, played.Events.Len(), played.Cursor)
 	}
 }

@@ -78,8 +78,8 @@ type admissionListener struct {
 // Accept waits for the next admitted connection.
 func (l *admissionListener) Accept() (net.Conn, error) {
 	select {
-	case g := <-l.admitted:
-		return g, nil
+	case c := <-l.admitted:
+		return c, nil
 	case err := <-l.acceptErrors:
 		return nil, err
 	case <-l.ctx.Done():
@@ -112,21 +112,21 @@ func (l *admissionListener) acceptLoop() {
 	}
 }
 
-// enqueue waits for the first request header on g and then queues g for admission. Waiting first
+// enqueue waits for the first request header on c and then queues c for admission. Waiting first
 // means that the speculative connections of browsers take no slots.
 //
 // Behind a proxy, the client IP comes from that header. The proxy may later reuse the connection
 // for other clients, but it opened the connection because of this client's load.
-func (l *admissionListener) enqueue(g *trackedConn) {
+func (l *admissionListener) enqueue(c *trackedConn) {
 	switch {
-	case !l.behindProxy && !g.chargeTo(lastAddress(g.RemoteAddr().String())):
-		l.deferRejection(g)
-	case g.bufferHeader() != nil:
-		g.Close()
-	case l.behindProxy && !g.chargeTo(parseForwardedFor(g.header)):
-		l.deferRejection(g)
+	case !l.behindProxy && !c.chargeTo(lastAddress(c.RemoteAddr().String())):
+		l.deferRejection(c)
+	case c.bufferHeader() != nil:
+		c.Close()
+	case l.behindProxy && !c.chargeTo(parseForwardedFor(c.header)):
+		l.deferRejection(c)
 	default:
-		l.queue.Enqueue(g.client, g)
+		l.queue.Enqueue(c.client, c)
 	}
 }
 
@@ -142,22 +142,22 @@ type excessConn struct {
 // address.
 const maxExcessConns = 1 << 16
 
-// deferRejection queues g for a delayed rejection. It discards the data received so far to free
+// deferRejection queues c for a delayed rejection. It discards the data received so far to free
 // both process and kernel memory.
-func (l *admissionListener) deferRejection(g *trackedConn) {
-	g.header = nil
-	if tcp, ok := g.Conn.(*net.TCPConn); ok {
+func (l *admissionListener) deferRejection(c *trackedConn) {
+	c.header = nil
+	if tcp, ok := c.Conn.(*net.TCPConn); ok {
 		_ = tcp.SetReadBuffer(1) // the kernel rounds this up to its minimum size
 	}
-	_ = g.SetReadDeadline(time.Now().Add(time.Millisecond)) // drain only the data that has already arrived
-	if _, err := io.CopyN(io.Discard, g, 2*smallBodyBytes); err != nil && !errors.Is(err, os.ErrDeadlineExceeded) {
-		g.Close()
+	_ = c.SetReadDeadline(time.Now().Add(time.Millisecond)) // drain only the data that has already arrived
+	if _, err := io.CopyN(io.Discard, c, 2*smallBodyBytes); err != nil && !errors.Is(err, os.ErrDeadlineExceeded) {
+		c.Close()
 		return
 	}
 	select {
-	case l.excess <- excessConn{g, time.Now().Add(maxHTTPDelay)}:
+	case l.excess <- excessConn{c, time.Now().Add(maxHTTPDelay)}:
 	default:
-		g.Reject()
+		c.Reject()
 	}
 }
 
@@ -206,53 +206,53 @@ type trackedConn struct {
 
 // chargeTo charges the connection to the client at address and reports whether that client's quota
 // allows it.
-func (g *trackedConn) chargeTo(address netip.Addr) bool {
-	g.client = clientKeyForIP(address)
-	g.charged = g.listener.connQuota.Acquire(g.client, 1) == nil
-	return g.charged
+func (c *trackedConn) chargeTo(address netip.Addr) bool {
+	c.client = clientKeyForIP(address)
+	c.charged = c.listener.connQuota.Acquire(c.client, 1) == nil
+	return c.charged
 }
 
 // bufferHeader reads up to the first empty line or about MaxHeaderBytes bytes. It leaves validating
 // the header to the HTTP server.
-func (g *trackedConn) bufferHeader() error {
-	_ = g.SetReadDeadline(time.Now().Add(ReadHeaderTimeout)) // if this fails, so does the next read
-	for len(g.header) < MaxHeaderBytes {
-		had := len(g.header)
-		g.header = slices.Grow(g.header, 256)
-		n, err := g.Conn.Read(g.header[had:cap(g.header)])
+func (c *trackedConn) bufferHeader() error {
+	_ = c.SetReadDeadline(time.Now().Add(ReadHeaderTimeout)) // if this fails, so does the next read
+	for len(c.header) < MaxHeaderBytes {
+		had := len(c.header)
+		c.header = slices.Grow(c.header, 256)
+		n, err := c.Conn.Read(c.header[had:cap(c.header)])
 		if err != nil {
 			return err
 		}
-		g.header = g.header[:had+n]
-		if tail := g.header[max(0, had-2):]; bytes.Contains(tail, []byte("\n\r\n")) || bytes.Contains(tail, []byte("\n\n")) {
+		c.header = c.header[:had+n]
+		if tail := c.header[max(0, had-2):]; bytes.Contains(tail, []byte("\n\r\n")) || bytes.Contains(tail, []byte("\n\n")) {
 			break
 		}
 	}
-	return g.SetReadDeadline(time.Time{})
+	return c.SetReadDeadline(time.Time{})
 }
 
 // Admit hands the connection to the HTTP server. The client now has active admitted connections,
 // and releaseSlot frees this connection's slot.
-func (g *trackedConn) Admit(active int, releaseSlot func()) {
-	g.keepAlive, g.releaseSlot = active <= maxKeepAliveConnsPerIP, releaseSlot
+func (c *trackedConn) Admit(active int, releaseSlot func()) {
+	c.keepAlive, c.releaseSlot = active <= maxKeepAliveConnsPerIP, releaseSlot
 	select {
-	case g.listener.admitted <- g:
-	case <-g.listener.ctx.Done():
-		g.Close()
+	case c.listener.admitted <- c:
+	case <-c.listener.ctx.Done():
+		c.Close()
 	}
 }
 
 // Reject sends a 503 response and closes the connection.
-func (g *trackedConn) Reject() {
-	_ = g.SetWriteDeadline(time.Now().Add(lingerTimeout)) // the short response fits in the send buffer
-	_, _ = g.Write(overloadResponse())                    // a write error only means that the client disconnected
-	g.Close()
+func (c *trackedConn) Reject() {
+	_ = c.SetWriteDeadline(time.Now().Add(lingerTimeout)) // the short response fits in the send buffer
+	_, _ = c.Write(overloadResponse())                    // a write error only means that the client disconnected
+	c.Close()
 }
 
 // overloadResponse returns the raw HTTP response for a connection that the listener rejects.
 var overloadResponse = sync.OnceValue(func() []byte {
-	body := api.Encode(errorResponse{errorDetail{Code: api.Limit, Message: "too many concurrent requests from your IP address: wait for some to finish"}})
-	resp := http.Response{StatusCode: statusByCode[api.Limit], ProtoMajor: 1, ProtoMinor: 1, Close: true,
+	body := api.Encode(errorResponse{errorDetail{Code: api.LimitReached, Message: "too many concurrent requests from your IP address: wait for some to finish"}})
+	resp := http.Response{StatusCode: statusByCode[api.LimitReached], ProtoMajor: 1, ProtoMinor: 1, Close: true,
 		Header: http.Header{"Content-Type": {"application/json"}}, ContentLength: int64(len(body)), Body: io.NopCloser(bytes.NewReader(body))}
 	setCommonHeaders(resp.Header)
 	var buf bytes.Buffer
@@ -261,39 +261,39 @@ var overloadResponse = sync.OnceValue(func() []byte {
 })
 
 // Read returns the buffered header first and then reads from the connection.
-func (g *trackedConn) Read(to []byte) (int, error) {
-	if len(g.header) == 0 {
-		g.header = nil
-		return g.Conn.Read(to)
+func (c *trackedConn) Read(to []byte) (int, error) {
+	if len(c.header) == 0 {
+		c.header = nil
+		return c.Conn.Read(to)
 	}
-	n := copy(to, g.header)
-	g.header = g.header[n:]
+	n := copy(to, c.header)
+	c.header = c.header[n:]
 	return n, nil
 }
 
 // CloseWrite half-closes the connection. The HTTP server calls it to ensure that a response is
 // delivered when part of the request is still unread.
-func (g *trackedConn) CloseWrite() error {
-	if tcp, ok := g.Conn.(*net.TCPConn); ok {
+func (c *trackedConn) CloseWrite() error {
+	if tcp, ok := c.Conn.(*net.TCPConn); ok {
 		return tcp.CloseWrite()
 	}
 	return nil
 }
 
 // Close closes the connection and frees its slot and quota.
-func (g *trackedConn) Close() error { return g.release().Close() }
+func (c *trackedConn) Close() error { return c.release().Close() }
 
 // release frees the connection's slot and quota, and returns the underlying connection without
 // closing it.
-func (g *trackedConn) release() net.Conn {
-	g.releaseOnce.Do(func() {
-		g.releaseSlot()
-		g.listener.openConns.Add(-1)
-		if g.charged {
-			g.listener.connQuota.Add(g.client, -1)
+func (c *trackedConn) release() net.Conn {
+	c.releaseOnce.Do(func() {
+		c.releaseSlot()
+		c.listener.openConns.Add(-1)
+		if c.charged {
+			c.listener.connQuota.Add(c.client, -1)
 		}
 	})
-	return g.Conn
+	return c.Conn
 }
 
 // connKey is the context key for the connection on which a request arrived.
@@ -309,7 +309,7 @@ func ConnContext(ctx context.Context, conn net.Conn) context.Context {
 // has too many keep-alive connections.
 func limitKeepAlive(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if g, ok := r.Context().Value(connKey{}).(*trackedConn); ok && !g.keepAlive {
+		if c, ok := r.Context().Value(connKey{}).(*trackedConn); ok && !c.keepAlive {
 			w.Header().Set("Connection", "close")
 		}
 		next.ServeHTTP(w, r)
@@ -319,7 +319,7 @@ func limitKeepAlive(next http.Handler) http.Handler {
 // releaseAdmissionSlot frees the admission slot of a long-polling request. Every open tab has one
 // such request, so a large class behind one IP address would otherwise use up all slots.
 func releaseAdmissionSlot(r *http.Request) {
-	if g, ok := r.Context().Value(connKey{}).(*trackedConn); ok {
-		g.releaseSlot()
+	if c, ok := r.Context().Value(connKey{}).(*trackedConn); ok {
+		c.releaseSlot()
 	}
 }

@@ -3,119 +3,121 @@ info:
   title: Raftplay
   version: "1"
   description: >
-    Live Raft clusters. What happens in a session goes over a WebSocket, whose
-    frames PROTOCOL.md documents; these routes start sessions and read from them.
-    A server answers only to the host names that it knows, and only to its own
-    page's origin.
+    The HTTP API of Raftplay, a deterministic Raft simulator and model checker. These routes create, inspect, export and
+    share simulated clusters (sessions). Actions and events are sent over a WebSocket; docs/api.md in the repository
+    describes that protocol and has a worked example. The server rejects requests whose Host or Origin header is not on
+    its allowlist.
 paths:
   /healthz:
     get:
-      summary: Whether the server answers
+      summary: Check the server's health
       responses:
         "200":
-          description: It does. Where what it keeps cannot be reached at the moment, it says so, and shows what it has in memory.
+          description: >
+            The server is running. The status is `store away` while the database is unavailable; sessions that are
+            already in memory can still be viewed.
           content: {application/json: {schema: {type: object, required: [status], properties: {status: {enum: [ok, store away]}}}}}
   /metrics:
     get:
-      summary: What the server counts, in Prometheus form
+      summary: Get the Prometheus metrics
       responses:
-        "200": {description: The metrics., content: {text/plain: {schema: {type: string}}}}
+        "200": {description: The metrics in the Prometheus text format., content: {text/plain: {schema: {type: string}}}}
   /s/{id}:
     get:
-      summary: A short link
-      description: Leads to the page, which opens the run that is kept under the id, or says that there is none.
+      summary: Open a short link
+      description: Redirects to the web app, which opens the run stored under this ID or shows an error.
       parameters: [{name: id, in: path, required: true, schema: {type: string}}]
       responses:
-        "302": {description: "The page's address for it, /#/k/{id}."}
+        "302": {description: "A redirect to /#/k/{id}."}
         "404": {$ref: "#/components/responses/Problem"}
   /c:
     get:
-      summary: Where a code can be typed
-      responses: {"302": {description: "The page's address for it, /#/c."}}
+      summary: Open the form for entering a class code
+      responses: {"302": {description: "A redirect to /#/c."}}
   /c/:
     get:
-      summary: Where a code can be typed
-      responses: {"302": {description: "The page's address for it, /#/c."}}
+      summary: Open the form for entering a class code (with a trailing slash)
+      responses: {"302": {description: "A redirect to /#/c."}}
   /c/{code}:
     parameters: [{$ref: "#/components/parameters/class"}]
     get:
-      summary: The door of a class, for people
+      summary: Open the join screen of a class
       responses:
-        "302": {description: "The page's address for it, /#/c/{code}."}
+        "302": {description: "A redirect to /#/c/{code}."}
         "404": {$ref: "#/components/responses/Problem"}
   /c/{code}/:
     parameters: [{$ref: "#/components/parameters/class"}]
     get:
-      summary: The door of a class, as some programs write its address
+      summary: Open the join screen of a class (with a trailing slash)
       responses:
-        "302": {description: "The page's address for it, /#/c/{code}."}
+        "302": {description: "A redirect to /#/c/{code}."}
         "404": {$ref: "#/components/responses/Problem"}
   /class:
     get:
-      summary: Where a class can be opened
-      responses: {"302": {description: "The page's address for it, /#/class/new."}}
+      summary: Open the form for creating a class
+      responses: {"302": {description: "A redirect to /#/class/new."}}
   /class/new:
     get:
-      summary: Where a class can be opened
-      responses: {"302": {description: "The page's address for it, /#/class/new."}}
+      summary: Open the form for creating a class
+      responses: {"302": {description: "A redirect to /#/class/new."}}
   /embed:
     get:
-      summary: The page that other sites may frame
+      summary: Get the embeddable player
       parameters:
-        - {name: theme, in: query, schema: {enum: [light, dark]}, description: "Else as the reader's system."}
-        - {name: view, in: query, schema: {enum: [cluster, diagram, both]}, description: "Else both, or the cluster alone in a narrow frame."}
-        - {name: captions, in: query, schema: {enum: [short, full, "off"], default: short}, description: How much the captions say.}
+        - {name: theme, in: query, schema: {enum: [light, dark]}, description: The color theme. The default follows the reader's system setting.}
+        - {name: view, in: query, schema: {enum: [cluster, diagram, both]}, description: "The views to show. The default is both, or only the cluster in a narrow iframe."}
+        - {name: captions, in: query, schema: {enum: [short, full, "off"], default: short}, description: The level of detail of the captions.}
       description: >
-        Shows a run with the transport only: /embed#PAYLOAD, or /embed#k/ID for one that is kept. The parameters are read by the page. It is the only answer that may be
-        framed. A frame with a sandbox needs allow-scripts and allow-same-origin: without the latter its requests come from the
-        origin null, and are refused.
+        A read-only player for use in an iframe. Put the run in the URL fragment, as /embed#PAYLOAD, or as /embed#k/ID
+        for a short link. This is the only page that other sites may frame. A sandboxed iframe needs allow-scripts and
+        allow-same-origin, because the server rejects requests from the origin null.
       responses:
-        "200": {description: The page.}
+        "200": {description: The player's HTML page.}
   /{file}:
     get:
-      summary: The page
+      summary: Get a file of the web app
       parameters:
-        - {name: file, in: path, required: true, schema: {type: string}, description: A file of the page; empty for index.html.}
+        - {name: file, in: path, required: true, schema: {type: string}, description: The file's path. An empty path means index.html.}
       responses:
-        "200": {description: "The file, with an ETag. The page names its modules and style sheets under /v/EDITION/: these never change and are kept for good."}
-        "304": {description: The browser has it already.}
+        "200": {description: The file. Files under /v/ have content-hashed names and may be cached forever. All other files have an ETag.}
+        "304": {description: The client's cached copy is current.}
         "404": {$ref: "#/components/responses/Problem"}
   /schema/scenario.json:
     get:
-      summary: The JSON Schema of scenarios, for editors
+      summary: Get the JSON Schema for scenario files
       responses:
-        "200": {description: The schema., content: {application/json: {schema: {type: object}}}}
+        "200": {description: "The schema, which editors can use for completion and validation.", content: {application/json: {schema: {type: object}}}}
   /api/:
     get:
-      summary: Leads to the page in which this document can be read and tried
+      summary: Open the interactive API reference
       responses:
-        "302": {description: Its address.}
+        "302": {description: A redirect to /api/reference/.}
   /api/reference/{file}:
     get:
-      summary: The page in which this document can be read and tried
+      summary: Get a file of the interactive API reference (Swagger UI)
       parameters:
-        - {name: file, in: path, required: true, schema: {type: string}, description: A file of the page; empty for the page itself.}
+        - {name: file, in: path, required: true, schema: {type: string}, description: The file's path. An empty path means the main page.}
       responses:
         "200": {description: The file.}
   /api/openapi.yaml:
     get:
-      summary: This document
+      summary: Get this OpenAPI document
       responses:
         "200": {description: The document., content: {application/yaml: {schema: {type: string}}}}
   /api/vocabulary:
     get:
-      summary: The words, rules, invariants and limits
-      description: What a page needs to put a journal into words.
+      summary: List the rules, profiles, invariants, message types and limits
+      description: Returns the names and descriptions that a client needs to display events.
       responses:
         "200":
           description: The vocabulary.
           content: {application/json: {schema: {$ref: "#/components/schemas/Vocabulary"}}}
   /api/scenarios:
     get:
-      summary: The scenarios of the gallery
+      summary: List the scenario catalog
       responses:
         "200":
-          description: "Those that the server reads from files first, then the library."
+          description: The local scenarios, followed by the built-in ones.
           content:
             application/json:
               schema:
@@ -126,43 +128,44 @@ paths:
                     - type: object
                       required: [sections]
                       properties:
-                        sections: {type: array, description: Their titles., items: {type: string}}
-                        questions: {type: integer, description: "How many it asks; left out if none."}
-                        grade: {type: integer, description: "Of its challenge, 1 to 4; left out if it has none."}
-                        own: {type: boolean, description: "It comes from a file, see /api/shelf; left out if it is the library's."}
-                        mistakes: {type: integer, description: "How many keep it from being played; left out if none do."}
+                        sections: {type: array, description: The section titles., items: {type: string}}
+                        questions: {type: integer, description: The number of questions. Omitted if there are none.}
+                        grade: {type: integer, description: "The difficulty of the scenario's challenge, from 1 to 4. Omitted if it has no challenge."}
+                        own: {type: boolean, description: True for a local scenario (see /api/shelf). Omitted for built-in scenarios.}
+                        mistakes: {type: integer, description: The number of errors that prevent the scenario from loading. Omitted if there are none.}
   /api/shelf:
     get:
-      summary: The scenarios that the server reads from files
-      description: Each is read anew when it is saved.
+      summary: List the local scenarios
+      description: Local scenarios are the files given on the server's command line. The server reloads each file when it is saved.
       parameters:
-        - {name: after, in: query, schema: {type: integer}, description: "The edition that is known: the answer waits for the next one, for up to 25 seconds."}
+        - {name: after, in: query, schema: {type: integer}, description: "The last `edition` that the client has seen. The request waits up to 25 seconds for a newer one (long polling)."}
       responses:
         "200":
-          description: What is there, and what is wrong with it.
+          description: The local scenarios and their errors.
           content:
             application/json:
               schema:
                 type: object
                 required: [edition, scenarios]
                 properties:
-                  edition: {type: integer, description: Grows with every change.}
+                  edition: {type: integer, description: A revision number that increases whenever a file changes.}
                   scenarios:
                     type: array
                     items:
                       type: object
                       required: [name, file, saved, mistakes]
                       properties:
-                        name: {type: string}
-                        file: {type: string}
-                        saved: {type: string, description: Another word for each text.}
+                        name: {type: string, description: The scenario's name in the catalog.}
+                        file: {type: string, description: The file name.}
+                        saved: {type: string, description: A hash of the file's content.}
                         mistakes:
                           type: array
+                          description: "The file's parse errors, with 1-based positions."
                           items: {type: object, required: [line, column, text], properties: {line: {type: integer}, column: {type: integer}, text: {type: string}}}
-        "204": {description: The server was started without files.}
+        "204": {description: The server was started without scenario files.}
   /api/scenario-format.md:
     get:
-      summary: How a scenario is written
+      summary: Get the scenario format reference as Markdown
       responses:
         "200": {description: The reference., content: {text/markdown: {schema: {type: string}}}}
   /api/scenario-format.json:
@@ -172,7 +175,7 @@ paths:
         "200": {description: The blocks of the reference., content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/MarkdownNode"}}}}}
   /api/scenarios/{name}:
     get:
-      summary: One scenario with its sections, steps and source
+      summary: Get a scenario with its sections, steps and source
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}, example: first-election}
       responses:
@@ -181,34 +184,33 @@ paths:
         "422": {$ref: "#/components/responses/Problem"}
   /api/scenarios/{name}/run:
     get:
-      summary: One scenario as it was played, and a link that goes on from its end
+      summary: Play a scenario to the end
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}, example: first-election}
       responses:
-        "200": {description: The run., content: {application/json: {schema: {$ref: "#/components/schemas/Played"}}}}
+        "200": {description: "The run, with a link that continues from its last event.", content: {application/json: {schema: {$ref: "#/components/schemas/Played"}}}}
         "404": {$ref: "#/components/responses/Problem"}
         "422": {$ref: "#/components/responses/Problem"}
   /api/scenarios/{name}/solution:
     get:
-      summary: A run that solves the scenario's challenge, as a link that opens where the start ends
+      summary: Get a link to the solution of a challenge
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}, example: elect-n2}
       responses:
         "200":
-          description: The link.
+          description: A link that opens the solution at the end of the challenge's setup steps.
           content: {application/json: {schema: {type: object, required: [link], properties: {link: {$ref: "#/components/schemas/Payload"}}}}}
         "404": {$ref: "#/components/responses/Problem"}
         "422": {$ref: "#/components/responses/Problem"}
   /api/sessions:
     post:
-      summary: Starts a session
+      summary: Create a session
       description: >
-        From a scenario of the library, from the source of one, from a configuration,
-        or from a shared run, by its link or by the id under which it is kept
-        here: at most one is given. {} starts three nodes with manual timers. A link is
-        opened only if its run comes out as it says.
+        Creates a session from a catalog scenario, scenario source, configuration, link or short link. Specify at most
+        one of these. An empty object creates a three-node cluster with manual timers. If a shared run replays
+        differently than it was recorded, the branch reports that in `differs`.
       parameters:
-        - {name: Raftplay-Class, in: header, schema: {type: string}, description: "CODE KEY of a member of a class: the session, and all connections to it, count for the class, not for the member's address."}
+        - {name: Raftplay-Class, in: header, schema: {type: string}, description: "A class code and a member's key, separated by a space. The session and its connections then count toward the class's quota instead of the client IP's."}
       requestBody:
         required: true
         content:
@@ -218,26 +220,26 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                scenario: {type: string, description: Its name in the gallery.}
-                section: {type: integer, description: "How far the scenario has been played when the session begins: this section, from 1;"}
-                step: {type: integer, description: "and this step of it, from 1."}
-                source: {type: string, description: A scenario in YAML.}
+                scenario: {type: string, description: The name of a scenario in the catalog.}
+                section: {type: integer, description: "Play the scenario up to this section, counted from 1. By default, no steps are played."}
+                step: {type: integer, description: "Play up to and including this step of `section`, counted from 1."}
+                source: {type: string, description: "The source of a scenario, in YAML."}
                 config: {$ref: "#/components/schemas/Config"}
                 link: {$ref: "#/components/schemas/Payload"}
                 run: {$ref: "#/components/schemas/RunID"}
       responses:
         "201":
-          description: The session, a key that allows to act and one that allows to watch.
+          description: The session was created.
           content:
             application/json:
               schema:
                 type: object
                 required: [session, key, viewKey]
                 properties:
-                  session: {type: string}
-                  key: {type: string}
-                  viewKey: {type: string}
-                  cursor: {type: integer, description: The event to look at; only of a shared run.}
+                  session: {type: string, description: The session ID.}
+                  key: {type: string, description: "The owner's key, which allows all requests."}
+                  viewKey: {type: string, description: A read-only key.}
+                  cursor: {type: integer, description: "The event to show first. Present only for a shared run or when `section` was given."}
         "400": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "422": {$ref: "#/components/responses/Problem"}
@@ -246,47 +248,48 @@ paths:
   /api/sessions/{id}:
     parameters: [{$ref: "#/components/parameters/session"}]
     get:
-      summary: What a session is
+      summary: Get a session's configuration and branches
       security: [{key: []}]
       responses:
         "200":
-          description: The session as it is now.
+          description: The current state of the session.
           content:
             application/json:
               schema:
                 type: object
                 required: [may, config, branches, viewers]
                 properties:
-                  may: {enum: [act, watch]}
+                  may: {enum: [act, watch], description: "The access level of the key. `watch` means read-only."}
                   config: {$ref: "#/components/schemas/Config"}
                   branches: {type: array, items: {$ref: "#/components/schemas/Branch"}}
-                  viewers: {type: integer}
+                  viewers: {type: integer, description: The number of open WebSocket connections to the session.}
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
     delete:
-      summary: Ends a session
+      summary: Delete a session
       security: [{key: []}]
       responses:
-        "204": {description: It has ended.}
+        "204": {description: The session was deleted.}
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
   /api/sessions/{id}/export:
     parameters: [{$ref: "#/components/parameters/session"}]
     get:
-      summary: A branch's run in another form
+      summary: Export a branch
       description: >
-        Long runs can be had as JSON, CSV, HTML and scenario only. HTML is one file that plays the run without a server, and prints.
-        Every form but the scenario tells of broken invariants, at the event that breaks each first; JSON has them as `violations`.
+        Long runs can be exported only as JSON, CSV, HTML or a scenario. The HTML format is a standalone file that plays
+        the run offline and can be printed. All formats except scenario mark the first violation of each invariant; JSON
+        lists them in `violations`.
       security: [{key: []}]
       parameters:
         - {name: format, in: query, required: true, schema: {enum: [table, rst, json, csv, puml, mermaid, markdown, scenario, html]}}
         - {name: branch, in: query, schema: {type: integer, minimum: 1, default: 1}}
-        - {name: section, in: query, schema: {type: integer, minimum: 0, default: 0}, description: 0 is the whole run; HTML has no other.}
-        - {name: cursor, in: query, schema: {type: integer, minimum: 0, default: 0}, description: "Of HTML: the event at which it opens, 0 for the start."}
+        - {name: section, in: query, schema: {type: integer, minimum: 0, default: 0}, description: "The section to export, or 0 for the whole run. It must be 0 for HTML."}
+        - {name: cursor, in: query, schema: {type: integer, minimum: 0, default: 0}, description: "For HTML, the event at which the file opens, or 0 for the start."}
       responses:
-        "200": {description: "The run, as a file to keep."}
+        "200": {description: "The exported run, as an attachment."}
         "400": {$ref: "#/components/responses/Problem"}
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
@@ -297,8 +300,8 @@ paths:
   /api/sessions/{id}/link:
     parameters: [{$ref: "#/components/parameters/session"}]
     post:
-      summary: A branch's run as a link
-      description: For the holder of either key.
+      summary: Create a link to a branch
+      description: Accepts the owner's key or the view key.
       security: [{key: []}]
       requestBody:
         required: true
@@ -310,11 +313,11 @@ paths:
               additionalProperties: false
               properties:
                 branch: {type: integer, minimum: 1}
-                cursor: {type: integer, minimum: 0, description: "The event to look at, 0 before the first."}
-                short: {type: boolean, default: false, description: "Keep the run here, under an id that is the same whenever the run is."}
+                cursor: {type: integer, minimum: 0, description: "The event at which the link opens, or 0 for the start."}
+                short: {type: boolean, default: false, description: Also store the run on the server as a short link. The same link always gets the same ID.}
       responses:
         "200":
-          description: What carries the run, and the id under which it is kept if that was asked for.
+          description: The link payload and, if requested, the ID of the short link.
           content:
             application/json:
               schema:
@@ -323,7 +326,7 @@ paths:
                 properties:
                   link: {$ref: "#/components/schemas/Payload"}
                   run: {$ref: "#/components/schemas/RunID"}
-                  stay: {type: string, description: "The file whose words stay here: the server reads it, and others open the run without them. Left out if none do."}
+                  stay: {type: string, description: The file name of the local scenario whose text the link omits. Other servers open the run without that text. Absent if the link omits nothing.}
         "400": {$ref: "#/components/responses/Problem"}
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
@@ -334,12 +337,12 @@ paths:
   /api/sessions/{id}/search:
     parameters: [{$ref: "#/components/parameters/session"}]
     post:
-      summary: Whether something can happen
+      summary: Run the model checker
       description: >
-        Tries everything that can follow from an event of a branch, the shortest ways first, and changes nothing. The answer comes in lines of
-        JSON while it is found out: each has `progress`, and the last one `answer`, or `error` if the server ends the search. Who closes the
-        connection ends it, too. One visitor may have one search under way. Every move but the delivery of messages, and restarts after crashes, happens
-        as often as `moves` says.
+        Searches breadth-first from an event of a branch for a trace that reaches the goal. The session is not changed.
+        The response is a stream of JSON lines. Each line has `progress`, except that the last has the result in
+        `answer`, or `error` if the search failed. Closing the connection cancels the search. Each client IP may run one
+        search at a time. Message deliveries and restarts are unlimited, and `moves` limits all other steps.
       security: [{key: []}]
       requestBody:
         required: true
@@ -351,14 +354,14 @@ paths:
               additionalProperties: false
               properties:
                 branch: {type: integer, minimum: 1}
-                at: {type: integer, minimum: 0, description: "It begins after so many events; 0 is before anybody has acted."}
-                goal: {type: string, default: "", description: "The invariant that is to break, by its name; or what happens, as in “a command is removed”; or what is to be so, as the step expect of a scenario says it. Empty for any invariant."}
+                at: {type: integer, minimum: 0, description: The number of events after which the search starts. 0 means the cluster's initial state.}
+                goal: {type: string, default: "", description: "The goal to search for. It is the name of an invariant to violate, an event such as “a command is removed”, or a condition in the syntax of a scenario's `expect` step. An empty goal means a violation of any invariant."}
                 moves: {$ref: "#/components/schemas/SearchMoves"}
                 bounds: {$ref: "#/components/schemas/SearchBounds"}
-                inOrder: {type: boolean, default: false, description: Messages from one server to another do not overtake each other.}
+                inOrder: {type: boolean, default: false, description: Deliver the messages between each pair of nodes in FIFO order.}
       responses:
         "200":
-          description: How far the search is, line by line, and what came of it.
+          description: Progress lines, followed by the result.
           content:
             application/x-ndjson:
               schema:
@@ -375,34 +378,34 @@ paths:
         "429": {$ref: "#/components/responses/TooMany"}
         "503": {$ref: "#/components/responses/Problem"}
   /api/searches/{search}/pause:
-    parameters: [{name: search, in: path, required: true, description: "As the lines of its `progress` have it.", schema: {type: string}}]
+    parameters: [{name: search, in: path, required: true, description: "The `id` from the search's progress lines.", schema: {type: string}}]
     put:
-      summary: Pauses a search
+      summary: Pause a search
       description: >
-        It keeps what it has met, takes no time of any processor, and says now and then that it is still there. After five minutes in all it
-        ends with what is known.
+        A paused search keeps its state in memory, uses no CPU time and continues to send progress lines. After a total
+        of five minutes of pauses, it ends with the results so far.
       responses:
-        "204": {description: It is paused.}
+        "204": {description: The search is paused.}
         "404": {$ref: "#/components/responses/Problem"}
     delete:
-      summary: Has a paused search go on
+      summary: Resume a paused search
       responses:
-        "204": {description: It goes on.}
+        "204": {description: The search is running.}
         "404": {$ref: "#/components/responses/Problem"}
   /api/sessions/{id}/live:
     parameters: [{$ref: "#/components/parameters/session"}]
     get:
-      summary: The live connection, a WebSocket
+      summary: Open a WebSocket connection to a session
       description: >
-        Its frames are in PROTOCOL.md. The key is in the first frame. A session that
-        does not exist is told by close code 4004.
+        See docs/api.md for the protocol. The client sends its key in the first frame. If the session does not exist,
+        the connection closes with code 4004.
       responses:
         "101": {description: The connection is open.}
-        "400": {description: The request asks for no WebSocket.}
+        "400": {description: The request is not a WebSocket handshake.}
   /api/classes:
     post:
-      summary: Opens a class
-      description: A teacher leads it, students join it by its code. CLASS.md tells what is said in it.
+      summary: Create a class
+      description: A teacher leads the class, and students join with its code. See docs/api.md for the class protocol.
       requestBody:
         required: true
         content:
@@ -415,11 +418,11 @@ paths:
               properties:
                 title: {type: string, maxLength: 100}
                 door: {$ref: "#/components/schemas/Door"}
-                scenario: {type: string, description: "The name of the scenario that it is about, if it is about one."}
-                challenges: {type: array, maxItems: 50, items: {type: string}, description: Names of challenges in the gallery.}
+                scenario: {type: string, description: "The name of the scenario that the class is about, if any."}
+                challenges: {type: array, maxItems: 50, items: {type: string}, description: The catalog names of the assigned challenges.}
       responses:
         "201":
-          description: The class's code, and its teacher's key.
+          description: The class code and the teacher's key.
           content: {application/json: {schema: {type: object, required: [class, key], properties: {class: {$ref: "#/components/schemas/Code"}, key: {type: string}}}}}
         "400": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
@@ -429,10 +432,10 @@ paths:
   /api/classes/{code}:
     parameters: [{$ref: "#/components/parameters/class"}]
     get:
-      summary: The door of a class
+      summary: Get a class's public information
       responses:
         "200":
-          description: What anybody sees who has the code.
+          description: The information that anyone with the class code can see.
           content:
             application/json:
               schema:
@@ -442,17 +445,17 @@ paths:
                   class: {$ref: "#/components/schemas/Code"}
                   title: {type: string}
                   door: {$ref: "#/components/schemas/Door"}
-                  people: {type: integer}
-                  kept: {type: integer, description: "Seconds for which the class is kept after its last use, 0 if it ends with the server."}
+                  people: {type: integer, description: The number of students.}
+                  kept: {type: integer, description: "The retention period in seconds after the last use, or 0 if the class is lost when the server stops."}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/TooMany"}
         "503": {$ref: "#/components/responses/Problem"}
     delete:
-      summary: Closes a class
-      description: For its teacher. Nothing of it is kept.
+      summary: Delete a class
+      description: Requires the teacher's key. All data of the class is erased.
       security: [{key: []}]
       responses:
-        "204": {description: It is gone.}
+        "204": {description: The class was deleted.}
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/TooMany"}
@@ -460,23 +463,23 @@ paths:
   /api/classes/{code}/people:
     parameters: [{$ref: "#/components/parameters/class"}]
     post:
-      summary: Joins a class
+      summary: Join a class as a student
       requestBody:
         required: true
         content: {application/json: {example: {name: Lynx}, schema: {type: object, additionalProperties: false, required: [name], properties: {name: {type: string, maxLength: 30}}}}}
       responses:
         "201":
-          description: The key that leads back to one's place, and the name, which nobody else has.
+          description: The student has joined.
           content:
             application/json:
               schema:
                 type: object
                 required: [key, who, name, waits]
                 properties:
-                  key: {type: string}
-                  who: {type: integer, description: One's number in the class.}
-                  name: {type: string}
-                  waits: {type: boolean, description: The teacher has to let one in.}
+                  key: {type: string, description: "The student's key, which is needed to connect and reconnect."}
+                  who: {type: integer, description: The student's ID within the class.}
+                  name: {type: string, description: "The student's name, with a number appended if the name was taken."}
+                  waits: {type: boolean, description: True if the student must wait for the teacher's approval.}
         "400": {$ref: "#/components/responses/Problem"}
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
@@ -486,11 +489,13 @@ paths:
   /api/classes/{code}/hand-ins:
     parameters: [{$ref: "#/components/parameters/class"}]
     get:
-      summary: What was handed in
-      description: "For the class's teacher: nickname, challenge, verdict, actions used, time, and a link to the run. The best of each challenge counts."
+      summary: Export the submissions as CSV
+      description: >
+        Requires the teacher's key. Lists each student's best submission for each challenge, with the nickname,
+        challenge, verdict, number of actions, time and a link to the run.
       security: [{key: []}]
       responses:
-        "200": {description: "The table. No cell of it is a formula.", content: {text/csv: {schema: {type: string}}}}
+        "200": {description: The CSV file. Cells are escaped so that spreadsheets do not evaluate them as formulas., content: {text/csv: {schema: {type: string}}}}
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/TooMany"}
@@ -498,16 +503,19 @@ paths:
   /api/classes/{code}/live:
     parameters: [{$ref: "#/components/parameters/class"}]
     get:
-      summary: The live connection to a class, a WebSocket
-      description: Its frames are in CLASS.md. The key is in the first frame. A class that does not exist is told by close code 4004.
+      summary: Open a WebSocket connection to a class
+      description: >
+        See docs/api.md for the protocol. The client sends its key in the first frame. If the class does not exist, the
+        connection closes with code 4004.
       responses:
         "101": {description: The connection is open.}
   /api/play:
     post:
-      summary: Plays a run for somebody who only looks at it
+      summary: Play a run without creating a session
       description: >
-        No session begins and nothing is kept. A shared run is played as this engine does; `differs` tells where that is not what it was.
-        A scenario is played to its end; mistakes in its text are part of the answer, with what was played before them, if anything was.
+        Plays a link, a short link or a scenario and stores nothing. If a shared run replays differently than it was
+        recorded, `differs` reports where. A scenario is played to the end. Errors in its source are returned in
+        `mistakes` with status 200, together with the events up to the error.
       requestBody:
         required: true
         content:
@@ -521,7 +529,7 @@ paths:
               properties:
                 link: {$ref: "#/components/schemas/Payload"}
                 run: {$ref: "#/components/schemas/RunID"}
-                source: {type: string, description: A scenario in YAML.}
+                source: {type: string, description: "The source of a scenario, in YAML."}
       responses:
         "200":
           description: The run.
@@ -533,10 +541,11 @@ paths:
         "503": {$ref: "#/components/responses/Problem"}
   /api/edit:
     post:
-      summary: Reads a scenario's text as an outline, after an edit if one is given
+      summary: Edit a scenario's source and get its outline
       description: >
-        Nothing is kept. What the edit is not about stays as it was, byte for byte, with its comments. The answer belongs to the text
-        that was sent: whoever has gone on writing meanwhile sends the edit again, with the text as it is.
+        Applies an optional edit and stores nothing. All text outside the edit is preserved byte for byte, including
+        comments. If the user changes the source while the request is in flight, send the edit again with the new
+        source.
       requestBody:
         required: true
         content:
@@ -547,7 +556,7 @@ paths:
               additionalProperties: false
               required: [source]
               properties:
-                source: {type: string, description: A scenario in YAML.}
+                source: {type: string, description: "The source of a scenario, in YAML."}
                 edit:
                   type: object
                   additionalProperties: false
@@ -556,17 +565,19 @@ paths:
                     do:
                       enum: [title, about, sectionTitle, prose, begin, join, remove, expect, step, section]
                       description: >
-                        title, about, sectionTitle, prose: it becomes the text. begin: a section called by the text begins at the step,
-                        and what follows belongs to it. join: the section's steps follow on those of the one before, and its words go.
-                        remove: the step goes. expect: a step behind it expects what is so there. step: the text, a step as a file has
-                        it, becomes the step, and those from there on follow it; one that is wrong or cannot be played there is rejected.
-                        section: a section called by the text begins behind the section, the first one if there is none.
-                    section: {type: integer, minimum: 0, description: "Of the outline's, from 0."}
-                    step: {type: integer, minimum: 0, description: "Of the section's, from 0."}
-                    text: {type: string, description: "Empty: about and prose are taken away."}
+                        The kind of edit. `title`, `about`, `sectionTitle` and `prose` set the scenario title, the
+                        scenario description, a section title and a section's text to `text`. `begin` splits the section
+                        at `step` and gives the new section the title `text`. `join` merges the section into the
+                        previous one and discards its title and text. `remove` deletes the step. `expect` inserts an
+                        expectation of the current state after the step. `step` inserts `text` as a step at position
+                        `step`, and fails if the step is invalid or cannot be played there. `section` adds a section
+                        with the title `text` after the given section, or as the first section if there is none.
+                    section: {type: integer, minimum: 0, description: "The index of a section in the outline, counted from 0."}
+                    step: {type: integer, minimum: 0, description: "The index of a step in the section, counted from 0."}
+                    text: {type: string, description: "The new text. For `about` and `prose`, an empty string removes the field."}
       responses:
         "200":
-          description: The text, and its outline.
+          description: The edited source and its outline.
           content: {application/json: {schema: {$ref: "#/components/schemas/Edited"}}}
         "400": {$ref: "#/components/responses/Problem"}
         "422": {$ref: "#/components/responses/Problem"}
@@ -574,22 +585,22 @@ paths:
         "503": {$ref: "#/components/responses/Problem"}
   /api/qr.svg:
     get:
-      summary: The QR code of an address of this server
+      summary: Get a QR code for a URL on this server
       parameters:
         - {name: text, in: query, required: true, schema: {type: string, format: uri, maxLength: 300}}
       responses:
-        "200": {description: "The code, black on white.", content: {image/svg+xml: {schema: {type: string}}}}
+        "200": {description: "The QR code, in black on white.", content: {image/svg+xml: {schema: {type: string}}}}
         "400": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/TooMany"}
 components:
   parameters:
     session: {name: id, in: path, required: true, schema: {type: string}}
-    class: {name: code, in: path, required: true, schema: {type: string}, description: "The class's code, in large or small letters, with spaces or hyphens or without."}
+    class: {name: code, in: path, required: true, schema: {type: string}, description: "The class code. Case, spaces and hyphens are ignored."}
   securitySchemes:
-    key: {type: http, scheme: bearer, description: "A session's key; that of a view link may only read. Or that of a class's teacher."}
+    key: {type: http, scheme: bearer, description: "A session's owner key or read-only view key, or a class's teacher key."}
   responses:
     Problem:
-      description: What is wrong, and the way out.
+      description: An error, with a machine-readable code and a message for the user.
       content:
         application/json:
           schema:
@@ -600,140 +611,152 @@ components:
                 type: object
                 required: [code, message]
                 properties:
-                  code: {enum: [refused, stale, rights, rate, limit, frame, not-found, broken]}
+                  code: {enum: [refused, stale, rights, rate, limit, frame, not-found, broken], description: "The kind of error. `refused` is an invalid or impossible request, `stale` an out-of-date event number, `rights` a missing or insufficient key, `rate` a rate limit, `limit` an exhausted quota or an unavailable store, `frame` a malformed request, and `broken` an internal error."}
                   message: {type: string}
                   at:
                     type: object
-                    description: The place of a scenario's first mistake.
+                    description: The position of the first error in a scenario's source.
                     required: [file, line, column]
                     properties: {file: {type: string}, line: {type: integer}, column: {type: integer}}
     TooMany:
-      description: The visitor's address has asked too often, or has too many live sessions. The body is as of every problem.
+      description: >
+        The client IP has sent too many requests or has too many open sessions. The body has the same form as for other
+        errors.
       headers:
-        Retry-After: {description: "Seconds to wait, if it is about requests.", schema: {type: integer}}
+        Retry-After: {description: The number of seconds to wait. Sent only for some rate limits., schema: {type: integer}}
   schemas:
-    Code: {type: string, pattern: "^[BCDFGHJKMNPQRSTVWXZ]{6}$"}
-    Door: {enum: [open, ask, closed], default: open, description: "ask: who comes waits until the teacher lets them in."}
+    Code: {type: string, pattern: "^[BCDFGHJKMNPQRSTVWXZ]{6}$", description: A class code.}
+    Door: {enum: [open, ask, closed], default: open, description: "Who can join the class. With `ask`, new students wait until the teacher admits them."}
     Payload:
       type: string
       pattern: "^[A-Za-z0-9_-]*$"
       description: >
-        A shared run, packed for an address: /#/r/PAYLOAD opens it. Its first character is the version of the packing, which
-        opens for ever (server/link/doc.go has the table). It holds the configuration, the actions, the event to look at, the engine's
-        version and a digest of what happened.
+        A run encoded for use in a URL; /#/r/PAYLOAD opens it. It contains the configuration, the actions, the cursor,
+        the behavior version and a digest of the events. The first character is the format version, and all versions
+        remain supported (see server/link/doc.go).
     RunID:
       type: string
-      description: "The id of a run that this server keeps: /s/ID opens it. 16 lower-case letters and digits, made from the payload."
+      description: >
+        The ID of a short link stored on this server; /s/ID opens it. It consists of 16 lowercase letters and digits
+        derived from the payload.
     Result:
       type: object
       required: [section, step, seq, text, held]
-      description: An expectation that was looked at, as PROTOCOL.md describes it.
+      description: >
+        The result of a scenario's expectation, which was checked after event `seq`. `held` is true if it passed, and
+        otherwise `why` explains the failure.
       properties: {section: {type: integer}, step: {type: integer}, seq: {type: integer}, text: {type: string}, held: {type: boolean}, why: {type: string}}
     Asked:
       type: object
       required: [section, step, seq]
-      description: A question that a run has come to, as PROTOCOL.md describes it.
+      description: >
+        A question that the run has reached, after event `seq`. If the question asks for a message, `message` is the ID
+        of the correct one.
       properties: {section: {type: integer}, step: {type: integer}, seq: {type: integer}, message: {type: integer}}
     SearchMoves:
       type: object
-      description: How often each thing may happen, 0 to 15 times.
+      description: The model checker's budget, which is the maximum number of steps of each kind, from 0 to 15.
       additionalProperties: false
       properties:
-        timeouts: {type: integer, description: Election timers that run out.}
+        timeouts: {type: integer, description: Election timeouts.}
         heartbeats: {type: integer}
         crashes: {type: integer}
         drops: {type: integer}
         duplicates: {type: integer}
         snapshots: {type: integer}
-        transfers: {type: integer, description: Of leadership.}
-        retries: {type: integer, description: "Requests that their client sends once more, to any server."}
-        waits: {type: integer, description: "How often an election timeout passes, the shortest that there is."}
-        commands: {type: array, items: {type: string}, description: "That clients ask for, in this order, each of any server."}
+        transfers: {type: integer, description: Leadership transfers.}
+        retries: {type: integer, description: "Client retries, each to any node."}
+        waits: {type: integer, description: Clock advances by the minimum election timeout.}
+        commands: {type: array, items: {type: string}, description: "Commands that clients send in this order, each to any node."}
     SearchBounds:
       type: object
-      description: "Where the search goes no further, counted from where it begins; 0 for as far as the server allows."
+      description: Bounds on the search, relative to its initial state. 0 means the server's maximum.
       additionalProperties: false
       properties:
-        depth: {type: integer, description: Moves in all.}
-        terms: {type: integer, description: How many later terms there may be.}
-        log: {type: integer, description: "How many entries longer than the longest log one may be. No log gets longer than 64."}
-        states: {type: integer}
+        depth: {type: integer, description: The maximum number of steps in a trace.}
+        terms: {type: integer, description: The maximum number of new terms.}
+        log: {type: integer, description: The maximum number of entries by which a log may exceed the longest initial log. Logs never exceed 64 entries.}
+        states: {type: integer, description: The maximum number of states to visit.}
     SearchProgress:
       type: object
       required: [depth, states, moves, new, ms, bytes]
       properties:
-        depth: {type: integer, description: Up to so many moves everything was tried.}
-        states: {type: integer, description: That were met.}
-        moves: {type: integer, description: That were tried.}
-        new: {type: array, items: {type: integer}, description: "States that were met first after one move, after two, and so on."}
-        ms: {type: integer, description: "Since it began, in milliseconds."}
-        bytes: {type: integer, description: "Of memory that it has, about."}
-        id: {type: string, description: "Of the search, by which it can be paused; only while it is under way."}
-        paused: {type: boolean, description: Left out if it goes on.}
-        chance: {type: boolean, description: "Everything comes to no end, and the search has gone on by chance; left out if it has not."}
+        depth: {type: integer, description: All traces of up to this many steps have been explored.}
+        states: {type: integer, description: The number of distinct states visited.}
+        moves: {type: integer, description: The number of transitions explored.}
+        new: {type: array, items: {type: integer}, description: "The number of states first reached at depth 1, depth 2, and so on."}
+        ms: {type: integer, description: The elapsed time in milliseconds.}
+        bytes: {type: integer, description: The approximate memory use in bytes.}
+        id: {type: string, description: The ID for pausing and resuming the search. Present only while the search is running.}
+        paused: {type: boolean, description: "True while the search is paused, and omitted otherwise."}
+        chance: {type: boolean, description: "True once the search has switched from exhaustive to randomized exploration, and omitted otherwise."}
     SearchAnswer:
-      description: What came of a search.
+      description: The result of a search.
       allOf:
         - {$ref: "#/components/schemas/SearchProgress"}
         - type: object
           required: [cut, says]
           properties:
-            ended: {enum: [depth, time, memory, pause], description: "Why there is more to try; left out if there is nothing more within the bounds."}
-            cut: {type: boolean, description: There is more behind the bounds of terms or logs.}
-            says: {type: string, description: "The question and its answer, with the bounds, in words."}
+            ended: {enum: [depth, time, memory, pause], description: The limit that stopped the search. Omitted if the search explored every state within the bounds.}
+            cut: {type: boolean, description: True if the term or log bound excluded some states.}
+            says: {type: string, description: "A readable summary of the goal, the result and the bounds."}
             found: {$ref: "#/components/schemas/SearchFound"}
-            others: {type: array, items: {$ref: "#/components/schemas/SearchFound"}, description: "Other ways that are as short, at most nine; left out if there are none."}
+            others: {type: array, items: {$ref: "#/components/schemas/SearchFound"}, description: Up to nine other traces of the same length. Omitted if there are none.}
     SearchFound:
       type: object
-      description: A shortest way there, or one of which nothing can be left out if it was found by chance; left out if there is none.
+      description: >
+        A trace that reaches the goal. It is a shortest trace, or a shrunk one if randomized search found it. Omitted if
+        no trace was found.
       required: [goal, moves, phases, needs, spare, actions, at, link]
       properties:
-        goal: {type: string, description: What happens.}
-        moves: {type: integer, description: That it takes.}
+        goal: {type: string, description: A description of the goal that the trace reaches.}
+        moves: {type: integer, description: The number of steps in the trace.}
         phases:
           type: array
-          description: What so many moves come to, one after the other.
+          description: The trace divided into consecutive phases, each with a title and its number of steps.
           items: {type: object, required: [title, moves], properties: {title: {type: string}, moves: {type: integer}}}
-        needs: {type: array, items: {type: string}, description: "For each move, why it cannot be left out."}
-        spare: {type: boolean, description: "One can: the time was up before that was tried."}
+        needs: {type: array, items: {type: string}, description: "For each step, the reason why it is necessary."}
+        spare: {type: boolean, description: "True if the trace still has a redundant step, for example because shrinking ran out of time."}
         actions:
           type: array
-          description: The moves, and before those of each phase one that begins its section.
+          description: The trace as actions, with a `section` action at the start of each phase.
           items:
             type: object
             required: [action, length]
             properties:
-              action: {type: object, description: "As the frame act has it, see PROTOCOL.md."}
-              length: {type: integer, description: The run has so many events after it.}
-        at: {type: integer, description: The event at which it happens.}
+              action: {type: object, description: "An action in the format of the `act` frame (see docs/api.md)."}
+              length: {type: integer, description: The number of events in the run after this action.}
+        at: {type: integer, description: The event at which the goal is reached.}
         link: {$ref: "#/components/schemas/Payload"}
     Attempt:
       type: object
       required: [start, parts, acts, actions]
-      description: "What came of an attempt at the scenario's challenge, as PROTOCOL.md describes it."
+      description: The evaluation of an attempt at the scenario's challenge.
       properties:
-        start: {type: integer}
-        parts: {type: array, items: {type: array, items: {type: integer}}}
-        acts: {type: array, items: {type: object, required: [seq, do], properties: {seq: {type: integer}, do: {type: string}}}}
-        actions: {type: integer}
-        solved: {type: integer}
-        stars: {type: integer}
-        against: {type: integer}
-        why: {type: string}
+        start: {type: integer, description: The last event of the challenge's setup steps.}
+        parts: {type: array, items: {type: array, items: {type: integer}}, description: "For each goal condition, the events at which it alternately became true and false."}
+        acts: {type: array, items: {type: object, required: [seq, do], properties: {seq: {type: integer}, do: {type: string}}}, description: "The first 200 counted actions, each with its first event and its verb."}
+        actions: {type: integer, description: The total number of counted actions.}
+        solved: {type: integer, description: The event that solved the challenge.}
+        stars: {type: integer, description: The number of stars earned.}
+        against: {type: integer, description: The event at which a forbidden action invalidated the attempt.}
+        why: {type: string, description: A description of the forbidden action.}
     Violation:
       type: object
       required: [invariant, section, event, nodes, text]
       properties:
         invariant: {type: string}
-        section: {type: string}
-        event: {type: integer}
+        section: {type: string, description: The section of the Raft paper that states the invariant.}
+        event: {type: integer, description: The event that first violated the invariant.}
         nodes: {type: array, items: {type: integer}}
-        asked: {type: array, items: {type: integer}, description: "The events at which clients asked what contradicts itself, if it is about that."}
+        asked: {type: array, items: {type: integer}, description: "For a linearizability violation, the events at which clients sent the conflicting requests."}
         text: {type: string}
-        edit: {type: integer, description: "The edit, or the wiping of a disk, that came before."}
+        edit: {type: integer, description: "The event of an earlier manual edit or disk wipe, if there was one."}
     Warning:
       type: object
-      description: A lemma of the proof that the invariants hold, and how it first did not hold. Nothing is broken yet.
+      description: >
+        The first violation of a lemma that Raft's safety proof relies on. It does not mean that an invariant is
+        violated yet.
       required: [lemma, section, event, nodes, text]
       properties:
         lemma: {type: string}
@@ -741,66 +764,69 @@ components:
         event: {type: integer}
         nodes: {type: array, items: {type: integer}}
         text: {type: string}
-        edit: {type: integer, description: "The edit, or the wiping of a disk, that came before."}
+        edit: {type: integer, description: "The event of an earlier manual edit or disk wipe, if there was one."}
     Difference:
       type: object
       required: [engine, event, last, text]
-      description: Where a run comes out otherwise than it did when it was shared or kept. It is played as this engine does.
+      description: >
+        The point at which a replay diverges from the run as it was shared or stored. The returned events are those of
+        the replay.
       properties:
-        engine: {type: string, description: The version of the engine that made it.}
-        event: {type: integer, description: "The first event that is another one; 0 if it cannot be told whether there is one."}
-        last: {type: integer, description: "It may also be one of those up to here."}
-        action: {type: integer, description: "The action that is no longer possible, counted from 1: the run ends before it."}
-        text: {type: string, description: "All of it, and why, in words."}
+        engine: {type: string, description: The behavior version that recorded the run.}
+        event: {type: integer, description: "The earliest event that may differ, or 0 if it is unknown whether any event differs."}
+        last: {type: integer, description: The latest event at which the divergence may begin.}
+        action: {type: integer, description: "The action that can no longer be performed, counted from 1. The replay stops before it."}
+        text: {type: string, description: A readable explanation of the divergence.}
     Played:
       type: object
       required: [engine, config, scenario, events, cursor, differs, results, asked, attempt, failures, violations, warnings, steps, table, mistakes]
       properties:
-        engine: {type: string}
+        engine: {type: string, description: The server's behavior version.}
         config:
-          description: "Complete; null if the scenario's text has mistakes."
+          description: The complete configuration, or null if the scenario source has errors.
           oneOf: [{$ref: "#/components/schemas/Config"}, {type: "null"}]
         scenario:
-          description: The scenario whose words belong to the run, if it has one.
+          description: The scenario that the run belongs to, or null.
           oneOf: [{$ref: "#/components/schemas/Scenario"}, {type: "null"}]
-        events: {type: array, items: {type: object}, description: "All of them, as PROTOCOL.md has them."}
-        cursor: {type: integer, description: "The event to look at: the link's, or the last one."}
+        events: {type: array, items: {type: object}, description: "All events, in the format described in docs/api.md."}
+        cursor: {type: integer, description: "The event to show first, which is the link's cursor or else the last event."}
         differs:
-          description: "Where it comes out otherwise than it was shared; null if it does not."
+          description: Where the replay diverges from the shared run, or null if it does not.
           oneOf: [{$ref: "#/components/schemas/Difference"}, {type: "null"}]
-        results: {type: array, items: {$ref: "#/components/schemas/Result"}, description: "Of the scenario, if the run does what its steps do."}
-        asked: {type: array, items: {$ref: "#/components/schemas/Asked"}, description: "Of the scenario, if the run does what its steps do."}
+        results: {type: array, items: {$ref: "#/components/schemas/Result"}, description: "The results of the scenario's expectations, if the run follows the scenario's steps."}
+        asked: {type: array, items: {$ref: "#/components/schemas/Asked"}, description: "The scenario's questions that were reached, if the run follows the scenario's steps."}
         attempt:
-          description: "At the scenario's challenge; null if the run does not go on from its start."
+          description: The attempt at the scenario's challenge, or null if the run does not continue from the challenge's setup.
           oneOf: [{$ref: "#/components/schemas/Attempt"}, {type: "null"}]
-        failures: {type: array, items: {type: string}, description: "What did not come as the scenario says, also if a mistake ends the run later."}
+        failures: {type: array, items: {type: string}, description: "A message for each outcome that differs from what the scenario expects, even if an error stops the run later."}
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}}
         warnings: {type: array, items: {$ref: "#/components/schemas/Warning"}}
         steps:
           type: array
-          description: Of a scenario that was played, in order. A section's own beginning is its step 0.
+          description: The scenario steps that were played, in order. Step 0 is the start of a section.
           items:
             type: object
             required: [section, step, line, column, seq]
             properties:
               section: {type: integer}
               step: {type: integer}
-              line: {type: integer, description: "Where it is written, 0 if nowhere."}
+              line: {type: integer, description: "The step's line in the source, or 0 if it has none."}
               column: {type: integer}
-              seq: {type: integer, description: The run has so many events after it.}
-        table: {type: string, description: "Its trace tables, as text; of a run that is too long for an export as text, a line that says so."}
+              seq: {type: integer, description: The number of events in the run after this step.}
+        table: {type: string, description: "The trace tables as text, or a one-line notice if the run is too long for a text export."}
         mistakes:
           type: array
+          description: "The errors in the scenario's source, with 1-based positions."
           items: {type: object, required: [line, column, text], properties: {line: {type: integer}, column: {type: integer}, text: {type: string}}}
         link: {$ref: "#/components/schemas/Payload"}
     Words:
-      description: A text of a scenario; null if it has none.
+      description: A text field of a scenario, or null if the field is absent.
       oneOf:
         - type: object
           required: [value, locked]
           properties:
             value: {type: string}
-            locked: {type: string, description: "Why no edit can change it, empty if one can."}
+            locked: {type: string, description: "The reason why the field cannot be edited, or an empty string if it can."}
         - {type: "null"}
     Edited:
       type: object
@@ -808,75 +834,75 @@ components:
       properties:
         source: {type: string}
         outline:
-          description: "Null if the text is no YAML: /api/play says what is wrong."
+          description: The structure of the source, or null if it is not valid YAML. Use /api/play to get the errors.
           oneOf:
             - type: "null"
             - type: object
               required: [title, about, sections, keys, comments]
               properties:
                 title: {$ref: "#/components/schemas/Words"}
-                about: {$ref: "#/components/schemas/Words"}
+                about: {$ref: "#/components/schemas/Words", description: The scenario's description.}
                 sections:
                   type: array
                   items:
                     type: object
                     required: [before, title, prose, steps, begin, join]
                     properties:
-                      before: {type: boolean, description: "The steps before the first section, which have no words."}
+                      before: {type: boolean, description: "True for the steps before the first section, which have no title or text."}
                       title: {$ref: "#/components/schemas/Words"}
-                      prose: {$ref: "#/components/schemas/Words"}
-                      begin: {type: string, description: "Why no section can begin in it, empty if one can."}
-                      join: {type: string, description: "Why it cannot be joined with the one before, empty if it can."}
+                      prose: {$ref: "#/components/schemas/Words", description: The section's text.}
+                      begin: {type: string, description: "The reason why the section cannot be split, or an empty string if it can."}
+                      join: {type: string, description: "The reason why the section cannot be merged into the previous one, or an empty string if it can."}
                       steps:
                         type: array
                         items:
                           type: object
                           required: [text, remark, from, to]
                           properties:
-                            text: {type: string, description: "As it is written, without its dash."}
-                            remark: {type: string, description: The comment at its end.}
-                            from: {type: integer, description: "Its first line, from 1."}
-                            to: {type: integer, description: Its last line.}
+                            text: {type: string, description: The step's source text without the leading dash.}
+                            remark: {type: string, description: The step's trailing comment.}
+                            from: {type: integer, description: "The step's first line, counted from 1."}
+                            to: {type: integer, description: The step's last line.}
                 keys:
                   type: array
-                  description: "Where the text has keys: line, first and last column, in characters, from 1."
+                  description: The position of each YAML key as [line, first column, last column], counted in characters from 1.
                   items: {type: array, items: {type: integer}, minItems: 3, maxItems: 3}
                 comments:
                   type: array
-                  description: "Where comments begin that reach to the line's end: line and column."
+                  description: The start of each comment as [line, column]. A comment extends to the end of its line.
                   items: {type: array, items: {type: integer}, minItems: 2, maxItems: 2}
     Config:
       type: object
       additionalProperties: false
-      description: What a run starts from. In a request every part can be left out.
+      description: The initial configuration of a run. All fields are optional in requests.
       properties:
         nodes: {type: integer, minimum: 1, maximum: 15, default: 3}
-        engine: {type: string, description: "The version of the engine whose profiles and defaults are meant; the newest if it is left out."}
+        engine: {type: string, description: The behavior version that defines the profiles and defaults. The default is the latest version.}
         profile: {enum: [paper, production, raftengine], default: paper}
-        rules: {type: object, additionalProperties: {type: boolean}, description: Overrides of the profile's rules.}
-        maxEntries: {type: integer, minimum: 1, maximum: 1000, description: The most entries in one AppendEntries.}
-        snapshotAfter: {type: integer, minimum: 0, maximum: 10000, description: "With more entries in its log than this a server takes a snapshot; 0: only when it is told to."}
-        chunkSize: {type: integer, minimum: 1, maximum: 1000, description: "The most keys of the state machine in one chunk of a snapshot, with the rule chunkedSnapshots."}
-        clockDrift: {type: integer, minimum: 0, maximum: 900, description: By how many thousandths a clock may go wrong before a lease is no longer safe.}
-        maxSessions: {type: integer, minimum: 1, maximum: 1000, description: "The most clients that have a session at a time, with the rule sessions."}
+        rules: {type: object, additionalProperties: {type: boolean}, description: "Rules to enable or disable, overriding the profile."}
+        maxEntries: {type: integer, minimum: 1, maximum: 1000, description: The maximum number of entries in one AppendEntries request.}
+        snapshotAfter: {type: integer, minimum: 0, maximum: 10000, description: A node takes a snapshot when its log has more entries than this. 0 disables automatic snapshots.}
+        chunkSize: {type: integer, minimum: 1, maximum: 1000, description: The maximum number of state machine keys in one snapshot chunk. Applies with the rule chunkedSnapshots.}
+        clockDrift: {type: integer, minimum: 0, maximum: 900, description: "The maximum clock drift that a lease tolerates, in thousandths."}
+        maxSessions: {type: integer, minimum: 1, maximum: 1000, description: The maximum number of concurrent client sessions. Applies with the rule sessions.}
         timers:
           type: object
           additionalProperties: false
           properties:
-            running: {type: boolean, default: false}
-            election: {type: array, items: {type: integer}, minItems: 2, maxItems: 2, default: [150, 300]}
-            heartbeat: {type: integer, default: 50}
+            running: {type: boolean, default: false, description: "If true, timers fire as virtual time passes. Otherwise they fire only through actions."}
+            election: {type: array, items: {type: integer}, minItems: 2, maxItems: 2, default: [150, 300], description: "The range of the randomized election timeout, as [min, max] in milliseconds."}
+            heartbeat: {type: integer, default: 50, description: The heartbeat interval in milliseconds.}
         links:
           type: object
           additionalProperties: false
           properties:
-            latency: {type: array, items: {type: integer}, minItems: 2, maxItems: 2, default: [5, 15]}
-            loss: {type: integer, minimum: 0, maximum: 1000, default: 0, description: Of a thousand messages.}
-            duplicate: {type: integer, minimum: 0, maximum: 1000, default: 0, description: Of a thousand messages.}
-            reorder: {type: boolean, default: false}
+            latency: {type: array, items: {type: integer}, minItems: 2, maxItems: 2, default: [5, 15], description: "The range of the message latency, as [min, max] in milliseconds."}
+            loss: {type: integer, minimum: 0, maximum: 1000, default: 0, description: The message loss rate in thousandths.}
+            duplicate: {type: integer, minimum: 0, maximum: 1000, default: 0, description: The message duplication rate in thousandths.}
+            reorder: {type: boolean, default: false, description: Whether messages on one link may be reordered.}
         each:
           type: object
-          description: "What single nodes have of their own, by their names: N-2."
+          description: Per-node overrides, keyed by node name, such as N-2.
           additionalProperties: {$ref: "#/components/schemas/Own"}
         clients:
           type: object
@@ -889,31 +915,31 @@ components:
               maximum: 60000
               default: 0
               description: >
-                After how many milliseconds without an answer a client asks the next node, while timers run; it also follows redirects
-                then. 0: it does only what an action says.
+                The time in milliseconds after which a client retries with the next node, while timers are running. A
+                nonzero value also makes clients follow redirects. With 0, clients act only through actions.
         disk:
           type: object
           additionalProperties: false
           properties:
-            steps: {type: boolean, default: false, description: "What a server writes waits until it is flushed, and is lost in a crash before."}
-            latency: {type: array, items: {type: integer}, minItems: 2, maxItems: 2, default: [1, 10], description: "How many milliseconds a flush takes, while timers run."}
-        sending: {enum: [immediate, held], default: immediate}
-        implementation: {enum: [raftplay], default: raftplay, description: Who plays the servers.}
-        seed: {type: integer, minimum: 0, default: 1}
+            steps: {type: boolean, default: false, description: "If true, writes are buffered until they are flushed, and a crash loses unflushed writes."}
+            latency: {type: array, items: {type: integer}, minItems: 2, maxItems: 2, default: [1, 10], description: "The range of the flush latency while timers are running, as [min, max] in milliseconds."}
+        sending: {enum: [immediate, held], default: immediate, description: "With `held`, messages stay in the sender's outbox until an action sends them."}
+        implementation: {enum: [raftplay], default: raftplay, description: The Raft implementation that the nodes run.}
+        seed: {type: integer, minimum: 0, default: 1, description: The seed for all random choices in the run.}
     Own:
       type: object
       additionalProperties: false
-      description: What one node has of its own, in a configuration and in the action "set". What is left out is as for the others.
+      description: One node's overrides, as used in a configuration and in the `set` action. Omitted fields keep the cluster's value.
       properties:
         rules: {type: object, additionalProperties: {type: boolean}}
-        maxEntries: {type: integer, minimum: 1, maximum: 1000, description: The most entries in one AppendEntries.}
-        snapshotAfter: {type: integer, minimum: 0, maximum: 10000, description: "With more entries in its log than this a server takes a snapshot; 0: only when it is told to."}
-        chunkSize: {type: integer, minimum: 1, maximum: 1000, description: "The most keys of the state machine in one chunk of a snapshot, with the rule chunkedSnapshots."}
-        clockDrift: {type: integer, minimum: 0, maximum: 900, description: By how many thousandths a clock may go wrong before a lease is no longer safe.}
-        maxSessions: {type: integer, minimum: 1, maximum: 1000, description: "The most clients that have a session at a time, with the rule sessions."}
-        election: {type: array, items: {type: integer}, minItems: 2, maxItems: 2}
-        heartbeat: {type: integer, minimum: 1, maximum: 60000}
-        clock: {type: integer, minimum: 100, maximum: 10000, default: 1000, description: "How fast its clock goes, in thousandths of the others'."}
+        maxEntries: {type: integer, minimum: 1, maximum: 1000, description: The maximum number of entries in one AppendEntries request.}
+        snapshotAfter: {type: integer, minimum: 0, maximum: 10000, description: A node takes a snapshot when its log has more entries than this. 0 disables automatic snapshots.}
+        chunkSize: {type: integer, minimum: 1, maximum: 1000, description: The maximum number of state machine keys in one snapshot chunk. Applies with the rule chunkedSnapshots.}
+        clockDrift: {type: integer, minimum: 0, maximum: 900, description: "The maximum clock drift that a lease tolerates, in thousandths."}
+        maxSessions: {type: integer, minimum: 1, maximum: 1000, description: The maximum number of concurrent client sessions. Applies with the rule sessions.}
+        election: {type: array, items: {type: integer}, minItems: 2, maxItems: 2, description: "The range of the randomized election timeout, as [min, max] in milliseconds."}
+        heartbeat: {type: integer, minimum: 1, maximum: 60000, description: The heartbeat interval in milliseconds.}
+        clock: {type: integer, minimum: 100, maximum: 10000, default: 1000, description: The node's clock speed in thousandths of the normal speed.}
     MarkdownNode:
       type: object
       description: A block or an inline element of parsed Markdown (CommonMark with tables, without raw HTML or images).
@@ -931,7 +957,7 @@ components:
       properties:
         name: {type: string}
         title: {type: string}
-        about: {type: string, description: Markdown.}
+        about: {type: string, description: "The scenario's description, in Markdown."}
         markdown:
           type: object
           description: Maps each Markdown text in this object to its blocks. A text that is a single paragraph without markup has no entry.
@@ -939,15 +965,15 @@ components:
         tags: {type: array, items: {type: string}}
         nodes: {type: integer}
         profile: {type: string}
-        path: {type: integer, description: "Its place among the lessons, from 1; left out if it is none."}
+        path: {type: integer, description: "The position in the lesson sequence, counted from 1. Omitted if the scenario is not a lesson."}
     Scenario:
       allOf:
         - {$ref: "#/components/schemas/ScenarioHead"}
         - type: object
           required: [sections]
           properties:
-            source: {type: string, description: The file; not in a welcome frame.}
-            next: {type: string, description: "The name of the lesson, or the challenge, that follows; left out if none does."}
+            source: {type: string, description: The scenario's YAML source. Omitted in welcome frames.}
+            next: {type: string, description: The name of the next lesson or challenge. Omitted if there is none.}
             sections:
               type: array
               items:
@@ -955,9 +981,9 @@ components:
                 required: [title, prose, uses, tests, steps]
                 properties:
                   title: {type: string}
-                  prose: {type: string, description: Markdown.}
-                  uses: {type: array, items: {type: string}}
-                  tests: {type: array, items: {type: string}}
+                  prose: {type: string, description: "The section's text, in Markdown."}
+                  uses: {type: array, items: {type: string}, description: The Raft features that the section uses.}
+                  tests: {type: array, items: {type: string}, description: The Raft features that the section tests.}
                   steps:
                     type: array
                     items:
@@ -965,26 +991,28 @@ components:
                       required: [text, expect]
                       properties:
                         text: {type: string}
-                        expect: {type: boolean}
-                        question: {type: object, description: "Asked before the next step is played, as PROTOCOL.md describes it."}
+                        expect: {type: boolean, description: True if the step is an expectation.}
+                        question: {type: object, description: A question to ask before the next step is played (see docs/api.md).}
             find:
               type: object
-              description: "What goes wrong in it, as a question to the search: an invariant that it breaks, or what the lack of a rule costs; left out if nothing does."
+              description: >
+                A model checker request that finds the problem that the scenario demonstrates, such as an invariant
+                violation. Omitted if there is none.
               required: [goal, moves, bounds]
               properties: {goal: {type: string}, moves: {$ref: "#/components/schemas/SearchMoves"}, bounds: {$ref: "#/components/schemas/SearchBounds"}}
-            challenge: {type: object, description: "To be solved from where the steps end, as PROTOCOL.md describes it; left out if there is none."}
+            challenge: {type: object, description: The challenge that starts after the scenario's steps (see docs/api.md). Omitted if there is none.}
     Branch:
       type: object
       required: [id, name, parent, at, length, violations, warnings, last]
       properties:
         id: {type: integer}
         name: {type: string}
-        parent: {type: integer, description: 0 for the first branch.}
-        at: {type: integer, description: Events shared with the parent.}
-        length: {type: integer, description: "Events, with the shared ones."}
-        last: {type: boolean, description: The branch that was acted on last.}
-        config: {$ref: "#/components/schemas/Config", description: Left out unless the branch has rules of its own.}
-        stopped: {type: string, description: "Which action of its parent was not possible under these rules, and why; left out if all were."}
+        parent: {type: integer, description: "The ID of the parent branch, or 0 for the first branch."}
+        at: {type: integer, description: The number of events shared with the parent.}
+        length: {type: integer, description: "The number of events, including the shared ones."}
+        last: {type: boolean, description: True for the most recently changed branch.}
+        config: {$ref: "#/components/schemas/Config", description: The branch's configuration. Omitted unless its rules differ from the session's.}
+        stopped: {type: string, description: "For a replay under other rules, the action that could not be performed and the reason. Omitted if the replay completed."}
         script:
           type: object
           required: [section, step, done, seq, results]
@@ -992,41 +1020,42 @@ components:
             section: {type: integer}
             step: {type: integer}
             done: {type: boolean}
-            seq: {type: integer, description: The run had so many events after this step.}
+            seq: {type: integer, description: The number of events in the run after this step.}
             results: {type: array, items: {$ref: "#/components/schemas/Result"}}
             asked: {type: array, items: {$ref: "#/components/schemas/Asked"}}
         attempt: {$ref: "#/components/schemas/Attempt"}
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}}
         warnings: {type: array, items: {$ref: "#/components/schemas/Warning"}}
-        unjudged: {type: integer, description: "The event from which on it is not known whether what clients were told is linearizable, because too much happened at once; left out if it is known."}
+        unjudged: {type: integer, description: The event from which linearizability is no longer checked because too many requests were concurrent. Omitted if the whole run was checked.}
         differs:
           type: object
-          description: Where the run comes out otherwise than it did when it was shared or kept; left out if it does not.
+          description: Where the replay diverges from the run as it was shared or stored. Omitted if it does not.
           required: [engine, event, last, text]
           properties: {engine: {type: string}, event: {type: integer}, last: {type: integer}, text: {type: string}}
     Vocabulary:
       type: object
       required: [engine, notes, rules, profiles, invariants, lemmas, messages, limits]
       properties:
-        engine: {type: string}
+        engine: {type: string, description: The server's behavior version.}
         notes:
           type: object
           additionalProperties: {type: object, properties: {name: {type: string}, text: {type: string}, section: {type: string}}}
         rules:
           type: array
+          description: "The protocol rules. `does` describes a rule, and `without` describes the effect of disabling it."
           items: {type: object, properties: {name: {type: string}, kind: {enum: [safety, liveness, optimisation, exactly-once, dialect]}, section: {type: string}, does: {type: string}, without: {type: string}}}
         profiles:
           type: array
-          items: {type: object, properties: {name: {type: string}, about: {type: string}, rules: {type: object, additionalProperties: {type: boolean}}, sizes: {type: object, additionalProperties: {type: integer}, description: "The numbers that the protocol goes by, by their names in Config."}}}
+          items: {type: object, properties: {name: {type: string}, about: {type: string}, rules: {type: object, additionalProperties: {type: boolean}}, sizes: {type: object, additionalProperties: {type: integer}, description: "The profile's numeric parameters, keyed by their names in Config."}}}
         invariants:
           type: array
           items: {type: object, properties: {name: {type: string}, section: {type: string}, statement: {type: string}}}
         lemmas:
           type: array
-          description: What the proof of the invariants rests on.
+          description: The lemmas that the proof of the invariants relies on.
           items: {type: object, properties: {name: {type: string}, section: {type: string}, statement: {type: string}}}
         messages:
           type: array
-          description: In the order of their numbers, from 1.
+          description: The message types in the order of their numbers, starting at 1.
           items: {type: object, properties: {code: {type: string}, name: {type: string}}}
-        limits: {type: object, additionalProperties: {type: number}}
+        limits: {type: object, additionalProperties: {type: number}, description: The server's limits (see docs/api.md).}

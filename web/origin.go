@@ -84,9 +84,9 @@ func (h Hosts) checkOrigin(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case !h.allowsHost(r.Host):
-			writeErrorStatus(w, http.StatusMisdirectedRequest, api.Rights, "this host name and port are not allowed: start the server with --host NAME or --host NAME:PORT")
+			writeErrorStatus(w, http.StatusMisdirectedRequest, api.Forbidden, "this host name and port are not allowed: start the server with --host NAME or --host NAME:PORT")
 		case !h.allowsOrigin(r.Header.Get("Origin")):
-			writeErrorStatus(w, http.StatusForbidden, api.Rights, "cross-origin requests are not allowed")
+			writeErrorStatus(w, http.StatusForbidden, api.Forbidden, "cross-origin requests are not allowed")
 		default:
 			next.ServeHTTP(w, r)
 		}

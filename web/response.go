@@ -34,14 +34,14 @@ type sourcePosition struct {
 }
 
 var statusByCode = map[api.Code]int{
-	api.Impossible: http.StatusUnprocessableEntity,
-	api.Stale:      http.StatusConflict,
-	api.Rights:     http.StatusForbidden,
-	api.Rate:       http.StatusTooManyRequests,
-	api.Limit:      http.StatusServiceUnavailable,
-	api.Frame:      http.StatusBadRequest,
-	api.NotFound:   http.StatusNotFound,
-	api.Broken:     http.StatusInternalServerError,
+	api.Refused:      http.StatusUnprocessableEntity,
+	api.Stale:        http.StatusConflict,
+	api.Forbidden:    http.StatusForbidden,
+	api.RateLimited:  http.StatusTooManyRequests,
+	api.LimitReached: http.StatusServiceUnavailable,
+	api.Malformed:    http.StatusBadRequest,
+	api.NotFound:     http.StatusNotFound,
+	api.Internal:     http.StatusInternalServerError,
 }
 
 // writeJSON responds with the given status and body encoded as JSON.
@@ -70,13 +70,13 @@ func writeError(w http.ResponseWriter, err error) {
 	for _, m := range parseErrors[1:] {
 		messages = append(messages, m.Error())
 	}
-	writeJSON(w, http.StatusUnprocessableEntity, errorResponse{errorDetail{api.Impossible, strings.Join(messages, "\n"),
+	writeJSON(w, http.StatusUnprocessableEntity, errorResponse{errorDetail{api.Refused, strings.Join(messages, "\n"),
 		&sourcePosition{first.File, first.Line, first.Column}}})
 }
 
 // badRequest returns an error for a malformed request or frame.
 func badRequest(format string, args ...any) error {
-	return api.Errorf(api.Frame, format, args...)
+	return api.Errorf(api.Malformed, format, args...)
 }
 
 // readJSON decodes the request body into to. It enforces the size limit, rejects unknown keys, and

@@ -24,7 +24,7 @@ type searchLine struct {
 func (s *Server) runSearch(w http.ResponseWriter, r *http.Request) {
 	var req session.SearchRequest
 	err := s.readJSON(w, r, &req)
-	stream := searchStream{ResponseController: http.NewResponseController(w), to: w, writeTimeout: s.Hub.Limits.WriteWait}
+	stream := searchStream{ResponseController: http.NewResponseController(w), to: w, writeTimeout: s.Hub.Limits.WriteTimeout}
 	if err == nil {
 		err = s.runSessionJob(r, func(job *session.Job, session *session.Session, key string) error {
 			result, err := session.Search(r.Context(), job, key, req, func(p search.Progress) { stream.write(searchLine{Progress: &p}) })

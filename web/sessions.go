@@ -42,7 +42,7 @@ func (s *Server) createSession(w http.ResponseWriter, r *http.Request) {
 	var started *session.Session
 	var cursor *int
 	if err == nil && s.creationRate.Wait(r.Context(), clientKey(r.Context()), 1) != nil {
-		err = api.Errorf(api.Rate, "too many sessions are being created from your IP address: try again in a moment")
+		err = api.Errorf(api.RateLimited, "too many sessions are being created from your IP address: try again in a moment")
 	}
 	if err == nil {
 		started, cursor, err = s.startFromRequest(r.Context(), req)
@@ -72,7 +72,7 @@ func (s *Server) startFromRequest(ctx context.Context, req sessionRequest) (star
 			if scenario, err = scenarios.Parse("scenario.yaml", []byte(req.Source)); err != nil {
 				return err
 			}
-			return api.CheckTexts(scenario.Actions()...)
+			return api.ValidateActionTexts(scenario.Actions()...)
 		})
 	default:
 		started, err = s.startFromConfig(ctx, req.Config)
@@ -122,7 +122,7 @@ func (s *Server) startFromConfig(ctx context.Context, settings *sim.Settings) (s
 	}
 	config, err := settings.Config()
 	if err != nil {
-		return nil, api.Errorf(api.Impossible, "%v", err)
+		return nil, api.Errorf(api.Refused, "%v", err)
 	}
 	err = s.runJob(ctx, func(_ context.Context, job *session.Job) error {
 		started, err = s.Hub.Start(job, config)
@@ -157,14 +157,14 @@ func bearerKey(r *http.Request) string {
 func (s *Server) lookupSession(r *http.Request) (*session.Session, string, error) {
 	key := bearerKey(r)
 	if key == "" {
-		return nil, "", api.Errorf(api.Rights, "missing session key: send the header Authorization: Bearer KEY")
+		return nil, "", api.Errorf(api.Forbidden, "missing session key: send the header Authorization: Bearer KEY")
 	}
 	session, err := s.Hub.Session(clientKey(r.Context()), chi.URLParam(r, "id"))
 	return session, key, err
 }
 
 func (s *Server) getSession(w http.ResponseWriter, r *http.Request) {
-	var info api.Session
+	var info api.SessionInfo
 	err := s.withSession(r, func(session *session.Session, key string) (err error) {
 		info, err = session.Info(key)
 		return err

@@ -26,18 +26,18 @@ func (s *Server) gradeSubmission(job *session.Job, challenge string, shared shar
 	}
 	run, err := link.Unpack(payload)
 	if err != nil {
-		return h, api.Errorf(api.Impossible, "%v", err)
+		return h, api.Errorf(api.Refused, "%v", err)
 	}
 	played, err := run.Play(job.Limits().Budget())
 	if err != nil {
-		return h, api.Errorf(api.Impossible, "%v", err)
+		return h, api.Errorf(api.Refused, "%v", err)
 	}
 	attempt, err := script.Judge(scenario, played.Run)
 	if err != nil {
 		return h, err
 	}
 	if attempt == nil {
-		return h, api.Errorf(api.Impossible, "this run does not continue from the start of %q: open the challenge and submit the run that you make there", scenario.Title)
+		return h, api.Errorf(api.Refused, "this run does not continue from the start of %q: open the challenge and submit the run that you make there", scenario.Title)
 	}
 	return class.Submission{Challenge: challenge, Link: payload, Time: time.Now().UTC().Truncate(time.Second),
 		Solved: attempt.SolvedAt > 0, Stars: attempt.Stars, Actions: attempt.ActionCount, Explanation: attempt.String()}, nil

@@ -44,8 +44,8 @@ func (p pipeListener) Close() error { p.close(); return nil }
 func (pipeListener) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 80} }
 
 func (p pipeListener) dial(context.Context, string, string) (net.Conn, error) {
-	clientEnd, there := net.Pipe()
-	p.incoming <- there
+	clientEnd, serverEnd := net.Pipe()
+	p.incoming <- serverEnd
 	return clientEnd, nil
 }
 
@@ -75,7 +75,7 @@ func TestSlowReadsCloseConnectionByWriteTimeout(t *testing.T) {
 		{wait - 1, api.CloseSlow},
 		{wait + 1, websocket.CloseAbnormalClosure},
 	} {
-		inSimulatedTime(t, func(l *api.Limits) { l.WriteWait, l.PingEvery = wait, time.Hour }, func(t *testing.T, s *testServer) {
+		inSimulatedTime(t, func(l *api.Limits) { l.WriteTimeout, l.PingInterval = wait, time.Hour }, func(t *testing.T, s *testServer) {
 			keys := s.start(`{}`)
 			p := s.open(keys.Session, keys.Key, nil)
 			time.Sleep(c.delay) // the server is blocked writing the first events
@@ -94,7 +94,7 @@ func TestSlowReadsCloseConnectionByWriteTimeout(t *testing.T) {
 // The server pings an idle connection regularly and leaves it open as long as the client responds.
 func TestIdleConnectionStaysOpen(t *testing.T) {
 	const every = 25 * time.Second
-	inSimulatedTime(t, func(l *api.Limits) { l.PingEvery = every }, func(t *testing.T, s *testServer) {
+	inSimulatedTime(t, func(l *api.Limits) { l.PingInterval = every }, func(t *testing.T, s *testServer) {
 		keys := s.start(`{}`)
 		p := s.open(keys.Session, keys.Key, nil)
 		p.waitForEvents(1, 3)
@@ -116,7 +116,7 @@ func TestIdleConnectionStaysOpen(t *testing.T) {
 // The server closes a connection that misses two pings.
 func TestUnresponsiveConnectionIsClosed(t *testing.T) {
 	const every, wait = 25 * time.Second, 10 * time.Second
-	inSimulatedTime(t, func(l *api.Limits) { l.PingEvery, l.WriteWait = every, wait }, func(t *testing.T, s *testServer) {
+	inSimulatedTime(t, func(l *api.Limits) { l.PingInterval, l.WriteTimeout = every, wait }, func(t *testing.T, s *testServer) {
 		keys := s.start(`{}`)
 		p := s.open(keys.Session, keys.Key, nil)
 		p.waitForEvents(1, 3)
@@ -178,7 +178,7 @@ func TestDisconnectedClientIsRemovedImmediately(t *testing.T) {
 // expires.
 func TestClientThatReadsNothingIsDropped(t *testing.T) {
 	const every, wait = 25 * time.Second, 10 * time.Second
-	inSimulatedTime(t, func(l *api.Limits) { l.PingEvery, l.WriteWait = every, wait }, func(t *testing.T, s *testServer) {
+	inSimulatedTime(t, func(l *api.Limits) { l.PingInterval, l.WriteTimeout = every, wait }, func(t *testing.T, s *testServer) {
 		keys := s.start(`{}`)
 		s.open(keys.Session, keys.Key, nil).waitForEvents(1, 3)
 		connected := func() bool {

@@ -37,13 +37,13 @@ var upgrader = websocket.Upgrader{
 // send to the client and executes the client's requests.
 type participant interface {
 	MayAct() bool
-	Wake() <-chan struct{}    // Wake signals that new frames may be available.
-	Refresh()                 // Refresh takes a snapshot of the current state for Next.
-	Next() []byte             // Next returns the next unsent frame as of the last Refresh, or nil.
-	Published() time.Time     // Published returns the time at which the snapshot's state was published.
-	CloseReason() *api.Ending // CloseReason returns the reason to close the connection, or nil.
-	Leave()                   // Leave unregisters the participant.
-	handle(text []byte) any   // handle executes a request frame and returns the response frame.
+	Wake() <-chan struct{}         // Wake signals that new frames may be available.
+	Refresh()                      // Refresh takes a snapshot of the current state for Next.
+	Next() []byte                  // Next returns the next unsent frame as of the last Refresh, or nil.
+	Published() time.Time          // Published returns the time at which the snapshot's state was published.
+	CloseReason() *api.CloseReason // CloseReason returns the reason to close the connection, or nil.
+	Leave()                        // Leave unregisters the participant.
+	handle(text []byte) any        // handle executes a request frame and returns the response frame.
 }
 
 // joinFunc authenticates key and returns a participant and its welcome frame. The map have holds
@@ -98,12 +98,12 @@ func (p sessionParticipant) handle(text []byte) any {
 func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, id string, run func(*socket)) {
 	client := clientKey(r.Context())
 	if s.webSocketQuota.Acquire(client, 1) != nil {
-		writeError(w, api.Errorf(api.Limit, "too many open connections from your IP address: close some tabs or try again later"))
+		writeError(w, api.Errorf(api.LimitReached, "too many open connections from your IP address: close some tabs or try again later"))
 		return
 	}
 	if !s.registerWebSocket() {
 		s.webSocketQuota.Add(client, -1)
-		writeError(w, api.Errorf(api.Limit, "the server is restarting: try again in a moment"))
+		writeError(w, api.Errorf(api.LimitReached, "the server is restarting: try again in a moment"))
 		return
 	}
 	ws, err := upgrader.Upgrade(throttlingHijacker{w, func(bytes int) {
@@ -188,9 +188,9 @@ type socket struct {
 	client      string // client IP or class that the connection is charged to
 	caughtUp    bool   // whether the initial backlog has been sent
 	responses   chan []byte
-	violation   *api.Ending   // set when the server stops reading because of a protocol violation
-	readDone    chan struct{} // closed when the read loop has ended
-	writeDone   chan struct{} // closed when the write loop has ended
+	violation   *api.CloseReason // set when the server stops reading because of a protocol violation
+	readDone    chan struct{}    // closed when the read loop has ended
+	writeDone   chan struct{}    // closed when the write loop has ended
 }
 
 // serve runs the connection until it closes. If err is not nil, it only reports err to the client
@@ -198,10 +198,10 @@ type socket struct {
 func (c *socket) serve(err error, join joinFunc) {
 	if err != nil {
 		code := api.CloseNotFound
-		if api.CodeOf(err) == api.Limit {
+		if api.CodeOf(err) == api.LimitReached {
 			code = websocket.CloseTryAgainLater
 		}
-		c.sendGoodbye(api.Ending{Code: code, Why: err.Error()})
+		c.sendGoodbye(api.CloseReason{Code: code, Message: err.Error()})
 		c.linger()
 		return
 	}
@@ -225,7 +225,7 @@ func (c *socket) serve(err error, join joinFunc) {
 // handshake waits for the hello frame, joins the session or class, and sends the welcome frame. It
 // reports whether the client joined.
 func (c *socket) handshake(join joinFunc) bool {
-	_ = c.SetReadDeadline(time.Now().Add(c.server.Hub.Limits.HelloWait)) // if this fails, so does the next read
+	_ = c.SetReadDeadline(time.Now().Add(c.server.Hub.Limits.HelloTimeout)) // if this fails, so does the next read
 	for range maxInvalidHellos {
 		kind, text, err := c.ReadMessage()
 		if err != nil {
@@ -250,7 +250,7 @@ func (c *socket) handshake(join joinFunc) bool {
 		}
 		participant, welcome, err := join(key, have)
 		if err != nil {
-			c.sendGoodbye(api.Ending{Code: closeCodeFor(err), Why: err.Error()})
+			c.sendGoodbye(api.CloseReason{Code: closeCodeFor(err), Message: err.Error()})
 			return false
 		}
 		c.participant = participant
@@ -260,7 +260,7 @@ func (c *socket) handshake(join joinFunc) bool {
 		}
 		return true
 	}
-	c.sendGoodbye(api.Ending{Code: api.CloseNotAllowed, Why: "no valid hello frame was received"})
+	c.sendGoodbye(api.CloseReason{Code: api.CloseNotAllowed, Message: "no valid hello frame was received"})
 	return false
 }
 
@@ -269,7 +269,7 @@ func closeCodeFor(err error) int {
 	switch {
 	case errors.Is(err, session.ErrUnloaded):
 		return api.CloseRestart
-	case api.CodeOf(err) == api.Rights:
+	case api.CodeOf(err) == api.Forbidden:
 		return api.CloseNotAllowed
 	case api.CodeOf(err) == api.NotFound:
 		return api.CloseNotFound
@@ -278,7 +278,7 @@ func closeCodeFor(err error) int {
 }
 
 // closeInvalidUTF8 is the close reason for a text message that is not valid UTF-8.
-var closeInvalidUTF8 = api.Ending{Code: websocket.CloseInvalidFramePayloadData, Why: "the frame is not valid UTF-8"}
+var closeInvalidUTF8 = api.CloseReason{Code: websocket.CloseInvalidFramePayloadData, Message: "the frame is not valid UTF-8"}
 
 var errBinaryFrame = badRequest("frames must be JSON text messages, not binary messages")
 
@@ -290,7 +290,7 @@ func (c *socket) readLoop() {
 	if !c.participant.MayAct() {
 		c.SetReadLimit(maxReadOnlyFrameBytes)
 	}
-	readTimeout := 2*c.server.Hub.Limits.PingEvery + c.server.Hub.Limits.WriteWait
+	readTimeout := 2*c.server.Hub.Limits.PingInterval + c.server.Hub.Limits.WriteTimeout
 	extendDeadline := func() { _ = c.SetReadDeadline(time.Now().Add(readTimeout)) } // if this fails, so does the next read
 	c.SetPongHandler(func(string) error { extendDeadline(); return nil })
 	sendPong := c.PingHandler()
@@ -317,8 +317,8 @@ func (c *socket) readLoop() {
 		}
 		if rejection, ok := resp.(api.Rejected); ok {
 			metrics.Rejections.WithLabelValues(string(rejection.Code)).Inc()
-			if (rejection.Code == api.Frame || rejection.Code == api.Rights) && !invalidLimiter.Allow() {
-				c.violation = &api.Ending{Code: websocket.ClosePolicyViolation, Why: "too many invalid or unauthorized frames: " + rejection.Why}
+			if (rejection.Code == api.Malformed || rejection.Code == api.Forbidden) && !invalidLimiter.Allow() {
+				c.violation = &api.CloseReason{Code: websocket.ClosePolicyViolation, Message: "too many invalid or unauthorized frames: " + rejection.Message}
 				return
 			}
 		}
@@ -343,7 +343,7 @@ func (c *socket) writeLoop() {
 		}
 	}()
 	defer c.server.recoverPanic(c.id)
-	interval := c.server.Hub.Limits.PingEvery
+	interval := c.server.Hub.Limits.PingInterval
 	ping := time.NewTimer(rand.N(interval))
 	for {
 		var resp []byte
@@ -351,7 +351,7 @@ func (c *socket) writeLoop() {
 		case <-c.participant.Wake():
 		case resp = <-c.responses:
 		case <-ping.C:
-			if c.WriteControl(websocket.PingMessage, nil, time.Now().Add(c.server.Hub.Limits.WriteWait)) != nil {
+			if c.WriteControl(websocket.PingMessage, nil, time.Now().Add(c.server.Hub.Limits.WriteTimeout)) != nil {
 				return
 			}
 			ping.Reset(interval - interval/8 + rand.N(interval/4+1))
@@ -395,13 +395,13 @@ func (c *socket) waitForBandwidth(frame []byte) bool {
 	if c.server.frameBandwidth.Wait(context.Background(), c.client, len(frame)) == nil {
 		return true
 	}
-	c.sendGoodbye(api.Ending{Code: api.CloseSlow, Why: "your IP address has exceeded its bandwidth limit: reconnect to resume"})
+	c.sendGoodbye(api.CloseReason{Code: api.CloseSlow, Message: "your IP address has exceeded its bandwidth limit: reconnect to resume"})
 	return false
 }
 
 // send writes one frame. It returns false if the client has disconnected or is too slow.
 func (c *socket) send(frame []byte) bool {
-	start, wait := time.Now(), c.server.Hub.Limits.WriteWait
+	start, wait := time.Now(), c.server.Hub.Limits.WriteTimeout
 	_ = c.SetWriteDeadline(start.Add(wait)) // if this fails, so does the next write
 	err := c.WriteMessage(websocket.TextMessage, frame)
 	var failure net.Error
@@ -411,7 +411,7 @@ func (c *socket) send(frame []byte) bool {
 		return false
 	case err == nil && time.Since(start) > wait/2:
 		c.server.Hub.Metrics.SlowReaders.Inc()
-		c.sendGoodbye(api.Ending{Code: api.CloseSlow, Why: "the connection is too slow: reconnect to resume"})
+		c.sendGoodbye(api.CloseReason{Code: api.CloseSlow, Message: "the connection is too slow: reconnect to resume"})
 		return false
 	}
 	return err == nil
@@ -419,10 +419,10 @@ func (c *socket) send(frame []byte) bool {
 
 // sendGoodbye sends the close reason in a goodbye frame, followed by a close message. A separate
 // frame is needed because a close message holds only 123 bytes of text.
-func (c *socket) sendGoodbye(e api.Ending) {
-	deadline := time.Now().Add(c.server.Hub.Limits.WriteWait)
+func (c *socket) sendGoodbye(e api.CloseReason) {
+	deadline := time.Now().Add(c.server.Hub.Limits.WriteTimeout)
 	_ = c.SetWriteDeadline(deadline)
-	if c.WriteMessage(websocket.TextMessage, api.Encode(api.Goodbye{Is: "goodbye", Why: e.Why})) == nil {
+	if c.WriteMessage(websocket.TextMessage, api.Encode(api.Goodbye{Type: "goodbye", Message: e.Message})) == nil {
 		_ = c.WriteControl(websocket.CloseMessage, websocket.FormatCloseMessage(e.Code, ""), deadline) // the connection closes even if this fails
 	}
 }

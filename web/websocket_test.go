@@ -55,7 +55,7 @@ func TestImpossibleActionIsRejected(t *testing.T) {
 		"title is missing":       {"do": "section"},
 	} {
 		f := p.act(1, action)
-		if f.Is != "rejected" || f.Code != api.Impossible || !strings.Contains(f.Why, name) {
+		if f.Is != "rejected" || f.Code != api.Refused || !strings.Contains(f.Why, name) {
 			t.Errorf("%v: %+v", action, f)
 		}
 	}
@@ -95,7 +95,7 @@ func TestInvalidFramesAreRejected(t *testing.T) {
 	if err := p.WriteMessage(websocket.BinaryMessage, []byte("{}")); err != nil {
 		t.Fatal(err)
 	}
-	if f := p.readUntil("rejected"); f.Code != api.Frame {
+	if f := p.readUntil("rejected"); f.Code != api.Malformed {
 		t.Errorf("binary: %+v", f)
 	}
 	p.requireDone(p.act(1, campaign(1)))
@@ -113,7 +113,7 @@ func TestInvalidUTF8ClosesConnection(t *testing.T) {
 		if err := p.WriteMessage(websocket.TextMessage, []byte("{\"do\":\"hello\",\"v\":1,\"key\":\"\xff\"}")); err != nil {
 			t.Fatal(err)
 		}
-		if message, code := p.waitClosed(); code != websocket.CloseInvalidFramePayloadData || message != closeInvalidUTF8.Why {
+		if message, code := p.waitClosed(); code != websocket.CloseInvalidFramePayloadData || message != closeInvalidUTF8.Message {
 			t.Errorf("%s: closed with %d, %q", name, code, message)
 		}
 	}
@@ -163,7 +163,7 @@ func TestDecodeHelloValidatesFrame(t *testing.T) {
 		`{`: "invalid frame", `{"do":"act"}`: "must be hello", `{"do":"hello","v":1,"speed":3}`: "unknown field",
 		`{"do":"hello"}`: "not 0: reload the page", `{"do":"hello","v":2}`: "not 2: reload the page", `{"do":"hello","v":1,"have":{"x":1}}`: `invalid branch ID "x"`,
 	} {
-		if _, _, err := decodeHello([]byte(text)); api.CodeOf(err) != api.Frame || !strings.Contains(err.Error(), message) {
+		if _, _, err := decodeHello([]byte(text)); api.CodeOf(err) != api.Malformed || !strings.Contains(err.Error(), message) {
 			t.Errorf("%s: %v, want %q", text, err, message)
 		}
 	}
@@ -190,7 +190,7 @@ func TestActingInThePastForks(t *testing.T) {
 	if f := at(3, true); f.branch() != 2 || f.Is != "done" {
 		t.Fatalf("fork: %+v", f)
 	}
-	if b := p.branches[2]; b.Parent != 1 || b.At != 3 || !b.Last || p.branches[1].Last {
+	if b := p.branches[2]; b.Parent != 1 || b.ForkPoint != 3 || !b.Last || p.branches[1].Last {
 		t.Fatalf("the branches are %+v", p.branches)
 	}
 	if len(p.journal[1]) != length || p.journal[1][3] == p.journal[2][3] {
@@ -224,7 +224,7 @@ func TestViewKeyIsReadOnly(t *testing.T) {
 		{"do": "name", "branch": 1, "name": "mine"},
 		{"do": "script", "branch": 1, "to": "end"},
 	} {
-		if f := viewer.call(request); f.Is != "rejected" || f.Code != api.Rights {
+		if f := viewer.call(request); f.Is != "rejected" || f.Code != api.Forbidden {
 			t.Errorf("%v: %+v", request, f)
 		}
 	}
@@ -355,13 +355,13 @@ func TestScriptPlaysStepByStep(t *testing.T) {
 	at(1, 1, false)
 	play("section")
 	at(1, 3, false)
-	if r := p.branches[1].Script.Results; len(r) != 1 || !r[0].Held || r[0].Section != 1 || r[0].Step != 3 || r[0].Event != len(p.journal[1]) {
+	if r := p.branches[1].Script.Results; len(r) != 1 || !r[0].Passed || r[0].Section != 1 || r[0].Step != 3 || r[0].Event != len(p.journal[1]) {
 		t.Fatalf("results: %+v", r)
 	}
 	// An unscripted action forks a new branch, so the script can still continue on the original
 	// one.
 	p.requireDone(p.act(1, map[string]any{"do": "crash", "node": 3}))
-	if b := p.branches[2]; b.Script != nil || b.At != len(p.journal[1]) {
+	if b := p.branches[2]; b.Script != nil || b.ForkPoint != len(p.journal[1]) {
 		t.Fatalf("the branch is %+v", b)
 	}
 	play("end")

@@ -66,8 +66,8 @@ func tokenize(t *testing.T, document []byte) (elements []html.Token, texts map[s
 func TestScenarioTextIsEscaped(t *testing.T) {
 	const hostile = `</title></script><!--<script>alert(1)</script><img src=x onerror=alert(2)>&lt;b&gt; {{.}} ]]> \u2028 "'`
 	quoted, _ := json.Marshal(hostile)
-	source := func(words string) string {
-		return strings.ReplaceAll("title: W\ndescription: W\nsections:\n  - title: W\n    text: W\n    tests: [W]\n    steps: [campaign: N-1]\n", "W", words)
+	source := func(text string) string {
+		return strings.ReplaceAll("title: W\ndescription: W\nsections:\n  - title: W\n    text: W\n    tests: [W]\n    steps: [campaign: N-1]\n", "W", text)
 	}
 	document, run := generate(t, source(string(quoted)))
 	usual, _ := generate(t, source("words"))
@@ -86,7 +86,7 @@ func TestScenarioTextIsEscaped(t *testing.T) {
 	if err := json.Unmarshal([]byte(texts["script application/json"]), &embedded); err != nil {
 		t.Fatal(err)
 	}
-	if embedded.Scenario.Sections[0].Prose != hostile || len(embedded.Events) != run.Events.Len() {
+	if embedded.Scenario.Sections[0].Text != hostile || len(embedded.Events) != run.Events.Len() {
 		t.Errorf("the embedded run has %d events and scenario %+v", len(embedded.Events), embedded.Scenario)
 	}
 }
