@@ -18,11 +18,11 @@ func bugRequest(t *testing.T, rule raft.Rule) (Request, sim.Config) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	find := api.ScenarioOf(lesson).Find
+	find := api.NewScenario(lesson).Search
 	if find == nil {
 		t.Fatalf("%s: the scenario has no search goal", rule.Name)
 	}
-	return Request{Goal: find.Goal, Budget: find.Moves, Bounds: find.Bounds}, lesson.Config
+	return Request{Goal: find.Goal, Budget: find.Budget, Bounds: find.Bounds}, lesson.Config
 }
 
 // searchNewCluster runs the request on a new cluster with the given configuration.

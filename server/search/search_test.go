@@ -99,15 +99,15 @@ func TestChallengeAndEntryGoals(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	race := api.ScenarioOf(s).Challenge.Race
-	if race == nil || race.Moves.Timeouts != 2 || race.Bounds.Terms != 2 || race.Bounds.Log != 1 {
+	race := api.NewScenario(s).Challenge.Race
+	if race == nil || race.Budget.Timeouts != 2 || race.Bounds.Terms != 2 || race.Bounds.Log != 1 {
 		t.Fatalf("%+v", race)
 	}
 	solution, start, err := s.PlaySolution()
 	if err != nil {
 		t.Fatal(err)
 	}
-	q := Request{Goal: "the challenge is solved", Budget: race.Moves, Bounds: race.Bounds, Challenge: s.Challenge}
+	q := Request{Goal: "the challenge is solved", Budget: race.Budget, Bounds: race.Bounds, Challenge: s.Challenge}
 	for text, holds := range map[string]map[int]bool{
 		q.Goal:                      {start: false, solution.Journal().Len(): true},
 		"entry 2 of N-1 is removed": {start: false, solution.Journal().Len(): false},
