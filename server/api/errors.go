@@ -5,39 +5,39 @@ import (
 	"fmt"
 )
 
-// Code says in one word why something was not done.
+// Code is a machine-readable error category.
 type Code string
 
-// The codes, in frames and in HTTP answers.
+// Error codes used in frames and HTTP responses.
 const (
-	Impossible Code = "refused"   // it cannot be done now
-	Stale      Code = "stale"     // the run has moved on
-	Rights     Code = "rights"    // the key does not allow it
-	Rate       Code = "rate"      // too many requests in a second
-	Limit      Code = "limit"     // a limit of the server is reached
-	Frame      Code = "frame"     // the request cannot be read
-	NotFound   Code = "not-found" // there is no such thing
-	Broken     Code = "broken"    // an error inside the server
+	Refused      Code = "refused"   // The request is not possible in the current state.
+	Stale        Code = "stale"     // The request refers to a position or question that is no longer current.
+	Forbidden    Code = "rights"    // The key does not allow the request.
+	RateLimited  Code = "rate"      // The client has exceeded its rate limit or its share of a quota.
+	LimitReached Code = "limit"     // A server limit has been reached, or the server is temporarily unavailable.
+	Malformed    Code = "frame"     // The request is malformed.
+	NotFound     Code = "not-found" // The requested resource does not exist.
+	Internal     Code = "broken"    // The server had an internal error.
 )
 
-// Error tells why something was not done, in words that name the way out.
+// Error is an error to report to a client. Its message should say how to fix the problem.
 type Error struct {
-	Code Code
-	Why  string
+	Code    Code
+	Message string
 }
 
-func (e *Error) Error() string { return e.Why }
+func (e *Error) Error() string { return e.Message }
 
-// Errorf returns an [Error].
+// Errorf returns an [Error] with the given code and a formatted message.
 func Errorf(code Code, format string, args ...any) *Error {
 	return &Error{code, fmt.Sprintf(format, args...)}
 }
 
-// CodeOf returns the code of an error, Impossible for one that has none.
+// CodeOf returns the code of the first [Error] in err's chain, or [Refused] if there is none.
 func CodeOf(err error) Code {
 	var e *Error
 	if errors.As(err, &e) {
 		return e.Code
 	}
-	return Impossible
+	return Refused
 }

@@ -8,116 +8,126 @@ import (
 	"raftplay/scenarios"
 )
 
-// Version is the version of the frames.
+// Version is the version of the WebSocket protocol.
 const Version = 1
 
-// FrameHead is what every frame of the page has: what it does, and the page's
-// number for it.
+// FrameHead holds the fields of every client frame: the request type, and an ID that the server
+// echoes in its response.
 type FrameHead struct {
 	Do string      `json:"do"`
 	ID json.Number `json:"id"`
 }
 
-// May tells what a key allows.
-type May string
+// Permission is the level of access that a session key grants.
+type Permission string
 
-// The rights.
+// Values of [Permission].
 const (
-	MayAct   May = "act"
-	MayWatch May = "watch"
+	MayAct   Permission = "act"
+	MayWatch Permission = "watch"
 )
 
-// Welcome is the first frame that a connection gets.
+// Welcome is the first frame that the server sends on a session connection.
 type Welcome struct {
-	Is       string       `json:"is"`
-	Version  int          `json:"v"`
-	Engine   string       `json:"engine"`
-	Session  string       `json:"session"`
-	May      May          `json:"may"`
-	ViewKey  string       `json:"viewKey,omitempty"` // to pass on, for those who may act
-	MayNot   string       `json:"mayNot,omitempty"`  // why nothing can be done, for those who may only watch
-	Config   sim.Settings `json:"config"`
-	Scenario *Scenario    `json:"scenario,omitempty"`
-	Branches []BranchInfo `json:"branches"`
-	Viewers  int          `json:"viewers"`
-	Limits   Limits       `json:"limits"`
+	Type            string       `json:"is"`
+	Version         int          `json:"v"`
+	BehaviorVersion string       `json:"engine"`
+	Session         string       `json:"session"`
+	Permission      Permission   `json:"may"`
+	ViewKey         string       `json:"viewKey,omitempty"` // key for view-only links; sent to editors, and to everyone if the session is corrupted
+	ReadOnlyReason  string       `json:"mayNot,omitempty"`  // explains to a viewer why the session is read-only
+	Config          sim.Settings `json:"config"`
+	Scenario        *Scenario    `json:"scenario,omitempty"`
+	Branches        []BranchInfo `json:"branches"`
+	Viewers         int          `json:"viewers"`
+	Limits          Limits       `json:"limits"`
 }
 
-// BranchInfo describes a branch: everything but its events.
+// BranchInfo is the metadata of a branch, without its events.
 type BranchInfo struct {
-	ID         int                   `json:"id"`
-	Name       string                `json:"name"`
-	Parent     int                   `json:"parent"` // 0 for the first branch
-	At         int                   `json:"at"`     // events shared with the parent
-	Length     int                   `json:"length"`
-	Script     *Progress             `json:"script,omitempty"`
-	Violations []check.ToldViolation `json:"violations"`
-	Warnings   []check.ToldWarning   `json:"warnings"`
-	Unjudged   int                   `json:"unjudged,omitempty"` // the event from which on it is not known whether what clients were told is linearizable
-	Last       bool                  `json:"last"`               // the branch that was acted on last
-	Differs    *sim.Difference       `json:"differs,omitempty"`  // where it comes out otherwise than it did
-	Config     *sim.Settings         `json:"config,omitempty"`   // if it has rules of its own
-	Stopped    string                `json:"stopped,omitempty"`  // which action of its parent was not possible under them, and why
-	Attempt    *scenarios.Judgement  `json:"attempt,omitempty"`  // at the scenario's challenge, if the branch goes on from its start
+	ID            int                   `json:"id"`
+	Name          string                `json:"name"`
+	Parent        int                   `json:"parent"` // ID of the parent branch, or 0 for the first branch
+	ForkPoint     int                   `json:"at"`     // number of leading events shared with the parent
+	Length        int                   `json:"length"`
+	Script        *Progress             `json:"script,omitempty"`
+	Violations    []check.ViolationJSON `json:"violations"`
+	Warnings      []check.WarningJSON   `json:"warnings"`
+	UncheckedFrom int                   `json:"unjudged,omitempty"` // first event from which linearizability could not be checked, or 0
+	Last          bool                  `json:"last"`               // whether this branch was acted on most recently
+	Divergence    *sim.Divergence       `json:"differs,omitempty"`  // where a replay diverged from the recording, if it did
+	Config        *sim.Settings         `json:"config,omitempty"`   // set only if the branch's rules differ from the session's
+	StopReason    string                `json:"stopped,omitempty"`  // why a rerun stopped before the end of its parent's actions
+	Attempt       *scenarios.Evaluation `json:"attempt,omitempty"`  // evaluation of the challenge, if the branch continues from the challenge's start
 }
 
-// ViolationsOf describes the invariants that a checker found broken.
-func ViolationsOf(c *check.Checker) []check.ToldViolation {
-	list := make([]check.ToldViolation, len(c.Violations()))
+// ViolationsOf returns the wire form of the invariant violations that c has found. The result is
+// never nil.
+func ViolationsOf(c *check.Checker) []check.ViolationJSON {
+	list := make([]check.ViolationJSON, len(c.Violations()))
 	for i, v := range c.Violations() {
-		list[i] = v.Tell()
+		list[i] = v.ToJSON()
 	}
 	return list
 }
 
-// WarningsOf describes what a checker warns of.
-func WarningsOf(c *check.Checker) []check.ToldWarning {
-	list := make([]check.ToldWarning, len(c.Warnings()))
+// WarningsOf returns the wire form of the warnings that c has raised. The result is never nil.
+func WarningsOf(c *check.Checker) []check.WarningJSON {
+	list := make([]check.WarningJSON, len(c.Warnings()))
 	for i, w := range c.Warnings() {
-		list[i] = w.Tell()
+		list[i] = w.ToJSON()
 	}
 	return list
 }
 
-// Branch tells of a branch that is new or has changed.
-type Branch struct {
-	Is     string     `json:"is"`
+// BranchFrame announces a new branch or a change to a branch's metadata.
+type BranchFrame struct {
+	Type   string     `json:"is"`
 	Branch BranchInfo `json:"branch"`
 }
 
-// Viewers tells how many connections the session has.
-type Viewers struct {
-	Is    string `json:"is"`
+// ViewersFrame reports the number of connections to a session.
+type ViewersFrame struct {
+	Type  string `json:"is"`
 	Count int    `json:"count"`
 }
 
-// Done answers a request that was done.
+// Done is the response to a successful request. It identifies the branch that changed and gives its
+// new length.
 type Done struct {
-	Is     string `json:"is"`
+	Type   string `json:"is"`
 	ID     int64  `json:"id"`
 	Branch int    `json:"branch"`
 	Length int    `json:"length"`
 }
 
-// Rejected answers a request that was not done.
+// Rejected is the response to a failed request.
 type Rejected struct {
-	Is   string `json:"is"`
-	ID   int64  `json:"id"`
-	Why  string `json:"why"`
-	Code Code   `json:"code"`
+	Type    string `json:"is"`
+	ID      int64  `json:"id"`
+	Message string `json:"why"`
+	Code    Code   `json:"code"`
 }
 
-// Goodbye is the last frame.
+// Goodbye is the last frame on a connection and explains why the server is closing it.
 type Goodbye struct {
-	Is  string `json:"is"`
-	Why string `json:"why"`
+	Type    string `json:"is"`
+	Message string `json:"why"`
 }
 
-// Encode writes a frame. All frames are made of types that JSON can hold.
+// Encode returns v as JSON. It panics on error, so v must be a type that can always be marshaled.
 func Encode(v any) []byte {
 	b, err := json.Marshal(v)
 	if err != nil {
 		panic(err)
 	}
 	return b
+}
+
+// SessionInfo is the information about a session that a client can request without joining it.
+type SessionInfo struct {
+	Permission Permission   `json:"may"`
+	Config     sim.Settings `json:"config"`
+	Branches   []BranchInfo `json:"branches"`
+	Viewers    int          `json:"viewers"`
 }

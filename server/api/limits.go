@@ -9,106 +9,118 @@ import (
 	"raftplay/server/budget"
 )
 
-// Limits bounds what one server spends on its visitors. Reaching one is answered
-// with an error that names it.
+// Limits holds a server's resource limits and timeouts. The fields that have JSON keys are sent to
+// clients.
 type Limits struct {
-	Sessions      int           `json:"sessions"` // live sessions
-	Viewers       int           `json:"viewers"`  // connections to one session
-	Connections   int           `json:"-"`        // to all sessions
-	People        int           `json:"-"`        // in one class
-	Nodes         int           `json:"nodes"`    // servers in one cluster
-	Entries       int           `json:"entries"`  // in one AppendEntries
-	Branches      int           `json:"branches"` // of one session
-	Events        int           `json:"events"`   // of one branch, a large one counts as several; the action that passes it is the last
-	AllEvents     int           `json:"-"`        // that all sessions keep together
-	Written       int           `json:"-"`        // of a run that is exported as text for people, which takes far more room than its events
-	Moves         int           `json:"moves"`    // of one policy's run; it can be run on
-	Actions       float64       `json:"actions"`  // requests per second in one session, twice as many in a burst
-	FrameBytes    int64         `json:"frame"`    // of a frame from a page
-	BodyBytes     int64         `json:"body"`     // of the body of a request
-	SessionBytes  int64         `json:"-"`        // of the changes of one session that are kept
-	PerVisitor    int           `json:"-"`        // live sessions of one address, 0: as many as are left for all others
-	Kept          Span          `json:"kept"`     // in seconds: a session that nobody has used for so long is removed; in a welcome, 0 if it ends with the server
-	Search        Span          `json:"search"`   // in seconds: how long one search may take, 0 if there are none
-	SearchStates  int           `json:"-"`        // that one search may meet, each takes up to 250 bytes
-	SearchPause   time.Duration `json:"-"`        // how long one search may be paused in all, with its memory; then it ends
-	Idle          time.Duration `json:"-"`        // until a session that nobody watches leaves memory
-	Abandoned     time.Duration `json:"-"`        // until a session that is watched, but not acted on, leaves memory
-	HelloWait     time.Duration `json:"-"`        // for a new connection's first frame
-	WriteWait     time.Duration `json:"-"`        // for a reader to take a frame, before it is let go
-	PingEvery     time.Duration `json:"-"`        // between two pings; a reader that is silent for two is gone
-	ShutdownGrace time.Duration `json:"-"`        // for connections to say goodbye
+	Sessions        int           `json:"sessions"` // maximum number of sessions in memory
+	Viewers         int           `json:"viewers"`  // maximum number of connections to one session
+	Connections     int           `json:"-"`        // maximum number of connections to all sessions
+	Students        int           `json:"-"`        // maximum number of students in one class
+	Nodes           int           `json:"nodes"`    // maximum number of nodes in a cluster
+	Entries         int           `json:"entries"`  // maximum number of entries in one AppendEntries request
+	Branches        int           `json:"branches"` // maximum number of branches in one session
+	Events          int           `json:"events"`   // maximum number of events in one branch; a large event counts as several
+	TotalEvents     int           `json:"-"`        // maximum number of events in memory across all sessions
+	ExportEvents    int           `json:"-"`        // maximum number of events in a text export, which is much larger than the run itself
+	PolicySteps     int           `json:"moves"`    // maximum number of steps in one policy action
+	RequestRate     float64       `json:"actions"`  // requests per second in one session; bursts can be twice as large
+	FrameBytes      int64         `json:"frame"`    // maximum size of a frame from a client
+	BodyBytes       int64         `json:"body"`     // maximum size of an HTTP request body
+	SessionBytes    int64         `json:"-"`        // maximum size of the stored changes of one session or class
+	SessionsPerIP   int           `json:"-"`        // maximum number of loaded sessions per client IP; 0 applies only the fair share
+	Retention       Duration      `json:"kept"`     // time after which an unused session is deleted; 0 in a welcome frame means until the server stops
+	SearchTime      Duration      `json:"search"`   // time limit of one search; 0 disables the model checker
+	SearchStates    int           `json:"-"`        // maximum number of states in one search; each uses up to 250 bytes
+	SearchPause     time.Duration `json:"-"`        // total time that a search may spend paused before it ends
+	IdleTimeout     time.Duration `json:"-"`        // time after which a session without participants is unloaded
+	InactiveTimeout time.Duration `json:"-"`        // time after which a session with participants but no activity is unloaded
+	HelloTimeout    time.Duration `json:"-"`        // time allowed for the first frame of a new connection
+	WriteTimeout    time.Duration `json:"-"`        // time allowed for a client to accept a frame before it is disconnected
+	PingInterval    time.Duration `json:"-"`        // time between pings; a client that misses two is disconnected
+	ShutdownGrace   time.Duration `json:"-"`        // time allowed for connections to close during shutdown
 
-	Spend func(events int) bool `json:"-"` // what is played is charged there, see [budget.Limits]
-	Long  func(events int)      `json:"-"` // is told before so many events are gone through at once, without a pause
+	Spend                func(events int) bool `json:"-"` // optional callback that is charged for simulated events; see [budget.Limits]
+	BeginUninterruptible func(events int)      `json:"-"` // optional callback that is called before events are processed without yielding
 }
 
-// DefaultLimits returns limits that one small machine can stand.
+// DefaultLimits returns limits that are suitable for one small machine.
 func DefaultLimits() Limits {
 	return Limits{
-		Sessions:      2500,
-		Viewers:       1200,
-		Connections:   6000,
-		People:        1000,
-		Nodes:         9,
-		Entries:       64,
-		Branches:      64,
-		Events:        scenarios.MaxEvents,
-		AllEvents:     2_000_000,
-		Written:       20_000,
-		Moves:         scenarios.MaxMoves,
-		Actions:       100,
-		FrameBytes:    64 << 10,
-		BodyBytes:     budget.MaxLink + 4<<10,
-		SessionBytes:  32 << 20,
-		Kept:          Span(30 * 24 * time.Hour),
-		Search:        Span(time.Minute),
-		SearchStates:  2_000_000,
-		SearchPause:   5 * time.Minute,
-		Idle:          30 * time.Minute,
-		Abandoned:     12 * time.Hour,
-		HelloWait:     10 * time.Second,
-		WriteWait:     10 * time.Second,
-		PingEvery:     25 * time.Second,
-		ShutdownGrace: 5 * time.Second,
+		Sessions:        2500,
+		Viewers:         1200,
+		Connections:     6000,
+		Students:        1000,
+		Nodes:           9,
+		Entries:         64,
+		Branches:        64,
+		Events:          scenarios.MaxEvents,
+		TotalEvents:     2_000_000,
+		ExportEvents:    20_000,
+		PolicySteps:     scenarios.MaxMoves,
+		RequestRate:     100,
+		FrameBytes:      64 << 10,
+		BodyBytes:       budget.MaxLinkLength + 4<<10,
+		SessionBytes:    32 << 20,
+		Retention:       Duration(30 * 24 * time.Hour),
+		SearchTime:      Duration(time.Minute),
+		SearchStates:    2_000_000,
+		SearchPause:     5 * time.Minute,
+		IdleTimeout:     30 * time.Minute,
+		InactiveTimeout: 12 * time.Hour,
+		HelloTimeout:    10 * time.Second,
+		WriteTimeout:    10 * time.Second,
+		PingInterval:    25 * time.Second,
+		ShutdownGrace:   5 * time.Second,
 	}
 }
 
-// Budget returns what playing one run may cost.
+// Budget returns the limits that apply to playing a single run.
 func (l Limits) Budget() budget.Limits {
 	return budget.Limits{Nodes: l.Nodes, Entries: l.Entries, Events: l.Events, Spend: l.Spend}
 }
 
-// Pause is called often while something is played, or gone through: others may go first.
-func (l Limits) Pause() {
+// Yield lets other jobs run. Long computations must call it frequently.
+func (l Limits) Yield() {
 	if l.Spend != nil {
 		l.Spend(0)
 	}
 }
 
-// Allow returns an error if a cluster, or one that these actions make of it, is larger,
-// or sends more at a time, than this server allows.
+// Allow is like [budget.Limits.Allow], but returns an [Error] with the code [Refused].
 func (l Limits) Allow(c sim.Config, actions ...sim.Action) error {
 	if err := l.Budget().Allow(c, actions...); err != nil {
-		return Errorf(Impossible, "%v", err)
+		return Errorf(Refused, "%v", err)
 	}
 	return nil
 }
 
-// Check returns an error that names the first limit that leaves no room for
-// anything.
-func (l Limits) Check() error {
+// Validate returns an error that names the first required limit that is not positive.
+func (l Limits) Validate() error {
 	for _, limit := range []struct {
 		name  string
 		value float64
 	}{
-		{"sessions", float64(l.Sessions)}, {"viewers", float64(l.Viewers)}, {"connections", float64(l.Connections)}, {"people", float64(l.People)}, {"nodes", float64(l.Nodes)}, {"entries", float64(l.Entries)},
-		{"branches", float64(l.Branches)}, {"events", float64(l.Events)}, {"all events", float64(l.AllEvents)},
-		{"written events", float64(l.Written)}, {"moves", float64(l.Moves)}, {"actions", l.Actions}, {"frame", float64(l.FrameBytes)}, {"body", float64(l.BodyBytes)}, {"session bytes", float64(l.SessionBytes)}, {"states", float64(l.SearchStates)},
-		{"idle", float64(l.Idle)}, {"abandoned", float64(l.Abandoned)},
+		{"--max-sessions", float64(l.Sessions)},
+		{"--max-viewers", float64(l.Viewers)},
+		{"--max-connections", float64(l.Connections)},
+		{"--max-students", float64(l.Students)},
+		{"--max-nodes", float64(l.Nodes)},
+		{"--max-entries", float64(l.Entries)},
+		{"--max-branches", float64(l.Branches)},
+		{"--max-events", float64(l.Events)},
+		{"--max-total-events", float64(l.TotalEvents)},
+		{"the export limit", float64(l.ExportEvents)},
+		{"the policy step limit", float64(l.PolicySteps)},
+		{"--max-request-rate", l.RequestRate},
+		{"--max-frame-bytes", float64(l.FrameBytes)},
+		{"--max-body-bytes", float64(l.BodyBytes)},
+		{"the session storage limit", float64(l.SessionBytes)},
+		{"--max-search-states", float64(l.SearchStates)},
+		{"--idle-timeout", float64(l.IdleTimeout)},
+		{"--inactive-timeout", float64(l.InactiveTimeout)},
 	} {
 		if limit.value <= 0 {
-			return fmt.Errorf("the limit of %s must be more than 0", limit.name)
+			return fmt.Errorf("%s must be greater than 0", limit.name)
 		}
 	}
 	return nil

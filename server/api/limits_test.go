@@ -7,37 +7,36 @@ import (
 	"raftplay/raft/sim"
 )
 
-func TestLimitsMustLeaveRoom(t *testing.T) {
-	if err := DefaultLimits().Check(); err != nil {
+func TestLimitsMustBePositive(t *testing.T) {
+	if err := DefaultLimits().Validate(); err != nil {
 		t.Error(err)
 	}
 	l := DefaultLimits()
 	l.Branches = 0
-	if err := l.Check(); err == nil || !strings.Contains(err.Error(), "branches") {
+	if err := l.Validate(); err == nil || !strings.Contains(err.Error(), "branches") {
 		t.Errorf("%v", err)
 	}
 }
 
-// A server bounds the size of a cluster, and how many entries one message carries.
-func TestLimitsOfConfigurations(t *testing.T) {
+func TestAllowLimitsNodesAndEntries(t *testing.T) {
 	limits := DefaultLimits()
 	config := sim.DefaultConfig()
 	if err := limits.Allow(config); err != nil {
 		t.Error(err)
 	}
 	config.Rules.MaxEntries = 65
-	if err := limits.Allow(config); CodeOf(err) != Impossible || err.Error() != "maxEntries is 65: this server allows 64" {
+	if err := limits.Allow(config); CodeOf(err) != Refused || err.Error() != "maxEntries is 65, but this server allows at most 64" {
 		t.Errorf("%v", err)
 	}
 	config.Rules.MaxEntries = 64
-	fast := 65
-	for _, a := range []sim.Action{{Do: sim.Ask, Command: "members N-1 N-10"}, {Do: sim.SetNode, Own: &sim.NodeSettings{Sizes: sim.Sizes{MaxEntries: &fast}}}} {
-		if err := limits.Allow(config, a); CodeOf(err) != Impossible {
-			t.Errorf("%+v: %v", a, err)
+	tooMany := 65
+	for _, a := range []sim.Action{{Do: sim.Request, Command: "members N-1 N-10"}, {Do: sim.Override, Overrides: &sim.NodeSettings{Params: sim.Params{MaxEntries: &tooMany}}}} {
+		if err := limits.Allow(config, a); CodeOf(err) != Refused {
+			t.Errorf("action %+v: error = %v, want it to be refused", a, err)
 		}
 	}
 	config.Nodes = 10
-	if err := limits.Allow(config); CodeOf(err) != Impossible || err.Error() != "nodes is 10: this server allows 9" {
+	if err := limits.Allow(config); CodeOf(err) != Refused || err.Error() != "nodes is 10, but this server allows at most 9" {
 		t.Errorf("%v", err)
 	}
 }

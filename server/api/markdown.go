@@ -57,26 +57,26 @@ func sanitizeTree(nodes []markdown.Node) {
 // parseMarkdown returns the trees for all Markdown texts of the scenario.
 func (s *Scenario) parseMarkdown() MarkdownTrees {
 	trees := MarkdownTrees{}
-	trees.AddBlocks(s.About)
+	trees.AddBlocks(s.Description)
 	for _, section := range s.Sections {
-		trees.AddBlocks(section.Prose)
+		trees.AddBlocks(section.Text)
 		trees.AddInline(section.Uses...)
 		trees.AddInline(section.Tests...)
 		for _, step := range section.Steps {
 			if q := step.Question; q != nil {
-				trees.AddInline(q.Words, q.Why, q.Others)
+				trees.AddInline(q.Prompt, q.Explanation, q.IncorrectDefault)
 				for _, choice := range q.Choices {
-					trees.AddInline(choice.Text, choice.Why)
+					trees.AddInline(choice.Text, choice.Explanation)
 				}
-				for _, explanation := range q.Wrong {
+				for _, explanation := range q.Incorrect {
 					trees.AddInline(explanation)
 				}
 			}
 		}
 	}
 	if c := s.Challenge; c != nil {
-		trees.AddInline(c.Goal, c.Solved)
-		trees.AddInline(c.Parts...)
+		trees.AddInline(c.Goal, c.SuccessMessage)
+		trees.AddInline(c.Conditions...)
 		trees.AddInline(c.Hints...)
 	}
 	return trees

@@ -35,7 +35,7 @@ sections:
 	if err != nil {
 		t.Fatal(err)
 	}
-	if trees := ScenarioOf(s).Markdown; len(trees) != 13 {
+	if trees := NewScenario(s).Markdown; len(trees) != 13 {
 		t.Errorf("got trees for %q, want all 13 texts", slices.Sorted(maps.Keys(trees)))
 	}
 }

@@ -8,67 +8,68 @@ import (
 	"raftplay/scenarios"
 )
 
-// Question is what a reader is asked before the next step is played. It has choices, or
-// a node or a message is to be found.
+// Question asks the reader to predict what happens next in a lesson. It is answered by picking a
+// choice, a node or a message.
 type Question struct {
-	Words   string                 `json:"words"`
-	Choices []Choice               `json:"choices,omitempty"` // one of them is right
-	Node    raft.NodeID            `json:"node,omitempty"`    // the right one
-	Message bool                   `json:"message,omitempty"` // which one is right is known when the run comes there: see [Asked]
-	Why     string                 `json:"why,omitempty"`     // the node or the message is right
-	Wrong   map[raft.NodeID]string `json:"wrong,omitempty"`   // what is said of another node, or of a message to it
-	Others  string                 `json:"others,omitempty"`  // and of those that wrong does not have
+	Prompt           string                 `json:"words"`
+	Choices          []Choice               `json:"choices,omitempty"` // exactly one choice is correct
+	Node             raft.NodeID            `json:"node,omitempty"`    // correct node, if the answer is a node
+	Message          bool                   `json:"message,omitempty"` // whether the answer is a message; [AskedQuestion] gives its ID once the run gets there
+	Explanation      string                 `json:"why,omitempty"`     // why the correct node or message is correct
+	Incorrect        map[raft.NodeID]string `json:"wrong,omitempty"`   // feedback for picking a wrong node or a message to it, by node ID
+	IncorrectDefault string                 `json:"others,omitempty"`  // feedback for wrong answers that Incorrect does not cover
 }
 
-// Choice is an answer that can be chosen.
+// Choice is one option of a multiple-choice question.
 type Choice struct {
-	Text  string `json:"text"`
-	Right bool   `json:"right"`
-	Why   string `json:"why"`
+	Text        string `json:"text"`
+	Correct     bool   `json:"right"`
+	Explanation string `json:"why"`
 }
 
-// Asked is a question that a run has come to.
-type Asked struct {
+// AskedQuestion is the position of a question that a run has reached.
+type AskedQuestion struct {
 	Section int             `json:"section"`
 	Step    int             `json:"step"`
-	Event   int             `json:"seq"`               // the event after which it is asked
-	Message trace.MessageID `json:"message,omitempty"` // the right one
+	Event   int             `json:"seq"`               // event after which the question is asked
+	Message trace.MessageID `json:"message,omitempty"` // correct message, if the answer is a message
 }
 
-func questionOf(q *scenarios.Question) *Question {
+func newQuestion(q *scenarios.Question) *Question {
 	if q == nil {
 		return nil
 	}
-	out := &Question{Words: q.Words, Node: q.Node, Message: q.AsksForMessage(), Why: q.Why, Wrong: q.Wrong, Others: q.Others}
+	out := &Question{Prompt: q.Prompt, Node: q.Node, Message: q.AsksForMessage(), Explanation: q.Explanation, Incorrect: q.Incorrect, IncorrectDefault: q.IncorrectDefault}
 	for _, c := range q.Choices {
-		out.Choices = append(out.Choices, Choice(c))
+		out.Choices = append(out.Choices, Choice{Text: c.Text, Correct: c.Correct, Explanation: c.Explanation})
 	}
 	return out
 }
 
-// Challenge is what is to be reached from where a scenario's steps end. Its solution is
-// not told.
+// Challenge is a goal that the reader tries to reach from the end of a scenario. The solution is
+// not sent to clients.
 type Challenge struct {
-	Grade  int       `json:"grade"`
-	Goal   string    `json:"goal"`
-	Parts  []string  `json:"parts"` // of the goal, in words
-	May    []Allowed `json:"may"`
-	Stars  [3]int    `json:"stars"` // the most actions for three stars, for two and for one
-	Hints  []string  `json:"hints"`
-	Solved string    `json:"solved"` // to be said when the goal is reached
-	Race   *Race     `json:"race,omitempty"`
+	Difficulty     int             `json:"grade"`
+	Goal           string          `json:"goal"`
+	Conditions     []string        `json:"parts"` // descriptions of the conditions that make up the goal
+	Allowed        []AllowedAction `json:"may"`
+	Stars          [3]int          `json:"stars"` // maximum number of actions for three, two and one stars
+	Hints          []string        `json:"hints"`
+	SuccessMessage string          `json:"solved"` // text to show when the goal is reached
+	Race           *Race           `json:"race,omitempty"`
 }
 
-// Race is a search for a challenge's goal, beside its reader.
+// Race configures a model checker search that competes with the reader to solve a challenge.
 type Race struct {
-	Start  int            `json:"start"` // seconds that the reader has before it begins
-	Moves  explore.Moves  `json:"moves"` // as much of everything as the best solution that is known takes
-	Bounds explore.Bounds `json:"bounds"`
+	HeadStart int            `json:"start"` // the reader's head start, in seconds
+	Budget    explore.Budget `json:"moves"` // budget of each kind of step, taken from the best known solution
+	Bounds    explore.Bounds `json:"bounds"`
 }
 
-// raceOf returns the search for a scenario's challenge, nil if there is to be none, or if its solution cannot be played.
-func raceOf(s *scenarios.Scenario) *Race {
-	if s.Challenge.Race == 0 {
+// newRace returns the race for a scenario's challenge. It returns nil if the challenge has no race
+// or its solution cannot be played.
+func newRace(s *scenarios.Scenario) *Race {
+	if s.Challenge.RaceSeconds == 0 {
 		return nil
 	}
 	run, start, err := s.PlaySolution()
@@ -79,31 +80,31 @@ func raceOf(s *scenarios.Scenario) *Race {
 	if err != nil {
 		return nil
 	}
-	race := &Race{Start: s.Challenge.Race}
-	race.Moves, _ = explore.AsIn(run.Actions()[begin.Acted():])
-	term, log := explore.Reach(begin.Journal().Last())
-	lastTerm, longest := explore.Reach(run.Journal().Last())
-	race.Bounds.Terms, race.Bounds.Log = max(1, lastTerm-term), max(1, longest-log) // 0 would be no bound
+	race := &Race{HeadStart: s.Challenge.RaceSeconds}
+	race.Budget, _ = explore.BudgetFor(run.Actions()[begin.ActionCount():])
+	term, log := explore.MaxTermAndIndex(begin.Journal().Last())
+	lastTerm, longest := explore.MaxTermAndIndex(run.Journal().Last())
+	race.Bounds.Terms, race.Bounds.Log = max(1, lastTerm-term), max(1, longest-log) // A bound of 0 would mean unlimited.
 	return race
 }
 
-// Allowed is a kind of action that may be used.
-type Allowed struct {
-	Do   sim.Verb `json:"do"`
-	Most int      `json:"most,omitempty"` // how often, left out if there is no limit
+// AllowedAction is a kind of action that a challenge permits.
+type AllowedAction struct {
+	Do      sim.Verb `json:"do"`
+	MaxUses int      `json:"most,omitempty"` // omitted if the action can be used any number of times
 }
 
-func challengeOf(s *scenarios.Scenario) *Challenge {
+func newChallenge(s *scenarios.Scenario) *Challenge {
 	c := s.Challenge
 	if c == nil {
 		return nil
 	}
-	out := &Challenge{Grade: c.Grade, Goal: c.Goal, Parts: []string{}, May: []Allowed{}, Stars: c.Stars, Hints: list(c.Hints), Solved: c.Solved, Race: raceOf(s)}
-	for _, p := range c.Parts {
-		out.Parts = append(out.Parts, p.Words)
+	out := &Challenge{Difficulty: c.Difficulty, Goal: c.Goal, Conditions: []string{}, Allowed: []AllowedAction{}, Stars: c.Stars, Hints: cleanTexts(c.Hints), SuccessMessage: c.SuccessMessage, Race: newRace(s)}
+	for _, p := range c.Conditions {
+		out.Conditions = append(out.Conditions, p.Description)
 	}
-	for _, l := range c.May {
-		out.May = append(out.May, Allowed(l))
+	for _, l := range c.Allowed {
+		out.Allowed = append(out.Allowed, AllowedAction{Do: l.Do, MaxUses: l.MaxUses})
 	}
 	return out
 }

@@ -7,89 +7,91 @@ import (
 	"raftplay/server/sanitize"
 )
 
-// Scenario is a scenario as the page shows it.
+// Scenario is the form of a scenario that is sent to clients.
 type Scenario struct {
-	Name     string    `json:"name"`
-	Title    string    `json:"title"`
-	About    string    `json:"about"`
-	Tags     []string  `json:"tags"`
-	Nodes    int       `json:"nodes"`
-	Engine   string    `json:"engine,omitempty"` // whose profile it is, left out if it is the newest
-	Profile  string    `json:"profile"`
-	Sections []Section `json:"sections"`
-	Source   string    `json:"source,omitempty"`
+	Name            string    `json:"name"`
+	Title           string    `json:"title"`
+	Description     string    `json:"about"`
+	Tags            []string  `json:"tags"`
+	Nodes           int       `json:"nodes"`
+	BehaviorVersion string    `json:"engine,omitempty"` // version that defines the profile; omitted if it is the latest version
+	Profile         string    `json:"profile"`
+	Sections        []Section `json:"sections"`
+	Source          string    `json:"source,omitempty"`
 
-	Path int    `json:"path,omitempty"` // its place among the lessons, from 1
-	Next string `json:"next,omitempty"` // the lesson, or the challenge, that follows
+	LessonNumber int    `json:"path,omitempty"` // position in the sequence of lessons, starting at 1
+	Next         string `json:"next,omitempty"` // name of the next lesson or challenge
 
-	Challenge *Challenge `json:"challenge,omitempty"`
-	Find      *Find      `json:"find,omitempty"`
+	Challenge *Challenge       `json:"challenge,omitempty"`
+	Search    *SuggestedSearch `json:"find,omitempty"`
 
 	Markdown MarkdownTrees `json:"markdown,omitempty"` // Markdown holds the parsed form of the texts above.
 }
 
-// Find is what goes wrong in a scenario, for a search from its beginning: the goal, and as much of everything as the scenario needs.
-type Find struct {
+// SuggestedSearch holds model checker settings that find the problem a scenario demonstrates,
+// starting from the initial state.
+type SuggestedSearch struct {
 	Goal   string         `json:"goal"`
-	Moves  explore.Moves  `json:"moves"`
+	Budget explore.Budget `json:"moves"`
 	Bounds explore.Bounds `json:"bounds"`
 }
 
-// findOf returns what goes wrong in a scenario: the first invariant that it breaks, or what the lack of a rule costs; nil if it is
-// about neither.
-func findOf(s *scenarios.Scenario) *Find {
-	find := Find{}
-	if broken := s.ExpectedViolations(); len(broken) > 0 {
-		find.Goal = broken[0].String()
-	} else if cost := explore.CostOf(s.Config.Rules); cost != nil {
-		find.Goal = cost.Name
+// suggestSearch returns a search for the first invariant that the scenario violates or, failing
+// that, for the known consequence of a disabled rule. It returns nil if the scenario has neither.
+func suggestSearch(s *scenarios.Scenario) *SuggestedSearch {
+	search := SuggestedSearch{}
+	if violations := s.ExpectedViolations(); len(violations) > 0 {
+		search.Goal = violations[0].String()
+	} else if cost := explore.RuleEffectGoal(s.Config.Rules); cost != nil {
+		search.Goal = cost.Name
 	} else {
 		return nil
 	}
-	find.Moves, find.Bounds = explore.AsIn(s.Actions())
-	return &find
+	search.Budget, search.Bounds = explore.BudgetFor(s.Actions())
+	return &search
 }
 
-// Section is a section of a scenario.
+// Section is a titled group of steps in a scenario.
 type Section struct {
 	Title string   `json:"title"`
-	Prose string   `json:"prose"`
+	Text  string   `json:"prose"`
 	Uses  []string `json:"uses"`
 	Tests []string `json:"tests"`
 	Steps []Step   `json:"steps"`
 }
 
-// Step is a step of a section; one that expects or asks does nothing else.
+// Step is one step of a section: an action, an expectation or a question.
 type Step struct {
 	Text     string    `json:"text"`
 	Expect   bool      `json:"expect"`
 	Question *Question `json:"question,omitempty"`
 }
 
-// list returns a list that JSON writes as [] when it is empty.
-func list(texts []string) []string {
-	shown := make([]string, len(texts))
+// cleanTexts returns texts with invisible characters removed. The result is never nil, so it is
+// encoded as a JSON array.
+func cleanTexts(texts []string) []string {
+	cleaned := make([]string, len(texts))
 	for i, text := range texts {
-		shown[i] = sanitize.Clean(text)
+		cleaned[i] = sanitize.Clean(text)
 	}
-	return shown
+	return cleaned
 }
 
-// ScenarioOf returns a scenario with all its sections, without its source, and without what
-// nobody sees in its words: others may read them.
-func ScenarioOf(s *scenarios.Scenario) *Scenario {
-	out := &Scenario{Name: s.Name, Title: sanitize.Clean(s.Title), About: sanitize.Clean(s.Description), Tags: list(s.Tags),
-		Nodes: s.Config.Nodes, Profile: s.Profile, Sections: []Section{}, Challenge: challengeOf(s), Find: findOf(s)}
+// NewScenario converts s to its wire form, without the source. It removes invisible characters from
+// the text, because the author may be another user.
+func NewScenario(s *scenarios.Scenario) *Scenario {
+	out := &Scenario{Name: s.Name, Title: sanitize.Clean(s.Title), Description: sanitize.Clean(s.Description), Tags: cleanTexts(s.Tags),
+		Nodes: s.Config.Nodes, Profile: s.Profile, Sections: []Section{}, Challenge: newChallenge(s), Search: suggestSearch(s)}
 	if s.BehaviorVersion != sim.LatestVersion().Version {
-		out.Engine = s.BehaviorVersion
+		out.BehaviorVersion = s.BehaviorVersion
 	}
-	if out.Path, out.Next = scenarios.LessonPosition(s.Name); out.Challenge != nil {
+	if out.LessonNumber, out.Next = scenarios.LessonPosition(s.Name); out.Challenge != nil {
 		out.Next = scenarios.NextChallenge(s.Name)
 	}
 	for _, from := range s.Sections {
-		to := Section{sanitize.Clean(from.Title), sanitize.Clean(from.Text), list(from.Uses), list(from.Tests), []Step{}}
+		to := Section{sanitize.Clean(from.Title), sanitize.Clean(from.Text), cleanTexts(from.Uses), cleanTexts(from.Tests), []Step{}}
 		for _, step := range from.Steps {
-			to.Steps = append(to.Steps, Step{sanitize.Clean(step.Text), step.Expect != nil, questionOf(step.Question)})
+			to.Steps = append(to.Steps, Step{sanitize.Clean(step.Text), step.Expect != nil, newQuestion(step.Question)})
 		}
 		out.Sections = append(out.Sections, to)
 	}
@@ -97,23 +99,23 @@ func ScenarioOf(s *scenarios.Scenario) *Scenario {
 	return out
 }
 
-// Progress is how far a branch has played its scenario. Sections and steps are
-// counted from 1; step 0 is the beginning of its section.
+// Progress records how far a branch has played its scenario. Sections and steps are numbered from
+// 1, and step 0 is the start of a section.
 type Progress struct {
-	Section int      `json:"section"` // played last, 0 at the start
-	Step    int      `json:"step"`    // played last
-	Done    bool     `json:"done"`
-	Events  int      `json:"seq"` // the run had so many after it
-	Results []Result `json:"results"`
-	Asked   []Asked  `json:"asked,omitempty"` // the questions that it has come to
+	Section   int                 `json:"section"` // section of the last step played, or 0 before the first step
+	Step      int                 `json:"step"`    // last step played within Section
+	Done      bool                `json:"done"`
+	Events    int                 `json:"seq"` // number of events in the run after that step
+	Results   []ExpectationResult `json:"results"`
+	Questions []AskedQuestion     `json:"asked,omitempty"` // questions reached so far
 }
 
-// Result is one expectation that was looked at.
-type Result struct {
+// ExpectationResult is the outcome of evaluating one expectation.
+type ExpectationResult struct {
 	Section int    `json:"section"`
 	Step    int    `json:"step"`
-	Event   int    `json:"seq"` // the event after which it was looked at, or at which it failed
+	Event   int    `json:"seq"` // event after which the expectation was evaluated, or at which it failed
 	Text    string `json:"text"`
-	Held    bool   `json:"held"`
-	Why     string `json:"why,omitempty"` // what is so instead
+	Passed  bool   `json:"held"`
+	Actual  string `json:"why,omitempty"` // description of the actual state, if the expectation failed
 }

@@ -1,7 +1,10 @@
-// Package budget bounds how long a run may get, and what it may cost to play one that
-// somebody else has thought up. Both are one rule, so that whatever can be made somewhere
-// can be played again there: a run may go on for as long as it weighs less than the limit.
-// The action that passes it is the last.
+// Package budget limits the size of runs, and so the cost of replaying runs from untrusted sources.
+//
+// Creating a run and replaying it use the same rule, so a server can replay any run that it allowed
+// to be created: a run may continue while its weight is below the limit, and the action that
+// crosses the limit is its last action.
+//
+// Call [Limits.Allow] to check a configuration, and [Budget.HasRemaining] while the run executes.
 package budget
 
 import (
@@ -14,87 +17,88 @@ import (
 	"raftplay/scenarios"
 )
 
-// What a run takes in a link, in bytes before it is compressed. Whoever makes a run is held to
-// it, so that every run has a link, and that fits wherever links go.
+// Size limits for the run in a share link. They are enforced while a run is being created, so that
+// every run can be shared.
 const (
-	MaxTold = 512 << 10                            // of the actions
-	MaxRun  = scenarios.MaxSize + MaxTold + 32<<10 // of all of it, with the words of a scenario
-	MaxLink = (MaxRun+MaxRun/1024)*4/3 + 1024      // characters of a link, if nothing can be compressed
+	MaxActionBytes = 512 << 10                                   // maximum size of the encoded actions before compression, in bytes
+	MaxRunBytes    = scenarios.MaxSize + MaxActionBytes + 32<<10 // maximum size of the whole run and its scenario before compression, in bytes
+	MaxLinkLength  = (MaxRunBytes+MaxRunBytes/1024)*4/3 + 1024   // maximum length of a link in characters, assuming incompressible data
 )
 
 // Limits bounds the size of a run.
 type Limits struct {
-	Nodes   int // servers in the cluster
-	Entries int // in one AppendEntries
-	Events  int // of the run, by their weight: see [trace.Journal.Weight]
-	// Spend, if there is one, is told of the events as they come, and whether more may come is
-	// up to it, too.
+	Nodes   int // maximum number of nodes in the cluster
+	Entries int // maximum number of entries in one AppendEntries request
+	Events  int // maximum total weight of the run's events; see [trace.Journal.Weight]
+	// Spend, if not nil, is called with the weight of new events. It stops the run by returning
+	// false.
 	Spend func(events int) bool
 }
 
-// DefaultLimits returns what a run may cost that is played on one's own machine: what a
-// server allows that was told to allow more than others.
+// DefaultLimits returns generous limits for runs on the user's own machine. They are higher than a
+// server's default limits, so that the command line can open links from servers with raised limits.
 func DefaultLimits() Limits {
 	return Limits{Nodes: raft.MaxNodes, Entries: 1000, Events: 5 * scenarios.MaxEvents}
 }
 
-// Unlimited returns the limits of a run that was within some when it was made.
+// Unlimited returns limits for replaying a run that was already checked when it was created.
 func Unlimited() Limits {
 	return Limits{Nodes: raft.MaxNodes, Entries: math.MaxInt, Events: math.MaxInt}
 }
 
-// For returns the budget of a run from its beginning.
-func (l Limits) For(run *trace.Journal) *Budget {
-	return &Budget{Spend: l.Spend, run: run, most: l.Events}
+// NewBudget returns a budget that charges for all events of run, including its existing events.
+func (l Limits) NewBudget(run *trace.Journal) *Budget {
+	return &Budget{Spend: l.Spend, run: run, limit: l.Events}
 }
 
-// Allow returns an error if a cluster, or one that these actions make of it, has more
-// servers than the limits say, or sends more at a time.
+// Allow returns an error if the configuration, or a change that the actions make to it, exceeds the
+// limit on nodes or on entries per message.
 func (l Limits) Allow(c sim.Config, actions ...sim.Action) error {
-	most := min(l.Nodes, raft.MaxNodes)
-	if c.Nodes > most {
-		return fmt.Errorf("nodes is %d: this server allows %d", c.Nodes, most)
+	maxNodes := min(l.Nodes, raft.MaxNodes)
+	if c.Nodes > maxNodes {
+		return fmt.Errorf("nodes is %d, but this server allows at most %d", c.Nodes, maxNodes)
 	}
-	sent := c.Rules.MaxEntries
-	for _, own := range c.Each {
-		sent = max(sent, own.Rules.MaxEntries)
+	maxEntries := c.Rules.MaxEntries
+	for _, override := range c.Overrides {
+		maxEntries = max(maxEntries, override.Rules.MaxEntries)
 	}
 	for _, a := range actions {
-		if more := raft.Invited(a.Command) &^ raft.FirstNodes(most); more != 0 {
-			return fmt.Errorf("%q would make it more than %d servers: this server allows no more", a.Command, most)
+		if excess := raft.NodesAddedBy(a.Command) &^ raft.FirstNodes(maxNodes); excess != 0 {
+			return fmt.Errorf("%q would grow the cluster beyond this server's limit of %d nodes", a.Command, maxNodes)
 		}
-		if a.Own != nil && a.Own.MaxEntries != nil {
-			sent = max(sent, *a.Own.MaxEntries)
+		if a.Overrides != nil && a.Overrides.MaxEntries != nil {
+			maxEntries = max(maxEntries, *a.Overrides.MaxEntries)
 		}
 	}
-	if sent > l.Entries {
-		return fmt.Errorf("maxEntries is %d: this server allows %d", sent, l.Entries)
+	if maxEntries > l.Entries {
+		return fmt.Errorf("maxEntries is %d, but this server allows at most %d", maxEntries, l.Entries)
 	}
 	return nil
 }
 
-// Budget is what may still be spent on a run.
+// Budget tracks the weight of a run against an event limit.
 type Budget struct {
-	Spend func(events int) bool // see [Limits]; nil if there is none
+	Spend func(events int) bool // Spend is optional; see [Limits].
 
-	run   *trace.Journal
-	most  int // events, by their weight
-	spent int // of them
-	over  bool
+	run       *trace.Journal
+	limit     int // maximum weight of the run
+	spent     int // weight that has already been charged
+	exhausted bool
 }
 
-// New returns the budget of a run that goes on from here, and may have so many events.
+// New returns a budget that limits run to a total weight of events. It charges only for events that
+// are added later.
 func New(run *trace.Journal, events int) *Budget {
-	return &Budget{run: run, most: events, spent: run.Weight()}
+	return &Budget{run: run, limit: events, spent: run.Weight()}
 }
 
-// Left reports whether the run may go on: to be asked before each action, and after each move
-// of a policy.
-func (b *Budget) Left() bool {
+// HasRemaining charges for new events and reports whether the run may continue. Call it before each
+// action and after each step of a policy.
+func (b *Budget) HasRemaining() bool {
 	weight := b.run.Weight()
 	if b.Spend != nil && weight > b.spent && !b.Spend(weight-b.spent) {
-		b.over = true
+		b.exhausted = true
 	}
 	b.spent = weight
-	return !b.over && weight < b.most
+	return !b.exhausted && weight < b.limit
 }

@@ -14,297 +14,304 @@ import (
 	"raftplay/server/storage"
 )
 
-// countedEvery is how often, at most, members hear that others came, went or answered, and the
-// teacher hears of people.
-const countedEvery = time.Second
+// refreshInterval is the minimum time between updates of the attendance counts, the answer count
+// and the teacher's dashboard.
+const refreshInterval = time.Second
 
-// How often somebody may have a class keep something, in a second and at once. The teacher may as often as they like.
+// Rate limit on each student's stored requests: the sustained rate per second, and the burst size.
+// The teacher is not limited.
 const (
-	keptPerSecond = 1
-	keptAtOnce    = 50
+	studentRequestRate  = 1
+	studentRequestBurst = 50
 )
 
-// Class is a class that is in use. Its methods can be called from any goroutine.
+// Class is a class that is loaded in memory. Its methods are safe for concurrent use.
 type Class struct {
-	Code  string
-	hall  *Hall
-	harm  string // what the disk has lost of it: nothing more can be kept
-	since time.Time
-	pace  *fairshare.Pace // of what each person has kept
+	Code       string
+	registry   *Registry
+	corruption string // explanation of why the class is read-only; empty unless its stored data is corrupted
+	loadedAt   time.Time
+	limiter    *fairshare.RateLimiter // limits the rate of each student's requests
 
-	asked chan *request
-	moved chan struct{} // receives when another server may have changed the class
-	stop  chan struct{} // closed when nobody uses the class any more
-	over  chan struct{} // closed when its goroutine has ended
+	requests      chan *pendingRequest
+	syncRequested chan struct{} // signaled when another replica may have changed the class
+	stop          chan struct{} // closed to unload the class when it is no longer in use
+	done          chan struct{} // closed when the class's goroutine has exited
 
-	share atomic.Pointer[string] // the visitor as whom its members count, together
-	state atomic.Pointer[State]
-	stage atomic.Pointer[stageView]
-	count atomic.Pointer[count]
-	desk  atomic.Pointer[deskView]
-	end   atomic.Pointer[api.Ending] // the class is over
+	quotaKey    atomic.Pointer[string] // quota key that all members of the class share
+	state       atomic.Pointer[State]
+	teacherView atomic.Pointer[teacherView]
+	counts      atomic.Pointer[counts]
+	dashboard   atomic.Pointer[dashboard]
+	closeReason atomic.Pointer[api.CloseReason] // non-nil after the class has ended or been unloaded
 
-	others  atomic.Pointer[[]attendance] // of other servers
-	meeting atomic.Bool                  // they are asked just now
+	remotePresence atomic.Pointer[[]presenceReport] // latest presence reports from other replicas
+	exchanging     atomic.Bool                      // whether a presence exchange is in flight
 
-	staging sync.Mutex // held while the stage changes, so that it shows the run of the state
+	teacherViewMu sync.Mutex // held while teacherView changes, so that it stays consistent with state
 
 	mu      sync.Mutex
-	members map[*Member]struct{} // connections
+	members map[*Member]struct{} // open connections, guarded by mu
 
-	// The rest belongs to the goroutine.
-	entries int // that are kept
-	bytes   int64
-	looks   []glance // of people, by their numbers
-	touched time.Time
+	// Only the class's goroutine may use the remaining fields.
+	storedEntries int // number of records in the store
+	storedBytes   int64
+	summaries     []runSummary // summaries of the students' own runs, indexed by student ID minus 1
+	lastTouch     time.Time
 
-	rewritten time.Time  // when somebody has left
-	leaving   []*request // of who leaves next
+	lastRewrite    time.Time         // time at which a student's data was last erased
+	deferredLeaves []*pendingRequest // leave and remove requests that are deferred to the next tick
 }
 
-// request is a change that somebody asks for.
-type request struct {
+// pendingRequest is a request that is queued for the class's goroutine, together with its result.
+type pendingRequest struct {
 	Request
-	by    int
-	entry Entry
-	err   error
-	done  chan struct{}
+	senderID int
+	entry    Entry
+	err      error
+	done     chan struct{}
 }
 
-// count is what changes all the time in a class, and is told once in a while.
-type count struct{ people, here, answered int }
+// counts holds the totals that change too often to broadcast on every change.
+type counts struct{ students, online, answered int }
 
-// openClass returns a class as it is kept, and serves it. What its members take of the server counts for the visitor who
-// asks for it first, until a teacher comes.
-func openClass(h *Hall, who, code string) (*Class, error) {
-	head, entries, err := h.Store.Read(storeID(code), 0)
-	var damage *storage.Damage
+// loadClass reads a class from the store and starts its goroutine. The class's resource use is
+// charged to clientIP's group until a teacher connects.
+func loadClass(registry *Registry, clientIP, code string) (*Class, error) {
+	head, entries, err := registry.Store.Read(storeID(code), 0)
+	var damage *storage.CorruptionError
 	switch {
 	case errors.As(err, &damage):
-		h.Log.Error("a class is damaged", "entries lost", damage.Lost, "entries left", len(entries))
-		h.Metrics.Damaged.Inc()
+		registry.Log.Error("class is corrupted", "entries_lost", damage.LostEntries, "entries_intact", len(entries))
+		registry.Metrics.Corrupted.Inc()
 		if head == nil {
-			return nil, api.Errorf(api.Broken, "the class is damaged: the server’s disk has lost its beginning, and nothing of it can be shown. Its teacher can open a new one")
+			return nil, api.Errorf(api.Internal, "the class cannot be opened because the start of its stored data is corrupted; the teacher can create a new class")
 		}
-	case errors.Is(err, storage.ErrNone):
-		return nil, errNoClass
+	case errors.Is(err, storage.ErrNotFound):
+		return nil, errClassNotFound
 	case err != nil:
-		h.Log.Error("a class could not be read", "error", err)
-		return nil, api.Errorf(api.Limit, "the server cannot read the class now: try again later (%v)", err)
+		registry.Log.Error("failed to read class", "error", err)
+		return nil, api.Errorf(api.LimitReached, "the server cannot read the class right now; try again later (%v)", err)
 	}
-	opening, err := readOpening(head)
+	header, err := decodeHeader(head)
 	if err != nil {
-		return nil, api.Errorf(api.Broken, "what is kept of the class cannot be read: %v", err)
+		return nil, api.Errorf(api.Internal, "the class's stored header is invalid: %v", err)
 	}
-	c := &Class{Code: code, hall: h, harm: harmOf(damage), since: time.Now(), pace: fairshare.NewPace(keptPerSecond, keptAtOnce, time.Minute), asked: make(chan *request, mostBatch), moved: make(chan struct{}, 1),
-		stop: make(chan struct{}), over: make(chan struct{}), members: map[*Member]struct{}{}}
-	state := newState(opening)
-	if err := c.read(state, entries); err != nil {
+	c := &Class{Code: code, registry: registry, corruption: corruptionMessage(damage), loadedAt: time.Now(), limiter: fairshare.NewRateLimiter(studentRequestRate, studentRequestBurst, time.Minute), requests: make(chan *pendingRequest, maxBatchSize), syncRequested: make(chan struct{}, 1),
+		stop: make(chan struct{}), done: make(chan struct{}), members: map[*Member]struct{}{}}
+	state := newState(header)
+	if err := c.applyRecords(state, entries); err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(state.People, func(p Person) bool { return p.Gone }) { // an earlier version left more of them
-		if err := c.rewrite(nil); err != nil {
-			h.Log.Error("what was kept of people who left a class was not removed", "error", err)
+	if slices.ContainsFunc(state.Students, func(p Student) bool { return p.Removed }) { // Older versions did not erase the data of students who left.
+		if err := c.rewriteLog(nil); err != nil {
+			registry.Log.Error("failed to erase data of former students", "error", err)
 		}
 	}
-	if state.Stage != nil && !h.shared { // the steps that came after this one were not kept
-		run := *state.Stage
-		run.Branch, run.At, run.Shows = 0, nil, ""
-		state.Stage = &run
+	if state.TeacherView != nil && !registry.shared { // With a single replica, cursor moves are not stored, so the stored position is stale.
+		run := *state.TeacherView
+		run.Branch, run.At, run.ViewName = 0, nil, ""
+		state.TeacherView = &run
 	}
-	c.countFor(who)
+	c.chargeTo(clientIP)
 	c.state.Store(state)
-	c.stage.Store(stageOf(state.Stage))
-	c.count.Store(&count{})
-	c.desk.Store(&deskView{})
+	c.teacherView.Store(newTeacherView(state.TeacherView))
+	c.counts.Store(&counts{})
+	c.dashboard.Store(&dashboard{})
 	go c.serve()
 	return c, nil
 }
 
-// harmOf says to the members what is lost of the class, "" if nothing is.
-func harmOf(damage *storage.Damage) string {
+// corruptionMessage explains data corruption to the members of a class. It returns "" if damage is
+// nil.
+func corruptionMessage(damage *storage.CorruptionError) string {
 	if damage == nil {
 		return ""
 	}
-	what := "what came last is lost"
-	if damage.Lost == 0 {
-		what = "all of it is here, but no more can be kept"
+	loss := "the latest changes were lost"
+	if damage.LostEntries == 0 {
+		loss = "no changes were lost, but new changes cannot be saved"
 	}
-	return "The server’s disk has damaged this class: " + what + ". It can be looked at, and not changed. To go on, its teacher opens a new one."
+	return "This class’s stored data is corrupted: " + loss + ". The class is now read-only. To continue, the teacher can create a new class."
 }
 
-// serve keeps what is asked for, until nobody uses the class any more.
+// serve is the class's event loop. It returns when the class ends or is unloaded.
 func (c *Class) serve() {
 	defer c.finish()
-	tick := time.NewTicker(countedEvery)
+	tick := time.NewTicker(refreshInterval)
 	defer tick.Stop()
-	for c.end.Load() == nil {
+	for c.closeReason.Load() == nil {
 		select {
-		case r := <-c.asked:
-			c.handle(storage.Gather(r, c.asked, mostBatch))
+		case r := <-c.requests:
+			c.handleBatch(storage.DrainBatch(r, c.requests, maxBatchSize))
 		case <-tick.C:
-			if leaving := c.leaving; len(leaving) > 0 {
-				c.leaving, c.rewritten = nil, time.Time{}
-				c.handle(leaving)
+			if leaving := c.deferredLeaves; len(leaving) > 0 {
+				c.deferredLeaves, c.lastRewrite = nil, time.Time{}
+				c.handleBatch(leaving)
 			}
-			c.tally()
-		case <-c.moved:
-			c.follow()
-		case <-c.hall.Over():
-			c.end.Store(&restarts)
+			c.refresh()
+		case <-c.syncRequested:
+			c.syncFromStore()
+		case <-c.registry.Done():
+			c.closeReason.Store(&reasonRestarting)
 		case <-c.stop:
 			return
 		}
 	}
 }
 
-// Why a class ends.
+// Reasons for closing the connections to a class.
 var (
-	restarts      = api.Ending{Code: api.CloseRestart, Why: "the server restarts"}
-	returned      = api.Ending{Code: api.CloseRestart, Why: "the class goes on as it is kept: what came last was lost with the store’s disk, or a backup was put in its place"}
-	closedForGood = api.Ending{Code: api.CloseEnded, Why: "the class is over: its teacher closed it, and nothing of it is kept"}
+	reasonRestarting = api.CloseReason{Code: api.CloseRestart, Message: "the server is restarting"}
+	reasonDataLost   = api.CloseReason{Code: api.CloseRestart, Message: "the class is reloading because its latest changes were lost in a disk failure or a restore from backup"}
+	reasonEnded      = api.CloseReason{Code: api.CloseEnded, Message: "the teacher has ended the class, and its data has been deleted"}
 )
 
-// finish tells the members that the class is over. A panic ends this class and no other; it
-// is opened again as it was before.
+// finish removes the class from the registry and notifies its members. It recovers from a panic, so
+// a bug ends only this class, which can then be reloaded from the store.
 func (c *Class) finish() {
 	if cause := recover(); cause != nil {
-		c.hall.Log.Error("a class broke", "cause", cause, "stack", string(debug.Stack()))
-		c.end.Store(&api.Ending{Code: api.CloseRestart, Why: "an error inside the server broke the class: it goes on as it was before"})
+		c.registry.Log.Error("panic in class", "cause", cause, "stack", string(debug.Stack()))
+		c.closeReason.Store(&api.CloseReason{Code: api.CloseRestart, Message: "an internal server error interrupted the class; it will reload from its last saved state"})
 	}
-	c.hall.forget(c)
-	close(c.over)
+	c.registry.unregister(c)
+	close(c.done)
 	c.wake(func(*Member) bool { return true })
 }
 
-// gone returns why a class that has just ended does nothing any more.
-func (c *Class) gone() error {
-	if end := c.end.Load(); end != nil && end.Code == api.CloseRestart {
-		return api.Errorf(api.Limit, "%s: try again in a moment", end.Why)
+// closedError returns the error for a request to a class whose goroutine has exited.
+func (c *Class) closedError() error {
+	if end := c.closeReason.Load(); end != nil && end.Code == api.CloseRestart {
+		return api.Errorf(api.LimitReached, "%s; try again in a moment", end.Message)
 	}
-	return api.Errorf(api.NotFound, "the class is over")
+	return api.Errorf(api.NotFound, "the class has ended")
 }
 
-// do has a request kept, and returns what was. Without an error it outlives the process.
-func (c *Class) do(by int, r Request) (Entry, error) {
-	asked := &request{Request: r, by: by, done: make(chan struct{})}
+// do executes r for the member senderID and returns the resulting entry. If the error is nil, the
+// entry has been persisted.
+func (c *Class) do(senderID int, r Request) (Entry, error) {
+	pending := &pendingRequest{Request: r, senderID: senderID, done: make(chan struct{})}
 	select {
-	case c.asked <- asked:
-	case <-c.over:
-		return Entry{}, c.gone()
+	case c.requests <- pending:
+	case <-c.done:
+		return Entry{}, c.closedError()
 	}
 	select {
-	case <-asked.done:
-		return asked.entry, asked.err
-	case <-c.over:
+	case <-pending.done:
+		return pending.entry, pending.err
+	case <-c.done:
 		select {
-		case <-asked.done:
-			return asked.entry, asked.err
+		case <-pending.done:
+			return pending.entry, pending.err
 		default:
-			return Entry{}, c.gone()
+			return Entry{}, c.closedError()
 		}
 	}
 }
 
-// become has the members see another state, once they are woken.
-func (c *Class) become(state *State) {
-	c.staging.Lock()
-	defer c.staging.Unlock()
-	was, run := c.state.Swap(state).Stage, state.Stage
-	if run == was {
+// setState publishes state and updates the teacher's view to match. It does not wake the members.
+func (c *Class) setState(state *State) {
+	c.teacherViewMu.Lock()
+	defer c.teacherViewMu.Unlock()
+	before, run := c.state.Swap(state).TeacherView, state.TeacherView
+	if run == before {
 		return
 	}
-	if run != nil && run.is(was) && run.By == "" && was.By != "" { // whose it is has left: it stays where it is
-		run = c.stage.Load().run.unnamed()
+	if run != nil && run.sameSession(before) && run.Owner == "" && before.Owner != "" { // The run's owner left the class. Remove the name, but stay at the current position.
+		run = c.teacherView.Load().run.withoutOwner()
 	}
-	c.stage.Store(stageOf(run))
+	c.teacherView.Store(newTeacherView(run))
 }
 
-// step shows another event of the run on the stage, and reports whether that is what is asked for. Such steps need not outlive the
-// process, and wait for no disk.
-func (c *Class) step(by int, r Request) bool {
-	c.staging.Lock()
-	defer c.staging.Unlock()
+// moveCursor handles a request that only changes the position within the run that the teacher is
+// presenting, and reports whether r was such a request. The new position is not stored, so stepping
+// never waits for the disk.
+func (c *Class) moveCursor(senderID int, r Request) bool {
+	c.teacherViewMu.Lock()
+	defer c.teacherViewMu.Unlock()
 	state := c.state.Load()
-	e, err := plan(state, by, r)
-	if err != nil || e.Run == nil || !e.Run.is(state.Stage) || e.Run.Key != state.Stage.Key {
+	e, err := plan(state, senderID, r)
+	if err != nil || e.Run == nil || !e.Run.sameSession(state.TeacherView) || e.Run.Key != state.TeacherView.Key {
 		return false
 	}
-	c.stage.Store(stageOf(e.Run))
+	c.teacherView.Store(newTeacherView(e.Run))
 	return true
 }
 
-// show wakes those for whom something has changed.
-func (c *Class) show(was, is *State) {
-	if was == is {
+// wakeChanged wakes the members that are affected by the differences between two states.
+func (c *Class) wakeChanged(before, after *State) {
+	if before == after {
 		return
 	}
-	all := was.common != is.common || was.Stage != is.Stage
+	all := before.revision != after.revision || before.TeacherView != after.TeacherView
 	c.wake(func(m *Member) bool {
-		return all || m.who > len(was.People) || m.who != teacher && is.People[m.who-1].changes != was.People[m.who-1].changes
+		return all || m.id > len(before.Students) || m.id != teacherID && after.Students[m.id-1].revision != before.Students[m.id-1].revision
 	})
 }
 
-// wake wakes some of the members.
-func (c *Class) wake(which func(*Member) bool) {
+// wake wakes every member for which match returns true.
+func (c *Class) wake(match func(*Member) bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for m := range c.members {
-		if which(m) {
+		if match(m) {
 			m.notify()
 		}
 	}
 }
 
-// tally counts who is here, at whichever server, and looks at people if a teacher does.
-func (c *Class) tally() {
+// refresh updates the attendance counts across all replicas, the teacher's dashboard and the
+// class's last-used time. It runs once per refreshInterval.
+func (c *Class) refresh() {
 	state := c.state.Load()
-	here, teachers := c.present(len(state.People))
-	all := c.everywhere(here)
-	c.glance(state, all[teacher])
-	c.meet(here, all[teacher])
-	now := count{people: state.Members()}
-	for who := range state.People {
-		if all[who+1] && state.Person(who+1) != nil && !state.People[who].Waits {
-			now.here++
+	local, hasTeacher := c.localMembers(len(state.Students))
+	all := c.onlineMembers(local)
+	c.updateSummaries(state, all[teacherID])
+	c.exchangePresence(local, all[teacherID])
+	now := counts{students: state.CountAdmitted()}
+	for i := range state.Students {
+		if all[i+1] && state.Student(i+1) != nil && !state.Students[i].Waiting {
+			now.online++
 		}
 	}
-	if state.Asked != nil {
-		now.answered = len(state.Asked.Answers)
+	if state.ActiveQuestion != nil {
+		now.answered = len(state.ActiveQuestion.Answers)
 	}
-	if now != *c.count.Load() {
-		c.count.Store(&now)
+	if now != *c.counts.Load() {
+		c.counts.Store(&now)
 		c.wake(func(*Member) bool { return true })
 	}
-	if teachers && c.look(state, all) {
-		c.wake(func(m *Member) bool { return m.who == teacher })
+	if hasTeacher && c.updateDashboard(state, all) {
+		c.wake(func(m *Member) bool { return m.id == teacherID })
 	}
-	if len(here) > 0 && time.Since(c.touched) > touchedEvery {
-		c.touched = time.Now()
-		if err := c.hall.Store.Touch(storeID(c.Code)); err != nil {
-			c.hall.Log.Error("the use of a class was not noted", "error", err)
+	if len(local) > 0 && time.Since(c.lastTouch) > touchInterval {
+		c.lastTouch = time.Now()
+		if err := c.registry.Store.Touch(storeID(c.Code)); err != nil {
+			c.registry.Log.Error("failed to update class's last-used time", "error", err)
 		}
 	}
 }
 
-// touchedEvery is how exactly the last use of a class is known.
-const touchedEvery = time.Minute
+// touchInterval is the minimum time between updates of a class's last-used timestamp.
+const touchInterval = time.Minute
 
-// present returns who of so many people has a connection, and whether a teacher has.
-func (c *Class) present(people int) (here map[int]bool, teachers bool) {
-	here = make(map[int]bool, people)
+// localMembers returns the set of member IDs that are connected to this replica, and whether the
+// teacher is among them. sizeHint is the expected size of the set.
+func (c *Class) localMembers(sizeHint int) (connected map[int]bool, hasTeacher bool) {
+	connected = make(map[int]bool, sizeHint)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for m := range c.members {
-		here[m.who] = true
+		connected[m.id] = true
 	}
-	return here, here[teacher]
+	return connected, connected[teacherID]
 }
 
-// paced is the name under which a person's requests wait for each other.
-func paced(who int) string {
-	if who == teacher {
+// rateLimitKey returns the rate limiter's key for a member. The teacher's key is empty, which means
+// no limit.
+func rateLimitKey(memberID int) string {
+	if memberID == teacherID {
 		return ""
 	}
-	return strconv.Itoa(who)
+	return strconv.Itoa(memberID)
 }

@@ -1,8 +1,8 @@
-// Package class serves classes: a teacher leads, students watch the stage, try for
-// themselves, answer questions and hand in.
+// Package class implements live classes. A teacher presents a run, and students follow along,
+// experiment in their own sessions, answer questions and submit solutions to challenges.
 //
-// A class is a journal, as a session is: an [Opening] and the entries after it, whose
-// fold is its [State]. A [Hall] holds the classes that are in use. Whoever is
-// connected to one is a [Member] of it, asks for changes by a [Request], and is told by frames, which
-// web/CLASS.md describes.
+// A class is stored as a [Header] followed by a log of [Entry] values, and its [State] is the
+// result of applying those entries in order. A [Registry] creates classes and holds the classes
+// that are in use. Each connection to a class is a [Member], which sends [Request] values and
+// receives the frames that docs/api.md describes.
 package class

@@ -7,113 +7,117 @@ import (
 	"time"
 )
 
-// openingVersion is the version of what is kept of a class.
-const openingVersion = 1
+// headerVersion is the format version of stored classes.
+const headerVersion = 1
 
-// Opening is how a class begins, as it is kept.
-type Opening struct {
-	Version    int      `json:"v"`
-	Key        string   `json:"key"` // the teacher's
-	Title      string   `json:"title"`
-	Door       Door     `json:"door"`
-	Scenario   string   `json:"scenario,omitempty"`   // its name in the library, if the class is about one
-	Challenges []string `json:"challenges,omitempty"` // theirs
+// Header is the first stored record of a class and holds its initial settings. The JSON keys are a
+// stored format and must not change.
+type Header struct {
+	Version    int        `json:"v"`
+	Key        string     `json:"key"` // the teacher's secret key
+	Title      string     `json:"title"`
+	JoinPolicy JoinPolicy `json:"door"`
+	Scenario   string     `json:"scenario,omitempty"`   // name of the built-in scenario that the class uses, if any
+	Challenges []string   `json:"challenges,omitempty"` // names of the assigned challenges
 }
 
-func readOpening(text []byte) (o Opening, err error) {
-	if err := json.Unmarshal(text, &o); err != nil {
-		return o, err
+func decodeHeader(text []byte) (h Header, err error) {
+	if err := json.Unmarshal(text, &h); err != nil {
+		return h, err
 	}
 	switch {
-	case o.Version != openingVersion:
-		return o, fmt.Errorf("it has version %d, and this program knows %d", o.Version, openingVersion)
-	case o.Key == "":
-		return o, errors.New("it has no key")
+	case h.Version != headerVersion:
+		return h, fmt.Errorf("unsupported format version %d (expected %d)", h.Version, headerVersion)
+	case h.Key == "":
+		return h, errors.New("the teacher's key is missing")
 	}
-	return o, nil
+	return h, nil
 }
 
-// Door tells who may come in.
-type Door string
+// JoinPolicy determines who can join a class.
+type JoinPolicy string
 
-// The doors.
+// Values of [JoinPolicy].
 const (
-	DoorOpen   Door = "open"
-	DoorAsk    Door = "ask" // who comes waits until the teacher lets them in
-	DoorClosed Door = "closed"
+	JoinOpen         JoinPolicy = "open"
+	JoinWithApproval JoinPolicy = "ask" // New students wait until the teacher admits them.
+	JoinClosed       JoinPolicy = "closed"
 )
 
-// deed is what an entry does. The names are kept.
-type deed string
+// entryKind identifies the change that an [Entry] makes. The values are a stored format and must
+// not change.
+type entryKind string
 
 const (
-	joined    deed = "join"
-	renamed   deed = "rename"
-	admitted  deed = "admit" // without who: all who wait
-	removed   deed = "remove"
-	handed    deed = "hand"  // up or down; without who: all
-	worked    deed = "work"  // at a run of their own; without one: at the stage again
-	staged    deed = "stage" // a run for all to see; without one: nothing
-	titled    deed = "title"
-	doorSet   deed = "door"
-	locked    deed = "lock"
-	assigned  deed = "assign"
-	asked     deed = "ask"
-	answered  deed = "answer"
-	revealed  deed = "reveal"
-	putAway   deed = "put-away"
-	handedIn  deed = "hand-in"
-	closed    deed = "close" // which is not kept: nothing is, from then on
-	unchanged deed = ""      // what was asked for is so already: nothing is kept
+	entryJoin          entryKind = "join"
+	entryRename        entryKind = "rename"
+	entryAdmit         entryKind = "admit" // admits a student, or all waiting students if StudentID is 0
+	entryRemove        entryKind = "remove"
+	entryHand          entryKind = "hand"  // raises or lowers a student's hand, or all hands if StudentID is 0
+	entryOwnRun        entryKind = "work"  // moves a student to their own run, or back to the teacher's view if Run is nil
+	entryTeacherView   entryKind = "stage" // sets the run in the teacher's view, or clears the view if Run is nil
+	entryTitle         entryKind = "title"
+	entryJoinPolicy    entryKind = "door"
+	entryLock          entryKind = "lock"
+	entryAssign        entryKind = "assign"
+	entryQuestion      entryKind = "ask"
+	entryAnswer        entryKind = "answer"
+	entryReveal        entryKind = "reveal"
+	entryCloseQuestion entryKind = "put-away"
+	entrySubmission    entryKind = "hand-in"
+	entryEndClass      entryKind = "close" // deletes the class, so this kind is never stored
+	entryNone          entryKind = ""      // means that the request changes nothing, so nothing is stored
 )
 
-// Entry is one change of a class, as it is kept.
+// Entry is one stored change to a class. The JSON keys are a stored format and must not change.
 type Entry struct {
-	Do         deed      `json:"do"`
-	Who        int       `json:"who,omitempty"` // whom it is about
-	Key        string    `json:"key,omitempty"`
-	Name       string    `json:"name,omitempty"` // of a person, or the title
-	On         bool      `json:"on,omitempty"`   // up, shown, locked; of who joins: has to wait; of a name: the teacher gave it
-	Run        *Run      `json:"run,omitempty"`
-	Door       Door      `json:"door,omitempty"`
-	Challenges []string  `json:"challenges,omitempty"`
-	Question   *Question `json:"question,omitempty"`
-	Number     int       `json:"number,omitempty"` // of a question
-	Answer     int       `json:"answer,omitempty"`
-	HandIn     *HandIn   `json:"handIn,omitempty"`
+	Do         entryKind   `json:"do"`
+	StudentID  int         `json:"who,omitempty"` // student that the change affects
+	Key        string      `json:"key,omitempty"`
+	Name       string      `json:"name,omitempty"` // a student's nickname, or the class title
+	On         bool        `json:"on,omitempty"`   // depending on Do: hand raised, answer revealed, controls locked, approval needed, or renamed by the teacher
+	Run        *RunRef     `json:"run,omitempty"`
+	JoinPolicy JoinPolicy  `json:"door,omitempty"`
+	Challenges []string    `json:"challenges,omitempty"`
+	Question   *Question   `json:"question,omitempty"`
+	Number     int         `json:"number,omitempty"` // number of the question that the change affects
+	Answer     int         `json:"answer,omitempty"`
+	Submission *Submission `json:"handIn,omitempty"`
 }
 
-// Run is a session that others may watch. On the stage it has more: what is to be seen of it.
-type Run struct {
-	Session string `json:"session"`
-	ViewKey string `json:"viewKey"`
-	Key     string `json:"key,omitempty"`    // to act in it, which only teachers are told
-	By      string `json:"by,omitempty"`     // the name of whose it is, if that is shown
-	Branch  int    `json:"branch,omitempty"` // left out: the one that was acted on last
-	At      *int   `json:"at,omitempty"`     // its event; left out: the last
-	Shows   string `json:"shows,omitempty"`  // the view's name
+// RunRef identifies a session that other members can watch. In the teacher's view, it also
+// specifies the position to display.
+type RunRef struct {
+	Session  string `json:"session"`
+	ViewKey  string `json:"viewKey"`
+	Key      string `json:"key,omitempty"`    // edit key, which is sent only to teachers
+	Owner    string `json:"by,omitempty"`     // nickname of the run's owner, if the teacher chose to show it
+	Branch   int    `json:"branch,omitempty"` // branch to display; 0 means the branch that was acted on last
+	At       *int   `json:"at,omitempty"`     // event to display; nil means the last event
+	ViewName string `json:"shows,omitempty"`  // name of the visualization to display
 }
 
-// is reports whether two are the same session.
-func (r *Run) is(other *Run) bool {
+// sameSession reports whether r and other refer to the same session. Either can be nil.
+func (r *RunRef) sameSession(other *RunRef) bool {
 	return r == other || r != nil && other != nil && r.Session == other.Session && r.ViewKey == other.ViewKey
 }
 
-// HandIn is a run that somebody handed in, with the server's verdict.
-type HandIn struct {
-	Challenge string    `json:"challenge"`
-	Solved    bool      `json:"solved"`
-	Stars     int       `json:"stars"`
-	Actions   int       `json:"actions"`
-	Why       string    `json:"why"` // in words
-	Link      string    `json:"link"`
-	Time      time.Time `json:"time"`
+// Submission is a student's attempt at a challenge, together with the server's verdict.
+type Submission struct {
+	Challenge   string    `json:"challenge"`
+	Solved      bool      `json:"solved"`
+	Stars       int       `json:"stars"`
+	Actions     int       `json:"actions"`
+	Explanation string    `json:"why"` // human-readable explanation of the verdict
+	Link        string    `json:"link"`
+	Time        time.Time `json:"time"`
 }
 
-// better reports whether a hand-in counts instead of another one.
-func (h *HandIn) better(than *HandIn) bool {
-	if h.Solved != than.Solved {
+// isBetterThan reports whether h should replace other as the student's best submission. A solution
+// beats a failed attempt, and a shorter solution beats a longer solution.
+func (h *Submission) isBetterThan(other *Submission) bool {
+	if h.Solved != other.Solved {
 		return h.Solved
 	}
-	return h.Solved && h.Actions < than.Actions
+	return h.Solved && h.Actions < other.Actions
 }

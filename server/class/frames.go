@@ -6,179 +6,186 @@ import (
 	"raftplay/server/api"
 )
 
-// frame is all that one member may see of the class.
-type frame struct {
-	Is         string     `json:"is"`
-	Class      string     `json:"class"`
-	Title      string     `json:"title"`
-	Door       Door       `json:"door"`
-	Kept       api.Span   `json:"kept"`
-	May        string     `json:"may"`
-	Me         *me        `json:"me,omitempty"`
-	Locked     bool       `json:"locked"`
-	Scenario   string     `json:"scenario,omitempty"`
-	Challenges []string   `json:"challenges"`
-	People     int        `json:"people"`
-	Here       int        `json:"here"`
-	Question   *askedOfMe `json:"question,omitempty"`
-	Damaged    string     `json:"damaged,omitempty"` // what the disk has lost of the class
+// classFrame is the state of a class as one member is allowed to see it.
+type classFrame struct {
+	Is         string        `json:"is"`
+	Class      string        `json:"class"`
+	Title      string        `json:"title"`
+	JoinPolicy JoinPolicy    `json:"door"`
+	Retention  api.Duration  `json:"kept"`
+	Role       string        `json:"may"`
+	Self       *ownStatus    `json:"me,omitempty"`
+	Locked     bool          `json:"locked"`
+	Scenario   string        `json:"scenario,omitempty"`
+	Challenges []string      `json:"challenges"`
+	Students   int           `json:"people"`
+	Online     int           `json:"here"`
+	Question   *questionView `json:"question,omitempty"`
+	Corruption string        `json:"damaged,omitempty"` // explanation of why the class is read-only, if its data is corrupted
 }
 
-// waiting is what somebody sees who waits at the door.
-type waiting struct {
-	Is    string   `json:"is"`
-	Class string   `json:"class"`
-	Title string   `json:"title"`
-	Door  Door     `json:"door"`
-	Kept  api.Span `json:"kept"`
-	May   string   `json:"may"`
-	Me    *me      `json:"me"`
+// waitingFrame is the reduced class frame for a student who is waiting to be admitted.
+type waitingFrame struct {
+	Is         string       `json:"is"`
+	Class      string       `json:"class"`
+	Title      string       `json:"title"`
+	JoinPolicy JoinPolicy   `json:"door"`
+	Retention  api.Duration `json:"kept"`
+	Role       string       `json:"may"`
+	Self       *ownStatus   `json:"me"`
 }
 
-// me is what somebody is in the class.
-type me struct {
+// ownStatus describes the student who receives the frame.
+type ownStatus struct {
 	badge
-	Hand    bool      `json:"hand"`
-	Waits   bool      `json:"waits"`
-	Own     *Run      `json:"own,omitempty"`
-	HandIns []verdict `json:"handIns"`
+	HandRaised  bool               `json:"hand"`
+	Waiting     bool               `json:"waits"`
+	OwnRun      *RunRef            `json:"own,omitempty"`
+	Submissions []submissionResult `json:"handIns"`
 }
 
-// badge tells one person from another.
+// badge identifies a student by ID, nickname, icon and color.
 type badge struct {
-	Who    int    `json:"who"`
-	Name   string `json:"name"`
-	Sign   int    `json:"sign"`
-	Colour int    `json:"colour"`
+	StudentID int    `json:"who"`
+	Name      string `json:"name"`
+	Icon      int    `json:"sign"`
+	Color     int    `json:"colour"`
 }
 
-// How many signs and colours there are. The first people all have another one of both together.
+// Numbers of badge icons and colors. The first numIcons*numColors students get distinct
+// combinations.
 const (
-	signs   = 16
-	colours = 8
+	numIcons  = 16
+	numColors = 8
 )
 
-func badgeOf(who int, p *Person) badge {
-	n := who - 1
-	return badge{who, p.Name, (n/colours + n) % signs, n % colours}
+func newBadge(memberID int, p *Student) badge {
+	n := memberID - 1
+	return badge{memberID, p.Name, (n/numColors + n) % numIcons, n % numColors}
 }
 
-// verdict is what came of a hand-in.
-type verdict struct {
+// submissionResult is the verdict on a student's best submission for a challenge.
+type submissionResult struct {
 	Challenge string `json:"challenge"`
 	Solved    bool   `json:"solved"`
 	Stars     int    `json:"stars"`
 	Actions   int    `json:"actions"`
 }
 
-func verdictsOf(p *Person) []verdict {
-	all := make([]verdict, len(p.HandIns))
-	for i, h := range p.HandIns {
-		all[i] = verdict{h.Challenge, h.Solved, h.Stars, h.Actions}
+func submissionResults(p *Student) []submissionResult {
+	all := make([]submissionResult, len(p.Submissions))
+	for i, h := range p.Submissions {
+		all[i] = submissionResult{h.Challenge, h.Solved, h.Stars, h.Actions}
 	}
 	return all
 }
 
-// askedOfMe is the question on the screens, as one member sees it.
-type askedOfMe struct {
-	ID       int            `json:"id"`
-	Words    string         `json:"words"`
-	Find     string         `json:"find"`
-	Choices  []choice       `json:"choices,omitempty"`
-	At       *Spot          `json:"at,omitempty"`
-	Lesson   *Step          `json:"lesson,omitempty"`
-	Answered int            `json:"answered"`
-	Mine     *int           `json:"mine,omitempty"`
-	Over     bool           `json:"over,omitempty"` // nobody can answer any more
-	Shown    bool           `json:"shown"`
-	Counts   map[int]int    `json:"counts,omitzero"` // from here on: once it is shown, and for the teacher
-	Right    *int           `json:"right,omitempty"`
-	Why      string         `json:"why,omitempty"`
-	Wrong    map[int]string `json:"wrong,omitempty"`
-	Others   string         `json:"others,omitempty"`
+// questionView is the current question as one member is allowed to see it.
+type questionView struct {
+	ID               int            `json:"id"`
+	Prompt           string         `json:"words"`
+	AnswerKind       string         `json:"find"`
+	Choices          []choiceView   `json:"choices,omitempty"`
+	At               *Anchor        `json:"at,omitempty"`
+	Lesson           *LessonStep    `json:"lesson,omitempty"`
+	Answered         int            `json:"answered"`
+	OwnAnswer        *int           `json:"mine,omitempty"`
+	Closed           bool           `json:"over,omitempty"` // whether answers are no longer accepted
+	Revealed         bool           `json:"shown"`
+	Counts           map[int]int    `json:"counts,omitzero"` // Students get this field and the following fields only after the answer is revealed.
+	Correct          *int           `json:"right,omitempty"`
+	Explanation      string         `json:"why,omitempty"`
+	Incorrect        map[int]string `json:"wrong,omitempty"`
+	IncorrectDefault string         `json:"others,omitempty"`
+
+	Markdown api.MarkdownTrees `json:"markdown,omitempty"` // Markdown holds the parsed form of the texts above.
 }
 
-type choice struct {
-	Text  string `json:"text"`
-	Right bool   `json:"right,omitempty"`
-	Why   string `json:"why,omitempty"`
+type choiceView struct {
+	Text        string `json:"text"`
+	Correct     bool   `json:"right,omitempty"`
+	Explanation string `json:"why,omitempty"`
 }
 
-// frameOf returns what a member sees. Who is here is what was counted last.
-func (c *Class) frameOf(s *State, who int, n *count) []byte {
-	f := frame{Is: "class", Class: c.Code, Title: s.Title, Door: s.Door, Kept: c.hall.Kept(), May: may(who),
-		Locked: s.Locked, Scenario: s.Scenario, Challenges: append([]string{}, s.Challenges...), People: s.Members(), Here: n.here, Damaged: c.harm}
-	if p := s.Person(who); p != nil {
-		f.Me = &me{badgeOf(who, p), p.Hand, p.Waits, p.Own, verdictsOf(p)}
-		if p.Waits {
-			return api.Encode(waiting{f.Is, f.Class, f.Title, f.Door, f.Kept, f.May, f.Me})
+// encodeClassFrame returns the class frame for a member. The number of online students comes from
+// n.
+func (c *Class) encodeClassFrame(s *State, memberID int, n *counts) []byte {
+	f := classFrame{Is: "class", Class: c.Code, Title: s.Title, JoinPolicy: s.JoinPolicy, Retention: c.registry.Retention(), Role: roleName(memberID),
+		Locked: s.Locked, Scenario: s.Scenario, Challenges: append([]string{}, s.Challenges...), Students: s.CountAdmitted(), Online: n.online, Corruption: c.corruption}
+	if p := s.Student(memberID); p != nil {
+		f.Self = &ownStatus{newBadge(memberID, p), p.HandRaised, p.Waiting, p.OwnRun, submissionResults(p)}
+		if p.Waiting {
+			return api.Encode(waitingFrame{f.Is, f.Class, f.Title, f.JoinPolicy, f.Retention, f.Role, f.Self})
 		}
 	}
-	if s.Asked != nil {
-		f.Question = s.Asked.seenBy(who)
+	if s.ActiveQuestion != nil {
+		f.Question = s.ActiveQuestion.viewFor(memberID)
 	}
 	return api.Encode(f)
 }
 
-func (q *Asked) seenBy(who int) *askedOfMe {
-	open := q.Shown || who == teacher
-	seen := &askedOfMe{ID: q.Number, Words: q.Words, Find: q.finds(), At: q.At, Lesson: q.Lesson, Answered: len(q.Answers), Over: q.Over, Shown: q.Shown}
+func (q *ActiveQuestion) viewFor(memberID int) *questionView {
+	showAnswer := q.Revealed || memberID == teacherID
+	view := &questionView{ID: q.Number, Prompt: q.Prompt, AnswerKind: q.answerKind(), At: q.At, Lesson: q.Lesson, Answered: len(q.Answers), Closed: q.Closed, Revealed: q.Revealed}
 	for _, c := range q.Choices {
-		if !open {
+		if !showAnswer {
 			c = api.Choice{Text: c.Text}
 		}
-		seen.Choices = append(seen.Choices, choice(c))
+		view.Choices = append(view.Choices, choiceView{c.Text, c.Correct, c.Explanation})
 	}
-	if mine, is := q.Answers[who]; is {
-		seen.Mine = &mine
+	if mine, ok := q.Answers[memberID]; ok {
+		view.OwnAnswer = &mine
 	}
-	if !open {
-		return seen
+	if !showAnswer {
+		return view.attachMarkdown(q.trees)
 	}
-	seen.Counts = map[int]int{}
+	view.Counts = map[int]int{}
 	for _, answer := range q.Answers {
-		seen.Counts[answer]++
+		view.Counts[answer]++
 	}
-	if right, is := q.right(); is {
-		seen.Right = &right
+	if right, ok := q.correctAnswer(); ok {
+		view.Correct = &right
 	}
-	seen.Why, seen.Wrong, seen.Others = q.Why, q.Wrong, q.Others
-	return seen
+	view.Explanation, view.Incorrect, view.IncorrectDefault = q.Explanation, q.Incorrect, q.IncorrectDefault
+	return view.attachMarkdown(q.trees)
 }
 
-// stageView is what is on the stage at one moment.
-type stageView struct {
-	run   *Run
-	frame []byte
-	leads []byte // the frame for teachers
-	since time.Time
+// teacherView is an immutable snapshot of the run that the teacher is presenting, with its encoded
+// frames.
+type teacherView struct {
+	run          *RunRef
+	studentFrame []byte
+	teacherFrame []byte // like studentFrame, but with the edit key
+	published    time.Time
 }
 
-func (v *stageView) frameFor(who int) []byte {
-	if who == teacher {
-		return v.leads
+func (v *teacherView) frameFor(memberID int) []byte {
+	if memberID == teacherID {
+		return v.teacherFrame
 	}
-	return v.frame
+	return v.studentFrame
 }
 
-// onStage tells of it. Without a run the stage is empty.
-type onStage struct {
+// teacherViewFrame is the wire format of the teacher's view. RunRef is nil if the teacher is not
+// presenting a run.
+type teacherViewFrame struct {
 	Is string `json:"is"`
-	*Run
+	*RunRef
 }
 
-func stageOf(run *Run) *stageView {
-	v := &stageView{run: run, leads: api.Encode(onStage{"stage", run}), since: time.Now()}
-	v.frame = v.leads
+func newTeacherView(run *RunRef) *teacherView {
+	v := &teacherView{run: run, teacherFrame: api.Encode(teacherViewFrame{"stage", run}), published: time.Now()}
+	v.studentFrame = v.teacherFrame
 	if run != nil && run.Key != "" {
 		public := *run
 		public.Key = ""
-		v.frame = api.Encode(onStage{"stage", &public})
+		v.studentFrame = api.Encode(teacherViewFrame{"stage", &public})
 	}
 	return v
 }
 
-// Done answers a request that was done. What else it says depends on what was asked for.
+// Done is the response to a successful request. Question is set for a new question, and Verdict for
+// a submission.
 type Done struct {
 	Is       string `json:"is"`
 	ID       int64  `json:"id"`
@@ -186,10 +193,10 @@ type Done struct {
 	*Verdict
 }
 
-// Verdict is what the server says of a hand-in.
+// Verdict is the server's evaluation of a submission.
 type Verdict struct {
-	Solved  bool   `json:"solved"`
-	Stars   int    `json:"stars"`
-	Actions int    `json:"actions"`
-	Why     string `json:"why"`
+	Solved      bool   `json:"solved"`
+	Stars       int    `json:"stars"`
+	Actions     int    `json:"actions"`
+	Explanation string `json:"why"`
 }

@@ -10,155 +10,162 @@ import (
 	"raftplay/server/storage"
 )
 
-// mostBatch is how many requests are kept together at most.
-const mostBatch = 1000
+// maxBatchSize is the maximum number of requests that are stored in one write.
+const maxBatchSize = 1000
 
-// handle keeps what can be done of a batch as one entry of the store, and then shows it.
-func (c *Class) handle(batch []*request) {
-	if slices.ContainsFunc(batch, func(r *request) bool { return r.Request == news{} }) {
-		c.follow()
+// handleBatch stores the valid requests of a batch as one record, publishes the new state and
+// completes the requests.
+func (c *Class) handleBatch(batch []*pendingRequest) {
+	if slices.ContainsFunc(batch, func(r *pendingRequest) bool { return r.Request == syncRequest{} }) {
+		c.syncFromStore()
 	}
-	if batch = c.notYet(batch); len(batch) == 0 {
+	if batch = c.deferLeaves(batch); len(batch) == 0 {
 		return
 	}
-	was := c.state.Load()
-	state, err := c.keep(was, batch)
-	c.become(state)
+	base := c.state.Load()
+	state, err := c.commit(base, batch)
+	c.setState(state)
 	for _, r := range batch {
-		if err != nil && r.err == nil && r.entry.Do != unchanged {
+		if err != nil && r.err == nil && r.entry.Do != entryNone {
 			r.err = err
 		}
 		close(r.done)
 	}
-	c.show(was, c.state.Load())
+	c.wakeChanged(base, c.state.Load())
 }
 
-// keep returns the state with what a batch asks for, once it is kept. With an error it is the state without, as far as the class has been read.
-func (c *Class) keep(was *State, batch []*request) (*State, error) {
+// commit applies a batch to base, stores the resulting entries and returns the new state. After a
+// write conflict, it catches up with the store and retries. On error, it returns the latest known
+// state without the batch.
+func (c *Class) commit(base *State, batch []*pendingRequest) (*State, error) {
 	for {
-		state := was.clone()
+		state := base.clone()
 		var entries []Entry
 		for _, r := range batch {
-			if r.entry, r.err = plan(state, r.by, r.Request); r.err != nil || r.entry.Do == unchanged {
+			if r.entry, r.err = plan(state, r.senderID, r.Request); r.err != nil || r.entry.Do == entryNone {
 				continue
 			}
-			if r.err = c.room(r); r.err == nil {
-				state.take(&r.entry)
+			if r.err = c.checkWritable(r); r.err == nil {
+				state.apply(&r.entry)
 				entries = append(entries, r.entry)
 			}
 		}
-		switch err := c.append(entries); {
+		switch err := c.persist(entries); {
 		case len(entries) == 0:
-			return was, nil
-		case errors.Is(err, storage.ErrConflict): // another server serves the class, too
-			known := c.entries
-			if was, err = c.readOn(was); err == nil && c.entries == known {
-				err = storage.ErrConflict // with nobody: the store has less than it had
-				c.end.Store(&returned)
+			return base, nil
+		case errors.Is(err, storage.ErrConflict): // Another replica wrote first.
+			known := c.storedEntries
+			if base, err = c.catchUp(base); err == nil && c.storedEntries == known {
+				err = storage.ErrConflict // The store has no newer entries, so it must have lost data.
+				c.closeReason.Store(&reasonDataLost)
 			}
 			if err != nil {
-				return was, api.Errorf(api.Limit, "it was not done, because the class cannot be read: %v", err)
+				return base, api.Errorf(api.LimitReached, "the change was not saved because the class cannot be read: %v", err)
 			}
 		case err != nil:
-			c.hall.Log.Error("a change of a class was not kept", "error", err)
-			if errors.Is(err, storage.ErrUnsure) {
-				c.hear()
-				return was, api.Errorf(api.Broken, "nobody knows whether it was done, because the store does not answer: look, and try again")
+			c.registry.Log.Error("failed to store class change", "error", err)
+			if errors.Is(err, storage.ErrAmbiguousCommit) {
+				c.requestSync()
+				return base, api.Errorf(api.Internal, "the database did not respond, so the change may or may not have been saved; check before you try again")
 			}
-			return was, api.Errorf(api.Limit, "it was not done, because it could not be kept: %v", err)
+			return base, api.Errorf(api.LimitReached, "the change could not be saved: %v", err)
 		default:
 			return state, nil
 		}
 	}
 }
 
-// room returns an error if there is none to keep a request. The last quarter is the teacher's: nobody fills the class for the others. It
-// can always be closed, or left.
-func (c *Class) room(r *request) error {
-	most := c.hall.Limits.SessionBytes
-	if _, leads := r.Request.(leading); !leads {
-		most -= most / 4
+// checkWritable returns an error if the class is corrupted or has no storage left for r. The last
+// quarter of the quota is reserved for the teacher, so that students cannot use it all up. Ending
+// the class is always allowed, and so is leaving a full class.
+func (c *Class) checkWritable(r *pendingRequest) error {
+	limit := c.registry.Limits.SessionBytes
+	if _, fromTeacher := r.Request.(teacherRequest); !fromTeacher {
+		limit -= limit / 4
 	}
 	switch {
-	case r.entry.Do == closed:
+	case r.entry.Do == entryEndClass:
 		return nil
-	case c.harm != "":
-		return api.Errorf(api.Broken, "%s", c.harm)
-	case c.bytes < most || r.entry.Do == removed:
+	case c.corruption != "":
+		return api.Errorf(api.Internal, "%s", c.corruption)
+	case c.storedBytes < limit || r.entry.Do == entryRemove:
 		return nil
 	}
-	return api.Errorf(api.Limit, "the class has as much as the server keeps of one: its teacher can open a new one")
+	return api.Errorf(api.LimitReached, "the class has reached its storage limit; the teacher can create a new class")
 }
 
-// append keeps what is done at once; the end of the class, too.
-func (c *Class) append(entries []Entry) error {
+// persist stores entries as one record. If an entry ends the class, it deletes the class instead,
+// and if an entry removes a student, it rewrites the log.
+func (c *Class) persist(entries []Entry) error {
 	if len(entries) == 0 {
 		return nil
 	}
-	if slices.ContainsFunc(entries, func(e Entry) bool { return e.Do == closed }) {
-		err := c.hall.Store.Delete(storeID(c.Code))
+	if slices.ContainsFunc(entries, func(e Entry) bool { return e.Do == entryEndClass }) {
+		err := c.registry.Store.Delete(storeID(c.Code))
 		if err == nil {
-			c.end.Store(&closedForGood)
+			c.closeReason.Store(&reasonEnded)
 		}
 		return err
 	}
-	if slices.ContainsFunc(entries, func(e Entry) bool { return e.Do == removed }) {
-		return c.rewrite(entries)
+	if slices.ContainsFunc(entries, func(e Entry) bool { return e.Do == entryRemove }) {
+		return c.rewriteLog(entries)
 	}
 	text := api.Encode(entries)
-	if err := c.hall.Store.Append(storeID(c.Code), c.entries, text); err != nil {
+	if err := c.registry.Store.Append(storeID(c.Code), c.storedEntries, text); err != nil {
 		return err
 	}
-	c.entries++
-	c.bytes += int64(len(text))
+	c.storedEntries++
+	c.storedBytes += int64(len(text))
 	return nil
 }
 
-// read folds entries that are kept into the state.
-func (c *Class) read(state *State, kept [][]byte) error {
-	for _, text := range kept {
+// applyRecords decodes stored records and applies their entries to state.
+func (c *Class) applyRecords(state *State, records [][]byte) error {
+	for _, text := range records {
 		var entries []Entry
 		if err := json.Unmarshal(text, &entries); err != nil {
-			return api.Errorf(api.Broken, "entry %d of the class cannot be read: %v", c.entries+1, err)
+			return api.Errorf(api.Internal, "entry %d of the class is invalid: %v", c.storedEntries+1, err)
 		}
 		for i := range entries {
-			state.take(&entries[i])
+			state.apply(&entries[i])
 		}
-		c.entries++
-		c.bytes += int64(len(text))
+		c.storedEntries++
+		c.storedBytes += int64(len(text))
 	}
 	return nil
 }
 
-// readOn returns the state with what others have kept in between; with an error, as far as that could be read.
-func (c *Class) readOn(was *State) (*State, error) {
-	_, news, err := c.hall.Store.Read(storeID(c.Code), c.entries)
-	if err != nil || len(news) == 0 {
-		return was, err
+// catchUp returns base plus the changes that other replicas have stored since the last read. On
+// error, the result includes the changes that could be read.
+func (c *Class) catchUp(base *State) (*State, error) {
+	_, records, err := c.registry.Store.Read(storeID(c.Code), c.storedEntries)
+	if err != nil || len(records) == 0 {
+		return base, err
 	}
-	state := was.clone()
-	return state, c.read(state, news)
+	state := base.clone()
+	return state, c.applyRecords(state, records)
 }
 
-// follow shows what other servers have kept of the class.
-func (c *Class) follow() {
-	was := c.state.Load()
-	state, err := c.readOn(was)
-	if errors.Is(err, storage.ErrNone) {
-		c.end.Store(&closedForGood)
+// syncFromStore publishes the changes that other replicas have stored, and schedules a retry if the
+// store cannot be read.
+func (c *Class) syncFromStore() {
+	base := c.state.Load()
+	state, err := c.catchUp(base)
+	if errors.Is(err, storage.ErrNotFound) {
+		c.closeReason.Store(&reasonEnded)
 		return
 	}
 	if err != nil {
-		time.AfterFunc(countedEvery, c.hear)
+		time.AfterFunc(refreshInterval, c.requestSync)
 	}
-	c.become(state)
-	c.show(was, state)
+	c.setState(state)
+	c.wakeChanged(base, state)
 }
 
-// hear has the class look at what is kept of it, soon.
-func (c *Class) hear() {
+// requestSync asks the class's goroutine to check the store for new changes. It does not block.
+func (c *Class) requestSync() {
 	select {
-	case c.moved <- struct{}{}:
-	default: // it will
+	case c.syncRequested <- struct{}{}:
+	default: // A sync is already pending.
 	}
 }

@@ -5,11 +5,11 @@ import "raftplay/server/api"
 // parseMarkdown returns the trees for all texts of the question, including its explanations.
 func (q *Question) parseMarkdown() api.MarkdownTrees {
 	trees := api.MarkdownTrees{}
-	trees.AddInline(q.Words, q.Why, q.Others)
+	trees.AddInline(q.Prompt, q.Explanation, q.IncorrectDefault)
 	for _, c := range q.Choices {
-		trees.AddInline(c.Text, c.Why)
+		trees.AddInline(c.Text, c.Explanation)
 	}
-	for _, explanation := range q.Wrong {
+	for _, explanation := range q.Incorrect {
 		trees.AddInline(explanation)
 	}
 	return trees
@@ -17,12 +17,12 @@ func (q *Question) parseMarkdown() api.MarkdownTrees {
 
 // attachMarkdown copies the trees of the texts that the view contains, and returns the view.
 // The other trees are withheld, because an explanation would give away the answer.
-func (v *askedOfMe) attachMarkdown(all api.MarkdownTrees) *askedOfMe {
-	texts := []string{v.Words, v.Why, v.Others}
+func (v *questionView) attachMarkdown(all api.MarkdownTrees) *questionView {
+	texts := []string{v.Prompt, v.Explanation, v.IncorrectDefault}
 	for _, c := range v.Choices {
-		texts = append(texts, c.Text, c.Why)
+		texts = append(texts, c.Text, c.Explanation)
 	}
-	for _, explanation := range v.Wrong {
+	for _, explanation := range v.Incorrect {
 		texts = append(texts, explanation)
 	}
 	v.Markdown = api.MarkdownTrees{}

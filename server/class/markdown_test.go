@@ -9,14 +9,14 @@ import (
 )
 
 func TestExplanationTreesAreWithheldUntilTheAnswerIsRevealed(t *testing.T) {
-	question := &Question{Words: "Who *wins*?", Choices: []api.Choice{{Text: "`N-1`", Right: true, Why: "It has a **majority**."}, {Text: "Nobody"}}}
-	active := &Asked{Question: question, trees: question.parseMarkdown()}
+	question := &Question{Prompt: "Who *wins*?", Choices: []api.Choice{{Text: "`N-1`", Correct: true, Explanation: "It has a **majority**."}, {Text: "Nobody"}}}
+	active := &ActiveQuestion{Question: question, trees: question.parseMarkdown()}
 	const student = 1
-	if got, want := slices.Sorted(maps.Keys(active.seenBy(student).Markdown)), []string{"Who *wins*?", "`N-1`"}; !slices.Equal(got, want) {
+	if got, want := slices.Sorted(maps.Keys(active.viewFor(student).Markdown)), []string{"Who *wins*?", "`N-1`"}; !slices.Equal(got, want) {
 		t.Errorf("before the answer is revealed, the student gets trees for %q, want %q", got, want)
 	}
-	active.Shown = true
-	if trees := active.seenBy(student).Markdown; trees["It has a **majority**."] == nil {
+	active.Revealed = true
+	if trees := active.viewFor(student).Markdown; trees["It has a **majority**."] == nil {
 		t.Errorf("the revealed explanation has no tree: %v", trees)
 	}
 }

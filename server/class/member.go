@@ -7,83 +7,87 @@ import (
 	"raftplay/server/api"
 )
 
-// Member is one connection to a class: of somebody who joined, or of a teacher. It holds no frames, only what it has
-// seen. The methods that read belong to the goroutine that writes to the connection.
+// Member is one connection to a class, from a student or a teacher. It stores only the versions
+// that it has sent, and builds frames on demand.
+//
+// Refresh, Next, CloseReason and Published must be called only from the goroutine that writes to
+// the connection.
 type Member struct {
 	class *Class
-	in    *used
-	who   int
+	ref   *classRef
+	id    int
 	wake  chan struct{}
 
-	state *State
-	stage *stageView
-	count *count
-	desk  *deskView
+	state       *State
+	teacherView *teacherView
+	counts      *counts
+	dashboard   *dashboard
 
-	told    bool // it has had a frame of the class
-	common  int  // what it has seen: see State
-	changes int
-	counted *count
-	onStage *stageView
-	since   time.Time // see Published
-	looked  int       // the version of the desk up to which all people were sent
-	person  int       // index of the one to send next
+	sentClassFrame      bool // whether the first class frame has been sent
+	sentRevision        int  // State.revision at the time of the last class frame
+	sentStudentRevision int
+	sentCounts          *counts
+	sentTeacherView     *teacherView
+	published           time.Time // time that [Member.Published] returns
+	sentDashboard       int       // dashboard version that has been sent completely
+	nextRow             int       // index of the next dashboard row to send
 }
 
-// welcome is the first frame of a connection.
-type welcome struct {
+// welcomeFrame is the first frame of a connection.
+type welcomeFrame struct {
 	Is      string `json:"is"`
 	Version int    `json:"v"`
-	May     string `json:"may"`
+	Role    string `json:"may"`
 }
 
-// Member lets in a visitor's connection to a class, if the key opens it, and returns it with the frame that welcomes it. The class stays in
-// memory until the member leaves.
-func (h *Hall) Member(visitor, code, key string) (*Member, []byte, error) {
-	in, err := h.enter(visitor, code)
+// Connect adds a connection to the class with the given code and returns it with its encoded
+// welcome frame. key must be the teacher's key or a student's key. The class stays in memory until
+// [Member.Leave] is called.
+func (reg *Registry) Connect(clientIP, code, key string) (*Member, []byte, error) {
+	ref, err := reg.acquire(clientIP, code)
 	if err != nil {
 		return nil, nil, err
 	}
-	c := in.Class
-	who, known := c.state.Load().holder(key)
+	c := ref.Class
+	memberID, known := c.state.Load().authenticate(key)
 	if !known {
-		h.exit(in)
-		return nil, nil, api.Errorf(api.Rights, "this key does not open the class: you may have been removed. Join again at the door")
+		reg.release(ref)
+		return nil, nil, api.Errorf(api.Forbidden, "this key is not valid for the class; you may have been removed, so join again with the class code")
 	}
-	if who == teacher { // not for whoever opened the door first: they may have taken all that they may have
-		c.countFor(visitor)
+	if memberID == teacherID { // Charge the teacher, because the client that loaded the class may have exhausted its quota.
+		c.chargeTo(clientIP)
 	}
-	m := &Member{class: c, in: in, who: who, wake: make(chan struct{}, 1)}
+	m := &Member{class: c, ref: ref, id: memberID, wake: make(chan struct{}, 1)}
 	c.mu.Lock()
 	c.members[m] = struct{}{}
 	c.mu.Unlock()
 	m.notify()
-	return m, api.Encode(welcome{"welcome", api.Version, may(who)}), nil
+	return m, api.Encode(welcomeFrame{"welcome", api.Version, roleName(memberID)}), nil
 }
 
-// may tells what somebody is in the class.
-func may(who int) string {
-	if who == teacher {
+// roleName returns the wire name of a member's role.
+func roleName(memberID int) string {
+	if memberID == teacherID {
 		return "lead"
 	}
 	return "learn"
 }
 
-// Leave ends the connection.
+// Leave closes the connection. A student remains enrolled in the class.
 func (m *Member) Leave() {
 	m.class.mu.Lock()
 	delete(m.class.members, m)
 	m.class.mu.Unlock()
-	m.class.hall.exit(m.in)
+	m.class.registry.release(m.ref)
 }
 
-// Share returns the visitor as whom the members of the class count, together.
-func (m *Member) Share() string { return m.class.Share() }
+// QuotaKey returns the key to which the resource use of all class members is charged.
+func (m *Member) QuotaKey() string { return m.class.QuotaKey() }
 
-// MayAct reports that every member may ask for something.
+// MayAct always returns true, because every member can send requests.
 func (m *Member) MayAct() bool { return true }
 
-// Wake receives when there may be something new to read.
+// Wake returns a channel that receives a value when new frames may be available.
 func (m *Member) Wake() <-chan struct{} { return m.wake }
 
 func (m *Member) notify() {
@@ -93,71 +97,76 @@ func (m *Member) notify() {
 	}
 }
 
-// Refresh looks at the class as it is now.
+// Refresh takes a snapshot of the class. Subsequent calls of [Member.Next] return frames up to that
+// snapshot.
 func (m *Member) Refresh() {
 	c := m.class
-	m.since = time.Time{}
-	m.state, m.stage, m.count, m.desk = c.state.Load(), c.stage.Load(), c.count.Load(), c.desk.Load()
+	m.published = time.Time{}
+	m.state, m.teacherView, m.counts, m.dashboard = c.state.Load(), c.teacherView.Load(), c.counts.Load(), c.dashboard.Load()
 }
 
-// Next returns the next frame that the member lacks, nil if it has everything up to the last Refresh.
+// Next returns the next frame that the member has not received, or nil if the member has caught up
+// with the last Refresh.
 func (m *Member) Next() []byte {
-	p := m.state.Person(m.who)
-	if m.who != teacher && p == nil {
-		return nil // see Ending
+	p := m.state.Student(m.id)
+	if m.id != teacherID && p == nil {
+		return nil // The student was removed, which CloseReason reports.
 	}
-	changes := 0
+	studentRevision := 0
 	if p != nil {
-		changes = p.changes
+		studentRevision = p.revision
 	}
-	waits := p != nil && p.Waits
-	if !m.told || m.common != m.state.common || m.changes != changes || m.counted != m.count && !waits {
-		m.told, m.common, m.changes, m.counted = true, m.state.common, changes, m.count
-		return m.class.frameOf(m.state, m.who, m.count)
+	waiting := p != nil && p.Waiting
+	if !m.sentClassFrame || m.sentRevision != m.state.revision || m.sentStudentRevision != studentRevision || m.sentCounts != m.counts && !waiting {
+		m.sentClassFrame, m.sentRevision, m.sentStudentRevision, m.sentCounts = true, m.state.revision, studentRevision, m.counts
+		return m.class.encodeClassFrame(m.state, m.id, m.counts)
 	}
-	if waits {
+	if waiting {
 		return nil
 	}
-	if m.onStage != m.stage {
-		m.onStage, m.since = m.stage, m.stage.since
-		return m.stage.frameFor(m.who)
+	if m.sentTeacherView != m.teacherView {
+		m.sentTeacherView, m.published = m.teacherView, m.teacherView.published
+		return m.teacherView.frameFor(m.id)
 	}
-	if m.who == teacher && m.looked < m.desk.version {
-		return m.people()
+	if m.id == teacherID && m.sentDashboard < m.dashboard.version {
+		return m.nextDashboardFrame()
 	}
 	return nil
 }
 
-// Ending returns why the connection ends, nil if it does not.
-func (m *Member) Ending() *api.Ending {
-	if m.who != teacher && m.state.Person(m.who) == nil {
-		return &api.Ending{Code: api.CloseNotAllowed, Why: "you have left the class, or its teacher has removed you from it"}
+// CloseReason returns why the connection must be closed, or nil if it can stay open.
+func (m *Member) CloseReason() *api.CloseReason {
+	if m.id != teacherID && m.state.Student(m.id) == nil {
+		return &api.CloseReason{Code: api.CloseNotAllowed, Message: "you have left the class, or the teacher has removed you"}
 	}
-	return m.class.end.Load()
+	return m.class.closeReason.Load()
 }
 
-// Published returns when what is on the stage came there, if the member has had it since the last Refresh.
-func (m *Member) Published() time.Time { return m.since }
+// Published returns the time at which the teacher's view changed, if Next has returned that view
+// since the last Refresh. Otherwise it returns the zero time.
+func (m *Member) Published() time.Time { return m.published }
 
-// Check returns why a request cannot be done now, nil if it can.
+// Check returns the error that r would cause in the current state, without executing r.
 func (m *Member) Check(r Request) error {
-	_, err := plan(m.class.state.Load(), m.who, r)
+	_, err := plan(m.class.state.Load(), m.id, r)
 	return err
 }
 
-// Do has the class do what a member asks for. Without an error, it is kept.
+// Do executes r for the member, waiting for the rate limiter if necessary. If the error is nil, the
+// change has been persisted, except that a single replica does not store the teacher's cursor
+// moves.
 func (m *Member) Do(ctx context.Context, r Request) (done Done, err error) {
 	c := m.class
-	if _, is := r.(Stage); is && !c.hall.shared && c.step(m.who, r) {
+	if _, ok := r.(SetTeacherView); ok && !c.registry.shared && c.moveCursor(m.id, r) {
 		c.wake(func(*Member) bool { return true })
 		return Done{Is: "done"}, nil
 	}
-	if err := c.pace.Wait(ctx, paced(m.who), 1); err != nil {
-		return done, api.Errorf(api.Rate, "you ask for too much at once: wait a moment")
+	if err := c.limiter.Wait(ctx, rateLimitKey(m.id), 1); err != nil {
+		return done, api.Errorf(api.RateLimited, "too many requests; wait a moment")
 	}
-	entry, err := c.do(m.who, r)
+	entry, err := c.do(m.id, r)
 	done.Is = "done"
-	if entry.Do == asked {
+	if entry.Do == entryQuestion {
 		done.Question = entry.Number
 	}
 	return done, err

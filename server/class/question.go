@@ -9,123 +9,125 @@ import (
 	"raftplay/server/sanitize"
 )
 
-// Question is a question to the class, as it was asked. It has choices, or a node or a message is
-// to be found.
+// Question is a question that the teacher asks the class. It is answered by picking a choice, a
+// node or a message.
 type Question struct {
-	Words   string         `json:"words"`
-	Find    string         `json:"find,omitempty"` // what is to be found, if no right one is given
-	Choices []api.Choice   `json:"choices,omitempty"`
-	Node    int            `json:"node,omitempty"`    // the right one
-	Message int            `json:"message,omitempty"` // the id of the right one
-	Why     string         `json:"why,omitempty"`     // the node or the message is right
-	Wrong   map[int]string `json:"wrong,omitempty"`   // what is said of another node, or of a message to it
-	Others  string         `json:"others,omitempty"`  // and of those that wrong does not have
-	At      *Spot          `json:"at,omitempty"`
-	Lesson  *Step          `json:"lesson,omitempty"` // that it is from
+	Prompt           string         `json:"words"`
+	AnswerKind       string         `json:"find,omitempty"` // kind of answer expected; needed only if no correct answer is given
+	Choices          []api.Choice   `json:"choices,omitempty"`
+	Node             int            `json:"node,omitempty"`    // ID of the correct node
+	Message          int            `json:"message,omitempty"` // ID of the correct message
+	Explanation      string         `json:"why,omitempty"`     // why the correct node or message is correct
+	Incorrect        map[int]string `json:"wrong,omitempty"`   // feedback for picking a wrong node or a message to it, by node ID
+	IncorrectDefault string         `json:"others,omitempty"`  // feedback for wrong answers that Incorrect does not cover
+	At               *Anchor        `json:"at,omitempty"`
+	Lesson           *LessonStep    `json:"lesson,omitempty"` // lesson step that the question comes from
 }
 
-// Spot is where on the diagram a question belongs: at a node, or at a message.
-type Spot struct {
+// Anchor is the node or message in the diagram to which a question is attached.
+type Anchor struct {
 	Node    int `json:"node,omitempty"`
 	Message int `json:"message,omitempty"`
 }
 
-// Step is a step of a lesson, counted as everywhere from 1.
-type Step struct {
+// LessonStep identifies a step of a lesson. Sections and steps are numbered from 1.
+type LessonStep struct {
 	Section int `json:"section"`
 	Step    int `json:"step"`
 }
 
-// What can be found.
+// Kinds of answer that a question can expect.
 const (
-	findChoice  = "choice"
-	findNode    = "node"
-	findMessage = "message"
+	answerChoice  = "choice"
+	answerNode    = "node"
+	answerMessage = "message"
 )
 
-// finds returns what its answers are.
-func (q *Question) finds() string {
+// answerKind returns whether the question is answered with a choice, a node or a message.
+func (q *Question) answerKind() string {
 	switch {
 	case q.Node > 0:
-		return findNode
+		return answerNode
 	case q.Message > 0:
-		return findMessage
+		return answerMessage
 	}
-	return cmp.Or(q.Find, findChoice)
+	return cmp.Or(q.AnswerKind, answerChoice)
 }
 
-// right returns the right answer, false if there is none, as in a poll.
-func (q *Question) right() (answer int, is bool) {
+// correctAnswer returns the correct answer. ok is false if the question is a poll with no correct
+// answer.
+func (q *Question) correctAnswer() (answer int, ok bool) {
 	if q.Node > 0 || q.Message > 0 {
 		return q.Node + q.Message, true
 	}
 	for i, c := range q.Choices {
-		if c.Right {
+		if c.Correct {
 			return i, true
 		}
 	}
 	return 0, false
 }
 
-// allows reports whether an answer is one.
-func (q *Question) allows(answer int) bool {
-	switch q.finds() {
-	case findNode:
+// isValidAnswer reports whether answer is in the range that the question allows.
+func (q *Question) isValidAnswer(answer int) bool {
+	switch q.answerKind() {
+	case answerNode:
 		return answer >= 1 && answer <= raft.MaxNodes
-	case findMessage:
+	case answerMessage:
 		return answer >= 1
 	}
 	return answer >= 0 && answer < len(q.Choices)
 }
 
-// The limits of a question.
+// Size limits of a question.
 const (
-	mostWords   = 600 // characters of each text
-	mostChoices = 8
+	maxQuestionText = 600 // maximum number of characters in each text
+	maxChoices      = 8
 )
 
-// check returns an error unless the question can be asked, and cleans its texts.
-func (q *Question) check() error {
-	given := 0
-	for find, is := range map[string]bool{findChoice: len(q.Choices) > 0, findNode: q.Node != 0, findMessage: q.Message != 0} {
-		if is || find == q.Find {
-			given++
+// validate removes invisible characters from the question's texts and returns an error if the
+// question is invalid.
+func (q *Question) validate() error {
+	numKinds := 0
+	for kind, ok := range map[string]bool{answerChoice: len(q.Choices) > 0, answerNode: q.Node != 0, answerMessage: q.Message != 0} {
+		if ok || kind == q.AnswerKind {
+			numKinds++
 		}
 	}
-	rights := 0
-	texts := []*string{&q.Words, &q.Why, &q.Others}
+	numCorrect := 0
+	texts := []*string{&q.Prompt, &q.Explanation, &q.IncorrectDefault}
 	for i := range q.Choices {
 		c := &q.Choices[i]
-		if c.Right {
-			rights++
+		if c.Correct {
+			numCorrect++
 		}
 		if c.Text = sanitize.Clean(c.Text); c.Text == "" {
-			return api.Errorf(api.Impossible, "choice %d has no text", i+1)
+			return api.Errorf(api.Refused, "choice %d has no text", i+1)
 		}
-		texts = append(texts, &c.Text, &c.Why)
+		texts = append(texts, &c.Text, &c.Explanation)
 	}
 	switch {
-	case given != 1:
-		return api.Errorf(api.Impossible, "a question has choices, or a node or a message is to be found: one of them")
-	case q.finds() == findChoice && len(q.Choices) < 2 || len(q.Choices) > mostChoices:
-		return api.Errorf(api.Impossible, "there are %d choices: a question has 2 to %d", len(q.Choices), mostChoices)
-	case rights > 1:
-		return api.Errorf(api.Impossible, "%d choices are right: one can be, or none", rights)
-	case q.Node < 0 || q.Node > raft.MaxNodes || q.Message < 0 || len(q.Wrong) > raft.MaxNodes:
-		return api.Errorf(api.Impossible, "the question names a node or a message that cannot be")
+	case numKinds != 1:
+		return api.Errorf(api.Refused, "a question must have exactly one kind of answer: choices, a node or a message")
+	case q.answerKind() == answerChoice && len(q.Choices) < 2 || len(q.Choices) > maxChoices:
+		return api.Errorf(api.Refused, "the question has %d choices, but it must have 2 to %d", len(q.Choices), maxChoices)
+	case numCorrect > 1:
+		return api.Errorf(api.Refused, "%d choices are marked as correct, but at most one can be", numCorrect)
+	case q.Node < 0 || q.Node > raft.MaxNodes || q.Message < 0 || len(q.Incorrect) > raft.MaxNodes:
+		return api.Errorf(api.Refused, "the question refers to an invalid node or message")
 	}
-	for node, text := range q.Wrong {
+	for node, text := range q.Incorrect {
 		text = sanitize.Clean(text)
 		texts = append(texts, &text)
-		q.Wrong[node] = text
+		q.Incorrect[node] = text
 	}
 	for _, text := range texts {
-		if *text = sanitize.Clean(*text); utf8.RuneCountInString(*text) > mostWords {
-			return api.Errorf(api.Impossible, "a text of the question is longer than %d characters: %.40s…", mostWords, *text)
+		if *text = sanitize.Clean(*text); utf8.RuneCountInString(*text) > maxQuestionText {
+			return api.Errorf(api.Refused, "a text in the question is longer than %d characters: %.40s…", maxQuestionText, *text)
 		}
 	}
-	if q.Words == "" {
-		return api.Errorf(api.Impossible, "the question has no words")
+	if q.Prompt == "" {
+		return api.Errorf(api.Refused, "the question has no text")
 	}
 	return nil
 }

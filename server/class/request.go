@@ -8,214 +8,221 @@ import (
 	"raftplay/server/sanitize"
 )
 
-// Request asks a class for a change. Each has the form of the frame that asks for it.
+// Request is a request to change a class. Most request types decode directly from the client's
+// frame.
 type Request interface {
-	// plan returns the entry that is to be kept, as somebody asks for it, or why it cannot be. It keeps to what is in the
-	// state, and changes none of it.
-	plan(s *State, by int) (Entry, error)
+	// plan validates the request against s and returns the entry to store. It must not modify s.
+	plan(s *State, senderID int) (Entry, error)
 }
 
-// leading is a request that is the teacher's alone.
-type leading interface{ leads() }
+// teacherRequest is implemented by requests that only the teacher may send.
+type teacherRequest interface{ requiresTeacher() }
 
-// ofTeacher is the head of such a request.
-type ofTeacher struct{ api.FrameHead }
+// teacherOnly is embedded in a request type to restrict it to the teacher.
+type teacherOnly struct{ api.FrameHead }
 
-func (ofTeacher) leads() {}
+func (teacherOnly) requiresTeacher() {}
 
-// plan returns the entry of a request, if its sender may ask for it.
-func plan(s *State, by int, r Request) (Entry, error) {
-	me := s.Person(by)
+// plan checks that the sender is allowed to send r, and returns the entry to store.
+func plan(s *State, senderID int, r Request) (Entry, error) {
+	sender := s.Student(senderID)
 	switch r.(type) {
-	case join, news: // nobody's in the class
-		return r.plan(s, by)
-	case leading:
-		if by != teacher {
-			return Entry{}, api.Errorf(api.Rights, "only the class's teacher can do that")
+	case joinRequest, syncRequest: // These internal requests have no sender.
+		return r.plan(s, senderID)
+	case teacherRequest:
+		if senderID != teacherID {
+			return Entry{}, api.Errorf(api.Forbidden, "only the teacher can do that")
 		}
-		return r.plan(s, by)
-	case Name, Leave: // also while one waits
+		return r.plan(s, senderID)
+	case SetNickname, Leave: // Students may send these while they wait to be admitted.
 	default:
-		if me != nil && me.Waits {
-			return Entry{}, api.Errorf(api.Rights, "you wait at the door: the teacher lets you in")
+		if sender != nil && sender.Waiting {
+			return Entry{}, api.Errorf(api.Forbidden, "you are still waiting for the teacher to admit you")
 		}
 	}
 	switch {
-	case by == teacher:
-		return Entry{}, api.Errorf(api.Rights, "this is for those who joined the class, not for its teacher")
-	case me == nil:
-		return Entry{}, api.Errorf(api.NotFound, "you are not one of those who joined the class")
+	case senderID == teacherID:
+		return Entry{}, api.Errorf(api.Forbidden, "only students can do that")
+	case sender == nil:
+		return Entry{}, api.Errorf(api.NotFound, "you are not a student in this class")
 	}
-	return r.plan(s, by)
+	return r.plan(s, senderID)
 }
 
-// The limits of names and titles, in characters, and of how many challenges a class has.
+// Maximum lengths of a nickname and a title in characters, and the maximum number of challenges in
+// a class.
 const (
-	mostName       = 30
-	mostTitle      = 100
-	mostChallenges = 50
+	maxNameLength  = 30
+	maxTitleLength = 100
+	maxChallenges  = 50
 )
 
-// oneLine returns a text that others see, with single spaces, or an error if it cannot be one.
-func oneLine(what, text string, most int) (string, error) {
+// normalizeLine collapses the whitespace in text and checks that the result has 1 to maxLen visible
+// characters. field names the text in the error message.
+func normalizeLine(field, text string, maxLen int) (string, error) {
 	text = strings.Join(strings.Fields(text), " ")
-	if n := utf8.RuneCountInString(text); n < 1 || n > most || !sanitize.Line(text) {
-		return "", api.Errorf(api.Impossible, "%s has 1 to %d printable characters, and none that nobody sees", what, most)
+	if n := utf8.RuneCountInString(text); n < 1 || n > maxLen || !sanitize.IsValidLine(text) {
+		return "", api.Errorf(api.Refused, "%s must have 1 to %d printable characters and no invisible characters", field, maxLen)
 	}
 	return text, nil
 }
 
-// named returns the person whom a request of the teacher's is about.
-func named(s *State, who int) (*Person, error) {
-	p := s.Person(who)
+// findStudent returns the student with the given ID, or an error if the class has no such student.
+func findStudent(s *State, studentID int) (*Student, error) {
+	p := s.Student(studentID)
 	if p == nil {
-		return nil, api.Errorf(api.NotFound, "there is no person %d in the class: they may have been removed", who)
+		return nil, api.Errorf(api.NotFound, "student %d is not in the class; they may have been removed", studentID)
 	}
 	return p, nil
 }
 
-// news asks for nothing but that the class is as other servers have kept it.
-type news struct{}
+// syncRequest makes the class catch up with other replicas. It changes nothing itself.
+type syncRequest struct{}
 
-func (news) plan(*State, int) (Entry, error) { return Entry{}, nil }
+func (syncRequest) plan(*State, int) (Entry, error) { return Entry{}, nil }
 
-// join is what the door asks for. The key is new.
-type join struct {
-	name, key string
-	most      int // people, with those who wait
+// joinRequest adds a student with a newly generated key.
+type joinRequest struct {
+	name, key   string
+	maxStudents int // maximum number of students, including those who are waiting
 }
 
-func (r join) plan(s *State, _ int) (Entry, error) {
-	name, err := oneLine("a nickname", r.name, mostName)
+func (r joinRequest) plan(s *State, _ int) (Entry, error) {
+	name, err := normalizeLine("a nickname", r.name, maxNameLength)
 	switch {
 	case err != nil:
 		return Entry{}, err
-	case s.Door == DoorClosed:
-		return Entry{}, api.Errorf(api.Rights, "the door of this class is closed: ask the teacher to open it")
-	case s.there() >= r.most:
-		return Entry{}, api.Errorf(api.Limit, "the class has %d people, which is the limit", r.most)
+	case s.JoinPolicy == JoinClosed:
+		return Entry{}, api.Errorf(api.Forbidden, "this class is closed to new students; ask the teacher to let you join")
+	case s.countEnrolled() >= r.maxStudents:
+		return Entry{}, api.Errorf(api.LimitReached, "the class has reached its limit of %d students", r.maxStudents)
 	}
-	return Entry{Do: joined, Who: len(s.People) + 1, Key: r.key, Name: s.distinct(name, 0), On: s.Door == DoorAsk}, nil
+	return Entry{Do: entryJoin, StudentID: len(s.Students) + 1, Key: r.key, Name: s.uniqueName(name, 0), On: s.JoinPolicy == JoinWithApproval}, nil
 }
 
-// there returns how many people are in the class or wait at its door.
-func (s *State) there() (n int) {
-	for i := range s.People {
-		if !s.People[i].Gone {
+// countEnrolled returns the number of students, including those who are waiting to be admitted.
+func (s *State) countEnrolled() (n int) {
+	for i := range s.Students {
+		if !s.Students[i].Removed {
 			n++
 		}
 	}
 	return n
 }
 
-// Name gives its sender another name.
-type Name struct {
+// SetNickname is a student's request to change their own nickname.
+type SetNickname struct {
 	api.FrameHead
 	Name string `json:"name"`
 }
 
-func (r Name) plan(s *State, by int) (Entry, error) {
-	if s.Person(by).Named {
-		return Entry{}, api.Errorf(api.Rights, "the class's teacher has given you this name: ask for another one")
+func (r SetNickname) plan(s *State, senderID int) (Entry, error) {
+	if s.Student(senderID).NamedByTeacher {
+		return Entry{}, api.Errorf(api.Forbidden, "the teacher chose this name for you; ask the teacher to change it")
 	}
-	return rename(s, r.Name, Entry{Who: by})
+	return planRename(s, r.Name, Entry{StudentID: senderID})
 }
 
-// rename completes an entry that gives somebody another name.
-func rename(s *State, name string, e Entry) (Entry, error) {
-	name, err := oneLine("a nickname", name, mostName)
-	e.Do, e.Name = renamed, s.distinct(name, e.Who)
+// planRename validates name, makes it unique and turns e into a rename entry.
+func planRename(s *State, name string, e Entry) (Entry, error) {
+	name, err := normalizeLine("a nickname", name, maxNameLength)
+	e.Do, e.Name = entryRename, s.uniqueName(name, e.StudentID)
 	return e, err
 }
 
-// Leave takes its sender out of the class, with all that the class has of them.
+// Leave is a student's request to leave the class and have their data erased.
 type Leave struct{ api.FrameHead }
 
-func (Leave) plan(s *State, by int) (Entry, error) { return aboutPeople(s, removed, by) }
+func (Leave) plan(s *State, senderID int) (Entry, error) {
+	return planStudentEntry(s, entryRemove, senderID)
+}
 
-// Hand puts its sender's hand up, or takes it down.
-type Hand struct {
+// RaiseHand is a student's request to raise or lower their hand.
+type RaiseHand struct {
 	api.FrameHead
 	Up bool `json:"up"`
 }
 
-func (r Hand) plan(s *State, by int) (Entry, error) {
-	return switched(s.Person(by).Hand, Entry{Do: handed, Who: by, On: r.Up})
+func (r RaiseHand) plan(s *State, senderID int) (Entry, error) {
+	return planToggle(s.Student(senderID).HandRaised, Entry{Do: entryHand, StudentID: senderID, On: r.Up})
 }
 
-// Answer answers the question on the screens.
+// Answer is a student's answer to the current question.
 type Answer struct {
 	api.FrameHead
 	Question int  `json:"question"`
-	Answer   *int `json:"answer"` // the choice's place, from 0, the node, or the message
+	Answer   *int `json:"answer"` // zero-based choice index, node ID or message ID
 }
 
-func (r Answer) plan(s *State, by int) (Entry, error) {
-	switch q, err := onScreen(s, r.Question); {
+func (r Answer) plan(s *State, senderID int) (Entry, error) {
+	switch q, err := currentQuestion(s, r.Question); {
 	case err != nil:
 		return Entry{}, err
-	case q.Over:
-		return Entry{}, api.Errorf(api.Stale, "it is too late: the answer was shown already")
-	case r.Answer == nil || !q.allows(*r.Answer):
-		return Entry{}, api.Errorf(api.Impossible, "this is no answer to the question: it must be a %s's number", q.finds())
+	case q.Closed:
+		return Entry{}, api.Errorf(api.Stale, "it is too late to answer because the results have been revealed")
+	case r.Answer == nil || !q.isValidAnswer(*r.Answer):
+		return Entry{}, api.Errorf(api.Refused, "invalid answer: expected the number of a %s", q.answerKind())
 	}
-	return Entry{Do: answered, Who: by, Number: r.Question, Answer: *r.Answer}, nil
+	return Entry{Do: entryAnswer, StudentID: senderID, Number: r.Question, Answer: *r.Answer}, nil
 }
 
-// onScreen returns the question on the screens, if it is the one that a request is about.
-func onScreen(s *State, number int) (*Asked, error) {
-	if s.Asked == nil || s.Asked.Number != number {
-		return nil, api.Errorf(api.Stale, "question %d is not on the screens", number)
+// currentQuestion returns the current question, or an error if it does not have the given number.
+func currentQuestion(s *State, number int) (*ActiveQuestion, error) {
+	if s.ActiveQuestion == nil || s.ActiveQuestion.Number != number {
+		return nil, api.Errorf(api.Stale, "question %d is not the current question", number)
 	}
-	return s.Asked, nil
+	return s.ActiveQuestion, nil
 }
 
-// Work tells that its sender is at a run of their own, or back at the stage.
-type Work struct {
+// SetOwnRun reports that a student has switched to their own run or, if Session is empty, back to
+// the teacher's view.
+type SetOwnRun struct {
 	api.FrameHead
 	Session string `json:"session"`
 	ViewKey string `json:"viewKey"`
 }
 
-func (r Work) plan(s *State, by int) (Entry, error) {
-	own, err := runOf(r.Session, r.ViewKey)
-	was := s.Person(by).Own
+func (r SetOwnRun) plan(s *State, senderID int) (Entry, error) {
+	own, err := newRunRef(r.Session, r.ViewKey)
+	previous := s.Student(senderID).OwnRun
 	switch {
 	case err != nil:
 		return Entry{}, err
 	case own != nil && s.Locked:
-		return Entry{}, api.Errorf(api.Impossible, "eyes on the stage: the teacher lets you try for yourselves later")
-	case own.is(was):
+		return Entry{}, api.Errorf(api.Refused, "the teacher has locked student controls; you can experiment after they are unlocked")
+	case own.sameSession(previous):
 		return Entry{}, nil
 	}
-	return Entry{Do: worked, Who: by, Run: own}, nil
+	return Entry{Do: entryOwnRun, StudentID: senderID, Run: own}, nil
 }
 
-// mostID is more than the ids and keys of sessions have characters.
-const mostID = 64
+// maxIDLength is an upper bound on the length of session IDs, keys and view names.
+const maxIDLength = 64
 
-// runOf returns the run that a session's id and view key name, nil without an id.
-func runOf(session, viewKey string) (*Run, error) {
+// newRunRef validates a session ID and view key and returns a reference to the run. It returns nil
+// if both are empty.
+func newRunRef(session, viewKey string) (*RunRef, error) {
 	switch {
 	case session == "" && viewKey == "":
 		return nil, nil
-	case session == "" || viewKey == "" || len(session) > mostID || len(viewKey) > mostID:
-		return nil, api.Errorf(api.Frame, "a run needs a session and its viewKey")
+	case session == "" || viewKey == "" || len(session) > maxIDLength || len(viewKey) > maxIDLength:
+		return nil, api.Errorf(api.Malformed, "a run needs both a session and a viewKey")
 	}
-	return &Run{Session: session, ViewKey: viewKey}, nil
+	return &RunRef{Session: session, ViewKey: viewKey}, nil
 }
 
-// Hands is a hand-in with its verdict. The best of each challenge counts.
-type Hands struct{ HandIn }
+// Submit records a submission that the server has already judged. Only a student's best submission
+// for each challenge is stored.
+type Submit struct{ Submission }
 
-func (r Hands) plan(s *State, by int) (Entry, error) {
-	if err := hasChallenge(s, r.Challenge); err != nil {
+func (r Submit) plan(s *State, senderID int) (Entry, error) {
+	if err := requireAssigned(s, r.Challenge); err != nil {
 		return Entry{}, err
 	}
-	for _, h := range s.Person(by).HandIns {
-		if h.Challenge == r.Challenge && !r.better(h) {
+	for _, h := range s.Student(senderID).Submissions {
+		if h.Challenge == r.Challenge && !r.isBetterThan(h) {
 			return Entry{}, nil
 		}
 	}
-	return Entry{Do: handedIn, Who: by, HandIn: &r.HandIn}, nil
+	return Entry{Do: entrySubmission, StudentID: senderID, Submission: &r.Submission}, nil
 }

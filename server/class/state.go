@@ -8,196 +8,205 @@ import (
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
+
+	"raftplay/server/api"
 )
 
-// State is what a class has come to: the fold of its entries.
+// State is the current state of a class, which results from applying its entries in order. It is
+// never stored, but a compatibility fixture records it as JSON, so the JSON keys must not change.
 type State struct {
-	Opening
-	Locked    bool // nobody tries for themselves
-	Stage     *Run
-	People    []Person // person n is People[n-1], for good
-	Questions int      // that were asked
-	Asked     *Asked   // the question on the screens
+	Header
+	Locked         bool            // whether students are prevented from using their own runs
+	TeacherView    *RunRef         `json:"Stage"`  // run that the teacher is presenting, or nil
+	Students       []Student       `json:"People"` // indexed by student ID minus 1; IDs are never reused
+	Questions      int             // number of questions asked so far
+	ActiveQuestion *ActiveQuestion `json:"Asked"` // current question, or nil
 
-	common int // how often something has changed that all see
+	revision int // incremented by each change that affects every member's class frame
 }
 
-// Person is somebody who joined.
-type Person struct {
-	Key     string
-	Name    string
-	Named   bool // by the teacher
-	Gone    bool // removed: the key opens nothing
-	Waits   bool // at the door
-	Hand    bool // is up
-	Own     *Run // where they are, nil at the stage
-	HandIns []*HandIn
+// Student is a student who has joined a class.
+type Student struct {
+	Key            string
+	Name           string
+	NamedByTeacher bool          `json:"Named"` // whether the teacher set the nickname, which prevents the student from changing it
+	Removed        bool          `json:"Gone"`  // whether the student has left or was removed
+	Waiting        bool          `json:"Waits"` // whether the student is waiting to be admitted
+	HandRaised     bool          `json:"Hand"`
+	OwnRun         *RunRef       `json:"Own"`     // the student's own run; nil while they follow the teacher
+	Submissions    []*Submission `json:"HandIns"` // best submission for each challenge
 
-	changes int      // how often something of theirs has changed
-	runs    []string // the sessions of all that were their own
+	revision   int      // incremented by each change to this student
+	sessionIDs []string // session IDs of all runs that the student has used
 }
 
-// Asked is the question on the screens, with what was answered.
-type Asked struct {
+// ActiveQuestion is the question that the class is currently being asked, with the answers so far.
+type ActiveQuestion struct {
 	*Question
-	Number  int // in the class, from 1
-	Shown   bool
-	Over    bool        // it was shown once: who answers now may know what is right
-	Answers map[int]int // by the numbers of people
+	Number   int         // position among the class's questions, starting at 1
+	Revealed bool        `json:"Shown"`
+	Closed   bool        `json:"Over"` // set once the answer has been revealed; no more answers are accepted, even if it is hidden again
+	Answers  map[int]int // answers by student ID
+
+	trees api.MarkdownTrees // trees caches the parsed texts, which every frame repeats.
 }
 
-// newState returns the state of a class at its beginning.
-func newState(o Opening) *State { return &State{Opening: o} }
+// newState returns the state of a class before its first entry.
+func newState(header Header) *State { return &State{Header: header} }
 
-// clone returns a copy that can be changed.
+// clone returns a copy of s to which entries can be applied without affecting s.
 func (s *State) clone() *State {
 	c := *s
-	c.People = slices.Clone(s.People)
-	if s.Asked != nil {
-		asked := *s.Asked
-		asked.Answers = maps.Clone(asked.Answers)
-		c.Asked = &asked
+	c.Students = slices.Clone(s.Students)
+	if s.ActiveQuestion != nil {
+		question := *s.ActiveQuestion
+		question.Answers = maps.Clone(question.Answers)
+		c.ActiveQuestion = &question
 	}
 	return &c
 }
 
-// Person returns somebody who is in the class, or waits at its door; nil if there is nobody with this number.
-func (s *State) Person(who int) *Person {
-	if who < 1 || who > len(s.People) || s.People[who-1].Gone {
+// Student returns the admitted or waiting student with the given ID, or nil if there is no such
+// student.
+func (s *State) Student(id int) *Student {
+	if id < 1 || id > len(s.Students) || s.Students[id-1].Removed {
 		return nil
 	}
-	return &s.People[who-1]
+	return &s.Students[id-1]
 }
 
-// teacher is the number of whoever has the teacher's key.
-const teacher = 0
+// teacherID is the member ID of the teacher. Student IDs start at 1.
+const teacherID = 0
 
-// holder returns whose key it is, false if it opens nothing.
-func (s *State) holder(key string) (who int, known bool) {
+// authenticate returns the ID of the member that has key. known is false if no member has it.
+func (s *State) authenticate(key string) (id int, known bool) {
 	if subtle.ConstantTimeCompare([]byte(key), []byte(s.Key)) == 1 {
-		return teacher, true
+		return teacherID, true
 	}
-	for i := range s.People {
-		if !s.People[i].Gone && subtle.ConstantTimeCompare([]byte(key), []byte(s.People[i].Key)) == 1 {
+	for i := range s.Students {
+		if !s.Students[i].Removed && subtle.ConstantTimeCompare([]byte(key), []byte(s.Students[i].Key)) == 1 {
 			return i + 1, true
 		}
 	}
 	return 0, false
 }
 
-// Members returns how many people are in the class. Who waits at the door is not.
-func (s *State) Members() (n int) {
-	for i := range s.People {
-		if p := &s.People[i]; !p.Gone && !p.Waits {
+// CountAdmitted returns the number of students, excluding those who are waiting to be admitted.
+func (s *State) CountAdmitted() (n int) {
+	for i := range s.Students {
+		if p := &s.Students[i]; !p.Removed && !p.Waiting {
 			n++
 		}
 	}
 	return n
 }
 
-// distinct returns a name that looks like nobody else's: the one that is wished for, or with a number.
-func (s *State) distinct(name string, who int) string {
+// uniqueName returns name, with a number appended if it looks like the nickname of a student other
+// than the student with the given ID.
+func (s *State) uniqueName(name string, id int) string {
 	taken := map[string]bool{}
-	for i := range s.People {
-		if p := &s.People[i]; !p.Gone && i+1 != who {
-			taken[looks(p.Name)] = true
+	for i := range s.Students {
+		if p := &s.Students[i]; !p.Removed && i+1 != id {
+			taken[foldName(p.Name)] = true
 		}
 	}
-	wished := name
-	for n := 2; taken[looks(name)]; n++ {
-		name = wished + " " + strconv.Itoa(n)
+	requested := name
+	for n := 2; taken[foldName(name)]; n++ {
+		name = requested + " " + strconv.Itoa(n)
 	}
 	return name
 }
 
-// looks returns the same for names that can hardly be told apart: in large or small letters, however wide these are, and however their accents are written.
-func looks(name string) string { return strings.ToLower(norm.NFKC.String(name)) }
+// foldName returns a key that is equal for names that differ only in case, character width or the
+// encoding of accents.
+func foldName(name string) string { return strings.ToLower(norm.NFKC.String(name)) }
 
-// take folds one more entry into the state. An entry about somebody or something that is not there
-// changes nothing: what is kept was possible.
-func (s *State) take(e *Entry) {
+// apply updates the state with an entry. It ignores references to a missing student or question,
+// because entries are validated before they are stored.
+func (s *State) apply(e *Entry) {
 	switch e.Do {
-	case joined:
-		s.People = append(s.People, Person{Key: e.Key, Name: e.Name, Waits: e.On})
-	case staged:
-		s.Stage = e.Run
-	case titled:
+	case entryJoin:
+		s.Students = append(s.Students, Student{Key: e.Key, Name: e.Name, Waiting: e.On})
+	case entryTeacherView:
+		s.TeacherView = e.Run
+	case entryTitle:
 		s.Title = e.Name
-	case doorSet:
-		s.Door = e.Door
-	case assigned:
+	case entryJoinPolicy:
+		s.JoinPolicy = e.JoinPolicy
+	case entryAssign:
 		s.Challenges = e.Challenges
-	case locked:
+	case entryLock:
 		s.Locked = e.On
-		s.each(0, func(p *Person) { p.Own = nil })
-	case asked:
+		s.updateStudents(0, func(p *Student) { p.OwnRun = nil })
+	case entryQuestion:
 		s.Questions++
-		s.Asked = &Asked{Question: e.Question, Number: s.Questions, Answers: map[int]int{}}
-	case revealed, putAway, answered:
-		s.takeAnswer(e)
+		s.ActiveQuestion = &ActiveQuestion{Question: e.Question, Number: s.Questions, Answers: map[int]int{}, trees: e.Question.parseMarkdown()}
+	case entryReveal, entryCloseQuestion, entryAnswer:
+		s.applyQuestionEntry(e)
 	default:
-		if e.Do == removed {
-			s.forget(e.Who)
+		if e.Do == entryRemove {
+			s.eraseStudent(e.StudentID)
 		}
-		s.each(e.Who, func(p *Person) { p.take(e) })
+		s.updateStudents(e.StudentID, func(p *Student) { p.apply(e) })
 		return
 	}
-	if e.Do != answered && e.Do != joined && e.Do != staged {
-		s.common++
+	if e.Do != entryAnswer && e.Do != entryJoin && e.Do != entryTeacherView {
+		s.revision++
 	}
 }
 
-// forget has somebody leave nothing behind at the stage.
-func (s *State) forget(who int) {
-	if s.Asked != nil {
-		delete(s.Asked.Answers, who)
+// eraseStudent removes a student's answer, and removes their name from the teacher's view.
+func (s *State) eraseStudent(id int) {
+	if s.ActiveQuestion != nil {
+		delete(s.ActiveQuestion.Answers, id)
 	}
-	if p := s.Person(who); p != nil && s.Stage != nil && s.Stage.By != "" && slices.Contains(p.runs, s.Stage.Session) {
-		s.Stage = s.Stage.unnamed()
+	if p := s.Student(id); p != nil && s.TeacherView != nil && s.TeacherView.Owner != "" && slices.Contains(p.sessionIDs, s.TeacherView.Session) {
+		s.TeacherView = s.TeacherView.withoutOwner()
 	}
 }
 
-// takeAnswer takes an entry about the question on the screens.
-func (s *State) takeAnswer(e *Entry) {
+// applyQuestionEntry applies an entry that answers, reveals or closes the current question.
+func (s *State) applyQuestionEntry(e *Entry) {
 	switch {
-	case s.Asked == nil || s.Asked.Number != e.Number:
-	case e.Do == answered:
-		s.Asked.Answers[e.Who] = e.Answer
-		s.each(e.Who, func(*Person) {})
-	case e.Do == revealed:
-		s.Asked.Shown, s.Asked.Over = e.On, s.Asked.Over || e.On
+	case s.ActiveQuestion == nil || s.ActiveQuestion.Number != e.Number:
+	case e.Do == entryAnswer:
+		s.ActiveQuestion.Answers[e.StudentID] = e.Answer
+		s.updateStudents(e.StudentID, func(*Student) {})
+	case e.Do == entryReveal:
+		s.ActiveQuestion.Revealed, s.ActiveQuestion.Closed = e.On, s.ActiveQuestion.Closed || e.On
 	default:
-		s.Asked = nil
+		s.ActiveQuestion = nil
 	}
 }
 
-// each changes one person, or all without a number.
-func (s *State) each(who int, change func(*Person)) {
-	for i := range s.People {
-		if p := &s.People[i]; !p.Gone && (who == 0 || who == i+1) {
+// updateStudents calls change for the student with the given ID, or for all students if id is 0,
+// and increments their revisions.
+func (s *State) updateStudents(id int, change func(*Student)) {
+	for i := range s.Students {
+		if p := &s.Students[i]; !p.Removed && (id == 0 || id == i+1) {
 			change(p)
-			p.changes++
+			p.revision++
 		}
 	}
 }
 
-// take takes an entry about this person.
-func (p *Person) take(e *Entry) {
+// apply updates the student with an entry that concerns them.
+func (p *Student) apply(e *Entry) {
 	switch e.Do {
-	case renamed:
-		p.Name, p.Named = e.Name, e.On
-	case admitted:
-		p.Waits = false
-	case removed:
-		*p = Person{Gone: true, changes: p.changes}
-	case handed:
-		p.Hand = e.On
-	case worked:
-		if p.Own = e.Run; e.Run != nil && !slices.Contains(p.runs, e.Run.Session) {
-			p.runs = append(slices.Clip(p.runs), e.Run.Session)
+	case entryRename:
+		p.Name, p.NamedByTeacher = e.Name, e.On
+	case entryAdmit:
+		p.Waiting = false
+	case entryRemove:
+		*p = Student{Removed: true, revision: p.revision}
+	case entryHand:
+		p.HandRaised = e.On
+	case entryOwnRun:
+		if p.OwnRun = e.Run; e.Run != nil && !slices.Contains(p.sessionIDs, e.Run.Session) {
+			p.sessionIDs = append(slices.Clip(p.sessionIDs), e.Run.Session)
 		}
-	case handedIn:
-		others := slices.DeleteFunc(slices.Clone(p.HandIns), func(h *HandIn) bool { return h.Challenge == e.HandIn.Challenge })
-		p.HandIns = append(others, e.HandIn)
+	case entrySubmission:
+		others := slices.DeleteFunc(slices.Clone(p.Submissions), func(h *Submission) bool { return h.Challenge == e.Submission.Challenge })
+		p.Submissions = append(others, e.Submission)
 	}
 }

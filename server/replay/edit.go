@@ -9,75 +9,78 @@ import (
 	"raftplay/server/api"
 )
 
-// Edited is a scenario's text, after an edit if there was one, and its outline.
-type Edited struct {
+// EditResult is the source of a scenario after an optional edit, and the outline of that source.
+type EditResult struct {
 	Source  string             `json:"source"`
-	Outline *scenarios.Outline `json:"outline"` // null: the text is no YAML
+	Outline *scenarios.Outline `json:"outline"` // nil if the source is not valid YAML
 }
 
-// Edit makes an edit of a scenario's text, or none, and reads the text. An edit that
-// writes what is so, or adds a step, plays the scenario up to there; it gives up when
-// ctx is done. The error tells why the edit cannot be made: as [scenarios.Mistakes] if
-// it is the text's fault.
-func Edit(ctx context.Context, source string, edit *scenarios.Edit, limits api.Limits) (Edited, error) {
+// Edit applies edit to a scenario's source and returns the new source with its outline. If edit is
+// nil, it returns only the outline of the unchanged source.
+//
+// An edit that adds a step or an expectation plays the scenario up to that point, and gives up when
+// ctx is done. If the edit fails because of errors in the source, the error is a
+// [scenarios.ErrorList].
+func Edit(ctx context.Context, source string, edit *scenarios.Edit, limits api.Limits) (EditResult, error) {
 	text := []byte(source)
 	if edit != nil {
 		e := *edit
 		var err error
 		if e.Do == scenarios.EditExpect {
-			e, err = expecting(ctx, source, e, limits)
+			e, err = fillExpectation(ctx, source, e, limits)
 		}
 		if err == nil {
-			text, err = scenarios.Change(text, e)
+			text, err = scenarios.ApplyEdit(text, e)
 		}
-		if err == nil && e.Do == scenarios.EditStep {
-			err = tryStep(ctx, string(text), e, limits)
+		if err == nil && e.Do == scenarios.EditAddStep {
+			err = checkAddedStep(ctx, string(text), e, limits)
 		}
-		var mistakes scenarios.Mistakes
+		var sourceErrors scenarios.ErrorList
 		switch {
-		case errors.As(err, &mistakes):
-			return Edited{}, mistakes
+		case errors.As(err, &sourceErrors):
+			return EditResult{}, sourceErrors
 		case err != nil:
-			return Edited{}, api.Errorf(api.Impossible, "%v", err)
+			return EditResult{}, api.Errorf(api.Refused, "%v", err)
 		}
 	}
-	outline, err := scenarios.OutlineOf(text)
+	outline, err := scenarios.ParseOutline(text)
 	if err != nil && edit != nil {
-		return Edited{}, err
+		return EditResult{}, err
 	}
-	return Edited{string(text), outline}, nil
+	return EditResult{string(text), outline}, nil
 }
 
-// expecting returns the edit with what is so at its step.
-func expecting(ctx context.Context, source string, e scenarios.Edit, limits api.Limits) (scenarios.Edit, error) {
-	_, player, err := playerOf(ctx, source, limits)
+// fillExpectation plays the scenario up to the position of e and returns e with an expectation that
+// describes the state there.
+func fillExpectation(ctx context.Context, source string, e scenarios.Edit, limits api.Limits) (scenarios.Edit, error) {
+	_, player, err := newPlayer(ctx, source, limits)
 	if err != nil {
 		return e, err
 	}
-	if err := player.Reach(e.Section, e.Step); err != nil {
+	if err := player.PlayThrough(e.Section, e.Step); err != nil {
 		return e, err
 	}
-	return e.Expecting(player), nil
+	return e.WithCurrentState(player), nil
 }
 
-// tryStep tells why a step that was added cannot be played. If the run does not come
-// to it, nothing is known against it.
-func tryStep(ctx context.Context, source string, e scenarios.Edit, limits api.Limits) error {
-	scenario, player, err := playerOf(ctx, source, limits)
+// checkAddedStep returns an error if the step that e added cannot be played. It returns nil if the
+// scenario fails before it reaches that step.
+func checkAddedStep(ctx context.Context, source string, e scenarios.Edit, limits api.Limits) error {
+	scenario, player, err := newPlayer(ctx, source, limits)
 	if err != nil {
 		return nil
 	}
 	added := scenario.Sections[e.Section].Steps[e.Step]
-	var mistakes scenarios.Mistakes
-	if errors.As(player.Reach(e.Section, e.Step), &mistakes) && mistakes[0].Line == added.Line && mistakes[0].Column == added.Column {
-		return errors.New(strings.TrimPrefix(mistakes[0].Text, added.Text+": "))
+	var sourceErrors scenarios.ErrorList
+	if errors.As(player.PlayThrough(e.Section, e.Step), &sourceErrors) && sourceErrors[0].Line == added.Line && sourceErrors[0].Column == added.Column {
+		return errors.New(strings.TrimPrefix(sourceErrors[0].Text, added.Text+": "))
 	}
 	return nil
 }
 
-// playerOf returns a scenario and a player of it, which plays as long as the limits
-// and ctx allow.
-func playerOf(ctx context.Context, source string, limits api.Limits) (*scenarios.Scenario, *scenarios.Player, error) {
+// newPlayer parses source and returns the scenario with a player that stops when it exceeds limits
+// or ctx is done.
+func newPlayer(ctx context.Context, source string, limits api.Limits) (*scenarios.Scenario, *scenarios.Player, error) {
 	scenario, err := scenarios.Parse("scenario.yaml", []byte(source))
 	if err == nil {
 		err = limits.Allow(scenario.Config, scenario.Actions()...)
@@ -89,7 +92,7 @@ func playerOf(ctx context.Context, source string, limits api.Limits) (*scenarios
 	if err != nil {
 		return nil, nil, err
 	}
-	cost := limits.Budget().For(player.Run().Journal())
-	player.GoOn = func() bool { return cost.Left() && ctx.Err() == nil }
+	cost := limits.Budget().NewBudget(player.Run().Journal())
+	player.Continue = func() bool { return cost.HasRemaining() && ctx.Err() == nil }
 	return scenario, player, nil
 }

@@ -1,4 +1,7 @@
-// Package replay plays runs for those who only look at them: no session begins.
+// Package replay plays scenarios and shared runs for read-only viewing, without creating a session.
+//
+// [FromSource], [FromLink] and the related functions return a [Replay], which holds everything that
+// a client needs to display the run. [Edit] supports the scenario editor.
 package replay
 
 import (
@@ -20,111 +23,114 @@ import (
 	"raftplay/server/script"
 )
 
-// Replay is a run that was played, with all that can be told of it.
+// Replay is a finished run with its events, invariant violations and scenario results, in the form
+// that is sent to clients.
 type Replay struct {
-	Engine     string                `json:"engine"`
-	Config     *sim.Settings         `json:"config"`
-	Scenario   *api.Scenario         `json:"scenario"`
-	Events     api.Texts             `json:"events"`
-	Cursor     int                   `json:"cursor"`         // the event to look at
-	Differs    *sim.Difference       `json:"differs"`        // from the shared run, null if it does not
-	Results    []api.Result          `json:"results"`        // of the scenario, if the run follows it
-	Asked      []api.Asked           `json:"asked"`          // the questions of the scenario, if the run follows it
-	Attempt    *scenarios.Judgement  `json:"attempt"`        // at its challenge, null if it does not go on from its start
-	Failures   []string              `json:"failures"`       // what did not come as the scenario says
-	Violations []check.ToldViolation `json:"violations"`     // of invariants
-	Warnings   []check.ToldWarning   `json:"warnings"`       // before one breaks
-	Steps      []Step                `json:"steps"`          // of a scenario that was played
-	Table      Lines                 `json:"table"`          // its trace tables
-	Mistakes   []Mistake             `json:"mistakes"`       // in the scenario's text
-	Link       string                `json:"link,omitempty"` // of a scenario of the library: goes on from its end, without its words
+	BehaviorVersion string                  `json:"engine"`
+	Config          *sim.Settings           `json:"config"`
+	Scenario        *api.Scenario           `json:"scenario"`
+	Events          api.EventBuffer         `json:"events"`
+	Cursor          int                     `json:"cursor"`         // event at which to place the cursor
+	Divergence      *sim.Divergence         `json:"differs"`        // how the replay differs from the shared run; nil if it matches
+	Results         []api.ExpectationResult `json:"results"`        // results of the scenario's expectations, if the run follows the scenario
+	Questions       []api.AskedQuestion     `json:"asked"`          // questions that the run reached, if it follows the scenario
+	Attempt         *scenarios.Evaluation   `json:"attempt"`        // evaluation of the challenge; nil if the run is not an attempt at it
+	Failures        []string                `json:"failures"`       // messages for failed expectations and unexpected violations
+	Violations      []check.ViolationJSON   `json:"violations"`     // violations of safety invariants
+	Warnings        []check.WarningJSON     `json:"warnings"`       // conditions that can lead to a violation
+	Steps           []Step                  `json:"steps"`          // scenario steps that were played
+	Table           Lines                   `json:"table"`          // the run's trace tables, as text
+	Errors          []SourceError           `json:"mistakes"`       // errors in the scenario's source
+	Link            string                  `json:"link,omitempty"` // for a built-in scenario, a link that continues from its last event without the lesson text
 }
 
-// Step is a step that was played. A section's own beginning is its step 0.
+// Step is a scenario step that was played. Step 0 is the start of a section.
 type Step struct {
 	Section int `json:"section"`
 	Step    int `json:"step"`
-	Line    int `json:"line"` // where it is written, 0 if nowhere
+	Line    int `json:"line"` // line in the source, or 0 if the step is implicit
 	Column  int `json:"column"`
-	Events  int `json:"seq"` // the run has so many after it
+	Events  int `json:"seq"` // number of events in the run after the step
 }
 
-// Mistake is a mistake in a scenario's text, at its place.
-type Mistake struct {
+// SourceError is an error at a position in a scenario's source.
+type SourceError struct {
 	Line   int    `json:"line"`
 	Column int    `json:"column"`
 	Text   string `json:"text"`
 }
 
-// OfLink plays the run that a link carries.
-func OfLink(r link.Run, limits api.Limits) (Replay, error) {
+// FromLink replays the run in a share link. It returns an error if the run is invalid or exceeds
+// limits.
+func FromLink(r link.Run, limits api.Limits) (Replay, error) {
 	scenario, err := r.LoadScenario()
 	if err != nil {
-		return Replay{}, api.Errorf(api.Impossible, "the link's scenario has mistakes: %v", err)
+		return Replay{}, api.Errorf(api.Refused, "the link's scenario has errors: %v", err)
 	}
 	played, err := r.Play(limits.Budget())
 	if err != nil {
-		return Replay{}, api.Errorf(api.Impossible, "%v", err)
+		return Replay{}, api.Errorf(api.Refused, "%v", err)
 	}
-	p, err := of(played.Run, scenario, limits)
-	p.Cursor, p.Differs = played.Cursor, played.Differs
+	p, err := fromRun(played.Run, scenario, limits)
+	p.Cursor, p.Divergence = played.Cursor, played.Divergence
 	return p, err
 }
 
-// Of returns a run that has been played, with how far it follows its scenario, which
-// is nil if it has none.
-func Of(run *sim.Run, scenario *scenarios.Scenario) (Replay, error) {
-	return of(run, scenario, api.Limits{})
+// FromRun returns the replay of a run that has already been played. If scenario is not nil, the
+// replay includes the results of the steps that the run follows.
+func FromRun(run *sim.Run, scenario *scenarios.Scenario) (Replay, error) {
+	return fromRun(run, scenario, api.Limits{})
 }
 
-func of(run *sim.Run, scenario *scenarios.Scenario, limits api.Limits) (Replay, error) {
-	p := replayOf(run, limits)
+func fromRun(run *sim.Run, scenario *scenarios.Scenario, limits api.Limits) (Replay, error) {
+	p := newReplay(run, limits)
 	if scenario == nil {
 		return p, nil
 	}
-	p.Scenario = api.ScenarioOf(scenario)
+	p.Scenario = api.NewScenario(scenario)
 	s, err := script.New(scenario)
 	if err != nil {
 		return Replay{}, err
 	}
 	if run.Config() != scenario.Config {
-		return p.whole(), nil
+		return p.withDefaults(), nil
 	}
 	if s.Follow(run.Actions()) {
-		p.Results, p.Asked, p.Failures = s.Progress.Results, s.Progress.Asked, s.Failures()
+		p.Results, p.Questions, p.Failures = s.Progress.Results, s.Progress.Questions, s.Failures()
 	}
 	p.Attempt = s.Judge(run)
-	return p.whole(), nil
+	return p.withDefaults(), nil
 }
 
-// OfLibrary plays a scenario of the library.
-func OfLibrary(source string, limits api.Limits) (Replay, error) {
+// FromLibrary plays the source of a built-in scenario and adds a link to the resulting run.
+func FromLibrary(source string, limits api.Limits) (Replay, error) {
 	p, run, err := play(context.Background(), scenarios.Parse, source, limits)
 	if err == nil {
-		p.Link, err = link.Of(run, run.Journal().Len()).Pack()
+		p.Link, err = link.FromRun(run, run.Journal().Len()).Pack()
 	}
 	return p, err
 }
 
-// OfSource plays a scenario from its text. Mistakes in it are no error; if they
-// are found while it is played, what was played before them is kept. It gives up
-// when ctx is done.
-func OfSource(ctx context.Context, source string, limits api.Limits) (Replay, error) {
+// FromSource parses and plays a scenario. Errors in the source are reported in the replay, along
+// with the steps that were played before them. FromSource returns an error only if the cluster
+// exceeds limits or ctx is done.
+func FromSource(ctx context.Context, source string, limits api.Limits) (Replay, error) {
 	p, _, err := play(ctx, scenarios.Parse, source, limits)
 	return p, err
 }
 
-// OfFile is OfSource for the text of a file of one's own, which may be longer.
-func OfFile(ctx context.Context, source string, limits api.Limits) (Replay, error) {
+// FromFile is like [FromSource] for the contents of a local file, which may be larger.
+func FromFile(ctx context.Context, source string, limits api.Limits) (Replay, error) {
 	p, _, err := play(ctx, scenarios.ParseFile, source, limits)
 	return p, err
 }
 
-// play returns the run, too, nil if the text has mistakes.
+// play parses and plays source. It also returns the run, which is nil if the source cannot be
+// parsed.
 func play(ctx context.Context, parse func(name string, text []byte) (*scenarios.Scenario, error), source string, limits api.Limits) (p Replay, run *sim.Run, err error) {
 	scenario, err := parse("scenario.yaml", []byte(source))
 	if err != nil {
-		p, err = Replay{}.withMistakes(err)
+		p, err = Replay{}.withSourceErrors(err)
 		return p, nil, err
 	}
 	if err := limits.Allow(scenario.Config, scenario.Actions()...); err != nil {
@@ -136,8 +142,8 @@ func play(ctx context.Context, parse func(name string, text []byte) (*scenarios.
 	}
 	run = s.Run()
 	steps := []Step{}
-	cost := limits.Budget().For(run.Journal())
-	s.ContinueWhile(func() bool { return cost.Left() && ctx.Err() == nil })
+	cost := limits.Budget().NewBudget(run.Journal())
+	s.ContinueWhile(func() bool { return cost.HasRemaining() && ctx.Err() == nil })
 	for err == nil && !s.Progress.Done {
 		step := s.Next()
 		if err = s.Step(); err == nil {
@@ -145,72 +151,73 @@ func play(ctx context.Context, parse func(name string, text []byte) (*scenarios.
 		}
 		switch {
 		case ctx.Err() != nil:
-			return Replay{}, nil, api.Errorf(api.Limit, "playing the scenario took too long: make it shorter")
-		case err == nil && !cost.Left() && !s.Progress.Done:
-			err = scenarios.Mistakes{{Line: step.Line, Column: step.Column,
-				Text: "the run gets too long to be played here"}}
+			return Replay{}, nil, api.Errorf(api.LimitReached, "the scenario took too long to run; make it shorter")
+		case err == nil && !cost.HasRemaining() && !s.Progress.Done:
+			err = scenarios.ErrorList{{Line: step.Line, Column: step.Column,
+				Text: "the run is too long to be played here"}}
 		}
 	}
-	p = replayOf(run, limits)
-	p.Scenario, p.Cursor, p.Steps = api.ScenarioOf(scenario), run.Journal().Len(), steps
-	p.Results, p.Asked, p.Failures = s.Progress.Results, s.Progress.Asked, s.Failures()
+	p = newReplay(run, limits)
+	p.Scenario, p.Cursor, p.Steps = api.NewScenario(scenario), run.Journal().Len(), steps
+	p.Results, p.Questions, p.Failures = s.Progress.Results, s.Progress.Questions, s.Failures()
 	if err != nil {
-		p, err = p.withMistakes(err)
+		p, err = p.withSourceErrors(err)
 		return p, run, err
 	}
-	p.Failures = append(p.Failures, scenario.TryChallenge(func(run *sim.Run) func() bool {
-		cost := limits.Budget().For(run.Journal())
-		return func() bool { return cost.Left() && ctx.Err() == nil }
+	p.Failures = append(p.Failures, scenario.VerifyChallenge(func(run *sim.Run) func() bool {
+		cost := limits.Budget().NewBudget(run.Journal())
+		return func() bool { return cost.HasRemaining() && ctx.Err() == nil }
 	})...)
-	return p.whole(), run, nil
+	return p.withDefaults(), run, nil
 }
 
-// replayOf returns what can be told of any run.
-func replayOf(run *sim.Run, limits api.Limits) Replay {
+// newReplay returns the parts of a replay that do not depend on a scenario.
+func newReplay(run *sim.Run, limits api.Limits) Replay {
 	config := sim.SettingsOf(run.Config())
 	journal := run.Journal()
 	checker := check.New(journal.Nodes())
-	var texts api.Writer
+	var writer api.EventWriter
 	for i := range journal.Len() {
 		e := journal.Event(i + 1)
 		checker.Check(e)
-		texts.Add(e)
-		limits.Pause()
+		writer.Add(e)
+		limits.Yield()
 	}
-	texts.End()
-	p := Replay{Config: &config, Events: texts.Texts, Violations: api.ViolationsOf(checker), Warnings: api.WarningsOf(checker)}
-	if n := journal.Len(); limits.Written > 0 && n > limits.Written {
-		p.Table = Lines{fmt.Sprintf("The run has %d events: the server writes tables of at most %d.\n", n, limits.Written)}
+	writer.Flush()
+	p := Replay{Config: &config, Events: writer.Buffer, Violations: api.ViolationsOf(checker), Warnings: api.WarningsOf(checker)}
+	if n := journal.Len(); limits.ExportEvents > 0 && n > limits.ExportEvents {
+		p.Table = Lines{fmt.Sprintf("The run has %d events, but this server generates tables for at most %d.\n", n, limits.ExportEvents)}
 	} else {
-		if limits.Long != nil {
-			limits.Long(n)
+		if limits.BeginUninterruptible != nil {
+			limits.BeginUninterruptible(n)
 		}
 		p.Table = export.TableLines(trace.Tables(journal))
 	}
-	return p.whole()
+	return p.withDefaults()
 }
 
-// Lines are those of a text, each with its end. In JSON they are one string. A long text does not lie together in
-// memory: to put it there, nothing else could go on for a while.
+// Lines is a text split into lines, each with its newline. It is encoded in JSON as a single
+// string. Storing lines separately avoids copying a large text in one piece, which would stall
+// other goroutines.
 type Lines []string
 
-// MarshalText returns the text.
+// MarshalText returns the concatenated lines.
 func (l Lines) MarshalText() ([]byte, error) { return []byte(strings.Join(l, "")), nil }
 
-// UnmarshalText reads it.
+// UnmarshalText splits text into lines.
 func (l *Lines) UnmarshalText(text []byte) error {
 	*l = slices.Collect(strings.Lines(string(text)))
 	return nil
 }
 
-// Encode writes the replay as JSON. Its events are that already, and with its table they are most of it:
-// they are written piece by piece.
+// Encode writes the replay as JSON. It streams the events, which are already encoded, and the
+// table, because they make up most of the output.
 func (p Replay) Encode(to io.Writer) error {
 	events, table := p.Events, p.Table
-	p.Events, p.Table = api.Texts{}, nil
+	p.Events, p.Table = api.EventBuffer{}, nil
 	before, rest, _ := bytes.Cut(api.Encode(p), []byte(`"events":[]`))
 	between, after, _ := bytes.Cut(rest, []byte(`"table":""`))
-	w := &pieces{to: to}
+	w := &stickyWriter{to: to}
 	w.write(before, []byte(`"events":[`))
 	for i, e := range events.All() {
 		if i > 0 {
@@ -227,47 +234,49 @@ func (p Replay) Encode(to io.Writer) error {
 	return w.err
 }
 
-// pieces writes until there is an error.
-type pieces struct {
+// stickyWriter ignores all writes after the first error.
+type stickyWriter struct {
 	to  io.Writer
 	err error
 }
 
-func (w *pieces) write(all ...[]byte) {
-	for _, one := range all {
+func (w *stickyWriter) write(chunks ...[]byte) {
+	for _, chunk := range chunks {
 		if w.err == nil {
-			_, w.err = w.to.Write(one)
+			_, w.err = w.to.Write(chunk)
 		}
 	}
 }
 
-// withMistakes adds the mistakes that an error consists of.
-func (p Replay) withMistakes(err error) (Replay, error) {
-	var found scenarios.Mistakes
+// withSourceErrors adds the errors in err to the replay if err is a [scenarios.ErrorList]. It
+// returns any other error unchanged.
+func (p Replay) withSourceErrors(err error) (Replay, error) {
+	var found scenarios.ErrorList
 	if !errors.As(err, &found) {
 		return Replay{}, err
 	}
 	for _, m := range found {
-		p.Mistakes = append(p.Mistakes, Mistake{m.Line, m.Column, m.Text})
+		p.Errors = append(p.Errors, SourceError{m.Line, m.Column, m.Text})
 	}
-	return p.whole(), nil
+	return p.withDefaults(), nil
 }
 
-// whole makes empty lists of those that are missing.
-func (p Replay) whole() Replay {
-	p.Engine = sim.Newest().Version
-	fill(&p.Failures)
-	fill(&p.Results)
-	fill(&p.Asked)
-	fill(&p.Violations)
-	fill(&p.Warnings)
-	fill(&p.Steps)
-	fill(&p.Mistakes)
+// withDefaults sets the behavior version and replaces nil slices with empty slices.
+func (p Replay) withDefaults() Replay {
+	p.BehaviorVersion = sim.LatestVersion().Version
+	ensureNonNil(&p.Failures)
+	ensureNonNil(&p.Results)
+	ensureNonNil(&p.Questions)
+	ensureNonNil(&p.Violations)
+	ensureNonNil(&p.Warnings)
+	ensureNonNil(&p.Steps)
+	ensureNonNil(&p.Errors)
 	return p
 }
 
-// fill makes JSON write [] for an empty list.
-func fill[T any](l *[]T) {
+// ensureNonNil replaces a nil slice with an empty slice, so that it is encoded as [] instead of
+// null.
+func ensureNonNil[T any](l *[]T) {
 	if *l == nil {
 		*l = []T{}
 	}

@@ -52,7 +52,7 @@ func TestSourceErrorsHavePositions(t *testing.T) {
 
 func TestFailedExpectationIsNotAnError(t *testing.T) {
 	p := mustReplay(t, electionSource+"  - expect: {leaders: N-2}\n", api.DefaultLimits())
-	if len(p.Failures) != 1 || len(p.Results) != 1 || p.Results[0].Held || p.Results[0].Step != 3 || len(p.Errors) != 0 {
+	if len(p.Failures) != 1 || len(p.Results) != 1 || p.Results[0].Passed || p.Results[0].Step != 3 || len(p.Errors) != 0 {
 		t.Errorf("got failures %+v, results %+v and errors %+v", p.Failures, p.Results, p.Errors)
 	}
 }
@@ -91,10 +91,10 @@ func TestScenariosAreLimited(t *testing.T) {
 			t.Errorf("got %d events and errors %+v", p.Events.Len(), p.Errors)
 		}
 	}
-	if _, err := FromSource(context.Background(), "title: T\nsteps: [{request: {node: N-1, command: join N-4}}]\n", limits); api.CodeOf(err) != api.Impossible || !strings.Contains(err.Error(), "limit of 3 nodes") {
+	if _, err := FromSource(context.Background(), "title: T\nsteps: [{request: {node: N-1, command: join N-4}}]\n", limits); api.CodeOf(err) != api.Refused || !strings.Contains(err.Error(), "limit of 3 nodes") {
 		t.Errorf("%v", err)
 	}
-	if _, err := FromSource(context.Background(), "title: T\nnodes: 5\nsteps: [drain]\n", limits); api.CodeOf(err) != api.Impossible || !strings.Contains(err.Error(), "this server allows at most 3") {
+	if _, err := FromSource(context.Background(), "title: T\nnodes: 5\nsteps: [drain]\n", limits); api.CodeOf(err) != api.Refused || !strings.Contains(err.Error(), "this server allows at most 3") {
 		t.Errorf("five nodes: error = %v, want the node limit error", err)
 	}
 }
@@ -102,7 +102,7 @@ func TestScenariosAreLimited(t *testing.T) {
 func TestCanceledContextStopsReplay(t *testing.T) {
 	canceled, cancel := context.WithCancel(context.Background())
 	cancel()
-	if _, err := FromSource(canceled, electionSource, api.DefaultLimits()); api.CodeOf(err) != api.Limit || !strings.Contains(err.Error(), "make it shorter") {
+	if _, err := FromSource(canceled, electionSource, api.DefaultLimits()); api.CodeOf(err) != api.LimitReached || !strings.Contains(err.Error(), "make it shorter") {
 		t.Errorf("%v", err)
 	}
 }
@@ -129,7 +129,7 @@ func TestTablesHaveALimit(t *testing.T) {
 	full := mustReplay(t, source, limits)
 	events := full.Events.Len()
 	for limit, fits := range map[int]bool{events: true, events - 1: false} {
-		limits.Written = limit
+		limits.ExportEvents = limit
 		p := mustReplay(t, source, limits)
 		if text := strings.Join(p.Table, ""); slices.Equal(p.Table, full.Table) != fits || !fits && !strings.Contains(text, fmt.Sprintf("%d events, but this server generates tables for at most %d", events, limit)) {
 			t.Errorf("%d events with a limit of %d: unexpected table: %s", events, limit, text)

@@ -8,28 +8,28 @@ import (
 	"raftplay/raft/sim"
 )
 
-// Follow plays the script on for as long as it does what the given actions do,
-// and reports whether that is all of them. Expectations behind the last one are
-// looked at too, up to the first question: there a reader has to answer.
+// Follow advances the script for as long as its steps match actions, and reports whether it matched
+// all of the actions. After the last action, it also evaluates the following expectations, stopping
+// at the first question so that the reader can answer it.
 func (s *Script) Follow(actions []sim.Action) bool {
 	for !s.Progress.Done {
-		n, same := s.does(actions)
+		n, same := s.matchNextStep(actions)
 		if !same {
 			return len(actions) == 0
 		}
 		if s.Step() != nil {
 			return false
 		}
-		if actions = actions[n:]; len(actions) == 0 && s.Asks() {
+		if actions = actions[n:]; len(actions) == 0 && s.AtQuestion() {
 			break
 		}
 	}
 	return len(actions) == 0
 }
 
-// does reports whether the next step does what the first of the given actions do, and
-// how many they are.
-func (s *Script) does(actions []sim.Action) (n int, same bool) {
+// matchNextStep reports whether the actions of the next step are a prefix of actions, and returns
+// the length of that prefix.
+func (s *Script) matchNextStep(actions []sim.Action) (n int, same bool) {
 	next, known := s.nextActions()
 	if !known || len(next) > len(actions) {
 		return 0, false
@@ -37,7 +37,8 @@ func (s *Script) does(actions []sim.Action) (n int, same bool) {
 	return len(next), slices.EqualFunc(next, actions[:len(next)], func(a, b sim.Action) bool { return reflect.DeepEqual(a, b) })
 }
 
-// nextActions returns what the next step will do, if that is known before it.
+// nextActions returns the actions that the next step will perform. known is false if the step
+// cannot be resolved in the current state.
 func (s *Script) nextActions() (actions []sim.Action, known bool) {
 	run := s.Run()
 	actions, err := s.Next().Actions(run.Journal().Last())
@@ -47,7 +48,7 @@ func (s *Script) nextActions() (actions []sim.Action, known bool) {
 	if len(actions) == 1 && actions[0].Do == sim.RunPolicy {
 		first := actions[0]
 		first.Count = 1
-		if err := run.Cluster().Clone().Apply(first); errors.Is(err, sim.ErrNothing) {
+		if err := run.Cluster().Clone().Apply(first); errors.Is(err, sim.ErrNothingToDo) {
 			return nil, true
 		}
 	}

@@ -1,5 +1,9 @@
-// Package script plays a scenario step by step and keeps count: for a session,
-// in which people play it on, and for those who only look at what comes of it.
+// Package script plays a scenario step by step and tracks its progress in the form that clients
+// display.
+//
+// Sessions use a [Script] to advance a lesson on request, and replays use it to match a recorded
+// run against its scenario. [Rerun] replays a run under different rules, and [Judge] evaluates an
+// attempt at a challenge.
 package script
 
 import (
@@ -10,53 +14,56 @@ import (
 	"raftplay/server/budget"
 )
 
-// Script is a scenario that is being played.
+// Script is a scenario that is being played. It is not safe for concurrent use.
 type Script struct {
-	Progress api.Progress // changes with each step
+	Progress api.Progress // Progress is updated by each step.
 
-	scenario *scenarios.Scenario
-	player   *scenarios.Player
-	cost     *budget.Budget // of the steps, unless somebody else says how far they go on
-	asks     bool           // the last step was a question that can be asked
+	scenario   *scenarios.Scenario
+	player     *scenarios.Player
+	cost       *budget.Budget // limits the steps, unless ContinueWhile has replaced it
+	atQuestion bool           // whether the last step was a question
 }
 
-// New returns a script before its first step. A step that costs too much is
-// stopped, always at the same place, so that a session comes back as it was.
+// New returns a script positioned before the first step of scenario. A step that exceeds
+// [scenarios.MaxEvents] always stops at the same event, so that a stored session replays
+// identically.
 func New(scenario *scenarios.Scenario) (*Script, error) {
-	return NewWithin(scenario, scenarios.MaxEvents)
+	return NewWithLimit(scenario, scenarios.MaxEvents)
 }
 
-// NewWithin is New for a run that may have another number of events.
-func NewWithin(scenario *scenarios.Scenario, events int) (*Script, error) {
+// NewWithLimit is like [New], but limits the run to the given number of events.
+func NewWithLimit(scenario *scenarios.Scenario, events int) (*Script, error) {
 	player, err := scenario.NewPlayer()
 	if err != nil {
-		return nil, api.Errorf(api.Impossible, "%v", err)
+		return nil, api.Errorf(api.Refused, "%v", err)
 	}
-	cost := budget.Limits{Events: events}.For(player.Run().Journal())
-	player.GoOn = cost.Left
-	return &Script{cost: cost, Progress: api.Progress{Results: []api.Result{}, Done: player.Done()}, scenario: scenario, player: player}, nil
+	cost := budget.Limits{Events: events}.NewBudget(player.Run().Journal())
+	player.Continue = cost.HasRemaining
+	return &Script{cost: cost, Progress: api.Progress{Results: []api.ExpectationResult{}, Done: player.Done()}, scenario: scenario, player: player}, nil
 }
 
-// SpendBy has spend told of the events of the steps to come, see [budget.Limits]. A step that
-// it stops cannot be gone on from.
-func (s *Script) SpendBy(spend func(events int) bool) { s.cost.Spend = spend }
+// SetSpendFunc sets the callback that is charged for the events of later steps; see
+// [budget.Limits]. If the callback stops a step, the script cannot continue.
+func (s *Script) SetSpendFunc(spend func(events int) bool) { s.cost.Spend = spend }
 
-// ContinueWhile has a step stop at the end of a move, once goOn returns false.
-func (s *Script) ContinueWhile(goOn func() bool) { s.player.GoOn = goOn }
+// ContinueWhile replaces the event limit with shouldContinue. A scenario step stops when
+// shouldContinue returns false.
+func (s *Script) ContinueWhile(shouldContinue func() bool) { s.player.Continue = shouldContinue }
 
-// Run returns the run that the script is played in.
+// Run returns the run in which the script is played.
 func (s *Script) Run() *sim.Run { return s.player.Run() }
 
-// Failures tells of the expectations that did not hold.
+// Failures returns a message for each expectation that has failed so far.
 func (s *Script) Failures() []string { return s.player.Failures() }
 
-// Next returns the step that is played next.
+// Next returns the step that [Script.Step] will play.
 func (s *Script) Next() scenarios.Step {
 	step, _ := s.player.Next()
 	return step
 }
 
-// Step plays the next step.
+// Step plays the next step and updates Progress. A failed expectation is recorded in Progress and
+// is not an error.
 func (s *Script) Step() error {
 	_, section := s.player.Next()
 	results, err := s.player.Step()
@@ -68,36 +75,37 @@ func (s *Script) Step() error {
 		p.Step++
 	} else {
 		p.Section, p.Step = section+1, 0
-		if s.scenario.Sections[section].Title == "" { // no step announces it
+		if s.scenario.Sections[section].Title == "" { // An untitled section has no step 0.
 			p.Step = 1
 		}
 	}
 	asked := s.player.Asked()
-	if s.asks = len(asked) > len(p.Asked); s.asks {
-		q := asked[len(p.Asked)]
-		p.Asked = append(p.Asked, api.Asked{Section: p.Section, Step: p.Step, Event: q.Event, Message: q.Message})
+	if s.atQuestion = len(asked) > len(p.Questions); s.atQuestion {
+		q := asked[len(p.Questions)]
+		p.Questions = append(p.Questions, api.AskedQuestion{Section: p.Section, Step: p.Step, Event: q.Event, Message: q.Message})
 	}
 	for _, r := range results {
-		p.Results = append(p.Results, api.Result{Section: p.Section, Step: p.Step, Event: r.Event, Text: r.Text, Held: r.Held, Why: r.Got})
+		p.Results = append(p.Results, api.ExpectationResult{Section: p.Section, Step: p.Step, Event: r.Event, Text: r.Text, Passed: r.Held, Actual: r.Got})
 	}
 	p.Done, p.Events = s.player.Done(), s.Run().Journal().Len()
 	return nil
 }
 
-// Asks reports whether the step that was played last asks a question.
-func (s *Script) Asks() bool { return s.asks }
+// AtQuestion reports whether the last step that was played is a question.
+func (s *Script) AtQuestion() bool { return s.atQuestion }
 
-// Attempt returns the attempt at the scenario's challenge that begins here: nil if there is
-// none, or if its start is not over.
+// Attempt starts an attempt at the scenario's challenge. It returns nil if the scenario has no
+// challenge or if its setup steps are not finished.
 func (s *Script) Attempt() *scenarios.Attempt {
 	if s.scenario.Challenge == nil || !s.Progress.Done {
 		return nil
 	}
-	return s.scenario.Challenge.Begin(s.Run())
+	return s.scenario.Challenge.NewAttempt(s.Run())
 }
 
-// Judge returns what came of a run as an attempt at a scenario's challenge; nil if it does not go on from the challenge's start.
-func Judge(scenario *scenarios.Scenario, run *sim.Run) (*scenarios.Judgement, error) {
+// Judge evaluates run as an attempt at the scenario's challenge. It returns nil if the scenario has
+// no challenge or if run does not continue from the challenge's starting position.
+func Judge(scenario *scenarios.Scenario, run *sim.Run) (*scenarios.Evaluation, error) {
 	if scenario.Challenge == nil || scenario.Config != run.Config() {
 		return nil, nil
 	}
@@ -109,19 +117,19 @@ func Judge(scenario *scenarios.Scenario, run *sim.Run) (*scenarios.Judgement, er
 	return s.Judge(run), nil
 }
 
-// Judge returns what came of a run, which the script has followed to the end of its start
-// (see [Script.Follow]), as an attempt at the scenario's challenge; nil if it is none.
-func (s *Script) Judge(run *sim.Run) *scenarios.Judgement {
+// Judge evaluates run as an attempt at the scenario's challenge. The caller must first pass the
+// run's actions to [Script.Follow]. Judge returns nil if run is not an attempt.
+func (s *Script) Judge(run *sim.Run) *scenarios.Evaluation {
 	attempt := s.Attempt()
 	if attempt == nil {
 		return nil
 	}
-	attempt.Follow(run, check.Journal(run.Journal()).Violations())
-	return attempt.Judgement()
+	attempt.Update(run, check.Journal(run.Journal()).Violations())
+	return attempt.Evaluation()
 }
 
-// SectionEnds reports whether the section that was played last has no steps left.
-func (s *Script) SectionEnds() bool {
+// AtSectionEnd reports whether the current section has no steps left.
+func (s *Script) AtSectionEnd() bool {
 	if s.Progress.Done {
 		return true
 	}

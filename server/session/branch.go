@@ -12,113 +12,116 @@ import (
 	"raftplay/server/script"
 )
 
-// checkedEvery is how many events lie between two copies of a branch's checker: a
-// fork reads no more than these again.
-const checkedEvery = 2048
+// checkpointInterval is the number of events between saved copies of a branch's invariant checker.
+// A fork has to recheck at most this many events.
+const checkpointInterval = 2048
 
-// branch is one line of a session's tree: a run of its own that shares its first
-// events with its parent.
+// branch is one timeline in a session's tree. It has its own run, whose first events are shared
+// with the parent branch.
 type branch struct {
-	id      int
-	name    string
-	parent  int
-	from    int // events shared with the parent
-	run     *sim.Run
-	checker *check.Checker
-	checked []*check.Checker   // checked[k] stands after event (k+1)*checkedEvery
-	script  *script.Script     // plays the session's scenario here, nil on other branches
-	differs *sim.Difference    // where it comes out otherwise than it did, nil if it does not
-	told    link.Told          // of the run, in its link
-	attempt *scenarios.Attempt // at the scenario's challenge, nil if it does not go on from its start
-	stopped string             // which action was not possible when it was played again, and why, see [script.Again]
+	id          int
+	name        string
+	parent      int
+	forkPoint   int // number of leading events shared with the parent
+	run         *sim.Run
+	checker     *check.Checker
+	checkpoints []*check.Checker   // checkpoints[k] is the checker's state after event (k+1)*checkpointInterval
+	script      *script.Script     // player of the session's scenario; nil if this branch does not follow the scenario
+	divergence  *sim.Divergence    // where a replay of the branch diverged from its recording; nil if it did not
+	linkSize    link.SizeCounter   // running estimate of the size of the run's share link
+	attempt     *scenarios.Attempt // attempt at the scenario's challenge; nil unless the branch continues from the challenge's start
+	stopReason  string             // why a rerun stopped early, if it did; see [script.RerunResult]
 
-	weighed int // events whose weight is in weight
-	weight  int
-	text    int // bytes of events
+	weighedThrough int // sequence number of the last event that is included in weight
+	weight         int // total weight of the branch's own events
+	jsonBytes      int // total size of the encoded events, in bytes
 
-	rev    int
-	events api.Texts
-	latest []byte
-	missed int
+	revision    int // incremented whenever the branch's metadata changes
+	events      api.EventBuffer
+	latestFrame []byte // cached frame with the most recently added events
+	latestFrom  int    // number of events that precede latestFrame
 }
 
-func newBranch(w *Work, id int, run *sim.Run, script *script.Script) *branch {
+func newBranch(job *Job, id int, run *sim.Run, script *script.Script) *branch {
 	b := &branch{id: id, name: "main", run: run, script: script, checker: check.New(run.Config().Nodes)}
-	b.record(w)
+	b.update(job)
 	return b
 }
 
-// fork returns a branch that starts as this one was after event at, to the end of
-// that event's move.
+// fork returns a new branch that starts after event at of b. If that event is in the middle of a
+// simulator step, the fork includes the rest of the step.
 func (b *branch) fork(id, at int) (*branch, error) {
 	run, err := b.run.Fork(at)
 	if err != nil {
 		return nil, api.Errorf(api.Stale, "%v", err)
 	}
-	f := &branch{id: id, name: fmt.Sprintf("branch %d", id), parent: b.id, run: run, from: run.Journal().Len(), weighed: run.Journal().Len()}
-	f.checkLike(b)
+	f := &branch{id: id, name: fmt.Sprintf("branch %d", id), parent: b.id, run: run, forkPoint: run.Journal().Len(), weighedThrough: run.Journal().Len()}
+	f.restoreChecker(b)
 	f.attempt = b.attemptAt(run)
-	if b.differs != nil && b.differs.Event <= f.from {
-		f.differs = b.differs
+	if b.divergence != nil && b.divergence.Event <= f.forkPoint {
+		f.divergence = b.divergence
 	}
 	return f, nil
 }
 
-// checkLike gives the branch, which is at its end like another one was there, the
-// checker that it needs to go on.
-func (b *branch) checkLike(other *branch) {
-	k := b.length() / checkedEvery
-	b.checked, b.checker = other.checked[:k:k], check.New(b.run.Config().Nodes)
+// restoreChecker initializes b's invariant checker from the nearest checkpoint of other. All of b's
+// events must also be the first events of other.
+func (b *branch) restoreChecker(other *branch) {
+	k := b.length() / checkpointInterval
+	b.checkpoints, b.checker = other.checkpoints[:k:k], check.New(b.run.Config().Nodes)
 	if k > 0 {
-		b.checker = b.checked[k-1].Clone()
+		b.checker = b.checkpoints[k-1].Clone()
 	}
-	for i := k * checkedEvery; i < b.length(); i++ {
+	for i := k * checkpointInterval; i < b.length(); i++ {
 		b.checker.Check(b.run.Journal().Event(i + 1))
 	}
 }
 
-// split leaves the branch's own events up to event at, where an action ends, to a
-// branch of its id and its name, which it returns. The branch itself goes on from
-// there under another id and name.
+// split divides b after event at, which must be the last event of an action. It returns the earlier
+// part as a branch with b's old ID and name. b becomes a child of that branch, with the given id
+// and name.
 func (b *branch) split(at, id int, name string) (*branch, error) {
 	run, err := b.run.Fork(at)
 	if err != nil {
 		return nil, err
 	}
-	first, others := b.events.Cut(at - b.from)
-	old := &branch{id: b.id, name: b.name, parent: b.parent, from: b.from, run: run, weighed: b.from, events: first, missed: at, differs: b.differs, stopped: b.stopped}
-	old.checkLike(b)
+	first, others := b.events.Split(at - b.forkPoint)
+	old := &branch{id: b.id, name: b.name, parent: b.parent, forkPoint: b.forkPoint, run: run, weighedThrough: b.forkPoint, events: first, latestFrom: at, divergence: b.divergence, stopReason: b.stopReason}
+	old.restoreChecker(b)
 	old.attempt = b.attemptAt(run)
-	b.id, b.name, b.parent, b.from, b.events = id, name, old.id, at, others
+	b.id, b.name, b.parent, b.forkPoint, b.events = id, name, old.id, at, others
 	for _, e := range old.events.All() {
-		old.text += len(e)
+		old.jsonBytes += len(e)
 	}
-	b.text -= old.text
-	b.weighed, b.weight, b.latest, b.missed, b.stopped = at, 0, nil, at, ""
-	b.rev++
+	b.jsonBytes -= old.jsonBytes
+	b.weighedThrough, b.weight, b.latestFrame, b.latestFrom, b.stopReason = at, 0, nil, at, ""
+	b.revision++
 	return old, nil
 }
 
-func (b *branch) length() int { return b.from + b.events.Len() }
+func (b *branch) length() int { return b.forkPoint + b.events.Len() }
 
-// size returns what the branch counts for against the limits of events.
-func (b *branch) size() int {
-	b.weigh(b.run.Journal().Len())
-	return b.from + b.weight
+// totalWeight returns the number of inherited events plus the weight of the branch's own events.
+func (b *branch) totalWeight() int {
+	b.weighThrough(b.run.Journal().Len())
+	return b.forkPoint + b.weight
 }
 
-// weigh sees to it that the events up to one are weighed.
-func (b *branch) weigh(seq int) {
-	for ; b.weighed < seq; b.weighed++ {
-		b.weight += b.run.Journal().Event(b.weighed + 1).Weight()
+// weighThrough adds the events up to sequence number seq to b.weight.
+func (b *branch) weighThrough(seq int) {
+	for ; b.weighedThrough < seq; b.weighedThrough++ {
+		b.weight += b.run.Journal().Event(b.weighedThrough + 1).Weight()
 	}
 }
 
-// memory returns how many bytes the branch takes, about, beside what it shares.
-func (b *branch) memory() int64 { return int64(b.size()-b.from)*eventOwnBytes + int64(b.text) }
+// memoryBytes estimates the memory that the branch uses, excluding the events shared with its
+// parent.
+func (b *branch) memoryBytes() int64 {
+	return int64(b.totalWeight()-b.forkPoint)*journalEventBytes + int64(b.jsonBytes)
+}
 
-// attemptAt returns the branch's attempt as it was where the given run ends, which shares
-// its first events.
+// attemptAt returns a copy of the branch's challenge attempt as it was at the end of run, which
+// must be a prefix of b's run. It returns nil if b has no attempt.
 func (b *branch) attemptAt(run *sim.Run) *scenarios.Attempt {
 	if b.attempt == nil {
 		return nil
@@ -126,48 +129,50 @@ func (b *branch) attemptAt(run *sim.Run) *scenarios.Attempt {
 	return b.attempt.Fork(run)
 }
 
-// record takes up what came of the run.
-func (b *branch) record(w *Work) {
-	b.write(w)
+// update processes the events that were added to the run since the last call, and reevaluates the
+// challenge attempt.
+func (b *branch) update(job *Job) {
+	b.encodeNewEvents(job)
 	if b.attempt == nil && b.script != nil {
 		b.attempt = b.script.Attempt()
 	}
 	if b.attempt != nil {
-		b.attempt.Follow(b.run, b.checker.Violations())
+		b.attempt.Update(b.run, b.checker.Violations())
 	}
 }
 
-// write takes up what the run's journal has and the branch's frames do not.
-func (b *branch) write(w *Work) {
+// encodeNewEvents checks the run's new events against the invariants and encodes them as JSON for
+// participants.
+func (b *branch) encodeNewEvents(job *Job) {
 	journal := b.run.Journal()
 	if journal.Len() == b.length() {
 		return
 	}
-	b.missed, b.latest = b.length(), nil
-	texts := api.Writer{Texts: b.events}
-	for seq := b.missed + 1; seq <= journal.Len(); seq++ {
+	b.latestFrom, b.latestFrame = b.length(), nil
+	writer := api.EventWriter{Buffer: b.events}
+	for seq := b.latestFrom + 1; seq <= journal.Len(); seq++ {
 		e := journal.Event(seq)
 		b.checker.Check(e)
-		if seq%checkedEvery == 0 {
-			b.checked = append(b.checked, b.checker.Clone())
+		if seq%checkpointInterval == 0 {
+			b.checkpoints = append(b.checkpoints, b.checker.Clone())
 		}
-		texts.Add(e)
-		b.weigh(seq)
-		w.Pause()
+		writer.Add(e)
+		b.weighThrough(seq)
+		job.Yield()
 	}
-	texts.End()
-	b.events = texts.Texts
-	b.text += texts.Bytes
-	if f, at := eventsFrame(b.id, b.missed, b.events, b.missed-b.from); at == b.length() {
-		b.latest = f
+	writer.Flush()
+	b.events = writer.Buffer
+	b.jsonBytes += writer.Bytes
+	if f, at := encodeEventsFrame(b.id, b.latestFrom, b.events, b.latestFrom-b.forkPoint); at == b.length() {
+		b.latestFrame = f
 	}
-	b.rev++
+	b.revision++
 }
 
-func (s *Session) info(b *branch) api.BranchInfo {
+func (s *Session) branchInfo(b *branch) api.BranchInfo {
 	info := api.BranchInfo{
-		ID: b.id, Name: b.name, Parent: b.parent, At: b.from, Length: b.length(),
-		Violations: api.ViolationsOf(b.checker), Warnings: api.WarningsOf(b.checker), Unjudged: b.checker.Unjudged(), Last: b == s.last, Differs: b.differs, Stopped: cmp.Or(s.damaged, b.stopped),
+		ID: b.id, Name: b.name, Parent: b.parent, ForkPoint: b.forkPoint, Length: b.length(),
+		Violations: api.ViolationsOf(b.checker), Warnings: api.WarningsOf(b.checker), UncheckedFrom: b.checker.UncheckedSince(), Last: b == s.lastBranch, Divergence: b.divergence, StopReason: cmp.Or(s.corruption, b.stopReason),
 	}
 	if config := b.run.Config(); config != s.config {
 		settings := sim.SettingsOf(config)
@@ -177,7 +182,7 @@ func (s *Session) info(b *branch) api.BranchInfo {
 		info.Script = &b.script.Progress
 	}
 	if b.attempt != nil {
-		info.Attempt = b.attempt.Judgement()
+		info.Attempt = b.attempt.Evaluation()
 	}
 	return info
 }

@@ -12,43 +12,43 @@ import (
 	"raftplay/tests/testenv"
 )
 
-// A fork's checker has learnt what a reading of its whole journal says, wherever
-// it starts, and so has a fork of the fork.
-func TestForkKnowsWhatWasBroken(t *testing.T) {
+// A fork's checker must equal a checker that has read the fork's whole journal, wherever the fork
+// starts. The same holds for a fork of a fork.
+func TestForkRestoresCheckerState(t *testing.T) {
 	testenv.SkipIfShort(t)
 	violations := 0
 	for seed := range uint64(6) {
-		main := long(t, seed)
+		main := newLongBranch(t, seed)
 		violations += len(main.checker.Violations())
-		for _, at := range []int{0, 100, checkedEvery - 1, checkedEvery, checkedEvery + 1, 3*checkedEvery + 500, main.length()} {
+		for _, at := range []int{0, 100, checkpointInterval - 1, checkpointInterval, checkpointInterval + 1, 3*checkpointInterval + 500, main.length()} {
 			fork, err := main.fork(2, at)
 			if err != nil {
 				t.Fatal(err)
 			}
-			again, err := fork.fork(3, at/2)
+			nested, err := fork.fork(3, at/2)
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, b := range []*branch{fork, again} {
-				read := check.New(main.run.Config().Nodes)
-				for i := range b.from {
-					read.Check(b.run.Journal().Event(i + 1))
+			for _, b := range []*branch{fork, nested} {
+				want := check.New(main.run.Config().Nodes)
+				for i := range b.forkPoint {
+					want.Check(b.run.Journal().Event(i + 1))
 				}
-				if !reflect.DeepEqual(b.checker, read) || len(b.checked) != b.from/checkedEvery {
-					t.Errorf("seed %d: a fork at %d knows other things than its journal says: %v, want %v",
-						seed, b.from, b.checker.Violations(), read.Violations())
+				if !reflect.DeepEqual(b.checker, want) || len(b.checkpoints) != b.forkPoint/checkpointInterval {
+					t.Errorf("seed %d: the checker of a fork at event %d differs from a full check: violations %v, want %v",
+						seed, b.forkPoint, b.checker.Violations(), want.Violations())
 				}
 			}
 		}
 	}
 	if violations == 0 {
-		t.Error("nothing breaks: the test says little")
+		t.Error("no run violated an invariant, so the test is ineffective")
 	}
 }
 
-// long returns a branch with events enough for several copies of its checker, in
-// which invariants can break.
-func long(t *testing.T, seed uint64) *branch {
+// newLongBranch returns a branch that spans several checker checkpoints, with rules that allow
+// invariant violations.
+func newLongBranch(t *testing.T, seed uint64) *branch {
 	t.Helper()
 	config := sim.DefaultConfig()
 	config.Rules.VotesOncePerTerm, config.Rules.CommitNeedsMajority = false, false
@@ -60,79 +60,77 @@ func long(t *testing.T, seed uint64) *branch {
 		t.Fatal(err)
 	}
 	b := newBranch(nil, 1, run, nil)
-	for round := 0; b.length() < 4*checkedEvery; round++ {
+	for round := 0; b.length() < 4*checkpointInterval; round++ {
 		for _, a := range []sim.Action{
-			{Do: sim.Ask, Node: 1, Command: fmt.Sprintf("add x %d", round)},
+			{Do: sim.Request, Node: 1, Command: fmt.Sprintf("add x %d", round)},
 			{Do: sim.RunPolicy, Policy: sim.Timed, Count: 100},
 		} {
 			if err := run.Apply(a); err != nil {
 				t.Fatal(err)
 			}
 		}
-		b.record(nil)
+		b.update(nil)
 	}
 	return b
 }
 
-// A fork comes out otherwise than it did if it has the event from which its parent does.
-func TestForksOfWhatDiffers(t *testing.T) {
+// A fork inherits its parent's divergence only if it includes the first divergent event.
+func TestForkInheritsDivergence(t *testing.T) {
 	run, err := sim.NewRun(sim.DefaultConfig())
 	if err != nil {
 		t.Fatal(err)
 	}
 	b := newBranch(nil, 1, run, nil)
 	for event, want := range map[int]bool{3: true, 4: false} {
-		b.differs = &sim.Difference{Event: event}
-		if f, err := b.fork(2, 3); err != nil || (f.differs != nil) != want {
-			t.Errorf("a fork at event 3 of what differs from event %d on: %+v, %v", event, f.differs, err)
+		b.divergence = &sim.Divergence{Event: event}
+		if f, err := b.fork(2, 3); err != nil || (f.divergence != nil) != want {
+			t.Errorf("fork at event 3 of a branch that diverges at event %d: got divergence %+v, %v", event, f.divergence, err)
 		}
 	}
 }
 
-// A branch that is split is two: each has its part of the events, and counts for what it has.
-func TestSplitBranches(t *testing.T) {
+func TestSplitDividesEventsAndWeight(t *testing.T) {
 	run, err := sim.NewRun(sim.DefaultConfig())
 	if err != nil {
 		t.Fatal(err)
 	}
 	b := newBranch(nil, 1, run, nil)
 	at := 0
-	for _, a := range []sim.Action{timeout, drain, ask, drain} {
+	for _, a := range []sim.Action{timeout, drain, clientRequest, drain} {
 		at = b.length()
 		if err := run.Apply(a); err != nil {
 			t.Fatal(err)
 		}
-		b.record(nil)
+		b.update(nil)
 	}
-	b.stopped = "an action was not possible"
-	length := b.size()
+	b.stopReason = "an action was not possible"
+	length := b.totalWeight()
 	old, err := b.split(at, 2, "later")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if old.id != 1 || old.name != "main" || old.stopped == "" || old.length() != at || old.size() != at {
-		t.Errorf("what it was before: %d, %q, %d events that count for %d", old.id, old.name, old.length(), old.size())
+	if old.id != 1 || old.name != "main" || old.stopReason == "" || old.length() != at || old.totalWeight() != at {
+		t.Errorf("earlier part: ID %d, name %q, %d events, weight %d", old.id, old.name, old.length(), old.totalWeight())
 	}
-	if b.id != 2 || b.name != "later" || b.parent != 1 || b.from != at || b.stopped != "" || b.length() != length || b.size() != length {
-		t.Errorf("what goes on: %d, %q, from %d on, %d events that count for %d", b.id, b.name, b.from, b.length(), b.size())
+	if b.id != 2 || b.name != "later" || b.parent != 1 || b.forkPoint != at || b.stopReason != "" || b.length() != length || b.totalWeight() != length {
+		t.Errorf("later part: ID %d, name %q, fork point %d, %d events, weight %d", b.id, b.name, b.forkPoint, b.length(), b.totalWeight())
 	}
 }
 
-// An event that carries many entries counts as several, so that what a session
-// keeps is bounded.
+// An event with many entries counts as several events, so that the event limit bounds a session's
+// memory.
 func TestLargeEventsCountAsSeveral(t *testing.T) {
 	large := trace.Event{Entries: make([]raft.Entry, 16), Writes: make([]trace.Write, 8),
 		Created: []trace.Message{{Message: &raft.Message{Entries: make([]raft.Entry, 64)}}}}
 	if got := large.Weight(); got != 12 {
-		t.Errorf("an event with 88 entries and writes counts as %d", got)
+		t.Errorf("weight of an event with 88 entries and writes = %d, want 12", got)
 	}
 	if got := new(trace.Event).Weight(); got != 1 {
-		t.Errorf("an empty event counts as %d", got)
+		t.Errorf("weight of an empty event = %d, want 1", got)
 	}
 }
 
-// The size of a branch is what its own events weigh and how many it shares.
-func TestSizeOfBranch(t *testing.T) {
+func TestSmallEventsHaveUnitWeight(t *testing.T) {
 	run, err := sim.NewRun(sim.DefaultConfig())
 	if err != nil {
 		t.Fatal(err)
@@ -142,13 +140,13 @@ func TestSizeOfBranch(t *testing.T) {
 		if err := run.Apply(sim.Action{Do: sim.Timeout, Node: raft.NodeID(1 + i%3)}); err != nil {
 			t.Fatal(err)
 		}
-		b.record(nil)
+		b.update(nil)
 	}
 	f, err := b.fork(2, b.length()-5)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if b.size() != b.length() || f.size() != f.length() {
-		t.Errorf("%d small events count for %d, %d of a fork for %d", b.length(), b.size(), f.length(), f.size())
+	if b.totalWeight() != b.length() || f.totalWeight() != f.length() {
+		t.Errorf("the branch has %d small events and weight %d, and its fork has %d events and weight %d", b.length(), b.totalWeight(), f.length(), f.totalWeight())
 	}
 }

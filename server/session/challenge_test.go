@@ -11,11 +11,11 @@ import (
 	"raftplay/server/api"
 )
 
-// info returns what a session tells of a branch.
-func info(t *testing.T, s *Session, id int) (b api.BranchInfo) {
+// publishedInfo returns the metadata of branch id as participants receive it.
+func publishedInfo(t *testing.T, s *Session, id int) (b api.BranchInfo) {
 	t.Helper()
 	text := ""
-	if err := s.do(func() { text = string(s.view.Load().branches[id-1].info) }); err != nil {
+	if err := s.do(func() { text = string(s.view.Load().branches[id-1].infoFrame) }); err != nil {
 		t.Fatal(err)
 	}
 	if err := json.Unmarshal([]byte(text), &struct{ Branch *api.BranchInfo }{&b}); err != nil {
@@ -24,8 +24,9 @@ func info(t *testing.T, s *Session, id int) (b api.BranchInfo) {
 	return b
 }
 
-// asks is a scenario with a question at the end of a section, and one amid another.
-const asks = `
+// twoQuestionsSource is a scenario with one question at the end of a section and another in the
+// middle of a section.
+const twoQuestionsSource = `
 title: It asks twice
 sections:
   - title: Nobody leads
@@ -34,7 +35,7 @@ sections:
   - title: N-1 asks for votes
     steps:
       - timeout: N-1
-      - question: {words: Who will vote?, node: N-2, why: It reads the request first., wrong: It does not.}
+      - question: {prompt: Who will vote?, node: N-2, explanation: It reads the request first., incorrect: It does not.}
   - title: N-2 votes
     steps:
       - handle: N-2
@@ -42,56 +43,57 @@ sections:
   - title: N-1 leads
     steps:
       - drain
-      - question: {words: Who leads?, node: N-1, why: It has a majority., wrong: It follows.}
+      - question: {prompt: Who leads?, node: N-1, explanation: It has a majority., incorrect: It follows.}
       - heartbeat: N-1
       - drain
 `
 
-// A page that asks questions is stopped behind each of them; for others they are not there.
-func TestScriptsStopForThoseWhoAsk(t *testing.T) {
+// A script pauses after each question only if the request sets StopAtQuestions.
+func TestScriptStopsAtQuestionsOnRequest(t *testing.T) {
+	skipOnPostgres(t, storeIndependent)
 	h := newHub(nil)
 	defer h.Close()
-	story, err := scenarios.Parse("scenario.yaml", []byte(asks))
+	scenario, err := scenarios.Parse("scenario.yaml", []byte(twoQuestionsSource))
 	if err != nil {
 		t.Fatal(err)
 	}
-	type place struct{ section, step, asked int }
+	type progress struct{ section, step, asked int }
 	for _, c := range []struct {
-		request PlayScript
-		places  []place
+		request      PlayScript
+		wantProgress []progress
 	}{
-		{PlayScript{To: ToTheEnd}, []place{{4, 4, 2}}},
-		{PlayScript{To: ToTheEnd, Ask: true}, []place{{2, 2, 1}, {4, 2, 2}, {4, 4, 2}}},
-		{PlayScript{To: OneSection}, []place{{1, 1, 0}, {2, 2, 1}, {3, 2, 1}, {4, 4, 2}}},
-		{PlayScript{To: OneSection, Ask: true}, []place{{1, 1, 0}, {2, 2, 1}, {3, 2, 1}, {4, 2, 2}, {4, 4, 2}}},
-		{PlayScript{To: OneStep}, []place{{1, 0, 0}, {1, 1, 0}, {2, 0, 0}, {2, 1, 0}, {3, 0, 1}}},
-		{PlayScript{To: OneStep, Ask: true}, []place{{1, 0, 0}, {1, 1, 0}, {2, 0, 0}, {2, 1, 0}, {2, 2, 1}, {3, 0, 1}}},
+		{PlayScript{To: ToTheEnd}, []progress{{4, 4, 2}}},
+		{PlayScript{To: ToTheEnd, StopAtQuestions: true}, []progress{{2, 2, 1}, {4, 2, 2}, {4, 4, 2}}},
+		{PlayScript{To: OneSection}, []progress{{1, 1, 0}, {2, 2, 1}, {3, 2, 1}, {4, 4, 2}}},
+		{PlayScript{To: OneSection, StopAtQuestions: true}, []progress{{1, 1, 0}, {2, 2, 1}, {3, 2, 1}, {4, 2, 2}, {4, 4, 2}}},
+		{PlayScript{To: OneStep}, []progress{{1, 0, 0}, {1, 1, 0}, {2, 0, 0}, {2, 1, 0}, {3, 0, 1}}},
+		{PlayScript{To: OneStep, StopAtQuestions: true}, []progress{{1, 0, 0}, {1, 1, 0}, {2, 0, 0}, {2, 1, 0}, {2, 2, 1}, {3, 0, 1}}},
 	} {
-		s, r := lesson(t, h, story)
+		s, r := startLesson(t, h, scenario)
 		c.request.Branch = 1
-		for i, want := range c.places {
+		for i, want := range c.wantProgress {
 			if _, err := r.Do(c.request); err != nil {
 				t.Fatal(err)
 			}
-			if p := info(t, s, 1).Script; (place{p.Section, p.Step, len(p.Asked)}) != want {
-				t.Errorf("%s, ask %t, request %d: it is at section %d, step %d, with %d questions, want %+v", c.request.To, c.request.Ask, i+1, p.Section, p.Step, len(p.Asked), want)
+			if p := publishedInfo(t, s, 1).Script; (progress{p.Section, p.Step, len(p.Questions)}) != want {
+				t.Errorf("to %s, stop at questions %t, request %d: got section %d, step %d and %d questions, want %+v", c.request.To, c.request.StopAtQuestions, i+1, p.Section, p.Step, len(p.Questions), want)
 			}
 		}
 	}
 }
 
-// Every branch that goes on from a challenge's start is judged; a link to one carries the
-// challenge, and a restart keeps it.
-func TestBranchesAreJudged(t *testing.T) {
+// Every branch that continues from a challenge's starting position is evaluated. The evaluation
+// survives sharing by link and a restart.
+func TestChallengeAttemptsAreEvaluatedPerBranch(t *testing.T) {
 	dir := t.TempDir()
-	h := hubOf(api.DefaultLimits(), open(t, dir))
-	story, err := scenarios.Load("two-leaders")
+	h := newHubWithStore(api.DefaultLimits(), mustOpenStore(t, dir))
+	scenario, err := scenarios.Load("two-leaders")
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, r := lesson(t, h, story)
-	if info(t, s, 1).Attempt != nil {
-		t.Error("it is judged before its start is over")
+	s, r := startLesson(t, h, scenario)
+	if publishedInfo(t, s, 1).Attempt != nil {
+		t.Error("the branch was evaluated before the challenge's setup finished")
 	}
 	done, err := r.Do(PlayScript{Branch: 1, To: ToTheEnd})
 	if err != nil {
@@ -100,9 +102,9 @@ func TestBranchesAreJudged(t *testing.T) {
 	start := done.Length
 	do := func(branch, at int, a sim.Action) {
 		t.Helper()
-		ask := act(branch, at, a)
-		ask.Fork = true
-		if done, err = r.Do(ask); err != nil {
+		request := actRequest(branch, at, a)
+		request.Fork = true
+		if done, err = r.Do(request); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -112,44 +114,44 @@ func TestBranchesAreJudged(t *testing.T) {
 	do(1, requests, sim.Action{Do: sim.Crash, Node: 1})
 	state := s.branches[0].run.Journal().At(requests)
 	toN2 := state.Nodes[2].Inbox.All()[0].ID
-	do(1, requests, deliver(toN2)) // a branch that leaves out the crash
+	do(1, requests, deliver(toN2)) // Branch 2 omits the crash.
 	do(2, done.Length, deliver(toN2+1))
-	do(1, 5, sim.Action{Do: sim.Crash, Node: 2}) // a branch that leaves the start
+	do(1, 5, sim.Action{Do: sim.Crash, Node: 2}) // Branch 3 forks before the starting position.
 
-	if a := info(t, s, 1).Attempt; a == nil || a.Start != start || a.Why != "crash is not allowed here" || a.Against != requests+1 {
-		t.Errorf("the first branch: %+v", a)
+	if a := publishedInfo(t, s, 1).Attempt; a == nil || a.Start != start || a.DisallowedReason != "crash is not allowed here" || a.DisallowedAt != requests+1 {
+		t.Errorf("unexpected evaluation of branch 1: %+v", a)
 	}
-	solved := info(t, s, 2).Attempt
-	if solved == nil || solved.Solved == 0 || solved.Stars != 3 || solved.Actions != 3 {
-		t.Fatalf("the second branch: %+v", solved)
+	solved := publishedInfo(t, s, 2).Attempt
+	if solved == nil || solved.SolvedAt == 0 || solved.Stars != 3 || solved.ActionCount != 3 {
+		t.Fatalf("unexpected evaluation of branch 2: %+v", solved)
 	}
-	if a := info(t, s, 3).Attempt; a != nil {
-		t.Errorf("a branch that leaves the start: %+v", a)
+	if a := publishedInfo(t, s, 3).Attempt; a != nil {
+		t.Errorf("a branch that forks before the starting position was evaluated: %+v", a)
 	}
 
 	link, err := s.Link(nil, s.ViewKey, 2, 0)
 	if err != nil || link.Scenario != "two-leaders" {
-		t.Fatalf("%+v: %v", link, err)
+		t.Fatalf("got link %+v, %v", link, err)
 	}
 	opened, _, err := h.StartRun(nil, link)
 	if err != nil {
 		t.Fatal(err)
 	}
 	r.Leave()
-	was := map[*Session][]string{s: seen(t, s), opened: seen(t, opened)}
-	if a := info(t, opened, 1).Attempt; a == nil || a.String() != solved.String() {
-		t.Errorf("the link's run is judged %+v, and was %+v", a, solved)
+	wantFrames := map[*Session][]string{s: initialFrames(t, s), opened: initialFrames(t, opened)}
+	if a := publishedInfo(t, opened, 1).Attempt; a == nil || a.String() != solved.String() {
+		t.Errorf("evaluation of the linked run = %+v, want %+v", a, solved)
 	}
 	h.Close()
-	h = hubOf(api.DefaultLimits(), open(t, dir))
+	h = newHubWithStore(api.DefaultLimits(), mustOpenStore(t, dir))
 	defer h.Close()
-	for old, frames := range was {
-		again, err := h.Session("", old.ID)
+	for old, frames := range wantFrames {
+		reloaded, err := h.Session("", old.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if now := strings.Join(seen(t, again), "\n"); now != strings.Join(frames, "\n") {
-			t.Errorf("after a restart it shows\n%s\nand showed\n%s", now, strings.Join(frames, "\n"))
+		if got := strings.Join(initialFrames(t, reloaded), "\n"); got != strings.Join(frames, "\n") {
+			t.Errorf("frames after a restart:\n%s\nwant:\n%s", got, strings.Join(frames, "\n"))
 		}
 	}
 }

@@ -13,130 +13,135 @@ import (
 	"raftplay/server/storage"
 )
 
-// changeVersion is the version of what is kept of a change. Version 1 had Hash in
-// the place of Digest.
+// changeVersion is the format version of stored changes. Version 1 has Hash instead of Digest.
 const changeVersion = 2
 
-// mostMoves is more than any policy's run that is kept has moves.
-const mostMoves = 1 << 17
+// maxPolicySteps exceeds the number of steps in any stored policy action. It stops the replay of a
+// corrupted action from running forever.
+const maxPolicySteps = 1 << 17
 
-// change is what one request did to a session, as it is kept: an action, so many
-// steps of a script, or a name. It tells what came of it, so that a server which
-// makes it again notices if that is something else. What was played again under other
-// rules is kept as the run that it became. Or it is what a session
-// was found to be when it was taken up again, if that was something else.
+// change is the stored record of one request: an action, a number of scenario steps, a rename or a
+// rerun. It includes the resulting length and digest, so that a replay can detect divergence. A
+// change can also record that the branches were renumbered after a replay diverged.
+//
+// The JSON keys are a stored format and must not change.
 type change struct {
-	Version int           `json:"v"`
-	Engine  string        `json:"engine,omitempty"` // that made it, if it is not the one that the session began with
-	Branch  int           `json:"branch"`           // asked for
-	Fork    *int          `json:"fork,omitempty"`   // on a new branch, from this event of the one asked for
-	Action  *sim.Action   `json:"action,omitempty"` // if it was cut, with the count of its moves
-	Steps   int           `json:"steps,omitempty"`  // tried; the last one may have failed in its middle
-	Name    string        `json:"name,omitempty"`
-	Run     *link.Run     `json:"run,omitempty"`     // on a new branch beside the one asked for, with rules of its own and this name
-	Stopped string        `json:"stopped,omitempty"` // of Run: which action of the other branch was not possible, and why
-	Length  int           `json:"length"`            // of the branch after it
-	Digest  *trace.Digest `json:"digest,omitempty"`  // of what happened in the events that it brought
-	Hash    string        `json:"hash,omitempty"`    // of their JSON, in version 1
-	Found   []foundBranch `json:"found,omitempty"`   // all branches as they were found; ids of later changes mean these
+	Version         int             `json:"v"`
+	BehaviorVersion string          `json:"engine,omitempty"` // behavior version that made the change; empty if it is the session's original version
+	Branch          int             `json:"branch"`           // ID of the branch named in the request
+	Fork            *int            `json:"fork,omitempty"`   // if set, the change applies to a new branch forked at this event
+	Action          *sim.Action     `json:"action,omitempty"` // action as executed; a policy that was cut short includes its step count
+	Steps           int             `json:"steps,omitempty"`  // number of scenario steps attempted; the last step may have failed partway
+	Name            string          `json:"name,omitempty"`
+	Run             *link.Run       `json:"run,omitempty"`     // result of a rerun, which becomes a new branch called Name
+	StopReason      string          `json:"stopped,omitempty"` // why the rerun stopped early, if it did
+	Length          int             `json:"length"`            // number of events in the branch after the change
+	Digest          *trace.Digest   `json:"digest,omitempty"`  // digest of the events that the change added
+	Hash            string          `json:"hash,omitempty"`    // hash of the added events' JSON, in format version 1 only
+	Renumbering     []branchMapping `json:"found,omitempty"`   // all branches after a diverged replay; later changes use IDs from this list
 }
 
-// foundBranch is a branch as it was found when the session was taken up again.
-type foundBranch struct {
-	Was    int `json:"was"` // its id, or that of the one it goes on from, in the changes before
+// branchMapping describes a branch after a diverged replay, so that later changes can be applied to
+// the right branch.
+type branchMapping struct {
+	OldID  int `json:"was"` // ID that earlier changes use for this branch, or for the branch it was split from
 	Length int `json:"length"`
 }
 
-func readChange(text []byte) (c change, err error) {
+func decodeChange(text []byte) (c change, err error) {
 	if err := json.Unmarshal(text, &c); err != nil {
 		return c, err
 	}
 	if c.Version < 1 || c.Version > changeVersion {
-		return c, fmt.Errorf("it has version %d, and this program knows those up to %d", c.Version, changeVersion)
+		return c, fmt.Errorf("unsupported format version %d (the latest supported version is %d)", c.Version, changeVersion)
 	}
 	return c, nil
 }
 
-// holder returns the branch that event at of a branch belongs to: it, or one that it
-// shares the event, and its rules, with.
-func (s *Session) holder(b *branch, at int) *branch {
-	for at < b.from && !s.playedAgain(b) {
+// owningBranch returns the branch that contains event at: b itself, or an ancestor with the same
+// rules from which b inherits the event.
+func (s *Session) owningBranch(b *branch, at int) *branch {
+	for at < b.forkPoint && !s.isRerun(b) {
 		b = s.branches[b.parent-1]
 	}
 	return b
 }
 
-// addBranch makes a branch part of the session, if it is a new one.
+// addBranch adds b to the session unless the session already has it.
 func (s *Session) addBranch(b *branch) {
 	if b.id > len(s.branches) {
 		s.branches = append(s.branches, b)
 	}
 }
 
-// record notes what came of a change, and returns how many events it brought.
-func (c *change) record(w *Work, b *branch) int {
+// recordOutcome updates b and stores the resulting length and digest in c. It returns the number of
+// new events.
+func (c *change) recordOutcome(job *Job, b *branch) int {
 	before := b.length()
-	b.record(w)
+	b.update(job)
 	c.Length, c.Digest = b.length(), nil
 	if c.Length > before {
-		d := b.run.Journal().Digest(before, c.Length, w.Pause)
+		d := b.run.Journal().Digest(before, c.Length, job.Yield)
 		c.Digest = &d
 	}
 	return c.Length - before
 }
 
-// keep takes up what a change did to a branch. Once it is kept, it is shown. It brought so many events. If it
-// cannot be kept, the session leaves memory, so that it can be found again as it
-// was. ErrConflict: others were first, and it is to be taken up anew.
-func (s *Session) keep(b *branch, c change, events int) error {
-	c.Version, c.Engine = changeVersion, s.engineNow()
-	began := time.Now()
-	err := s.append(s.found) // before what is done to the branches that were found
+// commit persists change c and then publishes the new state of b. events is the number of events
+// that the change added.
+//
+// It returns [storage.ErrConflict] if another replica wrote first, in which case the caller must
+// reload the session. After any other storage error, the session is unloaded so that it is next
+// loaded without the change.
+func (s *Session) commit(b *branch, c change, events int) error {
+	c.Version, c.BehaviorVersion = changeVersion, s.versionIfChanged()
+	started := time.Now()
+	err := s.appendEntry(s.pendingRenumbering) // A pending renumbering must be stored before any change that uses the new IDs.
 	if err == nil {
-		s.found = nil
-		err = s.append(api.Encode(c))
+		s.pendingRenumbering = nil
+		err = s.appendEntry(api.Encode(c))
 	}
 	if errors.Is(err, storage.ErrConflict) {
 		return err
 	}
 	if err != nil {
-		s.hub.Log.Error("a change was not kept", "session", s.ID[:6], "error", err)
-		s.ending = &api.Ending{Code: api.CloseRestart, Why: "the session goes on as it was: the last change could not be kept"}
+		s.hub.Log.Error("failed to store session change", "session", s.ID[:6], "error", err)
+		s.closeReason = &api.CloseReason{Code: api.CloseRestart, Message: "the last change could not be saved; the session will reload without it"}
 		switch {
-		case errors.Is(err, storage.ErrNone):
-			s.ending = &api.Ending{Code: api.CloseEnded, Why: "the session has ended: it is no longer kept"}
-			return api.Errorf(api.NotFound, "it was not done: the session is no longer kept")
-		case errors.Is(err, storage.ErrUnsure):
-			return api.Errorf(api.Broken, "nobody knows whether it was done, because the store does not answer: look when the session is back")
+		case errors.Is(err, storage.ErrNotFound):
+			s.closeReason = &api.CloseReason{Code: api.CloseEnded, Message: "the session has ended because it was removed from storage"}
+			return api.Errorf(api.NotFound, "the change was not saved because the session was removed from storage")
+		case errors.Is(err, storage.ErrAmbiguousCommit):
+			return api.Errorf(api.Internal, "the database did not respond, so the change may or may not have been saved; check the session after it reconnects")
 		case errors.Is(err, storage.ErrFull):
-			return api.Errorf(api.Limit, "it was not done: the server is full, and this session is all that it keeps. Share its run, and go on from that link")
+			return api.Errorf(api.LimitReached, "the change was not saved because this session fills the server's storage; share the run and continue from that link")
 		}
-		return api.Errorf(api.Broken, "it was not done, because it could not be kept: %v", err)
+		return api.Errorf(api.Internal, "the change could not be saved: %v", err)
 	}
-	s.hub.Metrics.Append.Observe(time.Since(began).Seconds())
+	s.hub.Metrics.AppendLatency.Observe(time.Since(started).Seconds())
 	s.hub.Metrics.Events.Add(float64(events))
-	s.changed(b, events > 0)
+	s.markChanged(b, events > 0)
 	return nil
 }
 
-// append keeps one more entry, if there is one.
-func (s *Session) append(entry []byte) error {
+// appendEntry appends entry to the session's stored log. It does nothing if entry is nil.
+func (s *Session) appendEntry(entry []byte) error {
 	if entry == nil {
 		return nil
 	}
-	if err := s.hub.Store.Append(s.ID, s.entries, entry); err != nil {
+	if err := s.hub.Store.Append(s.ID, s.storedEntries, entry); err != nil {
 		return err
 	}
-	s.entries++
-	s.bytes += int64(len(entry))
+	s.storedEntries++
+	s.storedBytes += int64(len(entry))
 	return nil
 }
 
-// engineNow returns the engine that plays, "" if it is the one that the session
-// began with.
-func (s *Session) engineNow() string {
-	if now := sim.Newest().Version; now != s.engine {
-		return now
+// versionIfChanged returns the current behavior version, or "" if the session was created with that
+// version.
+func (s *Session) versionIfChanged() string {
+	if current := sim.LatestVersion().Version; current != s.behaviorVersion {
+		return current
 	}
 	return ""
 }

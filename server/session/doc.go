@@ -1,14 +1,18 @@
-// Package session keeps live sessions: runs that people act on and watch
-// together.
+// Package session manages live sessions, in which several people can act on and watch the same
+// simulation.
 //
-// A [Session] is a tree of branches, each a run of its own, and is owned by one
-// goroutine: whoever wants something done hands it a function. All that changes
-// a session passes through one method, Participant.request, in the order in which it
-// happens. What readers see is published as an immutable view of the journals,
-// so a [Participant] catches up at its own pace and holds nothing but positions: a
-// slow one costs the others nothing. A [Hub] holds the sessions and their limits.
+// A [Hub] creates sessions, loads them from a [storage.Store] and enforces the server's limits. A
+// [Session] is a tree of branches, each of which is a separate run. A client calls [Session.Join]
+// to get a [Participant], sends requests with [Participant.Do] and reads frames with
+// [Participant.Next].
 //
-// What a request changed is kept, in a [keep.Store], before anybody is told of it.
-// A session that nobody uses leaves memory; it is taken up again by making its
-// changes once more, which gives the same bytes or is an error.
+// Each session is owned by a single goroutine, which applies requests in order. After every change
+// it publishes an immutable view. Participants read that view at their own speed and store only
+// their positions in it, so a slow client never delays the others.
+//
+// Every change is persisted before any participant sees it. An idle session is evicted from memory.
+// Because the simulator is deterministic, the session is restored by replaying its stored changes,
+// and digests in those changes detect a replay that diverges.
+//
+// Expensive work runs as a [Job], which charges its CPU time and memory to a client IP.
 package session

@@ -10,10 +10,11 @@ import (
 	"raftplay/server/link"
 )
 
-// Document returns a branch's run as it is now, for export.
-func (s *Session) Document(w *Work, key string, id int) (doc export.Document, err error) {
-	err = s.look(w, key, id, func(b *branch) error {
-		doc = s.words(b).Document(b.run)
+// Document returns a snapshot of branch id for export. Later changes to the session do not affect
+// the snapshot. key may be the edit key or the view key.
+func (s *Session) Document(job *Job, key string, id int) (doc export.Document, err error) {
+	err = s.withBranch(job, key, id, func(b *branch) error {
+		doc = s.scenarioFor(b).Document(b.run)
 		doc.Actions = slices.Clone(b.run.Actions())
 		doc.Journal = b.run.Journal().Prefix(b.run.Journal().Len())
 		return nil
@@ -21,21 +22,21 @@ func (s *Session) Document(w *Work, key string, id int) (doc export.Document, er
 	return doc, err
 }
 
-// Link returns a branch's run in the form in which it is shared, with the event
-// looked at.
-func (s *Session) Link(w *Work, key string, id, cursor int) (r link.Run, err error) {
+// Link returns the run of branch id in the form that share links use. cursor is the event at which
+// the link opens, from 0 to the length of the branch.
+func (s *Session) Link(job *Job, key string, id, cursor int) (r link.Run, err error) {
 	var run *sim.Run
-	err = s.look(w, key, id, func(b *branch) (err error) {
+	err = s.withBranch(job, key, id, func(b *branch) (err error) {
 		if cursor < 0 || cursor > b.length() {
-			return api.Errorf(api.Stale, "the run has %d events: there is no event %d to look at", b.length(), cursor)
+			return api.Errorf(api.Stale, "the run has %d events, so event %d does not exist", b.length(), cursor)
 		}
-		run, err = b.run.Fork(b.length()) // the session goes on while its events are read
+		run, err = b.run.Fork(b.length()) // Copy the run, so that the session can continue while the link is built.
 		return err
 	})
 	if err != nil {
 		return r, err
 	}
-	r = link.OfPausing(run, cursor, w.Pause)
+	r = link.FromRunYielding(run, cursor, job.Yield)
 	switch {
 	case s.scenario == nil:
 	case s.inLibrary():
@@ -46,7 +47,7 @@ func (s *Session) Link(w *Work, key string, id, cursor int) (r link.Run, err err
 	return r, nil
 }
 
-// inLibrary reports whether the session's scenario is the library's own.
+// inLibrary reports whether the session's scenario is identical to a built-in scenario.
 func (s *Session) inLibrary() bool {
 	if !slices.Contains(scenarios.List(), s.scenario.Name) {
 		return false
@@ -55,56 +56,57 @@ func (s *Session) inLibrary() bool {
 	return err == nil && string(text) == s.scenario.Text
 }
 
-// Scenario writes a branch's run as a scenario file.
-func (s *Session) Scenario(w *Work, key string, id int) (source []byte, err error) {
-	var words *scenarios.Scenario
+// ExportScenario returns the run of branch id as the YAML source of a scenario.
+func (s *Session) ExportScenario(job *Job, key string, id int) (source []byte, err error) {
+	var scenario *scenarios.Scenario
 	var actions []sim.Action
 	weight := 0
-	err = s.look(w, key, id, func(b *branch) error {
-		words, actions, weight = s.words(b), slices.Clone(b.run.Actions()), b.run.Journal().Weight()
+	err = s.withBranch(job, key, id, func(b *branch) error {
+		scenario, actions, weight = s.scenarioFor(b), slices.Clone(b.run.Actions()), b.run.Journal().Weight()
 		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
-	if !w.Spend(weight) { // it is played once more
-		return nil, w.Short()
+	if !job.Spend(weight) { // Encoding a scenario replays the whole run.
+		return nil, job.Err()
 	}
-	w.Long(weight)
-	if source, err = scenarios.Encode(words, actions); err != nil {
-		return nil, api.Errorf(api.Impossible, "%v", err)
+	job.BeginUninterruptible(weight)
+	if source, err = scenarios.Encode(scenario, actions); err != nil {
+		return nil, api.Errorf(api.Refused, "%v", err)
 	}
 	return source, nil
 }
 
-// words returns the session's scenario, or one without words, with the configuration of
-// a branch.
-func (s *Session) words(b *branch) *scenarios.Scenario {
+// scenarioFor returns a copy of the session's scenario with b's configuration. If the session has
+// no scenario, it returns an untitled scenario.
+func (s *Session) scenarioFor(b *branch) *scenarios.Scenario {
 	if s.scenario == nil {
 		return scenarios.Untitled(b.run.Config())
 	}
-	words := *s.scenario
-	words.Config = b.run.Config()
-	return &words
+	scenario := *s.scenario
+	scenario.Config = b.run.Config()
+	return &scenario
 }
 
-// look has the session's goroutine look at a branch, for the holder of any key.
-func (s *Session) look(w *Work, key string, id int, at func(*branch) error) (err error) {
-	if _, err := s.Rights(key); err != nil {
+// withBranch calls fn with branch id on the session's goroutine. key may be the edit key or the
+// view key.
+func (s *Session) withBranch(job *Job, key string, id int, fn func(*branch) error) (err error) {
+	if _, err := s.Authorize(key); err != nil {
 		return err
 	}
-	var gone error
-	w.aside(func() {
-		gone = s.do(func() {
+	var closedErr error
+	job.block(func() {
+		closedErr = s.do(func() {
 			if id < 1 || id > len(s.branches) {
-				err = api.Errorf(api.NotFound, "there is no branch %d: the session has %d", id, len(s.branches))
+				err = api.Errorf(api.NotFound, "branch %d does not exist (the session has %d)", id, len(s.branches))
 				return
 			}
-			err = at(s.branches[id-1])
+			err = fn(s.branches[id-1])
 		})
 	})
-	if gone != nil {
-		return gone
+	if closedErr != nil {
+		return closedErr
 	}
 	return err
 }

@@ -22,159 +22,163 @@ import (
 	"raftplay/server/storage"
 )
 
-// Hub holds the live sessions of a server.
+// Hub holds the sessions that a server has loaded, and enforces the server's limits on them. It is
+// safe for concurrent use.
 type Hub struct {
 	Limits  api.Limits
 	Metrics *Metrics
 	Log     *slog.Logger
-	Store   storage.Store // outlives the process
+	Store   storage.Store // Store persists sessions across restarts.
 
-	secret []byte          // of this process, see holder
-	line   *fairshare.Line // at the processors
-	asked  *fairshare.Pool // of what waits there
-	memory *fairshare.Pool // bytes that runs have
-	places *fairshare.Pool // of live sessions
+	secret       []byte               // random per-process key for [Hub.OwnerID]
+	scheduler    *fairshare.Scheduler // shares CPU time among client IPs
+	pendingJobs  *fairshare.Quota     // quota on queued and running jobs
+	memory       *fairshare.Quota     // quota on the memory used by runs, in bytes
+	sessionSlots *fairshare.Quota     // quota on loaded sessions
 
-	inMemory  bool            // what is kept ends with the process
-	shared    bool            // other servers can change sessions, too
-	heard     atomic.Int64    // how often they may have
-	beside    func(id string) // hears of what is kept beside sessions, nil if nobody does
-	searching sync.Map        // visitors who have a search under way
-	searches  sync.Map        // all that are, by their ids
-	over      context.Context // ends with the hub
-	end       context.CancelFunc
+	inMemory          bool            // whether the store loses its data when the process exits
+	shared            bool            // whether other replicas can write to the store
+	notifications     atomic.Int64    // number of change notifications received from the store
+	onAuxiliaryChange func(id string) // callback registered with [Hub.WatchAuxiliary], or nil
+	searchesByIP      sync.Map        // maps a client IP to a channel that is closed when its search ends
+	searchesByID      sync.Map        // maps a search ID to its *runningSearch
+	ctx               context.Context // canceled when the hub is closed
+	cancel            context.CancelFunc
 
 	mu       sync.Mutex
 	sessions map[string]*Session
 	closed   bool
-	asking   singleflight.Group       // for sessions, by who asks and their ids
-	resuming map[string]chan struct{} // sessions that are just taken up again, by their ids; closed when that is over
+	lookups  singleflight.Group       // merges concurrent lookups of a session from the same client IP
+	loading  map[string]chan struct{} // maps the ID of each session being loaded to a channel that is closed when loading ends
 }
 
-// NewHub returns a hub without live sessions. It keeps them in store, and closes
-// it when it is closed itself.
+// NewHub returns a hub that persists sessions in store. The hub takes ownership of the store and
+// closes it in [Hub.Close].
 func NewHub(limits api.Limits, metrics *Metrics, log *slog.Logger, store storage.Store) *Hub {
-	over, end := context.WithCancel(context.Background())
-	h := &Hub{over: over, end: end, Limits: limits, Metrics: metrics, Log: log, Store: store, sessions: map[string]*Session{}, resuming: map[string]chan struct{}{}, secret: []byte(rand.Text()),
-		line: fairshare.NewLine(runtime.GOMAXPROCS(0)), asked: fairshare.NewPool(askedAtOnce),
-		memory: fairshare.NewPool(int64(limits.AllEvents) * eventBytes), places: fairshare.NewPool(int64(limits.Sessions))}
-	if h.shared = store.Watch(h.hear); h.shared {
-		go h.countElsewhere()
+	ctx, cancel := context.WithCancel(context.Background())
+	h := &Hub{ctx: ctx, cancel: cancel, Limits: limits, Metrics: metrics, Log: log, Store: store, sessions: map[string]*Session{}, loading: map[string]chan struct{}{}, secret: []byte(rand.Text()),
+		scheduler: fairshare.NewScheduler(runtime.GOMAXPROCS(0)), pendingJobs: fairshare.NewQuota(maxPendingJobs),
+		memory: fairshare.NewQuota(int64(limits.TotalEvents) * eventBytes), sessionSlots: fairshare.NewQuota(int64(limits.Sessions))}
+	if h.shared = store.Watch(h.onStoreChange); h.shared {
+		go h.presenceLoop()
 	}
-	if kept, err := store.Stats(); err == nil {
-		h.inMemory = kept.InMemory
+	if stats, err := store.Stats(); err == nil {
+		h.inMemory = stats.InMemory
 	}
 	return h
 }
 
-// Kept returns how long a session or a class is kept after its last use, 0 if all of them end with the process.
-func (h *Hub) Kept() api.Span {
+// Retention returns how long a session or class is stored after its last use. It returns 0 if the
+// store is in memory, where data lasts until the process exits.
+func (h *Hub) Retention() api.Duration {
 	if h.inMemory {
 		return 0
 	}
-	return h.Limits.Kept
+	return h.Limits.Retention
 }
 
-// keptWords says the same.
-func (h *Hub) keptWords() string {
+// retentionText describes the retention period as a phrase that follows "It is stored".
+func (h *Hub) retentionText() string {
 	if h.inMemory {
-		return "until this server is stopped"
+		return "until this server stops"
 	}
-	return "for " + h.Limits.Kept.String() + " after its last use"
+	return "for " + h.Limits.Retention.String() + " after its last use"
 }
 
-// Start starts a session from a configuration, as work of a visitor: the session counts as theirs.
-func (h *Hub) Start(w *Work, config sim.Config) (*Session, error) {
+// Start creates a session from config and charges it to the job's client IP.
+func (h *Hub) Start(job *Job, config sim.Config) (*Session, error) {
 	settings := sim.SettingsOf(config)
-	return h.start(w, origin{Config: &settings})
+	return h.start(job, header{Config: &settings})
 }
 
-// StartScenario starts a session that follows a scenario, before its first step.
-func (h *Hub) StartScenario(w *Work, scenario *scenarios.Scenario) (*Session, error) {
-	var began origin
-	began.setScenario(scenario)
-	return h.start(w, began)
+// StartScenario creates a session that is positioned before the first step of scenario.
+func (h *Hub) StartScenario(job *Job, scenario *scenarios.Scenario) (*Session, error) {
+	var head header
+	head.setScenario(scenario)
+	return h.start(job, head)
 }
 
-// StartRun starts a session that goes on from a shared run. If the run
-// is what the first steps of its scenario do, the scenario's script goes on too. It
-// returns the event to look at.
-func (h *Hub) StartRun(w *Work, r link.Run) (s *Session, cursor int, err error) {
+// StartRun creates a session that continues a shared run, and returns the event at which to place
+// the cursor. If the run matches the first steps of its scenario, the rest of the scenario can
+// still be played.
+func (h *Hub) StartRun(job *Job, r link.Run) (s *Session, cursor int, err error) {
 	scenario, err := r.LoadScenario()
 	if err != nil {
-		return nil, 0, api.Errorf(api.Impossible, "the link's scenario has mistakes: %v", err)
+		return nil, 0, api.Errorf(api.Refused, "the link's scenario has errors: %v", err)
 	}
-	began := origin{Run: &r}
-	began.setScenario(scenario)
-	if s, err = h.start(w, began); err != nil {
+	head := header{Run: &r}
+	head.setScenario(scenario)
+	if s, err = h.start(job, head); err != nil {
 		return nil, 0, err
 	}
 	return s, min(r.Cursor, s.view.Load().branches[0].length()), nil
 }
 
-// start starts a session and keeps it.
-func (h *Hub) start(w *Work, began origin) (*Session, error) {
-	began.Version, began.Engine, began.Created = originVersion, sim.Newest().Version, time.Now().UTC()
-	began.Key, began.ViewKey, began.Class = rand.Text(), rand.Text(), w.classOf()
+// start creates a session from head and stores it.
+func (h *Hub) start(job *Job, head header) (*Session, error) {
+	head.Version, head.BehaviorVersion, head.Created = headerVersion, sim.LatestVersion().Version, time.Now().UTC()
+	head.Key, head.ViewKey, head.Class = rand.Text(), rand.Text(), job.classCode()
 	if h.Limits.Events != scenarios.MaxEvents {
-		began.Events = h.Limits.Events
+		head.MaxEvents = h.Limits.Events
 	}
-	return h.admit(w, func() (*Session, error) {
-		s, err := newSession(h, w, rand.Text(), began)
+	return h.admit(job, func() (*Session, error) {
+		s, err := newSession(h, job, rand.Text(), head)
 		if err != nil {
 			return nil, err
 		}
-		if err := h.Store.Create(s.ID, h.Holder(w.visitor()), api.Encode(began)); err != nil {
-			h.Log.Error("a session was not kept", "error", err)
-			return nil, api.Errorf(api.Limit, "the server cannot keep a session now: try again later (%v)", err)
+		if err := h.Store.Create(s.ID, h.OwnerID(job.quotaKey()), api.Encode(head)); err != nil {
+			h.Log.Error("failed to store new session", "error", err)
+			return nil, api.Errorf(api.LimitReached, "the server cannot save a new session right now; try again later (%v)", err)
 		}
 		h.Metrics.Started.Inc()
 		return s, nil
 	})
 }
 
-// Holder returns at whose charge the store keeps what a visitor begins. No address is kept: nobody
-// finds out whose it was once the process has ended.
-func (h *Hub) Holder(who string) string {
-	if who == "" {
+// OwnerID returns the pseudonym under which the store accounts for clientIP's data. It is an HMAC
+// with a per-process key, so the store never contains IP addresses, and a pseudonym cannot be
+// traced back after the process exits.
+func (h *Hub) OwnerID(clientIP string) string {
+	if clientIP == "" {
 		return ""
 	}
 	mac := hmac.New(sha256.New, h.secret)
-	mac.Write([]byte(who))
+	mac.Write([]byte(clientIP))
 	return base64.RawURLEncoding.EncodeToString(mac.Sum(nil)[:9])
 }
 
-// admit makes a session live, if there is room for one.
-func (h *Hub) admit(w *Work, bring func() (*Session, error)) (s *Session, err error) {
-	who := w.visitor()
+// admit reserves a session slot, calls build, and starts serving the session that build returns. It
+// releases the slot if build fails.
+func (h *Hub) admit(job *Job, build func() (*Session, error)) (s *Session, err error) {
+	clientIP := job.quotaKey()
 	if h.isClosed() {
-		return nil, errRestarts
+		return nil, errRestarting
 	}
-	if !w.Spend(0) {
-		return nil, w.Short()
+	if !job.Spend(0) {
+		return nil, job.Err()
 	}
-	if err := w.takePlace(h); err != nil {
+	if err := job.acquireSessionSlot(h); err != nil {
 		return nil, err
 	}
-	defer func() { // whatever comes of it: bring may panic
+	defer func() { // This is deferred so that the slot is released even if build panics.
 		h.mu.Lock()
 		defer h.mu.Unlock()
 		if s != nil && h.closed {
-			s, err = nil, errRestarts
+			s, err = nil, errRestarting
 		}
 		if s == nil {
-			h.places.Add(who, -1)
+			h.sessionSlots.Add(clientIP, -1)
 			return
 		}
-		s.weigh()
+		s.updateMemoryUsage()
 		h.sessions[s.ID] = s
-		h.publish()
-		s.open()
+		h.updateMetrics()
+		s.startServing()
 	}()
-	return bring()
+	return build()
 }
 
-var errRestarts = api.Errorf(api.Limit, "the server restarts: try again in a moment")
+var errRestarting = api.Errorf(api.LimitReached, "the server is restarting; try again in a moment")
 
 func (h *Hub) isClosed() bool {
 	h.mu.Lock()
@@ -182,16 +186,16 @@ func (h *Hub) isClosed() bool {
 	return h.closed
 }
 
-func (h *Hub) live(id string) *Session {
+func (h *Hub) loadedSession(id string) *Session {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.sessions[id]
 }
 
-// Close puts all sessions away, lets no new one start, and closes the store once
-// that is done.
+// Close stops admitting sessions, unloads all sessions, waits for them to finish, and then closes
+// the store.
 func (h *Hub) Close() {
-	h.end()
+	h.cancel()
 	h.mu.Lock()
 	h.closed = true
 	sessions := make([]*Session, 0, len(h.sessions))
@@ -200,30 +204,30 @@ func (h *Hub) Close() {
 	}
 	h.mu.Unlock()
 	for _, s := range sessions {
-		s.end(api.Ending{Code: api.CloseRestart, Why: "the server restarts"})
+		s.end(api.CloseReason{Code: api.CloseRestart, Message: "the server is restarting"})
 	}
 	for _, s := range sessions {
-		<-s.over
+		<-s.done
 	}
 	if err := h.Store.Close(); err != nil {
-		h.Log.Error("the store was not closed well", "error", err)
+		h.Log.Error("failed to close store", "error", err)
 	}
 }
 
-// Over is closed when the hub is.
-func (h *Hub) Over() <-chan struct{} { return h.over.Done() }
+// Done returns a channel that is closed when the hub is closed.
+func (h *Hub) Done() <-chan struct{} { return h.ctx.Done() }
 
-// forget drops a session that is over.
-func (h *Hub) forget(s *Session) {
+// unregister removes a finished session from the hub and releases its quotas.
+func (h *Hub) unregister(s *Session) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	delete(h.sessions, s.ID)
 	s.account(0, 0)
-	h.places.Add(s.who, -1)
-	h.publish()
+	h.sessionSlots.Add(s.clientIP, -1)
+	h.updateMetrics()
 }
 
-// publish sets the metrics of what is in memory. The caller holds the lock.
-func (h *Hub) publish() {
+// updateMetrics updates the gauge of loaded sessions. The caller must hold h.mu.
+func (h *Hub) updateMetrics() {
 	h.Metrics.Sessions.Set(float64(len(h.sessions)))
 }

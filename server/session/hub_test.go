@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sync"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"raftplay/raft/sim"
@@ -14,89 +13,87 @@ import (
 	"raftplay/server/storage"
 )
 
-// A session that does not come about gives its place back, whatever went wrong.
-func TestPlacesAreGivenBack(t *testing.T) {
+// A session that fails to start releases its slot, even after a panic.
+func TestFailedStartReleasesSlot(t *testing.T) {
 	h := newHub(func(l *api.Limits) { l.Sessions = 1 })
 	defer h.Close()
-	if s, err := h.admit(nil, func() (*Session, error) { return nil, errors.New("no") }); s != nil || !errorSays(err, "no") {
-		t.Errorf("%v, %v", s, err)
+	if s, err := h.admit(nil, func() (*Session, error) { return nil, errors.New("no") }); s != nil || !errorContains(err, "no") {
+		t.Errorf("got %v, %v; want an error", s, err)
 	}
 	func() {
 		defer func() {
 			if recover() == nil {
-				t.Error("the panic is gone")
+				t.Error("the panic was swallowed")
 			}
 		}()
 		_, _ = h.admit(nil, func() (*Session, error) { panic("a bug") })
 	}()
-	start(t, h)
+	startSession(t, h)
 }
 
-// A session that comes while the server stops is not let in.
-func TestSessionsThatComeTooLate(t *testing.T) {
+func TestSessionIsRejectedDuringShutdown(t *testing.T) {
 	h := newHub(nil)
 	s, err := h.admit(nil, func() (*Session, error) {
-		s, err := newSession(h, nil, "late", origin{Config: &sim.Settings{}})
+		s, err := newSession(h, nil, "late", header{Config: &sim.Settings{}})
 		h.Close()
 		return s, err
 	})
-	if s != nil || err != errRestarts || len(h.sessions) > 0 {
-		t.Errorf("there are %d sessions: %v, %v", len(h.sessions), s, err)
+	if s != nil || err != errRestarting || len(h.sessions) > 0 {
+		t.Errorf("%d sessions are loaded, and admit returned %v, %v", len(h.sessions), s, err)
 	}
-	if _, err := h.Start(nil, sim.DefaultConfig()); err != errRestarts {
-		t.Errorf("one that comes later: %v", err)
+	if _, err := h.Start(nil, sim.DefaultConfig()); err != errRestarting {
+		t.Errorf("Start after Close: error = %v, want errRestarting", err)
 	}
 }
 
-// patientStore takes its time to note that a session was used.
-type patientStore struct {
+// slowTouchStore delays Touch and records the order of Touch and Close calls.
+type slowTouchStore struct {
 	storage.Store
 	mu    sync.Mutex
-	asked []string
+	calls []string
 }
 
-func (p *patientStore) note(what string) {
+func (p *slowTouchStore) recordCall(call string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.asked = append(p.asked, what)
+	p.calls = append(p.calls, call)
 }
 
-func (p *patientStore) Touch(ids ...string) error {
+func (p *slowTouchStore) Touch(ids ...string) error {
 	time.Sleep(time.Second)
-	p.note("touch")
+	p.recordCall("touch")
 	return p.Store.Touch(ids...)
 }
 
-func (p *patientStore) Close() error {
-	p.note("close")
+func (p *slowTouchStore) Close() error {
+	p.recordCall("close")
 	return p.Store.Close()
 }
 
-// The store is closed when the last session has left memory, and not before.
-func TestTheStoreIsClosedLast(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		store := &patientStore{Store: open(t, "")}
-		h := hubOf(api.DefaultLimits(), store)
-		start(t, h)
-		start(t, h)
+func TestStoreIsClosedAfterLastSession(t *testing.T) {
+	runWithFakeClock(t, func(t *testing.T) {
+		store := &slowTouchStore{Store: mustOpenStore(t, "")}
+		h := newHubWithStore(api.DefaultLimits(), store)
+		startSession(t, h)
+		startSession(t, h)
 		h.Close()
-		if !slices.Equal(store.asked, []string{"touch", "touch", "close"}) {
-			t.Errorf("the store was asked to %v", store.asked)
+		if !slices.Equal(store.calls, []string{"touch", "touch", "close"}) {
+			t.Errorf("store calls = %v, want two touches and then close", store.calls)
 		}
 	})
 }
 
-// A shared run that cannot be begun starts no session.
-func TestRunsThatStartNoSession(t *testing.T) {
+func TestInvalidSharedRunStartsNoSession(t *testing.T) {
+	skipOnPostgres(t, storeIndependent)
 	h := newHub(nil)
 	defer h.Close()
 	nodes := 99
-	for why, r := range map[string]link.Run{
-		"the link's scenario has mistakes": {Engine: "2", Source: "title: ["},
-		"from 1 to 15":                     {Engine: "2", Config: sim.Settings{Nodes: &nodes}},
+	for wantErr, r := range map[string]link.Run{
+		"the link's scenario has errors": {Engine: "2", Source: "title: ["},
+		"from 1 to 15":                   {Engine: "2", Config: sim.Settings{Nodes: &nodes}},
 	} {
-		if _, _, err := h.StartRun(nil, r); api.CodeOf(err) != api.Impossible || !errorSays(err, why) {
-			t.Errorf("%v, want %q", err, why)
+		if _, _, err := h.StartRun(nil, r); api.CodeOf(err) != api.Refused || !errorContains(err, wantErr) {
+			t.Errorf("error = %v, want %q", err, wantErr)
 		}
 	}
 }

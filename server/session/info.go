@@ -8,24 +8,25 @@ import (
 	"raftplay/server/api"
 )
 
-// Info describes the session to the holder of a key.
-func (s *Session) Info(key string) (info api.Session, err error) {
-	may, err := s.allowed(key)
+// Info returns the session's configuration, branches and viewer count. key may be the edit key or
+// the view key.
+func (s *Session) Info(key string) (info api.SessionInfo, err error) {
+	permission, err := s.effectivePermission(key)
 	if err != nil {
 		return info, err
 	}
 	err = s.do(func() {
-		info = api.Session{May: may, Config: sim.SettingsOf(s.config), Branches: s.infos(), Viewers: len(s.participants) + s.elsewhere}
+		info = api.SessionInfo{Permission: permission, Config: sim.SettingsOf(s.config), Branches: s.branchInfos(), Viewers: len(s.participants) + s.remoteViewers}
 	})
 	return info, err
 }
 
-// infos returns what the branches are at this moment.
-func (s *Session) infos() []api.BranchInfo {
+// branchInfos returns a snapshot of the metadata of every branch.
+func (s *Session) branchInfos() []api.BranchInfo {
 	infos := make([]api.BranchInfo, len(s.branches))
 	for i, b := range s.branches {
-		infos[i] = s.info(b)
-		if script := infos[i].Script; script != nil { // the session goes on writing to it
+		infos[i] = s.branchInfo(b)
+		if script := infos[i].Script; script != nil { // Copy the progress, because the session continues to modify it.
 			copied := *script
 			infos[i].Script = &copied
 		}
@@ -33,31 +34,32 @@ func (s *Session) infos() []api.BranchInfo {
 	return infos
 }
 
-// watching tells those who hold the view key why they cannot act.
-const watching = "This is a view link: you are watching. Who started the session can act."
+// viewOnlyReason explains to participants with the view key why they cannot act.
+const viewOnlyReason = "This link is view-only. Only people with the edit link can make changes."
 
-// welcome returns what a new participant is told first, but for the scenario.
+// welcome returns the first frame for a new participant, without the scenario.
 func (s *Session) welcome(p *Participant) api.Welcome {
 	w := api.Welcome{
-		Is: "welcome", Version: api.Version, Engine: sim.Newest().Version, Session: s.ID, May: p.may,
-		Config: sim.SettingsOf(s.config), Branches: s.infos(), Viewers: len(s.participants) + s.elsewhere, Limits: s.hub.Limits,
+		Type: "welcome", Version: api.Version, BehaviorVersion: sim.LatestVersion().Version, Session: s.ID, Permission: p.permission,
+		Config: sim.SettingsOf(s.config), Branches: s.branchInfos(), Viewers: len(s.participants) + s.remoteViewers, Limits: s.hub.Limits,
 	}
-	w.Limits.Kept = s.hub.Kept()
-	if p.may == api.MayAct || s.damaged != "" {
+	w.Limits.Retention = s.hub.Retention()
+	if p.permission == api.MayAct || s.corruption != "" {
 		w.ViewKey = s.ViewKey
 	}
-	if p.may != api.MayAct {
-		w.MayNot = cmp.Or(s.damaged, watching)
+	if p.permission != api.MayAct {
+		w.ReadOnlyReason = cmp.Or(s.corruption, viewOnlyReason)
 	}
 	return w
 }
 
-// write writes a welcome, with the scenario, when it is its reader's turn: a scenario can be long.
-func (s *Session) write(w api.Welcome, who string) (text []byte, err error) {
-	err = s.hub.Work(context.Background(), who, func(work *Work) error {
+// encodeWelcome adds the scenario to a welcome frame and encodes the frame. It runs as a job for
+// clientIP, because a scenario can be large.
+func (s *Session) encodeWelcome(w api.Welcome, clientIP string) (text []byte, err error) {
+	err = s.hub.RunJob(context.Background(), clientIP, func(job *Job) error {
 		if s.scenario != nil {
-			work.Reads(s.scenario.Text)
-			w.Scenario = api.ScenarioOf(s.scenario)
+			job.BeginParse(s.scenario.Text)
+			w.Scenario = api.NewScenario(s.scenario)
 		}
 		text = api.Encode(w)
 		return nil

@@ -18,61 +18,61 @@ import (
 	"raftplay/tests/testenv"
 )
 
-// everywhere checks that a branch of a session can be taken wherever a run can go, and is the
-// same run there: into a link, and on from it in another session; into a scenario's file; into
-// each format; and out of the store.
-func everywhere(t *testing.T, h *Hub, s *Session, id int) {
+// checkRoundTrips checks that branch id is the same run after a round trip through a link, a
+// scenario file and the store, and that it can be exported in every format.
+func checkRoundTrips(t *testing.T, h *Hub, s *Session, id int) {
 	t.Helper()
-	same := func(where string, j *trace.Journal, want trace.Digest) {
+	expectSame := func(where string, j *trace.Journal, want trace.Digest) {
 		if got := j.Digest(0, j.Len(), func() {}); !reflect.DeepEqual(got, want) {
-			t.Errorf("%s, it is another run, of %d events and not %d", where, got.Events, want.Events)
+			t.Errorf("%s: the run differs, with %d events instead of %d", where, got.Events, want.Events)
 		}
 	}
-	made := must[export.Document](t)(s.Document(nil, s.ViewKey, id))
-	was := made.Journal.Digest(0, made.Journal.Len(), func() {})
+	doc := must[export.Document](t)(s.Document(nil, s.ViewKey, id))
+	original := doc.Journal.Digest(0, doc.Journal.Len(), func() {})
 
-	payload := must[string](t)(must[link.Run](t)(s.Link(nil, s.Key, id, was.Events)).Pack())
-	if len(payload) > storage.MaxBlob {
-		t.Errorf("its link has %d characters: none that is longer than %d can be kept", len(payload), storage.MaxBlob)
+	payload := must[string](t)(must[link.Run](t)(s.Link(nil, s.Key, id, original.Events)).Pack())
+	if len(payload) > storage.MaxBlobBytes {
+		t.Errorf("the link has %d characters, but the store accepts at most %d", len(payload), storage.MaxBlobBytes)
 	}
 	opened, cursor, err := h.StartRun(nil, must[link.Run](t)(link.Unpack(payload)))
 	if err != nil {
-		t.Fatalf("nobody can open its link: %v", err)
+		t.Fatalf("cannot open the link: %v", err)
 	}
-	if differs := infos(t, opened)[0].Differs; differs != nil || cursor != was.Events {
-		t.Errorf("opened, it looks at event %d of %d, and differs: %+v", cursor, was.Events, differs)
+	if divergence := branchInfos(t, opened)[0].Divergence; divergence != nil || cursor != original.Events {
+		t.Errorf("the opened link has its cursor at event %d of %d, and divergence %+v", cursor, original.Events, divergence)
 	}
-	same("from its link", must[export.Document](t)(opened.Document(nil, opened.Key, 1)).Journal, was)
+	expectSame("opened from a link", must[export.Document](t)(opened.Document(nil, opened.Key, 1)).Journal, original)
 	opened = reopen(t, h, opened)
-	same("from its link, and taken up again", must[export.Document](t)(opened.Document(nil, opened.Key, 1)).Journal, was)
+	expectSame("opened from a link and reloaded", must[export.Document](t)(opened.Document(nil, opened.Key, 1)).Journal, original)
 	if err := opened.Delete(opened.Key); err != nil {
 		t.Error(err)
 	}
 
-	text := must[[]byte](t)(s.Scenario(nil, s.Key, id))
+	text := must[[]byte](t)(s.ExportScenario(nil, s.Key, id))
 	scenario, err := scenarios.ParseFile("run.yaml", text)
 	if err != nil {
-		t.Fatalf("the scenario that it makes is none: %.1000v\n%.3000s", err, text)
+		t.Fatalf("cannot parse the exported scenario: %.1000v\n%.3000s", err, text)
 	}
 	player, err := scenario.Play()
 	if err != nil {
-		t.Fatalf("the scenario that it makes does not play: %v\n%.3000s", err, text)
+		t.Fatalf("cannot play the exported scenario: %v\n%.3000s", err, text)
 	}
-	same("from its scenario", player.Run().Journal(), was)
+	expectSame("played from the exported scenario", player.Run().Journal(), original)
 
 	for _, format := range export.Formats {
-		if was.Events < 5000 || format == "json" || format == "csv" {
-			if text, err := export.Export(format, made, 0); err != nil || len(text) == 0 {
-				t.Errorf("as %s: %d bytes, %v", format, len(text), err)
+		if original.Events < 5000 || format == "json" || format == "csv" {
+			if text, err := export.Export(format, doc, 0); err != nil || len(text) == 0 {
+				t.Errorf("export as %s: got %d bytes, %v", format, len(text), err)
 			}
 		}
 	}
 
-	again := reopen(t, h, s)
-	same("taken up again", must[export.Document](t)(again.Document(nil, again.Key, id)).Journal, was)
+	reloaded := reopen(t, h, s)
+	expectSame("reloaded", must[export.Document](t)(reloaded.Document(nil, reloaded.Key, id)).Journal, original)
 }
 
-// must returns what a function returned, which has to be no error.
+// must returns a function that returns its first argument and fails the test if the error is not
+// nil.
 func must[T any](t *testing.T) func(T, error) T {
 	return func(v T, err error) T {
 		t.Helper()
@@ -83,8 +83,9 @@ func must[T any](t *testing.T) func(T, error) T {
 	}
 }
 
-// wild returns any action whatever, with numbers at the ends of their ranges and beyond.
-func wild(r *rand.Rand, s *trace.State) sim.Action {
+// randomAction returns an arbitrary action whose numbers are often at or beyond the ends of their
+// valid ranges.
+func randomAction(r *rand.Rand, s *trace.State) sim.Action {
 	number := func() int {
 		return []int{-1, 0, 0, 1, 1, 2, 3, 254, 255, 256, 9999, scenarios.MaxMoves - 1, scenarios.MaxMoves, scenarios.MaxMoves + 1,
 			600_000, 600_001, 1_000_000, 1_000_001, 3_600_000, 3_600_001, 1 << 31, 1 << 40}[r.IntN(22)]
@@ -109,37 +110,37 @@ func wild(r *rand.Rand, s *trace.State) sim.Action {
 	pick := func() bool { return r.IntN(2) == 0 }
 	set := func() raft.NodeSet { return raft.NodeSet(r.IntN(1<<len(s.Nodes))) &^ 1 }
 	a := sim.Action{Do: []sim.Verb{sim.Deliver, sim.Deliver, sim.Deliver, sim.Send, sim.Drop, sim.Delay, sim.Release, sim.Duplicate, sim.Reorder, sim.Timeout,
-		sim.Campaign, sim.Heartbeat, sim.Ask, sim.Ask, sim.Crash, sim.Restart, sim.Restart, sim.Wipe, sim.Isolate, sim.Rejoin, sim.Partition, sim.Heal,
-		sim.CutLink, sim.MendLink, sim.SetTimers, sim.SetLinks, sim.EditNode, sim.RunPolicy, sim.RunPolicy, sim.RunPolicy, sim.Begin,
-		sim.StepDown, sim.Retry, sim.Forget, sim.Pause, sim.Resume, sim.SetNode, sim.Compact, sim.Transfer, sim.Flush, sim.Join, sim.Leave}[r.IntN(42)]}
-	if a.Do == sim.RunPolicy && r.IntN(3) > 0 { // most of them would use up all events
+		sim.Campaign, sim.Heartbeat, sim.Request, sim.Request, sim.Crash, sim.Restart, sim.Restart, sim.Wipe, sim.Isolate, sim.Rejoin, sim.Partition, sim.Heal,
+		sim.CutLink, sim.ReconnectLink, sim.SetTimers, sim.SetLinks, sim.EditNode, sim.RunPolicy, sim.RunPolicy, sim.RunPolicy, sim.BeginSection,
+		sim.StepDown, sim.Retry, sim.Abandon, sim.Pause, sim.Resume, sim.Override, sim.Compact, sim.Transfer, sim.Flush, sim.Join, sim.Leave}[r.IntN(42)]}
+	if a.Do == sim.RunPolicy && r.IntN(3) > 0 { // Most unbounded policies would use up the event limit.
 		return sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 1 + r.IntN(9)}
 	}
 	a.Node, a.To, a.Message, a.After = node(), node(), message(), message()
-	a.Keep, a.Running, a.ClockStands, a.Unrecorded = pick(), pick(), pick(), pick()
+	a.Keep, a.Running, a.FreezeClock, a.Unrecorded = pick(), pick(), pick(), pick()
 	switch a.Do {
 	case sim.Delay:
 		a.Ms = int64(number())
 	case sim.Send, sim.Crash, sim.Flush:
 		a.Count = number()
-	case sim.Ask, sim.Retry, sim.Forget:
-		a.Command, a.Request, a.Hold = text(), uint32(number()), []sim.Holding{"", "", sim.HoldRequest, sim.HoldAnswer, sim.HoldBoth}[r.IntN(5)]
+	case sim.Request, sim.Retry, sim.Abandon:
+		a.Command, a.Request, a.Hold = text(), uint32(number()), []sim.HoldMode{"", "", sim.HoldRequest, sim.HoldResponse, sim.HoldBoth}[r.IntN(5)]
 		if pick() {
 			a.Client = raft.Client + raft.NodeID(r.IntN(3))
 		}
 		if pick() {
 			a.Request = 0
 		}
-	case sim.Begin:
+	case sim.BeginSection:
 		a.Title = text()
 	case sim.Partition:
 		a.Groups = []raft.NodeSet{set(), set()}[:1+r.IntN(2)]
 	case sim.SetLinks:
 		a.Links = &sim.Links{LatencyMin: int64(r.IntN(3)), LatencyMax: int64(3 + r.IntN(60_000)), Loss: r.IntN(300), Duplicate: r.IntN(300), Reorder: pick()}
-	case sim.SetNode:
-		if a.Own = (&sim.NodeSettings{Rules: map[string]bool{raft.RuleList[r.IntN(len(raft.RuleList))].Name: pick()}}); pick() {
+	case sim.Override:
+		if a.Overrides = (&sim.NodeSettings{Rules: map[string]bool{raft.RuleList[r.IntN(len(raft.RuleList))].Name: pick()}}); pick() {
 			clock, entries := int64(100+r.IntN(5000)), 1+r.IntN(70)
-			a.Own.Clock, a.Own.MaxEntries = &clock, &entries
+			a.Overrides.Clock, a.Overrides.MaxEntries = &clock, &entries
 		}
 	case sim.EditNode:
 		term, vote := raft.Term(number()), node()
@@ -154,10 +155,10 @@ func wild(r *rand.Rand, s *trace.State) sim.Action {
 			a.Edit.Append = append(a.Edit.Append, raft.EditedEntry{Term: term, Command: text()})
 		}
 	case sim.RunPolicy:
-		a.Policy, a.Count = []sim.Policy{sim.Drain, sim.Bounce, sim.Timed, sim.Random}[r.IntN(4)], number()
+		a.Policy, a.Count = []sim.Policy{sim.Drain, sim.RoundRobin, sim.Timed, sim.Random}[r.IntN(4)], number()
 		if pick() {
-			a.Until = &sim.Until{When: []sim.Condition{sim.Elected, sim.Committed, sim.Applied, sim.Sent, sim.Handled, sim.Answered, sim.Passed, sim.Passed}[r.IntN(8)],
-				Node: node(), Every: pick(), Index: raft.Index(number()), Type: raft.MessageType(r.IntN(9)), Ms: int64(number())}
+			a.Until = &sim.Until{When: []sim.Condition{sim.Elected, sim.Committed, sim.Applied, sim.Sent, sim.Handled, sim.Responded, sim.Elapsed, sim.Elapsed}[r.IntN(8)],
+				Node: node(), AllNodes: pick(), Index: raft.Index(number()), Type: raft.MessageType(r.IntN(9)), Ms: int64(number())}
 		}
 		if r.IntN(4) == 0 {
 			a.Nodes = set()
@@ -168,42 +169,43 @@ func wild(r *rand.Rand, s *trace.State) sim.Action {
 	return a
 }
 
-// Whatever a session lets somebody do, up to its limits and where they cut it, the run can be
-// taken everywhere.
-func TestWhateverIsMadeCanBeTakenEverywhere(t *testing.T) {
+// Any run that a session accepts can be shared, exported and reloaded, even if it was cut short at
+// a limit.
+func TestRandomRunsSurviveRoundTrips(t *testing.T) {
 	testenv.SkipIfShort(t)
-	did := map[sim.Verb]int{}
+	succeeded := map[sim.Verb]int{}
 	for seed := range uint64(40) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 13))
-			h := newHub(func(l *api.Limits) { l.Events, l.Actions = 300+r.IntN(2000), 1e9 })
+			h := newHub(func(l *api.Limits) { l.Events, l.RequestRate = 300+r.IntN(2000), 1e9 })
 			defer h.Close()
 			config := sim.DefaultConfig()
-			config.Seed, config.Clients.Count, config.Timers.Running, config.HeldSending, config.Disk.Steps = seed, 2, r.IntN(2) == 0, r.IntN(3) == 0, r.IntN(3) == 0
+			config.Seed, config.Clients.Count, config.Timers.Running, config.ManualSend, config.Disk.Buffered = seed, 2, r.IntN(2) == 0, r.IntN(3) == 0, r.IntN(3) == 0
 			s := must[*Session](t)(h.Start(nil, config))
-			p := attach(t, s, s.Key, nil)
+			p := mustJoin(t, s, s.Key, nil)
 			for range 400 {
 				var state *trace.State
 				if err := s.do(func() { state = s.branches[0].run.Journal().At(s.branches[0].length()) }); err != nil {
 					t.Fatal(err)
 				}
-				a := wild(r, state)
-				if _, err := p.Do(act(1, state.Seq, a)); err == nil {
-					did[a.Do]++
-				} else if api.CodeOf(err) == api.Limit {
+				a := randomAction(r, state)
+				if _, err := p.Do(actRequest(1, state.Seq, a)); err == nil {
+					succeeded[a.Do]++
+				} else if api.CodeOf(err) == api.LimitReached {
 					break
 				}
 			}
-			everywhere(t, h, s, 1)
+			checkRoundTrips(t, h, s, 1)
 		})
 	}
-	if len(did) < 33 {
-		t.Errorf("few actions were possible: %v", did)
+	if len(succeeded) < 33 {
+		t.Errorf("too few kinds of action succeeded: %v", succeeded)
 	}
 }
 
-// grown starts a session that goes on from a run of so many actions.
-func grown(t *testing.T, h *Hub, actions int, action func(i int) sim.Action) (*Session, *Participant) {
+// startWithActions starts a session from a run with the given number of actions, and joins it as
+// the owner.
+func startWithActions(t *testing.T, h *Hub, actions int, action func(i int) sim.Action) (*Session, *Participant) {
 	t.Helper()
 	run := must[*sim.Run](t)(sim.NewRun(sim.DefaultConfig()))
 	for i := range actions {
@@ -211,49 +213,50 @@ func grown(t *testing.T, h *Hub, actions int, action func(i int) sim.Action) (*S
 			t.Fatal(err)
 		}
 	}
-	s, _, err := h.StartRun(nil, link.Of(run, 0))
+	s, _, err := h.StartRun(nil, link.FromRun(run, 0))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return s, attach(t, s, s.Key, nil)
+	return s, mustJoin(t, s, s.Key, nil)
 }
 
-// up and down are possible for ever, in turns.
-func upAndDown(i int) sim.Action {
+// crashOrRestart alternately crashes and restarts N-1, so it yields a valid sequence of any length.
+func crashOrRestart(i int) sim.Action {
 	return sim.Action{Do: []sim.Verb{sim.Crash, sim.Restart}[i%2], Node: 1}
 }
 
-// A run has as many actions as a link and a scenario can have, and then says so.
-func TestRunWithAsManyActionsAsThereCanBe(t *testing.T) {
+// A run can have as many actions as fit in a link, and the next action is rejected.
+func TestRunStopsAtActionLimit(t *testing.T) {
 	testenv.SkipIfShort(t)
 	h := newHub(nil)
 	defer h.Close()
-	s, p := grown(t, h, link.MaxActions-1, upAndDown)
-	last := lengths(t, s)[0]
+	s, p := startWithActions(t, h, link.MaxActions-1, crashOrRestart)
+	last := branchLengths(t, s)[0]
 	for i, limit := range []bool{false, true} {
-		done, err := p.Do(act(1, last, upAndDown(link.MaxActions-1+i)))
-		if (api.CodeOf(err) == api.Limit) != limit || limit && !errorSays(err, "the run has 50000 actions, as many as a link can carry") {
-			t.Fatalf("action %d: %v", link.MaxActions+i, err)
+		done, err := p.Do(actRequest(1, last, crashOrRestart(link.MaxActions-1+i)))
+		if (api.CodeOf(err) == api.LimitReached) != limit || limit && !errorContains(err, "the run has 50000 actions, the most that fit in a link") {
+			t.Fatalf("action %d: unexpected result: %v", link.MaxActions+i, err)
 		}
 		last = done.Length
 	}
-	everywhere(t, h, s, 1)
+	checkRoundTrips(t, h, s, 1)
 }
 
-// A run has as many bytes as a link can have, whatever they are, and then says so.
-func TestRunWithAsMuchTextAsThereCanBe(t *testing.T) {
-	h := newHub(func(l *api.Limits) { l.Actions = 1e9 })
+// A run can grow to the maximum size of a link even with incompressible text, and the next action
+// is rejected.
+func TestRunStopsAtLinkSizeLimit(t *testing.T) {
+	h := newHub(func(l *api.Limits) { l.RequestRate = 1e9 })
 	defer h.Close()
-	words := strings.Repeat("# words that are nobody's\n", scenarios.MaxSize/26-10)
-	s, p := lesson(t, h, must[*scenarios.Scenario](t)(scenarios.Parse("long.yaml", []byte("title: T\nsteps:\n  - crash: N-1\n"+words))))
+	padding := strings.Repeat("# words that are nobody's\n", scenarios.MaxSize/26-10)
+	s, p := startLesson(t, h, must[*scenarios.Scenario](t)(scenarios.Parse("long.yaml", []byte("title: T\nsteps:\n  - crash: N-1\n"+padding))))
 	if _, err := p.Do(PlayScript{Branch: 1, To: ToTheEnd}); err != nil {
 		t.Fatal(err)
 	}
 	r := rand.New(rand.NewPCG(1, 1))
 	var err error
-	for edits := 0; api.CodeOf(err) != api.Limit; edits++ {
+	for edits := 0; api.CodeOf(err) != api.LimitReached; edits++ {
 		if edits > 20 || err != nil {
-			t.Fatalf("after %d large edits: %v", edits, err)
+			t.Fatalf("after %d large edits: got %v, want a limit error", edits, err)
 		}
 		edit := sim.Action{Do: sim.EditNode, Node: 1, Edit: &raft.Edit{Term: new(raft.Term), TruncateFrom: 1}}
 		*edit.Edit.Term = 1
@@ -264,23 +267,23 @@ func TestRunWithAsMuchTextAsThereCanBe(t *testing.T) {
 			}
 			edit.Edit.Append = append(edit.Edit.Append, raft.EditedEntry{Term: 1, Command: "set x " + string(letters)})
 		}
-		_, err = p.Do(act(1, lengths(t, s)[0], edit))
+		_, err = p.Do(actRequest(1, branchLengths(t, s)[0], edit))
 	}
-	everywhere(t, h, s, 1)
+	checkRoundTrips(t, h, s, 1)
 }
 
-// A policy is cut after as many moves as one may make, and where the run is too long.
-func TestPoliciesAtTheirLimits(t *testing.T) {
+// A policy stops at the step limit or at the event limit, whichever comes first.
+func TestPolicyStopsAtLimits(t *testing.T) {
 	testenv.SkipIfShort(t)
 	for name, c := range map[string]struct {
 		action        sim.Action
-		events, moves int
+		events, steps int
 	}{
-		"one move less than there may be": {sim.Action{Count: scenarios.MaxMoves - 1}, scenarios.MaxEvents, scenarios.MaxMoves - 1},
-		"as many moves as there may be":   {sim.Action{Count: scenarios.MaxMoves}, scenarios.MaxEvents, scenarios.MaxMoves},
-		"one move more":                   {sim.Action{Count: scenarios.MaxMoves + 1}, scenarios.MaxEvents, scenarios.MaxMoves},
-		"an hour":                         {sim.Action{Until: &sim.Until{When: sim.Passed, Ms: 3_600_000}}, scenarios.MaxEvents, scenarios.MaxMoves},
-		"more than the run may have":      {sim.Action{Count: scenarios.MaxMoves}, 10_000, 0},
+		"one below the step limit":  {sim.Action{Count: scenarios.MaxMoves - 1}, scenarios.MaxEvents, scenarios.MaxMoves - 1},
+		"at the step limit":         {sim.Action{Count: scenarios.MaxMoves}, scenarios.MaxEvents, scenarios.MaxMoves},
+		"one above the step limit":  {sim.Action{Count: scenarios.MaxMoves + 1}, scenarios.MaxEvents, scenarios.MaxMoves},
+		"an hour of simulated time": {sim.Action{Until: &sim.Until{When: sim.Elapsed, Ms: 3_600_000}}, scenarios.MaxEvents, scenarios.MaxMoves},
+		"above the event limit":     {sim.Action{Count: scenarios.MaxMoves}, 10_000, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newHub(func(l *api.Limits) { l.Events = c.events })
@@ -289,96 +292,96 @@ func TestPoliciesAtTheirLimits(t *testing.T) {
 			config.Timers.Running = true
 			s := must[*Session](t)(h.Start(nil, config))
 			c.action.Do, c.action.Policy = sim.RunPolicy, sim.Timed
-			acts(t, s, 1, c.action)
+			mustAct(t, s, 1, c.action)
 			journal := must[export.Document](t)(s.Document(nil, s.Key, 1)).Journal
-			if moves := journal.Event(journal.Len()).Move; c.moves > 0 && moves != c.moves {
-				t.Errorf("it made %d moves, not %d", moves, c.moves)
+			if steps := journal.Event(journal.Len()).Move; c.steps > 0 && steps != c.steps {
+				t.Errorf("the policy took %d steps, want %d", steps, c.steps)
 			}
-			if weight := journal.Weight(); c.moves == 0 && (weight < c.events || weight > c.events+100) {
-				t.Errorf("it weighs %d, and %d are allowed", weight, c.events)
+			if weight := journal.Weight(); c.steps == 0 && (weight < c.events || weight > c.events+100) {
+				t.Errorf("the run weighs %d, want just over the limit of %d", weight, c.events)
 			}
-			everywhere(t, h, s, 1)
+			checkRoundTrips(t, h, s, 1)
 		})
 	}
 }
 
-// Where messages pile up, and behind a fork, a run counts for what it is played for: what is
-// made in one session at its limits is opened in another one.
-func TestPilesOfMessagesCountWhereverARunIsPlayed(t *testing.T) {
-	h := newHub(func(l *api.Limits) { l.Events, l.Actions = 20_000, 1e9 })
+// A run with many pending messages weighs more than its number of events. The weight is the same
+// after a fork and in a replay, so a run at the limit can still be opened from its link.
+func TestPendingMessagesCountTowardEventLimit(t *testing.T) {
+	h := newHub(func(l *api.Limits) { l.Events, l.RequestRate = 20_000, 1e9 })
 	defer h.Close()
 	config := sim.DefaultConfig()
 	config.Nodes, config.Timers, config.Links = 9, sim.Timers{Running: true, ElectionMin: 1, ElectionMax: 1, Heartbeat: 1}, sim.Links{LatencyMin: 60_000, LatencyMax: 60_000}
 	s := must[*Session](t)(h.Start(nil, config))
-	acts(t, s, 1, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 300})
-	forks(t, s, 1, lengths(t, s)[0]-5, sim.Action{Do: sim.Crash, Node: 9})
-	p := attach(t, s, s.Key, nil)
-	for err := error(nil); api.CodeOf(err) != api.Limit; {
-		if _, err = p.Do(act(2, lengths(t, s)[1], sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 3000})); err != nil && api.CodeOf(err) != api.Limit {
+	mustAct(t, s, 1, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 300})
+	mustFork(t, s, 1, branchLengths(t, s)[0]-5, sim.Action{Do: sim.Crash, Node: 9})
+	p := mustJoin(t, s, s.Key, nil)
+	for err := error(nil); api.CodeOf(err) != api.LimitReached; {
+		if _, err = p.Do(actRequest(2, branchLengths(t, s)[1], sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 3000})); err != nil && api.CodeOf(err) != api.LimitReached {
 			t.Fatal(err)
 		}
 	}
-	if events := lengths(t, s)[1]; events > 19_000 {
-		t.Errorf("it has %d events: no messages pile up", events)
+	if events := branchLengths(t, s)[1]; events > 19_000 {
+		t.Errorf("the run has %d events, so messages did not accumulate", events)
 	}
-	everywhere(t, h, s, 2)
+	checkRoundTrips(t, h, s, 2)
 }
 
-// A scenario is cut where the server's limit is, and at the same place when another server, which
-// allows more or less, takes the session up again.
-func TestScenariosAreCutAtTheSamePlace(t *testing.T) {
-	testenv.SkipIfShort(t)
+// A scenario stops at the server's event limit, and at the same event when a server with a
+// different limit loads the session.
+func TestScenarioCutoffIsIndependentOfLaterLimits(t *testing.T) {
 	dir := t.TempDir()
 	at := func(events int) *Hub {
 		limits := api.DefaultLimits()
 		limits.Events = events
-		return hubOf(limits, open(t, dir))
+		return newHubWithStore(limits, mustOpenStore(t, dir))
 	}
 	h := at(700)
-	s, p := lesson(t, h, must[*scenarios.Scenario](t)(scenarios.Parse("long.yaml", []byte("title: T\ntimers: {mode: running}\nsteps:\n  - timed: {count: 5000}\n"))))
-	if _, err := p.Do(PlayScript{Branch: 1, To: ToTheEnd}); !errorSays(err, "the run gets too long") {
-		t.Errorf("it is not cut: %v", err)
+	s, p := startLesson(t, h, must[*scenarios.Scenario](t)(scenarios.Parse("long.yaml", []byte("title: T\ntimers: {mode: running}\nsteps:\n  - timed: {count: 5000}\n"))))
+	if _, err := p.Do(PlayScript{Branch: 1, To: ToTheEnd}); !errorContains(err, "the run is too long") {
+		t.Errorf("error = %v, want the event limit error", err)
 	}
-	was := lengths(t, s)[0]
-	everywhere(t, h, s, 1)
+	original := branchLengths(t, s)[0]
+	checkRoundTrips(t, h, s, 1)
 	h.Close()
 	for _, events := range []int{100, scenarios.MaxEvents} {
 		h := at(events)
-		if b := infos(t, must[*Session](t)(h.Session("", s.ID)))[0]; b.Length != was || b.Differs != nil {
-			t.Errorf("where %d events are allowed it has %d, and had %d: %+v", events, b.Length, was, b.Differs)
+		if b := branchInfos(t, must[*Session](t)(h.Session("", s.ID)))[0]; b.Length != original || b.Divergence != nil {
+			t.Errorf("with a limit of %d, the session has %d events, want %d; divergence: %+v", events, b.Length, original, b.Divergence)
 		}
 		h.Close()
 	}
 }
 
-// Whoever runs the server may allow less by now: what was kept is there all the same, to look at and to share.
-func TestSessionsOutliveLowerLimits(t *testing.T) {
+// A stored session can still be opened after the operator lowers the limits, but it cannot be
+// continued.
+func TestSessionOpensAfterLimitsAreLowered(t *testing.T) {
 	dir := t.TempDir()
-	h := hubOf(api.DefaultLimits(), open(t, dir))
+	h := newHubWithStore(api.DefaultLimits(), mustOpenStore(t, dir))
 	config := sim.DefaultConfig()
 	config.Nodes, config.Rules.MaxEntries = 9, 64
 	s := must[*Session](t)(h.Start(nil, config))
 	run := must[link.Run](t)(s.Link(nil, s.Key, 1, 0))
 	scenario := must[*scenarios.Scenario](t)(scenarios.Parse("large.yaml", []byte("title: T\nnodes: 9\nsteps:\n  - campaign: N-1\n")))
-	began := []*Session{s, must[*Session](t)(h.StartScenario(nil, scenario))}
+	sessions := []*Session{s, must[*Session](t)(h.StartScenario(nil, scenario))}
 	shared, _, err := h.StartRun(nil, run)
 	if err != nil {
 		t.Fatal(err)
 	}
-	began = append(began, shared)
+	sessions = append(sessions, shared)
 	h.Close()
 	limits := api.DefaultLimits()
 	limits.Nodes, limits.Entries = 5, 8
-	h = hubOf(limits, open(t, dir))
+	h = newHubWithStore(limits, mustOpenStore(t, dir))
 	defer h.Close()
-	for i, s := range began {
-		again, err := h.Session("", s.ID)
+	for i, s := range sessions {
+		reloaded, err := h.Session("", s.ID)
 		if err != nil {
 			t.Errorf("session %d: %v", i, err)
 			continue
 		}
-		if _, err := attach(t, again, s.Key, nil).Do(act(1, infos(t, again)[0].Length, sim.Action{Do: sim.Campaign, Node: 1})); !errorSays(err, "this server allows") {
-			t.Errorf("session %d goes on beyond the limits: %v", i, err)
+		if _, err := mustJoin(t, reloaded, s.Key, nil).Do(actRequest(1, branchInfos(t, reloaded)[0].Length, sim.Action{Do: sim.Campaign, Node: 1})); !errorContains(err, "this server allows at most") {
+			t.Errorf("session %d: error = %v, want a limit error", i, err)
 		}
 	}
 }

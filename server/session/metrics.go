@@ -5,52 +5,52 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promauto"
 )
 
-// Metrics is what a server counts.
+// Metrics holds the Prometheus metrics for sessions. [NewMetrics] has a description of each metric.
 type Metrics struct {
-	Sessions    prometheus.Gauge
-	Viewers     prometheus.Gauge
-	Kept        prometheus.Gauge
-	Started     prometheus.Counter
-	Broken      prometheus.Counter
-	Events      prometheus.Counter
-	Actions     *prometheus.CounterVec // by what they do
-	Rejections  *prometheus.CounterVec // by code
-	SlowReaders prometheus.Counter
-	Stored      prometheus.Gauge // the next three: as [Hub.Prune] found them
-	Links       prometheus.Gauge
-	StoredBytes prometheus.Gauge
-	Resumed     prometheus.Counter
-	Evicted     prometheus.Counter
-	Pruned      prometheus.Counter
-	Damaged     prometheus.Counter
-	Append      prometheus.Histogram
-	Acting      prometheus.Histogram
-	Delivery    prometheus.Histogram
+	Sessions        prometheus.Gauge
+	Viewers         prometheus.Gauge
+	EventsInMemory  prometheus.Gauge
+	Started         prometheus.Counter
+	Panics          prometheus.Counter
+	Events          prometheus.Counter
+	Actions         *prometheus.CounterVec // labeled by action type
+	Rejections      *prometheus.CounterVec // labeled by error code
+	SlowReaders     prometheus.Counter
+	StoredSessions  prometheus.Gauge // [Hub.Prune] updates this gauge and the next two.
+	StoredLinks     prometheus.Gauge
+	StoredBytes     prometheus.Gauge
+	Loaded          prometheus.Counter
+	Evicted         prometheus.Counter
+	Pruned          prometheus.Counter
+	Corrupted       prometheus.Counter
+	AppendLatency   prometheus.Histogram
+	RequestLatency  prometheus.Histogram
+	DeliveryLatency prometheus.Histogram
 }
 
-// NewMetrics returns metrics that are registered with r.
+// NewMetrics creates the session metrics and registers them with r.
 func NewMetrics(r prometheus.Registerer) *Metrics {
-	short := prometheus.ExponentialBuckets(0.0001, 2.5, 14)
-	counted := promauto.With(r)
+	buckets := prometheus.ExponentialBuckets(0.0001, 2.5, 14)
+	factory := promauto.With(r)
 	return &Metrics{
-		Sessions:    counted.NewGauge(prometheus.GaugeOpts{Name: "raftplay_sessions", Help: "Live sessions."}),
-		Viewers:     counted.NewGauge(prometheus.GaugeOpts{Name: "raftplay_viewers", Help: "Connections to sessions."}),
-		Kept:        counted.NewGauge(prometheus.GaugeOpts{Name: "raftplay_events_kept", Help: "Events that live sessions hold in memory."}),
-		Started:     counted.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_started_total", Help: "Sessions started."}),
-		Broken:      counted.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_broken_total", Help: "Sessions ended by an error inside the server."}),
-		Events:      counted.NewCounter(prometheus.CounterOpts{Name: "raftplay_events_total", Help: "Events that happened in sessions."}),
-		Actions:     counted.NewCounterVec(prometheus.CounterOpts{Name: "raftplay_actions_total", Help: "Actions applied."}, []string{"do"}),
-		Rejections:  counted.NewCounterVec(prometheus.CounterOpts{Name: "raftplay_rejections_total", Help: "Requests that were rejected."}, []string{"code"}),
-		SlowReaders: counted.NewCounter(prometheus.CounterOpts{Name: "raftplay_slow_readers_total", Help: "Connections let go because they did not keep up."}),
-		Stored:      counted.NewGauge(prometheus.GaugeOpts{Name: "raftplay_sessions_stored", Help: "Sessions that are kept, live or not."}),
-		Links:       counted.NewGauge(prometheus.GaugeOpts{Name: "raftplay_links_stored", Help: "Runs behind short links."}),
-		StoredBytes: counted.NewGauge(prometheus.GaugeOpts{Name: "raftplay_stored_bytes", Help: "Bytes of sessions and short links that are kept."}),
-		Resumed:     counted.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_resumed_total", Help: "Sessions taken up again from where they are kept."}),
-		Evicted:     counted.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_put_away_total", Help: "Sessions that left memory and are kept."}),
-		Pruned:      counted.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_pruned_total", Help: "Sessions no longer kept, because of their age or of all sessions' size."}),
-		Damaged:     counted.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_damaged_total", Help: "Sessions that were opened and found damaged by the disk."}),
-		Append:      counted.NewHistogram(prometheus.HistogramOpts{Name: "raftplay_append_seconds", Help: "To keep one change of a session.", Buckets: short}),
-		Acting:      counted.NewHistogram(prometheus.HistogramOpts{Name: "raftplay_request_seconds", Help: "From a request's arrival to its answer.", Buckets: short}),
-		Delivery:    counted.NewHistogram(prometheus.HistogramOpts{Name: "raftplay_delivery_seconds", Help: "From an event to its being written to a connection that was waiting for it.", Buckets: short}),
+		Sessions:        factory.NewGauge(prometheus.GaugeOpts{Name: "raftplay_sessions", Help: "Number of sessions loaded in memory."}),
+		Viewers:         factory.NewGauge(prometheus.GaugeOpts{Name: "raftplay_viewers", Help: "Number of open connections to sessions."}),
+		EventsInMemory:  factory.NewGauge(prometheus.GaugeOpts{Name: "raftplay_events_kept", Help: "Number of events that loaded sessions hold in memory."}),
+		Started:         factory.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_started_total", Help: "Total number of sessions created."}),
+		Panics:          factory.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_broken_total", Help: "Total number of sessions stopped by an internal error."}),
+		Events:          factory.NewCounter(prometheus.CounterOpts{Name: "raftplay_events_total", Help: "Total number of simulation events produced in sessions."}),
+		Actions:         factory.NewCounterVec(prometheus.CounterOpts{Name: "raftplay_actions_total", Help: "Total number of actions applied, by action type."}, []string{"do"}),
+		Rejections:      factory.NewCounterVec(prometheus.CounterOpts{Name: "raftplay_rejections_total", Help: "Total number of rejected requests, by error code."}, []string{"code"}),
+		SlowReaders:     factory.NewCounter(prometheus.CounterOpts{Name: "raftplay_slow_readers_total", Help: "Total number of connections closed because the client read too slowly."}),
+		StoredSessions:  factory.NewGauge(prometheus.GaugeOpts{Name: "raftplay_sessions_stored", Help: "Number of sessions in the store, whether or not they are loaded."}),
+		StoredLinks:     factory.NewGauge(prometheus.GaugeOpts{Name: "raftplay_links_stored", Help: "Number of short links in the store."}),
+		StoredBytes:     factory.NewGauge(prometheus.GaugeOpts{Name: "raftplay_stored_bytes", Help: "Size of the stored sessions and short links, in bytes."}),
+		Loaded:          factory.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_resumed_total", Help: "Total number of sessions loaded from the store."}),
+		Evicted:         factory.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_put_away_total", Help: "Total number of sessions evicted from memory."}),
+		Pruned:          factory.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_pruned_total", Help: "Total number of sessions deleted because of the retention period or the storage limit."}),
+		Corrupted:       factory.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_damaged_total", Help: "Total number of sessions found to be corrupted when they were loaded."}),
+		AppendLatency:   factory.NewHistogram(prometheus.HistogramOpts{Name: "raftplay_append_seconds", Help: "Time to persist one session change, in seconds.", Buckets: buckets}),
+		RequestLatency:  factory.NewHistogram(prometheus.HistogramOpts{Name: "raftplay_request_seconds", Help: "Time from the arrival of a request to its response, in seconds.", Buckets: buckets}),
+		DeliveryLatency: factory.NewHistogram(prometheus.HistogramOpts{Name: "raftplay_delivery_seconds", Help: "Time from publishing an event to writing it to a waiting connection, in seconds.", Buckets: buckets}),
 	}
 }

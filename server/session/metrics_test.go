@@ -11,8 +11,7 @@ import (
 	"raftplay/server/api"
 )
 
-// What a server counts is what has happened.
-func TestMetrics(t *testing.T) {
+func TestMetricsTrackSessionLifecycle(t *testing.T) {
 	registry := prometheus.NewRegistry()
 	h := newHub(nil)
 	h.Metrics = NewMetrics(registry)
@@ -25,7 +24,7 @@ func TestMetrics(t *testing.T) {
 		}
 		got := map[string]float64{}
 		for _, family := range families {
-			for _, m := range family.GetMetric() { // each has a value of one of these kinds
+			for _, m := range family.GetMetric() { // Each metric has exactly one of these three kinds of value.
 				if n := m.GetGauge().GetValue() + m.GetCounter().GetValue() + float64(m.GetHistogram().GetSampleCount()); n > 0 {
 					got[family.GetName()[len("raftplay_"):]] += n
 				}
@@ -33,25 +32,25 @@ func TestMetrics(t *testing.T) {
 		}
 		delete(got, "stored_bytes")
 		if !maps.Equal(got, want) {
-			t.Errorf("%s: the metrics are\n%v, want\n%v", when, got, want)
+			t.Errorf("%s: got metrics\n%v\nwant\n%v", when, got, want)
 		}
 	}
-	used, other := start(t, h), start(t, h)
-	r := attach(t, used, used.Key, nil)
-	attach(t, used, used.ViewKey, nil).Leave()
+	used, other := startSession(t, h), startSession(t, h)
+	r := mustJoin(t, used, used.Key, nil)
+	mustJoin(t, used, used.ViewKey, nil).Leave()
 	if _, err := r.Do(campaignAt(3)); err != nil {
 		t.Fatal(err)
 	}
-	expect("after an action of 3 events", map[string]float64{"sessions": 2, "sessions_started_total": 2, "viewers": 1,
+	expect("after an action with 3 events", map[string]float64{"sessions": 2, "sessions_started_total": 2, "viewers": 1,
 		"events_kept": 9, "events_total": 3, "actions_total": 1, "append_seconds": 1})
 
 	if err := other.do(func() { panic("a bug") }); err == nil {
-		t.Error("what panicked is said to be done")
+		t.Error("do returned no error after a panic")
 	}
-	used.end(api.Ending{Code: api.CloseEnded, Why: "put away"})
-	<-used.over
-	<-other.over
-	expect("with nothing in memory", map[string]float64{"sessions_started_total": 2, "events_total": 3, "actions_total": 1, "append_seconds": 1,
+	used.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+	<-used.done
+	<-other.done
+	expect("after unloading all sessions", map[string]float64{"sessions_started_total": 2, "events_total": 3, "actions_total": 1, "append_seconds": 1,
 		"sessions_broken_total": 1, "sessions_put_away_total": 2})
 
 	if _, err := h.Session("", used.ID); err != nil {
@@ -63,10 +62,10 @@ func TestMetrics(t *testing.T) {
 	if err := h.Prune(time.Hour); err != nil {
 		t.Fatal(err)
 	}
-	expect("taken up again", map[string]float64{"sessions_started_total": 2, "events_total": 3, "actions_total": 1, "append_seconds": 1,
+	expect("after reloading", map[string]float64{"sessions_started_total": 2, "events_total": 3, "actions_total": 1, "append_seconds": 1,
 		"sessions_broken_total": 1, "sessions_put_away_total": 2, "sessions": 1, "events_kept": 6, "sessions_resumed_total": 1, "sessions_stored": 2, "links_stored": 1})
 
-	if err := h.Prune(0); err != nil { // nobody watches
+	if err := h.Prune(0); err != nil { // No session has viewers, so both are pruned.
 		t.Fatal(err)
 	}
 	if _, err := h.Start(nil, sim.DefaultConfig()); err != nil {

@@ -9,64 +9,69 @@ import (
 	"raftplay/server/fairshare"
 )
 
-// Participant is one connection to a session. It asks the session for changes, if
-// its key allows to act, and reads what comes of everybody's. It holds positions
-// only: what it lacks it takes from the session's view when it is ready to. The
-// methods that read belong to the goroutine that writes to the connection.
+// Participant is one connection to a session. It can send requests if it has the edit key, and it
+// reads the results of all participants' requests. It stores only its position in each branch and
+// gets its frames from the session's published view.
+//
+// Refresh, Next, CloseReason and Published must be called only from the goroutine that writes to
+// the connection.
 type Participant struct {
-	session *Session
-	who     string // the visitor
-	may     api.May
-	place   *fairshare.Pool // that it has a place of
-	wake    chan struct{}
-	seen    map[int]position // by branch
-	viewers int
-	view    *view
-	branch  int // index of the branch in view that is being caught up
+	session     *Session
+	clientIP    string
+	permission  api.Permission
+	slots       *fairshare.Quota // quota from which the participant's connection slot was taken
+	wake        chan struct{}
+	positions   map[int]position // progress in each branch, by branch ID
+	viewers     int
+	view        *view
+	branchIndex int // index in view of the branch whose frames are being sent
 }
 
-// position is what a reader has of one branch.
-type position struct{ length, rev int }
+// position records the number of events and the metadata revision of a branch that a participant
+// has received.
+type position struct{ length, revision int }
 
-// Join adds a participant: a visitor who holds a key and already has so many events of each
-// branch, and returns it with the frame that welcomes it. One that claims
-// to have more events of a branch than there are gets the branch from its start.
-func (s *Session) Join(who, key string, have map[int]int) (*Participant, []byte, error) {
-	may, err := s.allowed(key)
+// Join adds a participant and returns it with its encoded welcome frame. have maps branch IDs to
+// the number of events that the client already has, so that a client can resume after reconnecting.
+// If a count exceeds the branch's length, the whole branch is sent again.
+//
+// Join returns an error if key is invalid, the session is full or the session has been unloaded.
+func (s *Session) Join(clientIP, key string, have map[int]int) (*Participant, []byte, error) {
+	permission, err := s.effectivePermission(key)
 	if err != nil {
 		return nil, nil, err
 	}
-	p := &Participant{session: s, who: who, may: may, wake: make(chan struct{}, 1), seen: map[int]position{}}
+	p := &Participant{session: s, clientIP: clientIP, permission: permission, wake: make(chan struct{}, 1), positions: map[int]position{}}
 	var welcome api.Welcome
-	gone := s.do(func() {
-		if err = s.letIn(p); err != nil {
+	closedErr := s.do(func() {
+		if err = s.takeSlot(p); err != nil {
 			return
 		}
 		s.participants[p] = struct{}{}
-		if s.behind {
-			s.heed()
+		if s.syncDeferred {
+			s.syncFromStore()
 		}
 		s.hub.Metrics.Viewers.Inc()
-		s.postponeEnd()
-		s.count.Reset(viewersEvery)
-		s.countViewers()
-		p.viewers = s.view.Load().everywhere()
+		s.resetIdleTimer()
+		s.viewerCountTimer.Reset(viewerCountDelay)
+		s.updateViewerCount()
+		p.viewers = s.view.Load().totalViewers()
 		for _, b := range s.branches {
-			has := position{max(have[b.id], b.from), b.rev}
-			if has.length > b.length() {
-				has.length = b.from
+			pos := position{max(have[b.id], b.forkPoint), b.revision}
+			if pos.length > b.length() {
+				pos.length = b.forkPoint
 			}
-			p.seen[b.id] = has
+			p.positions[b.id] = pos
 		}
 		welcome = s.welcome(p)
 	})
-	if gone != nil {
-		return nil, nil, gone
+	if closedErr != nil {
+		return nil, nil, closedErr
 	}
 	if err != nil {
 		return nil, nil, err
 	}
-	text, err := s.write(welcome, who)
+	text, err := s.encodeWelcome(welcome, clientIP)
 	if err != nil {
 		p.Leave()
 		return nil, nil, err
@@ -75,102 +80,103 @@ func (s *Session) Join(who, key string, have map[int]int) (*Participant, []byte,
 	return p, text, nil
 }
 
-// letIn gives a participant a place. Some are for those who may act alone: no number of
-// viewers locks an owner out.
-func (s *Session) letIn(p *Participant) error {
-	p.place = s.viewing
-	err := fairshare.ErrRoom
-	if p.may == api.MayAct {
-		if err = s.acting.Take(s.placed(p.who), 1); err == nil {
-			p.place = s.acting
+// takeSlot reserves a connection slot for p. Some slots are reserved for editors, so that viewers
+// cannot lock the owner out.
+func (s *Session) takeSlot(p *Participant) error {
+	p.slots = s.viewerSlots
+	err := fairshare.ErrExhausted
+	if p.permission == api.MayAct {
+		if err = s.editorSlots.Acquire(s.quotaKey(p.clientIP), 1); err == nil {
+			p.slots = s.editorSlots
 		}
 	}
 	if err != nil {
-		err = s.viewing.Take(s.placed(p.who), 1)
+		err = s.viewerSlots.Acquire(s.quotaKey(p.clientIP), 1)
 	}
 	switch {
-	case errors.Is(err, fairshare.ErrShare):
-		return api.Errorf(api.Limit, "your address has as many connections to this session as are left for all others: close some, or try again later")
+	case errors.Is(err, fairshare.ErrOverShare):
+		return api.Errorf(api.LimitReached, "your IP address is using its full share of connections to this session; close some tabs or try again later")
 	case err != nil:
-		return api.Errorf(api.Limit, "the session has %d viewers, which is the limit: try again later", len(s.participants))
+		return api.Errorf(api.LimitReached, "the session has reached its limit of %d viewers; try again later", len(s.participants))
 	}
 	return nil
 }
 
-// placed returns as whom a visitor has a place. The members of a class have no mere share of their own stage.
-func (s *Session) placed(who string) string {
-	if s.Class != "" && strings.HasPrefix(who, many) {
+// quotaKey returns the key under which clientIP's connection slots are counted. Class members are
+// exempt from the per-IP share in sessions that belong to a class.
+func (s *Session) quotaKey(clientIP string) string {
+	if s.Class != "" && strings.HasPrefix(clientIP, groupPrefix) {
 		return ""
 	}
-	return who
+	return clientIP
 }
 
-func (s *Session) leave(p *Participant) {
+func (s *Session) removeParticipant(p *Participant) {
 	delete(s.participants, p)
-	p.place.Add(s.placed(p.who), -1)
+	p.slots.Add(s.quotaKey(p.clientIP), -1)
 	s.hub.Metrics.Viewers.Dec()
-	s.postponeEnd()
-	s.count.Reset(viewersEvery)
-	s.countViewers()
+	s.resetIdleTimer()
+	s.viewerCountTimer.Reset(viewerCountDelay)
+	s.updateViewerCount()
 }
 
-// countViewers notes how many participants there are. They hear of it a little later.
-func (s *Session) countViewers() {
+// updateViewerCount stores the current viewer counts in the view without waking the participants.
+func (s *Session) updateViewerCount() {
 	v := *s.view.Load()
-	v.viewers, v.elsewhere = len(s.participants), s.elsewhere
+	v.viewers, v.remoteViewers = len(s.participants), s.remoteViewers
 	s.view.Store(&v)
 }
 
-// MayAct reports whether the participant's key allows to act.
-func (p *Participant) MayAct() bool { return p.may == api.MayAct }
+// MayAct reports whether the participant has the edit key.
+func (p *Participant) MayAct() bool { return p.permission == api.MayAct }
 
-// Wake receives when there may be something new to read.
+// Wake returns a channel that receives a value when new frames may be available.
 func (p *Participant) Wake() <-chan struct{} { return p.wake }
 
-// Refresh looks at the session as it is now. What [Participant.Next] returns from here
-// on ends at this moment.
+// Refresh takes a snapshot of the session. Subsequent calls of [Participant.Next] return frames up
+// to that snapshot.
 func (p *Participant) Refresh() {
-	p.view, p.branch = p.session.view.Load(), 0
+	p.view, p.branchIndex = p.session.view.Load(), 0
 }
 
-// Next returns the next frame that the participant lacks, nil if it has everything up
-// to the last Refresh.
+// Next returns the next frame that the participant has not received, or nil if the participant has
+// caught up with the last Refresh.
 func (p *Participant) Next() []byte {
-	for ; p.branch < len(p.view.branches); p.branch++ {
-		b := &p.view.branches[p.branch]
-		has, known := p.seen[b.id]
+	for ; p.branchIndex < len(p.view.branches); p.branchIndex++ {
+		b := &p.view.branches[p.branchIndex]
+		pos, known := p.positions[b.id]
 		if !known {
-			p.seen[b.id] = position{b.from, b.rev}
-			return b.info
+			p.positions[b.id] = position{b.forkPoint, b.revision}
+			return b.infoFrame
 		}
-		if has.length < b.length() {
-			f, at := b.frame(has.length)
-			has.length = at
-			p.seen[b.id] = has
+		if pos.length < b.length() {
+			f, at := b.nextFrame(pos.length)
+			pos.length = at
+			p.positions[b.id] = pos
 			return f
 		}
-		if has.rev < b.rev {
-			has.rev = b.rev
-			p.seen[b.id] = has
-			return b.info
+		if pos.revision < b.revision {
+			pos.revision = b.revision
+			p.positions[b.id] = pos
+			return b.infoFrame
 		}
 	}
-	if n := p.view.everywhere(); p.viewers != n {
+	if n := p.view.totalViewers(); p.viewers != n {
 		p.viewers = n
-		return api.Encode(api.Viewers{Is: "viewers", Count: p.viewers})
+		return api.Encode(api.ViewersFrame{Type: "viewers", Count: p.viewers})
 	}
 	return nil
 }
 
-// Ending returns why the session is over, nil if it was not at the last Refresh.
-func (p *Participant) Ending() *api.Ending { return p.view.ending }
+// CloseReason returns why the session ended, or nil if it was still running at the last Refresh.
+func (p *Participant) CloseReason() *api.CloseReason { return p.view.closeReason }
 
-// Published returns when what the participant last looked at was published.
+// Published returns the time at which the snapshot from the last Refresh was published.
 func (p *Participant) Published() time.Time { return p.view.published }
 
-// Leave ends the reading.
+// Leave removes the participant from the session and releases its connection slot.
 func (p *Participant) Leave() {
-	_ = p.session.do(func() { p.session.leave(p) }) // a session that is over has no readers
+	_ = p.session.do(func() { p.session.removeParticipant(p) }) // If the session has already ended, there is nothing to release.
 }
 
 func (p *Participant) notify() {

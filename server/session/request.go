@@ -14,125 +14,128 @@ import (
 	"raftplay/server/storage"
 )
 
-// Request asks a session to change one of its branches: [Act], [PlayScript],
-// [PlayAgain] or [NameBranch]. Each has the form of the frame that asks for it.
+// Request is a request to change a branch of a session: [Act], [PlayScript], [Rerun] or
+// [RenameBranch]. Each type decodes directly from the client's frame.
 type Request interface {
-	// asked returns the branch that it is about.
-	asked() int
-	// apply returns the branch that it changed, which need not be the one asked for,
-	// and what is to be kept of it; no branch if it changed none.
-	apply(*Work, *Session, *branch) (*branch, change, error)
+	// branchID returns the ID of the branch that the request targets.
+	branchID() int
+	// apply executes the request. It returns the branch that changed, which may be a new branch,
+	// and the change to store. The branch is nil if nothing changed.
+	apply(*Job, *Session, *branch) (*branch, change, error)
 }
 
-// Do has the session carry a request out. The error says why it was not, and then
-// nothing has changed; of a script, the steps before one that fails were played.
+// Do executes r and returns after the result is stored. If it returns an error, the session is
+// unchanged, with one exception: a [PlayScript] request retains the steps before the step that
+// failed.
 func (p *Participant) Do(r Request) (done api.Done, err error) {
-	if p.may != api.MayAct {
-		return done, api.Errorf(api.Rights, "%s", cmp.Or(p.session.damaged, "this link may only watch: start a session of your own to act"))
+	if p.permission != api.MayAct {
+		return done, api.Errorf(api.Forbidden, "%s", cmp.Or(p.session.corruption, "this link is view-only; start your own session to make changes"))
 	}
-	over := p.session.do(func() { done, err = p.session.handle(p.who, r) })
-	return done, errors.Join(over, err)
+	closedErr := p.session.do(func() { done, err = p.session.handle(p.clientIP, r) })
+	return done, errors.Join(closedErr, err)
 }
 
-// handle carries a request out and keeps what it changed. If another server was first, it is carried out on what came of that.
-func (s *Session) handle(who string, r Request) (done api.Done, err error) {
-	if !s.rate.Allow() {
-		return done, api.Errorf(api.Rate, "more than %g requests per second: wait a moment", s.hub.Limits.Actions)
+// handle applies the rate limit, executes r and stores the result. After a write conflict with
+// another replica, it reloads the session and tries again.
+func (s *Session) handle(clientIP string, r Request) (done api.Done, err error) {
+	if !s.limiter.Allow() {
+		return done, api.Errorf(api.RateLimited, "rate limit of %g requests per second exceeded; wait a moment", s.hub.Limits.RequestRate)
 	}
-	s.postponeEnd()
-	done, err = s.handleOnce(who, r)
+	s.resetIdleTimer()
+	done, err = s.handleOnce(clientIP, r)
 	for errors.Is(err, storage.ErrConflict) {
-		if err = s.reload(who); err == nil {
-			done, err = s.handleOnce(who, r)
+		if err = s.reload(clientIP); err == nil {
+			done, err = s.handleOnce(clientIP, r)
 		}
 	}
 	return done, err
 }
 
-// handleOnce carries a request out on what the session is here. ErrConflict: another server has kept something in between.
-func (s *Session) handleOnce(who string, r Request) (done api.Done, err error) {
-	switch id := r.asked(); {
+// handleOnce executes r on this replica's copy of the session and stores the result. It returns
+// [storage.ErrConflict] if another replica wrote first.
+func (s *Session) handleOnce(clientIP string, r Request) (done api.Done, err error) {
+	switch id := r.branchID(); {
 	case id < 1 || id > len(s.branches):
-		return done, api.Errorf(api.Impossible, "there is no branch %d: the session has %d", id, len(s.branches))
-	case s.bytes >= s.hub.Limits.SessionBytes:
-		return done, api.Errorf(api.Limit, "the session has as many actions as the server keeps of one: share its run, and go on from that link")
+		return done, api.Errorf(api.Refused, "branch %d does not exist (the session has %d)", id, len(s.branches))
+	case s.storedBytes >= s.hub.Limits.SessionBytes:
+		return done, api.Errorf(api.LimitReached, "the session has reached its storage limit; share the run and continue from that link")
 	}
 	var b *branch
 	var c change
 	events := 0
-	err = s.hub.Work(context.Background(), who, func(w *Work) (err error) {
-		if b, c, err = r.apply(w, s, s.branches[r.asked()-1]); b != nil {
-			events = c.record(w, b)
-			s.weigh() // before what was charged for the work is given back
+	err = s.hub.RunJob(context.Background(), clientIP, func(job *Job) (err error) {
+		if b, c, err = r.apply(job, s, s.branches[r.branchID()-1]); b != nil {
+			events = c.recordOutcome(job, b)
+			s.updateMemoryUsage() // Charge the session for the new events before the job releases its memory.
 		}
 		return err
 	})
 	if b == nil {
 		return done, err
 	}
-	if lost := s.keep(b, c, events); lost != nil {
-		return done, lost
+	if commitErr := s.commit(b, c, events); commitErr != nil {
+		return done, commitErr
 	}
 	if err != nil {
 		return done, err
 	}
-	return api.Done{Is: "done", Branch: b.id, Length: b.length()}, nil
+	return api.Done{Type: "done", Branch: b.id, Length: b.length()}, nil
 }
 
-// Act is an action. At the end of a branch it goes on with the branch; at an
-// earlier event, and on a branch whose script is not over, it starts a new one.
+// Act is a request to apply an action. At the end of a branch, it extends the branch. At an earlier
+// event, or while the branch's scenario is unfinished, it starts a new branch.
 type Act struct {
 	api.FrameHead
-	Branch int         `json:"branch"`
-	At     *int        `json:"at"`     // events that its sender looks at
-	Fork   bool        `json:"fork"`   // it may start a branch
-	Beside bool        `json:"beside"` // it starts one at the end, too
-	Action *sim.Action `json:"action"`
+	Branch    int         `json:"branch"`
+	At        *int        `json:"at"`     // At is the client's cursor, as a number of events.
+	Fork      bool        `json:"fork"`   // Fork allows a new branch if At is not the last event.
+	ForceFork bool        `json:"beside"` // ForceFork starts a new branch even at the last event.
+	Action    *sim.Action `json:"action"`
 }
 
-// Check returns an error unless everything is there that an action needs.
-func (r Act) Check() error {
+// Validate returns an error if a required field is missing.
+func (r Act) Validate() error {
 	if r.Action == nil || r.At == nil {
-		return api.Errorf(api.Frame, "act needs an action, and at: the number of events that the page looks at")
+		return api.Errorf(api.Malformed, "an act request needs the fields \"action\" and \"at\" (the number of events at the cursor)")
 	}
 	return nil
 }
 
-func (r Act) asked() int { return r.Branch }
+func (r Act) branchID() int { return r.Branch }
 
-func (r Act) apply(w *Work, s *Session, b *branch) (*branch, change, error) {
+func (r Act) apply(job *Job, s *Session, b *branch) (*branch, change, error) {
 	c := change{Branch: b.id}
 	switch {
 	case *r.At > b.length() || *r.At < 0:
-		return nil, c, api.Errorf(api.Stale, "the run has %d events: there is no event %d to act at", b.length(), *r.At)
+		return nil, c, api.Errorf(api.Stale, "the run has %d events, so event %d does not exist", b.length(), *r.At)
 	case *r.At < b.length() && !r.Fork:
-		return nil, c, api.Errorf(api.Stale, "the run has moved on to event %d: look at it, or start a branch at event %d", b.length(), *r.At)
+		return nil, c, api.Errorf(api.Stale, "the run has advanced to event %d; go to the latest event, or start a branch at event %d", b.length(), *r.At)
 	}
 	scripted := b.script != nil && !b.script.Progress.Done
-	if scripted || r.Beside || *r.At < b.length() {
-		err := s.roomForBranch()
+	if scripted || r.ForceFork || *r.At < b.length() {
+		err := s.checkBranchLimit()
 		if err == nil {
 			c.Fork = r.At
-			b, err = s.holder(b, *r.At).fork(len(s.branches)+1, *r.At)
+			b, err = s.owningBranch(b, *r.At).fork(len(s.branches)+1, *r.At)
 		}
 		if err != nil {
 			return nil, c, err
 		}
 	}
-	action := r.Action.Plain()
-	if err := api.CheckTexts(action); err != nil {
+	action := r.Action.Normalize()
+	if err := api.ValidateActionTexts(action); err != nil {
 		return nil, c, err
 	}
-	if err := s.roomFor(w, b, action); err != nil {
+	if err := s.checkRunLimits(job, b, action); err != nil {
 		return nil, c, err
 	}
 	if err := s.hub.Limits.Allow(b.run.Config(), action); err != nil {
 		return nil, c, err
 	}
-	if err := b.run.ApplyWhile(action, s.mayMoveOn(w, b)); err != nil {
-		return nil, c, api.Errorf(api.Impossible, "%v", err)
+	if err := b.run.ApplyWhile(action, s.policyLimiter(job, b)); err != nil {
+		return nil, c, api.Errorf(api.Refused, "%v", err)
 	}
-	w.Cut()
+	job.ClearErr()
 	done := b.run.LastAction()
 	c.Action = &done
 	s.hub.Metrics.Actions.WithLabelValues(string(done.Do)).Inc()
@@ -140,104 +143,104 @@ func (r Act) apply(w *Work, s *Session, b *branch) (*branch, change, error) {
 	return b, c, nil
 }
 
-// Extent is how far a script is played on.
+// Extent specifies how far a [PlayScript] request advances the scenario.
 type Extent string
 
-// The extents.
+// Values of [Extent].
 const (
 	OneStep    Extent = "step"
-	OneSection Extent = "section" // to the end of the section that the next step belongs to
+	OneSection Extent = "section" // to the end of the section that contains the next step
 	ToTheEnd   Extent = "end"
 )
 
-// PlayScript plays a branch's script on.
+// PlayScript is a request to advance the scenario on a branch.
 type PlayScript struct {
 	api.FrameHead
-	Branch int    `json:"branch"`
-	To     Extent `json:"to"`
-	Ask    bool   `json:"ask"` // its sender asks questions: it stops behind one. Else they are passed over
+	Branch          int    `json:"branch"`
+	To              Extent `json:"to"`
+	StopAtQuestions bool   `json:"ask"` // StopAtQuestions pauses after each question instead of skipping it.
 }
 
-func (r PlayScript) asked() int { return r.Branch }
+func (r PlayScript) branchID() int { return r.Branch }
 
-func (r PlayScript) apply(w *Work, s *Session, b *branch) (*branch, change, error) {
+func (r PlayScript) apply(job *Job, s *Session, b *branch) (*branch, change, error) {
 	c := change{Branch: b.id}
 	switch {
 	case b.script == nil:
-		return nil, c, api.Errorf(api.Impossible, "branch %q follows no script", b.name)
+		return nil, c, api.Errorf(api.Refused, "branch %q does not follow a scenario", b.name)
 	case b.script.Progress.Done:
-		return nil, c, api.Errorf(api.Impossible, "the script has been played to its end")
+		return nil, c, api.Errorf(api.Refused, "the scenario has already finished")
 	case r.To != OneStep && r.To != OneSection && r.To != ToTheEnd:
-		return nil, c, api.Errorf(api.Frame, "a script is played on to %q: it must be step, section or end", r.To)
+		return nil, c, api.Errorf(api.Malformed, "unknown value %q for \"to\" (expected step, section or end)", r.To)
 	}
-	b.script.SpendBy(w.Spend)
-	defer b.script.SpendBy(nil)
+	b.script.SetSpendFunc(job.Spend)
+	defer b.script.SetSpendFunc(nil)
 	for {
-		err := s.roomFor(w, b, sim.Action{})
+		err := s.checkRunLimits(job, b, sim.Action{})
 		if err == nil {
 			c.Steps++
-			if err = b.script.Step(); err != nil && w.Short() != nil { // elsewhere it would stop at another place
-				s.ending = &api.Ending{Code: api.CloseRestart, Why: "the session goes on as it was: " + w.Short().Error()}
-				return nil, c, w.Short()
+			if err = b.script.Step(); err != nil && job.Err() != nil { // A step that ran out of memory would not replay identically, so discard it.
+				s.closeReason = &api.CloseReason{Code: api.CloseRestart, Message: "the session is reloading without the last request: " + job.Err().Error()}
+				return nil, c, job.Err()
 			}
 		}
 		switch {
 		case err != nil && c.Steps < 2 && b.run.Journal().Len() == b.length():
 			return nil, c, err
-		case err != nil, b.script.Progress.Done, r.Ask && b.script.Asks(),
-			r.To == OneStep && !b.script.Asks(), r.To == OneSection && b.script.SectionEnds():
+		case err != nil, b.script.Progress.Done, r.StopAtQuestions && b.script.AtQuestion(),
+			r.To == OneStep && !b.script.AtQuestion(), r.To == OneSection && b.script.AtSectionEnd():
 			return b, c, err
 		}
 	}
 }
 
-// maxName is how many characters a branch's name may have.
-const maxName = 60
+// maxBranchName is the maximum length of a branch name, in characters.
+const maxBranchName = 60
 
-// NameBranch gives a branch a name.
-type NameBranch struct {
+// RenameBranch is a request to rename a branch.
+type RenameBranch struct {
 	api.FrameHead
 	Branch int    `json:"branch"`
 	Name   string `json:"name"`
 }
 
-func (r NameBranch) asked() int { return r.Branch }
+func (r RenameBranch) branchID() int { return r.Branch }
 
-func (r NameBranch) apply(_ *Work, _ *Session, b *branch) (*branch, change, error) {
+func (r RenameBranch) apply(_ *Job, _ *Session, b *branch) (*branch, change, error) {
 	c := change{Branch: b.id, Name: strings.TrimSpace(r.Name)}
-	if n := utf8.RuneCountInString(c.Name); n < 1 || n > maxName || !sanitize.Line(c.Name) {
-		return nil, c, api.Errorf(api.Impossible, "a branch's name has 1 to %d printable characters, and none that nobody sees", maxName)
+	if n := utf8.RuneCountInString(c.Name); n < 1 || n > maxBranchName || !sanitize.IsValidLine(c.Name) {
+		return nil, c, api.Errorf(api.Refused, "a branch name must have 1 to %d printable characters and no invisible characters", maxBranchName)
 	}
 	b.name = c.Name
 	return b, c, nil
 }
 
-// roomForBranch returns an error if the session has as many branches as it may.
-func (s *Session) roomForBranch() error {
+// checkBranchLimit returns an error if the session cannot have another branch.
+func (s *Session) checkBranchLimit() error {
 	if n := len(s.branches); n >= s.hub.Limits.Branches {
-		return api.Errorf(api.Limit, "the session has %d branches, which is the limit: go on in one of them", n)
+		return api.Errorf(api.LimitReached, "the session has reached its limit of %d branches; continue on an existing branch", n)
 	}
 	return nil
 }
 
-// roomFor returns an error if b has as many events or actions as a run may have that can be
-// shared, or the visitor as many events.
-func (s *Session) roomFor(w *Work, b *branch, next sim.Action) error {
-	const wayOut = "which is the limit: go back and start a branch, or a new run"
+// checkRunLimits returns an error if b has reached the event limit, if the action next would not
+// fit in a share link, or if the client's memory quota is exhausted.
+func (s *Session) checkRunLimits(job *Job, b *branch, next sim.Action) error {
+	const advice = "go back and start a branch, or start a new run"
 	if j := b.run.Journal(); j.Weight() >= s.hub.Limits.Events {
-		return api.Errorf(api.Limit, "the run has %d events (large ones count as several), %s", j.Weight(), wayOut)
+		return api.Errorf(api.LimitReached, "the run has reached its limit with %d events (large events count as several); %s", j.Weight(), advice)
 	}
-	if !b.told.Fits(b.run, next) {
-		return api.Errorf(api.Limit, "the run has %d actions, as many as a link can carry, %s", b.run.Acted(), wayOut)
+	if !b.linkSize.Fits(b.run, next) {
+		return api.Errorf(api.LimitReached, "the run has %d actions, the most that fit in a link; %s", b.run.ActionCount(), advice)
 	}
-	w.Spend(0)
-	return w.Short()
+	job.Spend(0)
+	return job.Err()
 }
 
-// mayMoveOn returns a function that tells after each move of a policy in b whether
-// it may make one more.
-func (s *Session) mayMoveOn(w *Work, b *branch) func() bool {
-	moves, cost := 0, budget.New(b.run.Journal(), s.hub.Limits.Events)
-	cost.Spend = w.Spend
-	return func() bool { moves++; return moves < s.hub.Limits.Moves && cost.Left() }
+// policyLimiter returns a function to call after each step of a policy on b. The function reports
+// whether the step, event and memory limits allow another step.
+func (s *Session) policyLimiter(job *Job, b *branch) func() bool {
+	steps, cost := 0, budget.New(b.run.Journal(), s.hub.Limits.Events)
+	cost.Spend = job.Spend
+	return func() bool { steps++; return steps < s.hub.Limits.PolicySteps && cost.HasRemaining() }
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"raftplay/raft/sim"
@@ -14,134 +13,134 @@ import (
 	"raftplay/server/link"
 )
 
-// What cannot be done is answered with the reason, and changes nothing.
-func TestWhatCannotBeDone(t *testing.T) {
+// An invalid request returns a specific error and leaves the session unchanged.
+func TestInvalidRequestIsRejected(t *testing.T) {
+	skipOnPostgres(t, storeIndependent)
 	h := newHub(nil)
 	defer h.Close()
-	s := start(t, h)
-	r := attach(t, s, s.Key, nil)
-	name := func(text string) Request { return NameBranch{Branch: 1, Name: text} }
-	was := seen(t, s)
+	s := startSession(t, h)
+	r := mustJoin(t, s, s.Key, nil)
+	name := func(text string) Request { return RenameBranch{Branch: 1, Name: text} }
+	before := initialFrames(t, s)
 	for _, c := range []struct {
 		request Request
 		code    api.Code
-		why     string
+		wantErr string
 	}{
-		{NameBranch{Branch: 0, Name: "x"}, api.Impossible, "there is no branch 0: the session has 1"},
-		{NameBranch{Branch: 2, Name: "x"}, api.Impossible, "there is no branch 2: the session has 1"},
-		{campaignAt(-1), api.Stale, "there is no event -1 to act at"},
-		{campaignAt(4), api.Stale, "there is no event 4 to act at"},
-		{campaignAt(2), api.Stale, "the run has moved on to event 3"},
-		{act(1, 3, sim.Action{Do: sim.Heartbeat, Node: 1}), api.Impossible, "N-1 is no leader"},
-		{act(1, 3, sim.Action{Do: sim.Ask, Node: 1, Command: "join N-10"}), api.Impossible, "this server allows no more"},
-		{PlayScript{Branch: 1, To: OneStep}, api.Impossible, `branch "main" follows no script`},
-		{name(" \t"), api.Impossible, "1 to 60 printable characters"},
-		{name(strings.Repeat("ä", 61)), api.Impossible, "1 to 60 printable characters"},
-		{name("a\x1fb"), api.Impossible, "1 to 60 printable characters"},
-		{name("a\x7fb"), api.Impossible, "1 to 60 printable characters"},
-		{name("a\xffb"), api.Impossible, "1 to 60 printable characters"},
-		{name("ma\u200bin"), api.Impossible, "none that nobody sees"},
-		{name("\u202eniam"), api.Impossible, "none that nobody sees"},
-		{act(1, 3, sim.Action{Do: sim.Begin, Title: "\u202eniam"}), api.Impossible, `"\u202eniam" has characters that nobody sees`},
-		{act(1, 3, sim.Action{Do: sim.Ask, Node: 1, Command: "set x a" + strings.Repeat("\u0301", 9)}), api.Impossible, "too many marks on a letter"},
+		{RenameBranch{Branch: 0, Name: "x"}, api.Refused, "branch 0 does not exist (the session has 1)"},
+		{RenameBranch{Branch: 2, Name: "x"}, api.Refused, "branch 2 does not exist (the session has 1)"},
+		{campaignAt(-1), api.Stale, "event -1 does not exist"},
+		{campaignAt(4), api.Stale, "event 4 does not exist"},
+		{campaignAt(2), api.Stale, "the run has advanced to event 3"},
+		{actRequest(1, 3, sim.Action{Do: sim.Heartbeat, Node: 1}), api.Refused, "N-1 is not a leader"},
+		{actRequest(1, 3, sim.Action{Do: sim.Request, Node: 1, Command: "join N-10"}), api.Refused, "beyond this server's limit"},
+		{PlayScript{Branch: 1, To: OneStep}, api.Refused, `branch "main" does not follow a scenario`},
+		{name(" \t"), api.Refused, "1 to 60 printable characters"},
+		{name(strings.Repeat("ä", 61)), api.Refused, "1 to 60 printable characters"},
+		{name("a\x1fb"), api.Refused, "1 to 60 printable characters"},
+		{name("a\x7fb"), api.Refused, "1 to 60 printable characters"},
+		{name("a\xffb"), api.Refused, "1 to 60 printable characters"},
+		{name("ma\u200bin"), api.Refused, "no invisible characters"},
+		{name("\u202eniam"), api.Refused, "no invisible characters"},
+		{actRequest(1, 3, sim.Action{Do: sim.BeginSection, Title: "\u202eniam"}), api.Refused, `"\u202eniam" contains invisible characters`},
+		{actRequest(1, 3, sim.Action{Do: sim.Request, Node: 1, Command: "set x a" + strings.Repeat("\u0301", 9)}), api.Refused, "too many combining marks"},
 	} {
-		if _, err := r.Do(c.request); api.CodeOf(err) != c.code || !errorSays(err, c.why) {
-			t.Errorf("%+v: %v, want %q", c.request, err, c.why)
+		if _, err := r.Do(c.request); api.CodeOf(err) != c.code || !errorContains(err, c.wantErr) {
+			t.Errorf("request %+v: error = %v, want %q", c.request, err, c.wantErr)
 		}
 	}
-	if now := seen(t, s); !slices.Equal(now, was) {
-		t.Errorf("it shows %q and showed %q", now, was)
+	if after := initialFrames(t, s); !slices.Equal(after, before) {
+		t.Errorf("the session changed: got frames %q, want %q", after, before)
 	}
 	for _, fits := range []string{"a", strings.Repeat("ä", 60), "a b"} {
 		if _, err := r.Do(name(fits)); err != nil {
-			t.Errorf("%q: %v", fits, err)
+			t.Errorf("valid name %q was rejected: %v", fits, err)
 		}
 	}
 }
 
-// A script is played on to a place that there is, until it is over.
-func TestHowFarScriptsArePlayed(t *testing.T) {
+func TestPlayScriptRejectsUnknownExtentAndFinishedScenario(t *testing.T) {
+	skipOnPostgres(t, storeIndependent)
 	h := newHub(nil)
 	defer h.Close()
-	story, err := scenarios.Parse("own.yaml", []byte("title: T\nsteps:\n  - campaign: N-1\n  - drain\n"))
+	scenario, err := scenarios.Parse("own.yaml", []byte("title: T\nsteps:\n  - campaign: N-1\n  - drain\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, r := lesson(t, h, story)
-	if _, err := r.Do(PlayScript{Branch: 1, To: "half"}); api.CodeOf(err) != api.Frame || !errorSays(err, "it must be step, section or end") {
-		t.Errorf("half of it: %v", err)
+	s, r := startLesson(t, h, scenario)
+	if _, err := r.Do(PlayScript{Branch: 1, To: "half"}); api.CodeOf(err) != api.Malformed || !errorContains(err, "expected step, section or end") {
+		t.Errorf("unknown extent: error = %v", err)
 	}
-	if _, err := r.Do(PlayScript{Branch: 1, To: ToTheEnd}); err != nil || !infos(t, s)[0].Script.Done {
-		t.Errorf("to the end: %v, %+v", err, infos(t, s)[0].Script)
+	if _, err := r.Do(PlayScript{Branch: 1, To: ToTheEnd}); err != nil || !branchInfos(t, s)[0].Script.Done {
+		t.Errorf("playing to the end: error %v, progress %+v", err, branchInfos(t, s)[0].Script)
 	}
-	if _, err := r.Do(PlayScript{Branch: 1, To: OneStep}); api.CodeOf(err) != api.Impossible || !errorSays(err, "played to its end") {
-		t.Errorf("behind its end: %v", err)
+	if _, err := r.Do(PlayScript{Branch: 1, To: OneStep}); api.CodeOf(err) != api.Refused || !errorContains(err, "already finished") {
+		t.Errorf("playing past the end: error = %v", err)
 	}
 }
 
-// A branch has as many events as it may, and those who act go on from an earlier one.
-func TestLimitOfEvents(t *testing.T) {
+// A branch at the event limit rejects actions, but it can still be forked at an earlier event.
+func TestEventLimitIsEnforced(t *testing.T) {
+	skipOnPostgres(t, storeIndependent)
 	h := newHub(func(l *api.Limits) { l.Events = 6 })
 	defer h.Close()
-	s := start(t, h)
-	acts(t, s, 1, sim.Action{Do: sim.Campaign, Node: 1})
-	r := attach(t, s, s.Key, nil)
-	if _, err := r.Do(campaignAt(6)); api.CodeOf(err) != api.Limit || !errorSays(err, "the run has 6 events") {
-		t.Errorf("a seventh event of six: %v", err)
+	s := startSession(t, h)
+	mustAct(t, s, 1, sim.Action{Do: sim.Campaign, Node: 1})
+	r := mustJoin(t, s, s.Key, nil)
+	if _, err := r.Do(campaignAt(6)); api.CodeOf(err) != api.LimitReached || !errorContains(err, "reached its limit with 6 events") {
+		t.Errorf("action at the limit: error = %v", err)
 	}
-	forks(t, s, 1, 3, sim.Action{Do: sim.Campaign, Node: 2})
+	mustFork(t, s, 1, 3, sim.Action{Do: sim.Campaign, Node: 2})
 }
 
-// Requests come at a rate, with some at once; a session that allows less than one per
-// second allows the first.
-func TestLimitOfRequestsPerSecond(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		for perSecond, atOnce := range map[float64]int{0.1: 1, 5: 10} {
-			h := newHub(func(l *api.Limits) { l.Actions = perSecond })
-			s := start(t, h)
-			r := attach(t, s, s.Key, nil)
+// The rate limit allows a burst of twice the rate per second, and always at least one request.
+func TestRequestRateIsLimited(t *testing.T) {
+	runWithFakeClock(t, func(t *testing.T) {
+		for perSecond, burst := range map[float64]int{0.1: 1, 5: 10} {
+			h := newHub(func(l *api.Limits) { l.RequestRate = perSecond })
+			s := startSession(t, h)
+			r := mustJoin(t, s, s.Key, nil)
 			done := func() (n int) {
 				for ; n < 100; n++ {
-					if _, err := r.Do(NameBranch{Branch: 1, Name: "a name"}); api.CodeOf(err) == api.Rate {
+					if _, err := r.Do(RenameBranch{Branch: 1, Name: "a name"}); api.CodeOf(err) == api.RateLimited {
 						break
 					}
 				}
 				return n
 			}
-			if first := done(); first != atOnce {
-				t.Errorf("%g per second: %d at once, want %d", perSecond, first, atOnce)
+			if first := done(); first != burst {
+				t.Errorf("%g per second: burst = %d, want %d", perSecond, first, burst)
 			}
 			time.Sleep(time.Duration(float64(time.Second) / perSecond))
 			if later := done(); later != 1 {
-				t.Errorf("%g per second: %d more after the time of one", perSecond, later)
+				t.Errorf("%g per second: %d requests were allowed after one interval, want 1", perSecond, later)
 			}
 			h.Close()
 		}
 	})
 }
 
-// An action needs its place: a frame that lacks one of them is not acted on.
-func TestActionsNeedTheirPlace(t *testing.T) {
+func TestActRequiresActionAndPosition(t *testing.T) {
 	at := 3
 	for _, c := range []struct {
-		act  Act
-		good bool
+		act   Act
+		valid bool
 	}{{Act{Action: &timeout, At: &at}, true}, {Act{Action: &timeout}, false}, {Act{At: &at}, false}} {
-		if err := c.act.Check(); (err == nil) != c.good || err != nil && api.CodeOf(err) != api.Frame {
-			t.Errorf("%+v: %v", c.act, err)
+		if err := c.act.Validate(); (err == nil) != c.valid || err != nil && api.CodeOf(err) != api.Malformed {
+			t.Errorf("request %+v: unexpected validation result: %v", c.act, err)
 		}
 	}
 }
 
-var digest = regexp.MustCompile(`"digest":"[\w-]+"`)
+var digestField = regexp.MustCompile(`"digest":"[\w-]+"`)
 
-// What is kept of a change has this form for good: later versions read it.
-func TestWhatIsKeptOfChanges(t *testing.T) {
+// The stored form of a change is frozen, because later versions must be able to read it.
+func TestStoredChangeFormatIsStable(t *testing.T) {
 	h := newHub(nil)
 	defer h.Close()
-	s := start(t, h)
-	r := attach(t, s, s.Key, nil)
-	for _, request := range []Request{NameBranch{Branch: 1, Name: " mine "}, campaignAt(3), Act{Branch: 1, At: new(int), Fork: true, Action: &sim.Action{Do: sim.Crash, Node: 2}}} {
+	s := startSession(t, h)
+	r := mustJoin(t, s, s.Key, nil)
+	for _, request := range []Request{RenameBranch{Branch: 1, Name: " mine "}, campaignAt(3), Act{Branch: 1, At: new(int), Fork: true, Action: &sim.Action{Do: sim.Crash, Node: 2}}} {
 		if _, err := r.Do(request); err != nil {
 			t.Fatal(err)
 		}
@@ -155,36 +154,37 @@ func TestWhatIsKeptOfChanges(t *testing.T) {
 		`{"v":2,"branch":1,"action":{"do":"campaign","node":1},"length":6,"digest":"?"}`,
 		`{"v":2,"branch":1,"fork":0,"action":{"do":"crash","node":2},"length":4,"digest":"?"}`,
 	} {
-		if got := digest.ReplaceAllString(string(changes[i]), `"digest":"?"`); got != want {
-			t.Errorf("%s\nis kept, want\n%s", got, want)
+		if got := digestField.ReplaceAllString(string(changes[i]), `"digest":"?"`); got != want {
+			t.Errorf("stored change:\n%s\nwant:\n%s", got, want)
 		}
 	}
 }
 
-// The longest run that a link can carry can be played again, and no longer one.
-func TestLongestRunThatIsPlayedAgain(t *testing.T) {
+// A run can be rerun only if its actions fit in a link.
+func TestRerunIsLimitedToLinkSize(t *testing.T) {
+	skipOnPostgres(t, storeIndependent)
 	h := newHub(nil)
 	defer h.Close()
-	s := begin(t, h)
+	s := startEmptyScenario(t, h)
 	apply := func(times int) {
 		if err := s.do(func() {
 			b := s.branches[0]
 			for i := range times {
-				if err := b.run.Apply(upAndDown(i)); err != nil {
+				if err := b.run.Apply(crashOrRestart(i)); err != nil {
 					t.Error(err)
 				}
 			}
-			b.record(nil)
+			b.update(nil)
 		}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	apply(link.MaxActions)
-	if _, err := playAgain(t, s, 1, map[string]bool{"preVote": true}); err != nil {
+	if _, err := rerun(t, s, 1, map[string]bool{"preVote": true}); err != nil {
 		t.Error(err)
 	}
 	apply(1)
-	if _, err := playAgain(t, s, 1, map[string]bool{"preVote": true}); api.CodeOf(err) != api.Limit || !errorSays(err, "the run has 50001 actions: one of at most 50000") {
-		t.Errorf("one action more: %v", err)
+	if _, err := rerun(t, s, 1, map[string]bool{"preVote": true}); api.CodeOf(err) != api.LimitReached || !errorContains(err, "the run has 50001 actions, but at most 50000") {
+		t.Errorf("one action over the limit: error = %v", err)
 	}
 }

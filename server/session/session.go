@@ -14,190 +14,197 @@ import (
 	"raftplay/server/fairshare"
 )
 
-// viewersEvery is how often, at most, participants hear of each other's coming and
-// going.
-const viewersEvery = 250 * time.Millisecond
+// viewerCountDelay is how long a change in the viewer count waits before it is broadcast, so that a
+// burst of joins produces a single update.
+const viewerCountDelay = 250 * time.Millisecond
 
-// keptForActing: one place of so many, and at least one, is for those who may act.
-const keptForActing = 10
+// editorSlotRatio reserves one in this many connection slots, rounded up, for participants with the
+// edit key.
+const editorSlotRatio = 10
 
-// Session is a tree of branches that people act on and watch. Its methods can be
-// called from any goroutine; they hand what is to be done to the session's own.
+// Session is a tree of branches that participants act on and watch. Its methods are safe for
+// concurrent use, because they pass their work to the session's goroutine.
 type Session struct {
-	ID       string
-	Key      string // allows to act
-	ViewKey  string // allows to watch
-	Class    string // whose member began it: its code, "" if there is none
-	engine   string // the version that it began with
-	config   sim.Config
-	scenario *scenarios.Scenario // nil if the session has none
-	who      string              // the visitor whose it is, here
-	hub      *Hub
-	asked    chan func()
-	moved    chan struct{} // receives when another server may have changed the session
-	over     chan struct{} // closed when the session has ended
-	view     atomic.Pointer[view]
-	used     atomic.Int64 // when somebody came, left or acted last, in nanoseconds
+	ID              string
+	Key             string // Key is the edit key, which allows changes.
+	ViewKey         string // ViewKey allows read-only access.
+	Class           string // Class is the code of the class whose member created the session, or "".
+	behaviorVersion string // behavior version that created the session
+	config          sim.Config
+	scenario        *scenarios.Scenario // nil if the session has no scenario
+	clientIP        string              // client that is charged for the session on this replica
+	hub             *Hub
+	tasks           chan func()
+	syncRequested   chan struct{} // signaled when another replica may have changed the session
+	done            chan struct{} // closed when the session's goroutine has exited
+	view            atomic.Pointer[view]
+	lastUsed        atomic.Int64 // time of the last join, leave or request, in Unix nanoseconds
 
-	// The rest belongs to the session's goroutine.
-	branches     []*branch
-	last         *branch // acted on last
-	acted        time.Time
-	participants map[*Participant]struct{}
-	elsewhere    int             // participants at other servers, as far as is known
-	acting       *fairshare.Pool // places for participants who may act
-	viewing      *fairshare.Pool // and for all
-	rate         *rate.Limiter
-	lesson       int64  // bytes of memory that the scenario takes
-	memory       int64  // bytes that count in the hub
-	kept         int    // events
-	entries      int    // changes that are kept
-	bytes        int64  // of them
-	behind       bool   // other servers may have changed it, and nobody has looked
-	damaged      string // why nobody may act, if the disk has damaged what is kept
-	found        []byte // what is kept before the next change, if the session was found to be another than it was
-	ending       *api.Ending
-	drop         bool // it is not to be kept
-	idle         *time.Timer
-	count        *time.Timer // runs while the participants have not heard how many they are
+	// Only the session's goroutine may use the remaining fields.
+	branches           []*branch
+	lastBranch         *branch // branch that was acted on most recently
+	lastAction         time.Time
+	participants       map[*Participant]struct{}
+	remoteViewers      int              // last known number of participants on other replicas
+	editorSlots        *fairshare.Quota // connection slots reserved for editors
+	viewerSlots        *fairshare.Quota // connection slots open to all participants
+	limiter            *rate.Limiter
+	scenarioBytes      int64  // estimated memory use of the scenario
+	chargedBytes       int64  // bytes charged to the hub's memory quota
+	countedEvents      int    // number of events counted in the hub's metrics
+	storedEntries      int    // number of stored changes
+	storedBytes        int64  // total size of the stored changes
+	syncDeferred       bool   // whether a sync was deferred because the session has no local viewers
+	corruption         string // explanation of why the session is read-only; empty unless its stored data is corrupted
+	pendingRenumbering []byte // renumbering record to store before the next change; nil unless the replay diverged
+	closeReason        *api.CloseReason
+	deleted            bool // whether to delete the session from the store when it ends
+	idleTimer          *time.Timer
+	viewerCountTimer   *time.Timer // fires when a changed viewer count should be broadcast
 }
 
-// newSession returns a session at its beginning, which is not served yet.
-func newSession(h *Hub, w *Work, id string, origin origin) (*Session, error) {
-	lesson := scenarioBytes(origin.scenario)
-	if !w.Spend(int(lesson / eventBytes)) {
-		return nil, w.Short()
+// newSession builds a session at the starting point that head describes. The caller must call
+// startServing.
+func newSession(h *Hub, job *Job, id string, head header) (*Session, error) {
+	scenarioSize := scenarioBytes(head.scenario)
+	if !job.Spend(int(scenarioSize / eventBytes)) {
+		return nil, job.Err()
 	}
-	main, err := origin.begin(h.Limits, w)
+	main, err := head.firstBranch(h.Limits, job)
 	if err != nil {
 		return nil, err
 	}
-	acting := (h.Limits.Viewers + keptForActing - 1) / keptForActing
+	editorSlots := (h.Limits.Viewers + editorSlotRatio - 1) / editorSlotRatio
 	s := &Session{
-		ID: id, Key: origin.Key, ViewKey: origin.ViewKey, Class: origin.Class,
-		engine: origin.Engine, config: main.run.Config(), scenario: origin.scenario, who: w.visitor(), hub: h,
-		asked: make(chan func()), moved: make(chan struct{}, 1), over: make(chan struct{}),
+		ID: id, Key: head.Key, ViewKey: head.ViewKey, Class: head.Class,
+		behaviorVersion: head.BehaviorVersion, config: main.run.Config(), scenario: head.scenario, clientIP: job.quotaKey(), hub: h,
+		tasks: make(chan func()), syncRequested: make(chan struct{}, 1), done: make(chan struct{}),
 		participants: map[*Participant]struct{}{},
-		acting:       fairshare.NewPool(int64(acting)),
-		viewing:      fairshare.NewPool(int64(h.Limits.Viewers - acting)),
-		rate:         rate.NewLimiter(rate.Limit(h.Limits.Actions), max(1, int(2*h.Limits.Actions))),
+		editorSlots:  fairshare.NewQuota(int64(editorSlots)),
+		viewerSlots:  fairshare.NewQuota(int64(h.Limits.Viewers - editorSlots)),
+		limiter:      rate.NewLimiter(rate.Limit(h.Limits.RequestRate), max(1, int(2*h.Limits.RequestRate))),
 	}
-	s.lesson, s.last, s.branches = lesson, main, []*branch{main}
+	s.scenarioBytes, s.lastBranch, s.branches = scenarioSize, main, []*branch{main}
 	return s, nil
 }
 
-// open begins to serve the session.
-func (s *Session) open() {
-	s.idle = time.NewTimer(s.hub.Limits.Idle)
-	s.used.Store(time.Now().UnixNano())
-	s.count = time.NewTimer(viewersEvery)
+// startServing publishes the first view and starts the session's goroutine.
+func (s *Session) startServing() {
+	s.idleTimer = time.NewTimer(s.hub.Limits.IdleTimeout)
+	s.lastUsed.Store(time.Now().UnixNano())
+	s.viewerCountTimer = time.NewTimer(viewerCountDelay)
 	s.publish()
 	go s.serve()
 }
 
-// serve runs the session until it ends.
+// serve is the session's event loop. It returns when the session ends.
 func (s *Session) serve() {
 	defer s.finish()
-	for s.ending == nil {
+	for s.closeReason == nil {
 		select {
-		case f := <-s.asked:
+		case f := <-s.tasks:
 			f()
-		case <-s.moved:
-			s.heed()
-		case <-s.count.C:
+		case <-s.syncRequested:
+			s.syncFromStore()
+		case <-s.viewerCountTimer.C:
 			s.publish()
-		case <-s.idle.C:
-			s.ending = &api.Ending{Code: api.CloseEnded, Why: "the session was put away, because nobody used it: open its link again to go on. It is kept " + s.hub.keptWords()}
+		case <-s.idleTimer.C:
+			s.closeReason = &api.CloseReason{Code: api.CloseEnded, Message: "the session was closed because it was inactive; open its link again to continue. It is stored " + s.hub.retentionText()}
 		}
 	}
 }
 
-// finish tells the participants that the session is over, and lets it leave memory. A
-// panic ends this session and no other; it can be taken up as it was before.
+// finish notifies the participants that the session has ended and removes it from the hub. It
+// recovers from a panic, so a bug ends only this session, which can then be reloaded from the
+// store.
 func (s *Session) finish() {
 	if cause := recover(); cause != nil {
-		s.hub.Log.Error("session broke", "session", s.ID[:6], "cause", cause, "stack", string(debug.Stack()))
-		s.ending = &api.Ending{Code: api.CloseRestart, Why: "an error inside the server broke the session: it goes on as it was before"}
-		s.hub.Metrics.Broken.Inc()
+		s.hub.Log.Error("panic in session", "session", s.ID[:6], "cause", cause, "stack", string(debug.Stack()))
+		s.closeReason = &api.CloseReason{Code: api.CloseRestart, Message: "an internal server error interrupted the session; it will reload from its last saved state"}
+		s.hub.Metrics.Panics.Inc()
 	}
 	v := *s.view.Load()
-	v.ending = s.ending
+	v.closeReason = s.closeReason
 	s.view.Store(&v)
 	for p := range s.participants {
 		p.notify()
 	}
 	s.evict()
-	s.hub.forget(s)
+	s.hub.unregister(s)
 	s.hub.Metrics.Viewers.Sub(float64(len(s.participants)))
-	close(s.over)
+	close(s.done)
 }
 
-// evict leaves the session to the store, or removes it there if it is to be dropped.
+// evict updates the session's last-used time in the store, or removes the stored session if it was
+// deleted.
 func (s *Session) evict() {
 	var err error
-	if s.drop {
+	if s.deleted {
 		err = s.hub.Store.Delete(s.ID)
 	} else {
 		err = s.hub.Store.Touch(s.ID)
 		s.hub.Metrics.Evicted.Inc()
 	}
 	if err != nil {
-		s.hub.Log.Error("the store does not know that a session left memory", "session", s.ID[:6], "error", err)
+		s.hub.Log.Error("failed to update store after unloading session", "session", s.ID[:6], "error", err)
 	}
 }
 
-// ErrOver is what a session that has left memory says. If it is kept, the hub has it again.
-var ErrOver = api.Errorf(api.Limit, "the session has left memory: try again in a moment")
+// ErrUnloaded is returned by the methods of a session that is no longer in memory. [Hub.Session]
+// loads the session again if it is still stored.
+var ErrUnloaded = api.Errorf(api.LimitReached, "the session was unloaded from memory; try again in a moment")
 
-// do has the session's goroutine call f and waits until it has. It returns an
-// error, and f is not called, if the session is over.
+// do runs f on the session's goroutine and waits for it to return. It returns [ErrUnloaded] without
+// calling f if the session has ended, and an internal error if f panics.
 func (s *Session) do(f func()) error {
 	called := make(chan struct{})
 	select {
-	case s.asked <- func() { f(); close(called) }:
-	case <-s.over:
-		return ErrOver
+	case s.tasks <- func() { f(); close(called) }:
+	case <-s.done:
+		return ErrUnloaded
 	}
 	select {
 	case <-called:
 		return nil
-	case <-s.over:
+	case <-s.done:
 		select {
 		case <-called:
 			return nil
 		default:
-			return api.Errorf(api.Broken, "an error inside the server broke the session: it goes on as it was before")
+			return api.Errorf(api.Internal, "an internal server error interrupted the session; it will reload from its last saved state")
 		}
 	}
 }
 
-// end ends the session, unless it has ended before.
-func (s *Session) end(e api.Ending) {
-	_ = s.do(func() { s.ending = &e })
+// end stops the session with the given close reason. It does nothing if the session has already
+// ended.
+func (s *Session) end(e api.CloseReason) {
+	_ = s.do(func() { s.closeReason = &e })
 }
 
-// postponeEnd begins the time anew after which an unused session leaves memory.
-func (s *Session) postponeEnd() {
-	wait := s.hub.Limits.Idle
+// resetIdleTimer restarts the timeout after which the session is unloaded. The timeout is longer
+// while participants are connected.
+func (s *Session) resetIdleTimer() {
+	wait := s.hub.Limits.IdleTimeout
 	if len(s.participants) > 0 {
-		wait = s.hub.Limits.Abandoned
+		wait = s.hub.Limits.InactiveTimeout
 	}
-	s.idle.Reset(wait)
-	s.used.Store(time.Now().UnixNano())
+	s.idleTimer.Reset(wait)
+	s.lastUsed.Store(time.Now().UnixNano())
 }
 
-// publish shows the session as it is now to its participants.
+// publish stores a new view of the session and wakes all participants.
 func (s *Session) publish() {
-	v := &view{viewers: len(s.participants), elsewhere: s.elsewhere, published: time.Now(), branches: make([]branchView, len(s.branches))}
-	was := s.view.Load()
+	v := &view{viewers: len(s.participants), remoteViewers: s.remoteViewers, published: time.Now(), branches: make([]branchView, len(s.branches))}
+	previous := s.view.Load()
 	for i, b := range s.branches {
 		var info []byte
-		if was != nil && i < len(was.branches) && was.branches[i].rev == b.rev {
-			info = was.branches[i].info
+		if previous != nil && i < len(previous.branches) && previous.branches[i].revision == b.revision {
+			info = previous.branches[i].infoFrame
 		} else {
-			info = api.Encode(api.Branch{Is: "branch", Branch: s.info(b)})
+			info = api.Encode(api.BranchFrame{Type: "branch", Branch: s.branchInfo(b)})
 		}
-		v.branches[i] = branchView{b.id, b.from, info, b.rev, b.events, b.latest, b.missed}
+		v.branches[i] = branchView{b.id, b.forkPoint, info, b.revision, b.events, b.latestFrame, b.latestFrom}
 	}
 	s.view.Store(v)
 	for p := range s.participants {
@@ -205,51 +212,53 @@ func (s *Session) publish() {
 	}
 }
 
-// changed notes that b was changed, or acted on, and shows it.
-func (s *Session) changed(b *branch, acted bool) {
+// markChanged publishes a change to b. acted is true if the change added events.
+func (s *Session) markChanged(b *branch, acted bool) {
 	if acted {
-		s.acted = time.Now()
-		s.actedOn(b)
+		s.lastAction = time.Now()
+		s.setLastBranch(b)
 	}
-	b.rev++
-	s.weigh()
+	b.revision++
+	s.updateMemoryUsage()
 	s.publish()
 }
 
-// actedOn notes which branch was acted on last.
-func (s *Session) actedOn(b *branch) {
-	if s.last != b {
-		s.last.rev++
-		s.last = b
+// setLastBranch records b as the branch that was acted on most recently.
+func (s *Session) setLastBranch(b *branch) {
+	if s.lastBranch != b {
+		s.lastBranch.revision++
+		s.lastBranch = b
 	}
 }
 
-// weigh has the hub count the memory that the session takes now.
-func (s *Session) weigh() { s.account(s.takes()) }
+// updateMemoryUsage charges the session's current size to the hub's memory quota.
+func (s *Session) updateMemoryUsage() { s.account(s.memoryUsage()) }
 
-// takes returns the bytes that the session takes now, and its events.
-func (s *Session) takes() (bytes int64, events int) {
-	bytes = s.lesson
+// memoryUsage returns the session's estimated size in bytes and the number of events that it holds
+// in memory.
+func (s *Session) memoryUsage() (bytes int64, events int) {
+	bytes = s.scenarioBytes
 	for _, b := range s.branches {
-		bytes += b.memory()
+		bytes += b.memoryBytes()
 		events += b.events.Len()
-		if s.playedAgain(b) { // it has the events before that twice
-			bytes += int64(b.from) * eventOwnBytes
-			events += b.from
+		if s.isRerun(b) { // A rerun has its own copy of the events that it shares with its parent.
+			bytes += int64(b.forkPoint) * journalEventBytes
+			events += b.forkPoint
 		}
 	}
 	return bytes, events
 }
 
-// account has the hub count so many bytes and events for the session.
+// account sets the number of bytes and events that the hub counts for the session.
 func (s *Session) account(bytes int64, events int) {
-	s.hub.memory.Add(s.who, bytes-s.memory)
-	s.hub.Metrics.Kept.Add(float64(events - s.kept))
-	s.memory, s.kept = bytes, events
+	s.hub.memory.Add(s.clientIP, bytes-s.chargedBytes)
+	s.hub.Metrics.EventsInMemory.Add(float64(events - s.countedEvents))
+	s.chargedBytes, s.countedEvents = bytes, events
 }
 
-// Rights returns what a key allows, and an error if it opens nothing.
-func (s *Session) Rights(key string) (api.May, error) {
+// Authorize returns the permission that key grants, or an error if key is neither the edit key nor
+// the view key.
+func (s *Session) Authorize(key string) (api.Permission, error) {
 	mayAct := subtle.ConstantTimeCompare([]byte(key), []byte(s.Key))
 	mayWatch := subtle.ConstantTimeCompare([]byte(key), []byte(s.ViewKey))
 	switch {
@@ -258,37 +267,36 @@ func (s *Session) Rights(key string) (api.May, error) {
 	case mayWatch == 1:
 		return api.MayWatch, nil
 	}
-	return "", api.Errorf(api.Rights, "this key does not open the session: ask for its link again")
+	return "", api.Errorf(api.Forbidden, "this key is not valid for the session; ask for the link again")
 }
 
-// allowed returns what a key allows in the session as it is: one that is damaged can only
-// be watched.
-func (s *Session) allowed(key string) (api.May, error) {
-	may, err := s.Rights(key)
-	if err == nil && s.damaged != "" {
-		may = api.MayWatch
+// effectivePermission is like Authorize, but it grants only read access to a corrupted session.
+func (s *Session) effectivePermission(key string) (api.Permission, error) {
+	permission, err := s.Authorize(key)
+	if err == nil && s.corruption != "" {
+		permission = api.MayWatch
 	}
-	return may, err
+	return permission, err
 }
 
-// Delete ends the session for the holder of a key that allows to act.
+// Delete ends the session and removes it from the store. key must be the edit key.
 func (s *Session) Delete(key string) error {
-	switch may, err := s.Rights(key); {
+	switch permission, err := s.Authorize(key); {
 	case err != nil:
 		return err
-	case may != api.MayAct:
-		return api.Errorf(api.Rights, "this link may only watch: it cannot end the session")
+	case permission != api.MayAct:
+		return api.Errorf(api.Forbidden, "this link is view-only and cannot delete the session")
 	}
-	var lost error
-	over := s.do(func() {
-		if lost = s.hub.Store.Delete(s.ID); lost == nil { // else it would come back
-			s.ending = &api.Ending{Code: api.CloseEnded, Why: "the session has ended: its owner closed it"}
-			s.drop = true
+	var deleteErr error
+	closedErr := s.do(func() {
+		if deleteErr = s.hub.Store.Delete(s.ID); deleteErr == nil { // End the session only if the deletion succeeded, or it could be loaded again.
+			s.closeReason = &api.CloseReason{Code: api.CloseEnded, Message: "the session has ended because its owner deleted it"}
+			s.deleted = true
 		}
 	})
-	if lost != nil {
-		return api.Errorf(api.Limit, "the session cannot be removed now: try again later (%v)", lost)
+	if deleteErr != nil {
+		return api.Errorf(api.LimitReached, "the session cannot be deleted right now; try again later (%v)", deleteErr)
 	}
-	<-s.over
-	return over
+	<-s.done
+	return closedErr
 }

@@ -28,14 +28,14 @@ func newHub(change func(*api.Limits)) *Hub {
 	if err != nil {
 		panic(err)
 	}
-	return hubOf(limits, store)
+	return newHubWithStore(limits, store)
 }
 
-func hubOf(limits api.Limits, store storage.Store) *Hub {
+func newHubWithStore(limits api.Limits, store storage.Store) *Hub {
 	return NewHub(limits, NewMetrics(prometheus.NewRegistry()), slog.New(slog.NewTextHandler(io.Discard, nil)), store)
 }
 
-func start(t testing.TB, h *Hub) *Session {
+func startSession(t testing.TB, h *Hub) *Session {
 	t.Helper()
 	s, err := h.Start(nil, sim.DefaultConfig())
 	if err != nil {
@@ -44,7 +44,7 @@ func start(t testing.TB, h *Hub) *Session {
 	return s
 }
 
-func attach(t testing.TB, s *Session, key string, have map[int]int) *Participant {
+func mustJoin(t testing.TB, s *Session, key string, have map[int]int) *Participant {
 	t.Helper()
 	r, _, err := s.Join("", key, have)
 	if err != nil {
@@ -53,17 +53,17 @@ func attach(t testing.TB, s *Session, key string, have map[int]int) *Participant
 	return r
 }
 
-// lesson starts a session that follows a scenario, and lets its owner in.
-func lesson(t testing.TB, h *Hub, story *scenarios.Scenario) (*Session, *Participant) {
+// startLesson starts a session from scenario and joins it as the owner.
+func startLesson(t testing.TB, h *Hub, scenario *scenarios.Scenario) (*Session, *Participant) {
 	t.Helper()
-	s, err := h.StartScenario(nil, story)
+	s, err := h.StartScenario(nil, scenario)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return s, attach(t, s, s.Key, nil)
+	return s, mustJoin(t, s, s.Key, nil)
 }
 
-func (r *Participant) all() (frames []string) {
+func (r *Participant) readFrames() (frames []string) {
 	r.Refresh()
 	for f := r.Next(); f != nil; f = r.Next() {
 		frames = append(frames, string(f))
@@ -71,62 +71,63 @@ func (r *Participant) all() (frames []string) {
 	return frames
 }
 
-// act asks for an action at an event of a branch.
-func act(branch, at int, a sim.Action) Act { return Act{Branch: branch, At: &at, Action: &a} }
+// actRequest returns a request to apply a at event at of a branch.
+func actRequest(branch, at int, a sim.Action) Act { return Act{Branch: branch, At: &at, Action: &a} }
 
-func campaignAt(at int) Act { return act(1, at, sim.Action{Do: sim.Campaign, Node: 1}) }
+func campaignAt(at int) Act { return actRequest(1, at, sim.Action{Do: sim.Campaign, Node: 1}) }
 
-// A panic inside a session ends it, tells its readers, and harms no other. It is
-// taken up again as it was before.
+// A panic ends only the affected session and notifies its participants. The session can then be
+// reloaded.
 func TestPanicEndsOneSession(t *testing.T) {
 	h := newHub(nil)
 	defer h.Close()
-	broken, other := start(t, h), start(t, h)
-	reader := attach(t, broken, broken.ViewKey, nil)
-	<-reader.Wake() // it is welcome
+	broken, other := startSession(t, h), startSession(t, h)
+	reader := mustJoin(t, broken, broken.ViewKey, nil)
+	<-reader.Wake() // Consume the wakeup from joining.
 	if err := broken.do(func() { panic("a bug") }); err == nil {
-		t.Error("what panicked is said to be done")
+		t.Error("do returned no error after a panic")
 	}
-	<-broken.over
+	<-broken.done
 	select {
 	case <-reader.Wake():
 	default:
-		t.Error("the reader sleeps on")
+		t.Error("the participant was not woken")
 	}
 	reader.Refresh()
-	if e := reader.Ending(); e == nil || e.Code != api.CloseRestart || !strings.Contains(e.Why, "broke") {
-		t.Errorf("the reader is told %+v", e)
+	if e := reader.CloseReason(); e == nil || e.Code != api.CloseRestart || !strings.Contains(e.Message, "internal server error") {
+		t.Errorf("unexpected close reason: %+v", e)
 	}
-	if again, err := h.Session("", broken.ID); err != nil || again == broken {
-		t.Errorf("the session is not taken up again: %v", err)
+	if reloaded, err := h.Session("", broken.ID); err != nil || reloaded == broken {
+		t.Errorf("the session was not reloaded: %v", err)
 	}
-	if _, _, err := broken.Join("", broken.Key, nil); err != ErrOver {
-		t.Errorf("the session still takes readers: %v", err)
+	if _, _, err := broken.Join("", broken.Key, nil); err != ErrUnloaded {
+		t.Errorf("joining the ended session: error = %v, want ErrUnloaded", err)
 	}
 	reader.Leave()
-	if _, err := attach(t, other, other.Key, nil).Do(campaignAt(3)); err != nil {
+	if _, err := mustJoin(t, other, other.Key, nil).Do(campaignAt(3)); err != nil {
 		t.Error(err)
 	}
 }
 
-// A session that nobody watches ends; one that is watched may rest much longer.
-func TestIdleSessionsEnd(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		h := newHub(func(l *api.Limits) { l.Idle, l.Abandoned = 10*time.Minute, 3*time.Hour })
+// A session without participants is unloaded after the idle timeout, and a session with
+// participants after the longer inactive timeout.
+func TestIdleSessionsAreUnloaded(t *testing.T) {
+	runWithFakeClock(t, func(t *testing.T) {
+		h := newHub(func(l *api.Limits) { l.IdleTimeout, l.InactiveTimeout = 10*time.Minute, 3*time.Hour })
 		defer h.Close()
-		alone, watched := start(t, h), start(t, h)
-		reader := attach(t, watched, watched.Key, nil)
+		alone, watched := startSession(t, h), startSession(t, h)
+		reader := mustJoin(t, watched, watched.Key, nil)
 		live := func(s *Session) bool {
 			synctest.Wait()
-			return h.live(s.ID) != nil
+			return h.loadedSession(s.ID) != nil
 		}
 		time.Sleep(10*time.Minute - time.Second)
 		if !live(alone) || !live(watched) {
-			t.Fatal("a session ended before its time")
+			t.Fatal("a session was unloaded before its timeout")
 		}
 		time.Sleep(time.Second)
 		if live(alone) {
-			t.Error("a session that nobody watches did not end")
+			t.Error("a session without participants was not unloaded")
 		}
 		time.Sleep(2 * time.Hour)
 		if _, err := reader.Do(campaignAt(3)); err != nil {
@@ -134,37 +135,37 @@ func TestIdleSessionsEnd(t *testing.T) {
 		}
 		time.Sleep(3*time.Hour - time.Second)
 		if !live(watched) {
-			t.Error("a session ended although it was used")
+			t.Error("a session was unloaded even though it was used")
 		}
 		time.Sleep(time.Second)
 		if live(watched) {
-			t.Error("an abandoned session did not end")
+			t.Error("an inactive session was not unloaded")
 		}
 		reader.Refresh()
-		if e := reader.Ending(); e == nil || e.Code != api.CloseEnded {
-			t.Errorf("the reader is told %+v", e)
+		if e := reader.CloseReason(); e == nil || e.Code != api.CloseEnded {
+			t.Errorf("close reason = %+v, want CloseEnded", e)
 		}
 	})
 }
 
-// When the last participant leaves, the short time begins.
-func TestLeavingStartsTheIdleTime(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		h := newHub(func(l *api.Limits) { l.Idle, l.Abandoned = time.Minute, time.Hour })
+func TestLastLeaveStartsIdleTimeout(t *testing.T) {
+	runWithFakeClock(t, func(t *testing.T) {
+		h := newHub(func(l *api.Limits) { l.IdleTimeout, l.InactiveTimeout = time.Minute, time.Hour })
 		defer h.Close()
-		s := start(t, h)
-		attach(t, s, s.Key, nil).Leave()
+		s := startSession(t, h)
+		mustJoin(t, s, s.Key, nil).Leave()
 		time.Sleep(time.Minute)
 		synctest.Wait()
-		if h.live(s.ID) != nil {
-			t.Error("the session did not end")
+		if h.loadedSession(s.ID) != nil {
+			t.Error("the session was not unloaded")
 		}
 	})
 }
 
-// A participant that was away gets everything in frames of bounded size; one that is
-// up to date shares the frame of the latest events.
+// A participant that is behind catches up in frames of bounded size, and participants that are up
+// to date share one cached frame.
 func TestParticipantsCatchUpInChunks(t *testing.T) {
+	skipOnPostgres(t, storeIndependent)
 	h := newHub(nil)
 	defer h.Close()
 	config := sim.DefaultConfig()
@@ -173,31 +174,31 @@ func TestParticipantsCatchUpInChunks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	actor, watcher := attach(t, s, s.Key, nil), attach(t, s, s.ViewKey, nil)
-	actor.all()
-	watcher.all()
-	run := func(moves int) api.Done {
+	actor, watcher := mustJoin(t, s, s.Key, nil), mustJoin(t, s, s.ViewKey, nil)
+	actor.readFrames()
+	watcher.readFrames()
+	run := func(steps int) api.Done {
 		t.Helper()
-		done, err := actor.Do(act(1, s.branches[0].length(), sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: moves}))
+		done, err := actor.Do(actRequest(1, s.branches[0].length(), sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: steps}))
 		if err != nil {
 			t.Fatal(err)
 		}
 		return done
 	}
 	run(1)
-	if _, err := actor.Do(NameBranch{Branch: 1, Name: "brings no events"}); err != nil {
+	if _, err := actor.Do(RenameBranch{Branch: 1, Name: "brings no events"}); err != nil {
 		t.Fatal(err)
 	}
 	actor.Refresh()
 	watcher.Refresh()
 	if a, b := actor.Next(), watcher.Next(); &a[0] != &b[0] {
-		t.Error("two readers that lack the same events do not share a frame")
+		t.Error("two participants that need the same events do not share a frame")
 	}
 	length := run(5000).Length
 	for _, have := range []int{0, 3, 100, length - 1, length} {
-		late := attach(t, s, s.ViewKey, map[int]int{1: have})
+		late := mustJoin(t, s, s.ViewKey, map[int]int{1: have})
 		at, frames := have, 0
-		for _, text := range late.all() {
+		for _, text := range late.readFrames() {
 			var f struct {
 				Is     string
 				From   int
@@ -209,87 +210,88 @@ func TestParticipantsCatchUpInChunks(t *testing.T) {
 			if f.Is != "events" {
 				continue
 			}
-			if f.From != at || len(f.Events) == 0 || len(text) > chunkBytes {
-				t.Fatalf("have %d: a frame of %d bytes with %d events after event %d, at %d", have, len(text), len(f.Events), f.From, at)
+			if f.From != at || len(f.Events) == 0 || len(text) > maxEventFrameBytes {
+				t.Fatalf("starting from %d: got a frame of %d bytes with %d events after event %d, at position %d", have, len(text), len(f.Events), f.From, at)
 			}
 			at += len(f.Events)
 			frames++
 		}
 		if at != length || have == 0 && frames < 2 {
-			t.Errorf("have %d: caught up to %d of %d in %d frames", have, at, length, frames)
+			t.Errorf("starting from %d: caught up to event %d of %d in %d frames", have, at, length, frames)
 		}
 	}
 }
 
-// A participant cannot be told more than what was published when it looked.
-func TestAnswerComesAfterItsEvents(t *testing.T) {
+// A request's events are published before Do returns, so the response can never overtake them.
+func TestEventsArePublishedBeforeResponse(t *testing.T) {
 	h := newHub(nil)
 	defer h.Close()
-	s := start(t, h)
-	r := attach(t, s, s.Key, nil)
-	r.all()
+	s := startSession(t, h)
+	r := mustJoin(t, s, s.Key, nil)
+	r.readFrames()
 	if _, err := r.Do(campaignAt(3)); err != nil {
 		t.Fatal(err)
 	}
-	frames := r.all()
+	frames := r.readFrames()
 	if len(frames) != 2 || !strings.HasPrefix(frames[0], `{"is":"events","branch":1,"from":3,`) || !strings.HasPrefix(frames[1], `{"is":"branch"`) {
-		t.Errorf("after the answer the reader lacks %q", frames)
+		t.Errorf("frames after Do = %q, want an events frame and a branch frame", frames)
 	}
 }
 
-// A participant is told first what the session is, and what its key allows.
-func TestWelcome(t *testing.T) {
+func TestWelcomeDescribesSessionAndPermission(t *testing.T) {
 	h := newHub(nil)
 	defer h.Close()
-	s := start(t, h)
+	s := startSession(t, h)
 	limits := h.Limits
-	limits.Kept = 0 // this store ends with the server
+	if !*usePostgres {
+		limits.Retention = 0 // An in-memory store has no retention period.
+	}
 	for i, key := range []string{s.Key, s.ViewKey} {
 		_, text, err := s.Join("", key, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		want := api.Welcome{Is: "welcome", Version: 1, Engine: sim.Newest().Version, Session: s.ID, May: api.MayWatch, Config: sim.SettingsOf(sim.DefaultConfig()),
-			Branches: []api.BranchInfo{{ID: 1, Name: "main", Length: 3, Violations: []check.ToldViolation{}, Warnings: []check.ToldWarning{}, Last: true}}, Viewers: i + 1, Limits: limits}
+		want := api.Welcome{Type: "welcome", Version: 1, BehaviorVersion: sim.LatestVersion().Version, Session: s.ID, Permission: api.MayWatch, Config: sim.SettingsOf(sim.DefaultConfig()),
+			Branches: []api.BranchInfo{{ID: 1, Name: "main", Length: 3, Violations: []check.ViolationJSON{}, Warnings: []check.WarningJSON{}, Last: true}}, Viewers: i + 1, Limits: limits}
 		if key == s.Key {
-			want.May, want.ViewKey = api.MayAct, s.ViewKey
+			want.Permission, want.ViewKey = api.MayAct, s.ViewKey
 		} else {
-			want.MayNot = watching
+			want.ReadOnlyReason = viewOnlyReason
 		}
 		if string(text) != string(api.Encode(want)) {
-			t.Errorf("the welcome is\n%s, want\n%s", text, api.Encode(want))
+			t.Errorf("welcome frame:\n%s\nwant:\n%s", text, api.Encode(want))
 		}
 	}
 }
 
-// A session has as many participants as it may, and room again when one has left.
-func TestLimitOfViewers(t *testing.T) {
+// A full session rejects new participants until a participant leaves.
+func TestViewerLimitIsEnforced(t *testing.T) {
+	skipOnPostgres(t, storeIndependent)
 	h := newHub(func(l *api.Limits) { l.Viewers = 2 })
 	defer h.Close()
-	s := start(t, h)
-	first, _ := attach(t, s, s.Key, nil), attach(t, s, s.Key, nil)
+	s := startSession(t, h)
+	first, _ := mustJoin(t, s, s.Key, nil), mustJoin(t, s, s.Key, nil)
 	for range 2 {
-		if _, _, err := s.Join("", s.Key, nil); api.CodeOf(err) != api.Limit || !errorSays(err, "2 viewers, which is the limit") {
-			t.Errorf("a third one of two: %v", err)
+		if _, _, err := s.Join("", s.Key, nil); api.CodeOf(err) != api.LimitReached || !errorContains(err, "its limit of 2 viewers") {
+			t.Errorf("third participant: error = %v, want a limit error", err)
 		}
 	}
 	first.Leave()
-	attach(t, s, s.Key, nil).Leave()
+	mustJoin(t, s, s.Key, nil).Leave()
 }
 
-// A participant hears of all that changes about a branch: its name, its length, and
-// whether it was acted on last.
-func TestBranchesTellWhatChanges(t *testing.T) {
+// Participants receive a branch frame whenever a branch's name, length or "last" flag changes.
+func TestBranchChangesAreBroadcast(t *testing.T) {
 	h := newHub(nil)
 	defer h.Close()
-	s := start(t, h)
-	r := attach(t, s, s.Key, nil)
-	r.all()
+	s := startSession(t, h)
+	r := mustJoin(t, s, s.Key, nil)
+	r.readFrames()
 	for _, c := range []struct {
 		request Request
 		want    []string
 	}{
-		{NameBranch{Branch: 1, Name: "mine"}, []string{`{"id":1,"name":"mine","parent":0,"at":0,"length":3,"violations":[],"warnings":[],"last":true}`}},
+		{RenameBranch{Branch: 1, Name: "mine"}, []string{`{"id":1,"name":"mine","parent":0,"at":0,"length":3,"violations":[],"warnings":[],"last":true}`}},
 		{campaignAt(3), []string{`{"id":1,"name":"mine","parent":0,"at":0,"length":6,"violations":[],"warnings":[],"last":true}`}},
 		{Act{Branch: 1, At: new(int), Fork: true, Action: &sim.Action{Do: sim.Crash, Node: 2}}, []string{
 			`{"id":1,"name":"mine","parent":0,"at":0,"length":6,"violations":[],"warnings":[],"last":false}`,
@@ -298,71 +300,71 @@ func TestBranchesTellWhatChanges(t *testing.T) {
 		if _, err := r.Do(c.request); err != nil {
 			t.Fatal(err)
 		}
-		var told []string
-		for _, frame := range r.all() {
-			if is, found := strings.CutPrefix(frame, `{"is":"branch","branch":`); found {
-				told = append(told, strings.TrimSuffix(is, "}"))
+		var got []string
+		for _, frame := range r.readFrames() {
+			if payload, found := strings.CutPrefix(frame, `{"is":"branch","branch":`); found {
+				got = append(got, strings.TrimSuffix(payload, "}"))
 			}
 		}
-		if !slices.Equal(told, c.want) {
-			t.Errorf("after %+v it is told\n%s, want\n%s", c.request, strings.Join(told, "\n"), strings.Join(c.want, "\n"))
+		if !slices.Equal(got, c.want) {
+			t.Errorf("branch frames after %+v:\n%s\nwant:\n%s", c.request, strings.Join(got, "\n"), strings.Join(c.want, "\n"))
 		}
 	}
 }
 
-// Participants hear a little later how many they are, and once for all that come and go
-// together.
-func TestParticipantsHearOfEachOther(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+// Changes in the viewer count are sent after a short delay, and changes within that delay are
+// merged.
+func TestViewerCountUpdatesAreBatched(t *testing.T) {
+	runWithFakeClock(t, func(t *testing.T) {
 		h := newHub(nil)
 		defer h.Close()
-		s := start(t, h)
-		r := attach(t, s, s.Key, nil)
+		s := startSession(t, h)
+		r := mustJoin(t, s, s.Key, nil)
 		after := func(wait time.Duration) string {
 			time.Sleep(wait)
 			synctest.Wait()
 			select {
 			case <-r.Wake():
-				return strings.Join(r.all(), " ")
+				return strings.Join(r.readFrames(), " ")
 			default:
 				return ""
 			}
 		}
 		after(time.Minute)
-		others := []*Participant{attach(t, s, s.ViewKey, nil), attach(t, s, s.ViewKey, nil)}
-		if now := after(viewersEvery); now != `{"is":"viewers","count":3}` {
-			t.Errorf("two have come: %s", now)
+		others := []*Participant{mustJoin(t, s, s.ViewKey, nil), mustJoin(t, s, s.ViewKey, nil)}
+		if frames := after(viewerCountDelay); frames != `{"is":"viewers","count":3}` {
+			t.Errorf("after two joins: got %s", frames)
 		}
 		others[0].Leave()
-		if now := after(viewersEvery - 1); now != "" {
-			t.Errorf("one leaves: at once it hears %s", now)
+		if frames := after(viewerCountDelay - 1); frames != "" {
+			t.Errorf("a frame was sent before the delay elapsed: %s", frames)
 		}
 		others[1].Leave()
-		if now := after(viewersEvery); now != `{"is":"viewers","count":1}` {
-			t.Errorf("both have left: %s", now)
+		if frames := after(viewerCountDelay); frames != `{"is":"viewers","count":1}` {
+			t.Errorf("after two leaves: got %s", frames)
 		}
 	})
 }
 
-// Ids and keys are long, and never the same.
 func TestKeysAreUnguessable(t *testing.T) {
+	skipOnPostgres(t, storeIndependent)
 	h := newHub(nil)
 	defer h.Close()
 	seen := map[string]bool{}
 	for range 50 {
-		s := start(t, h)
+		s := startSession(t, h)
 		for _, secret := range []string{s.ID, s.Key, s.ViewKey} {
-			if len(secret) < 26 || seen[secret] { // 26 characters of base 32: 130 bits
-				t.Fatalf("secret %q", secret)
+			if len(secret) < 26 || seen[secret] { // 26 base32 characters hold 130 bits.
+				t.Fatalf("secret %q is too short or was repeated", secret)
 			}
 			seen[secret] = true
 		}
 	}
 }
 
-// A policy that moves among thousands of waiting messages is cut sooner than one
-// among a few: its session stays quick, and so do the others.
-func TestCrowdedPoliciesAreCutSooner(t *testing.T) {
+// A policy stops sooner among thousands of pending messages, because each step costs more there.
+func TestPolicyStopsSoonerWithManyPendingMessages(t *testing.T) {
+	skipOnPostgres(t, storeIndependent)
 	h := newHub(nil)
 	defer h.Close()
 	config := sim.DefaultConfig()
@@ -371,11 +373,11 @@ func TestCrowdedPoliciesAreCutSooner(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := attach(t, s, s.Key, nil)
+	r := mustJoin(t, s, s.Key, nil)
 	at := config.Nodes
 	act := func(a sim.Action) int {
 		t.Helper()
-		done, err := r.Do(act(1, at, a))
+		done, err := r.Do(actRequest(1, at, a))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -385,12 +387,12 @@ func TestCrowdedPoliciesAreCutSooner(t *testing.T) {
 	}
 	act(sim.Action{Do: sim.Campaign, Node: 1})
 	act(sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Count: 40})
-	long := &sim.Until{When: sim.Passed, Ms: 60_000}
+	long := &sim.Until{When: sim.Elapsed, Ms: 60_000}
 	few := act(sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: long})
 	act(sim.Action{Do: sim.SetLinks, Links: &sim.Links{LatencyMin: 60_000, LatencyMax: 60_000}})
 	act(sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: long, Count: 2000})
 	crowded := act(sim.Action{Do: sim.RunPolicy, Policy: sim.Random})
-	if few != h.Limits.Moves || crowded == 0 || crowded >= few {
-		t.Errorf("among few messages there were %d moves, among thousands %d", few, crowded)
+	if few != h.Limits.PolicySteps || crowded == 0 || crowded >= few {
+		t.Errorf("the policy took %d steps with few pending messages and %d with thousands", few, crowded)
 	}
 }

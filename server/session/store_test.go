@@ -9,197 +9,200 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/server/api"
 	"raftplay/server/storage"
+	"raftplay/server/storage/sqlite"
 )
 
-// failingStore is a store that appends nothing once it is told so, or reads nothing.
+// failingStore is a store whose reads or writes can be made to fail.
 type failingStore struct {
 	storage.Store
-	err   error // of Append and Touch
-	blind error // of Read
+	writeErr error // returned by Append and Touch if not nil
+	readErr  error // returned by Read if not nil
 }
 
 func (r *failingStore) Touch(ids ...string) error {
-	if r.err != nil {
-		return r.err
+	if r.writeErr != nil {
+		return r.writeErr
 	}
 	return r.Store.Touch(ids...)
 }
 
 func (r *failingStore) Read(id string, from int) ([]byte, [][]byte, error) {
-	if r.blind != nil {
-		return nil, nil, r.blind
+	if r.readErr != nil {
+		return nil, nil, r.readErr
 	}
 	return r.Store.Read(id, from)
 }
 
 func (r *failingStore) Append(id string, at int, entry []byte) error {
-	if r.err != nil {
-		return r.err
+	if r.writeErr != nil {
+		return r.writeErr
 	}
 	return r.Store.Append(id, at, entry)
 }
 
-// A change that cannot be kept is seen by nobody: the readers are sent away, and
-// find the session as it was.
-func TestNothingIsShownThatIsNotKept(t *testing.T) {
-	store := &failingStore{Store: open(t, "")}
-	h := hubOf(api.DefaultLimits(), store)
+// A change that cannot be stored is never sent to participants. They are disconnected and then find
+// the session in its previous state.
+func TestUnstoredChangeIsNotPublished(t *testing.T) {
+	store := &failingStore{Store: mustOpenStore(t, "")}
+	h := newHubWithStore(api.DefaultLimits(), store)
 	defer h.Close()
-	s := start(t, h)
-	actor, watcher := attach(t, s, s.Key, nil), attach(t, s, s.ViewKey, nil)
+	s := startSession(t, h)
+	actor, watcher := mustJoin(t, s, s.Key, nil), mustJoin(t, s, s.ViewKey, nil)
 	if _, err := actor.Do(campaignAt(3)); err != nil {
 		t.Fatal(err)
 	}
-	actor.all()
-	watcher.all()
-	store.err = errors.New("the disk is full")
-	_, err := actor.Do(act(1, s.branches[0].length(), sim.Action{Do: sim.Crash, Node: 2}))
-	if api.CodeOf(err) != api.Broken || !strings.Contains(err.Error(), "the disk is full") {
-		t.Errorf("the actor is told: %v", err)
+	actor.readFrames()
+	watcher.readFrames()
+	store.writeErr = errors.New("the disk is full")
+	_, err := actor.Do(actRequest(1, s.branches[0].length(), sim.Action{Do: sim.Crash, Node: 2}))
+	if api.CodeOf(err) != api.Internal || !strings.Contains(err.Error(), "the disk is full") {
+		t.Errorf("error = %v, want the storage error", err)
 	}
-	<-s.over
+	<-s.done
 	for _, r := range []*Participant{actor, watcher} {
-		for _, frame := range r.all() {
+		for _, frame := range r.readFrames() {
 			if strings.HasPrefix(frame, `{"is":"events"`) {
-				t.Errorf("what was not kept is shown: %s", frame)
+				t.Errorf("an unstored change was sent: %s", frame)
 			}
 		}
-		if e := r.Ending(); e == nil || e.Code != api.CloseRestart {
-			t.Errorf("the ending is %+v", e)
+		if e := r.CloseReason(); e == nil || e.Code != api.CloseRestart {
+			t.Errorf("close reason = %+v, want CloseRestart", e)
 		}
 	}
-	again, err := h.Session("", s.ID)
+	reloaded, err := h.Session("", s.ID)
 	if err != nil {
-		t.Fatalf("what was kept cannot be seen while the disk is full: %v", err)
+		t.Fatalf("cannot load the session while the disk is full: %v", err)
 	}
-	if frames := strings.Join(seen(t, again), "\n"); !strings.Contains(frames, `"k":"timeout"`) || strings.Contains(frames, `"k":"crash"`) {
-		t.Errorf("the session is not as it was: %s", frames)
+	if frames := strings.Join(initialFrames(t, reloaded), "\n"); !strings.Contains(frames, `"k":"timeout"`) || strings.Contains(frames, `"k":"crash"`) {
+		t.Errorf("the session is not in its previous state: %s", frames)
 	}
 }
 
-// A session that cannot be read at this moment is not gone: its readers try again.
-func TestSessionsThatCannotBeRead(t *testing.T) {
-	store := &failingStore{Store: open(t, "")}
-	h := hubOf(api.DefaultLimits(), store)
+// A read error is reported as temporary, and the session loads after the store recovers.
+func TestReadErrorIsTemporary(t *testing.T) {
+	store := &failingStore{Store: mustOpenStore(t, "")}
+	h := newHubWithStore(api.DefaultLimits(), store)
 	defer h.Close()
-	s := start(t, h)
-	s.end(api.Ending{Code: api.CloseRestart, Why: "the server restarts"})
-	<-s.over
-	store.blind = errors.New("the disk is slow")
-	if _, err := h.Session("", s.ID); api.CodeOf(err) != api.Limit || !errorSays(err, "try again later (the disk is slow)") {
-		t.Errorf("its readers are told: %v", err)
+	s := startSession(t, h)
+	s.end(api.CloseReason{Code: api.CloseRestart, Message: "the server is restarting"})
+	<-s.done
+	store.readErr = errors.New("the disk is slow")
+	if _, err := h.Session("", s.ID); api.CodeOf(err) != api.LimitReached || !errorContains(err, "try again later (the disk is slow)") {
+		t.Errorf("error = %v, want a temporary error", err)
 	}
-	store.blind = nil
+	store.readErr = nil
 	if _, err := h.Session("", s.ID); err != nil {
 		t.Error(err)
 	}
 }
 
-// An engine that breaks while it takes a session up harms nothing else: the session is
-// there when the engine is mended.
-func TestSessionsThatBreakTheEngine(t *testing.T) {
+// A panic while loading a session is reported as an error and leaks no slot, so the session loads
+// once the bug is gone.
+func TestPanicDuringLoadIsContained(t *testing.T) {
 	h := newHub(func(l *api.Limits) { l.Sessions = 1 })
 	defer h.Close()
-	s := start(t, h)
-	s.end(api.Ending{Code: api.CloseRestart, Why: "the server restarts"})
-	<-s.over
-	whole := sim.EngineVersions
-	t.Cleanup(func() { sim.EngineVersions = whole })
-	sim.EngineVersions = nil
-	if _, err := h.Session("", s.ID); api.CodeOf(err) != api.Broken || !errorSays(err, "please report it") {
-		t.Errorf("its readers are told: %v", err)
+	s := startSession(t, h)
+	s.end(api.CloseReason{Code: api.CloseRestart, Message: "the server is restarting"})
+	<-s.done
+	versions := sim.BehaviorVersions
+	t.Cleanup(func() { sim.BehaviorVersions = versions })
+	sim.BehaviorVersions = nil
+	if _, err := h.Session("", s.ID); api.CodeOf(err) != api.Internal || !errorContains(err, "please report this bug") {
+		t.Errorf("error = %v, want an internal error", err)
 	}
-	sim.EngineVersions = whole
+	sim.BehaviorVersions = versions
 	if _, err := h.Session("", s.ID); err != nil {
 		t.Error(err)
 	}
 }
 
-// Whoever prunes hears that the store does not do it.
-func TestPruningThatFails(t *testing.T) {
+func TestPruneReturnsStoreError(t *testing.T) {
 	h := newHub(nil)
 	h.Close()
 	if err := h.Prune(time.Hour); !errors.Is(err, storage.ErrClosed) {
-		t.Errorf("the store is closed: %v", err)
+		t.Errorf("error = %v, want ErrClosed", err)
 	}
 }
 
-// A session that somebody watches is in use, however long nobody acts in it: others
-// go first when there is no room.
+// A session with viewers counts as in use, so other sessions are deleted first when the store is
+// full.
 func TestWatchedSessionsAreNotPruned(t *testing.T) {
-	store, err := storage.Open("", 8000)
+	skipOnPostgres(t, "this test opens its own SQLite store")
+	store, err := sqlite.Open("", 8000)
 	if err != nil {
 		t.Fatal(err)
 	}
-	h := hubOf(api.DefaultLimits(), store)
+	h := newHubWithStore(api.DefaultLimits(), store)
 	defer h.Close()
-	watched := start(t, h)
-	defer attach(t, watched, watched.ViewKey, nil).Leave()
+	watched := startSession(t, h)
+	defer mustJoin(t, watched, watched.ViewKey, nil).Leave()
 	others := make([]*Session, 30)
 	for i := range others {
-		others[i] = start(t, h)
+		others[i] = startSession(t, h)
 		if err := h.Prune(time.Hour); err != nil {
 			t.Fatal(err)
 		}
 	}
 	name := func(s *Session) error {
-		r := attach(t, s, s.Key, nil)
+		r := mustJoin(t, s, s.Key, nil)
 		defer r.Leave()
-		_, err := r.Do(NameBranch{Branch: 1, Name: "a name"})
+		_, err := r.Do(RenameBranch{Branch: 1, Name: "a name"})
 		return err
 	}
 	if err := name(watched); err != nil {
-		t.Errorf("the session is watched: %v", err)
+		t.Errorf("the watched session was deleted: %v", err)
 	}
-	if err := name(others[0]); api.CodeOf(err) != api.NotFound || !errorSays(err, "no longer kept") {
-		t.Errorf("a session that was unused longest: %v", err)
+	if err := name(others[0]); api.CodeOf(err) != api.NotFound || !errorContains(err, "removed from storage") {
+		t.Errorf("least recently used session: error = %v, want not found", err)
 	}
-	<-others[0].over
+	<-others[0].done
 	if err := name(others[29]); err != nil {
-		t.Errorf("there is room for this one: %v", err)
+		t.Errorf("the newest session was deleted: %v", err)
 	}
 }
 
-func errorSays(err error, text string) bool { return err != nil && strings.Contains(err.Error(), text) }
+func errorContains(err error, text string) bool {
+	return err != nil && strings.Contains(err.Error(), text)
+}
 
-// A session is kept when it is put away, whether somebody has acted in it or not; one that
-// its owner ends is not.
-func TestWhatIsKept(t *testing.T) {
+// An idle session stays in the store whether or not it was changed. A session that its owner
+// deletes does not.
+func TestOnlyDeletedSessionsLeaveTheStore(t *testing.T) {
 	h := newHub(nil)
 	defer h.Close()
-	kept := func(s *Session) bool {
+	isStored := func(s *Session) bool {
 		_, _, err := h.Store.Read(s.ID, 0)
 		return err == nil
 	}
-	ended := start(t, h)
-	if _, err := attach(t, ended, ended.Key, nil).Do(campaignAt(3)); err != nil {
+	ended := startSession(t, h)
+	if _, err := mustJoin(t, ended, ended.Key, nil).Do(campaignAt(3)); err != nil {
 		t.Fatal(err)
 	}
-	if !kept(ended) {
-		t.Error("a session that goes on is not kept")
+	if !isStored(ended) {
+		t.Error("an active session is not in the store")
 	}
 	if err := ended.Delete(ended.Key); err != nil {
 		t.Fatal(err)
 	}
-	if kept(ended) {
-		t.Error("a session is kept that its owner has ended")
+	if isStored(ended) {
+		t.Error("a deleted session is still in the store")
 	}
 	if _, err := h.Session("", ended.ID); api.CodeOf(err) != api.NotFound {
-		t.Errorf("a session that was ended: %v", err)
+		t.Errorf("lookup of a deleted session: error = %v, want not found", err)
 	}
 	idle := func(s *Session) {
-		if err := s.do(func() { s.idle.Reset(0) }); err != nil {
+		if err := s.do(func() { s.idleTimer.Reset(0) }); err != nil {
 			t.Fatal(err)
 		}
-		<-s.over
+		<-s.done
 	}
-	untouched, used := start(t, h), start(t, h)
-	if _, err := attach(t, used, used.Key, nil).Do(NameBranch{Branch: 1, Name: "mine"}); err != nil {
+	untouched, used := startSession(t, h), startSession(t, h)
+	if _, err := mustJoin(t, used, used.Key, nil).Do(RenameBranch{Branch: 1, Name: "mine"}); err != nil {
 		t.Fatal(err)
 	}
 	idle(untouched)
 	idle(used)
-	if !kept(untouched) || !kept(used) {
-		t.Errorf("untouched: kept %t; used: kept %t", kept(untouched), kept(used))
+	if !isStored(untouched) || !isStored(used) {
+		t.Errorf("unchanged session stored: %t; changed session stored: %t; want both", isStored(untouched), isStored(used))
 	}
 }

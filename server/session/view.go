@@ -7,49 +7,51 @@ import (
 	"raftplay/server/api"
 )
 
-// chunkBytes bounds a frame of events, except that one event always fits.
-const chunkBytes = 48 << 10
+// maxEventFrameBytes is the size limit of an events frame. A frame always holds at least one event,
+// even if that event is larger.
+const maxEventFrameBytes = 48 << 10
 
-// view is what the participants of a session see at one moment. It never changes; the
-// slices in it are prefixes of lists that only grow.
+// view is an immutable snapshot of a session that participants read without locking. Its slices are
+// prefixes of append-only lists.
 type view struct {
-	branches  []branchView
-	viewers   int // here
-	elsewhere int // and at other servers
-	published time.Time
-	ending    *api.Ending // the session is over
+	branches      []branchView
+	viewers       int // number of participants on this replica
+	remoteViewers int // number of participants on other replicas
+	published     time.Time
+	closeReason   *api.CloseReason // non-nil after the session has ended
 }
 
-// everywhere returns how many watch.
-func (v *view) everywhere() int { return v.viewers + v.elsewhere }
+// totalViewers returns the number of participants on all replicas.
+func (v *view) totalViewers() int { return v.viewers + v.remoteViewers }
 
-// branchView is a branch in a view.
+// branchView is the snapshot of one branch in a view.
 type branchView struct {
-	id     int
-	from   int       // events shared with the parent
-	info   []byte    // the branch frame
-	rev    int       // grows whenever info changes
-	events api.Texts // the branch's own events, as JSON
-	latest []byte    // the frame of the last events, shared by all who lack just these
-	missed int       // the position that latest goes on from
+	id          int
+	forkPoint   int             // number of leading events shared with the parent
+	infoFrame   []byte          // encoded frame with the branch's metadata
+	revision    int             // incremented whenever infoFrame changes
+	events      api.EventBuffer // the branch's own events, encoded as JSON
+	latestFrame []byte          // cached frame with the newest events, shared by all participants that need exactly those events
+	latestFrom  int             // number of events that precede latestFrame
 }
 
-func (b *branchView) length() int { return b.from + b.events.Len() }
+func (b *branchView) length() int { return b.forkPoint + b.events.Len() }
 
-// frame returns the next frame for a participant that has the first at events, and
-// its position after it.
-func (b *branchView) frame(at int) ([]byte, int) {
-	if b.latest != nil && at == b.missed {
-		return b.latest, b.length()
+// nextFrame returns the events frame for a participant that has received the first at events, and
+// the number of events that the participant has after that frame.
+func (b *branchView) nextFrame(at int) ([]byte, int) {
+	if b.latestFrame != nil && at == b.latestFrom {
+		return b.latestFrame, b.length()
 	}
-	return eventsFrame(b.id, at, b.events, at-b.from)
+	return encodeEventsFrame(b.id, at, b.events, at-b.forkPoint)
 }
 
-// eventsFrame writes as many of the events from the given one as fit into one frame, at least one,
-// and returns it with the position after it.
-func eventsFrame(branch, at int, events api.Texts, from int) ([]byte, int) {
+// encodeEventsFrame encodes as many events as fit in one frame, starting at index from in events.
+// at is the number of events that precede the frame in the branch. It returns the frame and the
+// position after its last event.
+func encodeEventsFrame(branch, at int, events api.EventBuffer, from int) ([]byte, int) {
 	size, to := 64, from
-	for to < events.Len() && (to == from || size+len(events.At(to)) < chunkBytes) {
+	for to < events.Len() && (to == from || size+len(events.At(to)) < maxEventFrameBytes) {
 		size += len(events.At(to)) + 1
 		to++
 	}

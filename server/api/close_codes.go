@@ -1,0 +1,16 @@
+package api
+
+// CloseReason explains why the server closes a connection to a session or class.
+type CloseReason struct {
+	Code    int // status code for the WebSocket close frame
+	Message string
+}
+
+// WebSocket close codes, from the range reserved for applications.
+const (
+	CloseSlow       = 4001 // The client read too slowly.
+	CloseEnded      = 4002 // The session or class has ended or was unloaded for inactivity.
+	CloseNotAllowed = 4003 // The key is invalid.
+	CloseNotFound   = 4004 // The session or class does not exist.
+	CloseRestart    = 4005 // The server or session is restarting, and the client should reconnect.
+)

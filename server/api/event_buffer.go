@@ -1,0 +1,117 @@
+package api
+
+import (
+	"bytes"
+	"encoding/json"
+	"iter"
+	"slices"
+
+	"raftplay/raft/trace"
+)
+
+// EventBuffer is an append-only list of JSON-encoded events. A copy of the value is a snapshot that
+// later appends do not affect.
+//
+// The list is stored in pages, because growing a single large slice would require a long copy that
+// stalls other goroutines.
+type EventBuffer struct {
+	pages  [][][]byte // full pages
+	last   [][]byte
+	offset int // index of the buffer's first event within the pages
+}
+
+// eventsPerPage is the number of events in a full page of an [EventBuffer].
+const eventsPerPage = 1024
+
+// Len returns the number of events.
+func (t EventBuffer) Len() int { return len(t.pages)*eventsPerPage + len(t.last) - t.offset }
+
+// At returns the event at the zero-based index i.
+func (t EventBuffer) At(i int) []byte {
+	if page, i := (t.offset+i)/eventsPerPage, (t.offset+i)%eventsPerPage; page < len(t.pages) {
+		return t.pages[page][i]
+	} else {
+		return t.last[i]
+	}
+}
+
+// All returns an iterator over the events and their indexes.
+func (t EventBuffer) All() iter.Seq2[int, []byte] {
+	return func(yield func(int, []byte) bool) {
+		for i := range t.Len() {
+			if !yield(i, t.At(i)) {
+				return
+			}
+		}
+	}
+}
+
+// Split returns the first n events and the remaining events. Appending to either part does not
+// affect the other part.
+func (t EventBuffer) Split(n int) (first, rest EventBuffer) {
+	page, i := (t.offset+n)/eventsPerPage, (t.offset+n)%eventsPerPage
+	last := t.last
+	if page < len(t.pages) {
+		last = t.pages[page]
+	}
+	first = EventBuffer{t.pages[:page:page], last[:i:i], t.offset}
+	t.offset += n
+	return first, t
+}
+
+func (t *EventBuffer) add(text []byte) {
+	if t.last = append(t.last, text); len(t.last) == eventsPerPage {
+		t.pages, t.last = append(t.pages, t.last), nil
+	}
+}
+
+// MarshalJSON encodes the events as a JSON array.
+func (t EventBuffer) MarshalJSON() ([]byte, error) {
+	all := make([][]byte, t.Len())
+	for i, text := range t.All() {
+		all[i] = text
+	}
+	return slices.Concat([]byte{'['}, bytes.Join(all, []byte{','}), []byte{']'}), nil
+}
+
+// UnmarshalJSON replaces the contents of the buffer with the elements of a JSON array.
+func (t *EventBuffer) UnmarshalJSON(text []byte) error {
+	var all []json.RawMessage
+	err := json.Unmarshal(text, &all)
+	*t = EventBuffer{}
+	for _, event := range all {
+		t.add(event)
+	}
+	return err
+}
+
+// EventWriter encodes events into an [EventBuffer], packing many events into each allocation.
+type EventWriter struct {
+	Buffer EventBuffer // events written so far; complete only after [EventWriter.Flush]
+	Bytes  int         // total size of the flushed events
+
+	pending []byte // encoded events that have not been flushed
+	ends    []int  // end offset of each event in pending
+}
+
+// flushBytes is the amount of pending data at which an [EventWriter] flushes automatically.
+const flushBytes = 32 << 10
+
+// Add encodes e and appends it.
+func (w *EventWriter) Add(e *trace.Event) {
+	w.pending = e.AppendJSON(w.pending)
+	if w.ends = append(w.ends, len(w.pending)); len(w.pending) >= flushBytes {
+		w.Flush()
+	}
+}
+
+// Flush moves the pending events to Buffer, copying them into an allocation without spare capacity.
+func (w *EventWriter) Flush() {
+	page, begin := slices.Clip(slices.Clone(w.pending)), 0
+	for _, end := range w.ends {
+		w.Buffer.add(page[begin:end:end])
+		begin = end
+	}
+	w.Bytes += len(page)
+	w.pending, w.ends = w.pending[:0], w.ends[:0]
+}

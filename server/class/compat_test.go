@@ -1,0 +1,51 @@
+package class
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"testing"
+
+	"raftplay/server/api"
+)
+
+// Classes stored by earlier versions must load with the same state. In testdata/stored-v1.jsonl,
+// the first line is the header, the last line is the expected state, and the other lines are the
+// stored records. Never edit that file; add another fixture for a new kind of entry.
+func TestVersion1ClassLoads(t *testing.T) {
+	text, err := os.ReadFile("testdata/stored-v1.jsonl")
+	if err != nil {
+		t.Fatal(err)
+	}
+	lines := bytes.Split(bytes.TrimSpace(text), []byte("\n"))
+	header, err := decodeHeader(lines[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	c, state, last := &Class{}, newState(header), len(lines)-1
+	if err := c.applyRecords(state, lines[1:last]); err != nil {
+		t.Fatal(err)
+	}
+	var want State // Fields that were added later have their zero values.
+	if err := json.Unmarshal(lines[last], &want); err != nil {
+		t.Fatal(err)
+	}
+	if got, want := api.Encode(state), api.Encode(want); !bytes.Equal(got, want) {
+		t.Errorf("want state\n%s\ngot\n%s", want, got)
+	}
+	covered := map[entryKind]bool{}
+	for _, line := range lines[1:last] {
+		var entries []Entry
+		if err := json.Unmarshal(line, &entries); err != nil {
+			t.Fatal(err)
+		}
+		for _, e := range entries {
+			covered[e.Do] = true
+		}
+	}
+	for _, kind := range []entryKind{entryJoin, entryRename, entryAdmit, entryRemove, entryHand, entryOwnRun, entryTeacherView, entryTitle, entryJoinPolicy, entryLock, entryAssign, entryQuestion, entryAnswer, entryReveal, entryCloseQuestion, entrySubmission} {
+		if !covered[kind] {
+			t.Errorf("the fixture has no entry of kind %q", kind)
+		}
+	}
+}

@@ -1,0 +1,50 @@
+package class
+
+import (
+	"bytes"
+	"encoding/csv"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// SubmissionsCSV returns each student's best submissions as CSV. key must be the teacher's key.
+// base is the URL prefix for the link to each submission.
+func (c *Class) SubmissionsCSV(key, base string) ([]byte, error) {
+	if err := c.requireTeacher(key); err != nil {
+		return nil, err
+	}
+	return c.state.Load().submissionsCSV(base), nil
+}
+
+func (s *State) submissionsCSV(base string) []byte {
+	var out bytes.Buffer
+	out.WriteString("\ufeff") // Without a byte order mark, Excel assumes another encoding and garbles names.
+	w := csv.NewWriter(&out)
+	row := func(cells ...string) {
+		for i := range cells {
+			cells[i] = escapeCell(cells[i])
+		}
+		_ = w.Write(cells) // Writing to a bytes.Buffer cannot fail.
+	}
+	row("nickname", "challenge", "verdict", "actions", "time", "link")
+	for i := range s.Students {
+		for _, h := range s.Students[i].Submissions {
+			verdict := "not solved"
+			if h.Solved {
+				verdict = "solved, " + strconv.Itoa(h.Stars) + " of 3 stars"
+			}
+			row(s.Students[i].Name, h.Challenge, verdict, strconv.Itoa(h.Actions), h.Time.Format(time.RFC3339), base+h.Link)
+		}
+	}
+	w.Flush()
+	return out.Bytes()
+}
+
+// escapeCell prefixes text with an apostrophe if a spreadsheet would interpret it as a formula.
+func escapeCell(text string) string {
+	if text != "" && strings.ContainsRune("=+-@\t\r＝＋－＠", []rune(text)[0]) {
+		return "'" + text
+	}
+	return text
+}

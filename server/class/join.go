@@ -1,0 +1,73 @@
+package class
+
+import (
+	"crypto/rand"
+	"crypto/subtle"
+
+	"raftplay/server/api"
+	"raftplay/server/session"
+)
+
+// PublicInfo is the information about a class that is visible to anyone who has its code.
+type PublicInfo struct {
+	Class      string       `json:"class"`
+	Title      string       `json:"title"`
+	JoinPolicy JoinPolicy   `json:"door"`
+	Students   int          `json:"people"`
+	Retention  api.Duration `json:"kept"` // time for which the class is stored after its last use; 0 means until the server stops
+}
+
+// PublicInfo returns the information that the join page shows.
+func (c *Class) PublicInfo() PublicInfo {
+	s := c.state.Load()
+	return PublicInfo{c.Code, s.Title, s.JoinPolicy, s.CountAdmitted(), c.registry.Retention()}
+}
+
+// JoinResult is the response to a student who joins a class.
+type JoinResult struct {
+	Key       string `json:"key"` // the student's secret key
+	StudentID int    `json:"who"`
+	Name      string `json:"name"` // nickname, with a number appended if it was already taken
+	Waiting   bool   `json:"waits"`
+}
+
+// Join adds a student with the given nickname. If the class requires approval, the student waits
+// until the teacher admits them. Join returns an error if the name is invalid or the class is
+// closed or full.
+func (c *Class) Join(name string) (JoinResult, error) {
+	e, err := c.do(teacherID, joinRequest{name, rand.Text(), c.registry.Limits.Students})
+	return JoinResult{e.Key, e.StudentID, e.Name, e.On}, err
+}
+
+// QuotaKey returns the key to which the resource use of all class members is charged.
+func (c *Class) QuotaKey() string { return *c.quotaKey.Load() }
+
+// chargeTo charges the class's future resource use to clientIP's group.
+func (c *Class) chargeTo(clientIP string) {
+	key := session.GroupKey(clientIP)
+	c.quotaKey.Store(&key)
+}
+
+// IsMember reports whether key belongs to the teacher or to an admitted student.
+func (c *Class) IsMember(key string) bool {
+	s := c.state.Load()
+	memberID, known := s.authenticate(key)
+	return known && (memberID == teacherID || !s.Students[memberID-1].Waiting)
+}
+
+// requireTeacher returns an error unless key is the teacher's key.
+func (c *Class) requireTeacher(key string) error {
+	if subtle.ConstantTimeCompare([]byte(key), []byte(c.state.Load().Key)) != 1 {
+		return api.Errorf(api.Forbidden, "this request needs the teacher's key; send the header Authorization: Bearer KEY")
+	}
+	return nil
+}
+
+// Close ends the class and deletes its stored data. key must be the teacher's key.
+func (c *Class) Close(key string) error {
+	if err := c.requireTeacher(key); err != nil {
+		return err
+	}
+	_, err := c.do(teacherID, EndClass{})
+	return err
+}

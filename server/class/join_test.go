@@ -1,0 +1,32 @@
+package class
+
+import (
+	"testing"
+
+	"raftplay/server/session"
+)
+
+// A class's resource use is charged to the client that loaded it until the teacher connects, and to
+// the teacher from then on.
+func TestClassIsChargedToTeacher(t *testing.T) {
+	registries, _ := newRegistries(t, 1)
+	code, key := createClass(t, registries[0])
+	var lynx JoinResult
+	if err := registries[0].Use("192.0.2.1", code, func(c *Class) (err error) { lynx, err = c.Join("Lynx"); return err }); err != nil {
+		t.Fatal(err)
+	}
+	for _, step := range []struct{ from, key, wantCharged string }{
+		{"192.0.2.3", lynx.Key, "192.0.2.1"}, // The teacher has not connected yet.
+		{"192.0.2.2", key, "192.0.2.2"},
+		{"192.0.2.3", lynx.Key, "192.0.2.2"},
+	} {
+		m, _, err := registries[0].Connect(step.from, code, step.key)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer m.Leave()
+		if m.QuotaKey() != session.GroupKey(step.wantCharged) {
+			t.Errorf("after %s connected, the quota key is %s, want the group of %s", step.from, m.QuotaKey(), step.wantCharged)
+		}
+	}
+}

@@ -1,0 +1,224 @@
+package class
+
+import (
+	"crypto/rand"
+	"errors"
+	"math/big"
+	"strings"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/singleflight"
+
+	"raftplay/server/api"
+	"raftplay/server/session"
+	"raftplay/server/storage"
+)
+
+// Registry holds the classes that are loaded on a server. It stores classes in the same store as
+// the hub's sessions, and it is safe for concurrent use.
+type Registry struct {
+	*session.Hub
+	shared bool // whether other replicas can change classes
+
+	mu      sync.Mutex
+	classes map[string]*classRef
+	loading singleflight.Group // merges concurrent loads of the same class
+}
+
+// classRef is a loaded class with a reference count.
+type classRef struct {
+	*Class
+	refs      int
+	idleTimer *time.Timer // runs while refs is 0
+}
+
+// idleTimeout is how long an unused class stays in memory.
+const idleTimeout = time.Minute
+
+// NewRegistry returns a registry that uses the store and limits of hub.
+func NewRegistry(hub *session.Hub) *Registry {
+	reg := &Registry{Hub: hub, classes: map[string]*classRef{}}
+	reg.shared = hub.WatchAuxiliary(reg.onStoreChange)
+	return reg
+}
+
+// onStoreChange handles a notification that another replica may have changed the class with the
+// given store ID. An empty id means that any class may have changed.
+func (reg *Registry) onStoreChange(id string) {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for code, c := range reg.classes {
+		if id == "" || id == storeID(code) {
+			c.requestSync()
+		}
+	}
+}
+
+// codeAlphabet holds the letters used in class codes. It omits vowels, so that codes do not spell
+// words, and letters that look like digits or other letters.
+const codeAlphabet = "BCDFGHJKMNPQRSTVWXZ"
+
+// codeLength is the number of letters in a class code.
+const codeLength = 6
+
+func newCode() string {
+	code := make([]byte, codeLength)
+	for i := range code {
+		n, err := rand.Int(rand.Reader, big.NewInt(int64(len(codeAlphabet))))
+		if err != nil {
+			panic(err) // Reading from crypto/rand never fails.
+		}
+		code[i] = codeAlphabet[n.Int64()]
+	}
+	return string(code)
+}
+
+// NormalizeCode converts a typed class code to its canonical form, ignoring case, spaces and
+// hyphens. It returns "" if the input is not a valid code.
+func NormalizeCode(typed string) string {
+	code := strings.ToUpper(strings.NewReplacer(" ", "", "-", "").Replace(typed))
+	if len(code) != codeLength || strings.Trim(code, codeAlphabet) != "" {
+		return ""
+	}
+	return code
+}
+
+// storeID returns the ID of a class in the store. It cannot collide with a session ID.
+func storeID(code string) string { return session.AuxiliaryPrefix + "class-" + code }
+
+// errClassNotFound is returned for a code that matches no class.
+var errClassNotFound = api.Errorf(api.NotFound, "no class has this code; check it for typos, or ask whether the class has ended")
+
+// Create validates the settings in header, stores a new class that is charged to clientIP, and
+// returns the class code and the teacher's key.
+func (reg *Registry) Create(clientIP string, header Header) (code, key string, err error) {
+	if header.Title, err = normalizeLine("a class title", header.Title, maxTitleLength); err != nil {
+		return "", "", err
+	}
+	if header.JoinPolicy == "" {
+		header.JoinPolicy = JoinOpen
+	}
+	if err := errors.Join(header.JoinPolicy.validate(), validateChallenges(header.Challenges)); err != nil {
+		return "", "", err
+	}
+	header.Version, header.Key = headerVersion, rand.Text()
+	for {
+		code = newCode()
+		switch err := reg.Store.Create(storeID(code), reg.OwnerID(clientIP), api.Encode(header)); {
+		case errors.Is(err, storage.ErrExists):
+		case err != nil:
+			reg.Log.Error("failed to store new class", "error", err)
+			return "", "", api.Errorf(api.LimitReached, "the server cannot save a new class right now; try again later (%v)", err)
+		default:
+			return code, header.Key, nil
+		}
+	}
+}
+
+// Use calls do with the class that has the given code, loading the class for clientIP if necessary.
+// The class stays in memory until do returns.
+func (reg *Registry) Use(clientIP, code string, do func(*Class) error) error {
+	c, err := reg.acquire(clientIP, code)
+	if err != nil {
+		return err
+	}
+	defer reg.release(c)
+	return do(c.Class)
+}
+
+// acquire returns a reference to a class that includes all changes from other replicas, because the
+// client may already have seen them. The caller must call release.
+func (reg *Registry) acquire(clientIP, code string) (*classRef, error) {
+	c, err := reg.acquireLocal(clientIP, code)
+	if err != nil || !reg.shared {
+		return c, err
+	}
+	if _, err = c.do(teacherID, syncRequest{}); err == nil && c.closeReason.Load() != nil {
+		err = errClassNotFound
+	}
+	if err != nil {
+		reg.release(c)
+		return nil, err
+	}
+	return c, nil
+}
+
+// acquireLocal returns a reference to this replica's copy of a class, loading the class if
+// necessary.
+func (reg *Registry) acquireLocal(clientIP, code string) (*classRef, error) {
+	if code == "" {
+		return nil, errClassNotFound
+	}
+	for {
+		select {
+		case <-reg.Done():
+			return nil, api.Errorf(api.LimitReached, "%s; try again in a moment", reasonRestarting.Message)
+		default:
+		}
+		reg.mu.Lock()
+		c := reg.classes[code]
+		if c != nil && c.closeReason.Load() == nil {
+			c.refs++
+			c.idleTimer.Stop()
+			reg.mu.Unlock()
+			return c, nil
+		}
+		reg.mu.Unlock()
+		if c != nil {
+			<-c.done // The class is shutting down, so this wait is short.
+			continue
+		}
+		_, err, _ := reg.loading.Do(code, func() (any, error) { return nil, reg.load(clientIP, code) })
+		if err != nil {
+			return nil, err
+		}
+	}
+}
+
+// load loads a class for clientIP unless the class is already in memory.
+func (reg *Registry) load(clientIP, code string) error {
+	reg.mu.Lock()
+	loaded := reg.classes[code] != nil
+	reg.mu.Unlock()
+	if loaded {
+		return nil
+	}
+	c, err := loadClass(reg, clientIP, code)
+	if err != nil {
+		return err
+	}
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	reg.classes[code] = &classRef{Class: c, idleTimer: time.AfterFunc(idleTimeout, func() { reg.evict(c) })}
+	return nil
+}
+
+// release drops a reference to a class, and starts the idle timer if it was the last reference.
+func (reg *Registry) release(c *classRef) {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	if c.refs--; c.refs == 0 {
+		c.idleTimer.Reset(idleTimeout)
+	}
+}
+
+// evict unloads a class unless it is in use.
+func (reg *Registry) evict(c *Class) {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	if ref := reg.classes[c.Code]; ref != nil && ref.Class == c && ref.refs == 0 {
+		delete(reg.classes, c.Code)
+		close(c.stop)
+	}
+}
+
+// unregister removes a class whose goroutine has exited.
+func (reg *Registry) unregister(c *Class) {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	if ref := reg.classes[c.Code]; ref != nil && ref.Class == c {
+		ref.idleTimer.Stop()
+		delete(reg.classes, c.Code)
+	}
+}

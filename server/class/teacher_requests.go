@@ -1,0 +1,231 @@
+package class
+
+import (
+	"cmp"
+	"slices"
+
+	"raftplay/server/api"
+)
+
+// SetTitle is the teacher's request to change the class title.
+type SetTitle struct {
+	teacherOnly
+	Title string `json:"title"`
+}
+
+func (r SetTitle) plan(*State, int) (Entry, error) {
+	title, err := normalizeLine("a class title", r.Title, maxTitleLength)
+	return Entry{Do: entryTitle, Name: title}, err
+}
+
+// SetJoinPolicy is the teacher's request to change who can join the class.
+type SetJoinPolicy struct {
+	teacherOnly
+	JoinPolicy JoinPolicy `json:"door"`
+}
+
+func (r SetJoinPolicy) plan(*State, int) (Entry, error) {
+	return Entry{Do: entryJoinPolicy, JoinPolicy: r.JoinPolicy}, r.JoinPolicy.validate()
+}
+
+func (d JoinPolicy) validate() error {
+	if d != JoinOpen && d != JoinWithApproval && d != JoinClosed {
+		return api.Errorf(api.Refused, "unknown value %q for \"door\" (expected open, ask or closed)", string(d))
+	}
+	return nil
+}
+
+// AdmitStudent is the teacher's request to admit a waiting student, or all waiting students if
+// StudentID is 0.
+type AdmitStudent struct {
+	teacherOnly
+	StudentID int `json:"who"`
+}
+
+func (r AdmitStudent) plan(s *State, _ int) (Entry, error) {
+	return planStudentEntry(s, entryAdmit, r.StudentID)
+}
+
+// LowerHand is the teacher's request to lower a student's hand, or all hands if StudentID is 0.
+type LowerHand struct {
+	teacherOnly
+	StudentID int `json:"who"`
+}
+
+func (r LowerHand) plan(s *State, _ int) (Entry, error) {
+	return planStudentEntry(s, entryHand, r.StudentID)
+}
+
+// planStudentEntry returns an entry of the given kind for one student, or for all students if
+// studentID is 0.
+func planStudentEntry(s *State, kind entryKind, studentID int) (Entry, error) {
+	if studentID != 0 {
+		if _, err := findStudent(s, studentID); err != nil {
+			return Entry{}, err
+		}
+	}
+	return Entry{Do: kind, StudentID: studentID}, nil
+}
+
+// RenameStudent is the teacher's request to change a student's nickname.
+type RenameStudent struct {
+	teacherOnly
+	StudentID int    `json:"who"`
+	Name      string `json:"name"`
+}
+
+func (r RenameStudent) plan(s *State, _ int) (Entry, error) {
+	if _, err := findStudent(s, r.StudentID); err != nil {
+		return Entry{}, err
+	}
+	return planRename(s, r.Name, Entry{StudentID: r.StudentID, On: true})
+}
+
+// RemoveStudent is the teacher's request to remove a student and erase their data.
+type RemoveStudent struct {
+	teacherOnly
+	StudentID int `json:"who"`
+}
+
+func (r RemoveStudent) plan(s *State, _ int) (Entry, error) {
+	_, err := findStudent(s, r.StudentID)
+	return Entry{Do: entryRemove, StudentID: r.StudentID}, err
+}
+
+// LockControls is the teacher's request to make all students follow the teacher's view, or to let
+// them use their own runs again.
+type LockControls struct {
+	teacherOnly
+	On bool `json:"on"`
+}
+
+func (r LockControls) plan(s *State, _ int) (Entry, error) {
+	return planToggle(s.Locked, Entry{Do: entryLock, On: r.On})
+}
+
+// planToggle returns e, or an empty entry if the setting already has the value e.On.
+func planToggle(current bool, e Entry) (Entry, error) {
+	if current == e.On {
+		return Entry{}, nil
+	}
+	return e, nil
+}
+
+// AssignChallenges is the teacher's request to replace the list of assigned challenges.
+type AssignChallenges struct {
+	teacherOnly
+	Challenges []string `json:"challenges"`
+}
+
+func (r AssignChallenges) plan(*State, int) (Entry, error) {
+	return Entry{Do: entryAssign, Challenges: r.Challenges}, validateChallenges(r.Challenges)
+}
+
+func validateChallenges(names []string) error {
+	if len(names) > maxChallenges {
+		return api.Errorf(api.Refused, "a class can have at most %[2]d challenges, but the request lists %[1]d", len(names), maxChallenges)
+	}
+	return nil
+}
+
+func requireAssigned(s *State, name string) error {
+	if !slices.Contains(s.Challenges, name) {
+		return api.Errorf(api.Refused, "challenge %q is not assigned to this class", name)
+	}
+	return nil
+}
+
+// AskQuestion is the teacher's request to show a question to the class.
+type AskQuestion struct {
+	teacherOnly
+	Question
+}
+
+func (r AskQuestion) plan(s *State, _ int) (Entry, error) {
+	q := r.Question
+	return Entry{Do: entryQuestion, Question: &q, Number: s.Questions + 1}, q.validate()
+}
+
+// RevealAnswer is the teacher's request to show or hide the correct answer and the answer counts.
+type RevealAnswer struct {
+	teacherOnly
+	Question int  `json:"question"`
+	Revealed bool `json:"shown"`
+}
+
+func (r RevealAnswer) plan(s *State, _ int) (Entry, error) {
+	return planQuestionEntry(s, r.Question, Entry{Do: entryReveal, On: r.Revealed})
+}
+
+// CloseQuestion is the teacher's request to remove the current question.
+type CloseQuestion struct {
+	teacherOnly
+	Question int `json:"question"`
+}
+
+func (r CloseQuestion) plan(s *State, _ int) (Entry, error) {
+	return planQuestionEntry(s, r.Question, Entry{Do: entryCloseQuestion})
+}
+
+// planQuestionEntry sets the question number in e, and returns an error unless that question is the
+// current question.
+func planQuestionEntry(s *State, number int, e Entry) (Entry, error) {
+	_, err := currentQuestion(s, number)
+	e.Number = number
+	return e, err
+}
+
+// SetTeacherView is the teacher's request to present a position in a run to the class. An empty
+// Session clears the view.
+type SetTeacherView struct {
+	teacherOnly
+	Session  string `json:"session"`
+	ViewKey  string `json:"viewKey"`
+	Key      string `json:"key"` // edit key, which is passed on to the teacher's other connections
+	Branch   int    `json:"branch"`
+	At       *int   `json:"at"`
+	ViewName string `json:"shows"`
+}
+
+func (r SetTeacherView) plan(s *State, _ int) (Entry, error) {
+	run, err := newRunRef(r.Session, r.ViewKey)
+	switch {
+	case err != nil || run == nil:
+		return Entry{Do: entryTeacherView}, err
+	case len(r.ViewName) > maxIDLength || len(r.Key) > maxIDLength:
+		return Entry{}, api.Errorf(api.Malformed, "the value of \"shows\" or \"key\" is too long")
+	case run.sameSession(s.TeacherView):
+		run.Owner, run.Key = s.TeacherView.Owner, s.TeacherView.Key
+	}
+	run.Key = cmp.Or(r.Key, run.Key)
+	run.Branch, run.At, run.ViewName = r.Branch, r.At, r.ViewName
+	return Entry{Do: entryTeacherView, Run: run}, nil
+}
+
+// ShowStudentRun is the teacher's request to present a student's own run to the class, optionally
+// with the student's nickname.
+type ShowStudentRun struct {
+	teacherOnly
+	StudentID int  `json:"who"`
+	ShowName  bool `json:"named"`
+}
+
+func (r ShowStudentRun) plan(s *State, _ int) (Entry, error) {
+	p, err := findStudent(s, r.StudentID)
+	switch {
+	case err != nil:
+		return Entry{}, err
+	case p.OwnRun == nil:
+		return Entry{}, api.Errorf(api.Refused, "%s is following the teacher and has no run to show", p.Name)
+	}
+	run := *p.OwnRun
+	if r.ShowName {
+		run.Owner = p.Name
+	}
+	return Entry{Do: entryTeacherView, Run: &run}, nil
+}
+
+// EndClass is the teacher's request to end the class and delete its data.
+type EndClass struct{ teacherOnly }
+
+func (EndClass) plan(*State, int) (Entry, error) { return Entry{Do: entryEndClass}, nil }

@@ -1,0 +1,113 @@
+// Package sanitize detects and removes invisible and misleading characters in text that one user
+// writes and other users see. Such characters can make two names look identical, reverse the
+// surrounding text, or stack combining marks over other lines.
+//
+// Use [IsValidLine] to validate a name and [Clean] to filter a longer text.
+package sanitize
+
+import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// maxCombiningMarks is the maximum number of combining marks on one base character. Hebrew with
+// vowel points and cantillation marks needs four.
+const maxCombiningMarks = 4
+
+// IsValidLine reports whether text is safe to display as a name or a single line. The text must be
+// valid UTF-8, must not be blank, and must contain no line breaks, tabs or characters that [Clean]
+// would remove.
+func IsValidLine(text string) bool {
+	return utf8.ValidString(text) && strings.TrimSpace(text) != "" && !strings.ContainsAny(text, lineControls) && Clean(text) == text
+}
+
+// lineControls holds the control characters that are allowed in multiline text.
+const lineControls = "\n\r\t"
+
+// Clean returns text without invisible characters, control characters and excess combining marks.
+// It preserves line breaks and tabs, and the joiners and selectors that affect how a script or an
+// emoji is displayed.
+func Clean(text string) string {
+	if isPlainASCII(text) {
+		return text
+	}
+	var out strings.Builder
+	var last, joiner rune // the current base character, and a pending zero-width joiner or non-joiner
+	marks := 0
+	for _, r := range text {
+		switch {
+		case r == utf8.RuneError, unicode.Is(unicode.Other_Default_Ignorable_Code_Point, r), r == emptyBraille:
+			continue
+		case r == zeroWidthNonJoiner || r == zeroWidthJoiner:
+			joiner = r
+			continue
+		case unicode.Is(unicode.Variation_Selector, r):
+			if !hasVariants(last) || marks > 0 {
+				continue
+			}
+			marks++
+		case unicode.Is(unicode.M, r):
+			if last == 0 || unicode.IsSpace(last) || marks >= maxCombiningMarks {
+				continue
+			}
+			marks++
+			if joiner != 0 && isJoinable(last, last) {
+				out.WriteRune(joiner)
+			}
+			joiner = 0
+		case isTag(r):
+			if last != blackFlag {
+				continue
+			}
+		case unicode.IsGraphic(r) || strings.ContainsRune(lineControls, r):
+			if joiner != 0 && isJoinable(last, r) {
+				out.WriteRune(joiner)
+			}
+			last, joiner, marks = r, 0, 0
+		default: // Drop control characters, including bidirectional overrides.
+			continue
+		}
+		out.WriteRune(r)
+	}
+	return out.String()
+}
+
+const (
+	zeroWidthNonJoiner = '\u200c'
+	zeroWidthJoiner    = '\u200d'
+	emptyBraille       = '\u2800' // looks like a space but is classified as a symbol
+	blackFlag          = '\U0001f3f4'
+)
+
+// isPlainASCII reports whether text has only printable ASCII characters, line breaks and tabs.
+func isPlainASCII(text string) bool {
+	return !strings.ContainsFunc(text, func(r rune) bool {
+		return r >= utf8.RuneSelf || r < ' ' && !strings.ContainsRune(lineControls, r) || r == 0x7f
+	})
+}
+
+// isTag reports whether r is a tag character, which selects the region of a flag emoji.
+func isTag(r rune) bool { return r >= 0xe0020 && r <= 0xe007f }
+
+// joiningScripts lists the scripts in which a zero-width joiner or non-joiner changes the shape of
+// letters.
+var joiningScripts = []*unicode.RangeTable{
+	unicode.Adlam, unicode.Arabic, unicode.Balinese, unicode.Bengali, unicode.Chakma, unicode.Devanagari, unicode.Grantha, unicode.Gujarati,
+	unicode.Gurmukhi, unicode.Hanifi_Rohingya, unicode.Javanese, unicode.Kannada, unicode.Khmer, unicode.Malayalam, unicode.Mandaic,
+	unicode.Meetei_Mayek, unicode.Mongolian, unicode.Myanmar, unicode.Newa, unicode.Nko, unicode.Oriya, unicode.Phags_Pa, unicode.Sinhala,
+	unicode.Syriac, unicode.Tamil, unicode.Telugu, unicode.Tibetan, unicode.Tirhuta,
+}
+
+// isJoinable reports whether a joiner between a and b has a visible effect.
+func isJoinable(a, b rune) bool {
+	return unicode.In(a, joiningScripts...) && unicode.In(b, joiningScripts...) || isEmoji(a) && isEmoji(b)
+}
+
+// isEmoji reports whether r can be part of an emoji sequence, such as a person or a skin tone.
+func isEmoji(r rune) bool { return unicode.In(r, unicode.So, unicode.Sk) && r > unicode.MaxLatin1 }
+
+// hasVariants reports whether a variation selector can change the appearance of r.
+func hasVariants(r rune) bool {
+	return unicode.In(r, unicode.S, unicode.Han, unicode.Mongolian, unicode.Myanmar, unicode.Phags_Pa) || strings.ContainsRune("0123456789#*‼⁉〰〽", r)
+}

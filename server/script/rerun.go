@@ -1,0 +1,130 @@
+package script
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"raftplay/raft/sim"
+	"raftplay/scenarios"
+	"raftplay/server/budget"
+)
+
+// RerunResult is the result of replaying a run's actions under different rules.
+type RerunResult struct {
+	Run        *sim.Run
+	StopReason string // explains which action was impossible and ended the rerun; empty if all actions were replayed
+}
+
+// Rerun replays the actions of original with a different configuration.
+//
+// As long as the run matches the steps of scenario, Rerun plays those steps, because a step such as
+// "the next message for N-2" adapts to the new rules better than a message ID does. It translates
+// each remaining action with [scenarios.TranslateAction]. As in a scenario, a policy that has
+// nothing to deliver is a no-op.
+//
+// The rerun stops at the first impossible action or when it exceeds limits, and reports that in the
+// result. The error is non-nil only if a configuration is invalid.
+func Rerun(original *sim.Run, scenario *scenarios.Scenario, config sim.Config, limits budget.Limits) (RerunResult, error) {
+	oldScenario, newScenario := *scenario, *scenario
+	oldScenario.Config, newScenario.Config = original.Config(), config
+	old, err := New(&oldScenario)
+	if err != nil {
+		return RerunResult{}, err
+	}
+	rerun, err := New(&newScenario)
+	if err != nil {
+		return RerunResult{}, err
+	}
+	r := rerunner{old: old, rerun: rerun, actions: original.Actions(), cost: limits.NewBudget(rerun.Run().Journal())}
+	rerun.ContinueWhile(r.cost.HasRemaining)
+	for more := true; more && err == nil; {
+		more, err = r.replayStep()
+	}
+	for err == nil && r.done < len(r.actions) {
+		err = r.replayAction()
+	}
+	result := RerunResult{Run: rerun.Run()}
+	if err != nil {
+		result.StopReason = fmt.Sprintf("The replay stopped at action %d (%.100s), which is not possible under these rules: %.300v.", r.done+1, r.description, err)
+	}
+	return result, nil
+}
+
+// rerunner plays the original run and the new run in lockstep, because translating an action
+// requires the original run's state.
+type rerunner struct {
+	old, rerun  *Script
+	actions     []sim.Action // actions of the original run
+	done        int          // number of actions replayed so far
+	description string       // description of the last step or action that was attempted
+	cost        *budget.Budget
+}
+
+var errTooLong = errors.New("the run is too long to be played here")
+
+// replayStep plays the next scenario step in both runs, if the original run followed that step. It
+// returns an error if the step is impossible under the new rules.
+func (r *rerunner) replayStep() (more bool, err error) {
+	if r.old.Progress.Done {
+		return false, nil
+	}
+	n, same := r.old.matchNextStep(r.actions[r.done:])
+	if !same {
+		return false, nil
+	}
+	r.description = r.old.Next().Text
+	if !r.cost.HasRemaining() {
+		return false, errTooLong
+	}
+	if err := r.rerun.Step(); err != nil {
+		return false, errors.New(stepErrorReason(err, r.description))
+	}
+	more = r.old.Step() == nil // A step that failed in the original run still performed its actions.
+	r.done += n
+	return more, nil
+}
+
+// stepErrorReason returns the message of a step's error without the source position and the step's
+// text.
+func stepErrorReason(err error, step string) string {
+	_, reason, found := strings.Cut(err.Error(), step+": ")
+	if !found {
+		return err.Error()
+	}
+	return reason
+}
+
+// replayAction translates the next action and applies it to the new run. It returns an error if the
+// action is impossible under the new rules.
+func (r *rerunner) replayAction() error {
+	a := r.actions[r.done]
+	old, rerun := r.old.Run(), r.rerun.Run()
+	r.description = scenarios.StepText(a, old.Journal().Last())
+	if !r.cost.HasRemaining() {
+		return errTooLong
+	}
+	translated, err := scenarios.TranslateAction(a, old.Journal().Last(), rerun.Journal().Last())
+	if err != nil {
+		return err
+	}
+	var limitErr error
+	steps := 0
+	err = rerun.ApplyWhile(translated, func() bool {
+		switch steps++; {
+		case steps >= scenarios.MaxMoves:
+			limitErr = fmt.Errorf("it did not finish within %d steps", steps)
+		case !r.cost.HasRemaining():
+			limitErr = errTooLong
+		}
+		return limitErr == nil
+	})
+	if err == nil {
+		err = limitErr
+	}
+	if err != nil && !errors.Is(err, sim.ErrNothingToDo) {
+		return err
+	}
+	r.done++
+	return old.Apply(a)
+}

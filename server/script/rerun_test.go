@@ -1,0 +1,200 @@
+package script
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+	"raftplay/scenarios"
+	"raftplay/server/budget"
+	"raftplay/tests/testenv"
+)
+
+// readScenario parses a scenario file.
+func readScenario(t *testing.T, file string) *scenarios.Scenario {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := scenarios.Parse(filepath.Base(file), text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// globScenarios returns the files in the scenario library that match pattern.
+func globScenarios(t *testing.T, pattern string) []string {
+	t.Helper()
+	found, err := filepath.Glob(filepath.Join("../../scenarios", pattern))
+	if err != nil || len(found) == 0 {
+		t.Fatalf("no scenario files found (error: %v)", err)
+	}
+	return found
+}
+
+// playScenario plays s as far as possible, and returns the run and the error that stopped it, if
+// any.
+func playScenario(t *testing.T, s *scenarios.Scenario) (*sim.Run, error) {
+	t.Helper()
+	p, err := s.Play()
+	if p == nil {
+		t.Fatal(err)
+	}
+	return p.Run(), err
+}
+
+func mustRerun(t *testing.T, original *sim.Run, scenario *scenarios.Scenario, config sim.Config) RerunResult {
+	t.Helper()
+	result, err := Rerun(original, scenario, config, budget.Limits{Events: scenarios.MaxEvents})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return result
+}
+
+// toggleRule returns c with the named rule inverted.
+func toggleRule(t *testing.T, c sim.Config, rule string) sim.Config {
+	t.Helper()
+	r, err := raft.RuleByName(rule)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.Set(&c.Rules, !r.On(c.Rules))
+	return c
+}
+
+// Rerunning a bug scenario's raw actions with the rule restored gives the same run as playing the
+// file with that rule, even though the message IDs differ.
+func TestRerunOfBugScenarioMatchesFile(t *testing.T) {
+	for _, file := range globScenarios(t, "bugs/*.yaml") {
+		s := readScenario(t, file)
+		rule := strings.TrimSuffix(s.File, ".yaml")
+		original, err := playScenario(t, s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s.Config = toggleRule(t, s.Config, rule)
+		want, err := playScenario(t, s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		result := mustRerun(t, original, scenarios.Untitled(original.Config()), s.Config)
+		if at := trace.FirstDifference(result.Run.Journal(), want.Journal()); at != 0 || result.StopReason != "" {
+			t.Errorf("%s: the rerun differs from the scenario at event %d (stop reason: %s)", rule, at, result.StopReason)
+		}
+		if trace.FirstDifference(result.Run.Journal(), original.Journal()) == 0 {
+			t.Errorf("%s: restoring the rule has no effect", rule)
+		}
+	}
+}
+
+// Rerunning a lesson with any one rule toggled gives the same run as playing the file with that
+// rule, and both stop at the same impossible step.
+func TestRerunOfLessonMatchesFileForEveryRule(t *testing.T) {
+	testenv.SkipIfShort(t)
+	stopped := 0
+	for _, file := range slices.Concat(globScenarios(t, "lessons/*.yaml"), globScenarios(t, "examples/*.yaml"), globScenarios(t, "reference/*.yaml")) {
+		s := readScenario(t, file)
+		original, err := playScenario(t, s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, rule := range raft.RuleList {
+			other := *s
+			rule.Set(&other.Config.Rules, !rule.On(s.Config.Rules))
+			want, err := playScenario(t, &other)
+			result := mustRerun(t, original, s, other.Config)
+			if at := trace.FirstDifference(result.Run.Journal(), want.Journal()); at != 0 || (err == nil) != (result.StopReason == "") {
+				t.Errorf("%s with %s toggled: first difference at event %d, stop reason %q, want %v", s.Name, rule.Name, at, result.StopReason, err)
+			}
+			if err != nil {
+				stopped++
+			}
+		}
+	}
+	if stopped == 0 {
+		t.Error("no rerun stopped early, so the test is ineffective")
+	}
+}
+
+// A run that left its scenario is rerun from the scenario's steps up to that point, and from
+// translated actions afterward.
+func TestRerunContinuesAfterRunLeavesScenario(t *testing.T) {
+	s := readScenario(t, "../../scenarios/examples/pre-vote.yaml")
+	full, err := playScenario(t, s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	original, err := full.Fork(20) // This is after the first section's steps, which select messages by position.
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, a := range []sim.Action{{Do: sim.RunPolicy, Policy: sim.Drain}, {Do: sim.Timeout, Node: 2}} {
+		if err := original.Apply(a); err != nil {
+			t.Fatal(err)
+		}
+	}
+	result := mustRerun(t, original, s, toggleRule(t, s.Config, "preVote"))
+	if last := result.Run.LastAction(); result.StopReason != "" || last.Do != sim.Timeout || last.Node != 2 {
+		t.Errorf("unexpected last action %+v (stop reason: %s)", last, result.StopReason)
+	}
+	if withoutScenario := mustRerun(t, original, scenarios.Untitled(s.Config), toggleRule(t, s.Config, "preVote")); !strings.HasPrefix(withoutScenario.StopReason,
+		"The replay stopped at action 3 (deliver: {type: PreVote, from: N-1, to: N-2}), which is not possible under these rules: no equivalent message is pending (") {
+		t.Errorf("rerun without the scenario: stop reason = %q", withoutScenario.StopReason)
+	}
+}
+
+// An action is translated to a pending message of the same term if there is one, regardless of the
+// other pending messages.
+func TestTranslationPrefersMessageOfSameTerm(t *testing.T) {
+	timeout := sim.Action{Do: sim.Timeout, Node: 1}
+	stateAfter := func(actions ...sim.Action) *trace.State {
+		t.Helper()
+		run, err := sim.NewRun(sim.DefaultConfig())
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, a := range actions {
+			if err := run.Apply(a); err != nil {
+				t.Fatal(err)
+			}
+		}
+		return run.Journal().Last()
+	}
+	all := stateAfter(timeout, timeout)                                         // N-2 has m1 from term 1 and m3 from term 2.
+	fewer := stateAfter(timeout, sim.Action{Do: sim.Drop, Message: 1}, timeout) // N-2 has only m3.
+	for _, c := range []struct {
+		original, target *trace.State
+		id, want         trace.MessageID
+	}{
+		{all, fewer, 3, 3},
+		{fewer, all, 3, 3},
+		{all, fewer, 1, 3}, // No message of the same term is pending, so another term matches.
+	} {
+		a, err := scenarios.TranslateAction(sim.Action{Do: sim.Deliver, Message: c.id}, c.original, c.target)
+		if err != nil || a.Message != c.want {
+			t.Errorf("m%d was translated to m%d, want m%d (error: %v)", c.id, a.Message, c.want, err)
+		}
+	}
+}
+
+func TestRerunStopsAtEventLimit(t *testing.T) {
+	s := readScenario(t, "../../scenarios/examples/timers.yaml")
+	original, err := playScenario(t, s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, scenario := range []*scenarios.Scenario{s, scenarios.Untitled(s.Config)} {
+		result, err := Rerun(original, scenario, toggleRule(t, s.Config, "preVote"), budget.Limits{Events: 40})
+		if err != nil || !strings.Contains(result.StopReason, "too long") || result.Run.Journal().Len() > 60 {
+			t.Errorf("got %d events, stop reason %q and error %v", result.Run.Journal().Len(), result.StopReason, err)
+		}
+	}
+}

@@ -1,0 +1,152 @@
+package session
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"time"
+
+	"raftplay/raft/sim"
+	"raftplay/scenarios"
+	"raftplay/server/api"
+	"raftplay/server/budget"
+	"raftplay/server/link"
+	"raftplay/server/script"
+)
+
+// headerVersion is the format version of stored session headers.
+const headerVersion = 1
+
+// header is the first stored record of a session. It holds the access keys and the starting point,
+// which is a configuration, a scenario, or a shared run with an optional scenario.
+//
+// The JSON keys are a stored format and must not change.
+type header struct {
+	Version         int           `json:"v"`
+	BehaviorVersion string        `json:"engine"` // behavior version that created the session
+	Created         time.Time     `json:"created"`
+	Key             string        `json:"key"`
+	ViewKey         string        `json:"viewKey"`
+	Config          *sim.Settings `json:"config,omitempty"`
+	File            string        `json:"file,omitempty"` // file name of the scenario
+	Source          string        `json:"source,omitempty"`
+	Run             *link.Run     `json:"run,omitempty"`
+	Class           string        `json:"class,omitempty"` // code of the class whose member created the session, if any
+	// MaxEvents is the event limit at which scenario steps are cut short, or 0 for
+	// [scenarios.MaxEvents]. It is stored so that a server with a different limit replays the steps
+	// identically.
+	MaxEvents int `json:"events,omitempty"`
+
+	fromStore bool                // whether the header came from the store and so has already passed the limits
+	scenario  *scenarios.Scenario // parsed form of Source
+}
+
+// setScenario records scenario and its source in the header. It does nothing if scenario is nil.
+func (h *header) setScenario(scenario *scenarios.Scenario) {
+	if scenario != nil {
+		h.scenario, h.File, h.Source = scenario, scenario.File, scenario.Text
+	}
+}
+
+// decodeHeader decodes and validates a stored session header, and parses its scenario.
+func decodeHeader(text []byte) (h header, err error) {
+	if err := json.Unmarshal(text, &h); err != nil {
+		return h, err
+	}
+	switch {
+	case h.Version != headerVersion:
+		return h, fmt.Errorf("unsupported format version %d (expected %d)", h.Version, headerVersion)
+	case h.Key == "" || h.ViewKey == "":
+		return h, errors.New("the access keys are missing")
+	}
+	h.fromStore = true
+	if h.Source == "" {
+		return h, nil
+	}
+	version := h.BehaviorVersion
+	if h.Run != nil { // The scenario was written for the behavior version that recorded the run.
+		version = h.Run.Engine
+	}
+	h.scenario, err = scenarios.ParseWithVersion(version, h.File, []byte(h.Source))
+	return h, err
+}
+
+// belongsToClass reports whether a stored header names a class. It returns false if the header
+// cannot be decoded.
+func belongsToClass(text []byte) bool {
+	var h struct{ Class string }
+	return json.Unmarshal(text, &h) == nil && h.Class != ""
+}
+
+// newScript returns a player for the header's scenario, positioned before the first step.
+func (h *header) newScript() (*script.Script, error) {
+	return script.NewWithLimit(h.scenario, cmp.Or(h.MaxEvents, scenarios.MaxEvents))
+}
+
+// firstBranch builds the session's first branch from the starting point in the header. It returns
+// an error if the starting point is invalid or exceeds limits.
+func (h *header) firstBranch(limits api.Limits, job *Job) (*branch, error) {
+	limits.Spend = job.Spend
+	if h.fromStore { // The operator may have lowered the limits since the session was created.
+		unlimited := budget.Unlimited()
+		limits.Nodes, limits.Entries, limits.Events = unlimited.Nodes, unlimited.Entries, unlimited.Events
+	}
+	switch {
+	case h.Run != nil:
+		return h.branchFromRun(limits, job)
+	case h.scenario != nil:
+		if err := limits.Allow(h.scenario.Config, h.scenario.Actions()...); err != nil {
+			return nil, err
+		}
+		player, err := h.newScript()
+		if err != nil {
+			return nil, err
+		}
+		return newBranch(job, 1, player.Run(), player), nil
+	case h.Config == nil:
+		return nil, api.Errorf(api.Refused, "the configuration is missing")
+	}
+	settings := *h.Config
+	if known, err := sim.VersionByName(h.BehaviorVersion); err == nil {
+		settings.Version = known.Version // Use that version's defaults, because rules may have been added since.
+	}
+	config, err := settings.Config()
+	if err != nil {
+		return nil, api.Errorf(api.Refused, "%v", err)
+	}
+	if err := limits.Allow(config); err != nil {
+		return nil, err
+	}
+	run, err := sim.NewRun(config)
+	if err != nil {
+		return nil, api.Errorf(api.Refused, "%v", err)
+	}
+	return newBranch(job, 1, run, nil), nil
+}
+
+// branchFromRun builds the first branch by replaying the header's shared run. If the run matches
+// the first steps of the scenario, the branch continues to follow the scenario.
+func (h *header) branchFromRun(limits api.Limits, job *Job) (*branch, error) {
+	played, err := h.Run.Play(limits.Budget())
+	if err != nil {
+		return nil, api.Errorf(api.Refused, "%v", err)
+	}
+	run := played.Run
+	var player *script.Script
+	if h.scenario != nil && h.scenario.Config == run.Config() {
+		if player, err = h.newScript(); err != nil {
+			return nil, err
+		}
+		player.SetSpendFunc(job.Spend)
+		defer player.SetSpendFunc(nil)
+		if player.Follow(run.Actions()) {
+			run = player.Run()
+		} else if player.Attempt() == nil {
+			player = nil
+		}
+	}
+	b := newBranch(job, 1, run, player)
+	b.divergence = played.Divergence
+	return b, nil
+}

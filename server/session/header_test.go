@@ -1,0 +1,96 @@
+package session
+
+import (
+	"errors"
+	"fmt"
+	"testing"
+
+	"raftplay/server/api"
+)
+
+// A session with invalid stored data fails to load with a specific error, and its data is left
+// untouched.
+func TestInvalidStoredSessionFailsToLoad(t *testing.T) {
+	skipOnPostgres(t, "decoding does not depend on the store, and each case would need its own database")
+	const head = `{"v":1,"engine":"1","key":"k","viewKey":"w","config":{}}`
+	for _, c := range []struct{ head, change, wantErr string }{
+		{`{"v":2,"key":"k","viewKey":"w","config":{}}`, `{}`, "unsupported format version 2 (expected 1)"},
+		{`{"v":1,"config":{}}`, `{}`, "keys are missing"},
+		{`{"v":1,"engine":"7","key":"k","viewKey":"w"}`, `{}`, "created with behavior version 7 and cannot be restored with version 3: the configuration is missing"},
+		{`{"v":1,"engine":"7","key":"k","viewKey":"w","config":{"rules":{"magic":true}}}`, `{}`, `version 7 and cannot be restored with version 3: unknown rule "magic"`},
+		{head, `{"v":9}`, "change 1 of the session is invalid: unsupported format version 9 (the latest supported version is 2)"},
+		{head, `{"v":1,"branch":2,"name":"x"}`, "branch 2 does not exist (the session has 1)"},
+		{head, `{"v":1,"branch":1}`, "has no action, steps or name"},
+		{head, `{"v":1,"branch":1,"fork":9,"action":{"do":"campaign","node":1}}`, "cannot branch at event 9"},
+		{head, `{"v":1,"branch":1,"fork":-1,"action":{"do":"campaign","node":1}}`, "cannot branch at event -1"},
+		{head, `{"v":3,"branch":1,"name":"x"}`, "version 3 (the latest supported version is 2)"},
+		{head, `{"branch":1,"name":"x"}`, "version 0 (the latest supported version is 2)"},
+		{`{"v":1,"key":"k","config":{}}`, `{}`, "keys are missing"},
+		{`{"v":1,"viewKey":"w","config":{}}`, `{}`, "keys are missing"},
+		{`{"v":1,"key":"k","viewKey":"w","config":{"nodes":99}}`, `{}`, "from 1 to 15"},
+		{`{"v":1,"key":"k","viewKey":"w","run":{"engine":"1","config":{"nodes":99}}}`, `{}`, "from 1 to 15"},
+		{`not JSON`, `{}`, "header is invalid"},
+		{`{"v":1,"key":"k","viewKey":"w","source":"title: ["}`, `{}`, "header is invalid"},
+	} {
+		h := newHub(func(l *api.Limits) { l.Nodes = 9 })
+		if err := errors.Join(h.Store.Create("a", "", []byte(c.head)), h.Store.Append("a", 0, []byte(c.change))); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := h.Session("", "a"); api.CodeOf(err) != api.Refused || !errorContains(err, c.wantErr) {
+			t.Errorf("%s: unexpected error: %v", c.head, err)
+		}
+		if _, changes, err := h.Store.Read("a", 0); err != nil || len(changes) != 1 {
+			t.Errorf("%s: the store has %d changes, want 1 (error: %v)", c.head, len(changes), err)
+		}
+		if slots, _ := h.sessionSlots.Used(""); slots != 0 {
+			t.Errorf("%s: %d session slots were leaked", c.head, slots)
+		}
+		h.Close()
+	}
+}
+
+// FuzzEntry checks that loading a session does not panic or produce inconsistent branches, whatever
+// the store contains.
+func FuzzEntry(f *testing.F) {
+	head := `{"v":1,"engine":"1","key":"k","viewKey":"w","config":{}}`
+	source := `{"v":1,"key":"k","viewKey":"w","file":"a.yaml","source":` + fmt.Sprintf("%q", endlessStepSource) + `}`
+	for _, change := range []string{
+		`{"v":1,"branch":1,"action":{"do":"campaign","node":1},"length":5}`,
+		`{"v":1,"branch":1,"fork":-1,"action":{"do":"campaign","node":1}}`,
+		`{"v":1,"branch":1,"fork":99,"action":{"do":"campaign","node":200}}`,
+		`{"v":1,"branch":1,"fork":0,"action":{"do":"run","policy":"timed","count":-5}}`,
+		`{"v":1,"branch":1,"steps":1000000000}`,
+		`{"v":2,"branch":1,"action":{"do":"campaign","node":1},"length":5,"digest":"Av____________"}`,
+		`{"v":2,"found":[{"was":1,"length":3},{"was":1,"length":9},{"was":-7,"length":-1}]}`,
+		`{"v":1,"branch":0,"name":"x"}`, `{"v":1,"branch":1,"name":"x","length":3}`, `{"v":1,"branch":1}`, `null`, ``, `[]`,
+	} {
+		f.Add([]byte(head), []byte(change))
+		f.Add([]byte(source), []byte(change))
+	}
+	f.Add([]byte(`{"v":1,"key":"k","viewKey":"w","run":{"engine":"1","config":{"nodes":3},"actions":[{"do":"campaign","node":1}],"at":-4,"hash":"x"}}`), []byte(`{}`))
+	f.Add([]byte(`{"v":1,"key":"k","viewKey":"w","config":{"nodes":2000000}}`), []byte(`{}`))
+	h := newHub(func(l *api.Limits) { l.Events = 2000 })
+	f.Cleanup(h.Close)
+	f.Fuzz(func(t *testing.T, head, change []byte) {
+		decoded, err := decodeHeader(head)
+		if err != nil {
+			return
+		}
+		s, err := newSession(h, nil, "a", decoded)
+		if err != nil {
+			return
+		}
+		recovery := newRecovery(s, nil)
+		for range 2 {
+			if recovery.apply(change) != nil {
+				return
+			}
+		}
+		recovery.finish()
+		for i, b := range s.branches {
+			if b.id != i+1 || b.length() != b.run.Journal().Len() {
+				t.Fatalf("branch %d has ID %d and %d encoded events, but its journal has %d", i+1, b.id, b.length(), b.run.Journal().Len())
+			}
+		}
+	})
+}

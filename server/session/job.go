@@ -1,0 +1,187 @@
+package session
+
+import (
+	"context"
+	"math"
+
+	"raftplay/server/api"
+	"raftplay/server/fairshare"
+)
+
+// Estimated memory use of an event, in bytes. An event is held both in the journal and as encoded
+// JSON for clients.
+const (
+	eventBytes        = 400 // average size including the JSON; charged while a run is simulated
+	journalEventBytes = 200 // size in the journal alone
+	reservationBytes  = 64 * eventBytes
+)
+
+// maxPendingJobs is the maximum number of queued and running jobs across all clients.
+const maxPendingJobs = 4096
+
+// Job is a unit of work whose CPU time and memory are charged to a client IP. It must be used by
+// only one goroutine. Most methods accept a nil *Job, which is not scheduled or charged.
+type Job struct {
+	hub           *Hub
+	clientIP      string
+	class         string // code of the class on whose behalf the job runs, or ""
+	task          *fairshare.Task
+	reservedBytes int64 // bytes taken from the memory quota
+	usedBytes     int64 // bytes of the reservation that are in use
+	err           error // set when the memory quota is exhausted
+}
+
+// RunJob waits until the scheduler admits clientIP, and then calls do with a new job. It returns an
+// error if the client has too many pending jobs, if ctx ends while the job is queued, or if the job
+// exhausts the memory quota. Otherwise it returns the result of do.
+func (h *Hub) RunJob(ctx context.Context, clientIP string, do func(*Job) error) error {
+	if h.pendingJobs.Acquire(clientIP, 1) != nil {
+		return api.Errorf(api.RateLimited, "too many concurrent requests from your IP address; wait a moment")
+	}
+	defer h.pendingJobs.Add(clientIP, -1)
+	task, err := h.scheduler.Begin(ctx, clientIP)
+	if err != nil {
+		return api.Errorf(api.LimitReached, "the server is busy; try again in a moment")
+	}
+	job := &Job{hub: h, clientIP: clientIP, task: task}
+	defer func() { // This is deferred so that the resources are released even if do panics.
+		h.memory.Add(job.clientIP, -job.reservedBytes)
+		task.End()
+	}()
+	err = do(job)
+	if err == nil || job.err != nil {
+		return job.err
+	}
+	return err
+}
+
+// SetClass marks the job as running for a member of the class with the given code. Sessions that
+// the job creates belong to that class.
+func (job *Job) SetClass(code string) { job.class = code }
+
+func (job *Job) classCode() string {
+	if job == nil {
+		return ""
+	}
+	return job.class
+}
+
+// chargeToGroup moves the job's memory charge from its client IP to that client's group; see
+// [GroupKey].
+func (job *Job) chargeToGroup() {
+	job.hub.memory.Add(job.clientIP, -job.reservedBytes)
+	job.clientIP = GroupKey(job.clientIP)
+	job.hub.memory.Add(job.clientIP, job.reservedBytes)
+}
+
+// quotaKey returns the client IP or group that is charged for the job, or "" if the job is nil.
+func (job *Job) quotaKey() string {
+	if job == nil {
+		return ""
+	}
+	return job.clientIP
+}
+
+// Limits returns the server's limits, with callbacks that charge simulated events to this job.
+func (job *Job) Limits() api.Limits {
+	limits := job.hub.Limits
+	limits.Spend, limits.BeginUninterruptible = job.Spend, job.BeginUninterruptible
+	if job.clientIP == "" { // An empty client IP is the local user, whose exports are not limited.
+		limits.ExportEvents = math.MaxInt
+	}
+	return limits
+}
+
+// Yield lets other jobs run. Long computations must call it frequently.
+func (job *Job) Yield() {
+	if job != nil {
+		job.task.Yield()
+	}
+}
+
+// longJobEvents is the number of events above which an uninterruptible computation counts as long.
+const longJobEvents = 2000
+
+// sourceBytesPerEvent is the amount of scenario source that takes about as long to parse as one
+// event takes to process.
+const sourceBytesPerEvent = 16
+
+// BeginUninterruptible must be called before a computation that processes the given number of
+// events without yielding. If the computation is long, the scheduler treats the job as
+// long-running.
+func (job *Job) BeginUninterruptible(events int) {
+	if job != nil && events > longJobEvents {
+		job.task.MarkLong()
+	}
+}
+
+// block releases the job's CPU slot while wait runs. Use it to wait for work that may need a CPU
+// slot itself.
+func (job *Job) block(wait func()) {
+	if job == nil {
+		wait()
+		return
+	}
+	job.task.Block(wait)
+}
+
+// BeginParse must be called before parsing the scenario source text, because the parser does not
+// yield.
+func (job *Job) BeginParse(text string) { job.BeginUninterruptible(len(text) / sourceBytesPerEvent) }
+
+// Spend yields, and then charges the memory for the given number of new events, reserving extra
+// memory in advance. It returns false if the quota is exhausted, in which case [Job.Err] returns
+// the error.
+func (job *Job) Spend(events int) bool {
+	if job == nil {
+		return true
+	}
+	job.task.Yield()
+	for job.usedBytes += int64(events) * eventBytes; job.usedBytes > job.reservedBytes-reservationBytes/2 && job.err == nil; {
+		more := job.usedBytes - job.reservedBytes + reservationBytes
+		if job.err = job.acquireMemory(more); job.err == nil {
+			job.reservedBytes += more
+		}
+	}
+	return job.err == nil
+}
+
+// reserve grows the job's memory reservation to at least bytes.
+func (job *Job) reserve(bytes int64) error {
+	if job == nil || bytes <= job.reservedBytes {
+		return nil
+	}
+	more := bytes - job.reservedBytes
+	err := job.acquireMemory(more)
+	if err == nil {
+		job.reservedBytes += more
+	}
+	return err
+}
+
+// SetUsage replaces the job's estimated memory use with a measured size in bytes, and releases the
+// excess. Without it, replaying many small changes could need more quota than the finished session
+// does.
+func (job *Job) SetUsage(bytes int64) {
+	if job == nil {
+		return
+	}
+	job.hub.memory.Add(job.clientIP, bytes+reservationBytes-job.reservedBytes)
+	job.usedBytes, job.reservedBytes = bytes, bytes+reservationBytes
+}
+
+// Err returns an error if the job has exhausted the memory quota.
+func (job *Job) Err() error {
+	if job == nil {
+		return nil
+	}
+	return job.err
+}
+
+// ClearErr discards the job's out-of-memory error. Call it when a partial result is valid, such as
+// a policy that was cut short.
+func (job *Job) ClearErr() {
+	if job != nil {
+		job.err = nil
+	}
+}

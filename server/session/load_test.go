@@ -1,0 +1,353 @@
+package session
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+	"raftplay/scenarios"
+	"raftplay/server/api"
+	"raftplay/server/storage"
+	"raftplay/server/storage/sqlite"
+)
+
+// endlessStepSource is a scenario whose third step produces many events and then fails, because it
+// never finishes.
+const endlessStepSource = `
+title: A step that fails
+timers: {mode: running}
+steps:
+  - timeout: N-1
+  - expect: {leaders: N-1}
+  - timed
+  - crash: N-2
+`
+
+// mustOpenStore opens the store for dir, or a new temporary store if dir is empty.
+func mustOpenStore(t testing.TB, dir string) storage.Store {
+	t.Helper()
+	store, err := openStore(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return store
+}
+
+// initialFrames returns all frames that a new participant receives from s.
+func initialFrames(t testing.TB, s *Session) []string {
+	t.Helper()
+	r, welcome, err := s.Join("", s.ViewKey, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer r.Leave()
+	return append([]string{string(welcome)}, r.readFrames()...)
+}
+
+// sendRandomRequests sends random actions, forks, renames and scenario steps to a session.
+func sendRandomRequests(t testing.TB, s *Session, seed uint64, requests int) {
+	t.Helper()
+	rng := rand.New(rand.NewPCG(seed, 0))
+	r := mustJoin(t, s, s.Key, nil)
+	defer r.Leave()
+	done := 0
+	for range requests {
+		var lengths []int
+		if err := s.do(func() {
+			for _, b := range s.branches {
+				lengths = append(lengths, b.length())
+			}
+		}); err != nil {
+			t.Fatal(err)
+		}
+		id := 1 + rng.IntN(len(lengths))
+		at, fork := lengths[id-1], false
+		if rng.IntN(5) == 0 {
+			at, fork = rng.IntN(at+1), true
+		}
+		node := raft.NodeID(1 + rng.IntN(3))
+		apply := func(a sim.Action) error {
+			_, err := r.Do(Act{Branch: id, At: &at, Fork: fork, Action: &a})
+			return err
+		}
+		var err error
+		switch rng.IntN(9) {
+		case 0, 1:
+			err = apply(sim.Action{Do: sim.Campaign, Node: node})
+		case 2:
+			err = apply(sim.Action{Do: sim.RunPolicy, Policy: sim.Random})
+		case 3:
+			err = apply(sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 500})
+		case 4:
+			err = apply(sim.Action{Do: sim.Request, Node: node, Command: "add x 1"})
+		case 5:
+			err = apply([]sim.Action{{Do: sim.Crash, Node: node}, {Do: sim.Restart, Node: node}}[rng.IntN(2)])
+		case 6:
+			_, err = r.Do(RenameBranch{Branch: id, Name: fmt.Sprint("name ", rng.IntN(100))})
+		case 7:
+			_, err = r.Do(PlayScript{Branch: id, To: OneStep})
+		case 8:
+			_, err = r.Do(PlayScript{Branch: id, To: OneSection})
+		}
+		if err == nil {
+			done++
+		}
+	}
+	if done < requests/4 {
+		t.Fatalf("only %d of %d requests succeeded, so the test is ineffective", done, requests)
+	}
+}
+
+// A session that is reloaded after an eviction or a restart sends exactly the same frames, and this
+// remains true after further changes.
+func TestReloadedSessionIsIdentical(t *testing.T) {
+	dir := t.TempDir()
+	limits := api.DefaultLimits()
+	limits.PolicySteps, limits.RequestRate = 30, 1e6 // The low step limit cuts policies short.
+	h := newHubWithStore(limits, mustOpenStore(t, dir))
+	defer func() { h.Close() }()
+	bug := sim.DefaultConfig()
+	bug.Rules.VotesOncePerTerm = false
+	running := sim.DefaultConfig()
+	running.Timers.Running = true
+	fromSource := func(source string) func() (*Session, error) {
+		return func() (*Session, error) {
+			s, err := scenarios.Parse("own.yaml", []byte(source))
+			if err != nil {
+				return nil, err
+			}
+			return h.StartScenario(nil, s)
+		}
+	}
+	starters := []func() (*Session, error){
+		func() (*Session, error) { return h.Start(nil, sim.DefaultConfig()) },
+		func() (*Session, error) { return h.Start(nil, bug) },
+		func() (*Session, error) { return h.Start(nil, running) }, // With running timers, no policy ends on its own.
+	}
+	for _, name := range scenarios.List()[:4] {
+		source, err := scenarios.Source(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		starters = append(starters, fromSource(string(source)))
+	}
+	var ids []string
+	for i, begin := range starters {
+		s, err := begin()
+		if err != nil {
+			t.Fatal(err)
+		}
+		sendRandomRequests(t, s, uint64(i), 60)
+		ids = append(ids, s.ID)
+	}
+	for round := range 3 {
+		for i, id := range ids {
+			s, err := h.Session("", id)
+			if err != nil {
+				t.Fatal(err)
+			}
+			want := initialFrames(t, s)
+			s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+			<-s.done
+			reloaded, err := h.Session("", id)
+			if err != nil {
+				t.Fatalf("session %d: %v", i, err)
+			}
+			if got := initialFrames(t, reloaded); !slices.Equal(got, want) {
+				t.Fatalf("session %d, round %d: frames after reloading:\n%s\nwant:\n%s", i, round, strings.Join(got, "\n"), strings.Join(want, "\n"))
+			}
+			if reloaded.pendingRenumbering != nil {
+				t.Fatalf("session %d, round %d: an identical replay caused a renumbering: %s", i, round, reloaded.pendingRenumbering)
+			}
+			sendRandomRequests(t, reloaded, uint64(100*round+i), 20)
+		}
+		h.Close()
+		h = newHubWithStore(limits, mustOpenStore(t, dir))
+	}
+}
+
+// The events of a scenario step that fails partway are stored and reloaded.
+func TestPartialStepSurvivesReload(t *testing.T) {
+	h := newHub(nil)
+	defer h.Close()
+	scenario, err := scenarios.Parse("own.yaml", []byte(endlessStepSource))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, r := startLesson(t, h, scenario)
+	if _, err := r.Do(PlayScript{Branch: 1, To: ToTheEnd}); err == nil || !strings.Contains(err.Error(), "still running after") {
+		t.Fatalf("error = %v, want the step limit error", err)
+	}
+	r.Leave()
+	want := initialFrames(t, s)
+	if !strings.Contains(want[0], `"step":2`) || len(want) < 10 {
+		t.Fatalf("want two finished steps and the events of the third, got %d frames after %s", len(want), want[0])
+	}
+	s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+	<-s.done
+	reloaded, err := h.Session("", s.ID)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := initialFrames(t, reloaded); !slices.Equal(got, want) {
+		t.Errorf("frames after reloading = %q, want %q", got, want)
+	}
+}
+
+// Scenario progress before a failed step is stored even if it produced no events.
+func TestStepWithoutEventsSurvivesReload(t *testing.T) {
+	h := newHub(nil)
+	defer h.Close()
+	scenario, err := scenarios.Parse("own.yaml", []byte("title: T\nsteps:\n  - expect: {roles: {N-1: follower}}\n  - restart: N-1\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, r := startLesson(t, h, scenario)
+	if _, err := r.Do(PlayScript{Branch: 1, To: ToTheEnd}); !errorContains(err, "already running") {
+		t.Fatalf("error = %v, want the restart step to fail", err)
+	}
+	r.Leave()
+	want := initialFrames(t, s)
+	if got := initialFrames(t, reopen(t, h, s)); !slices.Equal(got, want) || !strings.Contains(want[0], `"step":1`) {
+		t.Errorf("frames after reloading = %q, want %q", got, want)
+	}
+}
+
+// A reloaded session takes exactly one session slot, however many clients load it concurrently.
+func TestReloadedSessionTakesOneSlot(t *testing.T) {
+	dir := t.TempDir()
+	h := newHubWithStore(api.DefaultLimits(), mustOpenStore(t, dir))
+	first, second := startSession(t, h), startSession(t, h)
+	h.Close()
+	limits := api.DefaultLimits()
+	limits.Sessions = 1
+	h = newHubWithStore(limits, mustOpenStore(t, dir))
+	defer h.Close()
+	found := make([]*Session, 16)
+	var wait sync.WaitGroup
+	for i := range found {
+		wait.Go(func() { found[i], _ = h.Session("", first.ID) })
+	}
+	wait.Wait()
+	for _, s := range found {
+		if s == nil || s != found[0] {
+			t.Fatalf("concurrent lookups returned different sessions: %p and %p", s, found[0])
+		}
+	}
+	if slots, _ := h.sessionSlots.Used(""); slots != 1 || len(h.sessions) != 1 {
+		t.Errorf("got %d used slots and %d loaded sessions, want 1 of each", slots, len(h.sessions))
+	}
+	mustJoin(t, found[0], found[0].Key, nil)
+	if _, err := h.Session("", second.ID); api.CodeOf(err) != api.LimitReached || !errorContains(err, "its limit of 1 open sessions") {
+		t.Errorf("loading a session over the limit: error = %v", err)
+	}
+	found[0].end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+	<-found[0].done
+	if _, err := h.Session("", second.ID); err != nil {
+		t.Errorf("loading after a slot was freed: %v", err)
+	}
+	if _, err := h.Session("", "nothing"); api.CodeOf(err) != api.NotFound {
+		t.Errorf("unknown session: error = %v, want not found", err)
+	}
+}
+
+// gatedStore blocks each Read until it receives from the read channel.
+type gatedStore struct {
+	storage.Store
+	read chan struct{}
+}
+
+func (s *gatedStore) Read(id string, from int) ([]byte, [][]byte, error) {
+	<-s.read
+	return s.Store.Read(id, from)
+}
+
+// A viewer who is over quota or has a full job queue cannot delay the owner by requesting the same
+// session first.
+func TestViewerCannotBlockOwnerFromLoading(t *testing.T) {
+	skipOnPostgres(t, "this test opens its own SQLite store")
+	synctest.Test(t, func(t *testing.T) {
+		limits := api.DefaultLimits()
+		limits.SessionsPerIP = 1
+		store := &gatedStore{must[storage.Store](t)(sqlite.Open("", 1<<20)), make(chan struct{}, 1)}
+		h := newHubWithStore(limits, store)
+		defer h.Close()
+		const greedy, owner = "192.0.2.1", "192.0.2.2"
+		s := startSession(t, h)
+		evict := func(s *Session) {
+			s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+			<-s.done
+		}
+		evict(s)
+		startAs(t, h, greedy, sim.DefaultConfig()) // This uses up the viewer's session quota.
+		lookUp := func(clientIP string) chan error {
+			answer := make(chan error, 1)
+			go func() {
+				_, err := h.Session(clientIP, s.ID)
+				answer <- err
+			}()
+			synctest.Wait()
+			return answer
+		}
+		first, second := lookUp(greedy), lookUp(owner)
+		store.read <- struct{}{}
+		if err := <-first; api.CodeOf(err) != api.RateLimited {
+			t.Errorf("viewer over quota: error = %v, want a rate error", err)
+		}
+		store.read <- struct{}{}
+		if err := <-second; err != nil {
+			t.Errorf("concurrent lookup by the owner: %v", err)
+		}
+		if s := h.loadedSession(s.ID); s != nil {
+			evict(s)
+		}
+
+		done := make(chan struct{})
+		for range runtime.GOMAXPROCS(0) {
+			go func() { _ = h.RunJob(t.Context(), greedy, func(*Job) error { <-done; return nil }) }()
+		}
+		synctest.Wait()
+		first, second = lookUp(greedy), lookUp(owner)
+		store.read <- struct{}{}
+		synctest.Wait()
+		select {
+		case err := <-second:
+			if err != nil {
+				t.Errorf("lookup by the owner while the viewer is busy: %v", err)
+			}
+		default:
+			t.Error("the owner is waiting behind the viewer's jobs")
+		}
+		close(done)
+		close(store.read)
+		<-first
+	})
+}
+
+// A session rejects changes once it reaches the storage limit, also after reloading.
+func TestSessionStorageLimitIsEnforced(t *testing.T) {
+	h := newHub(func(l *api.Limits) { l.SessionBytes = 100 })
+	defer h.Close()
+	s := startSession(t, h)
+	r := mustJoin(t, s, s.Key, nil)
+	var err error
+	renames := 0
+	for ; err == nil; renames++ {
+		_, err = r.Do(RenameBranch{Branch: 1, Name: "a name"})
+	}
+	if api.CodeOf(err) != api.LimitReached || !errorContains(err, "continue from that link") || renames > 5 {
+		t.Errorf("after %d renames: error = %v, want the storage limit error", renames, err)
+	}
+	r.Leave()
+	s = reopen(t, h, s)
+	if _, err = mustJoin(t, s, s.Key, nil).Do(RenameBranch{Branch: 1, Name: "a name"}); api.CodeOf(err) != api.LimitReached {
+		t.Errorf("after reloading: error = %v, want a limit error", err)
+	}
+}

@@ -1,0 +1,80 @@
+package session
+
+import (
+	"encoding/json"
+	"time"
+
+	"raftplay/server/api"
+)
+
+// A session can have viewers on several replicas. Each replica publishes the viewer counts of all
+// its sessions in a single message, so the number of store requests does not grow with the number
+// of sessions.
+
+// presenceInterval is the time between exchanges of viewer counts. It must be shorter than the time
+// after which the store expires presence data.
+const presenceInterval = 2 * time.Second
+
+// presenceID is the store ID under which replicas exchange viewer counts.
+const presenceID = AuxiliaryPrefix + "watched"
+
+// presenceLoop periodically exchanges viewer counts with other replicas until the hub is closed.
+func (h *Hub) presenceLoop() {
+	tick := time.NewTicker(presenceInterval)
+	defer tick.Stop()
+	for {
+		select {
+		case <-tick.C:
+			h.exchangePresence()
+		case <-h.Done():
+			return
+		}
+	}
+}
+
+// exchangePresence publishes this replica's viewer counts and updates each watched session with the
+// counts from other replicas.
+func (h *Hub) exchangePresence() {
+	local, sessions := map[string]int{}, []*Session{}
+	h.mu.Lock()
+	for id, s := range h.sessions {
+		if n := s.view.Load().viewers; n > 0 {
+			local[id], sessions = n, append(sessions, s)
+		}
+	}
+	h.mu.Unlock()
+	if len(local) == 0 {
+		return
+	}
+	messages, err := h.Store.ExchangePresence(presenceID, api.Encode(local))
+	if err != nil {
+		return // Continue to use the previous counts.
+	}
+	remote := map[string]int{}
+	for _, text := range messages {
+		var counts map[string]int
+		_ = json.Unmarshal(text, &counts) // A replica with another version may use another format, so decoding is best effort.
+		for id, n := range counts {
+			remote[id] += n
+		}
+	}
+	for _, s := range sessions {
+		s.setRemoteViewers(remote[s.ID])
+	}
+}
+
+// setRemoteViewers records that the session has n viewers on other replicas. If the session is
+// busy, the update is skipped until the next exchange.
+func (s *Session) setRemoteViewers(n int) {
+	if s.view.Load().remoteViewers == n {
+		return
+	}
+	select {
+	case s.tasks <- func() {
+		s.remoteViewers = n
+		s.viewerCountTimer.Reset(viewerCountDelay)
+		s.updateViewerCount()
+	}:
+	default:
+	}
+}

@@ -1,0 +1,109 @@
+package session
+
+import (
+	"errors"
+	"strings"
+
+	"raftplay/scenarios"
+	"raftplay/server/api"
+	"raftplay/server/fairshare"
+)
+
+// Estimated memory use of a scenario step in a loaded session, in bytes: a fixed cost, plus a cost
+// for each byte of the step's text.
+const (
+	stepBytes     = 700
+	stepTextBytes = 25
+)
+
+// scenarioBytes estimates the memory that a parsed scenario uses. It returns 0 if s is nil.
+func scenarioBytes(s *scenarios.Scenario) int64 {
+	if s == nil {
+		return 0
+	}
+	bytes := len(s.Text)
+	for _, section := range s.Sections {
+		for _, step := range section.Steps {
+			bytes += stepBytes + stepTextBytes*len(step.Text)
+		}
+	}
+	return int64(bytes)
+}
+
+// acquireMemory charges bytes to the memory quota of the job's client, evicting unwatched sessions
+// if necessary.
+func (job *Job) acquireMemory(bytes int64) error {
+	return job.acquire(job.hub, job.hub.memory, bytes,
+		api.Errorf(api.RateLimited, "your IP address is using its full share of the server's memory; close some runs or try again later"),
+		api.Errorf(api.LimitReached, "the server has no memory left for more events; try again later"))
+}
+
+// groupPrefix starts the quota key of a group of users, such as a class.
+const groupPrefix = "many of "
+
+// GroupKey returns the quota key for a group, such as a class, that clientIP created. The group
+// gets the same fair share as a single client IP, but is exempt from the per-IP session limit.
+func GroupKey(clientIP string) string {
+	if clientIP == "" || strings.HasPrefix(clientIP, groupPrefix) {
+		return clientIP
+	}
+	return groupPrefix + clientIP
+}
+
+// acquireSessionSlot reserves a slot for a loaded session, evicting unwatched sessions if
+// necessary.
+func (job *Job) acquireSessionSlot(h *Hub) error {
+	clientIP, limit := job.quotaKey(), h.Limits.SessionsPerIP
+	if strings.HasPrefix(clientIP, groupPrefix) {
+		limit = 0
+	}
+	for _, used := h.sessionSlots.Used(clientIP); clientIP != "" && limit > 0 && used >= int64(limit); _, used = h.sessionSlots.Used(clientIP) {
+		if !job.evictOldest(h, clientIP) {
+			return api.Errorf(api.RateLimited, "your IP address has reached its limit of %d open sessions; close some or try again later", used)
+		}
+	}
+	return job.acquire(h, h.sessionSlots, 1,
+		api.Errorf(api.RateLimited, "your IP address is using its full share of sessions; close some or try again later"),
+		api.Errorf(api.LimitReached, "the server has reached its limit of %d open sessions; try again later", h.Limits.Sessions))
+}
+
+// acquire takes n units from quota, evicting unwatched sessions until they fit. If the client is
+// over its share, its own sessions are evicted. If the quota is full, the sessions of the largest
+// user are evicted. When nothing is left to evict, acquire returns errOverShare or errFull
+// respectively.
+func (job *Job) acquire(h *Hub, quota *fairshare.Quota, n int64, errOverShare, errFull error) error {
+	for {
+		err := quota.Acquire(job.quotaKey(), n)
+		if err == nil {
+			return nil
+		}
+		victim := job.quotaKey()
+		if errors.Is(err, fairshare.ErrExhausted) {
+			victim, errOverShare = quota.LargestClient(), errFull
+		}
+		if !job.evictOldest(h, victim) {
+			return errOverShare
+		}
+	}
+}
+
+// evictOldest unloads the least recently used session of clientIP that has no viewers, and reports
+// whether there was such a session.
+func (job *Job) evictOldest(h *Hub, clientIP string) bool {
+	h.mu.Lock()
+	var oldest *Session
+	for _, s := range h.sessions {
+		if s.clientIP == clientIP && s.view.Load().viewers == 0 && (oldest == nil || s.lastUsed.Load() < oldest.lastUsed.Load()) {
+			oldest = s
+		}
+	}
+	h.mu.Unlock()
+	if oldest == nil {
+		return false
+	}
+	job.block(func() {
+		oldest.end(api.CloseReason{Code: api.CloseRestart, Message: "the session was unloaded to free memory and will reload"})
+		<-oldest.done
+	})
+	return true
+}

@@ -1,0 +1,295 @@
+package session
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+	"raftplay/server/api"
+	"raftplay/server/budget"
+)
+
+// recovery replays a session's stored changes. If a change gives a different result than was
+// recorded, its branch is split: the original branch ends before the change, and a new branch
+// receives the new result and all later changes. The branch IDs in stored changes can therefore
+// differ from the session's current IDs.
+type recovery struct {
+	session         *Session
+	job             *Job
+	byStoredID      []*branch // branches indexed by stored ID minus 1; nil if a branch could not be recreated
+	storedID        map[*branch]int
+	divergedAtStart map[*branch]bool // branches that differ from their recording before any change was applied
+	diverged        map[*branch]bool // branches that have diverged and are no longer compared with their recording
+	failed          map[*branch]bool // branches on which a change failed, so that later changes are skipped
+}
+
+// newRecovery returns a recovery that applies changes on top of the current state of s.
+func newRecovery(s *Session, job *Job) *recovery {
+	r := &recovery{session: s, job: job}
+	r.renumber(s.branches)
+	if main := s.branches[0]; main.divergence != nil && main.divergence.Event > 0 {
+		r.divergedAtStart[main] = true
+	}
+	return r
+}
+
+// renumber resets the divergence tracking and makes later stored IDs refer to the given branches,
+// in order.
+func (r *recovery) renumber(byStoredID []*branch) {
+	r.byStoredID = slices.Clone(byStoredID)
+	r.storedID, r.divergedAtStart, r.diverged, r.failed = map[*branch]int{}, map[*branch]bool{}, map[*branch]bool{}, map[*branch]bool{}
+	for i, b := range byStoredID {
+		r.storedID[b] = i + 1
+	}
+}
+
+// apply decodes and replays one stored change. It returns an error only if the entry is invalid.
+// Divergence is recorded on the affected branch instead.
+func (r *recovery) apply(entry []byte) error {
+	c, err := decodeChange(entry)
+	if err != nil {
+		return err
+	}
+	if c.BehaviorVersion == "" {
+		c.BehaviorVersion = r.session.behaviorVersion
+	}
+	r.session.storedEntries++
+	r.session.storedBytes += int64(len(entry))
+	switch {
+	case c.Renumbering != nil:
+		r.applyRenumbering(c)
+		return nil
+	case c.Branch < 1 || c.Branch > len(r.byStoredID):
+		return fmt.Errorf("branch %d does not exist (the session has %d)", c.Branch, len(r.byStoredID))
+	case c.Run != nil:
+		r.applyRerun(r.byStoredID[c.Branch-1], c)
+		return nil
+	case c.Action == nil && c.Steps < 1 && c.Name == "":
+		return errors.New("the change has no action, steps or name")
+	case c.Fork != nil && *c.Fork < 0:
+		return fmt.Errorf("cannot branch at event %d, which does not exist", *c.Fork)
+	}
+	b := r.byStoredID[c.Branch-1]
+	if c.Fork != nil {
+		if b != nil && *c.Fork > b.length() && !r.diverged[b] && !r.divergedAtStart[b] {
+			return fmt.Errorf("cannot branch at event %d, which does not exist", *c.Fork)
+		}
+		b = r.fork(b, *c.Fork)
+		r.byStoredID = append(r.byStoredID, b)
+		if b != nil {
+			r.storedID[b] = len(r.byStoredID)
+		}
+	}
+	if b != nil {
+		r.applyToBranch(b, c)
+	}
+	return nil
+}
+
+// fork adds a branch that starts at event at of b. It returns nil if b is nil or no longer has that
+// event.
+func (r *recovery) fork(b *branch, at int) *branch {
+	if b == nil || at > b.length() {
+		return nil
+	}
+	b = r.session.owningBranch(b, at)
+	if parent := r.session.branches[max(b.parent, 1)-1]; at == b.forkPoint && r.storedID[parent] == r.storedID[b] {
+		b = parent // The branch was split at this event, so fork from its earlier part.
+	}
+	f, err := b.fork(len(r.session.branches)+1, at)
+	if err != nil {
+		return nil
+	}
+	r.session.branches = append(r.session.branches, f)
+	if r.diverged[b] && f.divergence != nil {
+		r.diverged[f] = true
+	}
+	return f
+}
+
+// applyRerun adds the branch that a stored rerun created.
+func (r *recovery) applyRerun(parent *branch, c change) {
+	s := r.session
+	if parent == nil {
+		parent = s.branches[0] // The parent could not be recreated, so share events with the first branch instead.
+	}
+	limits := budget.Unlimited()
+	limits.Spend = r.job.Spend
+	played, err := c.Run.Play(limits)
+	if err != nil {
+		r.byStoredID = append(r.byStoredID, nil)
+		return
+	}
+	b := parent.newRerunBranch(len(s.branches)+1, c, played.Run)
+	b.update(r.job)
+	b.divergence = played.Divergence
+	s.branches, r.byStoredID = append(s.branches, b), append(r.byStoredID, b)
+	s.setLastBranch(b)
+	r.storedID[b], r.divergedAtStart[b] = len(r.byStoredID), b.divergence != nil
+}
+
+// applyToBranch replays change c on b and compares the result with the recording. On the first
+// divergence, it splits the branch.
+func (r *recovery) applyToBranch(b *branch, c change) {
+	b.revision++
+	if c.Name != "" {
+		b.name = c.Name
+		return
+	}
+	if r.failed[b] {
+		return
+	}
+	before := b.length()
+	description, err := b.replayChange(r.job, c)
+	b.update(r.job)
+	if b.length() > before {
+		r.session.setLastBranch(b)
+	}
+	if r.diverged[b] {
+		r.failed[b] = err != nil
+		return
+	}
+	divergence := c.findDivergence(b, before)
+	if err != nil {
+		divergence = sim.RejectedActionDivergence(divergence, c.BehaviorVersion, b.length(), len(b.run.Actions())+1, description, err)
+		r.failed[b] = true
+	}
+	switch {
+	case divergence == nil:
+		return
+	case divergence.Event == 0: // The comparison was inconclusive, so the branch may still match.
+		if b.divergence == nil {
+			b.divergence = divergence
+		}
+		return
+	}
+	r.diverged[b] = true
+	if r.divergedAtStart[b] {
+		return // The branch already reports its earlier divergence.
+	}
+	if b.length() > before && before > b.forkPoint && b.run.Journal().Event(before).Action > 0 {
+		r.split(b, before)
+	}
+	b.divergence = divergence
+}
+
+// split ends the original branch at event at, and continues b as a new branch that is named after
+// the current behavior version.
+func (r *recovery) split(b *branch, at int) {
+	s := r.session
+	name := fmt.Sprintf("%.30s (behavior version %.10s)", b.name, sim.LatestVersion().Version)
+	old, err := b.split(at, len(s.branches)+1, name)
+	if err != nil { // The branch cannot be split here, so it stays in one piece.
+		return
+	}
+	s.branches[old.id-1] = old
+	s.branches = append(s.branches, b)
+	r.storedID[old] = r.storedID[b]
+}
+
+// applyRenumbering switches to the branch IDs that were assigned after an earlier replay diverged.
+// That replay may have used another behavior version and split different branches.
+func (r *recovery) applyRenumbering(c change) {
+	taken := map[int]int{}
+	var byStoredID []*branch
+	for _, mapping := range c.Renumbering {
+		var candidates []*branch // branches with that old ID, in order of creation
+		for _, b := range r.session.branches {
+			if r.storedID[b] == mapping.OldID {
+				candidates = append(candidates, b)
+			}
+		}
+		var b *branch
+		if len(candidates) > 0 {
+			b = candidates[min(taken[mapping.OldID], len(candidates)-1)]
+			taken[mapping.OldID]++
+		}
+		byStoredID = append(byStoredID, b)
+	}
+	r.renumber(byStoredID)
+	for i, mapping := range c.Renumbering {
+		b := byStoredID[i]
+		if b == nil || b.length() == mapping.Length {
+			continue
+		}
+		r.diverged[b] = true
+		if b.divergence == nil {
+			b.divergence = sim.LengthDivergence(c.BehaviorVersion, b.forkPoint, b.length(), mapping.Length)
+		}
+	}
+}
+
+// finish prepares a renumbering record if any branch diverged. The session stores the record before
+// its next change.
+func (r *recovery) finish() {
+	s := r.session
+	if len(r.diverged) == 0 && len(r.failed) == 0 && !slices.Contains(r.byStoredID, nil) {
+		return
+	}
+	c := change{Version: changeVersion, BehaviorVersion: s.versionIfChanged()}
+	for _, b := range s.branches {
+		c.Renumbering = append(c.Renumbering, branchMapping{r.storedID[b], b.length()})
+	}
+	s.pendingRenumbering = api.Encode(c)
+	s.hub.Log.Warn("session diverged from its stored history", "session", s.ID[:min(6, len(s.ID))], "engine", s.behaviorVersion)
+}
+
+// replayChange executes the action or scenario steps of c on the branch's run. It returns a
+// description of the action, and an error if the action is no longer possible.
+func (b *branch) replayChange(job *Job, c change) (description string, err error) {
+	if c.Action != nil {
+		cost, steps := budget.New(b.run.Journal(), math.MaxInt), 0
+		cost.Spend = job.Spend
+		err = b.run.ApplyWhile(*c.Action, func() bool { steps++; return steps != maxPolicySteps && cost.HasRemaining() })
+		return string(c.Action.Do), err
+	}
+	description = "a scenario step"
+	if b.script != nil {
+		b.script.SetSpendFunc(job.Spend)
+		defer b.script.SetSpendFunc(nil)
+	}
+	for n := 1; n <= c.Steps; n++ {
+		switch {
+		case b.script == nil:
+			return description, errors.New("this branch does not follow a scenario")
+		case b.script.Progress.Done:
+			return description, errors.New("the scenario has no more steps")
+		}
+		if err := b.script.Step(); err != nil && n < c.Steps {
+			return description, err
+		}
+	}
+	return description, nil
+}
+
+// findDivergence compares the events of b after event before with the outcome recorded in c. It
+// returns nil if they match.
+func (c *change) findDivergence(b *branch, before int) *sim.Divergence {
+	switch {
+	case c.Digest != nil:
+		return b.run.FindDivergence(c.BehaviorVersion, before, *c.Digest)
+	case b.length() != c.Length:
+		return sim.LengthDivergence(c.BehaviorVersion, before, b.length(), c.Length)
+	case c.Version == 1 && legacyHash(b.run.Journal(), before) != c.Hash:
+		return sim.UnverifiableDivergence(c.BehaviorVersion)
+	}
+	return nil
+}
+
+// legacyHash returns the hash that format version 1 stores for the events after event before: the
+// first 72 bits of the SHA-256 of their JSON, in base64url.
+func legacyHash(j *trace.Journal, before int) string {
+	if before == j.Len() {
+		return ""
+	}
+	h := sha256.New()
+	for e := range j.Events(before) {
+		h.Write(e.AppendLegacyJSON(nil, sim.BehaviorVersions[0].Schema))
+	}
+	return base64.RawURLEncoding.EncodeToString(h.Sum(nil)[:9])
+}

@@ -1,0 +1,533 @@
+package session
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"raftplay/raft/sim"
+	"raftplay/raft/sim/simtest"
+	"raftplay/scenarios"
+	"raftplay/server/api"
+)
+
+// reopen unloads s and loads it again from the store.
+func reopen(t testing.TB, h *Hub, s *Session) *Session {
+	t.Helper()
+	s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+	<-s.done
+	reloaded, err := h.Session("", s.ID)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return reloaded
+}
+
+// startEmptyScenario starts a session from a scenario with no steps. Unlike a session started from
+// a configuration, it stores no explicit settings and relies on the defaults of its behavior
+// version.
+func startEmptyScenario(t testing.TB, h *Hub) *Session {
+	t.Helper()
+	scenario, err := scenarios.Parse("empty.yaml", []byte("title: Nothing\nsteps: []\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := h.StartScenario(nil, scenario)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// mustAct applies actions at the end of branch id and fails the test if any is rejected.
+func mustAct(t testing.TB, s *Session, id int, actions ...sim.Action) {
+	t.Helper()
+	p := mustJoin(t, s, s.Key, nil)
+	defer p.Leave()
+	for _, a := range actions {
+		if _, err := p.Do(Act{Branch: id, At: &branchLengths(t, s)[id-1], Action: &a}); err != nil {
+			t.Fatalf("action %s: %v", a.Do, err)
+		}
+	}
+}
+
+// mustFork starts a new branch by applying a at event at of branch id.
+func mustFork(t testing.TB, s *Session, id, at int, a sim.Action) {
+	t.Helper()
+	p := mustJoin(t, s, s.Key, nil)
+	defer p.Leave()
+	if _, err := p.Do(Act{Branch: id, At: &at, Fork: true, Action: &a}); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func branchInfos(t testing.TB, s *Session) []api.BranchInfo {
+	t.Helper()
+	info, err := s.Info(s.Key)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return info.Branches
+}
+
+func branchLengths(t testing.TB, s *Session) (all []int) {
+	t.Helper()
+	for _, b := range branchInfos(t, s) {
+		all = append(all, b.Length)
+	}
+	return all
+}
+
+var (
+	timeout       = sim.Action{Do: sim.Timeout, Node: 1}
+	drain         = sim.Action{Do: sim.RunPolicy, Policy: sim.Drain}
+	startTimers   = sim.Action{Do: sim.SetTimers, Running: true} // valid in any state
+	clientRequest = sim.Action{Do: sim.Request, Node: 1, Command: "set x 1"}
+)
+
+// ownEvents returns the encoded events of branch id, excluding the events that it inherits.
+func ownEvents(t testing.TB, s *Session, id int) (events []string) {
+	t.Helper()
+	if err := s.do(func() {
+		for _, e := range s.branches[id-1].events.All() {
+			events = append(events, string(e))
+		}
+	}); err != nil {
+		t.Fatal(err)
+	}
+	return events
+}
+
+// countSentEvents returns the number of events that a new participant receives for each branch ID.
+func countSentEvents(t testing.TB, s *Session) map[int]int {
+	t.Helper()
+	events := map[int]int{}
+	for _, text := range initialFrames(t, s) {
+		var f struct {
+			Is     string
+			Branch json.RawMessage
+			Events []json.RawMessage
+		}
+		if err := json.Unmarshal([]byte(text), &f); err != nil {
+			t.Fatal(err)
+		}
+		if id, err := strconv.Atoi(string(f.Branch)); err == nil && f.Is == "events" {
+			events[id] += len(f.Events)
+		}
+	}
+	return events
+}
+
+// A session that replays identically under a newer behavior version is unchanged, and its later
+// changes record the new version.
+func TestSessionContinuesUnderNewerVersion(t *testing.T) {
+	h := newHub(nil)
+	defer h.Close()
+	s := startEmptyScenario(t, h)
+	mustAct(t, s, 1, timeout, drain, clientRequest)
+	original := ownEvents(t, s, 1)
+	simtest.AddVersion(t)
+	s = reopen(t, h, s)
+	if got := branchInfos(t, s); len(got) != 1 || got[0].Divergence != nil || !slices.Equal(ownEvents(t, s, 1), original) {
+		t.Fatalf("unexpected branches after the upgrade: %+v", got)
+	}
+	mustAct(t, s, 1, drain)
+	_, changes, err := h.Store.Read(s.ID, 0)
+	if err != nil || !strings.Contains(string(changes[3]), `"engine":"next"`) || strings.Contains(string(changes[2]), "engine") {
+		t.Errorf("only the last change should record a behavior version: %v, %s", err, changes)
+	}
+	original = ownEvents(t, s, 1)
+	if s = reopen(t, h, s); branchInfos(t, s)[0].Divergence != nil || !slices.Equal(ownEvents(t, s, 1), original) {
+		t.Errorf("unexpected branches after a change under the newer version: %+v", branchInfos(t, s))
+	}
+}
+
+// Settings that a stored header omits take the defaults of the behavior version that created the
+// session.
+func TestStoredSettingsUseOriginalDefaults(t *testing.T) {
+	h := newHub(nil)
+	defer h.Close()
+	if err := h.Store.Create("aaaaaa", "", []byte(`{"v":1,"engine":"1","key":"k","viewKey":"w","config":{}}`)); err != nil {
+		t.Fatal(err)
+	}
+	simtest.AddVersion(t)
+	s, err := h.Session("", "aaaaaa")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if original, _ := (sim.Settings{Version: "1"}).Config(); s.config != original {
+		t.Errorf("config = %+v, want %+v", s.config, original)
+	}
+}
+
+// If the link from which a session started diverges under a newer version, the branch is not split,
+// and it reports the link's divergence.
+func TestDivergedStartingLinkDoesNotSplitBranch(t *testing.T) {
+	h := newHub(nil)
+	defer h.Close()
+	s := startEmptyScenario(t, h)
+	mustAct(t, s, 1, timeout, drain)
+	r, err := s.Link(nil, s.Key, 1, 3)
+	if err != nil {
+		t.Fatal(err)
+	}
+	opened, _, err := h.StartRun(nil, r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	linked := branchLengths(t, opened)[0]
+	mustAct(t, opened, 1, clientRequest, drain)
+	simtest.AddVersionWithFix(t)
+	opened = reopen(t, h, opened)
+	all := branchInfos(t, opened)
+	if len(all) != 1 || all[0].Divergence == nil || all[0].Divergence.Event > linked || all[0].Length <= linked {
+		t.Errorf("unexpected branches %+v for a link with %d events", all, linked)
+	}
+	mustAct(t, opened, 1, startTimers)
+	original := initialFrames(t, opened)
+	if opened = reopen(t, h, opened); !slices.Equal(initialFrames(t, opened), original) {
+		t.Errorf("the session changed after reloading: %+v", branchInfos(t, opened))
+	}
+}
+
+// When a replay diverges, the original branch ends there and a new branch continues and reports the
+// divergence. Later changes, forks and renames follow the new branch, and the new branch IDs are
+// stable.
+func TestDivergedSessionContinuesOnNewBranch(t *testing.T) {
+	h := newHub(nil)
+	defer h.Close()
+	s := startEmptyScenario(t, h)
+	mustAct(t, s, 1, timeout) // Branch 1 is the same under both versions up to here.
+	before := branchLengths(t, s)[0]
+	mustAct(t, s, 1, drain, clientRequest)                        // From here on, the leader's log differs.
+	mustFork(t, s, 1, before, sim.Action{Do: sim.Crash, Node: 3}) // Branch 2 forks before the divergence.
+	mustFork(t, s, 1, branchLengths(t, s)[0]-1, drain)            // Branch 3 forks after the divergence.
+	p := mustJoin(t, s, s.Key, nil)
+	if _, err := p.Do(RenameBranch{Branch: 1, Name: "mine"}); err != nil {
+		t.Fatal(err)
+	}
+	p.Leave()
+	same, fork := ownEvents(t, s, 1)[:before], ownEvents(t, s, 2)
+
+	simtest.AddVersionWithFix(t)
+	s = reopen(t, h, s)
+	check := func(when string, branches int) {
+		t.Helper()
+		all := branchInfos(t, s)
+		if len(all) != branches {
+			t.Fatalf("%s: unexpected number of branches (%d): %+v", when, len(all), all)
+		}
+		if old := all[0]; old.Name != "main" || old.Length != before || old.Divergence != nil || !slices.Equal(ownEvents(t, s, 1), same) {
+			t.Errorf("%s: unexpected original branch: %+v", when, old)
+		}
+		for id, events := range countSentEvents(t, s) {
+			if events != all[id-1].Length-all[id-1].ForkPoint {
+				t.Errorf("%s: received %d events for branch %d, which does not match %+v", when, events, id, all[id-1])
+			}
+		}
+		current := all[1]
+		if current.Name != "mine" || current.Parent != 1 || current.ForkPoint != before || current.Divergence == nil || current.Divergence.Event <= before || current.Divergence.Event > current.Length ||
+			!strings.Contains(current.Divergence.Text, "The run was created with behavior version 3; the current version is next. Changes since then: "+simtest.FixText) {
+			t.Errorf("%s: unexpected continuation branch: %+v, %+v", when, current, current.Divergence)
+		}
+		if same := all[2]; same.Parent != 1 || same.ForkPoint != before || same.Divergence != nil || !slices.Equal(ownEvents(t, s, 3), fork) {
+			t.Errorf("%s: unexpected fork from before the divergence: %+v", when, same)
+		}
+		if other := all[3]; other.Parent != 2 || !reflect.DeepEqual(other.Divergence, current.Divergence) {
+			t.Errorf("%s: unexpected fork from after the divergence: %+v", when, other)
+		}
+	}
+	check("first load", 4)
+	countChanges := func() int {
+		_, changes, err := h.Store.Read(s.ID, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return len(changes)
+	}
+	if n := countChanges(); n != 6 {
+		t.Errorf("viewing the session wrote to the store: got %d changes, want 6", n)
+	}
+	s = reopen(t, h, s)
+	check("second load", 4)
+
+	mustAct(t, s, 2, drain)
+	mustFork(t, s, 4, branchLengths(t, s)[3]-1, sim.Action{Do: sim.Campaign, Node: 3})
+	original := initialFrames(t, s)
+	if n := countChanges(); n != 9 {
+		t.Errorf("after two changes and a renumbering, the store has %d changes, want 9", n)
+	}
+	for range 2 {
+		s = reopen(t, h, s)
+		check("after more changes", 5)
+		if current := initialFrames(t, s); !slices.Equal(current, original) {
+			t.Errorf("frames after reloading:\n%s\nwant:\n%s", strings.Join(current, "\n"), strings.Join(original, "\n"))
+		}
+	}
+	if n := countChanges(); n != 9 {
+		t.Errorf("loading the session wrote to the store: got %d changes, want 9", n)
+	}
+}
+
+// A session that was split and continued under a newer behavior version can be loaded by the
+// original version, which does not split it.
+func TestRenumberedSessionLoadsUnderOriginalVersion(t *testing.T) {
+	h := newHub(nil)
+	defer h.Close()
+	s := startEmptyScenario(t, h)
+	mustAct(t, s, 1, timeout)
+	before := branchLengths(t, s)[0]
+	mustAct(t, s, 1, drain)
+	original := ownEvents(t, s, 1)
+	t.Run("mended", func(t *testing.T) {
+		simtest.AddVersionWithFix(t)
+		s = reopen(t, h, s)
+		mustAct(t, s, 2, clientRequest, drain)
+		s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+		<-s.done
+	})
+	s, err := h.Session("", s.ID)
+	if err != nil {
+		t.Fatal(err)
+	}
+	all := branchInfos(t, s)
+	if len(all) != 1 || all[0].Divergence == nil || all[0].Divergence.Version != simtest.NextVersion || !slices.Equal(ownEvents(t, s, 1)[:len(original)], original) || all[0].Length <= len(original) {
+		t.Errorf("unexpected branches under the original version: %+v (%d events precede the divergence)", all, before)
+	}
+	mustAct(t, s, 1, startTimers)
+	current := initialFrames(t, s)
+	if s = reopen(t, h, s); !slices.Equal(initialFrames(t, s), current) {
+		t.Errorf("the session changed after reloading: %+v", branchInfos(t, s))
+	}
+}
+
+// A stored action that is no longer possible ends its branch, and the divergence names that action.
+func TestImpossibleStoredActionEndsBranch(t *testing.T) {
+	h := newHub(nil)
+	defer h.Close()
+	s := startEmptyScenario(t, h)
+	mustAct(t, s, 1, timeout, sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Count: 4})
+	last := branchInfos(t, s)[0].Length
+	if err := errors.Join(
+		h.Store.Append(s.ID, 2, []byte(`{"v":2,"branch":1,"action":{"do":"deliver","message":999},"length":`+fmt.Sprint(last+1)+`,"digest":"AXh4eHh4eHh4eA"}`)),
+		h.Store.Append(s.ID, 3, []byte(`{"v":2,"branch":1,"action":{"do":"crash","node":1},"length":`+fmt.Sprint(last+2)+`}`)),
+		h.Store.Append(s.ID, 4, []byte(`{"v":2,"branch":1,"name":"named later","length":3}`)),
+		h.Store.Append(s.ID, 5, []byte(`{"v":2,"branch":1,"fork":`+fmt.Sprint(last+1)+`,"action":{"do":"crash","node":1},"length":9}`)),
+		h.Store.Append(s.ID, 6, []byte(`{"v":2,"branch":2,"action":{"do":"crash","node":2},"length":10}`))); err != nil {
+		t.Fatal(err)
+	}
+	s = reopen(t, h, s)
+	all := branchInfos(t, s)
+	if len(all) != 1 || all[0].Length != last || all[0].Name != "named later" {
+		t.Fatalf("got branches %+v, want one branch with %d events", all, last)
+	}
+	d := all[0].Divergence
+	if d == nil || d.Action != 3 || d.Event != last+1 || !strings.Contains(d.Text, "Action 3 (deliver) cannot be replayed, so the rest of the run is omitted: there is no message m999") {
+		t.Errorf("unexpected divergence: %+v", d)
+	}
+	mustAct(t, s, 1, startTimers)
+	original := initialFrames(t, s)
+	if s = reopen(t, h, s); !slices.Equal(initialFrames(t, s), original) || branchLengths(t, s)[0] <= last {
+		t.Errorf("unexpected branches after continuing: %+v", branchInfos(t, s))
+	}
+}
+
+// If a link's hash is inconclusive, the session's later changes are still checked for divergence.
+func TestChangesAreComparedAfterInconclusiveLink(t *testing.T) {
+	h := newHub(nil)
+	defer h.Close()
+	s := startEmptyScenario(t, h)
+	r, err := s.Link(nil, s.Key, 1, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.Digest, r.Hash = nil, "other"
+	opened, _, err := h.StartRun(nil, r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	mustAct(t, opened, 1, timeout)
+	before := branchLengths(t, opened)[0]
+	mustAct(t, opened, 1, drain)
+	simtest.AddVersionWithFix(t)
+	if all := branchInfos(t, reopen(t, h, opened)); len(all) != 2 || all[1].ForkPoint != before || all[0].Divergence == nil || all[0].Divergence.Event != 0 {
+		t.Errorf("unexpected branches: %+v", all)
+	}
+}
+
+// A session that diverges at its first change is not split, because the earlier part would be
+// empty.
+func TestDivergenceAtFirstChangeDoesNotSplitBranch(t *testing.T) {
+	h := newHub(nil)
+	defer h.Close()
+	scenario, err := scenarios.Parse("one.yaml", []byte("title: One\nnodes: 1\nsteps: []\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := h.StartScenario(nil, scenario)
+	if err != nil {
+		t.Fatal(err)
+	}
+	mustAct(t, s, 1, timeout)
+	simtest.AddVersionWithFix(t)
+	if all := branchInfos(t, reopen(t, h, s)); len(all) != 1 || all[0].Divergence == nil || all[0].Divergence.Event < 2 {
+		t.Errorf("unexpected branches: %+v", all)
+	}
+}
+
+// Stored scenario steps are reported as a divergence if the scenario is missing, is too short or
+// fails.
+func TestMissingScenarioStepsAreReported(t *testing.T) {
+	for _, c := range []struct{ source, wantErr string }{
+		{"", "does not follow a scenario"},
+		{"title: T\nsteps:\n  - campaign: N-1\n", "has no more steps"},
+		{"title: T\nsteps:\n  - restart: N-1\n  - campaign: N-1\n", "already running"},
+	} {
+		h := newHub(nil)
+		head := api.Encode(header{Version: 1, BehaviorVersion: "2", Key: "k", ViewKey: "w", Config: &sim.Settings{}, File: "a.yaml", Source: c.source})
+		if err := errors.Join(h.Store.Create("aaaaaa", "", head), h.Store.Append("aaaaaa", 0, []byte(`{"v":2,"branch":1,"steps":2,"length":3}`))); err != nil {
+			t.Fatal(err)
+		}
+		s, err := h.Session("", "aaaaaa")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if d := branchInfos(t, s)[0].Divergence; d == nil || !strings.Contains(d.Text, "(a scenario step) cannot be replayed") || !strings.Contains(d.Text, c.wantErr) {
+			t.Errorf("source %q: divergence = %+v, want %q", c.source, d, c.wantErr)
+		}
+		h.Close()
+	}
+}
+
+// The digest detects a change that produces the same number of events with different content.
+func TestDigestDetectsDifferentEvents(t *testing.T) {
+	h := newHub(nil)
+	defer h.Close()
+	for _, last := range []sim.Action{{Do: sim.Crash, Node: 2}, {Do: sim.Crash, Node: 3}} {
+		s := startEmptyScenario(t, h)
+		mustAct(t, s, 1, sim.Action{Do: sim.Crash, Node: 2})
+		length := branchLengths(t, s)[0]
+		s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+		<-s.done
+		head, changes, err := h.Store.Read(s.ID, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		altered := strings.Replace(string(changes[0]), `"node":2`, fmt.Sprintf(`"node":%d`, last.Node), 1)
+		if err := errors.Join(h.Store.Create("altered", "", head), h.Store.Append("altered", 0, []byte(altered))); err != nil {
+			t.Fatal(err)
+		}
+		reloaded, err := h.Session("", "altered")
+		if err != nil {
+			t.Fatal(err)
+		}
+		current := branchInfos(t, reloaded)[0]
+		if current.Length != length || (current.Divergence == nil) != (last.Node == 2) {
+			t.Errorf("crashing N-%d instead of N-2: got %d events (want %d) and divergence %+v", last.Node, current.Length, length, current.Divergence)
+		}
+		if err := reloaded.Delete(reloaded.Key); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// A stored rerun is restored even if its parent branch cannot be recreated.
+func TestRerunIsRestoredWithoutItsParent(t *testing.T) {
+	h := newHub(nil)
+	defer h.Close()
+	s := startEmptyScenario(t, h)
+	r, err := s.Link(nil, s.Key, 1, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, entry := range []string{
+		`{"v":2,"branch":1,"action":{"do":"deliver","message":999},"length":4}`,
+		`{"v":2,"branch":1,"fork":4,"action":{"do":"crash","node":1},"length":5}`,
+		`{"v":2,"branch":2,"name":"with rules","run":` + string(api.Encode(r)) + `,"length":3}`,
+	} {
+		if err := h.Store.Append(s.ID, i, []byte(entry)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if all := branchInfos(t, reopen(t, h, s)); len(all) != 2 || all[1].Name != "with rules" || all[1].Parent != 1 || all[1].Length != 3 {
+		t.Errorf("unexpected branches: %+v", all)
+	}
+}
+
+// Changes in format version 1 are compared by length and hash. A hash mismatch alone is
+// inconclusive, because the hash also covers display text.
+func TestVersion1ChangesAreCompared(t *testing.T) {
+	loadChange := func(hash string, length int) *api.BranchInfo {
+		h := newHub(nil)
+		defer h.Close()
+		if err := errors.Join(
+			h.Store.Create("aaaaaa", "", []byte(`{"v":1,"engine":"1","key":"k","viewKey":"w","config":{}}`)),
+			h.Store.Append("aaaaaa", 0, []byte(fmt.Sprintf(`{"v":1,"branch":1,"action":{"do":"campaign","node":1},"length":%d,"hash":"%s"}`, length, hash)))); err != nil {
+			t.Fatal(err)
+		}
+		s, err := h.Session("", "aaaaaa")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if s.pendingRenumbering != nil && hash == "other" {
+			t.Error("an inconclusive comparison caused a renumbering")
+		}
+		return &branchInfos(t, s)[0]
+	}
+	const validHash, length = "BmwVnlQNAnVE", 6 // recorded by behavior version 1
+	if d := loadChange(validHash, length).Divergence; d != nil {
+		t.Errorf("matching hash: got divergence %+v, want none", d)
+	}
+	if d := loadChange("other", length).Divergence; d == nil || d.Event != 0 || !strings.HasPrefix(d.Text, "The replay cannot be verified") {
+		t.Errorf("mismatched hash: unexpected divergence %+v", d)
+	}
+	if d := loadChange(validHash, length+3).Divergence; d == nil || d.Event != 4 || d.Last != length+1 || !strings.Contains(d.Text, fmt.Sprintf("The replay has %d events, but the recorded run had %d", length, length+3)) {
+		t.Errorf("mismatched length: unexpected divergence %+v", d)
+	}
+}
+
+// A session started from a link that diverges reports the divergence, also after reloading, and is
+// not split.
+func TestSessionFromDivergedLinkReportsDivergence(t *testing.T) {
+	h := newHub(nil)
+	defer h.Close()
+	s := startEmptyScenario(t, h)
+	mustAct(t, s, 1, timeout, drain)
+	if _, err := s.Link(nil, s.Key, 1, 1000000); err == nil {
+		t.Fatal("Link accepted a cursor beyond the last event")
+	}
+	r, err := s.Link(nil, s.Key, 1, branchLengths(t, s)[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	simtest.AddVersionWithFix(t)
+	opened, cursor, err := h.StartRun(nil, r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := branchInfos(t, opened)[0].Divergence
+	if d == nil || d.Version != "3" || cursor > branchLengths(t, opened)[0] || cursor < 3 {
+		t.Fatalf("unexpected branches %+v with the cursor at event %d", branchInfos(t, opened), cursor)
+	}
+	mustAct(t, opened, 1, clientRequest, drain)
+	original := initialFrames(t, opened)
+	opened = reopen(t, h, opened)
+	if current := initialFrames(t, opened); !slices.Equal(current, original) {
+		t.Errorf("frames after reloading:\n%s\nwant:\n%s", strings.Join(current, "\n"), strings.Join(original, "\n"))
+	}
+	if !reflect.DeepEqual(branchInfos(t, opened)[0].Divergence, d) {
+		t.Errorf("the divergence changed after reloading: %+v", branchInfos(t, opened))
+	}
+	reloaded, err := opened.Link(nil, opened.Key, 1, 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if p, err := reloaded.Play(h.Limits.Budget()); err != nil || p.Divergence != nil || reloaded.Engine != simtest.NextVersion {
+		t.Errorf("a new link to the run diverges: %+v, %v", p.Divergence, err)
+	}
+}

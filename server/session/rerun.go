@@ -1,0 +1,93 @@
+package session
+
+import (
+	"fmt"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+	"raftplay/server/api"
+	"raftplay/server/link"
+	"raftplay/server/script"
+)
+
+// Rerun is a request to replay a branch's actions with some rules changed. The result is a new
+// branch, and branches forked from it inherit the changed rules.
+type Rerun struct {
+	api.FrameHead
+	Branch int             `json:"branch"`
+	Rules  map[string]bool `json:"rules"` // Rules maps the name of each rule to change to its new value.
+}
+
+func (r Rerun) branchID() int { return r.Branch }
+
+func (r Rerun) apply(w *Job, s *Session, b *branch) (*branch, change, error) {
+	c := change{Branch: b.id}
+	oldConfig := b.run.Config()
+	config, err := oldConfig.WithRules(r.Rules)
+	switch {
+	case err != nil:
+		return nil, c, api.Errorf(api.Refused, "%v", err)
+	case config == oldConfig:
+		return nil, c, api.Errorf(api.Refused, "branch %q already uses these rules; change at least one rule", b.name)
+	}
+	if err = s.checkBranchLimit(); err != nil {
+		return nil, c, err
+	}
+	events := b.run.Journal().Weight()
+	if !w.Spend(events) { // The original run is replayed too, in lockstep with the new run.
+		return nil, c, w.Err()
+	}
+	w.BeginUninterruptible(events)
+	result, err := script.Rerun(b.run, s.scenarioFor(b), config, w.Limits().Budget())
+	if err == nil {
+		err = w.Err()
+	}
+	if err != nil {
+		return nil, c, err
+	}
+	run := link.FromRunYielding(result.Run, 0, w.Yield)
+	if n := len(run.Actions); n > link.MaxActions {
+		return nil, c, api.Errorf(api.LimitReached, "the run has %d actions, but at most %d can be replayed; go back and start a branch at an earlier event", n, link.MaxActions)
+	}
+	c.Run, c.Name, c.StopReason = &run, rerunBranchName(oldConfig.Rules, config.Rules), result.StopReason
+	f := b.newRerunBranch(len(s.branches)+1, c, result.Run)
+	s.addBranch(f)
+	return f, c, nil
+}
+
+// rerunBranchName returns a branch name that describes how the rules changed, such as "with
+// preVote".
+func rerunBranchName(oldRules, newRules raft.Rules) string {
+	prefix := map[bool]string{true: "with ", false: "without "}
+	var changed []string
+	for _, rule := range raft.RuleList {
+		if on := rule.On(newRules); on != rule.On(oldRules) {
+			changed = append(changed, prefix[on]+rule.Name)
+		}
+	}
+	if name := strings.Join(changed, ", "); len(name) <= maxBranchName {
+		return name
+	}
+	return fmt.Sprintf("with %d rules changed", len(changed))
+}
+
+// newRerunBranch returns a child of b for run, which replays b's actions under different rules.
+// Clients see the common prefix of events as shared with b, but run has its own copy of those
+// events in memory.
+func (b *branch) newRerunBranch(id int, c change, run *sim.Run) *branch {
+	shared := run.Journal().Len()
+	if first := trace.FirstDifference(b.run.Journal(), run.Journal()); first > 0 {
+		shared = first - 1
+	}
+	f := &branch{id: id, name: c.Name, parent: b.id, run: run, forkPoint: shared, weighedThrough: shared, stopReason: c.StopReason}
+	f.restoreChecker(b)
+	return f
+}
+
+// isRerun reports whether b has different rules than its parent. Such a branch has its own copy of
+// every event.
+func (s *Session) isRerun(b *branch) bool {
+	return b.parent > 0 && s.branches[b.parent-1].run.Config() != b.run.Config()
+}

@@ -1,0 +1,293 @@
+package session
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"raftplay/raft/explore"
+	"raftplay/raft/sim"
+	"raftplay/server/api"
+	"raftplay/server/search"
+)
+
+// SearchRequest asks the model checker to explore the states that are reachable from an event of a
+// branch.
+type SearchRequest struct {
+	Branch int `json:"branch"`
+	At     int `json:"at"` // At is the number of events before the starting state; 0 is the initial state.
+	search.Request
+}
+
+// Search runs the model checker and calls onProgress periodically. It does not change the session,
+// so key may be the edit key or the view key. If ctx is canceled, Search stops and returns an
+// error.
+func (s *Session) Search(ctx context.Context, job *Job, key string, request SearchRequest, onProgress func(search.Progress)) (answer search.Response, err error) {
+	if s.hub.Limits.SearchTime <= 0 {
+		return answer, api.Errorf(api.LimitReached, "the model checker is disabled on this server; run raftplay explore on your own machine")
+	}
+	var from *sim.Run
+	err = s.withBranch(job, key, request.Branch, func(b *branch) (err error) {
+		if request.At < 0 || request.At > b.length() {
+			return api.Errorf(api.Stale, "the run has %d events, so event %d does not exist", b.length(), request.At)
+		}
+		from, err = b.run.Fork(request.At)
+		return err
+	})
+	if err != nil {
+		return answer, err
+	}
+	if s.scenario != nil {
+		request.Challenge = s.scenario.Challenge
+	}
+	q, err := request.Options(from)
+	if err != nil {
+		return answer, err
+	}
+	running, err := s.hub.beginSearch(job, onProgress)
+	if err != nil {
+		return answer, err
+	}
+	defer s.hub.endSearch(running)
+	return s.hub.runSearch(ctx, running, request.Request, q)
+}
+
+// runSearch runs a breadth-first search for up to half of the time limit. If that search runs out
+// of time or memory, it switches to randomized search.
+func (h *Hub) runSearch(ctx context.Context, running *runningSearch, request search.Request, q explore.Options) (answer search.Response, err error) {
+	if err := running.job.reserve(search.BaseBytes); err != nil {
+		return answer, err
+	}
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	defer context.AfterFunc(h.ctx, func() { cancel(errRestarting) })()
+	q.Workers, q.Yield = 1, func() { running.yield(ctx, cancel) }
+	if q.Bounds.States <= 0 || q.Bounds.States > h.Limits.SearchStates {
+		q.Bounds.States = h.Limits.SearchStates
+	}
+	watch := running.watch
+	q.OnProgress = func(a explore.Result) {
+		p := watch.Progress(a)
+		if running.job.reserve(p.Bytes) != nil {
+			cancel(errOutOfMemory)
+		}
+		running.reportProgress(p)
+	}
+	timeout := time.Duration(h.Limits.SearchTime)
+	found, err := withTimeout(ctx, running, timeout/2, func(ctx context.Context) (explore.Result, error) { return request.Search(ctx, q) })
+	if err != nil {
+		return answer, api.Errorf(api.Refused, "%v", err)
+	}
+	progress := watch.Progress(found)
+	switch cause := context.Cause(ctx); {
+	case cause == errOutOfMemory:
+		found.StopReason = "memory"
+	case cause == errPausedTooLong:
+		found.StopReason = "pause"
+	case cause == nil && q.Goals != nil && (found.StopReason == "time" || found.StopReason == "memory"):
+		q.OnProgress = func(explore.Result) { running.reportProgress(watch.RandomProgress(progress)) }
+		if found.Counterexamples, err = randomSearch(ctx, running, q, timeout/4); err != nil {
+			return answer, api.Errorf(api.Internal, "%v", err)
+		}
+		progress = watch.RandomProgress(progress)
+	}
+	if cause := context.Cause(ctx); cause != nil && cause != errOutOfMemory && cause != errPausedTooLong {
+		return answer, cause
+	}
+	if answer, err = request.NewResponse(q.Start, found, progress); err != nil {
+		return answer, api.Errorf(api.Internal, "%v", err)
+	}
+	return answer, nil
+}
+
+// errOutOfMemory is the cancellation cause of a search that exceeded its memory quota.
+var errOutOfMemory = errors.New("memory quota exceeded")
+
+// maxShrinkStates is the number of states to explore from each step of a counterexample when
+// looking for a shorter counterexample.
+const maxShrinkStates = 20_000
+
+// randomSearch runs a randomized search for a deep counterexample and then shrinks the
+// counterexample. Each of the two phases runs for at most timeout.
+func randomSearch(ctx context.Context, running *runningSearch, q explore.Options, timeout time.Duration) ([]explore.Counterexample, error) {
+	result, err := withTimeout(ctx, running, timeout, func(ctx context.Context) (explore.Result, error) { return explore.Swarm(ctx, q, 1) })
+	if err != nil || len(result.Counterexamples) == 0 {
+		return nil, err
+	}
+	shrunk, err := withTimeout(ctx, running, timeout, func(ctx context.Context) (explore.Counterexample, error) {
+		return explore.Shrink(ctx, q, result.Counterexamples[0], maxShrinkStates)
+	})
+	return []explore.Counterexample{shrunk}, err
+}
+
+// progressInterval is the minimum time between progress reports of a search.
+const progressInterval = 100 * time.Millisecond
+
+// cancelGracePeriod is how long a new search waits for the same client's previous search to end. A
+// canceled search can take a moment to notice the cancellation.
+const cancelGracePeriod = 300 * time.Millisecond
+
+// runningSearch is a search that is running or paused. A paused search holds on to its memory, but
+// it releases the CPU and its timeout stops counting. Only the resume field may be used outside the
+// search's own goroutine.
+type runningSearch struct {
+	id          string
+	job         *Job
+	watch       *search.Tracker
+	onProgress  func(search.Progress)
+	progress    search.Progress               // most recent progress
+	nextReport  time.Time                     // earliest time for the next progress report
+	pauseBudget time.Duration                 // remaining time that the search may spend paused
+	keepAlive   time.Duration                 // interval between progress reports while paused
+	resume      atomic.Pointer[chan struct{}] // non-nil while paused; closed to resume the search
+	ended       chan struct{}                 // closed when the search ends
+
+	timer    *time.Timer // cancels the current phase of the search
+	deadline time.Time   // time at which timer fires
+}
+
+// beginSearch registers a search for the job's client. It returns an error if that client IP
+// already has a search running. The caller must call endSearch.
+func (h *Hub) beginSearch(job *Job, onProgress func(search.Progress)) (*runningSearch, error) {
+	ended := make(chan struct{})
+	for clientIP := job.quotaKey(); clientIP != ""; {
+		previous, exists := h.searchesByIP.LoadOrStore(clientIP, ended)
+		if !exists {
+			break
+		}
+		stillRunning := false
+		job.block(func() {
+			select {
+			case <-previous.(chan struct{}):
+			case <-time.After(cancelGracePeriod):
+				stillRunning = true
+			}
+		})
+		if stillRunning {
+			return nil, api.Errorf(api.RateLimited, "a search from your IP address is already running; cancel it or wait for it to finish")
+		}
+	}
+	running := &runningSearch{id: rand.Text(), job: job, ended: ended, watch: search.NewTracker(), onProgress: onProgress, pauseBudget: h.Limits.SearchPause, keepAlive: h.Limits.PingInterval}
+	h.searchesByID.Store(running.id, running)
+	return running, nil
+}
+
+func (h *Hub) endSearch(running *runningSearch) {
+	h.searchesByID.Delete(running.id)
+	h.searchesByIP.Delete(running.job.quotaKey())
+	close(running.ended)
+}
+
+// Prefixes of the notifications that ask another replica to pause or resume a search. The search ID
+// follows the prefix.
+const (
+	pauseSearchPrefix  = AuxiliaryPrefix + "pause-"
+	resumeSearchPrefix = AuxiliaryPrefix + "go-on-"
+)
+
+// PauseSearch pauses or resumes the search with the given ID. The ID is unguessable and is the only
+// credential. If the search is not on this replica, the request is forwarded to the other replicas.
+func (h *Hub) PauseSearch(id string, paused bool) error {
+	switch {
+	case h.setSearchPaused(id, paused):
+		return nil
+	case !h.shared:
+		return api.Errorf(api.NotFound, "search not found: it may have finished")
+	case paused:
+		id = pauseSearchPrefix + id
+	default:
+		id = resumeSearchPrefix + id
+	}
+	if err := h.Store.Notify(id); err != nil {
+		return api.Errorf(api.LimitReached, "the replica that runs the search cannot be reached; try again later (%v)", err)
+	}
+	return nil
+}
+
+// handleSearchNotification pauses or resumes a local search at the request of another replica. It
+// ignores other notifications.
+func (h *Hub) handleSearchNotification(notification string) {
+	if id, ok := strings.CutPrefix(notification, pauseSearchPrefix); ok {
+		h.setSearchPaused(id, true)
+	}
+	if id, ok := strings.CutPrefix(notification, resumeSearchPrefix); ok {
+		h.setSearchPaused(id, false)
+	}
+}
+
+// setSearchPaused pauses or resumes a search, and reports whether the search is running on this
+// replica.
+func (h *Hub) setSearchPaused(id string, paused bool) bool {
+	found, ok := h.searchesByID.Load(id)
+	if !ok {
+		return false
+	}
+	running := found.(*runningSearch)
+	if paused {
+		resume := make(chan struct{})
+		running.resume.CompareAndSwap(nil, &resume)
+	} else if resume := running.resume.Swap(nil); resume != nil {
+		close(*resume)
+	}
+	return true
+}
+
+// errPausedTooLong is the cancellation cause of a search that used up its pause time.
+var errPausedTooLong = errors.New("the search was paused for too long")
+
+// yield lets other jobs run, and blocks while the search is paused. It calls cancel if the search
+// stays paused for too long. The model checker calls it frequently.
+func (running *runningSearch) yield(ctx context.Context, cancel context.CancelCauseFunc) {
+	running.job.Yield()
+	resume := running.resume.Load()
+	if resume == nil || ctx.Err() != nil {
+		return
+	}
+	started := time.Now()
+	running.timer.Stop()
+	running.job.block(func() {
+		expired, keepAlive := time.NewTimer(running.pauseBudget), time.NewTicker(running.keepAlive)
+		defer expired.Stop()
+		defer keepAlive.Stop()
+		for running.progress.Paused = true; ; {
+			running.onProgress(running.progress)
+			select {
+			case <-keepAlive.C: // Repeat the report, so that proxies do not close the idle connection.
+				continue
+			case <-expired.C:
+				cancel(errPausedTooLong)
+			case <-*resume:
+			case <-ctx.Done():
+			}
+			return
+		}
+	})
+	pausedFor := time.Since(started)
+	running.pauseBudget -= pausedFor
+	running.watch.ExcludePause(pausedFor)
+	running.deadline = running.deadline.Add(pausedFor)
+	running.timer.Reset(time.Until(running.deadline))
+}
+
+// reportProgress records p and sends it to the client, at most once per progressInterval.
+func (running *runningSearch) reportProgress(p search.Progress) {
+	p.ID = running.id
+	running.progress = p
+	if now := time.Now(); now.After(running.nextReport) {
+		running.job.block(func() { running.onProgress(p) })
+		running.nextReport = now.Add(progressInterval)
+	}
+}
+
+// withTimeout calls do with a context that is canceled after timeout. Time that the search spends
+// paused does not count.
+func withTimeout[T any](ctx context.Context, running *runningSearch, timeout time.Duration, do func(context.Context) (T, error)) (T, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	running.deadline, running.timer = time.Now().Add(timeout), time.AfterFunc(timeout, cancel)
+	defer running.timer.Stop()
+	return do(ctx)
+}

@@ -1,0 +1,190 @@
+package session
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"raftplay/server/api"
+	"raftplay/server/storage"
+)
+
+// Several replicas can share a store, and any replica can serve any session. Writes use optimistic
+// concurrency control: a change is appended at an expected position, and a replica that loses the
+// race reloads the session and retries the request. The store notifies the other replicas of each
+// append, and they replay the change.
+
+// onStoreChange handles a notification that another replica may have changed the record with the
+// given ID. An empty id means that any record may have changed.
+func (h *Hub) onStoreChange(id string) {
+	h.notifications.Add(1)
+	h.handleSearchNotification(id)
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if s := h.sessions[id]; s != nil {
+		s.requestSync()
+	}
+	if h.onAuxiliaryChange != nil && (id == "" || strings.HasPrefix(id, AuxiliaryPrefix)) {
+		go h.onAuxiliaryChange(id)
+	}
+	if id == "" {
+		for _, s := range h.sessions {
+			s.requestSync()
+		}
+	}
+}
+
+// WatchAuxiliary registers onChange to be called when another replica may have changed a record
+// whose ID starts with [AuxiliaryPrefix]. An empty ID means that any record may have changed.
+// WatchAuxiliary reports whether the store can be shared with other replicas.
+func (h *Hub) WatchAuxiliary(onChange func(id string)) (shared bool) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.onAuxiliaryChange = onChange
+	return h.shared
+}
+
+// requestSync asks the session's goroutine to check the store for new changes. It does not block.
+func (s *Session) requestSync() {
+	select {
+	case s.syncRequested <- struct{}{}:
+	default: // A sync is already pending.
+	}
+}
+
+// ensureCurrent applies any changes that other replicas have stored, because a client that switches
+// replicas may already have seen them. It returns false if the session has been unloaded, and an
+// error if the store cannot be read.
+func (s *Session) ensureCurrent() (loaded bool, err error) {
+	if !s.hub.shared {
+		return true, nil
+	}
+	ended := false
+	if s.do(func() { err = s.applyRemoteChanges(); ended = s.closeReason != nil }) != nil {
+		return false, nil
+	}
+	if ended {
+		<-s.done
+	}
+	return !ended, err
+}
+
+// syncRetryDelay is the time to wait before retrying a sync that could not read the store.
+const syncRetryDelay = time.Second
+
+// syncFromStore applies changes written by other replicas and retries if the store is unavailable.
+// With no local viewers, it defers the sync until a viewer connects.
+func (s *Session) syncFromStore() {
+	if s.syncDeferred = len(s.participants) == 0; s.syncDeferred {
+		return
+	}
+	if s.applyRemoteChanges() != nil {
+		time.AfterFunc(syncRetryDelay, s.requestSync)
+	}
+}
+
+// errDiverged means that replaying another replica's change gave a different result, which happens
+// when the replicas run different behavior versions.
+var errDiverged = errors.New("it replays differently on another replica")
+
+// applyRemoteChanges replays the changes that other replicas have stored since the last sync. It
+// returns an error only if the store cannot be read. If the replay fails, it unloads the session.
+func (s *Session) applyRemoteChanges() error {
+	if s.corruption != "" {
+		return nil
+	}
+	_, entries, err := s.hub.Store.Read(s.ID, s.storedEntries)
+	switch {
+	case errors.Is(err, storage.ErrNotFound):
+		s.closeReason = &api.CloseReason{Code: api.CloseEnded, Message: "the session has ended because it was removed from storage"}
+		return nil
+	case errors.As(err, new(*storage.CorruptionError)):
+		s.restart("its stored data is corrupted")
+		return nil
+	case err != nil || len(entries) == 0:
+		return err
+	}
+	err = s.hub.RunJob(context.Background(), s.syncClientIP(), func(job *Job) error {
+		recovery := newRecovery(s, job)
+		for _, entry := range entries {
+			if err := recovery.apply(entry); err != nil {
+				return err
+			}
+		}
+		s.updateMemoryUsage()
+		if s.pendingRenumbering != nil || !recovery.matchesHistory() {
+			return errDiverged
+		}
+		return job.Err()
+	})
+	if err != nil {
+		s.restart(err.Error())
+		return nil
+	}
+	s.publish()
+	return nil
+}
+
+// syncClientIP returns the client IP that is charged for replaying remote changes. It prefers a
+// connected editor, because the client that loaded the session may be a viewer with a long queue of
+// jobs.
+func (s *Session) syncClientIP() string {
+	for p := range s.participants {
+		if p.permission == api.MayAct {
+			return p.clientIP
+		}
+	}
+	return s.clientIP
+}
+
+// restart unloads the session and tells its participants to reconnect, which reloads it from the
+// store.
+func (s *Session) restart(reason string) {
+	s.closeReason = &api.CloseReason{Code: api.CloseRestart, Message: "the session is reloading from storage: " + reason}
+}
+
+// reload rebuilds the session from the store after a write conflict with another replica. If that
+// fails, it unloads the session and returns an error.
+func (s *Session) reload(clientIP string) error {
+	head, changes, err := s.hub.Store.Read(s.ID, 0)
+	if err == nil && len(changes) <= s.storedEntries {
+		err = storage.ErrConflict // The store has no newer changes, so it must have lost data.
+	}
+	if err == nil {
+		err = s.hub.RunJob(context.Background(), clientIP, func(job *Job) error {
+			newer, err := s.hub.rebuild(job, s.ID, head, changes)
+			if err == nil && (s.pendingRenumbering != nil || newer.pendingRenumbering != nil) {
+				err = errDiverged
+			}
+			if err == nil {
+				s.adoptState(newer)
+			}
+			return err
+		})
+	}
+	if err != nil {
+		s.restart("another replica changed it")
+		return api.Errorf(api.Internal, "the change was not saved because another replica changed the session and reloading it failed (%v)", err)
+	}
+	s.publish()
+	return nil
+}
+
+// adoptState replaces the branches of s with those of newer, which was rebuilt from a longer
+// version of the same stored log.
+func (s *Session) adoptState(newer *Session) {
+	for i, b := range newer.branches {
+		if i < len(s.branches) {
+			b.revision = s.branches[i].revision + 1
+		}
+	}
+	s.branches, s.lastBranch, s.storedEntries, s.storedBytes = newer.branches, newer.lastBranch, newer.storedEntries, newer.storedBytes
+	s.updateMemoryUsage()
+}
+
+// matchesHistory reports whether every replayed change gave the result that was recorded for it.
+func (r *recovery) matchesHistory() bool {
+	return len(r.diverged) == 0 && len(r.failed) == 0 && slices.Equal(r.byStoredID, r.session.branches)
+}

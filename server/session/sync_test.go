@@ -1,0 +1,334 @@
+package session
+
+import (
+	"errors"
+	"fmt"
+	"runtime"
+	"slices"
+	"testing"
+	"testing/synctest"
+
+	"raftplay/raft/sim"
+	"raftplay/scenarios"
+	"raftplay/server/api"
+	"raftplay/server/storage"
+	"raftplay/server/storage/storagetest"
+)
+
+// newReplicas returns n hubs that share a new store.
+func newReplicas(t *testing.T, n int, share *storagetest.SharedStore) (replicas []*Hub) {
+	t.Helper()
+	share.Store = mustOpenStore(t, "")
+	t.Cleanup(func() { share.Store.Close() })
+	for range n {
+		h := newHubWithStore(api.DefaultLimits(), share.NewReplica())
+		t.Cleanup(h.Close)
+		replicas = append(replicas, h)
+	}
+	return replicas
+}
+
+// waitForEvents reads frames until p has received at least length events of a branch.
+func waitForEvents(t *testing.T, p *Participant, branch, length int) {
+	t.Helper()
+	for {
+		p.readFrames()
+		if p.positions[branch].length >= length {
+			return
+		}
+		if e := p.CloseReason(); e != nil {
+			t.Fatalf("the session ended: %+v", e)
+		}
+		<-p.Wake()
+	}
+}
+
+// A participant on one replica sees every kind of change made on another replica: scenario steps,
+// forks, renames and reruns.
+func TestChangesPropagateBetweenReplicas(t *testing.T) {
+	replicas := newReplicas(t, 2, &storagetest.SharedStore{})
+	scenario, err := scenarios.Load("first-election")
+	if err != nil {
+		t.Fatal(err)
+	}
+	local, owner := startLesson(t, replicas[0], scenario)
+	remote, err := replicas[1].Session("", local.ID)
+	if err != nil {
+		t.Fatal(err)
+	}
+	other := mustJoin(t, remote, remote.Key, nil)
+	var last api.Done
+	for i, r := range []Request{
+		PlayScript{Branch: 1, To: OneStep}, PlayScript{Branch: 1, To: ToTheEnd},
+		Act{Branch: 1, At: new(3), Fork: true, Action: &sim.Action{Do: sim.Campaign, Node: 2}},
+		RenameBranch{Branch: 2, Name: "mine"}, Rerun{Branch: 1, Rules: map[string]bool{"preVote": true}},
+	} {
+		actor, watcher := owner, other
+		if i%2 == 1 {
+			actor, watcher = other, owner
+		}
+		if last, err = actor.Do(r); err != nil {
+			t.Fatalf("request %+v: %v", r, err)
+		}
+		waitForEvents(t, watcher, last.Branch, last.Length)
+	}
+	for _, s := range []*Session{local, remote} {
+		if loaded, err := s.ensureCurrent(); err != nil || !loaded {
+			t.Errorf("the session was unloaded: %v", err)
+		}
+	}
+	if a, b := initialFrames(t, local), initialFrames(t, remote); !slices.Equal(a, b) {
+		t.Errorf("the replicas send different frames: %q and %q", a, b)
+	}
+}
+
+// Remote changes reach the owner even if a viewer loaded the session on that replica and has
+// saturated its own job queue.
+func TestBusyViewerDoesNotDelayOwnerSync(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		replicas := newReplicas(t, 2, &storagetest.SharedStore{})
+		const greedy, owner = "192.0.2.1", "192.0.2.2"
+		local := startSession(t, replicas[0])
+		remote, err := replicas[1].Session(greedy, local.ID)
+		if err != nil {
+			t.Fatal(err)
+		}
+		watcher, _, err := remote.Join(owner, remote.Key, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		done := make(chan struct{})
+		for range runtime.GOMAXPROCS(0) {
+			go func() { _ = replicas[1].RunJob(t.Context(), greedy, func(*Job) error { <-done; return nil }) }()
+		}
+		synctest.Wait()
+		if _, err := mustJoin(t, local, local.Key, nil).Do(campaignAt(3)); err != nil {
+			t.Fatal(err)
+		}
+		synctest.Wait()
+		if watcher.readFrames(); watcher.positions[1].length != local.view.Load().branches[0].length() {
+			t.Errorf("the owner has only %d events", watcher.positions[1].length)
+		}
+		close(done)
+	})
+}
+
+// A replica that has not yet been notified of a change behaves like a single server: it rejects an
+// action at the old end as stale, and it accepts a rename.
+func TestStaleReplicaRetriesAfterConflict(t *testing.T) {
+	never := make(chan struct{})
+	t.Cleanup(func() { close(never) })
+	replicas := newReplicas(t, 2, &storagetest.SharedStore{Delay: func() { <-never }})
+	local := startSession(t, replicas[0])
+	remote, err := replicas[1].Session("", local.ID)
+	if err != nil {
+		t.Fatal(err)
+	}
+	quick, late := mustJoin(t, local, local.Key, nil), mustJoin(t, remote, remote.Key, nil)
+	for i := range 3 {
+		length := local.branches[0].length()
+		if _, err := quick.Do(campaignAt(length)); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := late.Do(campaignAt(length)); api.CodeOf(err) != api.Stale {
+			t.Errorf("second action at event %d: error = %v, want a stale error", length, err)
+		}
+		waitForEvents(t, late, 1, length+1)
+		name := RenameBranch{Branch: 1, Name: fmt.Sprint("name ", i)}
+		if _, err := quick.Do(campaignAt(local.branches[0].length())); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := late.Do(name); err != nil {
+			t.Errorf("rename after a remote change: %v", err)
+		}
+		if loaded, err := local.ensureCurrent(); err != nil || !loaded || local.branches[0].name != name.Name {
+			t.Errorf("the rename did not reach the other replica: %v", err)
+		}
+	}
+	if a, b := initialFrames(t, local), initialFrames(t, remote); !slices.Equal(a, b) {
+		t.Errorf("the replicas send different frames: %q and %q", a, b)
+	}
+}
+
+func TestDeleteEndsSessionOnAllReplicas(t *testing.T) {
+	replicas := newReplicas(t, 2, &storagetest.SharedStore{})
+	local := startSession(t, replicas[0])
+	remote, err := replicas[1].Session("", local.ID)
+	if err != nil {
+		t.Fatal(err)
+	}
+	watcher := mustJoin(t, remote, remote.ViewKey, nil)
+	if err := local.Delete(local.Key); err != nil {
+		t.Fatal(err)
+	}
+	<-remote.done
+	watcher.readFrames()
+	if e := watcher.CloseReason(); e == nil || e.Code != api.CloseEnded {
+		t.Errorf("close reason on the other replica = %+v, want CloseEnded", e)
+	}
+	if _, err := replicas[1].Session("", local.ID); api.CodeOf(err) != api.NotFound {
+		t.Errorf("lookup of the deleted session: error = %v, want not found", err)
+	}
+}
+
+// racingStore is a store that can fail one read, run a callback right after a read, or reject all
+// appends.
+type racingStore struct {
+	storage.Store
+	readErr        error
+	afterRead      func()
+	alwaysConflict bool // makes every append conflict, as if the store had lost data
+}
+
+func (o *racingStore) Append(id string, at int, entry []byte) error {
+	if o.alwaysConflict {
+		return storage.ErrConflict
+	}
+	return o.Store.Append(id, at, entry)
+}
+
+func (o *racingStore) Read(id string, from int) (head []byte, entries [][]byte, err error) {
+	if err = o.readErr; err != nil {
+		o.readErr = nil
+		return nil, nil, err
+	}
+	head, entries, err = o.Store.Read(id, from)
+	if then := o.afterRead; then != nil {
+		o.afterRead = nil
+		then()
+	}
+	return head, entries, err
+}
+
+// A change that another replica makes while a session is being loaded is not missed.
+func TestChangeDuringLoadIsNotMissed(t *testing.T) {
+	share := &storagetest.SharedStore{}
+	local := startSession(t, newReplicas(t, 1, share)[0])
+	owner, store := mustJoin(t, local, local.Key, nil), &racingStore{Store: share.NewReplica()}
+	other := newHubWithStore(api.DefaultLimits(), store)
+	t.Cleanup(other.Close)
+	store.afterRead = func() {
+		if _, err := owner.Do(campaignAt(3)); err != nil {
+			t.Error(err)
+		}
+	}
+	remote, err := other.Session("", local.ID)
+	if err != nil {
+		t.Fatal(err)
+	}
+	waitForEvents(t, mustJoin(t, remote, remote.ViewKey, nil), 1, 4)
+}
+
+// Without local viewers, a replica defers syncing until a viewer connects.
+func TestSyncIsDeferredWithoutViewers(t *testing.T) {
+	replicas := newReplicas(t, 2, &storagetest.SharedStore{})
+	local := startSession(t, replicas[0])
+	remote, err := replicas[1].Session("", local.ID)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := mustJoin(t, local, local.Key, nil).Do(campaignAt(3)); err != nil {
+		t.Fatal(err)
+	}
+	for behind := false; !behind; {
+		if err := remote.do(func() { behind = remote.syncDeferred }); err != nil {
+			t.Fatal(err)
+		}
+	}
+	waitForEvents(t, mustJoin(t, remote, remote.ViewKey, nil), 1, 4)
+}
+
+func TestSyncRetriesAfterReadError(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		share := &storagetest.SharedStore{}
+		local := startSession(t, newReplicas(t, 1, share)[0])
+		store := &racingStore{Store: share.NewReplica()}
+		other := newHubWithStore(api.DefaultLimits(), store)
+		defer other.Close()
+		remote, err := other.Session("", local.ID)
+		if err != nil {
+			t.Fatal(err)
+		}
+		watcher := mustJoin(t, remote, remote.ViewKey, nil)
+		store.readErr = errors.New("the store is unavailable")
+		if _, err := mustJoin(t, local, local.Key, nil).Do(campaignAt(3)); err != nil {
+			t.Fatal(err)
+		}
+		waitForEvents(t, watcher, 1, 4)
+	})
+}
+
+// If the store has lost changes, as after a restore from backup, the session reloads from the
+// stored data.
+func TestSessionReloadsAfterStoreLosesData(t *testing.T) {
+	share := &storagetest.SharedStore{Store: mustOpenStore(t, "")}
+	store := &racingStore{Store: share.NewReplica()}
+	h := newHubWithStore(api.DefaultLimits(), store)
+	defer share.Store.Close()
+	defer h.Close()
+	s := startSession(t, h)
+	p := mustJoin(t, s, s.Key, nil)
+	store.alwaysConflict = true
+	if _, err := p.Do(campaignAt(3)); api.CodeOf(err) != api.Internal {
+		t.Errorf("error = %v, want an internal error", err)
+	}
+	<-s.done
+	p.readFrames()
+	if e := p.CloseReason(); e == nil || e.Code != api.CloseRestart {
+		t.Errorf("close reason = %+v, want CloseRestart", e)
+	}
+}
+
+// A search can be paused through any replica, because the load balancer does not know which replica
+// runs it.
+func TestSearchCanBePausedFromAnyReplica(t *testing.T) {
+	replicas := newReplicas(t, 2, &storagetest.SharedStore{})
+	replicas[0].Limits.PingInterval = 1
+	pause, _, _ := startPausableSearch(t, replicas[0], replicas[1])
+	if stopped := pause(true); !stopped.Paused {
+		t.Errorf("the search was not paused: %+v", stopped)
+	}
+	if resumed := pause(false); resumed.Paused {
+		t.Errorf("the search was not resumed: %+v", resumed)
+	}
+}
+
+// Users behind one IP address share in-flight lookups. A user who joins a lookup late must still
+// see every change that was acknowledged before their request.
+func TestSharedLookupSeesAcknowledgedChanges(t *testing.T) {
+	for _, live := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			const sharedIP = "192.0.2.1"
+			share := &storagetest.SharedStore{Delay: func() { <-t.Context().Done() }}
+			local := startSession(t, newReplicas(t, 1, share)[0])
+			store := &racingStore{Store: share.NewReplica()}
+			other := newHubWithStore(api.DefaultLimits(), store)
+			defer other.Close()
+			countEvents := func() (events int) {
+				remote, err := other.Session(sharedIP, local.ID)
+				if err != nil {
+					t.Error(err)
+					return 0
+				}
+				return remote.view.Load().branches[0].length()
+			}
+			if live {
+				countEvents()
+			}
+			unblock, result := make(chan struct{}), make(chan int)
+			store.afterRead = func() { <-unblock }
+			go countEvents()
+			synctest.Wait()
+			done, err := mustJoin(t, local, local.Key, nil).Do(campaignAt(3))
+			if err != nil {
+				t.Error(err)
+			}
+			go func() { result <- countEvents() }()
+			synctest.Wait()
+			close(unblock)
+			if events := <-result; events != done.Length {
+				t.Errorf("already loaded %v: the session has %d events, but a later lookup sees %d", live, done.Length, events)
+			}
+		})
+	}
+}
