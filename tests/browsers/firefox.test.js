@@ -1,9 +1,10 @@
-// The main journeys again, in Firefox: those that say so among Chromium's.
+// Runs the end-to-end tests that are declared with crossBrowserTest in Firefox.
 
-import { everywhere } from '../e2e/site.js'
-import { launch } from './browser.js'
+import { useBrowser } from '../e2e/harness.js'
+import { launch } from './firefox-driver.js'
 
-everywhere(launch)
-// A class comes before the export: after a download Firefox gives a new window no focus, and so no keys.
-for (const subject of ['class', 'first-visit', 'time', 'teaching', 'share', 'embed', 'export'])
+useBrowser(launch)
+// The export tests must run last. After a download, Firefox does not focus new windows, so they receive no key
+// events.
+for (const subject of ['class', 'first-visit', 'timeline', 'teaching', 'share', 'embed', 'export'])
   await import(`../e2e/${subject}.test.js`)

@@ -1,36 +1,48 @@
-// What axe finds wrong with a view, as assertions.
+// Accessibility assertions based on axe-core.
 
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 
-/** @typedef {import('./play.js').Play} Play */
+/** @typedef {import('./app-page.js').AppPage} AppPage */
 
 const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
-/** The rules that judge colours. The dark theme is dark.css: it changes nothing else. */
-const OF_COLOURS = ['color-contrast', 'link-in-text-block']
+/**
+ * The axe rules that check colors. The dark theme changes only colors, so the second theme needs only these rules.
+ */
+const COLOR_RULES = ['color-contrast', 'link-in-text-block']
 
-/** Asserts that axe finds nothing wrong with what is on show, in either theme. @param {Play} play @param {string} view */
-export async function isAccessible(play, view) {
-  const { page } = play
-  if (!page.emulateMedia) return // what axe finds is the same in every browser: Chromium tells
+/**
+ * Asserts that axe finds no violations on the current page in either theme. `view` names the page in failure
+ * messages.
+ * @param {AppPage} app
+ * @param {string} view
+ */
+export async function assertAccessible(app, view) {
+  const { page } = app
+  if (!page.emulateMedia) return // axe results do not depend on the browser, so only Chromium runs it
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe)
   const dark = await page.evaluate(() => matchMedia('(prefers-color-scheme: dark)').matches)
-  const now = dark ? 'dark' : 'light'
-  const other = dark ? 'light' : 'dark'
-  assert.deepEqual(await mistakes(page), [], `axe, ${view}, ${now}`)
-  await page.emulateMedia({ colorScheme: other })
-  assert.deepEqual(await mistakes(page, OF_COLOURS), [], `axe, ${view}, ${other}`)
-  await page.emulateMedia({ colorScheme: now })
+  const currentTheme = dark ? 'dark' : 'light'
+  const otherTheme = dark ? 'light' : 'dark'
+  assert.deepEqual(await findViolations(page), [], `axe, ${view}, ${currentTheme}`)
+  await page.emulateMedia({ colorScheme: otherTheme })
+  assert.deepEqual(await findViolations(page, COLOR_RULES), [], `axe, ${view}, ${otherTheme}`)
+  await page.emulateMedia({ colorScheme: currentTheme })
 }
 
-/** What axe finds wrong. @param {import('playwright-core').Page} page @param {string[]} [rules]  all if there are none @returns {Promise<string[]>} */
-function mistakes(page, rules) {
+/**
+ * Runs axe on the page and returns a description of each violation.
+ * @param {import('playwright-core').Page} page
+ * @param {string[]} [rules]  the IDs of the rules to run, or undefined to run all rules
+ * @returns {Promise<string[]>}
+ */
+function findViolations(page, rules) {
   return page.evaluate(async only => {
     const { violations } = await /** @type {any} */ (window).axe.run(document, {
       resultTypes: ['violations'],
-      selectors: false, // to prepare them takes a tenth of the time, also where nothing is wrong
+      selectors: false, // computing selectors adds about 10% to the run time, even without violations
       ...(only && { runOnly: only }),
     })
     return violations.map(
@@ -48,12 +60,17 @@ function mistakes(page, rules) {
   }, rules)
 }
 
-/** Opens a dialog, looks at it, and closes it: the focus goes back to where it was. @param {Play} play @param {string} name @param {() => Promise<void>} open */
-export async function dialogIsAccessible(play, name, open) {
+/**
+ * Opens a dialog, checks it with axe, closes it, and waits for the focus to return to the page.
+ * @param {AppPage} app
+ * @param {string} name
+ * @param {() => Promise<void>} open
+ */
+export async function assertDialogAccessible(app, name, open) {
   await open()
-  await play.dialog.waitFor()
-  await isAccessible(play, name)
-  await play.page.keyboard.press('Escape')
-  await play.dialog.waitFor({ state: 'detached' })
-  await play.page.waitForFunction(() => document.activeElement !== document.body)
+  await app.dialog.waitFor()
+  await assertAccessible(app, name)
+  await app.page.keyboard.press('Escape')
+  await app.dialog.waitFor({ state: 'detached' })
+  await app.page.waitForFunction(() => document.activeElement !== document.body)
 }

@@ -1,47 +1,59 @@
-// A class: a teacher leads on a stage, students follow, answer, try for themselves and hand in.
+// Tests classes, in which a teacher presents a run and students follow it, answer questions, work on their own copies
+// and submit challenges.
 
 import assert from 'node:assert/strict'
-import { isAccessible } from './axe.js'
-import { journey, main } from './site.js'
+import { assertAccessible } from './axe.js'
+import { chromiumTest, crossBrowserTest } from './harness.js'
 
 const PHONE = { viewport: { width: 390, height: 844 } }
 
-/** @typedef {import('./play.js').Play} Play */
-/** @typedef {Parameters<Parameters<typeof journey>[1]>[0]} Visit */
+/** @typedef {import('./app-page.js').AppPage} AppPage */
+/** @typedef {Parameters<Parameters<typeof chromiumTest>[1]>[0]} OpenPage */
 
-/** Opens a class as its teacher. @param {Visit} visit @param {string} url @param {(teacher: Play) => Promise<void>} [choose] */
-async function opened(visit, url, choose = async () => {}) {
-  const teacher = await visit({}, `${url}/#/class/new`)
+/**
+ * Creates a class and returns the teacher's page and the class code. `configure` fills in optional fields of the
+ * form.
+ * @param {OpenPage} openPage
+ * @param {string} url
+ * @param {(teacher: AppPage) => Promise<void>} [configure]
+ */
+async function createClass(openPage, url, configure = async () => {}) {
+  const teacher = await openPage({}, `${url}/#/class/new`)
   await teacher.page.getByLabel('Title').fill('Week 5')
-  await choose(teacher)
-  await teacher.button('Open the class').press('Enter')
-  const code = (await teacher.button(/^Code /).innerText()).replace(/^Code|\s/g, '')
+  await configure(teacher)
+  await teacher.button('Create class').press('Enter')
+  const code = (await teacher.button(/^Class code /).innerText()).replace(/^Class code|\s/g, '')
   return { teacher, code }
 }
 
-/** Comes in by the door. @param {Play} student @param {string} name @param {string} [verb] */
-async function comesIn(student, name, verb = 'Come in') {
+/**
+ * Joins the class with the nickname `name` by pressing the button labeled `buttonLabel`.
+ * @param {AppPage} student
+ * @param {string} name
+ * @param {string} [buttonLabel]
+ */
+async function joinClass(student, name, buttonLabel = 'Join') {
   await student.page.getByLabel('Your nickname').fill(name)
-  await student.button(verb).press('Enter')
+  await student.button(buttonLabel).press('Enter')
 }
 
-journey(
-  'a class follows its teacher, answers a lesson’s question, and one tries from there',
-  async (visit, site) => {
-    const { teacher, code } = await opened(visit, site.url, async ({ page }) => {
-      await page.getByLabel('On the stage at first').selectOption('first-election')
+chromiumTest(
+  'students follow the teacher, answer a lesson question, and continue in their own copy',
+  async (openPage, server) => {
+    const { teacher, code } = await createClass(openPage, server.url, async ({ page }) => {
+      await page.getByLabel('First run to present').selectOption('first-election')
     })
-    assert.ok(!teacher.page.url().includes('/class/new'), 'the page is at the class')
-    const lynx = await visit(PHONE, `${site.url}/c/${code.toLowerCase()}`)
-    await lynx.says('It is kept until this server is stopped')
-    await isAccessible(lynx, 'the door')
-    await comesIn(lynx, 'Lynx')
-    await lynx.says('live, as on the stage')
-    const other = await visit({}, `${site.url}/#/c/${code}`)
-    await comesIn(other, 'Lynx')
+    assert.ok(!teacher.page.url().includes('/class/new'), 'the page should have navigated to the new class')
+    const lynx = await openPage(PHONE, `${server.url}/c/${code.toLowerCase()}`)
+    await lynx.waitForText('The data is stored until this server stops')
+    await assertAccessible(lynx, 'join form')
+    await joinClass(lynx, 'Lynx')
+    await lynx.waitForText('Following the teacher')
+    const other = await openPage({}, `${server.url}/#/c/${code}`)
+    await joinClass(other, 'Lynx')
     await other.page.getByRole('heading', { name: /^Lynx 2/ }).waitFor()
 
-    // Each section is played, and the run waits behind it, until the lesson asks.
+    // Playback pauses after each section, so keep pressing Play until the lesson reaches a question.
     while (!(await teacher.button('Ask the class').isVisible())) {
       await teacher.button('Play').click()
       await teacher.button('Play').waitFor()
@@ -49,112 +61,112 @@ journey(
     await teacher.button('Ask the class').press('Enter')
     const question = lynx.page.getByRole('region', { name: /\?$/ })
     await question.getByRole('button').first().click()
-    await lynx.says('✓ Answered.')
+    await lynx.waitForText('✓ Answer sent.')
     await other.page.getByRole('region', { name: /\?$/ }).getByRole('button').last().click()
-    await teacher.says('2 of 2 answered')
-    await isAccessible(teacher, 'the desk')
-    await teacher.button('Show the answer').press('Enter')
-    await lynx.says('· right')
-    await isAccessible(lynx, 'an answer on a phone')
+    await teacher.waitForText('2 of 2 answered')
+    await assertAccessible(teacher, 'teacher dashboard')
+    await teacher.button('Reveal answer').press('Enter')
+    await lynx.waitForText('· correct')
+    await assertAccessible(lynx, 'revealed answer on a phone')
 
     await lynx.button('Try it myself from here').click()
-    await lynx.says('your own run')
+    await lynx.waitForText('Working on your own run')
     const crashed = lynx.button(/^N-3, down/).first()
-    await lynx.choose(3, 'Crash')
+    await lynx.chooseNodeAction(3, 'Crash')
     await crashed.waitFor()
     await lynx.page.goBack()
-    await lynx.says('live, as on the stage')
+    await lynx.waitForText('Following the teacher')
     await lynx.button('Try it myself from here').click()
-    await lynx.says('your own run')
-    await lynx.button('Back to the stage').click()
+    await lynx.waitForText('Working on your own run')
+    await lynx.button('Back to the teacher’s view').click()
     await lynx.button('My runs').click()
-    await lynx.page.getByRole('menuitem', { name: 'First election' }).last().click() // the older one
+    await lynx.page.getByRole('menuitem', { name: 'Leader election' }).last().click() // the older of the two copies
     await crashed.waitFor()
     await lynx.page.reload()
     await crashed.waitFor()
     await other.button('Raise my hand').press('Enter')
-    await teacher.says('1 hand')
+    await teacher.waitForText('1 hand raised')
     await teacher.button(/^Lynx$/).press('Enter')
-    await teacher.item('Show it to all').press('Enter')
-    await other.says('live: Lynx’s run')
-    await teacher.button('Back to mine').press('Enter')
-    await other.says('live, as on the stage')
-    await teacher.button('Lock acting').press('Enter')
-    await lynx.says('Eyes on the stage')
-    await lynx.says('live, as on the stage')
+    await teacher.menuItem('Show it to the class').press('Enter')
+    await other.waitForText('Watching Lynx’s run')
+    await teacher.button('Back to my run').press('Enter')
+    await other.waitForText('Following the teacher')
+    await teacher.button('Lock student controls').press('Enter')
+    await lynx.waitForText('Your teacher has locked student controls.')
+    await lynx.waitForText('Following the teacher')
   },
   { expected: /closed before the connection/ },
 )
 
-main(
-  'a class in short: in by its code, one step on the stage, a question, and a challenge to hand in',
-  async (visit, site) => {
-    const { teacher, code } = await opened(visit, site.url, async ({ page }) => {
-      await page.getByText('Challenges to hand in').click()
+crossBrowserTest(
+  'a student joins with the code, follows the teacher, answers a question, and submits a challenge',
+  async (openPage, server) => {
+    const { teacher, code } = await createClass(openPage, server.url, async ({ page }) => {
+      await page.getByText('Assign challenges').click()
       await page.getByRole('checkbox', { name: /^Elect N-2/ }).press(' ')
     })
-    const otter = await visit({}, `${site.url}/c`)
-    await otter.page.getByLabel('The code on the wall').fill(code.toLowerCase())
-    await otter.button('To the door').press('Enter')
-    await comesIn(otter, 'Otter')
-    await otter.says('live, as on the stage')
+    const otter = await openPage({}, `${server.url}/c`)
+    await otter.page.getByLabel('Class code').fill(code.toLowerCase())
+    await otter.button('Continue').press('Enter')
+    await joinClass(otter, 'Otter')
+    await otter.waitForText('Following the teacher')
 
-    await teacher.choose(3, 'Time out')
-    await otter.becomes(3, 'candidate', 1)
+    await teacher.chooseNodeAction(3, 'Time out')
+    await otter.waitForRole(3, 'candidate', 1)
     await teacher.button('Ask about a message…').click()
     await teacher.dialog.getByRole('button', { name: 'Ask', exact: true }).click()
     await otter.page.getByRole('region', { name: /\?$/ }).getByRole('button').first().click()
-    await otter.says('✓ Answered.')
-    await teacher.says('1 of 1 answered')
+    await otter.waitForText('✓ Answer sent.')
+    await teacher.waitForText('1 of 1 answered')
 
     await otter.button('More').press('Enter')
-    await otter.item('Challenges…').press('Enter')
-    await otter.button('Try it').press('Enter')
-    await otter.says('your own run')
-    await otter.choose(2, 'Time out')
-    await otter.handle('vote request from N-2 to N-1, waiting').click()
-    await otter.handle('vote reply from N-1 to N-2, waiting').click()
-    await otter.button('Hand in…').press('Enter')
-    await otter.button('Hand in this run').press('Enter')
-    await otter.says(/^Solved with \d+ actions/)
-    await teacher.button('Hand-ins: 1').click()
+    await otter.menuItem('Challenges…').press('Enter')
+    await otter.button('Start').press('Enter')
+    await otter.waitForText('Working on your own run')
+    await otter.chooseNodeAction(2, 'Time out')
+    await otter.messageHandle('vote request from N-2 to N-1, pending').click()
+    await otter.messageHandle('vote reply from N-1 to N-2, pending').click()
+    await otter.button('Submit…').press('Enter')
+    await otter.button('Submit this run').press('Enter')
+    await otter.waitForText(/^Submitted\. You solved it in \d+ actions/)
+    await teacher.button('Submissions: 1').click()
     const [table] = await Promise.all([
       teacher.page.waitForEvent('download'),
-      teacher.button('All hand-ins as a table (CSV)').click(),
+      teacher.button('Download all submissions (CSV)').click(),
     ])
     assert.equal(table.suggestedFilename(), 'Week 5.csv')
-    await isAccessible(teacher, 'hand-ins')
+    await assertAccessible(teacher, 'submissions')
   },
 )
 
-journey(
-  'who asks to come in is let in, and sent away; then the class is over',
-  async (visit, site) => {
-    const { teacher, code } = await opened(visit, site.url, async ({ page }) => {
-      await page.getByRole('radio', { name: /^Ask/ }).press(' ')
+chromiumTest(
+  'a teacher admits a student, removes the student, and deletes the class',
+  async (openPage, server) => {
+    const { teacher, code } = await createClass(openPage, server.url, async ({ page }) => {
+      await page.getByRole('radio', { name: /^By approval/ }).press(' ')
     })
-    const otter = await visit({}, `${site.url}/c`)
-    await otter.page.getByLabel('The code on the wall').fill('no code')
-    await otter.button('To the door').press('Enter')
-    await otter.warns(/six letters/)
-    await otter.page.getByLabel('The code on the wall').fill(code)
-    await otter.button('To the door').press('Enter')
-    await comesIn(otter, 'Otter', 'Ask to come in')
-    await otter.says('You are at the door')
-    await teacher.button('Let in Otter').press('Enter')
-    await otter.says('live, as on the stage')
-    await teacher.button('Let in Otter').waitFor({ state: 'detached' })
+    const otter = await openPage({}, `${server.url}/c`)
+    await otter.page.getByLabel('Class code').fill('no code')
+    await otter.button('Continue').press('Enter')
+    await otter.waitForAlert(/six letters/)
+    await otter.page.getByLabel('Class code').fill(code)
+    await otter.button('Continue').press('Enter')
+    await joinClass(otter, 'Otter', 'Ask to join')
+    await otter.waitForText('Waiting for approval')
+    await teacher.button('Admit Otter').press('Enter')
+    await otter.waitForText('Following the teacher')
+    await teacher.button('Admit Otter').waitFor({ state: 'detached' })
 
     await teacher.button(/^Otter$/).press('Enter')
-    await teacher.item('Remove from the class…').press('Enter')
+    await teacher.menuItem('Remove from class…').press('Enter')
     await teacher.dialog.getByRole('button', { name: 'Remove', exact: true }).press('Enter')
-    await otter.says('You are not in this class any more')
+    await otter.waitForText('You are no longer in this class')
     await teacher.button('More').press('Enter')
-    await teacher.item('Close the class…').press('Enter')
-    await teacher.button('Close and delete').press('Enter')
-    await teacher.says('Learn Raft')
-    await otter.page.getByRole('link', { name: 'To the door' }).click()
-    await otter.says('This code opens no class')
+    await teacher.menuItem('Delete class…').press('Enter')
+    await teacher.button('Delete class').press('Enter')
+    await teacher.waitForText('Learn Raft')
+    await otter.page.getByRole('link', { name: 'Join again' }).click()
+    await otter.waitForText('No class has this code')
   },
   { expected: /404/ },
 )

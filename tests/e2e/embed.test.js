@@ -1,4 +1,4 @@
-// A run in the frame of another site's page: to look at, with its transport, and nothing else.
+// Tests runs that are embedded in an iframe on another site. An embed has playback controls but is read-only.
 
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
@@ -7,112 +7,118 @@ import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { isAccessible } from './axe.js'
-import { Play } from './play.js'
-import { journey, main } from './site.js'
+import { assertAccessible } from './axe.js'
+import { AppPage } from './app-page.js'
+import { chromiumTest, crossBrowserTest } from './harness.js'
 
-/** A page with a frame in it. @param {string} frame */
-const page = frame => `<!doctype html><title>A course</title><link rel="icon" href="data:,"><h1>Raft</h1>${frame}`
+/** Returns the HTML of a course page that contains `frame`. @param {string} frame */
+const coursePageHtml = frame =>
+  `<!doctype html><title>A course</title><link rel="icon" href="data:,"><h1>Raft</h1>${frame}`
 
-/** The page at another site. @param {string} frame @param {(address: string) => Promise<void>} visit @param {Record<string, string>} [headers] */
-async function course(frame, visit, headers = {}) {
-  const server = createServer((request, answer) => {
-    for (const [name, value] of Object.entries(headers)) answer.setHeader(name, value)
-    answer.setHeader('Content-Type', request.url === '/' ? 'text/html' : 'image/svg+xml')
-    answer.end(request.url === '/' ? page(frame) : '')
+/**
+ * Serves a course page that contains `frame` from another origin, and calls `callback` with its URL.
+ * @param {string} frame
+ * @param {(address: string) => Promise<void>} callback
+ * @param {Record<string, string>} [headers]
+ */
+async function withCoursePage(frame, callback, headers = {}) {
+  const server = createServer((request, response) => {
+    for (const [name, value] of Object.entries(headers)) response.setHeader(name, value)
+    response.setHeader('Content-Type', request.url === '/' ? 'text/html' : 'image/svg+xml')
+    response.end(request.url === '/' ? coursePageHtml(frame) : '')
   })
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
   try {
-    await visit(`http://localhost:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}/`)
+    await callback(`http://localhost:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}/`)
   } finally {
     server.closeAllConnections()
     server.close()
   }
 }
 
-/** Only what the frame needs of this server. */
-const FRAMED = /^a request to http:\/\/127\.0\.0\.1:\d+\/(embed|v\/|favicon\.svg|api\/play)/
+/** Matches the cross-origin requests that an embed is expected to make to the Raftplay server. */
+const EMBED_REQUESTS = /^a request to http:\/\/127\.0\.0\.1:\d+\/(embed|v\/|favicon\.svg|api\/play)/
 
-/** The frame's page. @param {Play} outer @returns {Promise<Play>} */
-async function inside(outer) {
+/** Returns the page inside the iframe of `outer`. @param {AppPage} outer @returns {Promise<AppPage>} */
+async function embeddedPage(outer) {
   const handle = await outer.page.locator('iframe').elementHandle()
   const frame = await handle?.contentFrame()
   assert.ok(frame)
-  return new Play(/** @type {any} */ (frame))
+  return new AppPage(/** @type {any} */ (frame))
 }
 
-main(
-  'a page of another site shows a run: one moves in time, and can do nothing else',
-  async visit => {
-    const play = await visit()
-    await play.elect(1)
-    await play.ask(1, 'set x 1')
-    await play.button('Deliver all').click()
-    await play.waits()
-    for (let back = 0; back < 5; back++) await play.page.keyboard.press('ArrowLeft')
-    const there = await play.picture()
+crossBrowserTest(
+  'an embed on another site supports playback but no actions',
+  async openPage => {
+    const app = await openPage()
+    await app.elect(1)
+    await app.sendCommand(1, 'set x 1')
+    await app.button('Deliver all').click()
+    await app.waitForPending()
+    for (let back = 0; back < 5; back++) await app.page.keyboard.press('ArrowLeft')
+    const expected = await app.stableSnapshot()
 
-    await course(await play.share('Embed'), async address => {
-      const outer = await visit({}, address)
+    await withCoursePage(await app.share('Embed'), async address => {
+      const outer = await openPage({}, address)
       /** @type {string[]} */
-      const asked = []
+      const requests = []
       outer.page.on('request', request => {
-        if (request.method() !== 'GET') asked.push(new URL(request.url()).pathname)
+        if (request.method() !== 'GET') requests.push(new URL(request.url()).pathname)
       })
-      outer.page.on('websocket', socket => asked.push(socket.url()))
-      const embed = await inside(outer)
-      await embed.arrives(there.position.at)
-      await embed.until(async () => assert.deepEqual((await embed.picture()).nodes, there.nodes))
-      assert.deepEqual(await embed.waiting(), there.waiting)
-      assert.deepEqual(await embed.events(), await play.events())
+      outer.page.on('websocket', socket => requests.push(socket.url()))
+      const embed = await embeddedPage(outer)
+      await embed.waitForCursor(expected.position.at)
+      await embed.eventually(async () => assert.deepEqual((await embed.stableSnapshot()).nodes, expected.nodes))
+      assert.deepEqual(await embed.pendingMessages(), expected.pending)
+      assert.deepEqual(await embed.events(), await app.events())
 
       await embed.button('Step forward').click()
-      await embed.until(async () => assert.ok((await embed.position()).at > there.position.at))
+      await embed.eventually(async () => assert.ok((await embed.position()).at > expected.position.at))
       await outer.page.keyboard.press('Home')
-      await embed.arrives(3)
+      await embed.waitForCursor(3)
       await outer.page.keyboard.press('End')
-      await embed.arrives(there.position.of)
+      await embed.waitForCursor(expected.position.of)
       await embed.button('Play').click()
-      await embed.until(async () => assert.ok((await embed.position()).at < there.position.of))
+      await embed.eventually(async () => assert.ok((await embed.position()).at < expected.position.of))
       await embed.button('Pause').click()
 
       await outer.page.keyboard.press('Home')
       await embed.button('Step forward').click()
-      await embed.handle('vote request from N-1 to N-2, waiting').press('Enter')
-      await embed.page.getByText('This is a recording: open it in Raftplay to act.').waitFor()
+      await embed.messageHandle('vote request from N-1 to N-2, pending').press('Enter')
+      await embed.page.getByText('This is a recording. Open it in Raftplay to interact with it.').waitFor()
       for (const key of ['d', 'x', 'u', 'g', '?']) await outer.page.keyboard.press(key)
-      assert.equal(await embed.diagram.locator('[aria-haspopup]').count(), 0, 'no menu is promised')
-      await embed.header(1).click()
+      assert.equal(await embed.diagram.locator('[aria-haspopup]').count(), 0, 'no element should advertise a menu')
+      await embed.nodeHeader(1).click()
       for (const key of ['t', 'c', 'x']) await outer.page.keyboard.press(key)
       assert.equal((await embed.page.getByRole('menu').count()) + (await embed.page.getByRole('dialog').count()), 0)
       for (const name of ['Deliver all', 'Share', 'Export', 'New…']) assert.equal(await embed.button(name).count(), 0)
-      assert.deepEqual(await embed.events(), await play.events(), 'nothing was done')
+      assert.deepEqual(await embed.events(), await app.events(), 'the run should be unchanged')
       assert.deepEqual(
-        asked.filter(path => path !== '/api/play'),
+        requests.filter(path => path !== '/api/play'),
         [],
-        'and nothing asked for',
+        'the embed should send no requests other than for playback',
       )
 
       const [tab] = await Promise.all([
         outer.page.context().waitForEvent('page'),
         embed.page.getByRole('link', { name: 'Open in Raftplay' }).click(),
       ])
-      const opened = new Play(tab)
-      await opened.arrives(there.position.at)
+      const opened = new AppPage(tab)
+      await opened.waitForCursor(expected.position.at)
       assert.match(tab.url(), /#\/s\//)
       assert.equal(await tab.evaluate(() => window.opener), null)
     })
   },
-  { expected: /^a request to http:\/\/127\.0\.0\.1:\d+\// }, // the run is opened from there, too
+  { expected: /^a request to http:\/\/127\.0\.0\.1:\d+\// }, // the test also opens the run in the full app
 )
 
-journey('an embed says as much as its address asks for, and its reader chooses another level', async visit => {
-  const play = await visit()
-  await play.elect(1)
-  const src = /src="([^"]+)"/.exec(await play.share('Embed'))?.[1] ?? ''
-  const embed = await visit({}, src.replace('/embed', '/embed?captions=off'))
-  await embed.becomes(1, 'leader', 1)
+chromiumTest('an embed takes its caption level from the URL, and the reader can change it', async openPage => {
+  const app = await openPage()
+  await app.elect(1)
+  const src = /src="([^"]+)"/.exec(await app.share('Embed'))?.[1] ?? ''
+  const embed = await openPage({}, src.replace('/embed', '/embed?captions=off'))
+  await embed.waitForRole(1, 'leader', 1)
   await embed.page.keyboard.press('Home')
   await embed.page.keyboard.press('Shift+ArrowRight')
   const caption = embed.page.locator('.embed-caption')
@@ -123,85 +129,94 @@ journey('an embed says as much as its address asks for, and its reader chooses a
   const short = await caption.innerText()
   assert.match(short, /^N-1/)
   await embed.button('full').click()
-  await embed.until(async () => assert.ok((await caption.innerText()).startsWith(`${short} `), 'and why'))
-  assert.equal(await embed.page.evaluate(() => localStorage.getItem('raftplay.captions')), null, 'nothing is kept')
+  await embed.eventually(async () =>
+    assert.ok((await caption.innerText()).startsWith(`${short} `), 'the full caption should extend the short one'),
+  )
+  assert.equal(
+    await embed.page.evaluate(() => localStorage.getItem('raftplay.captions')),
+    null,
+    'an embed should not store preferences',
+  )
 })
 
-journey(
-  'slides that are opened from a disk, and pages that isolate themselves, show a run, too',
-  async visit => {
-    const play = await visit()
-    await play.elect(1)
-    const frame = await play.share('Embed')
-    const events = await play.events()
+chromiumTest(
+  'an embed works in a local HTML file and in a cross-origin isolated page',
+  async openPage => {
+    const app = await openPage()
+    await app.elect(1)
+    const frame = await app.share('Embed')
+    const events = await app.events()
     /** @param {string} address */
-    const shows = async address => {
-      const outer = await visit({}, address)
-      const embed = await inside(outer)
-      await embed.until(async () => assert.deepEqual(await embed.events(), events))
+    const checkEmbed = async address => {
+      const outer = await openPage({}, address)
+      const embed = await embeddedPage(outer)
+      await embed.eventually(async () => assert.deepEqual(await embed.events(), events))
       return outer.page.evaluate(() => crossOriginIsolated)
     }
 
     const directory = await mkdtemp(join(tmpdir(), 'raftplay-'))
     try {
-      await writeFile(join(directory, 'slides.html'), page(frame))
-      await shows(pathToFileURL(join(directory, 'slides.html')).href)
+      await writeFile(join(directory, 'slides.html'), coursePageHtml(frame))
+      await checkEmbed(pathToFileURL(join(directory, 'slides.html')).href)
     } finally {
       await rm(directory, { recursive: true })
     }
-    const isolates = { 'Cross-Origin-Opener-Policy': 'same-origin', 'Cross-Origin-Embedder-Policy': 'require-corp' }
-    await course(frame, async address => assert.ok(await shows(address)), isolates)
+    const isolationHeaders = {
+      'Cross-Origin-Opener-Policy': 'same-origin',
+      'Cross-Origin-Embedder-Policy': 'require-corp',
+    }
+    await withCoursePage(frame, async address => assert.ok(await checkEmbed(address)), isolationHeaders)
   },
-  { expected: FRAMED },
+  { expected: EMBED_REQUESTS },
 )
 
-journey(
-  'a page that is opened as a file says why it stays empty',
-  async visit => {
+chromiumTest(
+  'a page that is opened from a file: URL explains why it cannot load',
+  async openPage => {
     for (const file of ['embed.html', 'index.html']) {
-      const play = await visit({}, new URL(`../../static/${file}`, import.meta.url).href)
-      await play.page.getByText('If this page was opened as a file, it cannot load the rest').waitFor()
+      const app = await openPage({}, new URL(`../../static/${file}`, import.meta.url).href)
+      await app.page.getByText('This page does not work when opened as a local file.').waitFor()
     }
   },
   { expected: /Access to script at 'file:|Failed to load resource: net::ERR_FAILED/ },
 )
 
-journey(
-  'only an embed can be framed by another site',
-  async (visit, site) => {
+chromiumTest(
+  'other sites can frame only the embed page',
+  async (openPage, server) => {
     for (const path of ['', '#/gallery', 'index.html', 'embed.html']) {
-      await course(`<iframe src="${site.url}/${path}"></iframe>`, async address => {
-        const outer = await visit({}, address)
+      await withCoursePage(`<iframe src="${server.url}/${path}"></iframe>`, async address => {
+        const outer = await openPage({}, address)
         await outer.page.waitForLoadState('load')
-        assert.match((await inside(outer)).page.url(), /^chrome-error:/, path)
+        assert.match((await embeddedPage(outer)).page.url(), /^chrome-error:/, path)
       })
     }
   },
   { expected: /^a request to|frame-ancestors|Refused to|Framing/ },
 )
 
-journey(
-  'an embed that cannot be shown says why, in its frame',
-  async (visit, site) => {
+chromiumTest(
+  'an embed that cannot load shows an error in its frame',
+  async (openPage, server) => {
     for (const hash of ['', '#nonsense', '#k/aaaaaaaaaaaaaaaa']) {
-      await course(`<iframe src="${site.url}/embed${hash}"></iframe>`, async address => {
-        const embed = await inside(await visit({}, address))
-        await embed.page.getByRole('heading', { name: 'This run cannot be shown' }).waitFor()
+      await withCoursePage(`<iframe src="${server.url}/embed${hash}"></iframe>`, async address => {
+        const embed = await embeddedPage(await openPage({}, address))
+        await embed.page.getByRole('heading', { name: 'Could not load this run' }).waitFor()
         assert.equal(await embed.page.getByRole('link', { name: 'Open in Raftplay' }).count(), 0)
       })
     }
   },
-  { expected: new RegExp(`${FRAMED.source}|status of 4\\d\\d`) },
+  { expected: new RegExp(`${EMBED_REQUESTS.source}|status of 4\\d\\d`) },
 )
 
-journey(
-  'an embed needs nothing that a browser keeps, and as little room as a phone has',
-  async visit => {
-    const play = await visit()
-    await play.elect(1)
-    const frame = (await play.share('Embed')).replace('width="100%" height="560"', 'width="320" height="300"')
-    await course(frame, async address => {
-      const outer = await visit({ viewport: { width: 360, height: 640 } }, address)
+chromiumTest(
+  'an embed works without localStorage and in a phone-sized frame',
+  async openPage => {
+    const app = await openPage()
+    await app.elect(1)
+    const frame = (await app.share('Embed')).replace('width="100%" height="560"', 'width="320" height="300"')
+    await withCoursePage(frame, async address => {
+      const outer = await openPage({ viewport: { width: 360, height: 640 } }, address)
       await outer.page.addInitScript(() => {
         Object.defineProperty(window, 'localStorage', {
           get() {
@@ -210,8 +225,8 @@ journey(
         })
       })
       await outer.page.reload()
-      const embed = await inside(outer)
-      await embed.becomes(1, 'leader', 1)
+      const embed = await embeddedPage(outer)
+      await embed.waitForRole(1, 'leader', 1)
       const { width, height } = await embed.page.evaluate(() => ({
         width: document.documentElement.scrollWidth,
         height: document.documentElement.scrollHeight,
@@ -222,29 +237,33 @@ journey(
         await embed.diagram.locator('.dg-now').boundingBox(),
         await outer.page.locator('iframe').boundingBox(),
       ]
-      assert.ok(now && frame && now.y - frame.y > 180, 'at its end the rows have the room: nothing comes any more')
-      assert.ok(await embed.diagram.locator('.row.current').isVisible(), 'the event looked at is in sight')
+      assert.ok(now && frame && now.y - frame.y > 180, 'at the end of the run, past events should fill the frame')
+      assert.ok(await embed.diagram.locator('.row.current').isVisible(), 'the current event should be visible')
     })
   },
-  { expected: FRAMED },
+  { expected: EMBED_REQUESTS },
 )
 
 for (const theme of /** @type {const} */ (['light', 'dark'])) {
-  journey(`axe: an embed, in a wide frame and in a small one, ${theme}`, async visit => {
-    const play = await visit()
-    await play.elect(1)
-    const src = /src="([^"]+)"/.exec(await play.share('Embed'))?.[1].replace('/embed?', `/embed?theme=${theme}&`) ?? ''
-    const embed = await visit({ colorScheme: theme === 'light' ? 'dark' : 'light' }, src)
-    await embed.becomes(1, 'leader', 1)
-    const ground = await embed.page.evaluate(() => getComputedStyle(document.body).backgroundColor)
-    assert.equal(ground, theme === 'light' ? 'rgb(251, 250, 248)' : 'rgb(20, 22, 26)', 'the theme that was asked for')
-    await isAccessible(embed, 'an embed')
+  chromiumTest(`large and small embeds are accessible, ${theme}`, async openPage => {
+    const app = await openPage()
+    await app.elect(1)
+    const src = /src="([^"]+)"/.exec(await app.share('Embed'))?.[1].replace('/embed?', `/embed?theme=${theme}&`) ?? ''
+    const embed = await openPage({ colorScheme: theme === 'light' ? 'dark' : 'light' }, src)
+    await embed.waitForRole(1, 'leader', 1)
+    const background = await embed.page.evaluate(() => getComputedStyle(document.body).backgroundColor)
+    assert.equal(
+      background,
+      theme === 'light' ? 'rgb(251, 250, 248)' : 'rgb(20, 22, 26)',
+      'the embed should use the theme from the URL',
+    )
+    await assertAccessible(embed, 'an embed')
     await embed.page.keyboard.press('Home')
-    await embed.header(1).click()
-    await isAccessible(embed, 'an embed in the past')
-    const short = new URL(await play.share('Short link')).pathname.replace('/s/', '')
-    const small = await visit({ viewport: { width: 320, height: 300 } }, src.replace(/#.*/, `#k/${short}`))
-    await small.becomes(1, 'leader', 1)
-    await isAccessible(small, 'a small embed')
+    await embed.nodeHeader(1).click()
+    await assertAccessible(embed, 'an embed at an earlier event')
+    const short = new URL(await app.share('Short link')).pathname.replace('/s/', '')
+    const small = await openPage({ viewport: { width: 320, height: 300 } }, src.replace(/#.*/, `#k/${short}`))
+    await small.waitForRole(1, 'leader', 1)
+    await assertAccessible(small, 'a small embed')
   })
 }

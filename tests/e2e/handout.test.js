@@ -1,4 +1,4 @@
-// A run in a file of its own: it is opened from a disk, without a server or a network, and does there what the page does.
+// Tests handouts, which are standalone HTML files that play a run without a server or a network.
 
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
@@ -7,11 +7,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after } from 'node:test'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { isAccessible } from './axe.js'
+import { assertAccessible } from './axe.js'
 import { BINARY } from './server.js'
-import { journey } from './site.js'
+import { chromiumTest } from './harness.js'
 
-/** @typedef {import('./play.js').Play} Play */
+/** @typedef {import('./app-page.js').AppPage} AppPage */
 
 const folder = mkdtempSync(join(tmpdir(), 'handout-'))
 after(() => rmSync(folder, { recursive: true }))
@@ -19,135 +19,155 @@ after(() => rmSync(folder, { recursive: true }))
 const offline = { offline: true }
 const phone = { ...offline, viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
 
-/** The address of a file that the command line makes. @param {string} run @param {...string} flags */
-function handout(run, ...flags) {
+/**
+ * Exports `run` as a handout with `raftplay export` and returns the URL of the file.
+ * @param {string} run
+ * @param {...string} flags
+ */
+function exportHandout(run, ...flags) {
   const file = join(folder, 'lesson.html')
   execFileSync(BINARY, ['export', ...flags, '-o', file, run])
   return pathToFileURL(file).href
 }
 
-/** Plays section after section until there is something to answer. @param {Play} play @param {string|RegExp} words */
-async function playsTo(play, words) {
-  await play.button('Play').waitFor()
-  while (!(await play.page.getByRole('heading', { name: words }).isVisible())) {
-    await play.page.keyboard.press('Space')
-    await play.button('Pause').waitFor()
-    await play.button('Play').waitFor()
+/**
+ * Plays one section at a time until the question with the given heading appears.
+ * @param {AppPage} app
+ * @param {string|RegExp} heading
+ */
+async function playToQuestion(app, heading) {
+  await app.button('Play').waitFor()
+  while (!(await app.page.getByRole('heading', { name: heading }).isVisible())) {
+    await app.page.keyboard.press('Space')
+    await app.button('Pause').waitFor()
+    await app.button('Play').waitFor()
   }
 }
 
-journey('a lesson from a USB stick plays, goes back, asks, and is answered by keyboard alone', async visit => {
-  const play = await visit(offline, handout('first-election'))
-  const { keyboard } = play.page
-  await play.arrives(3)
-  await play.says('Three nodes start.')
-  await isAccessible(play, 'a handout at its start')
+chromiumTest('an offline lesson can be played, rewound and answered with the keyboard', async openPage => {
+  const app = await openPage(offline, exportHandout('first-election'))
+  const { keyboard } = app.page
+  await app.waitForCursor(3)
+  await app.waitForText('Three nodes start without a leader.')
+  await assertAccessible(app, 'a handout at its start')
 
-  await playsTo(play, /^N-1 has voted for itself\./)
-  await play.becomes(1, 'candidate', 1)
-  const asked = await play.position()
+  await playToQuestion(app, /^N-1 has voted for itself\./)
+  await app.waitForRole(1, 'candidate', 1)
+  const questionPosition = await app.position()
   await keyboard.press('ArrowLeft')
-  await play.until(async () => assert.ok((await play.position()).at < asked.at))
+  await app.eventually(async () => assert.ok((await app.position()).at < questionPosition.at))
   await keyboard.press('ArrowRight')
-  await play.arrives(asked.at)
-  await isAccessible(play, 'a handout that asks')
+  await app.waitForCursor(questionPosition.at)
+  await assertAccessible(app, 'a handout with a question')
   await keyboard.press('a')
-  await play.tabTo(play.button('Answer, and see'))
+  await app.tabTo(app.button('Check answer'))
   await keyboard.press('Enter')
-  await play.page.getByRole('heading', { name: /^Not quite: “None/ }).waitFor()
-  await play.says('Two of three are a majority.')
-  assert.ok(await play.focused(play.button('See it happen')))
+  await app.page.getByRole('heading', { name: /^Not quite: “None/ }).waitFor()
+  await app.waitForText('Two of three is a majority.')
+  assert.ok(await app.isFocused(app.button('See it happen')))
   await keyboard.press('Enter')
 
-  await playsTo(play, 'Which message makes N-1 the leader when it arrives?')
-  await play.handle('vote reply from N-2 to N-1, waiting').press('Enter')
-  await play.page.getByRole('heading', { name: /^Right: / }).waitFor()
+  await playToQuestion(app, 'Which message will make N-1 the leader when it arrives?')
+  await app.messageHandle('vote reply from N-2 to N-1, pending').press('Enter')
+  await app.page.getByRole('heading', { name: /^Correct: / }).waitFor()
 
   await keyboard.press('End')
-  await play.becomes(1, 'leader', 1)
-  await play.button(/^Why /).click()
-  await play.says(/^Because N-1, the leader of term 1, has committed it/)
-  await isAccessible(play, 'a handout that says why')
-  await play.header(1).click()
-  await play.warns('This is a recording')
+  await app.waitForRole(1, 'leader', 1)
+  await app.button(/^Why /).click()
+  await app.waitForText(/^Because N-1, the leader of term 1, reported the entry as committed/)
+  await assertAccessible(app, 'a handout with an explanation')
+  await app.nodeHeader(1).click()
+  await app.waitForAlert('This is a recording')
 })
 
-journey('on a phone a handout has the story under the run, and the way to each section', async visit => {
-  const play = await visit(phone, handout('leader-crash', '-at', 'end'))
-  const { of } = await play.position()
-  await play.arrives(of)
-  await play.page.getByRole('combobox', { name: 'Section' }).selectOption({ index: 1 })
-  await play.until(async () => assert.ok((await play.position()).at < of))
-  await play.button('Diagram').tap()
-  await play.header(1).waitFor()
-  assert.equal(await play.page.evaluate(() => document.documentElement.scrollWidth), 390)
-  await isAccessible(play, 'a handout on a phone')
+chromiumTest('on a phone, a handout shows the scenario text and a section selector', async openPage => {
+  const app = await openPage(phone, exportHandout('leader-crash', '--at', 'end'))
+  const { of } = await app.position()
+  await app.waitForCursor(of)
+  await app.page.getByRole('combobox', { name: 'Section' }).selectOption({ index: 1 })
+  await app.eventually(async () => assert.ok((await app.position()).at < of))
+  await app.button('Diagram').tap()
+  await app.nodeHeader(1).waitFor()
+  assert.equal(await app.page.evaluate(() => document.documentElement.scrollWidth), 390)
+  await assertAccessible(app, 'a handout on a phone')
 
-  const task = await visit(phone, handout('elect-n2'))
-  await task.page.locator('.goal').getByText('Goal.').waitFor()
+  const challenge = await openPage(phone, exportHandout('elect-n2'))
+  await challenge.page.locator('.goal').getByText('Goal:').waitFor()
 })
 
-journey('what moves through a handout stands in one row, wherever it is opened', async visit => {
-  const play = await visit(offline, handout('leader-crash'))
+chromiumTest('a handout’s playback controls stay in one row at every window size', async openPage => {
+  const app = await openPage(offline, exportHandout('leader-crash'))
   for (const [width, height] of [
     [1440, 900],
     [1000, 800],
     [740, 420],
     [390, 844],
   ]) {
-    await play.page.setViewportSize({ width, height })
-    const middles = await play.page
+    await app.page.setViewportSize({ width, height })
+    const middles = await app.page
       .locator('.play, .transport .position, .settings > summary')
-      .evaluateAll(all => all.map(one => one.getBoundingClientRect()).map(({ top, bottom }) => (top + bottom) / 2))
+      .evaluateAll(all =>
+        all.map(control => control.getBoundingClientRect()).map(({ top, bottom }) => (top + bottom) / 2),
+      )
     assert.equal(middles.length, 3)
     assert.ok(Math.max(...middles) - Math.min(...middles) < 4, `${width} x ${height}: ${middles.join(', ')}`)
-    assert.equal(await play.page.evaluate(() => document.documentElement.scrollWidth), width)
+    assert.equal(await app.page.evaluate(() => document.documentElement.scrollWidth), width)
   }
 })
 
-journey('what a stranger wrote into a scenario is text in its handout', async visit => {
+chromiumTest('HTML in a scenario is escaped in its handout', async openPage => {
   const hostile = fileURLToPath(new URL('../diagrams/hostile.yaml', import.meta.url))
-  const play = await visit(offline, handout(hostile, '-at', 'end'))
-  await play.page.getByRole('heading', { name: '<b>bold</b> & `code` end' }).waitFor()
-  assert.match(await play.page.title(), /^"Quotes"; <b>bold<\/b> & `code`/)
-  await play.says('<img src=x onerror=alert(1)>')
-  const made = await play.page.evaluate(() =>
+  const app = await openPage(offline, exportHandout(hostile, '--at', 'end'))
+  await app.page.getByRole('heading', { name: '<b>bold</b> & `code` end' }).waitFor()
+  assert.match(await app.page.title(), /^"Quotes"; <b>bold<\/b> & `code`/)
+  await app.waitForText('<img src=x onerror=alert(1)>')
+  const tagCounts = await app.page.evaluate(() =>
     ['script', 'style', 'img'].map(tag => document.querySelectorAll(tag).length),
   )
-  assert.deepEqual(made, [2, 1, 0], 'no element is the stranger’s')
+  assert.deepEqual(tagCounts, [2, 1, 0], 'the scenario should not add any elements')
 })
 
-journey('a handout prints its words and the diagram of each section, on A4 and on Letter', async visit => {
-  const play = await visit({ ...offline, colorScheme: 'dark' }, handout('first-election'))
-  const { page } = play
+chromiumTest('a handout prints the text and diagram of each section on A4 and Letter paper', async openPage => {
+  const app = await openPage({ ...offline, colorScheme: 'dark' }, exportHandout('first-election'))
+  const { page } = app
   for (const format of ['A4', 'Letter']) {
     const pdf = (await page.pdf({ format })).toString('latin1')
-    assert.equal(pdf.match(/\/Type \/Page\b/g)?.length, 4, `a sheet for each section, ${format}`)
+    assert.equal(pdf.match(/\/Type \/Page\b/g)?.length, 4, `there should be one ${format} page per section`)
   }
   await page.emulateMedia({ media: 'print' })
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
   const text = await page.locator('body').innerText()
-  for (const words of ['First election', 'Three nodes start.', '4 · The leader makes itself known', 'B. One', 'leader'])
-    assert.ok(text.includes(words.replace('B. ', '')), words)
+  for (const expected of [
+    'Leader election',
+    'Three nodes start without a leader.',
+    '4 · The leader announces itself',
+    'B. One',
+    'leader',
+  ])
+    assert.ok(text.includes(expected.replace('B. ', '')), expected)
   assert.equal(await page.locator('section > svg').count(), 4)
-  assert.equal(await page.locator('button:visible, select:visible, input:visible').count(), 0, 'nothing to click')
+  assert.equal(
+    await page.locator('button:visible, select:visible, input:visible').count(),
+    0,
+    'controls should be hidden in print',
+  )
   await page.evaluate(() => dispatchEvent(new Event('afterprint')))
   assert.equal(await page.locator('section > svg').count(), 0)
 })
 
-journey('the page hands a run out as a file that opens where its viewer is', async visit => {
-  const play = await visit()
-  await play.elect(1)
-  await play.page.keyboard.press('ArrowLeft')
-  await play.page.keyboard.press('ArrowLeft')
-  const there = await play.picture()
-  await play.button('Share').click()
-  const [download] = await Promise.all([play.page.waitForEvent('download'), play.button('Download File').click()])
+chromiumTest('a handout from the share dialog opens at the current event', async openPage => {
+  const app = await openPage()
+  await app.elect(1)
+  await app.page.keyboard.press('ArrowLeft')
+  await app.page.keyboard.press('ArrowLeft')
+  const expected = await app.stableSnapshot()
+  await app.button('Share').click()
+  const [download] = await Promise.all([app.page.waitForEvent('download'), app.button('Download File').click()])
   assert.equal(download.suggestedFilename(), 'raftplay.html')
   const file = join(folder, 'shared.html')
   await download.saveAs(file)
-  const handed = await visit(offline, pathToFileURL(file).href)
-  await handed.arrives(there.position.at)
-  assert.deepEqual((await handed.picture()).nodes, there.nodes)
-  assert.deepEqual(await handed.events(), await play.events())
+  const handout = await openPage(offline, pathToFileURL(file).href)
+  await handout.waitForCursor(expected.position.at)
+  assert.deepEqual((await handout.stableSnapshot()).nodes, expected.nodes)
+  assert.deepEqual(await handout.events(), await app.events())
 })

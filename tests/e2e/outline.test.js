@@ -1,16 +1,17 @@
-// The outline of a scenario changes its text, and nothing of it but what it is asked to.
+// Tests the editor's outline view. An outline edit must change only the affected YAML and preserve all other
+// formatting.
 
 import assert from 'node:assert/strict'
-import { withSchema } from '../../static/js/editor/scenario-file.js'
-import { isAccessible } from './axe.js'
-import { journey } from './site.js'
+import { withSchemaComment } from '../../static/js/editor/scenario-file.js'
+import { assertAccessible } from './axe.js'
+import { chromiumTest } from './harness.js'
 import { ScenarioEditor } from './scenario-editor.js'
 
-/** @typedef {import('./play.js').Play} Play */
+/** @typedef {import('./app-page.js').AppPage} AppPage */
 
-const OWN_STYLE = `# by hand
+const HAND_FORMATTED = `# by hand
 title: 'Mine'   # its name
-about: >-
+description: >-
   folded
   words
 nodes: 3
@@ -26,183 +27,196 @@ sections:
       - restart: N-2
 `
 
-/** Opens the editor with a text of one's own. @param {Play} play @param {string} text @param {RegExp} words  how it stands */
-async function opened(play, text, words) {
-  const editor = new ScenarioEditor(play)
-  await editor.stands('34 events; all 3 expectations hold')
-  await editor.opensFile('own.yaml', text)
-  await editor.stands(words)
+/**
+ * Loads `text` into the editor as a file.
+ * @param {AppPage} app
+ * @param {string} text
+ * @param {RegExp} status  the editor status to wait for
+ */
+async function openInEditor(app, text, status) {
+  const editor = new ScenarioEditor(app)
+  await editor.waitForStatus('34 events; all 3 expectations passed')
+  await editor.openFile('own.yaml', text)
+  await editor.waitForStatus(status)
   return editor
 }
 
-/** @param {Play} play @param {string} label */
-const field = (play, label) => play.page.getByLabel(label, { exact: true })
+/** @param {AppPage} app @param {string} label */
+const field = (app, label) => app.page.getByLabel(label, { exact: true })
 
-journey(
-  'words of any kind are written so that they are read back, and all else stays as it was',
-  async (visit, site) => {
-    const play = await visit({}, `${site.url}/#/write`)
-    const editor = await opened(play, OWN_STYLE, /^\d+ events$/)
-    await field(play, 'Title').fill('yes')
-    await field(play, 'About').fill('- a: #b\n\n  {c} é')
-    await field(play, 'Section 1').fill('"One": it’s # 1')
-    await field(play, 'Prose of section 1').fill('words,\nin brackets?')
-    await field(play, 'Section 2').fill('null')
-    await field(play, 'Prose of section 2').fill('\ta tab')
-    await editor.stands(/^\d+ events$/)
-    await editor.toText()
-    const want = OWN_STYLE.replace("'Mine'", '"yes"')
+chromiumTest(
+  'special characters round-trip through the YAML, and the rest of the file is unchanged',
+  async (openPage, server) => {
+    const app = await openPage({}, `${server.url}/#/write`)
+    const editor = await openInEditor(app, HAND_FORMATTED, /^\d+ events$/)
+    await field(app, 'Title').fill('yes')
+    await field(app, 'Description').fill('- a: #b\n\n  {c} é')
+    await field(app, 'Section 1').fill('"One": it’s # 1')
+    await field(app, 'Text of section 1').fill('words,\nin brackets?')
+    await field(app, 'Section 2').fill('null')
+    await field(app, 'Text of section 2').fill('\ta tab')
+    await editor.waitForStatus(/^\d+ events$/)
+    await editor.showYaml()
+    const want = HAND_FORMATTED.replace("'Mine'", '"yes"')
       .replace('>-\n  folded\n  words\n', '|\n  - a: #b\n\n    {c} é\n')
-      .replace('One\n', '"\\"One\\": it’s # 1"\n      prose: |\n        words,\n        in brackets?\n')
-      .replace('"Two"\n', '"null"\n      prose: "\\ta tab"\n')
-    await play.until(async () => assert.equal(await editor.text(), want))
-    await editor.toOutline()
-    assert.equal(await field(play, 'About').inputValue(), '- a: #b\n\n  {c} é')
-    assert.equal(await field(play, 'Section 1').inputValue(), '"One": it’s # 1')
-    while (await play.button('Undo').isEnabled()) {
-      if ((await play.button('Undo').getAttribute('aria-disabled')) === 'true') break
-      await play.button('Undo').click()
+      .replace('One\n', '"\\"One\\": it’s # 1"\n      text: |\n        words,\n        in brackets?\n')
+      .replace('"Two"\n', '"null"\n      text: "\\ta tab"\n')
+    await app.eventually(async () => assert.equal(await editor.text(), want))
+    await editor.showOutline()
+    assert.equal(await field(app, 'Description').inputValue(), '- a: #b\n\n  {c} é')
+    assert.equal(await field(app, 'Section 1').inputValue(), '"One": it’s # 1')
+    while (await app.button('Undo').isEnabled()) {
+      if ((await app.button('Undo').getAttribute('aria-disabled')) === 'true') break
+      await app.button('Undo').click()
     }
-    await editor.toText()
-    await play.until(async () => assert.equal(await editor.text(), OWN_STYLE))
+    await editor.showYaml()
+    await app.eventually(async () => assert.equal(await editor.text(), HAND_FORMATTED))
   },
 )
 
-journey('steps in brackets are removed and added there, and only the text moves them', async (visit, site) => {
-  const play = await visit({}, `${site.url}/#/write`)
-  const editor = await opened(play, OWN_STYLE, /^\d+ events$/)
-  await editor.steps.filter({ hasText: 'drain' }).click()
-  await play.button('Begin a section here').press('Enter')
-  await play.warns('The sections or the steps are written in brackets')
-  assert.equal(await play.button('Join with the one before').count(), 0)
-  await play.button('Expect what is so now').click()
-  await editor.stands(/all \d+ expectations hold$/)
-  await editor.steps.filter({ hasText: 'timeout' }).click()
-  await play.button('Remove').click()
-  await editor.steps.filter({ hasText: 'timeout' }).waitFor({ state: 'detached' })
-  await editor.toText()
-  const text = await editor.text()
-  assert.match(
-    text,
-    /\n {6}steps: \[ drain, \{expect: \{leaders: N-1, .*\}\} \] {3}# in brackets\n\n {4}# the second\n/,
-  )
-  assert.equal(text.slice(text.indexOf('\n\n')), OWN_STYLE.slice(OWN_STYLE.indexOf('\n\n')), 'what comes after')
-})
+chromiumTest(
+  'steps in a flow sequence can be added and removed but not moved to a new section',
+  async (openPage, server) => {
+    const app = await openPage({}, `${server.url}/#/write`)
+    const editor = await openInEditor(app, HAND_FORMATTED, /^\d+ events$/)
+    await editor.steps.filter({ hasText: 'drain' }).click()
+    await app.button('Start a section here').press('Enter')
+    await app.waitForAlert('The outline cannot move steps that are written in brackets')
+    assert.equal(await app.button('Merge with previous section').count(), 0)
+    await app.button('Assert current state').click()
+    await editor.waitForStatus(/all \d+ expectations passed$/)
+    await editor.steps.filter({ hasText: 'timeout' }).click()
+    await app.button('Remove').click()
+    await editor.steps.filter({ hasText: 'timeout' }).waitFor({ state: 'detached' })
+    await editor.showYaml()
+    const text = await editor.text()
+    assert.match(
+      text,
+      /\n {6}steps: \[ drain, \{expect: \{leaders: N-1, .*\}\} \] {3}# in brackets\n\n {4}# the second\n/,
+    )
+    assert.equal(
+      text.slice(text.indexOf('\n\n')),
+      HAND_FORMATTED.slice(HAND_FORMATTED.indexOf('\n\n')),
+      'the rest of the file should be unchanged',
+    )
+  },
+)
 
-journey(
-  'without the server, what is typed stays in its field, and is in the text when the server is there again',
-  async (visit, site) => {
-    const play = await visit({}, `${site.url}/#/write`)
-    const editor = await opened(play, OWN_STYLE, /^\d+ events$/)
-    await play.page.context().setOffline(true)
-    await field(play, 'Title').press('End')
-    await play.page.keyboard.type(' and more')
-    await editor.stands(/^The server does not answer/)
-    assert.equal(await field(play, 'Title').inputValue(), 'Mine and more')
-    await play.button('Download').click()
-    await play.warns('is not in the text yet')
+chromiumTest(
+  'outline edits that are made offline are applied when the server is reachable again',
+  async (openPage, server) => {
+    const app = await openPage({}, `${server.url}/#/write`)
+    const editor = await openInEditor(app, HAND_FORMATTED, /^\d+ events$/)
+    await app.page.context().setOffline(true)
+    await field(app, 'Title').press('End')
+    await app.page.keyboard.type(' and more')
+    await editor.waitForStatus(/^Cannot reach the server/)
+    assert.equal(await field(app, 'Title').inputValue(), 'Mine and more')
+    await app.button('Download').click()
+    await app.waitForAlert('has not been applied because the server is unreachable')
     await editor.steps.filter({ hasText: 'restart' }).click()
-    await play.button('Remove').click()
-    await play.warns('The server does not answer')
+    await app.button('Remove').click()
+    await app.waitForAlert('Cannot reach the server')
     assert.equal(await editor.steps.filter({ hasText: 'restart' }).count(), 1)
-    await play.page.context().setOffline(false)
-    await editor.stands(/^\d+ events$/)
-    const { name, text } = await editor.takes('Download')
+    await app.page.context().setOffline(false)
+    await editor.waitForStatus(/^\d+ events$/)
+    const { name, text } = await editor.download('Download')
     assert.equal(name, 'mine-and-more.yaml')
-    assert.equal(text, withSchema(OWN_STYLE.replace("'Mine'", 'Mine and more'), site.url))
+    assert.equal(text, withSchemaComment(HAND_FORMATTED.replace("'Mine'", 'Mine and more'), server.url))
   },
   { expected: /ERR_INTERNET_DISCONNECTED/ },
 )
 
-journey(
-  'a change that comes when the text is another one already is not made, and that is said',
-  async (visit, site) => {
-    const play = await visit({}, `${site.url}/#/write`)
-    const editor = await opened(play, OWN_STYLE, /^\d+ events$/)
+chromiumTest(
+  'an outline edit is discarded with a warning if the YAML changes before it is applied',
+  async (openPage, server) => {
+    const app = await openPage({}, `${server.url}/#/write`)
+    const editor = await openInEditor(app, HAND_FORMATTED, /^\d+ events$/)
     /** @type {(() => void)|undefined} */
-    let letGo
-    await play.page.route('**/api/edit', async route => {
+    let releaseRequest
+    await app.page.route('**/api/edit', async route => {
       if (route.request().postDataJSON().edit?.do === 'remove')
-        await new Promise(done => (letGo = () => done(undefined)))
+        await new Promise(done => (releaseRequest = () => done(undefined)))
       await route.continue()
     })
     await editor.steps.filter({ hasText: 'restart' }).click()
-    await play.button('Remove').click()
-    await editor.toText()
-    await editor.area.press('Control+End')
-    await play.page.keyboard.type('# typed')
-    await play.warns('was not made: the text has changed meanwhile')
-    letGo?.()
-    await editor.stands(/^\d+ events$/)
-    assert.equal(await editor.text(), `${OWN_STYLE}# typed`)
-    await editor.toOutline()
+    await app.button('Remove').click()
+    await editor.showYaml()
+    await editor.textarea.press('Control+End')
+    await app.page.keyboard.type('# typed')
+    await app.waitForAlert('was discarded because the YAML changed in the meantime')
+    releaseRequest?.()
+    await editor.waitForStatus(/^\d+ events$/)
+    assert.equal(await editor.text(), `${HAND_FORMATTED}# typed`)
+    await editor.showOutline()
     assert.equal(await editor.steps.filter({ hasText: 'restart' }).count(), 1)
   },
 )
 
-journey(
-  'a text that is no YAML has no outline, and says so; keys and comments have their colours in the text',
-  async (visit, site) => {
-    const play = await visit({}, `${site.url}/#/write`)
-    const editor = await opened(play, OWN_STYLE, /^\d+ events$/)
-    await editor.toText()
-    const colours = (/** @type {string} */ name) => play.page.locator(`.source-${name}`).allInnerTexts()
-    await play.until(async () =>
-      assert.deepEqual(await colours('comment'), [
-        '# by hand',
-        '# its name',
-        '# in brackets',
-        '# the second',
-        '# down',
-      ]),
-    )
-    assert.ok((await colours('key')).includes('timeout'), 'in brackets too')
-    await editor.area.fill(OWN_STYLE.replace('folded', 'title: # folded'))
-    await editor.stands(/^\d+ events$/)
-    assert.equal((await colours('comment')).length, 5, 'none in a text')
-    await editor.area.fill(`${OWN_STYLE}]`)
-    await editor.stands('1 mistake')
-    await play.button('Outline').click()
-    await play.says(/^The text has no outline: the list says where it is no YAML/)
-  },
-)
+chromiumTest('keys and comments are highlighted, and invalid YAML has no outline', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/#/write`)
+  const editor = await openInEditor(app, HAND_FORMATTED, /^\d+ events$/)
+  await editor.showYaml()
+  const highlighted = (/** @type {string} */ name) => app.page.locator(`.source-${name}`).allInnerTexts()
+  await app.eventually(async () =>
+    assert.deepEqual(await highlighted('comment'), [
+      '# by hand',
+      '# its name',
+      '# in brackets',
+      '# the second',
+      '# down',
+    ]),
+  )
+  assert.ok((await highlighted('key')).includes('timeout'), 'keys in a flow sequence should be highlighted')
+  await editor.textarea.fill(HAND_FORMATTED.replace('folded', 'title: # folded'))
+  await editor.waitForStatus(/^\d+ events$/)
+  assert.equal((await highlighted('comment')).length, 5, 'a # in a block scalar should not be highlighted')
+  await editor.textarea.fill(`${HAND_FORMATTED}]`)
+  await editor.waitForStatus('1 error')
+  await app.button('Outline').click()
+  await app.waitForText(/^The outline is unavailable because the YAML has a syntax error/)
+})
 
-/** The step that is chosen, once the keyboard is there. @param {ScenarioEditor} editor @param {string} text */
-async function goesOnAt(editor, text) {
-  const { play, page } = editor
-  const chosen = page.locator('.outline-step[aria-expanded="true"]')
-  await chosen.getByText(text, { exact: true }).waitFor()
-  await play.until(async () => assert.ok(await play.focused(chosen)))
+/**
+ * Waits until the step with the given YAML is selected and focused.
+ * @param {ScenarioEditor} editor
+ * @param {string} text
+ */
+async function waitForSelectedStep(editor, text) {
+  const { app, page } = editor
+  const selected = page.locator('.outline-step[aria-expanded="true"]')
+  await selected.getByText(text, { exact: true }).waitFor()
+  await app.eventually(async () => assert.ok(await app.isFocused(selected)))
 }
 
-journey(
-  'somebody who does not know the format writes a scenario with the keyboard, from nothing',
-  async (visit, site) => {
-    const play = await visit({}, `${site.url}/#/write`)
-    const editor = await opened(play, 'title: Mine # still empty\n', /^1 mistake$/)
-    const { keyboard } = play.page
-    const types = async (/** @type {string} */ words) => {
-      await play.until(async () => assert.ok(await play.focused(play.page.getByRole('combobox'))))
-      await keyboard.type(words)
+chromiumTest(
+  'a scenario can be written from scratch with the keyboard, without knowing the format',
+  async (openPage, server) => {
+    const app = await openPage({}, `${server.url}/#/write`)
+    const editor = await openInEditor(app, 'title: Mine # still empty\n', /^1 error$/)
+    const { keyboard } = app.page
+    const submitStep = async (/** @type {string} */ description) => {
+      await app.eventually(async () => assert.ok(await app.isFocused(app.page.getByRole('combobox'))))
+      await keyboard.type(description)
       await keyboard.press('Enter')
     }
-    await play.button('Add section').press('Enter')
-    await play.until(async () => assert.ok(await play.focused(field(play, 'Section 1'))))
+    await app.button('Add section').press('Enter')
+    await app.eventually(async () => assert.ok(await app.isFocused(field(app, 'Section 1'))))
     await keyboard.type('An election')
-    await play.tabTo(play.button(/^Add step at the end/))
+    await app.tabTo(app.button(/^Add step at the end/))
     await keyboard.press('Enter')
-    await types('N-1 times out')
-    await goesOnAt(editor, 'timeout: N-1')
-    await play.tabTo(play.button('Add step after'))
+    await submitStep('N-1 times out')
+    await waitForSelectedStep(editor, 'timeout: N-1')
+    await app.tabTo(app.button('Add step after'))
     await keyboard.press('Enter')
-    await types('deliver all')
-    await goesOnAt(editor, 'drain')
-    await play.tabTo(play.button('Add step after'))
+    await submitStep('deliver all')
+    await waitForSelectedStep(editor, 'drain')
+    await app.tabTo(app.button('Add step after'))
     await keyboard.press('Enter')
-    await types('expect a leader')
-    await goesOnAt(editor, 'expect: {leaders: one}')
-    await editor.stands(/; the one expectation holds$/)
-    await editor.toText()
+    await submitStep('expect a leader')
+    await waitForSelectedStep(editor, 'expect: {leaders: one}')
+    await editor.waitForStatus(/; 1 expectation passed$/)
+    await editor.showYaml()
     assert.equal(
       await editor.text(),
       `title: Mine # still empty
@@ -217,47 +231,47 @@ sections:
   },
 )
 
-journey(
-  'a step that is wrong, or that the cluster rejects there, is not added, and the form says why',
-  async (visit, site) => {
-    const play = await visit({}, `${site.url}/#/write`)
-    const editor = await opened(play, OWN_STYLE, /^\d+ events$/)
+chromiumTest(
+  'an invalid or impossible step is rejected with an error',
+  async (openPage, server) => {
+    const app = await openPage({}, `${server.url}/#/write`)
+    const editor = await openInEditor(app, HAND_FORMATTED, /^\d+ events$/)
     await editor.steps.filter({ hasText: 'crash' }).click()
-    await play.button('Add step before').click()
-    const words = play.page.getByRole('combobox')
-    await words.fill('N-2 restarts')
-    await words.press('Enter')
-    await play.warns('N-2 is running already')
-    await words.fill('crash: N-9')
-    await words.press('Enter')
-    await play.warns('a node, N-1 to N-3, is wanted, not "N-9"')
-    await words.fill('bake a cake')
-    await play.says(/^No step fits these words/)
-    await words.press('Escape')
-    await goesOnAt(editor, 'crash: N-2')
-    await editor.toText()
-    assert.equal(await editor.text(), OWN_STYLE)
+    await app.button('Add step before').click()
+    const description = app.page.getByRole('combobox')
+    await description.fill('N-2 restarts')
+    await description.press('Enter')
+    await app.waitForAlert('N-2 is already running')
+    await description.fill('crash: N-9')
+    await description.press('Enter')
+    await app.waitForAlert('unknown node "N-9" (expected N-1 to N-3)')
+    await description.fill('bake a cake')
+    await app.waitForText(/^No step matches/)
+    await description.press('Escape')
+    await waitForSelectedStep(editor, 'crash: N-2')
+    await editor.showYaml()
+    assert.equal(await editor.text(), HAND_FORMATTED)
   },
   { expected: /status of 422/ },
 )
 
 for (const colorScheme of /** @type {const} */ (['light', 'dark']))
-  journey(
-    `a phone: a step is chosen from the list, and its blanks are filled in, ${colorScheme}`,
-    async (visit, site) => {
+  chromiumTest(
+    `on a phone, a step is chosen from the suggestions and its fields are filled in, ${colorScheme}`,
+    async (openPage, server) => {
       const phone = { colorScheme, viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
-      const play = await visit(phone, `${site.url}/#/write`)
-      const editor = new ScenarioEditor(play)
-      await editor.stands('34 events; all 3 expectations hold')
-      await play.button('Add step at the end of “A command”').tap()
-      await isAccessible(play, 'what can be added')
-      await play.page.getByRole('option', { name: /^A client asks N-1: set x 1/ }).tap()
-      await field(play, 'Command').fill('add x 4')
-      await isAccessible(play, 'blanks of a step')
-      await play.button('Add').tap()
-      await goesOnAt(editor, 'ask: {node: N-1, command: add x 4}')
-      await isAccessible(play, 'a step that was added')
-      await play.button('Undo').tap()
+      const app = await openPage(phone, `${server.url}/#/write`)
+      const editor = new ScenarioEditor(app)
+      await editor.waitForStatus('34 events; all 3 expectations passed')
+      await app.button('Add step at the end of “A command”').tap()
+      await assertAccessible(app, 'step suggestions')
+      await app.page.getByRole('option', { name: /^A client sends N-1 the command set x 1/ }).tap()
+      await field(app, 'Command').fill('add x 4')
+      await assertAccessible(app, 'step fields')
+      await app.button('Add').tap()
+      await waitForSelectedStep(editor, 'request: {node: N-1, command: add x 4}')
+      await assertAccessible(app, 'added step')
+      await app.button('Undo').tap()
       await editor.steps.filter({ hasText: 'add x 4' }).waitFor({ state: 'detached' })
     },
   )

@@ -1,4 +1,4 @@
-// The editor of scenarios as its user knows it.
+// The page object for the scenario editor, and a helper that runs `raftplay verify`.
 
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
@@ -8,72 +8,84 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { BINARY } from './server.js'
 
-/** @typedef {import('./play.js').Play} Play */
+/** @typedef {import('./app-page.js').AppPage} AppPage */
 
 export class ScenarioEditor {
-  /** @param {Play} play */
-  constructor(play) {
-    this.play = play
-    this.page = play.page
-    this.area = play.page.getByLabel('Text of the scenario')
-    this.steps = play.page.locator('.outline-step')
+  /** @param {AppPage} app */
+  constructor(app) {
+    this.app = app
+    this.page = app.page
+    this.textarea = app.page.getByLabel('Scenario YAML')
+    this.steps = app.page.locator('.outline-step')
   }
 
-  /** @param {string|RegExp} words  how the text stands */
-  async stands(words) {
-    await this.page.locator('.editor-bar').getByRole('status').getByText(words).waitFor()
+  /** @param {string|RegExp} status  the status text to wait for */
+  async waitForStatus(status) {
+    await this.page.locator('.editor-bar').getByRole('status').getByText(status).waitFor()
   }
 
-  async toText() {
-    await this.play.button('Text').click()
-    await this.area.waitFor()
+  async showYaml() {
+    await this.app.button('YAML').click()
+    await this.textarea.waitFor()
   }
 
-  async toOutline() {
-    await this.play.button('Outline').click()
+  async showOutline() {
+    await this.app.button('Outline').click()
     await this.page.getByLabel('Title', { exact: true }).waitFor()
   }
 
-  /** Begins a section at the step that is chosen, and writes its title. @param {string} title */
-  async begins(title) {
-    await this.play.button('Begin a section here').click()
-    await this.play.until(async () =>
+  /** Starts a new section at the selected step and types its title. @param {string} title */
+  async startSection(title) {
+    await this.app.button('Start a section here').click()
+    await this.app.eventually(async () =>
       assert.equal(await this.page.evaluate(() => /** @type {any} */ (document.activeElement).value), 'New section'),
     )
     await this.page.keyboard.type(title)
   }
 
-  /** The text as it is written. */
+  /** Returns the scenario's YAML. */
   text() {
-    return this.area.inputValue()
+    return this.textarea.inputValue()
   }
 
-  /** Presses a button, and takes the file that it gives. @param {string} button @returns {Promise<{name: string, text: string}>} */
-  async takes(button) {
-    const [file] = await Promise.all([this.page.waitForEvent('download'), this.play.button(button).click()])
+  /**
+   * Clicks the button with the given name and returns the file that it downloads.
+   * @param {string} button
+   * @returns {Promise<{name: string, text: string}>}
+   */
+  async download(button) {
+    const [file] = await Promise.all([this.page.waitForEvent('download'), this.app.button(button).click()])
     return { name: file.suggestedFilename(), text: await readFile(await file.path(), 'utf8') }
   }
 
-  /** Opens a file by the menu. @param {string} name @param {string} text */
-  async opensFile(name, text) {
-    await this.play.button('Open').click()
-    const [chooser] = await Promise.all([this.page.waitForEvent('filechooser'), this.play.item('A file…').click()])
+  /** Opens a file with the given name and content from the Open menu. @param {string} name @param {string} text */
+  async openFile(name, text) {
+    await this.app.button('Open').click()
+    const [chooser] = await Promise.all([
+      this.page.waitForEvent('filechooser'),
+      this.app.menuItem('Open a file…').click(),
+    ])
     await chooser.setFiles({ name, mimeType: 'text/yaml', buffer: Buffer.from(text) })
   }
 }
 
-/** What `raftplay verify` says of a scenario and its table. @param {string} name @param {string} scenario @param {string} table */
-export async function verify(name, scenario, table) {
+/**
+ * Runs `raftplay verify` on a scenario and its trace table, and returns the exit status and output.
+ * @param {string} name
+ * @param {string} scenario
+ * @param {string} table
+ */
+export async function runVerify(name, scenario, table) {
   const folder = await mkdtemp(join(tmpdir(), 'raftplay-'))
   try {
     const file = join(folder, name)
     await writeFile(file, scenario)
     await writeFile(file.replace(/\.yaml$/, '.table'), table)
     const tool = spawn(BINARY, ['verify', file])
-    let said = ''
-    for (const stream of [tool.stdout, tool.stderr]) stream.on('data', text => (said += text))
+    let output = ''
+    for (const stream of [tool.stdout, tool.stderr]) stream.on('data', text => (output += text))
     const [status] = await once(tool, 'close')
-    return { status, said }
+    return { status, output }
   } finally {
     await rm(folder, { recursive: true })
   }

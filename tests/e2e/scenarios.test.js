@@ -1,21 +1,25 @@
-// The gallery, the sandbox, and the reference scenarios to their end.
+// Tests the catalog, scenario playback, the reference scenarios and the New cluster dialog.
 
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
-import { journey } from './site.js'
+import { chromiumTest } from './harness.js'
 
-/** @typedef {import('./play.js').Play} Play */
+/** @typedef {import('./app-page.js').AppPage} AppPage */
 
-/** Opens a scenario from the gallery. @param {Play} play @param {string} title */
-async function open(play, title) {
-  await play.page.getByRole('link', { name: 'Gallery' }).click()
-  await play.page.getByLabel('Search scenarios').fill(title)
-  await play.button(title).click()
-  await play.button('Skip all').waitFor()
+/** Opens a scenario from the catalog. @param {AppPage} app @param {string} title */
+async function openScenario(app, title) {
+  await app.page.getByRole('link', { name: 'Catalog' }).click()
+  await app.page.getByLabel('Search scenarios').fill(title)
+  await app.button(title).click()
+  await app.button('Skip all').waitFor()
 }
 
-/** A trace table in the words of the golden files, without the padding of its cells. @param {string} text @returns {string[][]} */
-function golden(text) {
+/**
+ * Splits a golden trace table into sections of lines, and removes the padding from the cells.
+ * @param {string} text
+ * @returns {string[][]}
+ */
+function parseGoldenTable(text) {
   return text
     .trimEnd()
     .split('\n\n')
@@ -29,17 +33,21 @@ function golden(text) {
     )
 }
 
-/** What the table panel shows, section by section, in the same words. @param {Play} play @returns {Promise<string[][]>} */
-async function shown(play) {
-  await play.openPanel('Table')
-  const choice = play.page.getByLabel('Section', { exact: true })
+/**
+ * Reads the Table panel and returns its sections in the format of parseGoldenTable.
+ * @param {AppPage} app
+ * @returns {Promise<string[][]>}
+ */
+async function readTablePanel(app) {
+  await app.openPanel('Table')
+  const choice = app.page.getByLabel('Section', { exact: true })
   const sections = await choice.locator('option').count()
   /** @type {string[][]} */
   const tables = []
   for (let section = 1; section < sections; section++) {
     await choice.selectOption(String(section))
     tables.push(
-      await play.page.locator('rp-table').evaluate((panel, number) => {
+      await app.page.locator('rp-table').evaluate((panel, number) => {
         const title = panel.querySelector('h3')?.textContent
         const rows = [...panel.querySelectorAll('tbody tr')].map(row => {
           const cells = [...row.querySelectorAll('td')].map(cell => cell.textContent)
@@ -63,99 +71,99 @@ async function shown(play) {
 }
 
 /** @type {Record<string, string>} */
-const REFERENCES = {
-  test_command_1: 'One command, a redirect, a retry and a recovery',
-  test_command_2_leaders_1: 'Two leaders, and messages that are lost',
-  test_command_2_leaders_2: 'Two leaders, and messages that arrive late',
+const REFERENCE_TITLES = {
+  test_command_1: 'A command, a redirect, a retry and a recovery',
+  test_command_2_leaders_1: 'Two leaders with dropped messages',
+  test_command_2_leaders_2: 'Two leaders with delayed messages',
 }
 
-for (const [name, title] of Object.entries(REFERENCES)) {
-  journey(`${name} plays to its end, all it expects holds, and the page's table is the golden one`, async visit => {
-    const play = await visit()
-    await open(play, title)
-    await play.button('Skip to end').click()
-    await play.page.getByRole('button', { name: /^1 .*, done/ }).waitFor()
-    await play.skipAll()
-    assert.equal(await play.page.getByText('does not hold').count(), 0)
+for (const [name, title] of Object.entries(REFERENCE_TITLES)) {
+  chromiumTest(`${name} passes its expectations and shows its golden trace table`, async openPage => {
+    const app = await openPage()
+    await openScenario(app, title)
+    await app.button('Skip section').click()
+    await app.page.getByRole('button', { name: /^1 .*, done/ }).waitFor()
+    await app.skipAll()
+    assert.equal(await app.page.getByText(/\bfailed\b/).count(), 0)
     const table = await readFile(new URL(`../../scenarios/reference/${name}.table`, import.meta.url), 'utf8')
-    assert.deepEqual(await shown(play), golden(table))
+    assert.deepEqual(await readTablePanel(app), parseGoldenTable(table))
   })
 }
 
-journey('a scenario plays step by step, and its expectations tick off', async visit => {
-  const play = await visit()
-  await open(play, 'First election')
-  await play.page.locator('.expectation.open').first().waitFor()
-  for (let steps = 0; (await play.page.locator('.expectation.held').count()) === 0; steps++) {
-    assert.ok(steps < 30, 'an expectation comes true')
-    const { of } = await play.position()
-    const next = await play.page.locator('.script').innerText()
-    await play.button('Next step').click()
-    await play.until(async () =>
-      assert.ok((await play.position()).of > of || (await play.page.locator('.script').innerText()) !== next),
+chromiumTest('stepping through a scenario marks its expectations as passed', async openPage => {
+  const app = await openPage()
+  await openScenario(app, 'Leader election')
+  await app.page.locator('.expectation.open').first().waitFor()
+  for (let steps = 0; (await app.page.locator('.expectation.held').count()) === 0; steps++) {
+    assert.ok(steps < 30, 'an expectation should pass within 30 steps')
+    const { of } = await app.position()
+    const next = await app.page.locator('.script').innerText()
+    await app.button('Next step').click()
+    await app.eventually(async () =>
+      assert.ok((await app.position()).of > of || (await app.page.locator('.script').innerText()) !== next),
     )
   }
 })
 
-journey('leaving the script half-way makes a branch, and the script stays', async visit => {
-  const play = await visit()
-  await open(play, REFERENCES.test_command_1)
-  await play.button('Skip to end').click()
-  await play.page.getByRole('button', { name: /^1 .*, done/ }).waitFor()
-  const scripted = await play.events()
-  await play.choose(2, 'Crash')
-  await play.diagram.getByRole('button', { name: /^N-2, down/ }).waitFor()
-  await play.warns(/^A new branch/)
-  await play.says(/^This branch left the script/)
+chromiumTest('acting in the middle of a scenario creates a branch and preserves the scripted one', async openPage => {
+  const app = await openPage()
+  await openScenario(app, REFERENCE_TITLES.test_command_1)
+  await app.button('Skip section').click()
+  await app.page.getByRole('button', { name: /^1 .*, done/ }).waitFor()
+  const scripted = await app.events()
+  await app.chooseNodeAction(2, 'Crash')
+  await app.diagram.getByRole('button', { name: /^N-2, down/ }).waitFor()
+  await app.waitForAlert(/^Created a new branch/)
+  await app.waitForText(/^This branch has left the script/)
 
-  await play.button(/^branch /).click()
-  await play.page.getByRole('menuitemradio', { name: /^main/ }).click()
-  await play.button('Skip to end').waitFor()
-  assert.deepEqual(await play.events(), scripted)
+  await app.button(/^branch /).click()
+  await app.page.getByRole('menuitemradio', { name: /^main/ }).click()
+  await app.button('Skip section').waitFor()
+  assert.deepEqual(await app.events(), scripted)
 })
 
-journey('the gallery finds scenarios by words and by tags', async visit => {
-  const play = await visit()
-  await play.page.getByRole('link', { name: 'Gallery' }).click()
-  await play.says(/^(\d+) of \1 scenarios$/)
-  await play.page.getByLabel('Search scenarios').fill('rule figure 8')
-  await play.button('First election').waitFor({ state: 'detached' })
-  await play.button('The commit rule (Figure 8)').waitFor()
-  await play.page.getByLabel('Search scenarios').fill('no such thing')
-  await play.says(/^0 of \d+ scenarios$/)
-  await play.page.getByLabel('Search scenarios').fill('')
-  const tag = play.page.getByRole('group', { name: 'Tags' }).getByRole('button').first()
+chromiumTest('the catalog filters scenarios by search text and by tag', async openPage => {
+  const app = await openPage()
+  await app.page.getByRole('link', { name: 'Catalog' }).click()
+  await app.waitForText(/^(\d+) of \1 scenarios$/)
+  await app.page.getByLabel('Search scenarios').fill('rule figure 8')
+  await app.button('Leader election').waitFor({ state: 'detached' })
+  await app.button('The commit rule (Figure 8)').waitFor()
+  await app.page.getByLabel('Search scenarios').fill('no such thing')
+  await app.waitForText(/^0 of \d+ scenarios$/)
+  await app.page.getByLabel('Search scenarios').fill('')
+  const tag = app.page.getByRole('group', { name: 'Tags' }).getByRole('button').first()
   await tag.click()
   assert.equal(await tag.getAttribute('aria-pressed'), 'true')
   const name = await tag.innerText()
-  for (const card of await play.page.locator('.card').all()) assert.ok((await card.innerText()).includes(name))
+  for (const card of await app.page.locator('.card').all()) assert.ok((await card.innerText()).includes(name))
 })
 
-journey('a sandbox of five nodes in the production profile elects with a pre-vote first', async visit => {
-  const play = await visit()
-  await play.becomes(3, 'follower', 0)
-  await play.button('New…').click()
-  await play.dialog.getByLabel('Nodes').fill('5')
-  await play.page.keyboard.press('Tab')
-  await play.dialog.getByRole('combobox', { name: 'Profile' }).selectOption('production')
-  await play.dialog.getByRole('button', { name: 'Start', exact: true }).click()
-  await play.becomes(5, 'follower', 0)
-  await play.choose(1, 'Time out')
-  await play.becomes(1, 'pre-candidate', 0)
-  await play.waits(...[2, 3, 4, 5].map(node => `pre-vote request from N-1 to N-${node}, waiting`))
-  await play.button('Deliver all').click()
-  await play.becomes(1, 'leader', 1)
+chromiumTest('a five-node cluster with the production profile holds a pre-vote before its election', async openPage => {
+  const app = await openPage()
+  await app.waitForRole(3, 'follower', 0)
+  await app.button('New…').click()
+  await app.dialog.getByLabel('Nodes', { exact: true }).fill('5')
+  await app.page.keyboard.press('Tab')
+  await app.dialog.getByRole('combobox', { name: 'Profile' }).selectOption('production')
+  await app.dialog.getByRole('button', { name: 'Start', exact: true }).click()
+  await app.waitForRole(5, 'follower', 0)
+  await app.chooseNodeAction(1, 'Time out')
+  await app.waitForRole(1, 'pre-candidate', 0)
+  await app.waitForPending(...[2, 3, 4, 5].map(node => `pre-vote request from N-1 to N-${node}, pending`))
+  await app.button('Deliver all').click()
+  await app.waitForRole(1, 'leader', 1)
 })
 
-journey(
-  'a sandbox that the server rejects says why',
-  async visit => {
-    const play = await visit()
-    await play.button('New…').click()
-    await play.dialog.getByText('Timers, links, clients and disks').click()
-    await play.dialog.getByLabel('Election timeout from, ms').fill('500')
-    await play.dialog.getByRole('button', { name: 'Start', exact: true }).click()
-    await play.warns(/election/i)
+chromiumTest(
+  'the New cluster dialog shows the server’s validation error',
+  async openPage => {
+    const app = await openPage()
+    await app.button('New…').click()
+    await app.dialog.getByText('Timers, network, clients and disks').click()
+    await app.dialog.getByRole('spinbutton', { name: 'Min election timeout (ms)' }).fill('500')
+    await app.dialog.getByRole('button', { name: 'Start', exact: true }).click()
+    await app.waitForAlert(/election/i)
   },
   { expected: /422/ },
 )

@@ -1,14 +1,17 @@
-// A server of one's own, and the browser that visits it.
+// Starts Raftplay servers for tests and defines the launch options for Chromium.
 
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 
-/** The program, built beforehand: `npm run journeys` does. */
+/** The path of the raftplay binary, which must already be built. `npm run e2e` builds it. */
 export const BINARY = process.env.RAFTPLAY ?? fileURLToPath(new URL('../../raftplay', import.meta.url))
 
-/** Chromium without its windows, as Debian packages it, kept from calling home: it takes half the time of the whole. */
+/**
+ * Launch options for Debian's headless Chromium shell, which is twice as fast as full Chromium. Background network
+ * traffic is disabled.
+ */
 export const BROWSER = {
   executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell',
   args: [
@@ -19,36 +22,46 @@ export const BROWSER = {
     '--disable-background-networking',
     '--disable-component-update',
     '--disable-sync',
-    '--renderer-process-limit=1', // for each visitor: the pages of a visitor share what is compiled
+    '--renderer-process-limit=1', // pages in the same context share a process and its compiled code
   ],
 }
 
-/** The whole of Chromium. It alone decides what a page may do without being asked for: write to the clipboard after a click. */
-export const WHOLE_BROWSER = { ...BROWSER, executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium' }
+/**
+ * Launch options for full Chromium. Unlike the headless shell, it allows clipboard writes after a click without a
+ * permission grant.
+ */
+export const FULL_BROWSER = { ...BROWSER, executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium' }
 
-/** @typedef {{url: string, stop: () => Promise<void>, kill: () => Promise<void>}} Site  kill gives it no time to tidy up */
+/**
+ * @typedef {{url: string, stop: () => Promise<void>, kill: () => Promise<void>}} TestServer  A running server. `stop` shuts it down gracefully, and `kill` sends SIGKILL.
+ */
 
-/** Starts a server at any free port. @param {...string} flags @returns {Promise<Site>} */
-export async function serve(...flags) {
-  const server = spawn(BINARY, ['serve', '-addr', '127.0.0.1:0', ...flags], { stdio: ['ignore', 'pipe', 'pipe'] })
-  const ended = once(server, 'close')
+/**
+ * Starts a server with the given flags, on a free port unless they include --addr. It rejects if the server exits
+ * before listening.
+ * @param {...string} flags
+ * @returns {Promise<TestServer>}
+ */
+export async function startServer(...flags) {
+  const server = spawn(BINARY, ['serve', '--addr', '127.0.0.1:0', ...flags], { stdio: ['ignore', 'pipe', 'pipe'] })
+  const closed = once(server, 'close')
   /** @type {string[]} */
-  const said = []
-  const url = await new Promise((/** @type {(url: string) => void} */ found, fail) => {
+  const output = []
+  const url = await new Promise((/** @type {(url: string) => void} */ resolve, reject) => {
     for (const stream of [server.stdout, server.stderr]) {
       createInterface({ input: stream }).on('line', line => {
-        said.push(line)
+        output.push(line)
         const address = /http:\/\/127\.0\.0\.1:\d+/.exec(line)
-        if (address) found(address[0])
+        if (address) resolve(address[0])
       })
     }
-    server.on('error', fail)
-    void ended.then(() => fail(new Error(`the server ended: ${said.join('\n')}`)))
+    server.on('error', reject)
+    void closed.then(() => reject(new Error(`the server exited before it was ready: ${output.join('\n')}`)))
   })
   /** @param {NodeJS.Signals} signal */
-  const end = async signal => {
+  const terminate = async signal => {
     server.kill(signal)
-    await ended
+    await closed
   }
-  return { url, stop: () => end('SIGTERM'), kill: () => end('SIGKILL') }
+  return { url, stop: () => terminate('SIGTERM'), kill: () => terminate('SIGKILL') }
 }

@@ -1,205 +1,214 @@
-// A run is shared: by link, by short link, by hand where the page may not use the clipboard.
+// Tests sharing a run with links, short links and live links, including the fallback when the clipboard is blocked.
 
 import assert from 'node:assert/strict'
-import { dialogIsAccessible, isAccessible } from './axe.js'
-import { journey, main } from './site.js'
+import { assertDialogAccessible, assertAccessible } from './axe.js'
+import { chromiumTest, crossBrowserTest } from './harness.js'
 
-/** @typedef {import('./play.js').Play} Play */
+/** @typedef {import('./app-page.js').AppPage} AppPage */
 
-main('a link opens the same diagram at the same cursor, and one goes on there', async visit => {
-  const play = await visit()
-  await play.elect(1)
-  await play.ask(1, 'set x 1')
-  await play.button('Deliver all').click()
-  await play.waits()
-  for (let back = 0; back < 4; back++) await play.page.keyboard.press('ArrowLeft')
-  const there = await play.picture()
-  assert.ok(there.position.at < there.position.of)
-  const link = await play.share()
+crossBrowserTest('a link opens an editable copy of the run at the same event', async openPage => {
+  const app = await openPage()
+  await app.elect(1)
+  await app.sendCommand(1, 'set x 1')
+  await app.button('Deliver all').click()
+  await app.waitForPending()
+  for (let back = 0; back < 4; back++) await app.page.keyboard.press('ArrowLeft')
+  const expected = await app.stableSnapshot()
+  assert.ok(expected.position.at < expected.position.of)
+  const link = await app.share()
   assert.match(link, /\/#\/r\/[A-Za-z0-9_-]+$/)
 
-  const other = await visit({}, link)
-  await other.says('Shared with you.')
-  await other.until(async () => assert.deepEqual(await other.picture(), there))
-  assert.deepEqual(await other.events(), await play.events())
-  assert.match(other.page.url(), /#\/s\//, 'the session’s address has taken the place of the link’s')
-  await other.choose(3, 'Crash')
-  await other.says('A new branch')
-  await other.becomes(3, 'down', 1)
-  await other.page.getByText(/^This run was shared/).waitFor({ state: 'detached' })
-  assert.deepEqual(await play.picture(), there, 'the run that was shared is as it was')
+  const other = await openPage({}, link)
+  await other.waitForText('Shared with you.')
+  await other.eventually(async () => assert.deepEqual(await other.stableSnapshot(), expected))
+  assert.deepEqual(await other.events(), await app.events())
+  assert.match(other.page.url(), /#\/s\//, 'the session URL should replace the link')
+  await other.chooseNodeAction(3, 'Crash')
+  await other.waitForText('Created a new branch')
+  await other.waitForRole(3, 'down', 1)
+  await other.page.getByText('Shared with you.').waitFor({ state: 'detached' })
+  assert.deepEqual(await app.stableSnapshot(), expected, 'the original run should be unchanged')
 
   const last = await other.share()
-  const third = await visit({}, last)
-  await third.becomes(3, 'down', 1)
-  await third.until(async () => assert.deepEqual((await third.picture()).rows, (await other.picture()).rows))
-  await third.choose(3, 'Restart')
-  await third.becomes(3, 'follower', 1)
-  assert.deepEqual(await third.events(), await third.exported(), 'at the end one goes on without a branch')
+  const third = await openPage({}, last)
+  await third.waitForRole(3, 'down', 1)
+  await third.eventually(async () =>
+    assert.deepEqual((await third.stableSnapshot()).rows, (await other.stableSnapshot()).rows),
+  )
+  await third.chooseNodeAction(3, 'Restart')
+  await third.waitForRole(3, 'follower', 1)
+  assert.deepEqual(
+    await third.events(),
+    await third.exportedEvents(),
+    'acting at the end of the run should not create a branch',
+  )
 })
 
-journey('a link out of a scenario brings its words along, and the script goes on', async (visit, site) => {
-  const play = await visit({}, `${site.url}/#/gallery`)
-  await play.button('The leader crashes').click()
-  await play.button('Skip to end').click()
-  await play.until(async () => assert.ok((await play.position()).of > 20))
-  const other = await visit({}, await play.share())
-  await other.page.getByRole('banner').getByText('The leader crashes').waitFor()
-  await other.until(async () => assert.deepEqual(await other.events(), await play.events()))
-  for (const page of [play, other]) {
+chromiumTest('a link to a scenario includes its text and its remaining script', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/#/gallery`)
+  await app.button('Recovering from a leader crash').click()
+  await app.button('Skip section').click()
+  await app.eventually(async () => assert.ok((await app.position()).of > 20))
+  const other = await openPage({}, await app.share())
+  await other.page.getByRole('banner').getByText('Recovering from a leader crash').waitFor()
+  await other.eventually(async () => assert.deepEqual(await other.events(), await app.events()))
+  for (const page of [app, other]) {
     await page.skipAll()
   }
-  assert.deepEqual(await other.events(), await play.events())
+  assert.deepEqual(await other.events(), await app.events())
 })
 
-journey('a short link is read from a wall: its code, its address, and what it opens', async visit => {
-  const play = await visit()
-  await play.elect(2)
-  const there = await play.picture()
-  await play.button('Share').click()
-  await play.dialog.getByText('keeps the run under this address, until it is stopped').waitFor()
-  await play.dialog.getByRole('button', { name: 'Make a short link' }).click()
-  const code = play.dialog.getByRole('img', { name: /^QR code of / })
+chromiumTest('a short link has a QR code and a stable URL, and opens the run', async openPage => {
+  const app = await openPage()
+  await app.elect(2)
+  const expected = await app.stableSnapshot()
+  await app.button('Share').click()
+  await app.dialog.getByText('stores the run at this address until it is stopped').waitFor()
+  await app.dialog.getByRole('button', { name: 'Create a short link' }).click()
+  const code = app.dialog.getByRole('img', { name: /^QR code for / })
   await code.waitFor()
-  await play.until(async () =>
+  await app.eventually(async () =>
     assert.ok(await code.evaluate(image => /** @type {HTMLImageElement} */ (image).naturalWidth > 0)),
   )
-  await play.dialog.getByRole('button', { name: 'Show large' }).click()
+  await app.dialog.getByRole('button', { name: 'Show full screen' }).click()
   const { width } = (await code.boundingBox()) ?? { width: 0 }
-  assert.ok(width > 400, `${width} pixels`)
-  await play.dialog.getByRole('button', { name: 'Back' }).click()
-  await play.page.keyboard.press('Escape')
+  assert.ok(width > 400, `the QR code is only ${width} pixels wide`)
+  await app.dialog.getByRole('button', { name: 'Back' }).click()
+  await app.page.keyboard.press('Escape')
 
-  const short = await play.share('Short link')
-  assert.match(short, /\/s\/[a-z2-7]{16}\?view=diagram$/, 'the view that is shared goes along')
+  const short = await app.share('Short link')
+  assert.match(short, /\/s\/[a-z2-7]{16}\?view=diagram$/, 'the link should include the current view')
   assert.equal(await code.count(), 0)
-  assert.equal(await play.share('Short link'), short, 'the same run has the same short link')
-  const other = await visit({}, short)
-  await other.becomes(2, 'leader', 1)
-  await other.until(async () => assert.deepEqual(await other.picture(), there))
+  assert.equal(await app.share('Short link'), short, 'the same run should get the same short link')
+  const other = await openPage({}, short)
+  await other.waitForRole(2, 'leader', 1)
+  await other.eventually(async () => assert.deepEqual(await other.stableSnapshot(), expected))
 })
 
-journey('who watches can share the run, and the link is their own to act in', async visit => {
-  const owner = await visit()
+chromiumTest('a read-only viewer can share an editable copy but not the edit link', async openPage => {
+  const owner = await openPage()
   await owner.elect(1)
-  const viewer = await visit({}, await owner.share('Watch live'))
-  await viewer.becomes(1, 'leader', 1)
+  const viewer = await openPage({}, await owner.share('Watch live'))
+  await viewer.waitForRole(1, 'leader', 1)
   await viewer.button('Share').click()
   await viewer.dialog.getByRole('heading', { name: 'Watch live' }).waitFor()
-  await viewer.dialog.getByText('This session is kept until this server is stopped').waitFor()
-  assert.equal(await viewer.dialog.getByText('Act together').count(), 0)
+  await viewer.dialog.getByText('The session is stored until this server stops').waitFor()
+  assert.equal(await viewer.dialog.getByText('Collaborate (edit link)').count(), 0)
   await viewer.page.keyboard.press('Escape')
-  const own = await visit({}, await viewer.share())
-  await own.choose(2, 'Crash')
-  await own.becomes(2, 'down', 1)
-  await viewer.becomes(2, 'follower', 1)
+  const copy = await openPage({}, await viewer.share())
+  await copy.chooseNodeAction(2, 'Crash')
+  await copy.waitForRole(2, 'down', 1)
+  await viewer.waitForRole(2, 'follower', 1)
 
-  const friend = await visit({}, await owner.share('Act together'))
-  await friend.choose(3, 'Crash')
-  await owner.becomes(3, 'down', 1)
+  const collaborator = await openPage({}, await owner.share('Collaborate (edit link)'))
+  await collaborator.chooseNodeAction(3, 'Crash')
+  await owner.waitForRole(3, 'down', 1)
 })
 
-journey('where the page may not use the clipboard, the link is selected to be copied by hand', async visit => {
-  const play = await visit()
-  await play.becomes(1, 'follower', 0)
-  await play.page.evaluate(() => {
+chromiumTest('if the clipboard is blocked, the link is selected for manual copying', async openPage => {
+  const app = await openPage()
+  await app.waitForRole(1, 'follower', 0)
+  await app.page.evaluate(() => {
     navigator.clipboard.write = () => Promise.reject(new DOMException('no', 'NotAllowedError'))
   })
-  await play.button('Share').click()
-  await play.dialog.getByText(/^The browser does not let the page copy/).waitFor()
-  const selected = () => play.page.evaluate(() => getSelection()?.toString() ?? '')
-  await play.until(async () => assert.match(await selected(), /\/#\/r\//))
-  await play.dialog.getByRole('button', { name: 'Copy Watch live' }).click()
-  await play.until(async () => assert.match(await selected(), /\/#\/s\//))
+  await app.button('Share').click()
+  await app.dialog.getByText(/^The browser blocked clipboard access/).waitFor()
+  const selected = () => app.page.evaluate(() => getSelection()?.toString() ?? '')
+  await app.eventually(async () => assert.match(await selected(), /\/#\/r\//))
+  await app.dialog.getByRole('button', { name: 'Copy Watch live' }).click()
+  await app.eventually(async () => assert.match(await selected(), /\/#\/s\//))
 })
 
-journey(
-  'without a reply the share dialog says so, and one tries again there',
-  async visit => {
-    const play = await visit()
-    await play.becomes(1, 'follower', 0)
-    await play.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
-    await play.page.route('**/link', route => route.abort())
-    await play.button('Share').click()
-    await play.dialog.getByText(/^The server does not answer/).waitFor()
-    await play.page.unroute('**/link')
-    await play.button('Try again').click()
-    await play.dialog.getByText('The link is copied.').waitFor()
-    await play.until(async () =>
-      assert.ok(await play.focused(play.dialog.getByRole('button', { name: 'Copied Link' }))),
+chromiumTest(
+  'the share dialog reports an unreachable server and can retry',
+  async openPage => {
+    const app = await openPage()
+    await app.waitForRole(1, 'follower', 0)
+    await app.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+    await app.page.route('**/link', route => route.abort())
+    await app.button('Share').click()
+    await app.dialog.getByText(/^Cannot reach the server/).waitFor()
+    await app.page.unroute('**/link')
+    await app.button('Try again').click()
+    await app.dialog.getByText('Link copied.').waitFor()
+    await app.eventually(async () =>
+      assert.ok(await app.isFocused(app.dialog.getByRole('button', { name: 'Copied Link' }))),
     )
   },
   { expected: /ERR_FAILED/ },
 )
 
-journey('the way back leads out of a link, not into it again', async (visit, site) => {
-  const play = await visit()
-  await play.becomes(1, 'follower', 0)
-  const link = await play.share()
-  const other = await visit({}, `${site.url}/#/gallery`)
-  await other.page.getByRole('heading', { name: 'Gallery' }).waitFor()
-  await other.page.evaluate(to => {
-    location.href = to
-  }, link)
-  await other.becomes(1, 'follower', 0)
-  await other.page.goBack()
-  await other.page.getByRole('heading', { name: 'Gallery' }).waitFor()
-  await other.page.goForward()
-  await other.becomes(1, 'follower', 0)
-})
-
-journey(
-  'sharing is accessible, by keyboard alone, and on a phone',
-  async visit => {
-    const play = await visit()
-    await play.becomes(1, 'follower', 0)
-    const { keyboard } = play.page
-    await dialogIsAccessible(play, 'share', async () => {
-      await play.button('Share').focus()
-      await keyboard.press('Enter')
-    })
-    assert.ok(await play.focused(play.button('Share')), 'the focus returns')
-    await keyboard.press('Enter')
-    await play.tabTo(play.dialog.getByRole('button', { name: 'Make a short link' }))
-    await keyboard.press('Enter')
-    await play.dialog.getByRole('img', { name: /^QR code/ }).waitFor()
-    await play.until(async () =>
-      assert.ok(await play.focused(play.dialog.getByRole('button', { name: /Short link$/ }))),
-    )
-    await isAccessible(play, 'a short link')
-    await keyboard.press('Tab')
-    await keyboard.press('Enter')
-    await play.dialog.getByRole('button', { name: 'Back' }).waitFor()
-    await isAccessible(play, 'a short link, large')
-    await keyboard.press('Enter')
-    await play.tabTo(play.dialog.getByText('Height, theme, captions, preview'))
-    await keyboard.press('Enter')
-    await play.dialog.getByLabel('Height in pixels').fill('400')
-    assert.match(await play.dialog.getByRole('textbox', { name: 'Embed' }).inputValue(), /height="400"/)
-    await isAccessible(play, 'the choices of an embed')
-
-    const phone = await visit({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
-    await phone.becomes(1, 'follower', 0)
-    await phone.button('Share').tap()
-    await phone.button('Make a short link').tap()
-    await phone.dialog.getByRole('img', { name: /^QR code/ }).waitFor()
-    await isAccessible(phone, 'share on a phone')
-    const wide = await phone.page.evaluate(() => document.documentElement.scrollWidth)
-    assert.equal(wide, 390, 'nothing is wider than the phone')
+chromiumTest(
+  'the Back button returns to the page before a link instead of reopening the link',
+  async (openPage, server) => {
+    const app = await openPage()
+    await app.waitForRole(1, 'follower', 0)
+    const link = await app.share()
+    const other = await openPage({}, `${server.url}/#/gallery`)
+    await other.page.getByRole('heading', { name: 'Catalog' }).waitFor()
+    await other.page.evaluate(to => {
+      location.href = to
+    }, link)
+    await other.waitForRole(1, 'follower', 0)
+    await other.page.goBack()
+    await other.page.getByRole('heading', { name: 'Catalog' }).waitFor()
+    await other.page.goForward()
+    await other.waitForRole(1, 'follower', 0)
   },
-  { whole: true },
 )
 
-journey(
-  'a scenario of the library has an address: the script is there to be played, and no other name opens anything',
-  async (visit, site) => {
-    const play = await visit({}, `${site.url}/#/scenario/commit-rule`)
-    await play.button('Skip to end').waitFor()
-    await play.arrives(5)
-    assert.match(play.page.url(), /#\/s\//, 'the session has the address')
-    assert.equal(await play.page.getByText('This run was shared with you').count(), 0)
-    const other = await visit({}, `${site.url}/#/scenario/comit-rule`)
-    await other.says('This link cannot be opened')
+chromiumTest(
+  'the share dialog is accessible, works with the keyboard, and fits on a phone',
+  async openPage => {
+    const app = await openPage()
+    await app.waitForRole(1, 'follower', 0)
+    const { keyboard } = app.page
+    await assertDialogAccessible(app, 'share', async () => {
+      await app.button('Share').focus()
+      await keyboard.press('Enter')
+    })
+    assert.ok(await app.isFocused(app.button('Share')), 'focus should return to the Share button')
+    await keyboard.press('Enter')
+    await app.tabTo(app.dialog.getByRole('button', { name: 'Create a short link' }))
+    await keyboard.press('Enter')
+    await app.dialog.getByRole('img', { name: /^QR code/ }).waitFor()
+    await app.eventually(async () =>
+      assert.ok(await app.isFocused(app.dialog.getByRole('button', { name: /Short link$/ }))),
+    )
+    await assertAccessible(app, 'a short link')
+    await keyboard.press('Tab')
+    await keyboard.press('Enter')
+    await app.dialog.getByRole('button', { name: 'Back' }).waitFor()
+    await assertAccessible(app, 'full-screen short link')
+    await keyboard.press('Enter')
+    await app.tabTo(app.dialog.getByText('Height, theme, captions, preview'))
+    await keyboard.press('Enter')
+    await app.dialog.getByLabel('Height (pixels)').fill('400')
+    assert.match(await app.dialog.getByRole('textbox', { name: 'Embed' }).inputValue(), /height="400"/)
+    await assertAccessible(app, 'embed options')
+
+    const phone = await openPage({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+    await phone.waitForRole(1, 'follower', 0)
+    await phone.button('Share').tap()
+    await phone.button('Create a short link').tap()
+    await phone.dialog.getByRole('img', { name: /^QR code/ }).waitFor()
+    await assertAccessible(phone, 'share on a phone')
+    const pageWidth = await phone.page.evaluate(() => document.documentElement.scrollWidth)
+    assert.equal(pageWidth, 390, 'the page should not scroll horizontally')
+  },
+  { fullBrowser: true },
+)
+
+chromiumTest(
+  'a catalog scenario opens by its URL, and a misspelled name shows a suggestion',
+  async (openPage, server) => {
+    const app = await openPage({}, `${server.url}/#/scenario/commit-rule`)
+    await app.button('Skip section').waitFor()
+    await app.waitForCursor(5)
+    assert.match(app.page.url(), /#\/s\//, 'the session URL should replace the scenario URL')
+    assert.equal(await app.page.getByText('Shared with you.').count(), 0)
+    const other = await openPage({}, `${server.url}/#/scenario/comit-rule`)
+    await other.waitForText('Could not open this link')
     await other.page
       .getByRole('main')
       .getByRole('alert')
@@ -210,15 +219,15 @@ journey(
   { expected: /404/ },
 )
 
-journey('who goes on while a short link is made keeps the focus', async visit => {
-  const play = await visit()
-  await play.becomes(1, 'follower', 0)
-  await play.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
-  await play.button('Share').click()
-  await play.says('The link is copied.')
-  const next = play.button('Copy Watch live')
-  await play.page.route('**/link', route => next.focus().then(() => route.continue()))
-  await play.button('Make a short link').press('Enter')
-  await play.says('The short link is copied.')
-  assert.ok(await play.focused(next))
+chromiumTest('creating a short link does not take the focus from another control', async openPage => {
+  const app = await openPage()
+  await app.waitForRole(1, 'follower', 0)
+  await app.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await app.button('Share').click()
+  await app.waitForText('Link copied.')
+  const next = app.button('Copy Watch live')
+  await app.page.route('**/link', route => next.focus().then(() => route.continue()))
+  await app.button('Create a short link').press('Enter')
+  await app.waitForText('Short link copied.')
+  assert.ok(await app.isFocused(next))
 })

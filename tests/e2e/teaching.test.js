@@ -1,48 +1,51 @@
-// Those who teach and those who learn: a lecture with a clicker, a challenge on a phone, a lesson that somebody writes.
+// Tests presentation mode, challenges, lessons on a phone, and writing lesson questions.
 
 import assert from 'node:assert/strict'
-import { isAccessible } from './axe.js'
-import { journey, main } from './site.js'
+import { assertAccessible } from './axe.js'
+import { chromiumTest, crossBrowserTest } from './harness.js'
 import { ScenarioEditor } from './scenario-editor.js'
 
-main('a lecture: large type, and a clicker that goes from moment to moment', async (visit, site) => {
-  const play = await visit(
-    { viewport: { width: 1920, height: 1080 } },
-    `${site.url}/#/scenario/log-replication?view=both`,
-  )
-  const { keyboard } = play.page
-  await play.becomes(1, 'follower', 0)
-  await play.button('Next step').waitFor()
-  await keyboard.press('p')
-  await play.page.getByRole('heading', { name: 'Log replication' }).waitFor()
-  const done = play.page.locator('.lecture-progress > .done')
-  const sections = await play.page.locator('.lecture-progress > *').count()
-  await play.until(async () => {
-    await keyboard.press('PageDown')
-    assert.equal(await done.count(), sections)
-  })
-  const least = await play.page.evaluate(() =>
-    Math.min(
-      ...[...document.querySelectorAll('.caption-words, .lecture-bar p, #diagram text, #logs .cell')].map(one =>
-        parseFloat(getComputedStyle(one).fontSize),
+crossBrowserTest(
+  'presentation mode uses large type, and a clicker steps through key events',
+  async (openPage, server) => {
+    const app = await openPage(
+      { viewport: { width: 1920, height: 1080 } },
+      `${server.url}/#/scenario/log-replication?view=both`,
+    )
+    const { keyboard } = app.page
+    await app.waitForRole(1, 'follower', 0)
+    await app.button('Next step').waitFor()
+    await keyboard.press('p')
+    await app.page.getByRole('heading', { name: 'Log replication' }).waitFor()
+    const done = app.page.locator('.lecture-progress > .done')
+    const sections = await app.page.locator('.lecture-progress > *').count()
+    await app.eventually(async () => {
+      await keyboard.press('PageDown')
+      assert.equal(await done.count(), sections)
+    })
+    const minFontSize = await app.page.evaluate(() =>
+      Math.min(
+        ...[...document.querySelectorAll('.caption-words, .lecture-bar p, #diagram text, #logs .cell')].map(element =>
+          parseFloat(getComputedStyle(element).fontSize),
+        ),
       ),
-    ),
-  )
-  assert.ok(least >= 23, `the smallest type has ${least} pixels`)
-  await isAccessible(play, 'a lecture')
-  await keyboard.press('PageUp')
-  await play.until(async () => assert.ok((await done.count()) < sections))
-  await keyboard.press('p')
-  await play.button('Share').waitFor()
-})
+    )
+    assert.ok(minFontSize >= 23, `the smallest font size is ${minFontSize} pixels`)
+    await assertAccessible(app, 'presentation mode')
+    await keyboard.press('PageUp')
+    await app.eventually(async () => assert.ok((await done.count()) < sections))
+    await keyboard.press('p')
+    await app.button('Share').waitFor()
+  },
+)
 
-journey('a clicker alone shows what a question’s answer is, and goes on', async (visit, site) => {
-  const play = await visit({}, `${site.url}/#/scenario/first-election`)
-  const { keyboard } = play.page
-  const answer = play.page.getByRole('heading', { name: 'Right: ' })
-  await play.button('Next step').waitFor()
+chromiumTest('a clicker reveals a question’s answer and then continues', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/#/scenario/first-election`)
+  const { keyboard } = app.page
+  const answer = app.page.getByRole('heading', { name: 'Correct: ' })
+  await app.button('Next step').waitFor()
   await keyboard.press('p')
-  await play.until(async () => {
+  await app.eventually(async () => {
     await keyboard.press('PageDown')
     await answer.waitFor({ timeout: 300 })
   })
@@ -50,84 +53,93 @@ journey('a clicker alone shows what a question’s answer is, and goes on', asyn
   await answer.waitFor({ state: 'detached' })
 })
 
-journey('a lecture shows the logs of all five servers, and ends with its scenario', async (visit, site) => {
-  const play = await visit({ viewport: { width: 1920, height: 1080 } }, `${site.url}/#/scenario/stale-leader?view=both`)
-  await play.button('Skip all').click()
-  await play.becomes(1, 'follower', 2)
-  const { of } = await play.position()
-  await play.page.keyboard.press('p')
-  await play.says('the end')
-  const hidden = await play.page.locator('#logs').evaluate(logs => logs.scrollHeight - logs.clientHeight)
-  assert.ok(hidden <= 1, `${hidden} pixels of the logs are out of sight`)
-  await play.page.keyboard.press('PageDown')
-  await play.page.keyboard.press('p')
-  assert.equal((await play.position()).of, of)
+chromiumTest('presentation mode shows all five logs and stops at the end of the scenario', async (openPage, server) => {
+  const app = await openPage(
+    { viewport: { width: 1920, height: 1080 } },
+    `${server.url}/#/scenario/stale-leader?view=both`,
+  )
+  await app.button('Skip all').click()
+  await app.waitForRole(1, 'follower', 2)
+  const { of } = await app.position()
+  await app.page.keyboard.press('p')
+  await app.waitForText(/^End$/)
+  const hidden = await app.page.locator('#logs').evaluate(logs => logs.scrollHeight - logs.clientHeight)
+  assert.ok(hidden <= 1, `${hidden} pixels of the logs are hidden`)
+  await app.page.keyboard.press('PageDown')
+  await app.page.keyboard.press('p')
+  assert.equal((await app.position()).of, of)
 })
 
-main(
-  'a student on a phone solves a challenge in the ring before the machine does, and the gallery knows',
-  async (visit, site) => {
+crossBrowserTest(
+  'a student on a phone beats the model checker in a challenge, and the catalog records it',
+  async (openPage, server) => {
     const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
-    const play = await visit(phone, `${site.url}/#/scenario/two-leaders?view=cluster`)
-    const ring = play.page.locator('#cluster')
+    const app = await openPage(phone, `${server.url}/#/scenario/two-leaders?view=cluster`)
+    const ring = app.page.locator('#cluster')
     /** @param {string|RegExp} name */
-    const there = name => ring.getByRole('button', { name })
-    await play.says('Two nodes lead at the same time, each in its own term.')
-    await play.openPanel('Scenario')
-    await play.button('Start the race').tap()
-    await there(/^N-3, follower, term 1/).tap()
-    await play.item('Time out').tap()
-    await there(/^vote request from N-3 to N-2/).tap()
-    await there(/^vote reply from N-2 to N-3/).tap()
-    await play.page.getByRole('heading', { name: 'Solved in 3 actions' }).waitFor()
-    await play.says(/^You were first! 3 actions in 0:/)
-    await isAccessible(play, 'a challenge that is solved')
-    await play.page.getByRole('link', { name: 'Next challenge' }).tap()
-    await play.says(/N-1 has another entry 2 in its log/)
-    await play.page.goto(`${site.url}/#/gallery`)
-    await play.says(/ 1 of 20 done, 3 stars\.$/)
+    const ringButton = name => ring.getByRole('button', { name })
+    await app.waitForText('Make two nodes leaders at the same time, in different terms.')
+    await app.openPanel('Scenario')
+    await app.button('Start the race').tap()
+    await ringButton(/^N-3, follower, term 1/).tap()
+    await app.menuItem('Time out').tap()
+    await ringButton(/^vote request from N-3 to N-2/).tap()
+    await ringButton(/^vote reply from N-2 to N-3/).tap()
+    await app.page.getByRole('heading', { name: 'Solved in 3 actions' }).waitFor()
+    await app.waitForText(/^You won with 3 actions in 0:/)
+    await assertAccessible(app, 'solved challenge')
+    await app.page.getByRole('link', { name: 'Next challenge' }).tap()
+    await app.waitForText(/in N-1's log with a different entry/)
+    await app.page.goto(`${server.url}/#/gallery`)
+    await app.waitForText(/ 1 of 20 completed, 3 stars\.$/)
   },
 )
 
-journey('a student on a phone reads what each section was about, and finds the next lesson', async (visit, site) => {
-  const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
-  const play = await visit(phone, `${site.url}/#/scenario/first-election`)
-  const band = play.page.locator('rp-caption')
-  await play.button('Play').tap()
-  await band.getByText('Followers only answer').waitFor()
-  await play.openPanel('Scenario')
-  await play.button('Skip all').tap()
-  await play.page.keyboard.press('Escape')
-  await isAccessible(play, 'a lesson that is over, on a phone')
-  await band.getByRole('link', { name: 'Next lesson' }).tap()
-  await play.says('Play shows “Two candidates”.')
-})
+chromiumTest(
+  'a student on a phone reads each section’s text and moves on to the next lesson',
+  async (openPage, server) => {
+    const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
+    const app = await openPage(phone, `${server.url}/#/scenario/first-election`)
+    const caption = app.page.locator('rp-caption')
+    await app.button('Play').tap()
+    await caption.getByText('Followers are passive').waitFor()
+    await app.openPanel('Scenario')
+    await app.button('Skip all').tap()
+    await app.page.keyboard.press('Escape')
+    await assertAccessible(app, 'completed lesson on a phone')
+    await caption.getByRole('link', { name: 'Next lesson' }).tap()
+    await app.waitForText('Press Play to watch “Two candidates”.')
+  },
+)
 
-journey('an author writes a question; one without a right answer is a mistake at its place', async (visit, site) => {
-  const play = await visit({}, `${site.url}/#/write`)
-  const editor = new ScenarioEditor(play)
-  await editor.toText()
-  /** @param {string} second */
-  const lesson = second => `title: Who leads?
+chromiumTest(
+  'a question without a correct choice is an error, and can be answered once it is fixed',
+  async (openPage, server) => {
+    const app = await openPage({}, `${server.url}/#/write`)
+    const editor = new ScenarioEditor(app)
+    await editor.showYaml()
+    /** @param {string} secondChoiceKey */
+    const lesson = secondChoiceKey => `title: Who leads?
 steps:
   - timeout: N-1
   - question:
-      words: How many votes does N-1 need?
+      prompt: How many votes does N-1 need?
       choices:
-        - {wrong: One, why: It has that one already.}
-        - {${second}: Two, why: Two of three are a majority.}
+        - {incorrect: One, explanation: It has that one already.}
+        - {${secondChoiceKey}: Two, explanation: Two of three are a majority.}
   - drain
 `
-  await editor.area.fill(lesson('wrong'))
-  await play.button(/^7:9 no choice is right/).waitFor()
-  await editor.area.fill(lesson('right'))
-  await editor.stands(/^\d+ events/)
-  await play.button('Play it').click()
-  await play.button('Play').click()
-  await play.page.getByRole('button', { name: 'One', exact: true }).click()
-  await play.button('Answer, and see').click()
-  await play.says('It has that one already.')
-  await isAccessible(play, 'a question that was answered')
-  await play.button('See it happen').click()
-  await play.becomes(1, 'leader', 1)
-})
+    await editor.textarea.fill(lesson('incorrect'))
+    await app.button(/^7:9 no choice is correct/).waitFor()
+    await editor.textarea.fill(lesson('correct'))
+    await editor.waitForStatus(/^\d+ events/)
+    await app.button('Play').click()
+    await app.button('Play').click()
+    await app.page.getByRole('button', { name: 'One', exact: true }).click()
+    await app.button('Check answer').click()
+    await app.waitForText('It has that one already.')
+    await assertAccessible(app, 'answered question')
+    await app.button('See it happen').click()
+    await app.waitForRole(1, 'leader', 1)
+  },
+)

@@ -1,40 +1,40 @@
-// Several people at one run: who only watches, and who lost the connection for a while.
+// Tests sessions with several viewers: read-only access and recovery from lost connections.
 
 import assert from 'node:assert/strict'
 import { connect, createServer } from 'node:net'
 import { once } from 'node:events'
-import { serve } from './server.js'
-import { journey } from './site.js'
+import { startServer } from './server.js'
+import { chromiumTest } from './harness.js'
 
-journey('a viewer sees what happens as it happens, and may look into the past, but not act', async visit => {
-  const owner = await visit()
-  await owner.becomes(1, 'follower', 0)
-  const viewer = await visit({}, await owner.share('Watch live'))
-  await viewer.says('watching')
-  await owner.says('2 here')
-  await owner.choose(1, 'Time out')
-  await viewer.becomes(1, 'candidate', 1)
-  for (const one of [owner, viewer])
-    await one.waits('vote request from N-1 to N-2, waiting', 'vote request from N-1 to N-3, waiting')
+chromiumTest('a read-only viewer sees live changes and can step back but cannot act', async openPage => {
+  const owner = await openPage()
+  await owner.waitForRole(1, 'follower', 0)
+  const viewer = await openPage({}, await owner.share('Watch live'))
+  await viewer.waitForText('read-only')
+  await owner.waitForText('2 viewers')
+  await owner.chooseNodeAction(1, 'Time out')
+  await viewer.waitForRole(1, 'candidate', 1)
+  for (const app of [owner, viewer])
+    await app.waitForPending('vote request from N-1 to N-2, pending', 'vote request from N-1 to N-3, pending')
 
-  await viewer.header(1).click()
-  assert.equal(await viewer.item('Crash').getAttribute('aria-disabled'), 'true')
-  assert.match((await viewer.item('Crash').getAttribute('aria-description')) ?? '', /you are watching/)
+  await viewer.nodeHeader(1).click()
+  assert.equal(await viewer.menuItem('Crash').getAttribute('aria-disabled'), 'true')
+  assert.match((await viewer.menuItem('Crash').getAttribute('aria-description')) ?? '', /view-only/)
   await viewer.page.keyboard.press('Escape')
-  await viewer.header(1).press('x')
-  await viewer.warns(/you are watching/)
+  await viewer.nodeHeader(1).press('x')
+  await viewer.waitForAlert(/view-only/)
   await viewer.page.keyboard.press('g')
-  await viewer.handle('vote request from N-1 to N-2, waiting').focus()
+  await viewer.messageHandle('vote request from N-1 to N-2, pending').focus()
   await viewer.page.keyboard.press('Enter')
   await viewer.page.keyboard.press('Home')
-  await viewer.arrives(3)
+  await viewer.waitForCursor(3)
   await viewer.page.keyboard.press('End')
-  assert.deepEqual(await viewer.events(), await owner.exported(), 'nothing was done')
+  assert.deepEqual(await viewer.events(), await owner.exportedEvents(), 'the viewer should not have changed the run')
 })
 
-journey('a viewer for whom there is no room is turned away in words', async visit => {
-  const owner = await visit()
-  await owner.becomes(1, 'follower', 0)
+chromiumTest('the server rejects an action that is sent with a view-only key', async openPage => {
+  const owner = await openPage()
+  await owner.waitForRole(1, 'follower', 0)
   const link = await owner.share('Watch live')
   const [, , session, key] = new URL(link).hash.split('/')
   const reply = await owner.page.evaluate(
@@ -53,104 +53,104 @@ journey('a viewer for whom there is no room is turned away in words', async visi
   assert.equal((await owner.position()).of, 3)
 })
 
-journey('an address that opens no session says so, and leads on', async (visit, site) => {
-  const play = await visit({}, `${site.url}/#/s/nosuchsession/nosuchkey`)
-  await play.says('There is nothing to see here')
-  await play.page.getByRole('link', { name: 'Start a cluster' }).click()
-  await play.becomes(1, 'follower', 0)
+chromiumTest('an unknown session URL shows an error and a link to a new cluster', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/#/s/nosuchsession/nosuchkey`)
+  await app.waitForText('This session is not available')
+  await app.page.getByRole('link', { name: 'Start a cluster' }).click()
+  await app.waitForRole(1, 'follower', 0)
 })
 
-/** A line to a server that can be cut. */
-async function fragile() {
+/** Starts a TCP proxy whose connections can be cut and restored. */
+async function startFlakyProxy() {
   /** @type {Set<import('node:net').Socket>} */
-  const open = new Set()
-  let whole = true
-  let to = 0
-  const line = createServer(near => {
-    if (!whole) {
-      near.destroy()
+  const sockets = new Set()
+  let connected = true
+  let targetPort = 0
+  const proxy = createServer(client => {
+    if (!connected) {
+      client.destroy()
       return
     }
-    const far = connect(to, '127.0.0.1')
-    for (const end of [near, far]) {
-      open.add(end)
+    const upstream = connect(targetPort, '127.0.0.1')
+    for (const end of [client, upstream]) {
+      sockets.add(end)
       end.on('error', () => {})
       end.on('close', () => {
-        open.delete(end)
-        near.destroy()
-        far.destroy()
+        sockets.delete(end)
+        client.destroy()
+        upstream.destroy()
       })
     }
-    near.pipe(far).pipe(near)
+    client.pipe(upstream).pipe(client)
   })
-  line.listen(0, '127.0.0.1')
-  await once(line, 'listening')
-  const { port } = /** @type {import('node:net').AddressInfo} */ (line.address())
+  proxy.listen(0, '127.0.0.1')
+  await once(proxy, 'listening')
+  const { port } = /** @type {import('node:net').AddressInfo} */ (proxy.address())
   return {
     host: `127.0.0.1:${port}`,
     /** @param {string} url */
-    leadTo(url) {
-      to = Number(new URL(url).port)
+    setTarget(url) {
+      targetPort = Number(new URL(url).port)
     },
     cut() {
-      whole = false
-      for (const end of open) end.destroy()
+      connected = false
+      for (const end of sockets) end.destroy()
     },
-    mend() {
-      whole = true
+    restore() {
+      connected = true
     },
     close() {
       this.cut()
-      line.close()
+      proxy.close()
     },
   }
 }
 
-journey(
-  'a lost connection is shown, and after it nothing is missing and nothing came twice',
-  async visit => {
-    const line = await fragile()
-    const site = await serve('-host', line.host)
-    line.leadTo(site.url)
+chromiumTest(
+  'a lost connection is reported, and no events are missing or duplicated after reconnecting',
+  async openPage => {
+    const proxy = await startFlakyProxy()
+    const server = await startServer('--host', proxy.host)
+    proxy.setTarget(server.url)
     try {
-      const far = await visit({}, `http://${line.host}/#/new`)
-      await far.elect(1)
-      const { hash } = new URL(far.page.url())
-      const near = await visit({}, `${site.url}/${hash}`)
-      await near.becomes(1, 'leader', 1)
+      const proxied = await openPage({}, `http://${proxy.host}/#/new`)
+      await proxied.elect(1)
+      const { hash } = new URL(proxied.page.url())
+      const direct = await openPage({}, `${server.url}/${hash}`)
+      await direct.waitForRole(1, 'leader', 1)
 
       for (const value of [1, 2, 3]) {
-        line.cut()
-        await far.warns(/The connection is lost\..*Reconnecting…/)
-        await far.header(2).press('x')
-        await far.warns(/The connection is lost; the page is trying again/)
-        await near.ask(1, `set x ${value}`)
-        await near.button('Deliver all').click()
-        await near.waits()
-        line.mend()
-        const again = far.button('Try now')
-        // The page may come back by itself before the click.
-        await Promise.any([again.click(), again.waitFor({ state: 'detached' })])
-        await again.waitFor({ state: 'detached' })
-        await far.until(async () => assert.deepEqual(await far.events(), await near.exported()))
-        assert.deepEqual(await near.events(), await near.exported())
+        proxy.cut()
+        await proxied.waitForAlert(/^The connection was lost\..*Reconnecting…/)
+        await proxied.nodeHeader(2).press('x')
+        await proxied.waitForAlert(/^Crash: The connection was lost\. Reconnecting…$/)
+        await direct.sendCommand(1, `set x ${value}`)
+        await direct.button('Deliver all').click()
+        await direct.waitForPending()
+        proxy.restore()
+        const retryButton = proxied.button('Retry now')
+        // The page may reconnect automatically before the click.
+        await Promise.any([retryButton.click(), retryButton.waitFor({ state: 'detached' })])
+        await retryButton.waitFor({ state: 'detached' })
+        await proxied.eventually(async () => assert.deepEqual(await proxied.events(), await direct.exportedEvents()))
+        assert.deepEqual(await direct.events(), await direct.exportedEvents())
       }
 
-      await far.choose(2, 'Crash')
-      await near.diagram.getByRole('button', { name: /^N-2, down/ }).waitFor()
+      await proxied.chooseNodeAction(2, 'Crash')
+      await direct.diagram.getByRole('button', { name: /^N-2, down/ }).waitFor()
     } finally {
-      line.close()
-      await site.stop()
+      proxy.close()
+      await server.stop()
     }
   },
   { expected: /WebSocket connection|ERR_CONNECTION|ERR_EMPTY_RESPONSE|ERR_SOCKET/ },
 )
 
-journey('a page that was reloaded goes on where it was', async visit => {
-  const play = await visit()
-  await play.elect(2)
-  const before = await play.events()
-  await play.page.reload()
-  await play.becomes(2, 'leader', 1)
-  assert.deepEqual(await play.events(), before)
+chromiumTest('a reloaded page resumes its session', async openPage => {
+  const app = await openPage()
+  await app.elect(2)
+  const before = await app.events()
+  await app.page.reload()
+  await app.waitForRole(2, 'leader', 1)
+  assert.deepEqual(await app.events(), before)
 })

@@ -2,8 +2,8 @@
 // exits with status 1 if a budget is exceeded.
 
 import { chromium } from 'playwright-core'
-import { BROWSER, serve } from '../e2e/server.js'
-import { Wire } from '../e2e/wire.js'
+import { BROWSER, startServer } from '../e2e/server.js'
+import { CountingProxy } from '../e2e/counting-proxy.js'
 import { measureFrames } from './frames.js'
 import { createRunLink } from './link.js'
 import { measureMermaid } from './mermaid.js'
@@ -52,7 +52,7 @@ function report(name, value, unit, limit) {
   )
 }
 
-const server = await serve('-max-events', String(2 * EVENTS), '-host', '127.0.0.1:*')
+const server = await startServer('-max-events', String(2 * EVENTS), '-host', '127.0.0.1:*')
 const browser = await chromium.launch({ ...BROWSER, args: [...BROWSER.args, '--enable-precise-memory-info'] })
 try {
   await measureFirstVisit(browser)
@@ -133,7 +133,7 @@ async function measureFirstVisit(browser) {
   const readyCondition =
     'document.querySelectorAll("#diagram .dg-header").length === 3 && document.querySelectorAll("#cluster [data-node]").length > 2'
   reportCold('first visit: time to first render', await openCold(browser, '/#/new', readyCondition), 500)
-  const wire = new Wire(Number(new URL(server.url).port))
+  const wire = new CountingProxy(Number(new URL(server.url).port))
   const page = await browser.newPage()
   await page.goto(`${await wire.open()}/#/new`)
   await page.waitForFunction(readyCondition)

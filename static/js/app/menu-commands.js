@@ -1,5 +1,6 @@
 // Lists the context menu commands for nodes, clients and pending messages, in menu order.
 
+import { overridesText } from '../model/format.js'
 import { FOLLOWER, HELD, LEADER, CLIENT } from '../model/types.js'
 import { linkStatus } from '../model/state.js'
 import { nodeName, nodeIdsInSet, requestName } from '../model/names.js'
@@ -8,8 +9,8 @@ import { configurations, newestLeader } from '../model/membership.js'
 /** @typedef {import('../model/types.js').State} State */
 /** @typedef {import('../model/types.js').NodeState} NodeState */
 /** @typedef {import('../model/types.js').Action} Action */
-/** @typedef {import('../model/pending.js').PendingMessage} Waiting */
-/** @typedef {import('../model/requests.js').ClientRequest} Request */
+/** @typedef {import('../model/pending.js').PendingMessage} PendingMessage */
+/** @typedef {import('../model/requests.js').ClientRequest} ClientRequest */
 /**
  * @typedef {'command'|'delay'|'edit'|'isolate'|'members'|'own'|'rejoin'} DialogName A dialog that collects more input before performing an action.
  */
@@ -216,7 +217,14 @@ function advancedCommands(state, id, downReason) {
       action: { do: 'wipe', node: id },
     },
     removeNodeCommand(state, id),
-    { label: 'Override settings…', key: 's', disabledReason: '', note: node.own, dialog: 'own', separatorBefore: true },
+    {
+      label: 'Override settings…',
+      key: 's',
+      disabledReason: '',
+      note: overridesText(node.own),
+      dialog: 'own',
+      separatorBefore: true,
+    },
     { label: 'Edit state…', key: 'e', disabledReason: '', dialog: 'edit' },
   ]
 }
@@ -245,8 +253,8 @@ export function isIsolated(state, id) {
 }
 
 /**
- * @param {Waiting} waiting
- * @param {Waiting[]} all  All pending messages, used to find the next message in the same queue.
+ * @param {PendingMessage} waiting
+ * @param {PendingMessage[]} all  All pending messages, used to find the next message in the same queue.
  * @returns {MenuCommand[]}
  */
 export function messageCommands(waiting, all) {
@@ -278,7 +286,7 @@ export function messageCommands(waiting, all) {
 }
 
 /**
- * @param {State} state @param {Request[]} requests  The requests that this client has sent. @param {number} [client] @param {number} [maxNodes]  The
+ * @param {State} state @param {ClientRequest[]} requests  The requests that this client has sent. @param {number} [client] @param {number} [maxNodes]  The
  *   maximum number of nodes in a cluster.
  * @returns {MenuCommand[]}
  */
@@ -302,7 +310,7 @@ export function clientCommands(state, requests, client = CLIENT, maxNodes = 15) 
 /**
  * Returns the commands that retry or abandon a client request.
  * @param {State} state
- * @param {Request} request
+ * @param {ClientRequest} request
  * @returns {MenuCommand[]}
  */
 export function requestCommands(state, { serial, node: lastTarget, ended }) {

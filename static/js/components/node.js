@@ -12,7 +12,7 @@ import { openNodeMenu } from './context-menus.js'
 import { clientIds } from '../model/types.js'
 import { nonVoterStatus } from '../model/membership.js'
 import { nodeName, requestName } from '../model/names.js'
-import { roleName, termColor } from '../model/format.js'
+import { roleName, termColor, overridesText } from '../model/format.js'
 import { listPendingMessages } from '../model/pending.js'
 
 /** @typedef {import('../model/types.js').NodeState} NodeState */
@@ -44,7 +44,7 @@ class NodePanel extends Component {
     return [
       this.#renderSelector(ids, id),
       this.#renderHeader(node),
-      node.own && h('p', { class: 'note small' }, `Custom settings: ${node.own}.`),
+      node.own && h('p', { class: 'note small' }, `Custom settings: ${overridesText(node.own)}.`),
       nonVoterStatus(branch.journal, state, node) === 'left the cluster' &&
         ((node.voters | node.oldVoters) & (1 << id)) !== 0 &&
         h(

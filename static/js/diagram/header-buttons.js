@@ -17,7 +17,7 @@
  */
 import { nonVoterStatus } from '../model/membership.js'
 import { nodeName } from '../model/names.js'
-import { describeNodeState, termColor } from '../model/format.js'
+import { describeNodeState, termColor, overridesText } from '../model/format.js'
 import { html, measure, svg } from './elements.js'
 import {
   DISK_ICON,
@@ -162,7 +162,7 @@ function renderHeader(button, n, width, size, context) {
   button.classList.toggle('walled', partitioned)
   button.classList.toggle('paused', Boolean(n.paused))
   button.classList.toggle('outside', Boolean(memberStatus))
-  button.title = [name, n.own].filter(Boolean).join(': ')
+  button.title = [name, overridesText(n.own)].filter(Boolean).join(': ')
   const badges = [
     ...(n.own ? [createBadge('own', OVERRIDES_ICON)] : []),
     ...(n.writes ? [createBadge('disk', DISK_ICON)] : []),

@@ -17,7 +17,7 @@ import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
 import { throwUnknownKind } from '../model/event-kinds.js'
 import { changedValue } from '../model/state.js'
 import { nodeIdsInSet, nodeName } from '../model/names.js'
-import { hadNoEffect, isForcedElection } from '../model/format.js'
+import { hadNoEffect, isForcedElection, overridesText } from '../model/format.js'
 import { UNFLUSHED_SYMBOL } from './symbols.js'
 
 /**
@@ -96,7 +96,7 @@ function actionTags(e) {
     case 'resume':
       return makeTag('plain', 'resumed', '▸')
     case 'configure':
-      return makeTag('edit', ...(e.text ? [e.text] : ['overrides cleared', 'defaults']), '⚙')
+      return makeTag('edit', ...(e.text ? [overridesText(e.text)] : ['overrides cleared', 'defaults']), '⚙')
     case 'arrive':
       return makeTag('plain', 'new node', 'new', '+')
     case 'compact':

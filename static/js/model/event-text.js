@@ -19,6 +19,7 @@ import {
   spokenName,
   formatTime,
   isForcedElection,
+  overridesText,
 } from './format.js'
 
 /**
@@ -108,7 +109,9 @@ export function describeEvent(e, journal) {
     case 'flush':
       return `${at} flushes a write to disk`
     case 'configure':
-      return e.text ? `${at} now has custom settings: ${e.text}` : `${at} returns to the cluster-wide settings`
+      return e.text
+        ? `${at} now has custom settings: ${overridesText(e.text)}`
+        : `${at} returns to the cluster-wide settings`
   }
   return throwUnknownKind(e.k)
 }

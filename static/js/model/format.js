@@ -192,3 +192,12 @@ export function clientReasonText(e) {
     .replace(/^opens a session first, to ask /, 'opening a session before sending ')
     .replace(/^nobody waits for it any more$/, 'the client abandoned the request')
 }
+
+/**
+ * Returns the display text for a node's overrides. The journal stores the clock speed in parts per thousand, but the
+ * page shows it as a percentage.
+ * @param {string} overrides  the overrides in the journal's wording
+ */
+export function overridesText(overrides) {
+  return overrides.replace(/clock at (\d+) ‰/, (_, perMille) => `clock speed ${Number(perMille) / 10}%`)
+}

@@ -1,15 +1,15 @@
-// A wire between browsers and a server on which everything is counted, as it goes over it.
+// A TCP proxy that counts the requests and bytes between browsers and a server.
 
 import { once } from 'node:events'
 import { connect, createServer } from 'node:net'
 
-/** How each request begins on the wire. What follows an upgrade has no such lines. */
-const REQUEST = /^(?:GET|HEAD|POST|DELETE) (\S+) HTTP\/1\.1\r\n/
+/** Matches an HTTP request line. WebSocket frames have none, so they count only as bytes. */
+const REQUEST_LINE = /^(?:GET|HEAD|POST|DELETE) (\S+) HTTP\/1\.1\r\n/
 
-export class Wire {
-  /** Bytes in both directions, with all headers. */
+export class CountingProxy {
+  /** The total bytes in both directions, including headers. */
   bytes = 0
-  /** The paths that were asked for, in their order. @type {string[]} */
+  /** The requested paths, in order. @type {string[]} */
   requests = []
   /** @type {Set<import('node:net').Socket>} */
   #sockets = new Set()
@@ -21,7 +21,7 @@ export class Wire {
     ]) {
       this.#sockets.add(from)
       from.on('data', chunk => {
-        const request = from === browser && REQUEST.exec(chunk.toString('latin1'))
+        const request = from === browser && REQUEST_LINE.exec(chunk.toString('latin1'))
         if (request) this.requests.push(request[1])
         this.bytes += chunk.length
       })
@@ -31,12 +31,12 @@ export class Wire {
     }
   })
 
-  /** @param {number} port  of a server on this machine, which answers to any port of 127.0.0.1 */
+  /** @param {number} port  the port of a local server that accepts any 127.0.0.1 port in the Host header */
   constructor(port) {
     this.port = port
   }
 
-  /** @returns {Promise<string>} the address of the end for browsers */
+  /** @returns {Promise<string>} the URL at which the proxy is listening */
   async open() {
     this.#server.listen(0, '127.0.0.1')
     await once(this.#server, 'listening')

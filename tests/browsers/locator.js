@@ -1,0 +1,269 @@
+// Implements Playwright-style locators on top of Puppeteer. They find elements by role and accessible name, by label,
+// or by text.
+
+/** @typedef {import('puppeteer-core').Page} Tab */
+/** @typedef {Tab | import('puppeteer-core').Frame} SearchRoot */
+/** @typedef {import('puppeteer-core').ElementHandle<HTMLElement>} Handle */
+/** @typedef {string | RegExp} TextMatch */
+/** @typedef {{source: string, flags: string} | {text: string, exact: boolean}} Pattern */
+/**
+ * One step of a locator chain. Each step searches within or filters the results of the previous one.
+ * @typedef {{css: string} | {role: string, name?: Pattern} | {text: Pattern} | {label: Pattern} | {either: Step[][]} | {first: true}} Step
+ */
+
+/** The timeout for all waits, in milliseconds. It matches the timeout for Chromium. */
+const TIMEOUT_MS = 20_000
+
+/** @param {TextMatch} text @param {boolean} [exact] @returns {Pattern} */
+const toPattern = (text, exact = false) =>
+  typeof text === 'string' ? { text, exact } : { source: text.source, flags: text.flags }
+
+/**
+ * Calls `read` every 20 ms until `isDone` accepts its result, and returns that result. On timeout, it throws an
+ * error that includes `description`.
+ * @template T @param {() => Promise<T>} read @param {(seen: T) => boolean} isDone @param {unknown} description @returns {Promise<T>}
+ */
+export async function poll(read, isDone, description) {
+  for (const deadline = Date.now() + TIMEOUT_MS; ;) {
+    const seen = await read()
+    if (isDone(seen)) return seen
+    if (Date.now() > deadline) throw new Error(`timed out waiting for ${description}`)
+    await new Promise(next => setTimeout(next, 20))
+  }
+}
+
+/**
+ * Reports whether an element stays in the same position for two animation frames.
+ * @param {HTMLElement} element
+ * @returns {Promise<boolean>}
+ */
+function isStationary(element) {
+  const { x, y } = element.getBoundingClientRect()
+  return new Promise(resolve =>
+    requestAnimationFrame(() =>
+      requestAnimationFrame(() => {
+        const now = element.getBoundingClientRect()
+        resolve(now.x === x && now.y === y)
+      }),
+    ),
+  )
+}
+
+/** Implements the subset of Playwright's Locator that the cross-browser tests use. */
+export class Locator {
+  /** @param {Tab} tab @param {SearchRoot} frame  the page or frame to search @param {Step[]} steps */
+  constructor(tab, frame, steps) {
+    this.tab = tab
+    this.frame = frame
+    this.steps = steps
+  }
+
+  /** @param {Step} step */
+  #withStep(step) {
+    return new Locator(this.tab, this.frame, [...this.steps, step])
+  }
+
+  /** @param {string} css */
+  locator(css) {
+    return this.#withStep({ css })
+  }
+
+  /** @param {string} role @param {{name?: TextMatch, exact?: boolean}} [about] */
+  getByRole(role, { name, exact } = {}) {
+    return this.#withStep({ role, name: name === undefined ? undefined : toPattern(name, exact) })
+  }
+
+  /** @param {TextMatch} text */
+  getByText(text) {
+    return this.#withStep({ text: toPattern(text) })
+  }
+
+  /** @param {TextMatch} text */
+  getByLabel(text) {
+    return this.#withStep({ label: toPattern(text) })
+  }
+
+  /** @param {Locator} other */
+  or(other) {
+    return new Locator(this.tab, this.frame, [{ either: [this.steps, other.steps] }])
+  }
+
+  first() {
+    return this.#withStep({ first: true })
+  }
+
+  /**
+   * Calls `read` in the page with all matching elements.
+   * @template T, A
+   * @param {(all: HTMLElement[], arg: A) => T} read
+   * @param {A} [arg]
+   * @returns {Promise<T>}
+   */
+  async evaluateAll(read, arg) {
+    const all = await this.frame.evaluateHandle(findElements, this.steps)
+    try {
+      return /** @type {T} */ (await all.evaluate(/** @type {any} */ (read), arg))
+    } finally {
+      await all.dispose()
+    }
+  }
+
+  count() {
+    return this.evaluateAll(all => all.length)
+  }
+
+  /**
+   * Waits until a matching element is visible or, if `state` is 'detached', until none is.
+   * @param {{state?: 'visible' | 'detached'}} [until]
+   */
+  async waitFor({ state = 'visible' } = {}) {
+    const seen = () =>
+      this.evaluateAll(all => all.some(element => element.checkVisibility({ visibilityProperty: true })))
+    await poll(seen, visible => visible === (state === 'visible'), `${this} to be ${state}`)
+  }
+
+  /** Waits until exactly one matching element is visible and enabled, and returns its handle. */
+  async handle() {
+    const element = await poll(
+      async () => {
+        const handle = await this.frame.evaluateHandle(findElements, this.steps)
+        return /** @type {Handle|null} */ (
+          (
+            await handle.evaluateHandle(all => {
+              const seen = all.filter(each => each.checkVisibility({ visibilityProperty: true }))
+              return seen.length === 1 && !seen[0].matches(':disabled') ? seen[0] : null
+            })
+          ).asElement()
+        )
+      },
+      Boolean,
+      `exactly one enabled match for ${this}`,
+    )
+    return /** @type {Handle} */ (element)
+  }
+
+  /**
+   * Calls `read` in the page with the matching element.
+   * @param {any} read
+   * @param {unknown} [arg]
+   * @returns {Promise<any>}
+   */
+  async evaluate(read, arg) {
+    return (await this.handle()).evaluate(read, arg)
+  }
+
+  /** @returns {Promise<string>} */
+  innerText() {
+    return this.evaluate((/** @type {HTMLElement} */ element) => element.innerText)
+  }
+
+  /**
+   * Clicks the element once it has stopped moving, because Puppeteer clicks at fixed coordinates.
+   * @param {{button?: 'left' | 'right'}} [options]
+   */
+  async click(options) {
+    await this.tab.bringToFront() // background tabs get no animation frames or key events
+    const hasStopped = () => this.evaluate(isStationary)
+    await poll(hasStopped, Boolean, `${this} to stop moving`)
+    await (await this.handle()).click(options)
+  }
+
+  tap() {
+    return this.click()
+  }
+
+  uncheck() {
+    return this.click()
+  }
+
+  /** @param {import('puppeteer-core').KeyInput} key */
+  async press(key) {
+    await this.tab.bringToFront()
+    await (await this.handle()).focus()
+    await this.tab.keyboard.press(key)
+  }
+
+  /** Sets a field's value and dispatches the input and change events. @param {string} value */
+  async fill(value) {
+    await this.evaluate((/** @type {HTMLInputElement} */ field, /** @type {string} */ text) => {
+      field.focus()
+      field.value = text
+      for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }))
+    }, value)
+  }
+
+  /** @param {string} value */
+  selectOption(value) {
+    return this.fill(value)
+  }
+
+  toString() {
+    return JSON.stringify(this.steps)
+  }
+}
+
+/**
+ * Returns the elements that match a locator chain. It is serialized and run in the page, so it must be
+ * self-contained.
+ * @param {Step[]} steps @returns {HTMLElement[]}
+ */
+function findElements(steps) {
+  /** @type {Record<string, string>} */
+  const IMPLICIT_ROLES = {
+    button: 'button, summary',
+    checkbox: '[type=checkbox]',
+    dialog: 'dialog[open]',
+    heading: 'h1, h2, h3, h4',
+    img: 'img',
+    link: 'a[href]',
+    listitem: 'li',
+    region: 'section[aria-label], section[aria-labelledby]',
+    slider: '[type=range]',
+  }
+  /** @param {string} text */
+  const trim = text => text.replace(/\s+/g, ' ').trim()
+  /** @param {string} actual @param {Pattern} expected */
+  const matches = (actual, expected) => {
+    if ('source' in expected) return new RegExp(expected.source, expected.flags).test(actual)
+    return expected.exact ? actual === expected.text : actual.toLowerCase().includes(expected.text.toLowerCase())
+  }
+  /** Returns the text that a screen reader would read for a node. @param {Node} node @returns {string} */
+  const read = node => {
+    if (node instanceof Text) return node.data
+    if (!(node instanceof Element) || node.ariaHidden === 'true') return ''
+    return node.ariaLabel ?? [...node.childNodes].map(read).join('')
+  }
+  /** @param {HTMLElement} element */
+  const nameOf = element => {
+    const ids = element.getAttribute('aria-labelledby')?.split(' ')
+    const { labels } = /** @type {HTMLInputElement} */ (element)
+    const others = ids?.map(id => document.getElementById(id)) ?? [...(labels ?? [])]
+    return trim(
+      others.length && !element.ariaLabel
+        ? others.map(element => (element ? read(element) : '')).join(' ')
+        : read(element),
+    )
+  }
+  /** @param {ParentNode} from @param {string} css @returns {HTMLElement[]} */
+  const all = (from, css) => [...from.querySelectorAll(/** @type {'div'} */ (css))]
+  /** @param {ParentNode[]} found @param {Step} step @returns {ParentNode[]} */
+  const next = (found, step) => {
+    if ('first' in step) return found.slice(0, 1)
+    if ('either' in step) return step.either.flatMap(steps => steps.reduce(next, found))
+    return found.flatMap(from => {
+      if ('css' in step) return all(from, step.css)
+      if ('label' in step)
+        return all(from, 'input, select, textarea').filter(element => matches(nameOf(element), step.label))
+      if ('text' in step) {
+        const hits = all(from, '*').filter(element => matches(trim(element.textContent), step.text))
+        return hits.filter(element => !hits.some(other => other !== element && element.contains(other)))
+      }
+      const native = IMPLICIT_ROLES[step.role]
+      const { name } = step
+      return all(from, `[role=${step.role}]${native ? `, :is(${native}):not([role])` : ''}`).filter(
+        element => element.checkVisibility({ visibilityProperty: true }) && (!name || matches(nameOf(element), name)),
+      )
+    })
+  }
+  return /** @type {HTMLElement[]} */ ([...new Set(steps.reduce(next, [document]))])
+}

@@ -1,0 +1,233 @@
+// The page object for the Raftplay app. It locates controls by role and accessible name, as a user would, and waits
+// only for visible changes.
+
+import assert from 'node:assert/strict'
+import { isDeepStrictEqual } from 'node:util'
+
+/** @typedef {import('playwright-core').Page} Page */
+/** @typedef {import('playwright-core').Locator} Locator */
+/** @typedef {import('../../static/js/diagram/diagram.js').Diagram} Diagram */
+
+export class AppPage {
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page
+    this.diagram = page.locator('#diagram')
+  }
+
+  /** Locates a node's header in the diagram. @param {number} node @returns {Locator} */
+  nodeHeader(node) {
+    return this.diagram.getByRole('button', { name: new RegExp(`^N-${node}, `) })
+  }
+
+  /** Locates a pending message's handle by its exact accessible name. @param {string} name @returns {Locator} */
+  messageHandle(name) {
+    return this.diagram.getByRole('group', { name: 'Pending messages' }).getByRole('button', { name, exact: true })
+  }
+
+  /** @param {string|RegExp} name @returns {Locator} */
+  button(name) {
+    return this.page.getByRole('button', { name, exact: typeof name === 'string' })
+  }
+
+  /** @param {string} name @returns {Locator} */
+  menuItem(name) {
+    return this.page
+      .getByRole('menuitem', { name, exact: true })
+      .or(this.page.getByRole('menuitemradio', { name, exact: true }))
+  }
+
+  get dialog() {
+    return this.page.getByRole('dialog')
+  }
+
+  /**
+   * Opens a node's menu and chooses an item.
+   * @param {number} node
+   * @param {...string} items  the labels of any submenus, followed by the label of the item
+   */
+  async chooseNodeAction(node, ...items) {
+    await this.nodeHeader(node).click()
+    for (const item of items) await this.menuItem(item).click()
+  }
+
+  /** Locates a client's header in the diagram. @param {string} name  such as "client" or "C-2" @returns {Locator} */
+  clientHeader(name) {
+    return this.diagram.getByRole('button', { name, exact: true })
+  }
+
+  /** Waits until a node has the given role and term. @param {number} node @param {string} role @param {number} term */
+  async waitForRole(node, role, term) {
+    await this.diagram.getByRole('button', { name: `N-${node}, ${role}, term ${term}`, exact: true }).waitFor()
+  }
+
+  /** Returns the accessible names of the pending messages, from top to bottom. @returns {Promise<string[]>} */
+  pendingMessages() {
+    return this.diagram
+      .locator('.dg-handle')
+      .evaluateAll(handles => handles.map(handle => handle.getAttribute('aria-label') ?? ''))
+  }
+
+  /** Waits until exactly the named messages are pending, in any order. @param {...string} names */
+  async waitForPending(...names) {
+    await this.eventually(async () => assert.deepEqual((await this.pendingMessages()).sort(), [...names].sort()))
+  }
+
+  /**
+   * Returns the cursor's event number (`at`) and the number of events in the branch (`of`).
+   * @returns {Promise<{at: number, of: number}>}
+   */
+  async position() {
+    const text = await this.page.locator('.position').innerText()
+    const [at, of] = (text.match(/\d+/g) ?? []).map(Number)
+    return { at, of }
+  }
+
+  /** Waits until the cursor is at event `at`. @param {number} at */
+  async waitForCursor(at) {
+    await this.page.getByText(new RegExp(`^event ${at} of \\d+$`)).waitFor()
+  }
+
+  /** Waits until `text` is visible anywhere on the page. @param {string|RegExp} text */
+  async waitForText(text) {
+    await this.page.getByText(text).first().waitFor()
+  }
+
+  /** Waits until an alert contains `text`. @param {string|RegExp} text */
+  async waitForAlert(text) {
+    await this.page.getByRole('alert').getByText(text).waitFor()
+  }
+
+  /** Makes `node` the leader by timing it out and delivering all messages. @param {number} node */
+  async elect(node) {
+    await this.chooseNodeAction(node, 'Time out')
+    await this.button('Deliver all').click()
+    await this.diagram.getByRole('button', { name: new RegExp(`^N-${node}, leader, `) }).waitFor()
+    await this.waitForPending()
+  }
+
+  /** Skips to the end of the open scenario. */
+  async skipAll() {
+    await this.button('Skip all').click()
+    await this.waitForText(/^Scenario complete\./)
+  }
+
+  /** Sends a client command to `node`. @param {number} node @param {string} command */
+  async sendCommand(node, command) {
+    await this.chooseNodeAction(node, 'Client command…')
+    await this.dialog.getByLabel('Command').fill(command)
+    await this.dialog.getByRole('button', { name: 'Send', exact: true }).click()
+    await this.dialog.waitFor({ state: 'detached' })
+  }
+
+  /**
+   * Shares the run with the given method and returns the text that is copied to the clipboard.
+   * @param {'Link'|'Short link'|'Embed'|'Watch live'|'Collaborate (edit link)'} [method]
+   * @returns {Promise<string>}
+   */
+  async share(method = 'Link') {
+    await this.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+    await this.button('Share').click()
+    await this.dialog.getByText('Link copied.').waitFor()
+    if (method === 'Short link') {
+      await this.dialog.getByRole('button', { name: 'Create a short link' }).click()
+      await this.dialog.getByText('Short link copied.').waitFor()
+    } else if (method !== 'Link') {
+      await this.dialog.getByRole('button', { name: `Copy ${method}` }).click()
+      await this.dialog.getByRole('button', { name: `Copied ${method}` }).waitFor()
+    }
+    const text = await this.page.evaluate(() => navigator.clipboard.readText())
+    await this.page.keyboard.press('Escape')
+    await this.dialog.waitFor({ state: 'detached' })
+    return method === 'Link' ? text.replace(/\?view=\w+$/, '') : text // callers expect a link without the view parameter
+  }
+
+  /**
+   * Waits until the diagram stops changing, then returns its cursor position, node states, rows and pending messages.
+   */
+  async stableSnapshot() {
+    for (let before = await this.#snapshot(); ;) {
+      await this.page.evaluate(() => new Promise(next => requestAnimationFrame(() => requestAnimationFrame(next))))
+      const now = await this.#snapshot()
+      if (isDeepStrictEqual(now, before)) return now
+      before = now
+    }
+  }
+
+  async #snapshot() {
+    return {
+      position: await this.position(),
+      nodes: await this.diagram
+        .locator('.dg-header')
+        .evaluateAll(heads => heads.map(head => head.querySelector('.unseen')?.textContent)),
+      rows: await this.diagram.locator('.dg-svg [data-seq]').evaluateAll(rows => rows.map(row => row.textContent)),
+      pending: await this.pendingMessages(),
+    }
+  }
+
+  /** @param {string} name */
+  async openPanel(name) {
+    await this.page.getByRole('tab', { name }).click()
+    await this.page.getByRole('tabpanel', { name }).waitFor()
+  }
+
+  /** Presses Tab until `target` has the focus, and fails after 60 presses. @param {Locator} target */
+  async tabTo(target) {
+    await target.waitFor()
+    for (let presses = 0; presses < 60; presses++) {
+      if (await this.isFocused(target)) return
+      await this.page.keyboard.press('Tab')
+    }
+    assert.fail(`could not reach ${target} with Tab`)
+  }
+
+  /** @param {Locator} target @returns {Promise<boolean>} */
+  isFocused(target) {
+    return target.evaluate(element => element === document.activeElement)
+  }
+
+  /**
+   * Calls `check` every 50 ms until it stops throwing. After 20 seconds, it rethrows the last error.
+   * @param {() => Promise<void>} check
+   */
+  async eventually(check) {
+    const deadline = Date.now() + 20_000
+    for (;;) {
+      try {
+        return await check()
+      } catch (error) {
+        if (Date.now() > deadline) throw error
+        await this.page.waitForTimeout(50)
+      }
+    }
+  }
+
+  /** Returns the page's copy of the current branch's events. @returns {Promise<unknown[]>} */
+  events() {
+    return this.diagram.evaluate(element => {
+      const journal = /** @type {Diagram} */ (element).model?.journal
+      return journal ? journal.events(0, journal.length) : []
+    })
+  }
+
+  /** Returns the server's copy of a branch's events. @param {number} [branch] @returns {Promise<unknown[]>} */
+  async exportedEvents(branch = 1) {
+    return JSON.parse(await this.export('json', branch)).events
+  }
+
+  /**
+   * Returns the server's export of a branch in the given format.
+   * @param {string} format
+   * @param {number} [branch]
+   * @returns {Promise<string>}
+   */
+  async export(format, branch = 1) {
+    const { origin, hash } = new URL(this.page.url())
+    const [, , session, key] = hash.split('/')
+    const response = await fetch(`${origin}/api/sessions/${session}/export?format=${format}&branch=${branch}`, {
+      headers: { Authorization: `Bearer ${key}` },
+    })
+    assert.equal(response.status, 200)
+    return response.text()
+  }
+}

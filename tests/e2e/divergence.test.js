@@ -1,0 +1,208 @@
+// Tests shared and stored runs whose replay differs from the recording. Such a run must still open and must report
+// where and why it diverges.
+
+import assert from 'node:assert/strict'
+import { crc32, deflateSync } from 'node:zlib'
+import { assertAccessible } from './axe.js'
+import { chromiumTest } from './harness.js'
+
+/** @typedef {import('./app-page.js').AppPage} AppPage */
+
+/**
+ * The offset of the first event's check byte in a format 2 payload. It follows the CRC, two one-byte numbers and a
+ * hash.
+ */
+const CHECK_BYTES_OFFSET = 4 + 2 + 8
+
+/**
+ * Returns `payload` with the check byte of `event` altered, so that the replay appears to diverge at that event.
+ * @param {string} payload
+ * @param {number} event
+ */
+function corruptEventCheck(payload, event) {
+  assert.equal(payload[0], '2')
+  const bytes = Buffer.from(payload.slice(1), 'base64url')
+  bytes[CHECK_BYTES_OFFSET + event - 1] ^= 1
+  bytes.writeUInt32BE(crc32(bytes.subarray(4)))
+  return `2${bytes.toString('base64url')}`
+}
+
+/** Returns a format 1 payload whose hash matches no run, so that its replay cannot be verified. @param {object} overrides */
+const unverifiablePayload = overrides =>
+  `1${deflateSync(JSON.stringify({ engine: '1', config: {}, actions: [], at: 0, hash: 'AAAAAAAAAAAAAAAA', ...overrides })).toString('base64url')}`
+
+/** @param {AppPage} app */
+const notice = app => app.page.locator('.notice')
+
+/**
+ * Waits until the cursor is at event `at`. It reads the slider, because narrow layouts hide the position text.
+ * @param {AppPage} app
+ * @param {number} at
+ */
+async function waitForSlider(app, at) {
+  const slider = app.page.getByRole('slider', { name: 'Position in the run' })
+  await app.eventually(async () =>
+    assert.match((await slider.getAttribute('aria-valuetext')) ?? '', new RegExp(`^event ${at} of `)),
+  )
+}
+
+chromiumTest(
+  'a link whose replay diverges opens with a notice that links to the first differing event',
+  async (openPage, server) => {
+    const app = await openPage()
+    await app.elect(1)
+    const [address, payload] = (await app.share()).split('#/r/')
+    for (const viewport of [
+      { width: 1280, height: 800 },
+      { width: 390, height: 844 },
+    ]) {
+      const other = await openPage({ viewport }, `${address}#/r/${corruptEventCheck(payload, 7)}`)
+      await other.waitForText(/^The replay differs from the recorded run, starting/)
+      await other.page
+        .getByRole('status')
+        .filter({ hasText: 'either the recording is corrupted or Raftplay has a bug' })
+        .waitFor()
+      await assertAccessible(other, `divergence notice at ${viewport.width} pixels`)
+      const link = notice(other).getByRole('button', { name: 'event 7' })
+      await link.focus()
+      await other.page.keyboard.press('Enter')
+      await waitForSlider(other, 7)
+      await other.button('Close this notice').click()
+      await notice(other).waitFor({ state: 'detached' })
+      await other.page.keyboard.press('End')
+      await other.chooseNodeAction(2, 'Crash')
+      await other.waitForRole(2, 'down', 1)
+      assert.equal(await notice(other).count(), 0, 'a dismissed notice should not reappear')
+    }
+
+    const truncated = await openPage(
+      {},
+      `${server.url}/#/r/${unverifiablePayload({
+        actions: [
+          { do: 'timeout', node: 1 },
+          { do: 'deliver', message: 99 },
+        ],
+        at: 3,
+      })}`,
+    )
+    await truncated.waitForText(
+      /^Action 2 \(deliver\) cannot be replayed, so the rest of the run is omitted: there is no message m99/,
+    )
+    await notice(truncated).getByRole('button', { name: 'Go to the end' }).click()
+    await waitForSlider(truncated, 6)
+
+    const unverified = await openPage(
+      {},
+      `${server.url}/#/r/${unverifiablePayload({ actions: [{ do: 'timeout', node: 1 }], at: 3 })}`,
+    )
+    await unverified.waitForText(/^The replay cannot be verified/)
+    assert.equal(await notice(unverified).getByRole('button').count(), 1, 'the notice should have only a close button')
+    await unverified.button(/^branch /).click()
+    await unverified.page.getByText('≠ may differ from the original').waitFor()
+  },
+)
+
+chromiumTest('an embedded run also shows the divergence notice', async (openPage, server) => {
+  const app = await openPage()
+  await app.elect(1)
+  const payload = (await app.share()).split('#/r/')[1]
+  const embed = await openPage(
+    { viewport: { width: 640, height: 420 } },
+    `${server.url}/embed#${corruptEventCheck(payload, 9)}`,
+  )
+  await embed.waitForText(/^The replay differs from the recorded run, starting/)
+  await assertAccessible(embed, 'divergence notice in an embed')
+  await notice(embed).getByRole('button', { name: 'event 9' }).click()
+  await waitForSlider(embed, 9)
+  await embed.button('Close this notice').click()
+  await notice(embed).waitFor({ state: 'detached' })
+})
+
+chromiumTest(
+  'a stored session that continues on a new branch shows a notice on both branches',
+  async (openPage, server) => {
+    const app = await openPage({}, `${server.url}/#/gallery`, async page => {
+      // Mark the second branch as divergent, as a server with a newer behavior version would.
+      await page.routeWebSocket(/\/live$/, socket => {
+        const upstream = socket.connectToServer()
+        upstream.onMessage(message => {
+          const frame = JSON.parse(String(message))
+          for (const branch of [frame.branch, ...(frame.branches ?? [])])
+            if (branch?.id === 2) {
+              const event = branch.at + 1
+              const text = `The replay differs from the recorded run, starting at event ${event}. The run was created with behavior version 1.`
+              branch.differs = { engine: '1', event, last: event, text }
+              branch.name = 'fixed (behavior version 2)'
+            }
+          socket.send(JSON.stringify(frame))
+        })
+      })
+    })
+    await app.button('Recovering from a leader crash').click()
+    await app.button('Skip section').click()
+    await app.eventually(async () => assert.ok((await app.position()).of > 20))
+    const { of } = await app.position()
+    await app.chooseNodeAction(3, 'Crash') // leaving the script creates a branch
+    await app.waitForText('Created a new branch')
+    await app.waitForText(/^The replay differs from the recorded run, starting/)
+    await app.page.keyboard.press('Home')
+    await notice(app)
+      .getByRole('button', { name: `event ${of + 1}`, exact: true })
+      .click()
+    await waitForSlider(app, of + 1)
+
+    await app.button(/^branch /).click()
+    await app.page.getByText('≠ differs from the original').waitFor()
+    await app.page
+      .getByRole('menuitemradio', { name: /^main\b/ })
+      .first()
+      .click()
+    await app.waitForText(/^The stored run ends here/)
+    await assertAccessible(app, 'notice on the original branch')
+    await notice(app).getByRole('button', { name: 'fixed (behavior version 2)' }).click()
+    await app.waitForText(/^The replay differs from the recorded run, starting/)
+  },
+)
+
+chromiumTest(
+  'an open page reloads all events after the behavior version of the server changes',
+  async (openPage, server) => {
+    /** @type {import('playwright-core').WebSocketRoute[]} */
+    const sockets = []
+    /** @type {Record<string, number>[]} */
+    const reportedCounts = []
+    let engine = '1'
+    const app = await openPage({}, `${server.url}/#/new`, async page => {
+      await page.routeWebSocket(/\/live$/, socket => {
+        const upstream = socket.connectToServer()
+        sockets.push(socket)
+        socket.onMessage(message => {
+          const frame = JSON.parse(String(message))
+          if (frame.do === 'hello') reportedCounts.push(frame.have)
+          upstream.send(message)
+        })
+        upstream.onMessage(message => {
+          const frame = JSON.parse(String(message))
+          socket.send(JSON.stringify(frame.is === 'welcome' ? { ...frame, engine } : frame))
+        })
+      })
+    })
+    await app.elect(1)
+    const events = await app.events()
+    await sockets[0].close({ code: 4005 })
+    await app.eventually(async () => assert.equal(reportedCounts.length, 2))
+    assert.deepEqual(
+      reportedCounts[1],
+      { 1: events.length },
+      'with the same version, the page should request only new events',
+    )
+    await app.button('Retry now').waitFor({ state: 'detached' })
+    engine = '2'
+    await sockets[1].close({ code: 4005 })
+    await app.eventually(async () => assert.equal(reportedCounts.length, 4))
+    assert.deepEqual(reportedCounts[3], { 1: 0 })
+    await app.eventually(async () => assert.deepEqual(await app.events(), events))
+    await app.chooseNodeAction(1, 'Crash')
+    await app.waitForRole(1, 'down', 1)
+  },
+)

@@ -1,0 +1,104 @@
+// Tests the explanations that the page gives for stalled clusters, network partitions, glossary terms and "Why?"
+// questions.
+
+import assert from 'node:assert/strict'
+import { assertAccessible } from './axe.js'
+import { createSession, chromiumTest } from './harness.js'
+
+/** @typedef {import('./app-page.js').AppPage} AppPage */
+
+/**
+ * Locates the network dialog's button for the link from node `from` to node `to` in the given state.
+ * @param {AppPage} app
+ * @param {number} from
+ * @param {number} to
+ * @param {string} state
+ */
+const linkButton = (app, from, to, state) =>
+  app.dialog.getByRole('button', { name: `Link from N-${from} to N-${to}: ${state}`, exact: true })
+
+for (const [device, viewport] of Object.entries({
+  'a wide screen': { width: 1440, height: 900 },
+  'a phone': { width: 390, height: 844 },
+})) {
+  chromiumTest(
+    `after the leader crashes, the page explains that time must pass before an election, on ${device}`,
+    async (openPage, server) => {
+      const app = await openPage({ viewport }, await createSession(server, { config: { profile: 'production' } }))
+      await app.elect(1)
+      await app.chooseNodeAction(1, 'Crash')
+      await app.chooseNodeAction(2, 'Time out')
+      await app.button('Deliver all').click()
+      await app.waitForText(
+        /^N-2 cannot win yet because N-3 recently heard from N-1 and will not vote for another node for \d+ ms\./,
+      )
+      const pass = app.button(/^Advance \d+ ms$/)
+      await app.tabTo(pass)
+      await app.page.keyboard.press('Enter')
+      await pass.waitFor({ state: 'detached' })
+      await app.elect(2)
+    },
+  )
+}
+
+chromiumTest(
+  'the network description includes partitions, cut links and the handling of blocked messages',
+  async (openPage, server) => {
+    const app = await openPage({}, await createSession(server, { config: { nodes: 5 } }))
+    await app.button('Network: all links are up').click()
+    await app.dialog.getByRole('button', { name: 'Partition', exact: true }).click()
+    const partition = 'Partitioned into {N-1, N-2, N-3} and {N-4, N-5}'
+    await app.dialog.getByText(`${partition}; messages on cut links are held.`, { exact: true }).waitFor()
+    await linkButton(app, 1, 2, 'up').click()
+    await linkButton(app, 1, 2, 'held').waitFor()
+    await app.dialog
+      .getByText(`${partition}; cut from N-1 to N-2; messages on cut links are held.`, { exact: true })
+      .waitFor()
+    await linkButton(app, 1, 2, 'held').click()
+    await linkButton(app, 1, 2, 'up').waitFor()
+    await app.page.keyboard.press('Escape')
+    const button = app.button('Network: N-1, N-2, N-3 | N-4, N-5 · held')
+    assert.equal(await button.innerText(), 'N-1, N-2, N-3 | N-4, N-5 · held')
+    assert.equal(
+      await button.getAttribute('title'),
+      `${partition}; messages on cut links are held.`,
+      'the tooltip should have the full description',
+    )
+    await assertAccessible(app, 'partitioned network')
+  },
+)
+
+chromiumTest('a glossary term opens its definition in place and keeps the focus', async openPage => {
+  const app = await openPage({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  await app.waitForRole(1, 'follower', 0)
+  await app.openPanel('Node')
+  const term = app.button('commitIndex')
+  await term.press('Enter')
+  const entry = app.page.getByRole('dialog', { name: 'commitIndex' })
+  await entry.getByText('The index of the highest entry that a node knows to be committed.').waitFor()
+  const [top, bottom] = [await term.boundingBox(), await entry.boundingBox()]
+  assert.ok(
+    top && bottom && (bottom.y >= top.y + top.height || bottom.y + bottom.height <= top.y),
+    'the definition should not cover the term',
+  )
+  await assertAccessible(app, 'glossary definition')
+  await app.page.keyboard.press('Escape')
+  await entry.waitFor({ state: 'hidden' })
+  assert.equal(await term.evaluate(element => element === document.activeElement), true)
+})
+
+chromiumTest('on a phone, an explanation leaves its field and the highlighted causes visible', async openPage => {
+  const app = await openPage({ viewport: { width: 390, height: 844 } })
+  await app.elect(1)
+  await app.openPanel('Node')
+  await app.chooseNodeAction(1, 'Inspect')
+  const whyButton = app.button('Why did N-1 commit entry 1?')
+  await whyButton.click()
+  await app.page
+    .getByText('Because N-1 and N-2 (2 of 3) have stored the entry, and it is from the leader’s current term (§5.4.2).')
+    .waitFor()
+  const card = await app.page.locator('rp-why').boundingBox()
+  const button = await whyButton.boundingBox()
+  assert.ok(card && button && button.y + button.height <= card.y + 1, 'the field should be above the explanation')
+  await app.diagram.locator('.lit').first().waitFor()
+})

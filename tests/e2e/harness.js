@@ -1,0 +1,202 @@
+// The harness for end-to-end tests. It shares one server and one browser among the tests in a process, and fails a
+// test if one of its pages logs an error or contacts another host.
+
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { chromium } from 'playwright-core'
+import { AppPage } from './app-page.js'
+import { BROWSER, startServer, FULL_BROWSER } from './server.js'
+
+/** The default timeout for locators, in milliseconds. It is generous to allow for busy machines. */
+const TIMEOUT_MS = 20_000
+
+/** @typedef {import('playwright-core').BrowserContextOptions} Options */
+/** @typedef {import('./server.js').TestServer} TestServer */
+
+/** @type {Promise<TestServer>|undefined} */
+let sharedServer
+/** @type {Map<typeof BROWSER, Promise<import('playwright-core').Browser>>} */
+const browsers = new Map()
+
+/** Launches the browser that replaces Chromium, if useBrowser has set one. @type {(() => Promise<any>)|undefined} */
+let launchOtherBrowser
+
+/**
+ * Replaces Chromium with another browser in this process. Only tests that are declared with crossBrowserTest run in
+ * it.
+ * @param {() => Promise<any>} start  launches a browser that implements Playwright's interface
+ */
+export function useBrowser(start) {
+  launchOtherBrowser = start
+}
+
+/**
+ * Flags that reduce Chromium's CPU use by at least 10%. They merge processes and disable JIT optimization and most
+ * garbage collection, which do not pay off for short-lived pages.
+ */
+const LOW_CPU_FLAGS = [
+  '--in-process-gpu',
+  '--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface', // this overrides Playwright's list, so repeat its feature
+  '--js-flags=--no-maglev --no-turbofan --min-semi-space-size=16 --initial-old-space-size=256 --single-threaded-gc --no-flush-bytecode --no-memory-reducer',
+]
+
+/** Returns the browser for the given launch options, and launches it on first use. @param {typeof BROWSER} launchOptions */
+function launch(launchOptions) {
+  const browser =
+    browsers.get(launchOptions) ??
+    (launchOtherBrowser
+      ? launchOtherBrowser()
+      : chromium.launch({ ...launchOptions, args: [...launchOptions.args, ...LOW_CPU_FLAGS] }))
+  browsers.set(launchOptions, browser)
+  return browser
+}
+
+/**
+ * A browser context that simulates one user. `host` is the only host that its pages may contact, and `report`
+ * records an error. `idlePage` is set only for reusable contexts.
+ * @typedef {{context: import('playwright-core').BrowserContext, host: string, report: (error: string) => void, idlePage?: import('playwright-core').Page}} UserContext
+ */
+
+/**
+ * Contexts with default options that are free for the next test. Reusing them avoids starting a renderer process and
+ * compiling the scripts, which takes a third of a short test's time.
+ * @type {UserContext[]}
+ */
+const idleContexts = []
+
+after(async () => {
+  for (const browser of browsers.values()) await (await browser).close()
+  await (await sharedServer)?.stop()
+})
+
+/**
+ * The stored preferences for most tests, which show only the diagram and an open side panel. Tests with the `fresh`
+ * option start without them.
+ */
+const DEFAULT_PREFS = { 'raftplay.shows': 'diagram', 'raftplay.panel': 'open' }
+
+/**
+ * Declares an end-to-end test that runs in every browser. The test fails if one of its pages contacts another host,
+ * violates the Content Security Policy, or logs an error or a warning.
+ * @param {string} name
+ * @param {(openPage: (options?: Options, address?: string, prepare?: (page: import('playwright-core').Page) => Promise<void>) => Promise<AppPage>, server: TestServer) => Promise<void>} body  the
+ *   test body. It opens each page with `openPage`, which calls `prepare` before navigating.
+ * @param {{expected?: RegExp, fullBrowser?: boolean, fresh?: boolean}} [testOptions] `expected` matches errors to ignore,
+ *   `fullBrowser` selects full Chromium, and `fresh` simulates a first visit
+ */
+export function crossBrowserTest(name, body, { expected, fullBrowser, fresh = false } = {}) {
+  test(name, { timeout: 180_000 }, async () => {
+    sharedServer ??= startServer()
+    const launched = launch(fullBrowser && !launchOtherBrowser ? FULL_BROWSER : BROWSER)
+    const { url } = await sharedServer
+    const browser = await launched
+    /** @type {string[]} */
+    const errors = []
+    /** @type {UserContext[]} */
+    const users = []
+    let done = false
+    try {
+      await body(
+        async (options = {}, address = fresh ? url : `${url}/#/new`, prepare) => {
+          const { viewport, colorScheme, ...contextOptions } = options // these two can be set per page in a reused context
+          const reusable =
+            !launchOtherBrowser &&
+            !fullBrowser &&
+            !fresh &&
+            !prepare &&
+            address.startsWith(url) &&
+            !Object.keys(contextOptions).length
+          const user = reusable
+            ? (idleContexts.pop() ?? (await createContext(browser, {}, fresh, url)))
+            : await createContext(browser, options, fresh)
+          users.push(user)
+          user.host = new URL(address).host
+          user.report = error => expected?.test(error) || errors.push(error)
+          const app = new AppPage(await user.context.newPage())
+          if (reusable && viewport) await app.page.setViewportSize(viewport)
+          if (reusable && colorScheme) await app.page.emulateMedia({ colorScheme })
+          await prepare?.(app.page)
+          await app.page.goto(address)
+          return app
+        },
+        await sharedServer,
+      )
+      done = true
+    } finally {
+      for (const user of users) await (done && user.idlePage ? recycleContext(user) : user.context.close())
+    }
+    assert.deepEqual(errors, [], 'pages should not log errors or contact other hosts')
+  })
+}
+
+/** Runs in the page and stores each preference that is not already set. @param {Record<string, string>} prefs */
+function storeDefaultPrefs(prefs) {
+  if (origin === 'null') return // about:blank has no localStorage
+  for (const [name, value] of Object.entries(prefs)) localStorage.getItem(name) ?? localStorage.setItem(name, value)
+}
+
+/** Declares an end-to-end test that runs only in Chromium. @type {typeof crossBrowserTest} */
+export const chromiumTest = (...args) => {
+  if (!launchOtherBrowser) crossBrowserTest(...args)
+}
+
+/**
+ * Creates a session through the API and returns the URL of its page.
+ * @param {TestServer} server
+ * @param {import('../../static/js/net/wire.js').SessionRequest} request
+ */
+export async function createSession({ url }, request) {
+  const response = await fetch(`${url}/api/sessions`, {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify(request),
+  })
+  const { session, key } = await response.json()
+  return `${url}/#/s/${session}/${key}`
+}
+
+/**
+ * Creates a browser context. A reusable context gets an idle page, which keeps its renderer process alive between
+ * tests.
+ * @param {import('playwright-core').Browser} browser @param {Options} options @param {boolean} fresh
+ * @param {string} [serverUrl]  the server's URL, if the context will be reused
+ */
+async function createContext(browser, options, fresh, serverUrl) {
+  const context = await browser.newContext({
+    viewport: { width: 1440, height: 900 },
+    reducedMotion: 'reduce',
+    ...options,
+  })
+  context.setDefaultTimeout(TIMEOUT_MS)
+  if (!fresh) await context.addInitScript(storeDefaultPrefs, DEFAULT_PREFS)
+  /** @type {UserContext} */
+  const user = { context, host: '', report: () => {} }
+  reportErrors(user)
+  if (serverUrl) {
+    user.idlePage = await context.newPage()
+    await user.idlePage.goto(`${serverUrl}/healthz`)
+  }
+  return user
+}
+
+/** Closes a context's pages, clears its state, and makes it available to the next test. @param {UserContext} user */
+async function recycleContext(user) {
+  const { context, idlePage } = user
+  for (const page of context.pages()) if (page !== idlePage) await page.close()
+  await context.clearPermissions()
+  await idlePage?.evaluate(() => localStorage.clear())
+  idleContexts.push(user)
+}
+
+/** Reports cross-origin requests, console errors and warnings, and uncaught exceptions. @param {UserContext} user */
+function reportErrors(user) {
+  const { context } = user
+  context.on('request', request => {
+    const { protocol, host } = new URL(request.url())
+    if (host !== user.host && protocol !== 'blob:' && protocol !== 'data:') user.report(`a request to ${request.url()}`)
+  })
+  context.on('console', message => {
+    if (message.type() === 'error' || message.type() === 'warning') user.report(`${message.type()}: ${message.text()}`)
+  })
+  context.on('weberror', error => user.report(`error: ${error.error().stack}`))
+}

@@ -1,0 +1,79 @@
+// Tests share links that are truncated, corrupted, malicious or from an unknown behavior version.
+
+import assert from 'node:assert/strict'
+import { deflateSync } from 'node:zlib'
+import { assertAccessible } from './axe.js'
+import { chromiumTest } from './harness.js'
+
+/** Encodes arbitrary text as a link payload in format 1. @param {string|Buffer} text */
+const encodePayload = text => `1${deflateSync(text).toString('base64url')}`
+
+/** Returns the payload of an empty run with the given fields overridden. @param {object} overrides */
+const runPayload = overrides =>
+  encodePayload(JSON.stringify({ engine: '1', config: {}, actions: [], at: 0, hash: 'AAAAAAAAAAAAAAAA', ...overrides }))
+
+const INVALID_PAYLOADS = [
+  { name: 'empty', payload: '', message: /empty|incomplete/ },
+  { name: 'not a link', payload: 'nonsense', message: /unknown link format/i },
+  { name: 'markup', payload: '<img src=x onerror=alert(1)>', message: /invalid link/i },
+  { name: 'not a run', payload: encodePayload('{}'), message: /not contain a valid run/ },
+  { name: 'deep', payload: encodePayload('['.repeat(100_000)), message: /not contain a valid run/ },
+  {
+    name: 'too large when decompressed',
+    payload: encodePayload(Buffer.alloc(50 << 20, ' ')),
+    message: /too large when decompressed/,
+  },
+  {
+    name: 'unknown behavior version',
+    payload: runPayload({ engine: '99', config: { rules: { magic: true } } }),
+    message: /behavior version 99/,
+  },
+]
+
+chromiumTest(
+  'an invalid link shows an error, opens no run, and stays in the address bar',
+  async (openPage, server) => {
+    const app = await openPage()
+    await app.elect(1)
+    const link = await app.share()
+    const [, validPayload] = link.split('#/r/')
+    const middle = validPayload.length >> 1
+    const altered =
+      validPayload.slice(0, middle) + (validPayload[middle] === 'A' ? 'B' : 'A') + validPayload.slice(middle + 1)
+    const { engine } = await (await fetch(`${server.url}/api/vocabulary`)).json()
+    const cases = [
+      { name: 'truncated', payload: validPayload.slice(0, -9), message: /incomplete/ },
+      { name: 'altered', payload: altered, message: /corrupted/ },
+      { name: 'wrong JSON types', payload: runPayload({ engine, actions: 'all' }), message: /not contain a valid run/ },
+      ...INVALID_PAYLOADS,
+    ]
+
+    const other = await openPage({}, `${server.url}/#/gallery`)
+    for (const { name, payload, message } of cases) {
+      const hash = `#/r/${payload}`
+      await other.page.evaluate(to => {
+        location.hash = to
+      }, hash)
+      await other.waitForText('Could not open this link')
+      const alertText = await other.page.getByRole('main').getByRole('alert').innerText()
+      assert.match(alertText, message, name)
+      assert.equal(await other.diagram.count(), 0, name)
+      assert.equal(decodeURIComponent(new URL(other.page.url()).hash), hash, name)
+      await assertAccessible(other, `invalid link: ${name}`)
+    }
+    await other.page.evaluate(to => {
+      location.hash = to
+    }, `#/k/aaaaaaaaaaaaaaaa`)
+    await other.page
+      .getByRole('main')
+      .getByRole('alert')
+      .getByText(/short link not found/i)
+      .waitFor()
+
+    await other.page.evaluate(to => {
+      location.hash = to
+    }, `#/r/${validPayload}`)
+    await other.waitForRole(1, 'leader', 1)
+  },
+  { expected: /the server responded with a status of 4\d\d/ },
+)

@@ -1,0 +1,81 @@
+// Tests local scenarios, which the page reloads whenever their files are saved.
+
+import assert from 'node:assert/strict'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { chromium } from 'playwright-core'
+import { assertAccessible } from './axe.js'
+import { AppPage } from './app-page.js'
+import { BROWSER, startServer } from './server.js'
+
+/** @param {string} title @param {string} step */
+const lessonYaml = (title, step) => `title: ${title}
+description: Written by a teacher.
+sections:
+  - title: An election
+    text: "N-1 times out first. More is in [the paper](https://raft.github.io/raft.pdf)."
+    steps:
+      - timeout: N-1
+      - ${step}
+  - title: A command
+    steps:
+      - question: {prompt: Who answers?, node: N-1, explanation: It leads., incorrect: It does not lead.}
+      - request: {node: N-1, command: set x 1}
+`
+
+test('a local scenario appears in the catalog, reloads when it is saved, and shows the positions of its errors', async () => {
+  const directory = await mkdtemp(join(tmpdir(), 'lessons-'))
+  const file = join(directory, 'my lesson.yaml')
+  await writeFile(file, lessonYaml('My lesson', 'drain'))
+  const server = await startServer(directory)
+  const browser = await chromium.launch(BROWSER)
+  try {
+    const page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage()
+    await page.goto(`${server.url}/#/gallery`)
+    await page.getByRole('heading', { name: 'Local scenarios' }).waitFor()
+    assert.match(await page.locator('.card', { hasText: 'My lesson' }).innerText(), /A command\s+1 question\s+3 nodes/)
+    await page.getByRole('button', { name: 'My lesson', exact: true }).click()
+    await page.getByRole('button', { name: 'Skip section' }).click()
+    await page.locator('rp-scenario').getByText('N-1 times out first').waitFor()
+    const paper = page.getByRole('link', { name: 'the paper' })
+    assert.equal(await paper.getAttribute('href'), 'https://raft.github.io/raft.pdf')
+
+    await writeFile(file, lessonYaml('My lesson', 'dance'))
+    const notice = page.locator('.notice')
+    await notice.getByText('my lesson.yaml:8:9').waitFor()
+    assert.match(await notice.innerText(), /unknown step "dance"/)
+    await assertAccessible(new AppPage(page), 'errors in a saved scenario')
+
+    await page.keyboard.press('ArrowLeft')
+    await page.keyboard.press('ArrowLeft')
+    const position = await page.locator('.position').innerText()
+    await writeFile(file, lessonYaml('My better lesson', 'drain'))
+    await page.locator('rp-scenario').getByText('My better lesson').waitFor()
+    await page.locator('.position').getByText(position).waitFor()
+    await page.getByText('Reloaded my lesson.yaml.').waitFor()
+    assert.equal(await notice.count(), 0)
+    await page.locator('rp-scenario').getByText('N-1 times out first').waitFor()
+
+    await page.getByRole('button', { name: 'Share' }).click()
+    await page.getByText('The text of my lesson.yaml is not included').waitFor()
+    const link = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue()
+    assert.ok(link.length < 400, `the link has ${link.length} characters`)
+    await page.goto('about:blank')
+    await page.goto(link)
+    await page.locator('rp-scenario').getByText('My better lesson').waitFor()
+
+    await writeFile(file, lessonYaml('My lesson', 'dance'))
+    await page.goto(`${server.url}/#/gallery`)
+    await page.locator('.card').getByText('unknown step "dance"').waitFor()
+    await page.getByRole('button', { name: 'my lesson.yaml' }).click()
+    await page.getByRole('heading', { name: 'my lesson.yaml has errors' }).waitFor()
+    await writeFile(file, lessonYaml('At last', 'drain'))
+    await page.locator('rp-scenario').getByText('At last').waitFor()
+  } finally {
+    await browser.close()
+    await server.stop()
+    await rm(directory, { recursive: true })
+  }
+})

@@ -1,0 +1,80 @@
+// Tests the model checker panel: running, pausing and canceling a search, and replaying the trace that it finds.
+
+import assert from 'node:assert/strict'
+import { assertAccessible } from './axe.js'
+import { chromiumTest } from './harness.js'
+
+chromiumTest(
+  'the model checker finds, explains and replays a shortest trace, using only the keyboard',
+  async openPage => {
+    const app = await openPage()
+    const { page } = app
+    await app.openPanel('Checker')
+    await page.getByLabel('Can this happen?').selectOption('a command is removed')
+    await app.button('Run model checker').press('Enter')
+    await app.waitForText('Yes. Shortest trace: 9 steps')
+    await page.getByText('Why is each step needed?').press('Enter')
+    await app.waitForText('N-1 is elected without a vote from N-3')
+    await assertAccessible(app, 'model checker result')
+    await app.button('Replay trace').press('Enter')
+    await app.button(/^branch Found: 9 steps/).waitFor()
+    await app.waitForText(/^4 · N-2 overwrites conflicting entries in N-1's log/)
+    const { at, of } = await app.position()
+    assert.ok(at > of - 5, `the cursor should be near the end of the trace, but is at event ${at} of ${of}`)
+    await app.waitForText(/N-1’s entry 1 conflicts with N-2’s, so it deletes that entry/)
+    await app.button(/^Without this step, there is no vote request from N-1 to N-2/).press('Enter')
+    await app.waitForRole(1, 'candidate', 1)
+
+    await page.getByLabel('Can this happen?').selectOption('Log Matching') // this search runs long enough to be paused
+    await app.button('large').press('Enter')
+    await app.button('Run model checker').press('Enter')
+    await app.button('Pause').press('Enter')
+    await app.waitForText(/^Paused at depth \d+/)
+    await app.button('Resume').press('Enter')
+    await app.button('Pause').press('Enter')
+    await app.waitForText(/^Paused at depth \d+/) // pausing keeps the search from finishing before it is canceled
+    const cancel = await app.button('Cancel').boundingBox()
+    await app.button('Cancel').press('Enter')
+    await app.waitForText(/^Canceled\. Not found within/)
+    await page.mouse.click((cancel?.x ?? 0) + 9, (cancel?.y ?? 0) + 9)
+    await app.waitForText(/^Canceled/) // a late second click on Cancel must not start a new search
+
+    const timeouts = page.getByLabel('election timeouts')
+    await page.getByText('Custom bounds').press('Enter')
+    await timeouts.fill('99')
+    await page.getByText('Custom bounds').press('Enter')
+    await app.button('Run model checker').press('Enter')
+    await app.eventually(async () =>
+      assert.ok(await app.isFocused(timeouts), 'the invalid field should be revealed and focused'),
+    )
+    await timeouts.fill('1')
+    await timeouts.press('Tab')
+
+    await page.getByLabel('Can this happen?').selectOption('own')
+    await page.getByLabel(/^Condition, in the syntax/).fill('{leadrs: N-1}')
+    await app.button('Run model checker').press('Enter')
+    await app.waitForText(/a goal has no key "leadrs"/)
+  },
+  { expected: /422/ },
+)
+
+chromiumTest(
+  'a read-only viewer on a phone can find the counterexample of a bug scenario',
+  async (openPage, server) => {
+    const response = await fetch(`${server.url}/api/sessions`, {
+      method: 'POST',
+      headers: { 'Content-Type': 'application/json' },
+      body: JSON.stringify({ scenario: 'votesOncePerTerm' }),
+    })
+    const { session, viewKey } = await response.json()
+    const app = await openPage({ viewport: { width: 390, height: 844 } }, `${server.url}/#/s/${session}/${viewKey}`)
+    await app.openPanel('Scenario')
+    await app.button('Find a counterexample').click()
+    await app.waitForText('Yes. Shortest trace: 6 steps')
+    await app.button(/^Next trace \(1 of \d\)$/).waitFor()
+    await assertAccessible(app, 'model checker result on a phone')
+    await app.button('Replay trace').click()
+    await app.waitForRole(3, 'leader', 1)
+    await app.page.getByRole('tab', { name: /^Rules.*violated invariants/ }).waitFor()
+  },
+)

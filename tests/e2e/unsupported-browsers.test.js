@@ -1,0 +1,45 @@
+// Tests that an unsupported browser shows the page's requirements instead of a blank page.
+
+import assert from 'node:assert/strict'
+import { chromiumTest } from './harness.js'
+
+const PATHS = ['', 'embed#k/aaaaaaaaaaaaaaaa']
+
+/**
+ * Simulates an old browser that supports neither popovers nor the syntax of the page's modules.
+ * @param {import('playwright-core').Page} page
+ */
+async function simulateOldBrowser(page) {
+  await page.route('**/*.css', async route => {
+    const original = await route.fetch()
+    const sheet = (await original.text()).replaceAll(':popover-open', ':unsupported-selector')
+    await route.fulfill({ response: original, body: sheet })
+  })
+  await page.route('**/*.js', route =>
+    route.fulfill({ contentType: 'text/javascript', body: 'unsupported future syntax' }),
+  )
+}
+
+chromiumTest(
+  'an outdated browser shows the minimum supported versions',
+  async (openPage, { url }) => {
+    for (const path of PATHS) {
+      const { page } = await openPage({}, `${url}/${path}`, simulateOldBrowser)
+      const notice = page.getByText('Raftplay needs a newer browser: Chrome')
+      await notice.waitFor()
+      assert.equal(
+        (await page.locator('body').innerText()).trim(),
+        await notice.innerText(),
+        'the notice should be the only visible text',
+      )
+    }
+  },
+  { expected: /^error: $/ }, // syntax errors from the replaced modules
+)
+
+chromiumTest('a browser with JavaScript disabled shows that the page needs it', async (openPage, { url }) => {
+  for (const path of PATHS) {
+    const { page } = await openPage({ javaScriptEnabled: false }, `${url}/${path}`)
+    assert.match(await page.locator('main').innerText(), /^Raftplay needs JavaScript to display/)
+  }
+})
