@@ -60,7 +60,7 @@ func (s *scenarioReader) parseInvariants(v value) []check.Invariant {
 		if !s.requireScalar(item, "the name of an invariant") || item.reportSchema(enumSchema(invariantNames()...)) {
 			return
 		}
-		i, err := check.InvariantNamed(item.text)
+		i, err := check.InvariantByName(item.text)
 		if err != nil {
 			s.fail(item.at, "%s", err)
 		}

@@ -43,7 +43,7 @@ func (p *selector) find(s *trace.State) ([]trace.MessageID, error) {
 	}
 	if p.scope == headOfInbox {
 		for _, m := range s.Nodes[p.node].Inbox.All() {
-			if m.Hold == trace.Free {
+			if m.Hold == trace.NotHeld {
 				return []trace.MessageID{m.ID}, nil
 			}
 		}
@@ -101,7 +101,7 @@ func pendingMessages(s *trace.State) []pendingMessage {
 		add(s.Nodes[i].Inbox.All(), false)
 	}
 	add(s.Client.All(), false)
-	slices.SortStableFunc(out, func(a, b pendingMessage) int { return int(a.Age()) - int(b.Age()) })
+	slices.SortStableFunc(out, func(a, b pendingMessage) int { return int(a.OrderKey()) - int(b.OrderKey()) })
 	return out
 }
 

@@ -135,7 +135,7 @@ func (o *exploreOptions) runModelChecker(_ context.Context, cmd *cli.Command) er
 	}
 	found := result.counterexample()
 	if found == nil {
-		if result.exhaustive.Ended != "" || result.liveness != nil && result.liveness.Unknown > 0 {
+		if result.exhaustive.StopReason != "" || result.liveness != nil && result.liveness.Unknown > 0 {
 			return exitWith(exitIncomplete)
 		}
 		return nil
@@ -210,19 +210,19 @@ func (o *exploreOptions) initialRun(name string, stdin io.Reader) (*sim.Run, *sc
 
 // buildQuery converts the flags into the model checker's input for a search
 // that starts at the end of run.
-func (o *exploreOptions) buildQuery(run *sim.Run, scenario *scenarios.Scenario) (explore.Question, error) {
+func (o *exploreOptions) buildQuery(run *sim.Run, scenario *scenarios.Scenario) (explore.Options, error) {
 	query, err := search.Request{Goal: o.goal, InOrder: o.inOrder, Challenge: scenario.Challenge}.Options(run)
 	if err != nil {
 		return query, fmt.Errorf("--goal: %w", err)
 	}
 	o.liveness = o.liveness || query.Goals == nil
-	query.Most, query.Bounds = 1, explore.Bounds{States: o.maxStates, Depth: o.maxDepth}
-	query.Moves.Commands = o.requests
+	query.MaxTraces, query.Bounds = 1, explore.Bounds{States: o.maxStates, Depth: o.maxDepth}
+	query.Budget.Commands = o.requests
 	bounds := map[string]*int{"terms": &query.Bounds.Terms, "log": &query.Bounds.Log, "depth": &query.Bounds.Depth}
 	if err := parseCounts("--bounds", o.bounds, bounds); err != nil {
 		return query, err
 	}
-	err = parseCounts("--budget", o.budget, query.Moves.ByName())
+	err = parseCounts("--budget", o.budget, query.Budget.ByName())
 	return query, err
 }
 
@@ -244,14 +244,14 @@ func parseCounts(flag, value string, targets map[string]*int) error {
 
 // applyCounterexample appends the steps of found to run, with one section for
 // each phase of the trace. It prints the reason for each step to w.
-func applyCounterexample(run *sim.Run, scenario *scenarios.Scenario, found explore.Finding, w io.Writer) (runResult, error) {
-	explained, err := explore.Tell(run, found)
+func applyCounterexample(run *sim.Run, scenario *scenarios.Scenario, found explore.Counterexample, w io.Writer) (runResult, error) {
+	explained, err := explore.Explain(run, found)
 	if err != nil {
 		return runResult{}, err
 	}
 	extended := *scenario
 	extended.Sections = startedSections(run.Journal(), scenario)
-	for _, action := range explained.Sections(found) {
+	for _, action := range explained.ActionsWithSections(found) {
 		if err := run.Apply(action); err != nil {
 			return runResult{}, err
 		}
@@ -260,7 +260,7 @@ func applyCounterexample(run *sim.Run, scenario *scenarios.Scenario, found explo
 	for i, phase := range explained.Phases {
 		fmt.Fprintf(w, "%d. %s\n", i+1, phase.Title)
 		var text strings.Builder
-		for _, reason := range explained.Needs[step : step+phase.Moves] {
+		for _, reason := range explained.Reasons[step : step+phase.Steps] {
 			step++
 			fmt.Fprintf(w, "   Step %d. %s\n", step, reason)
 			fmt.Fprintf(&text, "- Step %d. %s\n", step, reason)

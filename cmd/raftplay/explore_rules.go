@@ -17,16 +17,16 @@ import (
 
 // allRulesBudget is the step budget of --all-rules unless --budget or --request
 // is given.
-var allRulesBudget = explore.Moves{Timeouts: 3, Heartbeats: 1, Crashes: 1, Commands: []string{"set x 1", "set x 2"}}
+var allRulesBudget = explore.Budget{Timeouts: 3, Heartbeats: 1, Crashes: 1, Commands: []string{"set x 1", "set x 2"}}
 
 // checkAllRules implements --all-rules. For each safety rule, it prints a table
 // row with the invariant that is violated when the rule is disabled.
-func (o *exploreOptions) checkAllRules(cmd *cli.Command, query explore.Question) error {
-	if query.From.ActionCount() > 0 {
+func (o *exploreOptions) checkAllRules(cmd *cli.Command, query explore.Options) error {
+	if query.Start.ActionCount() > 0 {
 		return errors.New("--all-rules starts from a new cluster; omit the scenario")
 	}
 	if !cmd.IsSet("budget") && !cmd.IsSet("request") {
-		query.Moves = allRulesBudget
+		query.Budget = allRulesBudget
 	}
 	fmt.Fprintf(cmd.Writer, "%-26s %-24s %6s %10s %8s\n", "disabled rule", "violated invariant", "steps", "states", "seconds")
 	for _, rule := range raft.RuleList {
@@ -44,7 +44,7 @@ func (o *exploreOptions) checkAllRules(cmd *cli.Command, query explore.Question)
 		}
 		found := result.counterexample()
 		if found != nil {
-			if invariant, steps = found.Goal.Name, strconv.Itoa(found.Moves); result.random != nil {
+			if invariant, steps = found.Goal.Name, strconv.Itoa(found.Steps); result.random != nil {
 				steps = "≤ " + steps
 			}
 		}
@@ -67,8 +67,8 @@ type ruleCheckResult struct {
 // tries the cluster and budget of query first. If that finds nothing, it uses the
 // configuration and budget of the rule's bug scenario, and only the last attempt
 // falls back to random search.
-func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query explore.Question) (ruleCheckResult, error) {
-	config := query.From.Config()
+func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query explore.Options) (ruleCheckResult, error) {
+	config := query.Start.Config()
 	rule.Set(&config.Rules, !rule.On(config.Rules))
 	exhaustiveOnly := *o
 	exhaustiveOnly.randomTime = 0
@@ -81,7 +81,7 @@ func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query explore.Question
 		return result, err
 	}
 	maxStates := query.Bounds.States
-	query.Moves, query.Bounds = explore.AsIn(bug.Actions())
+	query.Budget, query.Bounds = explore.BudgetFor(bug.Actions())
 	query.Bounds.States = maxStates
 	// A smaller cluster has far fewer states and is enough for most rules. Its
 	// search may fail because the scenario names a missing node, so errors are ignored.
@@ -96,11 +96,11 @@ func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query explore.Question
 }
 
 // searchNewCluster runs query on a new cluster with the given configuration.
-func (o *exploreOptions) searchNewCluster(config sim.Config, query explore.Question) (result ruleCheckResult, err error) {
-	if query.From, err = sim.NewRun(config); err != nil {
+func (o *exploreOptions) searchNewCluster(config sim.Config, query explore.Options) (result ruleCheckResult, err error) {
+	if query.Start, err = sim.NewRun(config); err != nil {
 		return result, err
 	}
-	result.bounds = fmt.Sprintf("%d nodes, terms=%d, log=%d, %s", config.Nodes, query.Bounds.Terms, query.Bounds.Log, query.Moves)
+	result.bounds = fmt.Sprintf("%d nodes, terms=%d, log=%d, %s", config.Nodes, query.Bounds.Terms, query.Bounds.Log, query.Budget)
 	result.searchResult, err = o.search(query, io.Discard)
 	return result, err
 }

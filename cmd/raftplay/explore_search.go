@@ -16,19 +16,19 @@ import (
 
 // searchResult combines the results of the searches that one query needed.
 type searchResult struct {
-	exhaustive       explore.Answer   // The result of the breadth-first search.
-	random           *explore.Answer  // The result of the random search, or nil if it did not run.
-	shrinkIncomplete bool             // Time ran out while the random trace still had unnecessary steps.
-	liveness         *explore.Lasting // The result of the liveness check, or nil for other queries.
+	exhaustive       explore.Result          // The result of the breadth-first search.
+	random           *explore.Result         // The result of the random search, or nil if it did not run.
+	shrinkIncomplete bool                    // Time ran out while the random trace still had unnecessary steps.
+	liveness         *explore.LivenessResult // The result of the liveness check, or nil for other queries.
 }
 
 // counterexample returns the first trace that a search found, or nil.
-func (r searchResult) counterexample() *explore.Finding {
+func (r searchResult) counterexample() *explore.Counterexample {
 	switch {
-	case len(r.exhaustive.Found) > 0:
-		return &r.exhaustive.Found[0]
-	case r.random != nil && len(r.random.Found) > 0:
-		return &r.random.Found[0]
+	case len(r.exhaustive.Counterexamples) > 0:
+		return &r.exhaustive.Counterexamples[0]
+	case r.random != nil && len(r.random.Counterexamples) > 0:
+		return &r.random.Counterexamples[0]
 	}
 	return nil
 }
@@ -39,9 +39,9 @@ const progressInterval = 2 * time.Second
 // search runs the breadth-first search or the liveness check. If the
 // breadth-first search runs out of time or states without a result, it continues
 // with random search. It writes progress lines to progress.
-func (o *exploreOptions) search(query explore.Question, progress io.Writer) (searchResult, error) {
+func (o *exploreOptions) search(query explore.Options, progress io.Writer) (searchResult, error) {
 	nextReport := time.Now().Add(progressInterval)
-	query.Watch = func(partial explore.Answer) {
+	query.OnProgress = func(partial explore.Result) {
 		if now := time.Now(); now.After(nextReport) {
 			fmt.Fprintf(progress, "depth %d, %s\n", partial.Depth, formatStates(partial.States))
 			nextReport = now.Add(progressInterval)
@@ -50,22 +50,22 @@ func (o *exploreOptions) search(query explore.Question, progress io.Writer) (sea
 	ctx, cancel := context.WithTimeout(context.Background(), o.maxTime)
 	defer cancel()
 	if o.liveness {
-		liveness, err := explore.Forever(ctx, query)
-		return searchResult{exhaustive: liveness.Answer, liveness: &liveness}, err
+		liveness, err := explore.CheckLiveness(ctx, query)
+		return searchResult{exhaustive: liveness.Result, liveness: &liveness}, err
 	}
 	bfs, err := explore.Search(ctx, query)
 	result := searchResult{exhaustive: bfs}
-	if err != nil || len(bfs.Found) > 0 || bfs.Ended == "" || bfs.Ended == "depth" || o.randomTime == 0 {
+	if err != nil || len(bfs.Counterexamples) > 0 || bfs.StopReason == "" || bfs.StopReason == "depth" || o.randomTime == 0 {
 		return result, err
 	}
 	fmt.Fprintf(progress, "No trace found within %s. Switching to random search for %v.\n", formatSteps(bfs.Depth), o.randomTime)
 	random, err := o.searchRandomly(query, bfs.Depth)
 	result.random = &random
-	if err != nil || len(random.Found) == 0 {
+	if err != nil || len(random.Counterexamples) == 0 {
 		return result, err
 	}
-	explained, err := explore.Tell(query.From, random.Found[0])
-	result.shrinkIncomplete = explained.Spare
+	explained, err := explore.Explain(query.Start, random.Counterexamples[0])
+	result.shrinkIncomplete = explained.HasRedundantStep
 	return result, err
 }
 
@@ -73,25 +73,25 @@ func (o *exploreOptions) search(query explore.Question, progress io.Writer) (sea
 // then searches for a shorter trace, with a third of the time per attempt, until
 // an attempt fails. No trace of exhaustedDepth steps or fewer exists, because the
 // breadth-first search has covered those.
-func (o *exploreOptions) searchRandomly(query explore.Question, exhaustedDepth int) (best explore.Answer, err error) {
+func (o *exploreOptions) searchRandomly(query explore.Options, exhaustedDepth int) (best explore.Result, err error) {
 	for seed, timeout := o.seed, o.randomTime; ; seed, timeout = seed+1, o.randomTime/3 {
 		ctx, cancel := context.WithTimeout(context.Background(), timeout)
-		attempt, err := explore.Wander(ctx, query, seed)
+		attempt, err := explore.Swarm(ctx, query, seed)
 		cancel()
-		if err != nil || len(attempt.Found) == 0 {
-			if len(best.Found) == 0 {
+		if err != nil || len(attempt.Counterexamples) == 0 {
+			if len(best.Counterexamples) == 0 {
 				best = attempt
 			}
 			return best, err
 		}
 		ctx, cancel = context.WithTimeout(context.Background(), o.randomTime/3)
-		attempt.Found[0], err = explore.Shorten(ctx, query, attempt.Found[0], 100_000)
+		attempt.Counterexamples[0], err = explore.Shrink(ctx, query, attempt.Counterexamples[0], 100_000)
 		cancel()
 		if err != nil {
 			return attempt, err
 		}
 		attempt.States += best.States
-		best, query.Bounds.Depth = attempt, attempt.Found[0].Moves-1
+		best, query.Bounds.Depth = attempt, attempt.Counterexamples[0].Steps-1
 		if query.Bounds.Depth <= exhaustedDepth {
 			return best, nil
 		}
@@ -107,11 +107,11 @@ func (r searchResult) String() string {
 	if found == nil {
 		return r.summarizeNoTrace()
 	}
-	summary := fmt.Sprintf("%s after %s", describeGoal(found.Goal), formatSteps(found.Moves))
+	summary := fmt.Sprintf("%s after %s", describeGoal(found.Goal), formatSteps(found.Steps))
 	switch {
-	case found.Moves == 0:
+	case found.Steps == 0:
 		return describeGoal(found.Goal) + " in the initial state."
-	case len(bfs.Found) > 0:
+	case len(bfs.Counterexamples) > 0:
 		return fmt.Sprintf("%s. No shorter trace exists (%s checked).", summary, formatStates(bfs.States))
 	case r.shrinkIncomplete:
 		return fmt.Sprintf("%s. Time ran out before all unnecessary steps were removed. Any trace needs at least %s.", summary, formatSteps(bfs.Depth+1))
@@ -122,14 +122,14 @@ func (r searchResult) String() string {
 // summarizeNoTrace describes how far the searches got without finding a trace.
 func (r searchResult) summarizeNoTrace() string {
 	bfs := r.exhaustive
-	if bfs.Ended == "" {
+	if bfs.StopReason == "" {
 		text := fmt.Sprintf("No trace exists within these bounds (%s checked, up to %s).", formatStates(bfs.States), formatSteps(bfs.Depth))
-		if bfs.Cut {
+		if bfs.Truncated {
 			text += " States with higher terms or longer logs were not checked."
 		}
 		return text
 	}
-	text := fmt.Sprintf("No trace found within %s (%s checked). The search stopped at its %s limit.", formatSteps(bfs.Depth), formatStates(bfs.States), bfs.Ended)
+	text := fmt.Sprintf("No trace found within %s (%s checked). The search stopped at its %s limit.", formatSteps(bfs.Depth), formatStates(bfs.States), bfs.StopReason)
 	if r.random != nil {
 		text += fmt.Sprintf(" Random search found none either (%s checked, up to %s).", formatStates(r.random.States), formatSteps(r.random.Depth))
 	}
@@ -139,15 +139,15 @@ func (r searchResult) summarizeNoTrace() string {
 // summarizeLiveness describes the result of the liveness check.
 func (r searchResult) summarizeLiveness() string {
 	bfs := r.exhaustive
-	if len(bfs.Found) > 0 {
-		return fmt.Sprintf("After %s, no leader can ever be elected. No shorter trace exists (%s checked).", formatSteps(bfs.Found[0].Moves), formatStates(bfs.States))
+	if len(bfs.Counterexamples) > 0 {
+		return fmt.Sprintf("After %s, no leader can ever be elected. No shorter trace exists (%s checked).", formatSteps(bfs.Counterexamples[0].Steps), formatStates(bfs.States))
 	}
 	text := fmt.Sprintf("A leader can be elected from %d of the %s checked (up to %s).", r.liveness.Checked-r.liveness.Unknown, formatStates(r.liveness.Checked), formatSteps(bfs.Depth))
 	if r.liveness.Unknown > 0 {
 		text += " The bounds are too tight to decide the remaining states."
 	}
-	if bfs.Ended != "" {
-		text += fmt.Sprintf(" The search stopped at its %s limit.", bfs.Ended)
+	if bfs.StopReason != "" {
+		text += fmt.Sprintf(" The search stopped at its %s limit.", bfs.StopReason)
 	}
 	return text
 }
@@ -161,7 +161,7 @@ func describeGoal(goal explore.Goal) string {
 	switch {
 	case goal.IsLemma():
 		return goal.Name + " no longer holds"
-	case goal.Happens != nil, goal.Holds != nil:
+	case goal.Transition != nil, goal.Holds != nil:
 		return fmt.Sprintf("The goal “%s” is reached", goal.Name)
 	}
 	return goal.Name + " is violated"
@@ -171,14 +171,14 @@ func describeGoal(goal explore.Goal) string {
 // frequent first, and then the notes that are possible under rules but never
 // occurred.
 func (r searchResult) printCoverage(rules raft.Rules, w io.Writer) {
-	counts := r.exhaustive.Met
+	counts := r.exhaustive.Coverage
 	if r.random != nil {
-		counts = r.random.Met
+		counts = r.random.Coverage
 	}
-	reached := counts.Met()
+	reached := counts.Reached()
 	slices.SortStableFunc(reached, func(a, b string) int { return counts[b] - counts[a] })
 	for i, name := range reached {
 		reached[i] = fmt.Sprintf("%s (%d)", name, counts[name])
 	}
-	fmt.Fprintf(w, "Reached (number of distinct transitions): %s.\nNot reached: %s.\n", strings.Join(reached, ", "), strings.Join(counts.Never(rules), ", "))
+	fmt.Fprintf(w, "Reached (number of distinct transitions): %s.\nNot reached: %s.\n", strings.Join(reached, ", "), strings.Join(counts.Unreached(rules), ", "))
 }

@@ -77,7 +77,7 @@ func newExportCommand() *cli.Command {
 				Usage: "make an image `N` pixels wide, from 480 to 2400; a PNG has twice the resolution unless it is very large"},
 			&cli.BoolFlag{Name: "legend", Destination: &o.image.Legend,
 				Usage: "add a legend below an image"},
-			&cli.BoolFlag{Name: "all-heartbeats", Destination: &o.image.Unfolded,
+			&cli.BoolFlag{Name: "all-heartbeats", Destination: &o.image.AllHeartbeats,
 				Usage: "include heartbeats that change nothing, which images normally collapse"},
 			&cli.BoolFlag{Name: "animate", Destination: &o.image.Animate,
 				Usage: "animate an SVG row by row, pausing at key events; best for one section or a short run"},

@@ -192,7 +192,7 @@ func TestKilledServerKeepsAcknowledgedChanges(t *testing.T) {
 		if err := os.WriteFile(secret, []byte(postgrestest.Password+"\n"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		runKillRounds(t, program, "--store", postgrestest.Start(t).Database(t), "--store-password-file", secret)
+		runKillRounds(t, program, "--store", postgrestest.Start(t).CreateDatabase(t), "--store-password-file", secret)
 	})
 }
 

@@ -115,24 +115,24 @@ func limitFlags(l *api.Limits) []cli.Flag {
 		return &cli.DurationFlag{Name: name, Value: *value, Destination: value, Usage: usage}
 	}
 	return []cli.Flag{
-		duration("retention", (*time.Duration)(&l.Kept), "delete a session or class after `DURATION` without use"),
-		duration("idle-timeout", &l.Idle, "evict a session from memory after `DURATION` without viewers"),
-		duration("inactive-timeout", &l.Abandoned, "evict a session from memory after `DURATION` without actions, even if it has viewers"),
+		duration("retention", (*time.Duration)(&l.Retention), "delete a session or class after `DURATION` without use"),
+		duration("idle-timeout", &l.IdleTimeout, "evict a session from memory after `DURATION` without viewers"),
+		duration("inactive-timeout", &l.InactiveTimeout, "evict a session from memory after `DURATION` without actions, even if it has viewers"),
 		count("max-sessions", &l.Sessions, "allow at most `N` live sessions"),
-		count("max-sessions-per-ip", &l.PerVisitor, "allow at most `N` live sessions per client IP; 0 allows as many as remain free for other clients"),
+		count("max-sessions-per-ip", &l.SessionsPerIP, "allow at most `N` live sessions per client IP; 0 allows as many as remain free for other clients"),
 		count("max-viewers", &l.Viewers, "allow at most `N` connections to one session"),
 		count("max-connections", &l.Connections, "allow at most `N` connections to all sessions"),
-		count("max-students", &l.People, "allow at most `N` students per class"),
+		count("max-students", &l.Students, "allow at most `N` students per class"),
 		count("max-nodes", &l.Nodes, "allow at most `N` nodes per cluster"),
 		count("max-entries", &l.Entries, "allow at most `N` entries per AppendEntries message"),
 		count("max-branches", &l.Branches, "allow at most `N` branches per session"),
 		count("max-events", &l.Events, "allow at most `N` events per run"),
-		count("max-total-events", &l.AllEvents, "hold at most `N` events in memory across all sessions"),
-		&cli.FloatFlag{Name: "max-request-rate", Value: l.Actions, Destination: &l.Actions,
+		count("max-total-events", &l.TotalEvents, "hold at most `N` events in memory across all sessions"),
+		&cli.FloatFlag{Name: "max-request-rate", Value: l.RequestRate, Destination: &l.RequestRate,
 			Usage: "allow at most `N` requests per second in one session"},
 		size("max-frame-bytes", &l.FrameBytes, "accept WebSocket frames of at most `N` bytes"),
 		size("max-body-bytes", &l.BodyBytes, "accept request bodies of at most `N` bytes; the default fits the longest share link"),
-		duration("max-search-time", (*time.Duration)(&l.Search), "stop a model checker search after `DURATION`; 0 disables the model checker"),
+		duration("max-search-time", (*time.Duration)(&l.SearchTime), "stop a model checker search after `DURATION`; 0 disables the model checker"),
 		count("max-search-states", &l.SearchStates, "stop a model checker search after `N` states, which take up to 250 bytes each"),
 	}
 }
@@ -177,13 +177,13 @@ func (o *serveOptions) validate() error {
 		return errors.New("--no-library requires at least one scenario file or directory")
 	case o.staticDir != "" && !isFile(filepath.Join(o.staticDir, "index.html")):
 		return fmt.Errorf("--static: %s has no index.html; pass the directory that holds the front-end sources", o.staticDir)
-	case o.limits.Kept <= 0:
-		return fmt.Errorf("--retention must be positive, got %v", time.Duration(o.limits.Kept))
+	case o.limits.Retention <= 0:
+		return fmt.Errorf("--retention must be positive, got %v", time.Duration(o.limits.Retention))
 	}
 	if err := o.store.validate(); err != nil {
 		return err
 	}
-	return o.limits.Check()
+	return o.limits.Validate()
 }
 
 func isFile(name string) bool {
@@ -200,7 +200,7 @@ func (o *serveOptions) pruneStore(ctx context.Context, hub *session.Hub) {
 	ticker := time.NewTicker(pruneInterval)
 	defer ticker.Stop()
 	for {
-		if err := hub.Prune(time.Duration(o.limits.Kept)); err != nil && !errors.Is(err, storage.ErrClosed) {
+		if err := hub.Prune(time.Duration(o.limits.Retention)); err != nil && !errors.Is(err, storage.ErrClosed) {
 			hub.Log.Error("cannot delete expired sessions", "error", err)
 		}
 		select {
@@ -249,21 +249,21 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 	hub := session.NewHub(o.limits, session.NewMetrics(registry), log, store)
 	defer hub.Close()
 	site, err := web.New(web.Options{
-		Hub:         hub,
-		Hosts:       web.NewHosts(listener.Addr(), o.hosts),
-		Assets:      o.assets(),
-		Fresh:       o.staticDir != "",
-		Metrics:     registry,
-		Log:         log,
-		BehindProxy: o.behindProxy,
-		Near:        o.isLocalOnly(listener.Addr()),
-		Shelf:       local,
-		OnlyShelf:   o.noLibrary,
+		Hub:            hub,
+		Hosts:          web.NewHosts(listener.Addr(), o.hosts),
+		Assets:         o.assets(),
+		ReloadAssets:   o.staticDir != "",
+		Metrics:        registry,
+		Log:            log,
+		BehindProxy:    o.behindProxy,
+		LocalOnly:      o.isLocalOnly(listener.Addr()),
+		LocalScenarios: local,
+		NoLibrary:      o.noLibrary,
 	})
 	if err != nil {
 		return err
 	}
-	if !site.Near {
+	if !site.LocalOnly {
 		defer runtime.KeepAlive(allocateBallast())
 	}
 	httpServer := newHTTPServer(site, log)
@@ -276,7 +276,7 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 		}
 	}
 	failed := make(chan error, 1)
-	go func() { failed <- httpServer.Serve(site.Lobby(listener)) }()
+	go func() { failed <- httpServer.Serve(site.WrapListener(listener)) }()
 	go checkStoreIntegrity(ctx, hub)
 	go o.pruneStore(ctx, hub)
 	select {
@@ -348,11 +348,11 @@ func newHTTPServer(site *web.Server, log *slog.Logger) *http.Server {
 	return &http.Server{
 		Handler:           site,
 		ConnContext:       web.ConnContext,
-		ReadHeaderTimeout: web.HeadWait,
+		ReadHeaderTimeout: web.ReadHeaderTimeout,
 		ReadTimeout:       30 * time.Second,
 		WriteTimeout:      time.Minute,
 		IdleTimeout:       2 * time.Minute,
-		MaxHeaderBytes:    web.HeadBytes,
+		MaxHeaderBytes:    web.MaxHeaderBytes,
 		ErrorLog:          slog.NewLogLogger(log.Handler(), slog.LevelDebug),
 	}
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"raftplay/server/api"
-	"raftplay/server/storage"
+	"raftplay/server/storage/sqlite"
 )
 
 // The server prints its URL, serves the page and a session, and closes WebSockets cleanly when it
@@ -78,8 +78,8 @@ func TestServeRejectsBadFlags(t *testing.T) {
 	}
 	for _, c := range []struct{ args, want string }{
 		{"--addr nowhere", "nowhere"},
-		{"--max-sessions 0", "the limit of sessions must be more than 0"},
-		{"--idle-timeout -1s", "the limit of idle must be more than 0\n"},
+		{"--max-sessions 0", "--max-sessions must be greater than 0"},
+		{"--idle-timeout -1s", "--idle-timeout must be greater than 0\n"},
 		{"--max-nodes many", "max-nodes"},
 		{"--static /no/such/place", "/no/such/place has no index.html"},
 		{"-v /no/such/scenario", "/no/such/scenario: no such file"},
@@ -97,8 +97,8 @@ func TestServeRejectsBadFlags(t *testing.T) {
 		{"--store-password-file /etc/hostname", "--store-password-file requires --store"},
 		{"--addr 127.0.0.1:0 --store postgres://db/raftplay --store-password-file /no/such/file", "cannot read --store-password-file"},
 		{"--addr 127.0.0.1:0 --store postgres://db/raftplay --store-password-file /dev/null", "/dev/null is empty"},
-		{"--addr 127.0.0.1:0 --store postgres://me:secret@db/raftplay", "--store: the store's address has a password in it"},
-		{"--addr 127.0.0.1:0 --store postgres://me@/raftplay?host=/no/such/place", "PostgreSQL cannot be reached: see that it runs"},
+		{"--addr 127.0.0.1:0 --store postgres://me:secret@db/raftplay", "--store: the PostgreSQL URL contains a password"},
+		{"--addr 127.0.0.1:0 --store postgres://me@/raftplay?host=/no/such/place", "cannot connect to PostgreSQL; check that it is running"},
 		{"--addr 127.0.0.1:0 --data " + file, "not a directory"},
 	} {
 		for _, word := range []string{"serve ", ""} {
@@ -125,13 +125,13 @@ func TestServeReportsAddressInUse(t *testing.T) {
 
 func TestServeRejectsDataDirectoryInUse(t *testing.T) {
 	dir := t.TempDir()
-	store, err := storage.Open(dir, 1<<20)
+	store, err := sqlite.Open(dir, 1<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer store.Close()
 	_, stderr, status := raftplay("", "serve", "--addr", "127.0.0.1:0", "--data", dir)
-	if status != exitUsage || !strings.Contains(stderr, "another server uses the data directory "+dir) || strings.Count(stderr, "\n") != 1 {
+	if status != exitUsage || !strings.Contains(stderr, "another server is using the data directory "+dir) || strings.Count(stderr, "\n") != 1 {
 		t.Errorf("status %d: %s", status, stderr)
 	}
 }

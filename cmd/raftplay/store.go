@@ -11,6 +11,7 @@ import (
 
 	"raftplay/server/storage"
 	"raftplay/server/storage/postgres"
+	"raftplay/server/storage/sqlite"
 )
 
 // Default values of --max-storage-mb for a persistent and an in-memory store.
@@ -65,7 +66,7 @@ func (o *storeOptions) validate() error {
 func (o *storeOptions) open() (storage.Store, error) {
 	maxBytes := int64(o.maxMB) << 20
 	if o.postgresURL == "" {
-		return storage.Open(o.dataDir, maxBytes)
+		return sqlite.Open(o.dataDir, maxBytes)
 	}
 	var password string
 	if o.passwordFile != "" {
@@ -87,7 +88,7 @@ func (o *storeOptions) open() (storage.Store, error) {
 // newStoreHealthGauge returns a metric that is 1 while store is reachable.
 func newStoreHealthGauge(store storage.Store) prometheus.Collector {
 	return prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "raftplay_store_reached", Help: "1 if the store is reachable, 0 otherwise."}, func() float64 {
-		if store.Away() != nil {
+		if store.Health() != nil {
 			return 0
 		}
 		return 1

@@ -74,7 +74,7 @@ func printExplanation(_ context.Context, cmd *cli.Command) error {
 		return err
 	}
 	var answer explanation
-	if err := whyFunction.Ask(journal, map[string]any{"target": target, "upTo": event}, &answer); err != nil {
+	if err := whyFunction.Invoke(journal, map[string]any{"target": target, "upTo": event}, &answer); err != nil {
 		return err
 	}
 	if len(answer.Steps) == 0 {

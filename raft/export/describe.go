@@ -55,7 +55,7 @@ func pluralize(n int, singular, plural string) string {
 
 // describeLinks describes changes to network links, as in "cut: N-1 ⇄ N-2, N-1 → N-3".
 func describeLinks(links []trace.Link) string {
-	labels := [...]string{trace.Open: "restored", trace.Cut: "cut", trace.Holds: "cut, holding messages"}
+	labels := [...]string{trace.Open: "restored", trace.Cut: "cut", trace.Holding: "cut, holding messages"}
 	var lines []string
 	for state, label := range labels {
 		var names []string

@@ -69,7 +69,7 @@ func buildDiagrams(d Document, parts []part) []diagram {
 		if name := oneLine(d.Title); title == "" || name != "" {
 			title = strings.Trim(name+" - "+title, " -")
 		}
-		out[i] = diagram{title: title, nodes: d.Journal.Servers(), elements: w.elements}
+		out[i] = diagram{title: title, nodes: d.Journal.TotalNodes(), elements: w.elements}
 	}
 	return out
 }
@@ -85,9 +85,9 @@ func messageLifetimes(j *trace.Journal) map[trace.MessageID]messageLifetime {
 	lifetimes := map[trace.MessageID]messageLifetime{}
 	for e := range j.Events(0) {
 		switch e.Kind {
-		case trace.Ask, trace.Duplicate:
+		case trace.Request, trace.Duplicate:
 			for _, m := range e.Created {
-				if e.Kind == trace.Ask || lifetimes[e.Message].sent != 0 {
+				if e.Kind == trace.Request || lifetimes[e.Message].sent != 0 {
 					lifetimes[m.ID] = messageLifetime{sent: e.Seq}
 				}
 			}
@@ -141,7 +141,7 @@ func (w *diagramBuilder) addNote(t noteCategory, at raft.NodeID, text string) {
 
 // addClusterNote adds a note that spans all lifelines.
 func (w *diagramBuilder) addClusterNote(text string) {
-	w.elements = append(w.elements, element{category: networkNote, first: 1, last: raft.NodeID(w.journal.Servers()), text: text})
+	w.elements = append(w.elements, element{category: networkNote, first: 1, last: raft.NodeID(w.journal.TotalNodes()), text: text})
 }
 
 func (w *diagramBuilder) addEvent(e *trace.Event) {
@@ -168,14 +168,14 @@ func (w *diagramBuilder) addEvent(e *trace.Event) {
 		}
 	case trace.Edit:
 		w.addNote(editNote, e.Node, strings.Join(append([]string{"edited manually, outside the protocol"}, describeChanges(e, &before)...), " · "))
-	case trace.Timeout, trace.Heartbeat, trace.Handle, trace.StepDown, trace.Compact, trace.Transfer, trace.Flush, trace.Petition:
+	case trace.Timeout, trace.Heartbeat, trace.Handle, trace.StepDown, trace.Compact, trace.Transfer, trace.Flush, trace.MembershipRequest:
 		if isNode {
 			w.lastActiveEvent[e.Node] = e.Seq
 			w.addDecision(e, &before)
 		}
-	case trace.Forget:
+	case trace.Abandon:
 		w.addNote(messageNote, e.Node, "the client abandons its "+e.Text)
-	case trace.Arrive:
+	case trace.AddNode:
 		w.addNote(faultNote, e.Node, "joins as a new node with an empty log")
 	case trace.Pause:
 		w.addNote(faultNote, e.Node, "paused")
@@ -231,7 +231,7 @@ func (w *diagramBuilder) addMessageEvent(e *trace.Event) {
 		w.addArrow(e.Message, lost)
 	case trace.Send:
 		w.addIfInFlight(e.Message)
-	case trace.Ask:
+	case trace.Request:
 		w.addIfInFlight(e.Created[0].ID)
 	case trace.Duplicate:
 		copied := e.Created[0]

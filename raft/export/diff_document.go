@@ -18,8 +18,8 @@ const maxCellWidth = 60
 // describes the first mismatch with its surrounding rows and counts the matching sections. The
 // equal result is true if every row matches.
 func (r *ReferenceDocument) Compare(j *trace.Journal) (report []string, equal bool) {
-	if j.Servers() != r.nodes {
-		return []string{fmt.Sprintf("%s has %d nodes, but the run has %d", r.file, r.nodes, j.Servers())}, false
+	if j.TotalNodes() != r.nodes {
+		return []string{fmt.Sprintf("%s has %d nodes, but the run has %d", r.file, r.nodes, j.TotalNodes())}, false
 	}
 	parts := numberParts(trace.Tables(j))
 	if !r.numbered { // A document without numbered sections lists only those that have rows.

@@ -46,7 +46,7 @@ func DiffRuns(a, b NamedRun) string {
 		out.WriteString("The difference does not appear in the trace tables.\n")
 		return out.String()
 	}
-	rows := [][]string{append([]string{"Node", "Op"}, nodeNames(max(a.Journal.Servers(), b.Journal.Servers()))...)}
+	rows := [][]string{append([]string{"Node", "Op"}, nodeNames(max(a.Journal.TotalNodes(), b.Journal.TotalNodes()))...)}
 	signs := []string{" "}
 	add := func(sign string, more [][]string) {
 		rows = append(rows, more...)

@@ -134,7 +134,7 @@ func TestJSONExportCanBeReplayed(t *testing.T) {
 		Config           sim.Settings
 		Actions          []sim.Action
 		Events           []struct{ N int }
-		Violations       []check.ToldViolation
+		Violations       []check.ViolationJSON
 	}
 	if err := json.Unmarshal([]byte(out), &got); err != nil {
 		t.Fatal(err)

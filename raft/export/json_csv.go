@@ -45,7 +45,7 @@ func writeJSON(w *writer, d Document, first, last int, parts []part) error {
 	n := 0
 	for i := range parts {
 		for _, v := range parts[i].violations {
-			line, err := json.Marshal(v.Tell())
+			line, err := json.Marshal(v.ToJSON())
 			if err != nil {
 				return fmt.Errorf("cannot encode a violation as JSON: %w", err)
 			}
@@ -71,7 +71,7 @@ func appendSeparator(b []byte, i int) []byte {
 // after the rows of its event.
 func writeCSV(to *writer, j *trace.Journal, parts []part) {
 	header := []string{"section", "event", "time", "node", "op"}
-	for _, name := range nodeNames(j.Servers()) {
+	for _, name := range nodeNames(j.TotalNodes()) {
 		header = append(header, name+" role", name+" delta")
 	}
 	w := csv.NewWriter(to)

@@ -57,7 +57,7 @@ func ParseRST(file, text string) (*ReferenceDocument, error) {
 	}
 	if r.nodes == 0 {
 		return nil, fmt.Errorf("%s: no trace table found: expected a grid table with the columns Role, Op and Delta for each node, "+
-			"as written by \"raftplay run -format rst\"", file)
+			"as written by \"raftplay run --format rst\"", file)
 	}
 	for _, section := range r.sections { // Pad the rows of early tables, which have no columns for nodes that joined later.
 		for i, row := range section.rows {

@@ -20,9 +20,9 @@ import (
 
 // These are the size limits of a link.
 const (
-	MaxSize    = budget.MaxRun      // MaxSize limits the uncompressed run, in bytes.
-	MaxActions = scenarios.MaxSteps // MaxActions equals the limit on the steps of a scenario.
-	MaxPayload = budget.MaxLink     // MaxPayload limits the payload, in characters. It allows for incompressible runs.
+	MaxSize    = budget.MaxRunBytes   // MaxSize limits the uncompressed run, in bytes.
+	MaxActions = scenarios.MaxSteps   // MaxActions equals the limit on the steps of a scenario.
+	MaxPayload = budget.MaxLinkLength // MaxPayload limits the payload, in characters. It allows for incompressible runs.
 )
 
 // The first character of a payload identifies its format.

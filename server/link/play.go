@@ -24,9 +24,9 @@ func (r Run) Play(limits budget.Limits) (Outcome, error) {
 		return Outcome{}, err
 	}
 	p := Outcome{Run: run, Cursor: r.Cursor}
-	cost := limits.For(run.Journal())
+	cost := limits.NewBudget(run.Journal())
 	for i, a := range r.Actions {
-		fits, err := applyWithinBudget(run, a, cost.Left)
+		fits, err := applyWithinBudget(run, a, cost.HasRemaining)
 		if !fits {
 			return Outcome{}, fmt.Errorf("the run is too long: action %d of %d exceeds the limit of %d events (large events, and events "+
 				"with thousands of pending messages, count as several) or takes more than %d steps", i+1, len(r.Actions), limits.Events, scenarios.MaxMoves)

@@ -49,7 +49,7 @@ func format1Hash(j *trace.Journal) string {
 	h := sha256.New()
 	var line []byte
 	for seq := 1; seq <= j.Len(); seq++ {
-		line = append(j.Event(seq).AppendFormerJSON(line[:0], sim.BehaviorVersions[0].Schema), '\n')
+		line = append(j.Event(seq).AppendLegacyJSON(line[:0], sim.BehaviorVersions[0].Schema), '\n')
 		h.Write(line)
 	}
 	return base64.RawURLEncoding.EncodeToString(h.Sum(nil)[:12])

@@ -21,7 +21,7 @@ func (t *SizeCounter) Fits(run *sim.Run, next sim.Action) bool {
 	}
 	with := *t
 	with.add(next)
-	return with.actions <= MaxActions && with.bytes <= budget.MaxTold
+	return with.actions <= MaxActions && with.bytes <= budget.MaxActionBytes
 }
 
 func (t *SizeCounter) add(a sim.Action) {

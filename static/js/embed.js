@@ -8,7 +8,6 @@ import { parseCaptions, parseEmbed, parseViewMode } from './app/route.js'
 import { Store } from './app/store.js'
 import { Viewer } from './app/viewer.js'
 import { setApp } from './components/component.js'
-import './cluster/motion.js'
 import './components/embedded-run.js'
 import './components/playback-bar.js'
 

@@ -17,6 +17,7 @@ import (
 	"raftplay/server/link"
 	"raftplay/server/session"
 	"raftplay/server/storage"
+	"raftplay/server/storage/sqlite"
 )
 
 // openHub returns a session hub that stores its data in dir. Its low step limit makes delivery
@@ -24,8 +25,8 @@ import (
 func openHub(t testing.TB, dir string) *session.Hub {
 	t.Helper()
 	limits := api.DefaultLimits()
-	limits.Moves, limits.Actions, limits.Nodes = 30, 1e6, raft.MaxNodes
-	store := must[storage.Store](t)(storage.Open(dir, 64<<20))
+	limits.PolicySteps, limits.RequestRate, limits.Nodes = 30, 1e6, raft.MaxNodes
+	store := must[storage.Store](t)(sqlite.Open(dir, 64<<20))
 	return session.NewHub(limits, session.NewMetrics(prometheus.NewRegistry()), slog.New(slog.NewTextHandler(io.Discard, nil)), store)
 }
 
@@ -78,11 +79,11 @@ func sendRandomRequests(t testing.TB, s *session.Session, seed uint64, requests 
 		t.Fatal(err)
 	}
 	defer r.Leave()
-	info := must[api.Session](t)(s.Info(s.Key))
+	info := must[api.SessionInfo](t)(s.Info(s.Key))
 	nodes := *info.Config.Nodes
 	done := 0
 	for range requests {
-		branches := must[api.Session](t)(s.Info(s.Key)).Branches
+		branches := must[api.SessionInfo](t)(s.Info(s.Key)).Branches
 		b := branches[random.IntN(len(branches))]
 		at, fork := b.Length, false
 		if random.IntN(6) == 0 {

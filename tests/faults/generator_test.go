@@ -314,7 +314,7 @@ func (g *generator) anyStep() step {
 // abandonment by a client.
 func (g *generator) nodeOrClientAction() sim.Action {
 	client := raft.Client + raft.NodeID(g.IntN(g.run.Config().Clients.Count))
-	if id := g.findNode(func(n *trace.NodeState) bool { return n.Paused != trace.Runs }); id != raft.None && g.chance(60) {
+	if id := g.findNode(func(n *trace.NodeState) bool { return n.Paused != trace.NotPaused }); id != raft.None && g.chance(60) {
 		return sim.Action{Do: sim.Resume, Node: id}
 	}
 	switch g.IntN(6) {

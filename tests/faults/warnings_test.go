@@ -53,7 +53,7 @@ func TestWarningsNameTheInterventionBeforeThem(t *testing.T) {
 				t.Errorf("seed %d: %s", seed, w)
 				continue
 			}
-			if kind := g.run.Journal().Event(w.Cause).Kind; kind != w.Means || kind != trace.Edit && kind != trace.Wipe {
+			if kind := g.run.Journal().Event(w.Cause).Kind; kind != w.CauseKind || kind != trace.Edit && kind != trace.Wipe {
 				t.Errorf("seed %d: cause %d is a %s event, want a wipe or an edit: %s", seed, w.Cause, kind, w)
 			}
 		}

@@ -4,7 +4,7 @@ import { ActionQueue } from '../../static/js/app/action-queue.js'
 import { Branches } from '../../static/js/app/branches.js'
 import { Store } from '../../static/js/app/store.js'
 
-/** @typedef {import('../../static/js/net/wire.js').DoneFrame} Done */
+/** @typedef {import('../../static/js/net/wire.js').DoneFrame} DoneFrame */
 
 /** @param {number} from @param {number} to @returns {import('../../static/js/model/types.js').Event[]} */
 const events = (from, to) =>
@@ -22,7 +22,7 @@ function setUp() {
   store.set({ branches, branch: 1, cursor: 5, followEnd: true })
   /** @type {Record<string, any>[]} */
   const sent = []
-  /** @type {((done: Done|null) => void)[]} */
+  /** @type {((done: DoneFrame|null) => void)[]} */
   const replies = []
   let navigationCount = 0
   const queue = new ActionQueue(
@@ -44,7 +44,7 @@ function setUp() {
     },
     /**
      * Replies to the oldest request and waits until the queue has handled the reply.
-     * @param {Partial<Done>|null} done
+     * @param {Partial<DoneFrame>|null} done
      */
     async replies(done) {
       replies.shift()?.(done && { is: 'done', id: 1, ...done })

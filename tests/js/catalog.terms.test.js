@@ -3,14 +3,14 @@ import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { test } from 'node:test'
 import { searchCatalog } from '../../static/js/components/catalog-groups.js'
-import { program } from './journals.js'
+import { binaryPath } from './journals.js'
 
 /**
  * Starts a server, fetches its catalog and stops the server.
  * @returns {Promise<import('../../static/js/net/wire.js').ScenarioCard[]>}
  */
 async function fetchCatalog() {
-  const server = spawn(program('raftplay'), ['serve', '-addr', '127.0.0.1:0'], { stdio: ['ignore', 'pipe', 'pipe'] })
+  const server = spawn(binaryPath('raftplay'), ['serve', '--addr', '127.0.0.1:0'], { stdio: ['ignore', 'pipe', 'pipe'] })
   try {
     const origin = await new Promise((resolve, reject) => {
       let output = ''

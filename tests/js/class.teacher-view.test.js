@@ -4,7 +4,7 @@ import { Branches } from '../../static/js/app/branches.js'
 import { Store } from '../../static/js/app/store.js'
 import { TeacherView } from '../../static/js/class/teacher-view.js'
 
-/** @typedef {import('../../static/js/net/classes.js').TeacherViewFrame} StageFrame */
+/** @typedef {import('../../static/js/net/classes.js').TeacherViewFrame} TeacherViewFrame */
 
 const RUN = { session: 'run', viewKey: 'see' }
 
@@ -58,7 +58,7 @@ function setUpPage(isTeacher) {
   return { app, store, view, sent }
 }
 
-/** @param {number} at @returns {StageFrame} */
+/** @param {number} at @returns {TeacherViewFrame} */
 const frameAt = at => ({ is: 'stage', ...RUN, branch: 1, at, shows: 'cluster' })
 
 test("a student's page seeks to the teacher's event once it loads, and no further", () => {

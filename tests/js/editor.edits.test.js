@@ -6,11 +6,11 @@ import { test } from 'node:test'
 import { EditQueue } from '../../static/js/editor/edit-queue.js'
 import { ApiError } from '../../static/js/net/api.js'
 
-/** @typedef {import('../../static/js/net/wire.js').EditResult} Edited */
+/** @typedef {import('../../static/js/net/wire.js').EditResult} EditResult */
 
 /** Creates an EditQueue with fake timers and a fake server that the test controls. */
 function setUpQueue() {
-  /** @type {{source: string, text?: string, reply: (edited: Edited) => void, fail: (error: Error) => void}[]} */
+  /** @type {{source: string, text?: string, reply: (edited: EditResult) => void, fail: (error: Error) => void}[]} */
   const requests = []
   /** @type {Map<number, () => void>} */
   const timerCallbacks = new Map()
@@ -18,7 +18,7 @@ function setUpQueue() {
   const reports = []
   const owner = {
     text: 'old',
-    onEditApplied: (/** @type {Edited} */ { source }, /** @type {string} */ fieldName) => {
+    onEditApplied: (/** @type {EditResult} */ { source }, /** @type {string} */ fieldName) => {
       owner.text = source
       reports.push(`made ${fieldName || 'a change'}`)
     },

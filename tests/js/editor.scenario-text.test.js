@@ -8,9 +8,9 @@ import { LARGEST } from '../../static/js/model/schema-steps.js'
 import { ScenarioText, statusText } from '../../static/js/editor/scenario-text.js'
 import { ApiError } from '../../static/js/net/api.js'
 
-/** @typedef {import('../../static/js/net/wire.js').PlayedRun} Played */
+/** @typedef {import('../../static/js/net/wire.js').PlayedRun} PlayedRun */
 
-/** Builds a server response for a scenario run. @param {Partial<Played>} [overrides] @returns {any} */
+/** Builds a server response for a scenario run. @param {Partial<PlayedRun>} [overrides] @returns {any} */
 function runResponse(overrides = {}) {
   return {
     config: { nodes: 3 },
@@ -30,7 +30,7 @@ function runResponse(overrides = {}) {
 function setUpScenarioText() {
   /** @type {(() => void)[]} */
   const timerCallbacks = []
-  /** @type {{source: string, reply: (played: Played) => void, fail: (error: Error) => void}[]} */
+  /** @type {{source: string, reply: (played: PlayedRun) => void, fail: (error: Error) => void}[]} */
   const requests = []
   /** @type {{source: string, edit?: any, reply: (edited: import('../../static/js/net/wire.js').EditResult) => void}[]} */
   const editRequests = []
@@ -158,7 +158,7 @@ test('a text that is too large is not sent', async () => {
 
 test('the status text summarizes events, expectations and violations', () => {
   const [held, failed] = [true, false].map(held => ({ section: 1, step: 1, seq: 1, text: '', held }))
-  /** @param {Partial<Played>} overrides */
+  /** @param {Partial<PlayedRun>} overrides */
   const status = overrides => {
     const { scenarioText } = setUpScenarioText()
     scenarioText.preview = { played: runResponse(overrides), journal: /** @type {any} */ (null), text: '' }

@@ -45,7 +45,7 @@ export async function randomRuns(...flags) {
  * @returns {Promise<{journal: Journal, config: import('../../static/js/net/wire.js').Config}>}
  */
 export async function playScenario(source) {
-  const go = spawn(binaryPath('raftplay'), ['run', '-format', 'json', '-'], { stdio: ['pipe', 'pipe', 'inherit'] })
+  const go = spawn(binaryPath('raftplay'), ['run', '--format', 'json', '-'], { stdio: ['pipe', 'pipe', 'inherit'] })
   go.stdin.end(source)
   const { config, events } = JSON.parse(await text(go.stdout))
   const journal = new Journal(config.nodes)

@@ -6,8 +6,8 @@ import { isQuorum, newestLeader, nonVoterStatus } from '../../static/js/model/me
 import { findMinorityNodes } from '../../static/js/model/minorities.js'
 import { nodeIdsInSet } from '../../static/js/model/names.js'
 import { explainCause } from '../../static/js/model/causes.js'
-import { layout } from '../../static/js/diagram/layout.js'
-import { metrics } from '../../static/js/diagram/metrics.js'
+import { layoutDiagram } from '../../static/js/diagram/layout.js'
+import { computeMetrics } from '../../static/js/diagram/metrics.js'
 import { FoldedRows } from '../../static/js/diagram/folded-rows.js'
 import { LEADER } from '../../static/js/model/types.js'
 import { playScenario } from './journals.js'
@@ -137,7 +137,7 @@ test('only voters count when deciding which nodes are in the minority', () => {
 test('a node’s lifeline starts when it is added and is drawn differently while it is not a voter', () => {
   const rows = new FoldedRows(journal.initialNodeCount)
   rows.update(journal)
-  const m = metrics({ width: 1200, nodes: journal.nodes })
+  const m = computeMetrics({ width: 1200, nodes: journal.nodes })
   /** @param {number} cursor */
   const scene = cursor => {
     const sight = {
@@ -147,12 +147,12 @@ test('a node’s lifeline starts when it is added and is drawn differently while
       top: 0,
       bottom: 9999,
       m,
-      why: null,
+      explanation: null,
       now: null,
       expanded: false,
-      heldOpen: true,
+      showHeldHeartbeats: true,
     }
-    return layout({ ...sight, broken: new Map(), warned: new Map() })
+    return layoutDiagram({ ...sight, violationsByRow: new Map(), warningsByRow: new Map() })
   }
   /** @param {number} node */
   const roles = node => [

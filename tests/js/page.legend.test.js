@@ -3,11 +3,11 @@ import { test } from 'node:test'
 import assert from 'node:assert/strict'
 import { LEGEND_SECTIONS } from '../../static/js/components/legend-list.js'
 import { drawLegendSymbols } from '../../static/js/components/legend-symbols.js'
-import { MEANINGS } from '../../static/js/cluster/meanings.js'
-import { estimate } from '../../static/js/export/text-width.js'
+import { LEGEND_TEXT } from '../../static/js/cluster/legend-text.js'
+import { estimateTextWidth } from '../../static/js/export/text-width.js'
 
-const pictures = drawLegendSymbols(estimate)
-const signs = /** @type {import('../../static/js/cluster/meanings.js').Sign[]} */ (Object.keys(MEANINGS))
+const pictures = drawLegendSymbols(estimateTextWidth)
+const signs = /** @type {import('../../static/js/cluster/legend-text.js').LegendSymbol[]} */ (Object.keys(LEGEND_TEXT))
 
 test('every symbol appears in the legend exactly once', () => {
   assert.deepEqual(LEGEND_SECTIONS.flatMap(([, all]) => all).toSorted(), signs.toSorted())
@@ -19,7 +19,7 @@ test('no two symbols have the same picture or name', () => {
     signs.filter(sign => looks.get(JSON.stringify(pictures[sign])) !== sign),
     [],
   )
-  assert.equal(new Set(signs.map(sign => MEANINGS[sign][0])).size, signs.length)
+  assert.equal(new Set(signs.map(sign => LEGEND_TEXT[sign][0])).size, signs.length)
 })
 
 test('no symbol contains NaN, undefined or null', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import { search } from '../../static/js/net/search.js'
+import { streamSearch } from '../../static/js/net/search.js'
 import {
   describeResult,
   logBarWidths,
@@ -14,7 +14,7 @@ import {
 } from '../../static/js/search/search-text.js'
 import { describeEstimate, estimateStates, describeBounds } from '../../static/js/search/estimate.js'
 import { formatClock, describeRace } from '../../static/js/search/race-text.js'
-import { cluster, log } from './states.js'
+import { makeCluster, makeLog } from './states.js'
 
 const originalFetch = globalThis.fetch
 afterEach(() => void (globalThis.fetch = originalFetch))
@@ -24,7 +24,7 @@ const progress = { depth: 8, states: 31_175, moves: 90_408, new: [6, 22, 16_158]
 const traceOfLength = moves => ({ goal: '', moves, phases: [], needs: [], actions: [], at: 0, link: '' })
 
 test('goal placeholders are filled in from the selected node', () => {
-  const goals = goalsFor(cluster(3, { 3: { term: 2, log: log(1, 1, 2) } }), 3)
+  const goals = goalsFor(makeCluster(3, { 3: { term: 2, log: makeLog(1, 1, 2) } }), 3)
   const says = goals.map(({ says }) => says)
   for (const expectedText of ['N-3 leads term 2', 'N-3 has voted for N-1', 'N-3 knows that entry 3 is committed'])
     assert.ok(says.includes(expectedText), expectedText)
@@ -33,7 +33,7 @@ test('goal placeholders are filled in from the selected node', () => {
 })
 
 test('selecting a log entry adds goals about that entry', () => {
-  const says = goalsFor(cluster(3, { 3: { term: 2, log: log(1, 1, 2) } }), 3, 2).map(({ says }) => says)
+  const says = goalsFor(makeCluster(3, { 3: { term: 2, log: makeLog(1, 1, 2) } }), 3, 2).map(({ says }) => says)
   assert.ok(
     says.includes('entry 2 of N-3 is removed') && says.includes('N-3 knows that entry 2 is committed'),
     `${says}`,
@@ -103,7 +103,7 @@ test('a scenario with a bug provides the goal and budgets that reproduce it', ()
   const scenario = { name: '', title: '', about: '', nodes: 3, profile: '', sections: [] }
   const find = { ...presetBudgets('small'), goal: 'Log Matching' }
   const bugSearch = scenarioBugSearch({ ...scenario, find })
-  assert.equal(bugSearch?.goal.says, 'two logs have the same entry, and differ before it')
+  assert.equal(bugSearch?.goal.says, 'two logs contain the same entry but differ before it')
   assert.deepEqual(bugSearch?.budgets, presetBudgets('small'))
   assert.notEqual(bugSearch?.budgets.moves, find.moves, 'editing the budgets must not modify the scenario')
   assert.equal(scenarioBugSearch(scenario), null)
@@ -161,7 +161,7 @@ function stubResponse(...pieces) {
 const question = { branch: 1, at: 0, goal: '', ...presetBudgets('small'), inOrder: false }
 /** @param {(depth: number) => void} [onProgress] */
 const runSearch = (onProgress = () => {}) =>
-  search('S', 'K', question, new AbortController().signal, ({ depth }) => void onProgress(depth))
+  streamSearch('S', 'K', question, new AbortController().signal, ({ depth }) => void onProgress(depth))
 
 test('progress lines are parsed correctly when they are split across chunks', async () => {
   stubResponse('{"progress":{"depth":1}}\n{"prog', 'ress":{"depth":2}}\n{"answer":{"says', '":"No."}}\n')

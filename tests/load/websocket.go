@@ -15,7 +15,7 @@ import (
 	"raftplay/server/api"
 )
 
-// liveConn is a WebSocket connection that speaks the protocol in web/PROTOCOL.md. It is not safe
+// liveConn is a WebSocket connection that speaks the protocol in docs/api.md. It is not safe
 // for concurrent use.
 type liveConn struct {
 	*websocket.Conn

@@ -13,20 +13,21 @@ import (
 
 // layers assigns each package a layer. A package may import only packages in lower layers.
 var layers = map[string]int{
-	"raft":             0,
-	"raft/trace":       1,
-	"raft/engine":      2,
-	"raft/sim":         3,
-	"raft/sim/simtest": 4, // for tests; nothing imports it
-	"raft/check":       2,
-	"raft/explore":     4,
-	"raft/export":      3,
-	"scenarios":        4,
-	"static":           4,
-	"server/fairshare": 5, "server/budget": 5, "server/storage": 5, "server/sanitize": 5, "web/render/jsvm": 5,
+	"raft":                 0,
+	"raft/trace":           1,
+	"raft/engine":          2,
+	"raft/sim":             3,
+	"raft/sim/simtest":     4, // for tests; nothing imports it
+	"raft/check":           2,
+	"raft/explore":         4,
+	"raft/export":          3,
+	"raft/export/markdown": 0,
+	"scenarios":            4,
+	"static":               4,
+	"server/fairshare":     5, "server/budget": 5, "server/storage": 5, "server/sanitize": 5, "web/render/jsvm": 5,
 	"server/storage/storagetest": 6, "server/storage/postgres/postgrestest": 5, // for tests and measurements of stores; no server imports them
-	"server/storage/postgres": 6,
-	"server/api":              6, "server/link": 6, "web/render": 6,
+	"server/storage/postgres": 6, "server/storage/sqlite": 6,
+	"server/api": 6, "server/link": 6, "web/render": 6,
 	"server/script": 7, "server/search": 7, "scenarios/watch": 7,
 	"server/replay":  8,
 	"server/session": 8,
@@ -34,6 +35,7 @@ var layers = map[string]int{
 	"server/class":   9, "web/handout": 9,
 	"web":          10,
 	"cmd/raftplay": 11, "tests/load": 11,
+	"tests/testenv": 0,  // imported only by tests and test helpers
 	"cmd/genschema": 12, // a program that writes part of the page; nothing imports it
 	"tests/parity":  12, // a program of the tests; nothing imports it
 }

@@ -2,13 +2,13 @@
 // requested it, and the cursor then moves to its result.
 
 /** @typedef {import('./store.js').Store} Store */
-/** @typedef {import('../net/wire.js').DoneFrame} Done */
+/** @typedef {import('../net/wire.js').DoneFrame} DoneFrame */
 /** @typedef {import('../model/types.js').Action} Action */
 /**
  * @typedef {{branch: number, cursor: number, atEnd: boolean, navigationCount: number}} Position The user's position in a run. `navigationCount` detects whether the user has moved since.
  */
 /**
- * @typedef {(frame: Record<string, unknown>) => Promise<Done|null>} Send Sends a request to the server and resolves to null if it was rejected.
+ * @typedef {(frame: Record<string, unknown>) => Promise<DoneFrame|null>} Send Sends a request to the server and resolves to null if it was rejected.
  */
 
 export class ActionQueue {
@@ -32,7 +32,7 @@ export class ActionQueue {
   /**
    * Queues an action at the cursor, forking a new branch if the cursor is not at the end. If an earlier action is
    * still in flight, this action applies to the state that the earlier one produces.
-   * @param {Action} action @returns {Promise<Done|null>}
+   * @param {Action} action @returns {Promise<DoneFrame|null>}
    */
   act(action) {
     const position = this.#currentPosition()
@@ -45,7 +45,7 @@ export class ActionQueue {
   /**
    * Queues a request to advance the scenario's script by a step, by a section or to the end.
    * @param {'step'|'section'|'end'} to
-   * @returns {Promise<Done|null>}
+   * @returns {Promise<DoneFrame|null>}
    */
   advanceScript(to) {
     const position = this.#currentPosition()
@@ -81,7 +81,7 @@ export class ActionQueue {
    * Sends a request after all earlier requests have finished.
    * @param {Position} position The user's position when the request was queued.
    * @param {() => Record<string, unknown>} frame
-   * @returns {Promise<Done|null>}
+   * @returns {Promise<DoneFrame|null>}
    */
   #enqueue(position, frame) {
     const done = this.#previous.then(async () => {
@@ -93,7 +93,7 @@ export class ActionQueue {
     return done
   }
 
-  /** Moves the cursor to the end of the branch that a request changed. @param {Done} done */
+  /** Moves the cursor to the end of the branch that a request changed. @param {DoneFrame} done */
   #showResult(done) {
     this.#store.set({
       branch: done.branch ?? this.#store.view.branch,

@@ -16,9 +16,9 @@ import { Viewer } from './viewer.js'
 /** @typedef {import('./store.js').Store} Store */
 /** @typedef {import('./store.js').Panel} Panel */
 /** @typedef {import('../net/wire.js').SessionRequest} SessionRequest */
-/** @typedef {import('../net/wire.js').DoneFrame} Done */
+/** @typedef {import('../net/wire.js').DoneFrame} DoneFrame */
 /** @typedef {import('../model/types.js').Action} Action */
-/** @typedef {import('../model/causes.js').WhyTarget} Target */
+/** @typedef {import('../model/causes.js').WhyTarget} WhyTarget */
 
 /** The localStorage key that records that the user has seen the intro. */
 export const INTRO_SEEN_KEY = 'raftplay.opened'
@@ -149,7 +149,7 @@ export class App extends Viewer {
    * Performs an action at the cursor and shows its result. Acting before the end of the run forks a new branch.
    * @param {Action} action
    * @param {boolean} [playing]
-   * @returns {Promise<Done|null>}
+   * @returns {Promise<DoneFrame|null>}
    */
   async act(action, playing = false) {
     if (!playing) this.playback.pause()
@@ -164,7 +164,7 @@ export class App extends Viewer {
   /**
    * Advances the scenario's script by one step, by one section or to the end.
    * @param {'step'|'section'|'end'} to
-   * @returns {Promise<Done|null>}
+   * @returns {Promise<DoneFrame|null>}
    */
   async advanceScript(to) {
     this.playback.pause()
@@ -230,8 +230,8 @@ export class App extends Viewer {
 
   /**
    * Sends a request to the current session.
-   * @param {Record<string, unknown>} frame  A request frame, as described in web/PROTOCOL.md.
-   * @returns {Promise<Done|null>}
+   * @param {Record<string, unknown>} frame  A request frame, as described in docs/api.md.
+   * @returns {Promise<DoneFrame|null>}
    */
   async request(frame) {
     return this.#session?.request(frame) ?? null
@@ -247,7 +247,7 @@ export class App extends Viewer {
     this.store.set({ panel, panelOpen: true })
   }
 
-  /** Shows the events that caused `target`, under the heading `title`. @param {Target} target @param {string} title */
+  /** Shows the events that caused `target`, under the heading `title`. @param {WhyTarget} target @param {string} title */
   explain(target, title) {
     this.showExplanation(explainCause, target, title)
   }

@@ -10,7 +10,7 @@ import { isIsolated } from './menu-commands.js'
 
 /** @typedef {import('../model/types.js').State} State */
 /** @typedef {import('../model/types.js').NodeState} NodeState */
-/** @typedef {import('../model/pending.js').PendingMessage} Waiting */
+/** @typedef {import('../model/pending.js').PendingMessage} PendingMessage */
 
 /**
  * The user's situation, apart from the cluster state.
@@ -58,7 +58,7 @@ export function hintFor(state, context) {
   return `Click ${name} and choose Time out${term === 0 ? ', or press Play' : ''}.`
 }
 
-/** @param {NodeState[]} candidates @param {Waiting[]} deliverable @returns {string} */
+/** @param {NodeState[]} candidates @param {PendingMessage[]} deliverable @returns {string} */
 function electionHint(candidates, deliverable) {
   const [first] = candidates
   const name = nodeName(first.id)
@@ -72,7 +72,7 @@ function electionHint(candidates, deliverable) {
 /**
  * @param {State} state
  * @param {NodeState} leader
- * @param {Waiting[]} deliverable
+ * @param {PendingMessage[]} deliverable
  * @param {number} responseCount
  * @returns {string}
  */

@@ -4,7 +4,7 @@
 import * as api from '../net/api.js'
 import { parseRoute } from './route.js'
 
-/** @typedef {import('../net/wire.js').LocalScenario} SavedScenario */
+/** @typedef {import('../net/wire.js').LocalScenario} LocalScenario */
 /** @typedef {import('./app.js').App} App */
 /** @typedef {import('./store.js').Store} Store */
 
@@ -41,7 +41,7 @@ function hasOnlyScriptedActions({ view, branch }) {
   )
 }
 
-/** Reloads the open scenario if its file has changed and is valid. @param {App} app @param {SavedScenario[]} before */
+/** Reloads the open scenario if its file has changed and is valid. @param {App} app @param {LocalScenario[]} before */
 function reloadIfChanged(app, before) {
   const { store } = app
   const current = currentLocalScenario(store)
@@ -59,7 +59,7 @@ function reloadIfChanged(app, before) {
 /**
  * Starts a new session from the saved file, and restores the script position and the cursor.
  * @param {App} app
- * @param {SavedScenario} saved
+ * @param {LocalScenario} saved
  */
 async function restartScenario(app, { name, file }) {
   const { view, atEnd, branch } = app.store
@@ -90,7 +90,7 @@ function restoreCursor(app, previousSession, cursor) {
 /**
  * Returns the local scenario that is open or being opened, or undefined if the current scenario is not local.
  * @param {Store} store
- * @returns {SavedScenario|undefined}
+ * @returns {LocalScenario|undefined}
  */
 export function currentLocalScenario({ view }) {
   const route = view.page === 'link' ? parseRoute(location.hash) : null

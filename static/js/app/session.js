@@ -5,8 +5,8 @@ import { Branches } from './branches.js'
 
 /** @typedef {import('./store.js').Store} Store */
 /** @typedef {import('../net/wire.js').Frame} Frame */
-/** @typedef {import('../net/wire.js').DoneFrame} Done */
-/** @typedef {import('../net/wire.js').WelcomeFrame} Welcome */
+/** @typedef {import('../net/wire.js').DoneFrame} DoneFrame */
+/** @typedef {import('../net/wire.js').WelcomeFrame} WelcomeFrame */
 
 /** The minimum interval between redraws while a long run is still loading, in milliseconds. */
 const REDRAW_INTERVAL_MS = 200
@@ -72,7 +72,7 @@ export class Session {
     }
   }
 
-  /** @param {Welcome} welcome */
+  /** @param {WelcomeFrame} welcome */
   #handleWelcome(welcome) {
     const existing = this.#store.view.branches
     const isStale =
@@ -133,8 +133,8 @@ export class Session {
 
   /**
    * Sends a request. If it is rejected or cannot be sent, shows the reason and resolves to null.
-   * @param {Record<string, unknown>} frame  A request frame, as described in web/PROTOCOL.md.
-   * @returns {Promise<Done|null>}
+   * @param {Record<string, unknown>} frame  A request frame, as described in docs/api.md.
+   * @returns {Promise<DoneFrame|null>}
    */
   async request(frame) {
     const reason = this.#store.disabledReason

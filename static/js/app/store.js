@@ -5,7 +5,7 @@
 /** @typedef {import('../model/types.js').State} State */
 /** @typedef {import('../net/wire.js').Config} Config */
 /** @typedef {import('../net/wire.js').Scenario} Scenario */
-/** @typedef {import('../net/live.js').ConnectionState} Connection */
+/** @typedef {import('../net/live.js').ConnectionState} ConnectionState */
 /** @typedef {{kind: 'node'|'message'|'event', id: number}} Selection */
 /**
  * @typedef {{title: string, because: string, steps: {seq: number, text: string}[], events: Set<number>}} Explanation
@@ -27,7 +27,7 @@
  * @property {boolean} openedFromLink  Whether the run was just opened from a shared link.
  * @property {readonly number[]} dismissedNotices  The ids of the branches whose divergence notice the user
  *   dismissed.
- * @property {Connection} connection
+ * @property {ConnectionState} connection
  * @property {string} connectionError  The reason why the connection is not open.
  * @property {string} session
  * @property {string} key

@@ -3,7 +3,7 @@
 import { defineComponent } from '../components/component.js'
 import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
-import { pending } from '../model/pending.js'
+import { listPendingMessages } from '../model/pending.js'
 import { isClient } from '../model/types.js'
 import { describePendingMessage, toSentence } from '../model/format.js'
 import { ClassDialog } from './class-dialogs.js'
@@ -12,7 +12,9 @@ import { questionFromMessage } from './class-questions.js'
 const MAX_CHOICES = 6
 
 class AskDialog extends ClassDialog {
-  #pendingMessages = (this.app.store.state ? pending(this.app.store.state) : []).filter(item => !isClient(item.m.o))
+  #pendingMessages = (this.app.store.state ? listPendingMessages(this.app.store.state) : []).filter(
+    item => !isClient(item.m.o),
+  )
   #messageId = ''
   prompt = ''
   choices = ['', '']

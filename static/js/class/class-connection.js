@@ -5,8 +5,8 @@ import { toSentence } from '../model/format.js'
 import { updateRoster } from './roster.js'
 
 /** @typedef {import('../net/classes.js').ClassFrame} ClassFrame */
-/** @typedef {import('../net/classes.js').TeacherViewFrame} StageFrame */
-/** @typedef {import('../net/classes.js').RosterFrame} PeopleFrame */
+/** @typedef {import('../net/classes.js').TeacherViewFrame} TeacherViewFrame */
+/** @typedef {import('../net/classes.js').RosterFrame} RosterFrame */
 
 export class ClassConnection {
   /**
@@ -88,7 +88,7 @@ export class ClassConnection {
 
   /**
    * Applies a frame received from the server and notifies the listeners.
-   * @param {{is: 'welcome'}|ClassFrame|StageFrame|PeopleFrame} frame
+   * @param {{is: 'welcome'}|ClassFrame|TeacherViewFrame|RosterFrame} frame
    */
   handleFrame(frame) {
     if (frame.is === 'welcome')
@@ -115,7 +115,7 @@ export class ClassConnection {
    */
   onClassState(_frame, _first) {}
 
-  /** Subclass hook that is called when the teacher's view changes. @param {StageFrame} _frame */
+  /** Subclass hook that is called when the teacher's view changes. @param {TeacherViewFrame} _frame */
   onTeacherView(_frame) {}
 
   /**

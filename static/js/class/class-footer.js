@@ -2,7 +2,7 @@
 
 import { defineComponent, stateKeys } from '../components/component.js'
 import { h } from '../components/vdom.js'
-import { pending } from '../model/pending.js'
+import { listPendingMessages } from '../model/pending.js'
 import { isClient } from '../model/types.js'
 import { AnswerOverlay } from './answer-overlay.js'
 import { answerRows } from './class-questions.js'
@@ -101,7 +101,7 @@ class ClassFooter extends ClassComponent {
   #buildRows(question) {
     const { state, branch } = this.app.store
     const nodes = (state?.nodes ?? []).map(node => node.id).filter(id => id > 0)
-    const pendingMessages = state ? pending(state).map(({ m }) => m) : []
+    const pendingMessages = state ? listPendingMessages(state).map(({ m }) => m) : []
     // Messages that students picked may have been delivered since, so they are looked up in the journal.
     const answeredIds = Object.keys(question.counts ?? {})
       .map(Number)

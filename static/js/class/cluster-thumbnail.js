@@ -1,11 +1,11 @@
 // Draws a thumbnail of a cluster for the teacher's dashboard, showing each node's role and term and whether it is
 // down or partitioned.
 
-import { SHAPES } from '../diagram/node-header.js'
-import { termInk } from '../diagram/shape-styles.js'
+import { ROLE_ICONS } from '../diagram/node-header.js'
+import { termColorVar } from '../diagram/shape-styles.js'
 import { h } from '../components/vdom.js'
 
-/** @typedef {import('../net/classes.js').ClusterSummary} Look */
+/** @typedef {import('../net/classes.js').ClusterSummary} ClusterSummary */
 
 const [WIDTH, HEIGHT] = [116, 78]
 const NODE_RADIUS = 10
@@ -29,7 +29,7 @@ function ringPositions(count) {
 const thumbnailCache = new Map()
 const MAX_CACHED_THUMBNAILS = 500
 
-/** @param {Look} summary */
+/** @param {ClusterSummary} summary */
 export function clusterThumbnail(summary) {
   const key = JSON.stringify(summary)
   const cached = thumbnailCache.get(key)
@@ -40,7 +40,7 @@ export function clusterThumbnail(summary) {
   return picture
 }
 
-/** @param {Look} look */
+/** @param {ClusterSummary} look */
 function drawThumbnail({ nodes, cut = [] }) {
   const positions = ringPositions(nodes.length)
   const largestGroupSize = Math.max(...cut.map(group => group.length))
@@ -62,7 +62,7 @@ function drawThumbnail({ nodes, cut = [] }) {
 
 /** @param {import('../net/classes.js').ClusterSummaryNode} node */
 function drawNode({ role, term, runs }) {
-  const color = `var(${termInk(term)})`
+  const color = `var(${termColorVar(term)})`
   if (!runs)
     return [
       h('circle', { class: 'small-down', r: NODE_RADIUS }),
@@ -81,7 +81,7 @@ function drawNode({ role, term, runs }) {
       style: { stroke: shape === 'leader' ? color : 'var(--vote)' },
     }),
     h('path', {
-      d: SHAPES[shape],
+      d: ROLE_ICONS[shape],
       transform: 'scale(.85)',
       style: { fill: shape === 'leader' ? color : 'var(--vote)' },
     }),

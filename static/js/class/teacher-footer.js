@@ -6,7 +6,7 @@ import { icon } from '../components/icons.js'
 import { renderInline } from '../components/markdown.js'
 import { openDialog } from '../components/lazy.js'
 import { h } from '../components/vdom.js'
-import { pending } from '../model/pending.js'
+import { listPendingMessages } from '../model/pending.js'
 import { answerBars } from './answer-bars.js'
 import { questionFromLesson } from './class-questions.js'
 
@@ -110,7 +110,7 @@ export function askControls(classroom) {
   const { page, playing } = store.view
   if (page !== 'session') return null
   const lessonQuestion = playing ? null : questionAt(store)
-  const hasPending = store.state && pending(store.state).length > 0
+  const hasPending = store.state && listPendingMessages(store.state).length > 0
   return h(
     'div',
     { class: 'class-ask', key: 'ask' },

@@ -2,15 +2,15 @@
 // sees. A teacher's page broadcasts its position, and students' pages follow it.
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('../net/classes.js').TeacherViewFrame} StageFrame */
+/** @typedef {import('../net/classes.js').TeacherViewFrame} TeacherViewFrame */
 
 /**
- * @typedef {{app: App, isTeacher: () => boolean, keyOf: (session: string) => string|undefined, send: (stage: Omit<StageFrame, 'is'>) => Promise<unknown>, onChange: () => void}} TeacherViewOptions  `keyOf` returns this browser's edit key for a session, if it has one.
+ * @typedef {{app: App, isTeacher: () => boolean, keyOf: (session: string) => string|undefined, send: (stage: Omit<TeacherViewFrame, 'is'>) => Promise<unknown>, onChange: () => void}} TeacherViewOptions  `keyOf` returns this browser's edit key for a session, if it has one.
  */
 
 export class TeacherView {
   #options
-  /** The latest known state of the teacher's view. @type {StageFrame|null} */
+  /** The latest known state of the teacher's view. @type {TeacherViewFrame|null} */
   state = null
   /** Whether this page is showing the presented run, as opposed to a student's own run. */
   active = false
@@ -29,7 +29,7 @@ export class TeacherView {
   #needsBroadcast = false
   /**
    * The last broadcast position in each run that this page has presented, keyed by session ID.
-   * @type {Map<string, Pick<StageFrame, 'branch'|'at'>>}
+   * @type {Map<string, Pick<TeacherViewFrame, 'branch'|'at'>>}
    */
   #lastPositions = new Map()
   #unsubscribe
@@ -49,7 +49,7 @@ export class TeacherView {
     return Boolean(this.state?.session)
   }
 
-  /** Applies an update of the teacher's view from the server. @param {StageFrame} stage */
+  /** Applies an update of the teacher's view from the server. @param {TeacherViewFrame} stage */
   update(stage) {
     if (this.#sending || isSameView(stage, this.state)) return
     const sessionChanged = stage.session !== this.state?.session
@@ -147,7 +147,7 @@ export class TeacherView {
     if (this.#sending || page !== 'session' || !viewKey) return
     this.#needsBroadcast = false
     if (isSameView(now, this.state)) return
-    const { by, key } = /** @type {Partial<StageFrame>} */ (this.state?.session === session ? this.state : {})
+    const { by, key } = /** @type {Partial<TeacherViewFrame>} */ (this.state?.session === session ? this.state : {})
     this.state = { ...now, ...(by ? { by } : {}), ...(key ? { key } : {}) }
     this.#lastPositions.set(session, { branch, at })
     this.#sending = true
@@ -171,7 +171,7 @@ export class TeacherView {
   }
 }
 
-/** @param {StageFrame} view @param {StageFrame|null} other */
+/** @param {TeacherViewFrame} view @param {TeacherViewFrame|null} other */
 function isSameView(view, other) {
   return (
     other !== null &&

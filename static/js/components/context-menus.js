@@ -13,14 +13,14 @@ import { describePendingMessage, describeNodeState } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../app/menu-commands.js').MenuCommand} Choice */
-/** @typedef {import('../model/requests.js').ClientRequest} Request */
+/** @typedef {import('../model/requests.js').ClientRequest} ClientRequest */
 /** @typedef {{node: number}|{client: number}|{message: number}} CommandTarget */
 
 /**
  * Returns the requests that a client has sent up to the cursor.
  * @param {App} app
  * @param {number} client
- * @returns {Request[]}
+ * @returns {ClientRequest[]}
  */
 export function clientRequests(app, client) {
   const { branch, view } = app.store

@@ -5,7 +5,7 @@ import { h } from './vdom.js'
 
 /** @typedef {import('../app/viewer.js').Viewer} Viewer */
 /** @typedef {import('../app/branches.js').Branch} Branch */
-/** @typedef {import('../net/wire.js').ReplayDivergence} Difference */
+/** @typedef {import('../net/wire.js').ReplayDivergence} ReplayDivergence */
 /** @typedef {import('./vdom.js').Child} Child */
 
 /**
@@ -58,7 +58,7 @@ function isContinuation({ info: { id, length } }, { info: { parent, at, differs 
 /**
  * Returns the description of a divergence with a link to its event, or to the end of the run if the event no longer
  * exists.
- * @param {Difference} differs @param {number} length The number of events on the branch. @param {() => void} seek @returns {Child[]}
+ * @param {ReplayDivergence} differs @param {number} length The number of events on the branch. @param {() => void} seek @returns {Child[]}
  */
 function describeDivergence({ event, last, text }, length, seek) {
   const eventLabel = last > event ? `events ${event} to ${last}` : `event ${event}`

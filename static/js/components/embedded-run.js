@@ -54,7 +54,7 @@ class EmbeddedRun extends Component {
       journal,
       cursor,
       config,
-      may: 'look',
+      access: 'look',
       virtualNow: this.state.virtualNow,
       clock: this.state.clock,
       live: cursor >= journal.length,

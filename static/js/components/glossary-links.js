@@ -6,11 +6,11 @@ import { h } from './vdom.js'
 import { findTerms } from '../model/glossary.js'
 
 /** @typedef {import('./vdom.js').Child} Child */
-/** @typedef {import('../model/glossary.js').GlossaryEntry} Term */
+/** @typedef {import('../model/glossary.js').GlossaryEntry} GlossaryEntry */
 
 /**
  * @param {string} text
- * @param {Set<Term>} [seen]  The terms that are already linked and should be skipped. Terms found in `text` are
+ * @param {Set<GlossaryEntry>} [seen]  The terms that are already linked and should be skipped. Terms found in `text` are
  *   added to it.
  * @returns {Child[]} The text, with the first occurrence of each term linked.
  */

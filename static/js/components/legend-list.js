@@ -1,17 +1,17 @@
 // Renders the legend, which pairs each symbol in the views with its meaning, in a short and a full version.
 
 import { h } from './vdom.js'
-import { MEANINGS } from '../cluster/meanings.js'
+import { LEGEND_TEXT } from '../cluster/legend-text.js'
 import { measure } from '../diagram/elements.js'
 import { toSentence } from '../model/format.js'
 import { drawLegendSymbols } from './legend-symbols.js'
 
-/** @typedef {import('../cluster/meanings.js').Sign} Sign */
+/** @typedef {import('../cluster/legend-text.js').LegendSymbol} LegendSymbol */
 
-/** The symbols that are needed to follow an election. @type {Sign[]} */
-const SHORT_LEGEND_SYMBOLS = ['leader', 'timer', 'asks vote', 'reply', 'term', 'majority']
+/** The symbols that are needed to follow an election. @type {LegendSymbol[]} */
+const SHORT_LEGEND_SYMBOLS = ['leader', 'timer', 'request vote', 'reply', 'term', 'majority']
 
-/** All symbols, grouped by where they appear. @internal @type {[title: string, signs: Sign[]][]} */
+/** All symbols, grouped by where they appear. @internal @type {[title: string, signs: LegendSymbol[]][]} */
 export const LEGEND_SECTIONS = [
   [
     'Nodes',
@@ -26,20 +26,20 @@ export const LEGEND_SECTIONS = [
       'term',
       'timer',
       'heartbeat',
-      'own',
+      'overrides',
       'disk',
-      'about',
+      'highlight',
     ],
   ],
-  ['Messages', ['asks vote', 'asks append', 'asks client', 'reply', 'held', 'wall', 'cut']],
-  ['Votes and replicas', ['vote yes', 'vote comes', 'vote waits', 'vote declines', 'vote no', 'majority']],
-  ['Logs', ['committed', 'open', 'unsaved', 'snapshot', 'match', 'next', 'changed', 'decided', 'gone']],
+  ['Messages', ['request vote', 'request append', 'request client', 'reply', 'held', 'partition', 'cut']],
+  ['Votes and replicas', ['vote yes', 'vote yesInFlight', 'vote waits', 'vote noInFlight', 'vote no', 'majority']],
+  ['Logs', ['committed', 'uncommitted', 'unflushed', 'snapshot', 'match', 'next', 'changed', 'decided', 'gone']],
   [
     'Diagram',
     [
-      'head vote',
-      'head append',
-      'head client',
+      'arrowhead vote',
+      'arrowhead append',
+      'arrowhead client',
       'handle',
       'copy',
       'fold',
@@ -47,14 +47,14 @@ export const LEGEND_SECTIONS = [
       'mark cross',
       'mark pause',
       'mark down',
-      'mark departs',
+      'mark deviation',
       'tag term',
       'tag candidate',
       'tag commit',
       'tag warn',
       'tag edit',
-      'tag doubt',
-      'tag bad',
+      'tag lemma',
+      'tag violation',
     ],
   ],
 ]
@@ -72,13 +72,13 @@ function memoize(compute) {
 
 const pictures = memoize(() => drawLegendSymbols(measure))
 
-/** @param {Sign[]} signs @param {string} className  The CSS classes of the list. */
+/** @param {LegendSymbol[]} signs @param {string} className  The CSS classes of the list. */
 function renderLegendList(signs, className) {
   return h(
     'dl',
     { class: className },
     signs.map(sign => {
-      const [name, details] = MEANINGS[sign]
+      const [name, details] = LEGEND_TEXT[sign]
       return [
         h('dt', null, pictures()[sign]),
         h('dd', null, h('strong', null, toSentence(name)), details && ` ${details}`),

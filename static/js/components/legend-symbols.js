@@ -2,30 +2,30 @@
 // match.
 
 import { h } from './vdom.js'
-import { drawCut, drawPip, drawWall } from '../cluster/draw-backdrop.js'
-import { drawBadge, drawClient, drawClock, drawSign, rim } from '../cluster/draw-nodes.js'
+import { drawCutLink, drawPip, drawBarrier } from '../cluster/draw-backdrop.js'
+import { drawBadge, drawClient, drawTimerRing, drawRoleIcon, nodeOutlineStyle } from '../cluster/draw-nodes.js'
 import { drawPill } from '../cluster/draw-pills.js'
-import { facesOf } from '../cluster/pills.js'
-import { drawPile } from '../diagram/draw-scene.js'
-import { drawArrow, drawMark, drawPlate } from '../diagram/draw-shapes.js'
-import { MARKS, NOT_ON_DISK } from '../diagram/log-signs.js'
-import { metrics } from '../diagram/metrics.js'
-import { DISK, OWN, signOf } from '../diagram/node-header.js'
-import { tagStyle, termStyle, wallStyle } from '../diagram/shape-styles.js'
-import { drawHandle } from '../export/picture-pending.js'
+import { buildPillFaces } from '../cluster/pill-layout.js'
+import { drawFoldLabel } from '../diagram/draw-scene.js'
+import { drawArrow, drawMark, drawChip } from '../diagram/draw-shapes.js'
+import { INDEX_SYMBOLS, UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
+import { computeMetrics } from '../diagram/metrics.js'
+import { DISK_ICON, OVERRIDES_ICON, nodeIconName } from '../diagram/node-header.js'
+import { tagStyle, termStyle, partitionStyle } from '../diagram/shape-styles.js'
+import { drawHandle } from '../export/pending-handles.js'
 import { newState } from '../model/state.js'
 import { CANDIDATE, FREE, HELD, LEADER } from '../model/types.js'
 import { messageLabels } from '../model/format.js'
 
 /** @typedef {import('./vdom.js').VNode} VNode */
-/** @typedef {import('../cluster/meanings.js').Sign} Sign */
-/** @typedef {import('../cluster/meanings.js').Tag} Tag */
+/** @typedef {import('../cluster/legend-text.js').LegendSymbol} LegendSymbol */
+/** @typedef {import('../cluster/legend-text.js').Tag} Tag */
 /** @typedef {import('../model/types.js').Message} Message */
 /** @typedef {import('../diagram/metrics.js').Measure} Measure */
 
 /**
  * Creates an SVG element as a virtual DOM node, converting "--name" attribute values to CSS variables.
- * @type {import('../diagram/draw-shapes.js').Make<VNode>}
+ * @type {import('../diagram/draw-shapes.js').ElementFactory<VNode>}
  */
 const make = (name, attributes = {}, ...children) =>
   h(
@@ -45,18 +45,27 @@ const TERM = 1
 /**
  * Draws a node with its role symbol and no name.
  * @param {Partial<import('../model/types.js').NodeState>} [state]
- * @param {string} [standing]
+ * @param {string} [memberStatus]
  * @param {...VNode} more
  */
-function drawNode(state, standing = '', ...more) {
+function drawNode(state, memberStatus = '', ...more) {
   const n = { ...newState(1).nodes[1], up: 1, term: TERM, ...state }
-  const disc = make('circle', { r: NODE_RADIUS, fill: n.up ? '--panel' : '--bg', ...rim(n, standing, 0.6) })
-  return picture(disc, drawSign(make, n, signOf(n, standing), 0, 1.2), ...more)
+  const disc = make('circle', {
+    r: NODE_RADIUS,
+    fill: n.up ? '--panel' : '--bg',
+    ...nodeOutlineStyle(n, memberStatus, 0.6),
+  })
+  return picture(disc, drawRoleIcon(make, n, nodeIconName(n, memberStatus), 0, 1.2), ...more)
 }
 
-/** @param {boolean} leads */
-const drawTimer = leads =>
-  drawClock(make, { full: 300, drawn: 240, least: leads ? 0 : 150, due: 200, leads }, NODE_RADIUS, 0)
+/** @param {boolean} isHeartbeat */
+const drawTimer = isHeartbeat =>
+  drawTimerRing(
+    make,
+    { ringDuration: 300, timeout: 240, minTimeout: isHeartbeat ? 0 : 150, due: 200, isHeartbeat },
+    NODE_RADIUS,
+    0,
+  )
 
 /** The highlight ring around a node that is involved in the selected event. */
 const glow = make('circle', { r: NODE_RADIUS + 3, fill: 'none', stroke: '--glow', 'stroke-width': 4 })
@@ -66,18 +75,18 @@ function drawMessage(m, hold, measure) {
   const label = messageLabels(m).find(({ more, word }) => !more && word.length < 9)
   const waiting = /** @type {import('../model/pending.js').PendingMessage[]} */ ([{ m, hold }])
   /** @type {import('../cluster/flights.js').Flight} */
-  const flight = { waiting, place: 'door', sent: 0, due: 0, labels: label ? [label] : [] }
-  const [face] = facesOf(flight, 0.88, measure)
+  const flight = { messages: waiting, location: 'atReceiver', sent: 0, due: 0, labels: label ? [label] : [] }
+  const [face] = buildPillFaces(flight, 0.88, measure)
   return picture(
     ...drawPill(make, {
       flight,
       face,
       x: 0,
       y: 0,
-      way: [1, 0],
+      direction: [1, 0],
       from: [0, 0],
       to: [0, 0],
-      shift: { face: 0, beside: 0, slide: 0 },
+      offset: { face: 0, lane: 0, slide: 0 },
     }),
   )
 }
@@ -104,33 +113,43 @@ const logCellSymbol = (className, term, text, ...marks) =>
     marks,
   )
 
-/** @param {keyof typeof MARKS} sign */
-const logMarkSymbol = sign => h('span', { class: 'sign-mark t1', 'aria-hidden': 'true' }, MARKS[sign].join(' '))
+/** @param {keyof typeof INDEX_SYMBOLS} sign */
+const logMarkSymbol = sign => h('span', { class: 'sign-mark t1', 'aria-hidden': 'true' }, INDEX_SYMBOLS[sign].join(' '))
 
-/** @param {Measure} measure @returns {Record<Sign, VNode>} */
+/** @param {Measure} measure @returns {Record<LegendSymbol, VNode>} */
 export function drawLegendSymbols(measure) {
-  const m = { ...metrics({ width: 700, nodes: 2, measure }), small: 11.5, handle: 12 }
+  const m = { ...computeMetrics({ width: 700, nodes: 2, measure }), small: 11.5, handle: 12 }
   /** @param {string} text @param {ReturnType<typeof tagStyle>} style */
   const plate = (text, style) => {
     const w = measure(text, m.small, 600) + 14
-    return picture(...drawPlate(make, { x: -w / 2, y: 0, w, text }, m, style))
+    return picture(...drawChip(make, { x: -w / 2, y: 0, w, text }, m, style))
   }
   /**
-   * @param {import('../cluster/meanings.js').Arrow['family']} family
-   * @param {import('../cluster/meanings.js').Arrow['stroke']} [stroke]
+   * @param {import('../cluster/legend-text.js').Arrow['family']} family
+   * @param {import('../cluster/legend-text.js').Arrow['stroke']} [stroke]
    */
   const arrow = (family, stroke = 'sent') =>
     picture(
       ...drawArrow(
         make,
-        { id: 0, y: 0, d: 'M-30 0H24', family, stroke, lit: false, waits: false, says: '', head: [30, 0, 1] },
+        {
+          id: 0,
+          y: 0,
+          d: 'M-30 0H24',
+          family,
+          stroke,
+          highlighted: false,
+          isPending: false,
+          description: '',
+          head: [30, 0, 1],
+        },
         false,
       ),
     )
-  /** @param {import('../cluster/meanings.js').Mark} shape */
-  const sign = shape => picture(drawMark(make, { shape, x: 0, y: 0, lit: false }))
-  /** @param {import('../cluster/tallies.js').Form} form */
-  const pip = form => picture(...drawPip(make, form, '--vote', 0, 0, 10))
+  /** @param {import('../cluster/legend-text.js').Mark} shape */
+  const sign = shape => picture(drawMark(make, { shape, x: 0, y: 0, highlighted: false }))
+  /** @param {import('../cluster/tallies.js').PipState} state */
+  const pip = state => picture(...drawPip(make, state, '--vote', 0, 0, 10))
   const waiting = /** @type {import('../model/pending.js').PendingMessage} */ ({
     m: MESSAGES.ask,
     hold: FREE,
@@ -157,68 +176,68 @@ export function drawLegendSymbols(measure) {
     term: plate('t1', termStyle(TERM)),
     timer: drawNode({}, '', ...drawTimer(false)),
     heartbeat: drawNode({ role: LEADER }, '', ...drawTimer(true)),
-    own: drawNode({}, '', drawBadge(make, OWN, NODE_RADIUS, -1, 0.8, '--accent')),
-    disk: drawNode({}, '', drawBadge(make, DISK, NODE_RADIUS, 1, 0.8, '--ink')),
-    about: drawNode({}, '', glow),
+    overrides: drawNode({}, '', drawBadge(make, OVERRIDES_ICON, NODE_RADIUS, -1, 0.8, '--accent')),
+    disk: drawNode({}, '', drawBadge(make, DISK_ICON, NODE_RADIUS, 1, 0.8, '--ink')),
+    highlight: drawNode({}, '', glow),
 
-    'asks vote': drawMessage(MESSAGES.ask, FREE, measure),
-    'asks append': drawMessage(MESSAGES.append, FREE, measure),
-    'asks client': drawMessage(MESSAGES.client, FREE, measure),
+    'request vote': drawMessage(MESSAGES.ask, FREE, measure),
+    'request append': drawMessage(MESSAGES.append, FREE, measure),
+    'request client': drawMessage(MESSAGES.client, FREE, measure),
     reply: drawMessage(MESSAGES.grant, FREE, measure),
-    'head vote': arrow('vote'),
-    'head append': arrow('append'),
-    'head client': arrow('client'),
+    'arrowhead vote': arrow('vote'),
+    'arrowhead append': arrow('append'),
+    'arrowhead client': arrow('client'),
     copy: arrow('vote', 'copy'),
     held: drawMessage(MESSAGES.ask, HELD, measure),
-    handle: picture(drawHandle(make, { waiting, x: 0, y: 0, hint: false }, m)),
+    handle: picture(drawHandle(make, { message: waiting, x: 0, y: 0, hint: false }, m)),
 
-    wall: picture(
-      drawWall(make, { nodes: [], line: [], ends: [arc[0], arc[1], arc[2]] }, 0.8),
+    partition: picture(
+      drawBarrier(make, { nodes: [], line: [], controlPoints: [arc[0], arc[1], arc[2]] }, 0.8),
       make('circle', { cy: 12, r: 7, fill: '--panel', stroke: '--edge', 'stroke-width': 1.5 }),
     ),
     cut: picture(
       ...ends,
       make('path', { d: 'M-14 7H6', stroke: '--vote', 'stroke-width': 1.5, 'stroke-dasharray': '1.5 4' }),
-      drawCut(make, { from: 1, to: 2, holds: false }, /** @type {any} */ ({ nodes: [left, right], scale: 0.7 })),
+      drawCutLink(make, { from: 1, to: 2, holds: false }, /** @type {any} */ ({ nodes: [left, right], scale: 0.7 })),
     ),
     band: picture(
-      make('rect', { x: -13, y: -18, width: 26, height: 36, ...wallStyle(true) }),
+      make('rect', { x: -13, y: -18, width: 26, height: 36, ...partitionStyle(true) }),
       make('path', { d: 'M0 -18V18', stroke: '--edge', 'stroke-width': 2 }),
     ),
 
     'vote yes': pip('yes'),
-    'vote comes': pip('comes'),
+    'vote yesInFlight': pip('yesInFlight'),
     'vote waits': pip('waits'),
-    'vote declines': pip('declines'),
+    'vote noInFlight': pip('noInFlight'),
     'vote no': pip('no'),
     majority: picture(
       ...drawPip(make, 'yes', '--vote', -23, 0, 8),
-      ...drawPip(make, 'comes', '--vote', -3, 0, 8),
+      ...drawPip(make, 'yesInFlight', '--vote', -3, 0, 8),
       make('path', { d: 'M8 -14V14', stroke: '--ink', 'stroke-width': 2.4 }),
       ...drawPip(make, 'waits', '--vote', 19, 0, 8),
     ),
 
     committed: logCellSymbol('lg-entry', '1', 'x=1'),
-    open: logCellSymbol('lg-entry lg-open', '1', 'x=1'),
+    uncommitted: logCellSymbol('lg-entry lg-open', '1', 'x=1'),
     snapshot: logCellSymbol('lg-snapshot', '', '3/t1'),
-    unsaved: logCellSymbol('lg-entry lg-open', '1', NOT_ON_DISK),
+    unflushed: logCellSymbol('lg-entry lg-open', '1', UNFLUSHED_SYMBOL),
     match: logMarkSymbol('match'),
     next: logMarkSymbol('next'),
     changed: logCellSymbol('lg-entry lg-open lg-changed', '1', 'x=1'),
     decided: logCellSymbol('lg-entry lg-decided', '1', 'x=1'),
     gone: logCellSymbol('lg-gone', '1', 'x=1'),
 
-    fold: picture(...drawPile(make, { open: false, text: '9 …', x: -28, y: 0, w: 56 }, m)),
+    fold: picture(...drawFoldLabel(make, { open: false, text: '9 …', x: -28, y: 0, w: 56 }, m)),
     'mark cross': sign('cross'),
     'mark down': sign('down'),
     'mark pause': sign('pause'),
-    'mark departs': sign('departs'),
+    'mark deviation': sign('deviation'),
     'tag term': plate('term 1', tagStyle('term', TERM)),
     'tag candidate': plate('votes 2', tagStyle('candidate', TERM)),
     'tag commit': plate('commit', tagStyle('commit', TERM)),
-    'tag warn': plate('rejects', tagStyle('warn', TERM)),
+    'tag warn': plate('timeout', tagStyle('warn', TERM)),
     'tag edit': plate('edit', tagStyle('edit', TERM)),
-    'tag doubt': plate('warning', tagStyle('doubt', TERM)),
-    'tag bad': plate('broken', tagStyle('bad', TERM)),
+    'tag lemma': plate('warning', tagStyle('lemma', TERM)),
+    'tag violation': plate('violation', tagStyle('violation', TERM)),
   }
 }

@@ -1,13 +1,20 @@
 // Renders a node's log in the node panel as a wrapping row of cells. Long logs are paginated.
 
 import { h } from './vdom.js'
-import { cellWords, logCell, snapshotForms } from '../cluster/log-cell.js'
-import { leadersOf, markName, markSign, marksUnder } from '../cluster/log-marks.js'
+import {
+  describeLogCell,
+  describeMarker,
+  findLeaders,
+  logCell,
+  markerSymbol,
+  markersForNode,
+  snapshotLabels,
+} from '../cluster/log-cell.js'
 import { nodeName } from '../model/names.js'
 import { termColor } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('../cluster/log-marks.js').Mark} Mark */
+/** @typedef {import('../cluster/log-cell.js').IndexMarker} IndexMarker */
 /** @typedef {import('../model/types.js').NodeState} NodeState */
 /** @typedef {import('./vdom.js').Child} Child */
 
@@ -26,19 +33,19 @@ export function renderLogCells(app, nodes, node, from, showPage) {
   const lastPage = Math.max(firstIndex, lastIndex - PAGE_SIZE + 1)
   const first = from > 0 ? Math.max(firstIndex, Math.min(from, lastPage)) : lastPage
   const last = Math.min(lastIndex, first + PAGE_SIZE - 1)
-  const marks = marksUnder(leadersOf(nodes), node.id)
+  const marks = markersForNode(findLeaders(nodes), node.id)
   /** @param {number} index @param {string} title */
   const explainer = (index, title) => () => app.explain({ entry: node.id, index }, title)
   /** @param {number} index */
   const entry = index => {
     const cell = logCell(node, index)
     const className = `lg-entry ${cell.committed ? '' : 'lg-open'} t${termColor(cell.term)}`
-    const text = [h('b', null, cell.term), h('span', null, cell.forms[0])]
+    const text = [h('b', null, cell.term), h('span', null, cell.labels[0])]
     return renderCell(
       index,
       className,
       text,
-      cellWords(cell),
+      describeLogCell(cell),
       marks,
       explainer(index, `Why does ${name} have entry ${index}?`),
     )
@@ -52,8 +59,8 @@ export function renderLogCells(app, nodes, node, from, showPage) {
         renderCell(
           snapshotIndex,
           `lg-snapshot t${termColor(snapshotTerm)}`,
-          h('span', null, snapshotForms(node.log)[0]),
-          `${snapshotForms(node.log)[0]}, which replaces the entries up to that index`,
+          h('span', null, snapshotLabels(node.log)[0]),
+          `${snapshotLabels(node.log)[0]}, which replaces the entries up to that index`,
           marks,
           explainer(snapshotIndex, `Why does ${name} have a snapshot through index ${snapshotIndex}?`),
         ),
@@ -66,11 +73,11 @@ export function renderLogCells(app, nodes, node, from, showPage) {
  * Renders one log position with its index, its cell, and any matchIndex or nextIndex markers.
  * @param {number} index @param {string} className @param {Child} text @param {string} description  The accessible description
  *   of the cell.
- * @param {Mark[]} marks  The markers for the whole log. @param {() => void} onClick
+ * @param {IndexMarker[]} marks  The markers for the whole log. @param {() => void} onClick
  */
 function renderCell(index, className, text, description, marks, onClick) {
   const cellMarks = marks.filter(mark => mark.index === index)
-  const name = [description, ...cellMarks.map(markName)].join(', ')
+  const name = [description, ...cellMarks.map(describeMarker)].join(', ')
   return h(
     'li',
     { key: index },
@@ -81,7 +88,7 @@ function renderCell(index, className, text, description, marks, onClick) {
       h('span', { class: 'muted', 'aria-hidden': 'true' }, index),
       h('span', { class: 'lg-box', 'aria-hidden': 'true' }, text),
       cellMarks.map(mark =>
-        h('i', { class: `lg-mark ${mark.sign} t${termColor(mark.term)}`, 'aria-hidden': 'true' }, markSign(mark)),
+        h('i', { class: `lg-mark ${mark.sign} t${termColor(mark.term)}`, 'aria-hidden': 'true' }, markerSymbol(mark)),
       ),
     ),
   )

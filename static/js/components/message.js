@@ -13,7 +13,7 @@ import { messageFields } from '../model/message-format.js'
 import { messageName, pendingStatus } from '../model/format.js'
 
 /** @typedef {import('../model/types.js').Message} Message */
-/** @typedef {import('../model/journal.js').MessageLifecycle} Passage */
+/** @typedef {import('../model/journal.js').MessageLifecycle} MessageLifecycle */
 /** @typedef {import('./vdom.js').Child} Child */
 
 class MessagePanel extends Component {
@@ -103,7 +103,7 @@ class MessagePanel extends Component {
     ]
   }
 
-  /** @param {Passage} passage @param {number} cursor @returns {Child[]} */
+  /** @param {MessageLifecycle} passage @param {number} cursor @returns {Child[]} */
   #renderHistory(passage, cursor) {
     const name = messageName(passage.message)
     const outcome = { handle: 'handled', lose: 'lost', drop: 'dropped', '': '' }[passage.outcome]
@@ -127,7 +127,7 @@ class MessagePanel extends Component {
   }
 }
 
-/** @param {Passage} passage @param {number} cursor */
+/** @param {MessageLifecycle} passage @param {number} cursor */
 function deliveryStatus(passage, cursor) {
   if (!passage.ended || passage.ended > cursor) return 'in flight'
   return { handle: 'handled', lose: 'lost', drop: 'dropped (by you)', '': '' }[passage.outcome]

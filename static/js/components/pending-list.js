@@ -6,9 +6,9 @@ import { nodeName } from '../model/names.js'
 import { describePendingMessage, messageText, pendingStatus } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('../model/pending.js').PendingMessage} Waiting */
+/** @typedef {import('../model/pending.js').PendingMessage} PendingMessage */
 
-/** @param {App} app @param {Waiting[]} list @param {string} emptyText The text to show if the list is empty. */
+/** @param {App} app @param {PendingMessage[]} list @param {string} emptyText The text to show if the list is empty. */
 export function renderPendingList(app, list, emptyText) {
   if (list.length === 0) return h('p', { class: 'small muted' }, emptyText)
   return h(

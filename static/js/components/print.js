@@ -5,7 +5,7 @@ import { h, patch } from './vdom.js'
 import { Component, defineComponent } from './component.js'
 import { renderInline, renderMarkdown } from './markdown.js'
 import { sectionsAt } from '../app/scenario-progress.js'
-import { drawSheets, paperWidth } from '../export/picture-sheets.js'
+import { drawPages, printWidth } from '../export/pagination.js'
 
 /** @typedef {import('../net/wire.js').Question} Question */
 /**
@@ -76,17 +76,17 @@ class PrintView extends Component {
     if (!branch) return []
     const { journal, info } = branch
     const { violations, warnings } = info
-    const width = paperWidth(journal.nodes)
+    const width = printWidth(journal.nodes)
     const scale = PAGE_SIZE.width / width
     const options = { config, from, to, violations, warnings, width }
-    const sheets = drawSheets(
+    const sheets = drawPages(
       journal,
       options,
       PAGE_SIZE.height / scale,
       (PAGE_SIZE.height - textHeight) / scale,
       maxPages,
     )
-    return sheets.map(({ svg, room }) => {
+    return sheets.map(({ svg, availableHeight: room }) => {
       const drawn = new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement
       const picture = document.importNode(drawn, true)
       picture.style.maxHeight = `${room * scale}px`

@@ -8,7 +8,7 @@ import { electionTallies, tallyQuorums, replicationTallies } from '../model/majo
 import { nodeName } from '../model/names.js'
 import { FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
 
-/** @typedef {import('../model/majorities.js').QuorumTally} Majority */
+/** @typedef {import('../model/majorities.js').QuorumTally} QuorumTally */
 
 class QuorumMeter extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'selection')
@@ -46,7 +46,7 @@ class QuorumMeter extends Component {
 
 /**
  * @param {string} title
- * @param {Majority[]} tallies
+ * @param {QuorumTally[]} tallies
  * @param {Record<import('../model/majorities.js').VoterStatus, string>} labels
  */
 function renderTally(title, tallies, labels) {

@@ -4,7 +4,7 @@ import { currentLocalScenario } from '../app/local-scenarios.js'
 import { h } from './vdom.js'
 
 /** @typedef {import('../app/store.js').Store} Store */
-/** @typedef {import('../net/wire.js').LocalScenario} SavedScenario */
+/** @typedef {import('../net/wire.js').LocalScenario} LocalScenario */
 
 /**
  * Renders a notice if the open scenario's file was saved with errors, and otherwise returns null.
@@ -28,7 +28,7 @@ export function renderScenarioErrorNotice(store) {
 
 /**
  * Renders the page that replaces the run when a local scenario cannot be opened because of errors.
- * @param {SavedScenario} saved
+ * @param {LocalScenario} saved
  */
 export function renderScenarioErrorPage(saved) {
   return h(
@@ -44,7 +44,7 @@ export function renderScenarioErrorPage(saved) {
   )
 }
 
-/** @param {SavedScenario} saved */
+/** @param {LocalScenario} saved */
 export function renderErrorList({ file, mistakes }) {
   return h(
     'ul',

@@ -7,7 +7,7 @@ import { traceTableLegend } from '../model/trace-table-legend.js'
 import { nodeName } from '../model/names.js'
 
 /** @typedef {import('../model/journal.js').Journal} Journal */
-/** @typedef {import('../model/trace-table.js').TraceTable} Table */
+/** @typedef {import('../model/trace-table.js').TraceTable} TraceTable */
 
 /** The maximum number of rows to display per section. Copy and Export include all rows. */
 const MAX_ROWS = 100
@@ -19,7 +19,7 @@ const COLUMNS = [
   ['Delta', 'the changes to the node’s state since the previous row'],
 ]
 
-/** Renders the legend of the columns and of the abbreviations that occur in a table. @param {Table} table */
+/** Renders the legend of the columns and of the abbreviations that occur in a table. @param {TraceTable} table */
 function renderTableLegend(table) {
   /** @param {string[][]} entries */
   const list = entries => entries.map(([short, long]) => [h('dt', { class: 'mono' }, short), h('dd', null, long)])
@@ -130,7 +130,7 @@ class TablePanel extends Component {
     ]
   }
 
-  /** @param {Table} table @param {number} nodes @param {number} cursor */
+  /** @param {TraceTable} table @param {number} nodes @param {number} cursor */
   #renderTable(table, nodes, cursor) {
     const ids = Array.from({ length: nodes }, (_, i) => i + 1)
     const currentRow = table.rows.findLastIndex(row => row.event <= cursor)
@@ -201,7 +201,7 @@ class TablePanel extends Component {
     requestAnimationFrame(() => this.querySelector('tr.now')?.scrollIntoView({ block: 'nearest' }))
   }
 
-  /** @param {Table} table */
+  /** @param {TraceTable} table */
   async #copy(table) {
     await navigator.clipboard.writeText(formatTsv(table))
     this.app.showToast('Copied the table as tab-separated text.')
@@ -209,7 +209,7 @@ class TablePanel extends Component {
 }
 defineComponent('rp-table', TablePanel)
 
-/** Formats a table as tab-separated text with a header row. @param {Table} table @returns {string} */
+/** Formats a table as tab-separated text with a header row. @param {TraceTable} table @returns {string} */
 function formatTsv(table) {
   const ids = (table.rows[0]?.roles ?? []).map((_, i) => i + 1)
   const head = ids.flatMap(id => [`${nodeName(id)} Role`, `${nodeName(id)} Op`, `${nodeName(id)} Delta`])

@@ -20,6 +20,7 @@ function accessOf(store, isCurrent) {
  * @param {number} cursor
  * @param {boolean} isCurrent
  * @param {number} [difference]
+ * @returns {import('../diagram/diagram.js').DiagramModel}
  */
 export function buildViewModel(app, branch, cursor, isCurrent, difference = 0) {
   const { store } = app
@@ -29,10 +30,10 @@ export function buildViewModel(app, branch, cursor, isCurrent, difference = 0) {
     name: app.store.view.comparedBranch ? branch.info.name : '',
     cursor,
     selection,
-    mark: difference,
+    divergence: difference,
     config: branch.info.config ?? store.view.config,
-    why: isCurrent ? (explanation?.events ?? null) : null,
-    may: accessOf(store, isCurrent),
+    explanation: isCurrent ? (explanation?.events ?? null) : null,
+    access: accessOf(store, isCurrent),
     live: cursor >= branch.journal.length,
     playing: isCurrent && playing,
     violations: branch.info.violations ?? [],

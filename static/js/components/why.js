@@ -8,12 +8,12 @@ import { h } from './vdom.js'
 import { deviationTexts } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('../model/causes.js').WhyTarget} Target */
+/** @typedef {import('../model/causes.js').WhyTarget} WhyTarget */
 
 /**
  * Renders a "why?" button that explains `target`.
  * @param {App} app
- * @param {Target} target
+ * @param {WhyTarget} target
  * @param {string} question The full question, such as "Why did N-2 commit entry 3?". It labels both the button and the explanation.
  */
 export function whyButton(app, target, question) {

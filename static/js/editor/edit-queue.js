@@ -1,14 +1,14 @@
 // A queue of outline edits, which the server applies to the scenario text one at a time. Typing in a field is
 // debounced, and it is retried until the server is reachable.
 
-/** @typedef {import('../net/wire.js').OutlineEdit} Edit */
-/** @typedef {import('../net/wire.js').EditResult} Edited */
+/** @typedef {import('../net/wire.js').OutlineEdit} OutlineEdit */
+/** @typedef {import('../net/wire.js').EditResult} EditResult */
 /**
- * @typedef {{edit: Edit, fieldName: string, isFieldEdit: boolean, resolve: (made: boolean) => void, onRejected: (reason: string) => void}} QueuedEdit  `fieldName` identifies the field that was typed in, so that consecutive edits to one field can be merged. It is '' for a structural edit.
+ * @typedef {{edit: OutlineEdit, fieldName: string, isFieldEdit: boolean, resolve: (made: boolean) => void, onRejected: (reason: string) => void}} QueuedEdit  `fieldName` identifies the field that was typed in, so that consecutive edits to one field can be merged. It is '' for a structural edit.
  */
 /**
  * @typedef {object} QueueDependencies
- * @property {(source: string, edit: Edit) => Promise<Edited>} edit
+ * @property {(source: string, edit: OutlineEdit) => Promise<EditResult>} edit
  * @property {(callback: () => void, ms: number) => number} setTimer
  * @property {(timer: number) => void} clearTimer
  */
@@ -16,7 +16,7 @@
  * The owner of the text that the queue edits.
  * @typedef {object} TextOwner
  * @property {string} text
- * @property {(edited: Edited, fieldName: string) => void} onEditApplied
+ * @property {(edited: EditResult, fieldName: string) => void} onEditApplied
  * @property {(reason: string) => void} onEditRejected  called when an edit fails permanently
  * @property {(reason: string) => void} onUnreachable  called when an edit fails and will be retried
  */
@@ -73,7 +73,7 @@ export class EditQueue {
 
   /**
    * Queues a debounced edit to a field, replacing the last queued edit if that is for the same field.
-   * @param {Edit} edit  an edit with the field's full new value
+   * @param {OutlineEdit} edit  an edit with the field's full new value
    * @param {string} field
    */
   enqueueFieldEdit(edit, field) {
@@ -87,7 +87,7 @@ export class EditQueue {
 
   /**
    * Queues a structural edit, such as adding or removing a step, and sends it without delay.
-   * @param {Edit} edit @param {(reason: string) => void} [rejected]  called on failure instead of the owner's handler @returns {Promise<boolean>} whether
+   * @param {OutlineEdit} edit @param {(reason: string) => void} [rejected]  called on failure instead of the owner's handler @returns {Promise<boolean>} whether
    *   the edit was applied
    */
   enqueueStructuralEdit(edit, rejected = this.#rejected) {

@@ -19,7 +19,7 @@ import './source.js'
 
 /** @typedef {import('./source.js').SourceEditor} Source */
 /** @typedef {import('./outline.js').StepPosition} StepPosition */
-/** @typedef {import('../net/wire.js').OutlineEdit} Edit */
+/** @typedef {import('../net/wire.js').OutlineEdit} OutlineEdit */
 
 export class Editor extends Component {
   scenarioText = new ScenarioText(
@@ -158,7 +158,7 @@ export class Editor extends Component {
     return outlineIsCurrent || edits.pending ? '' : 'Please wait. The YAML is still being parsed.'
   }
 
-  /** Handles input in the outline field called `name`. @param {string} name @param {Edit} edit */
+  /** Handles input in the outline field called `name`. @param {string} name @param {OutlineEdit} edit */
   onFieldInput(name, edit) {
     const { editBlockedReason } = this
     this.lastInput = { name, text: edit.text ?? '' }
@@ -168,7 +168,7 @@ export class Editor extends Component {
 
   /**
    * Applies a structural edit from the outline to the YAML text.
-   * @param {Edit} edit @param {(reason: string) => void} [rejected]  called with the reason if the edit fails @returns {Promise<boolean>} whether
+   * @param {OutlineEdit} edit @param {(reason: string) => void} [rejected]  called with the reason if the edit fails @returns {Promise<boolean>} whether
    *   the edit was applied
    */
   async edit(edit, rejected = reason => this.app.showToast(reason, 'warn')) {

@@ -2,9 +2,9 @@
 
 import { h } from '../components/vdom.js'
 
-/** @typedef {import('../net/wire.js').ParseError} Mistake */
+/** @typedef {import('../net/wire.js').ParseError} ParseError */
 
-/** @param {Mistake[]} errors @param {(error: Mistake) => void} goTo */
+/** @param {ParseError[]} errors @param {(error: ParseError) => void} goTo */
 export function errorList(errors, goTo) {
   return h(
     'ul',

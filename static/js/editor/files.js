@@ -114,7 +114,7 @@ const baseFileName = editor => fileName(editor.scenarioText.outline?.title?.valu
 
 /**
  * Returns the reason why the trace table cannot be downloaded, or '' if it can. The conditions match `raftplay verify
- * -update`.
+ * --update`.
  * @param {Editor['scenarioText']} scenarioText
  */
 export function tableUnavailableReason(scenarioText) {

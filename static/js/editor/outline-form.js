@@ -8,11 +8,11 @@ import { stepKey } from './outline.js'
 
 /** @typedef {import('./editor.js').Editor} Editor */
 /** @typedef {import('./outline.js').StepPosition} StepPosition */
-/** @typedef {import('../net/wire.js').OutlineEdit} Edit */
+/** @typedef {import('../net/wire.js').OutlineEdit} OutlineEdit */
 /** @typedef {import('../net/wire.js').Outline} Outline */
 /** @typedef {import('../net/wire.js').OutlineSection} OutlineSection */
 /** @typedef {import('../net/wire.js').OutlineStep} OutlineStep */
-/** @typedef {import('../net/wire.js').EditableText} Words */
+/** @typedef {import('../net/wire.js').EditableText} EditableText */
 
 const MARKDOWN_HINT = 'Markdown: **strong**, *emphasis*, `code`'
 
@@ -49,8 +49,8 @@ export function outlineForm(editor) {
 /**
  * Renders an input for one of the scenario's text values. The server trims trailing whitespace, so the input keeps
  * showing the raw value while the user types.
- * @param {Editor} editor @param {string} name @param {string} label @param {Words|null} source
- * @param {Edit} edit  the edit to send, without its `text` @param {string} [hint]  placeholder text, which also makes
+ * @param {Editor} editor @param {string} name @param {string} label @param {EditableText|null} source
+ * @param {OutlineEdit} edit  the edit to send, without its `text` @param {string} [hint]  placeholder text, which also makes
  *   the input multiline
  */
 function textField(editor, name, label, source, edit, hint) {
@@ -228,7 +228,7 @@ function stepActions(editor, { section, step }) {
   /**
    * @param {string} label
    * @param {string} disabledReason
-   * @param {Edit} edit
+   * @param {OutlineEdit} edit
    * @param {() => void} onApplied  moves the focus after the edit is applied
    */
   const action = (label, disabledReason, edit, onApplied) =>

@@ -64,7 +64,7 @@ function diagramPreview(editor, { journal, played }) {
         config: played.config,
         violations: played.violations,
         warnings: played.warnings,
-        may: 'look',
+        access: 'look',
         live: cursor === journal.length,
       },
     }),

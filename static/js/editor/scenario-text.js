@@ -7,15 +7,15 @@ import { EditQueue, isTransientError } from './edit-queue.js'
 import { LARGEST } from '../model/schema-steps.js'
 import { tooLargeMessage } from './scenario-file.js'
 
-/** @typedef {import('../net/wire.js').PlayedRun} Played */
-/** @typedef {import('../net/wire.js').ParseError} Mistake */
+/** @typedef {import('../net/wire.js').PlayedRun} PlayedRun */
+/** @typedef {import('../net/wire.js').ParseError} ParseError */
 /** @typedef {import('../net/wire.js').Outline} Outline */
-/** @typedef {import('../net/wire.js').EditResult} Edited */
-/** @typedef {{played: Played, journal: Journal, text: string}} Preview  `text` is the YAML that produced this run. */
+/** @typedef {import('../net/wire.js').EditResult} EditResult */
+/** @typedef {{played: PlayedRun, journal: Journal, text: string}} Preview  `text` is the YAML that produced this run. */
 /**
  * @typedef {object} Dependencies
- * @property {(source: string) => Promise<Played>} play
- * @property {(source: string, edit?: import('../net/wire.js').OutlineEdit) => Promise<Edited>} edit
+ * @property {(source: string) => Promise<PlayedRun>} play
+ * @property {(source: string, edit?: import('../net/wire.js').OutlineEdit) => Promise<EditResult>} edit
  * @property {(reason: string) => void} warn  shows a warning about an edit that failed
  * @property {(callback: () => void, ms: number) => number} [setTimer]
  * @property {(timer: number) => void} [clearTimer]
@@ -33,7 +33,7 @@ export class ScenarioText {
   parsedText = ''
   /** The most recent run that produced any events. @type {Preview|null} */
   preview = null
-  /** @type {Mistake[]} */
+  /** @type {ParseError[]} */
   errors = []
   /** The reason reason the text could not be checked, or '' if it was checked. */
   checkError = ''
@@ -111,7 +111,7 @@ export class ScenarioText {
 
   /**
    * Applies the result of an outline edit and records it for undo.
-   * @param {Edited} edited
+   * @param {EditResult} edited
    * @param {string} fieldName  the name of the edited field; consecutive edits to one field are undone together
    */
   onEditApplied({ source, outline }, fieldName) {
@@ -176,7 +176,7 @@ export class ScenarioText {
   async check() {
     const { text } = this
     const size = new TextEncoder().encode(text).length
-    /** @type {{played?: Played, checkError?: string, again?: boolean}} */
+    /** @type {{played?: PlayedRun, checkError?: string, again?: boolean}} */
     let result
     if (size > LARGEST) result = { checkError: tooLargeMessage('The scenario', size) }
     else {
@@ -205,7 +205,7 @@ export class ScenarioText {
     this.onChange()
   }
 
-  /** @param {Played} played */
+  /** @param {PlayedRun} played */
   #setPreview(played) {
     const journal = new Journal(played.config.nodes ?? 3)
     journal.append(played.events)

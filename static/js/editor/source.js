@@ -8,7 +8,7 @@
 import { h, patch } from '../components/vdom.js'
 import { mapToParsedLines } from './outline.js'
 
-/** @typedef {import('../net/wire.js').ParseError} Mistake */
+/** @typedef {import('../net/wire.js').ParseError} ParseError */
 /** @typedef {import('./outline.js').LineHighlights} LineColours */
 
 /** The number of extra lines drawn above and below the visible lines. */
@@ -19,7 +19,7 @@ export class SourceEditor extends HTMLElement {
   #highlightLayer = document.createElement('div')
   /** @type {string[]} */
   #lines = ['']
-  /** @type {Mistake[]} */
+  /** @type {ParseError[]} */
   #errors = []
   /** Whether Escape was just pressed, so that Tab moves the focus instead of indenting. */
   #tabMovesFocus = false
@@ -61,7 +61,7 @@ export class SourceEditor extends HTMLElement {
   }
 
   /**
-   * @param {{text: string, errors: Mistake[], lines: string[], highlights: Map<number, LineColours>}} model  `lines` is the parsed text that the highlights refer to
+   * @param {{text: string, errors: ParseError[], lines: string[], highlights: Map<number, LineColours>}} model  `lines` is the parsed text that the highlights refer to
    */
   set model({ text, errors, lines, highlights }) {
     if (text !== this.#textarea.value) this.#textarea.value = text

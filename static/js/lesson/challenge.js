@@ -60,7 +60,7 @@ class ChallengePanel extends Component {
       h(
         'ul',
         { class: 'expectations' },
-        parts.map(({ words, held }) =>
+        parts.map(({ description: words, held }) =>
           h(
             'li',
             { class: `expectation ${held ? 'held' : 'open'}` },
@@ -81,7 +81,7 @@ class ChallengePanel extends Component {
       h(
         'dl',
         { class: 'fields allowed' },
-        allowed.map(({ do: verb, used: count, most }) => [
+        allowed.map(({ do: verb, used: count, limit: most }) => [
           h('dt', null, ACTION_LABELS[verb] ?? verb),
           h(
             'dd',

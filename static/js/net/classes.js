@@ -1,4 +1,4 @@
-// Client for the class HTTP API, and the types of the frames on a class's WebSocket connection. web/CLASS.md
+// Client for the class HTTP API, and the types of the frames on a class's WebSocket connection. docs/api.md
 // documents the protocol.
 
 import { apiFetch, postJSON } from './api.js'

@@ -1,4 +1,4 @@
-// Types of the WebSocket frames and HTTP bodies that the server and the page exchange. web/PROTOCOL.md documents the
+// Types of the WebSocket frames and HTTP bodies that the server and the page exchange. docs/api.md documents the
 // protocol.
 
 /** @typedef {import('../model/types.js').Event} Event */

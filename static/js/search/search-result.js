@@ -14,9 +14,9 @@ import {
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('./search-state.js').SearchState} SearchState */
-/** @typedef {import('../net/search.js').SearchResult} Answer */
-/** @typedef {import('../net/search.js').Counterexample} Found */
-/** @typedef {import('../net/search.js').SearchProgress} Progress */
+/** @typedef {import('../net/search.js').SearchResult} SearchResult */
+/** @typedef {import('../net/search.js').Counterexample} Counterexample */
+/** @typedef {import('../net/search.js').SearchProgress} SearchProgress */
 
 /** @param {App} app @param {SearchState} searchState */
 export function searchResult(app, searchState) {
@@ -34,7 +34,7 @@ export function searchResult(app, searchState) {
   ]
 }
 
-/** @param {App} app @param {SearchState} searchState @param {Answer} answer */
+/** @param {App} app @param {SearchState} searchState @param {SearchResult} answer */
 function resultCard(app, searchState, answer) {
   const { yes, heading, text } = describeResult(answer)
   const { traces, traceIndex } = searchState
@@ -81,8 +81,8 @@ function resultCard(app, searchState, answer) {
 /**
  * Copies a summary of the result to the clipboard, with a link to the trace if one was found.
  * @param {App} app
- * @param {Answer} answer
- * @param {Found} [found]
+ * @param {SearchResult} answer
+ * @param {Counterexample} [found]
  */
 async function copyResult(app, { says }, found) {
   const text = found ? `${says}\n${runUrl(location.origin, found.link)}` : says
@@ -93,7 +93,7 @@ async function copyResult(app, { says }, found) {
 /**
  * Renders the explanation of why each step of the trace is needed, grouped by phase.
  * @param {App} app
- * @param {Found} found
+ * @param {Counterexample} found
  * @param {boolean} played  true if the trace's branch is displayed, so that clicking a step can seek to it
  */
 function stepExplanations(app, { phases, needs, actions }, played) {
@@ -126,7 +126,7 @@ function stepExplanations(app, { phases, needs, actions }, played) {
   )
 }
 
-/** @param {Progress} progress @param {Answer|null} answer */
+/** @param {SearchProgress} progress @param {SearchResult|null} answer */
 function depthHistogram(progress, answer) {
   const widths = logBarWidths(progress.new)
   const last = answer?.found && !answer.ended ? progress.new.length - 1 : -1

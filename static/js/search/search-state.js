@@ -5,12 +5,12 @@ import { modelCheckerBranches } from '../app/branches.js'
 import { setPanelOpen } from '../app/prefs.js'
 import { GOALS } from '../model/schema-search.js'
 import { errorMessage } from '../net/api.js'
-import { pauseSearch, search } from '../net/search.js'
+import { pauseSearch, streamSearch } from '../net/search.js'
 import { presetBudgets } from './search-text.js'
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('../net/search.js').SearchProgress} Progress */
-/** @typedef {import('../net/search.js').SearchResult} Answer */
+/** @typedef {import('../net/search.js').SearchProgress} SearchProgress */
+/** @typedef {import('../net/search.js').SearchResult} SearchResult */
 
 /** The default goal, which is a violation of any invariant. */
 export const ANY_VIOLATION = GOALS[0]
@@ -41,9 +41,9 @@ export class SearchState {
   preset = 'small'
   budgets = presetBudgets('small')
   inOrder = false
-  /** @type {Progress|null} */
+  /** @type {SearchProgress|null} */
   progress = null
-  /** @type {Answer|null} */
+  /** @type {SearchResult|null} */
   result = null
   failure = ''
   /** The branch and event at which the last search started. */
@@ -114,12 +114,12 @@ export class SearchState {
     this.from = { branch, at: at ?? (this.fromCursor ? cursor : 0) }
     this.notify()
     const question = { ...this.from, goal: goal.text, ...budgets, inOrder }
-    const onProgress = (/** @type {Progress} */ progress) => {
+    const onProgress = (/** @type {SearchProgress} */ progress) => {
       this.progress = progress
       this.notify()
     }
     try {
-      const answer = await search(session, key, question, running.signal, onProgress)
+      const answer = await streamSearch(session, key, question, running.signal, onProgress)
       if (running.signal.aborted) return // The search was canceled just as the result arrived.
       this.result = this.progress = answer
     } catch (error) {

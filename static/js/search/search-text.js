@@ -6,8 +6,8 @@ import { nodeName } from '../model/names.js'
 
 /** @typedef {import('../model/schema-search.js').Goal} Goal */
 /** @typedef {import('../model/types.js').State} State */
-/** @typedef {import('../net/search.js').SearchProgress} Progress */
-/** @typedef {import('../net/search.js').SearchResult} Answer */
+/** @typedef {import('../net/search.js').SearchProgress} SearchProgress */
+/** @typedef {import('../net/search.js').SearchResult} SearchResult */
 
 /** The name of the group of goals that are conditions on the cluster's state, written in `expect` syntax. */
 export const STATE_GOAL_GROUP = GOALS.find(({ text }) => text.startsWith('{'))?.group ?? ''
@@ -66,7 +66,7 @@ const pluralize = (n, noun) => `${n.toLocaleString('en')} ${noun}${n === 1 ? '' 
 
 /**
  * Returns the search statistics as a list of labels. The rate is false during the first 100 ms.
- * @param {Progress} progress
+ * @param {SearchProgress} progress
  */
 export const formatStats = ({ states, moves, ms, bytes }) => [
   pluralize(states, 'state'),
@@ -76,7 +76,7 @@ export const formatStats = ({ states, moves, ms, bytes }) => [
   `${Math.round(bytes / 2 ** 20)} MB`,
 ]
 
-/** Describes the progress of a running search. @param {Progress|null} progress */
+/** Describes the progress of a running search. @param {SearchProgress|null} progress */
 export function describeProgress(progress) {
   const { depth = 0, chance, paused } = progress ?? {}
   if (paused) return `Paused at depth ${depth}. After five minutes, the search ends and reports its results so far.`
@@ -84,7 +84,7 @@ export function describeProgress(progress) {
   return `Not found within ${pluralize(depth, 'step')}. Still searching…`
 }
 
-/** Describes how far a canceled search got. @param {Progress} progress */
+/** Describes how far a canceled search got. @param {SearchProgress} progress */
 export const describeCanceled = ({ depth }) => `Canceled. Not found within ${pluralize(depth, 'step')}.`
 
 /** Describes the goal that a running search is looking for. @param {Goal} goal */
@@ -103,7 +103,7 @@ const STOP_REASONS = {
 
 /**
  * Describes a search result: whether the goal is reachable, and which bounds that conclusion holds for.
- * @param {Answer} answer
+ * @param {SearchResult} answer
  * @returns {{yes: boolean, heading: string, text: string}}
  */
 export function describeResult({ found, depth, states, ended, cut, chance }) {

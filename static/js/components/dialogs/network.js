@@ -5,7 +5,7 @@ import { h } from '../vdom.js'
 import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
 import { defineComponent } from '../component.js'
-import { link } from '../../model/state.js'
+import { linkStatus } from '../../model/state.js'
 import { partitionGroups, describeNetwork } from '../../model/network-text.js'
 import { CUT, HOLDING } from '../../model/types.js'
 import { nodeName } from '../../model/names.js'
@@ -230,7 +230,7 @@ class NetworkDialog extends Dialog {
             h('th', { scope: 'row' }, nodeName(from)),
             ids.map(to => {
               if (from === to) return h('td', { class: 'muted' }, '·')
-              const linkState = link(state, from, to)
+              const linkState = linkStatus(state, from, to)
               const status = linkState === CUT ? 'cut' : linkState === HOLDING ? 'holds' : 'open'
               /** @type {import('../../model/types.js').Action} */
               const action = { do: linkState ? 'mend' : 'cut', node: from, to, ...(this.keep ? { keep: true } : {}) }

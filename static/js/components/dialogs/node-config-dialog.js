@@ -7,12 +7,12 @@ import { nodeConfigForm } from './node-config-form.js'
 import { nodeName } from '../../model/names.js'
 import { parseNodeOverrides } from '../../model/node-config.js'
 
-/** @typedef {import('../../model/node-config.js').NodeOverrides} Own */
+/** @typedef {import('../../model/node-config.js').NodeOverrides} NodeOverrides */
 
 class NodeConfigDialog extends Dialog {
-  /** @type {Own} */
+  /** @type {NodeOverrides} */
   overrides = {}
-  /** The node's overrides at the time the dialog was opened. @type {Own} */
+  /** The node's overrides at the time the dialog was opened. @type {NodeOverrides} */
   initialOverrides = {}
 
   connectedCallback() {
@@ -34,7 +34,7 @@ class NodeConfigDialog extends Dialog {
   }
 
   renderBody() {
-    /** @param {Own} overrides */
+    /** @param {NodeOverrides} overrides */
     const change = overrides => {
       this.overrides = overrides
       this.refresh()

@@ -9,7 +9,7 @@ import { PROFILES, RULE_KINDS, RULES, SIZES } from '../../model/schema-rules.js'
 import { percentInput } from './percent.js'
 
 /** @typedef {import('../../net/wire.js').Config} Config */
-/** @typedef {import('../../model/node-config.js').NodeOverrides} Own */
+/** @typedef {import('../../model/node-config.js').NodeOverrides} NodeOverrides */
 
 /** Returns the cluster-wide values that apply to a node without overrides. @param {Config} config */
 function clusterDefaults(config) {
@@ -25,14 +25,14 @@ function clusterDefaults(config) {
 
 /**
  * Renders the override fields for one node. The callback receives only the settings that differ from the cluster's.
- * @param {Own} overrides  the node's current overrides
+ * @param {NodeOverrides} overrides  the node's current overrides
  * @param {Config} config  the cluster's configuration
- * @param {(overrides: Own) => void} onChange
+ * @param {(overrides: NodeOverrides) => void} onChange
  */
 export function nodeConfigForm(overrides, config, onChange) {
   const defaults = clusterDefaults(config)
   const [defaultMin, defaultMax] = defaults.election
-  /** @param {Partial<Own>} values */
+  /** @param {Partial<NodeOverrides>} values */
   const set = values => onChange(withoutDefaults({ ...overrides, ...values }, config))
   /**
    * @param {string} label
@@ -101,7 +101,7 @@ export function nodeConfigForm(overrides, config, onChange) {
 /**
  * Renders the "Per-node overrides" section, which has a node selector and the selected node's override fields.
  * @param {Config} config @param {string} chosen  the name of the selected node
- * @param {(values: {selectedNode: string}|{each: Record<string, Own>}) => void} onChange
+ * @param {(values: {selectedNode: string}|{each: Record<string, NodeOverrides>}) => void} onChange
  */
 export function nodeOverridesSection(config, chosen, onChange) {
   const names = Array.from({ length: config.nodes || 0 }, (_, i) => nodeName(i + 1))
@@ -140,9 +140,9 @@ export function nodeOverridesSection(config, chosen, onChange) {
 
 /**
  * Returns the overrides without the values that equal the cluster's settings.
- * @param {Own} overrides
+ * @param {NodeOverrides} overrides
  * @param {Config} config
- * @returns {Own}
+ * @returns {NodeOverrides}
  */
 function withoutDefaults(overrides, config) {
   const defaults = clusterDefaults(config)

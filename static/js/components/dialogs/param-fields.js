@@ -5,28 +5,28 @@ import { ruleLabel } from '../rules.js'
 import { SIZES } from '../../model/schema-rules.js'
 import { percentInput } from './percent.js'
 
-/** @typedef {import('../../model/node-config.js').Size} Size */
-/** @typedef {Partial<Record<Size, number>>} Sizes */
+/** @typedef {import('../../model/node-config.js').ParamName} ParamName */
+/** @typedef {Partial<Record<ParamName, number>>} Sizes */
 
 /** Replaces the schema's description of clockDrift, which gives the value in thousandths. */
 const CLOCK_DRIFT_DESCRIPTION = 'the maximum clock drift that a lease tolerates, in percent'
 
 /**
  * Returns the parameters in `sizes` that are integers and differ from their defaults.
- * @param {Record<Size, number>} defaults
+ * @param {Record<ParamName, number>} defaults
  * @param {Sizes} sizes
  * @returns {Sizes}
  */
 export const changedParams = (defaults, sizes) =>
   Object.fromEntries(
     SIZES.map(({ name }) => [name, sizes[name]]).filter(
-      ([name, value]) => Number.isInteger(value) && value !== defaults[/** @type {Size} */ (name)],
+      ([name, value]) => Number.isInteger(value) && value !== defaults[/** @type {ParamName} */ (name)],
     ),
   )
 
 /**
  * Renders a number input and a description for each protocol parameter.
- * @param {Record<Size, number>} defaults @param {Sizes} changed  the parameters that differ from their defaults, which
+ * @param {Record<ParamName, number>} defaults @param {Sizes} changed  the parameters that differ from their defaults, which
  *   are highlighted
  * @param {number|undefined} entryLimit  the server's limit on entries per AppendEntries
  * @param {(changed: Sizes) => void} onChange

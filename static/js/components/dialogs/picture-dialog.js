@@ -5,8 +5,8 @@ import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
 import { defineComponent } from '../component.js'
 import { download } from '../../app/exports.js'
-import { WIDTHS, drawPicture, usualWidth } from '../../export/picture.js'
-import { pngOf, scaleFor, sizeOf } from '../../export/png.js'
+import { WIDTH_LIMITS, drawPicture, defaultWidth } from '../../export/picture.js'
+import { convertToPng, choosePngScale, parseSvgSize } from '../../export/png.js'
 import { errorMessage } from '../../net/api.js'
 
 /** @typedef {import('../../export/picture.js').PictureOptions} PictureOptions */
@@ -34,8 +34,8 @@ class ImageExportDialog extends Dialog {
     const { branch } = this.app.store
     const diagram = /** @type {import('../../diagram/diagram.js').Diagram|null} */ (document.getElementById('diagram'))
     this.theme = getComputedStyle(document.documentElement).colorScheme === 'dark' ? 'dark' : 'light'
-    if (branch) this.width = usualWidth(branch.journal.nodes)
-    if (diagram) this.#visibleEvents = diagram.sight
+    if (branch) this.width = defaultWidth(branch.journal.nodes)
+    if (diagram) this.#visibleEvents = diagram.visibleEvents
     if (branch && branch.journal.length > LARGE_RUN_EVENTS) this.range = 'sight'
     super.connectedCallback()
   }
@@ -71,7 +71,7 @@ class ImageExportDialog extends Dialog {
     this.#rendered = { key, svg: '', why: '', url: '' }
     try {
       const svg = drawPicture(branch.journal, this.#options(branch))
-      if (format === 'png' && !scaleFor(sizeOf(svg)))
+      if (format === 'png' && !choosePngScale(parseSvgSize(svg)))
         throw new RangeError('the image is too large for PNG. Choose part of the run, or use SVG')
       Object.assign(this.#rendered, { svg, url: URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' })) })
     } catch (error) {
@@ -128,8 +128,8 @@ class ImageExportDialog extends Dialog {
           'Width (pixels)',
           h('input', {
             type: 'number',
-            min: WIDTHS.least,
-            max: WIDTHS.most,
+            min: WIDTH_LIMITS.min,
+            max: WIDTH_LIMITS.max,
             '.value': String(this.width),
             onchange: this.bindField('width'),
           }),
@@ -184,8 +184,8 @@ class ImageExportDialog extends Dialog {
 
   /** @param {string} svg */
   #formatDimensions(svg) {
-    const size = sizeOf(svg)
-    const scale = this.format === 'png' ? scaleFor(size) : 1
+    const size = parseSvgSize(svg)
+    const scale = this.format === 'png' ? choosePngScale(size) : 1
     return `${size.width * scale} × ${size.height * scale} pixels`
   }
 
@@ -201,11 +201,11 @@ class ImageExportDialog extends Dialog {
       this.#copyStatus = { key, words: message }
       this.refresh()
     }
-    const scale = scaleFor(sizeOf(svg))
+    const scale = choosePngScale(parseSvgSize(svg))
     if (!scale) return showStatus('The image is too large to copy. Choose part of the run.')
     showStatus('Copying…')
     try {
-      await navigator.clipboard.write([new ClipboardItem({ 'image/png': pngOf(svg, scale) })])
+      await navigator.clipboard.write([new ClipboardItem({ 'image/png': convertToPng(svg, scale) })])
       showStatus('✓ Image copied.')
     } catch {
       showStatus('The browser blocked clipboard access. Download the image instead.')
@@ -216,7 +216,7 @@ class ImageExportDialog extends Dialog {
     const { svg } = this.#renderImage()
     const name = `${this.state.scenario?.name ?? 'raftplay'}${Number(this.range) ? `-${this.range}` : ''}`
     try {
-      if (this.format === 'png') download(await pngOf(svg, scaleFor(sizeOf(svg))), `${name}.png`)
+      if (this.format === 'png') download(await convertToPng(svg, choosePngScale(parseSvgSize(svg))), `${name}.png`)
       else download(new Blob([svg], { type: 'image/svg+xml' }), `${name}.svg`)
       return true
     } catch (error) {

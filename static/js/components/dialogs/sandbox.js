@@ -12,8 +12,8 @@ import { ruleSwitches, withRuleChange } from './rule-switches.js'
 import { changedParams, paramFields } from './param-fields.js'
 
 /** @typedef {import('../../net/wire.js').Config} Config */
-/** @typedef {import('../../model/node-config.js').NodeOverrides} Own */
-/** @typedef {import('../../model/node-config.js').Size} Size */
+/** @typedef {import('../../model/node-config.js').NodeOverrides} NodeOverrides */
+/** @typedef {import('../../model/node-config.js').ParamName} ParamName */
 
 /** @type {[field: keyof NewClusterDialog & string, label: string, min: number, max: number][]} */
 const TIMING_FIELDS = [
@@ -42,7 +42,7 @@ class NewClusterDialog extends Dialog {
   profile = 'paper'
   /** The rules that differ from the selected profile. @type {Record<string, boolean>} */
   rules = {}
-  /** The numeric parameters that differ from the selected profile. @type {Partial<Record<Size, number>>} */
+  /** The numeric parameters that differ from the selected profile. @type {Partial<Record<ParamName, number>>} */
   sizes = {}
   autoTimers = false
   electionMin = 150
@@ -60,7 +60,7 @@ class NewClusterDialog extends Dialog {
   slowDisks = false
   flushMin = 1
   flushMax = 10
-  /** Per-node overrides, keyed by node name. @type {Record<string, Own>} */
+  /** Per-node overrides, keyed by node name. @type {Record<string, NodeOverrides>} */
   each = {}
   /** The name of the node whose overrides are being edited. */
   selectedNode = 'N-1'
