@@ -90,7 +90,7 @@ chromiumTest('reconnecting an isolated node can drop its held messages', async o
   await app.diagram.getByRole('button', { name: 'N-3, follower, term 1, partitioned' }).waitFor()
   await app.chooseNodeAction(1, 'Send heartbeat')
   await app.waitForPending('heartbeat from N-1 to N-2, pending', 'heartbeat from N-1 to N-3, held on a cut link')
-  await app.chooseNodeAction(3, 'Rejoin…')
+  await app.chooseNodeAction(3, 'Reconnect…')
   await app.dialog.getByLabel('Drop them').check()
   await app.dialog.getByRole('button', { name: 'Reconnect', exact: true }).click()
   await app.waitForPending('heartbeat from N-1 to N-2, pending')

@@ -118,7 +118,7 @@ chromiumTest(
   async (openPage, { url }) => {
     const app = await openPage({}, `${url}/#/scenario/confirmsReads`)
     await app.skipAll()
-    await app.chooseNodeAction(1, 'Rejoin…')
+    await app.chooseNodeAction(1, 'Reconnect…')
     await app.dialog.getByRole('button', { name: 'Reconnect', exact: true }).click()
     await app.clientHeader('client').click()
     await app.menuItem('Inspect').click()

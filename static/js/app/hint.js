@@ -51,7 +51,7 @@ export function hintFor(state, context) {
   if (deliverable.length > 0) return 'Click a message to deliver it, or press Deliver all.'
   const down = memberNodes.filter(node => !node.up)
   const next = memberNodes.find(node => node.up && !node.paused && !isIsolated(state, node.id))
-  if (!next) return 'No nodes can reach each other. Restart or rejoin a node.'
+  if (!next) return 'No nodes can reach each other. Restart or reconnect a node.'
   if (state.run) return 'Press Play to advance time until a timer expires.'
   const name = nodeName(next.id)
   if (down.length > 0) return `Click ${name} and choose Time out to hold an election without ${listNodes(down)}.`
@@ -83,7 +83,7 @@ function leaderHint(state, leader, deliverable, responseCount) {
   const heartbeat = `Click ${name} and choose Send heartbeat`
   if (deliverable.some(packet => packet.m.y === 'ca')) return 'Deliver the response to the client.'
   if (deliverable.length === 0) {
-    if (isIsolated(state, leader.id)) return `Time out another node, or rejoin ${name}.`
+    if (isIsolated(state, leader.id)) return `Time out another node, or reconnect ${name}.`
     const reachable = others.filter(
       ({ id, up, paused }) => up && !paused && !linkStatus(state, leader.id, id) && !linkStatus(state, id, leader.id),
     )
@@ -104,7 +104,7 @@ function leaderHint(state, leader, deliverable, responseCount) {
   const isolated = others.filter(node => isIsolated(state, node.id))
   if (others.some(node => node.commit < leader.commit && !isolated.includes(node)))
     return `${heartbeat} so that the followers learn the commit index.`
-  if (isolated.length > 0) return `Click ${nodeName(isolated[0].id)} and choose Rejoin.`
+  if (isolated.length > 0) return `Click ${nodeName(isolated[0].id)} and choose Reconnect.`
   if (leader.term === 1) return `Click ${name} and choose Crash, or step back and try something else.`
   return 'Step back and try something else: drop a message, cut a link or add a node.'
 }

@@ -78,7 +78,7 @@ export const SHORTCUTS = [
       ['F', 'flush to disk'],
       ['X', 'crash or restart'],
       ['P', 'pause or resume'],
-      ['I', 'isolate or rejoin'],
+      ['I', 'isolate or reconnect'],
       ['M', 'more commands'],
       ['O', 'transfer leadership'],
       ['D', 'step down'],

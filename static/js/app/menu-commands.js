@@ -79,7 +79,7 @@ export function nodeCommands(state, id, hasDiskLatency = false) {
       ? { label: 'Resume', key: 'p', disabledReason: '', action: { do: 'resume', node: id } }
       : { label: 'Pause', key: 'p', disabledReason: downReason, action: { do: 'pause', node: id } },
     isolated
-      ? { label: 'Rejoin…', key: 'i', disabledReason: singleNodeReason, dialog: 'rejoin' }
+      ? { label: 'Reconnect…', key: 'i', disabledReason: singleNodeReason, dialog: 'rejoin' }
       : { label: 'Isolate…', key: 'i', disabledReason: singleNodeReason, dialog: 'isolate' },
     {
       label: 'More',
