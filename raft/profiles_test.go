@@ -4,7 +4,6 @@ import "testing"
 
 func paper() Rules      { return Profiles[paperProfile].Rules }
 func production() Rules { return Profiles[productionProfile].Rules }
-func raftengine() Rules { return Profiles[raftengineProfile].Rules }
 
 // A rule's row in RuleList is the only place that determines its defaults.
 func TestNewRuleIsOnInTheProfilesThatItDeclares(t *testing.T) {

@@ -2,8 +2,6 @@ package raft
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"raftplay/raft/alias"
@@ -215,9 +213,6 @@ func (d Rule) Set(r *Rules, on bool) { *d.field(r) = on }
 
 // CurrentRuleName returns the current name of a rule, given its current or former name.
 func CurrentRuleName(name string) string { return alias.Rules.Resolve(name) }
-
-// FormerRuleNames returns all former rule names in alphabetical order.
-func FormerRuleNames() []string { return slices.Sorted(maps.Keys(alias.Rules)) }
 
 // RuleByName returns the rule with the given current or former name. If there is none, the error
 // lists the valid names.

@@ -4,7 +4,15 @@
 // Code that reads a name passes it through [Table.Resolve]. Code that writes a
 // name always uses the current one. To rename something that users type, add a
 // row to the matching table in this file. Never remove a row.
+//
+// Scenario files can also quote notes and errors, so the package records their
+// former wording. See [FormerNoteTexts] and [FormerRejection].
 package alias
+
+import (
+	"maps"
+	"slices"
+)
 
 // Table maps each former name to the current name.
 type Table map[string]string
@@ -179,8 +187,8 @@ var Notes = Table{
 // originalNoteNames is the inverse of [Notes].
 var originalNoteNames = func() map[string]string {
 	names := make(map[string]string, len(Notes))
-	for former, current := range Notes {
-		names[current] = former
+	for _, former := range slices.Sorted(maps.Keys(Notes)) {
+		names[Notes[former]] = former
 	}
 	return names
 }()

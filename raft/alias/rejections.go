@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
-	"sync"
 )
 
 // A rewording pairs the format string of an error with its wording in earlier releases.
@@ -95,9 +94,9 @@ var rejections = []rewording{
 	{"after: %w", "after: %s"},
 }
 
-// rejectionPatterns returns a regular expression for each row of rejections. It matches a complete
+// rejectionPatterns has a regular expression for each row of rejections. Each matches a complete
 // error message and captures each argument.
-var rejectionPatterns = sync.OnceValue(func() []*regexp.Regexp {
+var rejectionPatterns = func() []*regexp.Regexp {
 	verb := regexp.MustCompile(`%[.\d]*[a-z]`)
 	patterns := make([]*regexp.Regexp, len(rejections))
 	for i, r := range rejections {
@@ -108,12 +107,12 @@ var rejectionPatterns = sync.OnceValue(func() []*regexp.Regexp {
 		patterns[i] = regexp.MustCompile("(?s)^" + strings.Join(literals, "(.*?)") + "$")
 	}
 	return patterns
-})
+}()
 
 // FormerRejection returns the error message for a rejected step as earlier releases worded it,
 // including any errors that it wraps. It returns message unchanged if it was never reworded.
 func FormerRejection(message string) string {
-	for i, pattern := range rejectionPatterns() {
+	for i, pattern := range rejectionPatterns {
 		match := pattern.FindStringSubmatch(message)
 		if match == nil {
 			continue

@@ -10,7 +10,9 @@ import { binaryPath } from './journals.js'
  * @returns {Promise<import('../../static/js/net/wire.js').ScenarioCard[]>}
  */
 async function fetchCatalog() {
-  const server = spawn(binaryPath('raftplay'), ['serve', '--addr', '127.0.0.1:0'], { stdio: ['ignore', 'pipe', 'pipe'] })
+  const server = spawn(binaryPath('raftplay'), ['serve', '--addr', '127.0.0.1:0'], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
   try {
     const origin = await new Promise((resolve, reject) => {
       let output = ''

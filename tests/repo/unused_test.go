@@ -14,15 +14,15 @@ import (
 // it exists. Only tests or unexported library interfaces use them. The deadcode linter in ./check
 // finds code that not even tests use.
 var allowedUnused = map[string]string{
-	"raft/sim.New":             "benchmarks use clusters without a journal",
-	"raft/trace.NotesOf":       "tests construct events",
-	"raft.ProfileNamed":        "tests and benchmarks look up profiles by name",
-	"raft/sim.Cluster.Now":     "tests read the simulated clock",
-	"raft/sim.Cluster.Observe": "tests inspect nodes",
-	"raft/engine.Replaying":    "it wraps implementations that cannot be cloned, such as the one in the tests of sim",
-	"scenarios.Player.Results": "tests inspect the results of expectations",
-	"web.pacedWriter.Unwrap":   "net/http calls it to reach the underlying writer",
-	"web.guest.CloseWrite":     "net/http calls it to half-close a connection",
+	"raft/sim.New":                 "benchmarks use clusters without a journal",
+	"raft/trace.NotesOf":           "tests construct events",
+	"raft.ProfileByName":           "tests and benchmarks look up profiles by name",
+	"raft/sim.Cluster.Now":         "tests read the simulated clock",
+	"raft/sim.Cluster.Observe":     "tests inspect nodes",
+	"raft/engine.NewReplayNode":    "it wraps implementations that cannot be cloned, such as the one in the tests of sim",
+	"scenarios.Player.Results":     "tests inspect the results of expectations",
+	"web.rateLimitedWriter.Unwrap": "net/http calls it to reach the underlying writer",
+	"web.trackedConn.CloseWrite":   "net/http calls it to half-close a connection",
 }
 
 // declarations returns the package-level objects and methods of p, keyed by qualified name.
@@ -85,7 +85,7 @@ func TestNoDeclarationIsUsedOnlyByTests(t *testing.T) {
 	known, receivers := interfacesByMethod(loaded), receiversByMethod(loaded)
 	listed := map[string]bool{}
 	for _, p := range loaded {
-		if strings.HasSuffix(p.Name, "test") {
+		if strings.HasSuffix(p.Name, "test") || p.Name == "testenv" {
 			continue
 		}
 		for name, o := range declarations(p) {

@@ -21,7 +21,7 @@ func (s *store) Read(id string, from int) (head []byte, entries [][]byte, err er
 		r = after
 	}
 	if _, marked := s.corruptSessions.Load(id); marked || r.corrupt {
-		return r.head, r.entries, &storage.CorruptionError{r.lostEntries}
+		return r.head, r.entries, &storage.CorruptionError{LostEntries: r.lostEntries}
 	}
 	return r.head, r.entries, nil
 }

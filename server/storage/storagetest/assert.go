@@ -75,7 +75,7 @@ func expectPresence(s storage.Store, id, data string, want ...string) error {
 // expectPruned returns an error unless Prune(maxIdle) reports want sessions.
 func expectPruned(s storage.Store, maxIdle time.Duration, want int) error {
 	if got, err := s.Prune(maxIdle); err != nil || got != want {
-		return fmt.Errorf("Prune removed %d sessions, want %d: %v", got, want, err)
+		return fmt.Errorf("the store pruned %d sessions, want %d: %v", got, want, err)
 	}
 	return nil
 }
@@ -109,10 +109,10 @@ func expectCorruptionDetected(b Backend, id string, kind Corruption, lost int, i
 		head, entries, err := s.Read(id, 0)
 		var corruption *storage.CorruptionError
 		if !errors.As(err, &corruption) || corruption.LostEntries != lost {
-			return fmt.Errorf("Read returned %v, want a CorruptionError with %d lost entries", err, lost)
+			return fmt.Errorf("the read returned %v, want a CorruptionError with %d lost entries", err, lost)
 		}
 		if (string(head) == "head") != (intact != nil) || string(bytes.Join(entries, []byte(" "))) != strings.Join(intact, " ") {
-			return fmt.Errorf("Read returned head %q and entries %q, want entries %q", head, entries, intact)
+			return fmt.Errorf("the read returned head %q and entries %q, want entries %q", head, entries, intact)
 		}
 		return firstError(expectSession(s, id+" control", "head"), expectErr(nil, s.Delete(id)), expectErr(nil, s.Create(id, "", nil)), expectSession(s, id, ""))
 	})(b)

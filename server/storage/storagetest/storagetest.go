@@ -279,7 +279,7 @@ var Cases = []Case{
 				}
 				_, entries, err := s.Read("a", 0)
 				if err != nil || len(entries) < long || !bytes.Equal(entries[0], entries[len(entries)-1]) {
-					return fmt.Errorf("Read returned %d entries, with first %s and last %s: %w", len(entries), entries[0], entries[len(entries)-1], err)
+					return fmt.Errorf("the read returned %d entries, with first %s and last %s: %w", len(entries), entries[0], entries[len(entries)-1], err)
 				}
 			}
 			return nil

@@ -1,6 +1,7 @@
 // An incremental index of a journal's step boundaries, terms, elections, crashes and sections. The scrubber and the
 // step buttons navigate by it.
 
+import { changedValue } from '../model/state.js'
 import { upperBound } from '../model/binary-search.js'
 import { getCaptionIndex } from '../model/captions.js'
 
@@ -11,15 +12,6 @@ import { getCaptionIndex } from '../model/captions.js'
 /** @typedef {{seq: number, title: string}} SectionMark */
 
 const LEADER = 3
-
-/**
- * Returns the value that an event assigns to a node's field, or undefined if the event does not change it.
- * @param {Event} event
- * @param {string} field
- */
-export function changedValue(event, field) {
-  return event.c?.find(change => change[0] === field)?.[1]
-}
 
 export class Landmarks {
   #length = 0

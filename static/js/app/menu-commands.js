@@ -359,7 +359,7 @@ function currentVoters(state) {
  * @param {number} id
  * @returns {MenuCommand}
  */
-export function removeNodeCommand(state, id) {
+function removeNodeCommand(state, id) {
   const members = currentVoters(state)
   return {
     label: 'Remove from the cluster',
@@ -381,7 +381,7 @@ export function removeNodeCommand(state, id) {
  * @param {number} maxNodes  The maximum number of nodes in a cluster.
  * @returns {MenuCommand}
  */
-export function membershipCommand(state, client, maxNodes) {
+function membershipCommand(state, client, maxNodes) {
   const members = currentVoters(state)
   const request = leaderRequest(state, client)
   const next = state.nodes.length

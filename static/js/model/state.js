@@ -226,7 +226,7 @@ export function applyEvent(s, e) {
 }
 
 /** The length of arrays indexed by node ID: one slot for each of up to 15 nodes, plus the unused slot 0. */
-export const NODE_SLOTS = 16
+const NODE_SLOTS = 16
 
 /** @param {number} id @param {number} voters  the node's initial configuration, as a bitset @returns {NodeState} */
 export function newNode(id, voters) {
