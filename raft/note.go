@@ -7,6 +7,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"raftplay/raft/alias"
 )
 
 // NoteCode identifies a kind of decision that a node can explain. [NoteKinds] describes each kind.
@@ -295,7 +297,7 @@ var NoteKinds = append([]NoteKind{
 	{NoteVoteRequestToLeader, "vote-request-to-leader", "vote request ignored: this node is the leader of term {0}", "diss. §4.2.3", NoEffect | Explains},
 
 	{NoteHeartbeatTo, "heartbeat-to", "sends AppendEntries only to {n0} as leader of term {1}", "§5.2", 0},
-	{NoteRejectedForTerm, "rejected-for-term", "keeps nextIndex at {1}, because {n0} rejected a stale term and not a log mismatch", "§5.3", NoEffect | Explains},
+	{NoteRejectedForTerm, "rejected-for-term", "keeps nextIndex at {1}, because {n0} rejected the request for its stale term, not for a log mismatch", "§5.3", NoEffect | Explains},
 	{NoteLostEntries, "lost-entries", "resets matchIndex for {n0}, which acknowledged index {1} but whose log now ends at {2}; Raft assumes that acknowledged entries are never lost", "", Explains},
 	{NoteLogDiverged, "log-diverged", "resets matchIndex for {n0}, which no longer has the entries it acknowledged through index {1}; Raft assumes that acknowledged entries are never lost", "", Explains},
 	{NoteAcceptedBeforeLoss, "accepted-before-loss", "reply ignored: {n0} has lost entries since the request was sent", "", NoEffect | Explains},
@@ -339,7 +341,7 @@ var NoteKinds = append([]NoteKind{
 
 	{NoteTransferNotLeader, "transfer-not-leader", "is not the leader and cannot transfer leadership", "diss. §3.10", NoEffect | Explains},
 	{NoteTransferStarted, "transfer-started", "starts transferring leadership to {n0}", "diss. §3.10", Explains},
-	{NoteTargetBehind, "target-behind", "first brings {n0} up to date, because its log matches only through index {1} of {2}", "diss. §3.10", Explains},
+	{NoteTargetBehind, "target-behind", "first brings {n0} up to date, because that node's log matches only through index {1} and the leader's log ends at index {2}", "diss. §3.10", Explains},
 	{NoteTimeoutNow, "timeout-now", "tells {n0} to start an election immediately", "diss. §3.10", 0},
 	{NoteTransferSuperseded, "transfer-superseded", "cancels the leadership transfer to {n0}", "diss. §3.10", Explains},
 	{NoteTransferAborted, "transfer-aborted", "aborts the leadership transfer because {n0} was not elected in time, and accepts commands again", "diss. §3.10", Explains},
@@ -361,10 +363,10 @@ var NoteKinds = append([]NoteKind{
 	{NotePreVoteLeaseGuard, "pre-vote-lease-guard", "pre-vote rejected: a leader's lease may be valid until {0} ms", "diss. §6.4.1", Explains},
 	{NoteVoteLeaseGuard, "vote-lease-guard", "vote request ignored: a leader's lease may be valid until {0} ms", "diss. §6.4.1", NoEffect | Explains},
 
-	{NoteAwaitingFlush, "awaiting-flush", "holds outgoing messages ({0}) until the write is flushed to disk", "Figure 2", Explains},
+	{NoteAwaitingFlush, "awaiting-flush", "holds its outgoing messages until the write is flushed to disk (messages held: {0})", "Figure 2", Explains},
 	{NoteNothingToFlush, "nothing-to-flush", "has no pending writes to flush", "Figure 2", NoEffect | Explains},
 	{NoteFlushed, "flushed", "flushes a write to disk (still pending: {0})", "Figure 2", 0},
-	{NoteFlushedOutOfOrder, "flushed-out-of-order", "flushes this write ahead of earlier ones ({0}), so a crash can still lose it", "", Explains},
+	{NoteFlushedOutOfOrder, "flushed-out-of-order", "flushes a write out of order, so a crash can still lose it (earlier writes still pending: {0})", "", Explains},
 	{NoteWritesLost, "writes-lost", "loses its unflushed writes ({0})", "", Explains},
 
 	{NoteJoinRequested, "join-requested", "asks {n0} to add it to the cluster", "", 0},
@@ -379,7 +381,7 @@ var NoteKinds = append([]NoteKind{
 	{NoteSnapshotRejected, "snapshot-rejected", "rejects the snapshot from term {0}, because only a follower in that term may install it (current term: {1})", "", Explains},
 
 	{NoteRegistered, "registered", "opens a session for {n0}", "diss. §6.3", 0},
-	{NoteSessionExpired, "session-expired", "expires the least recently used session, that of {n0}, to stay within the limit of {1}", "diss. §6.3", Explains},
+	{NoteSessionExpired, "session-expired", "expires the session of {n0}, which was the least recently used, because the session limit is {1}", "diss. §6.3", Explains},
 	{NoteNoSession, "no-session", "does not apply request {r0}, because without a session it cannot detect a duplicate", "diss. §6.3", Explains},
 }, deviationNoteKinds()...)
 
@@ -398,6 +400,15 @@ func (c NoteCode) Kind() *NoteKind { return noteKinds[c] }
 
 // String returns the note's text, followed by the section of the paper that it cites.
 func (n Note) String() string { return n.format("") }
+
+// FormerString is like [Note.String], but uses the wording of earlier releases. Use it only to
+// match text that old scenario files quote.
+func (n Note) FormerString() string {
+	if template, reworded := alias.FormerNoteTexts[n.Code.Kind().Name]; reworded {
+		return n.expand(template)
+	}
+	return n.String()
+}
 
 // Explain yields each note of one step together with its text. If the step deviates from a section
 // of the paper, only the deviation note cites that section.
@@ -421,7 +432,16 @@ func Explain(notes iter.Seq[Note]) iter.Seq2[Note, string] {
 // deviatedSections, a comma-separated list, unless the note is itself a deviation.
 func (n Note) format(deviatedSections string) string {
 	kind := n.Code.Kind()
-	text := render(kind.Text, func(key, _ string) string {
+	text := n.expand(kind.Text)
+	if kind.Section == "" || kind.Flags&Deviates == 0 && sharesSection(kind.Section, deviatedSections) {
+		return text
+	}
+	return text + ", " + kind.Section
+}
+
+// expand replaces the placeholders in template with the note's arguments.
+func (n Note) expand(template string) string {
+	return expandTemplate(template, func(key, _ string) string {
 		if n.Code == NoteFreeText {
 			return n.Text
 		}
@@ -436,10 +456,6 @@ func (n Note) format(deviatedSections string) string {
 		}
 		return strconv.FormatUint(n.Args[key[0]-'0'], 10)
 	})
-	if kind.Section == "" || kind.Flags&Deviates == 0 && sharesSection(kind.Section, deviatedSections) {
-		return text
-	}
-	return text + ", " + kind.Section
 }
 
 // sharesSection reports whether two comma-separated lists of sections have a section in common.
@@ -455,7 +471,7 @@ func sharesSection(sections, others string) bool {
 // NumArgs returns the number of arguments that notes of this kind use.
 func (k *NoteKind) NumArgs() int {
 	count := 0
-	render(k.Text, func(key, _ string) string {
+	expandTemplate(k.Text, func(key, _ string) string {
 		count = max(count, int(key[len(key)-1]-'0')+1)
 		return ""
 	})

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftplay/raft"
 	"raftplay/raft/alias"
 )
 
@@ -125,8 +126,8 @@ var aliasPairs = [][2]string{
 
 // aliasesResolve reports whether former has the same YAML tree as current after alias resolution.
 func aliasesResolve(former, current string) bool {
-	r := &reader{}
-	return r.resolveAliases(r.read([]byte(former)), "scenario").equal(r.read([]byte(current))) && len(r.errs) == 0
+	r := &yamlReader{}
+	return r.resolveAliases(r.parseYAML([]byte(former)), "scenario").equal(r.parseYAML([]byte(current))) && len(r.errs) == 0
 }
 
 func TestFormerKeysMeanTheSameAsCurrentKeys(t *testing.T) {
@@ -262,6 +263,43 @@ func TestFormerRejectionWordingIsAccepted(t *testing.T) {
 		}
 		if failures := player.Failures(); (len(failures) > 0) != wantErr {
 			t.Errorf("reason %q: failures = %q, want a failure: %t", reason, failures, wantErr)
+		}
+	}
+}
+
+// A "notes" expectation accepts an excerpt of the former wording of a note.
+func TestFormerNoteWordingIsAccepted(t *testing.T) {
+	for expectation, wantFailure := range map[string]bool{
+		`notes: {N-2: "the voter's at 0/t0, §5.4.1"}`:   false,
+		`notes: {N-2: "mine at 0/t0, §5.4.1"}`:          false,
+		`notes: {N-2: "mine at 7/t0"}`:                  true,
+		`never: {notes: {N-2: "mine at 0/t0, §5.4.1"}}`: true,
+	} {
+		s, err := Parse("f", []byte("title: T\nsteps:\n  - campaign: N-1\n  - drain\n  - expect: {"+expectation+"}\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		player, err := s.Play()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if failures := player.Failures(); (len(failures) > 0) != wantFailure {
+			t.Errorf("%s: failures = %q, want a failure: %t", expectation, failures, wantFailure)
+		}
+	}
+}
+
+// A former text that is listed under an outdated name would never match.
+func TestFormerNoteTextsUseCurrentNames(t *testing.T) {
+	for name, text := range alias.FormerNoteTexts {
+		i := slices.IndexFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return k.Name == name })
+		if i < 0 {
+			t.Errorf("there is no note named %q; update its row in alias.FormerNoteTexts", name)
+			continue
+		}
+		former := raft.NoteKind{Text: text}
+		if got, want := former.NumArgs(), raft.NoteKinds[i].NumArgs(); got != want {
+			t.Errorf("the former text of %s has %d arguments, want %d", name, got, want)
 		}
 	}
 }

@@ -13,18 +13,18 @@ import (
 )
 
 // parseElected parses the "elected" expectation, which names the nodes that become leader.
-func (s *scenarioReader) parseElected(v value, add addFunc) {
+func (s *scenarioReader) parseElected(v yamlValue, add addExpectationFunc) {
 	electionOf := func(matches func(raft.NodeID) bool) predicate {
 		return predicate{
 			happens: func(_ *evalContext, e *trace.Event) bool {
 				role, changed := e.Value(trace.Role)
 				return changed && raft.Role(role) == raft.Leader && matches(e.Node)
 			},
-			got: func(m *evalContext) string { return "leaders: " + formatNodeSet(leaders(m.state)) },
+			describeActual: func(m *evalContext) string { return "leaders: " + formatNodeSet(currentLeaders(m.state)) },
 		}
 	}
 	anyElection := electionOf(func(raft.NodeID) bool { return true })
-	if v.isKeyword(anyNode) {
+	if v.isKeyword(anyNodeKeyword) {
 		add(v, "a leader is elected", anyElection)
 		return
 	}
@@ -39,14 +39,14 @@ func (s *scenarioReader) parseElected(v value, add addFunc) {
 }
 
 // parseNotes parses the "notes" expectation. A note is identified by its name or by part of its
-// text, either for any node or per node, as in {N-3: vote-log-behind}.
-func (s *scenarioReader) parseNotes(v value, add addFunc) {
-	if v.kind != mapping {
-		s.forEachItem(v, func(item value) { s.parseNote(item, raft.None, add) })
+// current or former text, either for any node or per node, as in {N-3: vote-log-behind}.
+func (s *scenarioReader) parseNotes(v yamlValue, add addExpectationFunc) {
+	if v.kind != mappingKind {
+		s.forEachItem(v, func(item yamlValue) { s.parseNote(item, raft.None, add) })
 		return
 	}
-	s.parseByNode(v, "notes", func(id raft.NodeID, v value) {
-		s.forEachItem(v, func(item value) { s.parseNote(item, id, add) })
+	s.parseByNode(v, "notes", func(id raft.NodeID, v yamlValue) {
+		s.forEachItem(v, func(item yamlValue) { s.parseNote(item, id, add) })
 	})
 }
 
@@ -54,18 +54,20 @@ func (s *scenarioReader) parseNotes(v value, add addFunc) {
 // note.
 var noteNamePattern = regexp.MustCompile(`^[a-z]+(-[a-z]+)+$`)
 
-func (s *scenarioReader) parseNote(v value, node raft.NodeID, add addFunc) {
+func (s *scenarioReader) parseNote(v yamlValue, node raft.NodeID, add addExpectationFunc) {
 	v.reportSchema(enumSchema(noteNames()...))
 	text := s.parseLine(v)
 	subject := map[bool]string{true: "a node", false: node.String()}[node == raft.None]
-	matches := func(n raft.Note) bool { return containsPhrase(n.String(), text) }
+	matches := func(n raft.Note) bool {
+		return containsPhrase(n.String(), text) || containsPhrase(n.FormerString(), text)
+	}
 	quoted := "“" + text + "”"
 	if i := slices.IndexFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return k.Name == alias.Notes.Resolve(text) }); i >= 0 {
 		kind := &raft.NoteKinds[i]
 		matches = func(n raft.Note) bool { return n.Code == kind.Code }
 		quoted = "“" + notePlaceholder.ReplaceAllString(kind.Text, "…") + "”"
 	} else if text == "" || noteNamePattern.MatchString(text) && !slices.ContainsFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return strings.Contains(k.Text, text) }) {
-		s.fail(v.at, "unknown note %q%s: quote part of the note's text, or use one of %s", text, Suggest(text, noteNames()), strings.Join(noteNames(), ", "))
+		s.addError(v.at, "unknown note %q%s: quote part of the note's text, or use one of %s", text, Suggest(text, noteNames()), strings.Join(noteNames(), ", "))
 	}
 	from := func(e *trace.Event) bool { return node == raft.None || e.Node == node }
 	matchingNote := func(e *trace.Event) string {
@@ -80,7 +82,7 @@ func (s *scenarioReader) parseNote(v value, node raft.NodeID, add addFunc) {
 	}
 	add(v, subject+" reports "+quoted, predicate{
 		happens: func(_ *evalContext, e *trace.Event) bool { return matchingNote(e) != "" },
-		got: func(m *evalContext) string {
+		describeActual: func(m *evalContext) string {
 			return cmp.Or(matchingNote(m.journal.Event(m.state.Seq)), recentNotes(m, from))
 		},
 	})
@@ -107,18 +109,18 @@ func deviationRules() []string {
 
 // parseDeviations parses the "deviations" expectation: the rules that any node or a given node
 // deviates from, as in {N-3: votesOncePerTerm}, or "none".
-func (s *scenarioReader) parseDeviations(v value, add addFunc) {
-	parseRules := func(id raft.NodeID, v value) {
-		s.forEachItem(v, func(item value) { s.parseDeviation(item, id, add) })
+func (s *scenarioReader) parseDeviations(v yamlValue, add addExpectationFunc) {
+	parseRules := func(id raft.NodeID, v yamlValue) {
+		s.forEachItem(v, func(item yamlValue) { s.parseDeviation(item, id, add) })
 	}
-	if v.kind == mapping {
+	if v.kind == mappingKind {
 		s.parseByNode(v, "deviations", parseRules)
 		return
 	}
 	parseRules(raft.None, v)
 }
 
-func (s *scenarioReader) parseDeviation(v value, node raft.NodeID, add addFunc) {
+func (s *scenarioReader) parseDeviation(v yamlValue, node raft.NodeID, add addExpectationFunc) {
 	happens := func(matches func(raft.Note) bool) predicate {
 		return predicate{
 			happens: func(_ *evalContext, e *trace.Event) bool {
@@ -132,7 +134,7 @@ func (s *scenarioReader) parseDeviation(v value, node raft.NodeID, add addFunc) 
 				}
 				return false
 			},
-			got: func(m *evalContext) string {
+			describeActual: func(m *evalContext) string {
 				return recentNotes(m, func(e *trace.Event) bool { return node == raft.None || e.Node == node })
 			},
 		}
@@ -149,9 +151,9 @@ func (s *scenarioReader) parseDeviation(v value, node raft.NodeID, add addFunc) 
 	rule, err := raft.RuleByName(v.text)
 	switch {
 	case err != nil:
-		s.fail(v.at, "%s", err)
+		s.addError(v.at, "%s", err)
 	case rule.CorrectAction == "":
-		s.fail(v.at, "%s cannot cause a deviation, because Raft allows both settings", rule.Name)
+		s.addError(v.at, "%s cannot cause a deviation, because Raft allows both settings", rule.Name)
 	default:
 		subject := map[bool]string{true: "a node", false: node.String()}[node == raft.None]
 		add(v, subject+" deviates from Raft because of "+rule.Name, happens(func(n raft.Note) bool { return n.Code == rule.DeviationNote() }))

@@ -23,13 +23,13 @@ type Player struct {
 	next             int
 	results          []Result
 	asked            []AskedQuestion
-	invalidQuestions []failure // questions whose answer did not exist when they were reached
+	invalidQuestions []failure // failures for questions whose answer, such as a pending message, did not exist when they were asked
 
-	stepStart, sectionStart int // journal length before the last acting step and before the current section
-	lookBackEvents          int // events visited by temporal expectations; see maxLookBackEvents
+	stepStart, sectionStart int // number of journal events before the last action step, and before the current section
+	lookBackEvents          int // number of past events that expectations have examined so far, limited by maxLookBackEvents
 
-	// Continue, if set, is called after each move of a policy. If it returns false, the step stops
-	// and fails.
+	// Continue is an optional callback that can abort a long step. It is called after each move of
+	// a scheduling policy, and the step fails if it returns false.
 	Continue func() bool
 }
 
@@ -62,9 +62,9 @@ func (p *Player) Run() *sim.Run { return p.run }
 // Results returns the results of all expectations evaluated so far, in order.
 func (p *Player) Results() []Result { return p.results }
 
-// Asked returns the questions reached so far, in order. A question whose answer does not exist at
-// that point is omitted and reported by [Player.Failures].
-func (p *Player) Asked() []AskedQuestion { return p.asked }
+// AskedQuestions returns the questions reached so far, in order. It omits a question whose answer
+// did not exist when it was reached, and [Player.Failures] reports that question instead.
+func (p *Player) AskedQuestions() []AskedQuestion { return p.asked }
 
 // Violations returns the invariant violations of the run so far.
 func (p *Player) Violations() []check.Violation { return p.checker.Violations() }
@@ -75,6 +75,14 @@ func (p *Player) Done() bool { return p.next == len(p.steps) }
 // Next returns the step that [Player.Step] will play next and the index of its section. It panics
 // if the player is done.
 func (p *Player) Next() (step Step, section int) { return p.steps[p.next], p.sections[p.next] }
+
+// RetitleNextSection changes the title that the next step records in the run, if that step begins a
+// section. It does not modify the scenario, and it panics if the player is done.
+func (p *Player) RetitleNextSection(title string) {
+	if a := &p.steps[p.next].action; a.Do == sim.BeginSection {
+		a.Title = title
+	}
+}
 
 // Step plays the next step and returns the results of its expectations. If the step cannot be
 // performed, Step returns an [ErrorList] with the step's position and does not advance. A policy
@@ -90,7 +98,7 @@ func (p *Player) Step() ([]Result, error) {
 		return nil, nil
 	}
 	if step.Expect != nil {
-		results, err := p.evaluate(step.Expect)
+		results, err := p.evaluateExpectations(step.Expect)
 		if err != nil {
 			return nil, fail(err)
 		}
@@ -140,7 +148,7 @@ func (s Step) Actions(state *trace.State) ([]sim.Action, error) {
 	}
 	a := s.action
 	if s.after != nil {
-		ids, err := s.after.find(state)
+		ids, err := s.after.findMessages(state)
 		if err != nil {
 			return nil, fmt.Errorf("after: %w", err)
 		}
@@ -149,7 +157,7 @@ func (s Step) Actions(state *trace.State) ([]sim.Action, error) {
 	if s.message == nil {
 		return []sim.Action{a}, nil
 	}
-	ids, err := s.message.find(state)
+	ids, err := s.message.findMessages(state)
 	if err != nil {
 		return nil, err
 	}
@@ -161,8 +169,9 @@ func (s Step) Actions(state *trace.State) ([]sim.Action, error) {
 	return out, nil
 }
 
-// stepBounded is like Step, but also calls Continue before the step.
-func (p *Player) stepBounded() error {
+// stepIfAllowed plays the next step like [Player.Step], but first calls the Continue callback and
+// fails if it returns false.
+func (p *Player) stepIfAllowed() error {
 	if p.Continue != nil && !p.Continue() {
 		next := p.steps[p.next]
 		return ErrorList{{p.scenario.File, next.Line, next.Column, "the run is too long to be played here"}}
@@ -174,7 +183,7 @@ func (p *Player) stepBounded() error {
 // recordQuestion records the question of step, or a failure if its answer does not exist.
 func (p *Player) recordQuestion(step Step) {
 	state := p.run.Journal().Last()
-	asked, err := step.Question.resolve(state)
+	asked, err := step.Question.resolveAnswer(state)
 	if err == nil {
 		p.asked = append(p.asked, asked)
 		return
@@ -188,9 +197,9 @@ func (p *Player) checkNewEvents() {
 	}
 }
 
-// evaluate returns the results of the expectations at the current event. It returns an error if
-// they exceed maxLookBackEvents.
-func (p *Player) evaluate(expected []Expectation) ([]Result, error) {
+// evaluateExpectations returns the results of the given expectations at the current event. It
+// returns an error if the run's expectations have examined more than maxLookBackEvents past events.
+func (p *Player) evaluateExpectations(expected []Expectation) ([]Result, error) {
 	j := p.run.Journal()
 	m := &evalContext{state: j.Last(), journal: j, violations: p.checker.Violations(), cluster: p.run.Cluster()}
 	results := make([]Result, len(expected))
@@ -201,7 +210,7 @@ func (p *Player) evaluate(expected []Expectation) ([]Result, error) {
 			continue
 		}
 		if r.Held = r.holds(m); !r.Held {
-			r.Got = r.got(m)
+			r.Got = r.describeActual(m)
 		}
 	}
 	if err := p.evaluateTemporal(results, m); err != nil {
@@ -250,13 +259,13 @@ func (p *Player) failures() []failure {
 		}
 	}
 	out = append(out, p.invalidQuestions...)
-	for _, v := range p.scenario.Unexpected(p.checker.Violations()) {
+	for _, v := range p.scenario.UnexpectedViolations(p.checker.Violations()) {
 		out = append(out, failure{v.Event, fmt.Sprintf("%s: %s: %s", p.scenario.File, UnexpectedViolation, v)})
 	}
 	return out
 }
 
-// formatError formats an error message prefixed with the file position of the step at.
+// formatError formats an error message prefixed with the file position of the given step.
 func (s *Scenario) formatError(at Step, format string, args ...any) string {
 	return ParseError{s.File, at.Line, at.Column, fmt.Sprintf(format, args...)}.Error()
 }
@@ -273,11 +282,11 @@ func (s *Scenario) ExpectedViolations() (expected []check.Invariant) {
 	return expected
 }
 
-// Unexpected returns the violations that neither a step nor the challenge's goal expects.
-func (s *Scenario) Unexpected(violations []check.Violation) []check.Violation {
+// UnexpectedViolations returns the violations that neither a step nor the challenge's goal expects.
+func (s *Scenario) UnexpectedViolations(violations []check.Violation) []check.Violation {
 	expected := s.ExpectedViolations()
 	if s.Challenge != nil {
-		expected = append(expected, s.Challenge.invariants()...)
+		expected = append(expected, s.Challenge.invariantsToViolate()...)
 	}
 	return slices.DeleteFunc(slices.Clone(violations), func(v check.Violation) bool { return slices.Contains(expected, v.Invariant) })
 }
@@ -290,8 +299,8 @@ func Untitled(config sim.Config) *Scenario {
 // defaultTitle is the title of a run that has no scenario.
 const defaultTitle = "A Raft run"
 
-// Document combines run with the scenario's title, description and section texts for export.
-func (s *Scenario) Document(run *sim.Run) export.Document {
+// ExportDocument combines run with the scenario's title, description and section texts for export.
+func (s *Scenario) ExportDocument(run *sim.Run) export.Document {
 	d := export.Document{Title: s.Title, About: s.Description, Engine: sim.LatestVersion().Version,
 		Config: sim.SettingsOf(run.Config()), Actions: run.Actions(), Journal: run.Journal()}
 	for _, part := range s.Sections {

@@ -11,13 +11,16 @@ import (
 // Follow advances the script for as long as its steps match actions, and reports whether it matched
 // all of the actions. After the last action, it also evaluates the following expectations, stopping
 // at the first question so that the reader can answer it.
+//
+// Section titles need not match, because a scenario may have been retitled since the actions were
+// recorded. The script's run uses the recorded titles, so that it has the same events.
 func (s *Script) Follow(actions []sim.Action) bool {
 	for !s.Progress.Done {
 		n, same := s.matchNextStep(actions)
 		if !same {
 			return len(actions) == 0
 		}
-		if s.Step() != nil {
+		if s.stepAsRecorded(actions[:n]) != nil {
 			return false
 		}
 		if actions = actions[n:]; len(actions) == 0 && s.AtQuestion() {
@@ -34,7 +37,22 @@ func (s *Script) matchNextStep(actions []sim.Action) (n int, same bool) {
 	if !known || len(next) > len(actions) {
 		return 0, false
 	}
-	return len(next), slices.EqualFunc(next, actions[:len(next)], func(a, b sim.Action) bool { return reflect.DeepEqual(a, b) })
+	return len(next), slices.EqualFunc(next, actions[:len(next)], equalIgnoringTitle)
+}
+
+// equalIgnoringTitle reports whether two actions are equal apart from their section titles.
+func equalIgnoringTitle(a, b sim.Action) bool {
+	a.Title, b.Title = "", ""
+	return reflect.DeepEqual(a, b)
+}
+
+// stepAsRecorded plays the next step, given the recorded actions that match it. If the step begins
+// a section, it uses the recorded title.
+func (s *Script) stepAsRecorded(recorded []sim.Action) error {
+	if len(recorded) > 0 {
+		s.player.RetitleNextSection(recorded[0].Title)
+	}
+	return s.Step()
 }
 
 // nextActions returns the actions that the next step will perform. known is false if the step

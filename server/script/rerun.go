@@ -77,10 +77,11 @@ func (r *rerunner) replayStep() (more bool, err error) {
 	if !r.cost.HasRemaining() {
 		return false, errTooLong
 	}
-	if err := r.rerun.Step(); err != nil {
+	recorded := r.actions[r.done : r.done+n]
+	if err := r.rerun.stepAsRecorded(recorded); err != nil {
 		return false, errors.New(stepErrorReason(err, r.description))
 	}
-	more = r.old.Step() == nil // A step that failed in the original run still performed its actions.
+	more = r.old.stepAsRecorded(recorded) == nil // A step that failed in the original run still performed its actions.
 	r.done += n
 	return more, nil
 }

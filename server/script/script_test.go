@@ -1,10 +1,12 @@
 package script
 
 import (
+	"reflect"
 	"testing"
 
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
+	"raftplay/server/budget"
 )
 
 // newTestScript returns a script for a lesson that includes a no-op step and an expectation.
@@ -105,5 +107,55 @@ func TestFollowRejectsOtherRuns(t *testing.T) {
 	}
 	if newTestScript(t).Follow(append(append([]sim.Action{}, actions...), sim.Action{Do: sim.Restart, Node: 1})) {
 		t.Error("Follow matched a run that continues after the script")
+	}
+}
+
+// retitledRun returns the complete run of scenario as it would have been recorded when the sections
+// had other titles.
+func retitledRun(t *testing.T, scenario *scenarios.Scenario) *sim.Run {
+	t.Helper()
+	former := *scenario
+	former.Sections = nil
+	for _, section := range scenario.Sections {
+		section.Title = "Formerly: " + section.Title
+		former.Sections = append(former.Sections, section)
+	}
+	player, err := former.Play()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return player.Run()
+}
+
+// A link names its built-in scenario, whose sections may have been retitled since the link was made.
+func TestFollowAcceptsFormerSectionTitles(t *testing.T) {
+	s := newTestScript(t)
+	recorded := retitledRun(t, s.scenario).Actions()[:2]
+	if !s.Follow(recorded) {
+		t.Fatal("Follow did not match a run with a former section title")
+	}
+	if got := s.Run().Actions(); !reflect.DeepEqual(got, recorded) {
+		t.Errorf("actions = %+v, want the recorded actions %+v", got, recorded)
+	}
+	for !s.Progress.Done {
+		if err := s.Step(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got := s.Run().Actions()[3].Title; got != "The crash" {
+		t.Errorf("title of the section after the recorded actions = %q, want the current title", got)
+	}
+}
+
+// A changed title would be reported as the first difference between the two runs.
+func TestRerunPreservesFormerSectionTitles(t *testing.T) {
+	scenario := newTestScript(t).scenario
+	original := retitledRun(t, scenario)
+	result, err := Rerun(original, scenario, original.Config(), budget.DefaultLimits())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, want := result.Run.Actions(), original.Actions(); !reflect.DeepEqual(got, want) {
+		t.Errorf("actions = %+v, want %+v", got, want)
 	}
 }
