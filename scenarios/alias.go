@@ -7,9 +7,9 @@ import (
 	"raftplay/raft/alias"
 )
 
-// childContexts describes the nesting of a scenario file, as far as aliases need it. For each
-// context of [alias.Scenario], it maps a key (by its current name, or "*" for any key) to the
-// context of that key's value.
+// childContexts describes how the mappings of a scenario file nest, so that resolveAliases can pick
+// the right alias table at each level. For example, childContexts["section"]["steps"] is "step".
+// The key "*" matches any key.
 var childContexts = map[string]map[string]string{
 	"scenario": {
 		"timers": "timers", "network": "network", "overrides": "overrides", "clients": "clients", "disk": "disk",
@@ -35,8 +35,8 @@ var childContexts = map[string]map[string]string{
 	"condition": {"expect": "expect", "when": "when"},
 }
 
-// perMilleKeys lists the keys whose former spelling took an integer in thousandths, with the
-// scale that the current spelling uses.
+// perMilleKeys lists the scenario keys that took an integer in thousandths under their former
+// names. Each maps to the decimal scale that the key uses now.
 var perMilleKeys = map[string]decimalScale{
 	"lossPercent":      percentScale,
 	"duplicatePercent": percentScale,
@@ -47,15 +47,15 @@ var perMilleKeys = map[string]decimalScale{
 // so that the rest of the parser only sees current names. The context is a key of
 // [alias.Scenario] or childContexts and says which part of a scenario v is. It may modify v's list
 // items in place. Source positions are preserved.
-func (r *reader) resolveAliases(v value, context string) value {
+func (r *yamlReader) resolveAliases(v yamlValue, context string) yamlValue {
 	names := alias.Scenario[context]
 	v.text = names.Resolve(v.text)
 	for i, item := range v.items {
 		v.items[i] = r.resolveAliases(item, context)
 	}
-	v.fields = slices.DeleteFunc(slices.Clone(v.fields), func(f field) bool {
+	v.fields = slices.DeleteFunc(slices.Clone(v.fields), func(f yamlField) bool {
 		current, isFormer := names[f.key]
-		duplicate := isFormer && v.field(current) != nil
+		duplicate := isFormer && v.findField(current) != nil
 		if duplicate {
 			r.failBothSpellings(f.at, f.key, current)
 		}
@@ -66,7 +66,7 @@ func (r *reader) resolveAliases(v value, context string) value {
 		if current, isFormer := names[f.key]; isFormer {
 			f.key = current
 			if scale, ok := perMilleKeys[current]; ok {
-				f.value = value{at: f.value.at, kind: scalar, text: scale.format(int64(r.parseUint(f.value, scale.low, scale.high)))}
+				f.value = yamlValue{at: f.value.at, kind: scalarKind, text: scale.format(int64(r.parseUint(f.value, scale.low, scale.high)))}
 			}
 		}
 		if child := cmp.Or(childContexts[context][f.key], childContexts[context]["*"]); child != "" {
@@ -77,15 +77,14 @@ func (r *reader) resolveAliases(v value, context string) value {
 }
 
 // failBothSpellings reports a mapping that has a key under both its former and its current name.
-func (r *reader) failBothSpellings(at position, former, current string) {
-	r.fail(at, "%q is the former name of %q, and both are present: remove %q", former, current, former)
+func (r *yamlReader) failBothSpellings(at position, former, current string) {
+	r.addError(at, "%q is the former name of %q, and both are present: remove %q", former, current, former)
 }
 
-// keyAsWritten returns the spelling that the mapping v uses for the key name: a former name if v
-// has only that, and otherwise name itself. The editor uses it to change old files without
-// renaming their keys.
-func (v *value) keyAsWritten(context, name string) string {
-	if v.field(name) == nil {
+// keyAsWritten returns the name under which the mapping v holds the given key, which is either a
+// former name or name itself. The editor uses it to change old files without renaming their keys.
+func (v *yamlValue) keyAsWritten(context, name string) string {
+	if v.findField(name) == nil {
 		for _, f := range v.fields {
 			if alias.Scenario[context].Resolve(f.key) == name {
 				return f.key

@@ -17,11 +17,11 @@ type Attempt struct {
 	setupEvents      int     // number of events in the challenge's setup
 	eventsSeen       int     // number of events processed, including the setup
 	actionsSeen      int     // number of actions processed, including the setup
-	flips            [][]int // per condition, the events at which it flipped; nil before the first Update
+	conditionChanges [][]int // for each goal condition, the events at which it changed between true and false; nil before the first Update
 	actions          []UserAction
 	solvedAt         int
 	firstDisallowed  int    // 1-based index in actions of the first disallowed action, or 0 if there is none
-	disallowedReason string // explains why that action is not allowed
+	disallowedReason string // explains why the first disallowed action is not allowed
 	responses        *responseLog
 }
 
@@ -29,15 +29,16 @@ type Attempt struct {
 // of the run, including the setup.
 type Evaluation struct {
 	Start int `json:"start"` // last event of the challenge's setup
-	// Conditions lists, for each goal condition, the events at which it flipped. The first event
-	// makes it true, the second false, and so on. Only the most recent flips are included.
+	// Conditions lists, for each goal condition, the events at which the condition changed between
+	// true and false. The first event makes it true, the second false, and so on. Only the most
+	// recent changes are included.
 	Conditions       [][]int      `json:"parts"`
 	UserActions      []UserAction `json:"acts"`              // the user's actions, truncated to the first 200
 	ActionCount      int          `json:"actions"`           // total number of user actions
 	SolvedAt         int          `json:"solved,omitempty"`  // event that solved the challenge, or 0
 	Stars            int          `json:"stars,omitempty"`   // stars earned, 0 to 3
-	DisallowedAt     int          `json:"against,omitempty"` // event of the first disallowed action, after which the attempt cannot succeed, or 0
-	DisallowedReason string       `json:"why,omitempty"`     // explains why that action is not allowed
+	DisallowedAt     int          `json:"against,omitempty"` // event of the first disallowed action, or 0 if none; such an action fails the attempt
+	DisallowedReason string       `json:"why,omitempty"`     // explains why the action at DisallowedAt is not allowed
 }
 
 // String summarizes the evaluation in one sentence.
@@ -64,8 +65,9 @@ type UserAction struct {
 	Do    sim.Verb `json:"do"`
 }
 
-// maxReported limits the number of actions, and of flips per condition, in an [Evaluation].
-const maxReported = maxActions
+// maxEvaluationItems limits the length of each list in an [Evaluation]: the user's actions, and the
+// changes of each goal condition.
+const maxEvaluationItems = maxActions
 
 // NewAttempt starts an attempt at the end of start, a run that has played the challenge's setup
 // steps.
@@ -86,8 +88,8 @@ func (a *Attempt) Fork(run *sim.Run) *Attempt {
 		n, _ := slices.BinarySearch(events, at+1)
 		return slices.Clone(events[:n])
 	}
-	for _, flips := range a.flips {
-		f.flips = append(f.flips, until(flips))
+	for _, flips := range a.conditionChanges {
+		f.conditionChanges = append(f.conditionChanges, until(flips))
 	}
 	n, _ := slices.BinarySearchFunc(a.actions, at+1, func(act UserAction, seq int) int { return act.Event - seq })
 	f.actions = slices.Clone(a.actions[:n])
@@ -104,18 +106,18 @@ func (a *Attempt) Fork(run *sim.Run) *Attempt {
 // lists all invariant violations of the run so far.
 func (a *Attempt) Update(run *sim.Run, violations []check.Violation) {
 	j := run.Journal()
-	if a.solvedAt > 0 || a.flips != nil && a.eventsSeen == j.Len() {
+	if a.solvedAt > 0 || a.conditionChanges != nil && a.eventsSeen == j.Len() {
 		return
 	}
 	m := &evalContext{state: j.At(a.eventsSeen), journal: j, responses: a.responses}
-	if a.flips == nil {
-		a.flips = make([][]int, len(a.challenge.Conditions))
+	if a.conditionChanges == nil {
+		a.conditionChanges = make([][]int, len(a.challenge.Conditions))
 		a.evaluateConditions(m, nil, violations)
 	}
 	for e := range j.Events(a.eventsSeen) {
 		m.state.Apply(e)
 		if m.responses != nil {
-			m.responses.record(j, e)
+			m.responses.recordResponse(j, e)
 		}
 		for ; a.actionsSeen < e.Action; a.actionsSeen++ {
 			a.recordAction(run, a.actionsSeen+1, e.Seq)
@@ -134,10 +136,10 @@ func (a *Attempt) Update(run *sim.Run, violations []check.Violation) {
 func (a *Attempt) evaluateConditions(m *evalContext, e *trace.Event, violations []check.Violation) bool {
 	m.violations = slices.DeleteFunc(slices.Clone(violations), func(v check.Violation) bool { return v.Event > m.state.Seq })
 	all := true
-	for i := range a.flips {
-		p, flips := &a.challenge.Conditions[i], &a.flips[i]
+	for i := range a.conditionChanges {
+		p, flips := &a.challenge.Conditions[i], &a.conditionChanges[i]
 		held := len(*flips)%2 == 1
-		holds := p.satisfied(m, e)
+		holds := p.isSatisfied(m, e)
 		switch p.when {
 		case once:
 			holds = holds || held
@@ -154,9 +156,9 @@ func (a *Attempt) evaluateConditions(m *evalContext, e *trace.Event, violations 
 	return all
 }
 
-// satisfied reports whether every expectation of the condition is met at m, the state after event
-// e.
-func (p *GoalCondition) satisfied(m *evalContext, e *trace.Event) bool {
+// isSatisfied reports whether every expectation of the goal condition is met in m, which holds the
+// state after event e.
+func (p *GoalCondition) isSatisfied(m *evalContext, e *trace.Event) bool {
 	for _, x := range p.expect {
 		if x.happens != nil && (e == nil || !x.happens(m, e)) || x.happens == nil && !x.holds(m) {
 			return false
@@ -165,11 +167,12 @@ func (p *GoalCondition) satisfied(m *evalContext, e *trace.Event) bool {
 	return true
 }
 
-// recordAction counts the run's nth action, whose first event is event, and checks that it is
-// allowed. Section starts and continuations of a policy are not counted.
+// recordAction adds the run's nth action to the user's action count and checks that the challenge
+// allows it. The event argument is the action's first event. Starting a section or resuming the
+// same scheduling policy does not add to the count.
 func (a *Attempt) recordAction(run *sim.Run, n, event int) {
 	action := run.Action(n)
-	if action.Do == sim.BeginSection || len(a.actions) > 0 && continuesPolicy(run.Action(n-1), action) {
+	if action.Do == sim.BeginSection || len(a.actions) > 0 && resumesSamePolicy(run.Action(n-1), action) {
 		return
 	}
 	a.actions = append(a.actions, UserAction{event, action.Do})
@@ -181,9 +184,10 @@ func (a *Attempt) recordAction(run *sim.Run, n, event int) {
 	}
 }
 
-// continuesPolicy reports whether a merely resumes the policy of the previous action. During
-// playback the browser sends many short policy actions, which count as one.
-func continuesPolicy(before, a sim.Action) bool {
+// resumesSamePolicy reports whether action a runs the same scheduling policy as the preceding
+// action, before. During playback the browser sends many short policy actions, and a challenge
+// scores them as a single action.
+func resumesSamePolicy(before, a sim.Action) bool {
 	return a.Do == sim.RunPolicy && before.Do == a.Do && before.Policy == a.Policy && before.Nodes == a.Nodes && slices.Equal(before.Order, a.Order)
 }
 
@@ -213,10 +217,10 @@ func (c *Challenge) disallowedReason(a sim.Action, acts []UserAction) string {
 
 // Evaluation returns the current status of the attempt.
 func (a *Attempt) Evaluation() *Evaluation {
-	result := &Evaluation{Start: a.setupEvents, Conditions: make([][]int, len(a.flips)), UserActions: append([]UserAction{}, a.actions[:min(len(a.actions), maxReported)]...),
+	result := &Evaluation{Start: a.setupEvents, Conditions: make([][]int, len(a.conditionChanges)), UserActions: append([]UserAction{}, a.actions[:min(len(a.actions), maxEvaluationItems)]...),
 		ActionCount: len(a.actions), SolvedAt: a.solvedAt, DisallowedReason: a.disallowedReason}
-	for i, flips := range a.flips {
-		dropped := max(0, len(flips)-maxReported+1) / 2 * 2 // drop an even number, so that the first flip is still to true
+	for i, flips := range a.conditionChanges {
+		dropped := max(0, len(flips)-maxEvaluationItems+1) / 2 * 2 // drop an even number of changes, so that the first remaining one is still false to true
 		result.Conditions[i] = append([]int{}, flips[dropped:]...)
 	}
 	if a.firstDisallowed > 0 {

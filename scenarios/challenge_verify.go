@@ -7,9 +7,9 @@ import (
 )
 
 // VerifyChallenge plays the challenge's solution and wrong solution and returns the problems that
-// it finds, each with a file position. The result is empty if there is no challenge or if
-// expectations of the setup fail, since [Player.Failures] reports those. If bound is not nil, it
-// supplies the [Player.Continue] function for each run.
+// it finds, each with a file position. It returns no problems if there is no challenge, or if the
+// setup's own expectations fail, because [Player.Failures] reports those. If bound is not nil, it
+// is called for each run and returns the [Player.Continue] callback that limits the run's length.
 func (s *Scenario) VerifyChallenge(bound func(*sim.Run) (goOn func() bool)) []string {
 	if s.Challenge == nil {
 		return nil
@@ -49,9 +49,9 @@ func (s *Scenario) formatChallengeError(format string, args ...any) string {
 type solutionResult struct {
 	*Evaluation
 	failed         []string // errors and failed expectations; if it is not nil, the other fields are meaningless
-	solvedBySetup  bool     // the setup already reaches the goal
+	solvedBySetup  bool     // true if the goal already holds after the challenge's setup
 	last           Step     // last step evaluated: the solving step, the disallowed step or the final step
-	extraStep      *Step    // first acting step after the goal was reached, if any
+	extraStep      *Step    // the first unnecessary action step after the goal was reached, or nil
 	unmetCondition string   // description of the first goal condition that does not hold
 }
 
@@ -64,7 +64,7 @@ func (s *Scenario) playSetup(steps []Step, bound func(*sim.Run) (goOn func() boo
 		p.Continue = bound(p.run)
 	}
 	for err == nil && p.next < len(p.steps)-len(steps) {
-		err = p.stepBounded()
+		err = p.stepIfAllowed()
 	}
 	return p, err
 }
@@ -102,7 +102,7 @@ func (s *Scenario) trySolution(steps []Step, bound func(*sim.Run) (goOn func() b
 			w.extraStep = &step
 			break
 		}
-		if err := p.stepBounded(); err != nil {
+		if err := p.stepIfAllowed(); err != nil {
 			return solutionResult{failed: []string{err.Error()}}
 		}
 		if attempt.solvedAt == 0 && step.Expect == nil {
@@ -118,7 +118,7 @@ func (s *Scenario) trySolution(steps []Step, bound func(*sim.Run) (goOn func() b
 // firstUnmetCondition returns the quoted description of the first goal condition that does not
 // hold, or "" if all hold.
 func (a *Attempt) firstUnmetCondition() string {
-	for i, flips := range a.flips {
+	for i, flips := range a.conditionChanges {
 		if len(flips)%2 == 0 {
 			return "“" + a.challenge.Conditions[i].Description + "”"
 		}

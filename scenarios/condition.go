@@ -18,13 +18,13 @@ type Condition struct {
 // on history (such as responses, notes, always and never) and for state that the model checker does
 // not model (such as timers).
 func ParseCondition(text string, nodes int) (Condition, error) {
-	s := scenarioReader{reader: &reader{file: "goal", maxSize: MaxSize}, nodes: nodes}
+	s := scenarioReader{yamlReader: &yamlReader{file: "goal", maxSize: MaxSize}, nodes: nodes}
 	var predicates []predicate
 	var descriptions []string
-	v := s.resolveAliases(s.read([]byte(text)), "expect")
-	s.parseMapping(v, "a goal", s.stateKeys(func(v value, text string, c predicate) {
-		if c.unsearchable != "" {
-			s.fail(v.at, "%s: the model checker cannot search for this, because %s", text, c.unsearchable)
+	v := s.resolveAliases(s.parseYAML([]byte(text)), "expect")
+	s.parseMapping(v, "a goal", s.stateKeys(func(v yamlValue, text string, c predicate) {
+		if c.modelCheckError != "" {
+			s.addError(v.at, "%s: the model checker cannot search for this, because %s", text, c.modelCheckError)
 		}
 		predicates, descriptions = append(predicates, c), append(descriptions, text)
 	})...)

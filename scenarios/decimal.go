@@ -10,7 +10,7 @@ import (
 // decimalScale converts between a decimal number in a scenario file and the integer in
 // thousandths that the simulator uses. The conversion is exact in both directions.
 type decimalScale struct {
-	noun      string // names the quantity in error messages
+	noun      string // name of the quantity in error messages, such as "a percentage"
 	digits    int    // number of decimal places in the file
 	low, high uint64 // allowed range, in thousandths
 }
@@ -42,7 +42,7 @@ func (s decimalScale) parse(text string) (int64, bool) {
 }
 
 // parseDecimal parses a decimal number on the given scale and returns it in thousandths.
-func (r *reader) parseDecimal(v value, s decimalScale) int64 {
+func (r *yamlReader) parseDecimal(v yamlValue, s decimalScale) int64 {
 	low, high := s.format(int64(s.low)), s.format(int64(s.high))
 	expected := fmt.Sprintf("%s from %s to %s in steps of %s", s.noun, low, high, s.format(1))
 	if !r.requireScalar(v, expected) || v.reportSchema(decimalSchema(low, high)) {
@@ -50,7 +50,7 @@ func (r *reader) parseDecimal(v value, s decimalScale) int64 {
 	}
 	n, ok := s.parse(v.text)
 	if !ok {
-		r.fail(v.at, "expected %s, got %q", expected, v.text)
+		r.addError(v.at, "expected %s, got %q", expected, v.text)
 		return int64(s.low)
 	}
 	return n

@@ -33,9 +33,9 @@ type Edit struct {
 	Do      EditKind `json:"do"`
 	Section int      `json:"section"` // 0-based index in [Outline.Sections]
 	Step    int      `json:"step"`    // 0-based index in the section's steps
-	Text    string   `json:"text"`    // a description or section text may span lines, and "" removes it
+	Text    string   `json:"text"`    // the new title, text or step; for a description or section text, "" removes the field
 
-	expectations value // content of the step that EditExpect inserts
+	expectations yamlValue // content of the step that EditExpect inserts
 }
 
 // ApplyEdit returns the scenario file src with e applied. Everything that the edit does not concern
@@ -49,7 +49,7 @@ func ApplyEdit(src []byte, e Edit) ([]byte, error) {
 	if err := d.apply(e); err != nil {
 		return nil, err
 	}
-	out, err := d.result()
+	out, err := d.applySplices()
 	if err == nil && e.Do == EditAddStep {
 		err = firstNewError(src, out)
 	}
@@ -79,7 +79,7 @@ func (d *textEditor) apply(e Edit) error {
 		if p.topLevel {
 			return errors.New("steps outside a section have no title or text: start a section there first")
 		}
-		if p.node.kind != mapping {
+		if p.node.kind != mappingKind {
 			return errUnsupportedEdit
 		}
 		if e.Do == EditSectionTitle {
@@ -93,8 +93,8 @@ func (d *textEditor) apply(e Edit) error {
 	case EditAddStep:
 		return d.addStep(p, e.Step, e.Text)
 	}
-	steps := p.node.field("steps")
-	if steps == nil || steps.value.kind != list || e.Step < 0 || e.Step >= len(steps.value.items) {
+	steps := p.node.findField("steps")
+	if steps == nil || steps.value.kind != listKind || e.Step < 0 || e.Step >= len(steps.value.items) {
 		return fmt.Errorf("there is no step %d in section %d", e.Step, e.Section)
 	}
 	switch e.Do {
@@ -107,7 +107,7 @@ func (d *textEditor) apply(e Edit) error {
 	case EditRemoveStep:
 		return d.removeStep(p, steps, e.Step)
 	case EditExpect:
-		if e.expectations.kind == empty {
+		if e.expectations.kind == emptyKind {
 			return errors.New("the cluster's state at that step is not available")
 		}
 		return d.addExpect(p, e.Step+1, e.expectations)
@@ -127,14 +127,14 @@ func cleanTitle(text string, maxBytes int) (string, error) {
 	return text, nil
 }
 
-// setTitle sets the title of the mapping node and of its counterpart want. A missing title is added
-// as the first key.
-func (d *textEditor) setTitle(node, want *value, text string, maxBytes int) error {
+// setTitle sets the title in the YAML mapping node, and makes the same change in want, the tree
+// that the edited file is expected to parse to. A missing title is added as the first key.
+func (d *textEditor) setTitle(node, want *yamlValue, text string, maxBytes int) error {
 	text, err := cleanTitle(text, maxBytes)
 	if err != nil {
 		return err
 	}
-	old := node.field("title")
+	old := node.findField("title")
 	if old == nil {
 		want.insertAfter("", "title", textValue(text))
 		written := "title: " + quoteIfNeeded(text)
@@ -144,30 +144,31 @@ func (d *textEditor) setTitle(node, want *value, text string, maxBytes int) erro
 		case node.flow:
 			d.replace(span{first + 1, first + 1}, written+", ")
 		default:
-			d.replace(span{first, first}, written+d.newline+strings.Repeat(" ", d.column(first)))
+			d.replace(span{first, first}, written+d.newline+strings.Repeat(" ", d.columnOf(first)))
 		}
 		return nil
 	}
 	if err := old.checkScalar(); err != nil {
 		return err
 	}
-	want.field("title").value = textValue(text)
+	want.findField("title").value = textValue(text)
 	d.replaceValue(*old, quoteIfNeeded(text))
 	return nil
 }
 
 // checkScalar returns an error if the field holds a list or a mapping.
-func (f *field) checkScalar() error {
-	if f.value.kind == list || f.value.kind == mapping {
+func (f *yamlField) checkScalar() error {
+	if f.value.kind == listKind || f.value.kind == mappingKind {
 		return fmt.Errorf("%q is %s, not text", f.key, f.value.kind)
 	}
 	return nil
 }
 
-// replaceValue replaces the value of f with the single-line YAML text written.
-func (d *textEditor) replaceValue(f field, written string) {
+// replaceValue replaces the value of field f in the source. The written argument is the new value
+// as one line of YAML.
+func (d *textEditor) replaceValue(f yamlField, written string) {
 	switch v := f.value; {
-	case v.kind == empty:
+	case v.kind == emptyKind:
 		d.replace(span{f.colon, f.colon}, " "+written)
 	case v.header.to > 0: // remove the block scalar's lines, but preserve a comment after its header
 		d.replace(v.header, written)
@@ -178,7 +179,7 @@ func (d *textEditor) replaceValue(f field, written string) {
 }
 
 // blockBody returns the byte range of a block scalar's lines.
-func (d *textEditor) blockBody(v value) span {
+func (d *textEditor) blockBody(v yamlValue) span {
 	from := nextLineStart(d.src, v.header.to)
 	if v.to <= v.header.to { // the block is empty
 		return span{from, from}
@@ -186,12 +187,12 @@ func (d *textEditor) blockBody(v value) span {
 	return span{from, nextLineStart(d.src, v.to)}
 }
 
-// formatNodeSet sets the key name of the mapping node to text, which may span several lines. Empty text
-// removes the key.
-func (d *textEditor) setText(node, want *value, name, text string) error {
+// setText sets the field with the given name in the YAML mapping node to text, which may span
+// several lines. Empty text removes the field.
+func (d *textEditor) setText(node, want *yamlValue, name, text string) error {
 	text = trimTrailingSpace(text)
-	old := node.field(name)
-	block := !node.flow && blockSafe.MatchString(text)
+	old := node.findField(name)
+	block := !node.flow && blockScalarPattern.MatchString(text)
 	switch {
 	case old == nil && text == "":
 		return nil
@@ -203,30 +204,30 @@ func (d *textEditor) setText(node, want *value, name, text string) error {
 		d.removeText(node, want, old)
 		return nil
 	}
-	want.field(name).value = textValue(text)
-	v, inside := old.value, strings.Repeat(" ", d.column(node.from)+2)
+	want.findField(name).value = textValue(text)
+	v, inside := old.value, strings.Repeat(" ", d.columnOf(node.from)+2)
 	oneLine := lineStart(d.src, v.from) == lineStart(d.src, old.from) && lineEnd(d.src, v.from) == lineEnd(d.src, v.to)
 	switch {
 	case !block || v.header.to == 0 && !oneLine:
 		d.replaceValue(*old, strconv.Quote(text))
-	case v.kind == empty:
+	case v.kind == emptyKind:
 		d.replace(span{old.colon, old.colon}, " |")
-		d.insert(nextLineStart(d.src, old.colon), d.indentLines(inside, text))
+		d.insertLines(nextLineStart(d.src, old.colon), d.indentLines(inside, text))
 	case v.header.to > 0:
 		d.replace(v.header, "|")
 		body := d.blockBody(v)
-		d.insert(body.from, d.indentLines(inside, text))
+		d.insertLines(body.from, d.indentLines(inside, text))
 		d.replace(body, "")
 	default: // a trailing comment stays on the key's line
 		d.replace(v.span, "|")
-		d.insert(nextLineStart(d.src, v.to), d.indentLines(inside, text))
+		d.insertLines(nextLineStart(d.src, v.to), d.indentLines(inside, text))
 	}
 	return nil
 }
 
 // addText adds a text field after the title, or as the first field if there is no title.
-func (d *textEditor) addText(node, want *value, name, text string, block bool) error {
-	title := node.field("title")
+func (d *textEditor) addText(node, want *yamlValue, name, text string, block bool) error {
+	title := node.findField("title")
 	want.insertAfter("title", name, textValue(text))
 	if title == nil {
 		if node.flow || len(node.fields) == 0 {
@@ -238,13 +239,13 @@ func (d *textEditor) addText(node, want *value, name, text string, block bool) e
 		d.replace(span{title.value.to, title.value.to}, ", "+name+": "+strconv.Quote(text))
 		return nil
 	}
-	d.insert(nextLineStart(d.src, title.value.to), d.formatTextField(strings.Repeat(" ", d.column(node.from)), name, text, block))
+	d.insertLines(nextLineStart(d.src, title.value.to), d.formatTextField(strings.Repeat(" ", d.columnOf(node.from)), name, text, block))
 	return nil
 }
 
 // prependText adds a text field as the first key of a block mapping.
-func (d *textEditor) prependText(node *value, name, text string, block bool) error {
-	indent := strings.Repeat(" ", d.column(node.from))
+func (d *textEditor) prependText(node *yamlValue, name, text string, block bool) error {
+	indent := strings.Repeat(" ", d.columnOf(node.from))
 	d.replace(span{node.from, node.from}, strings.TrimPrefix(d.formatTextField(indent, name, text, block), indent)+indent)
 	return nil
 }
@@ -273,13 +274,13 @@ func (d *textEditor) indentLines(indent, text string) string {
 
 // removeText deletes a text field. If the field shares a line with other content or is the only
 // key, it is set to "" instead.
-func (d *textEditor) removeText(node, want *value, f *field) {
+func (d *textEditor) removeText(node, want *yamlValue, f *yamlField) {
 	if node.flow || !d.startsLine(f.from) || len(node.fields) == 1 {
-		want.field(f.key).value = textValue("")
+		want.findField(f.key).value = textValue("")
 		d.replaceValue(*f, `""`)
 		return
 	}
-	want.remove(f.key)
+	want.removeField(f.key)
 	d.replace(d.lineSpan(f.from, f.value.to), "")
 }
 
@@ -293,7 +294,7 @@ func trimTrailingSpace(text string) string {
 	return strings.TrimRight(strings.Join(lines, "\n"), "\n")
 }
 
-// addSection inserts an empty section at index at of "sections".
+// addSection inserts an empty section into the scenario's "sections" list at the given index.
 func (d *textEditor) addSection(at int, title string) error {
 	title, err := cleanTitle(title, maxTitleBytes)
 	if err != nil {
@@ -315,16 +316,16 @@ func (d *textEditor) addStep(p sectionRef, at int, text string) error {
 	case strings.ContainsFunc(text, func(c rune) bool { return c < ' ' || c == 0x7f }):
 		return errors.New("a new step must fit on one line: use braces for nested keys, such as expect: {leaders: N-1, term: 1}")
 	}
-	r := &reader{}
-	step := r.read([]byte(text))
+	r := &yamlReader{}
+	step := r.parseYAML([]byte(text))
 	if len(r.errs) > 0 {
 		return errors.New(r.errs[0].Text)
 	}
 	return d.addItem(p.node, p.want, "steps", at, step, text)
 }
 
-// addExpect inserts an expect step with the given content at index at.
-func (d *textEditor) addExpect(p sectionRef, at int, expectations value) error {
+// addExpect inserts an expect step with the given expectations into section p at the given index.
+func (d *textEditor) addExpect(p sectionRef, at int, expectations yamlValue) error {
 	lines := []string{"expect:"}
 	for _, f := range expectations.fields {
 		lines = append(lines, "  "+f.key+": "+f.value.String())
@@ -332,13 +333,14 @@ func (d *textEditor) addExpect(p sectionRef, at int, expectations value) error {
 	return d.addItem(p.node, p.want, "steps", at, mappingValue(newField("expect", expectations)), lines...)
 }
 
-// addItem inserts item at index at of the list under the key name, creating the key if necessary.
-// In a block list the item is written as lines, and in a flow list in flow style.
-func (d *textEditor) addItem(node, want *value, name string, at int, item value, lines ...string) error {
-	if node.kind != mapping || len(node.fields) == 0 {
+// addItem inserts item at the given index into the YAML list field called name, and creates the
+// field if necessary. A block list receives the given lines of text, and a flow list receives the
+// item in flow style.
+func (d *textEditor) addItem(node, want *yamlValue, name string, at int, item yamlValue, lines ...string) error {
+	if node.kind != mappingKind || len(node.fields) == 0 {
 		return errUnsupportedEdit
 	}
-	f := node.field(name)
+	f := node.findField(name)
 	if f == nil {
 		want.fields = append(want.fields, newField(name, listValue(item)))
 		if node.flow {
@@ -346,37 +348,37 @@ func (d *textEditor) addItem(node, want *value, name string, at int, item value,
 			d.replace(span{end, end}, ", "+name+": ["+item.String()+"]")
 			return nil
 		}
-		column := d.column(node.from)
-		d.insert(nextLineStart(d.src, node.to), strings.Repeat(" ", column)+name+":"+d.newline+d.formatListItem(column+2, lines))
+		column := d.columnOf(node.from)
+		d.insertLines(nextLineStart(d.src, node.to), strings.Repeat(" ", column)+name+":"+d.newline+d.formatListItem(column+2, lines))
 		return nil
 	}
-	v, intended := f.value, &want.field(name).value
+	v, intended := f.value, &want.findField(name).value
 	switch {
-	case v.kind == scalar || v.kind == mapping:
+	case v.kind == scalarKind || v.kind == mappingKind:
 		return errUnsupportedEdit
 	case at < 0 || at > len(v.items):
 		return fmt.Errorf("index %d is out of range for %s (length %d)", at, name, len(v.items))
 	}
-	intended.kind, intended.items = list, slices.Insert(intended.items, at, item)
+	intended.kind, intended.items = listKind, slices.Insert(intended.items, at, item)
 	switch {
 	case len(v.items) > 0 && !v.flow:
-		column, before := d.column(v.dashes[max(0, at-1)]), f.colon
+		column, before := d.columnOf(v.dashes[max(0, at-1)]), f.colon
 		if at > 0 {
 			before = v.items[at-1].to
 		}
-		d.insert(nextLineStart(d.src, before), d.formatListItem(column, lines))
+		d.insertLines(nextLineStart(d.src, before), d.formatListItem(column, lines))
 	case len(v.items) > 0 && at == 0:
 		d.replace(span{v.items[0].from, v.items[0].from}, item.String()+", ")
 	case len(v.items) > 0:
 		end := v.items[at-1].to
 		d.replace(span{end, end}, ", "+item.String())
-	case v.kind == empty && node.flow:
+	case v.kind == emptyKind && node.flow:
 		d.replace(span{f.colon, f.colon}, " ["+item.String()+"]")
 	case node.flow || strings.Contains(d.src[f.colon:v.to], "\n"):
 		d.replace(span{v.from + 1, v.from + 1}, item.String())
 	default: // replace an empty value or [] with a block list
 		d.replace(span{f.colon, v.to}, "")
-		d.insert(nextLineStart(d.src, v.to), d.formatListItem(d.column(f.from)+2, lines))
+		d.insertLines(nextLineStart(d.src, v.to), d.formatListItem(d.columnOf(f.from)+2, lines))
 	}
 	return nil
 }
@@ -387,8 +389,8 @@ func (d *textEditor) formatListItem(column int, lines []string) string {
 	return indent + "- " + strings.Join(lines, d.newline+indent+"  ") + d.newline
 }
 
-// firstNewError returns the first parse error of the file after that the file before did not have,
-// or nil.
+// firstNewError compares a scenario file before and after an edit. It returns the first parse error
+// that the edit introduced, or nil.
 func firstNewError(before, after []byte) error {
 	_, err := Parse("", after)
 	var now, old ErrorList
@@ -414,22 +416,22 @@ var (
 )
 
 // isBlockList reports whether f holds a non-empty list whose items each start on their own line.
-func (d *textEditor) isBlockList(f *field) bool {
-	if f == nil || f.value.kind != list || f.value.flow || len(f.value.items) == 0 {
+func (d *textEditor) isBlockList(f *yamlField) bool {
+	if f == nil || f.value.kind != listKind || f.value.flow || len(f.value.items) == 0 {
 		return false
 	}
 	return !slices.ContainsFunc(f.value.dashes, func(dash int) bool { return !d.startsLine(dash) })
 }
 
-// checkSplit returns the reason why section i cannot be split, or nil.
+// checkSplit returns an error if section i cannot be split in two.
 func (d *textEditor) checkSplit(parts []sectionRef, i int) error {
-	steps, sections := parts[i].node.field("steps"), d.root.field("sections")
+	steps, sections := parts[i].node.findField("steps"), d.root.findField("sections")
 	switch {
 	case steps == nil || len(steps.value.items) == 0:
 		return errNoSteps
 	case !d.isBlockList(steps):
 		return errFlowStyle
-	case sections != nil && sections.value.kind == list && len(sections.value.items) > 0 && !d.isBlockList(sections):
+	case sections != nil && sections.value.kind == listKind && len(sections.value.items) > 0 && !d.isBlockList(sections):
 		return errFlowStyle
 	case parts[i].topLevel && (d.root.flow || !d.startsLine(steps.from)):
 		return errFlowStyle
@@ -437,16 +439,16 @@ func (d *textEditor) checkSplit(parts []sectionRef, i int) error {
 	return nil
 }
 
-// checkMerge returns the reason why section i cannot be merged into the previous section, or nil.
+// checkMerge returns an error if section i cannot be merged into the previous section.
 func (d *textEditor) checkMerge(parts []sectionRef, i int) error {
 	switch {
 	case i == 0 || parts[i].topLevel || parts[i-1].topLevel:
 		return errors.New("there is no previous section")
-	case !d.isBlockList(d.root.field("sections")):
+	case !d.isBlockList(d.root.findField("sections")):
 		return errFlowStyle
 	}
 	for _, p := range parts[i-1 : i+1] {
-		if steps := p.node.field("steps"); steps == nil || len(steps.value.items) == 0 {
+		if steps := p.node.findField("steps"); steps == nil || len(steps.value.items) == 0 {
 			return errNoSteps
 		} else if !d.isBlockList(steps) {
 			return errFlowStyle
@@ -468,25 +470,25 @@ func (d *textEditor) splitSection(parts []sectionRef, i, step int, title string)
 	if title == "" {
 		return errNoTitle
 	}
-	steps, intended := p.node.field("steps").value, &p.want.field("steps").value
+	steps, intended := p.node.findField("steps").value, &p.want.findField("steps").value
 	section := mappingValue(newField("title", textValue(title)), newField("steps", listValue(slices.Clone(intended.items[step:])...)))
 	intended.items = intended.items[:step]
 	moved := d.lineSpan(steps.dashes[step], steps.to)
 	if p.topLevel {
 		return d.splitTopLevel(step, title, moved, section)
 	}
-	all := d.root.field("sections").value
-	listed := &d.want.field("sections").value
+	all := d.root.findField("sections").value
+	listed := &d.want.findField("sections").value
 	listed.items = slices.Insert(listed.items, p.index+1, section)
-	dash, column := d.column(all.dashes[p.index]), d.column(p.node.from)
+	dash, column := d.columnOf(all.dashes[p.index]), d.columnOf(p.node.from)
 	head := strings.Repeat(" ", dash) + "-" + strings.Repeat(" ", max(1, column-dash-1)) + "title: " + quoteIfNeeded(title) + d.newline +
 		strings.Repeat(" ", column) + "steps:" + d.newline
-	text := head + d.text(moved)
+	text := head + d.sourceText(moved)
 	if end := nextLineStart(d.src, p.node.to); end == moved.to {
 		d.replaceLines(moved, text)
 	} else {
 		d.replace(moved, "")
-		d.insert(end, text)
+		d.insertLines(end, text)
 	}
 	return nil
 }
@@ -501,41 +503,41 @@ func (d *textEditor) replaceLines(lines span, text string) {
 }
 
 // splitTopLevel moves the top-level steps, from index step on, into a new first section.
-func (d *textEditor) splitTopLevel(step int, title string, moved span, section value) error {
-	before, sections := d.root.field("steps"), d.root.field("sections")
+func (d *textEditor) splitTopLevel(step int, title string, moved span, section yamlValue) error {
+	before, sections := d.root.findField("steps"), d.root.findField("sections")
 	dash := 2
 	if sections != nil && len(sections.value.dashes) > 0 {
-		dash = d.column(sections.value.dashes[0])
+		dash = d.columnOf(sections.value.dashes[0])
 	}
 	indent := strings.Repeat(" ", dash)
 	text := indent + "- title: " + quoteIfNeeded(title) + d.newline
 	if step == 0 { // move the "steps" key too, with its comments
 		moved.from = lineStart(d.src, before.from)
-		text += shiftLines(d.text(moved), dash+2-d.column(before.from))
-		d.want.remove("steps")
+		text += shiftLines(d.sourceText(moved), dash+2-d.columnOf(before.from))
+		d.want.removeField("steps")
 	} else {
-		text += indent + "  steps:" + d.newline + shiftLines(d.text(moved), dash+4-d.column(before.value.from))
+		text += indent + "  steps:" + d.newline + shiftLines(d.sourceText(moved), dash+4-d.columnOf(before.value.from))
 	}
 	switch {
 	case sections == nil:
-		d.replaceLines(moved, strings.Repeat(" ", d.column(before.from))+"sections:"+d.newline+text)
-		at := 1 + slices.IndexFunc(d.want.fields, func(f field) bool { return f.key == "steps" })
+		d.replaceLines(moved, strings.Repeat(" ", d.columnOf(before.from))+"sections:"+d.newline+text)
+		at := 1 + slices.IndexFunc(d.want.fields, func(f yamlField) bool { return f.key == "steps" })
 		if step == 0 {
-			at = slices.IndexFunc(d.root.fields, func(f field) bool { return f.key == "steps" })
+			at = slices.IndexFunc(d.root.fields, func(f yamlField) bool { return f.key == "steps" })
 		}
 		d.want.fields = slices.Insert(d.want.fields, at, newField("sections", listValue(section)))
 		return nil
-	case sections.value.kind == list && len(sections.value.dashes) > 0:
-		d.insert(lineStart(d.src, sections.value.dashes[0]), text)
-	case sections.value.kind == empty:
-		d.insert(nextLineStart(d.src, sections.colon), text)
+	case sections.value.kind == listKind && len(sections.value.dashes) > 0:
+		d.insertLines(lineStart(d.src, sections.value.dashes[0]), text)
+	case sections.value.kind == emptyKind:
+		d.insertLines(nextLineStart(d.src, sections.colon), text)
 	default: // replace [] with a block list
 		d.replace(span{sections.colon, sections.value.to}, "")
-		d.insert(nextLineStart(d.src, sections.value.to), text)
+		d.insertLines(nextLineStart(d.src, sections.value.to), text)
 	}
 	d.replace(moved, "")
-	listed := &d.want.field("sections").value
-	listed.kind, listed.items = list, slices.Insert(listed.items, 0, section)
+	listed := &d.want.findField("sections").value
+	listed.kind, listed.items = listKind, slices.Insert(listed.items, 0, section)
 	return nil
 }
 
@@ -563,22 +565,22 @@ func (d *textEditor) mergeSection(parts []sectionRef, i int) error {
 		return err
 	}
 	before, p := parts[i-1], parts[i]
-	stepsField, into := p.node.field("steps"), before.node.field("steps").value
+	stepsField, into := p.node.findField("steps"), before.node.findField("steps").value
 	moved := span{nextLineStart(d.src, stepsField.colon), nextLineStart(d.src, stepsField.value.to)}
-	text := shiftLines(d.text(moved), d.column(into.from)-d.column(stepsField.value.from))
-	gone := d.lineSpan(d.root.field("sections").value.dashes[p.index], p.node.to)
-	d.insert(nextLineStart(d.src, into.to), text)
+	text := shiftLines(d.sourceText(moved), d.columnOf(into.from)-d.columnOf(stepsField.value.from))
+	gone := d.lineSpan(d.root.findField("sections").value.dashes[p.index], p.node.to)
+	d.insertLines(nextLineStart(d.src, into.to), text)
 	d.replace(gone, "")
-	intended := &before.want.field("steps").value
-	intended.items = append(intended.items, p.want.field("steps").value.items...)
-	listed := &d.want.field("sections").value
+	intended := &before.want.findField("steps").value
+	intended.items = append(intended.items, p.want.findField("steps").value.items...)
+	listed := &d.want.findField("sections").value
 	listed.items = slices.Delete(listed.items, p.index, p.index+1)
 	return nil
 }
 
 // removeStep deletes step i of section p.
-func (d *textEditor) removeStep(p sectionRef, steps *field, i int) error {
-	v, intended := steps.value, &p.want.field("steps").value
+func (d *textEditor) removeStep(p sectionRef, steps *yamlField, i int) error {
+	v, intended := steps.value, &p.want.findField("steps").value
 	intended.items = slices.Delete(intended.items, i, i+1)
 	item, only := v.items[i], len(v.items) == 1
 	switch {

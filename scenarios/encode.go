@@ -33,7 +33,7 @@ func Encode(s *Scenario, actions []sim.Action) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := &encoder{run: run, long: len(actions) > maxReadableActions}
+	w := &scenarioEncoder{run: run, isLongRun: len(actions) > maxReadableActions}
 	w.writeHeader(s)
 	var prelude []sim.Action
 	for len(actions) > 0 && actions[0].Do != sim.BeginSection {
@@ -53,7 +53,7 @@ func Encode(s *Scenario, actions []sim.Action) ([]byte, error) {
 			n++
 		}
 		w.writeLine("  - title: %s", quoteIfNeeded(actions[0].Title))
-		w.apply(actions[0])
+		w.applyAction(actions[0])
 		if len(sections) > 0 {
 			w.writeText("    ", "text", sections[0].Text)
 			w.writeList("    ", "uses", sections[0].Uses)
@@ -88,19 +88,21 @@ func (s *Scenario) titledSections() []Section {
 // readability.
 const maxReadableActions = 2500
 
-// encoder writes a scenario file and replays its actions at the same time, so that it can describe
+// scenarioEncoder writes a scenario file and replays its actions at the same time, so that it can describe
 // messages and outcomes.
-type encoder struct {
+type scenarioEncoder struct {
 	b         bytes.Buffer
 	run       *sim.Run
-	long      bool  // the run has more than maxReadableActions actions
+	isLongRun bool  // true if the run has more than maxReadableActions actions
 	stepCount int   // number of steps written
-	err       error // first error
+	err       error // the first error that occurred while encoding
 }
 
-func (w *encoder) writeLine(format string, args ...any) { fmt.Fprintf(&w.b, format+"\n", args...) }
+func (w *scenarioEncoder) writeLine(format string, args ...any) {
+	fmt.Fprintf(&w.b, format+"\n", args...)
+}
 
-func (w *encoder) writeHeader(s *Scenario) {
+func (w *scenarioEncoder) writeHeader(s *Scenario) {
 	title := cmp.Or(s.Title, defaultTitle)
 	w.writeLine("title: %s", quoteIfNeeded(title))
 	w.writeText("", "description", s.Description)
@@ -158,7 +160,7 @@ func (w *encoder) writeHeader(s *Scenario) {
 }
 
 // writeOverrides writes the per-node overrides in node order.
-func (w *encoder) writeOverrides(each map[string]*sim.NodeSettings) {
+func (w *scenarioEncoder) writeOverrides(each map[string]*sim.NodeSettings) {
 	if len(each) > 0 {
 		w.writeLine("overrides:")
 	}
@@ -176,11 +178,11 @@ func formatNetwork(l sim.Links) string {
 
 // writeText writes a Markdown field, as a block scalar if possible. It writes nothing if text is
 // blank.
-func (w *encoder) writeText(indent, name, text string) {
+func (w *scenarioEncoder) writeText(indent, name, text string) {
 	if strings.TrimSpace(text) == "" {
 		return
 	}
-	if !blockSafe.MatchString(text) {
+	if !blockScalarPattern.MatchString(text) {
 		w.writeLine("%s%s: %s", indent, name, strconv.Quote(text))
 		return
 	}
@@ -194,7 +196,7 @@ func (w *encoder) writeText(indent, name, text string) {
 	}
 }
 
-func (w *encoder) writeList(indent, name string, items []string) {
+func (w *scenarioEncoder) writeList(indent, name string, items []string) {
 	if len(items) > 0 {
 		w.writeLine("%s%s: %s", indent, name, formatFlowList(items))
 	}
@@ -208,13 +210,13 @@ func formatFlowList(items []string) string {
 	return "[" + strings.Join(parts, ", ") + "]"
 }
 
-func (w *encoder) writeSteps(indent string, actions []sim.Action) {
+func (w *scenarioEncoder) writeSteps(indent string, actions []sim.Action) {
 	if len(actions) == 0 {
 		w.writeLine("%ssteps: []", indent)
 		return
 	}
 	w.writeLine("%ssteps:", indent)
-	var waits []segment // consecutive policy actions that might be merged
+	var waits []runSegment // consecutive actions that run a scheduling policy, buffered so that they can be merged into one step
 	write := func() {
 		for len(waits) > 0 {
 			all, n := mergePrefix(waits)
@@ -226,13 +228,13 @@ func (w *encoder) writeSteps(indent string, actions []sim.Action) {
 	}
 	for _, a := range actions {
 		if isMergeable(a) {
-			waits = append(waits, w.apply(a))
+			waits = append(waits, w.applyAction(a))
 			continue
 		}
 		write()
 		text, err := w.formatAction(a)
 		w.fail(err)
-		done := w.apply(a)
+		done := w.applyAction(a)
 		if a.Do == sim.RunPolicy { // the move count is known only after the policy has run
 			text, err = formatStep(done.stepAction(), nil)
 			w.fail(err)
@@ -244,7 +246,7 @@ func (w *encoder) writeSteps(indent string, actions []sim.Action) {
 
 // writeViolations appends an expect step that lists the run's invariant violations, if there are
 // any. The flag hasSteps says whether the last section already has a "steps" key.
-func (w *encoder) writeViolations(indent string, hasSteps bool) {
+func (w *scenarioEncoder) writeViolations(indent string, hasSteps bool) {
 	var names []string
 	for _, v := range check.Journal(w.run.Journal()).Violations() {
 		names = append(names, v.Invariant.String())
@@ -259,26 +261,26 @@ func (w *encoder) writeViolations(indent string, hasSteps bool) {
 	w.stepCount++
 }
 
-// formatAction formats a as a step in the current state. In long runs, messages are identified only
-// by ID.
-func (w *encoder) formatAction(a sim.Action) (string, error) {
-	if w.long {
+// formatAction formats action a as a YAML step, describing messages as they are in the run's
+// current state. In long runs, messages are identified only by ID.
+func (w *scenarioEncoder) formatAction(a sim.Action) (string, error) {
+	if w.isLongRun {
 		return formatStep(a, trace.NewState(0))
 	}
 	return formatStep(a, w.run.Journal().Last())
 }
 
 // fail records err unless an error has been recorded already.
-func (w *encoder) fail(err error) {
+func (w *scenarioEncoder) fail(err error) {
 	if w.err == nil {
 		w.err = err
 	}
 }
 
-// apply plays action a and returns the resulting segment of the run.
-func (w *encoder) apply(a sim.Action) segment {
+// applyAction applies action a to the encoder's run and returns a record of its effect.
+func (w *scenarioEncoder) applyAction(a sim.Action) runSegment {
 	j := w.run.Journal()
-	done, from := segment{action: a, before: milestonesOf(j.Last())}, j.Len()
+	done, from := runSegment{action: a, before: summarizeProgress(j.Last())}, j.Len()
 	if w.err == nil && from > MaxEvents {
 		w.err = fmt.Errorf("the run continues after %d events (a scenario may have at most %d)", from, MaxEvents)
 	}
@@ -289,16 +291,16 @@ func (w *encoder) apply(a sim.Action) segment {
 		w.err = fmt.Errorf("action %q failed: %w", a.Do, err)
 		return done
 	}
-	done.after = milestonesOf(j.Last())
+	done.after = summarizeProgress(j.Last())
 	if a.Do == sim.RunPolicy {
-		done.measure(j, from)
+		done.recordTimesAndMoves(j, from)
 	}
 	return done
 }
 
 // writeStep writes a step, with a trailing comment if the step elected a leader or advanced the
 // commit index.
-func (w *encoder) writeStep(indent, text string, before, now milestones) {
+func (w *scenarioEncoder) writeStep(indent, text string, before, now progressSummary) {
 	w.stepCount++
 	var comments []string
 	for id, term := range now.leaderTerms {
@@ -306,7 +308,7 @@ func (w *encoder) writeStep(indent, text string, before, now milestones) {
 			comments = append(comments, fmt.Sprintf("%s becomes leader of term %d", raft.NodeID(id), term))
 		}
 	}
-	if now.committed > before.committed && !w.long {
+	if now.committed > before.committed && !w.isLongRun {
 		comments = append(comments, fmt.Sprintf("committed through index %d", now.committed))
 	}
 	if len(comments) > 0 {
@@ -315,14 +317,15 @@ func (w *encoder) writeStep(indent, text string, before, now milestones) {
 	w.writeLine("%s  - %s", indent, text)
 }
 
-// milestones holds the cluster state that the encoder's step comments are derived from.
-type milestones struct {
-	leaderTerms [raft.MaxNodes + 1]raft.Term // per node, its term if it is a leader, or 0
+// progressSummary holds the current leaders and the highest commit index. The encoder compares
+// summaries before and after a step to write comments such as "N-1 becomes leader of term 2".
+type progressSummary struct {
+	leaderTerms [raft.MaxNodes + 1]raft.Term // indexed by node ID; the node's term if it is a leader, and otherwise 0
 	committed   raft.Index                   // highest commit index of any node
 }
 
-func milestonesOf(s *trace.State) (g milestones) {
-	for _, id := range leaders(s).IDs() {
+func summarizeProgress(s *trace.State) (g progressSummary) {
+	for _, id := range currentLeaders(s).IDs() {
 		g.leaderTerms[id] = s.Nodes[id].CurrentTerm
 	}
 	for i := range s.Nodes {
@@ -332,16 +335,16 @@ func milestonesOf(s *trace.State) (g milestones) {
 }
 
 var (
-	plainSafe = regexp.MustCompile(`^[A-Za-z0-9](?:[A-Za-z0-9 _./=§()-]*[A-Za-z0-9_./=§()-])?$`)
-	keyword   = regexp.MustCompile(`^(?i:true|false|yes|no|on|off|null|y|n)$`)
-	// blockSafe matches text that a YAML block scalar preserves exactly: printable, with no leading
-	// indentation and no trailing spaces.
-	blockSafe = regexp.MustCompile(`^[^\s\pC\pZ](?:[^\pC\p{Zl}\p{Zp}]*[^\s\pC\pZ])?(?:\n+[^\pC\p{Zl}\p{Zp}]*[^\s\pC\pZ])*\n?$`)
+	plainScalarPattern = regexp.MustCompile(`^[A-Za-z0-9](?:[A-Za-z0-9 _./=§()-]*[A-Za-z0-9_./=§()-])?$`)
+	yamlKeywordPattern = regexp.MustCompile(`^(?i:true|false|yes|no|on|off|null|y|n)$`)
+	// blockScalarPattern matches text that a YAML block scalar preserves exactly. Such text is
+	// printable and has no leading indentation or trailing spaces.
+	blockScalarPattern = regexp.MustCompile(`^[^\s\pC\pZ](?:[^\pC\p{Zl}\p{Zp}]*[^\s\pC\pZ])?(?:\n+[^\pC\p{Zl}\p{Zp}]*[^\s\pC\pZ])*\n?$`)
 )
 
 // quoteIfNeeded formats text as a YAML scalar, quoting it unless it is safe as a plain scalar.
 func quoteIfNeeded(text string) string {
-	if plainSafe.MatchString(text) && !keyword.MatchString(text) {
+	if plainScalarPattern.MatchString(text) && !yamlKeywordPattern.MatchString(text) {
 		return text
 	}
 	return strconv.Quote(text)

@@ -5,36 +5,39 @@ import (
 	"raftplay/raft/trace"
 )
 
-// maxWaitMs is the longest time that one policy step can wait, in milliseconds.
+// maxWaitMs is the longest virtual time that a single scenario step can wait, in milliseconds.
 const maxWaitMs = 3_600_000
 
-// segment is a played action, or several consecutive policy actions that are equivalent to one. A
-// live run advances time in many short waits, which the encoder merges.
-type segment struct {
+// runSegment records the effect of one action, or of several consecutive actions that were merged
+// into one. An interactive run advances time in many short waits, and the encoder merges them into
+// a single step.
+type runSegment struct {
 	action             sim.Action
-	before, after      milestones
+	before, after      progressSummary
 	startTime, endTime int64 // virtual time in milliseconds
-	moves              int   // number of moves that the policy made
-	waits              bool  // at least one of the actions waits for time to pass
+	moves              int   // number of deliveries, timeouts and other moves that the scheduling policy made
+	hasWait            bool  // true if any of the merged actions waits for virtual time to pass
 	// endsOnTimeAdvance is true if the last move advanced the clock to endTime, so that a single
 	// wait until endTime stops at the same event.
 	endsOnTimeAdvance  bool
-	endsWithClockEvent bool // the last move only advanced the clock
+	endsWithClockEvent bool // true if the segment's last event advanced the clock and did nothing else
 }
 
-// measure fills in the segment's times and move count from the journal events after from.
-func (s *segment) measure(j *trace.Journal, from int) {
+// recordTimesAndMoves sets the segment's start time, end time and move count from the journal
+// events after event number from.
+func (s *runSegment) recordTimesAndMoves(j *trace.Journal, from int) {
 	last, earlier := j.Event(j.Len()), j.Len()
 	for earlier > from && j.Event(earlier).Move == last.Move {
 		earlier--
 	}
 	s.startTime, s.endTime, s.moves = j.Event(from).Time, last.Time, last.Move
-	s.waits, s.endsOnTimeAdvance, s.endsWithClockEvent = s.action.Until != nil, j.Event(earlier).Time < last.Time, last.Kind == trace.Clock
+	s.hasWait, s.endsOnTimeAdvance, s.endsWithClockEvent = s.action.Until != nil, j.Event(earlier).Time < last.Time, last.Kind == trace.Clock
 }
 
-// stepAction returns the segment's action as it must be written in a step. It sets the count if the
-// policy was cut off at MaxMoves, and clears a default count that was not reached.
-func (s segment) stepAction() sim.Action {
+// stepAction returns the segment's action with the move count that its YAML step needs. The count
+// is set if the scheduling policy was cut off at MaxMoves, and is cleared if it is only the default
+// limit and was not reached.
+func (s runSegment) stepAction() sim.Action {
 	a := s.action
 	switch {
 	case s.moves >= MaxMoves:
@@ -53,16 +56,16 @@ func isMergeable(a sim.Action) bool {
 
 // merge returns one segment that produces the same events as s followed by next. It reports false
 // if there is none, for example when s ends with an event that only advances the clock.
-func (s segment) merge(next segment) (all segment, ok bool) {
+func (s runSegment) merge(next runSegment) (all runSegment, ok bool) {
 	a, b := s.action, next.action
-	all = segment{before: s.before, after: next.after, startTime: s.startTime, endTime: next.endTime, moves: s.moves + next.moves,
-		waits: s.waits || next.waits, endsOnTimeAdvance: next.endsOnTimeAdvance, endsWithClockEvent: next.endsWithClockEvent}
+	all = runSegment{before: s.before, after: next.after, startTime: s.startTime, endTime: next.endTime, moves: s.moves + next.moves,
+		hasWait: s.hasWait || next.hasWait, endsOnTimeAdvance: next.endsOnTimeAdvance, endsWithClockEvent: next.endsWithClockEvent}
 	if !isMergeable(a) || !isMergeable(b) || a.Policy != b.Policy || a.Nodes != b.Nodes || a.Unrecorded != b.Unrecorded || s.endsWithClockEvent ||
 		all.moves >= MaxMoves || all.endTime-all.startTime > maxWaitMs {
 		return s, false
 	}
 	all.action = sim.Action{Do: sim.RunPolicy, Policy: a.Policy, Nodes: a.Nodes, Unrecorded: a.Unrecorded}
-	if all.waits {
+	if all.hasWait {
 		all.action.Until = &sim.Until{When: sim.Elapsed, Ms: all.endTime - all.startTime}
 	} else {
 		all.action.Count = all.moves
@@ -72,7 +75,7 @@ func (s segment) merge(next segment) (all segment, ok bool) {
 
 // mergePrefix merges the longest prefix of segments that a single action can reproduce. It returns
 // the merged segment and the length of the prefix.
-func mergePrefix(segments []segment) (longest segment, n int) {
+func mergePrefix(segments []runSegment) (longest runSegment, n int) {
 	longest, n = segments[0], 1
 	all := segments[0]
 	for i := 1; i < len(segments); i++ {
@@ -81,7 +84,7 @@ func mergePrefix(segments []segment) (longest segment, n int) {
 			break
 		}
 		all = joined
-		if all.endsOnTimeAdvance || !all.waits {
+		if all.endsOnTimeAdvance || !all.hasWait {
 			longest, n = all, i+1
 		}
 	}

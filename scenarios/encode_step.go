@@ -126,14 +126,14 @@ func formatStep(a sim.Action, s *trace.State) (string, error) {
 		keys = append(keys, formatNetwork(*a.Links))
 	case sim.EditNode:
 		node()
-		keys = append(keys, editKeys(a)...)
+		keys = append(keys, formatEditKeys(a)...)
 	case sim.RunPolicy:
 		if u := a.Until; a.Policy == sim.Timed && u != nil && u.When == sim.Elapsed && a.Nodes == 0 && a.Count == 0 {
 			name = "wait"
 			add("ms", strconv.FormatInt(u.Ms, 10))
 			break
 		}
-		if name == "wait" { // wait takes no keys besides ms, so use the general form
+		if name == "wait" { // the wait step accepts only a duration, so use the more general timed step
 			name = "timed"
 		}
 		if a.Nodes != 0 {
@@ -168,7 +168,7 @@ func selectorKeys(id trace.MessageID, s *trace.State) []string {
 		return []string{fmt.Sprintf("message: m%d", id)}
 	}
 	m := all[i]
-	p := selector{scope: anywhere, kind: m.Type, from: m.From, to: m.To}
+	p := messageSelector{scope: inAnyQueue, kind: m.Type, from: m.From, to: m.To}
 	nth := 0
 	for _, older := range all[:i+1] {
 		if p.matches(older) {
@@ -185,15 +185,15 @@ func selectorKeys(id trace.MessageID, s *trace.State) []string {
 // responseKeys returns the keys of a deliverResponse step that delivers message id. It reports
 // false if no such step selects that message.
 func responseKeys(id trace.MessageID, s *trace.State) (keys []string, ok bool) {
-	selects := func(p selector) bool {
-		found, err := p.find(s)
+	selects := func(p messageSelector) bool {
+		found, err := p.findMessages(s)
 		return err == nil && found[0] == id
 	}
-	if selects(selector{scope: atClient}) {
+	if selects(messageSelector{scope: atClient}) {
 		return nil, true
 	}
 	for i := range s.Nodes {
-		if node := s.Nodes[i].ID; selects(selector{scope: atClient, node: node}) {
+		if node := s.Nodes[i].ID; selects(messageSelector{scope: atClient, node: node}) {
 			return []string{"node: " + node.String()}, true
 		}
 	}
@@ -216,7 +216,7 @@ func shortestStepForm(name string, keys []string) string {
 	return name + ": {" + strings.Join(keys, ", ") + "}"
 }
 
-func editKeys(a sim.Action) []string {
+func formatEditKeys(a sim.Action) []string {
 	var keys []string
 	if e := a.Edit; e != nil {
 		if e.Term != nil {
@@ -265,8 +265,8 @@ func formatUntil(u sim.Until) string {
 	return "{" + strings.Join(keys, ", ") + "}"
 }
 
-// stepName returns the name of the first step form that performs a. If there is none, it
-// returns the action's verb.
+// stepName returns the scenario step keyword for action a, such as "deliver". If no step performs
+// the action, it returns the action's verb.
 func stepName(a sim.Action) string {
 	for _, f := range stepSpecs {
 		if f.action.Do == a.Do && f.action.Policy == a.Policy {

@@ -19,20 +19,21 @@ type Expectation struct {
 
 	predicate
 	when         quantifier
-	wholeSection bool // look back to the start of the section instead of the last step
+	wholeSection bool // if true, check the events since the start of the section, and not only those of the last step
 }
 
-// predicate is the executable part of an expectation. It tests either a state (holds) or an event
-// (happens).
+// predicate is the executable part of an expectation. It tests either a cluster state, with the
+// holds function, or an event, with the happens function.
 type predicate struct {
-	holds   func(*evalContext) bool
-	happens func(*evalContext, *trace.Event) bool // set for event predicates, in which case holds is nil
-	got     func(*evalContext) string             // describes the actual state for a failure message
-	negated bool                                  // the event must not happen
+	holds          func(*evalContext) bool
+	happens        func(*evalContext, *trace.Event) bool // set for event predicates, in which case holds is nil
+	describeActual func(*evalContext) string             // describes the actual state for a failure message
+	negated        bool                                  // if true, the expectation is met only if the event does not happen
 
-	usesResponses bool // depends on the history of client responses, not only on the state
-	// unsearchable is the reason why the model checker cannot evaluate this state predicate, or "".
-	unsearchable string
+	usesResponses bool // true if the predicate depends on past client responses, and not only on the current state
+	// modelCheckError explains why the model checker cannot evaluate this predicate. It is empty if
+	// the model checker can.
+	modelCheckError string
 
 	invariants []check.Invariant // invariants that are expected to be violated
 }
@@ -49,16 +50,16 @@ type Result struct {
 type evalContext struct {
 	state      *trace.State
 	journal    *trace.Journal
-	since      int // last event before the look-back window
+	since      int // expectations over time examine only the events after this event number
 	violations []check.Violation
 	cluster    *sim.Cluster // the cluster at the end of the run
 	responses  *responseLog // client responses in the current section, computed on first use
 }
 
 // parseExpect parses the value of an expect step.
-func (s *scenarioReader) parseExpect(v value) []Expectation {
+func (s *scenarioReader) parseExpect(v yamlValue) []Expectation {
 	var out []Expectation
-	add := func(v value, text string, c predicate) {
+	add := func(v yamlValue, text string, c predicate) {
 		e := Expectation{Line: v.at.line, Column: v.at.column, Text: text, predicate: c}
 		if c.happens != nil {
 			e.when = once
@@ -67,9 +68,9 @@ func (s *scenarioReader) parseExpect(v value) []Expectation {
 	}
 	keys := append(s.stateKeys(add), s.eventKeys(add)...)
 	keys = append(keys,
-		keySpec{"responses", func(v value) { s.parseResponses(v, add) }},
-		keySpec{"violations", func(v value) { s.parseViolations(v, add) }},
-		keySpec{"rejected", func(v value) { s.parseRejected(v, add) }},
+		keySpec{"responses", func(v yamlValue) { s.parseResponses(v, add) }},
+		keySpec{"violations", func(v yamlValue) { s.parseViolations(v, add) }},
+		keySpec{"rejected", func(v yamlValue) { s.parseRejected(v, add) }},
 	)
 	section := false
 	s.parseMapping(v, "expect", append(keys, s.temporalKeys(&out, &section)...)...)
@@ -78,37 +79,37 @@ func (s *scenarioReader) parseExpect(v value) []Expectation {
 		out[i].wholeSection = section
 		looksBack = looksBack || out[i].when != now
 	}
-	if f := v.field("during"); f != nil && !looksBack && len(s.errs) == 0 {
-		s.fail(f.at, "\"during\" has no effect here: it applies only to always, never, elected, notes, deviations and restarted timers")
+	if f := v.findField("during"); f != nil && !looksBack && len(s.errs) == 0 {
+		s.addError(f.at, "\"during\" has no effect here: it applies only to always, never, elected, notes, deviations and restarted timers")
 	}
 	if len(out) == 0 && len(s.errs) == 0 {
-		s.fail(v.at, "expect is empty: add an expectation, such as {leaders: N-1}")
+		s.addError(v.at, "expect is empty: add an expectation, such as {leaders: N-1}")
 	}
 	return out
 }
 
 // stateKeys returns the expectation keys that test a single state.
-func (s *scenarioReader) stateKeys(add addFunc) []keySpec {
-	// perNodeValue defines a key that takes either one value for all nodes or a mapping from node to
-	// value.
-	perNode := func(name string, read func(value) nodePredicate) keySpec {
-		return keySpec{name, func(v value) {
-			ofAll := func(v value) {
+func (s *scenarioReader) stateKeys(add addExpectationFunc) []keySpec {
+	// perNode defines an expectation key that takes either one value for all nodes or a mapping
+	// from node to value.
+	perNode := func(name string, read func(yamlValue) nodePredicate) keySpec {
+		return keySpec{name, func(v yamlValue) {
+			ofAll := func(v yamlValue) {
 				a := read(v)
 				add(v, "every node "+a.text, a.forAllNodes())
 			}
-			if v.kind != mapping {
+			if v.kind != mappingKind {
 				ofAll(v)
 				return
 			}
-			s.parseByNode(v, name, func(id raft.NodeID, v value) {
+			s.parseByNode(v, name, func(id raft.NodeID, v yamlValue) {
 				a := read(v)
 				add(v, id.String()+" "+a.text, a.forNode(id))
 			}, keySpec{"all", ofAll})
 		}}
 	}
 	index := func(name, label string, get func(*trace.NodeState) uint64) keySpec {
-		return perNode(name, func(v value) nodePredicate {
+		return perNode(name, func(v yamlValue) nodePredicate {
 			want := s.parseQuantity(v, 0, 1_000_000)
 			return nodePredicate{fmt.Sprintf("has %s %s", label, want),
 				func(n *trace.NodeState) bool { return want.contains(get(n)) },
@@ -116,15 +117,15 @@ func (s *scenarioReader) stateKeys(add addFunc) []keySpec {
 		})
 	}
 	return []keySpec{
-		{"leaders", func(v value) { s.parseLeaders(v, add) }},
+		{"leaders", func(v yamlValue) { s.parseLeaders(v, add) }},
 		perNode("roles", s.parseRole),
 		index("term", "currentTerm", func(n *trace.NodeState) uint64 { return uint64(n.CurrentTerm) }),
-		perNode("vote", func(v value) nodePredicate {
+		perNode("vote", func(v yamlValue) nodePredicate {
 			want := s.parseNodeOrNone(v)
 			return nodePredicate{"has votedFor " + want.String(), func(n *trace.NodeState) bool { return n.VotedFor == want },
 				func(n *trace.NodeState) string { return n.VotedFor.String() }}
 		}),
-		perNode("leaderId", func(v value) nodePredicate {
+		perNode("leaderId", func(v yamlValue) nodePredicate {
 			want := s.parseNodeOrNone(v)
 			text := "recognizes " + want.String() + " as leader"
 			if want == raft.None {
@@ -140,28 +141,30 @@ func (s *scenarioReader) stateKeys(add addFunc) []keySpec {
 		index("pendingWrites", "unsynced writes:", func(n *trace.NodeState) uint64 { return uint64(n.Disk.Writes) }),
 		s.progressKey("nextIndex", add, func(p raft.Progress) raft.Index { return p.NextIndex }),
 		s.progressKey("matchIndex", add, func(p raft.Progress) raft.Index { return p.MatchIndex }),
-		{"stateMachine", func(v value) { s.parseStateMachine(v, add) }},
-		{"pending", func(v value) { s.parsePending(v, add) }},
-		{"electionTimer", func(v value) { s.parseTimers(v, electionTimer, add) }},
-		{"heartbeatTimer", func(v value) { s.parseTimers(v, heartbeatTimer, add) }},
+		{"stateMachine", func(v yamlValue) { s.parseStateMachine(v, add) }},
+		{"pending", func(v yamlValue) { s.parsePending(v, add) }},
+		{"electionTimer", func(v yamlValue) { s.parseTimers(v, electionTimer, add) }},
+		{"heartbeatTimer", func(v yamlValue) { s.parseTimers(v, heartbeatTimer, add) }},
 	}
 }
 
-// addFunc receives a parsed expectation: its source value, its readable text and its predicate.
-type addFunc func(v value, text string, c predicate)
+// addExpectationFunc receives a parsed expectation: its YAML value, its readable text and its
+// predicate.
+type addExpectationFunc func(v yamlValue, text string, c predicate)
 
 // nodePredicate is an expectation about the state of one node.
 type nodePredicate struct {
-	text  string // readable form without a subject, such as "has commitIndex 2"
-	holds func(*trace.NodeState) bool
-	got   func(*trace.NodeState) string
+	text           string // readable form without a subject, such as "has commitIndex 2"
+	holds          func(*trace.NodeState) bool
+	describeActual func(*trace.NodeState) string
 }
 
-// forNode returns the predicate that node id satisfies a.
+// forNode returns a cluster predicate that holds if the node with the given ID meets this
+// expectation.
 func (a nodePredicate) forNode(id raft.NodeID) predicate {
 	return predicate{
-		holds: func(m *evalContext) bool { return a.holds(nodeState(m.state, id)) },
-		got:   func(m *evalContext) string { return id.String() + ": " + a.got(nodeState(m.state, id)) },
+		holds:          func(m *evalContext) bool { return a.holds(nodeState(m.state, id)) },
+		describeActual: func(m *evalContext) string { return id.String() + ": " + a.describeActual(nodeState(m.state, id)) },
 	}
 }
 
@@ -174,9 +177,9 @@ func nodeState(s *trace.State, id raft.NodeID) *trace.NodeState {
 	return &trace.NodeState{}
 }
 
-// forAllNodes returns the predicate that every node satisfies a.
+// forAllNodes returns a cluster predicate that holds if every node meets this expectation.
 func (a nodePredicate) forAllNodes() predicate {
-	// counterexample returns the first node that does not satisfy a, or nil.
+	// counterexample returns the first node that does not meet the expectation, or nil.
 	counterexample := func(m *evalContext) *trace.NodeState {
 		for i := range m.state.Nodes[1:] {
 			if n := &m.state.Nodes[i+1]; !a.holds(n) {
@@ -187,9 +190,9 @@ func (a nodePredicate) forAllNodes() predicate {
 	}
 	return predicate{
 		holds: func(m *evalContext) bool { return counterexample(m) == nil },
-		got: func(m *evalContext) string {
+		describeActual: func(m *evalContext) string {
 			if n := counterexample(m); n != nil {
-				return n.ID.String() + ": " + a.got(n)
+				return n.ID.String() + ": " + a.describeActual(n)
 			}
 			return "true for every node"
 		},
@@ -198,19 +201,19 @@ func (a nodePredicate) forAllNodes() predicate {
 
 // parseLeaders parses the "leaders" expectation, which is either a set of nodes or a number of
 // leaders.
-func (s *scenarioReader) parseLeaders(v value, add addFunc) {
-	got := func(m *evalContext) string { return "leaders: " + formatNodeSet(leaders(m.state)) }
+func (s *scenarioReader) parseLeaders(v yamlValue, add addExpectationFunc) {
+	got := func(m *evalContext) string { return "leaders: " + formatNodeSet(currentLeaders(m.state)) }
 	switch {
 	case v.isKeyword("one"):
-		add(v, "exactly one node is leader", predicate{holds: func(m *evalContext) bool { return leaders(m.state).Len() == 1 }, got: got})
+		add(v, "exactly one node is leader", predicate{holds: func(m *evalContext) bool { return currentLeaders(m.state).Len() == 1 }, describeActual: got})
 		return
-	case v.isKeyword(anyNode):
-		add(v, "at least one node is leader", predicate{holds: func(m *evalContext) bool { return leaders(m.state) != 0 }, got: got})
+	case v.isKeyword(anyNodeKeyword):
+		add(v, "at least one node is leader", predicate{holds: func(m *evalContext) bool { return currentLeaders(m.state) != 0 }, describeActual: got})
 		return
 	}
 	v.reportSchema(patternSchema(quantityPattern))
-	if many, ok := quantityFromText(v.text, 0, raft.MaxNodes); ok && strings.Contains(v.text, " ") { // a bare number names a node
-		add(v, many.String()+" nodes are leaders", predicate{holds: func(m *evalContext) bool { return many.contains(uint64(leaders(m.state).Len())) }, got: got})
+	if many, ok := quantityFromText(v.text, 0, raft.MaxNodes); ok && strings.Contains(v.text, " ") { // require a space, as in "at most 1", because a bare number names a node
+		add(v, many.String()+" nodes are leaders", predicate{holds: func(m *evalContext) bool { return many.contains(uint64(currentLeaders(m.state).Len())) }, describeActual: got})
 		return
 	}
 	want := s.parseNodeSetOrNone(v)
@@ -218,13 +221,13 @@ func (s *scenarioReader) parseLeaders(v value, add addFunc) {
 	if want != 0 {
 		text = formatNodeSet(want) + map[bool]string{true: " is the only leader", false: " are the only leaders"}[want.Len() == 1]
 	}
-	add(v, text, predicate{holds: func(m *evalContext) bool { return leaders(m.state) == want }, got: got})
+	add(v, text, predicate{holds: func(m *evalContext) bool { return currentLeaders(m.state) == want }, describeActual: got})
 }
 
-// anyNode is the keyword that matches any node in an expectation.
-const anyNode = "some"
+// anyNodeKeyword is the keyword that matches any node in an expectation.
+const anyNodeKeyword = "some"
 
-func (s *scenarioReader) parseNodeOrNone(v value) raft.NodeID {
+func (s *scenarioReader) parseNodeOrNone(v yamlValue) raft.NodeID {
 	if v.isKeyword(raft.None.String()) {
 		return raft.None
 	}
@@ -232,7 +235,7 @@ func (s *scenarioReader) parseNodeOrNone(v value) raft.NodeID {
 }
 
 // parseNodeSetOrNone parses a set of nodes, or "none" for the empty set.
-func (s *scenarioReader) parseNodeSetOrNone(v value) raft.NodeSet {
+func (s *scenarioReader) parseNodeSetOrNone(v yamlValue) raft.NodeSet {
 	if v.isKeyword(raft.None.String()) {
 		return 0
 	}
@@ -250,8 +253,8 @@ func formatNodeSet(set raft.NodeSet) string {
 	return strings.Join(parts, ", ")
 }
 
-// leaders returns the running nodes that consider themselves leader.
-func leaders(s *trace.State) raft.NodeSet {
+// currentLeaders returns the running nodes that consider themselves leader.
+func currentLeaders(s *trace.State) raft.NodeSet {
 	var set raft.NodeSet
 	for i := range s.Nodes {
 		if n := &s.Nodes[i]; n.Up && n.Role == raft.Leader {
@@ -261,13 +264,13 @@ func leaders(s *trace.State) raft.NodeSet {
 	return set
 }
 
-const down = "down"
+const downKeyword = "down"
 
-func (s *scenarioReader) parseRole(v value) nodePredicate {
-	want := s.parseKeyword(v, raft.Follower.String(), raft.PreCandidate.String(), raft.Candidate.String(), raft.Leader.String(), down)
+func (s *scenarioReader) parseRole(v yamlValue) nodePredicate {
+	want := s.parseKeyword(v, raft.Follower.String(), raft.PreCandidate.String(), raft.Candidate.String(), raft.Leader.String(), downKeyword)
 	role := func(n *trace.NodeState) string {
 		if !n.Up {
-			return down
+			return downKeyword
 		}
 		return n.Role.String()
 	}
@@ -279,10 +282,10 @@ func (s *scenarioReader) parseRole(v value) nodePredicate {
 
 // parseMembers parses a node's expected configuration: a set of voters, or a joint configuration
 // such as {old: [N-1, N-2], new: [N-2, N-3]}.
-func (s *scenarioReader) parseMembers(v value) nodePredicate {
+func (s *scenarioReader) parseMembers(v yamlValue) nodePredicate {
 	var want raft.Configuration
-	if v.kind == mapping {
-		s.parseMapping(v, "members", keySpec{"old", func(v value) { want.Old = s.parseNodeSet(v) }}, keySpec{"new", func(v value) { want.Voters = s.parseNodeSet(v) }})
+	if v.kind == mappingKind {
+		s.parseMapping(v, "members", keySpec{"old", func(v yamlValue) { want.Old = s.parseNodeSet(v) }}, keySpec{"new", func(v yamlValue) { want.Voters = s.parseNodeSet(v) }})
 	} else {
 		want.Voters = s.parseNodeSetOrNone(v)
 	}
@@ -291,40 +294,41 @@ func (s *scenarioReader) parseMembers(v value) nodePredicate {
 }
 
 // progressKey defines a key for a leader's per-follower index, such as nextIndex: {N-1: {N-2: 4}}.
-func (s *scenarioReader) progressKey(name string, add addFunc, get func(raft.Progress) raft.Index) keySpec {
-	return keySpec{name, func(v value) {
-		s.parseByNode(v, name, func(leader raft.NodeID, v value) {
-			s.parseByNode(v, name, func(peer raft.NodeID, v value) {
+func (s *scenarioReader) progressKey(name string, add addExpectationFunc, get func(raft.Progress) raft.Index) keySpec {
+	return keySpec{name, func(v yamlValue) {
+		s.parseByNode(v, name, func(leader raft.NodeID, v yamlValue) {
+			s.parseByNode(v, name, func(peer raft.NodeID, v yamlValue) {
 				want := s.parseQuantity(v, 0, 1_000_000)
 				known := func(m *evalContext) uint64 { return uint64(get(nodeState(m.state, leader).Progress[peer])) }
 				add(v, fmt.Sprintf("%s has %s %s for %s", leader, name, want, peer), predicate{
-					holds: func(m *evalContext) bool { return want.contains(known(m)) },
-					got:   func(m *evalContext) string { return strconv.FormatUint(known(m), 10) },
+					holds:          func(m *evalContext) bool { return want.contains(known(m)) },
+					describeActual: func(m *evalContext) string { return strconv.FormatUint(known(m), 10) },
 				})
 			})
 		})
 	}}
 }
 
-// parseByNode parses a mapping whose keys are node names or one of the keys in others. The name
-// what identifies the mapping in errors.
-func (s *scenarioReader) parseByNode(v value, what string, read func(raft.NodeID, value), others ...keySpec) {
-	if v.kind != mapping {
+// parseByNode parses a YAML mapping whose keys are node names, and calls read for each node. The
+// mapping may also contain the keys in others. The what argument names the mapping in error
+// messages.
+func (s *scenarioReader) parseByNode(v yamlValue, what string, read func(raft.NodeID, yamlValue), others ...keySpec) {
+	if v.kind != mappingKind {
 		besides := ""
 		if len(others) > 0 {
 			besides = joinKeyNames(others) + ", or "
 		}
-		s.fail(v.at, "%s must be a mapping, not %s (valid keys: %sN-1 to N-%d)", what, v.kind, besides, s.nodes)
+		s.addError(v.at, "%s must be a mapping, not %s (valid keys: %sN-1 to N-%d)", what, v.kind, besides, s.nodes)
 		return
 	}
 	if v.isProbe() {
-		v.reportSchema(s.nodeMappingSchema(what, func(v value) { read(1, v) }, others))
+		v.reportSchema(s.nodeMappingSchema(what, func(v yamlValue) { read(1, v) }, others))
 		return
 	}
 	for _, f := range v.fields {
 		if i := slices.IndexFunc(others, func(k keySpec) bool { return k.name == f.key }); i >= 0 {
 			others[i].read(f.value)
-		} else if id := s.parseNode(value{at: f.at, kind: scalar, text: f.key}); id != raft.None {
+		} else if id := s.parseNode(yamlValue{at: f.at, kind: scalarKind, text: f.key}); id != raft.None {
 			read(id, f.value)
 		}
 	}

@@ -19,16 +19,16 @@ func formatListOrNone(list []string) string {
 
 // parsePending parses the "pending" expectation: the number of pending messages, in total or per
 // node.
-func (s *scenarioReader) parsePending(v value, add addFunc) {
-	addCount := func(v value, at, unsearchable string, count func(*trace.State) int) {
+func (s *scenarioReader) parsePending(v yamlValue, add addExpectationFunc) {
+	addCount := func(v yamlValue, at, unsearchable string, count func(*trace.State) int) {
 		want := s.parseQuantity(v, 0, 1_000_000)
 		add(v, fmt.Sprintf("pending messages%s: %s", at, want), predicate{
-			holds:        func(m *evalContext) bool { return want.contains(uint64(count(m.state))) },
-			got:          func(m *evalContext) string { return fmt.Sprintf("%d; %s", count(m.state), describePending(m.state)) },
-			unsearchable: unsearchable,
+			holds:           func(m *evalContext) bool { return want.contains(uint64(count(m.state))) },
+			describeActual:  func(m *evalContext) string { return fmt.Sprintf("%d; %s", count(m.state), describePending(m.state)) },
+			modelCheckError: unsearchable,
 		})
 	}
-	if v.kind != mapping {
+	if v.kind != mappingKind {
 		addCount(v, "", "", func(s *trace.State) int {
 			all := s.Client.Len()
 			for i := range s.Nodes {
@@ -38,31 +38,31 @@ func (s *scenarioReader) parsePending(v value, add addFunc) {
 		})
 		return
 	}
-	s.parseByNode(v, "pending", func(id raft.NodeID, v value) {
+	s.parseByNode(v, "pending", func(id raft.NodeID, v yamlValue) {
 		addCount(v, " at "+id.String(), "", func(s *trace.State) int { n := nodeState(s, id); return n.Inbox.Len() + n.Outbox.Len() })
-	}, keySpec{raft.Client.String(), func(v value) {
+	}, keySpec{raft.Client.String(), func(v yamlValue) {
 		addCount(v, " for the client", "it delivers client responses immediately", func(s *trace.State) int { return s.Client.Len() })
 	}})
 }
 
 // parseViolations parses the "violations" expectation.
-func (s *scenarioReader) parseViolations(v value, add addFunc) {
+func (s *scenarioReader) parseViolations(v yamlValue, add addExpectationFunc) {
 	want := s.parseInvariants(v)
 	add(v, "invariants violated so far: "+formatInvariants(want), violationsInclude(want))
 }
 
-func (s *scenarioReader) parseInvariants(v value) []check.Invariant {
+func (s *scenarioReader) parseInvariants(v yamlValue) []check.Invariant {
 	var out []check.Invariant
 	if v.isKeyword(raft.None.String()) {
 		return nil
 	}
-	s.forEachItem(v, func(item value) {
+	s.forEachItem(v, func(item yamlValue) {
 		if !s.requireScalar(item, "the name of an invariant") || item.reportSchema(enumSchema(invariantNames()...)) {
 			return
 		}
 		i, err := check.InvariantByName(item.text)
 		if err != nil {
-			s.fail(item.at, "%s", err)
+			s.addError(item.at, "%s", err)
 		}
 		out = append(out, i)
 	})
@@ -90,7 +90,7 @@ func violationsInclude(want []check.Invariant) predicate {
 			}
 			return len(want) > 0 || len(got) == 0
 		},
-		got: func(m *evalContext) string { return formatInvariants(violated(m)) },
+		describeActual: func(m *evalContext) string { return formatInvariants(violated(m)) },
 	}
 }
 

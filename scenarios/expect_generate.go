@@ -23,14 +23,14 @@ func (p *Player) PlayThrough(section, step int) error {
 	last := step
 	for i, part := range parts[:section+1] {
 		if part.Title != "" {
-			last++ // the start of a section is a step of its own
+			last++ // the player counts the start of a titled section as one step
 		}
 		if i < section {
 			last += len(part.Steps)
 		}
 	}
 	for p.next <= last {
-		if err := p.stepBounded(); err != nil {
+		if err := p.stepIfAllowed(); err != nil {
 			return err
 		}
 	}
@@ -42,7 +42,7 @@ func (p *Player) PlayThrough(section, step int) error {
 func (e Edit) WithCurrentState(p *Player) Edit {
 	state := p.run.Journal().Last()
 	leaderList := listValue()
-	for _, id := range leaders(state).IDs() {
+	for _, id := range currentLeaders(state).IDs() {
 		leaderList.items = append(leaderList.items, textValue(id.String()))
 	}
 	switch len(leaderList.items) {
@@ -54,8 +54,8 @@ func (e Edit) WithCurrentState(p *Player) Edit {
 	short := !slices.ContainsFunc(state.Nodes[1:], func(n trace.NodeState) bool { return n.Log.LastIndex() > maxDetailedLog })
 	e.expectations = mappingValue(
 		newField("leaders", leaderList),
-		newField("term", perNodeValue(state, func(n *trace.NodeState) value { return numberValue(uint64(n.CurrentTerm)) })),
-		newField("log", perNodeValue(state, func(n *trace.NodeState) value {
+		newField("term", perNodeValue(state, func(n *trace.NodeState) yamlValue { return numberValue(uint64(n.CurrentTerm)) })),
+		newField("log", perNodeValue(state, func(n *trace.NodeState) yamlValue {
 			log := listValue()
 			if n.Log.SnapshotIndex > 0 {
 				log.items = append(log.items, textValue(formatSnapshot(&n.Log)))
@@ -69,7 +69,7 @@ func (e Edit) WithCurrentState(p *Player) Edit {
 			}
 			return log
 		})),
-		newField("commit", perNodeValue(state, func(n *trace.NodeState) value { return numberValue(uint64(n.CommitIndex)) })))
+		newField("commit", perNodeValue(state, func(n *trace.NodeState) yamlValue { return numberValue(uint64(n.CommitIndex)) })))
 	violations := listValue()
 	for _, v := range p.Violations() {
 		violations.items = append(violations.items, textValue(v.Invariant.String()))
@@ -80,11 +80,11 @@ func (e Edit) WithCurrentState(p *Player) Edit {
 	return e
 }
 
-func numberValue(n uint64) value { return textValue(strconv.FormatUint(n, 10)) }
+func numberValue(n uint64) yamlValue { return textValue(strconv.FormatUint(n, 10)) }
 
 // perNodeValue returns a mapping from each node to its value, or a single value if all nodes agree.
-func perNodeValue(state *trace.State, of func(*trace.NodeState) value) value {
-	var each value
+func perNodeValue(state *trace.State, of func(*trace.NodeState) yamlValue) yamlValue {
+	var each yamlValue
 	same := true
 	for i := range state.Nodes[1:] {
 		n := &state.Nodes[i+1]

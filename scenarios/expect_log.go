@@ -20,29 +20,29 @@ type expectedEntry struct {
 
 // parseLog parses an expected log. Each entry is a term, optionally followed by a command or
 // "no-op". A snapshot comes first, as "snapshot 5" or, with its last term, "snapshot 5/t2".
-func (s *scenarioReader) parseLog(v value) nodePredicate {
+func (s *scenarioReader) parseLog(v yamlValue) nodePredicate {
 	var shown []string
 	var want []expectedEntry
 	snapshot := ""
-	s.forEachItem(v, func(item value) {
+	s.forEachItem(v, func(item yamlValue) {
 		text := s.parseLine(item)
 		shown = append(shown, text)
 		if covered, ok := strings.CutPrefix(text, snapshotPrefix); ok {
 			index, term, _ := strings.Cut(covered, "/t")
 			if !isNumber(index) || covered != index && !isNumber(term) || len(shown) > 1 {
-				s.fail(item.at, "invalid snapshot %q (expected \"snapshot 5\" or \"snapshot 5/t2\" as the first item)", text)
+				s.addError(item.at, "invalid snapshot %q (expected \"snapshot 5\" or \"snapshot 5/t2\" as the first item)", text)
 			}
 			snapshot = text
 			return
 		}
 		entry, ok := parseExpectedEntry(text)
 		if !ok {
-			s.fail(item.at, "invalid log entry %q (expected a term and optional content, such as \"1\", \"1 no-op\" or \"2 add x 1\")", text)
+			s.addError(item.at, "invalid log entry %q (expected a term and optional content, such as \"1\", \"1 no-op\" or \"2 add x 1\")", text)
 		} else if content, ok := parseInternalEntry(entry.content); ok {
 			entry.content = content
 		} else if entry.content != "" {
 			if err := raft.CheckCommand(entry.content); err != nil {
-				s.fail(item.at, "%s", err)
+				s.addError(item.at, "%s", err)
 			}
 		}
 		want = append(want, entry)
@@ -127,21 +127,21 @@ func entryContent(e raft.Entry) string {
 }
 
 // parseStateMachine parses the "stateMachine" expectation, such as {N-1: {x: 1}}.
-func (s *scenarioReader) parseStateMachine(v value, add addFunc) {
-	s.parseByNode(v, "stateMachine", func(id raft.NodeID, v value) {
+func (s *scenarioReader) parseStateMachine(v yamlValue, add addExpectationFunc) {
+	s.parseByNode(v, "stateMachine", func(id raft.NodeID, v yamlValue) {
 		a := s.parseStateMachineContent(v)
 		add(v, id.String()+" "+a.text, a.forNode(id))
-	}, keySpec{"all", func(v value) {
+	}, keySpec{"all", func(v yamlValue) {
 		a := s.parseStateMachineContent(v)
 		add(v, "every node "+a.text, a.forAllNodes())
 	}})
 }
 
 // parseStateMachineContent parses the expected content of one state machine, such as {x: 1}.
-func (s *scenarioReader) parseStateMachineContent(v value) nodePredicate {
+func (s *scenarioReader) parseStateMachineContent(v yamlValue) nodePredicate {
 	var want []raft.Pair
-	if v.kind != mapping {
-		s.fail(v.at, "the content of a state machine must be a mapping, such as {x: 1} or {}")
+	if v.kind != mappingKind {
+		s.addError(v.at, "the content of a state machine must be a mapping, such as {x: 1} or {}")
 	} else {
 		v.reportSchema(schema{"type": "object", "additionalProperties": textSchema(maxTitleBytes)})
 	}
@@ -158,7 +158,8 @@ func (s *scenarioReader) parseStateMachineContent(v value) nodePredicate {
 		func(n *trace.NodeState) string { return formatPairs(n.StateMachine) }}
 }
 
-// inRange reports whether expected is a quantity and value is a number that satisfies it.
+// inRange reports whether the number in value lies within expected, which is a number or a range
+// such as "2-5" or "at least 2". It returns false if either string is malformed.
 func inRange(expected, value string) bool {
 	q, ok := quantityFromText(expected, 0, math.MaxInt64)
 	n, err := strconv.ParseUint(value, 10, 63)

@@ -12,16 +12,16 @@ import (
 
 // parseRejected parses the "rejected" expectation: steps that the cluster must refuse, each with an
 // optional excerpt of the error, as in {heartbeat: N-2, reason: leader}.
-func (s *scenarioReader) parseRejected(v value, add addFunc) {
-	s.forEachItem(v, func(item value) {
+func (s *scenarioReader) parseRejected(v yamlValue, add addExpectationFunc) {
+	s.forEachItem(v, func(item yamlValue) {
 		if item.reportSchema(refTo("rejected-step")) {
 			return
 		}
 		reason := ""
-		if f := item.field("reason"); f != nil {
+		if f := item.findField("reason"); f != nil {
 			reason = s.parseLine(f.value)
 			item.fields = slices.Clone(item.fields)
-			item.remove("reason")
+			item.removeField("reason")
 		}
 		s.steps++
 		step, ok := s.parseStep(item)
@@ -29,7 +29,7 @@ func (s *scenarioReader) parseRejected(v value, add addFunc) {
 			return
 		}
 		if step.Expect != nil || step.Question != nil {
-			s.fail(item.at, "\"rejected\" needs an action, not an expect or question step")
+			s.addError(item.at, "\"rejected\" needs an action, not an expect or question step")
 		}
 		text := "“" + step.Text + "” is rejected"
 		if reason != "" {
@@ -40,7 +40,7 @@ func (s *scenarioReader) parseRejected(v value, add addFunc) {
 				err, changed := step.dryRun(m)
 				return err != nil && !changed && matchesReason(err, reason)
 			},
-			got: func(m *evalContext) string {
+			describeActual: func(m *evalContext) string {
 				err, changed := step.dryRun(m)
 				switch {
 				case err == nil:
@@ -70,7 +70,7 @@ func (s Step) dryRun(m *evalContext) (err error, changed bool) {
 	before := c.Fingerprint()
 	for _, a := range actions {
 		if a.Do == sim.RunPolicy {
-			a.Count = 1 // a policy can only be rejected before its first move
+			a.Count = 1 // one move is enough, because a scheduling policy can be rejected only before it starts
 		}
 		if err := c.Apply(a); err != nil && !errors.Is(err, sim.ErrNothingToDo) {
 			return err, c.Seq() != m.cluster.Seq() || c.Fingerprint() != before

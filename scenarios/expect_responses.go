@@ -9,36 +9,36 @@ import (
 )
 
 // parseResponses parses the "responses" expectation, either for all clients together or per client.
-func (s *scenarioReader) parseResponses(v value, add addFunc) {
-	if v.kind != mapping {
+func (s *scenarioReader) parseResponses(v yamlValue, add addExpectationFunc) {
+	if v.kind != mappingKind {
 		s.parseResponseList(v, raft.None, add)
 		return
 	}
 	if v.isProbe() {
 		var clients []keySpec
 		for _, name := range clientNames() {
-			clients = append(clients, keySpec{name, func(v value) { s.parseResponseList(v, raft.None, add) }})
+			clients = append(clients, keySpec{name, func(v yamlValue) { s.parseResponseList(v, raft.None, add) }})
 		}
 		s.parseMapping(v, "responses", clients...)
 	}
 	for _, f := range v.fields {
-		if id := s.parseClient(value{at: f.at, kind: scalar, text: f.key}); id != raft.None {
+		if id := s.parseClient(yamlValue{at: f.at, kind: scalarKind, text: f.key}); id != raft.None {
 			s.parseResponseList(f.value, id, add)
 		}
 	}
 }
 
-// parseResponseList parses the responses that client to must have received in the current section.
-// If to is raft.None, the list covers all clients.
-func (s *scenarioReader) parseResponseList(v value, to raft.NodeID, add addFunc) {
+// parseResponseList parses the list of responses that a client must have received in the current
+// section. The to argument is the client's ID, or raft.None for all clients.
+func (s *scenarioReader) parseResponseList(v yamlValue, to raft.NodeID, add addExpectationFunc) {
 	var want []string
 	if !v.isKeyword(raft.None.String()) {
-		s.forEachItem(v, func(item value) {
+		s.forEachItem(v, func(item yamlValue) {
 			text := s.parseLine(item)
 			status, rest, _ := strings.Cut(text, " ")
 			_, isNode := raft.ParseNodeID(rest)
 			if !((status == raft.Result.String() || status == raft.Rejected.String()) && rest != "" || status == raft.Redirect.String() && isNode || text == raft.Retry.String()) {
-				s.fail(item.at, "invalid response %q (expected \"result x = 1\", \"redirect N-2\", \"retry\", or \"rejected\" followed by the reason)", text)
+				s.addError(item.at, "invalid response %q (expected \"result x = 1\", \"redirect N-2\", \"retry\", or \"rejected\" followed by the reason)", text)
 			}
 			want = append(want, text)
 		})
@@ -48,8 +48,8 @@ func (s *scenarioReader) parseResponseList(v value, to raft.NodeID, add addFunc)
 		recipient = to.String()
 	}
 	add(v, "responses to "+recipient+" in this section: "+formatListOrNone(want), predicate{
-		holds: func(m *evalContext) bool { return slices.Equal(m.responsesTo(to), want) },
-		got:   func(m *evalContext) string { return formatListOrNone(m.responsesTo(to)) },
+		holds:          func(m *evalContext) bool { return slices.Equal(m.responsesTo(to), want) },
+		describeActual: func(m *evalContext) string { return formatListOrNone(m.responsesTo(to)) },
 	})
 }
 
@@ -67,7 +67,7 @@ func (m *evalContext) responsesTo(client raft.NodeID) []string {
 		}
 		m.responses = &responseLog{}
 		for seq := begin + 1; seq <= m.state.Seq; seq++ {
-			m.responses.record(m.journal, m.journal.Event(seq))
+			m.responses.recordResponse(m.journal, m.journal.Event(seq))
 		}
 	}
 	if client == raft.None {
@@ -76,8 +76,9 @@ func (m *evalContext) responsesTo(client raft.NodeID) []string {
 	return m.responses[1+client-raft.Client]
 }
 
-// record adds the response that event e delivers, if any. A new section clears the log.
-func (a *responseLog) record(j *trace.Journal, e *trace.Event) {
+// recordResponse adds the client response that event e delivers, if any. An event that starts a
+// section clears the log.
+func (a *responseLog) recordResponse(j *trace.Journal, e *trace.Event) {
 	if e.Kind == trace.Section {
 		*a = responseLog{}
 	}

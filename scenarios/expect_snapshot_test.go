@@ -36,7 +36,7 @@ func TestLogExpectationIncludesSnapshot(t *testing.T) {
 			continue
 		}
 		e, m := s.Sections[0].Steps[0].Expect[0], &evalContext{state: state}
-		holds, is := e.holds(m), e.got(m)
+		holds, is := e.holds(m), e.describeActual(m)
 		if holds != held || is != got {
 			t.Errorf("%s: %v, %s", log, holds, is)
 		}

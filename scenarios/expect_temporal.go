@@ -8,19 +8,20 @@ import (
 	"raftplay/raft/trace"
 )
 
-// quantifier says at which points of the look-back window (the last step or the section) an
-// expectation must be met.
+// quantifier specifies when an expectation must hold: now, or once, always or never within a time
+// window. The window is the last step or the current section.
 type quantifier uint8
 
 const (
 	now    quantifier = iota
-	once              // at least once in the window
-	always            // at every point of the window
-	never             // at no point of the window
+	once              // the expectation must hold at least once in its time window
+	always            // the expectation must hold throughout its time window
+	never             // the expectation must not hold at any point in its time window
 )
 
-// describe returns the expectation's text with its time window, which lasted ms milliseconds.
-func (e *Expectation) describe(ms int64) string {
+// describeWithWindow returns the expectation's text followed by its time window, such as "N-1 is
+// leader for 2 s". The window lasted ms milliseconds.
+func (e *Expectation) describeWithWindow(ms int64) string {
 	span, all := "the last step", "throughout "
 	switch {
 	case e.wholeSection && ms > 0:
@@ -48,16 +49,17 @@ func formatDuration(ms int64) string {
 	return fmt.Sprintf("%d ms", ms)
 }
 
-// temporalKeys returns the keys always, never and during. The first two append to out, and during
-// sets *section if the window is the whole section.
+// temporalKeys returns the parsers for the expectation keys "always", "never" and "during". The
+// first two append expectations to out. The "during" parser sets *section to true if the time
+// window is the whole section.
 func (s *scenarioReader) temporalKeys(out *[]Expectation, section *bool) []keySpec {
 	inside := func(name string, w quantifier) keySpec {
-		return keySpec{name, func(v value) {
-			add := func(v value, text string, c predicate) {
+		return keySpec{name, func(v yamlValue) {
+			add := func(v yamlValue, text string, c predicate) {
 				if c.happens != nil && w == always {
-					s.fail(v.at, "%s: this is an event, but \"always\" accepts only states", text)
+					s.addError(v.at, "%s: this is an event, but \"always\" accepts only states", text)
 				} else if c.negated {
-					s.fail(v.at, "\"none\" inside \"never\" is a double negative: remove one of them")
+					s.addError(v.at, "\"none\" inside \"never\" is a double negative: remove one of them")
 				}
 				*out = append(*out, Expectation{Line: v.at.line, Column: v.at.column, Text: text, predicate: c, when: w})
 			}
@@ -67,27 +69,28 @@ func (s *scenarioReader) temporalKeys(out *[]Expectation, section *bool) []keySp
 			}
 			before := len(*out)
 			s.parseMapping(v, name, keys...)
-			if len(*out) == before && v.kind == mapping && len(v.fields) == 0 {
-				s.fail(v.at, "%s is empty: add an expectation, such as {leaders: N-1}", name)
+			if len(*out) == before && v.kind == mappingKind && len(v.fields) == 0 {
+				s.addError(v.at, "%s is empty: add an expectation, such as {leaders: N-1}", name)
 			}
 		}}
 	}
-	return []keySpec{inside("always", always), inside("never", never), {"during", func(v value) {
+	return []keySpec{inside("always", always), inside("never", never), {"during", func(v yamlValue) {
 		*section = s.parseKeyword(v, "step", "section") == "section"
 	}}}
 }
 
 // eventKeys returns the expectation keys that test for an event.
-func (s *scenarioReader) eventKeys(add addFunc) []keySpec {
+func (s *scenarioReader) eventKeys(add addExpectationFunc) []keySpec {
 	return []keySpec{
-		{"elected", func(v value) { s.parseElected(v, add) }},
-		{"notes", func(v value) { s.parseNotes(v, add) }},
-		{"deviations", func(v value) { s.parseDeviations(v, add) }},
+		{"elected", func(v yamlValue) { s.parseElected(v, add) }},
+		{"notes", func(v yamlValue) { s.parseNotes(v, add) }},
+		{"deviations", func(v yamlValue) { s.parseDeviations(v, add) }},
 	}
 }
 
-// maxLookBackEvents limits the total work of temporal expectations in a run, counting each event
-// once per expectation. It costs about twice as much as playing [MaxEvents] events.
+// maxLookBackEvents limits how many past events the expectations of one run may examine, counting
+// each event once per expectation. Reaching the limit takes about twice as long as playing
+// [MaxEvents] events.
 const maxLookBackEvents = 10 * MaxEvents
 
 // evaluateTemporal completes the results whose expectations cover a time window, by replaying the
@@ -105,11 +108,11 @@ func (p *Player) evaluateTemporal(results []Result, m *evalContext) error {
 	begin.state = m.journal.At(m.since)
 	passed := m.state.Time - begin.state.Time
 	for _, r := range open {
-		r.Text = r.describe(passed)
+		r.Text = r.describeWithWindow(passed)
 		r.Held = r.when != once || r.negated
 	}
 	at := &begin
-	open = slices.DeleteFunc(open, func(r *Result) bool { return r.decide(at, nil) })
+	open = slices.DeleteFunc(open, func(r *Result) bool { return r.updateAfterEvent(at, nil) })
 	for e := range m.journal.Events(m.since) {
 		if len(open) == 0 {
 			break
@@ -118,19 +121,19 @@ func (p *Player) evaluateTemporal(results []Result, m *evalContext) error {
 			return errors.New("the expectations look back at too many events: use fewer of them, or \"during: step\" instead of \"during: section\"")
 		}
 		at.state.Apply(e)
-		open = slices.DeleteFunc(open, func(r *Result) bool { return r.decide(at, e) })
+		open = slices.DeleteFunc(open, func(r *Result) bool { return r.updateAfterEvent(at, e) })
 	}
 	for _, r := range open {
 		if !r.Held {
-			r.Got = r.got(m)
+			r.Got = r.describeActual(m)
 		}
 	}
 	return nil
 }
 
-// decide evaluates the expectation after event e, or at the start of the window if e is nil. It
-// reports whether the result is now final.
-func (r *Result) decide(m *evalContext, e *trace.Event) bool {
+// updateAfterEvent evaluates the expectation after event e, or at the start of its time window if e
+// is nil. It reports whether the result is now final.
+func (r *Result) updateAfterEvent(m *evalContext, e *trace.Event) bool {
 	switch {
 	case r.happens != nil && (e == nil || !r.happens(m, e)):
 		return false
@@ -141,7 +144,7 @@ func (r *Result) decide(m *evalContext, e *trace.Event) bool {
 		return false
 	}
 	r.Held, r.Event = false, m.state.Seq
-	r.Got = fmt.Sprintf("%s, at %d ms", r.got(m), m.state.Time)
+	r.Got = fmt.Sprintf("%s, at %d ms", r.describeActual(m), m.state.Time)
 	return true
 }
 

@@ -156,11 +156,11 @@ func TestTimersAreExpected(t *testing.T) {
 // A step under "rejected" is tried on a copy of the cluster and does not change the run.
 func TestRejectedStepsAreExpected(t *testing.T) {
 	for expect, failure := range map[string]string{
-		"{heartbeat: N-2}":                       "",
+		"{heartbeat: N-2}":                          "",
 		"{heartbeat: N-2, reason: is not a leader}": "",
-		"{heartbeat: N-2, reason: down}":         "“heartbeat: N-2” is rejected with reason “down” | N-2 is not a leader: only a leader can send heartbeats",
-		"{heartbeat: N-1}":                       "“heartbeat: N-1” is rejected | the step succeeds",
-		"heal":                                   "",
+		"{heartbeat: N-2, reason: down}":            "“heartbeat: N-2” is rejected with reason “down” | N-2 is not a leader: only a leader can send heartbeats",
+		"{heartbeat: N-1}":                          "“heartbeat: N-1” is rejected | the step succeeds",
+		"heal":                                      "",
 		"[heal, {restart: N-1, reason: already running}]": "",
 		"{deliver: m99}": "",
 		"{drop: {from: N-1, to: N-3}, reason: no pending message}": "",

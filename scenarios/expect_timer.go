@@ -19,29 +19,29 @@ var (
 	heartbeatTimer = timerKind{"heartbeatTimer", "heartbeat timer", trace.HeartbeatDue, func(n *trace.NodeState) int64 { return n.HeartbeatDue }}
 )
 
-// timersUnsearchable is the reason why the model checker cannot evaluate timer expectations.
-const timersUnsearchable = "it lets any timer expire at any time"
+// timerModelCheckError explains why the model checker cannot evaluate expectations about timers.
+const timerModelCheckError = "it lets any timer expire at any time"
 
 // parseTimers parses a timer expectation: per node, whether the timer is running, its remaining
 // time or whether it was restarted, and optionally which node's timer expires first.
-func (s *scenarioReader) parseTimers(v value, t timerKind, add addFunc) {
-	s.parseByNode(v, t.key, func(id raft.NodeID, v value) { s.parseNodeTimer(v, t, id, add) }, keySpec{"first", func(v value) {
+func (s *scenarioReader) parseTimers(v yamlValue, t timerKind, add addExpectationFunc) {
+	s.parseByNode(v, t.key, func(id raft.NodeID, v yamlValue) { s.parseNodeTimer(v, t, id, add) }, keySpec{"first", func(v yamlValue) {
 		want := s.parseNodeSet(v)
 		add(v, "the first "+t.name+" to expire belongs to "+formatNodeSet(want), predicate{
-			holds:        func(m *evalContext) bool { return t.firstToExpire(m.state) == want },
-			got:          func(m *evalContext) string { return formatNodeSet(t.firstToExpire(m.state)) },
-			unsearchable: timersUnsearchable,
+			holds:           func(m *evalContext) bool { return t.firstToExpire(m.state) == want },
+			describeActual:  func(m *evalContext) string { return formatNodeSet(t.firstToExpire(m.state)) },
+			modelCheckError: timerModelCheckError,
 		})
 	}})
 }
 
-func (s *scenarioReader) parseNodeTimer(v value, t timerKind, id raft.NodeID, add addFunc) {
+func (s *scenarioReader) parseNodeTimer(v yamlValue, t timerKind, id raft.NodeID, add addExpectationFunc) {
 	text := fmt.Sprintf("the %s of %s ", t.name, id)
 	remaining := func(m *evalContext) (ms int64, runs bool) {
 		due := t.due(nodeState(m.state, id))
 		return due - m.state.Time, due > 0
 	}
-	c := predicate{unsearchable: timersUnsearchable, got: func(m *evalContext) string {
+	c := predicate{modelCheckError: timerModelCheckError, describeActual: func(m *evalContext) string {
 		if ms, runs := remaining(m); runs {
 			return fmt.Sprintf("it expires in %d ms", ms)
 		}
@@ -65,7 +65,7 @@ func (s *scenarioReader) parseNodeTimer(v value, t timerKind, id raft.NodeID, ad
 	default:
 		want, ok := quantityFromText(v.text, 0, maxDurationMs)
 		if !ok {
-			s.fail(v.at, "expected running, none, restarted or the remaining milliseconds (such as 100, at most 50 or 100-200), got %q", v.String())
+			s.addError(v.at, "expected running, none, restarted or the remaining milliseconds (such as 100, at most 50 or 100-200), got %q", v.String())
 		}
 		text += "expires in " + want.text + " ms"
 		c.holds = func(m *evalContext) bool { ms, runs := remaining(m); return runs && want.contains(uint64(max(ms, 0))) }

@@ -13,7 +13,7 @@ import (
 // keySpec is a key that a mapping accepts, with the function that parses its value.
 type keySpec struct {
 	name string
-	read func(value)
+	read func(yamlValue)
 }
 
 // matches reports whether name is the key's name or, if the key is a rule, a former name of that
@@ -22,11 +22,12 @@ func (k keySpec) matches(name string) bool {
 	return k.name == name || k.name == raft.CurrentRuleName(name)
 }
 
-// parseMapping calls the parser of each key that is present in v, and reports unknown and duplicate
-// keys. The name what identifies the mapping in errors and in the schema.
-func (r *reader) parseMapping(v value, what string, keys ...keySpec) {
-	if v.kind != mapping {
-		r.fail(v.at, "%s must be a mapping, not %s (valid keys: %s)", what, v.kind, joinKeyNames(keys))
+// parseMapping calls the parser of each key that is present in the YAML mapping v, and reports
+// unknown and duplicate keys. The what argument names the mapping in error messages and in the JSON
+// Schema.
+func (r *yamlReader) parseMapping(v yamlValue, what string, keys ...keySpec) {
+	if v.kind != mappingKind {
+		r.addError(v.at, "%s must be a mapping, not %s (valid keys: %s)", what, v.kind, joinKeyNames(keys))
 		return
 	}
 	if v.isProbe() {
@@ -47,12 +48,12 @@ fields:
 				case first != k.name && f.key == k.name:
 					r.failBothSpellings(f.at, first, k.name)
 				default:
-					r.fail(f.at, "%q is given twice", k.name)
+					r.addError(f.at, "%q is given twice", k.name)
 				}
 				continue fields
 			}
 		}
-		r.fail(f.at, "%s has no key %q%s; valid keys: %s", what, f.key, Suggest(f.key, keyNames(keys)), joinKeyNames(keys))
+		r.addError(f.at, "%s has no key %q%s; valid keys: %s", what, f.key, Suggest(f.key, keyNames(keys)), joinKeyNames(keys))
 	}
 }
 
@@ -68,47 +69,47 @@ func keyNames(keys []keySpec) []string {
 
 // requireScalar reports whether v is a scalar. If it is not, requireScalar records an error that
 // says what was expected.
-func (r *reader) requireScalar(v value, expected string) bool {
-	if v.kind == scalar {
+func (r *yamlReader) requireScalar(v yamlValue, expected string) bool {
+	if v.kind == scalarKind {
 		return true
 	}
-	if v.kind == empty {
-		r.fail(v.at, "missing value: expected %s", expected)
+	if v.kind == emptyKind {
+		r.addError(v.at, "missing value: expected %s", expected)
 	} else {
-		r.fail(v.at, "expected %s, got %s", expected, v.kind)
+		r.addError(v.at, "expected %s, got %s", expected, v.kind)
 	}
 	return false
 }
 
 // parseLine parses a single line of text and trims the white space around it.
-func (r *reader) parseLine(v value) string {
+func (r *yamlReader) parseLine(v yamlValue) string {
 	text := strings.TrimSpace(r.parseText(v, maxTitleBytes))
 	if strings.ContainsFunc(text, func(c rune) bool { return c < ' ' || c == 0x7f }) {
-		r.fail(v.at, "the text must be on one line")
+		r.addError(v.at, "the text must be on one line")
 	}
 	return text
 }
 
 // parseText parses text of at most maxBytes bytes, which may span several lines.
-func (r *reader) parseText(v value, maxBytes int) string {
+func (r *yamlReader) parseText(v yamlValue, maxBytes int) string {
 	if !r.requireScalar(v, "text") || v.reportSchema(textSchema(maxBytes)) {
 		return ""
 	}
 	if len(v.text) > maxBytes {
-		r.fail(v.at, "the text has %d bytes (maximum %d)", len(v.text), maxBytes)
+		r.addError(v.at, "the text has %d bytes (maximum %d)", len(v.text), maxBytes)
 	}
 	return v.text
 }
 
 // parseUint parses an integer from low to high. It returns low after an error.
-func (r *reader) parseUint(v value, low, high uint64) uint64 {
+func (r *yamlReader) parseUint(v yamlValue, low, high uint64) uint64 {
 	expected := fmt.Sprintf("an integer from %d to %d", low, high)
 	if !r.requireScalar(v, expected) || v.reportSchema(numberSchema(low, high, "")) {
 		return low
 	}
 	n, err := strconv.ParseUint(v.text, 10, 64)
 	if err != nil || n < low || n > high {
-		r.fail(v.at, "expected %s, got %q", expected, v.text)
+		r.addError(v.at, "expected %s, got %q", expected, v.text)
 		return low
 	}
 	return n
@@ -116,7 +117,7 @@ func (r *reader) parseUint(v value, low, high uint64) uint64 {
 
 // parseRange parses a range of milliseconds such as 150-300. A single number is both ends of the
 // range.
-func (r *reader) parseRange(v value, low uint64) (from, to int64) {
+func (r *yamlReader) parseRange(v yamlValue, low uint64) (from, to int64) {
 	expected := fmt.Sprintf("a number or an ascending range such as 10-20, from %d to %d", low, maxDurationMs)
 	if !r.requireScalar(v, expected) || v.reportSchema(numberSchema(low, maxDurationMs, rangePattern)) {
 		return int64(low), int64(low)
@@ -128,14 +129,14 @@ func (r *reader) parseRange(v value, low uint64) (from, to int64) {
 		b, err2 = strconv.ParseUint(strings.TrimSpace(second), 10, 64)
 	}
 	if err1 != nil || err2 != nil || a < low || b < a || b > maxDurationMs {
-		r.fail(v.at, "expected %s, got %q", expected, v.text)
+		r.addError(v.at, "expected %s, got %q", expected, v.text)
 		return int64(low), int64(low)
 	}
 	return int64(a), int64(b)
 }
 
 // parseBool parses true or false.
-func (r *reader) parseBool(v value) bool {
+func (r *yamlReader) parseBool(v yamlValue) bool {
 	if v.reportSchema(boolSchema) {
 		return false
 	}
@@ -143,7 +144,7 @@ func (r *reader) parseBool(v value) bool {
 }
 
 // parseKeyword parses one of the given keywords. It returns "" after an error.
-func (r *reader) parseKeyword(v value, keywords ...string) string {
+func (r *yamlReader) parseKeyword(v yamlValue, keywords ...string) string {
 	expected := strings.Join(keywords, ", ")
 	if len(keywords) > 1 {
 		expected = "one of " + expected
@@ -156,90 +157,90 @@ func (r *reader) parseKeyword(v value, keywords ...string) string {
 			return w
 		}
 	}
-	r.fail(v.at, "invalid value %q (expected %s)", v.text, expected)
+	r.addError(v.at, "invalid value %q (expected %s)", v.text, expected)
 	return ""
 }
 
 // forEachItem calls read for each item of the list v. Any other value is treated as a list of one
 // item.
-func (r *reader) forEachItem(v value, read func(value)) {
+func (r *yamlReader) forEachItem(v yamlValue, read func(yamlValue)) {
 	switch v.kind {
-	case list:
+	case listKind:
 		if v.isProbe() {
 			v.reportSchema(listSchema(r.schemaOf(read)))
 		}
 		for _, item := range v.items {
 			read(item)
 		}
-	case empty:
-		r.fail(v.at, "missing value: expected a list")
+	case emptyKind:
+		r.addError(v.at, "missing value: expected a list")
 	default:
 		read(v)
 	}
 }
 
-// requireList returns v, the value of the key name. If the key has no value, it records an error
-// and returns an empty list.
-func (r *reader) requireList(name string, v value) value {
-	if v.kind == empty {
-		r.fail(v.at, "%s is empty: add items below it, each with a dash, or write %s: []", name, name)
-		v.kind = list
+// requireList checks that the YAML key called name has a value v, and returns v. If the value is
+// missing, it records an error and returns an empty list.
+func (r *yamlReader) requireList(name string, v yamlValue) yamlValue {
+	if v.kind == emptyKind {
+		r.addError(v.at, "%s is empty: add items below it, each with a dash, or write %s: []", name, name)
+		v.kind = listKind
 	}
 	return v
 }
 
 // parseLines parses a list of single-line texts.
-func (r *reader) parseLines(v value) []string {
+func (r *yamlReader) parseLines(v yamlValue) []string {
 	var out []string
-	r.forEachItem(v, func(item value) { out = append(out, r.parseLine(item)) })
+	r.forEachItem(v, func(item yamlValue) { out = append(out, r.parseLine(item)) })
 	return out
 }
 
 // parseNode parses the name or number of a node in the cluster, such as N-2 or 2.
-func (s *scenarioReader) parseNode(v value) raft.NodeID {
+func (s *scenarioReader) parseNode(v yamlValue) raft.NodeID {
 	expected := fmt.Sprintf("N-1 to N-%d", s.nodes)
 	if !s.requireScalar(v, "a node ("+expected+")") || v.isProbe() && v.reportSchema(s.nodeSchema()) {
 		return raft.None
 	}
 	id, ok := raft.ParseNodeID(v.text)
 	if !ok || int(id) > s.nodes {
-		s.fail(v.at, "unknown node %q (expected %s)", v.text, expected)
+		s.addError(v.at, "unknown node %q (expected %s)", v.text, expected)
 		return raft.None
 	}
 	return id
 }
 
 // parseNodeSet parses one node or a non-empty list of nodes.
-func (s *scenarioReader) parseNodeSet(v value) raft.NodeSet {
+func (s *scenarioReader) parseNodeSet(v yamlValue) raft.NodeSet {
 	var set raft.NodeSet
-	s.forEachItem(v, func(item value) {
+	s.forEachItem(v, func(item yamlValue) {
 		if id := s.parseNode(item); id != raft.None {
 			set = set.With(id)
 		}
 	})
-	if set == 0 && v.kind == list && len(v.items) == 0 {
-		s.fail(v.at, "the list is empty: name at least one node")
+	if set == 0 && v.kind == listKind && len(v.items) == 0 {
+		s.addError(v.at, "the list is empty: name at least one node")
 	}
 	return set
 }
 
 // parseOrder parses a non-empty list of distinct nodes.
-func (s *scenarioReader) parseOrder(v value) (order sim.Order) {
-	s.forEachItem(v, func(item value) {
+func (s *scenarioReader) parseOrder(v yamlValue) (order sim.Order) {
+	s.forEachItem(v, func(item yamlValue) {
 		id := s.parseNode(item)
 		if id != raft.None && slices.Contains(order, id) {
-			s.fail(item.at, "%s is listed twice: each node gets one turn per round", id)
+			s.addError(item.at, "%s is listed twice: each node gets one turn per round", id)
 		}
 		order = append(order, id)
 	})
-	if len(order) == 0 && v.kind == list {
-		s.fail(v.at, "the list is empty: name at least one node")
+	if len(order) == 0 && v.kind == listKind {
+		s.addError(v.at, "the list is empty: name at least one node")
 	}
 	return order
 }
 
 // parseMessageType parses the name of a message type.
-func (r *reader) parseMessageType(v value) raft.MessageType {
+func (r *yamlReader) parseMessageType(v yamlValue) raft.MessageType {
 	keywords := make([]string, len(raft.MessageKinds))
 	for i, k := range raft.MessageKinds {
 		keywords[i] = k.Name

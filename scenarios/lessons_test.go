@@ -72,14 +72,14 @@ func TestLessonsConfirmTheirAnswers(t *testing.T) {
 				step, _ := p.Next()
 				if step.Question != nil {
 					open.check(t, p)
-					open = &openQuestion{line: step.Line, results: len(p.Results()), asked: len(p.Asked())}
+					open = &openQuestion{line: step.Line, results: len(p.Results()), asked: len(p.AskedQuestions())}
 				}
 				if _, err := p.Step(); err != nil {
 					t.Fatal(err)
 				}
 			}
 			open.check(t, p)
-			asked := p.Asked()
+			asked := p.AskedQuestions()
 			if n := len(asked); n < 3 || n > 5 {
 				t.Errorf("the lesson has %d questions, want 3 to 5", n)
 			}
@@ -117,7 +117,7 @@ func (q *openQuestion) check(t *testing.T, p *scenarios.Player) {
 	if q == nil {
 		return
 	}
-	asked, results := p.Asked()[q.asked], p.Results()[q.results:]
+	asked, results := p.AskedQuestions()[q.asked], p.Results()[q.results:]
 	if len(results) > 0 && results[0].Event == asked.Event {
 		t.Errorf("line %d: an expectation directly after the question reveals its answer", q.line)
 	}
@@ -135,7 +135,7 @@ func (q *openQuestion) check(t *testing.T, p *scenarios.Player) {
 // Every answer has its own feedback, and all texts are short enough for a phone screen.
 func TestLessonsExplainEveryAnswer(t *testing.T) {
 	for _, name := range lessons() {
-		for _, q := range play(t, load(t, name)).Asked() {
+		for _, q := range play(t, load(t, name)).AskedQuestions() {
 			feedback := []string{q.Explanation}
 			for _, c := range q.Choices {
 				feedback = append(feedback, c.Explanation)

@@ -52,8 +52,8 @@ func CategoryOf(name string) string {
 // Source returns the YAML file of the named built-in scenario. Former names are accepted.
 func Source(name string) ([]byte, error) { return readLibraryFile(name, ".yaml") }
 
-// Table returns the expected trace table of the named built-in scenario.
-func Table(name string) ([]byte, error) { return readLibraryFile(name, ".table") }
+// ExpectedTable returns the expected trace table of the named built-in scenario.
+func ExpectedTable(name string) ([]byte, error) { return readLibraryFile(name, ".table") }
 
 // Load parses the named built-in scenario. Former names are accepted.
 func Load(name string) (*Scenario, error) { return LoadWithVersion("", name) }
@@ -89,9 +89,9 @@ func baseName(file string) string {
 	return strings.TrimSuffix(path.Base(file), path.Ext(file))
 }
 
-// lessons lists the lessons in teaching order, from the first election to Figure 8 of the Raft
+// lessonOrder lists the lessons in teaching order, from the first election to Figure 8 of the Raft
 // paper. Each lesson builds on the earlier ones. This list is the only definition of the order.
-var lessons = []string{
+var lessonOrder = []string{
 	"why-a-leader",
 	"first-election",
 	"split-vote",
@@ -106,8 +106,8 @@ var lessons = []string{
 	"commit-rule",
 }
 
-// challenges lists the challenges in order of increasing difficulty.
-var challenges = []string{
+// challengeOrder lists the challenges in order of increasing difficulty.
+var challengeOrder = []string{
 	"elect-n2", "step-down", "rejected-vote", "fewest-deliveries", "everybody-knows",
 	"two-leaders", "forgotten-command", "added-twice", "longer-log", "three-terms",
 	"committed-at-last", "repair-without-heartbeat", "two-leaders-one-term", "stale-read", "three-entries",
@@ -116,8 +116,8 @@ var challenges = []string{
 
 // NextChallenge returns the name of the challenge after the named one, or "" if there is none.
 func NextChallenge(name string) string {
-	if i := slices.Index(challenges, name); i >= 0 && i+1 < len(challenges) {
-		return challenges[i+1]
+	if i := slices.Index(challengeOrder, name); i >= 0 && i+1 < len(challengeOrder) {
+		return challengeOrder[i+1]
 	}
 	return ""
 }
@@ -125,9 +125,9 @@ func NextChallenge(name string) string {
 // LessonPosition returns the 1-based position of the named scenario among the lessons, or 0 if it
 // is not a lesson. It also returns the name of the next lesson, or "" if there is none.
 func LessonPosition(name string) (number int, next string) {
-	number = slices.Index(lessons, name) + 1
-	if number > 0 && number < len(lessons) {
-		next = lessons[number]
+	number = slices.Index(lessonOrder, name) + 1
+	if number > 0 && number < len(lessonOrder) {
+		next = lessonOrder[number]
 	}
 	return number, next
 }

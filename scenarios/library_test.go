@@ -38,7 +38,7 @@ func TestLibraryScenariosVerify(t *testing.T) {
 			for _, failure := range append(p.Failures(), s.VerifyChallenge(nil)...) {
 				t.Error(failure)
 			}
-			want, err := scenarios.Table(name)
+			want, err := scenarios.ExpectedTable(name)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -10,22 +10,22 @@ import (
 )
 
 // parseOverrides parses the top-level per-node overrides, such as {N-2: {electionTimeout: 400}}.
-func (s *scenarioReader) parseOverrides(v value, overrides *map[string]*sim.NodeSettings) {
+func (s *scenarioReader) parseOverrides(v yamlValue, overrides *map[string]*sim.NodeSettings) {
 	*overrides = map[string]*sim.NodeSettings{}
-	s.parseByNode(v, "overrides", func(id raft.NodeID, v value) {
+	s.parseByNode(v, "overrides", func(id raft.NodeID, v yamlValue) {
 		override := &sim.NodeSettings{}
 		s.parseMapping(v, "overrides: "+id.String(), s.overrideKeys(override)...)
 		(*overrides)[id.String()] = override
 	})
 }
 
-// clusterWide wraps the parser of a cluster-wide setting. If the value is a mapping from nodes to
-// values, it reports an error that points to "overrides".
-func (s *scenarioReader) clusterWide(read func(value)) func(value) {
-	return func(v value) {
-		if v.kind == mapping && len(v.fields) > 0 {
+// rejectPerNodeValues wraps the parser of a cluster-wide setting. If the file gives a separate
+// value for each node, the wrapper reports an error that suggests the "overrides" key.
+func (s *scenarioReader) rejectPerNodeValues(read func(yamlValue)) func(yamlValue) {
+	return func(v yamlValue) {
+		if v.kind == mappingKind && len(v.fields) > 0 {
 			if id, ok := raft.ParseNodeID(v.fields[0].key); ok {
-				s.fail(v.at, "this setting applies to all nodes; to change it for %s only, write overrides: {%s: {electionTimeout: 400}}", id, id)
+				s.addError(v.at, "this setting applies to all nodes; to change it for %s only, write overrides: {%s: {electionTimeout: 400}}", id, id)
 				return
 			}
 		}
@@ -36,10 +36,10 @@ func (s *scenarioReader) clusterWide(read func(value)) func(value) {
 // overrideKeys returns the keys of a per-node override, which store their values in override.
 func (s *scenarioReader) overrideKeys(override *sim.NodeSettings) []keySpec {
 	return []keySpec{
-		{"rules", func(v value) {
+		{"rules", func(v yamlValue) {
 			var keys []keySpec
 			for _, d := range raft.RuleList {
-				keys = append(keys, keySpec{d.Name, func(v value) {
+				keys = append(keys, keySpec{d.Name, func(v yamlValue) {
 					if override.Rules == nil {
 						override.Rules = map[string]bool{}
 					}
@@ -48,13 +48,13 @@ func (s *scenarioReader) overrideKeys(override *sim.NodeSettings) []keySpec {
 			}
 			for i, param := range override.Fields() {
 				size := raft.Params[i]
-				keys = append(keys, keySpec{size.Name, func(v value) { n := int(s.parseUint(v, uint64(size.Min), uint64(size.Max))); *param = &n }})
+				keys = append(keys, keySpec{size.Name, func(v yamlValue) { n := int(s.parseUint(v, uint64(size.Min), uint64(size.Max))); *param = &n }})
 			}
 			s.parseMapping(v, "rules", keys...)
 		}},
-		{"electionTimeout", func(v value) { from, to := s.parseRange(v, 1); override.Election = &[2]int64{from, to} }},
-		{"heartbeatInterval", func(v value) { ms := int64(s.parseUint(v, 1, maxDurationMs)); override.Heartbeat = &ms }},
-		{"clockSpeed", func(v value) { speed := s.parseDecimal(v, clockSpeedScale); override.Clock = &speed }},
+		{"electionTimeout", func(v yamlValue) { from, to := s.parseRange(v, 1); override.Election = &[2]int64{from, to} }},
+		{"heartbeatInterval", func(v yamlValue) { ms := int64(s.parseUint(v, 1, maxDurationMs)); override.Heartbeat = &ms }},
+		{"clockSpeed", func(v yamlValue) { speed := s.parseDecimal(v, clockSpeedScale); override.Clock = &speed }},
 	}
 }
 
@@ -88,32 +88,32 @@ func formatOverride(override *sim.NodeSettings) []string {
 }
 
 // parseClients parses the "clients" setting, which is either a count or a mapping.
-func (s *scenarioReader) parseClients(v value, c *sim.Clients) {
-	count := func(v value) { c.Count = int(s.parseUint(v, 1, raft.MaxClients)) }
-	if v.kind == scalar {
+func (s *scenarioReader) parseClients(v yamlValue, c *sim.Clients) {
+	count := func(v yamlValue) { c.Count = int(s.parseUint(v, 1, raft.MaxClients)) }
+	if v.kind == scalarKind {
 		count(v)
 		return
 	}
 	s.parseMapping(v, "clients",
 		keySpec{"count", count},
-		keySpec{"timeout", func(v value) { c.Timeout = int64(s.parseUint(v, 0, maxDurationMs)) }})
+		keySpec{"timeout", func(v yamlValue) { c.Timeout = int64(s.parseUint(v, 0, maxDurationMs)) }})
 }
 
 // parseClient parses a client name such as C-2. The name "client" is the same as C-1.
-func (s *scenarioReader) parseClient(v value) raft.NodeID {
+func (s *scenarioReader) parseClient(v yamlValue) raft.NodeID {
 	expected := fmt.Sprintf("a client (C-1 to C-%d)", s.clientCount)
 	if !s.requireScalar(v, expected) || v.reportSchema(enumSchema(clientNames()...)) {
 		return raft.None
 	}
-	if id, ok := clientNamed(v.text); ok && int(id-raft.Client) < s.clientCount {
+	if id, ok := lookupClient(v.text); ok && int(id-raft.Client) < s.clientCount {
 		return id
 	}
-	s.fail(v.at, "expected %s, got %q; set \"clients\" to add more", expected, v.text)
+	s.addError(v.at, "expected %s, got %q; set \"clients\" to add more", expected, v.text)
 	return raft.None
 }
 
-// clientNamed returns the ID of the named client and reports whether the name is valid.
-func clientNamed(name string) (raft.NodeID, bool) {
+// lookupClient returns the ID of the named client and reports whether the name is valid.
+func lookupClient(name string) (raft.NodeID, bool) {
 	if name == "C-1" {
 		return raft.Client, true
 	}
@@ -135,24 +135,24 @@ func clientNames() []string {
 
 // parseEditedEntries parses the entries that an edit step appends to a log: "2" or "2 no-op" for a
 // no-op of term 2, and "2 set x 1" for a command.
-func (s *scenarioReader) parseEditedEntries(v value) []raft.EditedEntry {
+func (s *scenarioReader) parseEditedEntries(v yamlValue) []raft.EditedEntry {
 	var out []raft.EditedEntry
-	s.forEachItem(v, func(item value) {
+	s.forEachItem(v, func(item yamlValue) {
 		text := s.parseLine(item)
 		term, command, _ := strings.Cut(text, " ")
 		if words, _ := parseInternalEntry(command); words == raft.NoOpEntry.Info().Label {
 			command = ""
 		}
 		if !isNumber(term) {
-			s.fail(item.at, "invalid log entry %q (expected a term and an optional command, such as \"1\" or \"2 set x 1\")", text)
+			s.addError(item.at, "invalid log entry %q (expected a term and an optional command, such as \"1\" or \"2 set x 1\")", text)
 			return
 		}
 		if command != "" {
 			if err := raft.CheckCommand(command); err != nil {
-				s.fail(item.at, "%s", err)
+				s.addError(item.at, "%s", err)
 			}
 		}
-		out = append(out, raft.EditedEntry{Term: raft.Term(s.parseUint(value{at: item.at, kind: scalar, text: term}, 1, 1_000_000)), Command: command})
+		out = append(out, raft.EditedEntry{Term: raft.Term(s.parseUint(yamlValue{at: item.at, kind: scalarKind, text: term}, 1, 1_000_000)), Command: command})
 	})
 	return out
 }

@@ -11,7 +11,7 @@ import (
 // Outline is the structure of a scenario file as the editor displays it: title, description,
 // sections and steps. An [Edit] addresses sections and steps by their index in the outline.
 type Outline struct {
-	Title       *OutlineText     `json:"title"` // nil if the key is absent
+	Title       *OutlineText     `json:"title"` // the scenario's title, or nil if the file has none
 	Description *OutlineText     `json:"about"`
 	Sections    []OutlineSection `json:"sections"`
 	Keys        [][3]int         `json:"keys"`     // line, first column and last column of each key, in file order
@@ -50,15 +50,15 @@ func ParseOutline(src []byte) (*Outline, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &Outline{Title: d.outlineText(d.root.field("title")), Description: d.outlineText(d.root.field(d.root.keyAsWritten("scenario", "description"))),
+	out := &Outline{Title: d.outlineText(d.root.findField("title")), Description: d.outlineText(d.root.findField(d.root.keyAsWritten("scenario", "description"))),
 		Sections: []OutlineSection{}, Keys: [][3]int{}, Comments: [][2]int{}}
 	parts := d.sections()
 	for i, p := range parts {
 		section := OutlineSection{TopLevel: p.topLevel, Steps: []OutlineStep{}}
 		if !p.topLevel {
-			section.Title, section.Text = d.outlineText(p.node.field("title")), d.outlineText(p.node.field(p.node.keyAsWritten("section", "text")))
+			section.Title, section.Text = d.outlineText(p.node.findField("title")), d.outlineText(p.node.findField(p.node.keyAsWritten("section", "text")))
 		}
-		if steps := p.node.field("steps"); steps != nil {
+		if steps := p.node.findField("steps"); steps != nil {
 			for _, item := range steps.value.items {
 				section.Steps = append(section.Steps, d.outlineStep(item))
 			}
@@ -79,19 +79,19 @@ func errorText(err error) string {
 }
 
 // outlineText returns the outline form of a text field, or nil if f is nil.
-func (d *textEditor) outlineText(f *field) *OutlineText {
+func (d *textEditor) outlineText(f *yamlField) *OutlineText {
 	if f == nil {
 		return nil
 	}
 	w := &OutlineText{Value: trimTrailingSpace(f.value.text)}
-	if f.value.kind == list || f.value.kind == mapping {
+	if f.value.kind == listKind || f.value.kind == mappingKind {
 		w.Value, w.Locked = f.value.String(), fmt.Sprintf("%q is %s, not text", f.key, f.value.kind)
 	}
 	return w
 }
 
 // outlineStep returns the source of a step with its indentation removed.
-func (d *textEditor) outlineStep(item value) OutlineStep {
+func (d *textEditor) outlineStep(item yamlValue) OutlineStep {
 	first := lineStart(d.src, item.from)
 	column := strings.Repeat(" ", item.from-first)
 	lines := strings.Split(d.src[item.from:item.to], "\n")
@@ -117,7 +117,7 @@ func (d *textEditor) addHighlights(out *Outline) {
 		return 1 + utf8.RuneCountInString(d.src[start:to])
 	}
 	keys := map[int]int{} // maps the start offset of each key to its end offset
-	d.root.walkFields(func(f field) { keys[f.from] = f.to })
+	d.root.walkFields(func(f yamlField) { keys[f.from] = f.to })
 	for _, t := range d.tokens {
 		from := d.spans[t].from
 		if to, ok := keys[from]; ok && t.Type != token.CommentType {
@@ -131,7 +131,7 @@ func (d *textEditor) addHighlights(out *Outline) {
 }
 
 // walkFields calls visit for every field nested in v, in file order.
-func (v value) walkFields(visit func(field)) {
+func (v yamlValue) walkFields(visit func(yamlField)) {
 	for _, item := range v.items {
 		item.walkFields(visit)
 	}

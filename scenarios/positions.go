@@ -18,7 +18,7 @@ type tokenSpans map[*token.Token]span
 // positions. It returns an error if a token does not match the source.
 func locateTokens(src string, tokens token.Tokens) (tokenSpans, error) {
 	found := tokenSpans{}
-	at, body := 0, -1 // body is the offset of a block scalar's lines after its header was seen, or -1
+	at, body := 0, -1 // body is the offset where the lines of a pending block scalar start, or -1 if there is none
 	for _, t := range tokens {
 		if body >= 0 && t.Type == token.StringType {
 			// The library may have dropped trailing spaces and the file's final newline.
@@ -26,7 +26,7 @@ func locateTokens(src string, tokens token.Tokens) (tokenSpans, error) {
 			if !strings.HasPrefix(src[body:], lines) {
 				return nil, fmt.Errorf("cannot locate the block scalar at line %d", lineAt(src, body))
 			}
-			found[t] = span{at, at} // used if the block is empty
+			found[t] = span{at, at} // an empty block scalar keeps this zero-length span
 			if lines != "" {
 				found[t] = span{body, body + len(lines)}
 				at = body + len(lines)
@@ -98,10 +98,11 @@ func plainLength(text, value string) int {
 	return at
 }
 
-// lineStart returns the offset of the start of the line that contains offset at.
+// lineStart returns the offset of the start of the line that contains the given byte offset.
 func lineStart(src string, at int) int { return strings.LastIndexByte(src[:at], '\n') + 1 }
 
-// lineEnd returns the offset of the next newline at or after at, or len(src) if there is none.
+// lineEnd returns the offset of the first newline at or after the given byte offset, or len(src) if
+// there is none.
 func lineEnd(src string, at int) int {
 	if end := strings.IndexByte(src[at:], '\n'); end >= 0 {
 		return at + end
@@ -109,8 +110,9 @@ func lineEnd(src string, at int) int {
 	return len(src)
 }
 
-// nextLineStart returns the offset of the line after the one that contains at, or len(src).
+// nextLineStart returns the offset of the first line that starts after the given byte offset, or
+// len(src) if there is none.
 func nextLineStart(src string, at int) int { return min(lineEnd(src, at)+1, len(src)) }
 
-// lineAt returns the 1-based line number of offset at.
+// lineAt returns the 1-based number of the line that contains the given byte offset.
 func lineAt(src string, at int) int { return 1 + strings.Count(src[:at], "\n") }

@@ -41,14 +41,14 @@ func quantityFromText(text string, low, high uint64) (q quantity, ok bool) {
 }
 
 // parseQuantity parses a quantity whose numbers are in the range from low to high.
-func (r *reader) parseQuantity(v value, low, high uint64) quantity {
+func (r *yamlReader) parseQuantity(v yamlValue, low, high uint64) quantity {
 	expected := fmt.Sprintf("an integer from %d to %d or a range (such as 2, at least 2, at most 5 or 2-5)", low, high)
 	if !r.requireScalar(v, expected) || v.reportSchema(numberSchema(low, high, quantityPattern)) {
 		return quantity{}
 	}
 	q, ok := quantityFromText(v.text, low, high)
 	if !ok {
-		r.fail(v.at, "expected %s, got %q", expected, v.text)
+		r.addError(v.at, "expected %s, got %q", expected, v.text)
 	}
 	return q
 }

@@ -22,7 +22,7 @@ type Question struct {
 	Incorrect        map[raft.NodeID]string
 	IncorrectDefault string
 
-	message *selector // selects the correct message; nil if the answer is not a message
+	message *messageSelector // selects the correct message; nil if the answer is not a message
 }
 
 // Choice is one option of a multiple-choice question.
@@ -52,25 +52,28 @@ type AskedQuestion struct {
 func (q *Question) AsksForMessage() bool { return q.message != nil }
 
 // parseParagraph parses non-empty text and collapses its white space to single spaces.
-func (r *reader) parseParagraph(v value) string {
+func (r *yamlReader) parseParagraph(v yamlValue) string {
 	text := strings.Join(strings.Fields(r.parseText(v, maxParagraphBytes)), " ")
-	if text == "" && v.kind == scalar {
-		r.fail(v.at, "the text is empty")
+	if text == "" && v.kind == scalarKind {
+		r.addError(v.at, "the text is empty")
 	}
 	return text
 }
 
 // parseQuestion parses the value of a question step.
-func (s *scenarioReader) parseQuestion(v value) *Question {
+func (s *scenarioReader) parseQuestion(v yamlValue) *Question {
 	q := &Question{}
 	before := len(s.errs)
 	s.parseMapping(v, "question",
-		keySpec{"prompt", func(v value) { q.Prompt = s.parseParagraph(v) }},
-		keySpec{"choices", func(v value) { q.Choices = s.parseChoices(v) }},
-		keySpec{"node", func(v value) { q.Node = s.parseNode(v) }},
-		keySpec{"message", func(v value) { q.message = &selector{scope: anywhere}; s.parseSelector("message", v, q.message) }},
-		keySpec{"explanation", func(v value) { q.Explanation = s.parseParagraph(v) }},
-		keySpec{"incorrect", func(v value) { s.parseIncorrect(v, q) }},
+		keySpec{"prompt", func(v yamlValue) { q.Prompt = s.parseParagraph(v) }},
+		keySpec{"choices", func(v yamlValue) { q.Choices = s.parseChoices(v) }},
+		keySpec{"node", func(v yamlValue) { q.Node = s.parseNode(v) }},
+		keySpec{"message", func(v yamlValue) {
+			q.message = &messageSelector{scope: inAnyQueue}
+			s.parseSelector("message", v, q.message)
+		}},
+		keySpec{"explanation", func(v yamlValue) { q.Explanation = s.parseParagraph(v) }},
+		keySpec{"incorrect", func(v yamlValue) { s.parseIncorrect(v, q) }},
 	)
 	v.markRequired("prompt")
 	if len(s.errs) > before {
@@ -78,23 +81,23 @@ func (s *scenarioReader) parseQuestion(v value) *Question {
 	}
 	kinds := 0
 	for _, name := range []string{"choices", "node", "message"} {
-		if v.field(name) != nil {
+		if v.findField(name) != nil {
 			kinds++
 		}
 	}
 	switch {
 	case q.Prompt == "":
-		s.fail(v.at, "the question has no \"prompt\": add the text of the question")
+		s.addError(v.at, "the question has no \"prompt\": add the text of the question")
 	case kinds != 1:
-		s.fail(v.at, "a question needs exactly one of \"choices\", \"node\" and \"message\"")
+		s.addError(v.at, "a question needs exactly one of \"choices\", \"node\" and \"message\"")
 	case q.Choices != nil:
 		for _, name := range []string{"explanation", "incorrect"} {
-			if f := v.field(name); f != nil {
-				s.fail(f.at, "%q applies only to a node or message question: give each choice its own \"explanation\"", name)
+			if f := v.findField(name); f != nil {
+				s.addError(f.at, "%q applies only to a node or message question: give each choice its own \"explanation\"", name)
 			}
 		}
 	case q.Explanation == "":
-		s.fail(v.at, "the question has no \"explanation\": say why the answer is correct")
+		s.addError(v.at, "the question has no \"explanation\": say why the answer is correct")
 	default:
 		s.validateIncorrect(v, q)
 	}
@@ -102,39 +105,39 @@ func (s *scenarioReader) parseQuestion(v value) *Question {
 }
 
 // parseChoices parses the choices of a multiple-choice question.
-func (s *scenarioReader) parseChoices(v value) []Choice {
+func (s *scenarioReader) parseChoices(v yamlValue) []Choice {
 	out := []Choice{}
 	correctCount := 0
 	before := len(s.errs)
-	s.forEachItem(v, func(item value) {
+	s.forEachItem(v, func(item yamlValue) {
 		var c Choice
 		s.parseMapping(item, "a choice",
-			keySpec{"correct", func(v value) { c.Text, c.Correct = s.parseParagraph(v), true }},
-			keySpec{"incorrect", func(v value) { c.Text = s.parseParagraph(v) }},
-			keySpec{"explanation", func(v value) { c.Explanation = s.parseParagraph(v) }})
+			keySpec{"correct", func(v yamlValue) { c.Text, c.Correct = s.parseParagraph(v), true }},
+			keySpec{"incorrect", func(v yamlValue) { c.Text = s.parseParagraph(v) }},
+			keySpec{"explanation", func(v yamlValue) { c.Explanation = s.parseParagraph(v) }})
 		item.markRequired("explanation")
-		if item.kind != mapping {
+		if item.kind != mappingKind {
 			return
 		}
 		if c.Correct {
 			correctCount++
 		}
 		switch {
-		case (item.field("correct") == nil) == (item.field("incorrect") == nil):
-			s.fail(item.at, "a choice needs its text under exactly one of \"correct\" and \"incorrect\"")
-		case item.field("explanation") == nil:
-			s.fail(item.at, "the choice has no \"explanation\": say why it is correct or incorrect")
+		case (item.findField("correct") == nil) == (item.findField("incorrect") == nil):
+			s.addError(item.at, "a choice needs its text under exactly one of \"correct\" and \"incorrect\"")
+		case item.findField("explanation") == nil:
+			s.addError(item.at, "the choice has no \"explanation\": say why it is correct or incorrect")
 		case c.Correct && correctCount == 2:
-			s.fail(item.at, "a second choice is correct: mark all but one as \"incorrect\"")
+			s.addError(item.at, "a second choice is correct: mark all but one as \"incorrect\"")
 		}
 		out = append(out, c)
 	})
 	switch {
 	case len(s.errs) > before:
 	case len(out) < minChoices || len(out) > maxChoices:
-		s.fail(v.at, "the question has %d choices (expected %d to %d)", len(out), minChoices, maxChoices)
+		s.addError(v.at, "the question has %d choices (expected %d to %d)", len(out), minChoices, maxChoices)
 	case correctCount == 0:
-		s.fail(v.at, "no choice is correct: mark one as \"correct\"")
+		s.addError(v.at, "no choice is correct: mark one as \"correct\"")
 	}
 	return out
 }
@@ -143,44 +146,44 @@ func (s *scenarioReader) parseChoices(v value) []Choice {
 const othersKey = "others"
 
 // parseIncorrect parses the feedback for incorrect answers, either as one text or per node.
-func (s *scenarioReader) parseIncorrect(v value, q *Question) {
-	if v.kind != mapping {
+func (s *scenarioReader) parseIncorrect(v yamlValue, q *Question) {
+	if v.kind != mappingKind {
 		q.IncorrectDefault = s.parseParagraph(v)
 		return
 	}
 	q.Incorrect = map[raft.NodeID]string{}
-	s.parseByNode(v, "incorrect", func(id raft.NodeID, v value) { q.Incorrect[id] = s.parseParagraph(v) },
-		keySpec{othersKey, func(v value) { q.IncorrectDefault = s.parseParagraph(v) }})
+	s.parseByNode(v, "incorrect", func(id raft.NodeID, v yamlValue) { q.Incorrect[id] = s.parseParagraph(v) },
+		keySpec{othersKey, func(v yamlValue) { q.IncorrectDefault = s.parseParagraph(v) }})
 }
 
 // validateIncorrect checks that every incorrect answer has feedback and that the correct node has
 // none.
-func (s *scenarioReader) validateIncorrect(v value, q *Question) {
-	f := v.field("incorrect")
+func (s *scenarioReader) validateIncorrect(v yamlValue, q *Question) {
+	f := v.findField("incorrect")
 	switch {
 	case f == nil:
-		s.fail(v.at, "the question has no feedback for incorrect answers: add \"incorrect\"")
+		s.addError(v.at, "the question has no feedback for incorrect answers: add \"incorrect\"")
 		return
 	case q.Node != raft.None && q.Incorrect[q.Node] != "":
-		s.fail(f.at, "%s is the correct answer, so remove it from \"incorrect\"", q.Node)
+		s.addError(f.at, "%s is the correct answer, so remove it from \"incorrect\"", q.Node)
 		return
 	case q.IncorrectDefault != "":
 		return
 	case q.message != nil:
-		s.fail(f.at, "a message can be addressed to any node or client: add %q to cover those that are not listed", othersKey)
+		s.addError(f.at, "a message can be addressed to any node or client: add %q to cover those that are not listed", othersKey)
 		return
 	}
 	for id := raft.NodeID(1); int(id) <= s.nodes; id++ {
 		if id != q.Node && q.Incorrect[id] == "" {
-			s.fail(f.at, "there is no feedback for %s: list it under \"incorrect\", or add %q", id, othersKey)
+			s.addError(f.at, "there is no feedback for %s: list it under \"incorrect\", or add %q", id, othersKey)
 			return
 		}
 	}
 }
 
-// resolve finds the question's answer in the given state. It returns an error if the answer does
-// not exist or is ambiguous.
-func (q *Question) resolve(state *trace.State) (AskedQuestion, error) {
+// resolveAnswer finds the question's answer in the given state. It returns an error if the answer
+// does not exist or is ambiguous.
+func (q *Question) resolveAnswer(state *trace.State) (AskedQuestion, error) {
 	asked := AskedQuestion{Question: q, Event: state.Seq}
 	if int(q.Node) >= len(state.Nodes) {
 		return asked, fmt.Errorf("the answer %s has not joined the cluster yet: use one of N-1 to N-%d, or ask later", q.Node, len(state.Nodes)-1)
@@ -191,7 +194,7 @@ func (q *Question) resolve(state *trace.State) (AskedQuestion, error) {
 	if q.message.id != 0 && state.Find(q.message.id) == nil {
 		return asked, fmt.Errorf("m%d is not pending (%s)", q.message.id, describePending(state))
 	}
-	found, err := q.message.find(state)
+	found, err := q.message.findMessages(state)
 	if err != nil {
 		return asked, err
 	}
@@ -199,7 +202,7 @@ func (q *Question) resolve(state *trace.State) (AskedQuestion, error) {
 	if q.message.id == 0 && q.message.nth == 0 {
 		all := *q.message
 		all.all = true
-		if same, _ := all.find(state); len(same) > 1 {
+		if same, _ := all.findMessages(state); len(same) > 1 {
 			return asked, errors.New("several pending messages match: narrow the selector with type, from, to, term, queue or nth")
 		}
 	}

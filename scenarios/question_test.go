@@ -66,7 +66,7 @@ func TestQuestionsAreRecordedWithoutChangingTheRun(t *testing.T) {
 	if f := p.Failures(); f != nil {
 		t.Error(f)
 	}
-	asked := p.Asked()
+	asked := p.AskedQuestions()
 	if len(asked) != 2 || asked[0].Event != 6 || asked[0].Message != 0 || asked[1].Event != 8 || asked[1].Message != 3 {
 		t.Errorf("got %+v", asked)
 	}
@@ -86,7 +86,7 @@ func TestQuestionNeedsUniqueAnswer(t *testing.T) {
 		if c.problem == "" && got != "" || c.problem != "" && !containsAll(got, "lesson.yaml:4:5: the question cannot be asked after event 6: ", c.problem) {
 			t.Errorf("%s: got %q", c.keys, got)
 		}
-		if asked := len(p.Asked()); (asked == 1) != (c.problem == "") {
+		if asked := len(p.AskedQuestions()); (asked == 1) != (c.problem == "") {
 			t.Errorf("%s: %d questions are asked", c.keys, asked)
 		}
 	}

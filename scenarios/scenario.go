@@ -14,7 +14,8 @@ const (
 	// MaxSteps is the maximum number of steps in a scenario. It also limits the actions of a run,
 	// so that every run can be saved as a scenario.
 	MaxSteps = 50_000
-	// MaxMoves is the maximum number of moves that one policy step may make.
+	// MaxMoves is the maximum number of moves, such as deliveries and timeouts, that a scheduling
+	// policy may make in one scenario step.
 	MaxMoves = 20_000
 	// MaxEvents is the number of events after which a run accepts no more steps.
 	MaxEvents = 200_000
@@ -29,23 +30,23 @@ const (
 type Scenario struct {
 	File            string   // file name used in error messages
 	Text            string   // the complete YAML source
-	Name            string   // File without its directory and extension
-	Title           string   // a single line
-	Description     string   // Markdown
+	Name            string   // the file name without its directory and extension
+	Title           string   // the scenario's title, on a single line
+	Description     string   // introductory text in Markdown
 	Tags            []string // keywords for the catalog
-	BehaviorVersion string   // selects the profiles and default settings
+	BehaviorVersion string   // version of the simulator's behavior, which determines the available profiles and default settings
 	Profile         string   // name of the profile that the rules are based on
 	Config          sim.Config
-	Sections        []Section // only the first section can be untitled
+	Sections        []Section // the steps, grouped into sections; only the first section can be untitled
 
-	Challenge *Challenge // starts after the last step; nil if there is none
+	Challenge *Challenge // an optional puzzle that starts after the scenario's last step, or nil
 }
 
 // Section is a titled group of steps. The top-level steps of a file form a first section without a
 // title.
 type Section struct {
 	Title string
-	Text  string   // Markdown
+	Text  string   // explanatory text in Markdown
 	Uses  []string // Raft features that the section relies on
 	Tests []string // Raft features that the section demonstrates
 	Steps []Step
@@ -53,9 +54,9 @@ type Section struct {
 
 // scenarioReader converts the YAML tree of a scenario file into a [Scenario].
 type scenarioReader struct {
-	*reader
+	*yamlReader
 	defaultVersion string // behavior version to use if the file names none
-	nodes          int    // highest node number that steps may name so far
+	nodes          int    // number of nodes in the cluster at the step being parsed
 	steps          int    // number of steps parsed so far
 	links          sim.Links
 
@@ -77,8 +78,8 @@ func ParseWithVersion(version, name string, src []byte) (*Scenario, error) {
 }
 
 func parseWithLimit(maxSize int, version, name string, src []byte) (*Scenario, error) {
-	s := scenarioReader{reader: &reader{file: name, maxSize: maxSize}, defaultVersion: version}
-	parsed := s.parseScenario(s.resolveAliases(s.read(src), "scenario"))
+	s := scenarioReader{yamlReader: &yamlReader{file: name, maxSize: maxSize}, defaultVersion: version}
+	parsed := s.parseScenario(s.resolveAliases(s.parseYAML(src), "scenario"))
 	if len(s.errs) > 0 {
 		slices.SortStableFunc(s.errs, func(a, b ParseError) int {
 			return cmp.Or(a.Line-b.Line, a.Column-b.Column)
@@ -89,7 +90,7 @@ func parseWithLimit(maxSize int, version, name string, src []byte) (*Scenario, e
 	return parsed, nil
 }
 
-func (s *scenarioReader) parseScenario(v value) *Scenario {
+func (s *scenarioReader) parseScenario(v yamlValue) *Scenario {
 	version := s.parseBehaviorVersion(v)
 	c := version.Defaults
 	out := &Scenario{BehaviorVersion: version.Version, Profile: version.Profiles[0].Name}
@@ -113,131 +114,131 @@ func (s *scenarioReader) parseScenario(v value) *Scenario {
 	if p, err := version.Profile(out.Profile); err == nil {
 		c.Rules = p.Rules
 	}
-	var steps, sections, challenge value
+	var steps, sections, challenge yamlValue
 	var overrides map[string]*sim.NodeSettings
-	readSection := func(v value) { out.Sections = append(out.Sections, s.parseSection(v)) }
+	readSection := func(v yamlValue) { out.Sections = append(out.Sections, s.parseSection(v)) }
 	s.parseMapping(v, "a scenario",
-		keySpec{"title", func(v value) { out.Title = s.parseLine(v) }},
-		keySpec{"description", func(v value) { out.Description = s.parseText(v, maxMarkdownBytes) }},
-		keySpec{"tags", func(v value) { out.Tags = s.parseLines(v) }},
-		keySpec{"behaviorVersion", probeOnly(func(v value) { v.reportSchema(enumSchema(versionNames()...)) })},
-		keySpec{"nodes", probeOnly(func(v value) { s.parseUint(v, 1, raft.MaxNodes) })},
-		keySpec{"profile", probeOnly(func(v value) { s.parseKeyword(v, profileNames(version)...) })},
-		keySpec{"rules", func(v value) { s.parseRules(v, &c.Rules) }},
-		keySpec{"timers", func(v value) { s.parseTimerSettings(v, &c.Timers) }},
-		keySpec{"network", func(v value) { s.parseNetwork(v, &c.Links) }},
-		keySpec{"overrides", func(v value) { s.parseOverrides(v, &overrides) }},
-		keySpec{"clients", func(v value) { s.parseClients(v, &c.Clients) }},
-		keySpec{"disk", func(v value) { s.parseDisk(v, &c.Disk) }},
-		keySpec{"sendMode", func(v value) { c.ManualSend = s.parseKeyword(v, "immediate", "manual") == "manual" }},
-		keySpec{"seed", func(v value) { c.Seed = s.parseUint(v, 0, math.MaxUint64) }},
-		keySpec{"steps", deferParse(&steps, func(v value) { s.parseSteps(v) })},
-		keySpec{"sections", deferParse(&sections, func(v value) { s.forEachItem(v, readSection) })},
-		keySpec{"challenge", deferParse(&challenge, func(v value) { s.parseChallenge(v) })},
+		keySpec{"title", func(v yamlValue) { out.Title = s.parseLine(v) }},
+		keySpec{"description", func(v yamlValue) { out.Description = s.parseText(v, maxMarkdownBytes) }},
+		keySpec{"tags", func(v yamlValue) { out.Tags = s.parseLines(v) }},
+		keySpec{"behaviorVersion", parseForSchemaOnly(func(v yamlValue) { v.reportSchema(enumSchema(versionNames()...)) })},
+		keySpec{"nodes", parseForSchemaOnly(func(v yamlValue) { s.parseUint(v, 1, raft.MaxNodes) })},
+		keySpec{"profile", parseForSchemaOnly(func(v yamlValue) { s.parseKeyword(v, profileNames(version)...) })},
+		keySpec{"rules", func(v yamlValue) { s.parseRules(v, &c.Rules) }},
+		keySpec{"timers", func(v yamlValue) { s.parseTimerSettings(v, &c.Timers) }},
+		keySpec{"network", func(v yamlValue) { s.parseNetwork(v, &c.Links) }},
+		keySpec{"overrides", func(v yamlValue) { s.parseOverrides(v, &overrides) }},
+		keySpec{"clients", func(v yamlValue) { s.parseClients(v, &c.Clients) }},
+		keySpec{"disk", func(v yamlValue) { s.parseDisk(v, &c.Disk) }},
+		keySpec{"sendMode", func(v yamlValue) { c.ManualSend = s.parseKeyword(v, "immediate", "manual") == "manual" }},
+		keySpec{"seed", func(v yamlValue) { c.Seed = s.parseUint(v, 0, math.MaxUint64) }},
+		keySpec{"steps", deferParse(&steps, func(v yamlValue) { s.parseSteps(v) })},
+		keySpec{"sections", deferParse(&sections, func(v yamlValue) { s.forEachItem(v, readSection) })},
+		keySpec{"challenge", deferParse(&challenge, func(v yamlValue) { s.parseChallenge(v) })},
 	)
 	v.markRequired("title")
 	s.links, s.clientCount = c.Links, c.Clients.Count
 	if err := c.SetOverrides(overrides); err != nil && len(s.errs) == 0 {
-		s.fail(v.at, "%s", err)
+		s.addError(v.at, "%s", err)
 	}
 	out.Config = c
-	if v.kind == mapping && out.Title == "" {
-		s.fail(v.at, "the scenario has no title: add \"title\"")
+	if v.kind == mappingKind && out.Title == "" {
+		s.addError(v.at, "the scenario has no title: add \"title\"")
 	}
-	if steps.kind != empty {
+	if steps.kind != emptyKind {
 		out.Sections = append(out.Sections, Section{Steps: s.parseSteps(steps)})
 	}
-	if sections.kind != empty {
+	if sections.kind != emptyKind {
 		s.forEachItem(sections, readSection)
 	}
-	if steps.kind == empty && sections.kind == empty && len(s.errs) == 0 {
+	if steps.kind == emptyKind && sections.kind == emptyKind && len(s.errs) == 0 {
 		for _, f := range v.fields {
 			if f.key == "steps" || f.key == "sections" {
 				s.requireList(f.key, f.value)
 			}
 		}
 		if len(s.errs) == 0 {
-			s.fail(v.at, "the scenario has no steps: add \"steps\" or \"sections\"")
+			s.addError(v.at, "the scenario has no steps: add \"steps\" or \"sections\"")
 		}
 	}
-	if v.field("challenge") != nil {
+	if v.findField("challenge") != nil {
 		out.Challenge = s.parseChallenge(challenge)
 	}
 	if s.steps > MaxSteps {
-		s.fail(v.at, "the scenario has %d steps (maximum %d)", s.steps, MaxSteps)
+		s.addError(v.at, "the scenario has %d steps (maximum %d)", s.steps, MaxSteps)
 	}
 	if err := c.Validate(); err != nil && len(s.errs) == 0 {
-		s.fail(v.at, "%s", err)
+		s.addError(v.at, "%s", err)
 	}
 	return out
 }
 
-func (s *scenarioReader) parseSection(v value) Section {
+func (s *scenarioReader) parseSection(v yamlValue) Section {
 	var out Section
 	s.parseMapping(v, "a section",
-		keySpec{"title", func(v value) { out.Title = s.parseLine(v) }},
-		keySpec{"text", func(v value) { out.Text = s.parseText(v, maxMarkdownBytes) }},
-		keySpec{"uses", func(v value) { out.Uses = s.parseLines(v) }},
-		keySpec{"tests", func(v value) { out.Tests = s.parseLines(v) }},
-		keySpec{"steps", func(v value) { out.Steps = s.parseSteps(s.requireList("steps", v)) }},
+		keySpec{"title", func(v yamlValue) { out.Title = s.parseLine(v) }},
+		keySpec{"text", func(v yamlValue) { out.Text = s.parseText(v, maxMarkdownBytes) }},
+		keySpec{"uses", func(v yamlValue) { out.Uses = s.parseLines(v) }},
+		keySpec{"tests", func(v yamlValue) { out.Tests = s.parseLines(v) }},
+		keySpec{"steps", func(v yamlValue) { out.Steps = s.parseSteps(s.requireList("steps", v)) }},
 	)
 	v.markRequired("title")
-	if v.kind == mapping && out.Title == "" {
-		s.fail(v.at, "the section has no title: add \"title\"")
+	if v.kind == mappingKind && out.Title == "" {
+		s.addError(v.at, "the section has no title: add \"title\"")
 	}
 	return out
 }
 
 // parseRules parses the rules and parameters that override the profile.
-func (s *scenarioReader) parseRules(v value, rules *raft.Rules) {
+func (s *scenarioReader) parseRules(v yamlValue, rules *raft.Rules) {
 	var keys []keySpec
 	for _, d := range raft.RuleList {
-		keys = append(keys, keySpec{d.Name, s.clusterWide(func(v value) { d.Set(rules, s.parseBool(v)) })})
+		keys = append(keys, keySpec{d.Name, s.rejectPerNodeValues(func(v yamlValue) { d.Set(rules, s.parseBool(v)) })})
 	}
 	for _, size := range raft.Params {
-		keys = append(keys, keySpec{size.Name, func(v value) { size.Set(rules, int(s.parseUint(v, uint64(size.Min), uint64(size.Max)))) }})
+		keys = append(keys, keySpec{size.Name, func(v yamlValue) { size.Set(rules, int(s.parseUint(v, uint64(size.Min), uint64(size.Max)))) }})
 	}
 	s.parseMapping(v, "rules", keys...)
 }
 
 const maxDurationMs = 60_000
 
-func (s *scenarioReader) parseTimerSettings(v value, t *sim.Timers) {
+func (s *scenarioReader) parseTimerSettings(v yamlValue, t *sim.Timers) {
 	s.parseMapping(v, "timers",
-		keySpec{"mode", func(v value) { t.Running = s.parseKeyword(v, "manual", "running") == "running" }},
-		keySpec{"electionTimeout", s.clusterWide(func(v value) { t.ElectionMin, t.ElectionMax = s.parseRange(v, 1) })},
-		keySpec{"heartbeatInterval", s.clusterWide(func(v value) { t.Heartbeat = int64(s.parseUint(v, 1, maxDurationMs)) })},
+		keySpec{"mode", func(v yamlValue) { t.Running = s.parseKeyword(v, "manual", "running") == "running" }},
+		keySpec{"electionTimeout", s.rejectPerNodeValues(func(v yamlValue) { t.ElectionMin, t.ElectionMax = s.parseRange(v, 1) })},
+		keySpec{"heartbeatInterval", s.rejectPerNodeValues(func(v yamlValue) { t.Heartbeat = int64(s.parseUint(v, 1, maxDurationMs)) })},
 	)
 }
 
 // parseDisk parses the "disk" setting, which is either a mode or a mapping with mode and latency.
-func (s *scenarioReader) parseDisk(v value, d *sim.Disk) {
-	mode := func(v value) { d.Buffered = s.parseKeyword(v, "instant", "buffered") == "buffered" }
-	if v.kind == scalar {
+func (s *scenarioReader) parseDisk(v yamlValue, d *sim.Disk) {
+	mode := func(v yamlValue) { d.Buffered = s.parseKeyword(v, "instant", "buffered") == "buffered" }
+	if v.kind == scalarKind {
 		mode(v)
 		return
 	}
 	s.parseMapping(v, "disk", keySpec{"mode", mode},
-		keySpec{"latency", func(v value) { d.LatencyMin, d.LatencyMax = s.parseRange(v, 0) }})
+		keySpec{"latency", func(v yamlValue) { d.LatencyMin, d.LatencyMax = s.parseRange(v, 0) }})
 }
 
 // networkKeys returns the keys of the "network" setting and step, which store their values in l.
 func (s *scenarioReader) networkKeys(l *sim.Links) []keySpec {
 	return []keySpec{
-		{"latency", func(v value) { l.LatencyMin, l.LatencyMax = s.parseRange(v, 0) }},
-		{"lossPercent", func(v value) { l.Loss = int(s.parseDecimal(v, percentScale)) }},
-		{"duplicatePercent", func(v value) { l.Duplicate = int(s.parseDecimal(v, percentScale)) }},
-		{"reorder", func(v value) { l.Reorder = s.parseBool(v) }},
+		{"latency", func(v yamlValue) { l.LatencyMin, l.LatencyMax = s.parseRange(v, 0) }},
+		{"lossPercent", func(v yamlValue) { l.Loss = int(s.parseDecimal(v, percentScale)) }},
+		{"duplicatePercent", func(v yamlValue) { l.Duplicate = int(s.parseDecimal(v, percentScale)) }},
+		{"reorder", func(v yamlValue) { l.Reorder = s.parseBool(v) }},
 	}
 }
 
-func (s *scenarioReader) parseNetwork(v value, l *sim.Links) {
+func (s *scenarioReader) parseNetwork(v yamlValue, l *sim.Links) {
 	s.parseMapping(v, "network", s.networkKeys(l)...)
 }
 
 // parseBehaviorVersion returns the behavior version that the scenario v names, or the reader's
 // default.
-func (s *scenarioReader) parseBehaviorVersion(v value) sim.BehaviorVersion {
+func (s *scenarioReader) parseBehaviorVersion(v yamlValue) sim.BehaviorVersion {
 	version, err := sim.VersionByName(s.defaultVersion)
 	if err != nil { // an unknown default falls back to the latest version
 		version = sim.LatestVersion()
@@ -247,7 +248,7 @@ func (s *scenarioReader) parseBehaviorVersion(v value) sim.BehaviorVersion {
 			continue
 		}
 		if pinned, err := sim.VersionByName(f.value.text); err != nil {
-			s.fail(f.value.at, "%s", err)
+			s.addError(f.value.at, "%s", err)
 		} else {
 			version = pinned
 		}

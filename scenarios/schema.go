@@ -23,12 +23,12 @@ type schema map[string]any
 // validation.
 //
 // The schema is derived from the parser: each parse function is called with probe values and
-// reports what it accepts (see [reader.schemaOf]). The schema lists only current names. Apart from
+// reports what it accepts (see [yamlReader.schemaOf]). The schema lists only current names. Apart from
 // former names, [Parse] rejects everything that the schema rejects, and it also performs checks
 // that a schema cannot express.
 func Schema() []byte {
-	s := scenarioReader{reader: &reader{definitions: schema{}}, nodes: raft.MaxNodes, clientCount: raft.MaxClients}
-	out := s.schemaOf(func(v value) { s.parseScenario(v) })
+	s := scenarioReader{yamlReader: &yamlReader{definitions: schema{}}, nodes: raft.MaxNodes, clientCount: raft.MaxClients}
+	out := s.schemaOf(func(v yamlValue) { s.parseScenario(v) })
 	out["$schema"] = "http://json-schema.org/draft-07/schema#"
 	out["title"] = "Raftplay scenario"
 	out["definitions"] = s.definitions
@@ -48,23 +48,23 @@ func Schema() []byte {
 func (s *scenarioReader) defineSteps() {
 	steps := schema{}
 	var alone []string // steps that can be written without a value
-	add := func(name, description string, read func(value)) {
+	add := func(name, description string, read func(yamlValue)) {
 		value := s.schemaOf(read)
-		if slices.ContainsFunc(alternatives(value), isNull) {
+		if slices.ContainsFunc(schemaAlternatives(value), isNull) {
 			alone = append(alone, name)
 		}
 		s.definitions[name+"-step"] = value
 		steps[name] = withDescription(refTo(name+"-step"), description)
 	}
 	for _, f := range stepSpecs {
-		add(f.name, describeKey("a step", f.name), func(v value) { s.parseAction(f, v, &Step{}) })
+		add(f.name, describeKey("a step", f.name), func(v yamlValue) { s.parseAction(f, v, &Step{}) })
 	}
 	rejectable := schema{"reason": withDescription(textSchema(maxTitleBytes), describeKey("expect", "rejected"))}
 	for name, step := range steps {
 		rejectable[name] = step
 	}
-	add("expect", "Asserts conditions on the cluster at this point.", func(v value) { s.parseExpect(v) })
-	add("question", "Asks the reader a question at this point.", func(v value) { s.parseQuestion(v) })
+	add("expect", "Asserts conditions on the cluster at this point.", func(v yamlValue) { s.parseExpect(v) })
+	add("question", "Asks the reader a question at this point.", func(v yamlValue) { s.parseQuestion(v) })
 	s.definitions["step"] = anyOf(enumSchema(alone...),
 		schema{"type": "object", "properties": steps, "additionalProperties": false, "minProperties": 1, "maxProperties": 1})
 	s.definitions["rejected-step"] = anyOf(enumSchema(alone...),
@@ -73,13 +73,13 @@ func (s *scenarioReader) defineSteps() {
 
 // schemaOf returns the schema of the values that the parse function read accepts. It calls read
 // with an empty probe value of each kind and collects the schemas that read reports.
-func (r *reader) schemaOf(read func(value)) schema {
+func (r *yamlReader) schemaOf(read func(yamlValue)) schema {
 	var all []schema
-	for _, k := range []valueKind{scalar, list, mapping, empty} {
+	for _, k := range []valueKind{scalarKind, listKind, mappingKind, emptyKind} {
 		var reported []schema
 		r.errs = nil
-		read(value{kind: k, probe: &reported})
-		if k == empty && len(reported) == 0 && len(r.errs) == 0 {
+		read(yamlValue{kind: k, probe: &reported})
+		if k == emptyKind && len(reported) == 0 && len(r.errs) == 0 {
 			reported = []schema{{"type": "null"}}
 		}
 		for _, a := range reported {
@@ -92,71 +92,77 @@ func (r *reader) schemaOf(read func(value)) schema {
 	return anyOf(all...)
 }
 
-// isProbe reports whether v is a probe from [reader.schemaOf] instead of a value from a file.
-func (v value) isProbe() bool { return v.probe != nil }
+// isProbe reports whether v is a dummy value that [yamlReader.schemaOf] passes to a parse function to
+// discover which values the function accepts.
+func (v yamlValue) isProbe() bool { return v.probe != nil }
 
-// reportSchema records s as an accepted form if v is a probe, and reports whether v is one.
-func (v value) reportSchema(s schema) bool {
+// reportSchema tells the JSON Schema generator that the calling parse function accepts values that
+// match s. It does so only if v is a probe (see [yamlReader.schemaOf]), and it reports whether v is a
+// probe.
+func (v yamlValue) reportSchema(s schema) bool {
 	if v.isProbe() {
 		*v.probe = append(*v.probe, s)
 	}
 	return v.isProbe()
 }
 
-// isKeyword reports whether v is the given keyword. For a probe it records the keyword and returns
-// false.
-func (v value) isKeyword(word string) bool {
-	return !v.reportSchema(enumSchema(word)) && v.kind == scalar && v.text == word
+// isKeyword reports whether v is the given keyword. During JSON Schema generation, it adds the
+// keyword to the schema and returns false.
+func (v yamlValue) isKeyword(word string) bool {
+	return !v.reportSchema(enumSchema(word)) && v.kind == scalarKind && v.text == word
 }
 
-// markRequired marks keys as required in the mapping schema that was last reported to the probe v.
-// It does nothing for other values.
-func (v value) markRequired(keys ...string) {
-	if v.isProbe() && v.kind == mapping && len(keys) > 0 {
+// markRequired marks keys as required in the JSON Schema of the mapping v. It has no effect outside
+// schema generation.
+func (v yamlValue) markRequired(keys ...string) {
+	if v.isProbe() && v.kind == mappingKind && len(keys) > 0 {
 		(*v.probe)[len(*v.probe)-1]["required"] = keys
 	}
 }
 
-// deferParse returns a parser that saves its value in *saved to be parsed later. A probe is passed
-// to read immediately.
-func deferParse(saved *value, read func(value)) func(value) {
-	return func(v value) {
+// deferParse returns a parse function that stores its value in *saved, so that the caller can parse
+// it later. During JSON Schema generation, the function also calls read immediately.
+func deferParse(saved *yamlValue, read func(yamlValue)) func(yamlValue) {
+	return func(v yamlValue) {
 		if *saved = v; v.isProbe() {
 			read(v)
 		}
 	}
 }
 
-// probeOnly returns a parser that calls read only for probes. It is used for keys that are parsed
-// in an earlier pass.
-func probeOnly(read func(value)) func(value) { return deferParse(new(value), read) }
+// parseForSchemaOnly returns a parse function that calls read only during JSON Schema generation.
+// It is used for keys whose real values are parsed in an earlier pass.
+func parseForSchemaOnly(read func(yamlValue)) func(yamlValue) {
+	return deferParse(new(yamlValue), read)
+}
 
-// mappingSchema returns the schema of a mapping with the given keys. The name what selects the
-// descriptions of the keys.
-func (r *reader) mappingSchema(what string, keys []keySpec) schema {
+// mappingSchema returns the JSON Schema of a mapping with the given keys. The what argument names
+// the mapping and is used to look up the keys' descriptions.
+func (r *yamlReader) mappingSchema(what string, keys []keySpec) schema {
 	properties := schema{}
 	for _, k := range keys {
 		keySchema := r.schemaOf(k.read)
 		if slices.Equal(keyTables[what], expectTables) { // expectation keys are shared by several mappings, so define them once
-			keySchema = r.define(k.name+"-expected", keySchema)
+			keySchema = r.addDefinition(k.name+"-expected", keySchema)
 		}
 		properties[k.name] = withDescription(keySchema, describeKey(what, k.name))
 	}
 	out := schema{"type": "object", "properties": properties, "additionalProperties": false}
 	if what == "rules" { // shared by the cluster-wide rules and the per-node overrides
-		return r.define(what, out)
+		return r.addDefinition(what, out)
 	}
 	return out
 }
 
 // nodeMappingSchema returns the schema of a mapping whose keys are node names or one of others.
-func (r *reader) nodeMappingSchema(what string, read func(value), others []keySpec) schema {
+func (r *yamlReader) nodeMappingSchema(what string, read func(yamlValue), others []keySpec) schema {
 	out := r.mappingSchema(what, others)
 	out["patternProperties"] = schema{nodePattern: r.schemaOf(read)}
 	return out
 }
 
-// Patterns for structured scalars. Each accepts at least everything that the parser accepts.
+// These regular expressions describe node names, ranges and quantities in the JSON Schema. Each
+// accepts at least everything that the parser accepts.
 const (
 	nodePattern     = `^(N-)?0*([1-9]|1[0-5])$`
 	rangePattern    = `^\s*[0-9]+\s*(-\s*[0-9]+\s*)?$`
@@ -166,14 +172,14 @@ const (
 var boolSchema = schema{"type": []string{"boolean", "string"}, "pattern": "^(true|false)$"}
 
 // nodeSchema returns the schema of a node's name or number.
-func (r *reader) nodeSchema() schema {
-	return r.define("node", anyOf(enumSchema(nodeNames()...),
+func (r *yamlReader) nodeSchema() schema {
+	return r.addDefinition("node", anyOf(enumSchema(nodeNames()...),
 		schema{"type": []string{"string", "integer"}, "pattern": nodePattern, "minimum": 1, "maximum": raft.MaxNodes}))
 }
 
-// define stores s under name in the schema's definitions and returns a reference to it. It panics
-// if name already has a different definition.
-func (r *reader) define(name string, s schema) schema {
+// addDefinition stores s under name in the JSON Schema's definitions and returns a reference to it.
+// It panics if name already has a different definition.
+func (r *yamlReader) addDefinition(name string, s schema) schema {
 	if was, known := r.definitions[name]; known && !reflect.DeepEqual(was, s) {
 		panic("conflicting schema definitions for " + name)
 	}
@@ -242,7 +248,7 @@ func anyOf(all ...schema) schema {
 	return schema{"anyOf": all}
 }
 
-func alternatives(s schema) []schema {
+func schemaAlternatives(s schema) []schema {
 	if all, ok := s["anyOf"].([]schema); ok {
 		return all
 	}

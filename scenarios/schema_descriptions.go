@@ -11,15 +11,16 @@ import (
 	"raftplay/raft/sim"
 )
 
-// describeKey returns the schema description of the key name in the mapping called what.
-// Descriptions come from the tables in README.md, or from the rule definitions for rules.
+// describeKey returns the JSON Schema description of a scenario key, given the names of its mapping
+// (what) and of the key. Descriptions come from the tables in README.md, except that rules use
+// their own definitions.
 func describeKey(what, name string) string {
 	if what == "rules" {
 		return describeRule(name)
 	}
 	rows := readmeRows()
 	of, _, _ := strings.Cut(what, ":")
-	for _, table := range tablesFor(of) {
+	for _, table := range readmeTablesFor(of) {
 		if description := rows[table][name]; description != "" {
 			return description
 		}
@@ -58,15 +59,16 @@ var keyTables = map[string][]string{
 
 var expectTables = []string{"Expectations", "Expectations over time"}
 
-// tablesFor returns the README.md tables that describe the keys of the mapping or step called what.
-func tablesFor(what string) []string {
+// readmeTablesFor returns the names of the README.md tables that describe the keys of the given
+// mapping or step.
+func readmeTablesFor(what string) []string {
 	i := slices.IndexFunc(stepSpecs, func(f stepSpec) bool { return f.name == what })
 	if i < 0 {
 		return keyTables[what]
 	}
 	tables := slices.Concat(keyTables[what], []string{"Steps"})
 	switch f := stepSpecs[i]; {
-	case f.scope == anywhere:
+	case f.scope == inAnyQueue:
 		tables = append(tables, "Messages")
 	case f.action.Do == sim.RunPolicy:
 		tables = append(tables, "Time and policies")
@@ -76,8 +78,8 @@ func tablesFor(what string) []string {
 	return tables
 }
 
-// parentKey returns the key whose README.md row describes the mapping called what, for mappings
-// without a table of their own.
+// parentKey returns the scenario key that holds the given kind of mapping, such as "choices" for "a
+// choice". A mapping without its own README.md table uses that key's description.
 func parentKey(what string) string {
 	if what == "a choice" {
 		return "choices"

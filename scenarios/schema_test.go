@@ -94,7 +94,7 @@ func TestParserRejectsEverythingTheSchemaRejects(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		whole := (&reader{}).read(text)
+		whole := (&yamlReader{}).parseYAML(text)
 		for range 12 {
 			mutant := whole.clone()
 			mutate(r, &mutant)
@@ -121,7 +121,7 @@ var mutationValues = []string{"", "0", "1", "007", "-1", "99999999", "2.5", "tru
 	"2-5", "5-2", "at least 2", "at most x", "leader", "hold", "AppendEntries", "drain", "Election Safety", "preVote", "vote-log-behind", "set x 1"}
 
 // mutate changes one random value or key in v.
-func mutate(r *rand.Rand, v *value) {
+func mutate(r *rand.Rand, v *yamlValue) {
 	if inner := len(v.items) + len(v.fields); inner > 0 && r.IntN(5) > 0 {
 		if i := r.IntN(inner); i < len(v.items) {
 			mutate(r, &v.items[i])

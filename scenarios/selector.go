@@ -14,20 +14,20 @@ import (
 type queueScope uint8
 
 const (
-	nowhere queueScope = iota
-	anywhere
+	noMessageScope queueScope = iota
+	inAnyQueue
 	inOutbox
 	inInbox
 	headOfInbox
 	atClient
 )
 
-// selector identifies pending messages, either by ID or by their properties. Zero fields match any
-// message.
-type selector struct {
+// messageSelector identifies pending messages, either by ID or by their properties. A field with
+// the zero value matches any message.
+type messageSelector struct {
 	id       trace.MessageID
 	scope    queueScope
-	node     raft.NodeID // owner of the inbox for headOfInbox; sender of the response for atClient
+	node     raft.NodeID // the inbox's node if scope is headOfInbox, or the response's sender if scope is atClient
 	from, to raft.NodeID
 	kind     raft.MessageType
 	term     raft.Term
@@ -35,9 +35,9 @@ type selector struct {
 	all      bool
 }
 
-// find returns the IDs of the selected messages. It returns an error if there is no match, unless
-// all is set.
-func (p *selector) find(s *trace.State) ([]trace.MessageID, error) {
+// findMessages returns the IDs of the pending messages that the selector matches. Finding no match
+// is an error, unless the selector's all field is true.
+func (p *messageSelector) findMessages(s *trace.State) ([]trace.MessageID, error) {
 	if p.id != 0 {
 		return []trace.MessageID{p.id}, nil
 	}
@@ -64,7 +64,7 @@ func (p *selector) find(s *trace.State) ([]trace.MessageID, error) {
 	return nil, fmt.Errorf("no pending message matches (%s)", describePending(s))
 }
 
-func (p *selector) matches(m pendingMessage) bool {
+func (p *messageSelector) matches(m pendingMessage) bool {
 	switch p.scope {
 	case inOutbox:
 		if !m.outbox {
@@ -87,8 +87,8 @@ type pendingMessage struct {
 	outbox bool
 }
 
-// pendingMessages returns all pending messages, oldest first. A message that was reordered behind
-// another has that message's age and follows it.
+// pendingMessages returns all pending messages, oldest first. A message that a reorder action moved
+// behind another message is listed right after that message.
 func pendingMessages(s *trace.State) []pendingMessage {
 	var out []pendingMessage
 	add := func(q []trace.Packet, outbox bool) {
@@ -122,60 +122,60 @@ func describePending(s *trace.State) string {
 	return "pending: " + strings.Join(parts, ", ")
 }
 
-// selectorKeyParser returns the parser for the selector key name of step, or nil if the step has no
-// such selector key.
-func (s *scenarioReader) selectorKeyParser(name string, step *Step) func(value) {
+// selectorKeyParser returns the parse function for one key of a step's message selector, such as
+// "from" or "after". It returns nil if the step does not accept that key.
+func (s *scenarioReader) selectorKeyParser(name string, step *Step) func(yamlValue) {
 	p := step.message
 	if name == "after" {
-		step.after = &selector{scope: anywhere}
-		return func(v value) { s.parseSelector(name, v, step.after) }
+		step.after = &messageSelector{scope: inAnyQueue}
+		return func(v yamlValue) { s.parseSelector(name, v, step.after) }
 	}
-	if p == nil || p.scope != anywhere {
+	if p == nil || p.scope != inAnyQueue {
 		return nil
 	}
 	return s.selectorFieldParser(name, p)
 }
 
-// selectorFieldParser returns the parser that stores the selector key name in p, or nil if name is
-// not a selector key.
-func (s *scenarioReader) selectorFieldParser(name string, p *selector) func(value) {
+// selectorFieldParser returns a function that parses the named selector key, such as "from", and
+// stores its value in p. It returns nil if name is not a selector key.
+func (s *scenarioReader) selectorFieldParser(name string, p *messageSelector) func(yamlValue) {
 	switch name {
 	case "message":
-		return func(v value) {
+		return func(v yamlValue) {
 			if !s.requireScalar(v, "a message ID such as m17") || v.reportSchema(patternSchema(`^m[0-9]+$`)) {
 				return
 			}
 			n, err := strconv.ParseUint(strings.TrimPrefix(v.text, "m"), 10, 32)
 			if err != nil || n == 0 || !strings.HasPrefix(v.text, "m") {
-				s.fail(v.at, "expected a message ID such as m17, got %q", v.text)
+				s.addError(v.at, "expected a message ID such as m17, got %q", v.text)
 			}
 			p.id = trace.MessageID(n)
 		}
 	case "from":
-		return func(v value) { p.from = s.parseEndpoint(v) }
+		return func(v yamlValue) { p.from = s.parseEndpoint(v) }
 	case "to":
-		return func(v value) { p.to = s.parseEndpoint(v) }
+		return func(v yamlValue) { p.to = s.parseEndpoint(v) }
 	case "type":
-		return func(v value) { p.kind = s.parseMessageType(v) }
+		return func(v yamlValue) { p.kind = s.parseMessageType(v) }
 	case "term":
-		return func(v value) { p.term = raft.Term(s.parseUint(v, 1, 1_000_000)) }
+		return func(v yamlValue) { p.term = raft.Term(s.parseUint(v, 1, 1_000_000)) }
 	case "queue":
-		return func(v value) {
+		return func(v yamlValue) {
 			if p.scope = inInbox; s.parseKeyword(v, "inbox", "outbox") == "outbox" {
 				p.scope = inOutbox
 			}
 		}
 	case "nth":
-		return func(v value) { p.nth = int(s.parseUint(v, 1, 10_000)) }
+		return func(v yamlValue) { p.nth = int(s.parseUint(v, 1, 10_000)) }
 	case "all":
-		return func(v value) { p.all = s.parseBool(v) }
+		return func(v yamlValue) { p.all = s.parseBool(v) }
 	}
 	return nil
 }
 
 // parseSelector parses a selector for a single message: either an ID or a mapping of properties.
-func (s *scenarioReader) parseSelector(what string, v value, p *selector) {
-	if v.kind == scalar {
+func (s *scenarioReader) parseSelector(what string, v yamlValue, p *messageSelector) {
+	if v.kind == scalarKind {
 		s.selectorFieldParser("message", p)(v)
 		return
 	}
@@ -186,14 +186,14 @@ func (s *scenarioReader) parseSelector(what string, v value, p *selector) {
 			continue
 		}
 		read := s.selectorFieldParser(name, p)
-		keys = append(keys, keySpec{name, func(v value) { given[name] = true; read(v) }})
+		keys = append(keys, keySpec{name, func(v yamlValue) { given[name] = true; read(v) }})
 	}
 	s.parseMapping(v, what, keys...)
 	s.validateSelector(what, v.at, p, given)
 }
 
 // validateSelector reports a selector that is empty or has conflicting keys.
-func (s *scenarioReader) validateSelector(what string, at position, p *selector, given map[string]bool) {
+func (s *scenarioReader) validateSelector(what string, at position, p *messageSelector, given map[string]bool) {
 	keyCount := 0
 	for _, name := range selectorKeyNames {
 		if given[name] {
@@ -202,17 +202,17 @@ func (s *scenarioReader) validateSelector(what string, at position, p *selector,
 	}
 	switch {
 	case keyCount == 0:
-		s.fail(at, "%s needs a message: give its ID, or any of the keys from, to, type, term, queue, nth and all", what)
+		s.addError(at, "%s needs a message: give its ID, or any of the keys from, to, type, term, queue, nth and all", what)
 	case given["message"] && keyCount > 1:
-		s.fail(at, "%s selects a message by ID: remove the other selector keys", what)
+		s.addError(at, "%s selects a message by ID: remove the other selector keys", what)
 	case p.all && p.nth != 0:
-		s.fail(at, "%s: use either nth or all, not both", what)
+		s.addError(at, "%s: use either nth or all, not both", what)
 	}
 }
 
 // parseEndpoint parses the name of a node or a client.
-func (s *scenarioReader) parseEndpoint(v value) raft.NodeID {
-	if _, isClient := clientNamed(v.text); isClient || v.isProbe() {
+func (s *scenarioReader) parseEndpoint(v yamlValue) raft.NodeID {
+	if _, isClient := lookupClient(v.text); isClient || v.isProbe() {
 		if id := s.parseClient(v); isClient {
 			return id
 		}

@@ -17,10 +17,10 @@ type Step struct {
 	// Question holds the question of a question step and is nil for other steps.
 	Question *Question
 
-	action   sim.Action // the action, without the message IDs that the selectors supply
-	message  *selector  // selects action.Message
-	after    *selector  // selects action.After
-	maxMoves int        // move limit for a policy without an explicit count, or 0
+	action   sim.Action       // the action to perform, with its message IDs left unset until the step is played
+	message  *messageSelector // selects the pending message that the action applies to, or nil
+	after    *messageSelector // for a reorder step, selects the message to move the other one behind
+	maxMoves int              // the step fails after this many moves of its scheduling policy; 0 if the step sets its own count
 }
 
 // stepSpec defines the syntax of one kind of step.
@@ -28,9 +28,9 @@ type stepSpec struct {
 	name      string
 	action    sim.Action
 	shorthand string     // key that a bare value sets, as in "crash: N-1"; "" if there is no shorthand
-	keys      []string   // accepted keys, not including "recorded"
+	keys      []string   // keys that the step accepts, in addition to "recorded", which every step accepts
 	required  []string   // keys that must be present
-	scope     queueScope // queues that the step's selector searches; nowhere if it has no selector
+	scope     queueScope // queues in which the step looks for its message; noMessageScope if the step selects no message
 }
 
 // selectorKeyNames are the keys of a message selector.
@@ -38,20 +38,21 @@ var selectorKeyNames = []string{"message", "from", "to", "type", "term", "queue"
 
 var policyKeys = []string{"nodes", "until", "count"}
 
-// orderedPolicyKeys are the keys of the policies that visit the nodes in turn.
+// orderedPolicyKeys are the step keys of the scheduling policies that visit the nodes in turn
+// (drain and roundRobin).
 var orderedPolicyKeys = []string{"nodes", "order", "until", "count"}
 
 // stepSpecs defines every step except expect and question.
 var stepSpecs = []stepSpec{
-	{name: "deliver", action: sim.Action{Do: sim.Deliver}, shorthand: "message", keys: selectorKeyNames, scope: anywhere},
+	{name: "deliver", action: sim.Action{Do: sim.Deliver}, shorthand: "message", keys: selectorKeyNames, scope: inAnyQueue},
 	{name: "handle", action: sim.Action{Do: sim.Deliver}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}, scope: headOfInbox},
 	{name: "deliverResponse", action: sim.Action{Do: sim.Deliver}, shorthand: "node", keys: []string{"node"}, scope: atClient},
 	{name: "send", action: sim.Action{Do: sim.Send}, shorthand: "node", keys: []string{"node", "count"}, required: []string{"node"}},
-	{name: "drop", action: sim.Action{Do: sim.Drop}, shorthand: "message", keys: selectorKeyNames, scope: anywhere},
-	{name: "delay", action: sim.Action{Do: sim.Delay}, shorthand: "message", keys: append([]string{"ms"}, selectorKeyNames...), scope: anywhere},
-	{name: "release", action: sim.Action{Do: sim.Release}, shorthand: "message", keys: selectorKeyNames, scope: anywhere},
-	{name: "duplicate", action: sim.Action{Do: sim.Duplicate}, shorthand: "message", keys: selectorKeyNames, scope: anywhere},
-	{name: "reorder", action: sim.Action{Do: sim.Reorder}, keys: append([]string{"after"}, selectorKeyNames...), required: []string{"after"}, scope: anywhere},
+	{name: "drop", action: sim.Action{Do: sim.Drop}, shorthand: "message", keys: selectorKeyNames, scope: inAnyQueue},
+	{name: "delay", action: sim.Action{Do: sim.Delay}, shorthand: "message", keys: append([]string{"ms"}, selectorKeyNames...), scope: inAnyQueue},
+	{name: "release", action: sim.Action{Do: sim.Release}, shorthand: "message", keys: selectorKeyNames, scope: inAnyQueue},
+	{name: "duplicate", action: sim.Action{Do: sim.Duplicate}, shorthand: "message", keys: selectorKeyNames, scope: inAnyQueue},
+	{name: "reorder", action: sim.Action{Do: sim.Reorder}, keys: append([]string{"after"}, selectorKeyNames...), required: []string{"after"}, scope: inAnyQueue},
 	{name: "timeout", action: sim.Action{Do: sim.Timeout}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
 	{name: "campaign", action: sim.Action{Do: sim.Campaign}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
 	{name: "heartbeat", action: sim.Action{Do: sim.Heartbeat}, shorthand: "node", keys: []string{"node", "to"}, required: []string{"node"}},
@@ -94,9 +95,9 @@ func stepNames() []string {
 	return append(list, "expect", "question")
 }
 
-func (s *scenarioReader) parseSteps(v value) []Step {
+func (s *scenarioReader) parseSteps(v yamlValue) []Step {
 	var out []Step
-	s.forEachItem(v, func(item value) {
+	s.forEachItem(v, func(item yamlValue) {
 		s.steps++
 		if step, ok := s.parseStep(item); ok {
 			out = append(out, step)
@@ -107,19 +108,19 @@ func (s *scenarioReader) parseSteps(v value) []Step {
 
 // parseStep parses one step, which is a bare name or a mapping with one key. It reports false if
 // the step is not recognized.
-func (s *scenarioReader) parseStep(v value) (Step, bool) {
+func (s *scenarioReader) parseStep(v yamlValue) (Step, bool) {
 	if v.reportSchema(refTo("step")) {
 		return Step{}, false
 	}
-	f := field{at: v.at, key: v.text, value: value{at: v.at}}
+	f := yamlField{at: v.at, key: v.text, value: yamlValue{at: v.at}}
 	switch {
-	case v.kind == mapping && len(v.fields) == 1:
+	case v.kind == mappingKind && len(v.fields) == 1:
 		f = v.fields[0]
-	case v.kind == mapping && len(v.fields) > 1:
-		s.fail(v.fields[1].at, "a step has exactly one key: start %q with its own dash, or indent it under %q", v.fields[1].key, v.fields[0].key)
+	case v.kind == mappingKind && len(v.fields) > 1:
+		s.addError(v.fields[1].at, "a step has exactly one key: start %q with its own dash, or indent it under %q", v.fields[1].key, v.fields[0].key)
 		return Step{}, false
-	case v.kind != scalar:
-		s.fail(v.at, "expected a step; valid steps: %s", strings.Join(stepNames(), ", "))
+	case v.kind != scalarKind:
+		s.addError(v.at, "expected a step; valid steps: %s", strings.Join(stepNames(), ", "))
 		return Step{}, false
 	}
 	step := Step{Line: f.at.line, Column: f.at.column, Text: f.key}
@@ -141,59 +142,61 @@ func (s *scenarioReader) parseStep(v value) (Step, bool) {
 			return step, true
 		}
 	}
-	s.fail(f.at, "unknown step %q%s; valid steps: %s", f.key, Suggest(f.key, stepNames()), strings.Join(stepNames(), ", "))
+	s.addError(f.at, "unknown step %q%s; valid steps: %s", f.key, Suggest(f.key, stepNames()), strings.Join(stepNames(), ", "))
 	return Step{}, false
 }
 
-// parseAction parses v, the value of a step of kind f, into step.
-func (s *scenarioReader) parseAction(f stepSpec, v value, step *Step) {
+// parseAction parses the YAML value v of an action step according to the syntax in f, and stores
+// the result in step.
+func (s *scenarioReader) parseAction(f stepSpec, v yamlValue, step *Step) {
 	step.action = f.action
 	if step.action.Do == sim.SetLinks {
 		links := s.links
 		step.action.Links = &links
 	}
-	if f.scope != nowhere {
-		step.message = &selector{scope: f.scope}
+	if f.scope != noMessageScope {
+		step.message = &messageSelector{scope: f.scope}
 	}
 	given := map[string]bool{}
 	var keys []keySpec
 	for _, name := range append(f.keys[:len(f.keys):len(f.keys)], "recorded") {
 		read := s.stepKeyParser(name, step)
-		keys = append(keys, keySpec{name, func(v value) { given[name] = true; read(v) }})
+		keys = append(keys, keySpec{name, func(v yamlValue) { given[name] = true; read(v) }})
 	}
 	switch {
-	case v.kind == mapping:
+	case v.kind == mappingKind:
 		s.parseMapping(v, f.name, keys...)
 		v.markRequired(f.required...)
-	case v.kind == empty && len(f.required) == 0:
-	case f.shorthand != "" && v.kind != empty:
+	case v.kind == emptyKind && len(f.required) == 0:
+	case f.shorthand != "" && v.kind != emptyKind:
 		for _, k := range keys {
 			if k.name == f.shorthand {
 				k.read(v)
 			}
 		}
 	default:
-		s.fail(v.at, "%s needs a mapping (valid keys: %s)", f.name, joinKeyNames(keys))
+		s.addError(v.at, "%s needs a mapping (valid keys: %s)", f.name, joinKeyNames(keys))
 		return
 	}
 	for _, name := range f.required {
 		if !given[name] {
-			s.fail(v.at, "%s needs the key %q", f.name, name)
+			s.addError(v.at, "%s needs the key %q", f.name, name)
 		}
 	}
 	if f.shorthand == "message" || f.name == "reorder" {
 		s.validateSelector(f.name, v.at, step.message, given)
 	}
 	if given["nodes"] && given["order"] {
-		s.fail(v.at, "%s has both nodes and order: order already selects the nodes, so remove nodes", f.name)
+		s.addError(v.at, "%s has both nodes and order: order already selects the nodes, so remove nodes", f.name)
 	}
 	if step.action.Do == sim.RunPolicy && step.action.Count == 0 {
 		step.action.Count, step.maxMoves = MaxMoves, MaxMoves
 	}
 }
 
-// stepKeyParser returns the parser that stores the value of the key name in step.
-func (s *scenarioReader) stepKeyParser(name string, step *Step) func(value) {
+// stepKeyParser returns a function that parses the value of the named step key and stores it in
+// step.
+func (s *scenarioReader) stepKeyParser(name string, step *Step) func(yamlValue) {
 	a := &step.action
 	if read := s.selectorKeyParser(name, step); read != nil {
 		return read
@@ -201,7 +204,7 @@ func (s *scenarioReader) stepKeyParser(name string, step *Step) func(value) {
 	switch a.Do {
 	case sim.Pause:
 		if name == "clock" {
-			return func(v value) { a.FreezeClock = s.parseKeyword(v, "running", "frozen") == "frozen" }
+			return func(v yamlValue) { a.FreezeClock = s.parseKeyword(v, "running", "frozen") == "frozen" }
 		}
 	case sim.Override:
 		if a.Overrides == nil {
@@ -215,9 +218,9 @@ func (s *scenarioReader) stepKeyParser(name string, step *Step) func(value) {
 	}
 	switch name {
 	case "recorded":
-		return func(v value) { a.Unrecorded = !s.parseBool(v) }
+		return func(v yamlValue) { a.Unrecorded = !s.parseBool(v) }
 	case "node":
-		return func(v value) {
+		return func(v yamlValue) {
 			if id, known := raft.ParseNodeID(v.text); known && a.Do == sim.Join { // later steps may name the joining node
 				s.nodes = max(s.nodes, int(id))
 			}
@@ -228,34 +231,34 @@ func (s *scenarioReader) stepKeyParser(name string, step *Step) func(value) {
 			}
 		}
 	case "from":
-		return func(v value) { a.Node = s.parseNode(v) }
+		return func(v yamlValue) { a.Node = s.parseNode(v) }
 	case "to":
-		return func(v value) { a.To = s.parseNode(v) }
+		return func(v yamlValue) { a.To = s.parseNode(v) }
 	case "write":
-		return func(v value) { a.Count = int(s.parseUint(v, 1, 255)) }
+		return func(v yamlValue) { a.Count = int(s.parseUint(v, 1, 255)) }
 	case "keepWrites":
-		return func(v value) {
+		return func(v yamlValue) {
 			if a.Count = -1; !v.isKeyword("random") {
 				a.Count = int(s.parseUint(v, 0, 255))
 			}
 		}
 	case "count":
 		if a.Do == sim.Send {
-			return func(v value) { a.Count = int(s.parseUint(v, 1, maxCount)) }
+			return func(v yamlValue) { a.Count = int(s.parseUint(v, 1, maxCount)) }
 		}
-		return func(v value) { a.Count = int(s.parseUint(v, 1, MaxMoves)) }
+		return func(v yamlValue) { a.Count = int(s.parseUint(v, 1, MaxMoves)) }
 	case "command":
-		return func(v value) {
+		return func(v yamlValue) {
 			a.Command = s.parseText(v, maxTitleBytes)
-			if err := raft.CheckCommand(a.Command); err != nil && v.kind == scalar {
-				s.fail(v.at, "%s", err)
+			if err := raft.CheckCommand(a.Command); err != nil && v.kind == scalarKind {
+				s.addError(v.at, "%s", err)
 			}
 			for _, id := range raft.NodesAddedBy(a.Command).IDs() { // later steps may name the joining nodes
 				s.nodes = max(s.nodes, int(id))
 			}
 		}
 	case "hold":
-		return func(v value) {
+		return func(v yamlValue) {
 			switch s.parseKeyword(v, "request", "response", "both") {
 			case "request":
 				a.Hold = sim.HoldRequest
@@ -266,15 +269,15 @@ func (s *scenarioReader) stepKeyParser(name string, step *Step) func(value) {
 			}
 		}
 	case "client":
-		return func(v value) { a.Client = s.parseClient(v) }
+		return func(v yamlValue) { a.Client = s.parseClient(v) }
 	case "request":
-		return func(v value) { a.Request = uint32(s.parseUint(v, 1, 1_000_000)) }
+		return func(v yamlValue) { a.Request = uint32(s.parseUint(v, 1, 1_000_000)) }
 	case "groups":
-		return func(v value) { a.Groups = s.parseGroups(v) }
+		return func(v yamlValue) { a.Groups = s.parseGroups(v) }
 	case "mode":
-		return func(v value) { s.parseMode(v, a) }
+		return func(v yamlValue) { s.parseMode(v, a) }
 	case "ms":
-		return func(v value) {
+		return func(v yamlValue) {
 			if a.Do == sim.RunPolicy {
 				a.Until = &sim.Until{When: sim.Elapsed, Ms: int64(s.parseUint(v, 1, maxWaitMs))}
 			} else {
@@ -282,11 +285,11 @@ func (s *scenarioReader) stepKeyParser(name string, step *Step) func(value) {
 			}
 		}
 	case "nodes":
-		return func(v value) { a.Nodes = s.parseNodeSet(v) }
+		return func(v yamlValue) { a.Nodes = s.parseNodeSet(v) }
 	case "order":
-		return func(v value) { a.Order = s.parseOrder(v) }
+		return func(v yamlValue) { a.Order = s.parseOrder(v) }
 	case "until":
-		return func(v value) { a.Until = s.parseUntil(v, a.Policy) }
+		return func(v yamlValue) { a.Until = s.parseUntil(v, a.Policy) }
 	case "latency", "lossPercent", "duplicatePercent", "reorder":
 		for _, k := range s.networkKeys(a.Links) {
 			if k.name == name {
@@ -297,8 +300,9 @@ func (s *scenarioReader) stepKeyParser(name string, step *Step) func(value) {
 	return s.editKeyParser(name, a)
 }
 
-// editKeyParser returns the parser for the key name of an edit step.
-func (s *scenarioReader) editKeyParser(name string, a *sim.Action) func(value) {
+// editKeyParser returns a function that parses the value of the named key of an edit step and
+// stores it in action a.
+func (s *scenarioReader) editKeyParser(name string, a *sim.Action) func(yamlValue) {
 	change := func(set func(*raft.Edit)) {
 		if a.Edit == nil {
 			a.Edit = &raft.Edit{}
@@ -307,7 +311,7 @@ func (s *scenarioReader) editKeyParser(name string, a *sim.Action) func(value) {
 	}
 	switch name {
 	case "vote":
-		return func(v value) {
+		return func(v yamlValue) {
 			vote := raft.None
 			if !v.isKeyword("none") {
 				vote = s.parseNode(v)
@@ -315,27 +319,27 @@ func (s *scenarioReader) editKeyParser(name string, a *sim.Action) func(value) {
 			change(func(e *raft.Edit) { e.Vote = &vote })
 		}
 	case "truncate":
-		return func(v value) {
+		return func(v yamlValue) {
 			from := raft.Index(s.parseUint(v, 1, maxCount))
 			change(func(e *raft.Edit) { e.TruncateFrom = from })
 		}
 	case "append":
-		return func(v value) {
+		return func(v yamlValue) {
 			entries := s.parseEditedEntries(v)
 			change(func(e *raft.Edit) { e.Append = entries })
 		}
 	case "clear":
-		return func(v value) {
+		return func(v yamlValue) {
 			a.Clear = sim.Queues(s.parseKeyword(v, string(sim.InboxOnly), string(sim.OutboxOnly), string(sim.BothQueues)))
 		}
 	}
-	return func(v value) { // the only remaining key is "term"
+	return func(v yamlValue) { // the only remaining key is "term"
 		term := raft.Term(s.parseUint(v, 0, 1_000_000))
 		change(func(e *raft.Edit) { e.Term = &term })
 	}
 }
 
-func (s *scenarioReader) parseMode(v value, a *sim.Action) {
+func (s *scenarioReader) parseMode(v yamlValue, a *sim.Action) {
 	switch a.Do {
 	case sim.SetTimers:
 		a.Running = s.parseKeyword(v, "manual", "running") == "running"
@@ -347,11 +351,11 @@ func (s *scenarioReader) parseMode(v value, a *sim.Action) {
 }
 
 // parseGroups parses the groups of a partition: a list of node lists, or a single node list.
-func (s *scenarioReader) parseGroups(v value) []raft.NodeSet {
+func (s *scenarioReader) parseGroups(v yamlValue) []raft.NodeSet {
 	if v.isProbe() {
-		s.forEachItem(v, func(v value) { s.parseNodeSet(v) })
+		s.forEachItem(v, func(v yamlValue) { s.parseNodeSet(v) })
 	}
-	if v.kind != list || len(v.items) == 0 || v.items[0].kind != list {
+	if v.kind != listKind || len(v.items) == 0 || v.items[0].kind != listKind {
 		return []raft.NodeSet{s.parseNodeSet(v)}
 	}
 	var out []raft.NodeSet
@@ -361,44 +365,44 @@ func (s *scenarioReader) parseGroups(v value) []raft.NodeSet {
 	return out
 }
 
-// parseUntil parses the stop condition of policy p.
-func (s *scenarioReader) parseUntil(v value, p sim.Policy) *sim.Until {
+// parseUntil parses the "until" key, which is the condition that stops scheduling policy p.
+func (s *scenarioReader) parseUntil(v yamlValue, p sim.Policy) *sim.Until {
 	u := &sim.Until{}
 	when := func(c sim.Condition) {
 		if u.When != "" {
 			names := alias.Scenario["until"]
-			s.fail(v.at, "until has two conditions, %s and %s: use only one", names.Resolve(string(u.When)), names.Resolve(string(c)))
+			s.addError(v.at, "until has two conditions, %s and %s: use only one", names.Resolve(string(u.When)), names.Resolve(string(c)))
 		}
 		u.When = c
 	}
-	if v.kind == scalar {
+	if v.kind == scalarKind {
 		if u.When = sim.Elected; s.parseKeyword(v, "elected", "responded") == "responded" {
 			u.When = sim.Responded
 		}
 		return u
 	}
 	index := func(c sim.Condition) keySpec {
-		return keySpec{string(c), func(v value) { when(c); u.Index = raft.Index(s.parseUint(v, 1, maxCount)) }}
+		return keySpec{string(c), func(v yamlValue) { when(c); u.Index = raft.Index(s.parseUint(v, 1, maxCount)) }}
 	}
 	kind := func(c sim.Condition) keySpec {
-		return keySpec{string(c), func(v value) { when(c); u.Type = s.parseMessageType(v) }}
+		return keySpec{string(c), func(v yamlValue) { when(c); u.Type = s.parseMessageType(v) }}
 	}
 	before := len(s.errs)
 	s.parseMapping(v, "until",
 		index(sim.Committed), index(sim.Applied), kind(sim.Sent), kind(sim.Handled),
-		keySpec{string(sim.Elected), func(v value) { when(sim.Elected); u.Node = s.parseNode(v) }},
-		keySpec{"elapsed", func(v value) {
+		keySpec{string(sim.Elected), func(v yamlValue) { when(sim.Elected); u.Node = s.parseNode(v) }},
+		keySpec{"elapsed", func(v yamlValue) {
 			when(sim.Elapsed)
 			u.Ms = int64(s.parseUint(v, 1, maxWaitMs))
 			if p != sim.Timed {
-				s.fail(v.at, "elapsed can only be used with the timed policy")
+				s.addError(v.at, "elapsed can only be used with the timed policy")
 			}
 		}},
-		keySpec{"node", func(v value) { u.Node = s.parseNode(v) }},
-		keySpec{"allNodes", func(v value) { u.AllNodes = s.parseBool(v) }},
+		keySpec{"node", func(v yamlValue) { u.Node = s.parseNode(v) }},
+		keySpec{"allNodes", func(v yamlValue) { u.AllNodes = s.parseBool(v) }},
 	)
-	if u.When == "" && v.kind == mapping && len(s.errs) == before {
-		s.fail(v.at, "until needs a condition: elected, responded, committed, applied, sent, handled or elapsed")
+	if u.When == "" && v.kind == mappingKind && len(s.errs) == before {
+		s.addError(v.at, "until needs a condition: elected, responded, committed, applied, sent, handled or elapsed")
 	}
 	return u
 }

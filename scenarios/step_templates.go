@@ -20,11 +20,11 @@ type PlaceholderKind string
 
 // The kinds of placeholder.
 const (
-	PlaceholderNode    PlaceholderKind = "node"    // an existing node
-	PlaceholderNewNode PlaceholderKind = "new"     // the next node to join the cluster
-	PlaceholderNumber  PlaceholderKind = "number"  // an integer
-	PlaceholderCommand PlaceholderKind = "command" // a client command
-	PlaceholderText    PlaceholderKind = "text"    // free text
+	PlaceholderNode    PlaceholderKind = "node"    // the placeholder takes the name of an existing node
+	PlaceholderNewNode PlaceholderKind = "new"     // the placeholder takes the name of the next node to join the cluster
+	PlaceholderNumber  PlaceholderKind = "number"  // the placeholder takes an integer
+	PlaceholderCommand PlaceholderKind = "command" // the placeholder takes a client command
+	PlaceholderText    PlaceholderKind = "text"    // the placeholder takes any text
 	PlaceholderChoice  PlaceholderKind = "choice"  // one of the placeholder's Choices
 )
 
@@ -72,7 +72,8 @@ func invariantNames() []string {
 	return names
 }
 
-// StepTemplates has at least one template for every step, with the most commonly used first.
+// StepTemplates lists the entries of the editor's "Add step" menu, with the most commonly used
+// first. Every kind of step has at least one template.
 var StepTemplates = []StepTemplate{
 	{"Elections", "The election timer of <node> expires", "timeout: <node>", "times out time-out runs starts begins campaigns candidate votes elect"},
 	{"Elections", "<node> starts an election immediately", "campaign: <node>", "candidate force at once"},

@@ -16,12 +16,12 @@ type textEditor struct {
 	newline string // the file's line ending, LF or CRLF
 	tokens  token.Tokens
 	spans   tokenSpans
-	root    value
-	want    value
+	root    yamlValue
+	want    yamlValue
 	splices []splice
 }
 
-// splice replaces a byte range with new text.
+// splice is a pending replacement of a byte range with new text.
 type splice struct {
 	span
 	text string
@@ -30,21 +30,21 @@ type splice struct {
 // sectionRef locates a section, or the top-level steps before the first section, in a textEditor.
 type sectionRef struct {
 	topLevel bool
-	node     *value // the mapping that holds the steps in the original tree
-	want     *value // the corresponding mapping in the intended tree
-	index    int    // index in "sections", or -1 for the top-level steps
+	node     *yamlValue // the YAML mapping that holds the section's steps, before the edit
+	want     *yamlValue // the same mapping in the tree that the edited file must parse to
+	index    int        // index in "sections", or -1 for the top-level steps
 }
 
 // newTextEditor parses src for editing. If src cannot be edited, the error is an [ErrorList].
 func newTextEditor(src []byte) (*textEditor, error) {
-	r := &reader{file: "scenario.yaml", spans: tokenSpans{}}
-	root := r.read(src)
+	r := &yamlReader{file: "scenario.yaml", spans: tokenSpans{}}
+	root := r.parseYAML(src)
 	d := &textEditor{src: string(src), newline: "\n", root: root, tokens: r.tokens, spans: r.spans}
-	if len(r.errs) == 0 && d.root.kind != mapping {
-		r.fail(d.root.at, "a scenario must be a mapping, not %s", d.root.kind)
+	if len(r.errs) == 0 && d.root.kind != mappingKind {
+		r.addError(d.root.at, "a scenario must be a mapping, not %s", d.root.kind)
 	}
 	if len(r.errs) == 0 && r.spanErr != nil {
-		r.fail(position{1, 1}, "the outline cannot edit this YAML formatting; edit the text instead (%s)", r.spanErr)
+		r.addError(position{1, 1}, "the outline cannot edit this YAML formatting; edit the text instead (%s)", r.spanErr)
 	}
 	if len(r.errs) > 0 {
 		return nil, r.errs
@@ -59,11 +59,11 @@ func newTextEditor(src []byte) (*textEditor, error) {
 // sections returns the top-level steps, if there are any, followed by the sections.
 func (d *textEditor) sections() []sectionRef {
 	var parts []sectionRef
-	if f := d.root.field("steps"); f != nil && f.value.kind != empty {
+	if f := d.root.findField("steps"); f != nil && f.value.kind != emptyKind {
 		parts = append(parts, sectionRef{topLevel: true, node: &d.root, want: &d.want, index: -1})
 	}
-	if f := d.root.field("sections"); f != nil {
-		intended := d.want.field("sections").value.items
+	if f := d.root.findField("sections"); f != nil {
+		intended := d.want.findField("sections").value.items
 		for i := range f.value.items {
 			parts = append(parts, sectionRef{node: &f.value.items[i], want: &intended[i], index: i})
 		}
@@ -71,12 +71,12 @@ func (d *textEditor) sections() []sectionRef {
 	return parts
 }
 
-// replace schedules the replacement of the byte range at with text.
+// replace queues a replacement of the given byte range with text.
 func (d *textEditor) replace(at span, text string) { d.splices = append(d.splices, splice{at, text}) }
 
-// insert schedules the insertion of whole lines at byte offset at, which is the start of a line or
-// the end of the file.
-func (d *textEditor) insert(at int, lines string) {
+// insertLines queues an insertion of whole lines at the given byte offset, which must be the start
+// of a line or the end of the file.
+func (d *textEditor) insertLines(at int, lines string) {
 	if lines == "" {
 		return
 	}
@@ -91,8 +91,8 @@ func (d *textEditor) lineSpan(from, to int) span {
 	return span{lineStart(d.src, from), nextLineStart(d.src, to)}
 }
 
-// text returns the source in the given range, adding a final newline if it lacks one.
-func (d *textEditor) text(at span) string {
+// sourceText returns the source in the given range, adding a final newline if it lacks one.
+func (d *textEditor) sourceText(at span) string {
 	text := d.src[at.from:at.to]
 	if text != "" && !strings.HasSuffix(text, "\n") {
 		text += d.newline
@@ -100,17 +100,17 @@ func (d *textEditor) text(at span) string {
 	return text
 }
 
-// column returns the distance in bytes from the start of the line to offset at.
-func (d *textEditor) column(at int) int { return at - lineStart(d.src, at) }
+// columnOf returns the 0-based column of the given byte offset, counted in bytes.
+func (d *textEditor) columnOf(at int) int { return at - lineStart(d.src, at) }
 
-// startsLine reports whether only spaces precede offset at on its line.
+// startsLine reports whether only spaces precede the given byte offset on its line.
 func (d *textEditor) startsLine(at int) bool {
 	return strings.TrimLeft(d.src[lineStart(d.src, at):at], " ") == ""
 }
 
-// result applies the splices and returns the edited file. It parses the output again and returns an
-// error if that does not match the intended tree.
-func (d *textEditor) result() ([]byte, error) {
+// applySplices performs the queued replacements and returns the edited file. It parses the output
+// again and returns an error if the result is not the intended YAML tree.
+func (d *textEditor) applySplices() ([]byte, error) {
 	slices.SortStableFunc(d.splices, func(a, b splice) int { return cmp.Or(a.from-b.from, a.to-b.to) })
 	var out strings.Builder
 	at := 0
@@ -126,8 +126,8 @@ func (d *textEditor) result() ([]byte, error) {
 	if out.Len() > MaxSize {
 		return nil, fmt.Errorf("the edited scenario would have %d bytes (maximum %d)", out.Len(), MaxSize)
 	}
-	r := &reader{}
-	if got := r.read([]byte(out.String())); len(r.errs) > 0 || !got.equal(d.want) {
+	r := &yamlReader{}
+	if got := r.parseYAML([]byte(out.String())); len(r.errs) > 0 || !got.equal(d.want) {
 		return nil, errUnsupportedEdit
 	}
 	return []byte(out.String()), nil
@@ -138,14 +138,14 @@ var errUnsupportedEdit = fmt.Errorf("the outline cannot edit this YAML formattin
 
 // equal reports whether two values have the same content, ignoring positions and trailing newlines
 // in scalars.
-func (v value) equal(w value) bool {
+func (v yamlValue) equal(w yamlValue) bool {
 	return v.kind == w.kind && strings.TrimRight(v.text, "\n") == strings.TrimRight(w.text, "\n") &&
-		slices.EqualFunc(v.items, w.items, value.equal) &&
-		slices.EqualFunc(v.fields, w.fields, func(a, b field) bool { return a.key == b.key && a.value.equal(b.value) })
+		slices.EqualFunc(v.items, w.items, yamlValue.equal) &&
+		slices.EqualFunc(v.fields, w.fields, func(a, b yamlField) bool { return a.key == b.key && a.value.equal(b.value) })
 }
 
 // clone returns a deep copy of v's items and fields.
-func (v value) clone() value {
+func (v yamlValue) clone() yamlValue {
 	v.items, v.fields = slices.Clone(v.items), slices.Clone(v.fields)
 	for i := range v.items {
 		v.items[i] = v.items[i].clone()
@@ -156,27 +156,27 @@ func (v value) clone() value {
 	return v
 }
 
-// field returns the first field with the given key, or nil.
-func (v *value) field(name string) *field {
-	if i := slices.IndexFunc(v.fields, func(f field) bool { return f.key == name }); i >= 0 {
+// findField returns the mapping's first field with the given key, or nil.
+func (v *yamlValue) findField(name string) *yamlField {
+	if i := slices.IndexFunc(v.fields, func(f yamlField) bool { return f.key == name }); i >= 0 {
 		return &v.fields[i]
 	}
 	return nil
 }
 
-// remove deletes all fields with the given key.
-func (v *value) remove(name string) {
-	v.fields = slices.DeleteFunc(v.fields, func(f field) bool { return f.key == name })
+// removeField deletes all of the mapping's fields with the given key.
+func (v *yamlValue) removeField(name string) {
+	v.fields = slices.DeleteFunc(v.fields, func(f yamlField) bool { return f.key == name })
 }
 
-// insertAfter inserts a field after the one whose key is after, or at the front if there is no such
-// field.
-func (v *value) insertAfter(after, name string, val value) {
-	at := 1 + slices.IndexFunc(v.fields, func(f field) bool { return f.key == after })
-	v.fields = slices.Insert(v.fields, at, field{key: name, value: val})
+// insertAfter inserts a new field into the mapping, directly behind the field named by the after
+// argument. If there is no such field, the new field goes first.
+func (v *yamlValue) insertAfter(after, name string, val yamlValue) {
+	at := 1 + slices.IndexFunc(v.fields, func(f yamlField) bool { return f.key == after })
+	v.fields = slices.Insert(v.fields, at, yamlField{key: name, value: val})
 }
 
-func textValue(text string) value        { return value{kind: scalar, text: text} }
-func listValue(items ...value) value     { return value{kind: list, items: items} }
-func mappingValue(fields ...field) value { return value{kind: mapping, fields: fields} }
-func newField(key string, v value) field { return field{key: key, value: v} }
+func textValue(text string) yamlValue            { return yamlValue{kind: scalarKind, text: text} }
+func listValue(items ...yamlValue) yamlValue     { return yamlValue{kind: listKind, items: items} }
+func mappingValue(fields ...yamlField) yamlValue { return yamlValue{kind: mappingKind, fields: fields} }
+func newField(key string, v yamlValue) yamlField { return yamlField{key: key, value: v} }

@@ -9,12 +9,13 @@ import (
 	"raftplay/raft/trace"
 )
 
-// TranslateAction maps action a, taken in state from of one run, to the equivalent action in state
-// to of another run.
+// TranslateAction converts an action from one run into the equivalent action for another run. The
+// from and to arguments are the current states of the two runs.
 //
 // Message IDs differ between runs with different rules, so a message is matched by type, sender and
-// receiver, and by term if a message of that term is pending. Among several matches, it takes the
-// one at the same position in age order. It returns an error if no such message is pending.
+// receiver, and by term if a message of that term is pending. If the action refers to the nth
+// oldest match in one run, the result refers to the nth oldest in the other. TranslateAction
+// returns an error if no such message is pending.
 func TranslateAction(a sim.Action, from, to *trace.State) (sim.Action, error) {
 	for _, id := range []*trace.MessageID{&a.Message, &a.After} {
 		if *id == 0 {
@@ -29,22 +30,22 @@ func TranslateAction(a sim.Action, from, to *trace.State) (sim.Action, error) {
 	return a, nil
 }
 
-// translateMessageID returns the message in to that corresponds to message id in from, or 0 if
-// there is none.
+// translateMessageID finds message id among the pending messages of one run (from), and returns the
+// ID of the equivalent pending message in another run (to). It returns 0 if there is none.
 func translateMessageID(id trace.MessageID, from, to []pendingMessage) trace.MessageID {
 	i := slices.IndexFunc(from, func(m pendingMessage) bool { return m.ID == id })
 	if i < 0 {
 		return 0
 	}
 	m := from[i]
-	p := selector{scope: anywhere, kind: m.Type, from: m.From, to: m.To}
+	p := messageSelector{scope: inAnyQueue, kind: m.Type, from: m.From, to: m.To}
 	ofTerm := p
 	ofTerm.term = m.Term
-	return cmp.Or(ofTerm.nthMatch(to, ofTerm.count(from[:i+1])), p.nthMatch(to, p.count(from[:i+1])))
+	return cmp.Or(ofTerm.nthMatch(to, ofTerm.countMatches(from[:i+1])), p.nthMatch(to, p.countMatches(from[:i+1])))
 }
 
-// count returns the number of messages that match the selector.
-func (p *selector) count(messages []pendingMessage) (n int) {
+// countMatches returns the number of messages that match the selector.
+func (p *messageSelector) countMatches(messages []pendingMessage) (n int) {
 	for _, m := range messages {
 		if p.matches(m) {
 			n++
@@ -55,7 +56,7 @@ func (p *selector) count(messages []pendingMessage) (n int) {
 
 // nthMatch returns the ID of the nth matching message, counting from 1, or 0 if there are fewer
 // matches.
-func (p *selector) nthMatch(messages []pendingMessage, n int) trace.MessageID {
+func (p *messageSelector) nthMatch(messages []pendingMessage, n int) trace.MessageID {
 	for _, m := range messages {
 		if p.matches(m) {
 			if n--; n == 0 {

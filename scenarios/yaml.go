@@ -16,13 +16,15 @@ import (
 
 // Size limits for a scenario, in bytes.
 const (
-	// MaxSize applies to untrusted scenarios, such as those sent to a server.
+	// MaxSize is the size limit in bytes for untrusted scenarios, such as those sent to a server.
 	MaxSize = 256 << 10
-	// MaxFileSize applies to local files. It is large enough to save any run.
+	// MaxFileSize is the size limit in bytes for local scenario files. It is large enough to save
+	// any run.
 	MaxFileSize = 8 << 20
 )
 
-// maxLineBytes limits the length of a line, because the YAML lexer takes quadratic time in it.
+// maxLineBytes limits the length of a line, because the YAML lexer's running time is quadratic in
+// the line length.
 const maxLineBytes = 32 << 10
 
 // maxDepth limits the nesting of values. No valid scenario comes close to it.
@@ -34,8 +36,8 @@ const maxErrors = 20
 // ParseError is an error at a position in a scenario file.
 type ParseError struct {
 	File   string
-	Line   int // 1-based
-	Column int // 1-based, in characters
+	Line   int // line number, starting at 1
+	Column int // column number in characters, starting at 1
 	Text   string
 }
 
@@ -63,55 +65,55 @@ type position struct{ line, column int }
 type valueKind uint8
 
 const (
-	empty valueKind = iota
-	scalar
-	list
-	mapping
+	emptyKind valueKind = iota
+	scalarKind
+	listKind
+	mappingKind
 )
 
 func (k valueKind) String() string {
 	return [...]string{"an empty value", "a single value", "a list", "a mapping"}[k]
 }
 
-// value is a node of the parsed YAML tree, with its source position. It represents only the subset
-// of YAML that scenarios use.
-type value struct {
+// yamlValue is a node of the parsed YAML tree, with its source position. It represents only the
+// subset of YAML that scenarios use.
+type yamlValue struct {
 	at     position
 	kind   valueKind
-	text   string  // content of a scalar, without quotes
-	items  []value // items of a list
-	fields []field // fields of a mapping, in file order
+	text   string      // content of a scalar, without quotes
+	items  []yamlValue // items of a list
+	fields []yamlField // fields of a mapping, in file order
 
 	// The following byte ranges are set only when the file is parsed for editing.
-	span         // the whole value, without surrounding white space
-	flow   bool  // the list or mapping is written in brackets or braces
+	span         // byte range of the whole value, without surrounding white space
+	flow   bool  // true if the list or mapping is written in flow style, with brackets or braces
 	header span  // the "|" or ">" header of a block scalar
 	dashes []int // offsets of the dashes of a block list
 
-	probe *[]schema // collects the accepted forms if the value is a probe; see [reader.schemaOf]
+	probe *[]schema // set only during JSON Schema generation, to collect the schemas that a parse function accepts; see [yamlReader.schemaOf]
 }
 
-type field struct {
+type yamlField struct {
 	at    position
 	key   string
-	value value
+	value yamlValue
 
 	span      // byte range of the key
 	colon int // offset just after the key's colon
 }
 
 // String formats the value as one line of flow-style YAML.
-func (v value) String() string {
+func (v yamlValue) String() string {
 	switch v.kind {
-	case scalar:
+	case scalarKind:
 		return quoteIfNeeded(v.text)
-	case list:
+	case listKind:
 		parts := make([]string, len(v.items))
 		for i, item := range v.items {
 			parts[i] = item.String()
 		}
 		return "[" + strings.Join(parts, ", ") + "]"
-	case mapping:
+	case mappingKind:
 		parts := make([]string, len(v.fields))
 		for i, f := range v.fields {
 			parts[i] = quoteIfNeeded(f.key) + ": " + f.value.String()
@@ -121,8 +123,8 @@ func (v value) String() string {
 	return ""
 }
 
-// reader parses the YAML of one file and collects its errors.
-type reader struct {
+// yamlReader parses the YAML of one file and collects its errors.
+type yamlReader struct {
 	file        string
 	maxSize     int // size limit in bytes; 0 means MaxSize
 	errs        ErrorList
@@ -132,28 +134,28 @@ type reader struct {
 	definitions schema     // shared schema definitions; non-nil only while generating the schema
 }
 
-func (r *reader) fail(at position, format string, args ...any) {
+func (r *yamlReader) addError(at position, format string, args ...any) {
 	if len(r.errs) < maxErrors {
 		r.errs = append(r.errs, ParseError{r.file, max(at.line, 1), max(at.column, 1), fmt.Sprintf(format, args...)})
 	}
 }
 
-// read parses src into a YAML tree. After a syntax or size error it returns an empty value.
-func (r *reader) read(src []byte) value {
+// parseYAML parses src into a YAML tree. After a syntax or size error it returns an empty value.
+func (r *yamlReader) parseYAML(src []byte) yamlValue {
 	if limit := cmp.Or(r.maxSize, MaxSize); len(src) > limit {
-		r.fail(position{1, 1}, "the file has %d bytes (a scenario may have at most %d)", len(src), limit)
-		return value{}
+		r.addError(position{1, 1}, "the file has %d bytes (a scenario may have at most %d)", len(src), limit)
+		return yamlValue{}
 	}
 	n := 0
 	for line := range bytes.Lines(src) {
 		if n++; len(line) > maxLineBytes {
-			r.fail(position{n, 1}, "the line has %d bytes (maximum %d): split it into several lines", len(line), maxLineBytes)
-			return value{}
+			r.addError(position{n, 1}, "the line has %d bytes (maximum %d): split it into several lines", len(line), maxLineBytes)
+			return yamlValue{}
 		}
 	}
 	tokens := lexer.Tokenize(string(src))
 	if !r.checkSubset(tokens) {
-		return value{}
+		return yamlValue{}
 	}
 	if r.spans != nil {
 		r.tokens = tokens
@@ -166,8 +168,8 @@ func (r *reader) read(src []byte) value {
 		if errors.As(err, &syntax) {
 			at, text = positionOf(syntax.Token), syntax.Message
 		}
-		r.fail(at, "invalid YAML: %s", text)
-		return value{}
+		r.addError(at, "invalid YAML: %s", text)
+		return yamlValue{}
 	}
 	var bodies []ast.Node
 	for _, d := range file.Docs {
@@ -177,18 +179,18 @@ func (r *reader) read(src []byte) value {
 	}
 	switch {
 	case len(bodies) == 0:
-		r.fail(position{1, 1}, "the file is empty: a scenario starts with \"title: …\"")
-		return value{}
+		r.addError(position{1, 1}, "the file is empty: a scenario starts with \"title: …\"")
+		return yamlValue{}
 	case len(bodies) > 1:
-		r.fail(r.convert(bodies[1], 0).at, "a file can hold only one scenario: remove the \"---\" line and everything after it")
-		return value{}
+		r.addError(r.convertNode(bodies[1], 0).at, "a file can hold only one scenario: remove the \"---\" line and everything after it")
+		return yamlValue{}
 	}
-	return r.convert(bodies[0], 0)
+	return r.convertNode(bodies[0], 0)
 }
 
 // checkSubset rejects unsupported YAML features and excessive nesting before the tokens are parsed,
 // because both can make parsing expensive.
-func (r *reader) checkSubset(tokens token.Tokens) bool {
+func (r *yamlReader) checkSubset(tokens token.Tokens) bool {
 	depth, line, dashes := 0, 0, 0
 	for _, t := range tokens {
 		at := positionOf(t)
@@ -203,14 +205,14 @@ func (r *reader) checkSubset(tokens token.Tokens) bool {
 		case token.SequenceEntryType:
 			dashes++
 		case token.AnchorType, token.AliasType, token.MergeKeyType:
-			r.fail(at, "anchors (&), aliases (*) and merge keys (<<) are not allowed: write the value out, or put it in quotes if it is text")
+			r.addError(at, "anchors (&), aliases (*) and merge keys (<<) are not allowed: write the value out, or put it in quotes if it is text")
 			return false
 		case token.TagType, token.DirectiveType, token.MappingKeyType:
-			r.fail(at, "tags (!), directives (%%) and complex keys (?) are not allowed: put the value in quotes if it is text")
+			r.addError(at, "tags (!), directives (%%) and complex keys (?) are not allowed: put the value in quotes if it is text")
 			return false
 		}
 		if depth > maxDepth || dashes > maxDepth {
-			r.fail(at, "values are nested more than %d levels deep", maxDepth)
+			r.addError(at, "values are nested more than %d levels deep", maxDepth)
 			return false
 		}
 	}
@@ -235,30 +237,30 @@ func positionOf(t *token.Token) position {
 	return position{t.Position.Line, t.Position.Column}
 }
 
-// convert translates a node of the YAML library's syntax tree into a value.
-func (r *reader) convert(n ast.Node, depth int) value {
-	v := value{at: positionOf(n.GetToken())}
+// convertNode translates a node of the YAML library's syntax tree into a yamlValue.
+func (r *yamlReader) convertNode(n ast.Node, depth int) yamlValue {
+	v := yamlValue{at: positionOf(n.GetToken())}
 	if depth > maxDepth {
-		r.fail(v.at, "values are nested more than %d levels deep", maxDepth)
+		r.addError(v.at, "values are nested more than %d levels deep", maxDepth)
 		return v
 	}
 	switch n := n.(type) {
 	case *ast.NullNode:
 	case *ast.StringNode:
-		v.kind, v.text, v.span = scalar, n.Value, r.spanOf(n.Token)
+		v.kind, v.text, v.span = scalarKind, n.Value, r.spanOf(n.Token)
 	case *ast.LiteralNode:
-		v.kind, v.text, v.header = scalar, n.Value.Value, r.spanOf(n.Start)
+		v.kind, v.text, v.header = scalarKind, n.Value.Value, r.spanOf(n.Start)
 		v.span = span{v.header.from, max(v.header.to, r.spans[n.Value.Token].to)}
 	case *ast.BoolNode, *ast.IntegerNode, *ast.FloatNode, *ast.InfinityNode, *ast.NanNode:
-		v.kind, v.text, v.span = scalar, strings.TrimSpace(n.GetToken().Value), r.spanOf(n.GetToken())
+		v.kind, v.text, v.span = scalarKind, strings.TrimSpace(n.GetToken().Value), r.spanOf(n.GetToken())
 	case *ast.SequenceNode:
-		v.kind, v.flow = list, n.IsFlowStyle
+		v.kind, v.flow = listKind, n.IsFlowStyle
 		for _, item := range n.Values {
-			v.items = append(v.items, r.convert(item, depth+1))
+			v.items = append(v.items, r.convertNode(item, depth+1))
 		}
 		r.setListSpans(&v, n)
 	case *ast.MappingNode:
-		v.kind, v.flow = mapping, n.IsFlowStyle
+		v.kind, v.flow = mappingKind, n.IsFlowStyle
 		for _, f := range n.Values {
 			v.fields = append(v.fields, r.convertField(f, depth))
 		}
@@ -267,10 +269,10 @@ func (r *reader) convert(n ast.Node, depth int) value {
 			v.span = span{r.spanOf(n.Start).from, r.spanOf(n.End).to}
 		}
 	case *ast.MappingValueNode:
-		v.kind, v.fields = mapping, []field{r.convertField(n, depth)}
+		v.kind, v.fields = mappingKind, []yamlField{r.convertField(n, depth)}
 		v.span = v.fieldsSpan()
 	default:
-		r.fail(v.at, "%s is not allowed in a scenario", n.Type())
+		r.addError(v.at, "%s is not allowed in a scenario", n.Type())
 	}
 	if len(v.fields) > 0 {
 		v.at = v.fields[0].at
@@ -279,7 +281,7 @@ func (r *reader) convert(n ast.Node, depth int) value {
 }
 
 // spanOf returns the byte range of t, or the zero span if the file is not parsed for editing.
-func (r *reader) spanOf(t *token.Token) span {
+func (r *yamlReader) spanOf(t *token.Token) span {
 	found, known := r.spans[t]
 	if r.spans != nil && !known {
 		r.spanErr = cmp.Or(r.spanErr, errors.New("cannot locate a value"))
@@ -288,7 +290,7 @@ func (r *reader) spanOf(t *token.Token) span {
 }
 
 // setListSpans records the byte range of the list v and the offsets of its dashes.
-func (r *reader) setListSpans(v *value, n *ast.SequenceNode) {
+func (r *yamlReader) setListSpans(v *yamlValue, n *ast.SequenceNode) {
 	if v.flow {
 		v.span = span{r.spanOf(n.Start).from, r.spanOf(n.End).to}
 		return
@@ -296,7 +298,7 @@ func (r *reader) setListSpans(v *value, n *ast.SequenceNode) {
 	for i, e := range n.Entries {
 		dash := r.spanOf(e.Start)
 		v.dashes = append(v.dashes, dash.from)
-		if i < len(v.items) && v.items[i].kind == empty {
+		if i < len(v.items) && v.items[i].kind == emptyKind {
 			v.items[i].span = span{dash.to, dash.to}
 		}
 	}
@@ -308,22 +310,22 @@ func (r *reader) setListSpans(v *value, n *ast.SequenceNode) {
 }
 
 // fieldsSpan returns the byte range from the first key to the last value of a mapping.
-func (v value) fieldsSpan() span {
+func (v yamlValue) fieldsSpan() span {
 	if len(v.fields) == 0 {
 		return span{}
 	}
 	return span{v.fields[0].from, v.fields[len(v.fields)-1].value.to}
 }
 
-func (r *reader) convertField(n *ast.MappingValueNode, depth int) field {
-	key := r.convert(n.Key, depth+1)
-	if key.kind != scalar {
-		r.fail(key.at, "a key must be a single word")
+func (r *yamlReader) convertField(n *ast.MappingValueNode, depth int) yamlField {
+	key := r.convertNode(n.Key, depth+1)
+	if key.kind != scalarKind {
+		r.addError(key.at, "a key must be a single word")
 	}
-	v := r.convert(n.Value, depth+1)
+	v := r.convertNode(n.Value, depth+1)
 	colon := r.spanOf(n.Start).to
-	if v.kind == empty { // an empty value has no token, so use the key's position
+	if v.kind == emptyKind { // an empty value has no token, so use the key's position
 		v.at, v.span = key.at, span{colon, colon}
 	}
-	return field{key.at, key.text, v, key.span, colon}
+	return yamlField{key.at, key.text, v, key.span, colon}
 }

@@ -28,7 +28,7 @@ type asset struct {
 	etag        string // hash of body, used for the ETag header
 	body        []byte
 	gzipBody    func() []byte // gzipBody compresses body on first use. It returns nil if gzip does not make it smaller.
-	brotliBody  func() []byte // brotliBody is like gzipBody, but slower and about 12% smaller. It is set only for front-end files.
+	brotliBody  func() []byte // brotliBody returns the Brotli-compressed body, which is about 12% smaller than gzip. It is set only for front-end files.
 }
 
 // assetServer serves the front end. Browsers revalidate HTML documents on every visit. The
@@ -42,8 +42,8 @@ type assetServer struct {
 // cacheForever is the Cache-Control value for files with content-hashed names.
 const cacheForever = "max-age=31536000, immutable"
 
-// newAssetServer bundles the front end in from. If reload is true, it serves the source files
-// unbundled instead. If localOnly is true, it skips Brotli compression.
+// newAssetServer bundles the front end from the given file system. If reload is true, it serves the
+// source files unbundled instead. If localOnly is true, it skips Brotli compression.
 func newAssetServer(from fs.FS, reload, localOnly bool) (*assetServer, error) {
 	if reload {
 		return &assetServer{sources: from}, nil

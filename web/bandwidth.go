@@ -69,9 +69,9 @@ func (s *Server) limitBandwidth(next http.Handler) http.Handler {
 			writeError(w, api.Errorf(api.RateLimited, "too many requests from your IP address: try again in a moment"))
 			return
 		}
-		wait := func(bytes int) { _ = s.httpBandwidth.Wait(r.Context(), client, bytes) } // finish a started transfer even if the wait times out
+		wait := func(bytes int) { _ = s.httpBandwidth.Wait(r.Context(), client, bytes) } // ignore a rate limiter timeout, so that a transfer in progress can finish
 		r.Body = rateLimitedBody{r.Body, wait}
-		delayRejection := func() { _ = s.creationRate.Wait(r.Context(), client, 1) } // only the delay matters
+		delayRejection := func() { _ = s.creationRate.Wait(r.Context(), client, 1) } // ignore the error, because the call is made only to delay the response
 		next.ServeHTTP(rateLimitedWriter{w, wait, delayRejection}, r)
 	})
 }
@@ -131,7 +131,7 @@ const inboundByteCost = 32
 // throttledConn limits the read rate of a WebSocket connection at the TCP level, so the limit also
 // covers pings, fragments and invalid data.
 type throttledConn struct {
-	*net.TCPConn // the concrete type preserves vectored writes
+	*net.TCPConn // embedding *net.TCPConn instead of net.Conn keeps vectored writes (writev) available
 	limiter      *rate.Limiter
 	wait         func(bytes int) // wait applies the limit shared by all of the client's connections.
 }

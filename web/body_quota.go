@@ -100,13 +100,15 @@ var gzipWriters = sync.Pool{New: func() any {
 	return z
 }}
 
-// writeYielding calls write with a buffered writer that periodically yields the job's time slice.
+// writeYielding calls write with a buffered writer that periodically pauses job, so that other
+// clients' jobs can run.
 func writeYielding(to io.Writer, job *session.Job, write func(io.Writer) error) error {
 	w := bufio.NewWriterSize(yieldingWriter{to, job}, yieldAfterBytes)
 	return errors.Join(write(w), w.Flush())
 }
 
-// yieldingWriter yields its job's time slice after every yieldAfterBytes bytes of output.
+// yieldingWriter is a writer that lets other scheduled jobs run after every yieldAfterBytes bytes
+// of output.
 type yieldingWriter struct {
 	to  io.Writer
 	job *session.Job

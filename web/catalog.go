@@ -41,7 +41,7 @@ func (s *Server) listScenarios(w http.ResponseWriter, r *http.Request) {
 	}
 	s.serveFromJob(w, r, func(context.Context, *session.Job) (*asset, error) {
 		all, _ := s.LocalScenarios.All()
-		entries := s.localCatalog.entriesFor(all, s.Hub.Limits.Events)
+		entries := s.localCatalog.catalogEntries(all, s.Hub.Limits.Events)
 		if !s.NoLibrary {
 			entries = slices.Concat(entries, builtinCatalog())
 		}

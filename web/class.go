@@ -87,14 +87,14 @@ func (s *Server) withClassByCode(r *http.Request, do func(*class.Class) error) e
 	if err := s.waitForClassLookup(r.Context()); err != nil {
 		return err
 	}
-	return s.classes.Use(clientKey(r.Context()), class.NormalizeCode(chi.URLParam(r, "code")), do)
+	return s.classes.WithClass(clientKey(r.Context()), class.NormalizeCode(chi.URLParam(r, "code")), do)
 }
 
-// withClassByKey calls do, which must check the client's key, with the class that has the given
-// code. Only failed attempts count toward the lookup rate limit, which prevents using these routes
-// to guess codes.
+// withClassByKey looks up a class by its code and passes it to do, which must check the client's
+// key. Failed attempts count toward the class lookup rate limit, so that a client cannot use these
+// routes to guess codes.
 func (s *Server) withClassByKey(ctx context.Context, code string, do func(*class.Class) error) error {
-	err := s.classes.Use(clientKey(ctx), class.NormalizeCode(code), do)
+	err := s.classes.WithClass(clientKey(ctx), class.NormalizeCode(code), do)
 	if ok := api.CodeOf(err); err != nil && (ok == api.NotFound || ok == api.Forbidden) {
 		if limitErr := s.waitForClassLookup(ctx); limitErr != nil {
 			return limitErr
@@ -147,7 +147,7 @@ func (s *Server) deleteClass(w http.ResponseWriter, r *http.Request) {
 // connectClass upgrades the request to a WebSocket connection to a class.
 func (s *Server) connectClass(w http.ResponseWriter, r *http.Request) {
 	code, ctx := class.NormalizeCode(chi.URLParam(r, "code")), context.WithoutCancel(r.Context())
-	s.upgrade(w, r, "class", func(c *socket) {
+	s.upgradeToWebSocket(w, r, "class", func(c *socket) {
 		c.serve(nil, func(key string, _ map[int]int) (participant, []byte, error) {
 			m, welcome, err := s.classes.Connect(c.client, code, key)
 			if err != nil {
@@ -159,8 +159,8 @@ func (s *Server) connectClass(w http.ResponseWriter, r *http.Request) {
 	})
 }
 
-// memberHeader identifies the class member who creates a session. Its value is the class code, a
-// space and the member's key.
+// memberHeader is the HTTP header that identifies the class member who creates a session. Its value
+// is the class code, a space and the member's key.
 const memberHeader = "Raftplay-Class"
 
 // chargeToClass is middleware that charges a request with a valid memberHeader to the quotas of the
@@ -176,7 +176,7 @@ func (s *Server) chargeToClass(next http.Handler) http.Handler {
 			if !c.IsMember(key) {
 				return api.Errorf(api.Forbidden, "invalid class key: omit the %s header or join the class again", memberHeader)
 			}
-			next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), classKey{}, c)))
+			next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), classContextKey{}, c)))
 			return nil
 		})
 		if err != nil {

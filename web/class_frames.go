@@ -25,7 +25,7 @@ func (p classParticipant) handle(text []byte) any {
 	}
 	var done class.Done
 	if err == nil {
-		done, err = p.Do(context.Background(), req)
+		done, err = p.ExecuteRequest(context.Background(), req)
 	}
 	if err != nil {
 		return rejectedFrame(e.requestID(), err)
@@ -47,8 +47,8 @@ func decodeClassFrame[R class.Request](text []byte) (class.Request, error) {
 	return decodeFrame[R](text)
 }
 
-// decodeRequest decodes a class request of kind do. For a submission, it also grades the run and
-// returns the verdict.
+// decodeRequest decodes a class request, whose kind is given by the frame's "do" value. For a
+// submission, it also grades the run and returns the verdict.
 func (p classParticipant) decodeRequest(do string, text []byte) (req class.Request, verdict *class.Verdict, err error) {
 	if do == "hand-in" {
 		return p.decodeSubmission(text)
@@ -61,7 +61,7 @@ func (p classParticipant) decodeRequest(do string, text []byte) (req class.Reque
 		return nil, nil, err
 	}
 	if assign, ok := req.(class.AssignChallenges); ok {
-		if err = p.Check(req); err == nil {
+		if err = p.ValidateRequest(req); err == nil {
 			err = p.server.validateChallenges(assign.Challenges)
 		}
 	}
@@ -82,7 +82,7 @@ func (p classParticipant) decodeSubmission(text []byte) (class.Request, *class.V
 	}
 	var submission class.Submission
 	if err == nil {
-		err = p.Check(class.Submit{Submission: class.Submission{Challenge: f.Challenge}})
+		err = p.ValidateRequest(class.Submit{Submission: class.Submission{Challenge: f.Challenge}})
 	}
 	if err == nil {
 		err = p.server.Hub.RunJob(context.Background(), p.client, func(job *session.Job) error {

@@ -92,13 +92,13 @@ func (s *Server) warnProxyMisconfigured(next http.Handler) http.Handler {
 // monitoringPaths are the routes that operators may request directly, bypassing the proxy.
 var monitoringPaths = map[string]bool{"/healthz": true, "/metrics": true}
 
-// classKey is the context key for the class that a request is charged to.
-type classKey struct{}
+// classContextKey is the context key for the class whose quotas a request counts against.
+type classContextKey struct{}
 
-// clientKey returns the key under which a request is rate limited. That is the class's quota key
-// for a request from a class member, and otherwise the result of clientKeyForIP.
+// clientKey returns the string that identifies a request's client for rate limits and quotas.
+// Members of a class share the class's key, and other clients are identified by IP address.
 func clientKey(ctx context.Context) string {
-	if c, ok := ctx.Value(classKey{}).(*class.Class); ok {
+	if c, ok := ctx.Value(classContextKey{}).(*class.Class); ok {
 		return c.QuotaKey()
 	}
 	return clientKeyForIP(middleware.GetClientIPAddr(ctx))

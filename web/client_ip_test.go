@@ -201,7 +201,7 @@ func TestPanicsAreRecoveredAndLogged(t *testing.T) {
 	s := newTestServer(t, nil)
 	var log strings.Builder
 	s.Log = slog.New(slog.NewTextHandler(&log, nil))
-	broken := s.recoverer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic("oh") }))
+	broken := s.recoverHandlerPanics(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic("oh") }))
 	resp := httptest.NewRecorder()
 	broken.ServeHTTP(resp, httptest.NewRequest(http.MethodGet, "/", nil))
 	if resp.Code != http.StatusInternalServerError || !strings.Contains(resp.Body.String(), `"code":"broken"`) {

@@ -28,7 +28,7 @@ func (s *Server) editScenario(w http.ResponseWriter, r *http.Request) {
 	if err == nil {
 		err = s.runJob(r.Context(), func(ctx context.Context, job *session.Job) error {
 			job.BeginParse(*req.Source)
-			edited, err := replay.Edit(ctx, *req.Source, req.Edit, job.Limits())
+			edited, err := replay.EditScenario(ctx, *req.Source, req.Edit, job.Limits())
 			if err == nil {
 				resp, err = bufferResponse(job, r, rawBody(api.Encode(edited)).write)
 			}

@@ -86,7 +86,7 @@ func decodeHello(text []byte) (key string, have map[int]int, err error) {
 func (s *Server) handleSessionFrame(p *session.Participant, client string, text []byte) any {
 	var e envelope
 	var r session.Request
-	var done api.Done
+	var done api.DoneFrame
 	err := s.Hub.RunJob(context.Background(), client, func(*session.Job) (err error) { // decode as a scheduled job, because a frame can be large
 		if e, err = decodeEnvelope(text); err == nil {
 			r, err = decodeSessionRequest(e.Do, text)
@@ -103,7 +103,7 @@ func (s *Server) handleSessionFrame(p *session.Participant, client string, text 
 	return done
 }
 
-// decodeSessionRequest decodes a session request of kind do.
+// decodeSessionRequest decodes a session request, whose kind is given by the frame's "do" value.
 func decodeSessionRequest(do string, text []byte) (r session.Request, err error) {
 	switch do {
 	case "act":
@@ -128,6 +128,6 @@ func decodeSessionRequest(do string, text []byte) (r session.Request, err error)
 
 // rejectedFrame returns the response to a failed request. The id is 0 if the request had no usable
 // ID.
-func rejectedFrame(id int64, err error) api.Rejected {
-	return api.Rejected{Type: "rejected", ID: id, Message: err.Error(), Code: api.CodeOf(err)}
+func rejectedFrame(id int64, err error) api.RejectedFrame {
+	return api.RejectedFrame{Type: "rejected", ID: id, Message: err.Error(), Code: api.CodeOf(err)}
 }

@@ -94,8 +94,8 @@ func FuzzFrames(f *testing.F) {
 		}
 		for range 2 {
 			switch resp := s.handleSessionFrame(reader, "", text).(type) {
-			case api.Done:
-			case api.Rejected:
+			case api.DoneFrame:
+			case api.RejectedFrame:
 				if resp.Message == "" || resp.Code == "" {
 					t.Fatalf("%q was rejected without a reason: %+v", text, resp)
 				}

@@ -18,15 +18,15 @@ func (s *Server) runJob(ctx context.Context, do func(context.Context, *session.J
 	ctx, cancel := context.WithTimeout(ctx, jobTimeout)
 	defer cancel()
 	return s.Hub.RunJob(ctx, clientKey(ctx), func(w *session.Job) error {
-		if c, ok := ctx.Value(classKey{}).(*class.Class); ok {
+		if c, ok := ctx.Value(classContextKey{}).(*class.Class); ok {
 			w.SetClass(c.Code)
 		}
 		return do(ctx, w)
 	})
 }
 
-// runSessionJob is like runJob, but also passes do the session named in the URL and the request's
-// key.
+// runSessionJob runs do under the fair-share scheduler, like runJob. It passes do the session named
+// in the URL and the request's bearer key.
 func (s *Server) runSessionJob(r *http.Request, do func(job *session.Job, sess *session.Session, key string) error) error {
 	return s.withSession(r, func(sess *session.Session, key string) error {
 		return s.runJob(r.Context(), func(_ context.Context, job *session.Job) error { return do(job, sess, key) })

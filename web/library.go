@@ -105,8 +105,8 @@ func (s *Server) getScenarioRun(w http.ResponseWriter, r *http.Request) {
 }
 
 // serveScenario responds to a request about the scenario named in the URL. For a built-in scenario,
-// it sends the response that cached selects. For a local scenario, it sends the result of compute,
-// or the played run if compute is nil.
+// the cached argument picks one of its cached responses. For a local scenario, compute builds the
+// response, or the scenario's run is sent if compute is nil.
 func (s *Server) serveScenario(w http.ResponseWriter, r *http.Request, cached func(cachedScenario) func() (*asset, error), compute func(*scenarios.Scenario) (any, error)) {
 	name := chi.URLParam(r, "name")
 	s.serveFromJob(w, r, func(ctx context.Context, job *session.Job) (*asset, error) {

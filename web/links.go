@@ -127,8 +127,8 @@ func (s *Server) encodeLink(r *http.Request, req linkRequest) (payload, localFil
 	return payload, localFile, err
 }
 
-// saveShortLink stores payload for a client and returns its ID. One client's links may never take
-// up more space than remains free for all other clients.
+// saveShortLink stores a link payload and returns the ID of its short link. It fails if the
+// client's links would use more storage than remains free for other clients.
 func (s *Server) saveShortLink(client, payload string) (string, error) {
 	id := link.ID(payload)
 	_, err, _ := s.shortLinkWrites.Do(client+" "+id, func() (any, error) { return nil, s.writeShortLink(client, id, payload) })

@@ -161,8 +161,8 @@ func (l *admissionListener) deferRejection(c *trackedConn) {
 	}
 }
 
-// reserveFile counts a new connection and, if file descriptors are short, rejects the oldest excess
-// connection.
+// reserveFile counts a new connection against the open file limit. If the limit is exceeded, it
+// rejects the oldest over-quota connection to free a file descriptor.
 func (l *admissionListener) reserveFile() {
 	if live, _ := l.webSocketQuota.Used(""); int(live+l.openConns.Add(1)) <= l.maxFiles {
 		return
@@ -215,7 +215,7 @@ func (c *trackedConn) chargeTo(address netip.Addr) bool {
 // bufferHeader reads up to the first empty line or about MaxHeaderBytes bytes. It leaves validating
 // the header to the HTTP server.
 func (c *trackedConn) bufferHeader() error {
-	_ = c.SetReadDeadline(time.Now().Add(ReadHeaderTimeout)) // if this fails, so does the next read
+	_ = c.SetReadDeadline(time.Now().Add(ReadHeaderTimeout)) // ignore the error, because the next read would fail too
 	for len(c.header) < MaxHeaderBytes {
 		had := len(c.header)
 		c.header = slices.Grow(c.header, 256)
@@ -231,8 +231,8 @@ func (c *trackedConn) bufferHeader() error {
 	return c.SetReadDeadline(time.Time{})
 }
 
-// Admit hands the connection to the HTTP server. The client now has active admitted connections,
-// and releaseSlot frees this connection's slot.
+// Admit hands the connection to the HTTP server. The active argument is the client's number of
+// admitted connections, and releaseSlot frees this connection's admission slot.
 func (c *trackedConn) Admit(active int, releaseSlot func()) {
 	c.keepAlive, c.releaseSlot = active <= maxKeepAliveConnsPerIP, releaseSlot
 	select {
@@ -296,20 +296,20 @@ func (c *trackedConn) release() net.Conn {
 	return c.Conn
 }
 
-// connKey is the context key for the connection on which a request arrived.
-type connKey struct{}
+// connContextKey is the context key for the connection on which a request arrived.
+type connContextKey struct{}
 
 // ConnContext stores conn in ctx so that handlers can find connections from [Server.WrapListener].
 // Use it as [http.Server.ConnContext].
 func ConnContext(ctx context.Context, conn net.Conn) context.Context {
-	return context.WithValue(ctx, connKey{}, conn)
+	return context.WithValue(ctx, connContextKey{}, conn)
 }
 
 // limitKeepAlive is middleware that closes the connection after the response if the client already
 // has too many keep-alive connections.
 func limitKeepAlive(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if c, ok := r.Context().Value(connKey{}).(*trackedConn); ok && !c.keepAlive {
+		if c, ok := r.Context().Value(connContextKey{}).(*trackedConn); ok && !c.keepAlive {
 			w.Header().Set("Connection", "close")
 		}
 		next.ServeHTTP(w, r)
@@ -319,7 +319,7 @@ func limitKeepAlive(next http.Handler) http.Handler {
 // releaseAdmissionSlot frees the admission slot of a long-polling request. Every open tab has one
 // such request, so a large class behind one IP address would otherwise use up all slots.
 func releaseAdmissionSlot(r *http.Request) {
-	if c, ok := r.Context().Value(connKey{}).(*trackedConn); ok {
+	if c, ok := r.Context().Value(connContextKey{}).(*trackedConn); ok {
 		c.releaseSlot()
 	}
 }

@@ -23,9 +23,9 @@ type localCatalogCache struct {
 	byScenario map[*watch.Scenario]catalogEntry
 }
 
-// entriesFor returns the catalog entries of the given scenarios in order, and drops the cached
-// entries of all others.
-func (o *localCatalogCache) entriesFor(all []*watch.Scenario, maxEvents int) []catalogEntry {
+// catalogEntries returns the catalog entries of the given scenarios in order. It removes all other
+// scenarios from the cache.
+func (o *localCatalogCache) catalogEntries(all []*watch.Scenario, maxEvents int) []catalogEntry {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	byScenario := map[*watch.Scenario]catalogEntry{}
@@ -93,8 +93,8 @@ type localScenarioStatus struct {
 // timeouts.
 const longPollTimeout = 25 * time.Second
 
-// listLocalScenarios responds with the local scenarios and their errors. With the query parameter
-// after, it first waits for a revision other than that one.
+// listLocalScenarios responds with the local scenarios and their errors. If the query has an
+// "after" parameter, it long-polls until the current revision differs from that number.
 func (s *Server) listLocalScenarios(w http.ResponseWriter, r *http.Request) {
 	if s.LocalScenarios == nil {
 		w.WriteHeader(http.StatusNoContent)

@@ -65,17 +65,17 @@ type Server struct {
 
 	localCatalog localCatalogCache
 
-	shortLinkRate     *httprate.RateLimiter  // kilobytes of short links created per hour
+	shortLinkRate     *httprate.RateLimiter  // limits the kilobytes of short links that each client creates per hour
 	shortLinkWrites   singleflight.Group     // deduplicates concurrent writes of one link by one client
-	shortLinkQuota    *fairshare.Quota       // bytes of short links stored since startup, by [session.Hub.OwnerID]
-	requestQuota      *fairshare.Quota       // HTTP requests in progress
-	bodyQuota         *fairshare.Quota       // bytes of request and response bodies in memory
-	webSocketQuota    *fairshare.Quota       // open WebSocket connections
-	httpBandwidth     *fairshare.RateLimiter // bytes of HTTP traffic per second
+	shortLinkQuota    *fairshare.Quota       // limits the bytes of short links that each client has stored since startup
+	requestQuota      *fairshare.Quota       // limits each client's concurrent HTTP requests
+	bodyQuota         *fairshare.Quota       // limits the memory used by each client's request and response bodies
+	webSocketQuota    *fairshare.Quota       // limits each client's open WebSocket connections
+	httpBandwidth     *fairshare.RateLimiter // limits each client's HTTP traffic in bytes per second
 	frameBandwidth    *fairshare.RateLimiter
-	socketRequestRate *fairshare.RateLimiter // WebSocket requests per second
-	creationRate      *fairshare.RateLimiter // new sessions, new classes and rejected requests per second
-	classLookupRate   *fairshare.RateLimiter // attempted class codes and keys per second
+	socketRequestRate *fairshare.RateLimiter // limits each client's WebSocket requests per second
+	creationRate      *fairshare.RateLimiter // limits how fast each client creates sessions and classes or retries rejected requests
+	classLookupRate   *fairshare.RateLimiter // limits how fast each client can try class codes and keys
 	classes           *class.Registry
 }
 
@@ -120,7 +120,7 @@ var compressResponse = middleware.Compress(5, "application/json", "application/y
 
 func (s *Server) routes() chi.Router {
 	r := chi.NewRouter()
-	r.Use(commonHeaders, limitKeepAlive, s.logRequests, s.recoverer, resolveClientIP(s.BehindProxy), s.warnProxyMisconfigured, s.Hosts.checkOrigin, middleware.GetHead, s.limitBandwidth)
+	r.Use(commonHeaders, limitKeepAlive, s.logRequests, s.recoverHandlerPanics, resolveClientIP(s.BehindProxy), s.warnProxyMisconfigured, s.Hosts.checkOrigin, middleware.GetHead, s.limitBandwidth)
 	r.Get("/healthz", s.serveHealth)
 	r.Method(http.MethodGet, "/metrics", promhttp.HandlerFor(s.Metrics, promhttp.HandlerOpts{}))
 	r.Route("/api", func(r chi.Router) {
@@ -190,8 +190,8 @@ func (s *Server) Close(ctx context.Context) {
 	}
 }
 
-// recoverer is middleware that logs a panic in a handler and responds with status 500.
-func (s *Server) recoverer(next http.Handler) http.Handler {
+// recoverHandlerPanics is middleware that logs a panic in a handler and responds with status 500.
+func (s *Server) recoverHandlerPanics(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		defer func() {
 			cause := recover()

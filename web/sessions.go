@@ -96,7 +96,7 @@ func (s *Server) startFromRequest(ctx context.Context, req sessionRequest) (star
 // early if a step fails or the scenario ends.
 func (s *Server) startAtStep(ctx context.Context, scenario *scenarios.Scenario, section, step int) (started *session.Session, cursor int, err error) {
 	err = s.runJob(ctx, func(_ context.Context, job *session.Job) error {
-		if err := s.Hub.Limits.Allow(scenario.Config, scenario.Actions()...); err != nil {
+		if err := s.Hub.Limits.ValidateConfig(scenario.Config, scenario.Actions()...); err != nil {
 			return err
 		}
 		playing, err := script.New(scenario)

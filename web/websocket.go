@@ -38,22 +38,22 @@ var upgrader = websocket.Upgrader{
 type participant interface {
 	MayAct() bool
 	Wake() <-chan struct{}         // Wake signals that new frames may be available.
-	Refresh()                      // Refresh takes a snapshot of the current state for Next.
+	Refresh()                      // Refresh captures the current session or class state, from which Next builds frames.
 	Next() []byte                  // Next returns the next unsent frame as of the last Refresh, or nil.
-	Published() time.Time          // Published returns the time at which the snapshot's state was published.
+	Published() time.Time          // Published returns the time at which the state captured by Refresh was published.
 	CloseReason() *api.CloseReason // CloseReason returns the reason to close the connection, or nil.
 	Leave()                        // Leave unregisters the participant.
 	handle(text []byte) any        // handle executes a request frame and returns the response frame.
 }
 
-// joinFunc authenticates key and returns a participant and its welcome frame. The map have holds
-// the number of events of each branch that the client already has.
+// joinFunc authenticates a client's key and returns a participant and its welcome frame. The have
+// argument maps each branch ID to the number of events that the client already has.
 type joinFunc func(key string, have map[int]int) (participant, []byte, error)
 
 // connectSession upgrades the request to a WebSocket connection to a session.
 func (s *Server) connectSession(w http.ResponseWriter, r *http.Request) {
 	id := chi.URLParam(r, "id")
-	s.upgrade(w, r, id, func(c *socket) {
+	s.upgradeToWebSocket(w, r, id, func(c *socket) {
 		session, err := s.Hub.Session(c.client, id)
 		if err != nil {
 			c.serve(err, nil)
@@ -75,7 +75,7 @@ func (s *Server) connectSession(w http.ResponseWriter, r *http.Request) {
 // if there is no such class. The class stays loaded while do runs, so that a teacher on another
 // replica receives updates about the session.
 func (s *Server) withSessionClass(session *session.Session, client string, do func(quotaKey string)) {
-	if session.Class != "" && s.classes.Use(client, session.Class, func(c *class.Class) error { do(c.QuotaKey()); return nil }) == nil {
+	if session.Class != "" && s.classes.WithClass(client, session.Class, func(c *class.Class) error { do(c.QuotaKey()); return nil }) == nil {
 		return
 	}
 	do("")
@@ -92,10 +92,10 @@ func (p sessionParticipant) handle(text []byte) any {
 	return p.server.handleSessionFrame(p.Participant, p.client, text)
 }
 
-// upgrade upgrades the request to a WebSocket connection and calls run in a new goroutine. The id
-// identifies the connection in logs. Errors after the upgrade are reported in frames, because
-// browsers do not let scripts see why a handshake failed.
-func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, id string, run func(*socket)) {
+// upgradeToWebSocket upgrades the request to a WebSocket connection and calls run in a new
+// goroutine. The id identifies the connection in logs. Errors after the upgrade are reported in
+// frames, because browsers do not let scripts see why a handshake failed.
+func (s *Server) upgradeToWebSocket(w http.ResponseWriter, r *http.Request, id string, run func(*socket)) {
 	client := clientKey(r.Context())
 	if s.webSocketQuota.Acquire(client, 1) != nil {
 		writeError(w, api.Errorf(api.LimitReached, "too many open connections from your IP address: close some tabs or try again later"))
@@ -107,7 +107,7 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, id string, run 
 		return
 	}
 	ws, err := upgrader.Upgrade(throttlingHijacker{w, func(bytes int) {
-		_ = s.frameBandwidth.Wait(context.Background(), client, bytes) // the bytes are already read, so a timeout changes nothing
+		_ = s.frameBandwidth.Wait(context.Background(), client, bytes) // ignore a rate limiter timeout, because the bytes have already been read
 	}}, r, nil)
 	if err != nil {
 		s.webSocketQuota.Add(client, -1)
@@ -186,7 +186,7 @@ type socket struct {
 	id          string // identifies the session in logs
 	participant participant
 	client      string // client IP or class that the connection is charged to
-	caughtUp    bool   // whether the initial backlog has been sent
+	caughtUp    bool   // true once the events that predate the connection have been sent
 	responses   chan []byte
 	violation   *api.CloseReason // set when the server stops reading because of a protocol violation
 	readDone    chan struct{}    // closed when the read loop has ended
@@ -225,7 +225,7 @@ func (c *socket) serve(err error, join joinFunc) {
 // handshake waits for the hello frame, joins the session or class, and sends the welcome frame. It
 // reports whether the client joined.
 func (c *socket) handshake(join joinFunc) bool {
-	_ = c.SetReadDeadline(time.Now().Add(c.server.Hub.Limits.HelloTimeout)) // if this fails, so does the next read
+	_ = c.SetReadDeadline(time.Now().Add(c.server.Hub.Limits.HelloTimeout)) // ignore the error, because the next read would fail too
 	for range maxInvalidHellos {
 		kind, text, err := c.ReadMessage()
 		if err != nil {
@@ -291,7 +291,7 @@ func (c *socket) readLoop() {
 		c.SetReadLimit(maxReadOnlyFrameBytes)
 	}
 	readTimeout := 2*c.server.Hub.Limits.PingInterval + c.server.Hub.Limits.WriteTimeout
-	extendDeadline := func() { _ = c.SetReadDeadline(time.Now().Add(readTimeout)) } // if this fails, so does the next read
+	extendDeadline := func() { _ = c.SetReadDeadline(time.Now().Add(readTimeout)) } // ignore the error, because the next read would fail too
 	c.SetPongHandler(func(string) error { extendDeadline(); return nil })
 	sendPong := c.PingHandler()
 	c.SetPingHandler(func(text string) error {
@@ -315,7 +315,7 @@ func (c *socket) readLoop() {
 		if kind == websocket.TextMessage {
 			resp = c.participant.handle(text)
 		}
-		if rejection, ok := resp.(api.Rejected); ok {
+		if rejection, ok := resp.(api.RejectedFrame); ok {
 			metrics.Rejections.WithLabelValues(string(rejection.Code)).Inc()
 			if (rejection.Code == api.Malformed || rejection.Code == api.Forbidden) && !invalidLimiter.Allow() {
 				c.violation = &api.CloseReason{Code: websocket.ClosePolicyViolation, Message: "too many invalid or unauthorized frames: " + rejection.Message}
@@ -402,7 +402,7 @@ func (c *socket) waitForBandwidth(frame []byte) bool {
 // send writes one frame. It returns false if the client has disconnected or is too slow.
 func (c *socket) send(frame []byte) bool {
 	start, wait := time.Now(), c.server.Hub.Limits.WriteTimeout
-	_ = c.SetWriteDeadline(start.Add(wait)) // if this fails, so does the next write
+	_ = c.SetWriteDeadline(start.Add(wait)) // ignore the error, because the next write would fail too
 	err := c.WriteMessage(websocket.TextMessage, frame)
 	var failure net.Error
 	switch {
@@ -430,7 +430,7 @@ func (c *socket) sendGoodbye(e api.CloseReason) {
 // linger discards input until the peer closes or lingerTimeout passes. Closing a socket with unread
 // data would reset it, and the peer could lose the goodbye frame.
 func (c *socket) linger() {
-	_ = c.SetReadDeadline(time.Now().Add(lingerTimeout)) // if this fails, so does the next read
+	_ = c.SetReadDeadline(time.Now().Add(lingerTimeout)) // ignore the error, because the next read would fail too
 	for {
 		if _, _, err := c.NextReader(); err != nil {
 			return

@@ -48,7 +48,8 @@ func newModuleWriter(description string) *moduleWriter {
 	return m
 }
 
-// writeUnionType writes a JSDoc typedef for a union of string literals. It modifies literals.
+// writeUnionType writes a JSDoc typedef for a union of string literals. It adds quotes to the
+// elements of the literals slice in place.
 func (m *moduleWriter) writeUnionType(name string, literals []string) {
 	for i, w := range literals {
 		literals[i] = "'" + w + "'"
@@ -100,8 +101,8 @@ func toJSON(v any) string {
 	return strings.TrimSpace(out.String())
 }
 
-// column returns field(row) for each row.
-func column[T any](rows []T, field func(T) string) []string {
+// mapToStrings calls field on each row and returns the resulting strings in order.
+func mapToStrings[T any](rows []T, field func(T) string) []string {
 	out := make([]string, len(rows))
 	for i, row := range rows {
 		out[i] = field(row)
@@ -111,9 +112,9 @@ func column[T any](rows []T, field func(T) string) []string {
 
 func generateJournalSchema() []byte {
 	m := newModuleWriter("The schema of the journal: message types, event kinds, state fields and notes.")
-	m.writeUnionType("MessageType", column(raft.MessageKinds, func(k raft.MessageKind) string { return k.Code }))
-	m.writeUnionType("Kind", column(trace.Kinds, func(k trace.KindInfo) string { return k.Name }))
-	m.writeUnionType("Field", column(trace.Fields, func(f trace.FieldInfo) string { return f.Name }))
+	m.writeUnionType("MessageType", mapToStrings(raft.MessageKinds, func(k raft.MessageKind) string { return k.Code }))
+	m.writeUnionType("Kind", mapToStrings(trace.Kinds, func(k trace.KindInfo) string { return k.Name }))
+	m.writeUnionType("Field", mapToStrings(trace.Fields, func(f trace.FieldInfo) string { return f.Name }))
 	m.writeObjectType("Message", "A message as the journal encodes it. Optional properties are omitted when they are zero.", messageProperties())
 	m.writeObjectType("NodeFields", "The scalar state variables of a node.", nodeProperties())
 	m.writeObjectType("MessageForm", "The text templates for a message. A form applies if the message meets every condition in `when`.", []string{
@@ -271,7 +272,7 @@ type safetyProperty struct {
 
 func generateRulesSchema() []byte {
 	m := newModuleWriter("The protocol rules, numeric parameters, profiles and safety invariants.")
-	m.writeUnionType("RuleKind", column(raft.RuleKinds, func(k raft.RuleKindInfo) string { return string(k.Kind) }))
+	m.writeUnionType("RuleKind", mapToStrings(raft.RuleKinds, func(k raft.RuleKindInfo) string { return string(k.Kind) }))
 	var keys []string
 	var rows []any
 	for _, k := range raft.RuleKinds {
@@ -355,7 +356,7 @@ func generateSearchSchema() []byte {
 	})
 	m.writeTable("The goals that the model checker can search for.", "GOALS", "Goal[]", nil, toAnySlice(search.GoalOptions()))
 	m.writeTable("The kinds of step that have a budget. `says` and `many` are the singular and plural labels. `more` is the approximate factor by which one more such step multiplies the number of states.", "BUDGETS", "{name: Budget, says: string, many: string, more: number}[]", nil, toAnySlice(search.BudgetKinds))
-	m.writeUnionType("Budget", column(search.BudgetKinds, func(b search.BudgetKind) string { return b.Name }))
+	m.writeUnionType("Budget", mapToStrings(search.BudgetKinds, func(b search.BudgetKind) string { return b.Name }))
 	m.writeObjectType("Moves", "The step budget of a search: the maximum number of steps of each kind.", budgetProperties())
 	m.writeObjectType("Bounds", "The limits of a search. Zero means unlimited.", []string{"{number} depth", "{number} terms", "{number} log", "{number} states"})
 	m.writeTable("The preset combinations of step budget and bounds.", "SIZES", "{name: string, about: string, moves: Moves, bounds: Bounds}[]", nil, toAnySlice(search.Presets))
@@ -363,7 +364,7 @@ func generateSearchSchema() []byte {
 }
 
 func budgetProperties() []string {
-	return append(column(search.BudgetKinds, func(b search.BudgetKind) string { return "{number} " + b.Name }), "{string[]} commands  The commands that clients may send.")
+	return append(mapToStrings(search.BudgetKinds, func(b search.BudgetKind) string { return "{number} " + b.Name }), "{string[]} commands  The commands that clients may send.")
 }
 
 func toAnySlice[T any](rows []T) []any {

@@ -81,7 +81,7 @@ func TestFormerLibraryPathsFallBackToLibrary(t *testing.T) {
 		}
 	}
 	var o serveOptions
-	if o.setPaths([]string{"scenarios/first-election.yaml"}); o.localPaths != nil || o.startPath(nil) != "/#/scenario/first-election" {
+	if o.setScenarioPaths([]string{"scenarios/first-election.yaml"}); o.localPaths != nil || o.startPath(nil) != "/#/scenario/first-election" {
 		t.Errorf("serve watches %q and opens %s, want the library scenario", o.localPaths, o.startPath(nil))
 	}
 	for _, path := range []string{"first-election.yaml", "mine/first-election.yaml", "scenarios/unknown.yaml"} {

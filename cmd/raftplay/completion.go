@@ -12,9 +12,9 @@ import (
 // completionFlag is the last argument when a shell asks for completions.
 const completionFlag = "--generate-shell-completion"
 
-// completionScriptSuffixes holds the lines to append to the CLI library's script
-// for each shell. The library's bash script fails without the bash-completion
-// package, and its zsh and fish scripts do not offer files next to other words.
+// completionScriptSuffixes maps each shell to extra lines for the completion script that urfave/cli
+// generates. The lines make the bash script work without the bash-completion package, and make zsh
+// and fish complete file names too.
 var completionScriptSuffixes = map[string]string{
 	"bash": "declare -F _get_comp_words_by_ref >/dev/null || __raftplay_init_completion() { :; }\n",
 	"zsh":  "_raftplay_with_files() { _raftplay; _files }\ncompdef _raftplay_with_files raftplay\n",
@@ -42,12 +42,12 @@ func configureCompletionCommand(cmd *cli.Command) {
 	cmd.Usage = "Print a shell completion script"
 	cmd.ArgsUsage = strings.Join(shells, "|")
 	cmd.Description = "Prints a script that makes your shell complete commands, flags, formats, rules and scenario names."
-	cmd.Metadata = examples(
+	cmd.Metadata = exampleMetadata(
 		"# Add this line to ~/.bashrc. For zsh, add it to ~/.zshrc after compinit.",
 		"source <(raftplay completion bash)",
 		"raftplay completion fish > ~/.config/fish/completions/raftplay.fish",
 	)
-	cmd.ShellComplete = completeWith(shells, nil)
+	cmd.ShellComplete = newCompleter(shells, nil)
 	cmd.Action = func(context.Context, *cli.Command) error {
 		return fmt.Errorf("expected one of these shells: %s", strings.Join(shells, ", "))
 	}
@@ -61,10 +61,10 @@ func completeCommands(_ context.Context, cmd *cli.Command) {
 	}
 }
 
-// completeWith returns a completion function. It offers flagValues[name] after
-// a flag that takes a value, flag names after any other word that starts with a
-// dash, and arguments everywhere else.
-func completeWith(arguments []string, flagValues map[string][]string) cli.ShellCompleteFunc {
+// newCompleter returns a shell completion function for a command. After a flag that takes a value,
+// the function suggests that flag's entry in flagValues. For a partial flag it suggests flag names,
+// and otherwise it suggests the given arguments.
+func newCompleter(arguments []string, flagValues map[string][]string) cli.ShellCompleteFunc {
 	return func(ctx context.Context, cmd *cli.Command) {
 		candidates := arguments
 		// The parser leaves an incomplete flag, or a flag without its value, as

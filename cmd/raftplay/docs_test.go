@@ -71,7 +71,7 @@ func documentedCommandLines(t *testing.T) map[string]string {
 		t.Fatal(err)
 	}
 	for _, cmd := range allCommands(t) {
-		collect(codeBlock(examplesOf(cmd)), "raftplay help "+cmd.Name)
+		collect(codeBlock(commandExamples(cmd)), "raftplay help "+cmd.Name)
 	}
 	return lines
 }

@@ -42,7 +42,7 @@ func newExploreCommand() *cli.Command {
 			"and prints a shortest trace with the reason for each step. If it reaches a time or state limit, it switches to random search and shrinks any trace that it finds.\n\n" +
 			"Messages can be delivered in any order, or never. --budget limits all other kinds of step.\n\n" +
 			"The exit status is 0 if the search finishes without finding a trace, 1 if it finds one, and 3 if it stops at a limit. " + scenarioArgumentHelp,
-		Metadata: examples(
+		Metadata: exampleMetadata(
 			"# Check every invariant on a new three-node cluster.",
 			"raftplay explore",
 			"# Disable a safety rule to get a six-step counterexample.",
@@ -58,7 +58,7 @@ func newExploreCommand() *cli.Command {
 			"raftplay explore --all-rules",
 		),
 		Flags:         o.flags(),
-		ShellComplete: completeWith(scenarios.List(), map[string][]string{"format": exportFormats, "rules": ruleCompletions()}),
+		ShellComplete: newCompleter(scenarios.List(), map[string][]string{"format": exportFormats, "rules": ruleCompletions()}),
 		Action:        o.runModelChecker,
 	}
 }
@@ -147,7 +147,7 @@ func (o *exploreOptions) runModelChecker(_ context.Context, cmd *cli.Command) er
 	if err != nil {
 		return err
 	}
-	if err := o.output.save(extended, cmd.Writer); err != nil {
+	if err := o.output.saveRun(extended, cmd.Writer); err != nil {
 		return err
 	}
 	return exitWith(exitFailure)
@@ -222,7 +222,7 @@ func (o *exploreOptions) buildQuery(run *sim.Run, scenario *scenarios.Scenario) 
 	if err := parseCounts("--bounds", o.bounds, bounds); err != nil {
 		return query, err
 	}
-	err = parseCounts("--budget", o.budget, query.Budget.ByName())
+	err = parseCounts("--budget", o.budget, query.Budget.CountsByName())
 	return query, err
 }
 
@@ -270,8 +270,9 @@ func applyCounterexample(run *sim.Run, scenario *scenarios.Scenario, found explo
 	return runResult{run: run, scenario: &extended}, nil
 }
 
-// startedSections returns one section for each section event in journal. It uses
-// the scenario's own sections, with their text, as far as they go.
+// startedSections returns one Section for each section that has begun in journal. Titles and text
+// come from the scenario's titled sections, in order. Any further sections get only the title
+// recorded in the journal.
 func startedSections(journal *trace.Journal, scenario *scenarios.Scenario) (sections []scenarios.Section) {
 	titled := slices.DeleteFunc(slices.Clone(scenario.Sections), func(s scenarios.Section) bool { return s.Title == "" })
 	for e := range journal.Events(0) {

@@ -63,10 +63,10 @@ type ruleCheckResult struct {
 	bounds string
 }
 
-// checkWithoutRule searches for an invariant violation with rule disabled. It
-// tries the cluster and budget of query first. If that finds nothing, it uses the
-// configuration and budget of the rule's bug scenario, and only the last attempt
-// falls back to random search.
+// checkWithoutRule searches for an invariant violation with the given rule disabled. It first uses
+// the cluster and step budget in query. If that finds nothing, it retries with the configuration
+// and budget of the library scenario that demonstrates the rule. Only the final attempt falls back
+// to random search.
 func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query explore.Options) (ruleCheckResult, error) {
 	config := query.Start.Config()
 	rule.Set(&config.Rules, !rule.On(config.Rules))
@@ -81,7 +81,7 @@ func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query explore.Options)
 		return result, err
 	}
 	maxStates := query.Bounds.States
-	query.Budget, query.Bounds = explore.BudgetFor(bug.Actions())
+	query.Budget, query.Bounds = explore.BudgetForActions(bug.Actions())
 	query.Bounds.States = maxStates
 	// A smaller cluster has far fewer states and is enough for most rules. Its
 	// search may fail because the scenario names a missing node, so errors are ignored.

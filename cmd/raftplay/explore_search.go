@@ -14,11 +14,12 @@ import (
 	"raftplay/raft/explore"
 )
 
-// searchResult combines the results of the searches that one query needed.
+// searchResult holds the results of one model checker query, which can involve a breadth-first
+// search, a random search and a liveness check.
 type searchResult struct {
 	exhaustive       explore.Result          // The result of the breadth-first search.
 	random           *explore.Result         // The result of the random search, or nil if it did not run.
-	shrinkIncomplete bool                    // Time ran out while the random trace still had unnecessary steps.
+	shrinkIncomplete bool                    // True if time ran out before the random search's counterexample was fully minimized.
 	liveness         *explore.LivenessResult // The result of the liveness check, or nil for other queries.
 }
 
@@ -167,18 +168,17 @@ func describeGoal(goal explore.Goal) string {
 	return goal.Name + " is violated"
 }
 
-// printCoverage lists the notes that nodes recorded during the search, most
-// frequent first, and then the notes that are possible under rules but never
-// occurred.
+// printCoverage prints which node decisions (journal notes) the search reached, most frequent
+// first. It then prints the decisions that the given rules allow but that never occurred.
 func (r searchResult) printCoverage(rules raft.Rules, w io.Writer) {
 	counts := r.exhaustive.Coverage
 	if r.random != nil {
 		counts = r.random.Coverage
 	}
-	reached := counts.Reached()
+	reached := counts.ReachedNotes()
 	slices.SortStableFunc(reached, func(a, b string) int { return counts[b] - counts[a] })
 	for i, name := range reached {
 		reached[i] = fmt.Sprintf("%s (%d)", name, counts[name])
 	}
-	fmt.Fprintf(w, "Reached (number of distinct transitions): %s.\nNot reached: %s.\n", strings.Join(reached, ", "), strings.Join(counts.Unreached(rules), ", "))
+	fmt.Fprintf(w, "Reached (number of distinct transitions): %s.\nNot reached: %s.\n", strings.Join(reached, ", "), strings.Join(counts.UnreachedNotes(rules), ", "))
 }

@@ -54,7 +54,7 @@ func newExportCommand() *cli.Command {
 			"Only the scenario format can be loaded back into Raftplay; the json format is for other programs. " +
 			"PNG images support Latin, Greek and Cyrillic text, and SVG images support any text.\n\n" +
 			"An animated SVG needs no JavaScript, so it works in a README or on a slide. It shows its last frame in print and to readers who prefer reduced motion.",
-		Metadata: examples(
+		Metadata: exampleMetadata(
 			"raftplay export leader-crash -o lesson.html",
 			"raftplay export first-election -o first-election.md",
 			"raftplay export test_command_2_leaders_2 --legend -o two-leaders.svg",
@@ -82,7 +82,7 @@ func newExportCommand() *cli.Command {
 			&cli.BoolFlag{Name: "animate", Destination: &o.image.Animate,
 				Usage: "animate an SVG row by row, pausing at key events; best for one section or a short run"},
 		},
-		ShellComplete: completeWith(scenarios.List(), map[string][]string{"format": exportFormats, "theme": {"light", "dark"}, "at": {"start", "end"}}),
+		ShellComplete: newCompleter(scenarios.List(), map[string][]string{"format": exportFormats, "theme": {"light", "dark"}, "at": {"start", "end"}}),
 		ArgValidator:  requireOneScenario,
 		Action:        o.exportRun,
 	}
@@ -96,10 +96,10 @@ func (o *exportOptions) exportRun(_ context.Context, cmd *cli.Command) error {
 	if err != nil {
 		return err
 	}
-	if err := o.save(result, cmd.Writer); err != nil {
+	if err := o.saveRun(result, cmd.Writer); err != nil {
 		return err
 	}
-	return result.report(cmd.ErrWriter)
+	return result.reportFailures(cmd.ErrWriter)
 }
 
 // validate infers the format from the output file if necessary, and returns an
@@ -132,17 +132,17 @@ func (o *exportOptions) validate(cmd *cli.Command) error {
 	return nil
 }
 
-// save encodes a run and writes it to the output file or to stdout.
-func (o *exportOptions) save(result runResult, stdout io.Writer) error {
-	data, err := o.encode(result)
+// saveRun encodes a run in the selected format and writes it to the output file or to stdout.
+func (o *exportOptions) saveRun(result runResult, stdout io.Writer) error {
+	data, err := o.encodeRun(result)
 	if err != nil {
 		return err
 	}
 	return writeOutput(o.file, stdout, data)
 }
 
-// encode returns a run in the selected format.
-func (o *exportOptions) encode(result runResult) ([]byte, error) {
+// encodeRun returns a run encoded in the selected export format.
+func (o *exportOptions) encodeRun(result runResult) ([]byte, error) {
 	switch o.format {
 	case "scenario":
 		// A run from a share link can have a different configuration than its scenario.
@@ -152,13 +152,13 @@ func (o *exportOptions) encode(result runResult) ([]byte, error) {
 	case "html":
 		return renderHandout(result, o.startAt)
 	case "svg", "png":
-		svg, err := render.SVG(result.document(), o.image)
+		svg, err := render.SVG(result.exportDocument(), o.image)
 		if err != nil || o.format == "svg" {
 			return svg, err
 		}
 		return render.PNG(svg)
 	}
-	return export.Export(o.format, result.document(), o.image.Section)
+	return export.Export(o.format, result.exportDocument(), o.image.Section)
 }
 
 // renderHandout returns a run as a self-contained HTML page. The page opens at

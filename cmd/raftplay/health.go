@@ -18,7 +18,7 @@ func newHealthCommand() *cli.Command {
 		ArgsUsage: "[URL]",
 		Description: "Requests /healthz from the server at URL (default http://127.0.0.1:8080), and exits with status 1 if the server is unhealthy or unreachable. " +
 			"Use it as the health check of a container.",
-		Metadata: examples("raftplay health", "raftplay health http://127.0.0.1:9000"),
+		Metadata: exampleMetadata("raftplay health", "raftplay health http://127.0.0.1:9000"),
 		Action:   runHealthCheck,
 	}
 }

@@ -69,7 +69,7 @@ func newHelpCommand() *cli.Command {
 		Usage:         "Show help for a command",
 		ArgsUsage:     "[COMMAND]",
 		Description:   `Lists the commands, or shows the flags and examples of one command. "raftplay COMMAND --help" does the same.`,
-		Metadata:      examples("raftplay help explore"),
+		Metadata:      exampleMetadata("raftplay help explore"),
 		ShellComplete: completeCommands,
 		Action: func(ctx context.Context, cmd *cli.Command) error {
 			root, name := cmd.Root(), cmd.Args().First()
@@ -84,14 +84,14 @@ func newHelpCommand() *cli.Command {
 	}
 }
 
-// examples returns the command metadata that holds the example lines for the
-// help, the man page and docs/cli.md. A test runs every example.
-func examples(lines ...string) map[string]any {
+// exampleMetadata wraps example command lines as metadata for a cli.Command. The examples appear in
+// the help, the man page and docs/cli.md, and a test runs each of them.
+func exampleMetadata(lines ...string) map[string]any {
 	return map[string]any{"examples": strings.Join(lines, "\n")}
 }
 
-// examplesOf returns the example lines of cmd as one string.
-func examplesOf(cmd *cli.Command) string { return cmd.Metadata["examples"].(string) }
+// commandExamples returns the example command lines of cmd as one string.
+func commandExamples(cmd *cli.Command) string { return cmd.Metadata["examples"].(string) }
 
 // synopsis returns the usage line of cmd, such as "raftplay run [FLAGS] SCENARIO".
 func synopsis(cmd *cli.Command) string {

@@ -15,7 +15,7 @@ func newListCommand() *cli.Command {
 		Name:         "list",
 		Usage:        "List the built-in scenarios",
 		Description:  "Lists the name and title of every scenario in the built-in library, by category. Other commands accept these names in place of a file.",
-		Metadata:     examples("raftplay list", "raftplay list | grep -i snapshot"),
+		Metadata:     exampleMetadata("raftplay list", "raftplay list | grep -i snapshot"),
 		ArgValidator: rejectArguments,
 		Action:       listScenarios,
 	}

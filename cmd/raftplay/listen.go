@@ -31,7 +31,7 @@ func listen(address string, log *slog.Logger) (net.Listener, error) {
 type loggingListener struct {
 	net.Listener
 	log     *slog.Logger
-	failing bool // The last Accept failed, and the failure has been logged.
+	failing bool // True if the last Accept call failed. It prevents logging the same failure repeatedly.
 }
 
 // Accept waits for and returns the next connection.

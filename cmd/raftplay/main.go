@@ -83,7 +83,7 @@ func newRootCommand() *cli.Command {
 			return unknownCommandError(root, root.Args().First())
 		},
 		CustomRootCommandHelpTemplate:   rootHelpTemplate,
-		HideHelpCommand:                 true, // Otherwise "raftplay run help" could not name a file.
+		HideHelpCommand:                 true, // Disabled so that "raftplay run help" treats "help" as a file name.
 		EnableShellCompletion:           true,
 		ShellComplete:                   completeCommands,
 		ConfigureShellCompletionCommand: configureCompletionCommand,
@@ -126,7 +126,7 @@ func withDefaultCommand(root *cli.Command, args []string) []string {
 	case first == "-version", first == "--version":
 		return append([]string{"version"}, args[1:]...)
 	}
-	if _, err := os.Stat(first); err == nil || strings.HasPrefix(first, "-") || movedScenario(first) != "" {
+	if _, err := os.Stat(first); err == nil || strings.HasPrefix(first, "-") || movedScenarioName(first) != "" {
 		return append([]string{"serve"}, args...)
 	}
 	if args[len(args)-1] == completionFlag {

@@ -269,7 +269,7 @@ func TestVerifyComparesRunWithDocument(t *testing.T) {
 			t.Fatalf("%s: %s", name, stderr)
 		}
 		if text, err := os.ReadFile(document); err != nil || !strings.Contains(string(text), "Delta") {
-			if table, _ := scenarios.Table(name); strings.Contains(string(table), "N-1 ") {
+			if table, _ := scenarios.ExpectedTable(name); strings.Contains(string(table), "N-1 ") {
 				t.Errorf("%s: the exported document has no table (error: %v)", name, err)
 			}
 			continue // A challenge can start with an empty trace.

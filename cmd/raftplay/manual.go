@@ -19,7 +19,7 @@ func newManualCommand() *cli.Command {
 		Name:        "manual",
 		Usage:       "Print the man page",
 		Description: "Prints a man page that describes every command and flag.",
-		Metadata: examples(
+		Metadata: exampleMetadata(
 			"raftplay manual | man -l -",
 			"raftplay manual > /usr/local/share/man/man1/raftplay.1",
 		),
@@ -101,7 +101,7 @@ func updateReference(root *cli.Command, file string) error {
 
 // describeInMarkdown returns the synopsis, description and examples of cmd.
 func describeInMarkdown(cmd *cli.Command) string {
-	return fmt.Sprintf("`%s`\n\n%s\n\nExamples:\n\n%s", synopsis(cmd), cmd.Description, codeBlock(examplesOf(cmd)))
+	return fmt.Sprintf("`%s`\n\n%s\n\nExamples:\n\n%s", synopsis(cmd), cmd.Description, codeBlock(commandExamples(cmd)))
 }
 
 // codeBlock formats text as an indented Markdown code block.

@@ -24,7 +24,7 @@ func newTemplateCommand() *cli.Command {
 		Usage:       "Create a lesson from a template",
 		ArgsUsage:   "NAME",
 		Description: "Creates NAME.yaml, a short lesson with comments that explain each part. It never overwrites an existing file.",
-		Metadata:    examples("raftplay new week-1"),
+		Metadata:    exampleMetadata("raftplay new week-1"),
 		Action:      createLesson,
 	}
 }

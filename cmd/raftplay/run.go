@@ -29,7 +29,7 @@ func newRunCommand() *cli.Command {
 		ArgsUsage: "SCENARIO",
 		Description: "Runs a scenario and prints its trace, up to the first step that cannot be executed. " +
 			"Failed expectations and unexpected invariant violations go to standard error and set the exit status to 1.\n\n" + scenarioArgumentHelp,
-		Metadata: examples(
+		Metadata: exampleMetadata(
 			"raftplay run first-election",
 			"raftplay run lesson.yaml --format mermaid --section 2",
 			"raftplay run --format json - < lesson.yaml",
@@ -47,7 +47,7 @@ func newRunCommand() *cli.Command {
 			&cli.BoolFlag{Name: "compare", Destination: &o.compare,
 				Usage: "with --rules, show where the replay diverges from the original run"},
 		},
-		ShellComplete: completeWith(scenarios.List(), map[string][]string{"format": export.Formats, "rules": ruleCompletions()}),
+		ShellComplete: newCompleter(scenarios.List(), map[string][]string{"format": export.Formats, "rules": ruleCompletions()}),
 		ArgValidator:  requireOneScenario,
 		Action:        o.printRun,
 	}
@@ -88,15 +88,15 @@ func (o *runOptions) printRun(_ context.Context, cmd *cli.Command) error {
 		}
 		if o.compare {
 			fmt.Fprint(cmd.Writer, formatComparison(original, result, o.rules))
-			return result.report(cmd.ErrWriter)
+			return result.reportFailures(cmd.ErrWriter)
 		}
 	}
-	text, err := export.Export(o.format, result.document(), o.section)
+	text, err := export.Export(o.format, result.exportDocument(), o.section)
 	if err != nil {
 		return err
 	}
 	if _, err := cmd.Writer.Write(text); err != nil {
 		return err
 	}
-	return result.report(cmd.ErrWriter)
+	return result.reportFailures(cmd.ErrWriter)
 }

@@ -16,9 +16,9 @@ func newSchemaCommand() *cli.Command {
 		Description: "Prints the JSON Schema of the scenario format, which editors use for completion and validation. " +
 			"A running server also has it at /schema/scenario.json. To use a saved copy, start a scenario file with this line:\n\n" +
 			"    # yaml-language-server: $schema=schema.json",
-		Metadata:      examples("raftplay schema -o schema.json"),
+		Metadata:      exampleMetadata("raftplay schema -o schema.json"),
 		Flags:         []cli.Flag{outputFlag(&file)},
-		ShellComplete: completeWith(nil, nil),
+		ShellComplete: newCompleter(nil, nil),
 		ArgValidator:  rejectArguments,
 		Action: func(_ context.Context, cmd *cli.Command) error {
 			return writeOutput(file, cmd.Writer, scenarios.Schema())

@@ -45,7 +45,7 @@ func newServeCommand() *cli.Command {
 		ArgsUsage: "[FILE|DIR]...",
 		Description: `Serves the playground, a web page for experimenting with simulated Raft clusters. You can omit the word "serve".` + "\n\n" +
 			"Each FILE, and each .yaml file in a DIR, is added to the catalog as a local scenario. Open pages reload a local scenario when you save it.",
-		Metadata: examples(
+		Metadata: exampleMetadata(
 			"raftplay",
 			"# Preview a lesson in the browser while you edit it.",
 			"raftplay --open lesson.yaml",
@@ -58,9 +58,9 @@ func newServeCommand() *cli.Command {
 			"raftplay serve --store postgres://raftplay@db.example.org/raftplay",
 		),
 		Flags:         slices.Concat(o.flags(), o.store.flags(), limitFlags(&o.limits)),
-		ShellComplete: completeWith(nil, nil),
+		ShellComplete: newCompleter(nil, nil),
 		Action: func(ctx context.Context, cmd *cli.Command) error {
-			o.setPaths(cmd.Args().Slice())
+			o.setScenarioPaths(cmd.Args().Slice())
 			ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 			defer stop()
 			return serve(ctx, *o, cmd.Writer, cmd.ErrWriter)
@@ -76,7 +76,7 @@ type serveOptions struct {
 	staticDir     string
 	verbose       bool
 	localPaths    []string // The files and directories of local scenarios.
-	startScenario string   // The library scenario that an argument named by its former path.
+	startScenario string   // The name of the built-in scenario to open, if an argument was that scenario's file path in an earlier release.
 	noLibrary     bool
 	openBrowser   bool
 	store         storeOptions
@@ -156,12 +156,12 @@ func validateHost(host string) error {
 	return nil
 }
 
-// setPaths records the command's arguments as local scenario paths. The former
-// path of a library file is left out, because the catalog already has that
+// setScenarioPaths records the command's arguments as local scenario paths. It skips a path at
+// which an earlier release kept a built-in scenario, because the catalog already lists that
 // scenario.
-func (o *serveOptions) setPaths(paths []string) {
+func (o *serveOptions) setScenarioPaths(paths []string) {
 	for _, path := range paths {
-		if name := movedScenario(path); name != "" && !o.noLibrary {
+		if name := movedScenarioName(path); name != "" && !o.noLibrary {
 			o.startScenario = name
 		} else {
 			o.localPaths = append(o.localPaths, path)

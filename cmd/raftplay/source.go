@@ -21,9 +21,9 @@ import (
 	"raftplay/server/script"
 )
 
-// source is the input that a SCENARIO argument names. It is either a scenario
-// file with its expected trace table, or a share link that encodes a run.
-type source struct {
+// scenarioSource is the input that a SCENARIO argument names. It is either a scenario file with its
+// expected trace table, or a share link that encodes a run.
+type scenarioSource struct {
 	file      string
 	text      []byte
 	table     []byte
@@ -33,23 +33,23 @@ type source struct {
 	payload   string // The encoded run from a share link.
 }
 
-// runResult is the result of playing a source.
+// runResult is the result of running a scenario file or replaying a share link.
 type runResult struct {
 	run         *sim.Run
 	scenario    *scenarios.Scenario   // The scenario that supplies the titles and text for the run.
 	failures    []string              // Failed expectations, unexpected violations and replay differences.
 	failedAt    int                   // The event after which the first failure occurred, or 0 if unknown.
-	attempt     *scenarios.Evaluation // The score of a linked attempt at a challenge, or nil for other runs.
+	attempt     *scenarios.Evaluation // The score, if the share link holds an attempt at a challenge. Otherwise nil.
 	missingFile string                // A local scenario file that the link refers to but that was not found.
-	aborted     bool                  // The run ended early because a step could not be executed.
+	aborted     bool                  // True if the run ended early because a step could not be executed.
 }
 
-// document returns the run together with its scenario's text, ready for export.
-func (r runResult) document() export.Document { return r.scenario.Document(r.run) }
+// exportDocument returns the run together with its scenario's text, ready for export.
+func (r runResult) exportDocument() export.Document { return r.scenario.ExportDocument(r.run) }
 
-// report prints the run's failures and notices to stderr. If there are failures,
-// it returns an error that sets the exit status to exitFailure.
-func (r runResult) report(stderr io.Writer) error {
+// reportFailures prints the run's failures and notices to stderr. If there are failures, it returns
+// an error that sets the exit status to exitFailure.
+func (r runResult) reportFailures(stderr io.Writer) error {
 	for _, failure := range r.failures {
 		fmt.Fprintln(stderr, failure)
 	}
@@ -76,52 +76,52 @@ var (
 // loadSource resolves a SCENARIO argument. In order of precedence, name can be
 // "-" for stdin, a library name or its URL, a share link, a file, the former name
 // or path of a library scenario, or the payload of a share link without its URL.
-func loadSource(name string, stdin io.Reader) (source, error) {
+func loadSource(name string, stdin io.Reader) (scenarioSource, error) {
 	if match := scenarioURLPattern.FindStringSubmatch(name); match != nil {
 		name = match[1]
 	}
 	if name == "-" {
 		text, err := io.ReadAll(io.LimitReader(stdin, scenarios.MaxFileSize+1))
 		if payload, ok := linkPayload(strings.TrimSpace(string(text))); ok {
-			return source{isLink: true, payload: payload}, err
+			return scenarioSource{isLink: true, payload: payload}, err
 		}
-		return source{file: "standard input", text: text}, err
+		return scenarioSource{file: "standard input", text: text}, err
 	}
-	if current := cmp.Or(libraryName(name), movedScenario(name)); current != "" {
+	if current := cmp.Or(resolveLibraryName(name), movedScenarioName(name)); current != "" {
 		text, err := scenarios.Source(current)
-		table, tableErr := scenarios.Table(current)
-		return source{file: current + ".yaml", text: text, table: table, hasTable: tableErr == nil, inLibrary: true}, err
+		table, tableErr := scenarios.ExpectedTable(current)
+		return scenarioSource{file: current + ".yaml", text: text, table: table, hasTable: tableErr == nil, inLibrary: true}, err
 	}
 	if payload, ok := linkPayload(name); ok {
-		return source{isLink: true, payload: payload}, nil
+		return scenarioSource{isLink: true, payload: payload}, nil
 	}
 	if shortLinkPattern.MatchString(name) {
-		return source{}, errors.New("a short link does not contain the run; open it in a browser and copy the full share link")
+		return scenarioSource{}, errors.New("a short link does not contain the run; open it in a browser and copy the full share link")
 	}
 	if sessionURLPattern.MatchString(name) {
-		return source{}, errors.New("a session URL does not contain the run; open it in a browser, click Share and copy the full share link")
+		return scenarioSource{}, errors.New("a session URL does not contain the run; open it in a browser, click Share and copy the full share link")
 	}
 	text, err := readScenarioFile(name)
 	switch missing := errors.Is(err, os.ErrNotExist); {
 	case err != nil && link.IsPayload(name):
-		return source{isLink: true, payload: name}, nil
+		return scenarioSource{isLink: true, payload: name}, nil
 	case missing && filepath.Ext(name) != "": // Library names have no extension.
-		return source{}, fmt.Errorf("file %q does not exist", name)
+		return scenarioSource{}, fmt.Errorf("file %q does not exist", name)
 	case missing:
-		return source{}, fmt.Errorf(`%q%s is not a file, share link or library scenario; see "raftplay list"`, name, scenarios.Suggest(name, scenarios.List()))
+		return scenarioSource{}, fmt.Errorf(`%q%s is not a file, share link or library scenario; see "raftplay list"`, name, scenarios.Suggest(name, scenarios.List()))
 	case err != nil:
-		return source{}, err
+		return scenarioSource{}, err
 	}
 	table, err := os.ReadFile(tablePath(name))
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
-		return source{}, err
+		return scenarioSource{}, err
 	}
-	return source{file: name, text: text, table: table, hasTable: err == nil}, nil
+	return scenarioSource{file: name, text: text, table: table, hasTable: err == nil}, nil
 }
 
-// libraryName returns the current name of the library scenario that is or was
+// resolveLibraryName returns the current name of the library scenario that is or was
 // called name. It returns "" if there is no such scenario.
-func libraryName(name string) string {
+func resolveLibraryName(name string) string {
 	if name = alias.Scenarios.Resolve(name); slices.Contains(scenarios.List(), name) {
 		return name
 	}
@@ -132,15 +132,15 @@ func libraryName(name string) string {
 // releases, and captures the scenario name.
 var formerLibraryPathPattern = regexp.MustCompile(`(?:^|/)scenarios/(?:bugs/|challenges/)?([\w-]+)\.yaml$`)
 
-// movedScenario returns the name of the library scenario whose file used to be
-// at path, such as scenarios/first-election.yaml. It returns "" for any other
-// path, and for a path that exists.
-func movedScenario(path string) string {
+// movedScenarioName returns the name of the library scenario whose file was at path in an earlier
+// release, such as scenarios/first-election.yaml. It returns "" if path exists or was never a
+// library file.
+func movedScenarioName(path string) string {
 	match := formerLibraryPathPattern.FindStringSubmatch(filepath.ToSlash(path))
 	if _, err := os.Stat(path); match == nil || !errors.Is(err, os.ErrNotExist) {
 		return ""
 	}
-	return libraryName(match[1])
+	return resolveLibraryName(match[1])
 }
 
 // linkPayload returns the encoded run in url, and reports whether url is a share
@@ -164,7 +164,7 @@ func loadAndPlay(name string, stdin io.Reader) (runResult, error) {
 
 // play runs the source to its end, or up to the first step that cannot be
 // executed. Such a step is recorded as a failure, not returned as an error.
-func (s source) play() (runResult, error) {
+func (s scenarioSource) play() (runResult, error) {
 	if s.isLink {
 		return playLink(s.payload)
 	}
@@ -216,7 +216,7 @@ func playLink(payload string) (runResult, error) {
 	if played.Divergence != nil {
 		result.failures = []string{played.Divergence.Text}
 	}
-	for _, v := range scenario.Unexpected(check.Journal(result.run.Journal()).Violations()) {
+	for _, v := range scenario.UnexpectedViolations(check.Journal(result.run.Journal()).Violations()) {
 		result.failures = append(result.failures, fmt.Sprintf("unexpected invariant violation: %s", v))
 	}
 	return result, nil
@@ -226,7 +226,7 @@ func playLink(payload string) (runResult, error) {
 // include its text. It reads the scenario from the current directory into r, or
 // returns the file name if the file does not exist.
 func attachLocalScenario(r *link.Run) (missingFile string, err error) {
-	if r.Scenario == "" || r.Source != "" || libraryName(r.Scenario) != "" || filepath.Base(r.Scenario) != r.Scenario {
+	if r.Scenario == "" || r.Source != "" || resolveLibraryName(r.Scenario) != "" || filepath.Base(r.Scenario) != r.Scenario {
 		return "", nil
 	}
 	file := r.Scenario + ".yaml"

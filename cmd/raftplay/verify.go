@@ -20,7 +20,7 @@ import (
 // verifyOptions holds the flags of the verify command.
 type verifyOptions struct {
 	update, json, junit bool
-	document            string
+	referenceFile       string
 }
 
 func newVerifyCommand() *cli.Command {
@@ -32,7 +32,7 @@ func newVerifyCommand() *cli.Command {
 		Description: "Runs scenarios and checks their expectations. If NAME.table exists next to NAME.yaml, the trace must also match that table. " +
 			"Every question must be answerable at the point where it is asked, and every challenge needs a solution that earns three stars.\n\n" +
 			"A DIR is searched recursively for .yaml and .yml files, skipping hidden files and directories. Without arguments, verify checks the whole library.",
-		Metadata: examples(
+		Metadata: exampleMetadata(
 			"raftplay verify first-election lesson.yaml",
 			"raftplay verify lessons --junit > report.xml",
 			"# Record the current trace as lesson.table.",
@@ -43,12 +43,12 @@ func newVerifyCommand() *cli.Command {
 		Flags: []cli.Flag{
 			&cli.BoolFlag{Name: "update", Destination: &o.update,
 				Usage: "write each file's trace table instead of comparing with it"},
-			&cli.StringFlag{Name: "against", Destination: &o.document,
+			&cli.StringFlag{Name: "against", Destination: &o.referenceFile,
 				Usage: "compare one run, row by row, with the trace tables in the reStructuredText `FILE`, and show the first difference"},
 			&cli.BoolFlag{Name: "json", Destination: &o.json, Usage: "print the results as JSON"},
 			&cli.BoolFlag{Name: "junit", Destination: &o.junit, Usage: "print the results as a JUnit XML report"},
 		},
-		ShellComplete: completeWith(scenarios.List(), nil),
+		ShellComplete: newCompleter(scenarios.List(), nil),
 		Action:        o.verifyAll,
 	}
 }
@@ -59,11 +59,11 @@ func (o *verifyOptions) validate(argCount int) error {
 	switch {
 	case o.json && o.junit:
 		return errors.New("--json cannot be combined with --junit")
-	case o.document != "" && (o.json || o.junit):
+	case o.referenceFile != "" && (o.json || o.junit):
 		return errors.New("--against cannot be combined with --json or --junit")
-	case o.document != "" && o.update:
+	case o.referenceFile != "" && o.update:
 		return errors.New("--against cannot be combined with --update")
-	case o.document != "" && argCount != 1:
+	case o.referenceFile != "" && argCount != 1:
 		return fmt.Errorf("--against requires exactly one scenario, got %d", argCount)
 	}
 	return nil
@@ -73,8 +73,8 @@ func (o *verifyOptions) verifyAll(_ context.Context, cmd *cli.Command) error {
 	if err := o.validate(cmd.NArg()); err != nil {
 		return err
 	}
-	if o.document != "" {
-		return verifyAgainstDocument(cmd, o.document)
+	if o.referenceFile != "" {
+		return verifyAgainstDocument(cmd, o.referenceFile)
 	}
 	names, err := expandDirectories(cmd.Args().Slice())
 	if err != nil {
@@ -127,7 +127,7 @@ func (o *verifyOptions) verifyAll(_ context.Context, cmd *cli.Command) error {
 func expandDirectories(args []string) ([]string, error) {
 	var names []string
 	for _, arg := range args {
-		if info, err := os.Stat(arg); err != nil || !info.IsDir() || libraryName(arg) != "" {
+		if info, err := os.Stat(arg); err != nil || !info.IsDir() || resolveLibraryName(arg) != "" {
 			names = append(names, arg)
 			continue
 		}
@@ -167,7 +167,7 @@ func findScenarioFiles(dir string) ([]string, error) {
 // verifySource plays one scenario and returns its failures as lines of text. If
 // update is true and there are no failures, it writes the trace table instead of
 // comparing with it. It returns an error if the scenario cannot be parsed.
-func verifySource(src source, update bool) ([]string, error) {
+func verifySource(src scenarioSource, update bool) ([]string, error) {
 	result, err := src.play()
 	if err != nil {
 		return nil, err

@@ -19,7 +19,7 @@ func newVersionCommand() *cli.Command {
 		Name:         "version",
 		Usage:        "Print version information",
 		Description:  `Prints the program version, the supported behavior versions and link formats, and the commit that the program was built from. "raftplay --version" does the same.`,
-		Metadata:     examples("raftplay version"),
+		Metadata:     exampleMetadata("raftplay version"),
 		ArgValidator: rejectArguments,
 		Action: func(_ context.Context, cmd *cli.Command) error {
 			_, err := fmt.Fprint(cmd.Writer, versionText())

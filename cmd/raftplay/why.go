@@ -28,7 +28,7 @@ func newWhyCommand() *cli.Command {
 			"    vote NODE          why the node voted as it did\n" +
 			"    role NODE          why the node has its role\n" +
 			"    term NODE          why the node is in its term",
-		Metadata: examples(
+		Metadata: exampleMetadata(
 			"# Explain why entry 3 is committed on N-2.",
 			"raftplay why leader-crash commit N-2/3",
 			"raftplay why --at 30 lesson.yaml role N-1",
@@ -37,17 +37,17 @@ func newWhyCommand() *cli.Command {
 		Flags: []cli.Flag{
 			&cli.IntFlag{Name: "at", DefaultText: "the end of the run", Usage: "explain the state after event `N`"},
 		},
-		ShellComplete: completeWith(scenarios.List(), nil),
+		ShellComplete: newCompleter(scenarios.List(), nil),
 		Action:        printExplanation,
 	}
 }
 
-// whyFunction calls the front end's why function, so that the CLI and the
+// explainCauseJS calls the front end's explainCause JavaScript function, so that the CLI and the
 // playground give the same explanations.
-var whyFunction = jsvm.Function{Module: "js/model/causes.js", Call: `(journal, { target, upTo }, { explainCause }) => explainCause(journal, target, { upTo })`}
+var explainCauseJS = jsvm.Function{Module: "js/model/causes.js", Call: `(journal, { target, upTo }, { explainCause }) => explainCause(journal, target, { upTo })`}
 
-// explanation is the result of whyFunction: a one-sentence reason and the chain
-// of events behind it.
+// explanation is the output of "raftplay why": a one-sentence reason and the chain of events behind
+// it.
 type explanation struct {
 	Reason string `json:"because"`
 	Steps  []struct {
@@ -74,7 +74,7 @@ func printExplanation(_ context.Context, cmd *cli.Command) error {
 		return err
 	}
 	var answer explanation
-	if err := whyFunction.Invoke(journal, map[string]any{"target": target, "upTo": event}, &answer); err != nil {
+	if err := explainCauseJS.Invoke(journal, map[string]any{"target": target, "upTo": event}, &answer); err != nil {
 		return err
 	}
 	if len(answer.Steps) == 0 {
@@ -85,15 +85,15 @@ func printExplanation(_ context.Context, cmd *cli.Command) error {
 	for _, step := range answer.Steps {
 		fmt.Fprintf(cmd.Writer, "%6d  %s\n", step.Seq, step.Text)
 	}
-	return result.report(cmd.ErrWriter)
+	return result.reportFailures(cmd.ErrWriter)
 }
 
 // nodeIndexPattern matches a node name with an optional log index, such as N-2/3.
 var nodeIndexPattern = regexp.MustCompile(`^N-(\d+)(?:/(\d+))?$`)
 
-// parseWhyTarget converts the TARGET arguments into the Target object that
-// whyFunction expects. It returns an error if an event or node number exceeds
-// eventCount or nodeCount.
+// parseWhyTarget converts the TARGET arguments of "raftplay why" into the object that
+// explainCauseJS expects. It returns an error if an event or node number exceeds eventCount or
+// nodeCount.
 func parseWhyTarget(args []string, eventCount, nodeCount int) (map[string]int, error) {
 	kind := args[0]
 	if event, err := strconv.Atoi(kind); err == nil && len(args) == 1 {

@@ -15,23 +15,23 @@ import (
 
 // scanner polls a set of files and directories for changed scenario files. Many editors save in
 // several steps or remove the file first, so a change is accepted only when two consecutive scans
-// see the same stamp.
+// see the same modification time and size.
 type scanner struct {
 	paths []string
-	read  func(name string) (string, error) // readFile, except in tests
+	read  func(name string) (string, error) // reads a file; tests replace it with a fake
 	known map[string]*fileState
 }
 
 // fileState is the scanner's record of one file.
 type fileState struct {
-	seen    stamp // stamp at the last scan; zero if the file did not exist
-	read    stamp // stamp when the file was last read
+	seen    fileStamp // modification time and size at the last scan; zero if the file did not exist
+	read    fileStamp // modification time and size when the file was last read
 	text    string
 	readErr error // error from the last read, if any
 }
 
-// stamp identifies a version of a file by modification time and size.
-type stamp struct {
+// fileStamp identifies a version of a file by modification time and size.
+type fileStamp struct {
 	time time.Time
 	size int64
 }
@@ -62,12 +62,12 @@ func (f *scanner) scan() (all []fileContent, changed, rescan bool) {
 		settled := now == file.seen
 		file.seen = now
 		switch {
-		case now == stamp{} && now == file.read: // the file disappeared before it was ever read
+		case now == fileStamp{} && now == file.read: // the file disappeared before it was ever read
 			continue
 		case now == file.read && file.readErr == nil:
 		case !settled:
 			rescan = true
-		case now == stamp{}:
+		case now == fileStamp{}:
 			changed = true
 			continue
 		default:
@@ -77,10 +77,10 @@ func (f *scanner) scan() (all []fileContent, changed, rescan bool) {
 				break
 			}
 			changed = changed || err == nil || file.readErr == nil
-			file.read, file.text, file.readErr = now, text, err // failed reads are retried on every scan, because chmod does not change the stamp
+			file.read, file.text, file.readErr = now, text, err // a failed read is retried on every scan, because fixing permissions changes neither modification time nor size
 		}
 		known[name] = file
-		if file.read != (stamp{}) {
+		if file.read != (fileStamp{}) {
 			all = append(all, fileContent{name, file.text, file.readErr})
 		}
 	}
@@ -107,7 +107,7 @@ func findFiles(paths []string) (found []string, err error) {
 		for _, e := range entries {
 			name := filepath.Join(path, e.Name())
 			extension, hidden := strings.ToLower(filepath.Ext(name)), strings.HasPrefix(e.Name(), ".")
-			if !hidden && (extension == ".yaml" || extension == ".yml") && stampOf(name) != (stamp{}) {
+			if !hidden && (extension == ".yaml" || extension == ".yml") && stampOf(name) != (fileStamp{}) {
 				found = append(found, name)
 			}
 		}
@@ -116,14 +116,14 @@ func findFiles(paths []string) (found []string, err error) {
 	return slices.Compact(found), err
 }
 
-// stampOf returns the stamp of the named file, following symbolic links. It returns the zero stamp
-// unless name is a regular file.
-func stampOf(name string) stamp {
+// stampOf returns the modification time and size of the named file, following symbolic links. It
+// returns the zero value unless name is a regular file.
+func stampOf(name string) fileStamp {
 	info, err := os.Stat(name)
 	if err != nil || !info.Mode().IsRegular() {
-		return stamp{}
+		return fileStamp{}
 	}
-	return stamp{info.ModTime(), info.Size()}
+	return fileStamp{info.ModTime(), info.Size()}
 }
 
 // readFile reads at most one byte more than the size limit of a scenario, which is enough for the

@@ -24,8 +24,9 @@ import (
 const (
 	// settleDelay is the time for which a file must stay unchanged before it is read.
 	settleDelay = 50 * time.Millisecond
-	// pollInterval is the time between scans without a notification. Notifications can be missing
-	// for symbolic links, network file systems and container mounts.
+	// pollInterval is how often the files are scanned when no file system notification arrives.
+	// Polling is needed because symbolic links, network file systems and container mounts may not
+	// send notifications.
 	pollInterval = 2 * time.Second
 )
 
@@ -121,8 +122,8 @@ func Open(paths []string, log *slog.Logger) (*Watcher, error) {
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	s := &Watcher{log: log, stop: stop, done: make(chan struct{}), scanner: scanner{paths: paths, read: readFile}, changed: make(chan struct{})}
-	s.refresh() // The scanner reads a file only after two scans
-	s.refresh() // have seen the same stamp.
+	s.refresh() // Scan twice, because a file is read only after two scans see it unchanged.
+	s.refresh()
 	go s.watch(ctx, paths)
 	return s, nil
 }

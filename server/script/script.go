@@ -79,7 +79,7 @@ func (s *Script) Step() error {
 			p.Step = 1
 		}
 	}
-	asked := s.player.Asked()
+	asked := s.player.AskedQuestions()
 	if s.atQuestion = len(asked) > len(p.Questions); s.atQuestion {
 		q := asked[len(p.Questions)]
 		p.Questions = append(p.Questions, api.AskedQuestion{Section: p.Section, Step: p.Step, Event: q.Event, Message: q.Message})

@@ -14,7 +14,7 @@ import (
 // the snapshot. key may be the edit key or the view key.
 func (s *Session) Document(job *Job, key string, id int) (doc export.Document, err error) {
 	err = s.withBranch(job, key, id, func(b *branch) error {
-		doc = s.scenarioFor(b).Document(b.run)
+		doc = s.scenarioFor(b).ExportDocument(b.run)
 		doc.Actions = slices.Clone(b.run.Actions())
 		doc.Journal = b.run.Journal().Prefix(b.run.Journal().Len())
 		return nil

@@ -29,7 +29,7 @@ func exportLink(t *testing.T, payload, format string) []byte {
 	if format == "scenario" {
 		return must[[]byte](t)(scenarios.Encode(scenario, run.Actions()))
 	}
-	return must[[]byte](t)(export.Export(format, scenario.Document(run), 0))
+	return must[[]byte](t)(export.Export(format, scenario.ExportDocument(run), 0))
 }
 
 // compareExports adds the outcome of every archived export to outcomes. A JSON or CSV export of

@@ -181,7 +181,7 @@ func (a archive) addScenarios(t *testing.T) {
 		}
 		if len(covered) > before {
 			a.files[scenariosDir+name+".yaml"] = source
-			a.files[scenariosDir+name+".table"] = must[[]byte](t)(scenarios.Table(name))
+			a.files[scenariosDir+name+".table"] = must[[]byte](t)(scenarios.ExpectedTable(name))
 		}
 	}
 }

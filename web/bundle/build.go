@@ -17,15 +17,15 @@ import (
 // and imports. These files may be cached forever.
 const HashedPrefix = "v/"
 
-// Build bundles the HTML documents in the root of from. It returns the files to serve, keyed by
-// path: the rewritten documents, the bundles that they reference, and the source maps. Errors
-// include the source position.
+// Build bundles the HTML documents at the top level of the given file system. It returns the files
+// to serve, keyed by path: the rewritten documents, the bundles that they reference, and the source
+// maps. Errors include the source position.
 func Build(from fs.FS) (map[string][]byte, error) {
 	names, err := fs.Glob(from, "*.html")
 	if err != nil {
 		return nil, err
 	}
-	var documents []*document
+	var documents []*htmlDocument
 	for _, name := range names {
 		text, err := fs.ReadFile(from, name)
 		if err != nil {

@@ -16,16 +16,16 @@ import (
 // bundle is the esbuild output for one HTML document.
 type bundle struct {
 	files   map[string][]byte
-	entries map[int]string      // output file for each document part that references sources, by part index
+	entries map[int]string      // maps the index of each script or link tag in the document's parts to its output file
 	chunks  map[string][]string // static imports of each output file, including indirect ones
 }
 
-// root is the virtual root directory of the sources. esbuild requires absolute paths.
-const root = "/"
+// virtualRoot is the virtual root directory of the sources. esbuild requires absolute paths.
+const virtualRoot = "/"
 
-// namespace is the esbuild namespace of the sources, which makes esbuild load them through our
-// plugin. It is also the prefix of file names in source maps.
-const namespace = "raftplay"
+// esbuildNamespace is the esbuild namespace of the source files, which makes esbuild load them
+// through sourcePlugin. It is also the prefix of file names in source maps.
+const esbuildNamespace = "raftplay"
 
 // minBrowsers lists the oldest supported browsers, which are the first versions with the Popover
 // API. The HTML documents show the same versions to users of older browsers.
@@ -37,19 +37,19 @@ var minBrowsers = []api.Engine{
 }
 
 // bundleDocument bundles the scripts, style sheets and icon that d references.
-func bundleDocument(from fs.FS, d *document) (*bundle, error) {
-	entries := map[string]int{}   // part index by entry point path
+func bundleDocument(from fs.FS, d *htmlDocument) (*bundle, error) {
+	entries := map[string]int{}   // maps each entry point's path to its index in the document's parts
 	sheets := map[string]string{} // generated style sheets of @import rules, by entry point path
 	var points []api.EntryPoint
 	for i, p := range d.parts {
 		if p.sources == nil {
 			continue
 		}
-		name := root + p.sources[0]
+		name := virtualRoot + p.sources[0]
 		if p.isStyleSheet() {
-			name = fmt.Sprint(root, d.name, ".", i, ".css")
+			name = fmt.Sprint(virtualRoot, d.name, ".", i, ".css")
 			for _, source := range p.sources {
-				sheets[name] += fmt.Sprintf("@import %q;", root+source)
+				sheets[name] += fmt.Sprintf("@import %q;", virtualRoot+source)
 			}
 		}
 		entries[name] = i
@@ -70,7 +70,7 @@ func bundleDocument(from fs.FS, d *document) (*bundle, error) {
 	}
 	b := &bundle{files: map[string][]byte{}, entries: map[int]string{}, chunks: map[string][]string{}}
 	for _, file := range result.OutputFiles {
-		b.files[strings.TrimPrefix(file.Path, root)] = file.Contents
+		b.files[strings.TrimPrefix(file.Path, virtualRoot)] = file.Contents
 	}
 	return b, b.parseMetafile(result.Metafile, entries)
 }
@@ -83,7 +83,7 @@ func withCommonOptions(from fs.FS, sheets map[string]string, o api.BuildOptions)
 	o.MinifyWhitespace, o.MinifyIdentifiers, o.MinifySyntax = true, true, true
 	o.Charset = api.CharsetUTF8
 	o.LegalComments = api.LegalCommentsNone
-	o.AbsWorkingDir, o.Outdir = root, root+HashedPrefix
+	o.AbsWorkingDir, o.Outdir = virtualRoot, virtualRoot+HashedPrefix
 	o.LogLevel = api.LogLevelSilent
 	return o
 }
@@ -91,8 +91,8 @@ func withCommonOptions(from fs.FS, sheets map[string]string, o api.BuildOptions)
 // loaders maps file extensions to esbuild loaders.
 var loaders = map[string]api.Loader{".js": api.LoaderJS, ".css": api.LoaderCSS, ".svg": api.LoaderCopy}
 
-// sourcePlugin returns an esbuild plugin that loads files only from the generated sheets and the
-// file system from.
+// sourcePlugin returns an esbuild plugin that loads source files from the given file system, or
+// from the map of generated style sheets. It never reads from disk directly.
 func sourcePlugin(from fs.FS, sheets map[string]string) api.Plugin {
 	return api.Plugin{Name: "sources", Setup: func(build api.PluginBuild) {
 		build.OnResolve(api.OnResolveOptions{Filter: ".*"}, func(args api.OnResolveArgs) (api.OnResolveResult, error) {
@@ -103,12 +103,12 @@ func sourcePlugin(from fs.FS, sheets map[string]string) api.Plugin {
 			if !path.IsAbs(name) {
 				return api.OnResolveResult{}, fmt.Errorf("cannot import %q: only local paths are allowed", args.Path)
 			}
-			return api.OnResolveResult{Path: name, Namespace: namespace}, nil
+			return api.OnResolveResult{Path: name, Namespace: esbuildNamespace}, nil
 		})
-		build.OnLoad(api.OnLoadOptions{Filter: ".*", Namespace: namespace}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
+		build.OnLoad(api.OnLoadOptions{Filter: ".*", Namespace: esbuildNamespace}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
 			text, generated := sheets[args.Path]
 			if !generated {
-				read, err := fs.ReadFile(from, strings.TrimPrefix(args.Path, root))
+				read, err := fs.ReadFile(from, strings.TrimPrefix(args.Path, virtualRoot))
 				if err != nil {
 					return api.OnLoadResult{}, err
 				}
@@ -125,7 +125,7 @@ func buildError(document string, messages []api.Message) error {
 	var all []error
 	for _, m := range messages {
 		if at := m.Location; at != nil {
-			all = append(all, fmt.Errorf("%s:%d:%d: %s", strings.TrimPrefix(at.File, namespace+":"+root), at.Line, at.Column+1, m.Text))
+			all = append(all, fmt.Errorf("%s:%d:%d: %s", strings.TrimPrefix(at.File, esbuildNamespace+":"+virtualRoot), at.Line, at.Column+1, m.Text))
 		} else {
 			all = append(all, fmt.Errorf("%s: %s", document, m.Text))
 		}
@@ -148,7 +148,7 @@ func (b *bundle) parseMetafile(text string, entries map[string]int) error {
 		return fmt.Errorf("parsing the esbuild metafile: %w", err)
 	}
 	for file, output := range meta.Outputs {
-		if part, is := entries[strings.TrimPrefix(output.EntryPoint, namespace+":")]; is {
+		if part, is := entries[strings.TrimPrefix(output.EntryPoint, esbuildNamespace+":")]; is {
 			b.entries[part] = file
 		}
 		needed := map[string]bool{}

@@ -12,14 +12,16 @@ import (
 	"golang.org/x/net/html"
 )
 
-// document is an HTML file, split at the tags that reference modules, style sheets and the icon.
-type document struct {
+// htmlDocument is an HTML file, split at the tags that reference modules, style sheets and the
+// icon.
+type htmlDocument struct {
 	name  string
-	parts []part
+	parts []documentPart
 }
 
-// part is a piece of a document, either literal HTML or a tag that references source files.
-type part struct {
+// documentPart is a piece of an HTML document, either literal HTML or a tag that references source
+// files.
+type documentPart struct {
 	text []byte     // literal HTML; nil for a tag
 	tag  html.Token // the tag that references the sources
 	// sources lists the referenced files. It has several entries when consecutive style sheet links
@@ -28,13 +30,14 @@ type part struct {
 }
 
 // isStyleSheet reports whether the part links to style sheets.
-func (p *part) isStyleSheet() bool { return attribute(p.tag, "rel") == "stylesheet" }
+func (p *documentPart) isStyleSheet() bool { return attributeValue(p.tag, "rel") == "stylesheet" }
 
-// outputName returns the base name of the part's output file, without hash or extension. A tag with
-// a class attribute is named after that class, and merged style sheets after the document.
-func (p *part) outputName(d *document) string {
+// outputName returns the base name of the bundle that this tag produces, without hash or extension.
+// It is the tag's class attribute if there is one, the document's name for merged style sheets, and
+// otherwise the source file's name.
+func (p *documentPart) outputName(d *htmlDocument) string {
 	name := path.Base(p.sources[0])
-	if class := attribute(p.tag, "class"); class != "" {
+	if class := attributeValue(p.tag, "class"); class != "" {
 		name = class
 	} else if len(p.sources) > 1 {
 		name = d.name
@@ -43,8 +46,8 @@ func (p *part) outputName(d *document) string {
 }
 
 // parseDocument splits an HTML file into parts.
-func parseDocument(name string, text []byte) (*document, error) {
-	d := &document{name: name}
+func parseDocument(name string, text []byte) (*htmlDocument, error) {
+	d := &htmlDocument{name: name}
 	tokens := html.NewTokenizer(bytes.NewReader(text))
 	for {
 		kind := tokens.Next()
@@ -60,26 +63,26 @@ func parseDocument(name string, text []byte) (*document, error) {
 				continue
 			}
 		}
-		d.parts = append(d.parts, part{text: raw})
+		d.parts = append(d.parts, documentPart{text: raw})
 	}
 }
 
 // addSourceTag appends tag to the document if it references a source file, and reports whether it
 // does.
-func (d *document) addSourceTag(tag html.Token) bool {
+func (d *htmlDocument) addSourceTag(tag html.Token) bool {
 	switch {
-	case tag.Data == "script" && attribute(tag, "type") == "module" && attribute(tag, "src") != "":
-		d.parts = append(d.parts, part{tag: tag, sources: []string{attribute(tag, "src")}})
-	case tag.Data == "link" && attribute(tag, "rel") == "stylesheet" && attribute(tag, "href") != "":
-		source := attribute(tag, "href")
+	case tag.Data == "script" && attributeValue(tag, "type") == "module" && attributeValue(tag, "src") != "":
+		d.parts = append(d.parts, documentPart{tag: tag, sources: []string{attributeValue(tag, "src")}})
+	case tag.Data == "link" && attributeValue(tag, "rel") == "stylesheet" && attributeValue(tag, "href") != "":
+		source := attributeValue(tag, "href")
 		if i := d.trailingStyleSheet(); i >= 0 && canMerge(d.parts[i].tag, tag) {
 			d.parts = d.parts[:i+1] // drop the white space between the two tags
 			d.parts[i].sources = append(d.parts[i].sources, source)
 			return true
 		}
-		d.parts = append(d.parts, part{tag: tag, sources: []string{source}})
-	case tag.Data == "link" && attribute(tag, "rel") == "icon":
-		d.parts = append(d.parts, part{tag: tag, sources: []string{attribute(tag, "href")}})
+		d.parts = append(d.parts, documentPart{tag: tag, sources: []string{source}})
+	case tag.Data == "link" && attributeValue(tag, "rel") == "icon":
+		d.parts = append(d.parts, documentPart{tag: tag, sources: []string{attributeValue(tag, "href")}})
 	default:
 		return false
 	}
@@ -88,7 +91,7 @@ func (d *document) addSourceTag(tag html.Token) bool {
 
 // trailingStyleSheet returns the index of the last part if that part links to style sheets, and
 // otherwise -1. It ignores trailing white space.
-func (d *document) trailingStyleSheet() int {
+func (d *htmlDocument) trailingStyleSheet() int {
 	i := len(d.parts) - 1
 	for i >= 0 && d.parts[i].sources == nil && len(bytes.TrimSpace(d.parts[i].text)) == 0 {
 		i--
@@ -109,7 +112,7 @@ func canMerge(a, b html.Token) bool {
 
 // rewrite returns the document with its source references replaced by the output files of b. It
 // adds preload links for each module's imports, so that the browser fetches them in parallel.
-func (d *document) rewrite(b *bundle) []byte {
+func (d *htmlDocument) rewrite(b *bundle) []byte {
 	var to bytes.Buffer
 	for i, p := range d.parts {
 		if p.sources == nil {
@@ -132,7 +135,7 @@ func (d *document) rewrite(b *bundle) []byte {
 	return to.Bytes()
 }
 
-func attribute(tag html.Token, key string) string {
+func attributeValue(tag html.Token, key string) string {
 	for _, a := range tag.Attr {
 		if a.Key == key {
 			return a.Val

@@ -12,7 +12,7 @@ import (
 // to place in script and style elements. Errors include the source position.
 func Inline(from fs.FS, module, sheet string) (script, style string, err error) {
 	result := api.Build(withCommonOptions(from, nil, api.BuildOptions{
-		EntryPoints: []string{root + module, root + sheet},
+		EntryPoints: []string{virtualRoot + module, virtualRoot + sheet},
 		// Wrap the code in a function so that its names do not become globals.
 		Format: api.FormatIIFE,
 	}))

@@ -8,14 +8,14 @@ import (
 	"golang.org/x/image/vector"
 )
 
-// filler fills polygons in an image. It rasterizes only their bounding box.
-type filler struct {
+// polygonFiller fills polygons in an image. It rasterizes only their bounding box.
+type polygonFiller struct {
 	dst        *image.RGBA
 	rasterizer vector.Rasterizer
 }
 
 // fill paints the union of the polygons in one color. Overlapping regions are painted only once.
-func (f *filler) fill(polygons [][]point, paint color.Color) {
+func (f *polygonFiller) fill(polygons [][]point, paint color.Color) {
 	lo, hi := point{math.Inf(1), math.Inf(1)}, point{math.Inf(-1), math.Inf(-1)}
 	for _, polygon := range polygons {
 		for _, p := range polygon {

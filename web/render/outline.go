@@ -2,9 +2,9 @@ package render
 
 import "math"
 
-// flatness is the maximum distance, in PNG pixels, between a curve and the line segments that
+// curveTolerance is the maximum distance, in PNG pixels, between a curve and the line segments that
 // approximate it.
-const flatness = 0.02
+const curveTolerance = 0.02
 
 // point is a position or a vector in two dimensions.
 type point struct{ x, y float64 }
@@ -24,7 +24,7 @@ func (p point) lerp(q point, t float64) point { return p.plus(q.minus(p).times(t
 // transform maps an element's coordinates to PNG pixels by scaling and then translating them.
 type transform struct {
 	origin point
-	scale  float64 // always positive
+	scale  float64 // scale factor, which is always positive
 }
 
 func (f transform) apply(p point) point { return f.origin.plus(p.times(f.scale)) }
@@ -36,20 +36,20 @@ type polyline struct {
 	closed bool
 }
 
-// outline flattens a shape into polylines in pixel coordinates. Its methods take the element's
-// coordinates.
-type outline struct {
+// shapeOutline approximates an SVG shape with polylines in pixel coordinates. Its methods take
+// points in the SVG element's own coordinates.
+type shapeOutline struct {
 	transform
 	lines          []polyline
 	start, current point // start of the subpath and current point, in the element's coordinates
 }
 
-func (o *outline) moveTo(p point) {
+func (o *shapeOutline) moveTo(p point) {
 	o.start, o.current = p, p
 	o.lines = append(o.lines, polyline{points: []point{o.apply(p)}})
 }
 
-func (o *outline) lineTo(p point) {
+func (o *shapeOutline) lineTo(p point) {
 	last := &o.lines[len(o.lines)-1]
 	if last.closed { // a segment after a closed subpath starts a new subpath at the same start point
 		o.moveTo(o.current)
@@ -59,20 +59,20 @@ func (o *outline) lineTo(p point) {
 	o.current = p
 }
 
-func (o *outline) close() {
+func (o *shapeOutline) close() {
 	o.lines[len(o.lines)-1].closed = true
 	o.current = o.start
 }
 
 // quadTo adds a quadratic Bézier curve by converting it to a cubic one.
-func (o *outline) quadTo(b, c point) { o.cubeTo(o.current.lerp(b, 2./3), c.lerp(b, 2./3), c) }
+func (o *shapeOutline) quadTo(b, c point) { o.cubeTo(o.current.lerp(b, 2./3), c.lerp(b, 2./3), c) }
 
 // cubeTo adds a cubic Bézier curve. Wang's formula gives the number of segments needed to stay
-// within [flatness].
-func (o *outline) cubeTo(b, c, d point) {
+// within [curveTolerance].
+func (o *shapeOutline) cubeTo(b, c, d point) {
 	a := o.current
 	bend := max(a.plus(c).minus(b.times(2)).length(), b.plus(d).minus(c.times(2)).length()) * o.scale
-	segments := max(1, math.Ceil(math.Sqrt(0.75*bend/flatness)))
+	segments := max(1, math.Ceil(math.Sqrt(0.75*bend/curveTolerance)))
 	for i := 1.; i < segments; i++ {
 		t := i / segments
 		ab, bc, cd := a.lerp(b, t), b.lerp(c, t), c.lerp(d, t)
@@ -81,10 +81,10 @@ func (o *outline) cubeTo(b, c, d point) {
 	o.lineTo(d)
 }
 
-// arc adds an elliptical arc with the given center and radii r, rotated by tilt. The arc starts at
-// the angle from and spans sweep. Angles are in radians, clockwise on screen.
-func (o *outline) arc(center, r point, tilt, from, sweep float64) {
-	step := 2 * math.Acos(1-min(1, flatness/(max(r.x, r.y)*o.scale)))
+// addArc adds an elliptical arc with the given center and radii r, rotated by tilt. The from and
+// sweep arguments are its start angle and its extent, in radians and clockwise on screen.
+func (o *shapeOutline) addArc(center, r point, tilt, from, sweep float64) {
+	step := 2 * math.Acos(1-min(1, curveTolerance/(max(r.x, r.y)*o.scale)))
 	segments := max(1, math.Ceil(math.Abs(sweep)/step))
 	for i := 1.; i <= segments; i++ {
 		s, c := math.Sincos(from + sweep*i/segments)
@@ -93,7 +93,7 @@ func (o *outline) arc(center, r point, tilt, from, sweep float64) {
 }
 
 // arcTo adds an arc given by its radii and end point, as in SVG path data (SVG 2, §B.2.4).
-func (o *outline) arcTo(r point, tilt float64, large, clockwise bool, end point) {
+func (o *shapeOutline) arcTo(r point, tilt float64, large, clockwise bool, end point) {
 	r = point{math.Abs(r.x), math.Abs(r.y)}
 	if r.x == 0 || r.y == 0 || end == o.current {
 		o.lineTo(end)
@@ -117,18 +117,18 @@ func (o *outline) arcTo(r point, tilt float64, large, clockwise bool, end point)
 		sweep -= 2 * math.Pi
 	}
 	center := o.current.lerp(end, 0.5).plus(point{middle.x * r.x, middle.y * r.y}.rotate(tilt))
-	o.arc(center, r, tilt, math.Atan2(first.y, first.x), sweep)
+	o.addArc(center, r, tilt, math.Atan2(first.y, first.x), sweep)
 }
 
-// ellipse adds a full ellipse, starting at its rightmost point.
-func (o *outline) ellipse(center, r point) {
+// addEllipse adds a full ellipse, starting at its rightmost point.
+func (o *shapeOutline) addEllipse(center, r point) {
 	o.moveTo(center.plus(point{r.x, 0}))
-	o.arc(center, r, 0, 0, 2*math.Pi)
+	o.addArc(center, r, 0, 0, 2*math.Pi)
 	o.close()
 }
 
-// rectangle adds a rectangle with corner radius r, starting at the top left.
-func (o *outline) rectangle(corner, size point, r float64) {
+// addRectangle adds a rectangle with corner radius r, starting at the top left.
+func (o *shapeOutline) addRectangle(corner, size point, r float64) {
 	round := point{min(r, size.x/2), min(r, size.y/2)}
 	lo, hi := corner.plus(round), corner.plus(size).minus(round)
 	o.moveTo(point{lo.x, corner.y})
@@ -136,7 +136,7 @@ func (o *outline) rectangle(corner, size point, r float64) {
 		from := float64(i-1) * math.Pi / 2
 		s, c := math.Sincos(from)
 		o.lineTo(center.plus(point{round.x * c, round.y * s}))
-		o.arc(center, round, 0, from, math.Pi/2)
+		o.addArc(center, round, 0, from, math.Pi/2)
 	}
 	o.close()
 }

@@ -14,7 +14,7 @@ import (
 // uses: translated and scaled groups, rectangles, circles, paths and text. Other elements cause an
 // error instead of being skipped.
 type painter struct {
-	filler     filler
+	filler     polygonFiller
 	textDrawer textDrawer
 	stack      []element // open elements, outermost first
 }
@@ -37,14 +37,14 @@ func (e *element) attr(name string) string {
 	return ""
 }
 
-// number returns the numeric value of an attribute, or 0 if it is missing.
-func (e *element) number(name string) float64 {
+// numberAttr returns the numeric value of an attribute, or 0 if it is missing.
+func (e *element) numberAttr(name string) float64 {
 	v, _ := strconv.ParseFloat(e.attr(name), 64) // an invalid number is treated as 0
 	return v
 }
 
-// point returns the point whose coordinates are in the attributes named x and y.
-func (e *element) point(x, y string) point { return point{e.number(x), e.number(y)} }
+// pointAttr returns the point whose coordinates are in the attributes named x and y.
+func (e *element) pointAttr(x, y string) point { return point{e.numberAttr(x), e.numberAttr(y)} }
 
 // startElement applies the transform attribute of e and pushes e onto the stack.
 func (p *painter) startElement(e element) error {
@@ -72,16 +72,16 @@ func (p *painter) appendText(content string) { p.stack[len(p.stack)-1].content +
 func (p *painter) endElement() error {
 	e := p.stack[len(p.stack)-1]
 	p.stack = p.stack[:len(p.stack)-1]
-	o := outline{transform: e.transform}
+	o := shapeOutline{transform: e.transform}
 	switch e.name {
 	case "svg", "g", "title", "desc":
 		return nil
 	case "text":
 		return p.paintText(e)
 	case "rect":
-		o.rectangle(e.point("x", "y"), e.point("width", "height"), e.number("rx"))
+		o.addRectangle(e.pointAttr("x", "y"), e.pointAttr("width", "height"), e.numberAttr("rx"))
 	case "circle":
-		o.ellipse(e.point("cx", "cy"), e.point("r", "r"))
+		o.addEllipse(e.pointAttr("cx", "cy"), e.pointAttr("r", "r"))
 	case "path":
 		if err := o.addPath(e.attr("d")); err != nil {
 			return err
@@ -93,21 +93,21 @@ func (p *painter) endElement() error {
 }
 
 func (p *painter) paintText(e element) error {
-	paint, _, err := e.color("fill")
+	paint, _, err := e.colorAttr("fill")
 	if err != nil {
 		return err
 	}
-	at := e.apply(e.point("x", "y"))
-	return p.textDrawer.draw(e.content, at.x, at.y, e.attr("text-anchor"), faceKey{e.number("font-weight") > 500, e.number("font-size") * e.scale}, paint)
+	at := e.apply(e.pointAttr("x", "y"))
+	return p.textDrawer.draw(e.content, at.x, at.y, e.attr("text-anchor"), faceKey{e.numberAttr("font-weight") > 500, e.numberAttr("font-size") * e.scale}, paint)
 }
 
 // paintShape fills and strokes the polylines of element e.
 func (p *painter) paintShape(e element, lines []polyline) error {
-	fill, filled, err := e.color("fill")
+	fill, filled, err := e.colorAttr("fill")
 	if err != nil {
 		return err
 	}
-	paint, stroked, err := e.color("stroke")
+	paint, stroked, err := e.colorAttr("stroke")
 	if err != nil {
 		return err
 	}
@@ -137,7 +137,7 @@ func (p *painter) paintShape(e element, lines []polyline) error {
 func (e *element) strokeStyle() (stroke, error) {
 	s := stroke{width: e.scale, roundCaps: e.attr("stroke-linecap") == "round"}
 	if e.attr("stroke-width") != "" {
-		s.width *= e.number("stroke-width")
+		s.width *= e.numberAttr("stroke-width")
 	}
 	for _, length := range strings.Fields(e.attr("stroke-dasharray")) {
 		v, err := strconv.ParseFloat(length, 64)
@@ -152,9 +152,9 @@ func (e *element) strokeStyle() (stroke, error) {
 	return s, nil
 }
 
-// color parses the element's fill or stroke attribute and reports whether it is set. Colors are not
-// inherited, because the diagram sets them on every element.
-func (e *element) color(name string) (color.NRGBA, bool, error) {
+// colorAttr parses the element's fill or stroke attribute and reports whether it is set. Colors are
+// not inherited, because the diagram sets them on every element.
+func (e *element) colorAttr(name string) (color.NRGBA, bool, error) {
 	value := e.attr(name)
 	if value == "" || value == "none" {
 		return color.NRGBA{}, false, nil
@@ -164,7 +164,7 @@ func (e *element) color(name string) (color.NRGBA, bool, error) {
 		return c, false, fmt.Errorf("invalid %s color %q: %w", name, value, err)
 	}
 	if e.attr(name+"-opacity") != "" {
-		c.A = uint8(255*e.number(name+"-opacity") + 0.5)
+		c.A = uint8(255*e.numberAttr(name+"-opacity") + 0.5)
 	}
 	return c, true, nil
 }

@@ -19,7 +19,7 @@ var argumentCounts = map[byte]int{'M': 2, 'L': 2, 'H': 1, 'V': 1, 'C': 6, 'Q': 4
 
 // addPath adds SVG path data to the outline. It returns an error for invalid data or an unsupported
 // command.
-func (o *outline) addPath(data string) error {
+func (o *shapeOutline) addPath(data string) error {
 	d := pathScanner{rest: data}
 	for command := d.nextCommand(0); d.err == nil && command != 0; command = d.nextCommand(command) {
 		upper := command &^ 0x20
@@ -44,7 +44,7 @@ func (o *outline) addPath(data string) error {
 
 // addCommand adds one path command with arguments v. If relative is true, the coordinates are
 // relative to the current point.
-func (o *outline) addCommand(command byte, v [7]float64, relative bool) {
+func (o *shapeOutline) addCommand(command byte, v [7]float64, relative bool) {
 	from := point{}
 	if relative {
 		from = o.current
@@ -72,8 +72,8 @@ func (o *outline) addCommand(command byte, v [7]float64, relative bool) {
 
 const pathSeparators = " ,\t\r\n"
 
-// nextCommand returns the next command letter, or 0 at the end of the data. If a number comes next,
-// it returns the command that previous implies.
+// nextCommand returns the next path command letter, or 0 at the end of the data. If a number comes
+// next, the previous command repeats implicitly, as SVG specifies.
 func (d *pathScanner) nextCommand(previous byte) byte {
 	d.rest = strings.TrimLeft(d.rest, pathSeparators)
 	if d.rest == "" {

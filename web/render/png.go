@@ -60,7 +60,7 @@ func PNG(svg []byte) ([]byte, error) {
 
 // newPainter returns a painter with an image sized for the root element e.
 func newPainter(e element) (*painter, error) {
-	w, h := e.number("width"), e.number("height")
+	w, h := e.numberAttr("width"), e.numberAttr("height")
 	if e.name != "svg" || !(w >= 1 && h >= 1) {
 		return nil, fmt.Errorf("invalid SVG: expected <svg> with a width and height, found <%s>", e.name)
 	}
@@ -73,7 +73,7 @@ func newPainter(e element) (*painter, error) {
 	}
 	to := image.NewRGBA(image.Rect(0, 0, int(w*scale), int(h*scale)))
 	return &painter{
-		filler: filler{dst: to}, textDrawer: textDrawer{to, map[faceKey]font.Face{}},
+		filler: polygonFiller{dst: to}, textDrawer: textDrawer{to, map[faceKey]font.Face{}},
 		stack: []element{{transform: transform{scale: scale}}},
 	}, nil
 }

@@ -23,7 +23,7 @@ func playScenario(t *testing.T, name string) export.Document {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return s.Document(p.Run())
+	return s.ExportDocument(p.Run())
 }
 
 func mustSVG(t *testing.T, d export.Document, o Options) string {

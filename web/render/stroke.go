@@ -91,7 +91,7 @@ func (s stroke) capPolygon(at, side point) []point {
 	if !s.roundCaps {
 		return nil
 	}
-	segments := max(2, math.Ceil(math.Pi/(2*math.Acos(1-min(1, flatness/(s.width/2))))))
+	segments := max(2, math.Ceil(math.Pi/(2*math.Acos(1-min(1, curveTolerance/(s.width/2))))))
 	var polygon []point
 	for i := 0.; i <= segments; i++ {
 		polygon = append(polygon, at.plus(side.rotate(math.Pi*i/segments)))
