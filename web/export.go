@@ -79,7 +79,7 @@ func (s *Server) buildExport(r *http.Request, format string) (resp responseBuffe
 // handoutExporter returns a function that writes a branch as a standalone HTML file, which opens at
 // event number cursor.
 func (s *Server) handoutExporter(job *session.Job, session *session.Session, key string, branch, cursor int) (func(io.Writer) error, error) {
-	shared, err := session.Link(job, key, branch, cursor)
+	shared, err := session.ExportLink(job, key, branch, cursor)
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +97,7 @@ func (s *Server) handoutExporter(job *session.Job, session *session.Session, key
 // documentExporter returns a function that writes a branch in one of package export's formats. It
 // returns an error if the branch has more than maxEvents events, except for JSON and CSV.
 func documentExporter(job *session.Job, session *session.Session, key string, branch, section int, format string, maxEvents int) (func(io.Writer) error, error) {
-	doc, err := session.Document(job, key, branch)
+	doc, err := session.ExportDocument(job, key, branch)
 	if err != nil {
 		return nil, err
 	}

@@ -94,7 +94,7 @@ func (s *Server) handleSessionFrame(p *session.Participant, client string, text 
 		return err
 	})
 	if err == nil {
-		done, err = p.Do(r)
+		done, err = p.ExecuteRequest(r)
 	}
 	if err != nil {
 		return rejectedFrame(e.requestID(), err)
@@ -107,8 +107,8 @@ func (s *Server) handleSessionFrame(p *session.Participant, client string, text 
 func decodeSessionRequest(do string, text []byte) (r session.Request, err error) {
 	switch do {
 	case "act":
-		var act session.Act
-		if act, err = decodeFrame[session.Act](text); err == nil {
+		var act session.ApplyAction
+		if act, err = decodeFrame[session.ApplyAction](text); err == nil {
 			err = act.Validate()
 		}
 		r = act

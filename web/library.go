@@ -41,7 +41,7 @@ func newLibraryCache(limits api.Limits) map[string]cachedScenario {
 			})
 		}
 		b.details, b.solution = memoize(scenarioDetails), memoize(solutionLink)
-		b.run = memoize(func(scenario *scenarios.Scenario) (any, error) { return replay.FromLibrary(scenario.Text, limits) })
+		b.run = memoize(func(scenario *scenarios.Scenario) (any, error) { return replay.FromBuiltIn(scenario.Text, limits) })
 		cache[name] = b
 	}
 	return cache

@@ -113,7 +113,7 @@ func (s *Server) createLink(w http.ResponseWriter, r *http.Request) {
 // local scenario, it also returns that scenario's file name.
 func (s *Server) encodeLink(r *http.Request, req linkRequest) (payload, localFile string, err error) {
 	err = s.runSessionJob(r, func(job *session.Job, session *session.Session, key string) error {
-		run, err := session.Link(job, key, req.Branch, req.Cursor)
+		run, err := session.ExportLink(job, key, req.Branch, req.Cursor)
 		if err != nil {
 			return err
 		}

@@ -106,7 +106,7 @@ func (s *Server) startAtStep(ctx context.Context, scenario *scenarios.Scenario, 
 		cost := job.Limits().Budget().NewBudget(playing.Run().Journal())
 		playing.ContinueWhile(cost.HasRemaining)
 		for p := &playing.Progress; err == nil && !p.Done && cost.HasRemaining() && (p.Section < section || p.Section == section && p.Step < step); {
-			err = playing.Step()
+			err = playing.PlayStep()
 		}
 		run := link.FromRunYielding(playing.Run(), playing.Run().Journal().Len(), job.Yield)
 		run.Scenario, run.Source = scenario.Name, scenario.Text

@@ -32,7 +32,7 @@ func (s *Server) gradeSubmission(job *session.Job, challenge string, shared shar
 	if err != nil {
 		return h, api.Errorf(api.Refused, "%v", err)
 	}
-	attempt, err := script.Judge(scenario, played.Run)
+	attempt, err := script.EvaluateAttempt(scenario, played.Run)
 	if err != nil {
 		return h, err
 	}

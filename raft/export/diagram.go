@@ -10,19 +10,19 @@ import (
 	"raftplay/raft/trace"
 )
 
-// diagram is the sequence diagram of one part of a run, independent of the output format. Its texts
-// are not escaped, so each format's writer must escape them.
+// diagram is the sequence diagram of one section of a run, independent of the output format. Its
+// text is not escaped, so each format's writer must escape it.
 type diagram struct {
 	title    string
 	nodes    int
-	elements []element
+	elements []diagramElement
 }
 
 // element is a message arrow or a note in a sequence diagram.
-type element struct {
+type diagramElement struct {
 	arrow       bool
 	text        string
-	from, to    raft.NodeID // These are the endpoints of an arrow.
+	from, to    raft.NodeID // An arrow points from the sender (from) to the receiver (to).
 	reply       bool        // A reply is drawn with a dashed line.
 	status      deliveryStatus
 	first, last raft.NodeID // A note spans the lifelines from first to last.
@@ -35,7 +35,7 @@ type deliveryStatus uint8
 const (
 	delivered deliveryStatus = iota
 	lost
-	inFlight // The message is still in flight at the end of the part.
+	inFlight // The message is still in flight at the end of the diagram.
 )
 
 // noteCategory is the subject of a note, which determines its color.
@@ -50,15 +50,15 @@ const (
 	violationNote
 )
 
-// buildDiagrams returns one diagram for each part. A message is drawn as an arrow at the event that
-// delivers or loses it. If that does not happen in the part that sends it, that part shows an
-// in-flight arrow at the send event.
-func buildDiagrams(d Document, parts []part) []diagram {
+// buildDiagrams returns one sequence diagram for each section in parts. A message is drawn as an
+// arrow at the event that delivers or loses it. A message that is still in flight at the end of the
+// section that sent it is also drawn at its send event.
+func buildDiagrams(d Document, parts []runSection) []diagram {
 	w := diagramBuilder{journal: d.Journal, lifetimes: messageLifetimes(d.Journal)}
 	out := make([]diagram, len(parts))
 	for i := range parts {
 		p := &parts[i]
-		w.startPart(p)
+		w.startSection(p)
 		w.addInitialStates()
 		for seq := w.first; seq <= w.last; seq++ {
 			e := w.journal.Event(seq)
@@ -66,7 +66,7 @@ func buildDiagrams(d Document, parts []part) []diagram {
 			w.addViolations(e, p.violations)
 		}
 		title := p.heading()
-		if name := oneLine(d.Title); title == "" || name != "" {
+		if name := collapseWhitespace(d.Title); title == "" || name != "" {
 			title = strings.Trim(name+" - "+title, " -")
 		}
 		out[i] = diagram{title: title, nodes: d.Journal.TotalNodes(), elements: w.elements}
@@ -77,7 +77,7 @@ func buildDiagrams(d Document, parts []part) []diagram {
 // messageLifetime holds the events at which a message was sent and at which it was delivered or
 // lost.
 type messageLifetime struct {
-	sent, ended int // These are event numbers, or 0 if the event has not happened.
+	sent, ended int // sent and ended are event numbers. Each is 0 if that event has not happened.
 }
 
 // messageLifetimes returns the lifetime of every message in j, indexed by message ID.
@@ -100,25 +100,25 @@ func messageLifetimes(j *trace.Journal) map[trace.MessageID]messageLifetime {
 	return lifetimes
 }
 
-// diagramBuilder converts the events of one part to diagram elements.
+// diagramBuilder converts the events of one section of a run to diagram elements.
 type diagramBuilder struct {
 	journal         *trace.Journal
 	lifetimes       map[trace.MessageID]messageLifetime
 	state           *trace.State
-	first, last     int // These are the numbers of the part's first and last events.
+	first, last     int // first and last are the numbers of the current section's first and last events.
 	lastActiveEvent [raft.MaxNodes + 1]int
-	elements        []element
+	elements        []diagramElement
 }
 
-func (w *diagramBuilder) startPart(p *part) {
+func (w *diagramBuilder) startSection(p *runSection) {
 	w.first, w.last = p.table.First, p.last
-	w.state = w.journal.At(w.first - 1)
+	w.state = w.journal.StateAt(w.first - 1)
 	w.lastActiveEvent = [raft.MaxNodes + 1]int{}
 	w.elements = nil
 }
 
-// addInitialStates adds a note with the state of each node at the start of the part, unless every
-// node is still in term 0.
+// addInitialStates adds a note with the state of each node at the start of the current section,
+// unless every node is still in term 0.
 func (w *diagramBuilder) addInitialStates() {
 	nodes := w.state.Nodes[1:]
 	if !slices.ContainsFunc(nodes, func(n trace.NodeState) bool { return n.CurrentTerm > 0 }) {
@@ -136,12 +136,12 @@ func (w *diagramBuilder) addInitialStates() {
 }
 
 func (w *diagramBuilder) addNote(t noteCategory, at raft.NodeID, text string) {
-	w.elements = append(w.elements, element{category: t, first: at, last: at, text: text})
+	w.elements = append(w.elements, diagramElement{category: t, first: at, last: at, text: text})
 }
 
 // addClusterNote adds a note that spans all lifelines.
 func (w *diagramBuilder) addClusterNote(text string) {
-	w.elements = append(w.elements, element{category: networkNote, first: 1, last: raft.NodeID(w.journal.TotalNodes()), text: text})
+	w.elements = append(w.elements, diagramElement{category: networkNote, first: 1, last: raft.NodeID(w.journal.TotalNodes()), text: text})
 }
 
 func (w *diagramBuilder) addEvent(e *trace.Event) {
@@ -171,7 +171,7 @@ func (w *diagramBuilder) addEvent(e *trace.Event) {
 	case trace.Timeout, trace.Heartbeat, trace.Handle, trace.StepDown, trace.Compact, trace.Transfer, trace.Flush, trace.MembershipRequest:
 		if isNode {
 			w.lastActiveEvent[e.Node] = e.Seq
-			w.addDecision(e, &before)
+			w.addDecisionNote(e, &before)
 		}
 	case trace.Abandon:
 		w.addNote(messageNote, e.Node, "the client abandons its "+e.Text)
@@ -197,9 +197,9 @@ func isForcedElection(e *trace.Event) bool {
 	return false
 }
 
-// addDecision adds a note with the node's state changes at e and its reasons for rejecting or
+// addDecisionNote adds a note with the node's state changes at e and its reasons for rejecting or
 // ignoring a message.
-func (w *diagramBuilder) addDecision(e *trace.Event, before *trace.NodeState) {
+func (w *diagramBuilder) addDecisionNote(e *trace.Event, before *trace.NodeState) {
 	var lines []string
 	switch e.Kind {
 	case trace.Timeout:
@@ -212,7 +212,7 @@ func (w *diagramBuilder) addDecision(e *trace.Event, before *trace.NodeState) {
 	if changes := describeChanges(e, before); len(changes) > 0 {
 		lines = append(lines, strings.Join(changes, " · "))
 	}
-	for n, text := range raft.Explain(e.Notes.All()) {
+	for n, text := range raft.FormatNotes(e.Notes.All()) {
 		if n.Code.Kind().Flags&(raft.Explains|raft.ForcedElection) != 0 {
 			lines = append(lines, text)
 		}
@@ -230,13 +230,13 @@ func (w *diagramBuilder) addMessageEvent(e *trace.Event) {
 	case trace.Lose, trace.Drop:
 		w.addArrow(e.Message, lost)
 	case trace.Send:
-		w.addIfInFlight(e.Message)
+		w.addArrowIfInFlight(e.Message)
 	case trace.Request:
-		w.addIfInFlight(e.Created[0].ID)
+		w.addArrowIfInFlight(e.Created[0].ID)
 	case trace.Duplicate:
 		copied := e.Created[0]
 		w.addNote(messageNote, copied.To, fmt.Sprintf("%s is duplicated as m%d", w.describeMessage(e.Message), copied.ID))
-		w.addIfInFlight(copied.ID)
+		w.addArrowIfInFlight(copied.ID)
 	case trace.Delay:
 		if due, timed := e.Value(trace.Due); timed {
 			w.addNote(messageNote, e.Node, fmt.Sprintf("%s is delayed until %d ms", w.describeMessage(e.Message), due))
@@ -253,9 +253,9 @@ func (w *diagramBuilder) addMessageEvent(e *trace.Event) {
 	}
 }
 
-// addIfInFlight adds an in-flight arrow if the message is neither delivered nor lost within this
-// part.
-func (w *diagramBuilder) addIfInFlight(id trace.MessageID) {
+// addArrowIfInFlight adds an in-flight arrow if the message is neither delivered nor lost within the
+// current section.
+func (w *diagramBuilder) addArrowIfInFlight(id trace.MessageID) {
 	if f := w.lifetimes[id]; f.sent != 0 && (f.ended == 0 || f.ended > w.last) {
 		w.addArrow(id, inFlight)
 	}
@@ -286,7 +286,7 @@ func (w *diagramBuilder) addArrow(id trace.MessageID, end deliveryStatus) {
 	if end != inFlight && w.state.Time > 0 {
 		text += fmt.Sprintf(" · at %d ms", w.state.Time)
 	}
-	w.elements = append(w.elements, element{arrow: true, from: m.From, to: m.To, reply: m.Type.Kind().Reply, status: end, text: text})
+	w.elements = append(w.elements, diagramElement{arrow: true, from: m.From, to: m.To, reply: m.Type.Kind().Reply, status: end, text: text})
 }
 
 func (w *diagramBuilder) describeMessage(id trace.MessageID) string {

@@ -118,7 +118,7 @@ func TestNetworkAndTimerChangesAreClusterNotes(t *testing.T) {
 		sim.Action{Do: sim.Isolate, Node: 3, Keep: true},
 		sim.Action{Do: sim.Heal},
 		sim.Action{Do: sim.SetTimers, Running: true},
-		sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.Until{When: sim.Elected}, Count: 100},
+		sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elected}, Count: 100},
 		sim.Action{Do: sim.SetTimers})
 	got := mustExport(t, "puml", d, 0)
 	assertInOrder(t, got, "note over N1, N3 #E8E8E8 : cut: N-1 → N-2",

@@ -21,9 +21,9 @@ func (r *ReferenceDocument) Compare(j *trace.Journal) (report []string, equal bo
 	if j.TotalNodes() != r.nodes {
 		return []string{fmt.Sprintf("%s has %d nodes, but the run has %d", r.file, r.nodes, j.TotalNodes())}, false
 	}
-	parts := numberParts(trace.Tables(j))
-	if !r.numbered { // A document without numbered sections lists only those that have rows.
-		parts = slices.DeleteFunc(parts, func(p part) bool { return len(p.table.Rows) == 0 })
+	parts := numberSections(trace.Tables(j))
+	if !r.numbered { // If the document does not number its sections, it omits the sections that have no rows.
+		parts = slices.DeleteFunc(parts, func(p runSection) bool { return len(p.table.Rows) == 0 })
 	}
 	same, rows := 0, 0
 	for i := range max(len(r.sections), len(parts)) {
@@ -44,7 +44,7 @@ func (r *ReferenceDocument) Compare(j *trace.Journal) (report []string, equal bo
 
 // compareSection describes the first mismatch between section i of the document and of the run. It
 // returns nil if they match.
-func (r *ReferenceDocument) compareSection(i int, parts []part) []string {
+func (r *ReferenceDocument) compareSection(i int, parts []runSection) []string {
 	if i >= len(r.sections) {
 		title := parts[i].heading()
 		return []string{fmt.Sprintf("%s ends here, but the run continues with %s", r.file, quoteTitle(title))}
@@ -105,7 +105,7 @@ func (r *ReferenceDocument) formatContext(want, got [][]string, k int) []string 
 	lines := make([]string, len(rows))
 	for i, row := range rows {
 		for c, cell := range row {
-			row[c] = pad(cell, widths[c])
+			row[c] = padRight(cell, widths[c])
 		}
 		lines[i] = strings.TrimRight("  "+row[0]+" "+strings.Join(row[1:], " | "), " |")
 	}
@@ -122,9 +122,9 @@ func (r *ReferenceDocument) compactRow(label string, cells []string) []string {
 		if op != "" {
 			at, ops = append(at, name), append(ops, op)
 		}
-		row = append(row, truncate(strings.TrimSpace(role+" "+delta)))
+		row = append(row, truncateCell(strings.TrimSpace(role+" "+delta)))
 	}
-	row[1], row[2] = strings.Join(at, ", "), truncate(strings.Join(ops, ", "))
+	row[1], row[2] = strings.Join(at, ", "), truncateCell(strings.Join(ops, ", "))
 	return row
 }
 
@@ -139,11 +139,11 @@ func quoteTitle(s string) string {
 	if s == "" {
 		return "the events before the first section"
 	}
-	return "“" + truncate(s) + "”"
+	return "“" + truncateCell(s) + "”"
 }
 
 // truncate shortens s to maxCellWidth characters, ending with an ellipsis.
-func truncate(s string) string {
+func truncateCell(s string) string {
 	if runes := []rune(s); len(runes) > maxCellWidth {
 		return string(runes[:maxCellWidth-1]) + "…"
 	}

@@ -15,8 +15,8 @@ type NamedRun struct {
 	Journal *trace.Journal
 }
 
-// These limit the number of common rows shown before a divergence, and the number of rows shown
-// from each run after it.
+// rowsBefore is the number of common rows that a diff shows before the two runs diverge. rowsAfter
+// is the number of rows that it shows from each run afterward.
 const (
 	rowsBefore = 3
 	rowsAfter  = 8
@@ -33,7 +33,7 @@ func DiffRuns(a, b NamedRun) string {
 	var out strings.Builder
 	fmt.Fprintf(&out, "The runs match up to event %d. Event %d is the first that differs:\n\n", first-1, first)
 	for _, line := range [][3]string{{"-", a.Name, describeDivergence(a, b, first)}, {"+", b.Name, describeDivergence(b, a, first)}} {
-		fmt.Fprintf(&out, "%s %s  %s\n", line[0], pad(line[1], width), line[2])
+		fmt.Fprintf(&out, "%s %s  %s\n", line[0], padRight(line[1], width), line[2])
 	}
 	out.WriteByte('\n')
 
@@ -88,7 +88,7 @@ func describeDivergence(run, other NamedRun, seq int) string {
 // describeEvent returns three lists of phrases: the node's decisions, the messages it sends, and
 // its state changes.
 func describeEvent(e *trace.Event) (all [3][]string) {
-	for _, text := range raft.Explain(e.Notes.All()) {
+	for _, text := range raft.FormatNotes(e.Notes.All()) {
 		all[0] = append(all[0], text)
 	}
 	for _, m := range e.Created {
@@ -107,7 +107,7 @@ func describeEvent(e *trace.Event) (all [3][]string) {
 
 // splitRowsAt returns the run's trace table rows before event seq, and those from seq on.
 func splitRowsAt(s NamedRun, seq int) (before, after [][]string) {
-	for _, p := range numberParts(trace.Tables(s.Journal)) {
+	for _, p := range numberSections(trace.Tables(s.Journal)) {
 		rows := alignedRows(p.table)[1:]
 		for i, row := range rows {
 			if p.table.Rows[i].Event < seq {

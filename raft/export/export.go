@@ -17,7 +17,7 @@ import (
 type Document struct {
 	Title    string
 	About    string    // About describes the run in Markdown.
-	Sections []Section // Sections follow the order of the journal's section events. Later ones may be missing.
+	Sections []Section // Sections describes the run's sections in order. It can be shorter than the number of sections in the journal.
 
 	Engine  string // Engine is the behavior version. Only the JSON format uses it.
 	Config  any    // Config is the initial configuration. Only the JSON format uses it.
@@ -70,11 +70,11 @@ func Write(emit func(chunk []byte), format string, d Document, section int) erro
 	if format == "json" {
 		tables = trace.Sections // JSON contains the events themselves, so it needs no table rows.
 	}
-	parts, err := selectSection(splitIntoParts(d, tables(d.Journal)), section)
+	parts, err := selectSection(splitIntoSections(d, tables(d.Journal)), section)
 	if err != nil {
 		return err
 	}
-	w := &writer{emit: emit}
+	w := &chunkWriter{emit: emit}
 	switch format {
 	case "json":
 		first, last := 1, d.Journal.Len()
@@ -103,58 +103,59 @@ func Write(emit func(chunk []byte), format string, d Document, section int) erro
 	return err
 }
 
-// writer buffers output and passes it to emit in chunks. If emit is nil, all output stays in buf.
-type writer struct {
+// chunkWriter buffers output and passes it to emit in chunks. If emit is nil, all output stays in
+// buf.
+type chunkWriter struct {
 	emit func(chunk []byte)
 	buf  []byte
 }
 
-// chunkSize is the buffer size in bytes at which a writer flushes.
+// chunkSize is the buffer size in bytes at which a chunkWriter flushes.
 const chunkSize = 32 << 10
 
-func (w *writer) WriteString(text string) {
+func (w *chunkWriter) WriteString(text string) {
 	w.buf = append(w.buf, text...)
 	w.flushIfFull()
 }
 
 // Write implements io.Writer and never fails.
-func (w *writer) Write(text []byte) (int, error) {
+func (w *chunkWriter) Write(text []byte) (int, error) {
 	w.buf = append(w.buf, text...)
 	w.flushIfFull()
 	return len(text), nil
 }
 
-func (w *writer) flushIfFull() {
+func (w *chunkWriter) flushIfFull() {
 	if w.emit != nil && len(w.buf) >= chunkSize {
 		w.flush()
 	}
 }
 
-func (w *writer) flush() {
+func (w *chunkWriter) flush() {
 	w.emit(w.buf)
 	w.buf = w.buf[:0]
 }
 
-// part is a section of the run, or the events before the first section.
-type part struct {
+// runSection is a section of the run, or the events before the first section.
+type runSection struct {
 	Section
 	number     int // number counts sections from 1. It is 0 for the events before the first section.
 	table      trace.Table
-	last       int // last is the number of the part's last event.
+	last       int // last is the number of the section's last event.
 	violations []check.Violation
 }
 
 // heading returns the numbered title of the section, or "" for the events before the first section.
-func (p *part) heading() string {
+func (p *runSection) heading() string {
 	if p.number == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Section %d: %s", p.number, oneLine(p.Title))
+	return fmt.Sprintf("Section %d: %s", p.number, collapseWhitespace(p.Title))
 }
 
-// splitIntoParts returns one part for each trace table, with its text and its violations.
-func splitIntoParts(d Document, tables []trace.Table) []part {
-	parts := numberParts(tables)
+// splitIntoSections returns one runSection for each trace table, with its text and its violations.
+func splitIntoSections(d Document, tables []trace.Table) []runSection {
+	parts := numberSections(tables)
 	violations := check.Journal(d.Journal).Violations()
 	for i := range parts {
 		p := &parts[i]
@@ -173,9 +174,9 @@ func splitIntoParts(d Document, tables []trace.Table) []part {
 	return parts
 }
 
-// numberParts returns one part for each table and numbers the tables that have a title.
-func numberParts(tables []trace.Table) []part {
-	parts := make([]part, len(tables))
+// numberSections returns one runSection for each table and numbers the tables that have a title.
+func numberSections(tables []trace.Table) []runSection {
+	parts := make([]runSection, len(tables))
 	number := 0
 	for i, t := range tables {
 		parts[i].table, parts[i].Title = t, t.Title
@@ -187,7 +188,7 @@ func numberParts(tables []trace.Table) []part {
 	return parts
 }
 
-func selectSection(parts []part, section int) ([]part, error) {
+func selectSection(parts []runSection, section int) ([]runSection, error) {
 	if section == 0 {
 		return parts, nil
 	}
@@ -204,7 +205,7 @@ func selectSection(parts []part, section int) ([]part, error) {
 	return nil, fmt.Errorf("there is no section %d: the run has %d (use 0 for the whole run)", section, max(sections, 1))
 }
 
-// oneLine collapses all whitespace in s to single spaces and replaces invalid UTF-8.
-func oneLine(s string) string {
+// collapseWhitespace collapses all whitespace in s to single spaces and replaces invalid UTF-8.
+func collapseWhitespace(s string) string {
 	return strings.Join(strings.Fields(strings.ToValidUTF8(s, "\ufffd")), " ")
 }

@@ -225,7 +225,7 @@ func TestGridTableFitsItsCells(t *testing.T) {
 +------+-----+-------+------+-----------+-------+
 `, "\n")
 	rows := gridRows(table.Rows, 2)
-	var got writer
+	var got chunkWriter
 	if writeGrid(&got, rows, 2, columnWidths(rows, make([]int, 6))); string(got.buf) != want {
 		t.Errorf("got\n%s\nwant\n%s", got.buf, want)
 	}
@@ -248,7 +248,7 @@ func TestDiagramsEscapeUserText(t *testing.T) {
 				t.Errorf("%s: a title of %q changes the number of lines", format, s)
 			}
 			d.Title = s
-			rest := reference.ReplaceAllString(escape(oneLine(s)), "")
+			rest := reference.ReplaceAllString(escape(collapseWhitespace(s)), "")
 			if i := strings.IndexAny(rest, "\\;#<>[]{}@!%$&*_~\"'`|^?+"); i >= 0 {
 				t.Errorf("%s does not escape %q in %q", format, rest[i:i+1], s)
 			}

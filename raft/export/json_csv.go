@@ -14,7 +14,7 @@ import (
 // event and violation on its own line:
 //
 // {"raftplay":"journal","engine":…,"config":…,"actions":[…],"events":[…],"violations":[…]}
-func writeJSON(w *writer, d Document, first, last int, parts []part) error {
+func writeJSON(w *chunkWriter, d Document, first, last int, parts []runSection) error {
 	config, err := json.Marshal(d.Config)
 	if err != nil {
 		return fmt.Errorf("cannot encode the configuration as JSON: %w", err)
@@ -69,7 +69,7 @@ func appendSeparator(b []byte, i int) []byte {
 // the first section), the event number, the simulated time in milliseconds, the acting node, the
 // operation, and the role and changes of every node. Each invariant violation gets its own row
 // after the rows of its event.
-func writeCSV(to *writer, j *trace.Journal, parts []part) {
+func writeCSV(to *chunkWriter, j *trace.Journal, parts []runSection) {
 	header := []string{"section", "event", "time", "node", "op"}
 	for _, name := range nodeNames(j.TotalNodes()) {
 		header = append(header, name+" role", name+" delta")
@@ -80,7 +80,7 @@ func writeCSV(to *writer, j *trace.Journal, parts []part) {
 		startRow := func(event int, node raft.NodeID, op string) []string {
 			return []string{strconv.Itoa(p.number), strconv.Itoa(event), strconv.FormatInt(j.Event(event).Time, 10), node.String(), op}
 		}
-		for _, s := range p.segments() {
+		for _, s := range p.splitAtViolations() {
 			for _, r := range s.rows {
 				row := startRow(r.Event, r.Node, r.Op)
 				for i, role := range r.Roles {

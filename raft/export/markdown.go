@@ -14,8 +14,8 @@ const maxMermaidBytes = 50_000
 
 // writeMarkdown writes the run as a Markdown document with a title and a description. Each section
 // has its text, its lists of features and questions, a Mermaid diagram and a trace table.
-func writeMarkdown(b *writer, d Document, parts []part) {
-	title := oneLine(d.Title)
+func writeMarkdown(b *chunkWriter, d Document, parts []runSection) {
+	title := collapseWhitespace(d.Title)
 	if title == "" {
 		title = "Raft run"
 	}
@@ -42,7 +42,7 @@ func writeMarkdown(b *writer, d Document, parts []part) {
 		}
 		rows := alignedRows(p.table)
 		at := 1
-		for _, s := range p.segments() {
+		for _, s := range p.splitAtViolations() {
 			if len(s.rows) > 0 {
 				writeMarkdownTable(b, rows[0], rows[at:at+len(s.rows)])
 				at += len(s.rows)
@@ -53,14 +53,14 @@ func writeMarkdown(b *writer, d Document, parts []part) {
 }
 
 // writeAlerts writes each violation as a GitHub warning alert.
-func writeAlerts(b *writer, violations []check.Violation) {
+func writeAlerts(b *chunkWriter, violations []check.Violation) {
 	for _, v := range violations {
 		b.WriteString("\n> [!WARNING]\n> " + escapeMarkdown(v.String()) + "\n")
 	}
 }
 
 // writeMarkdownTable writes a blank line followed by a table.
-func writeMarkdownTable(b *writer, header []string, rows [][]string) {
+func writeMarkdownTable(b *chunkWriter, header []string, rows [][]string) {
 	b.WriteString("\n")
 	for i, row := range append([][]string{header}, rows...) {
 		for _, cell := range row {
@@ -84,7 +84,7 @@ func escapeMarkdown(s string) string {
 		case strings.ContainsRune("\\`*[]<>|~&$#", r),
 			r == '_' && !(isWordChar(before) && isWordChar(next)),
 			r == ':' && next == '/',
-			r == '!' && i == len(s)-1,                           // A link after it would become an image.
+			r == '!' && i == len(s)-1,                           // A trailing "!" would turn a following link into an image.
 			r == '.' && before == 'w' && unicode.IsLetter(next), // GitHub turns text that starts with "www." into a link.
 			i == 0 && strings.ContainsRune("-+=", r),
 			i > 0 && (r == '.' || r == ')') && strings.Trim(s[:i], "0123456789") == "":

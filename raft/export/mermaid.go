@@ -7,9 +7,9 @@ import (
 	"raftplay/raft"
 )
 
-// writeMermaid writes the Mermaid diagram of a single part. Because a Mermaid file holds only one
-// diagram, several parts are written as a Markdown document with one code block each.
-func writeMermaid(b *writer, d Document, parts []part) {
+// writeMermaid writes one Mermaid diagram for each section. Because a Mermaid file holds only one
+// diagram, several sections are written as a Markdown document with one code block each.
+func writeMermaid(b *chunkWriter, d Document, parts []runSection) {
 	all := buildDiagrams(d, parts)
 	for i, g := range all {
 		if i > 0 {
@@ -25,7 +25,7 @@ func writeMermaid(b *writer, d Document, parts []part) {
 	}
 }
 
-func writeMermaidDiagram(b *writer, g diagram) {
+func writeMermaidDiagram(b *chunkWriter, g diagram) {
 	b.WriteString("sequenceDiagram\n")
 	if g.title != "" {
 		b.WriteString("    title: " + escapeMermaid(g.title) + "\n")
@@ -41,15 +41,15 @@ func writeMermaidDiagram(b *writer, g diagram) {
 
 // renderMermaid returns the Mermaid source of g and reports whether it fits in maxBytes.
 func renderMermaid(g diagram, maxBytes int) (source string, fits bool) {
-	if len(g.elements) > maxBytes { // Every element takes more than one byte.
+	if len(g.elements) > maxBytes { // Each element takes at least one byte, so the diagram cannot fit.
 		return "", false
 	}
-	b := &writer{}
+	b := &chunkWriter{}
 	writeMermaidDiagram(b, g)
 	return string(b.buf), len(b.buf) <= maxBytes
 }
 
-func formatMermaidElement(m element) string {
+func formatMermaidElement(m diagramElement) string {
 	text := strings.ReplaceAll(escapeMermaid(m.text), "\n", "<br/>")
 	if m.arrow {
 		line := "-"

@@ -45,9 +45,9 @@ func ParseRST(file, text string) (*ReferenceDocument, error) {
 		switch {
 		case r.pos+1 < len(r.lines) && isTitle(r.lines[r.pos], r.lines[r.pos+1]):
 			r.parseTitle()
-		case startsLiteral(r.lines[r.pos]):
+		case startsLiteralBlock(r.lines[r.pos]):
 			r.skipIndented()
-		case isBorder(r.lines[r.pos]):
+		case isTableBorder(r.lines[r.pos]):
 			if err := r.parseTable(); err != nil {
 				return nil, err
 			}
@@ -92,7 +92,7 @@ func (r *rstParser) parseTitle() {
 // section.
 func (r *rstParser) parseTable() error {
 	rows := r.parseGridRows()
-	head := slices.IndexFunc(rows, func(row referenceRow) bool { return isHeader(row.cells) })
+	head := slices.IndexFunc(rows, func(row referenceRow) bool { return isTraceTableHeader(row.cells) })
 	if head < 0 {
 		return nil
 	}
@@ -135,7 +135,7 @@ func (r *rstParser) parseGridRows() []referenceRow {
 	open := false
 	for ; r.pos < len(r.lines); r.pos++ {
 		line := strings.TrimSpace(r.lines[r.pos])
-		if isBorder(line) {
+		if isTableBorder(line) {
 			open = false
 			continue
 		}
@@ -170,8 +170,8 @@ func (r *rstParser) skipIndented() {
 
 func indentOf(line string) int { return len(line) - len(strings.TrimLeft(line, " \t")) }
 
-// startsLiteral reports whether line introduces an indented block of code.
-func startsLiteral(line string) bool {
+// startsLiteralBlock reports whether line introduces an indented block of code.
+func startsLiteralBlock(line string) bool {
 	line = strings.TrimSpace(line)
 	if directive, is := strings.CutPrefix(line, ".. "); is {
 		name, _, _ := strings.Cut(directive, "::")
@@ -180,8 +180,8 @@ func startsLiteral(line string) bool {
 	return strings.HasSuffix(line, "::")
 }
 
-// isBorder reports whether line is a horizontal border of a grid table.
-func isBorder(line string) bool {
+// isTableBorder reports whether line is a horizontal border of a grid table.
+func isTableBorder(line string) bool {
 	line = strings.TrimSpace(line)
 	return len(line) > 2 && line[0] == '+' && line[len(line)-1] == '+' && strings.Trim(line, "+-=") == "" && strings.Trim(line, "+") != ""
 }
@@ -189,17 +189,17 @@ func isBorder(line string) bool {
 // isTitle reports whether line is text and below is a title underline.
 func isTitle(line, below string) bool {
 	below = strings.TrimSpace(below)
-	return isText(line) && len(below) >= 3 && below[0] < unicode.MaxASCII && unicode.In(rune(below[0]), unicode.Punct, unicode.Symbol) &&
+	return hasLetterOrDigit(line) && len(below) >= 3 && below[0] < unicode.MaxASCII && unicode.In(rune(below[0]), unicode.Punct, unicode.Symbol) &&
 		strings.Trim(below, below[:1]) == ""
 }
 
-// isText reports whether line contains a letter or a digit.
-func isText(line string) bool {
+// hasLetterOrDigit reports whether line contains a letter or a digit.
+func hasLetterOrDigit(line string) bool {
 	return strings.ContainsFunc(line, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
 }
 
-// isHeader reports whether cells are the column headings of a trace table.
-func isHeader(cells []string) bool {
+// isTraceTableHeader reports whether cells are the column headings of a trace table.
+func isTraceTableHeader(cells []string) bool {
 	for i, cell := range cells {
 		if !strings.EqualFold(cell, []string{"Role", "Op", "Delta"}[i%3]) {
 			return false
@@ -216,5 +216,5 @@ func sanitizeLine(s string) string {
 			return '\ufffd'
 		}
 		return r
-	}, oneLine(s))
+	}, collapseWhitespace(s))
 }

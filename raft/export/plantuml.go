@@ -7,8 +7,8 @@ import (
 	"raftplay/raft"
 )
 
-// writePlantUML writes each part of the run as a separate PlantUML sequence diagram.
-func writePlantUML(b *writer, d Document, parts []part) {
+// writePlantUML writes each section of the run as a separate PlantUML sequence diagram.
+func writePlantUML(b *chunkWriter, d Document, parts []runSection) {
 	for i, g := range buildDiagrams(d, parts) {
 		if i > 0 {
 			b.WriteString("\n")
@@ -28,7 +28,7 @@ func writePlantUML(b *writer, d Document, parts []part) {
 	}
 }
 
-func formatPlantUMLElement(m element) string {
+func formatPlantUMLElement(m diagramElement) string {
 	text := strings.ReplaceAll(escapePlantUML(m.text), "\n", "\\n")
 	if m.arrow {
 		line := "-"

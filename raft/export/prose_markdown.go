@@ -29,7 +29,7 @@ func renderMarkdownBlocks(blocks []markdown.Node) string {
 		case markdown.Paragraph:
 			out = append(out, renderMarkdownLine(n.Children)+"\n")
 		case markdown.Heading:
-			out = append(out, renderMarkdownLine(embolden(n.Children))+"\n")
+			out = append(out, renderMarkdownLine(wrapInBold(n.Children))+"\n")
 		case markdown.CodeBlock:
 			fence := backtickFence(n.Text, 3)
 			out = append(out, fence+"\n"+n.Text+"\n"+fence+"\n")
@@ -98,7 +98,7 @@ func renderMarkdownInlines(inlines []markdown.Node) string {
 		case markdown.Code:
 			fence, code := backtickFence(n.Text, 1), n.Text
 			if strings.Trim(code, " `") != code && strings.Trim(code, " ") != "" {
-				code = " " + code + " " // A parser removes one space from each end.
+				code = " " + code + " " // Markdown parsers strip one space from each end of a code span.
 			}
 			b.WriteString(fence + code + fence)
 		case markdown.Emphasis:
@@ -126,8 +126,8 @@ func backtickFence(code string, minLength int) string {
 	return strings.Repeat("`", minLength)
 }
 
-// wrapTrimmed surrounds text with marker and moves leading and trailing spaces outside,
-// because neither Markdown nor RST allows a space next to the inside of a marker.
+// wrapTrimmed surrounds text with marker and moves leading and trailing spaces outside the markers,
+// because neither Markdown nor RST recognizes markup such as "* text *".
 func wrapTrimmed(marker, text string) string {
 	trimmed := strings.TrimSpace(text)
 	if trimmed == "" {
@@ -137,8 +137,8 @@ func wrapTrimmed(marker, text string) string {
 	return before + marker + trimmed + marker + after
 }
 
-// embolden returns the content of a heading as one bold span.
-func embolden(inlines []markdown.Node) []markdown.Node {
+// wrapInBold returns the content of a heading as one bold span.
+func wrapInBold(inlines []markdown.Node) []markdown.Node {
 	bold := markdown.Node{Kind: markdown.Strong}
 	for _, n := range inlines {
 		if n.Kind == markdown.Strong {

@@ -23,7 +23,7 @@ func renderRSTBlocks(blocks []markdown.Node) string {
 		case markdown.Paragraph:
 			out = append(out, renderRSTLine(n.Children)+"\n")
 		case markdown.Heading:
-			out = append(out, renderRSTLine(embolden(n.Children))+"\n")
+			out = append(out, renderRSTLine(wrapInBold(n.Children))+"\n")
 		case markdown.CodeBlock:
 			out = append(out, "::\n\n"+indent(n.Text, "    "))
 		case markdown.Quote:
@@ -108,7 +108,7 @@ func appendRSTSpans(spans []string, inlines []markdown.Node, marker string) []st
 			spans = appendRSTSpans(spans, n.Children, "**")
 		case markdown.Link:
 			target := n.URL
-			if before, found := strings.CutSuffix(target, "_"); found { // The underscore would make it a reference name.
+			if before, found := strings.CutSuffix(target, "_"); found { // RST would read a URL that ends in an underscore as a reference name.
 				target = before + "%5F"
 			}
 			label := escapeRST(strings.TrimSpace(markdown.PlainText(n.Children)))

@@ -8,8 +8,8 @@ import (
 
 // writeRST writes the run as a reStructuredText document with a title and a description. Each
 // section has its text, its lists of features and questions, and a trace table.
-func writeRST(b *writer, d Document, parts []part) {
-	title := oneLine(d.Title)
+func writeRST(b *chunkWriter, d Document, parts []runSection) {
+	title := collapseWhitespace(d.Title)
 	if title == "" {
 		title = "Raft run"
 	}
@@ -35,7 +35,7 @@ func writeRST(b *writer, d Document, parts []part) {
 		}
 		nodes := p.table.Nodes
 		widths := columnWidths(gridRows(p.table.Rows, nodes), make([]int, 3*nodes))
-		for _, s := range p.segments() {
+		for _, s := range p.splitAtViolations() {
 			if len(s.rows) > 0 {
 				b.WriteString("\n")
 				writeGrid(b, gridRows(s.rows, nodes), 2, widths)
@@ -51,13 +51,13 @@ func writeRST(b *writer, d Document, parts []part) {
 func escapeRSTItem(s string) string { return escapeRSTLineStart(escapeRST(s)) }
 
 // writeList writes a heading and a bullet list, or nothing if there are no items.
-func writeList(b *writer, heading string, items []string, escape func(string) string) {
+func writeList(b *chunkWriter, heading string, items []string, escape func(string) string) {
 	if len(items) == 0 {
 		return
 	}
 	b.WriteString("\n" + heading + "\n\n")
 	for _, item := range items {
-		b.WriteString("- " + escape(oneLine(item)) + "\n")
+		b.WriteString("- " + escape(collapseWhitespace(item)) + "\n")
 	}
 }
 

@@ -7,8 +7,8 @@ import (
 	"raftplay/raft/trace"
 )
 
-// These are the minimum column widths. Typical cells fit, so changing one cell does not shift the
-// other rows in a diff of two tables.
+// opWidth and nodeWidth are the minimum widths of the operation and node columns. Typical cells
+// fit, so changing one cell does not shift the other rows in a diff of two tables.
 const (
 	opWidth   = 29
 	nodeWidth = 14
@@ -20,9 +20,9 @@ const (
 func FormatTables(tables []trace.Table) string { return strings.Join(TableLines(tables), "") }
 
 // TableLines returns the output of [FormatTables] as lines, each with its newline.
-func TableLines(tables []trace.Table) []string { return tableLines(numberParts(tables)) }
+func TableLines(tables []trace.Table) []string { return tableLines(numberSections(tables)) }
 
-func tableLines(parts []part) (text []string) {
+func tableLines(parts []runSection) (text []string) {
 	for i := range parts {
 		if i > 0 {
 			text = append(text, "\n")
@@ -33,11 +33,11 @@ func tableLines(parts []part) (text []string) {
 		lines := alignedLines(alignedRows(parts[i].table))
 		text = append(text, lines[0])
 		at := 1
-		for _, s := range parts[i].segments() {
+		for _, s := range parts[i].splitAtViolations() {
 			text = append(text, lines[at:at+len(s.rows)]...)
 			at += len(s.rows)
 			for _, v := range s.violations {
-				text = append(text, pad(violationMarker, len("N-10"))+"   "+v.String()+"\n")
+				text = append(text, padRight(violationMarker, len("N-10"))+"   "+v.String()+"\n")
 			}
 		}
 	}
@@ -75,7 +75,7 @@ func alignedLines(rows [][]string) []string {
 			if i > 0 {
 				line.WriteString(" | ")
 			}
-			line.WriteString(pad(cell, widths[i]))
+			line.WriteString(padRight(cell, widths[i]))
 		}
 		lines[k] = strings.TrimRight(line.String(), " ") + "\n"
 	}
@@ -83,7 +83,7 @@ func alignedLines(rows [][]string) []string {
 }
 
 // writeGrid writes rows as an RST grid table whose header is the first headerRows rows.
-func writeGrid(b *writer, rows [][]string, headerRows int, widths []int) {
+func writeGrid(b *chunkWriter, rows [][]string, headerRows int, widths []int) {
 	line := func(c string) string {
 		s := "+"
 		for _, w := range widths {
@@ -95,7 +95,7 @@ func writeGrid(b *writer, rows [][]string, headerRows int, widths []int) {
 	for i, row := range rows {
 		b.WriteString("|")
 		for k, cell := range row {
-			b.WriteString(" " + pad(cell, widths[k]) + " |")
+			b.WriteString(" " + padRight(cell, widths[k]) + " |")
 		}
 		b.WriteString("\n")
 		if i == headerRows-1 {
@@ -148,4 +148,4 @@ func columnWidths(rows [][]string, minWidths []int) []int {
 	return widths
 }
 
-func pad(s string, width int) string { return s + strings.Repeat(" ", width-len(s)) }
+func padRight(s string, width int) string { return s + strings.Repeat(" ", width-len(s)) }

@@ -8,32 +8,32 @@ import (
 	"raftplay/raft/trace"
 )
 
-// segment is a range of trace table rows and the invariant violations reported after its last row.
-// A table without violations is a single segment.
-type segment struct {
+// tableSegment is a range of trace table rows and the invariant violations reported after its last
+// row. A table without violations is a single segment.
+type tableSegment struct {
 	rows       []trace.Row
 	violations []check.Violation
 }
 
-// segments splits the part's table after each event that violates an invariant. If the event has no
-// row, the split comes after the closest earlier row.
-func (p *part) segments() []segment {
+// splitAtViolations splits the section's table after each event that violates an invariant. If the
+// event has no row, the split comes after the closest earlier row.
+func (p *runSection) splitAtViolations() []tableSegment {
 	rest := p.table.Rows
-	var out []segment
+	var out []tableSegment
 	for _, v := range p.violations {
 		n := 0
 		for n < len(rest) && rest[n].Event <= v.Event {
 			n++
 		}
 		if n > 0 || len(out) == 0 {
-			out = append(out, segment{rows: rest[:n]})
+			out = append(out, tableSegment{rows: rest[:n]})
 			rest = rest[n:]
 		}
 		last := &out[len(out)-1]
 		last.violations = append(last.violations, v)
 	}
 	if len(rest) > 0 || len(out) == 0 {
-		out = append(out, segment{rows: rest})
+		out = append(out, tableSegment{rows: rest})
 	}
 	return out
 }
@@ -55,7 +55,7 @@ func (w *diagramBuilder) addViolations(e *trace.Event, violations []check.Violat
 		if v.Event == e.Seq {
 			// The first line names the invariant, and the second explains the violation.
 			text := strings.Replace(v.String(), ": ", ":\n", 1)
-			w.elements = append(w.elements, element{category: violationNote, first: slices.Min(v.Nodes), last: slices.Max(v.Nodes), text: violationMarker + " " + text})
+			w.elements = append(w.elements, diagramElement{category: violationNote, first: slices.Min(v.Nodes), last: slices.Max(v.Nodes), text: violationMarker + " " + text})
 		}
 	}
 }

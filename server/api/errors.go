@@ -12,7 +12,7 @@ type Code string
 const (
 	Refused      Code = "refused"   // The request is not possible in the current state.
 	Stale        Code = "stale"     // The request refers to a position or question that is no longer current.
-	Forbidden    Code = "rights"    // The key does not allow the request.
+	Forbidden    Code = "rights"    // The client's access key does not allow the request.
 	RateLimited  Code = "rate"      // The client has exceeded its rate limit or its share of a quota.
 	LimitReached Code = "limit"     // A server limit has been reached, or the server is temporarily unavailable.
 	Malformed    Code = "frame"     // The request is malformed.

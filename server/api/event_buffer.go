@@ -15,7 +15,7 @@ import (
 // The list is stored in pages, because growing a single large slice would require a long copy that
 // stalls other goroutines.
 type EventBuffer struct {
-	pages  [][][]byte // full pages
+	pages  [][][]byte // pages holds the full pages, each with eventsPerPage events.
 	last   [][]byte
 	offset int // index of the buffer's first event within the pages
 }
@@ -87,7 +87,7 @@ func (t *EventBuffer) UnmarshalJSON(text []byte) error {
 
 // EventWriter encodes events into an [EventBuffer], packing many events into each allocation.
 type EventWriter struct {
-	Buffer EventBuffer // events written so far; complete only after [EventWriter.Flush]
+	Buffer EventBuffer // Buffer holds the events written so far. It is complete only after [EventWriter.Flush].
 	Bytes  int         // total size of the flushed events
 
 	pending []byte // encoded events that have not been flushed
@@ -97,7 +97,7 @@ type EventWriter struct {
 // flushBytes is the amount of pending data at which an [EventWriter] flushes automatically.
 const flushBytes = 32 << 10
 
-// Add encodes e and appends it.
+// Add encodes e as JSON and appends it to the pending events.
 func (w *EventWriter) Add(e *trace.Event) {
 	w.pending = e.AppendJSON(w.pending)
 	if w.ends = append(w.ends, len(w.pending)); len(w.pending) >= flushBytes {

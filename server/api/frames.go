@@ -34,8 +34,8 @@ type Welcome struct {
 	BehaviorVersion string       `json:"engine"`
 	Session         string       `json:"session"`
 	Permission      Permission   `json:"may"`
-	ViewKey         string       `json:"viewKey,omitempty"` // key for view-only links; sent to editors, and to everyone if the session is corrupted
-	ReadOnlyReason  string       `json:"mayNot,omitempty"`  // explains to a viewer why the session is read-only
+	ViewKey         string       `json:"viewKey,omitempty"` // ViewKey is the key for view-only links. Viewers receive it only if the session is corrupted.
+	ReadOnlyReason  string       `json:"mayNot,omitempty"`  // ReadOnlyReason explains to a viewer why the session is read-only.
 	Config          sim.Settings `json:"config"`
 	Scenario        *Scenario    `json:"scenario,omitempty"`
 	Branches        []BranchInfo `json:"branches"`
@@ -54,11 +54,11 @@ type BranchInfo struct {
 	Violations    []check.ViolationJSON `json:"violations"`
 	Warnings      []check.WarningJSON   `json:"warnings"`
 	UncheckedFrom int                   `json:"unjudged,omitempty"` // first event from which linearizability could not be checked, or 0
-	Last          bool                  `json:"last"`               // whether this branch was acted on most recently
+	Last          bool                  `json:"last"`               // Last is true for the branch that received the most recent action.
 	Divergence    *sim.Divergence       `json:"differs,omitempty"`  // where a replay diverged from the recording, if it did
 	Config        *sim.Settings         `json:"config,omitempty"`   // set only if the branch's rules differ from the session's
-	StopReason    string                `json:"stopped,omitempty"`  // why a rerun stopped before the end of its parent's actions
-	Attempt       *scenarios.Evaluation `json:"attempt,omitempty"`  // evaluation of the challenge, if the branch continues from the challenge's start
+	StopReason    string                `json:"stopped,omitempty"`  // StopReason explains why a rerun could not replay all of the parent branch's actions.
+	Attempt       *scenarios.Evaluation `json:"attempt,omitempty"`  // Attempt is the progress toward the challenge's goal. It is nil unless the branch is an attempt at a challenge.
 }
 
 // ViolationsOf returns the wire form of the invariant violations that c has found. The result is
@@ -92,17 +92,17 @@ type ViewersFrame struct {
 	Count int    `json:"count"`
 }
 
-// Done is the response to a successful request. It identifies the branch that changed and gives its
-// new length.
-type Done struct {
+// DoneFrame is the response to a successful request. It identifies the branch that changed and
+// gives its new length.
+type DoneFrame struct {
 	Type   string `json:"is"`
 	ID     int64  `json:"id"`
 	Branch int    `json:"branch"`
 	Length int    `json:"length"`
 }
 
-// Rejected is the response to a failed request.
-type Rejected struct {
+// RejectedFrame is the response to a failed request.
+type RejectedFrame struct {
 	Type    string `json:"is"`
 	ID      int64  `json:"id"`
 	Message string `json:"why"`

@@ -27,10 +27,10 @@ type Limits struct {
 	FrameBytes      int64         `json:"frame"`    // maximum size of a frame from a client
 	BodyBytes       int64         `json:"body"`     // maximum size of an HTTP request body
 	SessionBytes    int64         `json:"-"`        // maximum size of the stored changes of one session or class
-	SessionsPerIP   int           `json:"-"`        // maximum number of loaded sessions per client IP; 0 applies only the fair share
-	Retention       Duration      `json:"kept"`     // time after which an unused session is deleted; 0 in a welcome frame means until the server stops
+	SessionsPerIP   int           `json:"-"`        // SessionsPerIP caps the loaded sessions of one client IP. If it is 0, only the fair-share quota limits them.
+	Retention       Duration      `json:"kept"`     // Retention is how long an unused session is stored. A welcome frame reports 0 if sessions last only until the server stops.
 	SearchTime      Duration      `json:"search"`   // time limit of one search; 0 disables the model checker
-	SearchStates    int           `json:"-"`        // maximum number of states in one search; each uses up to 250 bytes
+	SearchStates    int           `json:"-"`        // maximum number of states in one model checker search; each state uses up to 250 bytes
 	SearchPause     time.Duration `json:"-"`        // total time that a search may spend paused before it ends
 	IdleTimeout     time.Duration `json:"-"`        // time after which a session without participants is unloaded
 	InactiveTimeout time.Duration `json:"-"`        // time after which a session with participants but no activity is unloaded
@@ -39,8 +39,8 @@ type Limits struct {
 	PingInterval    time.Duration `json:"-"`        // time between pings; a client that misses two is disconnected
 	ShutdownGrace   time.Duration `json:"-"`        // time allowed for connections to close during shutdown
 
-	Spend                func(events int) bool `json:"-"` // optional callback that is charged for simulated events; see [budget.Limits]
-	BeginUninterruptible func(events int)      `json:"-"` // optional callback that is called before events are processed without yielding
+	Spend                func(events int) bool `json:"-"` // Spend, if not nil, is called with the number of newly simulated events. It returns false to stop the run.
+	BeginUninterruptible func(events int)      `json:"-"` // BeginUninterruptible, if not nil, is called before the server processes a batch of events without yielding the CPU.
 }
 
 // DefaultLimits returns limits that are suitable for one small machine.
@@ -86,9 +86,10 @@ func (l Limits) Yield() {
 	}
 }
 
-// Allow is like [budget.Limits.Allow], but returns an [Error] with the code [Refused].
-func (l Limits) Allow(c sim.Config, actions ...sim.Action) error {
-	if err := l.Budget().Allow(c, actions...); err != nil {
+// ValidateConfig is like [budget.Limits.ValidateConfig], but returns an [Error] with the code
+// [Refused].
+func (l Limits) ValidateConfig(c sim.Config, actions ...sim.Action) error {
+	if err := l.Budget().ValidateConfig(c, actions...); err != nil {
 		return Errorf(Refused, "%v", err)
 	}
 	return nil

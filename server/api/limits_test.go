@@ -21,22 +21,22 @@ func TestLimitsMustBePositive(t *testing.T) {
 func TestAllowLimitsNodesAndEntries(t *testing.T) {
 	limits := DefaultLimits()
 	config := sim.DefaultConfig()
-	if err := limits.Allow(config); err != nil {
+	if err := limits.ValidateConfig(config); err != nil {
 		t.Error(err)
 	}
 	config.Rules.MaxEntries = 65
-	if err := limits.Allow(config); CodeOf(err) != Refused || err.Error() != "maxEntries is 65, but this server allows at most 64" {
+	if err := limits.ValidateConfig(config); CodeOf(err) != Refused || err.Error() != "maxEntries is 65, but this server allows at most 64" {
 		t.Errorf("%v", err)
 	}
 	config.Rules.MaxEntries = 64
 	tooMany := 65
 	for _, a := range []sim.Action{{Do: sim.Request, Command: "members N-1 N-10"}, {Do: sim.Override, Overrides: &sim.NodeSettings{Params: sim.Params{MaxEntries: &tooMany}}}} {
-		if err := limits.Allow(config, a); CodeOf(err) != Refused {
+		if err := limits.ValidateConfig(config, a); CodeOf(err) != Refused {
 			t.Errorf("action %+v: error = %v, want it to be refused", a, err)
 		}
 	}
 	config.Nodes = 10
-	if err := limits.Allow(config); CodeOf(err) != Refused || err.Error() != "nodes is 10, but this server allows at most 9" {
+	if err := limits.ValidateConfig(config); CodeOf(err) != Refused || err.Error() != "nodes is 10, but this server allows at most 9" {
 		t.Errorf("%v", err)
 	}
 }

@@ -32,7 +32,8 @@ func (t MarkdownTrees) add(text string, blocks []markdown.Node) {
 	}
 }
 
-// isPlainText reports whether blocks shows the same as text with its whitespace collapsed.
+// isPlainText reports whether the parsed blocks are just text with its whitespace collapsed,
+// without any markup.
 func isPlainText(text string, blocks []markdown.Node) bool {
 	words := strings.Join(strings.Fields(text), " ")
 	if words == "" {

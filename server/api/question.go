@@ -14,9 +14,9 @@ type Question struct {
 	Prompt           string                 `json:"words"`
 	Choices          []Choice               `json:"choices,omitempty"` // exactly one choice is correct
 	Node             raft.NodeID            `json:"node,omitempty"`    // correct node, if the answer is a node
-	Message          bool                   `json:"message,omitempty"` // whether the answer is a message; [AskedQuestion] gives its ID once the run gets there
-	Explanation      string                 `json:"why,omitempty"`     // why the correct node or message is correct
-	Incorrect        map[raft.NodeID]string `json:"wrong,omitempty"`   // feedback for picking a wrong node or a message to it, by node ID
+	Message          bool                   `json:"message,omitempty"` // Message is true if the answer is a message, whose ID is in [AskedQuestion].
+	Explanation      string                 `json:"why,omitempty"`     // Explanation justifies the correct answer if that answer is a node or a message.
+	Incorrect        map[raft.NodeID]string `json:"wrong,omitempty"`   // Incorrect maps a node ID to the feedback for wrongly picking that node or a message sent to it.
 	IncorrectDefault string                 `json:"others,omitempty"`  // feedback for wrong answers that Incorrect does not cover
 }
 
@@ -27,7 +27,8 @@ type Choice struct {
 	Explanation string `json:"why"`
 }
 
-// AskedQuestion is the position of a question that a run has reached.
+// AskedQuestion locates a lesson question that a run has reached, both in the scenario and in the
+// run.
 type AskedQuestion struct {
 	Section int             `json:"section"`
 	Step    int             `json:"step"`
@@ -53,7 +54,7 @@ type Challenge struct {
 	Goal           string          `json:"goal"`
 	Conditions     []string        `json:"parts"` // descriptions of the conditions that make up the goal
 	Allowed        []AllowedAction `json:"may"`
-	Stars          [3]int          `json:"stars"` // maximum number of actions for three, two and one stars
+	Stars          [3]int          `json:"stars"` // Stars holds the maximum number of actions that earns three stars, two stars and one star.
 	Hints          []string        `json:"hints"`
 	SuccessMessage string          `json:"solved"` // text to show when the goal is reached
 	Race           *Race           `json:"race,omitempty"`
@@ -62,7 +63,7 @@ type Challenge struct {
 // Race configures a model checker search that competes with the reader to solve a challenge.
 type Race struct {
 	HeadStart int            `json:"start"` // the reader's head start, in seconds
-	Budget    explore.Budget `json:"moves"` // budget of each kind of step, taken from the best known solution
+	Budget    explore.Budget `json:"moves"` // Budget limits how many steps of each kind the search may take. It comes from the best known solution.
 	Bounds    explore.Bounds `json:"bounds"`
 }
 
@@ -81,7 +82,7 @@ func newRace(s *scenarios.Scenario) *Race {
 		return nil
 	}
 	race := &Race{HeadStart: s.Challenge.RaceSeconds}
-	race.Budget, _ = explore.BudgetFor(run.Actions()[begin.ActionCount():])
+	race.Budget, _ = explore.BudgetForActions(run.Actions()[begin.ActionCount():])
 	term, log := explore.MaxTermAndIndex(begin.Journal().Last())
 	lastTerm, longest := explore.MaxTermAndIndex(run.Journal().Last())
 	race.Bounds.Terms, race.Bounds.Log = max(1, lastTerm-term), max(1, longest-log) // A bound of 0 would mean unlimited.
@@ -91,7 +92,7 @@ func newRace(s *scenarios.Scenario) *Race {
 // AllowedAction is a kind of action that a challenge permits.
 type AllowedAction struct {
 	Do      sim.Verb `json:"do"`
-	MaxUses int      `json:"most,omitempty"` // omitted if the action can be used any number of times
+	MaxUses int      `json:"most,omitempty"` // MaxUses limits how often the action can be used. 0 means no limit.
 }
 
 func newChallenge(s *scenarios.Scenario) *Challenge {

@@ -14,7 +14,7 @@ type Scenario struct {
 	Description     string    `json:"about"`
 	Tags            []string  `json:"tags"`
 	Nodes           int       `json:"nodes"`
-	BehaviorVersion string    `json:"engine,omitempty"` // version that defines the profile; omitted if it is the latest version
+	BehaviorVersion string    `json:"engine,omitempty"` // BehaviorVersion is the simulator behavior version that defines Profile. It is empty for the latest version.
 	Profile         string    `json:"profile"`
 	Sections        []Section `json:"sections"`
 	Source          string    `json:"source,omitempty"`
@@ -25,7 +25,7 @@ type Scenario struct {
 	Challenge *Challenge       `json:"challenge,omitempty"`
 	Search    *SuggestedSearch `json:"find,omitempty"`
 
-	Markdown MarkdownTrees `json:"markdown,omitempty"` // Markdown holds the parsed form of the texts above.
+	Markdown MarkdownTrees `json:"markdown,omitempty"` // Markdown holds the parsed form of the scenario's Markdown texts.
 }
 
 // SuggestedSearch holds model checker settings that find the problem a scenario demonstrates,
@@ -36,8 +36,9 @@ type SuggestedSearch struct {
 	Bounds explore.Bounds `json:"bounds"`
 }
 
-// suggestSearch returns a search for the first invariant that the scenario violates or, failing
-// that, for the known consequence of a disabled rule. It returns nil if the scenario has neither.
+// suggestSearch returns model checker settings that look for the first invariant violation that the
+// scenario expects. If it expects none, they look for the known effect of a rule that the scenario
+// disables. The result is nil if neither exists.
 func suggestSearch(s *scenarios.Scenario) *SuggestedSearch {
 	search := SuggestedSearch{}
 	if violations := s.ExpectedViolations(); len(violations) > 0 {
@@ -47,7 +48,7 @@ func suggestSearch(s *scenarios.Scenario) *SuggestedSearch {
 	} else {
 		return nil
 	}
-	search.Budget, search.Bounds = explore.BudgetFor(s.Actions())
+	search.Budget, search.Bounds = explore.BudgetForActions(s.Actions())
 	return &search
 }
 
@@ -105,7 +106,7 @@ type Progress struct {
 	Section   int                 `json:"section"` // section of the last step played, or 0 before the first step
 	Step      int                 `json:"step"`    // last step played within Section
 	Done      bool                `json:"done"`
-	Events    int                 `json:"seq"` // number of events in the run after that step
+	Events    int                 `json:"seq"` // Events is the number of events in the run after the last step played.
 	Results   []ExpectationResult `json:"results"`
 	Questions []AskedQuestion     `json:"asked,omitempty"` // questions reached so far
 }

@@ -9,7 +9,7 @@ import (
 
 // ClusterSummary is the state of a cluster in just enough detail for a thumbnail.
 type ClusterSummary struct {
-	Nodes      []NodeSummary `json:"nodes"`         // in order of node ID, starting with N-1
+	Nodes      []NodeSummary `json:"nodes"`         // Nodes is ordered by node ID, starting with node N-1.
 	Partitions [][]int       `json:"cut,omitempty"` // groups of nodes that can reach each other; omitted if the network is not partitioned
 
 	commit raft.Index // highest commit index among the running leaders
@@ -31,7 +31,7 @@ func SummarizeCluster(s *trace.State) (summary ClusterSummary) {
 		if n.Role == raft.Leader && n.Up {
 			summary.commit = max(summary.commit, n.CommitIndex)
 		}
-		if group := s.Reachable(n.ID); !grouped.Has(n.ID) {
+		if group := s.ReachableNodes(n.ID); !grouped.Has(n.ID) {
 			grouped |= group
 			ids := []int{}
 			for id := group.Next(raft.None); id != raft.None; id = group.Next(id) {

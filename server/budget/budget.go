@@ -1,10 +1,12 @@
-// Package budget limits the size of runs, and so the cost of replaying runs from untrusted sources.
+// Package budget limits the size of runs, which bounds the cost of replaying runs from untrusted
+// sources.
 //
-// Creating a run and replaying it use the same rule, so a server can replay any run that it allowed
-// to be created: a run may continue while its weight is below the limit, and the action that
-// crosses the limit is its last action.
+// A run may continue while its weight (its event count, with large events counting as several) is
+// below the limit, so the action that crosses the limit is its last action. Creating and replaying
+// a run use this same rule, so a server can replay any run that it allowed to be created.
 //
-// Call [Limits.Allow] to check a configuration, and [Budget.HasRemaining] while the run executes.
+// Call [Limits.ValidateConfig] to check a configuration, and [Budget.HasRemaining] while the run
+// executes.
 package budget
 
 import (
@@ -30,8 +32,8 @@ type Limits struct {
 	Nodes   int // maximum number of nodes in the cluster
 	Entries int // maximum number of entries in one AppendEntries request
 	Events  int // maximum total weight of the run's events; see [trace.Journal.Weight]
-	// Spend, if not nil, is called with the weight of new events. It stops the run by returning
-	// false.
+	// Spend, if not nil, is called with the weight of newly added events (see
+	// [trace.Journal.Weight]). It stops the run by returning false.
 	Spend func(events int) bool
 }
 
@@ -46,14 +48,15 @@ func Unlimited() Limits {
 	return Limits{Nodes: raft.MaxNodes, Entries: math.MaxInt, Events: math.MaxInt}
 }
 
-// NewBudget returns a budget that charges for all events of run, including its existing events.
+// NewBudget returns a budget for run that reports all of its events to l.Spend, including those
+// that already exist.
 func (l Limits) NewBudget(run *trace.Journal) *Budget {
 	return &Budget{Spend: l.Spend, run: run, limit: l.Events}
 }
 
-// Allow returns an error if the configuration, or a change that the actions make to it, exceeds the
-// limit on nodes or on entries per message.
-func (l Limits) Allow(c sim.Config, actions ...sim.Action) error {
+// ValidateConfig returns an error if c exceeds the limit on nodes or on entries per message, or if
+// the actions would make it exceed either limit.
+func (l Limits) ValidateConfig(c sim.Config, actions ...sim.Action) error {
 	maxNodes := min(l.Nodes, raft.MaxNodes)
 	if c.Nodes > maxNodes {
 		return fmt.Errorf("nodes is %d, but this server allows at most %d", c.Nodes, maxNodes)
@@ -76,24 +79,24 @@ func (l Limits) Allow(c sim.Config, actions ...sim.Action) error {
 	return nil
 }
 
-// Budget tracks the weight of a run against an event limit.
+// Budget tracks the size of a run, as measured by [trace.Journal.Weight], against an event limit.
 type Budget struct {
-	Spend func(events int) bool // Spend is optional; see [Limits].
+	Spend func(events int) bool // Spend, if not nil, is called for new events and returns false to stop the run.
 
 	run       *trace.Journal
 	limit     int // maximum weight of the run
-	spent     int // weight that has already been charged
+	spent     int // spent is the run's weight at the last call of HasRemaining.
 	exhausted bool
 }
 
-// New returns a budget that limits run to a total weight of events. It charges only for events that
-// are added later.
+// New returns a budget that lets run grow until its weight reaches the events limit. The run's
+// existing events count toward the limit, but are not reported to Spend.
 func New(run *trace.Journal, events int) *Budget {
 	return &Budget{run: run, limit: events, spent: run.Weight()}
 }
 
-// HasRemaining charges for new events and reports whether the run may continue. Call it before each
-// action and after each step of a policy.
+// HasRemaining reports whether the run may continue, after passing any new events to Spend. Call it
+// before each action and after each step of an automatic run.
 func (b *Budget) HasRemaining() bool {
 	weight := b.run.Weight()
 	if b.Spend != nil && weight > b.spent && !b.Spend(weight-b.spent) {

@@ -18,8 +18,8 @@ import (
 // and the teacher's dashboard.
 const refreshInterval = time.Second
 
-// Rate limit on each student's stored requests: the sustained rate per second, and the burst size.
-// The teacher is not limited.
+// Each student may change the class studentRequestRate times per second, with bursts of up to
+// studentRequestBurst requests. The teacher is not rate limited.
 const (
 	studentRequestRate  = 1
 	studentRequestBurst = 50
@@ -38,15 +38,15 @@ type Class struct {
 	stop          chan struct{} // closed to unload the class when it is no longer in use
 	done          chan struct{} // closed when the class's goroutine has exited
 
-	quotaKey    atomic.Pointer[string] // quota key that all members of the class share
+	quotaKey    atomic.Pointer[string] // quotaKey identifies the resource quota that all members of the class share.
 	state       atomic.Pointer[State]
 	teacherView atomic.Pointer[teacherView]
-	counts      atomic.Pointer[counts]
+	counts      atomic.Pointer[attendanceCounts]
 	dashboard   atomic.Pointer[dashboard]
 	closeReason atomic.Pointer[api.CloseReason] // non-nil after the class has ended or been unloaded
 
-	remotePresence atomic.Pointer[[]presenceReport] // latest presence reports from other replicas
-	exchanging     atomic.Bool                      // whether a presence exchange is in flight
+	remotePresence     atomic.Pointer[[]presenceReport] // latest presence reports from other replicas
+	exchangingPresence atomic.Bool                      // exchangingPresence is true while this replica is exchanging presence reports with the other replicas.
 
 	teacherViewMu sync.Mutex // held while teacherView changes, so that it stays consistent with state
 
@@ -60,7 +60,7 @@ type Class struct {
 	lastTouch     time.Time
 
 	lastRewrite    time.Time         // time at which a student's data was last erased
-	deferredLeaves []*pendingRequest // leave and remove requests that are deferred to the next tick
+	deferredLeaves []*pendingRequest // deferredLeaves holds requests to remove a student that wait for the next refresh tick.
 }
 
 // pendingRequest is a request that is queued for the class's goroutine, together with its result.
@@ -72,11 +72,12 @@ type pendingRequest struct {
 	done     chan struct{}
 }
 
-// counts holds the totals that change too often to broadcast on every change.
-type counts struct{ students, online, answered int }
+// attendanceCounts holds the numbers of students who are admitted, are online and have answered.
+// They change too often to broadcast on every change.
+type attendanceCounts struct{ students, online, answered int }
 
-// loadClass reads a class from the store and starts its goroutine. The class's resource use is
-// charged to clientIP's group until a teacher connects.
+// loadClass reads a class from the store and starts its goroutine. Until a teacher connects, the
+// class's resource use counts against the class quota of clientIP.
 func loadClass(registry *Registry, clientIP, code string) (*Class, error) {
 	head, entries, err := registry.Store.Read(storeID(code), 0)
 	var damage *storage.CorruptionError
@@ -108,17 +109,17 @@ func loadClass(registry *Registry, clientIP, code string) (*Class, error) {
 			registry.Log.Error("failed to erase data of former students", "error", err)
 		}
 	}
-	if state.TeacherView != nil && !registry.shared { // With a single replica, cursor moves are not stored, so the stored position is stale.
+	if state.TeacherView != nil && !registry.shared { // A server without replicas does not store the teacher's cursor moves, so the stored position is stale.
 		run := *state.TeacherView
 		run.Branch, run.At, run.ViewName = 0, nil, ""
 		state.TeacherView = &run
 	}
-	c.chargeTo(clientIP)
+	c.setQuotaOwner(clientIP)
 	c.state.Store(state)
 	c.teacherView.Store(newTeacherView(state.TeacherView))
-	c.counts.Store(&counts{})
+	c.counts.Store(&attendanceCounts{})
 	c.dashboard.Store(&dashboard{})
-	go c.serve()
+	go c.runEventLoop()
 	return c, nil
 }
 
@@ -135,9 +136,10 @@ func corruptionMessage(damage *storage.CorruptionError) string {
 	return "This class’s stored data is corrupted: " + loss + ". The class is now read-only. To continue, the teacher can create a new class."
 }
 
-// serve is the class's event loop. It returns when the class ends or is unloaded.
-func (c *Class) serve() {
-	defer c.finish()
+// runEventLoop handles the class's requests and periodic updates. It returns when the class ends or
+// is unloaded.
+func (c *Class) runEventLoop() {
+	defer c.shutDown()
 	tick := time.NewTicker(refreshInterval)
 	defer tick.Stop()
 	for c.closeReason.Load() == nil {
@@ -149,7 +151,7 @@ func (c *Class) serve() {
 				c.deferredLeaves, c.lastRewrite = nil, time.Time{}
 				c.handleBatch(leaving)
 			}
-			c.refresh()
+			c.refreshStatus()
 		case <-c.syncRequested:
 			c.syncFromStore()
 		case <-c.registry.Done():
@@ -167,16 +169,16 @@ var (
 	reasonEnded      = api.CloseReason{Code: api.CloseEnded, Message: "the teacher has ended the class, and its data has been deleted"}
 )
 
-// finish removes the class from the registry and notifies its members. It recovers from a panic, so
-// a bug ends only this class, which can then be reloaded from the store.
-func (c *Class) finish() {
+// shutDown removes the class from the registry and notifies its members. It recovers from a panic,
+// so a bug ends only this class, which can then be reloaded from the store.
+func (c *Class) shutDown() {
 	if cause := recover(); cause != nil {
 		c.registry.Log.Error("panic in class", "cause", cause, "stack", string(debug.Stack()))
 		c.closeReason.Store(&api.CloseReason{Code: api.CloseRestart, Message: "an internal server error interrupted the class; it will reload from its last saved state"})
 	}
 	c.registry.unregister(c)
 	close(c.done)
-	c.wake(func(*Member) bool { return true })
+	c.wakeMembers(func(*Member) bool { return true })
 }
 
 // closedError returns the error for a request to a class whose goroutine has exited.
@@ -187,9 +189,9 @@ func (c *Class) closedError() error {
 	return api.Errorf(api.NotFound, "the class has ended")
 }
 
-// do executes r for the member senderID and returns the resulting entry. If the error is nil, the
-// entry has been persisted.
-func (c *Class) do(senderID int, r Request) (Entry, error) {
+// executeRequest executes r for the member senderID and returns the resulting entry. If the error
+// is nil, the entry has been persisted.
+func (c *Class) executeRequest(senderID int, r Request) (Entry, error) {
 	pending := &pendingRequest{Request: r, senderID: senderID, done: make(chan struct{})}
 	select {
 	case c.requests <- pending:
@@ -223,14 +225,14 @@ func (c *Class) setState(state *State) {
 	c.teacherView.Store(newTeacherView(run))
 }
 
-// moveCursor handles a request that only changes the position within the run that the teacher is
-// presenting, and reports whether r was such a request. The new position is not stored, so stepping
-// never waits for the disk.
-func (c *Class) moveCursor(senderID int, r Request) bool {
+// tryMoveCursor applies r and returns true if r only moves the cursor within the run that the
+// teacher is presenting. The new position is not stored, so stepping through a run never waits for
+// the disk.
+func (c *Class) tryMoveCursor(senderID int, r Request) bool {
 	c.teacherViewMu.Lock()
 	defer c.teacherViewMu.Unlock()
 	state := c.state.Load()
-	e, err := plan(state, senderID, r)
+	e, err := buildAuthorizedEntry(state, senderID, r)
 	if err != nil || e.Run == nil || !e.Run.sameSession(state.TeacherView) || e.Run.Key != state.TeacherView.Key {
 		return false
 	}
@@ -238,19 +240,19 @@ func (c *Class) moveCursor(senderID int, r Request) bool {
 	return true
 }
 
-// wakeChanged wakes the members that are affected by the differences between two states.
-func (c *Class) wakeChanged(before, after *State) {
+// wakeAffectedMembers wakes the members that are affected by the differences between two states.
+func (c *Class) wakeAffectedMembers(before, after *State) {
 	if before == after {
 		return
 	}
 	all := before.revision != after.revision || before.TeacherView != after.TeacherView
-	c.wake(func(m *Member) bool {
+	c.wakeMembers(func(m *Member) bool {
 		return all || m.id > len(before.Students) || m.id != teacherID && after.Students[m.id-1].revision != before.Students[m.id-1].revision
 	})
 }
 
-// wake wakes every member for which match returns true.
-func (c *Class) wake(match func(*Member) bool) {
+// wakeMembers wakes every member for which match returns true.
+func (c *Class) wakeMembers(match func(*Member) bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for m := range c.members {
@@ -260,15 +262,15 @@ func (c *Class) wake(match func(*Member) bool) {
 	}
 }
 
-// refresh updates the attendance counts across all replicas, the teacher's dashboard and the
+// refreshStatus updates the attendance counts across all replicas, the teacher's dashboard and the
 // class's last-used time. It runs once per refreshInterval.
-func (c *Class) refresh() {
+func (c *Class) refreshStatus() {
 	state := c.state.Load()
 	local, hasTeacher := c.localMembers(len(state.Students))
 	all := c.onlineMembers(local)
 	c.updateSummaries(state, all[teacherID])
 	c.exchangePresence(local, all[teacherID])
-	now := counts{students: state.CountAdmitted()}
+	now := attendanceCounts{students: state.CountAdmitted()}
 	for i := range state.Students {
 		if all[i+1] && state.Student(i+1) != nil && !state.Students[i].Waiting {
 			now.online++
@@ -279,10 +281,10 @@ func (c *Class) refresh() {
 	}
 	if now != *c.counts.Load() {
 		c.counts.Store(&now)
-		c.wake(func(*Member) bool { return true })
+		c.wakeMembers(func(*Member) bool { return true })
 	}
 	if hasTeacher && c.updateDashboard(state, all) {
-		c.wake(func(m *Member) bool { return m.id == teacherID })
+		c.wakeMembers(func(m *Member) bool { return m.id == teacherID })
 	}
 	if len(local) > 0 && time.Since(c.lastTouch) > touchInterval {
 		c.lastTouch = time.Now()

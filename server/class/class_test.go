@@ -88,7 +88,7 @@ func createClass(t *testing.T, reg *Registry) (code, key string) {
 // be loaded.
 func withClass(t *testing.T, reg *Registry, code string, do func(*Class)) {
 	t.Helper()
-	if err := reg.Use("", code, func(c *Class) error { do(c); return nil }); err != nil {
+	if err := reg.WithClass("", code, func(c *Class) error { do(c); return nil }); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -175,7 +175,7 @@ func TestMembersCanUseDifferentReplicas(t *testing.T) {
 	}
 	defer remote.Leave()
 	for at := 1; at <= 3; at++ {
-		if _, err := teacher.Do(t.Context(), SetTeacherView{Session: "s", ViewKey: "v", At: &at}); err != nil {
+		if _, err := teacher.ExecuteRequest(t.Context(), SetTeacherView{Session: "s", ViewKey: "v", At: &at}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -216,20 +216,20 @@ func TestStudentsCannotFillClassStorage(t *testing.T) {
 		// repeatUntilError sends requests until one is rejected, and returns the error.
 		repeatUntilError := func(memberID int, newRequest func(n int) Request) (err error) {
 			for n := 0; err == nil && n < 1000; n++ {
-				_, err = c.do(memberID, newRequest(n))
+				_, err = c.executeRequest(memberID, newRequest(n))
 			}
 			return err
 		}
 		if err := repeatUntilError(joined.StudentID, func(n int) Request { return RaiseHand{Up: n%2 == 0} }); api.CodeOf(err) != api.LimitReached || c.storedBytes < 3000 || c.storedBytes > 3200 {
 			t.Errorf("student request after %d bytes: error = %v, want a limit error near 3000 bytes", c.storedBytes, err)
 		}
-		if _, err := c.do(teacherID, LockControls{On: true}); err != nil {
+		if _, err := c.executeRequest(teacherID, LockControls{On: true}); err != nil {
 			t.Errorf("the teacher's request was rejected: %v", err)
 		}
 		if err := repeatUntilError(teacherID, func(n int) Request { return LockControls{On: n%2 == 1} }); api.CodeOf(err) != api.LimitReached || c.storedBytes < 4000 {
 			t.Errorf("teacher request after %d bytes: error = %v, want a limit error at 4000 bytes", c.storedBytes, err)
 		}
-		if _, err := c.do(joined.StudentID, Leave{}); err != nil || c.storedBytes > 3600 {
+		if _, err := c.executeRequest(joined.StudentID, Leave{}); err != nil || c.storedBytes > 3600 {
 			t.Errorf("leaving a full class: %d bytes remain, error = %v", c.storedBytes, err)
 		}
 		if err := c.Close(key); err != nil {
@@ -265,7 +265,7 @@ func TestEditKeyIsSentOnlyToTeachers(t *testing.T) {
 	}
 	at := 7
 	for _, r := range []SetTeacherView{{Session: "s", ViewKey: "v"}, {Session: "s", ViewKey: "v", Key: "act"}, {Session: "s", ViewKey: "v", At: &at}} {
-		if _, err := teacher.Do(t.Context(), r); err != nil {
+		if _, err := teacher.ExecuteRequest(t.Context(), r); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -276,7 +276,7 @@ func TestEditKeyIsSentOnlyToTeachers(t *testing.T) {
 		t.Errorf("unexpected student frame: %s", frame)
 	}
 	teacher.Leave()
-	registries[0].evict(teacher.class)
+	registries[0].evictClass(teacher.class)
 	if frame := teacherViewFor(key); frame != `{"is":"stage","session":"s","viewKey":"v","key":"act"}` {
 		t.Errorf("unexpected teacher frame after reloading: %s", frame)
 	}
@@ -314,7 +314,7 @@ func TestIdleClassIsEvicted(t *testing.T) {
 				t.Error(err)
 			}
 			time.Sleep(10 * idleTimeout)
-			reg.evict(c) // Simulate the idle timer firing just as a client arrives.
+			reg.evictClass(c) // Simulate the idle timer firing just as a client arrives.
 			withClass(t, reg, code, func(same *Class) {
 				if same != c {
 					t.Error("a class was evicted while in use")
@@ -334,7 +334,7 @@ func TestIdleClassIsEvicted(t *testing.T) {
 				t.Error(err)
 			}
 		})
-		if err := reg.Use("", code, func(*Class) error { return nil }); api.CodeOf(err) != api.NotFound {
+		if err := reg.WithClass("", code, func(*Class) error { return nil }); api.CodeOf(err) != api.NotFound {
 			t.Errorf("use after Close: error = %v, want not found", err)
 		}
 	})
@@ -368,7 +368,7 @@ func TestRenameWakesOnlyThatStudent(t *testing.T) {
 			for _, m := range members {
 				woken(m)
 			}
-			if _, err := c.do(teacherID, RenameStudent{StudentID: 1, Name: "Otter"}); err != nil {
+			if _, err := c.executeRequest(teacherID, RenameStudent{StudentID: 1, Name: "Otter"}); err != nil {
 				t.Fatal(err)
 			}
 			synctest.Wait()

@@ -18,19 +18,19 @@ type dashboard struct {
 
 // dashboardRow is a student's encoded status and the dashboard version in which it last changed.
 type dashboardRow struct {
-	encoded []byte // nil if the student has left
+	encoded []byte // encoded is the student's status as JSON, or nil if the student has left.
 	version int
 }
 
 // runSummary holds the last known state of a student's own run.
 type runSummary struct {
-	run    *RunRef         // nil if the student is following the teacher
+	run    *RunRef         // run is the student's own run, or nil if the student is following the teacher.
 	local  session.Summary // summary from this replica
 	latest session.Summary // newest summary from any replica
 }
 
-// merge adopts other if it is newer than the latest known summary.
-func (summary *runSummary) merge(other *session.Summary) {
+// keepNewer replaces the latest known summary with other if other is newer.
+func (summary *runSummary) keepNewer(other *session.Summary) {
 	if other.IsNewerThan(&summary.latest) {
 		summary.latest = *other
 	}
@@ -52,10 +52,10 @@ func (c *Class) updateSummaries(s *State, hasTeacher bool) {
 			continue
 		}
 		c.registry.UpdateSummary(own.Session, own.ViewKey, &summary.local)
-		summary.merge(&summary.local)
+		summary.keepNewer(&summary.local)
 		for _, other := range c.remoteReports() {
 			if run := other.Runs[i+1]; run.Session == own.Session {
-				summary.merge(&run.Summary)
+				summary.keepNewer(&run.Summary)
 			}
 		}
 	}
@@ -63,7 +63,7 @@ func (c *Class) updateSummaries(s *State, hasTeacher bool) {
 
 // studentStatus is the wire format of one student on the teacher's dashboard.
 type studentStatus struct {
-	badge
+	studentBadge
 	HandRaised  bool                `json:"hand"`
 	Waiting     bool                `json:"waits"`
 	Online      bool                `json:"here"`
@@ -110,7 +110,7 @@ func (c *Class) encodeStudentStatus(s *State, studentID int, online bool) []byte
 	if p == nil {
 		return nil
 	}
-	out := studentStatus{badge: newBadge(studentID, p), HandRaised: p.HandRaised, Waiting: p.Waiting, Online: online, Location: "stage", Submissions: submissionResults(p)}
+	out := studentStatus{studentBadge: newBadge(studentID, p), HandRaised: p.HandRaised, Waiting: p.Waiting, Online: online, Location: "stage", Submissions: submissionResults(p)}
 	if s.ActiveQuestion != nil {
 		if answer, ok := s.ActiveQuestion.Answers[studentID]; ok {
 			out.Answer = &answer

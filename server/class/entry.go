@@ -66,7 +66,7 @@ const (
 	entryCloseQuestion entryKind = "put-away"
 	entrySubmission    entryKind = "hand-in"
 	entryEndClass      entryKind = "close" // deletes the class, so this kind is never stored
-	entryNone          entryKind = ""      // means that the request changes nothing, so nothing is stored
+	entryNone          entryKind = ""      // marks a request that changes nothing, so no entry is stored
 )
 
 // Entry is one stored change to a class. The JSON keys are a stored format and must not change.
@@ -75,7 +75,7 @@ type Entry struct {
 	StudentID  int         `json:"who,omitempty"` // student that the change affects
 	Key        string      `json:"key,omitempty"`
 	Name       string      `json:"name,omitempty"` // a student's nickname, or the class title
-	On         bool        `json:"on,omitempty"`   // depending on Do: hand raised, answer revealed, controls locked, approval needed, or renamed by the teacher
+	On         bool        `json:"on,omitempty"`   // On is a flag whose meaning depends on Do. For example, it is true if an entryHand entry raises the hand.
 	Run        *RunRef     `json:"run,omitempty"`
 	JoinPolicy JoinPolicy  `json:"door,omitempty"`
 	Challenges []string    `json:"challenges,omitempty"`
@@ -92,7 +92,7 @@ type RunRef struct {
 	ViewKey  string `json:"viewKey"`
 	Key      string `json:"key,omitempty"`    // edit key, which is sent only to teachers
 	Owner    string `json:"by,omitempty"`     // nickname of the run's owner, if the teacher chose to show it
-	Branch   int    `json:"branch,omitempty"` // branch to display; 0 means the branch that was acted on last
+	Branch   int    `json:"branch,omitempty"` // ID of the branch to display; 0 means the most recently changed branch
 	At       *int   `json:"at,omitempty"`     // event to display; nil means the last event
 	ViewName string `json:"shows,omitempty"`  // name of the visualization to display
 }

@@ -51,18 +51,18 @@ func TestLeavingErasesStudentData(t *testing.T) {
 			{1, SetOwnRun{}},
 		} {
 			if _, ok := r.Request.(SetTeacherView); ok {
-				_, err = teacher.Do(t.Context(), r.Request)
+				_, err = teacher.ExecuteRequest(t.Context(), r.Request)
 			} else {
-				_, err = c.do(r.senderID, r.Request)
+				_, err = c.executeRequest(r.senderID, r.Request)
 			}
 			if err != nil {
 				t.Fatalf("request %+v: %v", r, err)
 			}
 		}
-		if _, err := c.do(1, Leave{}); err != nil {
+		if _, err := c.executeRequest(1, Leave{}); err != nil {
 			t.Error(err)
 		}
-		if _, err := c.do(teacherID, RemoveStudent{StudentID: 2}); err != nil {
+		if _, err := c.executeRequest(teacherID, RemoveStudent{StudentID: 2}); err != nil {
 			t.Error(err)
 		}
 	})
@@ -78,7 +78,7 @@ func TestLeavingErasesStudentData(t *testing.T) {
 		t.Errorf("unexpected teacher's view: %s", stage)
 	}
 	teacher.Leave()
-	registries[0].evict(teacher.class)
+	registries[0].evictClass(teacher.class)
 	withClass(t, registries[0], code, func(c *Class) {
 		s := c.state.Load()
 		kea := s.Student(3)
@@ -143,7 +143,7 @@ func TestConcurrentLeavesAreBatched(t *testing.T) {
 			for i := range numStudents {
 				wait.Go(func() {
 					time.Sleep(time.Duration(i) * time.Millisecond)
-					if _, err := c.do(i+1, Leave{}); err != nil {
+					if _, err := c.executeRequest(i+1, Leave{}); err != nil {
 						t.Error(err)
 					}
 				})
@@ -170,7 +170,7 @@ func TestLeavePreservesJoinsOnOtherReplica(t *testing.T) {
 		withClass(t, registries[1], code, func(remote *Class) {
 			join(local, "Lynx")
 			join(remote, "Yak")
-			if _, err := local.do(1, Leave{}); err != nil {
+			if _, err := local.executeRequest(1, Leave{}); err != nil {
 				t.Error(err)
 			}
 			join(remote, "Lynx") // The name is available again.

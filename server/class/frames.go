@@ -37,15 +37,15 @@ type waitingFrame struct {
 
 // ownStatus describes the student who receives the frame.
 type ownStatus struct {
-	badge
+	studentBadge
 	HandRaised  bool               `json:"hand"`
 	Waiting     bool               `json:"waits"`
 	OwnRun      *RunRef            `json:"own,omitempty"`
 	Submissions []submissionResult `json:"handIns"`
 }
 
-// badge identifies a student by ID, nickname, icon and color.
-type badge struct {
+// studentBadge identifies a student by ID, nickname, icon and color.
+type studentBadge struct {
 	StudentID int    `json:"who"`
 	Name      string `json:"name"`
 	Icon      int    `json:"sign"`
@@ -59,9 +59,9 @@ const (
 	numColors = 8
 )
 
-func newBadge(memberID int, p *Student) badge {
+func newBadge(memberID int, p *Student) studentBadge {
 	n := memberID - 1
-	return badge{memberID, p.Name, (n/numColors + n) % numIcons, n % numColors}
+	return studentBadge{memberID, p.Name, (n/numColors + n) % numIcons, n % numColors}
 }
 
 // submissionResult is the verdict on a student's best submission for a challenge.
@@ -92,13 +92,13 @@ type questionView struct {
 	OwnAnswer        *int           `json:"mine,omitempty"`
 	Closed           bool           `json:"over,omitempty"` // whether answers are no longer accepted
 	Revealed         bool           `json:"shown"`
-	Counts           map[int]int    `json:"counts,omitzero"` // Students get this field and the following fields only after the answer is revealed.
+	Counts           map[int]int    `json:"counts,omitzero"` // Counts maps each answer to the number of students who gave it. Students receive Counts and the following fields only after the answer is revealed.
 	Correct          *int           `json:"right,omitempty"`
 	Explanation      string         `json:"why,omitempty"`
 	Incorrect        map[int]string `json:"wrong,omitempty"`
 	IncorrectDefault string         `json:"others,omitempty"`
 
-	Markdown api.MarkdownTrees `json:"markdown,omitempty"` // Markdown holds the parsed form of the texts above.
+	Markdown api.MarkdownTrees `json:"markdown,omitempty"` // Markdown holds the parsed form of the question's visible texts.
 }
 
 type choiceView struct {
@@ -109,7 +109,7 @@ type choiceView struct {
 
 // encodeClassFrame returns the class frame for a member. The number of online students comes from
 // n.
-func (c *Class) encodeClassFrame(s *State, memberID int, n *counts) []byte {
+func (c *Class) encodeClassFrame(s *State, memberID int, n *attendanceCounts) []byte {
 	f := classFrame{Is: "class", Class: c.Code, Title: s.Title, JoinPolicy: s.JoinPolicy, Retention: c.registry.Retention(), Role: roleName(memberID),
 		Locked: s.Locked, Scenario: s.Scenario, Challenges: append([]string{}, s.Challenges...), Students: s.CountAdmitted(), Online: n.online, Corruption: c.corruption}
 	if p := s.Student(memberID); p != nil {
@@ -155,7 +155,7 @@ func (q *ActiveQuestion) viewFor(memberID int) *questionView {
 type teacherView struct {
 	run          *RunRef
 	studentFrame []byte
-	teacherFrame []byte // like studentFrame, but with the edit key
+	teacherFrame []byte // teacherFrame is like studentFrame, but includes the session's edit key.
 	published    time.Time
 }
 

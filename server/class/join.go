@@ -14,7 +14,7 @@ type PublicInfo struct {
 	Title      string       `json:"title"`
 	JoinPolicy JoinPolicy   `json:"door"`
 	Students   int          `json:"people"`
-	Retention  api.Duration `json:"kept"` // time for which the class is stored after its last use; 0 means until the server stops
+	Retention  api.Duration `json:"kept"` // Retention is how long the class is stored after its last use. 0 means until the server stops.
 }
 
 // PublicInfo returns the information that the join page shows.
@@ -35,15 +35,16 @@ type JoinResult struct {
 // until the teacher admits them. Join returns an error if the name is invalid or the class is
 // closed or full.
 func (c *Class) Join(name string) (JoinResult, error) {
-	e, err := c.do(teacherID, joinRequest{name, rand.Text(), c.registry.Limits.Students})
+	e, err := c.executeRequest(teacherID, joinRequest{name, rand.Text(), c.registry.Limits.Students})
 	return JoinResult{e.Key, e.StudentID, e.Name, e.On}, err
 }
 
-// QuotaKey returns the key to which the resource use of all class members is charged.
+// QuotaKey returns the key of the resource quota that all members of the class share.
 func (c *Class) QuotaKey() string { return *c.quotaKey.Load() }
 
-// chargeTo charges the class's future resource use to clientIP's group.
-func (c *Class) chargeTo(clientIP string) {
+// setQuotaOwner makes the class's future resource use count against the quota that the classes of
+// clientIP share.
+func (c *Class) setQuotaOwner(clientIP string) {
 	key := session.GroupKey(clientIP)
 	c.quotaKey.Store(&key)
 }
@@ -68,6 +69,6 @@ func (c *Class) Close(key string) error {
 	if err := c.requireTeacher(key); err != nil {
 		return err
 	}
-	_, err := c.do(teacherID, EndClass{})
+	_, err := c.executeRequest(teacherID, EndClass{})
 	return err
 }

@@ -23,7 +23,7 @@ func (c *Class) handleBatch(batch []*pendingRequest) {
 		return
 	}
 	base := c.state.Load()
-	state, err := c.commit(base, batch)
+	state, err := c.commitBatch(base, batch)
 	c.setState(state)
 	for _, r := range batch {
 		if err != nil && r.err == nil && r.entry.Do != entryNone {
@@ -31,18 +31,18 @@ func (c *Class) handleBatch(batch []*pendingRequest) {
 		}
 		close(r.done)
 	}
-	c.wakeChanged(base, c.state.Load())
+	c.wakeAffectedMembers(base, c.state.Load())
 }
 
-// commit applies a batch to base, stores the resulting entries and returns the new state. After a
-// write conflict, it catches up with the store and retries. On error, it returns the latest known
-// state without the batch.
-func (c *Class) commit(base *State, batch []*pendingRequest) (*State, error) {
+// commitBatch applies a batch to base, stores the resulting entries and returns the new state.
+// After a write conflict, it catches up with the store and retries. On error, it returns the latest
+// known state without the batch.
+func (c *Class) commitBatch(base *State, batch []*pendingRequest) (*State, error) {
 	for {
 		state := base.clone()
 		var entries []Entry
 		for _, r := range batch {
-			if r.entry, r.err = plan(state, r.senderID, r.Request); r.err != nil || r.entry.Do == entryNone {
+			if r.entry, r.err = buildAuthorizedEntry(state, r.senderID, r.Request); r.err != nil || r.entry.Do == entryNone {
 				continue
 			}
 			if r.err = c.checkWritable(r); r.err == nil {
@@ -50,7 +50,7 @@ func (c *Class) commit(base *State, batch []*pendingRequest) (*State, error) {
 				entries = append(entries, r.entry)
 			}
 		}
-		switch err := c.persist(entries); {
+		switch err := c.persistEntries(entries); {
 		case len(entries) == 0:
 			return base, nil
 		case errors.Is(err, storage.ErrConflict): // Another replica wrote first.
@@ -76,8 +76,8 @@ func (c *Class) commit(base *State, batch []*pendingRequest) (*State, error) {
 }
 
 // checkWritable returns an error if the class is corrupted or has no storage left for r. The last
-// quarter of the quota is reserved for the teacher, so that students cannot use it all up. Ending
-// the class is always allowed, and so is leaving a full class.
+// quarter of the storage quota is reserved for the teacher. Ending the class is always allowed, and
+// a student can leave even if the quota is used up.
 func (c *Class) checkWritable(r *pendingRequest) error {
 	limit := c.registry.Limits.SessionBytes
 	if _, fromTeacher := r.Request.(teacherRequest); !fromTeacher {
@@ -94,9 +94,9 @@ func (c *Class) checkWritable(r *pendingRequest) error {
 	return api.Errorf(api.LimitReached, "the class has reached its storage limit; the teacher can create a new class")
 }
 
-// persist stores entries as one record. If an entry ends the class, it deletes the class instead,
-// and if an entry removes a student, it rewrites the log.
-func (c *Class) persist(entries []Entry) error {
+// persistEntries stores entries as one record. If an entry ends the class, it deletes the class
+// instead, and if an entry removes a student, it rewrites the log.
+func (c *Class) persistEntries(entries []Entry) error {
 	if len(entries) == 0 {
 		return nil
 	}
@@ -159,7 +159,7 @@ func (c *Class) syncFromStore() {
 		time.AfterFunc(refreshInterval, c.requestSync)
 	}
 	c.setState(state)
-	c.wakeChanged(base, state)
+	c.wakeAffectedMembers(base, state)
 }
 
 // requestSync asks the class's goroutine to check the store for new changes. It does not block.

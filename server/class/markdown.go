@@ -15,8 +15,8 @@ func (q *Question) parseMarkdown() api.MarkdownTrees {
 	return trees
 }
 
-// attachMarkdown copies the trees of the texts that the view contains, and returns the view.
-// The other trees are withheld, because an explanation would give away the answer.
+// attachMarkdown adds the parsed Markdown of the view's own texts to the view, and returns the
+// view. It leaves out the rest of all, because a hidden explanation would give away the answer.
 func (v *questionView) attachMarkdown(all api.MarkdownTrees) *questionView {
 	texts := []string{v.Prompt, v.Explanation, v.IncorrectDefault}
 	for _, c := range v.Choices {

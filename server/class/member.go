@@ -7,8 +7,8 @@ import (
 	"raftplay/server/api"
 )
 
-// Member is one connection to a class, from a student or a teacher. It stores only the versions
-// that it has sent, and builds frames on demand.
+// Member is one connection to a class, from a student or a teacher. Instead of queuing frames, it
+// remembers which version of the class it last sent and builds frames on demand.
 //
 // Refresh, Next, CloseReason and Published must be called only from the goroutine that writes to
 // the connection.
@@ -20,15 +20,15 @@ type Member struct {
 
 	state       *State
 	teacherView *teacherView
-	counts      *counts
+	counts      *attendanceCounts
 	dashboard   *dashboard
 
 	sentClassFrame      bool // whether the first class frame has been sent
 	sentRevision        int  // State.revision at the time of the last class frame
 	sentStudentRevision int
-	sentCounts          *counts
+	sentCounts          *attendanceCounts
 	sentTeacherView     *teacherView
-	published           time.Time // time that [Member.Published] returns
+	published           time.Time // published is the time at which the most recently sent teacher's view was set.
 	sentDashboard       int       // dashboard version that has been sent completely
 	nextRow             int       // index of the next dashboard row to send
 }
@@ -44,18 +44,18 @@ type welcomeFrame struct {
 // welcome frame. key must be the teacher's key or a student's key. The class stays in memory until
 // [Member.Leave] is called.
 func (reg *Registry) Connect(clientIP, code, key string) (*Member, []byte, error) {
-	ref, err := reg.acquire(clientIP, code)
+	ref, err := reg.acquireClass(clientIP, code)
 	if err != nil {
 		return nil, nil, err
 	}
 	c := ref.Class
 	memberID, known := c.state.Load().authenticate(key)
 	if !known {
-		reg.release(ref)
+		reg.releaseClass(ref)
 		return nil, nil, api.Errorf(api.Forbidden, "this key is not valid for the class; you may have been removed, so join again with the class code")
 	}
-	if memberID == teacherID { // Charge the teacher, because the client that loaded the class may have exhausted its quota.
-		c.chargeTo(clientIP)
+	if memberID == teacherID { // Use the teacher's quota from now on, because the client that loaded the class may have exhausted its own.
+		c.setQuotaOwner(clientIP)
 	}
 	m := &Member{class: c, ref: ref, id: memberID, wake: make(chan struct{}, 1)}
 	c.mu.Lock()
@@ -78,10 +78,10 @@ func (m *Member) Leave() {
 	m.class.mu.Lock()
 	delete(m.class.members, m)
 	m.class.mu.Unlock()
-	m.class.registry.release(m.ref)
+	m.class.registry.releaseClass(m.ref)
 }
 
-// QuotaKey returns the key to which the resource use of all class members is charged.
+// QuotaKey returns the key of the resource quota that all members of the class share.
 func (m *Member) QuotaKey() string { return m.class.QuotaKey() }
 
 // MayAct always returns true, because every member can send requests.
@@ -146,25 +146,25 @@ func (m *Member) CloseReason() *api.CloseReason {
 // since the last Refresh. Otherwise it returns the zero time.
 func (m *Member) Published() time.Time { return m.published }
 
-// Check returns the error that r would cause in the current state, without executing r.
-func (m *Member) Check(r Request) error {
-	_, err := plan(m.class.state.Load(), m.id, r)
+// ValidateRequest returns the error that r would cause in the current state, without executing r.
+func (m *Member) ValidateRequest(r Request) error {
+	_, err := buildAuthorizedEntry(m.class.state.Load(), m.id, r)
 	return err
 }
 
-// Do executes r for the member, waiting for the rate limiter if necessary. If the error is nil, the
-// change has been persisted, except that a single replica does not store the teacher's cursor
-// moves.
-func (m *Member) Do(ctx context.Context, r Request) (done Done, err error) {
+// ExecuteRequest executes r for the member, waiting for the rate limiter if necessary. If the error
+// is nil, the change has been persisted. The exception is the teacher's cursor moves, which a
+// server without replicas does not store.
+func (m *Member) ExecuteRequest(ctx context.Context, r Request) (done Done, err error) {
 	c := m.class
-	if _, ok := r.(SetTeacherView); ok && !c.registry.shared && c.moveCursor(m.id, r) {
-		c.wake(func(*Member) bool { return true })
+	if _, ok := r.(SetTeacherView); ok && !c.registry.shared && c.tryMoveCursor(m.id, r) {
+		c.wakeMembers(func(*Member) bool { return true })
 		return Done{Is: "done"}, nil
 	}
 	if err := c.limiter.Wait(ctx, rateLimitKey(m.id), 1); err != nil {
 		return done, api.Errorf(api.RateLimited, "too many requests; wait a moment")
 	}
-	entry, err := c.do(m.id, r)
+	entry, err := c.executeRequest(m.id, r)
 	done.Is = "done"
 	if entry.Do == entryQuestion {
 		done.Question = entry.Number

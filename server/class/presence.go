@@ -49,7 +49,7 @@ func (c *Class) onlineMembers(local map[int]bool) map[int]bool {
 // exchangePresence publishes this replica's presence report and fetches the reports of the other
 // replicas, in the background. Run summaries are included only if hasTeacher is true.
 func (c *Class) exchangePresence(local map[int]bool, hasTeacher bool) {
-	if !c.registry.shared || !c.exchanging.CompareAndSwap(false, true) {
+	if !c.registry.shared || !c.exchangingPresence.CompareAndSwap(false, true) {
 		return
 	}
 	report := presenceReport{Now: time.Now(), Online: slices.Sorted(maps.Keys(local)), Runs: map[int]ownRunReport{}}
@@ -59,10 +59,10 @@ func (c *Class) exchangePresence(local map[int]bool, hasTeacher bool) {
 		}
 	}
 	go func() {
-		defer c.exchanging.Store(false)
+		defer c.exchangingPresence.Store(false)
 		messages, err := c.registry.Store.ExchangePresence(storeID(c.Code), api.Encode(report))
 		if err != nil {
-			return // Continue to use the previous reports.
+			return // Keep using the previous presence reports from the other replicas.
 		}
 		others := make([]presenceReport, len(messages))
 		for i, text := range messages {

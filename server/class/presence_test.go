@@ -78,12 +78,12 @@ func TestDashboardIncludesOtherReplicas(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := student.Do(t.Context(), SetOwnRun{Session: own.ID, ViewKey: own.ViewKey}); err != nil {
+		if _, err := student.ExecuteRequest(t.Context(), SetOwnRun{Session: own.ID, ViewKey: own.ViewKey}); err != nil {
 			t.Fatal(err)
 		}
 		withClass(t, registries[2], code, func(*Class) { // A connection to the run also holds the class in memory.
 			at := 3
-			if _, err := actor.Do(session.Act{Branch: 1, At: &at, Action: &sim.Action{Do: sim.Campaign, Node: 2}}); err != nil {
+			if _, err := actor.ExecuteRequest(session.ApplyAction{Branch: 1, At: &at, Action: &sim.Action{Do: sim.Campaign, Node: 2}}); err != nil {
 				t.Fatal(err)
 			}
 			time.Sleep(5 * refreshInterval)
@@ -100,7 +100,7 @@ func TestDashboardIncludesOtherReplicas(t *testing.T) {
 			t.Error("a frame was sent even though nothing changed")
 		}
 
-		if _, err := student.Do(t.Context(), SetOwnRun{Session: "another", ViewKey: "key"}); err != nil {
+		if _, err := student.ExecuteRequest(t.Context(), SetOwnRun{Session: "another", ViewKey: "key"}); err != nil {
 			t.Fatal(err)
 		}
 		withClass(t, registries[2], code, func(*Class) { time.Sleep(5 * refreshInterval) })

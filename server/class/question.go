@@ -13,12 +13,12 @@ import (
 // node or a message.
 type Question struct {
 	Prompt           string         `json:"words"`
-	AnswerKind       string         `json:"find,omitempty"` // kind of answer expected; needed only if no correct answer is given
+	AnswerKind       string         `json:"find,omitempty"` // AnswerKind is "choice", "node" or "message". It is needed only if the question has no correct answer.
 	Choices          []api.Choice   `json:"choices,omitempty"`
 	Node             int            `json:"node,omitempty"`    // ID of the correct node
 	Message          int            `json:"message,omitempty"` // ID of the correct message
-	Explanation      string         `json:"why,omitempty"`     // why the correct node or message is correct
-	Incorrect        map[int]string `json:"wrong,omitempty"`   // feedback for picking a wrong node or a message to it, by node ID
+	Explanation      string         `json:"why,omitempty"`     // Explanation justifies the correct answer if that answer is a node or a message.
+	Incorrect        map[int]string `json:"wrong,omitempty"`   // Incorrect maps a node ID to the feedback for wrongly picking that node or a message sent to it.
 	IncorrectDefault string         `json:"others,omitempty"`  // feedback for wrong answers that Incorrect does not cover
 	At               *Anchor        `json:"at,omitempty"`
 	Lesson           *LessonStep    `json:"lesson,omitempty"` // lesson step that the question comes from

@@ -30,7 +30,7 @@ type Registry struct {
 type classRef struct {
 	*Class
 	refs      int
-	idleTimer *time.Timer // runs while refs is 0
+	idleTimer *time.Timer // idleTimer unloads the class when it fires. It runs only while refs is 0.
 }
 
 // idleTimeout is how long an unused class stays in memory.
@@ -116,37 +116,37 @@ func (reg *Registry) Create(clientIP string, header Header) (code, key string, e
 	}
 }
 
-// Use calls do with the class that has the given code, loading the class for clientIP if necessary.
-// The class stays in memory until do returns.
-func (reg *Registry) Use(clientIP, code string, do func(*Class) error) error {
-	c, err := reg.acquire(clientIP, code)
+// WithClass calls do with the class that has the given code, loading the class for clientIP if
+// necessary. The class stays in memory until do returns.
+func (reg *Registry) WithClass(clientIP, code string, do func(*Class) error) error {
+	c, err := reg.acquireClass(clientIP, code)
 	if err != nil {
 		return err
 	}
-	defer reg.release(c)
+	defer reg.releaseClass(c)
 	return do(c.Class)
 }
 
-// acquire returns a reference to a class that includes all changes from other replicas, because the
-// client may already have seen them. The caller must call release.
-func (reg *Registry) acquire(clientIP, code string) (*classRef, error) {
-	c, err := reg.acquireLocal(clientIP, code)
+// acquireClass returns a reference to a class after applying all changes from other replicas,
+// because the client may already have seen them. The caller must call releaseClass.
+func (reg *Registry) acquireClass(clientIP, code string) (*classRef, error) {
+	c, err := reg.acquireLocalClass(clientIP, code)
 	if err != nil || !reg.shared {
 		return c, err
 	}
-	if _, err = c.do(teacherID, syncRequest{}); err == nil && c.closeReason.Load() != nil {
+	if _, err = c.executeRequest(teacherID, syncRequest{}); err == nil && c.closeReason.Load() != nil {
 		err = errClassNotFound
 	}
 	if err != nil {
-		reg.release(c)
+		reg.releaseClass(c)
 		return nil, err
 	}
 	return c, nil
 }
 
-// acquireLocal returns a reference to this replica's copy of a class, loading the class if
+// acquireLocalClass returns a reference to this replica's copy of a class, loading the class if
 // necessary.
-func (reg *Registry) acquireLocal(clientIP, code string) (*classRef, error) {
+func (reg *Registry) acquireLocalClass(clientIP, code string) (*classRef, error) {
 	if code == "" {
 		return nil, errClassNotFound
 	}
@@ -169,15 +169,15 @@ func (reg *Registry) acquireLocal(clientIP, code string) (*classRef, error) {
 			<-c.done // The class is shutting down, so this wait is short.
 			continue
 		}
-		_, err, _ := reg.loading.Do(code, func() (any, error) { return nil, reg.load(clientIP, code) })
+		_, err, _ := reg.loading.Do(code, func() (any, error) { return nil, reg.ensureLoaded(clientIP, code) })
 		if err != nil {
 			return nil, err
 		}
 	}
 }
 
-// load loads a class for clientIP unless the class is already in memory.
-func (reg *Registry) load(clientIP, code string) error {
+// ensureLoaded loads a class for clientIP unless the class is already in memory.
+func (reg *Registry) ensureLoaded(clientIP, code string) error {
 	reg.mu.Lock()
 	loaded := reg.classes[code] != nil
 	reg.mu.Unlock()
@@ -190,12 +190,13 @@ func (reg *Registry) load(clientIP, code string) error {
 	}
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	reg.classes[code] = &classRef{Class: c, idleTimer: time.AfterFunc(idleTimeout, func() { reg.evict(c) })}
+	reg.classes[code] = &classRef{Class: c, idleTimer: time.AfterFunc(idleTimeout, func() { reg.evictClass(c) })}
 	return nil
 }
 
-// release drops a reference to a class, and starts the idle timer if it was the last reference.
-func (reg *Registry) release(c *classRef) {
+// releaseClass drops a reference to a class, and starts the idle timer if it was the last
+// reference.
+func (reg *Registry) releaseClass(c *classRef) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	if c.refs--; c.refs == 0 {
@@ -203,8 +204,8 @@ func (reg *Registry) release(c *classRef) {
 	}
 }
 
-// evict unloads a class unless it is in use.
-func (reg *Registry) evict(c *Class) {
+// evictClass unloads a class unless it is in use.
+func (reg *Registry) evictClass(c *Class) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	if ref := reg.classes[c.Code]; ref != nil && ref.Class == c && ref.refs == 0 {

@@ -11,8 +11,9 @@ import (
 // Request is a request to change a class. Most request types decode directly from the client's
 // frame.
 type Request interface {
-	// plan validates the request against s and returns the entry to store. It must not modify s.
-	plan(s *State, senderID int) (Entry, error)
+	// buildEntry validates the request against s and returns the entry to store. It must not modify
+	// s.
+	buildEntry(s *State, senderID int) (Entry, error)
 }
 
 // teacherRequest is implemented by requests that only the teacher may send.
@@ -23,18 +24,18 @@ type teacherOnly struct{ api.FrameHead }
 
 func (teacherOnly) requiresTeacher() {}
 
-// plan checks that the sender is allowed to send r, and returns the entry to store.
-func plan(s *State, senderID int, r Request) (Entry, error) {
+// buildAuthorizedEntry checks that the sender is allowed to send r, and returns the entry to store.
+func buildAuthorizedEntry(s *State, senderID int, r Request) (Entry, error) {
 	sender := s.Student(senderID)
 	switch r.(type) {
 	case joinRequest, syncRequest: // These internal requests have no sender.
-		return r.plan(s, senderID)
+		return r.buildEntry(s, senderID)
 	case teacherRequest:
 		if senderID != teacherID {
 			return Entry{}, api.Errorf(api.Forbidden, "only the teacher can do that")
 		}
-		return r.plan(s, senderID)
-	case SetNickname, Leave: // Students may send these while they wait to be admitted.
+		return r.buildEntry(s, senderID)
+	case SetNickname, Leave: // Students may rename themselves or leave even before they are admitted.
 	default:
 		if sender != nil && sender.Waiting {
 			return Entry{}, api.Errorf(api.Forbidden, "you are still waiting for the teacher to admit you")
@@ -46,7 +47,7 @@ func plan(s *State, senderID int, r Request) (Entry, error) {
 	case sender == nil:
 		return Entry{}, api.Errorf(api.NotFound, "you are not a student in this class")
 	}
-	return r.plan(s, senderID)
+	return r.buildEntry(s, senderID)
 }
 
 // Maximum lengths of a nickname and a title in characters, and the maximum number of challenges in
@@ -79,7 +80,7 @@ func findStudent(s *State, studentID int) (*Student, error) {
 // syncRequest makes the class catch up with other replicas. It changes nothing itself.
 type syncRequest struct{}
 
-func (syncRequest) plan(*State, int) (Entry, error) { return Entry{}, nil }
+func (syncRequest) buildEntry(*State, int) (Entry, error) { return Entry{}, nil }
 
 // joinRequest adds a student with a newly generated key.
 type joinRequest struct {
@@ -87,7 +88,7 @@ type joinRequest struct {
 	maxStudents int // maximum number of students, including those who are waiting
 }
 
-func (r joinRequest) plan(s *State, _ int) (Entry, error) {
+func (r joinRequest) buildEntry(s *State, _ int) (Entry, error) {
 	name, err := normalizeLine("a nickname", r.name, maxNameLength)
 	switch {
 	case err != nil:
@@ -116,15 +117,15 @@ type SetNickname struct {
 	Name string `json:"name"`
 }
 
-func (r SetNickname) plan(s *State, senderID int) (Entry, error) {
+func (r SetNickname) buildEntry(s *State, senderID int) (Entry, error) {
 	if s.Student(senderID).NamedByTeacher {
 		return Entry{}, api.Errorf(api.Forbidden, "the teacher chose this name for you; ask the teacher to change it")
 	}
-	return planRename(s, r.Name, Entry{StudentID: senderID})
+	return buildRenameEntry(s, r.Name, Entry{StudentID: senderID})
 }
 
-// planRename validates name, makes it unique and turns e into a rename entry.
-func planRename(s *State, name string, e Entry) (Entry, error) {
+// buildRenameEntry validates name, makes it unique and turns e into a rename entry.
+func buildRenameEntry(s *State, name string, e Entry) (Entry, error) {
 	name, err := normalizeLine("a nickname", name, maxNameLength)
 	e.Do, e.Name = entryRename, s.uniqueName(name, e.StudentID)
 	return e, err
@@ -133,8 +134,8 @@ func planRename(s *State, name string, e Entry) (Entry, error) {
 // Leave is a student's request to leave the class and have their data erased.
 type Leave struct{ api.FrameHead }
 
-func (Leave) plan(s *State, senderID int) (Entry, error) {
-	return planStudentEntry(s, entryRemove, senderID)
+func (Leave) buildEntry(s *State, senderID int) (Entry, error) {
+	return buildStudentEntry(s, entryRemove, senderID)
 }
 
 // RaiseHand is a student's request to raise or lower their hand.
@@ -143,8 +144,8 @@ type RaiseHand struct {
 	Up bool `json:"up"`
 }
 
-func (r RaiseHand) plan(s *State, senderID int) (Entry, error) {
-	return planToggle(s.Student(senderID).HandRaised, Entry{Do: entryHand, StudentID: senderID, On: r.Up})
+func (r RaiseHand) buildEntry(s *State, senderID int) (Entry, error) {
+	return buildToggleEntry(s.Student(senderID).HandRaised, Entry{Do: entryHand, StudentID: senderID, On: r.Up})
 }
 
 // Answer is a student's answer to the current question.
@@ -154,7 +155,7 @@ type Answer struct {
 	Answer   *int `json:"answer"` // zero-based choice index, node ID or message ID
 }
 
-func (r Answer) plan(s *State, senderID int) (Entry, error) {
+func (r Answer) buildEntry(s *State, senderID int) (Entry, error) {
 	switch q, err := currentQuestion(s, r.Question); {
 	case err != nil:
 		return Entry{}, err
@@ -182,7 +183,7 @@ type SetOwnRun struct {
 	ViewKey string `json:"viewKey"`
 }
 
-func (r SetOwnRun) plan(s *State, senderID int) (Entry, error) {
+func (r SetOwnRun) buildEntry(s *State, senderID int) (Entry, error) {
 	own, err := newRunRef(r.Session, r.ViewKey)
 	previous := s.Student(senderID).OwnRun
 	switch {
@@ -215,7 +216,7 @@ func newRunRef(session, viewKey string) (*RunRef, error) {
 // for each challenge is stored.
 type Submit struct{ Submission }
 
-func (r Submit) plan(s *State, senderID int) (Entry, error) {
+func (r Submit) buildEntry(s *State, senderID int) (Entry, error) {
 	if err := requireAssigned(s, r.Challenge); err != nil {
 		return Entry{}, err
 	}

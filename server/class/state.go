@@ -45,10 +45,10 @@ type ActiveQuestion struct {
 	*Question
 	Number   int         // position among the class's questions, starting at 1
 	Revealed bool        `json:"Shown"`
-	Closed   bool        `json:"Over"` // set once the answer has been revealed; no more answers are accepted, even if it is hidden again
+	Closed   bool        `json:"Over"` // Closed means that no more answers are accepted. It stays true after the correct answer is first revealed.
 	Answers  map[int]int // answers by student ID
 
-	trees api.MarkdownTrees // trees caches the parsed texts, which every frame repeats.
+	trees api.MarkdownTrees // trees caches the question's parsed Markdown, because every class frame includes it.
 }
 
 // newState returns the state of a class before its first entry.
@@ -101,8 +101,8 @@ func (s *State) CountAdmitted() (n int) {
 	return n
 }
 
-// uniqueName returns name, with a number appended if it looks like the nickname of a student other
-// than the student with the given ID.
+// uniqueName returns name, with a number appended if another student has a similar nickname. It
+// ignores the student with the given ID.
 func (s *State) uniqueName(name string, id int) string {
 	taken := map[string]bool{}
 	for i := range s.Students {

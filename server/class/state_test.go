@@ -22,7 +22,7 @@ func newTestClass(t *testing.T) *testClass {
 // mustDo executes a request from a member and fails the test if it is rejected.
 func (tc *testClass) mustDo(id int, r Request) Entry {
 	tc.t.Helper()
-	e, err := plan(tc.State, id, r)
+	e, err := buildAuthorizedEntry(tc.State, id, r)
 	if err != nil {
 		tc.t.Fatalf("%T was rejected: %v", r, err)
 	}
@@ -38,7 +38,7 @@ func (tc *testClass) mustDo(id int, r Request) Entry {
 func (tc *testClass) expectRejected(id int, r Request, code api.Code, wantErr string) {
 	tc.t.Helper()
 	before := api.Encode(tc.State)
-	_, err := plan(tc.State, id, r)
+	_, err := buildAuthorizedEntry(tc.State, id, r)
 	if err == nil || api.CodeOf(err) != code || !strings.Contains(err.Error(), wantErr) {
 		tc.t.Errorf("%T from member %d: error = %v (%s), want %q (%s)", r, id, err, api.CodeOf(err), wantErr, code)
 	}

@@ -13,7 +13,7 @@ type SetTitle struct {
 	Title string `json:"title"`
 }
 
-func (r SetTitle) plan(*State, int) (Entry, error) {
+func (r SetTitle) buildEntry(*State, int) (Entry, error) {
 	title, err := normalizeLine("a class title", r.Title, maxTitleLength)
 	return Entry{Do: entryTitle, Name: title}, err
 }
@@ -24,7 +24,7 @@ type SetJoinPolicy struct {
 	JoinPolicy JoinPolicy `json:"door"`
 }
 
-func (r SetJoinPolicy) plan(*State, int) (Entry, error) {
+func (r SetJoinPolicy) buildEntry(*State, int) (Entry, error) {
 	return Entry{Do: entryJoinPolicy, JoinPolicy: r.JoinPolicy}, r.JoinPolicy.validate()
 }
 
@@ -42,8 +42,8 @@ type AdmitStudent struct {
 	StudentID int `json:"who"`
 }
 
-func (r AdmitStudent) plan(s *State, _ int) (Entry, error) {
-	return planStudentEntry(s, entryAdmit, r.StudentID)
+func (r AdmitStudent) buildEntry(s *State, _ int) (Entry, error) {
+	return buildStudentEntry(s, entryAdmit, r.StudentID)
 }
 
 // LowerHand is the teacher's request to lower a student's hand, or all hands if StudentID is 0.
@@ -52,13 +52,13 @@ type LowerHand struct {
 	StudentID int `json:"who"`
 }
 
-func (r LowerHand) plan(s *State, _ int) (Entry, error) {
-	return planStudentEntry(s, entryHand, r.StudentID)
+func (r LowerHand) buildEntry(s *State, _ int) (Entry, error) {
+	return buildStudentEntry(s, entryHand, r.StudentID)
 }
 
-// planStudentEntry returns an entry of the given kind for one student, or for all students if
+// buildStudentEntry returns an entry of the given kind for one student, or for all students if
 // studentID is 0.
-func planStudentEntry(s *State, kind entryKind, studentID int) (Entry, error) {
+func buildStudentEntry(s *State, kind entryKind, studentID int) (Entry, error) {
 	if studentID != 0 {
 		if _, err := findStudent(s, studentID); err != nil {
 			return Entry{}, err
@@ -74,11 +74,11 @@ type RenameStudent struct {
 	Name      string `json:"name"`
 }
 
-func (r RenameStudent) plan(s *State, _ int) (Entry, error) {
+func (r RenameStudent) buildEntry(s *State, _ int) (Entry, error) {
 	if _, err := findStudent(s, r.StudentID); err != nil {
 		return Entry{}, err
 	}
-	return planRename(s, r.Name, Entry{StudentID: r.StudentID, On: true})
+	return buildRenameEntry(s, r.Name, Entry{StudentID: r.StudentID, On: true})
 }
 
 // RemoveStudent is the teacher's request to remove a student and erase their data.
@@ -87,7 +87,7 @@ type RemoveStudent struct {
 	StudentID int `json:"who"`
 }
 
-func (r RemoveStudent) plan(s *State, _ int) (Entry, error) {
+func (r RemoveStudent) buildEntry(s *State, _ int) (Entry, error) {
 	_, err := findStudent(s, r.StudentID)
 	return Entry{Do: entryRemove, StudentID: r.StudentID}, err
 }
@@ -99,12 +99,12 @@ type LockControls struct {
 	On bool `json:"on"`
 }
 
-func (r LockControls) plan(s *State, _ int) (Entry, error) {
-	return planToggle(s.Locked, Entry{Do: entryLock, On: r.On})
+func (r LockControls) buildEntry(s *State, _ int) (Entry, error) {
+	return buildToggleEntry(s.Locked, Entry{Do: entryLock, On: r.On})
 }
 
-// planToggle returns e, or an empty entry if the setting already has the value e.On.
-func planToggle(current bool, e Entry) (Entry, error) {
+// buildToggleEntry returns e, or an empty entry if the setting already has the value e.On.
+func buildToggleEntry(current bool, e Entry) (Entry, error) {
 	if current == e.On {
 		return Entry{}, nil
 	}
@@ -117,7 +117,7 @@ type AssignChallenges struct {
 	Challenges []string `json:"challenges"`
 }
 
-func (r AssignChallenges) plan(*State, int) (Entry, error) {
+func (r AssignChallenges) buildEntry(*State, int) (Entry, error) {
 	return Entry{Do: entryAssign, Challenges: r.Challenges}, validateChallenges(r.Challenges)
 }
 
@@ -141,7 +141,7 @@ type AskQuestion struct {
 	Question
 }
 
-func (r AskQuestion) plan(s *State, _ int) (Entry, error) {
+func (r AskQuestion) buildEntry(s *State, _ int) (Entry, error) {
 	q := r.Question
 	return Entry{Do: entryQuestion, Question: &q, Number: s.Questions + 1}, q.validate()
 }
@@ -153,8 +153,8 @@ type RevealAnswer struct {
 	Revealed bool `json:"shown"`
 }
 
-func (r RevealAnswer) plan(s *State, _ int) (Entry, error) {
-	return planQuestionEntry(s, r.Question, Entry{Do: entryReveal, On: r.Revealed})
+func (r RevealAnswer) buildEntry(s *State, _ int) (Entry, error) {
+	return buildQuestionEntry(s, r.Question, Entry{Do: entryReveal, On: r.Revealed})
 }
 
 // CloseQuestion is the teacher's request to remove the current question.
@@ -163,13 +163,13 @@ type CloseQuestion struct {
 	Question int `json:"question"`
 }
 
-func (r CloseQuestion) plan(s *State, _ int) (Entry, error) {
-	return planQuestionEntry(s, r.Question, Entry{Do: entryCloseQuestion})
+func (r CloseQuestion) buildEntry(s *State, _ int) (Entry, error) {
+	return buildQuestionEntry(s, r.Question, Entry{Do: entryCloseQuestion})
 }
 
-// planQuestionEntry sets the question number in e, and returns an error unless that question is the
-// current question.
-func planQuestionEntry(s *State, number int, e Entry) (Entry, error) {
+// buildQuestionEntry sets the question number in e, and returns an error unless that question is
+// the current question.
+func buildQuestionEntry(s *State, number int, e Entry) (Entry, error) {
 	_, err := currentQuestion(s, number)
 	e.Number = number
 	return e, err
@@ -187,7 +187,7 @@ type SetTeacherView struct {
 	ViewName string `json:"shows"`
 }
 
-func (r SetTeacherView) plan(s *State, _ int) (Entry, error) {
+func (r SetTeacherView) buildEntry(s *State, _ int) (Entry, error) {
 	run, err := newRunRef(r.Session, r.ViewKey)
 	switch {
 	case err != nil || run == nil:
@@ -210,7 +210,7 @@ type ShowStudentRun struct {
 	ShowName  bool `json:"named"`
 }
 
-func (r ShowStudentRun) plan(s *State, _ int) (Entry, error) {
+func (r ShowStudentRun) buildEntry(s *State, _ int) (Entry, error) {
 	p, err := findStudent(s, r.StudentID)
 	switch {
 	case err != nil:
@@ -228,4 +228,4 @@ func (r ShowStudentRun) plan(s *State, _ int) (Entry, error) {
 // EndClass is the teacher's request to end the class and delete its data.
 type EndClass struct{ teacherOnly }
 
-func (EndClass) plan(*State, int) (Entry, error) { return Entry{Do: entryEndClass}, nil }
+func (EndClass) buildEntry(*State, int) (Entry, error) { return Entry{Do: entryEndClass}, nil }

@@ -6,9 +6,9 @@ import (
 	"time"
 )
 
-// AdmissionQueue limits the rate at which each client's applicants, such as connections, are
-// admitted, and how many are active at once. The remaining applicants wait in FIFO order. Waiting
-// applicants share one goroutine per client, so a long queue is cheap.
+// AdmissionQueue limits how fast each client's connections (or other [Applicant] values) are
+// admitted, and how many are active at once. The rest wait in FIFO order. Waiting applicants share
+// one goroutine per client, so a long queue is cheap.
 type AdmissionQueue struct {
 	slotsPerClient int
 	limiter        *RateLimiter
@@ -18,8 +18,9 @@ type AdmissionQueue struct {
 	clients map[string]*clientQueue // clients that have waiting or admitted applicants, by key
 }
 
-// Applicant is an item that waits in an [AdmissionQueue]. The queue calls exactly one of its
-// methods, once, and does not process the same client's next applicant until that call returns.
+// Applicant is an item, such as a connection, that waits in an [AdmissionQueue]. The queue calls
+// either Admit or Reject, exactly once. The same client's next applicant waits until that call
+// returns.
 type Applicant interface {
 	// Admit gives the applicant a slot. active is the number of slots that its client now holds,
 	// including this slot. The applicant holds the slot until it calls release, which is
@@ -45,15 +46,15 @@ type waiter struct {
 // that a browser opens at once.
 const admissionBurst = 8
 
-// NewAdmissionQueue returns a queue that gives each client the given number of slots and admits
-// perSecond applicants per second and client. An applicant that finds no free slot within timeout
-// is rejected.
+// NewAdmissionQueue returns a queue that gives each client the given number of slots and admits up
+// to perSecond of each client's applicants per second. An applicant that finds no free slot within
+// timeout is rejected.
 func NewAdmissionQueue(slots, perSecond int, timeout time.Duration) *AdmissionQueue {
 	return &AdmissionQueue{slotsPerClient: slots, limiter: NewRateLimiter(perSecond, admissionBurst, timeout), timeout: timeout, clients: map[string]*clientQueue{}}
 }
 
-// Enqueue adds an applicant to the back of client's queue and returns without waiting. An applicant
-// of the local client "" is admitted immediately.
+// Enqueue adds an applicant to the back of client's queue and returns without waiting. If client is
+// "", which denotes the local user, the applicant is admitted immediately.
 func (q *AdmissionQueue) Enqueue(client string, a Applicant) {
 	if client == "" {
 		a.Admit(1, func() {})

@@ -31,10 +31,11 @@ type Scheduler struct {
 	short      runQueue
 	long       runQueue
 	clients    map[string]*clientState // clients that have unfinished tasks, by key
-	minRuntime time.Duration           // minimum virtual runtime; a new client starts here, so it cannot starve the others
+	minRuntime time.Duration           // minRuntime is the initial virtual runtime of a new client. Starting from 0 would let that client starve the others.
 }
 
-// runQueue holds the running and waiting tasks of one class, short or long.
+// runQueue holds the running and waiting tasks of one kind. The scheduler has one queue for short
+// tasks and one for long tasks.
 type runQueue struct {
 	maxPerClient  int           // maximum number of tasks that one client may run at once
 	overrunLimit  time.Duration // how long a task may run without yielding before its slot is reassigned
@@ -60,9 +61,9 @@ type Task struct {
 	client           *clientState
 	ready            chan struct{} // receives a value when the task may run
 	sliceStart       time.Time     // start of the current time slice
-	overdue          bool          // the task did not yield in time, so its slot was reassigned
+	overdue          bool          // overdue is true if the task did not yield in time and lost its slot to another task.
 	lastCPUYield     time.Duration // time into the current slice at which the task last called yieldCPU
-	runtime          time.Duration // run time before the current slice
+	runtime          time.Duration // runtime is the task's total run time, excluding the current time slice.
 	runtimeAtRequeue time.Duration // value of runtime when the task last moved to the back of a queue
 }
 
@@ -116,7 +117,7 @@ func (t *Task) Yield() {
 	}
 	s := t.scheduler
 	s.mu.Lock()
-	t.charge(slice)
+	t.addRuntime(slice)
 	to := t.queue
 	if t.runtime > longTaskThreshold {
 		to = &s.long
@@ -139,7 +140,7 @@ func (t *Task) MarkLong() {
 	}
 	s := t.scheduler
 	s.mu.Lock()
-	t.charge(time.Since(t.sliceStart))
+	t.addRuntime(time.Since(t.sliceStart))
 	s.releaseSlot(t)
 	s.enqueue(t, &s.long, false)
 	s.mu.Unlock()
@@ -151,7 +152,7 @@ func (t *Task) MarkLong() {
 func (t *Task) Block(wait func()) {
 	s := t.scheduler
 	s.mu.Lock()
-	t.charge(time.Since(t.sliceStart))
+	t.addRuntime(time.Since(t.sliceStart))
 	s.releaseSlot(t)
 	s.mu.Unlock()
 	wait()
@@ -166,12 +167,12 @@ func (t *Task) End() {
 	s := t.scheduler
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	t.charge(time.Since(t.sliceStart))
+	t.addRuntime(time.Since(t.sliceStart))
 	s.releaseSlot(t)
 	s.finishTask(t.client)
 }
 
-func (t *Task) charge(slice time.Duration) {
+func (t *Task) addRuntime(slice time.Duration) {
 	t.runtime += slice
 	t.client.runtime += slice
 }
@@ -211,7 +212,7 @@ func (s *Scheduler) dispatch(q *runQueue) {
 	for q.freeSlots > 0 {
 		var next *clientState
 		for _, c := range q.waiting {
-			if (next == nil || c.runtime < next.runtime) && q.runningFor(c) < q.maxPerClient {
+			if (next == nil || c.runtime < next.runtime) && q.countRunningTasks(c) < q.maxPerClient {
 				next = c
 			}
 		}
@@ -229,8 +230,8 @@ func (s *Scheduler) dispatch(q *runQueue) {
 	s.armWatchdog(q)
 }
 
-// runningFor returns the number of tasks that client c is running in the queue.
-func (q *runQueue) runningFor(c *clientState) (n int) {
+// countRunningTasks returns the number of tasks that client c is running in the queue.
+func (q *runQueue) countRunningTasks(c *clientState) (n int) {
 	for _, t := range q.running {
 		if t.client == c {
 			n++
@@ -240,9 +241,9 @@ func (q *runQueue) runningFor(c *clientState) (n int) {
 }
 
 // armWatchdog starts a timer that reassigns the slots of tasks that do not yield, so that such a
-// task delays only its own client. The queue for long tasks has a longer limit, because the
-// operating system may merely have descheduled a task, and starting another long task would take
-// the processor reserved for short tasks.
+// task delays only its own client. Long tasks get a longer timeout, because the operating system
+// may merely have descheduled one, and starting another would occupy the processor that is reserved
+// for short tasks.
 func (s *Scheduler) armWatchdog(q *runQueue) {
 	if q.watchdogArmed || len(q.waiting) == 0 {
 		return

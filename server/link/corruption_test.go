@@ -17,7 +17,7 @@ import (
 func packFormat1(t testing.TB, text string) string {
 	t.Helper()
 	var b bytes.Buffer
-	z, err := zlib.NewWriterLevelDict(&b, zlib.BestCompression, dictionary)
+	z, err := zlib.NewWriterLevelDict(&b, zlib.BestCompression, format1Dictionary)
 	if err == nil {
 		_, err = z.Write([]byte(text))
 	}

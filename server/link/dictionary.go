@@ -2,10 +2,10 @@ package link
 
 import "strings"
 
-// dictionary is the preset zlib dictionary of format 1, with the most common strings last. Existing
-// links cannot be decompressed without these exact bytes, so it must never change, even though it
-// contains former rule names.
-var dictionary = []byte(strings.Join([]string{
+// format1Dictionary is the preset zlib dictionary of link format 1, with the most common strings
+// last. Existing links cannot be decompressed without these exact bytes, so it must never change,
+// even though it contains former rule names.
+var format1Dictionary = []byte(strings.Join([]string{
 	`"votesOncePerTerm":false,"voteComparesLogs":false,"voteComparesTerms":false,"sendsLastEntryTerm":false,"electionNeedsMajority":false,`,
 	`"countsCurrentVotesOnly":false,"stepsDown":false,"refusesStaleLeaders":false,"checksPrevLog":false,"truncatesConflicts":false,`,
 	`"keepsMatchingEntries":false,"clampsCommit":false,"reportsMatchedOnly":false,"countsCurrentAcksOnly":false,"commitNeedsMajority":false,`,

@@ -134,8 +134,8 @@ func (r *fieldReader) expectType(isBytes bool) {
 	}
 }
 
-// uintAtMost returns the field as an unsigned integer and records an error if it exceeds limit.
-func (r *fieldReader) uintAtMost(limit uint64) uint64 {
+// readUintAtMost returns the field as an unsigned integer and records an error if it exceeds limit.
+func (r *fieldReader) readUintAtMost(limit uint64) uint64 {
 	r.expectType(false)
 	if r.value > limit && r.err == nil {
 		r.err = fmt.Errorf("field %d is %d, but the limit is %d", r.number, r.value, limit)
@@ -143,23 +143,23 @@ func (r *fieldReader) uintAtMost(limit uint64) uint64 {
 	return r.value
 }
 
-func (r *fieldReader) signed() int64 {
+func (r *fieldReader) readInt64() int64 {
 	r.expectType(false)
 	return int64(r.value>>1) ^ -int64(r.value&1)
 }
 
-// int returns the field as a signed integer and records an error if it overflows an int.
-func (r *fieldReader) int() int {
-	v := r.signed()
+// readInt returns the field as a signed integer and records an error if it overflows an int.
+func (r *fieldReader) readInt() int {
+	v := r.readInt64()
 	if int64(int(v)) != v && r.err == nil {
 		r.err = fmt.Errorf("field %d is %d, which is too large", r.number, v)
 	}
 	return int(v)
 }
 
-func (r *fieldReader) flag() bool { return r.uintAtMost(1) == 1 }
+func (r *fieldReader) readBool() bool { return r.readUintAtMost(1) == 1 }
 
-func (r *fieldReader) text() string {
+func (r *fieldReader) readString() string {
 	r.expectType(true)
 	if !utf8.Valid(r.bytes) && r.err == nil {
 		r.err = errors.New("the text is not valid UTF-8")

@@ -103,7 +103,7 @@ func writeAction(w *fieldWriter, a *sim.Action, last trace.MessageID) error {
 	w.writeUint(15, uint64(a.Nodes))
 	var err4 error
 	if a.Until != nil {
-		w.putRecord(16, func(w *fieldWriter) { err4 = writeUntil(w, a.Until) })
+		w.putRecord(16, func(w *fieldWriter) { err4 = writeStopCondition(w, a.Until) })
 	}
 	w.writeSigned(17, int64(a.Count))
 	w.writeString(18, a.Title)
@@ -124,7 +124,7 @@ func writeAction(w *fieldWriter, a *sim.Action, last trace.MessageID) error {
 	return errors.Join(err1, err2, err3, err4)
 }
 
-func writeUntil(w *fieldWriter, u *sim.Until) error {
+func writeStopCondition(w *fieldWriter, u *sim.StopCondition) error {
 	when, err := conditionCodes.encode(u.When)
 	w.writeUint(1, when)
 	w.writeUint(2, uint64(u.Node))
@@ -143,8 +143,8 @@ func writeLinks(w *fieldWriter, l *sim.Links) {
 	w.writeBool(5, l.Reorder)
 }
 
-// writeEdit writes a manual edit of a node's state. It writes the term and the vote even if they
-// are 0, because 0 differs from unchanged.
+// writeEdit writes a manual edit of a node's state. It writes a term or vote of 0 explicitly,
+// because an omitted field means that the edit leaves the value unchanged.
 func writeEdit(w *fieldWriter, e *raft.Edit) {
 	if e.Term != nil {
 		w.putUint(1, uint64(*e.Term))

@@ -18,15 +18,15 @@ func decodeFormat2(text []byte) (r Run, err error) {
 	rest, err := forEachField(text, func(f *fieldReader) {
 		switch f.number {
 		case 1:
-			r.Engine = f.text()
+			r.Engine = f.readString()
 		case 2:
 			f.readRecord(func(f *fieldReader) { readSettings(f, &r.Config) })
 		case 3:
-			r.Scenario = f.text()
+			r.Scenario = f.readString()
 		case 4:
-			r.Source = f.text()
+			r.Source = f.readString()
 		case 5:
-			r.Cursor = int(f.uintAtMost(math.MaxInt32))
+			r.Cursor = int(f.readUintAtMost(math.MaxInt32))
 		case 6:
 			f.expectType(true)
 			list = f.bytes
@@ -75,7 +75,7 @@ func decodeEnum[T ~string](n codeTable[T], number uint64) (T, error) {
 }
 
 func readEnum[T ~string](f *fieldReader, n codeTable[T]) T {
-	w, err := decodeEnum(n, f.uintAtMost(math.MaxUint64))
+	w, err := decodeEnum(n, f.readUintAtMost(math.MaxUint64))
 	if f.err == nil {
 		f.err = err
 	}
@@ -89,25 +89,25 @@ func readAction(b []byte, a *sim.Action, last trace.MessageID) (rest []byte, err
 	rest, err = forEachField(b, func(f *fieldReader) {
 		switch f.number {
 		case 1:
-			a.Node = raft.NodeID(f.uintAtMost(math.MaxUint8))
+			a.Node = raft.NodeID(f.readUintAtMost(math.MaxUint8))
 		case 2:
-			a.To = raft.NodeID(f.uintAtMost(math.MaxUint8))
+			a.To = raft.NodeID(f.readUintAtMost(math.MaxUint8))
 		case 3:
-			message = f.signed()
+			message = f.readInt64()
 		case 4:
-			after = f.signed()
+			after = f.readInt64()
 		case 5:
-			a.Ms = f.signed()
+			a.Ms = f.readInt64()
 		case 6:
-			a.Command = f.text()
+			a.Command = f.readString()
 		case 7:
 			a.Hold = readEnum(f, holdCodes)
 		case 8:
-			a.Keep = f.flag()
+			a.Keep = f.readBool()
 		case 9:
 			a.Groups = readGroups(f)
 		case 10:
-			a.Running = f.flag()
+			a.Running = f.readBool()
 		case 11:
 			a.Links = &sim.Links{}
 			f.readRecord(func(f *fieldReader) { readLinks(f, a.Links) })
@@ -119,16 +119,16 @@ func readAction(b []byte, a *sim.Action, last trace.MessageID) (rest []byte, err
 		case 14:
 			a.Policy = readEnum(f, policyCodes)
 		case 15:
-			a.Nodes = raft.NodeSet(f.uintAtMost(math.MaxUint16))
+			a.Nodes = raft.NodeSet(f.readUintAtMost(math.MaxUint16))
 		case 16:
-			a.Until = &sim.Until{}
-			f.readRecord(func(f *fieldReader) { readUntil(f, a.Until) })
+			a.Until = &sim.StopCondition{}
+			f.readRecord(func(f *fieldReader) { readStopCondition(f, a.Until) })
 		case 17:
-			a.Count = f.int()
+			a.Count = f.readInt()
 		case 18:
-			a.Title = f.text()
+			a.Title = f.readString()
 		case 19:
-			a.Unrecorded = f.flag()
+			a.Unrecorded = f.readBool()
 		case 20:
 			f.expectType(true)
 			a.Order = sim.Order{}
@@ -136,11 +136,11 @@ func readAction(b []byte, a *sim.Action, last trace.MessageID) (rest []byte, err
 				a.Order = append(a.Order, raft.NodeID(id))
 			}
 		case 21:
-			a.Client = raft.NodeID(f.uintAtMost(math.MaxUint8))
+			a.Client = raft.NodeID(f.readUintAtMost(math.MaxUint8))
 		case 22:
-			a.Request = uint32(f.uintAtMost(math.MaxUint32))
+			a.Request = uint32(f.readUintAtMost(math.MaxUint32))
 		case 23:
-			a.FreezeClock = f.flag()
+			a.FreezeClock = f.readBool()
 		case 24:
 			a.Overrides = &sim.NodeSettings{}
 			f.readRecord(func(f *fieldReader) { readOverride(f, new(raft.NodeID), a.Overrides) })
@@ -168,57 +168,57 @@ func readGroups(f *fieldReader) (groups []raft.NodeSet) {
 	return groups
 }
 
-func readUntil(f *fieldReader, u *sim.Until) {
+func readStopCondition(f *fieldReader, u *sim.StopCondition) {
 	switch f.number {
 	case 1:
 		u.When = readEnum(f, conditionCodes)
 	case 2:
-		u.Node = raft.NodeID(f.uintAtMost(math.MaxUint8))
+		u.Node = raft.NodeID(f.readUintAtMost(math.MaxUint8))
 	case 3:
-		u.AllNodes = f.flag()
+		u.AllNodes = f.readBool()
 	case 4:
-		u.Index = raft.Index(f.uintAtMost(math.MaxUint64))
+		u.Index = raft.Index(f.readUintAtMost(math.MaxUint64))
 	case 5:
-		u.Type = raft.MessageType(f.uintAtMost(math.MaxUint8))
+		u.Type = raft.MessageType(f.readUintAtMost(math.MaxUint8))
 	case 6:
-		u.Ms = f.signed()
+		u.Ms = f.readInt64()
 	}
 }
 
 func readLinks(f *fieldReader, l *sim.Links) {
 	switch f.number {
 	case 1:
-		l.LatencyMin = f.signed()
+		l.LatencyMin = f.readInt64()
 	case 2:
-		l.LatencyMax = f.signed()
+		l.LatencyMax = f.readInt64()
 	case 3:
-		l.Loss = f.int()
+		l.Loss = f.readInt()
 	case 4:
-		l.Duplicate = f.int()
+		l.Duplicate = f.readInt()
 	case 5:
-		l.Reorder = f.flag()
+		l.Reorder = f.readBool()
 	}
 }
 
 func readEdit(f *fieldReader, e *raft.Edit) {
 	switch f.number {
 	case 1:
-		term := raft.Term(f.uintAtMost(math.MaxUint32))
+		term := raft.Term(f.readUintAtMost(math.MaxUint32))
 		e.Term = &term
 	case 2:
-		vote := raft.NodeID(f.uintAtMost(math.MaxUint8))
+		vote := raft.NodeID(f.readUintAtMost(math.MaxUint8))
 		e.Vote = &vote
 	case 3:
-		e.TruncateFrom = raft.Index(f.uintAtMost(math.MaxUint64))
+		e.TruncateFrom = raft.Index(f.readUintAtMost(math.MaxUint64))
 	case 4:
 		var entry raft.EditedEntry
 		f.repeats = true
 		f.readRecord(func(f *fieldReader) {
 			switch f.number {
 			case 1:
-				entry.Term = raft.Term(f.uintAtMost(math.MaxUint32))
+				entry.Term = raft.Term(f.readUintAtMost(math.MaxUint32))
 			case 2:
-				entry.Command = f.text()
+				entry.Command = f.readString()
 			}
 		})
 		e.Append = append(e.Append, entry)
@@ -228,17 +228,17 @@ func readEdit(f *fieldReader, e *raft.Edit) {
 func readSettings(f *fieldReader, s *sim.Settings) {
 	switch f.number {
 	case 1:
-		s.Profile = f.text()
+		s.Profile = f.readString()
 	case 2, 3:
 		readRule(f, &s.Rules)
 	case 4:
-		s.Nodes = readInt(f)
+		s.Nodes = readIntPointer(f)
 	case 5, 13, 14, 15, 17:
 		readParam(f, paramFields, &s.Params)
 	case 6:
-		s.Sending = f.text()
+		s.Sending = f.readString()
 	case 7:
-		seed := f.uintAtMost(math.MaxUint64)
+		seed := f.readUintAtMost(math.MaxUint64)
 		s.Seed = &seed
 	case 8:
 		s.Timers = &sim.TimerSettings{}
@@ -247,7 +247,7 @@ func readSettings(f *fieldReader, s *sim.Settings) {
 		s.Links = &sim.LinkSettings{}
 		f.readRecord(func(f *fieldReader) { readLinkSettings(f, s.Links) })
 	case 10:
-		s.Implementation = f.text()
+		s.Implementation = f.readString()
 	case 11:
 		readNodeOverride(f, &s.Overrides)
 	case 12:
@@ -259,13 +259,13 @@ func readSettings(f *fieldReader, s *sim.Settings) {
 	}
 }
 
-func readInt(f *fieldReader) *int {
-	v := f.int()
+func readIntPointer(f *fieldReader) *int {
+	v := f.readInt()
 	return &v
 }
 
-func readBool(f *fieldReader) *bool {
-	on := f.flag()
+func readBoolPointer(f *fieldReader) *bool {
+	on := f.readBool()
 	return &on
 }
 
@@ -274,19 +274,19 @@ func readRangeBound(f *fieldReader, span **[2]int64, i int) {
 	if *span == nil {
 		*span = &[2]int64{}
 	}
-	(*span)[i] = f.signed()
+	(*span)[i] = f.readInt64()
 }
 
 func readTimers(f *fieldReader, t *sim.TimerSettings) {
 	switch f.number {
 	case 1:
-		t.Running = readBool(f)
+		t.Running = readBoolPointer(f)
 	case 2:
 		readRangeBound(f, &t.Election, 0)
 	case 3:
 		readRangeBound(f, &t.Election, 1)
 	case 4:
-		v := f.signed()
+		v := f.readInt64()
 		t.Heartbeat = &v
 	}
 }
@@ -298,10 +298,10 @@ func readLinkSettings(f *fieldReader, l *sim.LinkSettings) {
 	case 2:
 		readRangeBound(f, &l.Latency, 1)
 	case 3:
-		l.Loss = readInt(f)
+		l.Loss = readIntPointer(f)
 	case 4:
-		l.Duplicate = readInt(f)
+		l.Duplicate = readIntPointer(f)
 	case 5:
-		l.Reorder = readBool(f)
+		l.Reorder = readBoolPointer(f)
 	}
 }

@@ -10,8 +10,9 @@ import (
 	"raftplay/raft/sim"
 )
 
-// These are the field numbers of the numeric protocol parameters, in the cluster's settings and in
-// a per-node override. They are in the same order as the parameter list in package raft.
+// paramFields and overrideParamFields hold the link field numbers of the numeric protocol
+// parameters, for the cluster's settings and for a per-node override. Both follow the order of the
+// parameter list in package raft.
 var (
 	paramFields         = []uint64{5, 13, 14, 15, 17}
 	overrideParamFields = []uint64{4, 9, 10, 11, 12}
@@ -24,13 +25,13 @@ func writeParams(w *fieldWriter, fields []uint64, s *sim.Params) {
 }
 
 func readParam(f *fieldReader, fields []uint64, s *sim.Params) {
-	*s.Fields()[slices.Index(fields, f.number)] = readInt(f)
+	*s.Fields()[slices.Index(fields, f.number)] = readIntPointer(f)
 }
 
 func readDisk(f *fieldReader, s *sim.DiskSettings) {
 	switch f.number {
 	case 1:
-		s.Buffered = readBool(f)
+		s.Buffered = readBoolPointer(f)
 	case 2:
 		readRangeBound(f, &s.Latency, 0)
 	case 3:
@@ -38,8 +39,8 @@ func readDisk(f *fieldReader, s *sim.DiskSettings) {
 	}
 }
 
-// writeOverride writes the override of one node. The id is raft.None inside an action, which names
-// the node itself.
+// writeOverride writes the per-node settings of node id. When the override is part of an action, id
+// is raft.None, because the action already names the node.
 func writeOverride(w *fieldWriter, id raft.NodeID, s *sim.NodeSettings) {
 	w.writeUint(1, uint64(id))
 	writeRules(w, s.Rules)
@@ -52,7 +53,7 @@ func writeOverride(w *fieldWriter, id raft.NodeID, s *sim.NodeSettings) {
 func readOverride(f *fieldReader, id *raft.NodeID, s *sim.NodeSettings) {
 	switch f.number {
 	case 1:
-		*id = raft.NodeID(f.uintAtMost(math.MaxUint8))
+		*id = raft.NodeID(f.readUintAtMost(math.MaxUint8))
 	case 2, 3:
 		readRule(f, &s.Rules)
 	case 4, 9, 10, 11, 12:
@@ -62,10 +63,10 @@ func readOverride(f *fieldReader, id *raft.NodeID, s *sim.NodeSettings) {
 	case 6:
 		readRangeBound(f, &s.Election, 1)
 	case 7:
-		v := f.signed()
+		v := f.readInt64()
 		s.Heartbeat = &v
 	case 8:
-		v := f.signed()
+		v := f.readInt64()
 		s.Clock = &v
 	}
 }
@@ -108,9 +109,9 @@ func writeClients(w *fieldWriter, s *sim.ClientSettings) {
 func readClients(f *fieldReader, s *sim.ClientSettings) {
 	switch f.number {
 	case 1:
-		s.Count = readInt(f)
+		s.Count = readIntPointer(f)
 	case 2:
-		v := f.signed()
+		v := f.readInt64()
 		s.Timeout = &v
 	}
 }
@@ -130,6 +131,6 @@ func readRule(f *fieldReader, rules *map[string]bool) {
 	if *rules == nil {
 		*rules = map[string]bool{}
 	}
-	(*rules)[f.text()] = f.number == 2
+	(*rules)[f.readString()] = f.number == 2
 	f.repeats = true
 }

@@ -195,7 +195,7 @@ func unpackFormat2(b []byte) (Run, error) {
 // inflateFormat1 decompresses a format 1 payload, reading at most MaxSize bytes of output.
 func inflateFormat1(compressed []byte) ([]byte, error) {
 	from := bytes.NewReader(compressed)
-	z, err := zlib.NewReaderDict(from, dictionary)
+	z, err := zlib.NewReaderDict(from, format1Dictionary)
 	var text []byte
 	if err == nil {
 		text, err = io.ReadAll(io.LimitReader(z, MaxSize+1))

@@ -49,7 +49,7 @@ func runWithAllFields() Run {
 		{Do: sim.RunPolicy, Node: 1, To: 2, Message: 3, After: 2, Ms: 4, Command: "set x \"1\" <&> é", Hold: sim.HoldBoth, Keep: true,
 			Groups: []raft.NodeSet{2, 12}, Running: true, Links: &sim.Links{LatencyMin: 1, LatencyMax: 2, Loss: 3, Duplicate: 4, Reorder: true},
 			Edit: &raft.Edit{Term: &term, Vote: &vote, TruncateFrom: 5, Append: []raft.EditedEntry{{Term: 1}, {Term: 2, Command: "set x 1"}}}, Clear: sim.BothQueues, Policy: sim.Timed, Nodes: 6,
-			Until: &sim.Until{When: sim.Committed, Node: 1, AllNodes: true, Index: 2, Type: raft.RequestVote, Ms: 9},
+			Until: &sim.StopCondition{When: sim.Committed, Node: 1, AllNodes: true, Index: 2, Type: raft.RequestVote, Ms: 9},
 			Count: 8, Title: "T", Unrecorded: true, Order: sim.Order{3, 1}, Client: 17, Request: 3, FreezeClock: true, Overrides: override},
 	}}
 }
@@ -103,7 +103,7 @@ func runAfterExtensions(n int) Run {
 }
 
 func TestGoldenLinksStillOpen(t *testing.T) {
-	sum := sha256.Sum256(dictionary)
+	sum := sha256.Sum256(format1Dictionary)
 	if got := hex.EncodeToString(sum[:]); got != "a438b739a62935f6c98b509dba224857939b7e1fe71a11fe1737e5379b594e7d" {
 		t.Errorf("the format 1 dictionary must not change, but its hash is now %s", got)
 	}
@@ -252,7 +252,7 @@ func TestFourHundredActionsFitInAShortURL(t *testing.T) {
 func TestRepeatedActionsCompressWell(t *testing.T) {
 	r := Run{Engine: sim.LatestVersion().Version, Digest: runWithAllFields().Digest}
 	for range 1000 {
-		r.Actions = append(r.Actions, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.Until{When: sim.Elapsed, Ms: 100}})
+		r.Actions = append(r.Actions, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: 100}})
 	}
 	if n := len(mustPack(t, r)); n > 400 {
 		t.Errorf("1000 identical actions take %d characters, want at most 400", n)

@@ -75,7 +75,7 @@ func (r Run) newRun(limits budget.Limits) (*sim.Run, error) {
 	settings := r.Config
 	if engine, err := sim.VersionByName(r.Engine); err == nil {
 		settings.Version = engine.Version
-	} // An unknown behavior version falls back to the newest one.
+	} // If the link's behavior version is unknown, the newest version is used.
 	config, err := settings.Config()
 	switch {
 	case err != nil:
@@ -83,7 +83,7 @@ func (r Run) newRun(limits budget.Limits) (*sim.Run, error) {
 	case len(r.Actions) > MaxActions:
 		return nil, fmt.Errorf("the run has %d actions, but a link may have at most %d", len(r.Actions), MaxActions)
 	}
-	if err := limits.Allow(config, r.Actions...); err != nil {
+	if err := limits.ValidateConfig(config, r.Actions...); err != nil {
 		return nil, err
 	}
 	return sim.NewRun(config)

@@ -18,7 +18,7 @@ import (
 type Run struct {
 	Engine   string        `json:"engine"`             // Engine is the behavior version that created the run. It defines the profiles and defaults.
 	Config   sim.Settings  `json:"config"`             // Config holds only the settings that differ from the profile and the defaults.
-	Scenario string        `json:"scenario,omitempty"` // Scenario names the scenario that describes the run. It is a built-in one unless Source is set.
+	Scenario string        `json:"scenario,omitempty"` // Scenario is the name of the built-in scenario that describes the run, if any.
 	Source   string        `json:"source,omitempty"`   // Source is the YAML of a custom scenario. A link has at most one of Scenario and Source.
 	Actions  []sim.Action  `json:"actions"`
 	Cursor   int           `json:"at"`               // Cursor is the event to show, or 0 for the state before the first event.
@@ -26,8 +26,8 @@ type Run struct {
 	Hash     string        `json:"hash,omitempty"`   // Hash takes the place of Digest in format 1. See [format1Hash].
 }
 
-// FromRun returns the shareable form of run, positioned at the event cursor. The caller sets
-// Scenario or Source if the run has a scenario.
+// FromRun returns the shareable form of run, which opens at the event numbered cursor. The caller
+// sets Scenario or Source if the run has a scenario.
 func FromRun(run *sim.Run, cursor int) Run { return FromRunYielding(run, cursor, func() {}) }
 
 // FromRunYielding is like [FromRun], but calls yield after digesting each event so that other work
@@ -36,7 +36,7 @@ func FromRunYielding(run *sim.Run, cursor int, yield func()) Run {
 	d := run.Journal().Digest(0, run.Journal().Len(), yield)
 	return Run{
 		Engine:  sim.LatestVersion().Version,
-		Config:  sim.BriefSettings(run.Config()),
+		Config:  sim.MinimalSettings(run.Config()),
 		Actions: slices.Clone(run.Actions()),
 		Cursor:  cursor,
 		Digest:  &d,

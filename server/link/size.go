@@ -13,9 +13,9 @@ type SizeCounter struct {
 	last    trace.MessageID // last is the most recent message ID, which delta encoding needs.
 }
 
-// Fits reports whether run would still fit in a link after the action next. It takes time
-// proportional to the number of actions added since the previous call.
-func (t *SizeCounter) Fits(run *sim.Run, next sim.Action) bool {
+// FitsInLink reports whether run would still fit in a link after applying the action next. It takes
+// time proportional to the number of actions added since the previous call.
+func (t *SizeCounter) FitsInLink(run *sim.Run, next sim.Action) bool {
 	for t.actions < run.ActionCount() {
 		t.add(run.Action(t.actions + 1))
 	}

@@ -15,13 +15,13 @@ type EditResult struct {
 	Outline *scenarios.Outline `json:"outline"` // nil if the source is not valid YAML
 }
 
-// Edit applies edit to a scenario's source and returns the new source with its outline. If edit is
-// nil, it returns only the outline of the unchanged source.
+// EditScenario applies edit to a scenario's source and returns the new source with its outline. If
+// edit is nil, it returns only the outline of the unchanged source.
 //
 // An edit that adds a step or an expectation plays the scenario up to that point, and gives up when
 // ctx is done. If the edit fails because of errors in the source, the error is a
 // [scenarios.ErrorList].
-func Edit(ctx context.Context, source string, edit *scenarios.Edit, limits api.Limits) (EditResult, error) {
+func EditScenario(ctx context.Context, source string, edit *scenarios.Edit, limits api.Limits) (EditResult, error) {
 	text := []byte(source)
 	if edit != nil {
 		e := *edit
@@ -83,7 +83,7 @@ func checkAddedStep(ctx context.Context, source string, e scenarios.Edit, limits
 func newPlayer(ctx context.Context, source string, limits api.Limits) (*scenarios.Scenario, *scenarios.Player, error) {
 	scenario, err := scenarios.Parse("scenario.yaml", []byte(source))
 	if err == nil {
-		err = limits.Allow(scenario.Config, scenario.Actions()...)
+		err = limits.ValidateConfig(scenario.Config, scenario.Actions()...)
 	}
 	if err != nil {
 		return nil, nil, err

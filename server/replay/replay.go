@@ -1,7 +1,7 @@
 // Package replay plays scenarios and shared runs for read-only viewing, without creating a session.
 //
 // [FromSource], [FromLink] and the related functions return a [Replay], which holds everything that
-// a client needs to display the run. [Edit] supports the scenario editor.
+// a client needs to display the run. [EditScenario] supports the scenario editor.
 package replay
 
 import (
@@ -34,14 +34,14 @@ type Replay struct {
 	Divergence      *sim.Divergence         `json:"differs"`        // how the replay differs from the shared run; nil if it matches
 	Results         []api.ExpectationResult `json:"results"`        // results of the scenario's expectations, if the run follows the scenario
 	Questions       []api.AskedQuestion     `json:"asked"`          // questions that the run reached, if it follows the scenario
-	Attempt         *scenarios.Evaluation   `json:"attempt"`        // evaluation of the challenge; nil if the run is not an attempt at it
+	Attempt         *scenarios.Evaluation   `json:"attempt"`        // Attempt is the progress toward the challenge's goal. It is nil unless the run is an attempt at a challenge.
 	Failures        []string                `json:"failures"`       // messages for failed expectations and unexpected violations
 	Violations      []check.ViolationJSON   `json:"violations"`     // violations of safety invariants
 	Warnings        []check.WarningJSON     `json:"warnings"`       // conditions that can lead to a violation
 	Steps           []Step                  `json:"steps"`          // scenario steps that were played
 	Table           Lines                   `json:"table"`          // the run's trace tables, as text
 	Errors          []SourceError           `json:"mistakes"`       // errors in the scenario's source
-	Link            string                  `json:"link,omitempty"` // for a built-in scenario, a link that continues from its last event without the lesson text
+	Link            string                  `json:"link,omitempty"` // Link is a share link to the end of the run, without the lesson text. Only built-in scenarios have one.
 }
 
 // Step is a scenario step that was played. Step 0 is the start of a section.
@@ -95,16 +95,16 @@ func fromRun(run *sim.Run, scenario *scenarios.Scenario, limits api.Limits) (Rep
 	if run.Config() != scenario.Config {
 		return p.withDefaults(), nil
 	}
-	if s.Follow(run.Actions()) {
+	if s.FollowActions(run.Actions()) {
 		p.Results, p.Questions, p.Failures = s.Progress.Results, s.Progress.Questions, s.Failures()
 	}
-	p.Attempt = s.Judge(run)
+	p.Attempt = s.EvaluateAttempt(run)
 	return p.withDefaults(), nil
 }
 
-// FromLibrary plays the source of a built-in scenario and adds a link to the resulting run.
-func FromLibrary(source string, limits api.Limits) (Replay, error) {
-	p, run, err := play(context.Background(), scenarios.Parse, source, limits)
+// FromBuiltIn plays the source of a built-in scenario and adds a share link to the resulting run.
+func FromBuiltIn(source string, limits api.Limits) (Replay, error) {
+	p, run, err := playSource(context.Background(), scenarios.Parse, source, limits)
 	if err == nil {
 		p.Link, err = link.FromRun(run, run.Journal().Len()).Pack()
 	}
@@ -115,25 +115,25 @@ func FromLibrary(source string, limits api.Limits) (Replay, error) {
 // with the steps that were played before them. FromSource returns an error only if the cluster
 // exceeds limits or ctx is done.
 func FromSource(ctx context.Context, source string, limits api.Limits) (Replay, error) {
-	p, _, err := play(ctx, scenarios.Parse, source, limits)
+	p, _, err := playSource(ctx, scenarios.Parse, source, limits)
 	return p, err
 }
 
 // FromFile is like [FromSource] for the contents of a local file, which may be larger.
 func FromFile(ctx context.Context, source string, limits api.Limits) (Replay, error) {
-	p, _, err := play(ctx, scenarios.ParseFile, source, limits)
+	p, _, err := playSource(ctx, scenarios.ParseFile, source, limits)
 	return p, err
 }
 
-// play parses and plays source. It also returns the run, which is nil if the source cannot be
+// playSource parses and plays source. It also returns the run, which is nil if the source cannot be
 // parsed.
-func play(ctx context.Context, parse func(name string, text []byte) (*scenarios.Scenario, error), source string, limits api.Limits) (p Replay, run *sim.Run, err error) {
+func playSource(ctx context.Context, parse func(name string, text []byte) (*scenarios.Scenario, error), source string, limits api.Limits) (p Replay, run *sim.Run, err error) {
 	scenario, err := parse("scenario.yaml", []byte(source))
 	if err != nil {
 		p, err = Replay{}.withSourceErrors(err)
 		return p, nil, err
 	}
-	if err := limits.Allow(scenario.Config, scenario.Actions()...); err != nil {
+	if err := limits.ValidateConfig(scenario.Config, scenario.Actions()...); err != nil {
 		return Replay{}, nil, err
 	}
 	s, err := script.New(scenario)
@@ -145,8 +145,8 @@ func play(ctx context.Context, parse func(name string, text []byte) (*scenarios.
 	cost := limits.Budget().NewBudget(run.Journal())
 	s.ContinueWhile(func() bool { return cost.HasRemaining() && ctx.Err() == nil })
 	for err == nil && !s.Progress.Done {
-		step := s.Next()
-		if err = s.Step(); err == nil {
+		step := s.NextStep()
+		if err = s.PlayStep(); err == nil {
 			steps = append(steps, Step{s.Progress.Section, s.Progress.Step, step.Line, step.Column, run.Journal().Len()})
 		}
 		switch {

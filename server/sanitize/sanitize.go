@@ -33,7 +33,7 @@ func Clean(text string) string {
 		return text
 	}
 	var out strings.Builder
-	var last, joiner rune // the current base character, and a pending zero-width joiner or non-joiner
+	var last, joiner rune // last is the current base character. joiner is a zero-width joiner or non-joiner that has not been written yet.
 	marks := 0
 	for _, r := range text {
 		switch {
@@ -56,7 +56,7 @@ func Clean(text string) string {
 				out.WriteRune(joiner)
 			}
 			joiner = 0
-		case isTag(r):
+		case isTagCharacter(r):
 			if last != blackFlag {
 				continue
 			}
@@ -87,8 +87,9 @@ func isPlainASCII(text string) bool {
 	})
 }
 
-// isTag reports whether r is a tag character, which selects the region of a flag emoji.
-func isTag(r rune) bool { return r >= 0xe0020 && r <= 0xe007f }
+// isTagCharacter reports whether r is a Unicode tag character, which selects the region of a flag
+// emoji.
+func isTagCharacter(r rune) bool { return r >= 0xe0020 && r <= 0xe007f }
 
 // joiningScripts lists the scripts in which a zero-width joiner or non-joiner changes the shape of
 // letters.

@@ -8,19 +8,19 @@ import (
 	"raftplay/raft/sim"
 )
 
-// Follow advances the script for as long as its steps match actions, and reports whether it matched
-// all of the actions. After the last action, it also evaluates the following expectations, stopping
-// at the first question so that the reader can answer it.
+// FollowActions advances the script for as long as its steps match actions, and reports whether it
+// matched all of the actions. After the last action, it also evaluates the following expectations,
+// stopping at the first question so that the reader can answer it.
 //
 // Section titles need not match, because a scenario may have been retitled since the actions were
 // recorded. The script's run uses the recorded titles, so that it has the same events.
-func (s *Script) Follow(actions []sim.Action) bool {
+func (s *Script) FollowActions(actions []sim.Action) bool {
 	for !s.Progress.Done {
 		n, same := s.matchNextStep(actions)
 		if !same {
 			return len(actions) == 0
 		}
-		if s.stepAsRecorded(actions[:n]) != nil {
+		if s.playRecordedStep(actions[:n]) != nil {
 			return false
 		}
 		if actions = actions[n:]; len(actions) == 0 && s.AtQuestion() {
@@ -46,20 +46,20 @@ func equalIgnoringTitle(a, b sim.Action) bool {
 	return reflect.DeepEqual(a, b)
 }
 
-// stepAsRecorded plays the next step, given the recorded actions that match it. If the step begins
-// a section, it uses the recorded title.
-func (s *Script) stepAsRecorded(recorded []sim.Action) error {
+// playRecordedStep plays the next step, given the recorded actions that match it. If the step
+// begins a section, it uses the recorded title.
+func (s *Script) playRecordedStep(recorded []sim.Action) error {
 	if len(recorded) > 0 {
 		s.player.RetitleNextSection(recorded[0].Title)
 	}
-	return s.Step()
+	return s.PlayStep()
 }
 
 // nextActions returns the actions that the next step will perform. known is false if the step
 // cannot be resolved in the current state.
 func (s *Script) nextActions() (actions []sim.Action, known bool) {
 	run := s.Run()
-	actions, err := s.Next().Actions(run.Journal().Last())
+	actions, err := s.NextStep().Actions(run.Journal().Last())
 	if err != nil {
 		return nil, false
 	}

@@ -13,15 +13,15 @@ import (
 // RerunResult is the result of replaying a run's actions under different rules.
 type RerunResult struct {
 	Run        *sim.Run
-	StopReason string // explains which action was impossible and ended the rerun; empty if all actions were replayed
+	StopReason string // StopReason explains why the rerun stopped early. It is empty if all actions were replayed.
 }
 
 // Rerun replays the actions of original with a different configuration.
 //
 // As long as the run matches the steps of scenario, Rerun plays those steps, because a step such as
 // "the next message for N-2" adapts to the new rules better than a message ID does. It translates
-// each remaining action with [scenarios.TranslateAction]. As in a scenario, a policy that has
-// nothing to deliver is a no-op.
+// each remaining action with [scenarios.TranslateAction]. An action that delivers messages
+// automatically does nothing if no message is pending.
 //
 // The rerun stops at the first impossible action or when it exceeds limits, and reports that in the
 // result. The error is non-nil only if a configuration is invalid.
@@ -73,15 +73,15 @@ func (r *rerunner) replayStep() (more bool, err error) {
 	if !same {
 		return false, nil
 	}
-	r.description = r.old.Next().Text
+	r.description = r.old.NextStep().Text
 	if !r.cost.HasRemaining() {
 		return false, errTooLong
 	}
 	recorded := r.actions[r.done : r.done+n]
-	if err := r.rerun.stepAsRecorded(recorded); err != nil {
+	if err := r.rerun.playRecordedStep(recorded); err != nil {
 		return false, errors.New(stepErrorReason(err, r.description))
 	}
-	more = r.old.stepAsRecorded(recorded) == nil // A step that failed in the original run still performed its actions.
+	more = r.old.playRecordedStep(recorded) == nil // A step that failed in the original run still performed its actions.
 	r.done += n
 	return more, nil
 }

@@ -66,7 +66,7 @@ func toggleRule(t *testing.T, c sim.Config, rule string) sim.Config {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Set(&c.Rules, !r.On(c.Rules))
+	r.Set(&c.Rules, !r.IsEnabled(c.Rules))
 	return c
 }
 
@@ -108,7 +108,7 @@ func TestRerunOfLessonMatchesFileForEveryRule(t *testing.T) {
 		}
 		for _, rule := range raft.RuleList {
 			other := *s
-			rule.Set(&other.Config.Rules, !rule.On(s.Config.Rules))
+			rule.Set(&other.Config.Rules, !rule.IsEnabled(s.Config.Rules))
 			want, err := playScenario(t, &other)
 			result := mustRerun(t, original, s, other.Config)
 			if at := trace.FirstDifference(result.Run.Journal(), want.Journal()); at != 0 || (err == nil) != (result.StopReason == "") {

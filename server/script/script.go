@@ -2,8 +2,8 @@
 // display.
 //
 // Sessions use a [Script] to advance a lesson on request, and replays use it to match a recorded
-// run against its scenario. [Rerun] replays a run under different rules, and [Judge] evaluates an
-// attempt at a challenge.
+// run against its scenario. [Rerun] replays a run under different rules, and [EvaluateAttempt]
+// evaluates an attempt at a challenge.
 package script
 
 import (
@@ -20,7 +20,7 @@ type Script struct {
 
 	scenario   *scenarios.Scenario
 	player     *scenarios.Player
-	cost       *budget.Budget // limits the steps, unless ContinueWhile has replaced it
+	cost       *budget.Budget // cost enforces the event limit, unless ContinueWhile has installed another check.
 	atQuestion bool           // whether the last step was a question
 }
 
@@ -42,8 +42,8 @@ func NewWithLimit(scenario *scenarios.Scenario, events int) (*Script, error) {
 	return &Script{cost: cost, Progress: api.Progress{Results: []api.ExpectationResult{}, Done: player.Done()}, scenario: scenario, player: player}, nil
 }
 
-// SetSpendFunc sets the callback that is charged for the events of later steps; see
-// [budget.Limits]. If the callback stops a step, the script cannot continue.
+// SetSpendFunc sets a callback that receives the number of events that later steps add. If spend
+// returns false, the current step stops and the script cannot continue.
 func (s *Script) SetSpendFunc(spend func(events int) bool) { s.cost.Spend = spend }
 
 // ContinueWhile replaces the event limit with shouldContinue. A scenario step stops when
@@ -56,15 +56,15 @@ func (s *Script) Run() *sim.Run { return s.player.Run() }
 // Failures returns a message for each expectation that has failed so far.
 func (s *Script) Failures() []string { return s.player.Failures() }
 
-// Next returns the step that [Script.Step] will play.
-func (s *Script) Next() scenarios.Step {
+// NextStep returns the step that [Script.PlayStep] will play.
+func (s *Script) NextStep() scenarios.Step {
 	step, _ := s.player.Next()
 	return step
 }
 
-// Step plays the next step and updates Progress. A failed expectation is recorded in Progress and
-// is not an error.
-func (s *Script) Step() error {
+// PlayStep plays the next step and updates Progress. A failed expectation is recorded in Progress
+// and is not an error.
+func (s *Script) PlayStep() error {
 	_, section := s.player.Next()
 	results, err := s.player.Step()
 	if err != nil {
@@ -75,7 +75,7 @@ func (s *Script) Step() error {
 		p.Step++
 	} else {
 		p.Section, p.Step = section+1, 0
-		if s.scenario.Sections[section].Title == "" { // An untitled section has no step 0.
+		if s.scenario.Sections[section].Title == "" { // Step 0 stands for a section's title, so an untitled section starts at step 1.
 			p.Step = 1
 		}
 	}
@@ -94,18 +94,18 @@ func (s *Script) Step() error {
 // AtQuestion reports whether the last step that was played is a question.
 func (s *Script) AtQuestion() bool { return s.atQuestion }
 
-// Attempt starts an attempt at the scenario's challenge. It returns nil if the scenario has no
+// StartAttempt starts an attempt at the scenario's challenge. It returns nil if the scenario has no
 // challenge or if its setup steps are not finished.
-func (s *Script) Attempt() *scenarios.Attempt {
+func (s *Script) StartAttempt() *scenarios.Attempt {
 	if s.scenario.Challenge == nil || !s.Progress.Done {
 		return nil
 	}
 	return s.scenario.Challenge.NewAttempt(s.Run())
 }
 
-// Judge evaluates run as an attempt at the scenario's challenge. It returns nil if the scenario has
-// no challenge or if run does not continue from the challenge's starting position.
-func Judge(scenario *scenarios.Scenario, run *sim.Run) (*scenarios.Evaluation, error) {
+// EvaluateAttempt evaluates run as an attempt at the scenario's challenge. It returns nil if the
+// scenario has no challenge or if run does not continue from the challenge's starting position.
+func EvaluateAttempt(scenario *scenarios.Scenario, run *sim.Run) (*scenarios.Evaluation, error) {
 	if scenario.Challenge == nil || scenario.Config != run.Config() {
 		return nil, nil
 	}
@@ -113,14 +113,14 @@ func Judge(scenario *scenarios.Scenario, run *sim.Run) (*scenarios.Evaluation, e
 	if err != nil {
 		return nil, err
 	}
-	s.Follow(run.Actions())
-	return s.Judge(run), nil
+	s.FollowActions(run.Actions())
+	return s.EvaluateAttempt(run), nil
 }
 
-// Judge evaluates run as an attempt at the scenario's challenge. The caller must first pass the
-// run's actions to [Script.Follow]. Judge returns nil if run is not an attempt.
-func (s *Script) Judge(run *sim.Run) *scenarios.Evaluation {
-	attempt := s.Attempt()
+// EvaluateAttempt evaluates run as an attempt at the scenario's challenge. The caller must first
+// pass the run's actions to [Script.FollowActions]. The result is nil if run is not an attempt.
+func (s *Script) EvaluateAttempt(run *sim.Run) *scenarios.Evaluation {
+	attempt := s.StartAttempt()
 	if attempt == nil {
 		return nil
 	}

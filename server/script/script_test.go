@@ -44,7 +44,7 @@ func TestProgressCountsSectionsAndSteps(t *testing.T) {
 	}
 	for _, want := range []position{{1, 0, false, false}, {1, 1, false, false}, {1, 2, false, false}, {1, 3, false, false}, {1, 4, true, false},
 		{2, 0, false, false}, {2, 1, true, true}} {
-		if err := s.Step(); err != nil {
+		if err := s.PlayStep(); err != nil {
 			t.Fatal(err)
 		}
 		if got := (position{s.Progress.Section, s.Progress.Step, s.AtSectionEnd(), s.Progress.Done}); got != want {
@@ -61,14 +61,14 @@ func TestProgressCountsSectionsAndSteps(t *testing.T) {
 func TestFollowMatchesEveryPrefix(t *testing.T) {
 	full := newTestScript(t)
 	for !full.Progress.Done {
-		if err := full.Step(); err != nil {
+		if err := full.PlayStep(); err != nil {
 			t.Fatal(err)
 		}
 	}
 	actions := full.Run().Actions()
 	for n, want := range []struct{ section, step int }{{0, 0}, {1, 1}, {1, 2}, {1, 4}, {2, 0}, {2, 1}} {
 		s := newTestScript(t)
-		if !s.Follow(actions[:n]) {
+		if !s.FollowActions(actions[:n]) {
 			t.Errorf("Follow did not match the script's own first %d actions", n)
 		}
 		if s.Progress.Section != want.section || s.Progress.Step != want.step || len(s.Run().Actions()) != n {
@@ -87,7 +87,7 @@ func TestFollowStopsAtAQuestion(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !s.Follow([]sim.Action{{Do: sim.Campaign, Node: 1}}) || s.Progress.Step != 2 || !s.AtQuestion() || len(s.Progress.Questions) != 1 {
+	if !s.FollowActions([]sim.Action{{Do: sim.Campaign, Node: 1}}) || s.Progress.Step != 2 || !s.AtQuestion() || len(s.Progress.Questions) != 1 {
 		t.Errorf("unexpected progress: %+v", s.Progress)
 	}
 }
@@ -96,16 +96,16 @@ func TestFollowStopsAtAQuestion(t *testing.T) {
 func TestFollowRejectsOtherRuns(t *testing.T) {
 	full := newTestScript(t)
 	for !full.Progress.Done {
-		if err := full.Step(); err != nil {
+		if err := full.PlayStep(); err != nil {
 			t.Fatal(err)
 		}
 	}
 	actions := full.Run().Actions()
 	other := append(append([]sim.Action{}, actions[:2]...), sim.Action{Do: sim.Crash, Node: 3})
-	if newTestScript(t).Follow(other) {
+	if newTestScript(t).FollowActions(other) {
 		t.Error("Follow matched a run with a different action")
 	}
-	if newTestScript(t).Follow(append(append([]sim.Action{}, actions...), sim.Action{Do: sim.Restart, Node: 1})) {
+	if newTestScript(t).FollowActions(append(append([]sim.Action{}, actions...), sim.Action{Do: sim.Restart, Node: 1})) {
 		t.Error("Follow matched a run that continues after the script")
 	}
 }
@@ -131,14 +131,14 @@ func retitledRun(t *testing.T, scenario *scenarios.Scenario) *sim.Run {
 func TestFollowAcceptsFormerSectionTitles(t *testing.T) {
 	s := newTestScript(t)
 	recorded := retitledRun(t, s.scenario).Actions()[:2]
-	if !s.Follow(recorded) {
+	if !s.FollowActions(recorded) {
 		t.Fatal("Follow did not match a run with a former section title")
 	}
 	if got := s.Run().Actions(); !reflect.DeepEqual(got, recorded) {
 		t.Errorf("actions = %+v, want the recorded actions %+v", got, recorded)
 	}
 	for !s.Progress.Done {
-		if err := s.Step(); err != nil {
+		if err := s.PlayStep(); err != nil {
 			t.Fatal(err)
 		}
 	}

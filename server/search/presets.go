@@ -9,7 +9,7 @@ import (
 type GoalOption struct {
 	Group       string `json:"group"`
 	Label       string `json:"says"`            // a clause that describes the goal, such as "a leader is elected"
-	Text        string `json:"text"`            // the input for [ParseGoals], which may contain placeholders from [scenarios.Placeholders] such as <node>
+	Text        string `json:"text"`            // Text is the goal in the syntax of [ParseGoals]. It may contain placeholders such as <node>.
 	Description string `json:"about,omitempty"` // an optional longer description
 }
 
@@ -17,12 +17,12 @@ type GoalOption struct {
 // and state conditions.
 func GoalOptions() []GoalOption {
 	const violationGroup, eventGroup, stateGroup = "Invariant violations", "Events", "State conditions"
-	options := []GoalOption{{violationGroup, anyViolation, "", ""}}
+	options := []GoalOption{{violationGroup, anyViolationLabel, "", ""}}
 	for _, i := range check.Invariants {
 		options = append(options, GoalOption{violationGroup, i.ViolationClause(), i.String(), i.String() + ": " + i.Statement()})
 	}
 	for _, h := range explore.TransitionGoals {
-		options = append(options, GoalOption{eventGroup, describeGoal(explore.GoalsFor(h)[0]), h.Name, h.Description})
+		options = append(options, GoalOption{eventGroup, describeGoal(explore.WrapTransitionGoals(h)[0]), h.Name, h.Description})
 	}
 	return append(options, []GoalOption{
 		{eventGroup, livenessGoal, livenessGoal, "The cluster is permanently stuck: no sequence of timeouts, restarts and messages can elect a leader."},
@@ -35,8 +35,8 @@ func GoalOptions() []GoalOption {
 	}...)
 }
 
-// anyViolation describes the default goal, which applies when the goal text is empty.
-const anyViolation = "an invariant is violated"
+// anyViolationLabel describes the default search goal, which is a violation of any invariant.
+const anyViolationLabel = "an invariant is violated"
 
 // describeGoal returns a clause that can follow "Is it possible that", such as "a leader is
 // elected".
@@ -50,7 +50,7 @@ func describeGoal(g explore.Goal) string {
 	return g.Name
 }
 
-// Preset is a named combination of a budget and bounds.
+// Preset is a named search size, such as "small", that limits the steps and states to explore.
 type Preset struct {
 	Name        string         `json:"name"`
 	Description string         `json:"about"` // a short description of the budget
@@ -67,15 +67,16 @@ var Presets = []Preset{
 		explore.Budget{Timeouts: 3, Heartbeats: 2, Crashes: 1, Commands: []string{"set x 1", "set x 2"}}, explore.Bounds{Terms: 4, Log: 8}},
 }
 
-// BudgetKind describes one kind of step that [explore.Budget] limits.
+// BudgetKind describes one kind of step, such as a crash, whose count [explore.Budget] limits
+// during a search.
 type BudgetKind struct {
 	Name         string `json:"name"` // the key in [explore.Budget.ByName]
 	Singular     string `json:"says"` // the display name of one step
 	Plural       string `json:"many"`
-	GrowthFactor int    `json:"more"` // approximate factor by which one more step of this kind multiplies the number of states
+	GrowthFactor int    `json:"more"` // GrowthFactor estimates how many times more states a search visits if it may take one more step of this kind.
 }
 
-// BudgetKinds lists every budgeted kind of step except client commands.
+// BudgetKinds lists the kinds of step whose count a search limits, except client commands.
 var BudgetKinds = []BudgetKind{
 	{"timeouts", "election timeout", "election timeouts", 42}, {"heartbeats", "heartbeat", "heartbeats", 15}, {"crashes", "crash", "crashes", 13},
 	{"drops", "dropped message", "dropped messages", 4}, {"duplicates", "duplicated message", "duplicated messages", 10}, {"snapshots", "snapshot", "snapshots", 3}, {"transfers", "leadership transfer", "leadership transfers", 60},

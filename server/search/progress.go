@@ -16,7 +16,7 @@ const (
 type Progress struct {
 	ID               string `json:"id"` // identifies the search in a request to pause it
 	Paused           bool   `json:"paused,omitempty"`
-	Depth            int    `json:"depth"` // every trace of up to this many steps has been checked
+	Depth            int    `json:"depth"` // Depth is the length, in steps, up to which the search has checked every trace.
 	States           int    `json:"states"`
 	Transitions      int    `json:"moves"` // number of steps tried, including those that led to a visited state
 	NewStatesByDepth []int  `json:"new"`   // number of states first reached at depth 1, depth 2, and so on
@@ -26,27 +26,27 @@ type Progress struct {
 	Random bool `json:"chance,omitempty"`
 }
 
-// Tracker converts the model checker's partial results into [Progress] reports.
-type Tracker struct {
+// ProgressTracker converts the model checker's partial results into [Progress] reports.
+type ProgressTracker struct {
 	start         time.Time
 	statesByDepth []int // cumulative number of states at each completed depth
 }
 
 // ExcludePause subtracts a pause of duration d from the reported running time.
-func (t *Tracker) ExcludePause(d time.Duration) { t.start = t.start.Add(d) }
+func (t *ProgressTracker) ExcludePause(d time.Duration) { t.start = t.start.Add(d) }
 
-// NewTracker returns a Tracker for a search that starts now.
-func NewTracker() *Tracker { return &Tracker{start: time.Now()} }
+// NewProgressTracker returns a ProgressTracker for a search that starts now.
+func NewProgressTracker() *ProgressTracker { return &ProgressTracker{start: time.Now()} }
 
 // Progress returns the report for a partial or final result. Call it on every
 // [explore.Options.OnProgress] callback, so that the tracker sees the state count at each depth.
-func (t *Tracker) Progress(result explore.Result) Progress {
+func (t *ProgressTracker) Progress(result explore.Result) Progress {
 	for len(t.statesByDepth) <= result.Depth {
 		t.statesByDepth = append(t.statesByDepth, result.States)
 	}
 	p := Progress{Depth: result.Depth, States: result.States, Transitions: result.Transitions, NewStatesByDepth: []int{}, Millis: time.Since(t.start).Milliseconds(), Bytes: BaseBytes + int64(result.States)*StateBytes}
 	before := t.statesByDepth[0]
-	for _, states := range append(t.statesByDepth[1:len(t.statesByDepth):len(t.statesByDepth)], result.States) { // The last depth may be incomplete.
+	for _, states := range append(t.statesByDepth[1:len(t.statesByDepth):len(t.statesByDepth)], result.States) { // result.States covers the current depth, which may not be fully explored yet.
 		if states > before {
 			p.NewStatesByDepth = append(p.NewStatesByDepth, states-before)
 		}
@@ -55,9 +55,9 @@ func (t *Tracker) Progress(result explore.Result) Progress {
 	return p
 }
 
-// RandomProgress returns p, the last report of the exhaustive search, marked as random search and
-// with the running time updated.
-func (t *Tracker) RandomProgress(p Progress) Progress {
+// RandomProgress returns a progress report for the random search that follows an exhaustive search.
+// It copies p, the last exhaustive report, sets Random and updates the running time.
+func (t *ProgressTracker) RandomProgress(p Progress) Progress {
 	p.Random, p.Millis = true, time.Since(t.start).Milliseconds()
 	return p
 }

@@ -3,7 +3,7 @@
 // goals.
 //
 // Decode a [Request], build the model checker's options with [Request.Options], run
-// [Request.Search], and convert the result with [Request.NewResponse]. A [Tracker] produces
+// [Request.Search], and convert the result with [Request.NewResponse]. A [ProgressTracker] produces
 // progress reports while the search runs.
 package search
 
@@ -31,7 +31,7 @@ type Request struct {
 	Bounds  explore.Bounds `json:"bounds"`
 	InOrder bool           `json:"inOrder"` // whether messages between each pair of nodes are delivered in FIFO order
 
-	Challenge *scenarios.Challenge `json:"-"` // the run's challenge, or nil; the goal "the challenge is solved" requires it
+	Challenge *scenarios.Challenge `json:"-"` // Challenge is the run's challenge, or nil. It is needed only to search for a solution to that challenge.
 }
 
 // ParseGoals parses a goal for a cluster with the given number of nodes. The text is the name of an
@@ -46,7 +46,7 @@ func ParseGoals(text string, nodes int) ([]explore.Goal, error) {
 		return explore.ViolationGoals(invariant), nil
 	}
 	if goal, err := explore.TransitionGoalByName(text); err == nil {
-		return explore.GoalsFor(goal), nil
+		return explore.WrapTransitionGoals(goal), nil
 	}
 	if !strings.ContainsAny(text, ":{") {
 		return nil, unknownGoalError(text)
@@ -74,7 +74,8 @@ func unknownGoalError(text string) error {
 	return fmt.Errorf("unknown goal %q%s; use a condition such as {leaders: N-3}, or one of: %s", text, scenarios.Suggest(text, names), strings.Join(names, "; "))
 }
 
-// livenessGoal is the goal text that selects [explore.CheckLiveness] instead of a safety search.
+// livenessGoal is the value of Request.Goal that asks whether the cluster can get permanently
+// stuck. It selects [explore.CheckLiveness] instead of a safety search.
 const livenessGoal = explore.LivenessGoalName
 
 // isLivenessCheck reports whether the request's goal is livenessGoal or its former name.
@@ -83,7 +84,8 @@ func (r Request) isLivenessCheck() bool { return alias.Goals.Resolve(r.Goal) == 
 // maxTraces is the maximum number of equally short traces in a response.
 const maxTraces = 10
 
-// challengeGoal is the goal text that selects the goal of the run's challenge.
+// challengeGoal is the value of Request.Goal that asks the model checker to solve the current
+// challenge.
 const challengeGoal = "the challenge is solved"
 
 // parseGoals extends [ParseGoals] with the goals that depend on the run: the removal of a log entry
@@ -134,9 +136,10 @@ func (r Request) Search(ctx context.Context, opts explore.Options) (explore.Resu
 // page builds this text when the user selects an entry.
 var entryRemovedPattern = regexp.MustCompile(`^entry ([0-9]{1,6}) of N-([1-9][0-9]?) is removed$`)
 
-// parseEntryRemovedGoal returns the goal that an entry of the initial state is deleted or
-// overwritten. Compacting the entry into a snapshot does not count. It returns nil if text does not
-// match entryRemovedPattern, and an error if the entry does not exist.
+// parseEntryRemovedGoal parses a goal such as "entry 2 of N-1 is removed". The goal is reached when
+// that log entry is deleted or overwritten, but not when it is compacted into a snapshot. The
+// result is nil if text has another form. It is an error if the entry does not exist in the initial
+// state.
 func parseEntryRemovedGoal(text string, initial *trace.State) ([]explore.Goal, error) {
 	match := entryRemovedPattern.FindStringSubmatch(text)
 	if match == nil {
@@ -150,7 +153,7 @@ func parseEntryRemovedGoal(text string, initial *trace.State) ([]explore.Goal, e
 		if index < log.FirstIndex() || index > log.LastIndex() {
 			return nil
 		}
-		return &log.From(index)[0]
+		return &log.EntriesFrom(index)[0]
 	}
 	if id >= len(initial.Nodes) || entry(initial) == nil {
 		return nil, fmt.Errorf("there is no entry %d in the log of N-%d in the initial state; start the search from an event at which the entry exists", index, id)

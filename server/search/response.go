@@ -18,8 +18,8 @@ import (
 type Response struct {
 	Progress
 	StopReason string `json:"ended,omitempty"` // why the search stopped early: "depth", "time", "memory", or "pause" if it was paused for too long
-	Truncated  bool   `json:"cut"`             // whether the term or log bound excluded some states
-	Summary    string `json:"says"`            // the question and its answer as shareable text
+	Truncated  bool   `json:"cut"`             // Truncated is true if the search skipped states that exceed the maximum term or log length.
+	Summary    string `json:"says"`            // Summary states the search's question and its answer in sentences that the user can share.
 	Trace      *Trace `json:"found,omitempty"`
 	// Alternatives holds further traces that are as short as Trace. The list may be incomplete.
 	Alternatives []*Trace `json:"others,omitempty"`
@@ -28,9 +28,9 @@ type Response struct {
 // Trace is a sequence of steps that reaches the goal, with its explanation.
 type Trace struct {
 	Goal  string `json:"goal"`  // description of the goal that the trace reaches
-	Steps int    `json:"moves"` // number of steps; one wait step can take several actions
+	Steps int    `json:"moves"` // Steps is the number of model checker steps. A step that waits for a timer can consist of several actions.
 	explore.Explanation
-	Actions   []Action `json:"actions"` // the actions of all steps, with a section action before each phase
+	Actions   []Action `json:"actions"` // Actions holds the simulator actions of the trace, including those that start a titled section.
 	GoalEvent int      `json:"at"`      // sequence number of the event that reaches the goal
 	Link      string   `json:"link"`    // packed share link of the whole run, with the cursor at GoalEvent
 }
@@ -45,7 +45,7 @@ type Action struct {
 // traces, NewResponse appends the first trace to run. It returns an error if a trace cannot be
 // replayed.
 func (r Request) NewResponse(run *sim.Run, result explore.Result, p Progress) (resp Response, err error) {
-	resp = Response{Progress: p, StopReason: result.StopReason, Truncated: result.Truncated, Summary: r.summarize(run, result)}
+	resp = Response{Progress: p, StopReason: result.StopReason, Truncated: result.Truncated, Summary: r.summarizeResult(run, result)}
 	for i := len(result.Counterexamples) - 1; i >= 0 && err == nil; i-- {
 		from := run
 		if i > 0 {
@@ -69,22 +69,22 @@ func newTrace(run *sim.Run, f explore.Counterexample) (*Trace, error) {
 		return nil, err
 	}
 	for _, action := range result.ActionsWithSections(f) {
-		result.GoalEvent = run.Journal().Len() + 1 // An action's first event is the one that reaches the goal.
+		result.GoalEvent = run.Journal().Len() + 1 // The goal is normally reached at the first event of the last action.
 		if err := run.Apply(action); err != nil {
 			return nil, fmt.Errorf("cannot replay the trace: %w", err)
 		}
 		result.Actions = append(result.Actions, Action{run.LastAction(), run.Journal().Len()})
 	}
-	if run.LastAction().Do == sim.RunPolicy { // A wait reaches the goal with its last event instead.
+	if run.LastAction().Do == sim.RunPolicy { // If the trace ends by waiting for a timer, the goal is reached at the very last event.
 		result.GoalEvent = run.Journal().Len()
 	}
 	result.Link, err = link.FromRun(run, result.GoalEvent).Pack()
 	return &result, err
 }
 
-// summarize states the question, its answer and the search bounds in a few sentences.
-func (r Request) summarize(run *sim.Run, result explore.Result) string {
-	goal := anyViolation
+// summarizeResult states the search's question, its answer and its bounds in a few sentences.
+func (r Request) summarizeResult(run *sim.Run, result explore.Result) string {
+	goal := anyViolationLabel
 	if r.isLivenessCheck() {
 		goal = livenessGoal
 	} else if goals, err := r.parseGoals(run); err == nil && len(goals) == 1 {
@@ -116,7 +116,7 @@ func (r Request) summarize(run *sim.Run, result explore.Result) string {
 // converted to absolute values using the initial state.
 func (r Request) describeBounds(initial *trace.State) string {
 	parts := []string{pluralize(len(initial.Nodes)-1, "node")}
-	budget := r.Budget.ByName()
+	budget := r.Budget.CountsByName()
 	for _, b := range BudgetKinds {
 		if n := *budget[b.Name]; n > 0 {
 			parts = append(parts, pluralize(n, b.Singular))

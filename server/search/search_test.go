@@ -37,7 +37,7 @@ func runRequest(t *testing.T, rule string, q Request) (Response, *sim.Run) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	tracker, last := NewTracker(), Progress{}
+	tracker, last := NewProgressTracker(), Progress{}
 	opts.OnProgress = func(a explore.Result) { last = tracker.Progress(a) }
 	result, err := q.Search(t.Context(), opts)
 	if err != nil {
@@ -122,7 +122,7 @@ func TestChallengeAndEntryGoals(t *testing.T) {
 			t.Fatal(err)
 		}
 		for at, want := range holds {
-			if opts.Goals[0].Holds(solution.Journal().At(at)) != want {
+			if opts.Goals[0].Holds(solution.Journal().StateAt(at)) != want {
 				t.Errorf("%s: after event %d the goal evaluates to %v", opts.Goals[0].Name, at, !want)
 			}
 		}
@@ -231,7 +231,7 @@ func TestGoalOptionsAndPresetsAreValid(t *testing.T) {
 		names = append(names, b.Name)
 	}
 	slices.Sort(names)
-	if all := slices.Sorted(maps.Keys(new(explore.Budget).ByName())); !slices.Equal(names, all) {
+	if all := slices.Sorted(maps.Keys(new(explore.Budget).CountsByName())); !slices.Equal(names, all) {
 		t.Errorf("BudgetKinds has %v, but explore.Budget has %v", names, all)
 	}
 	for _, preset := range Presets {

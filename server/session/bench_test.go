@@ -15,7 +15,7 @@ func BenchmarkLoad(b *testing.B) {
 	r := mustJoin(b, s, s.Key, nil)
 	at := 3
 	for i := range 1000 {
-		done, err := r.Do(actRequest(1, at, []sim.Action{
+		done, err := r.ExecuteRequest(actRequest(1, at, []sim.Action{
 			{Do: sim.Campaign, Node: 1}, {Do: sim.RunPolicy, Policy: sim.Drain}, {Do: sim.Request, Node: 1, Command: "add x 1"}, {Do: sim.Heartbeat, Node: 1},
 		}[i%4]))
 		if err != nil {
@@ -25,7 +25,7 @@ func BenchmarkLoad(b *testing.B) {
 	}
 	r.Leave()
 	for b.Loop() {
-		s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+		s.closeWithReason(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
 		<-s.done
 		var err error
 		if s, err = h.Session("", s.ID); err != nil {

@@ -32,9 +32,9 @@ type branch struct {
 	attempt     *scenarios.Attempt // attempt at the scenario's challenge; nil unless the branch continues from the challenge's start
 	stopReason  string             // why a rerun stopped early, if it did; see [script.RerunResult]
 
-	weighedThrough int // sequence number of the last event that is included in weight
-	weight         int // total weight of the branch's own events
-	jsonBytes      int // total size of the encoded events, in bytes
+	lastWeighedEvent int // lastWeighedEvent is the sequence number of the last event that has been added to weight.
+	weight           int // weight is the number of the branch's own events, with large events counting as several.
+	jsonBytes        int // total size of the encoded events, in bytes
 
 	revision    int // incremented whenever the branch's metadata changes
 	events      api.EventBuffer
@@ -44,7 +44,7 @@ type branch struct {
 
 func newBranch(job *Job, id int, run *sim.Run, script *script.Script) *branch {
 	b := &branch{id: id, name: "main", run: run, script: script, checker: check.New(run.Config().Nodes)}
-	b.update(job)
+	b.processNewEvents(job)
 	return b
 }
 
@@ -55,7 +55,7 @@ func (b *branch) fork(id, at int) (*branch, error) {
 	if err != nil {
 		return nil, api.Errorf(api.Stale, "%v", err)
 	}
-	f := &branch{id: id, name: fmt.Sprintf("branch %d", id), parent: b.id, run: run, forkPoint: run.Journal().Len(), weighedThrough: run.Journal().Len()}
+	f := &branch{id: id, name: fmt.Sprintf("branch %d", id), parent: b.id, run: run, forkPoint: run.Journal().Len(), lastWeighedEvent: run.Journal().Len()}
 	f.restoreChecker(b)
 	f.attempt = b.attemptAt(run)
 	if b.divergence != nil && b.divergence.Event <= f.forkPoint {
@@ -64,8 +64,8 @@ func (b *branch) fork(id, at int) (*branch, error) {
 	return f, nil
 }
 
-// restoreChecker initializes b's invariant checker from the nearest checkpoint of other. All of b's
-// events must also be the first events of other.
+// restoreChecker initializes b's invariant checker from the nearest checkpoint of other. The events
+// of b must be a prefix of the events of other.
 func (b *branch) restoreChecker(other *branch) {
 	k := b.length() / checkpointInterval
 	b.checkpoints, b.checker = other.checkpoints[:k:k], check.New(b.run.Config().Nodes)
@@ -86,7 +86,7 @@ func (b *branch) split(at, id int, name string) (*branch, error) {
 		return nil, err
 	}
 	first, others := b.events.Split(at - b.forkPoint)
-	old := &branch{id: b.id, name: b.name, parent: b.parent, forkPoint: b.forkPoint, run: run, weighedThrough: b.forkPoint, events: first, latestFrom: at, divergence: b.divergence, stopReason: b.stopReason}
+	old := &branch{id: b.id, name: b.name, parent: b.parent, forkPoint: b.forkPoint, run: run, lastWeighedEvent: b.forkPoint, events: first, latestFrom: at, divergence: b.divergence, stopReason: b.stopReason}
 	old.restoreChecker(b)
 	old.attempt = b.attemptAt(run)
 	b.id, b.name, b.parent, b.forkPoint, b.events = id, name, old.id, at, others
@@ -94,7 +94,7 @@ func (b *branch) split(at, id int, name string) (*branch, error) {
 		old.jsonBytes += len(e)
 	}
 	b.jsonBytes -= old.jsonBytes
-	b.weighedThrough, b.weight, b.latestFrame, b.latestFrom, b.stopReason = at, 0, nil, at, ""
+	b.lastWeighedEvent, b.weight, b.latestFrame, b.latestFrom, b.stopReason = at, 0, nil, at, ""
 	b.revision++
 	return old, nil
 }
@@ -103,14 +103,14 @@ func (b *branch) length() int { return b.forkPoint + b.events.Len() }
 
 // totalWeight returns the number of inherited events plus the weight of the branch's own events.
 func (b *branch) totalWeight() int {
-	b.weighThrough(b.run.Journal().Len())
+	b.addEventWeights(b.run.Journal().Len())
 	return b.forkPoint + b.weight
 }
 
-// weighThrough adds the events up to sequence number seq to b.weight.
-func (b *branch) weighThrough(seq int) {
-	for ; b.weighedThrough < seq; b.weighedThrough++ {
-		b.weight += b.run.Journal().Event(b.weighedThrough + 1).Weight()
+// addEventWeights adds the weights of the events up to sequence number seq to b.weight.
+func (b *branch) addEventWeights(seq int) {
+	for ; b.lastWeighedEvent < seq; b.lastWeighedEvent++ {
+		b.weight += b.run.Journal().Event(b.lastWeighedEvent + 1).Weight()
 	}
 }
 
@@ -129,12 +129,12 @@ func (b *branch) attemptAt(run *sim.Run) *scenarios.Attempt {
 	return b.attempt.Fork(run)
 }
 
-// update processes the events that were added to the run since the last call, and reevaluates the
-// challenge attempt.
-func (b *branch) update(job *Job) {
+// processNewEvents checks and encodes the events that were added to the run since the last call,
+// and reevaluates the challenge attempt.
+func (b *branch) processNewEvents(job *Job) {
 	b.encodeNewEvents(job)
 	if b.attempt == nil && b.script != nil {
-		b.attempt = b.script.Attempt()
+		b.attempt = b.script.StartAttempt()
 	}
 	if b.attempt != nil {
 		b.attempt.Update(b.run, b.checker.Violations())
@@ -157,7 +157,7 @@ func (b *branch) encodeNewEvents(job *Job) {
 			b.checkpoints = append(b.checkpoints, b.checker.Clone())
 		}
 		writer.Add(e)
-		b.weighThrough(seq)
+		b.addEventWeights(seq)
 		job.Yield()
 	}
 	writer.Flush()

@@ -69,7 +69,7 @@ func newLongBranch(t *testing.T, seed uint64) *branch {
 				t.Fatal(err)
 			}
 		}
-		b.update(nil)
+		b.processNewEvents(nil)
 	}
 	return b
 }
@@ -101,7 +101,7 @@ func TestSplitDividesEventsAndWeight(t *testing.T) {
 		if err := run.Apply(a); err != nil {
 			t.Fatal(err)
 		}
-		b.update(nil)
+		b.processNewEvents(nil)
 	}
 	b.stopReason = "an action was not possible"
 	length := b.totalWeight()
@@ -140,7 +140,7 @@ func TestSmallEventsHaveUnitWeight(t *testing.T) {
 		if err := run.Apply(sim.Action{Do: sim.Timeout, Node: raft.NodeID(1 + i%3)}); err != nil {
 			t.Fatal(err)
 		}
-		b.update(nil)
+		b.processNewEvents(nil)
 	}
 	f, err := b.fork(2, b.length()-5)
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 func publishedInfo(t *testing.T, s *Session, id int) (b api.BranchInfo) {
 	t.Helper()
 	text := ""
-	if err := s.do(func() { text = string(s.view.Load().branches[id-1].infoFrame) }); err != nil {
+	if err := s.runInEventLoop(func() { text = string(s.view.Load().branches[id-1].infoFrame) }); err != nil {
 		t.Fatal(err)
 	}
 	if err := json.Unmarshal([]byte(text), &struct{ Branch *api.BranchInfo }{&b}); err != nil {
@@ -72,7 +72,7 @@ func TestScriptStopsAtQuestionsOnRequest(t *testing.T) {
 		s, r := startLesson(t, h, scenario)
 		c.request.Branch = 1
 		for i, want := range c.wantProgress {
-			if _, err := r.Do(c.request); err != nil {
+			if _, err := r.ExecuteRequest(c.request); err != nil {
 				t.Fatal(err)
 			}
 			if p := publishedInfo(t, s, 1).Script; (progress{p.Section, p.Step, len(p.Questions)}) != want {
@@ -95,7 +95,7 @@ func TestChallengeAttemptsAreEvaluatedPerBranch(t *testing.T) {
 	if publishedInfo(t, s, 1).Attempt != nil {
 		t.Error("the branch was evaluated before the challenge's setup finished")
 	}
-	done, err := r.Do(PlayScript{Branch: 1, To: ToTheEnd})
+	done, err := r.ExecuteRequest(PlayScript{Branch: 1, To: ToTheEnd})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +104,7 @@ func TestChallengeAttemptsAreEvaluatedPerBranch(t *testing.T) {
 		t.Helper()
 		request := actRequest(branch, at, a)
 		request.Fork = true
-		if done, err = r.Do(request); err != nil {
+		if done, err = r.ExecuteRequest(request); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -112,7 +112,7 @@ func TestChallengeAttemptsAreEvaluatedPerBranch(t *testing.T) {
 	do(1, start, sim.Action{Do: sim.Timeout, Node: 3})
 	requests := done.Length
 	do(1, requests, sim.Action{Do: sim.Crash, Node: 1})
-	state := s.branches[0].run.Journal().At(requests)
+	state := s.branches[0].run.Journal().StateAt(requests)
 	toN2 := state.Nodes[2].Inbox.All()[0].ID
 	do(1, requests, deliver(toN2)) // Branch 2 omits the crash.
 	do(2, done.Length, deliver(toN2+1))
@@ -129,7 +129,7 @@ func TestChallengeAttemptsAreEvaluatedPerBranch(t *testing.T) {
 		t.Errorf("a branch that forks before the starting position was evaluated: %+v", a)
 	}
 
-	link, err := s.Link(nil, s.ViewKey, 2, 0)
+	link, err := s.ExportLink(nil, s.ViewKey, 2, 0)
 	if err != nil || link.Scenario != "two-leaders" {
 		t.Fatalf("got link %+v, %v", link, err)
 	}

@@ -16,21 +16,21 @@ import (
 // changeVersion is the format version of stored changes. Version 1 has Hash instead of Digest.
 const changeVersion = 2
 
-// maxPolicySteps exceeds the number of steps in any stored policy action. It stops the replay of a
-// corrupted action from running forever.
+// maxPolicySteps limits the steps when a stored automatic run (a policy action) is replayed. No
+// valid action reaches it, but it keeps a corrupted action from running forever.
 const maxPolicySteps = 1 << 17
 
-// change is the stored record of one request: an action, a number of scenario steps, a rename or a
-// rerun. It includes the resulting length and digest, so that a replay can detect divergence. A
-// change can also record that the branches were renumbered after a replay diverged.
+// storedChange is the stored record of one request: an action, a number of scenario steps, a rename
+// or a rerun. It includes the resulting length and digest, so that a replay can detect divergence.
+// It can also record that the branches were renumbered after a replay diverged.
 //
 // The JSON keys are a stored format and must not change.
-type change struct {
+type storedChange struct {
 	Version         int             `json:"v"`
 	BehaviorVersion string          `json:"engine,omitempty"` // behavior version that made the change; empty if it is the session's original version
 	Branch          int             `json:"branch"`           // ID of the branch named in the request
 	Fork            *int            `json:"fork,omitempty"`   // if set, the change applies to a new branch forked at this event
-	Action          *sim.Action     `json:"action,omitempty"` // action as executed; a policy that was cut short includes its step count
+	Action          *sim.Action     `json:"action,omitempty"` // Action is the action as it was executed. An automatic run that stopped early includes its step count.
 	Steps           int             `json:"steps,omitempty"`  // number of scenario steps attempted; the last step may have failed partway
 	Name            string          `json:"name,omitempty"`
 	Run             *link.Run       `json:"run,omitempty"`     // result of a rerun, which becomes a new branch called Name
@@ -38,17 +38,17 @@ type change struct {
 	Length          int             `json:"length"`            // number of events in the branch after the change
 	Digest          *trace.Digest   `json:"digest,omitempty"`  // digest of the events that the change added
 	Hash            string          `json:"hash,omitempty"`    // hash of the added events' JSON, in format version 1 only
-	Renumbering     []branchMapping `json:"found,omitempty"`   // all branches after a diverged replay; later changes use IDs from this list
+	Renumbering     []branchMapping `json:"found,omitempty"`   // Renumbering lists all branches after a replay diverged. Later changes identify a branch by its position in this list.
 }
 
-// branchMapping describes a branch after a diverged replay, so that later changes can be applied to
-// the right branch.
+// branchMapping records the former ID and the length of a branch when branches are renumbered after
+// a replay diverged. It lets later stored changes find the right branch.
 type branchMapping struct {
 	OldID  int `json:"was"` // ID that earlier changes use for this branch, or for the branch it was split from
 	Length int `json:"length"`
 }
 
-func decodeChange(text []byte) (c change, err error) {
+func decodeChange(text []byte) (c storedChange, err error) {
 	if err := json.Unmarshal(text, &c); err != nil {
 		return c, err
 	}
@@ -58,8 +58,8 @@ func decodeChange(text []byte) (c change, err error) {
 	return c, nil
 }
 
-// owningBranch returns the branch that contains event at: b itself, or an ancestor with the same
-// rules from which b inherits the event.
+// owningBranch returns the branch that produced the event numbered at. That is b itself, or an
+// ancestor with the same rules from which b inherits the event.
 func (s *Session) owningBranch(b *branch, at int) *branch {
 	for at < b.forkPoint && !s.isRerun(b) {
 		b = s.branches[b.parent-1]
@@ -76,9 +76,9 @@ func (s *Session) addBranch(b *branch) {
 
 // recordOutcome updates b and stores the resulting length and digest in c. It returns the number of
 // new events.
-func (c *change) recordOutcome(job *Job, b *branch) int {
+func (c *storedChange) recordOutcome(job *Job, b *branch) int {
 	before := b.length()
-	b.update(job)
+	b.processNewEvents(job)
 	c.Length, c.Digest = b.length(), nil
 	if c.Length > before {
 		d := b.run.Journal().Digest(before, c.Length, job.Yield)
@@ -87,13 +87,13 @@ func (c *change) recordOutcome(job *Job, b *branch) int {
 	return c.Length - before
 }
 
-// commit persists change c and then publishes the new state of b. events is the number of events
-// that the change added.
+// commitChange persists change c and then publishes the new state of b. events is the number of
+// events that the change added.
 //
 // It returns [storage.ErrConflict] if another replica wrote first, in which case the caller must
 // reload the session. After any other storage error, the session is unloaded so that it is next
 // loaded without the change.
-func (s *Session) commit(b *branch, c change, events int) error {
+func (s *Session) commitChange(b *branch, c storedChange, events int) error {
 	c.Version, c.BehaviorVersion = changeVersion, s.versionIfChanged()
 	started := time.Now()
 	err := s.appendEntry(s.pendingRenumbering) // A pending renumbering must be stored before any change that uses the new IDs.

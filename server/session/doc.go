@@ -3,7 +3,7 @@
 //
 // A [Hub] creates sessions, loads them from a [storage.Store] and enforces the server's limits. A
 // [Session] is a tree of branches, each of which is a separate run. A client calls [Session.Join]
-// to get a [Participant], sends requests with [Participant.Do] and reads frames with
+// to get a [Participant], sends requests with [Participant.ExecuteRequest] and reads frames with
 // [Participant.Next].
 //
 // Each session is owned by a single goroutine, which applies requests in order. After every change

@@ -10,9 +10,9 @@ import (
 	"raftplay/server/link"
 )
 
-// Document returns a snapshot of branch id for export. Later changes to the session do not affect
-// the snapshot. key may be the edit key or the view key.
-func (s *Session) Document(job *Job, key string, id int) (doc export.Document, err error) {
+// ExportDocument returns a snapshot of branch id for export. Later changes to the session do not
+// affect the snapshot. key may be the edit key or the view key.
+func (s *Session) ExportDocument(job *Job, key string, id int) (doc export.Document, err error) {
 	err = s.withBranch(job, key, id, func(b *branch) error {
 		doc = s.scenarioFor(b).ExportDocument(b.run)
 		doc.Actions = slices.Clone(b.run.Actions())
@@ -22,9 +22,9 @@ func (s *Session) Document(job *Job, key string, id int) (doc export.Document, e
 	return doc, err
 }
 
-// Link returns the run of branch id in the form that share links use. cursor is the event at which
-// the link opens, from 0 to the length of the branch.
-func (s *Session) Link(job *Job, key string, id, cursor int) (r link.Run, err error) {
+// ExportLink returns the run of branch id in the form that share links use. cursor is the event at
+// which the link opens, from 0 to the length of the branch.
+func (s *Session) ExportLink(job *Job, key string, id, cursor int) (r link.Run, err error) {
 	var run *sim.Run
 	err = s.withBranch(job, key, id, func(b *branch) (err error) {
 		if cursor < 0 || cursor > b.length() {
@@ -39,7 +39,7 @@ func (s *Session) Link(job *Job, key string, id, cursor int) (r link.Run, err er
 	r = link.FromRunYielding(run, cursor, job.Yield)
 	switch {
 	case s.scenario == nil:
-	case s.inLibrary():
+	case s.hasBuiltInScenario():
 		r.Scenario = s.scenario.Name
 	default:
 		r.Source = s.scenario.Text
@@ -47,8 +47,8 @@ func (s *Session) Link(job *Job, key string, id, cursor int) (r link.Run, err er
 	return r, nil
 }
 
-// inLibrary reports whether the session's scenario is identical to a built-in scenario.
-func (s *Session) inLibrary() bool {
+// hasBuiltInScenario reports whether the session's scenario is identical to a built-in scenario.
+func (s *Session) hasBuiltInScenario() bool {
 	if !slices.Contains(scenarios.List(), s.scenario.Name) {
 		return false
 	}
@@ -96,8 +96,8 @@ func (s *Session) withBranch(job *Job, key string, id int, fn func(*branch) erro
 		return err
 	}
 	var closedErr error
-	job.block(func() {
-		closedErr = s.do(func() {
+	job.waitWithoutCPU(func() {
+		closedErr = s.runInEventLoop(func() {
 			if id < 1 || id > len(s.branches) {
 				err = api.Errorf(api.NotFound, "branch %d does not exist (the session has %d)", id, len(s.branches))
 				return

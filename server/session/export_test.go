@@ -20,15 +20,15 @@ func TestLinkContinuesLesson(t *testing.T) {
 		t.Fatal(err)
 	}
 	s, r := startLesson(t, h, original)
-	done, err := r.Do(PlayScript{Branch: 1, To: OneSection})
+	done, err := r.ExecuteRequest(PlayScript{Branch: 1, To: OneSection})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := r.Do(actRequest(1, done.Length, sim.Action{Do: sim.Crash, Node: 3})); err != nil {
+	if _, err := r.ExecuteRequest(actRequest(1, done.Length, sim.Action{Do: sim.Crash, Node: 3})); err != nil {
 		t.Fatal(err)
 	}
 	for branch, canContinue := range map[int]bool{1: true, 2: false} {
-		shared, err := s.Link(nil, s.ViewKey, branch, 1)
+		shared, err := s.ExportLink(nil, s.ViewKey, branch, 1)
 		if err != nil || shared.Scenario != "first-election" || shared.Source != "" {
 			t.Fatalf("got link %+v, %v", shared, err)
 		}
@@ -39,10 +39,10 @@ func TestLinkContinuesLesson(t *testing.T) {
 			t.Fatal(err)
 		}
 		play := mustJoin(t, opened, opened.Key, nil)
-		if _, err := play.Do(PlayScript{Branch: 1, To: OneStep}); (err == nil) != canContinue {
+		if _, err := play.ExecuteRequest(PlayScript{Branch: 1, To: OneStep}); (err == nil) != canContinue {
 			t.Errorf("branch %d: unexpected result of continuing the lesson: %v", branch, err)
 		}
-		if _, err := play.Do(RenameBranch{Branch: 1, Name: "opened"}); err != nil {
+		if _, err := play.ExecuteRequest(RenameBranch{Branch: 1, Name: "opened"}); err != nil {
 			t.Fatal(err)
 		}
 		play.Leave()
@@ -77,7 +77,7 @@ func TestLinkEmbedsModifiedScenario(t *testing.T) {
 		modified := *original
 		modified.Name, modified.Text = c.name, c.text
 		s, r := startLesson(t, h, &modified)
-		shared, err := s.Link(nil, s.Key, 1, 0)
+		shared, err := s.ExportLink(nil, s.Key, 1, 0)
 		if err != nil || shared.Scenario != c.scenario || shared.Source != c.source {
 			t.Errorf("%s with %d bytes: the link has scenario %q and %d bytes of source (error: %v)", c.name, len(c.text), shared.Scenario, len(shared.Source), err)
 		}
@@ -91,7 +91,7 @@ func TestDocumentIsUnaffectedByLaterActions(t *testing.T) {
 	defer h.Close()
 	s := startEmptyScenario(t, h)
 	mustAct(t, s, 1, timeout)
-	doc, err := s.Document(nil, s.Key, 1)
+	doc, err := s.ExportDocument(nil, s.Key, 1)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -113,7 +113,7 @@ func TestExportedScenarioHasRerunRules(t *testing.T) {
 	}
 	s, r := startLesson(t, h, original)
 	defer r.Leave()
-	if _, err := r.Do(PlayScript{Branch: 1, To: OneSection}); err != nil {
+	if _, err := r.ExecuteRequest(PlayScript{Branch: 1, To: OneSection}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := rerun(t, s, 1, map[string]bool{"persistsVote": false}); err != nil {
@@ -139,8 +139,8 @@ func TestInvalidExportIsRejected(t *testing.T) {
 	s := startSession(t, h)
 	expectError := func(name, key string, id int, code api.Code) {
 		t.Helper()
-		_, document := s.Document(nil, key, id)
-		_, shared := s.Link(nil, key, id, 0)
+		_, document := s.ExportDocument(nil, key, id)
+		_, shared := s.ExportLink(nil, key, id, 0)
 		_, scenario := s.ExportScenario(nil, key, id)
 		for _, err := range []error{document, shared, scenario} {
 			if api.CodeOf(err) != code {
@@ -155,14 +155,14 @@ func TestInvalidExportIsRejected(t *testing.T) {
 		t.Errorf("Info with an invalid key: error = %v", err)
 	}
 	for _, cursor := range []int{-1, 4} {
-		if _, err := s.Link(nil, s.Key, 1, cursor); api.CodeOf(err) != api.Stale {
+		if _, err := s.ExportLink(nil, s.Key, 1, cursor); api.CodeOf(err) != api.Stale {
 			t.Errorf("link to event %d of 3: error = %v", cursor, err)
 		}
 	}
-	if _, err := s.Link(nil, s.Key, 1, 3); err != nil {
+	if _, err := s.ExportLink(nil, s.Key, 1, 3); err != nil {
 		t.Errorf("link to the last event: %v", err)
 	}
-	s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+	s.closeWithReason(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
 	<-s.done
 	expectError("unloaded session", s.Key, 1, api.LimitReached)
 	if _, err := s.Info(s.Key); err != ErrUnloaded {

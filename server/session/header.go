@@ -38,7 +38,7 @@ type header struct {
 	// identically.
 	MaxEvents int `json:"events,omitempty"`
 
-	fromStore bool                // whether the header came from the store and so has already passed the limits
+	fromStore bool                // fromStore is true if the header was loaded from the store, so the server's limits were already checked.
 	scenario  *scenarios.Scenario // parsed form of Source
 }
 
@@ -84,9 +84,9 @@ func (h *header) newScript() (*script.Script, error) {
 	return script.NewWithLimit(h.scenario, cmp.Or(h.MaxEvents, scenarios.MaxEvents))
 }
 
-// firstBranch builds the session's first branch from the starting point in the header. It returns
-// an error if the starting point is invalid or exceeds limits.
-func (h *header) firstBranch(limits api.Limits, job *Job) (*branch, error) {
+// buildFirstBranch builds the session's first branch from the starting point in the header. It
+// returns an error if the starting point is invalid or exceeds limits.
+func (h *header) buildFirstBranch(limits api.Limits, job *Job) (*branch, error) {
 	limits.Spend = job.Spend
 	if h.fromStore { // The operator may have lowered the limits since the session was created.
 		unlimited := budget.Unlimited()
@@ -96,7 +96,7 @@ func (h *header) firstBranch(limits api.Limits, job *Job) (*branch, error) {
 	case h.Run != nil:
 		return h.branchFromRun(limits, job)
 	case h.scenario != nil:
-		if err := limits.Allow(h.scenario.Config, h.scenario.Actions()...); err != nil {
+		if err := limits.ValidateConfig(h.scenario.Config, h.scenario.Actions()...); err != nil {
 			return nil, err
 		}
 		player, err := h.newScript()
@@ -109,13 +109,13 @@ func (h *header) firstBranch(limits api.Limits, job *Job) (*branch, error) {
 	}
 	settings := *h.Config
 	if known, err := sim.VersionByName(h.BehaviorVersion); err == nil {
-		settings.Version = known.Version // Use that version's defaults, because rules may have been added since.
+		settings.Version = known.Version // Use the defaults of the session's behavior version, because later versions may add rules.
 	}
 	config, err := settings.Config()
 	if err != nil {
 		return nil, api.Errorf(api.Refused, "%v", err)
 	}
-	if err := limits.Allow(config); err != nil {
+	if err := limits.ValidateConfig(config); err != nil {
 		return nil, err
 	}
 	run, err := sim.NewRun(config)
@@ -140,9 +140,9 @@ func (h *header) branchFromRun(limits api.Limits, job *Job) (*branch, error) {
 		}
 		player.SetSpendFunc(job.Spend)
 		defer player.SetSpendFunc(nil)
-		if player.Follow(run.Actions()) {
+		if player.FollowActions(run.Actions()) {
 			run = player.Run()
-		} else if player.Attempt() == nil {
+		} else if player.StartAttempt() == nil {
 			player = nil
 		}
 	}

@@ -80,13 +80,13 @@ func FuzzEntry(f *testing.F) {
 		if err != nil {
 			return
 		}
-		recovery := newRecovery(s, nil)
+		recovery := newChangeReplayer(s, nil)
 		for range 2 {
-			if recovery.apply(change) != nil {
+			if recovery.applyChange(change) != nil {
 				return
 			}
 		}
-		recovery.finish()
+		recovery.prepareRenumbering()
 		for i, b := range s.branches {
 			if b.id != i+1 || b.length() != b.run.Journal().Len() {
 				t.Fatalf("branch %d has ID %d and %d encoded events, but its journal has %d", i+1, b.id, b.length(), b.run.Journal().Len())

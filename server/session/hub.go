@@ -39,7 +39,7 @@ type Hub struct {
 	inMemory          bool            // whether the store loses its data when the process exits
 	shared            bool            // whether other replicas can write to the store
 	notifications     atomic.Int64    // number of change notifications received from the store
-	onAuxiliaryChange func(id string) // callback registered with [Hub.WatchAuxiliary], or nil
+	onAuxiliaryChange func(id string) // onAuxiliaryChange is called when another replica changes a record that is not a session, such as a class. It may be nil.
 	searchesByIP      sync.Map        // maps a client IP to a channel that is closed when its search ends
 	searchesByID      sync.Map        // maps a search ID to its *runningSearch
 	ctx               context.Context // canceled when the hub is closed
@@ -88,14 +88,14 @@ func (h *Hub) retentionText() string {
 // Start creates a session from config and charges it to the job's client IP.
 func (h *Hub) Start(job *Job, config sim.Config) (*Session, error) {
 	settings := sim.SettingsOf(config)
-	return h.start(job, header{Config: &settings})
+	return h.createSession(job, header{Config: &settings})
 }
 
 // StartScenario creates a session that is positioned before the first step of scenario.
 func (h *Hub) StartScenario(job *Job, scenario *scenarios.Scenario) (*Session, error) {
 	var head header
 	head.setScenario(scenario)
-	return h.start(job, head)
+	return h.createSession(job, head)
 }
 
 // StartRun creates a session that continues a shared run, and returns the event at which to place
@@ -108,20 +108,20 @@ func (h *Hub) StartRun(job *Job, r link.Run) (s *Session, cursor int, err error)
 	}
 	head := header{Run: &r}
 	head.setScenario(scenario)
-	if s, err = h.start(job, head); err != nil {
+	if s, err = h.createSession(job, head); err != nil {
 		return nil, 0, err
 	}
 	return s, min(r.Cursor, s.view.Load().branches[0].length()), nil
 }
 
-// start creates a session from head and stores it.
-func (h *Hub) start(job *Job, head header) (*Session, error) {
+// createSession creates a session from head and stores it.
+func (h *Hub) createSession(job *Job, head header) (*Session, error) {
 	head.Version, head.BehaviorVersion, head.Created = headerVersion, sim.LatestVersion().Version, time.Now().UTC()
 	head.Key, head.ViewKey, head.Class = rand.Text(), rand.Text(), job.classCode()
 	if h.Limits.Events != scenarios.MaxEvents {
 		head.MaxEvents = h.Limits.Events
 	}
-	return h.admit(job, func() (*Session, error) {
+	return h.admitSession(job, func() (*Session, error) {
 		s, err := newSession(h, job, rand.Text(), head)
 		if err != nil {
 			return nil, err
@@ -147,9 +147,9 @@ func (h *Hub) OwnerID(clientIP string) string {
 	return base64.RawURLEncoding.EncodeToString(mac.Sum(nil)[:9])
 }
 
-// admit reserves a session slot, calls build, and starts serving the session that build returns. It
-// releases the slot if build fails.
-func (h *Hub) admit(job *Job, build func() (*Session, error)) (s *Session, err error) {
+// admitSession reserves a session slot, calls build, and starts serving the session that build
+// returns. It releases the slot if build fails.
+func (h *Hub) admitSession(job *Job, build func() (*Session, error)) (s *Session, err error) {
 	clientIP := job.quotaKey()
 	if h.isClosed() {
 		return nil, errRestarting
@@ -204,7 +204,7 @@ func (h *Hub) Close() {
 	}
 	h.mu.Unlock()
 	for _, s := range sessions {
-		s.end(api.CloseReason{Code: api.CloseRestart, Message: "the server is restarting"})
+		s.closeWithReason(api.CloseReason{Code: api.CloseRestart, Message: "the server is restarting"})
 	}
 	for _, s := range sessions {
 		<-s.done
@@ -222,7 +222,7 @@ func (h *Hub) unregister(s *Session) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	delete(h.sessions, s.ID)
-	s.account(0, 0)
+	s.setResourceUsage(0, 0)
 	h.sessionSlots.Add(s.clientIP, -1)
 	h.updateMetrics()
 }

@@ -17,7 +17,7 @@ import (
 func TestFailedStartReleasesSlot(t *testing.T) {
 	h := newHub(func(l *api.Limits) { l.Sessions = 1 })
 	defer h.Close()
-	if s, err := h.admit(nil, func() (*Session, error) { return nil, errors.New("no") }); s != nil || !errorContains(err, "no") {
+	if s, err := h.admitSession(nil, func() (*Session, error) { return nil, errors.New("no") }); s != nil || !errorContains(err, "no") {
 		t.Errorf("got %v, %v; want an error", s, err)
 	}
 	func() {
@@ -26,14 +26,14 @@ func TestFailedStartReleasesSlot(t *testing.T) {
 				t.Error("the panic was swallowed")
 			}
 		}()
-		_, _ = h.admit(nil, func() (*Session, error) { panic("a bug") })
+		_, _ = h.admitSession(nil, func() (*Session, error) { panic("a bug") })
 	}()
 	startSession(t, h)
 }
 
 func TestSessionIsRejectedDuringShutdown(t *testing.T) {
 	h := newHub(nil)
-	s, err := h.admit(nil, func() (*Session, error) {
+	s, err := h.admitSession(nil, func() (*Session, error) {
 		s, err := newSession(h, nil, "late", header{Config: &sim.Settings{}})
 		h.Close()
 		return s, err

@@ -15,7 +15,7 @@ func (s *Session) Info(key string) (info api.SessionInfo, err error) {
 	if err != nil {
 		return info, err
 	}
-	err = s.do(func() {
+	err = s.runInEventLoop(func() {
 		info = api.SessionInfo{Permission: permission, Config: sim.SettingsOf(s.config), Branches: s.branchInfos(), Viewers: len(s.participants) + s.remoteViewers}
 	})
 	return info, err
@@ -37,8 +37,8 @@ func (s *Session) branchInfos() []api.BranchInfo {
 // viewOnlyReason explains to participants with the view key why they cannot act.
 const viewOnlyReason = "This link is view-only. Only people with the edit link can make changes."
 
-// welcome returns the first frame for a new participant, without the scenario.
-func (s *Session) welcome(p *Participant) api.Welcome {
+// buildWelcome returns the first frame for a new participant, without the scenario.
+func (s *Session) buildWelcome(p *Participant) api.Welcome {
 	w := api.Welcome{
 		Type: "welcome", Version: api.Version, BehaviorVersion: sim.LatestVersion().Version, Session: s.ID, Permission: p.permission,
 		Config: sim.SettingsOf(s.config), Branches: s.branchInfos(), Viewers: len(s.participants) + s.remoteViewers, Limits: s.hub.Limits,

@@ -11,8 +11,8 @@ import (
 // Estimated memory use of an event, in bytes. An event is held both in the journal and as encoded
 // JSON for clients.
 const (
-	eventBytes        = 400 // average size including the JSON; charged while a run is simulated
-	journalEventBytes = 200 // size in the journal alone
+	eventBytes        = 400 // eventBytes is the average memory use of an event, including its JSON.
+	journalEventBytes = 200 // journalEventBytes is the average memory use of an event without its JSON.
 	reservationBytes  = 64 * eventBytes
 )
 
@@ -66,8 +66,8 @@ func (job *Job) classCode() string {
 	return job.class
 }
 
-// chargeToGroup moves the job's memory charge from its client IP to that client's group; see
-// [GroupKey].
+// chargeToGroup makes the job's memory count against the quota that the classes of its client IP
+// share, instead of the client IP's own quota. See [GroupKey].
 func (job *Job) chargeToGroup() {
 	job.hub.memory.Add(job.clientIP, -job.reservedBytes)
 	job.clientIP = GroupKey(job.clientIP)
@@ -99,7 +99,8 @@ func (job *Job) Yield() {
 	}
 }
 
-// longJobEvents is the number of events above which an uninterruptible computation counts as long.
+// longJobEvents is the largest number of events that a job can process without yielding and still
+// be scheduled as a short task.
 const longJobEvents = 2000
 
 // sourceBytesPerEvent is the amount of scenario source that takes about as long to parse as one
@@ -115,9 +116,9 @@ func (job *Job) BeginUninterruptible(events int) {
 	}
 }
 
-// block releases the job's CPU slot while wait runs. Use it to wait for work that may need a CPU
-// slot itself.
-func (job *Job) block(wait func()) {
+// waitWithoutCPU releases the job's CPU slot while wait runs. Use it to wait for work that may need
+// a CPU slot itself.
+func (job *Job) waitWithoutCPU(wait func()) {
 	if job == nil {
 		wait()
 		return
@@ -129,9 +130,8 @@ func (job *Job) block(wait func()) {
 // yield.
 func (job *Job) BeginParse(text string) { job.BeginUninterruptible(len(text) / sourceBytesPerEvent) }
 
-// Spend yields, and then charges the memory for the given number of new events, reserving extra
-// memory in advance. It returns false if the quota is exhausted, in which case [Job.Err] returns
-// the error.
+// Spend lets other jobs run, and then counts the given number of new events against the memory
+// quota. It returns false if the quota is exhausted, in which case [Job.Err] returns the error.
 func (job *Job) Spend(events int) bool {
 	if job == nil {
 		return true
@@ -146,8 +146,8 @@ func (job *Job) Spend(events int) bool {
 	return job.err == nil
 }
 
-// reserve grows the job's memory reservation to at least bytes.
-func (job *Job) reserve(bytes int64) error {
+// reserveMemory grows the job's memory reservation to at least bytes.
+func (job *Job) reserveMemory(bytes int64) error {
 	if job == nil || bytes <= job.reservedBytes {
 		return nil
 	}
@@ -159,10 +159,10 @@ func (job *Job) reserve(bytes int64) error {
 	return err
 }
 
-// SetUsage replaces the job's estimated memory use with a measured size in bytes, and releases the
-// excess. Without it, replaying many small changes could need more quota than the finished session
-// does.
-func (job *Job) SetUsage(bytes int64) {
+// SetMemoryUsage replaces the job's estimated memory use with a measured size in bytes, and
+// releases the excess. Without it, replaying many small changes could need more quota than the
+// finished session does.
+func (job *Job) SetMemoryUsage(bytes int64) {
 	if job == nil {
 		return
 	}
@@ -179,7 +179,7 @@ func (job *Job) Err() error {
 }
 
 // ClearErr discards the job's out-of-memory error. Call it when a partial result is valid, such as
-// a policy that was cut short.
+// an automatic run that stopped early.
 func (job *Job) ClearErr() {
 	if job != nil {
 		job.err = nil

@@ -54,7 +54,7 @@ func busyConfig() sim.Config {
 // runLongPolicy advances the first branch as far as a single action can.
 func runLongPolicy(s *Session, p *Participant) error {
 	at := s.view.Load().branches[0].length()
-	_, err := p.Do(Act{Branch: 1, At: &at, Action: &sim.Action{Do: "run", Policy: "timed", Count: 20_000}})
+	_, err := p.ExecuteRequest(ApplyAction{Branch: 1, At: &at, Action: &sim.Action{Do: "run", Policy: "timed", Count: 20_000}})
 	return err
 }
 
@@ -118,7 +118,7 @@ func TestUnloadingReleasesMemory(t *testing.T) {
 	if _, used := h.memory.Used("a"); used != s.chargedBytes || used < 1_000_000 {
 		t.Errorf("%d bytes are charged, but the session uses %d", used, s.chargedBytes)
 	}
-	s.end(api.CloseReason{Code: api.CloseEnded})
+	s.closeWithReason(api.CloseReason{Code: api.CloseEnded})
 	<-s.done
 	if all, _ := h.memory.Used("a"); all != 0 {
 		t.Errorf("%d bytes are still charged", all)
@@ -169,7 +169,7 @@ func TestReloadedClassSessionIsChargedToClass(t *testing.T) {
 			s, err := h.Start(job, sim.DefaultConfig())
 			if err == nil {
 				ids = append(ids, s.ID)
-				s.end(api.CloseReason{Code: api.CloseRestart})
+				s.closeWithReason(api.CloseReason{Code: api.CloseRestart})
 				<-s.done
 			}
 			return err
@@ -262,7 +262,7 @@ func TestReplayingIsChargedToMemoryQuota(t *testing.T) {
 			return h.RunJob(t.Context(), clientIP, func(job *Job) error { _, err := s.ExportScenario(job, s.Key, 1); return err })
 		},
 		func() error {
-			_, err := p.Do(Rerun{Branch: 1, Rules: map[string]bool{"preVote": true}})
+			_, err := p.ExecuteRequest(Rerun{Branch: 1, Rules: map[string]bool{"preVote": true}})
 			return err
 		},
 	} {
@@ -289,14 +289,14 @@ func TestSessionAtMemoryQuotaCanBeReloaded(t *testing.T) {
 	s, p := startAs(t, h, clientIP, config)
 	var err error
 	for n := 0; err == nil; n++ {
-		_, err = p.Do(Act{Branch: 1, At: new(int), Fork: true, Action: &sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 3000}})
+		_, err = p.ExecuteRequest(ApplyAction{Branch: 1, At: new(int), Fork: true, Action: &sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 3000}})
 	}
 	if api.CodeOf(err) != api.RateLimited {
 		t.Fatal(err)
 	}
 	want := branchLengths(t, s)
 	p.Leave()
-	s.end(api.CloseReason{})
+	s.closeWithReason(api.CloseReason{})
 	<-s.done
 	reloaded, err := h.Session(clientIP, s.ID)
 	if err != nil {
@@ -354,7 +354,7 @@ func TestOutOfMemoryDuringLoadIsTemporary(t *testing.T) {
 	if err := runLongPolicy(s, p); err != nil {
 		t.Fatal(err)
 	}
-	s.end(api.CloseReason{})
+	s.closeWithReason(api.CloseReason{})
 	<-s.done
 	quotaBytes := int64(h.Limits.TotalEvents)*eventBytes - 4*reservationBytes // Leave just enough memory to start loading.
 	h.memory.Add("others", quotaBytes)
@@ -377,7 +377,7 @@ func TestStepThatRunsOutOfMemoryIsDiscarded(t *testing.T) {
 		t.Fatal(err)
 	}
 	s, p := startLesson(t, h, scenario)
-	_, err = p.Do(PlayScript{Branch: 1, To: ToTheEnd})
+	_, err = p.ExecuteRequest(PlayScript{Branch: 1, To: ToTheEnd})
 	if api.CodeOf(err) != api.LimitReached {
 		t.Errorf("%v", err)
 	}

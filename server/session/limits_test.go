@@ -27,10 +27,10 @@ func checkRoundTrips(t *testing.T, h *Hub, s *Session, id int) {
 			t.Errorf("%s: the run differs, with %d events instead of %d", where, got.Events, want.Events)
 		}
 	}
-	doc := must[export.Document](t)(s.Document(nil, s.ViewKey, id))
+	doc := must[export.Document](t)(s.ExportDocument(nil, s.ViewKey, id))
 	original := doc.Journal.Digest(0, doc.Journal.Len(), func() {})
 
-	payload := must[string](t)(must[link.Run](t)(s.Link(nil, s.Key, id, original.Events)).Pack())
+	payload := must[string](t)(must[link.Run](t)(s.ExportLink(nil, s.Key, id, original.Events)).Pack())
 	if len(payload) > storage.MaxBlobBytes {
 		t.Errorf("the link has %d characters, but the store accepts at most %d", len(payload), storage.MaxBlobBytes)
 	}
@@ -41,9 +41,9 @@ func checkRoundTrips(t *testing.T, h *Hub, s *Session, id int) {
 	if divergence := branchInfos(t, opened)[0].Divergence; divergence != nil || cursor != original.Events {
 		t.Errorf("the opened link has its cursor at event %d of %d, and divergence %+v", cursor, original.Events, divergence)
 	}
-	expectSame("opened from a link", must[export.Document](t)(opened.Document(nil, opened.Key, 1)).Journal, original)
+	expectSame("opened from a link", must[export.Document](t)(opened.ExportDocument(nil, opened.Key, 1)).Journal, original)
 	opened = reopen(t, h, opened)
-	expectSame("opened from a link and reloaded", must[export.Document](t)(opened.Document(nil, opened.Key, 1)).Journal, original)
+	expectSame("opened from a link and reloaded", must[export.Document](t)(opened.ExportDocument(nil, opened.Key, 1)).Journal, original)
 	if err := opened.Delete(opened.Key); err != nil {
 		t.Error(err)
 	}
@@ -68,7 +68,7 @@ func checkRoundTrips(t *testing.T, h *Hub, s *Session, id int) {
 	}
 
 	reloaded := reopen(t, h, s)
-	expectSame("reloaded", must[export.Document](t)(reloaded.Document(nil, reloaded.Key, id)).Journal, original)
+	expectSame("reloaded", must[export.Document](t)(reloaded.ExportDocument(nil, reloaded.Key, id)).Journal, original)
 }
 
 // must returns a function that returns its first argument and fails the test if the error is not
@@ -105,7 +105,7 @@ func randomAction(r *rand.Rand, s *trace.State) sim.Action {
 	}
 	text := func() string {
 		return []string{"", "set x 1", "add x 5", "get x", "join N-4", "leave N-2", `set a "#b,{c}: - "`, "set é \u00a0\u200b", "set x \x01", " set x 1 ", "yes", "~",
-			"set x " + strings.Repeat("y", raft.MaxCommand-6), strings.Repeat("z", raft.MaxCommand+1), "set x 😀"}[r.IntN(15)]
+			"set x " + strings.Repeat("y", raft.MaxCommandBytes-6), strings.Repeat("z", raft.MaxCommandBytes+1), "set x 😀"}[r.IntN(15)]
 	}
 	pick := func() bool { return r.IntN(2) == 0 }
 	set := func() raft.NodeSet { return raft.NodeSet(r.IntN(1<<len(s.Nodes))) &^ 1 }
@@ -157,7 +157,7 @@ func randomAction(r *rand.Rand, s *trace.State) sim.Action {
 	case sim.RunPolicy:
 		a.Policy, a.Count = []sim.Policy{sim.Drain, sim.RoundRobin, sim.Timed, sim.Random}[r.IntN(4)], number()
 		if pick() {
-			a.Until = &sim.Until{When: []sim.Condition{sim.Elected, sim.Committed, sim.Applied, sim.Sent, sim.Handled, sim.Responded, sim.Elapsed, sim.Elapsed}[r.IntN(8)],
+			a.Until = &sim.StopCondition{When: []sim.Condition{sim.Elected, sim.Committed, sim.Applied, sim.Sent, sim.Handled, sim.Responded, sim.Elapsed, sim.Elapsed}[r.IntN(8)],
 				Node: node(), AllNodes: pick(), Index: raft.Index(number()), Type: raft.MessageType(r.IntN(9)), Ms: int64(number())}
 		}
 		if r.IntN(4) == 0 {
@@ -185,11 +185,11 @@ func TestRandomRunsSurviveRoundTrips(t *testing.T) {
 			p := mustJoin(t, s, s.Key, nil)
 			for range 400 {
 				var state *trace.State
-				if err := s.do(func() { state = s.branches[0].run.Journal().At(s.branches[0].length()) }); err != nil {
+				if err := s.runInEventLoop(func() { state = s.branches[0].run.Journal().StateAt(s.branches[0].length()) }); err != nil {
 					t.Fatal(err)
 				}
 				a := randomAction(r, state)
-				if _, err := p.Do(actRequest(1, state.Seq, a)); err == nil {
+				if _, err := p.ExecuteRequest(actRequest(1, state.Seq, a)); err == nil {
 					succeeded[a.Do]++
 				} else if api.CodeOf(err) == api.LimitReached {
 					break
@@ -233,7 +233,7 @@ func TestRunStopsAtActionLimit(t *testing.T) {
 	s, p := startWithActions(t, h, link.MaxActions-1, crashOrRestart)
 	last := branchLengths(t, s)[0]
 	for i, limit := range []bool{false, true} {
-		done, err := p.Do(actRequest(1, last, crashOrRestart(link.MaxActions-1+i)))
+		done, err := p.ExecuteRequest(actRequest(1, last, crashOrRestart(link.MaxActions-1+i)))
 		if (api.CodeOf(err) == api.LimitReached) != limit || limit && !errorContains(err, "the run has 50000 actions, the most that fit in a link") {
 			t.Fatalf("action %d: unexpected result: %v", link.MaxActions+i, err)
 		}
@@ -249,7 +249,7 @@ func TestRunStopsAtLinkSizeLimit(t *testing.T) {
 	defer h.Close()
 	padding := strings.Repeat("# words that are nobody's\n", scenarios.MaxSize/26-10)
 	s, p := startLesson(t, h, must[*scenarios.Scenario](t)(scenarios.Parse("long.yaml", []byte("title: T\nsteps:\n  - crash: N-1\n"+padding))))
-	if _, err := p.Do(PlayScript{Branch: 1, To: ToTheEnd}); err != nil {
+	if _, err := p.ExecuteRequest(PlayScript{Branch: 1, To: ToTheEnd}); err != nil {
 		t.Fatal(err)
 	}
 	r := rand.New(rand.NewPCG(1, 1))
@@ -261,13 +261,13 @@ func TestRunStopsAtLinkSizeLimit(t *testing.T) {
 		edit := sim.Action{Do: sim.EditNode, Node: 1, Edit: &raft.Edit{Term: new(raft.Term), TruncateFrom: 1}}
 		*edit.Edit.Term = 1
 		for range 700 {
-			letters := make([]rune, raft.MaxCommand-6)
+			letters := make([]rune, raft.MaxCommandBytes-6)
 			for i := range letters {
 				letters[i] = rune('!' + r.IntN(94))
 			}
 			edit.Edit.Append = append(edit.Edit.Append, raft.EditedEntry{Term: 1, Command: "set x " + string(letters)})
 		}
-		_, err = p.Do(actRequest(1, branchLengths(t, s)[0], edit))
+		_, err = p.ExecuteRequest(actRequest(1, branchLengths(t, s)[0], edit))
 	}
 	checkRoundTrips(t, h, s, 1)
 }
@@ -282,7 +282,7 @@ func TestPolicyStopsAtLimits(t *testing.T) {
 		"one below the step limit":  {sim.Action{Count: scenarios.MaxMoves - 1}, scenarios.MaxEvents, scenarios.MaxMoves - 1},
 		"at the step limit":         {sim.Action{Count: scenarios.MaxMoves}, scenarios.MaxEvents, scenarios.MaxMoves},
 		"one above the step limit":  {sim.Action{Count: scenarios.MaxMoves + 1}, scenarios.MaxEvents, scenarios.MaxMoves},
-		"an hour of simulated time": {sim.Action{Until: &sim.Until{When: sim.Elapsed, Ms: 3_600_000}}, scenarios.MaxEvents, scenarios.MaxMoves},
+		"an hour of simulated time": {sim.Action{Until: &sim.StopCondition{When: sim.Elapsed, Ms: 3_600_000}}, scenarios.MaxEvents, scenarios.MaxMoves},
 		"above the event limit":     {sim.Action{Count: scenarios.MaxMoves}, 10_000, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -293,7 +293,7 @@ func TestPolicyStopsAtLimits(t *testing.T) {
 			s := must[*Session](t)(h.Start(nil, config))
 			c.action.Do, c.action.Policy = sim.RunPolicy, sim.Timed
 			mustAct(t, s, 1, c.action)
-			journal := must[export.Document](t)(s.Document(nil, s.Key, 1)).Journal
+			journal := must[export.Document](t)(s.ExportDocument(nil, s.Key, 1)).Journal
 			if steps := journal.Event(journal.Len()).Move; c.steps > 0 && steps != c.steps {
 				t.Errorf("the policy took %d steps, want %d", steps, c.steps)
 			}
@@ -317,7 +317,7 @@ func TestPendingMessagesCountTowardEventLimit(t *testing.T) {
 	mustFork(t, s, 1, branchLengths(t, s)[0]-5, sim.Action{Do: sim.Crash, Node: 9})
 	p := mustJoin(t, s, s.Key, nil)
 	for err := error(nil); api.CodeOf(err) != api.LimitReached; {
-		if _, err = p.Do(actRequest(2, branchLengths(t, s)[1], sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 3000})); err != nil && api.CodeOf(err) != api.LimitReached {
+		if _, err = p.ExecuteRequest(actRequest(2, branchLengths(t, s)[1], sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 3000})); err != nil && api.CodeOf(err) != api.LimitReached {
 			t.Fatal(err)
 		}
 	}
@@ -338,7 +338,7 @@ func TestScenarioCutoffIsIndependentOfLaterLimits(t *testing.T) {
 	}
 	h := at(700)
 	s, p := startLesson(t, h, must[*scenarios.Scenario](t)(scenarios.Parse("long.yaml", []byte("title: T\ntimers: {mode: running}\nsteps:\n  - timed: {count: 5000}\n"))))
-	if _, err := p.Do(PlayScript{Branch: 1, To: ToTheEnd}); !errorContains(err, "the run is too long") {
+	if _, err := p.ExecuteRequest(PlayScript{Branch: 1, To: ToTheEnd}); !errorContains(err, "the run is too long") {
 		t.Errorf("error = %v, want the event limit error", err)
 	}
 	original := branchLengths(t, s)[0]
@@ -361,7 +361,7 @@ func TestSessionOpensAfterLimitsAreLowered(t *testing.T) {
 	config := sim.DefaultConfig()
 	config.Nodes, config.Rules.MaxEntries = 9, 64
 	s := must[*Session](t)(h.Start(nil, config))
-	run := must[link.Run](t)(s.Link(nil, s.Key, 1, 0))
+	run := must[link.Run](t)(s.ExportLink(nil, s.Key, 1, 0))
 	scenario := must[*scenarios.Scenario](t)(scenarios.Parse("large.yaml", []byte("title: T\nnodes: 9\nsteps:\n  - campaign: N-1\n")))
 	sessions := []*Session{s, must[*Session](t)(h.StartScenario(nil, scenario))}
 	shared, _, err := h.StartRun(nil, run)
@@ -380,7 +380,7 @@ func TestSessionOpensAfterLimitsAreLowered(t *testing.T) {
 			t.Errorf("session %d: %v", i, err)
 			continue
 		}
-		if _, err := mustJoin(t, reloaded, s.Key, nil).Do(actRequest(1, branchInfos(t, reloaded)[0].Length, sim.Action{Do: sim.Campaign, Node: 1})); !errorContains(err, "this server allows at most") {
+		if _, err := mustJoin(t, reloaded, s.Key, nil).ExecuteRequest(actRequest(1, branchInfos(t, reloaded)[0].Length, sim.Action{Do: sim.Campaign, Node: 1})); !errorContains(err, "this server allows at most") {
 			t.Errorf("session %d: error = %v, want a limit error", i, err)
 		}
 	}

@@ -21,7 +21,7 @@ const AuxiliaryPrefix = "+"
 // before the call.
 func (h *Hub) Session(clientIP, id string) (*Session, error) {
 	ranLookup := false
-	open := func() (any, error) { ranLookup = true; return h.lookup(clientIP, id) }
+	open := func() (any, error) { ranLookup = true; return h.lookupSession(clientIP, id) }
 	s, err, _ := h.lookups.Do(clientIP+" "+id, open)
 	if err == nil && h.shared && !ranLookup {
 		// This call joined a lookup that was already in flight, which may have read the store
@@ -35,9 +35,9 @@ func (h *Hub) Session(clientIP, id string) (*Session, error) {
 	return s.(*Session), nil
 }
 
-// lookup returns the up-to-date session, loading it if necessary. Each client IP waits in its own
-// queue and uses its own quota, so a client that has exhausted them cannot block other clients.
-func (h *Hub) lookup(clientIP, id string) (s *Session, err error) {
+// lookupSession returns the up-to-date session, loading it if necessary. Each client IP waits in
+// its own queue and uses its own quota, so an overloaded client cannot block other clients.
+func (h *Hub) lookupSession(clientIP, id string) (s *Session, err error) {
 	for s == nil && err == nil {
 		if live := h.loadedSession(id); live != nil {
 			if ok, err := live.ensureCurrent(); err != nil {
@@ -62,7 +62,7 @@ func (h *Hub) loadOrWait(job *Job, id string) (*Session, error) {
 	if inProgress != nil || h.sessions[id] != nil {
 		h.mu.Unlock()
 		if inProgress != nil {
-			job.block(func() { <-inProgress })
+			job.waitWithoutCPU(func() { <-inProgress })
 		}
 		return nil, nil
 	}
@@ -75,12 +75,12 @@ func (h *Hub) loadOrWait(job *Job, id string) (*Session, error) {
 		delete(h.loading, id)
 		close(done)
 	}()
-	return h.load(job, id)
+	return h.loadSession(job, id)
 }
 
-// load reads a session from the store, rebuilds it and starts serving it. A session with corrupted
-// changes is loaded read-only.
-func (h *Hub) load(job *Job, id string) (*Session, error) {
+// loadSession reads a session from the store, rebuilds it and starts serving it. A session with
+// corrupted changes is loaded read-only.
+func (h *Hub) loadSession(job *Job, id string) (*Session, error) {
 	if strings.HasPrefix(id, AuxiliaryPrefix) {
 		return nil, api.Errorf(api.NotFound, "session not found")
 	}
@@ -102,8 +102,8 @@ func (h *Hub) load(job *Job, id string) (*Session, error) {
 	if belongsToClass(rawHeader) {
 		job.chargeToGroup()
 	}
-	s, err := h.admit(job, func() (*Session, error) {
-		s, err := h.rebuild(job, id, rawHeader, changes)
+	s, err := h.admitSession(job, func() (*Session, error) {
+		s, err := h.rebuildSession(job, id, rawHeader, changes)
 		if err != nil {
 			if job.Err() == nil { // Running out of memory is temporary and is not a server error.
 				h.Log.Error("failed to load session", "error", err)
@@ -148,10 +148,10 @@ func (s *Session) markCorrupted(lost int) {
 	s.corruption = fmt.Sprintf("This session’s stored data is corrupted: %s. The session is now read-only. To continue in a copy, choose Share and open the link.", loss)
 }
 
-// rebuild reconstructs a session from its stored header and changes. Branches that replay
+// rebuildSession reconstructs a session from its stored header and changes. Branches that replay
 // differently report the divergence. It returns an error if a record is invalid, the starting point
 // cannot be recreated, memory runs out or the replay panics.
-func (h *Hub) rebuild(job *Job, id string, rawHeader []byte, changes [][]byte) (s *Session, err error) {
+func (h *Hub) rebuildSession(job *Job, id string, rawHeader []byte, changes [][]byte) (s *Session, err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			h.Log.Error("panic while loading session", "cause", cause, "stack", string(debug.Stack()))
@@ -167,18 +167,18 @@ func (h *Hub) rebuild(job *Job, id string, rawHeader []byte, changes [][]byte) (
 		return nil, api.Errorf(api.Refused, "the session was created with behavior version %.20s and cannot be restored with version %s: %v",
 			head.BehaviorVersion, sim.LatestVersion().Version, err)
 	}
-	recovery := newRecovery(s, job)
+	recovery := newChangeReplayer(s, job)
 	for i, entry := range changes {
 		bytes, _ := s.memoryUsage()
-		job.SetUsage(bytes)
-		if err := recovery.apply(entry); err != nil {
+		job.SetMemoryUsage(bytes)
+		if err := recovery.applyChange(entry); err != nil {
 			return nil, api.Errorf(api.Refused, "change %d of the session is invalid: %v", i+1, err)
 		}
 		if err := job.Err(); err != nil {
 			return nil, err
 		}
 	}
-	recovery.finish()
+	recovery.prepareRenumbering()
 	return s, nil
 }
 

@@ -60,7 +60,7 @@ func sendRandomRequests(t testing.TB, s *Session, seed uint64, requests int) {
 	done := 0
 	for range requests {
 		var lengths []int
-		if err := s.do(func() {
+		if err := s.runInEventLoop(func() {
 			for _, b := range s.branches {
 				lengths = append(lengths, b.length())
 			}
@@ -74,7 +74,7 @@ func sendRandomRequests(t testing.TB, s *Session, seed uint64, requests int) {
 		}
 		node := raft.NodeID(1 + rng.IntN(3))
 		apply := func(a sim.Action) error {
-			_, err := r.Do(Act{Branch: id, At: &at, Fork: fork, Action: &a})
+			_, err := r.ExecuteRequest(ApplyAction{Branch: id, At: &at, Fork: fork, Action: &a})
 			return err
 		}
 		var err error
@@ -90,11 +90,11 @@ func sendRandomRequests(t testing.TB, s *Session, seed uint64, requests int) {
 		case 5:
 			err = apply([]sim.Action{{Do: sim.Crash, Node: node}, {Do: sim.Restart, Node: node}}[rng.IntN(2)])
 		case 6:
-			_, err = r.Do(RenameBranch{Branch: id, Name: fmt.Sprint("name ", rng.IntN(100))})
+			_, err = r.ExecuteRequest(RenameBranch{Branch: id, Name: fmt.Sprint("name ", rng.IntN(100))})
 		case 7:
-			_, err = r.Do(PlayScript{Branch: id, To: OneStep})
+			_, err = r.ExecuteRequest(PlayScript{Branch: id, To: OneStep})
 		case 8:
-			_, err = r.Do(PlayScript{Branch: id, To: OneSection})
+			_, err = r.ExecuteRequest(PlayScript{Branch: id, To: OneSection})
 		}
 		if err == nil {
 			done++
@@ -154,7 +154,7 @@ func TestReloadedSessionIsIdentical(t *testing.T) {
 				t.Fatal(err)
 			}
 			want := initialFrames(t, s)
-			s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+			s.closeWithReason(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
 			<-s.done
 			reloaded, err := h.Session("", id)
 			if err != nil {
@@ -182,7 +182,7 @@ func TestPartialStepSurvivesReload(t *testing.T) {
 		t.Fatal(err)
 	}
 	s, r := startLesson(t, h, scenario)
-	if _, err := r.Do(PlayScript{Branch: 1, To: ToTheEnd}); err == nil || !strings.Contains(err.Error(), "still running after") {
+	if _, err := r.ExecuteRequest(PlayScript{Branch: 1, To: ToTheEnd}); err == nil || !strings.Contains(err.Error(), "still running after") {
 		t.Fatalf("error = %v, want the step limit error", err)
 	}
 	r.Leave()
@@ -190,7 +190,7 @@ func TestPartialStepSurvivesReload(t *testing.T) {
 	if !strings.Contains(want[0], `"step":2`) || len(want) < 10 {
 		t.Fatalf("want two finished steps and the events of the third, got %d frames after %s", len(want), want[0])
 	}
-	s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+	s.closeWithReason(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
 	<-s.done
 	reloaded, err := h.Session("", s.ID)
 	if err != nil {
@@ -210,7 +210,7 @@ func TestStepWithoutEventsSurvivesReload(t *testing.T) {
 		t.Fatal(err)
 	}
 	s, r := startLesson(t, h, scenario)
-	if _, err := r.Do(PlayScript{Branch: 1, To: ToTheEnd}); !errorContains(err, "already running") {
+	if _, err := r.ExecuteRequest(PlayScript{Branch: 1, To: ToTheEnd}); !errorContains(err, "already running") {
 		t.Fatalf("error = %v, want the restart step to fail", err)
 	}
 	r.Leave()
@@ -248,7 +248,7 @@ func TestReloadedSessionTakesOneSlot(t *testing.T) {
 	if _, err := h.Session("", second.ID); api.CodeOf(err) != api.LimitReached || !errorContains(err, "its limit of 1 open sessions") {
 		t.Errorf("loading a session over the limit: error = %v", err)
 	}
-	found[0].end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+	found[0].closeWithReason(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
 	<-found[0].done
 	if _, err := h.Session("", second.ID); err != nil {
 		t.Errorf("loading after a slot was freed: %v", err)
@@ -282,7 +282,7 @@ func TestViewerCannotBlockOwnerFromLoading(t *testing.T) {
 		const greedy, owner = "192.0.2.1", "192.0.2.2"
 		s := startSession(t, h)
 		evict := func(s *Session) {
-			s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+			s.closeWithReason(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
 			<-s.done
 		}
 		evict(s)
@@ -340,14 +340,14 @@ func TestSessionStorageLimitIsEnforced(t *testing.T) {
 	var err error
 	renames := 0
 	for ; err == nil; renames++ {
-		_, err = r.Do(RenameBranch{Branch: 1, Name: "a name"})
+		_, err = r.ExecuteRequest(RenameBranch{Branch: 1, Name: "a name"})
 	}
 	if api.CodeOf(err) != api.LimitReached || !errorContains(err, "continue from that link") || renames > 5 {
 		t.Errorf("after %d renames: error = %v, want the storage limit error", renames, err)
 	}
 	r.Leave()
 	s = reopen(t, h, s)
-	if _, err = mustJoin(t, s, s.Key, nil).Do(RenameBranch{Branch: 1, Name: "a name"}); api.CodeOf(err) != api.LimitReached {
+	if _, err = mustJoin(t, s, s.Key, nil).ExecuteRequest(RenameBranch{Branch: 1, Name: "a name"}); api.CodeOf(err) != api.LimitReached {
 		t.Errorf("after reloading: error = %v, want a limit error", err)
 	}
 }

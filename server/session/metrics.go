@@ -13,10 +13,10 @@ type Metrics struct {
 	Started         prometheus.Counter
 	Panics          prometheus.Counter
 	Events          prometheus.Counter
-	Actions         *prometheus.CounterVec // labeled by action type
-	Rejections      *prometheus.CounterVec // labeled by error code
+	Actions         *prometheus.CounterVec // Actions counts the applied actions, labeled by action type.
+	Rejections      *prometheus.CounterVec // Rejections counts the rejected requests, labeled by error code.
 	SlowReaders     prometheus.Counter
-	StoredSessions  prometheus.Gauge // [Hub.Prune] updates this gauge and the next two.
+	StoredSessions  prometheus.Gauge // [Hub.Prune] updates StoredSessions, StoredLinks and StoredBytes.
 	StoredLinks     prometheus.Gauge
 	StoredBytes     prometheus.Gauge
 	Loaded          prometheus.Counter

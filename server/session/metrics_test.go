@@ -38,16 +38,16 @@ func TestMetricsTrackSessionLifecycle(t *testing.T) {
 	used, other := startSession(t, h), startSession(t, h)
 	r := mustJoin(t, used, used.Key, nil)
 	mustJoin(t, used, used.ViewKey, nil).Leave()
-	if _, err := r.Do(campaignAt(3)); err != nil {
+	if _, err := r.ExecuteRequest(campaignAt(3)); err != nil {
 		t.Fatal(err)
 	}
 	expect("after an action with 3 events", map[string]float64{"sessions": 2, "sessions_started_total": 2, "viewers": 1,
 		"events_kept": 9, "events_total": 3, "actions_total": 1, "append_seconds": 1})
 
-	if err := other.do(func() { panic("a bug") }); err == nil {
+	if err := other.runInEventLoop(func() { panic("a bug") }); err == nil {
 		t.Error("do returned no error after a panic")
 	}
-	used.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+	used.closeWithReason(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
 	<-used.done
 	<-other.done
 	expect("after unloading all sessions", map[string]float64{"sessions_started_total": 2, "events_total": 3, "actions_total": 1, "append_seconds": 1,

@@ -21,15 +21,15 @@ type Participant struct {
 	permission  api.Permission
 	slots       *fairshare.Quota // quota from which the participant's connection slot was taken
 	wake        chan struct{}
-	positions   map[int]position // progress in each branch, by branch ID
+	positions   map[int]branchPosition // progress in each branch, by branch ID
 	viewers     int
-	view        *view
+	view        *sessionView
 	branchIndex int // index in view of the branch whose frames are being sent
 }
 
-// position records the number of events and the metadata revision of a branch that a participant
-// has received.
-type position struct{ length, revision int }
+// branchPosition records how much of a branch a participant has received: the number of events and
+// the metadata revision.
+type branchPosition struct{ length, revision int }
 
 // Join adds a participant and returns it with its encoded welcome frame. have maps branch IDs to
 // the number of events that the client already has, so that a client can resume after reconnecting.
@@ -41,10 +41,10 @@ func (s *Session) Join(clientIP, key string, have map[int]int) (*Participant, []
 	if err != nil {
 		return nil, nil, err
 	}
-	p := &Participant{session: s, clientIP: clientIP, permission: permission, wake: make(chan struct{}, 1), positions: map[int]position{}}
+	p := &Participant{session: s, clientIP: clientIP, permission: permission, wake: make(chan struct{}, 1), positions: map[int]branchPosition{}}
 	var welcome api.Welcome
-	closedErr := s.do(func() {
-		if err = s.takeSlot(p); err != nil {
+	closedErr := s.runInEventLoop(func() {
+		if err = s.acquireConnectionSlot(p); err != nil {
 			return
 		}
 		s.participants[p] = struct{}{}
@@ -57,13 +57,13 @@ func (s *Session) Join(clientIP, key string, have map[int]int) (*Participant, []
 		s.updateViewerCount()
 		p.viewers = s.view.Load().totalViewers()
 		for _, b := range s.branches {
-			pos := position{max(have[b.id], b.forkPoint), b.revision}
+			pos := branchPosition{max(have[b.id], b.forkPoint), b.revision}
 			if pos.length > b.length() {
 				pos.length = b.forkPoint
 			}
 			p.positions[b.id] = pos
 		}
-		welcome = s.welcome(p)
+		welcome = s.buildWelcome(p)
 	})
 	if closedErr != nil {
 		return nil, nil, closedErr
@@ -80,9 +80,9 @@ func (s *Session) Join(clientIP, key string, have map[int]int) (*Participant, []
 	return p, text, nil
 }
 
-// takeSlot reserves a connection slot for p. Some slots are reserved for editors, so that viewers
-// cannot lock the owner out.
-func (s *Session) takeSlot(p *Participant) error {
+// acquireConnectionSlot reserves a connection slot for p. Some slots are reserved for editors, so
+// that viewers cannot lock the owner out.
+func (s *Session) acquireConnectionSlot(p *Participant) error {
 	p.slots = s.viewerSlots
 	err := fairshare.ErrExhausted
 	if p.permission == api.MayAct {
@@ -102,8 +102,8 @@ func (s *Session) takeSlot(p *Participant) error {
 	return nil
 }
 
-// quotaKey returns the key under which clientIP's connection slots are counted. Class members are
-// exempt from the per-IP share in sessions that belong to a class.
+// quotaKey returns the key under which clientIP's connections to the session are counted. It
+// returns "", which has no per-IP limit, when a class member connects to a class session.
 func (s *Session) quotaKey(clientIP string) string {
 	if s.Class != "" && strings.HasPrefix(clientIP, groupPrefix) {
 		return ""
@@ -146,7 +146,7 @@ func (p *Participant) Next() []byte {
 		b := &p.view.branches[p.branchIndex]
 		pos, known := p.positions[b.id]
 		if !known {
-			p.positions[b.id] = position{b.forkPoint, b.revision}
+			p.positions[b.id] = branchPosition{b.forkPoint, b.revision}
 			return b.infoFrame
 		}
 		if pos.length < b.length() {
@@ -176,7 +176,7 @@ func (p *Participant) Published() time.Time { return p.view.published }
 
 // Leave removes the participant from the session and releases its connection slot.
 func (p *Participant) Leave() {
-	_ = p.session.do(func() { p.session.removeParticipant(p) }) // If the session has already ended, there is nothing to release.
+	_ = p.session.runInEventLoop(func() { p.session.removeParticipant(p) }) // If the session has already ended, there is nothing to release.
 }
 
 func (p *Participant) notify() {

@@ -48,7 +48,7 @@ func (h *Hub) exchangePresence() {
 	}
 	messages, err := h.Store.ExchangePresence(presenceID, api.Encode(local))
 	if err != nil {
-		return // Continue to use the previous counts.
+		return // Keep using the previous viewer counts from the other replicas.
 	}
 	remote := map[string]int{}
 	for _, text := range messages {

@@ -33,7 +33,7 @@ func scenarioBytes(s *scenarios.Scenario) int64 {
 // acquireMemory charges bytes to the memory quota of the job's client, evicting unwatched sessions
 // if necessary.
 func (job *Job) acquireMemory(bytes int64) error {
-	return job.acquire(job.hub, job.hub.memory, bytes,
+	return job.acquireQuota(job.hub, job.hub.memory, bytes,
 		api.Errorf(api.RateLimited, "your IP address is using its full share of the server's memory; close some runs or try again later"),
 		api.Errorf(api.LimitReached, "the server has no memory left for more events; try again later"))
 }
@@ -58,20 +58,20 @@ func (job *Job) acquireSessionSlot(h *Hub) error {
 		limit = 0
 	}
 	for _, used := h.sessionSlots.Used(clientIP); clientIP != "" && limit > 0 && used >= int64(limit); _, used = h.sessionSlots.Used(clientIP) {
-		if !job.evictOldest(h, clientIP) {
+		if !job.evictOldestSession(h, clientIP) {
 			return api.Errorf(api.RateLimited, "your IP address has reached its limit of %d open sessions; close some or try again later", used)
 		}
 	}
-	return job.acquire(h, h.sessionSlots, 1,
+	return job.acquireQuota(h, h.sessionSlots, 1,
 		api.Errorf(api.RateLimited, "your IP address is using its full share of sessions; close some or try again later"),
 		api.Errorf(api.LimitReached, "the server has reached its limit of %d open sessions; try again later", h.Limits.Sessions))
 }
 
-// acquire takes n units from quota, evicting unwatched sessions until they fit. If the client is
-// over its share, its own sessions are evicted. If the quota is full, the sessions of the largest
-// user are evicted. When nothing is left to evict, acquire returns errOverShare or errFull
-// respectively.
-func (job *Job) acquire(h *Hub, quota *fairshare.Quota, n int64, errOverShare, errFull error) error {
+// acquireQuota takes n units from quota, evicting sessions without viewers to make room. If the
+// client is over its fair share, it evicts that client's sessions, and returns errOverShare when
+// none is left. If the whole quota is used up, it evicts the largest client's sessions, and returns
+// errFull when none is left.
+func (job *Job) acquireQuota(h *Hub, quota *fairshare.Quota, n int64, errOverShare, errFull error) error {
 	for {
 		err := quota.Acquire(job.quotaKey(), n)
 		if err == nil {
@@ -81,15 +81,15 @@ func (job *Job) acquire(h *Hub, quota *fairshare.Quota, n int64, errOverShare, e
 		if errors.Is(err, fairshare.ErrExhausted) {
 			victim, errOverShare = quota.LargestClient(), errFull
 		}
-		if !job.evictOldest(h, victim) {
+		if !job.evictOldestSession(h, victim) {
 			return errOverShare
 		}
 	}
 }
 
-// evictOldest unloads the least recently used session of clientIP that has no viewers, and reports
-// whether there was such a session.
-func (job *Job) evictOldest(h *Hub, clientIP string) bool {
+// evictOldestSession unloads the least recently used session of clientIP that has no viewers, and
+// reports whether there was such a session.
+func (job *Job) evictOldestSession(h *Hub, clientIP string) bool {
 	h.mu.Lock()
 	var oldest *Session
 	for _, s := range h.sessions {
@@ -101,8 +101,8 @@ func (job *Job) evictOldest(h *Hub, clientIP string) bool {
 	if oldest == nil {
 		return false
 	}
-	job.block(func() {
-		oldest.end(api.CloseReason{Code: api.CloseRestart, Message: "the session was unloaded to free memory and will reload"})
+	job.waitWithoutCPU(func() {
+		oldest.closeWithReason(api.CloseReason{Code: api.CloseRestart, Message: "the session was unloaded to free memory and will reload"})
 		<-oldest.done
 	})
 	return true

@@ -14,33 +14,33 @@ import (
 	"raftplay/server/budget"
 )
 
-// recovery replays a session's stored changes. If a change gives a different result than was
+// changeReplayer replays a session's stored changes. If a change gives a different result than was
 // recorded, its branch is split: the original branch ends before the change, and a new branch
 // receives the new result and all later changes. The branch IDs in stored changes can therefore
 // differ from the session's current IDs.
-type recovery struct {
+type changeReplayer struct {
 	session         *Session
 	job             *Job
-	byStoredID      []*branch // branches indexed by stored ID minus 1; nil if a branch could not be recreated
+	byStoredID      []*branch // byStoredID[i] is the branch that stored changes call i+1, or nil if it could not be recreated.
 	storedID        map[*branch]int
 	divergedAtStart map[*branch]bool // branches that differ from their recording before any change was applied
 	diverged        map[*branch]bool // branches that have diverged and are no longer compared with their recording
 	failed          map[*branch]bool // branches on which a change failed, so that later changes are skipped
 }
 
-// newRecovery returns a recovery that applies changes on top of the current state of s.
-func newRecovery(s *Session, job *Job) *recovery {
-	r := &recovery{session: s, job: job}
-	r.renumber(s.branches)
+// newChangeReplayer returns a changeReplayer that applies changes on top of the current state of s.
+func newChangeReplayer(s *Session, job *Job) *changeReplayer {
+	r := &changeReplayer{session: s, job: job}
+	r.renumberBranches(s.branches)
 	if main := s.branches[0]; main.divergence != nil && main.divergence.Event > 0 {
 		r.divergedAtStart[main] = true
 	}
 	return r
 }
 
-// renumber resets the divergence tracking and makes later stored IDs refer to the given branches,
-// in order.
-func (r *recovery) renumber(byStoredID []*branch) {
+// renumberBranches makes branch ID i+1 in later stored changes refer to byStoredID[i]. It also
+// forgets which branches have diverged.
+func (r *changeReplayer) renumberBranches(byStoredID []*branch) {
 	r.byStoredID = slices.Clone(byStoredID)
 	r.storedID, r.divergedAtStart, r.diverged, r.failed = map[*branch]int{}, map[*branch]bool{}, map[*branch]bool{}, map[*branch]bool{}
 	for i, b := range byStoredID {
@@ -48,9 +48,9 @@ func (r *recovery) renumber(byStoredID []*branch) {
 	}
 }
 
-// apply decodes and replays one stored change. It returns an error only if the entry is invalid.
-// Divergence is recorded on the affected branch instead.
-func (r *recovery) apply(entry []byte) error {
+// applyChange decodes and replays one stored change. It returns an error only if the entry is
+// invalid. Divergence is recorded on the affected branch instead.
+func (r *changeReplayer) applyChange(entry []byte) error {
 	c, err := decodeChange(entry)
 	if err != nil {
 		return err
@@ -79,7 +79,7 @@ func (r *recovery) apply(entry []byte) error {
 		if b != nil && *c.Fork > b.length() && !r.diverged[b] && !r.divergedAtStart[b] {
 			return fmt.Errorf("cannot branch at event %d, which does not exist", *c.Fork)
 		}
-		b = r.fork(b, *c.Fork)
+		b = r.forkBranch(b, *c.Fork)
 		r.byStoredID = append(r.byStoredID, b)
 		if b != nil {
 			r.storedID[b] = len(r.byStoredID)
@@ -91,9 +91,9 @@ func (r *recovery) apply(entry []byte) error {
 	return nil
 }
 
-// fork adds a branch that starts at event at of b. It returns nil if b is nil or no longer has that
-// event.
-func (r *recovery) fork(b *branch, at int) *branch {
+// forkBranch adds a branch that starts at event at of b. It returns nil if b is nil or no longer
+// has that event.
+func (r *changeReplayer) forkBranch(b *branch, at int) *branch {
 	if b == nil || at > b.length() {
 		return nil
 	}
@@ -113,7 +113,7 @@ func (r *recovery) fork(b *branch, at int) *branch {
 }
 
 // applyRerun adds the branch that a stored rerun created.
-func (r *recovery) applyRerun(parent *branch, c change) {
+func (r *changeReplayer) applyRerun(parent *branch, c storedChange) {
 	s := r.session
 	if parent == nil {
 		parent = s.branches[0] // The parent could not be recreated, so share events with the first branch instead.
@@ -126,7 +126,7 @@ func (r *recovery) applyRerun(parent *branch, c change) {
 		return
 	}
 	b := parent.newRerunBranch(len(s.branches)+1, c, played.Run)
-	b.update(r.job)
+	b.processNewEvents(r.job)
 	b.divergence = played.Divergence
 	s.branches, r.byStoredID = append(s.branches, b), append(r.byStoredID, b)
 	s.setLastBranch(b)
@@ -135,7 +135,7 @@ func (r *recovery) applyRerun(parent *branch, c change) {
 
 // applyToBranch replays change c on b and compares the result with the recording. On the first
 // divergence, it splits the branch.
-func (r *recovery) applyToBranch(b *branch, c change) {
+func (r *changeReplayer) applyToBranch(b *branch, c storedChange) {
 	b.revision++
 	if c.Name != "" {
 		b.name = c.Name
@@ -146,7 +146,7 @@ func (r *recovery) applyToBranch(b *branch, c change) {
 	}
 	before := b.length()
 	description, err := b.replayChange(r.job, c)
-	b.update(r.job)
+	b.processNewEvents(r.job)
 	if b.length() > before {
 		r.session.setLastBranch(b)
 	}
@@ -173,14 +173,14 @@ func (r *recovery) applyToBranch(b *branch, c change) {
 		return // The branch already reports its earlier divergence.
 	}
 	if b.length() > before && before > b.forkPoint && b.run.Journal().Event(before).Action > 0 {
-		r.split(b, before)
+		r.splitBranch(b, before)
 	}
 	b.divergence = divergence
 }
 
-// split ends the original branch at event at, and continues b as a new branch that is named after
-// the current behavior version.
-func (r *recovery) split(b *branch, at int) {
+// splitBranch ends the original branch at event at, and continues b as a new branch that is named
+// after the current behavior version.
+func (r *changeReplayer) splitBranch(b *branch, at int) {
 	s := r.session
 	name := fmt.Sprintf("%.30s (behavior version %.10s)", b.name, sim.LatestVersion().Version)
 	old, err := b.split(at, len(s.branches)+1, name)
@@ -192,9 +192,10 @@ func (r *recovery) split(b *branch, at int) {
 	r.storedID[old] = r.storedID[b]
 }
 
-// applyRenumbering switches to the branch IDs that were assigned after an earlier replay diverged.
-// That replay may have used another behavior version and split different branches.
-func (r *recovery) applyRenumbering(c change) {
+// applyRenumbering switches to the branch IDs listed in c. They were assigned when the session was
+// last loaded and its replay diverged, possibly under another behavior version that split different
+// branches.
+func (r *changeReplayer) applyRenumbering(c storedChange) {
 	taken := map[int]int{}
 	var byStoredID []*branch
 	for _, mapping := range c.Renumbering {
@@ -211,7 +212,7 @@ func (r *recovery) applyRenumbering(c change) {
 		}
 		byStoredID = append(byStoredID, b)
 	}
-	r.renumber(byStoredID)
+	r.renumberBranches(byStoredID)
 	for i, mapping := range c.Renumbering {
 		b := byStoredID[i]
 		if b == nil || b.length() == mapping.Length {
@@ -224,14 +225,14 @@ func (r *recovery) applyRenumbering(c change) {
 	}
 }
 
-// finish prepares a renumbering record if any branch diverged. The session stores the record before
-// its next change.
-func (r *recovery) finish() {
+// prepareRenumbering builds a record of the new branch IDs if any branch diverged. The session
+// stores the record before its next change.
+func (r *changeReplayer) prepareRenumbering() {
 	s := r.session
 	if len(r.diverged) == 0 && len(r.failed) == 0 && !slices.Contains(r.byStoredID, nil) {
 		return
 	}
-	c := change{Version: changeVersion, BehaviorVersion: s.versionIfChanged()}
+	c := storedChange{Version: changeVersion, BehaviorVersion: s.versionIfChanged()}
 	for _, b := range s.branches {
 		c.Renumbering = append(c.Renumbering, branchMapping{r.storedID[b], b.length()})
 	}
@@ -241,7 +242,7 @@ func (r *recovery) finish() {
 
 // replayChange executes the action or scenario steps of c on the branch's run. It returns a
 // description of the action, and an error if the action is no longer possible.
-func (b *branch) replayChange(job *Job, c change) (description string, err error) {
+func (b *branch) replayChange(job *Job, c storedChange) (description string, err error) {
 	if c.Action != nil {
 		cost, steps := budget.New(b.run.Journal(), math.MaxInt), 0
 		cost.Spend = job.Spend
@@ -260,16 +261,16 @@ func (b *branch) replayChange(job *Job, c change) (description string, err error
 		case b.script.Progress.Done:
 			return description, errors.New("the scenario has no more steps")
 		}
-		if err := b.script.Step(); err != nil && n < c.Steps {
+		if err := b.script.PlayStep(); err != nil && n < c.Steps {
 			return description, err
 		}
 	}
 	return description, nil
 }
 
-// findDivergence compares the events of b after event before with the outcome recorded in c. It
-// returns nil if they match.
-func (c *change) findDivergence(b *branch, before int) *sim.Divergence {
+// findDivergence compares the events that b gained after its first before events with the outcome
+// recorded in c. It returns nil if they match.
+func (c *storedChange) findDivergence(b *branch, before int) *sim.Divergence {
 	switch {
 	case c.Digest != nil:
 		return b.run.FindDivergence(c.BehaviorVersion, before, *c.Digest)
@@ -281,8 +282,9 @@ func (c *change) findDivergence(b *branch, before int) *sim.Divergence {
 	return nil
 }
 
-// legacyHash returns the hash that format version 1 stores for the events after event before: the
-// first 72 bits of the SHA-256 of their JSON, in base64url.
+// legacyHash returns the hash that format version 1 stores for a change. It is the first 72 bits,
+// in base64url, of the SHA-256 of the JSON of all events in j whose numbers are greater than
+// before.
 func legacyHash(j *trace.Journal, before int) string {
 	if before == j.Len() {
 		return ""

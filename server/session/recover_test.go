@@ -19,7 +19,7 @@ import (
 // reopen unloads s and loads it again from the store.
 func reopen(t testing.TB, h *Hub, s *Session) *Session {
 	t.Helper()
-	s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+	s.closeWithReason(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
 	<-s.done
 	reloaded, err := h.Session("", s.ID)
 	if err != nil {
@@ -50,7 +50,7 @@ func mustAct(t testing.TB, s *Session, id int, actions ...sim.Action) {
 	p := mustJoin(t, s, s.Key, nil)
 	defer p.Leave()
 	for _, a := range actions {
-		if _, err := p.Do(Act{Branch: id, At: &branchLengths(t, s)[id-1], Action: &a}); err != nil {
+		if _, err := p.ExecuteRequest(ApplyAction{Branch: id, At: &branchLengths(t, s)[id-1], Action: &a}); err != nil {
 			t.Fatalf("action %s: %v", a.Do, err)
 		}
 	}
@@ -61,7 +61,7 @@ func mustFork(t testing.TB, s *Session, id, at int, a sim.Action) {
 	t.Helper()
 	p := mustJoin(t, s, s.Key, nil)
 	defer p.Leave()
-	if _, err := p.Do(Act{Branch: id, At: &at, Fork: true, Action: &a}); err != nil {
+	if _, err := p.ExecuteRequest(ApplyAction{Branch: id, At: &at, Fork: true, Action: &a}); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -93,7 +93,7 @@ var (
 // ownEvents returns the encoded events of branch id, excluding the events that it inherits.
 func ownEvents(t testing.TB, s *Session, id int) (events []string) {
 	t.Helper()
-	if err := s.do(func() {
+	if err := s.runInEventLoop(func() {
 		for _, e := range s.branches[id-1].events.All() {
 			events = append(events, string(e))
 		}
@@ -172,7 +172,7 @@ func TestDivergedStartingLinkDoesNotSplitBranch(t *testing.T) {
 	defer h.Close()
 	s := startEmptyScenario(t, h)
 	mustAct(t, s, 1, timeout, drain)
-	r, err := s.Link(nil, s.Key, 1, 3)
+	r, err := s.ExportLink(nil, s.Key, 1, 3)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -208,7 +208,7 @@ func TestDivergedSessionContinuesOnNewBranch(t *testing.T) {
 	mustFork(t, s, 1, before, sim.Action{Do: sim.Crash, Node: 3}) // Branch 2 forks before the divergence.
 	mustFork(t, s, 1, branchLengths(t, s)[0]-1, drain)            // Branch 3 forks after the divergence.
 	p := mustJoin(t, s, s.Key, nil)
-	if _, err := p.Do(RenameBranch{Branch: 1, Name: "mine"}); err != nil {
+	if _, err := p.ExecuteRequest(RenameBranch{Branch: 1, Name: "mine"}); err != nil {
 		t.Fatal(err)
 	}
 	p.Leave()
@@ -288,7 +288,7 @@ func TestRenumberedSessionLoadsUnderOriginalVersion(t *testing.T) {
 		simtest.AddVersionWithFix(t)
 		s = reopen(t, h, s)
 		mustAct(t, s, 2, clientRequest, drain)
-		s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+		s.closeWithReason(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
 		<-s.done
 	})
 	s, err := h.Session("", s.ID)
@@ -342,7 +342,7 @@ func TestChangesAreComparedAfterInconclusiveLink(t *testing.T) {
 	h := newHub(nil)
 	defer h.Close()
 	s := startEmptyScenario(t, h)
-	r, err := s.Link(nil, s.Key, 1, 0)
+	r, err := s.ExportLink(nil, s.Key, 1, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -412,7 +412,7 @@ func TestDigestDetectsDifferentEvents(t *testing.T) {
 		s := startEmptyScenario(t, h)
 		mustAct(t, s, 1, sim.Action{Do: sim.Crash, Node: 2})
 		length := branchLengths(t, s)[0]
-		s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+		s.closeWithReason(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
 		<-s.done
 		head, changes, err := h.Store.Read(s.ID, 0)
 		if err != nil {
@@ -441,7 +441,7 @@ func TestRerunIsRestoredWithoutItsParent(t *testing.T) {
 	h := newHub(nil)
 	defer h.Close()
 	s := startEmptyScenario(t, h)
-	r, err := s.Link(nil, s.Key, 1, 0)
+	r, err := s.ExportLink(nil, s.Key, 1, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -498,10 +498,10 @@ func TestSessionFromDivergedLinkReportsDivergence(t *testing.T) {
 	defer h.Close()
 	s := startEmptyScenario(t, h)
 	mustAct(t, s, 1, timeout, drain)
-	if _, err := s.Link(nil, s.Key, 1, 1000000); err == nil {
+	if _, err := s.ExportLink(nil, s.Key, 1, 1000000); err == nil {
 		t.Fatal("Link accepted a cursor beyond the last event")
 	}
-	r, err := s.Link(nil, s.Key, 1, branchLengths(t, s)[0])
+	r, err := s.ExportLink(nil, s.Key, 1, branchLengths(t, s)[0])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -523,7 +523,7 @@ func TestSessionFromDivergedLinkReportsDivergence(t *testing.T) {
 	if !reflect.DeepEqual(branchInfos(t, opened)[0].Divergence, d) {
 		t.Errorf("the divergence changed after reloading: %+v", branchInfos(t, opened))
 	}
-	reloaded, err := opened.Link(nil, opened.Key, 1, 1)
+	reloaded, err := opened.ExportLink(nil, opened.Key, 1, 1)
 	if err != nil {
 		t.Fatal(err)
 	}

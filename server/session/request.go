@@ -14,46 +14,46 @@ import (
 	"raftplay/server/storage"
 )
 
-// Request is a request to change a branch of a session: [Act], [PlayScript], [Rerun] or
+// Request is a request to change a branch of a session: [ApplyAction], [PlayScript], [Rerun] or
 // [RenameBranch]. Each type decodes directly from the client's frame.
 type Request interface {
 	// branchID returns the ID of the branch that the request targets.
 	branchID() int
 	// apply executes the request. It returns the branch that changed, which may be a new branch,
 	// and the change to store. The branch is nil if nothing changed.
-	apply(*Job, *Session, *branch) (*branch, change, error)
+	apply(*Job, *Session, *branch) (*branch, storedChange, error)
 }
 
-// Do executes r and returns after the result is stored. If it returns an error, the session is
-// unchanged, with one exception: a [PlayScript] request retains the steps before the step that
-// failed.
-func (p *Participant) Do(r Request) (done api.Done, err error) {
+// ExecuteRequest executes r and returns after the result is stored. If it returns an error, the
+// session is unchanged, with one exception: a [PlayScript] request retains the steps before the
+// step that failed.
+func (p *Participant) ExecuteRequest(r Request) (done api.DoneFrame, err error) {
 	if p.permission != api.MayAct {
 		return done, api.Errorf(api.Forbidden, "%s", cmp.Or(p.session.corruption, "this link is view-only; start your own session to make changes"))
 	}
-	closedErr := p.session.do(func() { done, err = p.session.handle(p.clientIP, r) })
+	closedErr := p.session.runInEventLoop(func() { done, err = p.session.handleRequest(p.clientIP, r) })
 	return done, errors.Join(closedErr, err)
 }
 
-// handle applies the rate limit, executes r and stores the result. After a write conflict with
-// another replica, it reloads the session and tries again.
-func (s *Session) handle(clientIP string, r Request) (done api.Done, err error) {
+// handleRequest applies the rate limit, executes r and stores the result. After a write conflict
+// with another replica, it reloads the session and tries again.
+func (s *Session) handleRequest(clientIP string, r Request) (done api.DoneFrame, err error) {
 	if !s.limiter.Allow() {
 		return done, api.Errorf(api.RateLimited, "rate limit of %g requests per second exceeded; wait a moment", s.hub.Limits.RequestRate)
 	}
 	s.resetIdleTimer()
-	done, err = s.handleOnce(clientIP, r)
+	done, err = s.tryRequest(clientIP, r)
 	for errors.Is(err, storage.ErrConflict) {
-		if err = s.reload(clientIP); err == nil {
-			done, err = s.handleOnce(clientIP, r)
+		if err = s.reloadAfterConflict(clientIP); err == nil {
+			done, err = s.tryRequest(clientIP, r)
 		}
 	}
 	return done, err
 }
 
-// handleOnce executes r on this replica's copy of the session and stores the result. It returns
+// tryRequest executes r on this replica's copy of the session and stores the result. It returns
 // [storage.ErrConflict] if another replica wrote first.
-func (s *Session) handleOnce(clientIP string, r Request) (done api.Done, err error) {
+func (s *Session) tryRequest(clientIP string, r Request) (done api.DoneFrame, err error) {
 	switch id := r.branchID(); {
 	case id < 1 || id > len(s.branches):
 		return done, api.Errorf(api.Refused, "branch %d does not exist (the session has %d)", id, len(s.branches))
@@ -61,7 +61,7 @@ func (s *Session) handleOnce(clientIP string, r Request) (done api.Done, err err
 		return done, api.Errorf(api.LimitReached, "the session has reached its storage limit; share the run and continue from that link")
 	}
 	var b *branch
-	var c change
+	var c storedChange
 	events := 0
 	err = s.hub.RunJob(context.Background(), clientIP, func(job *Job) (err error) {
 		if b, c, err = r.apply(job, s, s.branches[r.branchID()-1]); b != nil {
@@ -73,18 +73,18 @@ func (s *Session) handleOnce(clientIP string, r Request) (done api.Done, err err
 	if b == nil {
 		return done, err
 	}
-	if commitErr := s.commit(b, c, events); commitErr != nil {
+	if commitErr := s.commitChange(b, c, events); commitErr != nil {
 		return done, commitErr
 	}
 	if err != nil {
 		return done, err
 	}
-	return api.Done{Type: "done", Branch: b.id, Length: b.length()}, nil
+	return api.DoneFrame{Type: "done", Branch: b.id, Length: b.length()}, nil
 }
 
-// Act is a request to apply an action. At the end of a branch, it extends the branch. At an earlier
-// event, or while the branch's scenario is unfinished, it starts a new branch.
-type Act struct {
+// ApplyAction is a request to apply an action. At the end of a branch, it extends the branch. At an
+// earlier event, or while the branch's scenario is unfinished, it starts a new branch.
+type ApplyAction struct {
 	api.FrameHead
 	Branch    int         `json:"branch"`
 	At        *int        `json:"at"`     // At is the client's cursor, as a number of events.
@@ -94,17 +94,17 @@ type Act struct {
 }
 
 // Validate returns an error if a required field is missing.
-func (r Act) Validate() error {
+func (r ApplyAction) Validate() error {
 	if r.Action == nil || r.At == nil {
 		return api.Errorf(api.Malformed, "an act request needs the fields \"action\" and \"at\" (the number of events at the cursor)")
 	}
 	return nil
 }
 
-func (r Act) branchID() int { return r.Branch }
+func (r ApplyAction) branchID() int { return r.Branch }
 
-func (r Act) apply(job *Job, s *Session, b *branch) (*branch, change, error) {
-	c := change{Branch: b.id}
+func (r ApplyAction) apply(job *Job, s *Session, b *branch) (*branch, storedChange, error) {
+	c := storedChange{Branch: b.id}
 	switch {
 	case *r.At > b.length() || *r.At < 0:
 		return nil, c, api.Errorf(api.Stale, "the run has %d events, so event %d does not exist", b.length(), *r.At)
@@ -129,10 +129,10 @@ func (r Act) apply(job *Job, s *Session, b *branch) (*branch, change, error) {
 	if err := s.checkRunLimits(job, b, action); err != nil {
 		return nil, c, err
 	}
-	if err := s.hub.Limits.Allow(b.run.Config(), action); err != nil {
+	if err := s.hub.Limits.ValidateConfig(b.run.Config(), action); err != nil {
 		return nil, c, err
 	}
-	if err := b.run.ApplyWhile(action, s.policyLimiter(job, b)); err != nil {
+	if err := b.run.ApplyWhile(action, s.newStepLimiter(job, b)); err != nil {
 		return nil, c, api.Errorf(api.Refused, "%v", err)
 	}
 	job.ClearErr()
@@ -143,28 +143,28 @@ func (r Act) apply(job *Job, s *Session, b *branch) (*branch, change, error) {
 	return b, c, nil
 }
 
-// Extent specifies how far a [PlayScript] request advances the scenario.
-type Extent string
+// PlayExtent specifies how far a [PlayScript] request advances the scenario.
+type PlayExtent string
 
-// Values of [Extent].
+// Values of [PlayExtent].
 const (
-	OneStep    Extent = "step"
-	OneSection Extent = "section" // to the end of the section that contains the next step
-	ToTheEnd   Extent = "end"
+	OneStep    PlayExtent = "step"
+	OneSection PlayExtent = "section" // OneSection plays to the end of the section that contains the next step.
+	ToTheEnd   PlayExtent = "end"
 )
 
 // PlayScript is a request to advance the scenario on a branch.
 type PlayScript struct {
 	api.FrameHead
-	Branch          int    `json:"branch"`
-	To              Extent `json:"to"`
-	StopAtQuestions bool   `json:"ask"` // StopAtQuestions pauses after each question instead of skipping it.
+	Branch          int        `json:"branch"`
+	To              PlayExtent `json:"to"`
+	StopAtQuestions bool       `json:"ask"` // StopAtQuestions pauses after each question instead of skipping it.
 }
 
 func (r PlayScript) branchID() int { return r.Branch }
 
-func (r PlayScript) apply(job *Job, s *Session, b *branch) (*branch, change, error) {
-	c := change{Branch: b.id}
+func (r PlayScript) apply(job *Job, s *Session, b *branch) (*branch, storedChange, error) {
+	c := storedChange{Branch: b.id}
 	switch {
 	case b.script == nil:
 		return nil, c, api.Errorf(api.Refused, "branch %q does not follow a scenario", b.name)
@@ -179,7 +179,7 @@ func (r PlayScript) apply(job *Job, s *Session, b *branch) (*branch, change, err
 		err := s.checkRunLimits(job, b, sim.Action{})
 		if err == nil {
 			c.Steps++
-			if err = b.script.Step(); err != nil && job.Err() != nil { // A step that ran out of memory would not replay identically, so discard it.
+			if err = b.script.PlayStep(); err != nil && job.Err() != nil { // A step that ran out of memory would not replay identically, so discard it.
 				s.closeReason = &api.CloseReason{Code: api.CloseRestart, Message: "the session is reloading without the last request: " + job.Err().Error()}
 				return nil, c, job.Err()
 			}
@@ -206,8 +206,8 @@ type RenameBranch struct {
 
 func (r RenameBranch) branchID() int { return r.Branch }
 
-func (r RenameBranch) apply(_ *Job, _ *Session, b *branch) (*branch, change, error) {
-	c := change{Branch: b.id, Name: strings.TrimSpace(r.Name)}
+func (r RenameBranch) apply(_ *Job, _ *Session, b *branch) (*branch, storedChange, error) {
+	c := storedChange{Branch: b.id, Name: strings.TrimSpace(r.Name)}
 	if n := utf8.RuneCountInString(c.Name); n < 1 || n > maxBranchName || !sanitize.IsValidLine(c.Name) {
 		return nil, c, api.Errorf(api.Refused, "a branch name must have 1 to %d printable characters and no invisible characters", maxBranchName)
 	}
@@ -230,16 +230,16 @@ func (s *Session) checkRunLimits(job *Job, b *branch, next sim.Action) error {
 	if j := b.run.Journal(); j.Weight() >= s.hub.Limits.Events {
 		return api.Errorf(api.LimitReached, "the run has reached its limit with %d events (large events count as several); %s", j.Weight(), advice)
 	}
-	if !b.linkSize.Fits(b.run, next) {
+	if !b.linkSize.FitsInLink(b.run, next) {
 		return api.Errorf(api.LimitReached, "the run has %d actions, the most that fit in a link; %s", b.run.ActionCount(), advice)
 	}
 	job.Spend(0)
 	return job.Err()
 }
 
-// policyLimiter returns a function to call after each step of a policy on b. The function reports
-// whether the step, event and memory limits allow another step.
-func (s *Session) policyLimiter(job *Job, b *branch) func() bool {
+// newStepLimiter returns a function to call after each step of an automatic run (a policy action)
+// on b. The function reports whether the step, event and memory limits allow another step.
+func (s *Session) newStepLimiter(job *Job, b *branch) func() bool {
 	steps, cost := 0, budget.New(b.run.Journal(), s.hub.Limits.Events)
 	cost.Spend = job.Spend
 	return func() bool { steps++; return steps < s.hub.Limits.PolicySteps && cost.HasRemaining() }

@@ -45,7 +45,7 @@ func TestInvalidRequestIsRejected(t *testing.T) {
 		{actRequest(1, 3, sim.Action{Do: sim.BeginSection, Title: "\u202eniam"}), api.Refused, `"\u202eniam" contains invisible characters`},
 		{actRequest(1, 3, sim.Action{Do: sim.Request, Node: 1, Command: "set x a" + strings.Repeat("\u0301", 9)}), api.Refused, "too many combining marks"},
 	} {
-		if _, err := r.Do(c.request); api.CodeOf(err) != c.code || !errorContains(err, c.wantErr) {
+		if _, err := r.ExecuteRequest(c.request); api.CodeOf(err) != c.code || !errorContains(err, c.wantErr) {
 			t.Errorf("request %+v: error = %v, want %q", c.request, err, c.wantErr)
 		}
 	}
@@ -53,7 +53,7 @@ func TestInvalidRequestIsRejected(t *testing.T) {
 		t.Errorf("the session changed: got frames %q, want %q", after, before)
 	}
 	for _, fits := range []string{"a", strings.Repeat("ä", 60), "a b"} {
-		if _, err := r.Do(name(fits)); err != nil {
+		if _, err := r.ExecuteRequest(name(fits)); err != nil {
 			t.Errorf("valid name %q was rejected: %v", fits, err)
 		}
 	}
@@ -68,13 +68,13 @@ func TestPlayScriptRejectsUnknownExtentAndFinishedScenario(t *testing.T) {
 		t.Fatal(err)
 	}
 	s, r := startLesson(t, h, scenario)
-	if _, err := r.Do(PlayScript{Branch: 1, To: "half"}); api.CodeOf(err) != api.Malformed || !errorContains(err, "expected step, section or end") {
+	if _, err := r.ExecuteRequest(PlayScript{Branch: 1, To: "half"}); api.CodeOf(err) != api.Malformed || !errorContains(err, "expected step, section or end") {
 		t.Errorf("unknown extent: error = %v", err)
 	}
-	if _, err := r.Do(PlayScript{Branch: 1, To: ToTheEnd}); err != nil || !branchInfos(t, s)[0].Script.Done {
+	if _, err := r.ExecuteRequest(PlayScript{Branch: 1, To: ToTheEnd}); err != nil || !branchInfos(t, s)[0].Script.Done {
 		t.Errorf("playing to the end: error %v, progress %+v", err, branchInfos(t, s)[0].Script)
 	}
-	if _, err := r.Do(PlayScript{Branch: 1, To: OneStep}); api.CodeOf(err) != api.Refused || !errorContains(err, "already finished") {
+	if _, err := r.ExecuteRequest(PlayScript{Branch: 1, To: OneStep}); api.CodeOf(err) != api.Refused || !errorContains(err, "already finished") {
 		t.Errorf("playing past the end: error = %v", err)
 	}
 }
@@ -87,7 +87,7 @@ func TestEventLimitIsEnforced(t *testing.T) {
 	s := startSession(t, h)
 	mustAct(t, s, 1, sim.Action{Do: sim.Campaign, Node: 1})
 	r := mustJoin(t, s, s.Key, nil)
-	if _, err := r.Do(campaignAt(6)); api.CodeOf(err) != api.LimitReached || !errorContains(err, "reached its limit with 6 events") {
+	if _, err := r.ExecuteRequest(campaignAt(6)); api.CodeOf(err) != api.LimitReached || !errorContains(err, "reached its limit with 6 events") {
 		t.Errorf("action at the limit: error = %v", err)
 	}
 	mustFork(t, s, 1, 3, sim.Action{Do: sim.Campaign, Node: 2})
@@ -102,7 +102,7 @@ func TestRequestRateIsLimited(t *testing.T) {
 			r := mustJoin(t, s, s.Key, nil)
 			done := func() (n int) {
 				for ; n < 100; n++ {
-					if _, err := r.Do(RenameBranch{Branch: 1, Name: "a name"}); api.CodeOf(err) == api.RateLimited {
+					if _, err := r.ExecuteRequest(RenameBranch{Branch: 1, Name: "a name"}); api.CodeOf(err) == api.RateLimited {
 						break
 					}
 				}
@@ -123,9 +123,9 @@ func TestRequestRateIsLimited(t *testing.T) {
 func TestActRequiresActionAndPosition(t *testing.T) {
 	at := 3
 	for _, c := range []struct {
-		act   Act
+		act   ApplyAction
 		valid bool
-	}{{Act{Action: &timeout, At: &at}, true}, {Act{Action: &timeout}, false}, {Act{At: &at}, false}} {
+	}{{ApplyAction{Action: &timeout, At: &at}, true}, {ApplyAction{Action: &timeout}, false}, {ApplyAction{At: &at}, false}} {
 		if err := c.act.Validate(); (err == nil) != c.valid || err != nil && api.CodeOf(err) != api.Malformed {
 			t.Errorf("request %+v: unexpected validation result: %v", c.act, err)
 		}
@@ -140,8 +140,8 @@ func TestStoredChangeFormatIsStable(t *testing.T) {
 	defer h.Close()
 	s := startSession(t, h)
 	r := mustJoin(t, s, s.Key, nil)
-	for _, request := range []Request{RenameBranch{Branch: 1, Name: " mine "}, campaignAt(3), Act{Branch: 1, At: new(int), Fork: true, Action: &sim.Action{Do: sim.Crash, Node: 2}}} {
-		if _, err := r.Do(request); err != nil {
+	for _, request := range []Request{RenameBranch{Branch: 1, Name: " mine "}, campaignAt(3), ApplyAction{Branch: 1, At: new(int), Fork: true, Action: &sim.Action{Do: sim.Crash, Node: 2}}} {
+		if _, err := r.ExecuteRequest(request); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -167,14 +167,14 @@ func TestRerunIsLimitedToLinkSize(t *testing.T) {
 	defer h.Close()
 	s := startEmptyScenario(t, h)
 	apply := func(times int) {
-		if err := s.do(func() {
+		if err := s.runInEventLoop(func() {
 			b := s.branches[0]
 			for i := range times {
 				if err := b.run.Apply(crashOrRestart(i)); err != nil {
 					t.Error(err)
 				}
 			}
-			b.update(nil)
+			b.processNewEvents(nil)
 		}); err != nil {
 			t.Fatal(err)
 		}

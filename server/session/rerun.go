@@ -22,8 +22,8 @@ type Rerun struct {
 
 func (r Rerun) branchID() int { return r.Branch }
 
-func (r Rerun) apply(w *Job, s *Session, b *branch) (*branch, change, error) {
-	c := change{Branch: b.id}
+func (r Rerun) apply(w *Job, s *Session, b *branch) (*branch, storedChange, error) {
+	c := storedChange{Branch: b.id}
 	oldConfig := b.run.Config()
 	config, err := oldConfig.WithRules(r.Rules)
 	switch {
@@ -36,7 +36,7 @@ func (r Rerun) apply(w *Job, s *Session, b *branch) (*branch, change, error) {
 		return nil, c, err
 	}
 	events := b.run.Journal().Weight()
-	if !w.Spend(events) { // The original run is replayed too, in lockstep with the new run.
+	if !w.Spend(events) { // Count the original run's events against the quota, because a rerun replays that run too.
 		return nil, c, w.Err()
 	}
 	w.BeginUninterruptible(events)
@@ -63,7 +63,7 @@ func rerunBranchName(oldRules, newRules raft.Rules) string {
 	prefix := map[bool]string{true: "with ", false: "without "}
 	var changed []string
 	for _, rule := range raft.RuleList {
-		if on := rule.On(newRules); on != rule.On(oldRules) {
+		if on := rule.IsEnabled(newRules); on != rule.IsEnabled(oldRules) {
 			changed = append(changed, prefix[on]+rule.Name)
 		}
 	}
@@ -76,12 +76,12 @@ func rerunBranchName(oldRules, newRules raft.Rules) string {
 // newRerunBranch returns a child of b for run, which replays b's actions under different rules.
 // Clients see the common prefix of events as shared with b, but run has its own copy of those
 // events in memory.
-func (b *branch) newRerunBranch(id int, c change, run *sim.Run) *branch {
+func (b *branch) newRerunBranch(id int, c storedChange, run *sim.Run) *branch {
 	shared := run.Journal().Len()
 	if first := trace.FirstDifference(b.run.Journal(), run.Journal()); first > 0 {
 		shared = first - 1
 	}
-	f := &branch{id: id, name: c.Name, parent: b.id, run: run, forkPoint: shared, weighedThrough: shared, stopReason: c.StopReason}
+	f := &branch{id: id, name: c.Name, parent: b.id, run: run, forkPoint: shared, lastWeighedEvent: shared, stopReason: c.StopReason}
 	f.restoreChecker(b)
 	return f
 }

@@ -24,18 +24,18 @@ func startWithoutLogCheck(t testing.TB, h *Hub) *Session {
 	if err != nil {
 		t.Fatal(err)
 	}
-	mustAct(t, s, 1, timeout, sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Until: &sim.Until{When: sim.Elected}},
+	mustAct(t, s, 1, timeout, sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Until: &sim.StopCondition{When: sim.Elected}},
 		sim.Action{Do: sim.Isolate, Node: 3}, drain, sim.Action{Do: sim.Crash, Node: 1}, sim.Action{Do: sim.Rejoin, Node: 3},
 		sim.Action{Do: sim.Timeout, Node: 3}, drain, sim.Action{Do: sim.Heartbeat, Node: 3})
 	return s
 }
 
 // rerun replays branch id with the given rule changes.
-func rerun(t testing.TB, s *Session, id int, rules map[string]bool) (api.Done, error) {
+func rerun(t testing.TB, s *Session, id int, rules map[string]bool) (api.DoneFrame, error) {
 	t.Helper()
 	p := mustJoin(t, s, s.Key, nil)
 	defer p.Leave()
-	return p.Do(Rerun{Branch: id, Rules: rules})
+	return p.ExecuteRequest(Rerun{Branch: id, Rules: rules})
 }
 
 // Restoring the missing rule creates a branch that diverges at the vote and stops at the first
@@ -83,7 +83,7 @@ func TestForksInheritRerunRules(t *testing.T) {
 	if f := all[3]; f.Parent != 1 || f.Config != nil {
 		t.Errorf("unexpected fork of the original branch: %+v", f)
 	}
-	shared, err := s.Link(nil, s.Key, 3, 0)
+	shared, err := s.ExportLink(nil, s.Key, 3, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -98,7 +98,7 @@ func TestForksInheritRerunRules(t *testing.T) {
 	if written, err := scenarios.Parse("saved.yaml", source); err != nil || !written.Config.Rules.VoteComparesLogs {
 		t.Errorf("the exported scenario has the wrong rules: %v\n%s", err, source)
 	}
-	if doc, err := s.Document(nil, s.Key, 3); err != nil || !strings.Contains(string(api.Encode(doc.Config)), `"voteComparesLogs":true`) {
+	if doc, err := s.ExportDocument(nil, s.Key, 3); err != nil || !strings.Contains(string(api.Encode(doc.Config)), `"voteComparesLogs":true`) {
 		t.Errorf("the exported document has the wrong rules: %v", err)
 	}
 }
@@ -184,7 +184,7 @@ func TestBranchesAreSplitAtLaterDivergence(t *testing.T) {
 				t.Fatalf("unexpected branches: %+v", all)
 			}
 			mustAct(t, s, 4, sim.Action{Do: sim.Crash, Node: 2})
-			s.end(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
+			s.closeWithReason(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
 			<-s.done
 		})
 		s, err := h.Session("", s.ID)

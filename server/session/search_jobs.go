@@ -58,26 +58,26 @@ func (s *Session) Search(ctx context.Context, job *Job, key string, request Sear
 // runSearch runs a breadth-first search for up to half of the time limit. If that search runs out
 // of time or memory, it switches to randomized search.
 func (h *Hub) runSearch(ctx context.Context, running *runningSearch, request search.Request, q explore.Options) (answer search.Response, err error) {
-	if err := running.job.reserve(search.BaseBytes); err != nil {
+	if err := running.job.reserveMemory(search.BaseBytes); err != nil {
 		return answer, err
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	defer context.AfterFunc(h.ctx, func() { cancel(errRestarting) })()
-	q.Workers, q.Yield = 1, func() { running.yield(ctx, cancel) }
+	q.Workers, q.Yield = 1, func() { running.yieldOrPause(ctx, cancel) }
 	if q.Bounds.States <= 0 || q.Bounds.States > h.Limits.SearchStates {
 		q.Bounds.States = h.Limits.SearchStates
 	}
-	watch := running.watch
+	watch := running.tracker
 	q.OnProgress = func(a explore.Result) {
 		p := watch.Progress(a)
-		if running.job.reserve(p.Bytes) != nil {
+		if running.job.reserveMemory(p.Bytes) != nil {
 			cancel(errOutOfMemory)
 		}
 		running.reportProgress(p)
 	}
 	timeout := time.Duration(h.Limits.SearchTime)
-	found, err := withTimeout(ctx, running, timeout/2, func(ctx context.Context) (explore.Result, error) { return request.Search(ctx, q) })
+	found, err := withSearchTimeout(ctx, running, timeout/2, func(ctx context.Context) (explore.Result, error) { return request.Search(ctx, q) })
 	if err != nil {
 		return answer, api.Errorf(api.Refused, "%v", err)
 	}
@@ -113,11 +113,11 @@ const maxShrinkStates = 20_000
 // randomSearch runs a randomized search for a deep counterexample and then shrinks the
 // counterexample. Each of the two phases runs for at most timeout.
 func randomSearch(ctx context.Context, running *runningSearch, q explore.Options, timeout time.Duration) ([]explore.Counterexample, error) {
-	result, err := withTimeout(ctx, running, timeout, func(ctx context.Context) (explore.Result, error) { return explore.Swarm(ctx, q, 1) })
+	result, err := withSearchTimeout(ctx, running, timeout, func(ctx context.Context) (explore.Result, error) { return explore.Swarm(ctx, q, 1) })
 	if err != nil || len(result.Counterexamples) == 0 {
 		return nil, err
 	}
-	shrunk, err := withTimeout(ctx, running, timeout, func(ctx context.Context) (explore.Counterexample, error) {
+	shrunk, err := withSearchTimeout(ctx, running, timeout, func(ctx context.Context) (explore.Counterexample, error) {
 		return explore.Shrink(ctx, q, result.Counterexamples[0], maxShrinkStates)
 	})
 	return []explore.Counterexample{shrunk}, err
@@ -136,7 +136,7 @@ const cancelGracePeriod = 300 * time.Millisecond
 type runningSearch struct {
 	id          string
 	job         *Job
-	watch       *search.Tracker
+	tracker     *search.ProgressTracker
 	onProgress  func(search.Progress)
 	progress    search.Progress               // most recent progress
 	nextReport  time.Time                     // earliest time for the next progress report
@@ -159,7 +159,7 @@ func (h *Hub) beginSearch(job *Job, onProgress func(search.Progress)) (*runningS
 			break
 		}
 		stillRunning := false
-		job.block(func() {
+		job.waitWithoutCPU(func() {
 			select {
 			case <-previous.(chan struct{}):
 			case <-time.After(cancelGracePeriod):
@@ -170,7 +170,7 @@ func (h *Hub) beginSearch(job *Job, onProgress func(search.Progress)) (*runningS
 			return nil, api.Errorf(api.RateLimited, "a search from your IP address is already running; cancel it or wait for it to finish")
 		}
 	}
-	running := &runningSearch{id: rand.Text(), job: job, ended: ended, watch: search.NewTracker(), onProgress: onProgress, pauseBudget: h.Limits.SearchPause, keepAlive: h.Limits.PingInterval}
+	running := &runningSearch{id: rand.Text(), job: job, ended: ended, tracker: search.NewProgressTracker(), onProgress: onProgress, pauseBudget: h.Limits.SearchPause, keepAlive: h.Limits.PingInterval}
 	h.searchesByID.Store(running.id, running)
 	return running, nil
 }
@@ -238,9 +238,9 @@ func (h *Hub) setSearchPaused(id string, paused bool) bool {
 // errPausedTooLong is the cancellation cause of a search that used up its pause time.
 var errPausedTooLong = errors.New("the search was paused for too long")
 
-// yield lets other jobs run, and blocks while the search is paused. It calls cancel if the search
-// stays paused for too long. The model checker calls it frequently.
-func (running *runningSearch) yield(ctx context.Context, cancel context.CancelCauseFunc) {
+// yieldOrPause lets other jobs run, and blocks while the search is paused. It calls cancel if the
+// search stays paused for too long. The model checker calls it frequently.
+func (running *runningSearch) yieldOrPause(ctx context.Context, cancel context.CancelCauseFunc) {
 	running.job.Yield()
 	resume := running.resume.Load()
 	if resume == nil || ctx.Err() != nil {
@@ -248,7 +248,7 @@ func (running *runningSearch) yield(ctx context.Context, cancel context.CancelCa
 	}
 	started := time.Now()
 	running.timer.Stop()
-	running.job.block(func() {
+	running.job.waitWithoutCPU(func() {
 		expired, keepAlive := time.NewTimer(running.pauseBudget), time.NewTicker(running.keepAlive)
 		defer expired.Stop()
 		defer keepAlive.Stop()
@@ -267,7 +267,7 @@ func (running *runningSearch) yield(ctx context.Context, cancel context.CancelCa
 	})
 	pausedFor := time.Since(started)
 	running.pauseBudget -= pausedFor
-	running.watch.ExcludePause(pausedFor)
+	running.tracker.ExcludePause(pausedFor)
 	running.deadline = running.deadline.Add(pausedFor)
 	running.timer.Reset(time.Until(running.deadline))
 }
@@ -277,14 +277,14 @@ func (running *runningSearch) reportProgress(p search.Progress) {
 	p.ID = running.id
 	running.progress = p
 	if now := time.Now(); now.After(running.nextReport) {
-		running.job.block(func() { running.onProgress(p) })
+		running.job.waitWithoutCPU(func() { running.onProgress(p) })
 		running.nextReport = now.Add(progressInterval)
 	}
 }
 
-// withTimeout calls do with a context that is canceled after timeout. Time that the search spends
-// paused does not count.
-func withTimeout[T any](ctx context.Context, running *runningSearch, timeout time.Duration, do func(context.Context) (T, error)) (T, error) {
+// withSearchTimeout calls do with a context that is canceled after timeout. The timeout is extended
+// by any time that the search spends paused.
+func withSearchTimeout[T any](ctx context.Context, running *runningSearch, timeout time.Duration, do func(context.Context) (T, error)) (T, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	running.deadline, running.timer = time.Now().Add(timeout), time.AfterFunc(timeout, cancel)

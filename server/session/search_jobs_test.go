@@ -64,7 +64,7 @@ func TestCounterexampleCanBePlayed(t *testing.T) {
 		p := mustJoin(t, s, s.Key, nil)
 		branch, length := 1, 3
 		for i, m := range answer.Trace.Actions {
-			done, err := p.Do(Act{Branch: branch, At: &length, ForceFork: i == 0, Action: &m.Action})
+			done, err := p.ExecuteRequest(ApplyAction{Branch: branch, At: &length, ForceFork: i == 0, Action: &m.Action})
 			if err != nil || done.Length != m.Length {
 				t.Fatalf("step %d (%+v): got %v, %+v", i+1, m, err, done)
 			}
@@ -106,7 +106,7 @@ func TestClientIsLimitedToOneSearch(t *testing.T) {
 	}
 	for _, clientIP := range []string{"a", "b"} {
 		_, p := startAs(t, h, clientIP, sim.DefaultConfig())
-		if _, err := p.Do(campaignAt(3)); err != nil {
+		if _, err := p.ExecuteRequest(campaignAt(3)); err != nil {
 			t.Errorf("client %s cannot act: %v", clientIP, err)
 		}
 	}

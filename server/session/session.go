@@ -18,8 +18,8 @@ import (
 // burst of joins produces a single update.
 const viewerCountDelay = 250 * time.Millisecond
 
-// editorSlotRatio reserves one in this many connection slots, rounded up, for participants with the
-// edit key.
+// One in every editorSlotRatio connection slots of a session, rounded up, is reserved for
+// participants with the edit key.
 const editorSlotRatio = 10
 
 // Session is a tree of branches that participants act on and watch. Its methods are safe for
@@ -37,12 +37,12 @@ type Session struct {
 	tasks           chan func()
 	syncRequested   chan struct{} // signaled when another replica may have changed the session
 	done            chan struct{} // closed when the session's goroutine has exited
-	view            atomic.Pointer[view]
+	view            atomic.Pointer[sessionView]
 	lastUsed        atomic.Int64 // time of the last join, leave or request, in Unix nanoseconds
 
 	// Only the session's goroutine may use the remaining fields.
 	branches           []*branch
-	lastBranch         *branch // branch that was acted on most recently
+	lastBranch         *branch // lastBranch is the branch that received the most recent action.
 	lastAction         time.Time
 	participants       map[*Participant]struct{}
 	remoteViewers      int              // last known number of participants on other replicas
@@ -56,7 +56,7 @@ type Session struct {
 	storedBytes        int64  // total size of the stored changes
 	syncDeferred       bool   // whether a sync was deferred because the session has no local viewers
 	corruption         string // explanation of why the session is read-only; empty unless its stored data is corrupted
-	pendingRenumbering []byte // renumbering record to store before the next change; nil unless the replay diverged
+	pendingRenumbering []byte // pendingRenumbering is a record of new branch IDs to store before the next change. It is nil unless loading the session split a branch.
 	closeReason        *api.CloseReason
 	deleted            bool // whether to delete the session from the store when it ends
 	idleTimer          *time.Timer
@@ -70,7 +70,7 @@ func newSession(h *Hub, job *Job, id string, head header) (*Session, error) {
 	if !job.Spend(int(scenarioSize / eventBytes)) {
 		return nil, job.Err()
 	}
-	main, err := head.firstBranch(h.Limits, job)
+	main, err := head.buildFirstBranch(h.Limits, job)
 	if err != nil {
 		return nil, err
 	}
@@ -93,13 +93,13 @@ func (s *Session) startServing() {
 	s.idleTimer = time.NewTimer(s.hub.Limits.IdleTimeout)
 	s.lastUsed.Store(time.Now().UnixNano())
 	s.viewerCountTimer = time.NewTimer(viewerCountDelay)
-	s.publish()
-	go s.serve()
+	s.publishView()
+	go s.runEventLoop()
 }
 
-// serve is the session's event loop. It returns when the session ends.
-func (s *Session) serve() {
-	defer s.finish()
+// runEventLoop runs the session's tasks and timers. It returns when the session ends.
+func (s *Session) runEventLoop() {
+	defer s.shutDown()
 	for s.closeReason == nil {
 		select {
 		case f := <-s.tasks:
@@ -107,17 +107,17 @@ func (s *Session) serve() {
 		case <-s.syncRequested:
 			s.syncFromStore()
 		case <-s.viewerCountTimer.C:
-			s.publish()
+			s.publishView()
 		case <-s.idleTimer.C:
 			s.closeReason = &api.CloseReason{Code: api.CloseEnded, Message: "the session was closed because it was inactive; open its link again to continue. It is stored " + s.hub.retentionText()}
 		}
 	}
 }
 
-// finish notifies the participants that the session has ended and removes it from the hub. It
+// shutDown notifies the participants that the session has ended and removes it from the hub. It
 // recovers from a panic, so a bug ends only this session, which can then be reloaded from the
 // store.
-func (s *Session) finish() {
+func (s *Session) shutDown() {
 	if cause := recover(); cause != nil {
 		s.hub.Log.Error("panic in session", "session", s.ID[:6], "cause", cause, "stack", string(debug.Stack()))
 		s.closeReason = &api.CloseReason{Code: api.CloseRestart, Message: "an internal server error interrupted the session; it will reload from its last saved state"}
@@ -129,15 +129,15 @@ func (s *Session) finish() {
 	for p := range s.participants {
 		p.notify()
 	}
-	s.evict()
+	s.recordUnload()
 	s.hub.unregister(s)
 	s.hub.Metrics.Viewers.Sub(float64(len(s.participants)))
 	close(s.done)
 }
 
-// evict updates the session's last-used time in the store, or removes the stored session if it was
-// deleted.
-func (s *Session) evict() {
+// recordUnload updates the session's last-used time in the store, or removes the stored session if
+// it was deleted.
+func (s *Session) recordUnload() {
 	var err error
 	if s.deleted {
 		err = s.hub.Store.Delete(s.ID)
@@ -154,9 +154,9 @@ func (s *Session) evict() {
 // loads the session again if it is still stored.
 var ErrUnloaded = api.Errorf(api.LimitReached, "the session was unloaded from memory; try again in a moment")
 
-// do runs f on the session's goroutine and waits for it to return. It returns [ErrUnloaded] without
-// calling f if the session has ended, and an internal error if f panics.
-func (s *Session) do(f func()) error {
+// runInEventLoop runs f on the session's goroutine and waits for it to return. It returns
+// [ErrUnloaded] without calling f if the session has ended, and an internal error if f panics.
+func (s *Session) runInEventLoop(f func()) error {
 	called := make(chan struct{})
 	select {
 	case s.tasks <- func() { f(); close(called) }:
@@ -176,10 +176,10 @@ func (s *Session) do(f func()) error {
 	}
 }
 
-// end stops the session with the given close reason. It does nothing if the session has already
-// ended.
-func (s *Session) end(e api.CloseReason) {
-	_ = s.do(func() { s.closeReason = &e })
+// closeWithReason stops the session with the given close reason. It does nothing if the session has
+// already ended.
+func (s *Session) closeWithReason(e api.CloseReason) {
+	_ = s.runInEventLoop(func() { s.closeReason = &e })
 }
 
 // resetIdleTimer restarts the timeout after which the session is unloaded. The timeout is longer
@@ -193,9 +193,9 @@ func (s *Session) resetIdleTimer() {
 	s.lastUsed.Store(time.Now().UnixNano())
 }
 
-// publish stores a new view of the session and wakes all participants.
-func (s *Session) publish() {
-	v := &view{viewers: len(s.participants), remoteViewers: s.remoteViewers, published: time.Now(), branches: make([]branchView, len(s.branches))}
+// publishView stores a new view of the session and wakes all participants.
+func (s *Session) publishView() {
+	v := &sessionView{viewers: len(s.participants), remoteViewers: s.remoteViewers, published: time.Now(), branches: make([]branchView, len(s.branches))}
 	previous := s.view.Load()
 	for i, b := range s.branches {
 		var info []byte
@@ -220,7 +220,7 @@ func (s *Session) markChanged(b *branch, acted bool) {
 	}
 	b.revision++
 	s.updateMemoryUsage()
-	s.publish()
+	s.publishView()
 }
 
 // setLastBranch records b as the branch that was acted on most recently.
@@ -232,7 +232,7 @@ func (s *Session) setLastBranch(b *branch) {
 }
 
 // updateMemoryUsage charges the session's current size to the hub's memory quota.
-func (s *Session) updateMemoryUsage() { s.account(s.memoryUsage()) }
+func (s *Session) updateMemoryUsage() { s.setResourceUsage(s.memoryUsage()) }
 
 // memoryUsage returns the session's estimated size in bytes and the number of events that it holds
 // in memory.
@@ -249,8 +249,8 @@ func (s *Session) memoryUsage() (bytes int64, events int) {
 	return bytes, events
 }
 
-// account sets the number of bytes and events that the hub counts for the session.
-func (s *Session) account(bytes int64, events int) {
+// setResourceUsage sets the number of bytes and events that the hub counts for the session.
+func (s *Session) setResourceUsage(bytes int64, events int) {
 	s.hub.memory.Add(s.clientIP, bytes-s.chargedBytes)
 	s.hub.Metrics.EventsInMemory.Add(float64(events - s.countedEvents))
 	s.chargedBytes, s.countedEvents = bytes, events
@@ -288,8 +288,8 @@ func (s *Session) Delete(key string) error {
 		return api.Errorf(api.Forbidden, "this link is view-only and cannot delete the session")
 	}
 	var deleteErr error
-	closedErr := s.do(func() {
-		if deleteErr = s.hub.Store.Delete(s.ID); deleteErr == nil { // End the session only if the deletion succeeded, or it could be loaded again.
+	closedErr := s.runInEventLoop(func() {
+		if deleteErr = s.hub.Store.Delete(s.ID); deleteErr == nil { // Keep the session running if the deletion failed, because it is still in the store.
 			s.closeReason = &api.CloseReason{Code: api.CloseEnded, Message: "the session has ended because its owner deleted it"}
 			s.deleted = true
 		}

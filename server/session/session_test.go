@@ -72,9 +72,11 @@ func (r *Participant) readFrames() (frames []string) {
 }
 
 // actRequest returns a request to apply a at event at of a branch.
-func actRequest(branch, at int, a sim.Action) Act { return Act{Branch: branch, At: &at, Action: &a} }
+func actRequest(branch, at int, a sim.Action) ApplyAction {
+	return ApplyAction{Branch: branch, At: &at, Action: &a}
+}
 
-func campaignAt(at int) Act { return actRequest(1, at, sim.Action{Do: sim.Campaign, Node: 1}) }
+func campaignAt(at int) ApplyAction { return actRequest(1, at, sim.Action{Do: sim.Campaign, Node: 1}) }
 
 // A panic ends only the affected session and notifies its participants. The session can then be
 // reloaded.
@@ -84,7 +86,7 @@ func TestPanicEndsOneSession(t *testing.T) {
 	broken, other := startSession(t, h), startSession(t, h)
 	reader := mustJoin(t, broken, broken.ViewKey, nil)
 	<-reader.Wake() // Consume the wakeup from joining.
-	if err := broken.do(func() { panic("a bug") }); err == nil {
+	if err := broken.runInEventLoop(func() { panic("a bug") }); err == nil {
 		t.Error("do returned no error after a panic")
 	}
 	<-broken.done
@@ -104,7 +106,7 @@ func TestPanicEndsOneSession(t *testing.T) {
 		t.Errorf("joining the ended session: error = %v, want ErrUnloaded", err)
 	}
 	reader.Leave()
-	if _, err := mustJoin(t, other, other.Key, nil).Do(campaignAt(3)); err != nil {
+	if _, err := mustJoin(t, other, other.Key, nil).ExecuteRequest(campaignAt(3)); err != nil {
 		t.Error(err)
 	}
 }
@@ -130,7 +132,7 @@ func TestIdleSessionsAreUnloaded(t *testing.T) {
 			t.Error("a session without participants was not unloaded")
 		}
 		time.Sleep(2 * time.Hour)
-		if _, err := reader.Do(campaignAt(3)); err != nil {
+		if _, err := reader.ExecuteRequest(campaignAt(3)); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(3*time.Hour - time.Second)
@@ -177,16 +179,16 @@ func TestParticipantsCatchUpInChunks(t *testing.T) {
 	actor, watcher := mustJoin(t, s, s.Key, nil), mustJoin(t, s, s.ViewKey, nil)
 	actor.readFrames()
 	watcher.readFrames()
-	run := func(steps int) api.Done {
+	run := func(steps int) api.DoneFrame {
 		t.Helper()
-		done, err := actor.Do(actRequest(1, s.branches[0].length(), sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: steps}))
+		done, err := actor.ExecuteRequest(actRequest(1, s.branches[0].length(), sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: steps}))
 		if err != nil {
 			t.Fatal(err)
 		}
 		return done
 	}
 	run(1)
-	if _, err := actor.Do(RenameBranch{Branch: 1, Name: "brings no events"}); err != nil {
+	if _, err := actor.ExecuteRequest(RenameBranch{Branch: 1, Name: "brings no events"}); err != nil {
 		t.Fatal(err)
 	}
 	actor.Refresh()
@@ -229,7 +231,7 @@ func TestEventsArePublishedBeforeResponse(t *testing.T) {
 	s := startSession(t, h)
 	r := mustJoin(t, s, s.Key, nil)
 	r.readFrames()
-	if _, err := r.Do(campaignAt(3)); err != nil {
+	if _, err := r.ExecuteRequest(campaignAt(3)); err != nil {
 		t.Fatal(err)
 	}
 	frames := r.readFrames()
@@ -293,11 +295,11 @@ func TestBranchChangesAreBroadcast(t *testing.T) {
 	}{
 		{RenameBranch{Branch: 1, Name: "mine"}, []string{`{"id":1,"name":"mine","parent":0,"at":0,"length":3,"violations":[],"warnings":[],"last":true}`}},
 		{campaignAt(3), []string{`{"id":1,"name":"mine","parent":0,"at":0,"length":6,"violations":[],"warnings":[],"last":true}`}},
-		{Act{Branch: 1, At: new(int), Fork: true, Action: &sim.Action{Do: sim.Crash, Node: 2}}, []string{
+		{ApplyAction{Branch: 1, At: new(int), Fork: true, Action: &sim.Action{Do: sim.Crash, Node: 2}}, []string{
 			`{"id":1,"name":"mine","parent":0,"at":0,"length":6,"violations":[],"warnings":[],"last":false}`,
 			`{"id":2,"name":"branch 2","parent":1,"at":3,"length":4,"violations":[],"warnings":[],"last":true}`}},
 	} {
-		if _, err := r.Do(c.request); err != nil {
+		if _, err := r.ExecuteRequest(c.request); err != nil {
 			t.Fatal(err)
 		}
 		var got []string
@@ -377,7 +379,7 @@ func TestPolicyStopsSoonerWithManyPendingMessages(t *testing.T) {
 	at := config.Nodes
 	act := func(a sim.Action) int {
 		t.Helper()
-		done, err := r.Do(actRequest(1, at, a))
+		done, err := r.ExecuteRequest(actRequest(1, at, a))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -387,7 +389,7 @@ func TestPolicyStopsSoonerWithManyPendingMessages(t *testing.T) {
 	}
 	act(sim.Action{Do: sim.Campaign, Node: 1})
 	act(sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Count: 40})
-	long := &sim.Until{When: sim.Elapsed, Ms: 60_000}
+	long := &sim.StopCondition{When: sim.Elapsed, Ms: 60_000}
 	few := act(sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: long})
 	act(sim.Action{Do: sim.SetLinks, Links: &sim.Links{LatencyMin: 60_000, LatencyMax: 60_000}})
 	act(sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: long, Count: 2000})

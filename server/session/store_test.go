@@ -48,13 +48,13 @@ func TestUnstoredChangeIsNotPublished(t *testing.T) {
 	defer h.Close()
 	s := startSession(t, h)
 	actor, watcher := mustJoin(t, s, s.Key, nil), mustJoin(t, s, s.ViewKey, nil)
-	if _, err := actor.Do(campaignAt(3)); err != nil {
+	if _, err := actor.ExecuteRequest(campaignAt(3)); err != nil {
 		t.Fatal(err)
 	}
 	actor.readFrames()
 	watcher.readFrames()
 	store.writeErr = errors.New("the disk is full")
-	_, err := actor.Do(actRequest(1, s.branches[0].length(), sim.Action{Do: sim.Crash, Node: 2}))
+	_, err := actor.ExecuteRequest(actRequest(1, s.branches[0].length(), sim.Action{Do: sim.Crash, Node: 2}))
 	if api.CodeOf(err) != api.Internal || !strings.Contains(err.Error(), "the disk is full") {
 		t.Errorf("error = %v, want the storage error", err)
 	}
@@ -84,7 +84,7 @@ func TestReadErrorIsTemporary(t *testing.T) {
 	h := newHubWithStore(api.DefaultLimits(), store)
 	defer h.Close()
 	s := startSession(t, h)
-	s.end(api.CloseReason{Code: api.CloseRestart, Message: "the server is restarting"})
+	s.closeWithReason(api.CloseReason{Code: api.CloseRestart, Message: "the server is restarting"})
 	<-s.done
 	store.readErr = errors.New("the disk is slow")
 	if _, err := h.Session("", s.ID); api.CodeOf(err) != api.LimitReached || !errorContains(err, "try again later (the disk is slow)") {
@@ -102,7 +102,7 @@ func TestPanicDuringLoadIsContained(t *testing.T) {
 	h := newHub(func(l *api.Limits) { l.Sessions = 1 })
 	defer h.Close()
 	s := startSession(t, h)
-	s.end(api.CloseReason{Code: api.CloseRestart, Message: "the server is restarting"})
+	s.closeWithReason(api.CloseReason{Code: api.CloseRestart, Message: "the server is restarting"})
 	<-s.done
 	versions := sim.BehaviorVersions
 	t.Cleanup(func() { sim.BehaviorVersions = versions })
@@ -146,7 +146,7 @@ func TestWatchedSessionsAreNotPruned(t *testing.T) {
 	name := func(s *Session) error {
 		r := mustJoin(t, s, s.Key, nil)
 		defer r.Leave()
-		_, err := r.Do(RenameBranch{Branch: 1, Name: "a name"})
+		_, err := r.ExecuteRequest(RenameBranch{Branch: 1, Name: "a name"})
 		return err
 	}
 	if err := name(watched); err != nil {
@@ -175,7 +175,7 @@ func TestOnlyDeletedSessionsLeaveTheStore(t *testing.T) {
 		return err == nil
 	}
 	ended := startSession(t, h)
-	if _, err := mustJoin(t, ended, ended.Key, nil).Do(campaignAt(3)); err != nil {
+	if _, err := mustJoin(t, ended, ended.Key, nil).ExecuteRequest(campaignAt(3)); err != nil {
 		t.Fatal(err)
 	}
 	if !isStored(ended) {
@@ -191,13 +191,13 @@ func TestOnlyDeletedSessionsLeaveTheStore(t *testing.T) {
 		t.Errorf("lookup of a deleted session: error = %v, want not found", err)
 	}
 	idle := func(s *Session) {
-		if err := s.do(func() { s.idleTimer.Reset(0) }); err != nil {
+		if err := s.runInEventLoop(func() { s.idleTimer.Reset(0) }); err != nil {
 			t.Fatal(err)
 		}
 		<-s.done
 	}
 	untouched, used := startSession(t, h), startSession(t, h)
-	if _, err := mustJoin(t, used, used.Key, nil).Do(RenameBranch{Branch: 1, Name: "mine"}); err != nil {
+	if _, err := mustJoin(t, used, used.Key, nil).ExecuteRequest(RenameBranch{Branch: 1, Name: "mine"}); err != nil {
 		t.Fatal(err)
 	}
 	idle(untouched)

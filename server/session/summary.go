@@ -11,10 +11,10 @@ import (
 type Summary struct {
 	Changes    int                 `json:"changes"` // number of stored changes in the session
 	LastAction time.Time           `json:"acted"`   // time of the last action that this replica handled
-	Cluster    *api.ClusterSummary `json:"look"`    // final state of the branch that was acted on last; nil until the first update
+	Cluster    *api.ClusterSummary `json:"look"`    // Cluster is the latest state of the most recently changed branch. It is nil until [Hub.UpdateSummary] succeeds.
 	Status     string              `json:"says"`    // one-line description of Cluster
 
-	sourceView *view
+	sourceView *sessionView
 }
 
 // UpdateSummary refreshes summary from session id without blocking. It leaves summary unchanged if

@@ -62,7 +62,7 @@ func (s *Session) ensureCurrent() (loaded bool, err error) {
 		return true, nil
 	}
 	ended := false
-	if s.do(func() { err = s.applyRemoteChanges(); ended = s.closeReason != nil }) != nil {
+	if s.runInEventLoop(func() { err = s.applyRemoteChanges(); ended = s.closeReason != nil }) != nil {
 		return false, nil
 	}
 	if ended {
@@ -101,15 +101,15 @@ func (s *Session) applyRemoteChanges() error {
 		s.closeReason = &api.CloseReason{Code: api.CloseEnded, Message: "the session has ended because it was removed from storage"}
 		return nil
 	case errors.As(err, new(*storage.CorruptionError)):
-		s.restart("its stored data is corrupted")
+		s.forceReconnect("its stored data is corrupted")
 		return nil
 	case err != nil || len(entries) == 0:
 		return err
 	}
 	err = s.hub.RunJob(context.Background(), s.syncClientIP(), func(job *Job) error {
-		recovery := newRecovery(s, job)
+		recovery := newChangeReplayer(s, job)
 		for _, entry := range entries {
-			if err := recovery.apply(entry); err != nil {
+			if err := recovery.applyChange(entry); err != nil {
 				return err
 			}
 		}
@@ -120,10 +120,10 @@ func (s *Session) applyRemoteChanges() error {
 		return job.Err()
 	})
 	if err != nil {
-		s.restart(err.Error())
+		s.forceReconnect(err.Error())
 		return nil
 	}
-	s.publish()
+	s.publishView()
 	return nil
 }
 
@@ -139,22 +139,22 @@ func (s *Session) syncClientIP() string {
 	return s.clientIP
 }
 
-// restart unloads the session and tells its participants to reconnect, which reloads it from the
-// store.
-func (s *Session) restart(reason string) {
+// forceReconnect unloads the session and tells its participants to reconnect, which reloads it from
+// the store.
+func (s *Session) forceReconnect(reason string) {
 	s.closeReason = &api.CloseReason{Code: api.CloseRestart, Message: "the session is reloading from storage: " + reason}
 }
 
-// reload rebuilds the session from the store after a write conflict with another replica. If that
-// fails, it unloads the session and returns an error.
-func (s *Session) reload(clientIP string) error {
+// reloadAfterConflict rebuilds the session from the store after a write conflict with another
+// replica. If that fails, it unloads the session and returns an error.
+func (s *Session) reloadAfterConflict(clientIP string) error {
 	head, changes, err := s.hub.Store.Read(s.ID, 0)
 	if err == nil && len(changes) <= s.storedEntries {
 		err = storage.ErrConflict // The store has no newer changes, so it must have lost data.
 	}
 	if err == nil {
 		err = s.hub.RunJob(context.Background(), clientIP, func(job *Job) error {
-			newer, err := s.hub.rebuild(job, s.ID, head, changes)
+			newer, err := s.hub.rebuildSession(job, s.ID, head, changes)
 			if err == nil && (s.pendingRenumbering != nil || newer.pendingRenumbering != nil) {
 				err = errDiverged
 			}
@@ -165,10 +165,10 @@ func (s *Session) reload(clientIP string) error {
 		})
 	}
 	if err != nil {
-		s.restart("another replica changed it")
+		s.forceReconnect("another replica changed it")
 		return api.Errorf(api.Internal, "the change was not saved because another replica changed the session and reloading it failed (%v)", err)
 	}
-	s.publish()
+	s.publishView()
 	return nil
 }
 
@@ -185,6 +185,6 @@ func (s *Session) adoptState(newer *Session) {
 }
 
 // matchesHistory reports whether every replayed change gave the result that was recorded for it.
-func (r *recovery) matchesHistory() bool {
+func (r *changeReplayer) matchesHistory() bool {
 	return len(r.diverged) == 0 && len(r.failed) == 0 && slices.Equal(r.byStoredID, r.session.branches)
 }

@@ -57,17 +57,17 @@ func TestChangesPropagateBetweenReplicas(t *testing.T) {
 		t.Fatal(err)
 	}
 	other := mustJoin(t, remote, remote.Key, nil)
-	var last api.Done
+	var last api.DoneFrame
 	for i, r := range []Request{
 		PlayScript{Branch: 1, To: OneStep}, PlayScript{Branch: 1, To: ToTheEnd},
-		Act{Branch: 1, At: new(3), Fork: true, Action: &sim.Action{Do: sim.Campaign, Node: 2}},
+		ApplyAction{Branch: 1, At: new(3), Fork: true, Action: &sim.Action{Do: sim.Campaign, Node: 2}},
 		RenameBranch{Branch: 2, Name: "mine"}, Rerun{Branch: 1, Rules: map[string]bool{"preVote": true}},
 	} {
 		actor, watcher := owner, other
 		if i%2 == 1 {
 			actor, watcher = other, owner
 		}
-		if last, err = actor.Do(r); err != nil {
+		if last, err = actor.ExecuteRequest(r); err != nil {
 			t.Fatalf("request %+v: %v", r, err)
 		}
 		waitForEvents(t, watcher, last.Branch, last.Length)
@@ -102,7 +102,7 @@ func TestBusyViewerDoesNotDelayOwnerSync(t *testing.T) {
 			go func() { _ = replicas[1].RunJob(t.Context(), greedy, func(*Job) error { <-done; return nil }) }()
 		}
 		synctest.Wait()
-		if _, err := mustJoin(t, local, local.Key, nil).Do(campaignAt(3)); err != nil {
+		if _, err := mustJoin(t, local, local.Key, nil).ExecuteRequest(campaignAt(3)); err != nil {
 			t.Fatal(err)
 		}
 		synctest.Wait()
@@ -127,18 +127,18 @@ func TestStaleReplicaRetriesAfterConflict(t *testing.T) {
 	quick, late := mustJoin(t, local, local.Key, nil), mustJoin(t, remote, remote.Key, nil)
 	for i := range 3 {
 		length := local.branches[0].length()
-		if _, err := quick.Do(campaignAt(length)); err != nil {
+		if _, err := quick.ExecuteRequest(campaignAt(length)); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := late.Do(campaignAt(length)); api.CodeOf(err) != api.Stale {
+		if _, err := late.ExecuteRequest(campaignAt(length)); api.CodeOf(err) != api.Stale {
 			t.Errorf("second action at event %d: error = %v, want a stale error", length, err)
 		}
 		waitForEvents(t, late, 1, length+1)
 		name := RenameBranch{Branch: 1, Name: fmt.Sprint("name ", i)}
-		if _, err := quick.Do(campaignAt(local.branches[0].length())); err != nil {
+		if _, err := quick.ExecuteRequest(campaignAt(local.branches[0].length())); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := late.Do(name); err != nil {
+		if _, err := late.ExecuteRequest(name); err != nil {
 			t.Errorf("rename after a remote change: %v", err)
 		}
 		if loaded, err := local.ensureCurrent(); err != nil || !loaded || local.branches[0].name != name.Name {
@@ -208,7 +208,7 @@ func TestChangeDuringLoadIsNotMissed(t *testing.T) {
 	other := newHubWithStore(api.DefaultLimits(), store)
 	t.Cleanup(other.Close)
 	store.afterRead = func() {
-		if _, err := owner.Do(campaignAt(3)); err != nil {
+		if _, err := owner.ExecuteRequest(campaignAt(3)); err != nil {
 			t.Error(err)
 		}
 	}
@@ -227,11 +227,11 @@ func TestSyncIsDeferredWithoutViewers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := mustJoin(t, local, local.Key, nil).Do(campaignAt(3)); err != nil {
+	if _, err := mustJoin(t, local, local.Key, nil).ExecuteRequest(campaignAt(3)); err != nil {
 		t.Fatal(err)
 	}
 	for behind := false; !behind; {
-		if err := remote.do(func() { behind = remote.syncDeferred }); err != nil {
+		if err := remote.runInEventLoop(func() { behind = remote.syncDeferred }); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -251,7 +251,7 @@ func TestSyncRetriesAfterReadError(t *testing.T) {
 		}
 		watcher := mustJoin(t, remote, remote.ViewKey, nil)
 		store.readErr = errors.New("the store is unavailable")
-		if _, err := mustJoin(t, local, local.Key, nil).Do(campaignAt(3)); err != nil {
+		if _, err := mustJoin(t, local, local.Key, nil).ExecuteRequest(campaignAt(3)); err != nil {
 			t.Fatal(err)
 		}
 		waitForEvents(t, watcher, 1, 4)
@@ -269,7 +269,7 @@ func TestSessionReloadsAfterStoreLosesData(t *testing.T) {
 	s := startSession(t, h)
 	p := mustJoin(t, s, s.Key, nil)
 	store.alwaysConflict = true
-	if _, err := p.Do(campaignAt(3)); api.CodeOf(err) != api.Internal {
+	if _, err := p.ExecuteRequest(campaignAt(3)); api.CodeOf(err) != api.Internal {
 		t.Errorf("error = %v, want an internal error", err)
 	}
 	<-s.done
@@ -319,7 +319,7 @@ func TestSharedLookupSeesAcknowledgedChanges(t *testing.T) {
 			store.afterRead = func() { <-unblock }
 			go countEvents()
 			synctest.Wait()
-			done, err := mustJoin(t, local, local.Key, nil).Do(campaignAt(3))
+			done, err := mustJoin(t, local, local.Key, nil).ExecuteRequest(campaignAt(3))
 			if err != nil {
 				t.Error(err)
 			}

@@ -11,9 +11,9 @@ import (
 // even if that event is larger.
 const maxEventFrameBytes = 48 << 10
 
-// view is an immutable snapshot of a session that participants read without locking. Its slices are
-// prefixes of append-only lists.
-type view struct {
+// sessionView is an immutable snapshot of a session that participants read without locking. Its
+// slices share memory with the session's lists, which is safe because those lists are append-only.
+type sessionView struct {
 	branches      []branchView
 	viewers       int // number of participants on this replica
 	remoteViewers int // number of participants on other replicas
@@ -22,7 +22,7 @@ type view struct {
 }
 
 // totalViewers returns the number of participants on all replicas.
-func (v *view) totalViewers() int { return v.viewers + v.remoteViewers }
+func (v *sessionView) totalViewers() int { return v.viewers + v.remoteViewers }
 
 // branchView is the snapshot of one branch in a view.
 type branchView struct {
@@ -31,7 +31,7 @@ type branchView struct {
 	infoFrame   []byte          // encoded frame with the branch's metadata
 	revision    int             // incremented whenever infoFrame changes
 	events      api.EventBuffer // the branch's own events, encoded as JSON
-	latestFrame []byte          // cached frame with the newest events, shared by all participants that need exactly those events
+	latestFrame []byte          // latestFrame caches the encoded frame of the newest events, so that up-to-date participants can share it.
 	latestFrom  int             // number of events that precede latestFrame
 }
 

@@ -58,10 +58,10 @@ type Store interface {
 	// a [CorruptionError] if the blob fails its checksum.
 	Get(id string) ([]byte, error)
 
-	// Prune removes the sessions that have been unused for longer than maxIdle. Only time during
-	// which the store was open counts, so neither downtime nor a change of the system clock expires
-	// a session. Blobs are never pruned. Prune returns the number of sessions pruned or evicted
-	// since the previous call.
+	// Prune removes the sessions that have been unused for longer than maxIdle. Idle time
+	// accumulates only while the store is open, so neither downtime nor a change of the system
+	// clock expires a session. Blobs are never pruned. Prune returns the number of sessions pruned
+	// or evicted since the previous call.
 	Prune(maxIdle time.Duration) (int, error)
 	// Check verifies the structural integrity of the store without blocking other methods, and
 	// returns an error that describes any problem. It does not verify checksums, which Read and Get

@@ -91,7 +91,7 @@ func sendRandomRequests(t testing.TB, s *session.Session, seed uint64, requests 
 		}
 		node := raft.NodeID(1 + random.IntN(nodes))
 		act := func(a sim.Action) error {
-			_, err := r.Do(session.Act{Branch: b.ID, At: &at, Fork: fork, Action: &a})
+			_, err := r.ExecuteRequest(session.ApplyAction{Branch: b.ID, At: &at, Fork: fork, Action: &a})
 			return err
 		}
 		var err error
@@ -107,11 +107,11 @@ func sendRandomRequests(t testing.TB, s *session.Session, seed uint64, requests 
 		case 6:
 			err = act([]sim.Action{{Do: sim.Crash, Node: node}, {Do: sim.Restart, Node: node}}[random.IntN(2)])
 		case 7:
-			_, err = r.Do(session.RenameBranch{Branch: b.ID, Name: fmt.Sprint("what if ", random.IntN(100))})
+			_, err = r.ExecuteRequest(session.RenameBranch{Branch: b.ID, Name: fmt.Sprint("what if ", random.IntN(100))})
 		case 8:
-			_, err = r.Do(session.PlayScript{Branch: b.ID, To: session.OneStep})
+			_, err = r.ExecuteRequest(session.PlayScript{Branch: b.ID, To: session.OneStep})
 		case 9:
-			_, err = r.Do(session.PlayScript{Branch: b.ID, To: session.OneSection})
+			_, err = r.ExecuteRequest(session.PlayScript{Branch: b.ID, To: session.OneSection})
 		}
 		if err == nil {
 			done++
@@ -171,7 +171,7 @@ func createSessions(t testing.TB, h *session.Hub) (names, ids []string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := r.Do(session.PlayScript{Branch: 1, To: session.ToTheEnd}); err == nil {
+	if _, err := r.ExecuteRequest(session.PlayScript{Branch: 1, To: session.ToTheEnd}); err == nil {
 		t.Fatal("the scenario's endless step did not fail")
 	}
 	r.Leave()
@@ -184,12 +184,12 @@ func createSessions(t testing.TB, h *session.Hub) (names, ids []string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := r.Do(session.PlayScript{Branch: 1, To: session.OneSection}); err != nil {
+	if _, err := r.ExecuteRequest(session.PlayScript{Branch: 1, To: session.OneSection}); err != nil {
 		t.Fatal(err)
 	}
 	r.Leave()
 	add("a-lesson-begun", lesson, 0)
-	shared := must[link.Run](t)(lesson.Link(nil, lesson.Key, 1, 4))
+	shared := must[link.Run](t)(lesson.ExportLink(nil, lesson.Key, 1, 4))
 	add("from-a-lessons-link", startRun(shared), 40)
 	return names, ids
 }

@@ -60,12 +60,12 @@ func ParseInline(source string) []Node {
 
 func parse(p parser.Parser, source string) []Node {
 	source = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.ToValidUTF8(source, "\ufffd"))
-	c := converter{source: []byte(source), urlBudget: 4*len(source) + 1024}
+	c := treeConverter{source: []byte(source), urlBudget: 4*len(source) + 1024}
 	return c.convertBlocks(p.Parse(text.NewReader(c.source)))
 }
 
 // converter turns goldmark's syntax tree into Nodes.
-type converter struct {
+type treeConverter struct {
 	source []byte
 	// urlBudget is the number of bytes left for link targets. Without it, a short text could
 	// produce a huge tree by referring to one long link definition many times.
@@ -73,7 +73,7 @@ type converter struct {
 }
 
 // convertBlocks converts the children of parent and drops blocks that have no content.
-func (c *converter) convertBlocks(parent ast.Node) []Node {
+func (c *treeConverter) convertBlocks(parent ast.Node) []Node {
 	var blocks []Node
 	for child := parent.FirstChild(); child != nil; child = child.NextSibling() {
 		var block Node
@@ -111,7 +111,7 @@ func (c *converter) convertBlocks(parent ast.Node) []Node {
 
 // convertLine converts the inline content of a block of the given kind. It returns nil if
 // the content is blank.
-func (c *converter) convertLine(block ast.Node, kind Kind) []Node {
+func (c *treeConverter) convertLine(block ast.Node, kind Kind) []Node {
 	inlines := mergeAdjacent(c.appendInlines(nil, block, []Kind{kind}))
 	if strings.TrimSpace(PlainText(inlines)) == "" {
 		return nil
@@ -122,7 +122,7 @@ func (c *converter) convertLine(block ast.Node, kind Kind) []Node {
 // appendInlines converts the children of parent and appends them to out. The enclosing slice
 // lists the kinds of the surrounding nodes. Markup that repeats an enclosing kind is
 // dropped, which limits inline nesting to three levels.
-func (c *converter) appendInlines(out []Node, parent ast.Node, enclosing []Kind) []Node {
+func (c *treeConverter) appendInlines(out []Node, parent ast.Node, enclosing []Kind) []Node {
 	appendText := func(kind Kind, s string) {
 		if s = cleanLine(s); s != "" {
 			out = append(out, Node{Kind: kind, Text: s})
@@ -207,7 +207,7 @@ func mergeAdjacent(inlines []Node) []Node {
 
 // linkTarget returns the URL for a link destination, or "" if the destination is unsafe or
 // the URL budget is used up.
-func (c *converter) linkTarget(destination []byte) string {
+func (c *treeConverter) linkTarget(destination []byte) string {
 	if c.urlBudget -= len(destination); c.urlBudget < 0 {
 		return ""
 	}

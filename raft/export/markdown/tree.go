@@ -17,26 +17,26 @@ type Kind string
 
 // The kinds of block nodes.
 const (
-	Paragraph   Kind = "paragraph"   // The children are inline nodes.
-	Heading     Kind = "heading"     // The children are inline nodes.
-	CodeBlock   Kind = "codeBlock"   // Text holds the lines, without a final newline.
-	Quote       Kind = "quote"       // The children are blocks.
-	BulletList  Kind = "bulletList"  // The children are items.
-	OrderedList Kind = "orderedList" // The children are items.
-	Item        Kind = "item"        // The children are blocks.
+	Paragraph   Kind = "paragraph"   // A paragraph's children are inline nodes.
+	Heading     Kind = "heading"     // A heading's children are inline nodes.
+	CodeBlock   Kind = "codeBlock"   // A code block stores its lines in Node.Text, without a final newline.
+	Quote       Kind = "quote"       // A block quote's children are blocks.
+	BulletList  Kind = "bulletList"  // A bullet list's children are Item nodes.
+	OrderedList Kind = "orderedList" // An ordered list's children are Item nodes.
+	Item        Kind = "item"        // A list item's children are blocks.
 	Divider     Kind = "divider"     // A divider is a horizontal rule and has no content.
-	Table       Kind = "table"       // The children are rows of equal length, starting with the header.
-	Row         Kind = "row"         // The children are cells.
-	Cell        Kind = "cell"        // The children are inline nodes.
+	Table       Kind = "table"       // A table's children are rows of equal length, starting with the header.
+	Row         Kind = "row"         // A table row's children are cells.
+	Cell        Kind = "cell"        // A table cell's children are inline nodes.
 )
 
 // The kinds of inline nodes. An inline node never contains another node of its own kind.
 const (
-	Text      Kind = "text"      // Text holds the characters, with escapes and entities decoded.
-	Code      Kind = "code"      // Text holds the contents of the code span.
-	Emphasis  Kind = "emphasis"  // The children are inline nodes.
-	Strong    Kind = "strong"    // The children are inline nodes.
-	Link      Kind = "link"      // The children are the label.
+	Text      Kind = "text"      // A text node stores its characters in Node.Text, with escapes decoded.
+	Code      Kind = "code"      // A code span stores its contents in Node.Text.
+	Emphasis  Kind = "emphasis"  // Emphasis (italics) has inline nodes as children.
+	Strong    Kind = "strong"    // Strong emphasis (bold) has inline nodes as children.
+	Link      Kind = "link"      // A link's children are the inline nodes of its label.
 	LineBreak Kind = "lineBreak" // Only hard line breaks are nodes; soft ones become spaces.
 )
 

@@ -13,7 +13,7 @@ import (
 )
 
 // Notify implements [storage.Store].
-func (s *store) Notify(id string) error { return s.write("tell($1)::text", []byte(id)) }
+func (s *store) Notify(id string) error { return s.callWriteFunction("tell($1)::text", []byte(id)) }
 
 // ExchangePresence implements [storage.Store]. It does not retry while PostgreSQL is unavailable,
 // because the caller will soon publish a newer record.
@@ -46,7 +46,7 @@ func (s *store) listenLoop(onChange func(id string)) {
 		start := time.Now()
 		err := s.listen(onChange)
 		if s.lifetime.Err() == nil {
-			s.availability.record(err, start)
+			s.availability.recordAttempt(err, start)
 		}
 		select {
 		case <-time.After(retryDelay):
@@ -65,7 +65,7 @@ func (s *store) listen(onChange func(id string)) error {
 	if _, err := conn.Exec(s.lifetime, "LISTEN raftplay"); err != nil {
 		return err
 	}
-	s.availability.record(nil, time.Time{})
+	s.availability.recordAttempt(nil, time.Time{})
 	onChange("") // notifications may have been missed while there was no connection
 	for {
 		notification, err := waitForNotification(s.lifetime, conn)

@@ -21,11 +21,11 @@ type store struct {
 	pool         *pgxpool.Pool
 	replicaName  string // unique application_name of this replica
 	maxBytes     int64  // capacity of the store
-	jobs         chan *job
+	jobs         chan *writeJob
 	lifetime     context.Context // canceled when the store is closed
 	stop         context.CancelFunc
 	writerDone   chan struct{} // closed when the writer goroutine has exited
-	availability availability
+	availability outageTracker
 }
 
 // Open connects to a database and creates or migrates the schema. address has the form
@@ -38,7 +38,7 @@ func Open(address, password string, maxBytes int64) (storage.Store, error) {
 		return nil, err
 	}
 	lifetime, stop := context.WithCancel(context.Background())
-	s := &store{replicaName: config.ConnConfig.RuntimeParams["application_name"], maxBytes: maxBytes, jobs: make(chan *job), lifetime: lifetime, stop: stop, writerDone: make(chan struct{})}
+	s := &store{replicaName: config.ConnConfig.RuntimeParams["application_name"], maxBytes: maxBytes, jobs: make(chan *writeJob), lifetime: lifetime, stop: stop, writerDone: make(chan struct{})}
 	if s.pool, err = pgxpool.NewWithConfig(lifetime, config); err != nil {
 		stop()
 		return nil, err
@@ -58,6 +58,6 @@ func Open(address, password string, maxBytes int64) (storage.Store, error) {
 func (s *store) Close() error {
 	s.stop()
 	<-s.writerDone
-	s.pool.Close() // waits for reads in progress
+	s.pool.Close() // Closing the pool waits for the reads in progress.
 	return nil
 }

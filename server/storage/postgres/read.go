@@ -18,9 +18,9 @@ func (s *store) runRead(read func(context.Context) error) error {
 	return s.withRetry(s.lifetime, read)
 }
 
-// readSessionSQL selects a session's record joined with its entries from index $2 on. Each row says
-// whether the entry's checksum follows from the previous row's. The query always returns at least
-// one row.
+// readSessionSQL selects a session's record joined with its entries from index $2 on. Each row
+// reports whether the entry's checksum is valid, given the checksum in the previous row. The query
+// always returns at least one row.
 const readSessionSQL = `
 SELECT s.entries, s.sum, e.at, CASE WHEN e.at >= $3 OR e.at < 0 THEN e.entry END, e.sum,
 	e.sum = raftplay.chain(lag(e.sum, 1, '') OVER (ORDER BY e.at), e.session, e.at, e.entry)

@@ -24,16 +24,16 @@ const (
 	requestTimeout = 10 * time.Second
 )
 
-// availability tracks whether PostgreSQL is reachable.
-type availability struct {
+// outageTracker tracks whether PostgreSQL is reachable.
+type outageTracker struct {
 	mu        sync.Mutex
 	downSince time.Time // start of the current outage; zero if PostgreSQL is reachable
 	lastErr   error
 }
 
-// record stores the outcome of an attempt that began at start, where a nil err means that
+// recordAttempt stores the outcome of an attempt that began at start, where a nil err means that
 // PostgreSQL responded. It returns the duration of the current outage.
-func (r *availability) record(err error, start time.Time) time.Duration {
+func (r *outageTracker) recordAttempt(err error, start time.Time) time.Duration {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.lastErr = err
@@ -59,8 +59,8 @@ func (s *store) Health() error {
 }
 
 // withRetry calls do, which must be idempotent, and retries while PostgreSQL is unavailable. When
-// the outage exceeds retryWindow, it returns ErrUnavailable if no request can have reached
-// PostgreSQL, and ErrAmbiguousCommit otherwise.
+// the outage exceeds retryWindow, it returns ErrAmbiguousCommit if a request may have reached
+// PostgreSQL, and ErrUnavailable otherwise.
 func (s *store) withRetry(ctx context.Context, do func(context.Context) error) error {
 	for sent := false; ; {
 		attemptCtx, cancel := context.WithTimeout(ctx, requestTimeout)
@@ -69,13 +69,13 @@ func (s *store) withRetry(ctx context.Context, do func(context.Context) error) e
 		cancel()
 		switch {
 		case !isUnavailable(err):
-			s.availability.record(nil, start)
+			s.availability.recordAttempt(nil, start)
 			return err
 		case ctx.Err() != nil:
 			return storage.ErrClosed
 		}
 		sent = sent || !wasNeverSent(err)
-		if s.availability.record(err, start) > retryWindow {
+		if s.availability.recordAttempt(err, start) > retryWindow {
 			sentinel := storage.ErrUnavailable
 			if sent {
 				sentinel = storage.ErrAmbiguousCommit

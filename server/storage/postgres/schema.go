@@ -2,7 +2,7 @@ package postgres
 
 import (
 	"context"
-	_ "embed" // for the migration files
+	_ "embed" // The embed package is needed to embed the migration files.
 	"errors"
 	"fmt"
 	"time"
@@ -27,7 +27,7 @@ var schema3 string
 const minServerVersion = 140000
 
 // migrationLockID identifies the advisory lock that serializes schema migrations.
-const migrationLockID = 0x7261667470 // "raftp"
+const migrationLockID = 0x7261667470 // The value is "raftp" in ASCII.
 
 // initialize creates or migrates the schema and recomputes the usage counters. An advisory lock
 // serializes replicas that start at the same time. If PostgreSQL is still starting up, initialize

@@ -21,12 +21,12 @@ func emptyIfNil(b []byte) []byte {
 
 // Create implements [storage.Store].
 func (s *store) Create(id, owner string, head []byte) error {
-	return s.write("create_session($1, $2, $3, $4, $5)", []byte(id), []byte(owner), emptyIfNil(head), newRequestToken(), s.maxBytes)
+	return s.callWriteFunction("create_session($1, $2, $3, $4, $5)", []byte(id), []byte(owner), emptyIfNil(head), newRequestToken(), s.maxBytes)
 }
 
 // Append implements [storage.Store].
 func (s *store) Append(id string, index int, entry []byte) error {
-	return s.write("append($1, $2, $3, $4, $5)", []byte(id), index, emptyIfNil(entry), newRequestToken(), s.maxBytes)
+	return s.callWriteFunction("append($1, $2, $3, $4, $5)", []byte(id), index, emptyIfNil(entry), newRequestToken(), s.maxBytes)
 }
 
 // Rewrite implements [storage.Store].
@@ -35,7 +35,7 @@ func (s *store) Rewrite(id string, entries [][]byte) error {
 	for i, entry := range entries {
 		texts[i] = emptyIfNil(entry)
 	}
-	return s.write("rewrite($1, $2, $3, $4)", []byte(id), texts, newRequestToken(), s.maxBytes)
+	return s.callWriteFunction("rewrite($1, $2, $3, $4)", []byte(id), texts, newRequestToken(), s.maxBytes)
 }
 
 // Touch implements [storage.Store].
@@ -44,18 +44,18 @@ func (s *store) Touch(ids ...string) error {
 	for i, id := range ids {
 		keys[i] = []byte(id)
 	}
-	return s.write("touch($1)", keys)
+	return s.callWriteFunction("touch($1)", keys)
 }
 
 // Delete implements [storage.Store].
-func (s *store) Delete(id string) error { return s.write("delete_session($1)", []byte(id)) }
+func (s *store) Delete(id string) error { return s.callWriteFunction("delete_session($1)", []byte(id)) }
 
 // Put implements [storage.Store].
 func (s *store) Put(id string, blob []byte) error {
 	if len(blob) > storage.MaxBlobBytes {
 		return storage.ErrTooLarge
 	}
-	return s.write("put($1, $2, $3)", []byte(id), emptyIfNil(blob), s.maxBytes)
+	return s.callWriteFunction("put($1, $2, $3)", []byte(id), emptyIfNil(blob), s.maxBytes)
 }
 
 // Get implements [storage.Store].

@@ -13,8 +13,9 @@ import (
 // maxBatch is the maximum number of jobs in one transaction.
 const maxBatch = 128
 
-// job is a call to a database function that writes. Every such function returns a text result.
-type job struct {
+// writeJob is a call to a database function that modifies data. Every such function returns a text
+// result.
+type writeJob struct {
 	call   string
 	args   []any
 	result string
@@ -31,7 +32,7 @@ var statusErrors = map[string]error{
 // callFunction runs a database function on the writer goroutine, and returns its result after the
 // transaction commits.
 func (s *store) callFunction(call string, args ...any) (string, error) {
-	j := &job{call: "SELECT raftplay." + call, args: args, done: make(chan struct{})}
+	j := &writeJob{call: "SELECT raftplay." + call, args: args, done: make(chan struct{})}
 	if s.lifetime.Err() != nil {
 		return "", storage.ErrClosed
 	}
@@ -44,8 +45,8 @@ func (s *store) callFunction(call string, args ...any) (string, error) {
 	}
 }
 
-// write calls a database function and converts its status to an error.
-func (s *store) write(call string, args ...any) error {
+// callWriteFunction calls a database function and converts its status to an error.
+func (s *store) callWriteFunction(call string, args ...any) error {
 	status, err := s.callFunction(call, args...)
 	if err != nil {
 		return err
@@ -60,7 +61,7 @@ func (s *store) writeLoop() {
 		select {
 		case j := <-s.jobs:
 			batch := storage.DrainBatch(j, s.jobs, maxBatch)
-			s.commit(batch)
+			s.commitBatch(batch)
 			for _, j := range batch {
 				close(j.done)
 			}
@@ -70,13 +71,13 @@ func (s *store) writeLoop() {
 	}
 }
 
-// commit runs a batch of jobs in one transaction. If PostgreSQL rejects the transaction, commit
+// commitBatch runs a batch of jobs in one transaction. If PostgreSQL rejects the transaction, it
 // retries each job separately, so that one bad job does not fail the others.
-func (s *store) commit(batch []*job) {
+func (s *store) commitBatch(batch []*writeJob) {
 	err := s.withRetry(context.WithoutCancel(s.lifetime), func(ctx context.Context) error { return s.sendBatch(ctx, batch) })
 	if err != nil && len(batch) > 1 && !errors.Is(err, storage.ErrUnavailable) && !errors.Is(err, storage.ErrAmbiguousCommit) {
 		for _, j := range batch {
-			s.commit([]*job{j})
+			s.commitBatch([]*writeJob{j})
 		}
 		return
 	}
@@ -86,7 +87,7 @@ func (s *store) commit(batch []*job) {
 }
 
 // sendBatch sends a batch of jobs to PostgreSQL as one pipelined transaction.
-func (s *store) sendBatch(ctx context.Context, batch []*job) error {
+func (s *store) sendBatch(ctx context.Context, batch []*writeJob) error {
 	var pipeline pgx.Batch
 	for _, j := range batch {
 		pipeline.Queue(j.call, j.args...).QueryRow(func(row pgx.Row) error { return row.Scan(&j.result) })

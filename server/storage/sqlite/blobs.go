@@ -12,7 +12,7 @@ func (s *store) Put(id string, blob []byte) error {
 	if len(blob) > storage.MaxBlobBytes {
 		return storage.ErrTooLarge
 	}
-	return s.submit(func() error {
+	return s.submitJob(func() error {
 		switch stored, err := s.readBlob(id); {
 		case err == nil && bytes.Equal(stored, blob):
 			return nil
@@ -35,7 +35,7 @@ func (s *store) Put(id string, blob []byte) error {
 		if err := s.insertBlob(id, blob); err != nil {
 			return err
 		}
-		s.guard.record(id, markBlob)
+		s.guard.recordWrite(id, markBlob)
 		s.usage.blobs++
 		s.usage.blobBytes += size
 		return nil
@@ -59,7 +59,7 @@ func (s *store) insertBlob(id string, blob []byte) error {
 
 // Get implements [storage.Store].
 func (s *store) Get(id string) (blob []byte, err error) {
-	err = s.submit(func() error {
+	err = s.submitJob(func() error {
 		blob, err = s.readBlob(id)
 		return err
 	})

@@ -5,10 +5,10 @@ import (
 	"encoding/binary"
 )
 
-// chainChecksum returns the checksum of an entry, given the checksum prev of the preceding entry,
-// or 0 for a head or blob. The checksum covers the entry's session, its index and all earlier
-// entries, so it detects altered, missing, stale and misplaced rows. The algorithm is part of the
-// file format and must not change.
+// chainChecksum returns the checksum of an entry. prev is the checksum of the preceding entry, or 0
+// for a session's head or a blob. The checksum covers the entry's session, its index and all
+// earlier entries, so it detects altered, missing, stale and misplaced rows. The algorithm is part
+// of the file format and must not change.
 func chainChecksum(prev int64, id string, index int, entry []byte) int64 {
 	h := sha256.New()
 	var header [24]byte

@@ -66,7 +66,7 @@ func (s *store) Check(ctx context.Context) error {
 			}
 		}()
 	}
-	if s.lock == nil { // in-memory store
+	if s.lock == nil { // An in-memory store has no file to check.
 		return nil
 	}
 	problems, err := s.runIntegrityCheck(ctx)

@@ -152,7 +152,7 @@ type dataFiles struct {
 	lock     *sql.DB // directory lock, held while the store is open; nil for an in-memory store
 	dataPath string  // path of the data file; empty if the file is not on the real file system
 	dataInfo os.FileInfo
-	dataLost bool // the directory had been used, but the data file was missing or empty at startup
+	dataLost bool // dataLost is true if the data file was missing or empty at startup although the directory had been used before.
 	guard    *walGuard
 }
 
@@ -173,9 +173,9 @@ func openDSN(name string, files dataFiles, maxBytes int64) (*store, error) {
 	return s, nil
 }
 
-// setBusyTimeout makes SQLite wait up to 10 seconds when another connection holds a lock on the
+// setBusyTimeoutSQL makes SQLite wait up to 10 seconds when another connection holds a lock on the
 // file.
-const setBusyTimeout = "PRAGMA busy_timeout=10000"
+const setBusyTimeoutSQL = "PRAGMA busy_timeout=10000"
 
 // initialize configures the connection, creates or migrates the schema, and loads the store's clock
 // and usage.
@@ -185,15 +185,15 @@ func (s *store) initialize() error {
 		pageSize = 16384
 	}
 	for _, pragma := range []string{
-		fmt.Sprint("PRAGMA page_size=", pageSize), // affects only a new file
-		setBusyTimeout,
-		"PRAGMA auto_vacuum=INCREMENTAL", // affects only a new file
-		"PRAGMA synchronous=EXTRA",       // also makes the following switch to WAL mode durable
+		fmt.Sprint("PRAGMA page_size=", pageSize), // The page size takes effect only in a new file.
+		setBusyTimeoutSQL,
+		"PRAGMA auto_vacuum=INCREMENTAL", // The vacuum mode takes effect only in a new file.
+		"PRAGMA synchronous=EXTRA",       // EXTRA also makes the switch to WAL mode durable.
 		"PRAGMA journal_mode=WAL",
-		"PRAGMA wal_autocheckpoint=4096",     // 16 MB, so that frequently changed pages are checkpointed less often
+		"PRAGMA wal_autocheckpoint=4096",     // Checkpoint only every 16 MB, to copy frequently changed pages less often.
 		"PRAGMA journal_size_limit=16777216", // shrink the WAL back to 16 MB after a burst of writes
 		"PRAGMA secure_delete=ON",            // overwrite deleted data; a copy may survive in the unused part of a split page
-		"PRAGMA temp_store=MEMORY",           // the data directory may be the only writable directory
+		"PRAGMA temp_store=MEMORY",           // Avoid temporary files, because only the data directory may be writable.
 	} {
 		if err := s.exec(pragma); err != nil {
 			return err
@@ -209,7 +209,7 @@ func (s *store) initialize() error {
 	if err := s.queryRow("SELECT clock, sum, (SELECT coalesce(max(used), 0) FROM sessions), (SELECT count(*) FROM removed) > 0 FROM store").Scan(&s.clockAtOpen, &sum, &used, &s.hasGarbage); err != nil {
 		return err
 	}
-	if sum != clockChecksum(s.clockAtOpen) { // the clock is unset or corrupt, and trusting it could expire every session
+	if sum != clockChecksum(s.clockAtOpen) { // The stored clock is unset or corrupt, and trusting it could expire every session.
 		s.clockAtOpen = used
 	}
 	if err := s.loadUsage(); err != nil {

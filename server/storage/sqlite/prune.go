@@ -15,7 +15,7 @@ const pruneBatchSize = 64
 // returns the freed space to the file system.
 func (s *store) Prune(maxIdle time.Duration) (pruned int, err error) {
 	for more := true; more && err == nil; {
-		err = s.submit(func() error {
+		err = s.submitJob(func() error {
 			if err := s.saveClock(); err != nil {
 				return err
 			}
@@ -24,7 +24,7 @@ func (s *store) Prune(maxIdle time.Duration) (pruned int, err error) {
 		})
 	}
 	if err == nil {
-		err = s.submit(func() error {
+		err = s.submitJob(func() error {
 			pruned, s.evicted = s.evicted, 0
 			return nil
 		})
@@ -46,13 +46,13 @@ func (s *store) pruneBatch(cutoff int64) (more bool, err error) {
 			if s.usage.bytes() <= s.ledger.maxBytes {
 				return s.hasGarbage, nil
 			}
-			id, err = s.nextVictim("")
+			id, err = s.nextSessionToEvict("")
 		}
 		if err == storage.ErrNotFound {
 			return s.hasGarbage, nil
 		}
 		if err == nil {
-			err = s.evict(id)
+			err = s.evictSession(id)
 		}
 		if err != nil {
 			return false, err
@@ -61,9 +61,9 @@ func (s *store) pruneBatch(cutoff int64) (more bool, err error) {
 	return true, nil
 }
 
-// evict removes a session that an index lookup returned, and counts it for the result of Prune.
-func (s *store) evict(id string) error {
-	err := s.remove(id)
+// evictSession removes a session that must exist, and counts it in the total that Prune returns.
+func (s *store) evictSession(id string) error {
+	err := s.removeSession(id)
 	if err == storage.ErrNotFound {
 		return fmt.Errorf("%w: an index refers to a missing session", errCorruptRow)
 	}
@@ -75,9 +75,9 @@ func (s *store) evict(id string) error {
 // over several transactions.
 const deleteBatchSize = 500
 
-// remove deletes a session, or returns ErrNotFound if it does not exist. If the session has more
-// than deleteBatchSize entries, remove leaves them for [store.collectGarbage].
-func (s *store) remove(id string) error {
+// removeSession deletes a session, or returns ErrNotFound if it does not exist. If the session has
+// more than deleteBatchSize entries, it leaves them for [store.collectGarbage].
+func (s *store) removeSession(id string) error {
 	r, err := s.loadRecord(id)
 	if err != nil {
 		return err
@@ -86,9 +86,9 @@ func (s *store) remove(id string) error {
 		return err
 	}
 	delete(s.recordCache, id)
-	s.guard.record(id, markRemoved)
+	s.guard.recordWrite(id, markRemoved)
 	s.usage.sessions--
-	s.charge(r.owner, -r.bytes)
+	s.addOwnerUsage(r.owner, -r.bytes)
 	if r.entries <= deleteBatchSize {
 		return s.deleteEntries(id)
 	}
@@ -133,7 +133,7 @@ func (s *store) collectGarbage() error {
 func (s *store) shrinkFile() error {
 	for freePages := -1; ; {
 		previous := freePages
-		err := s.submit(func() error {
+		err := s.submitJob(func() error {
 			if err := s.vacuum(); err != nil {
 				return err
 			}

@@ -22,7 +22,7 @@ const fairShareDivisor = 16
 type ownerLedger struct {
 	maxBytes     int64            // capacity of the store
 	bytesByOwner map[string]int64 // total size of each owner's sessions
-	overShare    map[string]bool  // owners that exceed their fair share; there are fewer than fairShareDivisor
+	overShare    map[string]bool  // overShare is the set of owners that use more than their fair share of the capacity.
 }
 
 // add adjusts an owner's total by bytes, which may be negative.
@@ -54,27 +54,27 @@ type usageDelta struct {
 	bytes int64
 }
 
-// charge adds bytes to an owner's usage, and logs the change so that a rollback can undo it.
-func (s *store) charge(owner string, bytes int64) {
+// addOwnerUsage adds bytes to an owner's usage, and logs the change so that a rollback can undo it.
+func (s *store) addOwnerUsage(owner string, bytes int64) {
 	s.usage.sessionBytes += bytes
 	s.ledger.add(owner, bytes)
 	s.undoLog = append(s.undoLog, usageDelta{owner, bytes})
 }
 
-// ensureCapacity evicts sessions until bytes more bytes fit in the store. It never evicts the
-// session exceptID. It returns ErrFull if eviction cannot free enough space.
+// ensureCapacity evicts sessions until the store has room for the given number of additional bytes.
+// It never evicts the session exceptID. It returns ErrFull if eviction cannot free enough space.
 func (s *store) ensureCapacity(bytes int64, exceptID string) error {
 	if s.usage.blobBytes+bytes > s.ledger.maxBytes {
 		return storage.ErrFull
 	}
 	for s.usage.bytes()+bytes > s.ledger.maxBytes {
-		switch id, err := s.nextVictim(exceptID); {
+		switch id, err := s.nextSessionToEvict(exceptID); {
 		case err == storage.ErrNotFound:
 			return storage.ErrFull
 		case err != nil:
 			return err
 		default:
-			if err := s.evict(id); err != nil {
+			if err := s.evictSession(id); err != nil {
 				return err
 			}
 		}
@@ -82,9 +82,9 @@ func (s *store) ensureCapacity(bytes int64, exceptID string) error {
 	return nil
 }
 
-// nextVictim returns the session to evict next under the policy described at [storage.Store]. It
-// returns ErrNotFound if there is no session other than exceptID.
-func (s *store) nextVictim(exceptID string) (id string, err error) {
+// nextSessionToEvict returns the session to evict next under the policy described at
+// [storage.Store]. It returns ErrNotFound if there is no session other than exceptID.
+func (s *store) nextSessionToEvict(exceptID string) (id string, err error) {
 	if owner, large := s.ledger.largestOverShare(); large {
 		err = s.scanRow("SELECT id FROM sessions WHERE holder = ? AND id <> ? ORDER BY used LIMIT 1", []any{owner, exceptID}, &id)
 		if err != storage.ErrNotFound {

@@ -15,7 +15,7 @@ func (s *store) Read(id string, from int) (head []byte, entries [][]byte, err er
 	r := sessionReader{store: s, id: id, from: from, next: headIndex}
 	for !r.ended {
 		var after sessionReader
-		if err := s.submit(func() error { after = r; return after.readBatch() }); err != nil {
+		if err := s.submitJob(func() error { after = r; return after.readBatch() }); err != nil {
 			return nil, nil, translateCorruption(err)
 		}
 		r = after
@@ -63,7 +63,7 @@ func (r *sessionReader) readBatch() error {
 	}
 	r.ended = true
 	r.corrupt = err != nil || r.next != stored.entries || r.sum != stored.sum
-	if r.corrupt && r.sum != stored.sum { // if the checksums match, only the recorded entry count is wrong
+	if r.corrupt && r.sum != stored.sum { // If the checksums match, no entry is lost and only the recorded entry count is wrong.
 		var rowCount int // count the rows, because the session's record may be stale
 		_ = r.store.scanRow("SELECT count(*) FROM entries WHERE session = ? AND at >= 0", []any{r.id}, &rowCount)
 		r.lostEntries = max(0, max(stored.entries, rowCount)-max(r.next, 0))

@@ -11,7 +11,7 @@ import (
 func (s *store) Rewrite(id string, entries [][]byte) error {
 	return s.writeSession(id, func() error {
 		last := len(entries) - 1
-		r, err := s.expectRecord(id, last)
+		r, err := s.loadRecordWithLength(id, last)
 		if err != nil {
 			return err
 		}
@@ -39,7 +39,7 @@ func (s *store) Rewrite(id string, entries [][]byte) error {
 				return fmt.Errorf("%w: entry %d is missing", errCorruptRow, index)
 			}
 		}
-		s.charge(r.owner, r.bytes-previous.bytes)
+		s.addOwnerUsage(r.owner, r.bytes-previous.bytes)
 		s.cacheRecord(id, r)
 		s.rewrites++
 		s.needsScrub = true
@@ -54,16 +54,16 @@ const scrubRetryDelay = time.Minute
 // reader such as a backup blocks the checkpoint, scrubWAL schedules a retry.
 func (s *store) scrubWAL() {
 	s.needsScrub = false
-	if s.lock == nil { // in-memory store
+	if s.lock == nil { // An in-memory store has no WAL.
 		return
 	}
 	var busy, walFrames, checkpointed int
 	_ = s.exec("PRAGMA busy_timeout=0")
 	err := s.queryRow("PRAGMA wal_checkpoint(TRUNCATE)").Scan(&busy, &walFrames, &checkpointed)
-	_ = s.exec(setBusyTimeout)
+	_ = s.exec(setBusyTimeoutSQL)
 	if err != nil || busy != 0 {
 		time.AfterFunc(scrubRetryDelay, func() {
-			_ = s.submit(func() error { s.needsScrub = true; return nil }) // ErrClosed is harmless, because a closed store has no WAL
+			_ = s.submitJob(func() error { s.needsScrub = true; return nil }) // ErrClosed is harmless, because a closed store has no WAL
 		})
 	}
 }

@@ -50,7 +50,7 @@ func (s *store) cacheRecord(id string, r sessionRecord) {
 
 // Create implements [storage.Store].
 func (s *store) Create(id, owner string, head []byte) error {
-	return s.submit(func() error {
+	return s.submitJob(func() error {
 		switch _, err := s.loadRecord(id); err {
 		case storage.ErrNotFound:
 		case nil:
@@ -69,9 +69,9 @@ func (s *store) Create(id, owner string, head []byte) error {
 		if _, err := s.execCached("INSERT INTO sessions (id, holder, entries, bytes, used, sum) VALUES (?, ?, 0, ?, ?, ?)", id, owner, bytes, s.now(), sum); err != nil {
 			return err
 		}
-		s.guard.record(id, 0)
+		s.guard.recordWrite(id, 0)
 		s.usage.sessions++
-		s.charge(owner, bytes)
+		s.addOwnerUsage(owner, bytes)
 		return s.insertEntry(id, headIndex, sum, head)
 	})
 }
@@ -101,7 +101,7 @@ func (s *store) Append(id string, index int, entry []byte) error {
 // writeSession runs a job that writes to a session. If the job finds corruption, writeSession marks
 // the session as corrupt, so that later reads report it too.
 func (s *store) writeSession(id string, do func() error) error {
-	err := s.submit(do)
+	err := s.submitJob(do)
 	if isCorruption(err) {
 		s.corruptSessions.Store(id, true)
 		return &storage.CorruptionError{}
@@ -110,7 +110,7 @@ func (s *store) writeSession(id string, do func() error) error {
 }
 
 func (s *store) appendEntry(id string, index int, entry []byte) error {
-	r, err := s.expectRecord(id, index)
+	r, err := s.loadRecordWithLength(id, index)
 	if err != nil {
 		return err
 	}
@@ -125,8 +125,8 @@ func (s *store) appendEntry(id string, index int, entry []byte) error {
 	if _, err := s.execCached("UPDATE sessions SET entries = ?, bytes = ?, sum = ? WHERE id = ?", r.entries, r.bytes, r.sum, id); err != nil {
 		return err
 	}
-	s.guard.record(id, r.entries)
-	s.charge(r.owner, bytes)
+	s.guard.recordWrite(id, r.entries)
+	s.addOwnerUsage(r.owner, bytes)
 	if now := s.now(); now-r.used >= touchInterval {
 		if err := s.touch(id); err != nil {
 			return err
@@ -137,9 +137,9 @@ func (s *store) appendEntry(id string, index int, entry []byte) error {
 	return nil
 }
 
-// expectRecord returns a session's record, or ErrConflict if the session does not have exactly the
-// given number of entries.
-func (s *store) expectRecord(id string, entries int) (r sessionRecord, err error) {
+// loadRecordWithLength returns a session's record, or ErrConflict if the session does not have
+// exactly the given number of entries.
+func (s *store) loadRecordWithLength(id string, entries int) (r sessionRecord, err error) {
 	r, cached := s.recordCache[id]
 	if !cached {
 		r, err = s.loadRecord(id)
@@ -152,7 +152,7 @@ func (s *store) expectRecord(id string, entries int) (r sessionRecord, err error
 
 // Touch implements [storage.Store].
 func (s *store) Touch(ids ...string) error {
-	return s.submit(func() error {
+	return s.submitJob(func() error {
 		for _, id := range ids {
 			if err := s.touch(id); err != nil {
 				return err
@@ -169,15 +169,15 @@ func (s *store) touch(id string) error {
 
 // Delete implements [storage.Store]. It waits until all of the session's entries are deleted.
 func (s *store) Delete(id string) error {
-	err := s.submit(func() error {
-		if err := s.remove(id); err != storage.ErrNotFound && !errors.As(err, new(*storage.CorruptionError)) {
+	err := s.submitJob(func() error {
+		if err := s.removeSession(id); err != storage.ErrNotFound && !errors.As(err, new(*storage.CorruptionError)) {
 			return err
 		}
-		s.guard.record(id, markRemoved)
+		s.guard.recordWrite(id, markRemoved)
 		return s.deleteEntries(id)
 	})
 	for done := err != nil; !done; {
-		if s.submit(func() error { done = !s.hasGarbage; s.needsScrub = done; return nil }) != nil {
+		if s.submitJob(func() error { done = !s.hasGarbage; s.needsScrub = done; return nil }) != nil {
 			break // garbage collection resumes when the store is reopened
 		}
 	}

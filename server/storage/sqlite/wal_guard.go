@@ -11,11 +11,12 @@ import (
 	"raftplay/server/storage"
 )
 
-// guardFileName is the name of the WAL guard's file in the data directory.
+// guardFileName is the name of the file that lists recent commits, so that a corrupt WAL can be
+// detected. See [walGuard].
 const guardFileName = "raftplay.recent"
 
-// maxGuardBytes is the size at which the WAL guard file is truncated. It is enough to describe more
-// writes than the WAL holds between checkpoints.
+// maxGuardBytes is the size at which the file of recent commits (see [walGuard]) is truncated. At
+// this size, it lists more writes than the WAL holds between checkpoints.
 const maxGuardBytes = 8 << 20
 
 // walGuard is a second record of recent commits, used to detect a corrupt write-ahead log (WAL).
@@ -47,8 +48,9 @@ func openWALGuard(dir string) (*walGuard, error) {
 	return &walGuard{file: file, size: info.Size()}, nil
 }
 
-// record buffers a line with the new entry count of id, or with markRemoved or markBlob.
-func (r *walGuard) record(id string, entries int) {
+// recordWrite buffers a line for the guard file with the new entry count of id, or with markRemoved
+// or markBlob.
+func (r *walGuard) recordWrite(id string, entries int) {
 	if r != nil {
 		r.pending = fmt.Appendf(r.pending, "%q %d %d\n", id, entries, chainChecksum(0, id, entries, nil))
 	}
@@ -82,9 +84,9 @@ type guardKey struct {
 	blob bool
 }
 
-// read returns the last value recorded for each session and blob. It skips lines that fail their
-// checksum, which a power failure can cause.
-func (r *walGuard) read() (map[guardKey]int, error) {
+// readLatestWrites returns the last value recorded for each session and blob. It skips lines that
+// fail their checksum, which a power failure can cause.
+func (r *walGuard) readLatestWrites() (map[guardKey]int, error) {
 	last := map[guardKey]int{}
 	text, err := io.ReadAll(io.NewSectionReader(r.file, 0, r.size))
 	for line := range bytes.Lines(text) {
@@ -104,7 +106,7 @@ func (s *store) reconcileWithGuard() error {
 	if s.guard == nil {
 		return nil
 	}
-	last, err := s.guard.read()
+	last, err := s.guard.readLatestWrites()
 	if err != nil || len(last) == 0 {
 		return err
 	}
@@ -122,8 +124,9 @@ func (s *store) reconcileWithGuard() error {
 	return s.checkpoint()
 }
 
-// reconcileItem applies the guard's last value for one session or blob. It repeats a lost removal,
-// and marks any other lost write by storing a row with an invalid checksum.
+// reconcileItem repairs one session or blob whose last commit may be missing from the database.
+// entries is its last value in the guard file. A lost removal is repeated. Any other lost write
+// gets a row with an invalid checksum, so that reads report corruption.
 func (s *store) reconcileItem(key guardKey, entries int) error {
 	if key.blob {
 		added, err := s.execCached("INSERT INTO blobs (id, sum, blob) VALUES (?, 0, x'') ON CONFLICT DO NOTHING", key.id)
@@ -134,12 +137,12 @@ func (s *store) reconcileItem(key guardKey, entries int) error {
 	r, err := s.loadRecord(key.id)
 	switch {
 	case err == nil && entries == markRemoved:
-		return s.remove(key.id)
+		return s.removeSession(key.id)
 	case err == nil && r.entries < entries:
 		_, err = s.execCached("UPDATE sessions SET entries = ?, sum = 0 WHERE id = ?", entries, key.id)
 	case err == storage.ErrNotFound && entries != markRemoved:
 		s.usage.sessions++
-		s.charge("", itemOverhead)
+		s.addOwnerUsage("", itemOverhead)
 		_, err = s.execCached("INSERT INTO sessions (id, holder, entries, bytes, used, sum) VALUES (?, '', ?, ?, ?, 0)", key.id, entries, itemOverhead, s.now())
 	case err == storage.ErrNotFound, errors.As(err, new(*storage.CorruptionError)):
 		return nil

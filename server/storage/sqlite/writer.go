@@ -39,9 +39,9 @@ type store struct {
 	recordCache map[string]sessionRecord // cached records of recently written sessions, by ID
 	undoLog     []usageDelta             // usage changes in the current transaction, undone on rollback
 	evicted     int                      // number of sessions pruned or evicted since Prune last returned
-	hasGarbage  bool                     // removed sessions may still have entries to delete
+	hasGarbage  bool                     // hasGarbage is true if removed sessions may still have entries to delete.
 	rewrites    int                      // number of Rewrite calls, which lets readers detect a concurrent rewrite
-	needsScrub  bool                     // the WAL contains deleted data and must be truncated
+	needsScrub  bool                     // needsScrub is true if the WAL contains deleted data and must be truncated.
 	clockAtOpen int64                    // value of the store's clock at Open, in nanoseconds
 	lastTick    int64                    // last value returned by now
 	closeErr    error
@@ -56,8 +56,8 @@ type job struct {
 	done chan struct{}
 }
 
-// submit runs f on the writer goroutine and waits until its transaction ends.
-func (s *store) submit(f func() error) error {
+// submitJob runs f on the writer goroutine and waits until its transaction ends.
+func (s *store) submitJob(f func() error) error {
 	j := &job{do: f, done: make(chan struct{})}
 	select {
 	case s.jobs <- j:
@@ -74,7 +74,7 @@ func (s *store) writeLoop() {
 	for {
 		select {
 		case j := <-s.jobs:
-			s.commit(storage.DrainBatch(j, s.jobs, maxBatch))
+			s.commitBatch(storage.DrainBatch(j, s.jobs, maxBatch))
 		case <-s.closing:
 			s.closeErr = s.shutdown()
 			return
@@ -84,14 +84,14 @@ func (s *store) writeLoop() {
 
 // These errors report that the files of an open store were changed externally.
 var (
-	errTakenOver        = errors.New("another server has taken over the data directory; stop one of the two servers") // possible if the lock file was deleted
+	errTakenOver        = errors.New("another server has taken over the data directory; stop one of the two servers") // A takeover is possible if the lock file was deleted.
 	errDataFileReplaced = errors.New("the data file was deleted or replaced while the server was running; restart the server")
 )
 
 // checkOwnership returns an error if the data file has been deleted or replaced, or if another
 // store has opened it since this store did.
 func (s *store) checkOwnership() error {
-	if s.lock == nil { // in-memory store
+	if s.lock == nil { // An in-memory store has no file that another process could change.
 		return nil
 	}
 	if s.dataPath != "" {
@@ -137,13 +137,13 @@ func (s *store) shutdown() (err error) {
 	return err
 }
 
-// commit runs a batch of jobs in one transaction. If the transaction fails, commit retries each job
-// separately, so that one bad job does not fail the others.
-func (s *store) commit(batch []*job) {
+// commitBatch runs a batch of jobs in one transaction. If the transaction fails, it retries each
+// job separately, so that one bad job does not fail the others.
+func (s *store) commitBatch(batch []*job) {
 	err := s.runTransaction(batch)
 	if err != nil && len(batch) > 1 {
 		for _, j := range batch {
-			s.commit([]*job{j})
+			s.commitBatch([]*job{j})
 		}
 		return
 	}
@@ -283,7 +283,7 @@ func clockChecksum(clock int64) int64 { return chainChecksum(clock, "clock", 0, 
 
 // Stats implements [storage.Store].
 func (s *store) Stats() (stats storage.Stats, err error) {
-	err = s.submit(func() error {
+	err = s.submitJob(func() error {
 		stats = storage.Stats{Sessions: s.usage.sessions, Blobs: s.usage.blobs, Bytes: s.usage.bytes(), FreeBlobBytes: s.ledger.maxBytes/2 - s.usage.blobBytes, InMemory: s.lock == nil}
 		return nil
 	})

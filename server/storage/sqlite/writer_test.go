@@ -20,7 +20,7 @@ func TestWritesFailCleanlyOnFullDisk(t *testing.T) {
 	s := opened.(*store)
 	pages := func(n int) {
 		t.Helper()
-		if err := s.submit(func() error { return s.exec(fmt.Sprintf("PRAGMA max_page_count=%d", n)) }); err != nil {
+		if err := s.submitJob(func() error { return s.exec(fmt.Sprintf("PRAGMA max_page_count=%d", n)) }); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -76,7 +76,7 @@ func TestFailedJobDoesNotFailItsBatch(t *testing.T) {
 			return nil
 		}}
 	}
-	s.commit(batch)
+	s.commitBatch(batch)
 	for i, j := range batch {
 		<-j.done
 		if failed := j.err != nil; failed != (i == 2) {
@@ -102,13 +102,13 @@ func TestFailedAppendMarksSessionCorrupt(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := s.submit(func() error { return s.insertEntry("a", 1, 0, []byte("stray row")) }); err != nil {
+	if err := s.submitJob(func() error { return s.insertEntry("a", 1, 0, []byte("stray row")) }); err != nil {
 		t.Fatal(err)
 	}
 	if err := s.Append("a", 1, []byte("two")); !errors.As(err, new(*storage.CorruptionError)) {
 		t.Errorf("Append() = %v, want a CorruptionError", err)
 	}
-	if err := s.submit(func() error { return s.exec("DELETE FROM entries WHERE session = 'a' AND at = 1") }); err != nil {
+	if err := s.submitJob(func() error { return s.exec("DELETE FROM entries WHERE session = 'a' AND at = 1") }); err != nil {
 		t.Fatal(err)
 	}
 	var corruption *storage.CorruptionError
@@ -137,7 +137,7 @@ func TestPruningShrinksTheFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	var pages int
-	if err := s.submit(func() error { return s.queryRow("PRAGMA page_count").Scan(&pages) }); err != nil || pages > 20 {
+	if err := s.submitJob(func() error { return s.queryRow("PRAGMA page_count").Scan(&pages) }); err != nil || pages > 20 {
 		t.Errorf("the file has %d pages after pruning, want at most 20: %v", pages, err)
 	}
 }

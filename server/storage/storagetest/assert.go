@@ -88,9 +88,10 @@ func expectWithinCapacity(s storage.Store, maxBytes int64) error {
 	return nil
 }
 
-// expectCorruptionDetected creates a session with four entries and corrupts it. It returns an error
-// unless Read reports lost entries as lost and returns the intact entries, and a second session is
-// unaffected. A nil intact means that the head is lost too.
+// expectCorruptionDetected creates a session with four entries and corrupts it. It then verifies
+// that Read returns the intact entries, that Read reports the number of missing entries given by
+// lost, and that a second session is unaffected. A nil intact means that the session's head is lost
+// too.
 func expectCorruptionDetected(b Backend, id string, kind Corruption, lost int, intact []string) error {
 	err := withStore(func(s storage.Store) error {
 		errs := []error{s.Create(id, "", []byte("head")), s.Create(id+" control", "", []byte("head"))}

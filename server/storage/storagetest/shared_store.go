@@ -11,7 +11,7 @@ import (
 // database. Each replica is notified of the other replicas' changes.
 type SharedStore struct {
 	Store storage.Store
-	Delay func() // if not nil, is called before each notification to delay its delivery
+	Delay func() // Delay, if not nil, is called before each notification to delay its delivery.
 
 	mu       sync.Mutex
 	watchers map[*replica]func(id string) // Watch callback of each replica

@@ -33,7 +33,7 @@ type Backend struct {
 // Corruption is a kind of disk corruption that affects one session.
 type Corruption string
 
-// These kinds of corruption apply to a session with four entries.
+// The Corruption constants describe damage to a test session that has four entries.
 const (
 	FlippedBit     Corruption = "a bit is flipped in the second entry"
 	LostEntry      Corruption = "the second entry is missing"
