@@ -20,13 +20,13 @@ type NoteCode uint16
 type Note struct {
 	Code NoteCode
 	Args [4]uint64
-	Text string // used only by NoteFreeText; see [FreeTextNote]
+	Text string // Text is set only if Code is NoteFreeText. See [FreeTextNote].
 }
 
 // NoteFlag is a bit set of properties of a note kind.
 type NoteFlag uint8
 
-// The note flags.
+// These flags describe a kind of note.
 const (
 	// NoEffect marks a message or timeout that changed nothing.
 	NoEffect NoteFlag = 1 << iota
@@ -43,13 +43,13 @@ const (
 // is the note's text.
 type NoteKind struct {
 	Code    NoteCode
-	Name    string // identifier in journals and scenarios; a former name needs a row in alias.Notes
+	Name    string // Name identifies the note in journals and scenarios. If it is changed, add the old name to alias.Notes.
 	Text    string
 	Section string // section of the paper or dissertation that applies, or ""
 	Flags   NoteFlag
 }
 
-// The note codes.
+// These codes identify the decisions that a node can record. [NoteKinds] holds the text of each.
 const (
 	NoteCrashed    NoteCode = 1
 	NoteRestarted  NoteCode = 2
@@ -137,7 +137,8 @@ const (
 	NoteConfigured      NoteCode = 74
 	NoteResumed         NoteCode = 75
 
-	// Snapshots. Codes 128 to 255 are reserved for deviation notes.
+	// These notes describe snapshots. They start at 256, because codes 128 to 255 are reserved for
+	// deviation notes.
 	NoteNothingToCompact     NoteCode = 256
 	NoteCompacted            NoteCode = 257
 	NoteSnapshotNeeded       NoteCode = 258
@@ -150,7 +151,7 @@ const (
 	NoteChunkOld             NoteCode = 265
 	NoteChunkReceived        NoteCode = 266
 
-	// Membership changes.
+	// These notes describe membership changes.
 	NoteMembershipChanged   NoteCode = 270
 	NoteJoint               NoteCode = 271
 	NoteLastVoter           NoteCode = 272
@@ -168,7 +169,7 @@ const (
 	NoteLeaderRemoved       NoteCode = 284
 	NoteJointVotes          NoteCode = 285
 
-	// Leadership transfer.
+	// These notes describe leadership transfers.
 	NoteTransferNotLeader NoteCode = 290
 	NoteTransferStarted   NoteCode = 291
 	NoteTargetBehind      NoteCode = 292
@@ -177,7 +178,7 @@ const (
 	NoteTimeoutNowOld     NoteCode = 295
 	NoteTransferring      NoteCode = 296
 
-	// Reads that bypass the log.
+	// These notes describe reads that bypass the log.
 	NoteReadIndexRequested NoteCode = 300
 	NoteReadDeferred       NoteCode = 301
 	NoteReadIndexNotLeader NoteCode = 302
@@ -192,7 +193,7 @@ const (
 	NotePreVoteLeaseGuard  NoteCode = 311
 	NoteVoteLeaseGuard     NoteCode = 312
 
-	// Slow disks.
+	// These notes describe disk writes and flushes.
 	NoteAwaitingFlush     NoteCode = 320
 	NoteNothingToFlush    NoteCode = 321
 	NoteFlushed           NoteCode = 322
@@ -203,7 +204,7 @@ const (
 	NoteTransferSuperseded NoteCode = 326
 	NoteReadNextRound      NoteCode = 327
 
-	// The raftengine dialect.
+	// These notes occur only when emulating the raftengine library.
 	NoteJoinRequested       NoteCode = 340
 	NoteLeaveRequested      NoteCode = 349
 	NoteMembershipNotLeader NoteCode = 341
@@ -215,7 +216,7 @@ const (
 	NoteTargetReplied       NoteCode = 347
 	NoteSnapshotRejected    NoteCode = 348
 
-	// Client sessions.
+	// These notes describe client sessions.
 	NoteRegistered     NoteCode = 330
 	NoteSessionExpired NoteCode = 331
 	NoteNoSession      NoteCode = 332
@@ -405,14 +406,15 @@ func (n Note) String() string { return n.format("") }
 // match text that old scenario files quote.
 func (n Note) FormerString() string {
 	if template, reworded := alias.FormerNoteTexts[n.Code.Kind().Name]; reworded {
-		return n.expand(template)
+		return n.expandPlaceholders(template)
 	}
 	return n.String()
 }
 
-// Explain yields each note of one step together with its text. If the step deviates from a section
-// of the paper, only the deviation note cites that section.
-func Explain(notes iter.Seq[Note]) iter.Seq2[Note, string] {
+// FormatNotes yields each note of one step together with its display text. If the step violates a
+// section of the paper, the other notes omit their citation of that section, and only the note
+// about the violation cites it.
+func FormatNotes(notes iter.Seq[Note]) iter.Seq2[Note, string] {
 	return func(yield func(Note, string) bool) {
 		deviatedSections := ""
 		for n := range notes {
@@ -432,15 +434,15 @@ func Explain(notes iter.Seq[Note]) iter.Seq2[Note, string] {
 // deviatedSections, a comma-separated list, unless the note is itself a deviation.
 func (n Note) format(deviatedSections string) string {
 	kind := n.Code.Kind()
-	text := n.expand(kind.Text)
+	text := n.expandPlaceholders(kind.Text)
 	if kind.Section == "" || kind.Flags&Deviates == 0 && sharesSection(kind.Section, deviatedSections) {
 		return text
 	}
 	return text + ", " + kind.Section
 }
 
-// expand replaces the placeholders in template with the note's arguments.
-func (n Note) expand(template string) string {
+// expandPlaceholders replaces the placeholders in template with the note's arguments.
+func (n Note) expandPlaceholders(template string) string {
 	return expandTemplate(template, func(key, _ string) string {
 		if n.Code == NoteFreeText {
 			return n.Text

@@ -331,7 +331,7 @@ var RuleList = []Rule{
 	{
 		Number: 36, Name: "strictTimerReset", Kind: Liveness, Section: "Figure 2, §5.2",
 		Description:   "A node resets its election timer only when it hears from the current leader or grants a vote.",
-		WhenOff:       "Candidates that cannot win and deposed leaders keep resetting the timers of the nodes that could win.",
+		WhenOff:       "Messages from deposed leaders and from candidates that cannot win also reset election timers, so a node that could win may never start an election.",
 		CorrectAction: "left its election timer running",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.StrictTimerReset },
@@ -355,7 +355,7 @@ var RuleList = []Rule{
 	{
 		Number: 39, Name: "failPendingOnStepDown", Kind: Liveness, Section: "§8",
 		Description: "A leader that steps down tells its waiting clients to try another node.",
-		WhenOff:     "Those clients wait until their own timeout, or indefinitely.",
+		WhenOff:     "Clients of a former leader get no response, so they wait until they time out, or forever if they have no timeout.",
 		enabled:     inAllProfiles,
 		field:       func(r *Rules) *bool { return &r.FailPendingOnStepDown },
 	},
@@ -385,7 +385,7 @@ var RuleList = []Rule{
 	{
 		Number: 58, Name: "transferCatchUp", Kind: Liveness, Section: "diss. §3.10",
 		Description:   "Before it transfers leadership, a leader brings the target's log up to date.",
-		WhenOff:       "The target starts an election with an outdated log and cannot win.",
+		WhenOff:       "The node that should take over starts an election with an outdated log and cannot win.",
 		CorrectAction: "brought the target up to date first",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.TransferCatchUp },
@@ -393,7 +393,7 @@ var RuleList = []Rule{
 	{
 		Number: 59, Name: "transferBlocksCommands", Kind: Liveness, Section: "diss. §3.10",
 		Description:   "A leader stops accepting commands during a leadership transfer.",
-		WhenOff:       "Each new command puts the target behind again, so the transfer may never complete.",
+		WhenOff:       "The leader's log keeps growing, so the node that should take over may never catch up and the transfer may never complete.",
 		CorrectAction: "refused commands during the transfer",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.TransferBlocksCommands },
@@ -500,7 +500,7 @@ var RuleList = []Rule{
 	},
 	{
 		Number: 32, Name: "commitsWholeMessages", Kind: Dialect, Section: "raftengine",
-		Description: "A follower advances commitIndex only if leaderCommit covers the last entry in the message.",
+		Description: "A follower advances commitIndex only if leaderCommit is at least the index of the last entry in the AppendEntries.",
 		WhenOff:     "A follower advances commitIndex to min(leaderCommit, index of last new entry) on every AppendEntries, as in Figure 2.",
 		enabled:     inRaftengine,
 		field:       func(r *Rules) *bool { return &r.CommitsWholeMessages },
@@ -566,7 +566,7 @@ var RuleList = []Rule{
 	},
 	{
 		Number: 74, Name: "nodesRequestMembership", Kind: Dialect, Section: "raftengine",
-		Description: "A node asks the leader to add or remove it, and shuts down after it has left. While a node joins, the majority size of the old configuration applies.",
+		Description: "A node asks the leader to add or remove it, and shuts down after it has left. While a node is joining, it does not increase the number of nodes needed for a majority.",
 		WhenOff:     "An administrator requests membership changes as a client (diss. §4.1).",
 		enabled:     inRaftengine,
 		field:       func(r *Rules) *bool { return &r.NodesRequestMembership },
@@ -580,7 +580,7 @@ var RuleList = []Rule{
 	},
 	{
 		Number: 76, Name: "probesAfterSnapshot", Kind: Dialect, Section: "raftengine",
-		Description: "After a follower installs a snapshot, the leader sends an empty heartbeat and then the rest of the log, one reply at a time. Only followers in the leader's term accept a snapshot.",
+		Description: "After a follower installs a snapshot, the leader sends an empty heartbeat and then the rest of the log, waiting for a reply after each message. Only followers in the leader's term accept a snapshot.",
 		WhenOff:     "The leader continues with the entry after the snapshot, and a candidate that receives a snapshot becomes a follower (§7, Figure 13).",
 		enabled:     inRaftengine,
 		field:       func(r *Rules) *bool { return &r.ProbesAfterSnapshot },

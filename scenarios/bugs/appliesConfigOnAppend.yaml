@@ -8,7 +8,7 @@ tags: [bug, membership, crash]
 profile: paper
 rules: {appliesConfigOnAppend: false, jointConsensus: false}
 sections:
-  - title: From three nodes to one
+  - title: The cluster shrinks from three nodes to one
     text: |
       N-3 is removed, and then N-2. Each change is committed before the next one starts. N-1, now the only member,
       commits a command.

@@ -8,7 +8,7 @@ tags: [bug, replication]
 profile: paper
 rules: {clampsCommit: false, pipelining: true}
 sections:
-  - title: A leftover entry
+  - title: An uncommitted entry remains in a log
     text: |
       All three nodes have entry 1. Then N-1, the leader of term 1, is cut off and appends an entry at index 2 that
       it never replicates.
@@ -19,7 +19,7 @@ sections:
       - isolate: N-1
       - request: {node: N-1, command: set x 1}
       - expect: {violations: none}
-  - title: A different entry 2 is committed
+  - title: A different entry is committed at index 2
     text: |
       N-2 is elected in term 2 and, with N-3, commits its own entry at index 2. The message to N-1 is lost.
     uses: [leader election, log replication]

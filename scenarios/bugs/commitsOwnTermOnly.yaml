@@ -9,7 +9,7 @@ profile: paper
 nodes: 5
 rules: {commitsOwnTermOnly: false}
 sections:
-  - title: (a) An entry on two nodes
+  - title: (a) Two nodes store an entry
     text: |
       N-1 is the leader of term 1. It appends a client's command as entry 2, which reaches only N-2.
     uses: [leader election, log replication]
@@ -19,7 +19,7 @@ sections:
       - request: {node: N-1, command: set x 1}
       - deliver: {from: N-1, to: N-2, type: AppendEntries}
       - expect: {violations: none}
-  - title: (b) A different entry 2
+  - title: (b) Another leader appends a different entry at index 2
     text: |
       N-5 is elected in term 2 with the votes of N-3 and N-4, and appends its own entry 2. N-1 sees term 2 and steps
       down.

@@ -7,7 +7,7 @@ tags: [bug, election]
 profile: paper
 rules: {electionNeedsMajority: false}
 sections:
-  - title: Two candidates, two leaders
+  - title: Both candidates become leader
     text: |
       N-1 and N-2 both time out and start term 1. Each becomes leader before any message has been delivered.
     tests: [election by a majority]

@@ -8,7 +8,7 @@ tags: [bug, replication]
 profile: paper
 rules: {reportsMatchedOnly: false, pipelining: true}
 sections:
-  - title: A leftover entry
+  - title: An uncommitted entry remains in a log
     text: |
       All three nodes have entry 1. Then N-1, the leader of term 1, is cut off and appends an entry at index 2 that
       it never replicates.

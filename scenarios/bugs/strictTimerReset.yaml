@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema.json
-title: Resetting the election timer on rejected votes
+title: Resetting the election timer after rejecting a vote request
 description: |
   A follower resets its election timeout only when it hears from the leader or grants a vote (Figure 2). If every
   RequestVote resets it, a candidate that cannot win keeps delaying the nodes that could, and the cluster is stuck

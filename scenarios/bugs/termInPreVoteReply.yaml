@@ -8,7 +8,7 @@ tags: [bug, election, extensions]
 profile: paper
 rules: {preVote: true, termInPreVoteReply: false}
 sections:
-  - title: One node has the log, the other the term
+  - title: N-3 has the newer log, but N-2 has the higher term
     text: |
       N-1 and N-3 commit a command. Meanwhile, N-2 is cut off and is forced to start two elections, which takes it
       to term 3. Then N-1 crashes. N-2 and N-3 are the remaining majority, and only N-3 can lead it, because only

@@ -7,7 +7,7 @@ tags: [bug, replication]
 profile: paper
 rules: {truncatesConflicts: false, maxEntries: 10}
 sections:
-  - title: A leftover entry
+  - title: An uncommitted entry remains in a log
     text: |
       N-1, the leader of term 1, is cut off and appends a client's command that it never replicates.
     uses: [leader election, network partition]

@@ -9,7 +9,7 @@ profile: paper
 nodes: 5
 rules: {truncatesTail: false}
 sections:
-  - title: Two entries on a minority
+  - title: Only a minority stores two entries
     text: |
       N-1, the leader of term 1, is partitioned together with N-2. Two commands reach only these two nodes.
     uses: [log replication]

@@ -5,7 +5,7 @@ description: |
 tags: [challenge, replication, safety]
 rules: {keepsMatchingEntries: false, maxEntries: 10}
 sections:
-  - title: Followers truncate too much
+  - title: Followers delete entries that do not conflict
     text: |
       N-1 is the leader. It has appended a client's command as entry 2 and sent it to N-2 and N-3. In Raft, a
       follower deletes only conflicting entries. Here the `keepsMatchingEntries` rule is off, so a follower deletes

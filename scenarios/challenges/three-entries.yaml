@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema.json
-title: Put three entries at one index
+title: Store three different entries at the same index
 description: |
   Logs can diverge until a leader repairs them. How far can that go? Put three different entries at the same index.
 tags: [challenge, replication, election]

@@ -6,7 +6,7 @@ description: |
   the entries that produced them (§7).
 tags: [beyond, snapshots]
 sections:
-  - title: Three commands, one value
+  - title: Three commands overwrite the same key
     text: |
       `x` is set to 1, then 2, then 3. The log records every change. The state machine holds only the final value,
       which is all that a client can read.

@@ -65,7 +65,7 @@ sections:
       - expect:
           log: [1 no-op, 1 set x 1, 1 set y 2]
           stateMachine: {all: {x: 1, y: 2}}
-  - title: A new leader has to guess
+  - title: A new leader guesses where each follower's log ends
     text: |
       N-3 is disconnected again and misses `set z 3`. Then it reconnects, N-1 crashes and N-2 is elected.
 

@@ -34,7 +34,7 @@ class RemoveStudentsDialog extends ClassDialog {
         h(
           'p',
           { class: 'muted' },
-          'Anyone with the code can join this class, so they could join again as new students.',
+          'Removed students can join again, because anyone with the class code can join.',
         ),
       open &&
         h(
@@ -57,7 +57,7 @@ class RemoveStudentsDialog extends ClassDialog {
     return done.every(Boolean)
   }
 }
-defineComponent('rp-remove-dialog', RemoveStudentsDialog)
+defineComponent('rp-remove-students-dialog', RemoveStudentsDialog)
 
 class LeaveClassDialog extends ClassDialog {
   get heading() {
@@ -122,4 +122,4 @@ class DeleteClassDialog extends ClassDialog {
     return true
   }
 }
-defineComponent('rp-close-class-dialog', DeleteClassDialog)
+defineComponent('rp-delete-class-dialog', DeleteClassDialog)

@@ -10,15 +10,15 @@ import { emit, html } from './elements.js'
 import { TOP_PADDING } from './scene.js'
 
 export class Overlay {
-  #nowLabel = html('span', { class: 'dg-now' })
-  #pastHint = html('span', { class: 'dg-past' })
-  #laterButton = html('button', { class: 'dg-later', type: 'button' })
-  #nowLine = html('div', { class: 'dg-nowline' }, this.#nowLabel, this.#pastHint, this.#laterButton)
-  #moreButton = html('button', { class: 'dg-more', type: 'button' })
-  #sectionTitle = html('div', { class: 'dg-section', 'aria-hidden': 'true' })
-  /** The button that scrolls back to the now line and resumes auto-scrolling. */
-  followButton = html('button', { class: 'dg-follow', type: 'button' }, '↓ Jump to latest')
-  #divergenceMarker = html('div', { class: 'dg-mark' }, html('span', {}, 'first difference'))
+  #nowLabel = html('span', { class: 'diagram-now' })
+  #earlierStateHint = html('span', { class: 'diagram-past-hint' })
+  #jumpToEndButton = html('button', { class: 'diagram-later-events', type: 'button' })
+  #nowLine = html('div', { class: 'diagram-now-line' }, this.#nowLabel, this.#earlierStateHint, this.#jumpToEndButton)
+  #moreButton = html('button', { class: 'diagram-more', type: 'button' })
+  #sectionTitle = html('div', { class: 'diagram-section', 'aria-hidden': 'true' })
+  /** The button that scrolls back to the current event and resumes auto-scrolling. */
+  followButton = html('button', { class: 'diagram-follow', type: 'button' }, '↓ Jump to latest')
+  #divergenceMarker = html('div', { class: 'diagram-divergence' }, html('span', {}, 'first difference'))
   /** @type {View | null} */
   #view = null
 
@@ -26,7 +26,7 @@ export class Overlay {
   constructor(host, body) {
     const zoomOut = html('button', { type: 'button', 'aria-label': 'Zoom out' }, '−')
     const zoomIn = html('button', { type: 'button', 'aria-label': 'Zoom in' }, '+')
-    this.zoomButtons = html('div', { class: 'dg-zoom', role: 'group', 'aria-label': 'Zoom' }, zoomIn, zoomOut)
+    this.zoomButtons = html('div', { class: 'diagram-zoom', role: 'group', 'aria-label': 'Zoom' }, zoomIn, zoomOut)
     zoomOut.addEventListener('click', () => host.zoom++)
     zoomIn.addEventListener('click', () => host.zoom--)
     host.addEventListener('rp-zoom', e => {
@@ -34,10 +34,10 @@ export class Overlay {
       zoomOut.disabled = zoom === ROW_HEIGHTS.length - 1
       zoomIn.disabled = zoom === 1 - MAGNIFICATIONS.length
     })
-    this.followButton.addEventListener('click', () => emit(this.followButton, 'dg-follow', {}))
-    this.#moreButton.addEventListener('click', () => emit(this.#moreButton, 'dg-expand', {}))
-    this.#laterButton.addEventListener('click', () =>
-      emit(this.#laterButton, 'rp-seek', { seq: this.#view?.journal.length ?? 0 }),
+    this.followButton.addEventListener('click', () => emit(this.followButton, 'rp-follow-latest', {}))
+    this.#moreButton.addEventListener('click', () => emit(this.#moreButton, 'rp-expand-pending', {}))
+    this.#jumpToEndButton.addEventListener('click', () =>
+      emit(this.#jumpToEndButton, 'rp-seek', { seq: this.#view?.journal.length ?? 0 }),
     )
     // Hide the controls until the first update gives them text and a position.
     for (const part of [this.#nowLine, this.#moreButton, this.#divergenceMarker, this.followButton]) part.hidden = true
@@ -63,14 +63,14 @@ export class Overlay {
     const past = readOnly
       ? 'earlier state'
       : narrow
-        ? 'actions create a branch'
+        ? 'any action forks the run'
         : 'earlier state · any action here creates a branch'
-    this.#pastHint.textContent = later ? past : ''
+    this.#earlierStateHint.textContent = later ? past : ''
     this.#nowLine.classList.toggle('past', later > 0)
-    this.#laterButton.hidden = !later
+    this.#jumpToEndButton.hidden = !later
     this.followButton.hidden = !suspended
-    this.#laterButton.textContent = narrow ? `${later} ⇥` : `${laterText} ⇥`
-    this.#laterButton.setAttribute('aria-label', `${laterText}, jump to the end`)
+    this.#jumpToEndButton.textContent = narrow ? `${later} ⇥` : `${laterText} ⇥`
+    this.#jumpToEndButton.setAttribute('aria-label', `${laterText}, jump to the end`)
     this.#moreButton.hidden = !scene.omittedCount
     this.#moreButton.textContent = `+${scene.omittedCount} more`
     this.#moreButton.setAttribute('aria-label', `Show ${scene.omittedCount} more pending messages`)
@@ -78,11 +78,11 @@ export class Overlay {
     this.#divergenceMarker.hidden = !divergence || divergence > journal.length
     this.#divergenceMarker.style.transform = `translateY(${TOP_PADDING + rows.rowOf(divergence) * m.rowHeight}px)`
     if (!this.#sectionTitle.isConnected) this.body.before(this.#sectionTitle)
-    this.scrolled(top)
+    this.updateSectionTitle(top)
   }
 
   /** @param {number} top  The scroll position, in pixels. */
-  scrolled(top) {
+  updateSectionTitle(top) {
     const view = this.#view
     if (!view) return
     const row = Math.max(0, Math.floor((top - TOP_PADDING) / view.m.rowHeight))

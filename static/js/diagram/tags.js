@@ -17,7 +17,7 @@ import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
 import { throwUnknownKind } from '../model/event-kinds.js'
 import { changedValue } from '../model/state.js'
 import { nodeIdsInSet, nodeName } from '../model/names.js'
-import { hadNoEffect, isForcedElection, overridesText } from '../model/format.js'
+import { hadNoEffect, isForcedElection, formatOverrides } from '../model/format.js'
 import { UNFLUSHED_SYMBOL } from './symbols.js'
 
 /**
@@ -27,13 +27,13 @@ import { UNFLUSHED_SYMBOL } from './symbols.js'
  * @param {string} failedLemma  The name of the lemma that fails at the event, or "".
  * @returns {Tag[]} the event's tags, most important first
  */
-export function eventTags(e, node, violated, failedLemma) {
+export function buildEventTags(e, node, violated, failedLemma) {
   /** @type {Tag[]} */
   const out = []
   if (violated)
     out.push({ texts: [`violates ${violated}`, 'invariant violated', 'violation', '✗'], style: 'violation' })
   if (failedLemma) out.push({ texts: [`warning: ${failedLemma}`, 'warning', '!'], style: 'lemma' })
-  out.push(...actionTags(e))
+  out.push(...buildActionTags(e))
   if (e.k === 'start') return out
   addRoleTags(e, node, out)
   const vote = changedValue(e, 'vote')
@@ -52,13 +52,13 @@ export function eventTags(e, node, violated, failedLemma) {
       texts: [`${voteCount[1]} of ${voteCount[2]} votes`, `votes ${voteCount[1]}/${voteCount[2]}`],
       style: 'candidate',
     })
-  out.push(...logTags(e), ...readTags(e), ...membershipTags(e))
+  out.push(...buildLogTags(e), ...buildReadRequestTags(e), ...buildMembershipTags(e))
   if (hadNoEffect(e)) out.push({ texts: ['no effect', '∅'], style: 'plain' })
   return out
 }
 
 /** @param {Event} e @returns {Tag[]} the tag that names the user action or timer that caused the event, if any */
-function actionTags(e) {
+function buildActionTags(e) {
   /** @param {Tag['style']} style @param {string[]} texts @returns {Tag[]} */
   const makeTag = (style, ...texts) => [{ texts, style }]
   switch (e.k) {
@@ -79,7 +79,7 @@ function actionTags(e) {
     case 'start':
       return makeTag('plain', 'cluster starts', 'start', '·')
     case 'network':
-      return networkTag(e)
+      return buildNetworkTags(e)
     case 'clock': {
       const timers = changedValue(e, 'timers')
       if (e.at) return makeTag('plain', 'timer set', 'timer', '◷')
@@ -96,7 +96,7 @@ function actionTags(e) {
     case 'resume':
       return makeTag('plain', 'resumed', '▸')
     case 'configure':
-      return makeTag('edit', ...(e.text ? [overridesText(e.text)] : ['overrides cleared', 'defaults']), '⚙')
+      return makeTag('edit', ...(e.text ? [formatOverrides(e.text)] : ['overrides cleared', 'defaults']), '⚙')
     case 'arrive':
       return makeTag('plain', 'new node', 'new', '+')
     case 'compact':
@@ -107,8 +107,8 @@ function actionTags(e) {
       return makeTag('warn', 'transfers leadership', 'transfer', '⇢')
     case 'flush':
       return makeTag('plain', 'flushed to disk', 'flushed', '⇓')
-    case 'section': // A section is drawn as a band.
-    case 'ask': // The message label describes this and the following kinds.
+    case 'section': // A section event needs no tag because it is drawn as a full-width heading.
+    case 'ask': // These events need no tag here because the row shows the label of their message.
     case 'send':
     case 'handle':
     case 'lose':
@@ -124,7 +124,7 @@ function actionTags(e) {
 }
 
 /** @param {Event} e @returns {Tag[]} */
-function networkTag(e) {
+function buildNetworkTags(e) {
   const links = e.net ?? []
   const healed = links.every(l => l[2] === 0)
   const holds = links.some(l => l[2] === 2) ? ' · held' : ''
@@ -139,7 +139,7 @@ function networkTag(e) {
     ]
   }
   if (healed)
-    return [{ texts: [e.at ? 'reconnects' : 'network healed', e.at ? 'rejoins' : 'healed', '='], style: 'plain' }]
+    return [{ texts: [e.at ? 'reconnects' : 'network healed', e.at ? 'connected' : 'healed', '='], style: 'plain' }]
   return [
     { texts: [`${e.at ? 'isolated' : 'partition'}${holds}`, e.at ? 'isolated' : 'partition', '≠'], style: 'warn' },
   ]
@@ -247,7 +247,7 @@ function positionTags(sized, from, to, side) {
 }
 
 /** @param {Event} e @returns {Tag[]} */
-function logTags(e) {
+function buildLogTags(e) {
   /** @type {Tag[]} */
   const out = []
   const snapshot = changedValue(e, 'snapshot')
@@ -263,7 +263,10 @@ function logTags(e) {
   return out
 }
 
-/** The tag texts for reads that bypass the log, keyed by note name. @type {Record<string, string[]>} */
+/**
+ * The tag texts for reads that bypass the log, keyed by the name of the note that the node recorded.
+ * @type {Record<string, string[]>}
+ */
 const READ_TAG_TEXTS = {
   'read-round': ['read awaits a quorum', 'read pending', 'waits'],
   'read-next-round': ['read awaits the next round', 'read pending', 'waits'],
@@ -273,11 +276,11 @@ const READ_TAG_TEXTS = {
 }
 
 /** @param {Event} e @returns {Tag[]} */
-const readTags = ({ why = [] }) =>
+const buildReadRequestTags = ({ why = [] }) =>
   why.filter(([name]) => READ_TAG_TEXTS[name]).map(([name]) => ({ texts: READ_TAG_TEXTS[name], style: 'plain' }))
 
 /** @param {Event} e @returns {Tag[]} */
-function membershipTags({ why = [] }) {
+function buildMembershipTags({ why = [] }) {
   return why.flatMap(([name, set]) => {
     if (name === 'joint') return [{ texts: ['joint configuration', 'joint', '&'], style: 'plain' }]
     if (name !== 'membership-changed') return []

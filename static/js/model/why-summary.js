@@ -1,6 +1,6 @@
 /**
- * Writes the summary of a "Why?" answer, which names the Raft rule behind a decision and the facts that the rule was
- * applied to.
+ * Writes the summary that answers a "Why?" question. The summary names the Raft rule behind a decision and the facts
+ * that triggered it.
  *
  * @typedef {import('./types.js').Event} Event
  * @typedef {import('./journal.js').Journal} Journal
@@ -21,13 +21,13 @@ import { FOLLOWER, LEADER } from './types.js'
 /**
  * @param {Journal} journal
  * @param {WhyTarget} target
- * @param {number} seq  the event that established the target
+ * @param {number} seq  the sequence number of the event that made `target` true
  * @returns {string} a summary such as "Because N-1 and N-3 (2 of 3) voted for it in term 1 (§5.2)."
  */
 export function summarizeCause(journal, target, seq) {
   const e = journal.event(seq)
   const reason =
-    explainTarget(journal, target, seq) || ('event' in target || 'role' in target ? eventRationale(e, journal) : '')
+    explainTarget(journal, target, seq) || ('event' in target || 'role' in target ? findEventRationale(e, journal) : '')
   const [deviation] =
     'term' in target || ('role' in target && changedValue(e, 'role') === FOLLOWER) ? [] : deviationTexts(e)
   if (reason) return `Because ${reason}.${deviation ? ` However, ${deviation}.` : ''}`
@@ -38,7 +38,8 @@ export function summarizeCause(journal, target, seq) {
  * @param {Journal} journal
  * @param {WhyTarget} target
  * @param {number} seq
- * @returns {string} the clause that follows "Because", or '' if there is no reason specific to the target
+ * @returns {string} the reason for `target` as a clause that follows "Because", or '' if no specific reason is
+ *   known
  */
 function explainTarget(journal, target, seq) {
   if ('commit' in target) return explainCommit(journal, target.index, seq)
@@ -52,11 +53,12 @@ function explainTarget(journal, target, seq) {
 }
 
 /**
- * Returns an event with its message, a note lookup, and the names of its node and the sender.
+ * Returns the details needed to explain event `seq`: the event, its message, the names of its node and the sender,
+ * and a function that looks up its notes.
  * @param {Journal} journal
  * @param {number} seq
  */
-function eventContext(journal, seq) {
+function getEventContext(journal, seq) {
   const e = journal.event(seq)
   const m = e.m ? journal.message(e.m).message : undefined
   /** @param {string} name @returns {any[]|undefined} */
@@ -75,7 +77,7 @@ const formatSupporters = tallies =>
 
 /** @param {Journal} journal @param {number} index @param {number} seq @returns {string} */
 function explainCommit(journal, index, seq) {
-  const { e, m, at, from } = eventContext(journal, seq)
+  const { e, m, at, from } = getEventContext(journal, seq)
   if (m?.y === 'ae' || m?.y === 'is') {
     const source =
       m.y === 'is'
@@ -109,10 +111,11 @@ function findLeaderCommit(journal, index, seq) {
  * @param {Journal} journal
  * @param {number} index
  * @param {number} seq
- * @returns {string} a clause that names the majority storing the entry, or '' if the event did not commit by counting
+ * @returns {string} a clause that names the majority that stored the entry, or '' if event `seq` is not a leader's
+ *   commit
  */
 function explainLeaderCommit(journal, index, seq) {
-  const { e, note, at } = eventContext(journal, seq)
+  const { e, note, at } = getEventContext(journal, seq)
   const [commitIndex] = note('committed') ?? []
   if (!commitIndex) return ''
   const tallies = replicationTallies(journal.at(seq).nodes[e.at ?? 0], commitIndex)
@@ -134,7 +137,7 @@ function explainLeaderCommit(journal, index, seq) {
  * @returns {string}
  */
 function explainEntry(journal, node, index, seq) {
-  const { e, m, at, from } = eventContext(journal, seq)
+  const { e, m, at, from } = getEventContext(journal, seq)
   const leader = `${from}, the leader of term ${m?.t},`
   const log = journal.at(seq).nodes[node].log
   if (m?.y === 'ae' && changedValue(e, 'last') !== undefined)
@@ -155,7 +158,7 @@ function explainEntry(journal, node, index, seq) {
 
 /** @param {Journal} journal @param {number} seq @returns {string} */
 function explainVote(journal, seq) {
-  const { e, m, at, from, note } = eventContext(journal, seq)
+  const { e, m, at, from, note } = getEventContext(journal, seq)
   if (m?.y !== 'rv') return `${at} started an election, and a candidate always votes for itself (§5.2)`
   const [index, term, ownIndex, ownTerm] = note('vote-granted') ?? []
   const behind = term === ownTerm ? index < ownIndex : term < ownTerm
@@ -164,7 +167,7 @@ function explainVote(journal, seq) {
       ? index > 0
         ? `both end at index ${index}, term ${term}`
         : 'both are empty'
-      : `${from}’s ends at index ${index}, term ${term}, and ${at}’s at index ${ownIndex}, term ${ownTerm}`
+      : `${from}’s log ends at index ${index}, term ${term}, and ${at}’s log ends at index ${ownIndex}, term ${ownTerm}`
   return term === undefined || behind || deviationTexts(e).length
     ? `${from} requested its vote in term ${m.t}`
     : `${from} asked first in term ${m.t}, and its log is at least as up to date as ${at}’s: ${ends} (§5.4.1)`
@@ -184,7 +187,7 @@ function explainVoteRejection(journal, seq) {
 
 /** @param {Journal} journal @param {number} seq @returns {string} */
 function explainRole(journal, seq) {
-  const { e, m, at, from, note } = eventContext(journal, seq)
+  const { e, m, at, from, note } = getEventContext(journal, seq)
   const newRole = changedValue(e, 'role')
   if (newRole === LEADER) {
     const tallies = electionTallies(journal, seq)
@@ -203,7 +206,7 @@ function explainRole(journal, seq) {
 
 /** @param {Journal} journal @param {number} seq @returns {string} */
 function explainTerm(journal, seq) {
-  const { from, note } = eventContext(journal, seq)
+  const { from, note } = getEventContext(journal, seq)
   const [higher] = note('higher-term') ?? []
   return higher
     ? `${from} is in term ${higher}, and a node adopts any higher term that it sees (§5.1)`
@@ -211,8 +214,8 @@ function explainTerm(journal, seq) {
 }
 
 /**
- * The Raft rationale for each note, as a clause that follows "Because". If an event has several notes, the one listed
- * first applies. {at} is the node's name and {from} is the sender's name.
+ * Maps each note name to the reason why Raft behaves that way, as a clause that follows "Because". If an event has
+ * several notes, the first one listed here is used. {at} is the node's name and {from} is the sender's name.
  * @type {Record<string, string>}
  */
 const NOTE_RATIONALES = {
@@ -291,7 +294,7 @@ const EXTERNAL_EVENT_KINDS =
  * @param {Journal} journal
  * @returns {string} the general Raft rationale for the event, as a clause that follows "Because", or '' if there is none
  */
-function eventRationale(e, journal) {
+function findEventRationale(e, journal) {
   const name = Object.keys(NOTE_RATIONALES).find(candidate => e.why?.some(([note]) => note === candidate))
   const { f = 0, o = 0 } = (e.m && journal.message(e.m).message) || {}
   if (name) return NOTE_RATIONALES[name].replaceAll('{at}', nodeName(e.at ?? 0)).replaceAll('{from}', nodeName(f))
