@@ -7,8 +7,8 @@ func (n *Node) handleAppendEntries(m *Message) {
 
 	// 1. Reply false if term < currentTerm (§5.1).
 	if m.Term < n.CurrentTerm && n.Rules.RejectsStaleLeaders {
-		n.note(NoteAppendStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
-		n.maybeResetTimer()
+		n.recordNote(NoteAppendStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
+		n.maybeResetElectionTimer()
 		n.rejectAppend(m, true)
 		return
 	}
@@ -18,14 +18,15 @@ func (n *Node) handleAppendEntries(m *Message) {
 
 	// 2. Reply false if the log does not contain an entry at prevLogIndex whose term matches
 	// prevLogTerm (§5.3).
-	if !n.matchesAt(m.PrevLogIndex, m.PrevLogTerm) && n.Rules.ChecksPrevLog {
-		n.notePrevMismatch(m)
+	if !n.logMatchesAt(m.PrevLogIndex, m.PrevLogTerm) && n.Rules.ChecksPrevLog {
+		n.notePrevLogMismatch(m)
 		n.raftengineTruncateAtMismatch(m)
 		n.rejectAppend(m, false)
 		return
 	}
 
-	// 3, 4. Delete conflicting entries and append the new ones.
+	// Steps 3 and 4 of AppendEntries in Figure 2: delete conflicting entries and append the new
+	// ones.
 	n.appendNewEntries(m)
 
 	// 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new
@@ -37,7 +38,7 @@ func (n *Node) handleAppendEntries(m *Message) {
 	}
 	if to := min(m.LeaderCommit, limit); to > n.CommitIndex && !n.raftengineDefersCommit(m) {
 		n.CommitIndex = to
-		n.note(NoteCommitLearned, uint64(to), uint64(m.LeaderCommit))
+		n.recordNote(NoteCommitLearned, uint64(to), uint64(m.LeaderCommit))
 	}
 	n.applyCommitted()
 
@@ -56,13 +57,13 @@ func (n *Node) handleAppendEntries(m *Message) {
 func (n *Node) followSender(m *Message) bool {
 	if n.Role == Leader {
 		// Two leaders can meet in one term only if Election Safety is already broken (§5.2).
-		n.note(NoteAppendToLeader, uint64(m.From), uint64(m.Term))
+		n.recordNote(NoteAppendToLeader, uint64(m.From), uint64(m.Term))
 		return false
 	}
 	// A candidate that hears from the leader of its term becomes a follower (§5.2).
 	if n.Role != Follower || n.Leader != m.From {
 		if n.Role != Follower {
-			n.note(NoteLeaderRecognized, uint64(m.From), uint64(m.Term))
+			n.recordNote(NoteLeaderRecognized, uint64(m.From), uint64(m.Term))
 		}
 		n.becomeFollower(n.CurrentTerm, m.From)
 	}
@@ -72,9 +73,9 @@ func (n *Node) followSender(m *Message) bool {
 	return true
 }
 
-// matchesAt reports whether the log has an entry with term t at index i. Entries covered by the
+// logMatchesAt reports whether the log has an entry with term t at index i. Entries covered by the
 // snapshot are committed, so they always match (§7).
-func (n *Node) matchesAt(i Index, t Term) bool {
+func (n *Node) logMatchesAt(i Index, t Term) bool {
 	if i < n.Log.FirstIndex()-1 {
 		return true
 	}
@@ -94,7 +95,7 @@ func (n *Node) appendNewEntries(m *Message) {
 	for k, e := range m.Entries {
 		i := at + Index(k)
 		if i < n.Log.FirstIndex() {
-			continue // already covered by the snapshot
+			continue // The snapshot already covers this entry.
 		}
 		if localTerm, known := n.Log.Term(i); known {
 			if localTerm == e.Term {
@@ -102,18 +103,18 @@ func (n *Node) appendNewEntries(m *Message) {
 				continue
 			}
 			if !n.Rules.TruncatesConflicts {
-				n.note(NoteConflictIgnored, uint64(i), uint64(localTerm), uint64(e.Term))
+				n.recordNote(NoteConflictIgnored, uint64(i), uint64(localTerm), uint64(e.Term))
 				continue
 			}
 			if !n.Rules.TruncatesTail {
-				n.note(NoteConflictReplaced, uint64(i), uint64(localTerm), uint64(e.Term))
+				n.recordNote(NoteConflictReplaced, uint64(i), uint64(localTerm), uint64(e.Term))
 				added = len(m.Entries) - k
 				n.Log.Replace(i, m.Entries[k:])
 				break
 			}
 			// 3. If an existing entry conflicts with a new one, delete the existing
 			// entry and all that follow it (§5.3)
-			n.note(NoteConflict, uint64(i), uint64(localTerm), uint64(e.Term))
+			n.recordNote(NoteConflict, uint64(i), uint64(localTerm), uint64(e.Term))
 			n.Log.TruncateFrom(i)
 		}
 		// 4. Append any new entries not already in the log
@@ -123,11 +124,11 @@ func (n *Node) appendNewEntries(m *Message) {
 	}
 	switch {
 	case added > 0:
-		n.note(NoteStored, uint64(added), uint64(n.Log.LastIndex()))
+		n.recordNote(NoteStored, uint64(added), uint64(n.Log.LastIndex()))
 	case existing > 0:
-		n.note(NoteAlreadyStored, uint64(existing), uint64(m.PrevLogIndex)+uint64(len(m.Entries)))
+		n.recordNote(NoteAlreadyStored, uint64(existing), uint64(m.PrevLogIndex)+uint64(len(m.Entries)))
 	default:
-		n.note(NoteHeartbeatReceived, uint64(m.From), uint64(m.PrevLogIndex))
+		n.recordNote(NoteHeartbeatReceived, uint64(m.From), uint64(m.PrevLogIndex))
 	}
 	n.reconfigure()
 }
@@ -136,7 +137,7 @@ func (n *Node) appendNewEntries(m *Message) {
 // only when a rule is set to deviate from Raft.
 func (n *Node) truncateUnsafely(i Index) {
 	if last := n.Log.LastIndex(); i <= last {
-		n.note(NoteLogTruncated, uint64(i), uint64(last))
+		n.recordNote(NoteLogTruncated, uint64(i), uint64(last))
 		n.Log.TruncateFrom(i)
 		n.reconfigure()
 	}
@@ -158,10 +159,10 @@ func (n *Node) rejectAppend(m *Message, stale bool) {
 	n.send(reply)
 }
 
-func (n *Node) notePrevMismatch(m *Message) {
+func (n *Node) notePrevLogMismatch(m *Message) {
 	if t, known := n.Log.Term(m.PrevLogIndex); known {
-		n.note(NotePrevConflict, uint64(m.PrevLogIndex), uint64(t), uint64(m.PrevLogTerm))
+		n.recordNote(NotePrevConflict, uint64(m.PrevLogIndex), uint64(t), uint64(m.PrevLogTerm))
 		return
 	}
-	n.note(NotePrevMissing, uint64(m.PrevLogIndex), uint64(n.Log.LastIndex()))
+	n.recordNote(NotePrevMissing, uint64(m.PrevLogIndex), uint64(n.Log.LastIndex()))
 }

@@ -13,14 +13,14 @@ func (n *Node) handleClientRequest(m *Message) {
 		return
 	}
 	if n.isBlockedByTransfer() {
-		n.note(NoteTransferring, uint64(n.Target))
-		n.respond(m.Serial, Message{Status: Retry})
+		n.recordNote(NoteTransferring, uint64(n.TransferTarget))
+		n.respondToClient(m.Serial, Message{Status: Retry})
 		return
 	}
 	if n.Rules.ExactlyOnce {
 		if result, done := n.StateMachine.CachedResult(m.Serial); done {
-			n.note(NoteDuplicateRequest, uint64(m.Serial))
-			n.respond(m.Serial, Message{Status: Result, Text: result})
+			n.recordNote(NoteDuplicateRequest, uint64(m.Serial))
+			n.respondToClient(m.Serial, Message{Status: Result, Text: result})
 			return
 		}
 	}
@@ -34,34 +34,34 @@ func (n *Node) handleClientRequest(m *Message) {
 // redirectClient redirects the client to the known leader, or asks it to retry if there is none.
 func (n *Node) redirectClient(request RequestID) {
 	if n.Leader != None && n.Leader != n.ID {
-		n.note(NoteRedirected, uint64(n.Leader))
-		n.respond(request, Message{Status: Redirect, Leader: n.Leader})
+		n.recordNote(NoteRedirected, uint64(n.Leader))
+		n.respondToClient(request, Message{Status: Redirect, Leader: n.Leader})
 		return
 	}
-	n.note(NoteNoLeader)
-	n.respond(request, Message{Status: Retry})
+	n.recordNote(NoteNoLeader)
+	n.respondToClient(request, Message{Status: Retry})
 }
 
-// respond sends m to the client as the response to request.
-func (n *Node) respond(request RequestID, m Message) {
+// respondToClient sends m to the client as the response to request.
+func (n *Node) respondToClient(request RequestID, m Message) {
 	m.Type, m.To, m.Term, m.Serial = ClientReply, request.Client(), n.CurrentTerm, request
 	n.send(m)
 }
 
-// failPendingRequests redirects the clients that are still waiting on this node after it has lost
-// the leadership of leaderTerm. change is the pending membership request, or 0. A later leader may
-// still commit their commands (§8).
+// failPendingRequests redirects the clients that are still waiting on this node after it steps down
+// as leader of leaderTerm. The argument change is the pending membership request, or 0. A later
+// leader may still commit the clients' commands (§8).
 func (n *Node) failPendingRequests(leaderTerm Term, change RequestID) {
 	if !n.Rules.FailPendingOnStepDown {
 		return
 	}
 	if change != 0 {
-		n.note(NoteDeposed, uint64(change))
+		n.recordNote(NoteDeposed, uint64(change))
 		n.redirectClient(change)
 	}
 	for i := max(n.LastApplied+1, n.Log.FirstIndex()); i <= n.Log.LastIndex(); i++ {
 		if e := n.Log.Entry(i); e.Serial != 0 && e.Term == leaderTerm {
-			n.note(NoteDeposed, uint64(e.Serial))
+			n.recordNote(NoteDeposed, uint64(e.Serial))
 			n.redirectClient(e.Serial)
 		}
 	}

@@ -117,7 +117,7 @@ func TestSection8_EntriesWithoutARequestAreAllApplied(t *testing.T) {
 	expect(t, "x", value, "2")
 	expect(t, "cached responses", len(n.StateMachine.Responses()), 0)
 	n = leaderOf(rules, 1)
-	n.Edit(Edit{Append: []EditedEntry{{Term: 1, Command: "add x 1"}}})
+	n.ApplyEdit(Edit{Append: []EditedEntry{{Term: 1, Command: "add x 1"}}})
 	expect(t, "responses to entries without a client", len(deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 1, OK: true, MatchIndex: 2})), 0)
 	expect(t, "lastApplied", n.LastApplied, 2)
 }

@@ -5,7 +5,7 @@ import "strings"
 // Configuration is the cluster's membership (§6). Quorums are always computed from a Configuration,
 // never from a node count, because membership can change during a run.
 type Configuration struct {
-	Voters NodeSet // nodes that count toward elections and commitment
+	Voters NodeSet // Voters holds the nodes that count toward the majority for elections and commits.
 	// Old holds the previous voters during joint consensus, when a quorum needs a majority of both
 	// sets. It is empty otherwise.
 	Old NodeSet
@@ -47,7 +47,7 @@ func majorityIndex(voters NodeSet, reached *[MaxNodes + 1]Index) Index {
 
 // nthHighestIndex returns the nth highest index among the voters, counting from 0.
 func nthHighestIndex(voters NodeSet, reached *[MaxNodes + 1]Index, nth int) Index {
-	var sorted [MaxNodes + 1]Index // descending
+	var sorted [MaxNodes + 1]Index // The indexes are sorted in descending order.
 	n := 0
 	for id := voters.Next(None); id != None; id = voters.Next(id) {
 		i := n

@@ -1,10 +1,11 @@
 package raft
 
-// deviationNoteBase is added to a rule's number to get the code of its deviation note.
+// deviationNoteBase is the first note code for deviation notes, which mark steps that depart from
+// correct Raft. A rule's note code is this base plus the rule's number.
 const deviationNoteBase = 128
 
-// deviationNoteKinds returns a note kind for each rule that can make a node do something that Raft
-// forbids.
+// deviationNoteKinds returns one note kind for each rule that can be set to make a node violate the
+// Raft protocol.
 func deviationNoteKinds() []NoteKind {
 	var kinds []NoteKind
 	for _, d := range RuleList {
@@ -35,11 +36,11 @@ func (d *Rule) deviates(r *Rules) bool {
 	return d.CorrectAction != "" && *d.field(r) == (d.Kind == Dialect)
 }
 
-// Flip toggles the rule in r.
-func (d Rule) Flip(r *Rules) { d.Set(r, !*d.field(r)) }
+// Toggle toggles the rule in r.
+func (d Rule) Toggle(r *Rules) { d.Set(r, !*d.field(r)) }
 
-// deviationsIn returns the rules whose settings in r Raft forbids, or nil if there are none.
-func deviationsIn(r Rules) []*Rule {
+// deviatingRules returns the rules whose settings in r Raft forbids, or nil if there are none.
+func deviatingRules(r Rules) []*Rule {
 	var out []*Rule
 	for i := range RuleList {
 		if RuleList[i].deviates(&r) {
@@ -61,9 +62,9 @@ func (r *Rules) Digest() uint64 {
 	return Mix(h, 0)
 }
 
-// SameStep reports whether n and other, two copies of a node that were given the same input, sent
-// the same messages, set the same timers and reached the same state. Notes are not compared.
-func (n *Node) SameStep(other *Node) bool {
+// SameStepResult reports whether two copies of a node reacted identically to the same input. It
+// compares their sent messages, timer changes and resulting states, but not their notes.
+func (n *Node) SameStepResult(other *Node) bool {
 	a, b := &n.out, &other.out
 	if n.State != other.State || a.Election != b.Election || a.Heartbeat != b.Heartbeat || len(a.Messages) != len(b.Messages) ||
 		n.Log.Digest() != other.Log.Digest() || n.StateMachine.digest != other.StateMachine.digest || n.pendingDigest() != other.pendingDigest() {
@@ -77,5 +78,5 @@ func (n *Node) SameStep(other *Node) bool {
 	return true
 }
 
-// Note appends a note without arguments to the output of the last input.
-func (n *Node) Note(code NoteCode) { n.note(code) }
+// AddNote appends a note without arguments to the node's current output.
+func (n *Node) AddNote(code NoteCode) { n.recordNote(code) }

@@ -5,11 +5,11 @@ import "testing"
 // The paper profile has no deviations. Flipping one rule adds exactly that rule as a deviation if
 // Raft forbids the new setting.
 func TestFlippingARuleDeviatesOnlyIfRaftForbidsIt(t *testing.T) {
-	expect(t, "deviations in the paper profile", len(deviationsIn(paper())), 0)
+	expect(t, "deviations in the paper profile", len(deviatingRules(paper())), 0)
 	for _, rule := range RuleList {
 		rules := paper()
-		rule.Set(&rules, !rule.On(rules))
-		deviations := deviationsIn(rules)
+		rule.Set(&rules, !rule.IsEnabled(rules))
+		deviations := deviatingRules(rules)
 		expect(t, "has a deviation note: "+rule.Name, noteKinds[rule.DeviationNote()] != nil, rule.CorrectAction != "")
 		expect(t, "deviations with "+rule.Name+" flipped", len(deviations), int(bit(rule.CorrectAction != "")))
 		for _, d := range deviations {
@@ -18,7 +18,7 @@ func TestFlippingARuleDeviatesOnlyIfRaftForbidsIt(t *testing.T) {
 	}
 }
 
-// SameStep compares messages, timers and state, but not notes.
+// SameStepResult compares messages, timers and state, but not notes.
 func TestSameStep(t *testing.T) {
 	step := func() *Node {
 		n := leader(2, 1)
@@ -30,7 +30,7 @@ func TestSameStep(t *testing.T) {
 		same   bool
 	}{
 		"nothing":             {func(*Node) {}, true},
-		"a note":              {func(n *Node) { n.Note(NoteEdited) }, true},
+		"a note":              {func(n *Node) { n.AddNote(NoteEdited) }, true},
 		"the state":           {func(n *Node) { n.CommitIndex++ }, false},
 		"the election timer":  {func(n *Node) { n.out.Election = Restart }, false},
 		"the heartbeat timer": {func(n *Node) { n.out.Heartbeat = Stop }, false},
@@ -43,10 +43,10 @@ func TestSameStep(t *testing.T) {
 	} {
 		one, other := step(), step()
 		c.change(other)
-		expect(t, "SameStep after changing "+name, one.SameStep(other), c.same)
-		expect(t, "reversed SameStep after changing "+name, other.SameStep(one), c.same)
+		expect(t, "SameStep after changing "+name, one.SameStepResult(other), c.same)
+		expect(t, "reversed SameStep after changing "+name, other.SameStepResult(one), c.same)
 	}
 	n := step()
-	n.Note(RuleList[0].DeviationNote())
+	n.AddNote(RuleList[0].DeviationNote())
 	expect(t, "note that was added", n.Output().Notes[len(n.Output().Notes)-1], Note{Code: 129})
 }

@@ -101,13 +101,13 @@ func (n *Node) Fingerprint() uint64 {
 // leaderDigest folds a leader's membership change, leadership transfer and read state into the hash
 // h.
 func (s *State) leaderDigest(h uint64) uint64 {
-	if s.Change != (PendingChange{}) || s.Joining != 0 || s.Leaving != 0 {
+	if s.Change != (PendingMembershipChange{}) || s.Joining != 0 || s.Leaving != 0 {
 		c := &s.Change
 		h = Mix(h, uint64(s.Joining)<<48|uint64(s.Leaving)<<32|uint64(c.Voters)<<16|uint64(c.Round))
 		h = Mix(Mix(Mix(h, uint64(c.Request)), uint64(c.End)), uint64(c.StartTime))
 	}
-	if s.Target != None || s.TimeoutNowSent || s.LeaseRevoked {
-		h = Mix(h, uint64(s.Target)<<2|bit(s.TimeoutNowSent)<<1|bit(s.LeaseRevoked))
+	if s.TransferTarget != None || s.TimeoutNowSent || s.LeaseRevoked {
+		h = Mix(h, uint64(s.TransferTarget)<<2|bit(s.TimeoutNowSent)<<1|bit(s.LeaseRevoked))
 	}
 	if s.ReadRound != 0 || s.ConfirmedRound != 0 || s.ReadRoundStart != 0 || s.LeaseUntil != 0 {
 		h = Mix(Mix(Mix(h, uint64(s.ReadRound)<<32|uint64(s.ConfirmedRound)), uint64(s.ReadRoundStart)), uint64(s.LeaseUntil))
@@ -138,6 +138,7 @@ func (n *Node) pendingDigest() uint64 {
 	return Mix(Mix(h, uint64(d.Writes)<<8|uint64(d.VotedFor)), Mix(uint64(d.Term), uint64(d.LastIndex)))
 }
 
+// bit returns 1 for true and 0 for false.
 func bit(b bool) uint64 {
 	if b {
 		return 1

@@ -14,14 +14,14 @@ type persistentState struct {
 // report.
 type pendingWrite struct {
 	persistentState
-	done bool // flushed, but an earlier write is still pending
+	done bool // done is true if this write has been flushed but an earlier write is still pending.
 	held []Message
 }
 
 // Disk is the observable state of a slow disk. It is the zero value when no writes are pending.
 type Disk struct {
 	Writes    uint8 // number of pending writes
-	Term      Term  // The remaining fields describe the state that is already on disk.
+	Term      Term  // Term, VotedFor and LastIndex describe the state that is already on disk.
 	VotedFor  NodeID
 	LastIndex Index
 }
@@ -67,7 +67,7 @@ func (n *Node) holdMessages() {
 	if len(held) == 0 {
 		return
 	}
-	n.note(NoteAwaitingFlush, uint64(len(held)))
+	n.recordNote(NoteAwaitingFlush, uint64(len(held)))
 	n.out.Messages = ready
 	n.writes = slices.Clone(n.writes) // Clones of the node share the slice.
 	last := &n.writes[len(n.writes)-1]
@@ -109,7 +109,7 @@ func (n *Node) durableIndex() Index {
 func (n *Node) Flush(now int64, position int) {
 	n.beginStep(now)
 	if position >= len(n.writes) {
-		n.note(NoteNothingToFlush)
+		n.recordNote(NoteNothingToFlush)
 		return
 	}
 	n.writes = slices.Clone(n.writes)
@@ -124,13 +124,13 @@ func (n *Node) Flush(now int64, position int) {
 		n.writes = n.writes[1:]
 		overtaken = 0
 	}
-	if n.note(NoteFlushed, uint64(len(n.writes))); overtaken > 0 {
-		n.note(NoteFlushedOutOfOrder, uint64(overtaken))
+	if n.recordNote(NoteFlushed, uint64(len(n.writes))); overtaken > 0 {
+		n.recordNote(NoteFlushedOutOfOrder, uint64(overtaken))
 	}
 	switch {
 	case n.Role == Leader:
 		n.advanceCommit()
-	case n.Role == Candidate && n.disk.term == n.CurrentTerm && n.hasWon():
+	case n.Role == Candidate && n.disk.term == n.CurrentTerm && n.hasWonElection():
 		n.becomeLeader()
 	}
 }
@@ -143,8 +143,8 @@ func (n *Node) releaseMessages(w *pendingWrite) {
 	w.held = nil
 }
 
-// losePendingWrites simulates a crash on a slow disk. The oldest flushed writes still reach the
-// disk, and the rest are lost.
+// losePendingWrites simulates a crash on a slow disk. The argument flushed is the number of pending
+// writes, oldest first, that still reach the disk. The remaining writes are lost.
 func (n *Node) losePendingWrites(flushed int) {
 	if !n.slowDisk {
 		return
@@ -153,7 +153,7 @@ func (n *Node) losePendingWrites(flushed int) {
 		n.disk = n.writes[flushed-1].persistentState
 	}
 	if lost := len(n.writes) - flushed; lost > 0 {
-		n.note(NoteWritesLost, uint64(lost))
+		n.recordNote(NoteWritesLost, uint64(lost))
 		intact := n.durableIndex()
 		if n.disk.log.snapshot.LastIndex != n.Log.snapshot.LastIndex {
 			intact = 0

@@ -5,7 +5,7 @@ import "testing"
 // newSlowDiskNode is like newNode, but the node has a slow disk.
 func newSlowDiskNode(rules Rules, term Term, log ...Term) *Node {
 	n := New(Options{ID: 1, Rules: rules, Configuration: Configuration{Voters: FirstNodes(3)}, MinElectionTimeout: testTimeout, SlowDisk: true})
-	n.Edit(Edit{Term: &term})
+	n.ApplyEdit(Edit{Term: &term})
 	n.Log.Append(entries(log...)...)
 	n.markPersisted()
 	return n

@@ -4,7 +4,7 @@ package raft
 // means that the election was requested and not caused by a timeout.
 func (n *Node) campaign(forced bool) {
 	if n.isRemoved() {
-		n.note(NoteNotAVoter)
+		n.recordNote(NoteNotAVoter)
 		return
 	}
 	n.ContactUntil = 0 // The node has given up on its leader.
@@ -24,11 +24,11 @@ func (n *Node) becomePreCandidate(forced bool) {
 	n.Granted, n.Forced = SetOf(n.ID), forced
 	n.out.Election = Restart
 	if forced {
-		n.note(NoteForcedPreVote, uint64(n.CurrentTerm+1))
+		n.recordNote(NoteForcedPreVote, uint64(n.CurrentTerm+1))
 	} else {
-		n.note(NotePreVoteStarted, uint64(n.CurrentTerm+1))
+		n.recordNote(NotePreVoteStarted, uint64(n.CurrentTerm+1))
 	}
-	if n.hasWon() {
+	if n.hasWonElection() {
 		n.becomeCandidate(forced)
 		return
 	}
@@ -53,8 +53,8 @@ func (n *Node) becomeCandidate(forced bool) {
 	}
 	n.Granted, n.Forced = SetOf(n.ID), forced
 	n.out.Election = Restart
-	n.note(reason, uint64(n.CurrentTerm))
-	if n.hasWon() && !(n.slowDisk && n.Rules.VotesAfterFlush) { // On a slow disk, the node's own vote must be flushed first.
+	n.recordNote(reason, uint64(n.CurrentTerm))
+	if n.hasWonElection() && !(n.slowDisk && n.Rules.VotesAfterFlush) { // On a slow disk, the node's own vote must be flushed first.
 		n.becomeLeader()
 		return
 	}
@@ -74,8 +74,8 @@ func (n *Node) requestVotes(kind MessageType, t Term) {
 	}
 }
 
-// hasWon reports whether the node has received enough votes to win (§5.2).
-func (n *Node) hasWon() bool {
+// hasWonElection reports whether the node has received enough votes to win (§5.2).
+func (n *Node) hasWonElection() bool {
 	return n.quorumConfig().IsQuorum(n.Granted) ||
 		!n.Rules.ElectionNeedsMajority && n.Role == Candidate ||
 		!n.Rules.CountsVotersOnce && 2*(1+int(n.Votes)) > n.Configuration.Voters.Len()
@@ -84,17 +84,17 @@ func (n *Node) hasWon() bool {
 // recordVote counts a granted vote and reports whether the node has now won.
 func (n *Node) recordVote(from NodeID) bool {
 	n.Granted = n.Granted.With(from)
-	if !n.Rules.CountsVotersOnce { // Votes cannot overflow, because the election ends long before 255.
+	if !n.Rules.CountsVotersOnce { // The Votes counter cannot overflow, because the election ends long before it reaches 255.
 		n.Votes++
 	}
-	n.noteVotes()
-	return n.hasWon()
+	n.noteVoteTally()
+	return n.hasWonElection()
 }
 
-// noteVotes adds a note with the current vote tally.
-func (n *Node) noteVotes() {
+// noteVoteTally adds a note with the current vote tally.
+func (n *Node) noteVoteTally() {
 	if old := n.quorumConfig().Old; old != 0 {
-		n.note(NoteJointVotes, uint64((n.Granted & old).Len()), uint64(old.Len()),
+		n.recordNote(NoteJointVotes, uint64((n.Granted & old).Len()), uint64(old.Len()),
 			uint64((n.Granted & n.Configuration.Voters).Len()), uint64(n.Configuration.Voters.Len()))
 		return
 	}
@@ -102,7 +102,7 @@ func (n *Node) noteVotes() {
 	if !n.Rules.CountsVotersOnce {
 		votes = 1 + int(n.Votes)
 	}
-	n.note(NoteVoteCounted, uint64(votes), uint64(n.Configuration.Voters.Len()))
+	n.recordNote(NoteVoteCounted, uint64(votes), uint64(n.Configuration.Voters.Len()))
 }
 
 // isUpToDate reports whether the log of the candidate that sent m is at least as up to date as this
@@ -121,7 +121,7 @@ func (n *Node) isUpToDate(m *Message) bool {
 }
 
 func (n *Node) noteLogComparison(code NoteCode, m *Message) {
-	n.note(code, uint64(m.LastLogIndex), uint64(m.LastLogTerm),
+	n.recordNote(code, uint64(m.LastLogIndex), uint64(m.LastLogTerm),
 		uint64(n.Log.LastIndex()), uint64(n.Log.LastTerm()))
 }
 
@@ -131,15 +131,15 @@ func (n *Node) handlePreVote(m *Message) {
 	reply := Message{Type: PreVoteReply, To: m.From, Term: n.CurrentTerm}
 	switch {
 	case m.Term <= n.CurrentTerm:
-		n.note(NotePreVoteStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
+		n.recordNote(NotePreVoteStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
 	case !m.Forced && n.Role == Leader:
-		n.note(NotePreVoteToLeader, uint64(n.CurrentTerm))
+		n.recordNote(NotePreVoteToLeader, uint64(n.CurrentTerm))
 	case !m.Forced && n.raftengineSticksToLeader():
-		n.note(NotePreVoteLeaderKnown, uint64(n.Leader))
+		n.recordNote(NotePreVoteLeaderKnown, uint64(n.Leader))
 	case !m.Forced && n.hasActiveLeader() && n.Leader == None:
-		n.note(NotePreVoteLeaseGuard, uint64(n.ContactUntil))
+		n.recordNote(NotePreVoteLeaseGuard, uint64(n.ContactUntil))
 	case !m.Forced && n.hasActiveLeader():
-		n.note(NotePreVoteLeaderActive, uint64(n.Leader), uint64(n.ContactUntil))
+		n.recordNote(NotePreVoteLeaderActive, uint64(n.Leader), uint64(n.ContactUntil))
 	case !n.isUpToDate(m):
 		n.noteLogComparison(NotePreVoteLogBehind, m)
 	default:
@@ -161,12 +161,12 @@ func (n *Node) handlePreVoteReply(m *Message) {
 	}
 	switch {
 	case n.Role != PreCandidate:
-		n.note(NotePreVoteLate, uint64(n.CurrentTerm))
+		n.recordNote(NotePreVoteLate, uint64(n.CurrentTerm))
 	case m.OK && m.Term != n.CurrentTerm+1:
-		n.note(NotePreVoteLate, uint64(n.CurrentTerm))
+		n.recordNote(NotePreVoteLate, uint64(n.CurrentTerm))
 	case !m.OK:
 		n.Rejected = n.Rejected.With(m.From)
-		n.noteVotes()
+		n.noteVoteTally()
 	case n.recordVote(m.From):
 		n.becomeCandidate(n.Forced)
 	}
@@ -179,11 +179,11 @@ func (n *Node) handleRequestVote(m *Message) {
 		// §4.2.3).
 		switch {
 		case n.Role == Leader:
-			n.note(NoteVoteRequestToLeader, uint64(n.CurrentTerm))
+			n.recordNote(NoteVoteRequestToLeader, uint64(n.CurrentTerm))
 		case n.Leader == None:
-			n.note(NoteVoteLeaseGuard, uint64(n.ContactUntil))
+			n.recordNote(NoteVoteLeaseGuard, uint64(n.ContactUntil))
 		default:
-			n.note(NoteVoteLeaderActive, uint64(n.Leader), uint64(n.ContactUntil))
+			n.recordNote(NoteVoteLeaderActive, uint64(n.Leader), uint64(n.ContactUntil))
 		}
 		return
 	}
@@ -191,10 +191,10 @@ func (n *Node) handleRequestVote(m *Message) {
 	reply := Message{Type: RequestVoteReply, To: m.From, Term: n.CurrentTerm}
 	switch {
 	case m.Term < n.CurrentTerm: // 1. Reply false if term < currentTerm (§5.1)
-		n.note(NoteVoteStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
+		n.recordNote(NoteVoteStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
 	case n.VotedFor != None && (n.VotedFor != m.From || n.raftengineRejectsRepeatVote()) && n.Rules.VotesOncePerTerm:
 		// "at most one candidate in a given term, on a first-come-first-served basis" (§5.2)
-		n.note(NoteAlreadyVoted, uint64(n.VotedFor), uint64(n.CurrentTerm))
+		n.recordNote(NoteAlreadyVoted, uint64(n.VotedFor), uint64(n.CurrentTerm))
 	case !n.isUpToDate(m):
 		n.noteLogComparison(NoteVoteLogBehind, m)
 	default: // 2. votedFor is null or candidateId, and the log is up to date (§5.2, §5.4)
@@ -204,7 +204,7 @@ func (n *Node) handleRequestVote(m *Message) {
 		n.noteLogComparison(NoteVoteGranted, m)
 	}
 	if !reply.OK {
-		n.maybeResetTimer()
+		n.maybeResetElectionTimer()
 	}
 	n.send(reply)
 }
@@ -215,13 +215,13 @@ func (n *Node) handleRequestVoteReply(m *Message) {
 	n.maybeStepDown(m)
 	switch {
 	case n.Role != Candidate:
-		n.note(NoteVoteLate, uint64(m.Term))
+		n.recordNote(NoteVoteLate, uint64(m.Term))
 	case m.Term < n.CurrentTerm && n.Rules.CountsCurrentVotesOnly:
 		// "votes from a majority of the servers in the full cluster for the same term" (§5.2)
-		n.note(NoteVoteOldTerm, uint64(m.Term), uint64(n.CurrentTerm))
+		n.recordNote(NoteVoteOldTerm, uint64(m.Term), uint64(n.CurrentTerm))
 	case !m.OK:
 		n.Rejected = n.Rejected.With(m.From)
-		n.noteVotes()
+		n.noteVoteTally()
 	case n.recordVote(m.From):
 		n.becomeLeader()
 	}
@@ -239,9 +239,9 @@ func (n *Node) becomeLeader() {
 		n.out.Election = Restart
 	}
 	if quorum {
-		n.note(NoteElected, uint64(n.CurrentTerm))
+		n.recordNote(NoteElected, uint64(n.CurrentTerm))
 	} else {
-		n.note(NoteElectedWithoutQuorum, uint64(n.CurrentTerm))
+		n.recordNote(NoteElectedWithoutQuorum, uint64(n.CurrentTerm))
 	}
 	// Leader Append-Only: "a leader never overwrites or deletes entries in its log" (§5.3).
 	if !n.Rules.LeaderAppendOnly {
@@ -261,7 +261,7 @@ func (n *Node) becomeLeader() {
 // (diss. §6.2).
 func (n *Node) checkQuorum() {
 	if !n.Rules.CheckQuorum {
-		n.note(NoteAlreadyLeader)
+		n.recordNote(NoteAlreadyLeader)
 		return
 	}
 	heard, quorum := n.Active, n.quorumConfig()
@@ -272,17 +272,17 @@ func (n *Node) checkQuorum() {
 	heardFrom, of := uint64((heard & voters).Len()), uint64(voters.Len())
 	if !quorum.IsQuorum(heard) {
 		n.becomeFollower(n.CurrentTerm, None)
-		n.note(NoteQuorumLost, heardFrom, of)
+		n.recordNote(NoteQuorumLost, heardFrom, of)
 		return
 	}
 	n.Active = SetOf(n.ID)
 	n.out.Election = Restart
-	n.note(NoteQuorumHeld, heardFrom, of)
+	n.recordNote(NoteQuorumHeld, heardFrom, of)
 }
 
-// maybeResetTimer resets the election timer after a rejected request. Figure 2 forbids that, so it
+// maybeResetElectionTimer resets the election timer after a rejected request. Figure 2 forbids that, so it
 // happens only if the rule strictTimerReset is off.
-func (n *Node) maybeResetTimer() {
+func (n *Node) maybeResetElectionTimer() {
 	if n.Role != Leader && !n.Rules.StrictTimerReset {
 		n.out.Election = Restart
 	}

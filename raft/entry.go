@@ -6,7 +6,7 @@ import "fmt"
 // kind. The values appear in links and stored sessions, so they must never change or be reused.
 type EntryKind uint8
 
-// The entry kinds.
+// These are the kinds of log entry.
 const (
 	// CommandEntry holds a client's command for the state machine.
 	CommandEntry EntryKind = 0
@@ -20,19 +20,19 @@ const (
 // EntryForm is the layout of the JSON array that represents an entry in a journal.
 type EntryForm string
 
-// The entry forms. TermOnlyForm and CommandForm each identify one kind of entry. New kinds must use
-// NamedForm.
+// These are the JSON layouts of a log entry. TermOnlyForm is reserved for no-op entries and
+// CommandForm for client commands. New entry kinds must use NamedForm.
 const (
-	TermOnlyForm EntryForm = "alone"   // [term]
-	CommandForm  EntryForm = "command" // [term, serial, command]
-	NamedForm    EntryForm = "named"   // [term, serial, text, kind name]
+	TermOnlyForm EntryForm = "alone"   // TermOnlyForm encodes an entry as [term].
+	CommandForm  EntryForm = "command" // CommandForm encodes an entry as [term, serial, command].
+	NamedForm    EntryForm = "named"   // NamedForm encodes an entry as [term, serial, text, kind name].
 )
 
 // EntryInfo describes a kind of entry for journals, exports and the front end.
 type EntryInfo struct {
 	Kind        EntryKind
-	Name        string // identifier in journals
-	Label       string // shown in log cells and used in expectations; a command entry shows its command instead
+	Name        string // Name identifies the entry kind in journals.
+	Label       string // Label is the text shown in the entry's log cell and matched by scenario expectations. A command entry shows its command instead.
 	Form        EntryForm
 	Section     string
 	Description string // purpose of the entry, for users

@@ -11,12 +11,12 @@ func (n *Node) Configure(now int64, rules Rules, minElectionTimeout int64) {
 		switch {
 		case rules.CheckQuorum:
 			n.out.Election = Restart
-		case n.Target == None: // During a leadership transfer, the timer keeps running so that it can abort the transfer.
+		case n.TransferTarget == None: // During a leadership transfer, the timer keeps running so that it can abort the transfer.
 			n.out.Election = Stop
 		}
 	}
-	n.Rules, n.Deviations, n.minElectionTimeout = rules, deviationsIn(rules), minElectionTimeout
-	n.note(NoteConfigured)
+	n.Rules, n.Deviations, n.minElectionTimeout = rules, deviatingRules(rules), minElectionTimeout
+	n.recordNote(NoteConfigured)
 }
 
 // Resume reports that the node's clock was stopped for pausedFor milliseconds. The node extends its
@@ -29,12 +29,12 @@ func (n *Node) Resume(now, pausedFor int64) {
 	if n.LeaseUntil > 0 {
 		n.LeaseUntil += pausedFor
 	}
-	n.note(NoteResumed)
+	n.recordNote(NoteResumed)
 }
 
-// Crash discards the node's volatile state (Figure 2, §5.5), along with any persistent state that
-// its rules fail to persist. On a slow disk, the oldest flushed pending writes still reach the
-// disk, and the rest are lost.
+// Crash discards the node's volatile state (Figure 2, §5.5), along with any state that is not
+// persisted because a rule is off. On a slow disk, the argument flushed is the number of pending
+// writes, oldest first, that survive the crash.
 func (n *Node) Crash(flushed int) {
 	n.beginStep(n.now)
 	n.losePendingWrites(flushed)
@@ -57,14 +57,14 @@ func (n *Node) Crash(flushed int) {
 	n.Configuration = n.activeConfiguration()
 	n.markPersisted()
 	n.out.Election, n.out.Heartbeat = Stop, Stop
-	n.note(NoteCrashed)
+	n.recordNote(NoteCrashed)
 }
 
 // Boot restarts the node after a crash: "when servers start up, they begin as followers" (§5.2).
 func (n *Node) Boot(now int64) {
 	n.beginStep(now)
 	n.out.Election = Restart
-	n.note(NoteRestarted, uint64(n.CurrentTerm), uint64(n.Log.LastIndex()))
+	n.recordNote(NoteRestarted, uint64(n.CurrentTerm), uint64(n.Log.LastIndex()))
 	if n.Rules.LeaseReads { // The node may have acknowledged a leader's lease just before it crashed.
 		n.ContactUntil = now + n.minElectionTimeout
 	}
@@ -78,7 +78,7 @@ func (n *Node) Wipe() {
 	n.State, n.StateMachine = State{Visible: Visible{ID: n.ID}}, StateMachine{}
 	n.Configuration = n.activeConfiguration()
 	n.markPersisted()
-	n.note(NoteWiped)
+	n.recordNote(NoteWiped)
 }
 
 // Edit is a manual change to a node's persistent state. Nil and zero fields are ignored.
@@ -96,8 +96,8 @@ type EditedEntry struct {
 	Command string `json:"command,omitempty"` // empty for a no-op
 }
 
-// Edit applies a manual change to the node's state, bypassing the protocol.
-func (n *Node) Edit(e Edit) {
+// ApplyEdit applies a manual change to the node's state, bypassing the protocol.
+func (n *Node) ApplyEdit(e Edit) {
 	n.beginStep(n.now)
 	if e.Term != nil {
 		n.CurrentTerm = *e.Term
@@ -119,5 +119,5 @@ func (n *Node) Edit(e Edit) {
 	if len(n.writes) == 0 {
 		n.markPersisted()
 	}
-	n.note(NoteEdited)
+	n.recordNote(NoteEdited)
 }

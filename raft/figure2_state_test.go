@@ -146,7 +146,7 @@ func TestSection7_NodeRestartsFromSnapshot(t *testing.T) {
 	n.ElectionTimeout(0)
 	deliver(n, Message{Type: RequestVoteReply, From: 2, Term: n.CurrentTerm, OK: true})
 	n.Progress[2].NextIndex = 1
-	n.Heartbeat(0, 2)
+	n.SendHeartbeatTo(0, 2)
 	expect(t, "message sent to a follower that needs compacted entries", sent(n)[0].Type, InstallSnapshot)
 	n.Crash(0)
 	n.Wipe()

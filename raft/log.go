@@ -5,7 +5,7 @@ package raft
 type Log struct {
 	snapshot     Snapshot
 	entries      []Entry
-	digests      []uint64 // digests[i] covers every entry up to entries[i]
+	digests      []uint64 // digests[i] is the hash of the log up to and including entries[i].
 	firstChanged Index    // lowest index changed since the last ResetChanged, or 0
 
 	initialConfig Configuration // configuration that the node was first started with

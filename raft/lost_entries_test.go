@@ -19,7 +19,7 @@ func TestAFollowerThatLostItsLogIsRepaired(t *testing.T) {
 				g.run(3, func(n *Node) { n.Wipe() })
 				g.run(3, func(n *Node) { n.Boot(0) })
 			} else {
-				g.run(3, func(n *Node) { n.Edit(Edit{TruncateFrom: left + 1}) })
+				g.run(3, func(n *Node) { n.ApplyEdit(Edit{TruncateFrom: left + 1}) })
 			}
 			g.heartbeat(1)
 			g.heartbeat(1)

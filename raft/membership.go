@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// PendingChange is a membership change that is waiting for the new nodes to catch up (diss.
+// PendingMembershipChange is a membership change that is waiting for the new nodes to catch up (diss.
 // §4.2.1). Voters is empty if no change is pending.
-type PendingChange struct {
+type PendingMembershipChange struct {
 	Voters    NodeSet   // requested set of voters
 	Request   RequestID // client request that asked for the change
 	Round     uint8     // current catch-up round, starting at 1
@@ -28,9 +28,9 @@ func (n *Node) reconfigure() {
 	case config == n.Configuration:
 		return
 	case config.Old != 0:
-		n.note(NoteJoint, uint64(config.Old), uint64(config.Voters))
+		n.recordNote(NoteJoint, uint64(config.Old), uint64(config.Voters))
 	default:
-		n.note(NoteMembershipChanged, uint64(config.Voters))
+		n.recordNote(NoteMembershipChanged, uint64(config.Voters))
 	}
 	removed := n.Configuration.Members() &^ (config.Members() | n.Leaving)
 	n.Configuration = config
@@ -118,33 +118,34 @@ func (n *Node) changeMembership(request RequestID, requested NodeSet) {
 	inProgress := n.Change.Voters != 0 || n.Configuration.Old != 0 || from > n.CommitIndex
 	switch {
 	case requested == 0:
-		n.note(NoteLastVoter)
-		n.rejectChange(request, reasonLastVoter)
+		n.recordNote(NoteLastVoter)
+		n.rejectMembershipChange(request, reasonLastVoter)
 	case committed != n.CurrentTerm && n.Rules.CommitsBeforeConfigChange:
 		// Ongaro on raft-dev, July 2015: "a leader may not append a new configuration entry until
 		// it has committed an entry from its current term." This also commits any change that an
 		// earlier leader started.
-		n.note(NoteNothingCommittedYet, uint64(n.CurrentTerm))
-		n.respond(request, Message{Status: Retry})
+		n.recordNote(NoteNothingCommittedYet, uint64(n.CurrentTerm))
+		n.respondToClient(request, Message{Status: Retry})
 	case inProgress && (n.Change.Request == request || from > n.CommitIndex && n.Log.Entry(from).Serial == request):
-		n.note(NoteDuplicateChange, uint64(request))
+		n.recordNote(NoteDuplicateChange, uint64(request))
 	case inProgress && n.Rules.OneChangeAtATime:
 		// "wait until previous configuration in log is committed" (diss. Figure 4.1)
-		n.note(NoteChangeInProgress)
-		n.rejectChange(request, reasonChangeInProgress)
+		n.recordNote(NoteChangeInProgress)
+		n.rejectMembershipChange(request, reasonChangeInProgress)
 	case requested == voters:
-		// A deposed leader may have a stale configuration, so confirm it through the log.
-		n.note(NoteMembershipUnchanged, uint64(voters))
+		// Append the configuration even though it looks unchanged, because this node may be a
+		// deposed leader with a stale configuration.
+		n.recordNote(NoteMembershipUnchanged, uint64(voters))
 		n.proposeConfiguration(Configuration{Voters: requested}, request)
 	case (requested^voters).Len() > 1 && !n.Rules.JointConsensus:
-		n.note(NoteOneNodeAtATime)
-		n.rejectChange(request, reasonOneNodeAtATime)
+		n.recordNote(NoteOneNodeAtATime)
+		n.rejectMembershipChange(request, reasonOneNodeAtATime)
 	case requested&^voters != 0 && n.Rules.LearnerCatchUp:
-		n.Change = PendingChange{Voters: requested, Request: request}
+		n.Change = PendingMembershipChange{Voters: requested, Request: request}
 		n.Joining = requested &^ voters
 		n.initProgress(n.Joining)
 		n.startCatchUpRound()
-		n.note(NoteCatchUpStarted, uint64(n.Joining), uint64(n.Change.End))
+		n.recordNote(NoteCatchUpStarted, uint64(n.Joining), uint64(n.Change.End))
 		for id := n.Joining.Next(None); id != None; id = n.Joining.Next(id) {
 			n.sendEntries(id, n.Progress[id].NextIndex, n.Rules.MaxEntries)
 		}
@@ -153,8 +154,8 @@ func (n *Node) changeMembership(request RequestID, requested NodeSet) {
 	}
 }
 
-// Reasons for rejecting a membership request. They are sent to the client, so journal hashes
-// cover them, and rewording one requires a new behavior version.
+// These are the reasons for rejecting a membership request. They are sent to the client and so
+// affect journal hashes, which means that rewording one requires a new behavior version.
 const (
 	reasonLastVoter        = "the last server cannot go"
 	reasonChangeInProgress = "another change of the servers is not over yet"
@@ -162,9 +163,9 @@ const (
 	reasonCatchUpFailed    = "could not bring %s up to date: the servers stay as they are"
 )
 
-// rejectChange rejects a client's membership request with the given reason.
-func (n *Node) rejectChange(request RequestID, reason string) {
-	n.respond(request, Message{Status: Rejected, Text: reason})
+// rejectMembershipChange rejects a client's membership request with the given reason.
+func (n *Node) rejectMembershipChange(request RequestID, reason string) {
+	n.respondToClient(request, Message{Status: Rejected, Text: reason})
 }
 
 // initProgress starts tracking replication progress for those of the given nodes that are not
@@ -196,26 +197,26 @@ func (n *Node) checkCatchUp() {
 	}
 	switch c := n.Change; {
 	case n.now-c.StartTime < n.minElectionTimeout || c.End == n.Log.LastIndex():
-		n.note(NoteCaughtUp, uint64(n.Joining), uint64(c.Round))
-		n.Change, n.Joining = PendingChange{}, 0
+		n.recordNote(NoteCaughtUp, uint64(n.Joining), uint64(c.Round))
+		n.Change, n.Joining = PendingMembershipChange{}, 0
 		n.proposeVoters(c.Voters, c.Request)
 	case c.Round == maxCatchUpRounds:
-		n.abortChange()
+		n.abortMembershipChange()
 	default:
 		n.startCatchUpRound()
-		n.note(NoteCatchUpRound, uint64(n.Change.Round), uint64(n.Change.End))
+		n.recordNote(NoteCatchUpRound, uint64(n.Change.Round), uint64(n.Change.End))
 	}
 }
 
-// abortChange abandons a membership change because the new nodes are unavailable or too slow to
+// abortMembershipChange abandons a membership change because the new nodes are unavailable or too slow to
 // catch up (diss. §4.2.1).
-func (n *Node) abortChange() {
+func (n *Node) abortMembershipChange() {
 	request, joining := n.Change.Request, n.Joining
 	n.resetProgress(joining)
-	n.Change, n.Joining = PendingChange{}, 0
-	n.note(NoteCatchUpFailed, uint64(joining))
+	n.Change, n.Joining = PendingMembershipChange{}, 0
+	n.recordNote(NoteCatchUpFailed, uint64(joining))
 	if !n.raftengineRejectJoin() {
-		n.rejectChange(request, fmt.Sprintf(reasonCatchUpFailed, joining))
+		n.rejectMembershipChange(request, fmt.Sprintf(reasonCatchUpFailed, joining))
 	}
 }
 
@@ -248,19 +249,19 @@ func (n *Node) applyConfiguration(at Index, e Entry) {
 		n.StateMachine.CacheResult(e.Serial, "servers "+e.Command)
 	}
 	if n.Role == Leader && e.Serial != 0 && e.Term == n.CurrentTerm && config.Old == 0 {
-		n.note(NoteResponded, uint64(e.Serial), uint64(at))
-		n.respond(e.Serial, Message{Status: Result, Text: "servers " + e.Command})
+		n.recordNote(NoteResponded, uint64(e.Serial), uint64(at))
+		n.respondToClient(e.Serial, Message{Status: Result, Text: "servers " + e.Command})
 	}
 	if n.Role != Leader && !config.Members().Has(n.ID) && n.isRemoved() {
-		n.note(NoteRemoved)
+		n.recordNote(NoteRemoved)
 		n.raftengineStopIfLeaving()
 	}
 }
 
-// finishChange continues a membership change once the leader has committed the latest
+// finishMembershipChange continues a membership change once the leader has committed the latest
 // configuration. It moves from a joint configuration to the new one, notifies removed nodes, and
 // steps down if the leader itself was removed (§6).
-func (n *Node) finishChange() {
+func (n *Node) finishMembershipChange() {
 	config, from := n.Log.Configuration()
 	if n.Role != Leader || from > n.CommitIndex || config != n.Configuration {
 		return
@@ -272,7 +273,7 @@ func (n *Node) finishChange() {
 		if n.isBlockedByTransfer() {
 			return // The next leader will finish the change.
 		}
-		n.note(NoteJointCommitted, uint64(config.Voters))
+		n.recordNote(NoteJointCommitted, uint64(config.Voters))
 		var request RequestID
 		if from > 0 {
 			request = n.Log.Entry(from).Serial
@@ -283,12 +284,12 @@ func (n *Node) finishChange() {
 	leaving := n.Leaving.Without(n.ID)
 	n.Leaving = 0
 	for id := leaving.Next(None); id != None; id = leaving.Next(id) {
-		n.note(NoteRemovalSent, uint64(id))
+		n.recordNote(NoteRemovalSent, uint64(id))
 		n.sendEntries(id, n.Progress[id].NextIndex, 0) // Send all remaining entries, because there will be no retry.
 	}
 	n.resetProgress(leaving)
 	if !config.Voters.Has(n.ID) {
 		n.becomeFollower(n.CurrentTerm, None)
-		n.note(NoteLeaderRemoved, uint64(n.CurrentTerm))
+		n.recordNote(NoteLeaderRemoved, uint64(n.CurrentTerm))
 	}
 }

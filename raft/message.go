@@ -23,7 +23,7 @@ const (
 
 	// Leadership transfer (diss. §3.10).
 	TimeoutNow MessageType = 11
-	// Only the raftengine dialect uses these three types.
+	// These three message types are used only when emulating the raftengine library.
 	TimeoutNowReply    MessageType = 12
 	ChangeServers      MessageType = 15
 	ChangeServersReply MessageType = 16
@@ -66,16 +66,16 @@ func (s ResponseStatus) String() string { return ResponseStatuses[s] }
 type Message struct {
 	Type     MessageType
 	From, To NodeID
-	Forced   bool           // RequestVote, PreVote: bypass leader stickiness (diss. §4.2.3)
+	Forced   bool           // Forced marks a RequestVote or PreVote that voters must consider even if they have an active leader (diss. §4.2.3).
 	OK       bool           // replies: the vote was granted or the entries were accepted
 	Status   ResponseStatus // ClientReply: the outcome of the request
 	Leader   NodeID         // ClientReply: the leader to contact after a Redirect
-	Probe    bool           // AppendEntries: prevLogIndex is beyond the follower's matchIndex; echoed in a rejection
+	Probe    bool           // Probe marks an AppendEntries whose prevLogIndex is beyond the follower's matchIndex. A rejection echoes the flag.
 	Stale    bool           // AppendEntriesReply: rejected for a stale term (§5.1), not for a log mismatch
-	Done     bool           // InstallSnapshot: this is the last chunk; ChangeServers: the node wants to leave
-	Round    uint16         // AppendEntries: how many times the follower has lost entries in this term; echoed in the reply
+	Done     bool           // Done marks the last chunk of an InstallSnapshot. In ChangeServers, it means that the node wants to leave.
+	Round    uint16         // Round is the number of times that the leader has seen the follower lose entries in this term. It is set in AppendEntries and echoed in the reply.
 	Serial   RequestID      // client messages and ReadIndex: identifies the client's request
-	Confirm  uint32         // AppendEntries: the heartbeat round that confirms leadership for reads, or 0; echoed in the reply
+	Confirm  uint32         // Confirm numbers the heartbeat round that confirms leadership for reads, or is 0. It is set in AppendEntries and echoed in the reply.
 	Term     Term           // the sender's currentTerm; in PreVote, the proposed term
 
 	// LastLogIndex and LastLogTerm describe the end of the candidate's log in RequestVote and
@@ -97,8 +97,8 @@ type Message struct {
 	ConflictTerm  Term  // term of the conflicting entry, or 0 if the follower's log is too short
 
 	// Fields of InstallSnapshot.
-	Offset uint16    // position of the chunk, counted in keys; in the reply, the number of keys received
-	Data   *Snapshot // the chunk, which is read-only
+	Offset uint16    // Offset is the number of snapshot keys that precede this chunk. In the reply, it is the number of keys received.
+	Data   *Snapshot // Data is the snapshot chunk. It must not be modified.
 
 	Text string // the command in a ClientRequest, or the result in a ClientReply
 }

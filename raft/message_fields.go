@@ -3,19 +3,19 @@ package raft
 // Unit is the type of a field's value. It determines how the value is validated and displayed.
 type Unit string
 
-// The field units.
+// These are the types of value that a field can hold.
 const (
 	UnitNumber  Unit = "number"
-	UnitFlag    Unit = "flag" // 0 or 1
+	UnitFlag    Unit = "flag" // UnitFlag is a boolean stored as 0 or 1.
 	UnitTerm    Unit = "term"
 	UnitIndex   Unit = "index"
-	UnitNode    Unit = "node"    // a [NodeID]
-	UnitNodes   Unit = "nodes"   // a [NodeSet]
-	UnitRole    Unit = "role"    // a [Role]
-	UnitTime    Unit = "time"    // virtual milliseconds
-	UnitMessage Unit = "message" // a message ID
-	UnitStatus  Unit = "status"  // a [ResponseStatus]
-	UnitRequest Unit = "request" // a [RequestID]
+	UnitNode    Unit = "node"    // UnitNode is a [NodeID].
+	UnitNodes   Unit = "nodes"   // UnitNodes is a [NodeSet].
+	UnitRole    Unit = "role"    // UnitRole is a [Role].
+	UnitTime    Unit = "time"    // UnitTime is a virtual time in milliseconds.
+	UnitMessage Unit = "message" // UnitMessage is a message ID.
+	UnitStatus  Unit = "status"  // UnitStatus is a [ResponseStatus].
+	UnitRequest Unit = "request" // UnitRequest is a [RequestID].
 	UnitText    Unit = "text"
 	UnitEntries Unit = "entries"
 )
@@ -23,14 +23,14 @@ const (
 // MessageField describes how one field of [Message] is named in journals and hashes, and how to
 // read its value.
 type MessageField struct {
-	Number      int    // tag in journal hashes; must never change or be reused
+	Number      int    // Number identifies the field in journal hashes. It must never change or be reused.
 	Key         string // JSON key in journals
 	Unit        Unit
 	Description string // meaning of the field, for readers of a journal
 
 	number  func(*Message) uint64
-	text    func(*Message) string  // set instead of number for a text field
-	entries func(*Message) []Entry // set instead of number for a list of entries
+	text    func(*Message) string  // text is the getter for a text field. It is nil for other fields.
+	entries func(*Message) []Entry // entries is the getter for a field that holds log entries. It is nil for other fields.
 }
 
 func numberField(number int, key string, unit Unit, description string, get func(*Message) uint64) MessageField {

@@ -9,16 +9,16 @@ import (
 func (m *Message) Form() *MessageForm {
 	forms := m.Type.Kind().Forms
 	for i := range forms {
-		if m.satisfies(forms[i].When) {
+		if m.matchesConditions(forms[i].When) {
 			return &forms[i]
 		}
 	}
 	panic("raft: no form of " + m.Type.String() + " applies: the last form must have an empty condition")
 }
 
-// satisfies reports whether the message meets every condition in when. See [MessageForm] for the
-// syntax.
-func (m *Message) satisfies(when string) bool {
+// matchesConditions reports whether the message meets every condition in the space-separated list
+// when, such as "!ok ci". See [MessageForm] for the syntax.
+func (m *Message) matchesConditions(when string) bool {
 	for _, condition := range strings.Fields(when) {
 		key, status, compares := strings.Cut(condition, "=")
 		key, negated := strings.CutPrefix(key, "!")
@@ -37,7 +37,7 @@ func (m *Message) satisfies(when string) bool {
 // {ok yes|no} is the first word if the field is nonzero and the second otherwise. {e entry|entries}
 // is a count followed by the singular or plural noun. {x 24} is a text truncated to 24 characters.
 func (m *Message) Render(template string) string {
-	return render(template, func(key, spec string) string { return messageFields[key].format(m, spec) })
+	return expandTemplate(template, func(key, spec string) string { return messageFields[key].format(m, spec) })
 }
 
 // format formats the field's value in m according to spec, the part of a placeholder after the key.
@@ -81,8 +81,8 @@ func ellipsize(text string, width int) string {
 	return text
 }
 
-// render replaces each {key} or {key spec} placeholder in template with the result of value.
-func render(template string, value func(key, spec string) string) string {
+// expandTemplate replaces each {key} or {key spec} placeholder in template with the result of value.
+func expandTemplate(template string, value func(key, spec string) string) string {
 	var out strings.Builder
 	for {
 		before, rest, found := strings.Cut(template, "{")

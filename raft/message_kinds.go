@@ -9,22 +9,22 @@ import (
 // end. The handlers are listed separately, in [messageHandlers].
 type MessageKind struct {
 	Type      MessageType
-	Code      string // short identifier in journals
-	Name      string // name in the paper
+	Code      string // Code is the abbreviation that identifies the message type in journals.
+	Name      string // Name is the message type's name in the Raft paper.
 	Section   string // section of the paper or dissertation that defines the message
 	Family    string // "vote", "append" or "client"; determines the message's color
 	Reply     bool
 	ForClient bool // addressed to a client, not to a node
-	Fields    []KindField
+	Fields    []MessageFieldRef
 	Forms     []MessageForm // display formats; the first one whose When condition holds is used
 
-	hashedFields []*MessageField // From, To and Fields without duplicates; the fields that Digest covers
+	hashedFields []*MessageField // hashedFields lists the fields that Message.Digest hashes. They are the sender, the receiver and each distinct field in Fields.
 }
 
-// KindField is a field that a message type uses. Key refers to [MessageFields], and Name is the
-// field's name in Figure 2. When is the condition under which the field is shown, with the syntax
-// of [MessageForm].
-type KindField struct{ Key, Name, When string }
+// MessageFieldRef names a field that a message type uses. Key is the field's key in
+// [MessageFields], and Name is its name in Figure 2. The field is displayed only if the condition
+// When holds; see [MessageForm] for the syntax.
+type MessageFieldRef struct{ Key, Name, When string }
 
 // MessageForm is a display format for a message. When is a space-separated list of conditions that
 // must all hold: "ok" if that field is nonzero, "!ok" if it is zero, or "st=retry" for a status. An
@@ -34,22 +34,22 @@ type MessageForm struct {
 	SpokenName string   // plain-English name, used in sentences and by screen readers
 	Summary    string   // one line with all of the message's fields
 	Labels     []string // arrow labels, from longest to shortest; the term is appended separately
-	Detail     string   // appended to the label if there is enough space
-	Row        Row
+	Detail     string   // Detail is extra text that is appended to the arrow label if there is enough space.
+	Row        RowTemplates
 }
 
-// Row holds the templates for a message's trace table rows, when it is sent and when it is handled.
+// RowTemplates holds the templates for a message's trace table rows, when it is sent and when it is handled.
 // An empty template produces no row. If AtSender is true, the Handled row appears in the sender's
 // column.
-type Row struct {
+type RowTemplates struct {
 	Sent, Handled string
 	AtSender      bool
 }
 
-// row returns the row templates in raftengine's trace format, which names the receiver when a
-// message is sent and the sender when it is handled.
-func row(op, fields string) Row {
-	return Row{Sent: op + "+{o}" + fields, Handled: "{f}+" + op + fields}
+// rowTemplates returns a message's trace table templates in the raftengine library's format. That
+// format names the receiver when a message is sent and the sender when it is handled.
+func rowTemplates(op, fields string) RowTemplates {
+	return RowTemplates{Sent: op + "+{o}" + fields, Handled: "{f}+" + op + fields}
 }
 
 // MessageKinds describes every message type.
@@ -62,17 +62,17 @@ var MessageKinds = []MessageKind{
 			Summary:    "PreVote t{t} last {li}/t{lt}{fd  · forced|}",
 			Labels:     []string{"PreVote", "Pre?"},
 			Detail:     "last {li}/t{lt}",
-			Row:        row("p_v_r", " t-{t} li-{li} lt-{lt}"),
+			Row:        rowTemplates("p_v_r", " t-{t} li-{li} lt-{lt}"),
 		}},
 	},
 	{
 		Type: PreVoteReply, Code: "pvr", Name: "PreVoteReply", Section: "diss. §9.6", Family: "vote", Reply: true,
-		Fields: []KindField{{"t", "term", ""}, {"ok", "voteGranted", ""}},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "voteGranted", ""}},
 		Forms: []MessageForm{{
 			SpokenName: "pre-vote reply",
 			Summary:    "PreVoteReply t{t} {ok yes|no}",
 			Labels:     []string{"{ok ✓ pre-vote|✗ no pre-vote}", "{ok ✓|✗}"},
-			Row:        row("p_v", " yes-{ok True|False}"),
+			Row:        rowTemplates("p_v", " yes-{ok True|False}"),
 		}},
 	},
 	{
@@ -83,22 +83,22 @@ var MessageKinds = []MessageKind{
 			Summary:    "RequestVote t{t} last {li}/t{lt}{fd  · forced|}",
 			Labels:     []string{"RequestVote", "Vote?"},
 			Detail:     "last {li}/t{lt}",
-			Row:        row("poll", " t-{t} li-{li} lt-{lt}"),
+			Row:        rowTemplates("poll", " t-{t} li-{li} lt-{lt}"),
 		}},
 	},
 	{
 		Type: RequestVoteReply, Code: "rvr", Name: "RequestVoteReply", Section: "§5.2", Family: "vote", Reply: true,
-		Fields: []KindField{{"t", "term", ""}, {"ok", "voteGranted", ""}},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "voteGranted", ""}},
 		Forms: []MessageForm{{
 			SpokenName: "vote reply",
 			Summary:    "RequestVoteReply t{t} {ok yes|no}",
 			Labels:     []string{"{ok ✓ vote|✗ no vote}", "{ok ✓|✗}"},
-			Row:        row("vote", " yes-{ok True|False}"),
+			Row:        rowTemplates("vote", " yes-{ok True|False}"),
 		}},
 	},
 	{
 		Type: AppendEntries, Code: "ae", Name: "AppendEntries", Section: "§5.3", Family: "append",
-		Fields: []KindField{{"t", "term", ""}, {"f", "leaderId", ""}, {"pi", "prevLogIndex", ""}, {"pt", "prevLogTerm", ""}, {"e", "entries", ""}, {"lc", "leaderCommit", ""},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"f", "leaderId", ""}, {"pi", "prevLogIndex", ""}, {"pt", "prevLogTerm", ""}, {"e", "entries", ""}, {"lc", "leaderCommit", ""},
 			{"pb", "probe", "pb"}, {"rd", "round", "rd"}, {"cf", "read round", "cf"}},
 		Forms: []MessageForm{{
 			When:       "e",
@@ -117,7 +117,7 @@ var MessageKinds = []MessageKind{
 	},
 	{
 		Type: AppendEntriesReply, Code: "aer", Name: "AppendEntriesReply", Section: "§5.3", Family: "append", Reply: true,
-		Fields: []KindField{{"t", "term", ""}, {"ok", "success", ""}, {"pi", "prevLogIndex", ""}, {"mi", "matchIndex", "ok"},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "success", ""}, {"pi", "prevLogIndex", ""}, {"mi", "matchIndex", "ok"},
 			{"li", "lastLogIndex", "!ok"}, {"ci", "conflictIndex", "ci"}, {"ct", "conflictTerm", "ci"},
 			{"sl", "stale term", "sl"}, {"pb", "probe", "pb"}, {"rd", "round", "rd"}, {"cf", "read round", "cf"}},
 		Forms: []MessageForm{{
@@ -150,7 +150,7 @@ var MessageKinds = []MessageKind{
 	},
 	{
 		Type: InstallSnapshot, Code: "is", Name: "InstallSnapshot", Section: "§7", Family: "append",
-		Fields: []KindField{{"t", "term", ""}, {"f", "leaderId", ""}, {"li", "lastIncludedIndex", ""}, {"lt", "lastIncludedTerm", ""},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"f", "leaderId", ""}, {"li", "lastIncludedIndex", ""}, {"lt", "lastIncludedTerm", ""},
 			{"os", "offset", "os"}, {"sn", "data", ""}, {"dn", "done", ""}, {"rd", "round", "rd"}},
 		Forms: []MessageForm{{
 			When:       "!dn",
@@ -176,114 +176,114 @@ var MessageKinds = []MessageKind{
 	},
 	{
 		Type: InstallSnapshotReply, Code: "isr", Name: "InstallSnapshotReply", Section: "§7", Family: "append", Reply: true,
-		Fields: []KindField{{"t", "term", ""}, {"ok", "installed", ""}, {"li", "lastIncludedIndex", ""}, {"mi", "matchIndex", "ok"},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "installed", ""}, {"li", "lastIncludedIndex", ""}, {"mi", "matchIndex", "ok"},
 			{"os", "offset", "os"}, {"sl", "stale term", "sl"}, {"rd", "round", "rd"}},
 		Forms: []MessageForm{{
 			When:       "ok",
 			SpokenName: "snapshot reply",
 			Summary:    "InstallSnapshotReply t{t} yes · match {mi}",
 			Labels:     []string{"installed {mi}", "ok {mi}", "✓"},
-			Row:        row("snr", " i-{li} s-True"),
+			Row:        rowTemplates("snr", " i-{li} s-True"),
 		}, {
 			When:       "sl",
 			SpokenName: "snapshot reply",
 			Summary:    "InstallSnapshotReply t{t} no · stale term",
 			Labels:     []string{"✗ rejected", "✗"},
 			Detail:     "stale term",
-			Row:        row("snr", " i-{li} s-False"),
+			Row:        rowTemplates("snr", " i-{li} s-False"),
 		}, {
 			SpokenName: "snapshot reply",
 			Summary:    "InstallSnapshotReply t{t} up to {li} · {os} keys received",
 			Labels:     []string{"ok", "✓"},
 			Detail:     "{os} keys received",
-			Row:        row("snr", " i-{li} s-True"),
+			Row:        rowTemplates("snr", " i-{li} s-True"),
 		}},
 	},
 	{
 		Type: TimeoutNow, Code: "tn", Name: "TimeoutNow", Section: "diss. §3.10", Family: "vote",
-		Fields: []KindField{{"t", "term", ""}, {"f", "leaderId", ""}, {"li", "lastLogIndex", ""}, {"lt", "lastLogTerm", ""}},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"f", "leaderId", ""}, {"li", "lastLogIndex", ""}, {"lt", "lastLogTerm", ""}},
 		Forms: []MessageForm{{
 			SpokenName: "TimeoutNow request",
 			Summary:    "TimeoutNow t{t} last {li}/t{lt}",
 			Labels:     []string{"TimeoutNow", "Now!"},
 			Detail:     "last {li}/t{lt}",
-			Row:        row("t_p", " i-{li}"),
+			Row:        rowTemplates("t_p", " i-{li}"),
 		}},
 	},
 	{
 		Type: TimeoutNowReply, Code: "tnr", Name: "TimeoutNowReply", Section: "raftengine", Family: "vote", Reply: true,
-		Fields: []KindField{{"t", "term", ""}, {"ok", "accepted", ""}, {"li", "lastLogIndex", ""}},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "accepted", ""}, {"li", "lastLogIndex", ""}},
 		Forms: []MessageForm{{
 			SpokenName: "TimeoutNow reply",
 			Summary:    "TimeoutNowReply t{t} last {li}",
 			Labels:     []string{"✓ accepted", "✓"},
 			Detail:     "starts an election",
-			Row:        row("t_pr", " i-{li} ok-True"),
+			Row:        rowTemplates("t_pr", " i-{li} ok-True"),
 		}},
 	},
 	{
 		Type: ChangeServers, Code: "cs", Name: "ChangeServers", Section: "raftengine", Family: "client",
-		Fields: []KindField{{"x", "server", ""}, {"dn", "leaves", "dn"}},
+		Fields: []MessageFieldRef{{"x", "server", ""}, {"dn", "leaves", "dn"}},
 		Forms: []MessageForm{{
 			When:       "dn",
 			SpokenName: "request to leave",
 			Summary:    "ChangeServers: N-{x} leaves",
 			Labels:     []string{"N-{x} wants to leave", "N-{x} leaves", "−"},
-			Row:        row("m_c", " op-REMOVE n-mcpy://{x}"),
+			Row:        rowTemplates("m_c", " op-REMOVE n-mcpy://{x}"),
 		}, {
 			SpokenName: "request to join",
 			Summary:    "ChangeServers: N-{x} joins",
 			Labels:     []string{"N-{x} wants to join", "N-{x} joins", "+"},
-			Row:        row("m_c", " op-ADD n-mcpy://{x}"),
+			Row:        rowTemplates("m_c", " op-ADD n-mcpy://{x}"),
 		}},
 	},
 	{
 		Type: ChangeServersReply, Code: "csr", Name: "ChangeServersReply", Section: "raftengine", Family: "client", Reply: true,
-		Fields: []KindField{{"x", "server", ""}, {"dn", "leaves", "dn"}, {"ok", "accepted", ""}},
+		Fields: []MessageFieldRef{{"x", "server", ""}, {"dn", "leaves", "dn"}, {"ok", "accepted", ""}},
 		Forms: []MessageForm{{
 			When:       "dn",
 			SpokenName: "reply to a request to leave",
 			Summary:    "ChangeServersReply: N-{x} {ok has left|stays}",
 			Labels:     []string{"N-{x} {ok has left|stays}", "{ok ✓|✗}"},
-			Row:        row("m_cr", " op-REMOVE n-mcpy://{x} ok-{ok True|False}"),
+			Row:        rowTemplates("m_cr", " op-REMOVE n-mcpy://{x} ok-{ok True|False}"),
 		}, {
 			SpokenName: "reply to a request to join",
 			Summary:    "ChangeServersReply: N-{x} {ok is accepted|is rejected}",
 			Labels:     []string{"N-{x} {ok is accepted|is rejected}", "{ok ✓|✗}"},
-			Row:        row("m_cr", " op-ADD n-mcpy://{x} ok-{ok True|False}"),
+			Row:        rowTemplates("m_cr", " op-ADD n-mcpy://{x} ok-{ok True|False}"),
 		}},
 	},
 	{
 		Type: ReadIndex, Code: "ri", Name: "ReadIndex", Section: "diss. §6.4", Family: "client",
-		Fields: []KindField{{"t", "term", ""}, {"s", "serial number", ""}},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"s", "serial number", ""}},
 		Forms: []MessageForm{{
 			SpokenName: "ReadIndex request",
 			Summary:    "ReadIndex t{t} for request {s}",
 			Labels:     []string{"ReadIndex", "Read?"},
 			Detail:     "request {s}",
-			Row:        row("r_i", " s-{s}"),
+			Row:        rowTemplates("r_i", " s-{s}"),
 		}},
 	},
 	{
 		Type: ReadIndexReply, Code: "rir", Name: "ReadIndexReply", Section: "diss. §6.4", Family: "client", Reply: true,
-		Fields: []KindField{{"t", "term", ""}, {"s", "serial number", ""}, {"ok", "leads", ""}, {"li", "readIndex", "ok"}},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"s", "serial number", ""}, {"ok", "leads", ""}, {"li", "readIndex", "ok"}},
 		Forms: []MessageForm{{
 			When:       "ok",
 			SpokenName: "ReadIndex reply",
 			Summary:    "ReadIndexReply t{t} for request {s} · index {li}",
 			Labels:     []string{"✓ read at {li}", "✓"},
-			Row:        row("r_ir", " s-{s} i-{li}"),
+			Row:        rowTemplates("r_ir", " s-{s} i-{li}"),
 		}, {
 			SpokenName: "ReadIndex rejection",
 			Summary:    "ReadIndexReply t{t} for request {s} · not the leader",
 			Labels:     []string{"✗ no index", "✗"},
 			Detail:     "not the leader",
-			Row:        row("r_ir", " s-{s} i-none"),
+			Row:        rowTemplates("r_ir", " s-{s} i-none"),
 		}},
 	},
 	{
 		Type: ClientRequest, Code: "cq", Name: "ClientRequest", Section: "§8", Family: "client",
-		Fields: []KindField{{"s", "serial number", ""}, {"x", "command", ""}},
+		Fields: []MessageFieldRef{{"s", "serial number", ""}, {"x", "command", ""}},
 		Forms: []MessageForm{{
 			SpokenName: "client request",
 			Summary:    "{x}",
@@ -292,7 +292,7 @@ var MessageKinds = []MessageKind{
 	},
 	{
 		Type: ClientReply, Code: "ca", Name: "ClientReply", Section: "§8", Family: "client", Reply: true, ForClient: true,
-		Fields: []KindField{{"t", "term", ""}, {"s", "serial number", ""}, {"st", "status", ""}, {"ld", "leader", "st=redirect"}, {"x", "result", "st=result"}, {"x", "reason", "st=rejected"}},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"s", "serial number", ""}, {"st", "status", ""}, {"ld", "leader", "st=redirect"}, {"x", "result", "st=result"}, {"x", "reason", "st=rejected"}},
 		Forms: []MessageForm{{
 			When:       "st=redirect",
 			SpokenName: "client response",
@@ -322,20 +322,20 @@ var MessageKinds = []MessageKind{
 
 // Fields and rows that several message forms share.
 var (
-	requestVoteFields = []KindField{{"t", "term", ""}, {"f", "candidateId", ""}, {"li", "lastLogIndex", ""}, {"lt", "lastLogTerm", ""}, {"fd", "forced", "fd"}}
-	appendEntriesRow  = row("ae", " t-{t} i-{pi} lt-{pt} e-{e} c-{lc}")
-	snapshotRow       = row("sn", " i-{li}")
-	responseRow       = Row{Handled: "CMD DONE", AtSender: true}
+	requestVoteFields = []MessageFieldRef{{"t", "term", ""}, {"f", "candidateId", ""}, {"li", "lastLogIndex", ""}, {"lt", "lastLogTerm", ""}, {"fd", "forced", "fd"}}
+	appendEntriesRow  = rowTemplates("ae", " t-{t} i-{pi} lt-{pt} e-{e} c-{lc}")
+	snapshotRow       = rowTemplates("sn", " i-{li}")
+	responseRow       = RowTemplates{Handled: "CMD DONE", AtSender: true}
 )
 
 // appendReplyRow returns the rows of an AppendEntriesReply. As in raftengine's traces, both rows
 // name the follower.
-func appendReplyRow(fields string) Row {
-	return Row{Sent: "{f}+ae_reply" + fields, Handled: "{f}+ae_reply" + fields}
+func appendReplyRow(fields string) RowTemplates {
+	return RowTemplates{Sent: "{f}+ae_reply" + fields, Handled: "{f}+ae_reply" + fields}
 }
 
-// kinds indexes MessageKinds by type.
-var kinds = kindsByType()
+// messageKindsByType indexes MessageKinds by type.
+var messageKindsByType = kindsByType()
 
 func kindsByType() (byType [maxMessageType + 1]*MessageKind) {
 	for i := range MessageKinds {
@@ -352,14 +352,14 @@ func kindsByType() (byType [maxMessageType + 1]*MessageKind) {
 }
 
 // Known reports whether t is a defined message type.
-func (t MessageType) Known() bool { return t <= maxMessageType && kinds[t] != nil }
+func (t MessageType) Known() bool { return t <= maxMessageType && messageKindsByType[t] != nil }
 
 // Kind returns the description of the type. It panics if the type is unknown.
 func (t MessageType) Kind() *MessageKind {
 	if !t.Known() {
 		panic(fmt.Sprintf("raft: unknown message type %d", t))
 	}
-	return kinds[t]
+	return messageKindsByType[t]
 }
 
 // String returns the type's name in the paper.

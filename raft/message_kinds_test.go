@@ -37,7 +37,7 @@ func missingParts(k MessageKind) (lacks []string) {
 		need(f.Summary != "", "form %d: a summary", i+1)
 		need(len(f.Labels) > 0, "form %d: arrow labels", i+1)
 		for _, template := range append([]string{f.SpokenName, f.Summary, f.Detail, f.Row.Sent, f.Row.Handled}, f.Labels...) {
-			render(template, func(key, spec string) string {
+			expandTemplate(template, func(key, spec string) string {
 				field := messageFields[key]
 				need(field != nil && has[key], "a field %q among its own, for %q", key, template)
 				need(field == nil || isValidFormat(field.Unit, spec), "a valid format for {%s %s}", key, spec)
@@ -100,9 +100,9 @@ func TestEveryKindOfMessageIsComplete(t *testing.T) {
 }
 
 func TestMissingPartsReportsEveryProblem(t *testing.T) {
-	lacks := strings.Join(missingParts(MessageKind{Type: 40, Fields: []KindField{{"zz", "z", ""}}, Forms: []MessageForm{
+	lacks := strings.Join(missingParts(MessageKind{Type: 40, Fields: []MessageFieldRef{{"zz", "z", ""}}, Forms: []MessageForm{
 		{When: "!yy", Summary: "{xx}", Labels: []string{"{zz}"}},
-		{When: "st=soon", Summary: "{f yes|no}", Row: Row{Sent: "{t}"}},
+		{When: "st=soon", Summary: "{f yes|no}", Row: RowTemplates{Sent: "{t}"}},
 		{When: "t=retry"},
 	}}), "; ")
 	for _, part := range []string{"code", "name", "section", "family", "a field \"zz\" among", "condition \"!yy\"", "condition \"st=soon\"", "condition \"t=retry\"",

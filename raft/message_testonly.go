@@ -30,31 +30,31 @@ func init() {
 		}))
 	MessageKinds = append(MessageKinds, MessageKind{
 		Type: Probe, Code: "pb", Name: "Probe", Section: "tests", Family: "append",
-		Fields: []KindField{{"t", "term", ""}, {"lc", "leaderCommit", ""}, {"e", "entries", ""}, {"x", "question", "x"}, {"pn", "participants", ""}, {"ps", "probes", ""}, {"pq", "second question", ""}},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"lc", "leaderCommit", ""}, {"e", "entries", ""}, {"x", "question", "x"}, {"pn", "participants", ""}, {"ps", "probes", ""}, {"pq", "second question", ""}},
 		Forms: []MessageForm{{
 			When:       "x",
 			SpokenName: "probe with a question",
 			Summary:    "Probe t{t} · {x} · commit {lc} · {pn}",
 			Labels:     []string{"Probe {x}", "Probe"},
 			Detail:     "{pn}",
-			Row:        row("probe", " t-{t} c-{lc} x-{x} of {pn} {ps ✓|✗}"),
+			Row:        rowTemplates("probe", " t-{t} c-{lc} x-{x} of {pn} {ps ✓|✗}"),
 		}, {
 			SpokenName: "probe",
 			Summary:    "Probe t{t} · commit {lc}",
 			Labels:     []string{"Probe", "PB"},
-			Row:        row("probe", " t-{t} c-{lc}"),
+			Row:        rowTemplates("probe", " t-{t} c-{lc}"),
 		}},
 	})
 	EntryKinds = append(EntryKinds, EntryInfo{ProbeEntry, "probe", "probe of", NamedForm, "tests", "a test-only entry"})
 	NoteKinds = append(NoteKinds, NoteKind{NoteProbed, "probed", "is probed by {n0} in term {1}", "tests", Explains})
 	messageHandlers[Probe] = (*Node).handleProbe
 	messageFields = fieldsByKey()
-	kinds, noteKinds = kindsByType(), notesByCode()
+	messageKindsByType, noteKinds = kindsByType(), notesByCode()
 }
 
 func (n *Node) handleProbe(m *Message) {
 	n.maybeStepDown(m)
-	n.note(NoteProbed, uint64(m.From), uint64(m.Term))
+	n.recordNote(NoteProbed, uint64(m.From), uint64(m.Term))
 }
 
 // Probes returns a Probe from the given node to each of its peers in a three-node cluster.

@@ -6,11 +6,11 @@ type Visible struct {
 	ID   NodeID
 	Role Role
 
-	// Persistent state, along with the log.
+	// CurrentTerm and VotedFor are persistent state, as is the log.
 	CurrentTerm Term
 	VotedFor    NodeID // candidate that received the vote in currentTerm
 
-	// Volatile state on all nodes.
+	// The following fields are volatile state on all nodes.
 	CommitIndex Index
 	LastApplied Index
 	Leader      NodeID // leader of currentTerm, or None if unknown
@@ -24,10 +24,10 @@ type Visible struct {
 	// Configuration is the latest configuration in the log, whether or not it is committed (§6).
 	Configuration Configuration
 
-	// Volatile state on leaders.
-	Active  NodeSet // nodes heard from since the last quorum check (diss. §6.2)
-	Joining NodeSet // learners that are catching up and cannot vote yet (diss. §4.2.1)
-	Target  NodeID  // target of the leadership transfer in progress, or None (diss. §3.10)
+	// The following fields are volatile state on leaders.
+	Active         NodeSet // nodes heard from since the last quorum check (diss. §6.2)
+	Joining        NodeSet // learners that are catching up and cannot vote yet (diss. §4.2.1)
+	TransferTarget NodeID  // target of the leadership transfer in progress, or None (diss. §3.10)
 	// LeaseUntil is the virtual time, in milliseconds, before which no other leader can be elected
 	// (diss. §6.4.1).
 	LeaseUntil int64
@@ -48,22 +48,22 @@ type Progress struct {
 type State struct {
 	Visible
 	Forced         bool  // the current election bypasses leader stickiness (diss. §4.2.3)
-	Votes          uint8 // granted votes including duplicates; used only if countsVotersOnce is off
+	Votes          uint8 // Votes counts granted votes, including duplicates. It is used only if the rule countsVotersOnce is off.
 	Replication    [MaxNodes + 1]ReplicationState
-	Change         PendingChange // membership change that is waiting for learners to catch up
-	Leaving        NodeSet       // removed nodes that the leader still has to notify
-	TimeoutNowSent bool          // TimeoutNow has been sent to the transfer target
+	Change         PendingMembershipChange // membership change that is waiting for learners to catch up
+	Leaving        NodeSet                 // removed nodes that the leader still has to notify
+	TimeoutNowSent bool                    // TimeoutNow has been sent to the transfer target
 	// LeaseRevoked is set when a leadership transfer starts. Leases are invalid for the rest of the
 	// term (diss. §6.4.1).
 	LeaseRevoked   bool
-	ReadRound      uint32 // latest heartbeat round started to confirm leadership for reads
-	ConfirmedRound uint32 // latest round that a majority has acknowledged
-	ReadRoundStart int64  // start of ReadRound, in virtual milliseconds
+	ReadRound      uint32 // ReadRound is the number of the latest heartbeat round that the leader started to confirm its leadership for reads.
+	ConfirmedRound uint32 // ConfirmedRound is the number of the latest read heartbeat round that a majority has acknowledged.
+	ReadRoundStart int64  // ReadRoundStart is the virtual time, in milliseconds, at which the latest read heartbeat round started.
 }
 
 // ReplicationState is the leader's flow-control state for one follower.
 type ReplicationState struct {
-	Sent    Index // highest index that is in flight or replicated
+	Sent    Index // Sent is the highest log index that the leader has sent to the follower, whether or not it has been acknowledged.
 	Probing bool  // the last reply was a rejection, so only one request is sent at a time
 	// Round counts how many times the follower has lost entries in this term. The leader ignores
 	// acknowledgments from earlier rounds, because those entries may be gone.
@@ -78,7 +78,7 @@ type ReplicationState struct {
 // TimerOp is an operation that a node requests on one of its timers.
 type TimerOp uint8
 
-// The timer operations. Keep leaves the timer unchanged.
+// These are the operations that a node can request on a timer. Keep leaves the timer unchanged.
 const (
 	Keep TimerOp = iota
 	Restart
@@ -93,7 +93,7 @@ type Output struct {
 	Election  TimerOp
 	Heartbeat TimerOp
 	Role      Role // the node's role after the input
-	Gone      bool // the node has shut down for good, and messages to it are dropped
+	ShutDown  bool // the node has shut down for good, and messages to it are dropped
 }
 
 // Options configures a new node.
@@ -118,22 +118,22 @@ type Node struct {
 	Deviations []*Rule
 
 	membershipRequestState
-	snapshotDeferred   bool          // take a snapshot after the leadership transfer (rule onlyFollowersSnapshot)
+	snapshotDeferred   bool          // snapshotDeferred is true if the node will take a snapshot after it has transferred leadership (rule onlyFollowersSnapshot).
 	incomingSnapshot   Snapshot      // snapshot chunks received so far
 	reads              []pendingRead // pending reads, oldest first
 	slowDisk           bool
 	disk               persistentState // state that survives a crash; used only with a slow disk
 	writes             []pendingWrite  // unflushed writes, oldest first
-	released           int             // number of outgoing messages that the current flush released
+	released           int             // released is the number of outgoing messages that were waiting for the current disk flush and can now be sent.
 	minElectionTimeout int64
 	now                int64 // virtual time of the current input, in milliseconds
 	out                Output
-	messageBatch       int // spare capacity of the most recently allocated message buffer
+	messageBatch       int // messageBatch is the number of extra slots in the last allocation of the outgoing message buffer.
 }
 
 // New returns a follower in term 0 with an empty log.
 func New(o Options) *Node {
-	n := &Node{Rules: o.Rules, Deviations: deviationsIn(o.Rules), Log: newLog(o.Configuration), minElectionTimeout: o.MinElectionTimeout}
+	n := &Node{Rules: o.Rules, Deviations: deviatingRules(o.Rules), Log: newLog(o.Configuration), minElectionTimeout: o.MinElectionTimeout}
 	n.ID, n.Configuration = o.ID, o.Configuration
 	n.slowDisk = o.SlowDisk
 	n.markPersisted()
@@ -155,9 +155,9 @@ func (n *Node) CloneInto(c *Node) {
 	c.Log, c.StateMachine, c.out, c.messageBatch = n.Log.Clone(), n.StateMachine.Clone(), out, 0
 }
 
-// Successor returns a copy that takes over from n. It is cheaper than Clone, because the copy
-// appends to the log and state machine in place. Afterward, n may be read and cloned but must not
-// be modified.
+// Successor returns a copy of the node that the caller uses in place of n. It is cheaper than
+// Clone, because the copy appends to the log and state machine in place. Afterward, n may be read
+// and cloned but must not be modified.
 func (n *Node) Successor() *Node {
 	c := *n
 	return &c
@@ -166,7 +166,7 @@ func (n *Node) Successor() *Node {
 // Output returns the effects of the last input.
 func (n *Node) Output() *Output {
 	n.StateMachine.markShared()
-	n.out.Role, n.out.Gone = n.Role, n.stopped
+	n.out.Role, n.out.ShutDown = n.Role, n.stopped
 	if n.out.Election == Restart && n.Role != Leader && n.isRemoved() {
 		n.out.Election = Stop
 	}
@@ -179,15 +179,15 @@ func (n *Node) Output() *Output {
 	return &n.out
 }
 
-// Timers reports which timers should be running. Followers and candidates need the election timer.
-// A leader needs the heartbeat timer, and also the election timer for check-quorum (diss. §6.2) or
-// during a leadership transfer.
-func (n *Node) Timers() (election, heartbeat bool) {
+// ActiveTimers reports which timers should be running. Followers and candidates need the election
+// timer. A leader needs the heartbeat timer, and also the election timer for check-quorum (diss.
+// §6.2) or during a leadership transfer.
+func (n *Node) ActiveTimers() (election, heartbeat bool) {
 	isLeader := n.Role == Leader
 	if n.stopped {
 		return false, false
 	}
-	return !isLeader && !n.isRemoved() || isLeader && (n.Rules.CheckQuorum || n.Target != None), isLeader
+	return !isLeader && !n.isRemoved() || isLeader && (n.Rules.CheckQuorum || n.TransferTarget != None), isLeader
 }
 
 // Receive handles one message at the virtual time now, in milliseconds.
@@ -221,7 +221,7 @@ var messageHandlers = [maxMessageType + 1]func(*Node, *Message){
 func (n *Node) ElectionTimeout(now int64) {
 	n.beginStep(now)
 	if n.Role == Leader {
-		if n.Target != None {
+		if n.TransferTarget != None {
 			if n.abortTransfer(); !n.Rules.CheckQuorum {
 				return
 			}
@@ -237,7 +237,7 @@ func (n *Node) ElectionTimeout(now int64) {
 func (n *Node) Campaign(now int64) {
 	n.beginStep(now)
 	if n.Role == Leader {
-		n.note(NoteAlreadyLeader)
+		n.recordNote(NoteAlreadyLeader)
 		return
 	}
 	n.campaign(true)
@@ -248,20 +248,20 @@ func (n *Node) Campaign(now int64) {
 func (n *Node) HeartbeatTimeout(now int64) {
 	n.beginStep(now)
 	if n.Role != Leader {
-		n.note(NoteHeartbeatNotLeader)
+		n.recordNote(NoteHeartbeatNotLeader)
 		return
 	}
 	n.sendHeartbeats()
 }
 
-// Heartbeat makes a leader send a heartbeat to one follower without resetting the heartbeat timer.
-func (n *Node) Heartbeat(now int64, to NodeID) {
+// SendHeartbeatTo makes a leader send a heartbeat to one follower without resetting the heartbeat timer.
+func (n *Node) SendHeartbeatTo(now int64, to NodeID) {
 	n.beginStep(now)
 	if n.Role != Leader {
-		n.note(NoteHeartbeatNotLeader)
+		n.recordNote(NoteHeartbeatNotLeader)
 		return
 	}
-	n.note(NoteHeartbeatTo, uint64(to), uint64(n.CurrentTerm))
+	n.recordNote(NoteHeartbeatTo, uint64(to), uint64(n.CurrentTerm))
 	n.sendHeartbeat(to)
 }
 
@@ -269,10 +269,10 @@ func (n *Node) Heartbeat(now int64, to NodeID) {
 func (n *Node) StepDown(now int64) {
 	n.beginStep(now)
 	if n.Role == Follower {
-		n.note(NoteAlreadyFollower)
+		n.recordNote(NoteAlreadyFollower)
 		return
 	}
-	n.note(NoteForcedStepDown, uint64(n.CurrentTerm))
+	n.recordNote(NoteForcedStepDown, uint64(n.CurrentTerm))
 	n.out.Election = Restart
 	n.becomeFollower(n.CurrentTerm, None)
 }
@@ -303,7 +303,8 @@ func (n *Node) send(m Message) {
 	n.out.Messages = append(n.out.Messages, m)
 }
 
-func (n *Node) note(code NoteCode, args ...uint64) {
+// recordNote appends a note that explains a decision to the node's output.
+func (n *Node) recordNote(code NoteCode, args ...uint64) {
 	note := Note{Code: code}
 	copy(note.Args[:], args)
 	n.out.Notes = append(n.out.Notes, note)
@@ -326,11 +327,11 @@ func (n *Node) maybeStepDown(m *Message) {
 		return
 	}
 	if n.Role == Leader && !n.Rules.StepsDown {
-		n.note(NoteStaysLeader, uint64(m.Term), uint64(n.CurrentTerm))
+		n.recordNote(NoteStaysLeader, uint64(m.Term), uint64(n.CurrentTerm))
 		n.CurrentTerm, n.VotedFor = m.Term, None
 		return
 	}
-	n.note(NoteHigherTerm, uint64(m.Term), uint64(n.CurrentTerm))
+	n.recordNote(NoteHigherTerm, uint64(m.Term), uint64(n.CurrentTerm))
 	leader := None
 	if m.Type == AppendEntries { // Only the leader of a term sends AppendEntries.
 		leader = m.From
@@ -350,7 +351,7 @@ func (n *Node) becomeFollower(t Term, leader NodeID) {
 	}
 	if t > n.CurrentTerm {
 		n.CurrentTerm, n.Leader = t, None
-		if !n.Rules.LeaseReads { // With leases, the promise not to vote must outlast a term change.
+		if !n.Rules.LeaseReads { // With lease reads, the node must keep refusing to vote until the lease expires, even if the term changes.
 			n.ContactUntil = 0
 		}
 		if !n.raftengineKeepsOldVote(oldRole) {
@@ -380,8 +381,8 @@ func (n *Node) resetRoleState() {
 	n.Granted, n.Rejected, n.Forced, n.Votes = 0, 0, false, 0
 	if n.Role == Leader {
 		n.Leader, n.Active, n.Progress, n.Replication = None, 0, [MaxNodes + 1]Progress{}, [MaxNodes + 1]ReplicationState{}
-		n.Change, n.Joining, n.Leaving = PendingChange{}, 0, 0
-		n.Target, n.TimeoutNowSent, n.LeaseRevoked = None, false, false
+		n.Change, n.Joining, n.Leaving = PendingMembershipChange{}, 0, 0
+		n.TransferTarget, n.TimeoutNowSent, n.LeaseRevoked = None, false, false
 		n.ReadRound, n.ConfirmedRound, n.ReadRoundStart, n.LeaseUntil = 0, 0, 0, 0
 	}
 }

@@ -36,12 +36,12 @@ func TestEdit(t *testing.T) {
 	n := follower(2, 1, 2)
 	deliver(n, Message{Type: RequestVote, From: 2, Term: 2, LastLogIndex: 2, LastLogTerm: 2})
 	term, vote := Term(7), NodeID(3)
-	n.Edit(Edit{Term: &term})
+	n.ApplyEdit(Edit{Term: &term})
 	expect(t, "currentTerm", n.CurrentTerm, 7)
 	expect(t, "votedFor", n.VotedFor, 2)
-	n.Edit(Edit{Vote: &vote})
+	n.ApplyEdit(Edit{Vote: &vote})
 	expect(t, "votedFor", n.VotedFor, 3)
-	n.Edit(Edit{TruncateFrom: 2})
+	n.ApplyEdit(Edit{TruncateFrom: 2})
 	expectLog(t, n, 1)
 	expect(t, "currentTerm", n.CurrentTerm, 7)
 	expect(t, "has NoteEdited", hasNote(n, NoteEdited), true)
@@ -54,20 +54,20 @@ func TestOutputCoversOnlyTheLastInput(t *testing.T) {
 		"an election timeout": func(n *Node) { n.ElectionTimeout(0) },
 		"a campaign":          func(n *Node) { n.Campaign(0) },
 		"a heartbeat timeout": func(n *Node) { n.HeartbeatTimeout(0) },
-		"a heartbeat":         func(n *Node) { n.Heartbeat(0, 2) },
+		"a heartbeat":         func(n *Node) { n.SendHeartbeatTo(0, 2) },
 		"a forced step-down":  func(n *Node) { n.StepDown(0) },
 		"new settings":        func(n *Node) { n.Configure(0, n.Rules, testTimeout) },
 		"a resume":            func(n *Node) { n.Resume(0, 1) },
 		"a crash":             func(n *Node) { n.Crash(0) },
 		"a restart":           func(n *Node) { n.Boot(0) },
 		"a disk wipe":         func(n *Node) { n.Wipe() },
-		"an edit":             func(n *Node) { n.Edit(Edit{}) },
+		"an edit":             func(n *Node) { n.ApplyEdit(Edit{}) },
 	} {
 		n := leader(2, 1) // The leader's output holds its initial heartbeats.
 		alone := n.Clone()
 		input(n)
 		input(alone)
-		expect(t, "result of "+name+" is independent of the previous output", n.SameStep(alone), true)
+		expect(t, "result of "+name+" is independent of the previous output", n.SameStepResult(alone), true)
 		if got, want := n.Output().Notes, alone.Output().Notes; !slices.Equal(got, want) {
 			t.Errorf("notes after %s: got %v, want %v", name, got, want)
 		}
@@ -87,14 +87,14 @@ func TestOnlyALeaderSendsHeartbeats(t *testing.T) {
 // A heartbeat to a single follower does not reset the heartbeat timer.
 func TestAHeartbeatToOneFollower(t *testing.T) {
 	n := leader(2, 1)
-	n.Heartbeat(0, 3)
+	n.SendHeartbeatTo(0, 3)
 	expect(t, "number of messages", len(sent(n)), 1)
 	expect(t, "receiver", sent(n)[0].To, 3)
 	expect(t, "type", sent(n)[0].Type, AppendEntries)
 	expect(t, "heartbeat timer", n.Output().Heartbeat, Keep)
 	expect(t, "has NoteHeartbeatTo", hasNote(n, NoteHeartbeatTo), true)
 	n = follower(2)
-	n.Heartbeat(0, 3)
+	n.SendHeartbeatTo(0, 3)
 	expect(t, "number of messages of a follower", len(sent(n)), 0)
 	expect(t, "has NoteHeartbeatNotLeader", hasNote(n, NoteHeartbeatNotLeader), true)
 }
@@ -138,7 +138,7 @@ func TestConfigure(t *testing.T) {
 		expect(t, "election timer of a "+c.n.Role.String(), c.n.Output().Election, c.want)
 		expect(t, "state", c.n.State, before)
 		expect(t, "has NoteConfigured", hasNote(c.n, NoteConfigured), true)
-		election, _ := c.n.Timers()
+		election, _ := c.n.ActiveTimers()
 		expect(t, "needs an election timer", election, c.to.CheckQuorum || c.n.Role != Leader)
 	}
 	n := follower(2)
@@ -162,7 +162,7 @@ func TestResumeExtendsLeaderContact(t *testing.T) {
 // An edit appends entries as given. An entry without a command becomes a no-op.
 func TestEditAppends(t *testing.T) {
 	n := follower(3, 1, 1)
-	n.Edit(Edit{TruncateFrom: 1, Append: []EditedEntry{{Term: 2}, {Term: 3, Command: "set x 1"}}})
+	n.ApplyEdit(Edit{TruncateFrom: 1, Append: []EditedEntry{{Term: 2}, {Term: 3, Command: "set x 1"}}})
 	expectLog(t, n, 2, 3)
 	expect(t, "kind of the first", n.Log.Entry(1).Kind, NoOpEntry)
 	expect(t, "second", n.Log.Entry(2), Entry{Term: 3, Command: "set x 1"})

@@ -14,7 +14,7 @@ func (n *Node) Reduce() {
 	if n.Role != Leader && !n.Rules.FollowerReads && !n.Rules.StickyWithoutTimeout {
 		n.Leader = None
 	}
-	if n.Role == Candidate { // The vote requests have already been sent.
+	if n.Role == Candidate { // Forced no longer matters, because the candidate has already sent its vote requests.
 		n.Forced = false
 	}
 }
@@ -29,7 +29,7 @@ func (n *Node) Ignores(m *Message) bool {
 	earlier := m.Term < n.CurrentTerm
 	switch m.Type {
 	case PreVoteReply:
-		return true // A useful pre-vote reply would carry the next term.
+		return true // Only a pre-vote reply with a higher term can affect the node, and that case was handled above.
 	case RequestVoteReply:
 		return !m.OK || n.Rules.CountsCurrentVotesOnly && (earlier || n.Role != Candidate)
 	case AppendEntriesReply, InstallSnapshotReply:

@@ -67,7 +67,7 @@ func TestOnlyTheDeviationNoteCitesTheViolatedSection(t *testing.T) {
 	}
 	notes := []Note{{Code: NoteVoteCounted, Args: [4]uint64{1, 3}}, {Code: NoteAppended, Args: [4]uint64{1, 1}}, {Code: rule.DeviationNote()}}
 	var got []string
-	for note, text := range Explain(slices.Values(notes)) {
+	for note, text := range FormatNotes(slices.Values(notes)) {
 		expect(t, "note that is explained", note, notes[len(got)])
 		got = append(got, text)
 	}
@@ -80,7 +80,7 @@ func TestOnlyTheDeviationNoteCitesTheViolatedSection(t *testing.T) {
 	}
 	expect(t, "deviation note of a dialect rule", Note{Code: rule.DeviationNote()}.String(),
 		"voteComparesCommitIndex is on: Raft would have compared the candidate's log with its own last entry, raftengine, D1")
-	for _, text := range Explain(slices.Values(notes[:2])) {
+	for _, text := range FormatNotes(slices.Values(notes[:2])) {
 		expect(t, "first note without the deviation", text, "has 1 of 3 votes, §5.2")
 		break
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Indexes into [Profiles].
+// These constants are the indexes of the built-in profiles in [Profiles].
 const (
 	paperProfile = iota
 	productionProfile

@@ -36,7 +36,7 @@ func TestNewRuleIsOnInTheProfilesThatItDeclares(t *testing.T) {
 func TestPaperAndProductionProfilesFollowRaft(t *testing.T) {
 	for _, p := range []Profile{Profiles[paperProfile], Profiles[productionProfile]} {
 		for _, rule := range RuleList {
-			if rule.DeviatesIn(p.Rules) || rule.Kind == Safety && !rule.On(p.Rules) {
+			if rule.DeviatesIn(p.Rules) || rule.Kind == Safety && !rule.IsEnabled(p.Rules) {
 				t.Errorf("profile %s deviates from Raft: %s", p.Name, rule.deviatingSetting())
 			}
 		}

@@ -8,7 +8,7 @@ import "strconv"
 // following the paper can skip the call. A result named handled reports that the method has
 // replaced the standard behavior.
 
-// Log replication.
+// The following methods emulate raftengine's log replication.
 
 // raftengineClearLog deletes a follower's entire log if m has prevLogIndex 0, before the term of m
 // is checked.
@@ -74,7 +74,7 @@ func (n *Node) raftengineRetryAppend(m *Message) (handled bool) {
 	return true
 }
 
-// Elections.
+// The following methods emulate raftengine's elections.
 
 // raftenginePreVotesWhenForced reports whether a forced election also starts with a pre-vote.
 func (n *Node) raftenginePreVotesWhenForced() bool { return n.Rules.PreVotesWhenForced }
@@ -113,7 +113,7 @@ func (n *Node) raftengineKeepSelfAsLeader(leaderTerm Term) {
 	}
 }
 
-// Crash recovery.
+// The following methods emulate raftengine's crash recovery.
 
 // raftenginePersistedCommit returns the commit index that survives a crash.
 func (n *Node) raftenginePersistedCommit() Index {
@@ -131,7 +131,7 @@ func (n *Node) raftengineApplyPersistedCommit() {
 	}
 }
 
-// Snapshots.
+// The following methods emulate raftengine's snapshots.
 
 // raftengineDeferSnapshot makes a leader transfer leadership instead of taking a snapshot. The node
 // takes the snapshot once it is a follower.
@@ -160,7 +160,7 @@ func (n *Node) raftengineRejectSnapshot(m *Message) (handled bool) {
 	if !n.Rules.ProbesAfterSnapshot || m.Term == n.CurrentTerm && n.Role == Follower {
 		return false
 	}
-	n.note(NoteSnapshotRejected, uint64(m.Term), uint64(n.CurrentTerm))
+	n.recordNote(NoteSnapshotRejected, uint64(m.Term), uint64(n.CurrentTerm))
 	if m.Term == n.CurrentTerm {
 		n.replyToSnapshot(m, Message{Stale: true})
 	}
@@ -175,12 +175,12 @@ func (n *Node) raftengineProbeAfterSnapshot(m *Message) (handled bool) {
 	}
 	p := &n.Progress[m.From]
 	p.MatchIndex, p.NextIndex = max(p.MatchIndex, m.MatchIndex), max(p.NextIndex, m.MatchIndex+1)
-	n.note(NoteMatched, uint64(m.From), uint64(p.MatchIndex))
+	n.recordNote(NoteMatched, uint64(m.From), uint64(p.MatchIndex))
 	n.sendHeartbeat(m.From)
 	return true
 }
 
-// Leadership transfer.
+// The following methods emulate raftengine's leadership transfer.
 
 // raftengineBroadcastForTransfer sends heartbeats to all followers, instead of only to a transfer
 // target that is behind.
@@ -219,16 +219,16 @@ func (n *Node) raftengineReplyToTimeoutNow(m *Message) {
 // the transfer.
 func (n *Node) handleTimeoutNowReply(m *Message) {
 	n.maybeStepDown(m)
-	n.note(NoteTargetReplied, uint64(m.From))
+	n.recordNote(NoteTargetReplied, uint64(m.From))
 }
 
-// Membership changes.
+// The following methods emulate raftengine's membership changes.
 
 // membershipRequestState is the node state that the rule nodesRequestMembership needs. Under that
 // rule, a node asks the leader to add or remove it, and shuts down after it has left. Membership
 // changes requested by clients work as usual.
 type membershipRequestState struct {
-	requester NodeID // on a leader, the node whose request is in progress, or None
+	requester NodeID // requester is the node whose join or leave request the leader is processing, or None.
 	leaving   bool   // this node has asked to leave
 	stopped   bool   // this node has shut down after leaving or being rejected
 }
@@ -243,9 +243,9 @@ func (n *Node) RequestMembership(now int64, leader NodeID, leaves bool) {
 		return
 	}
 	if leaves {
-		n.note(NoteLeaveRequested, uint64(leader))
+		n.recordNote(NoteLeaveRequested, uint64(leader))
 	} else {
-		n.note(NoteJoinRequested, uint64(leader))
+		n.recordNote(NoteJoinRequested, uint64(leader))
 	}
 	n.sendMembershipMessage(Message{Type: ChangeServers, To: leader, Done: leaves}, n.ID)
 }
@@ -263,19 +263,19 @@ func (n *Node) handleChangeServers(m *Message) {
 	_, from := n.Log.Configuration()
 	switch {
 	case n.Role != Leader:
-		n.note(NoteMembershipNotLeader)
+		n.recordNote(NoteMembershipNotLeader)
 		n.sendMembershipMessage(Message{Type: ChangeServersReply, To: m.From, Done: m.Done}, m.From)
 	case n.requester != None || n.Change.Voters != 0 || from > n.CommitIndex || n.Configuration.Voters.Has(m.From) != m.Done:
-		n.note(NoteMembershipIgnored, uint64(m.From))
+		n.recordNote(NoteMembershipIgnored, uint64(m.From))
 	case m.Done:
 		n.removeRequester(m.From)
 	default:
 		n.requester = m.From
-		n.Change = PendingChange{Voters: n.Configuration.Voters.With(m.From)}
+		n.Change = PendingMembershipChange{Voters: n.Configuration.Voters.With(m.From)}
 		n.Joining = SetOf(m.From)
 		n.initProgress(n.Joining)
 		n.startCatchUpRound()
-		n.note(NoteCatchUpStarted, uint64(n.Joining), uint64(n.Change.End))
+		n.recordNote(NoteCatchUpStarted, uint64(n.Joining), uint64(n.Change.End))
 		n.sendHeartbeat(m.From)
 	}
 }
@@ -283,10 +283,10 @@ func (n *Node) handleChangeServers(m *Message) {
 // handleChangeServersReply shuts the node down if its request to join was rejected.
 func (n *Node) handleChangeServersReply(m *Message) {
 	if m.OK || m.Done {
-		n.note(NoteMembershipGranted, uint64(m.From))
+		n.recordNote(NoteMembershipGranted, uint64(m.From))
 		return
 	}
-	n.note(NoteMembershipRejected, uint64(m.From))
+	n.recordNote(NoteMembershipRejected, uint64(m.From))
 	n.shutDown()
 }
 
@@ -308,18 +308,18 @@ func (n *Node) raftengineCheckCatchUp() (handled bool) {
 	id, match := n.requester, n.Progress[n.requester].MatchIndex
 	switch {
 	case match == n.Log.LastIndex():
-		n.note(NoteCaughtUp, uint64(n.Joining), uint64(n.Change.Round))
+		n.recordNote(NoteCaughtUp, uint64(n.Joining), uint64(n.Change.Round))
 		config := Configuration{Voters: n.Change.Voters}
-		n.Change, n.Joining = PendingChange{}, 0
+		n.Change, n.Joining = PendingMembershipChange{}, 0
 		at := n.appendToLeaderLog(Entry{Term: n.CurrentTerm, Kind: ConfigurationEntry, Command: config.String()})
 		n.broadcastAppend(at, n.peers().Without(id)) // The new node receives the entry through normal replication.
 		n.sendMembershipMessage(Message{Type: ChangeServersReply, To: id, OK: true}, id)
 	case match < n.Change.End:
 	case n.Change.Round == maxCatchUpRounds:
-		n.abortChange()
+		n.abortMembershipChange()
 	default:
 		n.startCatchUpRound()
-		n.note(NoteCatchUpRound, uint64(n.Change.Round), uint64(n.Change.End))
+		n.recordNote(NoteCatchUpRound, uint64(n.Change.Round), uint64(n.Change.End))
 	}
 	return true
 }
@@ -329,7 +329,7 @@ func (n *Node) raftengineCheckCatchUp() (handled bool) {
 func (n *Node) removeRequester(id NodeID) {
 	config := Configuration{Voters: n.Configuration.Voters.Without(id)}
 	if config.Voters == 0 || n.Role != Leader {
-		n.note(NoteLastVoter)
+		n.recordNote(NoteLastVoter)
 		return
 	}
 	all := n.peers()
@@ -365,7 +365,8 @@ func (n *Node) raftengineRejectJoin() (handled bool) {
 	return true
 }
 
-// raftengineFinishChange replaces finishChange while a node's own request is in progress.
+// raftengineFinishChange completes a membership change that a node requested for itself. It returns
+// false if there is no such request, in which case the caller uses the standard procedure.
 func (n *Node) raftengineFinishChange() (handled bool) {
 	if n.requester == None {
 		return false
@@ -385,7 +386,7 @@ func (n *Node) finishMembershipRequest() {
 		return
 	}
 	if id != n.ID {
-		n.note(NoteRemovalSent, uint64(id))
+		n.recordNote(NoteRemovalSent, uint64(id))
 		n.sendHeartbeat(id)
 	}
 	n.Leaving = 0
@@ -397,7 +398,7 @@ func (n *Node) finishMembershipRequest() {
 		n.sendMembershipMessage(Message{Type: ChangeServersReply, To: id, OK: true, Done: true}, id)
 		return
 	}
-	n.Target = n.Configuration.Voters.Next(None)
+	n.TransferTarget = n.Configuration.Voters.Next(None)
 	n.sendTimeoutNow()
 	n.shutDown()
 }
@@ -413,5 +414,5 @@ func (n *Node) raftengineStopIfLeaving() (stopped bool) {
 // shutDown stops the node permanently. Its role does not change.
 func (n *Node) shutDown() {
 	n.stopped = true
-	n.note(NoteStops)
+	n.recordNote(NoteStops)
 }

@@ -225,7 +225,7 @@ func TestDialect_DeferredSnapshotOfEmptyLog(t *testing.T) {
 	n := leaderOf(withRule(t, "onlyFollowersSnapshot", true), 2, 2)
 	deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: 2, OK: true, MatchIndex: 2})
 	n.Compact(0)
-	n.Edit(Edit{TruncateFrom: 1})
+	n.ApplyEdit(Edit{TruncateFrom: 1})
 	deliver(n, Message{Type: AppendEntries, From: 2, Term: 3})
 	expect(t, "snapshot's last index", n.Log.Snapshot().LastIndex, 0)
 }

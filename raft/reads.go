@@ -13,7 +13,7 @@ type pendingRead struct {
 	request  RequestID
 	command  string
 	follower NodeID // follower that requested the read index, or None for a client's request
-	hasIndex bool   // index has been determined
+	hasIndex bool   // hasIndex is true once the read index is known.
 	index    Index
 	round    uint32 // heartbeat round that will confirm the read, or 0 if none has started
 }
@@ -25,10 +25,10 @@ func isRead(command string) bool { return len(command) > 4 && command[:4] == "ge
 func (n *Node) handleRead(m *Message) {
 	switch {
 	case n.Role == Leader:
-		n.addRead(pendingRead{request: m.Serial, command: m.Text})
+		n.addPendingRead(pendingRead{request: m.Serial, command: m.Text})
 	case n.Rules.FollowerReads && n.Leader != None && n.Leader != n.ID:
 		n.reads = append(slices.Clip(n.reads), pendingRead{request: m.Serial, command: m.Text})
-		n.note(NoteReadIndexRequested, uint64(n.Leader))
+		n.recordNote(NoteReadIndexRequested, uint64(n.Leader))
 		n.send(Message{Type: ReadIndex, To: n.Leader, Term: n.CurrentTerm, Serial: m.Serial})
 	default:
 		n.redirectClient(m.Serial)
@@ -40,19 +40,19 @@ func (n *Node) handleRead(m *Message) {
 func (n *Node) resendReadIndex() {
 	for _, r := range n.reads {
 		if !r.hasIndex && r.follower == None {
-			n.note(NoteReadIndexRequested, uint64(n.Leader))
+			n.recordNote(NoteReadIndexRequested, uint64(n.Leader))
 			n.send(Message{Type: ReadIndex, To: n.Leader, Term: n.CurrentTerm, Serial: r.request})
 		}
 	}
 }
 
-func (n *Node) addRead(r pendingRead) {
+func (n *Node) addPendingRead(r pendingRead) {
 	n.reads = append(slices.Clip(n.reads), r)
 	if !n.hasCommittedInTerm() && n.Rules.ReadsAfterTermCommit {
-		n.note(NoteReadDeferred, uint64(r.request), uint64(n.CurrentTerm))
+		n.recordNote(NoteReadDeferred, uint64(r.request), uint64(n.CurrentTerm))
 	}
 	if n.serveReads(); n.ReadRound != n.ConfirmedRound && slices.ContainsFunc(n.reads, func(r pendingRead) bool { return r.hasIndex && r.round == 0 }) {
-		n.note(NoteReadNextRound, uint64(r.request), uint64(n.ReadRound))
+		n.recordNote(NoteReadNextRound, uint64(r.request), uint64(n.ReadRound))
 	}
 }
 
@@ -65,11 +65,11 @@ func (n *Node) hasCommittedInTerm() bool {
 func (n *Node) handleReadIndex(m *Message) {
 	n.maybeStepDown(m)
 	if n.Role != Leader {
-		n.note(NoteReadIndexNotLeader)
+		n.recordNote(NoteReadIndexNotLeader)
 		n.send(Message{Type: ReadIndexReply, To: m.From, Term: n.CurrentTerm, Serial: m.Serial})
 		return
 	}
-	n.addRead(pendingRead{request: m.Serial, follower: m.From})
+	n.addPendingRead(pendingRead{request: m.Serial, follower: m.From})
 }
 
 // handleReadIndexReply records the read index that the follower must apply before it serves a read.
@@ -78,7 +78,7 @@ func (n *Node) handleReadIndexReply(m *Message) {
 	i := slices.IndexFunc(n.reads, func(r pendingRead) bool { return r.request == m.Serial && r.follower == None && !r.hasIndex })
 	switch {
 	case i < 0 || n.Role == Leader:
-		n.note(NoteReadNotPending, uint64(m.Serial))
+		n.recordNote(NoteReadNotPending, uint64(m.Serial))
 		return
 	case !m.OK:
 		n.reads = slices.Concat(n.reads[:i], n.reads[i+1:])
@@ -87,7 +87,7 @@ func (n *Node) handleReadIndexReply(m *Message) {
 	}
 	n.reads = slices.Clone(n.reads)
 	n.reads[i].hasIndex, n.reads[i].index = true, m.LastLogIndex
-	n.note(NoteReadIndex, uint64(m.Serial), uint64(m.LastLogIndex), uint64(n.LastApplied))
+	n.recordNote(NoteReadIndex, uint64(m.Serial), uint64(m.LastLogIndex), uint64(n.LastApplied))
 	n.serveReads()
 }
 
@@ -106,12 +106,12 @@ func (n *Node) serveReads() {
 		}
 		switch confirmed := !isLeader || n.isReadConfirmed(r); {
 		case r.hasIndex && confirmed && r.follower != None:
-			n.note(NoteReadIndexSent, uint64(r.follower), uint64(r.index))
+			n.recordNote(NoteReadIndexSent, uint64(r.follower), uint64(r.index))
 			n.send(Message{Type: ReadIndexReply, To: r.follower, Term: n.CurrentTerm, OK: true, Serial: r.request, LastLogIndex: r.index})
 			continue
 		case r.hasIndex && confirmed && n.LastApplied >= r.index:
 			n.noteRead(r)
-			n.respond(r.request, Message{Status: Result, Text: n.StateMachine.Read(r.command)})
+			n.respondToClient(r.request, Message{Status: Result, Text: n.StateMachine.Read(r.command)})
 			continue
 		case r.hasIndex && !confirmed && r.round == 0 && n.ReadRound == n.ConfirmedRound:
 			newRound = true
@@ -121,7 +121,7 @@ func (n *Node) serveReads() {
 	n.reads = pending
 	if newRound {
 		n.startReadRound()
-		n.note(NoteReadRound, uint64(n.ReadRound))
+		n.recordNote(NoteReadRound, uint64(n.ReadRound))
 		for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
 			n.sendHeartbeat(id)
 		}
@@ -139,13 +139,13 @@ func (n *Node) isReadConfirmed(r pendingRead) bool {
 func (n *Node) noteRead(r pendingRead) {
 	switch {
 	case n.Role != Leader:
-		n.note(NoteReadFollower, uint64(r.request), uint64(r.index))
+		n.recordNote(NoteReadFollower, uint64(r.request), uint64(r.index))
 	case r.round != 0 && r.round <= n.ConfirmedRound:
-		n.note(NoteReadConfirmed, uint64(r.request), uint64(r.index))
+		n.recordNote(NoteReadConfirmed, uint64(r.request), uint64(r.index))
 	case n.holdsLease():
-		n.note(NoteReadLease, uint64(r.request), uint64(r.index), uint64(n.LeaseUntil))
+		n.recordNote(NoteReadLease, uint64(r.request), uint64(r.index), uint64(n.LeaseUntil))
 	default:
-		n.note(NoteReadUnconfirmed, uint64(r.request), uint64(r.index))
+		n.recordNote(NoteReadUnconfirmed, uint64(r.request), uint64(r.index))
 	}
 }
 
@@ -207,7 +207,7 @@ func (n *Node) failPendingReads() {
 		case r.follower != None:
 			n.send(Message{Type: ReadIndexReply, To: r.follower, Term: n.CurrentTerm, Serial: r.request})
 		case n.Rules.FailPendingOnStepDown:
-			n.note(NoteDeposed, uint64(r.request))
+			n.recordNote(NoteDeposed, uint64(r.request))
 			n.redirectClient(r.request)
 		}
 	}

@@ -11,7 +11,7 @@ func (n *Node) propose(e Entry) {
 func (n *Node) appendToLeaderLog(e Entry) Index {
 	n.Log.Append(e)
 	at := n.Log.LastIndex()
-	n.note(NoteAppended, uint64(at), uint64(e.Term))
+	n.recordNote(NoteAppended, uint64(at), uint64(e.Term))
 	n.reconfigure()
 	return at
 }
@@ -21,12 +21,12 @@ func (n *Node) broadcastAppend(at Index, to NodeSet) {
 	for id := to.Next(None); id != None; id = to.Next(id) {
 		p, s := &n.Progress[id], &n.Replication[id]
 		switch {
-		case n.Rules.Pipelining && !s.Probing: // diss. §10.2.2
+		case n.Rules.Pipelining && !s.Probing: // With pipelining, send without waiting for earlier acknowledgments (diss. §10.2.2).
 			n.sendEntries(id, max(p.NextIndex, s.Sent+1), n.Rules.MaxEntries)
 		case p.NextIndex == at:
 			n.sendEntries(id, at, n.Rules.MaxEntries)
 		default:
-			n.note(NoteEntryQueued, uint64(at), uint64(id))
+			n.recordNote(NoteEntryQueued, uint64(at), uint64(id))
 		}
 	}
 }
@@ -59,12 +59,12 @@ func (n *Node) sendAppendEntries(m Message) {
 func (n *Node) sendHeartbeats() {
 	n.out.Heartbeat = Restart
 	if n.Change.Voters != 0 && n.now-n.Change.StartTime > maxCatchUpRounds*n.minElectionTimeout {
-		n.abortChange()
+		n.abortMembershipChange()
 	}
 	if n.Rules.LeaseReads && n.ReadRound == n.ConfirmedRound {
 		n.startReadRound()
 	}
-	n.note(NoteHeartbeat, uint64(n.CurrentTerm))
+	n.recordNote(NoteHeartbeat, uint64(n.CurrentTerm))
 	for id := n.replicationTargets().Next(None); id != None; id = n.replicationTargets().Next(id) {
 		n.sendHeartbeat(id)
 	}
@@ -83,13 +83,13 @@ func (n *Node) handleAppendEntriesReply(m *Message) {
 	if !n.acceptReply(m) {
 		return
 	}
-	if !m.Stale { // A stale reply echoes a read round from one of this node's earlier terms.
+	if !m.Stale { // Ignore the read round in a stale-term rejection, because that round belongs to an earlier term.
 		n.Replication[m.From].AckedReadRound = max(n.Replication[m.From].AckedReadRound, m.Confirm)
 	}
 	if m.OK {
-		n.handleAccepted(m)
+		n.handleAppendAccepted(m)
 	} else {
-		n.handleRejected(m)
+		n.handleAppendRejected(m)
 	}
 	if n.Role == Leader {
 		n.checkReadRound()
@@ -102,31 +102,31 @@ func (n *Node) acceptReply(m *Message) bool {
 	n.maybeStepDown(m)
 	switch {
 	case n.Role != Leader:
-		n.note(NoteReplyLate, uint64(m.Term))
+		n.recordNote(NoteReplyLate, uint64(m.Term))
 		return false
 	case m.Term < n.CurrentTerm && n.Rules.CountsCurrentAcksOnly:
 		// The follower may since have deleted the entries that it acknowledged in an earlier term
 		// (§5.3).
-		n.note(NoteReplyOldTerm, uint64(m.Term), uint64(n.CurrentTerm))
+		n.recordNote(NoteReplyOldTerm, uint64(m.Term), uint64(n.CurrentTerm))
 		return false
 	}
 	n.Active = n.Active.With(m.From)
 	return true
 }
 
-// handleAccepted handles a successful AppendEntries. It updates the follower's nextIndex and
+// handleAppendAccepted handles a successful AppendEntries. It updates the follower's nextIndex and
 // matchIndex (§5.3), advances the commit index, and sends any remaining entries.
-func (n *Node) handleAccepted(m *Message) {
+func (n *Node) handleAppendAccepted(m *Message) {
 	p, s := &n.Progress[m.From], &n.Replication[m.From]
 	if m.Round < s.Round {
-		n.note(NoteAcceptedBeforeLoss, uint64(m.From))
+		n.recordNote(NoteAcceptedBeforeLoss, uint64(m.From))
 		return
 	}
 	if m.MatchIndex > p.MatchIndex {
 		p.MatchIndex = m.MatchIndex
-		n.note(NoteMatched, uint64(m.From), uint64(m.MatchIndex))
+		n.recordNote(NoteMatched, uint64(m.From), uint64(m.MatchIndex))
 	} else {
-		n.note(NoteAlreadyMatched, uint64(m.From), uint64(p.MatchIndex))
+		n.recordNote(NoteAlreadyMatched, uint64(m.From), uint64(p.MatchIndex))
 	}
 	p.NextIndex = max(p.NextIndex, p.MatchIndex+1)
 	s.Sent = max(s.Sent, p.MatchIndex)
@@ -138,7 +138,7 @@ func (n *Node) handleAccepted(m *Message) {
 	if n.Role != Leader || !n.peers().Has(m.From) { // The commit removed the leader or the follower from the cluster.
 		return
 	}
-	if n.Target == m.From {
+	if n.TransferTarget == m.From {
 		n.maybeSendTimeoutNow()
 	}
 	if n.raftengineResendEntries(m.From) {
@@ -152,13 +152,13 @@ func (n *Node) handleAccepted(m *Message) {
 	}
 }
 
-// handleRejected lowers nextIndex and retries (§5.3). While probing, it ignores rejections of all
+// handleAppendRejected lowers nextIndex and retries (§5.3). While probing, it ignores rejections of all
 // but the latest attempt. With pipelining, the rejected request may have been ahead of nextIndex,
 // in which case the decrement is unnecessary and costs one extra message.
-func (n *Node) handleRejected(m *Message) {
+func (n *Node) handleAppendRejected(m *Message) {
 	p, s := &n.Progress[m.From], &n.Replication[m.From]
 	if m.Stale { // Decrement nextIndex only "if AppendEntries fails because of log inconsistency" (Figure 2).
-		n.note(NoteRejectedForTerm, uint64(m.From), uint64(p.NextIndex))
+		n.recordNote(NoteRejectedForTerm, uint64(m.From), uint64(p.NextIndex))
 		return
 	}
 	lost := !m.Probe && m.Round == s.Round && m.PrevLogIndex <= p.MatchIndex
@@ -170,9 +170,9 @@ func (n *Node) handleRejected(m *Message) {
 	}
 	switch {
 	case !lost && (m.Round < s.Round || m.PrevLogIndex <= p.MatchIndex || s.Probing && m.PrevLogIndex != p.NextIndex-1):
-		n.note(NoteRejectionStale, uint64(m.From), uint64(p.NextIndex))
+		n.recordNote(NoteRejectionStale, uint64(m.From), uint64(p.NextIndex))
 		return
-	case n.Rules.FastBackup: // the optimization at the end of §5.3
+	case n.Rules.FastBackup: // Skip a whole term at once, as described at the end of §5.3.
 		p.NextIndex = max(p.MatchIndex+1, min(n.fastBackupIndex(m), m.PrevLogIndex))
 	default:
 		p.NextIndex = max(p.MatchIndex+1, min(p.NextIndex-1, m.PrevLogIndex))
@@ -185,19 +185,19 @@ func (n *Node) handleRejected(m *Message) {
 func (n *Node) probeFollower(to NodeID, limit int) {
 	next := n.Progress[to].NextIndex
 	n.Replication[to].Probing = true
-	n.note(NoteNextIndexLowered, uint64(to), uint64(next))
+	n.recordNote(NoteNextIndexLowered, uint64(to), uint64(next))
 	n.sendEntries(to, next, limit)
 }
 
 // resetMatchIndex handles a follower that rejects entries that it had already acknowledged. Figure
-// 2 assumes that this cannot happen, but it does when a disk is wiped. The follower's replicas do
-// not count until it acknowledges them again.
+// 2 assumes that this cannot happen, but it does when a disk is wiped. The follower's entries do
+// not count toward a commit majority until it acknowledges them again.
 func (n *Node) resetMatchIndex(m *Message) {
 	p, s := &n.Progress[m.From], &n.Replication[m.From]
 	if m.LastLogIndex < p.MatchIndex {
-		n.note(NoteLostEntries, uint64(m.From), uint64(p.MatchIndex), uint64(m.LastLogIndex))
+		n.recordNote(NoteLostEntries, uint64(m.From), uint64(p.MatchIndex), uint64(m.LastLogIndex))
 	} else {
-		n.note(NoteLogDiverged, uint64(m.From), uint64(p.MatchIndex))
+		n.recordNote(NoteLogDiverged, uint64(m.From), uint64(p.MatchIndex))
 	}
 	s.Round++
 	p.MatchIndex = 0
@@ -238,11 +238,11 @@ func (n *Node) advanceCommit() {
 			n.CommitIndex = majority
 			n.noteCommitted(t)
 		} else {
-			n.note(NoteCommitOldTerm, uint64(majority), uint64(t), uint64(n.CurrentTerm))
+			n.recordNote(NoteCommitOldTerm, uint64(majority), uint64(t), uint64(n.CurrentTerm))
 		}
 	}
 	n.applyCommitted()
-	n.finishChange()
+	n.finishMembershipChange()
 }
 
 // noteCommitted adds a note that explains why the entry at commitIndex, which has term t, was
@@ -251,11 +251,11 @@ func (n *Node) noteCommitted(t Term) {
 	at := uint64(n.CommitIndex)
 	switch {
 	case !n.Rules.CommitNeedsMajority:
-		n.note(NoteCommittedWithoutQuorum, at)
+		n.recordNote(NoteCommittedWithoutQuorum, at)
 	case t != n.CurrentTerm:
-		n.note(NoteCommittedOldTerm, at, uint64(t))
+		n.recordNote(NoteCommittedOldTerm, at, uint64(t))
 	default:
-		n.note(NoteCommitted, at)
+		n.recordNote(NoteCommitted, at)
 	}
 }
 
@@ -277,8 +277,8 @@ func (n *Node) applyCommitted() {
 		}
 		result, status := n.applyCommand(e)
 		if n.Role == Leader && e.Term == n.CurrentTerm && e.Serial != 0 {
-			n.note(NoteResponded, uint64(e.Serial), uint64(n.LastApplied))
-			n.respond(e.Serial, Message{Status: status, Text: result})
+			n.recordNote(NoteResponded, uint64(e.Serial), uint64(n.LastApplied))
+			n.respondToClient(e.Serial, Message{Status: status, Text: result})
 		}
 	}
 	n.serveReads()
@@ -293,7 +293,7 @@ func (n *Node) applyCommand(e Entry) (string, ResponseStatus) {
 	}
 	if n.Rules.ExactlyOnce && e.Serial != 0 {
 		if result, done := n.StateMachine.CachedResult(e.Serial); done {
-			n.note(NoteDuplicateRequest, uint64(e.Serial))
+			n.recordNote(NoteDuplicateRequest, uint64(e.Serial))
 			return result, Result
 		}
 	}

@@ -11,7 +11,7 @@ import (
 // Raft, so that users can see what happens without it. [RuleList] documents each rule, and
 // [Profiles] provides ready-made sets.
 type Rules struct {
-	// Safety.
+	// These rules are needed for safety.
 	VotesOncePerTerm       bool
 	VoteComparesLogs       bool
 	VoteComparesTerms      bool
@@ -53,7 +53,7 @@ type Rules struct {
 	VotesAfterFlush bool
 	AcksInOrder     bool
 
-	// Liveness.
+	// These rules help the cluster make progress (liveness).
 	LeaderNoOp       bool
 	PreVote          bool
 	LeaderStickiness bool
@@ -71,7 +71,7 @@ type Rules struct {
 	TransferBlocksCommands bool
 	IgnoresOldTimeoutNow   bool
 
-	// Optimizations.
+	// These rules are optimizations.
 	FastBackup bool
 	Pipelining bool
 
@@ -82,11 +82,11 @@ type Rules struct {
 	FollowerReads       bool
 	ParallelLeaderWrite bool
 
-	// Exactly-once semantics.
+	// These rules provide exactly-once semantics for client commands.
 	ExactlyOnce bool
 	Sessions    bool
 
-	// The raftengine dialect. See raftengine.go.
+	// These rules emulate the raftengine library. See raftengine.go.
 	EmptyHeartbeats          bool
 	RetriesFromLastLog       bool
 	ResendsOnReply           bool
@@ -103,7 +103,7 @@ type Rules struct {
 	OnlyFollowersSnapshot    bool
 	ProbesAfterSnapshot      bool
 
-	// Numeric parameters, documented in [Params].
+	// These are the numeric parameters, which [Params] documents.
 	MaxEntries    int
 	SnapshotAfter int
 	ChunkSize     int
@@ -113,12 +113,12 @@ type Rules struct {
 
 // Param describes a numeric protocol parameter. Min and Max are inclusive.
 type Param struct {
-	Name        string // identifier in scenarios and settings
+	Name        string // Name identifies the parameter in scenarios and settings.
 	Min         int
 	Max         int
 	Description string
 
-	defaults profileValues // value in each profile
+	defaults profileValues // defaults holds the parameter's default value in each profile.
 	field    func(*Rules) *int
 }
 
@@ -165,7 +165,7 @@ func (d Param) Set(r *Rules, n int) { *d.field(r) = n }
 // RuleKind classifies a rule by the consequence of turning it off.
 type RuleKind string
 
-// The rule kinds.
+// These are the categories of rule.
 const (
 	Safety       RuleKind = "safety"       // turning the rule off can violate an invariant
 	Liveness     RuleKind = "liveness"     // turning the rule off can prevent progress
@@ -191,22 +191,23 @@ var RuleKinds = []RuleKindInfo{
 
 // Rule describes one boolean field of [Rules].
 type Rule struct {
-	Number      uint8  // identifier in journals; must never change or be reused
-	Name        string // identifier in scenarios, flags and links; a former name needs a row in alias.Rules
+	Number      uint8  // Number identifies the rule in journals. It must never change or be reused.
+	Name        string // Name identifies the rule in scenarios, flags and links. If it is changed, add the old name to alias.Rules.
 	Kind        RuleKind
 	Section     string // source of the rule, usually a section of the paper or dissertation
 	Description string // behavior when the rule is on
 	WhenOff     string // behavior when the rule is off, including the invariants that can break
-	// CorrectAction completes the sentence "Raft would have …" for a step in which the rule's
-	// setting deviates from Raft. It is empty if Raft allows both settings.
+	// CorrectAction describes what a correct node would have done, such as "stepped down". It
+	// completes the sentence "Raft would have …", which is shown when the rule's setting makes a
+	// node violate the protocol. It is empty if Raft allows both settings.
 	CorrectAction string
 
 	enabled profileSet // profiles in which the rule is on
 	field   func(*Rules) *bool
 }
 
-// On reports whether the rule is on in r.
-func (d Rule) On(r Rules) bool { return *d.field(&r) }
+// IsEnabled reports whether the rule is on in r.
+func (d Rule) IsEnabled(r Rules) bool { return *d.field(&r) }
 
 // Set turns the rule on or off in r.
 func (d Rule) Set(r *Rules, on bool) { *d.field(r) = on }

@@ -24,7 +24,7 @@ func TestRuleListCoversEveryField(t *testing.T) {
 		var r Rules
 		d.Set(&r, true)
 		expect(t, d.Name+" sets its own field", reflect.ValueOf(r).FieldByName(switches[i]).Bool(), true)
-		expect(t, d.Name+" is on", d.On(r), true)
+		expect(t, d.Name+" is on", d.IsEnabled(r), true)
 		d.Set(&r, false)
 		expect(t, "rules once "+d.Name+" is off again", r, Rules{})
 		off := r.Digest()
@@ -67,10 +67,10 @@ func TestProfiles(t *testing.T) {
 		p, _ := ProfileByName(name)
 		for _, d := range RuleList {
 			if d.Kind == Safety {
-				expect(t, d.Name+" in "+name, d.On(p.Rules), true)
+				expect(t, d.Name+" in "+name, d.IsEnabled(p.Rules), true)
 			}
 			if d.Kind == Dialect {
-				expect(t, d.Name+" in "+name, d.On(p.Rules), false)
+				expect(t, d.Name+" in "+name, d.IsEnabled(p.Rules), false)
 			}
 		}
 	}

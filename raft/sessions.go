@@ -27,11 +27,11 @@ type session struct {
 	open   bool
 }
 
-// register opens a session for the request's client, replacing any previous one, and expires the
+// registerSession opens a session for the request's client, replacing any previous one, and expires the
 // least recently used sessions in excess of maxSessions. Expiry is deterministic, because all nodes
 // apply the same requests in the same order. opened is false if the request is no newer than the
 // client's latest session.
-func (s *StateMachine) register(request RequestID, maxSessions int) (expired []NodeID, opened bool) {
+func (s *StateMachine) registerSession(request RequestID, maxSessions int) (expired []NodeID, opened bool) {
 	client := request.Client()
 	if i := s.sessionIndex(client); i >= 0 {
 		if s.sessions[i].from >= request.Number() {
@@ -79,23 +79,23 @@ func (s *StateMachine) evictResponses(client NodeID) {
 	s.responses = slices.DeleteFunc(slices.Clone(s.responses), func(a CachedResponse) bool { return a.Serial.Client() == client })
 }
 
-// applyInSession is the variant of applyCommand for the rule sessions. It rejects writes from an
-// expired session, because it can no longer detect whether they are duplicates.
+// applyInSession applies the command in e when client sessions are enabled. It rejects writes from
+// an expired session, because it can no longer detect whether they are duplicates.
 func (n *Node) applyInSession(e Entry) (result string, status ResponseStatus) {
 	if result, done := n.StateMachine.CachedResult(e.Serial); done {
-		n.note(NoteDuplicateRequest, uint64(e.Serial))
+		n.recordNote(NoteDuplicateRequest, uint64(e.Serial))
 		return result, Result
 	}
 	if e.Command == Register {
-		expired, opened := n.StateMachine.register(e.Serial, n.Rules.MaxSessions)
+		expired, opened := n.StateMachine.registerSession(e.Serial, n.Rules.MaxSessions)
 		for _, client := range expired {
-			n.note(NoteSessionExpired, uint64(client), uint64(n.Rules.MaxSessions))
+			n.recordNote(NoteSessionExpired, uint64(client), uint64(n.Rules.MaxSessions))
 		}
 		if !opened {
-			n.note(NoteNoSession, uint64(e.Serial))
+			n.recordNote(NoteNoSession, uint64(e.Serial))
 			return NoSession, Rejected
 		}
-		n.note(NoteRegistered, uint64(e.Serial.Client()))
+		n.recordNote(NoteRegistered, uint64(e.Serial.Client()))
 		n.StateMachine.CacheResult(e.Serial, Registered)
 		return Registered, Result
 	}
@@ -104,7 +104,7 @@ func (n *Node) applyInSession(e Entry) (result string, status ResponseStatus) {
 	case isRead(e.Command):
 		return n.StateMachine.Apply(e.Command), Result
 	default:
-		n.note(NoteNoSession, uint64(e.Serial))
+		n.recordNote(NoteNoSession, uint64(e.Serial))
 		return NoSession, Rejected
 	}
 	result = n.StateMachine.Apply(e.Command)

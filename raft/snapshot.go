@@ -22,7 +22,7 @@ func (l *Log) Snapshot() *Snapshot { return &l.snapshot }
 func (n *Node) Compact(now int64) {
 	n.beginStep(now)
 	if min(n.LastApplied, n.Log.LastIndex()) < n.Log.FirstIndex() {
-		n.note(NoteNothingToCompact, uint64(n.LastApplied))
+		n.recordNote(NoteNothingToCompact, uint64(n.LastApplied))
 		return
 	}
 	if n.raftengineDeferSnapshot() {
@@ -38,13 +38,13 @@ func (n *Node) compact() {
 		return
 	}
 	n.Log.Compact(to, n.StateMachine)
-	n.note(NoteCompacted, uint64(to), uint64(n.Log.LastIndex()-to))
+	n.recordNote(NoteCompacted, uint64(to), uint64(n.Log.LastIndex()-to))
 }
 
 // maybeCompact takes a snapshot when the log has more than snapshotAfter entries (§7: "when the log
-// reaches a fixed size"). It waits for a later input if the snapshot would cover entries that the
-// current input added, so that observers see every entry. It also waits during joint consensus,
-// because the joint entry identifies the client request to respond to.
+// reaches a fixed size"). It postpones a snapshot that would cover entries added in the current
+// step, so that the journal records every entry. It also postpones it during joint consensus,
+// because the leader still needs the joint entry to respond to the client.
 func (n *Node) maybeCompact() {
 	threshold, firstChanged := n.Rules.SnapshotAfter, n.Log.FirstChanged()
 	if threshold == 0 || n.Configuration.Old != 0 || int(n.Log.LastIndex()-n.Log.Snapshot().LastIndex) <= threshold {
@@ -69,7 +69,7 @@ func (n *Node) sendSnapshot(to NodeID) {
 	}
 	snapshot.StateMachine = snapshot.StateMachine.chunk(from, end)
 	s.Sent = snapshot.LastIndex
-	n.note(NoteSnapshotNeeded, uint64(to), uint64(n.Progress[to].NextIndex), uint64(snapshot.LastIndex))
+	n.recordNote(NoteSnapshotNeeded, uint64(to), uint64(n.Progress[to].NextIndex), uint64(snapshot.LastIndex))
 	n.send(Message{Type: InstallSnapshot, To: to, Term: n.CurrentTerm, LastLogIndex: snapshot.LastIndex, LastLogTerm: snapshot.LastTerm,
 		Offset: s.Offset, Done: end == keys, Data: &snapshot, Round: s.Round})
 }
@@ -82,8 +82,8 @@ func (n *Node) handleInstallSnapshot(m *Message) {
 	}
 	// 1. Reply immediately if term < currentTerm
 	if m.Term < n.CurrentTerm && n.Rules.RejectsStaleLeaders {
-		n.note(NoteAppendStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
-		n.maybeResetTimer()
+		n.recordNote(NoteAppendStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
+		n.maybeResetElectionTimer()
 		n.replyToSnapshot(m, Message{Stale: true})
 		return
 	}
@@ -91,7 +91,7 @@ func (n *Node) handleInstallSnapshot(m *Message) {
 		return
 	}
 	if m.LastLogIndex <= n.CommitIndex && n.Rules.IgnoresOldSnapshots {
-		n.note(NoteSnapshotOld, uint64(m.LastLogIndex), uint64(n.CommitIndex))
+		n.recordNote(NoteSnapshotOld, uint64(m.LastLogIndex), uint64(n.CommitIndex))
 		n.replyToSnapshot(m, Message{OK: true, MatchIndex: m.LastLogIndex})
 		return
 	}
@@ -102,13 +102,13 @@ func (n *Node) handleInstallSnapshot(m *Message) {
 	} else if n.incomingSnapshot.LastIndex == m.LastLogIndex && n.incomingSnapshot.LastTerm == m.LastLogTerm && int(m.Offset) == len(n.incomingSnapshot.StateMachine.pairs) {
 		n.incomingSnapshot.StateMachine.appendChunk(m.snapshot().StateMachine)
 	} else {
-		n.note(NoteChunkOutOfOrder, uint64(m.Offset), uint64(n.keysReceived(m)))
+		n.recordNote(NoteChunkOutOfOrder, uint64(m.Offset), uint64(n.keysReceived(m)))
 		n.replyToSnapshot(m, Message{Offset: n.keysReceived(m)})
 		return
 	}
 	// 4. Reply and wait for more data chunks if done is false
 	if !m.Done {
-		n.note(NoteChunkStored, uint64(n.keysReceived(m)))
+		n.recordNote(NoteChunkStored, uint64(n.keysReceived(m)))
 		n.replyToSnapshot(m, Message{Offset: n.keysReceived(m)})
 		return
 	}
@@ -147,7 +147,7 @@ func (n *Node) installSnapshot(s Snapshot) {
 	localTerm, known := n.Log.Term(s.LastIndex)
 	matches := known && localTerm == s.LastTerm
 	if known && !matches && !n.Rules.SnapshotDiscardsLog {
-		n.note(NoteSnapshotSkipped, uint64(s.LastIndex), uint64(localTerm), uint64(s.LastTerm))
+		n.recordNote(NoteSnapshotSkipped, uint64(s.LastIndex), uint64(localTerm), uint64(s.LastTerm))
 		return
 	}
 	// 6. If existing log entry has same index and term as snapshot's last included entry,
@@ -159,10 +159,10 @@ func (n *Node) installSnapshot(s Snapshot) {
 	case s.LastIndex < n.Log.FirstIndex():
 		// The snapshot is older than the node's own, so the log is unaffected.
 	case keepSuffix:
-		n.note(NoteSnapshotLogKept, uint64(s.LastIndex), uint64(s.LastTerm), uint64(following))
+		n.recordNote(NoteSnapshotLogKept, uint64(s.LastIndex), uint64(s.LastTerm), uint64(following))
 		n.Log.Install(s, true)
 	default:
-		n.note(NoteSnapshotLogDiscarded, uint64(s.LastIndex), uint64(s.LastTerm), uint64(following))
+		n.recordNote(NoteSnapshotLogDiscarded, uint64(s.LastIndex), uint64(s.LastTerm), uint64(following))
 		n.Log.Install(s, false)
 	}
 	n.reconfigure()
@@ -183,17 +183,17 @@ func (n *Node) handleInstallSnapshotReply(m *Message) {
 	s := &n.Replication[m.From]
 	switch {
 	case m.Stale:
-		n.note(NoteRejectedForTerm, uint64(m.From), uint64(n.Progress[m.From].NextIndex))
+		n.recordNote(NoteRejectedForTerm, uint64(m.From), uint64(n.Progress[m.From].NextIndex))
 	case m.OK:
 		if !n.raftengineProbeAfterSnapshot(m) {
-			n.handleAccepted(m)
+			n.handleAppendAccepted(m)
 		}
 	case m.LastLogIndex != s.Snapshot || m.Round != s.Round || m.Offset == s.Offset && m.Offset > 0:
 		// Ignore duplicates and outdated replies. A lower offset is not ignored, because the
 		// follower may have restarted.
-		n.note(NoteChunkOld, uint64(m.From), uint64(s.Offset))
+		n.recordNote(NoteChunkOld, uint64(m.From), uint64(s.Offset))
 	default:
-		n.note(NoteChunkReceived, uint64(m.From), uint64(m.Offset))
+		n.recordNote(NoteChunkReceived, uint64(m.From), uint64(m.Offset))
 		s.Offset = m.Offset
 		n.sendSnapshot(m.From)
 	}

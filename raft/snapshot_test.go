@@ -133,7 +133,7 @@ func TestFigure13_ChunksInAnyOrder(t *testing.T) {
 	leader, behind := g.nodes[1], g.nodes[3]
 	var late []Message
 	for round := range 40 {
-		leader.Heartbeat(0, 3)
+		leader.SendHeartbeatTo(0, 3)
 		late = append(late, sent(leader)...)
 		m := late[(round*7)%len(late)]
 		for _, reply := range deliver(behind, m) {
@@ -163,7 +163,7 @@ func TestFigure13_DuplicateFirstChunkRestartsTransfer(t *testing.T) {
 	rules.ChunkedSnapshots, rules.ChunkSize = true, 1
 	g := newCompactedCluster(t, rules)
 	leader, behind := g.nodes[1], g.nodes[3]
-	leader.Heartbeat(0, 3)
+	leader.SendHeartbeatTo(0, 3)
 	first := sent(leader)[0]
 	for m, i := first, 0; i < 3; i++ {
 		m = deliver(leader, deliver(behind, m)[0])[0]

@@ -9,8 +9,8 @@ import (
 	"unicode"
 )
 
-// MaxCommand is the maximum length of a client command in bytes.
-const MaxCommand = 80
+// MaxCommandBytes is the maximum length of a client command in bytes.
+const MaxCommandBytes = 80
 
 // Pair is one key of the state machine and its value.
 type Pair struct{ Key, Value string }
@@ -26,11 +26,11 @@ type CachedResponse struct {
 // depends only on the commands applied. [StateMachine.Clone] is cheap, because the contents are
 // copied on write.
 type StateMachine struct {
-	pairs            []Pair // sorted by key; copied before the first change in each step
+	pairs            []Pair // pairs holds the keys and values, sorted by key. The slice is copied before the first change in each step.
 	ownsPairs        bool   // pairs is not shared, so it may be modified in place
 	responses        []CachedResponse
 	responsesEvicted bool      // cached responses were discarded during the current step
-	sessions         []session // least recently used first; copied before each change
+	sessions         []session // sessions lists the client sessions, least recently used first. The slice is copied before each change.
 	digest           uint64    // hash of all applied commands and cached request IDs, in order
 }
 
@@ -39,8 +39,8 @@ var commandArity = map[string]int{"set": 2, "add": 2, "get": 1, "delete": 1, "fa
 
 // CheckCommand validates a client command. The error describes the problem and the accepted syntax.
 func CheckCommand(command string) error {
-	if len(command) > MaxCommand {
-		return fmt.Errorf("the command is %d bytes long; the limit is %d", len(command), MaxCommand)
+	if len(command) > MaxCommandBytes {
+		return fmt.Errorf("the command is %d bytes long; the limit is %d", len(command), MaxCommandBytes)
 	}
 	for _, r := range command {
 		if !unicode.IsPrint(r) || r == '\ufffd' {
@@ -100,7 +100,7 @@ func (s *StateMachine) Apply(command string) (result string) {
 			}
 			n += m
 		}
-		var buf [MaxCommand + 32]byte
+		var buf [MaxCommandBytes + 32]byte
 		text := strconv.AppendInt(append(append(buf[:0], key...), " = "...), n, 10)
 		result = string(text)
 		s.put(key, result[len(key)+len(" = "):])
@@ -119,9 +119,9 @@ func (s *StateMachine) Apply(command string) (result string) {
 	return key + " = " + old
 }
 
-// ApplyTo applies command to a store that contains only the given key and value, and returns the
+// ApplyToKey applies command to a store that contains only the given key and value, and returns the
 // key's new value and the command's result. An empty value means that the key is not set.
-func ApplyTo(key, value, command string) (after, result string) {
+func ApplyToKey(key, value, command string) (after, result string) {
 	s := StateMachine{ownsPairs: true}
 	if value != "" {
 		s.pairs = []Pair{{key, value}}

@@ -5,21 +5,21 @@ package raft
 func (n *Node) Transfer(now int64, to NodeID) {
 	n.beginStep(now)
 	if n.Role != Leader {
-		n.note(NoteTransferNotLeader)
+		n.recordNote(NoteTransferNotLeader)
 		return
 	}
 	n.startTransfer(to)
 }
 
 func (n *Node) startTransfer(to NodeID) {
-	if n.Target != None && n.Target != to {
-		n.note(NoteTransferSuperseded, uint64(n.Target))
+	if n.TransferTarget != None && n.TransferTarget != to {
+		n.recordNote(NoteTransferSuperseded, uint64(n.TransferTarget))
 	}
-	n.Target, n.TimeoutNowSent, n.LeaseRevoked = to, false, true
+	n.TransferTarget, n.TimeoutNowSent, n.LeaseRevoked = to, false, true
 	n.out.Election = Restart // "if leadership transfer does not complete after about an election timeout, the prior leader aborts"
-	n.note(NoteTransferStarted, uint64(to))
+	n.recordNote(NoteTransferStarted, uint64(to))
 	if n.maybeSendTimeoutNow(); !n.TimeoutNowSent {
-		n.note(NoteTargetBehind, uint64(to), uint64(n.Progress[to].MatchIndex), uint64(n.Log.LastIndex()))
+		n.recordNote(NoteTargetBehind, uint64(to), uint64(n.Progress[to].MatchIndex), uint64(n.Log.LastIndex()))
 		if !n.raftengineBroadcastForTransfer() {
 			n.sendHeartbeat(to)
 		}
@@ -32,7 +32,7 @@ func (n *Node) maybeSendTimeoutNow() {
 	if index, handled := n.raftengineTransferIndex(); handled {
 		needed = index
 	}
-	if n.Target == None || n.TimeoutNowSent || n.Progress[n.Target].MatchIndex < needed && n.Rules.TransferCatchUp {
+	if n.TransferTarget == None || n.TimeoutNowSent || n.Progress[n.TransferTarget].MatchIndex < needed && n.Rules.TransferCatchUp {
 		return
 	}
 	n.sendTimeoutNow()
@@ -40,23 +40,25 @@ func (n *Node) maybeSendTimeoutNow() {
 
 func (n *Node) sendTimeoutNow() {
 	n.TimeoutNowSent = true
-	n.note(NoteTimeoutNow, uint64(n.Target))
-	match := n.Progress[n.Target].MatchIndex
+	n.recordNote(NoteTimeoutNow, uint64(n.TransferTarget))
+	match := n.Progress[n.TransferTarget].MatchIndex
 	term, _ := n.Log.Term(match)
-	n.send(Message{Type: TimeoutNow, To: n.Target, Term: n.CurrentTerm, LastLogIndex: match, LastLogTerm: term})
+	n.send(Message{Type: TimeoutNow, To: n.TransferTarget, Term: n.CurrentTerm, LastLogIndex: match, LastLogTerm: term})
 }
 
 // abortTransfer cancels a leadership transfer that did not complete in time.
 func (n *Node) abortTransfer() {
-	n.note(NoteTransferAborted, uint64(n.Target))
-	n.Target, n.TimeoutNowSent, n.snapshotDeferred = None, false, false
+	n.recordNote(NoteTransferAborted, uint64(n.TransferTarget))
+	n.TransferTarget, n.TimeoutNowSent, n.snapshotDeferred = None, false, false
 	n.out.Election = Stop
-	n.finishChange()
+	n.finishMembershipChange()
 }
 
 // isBlockedByTransfer reports whether the leader must not append entries, so that the transfer
 // target can catch up.
-func (n *Node) isBlockedByTransfer() bool { return n.Target != None && n.Rules.TransferBlocksCommands }
+func (n *Node) isBlockedByTransfer() bool {
+	return n.TransferTarget != None && n.Rules.TransferBlocksCommands
+}
 
 // handleTimeoutNow makes the target of a leadership transfer start "a new election, incrementing
 // its term" without waiting for its election timer.
@@ -64,9 +66,9 @@ func (n *Node) handleTimeoutNow(m *Message) {
 	n.maybeStepDown(m)
 	switch {
 	case m.Term < n.CurrentTerm && n.Rules.IgnoresOldTimeoutNow:
-		n.note(NoteTimeoutNowOld, uint64(m.Term), uint64(n.CurrentTerm))
+		n.recordNote(NoteTimeoutNowOld, uint64(m.Term), uint64(n.CurrentTerm))
 	case n.Role == Leader:
-		n.note(NoteAlreadyLeader)
+		n.recordNote(NoteAlreadyLeader)
 	case n.raftengineIgnoresTimeoutNow(m):
 		n.noteLogComparison(NoteTimeoutNowMismatch, m)
 	default:

@@ -62,7 +62,7 @@ func TestSection3_10_NewTransferReplacesOldOne(t *testing.T) {
 	n.Transfer(0, 2)
 	n.Transfer(0, 3)
 	expect(t, "has NoteTransferSuperseded", hasNote(n, NoteTransferSuperseded), true)
-	expect(t, "target", n.Target, 3)
+	expect(t, "target", n.TransferTarget, 3)
 }
 
 // The timer that aborts a transfer keeps running if check-quorum is turned off.

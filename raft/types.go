@@ -115,8 +115,8 @@ type Index uint64
 // Role is a node's state in Figure 4 (§5.1). The values are stored and must never change.
 type Role uint8
 
-// The roles. A PreCandidate is requesting pre-votes (diss. §9.6); the trace table shows it as a
-// candidate.
+// These are the roles of a node. A PreCandidate is requesting pre-votes (diss. §9.6), and the trace
+// table shows it as a candidate.
 const (
 	Follower     Role = 0
 	PreCandidate Role = 1
@@ -128,7 +128,7 @@ const (
 type RoleKind struct {
 	Role  Role
 	Name  string
-	Table string // abbreviation in the trace table
+	Table string // Table is the role's abbreviation in the trace table, such as "FLWR".
 }
 
 // RoleKinds holds the names of every role, indexed by Role.

@@ -26,14 +26,14 @@ type Checker struct {
 	progress          [raft.MaxNodes + 1][raft.MaxNodes + 1]raft.Progress // progress[l][f] is leader l's nextIndex and matchIndex for follower f.
 	maxID             raft.NodeID                                         // maxID is the highest node ID in the cluster.
 	lastIntervention  intervention                                        // lastIntervention is the latest intervention on any node.
-	appendTerms       []appendTerm                                        // appendTerms is sorted by message ID.
-	leaders           []leader                                            // leaders is sorted by term, then by event.
-	commits           []commit                                            // commits is sorted by term, and the committed logs grow in length.
-	conflictingCommit *commit                                             // conflictingCommit contradicts an element of commits, so no later leader can have both.
+	appendTerms       []appendTermRange                                   // appendTerms records the term of every AppendEntries message, sorted by message ID.
+	leaders           []leaderRecord                                      // leaders lists every elected leader, sorted by term and then by time of election.
+	commits           []commitRecord                                      // commits lists the committed log prefixes, sorted by term. Each prefix is longer than the one before.
+	conflictingCommit *commitRecord                                       // conflictingCommit is a committed log that diverges from a log in commits, or nil. No later leader can contain both logs.
 	applied           []appliedEntry
 	history           history     // history holds the client operations for the linearizability check.
-	violations        []Violation // violations is in event order.
-	warnings          []Warning   // warnings is in event order.
+	violations        []Violation // violations lists the invariant violations in the order in which they occurred.
+	warnings          []Warning   // warnings lists the lemma failures in the order in which they occurred.
 }
 
 // node is the checker's copy of the state of one Raft node.
@@ -57,7 +57,7 @@ type node struct {
 // intervention is a change from outside the protocol, namely an edit, a disk wipe, or a crash that
 // loses acknowledged entries.
 type intervention struct {
-	seq  int // seq is the Seq of the event, or 0 if there has been no intervention.
+	seq  int // seq is the sequence number of the intervention's event, or 0 if there has been no intervention.
 	kind trace.Kind
 }
 
@@ -180,16 +180,16 @@ func (c *Checker) Check(e *trace.Event) {
 	} else if n.role == raft.Leader && old.config != n.config {
 		c.updateLeaderConfig(n)
 	}
-	replicated := c.majorityIndex(n, stored)
+	replicated := c.majorityStoredIndex(n, stored)
 	if replicated > 0 {
 		t := n.log[replicated-1].term
 		if l := c.leaderOf(t); l != nil {
-			c.recordCommit(e, commit{t, n.log[:replicated:replicated], l.node, e.Seq, true})
+			c.recordCommit(e, commitRecord{t, n.log[:replicated:replicated], l.node, e.Seq, true})
 		}
 	}
 	if index := min(n.commit, raft.Index(len(n.log))); index > old.commit {
 		if n.role == raft.Leader {
-			c.recordCommit(e, commit{n.term, n.log[:index:index], e.Node, e.Seq, false})
+			c.recordCommit(e, commitRecord{n.term, n.log[:index:index], e.Node, e.Seq, false})
 		}
 		c.checkCommit(e, n, index)
 	}
@@ -215,22 +215,22 @@ func (c *Checker) Check(e *trace.Event) {
 // are Terms Never Go Back, Commit Never Goes Back, State Never Goes Back and Leader Append-Only.
 func (c *Checker) checkLocalInvariants(e *trace.Event, old, n *node) {
 	if n.term < old.term && !(e.Kind == trace.Crash && old.disk.Writes > 0 && n.term >= old.disk.Term) {
-		c.report(TermsNeverGoBack, e, func(f *Finding) {
+		c.reportViolation(TermsNeverGoBack, e, func(f *Finding) {
 			f.Text = fmt.Sprintf("currentTerm of %s decreases from %d to %d", e.Node, old.term, n.term)
 		})
 	}
 	if n.commit < old.commit && e.Kind != trace.Crash {
-		c.report(CommitNeverGoesBack, e, func(f *Finding) {
+		c.reportViolation(CommitNeverGoesBack, e, func(f *Finding) {
 			f.Text = fmt.Sprintf("commitIndex of %s decreases from %d to %d", e.Node, old.commit, n.commit)
 		})
 	}
 	if len(e.Writes) > 0 && e.Writes[0].Request == 0 && n.applied == old.applied && (e.Kind == trace.Handle || e.Kind == trace.Timeout || e.Kind == trace.Heartbeat) {
-		c.report(StateNeverGoesBack, e, func(f *Finding) {
+		c.reportViolation(StateNeverGoesBack, e, func(f *Finding) {
 			f.Text = fmt.Sprintf("the state machine of %s changes without applying an entry (lastApplied is still %d)", e.Node, n.applied)
 		})
 	}
 	if retained := commonPrefixLen(old.log, n.log); n.role == raft.Leader && retained < len(old.log) {
-		c.report(LeaderAppendOnly, e, func(f *Finding) {
+		c.reportViolation(LeaderAppendOnly, e, func(f *Finding) {
 			for i := retained; i < len(old.log); i++ {
 				f.Entries = append(f.Entries, EntryID{raft.Index(i + 1), old.log[i].term})
 			}
@@ -260,7 +260,7 @@ func (c *Checker) appendEntries(e *trace.Event, old []logEntry, n *node) {
 		s := logEntry{term: e.Entries[i].Term, digest: e.Entries[i].Digest()}
 		chain = e.Entries[i].DigestAfter(chain)
 		at := len(n.log)
-		s.prefixDigest, s.fromOriginalLeader = chain, s.term == source || at < len(old) && old[at].prefixDigest == chain && old[at].fromOriginalLeader // An entry that was truncated and re-appended retains its origin.
+		s.prefixDigest, s.fromOriginalLeader = chain, s.term == source || at < len(old) && old[at].prefixDigest == chain && old[at].fromOriginalLeader // An entry that is truncated and appended again still counts as coming from its original leader.
 		n.log = append(n.log, s)
 		if e.Entries[i].Kind == raft.ConfigurationEntry {
 			n.configEntries = append(n.configEntries, configEntry{raft.Index(at + 1), raft.ConfigurationOf(e.Entries[i])})
@@ -270,7 +270,7 @@ func (c *Checker) appendEntries(e *trace.Event, old []logEntry, n *node) {
 			switch {
 			case at >= len(other.log) || other.log[at].term != s.term:
 			case other.log[at].prefixDigest != s.prefixDigest:
-				c.report(LogMatching, e, func(f *Finding) {
+				c.reportViolation(LogMatching, e, func(f *Finding) {
 					differ := at
 					for differ > 0 && other.log[differ-1].prefixDigest != n.log[differ-1].prefixDigest {
 						differ--
@@ -301,10 +301,10 @@ func (n *node) truncateConfigEntries() {
 	n.configEntries = slices.Clip(n.configEntries[:i])
 }
 
-// majorityIndex returns the highest index greater than after whose entry a majority has stored,
-// counting only copies received from the leader of the entry's term. Such an entry is committed
-// (§5.3). It returns 0 if there is none.
-func (c *Checker) majorityIndex(n *node, after raft.Index) (last raft.Index) {
+// majorityStoredIndex returns the highest log index, greater than the argument after, whose entry is
+// stored on a majority and is therefore committed (§5.3). It counts only copies that came from the
+// leader of the entry's term. It returns 0 if there is no such index.
+func (c *Checker) majorityStoredIndex(n *node, after raft.Index) (last raft.Index) {
 	for i := n.durableIndex(); i > after; i-- {
 		s := &n.log[i-1]
 		l := c.leaderOf(s.term)
@@ -334,7 +334,7 @@ func (c *Checker) checkApplied(e *trace.Event, n *node, before raft.Index) {
 			continue
 		}
 		if first := &c.applied[i]; first.digest != s.digest {
-			c.report(StateMachineSafety, e, func(f *Finding) {
+			c.reportViolation(StateMachineSafety, e, func(f *Finding) {
 				if first.node != e.Node {
 					f.Nodes = append(f.Nodes, first.node)
 				}
@@ -346,9 +346,9 @@ func (c *Checker) checkApplied(e *trace.Event, n *node, before raft.Index) {
 	}
 }
 
-// report counts a violation of the invariant at event e. For the invariant's first violation, it
+// reportViolation counts a violation of the invariant at event e. For the invariant's first violation, it
 // calls describe to fill in the details.
-func (c *Checker) report(invariant Invariant, e *trace.Event, describe func(*Finding)) {
+func (c *Checker) reportViolation(invariant Invariant, e *trace.Event, describe func(*Finding)) {
 	for i := range c.violations {
 		if c.violations[i].Invariant == invariant {
 			c.violations[i].countOccurrence(e.Seq)

@@ -9,8 +9,8 @@ import (
 	"raftplay/raft/trace"
 )
 
-// leader records a node that won a term, and its log at the time of the election.
-type leader struct {
+// leaderRecord records a node that won a term, and its log at the time of the election.
+type leaderRecord struct {
 	term  raft.Term
 	node  raft.NodeID
 	event int
@@ -19,20 +19,20 @@ type leader struct {
 	config raft.Configuration // config is the latest configuration that the node used while it was leader.
 }
 
-// commit records the longest log prefix that was committed in or before a term. Leader Completeness
+// commitRecord records the longest log prefix that was committed in or before a term. Leader Completeness
 // depends on the term in which an entry was committed, which may be later than the entry's own
 // term.
-type commit struct {
+type commitRecord struct {
 	term          raft.Term
 	log           []logEntry  // log ends with the last committed entry.
 	node          raft.NodeID // node is the leader of the term.
 	event         int
-	byReplication bool // byReplication is true if a majority stored the entry before the leader's commitIndex covered it.
+	byReplication bool // byReplication is true if the entry counts as committed because a majority stored it, before the leader advanced its commitIndex.
 }
 
-// appendTerm is a run-length encoding of AppendEntries terms. Every AppendEntries message from the
-// ID from up to the next appendTerm has this term.
-type appendTerm struct {
+// appendTermRange gives the term of a range of AppendEntries messages. The range starts at the message
+// ID in from and ends where the next appendTermRange starts.
+type appendTermRange struct {
 	from trace.MessageID
 	term raft.Term
 }
@@ -43,7 +43,7 @@ func (c *Checker) recordAppendTerms(e *trace.Event) {
 	for i := range e.Created {
 		m, last := &e.Created[i], len(c.appendTerms)-1
 		if m.Type == raft.AppendEntries && (last < 0 || c.appendTerms[last].term != m.Term) {
-			c.appendTerms = append(c.appendTerms, appendTerm{m.ID, m.Term})
+			c.appendTerms = append(c.appendTerms, appendTermRange{m.ID, m.Term})
 		}
 	}
 }
@@ -70,14 +70,14 @@ func (c *Checker) sourceTerm(e *trace.Event, n *node) raft.Term {
 // terms (Leader Completeness).
 func (c *Checker) checkNewLeader(e *trace.Event, n *node) {
 	if first := c.leaderOf(n.term); first != nil && first.node != e.Node {
-		c.report(ElectionSafety, e, func(f *Finding) {
+		c.reportViolation(ElectionSafety, e, func(f *Finding) {
 			f.Nodes = append(f.Nodes, first.node)
 			f.Text = fmt.Sprintf("%s becomes leader of term %d, but %s already won that term at event %d", e.Node, n.term, first.node, first.event)
 		})
 	}
 	c.checkElection(e, n)
-	elected := leader{n.term, e.Node, e.Seq, n.log, n.config}
-	c.leaders = insertShared(c.leaders, sort.Search(len(c.leaders), func(i int) bool { return c.leaders[i].term > n.term }), elected)
+	elected := leaderRecord{n.term, e.Node, e.Seq, n.log, n.config}
+	c.leaders = insertCopyOnWrite(c.leaders, sort.Search(len(c.leaders), func(i int) bool { return c.leaders[i].term > n.term }), elected)
 	earlier := sort.Search(len(c.commits), func(i int) bool { return c.commits[i].term >= n.term })
 	if earlier > 0 {
 		c.checkCompleteness(e, &elected, &c.commits[earlier-1])
@@ -97,7 +97,7 @@ func (c *Checker) updateLeaderConfig(n *node) {
 }
 
 // leaderOf returns the first leader of term t, or nil if the term has had no leader.
-func (c *Checker) leaderOf(t raft.Term) *leader {
+func (c *Checker) leaderOf(t raft.Term) *leaderRecord {
 	i := sort.Search(len(c.leaders), func(i int) bool { return c.leaders[i].term >= t })
 	if i == len(c.leaders) || c.leaders[i].term != t {
 		return nil
@@ -105,9 +105,9 @@ func (c *Checker) leaderOf(t raft.Term) *leader {
 	return &c.leaders[i]
 }
 
-// insertShared inserts v at index at without shifting elements in place, because clones may share
+// insertCopyOnWrite inserts v at index at without shifting elements in place, because clones may share
 // the list.
-func insertShared[T any](list []T, at int, v T) []T {
+func insertCopyOnWrite[T any](list []T, at int, v T) []T {
 	if at == len(list) {
 		return append(list, v)
 	}
@@ -116,7 +116,7 @@ func insertShared[T any](list []T, at int, v T) []T {
 
 // recordCommit records a newly committed log prefix. It checks Leader Completeness for the leaders
 // of later terms that were elected before this commit happened.
-func (c *Checker) recordCommit(e *trace.Event, committed commit) {
+func (c *Checker) recordCommit(e *trace.Event, committed commitRecord) {
 	from := sort.Search(len(c.commits), func(i int) bool { return c.commits[i].term > committed.term })
 	switch {
 	case from > 0 && hasPrefix(c.commits[from-1].log, committed.log):
@@ -148,13 +148,13 @@ func hasPrefix(log, prefix []logEntry) bool {
 }
 
 // checkCompleteness reports a Leader Completeness violation unless the leader l had the committed
-// entries when it was elected. Its log at that time is sufficient, because a leader only appends
-// entries of its own term.
-func (c *Checker) checkCompleteness(e *trace.Event, l *leader, committed *commit) {
+// entries when it was elected. Later versions of its log need no check, because a leader appends
+// only entries of its own term.
+func (c *Checker) checkCompleteness(e *trace.Event, l *leaderRecord, committed *commitRecord) {
 	if hasPrefix(l.log, committed.log) {
 		return
 	}
-	c.report(LeaderCompleteness, e, func(f *Finding) {
+	c.reportViolation(LeaderCompleteness, e, func(f *Finding) {
 		f.Nodes = []raft.NodeID{l.node}
 		if committed.node != l.node {
 			f.Nodes = append(f.Nodes, committed.node)

@@ -100,18 +100,19 @@ func (v Violation) String() string {
 
 // Finding holds the details of a [Violation] or a [Warning].
 type Finding struct {
-	Event    int // Event is the Seq of the event at which the problem was detected.
+	Event    int // Event is the sequence number of the event at which the problem was detected.
 	Nodes    []raft.NodeID
 	Entries  []EntryID
-	Requests []int  // Requests holds the Seqs of the client requests involved in a linearizability violation.
+	Requests []int  // Requests holds the event numbers of the client requests involved in a linearizability violation.
 	Text     string // Text describes the problem to the user.
-	// Cause is the Seq of the latest earlier intervention from outside the protocol, or 0 if there
-	// was none. An intervention on one of Nodes takes precedence over one elsewhere.
+	// Cause is the event number of the latest edit, disk wipe or data-losing crash before the
+	// problem, or 0 if there was none. Events on the nodes involved take precedence over events on
+	// other nodes.
 	Cause     int
 	CauseKind trace.Kind // CauseKind is the kind of the Cause event, which is Edit, Wipe or Crash.
 	Count     int        // Count is the number of events with the same problem so far, including the first.
 
-	lastEvent int // lastEvent is the Seq of the latest event included in Count.
+	lastEvent int // lastEvent is the sequence number of the latest event included in Count.
 }
 
 // String formats the event number, the description and the cause, for use at the end of a sentence.

@@ -53,9 +53,9 @@ func (w Warning) String() string {
 	return fmt.Sprintf("%s (%s) does not hold at %s", w.Lemma, w.Lemma.Section(), w.Finding)
 }
 
-// warn counts a failure of the lemma l at event e. For the lemma's first failure, it calls describe
+// reportWarning counts a failure of the lemma l at event e. For the lemma's first failure, it calls describe
 // to fill in the details.
-func (c *Checker) warn(l Lemma, e *trace.Event, describe func(*Finding)) {
+func (c *Checker) reportWarning(l Lemma, e *trace.Event, describe func(*Finding)) {
 	for i := range c.warnings {
 		if c.warnings[i].Lemma == l {
 			c.warnings[i].countOccurrence(e.Seq)
@@ -107,11 +107,11 @@ func (c *Checker) recordVote(e *trace.Event, voter raft.NodeID, v vote) {
 		}
 	}
 	if after > 0 && n.votes[after-1].term == v.term {
-		c.warn(OneVote, e, func(f *Finding) {
+		c.reportWarning(OneVote, e, func(f *Finding) {
 			f.Text = fmt.Sprintf("%s votes for %s in term %d, but it already voted for %s in that term", voter, v.candidate, v.term, n.votes[after-1].candidate)
 		})
 	}
-	n.votes = insertShared(n.votes, after, v)
+	n.votes = insertCopyOnWrite(n.votes, after, v)
 }
 
 // checkElection checks the lemma Elected By a Majority for the new leader n.
@@ -128,7 +128,7 @@ func (c *Checker) checkElection(e *trace.Event, n *node) {
 		votes = votes.With(e.Node) // The leader's vote for itself may not be durable yet.
 	}
 	if !n.config.IsQuorum(votes) {
-		c.warn(ElectedByMajority, e, func(f *Finding) {
+		c.reportWarning(ElectedByMajority, e, func(f *Finding) {
 			f.Text = fmt.Sprintf("%s becomes leader of term %d with votes from only %d of %d voters", e.Node, n.term, (votes & n.config.Voters).Len(), n.config.Voters.Len())
 		})
 	}
@@ -150,7 +150,7 @@ func (c *Checker) nodesWhere(match func(*node) bool) raft.NodeSet {
 func (c *Checker) checkCommit(e *trace.Event, n *node, index raft.Index) {
 	replicas := c.nodesWhere(func(voter *node) bool { return hasPrefix(voter.log, n.log[:index]) })
 	if !c.isQuorumAt(n, index, replicas) {
-		c.warn(CommittedIsStored, e, func(f *Finding) {
+		c.reportWarning(CommittedIsStored, e, func(f *Finding) {
 			f.Entries = []EntryID{{index, n.log[index-1].term}}
 			f.Text = fmt.Sprintf("%s considers entry %s committed, but it is stored on only %d of %d voters", e.Node, f.Entries[0], (replicas & n.config.Voters).Len(), n.config.Voters.Len())
 		})
@@ -187,38 +187,38 @@ func (c *Checker) checkProgress(e *trace.Event, n *node) {
 			if n.role != raft.Leader {
 				continue // The node stepped down and is clearing its leader state.
 			}
-			c.checkNext(e, change.Peer)
+			c.checkNextIndex(e, change.Peer)
 			if change.Field == trace.MatchIndex {
-				c.checkMatch(e, e.Node, change.Peer)
+				c.checkMatchIndex(e, e.Node, change.Peer)
 			}
 		case trace.LastLogIndex:
 			for id := raft.NodeID(1); id <= c.maxID; id++ {
 				if c.nodes[id].role == raft.Leader {
-					c.checkMatch(e, id, e.Node)
+					c.checkMatchIndex(e, id, e.Node)
 				}
 			}
 		}
 	}
 }
 
-// checkNext checks the lemma Next Is Above Match for the event's leader and the given follower.
-func (c *Checker) checkNext(e *trace.Event, follower raft.NodeID) {
+// checkNextIndex checks the lemma Next Is Above Match for the event's leader and the given follower.
+func (c *Checker) checkNextIndex(e *trace.Event, follower raft.NodeID) {
 	if p := c.progress[e.Node][follower]; p.NextIndex <= p.MatchIndex && p != (raft.Progress{}) {
-		c.warn(NextAboveMatch, e, func(f *Finding) {
+		c.reportWarning(NextAboveMatch, e, func(f *Finding) {
 			f.Nodes = append(f.Nodes, follower)
 			f.Text = fmt.Sprintf("%s has nextIndex %d and matchIndex %d for %s", e.Node, p.NextIndex, p.MatchIndex, follower)
 		})
 	}
 }
 
-// checkMatch checks the lemma Match Is Stored. It skips a follower in a later term, which may
+// checkMatchIndex checks the lemma Match Is Stored. It skips a follower in a later term, which may
 // legitimately have replaced entries that it acknowledged to this leader.
-func (c *Checker) checkMatch(e *trace.Event, leader, follower raft.NodeID) {
+func (c *Checker) checkMatchIndex(e *trace.Event, leader, follower raft.NodeID) {
 	l, n, match := &c.nodes[leader], &c.nodes[follower], c.progress[leader][follower].MatchIndex
 	if n.term > l.term || int(match) <= len(l.log) && hasPrefix(n.log, l.log[:match]) {
 		return
 	}
-	c.warn(MatchIsStored, e, func(f *Finding) {
+	c.reportWarning(MatchIsStored, e, func(f *Finding) {
 		f.Nodes = []raft.NodeID{leader, follower}
 		f.Text = fmt.Sprintf("%s has matchIndex %d for %s, but their logs match only up to index %d", leader, match, follower, commonPrefixLen(n.log, l.log))
 	})

@@ -15,7 +15,7 @@ import (
 // These constants limit the cost of one linearizability check. They are counts rather than time
 // limits, so that a run gets the same verdict on every machine.
 const (
-	maxOperations = 100     // maxOperations limits the unsettled operations on one key.
+	maxOperations = 100     // maxOperations limits the operations on one key whose order is still undecided.
 	maxSteps      = 100_000 // maxSteps limits the model steps that Porcupine may evaluate.
 )
 
@@ -24,8 +24,8 @@ type operation struct {
 	request  raft.RequestID
 	command  string
 	result   string
-	invoked  int // invoked is the Seq of the event in which the client sent the command.
-	returned int // returned is the Seq at which the client received the result, or 0 if it has not yet.
+	invoked  int // invoked is the sequence number of the event in which the client sent the command.
+	returned int // returned is the sequence number of the event in which the client received the result, or 0 if the operation is pending.
 }
 
 // register is one key of the state machine, with the operations on it whose order is not yet
@@ -38,7 +38,7 @@ type register struct {
 	// sequentialValue is the key's value if operations take effect in completion order. While every
 	// result matches that order, the history is linearizable and the full search is skipped.
 	sequentialValue string
-	needsSearch     bool // needsSearch is true once completion order has failed to explain a result.
+	needsSearch     bool // needsSearch is true once a result differs from the result of running the operations in completion order.
 }
 
 // reply is a successful response that is in flight to a client.
@@ -69,8 +69,9 @@ func (h *history) clone() history {
 	return c
 }
 
-// UncheckedSince returns the Seq of the event at which the linearizability check gave up on a key
-// because too many operations overlapped. It returns 0 if the whole history was checked.
+// UncheckedSince returns the sequence number of the event at which the linearizability check gave
+// up on a key because too many operations overlapped. It returns 0 if the whole history was
+// checked.
 func (c *Checker) UncheckedSince() int { return c.history.uncheckedSince }
 
 // trackClients adds the event's client requests and responses to the history, and checks
@@ -108,8 +109,8 @@ func (c *Checker) trackClients(e *trace.Event) {
 	}
 }
 
-// keyOf returns the state machine key that command reads or writes, or "" if it has none.
-func keyOf(command string) string {
+// commandKey returns the state machine key that command reads or writes, or "" if it has none.
+func commandKey(command string) string {
 	verb, rest, _ := strings.Cut(strings.TrimLeft(command, " "), " ")
 	switch verb {
 	case "get", "set", "add", "delete":
@@ -120,7 +121,7 @@ func keyOf(command string) string {
 }
 
 func (h *history) beginOperation(o operation) {
-	key := keyOf(o.command)
+	key := commandKey(o.command)
 	if key == "" {
 		return
 	}
@@ -134,12 +135,13 @@ func (h *history) beginOperation(o operation) {
 		return
 	}
 	if r.operations = append(r.operations, o); len(r.operations) > maxOperations {
-		h.giveUp(r, o.invoked)
+		h.stopChecking(r, o.invoked)
 	}
 }
 
-// giveUp stops checking the register r, starting at the event whose Seq is at.
-func (h *history) giveUp(r *register, at int) {
+// stopChecking disables the linearizability check for the register r. The argument at is the
+// sequence number of the current event.
+func (h *history) stopChecking(r *register, at int) {
 	if r.disabled = true; h.uncheckedSince == 0 {
 		h.uncheckedSince = at
 	}
@@ -159,20 +161,21 @@ func (c *Checker) completeOperation(e *trace.Event, response reply) {
 		r.operations[at].result, r.operations[at].returned = response.result, e.Seq
 		switch holds, known := r.checkResult(r.operations[at]); {
 		case !known:
-			h.giveUp(r, e.Seq)
+			h.stopChecking(r, e.Seq)
 		case !holds:
 			r.disabled = true
-			c.report(Linearizable, &trace.Event{Seq: e.Seq, Node: response.from}, func(f *Finding) { f.Text, f.Requests = r.describeViolation() })
+			c.reportViolation(Linearizable, &trace.Event{Seq: e.Seq, Node: response.from}, func(f *Finding) { f.Text, f.Requests = r.describeViolation() })
 		default:
-			r.settle(at)
+			r.collapseOperations(at)
 		}
 		return
 	}
 }
 
-// settle replaces the register's operations with a known value if the operation at index at began
-// after all the others had returned.
-func (r *register) settle(at int) {
+// collapseOperations discards the register's operations and stores only the resulting value. It
+// does so only if operations[at] began after all other operations had returned, because the value
+// is then certain.
+func (r *register) collapseOperations(at int) {
 	o := r.operations[at]
 	for i, other := range r.operations {
 		if i != at && (other.returned == 0 || other.returned > o.invoked) {
@@ -191,7 +194,7 @@ func (r *register) settle(at int) {
 // returns. known is false if the search exceeded maxSteps.
 func (r *register) checkResult(o operation) (holds, known bool) {
 	if !r.needsSearch {
-		after, result := raft.ApplyTo(r.key, r.sequentialValue, o.command)
+		after, result := raft.ApplyToKey(r.key, r.sequentialValue, o.command)
 		if r.sequentialValue = after; result == o.result {
 			return true, true
 		}
@@ -210,7 +213,7 @@ func (r *register) isLinearizable(operations []operation) (holds, known bool) {
 			if steps++; steps > maxSteps {
 				return false, state
 			}
-			value, result := raft.ApplyTo(r.key, state.(string), input.(string))
+			value, result := raft.ApplyToKey(r.key, state.(string), input.(string))
 			return output.(string) == "" || output.(string) == result, value
 		},
 	}
@@ -226,8 +229,8 @@ func (r *register) isLinearizable(operations []operation) (holds, known bool) {
 }
 
 // describeViolation shrinks a non-linearizable history by dropping every result that is not needed
-// for the contradiction. It returns a description of the remaining operations and the Seqs of their
-// invocations.
+// for the contradiction. It returns a description of the remaining operations and the event numbers
+// of their invocations.
 func (r *register) describeViolation() (text string, events []int) {
 	operations := slices.Clone(r.operations)
 	for i := range operations {
@@ -240,7 +243,7 @@ func (r *register) describeViolation() (text string, events []int) {
 	var parts []string
 	for _, o := range operations {
 		invocation := fmt.Sprintf("%s sent %q at event %d", clientName(o.request), o.command, o.invoked)
-		_, result := raft.ApplyTo(r.key, r.value, o.command)
+		_, result := raft.ApplyToKey(r.key, r.value, o.command)
 		switch {
 		case o.returned > 0:
 			parts = append(parts, fmt.Sprintf("%s and received %q at event %d", invocation, o.result, o.returned))
@@ -275,7 +278,7 @@ type Operation struct {
 }
 
 // Key returns the state machine key that the operation reads or writes, or "" if it has none.
-func (o Operation) Key() string { return keyOf(o.Command) }
+func (o Operation) Key() string { return commandKey(o.Command) }
 
 // CheckHistory reports whether the operations are linearizable, checking each key independently. A
 // search that exceeds its step limit counts as success. CheckHistory also returns a reduced history
@@ -296,18 +299,18 @@ func CheckHistory(operations []Operation) (reduced []Operation, holds bool) {
 		operations = others
 		linearizable, known := r.isLinearizable(r.operations)
 		holds = holds && (linearizable || !known)
-		reduced = append(reduced, r.reduce()...)
+		reduced = append(reduced, r.reducedOperations()...)
 	}
 	slices.SortStableFunc(reduced, func(a, b Operation) int { return a.Invoked - b.Invoked })
 	return reduced, holds
 }
 
-// reduce returns a single "set" operation if the key's value is settled, and all of the register's
-// operations otherwise.
-func (r *register) reduce() (all []Operation) {
+// reducedOperations returns the register's history as a single "set" operation if the key's final
+// value is certain. Otherwise it returns all of the register's operations.
+func (r *register) reducedOperations() (all []Operation) {
 	for i, o := range r.operations {
 		if o.returned > 0 {
-			if r.settle(i); r.operations == nil {
+			if r.collapseOperations(i); r.operations == nil {
 				if r.value == "" {
 					return nil // The key is unset, as in the initial state.
 				}

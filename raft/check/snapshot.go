@@ -39,7 +39,7 @@ func (c *Checker) checkSnapshot(e *trace.Event, n *node) {
 			return
 		}
 	}
-	c.report(StateMachineSafety, e, func(f *Finding) {
+	c.reportViolation(StateMachineSafety, e, func(f *Finding) {
 		term, _ := e.Value(trace.SnapshotTerm)
 		f.Entries = []EntryID{{raft.Index(index), raft.Term(term)}}
 		f.Text = fmt.Sprintf("%s has a snapshot through entry %s that does not match any node's log", e.Node, f.Entries[0])
@@ -50,5 +50,5 @@ func (c *Checker) checkSnapshot(e *trace.Event, n *node) {
 
 // matchesSnapshot reports whether the prefix of log through index has the given snapshot digest.
 func matchesSnapshot(log []logEntry, index, digest uint64) bool {
-	return uint64(len(log)) >= index && trace.DigestOfSnapshot(log[index-1].prefixDigest) == digest
+	return uint64(len(log)) >= index && trace.TruncateDigest(log[index-1].prefixDigest) == digest
 }

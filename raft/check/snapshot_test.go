@@ -17,7 +17,7 @@ func snapshotChanges(to raft.Index, entries ...raft.Entry) []trace.Change {
 	l.Compact(to, raft.StateMachine{})
 	s := l.Snapshot()
 	return set(uint64(trace.SnapshotIndex), uint64(s.LastIndex), uint64(trace.SnapshotTerm), uint64(s.LastTerm),
-		uint64(trace.SnapshotDigest), trace.DigestOfSnapshot(s.Digest))
+		uint64(trace.SnapshotDigest), trace.TruncateDigest(s.Digest))
 }
 
 var threeEntries = []raft.Entry{entry(1, "set x 1"), entry(1, "set x 2"), entry(1, "set x 3")}

@@ -57,8 +57,9 @@ type Node interface {
 	// Clone returns an independent copy. It does not modify the node, so several goroutines may
 	// clone a node that is no longer being stepped.
 	Clone() Node
-	// Successor returns a copy that takes over from the node, and is cheaper than Clone. Afterward,
-	// the original may only be observed and cloned.
+	// Successor returns a copy of the node that the caller uses in place of the original. It is
+	// cheaper than Clone, but afterward the original may only be observed and cloned, never
+	// stepped.
 	Successor() Node
 }
 
@@ -78,38 +79,38 @@ type Reducer interface {
 // InputKind identifies the type of an input.
 type InputKind uint8
 
-// The input kinds.
+// These are the kinds of input that a node can process.
 const (
-	Receive          InputKind = iota + 1 // deliver Message
+	Receive          InputKind = iota + 1 // Receive delivers Input.Message to the node.
 	ElectionTimeout                       // the election timer expired
 	HeartbeatTimeout                      // the heartbeat timer expired
 	Campaign                              // force an election, bypassing leader stickiness
 	Crash                                 // stop and lose all state that is not on disk
 	Boot                                  // restart after a crash
 	Wipe                                  // erase the disk of a crashed node
-	Edit                                  // apply the manual change in Edit
-	HeartbeatTo                           // make a leader send a heartbeat only to To
+	Edit                                  // Edit applies the manual change in Input.Edit.
+	HeartbeatTo                           // HeartbeatTo makes a leader send a heartbeat only to the node Input.To.
 	StepDown                              // become a follower in the current term
-	Configure                             // switch to Settings
-	Resume                                // continue after the clock was stopped for PausedFor milliseconds
+	Configure                             // Configure switches the node to the rules and timeout in Input.Settings.
+	Resume                                // Resume continues a node whose clock was stopped for Input.PausedFor milliseconds.
 	Compact                               // take a snapshot
-	Transfer                              // transfer leadership to To
-	Join                                  // ask the leader To to add this node (rule nodesRequestMembership)
-	Leave                                 // ask the leader To to remove this node
-	Flush                                 // complete the pending write at position Writes, with 0 for the oldest
+	Transfer                              // Transfer makes a leader transfer leadership to the node Input.To.
+	Join                                  // Join asks the leader Input.To to add this node to the cluster. It requires the rule nodesRequestMembership.
+	Leave                                 // Leave asks the leader Input.To to remove this node from the cluster.
+	Flush                                 // Flush completes the pending disk write at position Input.Writes, where 0 is the oldest.
 )
 
 // Input is an event for a node to process. Kind determines which of the other fields are used.
 type Input struct {
 	Kind    InputKind
 	Now     int64         // virtual time in milliseconds
-	Message *raft.Message // for Receive; must not be modified
-	Edit    *raft.Edit    // for Edit
-	To      raft.NodeID   // for HeartbeatTo, Transfer, Join and Leave
-	Writes  int           // for Flush, the write's position; for Crash, how many pending writes reach the disk
+	Message *raft.Message // Message is the message that a Receive input delivers. It must not be modified.
+	Edit    *raft.Edit    // Edit is the manual change that an Edit input applies.
+	To      raft.NodeID   // To is the target node of a HeartbeatTo, Transfer, Join or Leave input.
+	Writes  int           // Writes is the position of the write that a Flush completes, or the number of pending writes that survive a Crash.
 	// Settings holds the new rules and minimum election timeout for Configure.
 	Settings  *Options
-	PausedFor int64 // for Resume, in milliseconds
+	PausedFor int64 // PausedFor is the length of the pause that a Resume input ends, in milliseconds.
 }
 
 // Output holds the effects that a node requests and the notes that explain its decisions.
@@ -123,7 +124,7 @@ type Observation struct {
 	ElectionTimer, HeartbeatTimer bool
 
 	Log     trace.Log
-	Changed raft.Index // lowest index that the last input added or removed, or 0; compaction does not count
+	Changed raft.Index // Changed is the lowest log index that the last input added or removed, or 0. Compacting the log does not set it.
 
 	Pairs            []raft.Pair           // state machine contents, sorted by key
 	Responses        []raft.CachedResponse // cached client responses (§8), sorted by request ID

@@ -39,10 +39,10 @@ func (n raftNode) Step(in *Input) *Output {
 	}
 	for _, rule := range n.Deviations {
 		before.CloneInto(corrected)
-		rule.Flip(&corrected.Rules)
+		rule.Toggle(&corrected.Rules)
 		raftNode{corrected}.dispatch(in)
-		if corrected.Output(); !n.SameStep(corrected) {
-			n.Note(rule.DeviationNote())
+		if corrected.Output(); !n.SameStepResult(corrected) {
+			n.AddNote(rule.DeviationNote())
 		}
 	}
 	return out
@@ -66,9 +66,9 @@ func (n raftNode) dispatch(in *Input) {
 	case Wipe:
 		n.Wipe()
 	case Edit:
-		n.Edit(*in.Edit)
+		n.ApplyEdit(*in.Edit)
 	case HeartbeatTo:
-		n.Heartbeat(in.Now, in.To)
+		n.SendHeartbeatTo(in.Now, in.To)
 	case StepDown:
 		n.Node.StepDown(in.Now)
 	case Configure:
@@ -98,14 +98,14 @@ func (n raftNode) Observe() Observation {
 		Responses:        n.StateMachine.Responses(),
 		ResponsesEvicted: n.StateMachine.ResponsesEvicted(),
 	}
-	o.ElectionTimer, o.HeartbeatTimer = n.Timers()
+	o.ElectionTimer, o.HeartbeatTimer = n.ActiveTimers()
 	return o
 }
 
 // traceLog converts l to a trace.Log that shares its entries.
 func traceLog(l *raft.Log) trace.Log {
 	s := l.Snapshot()
-	return trace.Log{SnapshotIndex: s.LastIndex, SnapshotTerm: s.LastTerm, SnapshotDigest: trace.DigestOfSnapshot(s.Digest),
+	return trace.Log{SnapshotIndex: s.LastIndex, SnapshotTerm: s.LastTerm, SnapshotDigest: trace.TruncateDigest(s.Digest),
 		Entries: l.Slice(l.FirstIndex(), 0)}
 }
 

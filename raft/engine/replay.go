@@ -27,9 +27,9 @@ func NewReplayNode(start func() Stepper) Node {
 // replayNode is a Node that is represented by its input history.
 type replayNode struct {
 	start  func() Stepper
-	inputs []Input // all inputs so far; shared with clones
+	inputs []Input // inputs lists every input so far. Clones share the slice.
 	digest uint64  // hash of inputs
-	live   Stepper // nil in a clone until its first Step
+	live   Stepper // live is the wrapped node. In a clone, it is nil until the first Step.
 
 	observation Observation // state after the last input
 	visible     raft.Visible

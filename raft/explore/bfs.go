@@ -16,7 +16,7 @@ type Options struct {
 	Start     *sim.Run // the search starts at the end of this run, and does not modify it
 	Goals     []Goal   // 1 to 32 goals; the search finds a shortest trace to each
 	AnyGoal   bool     // whether to stop as soon as one of the goals is reached
-	MaxTraces int      // with AnyGoal, the maximum number of equally short traces to return; 0 means 1
+	MaxTraces int      // MaxTraces is the maximum number of equally short traces to return when AnyGoal is set. Zero means 1.
 	Budget    Budget
 	Bounds    Bounds
 	InOrder   bool // whether messages between each pair of nodes are delivered in FIFO order
@@ -44,10 +44,11 @@ type Goal struct {
 	Name       string
 	Invariant  check.Invariant
 	Transition *TransitionGoal         // the transition to find
-	Holds      func(*trace.State) bool // the state predicate; it sees nodes and their inboxes, and may be called concurrently
+	Holds      func(*trace.State) bool // Holds is a predicate on the nodes and their inboxes. It may be called concurrently.
 }
 
-// outcomeBit returns the outcome that reaches the goal, or the empty set for a state predicate.
+// outcomeBit returns the outcomeSet bit that a step sets when it reaches this goal. It returns 0 if
+// the goal is a state predicate.
 func (g *Goal) outcomeBit() outcomeSet {
 	switch {
 	case g.Holds != nil:
@@ -76,12 +77,12 @@ type Result struct {
 	Counterexamples []Counterexample
 	States          int
 	Transitions     int // number of steps tried, including those that led to a visited state
-	Depth           int // every trace of up to this many steps has been checked
+	Depth           int // Depth is the trace length, in steps, up to which the search has checked every trace.
 	// StopReason is empty if the search reached its goals or exhausted the state space. Otherwise
 	// it is "depth" for [Bounds.Depth], "memory" for [Bounds.States], or "time" if the context was
 	// done.
 	StopReason string
-	Truncated  bool // whether the term or log bound excluded some states
+	Truncated  bool // Truncated is true if the search skipped states that exceeded the term or log bound.
 	Coverage   Coverage
 }
 
@@ -90,52 +91,52 @@ type Result struct {
 type Counterexample struct {
 	Goal    Goal
 	Actions []sim.Action
-	Steps   int // number of steps; one wait step can take several actions
+	Steps   int // Steps is the number of model checker steps. It can be less than len(Actions), because a wait step takes several actions.
 }
 
 // goalHit is a step from a visited state that reaches at least one goal.
 type goalHit struct {
 	goals uint32 // bit i is set if the step reaches goal i
 	parentEdge
-	state fingerprint // the resulting state, for state predicates only
+	state fingerprint // state is the fingerprint of the resulting state. It is set only if the goal is a state predicate.
 }
 
 // search holds the state that the workers of one breadth-first search share.
 type search struct {
-	table             *internTable
-	visited           [shardCount]visitedShard
-	parents           parentTable
-	budget            [budgetedKinds]int
-	bounds            Bounds
-	inOrder           bool
-	goals             []Goal
-	anyGoal           bool
-	maxTraces         int                  // maximum number of traces to return if anyGoal is set
-	goalStates        map[fingerprint]bool // the final states of the traces found so far
-	openGoals         uint32               // bit i is set if goal i has not been reached yet
-	goalOutcomes      outcomeSet           // the outcomes that reach any goal
-	needsGlobalCheck  bool                 // whether a transition goal has a checkGlobal function
-	dropsDeadMessages bool                 // whether the DeadMessages reduction is active
-	termsNeedTimeouts bool                 // whether only an election timeout can start a new term
-	skipsNoOps        bool                 // whether the NoOpSteps reduction is active
-	countDeviations   bool                 // whether steps that deviate from Raft are counted in the state
-	hasStateGoal      bool                 // whether a goal is a state predicate
-	tracksVotes       bool                 // whether a goal depends on the votes cast
-	observesNoOps     bool                 // whether a step that changes no node state can reach a goal
-	requests          [][]*message         // client requests, indexed by command and then by receiving node
-	joiningNodes      []raft.NodeSet       // the nodes that each command adds to the cluster
-	needsSession      []bool               // whether each command needs a client session
-	tracksClient      bool                 // whether the history includes the client's state
-	tracksOperations  bool                 // whether the client's state includes its operations, to check linearizability
-	paused            raft.NodeSet
-	flushesInOrder    bool // whether each disk completes its writes in order
-	nodeCount         int
-	originalRun       *sim.Run // the run that the caller passed in
-	startRun          *sim.Run // originalRun with manual timers
-	yield             func()
+	table                  *internTable
+	visited                [shardCount]visitedShard
+	parents                parentTable
+	budget                 [numBudgetedKinds]int
+	bounds                 Bounds
+	inOrder                bool
+	goals                  []Goal
+	anyGoal                bool
+	maxTraces              int                  // maximum number of traces to return if anyGoal is set
+	goalStates             map[fingerprint]bool // the final states of the traces found so far
+	unreachedGoals         uint32               // bit i is set if goal i has not been reached yet
+	goalOutcomes           outcomeSet           // goalOutcomes is the union of the outcome bits of all goals.
+	needsGlobalCheck       bool                 // needsGlobalCheck is true if a transition goal must inspect all nodes, not only the node that takes the step.
+	dropsDeadMessages      bool                 // whether the DeadMessages reduction is active
+	onlyTimeoutsStartTerms bool                 // whether only an election timeout can start a new term
+	skipsNoOps             bool                 // whether the NoOpSteps reduction is active
+	countDeviations        bool                 // whether steps that deviate from Raft are counted in the state
+	hasStateGoal           bool                 // whether a goal is a state predicate
+	tracksVotes            bool                 // whether a goal depends on the votes cast
+	goalsDependOnNoOps     bool                 // whether a step that changes no node state can reach a goal
+	requests               [][]*message         // client requests, indexed by command and then by receiving node
+	joiningNodes           []raft.NodeSet       // the nodes that each command adds to the cluster
+	needsSession           []bool               // whether each command needs a client session
+	tracksClient           bool                 // whether the history includes the client's state
+	tracksOperations       bool                 // whether the client's state includes its operations, to check linearizability
+	paused                 raft.NodeSet
+	flushesInOrder         bool // whether each disk completes its writes in order
+	nodeCount              int
+	originalRun            *sim.Run // the run that the caller passed in
+	startRun               *sim.Run // originalRun with manual timers
+	yield                  func()
 
-	frontier []packedStates    // the states to expand next, in chunks
-	pool     chunkPool         // expanded chunks, available for reuse
+	frontier []packedStates    // frontier holds the states to expand next, in chunks.
+	pool     chunkPool         // pool holds the buffers of already expanded chunks for reuse.
 	batches  []*successorBatch // reusable output buffers, one per chunk in a round
 }
 
@@ -168,22 +169,22 @@ func (s *search) run(ctx context.Context, opts Options) Result {
 	if goals := s.goalsReachedBy(0, s.startRun.Journal().Last()); goals != 0 {
 		s.recordGoals(goals, &result, Counterexample{})
 	}
-	for result.Depth < s.bounds.Depth && len(s.frontier) > 0 && s.openGoals != 0 {
+	for result.Depth < s.bounds.Depth && len(s.frontier) > 0 && s.unreachedGoals != 0 {
 		chunks := s.frontier
 		s.frontier = nil
-		for len(chunks) > 0 && (s.openGoals != 0 || len(result.Counterexamples) < s.maxTraces) {
+		for len(chunks) > 0 && (s.unreachedGoals != 0 || len(result.Counterexamples) < s.maxTraces) {
 			if opts.OnProgress != nil {
 				opts.OnProgress(result)
 			}
 			n := min(chunksPerRound(result.States), len(chunks))
 			if s.expandRound(ctx, workers, chunks[:n], &result) != nil {
-				if s.openGoals != 0 {
+				if s.unreachedGoals != 0 {
 					result.StopReason = "time"
 				}
 				return result
 			}
 			chunks = chunks[n:]
-			if s.openGoals != 0 && s.bounds.States > 0 && result.States >= s.bounds.States {
+			if s.unreachedGoals != 0 && s.bounds.States > 0 && result.States >= s.bounds.States {
 				result.StopReason = "memory"
 				return result
 			}
@@ -193,7 +194,7 @@ func (s *search) run(ctx context.Context, opts Options) Result {
 		}
 		result.Depth++
 	}
-	if len(s.frontier) > 0 && s.openGoals != 0 {
+	if len(s.frontier) > 0 && s.unreachedGoals != 0 {
 		result.StopReason = "depth"
 	}
 	return result
@@ -210,18 +211,19 @@ func (s *search) goalsReachedBy(outcomes outcomeSet, state *trace.State) (goals 
 	return goals
 }
 
-// recordGoals adds a counterexample to result for each open goal in the mask, and closes those
-// goals. If anyGoal is set, it records only the first goal in the mask and closes all goals.
+// recordGoals adds a counterexample to result for each goal in the bit mask that was not reached
+// before, and marks those goals as reached. If anyGoal is set, it records only the first goal in
+// the mask and ends the search.
 func (s *search) recordGoals(goals uint32, result *Result, counterexample Counterexample) {
 	for i, g := range s.goals {
-		if goals&(1<<i) != 0 && (s.anyGoal || s.openGoals&(1<<i) != 0) {
+		if goals&(1<<i) != 0 && (s.anyGoal || s.unreachedGoals&(1<<i) != 0) {
 			counterexample.Goal = g
-			result.Counterexamples = append(result.Counterexamples, groupSteps(s.originalRun, counterexample))
+			result.Counterexamples = append(result.Counterexamples, groupStepsByPhase(s.originalRun, counterexample))
 			if s.anyGoal {
-				s.openGoals = 0
+				s.unreachedGoals = 0
 				return
 			}
 		}
 	}
-	s.openGoals &^= goals
+	s.unreachedGoals &^= goals
 }

@@ -32,7 +32,7 @@ func toggleRule(t testing.TB, name string) func(*sim.Config) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		rule.Set(&c.Rules, !rule.On(c.Rules))
+		rule.Set(&c.Rules, !rule.IsEnabled(c.Rules))
 	}
 }
 
@@ -101,7 +101,7 @@ func TestSymmetryVisitsOneStatePerOrbit(t *testing.T) {
 		var next []packedStates
 		for _, encoded := range level {
 			w := s.newWorker()
-			w.load(encoded)
+			w.loadState(encoded)
 			own := w.base[0]
 			own.first += uint64(w.usage) * 0x9e3779b97f4a7c15
 			if plain[own] {
@@ -116,7 +116,7 @@ func TestSymmetryVisitsOneStatePerOrbit(t *testing.T) {
 			if depth == opts.Bounds.Depth {
 				continue
 			}
-			w.expand()
+			w.expandState()
 			next = append(next, w.successors()...)
 		}
 		level = next

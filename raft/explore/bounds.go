@@ -10,16 +10,17 @@ import (
 // no limit, except that no log can grow beyond 64 entries.
 type Bounds struct {
 	Depth  int `json:"depth"`  // maximum number of steps in a trace
-	Terms  int `json:"terms"`  // maximum increase over the highest initial term
+	Terms  int `json:"terms"`  // Terms is how far a node's term may rise above the highest term in the initial state.
 	Log    int `json:"log"`    // maximum number of entries beyond the longest initial log
 	States int `json:"states"` // number of visited states after which the search stops
 }
 
 // maxLogLength is the maximum log length in a search, including compacted entries. The limit exists
-// because nodeState.ownTermBits has one bit per entry.
+// because nodeState.fromLeaderMask has one bit per entry.
 const maxLogLength = 64
 
-// unbounded stands in for a bound of zero, and is the largest valid bound.
+// unbounded is the internal value for "no limit", which callers write as 0. It is also the largest
+// valid bound.
 const unbounded = 1_000_000_000
 
 // validate returns an error if a bound is out of range or a log in the initial state is too long.
@@ -48,9 +49,9 @@ func MaxTermAndIndex(state *trace.State) (term, log int) {
 	return term, log
 }
 
-// absolute converts the term and log bounds to absolute values, and replaces a zero depth, term or
+// toAbsolute converts the term and log bounds to absolute values, and replaces a zero depth, term or
 // log bound with its maximum.
-func (b Bounds) absolute(initial *trace.State) Bounds {
+func (b Bounds) toAbsolute(initial *trace.State) Bounds {
 	for _, bound := range []*int{&b.Depth, &b.Terms, &b.Log} {
 		if *bound == 0 {
 			*bound = unbounded

@@ -25,7 +25,7 @@ type Budget struct {
 	Transfers  int      `json:"transfers"`
 	Retries    int      `json:"retries"`  // times that the client resends an earlier request, to any node
 	Waits      int      `json:"waits"`    // times that the clock advances by the minimum election timeout
-	Commands   []string `json:"commands"` // commands that the client sends in this order, each to any node
+	Commands   []string `json:"commands"` // Commands lists the commands that the client sends, in order. The search tries each command on every node.
 }
 
 // maxBudget is the largest budget for one kind of step, because budgetUsage has four bits per kind.
@@ -47,8 +47,8 @@ func (b Budget) validate() error {
 }
 
 // counts returns the budget as an array indexed by stepKind.
-func (b Budget) counts() [budgetedKinds]int {
-	return [budgetedKinds]int{b.Timeouts, b.Heartbeats, len(b.Commands), b.Crashes, b.Snapshots, b.Transfers, b.Drops, b.Duplicates, b.Retries, b.Waits}
+func (b Budget) counts() [numBudgetedKinds]int {
+	return [numBudgetedKinds]int{b.Timeouts, b.Heartbeats, len(b.Commands), b.Crashes, b.Snapshots, b.Transfers, b.Drops, b.Duplicates, b.Retries, b.Waits}
 }
 
 // String lists the nonzero counts, as in "timeouts=2, heartbeats=1, commands=1".
@@ -62,9 +62,9 @@ func (b Budget) String() string {
 	return strings.Join(all, ", ")
 }
 
-// Allow increases the budget to allow one more action like a. It returns false if the model checker
+// AllowAction increases the budget to allow one more action like a. It returns false if the model checker
 // has no equivalent step.
-func (b *Budget) Allow(a sim.Action) bool {
+func (b *Budget) AllowAction(a sim.Action) bool {
 	switch a.Do {
 	case sim.Timeout, sim.Campaign:
 		b.Timeouts++
@@ -95,16 +95,16 @@ func (b *Budget) Allow(a sim.Action) bool {
 	return true
 }
 
-// BudgetFor returns a budget and bounds that are large enough to reproduce the given actions, with
+// BudgetForActions returns a budget and bounds that are large enough to reproduce the given actions, with
 // each count capped at 15. The budget has no drops, because a dropped message is equivalent to one
 // that is never delivered.
-func BudgetFor(actions []sim.Action) (budget Budget, bounds Bounds) {
+func BudgetForActions(actions []sim.Action) (budget Budget, bounds Bounds) {
 	budget.Commands = []string{}
 	for _, a := range actions {
-		budget.Allow(a)
+		budget.AllowAction(a)
 	}
 	budget.Drops, budget.Commands = 0, budget.Commands[:min(maxBudget, len(budget.Commands))]
-	for _, n := range budget.ByName() {
+	for _, n := range budget.CountsByName() {
 		*n = min(maxBudget, *n)
 	}
 	bounds.Terms = budget.Timeouts + budget.Transfers
@@ -115,7 +115,8 @@ func BudgetFor(actions []sim.Action) (budget Budget, bounds Bounds) {
 // stepKind identifies the type of a step.
 type stepKind uint8
 
-// The step kinds. Those before budgetedKinds are limited by the [Budget].
+// These are the kinds of model checker step. The [Budget] limits every kind before
+// numBudgetedKinds.
 const (
 	stepTimeout stepKind = iota
 	stepHeartbeat
@@ -127,15 +128,15 @@ const (
 	stepDuplicate
 	stepRetry
 	stepWait
-	budgetedKinds
-	stepDeliver      = budgetedKinds
-	stepRestart      = budgetedKinds + 1
-	stepFlush        = budgetedKinds + 2
-	deviationCounter = 15 // not a step kind; the budgetUsage slot in which swarm search counts deviations from Raft
+	numBudgetedKinds
+	stepDeliver      = numBudgetedKinds
+	stepRestart      = numBudgetedKinds + 1
+	stepFlush        = numBudgetedKinds + 2
+	deviationCounter = 15 // deviationCounter is not a step kind. It is the slot of budgetUsage in which swarm search counts the steps that deviate from Raft.
 )
 
 // budgetNames holds the user-visible name of each budgeted kind.
-var budgetNames = [budgetedKinds]string{
+var budgetNames = [numBudgetedKinds]string{
 	stepTimeout: "timeouts", stepHeartbeat: "heartbeats", stepRequest: "commands", stepCrash: "crashes",
 	stepSnapshot: "snapshots", stepTransfer: "transfers", stepDrop: "drops", stepDuplicate: "duplicates", stepRetry: "retries", stepWait: "waits",
 }
@@ -158,8 +159,9 @@ type budgetUsage uint64
 func (u budgetUsage) count(k stepKind) int             { return int(u >> (4 * k) & 15) }
 func (u budgetUsage) increment(k stepKind) budgetUsage { return u + 1<<(4*k) }
 
-// ByName maps each budget key, such as "timeouts", to a pointer to its field. It omits Commands.
-func (b *Budget) ByName() map[string]*int {
+// CountsByName maps each budget key, such as "timeouts", to a pointer to its field. It omits
+// Commands.
+func (b *Budget) CountsByName() map[string]*int {
 	return map[string]*int{budgetNames[stepTimeout]: &b.Timeouts, budgetNames[stepHeartbeat]: &b.Heartbeats, budgetNames[stepCrash]: &b.Crashes, budgetNames[stepDrop]: &b.Drops,
 		budgetNames[stepDuplicate]: &b.Duplicates, budgetNames[stepSnapshot]: &b.Snapshots, budgetNames[stepTransfer]: &b.Transfers,
 		budgetNames[stepRetry]: &b.Retries, budgetNames[stepWait]: &b.Waits}

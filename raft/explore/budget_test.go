@@ -80,7 +80,7 @@ func TestPartitionsAndPausesPersist(t *testing.T) {
 
 func TestSearchStartsFromRunningTimers(t *testing.T) {
 	run := newRun(t, func(c *sim.Config) { c.Timers.Running = true })
-	applyAll(t, run, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 1000, Until: &sim.Until{When: sim.Elected}})
+	applyAll(t, run, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 1000, Until: &sim.StopCondition{When: sim.Elected}})
 	opts := Options{Start: run, Goals: transitionGoal(t, "two nodes lead at the same time"), Budget: Budget{Timeouts: 1}}
 	expectTrace(t, opts, 3)
 	applyAll(t, run, mustSearch(t, opts).Counterexamples[0].Actions...)

@@ -113,7 +113,7 @@ func (k shortestTrace) goal(t *testing.T) Goal {
 	if rule := k.rule(t); rule.Kind == raft.Liveness {
 		rules := sim.DefaultConfig().Rules
 		rule.Set(&rules, false)
-		return GoalsFor(RuleEffectGoal(rules))[0]
+		return WrapTransitionGoals(RuleEffectGoal(rules))[0]
 	}
 	return ViolationGoals(k.invariant)[0]
 }
@@ -215,7 +215,7 @@ func scenarioGoal(scenario *scenarios.Scenario) Goal {
 	if broken := scenario.ExpectedViolations(); len(broken) > 0 {
 		return ViolationGoals(broken[0])[0]
 	}
-	return GoalsFor(RuleEffectGoal(scenario.Config.Rules))[0]
+	return WrapTransitionGoals(RuleEffectGoal(scenario.Config.Rules))[0]
 }
 
 // scenarioSteps converts a bug scenario into one action per model checker step, up to its failure.
@@ -230,7 +230,7 @@ func scenarioSteps(t *testing.T, scenario *scenarios.Scenario) []sim.Action {
 	p := newReplayer(scenarioStart(t, scenario), scenarioGoal(scenario)).newReplay()
 	for e := range run.Journal().Events(0) {
 		if d, ok := stepForEvent(run, e); ok {
-			if reached, err := p.apply(d); err != nil {
+			if reached, err := p.applyStep(d); err != nil {
 				t.Fatalf("%s: cannot replay event %d: %v", scenario.Name, e.Seq, err)
 			} else if reached {
 				return p.actions()
@@ -318,7 +318,7 @@ func TestDeepTracesCanBeReproduced(t *testing.T) {
 // finds.
 func swarmAndShrink(t *testing.T, opts Options, scenario *scenarios.Scenario) (Counterexample, error) {
 	t.Helper()
-	opts.Budget, opts.Bounds = BudgetFor(scenario.Actions())
+	opts.Budget, opts.Bounds = BudgetForActions(scenario.Actions())
 	opts.Bounds.States = 10_000_000
 	result, err := Swarm(t.Context(), opts, 1)
 	if err != nil || len(result.Counterexamples) == 0 {

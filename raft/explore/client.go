@@ -14,7 +14,7 @@ type clientState struct {
 	session     raft.RequestID // the request that registers the session, or 0 if there is none
 	sessionOpen bool
 	operations  []check.Operation
-	round       int  // logical clock that orders operations; it advances on the first request after a response
+	round       int  // round is a logical clock that orders the operations. It advances when the client sends its first request after a response.
 	responded   bool // whether a response has arrived in the current round
 }
 

@@ -6,19 +6,18 @@ import (
 	"raftplay/raft"
 )
 
-// Coverage maps the name of each journal note to the number of distinct node transitions that
-// recorded it during a search. A transition is one input to one node state, and counts once however
-// many global states contain it. Notes mark decisions such as granting a vote, so Coverage shows
-// which parts of the protocol a search exercised.
+// Coverage shows which parts of the protocol a search exercised. Its keys are note names, which
+// identify node decisions such as granting a vote. Each value is the number of distinct pairs of
+// node state and input that led to the decision.
 type Coverage map[string]int
 
 // manualNotes are notes that only a user's intervention can cause, so no search reaches them.
 var manualNotes = []raft.NoteCode{raft.NoteFreeText, raft.NoteWiped, raft.NoteEdited, raft.NoteAlreadyFollower, raft.NoteForcedStepDown, raft.NoteConfigured, raft.NoteResumed}
 
-// Unreached returns the names of the notes that never occurred, in the order of [raft.NoteKinds].
+// UnreachedNotes returns the names of the notes that never occurred, in the order of [raft.NoteKinds].
 // It omits notes that require a manual intervention, and the deviation notes of rules that conform
 // to Raft.
-func (c Coverage) Unreached(rules raft.Rules) (names []string) {
+func (c Coverage) UnreachedNotes(rules raft.Rules) (names []string) {
 	impossible := slices.Clone(manualNotes)
 	for _, rule := range raft.RuleList {
 		if !rule.DeviatesIn(rules) {
@@ -33,8 +32,8 @@ func (c Coverage) Unreached(rules raft.Rules) (names []string) {
 	return names
 }
 
-// Reached returns the names of the notes that occurred, in the order of [raft.NoteKinds].
-func (c Coverage) Reached() (names []string) {
+// ReachedNotes returns the names of the notes that occurred, in the order of [raft.NoteKinds].
+func (c Coverage) ReachedNotes() (names []string) {
 	for _, kind := range raft.NoteKinds {
 		if c[kind.Name] > 0 {
 			names = append(names, kind.Name)
@@ -45,7 +44,7 @@ func (c Coverage) Reached() (names []string) {
 
 // add adds the counts of another search to c.
 func (c Coverage) add(other Coverage) {
-	for _, name := range other.Reached() {
+	for _, name := range other.ReachedNotes() {
 		c[name] += other[name]
 	}
 }

@@ -10,9 +10,9 @@ import (
 func TestCoverageListsReachedAndUnreachedNotes(t *testing.T) {
 	run := newRun(t, toggleRule(t, "votesOncePerTerm"))
 	result := mustSearch(t, Options{Start: run, Goals: ViolationGoals(check.LogMatching), Budget: Budget{Timeouts: 2}, Bounds: Bounds{Terms: 1, Depth: 6}})
-	unreached := result.Coverage.Unreached(run.Config().Rules)
+	unreached := result.Coverage.UnreachedNotes(run.Config().Rules)
 	for _, note := range []string{"elected", "vote-granted", "deviation-votesOncePerTerm"} {
-		if result.Coverage[note] == 0 || slices.Contains(unreached, note) || !slices.Contains(result.Coverage.Reached(), note) {
+		if result.Coverage[note] == 0 || slices.Contains(unreached, note) || !slices.Contains(result.Coverage.ReachedNotes(), note) {
 			t.Errorf("note %s is not reported as reached: %v", note, result.Coverage)
 		}
 	}

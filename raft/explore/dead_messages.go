@@ -6,19 +6,19 @@ import (
 	"raftplay/raft"
 )
 
-// topTerms holds the highest term of any node, the index of one node in that term, and the highest
-// term among the other nodes.
-type topTerms struct {
+// highestTerms holds the highest term in the cluster, the index of one node that has this term, and
+// the highest term among the remaining nodes.
+type highestTerms struct {
 	highest, highestOfOthers raft.Term
 	highestNode              int
 }
 
-func topTermsOf(nodes nodeStates) (t topTerms) {
+func findHighestTerms(nodes nodeStates) (t highestTerms) {
 	for i, s := range nodes {
 		switch {
 		case s == nil:
 		case s.term > t.highest:
-			t = topTerms{s.term, t.highest, i}
+			t = highestTerms{s.term, t.highest, i}
 		default:
 			t.highestOfOthers = max(t.highestOfOthers, s.term)
 		}
@@ -26,11 +26,11 @@ func topTermsOf(nodes nodeStates) (t topTerms) {
 	return t
 }
 
-// maxReachableTerm returns the highest term that any node can still reach after node i changes to
-// cur.
+// maxReachableTerm returns the highest term that any node can still reach after node i moves to the
+// state cur.
 func (w *worker) maxReachableTerm(i int, cur *nodeState, usage budgetUsage) raft.Term {
 	maxTerm := raft.Term(w.bounds.Terms)
-	if !w.termsNeedTimeouts || usage.count(stepTimeout) < w.budget[stepTimeout] {
+	if !w.onlyTimeoutsStartTerms || usage.count(stepTimeout) < w.budget[stepTimeout] {
 		return maxTerm
 	}
 	highest := w.terms.highest
@@ -40,10 +40,10 @@ func (w *worker) maxReachableTerm(i int, cur *nodeState, usage budgetUsage) raft
 	return min(maxTerm, max(highest, cur.term))
 }
 
-// isDead reports whether a message can have no effect, no matter when it arrives. Either the
+// isDeadMessage reports whether a message can have no effect, no matter when it arrives. Either the
 // receiver will ignore it, or the receiver will reject it with a term that the sender already
 // knows.
-func (w *worker) isDead(msg *message, from, to *nodeState, maxTerm raft.Term) bool {
+func (w *worker) isDeadMessage(msg *message, from, to *nodeState, maxTerm raft.Term) bool {
 	if to == nil || msg.term > to.term || to.reducer == nil { // A higher term always affects the receiver.
 		return false
 	}
@@ -51,20 +51,21 @@ func (w *worker) isDead(msg *message, from, to *nodeState, maxTerm raft.Term) bo
 	return flags&reactionIgnores != 0 || flags&reactionRejects != 0 && from != nil && from.term >= maxTerm
 }
 
-// reaction is a cache entry that records how a node state treats a message. It packs the intern IDs
-// of both with the flags below.
-type reaction uint64
+// messageReaction is a cache entry that records whether a node state ignores or rejects a message.
+// It packs the node state's intern ID, the message's intern ID and the reaction flags into one
+// word.
+type messageReaction uint64
 
 const (
-	reactionIgnores reaction = 1 << iota
+	reactionIgnores messageReaction = 1 << iota
 	reactionRejects
-	reactionValid // distinguishes a valid entry from an empty one
+	reactionValid // reactionValid distinguishes a filled cache entry from an empty one.
 )
 
 // reactionTo returns how a node state treats a message. The result is cached, because the same pair
 // recurs in many states.
-func (w *worker) reactionTo(to *nodeState, msg *message) reaction {
-	entry := reaction(to.internID)<<32 | reaction(msg.internID)<<8 | reactionValid
+func (w *worker) reactionTo(to *nodeState, msg *message) messageReaction {
+	entry := messageReaction(to.internID)<<32 | messageReaction(msg.internID)<<8 | reactionValid
 	slot := &w.reactionCache[(to.internID*0x9e3779b1^msg.internID*0x85ebca6b)>>19]
 	if *slot&^(reactionIgnores|reactionRejects) != entry {
 		if to.reducer.Ignores(msg.raw) {
@@ -78,9 +79,9 @@ func (w *worker) reactionTo(to *nodeState, msg *message) reaction {
 	return *slot
 }
 
-// nodeAfter returns the state of node id after the stepping node has changed to cur. It returns nil
-// for clients and for nodes that have not joined.
-func (w *worker) nodeAfter(id raft.NodeID, cur *nodeState) *nodeState {
+// nodeStateAfterStep returns the state of node id after a step in which one node moved to the state
+// cur. It returns nil for clients and for nodes that have not joined.
+func (w *worker) nodeStateAfterStep(id raft.NodeID, cur *nodeState) *nodeState {
 	switch {
 	case id == cur.id:
 		return cur
@@ -103,9 +104,9 @@ func (w *worker) indexMessages() {
 	}
 }
 
-// dropDeadMessages finds the in-flight messages, other than the k-th, that become dead when node i
-// changes to cur. It subtracts them from the successor's fingerprints and returns a bit mask of
-// their positions.
+// dropDeadMessages finds the in-flight messages that can no longer have any effect once node i
+// moves to the state cur, skipping the message at position k. It subtracts them from the successor
+// state's fingerprints and returns a bit mask of their positions.
 func (w *worker) dropDeadMessages(i int, cur *nodeState, k int, maxTerm raft.Term) (dead uint64) {
 	prev, candidates := w.nodes[i], w.masks[cur.id].to
 	switch {
@@ -121,7 +122,7 @@ func (w *worker) dropDeadMessages(i int, cur *nodeState, k int, maxTerm raft.Ter
 	}
 	for ; candidates != 0; candidates &= candidates - 1 {
 		at := bits.TrailingZeros64(candidates)
-		if msg := w.inFlight[at]; w.isDead(msg, w.nodeAfter(msg.from, cur), w.nodeAfter(msg.to, cur), maxTerm) {
+		if msg := w.inFlight[at]; w.isDeadMessage(msg, w.nodeStateAfterStep(msg.from, cur), w.nodeStateAfterStep(msg.to, cur), maxTerm) {
 			subtractFingerprints(w.mutableFingerprints(), w.table.messageFingerprints(msg))
 			dead |= 1 << at
 		}
@@ -129,10 +130,10 @@ func (w *worker) dropDeadMessages(i int, cur *nodeState, k int, maxTerm raft.Ter
 	return dead
 }
 
-// deadOnSend returns a bit mask of the messages in sent that are already dead when they are sent.
-func (w *worker) deadOnSend(from *nodeState, sent []*message, maxTerm raft.Term) (deadSent uint64) {
+// deadSentMask returns a bit mask of the newly sent messages that can never have any effect.
+func (w *worker) deadSentMask(from *nodeState, sent []*message, maxTerm raft.Term) (deadSent uint64) {
 	for at, msg := range sent {
-		if w.isDead(msg, from, w.nodes[msg.to-1], maxTerm) {
+		if w.isDeadMessage(msg, from, w.nodes[msg.to-1], maxTerm) {
 			deadSent |= 1 << at
 		}
 	}
@@ -140,7 +141,7 @@ func (w *worker) deadOnSend(from *nodeState, sent []*message, maxTerm raft.Term)
 }
 
 // isNoOp reports whether the search can skip a transition of node i, because it leaves the node
-// unchanged and sends no live messages.
+// unchanged and sends no message that could have an effect.
 func (w *worker) isNoOp(tr *cachedTransition, i int) bool {
 	if !w.skipsNoOps || !tr.unchanged {
 		return false
@@ -148,5 +149,5 @@ func (w *worker) isNoOp(tr *cachedTransition, i int) bool {
 	if len(tr.sent) == 0 {
 		return true
 	}
-	return w.dropsDeadMessages && w.deadOnSend(tr.next, tr.sent, w.maxReachableTerm(i, tr.next, w.usage)) == 1<<len(tr.sent)-1
+	return w.dropsDeadMessages && w.deadSentMask(tr.next, tr.sent, w.maxReachableTerm(i, tr.next, w.usage)) == 1<<len(tr.sent)-1
 }

@@ -19,7 +19,7 @@ type Phase struct {
 type Explanation struct {
 	Phases           []Phase  `json:"phases"` // the phases in order; every step belongs to exactly one
 	Reasons          []string `json:"needs"`  // for each step, a sentence that says why the step is necessary
-	HasRedundantStep bool     `json:"spare"`  // whether some step can be removed, as when shrinking ran out of time
+	HasRedundantStep bool     `json:"spare"`  // HasRedundantStep is true if the trace has an unnecessary step, which can happen if shrinking ran out of time.
 }
 
 // Explain replays a counterexample from the end of the given run, groups its steps into titled
@@ -77,14 +77,14 @@ func (r *replayer) explainStep(records []stepRecord, i int) string {
 			continue
 		}
 		before := slices.Clone(p.run.Journal().Last().Nodes)
-		reached, err := p.apply(records[k].replayStep)
+		reached, err := p.applyStep(records[k].replayStep)
 		switch {
 		case reached:
 			return redundantStepReason
 		case missing != "" || k < i:
 		case err == nil:
 			missing = describeMissingEffect(records[k].before, records[k].after, before, p.run.Journal().Last().Nodes)
-		case records[k].msg != nil: // Other failed steps may be unnecessary, such as restarting a node that never crashed.
+		case records[k].msg != nil: // Report only failed message steps. Another step can fail harmlessly, such as restarting a node that never crashed.
 			missing = err.Error()
 		}
 		if missing != "" && at == 0 {
@@ -113,9 +113,9 @@ func (g *Goal) describeFinalStep() string {
 	return fmt.Sprintf("This step violates %s: %s", g.Invariant, g.Invariant.Statement())
 }
 
-// effectDescribers lists the effects that a step can have on a node, most significant first. If the
-// change from prev to cur has the effect, the function returns a clause that describes its absence.
-// Otherwise it returns "".
+// effectDescribers holds one function for each effect that a step can have on a node, most
+// significant first. If the change from prev to cur has the effect, the function returns the
+// negated clause, such as "N-1 does not crash". Otherwise it returns "".
 var effectDescribers = []func(prev, cur *trace.NodeState) string{
 	func(prev, cur *trace.NodeState) string {
 		return sprintfIf(prev.Role != raft.Leader && cur.Role == raft.Leader, "%s is not elected in term %d", cur.ID, cur.CurrentTerm)

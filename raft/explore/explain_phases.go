@@ -82,10 +82,10 @@ func phaseKeyOfMessage(m *raft.Message, before []trace.NodeState) phaseKey {
 	return phaseKey{node: initiator}
 }
 
-// groupSteps reorders a counterexample so that steps of the same phase are adjacent where possible.
+// groupStepsByPhase reorders a counterexample so that steps of the same phase are adjacent where possible.
 // It swaps only independent steps, so each node behaves the same, and the step that reaches the
 // goal stays last.
-func groupSteps(from *sim.Run, ce Counterexample) Counterexample {
+func groupStepsByPhase(from *sim.Run, ce Counterexample) Counterexample {
 	r := newReplayer(from, ce.Goal)
 	records, err := r.recordSteps(ce.Actions)
 	if err != nil || len(records) < 3 {
@@ -93,9 +93,9 @@ func groupSteps(from *sim.Run, ce Counterexample) Counterexample {
 	}
 	p := r.newReplay()
 	for at, i := range groupedOrder(records) {
-		reached, err := p.apply(records[i].replayStep)
+		reached, err := p.applyStep(records[i].replayStep)
 		if err != nil || reached != (at == len(records)-1) {
-			return ce // The goal depends on how the steps of several nodes interleave.
+			return ce // Reordering changed when the goal is reached, so return the steps in their original order.
 		}
 	}
 	return Counterexample{ce.Goal, p.actions(), ce.Steps}
@@ -117,14 +117,14 @@ func groupedOrder(records []stepRecord) []int {
 	slices.SortStableFunc(byTerm, func(i, k int) int { return cmp.Compare(records[i].term(), records[k].term()) })
 	for orders := [][]int{{}}; ; {
 		var longer [][]int
-		known := map[string]bool{} // keyed by the set of steps already placed
+		known := map[string]bool{} // known records each set of placed steps, so that equivalent orderings are extended only once.
 		for _, order := range orders[:min(maxPartialOrders, len(orders))] {
 			done := make([]byte, len(records))
 			for _, i := range order {
 				done[i] = 1
 			}
 			for _, i := range byTerm {
-				if !isReady(deps, done, i) {
+				if !canPlaceStep(deps, done, i) {
 					continue
 				}
 				next, placed := longestPhase(records, deps, done, phaseKeyOf(&records[i]))
@@ -153,17 +153,17 @@ func (s *stepRecord) term() raft.Term {
 	return s.after[at].CurrentTerm
 }
 
-// isReady reports whether step i is not yet placed and all of its dependencies are.
-func isReady(deps [][]int, done []byte, i int) bool {
+// canPlaceStep reports whether step i is not yet placed and all of its dependencies are.
+func canPlaceStep(deps [][]int, done []byte, i int) bool {
 	return done[i] == 0 && !slices.ContainsFunc(deps[i], func(k int) bool { return done[k] == 0 })
 }
 
-// longestPhase returns the steps with the given key that can be placed consecutively, and the
-// resulting set of placed steps.
+// longestPhase returns the longest sequence of steps with the given phase key whose dependencies
+// allow them to come next. It also returns a copy of done with those steps marked.
 func longestPhase(records []stepRecord, deps [][]int, done []byte, key phaseKey) (next []int, placed []byte) {
 	placed = slices.Clone(done)
 	for i := range records {
-		if phaseKeyOf(&records[i]) == key && isReady(deps, placed, i) {
+		if phaseKeyOf(&records[i]) == key && canPlaceStep(deps, placed, i) {
 			next, placed[i] = append(next, i), 1
 		}
 	}

@@ -4,11 +4,13 @@ import "raftplay/raft"
 
 // wouldOvertake reports whether an earlier in-flight message uses the same link as the k-th
 // message.
-func (w *worker) wouldOvertake(k int) bool { return w.lastOnLink(w.inFlight[:k], w.inFlight[k]) != nil }
+func (w *worker) wouldOvertake(k int) bool {
+	return w.lastMessageOnLink(w.inFlight[:k], w.inFlight[k]) != nil
+}
 
-// lastOnLink returns the last of messages that has the same sender and receiver as msg. It returns
+// lastMessageOnLink returns the last of messages that has the same sender and receiver as msg. It returns
 // nil if there is none, or if delivery is not FIFO.
-func (w *worker) lastOnLink(messages []*message, msg *message) *message {
+func (w *worker) lastMessageOnLink(messages []*message, msg *message) *message {
 	if !w.inOrder {
 		return nil
 	}
@@ -20,10 +22,10 @@ func (w *worker) lastOnLink(messages []*message, msg *message) *message {
 	return nil
 }
 
-// fingerprintsBehind returns the fingerprints of a message that is queued directly behind ahead,
-// which may be nil. Mixing in the predecessor makes a state's fingerprint depend on the order of
-// each link. The result is valid only until the next call.
-func (w *worker) fingerprintsBehind(msg, ahead *message) []fingerprint {
+// fifoFingerprints returns the fingerprints of msg combined with those of the preceding message on
+// the same link, which is the argument ahead and may be nil. This makes a state's fingerprint
+// depend on message order. The result is valid only until the next call.
+func (w *worker) fifoFingerprints(msg, ahead *message) []fingerprint {
 	own := w.table.messageFingerprints(msg)
 	if ahead == nil {
 		return own
@@ -39,14 +41,14 @@ func (w *worker) fingerprintsBehind(msg, ahead *message) []fingerprint {
 // delivery, it also accounts for the next message on the link becoming the first.
 func (w *worker) removeMessage(k int) {
 	removed := w.inFlight[k]
-	subtractFingerprints(w.mutableFingerprints(), w.fingerprintsBehind(removed, nil))
+	subtractFingerprints(w.mutableFingerprints(), w.fifoFingerprints(removed, nil))
 	if !w.inOrder {
 		return
 	}
 	for _, next := range w.inFlight[k+1:] {
 		if next.from == removed.from && next.to == removed.to {
-			subtractFingerprints(w.mutableFingerprints(), w.fingerprintsBehind(next, removed))
-			addFingerprints(w.mutableFingerprints(), w.fingerprintsBehind(next, nil))
+			subtractFingerprints(w.mutableFingerprints(), w.fifoFingerprints(next, removed))
+			addFingerprints(w.mutableFingerprints(), w.fifoFingerprints(next, nil))
 			return
 		}
 	}
@@ -59,10 +61,10 @@ func (w *worker) replaceMessage(k int, sent []*message) {
 		w.removeMessage(k)
 	}
 	for at, msg := range sent {
-		ahead := w.lastOnLink(sent[:at], msg)
+		ahead := w.lastMessageOnLink(sent[:at], msg)
 		if ahead == nil {
-			ahead = w.lastOnLink(w.inFlight, msg)
+			ahead = w.lastMessageOnLink(w.inFlight, msg)
 		}
-		addFingerprints(w.mutableFingerprints(), w.fingerprintsBehind(msg, ahead))
+		addFingerprints(w.mutableFingerprints(), w.fifoFingerprints(msg, ahead))
 	}
 }

@@ -23,7 +23,7 @@ func countStatesExactly(t *testing.T, opts Options) int {
 		var next []packedStates
 		for _, encoded := range level {
 			w := s.newWorker()
-			w.load(encoded)
+			w.loadState(encoded)
 			if !opts.InOrder { // The order in which the messages were sent is irrelevant.
 				slices.SortFunc(w.inFlight, func(a, b *message) int { return int(a.internID) - int(b.internID) })
 			}
@@ -38,8 +38,8 @@ func countStatesExactly(t *testing.T, opts Options) int {
 				continue
 			}
 			visited[key] = true
-			w.load(encoded)
-			w.expand()
+			w.loadState(encoded)
+			w.expandState()
 			next = append(next, w.successors()...)
 		}
 		level = next

@@ -22,8 +22,8 @@ func chunksPerRound(states int) int { return min(max(32, states>>14), 128) }
 // successorBatch holds the successors of one chunk of the frontier.
 type successorBatch struct {
 	successors   []successor
-	states       packedStates              // the packed successors, in the same order
-	fingerprints [shardCount][]fingerprint // their fingerprints by shard; deduplication zeroes those already visited
+	states       packedStates              // states holds the encoded successor states, in the same order as successors.
+	fingerprints [shardCount][]fingerprint // fingerprints holds the successors' fingerprints, grouped by shard. Deduplication zeroes the fingerprints of visited states.
 	hits         []goalHit
 }
 
@@ -48,9 +48,9 @@ func (s *search) expandRound(ctx context.Context, workers []*worker, chunks []pa
 	for len(s.batches) < len(chunks) {
 		s.batches = append(s.batches, &successorBatch{})
 	}
-	batches, goalsDone := s.batches[:len(chunks)], s.openGoals == 0
+	batches, goalsDone := s.batches[:len(chunks)], s.unreachedGoals == 0
 	for _, w := range workers {
-		w.refresh()
+		w.syncInternTable()
 	}
 	runParallel(len(workers), len(chunks), func(workerID, i int) { workers[workerID].expandChunk(ctx, chunks[i], batches[i]) })
 	if err := ctx.Err(); err != nil {
@@ -63,7 +63,7 @@ func (s *search) expandRound(ctx context.Context, workers []*worker, chunks []pa
 		w.stepsTried = 0
 	}
 	for _, batch := range batches {
-		s.recordHits(batch.hits, result)
+		s.recordGoalHits(batch.hits, result)
 	}
 	if goalsDone { // This round only collected additional traces, so the frontier is not needed.
 		return nil
@@ -76,7 +76,7 @@ func (s *search) expandRound(ctx context.Context, workers []*worker, chunks []pa
 	})
 	for _, batch := range batches {
 		s.yield()
-		s.enqueueNew(batch)
+		s.enqueueUnvisited(batch)
 	}
 	result.States = int(s.parents.len)
 	return nil
@@ -99,11 +99,12 @@ func runParallel(workers, jobs int, do func(workerID, job int)) {
 	others.Wait()
 }
 
-// recordHits adds a counterexample to result for each hit that reaches an open goal, and for
-// further hits up to maxTraces.
-func (s *search) recordHits(hits []goalHit, result *Result) {
+// recordGoalHits adds a counterexample to result for each step that reaches a goal for the first
+// time. It also adds alternative traces to goals that were already reached, until result holds
+// maxTraces.
+func (s *search) recordGoalHits(hits []goalHit, result *Result) {
 	for _, hit := range hits {
-		if hit.goals&s.openGoals == 0 && (len(result.Counterexamples) >= s.maxTraces || hit.state != fingerprint{} && s.goalStates[hit.state]) {
+		if hit.goals&s.unreachedGoals == 0 && (len(result.Counterexamples) >= s.maxTraces || hit.state != fingerprint{} && s.goalStates[hit.state]) {
 			continue
 		}
 		s.goalStates[hit.state] = true
@@ -111,8 +112,8 @@ func (s *search) recordHits(hits []goalHit, result *Result) {
 	}
 }
 
-// enqueueNew appends the batch's unvisited successors to the frontier and records their parents.
-func (s *search) enqueueNew(batch *successorBatch) {
+// enqueueUnvisited appends the batch's unvisited successors to the frontier and records their parents.
+func (s *search) enqueueUnvisited(batch *successorBatch) {
 	var read [shardCount]int
 	states := batch.states
 	for _, succ := range batch.successors {

@@ -16,9 +16,9 @@ func sequentialBFS(s *search, first packedStates, maxStates int) (edges []parent
 	visited := map[fingerprint]bool{s.newWorker().fingerprintOf(first): true}
 	for at, queue := 0, []packedStates{first}; at < len(queue) && len(edges) < maxStates; at++ {
 		w := s.newWorker()
-		w.load(queue[at])
-		w.expand()
-		w.refresh()
+		w.loadState(queue[at])
+		w.expandState()
+		w.syncInternTable()
 		for i, next := range w.successors() {
 			if fp := w.fingerprintOf(next); !visited[fp] {
 				visited[fp] = true

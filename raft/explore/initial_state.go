@@ -28,7 +28,7 @@ func newSearch(opts Options) (*search, error) {
 	if err := opts.Bounds.validate(initial); err != nil {
 		return nil, err
 	}
-	s := &search{goalStates: map[fingerprint]bool{}, table: newInternTable(config, initial), bounds: opts.Bounds.absolute(initial), inOrder: opts.InOrder, flushesInOrder: config.Rules.AcksInOrder, originalRun: original, startRun: opts.Start, yield: opts.Yield}
+	s := &search{goalStates: map[fingerprint]bool{}, table: newInternTable(config, initial), bounds: opts.Bounds.toAbsolute(initial), inOrder: opts.InOrder, flushesInOrder: config.Rules.AcksInOrder, originalRun: original, startRun: opts.Start, yield: opts.Yield}
 	if s.yield == nil {
 		s.yield = func() {}
 	}
@@ -96,13 +96,13 @@ func withManualTimers(run *sim.Run) *sim.Run {
 
 // setGoals stores the goals and determines which information the search must track for them.
 func (s *search) setGoals(goals []Goal, anyGoal bool) {
-	s.goals, s.anyGoal, s.openGoals = goals, anyGoal, uint32(1<<len(goals)-1)
+	s.goals, s.anyGoal, s.unreachedGoals = goals, anyGoal, uint32(1<<len(goals)-1)
 	for _, goal := range goals {
 		s.goalOutcomes |= goal.outcomeBit()
 		s.hasStateGoal = s.hasStateGoal || goal.Holds != nil
 		s.needsGlobalCheck = s.needsGlobalCheck || goal.Transition != nil && goal.Transition.checkGlobal != nil
 		s.tracksVotes = s.tracksVotes || goal.Transition != nil && goal.Transition.needsVotes
-		s.observesNoOps = s.observesNoOps || s.tracksVotes || goal.Transition != nil && goal.Transition.needsDeviation
+		s.goalsDependOnNoOps = s.goalsDependOnNoOps || s.tracksVotes || goal.Transition != nil && goal.Transition.needsDeviation
 	}
 }
 
@@ -173,7 +173,7 @@ func (s *search) addInitialState(st globalState, hist history, initial *trace.St
 func (t *internTable) replayHistory(journal *trace.Journal) (history, nodeStates) {
 	tracker := newJournalTracker(journal, &t.logs)
 	for e := range journal.Events(0) {
-		tracker.process(e)
+		tracker.processEvent(e)
 	}
 	return tracker.history, tracker.nodes
 }
@@ -203,9 +203,9 @@ func (t *journalTracker) fork(journal *trace.Journal) *journalTracker {
 	return &next
 }
 
-// process advances the tracker by one event and returns the transition goals that the event
+// processEvent advances the tracker by one event and returns the transition goals that the event
 // reaches.
-func (t *journalTracker) process(e *trace.Event) (outcomes outcomeSet) {
+func (t *journalTracker) processEvent(e *trace.Event) (outcomes outcomeSet) {
 	t.state.Apply(e)
 	for i := range e.Created {
 		if m := e.Created[i].Message; m.Type == raft.ClientRequest && m.Serial.Number() > t.lastRequest[m.From-raft.Client] {
@@ -240,7 +240,7 @@ func (t *journalTracker) process(e *trace.Event) (outcomes outcomeSet) {
 	if n.Role == raft.Leader {
 		source = n.CurrentTerm
 	}
-	cur.ownTermBits = ownTermBitsAfter(prev, cur, source)
+	cur.fromLeaderMask = fromLeaderMaskAfter(prev, cur, source)
 	t.nodes[e.Node-1] = cur
 	outcomes = globalTransitionOutcomes(localTransitionOutcomes(prev, cur, m, e.Notes.All()), ^outcomeSet(0), t.nodes, prev, cur, &t.history)
 	if e.Kind != trace.Edit && e.Kind != trace.Wipe { // A manual change to votedFor is not a vote.

@@ -17,7 +17,7 @@ import (
 type internTable struct {
 	startTime        int64
 	waitDuration     int64           // duration of a wait step in milliseconds
-	initial          *trace.State    // the initial state, whose cut links stay cut
+	initial          *trace.State    // initial is the state at the start of the search. Links that are cut in this state stay cut.
 	permutations     [][]raft.NodeID // the node permutations for symmetry reduction; the first is the identity
 	clearsDeadFields bool            // whether the DeadFields reduction is active
 	initialNodes     []*nodeState    // the state of each node at the start of the search
@@ -40,7 +40,7 @@ type hash128 [2]uint64
 // transitionKey identifies a transition by its node state and input.
 type transitionKey struct {
 	node uint32
-	in   input
+	in   packedInput
 }
 
 // appendOnlyList holds interned values, indexed by intern ID. Readers need no lock.
@@ -69,19 +69,19 @@ type nodeState struct {
 	up            bool
 	shutDown      bool // whether the node has left the cluster permanently and ignores all input
 	term          raft.Term
-	pendingWrites input                         // number of unflushed writes, capped at maxPendingWrites
-	logHash       uint64                        // hash of the fields that history checks read when another node steps
-	fingerprints  atomic.Pointer[[]fingerprint] // one per permutation, or nil until first needed
-	reducer       engine.Reducer                // node as a Reducer, or nil if it does not implement the interface
+	pendingWrites packedInput                   // number of unflushed writes, capped at maxPendingWrites
+	logHash       uint64                        // logHash is a hash of the node's log state. It is part of the cache key for invariant checks that compare the logs of several nodes.
+	fingerprints  atomic.Pointer[[]fingerprint] // fingerprints caches the state's hash under each permutation of node IDs. It is nil until first needed.
+	reducer       engine.Reducer                // reducer is the node field as an engine.Reducer, or nil if the node does not implement that interface.
 	log           *logPrefix                    // the full log, including entries compacted into a snapshot
 
-	ownTermBits uint64      // bit i is set if entry i+1 came directly from the leader of its own term
-	hash        hash128     // identifies the state in the intern table
-	node        engine.Node // must be cloned before it is stepped
-	observed    engine.Observation
+	fromLeaderMask uint64      // bit i is set if entry i+1 came directly from the leader of its own term
+	hash           hash128     // identifies the state in the intern table
+	node           engine.Node // node is the Raft node in this state. It is shared, so it must be cloned before it is stepped.
+	observed       engine.Observation
 
 	parent *nodeState // the state and input that first produced this state; nil for an initial state
-	cause  input
+	cause  packedInput
 }
 
 // message is an interned message. Messages with the same sender, receiver and content share one
@@ -101,8 +101,8 @@ type message struct {
 type transition struct {
 	next              *nodeState
 	sent              []*message
-	outcomes          outcomeSet      // the outcomes that the node's own states determine
-	needsHistoryCheck bool            // whether the transition must be checked against the history
+	outcomes          outcomeSet      // outcomes holds the violations and goals that can be detected from this node alone.
+	needsHistoryCheck bool            // needsHistoryCheck is true if the transition must be checked against past leaders, commits and applied entries.
 	deviates          bool            // whether the node deviated from Raft because of a toggled rule
 	votes             []vote          // the votes that the node casts
 	responses         []*raft.Message // messages to clients
@@ -121,8 +121,8 @@ func (t *internTable) addInitialNode(node engine.Node, tracked *nodeState) *node
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	reducer := t.reduceNode(node)
-	gone := node.Clone().Step(&engine.Input{Kind: engine.Flush, Now: t.startTime}).Gone // The flush on a clone only serves to read the Gone flag.
-	s := &nodeState{id: tracked.id, node: node, reducer: reducer, up: tracked.up, shutDown: gone, observed: node.Observe(), log: tracked.log, ownTermBits: tracked.ownTermBits}
+	gone := node.Clone().Step(&engine.Input{Kind: engine.Flush, Now: t.startTime}).ShutDown // Step a throwaway clone to learn whether the node has left the cluster, because only the step output reports that.
+	s := &nodeState{id: tracked.id, node: node, reducer: reducer, up: tracked.up, shutDown: gone, observed: node.Observe(), log: tracked.log, fromLeaderMask: tracked.fromLeaderMask}
 	s = t.internNodeLocked(s)
 	t.initialNodes = append(t.initialNodes, s)
 	return s
@@ -132,12 +132,12 @@ func (t *internTable) addInitialNode(node engine.Node, tracked *nodeState) *node
 // caller must hold the lock.
 func (t *internTable) internNodeLocked(s *nodeState) *nodeState {
 	h := raft.Mix(s.node.Fingerprint(), uint64(s.id)<<1|boolToBit(s.up))
-	s.hash = hash128{raft.Mix(h, s.ownTermBits), raft.Mix(s.ownTermBits+0x51ed270b, raft.Mix(h, s.log.chain))}
+	s.hash = hash128{raft.Mix(h, s.fromLeaderMask), raft.Mix(s.fromLeaderMask+0x51ed270b, raft.Mix(h, s.log.chainDigest))}
 	if existing := t.nodesByHash[s.hash]; existing != nil {
 		return existing
 	}
-	s.role, s.term, s.pendingWrites = s.observed.Role, s.observed.CurrentTerm, input(min(s.observed.Disk.Writes, maxPendingWrites))
-	s.logHash = raft.Mix(raft.Mix(s.log.chain, s.ownTermBits), uint64(s.durableLength())<<8|uint64(s.id))
+	s.role, s.term, s.pendingWrites = s.observed.Role, s.observed.CurrentTerm, packedInput(min(s.observed.Disk.Writes, maxPendingWrites))
+	s.logHash = raft.Mix(raft.Mix(s.log.chainDigest, s.fromLeaderMask), uint64(s.durableLength())<<8|uint64(s.id))
 	s.internID = t.nodes.add(s)
 	t.nodesByHash[s.hash] = s
 	return s
@@ -168,7 +168,7 @@ func messageDigest(m *raft.Message) uint64 {
 
 // internHistory returns the interned history that equals h, adding h if there is none.
 func (t *internTable) internHistory(h history) *history {
-	h.hash = h.hashUnder(t.permutations[0])
+	h.hash = h.permutedHash(t.permutations[0])
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if existing := t.historiesByHash[h.hash]; existing != nil {
@@ -176,7 +176,7 @@ func (t *internTable) internHistory(h history) *history {
 	}
 	h.fingerprints = make([]fingerprint, len(t.permutations))
 	for i, perm := range t.permutations {
-		h.fingerprints[i] = h.hashUnder(perm).fingerprint()
+		h.fingerprints[i] = h.permutedHash(perm).fingerprint()
 	}
 	interned := &h
 	interned.internID = t.histories.add(interned)
@@ -192,13 +192,13 @@ func (t *internTable) internMessage(m *raft.Message) *message {
 }
 
 // applyInput returns the transition of node state s on an input, computing it on first use.
-func (t *internTable) applyInput(s *nodeState, in input) *transition {
+func (t *internTable) applyInput(s *nodeState, in packedInput) *transition {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.applyInputLocked(s, in)
 }
 
-func (t *internTable) applyInputLocked(s *nodeState, in input) *transition {
+func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition {
 	key := transitionKey{s.internID, in}
 	if existing := t.transitions[key]; existing != nil {
 		return existing
@@ -207,7 +207,7 @@ func (t *internTable) applyInputLocked(s *nodeState, in input) *transition {
 	decoded := t.decodeInput(in)
 	out := node.Step(&decoded)
 	reducer := t.reduceNode(node)
-	next := &nodeState{id: s.id, reducer: reducer, up: !in.isKind(inputCrash) && (s.up || in.withoutTime() == inputBoot), shutDown: out.Gone, node: node, observed: node.Observe(), parent: s, cause: in}
+	next := &nodeState{id: s.id, reducer: reducer, up: !in.isKind(inputCrash) && (s.up || in.withoutTime() == inputBoot), shutDown: out.ShutDown, node: node, observed: node.Observe(), parent: s, cause: in}
 	tr := &transition{}
 	if m := decoded.Message; m != nil && m.Type == raft.AppendEntries {
 		tr.sourceTerm = m.Term
@@ -216,7 +216,7 @@ func (t *internTable) applyInputLocked(s *nodeState, in input) *transition {
 		tr.sourceTerm = next.observed.CurrentTerm
 	}
 	next.log = t.logs.intern(s.log, next.observed.Log)
-	next.ownTermBits = ownTermBitsAfter(s, next, tr.sourceTerm)
+	next.fromLeaderMask = fromLeaderMaskAfter(s, next, tr.sourceTerm)
 	tr.outcomes = localViolations(s, next, in) | localTransitionOutcomes(s, next, decoded.Message, slices.Values(out.Notes))
 	tr.votes = votesCast(s, next, out.Messages)
 	tr.next = t.internNodeLocked(next)
@@ -305,7 +305,7 @@ type logPrefix struct {
 	term        raft.Term
 	kind        raft.EntryKind
 	entryDigest uint64 // digest of the last entry
-	chain       uint64 // chained digest of all entries
+	chainDigest uint64 // chained digest of all entries
 
 	config raft.Configuration // the configuration in the last entry, if it is a configuration entry
 }
@@ -328,12 +328,12 @@ func newLogTable(first raft.Configuration) logTable {
 func (t *logTable) intern(prev *logPrefix, observed trace.Log) *logPrefix {
 	p := t.empty
 	if covered := int(observed.SnapshotIndex); covered > 0 {
-		if prev != nil && prev.length >= covered && trace.DigestOfSnapshot(prev.at(covered).chain) == observed.SnapshotDigest {
-			p = prev.at(covered)
+		if prev != nil && prev.length >= covered && trace.TruncateDigest(prev.prefixOfLength(covered).chainDigest) == observed.SnapshotDigest {
+			p = prev.prefixOfLength(covered)
 		} else if other := t.bySnapshot[observed.SnapshotDigest]; other != nil && other.length == covered {
 			p = other
 		} else { // The snapshot matches no known log, so use a placeholder.
-			p = &logPrefix{length: covered, term: observed.SnapshotTerm, chain: observed.SnapshotDigest}
+			p = &logPrefix{length: covered, term: observed.SnapshotTerm, chainDigest: observed.SnapshotDigest}
 		}
 	}
 	for _, e := range observed.Entries {
@@ -343,20 +343,20 @@ func (t *logTable) intern(prev *logPrefix, observed trace.Log) *logPrefix {
 }
 
 func (t *logTable) append(p *logPrefix, e raft.Entry) *logPrefix {
-	chain := e.DigestAfter(p.chain)
+	chain := e.DigestAfter(p.chainDigest)
 	if existing := t.byChain[chain]; existing != nil {
 		return existing
 	}
-	next := &logPrefix{parent: p, length: p.length + 1, term: e.Term, kind: e.Kind, entryDigest: e.Digest(), chain: chain}
+	next := &logPrefix{parent: p, length: p.length + 1, term: e.Term, kind: e.Kind, entryDigest: e.Digest(), chainDigest: chain}
 	if e.Kind == raft.ConfigurationEntry {
 		next.config = raft.ConfigurationOf(e)
 	}
-	t.byChain[chain], t.bySnapshot[trace.DigestOfSnapshot(chain)] = next, next
+	t.byChain[chain], t.bySnapshot[trace.TruncateDigest(chain)] = next, next
 	return next
 }
 
-// at returns the prefix with the given length, which must not exceed the length of p.
-func (p *logPrefix) at(length int) *logPrefix {
+// prefixOfLength returns the prefix with the given length, which must not exceed the length of p.
+func (p *logPrefix) prefixOfLength(length int) *logPrefix {
 	for p != nil && p.length > length {
 		p = p.parent
 	}
@@ -365,5 +365,5 @@ func (p *logPrefix) at(length int) *logPrefix {
 
 // hasPrefix reports whether the log p starts with other.
 func (p *logPrefix) hasPrefix(other *logPrefix) bool {
-	return other != nil && p.length >= other.length && p.at(other.length) == other
+	return other != nil && p.length >= other.length && p.prefixOfLength(other.length) == other
 }

@@ -22,7 +22,7 @@ func violationIf(violated bool, i check.Invariant) outcomeSet {
 
 // localViolations returns the invariant violations that can be detected from one node's states
 // before and after a step. It mirrors the single-event checks of package check.
-func localViolations(prev, cur *nodeState, in input) outcomeSet {
+func localViolations(prev, cur *nodeState, in packedInput) outcomeSet {
 	crash := in.isKind(inputCrash)
 	termDecreased := cur.observed.CurrentTerm < prev.observed.CurrentTerm
 	if crash && prev.observed.Disk.Writes > 0 && cur.observed.CurrentTerm >= prev.observed.Disk.Term {
@@ -46,16 +46,17 @@ func needsHistoryCheck(prev, cur *nodeState) bool {
 		b.Role == raft.Leader && (a.Role != b.Role || a.CurrentTerm != b.CurrentTerm || a.Configuration != b.Configuration || a.CommitIndex < b.CommitIndex)
 }
 
-// ownTermBitsAfter computes nodeState.ownTermBits after a step. The source is the term of the
-// leader that supplied any new entries.
-func ownTermBitsAfter(prev, cur *nodeState, source raft.Term) (ownBits uint64) {
-	ownBits = prev.ownTermBits
+// fromLeaderMaskAfter returns a bit mask of the log entries in cur that came directly from the
+// leader of the entry's term. The argument source is the term of the leader that supplied any new
+// entries in this step.
+func fromLeaderMaskAfter(prev, cur *nodeState, source raft.Term) (ownBits uint64) {
+	ownBits = prev.fromLeaderMask
 	if n := cur.log.length; n < 64 {
 		ownBits &= 1<<n - 1
 	}
 	covered, changed := int(cur.observed.Log.SnapshotIndex), int(cur.observed.Changed)
-	for i := 1; i <= min(covered, 64); i++ { // Entries installed from a snapshot do not count as replicas.
-		if prev.log.length < i || prev.log.at(i) != cur.log.at(i) {
+	for i := 1; i <= min(covered, 64); i++ { // Entries that arrived in a snapshot do not count toward a commit majority.
+		if prev.log.length < i || prev.log.prefixOfLength(i) != cur.log.prefixOfLength(i) {
 			ownBits &^= 1 << (i - 1)
 		}
 	}
@@ -63,8 +64,8 @@ func ownTermBitsAfter(prev, cur *nodeState, source raft.Term) (ownBits uint64) {
 		return ownBits
 	}
 	for i := max(changed, covered+1); i <= min(cur.log.length, 64); i++ {
-		p := cur.log.at(i)
-		restored := i <= prev.log.length && prev.log.at(i) == p && prev.ownTermBits&(1<<(i-1)) != 0
+		p := cur.log.prefixOfLength(i)
+		restored := i <= prev.log.length && prev.log.prefixOfLength(i) == p && prev.fromLeaderMask&(1<<(i-1)) != 0
 		if ownBits &^= 1 << (i - 1); p.term == source || restored {
 			ownBits |= 1 << (i - 1)
 		}
@@ -87,10 +88,10 @@ type history struct {
 	hash         hash128
 	leaders      []leaderRecord // sorted by term, then by order of election
 	commits      []commitRecord // sorted by term and by log length
-	conflict     commitRecord   // the lowest-term commit that contradicts an entry of commits, if any
+	conflict     commitRecord   // conflict is the lowest-term committed log that diverges from a log in commits, if there is one.
 	applied      []uint64       // digest of the first entry that any node applied at each index
 	client       *clientState   // nil unless the search tracks the client
-	votes        []vote         // sorted; empty unless a goal depends on votes
+	votes        []vote         // votes lists the votes cast so far, in sorted order. It is empty unless a goal depends on votes.
 	fingerprints []fingerprint
 }
 
@@ -129,15 +130,15 @@ func (h *history) checkStep(nodes nodeStates, prev, cur *nodeState) (history, ou
 		}
 	}
 	if stored := after.majorityStoredIndex(nodes, cur, min(prev.durableLength(), commonPrefixLength(prev, cur))); stored > 0 {
-		if l := after.leaderOf(cur.log.at(stored).term); l != nil {
-			violations |= after.recordCommit(commitRecord{l.term, cur.log.at(stored)})
+		if l := after.leaderOf(cur.log.prefixOfLength(stored).term); l != nil {
+			violations |= after.recordCommit(commitRecord{l.term, cur.log.prefixOfLength(stored)})
 		}
 	}
 	if index := min(int(cur.observed.CommitIndex), cur.log.length); index > int(prev.observed.CommitIndex) && cur.observed.Role == raft.Leader {
-		violations |= after.recordCommit(commitRecord{cur.observed.CurrentTerm, cur.log.at(index)})
+		violations |= after.recordCommit(commitRecord{cur.observed.CurrentTerm, cur.log.prefixOfLength(index)})
 	}
 	for i := int(prev.observed.LastApplied); i < min(int(cur.observed.LastApplied), cur.log.length); i++ {
-		entry := cur.log.at(i + 1).entryDigest
+		entry := cur.log.prefixOfLength(i + 1).entryDigest
 		if i == len(after.applied) {
 			after.applied = append(after.applied[:i:i], entry)
 		} else if after.applied[i] != entry {
@@ -150,10 +151,10 @@ func (h *history) checkStep(nodes nodeStates, prev, cur *nodeState) (history, ou
 // satisfiesLogMatching reports whether Log Matching (§5.3) holds between the entries that a step
 // added to a node's log and every other log.
 func satisfiesLogMatching(nodes nodeStates, prev, cur *nodeState) bool {
-	for i := cur.log.length; i > 0 && (i > prev.log.length || prev.log.at(i) != cur.log.at(i)); i-- {
-		p := cur.log.at(i)
+	for i := cur.log.length; i > 0 && (i > prev.log.length || prev.log.prefixOfLength(i) != cur.log.prefixOfLength(i)); i-- {
+		p := cur.log.prefixOfLength(i)
 		for _, other := range nodes {
-			if other != nil && i <= other.log.length && other.log.at(i).term == p.term && other.log.at(i) != p {
+			if other != nil && i <= other.log.length && other.log.prefixOfLength(i).term == p.term && other.log.prefixOfLength(i) != p {
 				return false
 			}
 		}
@@ -200,14 +201,14 @@ func (h *history) leaderOf(t raft.Term) *leaderRecord {
 // none.
 func (h *history) majorityStoredIndex(nodes nodeStates, s *nodeState, floor int) int {
 	for i := s.durableLength(); i > floor; i-- {
-		p := s.log.at(i)
+		p := s.log.prefixOfLength(i)
 		l := h.leaderOf(p.term)
-		if s.ownTermBits&(1<<(i-1)) == 0 || l == nil {
+		if s.fromLeaderMask&(1<<(i-1)) == 0 || l == nil {
 			continue
 		}
 		var replicas raft.NodeSet
 		for _, other := range nodes {
-			if other != nil && i <= other.durableLength() && other.ownTermBits&(1<<(i-1)) != 0 && other.log.at(i) == p {
+			if other != nil && i <= other.durableLength() && other.fromLeaderMask&(1<<(i-1)) != 0 && other.log.prefixOfLength(i) == p {
 				replicas = replicas.With(other.id)
 			}
 		}
@@ -259,22 +260,22 @@ func (h *history) differsFrom(prev *history) bool {
 // isDifferentSlice reports whether two slices differ in length or backing array.
 func isDifferentSlice[T any](a, b []T) bool { return len(a) != len(b) || len(a) > 0 && &a[0] != &b[0] }
 
-// hashUnder returns the hash of the history with its node IDs mapped through perm.
-func (h *history) hashUnder(perm []raft.NodeID) hash128 {
+// permutedHash returns the hash of the history with its node IDs mapped through perm.
+func (h *history) permutedHash(perm []raft.NodeID) hash128 {
 	p := hash128{uint64(len(h.applied)), uint64(len(h.commits))}
 	add := func(v uint64) { p[0], p[1] = raft.Mix(p[0], v), raft.Mix(v^0x3c6ef372, bits.RotateLeft64(p[1], 7)) }
 	for _, l := range h.leaders {
 		add(uint64(l.term)<<8 | uint64(perm[l.node]))
-		add(l.log.chain)
+		add(l.log.chainDigest)
 		add(uint64(permuteSet(l.config.Voters, perm))<<16 | uint64(permuteSet(l.config.Old, perm)))
 	}
 	for _, c := range h.commits {
 		add(uint64(c.term))
-		add(c.log.chain)
+		add(c.log.chainDigest)
 	}
 	if h.conflict.log != nil {
 		add(uint64(h.conflict.term) << 32)
-		add(h.conflict.log.chain)
+		add(h.conflict.log.chainDigest)
 	}
 	for _, a := range h.applied {
 		add(a)
@@ -283,7 +284,7 @@ func (h *history) hashUnder(perm []raft.NodeID) hash128 {
 		add(h.client.hash)
 	}
 	if len(h.votes) > 0 {
-		all := uint64(0) // A sum does not depend on the order, which a permutation changes.
+		all := uint64(0) // Sum the hashes of the votes, because permuting node IDs changes their order and a sum ignores order.
 		for _, b := range h.votes {
 			all += raft.Mix(uint64(b.term), uint64(perm[b.voter])<<8|uint64(perm[b.candidate]))
 		}
@@ -343,8 +344,8 @@ type historyCheck struct {
 	outcomes outcomeSet
 }
 
-// checkHistory returns the history check for a transition, from the cache if possible. The worker's
-// nodes must already include the new node state.
+// checkHistory checks a transition against the recorded leaders, commits and applied entries, using
+// a cached result if possible. w.nodes must already include the new node state.
 func (w *worker) checkHistory(tr *cachedTransition, prev *nodeState, hist *history) *historyCheck {
 	if tr.lastCheck == nil {
 		tr.lastCheck = &historyCheck{}
@@ -362,7 +363,7 @@ func (w *worker) internHistory(h history) *history {
 	if !h.differsFrom(w.history) {
 		return w.history
 	}
-	h.hash = h.hashUnder(w.table.permutations[0])
+	h.hash = h.permutedHash(w.table.permutations[0])
 	slot := &w.historyCache[h.hash[0]%uint64(len(w.historyCache))]
 	if *slot == nil || (*slot).hash != h.hash {
 		*slot = w.table.internHistory(h)

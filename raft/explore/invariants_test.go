@@ -27,7 +27,7 @@ func TestInvariantChecksAgreeWithSimulator(t *testing.T) {
 			c.Nodes = 2 + rng.IntN(4)
 			for range 12 {
 				if rule := raft.RuleList[rng.IntN(len(raft.RuleList))]; rule.Kind == raft.Safety {
-					rule.Set(&c.Rules, !rule.On(c.Rules))
+					rule.Set(&c.Rules, !rule.IsEnabled(c.Rules))
 				}
 			}
 			for _, name := range []string{"sessions", "readIndex", "exactlyOnce", "leaderStickiness", "leaseReads", "preVote", "pipelining", "jointConsensus", "notifyRemoved"} {
@@ -76,8 +76,8 @@ func TestInvariantChecksAgreeWithSimulator(t *testing.T) {
 				encoded = s.frontier[0]
 			}
 			w := s.newWorker()
-			w.load(encoded)
-			w.expand()
+			w.loadState(encoded)
+			w.expandState()
 			next := w.successors()
 			if len(next) == 0 {
 				break
@@ -90,7 +90,7 @@ func TestInvariantChecksAgreeWithSimulator(t *testing.T) {
 					stepViolations |= outcomeSet(f.goals) // The goals are the invariants followed by the lemmas.
 				}
 			}
-			for _, a := range s.actionsFor(taken, run) {
+			for _, a := range s.actionsForStep(taken, run) {
 				if err := run.Apply(a); err != nil {
 					t.Fatalf("seed %d: %+v: %v", seed, a, err)
 				}
@@ -102,7 +102,7 @@ func TestInvariantChecksAgreeWithSimulator(t *testing.T) {
 			violations |= stepViolations
 			encoded = successor
 			y := s.newWorker()
-			y.load(encoded)
+			y.loadState(encoded)
 			for _, state := range y.nodes {
 				if state == nil {
 					continue

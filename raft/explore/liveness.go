@@ -15,9 +15,9 @@ const LivenessGoalName = "no leader can ever be elected"
 
 // LivenessResult is the result of [CheckLiveness].
 type LivenessResult struct {
-	Result      // Counterexamples holds a shortest trace to a stuck state, if there is one.
+	Result      // Result.Counterexamples holds a shortest trace to a state from which no leader can be elected, if there is one.
 	Checked int // number of distinct combinations of node states checked, ignoring in-flight messages
-	Unknown int // number of checked combinations that a bound left undecided
+	Unknown int // Unknown is the number of checked states for which the search hit a bound before it could decide whether a leader can be elected.
 }
 
 // CheckLiveness checks that a leader can be elected from every state that is reachable within the
@@ -25,8 +25,8 @@ type LivenessResult struct {
 // the same errors as [Search].
 //
 // A state passes if some node can become leader, whether or not another leader still exists. The
-// recovery may use any number of restarts, timeouts, flushes, waits and deliveries, but no client
-// requests. If the term or log bound cuts the recovery short, the state counts as unknown.
+// path to that election may use any number of restarts, timeouts, flushes, waits and deliveries,
+// but no client requests. If the term or log bound cuts the path short, the state counts as unknown.
 //
 // The check shows that an election is possible. It does not show that one happens under every
 // schedule. If the search violates Election Safety before it finds a stuck state, it stops and
@@ -35,11 +35,11 @@ func CheckLiveness(ctx context.Context, opts Options) (LivenessResult, error) {
 	c := livenessChecker{ctx: ctx, checked: map[string]bool{}}
 	// Search requires at least one goal.
 	opts.Goals, opts.filterFrontier = ViolationGoals(check.ElectionSafety), c.checkFrontier
-	// A recovery may depend on state that these reductions discard.
+	// Disable these reductions, because they discard state that a later election may depend on.
 	opts.DisabledReductions |= DeadFields | DeadMessages
 	result, err := Search(ctx, opts)
 	if c.Result = result; c.stuck != nil {
-		c.Counterexamples = []Counterexample{groupSteps(opts.Start, *c.stuck)}
+		c.Counterexamples = []Counterexample{groupStepsByPhase(opts.Start, *c.stuck)}
 	}
 	return c.LivenessResult, err
 }
@@ -64,7 +64,7 @@ func (c *livenessChecker) checkFrontier(s *search, frontier []packedStates) []pa
 		if s.yield(); c.stuck != nil || c.ctx.Err() != nil {
 			return
 		}
-		r := recoveryState{search: s, time: input(st.usage.count(stepWait)) << timeShift}
+		r := recoveryState{search: s, time: packedInput(st.usage.count(stepWait)) << timeShift}
 		for _, n := range st.nodes {
 			if n > 0 {
 				r.nodes = append(r.nodes, knownNodes[n-1])
@@ -82,8 +82,8 @@ func (c *livenessChecker) checkFrontier(s *search, frontier []packedStates) []pa
 	return frontier
 }
 
-// mayElectLeader returns false if r is provably stuck. It returns true if a leader can be elected
-// or a bound leaves the question undecided.
+// mayElectLeader returns false if it is certain that no leader can be elected from r. It returns
+// true if a leader can be elected, or if the search hit a bound before it could decide.
 func (c *livenessChecker) mayElectLeader(r recoveryState) bool {
 	key := recoveryKey(r.nodes, nil, r.time)
 	if c.checked[key] {
@@ -94,7 +94,7 @@ func (c *livenessChecker) mayElectLeader(r recoveryState) bool {
 	if r.tryRoundRobin() {
 		return true
 	}
-	possible, truncated := r.searchAll()
+	possible, truncated := r.searchForElection()
 	if !possible && truncated {
 		c.Unknown++
 	}
@@ -117,21 +117,21 @@ type recoveryState struct {
 	*search
 	nodes    nodeStates
 	inFlight []*message
-	time     input
+	time     packedInput
 	elected  bool // whether a node has become leader
 }
 
 const (
-	maxRecoveryRounds     = 3      // elections that tryRoundRobin attempts from each starting node
-	maxRecoveryDeliveries = 200    // messages that tryRoundRobin delivers per election
-	maxRecoveryStates     = 20_000 // states that searchAll visits before it gives up
+	maxRecoveryRounds     = 3      // maxRecoveryRounds is the number of elections that tryRoundRobin attempts from each starting node.
+	maxRecoveryDeliveries = 200    // maxRecoveryDeliveries is the number of messages that tryRoundRobin delivers per election.
+	maxRecoveryStates     = 20_000 // maxRecoveryStates is the number of states that searchForElection visits before it gives up.
 )
 
 // tryRoundRobin reports whether a leader is elected when the nodes time out one after another and
 // every message is delivered in order. This fast path decides most states.
 func (r recoveryState) tryRoundRobin() bool {
 	for first := range r.nodes {
-		p := r.with(-1, nil, -1)
+		p := r.afterTransition(-1, nil, -1)
 		for i := range p.nodes {
 			p = p.afterRestartAndFlush(i)
 		}
@@ -149,9 +149,9 @@ func (r recoveryState) tryRoundRobin() bool {
 	return false
 }
 
-// searchAll searches breadth-first for any schedule that elects a leader. If it finds none,
+// searchForElection searches breadth-first for any schedule that elects a leader. If it finds none,
 // truncated reports whether a bound cut the search short.
-func (r recoveryState) searchAll() (possible, truncated bool) {
+func (r recoveryState) searchForElection() (possible, truncated bool) {
 	visited := map[string]bool{recoveryKey(r.nodes, nil, r.time): true}
 	for queue := []recoveryState{r}; len(queue) > 0; queue = queue[1:] {
 		next, excluded := queue[0].successors()
@@ -227,14 +227,14 @@ func (r recoveryState) afterRestartAndFlush(i int) recoveryState {
 		r = r.afterInput(i, inputBoot)
 	}
 	for r.nodes[i].up && r.nodes[i].observed.Disk.Writes > 0 {
-		r = r.with(i, r.table.applyInput(r.nodes[i], inputFlush|r.time), -1)
+		r = r.afterTransition(i, r.table.applyInput(r.nodes[i], inputFlush|r.time), -1)
 	}
 	return r
 }
 
 // afterInput returns the state after node i handles an input.
-func (r recoveryState) afterInput(i int, in input) recoveryState {
-	return r.with(i, r.table.applyInput(r.nodes[i], in|r.time), -1)
+func (r recoveryState) afterInput(i int, in packedInput) recoveryState {
+	return r.afterTransition(i, r.table.applyInput(r.nodes[i], in|r.time), -1)
 }
 
 // afterDelivery returns the state after the k-th message is delivered. The message is lost if its
@@ -243,14 +243,14 @@ func (r recoveryState) afterDelivery(k int) recoveryState {
 	msg := r.inFlight[k]
 	i := slices.IndexFunc(r.nodes, func(s *nodeState) bool { return s.id == msg.to })
 	if i < 0 || !r.nodes[i].up || r.nodes[i].shutDown || r.paused.Has(msg.to) {
-		return r.with(-1, nil, k)
+		return r.afterTransition(-1, nil, k)
 	}
-	return r.with(i, r.table.applyInput(r.nodes[i], inputMessage+input(msg.internID)|r.time), k)
+	return r.afterTransition(i, r.table.applyInput(r.nodes[i], inputMessage+packedInput(msg.internID)|r.time), k)
 }
 
-// with returns a copy of r in which node i has taken the transition, unless that is nil, and the
-// k-th message is removed, unless k is negative.
-func (r recoveryState) with(i int, tr *transition, k int) recoveryState {
+// afterTransition returns a copy of r in which node i has taken the transition tr and the in-flight
+// message at position k is removed. A nil tr changes no node, and a negative k removes no message.
+func (r recoveryState) afterTransition(i int, tr *transition, k int) recoveryState {
 	r.nodes, r.inFlight = slices.Clone(r.nodes), slices.Clone(r.inFlight)
 	if k >= 0 {
 		r.inFlight = slices.Delete(r.inFlight, k, k+1)
@@ -269,7 +269,7 @@ func (r recoveryState) with(i int, tr *transition, k int) recoveryState {
 }
 
 // recoveryKey encodes a recovery state as a map key. The order of the messages is ignored.
-func recoveryKey(nodes nodeStates, inFlight []*message, time input) string {
+func recoveryKey(nodes nodeStates, inFlight []*message, time packedInput) string {
 	key := binary.LittleEndian.AppendUint32(nil, uint32(time))
 	for _, s := range nodes {
 		key = binary.LittleEndian.AppendUint32(key, s.internID)

@@ -15,7 +15,7 @@ import (
 // naiveState is a state of the naive search: a simulated cluster and the budget used to reach it.
 type naiveState struct {
 	cluster *sim.Cluster
-	used    [budgetedKinds]int
+	used    [numBudgetedKinds]int
 }
 
 // naiveSearch explores the state space by cloning the simulated cluster. It returns the depth at
@@ -24,7 +24,7 @@ type naiveState struct {
 func naiveSearch(opts Options) (depths []int, complete bool) {
 	type stateKey struct {
 		fingerprint uint64
-		used        [budgetedKinds]int
+		used        [numBudgetedKinds]int
 	}
 	depths = make([]int, len(opts.Goals))
 	visited, allowed := map[stateKey]bool{}, opts.Budget.counts()
@@ -34,10 +34,10 @@ func naiveSearch(opts Options) (depths []int, complete bool) {
 		for _, from := range level {
 			for _, candidate := range candidateSteps(from, opts.Budget.Commands) {
 				to := naiveState{from.cluster.Clone(), from.used}
-				if candidate.kind < budgetedKinds {
+				if candidate.kind < numBudgetedKinds {
 					to.used[candidate.kind]++
 				}
-				if candidate.kind < budgetedKinds && to.used[candidate.kind] > allowed[candidate.kind] || to.cluster.Apply(candidate.Action) != nil {
+				if candidate.kind < numBudgetedKinds && to.used[candidate.kind] > allowed[candidate.kind] || to.cluster.Apply(candidate.Action) != nil {
 					continue
 				}
 				if key := (stateKey{to.cluster.Fingerprint(), to.used}); visited[key] {

@@ -62,7 +62,7 @@ func (s *search) buildCounterexample(last parentEdge) Counterexample {
 		panic(err) // Forking a run at its end cannot fail.
 	}
 	for _, st := range path {
-		for _, a := range s.actionsFor(st, run) {
+		for _, a := range s.actionsForStep(st, run) {
 			if err := run.Apply(a); err != nil {
 				panic(fmt.Sprintf("explore: the simulator rejects action %+v: %v", a, err))
 			}
@@ -71,8 +71,8 @@ func (s *search) buildCounterexample(last parentEdge) Counterexample {
 	return Counterexample{Actions: run.Actions()[s.originalRun.ActionCount():], Steps: len(path)}
 }
 
-// actionsFor returns the simulator actions that perform a step at the end of run.
-func (s *search) actionsFor(st step, run *sim.Run) []sim.Action {
+// actionsForStep returns the simulator actions that perform a step at the end of run.
+func (s *search) actionsForStep(st step, run *sim.Run) []sim.Action {
 	action := sim.Action{Node: st.node()}
 	switch st.kind() {
 	case stepTimeout:
@@ -98,7 +98,7 @@ func (s *search) actionsFor(st step, run *sim.Run) []sim.Action {
 	case stepWait:
 		return s.waitActions(run)
 	case stepDeliver, stepDrop, stepDuplicate:
-		id := findPending(run.Journal().Last(), s.table.messages.get()[st.arg()])
+		id := findPendingMessage(run.Journal().Last(), s.table.messages.get()[st.arg()])
 		return []sim.Action{{Do: map[stepKind]sim.Verb{stepDeliver: sim.Deliver, stepDrop: sim.Drop, stepDuplicate: sim.Duplicate}[st.kind()], Message: id}}
 	}
 	return []sim.Action{action}
@@ -115,11 +115,11 @@ func (s *search) waitActions(run *sim.Run) (actions []sim.Action) {
 			}
 		}
 	}
-	return append(actions, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.Until{When: sim.Elapsed, Ms: s.table.waitDuration}})
+	return append(actions, sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: s.table.waitDuration}})
 }
 
-// findPending returns the ID of the first pending message that equals msg, or 0 if there is none.
-func findPending(state *trace.State, msg *message) trace.MessageID {
+// findPendingMessage returns the ID of the first pending message that equals msg, or 0 if there is none.
+func findPendingMessage(state *trace.State, msg *message) trace.MessageID {
 	for _, p := range state.Nodes[msg.to].Inbox.All() {
 		if p.Message.From == msg.from && messageDigest(p.Message.Message) == messageDigest(msg.raw) {
 			return p.Message.ID

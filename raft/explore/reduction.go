@@ -9,14 +9,14 @@ import (
 // while it still reaches the same goals at the same depths.
 type Reduction uint8
 
-// The reductions. A search applies each one only if it is sound for the goals and the
-// configuration.
+// These are the state-space reductions. A search applies each one only if it is sound for the goals
+// and the configuration.
 const (
 	// Symmetry merges states that differ only by a permutation of interchangeable node IDs.
 	Symmetry Reduction = 1 << iota
-	// NoOpSteps skips a step that leaves the node unchanged and sends nothing, since the step can
-	// as well happen later or never. It does not apply to FIFO delivery, where such a message
-	// blocks the ones behind it.
+	// NoOpSteps skips a step that leaves the node unchanged and sends nothing, because omitting it
+	// loses no behavior. The reduction is off with FIFO delivery, where an undelivered message
+	// would block later messages on its link.
 	NoOpSteps
 	// DeadFields clears the parts of a node's state that cannot affect its future behavior.
 	DeadFields
@@ -33,16 +33,16 @@ func (opts *Options) allowsReduction(r Reduction) bool {
 // selectReductions enables the reductions that cannot change the result. For example, a state goal
 // can observe dead fields and messages, and a node with overridden rules may react to them.
 func (s *search) selectReductions(opts Options, c sim.Config) {
-	s.skipsNoOps = opts.allowsReduction(NoOpSteps) && !opts.InOrder && !s.hasStateGoal && !s.observesNoOps
+	s.skipsNoOps = opts.allowsReduction(NoOpSteps) && !opts.InOrder && !s.hasStateGoal && !s.goalsDependOnNoOps
 	noOverrides := c.Overrides == sim.Config{}.Overrides
 	for n := range opts.Start.ActionCount() {
 		noOverrides = noOverrides && opts.Start.Action(n+1).Do != sim.Override
 	}
 	s.table.clearsDeadFields = opts.allowsReduction(DeadFields) && !s.hasStateGoal && !s.tracksVotes && noOverrides && c.Clients.Timeout == 0
-	s.dropsDeadMessages = opts.allowsReduction(DeadMessages) && s.table.clearsDeadFields && !opts.InOrder && !s.observesNoOps
+	s.dropsDeadMessages = opts.allowsReduction(DeadMessages) && s.table.clearsDeadFields && !opts.InOrder && !s.goalsDependOnNoOps
 	// Once the timeout budget is spent, no new term can begin, unless a node can start an election
 	// by another route. The conditions below exclude those routes.
-	s.termsNeedTimeouts = !c.Rules.PreVote && s.budget[stepTransfer] == 0 && s.originalRun.ActionCount() == 0 && !c.Rules.NodesRequestMembership && !c.Rules.OnlyFollowersSnapshot
+	s.onlyTimeoutsStartTerms = !c.Rules.PreVote && s.budget[stepTransfer] == 0 && s.originalRun.ActionCount() == 0 && !c.Rules.NodesRequestMembership && !c.Rules.OnlyFollowersSnapshot
 	s.table.permutations = nodePermutations(s.nodeCount, c, opts.Budget.Commands)
 	if !opts.allowsReduction(Symmetry) || s.hasStateGoal || s.originalRun.ActionCount() > 0 || c.Rules.NodesRequestMembership || c.Rules.OnlyFollowersSnapshot {
 		s.table.permutations = s.table.permutations[:1]

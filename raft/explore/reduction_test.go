@@ -35,7 +35,7 @@ func TestReductionsPreserveResults(t *testing.T) {
 	distinct := map[string]bool{}
 	for seed := range uint64(40) {
 		rng := rand.New(rand.NewPCG(seed, 2))
-		goals := append(ViolationGoals(check.Invariants[:]...), GoalsFor([][]*TransitionGoal{quiet, TransitionGoals}[seed%2]...)...)
+		goals := append(ViolationGoals(check.Invariants[:]...), WrapTransitionGoals([][]*TransitionGoal{quiet, TransitionGoals}[seed%2]...)...)
 		var toggled []string
 		start := newRun
 		if rng.IntN(2) == 0 {
@@ -44,7 +44,7 @@ func TestReductionsPreserveResults(t *testing.T) {
 		run := start(t, func(c *sim.Config) {
 			for range 3 {
 				rule := raft.RuleList[rng.IntN(len(raft.RuleList))]
-				rule.Set(&c.Rules, !rule.On(c.Rules))
+				rule.Set(&c.Rules, !rule.IsEnabled(c.Rules))
 				toggled = append(toggled, rule.Name)
 			}
 		})

@@ -29,8 +29,8 @@ type stepRecord struct {
 type replayer struct {
 	start   *sim.Run
 	goal    Goal
-	checker *check.Checker  // has processed every event of the starting run
-	tracker *journalTracker // has processed the same events; nil unless the goal is a transition goal
+	checker *check.Checker  // checker is an invariant checker that has processed every event of the starting run.
+	tracker *journalTracker // tracker has processed every event of the starting run. It is nil unless the goal is a transition goal.
 }
 
 func newReplayer(from *sim.Run, goal Goal) *replayer {
@@ -39,7 +39,7 @@ func newReplayer(from *sim.Run, goal Goal) *replayer {
 		logs := newLogTable(raft.Configuration{Voters: raft.FirstNodes(from.Journal().Nodes())})
 		r.tracker = newJournalTracker(from.Journal(), &logs)
 		for e := range from.Journal().Events(0) {
-			r.tracker.process(e)
+			r.tracker.processEvent(e)
 		}
 	}
 	return r
@@ -61,17 +61,17 @@ func (r *replayer) newReplay() *replay {
 // replay is one execution of a candidate trace.
 type replay struct {
 	*replayer
-	run           *sim.Run
-	checker       *check.Checker
-	tracker       *journalTracker
-	checkedEvents int          // number of events that the checker has processed
-	steps         []replayStep // the steps applied so far
-	loose         bool         // whether a missing message may be replaced by another of the same type, sender and receiver
+	run              *sim.Run
+	checker          *check.Checker
+	tracker          *journalTracker
+	checkedEvents    int          // number of events that the checker has processed
+	steps            []replayStep // the steps applied so far
+	allowSubstitutes bool         // whether a missing message may be replaced by another of the same type, sender and receiver
 }
 
-// apply applies a step and reports whether that step reaches the goal. If the step is impossible in
+// applyStep applies a step and reports whether that step reaches the goal. If the step is impossible in
 // the current state, apply returns an error and changes nothing.
-func (p *replay) apply(d replayStep) (reached bool, err error) {
+func (p *replay) applyStep(d replayStep) (reached bool, err error) {
 	if d.msg != nil {
 		found := p.findMessage(d)
 		if found == nil {
@@ -88,7 +88,7 @@ func (p *replay) apply(d replayStep) (reached bool, err error) {
 		e := p.run.Journal().Event(p.checkedEvents + 1)
 		p.checker.Check(e)
 		if p.tracker != nil {
-			outcomes |= p.tracker.process(e)
+			outcomes |= p.tracker.processEvent(e)
 		}
 	}
 	switch {
@@ -119,8 +119,8 @@ func (p *replay) violationCount() int {
 }
 
 // findMessage returns the pending message that a step refers to, or nil. It prefers a message with
-// the same ID and content, then the first with the same content, and in a loose replay the first of
-// the same type.
+// the same ID and content, and then the first message with the same content. If allowSubstitutes is
+// set, it falls back to the first message of the same type.
 func (p *replay) findMessage(d replayStep) (found *trace.Packet) {
 	state, m, same := p.run.Journal().Last(), d.msg, false
 	queues := []*trace.Queue[trace.Packet]{&state.Client}
@@ -139,7 +139,7 @@ func (p *replay) findMessage(d replayStep) (found *trace.Packet) {
 			switch equal := messageDigest(other.Message.Message) == messageDigest(m); {
 			case equal && other.ID == d.Message:
 				return other
-			case equal && !same, !equal && found == nil && p.loose:
+			case equal && !same, !equal && found == nil && p.allowSubstitutes:
 				found, same = other, equal
 			}
 		}
@@ -150,7 +150,7 @@ func (p *replay) findMessage(d replayStep) (found *trace.Packet) {
 // messageOf returns the pending message that an action refers to, or nil.
 func (p *replay) messageOf(a sim.Action) *raft.Message {
 	if a.Message != 0 {
-		if pending := p.run.Journal().Last().Find(a.Message); pending != nil {
+		if pending := p.run.Journal().Last().FindPending(a.Message); pending != nil {
 			return pending.Message.Message
 		}
 	}
@@ -176,7 +176,7 @@ func (r *replayer) recordSteps(actions []sim.Action) ([]stepRecord, error) {
 	p := r.newReplay()
 	records := make([]stepRecord, len(actions))
 	for i, a := range actions {
-		rec, err := p.record(replayStep{Action: a, msg: p.messageOf(a)})
+		rec, err := p.recordStep(replayStep{Action: a, msg: p.messageOf(a)})
 		if err != nil {
 			return nil, fmt.Errorf("step %d: %w", i+1, err)
 		}
@@ -185,11 +185,11 @@ func (r *replayer) recordSteps(actions []sim.Action) ([]stepRecord, error) {
 	return records, nil
 }
 
-// record applies a step and returns its events and the node states before and after it.
-func (p *replay) record(d replayStep) (stepRecord, error) {
+// recordStep applies a step and returns its events and the node states before and after it.
+func (p *replay) recordStep(d replayStep) (stepRecord, error) {
 	s := stepRecord{replayStep: d, before: slices.Clone(p.run.Journal().Last().Nodes)}
 	startSeq := p.run.Journal().Len()
-	if _, err := p.apply(d); err != nil {
+	if _, err := p.applyStep(d); err != nil {
 		return s, err
 	}
 	s.after = slices.Clone(p.run.Journal().Last().Nodes)

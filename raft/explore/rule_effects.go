@@ -6,9 +6,9 @@ import (
 	"raftplay/raft"
 )
 
-// ruleEffects are transition goals that show the effect of disabling a liveness rule. Disabling
+// ruleEffectGoals are transition goals that show the effect of disabling a liveness rule. Disabling
 // such a rule violates no invariant, but can stall the cluster.
-var ruleEffects = []*TransitionGoal{
+var ruleEffectGoals = []*TransitionGoal{
 	{Name: "a rejected candidate resets an election timer", Rule: "strictTimerReset", needsDeviation: true,
 		Description: "A node rejects a candidate but still resets its election timer, so a node that could win waits for a candidate that cannot.",
 		checkLocal:  func(_, _ *nodeState, m *raft.Message) bool { return m != nil && m.Type == raft.RequestVote }},
@@ -41,7 +41,7 @@ var ruleEffects = []*TransitionGoal{
 	{Name: "new commands delay a leadership transfer", Rule: "transferBlocksCommands", needsDeviation: true,
 		Description: "A leader accepts a command while the target of a leadership transfer is catching up, so the target falls further behind.",
 		checkLocal: func(prev, _ *nodeState, m *raft.Message) bool {
-			to := prev.observed.Target
+			to := prev.observed.TransferTarget
 			return m != nil && m.Type == raft.ClientRequest && to != raft.None && int(prev.observed.Progress[to].MatchIndex) < prev.log.length
 		}},
 	{Name: "a stale TimeoutNow deposes the current leader", Rule: "ignoresOldTimeoutNow", needsDeviation: true,
@@ -56,10 +56,10 @@ var ruleEffects = []*TransitionGoal{
 		}},
 }
 
-// RuleEffectGoal returns the transition goal that shows the effect of the first liveness rule that
-// deviates from Raft in rules. It returns nil if there is no such rule.
+// RuleEffectGoal finds the first liveness rule that is disabled in rules, and returns the search
+// goal that demonstrates the resulting problem. It returns nil if no such rule is disabled.
 func RuleEffectGoal(rules raft.Rules) *TransitionGoal {
-	for _, h := range ruleEffects {
+	for _, h := range ruleEffectGoals {
 		if rule, err := raft.RuleByName(h.Rule); err == nil && rule.DeviatesIn(rules) {
 			return h
 		}

@@ -36,16 +36,16 @@ func Shrink(ctx context.Context, opts Options, ce Counterexample, maxStates int)
 			best = shorter
 		}
 	}
-	return groupSteps(opts.Start, Counterexample{ce.Goal, best.actions(), best.stepCount()}), nil
+	return groupStepsByPhase(opts.Start, Counterexample{ce.Goal, best.actions(), best.stepCount()}), nil
 }
 
 // replayUntilGoal applies steps until the goal is reached, skipping any that are impossible. It
 // returns nil if the goal is not reached.
 func (r *replayer) replayUntilGoal(steps []replayStep) *replay {
 	p := r.newReplay()
-	p.loose = true
+	p.allowSubstitutes = true
 	for _, d := range steps {
-		if reached, err := p.apply(d); err == nil && reached {
+		if reached, err := p.applyStep(d); err == nil && reached {
 			return p
 		}
 	}
@@ -118,14 +118,14 @@ func (r *replayer) findShortcut(ctx context.Context, opts Options, best *replay,
 	for at := len(best.steps) - 2; at >= 0 && ctx.Err() == nil; at-- {
 		p := r.newReplay()
 		for _, d := range best.steps[:at] {
-			if _, err := p.apply(d); err != nil {
+			if _, err := p.applyStep(d); err != nil {
 				panic(err) // These steps were applied successfully before.
 			}
 		}
 		rest := best.steps[at:]
 		var budget Budget
 		for _, d := range rest {
-			if !budget.Allow(d.Action) {
+			if !budget.AllowAction(d.Action) {
 				return nil, false
 			}
 		}
@@ -138,7 +138,7 @@ func (r *replayer) findShortcut(ctx context.Context, opts Options, best *replay,
 			continue
 		}
 		for _, a := range result.Counterexamples[0].Actions {
-			if _, err := p.apply(replayStep{Action: a, msg: p.messageOf(a)}); err != nil {
+			if _, err := p.applyStep(replayStep{Action: a, msg: p.messageOf(a)}); err != nil {
 				panic(err) // The search has already replayed this action.
 			}
 		}

@@ -26,7 +26,7 @@ func randomViolation(t *testing.T, run *sim.Run, invariant check.Invariant, seed
 			if in := p.run.Journal().Last().Nodes[node].Inbox; in.Len() > 0 && rng.IntN(4) > 0 {
 				a = sim.Action{Do: sim.Deliver, Message: in.At(rng.IntN(in.Len())).ID}
 			}
-			if reached, err := p.apply(replayStep{Action: a}); err == nil && reached {
+			if reached, err := p.applyStep(replayStep{Action: a}); err == nil && reached {
 				return p.actions()
 			}
 		}

@@ -12,7 +12,7 @@ type globalState struct {
 	history        uint32
 	nodes          []uint32     // each node's intern ID plus one, or 0 if the node has not joined
 	messages       []uint32     // in-flight messages, oldest first
-	packedMessages packedStates // the packed form of messages, in the buffer that the state was unpacked from
+	packedMessages packedStates // packedMessages is the encoded form of the messages field. It points into the buffer that the state was decoded from.
 }
 
 // packedStates is a sequence of encoded global states. It uses 16-bit words because most intern IDs
@@ -84,8 +84,8 @@ func (p packedStates) readVarints(buf []uint32, count int) (all []uint32, rest p
 	return all, p
 }
 
-// appendMessagesExcept appends the state's messages to dst, except for the one at position removed
-// (if that is not negative) and those in the bit mask dead.
+// appendMessagesExcept appends the state's in-flight messages to dst. It skips the message at the
+// index removed, which may be -1 for none, and the messages whose bits are set in dead.
 func (s *globalState) appendMessagesExcept(dst packedStates, removed int, dead uint64) packedStates {
 	if dead == 0 && len(s.packedMessages) == len(s.messages) { // Fast path: every ID takes one word, so the packed form can be copied.
 		return append(append(dst, s.packedMessages[:max(removed, 0)]...), s.packedMessages[removed+1:]...)

@@ -8,11 +8,11 @@ import (
 	"raftplay/raft/trace"
 )
 
-// expand tries every enabled step from the current state, in the order that the package
+// expandState tries every enabled step from the current state, in the order that the package
 // documentation specifies.
-func (w *worker) expand() {
+func (w *worker) expandState() {
 	for k, msg := range w.inFlight {
-		if w.isDuplicate(k) {
+		if w.isDuplicateMessage(k) {
 			continue
 		}
 		deliverable := !w.inOrder || !w.wouldOvertake(k)
@@ -48,18 +48,18 @@ func (w *worker) tryNodeSteps(i int, s *nodeState) {
 		return
 	}
 	if s.role != raft.Leader || s.observed.ElectionTimer {
-		w.tryBudgeted(stepTimeout, i, inputElectionTimeout, 0)
+		w.tryBudgetedInput(stepTimeout, i, inputElectionTimeout, 0)
 	}
 	if s.role == raft.Leader {
-		w.tryBudgeted(stepHeartbeat, i, inputHeartbeat, 0)
+		w.tryBudgetedInput(stepHeartbeat, i, inputHeartbeat, 0)
 		for _, other := range w.nodes {
 			if w.hasBudget(stepTransfer) && other != nil && other != s && s.observed.Configuration.Voters.Has(other.id) {
-				w.tryBudgeted(stepTransfer, i, inputTransfer+input(other.id), uint32(other.id))
+				w.tryBudgetedInput(stepTransfer, i, inputTransfer+packedInput(other.id), uint32(other.id))
 			}
 		}
 	}
 	for surviving := range s.pendingWrites + 1 {
-		w.tryBudgeted(stepCrash, i, inputCrash+surviving, uint32(surviving))
+		w.tryBudgetedInput(stepCrash, i, inputCrash+surviving, uint32(surviving))
 	}
 	for write := range s.pendingWrites {
 		if write == 0 || !w.flushesInOrder {
@@ -67,7 +67,7 @@ func (w *worker) tryNodeSteps(i int, s *nodeState) {
 		}
 	}
 	if w.hasBudget(stepSnapshot) && min(int(s.observed.LastApplied), s.log.length) > int(s.observed.Log.SnapshotIndex) {
-		w.tryBudgeted(stepSnapshot, i, inputCompact, 0)
+		w.tryBudgetedInput(stepSnapshot, i, inputCompact, 0)
 	}
 }
 
@@ -105,13 +105,13 @@ func (w *worker) tryDelivery(k int, msg *message) {
 	st, i := stepDeliver.newStep(msg.to, msg.internID), int(msg.to)-1
 	if s := w.nodes[i]; s == nil || !s.up || s.shutDown {
 		w.tryNetworkStep(st, k, w.usage) // The receiver is not running, so the message is lost.
-	} else if tr := w.transitionFor(i, inputMessage+input(msg.internID)); !w.isNoOp(tr, i) || w.tracksClient && len(tr.responses) > 0 {
+	} else if tr := w.transitionFor(i, inputMessage+packedInput(msg.internID)); !w.isNoOp(tr, i) || w.tracksClient && len(tr.responses) > 0 {
 		w.tryTransition(st, i, tr, k, w.usage)
 	}
 }
 
-// tryBudgeted tries giving an input to node i, if the budget for kind k allows it.
-func (w *worker) tryBudgeted(k stepKind, i int, in input, arg uint32) {
+// tryBudgetedInput tries giving an input to node i, if the budget for kind k allows it.
+func (w *worker) tryBudgetedInput(k stepKind, i int, in packedInput, arg uint32) {
 	if w.hasBudget(k) {
 		if tr := w.transitionFor(i, in); !w.isNoOp(tr, i) {
 			w.tryTransition(k.newStep(w.nodes[i].id, arg), i, tr, -1, w.usage.increment(k))
@@ -119,8 +119,8 @@ func (w *worker) tryBudgeted(k stepKind, i int, in input, arg uint32) {
 	}
 }
 
-// isDuplicate reports whether an identical message precedes the k-th in-flight message.
-func (w *worker) isDuplicate(k int) bool {
+// isDuplicateMessage reports whether an identical message precedes the k-th in-flight message.
+func (w *worker) isDuplicateMessage(k int) bool {
 	for _, msg := range w.inFlight[:k] {
 		if msg == w.inFlight[k] {
 			return true
@@ -139,9 +139,9 @@ type stateChange struct {
 	joining raft.NodeSet // nodes that join the cluster in their initial state
 
 	consumed int    // position of the consumed message, or negative if there is none
-	dead     uint64 // bit mask of the in-flight messages that become dead
+	dead     uint64 // dead is a bit mask of the in-flight messages that can no longer have any effect after the step.
 	sent     []*message
-	deadSent uint64 // bit mask of the messages in sent that are already dead
+	deadSent uint64 // deadSent is a bit mask of the messages in sent that can never have any effect.
 }
 
 // trySend tries a step that only puts a message in flight and adds the joining nodes, if any.
@@ -149,7 +149,7 @@ func (w *worker) trySend(st step, msg *message, hist *history, joining raft.Node
 	for id := joining.Next(raft.None); id != raft.None; id = joining.Next(id) {
 		addFingerprints(w.mutableFingerprints(), w.table.nodeFingerprints(w.table.initialNodes[id-1]))
 	}
-	if fp, recent := w.finishStep(hist, w.fingerprintsBehind(msg, w.lastOnLink(w.inFlight, msg)), usage); !recent {
+	if fp, recent := w.finishStep(hist, w.fifoFingerprints(msg, w.lastMessageOnLink(w.inFlight, msg)), usage); !recent {
 		w.emitSuccessor(fp, &stateChange{step: st, usage: usage, history: hist, joining: joining, consumed: -1, sent: msg.singleton})
 	}
 }
@@ -190,7 +190,7 @@ func (w *worker) tryTransition(st step, i int, tr *cachedTransition, k int, usag
 		w.replaceMessage(k, tr.sent)
 	} else if w.dropsDeadMessages {
 		maxTerm := w.maxReachableTerm(i, tr.next, usage)
-		dead, deadSent = w.dropDeadMessages(i, tr.next, k, maxTerm), w.deadOnSend(tr.next, tr.sent, maxTerm)
+		dead, deadSent = w.dropDeadMessages(i, tr.next, k, maxTerm), w.deadSentMask(tr.next, tr.sent, maxTerm)
 		for rest := deadSent; rest != 0; rest &= rest - 1 {
 			subtractFingerprints(w.mutableFingerprints(), w.table.messageFingerprints(tr.sent[bits.TrailingZeros64(rest)]))
 		}
@@ -231,8 +231,8 @@ func (w *worker) mutableFingerprints() []fingerprint {
 	return w.scratch
 }
 
-// finishStep counts a step and returns the successor's canonical fingerprint, and whether this
-// worker has generated that state recently.
+// finishStep increments the step counter and returns the canonical fingerprint of the successor
+// state. It also reports whether this worker generated the same state recently.
 func (w *worker) finishStep(hist *history, delta []fingerprint, usage budgetUsage) (fp fingerprint, recent bool) {
 	if hist != w.history {
 		subtractFingerprints(w.mutableFingerprints(), w.history.fingerprints)
@@ -256,7 +256,7 @@ func (w *worker) emitSuccessor(fp fingerprint, c *stateChange) {
 	out.successors = append(out.successors, successor{edge, uint16(len(out.states) - start), uint8(shard)})
 	out.fingerprints[shard] = append(out.fingerprints[shard], fp)
 	if w.hasStateGoal && !w.visited[shard].has(fp) {
-		if goals := w.goalsReachedBy(0, w.observe(out.states[start:])); goals != 0 {
+		if goals := w.goalsReachedBy(0, w.toTraceState(out.states[start:])); goals != 0 {
 			out.hits = append(out.hits, goalHit{goals, edge, fp})
 		}
 	}
@@ -288,9 +288,9 @@ func (w *worker) packSuccessor(out packedStates, c *stateChange) packedStates {
 	return out
 }
 
-// observe converts a packed state to the form that state predicates take. The result is valid only
+// toTraceState converts a packed state to the form that state predicates take. The result is valid only
 // until the next call.
-func (w *worker) observe(encoded packedStates) *trace.State {
+func (w *worker) toTraceState(encoded packedStates) *trace.State {
 	w.viewState.unpack(encoded, w.nodeCount)
 	nodes, messages := w.table.nodes.get(), w.table.messages.get()
 	for i, n := range w.viewState.nodes {

@@ -66,8 +66,9 @@ type frontierSampler struct {
 	width int // approximate maximum number of states to keep
 }
 
-// deviationGroups is the number of groups that share the sample equally. The groups hold the states
-// reached with zero, one, two, and more than two steps that deviate from Raft.
+// deviationGroups is the number of groups into which swarm search sorts states before sampling. The
+// groups hold the states reached with zero, one, two, and more than two steps that deviate from
+// Raft. Each group gets an equal share of the sample.
 const deviationGroups = 4
 
 // sample returns a subset of the frontier in its original order. It divides each deviation group
@@ -90,7 +91,7 @@ func (c frontierSampler) sample(s *search, frontier []packedStates) (sampled []p
 	s.forEachState(frontier, func(st *globalState, encoded packedStates) {
 		group, class := deviationGroup(st), s.similarityClass(knownNodes, st)
 		sizes := classSizes[group]
-		if c.selects(class, c.width/deviationGroups, len(sizes)) && c.selects(w.fingerprintOf(encoded).first, quotas[group], sizes[class]) {
+		if c.shouldSample(class, c.width/deviationGroups, len(sizes)) && c.shouldSample(w.fingerprintOf(encoded).first, quotas[group], sizes[class]) {
 			s.pool.appendState(&sampled, encoded)
 		}
 	})
@@ -98,9 +99,9 @@ func (c frontierSampler) sample(s *search, frontier []packedStates) (sampled []p
 	return sampled
 }
 
-// selects makes a pseudorandom choice, determined by hash and the seed, that is true with
-// probability quota/total.
-func (c frontierSampler) selects(hash uint64, quota, total int) bool {
+// shouldSample returns true with probability quota/total. The choice is a deterministic function of
+// hash and the sampler's seed.
+func (c frontierSampler) shouldSample(hash uint64, quota, total int) bool {
 	return total <= quota || raft.Mix(hash, c.seed)%uint64(total) < uint64(quota)
 }
 

@@ -40,7 +40,7 @@ func TestSwarmFindsDeepBugs(t *testing.T) {
 			t.Fatal(err)
 		}
 		opts := Options{Start: scenarioStart(t, scenario), Goals: []Goal{scenarioGoal(scenario)}}
-		opts.Budget, opts.Bounds = BudgetFor(scenario.Actions())
+		opts.Budget, opts.Bounds = BudgetForActions(scenario.Actions())
 		opts.Bounds.States = 1_000_000
 		result, err := Swarm(t.Context(), opts, seed)
 		if err != nil || len(result.Counterexamples) != 1 {

@@ -5,33 +5,35 @@ import (
 	"raftplay/raft/engine"
 )
 
-// input encodes an event that a node handles. The top four bits hold the number of waits so far,
-// which determines the current time.
-type input uint32
+// packedInput encodes an event that a node handles, such as a timeout or a message. The top four
+// bits hold the number of wait steps so far, which determines the current time.
+type packedInput uint32
 
 const (
-	inputElectionTimeout input = iota + 1
+	inputElectionTimeout packedInput = iota + 1
 	inputHeartbeat
 	inputBoot
 	inputCompact
-	inputCrash    input = 1 << 5 // plus the number of pending writes that survive the crash
-	inputFlush    input = 1 << 6 // plus the position of the pending write to flush
-	inputTransfer input = 1 << 7 // plus the ID of the target node
-	inputMessage  input = 1 << 8 // plus the intern ID of the message
+	inputCrash    packedInput = 1 << 5 // A crash is encoded as inputCrash plus the number of pending writes that survive.
+	inputFlush    packedInput = 1 << 6 // A flush is encoded as inputFlush plus the position of the pending write.
+	inputTransfer packedInput = 1 << 7 // A leadership transfer is encoded as inputTransfer plus the ID of the target node.
+	inputMessage  packedInput = 1 << 8 // A message delivery is encoded as inputMessage plus the message's intern ID.
 
 	maxPendingWrites = 31
 	timeShift        = 28
 )
 
 // withoutTime returns the input with its time bits cleared.
-func (in input) withoutTime() input { return in & (1<<timeShift - 1) }
+func (in packedInput) withoutTime() packedInput { return in & (1<<timeShift - 1) }
 
 // isKind reports whether the input is of the given kind, which must be inputCrash, inputFlush or
 // inputTransfer.
-func (in input) isKind(kind input) bool { return in.withoutTime() >= kind && in.withoutTime() < 2*kind }
+func (in packedInput) isKind(kind packedInput) bool {
+	return in.withoutTime() >= kind && in.withoutTime() < 2*kind
+}
 
 // decodeInput converts an input to the form that [engine.Node] accepts.
-func (t *internTable) decodeInput(in input) engine.Input {
+func (t *internTable) decodeInput(in packedInput) engine.Input {
 	decoded := engine.Input{Now: t.startTime + int64(in>>timeShift)*t.waitDuration}
 	switch code := in.withoutTime(); {
 	case code >= inputMessage:
@@ -50,12 +52,12 @@ func (t *internTable) decodeInput(in input) engine.Input {
 
 // permuteInput returns the input with its node IDs mapped through perm. The caller must hold the
 // table's lock.
-func (t *internTable) permuteInput(in input, perm []raft.NodeID) input {
+func (t *internTable) permuteInput(in packedInput, perm []raft.NodeID) packedInput {
 	switch code := in.withoutTime(); {
 	case code >= inputMessage:
-		return in - code + inputMessage + input(t.internMessageLocked(permuteMessage(t.messages.get()[code-inputMessage].raw, perm)).internID)
+		return in - code + inputMessage + packedInput(t.internMessageLocked(permuteMessage(t.messages.get()[code-inputMessage].raw, perm)).internID)
 	case code >= inputTransfer:
-		return in - code + inputTransfer + input(perm[code-inputTransfer])
+		return in - code + inputTransfer + packedInput(perm[code-inputTransfer])
 	}
 	return in
 }
@@ -63,7 +65,7 @@ func (t *internTable) permuteInput(in input, perm []raft.NodeID) input {
 // cachedTransition is a worker's cache entry for a transition, with flags precomputed for the
 // search's goals and bounds.
 type cachedTransition struct {
-	in input
+	in packedInput
 	*transition
 	cachedDelta []fingerprint // the change to a state's fingerprints, or nil until first needed
 	skipChecks  bool          // whether the transition never reaches a goal or changes the history
@@ -80,7 +82,7 @@ type transitionCache struct {
 }
 
 // slotFor returns the index of the input's entry, or of the empty slot where it belongs.
-func (c *transitionCache) slotFor(in input) int {
+func (c *transitionCache) slotFor(in packedInput) int {
 	last := len(c.slots) - 1
 	at := int(uint32(in)*0x9e3779b1>>16) & last
 	for c.slots[at].transition != nil && c.slots[at].in != in {
@@ -90,7 +92,7 @@ func (c *transitionCache) slotFor(in input) int {
 }
 
 // find returns the entry for an input, or nil. The next call to add may move the entry.
-func (c *transitionCache) find(in input) *cachedTransition {
+func (c *transitionCache) find(in packedInput) *cachedTransition {
 	if c.len == 0 {
 		return nil
 	}

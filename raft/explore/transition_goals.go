@@ -22,7 +22,7 @@ type TransitionGoal struct {
 	// for other goals.
 	Rule string
 
-	needsDeviation bool // whether the step must record a deviation note for Rule
+	needsDeviation bool // needsDeviation is true if the goal requires a step in which disabling Rule changed the node's behavior.
 	needsVotes     bool // whether [history.recordVotes] detects this goal, from the votes cast so far
 	// checkLocal tests the change of the stepping node and the message m that it handled, which may
 	// be nil. checkGlobal also sees the other nodes and the history. A step must pass each check
@@ -57,7 +57,7 @@ var TransitionGoals = append([]*TransitionGoal{
 	{Name: "a command is committed", Description: "A leader commits a client command.",
 		checkLocal: func(prev, cur *nodeState, _ *raft.Message) bool {
 			for i := int(prev.observed.CommitIndex) + 1; isLeader(cur) && i <= min(int(cur.observed.CommitIndex), cur.log.length); i++ {
-				if cur.log.at(i).kind == raft.CommandEntry {
+				if cur.log.prefixOfLength(i).kind == raft.CommandEntry {
 					return true
 				}
 			}
@@ -82,7 +82,7 @@ var TransitionGoals = append([]*TransitionGoal{
 		}
 		return false
 	}},
-}, ruleEffects...)
+}, ruleEffectGoals...)
 
 // TransitionGoalByName returns the transition goal with the given current or former name. The error
 // for an unknown name lists the valid names.
@@ -97,8 +97,8 @@ func TransitionGoalByName(name string) (*TransitionGoal, error) {
 	return nil, fmt.Errorf("unknown transition goal %q (expected one of: %s)", name, strings.Join(names, ", "))
 }
 
-// GoalsFor wraps each transition goal in a [Goal].
-func GoalsFor(transitions ...*TransitionGoal) (goals []Goal) {
+// WrapTransitionGoals wraps each transition goal in a [Goal].
+func WrapTransitionGoals(transitions ...*TransitionGoal) (goals []Goal) {
 	for _, h := range transitions {
 		goals = append(goals, Goal{Name: h.Name, Transition: h})
 	}
@@ -126,8 +126,9 @@ func localTransitionOutcomes(prev, cur *nodeState, m *raft.Message, notes iter.S
 	return outcomes
 }
 
-// globalTransitionOutcomes refines the result of [localTransitionOutcomes] by running the global
-// checks of the wanted goals. The stepping node's slot in nodes must already hold its new state.
+// globalTransitionOutcomes returns the transition goals that a step reaches. It starts from local,
+// the goals that passed their single-node checks, and runs the cluster-wide checks of the goals in
+// wanted. The slice nodes must already contain cur.
 func globalTransitionOutcomes(local, wanted outcomeSet, nodes nodeStates, prev, cur *nodeState, hist *history) (outcomes outcomeSet) {
 	outcomes = local
 	for i, h := range TransitionGoals {
@@ -160,7 +161,7 @@ func removesCommand(prev, cur *nodeState, match func(*logPrefix) bool) bool {
 // commonPrefixLength returns the number of leading log entries that a step leaves unchanged.
 func commonPrefixLength(prev, cur *nodeState) int {
 	n := min(prev.log.length, cur.log.length)
-	for n > 0 && prev.log.at(n) != cur.log.at(n) {
+	for n > 0 && prev.log.prefixOfLength(n) != cur.log.prefixOfLength(n) {
 		n--
 	}
 	return n
@@ -171,9 +172,9 @@ func (h *history) hasCommitted(p *logPrefix) bool {
 	return slices.ContainsFunc(h.commits, func(c commitRecord) bool { return c.log.hasPrefix(p) }) || h.conflict.log != nil && h.conflict.log.hasPrefix(p)
 }
 
-// violatesCommittedIsStored reports whether a step violates [check.CommittedIsStored]. It does if
-// the node commits an entry that no majority stores, under either the node's configuration or any
-// configuration that a log has held since that entry.
+// violatesCommittedIsStored reports whether a step commits an entry that is not stored on a
+// majority ([check.CommittedIsStored]). A majority of the node's configuration is enough, as is a
+// majority of any configuration that a log has held since that entry.
 func violatesCommittedIsStored(nodes nodeStates, prev, cur *nodeState, _ *history) bool {
 	index := min(int(cur.observed.CommitIndex), cur.log.length)
 	if index <= int(prev.observed.CommitIndex) {
@@ -181,7 +182,7 @@ func violatesCommittedIsStored(nodes nodeStates, prev, cur *nodeState, _ *histor
 	}
 	var replicas raft.NodeSet
 	for _, other := range nodes {
-		if other != nil && other.log.hasPrefix(cur.log.at(index)) {
+		if other != nil && other.log.hasPrefix(cur.log.prefixOfLength(index)) {
 			replicas = replicas.With(other.id)
 		}
 	}
@@ -227,7 +228,7 @@ func violatesMatchIsStored(nodes nodeStates, prev, cur *nodeState, _ *history) b
 // have overwritten those entries.
 func hasWrongMatchIndex(leader, follower *nodeState) bool {
 	match := int(leader.observed.Progress[follower.id].MatchIndex)
-	return follower.observed.CurrentTerm <= leader.observed.CurrentTerm && (match > leader.log.length || !follower.log.hasPrefix(leader.log.at(match)))
+	return follower.observed.CurrentTerm <= leader.observed.CurrentTerm && (match > leader.log.length || !follower.log.hasPrefix(leader.log.prefixOfLength(match)))
 }
 
 // vote records that a node voted for a candidate in a term.

@@ -12,7 +12,7 @@ func transitionGoal(t testing.TB, name string) []Goal {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return GoalsFor(h)
+	return WrapTransitionGoals(h)
 }
 
 // Losing a client command takes nine steps with three nodes: the first election (3), the request

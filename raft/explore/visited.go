@@ -14,9 +14,9 @@ const shardCount = 16
 // while the table grows. Growth reuses the old pages, because leaving them to the garbage collector
 // could double the memory use.
 type visitedShard struct {
-	// pages holds the fingerprints sorted by their second half, then their first. Each is in its
-	// home slot or as soon as possible after it, and empty slots are zero. The ordering lets a
-	// failed lookup stop early.
+	// pages holds the slots of the hash table. Each fingerprint is in the slot that it hashes to,
+	// or in the nearest possible slot after it, and empty slots are zero. Fingerprints are sorted
+	// by their second word and then their first, so a failed lookup can stop early.
 	pages []fingerprintPage
 	// homeSlots is the number of slots that fingerprints can hash to. Overflow slots follow them,
 	// and the very last slot is always empty.
@@ -29,7 +29,7 @@ type visitedShard struct {
 
 const (
 	slotsPerPage  = 1 << 12
-	overflowSlots = 64 // slots after the last home slot
+	overflowSlots = 64 // overflowSlots is the number of extra slots at the end of the table, into which linear probing can spill.
 )
 
 // fingerprintPage is a slice rather than a pointer to an array. Indexing through such a pointer

@@ -17,12 +17,12 @@ type worker struct {
 
 	state        globalState
 	usage        budgetUsage
-	time         input // the time bits of every input in the current state
+	time         packedInput // time is the current state's time, shifted into position so that it can be ORed into a packedInput.
 	history      *history
 	nodes        nodeStates
 	inFlight     []*message
 	masks        [raft.Client + raft.MaxClients]messageMasks // indexed by node or client ID
-	terms        topTerms
+	terms        highestTerms
 	logsHash     uint64        // sum of the log hashes of all nodes
 	base         []fingerprint // fingerprints of the current state, one per permutation
 	scratch      []fingerprint // fingerprints of the successor being built; valid only if scratchInUse
@@ -30,15 +30,15 @@ type worker struct {
 
 	zeroDelta []fingerprint // an all-zero delta, for steps in which no node acts
 
-	fifoScratch []fingerprint // result buffer of fingerprintsBehind
+	fifoScratch []fingerprint // fifoScratch is the reusable buffer that fifoFingerprints returns.
 
-	transitions   []transitionCache // cached transitions, indexed by the node state's intern ID
-	historyCache  [1 << 10]*history // direct-mapped cache of interned histories
-	reactionCache [1 << 13]reaction // direct-mapped cache for reactionTo
+	transitions   []transitionCache        // cached transitions, indexed by the node state's intern ID
+	historyCache  [1 << 10]*history        // direct-mapped cache of interned histories
+	reactionCache [1 << 13]messageReaction // direct-mapped cache for reactionTo
 	recent        recentCache
 	out           *successorBatch
-	viewState     globalState  // buffer in which observe unpacks a successor
-	view          *trace.State // result buffer of observe
+	viewState     globalState  // viewState is the reusable buffer into which toTraceState decodes a state.
+	view          *trace.State // view is the reusable state that toTraceState returns.
 	stepsTried    int
 	truncated     bool // whether the term or log bound has excluded a step
 }
@@ -50,7 +50,7 @@ func (s *search) newWorker() *worker {
 		base: makePadded[fingerprint](permCount), scratch: makePadded[fingerprint](permCount), zeroDelta: makePadded[fingerprint](permCount)}
 	w.state.nodes, w.state.messages = makePadded[uint32](0), makePadded[uint32](0)
 	w.view = trace.NewState(s.nodeCount)
-	w.refresh()
+	w.syncInternTable()
 	return w
 }
 
@@ -58,8 +58,9 @@ func (s *search) newWorker() *worker {
 // when the short slices of different workers lie in the same cache line.
 func makePadded[T any](length int) []T { return make([]T, length, length+64) }
 
-// refresh makes the worker see everything that has been interned so far.
-func (w *worker) refresh() {
+// syncInternTable updates the worker's cached lists of interned node states, messages and
+// histories.
+func (w *worker) syncInternTable() {
 	w.knownNodes, w.knownMessages, w.knownHistories = w.table.nodes.get(), w.table.messages.get(), w.table.histories.get()
 	w.transitions = append(w.transitions, make([]transitionCache, len(w.knownNodes)-len(w.transitions))...)
 }
@@ -73,17 +74,17 @@ func (w *worker) expandChunk(ctx context.Context, states packedStates, batch *su
 		if w.yield(); ctx.Err() != nil {
 			return
 		}
-		states = w.load(states)
-		w.expand()
+		states = w.loadState(states)
+		w.expandState()
 	}
 }
 
-// load unpacks the first state of from as the worker's current state, and returns the remaining
+// loadState unpacks the first state of from as the worker's current state, and returns the remaining
 // states.
-func (w *worker) load(from packedStates) (rest packedStates) {
+func (w *worker) loadState(from packedStates) (rest packedStates) {
 	rest = w.state.unpack(from, w.nodeCount)
 	w.usage, w.history = w.state.usage, w.knownHistories[w.state.history]
-	w.time = input(w.usage.count(stepWait)) << timeShift
+	w.time = packedInput(w.usage.count(stepWait)) << timeShift
 	copy(w.base, w.history.fingerprints)
 	w.logsHash = 0
 	for i, n := range w.state.nodes {
@@ -96,11 +97,11 @@ func (w *worker) load(from packedStates) (rest packedStates) {
 	w.inFlight = w.inFlight[:0]
 	for _, n := range w.state.messages {
 		msg := w.knownMessages[n]
-		addFingerprints(w.base, w.fingerprintsBehind(msg, w.lastOnLink(w.inFlight, msg)))
+		addFingerprints(w.base, w.fifoFingerprints(msg, w.lastMessageOnLink(w.inFlight, msg)))
 		w.inFlight = append(w.inFlight, msg)
 	}
 	if w.dropsDeadMessages {
-		w.terms = topTermsOf(w.nodes)
+		w.terms = findHighestTerms(w.nodes)
 		w.indexMessages()
 	}
 	return rest
@@ -108,19 +109,19 @@ func (w *worker) load(from packedStates) (rest packedStates) {
 
 // fingerprintOf loads a state and returns its canonical fingerprint.
 func (w *worker) fingerprintOf(encoded packedStates) fingerprint {
-	w.load(encoded)
+	w.loadState(encoded)
 	return canonicalFingerprint(w.base, w.zeroDelta, w.usage)
 }
 
 // transitionFor returns the result of giving an input to node i. The pointer is valid only until
 // the next call.
-func (w *worker) transitionFor(i int, in input) *cachedTransition {
+func (w *worker) transitionFor(i int, in packedInput) *cachedTransition {
 	in |= w.time
 	cache := &w.transitions[w.state.nodes[i]-1]
 	if tr := cache.find(in); tr != nil {
 		return tr
 	}
-	w.yield() // A cache miss costs as much as many cached steps.
+	w.yield() // Yield the CPU here, because computing an uncached transition is slow.
 	tr := w.table.applyInput(w.nodes[i], in)
 	return cache.add(cachedTransition{in: in, transition: tr, unchanged: tr.next == w.nodes[i],
 		skipChecks:  tr.outcomes&w.goalOutcomes == 0 && !tr.needsHistoryCheck && !w.needsGlobalCheck && !w.tracksVotes && !w.tracksClient,

@@ -23,37 +23,37 @@ const (
 	Drop          Verb = "drop"      // Drop discards Message.
 	Delay         Verb = "delay"     // Delay postpones Message by Ms milliseconds, or holds it until a Release if Ms is 0.
 	Release       Verb = "release"   // Release makes a delayed Message deliverable again.
-	Duplicate     Verb = "duplicate" // Duplicate appends a copy of Message to the same queue.
-	Reorder       Verb = "reorder"   // Reorder moves Message behind the message After in the same queue.
+	Duplicate     Verb = "duplicate" // Duplicate appends a copy of Action.Message to the queue that holds the original.
+	Reorder       Verb = "reorder"   // Reorder moves Action.Message behind the message Action.After, which must be in the same queue.
 	Timeout       Verb = "timeout"   // Timeout fires Node's election timer.
 	Campaign      Verb = "campaign"  // Campaign forces Node to start an election, even if it has heard from a leader.
 	Heartbeat     Verb = "heartbeat" // Heartbeat fires Node's heartbeat timer, or sends a heartbeat only to To if To is set.
 	StepDown      Verb = "stepdown"  // StepDown turns Node from a leader or candidate into a follower of the same term.
-	Request       Verb = "ask"       // Request sends Command from Client to Node, holding the messages that Hold selects.
-	Retry         Verb = "retry"     // Retry resends Client's request number Request to Node.
-	Abandon       Verb = "forget"    // Abandon makes Client stop waiting for request number Request. A late response is lost.
-	Crash         Verb = "crash"     // Crash stops Node. Count of its unflushed writes survive, or a random number if Count is -1.
+	Request       Verb = "ask"       // Request makes a client send Action.Command to Action.Node. Action.Hold selects whether the request or its response waits for manual delivery.
+	Retry         Verb = "retry"     // Retry makes a client resend the request numbered Action.Request to Action.Node.
+	Abandon       Verb = "forget"    // Abandon makes a client stop waiting for the request numbered Action.Request. A late response is discarded.
+	Crash         Verb = "crash"     // Crash stops Action.Node. Action.Count is the number of unflushed writes that survive, or -1 for a random number.
 	Restart       Verb = "restart"   // Restart boots a crashed Node from its disk.
 	Wipe          Verb = "wipe"      // Wipe erases the disk of a crashed Node.
 	Pause         Verb = "pause"     // Pause suspends Node like a stopped process. FreezeClock also stops the node's clock.
 	Resume        Verb = "resume"    // Resume continues a paused Node.
 	Override      Verb = "set"       // Override replaces Node's per-node settings with Overrides.
-	Isolate       Verb = "isolate"   // Isolate cuts every link to and from Node. See Keep.
-	Rejoin        Verb = "rejoin"    // Rejoin reconnects every link to and from Node. See Keep.
-	Partition     Verb = "partition" // Partition cuts every link between different Groups. See Keep.
-	Heal          Verb = "heal"      // Heal reconnects every link. See Keep.
-	CutLink       Verb = "cut"       // CutLink cuts the directed link from Node to To. See Keep.
-	ReconnectLink Verb = "mend"      // ReconnectLink restores the directed link from Node to To. See Keep.
-	SetTimers     Verb = "timers"    // SetTimers switches between running and manual timers according to Running.
+	Isolate       Verb = "isolate"   // Isolate cuts every link to and from Action.Node. Action.Keep determines what happens to in-flight messages.
+	Rejoin        Verb = "rejoin"    // Rejoin reconnects every link to and from Action.Node. Action.Keep determines what happens to held messages.
+	Partition     Verb = "partition" // Partition cuts every link between nodes in different Action.Groups. Action.Keep determines what happens to in-flight messages.
+	Heal          Verb = "heal"      // Heal reconnects every link. Action.Keep determines what happens to held messages.
+	CutLink       Verb = "cut"       // CutLink cuts the one-way link from Action.Node to Action.To. Action.Keep determines what happens to in-flight messages.
+	ReconnectLink Verb = "mend"      // ReconnectLink restores the one-way link from Action.Node to Action.To. Action.Keep determines what happens to held messages.
+	SetTimers     Verb = "timers"    // SetTimers makes timers fire automatically if Action.Running is true, and only on request otherwise.
 	SetLinks      Verb = "links"     // SetLinks applies the network settings in Links to messages sent from now on.
 	EditNode      Verb = "edit"      // EditNode overwrites Node's state with Edit and empties the queues named by Clear.
-	RunPolicy     Verb = "run"       // RunPolicy delivers messages automatically. It uses Policy, Nodes or Order, Until and Count.
+	RunPolicy     Verb = "run"       // RunPolicy delivers messages automatically according to Action.Policy. The action's Nodes or Order field selects the nodes, and its Until and Count fields determine when to stop.
 	BeginSection  Verb = "section"   // BeginSection starts a scenario section named Title.
 	Compact       Verb = "compact"   // Compact makes Node take a snapshot.
-	Transfer      Verb = "transfer"  // Transfer makes the leader Node transfer leadership to To.
-	Join          Verb = "join"      // Join makes Node ask the leader To to add it. It needs the rule nodesRequestMembership.
-	Leave         Verb = "leave"     // Leave makes Node ask the leader To to remove it. It needs the rule nodesRequestMembership.
-	Flush         Verb = "flush"     // Flush makes Node's Count-th unflushed write durable, or the oldest if Count is 0.
+	Transfer      Verb = "transfer"  // Transfer makes the leader Action.Node transfer leadership to Action.To.
+	Join          Verb = "join"      // Join makes Action.Node ask the leader Action.To to add it to the cluster. It needs the rule nodesRequestMembership.
+	Leave         Verb = "leave"     // Leave makes Action.Node ask the leader Action.To to remove it from the cluster. It needs the rule nodesRequestMembership.
+	Flush         Verb = "flush"     // Flush makes one unflushed write of Action.Node durable. Action.Count is the write's 1-based position, or 0 for the oldest.
 )
 
 // Action is an external input to the cluster, such as a timeout, a message delivery or a crash. Do
@@ -80,9 +80,9 @@ type Action struct {
 	Clear   Queues         `json:"clear,omitempty"`
 	Policy  Policy         `json:"policy,omitempty"`
 	Nodes   raft.NodeSet   `json:"nodes,omitempty"` // Nodes limits a policy to these nodes' queues. Zero selects all nodes.
-	Order   Order          `json:"order,omitempty"` // Order is like Nodes, but also sets the turn order of Drain and RoundRobin.
-	Until   *Until         `json:"until,omitempty"`
-	Count   int            `json:"count,omitempty"` // Count is the maximum number of moves of a policy (0 is unlimited). Send, Crash and Flush also use it.
+	Order   Order          `json:"order,omitempty"` // Order limits a policy to these nodes, and sets the order in which the Drain and RoundRobin policies visit them.
+	Until   *StopCondition `json:"until,omitempty"`
+	Count   int            `json:"count,omitempty"` // Count limits the number of moves that a policy makes, and 0 means no limit. The Send, Crash and Flush verbs document their own use of it.
 	Title   string         `json:"title,omitempty"`
 
 	FreezeClock bool          `json:"clockStands,omitempty"` // FreezeClock stops the clock of a paused node.
@@ -103,7 +103,7 @@ func (a Action) validate() error {
 		return fmt.Errorf("the title is %d bytes long: the maximum is %d", len(a.Title), MaxTitle)
 	case !utf8.ValidString(a.Title) || strings.ContainsFunc(a.Title, unicode.IsControl) || strings.TrimSpace(a.Title) != a.Title:
 		return fmt.Errorf("the title %q must be a single line without leading or trailing spaces", a.Title)
-	case len(a.Command) > raft.MaxCommand:
+	case len(a.Command) > raft.MaxCommandBytes:
 		return raft.CheckCommand(a.Command)
 	case len(a.Groups) > raft.MaxNodes:
 		return fmt.Errorf("the partition has %d groups: the maximum is %d", len(a.Groups), raft.MaxNodes)
@@ -167,20 +167,20 @@ const (
 	Random Policy = "random"
 )
 
-// Until is the stop condition of a policy.
-type Until struct {
+// StopCondition is the stop condition of a policy.
+type StopCondition struct {
 	When     Condition        `json:"when"`
 	Node     raft.NodeID      `json:"node,omitempty"`  // Node restricts the condition to one node. None matches any node.
 	AllNodes bool             `json:"every,omitempty"` // AllNodes requires Committed or Applied to hold on every running node.
-	Index    raft.Index       `json:"index,omitempty"` // Index is the log index that Committed and Applied wait for.
-	Type     raft.MessageType `json:"type,omitempty"`  // Type is the message type that Sent and Handled wait for.
-	Ms       int64            `json:"ms,omitempty"`    // Ms is the number of virtual milliseconds that Elapsed waits for.
+	Index    raft.Index       `json:"index,omitempty"` // Index is the log index that the Committed and Applied conditions wait for.
+	Type     raft.MessageType `json:"type,omitempty"`  // Type is the message type that the Sent and Handled conditions wait for.
+	Ms       int64            `json:"ms,omitempty"`    // Ms is the number of virtual milliseconds that the Elapsed condition waits for.
 }
 
 // Condition is the kind of event or state at which a policy stops.
 type Condition string
 
-// These are the stop conditions. Their parameters are fields of [Until].
+// These are the stop conditions. Their parameters are fields of [StopCondition].
 const (
 	Elected   Condition = "elected"   // Elected holds when a node becomes leader while the policy runs.
 	Committed Condition = "committed" // Committed holds when commitIndex is at least Index.

@@ -10,7 +10,7 @@ type actionLog struct {
 	pages [][]loggedAction // Every page except the last is full.
 }
 
-// loggedAction is an applied action and the Seq of its last event.
+// loggedAction is an applied action and the sequence number of its last event.
 type loggedAction struct {
 	Action
 	lastSeq int

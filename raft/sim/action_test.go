@@ -21,10 +21,10 @@ func TestOversizedActionsAreRejected(t *testing.T) {
 		"hold is":                                   {Do: Timeout, Node: 1, Hold: HoldMode(long)},
 		"clear is":                                  {Do: Timeout, Node: 1, Clear: Queues(long)},
 		"policy":                                    {Do: Timeout, Node: 1, Policy: Policy(long)},
-		"until":                                     {Do: Timeout, Node: 1, Until: &Until{When: Condition(long)}},
+		"until":                                     {Do: Timeout, Node: 1, Until: &StopCondition{When: Condition(long)}},
 		"unknown action":                            {Do: Verb(long)},
 		"unknown policy":                            {Do: RunPolicy, Policy: Policy(long)},
-		"unknown condition":                         {Do: RunPolicy, Policy: Drain, Until: &Until{When: Condition(long)}},
+		"unknown condition":                         {Do: RunPolicy, Policy: Drain, Until: &StopCondition{When: Condition(long)}},
 		"title":                                     {Do: RunPolicy, Policy: Drain, Title: long},
 	} {
 		run, err := NewRun(DefaultConfig())

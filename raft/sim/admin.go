@@ -88,7 +88,7 @@ func (c *Cluster) startNewNodes(command string) error {
 		c.size++
 		c.createNode(id, raft.Configuration{})
 		c.up = c.up.With(id)
-		c.record(event{kind: trace.AddNode, node: id, extra: &eventExtra{text: c.nodeConfigs[id].describeOverrides(c.config)}})
+		c.recordEvent(event{kind: trace.AddNode, node: id, extra: &eventExtra{text: c.nodeConfigs[id].describeOverrides(c.config)}})
 	}
 	return nil
 }

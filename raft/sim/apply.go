@@ -19,16 +19,16 @@ func (c *Cluster) Apply(a Action) error {
 	if a.Do == RunPolicy {
 		return c.runPolicy(a)
 	}
-	return c.applySingle(a)
+	return c.applySingleAction(a)
 }
 
-// applySingle validates and performs an action other than [RunPolicy].
-func (c *Cluster) applySingle(a Action) error {
+// applySingleAction validates and performs an action other than [RunPolicy].
+func (c *Cluster) applySingleAction(a Action) error {
 	if err := a.validate(); err != nil {
 		return err
 	}
 	c.beginAction(a)
-	err := c.dispatch(a)
+	err := c.dispatchAction(a)
 	if err != nil {
 		c.action--
 	}
@@ -41,7 +41,7 @@ func (c *Cluster) beginAction(a Action) {
 	c.unrecorded = a.Unrecorded
 }
 
-func (c *Cluster) dispatch(a Action) error {
+func (c *Cluster) dispatchAction(a Action) error {
 	switch a.Do {
 	case Deliver, Drop, Delay, Release, Duplicate, Reorder:
 		pos, found := c.findMessage(a.Message)
@@ -70,13 +70,13 @@ func (c *Cluster) dispatch(a Action) error {
 			return err
 		}
 		c.links = *a.Links
-		c.record(event{kind: trace.Clock})
+		c.recordEvent(event{kind: trace.Clock})
 		return nil
 	case BeginSection:
 		if a.Title == "" {
 			return errors.New("the section title is missing")
 		}
-		c.record(event{kind: trace.Section, extra: &eventExtra{text: a.Title}})
+		c.recordEvent(event{kind: trace.Section, extra: &eventExtra{text: a.Title}})
 		return nil
 	}
 	return fmt.Errorf("unknown action %q", a.Do)
@@ -114,7 +114,7 @@ func (c *Cluster) applyToMessage(a Action, pos queuePos) error {
 		}
 		c.deliver(pos)
 	case Drop:
-		c.discard(pos, trace.Drop, cause)
+		c.discardMessage(pos, trace.Drop, cause)
 	case Delay:
 		return c.delayMessage(pos, a.Ms)
 	case Release:
@@ -146,7 +146,7 @@ func (c *Cluster) delayMessage(pos queuePos, ms int64) error {
 	case ms < 0 || ms > 600_000:
 		return fmt.Errorf("the delay is %d ms: it must be 1 to 600000 ms, or 0 to hold the message until it is released", ms)
 	}
-	e := event{kind: trace.Delay, node: queueOwner(pos, p), message: p.id, cause: p.cause}
+	e := event{kind: trace.Delay, node: packetAddress(pos, p), message: p.id, cause: p.cause}
 	if ms == 0 {
 		p.hold = trace.HeldManually
 	} else {
@@ -154,7 +154,7 @@ func (c *Cluster) delayMessage(pos queuePos, ms int64) error {
 		e.change = trace.Change{Field: trace.Due, Value: uint64(p.due)}
 		c.unordered |= 1 << pos.node
 	}
-	c.record(e)
+	c.recordEvent(e)
 	return nil
 }
 
@@ -162,7 +162,7 @@ func (c *Cluster) releaseMessage(pos queuePos) {
 	p := c.packetAt(pos)
 	p.hold, p.due = trace.NotHeld, c.now
 	c.unordered |= 1 << pos.node
-	c.record(event{kind: trace.Release, node: queueOwner(pos, p), message: p.id, cause: p.cause, change: trace.Change{Field: trace.Due, Value: uint64(p.due)}})
+	c.recordEvent(event{kind: trace.Release, node: packetAddress(pos, p), message: p.id, cause: p.cause, change: trace.Change{Field: trace.Due, Value: uint64(p.due)}})
 }
 
 func (c *Cluster) reorderMessage(pos queuePos, after trace.MessageID) error {
@@ -179,7 +179,7 @@ func (c *Cluster) reorderMessage(pos queuePos, after trace.MessageID) error {
 	}
 	c.mutableQueue(other).Insert(other.index+1, p)
 	c.unordered |= 1 << pos.node
-	c.record(event{kind: trace.Reorder, node: queueOwner(pos, &p), message: p.id, cause: p.cause, change: trace.Change{Field: trace.After, Value: uint64(after)}})
+	c.recordEvent(event{kind: trace.Reorder, node: packetAddress(pos, &p), message: p.id, cause: p.cause, change: trace.Change{Field: trace.After, Value: uint64(after)}})
 	return nil
 }
 
@@ -283,9 +283,9 @@ func (c *Cluster) crash(a Action) error {
 	c.paused, c.frozenClocks = c.paused.Without(id), c.frozenClocks.Without(id)
 	c.electionDue[id], c.heartbeatDue[id], c.diskDue[id] = 0, 0, 0
 	out := c.stepNode(id, engine.Input{Kind: engine.Crash, Writes: a.Count})
-	seq := c.record(event{kind: trace.Crash, node: id, extra: &eventExtra{notes: out.Notes}})
+	seq := c.recordEvent(event{kind: trace.Crash, node: id, extra: &eventExtra{notes: out.Notes}})
 	for c.outbox[id].Len() > 0 {
-		c.discard(queuePos{id, true, 0}, trace.Lose, seq)
+		c.discardMessage(queuePos{id, true, 0}, trace.Lose, seq)
 	}
 	return nil
 }
@@ -317,12 +317,12 @@ func (c *Cluster) editNode(a Action) error {
 	seq := c.seq
 	if a.Clear == OutboxOnly || a.Clear == BothQueues {
 		for c.outbox[a.Node].Len() > 0 {
-			c.discard(queuePos{a.Node, true, 0}, trace.Drop, seq)
+			c.discardMessage(queuePos{a.Node, true, 0}, trace.Drop, seq)
 		}
 	}
 	if a.Clear == InboxOnly || a.Clear == BothQueues {
 		for c.inbox[a.Node].Len() > 0 {
-			c.discard(queuePos{a.Node, false, 0}, trace.Drop, seq)
+			c.discardMessage(queuePos{a.Node, false, 0}, trace.Drop, seq)
 		}
 	}
 	return nil

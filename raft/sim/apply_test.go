@@ -131,7 +131,7 @@ func TestBoundaryActionsAreAccepted(t *testing.T) {
 		"maximum term and number of entries": {{Do: EditNode, Node: 2, Edit: &full}},
 		"replace an entry with one of an earlier term": {drain, {Do: Timeout, Node: 3}, drain,
 			{Do: EditNode, Node: 2, Edit: &raft.Edit{TruncateFrom: 2, Append: []raft.EditedEntry{{Term: 1}}}}},
-		"run for an hour":                            {{Do: RunPolicy, Policy: Timed, Until: &Until{When: Elapsed, Ms: 3_600_000}}},
+		"run for an hour":                            {{Do: RunPolicy, Policy: Timed, Until: &StopCondition{When: Elapsed, Ms: 3_600_000}}},
 		"release a delayed message":                  {{Do: Delay, Message: 1, Ms: 9}, {Do: Release, Message: 1}},
 		"crash a paused node":                        {{Do: Pause, Node: 2}, {Do: Crash, Node: 2}, {Do: Restart, Node: 2}, {Do: Timeout, Node: 2}},
 		"edit, override and wipe a crashed node":     {{Do: Crash, Node: 2}, {Do: EditNode, Node: 2, Clear: InboxOnly}, {Do: Override, Node: 2, Overrides: &NodeSettings{Params: Params{MaxEntries: new(7)}}}, {Do: Wipe, Node: 2}},

@@ -31,9 +31,9 @@ func (s *clientSession) mixFingerprint(h uint64) uint64 {
 	return h
 }
 
-// abandon resets a session that is not open yet, and discards its queued commands, if request is
-// the session's registration request.
-func (s *clientSession) abandon(request raft.RequestID) {
+// abandonRegistration handles a client that stops waiting for request. If that request was going to
+// open the session, the session is reset and its queued commands are discarded.
+func (s *clientSession) abandonRegistration(request raft.RequestID) {
 	if request.Number() == s.registerRequest && !s.open {
 		*s = clientSession{}
 	}

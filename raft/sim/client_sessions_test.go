@@ -25,7 +25,7 @@ func TestClientRegistersSessionBeforeFirstCommand(t *testing.T) {
 	if got := run.Journal().Last().Nodes[1].StateMachine[0].Value; got != "3" {
 		t.Errorf("x = %s after a request in a new session, want 3", got)
 	}
-	if err := run.Apply(Action{Do: RunPolicy, Policy: Drain, Until: &Until{When: Responded}}); err == nil {
+	if err := run.Apply(Action{Do: RunPolicy, Policy: Drain, Until: &StopCondition{When: Responded}}); err == nil {
 		t.Error("Drain succeeded although no messages are pending")
 	}
 }

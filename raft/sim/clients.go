@@ -18,7 +18,7 @@ const (
 	textAbandoned   = "nobody waits for it any more"
 )
 
-// clients is the state of all simulated clients.
+// clientState is the state of all simulated clients.
 type clientState struct {
 	commands  [raft.MaxClients][]string // commands holds each client's commands, indexed by request number minus 1.
 	held      []raft.RequestID          // held lists the requests whose responses are held for manual delivery.
@@ -35,7 +35,7 @@ type pendingRequest struct {
 	target    raft.NodeID // target is the node that the request was last sent to.
 	deadline  int64       // deadline is the virtual time at which the client tries the next node, or 0 for no timeout.
 	redirects int         // redirects counts the redirects followed since the last timeout.
-	cause     int         // cause is the Seq of the event that last sent the request.
+	cause     int         // cause is the sequence number of the event that last sent the request.
 }
 
 func (s *clientState) clone() clientState {
@@ -187,8 +187,8 @@ func (c *Cluster) abandonRequest(a Action) error {
 		return fmt.Errorf("%s is no longer waiting for a response to request %d", requestID.Client(), requestID.Number())
 	}
 	c.clients.abandoned = append(c.clients.abandoned, requestID)
-	c.clients.sessions[requestID.Client()-raft.Client].abandon(requestID)
-	c.record(event{kind: trace.Abandon, node: r.target, cause: r.cause, extra: &eventExtra{text: fmt.Sprintf("request %s: %s", requestID, c.clients.commandOf(requestID))}})
+	c.clients.sessions[requestID.Client()-raft.Client].abandonRegistration(requestID)
+	c.recordEvent(event{kind: trace.Abandon, node: r.target, cause: r.cause, extra: &eventExtra{text: fmt.Sprintf("request %s: %s", requestID, c.clients.commandOf(requestID))}})
 	return nil
 }
 
@@ -215,12 +215,12 @@ func (c *Cluster) sendRequest(r pendingRequest, held bool, reason string) {
 	cause := r.cause
 	r.cause = c.seq + 1
 	c.clients.addPending(r)
-	c.record(event{kind: trace.Request, node: r.target, message: p.id, cause: cause,
+	c.recordEvent(event{kind: trace.Request, node: r.target, message: p.id, cause: cause,
 		change: trace.Change{Field: trace.Due, Value: uint64(p.due)}, extra: &eventExtra{created: c.created, text: reason}})
 	switch {
 	case held:
 		c.packetAt(at).hold = trace.HeldManually
-		c.record(event{kind: trace.Delay, node: r.target, message: p.id, cause: p.cause})
+		c.recordEvent(event{kind: trace.Delay, node: r.target, message: p.id, cause: p.cause})
 	case !c.timersRunning && !c.paused.Has(r.target):
 		c.deliver(at)
 	}

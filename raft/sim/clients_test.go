@@ -34,7 +34,7 @@ func applyAll(t *testing.T, run *Run, actions ...Action) {
 
 var (
 	drain        = Action{Do: RunPolicy, Policy: Drain}
-	advance500ms = Action{Do: RunPolicy, Policy: Timed, Until: &Until{When: Elapsed, Ms: 500}}
+	advance500ms = Action{Do: RunPolicy, Policy: Timed, Until: &StopCondition{When: Elapsed, Ms: 500}}
 )
 
 // clientResponses returns the responses that clients received, formatted like "client: result x =
@@ -158,7 +158,7 @@ func testRetriesEveryNode(t *testing.T, timeout int64) {
 	if n := countRequests(run); n != 1 {
 		t.Errorf("the client sent %d requests while timers were manual, want 1", n)
 	}
-	applyAll(t, run, Action{Do: SetTimers, Running: true}, Action{Do: RunPolicy, Policy: Timed, Until: &Until{When: Elapsed, Ms: 3 * timeout}})
+	applyAll(t, run, Action{Do: SetTimers, Running: true}, Action{Do: RunPolicy, Policy: Timed, Until: &StopCondition{When: Elapsed, Ms: 3 * timeout}})
 	var nodes []raft.NodeID
 	var times []int64
 	for e := range run.Journal().Events(0) {
@@ -248,15 +248,15 @@ func TestPausedNodeTimersExpireUnlessFrozen(t *testing.T) {
 			c.Timers = Timers{Running: true, ElectionMin: 200, ElectionMax: 200, Heartbeat: 50}
 			c.Nodes = 1
 		})
-		applyAll(t, run, Action{Do: RunPolicy, Policy: Timed, Until: &Until{When: Elapsed, Ms: 150}}, Action{Do: Pause, Node: 1, FreezeClock: frozen}, advance500ms)
+		applyAll(t, run, Action{Do: RunPolicy, Policy: Timed, Until: &StopCondition{When: Elapsed, Ms: 150}}, Action{Do: Pause, Node: 1, FreezeClock: frozen}, advance500ms)
 		if n := &run.Journal().Last().Nodes[1]; n.CurrentTerm != 0 || n.Paused == trace.NotPaused {
 			t.Fatalf("the paused node is in term %d with paused=%t, want term 0 and true", n.CurrentTerm, n.Paused != trace.NotPaused)
 		}
-		applyAll(t, run, Action{Do: Resume, Node: 1}, Action{Do: RunPolicy, Policy: Timed, Until: &Until{When: Elapsed, Ms: 10}})
+		applyAll(t, run, Action{Do: Resume, Node: 1}, Action{Do: RunPolicy, Policy: Timed, Until: &StopCondition{When: Elapsed, Ms: 10}})
 		if led := run.Journal().Last().Nodes[1].Role == raft.Leader; led == frozen {
 			t.Errorf("FreezeClock=%t: timed out immediately after resuming = %t", frozen, led)
 		}
-		applyAll(t, run, Action{Do: RunPolicy, Policy: Timed, Until: &Until{When: Elapsed, Ms: 40}})
+		applyAll(t, run, Action{Do: RunPolicy, Policy: Timed, Until: &StopCondition{When: Elapsed, Ms: 40}})
 		if run.Journal().Last().Nodes[1].Role != raft.Leader {
 			t.Errorf("FreezeClock=%t: the node never timed out after resuming", frozen)
 		}

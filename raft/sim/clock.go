@@ -15,7 +15,7 @@ func (c *Cluster) setTimers(running bool) error {
 		return fmt.Errorf("the timers are already %s", map[bool]string{true: "running", false: "manual"}[running])
 	}
 	c.timersRunning = running
-	c.record(event{kind: trace.Clock})
+	c.recordEvent(event{kind: trace.Clock})
 	for id := c.up.Next(raft.None); id != raft.None; id = c.up.Next(id) {
 		if running {
 			state := c.nodes[id].Observe()
@@ -23,7 +23,7 @@ func (c *Cluster) setTimers(running bool) error {
 		} else {
 			c.electionDue[id], c.heartbeatDue[id] = 0, 0
 		}
-		c.record(event{kind: trace.Clock, node: id})
+		c.recordEvent(event{kind: trace.Clock, node: id})
 	}
 	c.clients.resetDeadlines(c.now, c.config.Clients.Timeout, running)
 	return nil
@@ -46,9 +46,9 @@ type scheduledEvent struct {
 	request raft.RequestID // request is the client request that times out, or 0.
 }
 
-// nextScheduled returns the earliest scheduled event for the given nodes and the clients, or false
+// nextScheduledEvent returns the earliest scheduled event for the given nodes and the clients, or false
 // if there is none. Ties go to messages before timers, and then to the lowest node ID.
-func (c *Cluster) nextScheduled(nodes raft.NodeSet) (scheduledEvent, bool) {
+func (c *Cluster) nextScheduledEvent(nodes raft.NodeSet) (scheduledEvent, bool) {
 	var next scheduledEvent
 	found := false
 	consider := func(d scheduledEvent) {
@@ -95,8 +95,8 @@ func (c *Cluster) nextScheduled(nodes raft.NodeSet) (scheduledEvent, bool) {
 	return next, found
 }
 
-// fire advances virtual time to the scheduled event d and performs it.
-func (c *Cluster) fire(d scheduledEvent) {
+// fireScheduledEvent advances virtual time to the scheduled event d and performs it.
+func (c *Cluster) fireScheduledEvent(d scheduledEvent) {
 	c.now = d.time
 	switch {
 	case d.request != 0:

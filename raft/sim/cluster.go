@@ -12,7 +12,7 @@ type packet struct {
 	from       raft.NodeID
 	hold       trace.Hold
 	due        int64
-	cause      int // cause is the Seq of the event that put the message in its current queue.
+	cause      int // cause is the sequence number of the event that put the message in its current queue.
 	msg        *raft.Message
 }
 
@@ -51,13 +51,13 @@ type Cluster struct {
 	linkStates   [numAddresses][numAddresses]trace.LinkState
 
 	sharedNodes, sharedOut, sharedIn uint32 // These bitmasks mark the nodes, outboxes and inboxes that must be copied before a write.
-	ownsSuccessor                    uint32 // ownsSuccessor has a bit for each node that this cluster may copy with Successor instead of Clone.
+	ownsSuccessor                    uint32 // ownsSuccessor has a bit for each node whose buffers this cluster owns. Such a node can be copied with the cheap Successor method instead of Clone.
 
-	seq         int // seq is the Seq of the latest event.
+	seq         int // seq is the sequence number of the latest event.
 	action      int
 	move        int
 	unrecorded  bool
-	awaitedType raft.MessageType // awaitedType is the message type in the running policy's stop condition.
+	awaitedType raft.MessageType // awaitedType is the message type that the running delivery policy is waiting for before it stops.
 	outcome     moveOutcome
 	slab        []raft.Message  // slab is the current allocation block for messages.
 	created     []trace.Message // created is a scratch buffer for the messages that one input produces.
@@ -66,10 +66,11 @@ type Cluster struct {
 	recorder    *recorder       // recorder writes the journal. It is nil if the cluster has no journal.
 }
 
-// moveOutcome records the occurrences during one policy move that a stop condition can test.
+// moveOutcome records whether one step of a delivery policy elected a leader, sent or handled a
+// message, or responded to a client. The policy's stop condition tests these fields.
 type moveOutcome struct {
 	elected       raft.NodeID
-	sent, handled raft.NodeSet // These sets hold the nodes that sent or handled a message of the awaited type.
+	sent, handled raft.NodeSet // sent and handled hold the nodes that sent or handled the type of message that the stop condition waits for.
 	responded     bool
 }
 
@@ -91,7 +92,7 @@ func newCluster(config Config, journal *trace.Journal) (*Cluster, error) {
 	for id := voters.Next(raft.None); id != raft.None; id = voters.Next(id) {
 		c.up = c.up.With(id)
 		c.updateTimers(id, raft.Restart, raft.Keep)
-		c.record(event{kind: trace.Start, node: id, extra: &eventExtra{text: c.nodeConfigs[id].describeOverrides(c.config)}})
+		c.recordEvent(event{kind: trace.Start, node: id, extra: &eventExtra{text: c.nodeConfigs[id].describeOverrides(c.config)}})
 	}
 	return c, nil
 }

@@ -10,7 +10,7 @@ import (
 type Divergence struct {
 	Version string `json:"engine"`           // Version is the behavior version that recorded the run.
 	Event   int    `json:"event"`            // Event is the earliest event that may differ, or 0 if the replay cannot be verified.
-	Last    int    `json:"last"`             // Last is the latest event that may be the first to differ.
+	Last    int    `json:"last"`             // Last is the end of the range of events, starting at Event, that contains the first difference.
 	Action  int    `json:"action,omitempty"` // Action is the 1-based number of the action that cannot be replayed, or 0.
 	Text    string `json:"text"`             // Text explains the divergence to the user.
 }
@@ -34,9 +34,10 @@ func (r *Run) FindDivergence(version string, from int, d trace.Digest) *Divergen
 		Text: fmt.Sprintf("The replay differs from the recorded run, %s. %s", where, divergenceCause(version))}
 }
 
-// RejectedActionDivergence describes a recorded action that the replay rejected with err after
-// event at. action is the action's 1-based number and description is its display text. If found is
-// an earlier divergence, it is extended and returned.
+// RejectedActionDivergence returns a Divergence for a recorded action that failed with err during
+// replay, after the event numbered at. The arguments action and description are the action's
+// 1-based number and display text. If found describes an earlier divergence, the failure is added
+// to it instead.
 func RejectedActionDivergence(found *Divergence, version string, at, action int, description string, err error) *Divergence {
 	if found == nil || found.Event == 0 || found.Event > at {
 		found = &Divergence{Version: version, Event: at + 1, Last: at + 1, Text: divergenceCause(version)}

@@ -103,7 +103,7 @@ func goldenRun(t *testing.T, config Config, rules raft.Rules, nodes int, running
 		case 9:
 			do(Action{Do: Heal})
 		}
-		do(Action{Do: RunPolicy, Policy: Timed, Until: &Until{When: Elapsed, Ms: 100}})
+		do(Action{Do: RunPolicy, Policy: Timed, Until: &StopCondition{When: Elapsed, Ms: 100}})
 	}
 	if applied < 100 || run.Journal().Len() < 250 || run.Journal().Last().Nodes[1].CurrentTerm == 0 {
 		t.Fatalf("the run has only %d actions and %d events, which is too few for a meaningful test", applied, run.Journal().Len())

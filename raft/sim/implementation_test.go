@@ -175,9 +175,9 @@ func TestSimulatorRunsOtherImplementation(t *testing.T) {
 	}
 	run.interval = 1
 	for _, a := range []Action{{Do: Timeout, Node: 3}, {Do: RunPolicy, Policy: Drain}, {Do: Request, Node: 1, Command: "set x 1"},
-		{Do: RunPolicy, Policy: Drain, Until: &Until{When: Applied, Index: 1, AllNodes: true}},
+		{Do: RunPolicy, Policy: Drain, Until: &StopCondition{When: Applied, Index: 1, AllNodes: true}},
 		{Do: BeginSection, Title: "Second"}, {Do: Crash, Node: 1}, {Do: SetTimers, Running: true},
-		{Do: RunPolicy, Policy: Timed, Count: 500, Until: &Until{When: Elected, Node: 2}}} {
+		{Do: RunPolicy, Policy: Timed, Count: 500, Until: &StopCondition{When: Elected, Node: 2}}} {
 		if err := run.Apply(a); err != nil {
 			t.Fatalf("%s: %v", a.Do, err)
 		}

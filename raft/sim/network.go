@@ -85,7 +85,7 @@ func (c *Cluster) applyToNetwork(a Action) error {
 		return errors.New("the links are already in the requested state")
 	}
 	c.linkStates = linkStates
-	seq := c.record(event{kind: trace.Network, node: a.Node, extra: &eventExtra{links: changed}})
+	seq := c.recordEvent(event{kind: trace.Network, node: a.Node, extra: &eventExtra{links: changed}})
 	c.applyLinkStates(seq, a.Keep)
 	return nil
 }
@@ -127,7 +127,7 @@ func (c *Cluster) applyLinkStates(seq int, keep bool) {
 			}
 			switch state := c.linkStates[p.from][to]; {
 			case state == trace.Cut, state == trace.Open && p.hold == trace.HeldOnLink && !keep:
-				c.discard(at, trace.Lose, seq)
+				c.discardMessage(at, trace.Lose, seq)
 				continue
 			case state == trace.Holding && p.hold != trace.HeldOnLink:
 				c.holdAtLink(at, p.cause)

@@ -196,7 +196,7 @@ func TestDelayIsAddedToArrivalTime(t *testing.T) {
 	for _, passed := range []int64{0, 100} {
 		c := startCluster(t, func(c *Config) { c.Links = Links{LatencyMin: 30, LatencyMax: 30} }, campaign)
 		if passed > 0 { // Advance time for N-1 only, so that N-2's message stays pending.
-			mustApply(t, c, Action{Do: RunPolicy, Policy: Timed, Nodes: raft.SetOf(1), Until: &Until{When: Elapsed, Ms: passed}})
+			mustApply(t, c, Action{Do: RunPolicy, Policy: Timed, Nodes: raft.SetOf(1), Until: &StopCondition{When: Elapsed, Ms: passed}})
 		}
 		mustApply(t, c, Action{Do: Delay, Message: 1, Ms: 10})
 		if due := c.State().Nodes[2].Inbox.At(0).Due; due != max(30, passed)+10 {

@@ -13,7 +13,7 @@ import (
 // settings with the node's overrides.
 type NodeConfig struct {
 	Rules         raft.Rules
-	ElectionMin   int64 // The durations are as in [Timers], measured on the node's own clock.
+	ElectionMin   int64 // ElectionMin, ElectionMax and Heartbeat have the same meaning as in [Timers], but are measured on the node's own clock.
 	ElectionMax   int64
 	Heartbeat     int64
 	ClockPerMille int64 // ClockPerMille is the node's clock speed, from 100 to 10000. 1000 is normal speed.
@@ -81,7 +81,7 @@ func (c *Config) SetOverrides(overrides map[string]*NodeSettings) error {
 // SetRule turns a rule on or off for every node, except those that override the rule.
 func (c *Config) SetRule(rule raft.Rule, on bool) {
 	for id := range c.Overrides {
-		if nodeConfig := &c.Overrides[id]; *nodeConfig != (NodeConfig{}) && rule.On(nodeConfig.Rules) == rule.On(c.Rules) {
+		if nodeConfig := &c.Overrides[id]; *nodeConfig != (NodeConfig{}) && rule.IsEnabled(nodeConfig.Rules) == rule.IsEnabled(c.Rules) {
 			rule.Set(&nodeConfig.Rules, on)
 		}
 	}
@@ -128,9 +128,9 @@ func (n NodeConfig) overrides(c *Config) *NodeSettings {
 	return &NodeSettings{
 		Rules:     diffRules(n.Rules, defaults.Rules),
 		Params:    diffParams(n.Rules, defaults.Rules),
-		Election:  unlessDefault([2]int64{defaults.ElectionMin, defaults.ElectionMax}, [2]int64{n.ElectionMin, n.ElectionMax}),
-		Heartbeat: unlessDefault(defaults.Heartbeat, n.Heartbeat),
-		Clock:     unlessDefault(defaults.ClockPerMille, n.ClockPerMille),
+		Election:  nilIfDefault([2]int64{defaults.ElectionMin, defaults.ElectionMax}, [2]int64{n.ElectionMin, n.ElectionMax}),
+		Heartbeat: nilIfDefault(defaults.Heartbeat, n.Heartbeat),
+		Clock:     nilIfDefault(defaults.ClockPerMille, n.ClockPerMille),
 	}
 }
 

@@ -17,7 +17,7 @@ func (c *Cluster) pause(a Action) error {
 	if a.FreezeClock {
 		c.frozenClocks = c.frozenClocks.With(id)
 	}
-	c.record(event{kind: trace.Pause, node: id})
+	c.recordEvent(event{kind: trace.Pause, node: id})
 	return nil
 }
 
@@ -30,7 +30,7 @@ func (c *Cluster) resume(id raft.NodeID) error {
 	frozen := c.frozenClocks.Has(id)
 	c.paused, c.frozenClocks = c.paused.Without(id), c.frozenClocks.Without(id)
 	if !frozen {
-		c.record(event{kind: trace.Resume, node: id})
+		c.recordEvent(event{kind: trace.Resume, node: id})
 		return nil
 	}
 	pausedFor := c.now - c.pausedAt[id]
@@ -73,6 +73,6 @@ func (c *Cluster) applyOverrides(a Action) error {
 		out.Election, out.Heartbeat = raft.Keep, raft.Keep
 	}
 	c.updateTimers(a.Node, out.Election, out.Heartbeat)
-	c.record(event{kind: trace.Configure, node: a.Node, extra: &eventExtra{notes: out.Notes, text: nodeConfig.describeOverrides(c.config)}})
+	c.recordEvent(event{kind: trace.Configure, node: a.Node, extra: &eventExtra{notes: out.Notes, text: nodeConfig.describeOverrides(c.config)}})
 	return nil
 }

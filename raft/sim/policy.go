@@ -29,7 +29,7 @@ func (c *Cluster) runPolicy(a Action) error {
 	if err != nil {
 		return err
 	}
-	for c.advance(&p) {
+	for c.advancePolicy(&p) {
 	}
 	return nil
 }
@@ -65,18 +65,18 @@ func (c *Cluster) beginPolicy(a Action) (policyRun, error) {
 	default:
 		return p, fmt.Errorf("unknown policy %q: use drain, roundRobin, timed or random", a.Policy)
 	}
-	if err := c.validateUntil(a); err != nil {
+	if err := c.validateStopCondition(a); err != nil {
 		return p, err
 	}
 	p.current = p.nextNode(raft.None)
-	if c.hasFirstMove(p) {
+	if c.canStartPolicy(p) {
 		c.beginAction(a)
 		return p, nil
 	}
 	return p, ErrNothingToDo
 }
 
-func (c *Cluster) validateUntil(a Action) error {
+func (c *Cluster) validateStopCondition(a Action) error {
 	u := a.Until
 	switch {
 	case u == nil:
@@ -110,14 +110,14 @@ func (c *Cluster) validateUntil(a Action) error {
 	return nil
 }
 
-// hasFirstMove reports whether the policy can make a move and its stop condition does not already
+// canStartPolicy reports whether the policy can make a move and its stop condition does not already
 // hold.
-func (c *Cluster) hasFirstMove(p policyRun) bool {
-	if c.conditionHolds(&p, &moveOutcome{}) {
+func (c *Cluster) canStartPolicy(p policyRun) bool {
+	if c.stopConditionHolds(&p, &moveOutcome{}) {
 		return false
 	}
 	if p.action.Policy == Timed {
-		_, found := c.nextScheduled(p.nodes)
+		_, found := c.nextScheduledEvent(p.nodes)
 		return found || p.action.Until != nil && p.action.Until.When == Elapsed
 	}
 	for id := p.nodes.Next(raft.None); id != raft.None; id = p.nodes.Next(id) {
@@ -146,9 +146,9 @@ func (c *Cluster) firstDeliverable(id raft.NodeID) int {
 // canSend reports whether the node has a message in its outbox and is not paused.
 func (c *Cluster) canSend(id raft.NodeID) bool { return c.outbox[id].Len() > 0 && !c.paused.Has(id) }
 
-// advance makes the policy's next move, if there is one, and reports whether the policy should
-// continue.
-func (c *Cluster) advance(p *policyRun) bool {
+// advancePolicy makes the policy's next move, if there is one, and reports whether the policy
+// should continue.
+func (c *Cluster) advancePolicy(p *policyRun) bool {
 	c.move, c.outcome, c.awaitedType = p.moves+1, moveOutcome{}, 0
 	if p.action.Until != nil {
 		c.awaitedType = p.action.Until.Type
@@ -168,7 +168,7 @@ func (c *Cluster) advance(p *policyRun) bool {
 		return false
 	}
 	p.moves++
-	return (p.action.Count == 0 || p.moves < p.action.Count) && !c.conditionHolds(p, &c.outcome)
+	return (p.action.Count == 0 || p.moves < p.action.Count) && !c.stopConditionHolds(p, &c.outcome)
 }
 
 // drainMove makes one move of the Drain policy. The current node sends a message if it can,
@@ -245,14 +245,14 @@ func (p *policyRun) nextTurn() bool {
 // timedMove advances virtual time to the next scheduled event and performs it. If the policy's
 // Elapsed deadline comes first, time advances only to that deadline.
 func (c *Cluster) timedMove(p *policyRun) bool {
-	d, found := c.nextScheduled(p.nodes)
+	d, found := c.nextScheduledEvent(p.nodes)
 	if u := p.action.Until; u != nil && u.When == Elapsed && (!found || d.time > p.startTime+u.Ms) {
 		c.now = p.startTime + u.Ms
-		c.record(event{kind: trace.Clock})
+		c.recordEvent(event{kind: trace.Clock})
 		return true
 	}
 	if found {
-		c.fire(d)
+		c.fireScheduledEvent(d)
 	}
 	return found
 }
@@ -298,9 +298,9 @@ func (c *Cluster) randomMove(p *policyRun) bool {
 	}
 }
 
-// conditionHolds reports whether the policy's stop condition is met, given the outcome of the last
+// stopConditionHolds reports whether the policy's stop condition is met, given the outcome of the last
 // move.
-func (c *Cluster) conditionHolds(p *policyRun, outcome *moveOutcome) bool {
+func (c *Cluster) stopConditionHolds(p *policyRun, outcome *moveOutcome) bool {
 	u := p.action.Until
 	if u == nil {
 		return false

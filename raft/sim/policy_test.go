@@ -17,23 +17,23 @@ func TestPolicyStopsAtItsCondition(t *testing.T) {
 	setup := []Action{{Do: Timeout, Node: 1}, {Do: RunPolicy, Policy: Drain}, {Do: Request, Node: 1, Command: "set x 1", Hold: HoldRequest}}
 	for name, p := range map[string]struct {
 		before []Action
-		until  Until
+		until  StopCondition
 		holds  func(c *Cluster) bool
 	}{
-		"elected":                         {[]Action{campaign}, Until{When: Elected}, func(c *Cluster) bool { return state(c, 1).Role == raft.Leader }},
-		"elected, specific node":          {[]Action{campaign}, Until{When: Elected, Node: 1}, func(c *Cluster) bool { return state(c, 1).Role == raft.Leader }},
-		"committed, any node":             {setup, Until{When: Committed, Index: 2}, func(c *Cluster) bool { return state(c, 1).CommitIndex == 2 }},
-		"committed, specific node":        {append(setup, Action{Do: Heartbeat, Node: 1}), Until{When: Committed, Index: 1, Node: 3}, func(c *Cluster) bool { return state(c, 3).CommitIndex >= 1 }},
-		"committed, all nodes":            {append(setup, Action{Do: Heartbeat, Node: 1}), Until{When: Committed, Index: 1, AllNodes: true}, func(c *Cluster) bool { return state(c, 2).CommitIndex >= 1 && state(c, 3).CommitIndex >= 1 }},
-		"applied":                         {setup, Until{When: Applied, Index: 2}, func(c *Cluster) bool { return state(c, 1).LastApplied == 2 }},
-		"sent":                            {[]Action{campaign}, Until{When: Sent, Type: raft.AppendEntries}, func(c *Cluster) bool { return state(c, 1).Role == raft.Leader }},
-		"sent, specific node":             {[]Action{campaign}, Until{When: Sent, Type: raft.RequestVoteReply, Node: 3}, func(c *Cluster) bool { return state(c, 3).VotedFor == 1 }},
-		"handled":                         {[]Action{campaign}, Until{When: Handled, Type: raft.RequestVote}, func(c *Cluster) bool { return state(c, 2).VotedFor == 1 || state(c, 3).VotedFor == 1 }},
-		"handled, specific node":          {[]Action{campaign}, Until{When: Handled, Type: raft.RequestVote, Node: 3}, func(c *Cluster) bool { return state(c, 3).VotedFor == 1 }},
-		"handled, later message type":     {[]Action{campaign}, Until{When: Handled, Type: raft.AppendEntries}, func(c *Cluster) bool { return state(c, 2).Leader == 1 || state(c, 3).Leader == 1 }},
-		"answered":                        {setup, Until{When: Responded}, func(c *Cluster) bool { return state(c, 1).LastApplied == 2 }},
-		"passed":                          {nil, Until{When: Elapsed, Ms: 70}, func(c *Cluster) bool { return c.Now() == 70 }},
-		"elapsed, with a delayed message": {[]Action{campaign, {Do: Delay, Message: 1, Ms: 500}}, Until{When: Elapsed, Ms: 70}, func(c *Cluster) bool { return c.Now() == 70 && state(c, 2).VotedFor == raft.None }},
+		"elected":                         {[]Action{campaign}, StopCondition{When: Elected}, func(c *Cluster) bool { return state(c, 1).Role == raft.Leader }},
+		"elected, specific node":          {[]Action{campaign}, StopCondition{When: Elected, Node: 1}, func(c *Cluster) bool { return state(c, 1).Role == raft.Leader }},
+		"committed, any node":             {setup, StopCondition{When: Committed, Index: 2}, func(c *Cluster) bool { return state(c, 1).CommitIndex == 2 }},
+		"committed, specific node":        {append(setup, Action{Do: Heartbeat, Node: 1}), StopCondition{When: Committed, Index: 1, Node: 3}, func(c *Cluster) bool { return state(c, 3).CommitIndex >= 1 }},
+		"committed, all nodes":            {append(setup, Action{Do: Heartbeat, Node: 1}), StopCondition{When: Committed, Index: 1, AllNodes: true}, func(c *Cluster) bool { return state(c, 2).CommitIndex >= 1 && state(c, 3).CommitIndex >= 1 }},
+		"applied":                         {setup, StopCondition{When: Applied, Index: 2}, func(c *Cluster) bool { return state(c, 1).LastApplied == 2 }},
+		"sent":                            {[]Action{campaign}, StopCondition{When: Sent, Type: raft.AppendEntries}, func(c *Cluster) bool { return state(c, 1).Role == raft.Leader }},
+		"sent, specific node":             {[]Action{campaign}, StopCondition{When: Sent, Type: raft.RequestVoteReply, Node: 3}, func(c *Cluster) bool { return state(c, 3).VotedFor == 1 }},
+		"handled":                         {[]Action{campaign}, StopCondition{When: Handled, Type: raft.RequestVote}, func(c *Cluster) bool { return state(c, 2).VotedFor == 1 || state(c, 3).VotedFor == 1 }},
+		"handled, specific node":          {[]Action{campaign}, StopCondition{When: Handled, Type: raft.RequestVote, Node: 3}, func(c *Cluster) bool { return state(c, 3).VotedFor == 1 }},
+		"handled, later message type":     {[]Action{campaign}, StopCondition{When: Handled, Type: raft.AppendEntries}, func(c *Cluster) bool { return state(c, 2).Leader == 1 || state(c, 3).Leader == 1 }},
+		"answered":                        {setup, StopCondition{When: Responded}, func(c *Cluster) bool { return state(c, 1).LastApplied == 2 }},
+		"passed":                          {nil, StopCondition{When: Elapsed, Ms: 70}, func(c *Cluster) bool { return c.Now() == 70 }},
+		"elapsed, with a delayed message": {[]Action{campaign, {Do: Delay, Message: 1, Ms: 500}}, StopCondition{When: Elapsed, Ms: 70}, func(c *Cluster) bool { return c.Now() == 70 && state(c, 2).VotedFor == raft.None }},
 	} {
 		policies := []Policy{Drain, RoundRobin, Random, Timed}
 		if p.until.When == Elapsed {
@@ -60,7 +60,7 @@ func TestPolicyStopsAtItsCondition(t *testing.T) {
 // A policy whose stop condition already holds returns ErrNothingToDo.
 func TestPolicyDoesNothingIfConditionHolds(t *testing.T) {
 	c := startCluster(t, nil, campaign, drain, Action{Do: Heartbeat, Node: 1})
-	for _, u := range []Until{{When: Committed, Index: 1}, {When: Applied, Index: 1, Node: 1}} {
+	for _, u := range []StopCondition{{When: Committed, Index: 1}, {When: Applied, Index: 1, Node: 1}} {
 		if err := c.Apply(Action{Do: RunPolicy, Policy: Drain, Until: &u}); err != ErrNothingToDo {
 			t.Errorf("until %s: got %v, want ErrNothingToDo", u.When, err)
 		}
@@ -70,13 +70,13 @@ func TestPolicyDoesNothingIfConditionHolds(t *testing.T) {
 // A policy that is invalid or might never end is rejected with an error that explains the fix.
 func TestInvalidPoliciesAreRejected(t *testing.T) {
 	for want, a := range map[string]Action{
-		"needs a log index":          {Policy: Drain, Until: &Until{When: Committed}},
-		"needs a message type":       {Policy: Drain, Until: &Until{When: Sent}},
-		"needs the timed policy":     {Policy: Drain, Until: &Until{When: Elapsed, Ms: 10}},
-		"1 to 3600000 ms":            {Policy: Timed, Until: &Until{When: Elapsed, Ms: 3_600_001}},
-		"there is no node 4":         {Policy: Drain, Until: &Until{When: Elected, Node: 4}},
+		"needs a log index":          {Policy: Drain, Until: &StopCondition{When: Committed}},
+		"needs a message type":       {Policy: Drain, Until: &StopCondition{When: Sent}},
+		"needs the timed policy":     {Policy: Drain, Until: &StopCondition{When: Elapsed, Ms: 10}},
+		"1 to 3600000 ms":            {Policy: Timed, Until: &StopCondition{When: Elapsed, Ms: 3_600_001}},
+		"there is no node 4":         {Policy: Drain, Until: &StopCondition{When: Elected, Node: 4}},
 		"add a condition or a count": {Policy: Timed},
-		"may never hold while timers are running: add a count": {Policy: Timed, Until: &Until{When: Elected}},
+		"may never hold while timers are running: add a count": {Policy: Timed, Until: &StopCondition{When: Elected}},
 		"must not be negative":                                 {Policy: Drain, Count: -1},
 		"the nodes are N-1 to N-3":                             {Policy: Drain, Nodes: raft.SetOf(4)},
 		"lists N-2 twice":                                      {Policy: Drain, Order: Order{2, 1, 2}},

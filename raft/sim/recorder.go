@@ -12,8 +12,8 @@ type event struct {
 	kind    trace.Kind
 	node    raft.NodeID
 	message trace.MessageID
-	cause   int          // cause is the Seq of the event that enabled this event.
-	change  trace.Change // change is the change to the message, if change.Field is nonzero.
+	cause   int          // cause is the sequence number of the event that led to this event.
+	change  trace.Change // change describes a change to the event's message, such as its arrival time. It is unused if change.Field is zero.
 	extra   *eventExtra  // extra holds the optional parts of the event and may be nil.
 }
 
@@ -37,9 +37,9 @@ type recorder struct {
 	notes   trace.Notes
 }
 
-// record assigns the next Seq to e, appends it to the journal if there is one, and returns the Seq.
-// The caller must already have applied the event's effects to the cluster.
-func (c *Cluster) record(e event) int {
+// recordEvent assigns the next sequence number to e, appends e to the journal if there is one, and
+// returns the number. The caller must already have applied the event's effects to the cluster.
+func (c *Cluster) recordEvent(e event) int {
 	c.seq++
 	if c.recorder != nil {
 		c.recorder.record(c, &e)
@@ -145,7 +145,7 @@ func (r *recorder) diffLog(before *trace.Log, after *engine.Observation) []raft.
 	}
 	retained := min(max(after.Changed-1, after.Log.SnapshotIndex), last)
 	r.addChange(trace.LastLogIndex, retained < last, uint64(retained))
-	return after.Log.From(retained + 1)
+	return after.Log.EntriesFrom(retained + 1)
 }
 
 func (r *recorder) diffProgress(before *trace.NodeState, after *engine.Observation) {
@@ -177,7 +177,7 @@ func (r *recorder) diffMembershipAndDisk(before *trace.NodeState, after *engine.
 		r.addChange(trace.OldVoters, before.Configuration.Old != after.Configuration.Old, uint64(after.Configuration.Old))
 	}
 	r.addChange(trace.Joining, before.Joining != after.Joining, uint64(after.Joining))
-	r.addChange(trace.Target, before.Target != after.Target, uint64(after.Target))
+	r.addChange(trace.Target, before.TransferTarget != after.TransferTarget, uint64(after.TransferTarget))
 	r.addChange(trace.LeaseUntil, before.LeaseUntil != after.LeaseUntil, uint64(after.LeaseUntil))
 	if before.Disk != after.Disk {
 		r.addChange(trace.Writes, before.Disk.Writes != after.Disk.Writes, uint64(after.Disk.Writes))
@@ -187,8 +187,8 @@ func (r *recorder) diffMembershipAndDisk(before *trace.NodeState, after *engine.
 	}
 }
 
-// appendPairDiff appends to out the writes that turn the state machine old into now. The inputs and
-// the writes are sorted by key.
+// appendPairDiff compares two versions of a key-value store, old and now, and appends the
+// differences to out as writes. The inputs and the writes are sorted by key.
 func appendPairDiff(out []trace.Write, old, now []raft.Pair) []trace.Write {
 	for len(old) > 0 || len(now) > 0 {
 		switch {
@@ -206,8 +206,9 @@ func appendPairDiff(out []trace.Write, old, now []raft.Pair) []trace.Write {
 	return out
 }
 
-// appendResponseDiff appends to out the insertions and deletions that turn the response cache
-// before into after. evicted reports whether the node has evicted any responses.
+// appendResponseDiff compares two versions of a response cache, before and after, and appends the
+// insertions and deletions to out. The argument evicted is true if the node has evicted any
+// responses.
 func appendResponseDiff(out []trace.Write, before, after []raft.CachedResponse, evicted bool) []trace.Write {
 	if n := len(before); !evicted && n <= len(after) && (n == 0 || after[n-1] == before[n-1]) { // In the common case, responses were only appended.
 		before, after = nil, after[n:]

@@ -79,7 +79,7 @@ func (r *Run) ApplyWhile(a Action, shouldContinue func() bool) error {
 		r.actions.add(&a)
 		r.runPolicy(&p, shouldContinue)
 	} else {
-		if err := r.cluster.applySingle(a); err != nil {
+		if err := r.cluster.applySingleAction(a); err != nil {
 			return err
 		}
 		r.actions.add(&a)
@@ -92,7 +92,7 @@ func (r *Run) ApplyWhile(a Action, shouldContinue func() bool) error {
 // runPolicy runs a policy until it ends or shouldContinue returns false.
 func (r *Run) runPolicy(p *policyRun, shouldContinue func() bool) {
 	for more := true; more; {
-		more = r.cluster.advance(p)
+		more = r.cluster.advancePolicy(p)
 		if more && !shouldContinue() {
 			r.actions.at(r.actions.len()).Count = p.moves
 			more = false
@@ -142,7 +142,7 @@ func (r *Run) Fork(seq int) (*Run, error) {
 		last := f.actions.add(&r.actions.at(action).Action)
 		last.Count, last.lastSeq = move, end
 	}
-	if err := c.replay(&f.actions, from); err != nil {
+	if err := c.replayFromCheckpoint(&f.actions, from); err != nil {
 		return nil, err
 	}
 	f.journal = r.journal.Prefix(end)
@@ -151,16 +151,16 @@ func (r *Run) Fork(seq int) (*Run, error) {
 	return f, nil
 }
 
-// forkPoint finds the first action or move boundary at or after event seq. It returns the last
-// action to retain, the number of that action's moves to retain (0 for all), and the Seq of the
-// last retained event.
+// forkPoint finds the end of the action or policy move that contains event seq. It returns the last
+// action to retain, the number of that action's moves to retain (0 for all), and the sequence
+// number of the last retained event.
 func (r *Run) forkPoint(seq int) (action, move, end int) {
 	if seq == 0 {
-		return 0, 0, r.startupEvents()
+		return 0, 0, r.startupEventCount()
 	}
 	e := r.journal.Event(seq)
 	if e.Action == 0 {
-		return 0, 0, r.startupEvents()
+		return 0, 0, r.startupEventCount()
 	}
 	end = r.actions.at(e.Action).lastSeq
 	if e.Move == 0 || e.Move == r.journal.Event(end).Move {
@@ -172,19 +172,19 @@ func (r *Run) forkPoint(seq int) (action, move, end int) {
 	return e.Action, e.Move, end
 }
 
-// startupEvents returns the number of events that precede the first action, which is one per node.
-func (r *Run) startupEvents() int { return r.cluster.config.Nodes }
+// startupEventCount returns the number of events that precede the first action, which is one per node.
+func (r *Run) startupEventCount() int { return r.cluster.config.Nodes }
 
-// replay applies to c, which must be a clone of the checkpoint from, the actions and moves that
-// follow the checkpoint.
-func (c *Cluster) replay(actions *actionLog, from checkpoint) error {
+// replayFromCheckpoint applies the actions and policy moves that follow a checkpoint. The cluster c
+// must be a clone of that checkpoint.
+func (c *Cluster) replayFromCheckpoint(actions *actionLog, from checkpoint) error {
 	for i := from.actions + 1; i <= actions.len(); i++ {
 		action := actions.at(i).Action
 		if i == from.actions+1 && from.policy != nil {
 			p := *from.policy
 			p.action = action
 			if p.action.Count == 0 || p.moves < p.action.Count {
-				for c.advance(&p) {
+				for c.advancePolicy(&p) {
 				}
 			}
 			continue

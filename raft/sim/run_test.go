@@ -140,7 +140,7 @@ func randomConfig(seed uint64) Config {
 	c.Disk.Buffered = r.chance(300)
 	for _, rule := range raft.RuleList {
 		if r.chance(100) {
-			rule.Set(&c.Rules, !rule.On(c.Rules))
+			rule.Set(&c.Rules, !rule.IsEnabled(c.Rules))
 		}
 	}
 	c.Rules.SnapshotAfter, c.Rules.ChunkSize = r.intN(2)*(1+r.intN(4)), 1+r.intN(3)
@@ -183,7 +183,7 @@ func TestJournalStateEqualsClusterAfterEveryEvent(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		rebuilt, watched := journal.At(journal.Len()), journal.Len()
+		rebuilt, watched := journal.StateAt(journal.Len()), journal.Len()
 		c.recorder.onEvent = func(e *trace.Event) {
 			watched++
 			rebuilt.Apply(e)
@@ -263,7 +263,7 @@ func TestForkMatchesParentAtAnyEvent(t *testing.T) {
 			if end < at {
 				t.Fatalf("seed %d: fork at %d has %d events", seed, at, end)
 			}
-			want := run.Journal().At(end).AppendJSON(nil)
+			want := run.Journal().StateAt(end).AppendJSON(nil)
 			if got := fork.Cluster().State().AppendJSON(nil); !bytes.Equal(want, got) {
 				t.Fatalf("seed %d, fork at %d:\nrun  %s\nfork %s", seed, at, want, got)
 			}
@@ -296,7 +296,7 @@ func TestForkMatchesParentAtAnyEvent(t *testing.T) {
 			if err != nil {
 				t.Fatalf("seed %d: a fork of a fork at %d: %v", seed, at, err)
 			}
-			want = fork.Journal().At(second.Journal().Len()).AppendJSON(nil)
+			want = fork.Journal().StateAt(second.Journal().Len()).AppendJSON(nil)
 			if got := second.Cluster().State().AppendJSON(nil); !bytes.Equal(want, got) {
 				t.Fatalf("seed %d, fork of a fork at %d:\nparent %s\nchild  %s", seed, at, want, got)
 			}
@@ -309,7 +309,7 @@ func TestForkMatchesParentAtAnyEvent(t *testing.T) {
 func TestRunTakesRegularCheckpoints(t *testing.T) {
 	run := startRun(t, func(c *Config) { c.Timers.Running = true })
 	run.interval = 20
-	applyAll(t, run, Action{Do: RunPolicy, Policy: Timed, Until: &Until{When: Elapsed, Ms: 5000}}, advance500ms, advance500ms)
+	applyAll(t, run, Action{Do: RunPolicy, Policy: Timed, Until: &StopCondition{When: Elapsed, Ms: 5000}}, advance500ms, advance500ms)
 	end := run.Journal().Len()
 	fork, err := run.Fork(end)
 	if err != nil {
@@ -361,7 +361,7 @@ func TestCloneIsIndependent(t *testing.T) {
 	}
 }
 
-// Journal.At returns the same state as applying every event in order. At shares log storage with
+// Journal.StateAt returns the same state as applying every event in order. StateAt shares log storage with
 // later states, so it must not mistake a log that was truncated and regrew for one that only grew.
 func TestJournalAtEqualsSequentialApply(t *testing.T) {
 	testenv.SkipIfShort(t)
@@ -378,7 +378,7 @@ func TestJournalAtEqualsSequentialApply(t *testing.T) {
 			if e.Seq%41 != 0 && e.Seq%1024 > 1 {
 				continue
 			}
-			got := run.Journal().At(e.Seq)
+			got := run.Journal().StateAt(e.Seq)
 			if !bytes.Equal(got.AppendJSON(nil), rebuilt.AppendJSON(nil)) {
 				t.Fatalf("seed %d, event %d:\nAt    %s\nApply %s", seed, e.Seq, got.AppendJSON(nil), rebuilt.AppendJSON(nil))
 			}
@@ -427,7 +427,7 @@ func TestInterruptedPolicyReplaysIdentically(t *testing.T) {
 		return run.ApplyWhile(a, func() bool { moves++; return moves < 60 })
 	}
 	for range 40 { // Run long enough to span several checkpoints.
-		if err := interruptAt60(Action{Do: RunPolicy, Policy: Timed, Until: &Until{When: Elapsed, Ms: 600_000}}); err != nil {
+		if err := interruptAt60(Action{Do: RunPolicy, Policy: Timed, Until: &StopCondition{When: Elapsed, Ms: 600_000}}); err != nil {
 			t.Fatal(err)
 		}
 	}

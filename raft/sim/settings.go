@@ -191,14 +191,14 @@ func SettingsOf(c Config) Settings {
 func RulesByName(r raft.Rules) map[string]bool {
 	rules := map[string]bool{}
 	for _, rule := range raft.RuleList {
-		rules[rule.Name] = rule.On(r)
+		rules[rule.Name] = rule.IsEnabled(r)
 	}
 	return rules
 }
 
-// BriefSettings returns minimal settings for c. They name the closest profile and contain only the
+// MinimalSettings returns minimal settings for c. They name the closest profile and contain only the
 // values that differ from that profile and from the latest version's defaults.
-func BriefSettings(c Config) Settings {
+func MinimalSettings(c Config) Settings {
 	var s Settings
 	d := DefaultConfig()
 	profiles := LatestVersion().Profiles
@@ -210,15 +210,15 @@ func BriefSettings(c Config) Settings {
 		}
 	}
 	s.Rules = rules
-	s.Nodes = unlessDefault(d.Nodes, c.Nodes)
+	s.Nodes = nilIfDefault(d.Nodes, c.Nodes)
 	s.Params = diffParams(c.Rules, profile.Rules)
-	s.Seed = unlessDefault(d.Seed, c.Seed)
+	s.Seed = nilIfDefault(d.Seed, c.Seed)
 	s.Overrides = overrideSettings(&c)
-	if clients := (ClientSettings{unlessDefault(d.Clients.Count, c.Clients.Count), unlessDefault(d.Clients.Timeout, c.Clients.Timeout)}); clients != (ClientSettings{}) {
+	if clients := (ClientSettings{nilIfDefault(d.Clients.Count, c.Clients.Count), nilIfDefault(d.Clients.Timeout, c.Clients.Timeout)}); clients != (ClientSettings{}) {
 		s.Clients = &clients
 	}
-	if disk := (DiskSettings{unlessDefault(d.Disk.Buffered, c.Disk.Buffered),
-		unlessDefault([2]int64{d.Disk.LatencyMin, d.Disk.LatencyMax}, [2]int64{c.Disk.LatencyMin, c.Disk.LatencyMax})}); disk != (DiskSettings{}) {
+	if disk := (DiskSettings{nilIfDefault(d.Disk.Buffered, c.Disk.Buffered),
+		nilIfDefault([2]int64{d.Disk.LatencyMin, d.Disk.LatencyMax}, [2]int64{c.Disk.LatencyMin, c.Disk.LatencyMax})}); disk != (DiskSettings{}) {
 		s.Disk = &disk
 	}
 	if c.ManualSend {
@@ -228,25 +228,25 @@ func BriefSettings(c Config) Settings {
 		s.Implementation = c.Implementation.Name()
 	}
 	if t := (TimerSettings{
-		unlessDefault(d.Timers.Running, c.Timers.Running),
-		unlessDefault([2]int64{d.Timers.ElectionMin, d.Timers.ElectionMax}, [2]int64{c.Timers.ElectionMin, c.Timers.ElectionMax}),
-		unlessDefault(d.Timers.Heartbeat, c.Timers.Heartbeat),
+		nilIfDefault(d.Timers.Running, c.Timers.Running),
+		nilIfDefault([2]int64{d.Timers.ElectionMin, d.Timers.ElectionMax}, [2]int64{c.Timers.ElectionMin, c.Timers.ElectionMax}),
+		nilIfDefault(d.Timers.Heartbeat, c.Timers.Heartbeat),
 	}); t != (TimerSettings{}) {
 		s.Timers = &t
 	}
 	if l := (LinkSettings{
-		unlessDefault([2]int64{d.Links.LatencyMin, d.Links.LatencyMax}, [2]int64{c.Links.LatencyMin, c.Links.LatencyMax}),
-		unlessDefault(d.Links.Loss, c.Links.Loss),
-		unlessDefault(d.Links.Duplicate, c.Links.Duplicate),
-		unlessDefault(d.Links.Reorder, c.Links.Reorder),
+		nilIfDefault([2]int64{d.Links.LatencyMin, d.Links.LatencyMax}, [2]int64{c.Links.LatencyMin, c.Links.LatencyMax}),
+		nilIfDefault(d.Links.Loss, c.Links.Loss),
+		nilIfDefault(d.Links.Duplicate, c.Links.Duplicate),
+		nilIfDefault(d.Links.Reorder, c.Links.Reorder),
 	}); l != (LinkSettings{}) {
 		s.Links = &l
 	}
 	return s
 }
 
-// unlessDefault returns a pointer to value, or nil if value equals defaultValue.
-func unlessDefault[T comparable](defaultValue, value T) *T {
+// nilIfDefault returns a pointer to value, or nil if value equals defaultValue.
+func nilIfDefault[T comparable](defaultValue, value T) *T {
 	if value == defaultValue {
 		return nil
 	}
@@ -257,7 +257,7 @@ func unlessDefault[T comparable](defaultValue, value T) *T {
 func diffRules(r, other raft.Rules) map[string]bool {
 	var rules map[string]bool
 	for _, rule := range raft.RuleList {
-		if on := rule.On(r); on != rule.On(other) {
+		if on := rule.IsEnabled(r); on != rule.IsEnabled(other) {
 			if rules == nil {
 				rules = map[string]bool{}
 			}
@@ -295,7 +295,7 @@ func (s *Params) applyTo(r *raft.Rules) {
 // diffParams returns the parameters of r that differ from those of defaults.
 func diffParams(r, defaults raft.Rules) (s Params) {
 	for i, n := range s.Fields() {
-		*n = unlessDefault(raft.Params[i].Get(defaults), raft.Params[i].Get(r))
+		*n = nilIfDefault(raft.Params[i].Get(defaults), raft.Params[i].Get(r))
 	}
 	return s
 }

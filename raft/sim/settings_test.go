@@ -30,7 +30,7 @@ func TestSettingsNameTheImplementation(t *testing.T) {
 	if _, err := (Settings{Implementation: "nobody"}).Config(); err == nil || !strings.Contains(err.Error(), `unknown implementation "nobody"`) {
 		t.Errorf("naming an unknown implementation: unexpected error %v", err)
 	}
-	if got := [2]string{SettingsOf(bullyConfig(3)).Implementation, BriefSettings(bullyConfig(3)).Implementation}; got != [2]string{"bully", "bully"} {
+	if got := [2]string{SettingsOf(bullyConfig(3)).Implementation, MinimalSettings(bullyConfig(3)).Implementation}; got != [2]string{"bully", "bully"} {
 		t.Errorf("implementation names = %q, want bully twice", got)
 	}
 }
@@ -44,7 +44,7 @@ func TestSettingsRoundTripConfig(t *testing.T) {
 		c.Rules = raft.Profiles[r.IntN(len(raft.Profiles))].Rules
 		for _, rule := range raft.RuleList {
 			if r.IntN(12) == 0 {
-				rule.Set(&c.Rules, !rule.On(c.Rules))
+				rule.Set(&c.Rules, !rule.IsEnabled(c.Rules))
 			}
 		}
 		if maybe() {
@@ -74,7 +74,7 @@ func TestSettingsRoundTripConfig(t *testing.T) {
 		}
 		c.ManualSend = maybe()
 		c.Seed = uint64(r.IntN(3))
-		for _, settings := range []Settings{SettingsOf(c), BriefSettings(c)} {
+		for _, settings := range []Settings{SettingsOf(c), MinimalSettings(c)} {
 			if got, err := settings.Config(); err != nil || got != c {
 				t.Fatalf("%v:\n got %+v\nwant %+v", err, got, c)
 			}
@@ -95,7 +95,7 @@ func TestBriefSettingsOmitDefaults(t *testing.T) {
 		`{"nodes":5,"seed":7}`: large,
 		`{"profile":"production","rules":{"preVote":false}}`: nearly,
 	} {
-		if got, err := json.Marshal(BriefSettings(c)); err != nil || string(got) != want {
+		if got, err := json.Marshal(MinimalSettings(c)); err != nil || string(got) != want {
 			t.Errorf("%v: %s, want %s", err, got, want)
 		}
 	}

@@ -22,7 +22,7 @@ func (c *Cluster) stepNode(id raft.NodeID, in engine.Input) *engine.Output {
 	case !isLeader:
 		c.leaders = c.leaders.Without(id)
 	}
-	if c.removed = c.removed.Without(id); out.Gone {
+	if c.removed = c.removed.Without(id); out.ShutDown {
 		c.removed = c.removed.With(id)
 	}
 	return out
@@ -53,7 +53,7 @@ func (c *Cluster) processOutput(e event, out *engine.Output) {
 	}
 	c.created = created
 	e.extra = &eventExtra{notes: out.Notes, created: created}
-	c.record(e)
+	c.recordEvent(e)
 	for _, m := range created {
 		if m.Type == raft.ClientReply {
 			c.sendResponse(m)
@@ -84,13 +84,13 @@ func (c *Cluster) send(from raft.NodeID, i int) {
 	cause := p.cause
 	p.hold, p.due, p.cause = trace.NotHeld, c.pickArrivalTime(from, to), c.seq+1
 	pos := c.enqueue(to, p, !c.links.Reorder)
-	c.record(event{kind: trace.Send, node: from, message: p.id, cause: cause, change: trace.Change{Field: trace.Due, Value: uint64(p.due)}})
+	c.recordEvent(event{kind: trace.Send, node: from, message: p.id, cause: cause, change: trace.Change{Field: trace.Due, Value: uint64(p.due)}})
 	if to.IsClient() {
 		return
 	}
 	switch {
 	case c.linkStates[from][to] == trace.Cut, c.rand.chance(c.links.Loss):
-		c.discard(pos, trace.Lose, p.cause)
+		c.discardMessage(pos, trace.Lose, p.cause)
 	case c.linkStates[from][to] == trace.Holding:
 		c.holdAtLink(pos, p.cause)
 	case c.rand.chance(c.links.Duplicate):
@@ -98,8 +98,8 @@ func (c *Cluster) send(from raft.NodeID, i int) {
 	}
 }
 
-// enqueue appends p to the inbox of to and returns its position. inOrder must be true only if p
-// arrives no earlier than the deliverable messages from the same sender.
+// enqueue appends p to the inbox of the address to and returns its position. The caller sets
+// inOrder only if p cannot overtake an earlier message from the same sender.
 func (c *Cluster) enqueue(to raft.NodeID, p packet, inOrder bool) queuePos {
 	to = inboxIndex(to)
 	q := c.mutableInbox(to)
@@ -140,7 +140,7 @@ func (c *Cluster) sendResponse(m trace.Message) {
 		if requestID == m.Serial {
 			p := c.packetAt(pos)
 			p.hold = trace.HeldManually
-			c.record(event{kind: trace.Delay, node: m.To, message: m.ID, cause: p.cause})
+			c.recordEvent(event{kind: trace.Delay, node: m.To, message: m.ID, cause: p.cause})
 			return
 		}
 	}
@@ -153,7 +153,7 @@ func (c *Cluster) sendResponse(m trace.Message) {
 // down or has been removed from the cluster.
 func (c *Cluster) deliver(pos queuePos) {
 	if !pos.node.IsClient() && (!c.up.Has(pos.node) || c.removed.Has(pos.node)) {
-		c.discard(pos, trace.Lose, c.inbox[pos.node].At(pos.index).cause)
+		c.discardMessage(pos, trace.Lose, c.inbox[pos.node].At(pos.index).cause)
 		return
 	}
 	p := c.removePacket(pos)
@@ -165,10 +165,10 @@ func (c *Cluster) deliver(pos queuePos) {
 		e.node = p.msg.To
 		if slices.Contains(c.clients.abandoned, p.msg.Serial) {
 			e.kind, e.extra = trace.Lose, &eventExtra{text: textAbandoned}
-			c.record(e)
+			c.recordEvent(e)
 			return
 		}
-		c.record(e)
+		c.recordEvent(e)
 		c.handleResponse(p.msg)
 		if !c.handleSessionResponse(p.msg) {
 			c.outcome.responded = true
@@ -178,26 +178,26 @@ func (c *Cluster) deliver(pos queuePos) {
 	c.processOutput(e, c.stepNode(pos.node, engine.Input{Kind: engine.Receive, Message: p.msg}))
 }
 
-// queueOwner returns the node or client whose queue holds p. Clients share one inbox, so for them
-// it returns the message's addressee.
-func queueOwner(pos queuePos, p *packet) raft.NodeID {
+// packetAddress returns the node or client whose queue holds p. Clients share one inbox, so for
+// them it returns the message's recipient.
+func packetAddress(pos queuePos, p *packet) raft.NodeID {
 	if pos.node.IsClient() {
 		return p.msg.To
 	}
 	return pos.node
 }
 
-// discard removes the pending message at pos and records an event of the given kind, which is Lose
+// discardMessage removes the pending message at pos and records an event of the given kind, which is Lose
 // or Drop.
-func (c *Cluster) discard(pos queuePos, kind trace.Kind, cause int) {
+func (c *Cluster) discardMessage(pos queuePos, kind trace.Kind, cause int) {
 	p := c.removePacket(pos)
-	c.record(event{kind: kind, node: queueOwner(pos, &p), message: p.id, cause: cause})
+	c.recordEvent(event{kind: kind, node: packetAddress(pos, &p), message: p.id, cause: cause})
 }
 
 func (c *Cluster) holdAtLink(pos queuePos, cause int) {
 	p := c.packetAt(pos)
 	p.hold = trace.HeldOnLink
-	c.record(event{kind: trace.HoldAtLink, node: pos.node, message: p.id, cause: cause})
+	c.recordEvent(event{kind: trace.HoldAtLink, node: pos.node, message: p.id, cause: cause})
 }
 
 // duplicateMessage appends a copy of the message at pos to the same queue.
@@ -214,7 +214,7 @@ func (c *Cluster) duplicateMessage(pos queuePos, cause int) {
 		e.change = trace.Change{Field: trace.Due, Value: uint64(copied.due)}
 		c.enqueue(pos.node, copied, !c.links.Reorder)
 	}
-	c.record(e)
+	c.recordEvent(e)
 }
 
 // updateTimers applies a node's election and heartbeat timer operations. It does nothing while

@@ -41,7 +41,7 @@ func TestSection5_2_ElectionTimeoutsRarelyCollide(t *testing.T) {
 	singleTimeouts, clusters := 0, 200
 	for seed := range clusters {
 		c := startCluster(t, func(c *Config) { c.Nodes, c.Seed, c.Timers.Running = 5, uint64(seed), true })
-		events := mustApply(t, c, Action{Do: RunPolicy, Policy: Timed, Until: &Until{When: Elected}, Count: 1000})
+		events := mustApply(t, c, Action{Do: RunPolicy, Policy: Timed, Until: &StopCondition{When: Elected}, Count: 1000})
 		if countEvents(events, trace.Timeout) == 1 {
 			singleTimeouts++
 		}
@@ -65,7 +65,7 @@ func TestTimersAreSwitchedOnAndOff(t *testing.T) {
 		}
 	}
 	mustApply(t, c, Action{Do: SetTimers, Running: true})
-	events := mustApply(t, c, Action{Do: RunPolicy, Policy: Timed, Until: &Until{When: Elapsed, Ms: 2}})
+	events := mustApply(t, c, Action{Do: RunPolicy, Policy: Timed, Until: &StopCondition{When: Elapsed, Ms: 2}})
 	if countEvents(events, trace.Heartbeat) != 2 || countEvents(events, trace.Timeout) != 2 {
 		t.Errorf("got %d heartbeats and %d timeouts by 2 ms, want 2 of each", countEvents(events, trace.Heartbeat), countEvents(events, trace.Timeout))
 	}

@@ -14,10 +14,10 @@ import (
 // default changes.
 type BehaviorVersion struct {
 	Version  string
-	Profiles []raft.Profile      // the first is the default
-	Defaults Config              // values for omitted settings, with the rules of the default profile
+	Profiles []raft.Profile      // Profiles lists the rule profiles of this version. The first is the default.
+	Defaults Config              // Defaults holds the values of omitted settings, including the rules of the default profile.
 	Fixes    string              // user-facing description of the bugs that this version fixed, or ""
-	Schema   trace.SchemaVersion // journal fields that this version's hashes cover; the zero value means all
+	Schema   trace.SchemaVersion // Schema selects the journal fields that this version's hashes include. The zero value selects all fields.
 }
 
 // versionDelta defines a behavior version by its differences from the next one.
@@ -25,8 +25,8 @@ type versionDelta struct {
 	version        string
 	fixes          string
 	schema         trace.SchemaVersion
-	revertRules    map[string]func(*raft.Rules) // by profile name; undoes the next version's changes
-	revertDefaults func(*Config)                // undoes the next version's changes to the defaults; may be nil
+	revertRules    map[string]func(*raft.Rules) // revertRules maps a profile name to a function that undoes the next version's changes to that profile.
+	revertDefaults func(*Config)                // revertDefaults undoes the next version's changes to the default settings. It may be nil.
 }
 
 // versionDeltas lists all behavior versions, oldest first. The last one uses [raft.Profiles] and

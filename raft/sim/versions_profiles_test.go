@@ -50,7 +50,7 @@ func formatSetting(t *testing.T, rules raft.Rules, name string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if rule.On(rules) {
+	if rule.IsEnabled(rules) {
 		return "on"
 	}
 	return "off"

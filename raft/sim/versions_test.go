@@ -60,7 +60,7 @@ func TestOlderVersionKeepsItsProfilesAndDefaults(t *testing.T) {
 		if err != nil || now.Rules.FastBackup == c.Rules.FastBackup || now.Nodes != 5 {
 			t.Errorf("profile %q of the new version = %+v (error %v), want the new defaults", profile, now, err)
 		}
-		for form, settings := range map[string]sim.Settings{"brief": sim.BriefSettings(c), "complete": sim.SettingsOf(c)} {
+		for form, settings := range map[string]sim.Settings{"brief": sim.MinimalSettings(c), "complete": sim.SettingsOf(c)} {
 			if again, err := settings.Config(); err != nil || again != c {
 				t.Errorf("profile %q after a round trip through %s settings = %+v (error %v)", profile, form, again, err)
 			}

@@ -26,9 +26,9 @@ const (
 	tagEvictResponse = 12 // The tag is followed by the ID of the request whose cached result was evicted.
 )
 
-// SchemaVersion describes which parts of the journal existed in a behavior version, as the highest
-// message field, state field and note code. Hashes recorded under that version exclude everything
-// added later. The zero value includes everything.
+// SchemaVersion identifies the parts of the journal format that existed in one release, by giving
+// the highest message field number, state field number and note code. Hashes recorded by that
+// release exclude anything added later. The zero value includes everything.
 type SchemaVersion struct {
 	MessageFields int
 	Fields        Field
@@ -71,14 +71,14 @@ func (e *Event) AppendCanonical(b []byte, schema SchemaVersion) []byte {
 	c.taggedUint(tagTime, uint64(e.Time))
 	c.taggedUint(tagNode, uint64(e.Node))
 	c.taggedUint(tagMessage, uint64(e.Message))
-	c.changes(e.Changes)
+	c.writeChanges(e.Changes)
 	for i := range e.Entries {
-		c.entry(tagEntry, &e.Entries[i])
+		c.writeEntry(tagEntry, &e.Entries[i])
 	}
 	for _, w := range e.Writes {
 		if w.Request != 0 {
 			if schema.isLatest() || schema.Responses {
-				c.cachedResponse(w)
+				c.writeCachedResponse(w)
 			}
 			continue
 		}
@@ -93,7 +93,7 @@ func (e *Event) AppendCanonical(b []byte, schema SchemaVersion) []byte {
 	}
 	for i := range e.Created {
 		c.uint(tagCreated)
-		c.message(&e.Created[i])
+		c.writeMessage(&e.Created[i])
 	}
 	for _, l := range e.Links {
 		c.uint(tagLink)
@@ -105,8 +105,8 @@ func (e *Event) AppendCanonical(b []byte, schema SchemaVersion) []byte {
 	return c.b
 }
 
-// cachedResponse encodes an insertion into, or an eviction from, the response cache.
-func (c *canonicalEncoder) cachedResponse(w Write) {
+// writeCachedResponse encodes an insertion into, or an eviction from, the response cache.
+func (c *canonicalEncoder) writeCachedResponse(w Write) {
 	if w.Deleted {
 		c.uint(tagEvictResponse)
 		c.uint(uint64(w.Request))
@@ -117,8 +117,8 @@ func (c *canonicalEncoder) cachedResponse(w Write) {
 	c.string(w.Value)
 }
 
-// changes encodes the state changes, sorted by field number and then by peer.
-func (c *canonicalEncoder) changes(changes []Change) {
+// writeChanges encodes the state changes, sorted by field number and then by peer.
+func (c *canonicalEncoder) writeChanges(changes []Change) {
 	var buf [16]Change
 	sorted := buf[:0]
 	for _, change := range changes {
@@ -145,7 +145,7 @@ func (c *canonicalEncoder) changes(changes []Change) {
 	}
 }
 
-func (c *canonicalEncoder) entry(tag uint64, e *raft.Entry) {
+func (c *canonicalEncoder) writeEntry(tag uint64, e *raft.Entry) {
 	c.uint(tag)
 	c.uint(uint64(e.Kind))
 	c.uint(uint64(e.Term))
@@ -153,8 +153,8 @@ func (c *canonicalEncoder) entry(tag uint64, e *raft.Entry) {
 	c.string(e.Command)
 }
 
-// message encodes a message's ID, parent, type and nonzero fields.
-func (c *canonicalEncoder) message(m *Message) {
+// writeMessage encodes a message's ID, parent, type and nonzero fields.
+func (c *canonicalEncoder) writeMessage(m *Message) {
 	c.uint(uint64(m.ID))
 	c.uint(uint64(m.Parent))
 	c.uint(uint64(m.Type))
@@ -166,7 +166,7 @@ func (c *canonicalEncoder) message(m *Message) {
 		case f.Unit == raft.UnitEntries:
 			entries := f.Entries(m.Message)
 			for k := range entries {
-				c.entry(uint64(f.Number), &entries[k])
+				c.writeEntry(uint64(f.Number), &entries[k])
 			}
 		case f.Unit == raft.UnitText:
 			c.uint(uint64(f.Number))

@@ -39,8 +39,8 @@ func (l *chunkedList[T]) slice(from, to, hint uint32) []T {
 	return l.chunks[k][from-first : to-first : to-first]
 }
 
-// lastChunk returns the index of the last chunk, or 0 if the list is empty. It is a valid hint for
-// the elements that are added next.
+// lastChunk returns the index of the last chunk, or 0 if the list is empty. The caller can pass it
+// to slice as the starting point for finding elements that are added later.
 func (l *chunkedList[T]) lastChunk() uint32 { return uint32(max(0, len(l.chunks)-1)) }
 
 // prefix returns a list of the first n elements. Appending to the result does not affect l.

@@ -14,7 +14,7 @@ import (
 type Digest struct {
 	Events int    // Events is the number of events covered.
 	Sum    []byte // Sum is the hash of all covered events, truncated to [sumSize] bytes.
-	Checks []byte // Checks holds one byte of the running hash at up to [maxChecks] evenly spaced events.
+	Checks []byte // Checks holds one byte of the running hash at up to [maxChecks] evenly spaced events, which helps to locate a divergence.
 }
 
 const (
@@ -58,13 +58,13 @@ func (j *Journal) hashEvents(from, to int, schema SchemaVersion, visit func(n in
 }
 
 // FindDivergence compares the events of j after event from with the digest, which was recorded
-// under schema. It returns the range of Seqs that contains the first differing event, or 0, 0 if
-// all events match. Each check is one byte, so with probability 1/256 the difference lies before
-// the returned range.
+// under schema. It returns the range of event numbers that contains the first difference, or 0, 0
+// if all events match. The intermediate checksums are only one byte long, so with probability 1/256
+// the difference lies before the returned range.
 func (d Digest) FindDivergence(j *Journal, from int, schema SchemaVersion) (first, last int) {
 	n := min(d.Events, j.Len()-from)
 	interval := checkInterval(d.Events)
-	agreed := 0 // agreed is the number of leading events whose checks match.
+	agreed := 0 // agreed is the number of leading events whose checksums match.
 	found := false
 	sum := j.hashEvents(from, from+n, schema, func(n int, sum func() []byte) bool {
 		switch {

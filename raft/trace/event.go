@@ -4,7 +4,7 @@
 // ([Tables]), the exports and the front end are all derived from the journal.
 //
 // Package sim appends to a [Journal], and other packages read it with [Journal.Events] and
-// [Journal.At]. A journal stores each event as a fixed-size header plus ranges of shared lists, and
+// [Journal.StateAt]. A journal stores each event as a fixed-size header plus ranges of shared lists, and
 // assembles an [Event] when it is read. Appended data is immutable, so branches share their common
 // prefix, and events, messages and states share the nodes' log entries.
 package trace
@@ -33,7 +33,7 @@ type Change struct {
 type Write struct {
 	Key, Value string
 	Deleted    bool
-	Request    raft.RequestID // Request, if nonzero, identifies a cached response and replaces Key.
+	Request    raft.RequestID // Request is nonzero if the write updates the cached response to that request. Key is then unused.
 }
 
 // LinkState determines how a directed network link treats messages.
@@ -63,7 +63,7 @@ type Event struct {
 	Kind    Kind        // Kind is the type of the event.
 	Node    raft.NodeID // Node is the node or client where the event occurred, or [raft.None] for the whole cluster.
 	Message MessageID   // Message is the message that the event affects, or 0.
-	Cause   int         // Cause is the Seq of the event that enabled this event, or 0 for an external input.
+	Cause   int         // Cause is the sequence number of the event that led to this event, or 0 for an external input.
 	Action  int         // Action is the 1-based number of the action that produced the event, or 0 during startup.
 	Move    int         // Move is the 1-based number of the policy move that produced the event, or 0 outside a policy.
 
@@ -72,7 +72,7 @@ type Event struct {
 	Changes []Change
 	Entries []raft.Entry // Entries are appended to the node's log.
 	Writes  []Write      // Writes are applied to the node's state machine.
-	Created []Message    // Created holds new messages, which join the node's outbox except in Request and Duplicate events.
+	Created []Message    // Created holds the messages that the event creates. They go into the node's outbox, except in Request and Duplicate events.
 	Links   []Link
 	Notes   Notes  // Notes explain the decisions that the node made.
 	Text    string // Text is a section title, a description of a node's overrides, or the reason for a client's retry.
@@ -88,8 +88,9 @@ func (e *Event) Value(f Field) (value uint64, changed bool) {
 	return 0, false
 }
 
-// Weight returns the cost of the event for event quotas. An event costs 1, plus 1 for every eight
-// entries and writes that it carries, because eight of them can occupy a kilobyte.
+// Weight returns how much the event counts against a limit on the number of events. An event counts
+// as 1, plus 1 for every eight log entries and writes that it carries, because eight of them can
+// occupy a kilobyte.
 func (e *Event) Weight() int {
 	carried := len(e.Entries) + len(e.Writes)
 	for i := range e.Created {

@@ -16,9 +16,9 @@ const (
 	Lose              Kind = 8  // Lose means that the network or a crashed node loses a message.
 	Drop              Kind = 9  // Drop means that an action discards a message.
 	Duplicate         Kind = 10 // Duplicate means that the network or an action copies a message. The copy is in Created.
-	Delay             Kind = 11 // Delay means that a message is postponed until Due, or held if Due is not set.
+	Delay             Kind = 11 // Delay means that a message is postponed to the time in the event's Due change. Without such a change, the message is held until it is released.
 	Release           Kind = 12 // Release means that a delayed or held message becomes deliverable.
-	Reorder           Kind = 13 // Reorder means that a message moves behind the message After in its queue.
+	Reorder           Kind = 13 // Reorder means that a message moves behind another message in its queue. The event's After change identifies the other message.
 	HoldAtLink        Kind = 14 // HoldAtLink means that a message is held on a link in the Holding state.
 	Crash             Kind = 15 // Crash means that a node stops and loses its volatile state.
 	Restart           Kind = 16 // Restart means that a node boots from its disk.

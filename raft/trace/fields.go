@@ -27,7 +27,7 @@ const (
 	HeartbeatDue        Field = 17 // HeartbeatDue is the heartbeat timer's deadline in virtual ms, or 0 if it is stopped.
 	Timers              Field = 18 // Timers is 1 if the cluster's timers are running and 0 if they are manual.
 	Due                 Field = 19 // Due is the arrival time of the event's message in virtual ms.
-	After               Field = 20 // After is the ID of the message that the event's message moves behind.
+	After               Field = 20 // After is the ID of the message behind which a Reorder event places its own message.
 	SnapshotIndex       Field = 21 // SnapshotIndex is the last index that the node's snapshot covers.
 	SnapshotTerm        Field = 22 // SnapshotTerm is the term of the last entry that the snapshot covers.
 	SnapshotDigest      Field = 23 // SnapshotDigest is the hash of the entries that the snapshot covers.
@@ -38,7 +38,7 @@ const (
 	Joining             Field = 28
 	Target              Field = 29 // Target is the target node of a leadership transfer.
 	LeaseUntil          Field = 30
-	Writes              Field = 31 // Writes counts unflushed writes. When it is 0, so are DiskTerm, DiskVote and DiskLast.
+	Writes              Field = 31 // Writes is the number of unflushed writes. If it is 0, then DiskTerm, DiskVote and DiskLast are also 0.
 	DiskTerm            Field = 32
 	DiskVote            Field = 33
 	DiskLast            Field = 34 // DiskLast is the index of the last durable log entry.
@@ -83,7 +83,7 @@ var Fields = []FieldInfo{
 	{Voters, "voters", NodeScope, raft.UnitNodes, "the voting members according to the node's log", func(n *NodeState) uint64 { return uint64(n.Configuration.Voters) }},
 	{OldVoters, "oldVoters", NodeScope, raft.UnitNodes, "the old voters during joint consensus, of which a majority is also required", func(n *NodeState) uint64 { return uint64(n.Configuration.Old) }},
 	{Joining, "joining", NodeScope, raft.UnitNodes, "the learners that the leader is catching up before they can vote", func(n *NodeState) uint64 { return uint64(n.Joining) }},
-	{Target, "target", NodeScope, raft.UnitNode, "the target of the leader's leadership transfer", func(n *NodeState) uint64 { return uint64(n.Target) }},
+	{Target, "target", NodeScope, raft.UnitNode, "the target of the leader's leadership transfer", func(n *NodeState) uint64 { return uint64(n.TransferTarget) }},
 	{LeaseUntil, "lease", NodeScope, raft.UnitTime, "the time at which the leader's lease expires", func(n *NodeState) uint64 { return uint64(n.LeaseUntil) }},
 	{Writes, "writes", NodeScope, raft.UnitNumber, "the number of unflushed writes", func(n *NodeState) uint64 { return uint64(n.Disk.Writes) }},
 	{DiskTerm, "diskTerm", NodeScope, raft.UnitTerm, "the durable currentTerm, while writes are unflushed", func(n *NodeState) uint64 { return uint64(n.Disk.Term) }},

@@ -8,7 +8,7 @@ import (
 )
 
 // checkpointInterval is the number of events between two saved states of a journal. It trades
-// memory against the time that [Journal.At] needs.
+// memory against the time that [Journal.StateAt] needs.
 const checkpointInterval = 1024
 
 // Journal is the ordered list of a run's events. It saves the [State] periodically, so that the
@@ -35,16 +35,16 @@ func (j *Journal) TotalNodes() int { return len(j.last.Nodes) - 1 }
 // Len returns the number of events.
 func (j *Journal) Len() int { return j.last.Seq }
 
-// pendingPerWeight is the number of pending messages that adds 1 to the weight of each event.
-// Applying an event requires a linear search of the pending messages.
+// pendingPerWeight sets the surcharge for long message queues. Each event weighs 1 more for every
+// pendingPerWeight pending messages, because applying an event searches those messages linearly.
 const pendingPerWeight = 1024
 
-// Weight returns the cost of the journal for event quotas. It is the sum of [Event.Weight] over all
-// events, plus 1 per event for every 1024 messages pending after that event. The weight depends
-// only on the events, so branches and replays agree on it.
+// Weight returns how much the journal counts against a limit on the number of events. It is the sum
+// of [Event.Weight] over all events, plus 1 per event for every 1024 messages pending after that
+// event. The weight depends only on the events, so branches and replays agree on it.
 func (j *Journal) Weight() int { return j.last.weight }
 
-// Events returns an iterator over the events whose Seq is greater than from.
+// Events returns an iterator over the events whose sequence number is greater than from.
 func (j *Journal) Events(from int) iter.Seq[*Event] {
 	return func(yield func(*Event) bool) {
 		for seq := from + 1; seq <= j.Len(); seq++ {
@@ -55,10 +55,10 @@ func (j *Journal) Events(from int) iter.Seq[*Event] {
 	}
 }
 
-// Event returns the event with the given Seq, which must be from 1 to Len.
+// Event returns the event with the given sequence number, which must be from 1 to Len.
 func (j *Journal) Event(seq int) *Event {
 	e := &Event{Seq: seq} // This method is small enough to inline, so e stays on the stack unless the caller retains it.
-	j.storage.read(e)
+	j.storage.readEvent(e)
 	return e
 }
 
@@ -85,8 +85,9 @@ func (j *Journal) AppendWithLog(e *Event, log []raft.Entry) {
 // updates it in place.
 func (j *Journal) Last() *State { return j.last }
 
-// At returns the state after event seq, which must be from 0 to Len. The caller owns the result.
-func (j *Journal) At(seq int) *State {
+// StateAt returns the state after event seq, which must be from 0 to Len. The caller owns the
+// result.
+func (j *Journal) StateAt(seq int) *State {
 	s, k := NewState(j.nodes), seq/checkpointInterval
 	if k > 0 {
 		s = j.checkpoints[k-1].Clone()
@@ -106,12 +107,12 @@ func (j *Journal) At(seq int) *State {
 // journal does not affect the other.
 func (j *Journal) Prefix(n int) *Journal {
 	k := n / checkpointInterval
-	return &Journal{nodes: j.nodes, storage: j.storage.prefix(n), last: j.At(n), checkpoints: j.checkpoints[:k:k]}
+	return &Journal{nodes: j.nodes, storage: j.storage.prefix(n), last: j.StateAt(n), checkpoints: j.checkpoints[:k:k]}
 }
 
-// FirstDifference returns the Seq of the first event whose JSON differs between the two journals,
-// or 0 if they are identical. If one journal is a prefix of the other, it returns the Seq of the
-// first extra event.
+// FirstDifference returns the sequence number of the first event whose JSON differs between the two
+// journals, or 0 if they are identical. If one journal is a prefix of the other, it returns the
+// number of the first extra event.
 func FirstDifference(a, b *Journal) int {
 	var jsonA, jsonB []byte
 	for seq := 1; seq <= min(a.Len(), b.Len()); seq++ {

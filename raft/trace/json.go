@@ -53,29 +53,29 @@ func (w *jsonWriter) uint(v uint64) { w.comma(); w.b = strconv.AppendUint(w.b, v
 
 func (w *jsonWriter) string(s string) { w.comma(); w.b = appendJSONString(w.b, s) }
 
-func (w *jsonWriter) num(k string, v uint64) {
+func (w *jsonWriter) writeNumberField(k string, v uint64) {
 	if v != 0 {
 		w.key(k)
 		w.b = strconv.AppendUint(w.b, v, 10)
 	}
 }
 
-func (w *jsonWriter) flag(k string, on bool) {
+func (w *jsonWriter) writeFlagField(k string, on bool) {
 	if on {
-		w.num(k, 1)
+		w.writeNumberField(k, 1)
 	}
 }
 
-func (w *jsonWriter) text(k, s string) {
+func (w *jsonWriter) writeTextField(k, s string) {
 	if s != "" {
 		w.key(k)
 		w.b = appendJSONString(w.b, s)
 	}
 }
 
-// list writes an array of n elements under the key k, calling element for each index. It writes
+// writeListField writes an array of n elements under the key k, calling element for each index. It writes
 // nothing if n is 0.
-func (w *jsonWriter) list(k string, n int, element func(i int)) {
+func (w *jsonWriter) writeListField(k string, n int, element func(i int)) {
 	if n == 0 {
 		return
 	}
@@ -111,16 +111,16 @@ func (e *Event) AppendJSON(b []byte) []byte { return e.writeJSON(&jsonWriter{b: 
 
 func (e *Event) writeJSON(w *jsonWriter) []byte {
 	w.open('{')
-	w.num("n", uint64(e.Seq))
-	w.num("t", uint64(e.Time))
-	w.text("k", e.Kind.String())
-	w.num("at", uint64(e.Node))
-	w.num("m", uint64(e.Message))
-	w.num("by", uint64(e.Cause))
-	w.num("a", uint64(e.Action))
-	w.num("v", uint64(e.Move))
-	w.flag("q", e.Unrecorded)
-	w.list("c", len(e.Changes), func(i int) {
+	w.writeNumberField("n", uint64(e.Seq))
+	w.writeNumberField("t", uint64(e.Time))
+	w.writeTextField("k", e.Kind.String())
+	w.writeNumberField("at", uint64(e.Node))
+	w.writeNumberField("m", uint64(e.Message))
+	w.writeNumberField("by", uint64(e.Cause))
+	w.writeNumberField("a", uint64(e.Action))
+	w.writeNumberField("v", uint64(e.Move))
+	w.writeFlagField("q", e.Unrecorded)
+	w.writeListField("c", len(e.Changes), func(i int) {
 		c := e.Changes[i]
 		w.comma()
 		w.open('[')
@@ -131,12 +131,12 @@ func (e *Event) writeJSON(w *jsonWriter) []byte {
 		}
 		w.close(']')
 	})
-	w.entries("log", e.Entries)
-	w.writes(e.Writes)
-	w.list("new", len(e.Created), func(i int) { w.comma(); w.message(e.Created[i]) })
-	w.links("net", e.Links)
-	w.notes("why", e)
-	w.text("text", e.Text)
+	w.writeEntries("log", e.Entries)
+	w.writeStateMachineUpdates(e.Writes)
+	w.writeListField("new", len(e.Created), func(i int) { w.comma(); w.writeMessage(e.Created[i]) })
+	w.writeLinks("net", e.Links)
+	w.writeNotes("why", e)
+	w.writeTextField("text", e.Text)
 	w.close('}')
 	return w.b
 }
@@ -144,14 +144,14 @@ func (e *Event) writeJSON(w *jsonWriter) []byte {
 // MarshalJSON returns the event's compact JSON form.
 func (e *Event) MarshalJSON() ([]byte, error) { return e.AppendJSON(nil), nil }
 
-// writes encodes the state machine's key updates under "kv" and its response cache updates under
+// writeStateMachineUpdates encodes the state machine's key updates under "kv" and its response cache updates under
 // "done".
-func (w *jsonWriter) writes(writes []Write) {
+func (w *jsonWriter) writeStateMachineUpdates(writes []Write) {
 	pairs := 0
 	for pairs < len(writes) && writes[pairs].Request == 0 {
 		pairs++
 	}
-	w.list("kv", pairs, func(i int) {
+	w.writeListField("kv", pairs, func(i int) {
 		w.comma()
 		w.open('[')
 		w.string(writes[i].Key)
@@ -161,7 +161,7 @@ func (w *jsonWriter) writes(writes []Write) {
 		w.close(']')
 	})
 	responses := writes[pairs:]
-	w.list("done", len(responses), func(i int) {
+	w.writeListField("done", len(responses), func(i int) {
 		w.comma()
 		w.open('[')
 		w.uint(uint64(responses[i].Request))
@@ -172,7 +172,7 @@ func (w *jsonWriter) writes(writes []Write) {
 	})
 }
 
-func (w *jsonWriter) notes(k string, e *Event) {
+func (w *jsonWriter) writeNotes(k string, e *Event) {
 	if e.Notes.Empty() {
 		return
 	}
@@ -202,8 +202,8 @@ func (w *jsonWriter) notes(k string, e *Event) {
 	w.close(']')
 }
 
-func (w *jsonWriter) entries(k string, entries []raft.Entry) {
-	w.list(k, len(entries), func(i int) {
+func (w *jsonWriter) writeEntries(k string, entries []raft.Entry) {
+	w.writeListField(k, len(entries), func(i int) {
 		e := entries[i]
 		w.comma()
 		w.open('[')
@@ -220,8 +220,8 @@ func (w *jsonWriter) entries(k string, entries []raft.Entry) {
 	})
 }
 
-func (w *jsonWriter) links(k string, links []Link) {
-	w.list(k, len(links), func(i int) {
+func (w *jsonWriter) writeLinks(k string, links []Link) {
+	w.writeListField(k, len(links), func(i int) {
 		w.comma()
 		w.open('[')
 		w.uint(uint64(links[i].From))
@@ -231,11 +231,11 @@ func (w *jsonWriter) links(k string, links []Link) {
 	})
 }
 
-func (w *jsonWriter) message(m Message) {
+func (w *jsonWriter) writeMessage(m Message) {
 	w.open('{')
-	w.num("id", uint64(m.ID))
-	w.num("of", uint64(m.Parent))
-	w.text("y", m.Type.Kind().Code)
+	w.writeNumberField("id", uint64(m.ID))
+	w.writeNumberField("of", uint64(m.Parent))
+	w.writeTextField("y", m.Type.Kind().Code)
 	for i := range raft.MessageFields {
 		f := &raft.MessageFields[i]
 		if !w.schema.isLatest() && f.Number > w.schema.MessageFields {
@@ -243,11 +243,11 @@ func (w *jsonWriter) message(m Message) {
 		}
 		switch f.Unit {
 		case raft.UnitEntries:
-			w.entries(f.Key, f.Entries(m.Message))
+			w.writeEntries(f.Key, f.Entries(m.Message))
 		case raft.UnitText, raft.UnitStatus:
-			w.text(f.Key, f.Text(m.Message))
+			w.writeTextField(f.Key, f.Text(m.Message))
 		default:
-			w.num(f.Key, f.Value(m.Message))
+			w.writeNumberField(f.Key, f.Value(m.Message))
 		}
 	}
 	w.close('}')
@@ -257,11 +257,11 @@ func (w *jsonWriter) message(m Message) {
 func (s *State) AppendJSON(b []byte) []byte {
 	w := &jsonWriter{b: b}
 	w.open('{')
-	w.num("n", uint64(s.Seq))
-	w.num("t", uint64(s.Time))
-	w.flag("run", s.Running)
-	w.list("nodes", len(s.Nodes)-1, func(i int) { w.comma(); w.node(&s.Nodes[i+1]) })
-	w.packets("client", s.Client.All())
+	w.writeNumberField("n", uint64(s.Seq))
+	w.writeNumberField("t", uint64(s.Time))
+	w.writeFlagField("run", s.Running)
+	w.writeListField("nodes", len(s.Nodes)-1, func(i int) { w.comma(); w.writeNode(&s.Nodes[i+1]) })
+	w.writePackets("client", s.Client.All())
 	var cut []Link
 	for from := range s.Links {
 		for to, state := range s.Links[from] {
@@ -270,17 +270,17 @@ func (s *State) AppendJSON(b []byte) []byte {
 			}
 		}
 	}
-	w.links("net", cut)
+	w.writeLinks("net", cut)
 	w.close('}')
 	return w.b
 }
 
-func (w *jsonWriter) node(n *NodeState) {
+func (w *jsonWriter) writeNode(n *NodeState) {
 	w.open('{')
-	w.num("id", uint64(n.ID))
+	w.writeNumberField("id", uint64(n.ID))
 	for i := range Fields {
 		if f := &Fields[i]; f.get != nil {
-			w.num(f.Name, f.get(n))
+			w.writeNumberField(f.Name, f.get(n))
 		}
 	}
 	var next, match []Change
@@ -293,34 +293,34 @@ func (w *jsonWriter) node(n *NodeState) {
 			match = append(match, Change{Peer: raft.NodeID(id), Value: uint64(p.MatchIndex)})
 		}
 	}
-	w.progress(NextIndex.String(), next)
-	w.progress(MatchIndex.String(), match)
-	w.num(SnapshotIndex.String(), uint64(n.Log.SnapshotIndex))
-	w.num(SnapshotTerm.String(), uint64(n.Log.SnapshotTerm))
-	w.num(SnapshotDigest.String(), n.Log.SnapshotDigest)
-	w.entries("log", n.Log.Entries)
-	w.list("kv", len(n.StateMachine), func(i int) {
+	w.writeProgress(NextIndex.String(), next)
+	w.writeProgress(MatchIndex.String(), match)
+	w.writeNumberField(SnapshotIndex.String(), uint64(n.Log.SnapshotIndex))
+	w.writeNumberField(SnapshotTerm.String(), uint64(n.Log.SnapshotTerm))
+	w.writeNumberField(SnapshotDigest.String(), n.Log.SnapshotDigest)
+	w.writeEntries("log", n.Log.Entries)
+	w.writeListField("kv", len(n.StateMachine), func(i int) {
 		w.comma()
 		w.open('[')
 		w.string(n.StateMachine[i].Key)
 		w.string(n.StateMachine[i].Value)
 		w.close(']')
 	})
-	w.list("done", len(n.Responses), func(i int) {
+	w.writeListField("done", len(n.Responses), func(i int) {
 		w.comma()
 		w.open('[')
 		w.uint(uint64(n.Responses[i].Serial))
 		w.string(n.Responses[i].Result)
 		w.close(']')
 	})
-	w.text("own", n.Overrides)
-	w.packets("out", n.Outbox.All())
-	w.packets("in", n.Inbox.All())
+	w.writeTextField("own", n.Overrides)
+	w.writePackets("out", n.Outbox.All())
+	w.writePackets("in", n.Inbox.All())
 	w.close('}')
 }
 
-func (w *jsonWriter) progress(k string, changes []Change) {
-	w.list(k, len(changes), func(i int) {
+func (w *jsonWriter) writeProgress(k string, changes []Change) {
+	w.writeListField(k, len(changes), func(i int) {
 		w.comma()
 		w.open('[')
 		w.uint(uint64(changes[i].Peer))
@@ -329,14 +329,14 @@ func (w *jsonWriter) progress(k string, changes []Change) {
 	})
 }
 
-func (w *jsonWriter) packets(k string, q []Packet) {
-	w.list(k, len(q), func(i int) {
+func (w *jsonWriter) writePackets(k string, q []Packet) {
+	w.writeListField(k, len(q), func(i int) {
 		w.comma()
 		w.open('{')
 		w.key("m")
-		w.message(q[i].Message)
-		w.num("due", uint64(q[i].Due))
-		w.num("hold", uint64(q[i].Hold))
+		w.writeMessage(q[i].Message)
+		w.writeNumberField("due", uint64(q[i].Due))
+		w.writeNumberField("hold", uint64(q[i].Hold))
 		w.close('}')
 	})
 }

@@ -20,8 +20,8 @@ func (e *Event) AppendLegacyJSON(b []byte, schema SchemaVersion) []byte {
 	return legacy.writeJSON(&jsonWriter{b: b, schema: schema})
 }
 
-// legacyNoteCodes maps each note that was later split off from a more general note to that original
-// note.
+// legacyNoteCodes maps newer, more specific note codes to the general codes that earlier releases
+// recorded in their place.
 var legacyNoteCodes = map[raft.NoteCode]raft.NoteCode{
 	raft.NoteForcedPreVote:       raft.NotePreVoteStarted,
 	raft.NoteForcedElection:      raft.NoteElectionStarted,
@@ -30,8 +30,9 @@ var legacyNoteCodes = map[raft.NoteCode]raft.NoteCode{
 	raft.NoteVoteRequestToLeader: raft.NoteVoteLeaderActive,
 }
 
-// legacyNote converts a note made at the node at to the form that it had under this schema, and
-// returns its number of arguments. exists is false if the schema has no equivalent note.
+// legacyNote converts the note n, recorded by the node with ID at, to the form that it had in this
+// schema version. It also returns the note's number of arguments. exists is false if the version
+// has no equivalent note.
 func (k SchemaVersion) legacyNote(n raft.Note, at raft.NodeID) (legacy raft.Note, numArgs int, exists bool) {
 	if k.isLatest() {
 		return n, n.Code.Kind().NumArgs(), true

@@ -7,13 +7,13 @@ import "raftplay/raft"
 type Log struct {
 	SnapshotIndex  raft.Index // SnapshotIndex is the last index that the snapshot covers, or 0 if there is no snapshot.
 	SnapshotTerm   raft.Term  // SnapshotTerm is the term of the entry at SnapshotIndex.
-	SnapshotDigest uint64     // SnapshotDigest is the hash of the covered entries. See [DigestOfSnapshot].
+	SnapshotDigest uint64     // SnapshotDigest is the hash of the covered entries. See [TruncateDigest].
 	Entries        []raft.Entry
 }
 
-// DigestOfSnapshot truncates a log digest (see [raft.Log.Digest]) to the 48 bits that the journal
+// TruncateDigest truncates a log digest (see [raft.Log.Digest]) to the 48 bits that the journal
 // stores, so that JavaScript can read it as an exact integer.
-func DigestOfSnapshot(digest uint64) uint64 { return digest & (1<<48 - 1) }
+func TruncateDigest(digest uint64) uint64 { return digest & (1<<48 - 1) }
 
 // FirstIndex returns the index that follows the snapshot, which is the index of the first entry if
 // the log has any.
@@ -30,9 +30,9 @@ func (l *Log) LastTerm() raft.Term {
 	return l.Entries[len(l.Entries)-1].Term
 }
 
-// From returns the entries from index i onward. i must be at least FirstIndex. The result shares
+// EntriesFrom returns the entries from index i onward. i must be at least FirstIndex. The result shares
 // memory with the log.
-func (l *Log) From(i raft.Index) []raft.Entry {
+func (l *Log) EntriesFrom(i raft.Index) []raft.Entry {
 	rest := l.Entries[min(i-l.FirstIndex(), raft.Index(len(l.Entries))):]
 	return rest[:len(rest):len(rest)]
 }

@@ -56,7 +56,7 @@ func TestApplySnapshotChanges(t *testing.T) {
 		}
 	}
 	log, _ := logAfter(grown, Event{Changes: snapshotChanges(1, 1)})
-	if rest := log.From(3); len(rest) != 1 || rest[0].Term != 2 || len(log.From(4)) != 0 || len(log.From(9)) != 0 {
+	if rest := log.EntriesFrom(3); len(rest) != 1 || rest[0].Term != 2 || len(log.EntriesFrom(4)) != 0 || len(log.EntriesFrom(9)) != 0 {
 		t.Errorf("From(3) = %+v, want one entry of term 2", rest)
 	}
 }

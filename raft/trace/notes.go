@@ -41,8 +41,8 @@ func (n *Notes) add(note *raft.Note) {
 	n.words = append(append(n.words, word), note.Args[:numArgs]...)
 }
 
-// rebase returns a copy of the notes whose strings are appended to texts and indexed accordingly.
-func (n Notes) rebase(texts []string) Notes {
+// withTextTable returns a copy of the notes that stores its free-text strings at the end of texts.
+func (n Notes) withTextTable(texts []string) Notes {
 	moved := Notes{texts: texts}
 	for note := range n.All() {
 		moved.add(&note)

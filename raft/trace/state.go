@@ -28,8 +28,8 @@ type PauseState uint8
 // These are the pause states. Their values appear in the journal's JSON and must not change.
 const (
 	NotPaused PauseState = 0
-	Suspended PauseState = 1 // Suspended nodes' clocks keep running, so expired timers fire after the node resumes.
-	Frozen    PauseState = 2 // Frozen nodes' clocks are stopped too.
+	Suspended PauseState = 1 // Suspended means that the node is paused but its clock runs, so expired timers fire after it resumes.
+	Frozen    PauseState = 2 // Frozen means that the node is paused and its clock is stopped.
 )
 
 // Packet is a pending message in an inbox or outbox.
@@ -37,7 +37,7 @@ type Packet struct {
 	Message
 	Due     int64 // Due is the arrival time in virtual ms. It is 0 while the message is in an outbox.
 	Hold    Hold
-	orderID MessageID // orderID overrides the ID in OrderKey after a Reorder event, and is 0 otherwise.
+	orderID MessageID // orderID is the sort key that a Reorder event assigned to the message, or 0 if the message sorts by its own ID.
 }
 
 // OrderKey returns the key that sorts pending messages from oldest to newest. It is the message's
@@ -138,8 +138,9 @@ func (s *State) apply(e *Event, log []raft.Entry) {
 	s.weight += e.Weight() + s.queued/pendingPerWeight
 }
 
-// sharedLog returns the node's entries after the event e as a prefix of its log in the state later,
-// which avoids a copy. It returns nil unless e.Entries aliases the expected position of that log.
+// sharedLog avoids copying a log when replaying the event e. If the node's log after e is a prefix
+// of its log in the state later, and both use the same memory, sharedLog returns that prefix.
+// Otherwise it returns nil.
 func (s *State) sharedLog(later *State, e *Event) []raft.Entry {
 	if len(e.Entries) == 0 || int(e.Node) >= len(s.Nodes) {
 		return nil
@@ -159,7 +160,7 @@ func (s *State) updateQueues(e *Event) {
 	case Send, Handle, Lose, Drop:
 		p := s.removePacket(e)
 		if e.Kind == Send {
-			p.Due = valueOf(e, Due)
+			p.Due = changedValue(e, Due)
 			s.inbox(p.To).Push(p)
 		} else {
 			s.queued--
@@ -173,22 +174,22 @@ func (s *State) updateQueues(e *Event) {
 		}
 	case Release:
 		p := s.packetOf(e)
-		p.Hold, p.Due = NotHeld, valueOf(e, Due)
+		p.Hold, p.Due = NotHeld, changedValue(e, Due)
 	case HoldAtLink:
 		s.packetOf(e).Hold = HeldOnLink
 	case Reorder:
 		p := s.removePacket(e)
-		q, i := s.locate(e.Node, MessageID(valueOf(e, After)))
+		q, i := s.locateMessage(e.Node, MessageID(changedValue(e, After)))
 		p.orderID = q.At(i).OrderKey()
 		q.Insert(i+1, p)
 	case Request:
 		for _, m := range e.Created {
-			s.inbox(m.To).Push(Packet{Message: m, Due: valueOf(e, Due)})
+			s.inbox(m.To).Push(Packet{Message: m, Due: changedValue(e, Due)})
 		}
 	case Duplicate:
-		q, i := s.locate(e.Node, e.Message)
+		q, i := s.locateMessage(e.Node, e.Message)
 		for _, m := range e.Created {
-			q.Push(Packet{Message: m, Due: valueOf(e, Due), Hold: q.At(i).Hold})
+			q.Push(Packet{Message: m, Due: changedValue(e, Due), Hold: q.At(i).Hold})
 		}
 	case Start, Section, Timeout, Heartbeat, Crash, Restart, Wipe, Network, Edit, Clock,
 		StepDown, Abandon, Pause, Resume, Configure, AddNode, Compact, Transfer, Flush, MembershipRequest: // These events do not affect pending messages.
@@ -254,7 +255,7 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 		case Joining:
 			n.Joining = raft.NodeSet(c.Value)
 		case Target:
-			n.Target = raft.NodeID(c.Value)
+			n.TransferTarget = raft.NodeID(c.Value)
 		case LeaseUntil:
 			n.LeaseUntil = int64(c.Value)
 		case Writes:
@@ -329,19 +330,19 @@ func (n *NodeState) updateResponseCache(w *Write) {
 	n.Responses = append(before[:len(before):len(before)], after...)
 }
 
-func valueOf(e *Event, f Field) int64 {
+func changedValue(e *Event, f Field) int64 {
 	v, _ := e.Value(f)
 	return int64(v)
 }
 
-// Find returns the pending message with the given ID, or nil if it is not pending.
-func (s *State) Find(id MessageID) *Packet {
+// FindPending returns the pending message with the given ID, or nil if it is not pending.
+func (s *State) FindPending(id MessageID) *Packet {
 	for node := range s.Nodes {
-		if q, i := s.locate(raft.NodeID(node), id); q != nil {
+		if q, i := s.locateMessage(raft.NodeID(node), id); q != nil {
 			return q.At(i)
 		}
 	}
-	if q, i := s.locate(raft.Client, id); q != nil {
+	if q, i := s.locateMessage(raft.Client, id); q != nil {
 		return q.At(i)
 	}
 	return nil
@@ -354,9 +355,9 @@ func (s *State) inbox(to raft.NodeID) *Queue[Packet] {
 	return &s.Nodes[to].Inbox
 }
 
-// locate returns the queue of the node at that contains the message id, and the message's index. It
-// returns nil, -1 if the message is not pending at that node.
-func (s *State) locate(at raft.NodeID, id MessageID) (*Queue[Packet], int) {
+// locateMessage searches the inbox and outbox of the node with ID at for the message id. It returns
+// the queue and the message's index, or nil and -1 if the message is not there.
+func (s *State) locateMessage(at raft.NodeID, id MessageID) (*Queue[Packet], int) {
 	in := s.inbox(at)
 	if i := indexOf(in, id); i >= 0 {
 		return in, i
@@ -382,24 +383,24 @@ func indexOf(q *Queue[Packet], id MessageID) int {
 
 // packetOf returns the pending message that the event affects.
 func (s *State) packetOf(e *Event) *Packet {
-	q, i := s.mustLocate(e)
+	q, i := s.mustLocateMessage(e)
 	return q.At(i)
 }
 
 // removePacket removes the message that the event affects from its queue and returns it.
 func (s *State) removePacket(e *Event) Packet {
-	q, i := s.mustLocate(e)
+	q, i := s.mustLocateMessage(e)
 	return q.Take(i)
 }
 
-func (s *State) mustLocate(e *Event) (*Queue[Packet], int) {
+func (s *State) mustLocateMessage(e *Event) (*Queue[Packet], int) {
 	if e.Kind == Send { // Check the outbox first, because it is usually much shorter than the inbox.
 		out := &s.Nodes[e.Node].Outbox
 		if i := indexOf(out, e.Message); i >= 0 {
 			return out, i
 		}
 	}
-	q, i := s.locate(e.Node, e.Message)
+	q, i := s.locateMessage(e.Node, e.Message)
 	if q == nil {
 		panic(fmt.Sprintf("trace: event %d refers to message m%d, which is not pending", s.Seq, e.Message))
 	}

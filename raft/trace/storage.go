@@ -12,14 +12,14 @@ const eventsPerPage = 128
 // eventStorage stores a journal's events compactly. The fixed-size part of each event is a header
 // in a page. The variable-size parts are consecutive ranges of lists that all events share.
 type eventStorage struct {
-	pages   []*page // Every page except the last is full.
+	pages   []*eventPage // Every page except the last is full.
 	changes chunkedList[Change]
 	notes   chunkedList[uint64]  // notes holds the packed words of every event's [Notes].
 	texts   []string             // texts holds the strings of free-text notes.
 	created chunkedList[Message] // created holds every message, in ID order.
 	writes  chunkedList[Write]
 	entries chunkedList[[]raft.Entry] // entries has one element for each event that appends log entries.
-	extras  []eventExtra              // extras is sorted by Seq.
+	extras  []eventExtra              // extras holds the rarely used parts of events, sorted by event number.
 }
 
 // These are the maximum chunk lengths of the shared lists. Each full chunk fits in about 8192
@@ -32,15 +32,15 @@ const (
 	entriesPerChunk   = 341
 )
 
-// page holds the headers of up to eventsPerPage consecutive events.
-type page struct {
+// eventPage holds the headers of up to eventsPerPage consecutive events.
+type eventPage struct {
 	headers    []eventHeader
 	start      listOffsets // start holds the length of each list before the page's first event.
 	chunkHints listOffsets // chunkHints holds the index of each list's last chunk when the page was created.
 }
 
-// eventHeader holds the fixed-size fields of an event and the offsets at which its ranges of the
-// shared lists end. Each range starts where the previous event's range ends.
+// eventHeader holds the fixed-size fields of an event. For each list in eventStorage, it also holds
+// the offset at which the event's elements end. They start where the previous event's elements end.
 type eventHeader struct {
 	time                 int64
 	message              MessageID
@@ -51,7 +51,7 @@ type eventHeader struct {
 	listOffsets
 }
 
-// listOffsets holds one position for each of the shared lists.
+// listOffsets holds an offset into each of the lists in eventStorage.
 type listOffsets struct{ changes, notes, created, writes, entries uint32 }
 
 // eventExtra holds the link changes and the text, which few events have.
@@ -93,17 +93,17 @@ func (r *eventStorage) add(e *Event) {
 // addNotes appends an event's notes and rewrites their text indexes to refer to r.texts.
 func (r *eventStorage) addNotes(notes Notes) {
 	if len(notes.texts) > 0 {
-		notes = notes.rebase(r.texts)
+		notes = notes.withTextTable(r.texts)
 		r.texts = notes.texts
 	}
 	r.notes.add(notes.words, noteWordsPerChunk)
 }
 
-// pageFor returns the page for the next event, whose Seq is seq. It starts a new page if the last
-// one is full.
-func (r *eventStorage) pageFor(seq int) *page {
+// pageFor returns the page for the next event, whose sequence number is seq. It starts a new page
+// if the last one is full.
+func (r *eventStorage) pageFor(seq int) *eventPage {
 	if (seq-1)%eventsPerPage == 0 {
-		p := &page{start: r.listLengths(), chunkHints: listOffsets{r.changes.lastChunk(), r.notes.lastChunk(), r.created.lastChunk(), r.writes.lastChunk(), r.entries.lastChunk()}}
+		p := &eventPage{start: r.listLengths(), chunkHints: listOffsets{r.changes.lastChunk(), r.notes.lastChunk(), r.created.lastChunk(), r.writes.lastChunk(), r.entries.lastChunk()}}
 		if seq > 1 { // The first page grows on demand, so that a short journal stays small.
 			p.headers = make([]eventHeader, 0, eventsPerPage)
 		}
@@ -116,8 +116,9 @@ func (r *eventStorage) listLengths() listOffsets {
 	return listOffsets{r.changes.length, r.notes.length, r.created.length, r.writes.length, r.entries.length}
 }
 
-// read fills in the event whose Seq is e.Seq. The event's slices share memory with the storage.
-func (r *eventStorage) read(e *Event) {
+// readEvent fills in the fields of the event whose sequence number is e.Seq. The event's slices
+// share memory with the storage.
+func (r *eventStorage) readEvent(e *Event) {
 	p, i := r.pages[(e.Seq-1)/eventsPerPage], (e.Seq-1)%eventsPerPage
 	from, to, hints := &p.start, &p.headers[i], &p.chunkHints
 	if i > 0 {
@@ -152,13 +153,13 @@ func (r *eventStorage) message(id MessageID) Message {
 
 // prefix returns a storage of the first n events. Appending to the result does not affect r.
 func (r *eventStorage) prefix(n int) eventStorage {
-	p := eventStorage{pages: append([]*page(nil), r.pages[:(n+eventsPerPage-1)/eventsPerPage]...)}
+	p := eventStorage{pages: append([]*eventPage(nil), r.pages[:(n+eventsPerPage-1)/eventsPerPage]...)}
 	if n == 0 {
 		return p
 	}
 	last := &p.pages[len(p.pages)-1]
 	rest := n - (len(p.pages)-1)*eventsPerPage
-	*last = &page{(*last).headers[:rest:rest], (*last).start, (*last).chunkHints} // Copy the last page, because the branch appends different events to it.
+	*last = &eventPage{(*last).headers[:rest:rest], (*last).start, (*last).chunkHints} // Copy the last page, because the branch appends different events to it.
 	end := &(*last).headers[rest-1]
 	p.changes, p.notes, p.created = r.changes.prefix(end.changes), r.notes.prefix(end.notes), r.created.prefix(end.created)
 	p.writes, p.entries = r.writes.prefix(end.writes), r.entries.prefix(end.entries)

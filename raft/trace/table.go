@@ -11,14 +11,14 @@ import (
 // in the format of the raftengine library's test documentation.
 type Table struct {
 	Title string // Title is the section's title, or "" for events before the first section.
-	First int    // First is the Seq of the section's first event.
+	First int    // First is the sequence number of the section's first event.
 	Nodes int    // Nodes is the number of nodes at the end of the section. Each has its own columns.
 	Rows  []Row
 }
 
 // Row is one row of a trace table. It describes an event at one node.
 type Row struct {
-	Event  int         // Event is the Seq of the event.
+	Event  int         // Event is the sequence number of the row's event.
 	Node   raft.NodeID // Node is the node in whose column the operation appears.
 	Op     string      // Op describes the operation, such as "ae+N-2 t-1 i-1 lt-1 e-1 c-1".
 	Roles  []string    // Roles holds each node's role after the event (FLWR, CNDI or LEAD), starting with N-1.
@@ -57,9 +57,9 @@ func Tables(j *Journal) []Table {
 type tableWriter struct {
 	journal       *Journal
 	state         *State
-	recordedLinks *State // recordedLinks reflects only the link changes that were not marked Unrecorded.
+	recordedLinks *State // recordedLinks tracks the link states as the table shows them. It omits changes from events that are hidden from the table.
 	sections      []Table
-	minority      []bool   // minority marks the nodes that recordedLinks separates from a majority.
+	minority      []bool   // minority is true for each node that the table shows as partitioned from the majority.
 	roles         []string // roles holds each node's role label. A crashed node retains its last role.
 	tables        []Table
 	previous      []nodeSummary // previous holds the nodes' values at the last row, or is nil at the start of a section.
@@ -134,8 +134,8 @@ func (w *tableWriter) addNodeColumns() {
 }
 
 // addNetworkRows adds a NETSPLIT row for each node that the event separates from a majority, and a
-// NETJOIN row for each node that it reconnects. Splits take effect together, while joins take
-// effect one row at a time.
+// NETJOIN row for each node that it reconnects. All separated nodes are marked as partitioned from
+// the first new row on, while a reconnected node stays marked until its own row.
 func (w *tableWriter) addNetworkRows(e *Event) {
 	for _, l := range e.Links {
 		w.recordedLinks.Links[l.From][l.To] = l.State
@@ -143,7 +143,7 @@ func (w *tableWriter) addNetworkRows(e *Event) {
 	for i := range w.recordedLinks.Nodes {
 		w.recordedLinks.Nodes[i].Configuration = w.state.Nodes[i].Configuration
 	}
-	split, now := w.minority, w.recordedLinks.minorities()
+	split, now := w.minority, w.recordedLinks.findMinorityNodes()
 	w.minority = make([]bool, len(now))
 	for i := range now {
 		w.minority[i] = now[i] || split[i]
@@ -195,8 +195,9 @@ func (w *tableWriter) addRow(e *Event, at raft.NodeID, op string) {
 		if w.previous != nil {
 			delta = formatDelta(w.previous[i], now[i])
 		}
-		// A node in the minority shows n=2 in every row except the first of a section and the row
-		// of its own crash. A node that rejoins shows n=1 in its NETJOIN row.
+		// In raftengine's format, "n=2" marks a partitioned node in every row, except the first row
+		// of a section and the row of the node's own crash. "n=1" marks a node in the row in which
+		// it rejoins.
 		switch {
 		case op == "NETJOIN" && at == raft.NodeID(i):
 			delta = strings.TrimSpace(delta + " n=1")
@@ -226,14 +227,14 @@ func formatDelta(before, after nodeSummary) string {
 
 func tableRole(r raft.Role) string { return raft.RoleKinds[r].Table }
 
-// minorities reports, by node ID, whether each node is separated from a majority. A node is in a
+// findMinorityNodes reports, by node ID, whether each node is separated from a majority. A node is in a
 // minority if the nodes that it can reach are not a majority of its configuration, or of either
 // half of a joint configuration. A node that has no configuration yet uses those of the nodes that
 // it can reach. If two disjoint groups each have a quorum, the smaller group is the minority.
-func (s *State) minorities() []bool {
+func (s *State) findMinorityNodes() []bool {
 	reached, hasQuorum := make([]raft.NodeSet, len(s.Nodes)), make([]bool, len(s.Nodes))
 	for i := 1; i < len(s.Nodes); i++ {
-		reached[i] = s.Reachable(raft.NodeID(i))
+		reached[i] = s.ReachableNodes(raft.NodeID(i))
 		c := s.Nodes[i].Configuration
 		hasQuorum[i] = raft.Configuration{Voters: c.Voters}.IsQuorum(reached[i]) || raft.Configuration{Voters: c.Old}.IsQuorum(reached[i])
 	}
@@ -252,9 +253,9 @@ func (s *State) minorities() []bool {
 	return out
 }
 
-// Reachable returns the nodes connected to id, directly or indirectly, by links that are open in
+// ReachableNodes returns the nodes connected to id, directly or indirectly, by links that are open in
 // both directions. The result includes id.
-func (s *State) Reachable(id raft.NodeID) raft.NodeSet {
+func (s *State) ReachableNodes(id raft.NodeID) raft.NodeSet {
 	reached := raft.SetOf(id)
 	for grown := true; grown; {
 		grown = false
