@@ -15,7 +15,10 @@ import './components/toasts.js'
 import './components/playback-bar.js'
 import './lesson/question-card.js'
 
-/** A Viewer that also answers "Why?" questions, which is all that a handout's components need from the app. */
+/**
+ * HandoutViewer extends Viewer with the "Why?" feature, which explains the causes of an event. It is the only App
+ * feature that a handout needs.
+ */
 class HandoutViewer extends Viewer {
   /** @param {import('./model/causes.js').WhyTarget} target @param {string} title */
   explain(target, title) {
@@ -24,12 +27,12 @@ class HandoutViewer extends Viewer {
 }
 
 /** @type {import('./net/wire.js').PlayedRun} */
-const played = JSON.parse(document.getElementById('run')?.textContent ?? '')
-const { config, scenario, cursor } = played
+const recording = JSON.parse(document.getElementById('run')?.textContent ?? '')
+const { config, scenario, cursor } = recording
 const store = new Store()
 const viewer = new HandoutViewer(store)
 watchBreakpoint(store)
-store.set({ page: 'handout', hints: false, branches: branchesFromRecording(played), config, scenario, revision: 1 })
+store.set({ page: 'handout', hints: false, branches: branchesFromRecording(recording), config, scenario, revision: 1 })
 viewer.seek(cursor)
 setApp(/** @type {import('./app/app.js').App} */ (/** @type {unknown} */ (viewer)))
 listenForKeys(viewer)

@@ -31,23 +31,23 @@ import './lesson/question-card.js'
 
 /** The custom elements that chunks/tools.js defines. */
 const TOOL_ELEMENTS = [
+  'rp-catalog',
   'rp-challenge',
   'rp-client',
   'rp-compare-dialog',
   'rp-comparison',
-  'rp-edit-dialog',
-  'rp-gallery',
+  'rp-edit-state-dialog',
+  'rp-help-dialog',
+  'rp-image-export-dialog',
   'rp-isolate-dialog',
-  'rp-keys-dialog',
   'rp-members-dialog',
   'rp-network-dialog',
-  'rp-other-rules-dialog',
-  'rp-own-dialog',
-  'rp-picture-dialog',
+  'rp-new-cluster-dialog',
+  'rp-node-config-dialog',
   'rp-rejoin-dialog',
   'rp-rename-dialog',
+  'rp-replay-dialog',
   'rp-rules',
-  'rp-sandbox-dialog',
   'rp-search',
   'rp-share-dialog',
   'rp-solved',
@@ -55,7 +55,7 @@ const TOOL_ELEMENTS = [
 ]
 
 registerChunk(TOOL_ELEMENTS, { name: 'tools', label: 'this part of the page', load: () => import('./chunks/tools.js') })
-registerChunk(['rp-class'], { name: 'class', label: 'the class page', load: () => import('./chunks/class.js') })
+registerChunk(['rp-class-page'], { name: 'class', label: 'the class page', load: () => import('./chunks/class.js') })
 registerChunk(['rp-editor'], {
   name: 'scenario-editor',
   label: 'the scenario editor',
@@ -66,13 +66,13 @@ const store = new Store()
 const app = new App(store)
 loadPrefs(store)
 watchBreakpoint(store)
-listenForKeys(app, () => openDialog('rp-keys-dialog'))
+listenForKeys(app, () => openDialog('rp-help-dialog'))
 addEventListener('hashchange', applyRoute)
 addEventListener('online', () => app.reconnect())
-document.querySelector('.skip')?.addEventListener('click', event => {
+document.querySelector('.skip-link')?.addEventListener('click', event => {
   event.preventDefault()
   ;/** @type {HTMLElement|null} */ (
-    document.querySelector('rp-editor input, rp-editor textarea, rp-diagram .dg-header, rp-gallery input')
+    document.querySelector('rp-editor input, rp-editor textarea, rp-diagram .diagram-header, rp-catalog input')
   )?.focus()
 })
 applyRoute()

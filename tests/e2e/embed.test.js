@@ -234,11 +234,11 @@ chromiumTest(
       assert.deepEqual([width, height], [320, 300])
       for (const name of ['Step back', 'Play', 'Step forward']) assert.ok(await embed.button(name).isVisible())
       const [now, frame] = [
-        await embed.diagram.locator('.dg-now').boundingBox(),
+        await embed.diagram.locator('.diagram-now').boundingBox(),
         await outer.page.locator('iframe').boundingBox(),
       ]
       assert.ok(now && frame && now.y - frame.y > 180, 'at the end of the run, past events should fill the frame')
-      assert.ok(await embed.diagram.locator('.row.current').isVisible(), 'the current event should be visible')
+      assert.ok(await embed.diagram.locator('.diagram-row.current').isVisible(), 'the current event should be visible')
     })
   },
   { expected: EMBED_REQUESTS },

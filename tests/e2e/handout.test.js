@@ -105,7 +105,7 @@ chromiumTest('a handout’s playback controls stay in one row at every window si
   ]) {
     await app.page.setViewportSize({ width, height })
     const middles = await app.page
-      .locator('.play, .transport .position, .settings > summary')
+      .locator('.play, .playback-bar .position, .settings > summary')
       .evaluateAll(all =>
         all.map(control => control.getBoundingClientRect()).map(({ top, bottom }) => (top + bottom) / 2),
       )

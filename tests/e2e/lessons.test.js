@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { checkAnswer, correctAnswer } from '../../static/js/app/questions.js'
+import { checkAnswer, getCorrectAnswer } from '../../static/js/app/questions.js'
 import { Journal } from '../../static/js/model/journal.js'
 import { listPendingMessages } from '../../static/js/model/pending.js'
 import { startServer } from './server.js'
@@ -47,7 +47,7 @@ for (const { name, title } of lessons)
       assert.equal(verdicts.filter(verdict => verdict.right).length, 1, question.words)
       for (const { right, text, explanation } of verdicts) {
         assert.ok(text && explanation, `${question.words} ${text}: missing answer text or explanation`)
-        assert.equal(explanation === correctAnswer(open).explanation, right, `${question.words} ${text}`)
+        assert.equal(explanation === getCorrectAnswer(open).explanation, right, `${question.words} ${text}`)
       }
     }
   })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Landmarks, lastRoleChange } from '../../static/js/app/landmarks.js'
+import { Landmarks, findLastRoleChange } from '../../static/js/app/landmarks.js'
 import { Journal } from '../../static/js/model/journal.js'
 
 /** @type {import('../../static/js/model/types.js').Event[]} */
@@ -46,12 +46,12 @@ function indexedJournal() {
 test('stepping stops only at step boundaries', () => {
   const { landmarks } = indexedJournal()
   assert.deepEqual(landmarks.stops, [1, 2, 3, 5, 6, 7, 8])
-  assert.equal(landmarks.stopAfter(3), 5)
-  assert.equal(landmarks.stopAfter(4), 5)
-  assert.equal(landmarks.stopAfter(8), 8)
-  assert.equal(landmarks.stopBefore(5), 3)
-  assert.equal(landmarks.stopBefore(4), 3)
-  assert.equal(landmarks.stopBefore(1), 1, 'stepping back should stop at the start of the run')
+  assert.equal(landmarks.nextStepBoundary(3), 5)
+  assert.equal(landmarks.nextStepBoundary(4), 5)
+  assert.equal(landmarks.nextStepBoundary(8), 8)
+  assert.equal(landmarks.previousStepBoundary(5), 3)
+  assert.equal(landmarks.previousStepBoundary(4), 3)
+  assert.equal(landmarks.previousStepBoundary(1), 1, 'stepping back should stop at the start of the run')
 })
 
 test('landmarks record the events of terms, elections, crashes and sections', () => {
@@ -65,10 +65,10 @@ test('landmarks record the events of terms, elections, crashes and sections', ()
   )
 })
 
-test('lastRoleChange returns the most recent role change up to the cursor', () => {
+test('findLastRoleChange returns the most recent role change up to the cursor', () => {
   const { journal } = indexedJournal()
-  assert.equal(lastRoleChange(journal, 1, 5), 3)
-  assert.equal(lastRoleChange(journal, 1, 7), 6)
-  assert.equal(lastRoleChange(journal, 1, 8), 8)
-  assert.equal(lastRoleChange(journal, 1, 2), 0)
+  assert.equal(findLastRoleChange(journal, 1, 5), 3)
+  assert.equal(findLastRoleChange(journal, 1, 7), 6)
+  assert.equal(findLastRoleChange(journal, 1, 8), 8)
+  assert.equal(findLastRoleChange(journal, 1, 2), 0)
 })

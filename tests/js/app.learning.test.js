@@ -1,10 +1,10 @@
 // Tests lesson questions, challenge status and saved progress.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { challengeRestriction, challengeStatus, starsFor } from '../../static/js/app/challenge-status.js'
+import { getChallengeRestriction, getChallengeStatus, computeStars } from '../../static/js/app/challenge-status.js'
 import { saveItem } from '../../static/js/app/prefs.js'
 import { recordAnswer, readProgress, recordSolution } from '../../static/js/app/progress.js'
-import { checkAnswer, answerFromClick, questionAt, correctAnswer } from '../../static/js/app/questions.js'
+import { checkAnswer, answerFromClick, getQuestionAtCursor, getCorrectAnswer } from '../../static/js/app/questions.js'
 
 /** @typedef {import('../../static/js/net/wire.js').Question} Question */
 
@@ -51,18 +51,18 @@ const lessonStore = (cursor, view) => ({
 })
 
 test('a question is open at its event until it is answered', () => {
-  for (const cursor of [3, 5]) assert.equal(questionAt(lessonStore(cursor)), null)
-  const open = questionAt(lessonStore(4))
+  for (const cursor of [3, 5]) assert.equal(getQuestionAtCursor(lessonStore(cursor)), null)
+  const open = getQuestionAtCursor(lessonStore(4))
   assert.deepEqual([open?.key, open?.number, open?.total, open?.question], ['1.2', 1, 2, CHOICE_QUESTION])
-  assert.equal(questionAt(lessonStore(9))?.key, '2.1')
-  assert.equal(questionAt(lessonStore(4, { answers: new Map([['1.2', false]]) })), null)
+  assert.equal(getQuestionAtCursor(lessonStore(9))?.key, '2.1')
+  assert.equal(getQuestionAtCursor(lessonStore(4, { answers: new Map([['1.2', false]]) })), null)
 })
 
 test('checking an answer returns whether it is correct, with an explanation', () => {
-  const [votes, nodeQuestion] = [questionAt(lessonStore(4)), questionAt(lessonStore(9))]
+  const [votes, nodeQuestion] = [getQuestionAtCursor(lessonStore(4)), getQuestionAtCursor(lessonStore(9))]
   assert.ok(votes && nodeQuestion)
   assert.deepEqual(checkAnswer(votes, { choice: 0 }), { right: false, text: 'One', explanation: 'It has that one.' })
-  assert.deepEqual(correctAnswer(votes), { right: true, text: 'Two', explanation: 'Two of three.' })
+  assert.deepEqual(getCorrectAnswer(votes), { right: true, text: 'Two', explanation: 'Two of three.' })
   assert.deepEqual(checkAnswer(nodeQuestion, { node: 2 }), { right: true, text: 'N-2', explanation: 'It asks first.' })
   assert.deepEqual(
     [1, 3].map(node => checkAnswer(nodeQuestion, { node }).explanation),
@@ -125,7 +125,7 @@ const challengeStore = cursor => ({
 
 test('the challenge status reflects only the events up to the cursor', () => {
   /** @param {number} cursor */
-  const held = cursor => challengeStatus(challengeStore(cursor))?.parts.map(part => part.held)
+  const held = cursor => getChallengeStatus(challengeStore(cursor))?.parts.map(part => part.held)
   assert.deepEqual([10, 12, 15, 20].map(held), [
     [true, false],
     [true, true],
@@ -133,24 +133,24 @@ test('the challenge status reflects only the events up to the cursor', () => {
     [true, true],
   ])
   assert.deepEqual(
-    [10, 14, 30].map(cursor => challengeStatus(challengeStore(cursor))?.actionCount),
+    [10, 14, 30].map(cursor => getChallengeStatus(challengeStore(cursor))?.actionCount),
     [0, 2, 3],
   )
   assert.deepEqual(
-    [19, 20].map(cursor => challengeStatus(challengeStore(cursor))?.solvedAt),
+    [19, 20].map(cursor => getChallengeStatus(challengeStore(cursor))?.solvedAt),
     [0, 20],
   )
 })
 
 test('a challenge rejects disallowed actions and enforces action limits', () => {
-  assert.equal(challengeRestriction(challengeStore(10), 'timeout'), '')
-  assert.equal(challengeRestriction(challengeStore(11), 'timeout'), 'this challenge allows this action only once')
-  assert.equal(challengeRestriction(challengeStore(30), 'deliver'), '')
-  assert.equal(challengeRestriction(challengeStore(10), 'crash'), 'not allowed in this challenge')
-  assert.equal(challengeRestriction(lessonStore(4), 'crash'), '', 'a lesson should allow every action')
+  assert.equal(getChallengeRestriction(challengeStore(10), 'timeout'), '')
+  assert.equal(getChallengeRestriction(challengeStore(11), 'timeout'), 'this challenge allows this action only once')
+  assert.equal(getChallengeRestriction(challengeStore(30), 'deliver'), '')
+  assert.equal(getChallengeRestriction(challengeStore(10), 'crash'), 'not allowed in this challenge')
+  assert.equal(getChallengeRestriction(lessonStore(4), 'crash'), '', 'a lesson should allow every action')
   const { challenge } = challengeStore(10).view.scenario
   assert.deepEqual(
-    [3, 4, 5, 6, 8, 9].map(actions => starsFor(challenge, actions)),
+    [3, 4, 5, 6, 8, 9].map(actions => computeStars(challenge, actions)),
     [3, 2, 2, 1, 1, 0],
   )
 })

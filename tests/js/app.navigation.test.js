@@ -14,7 +14,7 @@ const fakeFetch = () => new Promise(resolve => (respond = body => resolve(new Re
 Object.assign(globalThis, { window: globalThis })
 const { App } = await import('../../static/js/app/app.js')
 const { Store } = await import('../../static/js/app/store.js')
-const { editCopy } = await import('../../static/js/app/drafts.js')
+const { editScenarioCopy } = await import('../../static/js/app/drafts.js')
 
 const app = new App(new Store())
 const createdSession = { session: 'S', key: 'K', viewKey: 'V' }
@@ -44,7 +44,7 @@ describe('navigation while a request is in flight', () => {
     'a session is starting': [() => app.startSession({}, true), createdSession],
     'a link is opening': [() => app.openLink({ scenario: 'first-election' }), createdSession],
     'a scenario is loading into the editor': [
-      () => editCopy(app, 'first-election'),
+      () => editScenarioCopy(app, 'first-election'),
       { source: 'title: First election' },
     ],
   }

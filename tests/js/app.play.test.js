@@ -7,8 +7,8 @@ import {
   nodeCommands,
   clientCommands,
 } from '../../static/js/app/menu-commands.js'
-import { hintFor } from '../../static/js/app/hint.js'
-import { Playback, dueTimes, nextTick, nextTimerAction, displayTime } from '../../static/js/app/playback.js'
+import { chooseHint } from '../../static/js/app/hint.js'
+import { Playback, dueTimes, nextTick, nextTimerAction, computeDisplayTime } from '../../static/js/app/playback.js'
 import { countDeliverable } from '../../static/js/app/store.js'
 import { newState } from '../../static/js/model/state.js'
 import { listPendingMessages } from '../../static/js/model/pending.js'
@@ -32,7 +32,7 @@ function voteRequest(state, due = 0) {
 
 /** Returns a fake store with the fields that nextTick reads. @param {State} state @param {object} [context] */
 function fakeStore(state, context = {}) {
-  const landmarks = { stopAfter: (/** @type {number} */ seq) => seq + 2, isKeyStep: () => false }
+  const landmarks = { nextStepBoundary: (/** @type {number} */ seq) => seq + 2, isKeyStep: () => false }
   const journal = { event: (/** @type {number} */ n) => ({ n, k: 'timeout', t: 40 }) }
   return /** @type {any} */ ({
     state,
@@ -58,7 +58,7 @@ test('playing recorded events seeks to the next step boundary', () => {
 test('playing recorded events stops at the end of a section and pauses longer at key events', () => {
   const state = { ...cluster(), n: 5 }
   const journal = { event: (/** @type {number} */ n) => ({ n, k: 'section' }) }
-  const landmarks = { stopAfter: () => 6, isKeyStep: () => true }
+  const landmarks = { nextStepBoundary: () => 6, isKeyStep: () => true }
   const past = fakeStore(state, { atEnd: false, branch: { journal, landmarks, info: {} } })
   assert.deepEqual(nextTick(past, false), { do: 'stop' })
   assert.equal(/** @type {any} */ (nextTick(past, true)).delay, 2200)
@@ -67,7 +67,7 @@ test('playing recorded events stops at the end of a section and pauses longer at
 test('in presentation mode, playback stops at the start of a section', async () => {
   const state = { ...cluster(), n: 5 }
   const journal = { event: (/** @type {number} */ n) => ({ n, k: n === 6 ? 'section' : 'timeout' }) }
-  const landmarks = { stopAfter: () => 6, isKeyStep: () => false }
+  const landmarks = { nextStepBoundary: () => 6, isKeyStep: () => false }
   const past = fakeStore(state, { atEnd: false, branch: { journal, landmarks, info: {} } })
   past.view.presenting = true
   past.set = (/** @type {object} */ context) => Object.assign(past.view, context)
@@ -121,7 +121,7 @@ test('with timers running, a tick advances to the next due event and batches tho
 
 test('with reduced motion, time advances in 10 ms steps and the clock updates once a second', () => {
   const flow = { from: 100, until: 200, speed: 50, reducedMotion: true }
-  const shown = [0, 99, 101, 299, 301, 1500, 1900, 1999].map(passed => displayTime(passed, flow))
+  const shown = [0, 99, 101, 299, 301, 1500, 1900, 1999].map(passed => computeDisplayTime(passed, flow))
   assert.deepEqual(
     shown.map(({ virtualNow, clock }) => [virtualNow, clock]),
     [
@@ -135,18 +135,18 @@ test('with reduced motion, time advances in 10 ms steps and the clock updates on
       [200, 150],
     ],
   )
-  const moving = displayTime(1234, { ...flow, reducedMotion: false })
+  const moving = computeDisplayTime(1234, { ...flow, reducedMotion: false })
   assert.deepEqual([moving.virtualNow.toFixed(1), moving.clock], ['161.7', moving.virtualNow])
 })
 
 test('with reduced motion, arriving messages stay visible and higher speeds use larger steps', () => {
   const short = { from: 100, until: 107, speed: 50, reducedMotion: true }
   assert.deepEqual(
-    [0, 60, 80, 130].map(passed => displayTime(passed, short).virtualNow),
+    [0, 60, 80, 130].map(passed => computeDisplayTime(passed, short).virtualNow),
     [100, 100, 107, 107],
   )
   const fast = { from: 0, until: 3000, speed: 1000, reducedMotion: true }
-  const steps = new Set(Array.from({ length: 1000 }, (_, passed) => displayTime(passed, fast).virtualNow))
+  const steps = new Set(Array.from({ length: 1000 }, (_, passed) => computeDisplayTime(passed, fast).virtualNow))
   assert.deepEqual([...steps], [0, 200, 400, 600, 800, 1000])
 })
 
@@ -311,26 +311,26 @@ test('a node is isolated when all of its links are cut', () => {
 test('the hint follows the progress of an election and a first request', () => {
   const context = { atEnd: true, responseCount: 0, branches: 1 }
   const state = cluster()
-  assert.match(hintFor(state, context), /Click N-1 and choose Time out/)
+  assert.match(chooseHint(state, context), /Click N-1 and choose Time out/)
   state.nodes[1].role = 2
-  assert.match(hintFor(state, context), /^N-1 has no majority.*Time out a node again/)
-  assert.match(hintFor(voteRequest(state), context), /^Click a message to deliver it/)
+  assert.match(chooseHint(state, context), /^N-1 has no majority.*Time out a node again/)
+  assert.match(chooseHint(voteRequest(state), context), /^Click a message to deliver it/)
   state.nodes[1].role = 3
   state.nodes[1].term = 1
-  assert.match(hintFor(state, context), /^Click N-1 and choose Client command/)
-  assert.match(hintFor(state, { ...context, responseCount: 1 }), /^Deliver the remaining messages/)
-  assert.match(hintFor(state, { ...context, atEnd: false }), /creates a branch/)
-  assert.equal(hintFor(state, { atEnd: true, responseCount: 1, branches: 2 }), '')
+  assert.match(chooseHint(state, context), /^Click N-1 and choose Client command/)
+  assert.match(chooseHint(state, { ...context, responseCount: 1 }), /^Deliver the remaining messages/)
+  assert.match(chooseHint(state, { ...context, atEnd: false }), /creates a branch/)
+  assert.equal(chooseHint(state, { atEnd: true, responseCount: 1, branches: 2 }), '')
 })
 
 test('the hint accounts for playback, read-only access and running timers', () => {
   const context = { atEnd: true, responseCount: 0 }
   const state = cluster()
-  assert.match(hintFor(state, { ...context, playing: true }), /^Press Pause to stop, or click a message/)
-  assert.match(hintFor(state, { ...context, atEnd: false, playing: true }), /to step through events/)
-  assert.match(hintFor(state, { ...context, watching: true }), /^This session is read-only/)
+  assert.match(chooseHint(state, { ...context, playing: true }), /^Press Pause to stop, or click a message/)
+  assert.match(chooseHint(state, { ...context, atEnd: false, playing: true }), /to step through events/)
+  assert.match(chooseHint(state, { ...context, watching: true }), /^This session is read-only/)
   state.run = 1
-  assert.match(hintFor(state, context), /^Press Play to advance time/)
+  assert.match(chooseHint(state, context), /^Press Play to advance time/)
 })
 
 test('the hint covers membership changes, leadership transfers, pending writes and paused leaders', () => {
@@ -338,16 +338,16 @@ test('the hint covers membership changes, leadership transfers, pending writes a
   const state = cluster()
   const [, leader, follower] = state.nodes
   Object.assign(leader, { role: 3, term: 1, joining: 1 << 4 })
-  assert.match(hintFor(state, context), /choose Send heartbeat so that N-4 can catch up/)
+  assert.match(chooseHint(state, context), /choose Send heartbeat so that N-4 can catch up/)
   Object.assign(leader, { joining: 0, oldVoters: leader.voters })
-  assert.match(hintFor(state, context), /a majority of both the old and the new configuration/)
+  assert.match(chooseHint(state, context), /a majority of both the old and the new configuration/)
   Object.assign(leader, { oldVoters: 0, target: 2 })
-  assert.match(hintFor(state, context), /^Click N-1 and choose Time out to abort the transfer/)
+  assert.match(chooseHint(state, context), /^Click N-1 and choose Time out to abort the transfer/)
   follower.writes = 1
-  assert.match(hintFor(state, context), /Click N-2 and choose Flush to disk/)
+  assert.match(chooseHint(state, context), /Click N-2 and choose Flush to disk/)
   Object.assign(follower, { writes: 0, paused: 1 })
   Object.assign(leader, { target: 0, paused: 1 })
-  assert.match(hintFor(state, context), /^Time out another node, then resume N-1/)
+  assert.match(chooseHint(state, context), /^Time out another node, then resume N-1/)
 })
 
 test('the hint depends on the kind of uncommitted entry', () => {
@@ -356,9 +356,9 @@ test('the hint depends on the kind of uncommitted entry', () => {
   const [, leader] = state.nodes
   Object.assign(leader, { role: 3, term: 1 })
   leader.log = new Log([[1, 1, 'register']])
-  assert.match(hintFor(state, context), /register the client’s session first/)
+  assert.match(chooseHint(state, context), /register the client’s session first/)
   leader.log = new Log([[1, 0, 'N-1 N-2', 'servers']])
-  assert.match(hintFor(state, context), /replicate the entry to a majority/)
+  assert.match(chooseHint(state, context), /replicate the entry to a majority/)
 })
 
 test('the hint ignores nodes that have left the cluster', () => {
@@ -367,7 +367,7 @@ test('the hint ignores nodes that have left the cluster', () => {
   Object.assign(state.nodes[1], { role: 3, term: 1, voters: voters & ~(1 << 3) })
   state.nodes[3].up = 0
   assert.match(
-    hintFor(state, { atEnd: true, responseCount: 1, branches: 1, members: 0b110 }),
+    chooseHint(state, { atEnd: true, responseCount: 1, branches: 1, members: 0b110 }),
     /^Click N-1 and choose Crash/,
   )
 })
@@ -377,12 +377,12 @@ test('the hint covers a crashed leader, competing candidates and a crashed follo
   const state = cluster()
   const [, first, second, third] = state.nodes
   Object.assign(first, { role: 3, term: 1 })
-  assert.match(hintFor(state, context), /^Click N-1 and choose Crash/)
+  assert.match(chooseHint(state, context), /^Click N-1 and choose Crash/)
   Object.assign(first, { role: 1, up: 0 })
-  assert.match(hintFor(state, context), /^Click N-2 and choose Time out to hold an election without N-1/)
+  assert.match(chooseHint(state, context), /^Click N-2 and choose Time out to hold an election without N-1/)
   Object.assign(second, { role: 2, term: 2 })
   Object.assign(third, { role: 2, term: 2 })
-  assert.match(hintFor(state, context), /N-2 has no majority/)
+  assert.match(chooseHint(state, context), /N-2 has no majority/)
   Object.assign(second, { role: 3 })
-  assert.match(hintFor(state, context), /^Restart N-1, then send a heartbeat from N-2/)
+  assert.match(chooseHint(state, context), /^Restart N-1, then send a heartbeat from N-2/)
 })

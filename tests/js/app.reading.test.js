@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { currentSection, sectionsAt } from '../../static/js/app/scenario-progress.js'
+import { currentSection, getSectionStatuses } from '../../static/js/app/scenario-progress.js'
 import { formatRoute, parseRoute } from '../../static/js/app/route.js'
 import { noWrapNames } from '../../static/js/components/nowrap.js'
 
@@ -33,7 +33,7 @@ function sectionsAtCursor(cursor) {
     results: [{ section: 1, step: 2, seq: 9, text: 'N-1 leads term 1', held: true }],
   }
   const sections = ['One', 'Two', 'Three'].map(title => ({ title, steps }))
-  return sectionsAt(
+  return getSectionStatuses(
     /** @type {any} */ ({
       view: { cursor, scenario: { sections } },
       branch: {
@@ -53,11 +53,11 @@ function sectionsAtCursor(cursor) {
 test('each section is done, current or ahead relative to the cursor', () => {
   assert.deepEqual(
     sectionsAtCursor(12).map(section => section.state),
-    ['done', 'now', 'ahead'],
+    ['done', 'current', 'upcoming'],
   )
   assert.deepEqual(
     sectionsAtCursor(5).map(section => section.state),
-    ['now', 'ahead', 'ahead'],
+    ['current', 'upcoming', 'upcoming'],
   )
   assert.equal(currentSection(sectionsAtCursor(12), 12)?.title, 'Two')
   assert.equal(currentSection(sectionsAtCursor(1), 1)?.title, 'One')
@@ -66,7 +66,7 @@ test('each section is done, current or ahead relative to the cursor', () => {
 test('an expectation passes once the cursor reaches the event at which it was checked', () => {
   assert.deepEqual(
     sectionsAtCursor(8)[0].expectations.map(expectation => expectation.state),
-    ['open'],
+    ['pending'],
   )
   assert.deepEqual(
     sectionsAtCursor(9)[0].expectations.map(expectation => `${expectation.state} ${expectation.text}`),

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { describeRetention } from '../../static/js/app/retention.js'
 import { parseClassRoute, parseClassCode, formatClassCode } from '../../static/js/class/class-code.js'
 import {
-  answerRows,
+  buildAnswerRows,
   questionFromLesson,
   questionFromMessage,
   explainAnswer,
@@ -54,7 +54,7 @@ const REVEALED_QUESTION = { id: 3, words: '?', answered: 26, counts: { 0: 9, 1: 
 
 test('answers are tallied per choice or node, relative to the most popular answer', () => {
   const choices = [{ text: 'Yes' }, { text: 'No', why: 'Its log is more up to date.' }, { text: 'Nothing' }]
-  const rows = answerRows({ ...REVEALED_QUESTION, find: 'choice', choices }, [], [])
+  const rows = buildAnswerRows({ ...REVEALED_QUESTION, find: 'choice', choices }, [], [])
   assert.deepEqual(
     rows.map(({ label: sign, count, correct: right }) => [sign, count, right]),
     [
@@ -69,7 +69,7 @@ test('answers are tallied per choice or node, relative to the most popular answe
     ['Its log is more up to date.'],
   )
   assert.deepEqual(
-    answerRows({ ...REVEALED_QUESTION, find: 'node' }, [1, 2], []).map(row => row.label),
+    buildAnswerRows({ ...REVEALED_QUESTION, find: 'node' }, [1, 2], []).map(row => row.label),
     ['N-1', 'N-2'],
   )
 })

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { TEMPLATE, loadDraft } from '../../static/js/app/drafts.js'
+import { SCENARIO_TEMPLATE, loadDraft } from '../../static/js/app/drafts.js'
 import { fileName, tooLargeMessage, withSchemaComment } from '../../static/js/editor/scenario-file.js'
 import { LARGEST } from '../../static/js/model/schema-steps.js'
 import { ScenarioText, statusText } from '../../static/js/editor/scenario-text.js'
@@ -255,7 +255,7 @@ test('the draft is saved in memory when localStorage is unavailable', () => {
   scenarioText.open('one\r\ntwo')
   assert.equal(scenarioText.text, 'one\ntwo')
   assert.equal(loadDraft(), 'one\ntwo')
-  assert.match(TEMPLATE, /^title: /)
+  assert.match(SCENARIO_TEMPLATE, /^title: /)
 })
 
 test('file names are derived from the title', () => {

@@ -6,7 +6,7 @@ import { buildCaption } from '../../static/js/model/captions.js'
 import { explainCause } from '../../static/js/model/causes.js'
 import { Journal } from '../../static/js/model/journal.js'
 import { nodeName } from '../../static/js/model/names.js'
-import { spokenName } from '../../static/js/model/format.js'
+import { messageDisplayName } from '../../static/js/model/format.js'
 import { randomJournals, playScenario } from './journals.js'
 
 // In this journal, N-2 elects N-1, N-1 appends a client command as entry 2, and N-2 stores both entries.
@@ -161,7 +161,7 @@ function handledMessages(run, node, target) {
     .events.map(seq => run.event(seq))
     .filter(e => e.k === 'handle' && e.at === node)
   return handledEvents.map(
-    ({ m = 0 }) => `${spokenName(run.message(m).message)} of ${nodeName(run.message(m).message.f)}`,
+    ({ m = 0 }) => `${messageDisplayName(run.message(m).message)} of ${nodeName(run.message(m).message.f)}`,
   )
 }
 

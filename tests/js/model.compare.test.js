@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { firstDifference, describeDivergence } from '../../static/js/model/compare.js'
+import { findFirstDifference, describeDivergence } from '../../static/js/model/compare.js'
 import { Journal } from '../../static/js/model/journal.js'
 
 const frame = new URL('../../web/testdata/frames/events-start.json', import.meta.url)
@@ -19,7 +19,7 @@ function journalWith(event) {
 /** @param {object} eventA @param {object} eventB @param {string} here @param {string} there */
 function assertDivergence(eventA, eventB, here, there) {
   const [a, b] = [journalWith(eventA), journalWith(eventB)]
-  assert.equal(firstDifference(a, b), 4)
+  assert.equal(findFirstDifference(a, b), 4)
   assert.deepEqual([describeDivergence(a, b, 4), describeDivergence(b, a, 4)], [here, there])
 }
 
@@ -74,8 +74,8 @@ test('a section event is reported by its title', () => {
 })
 
 test('runs with the same events are equal even if different actions produced them', () => {
-  assert.equal(firstDifference(journalWith({ a: 1, v: 2 }), journalWith({ a: 3 })), 0)
-  assert.equal(firstDifference(journalWith({ by: 1 }), journalWith({ by: 2 })), 4)
+  assert.equal(findFirstDifference(journalWith({ a: 1, v: 2 }), journalWith({ a: 3 })), 0)
+  assert.equal(findFirstDifference(journalWith({ by: 1 }), journalWith({ by: 2 })), 4)
 })
 
 test('a shorter run is reported as ending at the divergence', () => {

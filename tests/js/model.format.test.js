@@ -5,7 +5,7 @@ import { nodeName, nodeNames, nodeIdsInSet, requestName } from '../../static/js/
 import {
   hadNoEffect,
   describePendingMessage,
-  labelText,
+  formatMessageLabel,
   messageLabels,
   messageName,
   messageText,
@@ -50,7 +50,12 @@ test('a pending message is described by its type, sender, receiver and status', 
 
 test('messages have the paper’s names and progressively shorter labels', () => {
   assert.equal(messageName(preVote), 'PreVote')
-  assert.deepEqual(messageLabels(preVote).map(labelText), ['PreVote t2 · last 3/t1', 'PreVote t2', 'Pre? t2', 't2'])
+  assert.deepEqual(messageLabels(preVote).map(formatMessageLabel), [
+    'PreVote t2 · last 3/t1',
+    'PreVote t2',
+    'Pre? t2',
+    't2',
+  ])
   assert.equal(
     messageText({ id: 1, y: 'ae', f: 1, o: 2, t: 2, pi: 2, pt: 1, e: [[2], [2, 1, 'add x 1']] }),
     'AppendEntries +2 t2 · prev 2/t1',
@@ -102,7 +107,7 @@ test('each label is shorter than the previous one, and every label includes the 
     for (let id = 1; journal.message(id); id++) {
       const { message } = journal.message(id)
       const labels = messageLabels(message)
-      const texts = labels.map(labelText)
+      const texts = labels.map(formatMessageLabel)
       texts.slice(1).forEach((text, i) => assert.ok(text.length < texts[i].length, texts.join(' | ')))
       const between = message.f < CLIENT && message.o < CLIENT
       if (between && message.t)

@@ -1,14 +1,14 @@
 // Tests the glossary and the trace table's legend.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { GLOSSARY, findTerms } from '../../static/js/model/glossary.js'
+import { GLOSSARY, findGlossaryTerms } from '../../static/js/model/glossary.js'
 import { traceTableLegend } from '../../static/js/model/trace-table-legend.js'
 import { TraceTableBuilder } from '../../static/js/model/trace-table.js'
 import { randomJournals } from './journals.js'
 
 /** Returns the text with each glossary match written as [match=name]. @param {string} text @param {Set<any>} [seen] */
 const markTerms = (text, seen) =>
-  findTerms(text, seen)
+  findGlossaryTerms(text, seen)
     .map(piece => (typeof piece === 'string' ? piece : `[${piece.text}=${piece.term.name}]`))
     .join('')
 

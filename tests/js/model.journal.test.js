@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { applyEvent, newState } from '../../static/js/model/state.js'
 import { stateJSON } from './statejson.js'
 import { listPendingMessages } from '../../static/js/model/pending.js'
-import { firstDifference } from '../../static/js/model/compare.js'
+import { findFirstDifference } from '../../static/js/model/compare.js'
 import { Journal } from '../../static/js/model/journal.js'
 import { randomJournals } from './journals.js'
 
@@ -57,9 +57,9 @@ test('appending to a branch does not change its parent', () => {
     const [next, atFork] = [291, 290].map(seq => stateJSON(journal.at(seq)))
     const branch = journal.prefix(290)
     assert.equal(stateJSON(branch.at(290)), atFork)
-    assert.equal(firstDifference(journal, branch), 0)
+    assert.equal(findFirstDifference(journal, branch), 0)
     branch.append([{ n: 291, k: 'edit', at: 1, c: [['term', 99]] }])
-    assert.equal(firstDifference(journal, branch), 291)
+    assert.equal(findFirstDifference(journal, branch), 291)
     assert.equal(stateJSON(journal.at(291)), next)
     assert.equal(stateJSON(journal.at(journal.length)), before)
   }

@@ -47,7 +47,7 @@ test('a node’s status goes from new to catching up to voter, and a removed nod
     ['new node', 'catching up', ''],
   )
   assert.deepEqual([statusAt(joinEvents[0], 3), statusAt(LAST, 3)], ['', 'left the cluster'])
-  assert.deepEqual(nodeIdsInSet(journal.members(LAST)[0].set), [1, 2, 4, 5])
+  assert.deepEqual(nodeIdsInSet(journal.membershipHistory(LAST)[0].set), [1, 2, 4, 5])
 })
 
 test('a node whose membership entry was overwritten is still new, not removed', async () => {
@@ -69,9 +69,9 @@ steps:
 
 test('a branch inherits the membership history up to its fork point', () => {
   const branch = journal.prefix(joinEvents[0])
-  assert.deepEqual(nodeIdsInSet(branch.members(branch.length)[0].set), [1, 2, 3])
+  assert.deepEqual(nodeIdsInSet(branch.membershipHistory(branch.length)[0].set), [1, 2, 3])
   branch.append(journal.events(joinEvents[0]))
-  assert.deepEqual(branch.members(0, LAST), journal.members(0, LAST))
+  assert.deepEqual(branch.membershipHistory(0, LAST), journal.membershipHistory(0, LAST))
 })
 
 test('joint consensus needs a majority of each configuration', () => {

@@ -48,7 +48,7 @@ test('the page replays, describes and tabulates a message type that only its sch
       const m = event.m ? journal.message(event.m).message : undefined
       if (/** @type {string | undefined} */ (m?.y) !== 'pb') return
       probes++
-      assert.deepEqual(format.messageLabels(m).map(format.labelText), [
+      assert.deepEqual(format.messageLabels(m).map(format.formatMessageLabel), [
         `Probe is "anyone" <there>? t1 · N-1, N-${m?.o}`,
         'Probe is "anyone" <there>? t1',
         'Probe t1',

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
 import { SearchState } from '../../static/js/search/search-state.js'
-import { searchButtons } from '../../static/js/search/search-buttons.js'
+import { renderSearchButtons } from '../../static/js/search/search-buttons.js'
 
 const originalFetch = globalThis.fetch
 afterEach(() => void (globalThis.fetch = originalFetch))
@@ -33,7 +33,7 @@ const nextChange = searchState =>
 
 /** Returns the props of the rendered buttons, keyed by button key. @param {SearchState} searchState */
 const renderedButtons = searchState =>
-  new Map(searchButtons(searchState).flatMap(button => (button ? [[button.key, button.props]] : [])))
+  new Map(renderSearchButtons(searchState).flatMap(button => (button ? [[button.key, button.props]] : [])))
 
 test('clicking Cancel just as a search ends does not start a new search', async () => {
   const sendLine = stubServer()

@@ -3,17 +3,17 @@ import { afterEach, test } from 'node:test'
 import { streamSearch } from '../../static/js/net/search.js'
 import {
   describeResult,
-  logBarWidths,
-  presetBudgets,
+  computeLogScaleBarWidths,
+  getPresetBudgets,
   parseCommands,
-  goalsFor,
+  listGoalsForNode,
   formatStats,
   describeGoal,
   describeProgress,
-  scenarioBugSearch,
+  getScenarioBugSearch,
 } from '../../static/js/search/search-text.js'
 import { describeEstimate, estimateStates, describeBounds } from '../../static/js/search/estimate.js'
-import { formatClock, describeRace } from '../../static/js/search/race-text.js'
+import { formatMinutesSeconds, describeRace } from '../../static/js/search/race-text.js'
 import { makeCluster, makeLog } from './states.js'
 
 const originalFetch = globalThis.fetch
@@ -24,7 +24,7 @@ const progress = { depth: 8, states: 31_175, moves: 90_408, new: [6, 22, 16_158]
 const traceOfLength = moves => ({ goal: '', moves, phases: [], needs: [], actions: [], at: 0, link: '' })
 
 test('goal placeholders are filled in from the selected node', () => {
-  const goals = goalsFor(makeCluster(3, { 3: { term: 2, log: makeLog(1, 1, 2) } }), 3)
+  const goals = listGoalsForNode(makeCluster(3, { 3: { term: 2, log: makeLog(1, 1, 2) } }), 3)
   const says = goals.map(({ says }) => says)
   for (const expectedText of ['N-3 leads term 2', 'N-3 has voted for N-1', 'N-3 knows that entry 3 is committed'])
     assert.ok(says.includes(expectedText), expectedText)
@@ -33,7 +33,7 @@ test('goal placeholders are filled in from the selected node', () => {
 })
 
 test('selecting a log entry adds goals about that entry', () => {
-  const says = goalsFor(makeCluster(3, { 3: { term: 2, log: makeLog(1, 1, 2) } }), 3, 2).map(({ says }) => says)
+  const says = listGoalsForNode(makeCluster(3, { 3: { term: 2, log: makeLog(1, 1, 2) } }), 3, 2).map(({ says }) => says)
   assert.ok(
     says.includes('entry 2 of N-3 is removed') && says.includes('N-3 knows that entry 2 is committed'),
     `${says}`,
@@ -42,21 +42,23 @@ test('selecting a log entry adds goals about that entry', () => {
 
 test('the size of a search is estimated from its budgets', () => {
   const options = { nodes: 3, goal: '', midRun: false }
-  const [small, medium, large] = ['small', 'medium', 'large'].map(name => estimateStates(presetBudgets(name), options))
+  const [small, medium, large] = ['small', 'medium', 'large'].map(name =>
+    estimateStates(getPresetBudgets(name), options),
+  )
   assert.equal(describeEstimate(small), 'About 7,000 states, less than a second')
   assert.match(describeEstimate(medium), /^About \d00,000 states, roughly \d seconds$/)
   assert.match(describeEstimate(large), /Too large to check exhaustively/)
   assert.ok(
-    estimateStates(presetBudgets('small'), { ...options, nodes: 5 }) > 50 * small,
+    estimateStates(getPresetBudgets('small'), { ...options, nodes: 5 }) > 50 * small,
     'more nodes must give more states',
   )
   assert.ok(
-    estimateStates(presetBudgets('small'), { ...options, goal: '{term: 2}' }) > 50 * small,
+    estimateStates(getPresetBudgets('small'), { ...options, goal: '{term: 2}' }) > 50 * small,
     'a state condition must give more states',
   )
-  assert.ok(estimateStates(presetBudgets('small'), { ...options, midRun: true }) > small)
+  assert.ok(estimateStates(getPresetBudgets('small'), { ...options, midRun: true }) > small)
   assert.equal(
-    describeBounds(presetBudgets('small')),
+    describeBounds(getPresetBudgets('small')),
     '2 election timeouts, client commands (set x 1), 2 new terms, 6 new entries per log',
   )
 })
@@ -96,17 +98,17 @@ test('the race verdict names the winner and the length of each solution', () => 
     ],
   ]
   for (const [status, expectedText] of cases) assert.match(describeRace({ ...race, ...status }), expectedText)
-  assert.equal(formatClock(600_000), '10:00')
+  assert.equal(formatMinutesSeconds(600_000), '10:00')
 })
 
 test('a scenario with a bug provides the goal and budgets that reproduce it', () => {
   const scenario = { name: '', title: '', about: '', nodes: 3, profile: '', sections: [] }
-  const find = { ...presetBudgets('small'), goal: 'Log Matching' }
-  const bugSearch = scenarioBugSearch({ ...scenario, find })
+  const find = { ...getPresetBudgets('small'), goal: 'Log Matching' }
+  const bugSearch = getScenarioBugSearch({ ...scenario, find })
   assert.equal(bugSearch?.goal.says, 'two logs contain the same entry but differ before it')
-  assert.deepEqual(bugSearch?.budgets, presetBudgets('small'))
+  assert.deepEqual(bugSearch?.budgets, getPresetBudgets('small'))
   assert.notEqual(bugSearch?.budgets.moves, find.moves, 'editing the budgets must not modify the scenario')
-  assert.equal(scenarioBugSearch(scenario), null)
+  assert.equal(getScenarioBugSearch(scenario), null)
 })
 
 test('a result has a yes or no heading followed by the bounds it covers', () => {
@@ -136,11 +138,11 @@ test('a result has a yes or no heading followed by the bounds it covers', () => 
 })
 
 test('bar widths are logarithmic', () => {
-  const widths = logBarWidths([1, 10, 100, 1000, 10_000])
+  const widths = computeLogScaleBarWidths([1, 10, 100, 1000, 10_000])
   assert.equal(widths.at(-1), 100)
   const steps = widths.slice(1).map((width, i) => width - widths[i])
   assert.ok(Math.max(...steps) - Math.min(...steps) < 8, `${widths}`)
-  assert.deepEqual(logBarWidths([]), [])
+  assert.deepEqual(computeLogScaleBarWidths([]), [])
 })
 
 test('client commands are parsed from a semicolon-separated list', () => {
@@ -158,7 +160,7 @@ function stubResponse(...pieces) {
   globalThis.fetch = async () => new Response(body)
 }
 
-const question = { branch: 1, at: 0, goal: '', ...presetBudgets('small'), inOrder: false }
+const question = { branch: 1, at: 0, goal: '', ...getPresetBudgets('small'), inOrder: false }
 /** @param {(depth: number) => void} [onProgress] */
 const runSearch = (onProgress = () => {}) =>
   streamSearch('S', 'K', question, new AbortController().signal, ({ depth }) => void onProgress(depth))

@@ -5,7 +5,9 @@
 /** @typedef {import('../net/wire.js').DoneFrame} DoneFrame */
 /** @typedef {import('../model/types.js').Action} Action */
 /**
- * @typedef {{branch: number, cursor: number, atEnd: boolean, navigationCount: number}} Position The user's position in a run. `navigationCount` detects whether the user has moved since.
+ * @typedef {{branch: number, cursor: number, atEnd: boolean, navigationCount: number}} Position The user's position
+ *   in a run. Comparing `navigationCount` with the current count shows whether the user has moved since the
+ *   position was recorded.
  */
 /**
  * @typedef {(frame: Record<string, unknown>) => Promise<DoneFrame|null>} Send Sends a request to the server and resolves to null if it was rejected.
@@ -16,7 +18,7 @@ export class ActionQueue {
   #send
   #navigationCount
   /** Settles when the previous request has finished. @type {Promise<unknown>} */
-  #previous = Promise.resolve()
+  #previousRequest = Promise.resolve()
 
   /**
    * @param {Store} store
@@ -64,8 +66,9 @@ export class ActionQueue {
   }
 
   /**
-   * Returns the branch and event that a queued request applies to when it is sent. If the user has not moved since
-   * queuing it, that is the current cursor, which includes the results of earlier requests.
+   * Returns the branch and event at which to apply a queued request. If the user has not moved since queuing it,
+   * this is the current cursor, so the request follows the results of earlier requests. Otherwise it is the saved
+   * position.
    * @param {Position} position
    */
   #resolveTarget(position) {
@@ -84,17 +87,17 @@ export class ActionQueue {
    * @returns {Promise<DoneFrame|null>}
    */
   #enqueue(position, frame) {
-    const done = this.#previous.then(async () => {
+    const done = this.#previousRequest.then(async () => {
       const done = await this.#send(frame())
-      if (done && position.navigationCount === this.#navigationCount()) this.#showResult(done)
+      if (done && position.navigationCount === this.#navigationCount()) this.#seekToResult(done)
       return done
     })
-    this.#previous = done.catch(() => {}) // The caller receives the error through `done`.
+    this.#previousRequest = done.catch(() => {}) // The caller receives the error through `done`.
     return done
   }
 
   /** Moves the cursor to the end of the branch that a request changed. @param {DoneFrame} done */
-  #showResult(done) {
+  #seekToResult(done) {
     this.#store.set({
       branch: done.branch ?? this.#store.view.branch,
       followEnd: true,

@@ -3,7 +3,7 @@
 
 import * as api from '../net/api.js'
 import { ActionQueue } from './action-queue.js'
-import { challengeRestriction } from './challenge-status.js'
+import { getChallengeRestriction } from './challenge-status.js'
 import { branchesFromRecording } from './branches.js'
 import { saveItem } from './prefs.js'
 import { explainCause } from '../model/causes.js'
@@ -153,7 +153,7 @@ export class App extends Viewer {
    */
   async act(action, playing = false) {
     if (!playing) this.playback.pause()
-    const restriction = challengeRestriction(this.store, action.do)
+    const restriction = getChallengeRestriction(this.store, action.do)
     if (restriction) {
       this.showToast(toSentence(restriction), 'warn')
       return null
@@ -169,11 +169,11 @@ export class App extends Viewer {
   async advanceScript(to) {
     this.playback.pause()
     const done = await this.#actionQueue.advanceScript(to)
-    // An expectation changes nothing visible on its own, so check it together with the step before it.
-    return done && to === 'step' && this.#expectationIsNext() ? this.advanceScript(to) : done
+    // An `expect` step changes nothing visible, so run it immediately instead of waiting for another click.
+    return done && to === 'step' && this.#isExpectStepNext() ? this.advanceScript(to) : done
   }
 
-  #expectationIsNext() {
+  #isExpectStepNext() {
     const { section = 0, step = 0 } = this.store.branch?.info.script ?? {}
     return Boolean(this.store.view.scenario?.sections[section - 1]?.steps[step]?.expect)
   }
@@ -218,12 +218,12 @@ export class App extends Viewer {
     this.playback.pause()
     this.navigationCount++
     if (id === this.store.view.comparedBranch) this.compareWith(0)
-    this.store.set({ branch: id, followEnd: true, explanation: null, selection: this.#selectionAfterSwitch() })
+    this.store.set({ branch: id, followEnd: true, explanation: null, selection: this.#getSelectionForBranchSwitch() })
     this.store.set({ cursor: this.store.length })
   }
 
   /** Returns the selection if it is a node. A selected message or event may not exist on another branch. */
-  #selectionAfterSwitch() {
+  #getSelectionForBranchSwitch() {
     const { selection } = this.store.view
     return selection?.kind === 'node' ? selection : null
   }
@@ -247,7 +247,11 @@ export class App extends Viewer {
     this.store.set({ panel, panelOpen: true })
   }
 
-  /** Shows the events that caused `target`, under the heading `title`. @param {WhyTarget} target @param {string} title */
+  /**
+   * Shows the events that caused `target`, under the heading `title`.
+   * @param {WhyTarget} target
+   * @param {string} title
+   */
   explain(target, title) {
     this.showExplanation(explainCause, target, title)
   }

@@ -33,12 +33,12 @@ export function branchesFromRecording({ config, scenario, events, violations, wa
 export class Branches {
   #nodes
   /** @type {Map<number, Branch>} */
-  #loaded = new Map()
+  #loadedBranches = new Map()
   /**
-   * Buffers branches that arrived before their parent's events reached the fork point.
+   * Holds branches that cannot be built yet, because their parent's events up to the fork point have not arrived.
    * @type {Map<number, {info: BranchInfo, events: Event[]}>}
    */
-  #buffered = new Map()
+  #bufferedBranches = new Map()
 
   /** @param {number} nodes The initial number of nodes. */
   constructor(nodes) {
@@ -47,12 +47,12 @@ export class Branches {
 
   /** @param {number} id @returns {Branch|undefined} */
   get(id) {
-    return this.#loaded.get(id)
+    return this.#loadedBranches.get(id)
   }
 
   /** Returns the branches, sorted by id. @returns {Branch[]} */
   list() {
-    return [...this.#loaded.values()].sort((a, b) => a.info.id - b.info.id)
+    return [...this.#loadedBranches.values()].sort((a, b) => a.info.id - b.info.id)
   }
 
   /**
@@ -60,54 +60,54 @@ export class Branches {
    * @returns {Record<string, number>}
    */
   eventCounts() {
-    return Object.fromEntries([...this.#loaded].map(([id, branch]) => [String(id), branch.journal.length]))
+    return Object.fromEntries([...this.#loadedBranches].map(([id, branch]) => [String(id), branch.journal.length]))
   }
 
   /** Adds a branch or updates its metadata. @param {BranchInfo} info */
   update(info) {
-    const branch = this.#loaded.get(info.id)
+    const branch = this.#loadedBranches.get(info.id)
     if (branch) branch.info = info
-    else this.#buffered.set(info.id, { info, events: this.#buffered.get(info.id)?.events ?? [] })
-    this.#loadBuffered()
+    else this.#bufferedBranches.set(info.id, { info, events: this.#bufferedBranches.get(info.id)?.events ?? [] })
+    this.#buildBufferedBranches()
   }
 
   /**
-   * Appends events that start at sequence number `from + 1` to a branch, skipping those that it already has. Returns
-   * false if there is a gap before them.
+   * Appends events to branch `id`. The first event has sequence number `from + 1`, and events that the branch
+   * already has are skipped. Returns false if earlier events are missing.
    * @param {number} id @param {number} from @param {Event[]} events @returns {boolean}
    */
   append(id, from, events) {
-    const buffered = this.#buffered.get(id)
+    const buffered = this.#bufferedBranches.get(id)
     if (buffered) {
       const next = buffered.events.length > 0 ? buffered.events[buffered.events.length - 1].n : buffered.info.at
       if (from > next) return false
       buffered.events.push(...events.slice(next - from))
       return true
     }
-    const branch = this.#loaded.get(id)
+    const branch = this.#loadedBranches.get(id)
     if (!branch || from > branch.journal.length) return false
     const newEvents = events.slice(branch.journal.length - from)
     if (newEvents.length > 0) {
       branch.journal.append(newEvents)
       branch.landmarks.extend(branch.journal)
-      this.#loadBuffered()
+      this.#buildBufferedBranches()
     }
     return true
   }
 
   /** Creates the journal of each buffered branch whose parent now has all events up to the fork point. */
-  #loadBuffered() {
+  #buildBufferedBranches() {
     for (let progressed = true; progressed;) {
       progressed = false
-      for (const [id, { info, events }] of this.#buffered) {
-        const parent = this.#loaded.get(info.parent)
+      for (const [id, { info, events }] of this.#bufferedBranches) {
+        const parent = this.#loadedBranches.get(info.parent)
         if (info.parent !== 0 && (!parent || parent.journal.length < info.at)) continue
         const journal = parent ? parent.journal.prefix(info.at) : new Journal(this.#nodes)
         journal.append(events)
         const landmarks = new Landmarks()
         landmarks.extend(journal)
-        this.#loaded.set(id, { info, journal, landmarks })
-        this.#buffered.delete(id)
+        this.#loadedBranches.set(id, { info, journal, landmarks })
+        this.#bufferedBranches.delete(id)
         progressed = true
       }
     }

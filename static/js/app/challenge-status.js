@@ -6,7 +6,8 @@
 /**
  * @typedef {object} ChallengeStatus
  * @property {Challenge} challenge
- * @property {number} start  The last event of the challenge's setup, or 0 while the setup is still running.
+ * @property {number} start  The last event of the challenge's scripted setup, or 0 while the setup is still
+ *   running.
  * @property {{description: string, held: boolean}[]} parts
  * @property {{do: string, used: number, limit: number}[]} allowed  The allowed kinds of action and how often each
  *   was used. A limit of 0 means unlimited.
@@ -18,7 +19,7 @@
  */
 
 /** @param {Store} store @returns {ChallengeStatus|null} */
-export function challengeStatus({ branch, view }) {
+export function getChallengeStatus({ branch, view }) {
   const challenge = view.scenario?.challenge
   if (!challenge || !branch) return null
   const { cursor } = view
@@ -50,7 +51,7 @@ export function challengeStatus({ branch, view }) {
  * @param {Challenge} challenge
  * @param {number} actions
  */
-export const starsFor = ({ stars }, actions) => 3 - stars.filter(threshold => actions > threshold).length
+export const computeStars = ({ stars }, actions) => 3 - stars.filter(threshold => actions > threshold).length
 
 /**
  * Returns the reason why the current challenge forbids an action, or '' if the action is allowed.
@@ -58,10 +59,10 @@ export const starsFor = ({ stars }, actions) => 3 - stars.filter(threshold => ac
  * @param {string} verb
  * @returns {string}
  */
-export function challengeRestriction(store, verb) {
-  const { challenge, allowed = [], start = 0, actions = [] } = challengeStatus(store) ?? {}
+export function getChallengeRestriction(store, verb) {
+  const { challenge, allowed = [], start = 0, actions = [] } = getChallengeStatus(store) ?? {}
   if (!challenge || !start) return ''
-  if (verb === 'run' && actions.at(-1)?.do === verb) return '' // Consecutive run actions count as one action.
+  if (verb === 'run' && actions.at(-1)?.do === verb) return '' // Repeated "Deliver all" actions count as one action, so they do not use up the challenge's limit.
   const allowance = allowed.find(entry => entry.do === verb)
   if (!allowance) return 'not allowed in this challenge'
   return allowance.limit > 0 && allowance.used >= allowance.limit

@@ -5,17 +5,17 @@ import { saveItem, loadItem } from './prefs.js'
 
 /**
  * @typedef {{session: string, key: string, viewKey: string, title?: string, begun?: number, left?: {branch: number, cursor: number, length?: number}}} RunKey  The
- *   credentials of a run that the user can act on. `title` names the scenario it started from, `begun` is its start
- *   time in Unix milliseconds, and `left` is the last viewed position together with the branch's length at that
- *   time.
+ *   credentials of a run that the user can act on. `title` is the title of its scenario, and `begun` is its start
+ *   time in Unix milliseconds. `left` records the position that the user last viewed and the branch's length at
+ *   that time.
  */
 /**
  * @typedef {object} ClassKeys
  * @property {string} key
  * @property {string} title
  * @property {boolean} leads
- * @property {import('../net/wire.js').SessionRequest|null} [begins]  The session to start next in the teacher's
- *   view.
+ * @property {import('../net/wire.js').SessionRequest|null} [begins]  The request for the first run of a newly
+ *   created class. The teacher's page sends it after connecting.
  * @property {RunKey|null} [stage]  The run that the teacher is presenting.
  * @property {RunKey[]} [runs]  The user's own runs, most recent first.
  * @property {RunKey|null} [own]  The user's most recent run, as stored by older versions that had no `runs` list.

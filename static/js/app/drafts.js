@@ -9,7 +9,7 @@ import { navigate } from './route.js'
 const DRAFT_KEY = 'raftplay.draft'
 const BACKUP_KEY = 'raftplay.draft.before'
 
-export const TEMPLATE = `title: My scenario
+export const SCENARIO_TEMPLATE = `title: My scenario
 description: |
   Describe what this scenario shows and what to watch for.
 nodes: 3
@@ -35,7 +35,7 @@ sections:
 
 /** Returns the saved draft, or the template if there is none. */
 export function loadDraft() {
-  return loadItem(DRAFT_KEY) || TEMPLATE
+  return loadItem(DRAFT_KEY) || SCENARIO_TEMPLATE
 }
 
 /** @param {string} text */
@@ -43,7 +43,9 @@ export function saveDraft(text) {
   saveItem(DRAFT_KEY, text)
 }
 
-/** Returns the draft that was last replaced by another scenario, or '' if there is none. */
+/**
+ * Returns the backup that was made when another scenario last replaced the editor's draft, or '' if there is none.
+ */
 export function loadDraftBackup() {
   return loadItem(BACKUP_KEY) ?? ''
 }
@@ -54,7 +56,7 @@ export function loadDraftBackup() {
  * @param {string} text
  */
 export function backUpDraft(old, text) {
-  if (old && old !== TEMPLATE && old !== text) saveItem(BACKUP_KEY, old)
+  if (old && old !== SCENARIO_TEMPLATE && old !== text) saveItem(BACKUP_KEY, old)
 }
 
 /** Replaces the draft with `text` and navigates to the editor. @param {string} text */
@@ -69,16 +71,18 @@ export async function saveAsScenario(app) {
   const { session, key, branch, scenario } = app.store.view
   if (scenario)
     app.showToast('The new scenario contains this run’s actions, but not the original scenario’s expectations.')
-  await fetchAndOpen(app, async () => (await api.exportRun(session, key, { format: 'scenario', branch })).text())
+  await fetchAndOpenInEditor(app, async () =>
+    (await api.exportRun(session, key, { format: 'scenario', branch })).text(),
+  )
 }
 
 /** Opens a copy of a catalog scenario in the editor. @param {App} app @param {string} name */
-export async function editCopy(app, name) {
-  await fetchAndOpen(app, () => api.fetchScenarioSource(name))
+export async function editScenarioCopy(app, name) {
+  await fetchAndOpenInEditor(app, () => api.fetchScenarioSource(name))
 }
 
 /** @param {App} app @param {() => Promise<string>} fetchSource */
-async function fetchAndOpen(app, fetchSource) {
+async function fetchAndOpenInEditor(app, fetchSource) {
   const originalHash = location.hash
   try {
     const source = await fetchSource()

@@ -23,7 +23,7 @@ export const EXPORT_FORMATS = [
  * @param {string} format
  * @param {number} [cursor]  The event at which an HTML handout opens. The default is the first event.
  */
-export async function exportAs(app, format, cursor) {
+export async function downloadExport(app, format, cursor) {
   const { session, key, branch, scenario } = app.store.view
   const extension = EXPORT_FORMATS.find(entry => entry.format === format)?.extension ?? 'txt'
   try {

@@ -13,12 +13,12 @@ import { isIsolated } from './menu-commands.js'
 /** @typedef {import('../model/pending.js').PendingMessage} PendingMessage */
 
 /**
- * The user's situation, apart from the cluster state.
+ * The information besides the cluster state that determines which hint to show.
  * @typedef {object} HintContext
  * @property {boolean} atEnd  Whether the cursor is at the end of the run.
  * @property {number} responseCount  The number of results that clients have received.
  * @property {number} [branches]
- * @property {number} [members]  The cluster's members as a bit set, in which bit 1 is N-1.
+ * @property {number} [members]  The cluster's members, as a bitset in which bit i represents node i.
  * @property {boolean} [playing]
  * @property {boolean} [watching]  Whether the user has read-only access.
  */
@@ -26,9 +26,10 @@ import { isIsolated } from './menu-commands.js'
 /**
  * @param {State} state  The cluster state at the cursor.
  * @param {HintContext} context
- * @returns {string} The hint, or '' once the user has completed a request and created a branch.
+ * @returns {string} The hint, or '' if the user needs no more hints because they have completed a client request
+ *   and created a branch.
  */
-export function hintFor(state, context) {
+export function chooseHint(state, context) {
   const { atEnd, responseCount, branches = 1, members = -1, playing, watching } = context
   if (playing && atEnd && !watching) return 'Press Pause to stop, or click a message to deliver it manually.'
   if (playing) return 'Press Pause to step through events.'
@@ -54,7 +55,7 @@ export function hintFor(state, context) {
   if (!next) return 'No nodes can reach each other. Restart or reconnect a node.'
   if (state.run) return 'Press Play to advance time until a timer expires.'
   const name = nodeName(next.id)
-  if (down.length > 0) return `Click ${name} and choose Time out to hold an election without ${listNodes(down)}.`
+  if (down.length > 0) return `Click ${name} and choose Time out to hold an election without ${formatNodeList(down)}.`
   return `Click ${name} and choose Time out${term === 0 ? ', or press Play' : ''}.`
 }
 
@@ -63,7 +64,7 @@ function electionHint(candidates, deliverable) {
   const [first] = candidates
   const name = nodeName(first.id)
   if (deliverable.length === 0) return `${name} has no majority and no messages are in flight. Time out a node again.`
-  if (candidates.length > 1) return `Deliver the messages: only one of ${listNodes(candidates)} can win.`
+  if (candidates.length > 1) return `Deliver the messages: only one of ${formatNodeList(candidates)} can win.`
   if (deliverable.some(packet => packet.m.o === first.id && packet.m.f !== first.id))
     return `Deliver the reply to ${name}.`
   return 'Click a message to deliver it, or press Deliver all.'
@@ -100,7 +101,7 @@ function leaderHint(state, leader, deliverable, responseCount) {
   if (responseCount === 0) return `Click ${name} and choose Client command.`
   if (deliverable.length > 0) return 'Deliver the remaining messages.'
   const down = others.filter(node => !node.up)
-  if (down.length > 0) return `Restart ${listNodes(down)}, then send a heartbeat from ${name}.`
+  if (down.length > 0) return `Restart ${formatNodeList(down)}, then send a heartbeat from ${name}.`
   const isolated = others.filter(node => isIsolated(state, node.id))
   if (others.some(node => node.commit < leader.commit && !isolated.includes(node)))
     return `${heartbeat} so that the followers learn the commit index.`
@@ -141,4 +142,4 @@ function reconfigurationHint(leader, inFlight, heartbeat) {
 const lastCommand = ({ log }) => log.at(log.lastIndex)?.[2] ?? ''
 
 /** @param {NodeState[]} nodes */
-const listNodes = nodes => nodeNames(nodes.map(node => node.id))
+const formatNodeList = nodes => nodeNames(nodes.map(node => node.id))

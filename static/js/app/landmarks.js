@@ -1,5 +1,5 @@
-// An incremental index of a journal's step boundaries, terms, elections, crashes and sections. The scrubber and the
-// step buttons navigate by it.
+// An index of the notable events in a journal: step boundaries, terms, elections, crashes and sections. The timeline
+// slider and the step buttons use it for navigation.
 
 import { changedValue } from '../model/state.js'
 import { upperBound } from '../model/binary-search.js'
@@ -61,9 +61,12 @@ export class Landmarks {
     }
   }
 
-  /** Reports whether the step that ends at event `seq` contains a key event. @param {number} seq */
+  /**
+   * Reports whether the step that ends at event `seq` contains a key event, such as an election, a commit or a fault.
+   * @param {number} seq
+   */
   isKeyStep(seq) {
-    return (this.keyEvents?.previousKeyEvent(seq + 1) ?? 0) > this.stopBefore(seq)
+    return (this.keyEvents?.previousKeyEvent(seq + 1) ?? 0) > this.previousStepBoundary(seq)
   }
 
   /**
@@ -89,7 +92,7 @@ export class Landmarks {
    * @param {number} seq
    * @returns {number}
    */
-  stopAfter(seq) {
+  nextStepBoundary(seq) {
     return this.stops[upperBound(this.stops, seq)] ?? this.#length
   }
 
@@ -98,13 +101,13 @@ export class Landmarks {
    * @param {number} seq
    * @returns {number}
    */
-  stopBefore(seq) {
+  previousStepBoundary(seq) {
     return this.stops[upperBound(this.stops, seq - 1) - 1] ?? this.start
   }
 }
 
-/** The maximum number of events to search backward. */
-const MAX_LOOKBACK = 20000
+/** The maximum number of events that findLastRoleChange searches backward. */
+const MAX_LOOKBACK_EVENTS = 20000
 
 /**
  * Returns the last event up to `cursor` at which a node changed role, crashed or restarted, or 0 if none is found.
@@ -112,8 +115,8 @@ const MAX_LOOKBACK = 20000
  * @param {number} node
  * @param {number} cursor
  */
-export function lastRoleChange(journal, node, cursor) {
-  for (let seq = cursor; seq > Math.max(0, cursor - MAX_LOOKBACK); seq--) {
+export function findLastRoleChange(journal, node, cursor) {
+  for (let seq = cursor; seq > Math.max(0, cursor - MAX_LOOKBACK_EVENTS); seq--) {
     const event = journal.event(seq)
     if (event.at !== node || event.k === 'start') continue
     if (changedValue(event, 'role') !== undefined || event.k === 'crash' || event.k === 'restart') return seq

@@ -12,8 +12,8 @@ import { parseRoute } from './route.js'
 const RETRY_DELAY_MS = 5000
 
 /**
- * Long-polls the server for changes to local scenarios until the page closes. It returns at once if the server has
- * none.
+ * Long-polls the server for changes to local scenario files until the page closes. It returns immediately if the
+ * server watches no files.
  * @param {App} app
  */
 export async function watchLocalScenarios(app) {
@@ -71,7 +71,7 @@ async function restartScenario(app, { name, file }) {
 }
 
 /**
- * Moves the cursor once the session that replaces `previousSession` has fully loaded.
+ * Seeks to `cursor` after the page has switched from `previousSession` to a new session and loaded its events.
  * @param {App} app
  * @param {string} previousSession
  * @param {number} cursor

@@ -1,10 +1,10 @@
 // Lists the context menu commands for nodes, clients and pending messages, in menu order.
 
-import { overridesText } from '../model/format.js'
+import { formatOverrides } from '../model/format.js'
 import { FOLLOWER, HELD, LEADER, CLIENT } from '../model/types.js'
 import { linkStatus } from '../model/state.js'
 import { nodeName, nodeIdsInSet, requestName } from '../model/names.js'
-import { configurations, newestLeader } from '../model/membership.js'
+import { getVoterSets, newestLeader } from '../model/membership.js'
 
 /** @typedef {import('../model/types.js').State} State */
 /** @typedef {import('../model/types.js').NodeState} NodeState */
@@ -12,7 +12,7 @@ import { configurations, newestLeader } from '../model/membership.js'
 /** @typedef {import('../model/pending.js').PendingMessage} PendingMessage */
 /** @typedef {import('../model/requests.js').ClientRequest} ClientRequest */
 /**
- * @typedef {'command'|'delay'|'edit'|'isolate'|'members'|'own'|'rejoin'} DialogName A dialog that collects more input before performing an action.
+ * @typedef {'command'|'delay'|'edit-state'|'isolate'|'members'|'node-config'|'rejoin'} DialogName A dialog that collects more input before performing an action.
  */
 /**
  * @typedef {object} MenuCommand
@@ -221,11 +221,11 @@ function advancedCommands(state, id, downReason) {
       label: 'Override settings…',
       key: 's',
       disabledReason: '',
-      note: overridesText(node.own),
-      dialog: 'own',
+      note: formatOverrides(node.own),
+      dialog: 'node-config',
       separatorBefore: true,
     },
-    { label: 'Edit state…', key: 'e', disabledReason: '', dialog: 'edit' },
+    { label: 'Edit state…', key: 'e', disabledReason: '', dialog: 'edit-state' },
   ]
 }
 
@@ -333,10 +333,10 @@ export function requestCommands(state, { serial, node: lastTarget, ended }) {
   ]
 }
 
-const NO_LEADER = 'a membership change needs a leader'
+const NO_LEADER_REASON = 'a membership change needs a leader'
 
 /** @param {State} state @param {number} [client] @returns {(command: string) => MenuCommand['action']} */
-const leaderRequest = (state, client) => command => ({
+const createLeaderRequester = (state, client) => command => ({
   do: 'ask',
   node: newestLeader(state)?.id,
   command,
@@ -344,13 +344,14 @@ const leaderRequest = (state, client) => command => ({
 })
 
 /**
- * Returns the voters in the newest leader's configuration, including both halves of a joint configuration.
+ * Returns the IDs of the voters according to the leader with the highest term. During joint consensus, it includes
+ * both the old and the new voters.
  * @param {State} state
  * @returns {number[]}
  */
 function currentVoters(state) {
   const leader = newestLeader(state)
-  return leader ? nodeIdsInSet(configurations(leader).reduce((all, voters) => all | voters, 0)) : []
+  return leader ? nodeIdsInSet(getVoterSets(leader).reduce((all, voters) => all | voters, 0)) : []
 }
 
 /**
@@ -365,13 +366,13 @@ function removeNodeCommand(state, id) {
     label: 'Remove from the cluster',
     key: 'r',
     disabledReason: !newestLeader(state)
-      ? NO_LEADER
+      ? NO_LEADER_REASON
       : !members.includes(id)
         ? 'this node is not a member'
         : members.length === 1
           ? 'the last node cannot be removed'
           : '',
-    action: leaderRequest(state)(`leave ${nodeName(id)}`),
+    action: createLeaderRequester(state)(`leave ${nodeName(id)}`),
   }
 }
 
@@ -383,7 +384,7 @@ function removeNodeCommand(state, id) {
  */
 function membershipCommand(state, client, maxNodes) {
   const members = currentVoters(state)
-  const request = leaderRequest(state, client)
+  const request = createLeaderRequester(state, client)
   const next = state.nodes.length
   const nonVoters = state.nodes.slice(1).filter(({ id }) => !members.includes(id))
   /** @type {MenuCommand[]} */
@@ -418,7 +419,7 @@ function membershipCommand(state, client, maxNodes) {
   return {
     label: 'Change membership',
     key: 's',
-    disabledReason: newestLeader(state) ? '' : NO_LEADER,
+    disabledReason: newestLeader(state) ? '' : NO_LEADER_REASON,
     submenu: submenu,
   }
 }

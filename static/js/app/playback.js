@@ -1,7 +1,8 @@
-// Implements the Play button. Playback repeatedly chooses the next tick and animates simulated time between ticks.
+// Implements the Play button. Playback repeatedly chooses the next step (a Tick), animates simulated time up to it,
+// and performs it.
 
-import { challengeRestriction } from './challenge-status.js'
-import { questionAt } from './questions.js'
+import { getChallengeRestriction } from './challenge-status.js'
+import { getQuestionAtCursor } from './questions.js'
 import { isIdleHeartbeatEvent } from '../model/idle-heartbeats.js'
 import { LEADER } from '../model/types.js'
 import { countDeliverable } from './store.js'
@@ -11,20 +12,24 @@ import { countDeliverable } from './store.js'
 /** @typedef {import('../model/types.js').State} State */
 /** @typedef {import('../model/types.js').Action} Action */
 /**
- * @typedef {{do: 'seek', seq: number, until: number, delay: number}|{do: 'script'}|{do: 'act', action: Action}|{do: 'flow', until: number, action: Action}|{do: 'stop'}} Tick  One step of playback. `until` is the simulated time to animate to first, and `delay` is the pause afterward in real milliseconds.
+ * @typedef {{do: 'seek', seq: number, until: number, delay: number}|{do: 'script'}|{do: 'act', action: Action}|{do: 'flow', until: number, action: Action}|{do: 'stop'}} Tick  One
+ *   step of playback. `until` is the simulated time to reach before the step, and `delay` is the pause after the
+ *   step, in real milliseconds.
  */
 
-/** The pause after an ordinary step while timers are manual, in milliseconds. */
+/** The pause after an ordinary step when the simulated timers are stopped, in milliseconds. */
 const STEP_DELAY_MS = 700
 /** The pause after a key event, in milliseconds. */
 const KEY_EVENT_DELAY_MS = 2200
 /** The pause after a heartbeat that changes nothing, in milliseconds. */
 const IDLE_DELAY_MS = 60
-/** Events that are due within this many real milliseconds are run in a single request. */
+/** Playback sends one server request for all events that are due within this many real milliseconds. */
 const BATCH_WINDOW_MS = 40
-/** With reduced motion, time advances in multiples of this many simulated milliseconds. */
+/**
+ * If the user prefers reduced motion, the displayed time advances in multiples of this many simulated milliseconds.
+ */
 const REDUCED_MOTION_STEP_MS = 10
-/** With reduced motion, the display updates at most once in this many real milliseconds. */
+/** If the user prefers reduced motion, the display updates at most once in this many real milliseconds. */
 const REDUCED_MOTION_INTERVAL_MS = 200
 
 /**
@@ -35,14 +40,14 @@ const REDUCED_MOTION_INTERVAL_MS = 200
  */
 export function nextTick(store, isFirst) {
   const { view, branch, state } = store
-  if (!branch || !state || (!isFirst && questionAt(store))) return { do: 'stop' }
-  if (!store.atEnd) return replayTick(branch, state, isFirst)
+  if (!branch || !state || (!isFirst && getQuestionAtCursor(store))) return { do: 'stop' }
+  if (!store.atEnd) return nextReplayTick(branch, state, isFirst)
   if (store.disabledReason || (store.followsScript && !isFirst)) return { do: 'stop' }
   if (store.followsScript) return { do: 'script' }
-  if (state.run) return timedTick(state, view.speed)
+  if (state.run) return nextTimedTick(state, view.speed)
   const move = { do: 'run', policy: view.policy, count: 1 }
   const action = countDeliverable(state) > 0 ? move : isFirst ? nextTimerAction(state) : null
-  return action && !challengeRestriction(store, action.do) ? { do: 'act', action } : { do: 'stop' }
+  return action && !getChallengeRestriction(store, action.do) ? { do: 'act', action } : { do: 'stop' }
 }
 
 /**
@@ -52,10 +57,10 @@ export function nextTick(store, isFirst) {
  * @param {boolean} isFirst
  * @returns {Tick}
  */
-function replayTick({ journal, landmarks }, state, isFirst) {
+function nextReplayTick({ journal, landmarks }, state, isFirst) {
   const next = journal.event(state.n + 1)
   if (next.k === 'section' && !isFirst) return { do: 'stop' }
-  const seq = landmarks.stopAfter(state.n)
+  const seq = landmarks.nextStepBoundary(state.n)
   const delay = landmarks.isKeyStep(seq)
     ? KEY_EVENT_DELAY_MS
     : isIdleHeartbeatEvent(journal.event(seq), journal)
@@ -70,7 +75,7 @@ function replayTick({ journal, landmarks }, state, isFirst) {
  * @param {number} speed
  * @returns {Tick}
  */
-function timedTick(state, speed) {
+function nextTimedTick(state, speed) {
   const times = dueTimes(state)
   if (times.length === 0) return { do: 'stop' }
   const next = Math.min(...times)
@@ -122,7 +127,7 @@ export function nextTimerAction(state) {
 export class Playback {
   #store
   #controls
-  #run = 0
+  #generation = 0
 
   /** @param {Store} store @param {PlaybackControls} controls */
   constructor(store, controls) {
@@ -133,17 +138,17 @@ export class Playback {
   play() {
     if (this.#store.view.playing) return
     this.#store.set({ playing: true })
-    void this.#loop(++this.#run)
+    void this.#runPlaybackLoop(++this.#generation)
   }
 
   pause() {
-    this.#run++
+    this.#generation++
     this.#store.set({ playing: false, virtualNow: null, clock: null })
   }
 
   /** @param {number} run */
-  async #loop(run) {
-    for (let isFirst = true; run === this.#run;) {
+  async #runPlaybackLoop(run) {
+    for (let isFirst = true; run === this.#generation;) {
       const tick = nextTick(this.#store, isFirst)
       isFirst = tick.do === 'script'
       if (tick.do === 'stop') break
@@ -151,13 +156,13 @@ export class Playback {
       if (tick.do === 'flow') {
         const { length } = this.#store
         await this.#animateTime(run, tick.until)
-        if (run !== this.#run) return
+        if (run !== this.#generation) return
         if (this.#store.length === length && !(await this.#controls.act(tick.action))) break
       } else if (tick.do === 'script') {
         if (!(await this.#controls.script())) break
       } else if (tick.do === 'seek') {
         await this.#animateTime(run, tick.until)
-        if (run !== this.#run) return
+        if (run !== this.#generation) return
         this.#controls.seek(tick.seq)
         const { view, branch } = this.#store
         if (view.presenting && (tick.delay === KEY_EVENT_DELAY_MS || branch?.journal.event(tick.seq).k === 'section'))
@@ -168,7 +173,7 @@ export class Playback {
         await sleep(STEP_DELAY_MS - (performance.now() - started))
       }
     }
-    if (run === this.#run) this.pause()
+    if (run === this.#generation) this.pause()
   }
 
   /**
@@ -185,11 +190,11 @@ export class Playback {
       const frame = () => {
         const { speed } = this.#store.view
         const elapsed = performance.now() - started
-        if (from + (elapsed * speed) / 1000 >= until || run !== this.#run) {
+        if (from + (elapsed * speed) / 1000 >= until || run !== this.#generation) {
           done()
           return
         }
-        this.#store.set(displayTime(elapsed, { from, until, speed, reducedMotion }))
+        this.#store.set(computeDisplayTime(elapsed, { from, until, speed, reducedMotion }))
         requestAnimationFrame(frame)
       }
       frame()
@@ -202,10 +207,10 @@ export class Playback {
  * @internal
  * @param {number} elapsed  The real time since the animation began, in milliseconds. @param {{from: number, until: number, speed: number, reducedMotion: boolean}} flow  The
  *   animation's start and end in simulated milliseconds, and its speed in simulated milliseconds per second.
- * @returns {{virtualNow: number, clock: number}} `virtualNow` positions messages and timers. `clock` is the time
- *   shown as text, which updates only once a second with reduced motion.
+ * @returns {{virtualNow: number, clock: number}} The times to display. `virtualNow` is used to draw messages and
+ *   timers. `clock` is shown as text, and updates only once a second if the user prefers reduced motion.
  */
-export function displayTime(elapsed, { from, until, speed, reducedMotion }) {
+export function computeDisplayTime(elapsed, { from, until, speed, reducedMotion }) {
   const now = from + (elapsed * speed) / 1000
   if (!reducedMotion) return { virtualNow: now, clock: now }
   const step = REDUCED_MOTION_STEP_MS * Math.ceil((speed * REDUCED_MOTION_INTERVAL_MS) / 1000 / REDUCED_MOTION_STEP_MS)

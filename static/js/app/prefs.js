@@ -6,7 +6,7 @@
 const THEME_KEY = 'raftplay.theme'
 const HINTS_KEY = 'raftplay.hints'
 const PANEL_KEY = 'raftplay.panel'
-const CHOICE_KEYS = { viewMode: 'raftplay.shows', captions: 'raftplay.captions' }
+const PREFERENCE_STORAGE_KEYS = { viewMode: 'raftplay.shows', captions: 'raftplay.captions' }
 
 /** @param {unknown} name @returns {Theme} */
 export function parseTheme(name) {
@@ -14,7 +14,7 @@ export function parseTheme(name) {
 }
 
 /** The allowed values of each multiple-choice preference. */
-export const CHOICES = {
+export const PREFERENCE_CHOICES = {
   viewMode: /** @type {const} */ (['both', 'cluster', 'diagram']),
   captions: /** @type {const} */ (['short', 'full', 'off']),
 }
@@ -25,8 +25,10 @@ const PANES = /** @type {const} */ (['left', 'right', 'cluster'])
 export function loadPrefs(store) {
   applyTheme(store, parseTheme(loadItem(THEME_KEY)))
   store.set({ hints: loadItem(HINTS_KEY) !== 'off', panelOpen: loadItem(PANEL_KEY) === 'open' })
-  for (const [name, all] of Object.entries(CHOICES)) {
-    const saved = all.find(value => value === loadItem(CHOICE_KEYS[/** @type {keyof typeof CHOICES} */ (name)]))
+  for (const [name, all] of Object.entries(PREFERENCE_CHOICES)) {
+    const saved = all.find(
+      value => value === loadItem(PREFERENCE_STORAGE_KEYS[/** @type {keyof typeof PREFERENCE_CHOICES} */ (name)]),
+    )
     if (saved) store.set({ [name]: saved })
   }
   for (const pane of PANES) applyPaneWidth(pane, Number(loadItem(`raftplay.${pane}`)))
@@ -34,13 +36,13 @@ export function loadPrefs(store) {
 
 /**
  * Saves and applies the view mode or the caption level.
- * @template {keyof typeof CHOICES} K
+ * @template {keyof typeof PREFERENCE_CHOICES} K
  * @param {Store} store
  * @param {K} name
- * @param {typeof CHOICES[K][number]} value
+ * @param {typeof PREFERENCE_CHOICES[K][number]} value
  */
 export function setPreference(store, name, value) {
-  saveItem(CHOICE_KEYS[name], value)
+  saveItem(PREFERENCE_STORAGE_KEYS[name], value)
   store.set({ [name]: value })
 }
 
@@ -67,8 +69,8 @@ export function setPaneWidth(pane, width) {
 /** @param {Pane} pane @param {number} width */
 function applyPaneWidth(pane, width) {
   const { style } = document.documentElement
-  if (width > 0) style.setProperty(`--${pane}`, `${Math.round(width)}px`)
-  else style.removeProperty(`--${pane}`)
+  if (width > 0) style.setProperty(`--${pane}-width`, `${Math.round(width)}px`)
+  else style.removeProperty(`--${pane}-width`)
 }
 
 /** Saves and applies a theme. @param {Store} store @param {Theme} theme */

@@ -6,15 +6,15 @@ import { countDeliverable } from './store.js'
 /** @typedef {import('./viewer.js').Viewer} Viewer */
 
 /**
- * The window height in pixels that corresponds to a scale of 1. Text is 24 px in a window 1080 px high, and 32 px at
- * 1440.
+ * The window height, in pixels, at which presentation mode would use a scale factor of 1. This makes text 24 px high
+ * in a 1080 px window.
  */
-const HEIGHT_PER_SCALE = 470
+const BASE_WINDOW_HEIGHT_PX = 470
 
 /** Enters or leaves presentation mode. @param {Viewer} app @param {boolean} presenting */
 export function setPresenting({ store }, presenting) {
   const root = document.documentElement
-  root.toggleAttribute('data-lecture', presenting)
+  root.toggleAttribute('data-presentation', presenting)
   removeEventListener('resize', updateScale)
   if (presenting) addEventListener('resize', updateScale)
   updateScale()
@@ -24,8 +24,8 @@ export function setPresenting({ store }, presenting) {
 /** Sets the `--scale` CSS variable from the window height, or removes it outside presentation mode. */
 function updateScale() {
   const { dataset, style } = document.documentElement
-  if (dataset.lecture === undefined) style.removeProperty('--scale')
-  else style.setProperty('--scale', Math.min(Math.max(innerHeight / HEIGHT_PER_SCALE, 1.5), 6).toFixed(2))
+  if (dataset.presentation === undefined) style.removeProperty('--scale')
+  else style.setProperty('--scale', Math.min(Math.max(innerHeight / BASE_WINDOW_HEIGHT_PX, 1.5), 6).toFixed(2))
 }
 
 /**

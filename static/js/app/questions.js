@@ -23,7 +23,7 @@ import { nodeName } from '../model/names.js'
  * @param {Store} store
  * @returns {OpenQuestion|null}
  */
-export function questionAt({ branch, view }) {
+export function getQuestionAtCursor({ branch, view }) {
   const { scenario, cursor, answers } = view
   const asked = branch?.info.script?.asked?.findLast(position => position.seq === cursor)
   if (!asked || !scenario || scenario.challenge) return null // A challenge starts after its scripted steps.
@@ -74,7 +74,7 @@ export function checkAnswer({ question, message }, answer, to = 0) {
  * @param {number} [to]  The recipient of the correct message.
  * @returns {Verdict}
  */
-export function correctAnswer(open, to) {
+export function getCorrectAnswer(open, to) {
   const choice = open.question.choices?.findIndex(option => option.right) ?? -1
   if (choice >= 0) return checkAnswer(open, { choice })
   return checkAnswer(open, open.message ? { message: open.message } : { node: open.question.node ?? 0 }, to)

@@ -8,7 +8,7 @@
 //     #/new                    a new default cluster
 //     (anything else)          the intro on a first visit, and otherwise a new cluster
 
-import { CHOICES } from './prefs.js'
+import { PREFERENCE_CHOICES } from './prefs.js'
 
 /**
  * @typedef {{page: 'session', session: string, key: string}|{page: 'link', payload: string}|{page: 'run', id: string}|{page: 'scenario', name: string}|{page: 'gallery'}|{page: 'write'}|{page: 'new'}|{page: 'class'}|{page: 'home'}} Route
@@ -28,10 +28,10 @@ function queryParam(url, name, allowed) {
 }
 
 /** Returns the view mode that a URL selects, if any. @param {string} url */
-export const parseViewMode = url => queryParam(url, 'view', CHOICES.viewMode)
+export const parseViewMode = url => queryParam(url, 'view', PREFERENCE_CHOICES.viewMode)
 
 /** Returns the caption level that a URL selects, if any. @param {string} url */
-export const parseCaptions = url => queryParam(url, 'captions', CHOICES.captions)
+export const parseCaptions = url => queryParam(url, 'captions', PREFERENCE_CHOICES.captions)
 
 /** @param {string} hash @returns {Route} */
 export function parseRoute(hash) {

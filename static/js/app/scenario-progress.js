@@ -2,20 +2,20 @@
 
 /** @typedef {import('./store.js').Store} Store */
 /** @typedef {import('../net/wire.js').ScenarioSection} ScenarioSection */
-/** @typedef {{text: string, state: 'open'|'held'|'failed', seq: number, failureReason: string}} Expectation */
+/** @typedef {{text: string, state: 'pending'|'passed'|'failed', seq: number, failureReason: string}} Expectation */
 /**
  * @typedef {object} SectionStatus
  * @property {number} number  The section's position in the scenario, starting at 1.
  * @property {string} title
  * @property {ScenarioSection} section
- * @property {'ahead'|'now'|'done'|'failed'} state
+ * @property {'upcoming'|'current'|'done'|'failed'} state
  * @property {number} first  The section's first event, or 0 if the script has not reached it.
  * @property {number} last  The section's last event so far.
  * @property {Expectation[]} expectations
  */
 
 /** @param {Store} store @returns {SectionStatus[]} */
-export function sectionsAt(store) {
+export function getSectionStatuses(store) {
   const { branch, view } = store
   if (!view.scenario || !branch) return []
   const marks = branch.landmarks.sections
@@ -27,7 +27,7 @@ export function sectionsAt(store) {
     const played =
       marks.length > i + 1 ||
       Boolean(script && (script.done || script.section > i + 1 || script.step >= section.steps.length))
-    const expectations = expectationsOf(section, i + 1, script?.results ?? [], view.cursor)
+    const expectations = getExpectationStatuses(section, i + 1, script?.results ?? [], view.cursor)
     const failed = expectations.some(result => result.state === 'failed')
     const finished = started && played && view.cursor >= last
     return {
@@ -37,7 +37,7 @@ export function sectionsAt(store) {
       first,
       last,
       expectations,
-      state: failed ? 'failed' : finished ? 'done' : started ? 'now' : 'ahead',
+      state: failed ? 'failed' : finished ? 'done' : started ? 'current' : 'upcoming',
     }
   })
 }
@@ -46,17 +46,17 @@ export function sectionsAt(store) {
  * @param {ScenarioSection} section @param {number} number
  * @param {import('../net/wire.js').ExpectResult[]} results @param {number} cursor @returns {Expectation[]}
  */
-function expectationsOf(section, number, results, cursor) {
+function getExpectationStatuses(section, number, results, cursor) {
   return section.steps.flatMap(
     /** @returns {Expectation[]} */ (step, i) => {
       if (!step.expect) return []
       const found = results.filter(result => result.section === number && result.step === i + 1 && result.seq <= cursor)
-      if (found.length === 0) return [{ text: step.text, state: 'open', seq: 0, failureReason: '' }]
+      if (found.length === 0) return [{ text: step.text, state: 'pending', seq: 0, failureReason: '' }]
       return found.map(
         result =>
           /** @type {Expectation} */ ({
             text: result.text,
-            state: result.held ? 'held' : 'failed',
+            state: result.held ? 'passed' : 'failed',
             seq: result.seq,
             failureReason: result.why ?? '',
           }),

@@ -14,12 +14,14 @@ const REDRAW_INTERVAL_MS = 200
 export class Session {
   #store
   #showToast
-  #lastPublishTime = 0
+  #lastStoreUpdateTime = 0
   /** The event to move the cursor to once it has loaded, or 0 to follow the end of the run. */
-  #startAt
+  #initialCursor
   /** @type {number|undefined} */
-  #publishTimer
-  /** The behavior version that produced the events received so far. */
+  #storeUpdateTimer
+  /**
+   * The version of the simulator that produced the events received so far. If it changes, the events are reloaded.
+   */
   #behaviorVersion = ''
 
   /**
@@ -30,7 +32,7 @@ export class Session {
   constructor(store, id, key, showToast, startAt = 0) {
     this.#store = store
     this.#showToast = showToast
-    this.#startAt = startAt
+    this.#initialCursor = startAt
     this.live = new LiveConnection({
       url: webSocketURL(`/api/sessions/${encodeURIComponent(id)}/live`),
       key,
@@ -41,7 +43,7 @@ export class Session {
   }
 
   stop() {
-    clearTimeout(this.#publishTimer)
+    clearTimeout(this.#storeUpdateTimer)
     this.live.stop()
   }
 
@@ -53,10 +55,10 @@ export class Session {
     else if (frame.is === 'branch') {
       this.#reportViolation(frame.branch)
       view.branches?.update(frame.branch)
-      this.#publish()
+      this.#updateStore()
     } else if (frame.is === 'events') {
       if (view.branches && !view.branches.append(frame.branch, frame.from, frame.events)) this.live.resync()
-      this.#publishThrottled(view.branches?.get(frame.branch))
+      this.#updateStoreThrottled(view.branches?.get(frame.branch))
     }
   }
 
@@ -92,7 +94,7 @@ export class Session {
       viewers: welcome.viewers,
       scenario: welcome.scenario ?? null,
     })
-    this.#publish()
+    this.#updateStore()
     if (isStale) this.live.resync() // The local events may be stale, so request all of them again.
   }
 
@@ -100,35 +102,36 @@ export class Session {
    * Updates the store after a branch gained events. Updates are throttled until the branch has fully loaded.
    * @param {import('./branches.js').Branch|undefined} branch
    */
-  #publishThrottled(branch) {
+  #updateStoreThrottled(branch) {
     const wait =
       branch?.journal.length === branch?.info.length
         ? 0
-        : this.#lastPublishTime + REDRAW_INTERVAL_MS - performance.now()
-    if (wait <= 0) this.#publish()
-    else this.#publishTimer ??= window.setTimeout(() => this.#publish(), wait)
+        : this.#lastStoreUpdateTime + REDRAW_INTERVAL_MS - performance.now()
+    if (wait <= 0) this.#updateStore()
+    else this.#storeUpdateTimer ??= window.setTimeout(() => this.#updateStore(), wait)
   }
 
   /** Notifies subscribers that the branches changed, and moves the cursor if it is following the end of the run. */
-  #publish() {
-    clearTimeout(this.#publishTimer)
-    this.#publishTimer = undefined
-    this.#lastPublishTime = performance.now()
+  #updateStore() {
+    clearTimeout(this.#storeUpdateTimer)
+    this.#storeUpdateTimer = undefined
+    this.#lastStoreUpdateTime = performance.now()
     const { view } = this.#store
     const cursor = view.followEnd ? this.#store.length : view.cursor
     this.#store.set({ revision: view.revision + 1, cursor })
-    if (this.#startAt) this.#seekLinkTarget()
+    if (this.#initialCursor) this.#seekLinkTarget()
   }
 
   /**
-   * Moves the cursor to the event that a link points to, or to the last loaded event if that one has not arrived yet.
+   * Moves the cursor to the event that a shared link points to. If that event has not arrived yet, it uses the last
+   * loaded event.
    */
   #seekLinkTarget() {
     const { branch, length } = this.#store
     if (!branch) return
-    const cursor = Math.max(this.#startAt, branch.landmarks.start)
+    const cursor = Math.max(this.#initialCursor, branch.landmarks.start)
     this.#store.set({ cursor: Math.min(cursor, length), followEnd: cursor >= branch.info.length })
-    if (length >= Math.min(cursor, branch.info.length)) this.#startAt = 0
+    if (length >= Math.min(cursor, branch.info.length)) this.#initialCursor = 0
   }
 
   /**

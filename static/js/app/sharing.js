@@ -15,12 +15,12 @@ const DEFAULT_EMBED_HEIGHT = 560
 export class Sharing {
   #origin
   #requestLink
-  #bounds
+  #eventRange
   /** The encoded run, or '' until the server has returned it. */
   payload = ''
   /** The id under which the server stores the run, or '' if no short link has been created. */
   runId = ''
-  /** The file name of a local scenario whose text is not included in the link, or ''. */
+  /** The name of the local scenario file whose text the share link omits, or '' if the link omits nothing. */
   omittedFile = ''
   /** The error from the last attempt to create a link, or ''. */
   error = ''
@@ -45,7 +45,7 @@ export class Sharing {
       theme: /** @type {'auto'|'light'|'dark'} */ ('auto'),
       captions,
     }
-    this.#bounds = run
+    this.#eventRange = run
     this.#origin = origin
     this.#requestLink = requestLink
   }
@@ -71,7 +71,7 @@ export class Sharing {
 
   /** The event at which the shared link opens. */
   get cursor() {
-    const { start, end } = this.#bounds
+    const { start, end } = this.#eventRange
     return { start, here: this.shared.cursor, end }[this.startPosition]
   }
 
@@ -97,8 +97,9 @@ export class Sharing {
   }
 
   /**
-   * The URL of the embed. It contains the encoded run, because a course page may outlive the server's retention
-   * period. Only a long run that has been stored is referred to by its id.
+   * The URL for embedding the run in an iframe. It normally contains the whole encoded run, so that it still works
+   * after the server deletes stored runs. If the run is too long for a URL and is stored, the URL contains its ID
+   * instead.
    */
   get embed() {
     const long = this.runId && this.payload.length > MAX_SAFE_URL_LENGTH

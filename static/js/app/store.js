@@ -20,25 +20,25 @@
  * The UI state of the page.
  * @typedef {object} View
  * @property {'session'|'intro'|'gallery'|'write'|'class'|'link'|'embed'|'handout'} page
- * @property {string} continueLink  The link payload that starts a session from the end of the intro.
+ * @property {string} continueLink  The encoded run from which a session starts when the user leaves the intro.
  * @property {import('../net/wire.js').LocalScenarioList|null} localScenarios  The scenarios that the server reads from local
  *   files, or null if there are none.
  * @property {string} linkError  The reason why a link or embed failed to open, or '' while it is loading.
  * @property {boolean} openedFromLink  Whether the run was just opened from a shared link.
- * @property {readonly number[]} dismissedNotices  The ids of the branches whose divergence notice the user
- *   dismissed.
+ * @property {readonly number[]} dismissedNotices  The IDs of the branches for which the user dismissed the notice
+ *   that a replay differs from the original run.
  * @property {ConnectionState} connection
  * @property {string} connectionError  The reason why the connection is not open.
  * @property {string} session
  * @property {string} key
- * @property {string} viewKey  The session's read-only key, or '' until the welcome frame arrives.
+ * @property {string} viewKey  The session's read-only key, or '' until the page has connected to the session.
  * @property {'act'|'watch'} access
  * @property {string} readOnlyReason  The server's explanation of why the session is read-only, or ''.
  * @property {number} viewers
  * @property {Config} config
  * @property {Scenario|null} scenario
  * @property {Record<string, number>} limits  The server's limits. They are empty until the first session connects.
- * @property {Branches|null} branches  The session's branches, or null until the welcome frame arrives.
+ * @property {Branches|null} branches  The session's branches, or null until the page has connected to the session.
  * @property {number} revision  A counter that is incremented whenever a journal or branch changes.
  * @property {number} branch  The id of the current branch.
  * @property {number} cursor  The sequence number of the event being viewed. Zero is before the first event.
@@ -74,7 +74,9 @@
 /** The default playback speed in simulated milliseconds per second. */
 export const DEFAULT_SPEED = 50
 
-/** The initial values of the per-session keys. They are restored whenever another session opens. */
+/**
+ * The initial values of the store fields that belong to one session. They are reset whenever another session opens.
+ */
 export const SESSION_DEFAULTS = /** @type {const} */ ({
   connection: 'connecting',
   connectionError: '',
@@ -166,7 +168,10 @@ export class Store {
     return branch?.journal.length ? branch : undefined
   }
 
-  /** The current branch's configuration, which is the session's unless the branch replays it with different rules. */
+  /**
+   * The current branch's configuration. It equals the session's configuration unless the branch was replayed with
+   * different rules.
+   */
   get config() {
     return this.branch?.info.config ?? this.view.config
   }

@@ -6,7 +6,7 @@ import { Playback } from './playback.js'
 /** @typedef {import('./store.js').Store} Store */
 /** @typedef {import('./store.js').Selection} Selection */
 
-const TOAST_MS = 6000
+const TOAST_DURATION_MS = 6000
 
 export class Viewer {
   #lastToastId = 0
@@ -40,7 +40,11 @@ export class Viewer {
   step(direction) {
     const { branch, view } = this.store
     if (branch)
-      this.seek(direction > 0 ? branch.landmarks.stopAfter(view.cursor) : branch.landmarks.stopBefore(view.cursor))
+      this.seek(
+        direction > 0
+          ? branch.landmarks.nextStepBoundary(view.cursor)
+          : branch.landmarks.previousStepBoundary(view.cursor),
+      )
   }
 
   /** Moves the cursor to the previous or next key event or section start. @param {1|-1} direction */
@@ -66,7 +70,7 @@ export class Viewer {
   select(selection) {
     const { panel } = this.store.view
     const kind = selection?.kind
-    const keepPanel = !kind || kind === 'event' || panel === 'search' // The checker uses the selection for its goal.
+    const keepPanel = !kind || kind === 'event' || panel === 'search' // Stay on the model checker panel, which uses the selected node for its goal.
     this.store.set({ selection, panel: keepPanel ? panel : kind })
   }
 
@@ -94,7 +98,7 @@ export class Viewer {
     const id = ++this.#lastToastId
     const others = this.store.view.toasts.filter(toast => toast.text !== text).slice(-2)
     this.store.set({ toasts: [...others, { id, text, tone }] })
-    setTimeout(() => this.dismissToast(id), TOAST_MS)
+    setTimeout(() => this.dismissToast(id), TOAST_DURATION_MS)
   }
 
   /** @param {number} id The id of the toast to remove. */

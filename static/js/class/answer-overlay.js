@@ -7,8 +7,8 @@ import { h, patch } from '../components/vdom.js'
 /** @typedef {import('./class-questions.js').AnswerRow} Row */
 
 /**
- * How long, in milliseconds, the overlay keeps tracking nodes and messages after a change, while they may still be
- * animating.
+ * How long, in milliseconds, the overlay keeps repositioning its answer counts after a change, so that they follow
+ * animated nodes and messages.
  */
 const SETTLE_MS = 700
 
@@ -16,12 +16,12 @@ export class AnswerOverlay {
   #layer = document.createElement('div')
   #animationFrame = 0
   /** @type {{question: ClassQuestion, rows: Row[]}|null} */
-  #shown = null
+  #displayedResults = null
   #resizeObserver = new ResizeObserver(() => this.#trackTargets())
 
   /** @param {HTMLElement} container  the element that contains the cluster view and the diagram */
   attach(container) {
-    this.#layer.className = 'class-picture'
+    this.#layer.className = 'answer-overlay'
     this.#layer.setAttribute('aria-hidden', 'true') // The class footer has the same information as text.
     container.append(this.#layer)
     this.#resizeObserver.observe(container)
@@ -35,20 +35,20 @@ export class AnswerOverlay {
 
   /** @param {ClassQuestion|null} question @param {Row[]} rows */
   show(question, rows) {
-    this.#shown = question?.shown ? { question, rows } : null
+    this.#displayedResults = question?.shown ? { question, rows } : null
     this.#trackTargets()
   }
 
   /**
-   * Repositions the cards on every animation frame for SETTLE_MS, because the layout and the messages may still be
+   * Repositions the answer counts on every animation frame for SETTLE_MS, because the nodes and messages may still be
    * moving.
    */
   #trackTargets() {
     cancelAnimationFrame(this.#animationFrame)
     const end = performance.now() + SETTLE_MS
     const place = () => {
-      patch(this.#layer, this.#shown ? this.#renderCards(this.#shown) : [])
-      if (this.#shown && performance.now() < end) this.#animationFrame = requestAnimationFrame(place)
+      patch(this.#layer, this.#displayedResults ? this.#renderCards(this.#displayedResults) : [])
+      if (this.#displayedResults && performance.now() < end) this.#animationFrame = requestAnimationFrame(place)
     }
     this.#animationFrame = requestAnimationFrame(place)
   }
@@ -83,7 +83,7 @@ export class AnswerOverlay {
     return h(
       'ol',
       {
-        class: `class-card-at ${toRight ? '' : 'before'} ${lines.length > 1 ? '' : 'lone'}`,
+        class: `answer-callout ${toRight ? '' : 'before'} ${lines.length > 1 ? '' : 'single'}`,
         key,
         style: { left: `${Math.round(x)}px`, top: `${Math.round(top - bounds.top + height / 2)}px` },
       },
@@ -99,5 +99,5 @@ const renderBar = ({ answer, label, count, share, correct }) =>
     { key: answer, class: correct ? 'correct' : '' },
     label.length === 1 && h('strong', null, label),
     h('i', null, h('b', { style: { width: `${Math.round(share * 100)}%` } })),
-    h('span', { class: 'nums' }, count, correct && ' ✓'),
+    h('span', { class: 'tabular-nums' }, count, correct && ' ✓'),
   )

@@ -21,7 +21,7 @@ class AskDialog extends ClassDialog {
   /** The index of the correct choice, or -1 for a poll that has no correct answer. */
   #correctIndex = -1
   /** @type {import('../net/classes.js').QuestionAnchor|undefined} */
-  #target
+  #questionAnchor
 
   get heading() {
     return 'Ask the class'
@@ -45,7 +45,7 @@ class AskDialog extends ClassDialog {
     const first =
       this.#pendingMessages.find(item => selected?.kind === 'message' && item.m.id === selected.id) ??
       this.#pendingMessages[0]
-    if (first) this.#prefill(String(first.m.id))
+    if (first) this.#prefillFromMessage(String(first.m.id))
     super.connectedCallback()
   }
 
@@ -54,13 +54,13 @@ class AskDialog extends ClassDialog {
    * empty.
    * @param {string} messageId
    */
-  #prefill(messageId) {
+  #prefillFromMessage(messageId) {
     this.#messageId = messageId
     const message = this.#pendingMessages.find(item => String(item.m.id) === messageId)?.m
     const { words, choices = [], at } = message ? questionFromMessage(message) : { words: '', choices: [] }
     this.prompt = words
     this.choices = choices.length > 1 ? choices.map(choice => choice.text) : ['', '']
-    this.#target = at
+    this.#questionAnchor = at
     this.#correctIndex = -1
   }
 
@@ -74,7 +74,7 @@ class AskDialog extends ClassDialog {
             {
               '.value': this.#messageId,
               onchange: (/** @type {any} */ event) => {
-                this.#prefill(event.currentTarget.value)
+                this.#prefillFromMessage(event.currentTarget.value)
                 this.refresh()
               },
             },
@@ -90,7 +90,7 @@ class AskDialog extends ClassDialog {
       ),
       h(
         'fieldset',
-        { class: 'plain stack' },
+        { class: 'unstyled stack' },
         h('legend', { class: 'small muted' }, 'Answers. Check the correct answer, or leave all unchecked for a poll.'),
         this.choices.map((text, i) =>
           h(
@@ -138,7 +138,7 @@ class AskDialog extends ClassDialog {
     const choices = this.choices.flatMap((text, i) =>
       text.trim() ? [{ text: text.trim(), ...(i === right ? { right: true } : {}) }] : [],
     )
-    const at = this.#target ? { at: this.#target } : {}
+    const at = this.#questionAnchor ? { at: this.#questionAnchor } : {}
     return Boolean(await this.classroom.request({ do: 'ask', words: this.prompt.trim(), choices, ...at }))
   }
 }

@@ -31,10 +31,10 @@ export const describeBadge = ({ sign, colour }) =>
   `${COLORS[colour % COLORS.length]} ${SHAPES[sign % SHAPES.length][0]}`
 
 /** @param {BadgeOwner} of */
-export function badge({ sign, colour }) {
+export function renderBadge({ sign, colour }) {
   return h(
     'svg',
-    { class: `badge-sign colour-${(colour % COLORS.length) + 1}`, viewBox: '0 0 16 16', 'aria-hidden': 'true' },
+    { class: `student-badge badge-color-${(colour % COLORS.length) + 1}`, viewBox: '0 0 16 16', 'aria-hidden': 'true' },
     h('path', { d: SHAPES[sign % SHAPES.length][1] }),
   )
 }
@@ -43,7 +43,7 @@ export function badge({ sign, colour }) {
 export const handIcon = () =>
   h(
     'svg',
-    { class: 'hand-sign', viewBox: '0 0 16 16', 'aria-hidden': 'true' },
+    { class: 'hand-icon', viewBox: '0 0 16 16', 'aria-hidden': 'true' },
     h('path', {
       d: 'M4.9 8.4V3.7a.95.95 0 0 1 1.9 0v3.4h.3V2.3a.95.95 0 0 1 1.9 0v4.8h.3V3.1a.95.95 0 0 1 1.9 0V8h.3V5.3a.9.9 0 0 1 1.8 0v4.6c0 2.9-1.8 4.8-4.5 4.8-2.2 0-3.3-1-4.4-2.9L2.5 9c-.6-1.1.8-1.9 1.5-1.1z',
     }),

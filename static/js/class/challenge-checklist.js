@@ -1,14 +1,14 @@
 // A checklist of the challenges that a teacher can assign, each with its difficulty.
 
 import { h } from '../components/vdom.js'
-import { difficultyLabel, sortRank } from '../components/catalog-groups.js'
+import { difficultyLabel, cardSortKey } from '../components/catalog-groups.js'
 
 /** @param {import('../net/wire.js').ScenarioCard[]} cards @param {string[]} assigned */
 export function challengeChecklist(cards, assigned) {
-  const challenges = cards.filter(card => card.grade && !card.mistakes).sort((a, b) => sortRank(a) - sortRank(b))
+  const challenges = cards.filter(card => card.grade && !card.mistakes).sort((a, b) => cardSortKey(a) - cardSortKey(b))
   return h(
     'div',
-    { class: 'task-list' },
+    { class: 'challenge-checklist' },
     challenges.map(({ name, title, grade }) =>
       h(
         'label',

@@ -8,7 +8,7 @@ import { defineComponent } from '../components/component.js'
 import { starRating } from '../components/stars.js'
 import { h } from '../components/vdom.js'
 import { toSentence } from '../model/format.js'
-import { badge } from './badge.js'
+import { renderBadge } from './badge.js'
 import { ClassDialog } from './class-dialogs.js'
 import { challengeChecklist } from './challenge-checklist.js'
 
@@ -45,7 +45,7 @@ class ChallengeListDialog extends ClassDialog {
   }
 
   /** @param {string} name */
-  titleOf(name) {
+  getChallengeTitle(name) {
     return this.cards.find(card => card.name === name)?.title ?? name
   }
 }
@@ -66,7 +66,7 @@ class AssignChallengesDialog extends ChallengeListDialog {
       assigned.length > 0 &&
         h(
           'section',
-          { class: 'hand-ins' },
+          { class: 'submissions' },
           h(
             'table',
             null,
@@ -85,7 +85,7 @@ class AssignChallengesDialog extends ChallengeListDialog {
                   'tr',
                   null,
                   h('th', { scope: 'col' }, 'Student'),
-                  assigned.map(name => h('th', { scope: 'col' }, this.titleOf(name))),
+                  assigned.map(name => h('th', { scope: 'col' }, this.getChallengeTitle(name))),
                 ),
               ),
             h(
@@ -95,7 +95,7 @@ class AssignChallengesDialog extends ChallengeListDialog {
                 h(
                   'tr',
                   { key: student.who },
-                  h('th', { scope: 'row' }, badge(student), ' ', student.name),
+                  h('th', { scope: 'row' }, renderBadge(student), ' ', student.name),
                   assigned.map(name => {
                     const submission = student.handIns?.find(({ challenge }) => challenge === name)
                     return h(
@@ -133,10 +133,10 @@ class AssignChallengesDialog extends ChallengeListDialog {
     return Boolean(await this.classroom.request({ do: 'assign', challenges: form.getAll('challenge').map(String) }))
   }
 }
-defineComponent('rp-tasks-dialog', AssignChallengesDialog)
+defineComponent('rp-assign-challenges-dialog', AssignChallengesDialog)
 
 class SubmitChallengeDialog extends ChallengeListDialog {
-  #verdict = ''
+  #resultMessage = ''
   #busy = false
 
   get heading() {
@@ -144,7 +144,7 @@ class SubmitChallengeDialog extends ChallengeListDialog {
   }
 
   /** The name of the assigned challenge that the student has open, or '' if none is open. */
-  get #openChallenge() {
+  get #currentChallengeName() {
     const { scenario } = this.state
     return this.classroom.inOwnRun && scenario?.challenge && this.assigned.includes(scenario.name) ? scenario.name : ''
   }
@@ -152,21 +152,21 @@ class SubmitChallengeDialog extends ChallengeListDialog {
   renderBody() {
     const { handIns = [] } = this.classroom.frame?.me ?? {}
     return [
-      h('p', { role: 'status' }, this.#verdict),
+      h('p', { role: 'status' }, this.#resultMessage),
       this.assigned.length === 0 && h('p', null, 'Your teacher has not assigned any challenges.'),
       h(
         'ul',
         { class: 'stack' },
         this.assigned.map(name => {
           const best = handIns.find(submission => submission.challenge === name)
-          const isOpen = name === this.#openChallenge
+          const isOpen = name === this.#currentChallengeName
           return h(
             'li',
             { class: 'share-row', key: name },
             h(
               'div',
               { class: 'grow' },
-              h('strong', null, this.titleOf(name)),
+              h('strong', null, this.getChallengeTitle(name)),
               h(
                 'p',
                 { class: 'small muted' },
@@ -214,14 +214,14 @@ class SubmitChallengeDialog extends ChallengeListDialog {
       const { link } = await createShareLink(session, key, { branch, cursor, short: false })
       const result = await this.classroom.request({ do: 'hand-in', challenge, link })
       if (result)
-        this.#verdict = result.solved
+        this.#resultMessage = result.solved
           ? `Submitted. You solved it in ${result.actions} actions and earned ${result.stars} of 3 stars.`
           : `Submitted. ${toSentence(result.why ?? 'the challenge is not solved')}`
     } catch (error) {
-      this.#verdict = errorMessage(error)
+      this.#resultMessage = errorMessage(error)
     }
     this.#busy = false
     this.refresh()
   }
 }
-defineComponent('rp-hand-in-dialog', SubmitChallengeDialog)
+defineComponent('rp-submit-challenge-dialog', SubmitChallengeDialog)

@@ -4,8 +4,8 @@
 import { openDialog } from '../components/lazy.js'
 import { defineComponent, stateKeys } from '../components/component.js'
 import { h } from '../components/vdom.js'
-import { viewSwitch } from '../components/views.js'
-import { badge, describeBadge } from './badge.js'
+import { renderViewSwitch } from '../components/views.js'
+import { renderBadge, describeBadge } from './badge.js'
 import { openTeacherMenu, openStudentMenu } from './class-menus.js'
 import { formatClassCode } from './class-code.js'
 import { ClassComponent, currentClassroom } from './class-component.js'
@@ -50,10 +50,10 @@ class ClassBar extends ClassComponent {
   #renderIdentity(me) {
     return h(
       'h1',
-      { class: 'class-me', key: 'me', tabindex: -1 },
-      badge(me),
+      { class: 'class-student-name', key: 'me', tabindex: -1 },
+      renderBadge(me),
       me.name,
-      h('span', { class: 'unseen' }, `, ${describeBadge(me)}`),
+      h('span', { class: 'visually-hidden' }, `, ${describeBadge(me)}`),
     )
   }
 
@@ -62,11 +62,11 @@ class ClassBar extends ClassComponent {
     const { inOwnRun, teacherView, connection } = this.classroom
     if (this.state.page !== 'session') return null
     if (connection !== 'open') return h('span', { class: 'warn', key: 'lost', role: 'status' }, 'Reconnecting…')
-    if (inOwnRun) return h('span', { class: 'class-live own', key: 'own' }, 'Working on your own run')
+    if (inOwnRun) return h('span', { class: 'class-status own-run', key: 'own' }, 'Working on your own run')
     if (teacherView.following)
       return h(
         'span',
-        { class: 'class-live', key: 'live' },
+        { class: 'class-status', key: 'live' },
         teacherView.state?.by ? `Watching ${teacherView.state.by}’s run` : 'Following the teacher',
       )
     return h('button', { class: 'btn', key: 'back', onclick: () => teacherView.follow() }, 'Follow the teacher')
@@ -78,16 +78,16 @@ class ClassBar extends ClassComponent {
     if (!frame) return null
     const narrow = this.state.breakpoint === 'phone'
     return [
-      !narrow && this.state.page === 'session' && viewSwitch(this.app),
+      !narrow && this.state.page === 'session' && renderViewSwitch(this.app),
       h(
         'button',
         {
           key: 'code',
           class: 'btn class-code',
           title: 'Show the class code and your teacher link',
-          onclick: () => openDialog('rp-code-dialog'),
+          onclick: () => openDialog('rp-class-code-dialog'),
         },
-        h('span', { class: 'unseen' }, 'Class code '),
+        h('span', { class: 'visually-hidden' }, 'Class code '),
         formatClassCode(code),
       ),
       !narrow &&

@@ -5,15 +5,15 @@ import { Component } from '../components/component.js'
 /** @typedef {import('./classroom.js').Classroom} Classroom */
 
 /** @type {Classroom|null} */
-let current = null
+let activeClassroom = null
 
 /** Sets the class that this page is in, or null after leaving it. @param {Classroom|null} classroom */
 export function setCurrentClassroom(classroom) {
-  current = classroom
+  activeClassroom = classroom
 }
 
 /** @returns {Classroom|null} */
-export const currentClassroom = () => current
+export const currentClassroom = () => activeClassroom
 
 /**
  * ClassComponent is a component that redraws when its watched store fields change or when the class state changes.
@@ -24,8 +24,8 @@ export class ClassComponent extends Component {
 
   /** The current class. Throws if the page is not in a class. @returns {Classroom} */
   get classroom() {
-    if (!current) throw new Error('the page is not in a class')
-    return current
+    if (!activeClassroom) throw new Error('the page is not in a class')
+    return activeClassroom
   }
 
   connectedCallback() {
@@ -36,12 +36,12 @@ export class ClassComponent extends Component {
   /** Subscribes to the current class, replacing any earlier subscription. */
   subscribeToClass() {
     this.#unsubscribe()
-    this.#unsubscribe = current?.subscribe(() => this.refresh()) ?? (() => {})
+    this.#unsubscribe = activeClassroom?.subscribe(() => this.refresh()) ?? (() => {})
   }
 
   /**
-   * Redraws the component if it is still in the document. Leaving the class can remove it while listeners are being
-   * notified.
+   * Redraws the component if it is still in the document. It may have been removed by an earlier listener if the user
+   * just left the class.
    */
   refresh() {
     if (this.isConnected) super.refresh()

@@ -10,7 +10,7 @@ import { updateRoster } from './roster.js'
 
 export class ClassConnection {
   /**
-   * The class state that is visible to this member, or null until the server first sends it.
+   * The class state that the server sent to this teacher or student, or null until it first arrives.
    * @type {ClassFrame|null}
    */
   frame = null
@@ -29,13 +29,13 @@ export class ClassConnection {
   #listeners = new Set()
   #notifyScheduled = false
   #socket
-  #warn
-  #retry = () => this.#socket.reconnectNow()
+  #showWarning
+  #reconnect = () => this.#socket.reconnectNow()
 
   /** @param {string} code @param {string} key @param {(text: string) => void} warn */
   constructor(code, key, warn) {
     this.code = code
-    this.#warn = warn
+    this.#showWarning = warn
     this.#socket = new LiveConnection({
       url: webSocketURL(`/api/classes/${code}/live`),
       key,
@@ -52,11 +52,11 @@ export class ClassConnection {
 
   start() {
     this.#socket.start()
-    addEventListener('online', this.#retry)
+    addEventListener('online', this.#reconnect)
   }
 
   stop() {
-    removeEventListener('online', this.#retry)
+    removeEventListener('online', this.#reconnect)
     this.#socket.stop()
     this.#listeners.clear()
   }
@@ -128,7 +128,7 @@ export class ClassConnection {
       return await this.#socket.request(frame)
     } catch (error) {
       if (!(error instanceof RequestRejectedError)) throw error
-      if (this.connection !== 'ended') this.#warn(toSentence(error.message)) // Once the class has ended, the page itself shows the reason.
+      if (this.connection !== 'ended') this.#showWarning(toSentence(error.message)) // If the class has ended, skip the warning, because the page already shows the reason.
       return null
     }
   }

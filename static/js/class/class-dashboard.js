@@ -5,7 +5,7 @@ import { openDialog } from '../components/lazy.js'
 import { defineComponent } from '../components/component.js'
 import { segmentedControl } from '../components/segmented-control.js'
 import { h } from '../components/vdom.js'
-import { badge, handIcon } from './badge.js'
+import { renderBadge, handIcon } from './badge.js'
 import { ClassComponent } from './class-component.js'
 import { answerLabel } from './class-questions.js'
 import { MAX_INDIVIDUAL_TILES, groupStudents, countByStatus, groupLabel, describeStatus } from './roster.js'
@@ -26,8 +26,8 @@ const MAX_NAMES_PER_GROUP = 60
  * is not repeated for every student.
  * @param {Record<import('./roster.js').StudentStatus, number>} counts
  */
-const attentionAnnouncement = ({ hand, waits }) =>
-  [waits > 0 && 'A student is waiting to join.', hand > 0 && 'A student has raised a hand.'].filter(Boolean).join(' ')
+const attentionAnnouncement = ({ hand, waiting }) =>
+  [waiting > 0 && 'A student is waiting to join.', hand > 0 && 'A student has raised a hand.'].filter(Boolean).join(' ')
 
 class ClassDashboard extends ClassComponent {
   /** @type {'needs'|'name'} */
@@ -73,15 +73,15 @@ class ClassDashboard extends ClassComponent {
     const handIns = [...students.values()].reduce((sum, { handIns = [] }) => sum + handIns.length, 0)
     /** @type {[number, string][]} */
     const summary = [
-      [counts.waits, 'waiting to join'],
+      [counts.waiting, 'waiting to join'],
       [counts.hand, counts.hand === 1 ? 'hand raised' : 'hands raised'],
-      [counts.stuck, 'idle'],
+      [counts.idle, 'idle'],
       [counts.done, 'done'],
     ]
     return [
       h(
         'div',
-        { class: 'board-head' },
+        { class: 'dashboard-header' },
         h('h2', null, 'Students'),
         h(
           'p',
@@ -91,27 +91,29 @@ class ClassDashboard extends ClassComponent {
             .map(([count, label]) => `${count} ${label}`)
             .join(', '),
         ),
-        h('p', { class: 'unseen', role: 'status' }, attentionAnnouncement(counts)),
-        counts.waits > 1 &&
+        h('p', { class: 'visually-hidden', role: 'status' }, attentionAnnouncement(counts)),
+        counts.waiting > 1 &&
           h(
             'button',
             { class: 'btn', onclick: () => void classroom.request({ do: 'admit' }) },
-            `Admit all ${counts.waits}`,
+            `Admit all ${counts.waiting}`,
           ),
-        counts.waits > 1 &&
+        counts.waiting > 1 &&
           h(
             'button',
             {
               class: 'btn',
               onclick: () =>
-                openDialog('rp-remove-dialog', { who: found.filter(student => student.waits).map(({ who }) => who) }),
+                openDialog('rp-remove-students-dialog', {
+                  who: found.filter(student => student.waits).map(({ who }) => who),
+                }),
             },
             'Deny all…',
           ),
         students.size > MAX_INDIVIDUAL_TILES &&
           h('input', {
             type: 'search',
-            class: 'board-find',
+            class: 'dashboard-search',
             placeholder: 'Search by name',
             'aria-label': 'Search by name',
             '.value': this.#nameFilter,
@@ -129,18 +131,18 @@ class ClassDashboard extends ClassComponent {
       students.size === 0
         ? h(
             'div',
-            { class: 'board-empty' },
+            { class: 'dashboard-empty' },
             h('p', null, 'No students have joined yet. Show them the class code.'),
-            h('button', { class: 'btn primary', onclick: () => openDialog('rp-code-dialog') }, 'Show the code'),
+            h('button', { class: 'btn primary', onclick: () => openDialog('rp-class-code-dialog') }, 'Show the code'),
             h(
               'p',
-              { class: 'board-key' },
+              { class: 'dashboard-teacher-link' },
               'Your teacher link is stored only in this browser. ',
               h('strong', null, 'Save it, because it cannot be recovered.'),
             ),
             h(
               'button',
-              { class: 'btn', onclick: () => openDialog('rp-code-dialog', { key: true }) },
+              { class: 'btn', onclick: () => openDialog('rp-class-code-dialog', { key: true }) },
               'Print or copy the teacher link…',
             ),
           )
@@ -153,10 +155,10 @@ class ClassDashboard extends ClassComponent {
           ),
       h(
         'div',
-        { class: 'board-foot small' },
+        { class: 'dashboard-footer small' },
         h(
           'button',
-          { class: 'link', onclick: () => openDialog('rp-tasks-dialog') },
+          { class: 'link', onclick: () => openDialog('rp-assign-challenges-dialog') },
           frame?.challenges?.length ? `Submissions: ${handIns}` : 'Assign challenges',
         ),
       ),
@@ -169,25 +171,25 @@ class ClassDashboard extends ClassComponent {
     const { question } = classroom.frame ?? {}
     return h(
       'li',
-      { key: student.who, class: `tile need-${status}` },
-      student.look ? clusterThumbnail(student.look) : h('span', { class: 'tile-none', 'aria-hidden': 'true' }),
+      { key: student.who, class: `tile status-${status}` },
+      student.look ? clusterThumbnail(student.look) : h('span', { class: 'tile-placeholder', 'aria-hidden': 'true' }),
       studentButton(this.classroom, student),
-      h('span', { class: 'tile-says' }, describeStatus(student, classroom.serverNow)),
+      h('span', { class: 'tile-status' }, describeStatus(student, classroom.serverNow)),
       question &&
         student.answer !== undefined &&
         h(
           'span',
           { class: 'tile-answer' },
-          h('span', { class: 'unseen' }, 'answered '),
+          h('span', { class: 'visually-hidden' }, 'answered '),
           answerLabel(question, student.answer),
         ),
       status === 'hand' && handIcon(),
-      status === 'waits' &&
+      status === 'waiting' &&
         h(
           'button',
           { class: 'btn primary tile-admit', onclick: () => void classroom.request({ do: 'admit', who: student.who }) },
           'Admit',
-          h('span', { class: 'unseen' }, ` ${student.name}`),
+          h('span', { class: 'visually-hidden' }, ` ${student.name}`),
         ),
     )
   }
@@ -198,10 +200,10 @@ class ClassDashboard extends ClassComponent {
     const open = key === this.#expandedGroup
     return h(
       'li',
-      { key, class: `tile many need-${status} ${open ? 'open' : ''}` },
-      first.look && status !== 'stage' && status !== 'away'
+      { key, class: `tile tile-group status-${status} ${open ? 'open' : ''}` },
+      first.look && status !== 'following' && status !== 'offline'
         ? clusterThumbnail(first.look)
-        : h('span', { class: 'tile-signs', 'aria-hidden': 'true' }, students.slice(0, 18).map(badge)),
+        : h('span', { class: 'tile-badges', 'aria-hidden': 'true' }, students.slice(0, 18).map(renderBadge)),
       h(
         'button',
         {
@@ -212,20 +214,20 @@ class ClassDashboard extends ClassComponent {
             this.refresh()
           },
         },
-        h('strong', { class: 'nums' }, students.length),
+        h('strong', { class: 'tabular-nums' }, students.length),
         h('span', null, groupLabel(status)),
       ),
-      first.look && h('span', { class: 'tile-says' }, first.says),
+      first.look && h('span', { class: 'tile-status' }, first.says),
       this.classroom.frame?.question &&
         h(
           'span',
-          { class: 'tile-says' },
+          { class: 'tile-status' },
           `${students.filter(student => student.answer !== undefined).length} answered`,
         ),
       open &&
         h(
           'div',
-          { class: 'tile-people' },
+          { class: 'tile-students' },
           students.slice(0, MAX_NAMES_PER_GROUP).map(student => studentButton(this.classroom, student)),
           students.length > MAX_NAMES_PER_GROUP &&
             h(
@@ -233,14 +235,17 @@ class ClassDashboard extends ClassComponent {
               { class: 'small muted' },
               `and ${students.length - MAX_NAMES_PER_GROUP} more (search by name to find them)`,
             ),
-          (status === 'waits' || status === 'away') &&
+          (status === 'waiting' || status === 'offline') &&
             h(
               'button',
-              { class: 'btn', onclick: () => openDialog('rp-remove-dialog', { who: students.map(({ who }) => who) }) },
+              {
+                class: 'btn',
+                onclick: () => openDialog('rp-remove-students-dialog', { who: students.map(({ who }) => who) }),
+              },
               `Remove all ${students.length}…`,
             ),
         ),
     )
   }
 }
-defineComponent('rp-class-board', ClassDashboard)
+defineComponent('rp-class-dashboard', ClassDashboard)

@@ -22,7 +22,7 @@ class ClassCodeDialog extends ClassDialog {
   }
 
   get sizeClass() {
-    return 'large code-dialog'
+    return 'large class-code-dialog'
   }
 
   renderBody() {
@@ -32,20 +32,20 @@ class ClassCodeDialog extends ClassDialog {
     return [
       h(
         'section',
-        { class: 'code-door' },
+        { class: 'class-invite' },
         qrCode(joinUrl),
         h(
           'div',
           null,
           h('p', { class: 'muted' }, 'Join at ', h('strong', null, `${location.host}/c`), ' with the code'),
-          h('p', { class: 'class-letters' }, formatClassCode(code)),
+          h('p', { class: 'class-code-large' }, formatClassCode(code)),
           h('p', { class: 'muted' }, 'Spelled out: ', spellPhonetically(code)),
           h('p', { class: 'small muted' }, 'The code lets students join. It gives no teacher access.'),
         ),
       ),
       h(
-        'details', // Collapsed by default, because the dialog may be on a projector.
-        { class: 'code-key', open: Boolean(this.args.key) },
+        'details', // The teacher link is collapsed by default, because students could read it on a projector.
+        { class: 'teacher-link', open: Boolean(this.args.key) },
         h('summary', null, 'Your teacher link'),
         h(
           'p',
@@ -56,37 +56,37 @@ class ClassCodeDialog extends ClassDialog {
         ),
         h('input', {
           type: 'text',
-          class: 'share-text code-link',
+          class: 'share-text teacher-link-field',
           readonly: true,
           'aria-label': 'Teacher link',
           '.value': teacherUrl,
           onfocus: (/** @type {any} */ event) => event.currentTarget.select(),
         }),
-        h('p', { class: 'code-printed' }, teacherUrl),
+        h('p', { class: 'teacher-link-printed' }, teacherUrl),
         h(
           'div',
           { class: 'row' },
-          h('button', { class: 'btn', onclick: () => void this.#copy(teacherUrl) }, 'Copy link'),
+          h('button', { class: 'btn', onclick: () => void this.#copyTeacherLink(teacherUrl) }, 'Copy link'),
           h('button', { class: 'btn', onclick: () => print() }, 'Print…'),
-          h('span', { class: 'small good', role: 'status' }, this.#copyStatus),
+          h('span', { class: 'small success', role: 'status' }, this.#copyStatus),
         ),
       ),
     ]
   }
 
   /** @param {string} text */
-  async #copy(text) {
+  async #copyTeacherLink(text) {
     this.#copyStatus = (await copyToClipboard(text))
       ? 'Copied.'
       : 'The browser blocked clipboard access. Select the link above and copy it.'
     this.refresh()
   }
 }
-defineComponent('rp-code-dialog', ClassCodeDialog)
+defineComponent('rp-class-code-dialog', ClassCodeDialog)
 
 /**
- * NameDialog renames the student in `args.who`. Without that argument, it renames the class for a teacher and changes
- * the nickname for a student.
+ * NameDialog renames the student whose ID is `args.who`. If no ID is given, a teacher uses it to rename the class,
+ * and a student uses it to change their own nickname.
  */
 class NameDialog extends ClassDialog {
   name = ''
@@ -138,7 +138,7 @@ class PresentRunDialog extends ClassDialog {
 
   connectedCallback() {
     super.connectedCallback()
-    this.addEventListener('rp-put', () => this.close())
+    this.addEventListener('rp-run-selected', () => this.close())
   }
 
   renderBody() {
@@ -148,8 +148,8 @@ class PresentRunDialog extends ClassDialog {
         { class: 'muted' },
         'The class sees the new run immediately. Students keep any copies they made of the previous run.',
       ),
-      h('rp-stage-choice'),
+      h('rp-run-selector'),
     ]
   }
 }
-defineComponent('rp-stage-dialog', PresentRunDialog)
+defineComponent('rp-present-run-dialog', PresentRunDialog)

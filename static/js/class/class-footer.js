@@ -5,15 +5,15 @@ import { h } from '../components/vdom.js'
 import { listPendingMessages } from '../model/pending.js'
 import { isClient } from '../model/types.js'
 import { AnswerOverlay } from './answer-overlay.js'
-import { answerRows } from './class-questions.js'
+import { buildAnswerRows } from './class-questions.js'
 import { ClassComponent } from './class-component.js'
-import { openQuestionNotice, studentControls, questionCard } from './student-footer.js'
+import { renderOpenQuestionNotice, renderStudentControls, renderQuestionCard } from './student-footer.js'
 import {
   advanceQuestion,
-  presentedStudentRunNotice,
-  questionResult,
-  askControls,
-  privateViewNotice,
+  renderPresentedRunNotice,
+  renderQuestionResults,
+  renderAskControls,
+  renderPrivateViewNotice,
 } from './teacher-footer.js'
 
 /** @typedef {import('../net/classes.js').ClassQuestion} ClassQuestion */
@@ -37,14 +37,15 @@ class ClassFooter extends ClassComponent {
 
   connectedCallback() {
     super.connectedCallback()
-    for (const name of ['rp-menu', 'rp-act', 'rp-select']) this.parentElement?.addEventListener(name, this, true)
+    for (const name of ['rp-open-menu', 'rp-action', 'rp-select'])
+      this.parentElement?.addEventListener(name, this, true)
     document.addEventListener('keydown', this, true)
     this.#overlay.attach(/** @type {HTMLElement} */ (this.parentElement))
   }
 
   disconnectedCallback() {
     super.disconnectedCallback()
-    for (const name of ['rp-menu', 'rp-act', 'rp-select'])
+    for (const name of ['rp-open-menu', 'rp-action', 'rp-select'])
       this.ownerDocument.querySelector('main')?.removeEventListener(name, this, true)
     document.removeEventListener('keydown', this, true)
     this.#overlay.detach()
@@ -72,10 +73,10 @@ class ClassFooter extends ClassComponent {
         event.ctrlKey ||
         event.metaKey ||
         event.altKey ||
-        target.closest('input, select, textarea, dialog, [role="menu"], rp-cluster, .dg-headers')
+        target.closest('input, select, textarea, dialog, [role="menu"], rp-cluster, .diagram-headers')
       )
         return
-      const row = this.#buildRows(question).find(({ label }) => label && label === event.key.toUpperCase())
+      const row = this.#buildAnswerRows(question).find(({ label }) => label && label === event.key.toUpperCase())
       if (!row) return
       event.preventDefault()
       event.stopPropagation()
@@ -98,53 +99,53 @@ class ClassFooter extends ClassComponent {
   }
 
   /** @param {ClassQuestion} question @returns {Row[]} */
-  #buildRows(question) {
+  #buildAnswerRows(question) {
     const { state, branch } = this.app.store
     const nodes = (state?.nodes ?? []).map(node => node.id).filter(id => id > 0)
     const pendingMessages = state ? listPendingMessages(state).map(({ m }) => m) : []
-    // Messages that students picked may have been delivered since, so they are looked up in the journal.
+    // A message that students picked may already have been delivered, so look it up in the journal.
     const answeredIds = Object.keys(question.counts ?? {})
       .map(Number)
       .filter(id => question.find === 'message' && !pendingMessages.some(m => m.id === id))
     const delivered = answeredIds.flatMap(id => branch?.journal.message(id)?.message ?? [])
-    return answerRows(question, nodes, [...pendingMessages.filter(m => !isClient(m.o)), ...delivered])
+    return buildAnswerRows(question, nodes, [...pendingMessages.filter(m => !isClient(m.o)), ...delivered])
   }
 
   render() {
     const { frame, isTeacher, inOwnRun, projector, viewedStudent, connection } = this.classroom
     if (!frame || frame.me?.waits || connection === 'ended') return []
-    const question = frame.question && hideUnrevealed(frame.question, projector || this.state.presenting)
-    const rows = question && !inOwnRun ? this.#buildRows(question) : []
+    const question = frame.question && hideUnrevealedResults(frame.question, projector || this.state.presenting)
+    const rows = question && !inOwnRun ? this.#buildAnswerRows(question) : []
     this.#overlay.show(question && !viewedStudent && !inOwnRun ? question : null, rows)
-    if (isTeacher && viewedStudent) return [privateViewNotice(this.classroom)]
+    if (isTeacher && viewedStudent) return [renderPrivateViewNotice(this.classroom)]
     if (isTeacher)
       return [
-        presentedStudentRunNotice(this.classroom),
-        question ? questionResult(this.classroom, question, rows) : askControls(this.classroom),
+        renderPresentedRunNotice(this.classroom),
+        question ? renderQuestionResults(this.classroom, question, rows) : renderAskControls(this.classroom),
       ]
     return [
       h(
         'div',
-        { key: 'asked', 'aria-live': 'polite' },
+        { key: 'question', 'aria-live': 'polite' },
         question &&
           (inOwnRun
-            ? openQuestionNotice(this.classroom, question)
-            : questionCard(this.classroom, question, rows, answer => this.#submitAnswer(question, answer))),
+            ? renderOpenQuestionNotice(this.classroom, question)
+            : renderQuestionCard(this.classroom, question, rows, answer => this.#submitAnswer(question, answer))),
       ),
-      !projector && this.state.page === 'session' && studentControls(this.classroom),
+      !projector && this.state.page === 'session' && renderStudentControls(this.classroom),
     ]
   }
 }
-defineComponent('rp-class-band', ClassFooter)
+defineComponent('rp-class-footer', ClassFooter)
 
 /**
- * Hides the counts and the correct answer on a projected screen until the teacher reveals them. The server sends both
- * to the teacher from the start.
+ * Removes the answer counts and the correct answer from a question on a projected screen, until the teacher reveals
+ * them. This is needed because the server always sends both to teachers.
  * @param {ClassQuestion} question
  * @param {boolean} projected
  * @returns {ClassQuestion}
  */
-function hideUnrevealed(question, projected) {
+function hideUnrevealedResults(question, projected) {
   if (!projected || question.shown) return question
   return { ...question, counts: undefined, right: undefined }
 }

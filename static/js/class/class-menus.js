@@ -22,7 +22,7 @@ export function openTeacherMenu(classroom, opener) {
     { label: 'Export', run: () => openExportMenu(app, opener) },
     {
       label: 'Presentation mode',
-      handleKey: 'P',
+      key: 'P',
       note: 'shows only the run, in large type',
       run: () => setPresenting(app, true),
     },
@@ -32,9 +32,13 @@ export function openTeacherMenu(classroom, opener) {
     anchor: opener.getBoundingClientRect(),
     opener,
     items: [
-      { label: 'Present another run…', run: () => openDialog('rp-stage-dialog') },
+      { label: 'Present another run…', run: () => openDialog('rp-present-run-dialog') },
       ...(hasRun ? runItems : []),
-      { label: 'Challenges and submissions…', separatorBefore: true, run: () => openDialog('rp-tasks-dialog') },
+      {
+        label: 'Challenges and submissions…',
+        separatorBefore: true,
+        run: () => openDialog('rp-assign-challenges-dialog'),
+      },
       {
         label: 'Who can join',
         note: JOIN_POLICIES[frame?.door ?? 'open'][1],
@@ -49,8 +53,8 @@ export function openTeacherMenu(classroom, opener) {
       { label: 'Rename class…', run: () => openDialog('rp-class-name-dialog') },
       { label: 'Lower all hands', run: () => void classroom.request({ do: 'lower' }) },
       { label: 'Theme', separatorBefore: true, run: () => openThemeMenu(app, opener) },
-      { label: 'Help and shortcuts', run: () => openDialog('rp-keys-dialog') },
-      { label: 'Delete class…', separatorBefore: true, run: () => openDialog('rp-close-class-dialog') },
+      { label: 'Help and shortcuts', run: () => openDialog('rp-help-dialog') },
+      { label: 'Delete class…', separatorBefore: true, run: () => openDialog('rp-delete-class-dialog') },
     ],
   })
 }
@@ -68,13 +72,13 @@ export function openStudentMenu(classroom, opener) {
             {
               label: 'Challenges…',
               note: `${frame.challenges.length} assigned`,
-              run: () => void openDialog('rp-hand-in-dialog'),
+              run: () => void openDialog('rp-submit-challenge-dialog'),
             },
           ]
         : []),
       { label: 'Change my nickname…', run: () => openDialog('rp-class-name-dialog') },
       { label: 'Theme', separatorBefore: true, run: () => openThemeMenu(app, opener) },
-      { label: 'Help and shortcuts', run: () => openDialog('rp-keys-dialog') },
+      { label: 'Help and shortcuts', run: () => openDialog('rp-help-dialog') },
       {
         label: 'Sign out on this device',
         note: 'if you join again, you start as a new student',
@@ -117,7 +121,7 @@ export function openStudentActionsMenu(classroom, student, opener) {
       { label: 'Rename…', separatorBefore: true, run: () => openDialog('rp-class-name-dialog', { who }) },
       waits
         ? { label: 'Deny', run: () => void classroom.request({ do: 'remove', who }) }
-        : { label: 'Remove from class…', run: () => openDialog('rp-remove-dialog', { who: [who] }) },
+        : { label: 'Remove from class…', run: () => openDialog('rp-remove-students-dialog', { who: [who] }) },
     ],
   })
 }

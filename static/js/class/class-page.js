@@ -1,5 +1,5 @@
-// The page for a class that is not showing a run: the creation and join forms, the waiting screens, and the notice
-// that the class has ended.
+// The class page, shown whenever no run is displayed. It contains the creation and join forms, the waiting screens,
+// and the notice that the class has ended.
 
 import { h } from '../components/vdom.js'
 import { defineComponent, stateKeys } from '../components/component.js'
@@ -16,11 +16,11 @@ import './new-class.js'
 class ClassPage extends ClassComponent {
   static watchedKeys = stateKeys('connection')
 
-  #onHashChange = () => this.#followRoute()
+  #onHashChange = () => this.#applyRoute()
 
   connectedCallback() {
     addEventListener('hashchange', this.#onHashChange)
-    this.#followRoute()
+    this.#applyRoute()
     super.connectedCallback()
   }
 
@@ -30,7 +30,7 @@ class ClassPage extends ClassComponent {
   }
 
   /** Enters or leaves a class according to the current URL. */
-  #followRoute() {
+  #applyRoute() {
     const route = parseClassRoute(location.hash)
     if (route.to === 'new' || route.to === 'code') leaveClass(this.app)
     else {
@@ -49,7 +49,7 @@ class ClassPage extends ClassComponent {
     if (route.to === 'new') return [h('rp-new-class', { key: 'new', class: 'class-card wide' })]
     if (route.to === 'code') return [h('rp-class-code-form', { key: 'code', class: 'class-card' })]
     const classroom = currentClassroom()
-    if (!classroom) return [h('rp-class-door', { key: route.code, class: 'class-card' })]
+    if (!classroom) return [h('rp-join-form', { key: route.code, class: 'class-card' })]
     return [h('section', { class: 'class-card', key: 'wait', role: 'status' }, this.#renderStatus())]
   }
 
@@ -81,14 +81,14 @@ class ClassPage extends ClassComponent {
       return [
         h('h2', null, 'You are not presenting a run yet'),
         h('p', null, 'Choose a run. Students will see it live, along with everything you do in it.'),
-        h('rp-stage-choice', { key: 'choice' }),
+        h('rp-run-selector', { key: 'choice' }),
       ]
     return [
       h('h2', null, frame.title),
       this.classroom.projector
-        ? [qrCode(`${location.origin}/c/${code}`), h('p', { class: 'class-letters' }, formatClassCode(code))]
+        ? [qrCode(`${location.origin}/c/${code}`), h('p', { class: 'class-code-large' }, formatClassCode(code))]
         : h('p', null, 'You have joined. Your teacher’s run will appear here automatically.'),
     ]
   }
 }
-defineComponent('rp-class', ClassPage)
+defineComponent('rp-class-page', ClassPage)

@@ -2,7 +2,7 @@
 
 import { nodeName } from '../model/names.js'
 import { isClient } from '../model/types.js'
-import { isReply, spokenName } from '../model/format.js'
+import { isReply, messageDisplayName } from '../model/format.js'
 
 /** @typedef {import('../net/classes.js').ClassQuestion} ClassQuestion */
 /** @typedef {import('../model/types.js').Message} Message */
@@ -13,7 +13,7 @@ import { isReply, spokenName } from '../model/format.js'
  * @typedef {{answer: number, label: string, text: string, count: number, share: number, correct: boolean, explanation: string}} AnswerRow  One possible answer and its tally. `label` is a choice letter or a node name, and `share` is the count relative to the most popular answer, from 0 to 1.
  */
 
-const LETTERS = 'ABCDEFGH'
+const CHOICE_LETTERS = 'ABCDEFGH'
 
 /**
  * Guesses the node that a question is about: the first node named in the last sentence that names any node. Returns 0
@@ -51,7 +51,7 @@ export function questionFromLesson({ key, question, message }) {
 export function questionFromMessage(message) {
   const { f: from, o: to, id } = message
   const [sender, receiver] = [nodeName(from), nodeName(to)]
-  const intro = `${sender} sends ${receiver} a ${spokenName(message)}.`.replace(/ a ([aeiou])/, ' an $1')
+  const intro = `${sender} sends ${receiver} a ${messageDisplayName(message)}.`.replace(/ a ([aeiou])/, ' an $1')
   if (isReply(message) || isClient(to))
     return {
       words: `${intro} What does ${receiver} do next?`,
@@ -71,7 +71,7 @@ export function questionFromMessage(message) {
  * @param {number} answer
  */
 export function answerLabel({ find }, answer) {
-  return find === 'choice' ? LETTERS[answer] : find === 'node' ? nodeName(answer) : '✓'
+  return find === 'choice' ? CHOICE_LETTERS[answer] : find === 'node' ? nodeName(answer) : '✓'
 }
 
 /**
@@ -81,10 +81,16 @@ export function answerLabel({ find }, answer) {
  * @param {Message[]} messages  the messages that students can choose from
  * @returns {AnswerRow[]}
  */
-export function answerRows(question, nodes, messages) {
+export function buildAnswerRows(question, nodes, messages) {
   const { find, choices = [], counts = {}, right } = question
   const maxCount = Math.max(1, ...Object.values(counts))
-  /** @param {number} answer @param {string} label @param {string} text @param {string} [explanation] @returns {AnswerRow} */
+  /**
+   * @param {number} answer
+   * @param {string} label
+   * @param {string} text
+   * @param {string} [explanation]
+   * @returns {AnswerRow}
+   */
   const row = (answer, label, text, explanation = '') => {
     const count = counts[answer] ?? 0
     return {
@@ -99,8 +105,8 @@ export function answerRows(question, nodes, messages) {
   }
   if (find === 'node') return nodes.map(id => row(id, nodeName(id), ''))
   if (find === 'message')
-    return messages.map(m => row(m.id, '', `${spokenName(m)} from ${nodeName(m.f)} to ${nodeName(m.o)}`))
-  return choices.map(({ text, why }, i) => row(i, LETTERS[i], text, why))
+    return messages.map(m => row(m.id, '', `${messageDisplayName(m)} from ${nodeName(m.f)} to ${nodeName(m.o)}`))
+  return choices.map(({ text, why }, i) => row(i, CHOICE_LETTERS[i], text, why))
 }
 
 /**

@@ -14,7 +14,9 @@ import { TeacherView, seekWhenLoaded } from './teacher-view.js'
 /** @typedef {import('../app/class-keys.js').RunKey} RunKey */
 
 export class Classroom extends ClassConnection {
-  /** The ID of the student whose run the teacher is viewing privately, or 0. */
+  /**
+   * The ID of the student whose run the teacher is viewing without showing it to the class, or 0 if there is none.
+   */
   viewedStudent = 0
   /** Whether this student is working on their own run instead of following the teacher. */
   inOwnRun = false
@@ -34,9 +36,9 @@ export class Classroom extends ClassConnection {
     this.projector = projector
     this.teacherView = new TeacherView({
       app,
-      isTeacher: () => this.frame?.may === 'lead', // A projector window can also lead, with a presentation remote.
+      isTeacher: () => this.frame?.may === 'lead', // A projector window also counts as a teacher, because it can be controlled with a presentation remote.
       keyOf: session => {
-        const { stage } = loadClassKeys(code) ?? {} // Reread the keys, because another window may have started the run.
+        const { stage } = loadClassKeys(code) ?? {} // Reload the keys from localStorage, because another window may have started the run.
         return stage?.session === session ? stage.key : undefined
       },
       send: stage => this.request({ do: 'stage', ...stage }),
@@ -64,7 +66,7 @@ export class Classroom extends ClassConnection {
     if (ownRun) this.#openOwnRun(ownRun)
     else if (this.inOwnRun && frame.locked) {
       this.app.showToast('Your teacher has locked student controls. Your run is saved.')
-      this.#closeSideRun()
+      this.#closePrivateRun()
     }
   }
 
@@ -93,7 +95,7 @@ export class Classroom extends ClassConnection {
 
   /** Saves `run` as the student's most recently opened run. @param {RunKey} run */
   #saveRun(run) {
-    this.#saveKeys({ runs: moveToFront(studentRuns(loadClassKeys(this.code)), run), own: null }) // Reread the list, because another window may have added runs.
+    this.#saveKeys({ runs: moveToFront(studentRuns(loadClassKeys(this.code)), run), own: null }) // The runs are reloaded from localStorage, because another window may have added some.
   }
 
   /** @param {Partial<import('../app/class-keys.js').ClassKeys>} changes */
@@ -118,7 +120,7 @@ export class Classroom extends ClassConnection {
   }
 
   /**
-   * Creates a session that counts against the class's quota instead of the client IP's.
+   * Creates a session that counts against the class's session limit instead of the limit per client IP.
    * @param {SessionRequest} request
    */
   #createSession(request) {
@@ -159,16 +161,17 @@ export class Classroom extends ClassConnection {
   #openOwnRun(ownRun) {
     this.inOwnRun = true
     this.#saveRun(ownRun)
-    this.#openSideRun(ownRun.session, ownRun.key)
+    this.#openPrivateRun(ownRun.session, ownRun.key)
     restorePosition(this.app, ownRun, () => this.#saveRun(withCurrentPosition(this.app, ownRun)))
   }
 
   /**
-   * Opens a run other than the teacher's view. It pushes a history entry, so that Back returns to the teacher's view.
+   * Opens a student's run in place of the run that the teacher is presenting. It pushes a browser history entry, so
+   * that Back returns to the presented run.
    * @param {string} session
    * @param {string} key
    */
-  #openSideRun(session, key) {
+  #openPrivateRun(session, key) {
     if (!history.state?.aside) history.pushState({ aside: true }, '', `#/class/${this.code}?aside`)
     this.teacherView.exit()
     this.app.openSession(session, key)
@@ -177,10 +180,10 @@ export class Classroom extends ClassConnection {
 
   /** Returns from the student's own run to the teacher's view. The student's run stays saved. */
   async returnToTeacher() {
-    if (await this.request({ do: 'work' })) this.#closeSideRun()
+    if (await this.request({ do: 'work' })) this.#closePrivateRun()
   }
 
-  #closeSideRun() {
+  #closePrivateRun() {
     this.#leaveOwnRun()
     this.viewedStudent = 0
     if (history.state?.aside) history.back()
@@ -193,7 +196,10 @@ export class Classroom extends ClassConnection {
     this.inOwnRun = false
   }
 
-  /** Shows the teacher's view after the page navigates to the class's URL, including with Back from another run. */
+  /**
+   * Shows the run that the teacher is presenting. It is called when the browser navigates to the class's URL, such as
+   * with the Back button.
+   */
   showTeacherView() {
     if (!this.frame || this.connection === 'ended') return
     if (this.inOwnRun) void this.request({ do: 'work' })
@@ -210,15 +216,15 @@ export class Classroom extends ClassConnection {
   viewStudentRun({ who, session, viewKey }) {
     if (!session || !viewKey) return
     this.viewedStudent = who
-    this.#openSideRun(session, viewKey)
+    this.#openPrivateRun(session, viewKey)
   }
 
-  /** Returns the teacher from a student's run to the teacher's view. */
+  /** Closes the student's run that the teacher was viewing privately, and returns to the presented run. */
   leaveStudentRun() {
-    this.#closeSideRun()
+    this.#closePrivateRun()
   }
 
-  /** The teacher's own run if a different run is being presented, and null otherwise. */
+  /** The teacher's own run while a different run, such as a student's, is being presented. Otherwise it is null. */
   get previousTeacherRun() {
     const { stage } = this.keys
     return this.isTeacher && stage && this.teacherView.hasRun && this.teacherView.state?.session !== stage.session

@@ -47,13 +47,13 @@ function drawThumbnail({ nodes, cut = [] }) {
   const partitioned = new Set(cut.length > 1 ? cut.filter(group => group.length < largestGroupSize).flat() : [])
   return h(
     'svg',
-    { class: 'small-cluster', viewBox: `0 0 ${WIDTH} ${HEIGHT}`, 'aria-hidden': 'true' },
+    { class: 'cluster-thumbnail', viewBox: `0 0 ${WIDTH} ${HEIGHT}`, 'aria-hidden': 'true' },
     nodes.map((node, i) => {
       const [x, y] = positions[i]
       return h(
         'g',
         { transform: `translate(${x.toFixed(1)} ${y.toFixed(1)})` },
-        partitioned.has(i + 1) && h('circle', { class: 'small-wall', r: NODE_RADIUS + 4 }),
+        partitioned.has(i + 1) && h('circle', { class: 'thumbnail-partition', r: NODE_RADIUS + 4 }),
         drawNode(node),
       )
     }),
@@ -65,18 +65,18 @@ function drawNode({ role, term, runs }) {
   const color = `var(${termColorVar(term)})`
   if (!runs)
     return [
-      h('circle', { class: 'small-down', r: NODE_RADIUS }),
-      h('path', { class: 'small-down', d: 'M-4-4 4 4M4-4-4 4' }),
+      h('circle', { class: 'thumbnail-down', r: NODE_RADIUS }),
+      h('path', { class: 'thumbnail-down', d: 'M-4-4 4 4M4-4-4 4' }),
     ]
   const shape = role === 'leader' ? 'leader' : role.includes('candidate') ? 'candidate' : ''
   if (!shape)
     return [
       h('circle', { r: NODE_RADIUS, style: { fill: color } }),
-      h('text', { class: 'small-term', 'text-anchor': 'middle', dy: '.36em' }, term),
+      h('text', { class: 'thumbnail-term', 'text-anchor': 'middle', dy: '.36em' }, term),
     ]
   return [
     h('circle', {
-      class: `small-${shape}`,
+      class: `thumbnail-${shape}`,
       r: NODE_RADIUS,
       style: { stroke: shape === 'leader' ? color : 'var(--vote)' },
     }),

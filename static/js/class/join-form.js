@@ -79,7 +79,7 @@ class JoinForm extends Component {
         : this.#renderForm(classInfo),
       h(
         'div',
-        { class: 'class-kept small muted' },
+        { class: 'class-privacy-note small muted' },
         h(
           'p',
           null,
@@ -99,7 +99,7 @@ class JoinForm extends Component {
   #renderForm({ door }) {
     return h(
       'form',
-      { class: 'class-form', onsubmit: (/** @type {SubmitEvent} */ event) => void this.#join(event) },
+      { class: 'class-form', onsubmit: (/** @type {SubmitEvent} */ event) => void this.#joinClass(event) },
       labeledField(
         'Your nickname',
         h('input', {
@@ -127,7 +127,7 @@ class JoinForm extends Component {
   }
 
   /** @param {SubmitEvent} event */
-  async #join(event) {
+  async #joinClass(event) {
     event.preventDefault()
     const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('name')).trim()
     if (this.#busy) return
@@ -152,7 +152,7 @@ class JoinForm extends Component {
     this.refresh()
   }
 }
-defineComponent('rp-class-door', JoinForm)
+defineComponent('rp-join-form', JoinForm)
 
 class ClassCodeForm extends Component {
   #errorMessage = ''

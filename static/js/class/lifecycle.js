@@ -9,8 +9,12 @@ import { Classroom } from './classroom.js'
 
 /** @typedef {import('../app/app.js').App} App */
 
-/** Maps each custom element that a class adds to the selector of its parent. */
-const COMPONENT_PARENTS = { 'rp-class-bar': 'header.top', 'rp-class-band': 'main', 'rp-class-board': 'body' }
+/** Maps each custom element that is added to the page during a class to the CSS selector of its parent. */
+const COMPONENT_PARENTS = {
+  'rp-class-bar': 'header.page-header',
+  'rp-class-footer': 'main',
+  'rp-class-dashboard': 'body',
+}
 
 /** @type {HTMLElement[]} */
 let mountedComponents = []
@@ -62,10 +66,10 @@ export function leaveClass(app) {
   setCurrentClassroom(null)
   for (const part of mountedComponents) part.remove()
   mountedComponents = []
-  delete document.body.dataset.class
-  delete document.body.dataset.at
+  delete document.body.dataset.classRole
+  delete document.body.dataset.classView
   if (classroom.projector) setPresenting(app, false)
-  loadPrefs(app.store) // Restore the user's own view, which the teacher's view overrode.
+  loadPrefs(app.store) // Restore the user's preferred layout, which was overridden while they followed the teacher.
 }
 
 /**
@@ -77,8 +81,8 @@ function updateLayout(classroom) {
   const { app, isTeacher, projector, inOwnRun } = classroom
   const { store } = app
   const { dataset } = document.body
-  dataset.class = projector ? 'projector' : isTeacher ? 'lead' : 'learn'
-  dataset.at = store.view.page !== 'session' ? 'door' : inOwnRun ? 'own' : 'stage'
+  dataset.classRole = projector ? 'projector' : isTeacher ? 'teacher' : 'student'
+  dataset.classView = store.view.page !== 'session' ? 'lobby' : inOwnRun ? 'own-run' : 'teacher-view'
   if (isTeacher && store.view.breakpoint === 'wide') store.set({ breakpoint: 'middle' })
   if (projector && store.view.page === 'session' && !store.view.presenting) setPresenting(app, true)
 }

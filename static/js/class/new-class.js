@@ -5,7 +5,7 @@ import { createClass } from '../net/classes.js'
 import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { Component, defineComponent } from '../components/component.js'
-import { CATALOG_GROUPS, sortRank, groupIndexOf } from '../components/catalog-groups.js'
+import { CATALOG_GROUPS, cardSortKey, groupIndexOf } from '../components/catalog-groups.js'
 import { saveClassKeys } from '../app/class-keys.js'
 import { toSentence } from '../model/format.js'
 import { currentClassroom } from './class-component.js'
@@ -25,12 +25,12 @@ export const JOIN_POLICIES = {
  * catalog.
  * @param {ScenarioCard[]} cards
  */
-const runOptions = cards => [
+const renderRunOptions = cards => [
   h('option', { value: '' }, 'A new five-node cluster'),
   CATALOG_GROUPS.map((shelf, i) => {
     const groupCards = cards
       .filter(card => groupIndexOf(card) === i && !card.mistakes)
-      .sort((a, b) => sortRank(a) - sortRank(b))
+      .sort((a, b) => cardSortKey(a) - cardSortKey(b))
     return (
       groupCards.length > 0 &&
       h(
@@ -47,7 +47,7 @@ const runOptions = cards => [
  * @param {string} scenario
  * @returns {import('../net/wire.js').SessionRequest}
  */
-const sessionRequestFor = scenario => (scenario ? { scenario } : { config: { nodes: 5 } })
+const buildSessionRequest = scenario => (scenario ? { scenario } : { config: { nodes: 5 } })
 
 const SHARED_RUN_OPTION = 'shared run'
 
@@ -55,7 +55,7 @@ const SHARED_RUN_OPTION = 'shared run'
  * Returns the encoded run in the URL's `link` parameter, or '' if there is none. The share dialog sets this
  * parameter.
  */
-const sharedRun = () => new URLSearchParams(location.hash.split('?')[1]).get('link') ?? ''
+const getSharedRunFromUrl = () => new URLSearchParams(location.hash.split('?')[1]).get('link') ?? ''
 
 class NewClassForm extends Component {
   /** @type {ScenarioCard[]} */
@@ -79,7 +79,7 @@ class NewClassForm extends Component {
   }
 
   render() {
-    const shared = sharedRun()
+    const shared = getSharedRunFromUrl()
     return [
       h('h2', null, 'Create a class'),
       h(
@@ -89,7 +89,7 @@ class NewClassForm extends Component {
       ),
       h(
         'form',
-        { class: 'class-form', onsubmit: (/** @type {SubmitEvent} */ event) => void this.#create(event) },
+        { class: 'class-form', onsubmit: (/** @type {SubmitEvent} */ event) => void this.#createClass(event) },
         labeledField(
           'Title',
           h('input', {
@@ -106,18 +106,18 @@ class NewClassForm extends Component {
             'select',
             { name: 'scenario' },
             shared && h('option', { value: SHARED_RUN_OPTION }, 'The run you just shared'),
-            runOptions(this.#cards),
+            renderRunOptions(this.#cards),
           ),
         ),
         h('details', null, h('summary', null, 'Assign challenges'), challengeChecklist(this.#cards, [])),
         h(
           'fieldset',
-          { class: 'plain class-doors' },
+          { class: 'unstyled class-join-policies' },
           h('legend', null, 'Who can join'),
           Object.entries(JOIN_POLICIES).map(([value, [label, description]]) =>
             h(
               'label',
-              { class: 'check top' },
+              { class: 'check multiline' },
               h('input', { type: 'radio', name: 'door', value, checked: value === 'open' }),
               h('span', null, h('strong', null, label), ' ', h('span', { class: 'muted' }, description)),
             ),
@@ -134,7 +134,7 @@ class NewClassForm extends Component {
   }
 
   /** @param {SubmitEvent} event */
-  async #create(event) {
+  async #createClass(event) {
     event.preventDefault()
     if (this.#busy) return
     this.#busy = true
@@ -143,7 +143,7 @@ class NewClassForm extends Component {
     const title = String(form.get('title')).trim()
     const chosen = String(form.get('scenario') ?? '')
     const scenario = chosen === SHARED_RUN_OPTION ? '' : chosen
-    const begins = chosen === SHARED_RUN_OPTION ? { link: sharedRun() } : sessionRequestFor(scenario)
+    const begins = chosen === SHARED_RUN_OPTION ? { link: getSharedRunFromUrl() } : buildSessionRequest(scenario)
     const door = /** @type {import('../net/classes.js').AdmissionPolicy} */ (form.get('door'))
     try {
       const challenges = form.getAll('challenge').map(String)
@@ -185,24 +185,24 @@ class RunSelector extends Component {
           onsubmit: (/** @type {SubmitEvent} */ event) => {
             event.preventDefault()
             const chosen = new FormData(/** @type {HTMLFormElement} */ (event.target)).get('scenario')
-            void this.#present(String(chosen ?? ''))
+            void this.#presentScenario(String(chosen ?? ''))
           },
         },
-        h('select', { name: 'scenario', class: 'grow', 'aria-label': 'Run to present' }, runOptions(this.#cards)),
+        h('select', { name: 'scenario', class: 'grow', 'aria-label': 'Run to present' }, renderRunOptions(this.#cards)),
         h('button', { type: 'submit', class: 'btn primary', 'aria-disabled': this.#busy ? 'true' : null }, 'Present'),
       ),
     ]
   }
 
   /** @param {string} scenario */
-  async #present(scenario) {
+  async #presentScenario(scenario) {
     if (this.#busy) return
     this.#busy = true
     this.refresh()
-    await currentClassroom()?.presentNewRun(sessionRequestFor(scenario))
+    await currentClassroom()?.presentNewRun(buildSessionRequest(scenario))
     this.#busy = false
     this.refresh()
-    this.dispatchEvent(new CustomEvent('rp-put', { bubbles: true }))
+    this.dispatchEvent(new CustomEvent('rp-run-selected', { bubbles: true }))
   }
 }
-defineComponent('rp-stage-choice', RunSelector)
+defineComponent('rp-run-selector', RunSelector)

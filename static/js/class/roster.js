@@ -2,19 +2,21 @@
 
 /** @typedef {import('../net/classes.js').Student} Student */
 /**
- * @typedef {'waits'|'hand'|'stuck'|'plays'|'done'|'stage'|'away'} StudentStatus  A student's status, listed from most to least urgent.
+ * @typedef {'waiting'|'hand'|'idle'|'working'|'done'|'following'|'offline'} StudentStatus  A student's status on
+ *   the teacher's dashboard. The values are listed from most to least urgent.
  */
 /** @typedef {{key: string, status: StudentStatus, students: Student[]}} StudentGroup */
 
 /** @type {StudentStatus[]} */
-const STATUS_ORDER = ['waits', 'hand', 'stuck', 'plays', 'done', 'stage', 'away']
+const STATUS_ORDER = ['waiting', 'hand', 'idle', 'working', 'done', 'following', 'offline']
 /** A student who has not acted in their own run for this many seconds is shown as idle. */
 const IDLE_SECONDS = 60
 /** In a class of up to this many students, each student gets a separate tile. */
 export const MAX_INDIVIDUAL_TILES = 24
 
 /**
- * Returns a copy of the roster with the frame's changed students updated and its departed students removed.
+ * Returns a copy of the student roster with an update from the server applied. Changed students are replaced, and
+ * students who left are removed.
  * @param {ReadonlyMap<number, Student>} roster
  * @param {import('../net/classes.js').RosterFrame} frame
  */
@@ -26,17 +28,17 @@ export function updateRoster(roster, { people: changed, gone = [] }) {
 }
 
 /** Returns the number of assigned challenges that the student has solved. @param {Student} person */
-const countSolved = ({ handIns = [] }) => handIns.filter(submission => submission.solved).length
+const countSolvedChallenges = ({ handIns = [] }) => handIns.filter(submission => submission.solved).length
 
 /** @param {Student} student @param {number} now  the server's time in seconds @returns {StudentStatus} */
-function statusOf(student, now) {
+function getStudentStatus(student, now) {
   const { waits, here, hand, where, acted = now } = student
-  if (waits) return 'waits'
-  if (!here) return 'away'
+  if (waits) return 'waiting'
+  if (!here) return 'offline'
   if (hand) return 'hand'
-  if (where !== 'own') return 'stage'
-  if (now - acted >= IDLE_SECONDS) return 'stuck'
-  return countSolved(student) > 0 ? 'done' : 'plays'
+  if (where !== 'own') return 'following'
+  if (now - acted >= IDLE_SECONDS) return 'idle'
+  return countSolvedChallenges(student) > 0 ? 'done' : 'working'
 }
 
 /**
@@ -47,20 +49,20 @@ function statusOf(student, now) {
  */
 export function describeStatus(student, now) {
   const { acted = now, says } = student
-  switch (statusOf(student, now)) {
-    case 'waits':
+  switch (getStudentStatus(student, now)) {
+    case 'waiting':
       return 'waiting to join'
-    case 'away':
+    case 'offline':
       return 'offline'
     case 'hand':
       return 'hand raised'
-    case 'stage':
+    case 'following':
       return 'following you'
-    case 'stuck':
+    case 'idle':
       return `idle for ${Math.floor((now - acted) / 60)} min`
     case 'done':
-      return `✓ ${countSolved(student)} solved`
-    case 'plays':
+      return `✓ ${countSolvedChallenges(student)} solved`
+    case 'working':
       return says || 'working'
   }
 }
@@ -70,13 +72,14 @@ export function countByStatus(roster, now) {
   const counts = /** @type {Record<StudentStatus, number>} */ (
     Object.fromEntries(STATUS_ORDER.map(status => [status, 0]))
   )
-  for (const student of roster) counts[statusOf(student, now)]++
+  for (const student of roster) counts[getStudentStatus(student, now)]++
   return counts
 }
 
 /**
- * Returns the dashboard's tiles, sorted by urgency or by name. In a large class, students in the same state share a
- * tile, but students who are waiting or have a hand raised keep separate tiles while there are few of them.
+ * Groups the students into dashboard tiles, sorted by urgency or by name. In a large class, students in the same
+ * state share a tile. Students who are waiting or have a hand raised get their own tiles unless there are many of
+ * them.
  * @param {Iterable<Student>} roster @param {{order: 'needs'|'name', now: number}} how @returns {StudentGroup[]}
  */
 export function groupStudents(roster, { order, now }) {
@@ -85,8 +88,8 @@ export function groupStudents(roster, { order, now }) {
   /** @type {Map<string, StudentGroup>} */
   const groups = new Map()
   for (const student of all) {
-    const status = statusOf(student, now)
-    const few = (status === 'hand' || status === 'waits') && counts[status] <= MAX_INDIVIDUAL_TILES / 2
+    const status = getStudentStatus(student, now)
+    const few = (status === 'hand' || status === 'waiting') && counts[status] <= MAX_INDIVIDUAL_TILES / 2
     const key = all.length <= MAX_INDIVIDUAL_TILES || few ? String(student.who) : groupKey(status, student)
     const group = groups.get(key) ?? { key, status: status, students: [] }
     group.students.push(student)
@@ -95,7 +98,7 @@ export function groupStudents(roster, { order, now }) {
   const list = [...groups.values()]
   if (order === 'name') return list
   const since = (/** @type {StudentGroup} */ { status, students: [first] }) =>
-    status === 'stuck' ? (first.acted ?? now) : now
+    status === 'idle' ? (first.acted ?? now) : now
   return list.sort(
     (a, b) =>
       STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status) ||
@@ -105,25 +108,25 @@ export function groupStudents(roster, { order, now }) {
 }
 
 /**
- * Returns a key that is equal for students who have the same status and, if they are in their own runs, the same
- * cluster state.
+ * Returns the key by which students are grouped into one dashboard tile. Students share a key if they have the same
+ * status and their own runs, if any, have the same cluster state.
  * @param {StudentStatus} status
  * @param {Student} person
  */
 function groupKey(status, { look, says }) {
-  return status === 'stage' || status === 'away' || status === 'waits'
+  return status === 'following' || status === 'offline' || status === 'waiting'
     ? status
     : `${status} ${says} ${JSON.stringify(look)}`
 }
 
 const GROUP_LABELS = {
-  waits: 'waiting to join',
+  waiting: 'waiting to join',
   hand: 'hands raised',
-  stuck: 'idle',
-  plays: 'working',
+  idle: 'idle',
+  working: 'working',
   done: 'done',
-  stage: 'following you',
-  away: 'offline',
+  following: 'following you',
+  offline: 'offline',
 }
 
 /** Returns the label shown next to the size of a group, such as "idle" in "12 idle". @param {StudentStatus} status */

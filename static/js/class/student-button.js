@@ -1,7 +1,7 @@
 // A button with a student's badge and name that opens the teacher's menu for that student.
 
 import { h } from '../components/vdom.js'
-import { badge } from './badge.js'
+import { renderBadge } from './badge.js'
 import { openStudentActionsMenu } from './class-menus.js'
 
 /**
@@ -17,6 +17,6 @@ export const studentButton = (classroom, student) =>
       'aria-haspopup': 'menu',
       onclick: (/** @type {any} */ event) => openStudentActionsMenu(classroom, student, event.currentTarget),
     },
-    badge(student),
+    renderBadge(student),
     h('span', null, student.name),
   )

@@ -5,7 +5,7 @@ import { renderInline } from '../components/markdown.js'
 import { openMenu } from '../components/menu.js'
 import { openDialog } from '../components/lazy.js'
 import { h } from '../components/vdom.js'
-import { answerBars } from './answer-bars.js'
+import { renderAnswerBars } from './answer-bars.js'
 import { handIcon } from './badge.js'
 import { explainAnswer } from './class-questions.js'
 import { describeRun } from './student-runs.js'
@@ -21,7 +21,7 @@ import { describeRun } from './student-runs.js'
  * @param {Row[]} rows
  * @param {(answer: number) => void} answer
  */
-export function questionCard(classroom, question, rows, answer) {
+export function renderQuestionCard(classroom, question, rows, answer) {
   const { id, words, find, shown, over, mine, answered } = question
   const readOnly = over || classroom.projector
   const explanations = shown
@@ -29,23 +29,23 @@ export function questionCard(classroom, question, rows, answer) {
     : []
   return h(
     'section',
-    { class: 'class-question', key: `question ${id}`, 'aria-labelledby': 'class-words' },
+    { class: 'class-question', key: `question ${id}`, 'aria-labelledby': 'class-question-title' },
     h(
       'div',
-      { class: 'question-head' },
-      h('h2', { id: 'class-words', class: 'grow' }, renderInline(words, question)),
+      { class: 'question-header' },
+      h('h2', { id: 'class-question-title', class: 'grow' }, renderInline(words, question)),
       h('p', { class: 'small muted' }, readOnly && classroom.projector ? `${answered} answered` : `Question ${id}`),
     ),
     readOnly
       ? shown || find === 'choice'
-        ? answerBars(question, rows)
+        ? renderAnswerBars(question, rows)
         : null
       : h(
           'div',
           {
             class: `class-choices ${rows.every(({ text }) => text.length < 12) ? 'short' : ''}`,
             role: 'group',
-            'aria-labelledby': 'class-words',
+            'aria-labelledby': 'class-question-title',
           },
           rows.map(row =>
             h(
@@ -74,24 +74,24 @@ export function questionCard(classroom, question, rows, answer) {
     explanations.length > 0 &&
       h(
         'p',
-        { class: 'class-why' },
+        { class: 'class-feedback' },
         explanations.map((text, i) => [i > 0 && ' ', renderInline(text, question)]),
       ),
   )
 }
 
 /**
- * Renders a notice about an unanswered question for a student who is in their own run. The question refers to the
- * teacher's run.
+ * Renders a notice that the teacher has asked a question, for a student who is working in their own run and has not
+ * answered yet.
  * @param {Classroom} classroom
  * @param {ClassQuestion} question
  */
-export function openQuestionNotice(classroom, question) {
+export function renderOpenQuestionNotice(classroom, question) {
   const { id, words, mine, over } = question
   if (over || mine !== undefined) return null
   return h(
     'div',
-    { class: 'class-ask class-foreign', key: `asked ${id}` },
+    { class: 'class-prompt class-notice', key: `asked ${id}` },
     h('p', { class: 'grow' }, h('strong', null, 'Your teacher asks: '), renderInline(words, question)),
     h('button', { class: 'btn', onclick: () => void classroom.returnToTeacher() }, 'Go to the question'),
   )
@@ -101,13 +101,13 @@ export function openQuestionNotice(classroom, question) {
  * Renders the student's buttons for trying a run, returning to the teacher, submitting a solution and raising a hand.
  * @param {Classroom} classroom
  */
-export function studentControls(classroom) {
+export function renderStudentControls(classroom) {
   const { me, locked } = classroom.frame ?? {}
   const hand = h(
     'button',
     {
       key: 'hand',
-      class: 'btn hand',
+      class: 'btn raise-hand',
       'aria-pressed': String(Boolean(me?.hand)),
       'aria-label': me?.hand ? 'Lower my hand' : 'Raise my hand',
       title: me?.hand ? 'Lower my hand' : 'Raise my hand',
@@ -118,30 +118,30 @@ export function studentControls(classroom) {
   if (classroom.inOwnRun)
     return h(
       'div',
-      { class: 'class-moves', key: 'moves' },
+      { class: 'class-actions', key: 'actions' },
       h(
         'button',
         { class: 'btn primary grow', onclick: () => void classroom.returnToTeacher() },
         'Back to the teacher’s view',
       ),
       classroom.app.store.view.scenario?.challenge &&
-        h('button', { class: 'btn', onclick: () => openDialog('rp-hand-in-dialog') }, 'Submit…'),
+        h('button', { class: 'btn', onclick: () => openDialog('rp-submit-challenge-dialog') }, 'Submit…'),
       hand,
     )
   return h(
     'div',
-    { class: 'class-moves', key: 'moves' },
+    { class: 'class-actions', key: 'actions' },
     h(
       'button',
       {
-        class: 'btn try grow',
+        class: 'btn try-it grow',
         'aria-disabled': locked ? 'true' : null,
         onclick: () =>
           locked ? classroom.app.showToast('Your teacher has locked student controls.') : void classroom.startOwnCopy(),
       },
       locked ? 'Controls are locked' : 'Try it myself from here',
     ),
-    !locked && myRunsButton(classroom),
+    !locked && renderMyRunsButton(classroom),
     hand,
   )
 }
@@ -150,7 +150,7 @@ export function studentControls(classroom) {
  * Renders a button that reopens the student's earlier run, or that opens a menu if there are several runs.
  * @param {Classroom} classroom
  */
-function myRunsButton(classroom) {
+function renderMyRunsButton(classroom) {
   const [last, ...others] = classroom.runs
   if (!last) return null
   if (!others.length)

@@ -1,13 +1,13 @@
 // The teacher's part of the class footer: controls for asking questions, the live results, and notices about whose
 // run is displayed.
 
-import { questionAt } from '../app/questions.js'
+import { getQuestionAtCursor } from '../app/questions.js'
 import { icon } from '../components/icons.js'
 import { renderInline } from '../components/markdown.js'
 import { openDialog } from '../components/lazy.js'
 import { h } from '../components/vdom.js'
 import { listPendingMessages } from '../model/pending.js'
-import { answerBars } from './answer-bars.js'
+import { renderAnswerBars } from './answer-bars.js'
 import { questionFromLesson } from './class-questions.js'
 
 /** @typedef {import('./classroom.js').Classroom} Classroom */
@@ -20,19 +20,19 @@ import { questionFromLesson } from './class-questions.js'
  * @param {ClassQuestion} question
  * @param {Row[]} rows
  */
-export function questionResult(classroom, question, rows) {
+export function renderQuestionResults(classroom, question, rows) {
   const { id, words, answered, shown } = question
   return h(
     'section',
-    { class: 'class-result', key: `result ${id}`, 'aria-labelledby': 'class-words' },
+    { class: 'class-result', key: `result ${id}`, 'aria-labelledby': 'class-question-title' },
     h(
       'p',
-      { class: 'class-result-head small muted' },
+      { class: 'class-result-header small muted' },
       h('strong', { class: 'grow' }, `Question ${id} · ${shown ? 'answer revealed' : 'open'}`),
       h('span', null, `${answered} of ${classroom.frame?.people ?? 0} answered`),
     ),
-    h('h2', { id: 'class-words' }, renderInline(words, question)),
-    answerBars(question, rows),
+    h('h2', { id: 'class-question-title' }, renderInline(words, question)),
+    renderAnswerBars(question, rows),
     h(
       'div',
       { class: 'row' },
@@ -75,7 +75,7 @@ async function closeQuestion(classroom, { id, shown, lesson }) {
  */
 export function advanceQuestion(classroom) {
   const question = classroom.frame?.question
-  const lessonQuestion = questionAt(classroom.app.store)
+  const lessonQuestion = getQuestionAtCursor(classroom.app.store)
   if (question?.shown) void closeQuestion(classroom, question)
   else if (question) void classroom.request({ do: 'reveal', question: question.id, shown: true })
   else if (lessonQuestion && !classroom.app.store.view.playing)
@@ -88,12 +88,12 @@ export function advanceQuestion(classroom) {
  * Renders the notice that a student's run is being presented, which the teacher can navigate but not change.
  * @param {Classroom} classroom
  */
-export function presentedStudentRunNotice(classroom) {
+export function renderPresentedRunNotice(classroom) {
   const { access, connection, page } = classroom.app.store.view
   if (page !== 'session' || access === 'act' || connection !== 'open') return null
   return h(
     'div',
-    { class: 'class-ask class-foreign', key: 'foreign' },
+    { class: 'class-prompt class-notice', key: 'notice' },
     h('p', { class: 'grow' }, `You are presenting ${classroom.teacherView.state?.by ?? 'a student'}’s run.`),
     h('button', { class: 'btn', onclick: () => void classroom.presentCopy() }, 'Continue with a copy'),
     classroom.previousTeacherRun &&
@@ -105,15 +105,15 @@ export function presentedStudentRunNotice(classroom) {
  * Renders the buttons for asking the class the lesson's current question or a custom question.
  * @param {Classroom} classroom
  */
-export function askControls(classroom) {
+export function renderAskControls(classroom) {
   const { store } = classroom.app
   const { page, playing } = store.view
   if (page !== 'session') return null
-  const lessonQuestion = playing ? null : questionAt(store)
+  const lessonQuestion = playing ? null : getQuestionAtCursor(store)
   const hasPending = store.state && listPendingMessages(store.state).length > 0
   return h(
     'div',
-    { class: 'class-ask', key: 'ask' },
+    { class: 'class-prompt', key: 'ask' },
     h(
       'p',
       { class: 'grow' },
@@ -139,14 +139,14 @@ export function askControls(classroom) {
 }
 
 /** Renders the notice shown while the teacher views a student's run privately. @param {Classroom} classroom */
-export function privateViewNotice(classroom) {
+export function renderPrivateViewNotice(classroom) {
   const { name, session } = classroom.students.get(classroom.viewedStudent) ?? { name: 'A student' } // The student may have been removed.
   /** @param {string} label @param {() => unknown} run @param {string} [className] */
   const button = (label, run, className = '') =>
     h('button', { class: `btn ${className}`, onclick: () => void run() }, label)
   return h(
     'section',
-    { class: 'class-visit', key: 'visit', 'aria-label': `${name}’s run` },
+    { class: 'class-student-run', key: 'student-run', 'aria-label': `${name}’s run` },
     h(
       'p',
       null,

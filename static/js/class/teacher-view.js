@@ -5,7 +5,9 @@
 /** @typedef {import('../net/classes.js').TeacherViewFrame} TeacherViewFrame */
 
 /**
- * @typedef {{app: App, isTeacher: () => boolean, keyOf: (session: string) => string|undefined, send: (stage: Omit<TeacherViewFrame, 'is'>) => Promise<unknown>, onChange: () => void}} TeacherViewOptions  `keyOf` returns this browser's edit key for a session, if it has one.
+ * @typedef {{app: App, isTeacher: () => boolean, keyOf: (session: string) => string|undefined, send: (stage: Omit<TeacherViewFrame, 'is'>) => Promise<unknown>, onChange: () => void}} TeacherViewOptions  The
+ *   callbacks that a TeacherView needs. `keyOf` returns the write key that this browser has stored for a session,
+ *   if any.
  */
 
 export class TeacherView {
@@ -16,16 +18,16 @@ export class TeacherView {
   active = false
   /** Whether this page follows the teacher's cursor. It becomes false when a student seeks to another event. */
   following = true
-  #seekCount = 0
+  #lastNavigationCount = 0
   /**
-   * Whether the run has loaded up to the teacher's cursor. After that point, cursor changes are treated as the user's
-   * own.
+   * Whether the page has loaded the run and moved to the teacher's cursor. Once this is true, any further seek is
+   * attributed to the user.
    */
-  #positioned = false
-  #sending = false
-  /** Whether this page has an action in progress or is playing. */
-  #acting = false
-  /** Whether the position was changed on this page and has not been broadcast yet. */
+  #reachedTeacherCursor = false
+  #broadcastInFlight = false
+  /** Whether playback is running or a user action is awaiting the server's response. */
+  #isActing = false
+  /** Whether the user changed the position on this page and it has not been sent to the class yet. */
   #needsBroadcast = false
   /**
    * The last broadcast position in each run that this page has presented, keyed by session ID.
@@ -51,7 +53,7 @@ export class TeacherView {
 
   /** Applies an update of the teacher's view from the server. @param {TeacherViewFrame} stage */
   update(stage) {
-    if (this.#sending || isSameView(stage, this.state)) return
+    if (this.#broadcastInFlight || isSameView(stage, this.state)) return
     const sessionChanged = stage.session !== this.state?.session
     const positionLost = !sessionChanged && stage.at === undefined && this.state?.at !== undefined
     this.state = stage
@@ -83,7 +85,7 @@ export class TeacherView {
     if (this.state?.session === session) this.enter()
   }
 
-  /** Stops synchronizing, because the page is about to show another run. */
+  /** Stops following the teacher's view, because the page is about to show another run. */
   exit() {
     this.active = false
   }
@@ -91,7 +93,7 @@ export class TeacherView {
   /** Jumps to the teacher's position and resumes following it. */
   follow() {
     this.following = true
-    this.#positioned = false
+    this.#reachedTeacherCursor = false
     this.#seekToTeacher()
     this.#options.onChange()
   }
@@ -106,8 +108,8 @@ export class TeacherView {
     if (!branch) return
     const end = branch.info.length
     const cursor = Math.min(at ?? end, branch.journal.length)
-    this.#positioned = branch.journal.length >= Math.min(at ?? end, end)
-    this.#seekCount = app.navigationCount
+    this.#reachedTeacherCursor = branch.journal.length >= Math.min(at ?? end, end)
+    this.#lastNavigationCount = app.navigationCount
     store.set({ branch: id, cursor, followEnd: false, ...(shows ? { viewMode: shows } : {}) })
   }
 
@@ -120,15 +122,15 @@ export class TeacherView {
     const { app, isTeacher, onChange } = this.#options
     if (!this.active || !this.hasRun) return
     const { pendingRequests, playing } = app.store.view
-    const userSeeked = app.navigationCount !== this.#seekCount
-    if (pendingRequests > 0 || playing) this.#acting = true
-    else if (this.#acting) setTimeout(() => (this.#acting = false)) // Clear the flag later, because the cursor moves to the action's result after the response.
-    // Other users' actions also move this page's cursor, but their own pages broadcast those moves.
-    if (userSeeked || layoutChanged || this.#acting) this.#needsBroadcast = true
-    this.#seekCount = app.navigationCount
-    if (this.#positioned && isTeacher()) {
+    const userSeeked = app.navigationCount !== this.#lastNavigationCount
+    if (pendingRequests > 0 || playing) this.#isActing = true
+    else if (this.#isActing) setTimeout(() => (this.#isActing = false)) // Clear #isActing asynchronously, because the cursor moves to the action's result only after the response has been handled.
+    // Broadcast only moves that were made on this page. Another teacher's page broadcasts its own moves.
+    if (userSeeked || layoutChanged || this.#isActing) this.#needsBroadcast = true
+    this.#lastNavigationCount = app.navigationCount
+    if (this.#reachedTeacherCursor && isTeacher()) {
       if (this.#needsBroadcast) void this.#broadcastPosition()
-    } else if (userSeeked && this.#positioned && this.following) {
+    } else if (userSeeked && this.#reachedTeacherCursor && this.following) {
       this.following = this.#isAtTeacherPosition()
       if (!this.following) onChange()
     } else if (this.following && !this.#isAtTeacherPosition()) this.#seekToTeacher()
@@ -137,22 +139,24 @@ export class TeacherView {
   /** Reports whether the page is at the teacher's branch and cursor. */
   #isAtTeacherPosition() {
     const { branch, cursor } = this.#options.app.store.view
-    return this.#positioned && branch === (this.state?.branch ?? branch) && cursor === (this.state?.at ?? cursor)
+    return (
+      this.#reachedTeacherCursor && branch === (this.state?.branch ?? branch) && cursor === (this.state?.at ?? cursor)
+    )
   }
 
   /** Sends this page's position to the class if it has changed. At most one update is in flight at a time. */
   async #broadcastPosition() {
     const { session, viewKey, branch, cursor: at, viewMode, page } = this.#options.app.store.view
     const now = /** @type {const} */ ({ is: 'stage', session, viewKey, branch, at, shows: viewMode })
-    if (this.#sending || page !== 'session' || !viewKey) return
+    if (this.#broadcastInFlight || page !== 'session' || !viewKey) return
     this.#needsBroadcast = false
     if (isSameView(now, this.state)) return
     const { by, key } = /** @type {Partial<TeacherViewFrame>} */ (this.state?.session === session ? this.state : {})
     this.state = { ...now, ...(by ? { by } : {}), ...(key ? { key } : {}) }
     this.#lastPositions.set(session, { branch, at })
-    this.#sending = true
+    this.#broadcastInFlight = true
     await this.#options.send({ session, viewKey, branch, at, shows: viewMode })
-    this.#sending = false
+    this.#broadcastInFlight = false
     if (this.#needsBroadcast) void this.#broadcastPosition() // The position changed again while the update was in flight.
   }
 
@@ -161,12 +165,12 @@ export class TeacherView {
    * @param {import('../app/class-keys.js').RunKey} run
    */
   async present({ session, key, viewKey }) {
-    this.#sending = true
+    this.#broadcastInFlight = true
     const { viewMode } = this.#options.app.store.view
     const stage = { session, viewKey, key, shows: viewMode, ...this.#lastPositions.get(session) }
     this.state = { is: 'stage', ...stage }
     await this.#options.send(stage)
-    this.#sending = false
+    this.#broadcastInFlight = false
     this.enter()
   }
 }

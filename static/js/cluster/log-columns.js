@@ -2,14 +2,14 @@
  * Chooses which log indexes the log table shows. It reads only a few entries, however long the logs are.
  *
  * @typedef {import('../model/log.js').Log} Log
- * @typedef {{from: number, to: number, hidden?: boolean}} Column  A single index, the range covered by snapshots,
- *   or a hidden range.
+ * @typedef {{from: number, to: number, hidden?: boolean}} Column  A column of the log table. It covers one log
+ *   index, all indexes that exist only in snapshots, or a range of indexes that is hidden for lack of space.
  */
 
-/** The minimum number of columns needed to dedicate one to the index at which the logs diverge. */
+/** The log table reserves a column for the index at which the logs diverge only if at least this many columns fit. */
 const MIN_COLUMNS_TO_PIN = 5
 
-/** The number of columns shown while the logs are still shorter than that. */
+/** The minimum number of columns that the log table shows if they fit, even when the logs are empty. */
 const INITIAL_COLUMNS = 8
 
 /**
@@ -80,8 +80,8 @@ export function selectColumns(logs, maxColumns, startIndex = 0, members = logs) 
   }
   const divergence = findDivergenceIndex(members)
   const pinned = positionOf(divergence)
-  if (divergence && maxColumns >= MIN_COLUMNS_TO_PIN && pinned < tailStart(count, fit)) {
-    const start = tailStart(count, fit - 1)
+  if (divergence && maxColumns >= MIN_COLUMNS_TO_PIN && pinned < findTailStartColumn(count, fit)) {
+    const start = findTailStartColumn(count, fit - 1)
     return [
       ...hiddenColumn(0, pinned),
       column(pinned),
@@ -89,7 +89,7 @@ export function selectColumns(logs, maxColumns, startIndex = 0, members = logs) 
       ...visibleColumns(start, fit - 1),
     ]
   }
-  const start = tailStart(count, fit)
+  const start = findTailStartColumn(count, fit)
   return [...hiddenColumn(0, start), ...visibleColumns(start, fit)]
 }
 
@@ -99,7 +99,7 @@ export function selectColumns(logs, maxColumns, startIndex = 0, members = logs) 
  * @param {number} count
  * @param {number} fit
  */
-function tailStart(count, fit) {
+function findTailStartColumn(count, fit) {
   const step = Math.ceil(fit / 4)
   return Math.ceil((count - fit) / step) * step
 }

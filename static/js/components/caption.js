@@ -4,9 +4,9 @@ import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { CaptionThrottle } from './caption-throttle.js'
 import { renderInline } from './markdown.js'
-import { sectionsAt } from '../app/scenario-progress.js'
+import { getSectionStatuses } from '../app/scenario-progress.js'
 import { whyButton } from './why.js'
-import { hintFor } from '../app/hint.js'
+import { chooseHint } from '../app/hint.js'
 import { setHints } from '../app/prefs.js'
 import { formatTime } from '../model/format.js'
 
@@ -48,7 +48,7 @@ class CaptionBar extends Component {
       hint &&
         h(
           'div',
-          { class: 'caption-next', key: 'next', role: 'status' },
+          { class: 'caption-hint', key: 'next', role: 'status' },
           h(
             'p',
             { class: 'grow' },
@@ -58,7 +58,7 @@ class CaptionBar extends Component {
           h(
             'button',
             {
-              class: 'btn quiet icon',
+              class: 'btn ghost icon',
               'aria-label': hint.dismissLabel,
               title: hint.dismissLabel,
               onclick: hint.dismiss,
@@ -71,26 +71,26 @@ class CaptionBar extends Component {
 
   /** @param {Caption|null} caption @param {boolean} full */
   #renderCaption(caption, full) {
-    if (!caption) return h('p', { class: 'caption-said muted', key: 'said' }, 'Nothing has happened yet.')
+    if (!caption) return h('p', { class: 'caption-body muted', key: 'caption' }, 'Nothing has happened yet.')
     const event = this.app.store.branch?.journal.event(caption.seq)
     if (event?.k === 'section')
-      return h('p', { class: 'caption-said', key: 'said' }, h('strong', null, event.text), h('rp-played'))
+      return h('p', { class: 'caption-body', key: 'caption' }, h('strong', null, event.text), h('rp-section-text'))
     const time = event?.t
     return h(
       'p',
-      { class: 'caption-said', key: 'said' },
+      { class: 'caption-body', key: 'caption' },
       h(
         'button',
-        { class: 'caption-event nums', title: 'Go to this event', onclick: () => this.app.seek(caption.seq) },
+        { class: 'caption-event tabular-nums', title: 'Go to this event', onclick: () => this.app.seek(caption.seq) },
         time ? `${caption.seq} · ${formatTime(time)}` : caption.seq,
       ),
       ' ',
-      h('span', { class: 'caption-words' }, caption.text),
-      full && caption.details && h('span', { class: 'caption-more' }, ` ${caption.details}`),
+      h('span', { class: 'caption-text' }, caption.text),
+      full && caption.details && h('span', { class: 'caption-details' }, ` ${caption.details}`),
       ' ',
       caption.section && h('span', { class: 'caption-section' }, `${caption.section} `),
       caption.target && whyButton(this.app, caption.target, `Why did event ${caption.seq} happen?`),
-      h('rp-played'),
+      h('rp-section-text'),
     )
   }
 
@@ -121,14 +121,14 @@ class CaptionBar extends Component {
       }
     const text =
       followsScript && !playing
-        ? sectionHint(this.app.store)
-        : hintFor(state, {
+        ? buildSectionHint(this.app.store)
+        : chooseHint(state, {
             atEnd,
             playing,
             watching: access !== 'act',
             responseCount: branch.landmarks.responseCount,
             branches: branches?.list().length,
-            members: branch.journal.members(state.n)[0].set,
+            members: branch.journal.membershipHistory(state.n)[0].set,
           })
     const prefix = playing ? (atEnd ? 'Running.' : 'Playing.') : atEnd ? 'Next:' : 'Viewing history.'
     return text ? { prefix, text, dismissLabel: 'Hide hints', dismiss: () => setHints(this.app.store, false) } : null
@@ -137,7 +137,7 @@ class CaptionBar extends Component {
 defineComponent('rp-caption', CaptionBar)
 
 /** Returns a hint that names the section that Play will show next. @param {import('../app/store.js').Store} store */
-function sectionHint(store) {
-  const next = sectionsAt(store).find(({ state }) => state === 'now' || state === 'ahead')
+function buildSectionHint(store) {
+  const next = getSectionStatuses(store).find(({ state }) => state === 'current' || state === 'upcoming')
   return next ? `Press Play to watch ${next.title ? `“${next.title}”` : 'the next section'}.` : ''
 }

@@ -6,7 +6,7 @@ import { renderClientHistory } from './client-history.js'
 import { openNodeMenu, activateCommand, clientRequests } from './context-menus.js'
 import { whyButton } from './why.js'
 import { requestCommands } from '../app/menu-commands.js'
-import { clientReasonText } from '../model/format.js'
+import { formatClientReason } from '../model/format.js'
 import { nodeName, requestName } from '../model/names.js'
 import { CLIENT, isClient } from '../model/types.js'
 
@@ -24,7 +24,7 @@ class ClientPanel extends Component {
     return [
       h(
         'div',
-        { class: 'row panel-head' },
+        { class: 'row panel-header' },
         h(
           'strong',
           { class: 'grow' },
@@ -39,7 +39,7 @@ class ClientPanel extends Component {
               openNodeMenu(this.app, client, /** @type {HTMLElement} */ (event.currentTarget)),
           },
           'Actions…',
-          h('span', { class: 'unseen' }, ` for ${nodeName(client)}`),
+          h('span', { class: 'visually-hidden' }, ` for ${nodeName(client)}`),
         ),
       ),
       h(
@@ -68,7 +68,7 @@ class ClientPanel extends Component {
     const status = answer || (ended ? 'abandoned' : `waiting for ${nodeName(node)}`)
     /** @param {number} seq */
     const event = seq => {
-      const reason = clientReasonText(this.app.store.branch?.journal.event(seq) ?? {})
+      const reason = formatClientReason(this.app.store.branch?.journal.event(seq) ?? {})
       return [
         h('button', { class: 'link', onclick: () => this.app.seek(seq) }, `event ${seq}`),
         reason && ` (${reason})`,
@@ -77,13 +77,13 @@ class ClientPanel extends Component {
     return h(
       'li',
       { key: serial },
-      h('span', { class: 'muted nums' }, serial & 0xffffff),
+      h('span', { class: 'muted tabular-nums' }, serial & 0xffffff),
       h(
         'div',
         null,
         h('samp', null, command),
         ' ',
-        h('strong', { class: done ? 'good' : ended ? 'muted' : 'warn' }, status),
+        h('strong', { class: done ? 'success' : ended ? 'muted' : 'warn' }, status),
         ended > 0 && [
           ' ',
           whyButton(this.app, { event: ended }, `Why did request ${requestName(serial)} end this way?`),

@@ -2,7 +2,7 @@
 
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
-import { firstDifference, describeDivergence } from '../model/compare.js'
+import { findFirstDifference, describeDivergence } from '../model/compare.js'
 import { buildViewModel } from './view-model.js'
 
 /** @typedef {import('../app/branches.js').Branch} Branch */
@@ -29,35 +29,35 @@ class Comparison extends Component {
     const { cursor, comparedBranch, branches } = this.state
     const other = branches?.get(comparedBranch)
     if (!branch || !other) return []
-    const difference = firstDifference(branch.journal, other.journal)
-    const summary = difference
-      ? `The branches diverge at event ${difference}`
+    const divergenceEvent = findFirstDifference(branch.journal, other.journal)
+    const summary = divergenceEvent
+      ? `The branches diverge at event ${divergenceEvent}`
       : 'No differences: one branch is a prefix of the other'
     const pair = branch.info.id < other.info.id ? [branch, other] : [other, branch]
     return [
       h(
         'div',
         { class: 'compare-bar', key: 'bar' },
-        renderBranchSummary(pair[0], pair[1], difference, 'side'),
+        renderBranchSummary(pair[0], pair[1], divergenceEvent, 'side'),
         h('span', { class: 'small' }, summary),
-        difference > 0 && h('button', { class: 'btn', onclick: () => app.seek(difference) }, 'Go to event'),
+        divergenceEvent > 0 && h('button', { class: 'btn', onclick: () => app.seek(divergenceEvent) }, 'Go to event'),
         h('button', { class: 'btn', onclick: () => app.compareWith(0) }, 'Close'),
-        renderBranchSummary(pair[1], pair[0], difference, 'side other'),
+        renderBranchSummary(pair[1], pair[0], divergenceEvent, 'side other'),
       ),
       h(
         'div',
-        { class: 'pair', key: 'pair' },
+        { class: 'compare-panes', key: 'pair' },
         pair.map(side =>
           side === branch
             ? h('rp-diagram', {
                 key: 'diagram',
                 id: 'diagram',
-                '.model': buildViewModel(app, side, cursor, true, difference),
+                '.model': buildViewModel(app, side, cursor, true, divergenceEvent),
               })
             : h('rp-diagram', {
                 key: 'other',
-                id: 'other',
-                '.model': buildViewModel(app, side, Math.min(cursor, side.journal.length), false, difference),
+                id: 'compared-diagram',
+                '.model': buildViewModel(app, side, Math.min(cursor, side.journal.length), false, divergenceEvent),
               }),
         ),
       ),
@@ -70,14 +70,15 @@ defineComponent('rp-comparison', Comparison)
  * Renders a compared branch's name and the events that only this branch has at the point of divergence.
  * @param {Branch} branch
  * @param {Branch} other
- * @param {number} difference
+ * @param {number} divergenceEvent
  * @param {string} className  The CSS class of the element.
  */
-function renderBranchSummary({ info, journal }, other, difference, className) {
+function renderBranchSummary({ info, journal }, other, divergenceEvent, className) {
   return h(
     'div',
     { class: className },
     h('strong', null, info.name),
-    difference > 0 && h('span', { class: 'small muted' }, describeDivergence(journal, other.journal, difference)),
+    divergenceEvent > 0 &&
+      h('span', { class: 'small muted' }, describeDivergence(journal, other.journal, divergenceEvent)),
   )
 }

@@ -3,7 +3,7 @@
 import { openMenu } from './menu.js'
 import { openDialog } from './lazy.js'
 import { findCommandByKey, messageCommands, nodeCommands, clientCommands } from '../app/menu-commands.js'
-import { challengeRestriction } from '../app/challenge-status.js'
+import { getChallengeRestriction } from '../app/challenge-status.js'
 import { nonVoterStatus } from '../model/membership.js'
 import { listPendingMessages } from '../model/pending.js'
 import { listClientRequests } from '../model/requests.js'
@@ -12,7 +12,7 @@ import { isClient } from '../model/types.js'
 import { describePendingMessage, describeNodeState } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('../app/menu-commands.js').MenuCommand} Choice */
+/** @typedef {import('../app/menu-commands.js').MenuCommand} MenuCommand */
 /** @typedef {import('../model/requests.js').ClientRequest} ClientRequest */
 /** @typedef {{node: number}|{client: number}|{message: number}} CommandTarget */
 
@@ -34,9 +34,9 @@ export function clientRequests(app, client) {
  * Returns the menu commands for a node or client, and the target that they apply to.
  * @param {App} app
  * @param {number} id
- * @returns {{commands: Choice[], target: CommandTarget}}
+ * @returns {{commands: MenuCommand[], target: CommandTarget}}
  */
-function commandsFor(app, id) {
+function getMenuCommands(app, id) {
   const { state } = app.store
   if (!state) return { commands: [], target: { node: id } }
   const { limits, config } = app.store.view
@@ -61,7 +61,7 @@ export function openNodeMenu(app, id, opener, anchor = opener.getBoundingClientR
     node && branch
       ? `${nodeName(id)}, ${describeNodeState(node, nonVoterStatus(branch.journal, state, node))}`
       : nodeName(id)
-  const { commands: choices, target: about } = commandsFor(app, id)
+  const { commands: choices, target: about } = getMenuCommands(app, id)
   openMenu({ title, anchor, opener, items: toMenuItems(app, choices, about) })
 }
 
@@ -73,7 +73,7 @@ export function openNodeMenu(app, id, opener, anchor = opener.getBoundingClientR
  * @returns {boolean} Whether the key is the shortcut of a command.
  */
 export function handleHeaderKey(app, header, key) {
-  const { commands: choices, target: about } = commandsFor(app, Number(header.dataset.node))
+  const { commands: choices, target: about } = getMenuCommands(app, Number(header.dataset.node))
   const command = findCommandByKey(choices, key)
   if (command) activateCommand(app, command, about, header)
   return Boolean(command)
@@ -82,7 +82,7 @@ export function handleHeaderKey(app, header, key) {
 /**
  * Runs a command, or opens its submenu next to `opener`.
  * @param {App} app
- * @param {Choice} command
+ * @param {MenuCommand} command
  * @param {CommandTarget} target
  * @param {HTMLElement} opener
  */
@@ -96,22 +96,22 @@ export function activateCommand(app, command, target, opener) {
 /** @param {App} app @param {number} id @param {HTMLElement} opener @param {DOMRect} [anchor] */
 export function openMessageMenu(app, id, opener, anchor = opener.getBoundingClientRect()) {
   const all = app.store.state ? listPendingMessages(app.store.state) : []
-  const waiting = all.find(packet => packet.m.id === id)
-  if (!waiting) {
+  const pendingMessage = all.find(packet => packet.m.id === id)
+  if (!pendingMessage) {
     app.select({ kind: 'message', id })
     return
   }
   openMenu({
-    title: describePendingMessage(waiting),
+    title: describePendingMessage(pendingMessage),
     anchor,
     opener,
-    items: toMenuItems(app, messageCommands(waiting, all), { message: id }),
+    items: toMenuItems(app, messageCommands(pendingMessage, all), { message: id }),
   })
 }
 
 /**
  * @param {App} app
- * @param {Choice[]} commands
+ * @param {MenuCommand[]} commands
  * @param {CommandTarget} target
  * @returns {import('./menu.js').MenuItem[]}
  */
@@ -121,13 +121,17 @@ function toMenuItems(app, commands, target) {
     key: command.key,
     separatorBefore: command.separatorBefore,
     note: command.note,
-    disabledReason: disabledReasonOf(app, command),
+    disabledReason: getDisabledReason(app, command),
     items: command.submenu && toMenuItems(app, command.submenu, target),
     run: () => runCommand(app, command, target),
   }))
 }
 
-/** Maps a dialog to the kind of action that it performs, where the two names differ. @type {Record<string, string>} */
+/**
+ * Maps a dialog's name to the kind of action that the dialog submits. Dialogs that are named after their action are
+ * omitted.
+ * @type {Record<string, string>}
+ */
 const DIALOG_ACTIONS = {
   command: 'ask',
   members: 'ask',
@@ -137,31 +141,31 @@ const DIALOG_ACTIONS = {
 /**
  * Returns the reason why a command is unavailable right now, or '' if it is available.
  * @param {App} app
- * @param {Choice} choice
+ * @param {MenuCommand} choice
  * @returns {string}
  */
-function disabledReasonOf(app, { opens, submenu, disabledReason, action, dialog }) {
+function getDisabledReason(app, { opens, submenu, disabledReason, action, dialog }) {
   const { store } = app
   if (opens) return ''
   if (submenu && !disabledReason) {
-    const reasons = submenu.map(item => disabledReasonOf(app, item))
-    return store.disabledReason || !reasons.every(Boolean) ? '' : reasons[0] // Disabled if all of its items are.
+    const reasons = submenu.map(item => getDisabledReason(app, item))
+    return store.disabledReason || !reasons.every(Boolean) ? '' : reasons[0] // A submenu is disabled only if all of its items are disabled.
   }
   return (
     disabledReason ||
     store.disabledReason ||
-    challengeRestriction(store, action?.do ?? DIALOG_ACTIONS[dialog ?? ''] ?? dialog ?? '')
+    getChallengeRestriction(store, action?.do ?? DIALOG_ACTIONS[dialog ?? ''] ?? dialog ?? '')
   )
 }
 
 /**
  * Runs a command, or shows a toast with the reason why it is unavailable.
  * @param {App} app
- * @param {Choice} command
+ * @param {MenuCommand} command
  * @param {CommandTarget} target
  */
 export function runCommand(app, command, target) {
-  const disabledReason = disabledReasonOf(app, command)
+  const disabledReason = getDisabledReason(app, command)
   if (disabledReason) app.showToast(`${command.label.replace('…', '')}: ${disabledReason}`, 'warn')
   else if (command.action) void app.act(command.action)
   else if (command.dialog) openDialog(`rp-${command.dialog}-dialog`, target)

@@ -5,7 +5,7 @@ import { Component, defineComponent, stateKeys } from './component.js'
 import { renderDivergenceNotice } from './divergence-notice.js'
 import { formatRoute, parseEmbed } from '../app/route.js'
 import { toSentence } from '../model/format.js'
-import { currentSection, sectionsAt } from '../app/scenario-progress.js'
+import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
 import { CaptionThrottle } from './caption-throttle.js'
 import { renderInline } from './markdown.js'
 import '../cluster/cluster.js'
@@ -29,7 +29,7 @@ class EmbeddedRun extends Component {
   connectedCallback() {
     super.connectedCallback()
     this.addEventListener('rp-seek', event => this.app.seek(/** @type {CustomEvent} */ (event).detail.seq))
-    for (const name of ['rp-menu', 'rp-act'])
+    for (const name of ['rp-open-menu', 'rp-action'])
       this.addEventListener(name, () => this.app.showToast(this.app.store.disabledReason))
   }
 
@@ -40,14 +40,14 @@ class EmbeddedRun extends Component {
       return [
         h(
           'div',
-          { class: 'embed-said', role: 'alert' },
+          { class: 'embed-message', role: 'alert' },
           h('h2', null, 'Could not load this run'),
           h('p', null, toSentence(linkError)),
           h('p', null, h('a', { href: '/', target: '_blank', rel: 'noopener' }, 'Open Raftplay')),
         ),
       ]
     if (!branch)
-      return [h('div', { class: 'embed-said', role: 'status' }, h('p', { class: 'muted' }, 'Loading the run…'))]
+      return [h('div', { class: 'embed-message', role: 'status' }, h('p', { class: 'muted' }, 'Loading the run…'))]
     const { journal, info } = branch
     /** @type {import('../diagram/diagram.js').DiagramModel} */
     const model = {
@@ -79,7 +79,7 @@ class EmbeddedRun extends Component {
    */
   #renderCaptions({ journal }) {
     const { cursor, playing, captions } = this.state
-    const section = currentSection(sectionsAt(this.app.store), cursor)
+    const section = currentSection(getSectionStatuses(this.app.store), cursor)
     const caption = this.#throttle.captionToShow(journal, cursor, playing)
     const prose = section?.first ? section.section.prose : ''
     const captionEvent = caption && journal.event(caption.seq)
@@ -87,7 +87,7 @@ class EmbeddedRun extends Component {
       (prose || caption) &&
       h(
         'div',
-        { class: 'embed-told', key: 'told' },
+        { class: 'embed-narration', key: 'narration' },
         prose && h('p', { class: 'small' }, renderInline(prose, this.state.scenario)),
         caption &&
           h(
@@ -100,7 +100,7 @@ class EmbeddedRun extends Component {
     )
   }
 }
-defineComponent('rp-recording', EmbeddedRun)
+defineComponent('rp-embedded-run', EmbeddedRun)
 
 class EmbedBar extends Component {
   static watchedKeys = stateKeys('branches', 'toasts')
@@ -122,12 +122,16 @@ class EmbedBar extends Component {
       'run' in source ? { page: 'run', id: source.run } : { page: 'link', payload: source.link },
     )
     return [
-      h('h1', { class: `embed-title ${toasts.length > 0 ? 'unseen' : ''}` }, branches ? this.#title : 'Raftplay'),
-      h('p', { class: 'embed-word grow', role: 'status' }, toasts.at(-1)?.text),
+      h(
+        'h1',
+        { class: `embed-title ${toasts.length > 0 ? 'visually-hidden' : ''}` },
+        branches ? this.#title : 'Raftplay',
+      ),
+      h('p', { class: 'embed-status grow', role: 'status' }, toasts.at(-1)?.text),
       branches &&
         h(
           'a',
-          { class: 'btn quiet embed-open', href: `/${fragment}`, target: '_blank', rel: 'noopener' },
+          { class: 'btn ghost embed-open', href: `/${fragment}`, target: '_blank', rel: 'noopener' },
           'Open in Raftplay',
         ),
     ]

@@ -3,7 +3,7 @@
 import { noWrapNames } from './nowrap.js'
 import { GLOSSARY_POPOVER_ID, showDefinition } from './glossary-popover.js'
 import { h } from './vdom.js'
-import { findTerms } from '../model/glossary.js'
+import { findGlossaryTerms } from '../model/glossary.js'
 
 /** @typedef {import('./vdom.js').Child} Child */
 /** @typedef {import('../model/glossary.js').GlossaryEntry} GlossaryEntry */
@@ -15,13 +15,13 @@ import { findTerms } from '../model/glossary.js'
  * @returns {Child[]} The text, with the first occurrence of each term linked.
  */
 export function linkGlossaryTerms(text, seen) {
-  return findTerms(text, seen).map(piece =>
+  return findGlossaryTerms(text, seen).map(piece =>
     typeof piece === 'string'
       ? noWrapNames(piece)
       : h(
           'button',
           {
-            class: 'term-link',
+            class: 'glossary-link',
             popovertarget: GLOSSARY_POPOVER_ID,
             onclick: (/** @type {MouseEvent} */ event) =>
               showDefinition(piece.term, /** @type {HTMLElement} */ (event.currentTarget)),

@@ -1,5 +1,5 @@
-// The components of a handout: the title bar, and the body with the scenario text, the cluster view, the diagram and
-// the lesson questions.
+// The components of a handout, which is a run exported as a standalone HTML page. They are the title bar and the
+// body, which has the scenario text, the cluster view, the diagram and the lesson questions.
 
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
@@ -7,15 +7,15 @@ import { renderDivergenceNotice } from './divergence-notice.js'
 import { renderInline, renderMarkdown } from './markdown.js'
 import { renderDescription, renderSectionList, renderSectionText } from './scenario-sections.js'
 import { createGlossaryLinker } from './glossary-links.js'
-import { viewSwitch, renderViews } from './views.js'
+import { renderViewSwitch, renderViews } from './views.js'
 import { setPresenting } from '../app/presentation.js'
-import { answerFromClick, questionAt } from '../app/questions.js'
-import { currentSection, sectionsAt } from '../app/scenario-progress.js'
+import { answerFromClick, getQuestionAtCursor } from '../app/questions.js'
+import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
 import './caption.js'
 import './presentation-bar.js'
 import './why.js'
 
-/** @typedef {import('../app/scenario-progress.js').SectionStatus} SectionReading */
+/** @typedef {import('../app/scenario-progress.js').SectionStatus} SectionStatus */
 /** @typedef {import('../net/wire.js').Scenario} Scenario */
 
 /** Reports whether a scenario has a description, a section title or section text. @param {Scenario} scenario */
@@ -43,11 +43,11 @@ class HandoutView extends Component {
   connectedCallback() {
     super.connectedCallback()
     this.addEventListener('rp-seek', event => this.app.seek(/** @type {CustomEvent} */ (event).detail.seq))
-    this.addEventListener('rp-why', event => {
+    this.addEventListener('rp-explain', event => {
       const { target, title } = /** @type {CustomEvent} */ (event).detail
       void this.app.explain(target, title)
     })
-    for (const name of ['rp-menu', 'rp-act', 'rp-select'])
+    for (const name of ['rp-open-menu', 'rp-action', 'rp-select'])
       this.addEventListener(name, event => this.#handleClick(/** @type {CustomEvent} */ (event)))
   }
 
@@ -56,7 +56,7 @@ class HandoutView extends Component {
    * @param {CustomEvent} event
    */
   #handleClick({ type, detail }) {
-    const open = questionAt(this.app.store)
+    const open = getQuestionAtCursor(this.app.store)
     const pickedAnswer = open && answerFromClick(open, detail)
     if (pickedAnswer) this.app.store.set({ pickedAnswer })
     else if (type !== 'rp-select') this.app.showToast(this.app.store.disabledReason)
@@ -68,37 +68,41 @@ class HandoutView extends Component {
     const { scenario, cursor, breakpoint, presenting, explanation } = this.state
     const phone = breakpoint === 'phone'
     const narrated = !presenting && scenario && hasText(scenario) ? scenario : null
-    const sections = sectionsAt(this.app.store)
+    const sections = getSectionStatuses(this.app.store)
     const current = currentSection(sections, cursor)
     return [
-      presenting && h('rp-lecture-bar', { class: 'lecture-bar', key: 'lecture' }),
+      presenting && h('rp-presentation-bar', { class: 'presentation-bar', key: 'presentation' }),
       h('rp-caption', { class: 'caption', key: 'caption' }),
       narrated &&
         !phone &&
         h(
           'aside',
-          { class: 'left', key: 'left', 'aria-label': 'Scenario' },
-          h('div', { class: 'left-body' }, this.#renderScenario(narrated, sections, current)),
+          { class: 'left-pane', key: 'left', 'aria-label': 'Scenario' },
+          h('div', { class: 'left-pane-body' }, this.#renderScenario(narrated, sections, current)),
         ),
       h(
         'div',
-        { class: 'centre', key: 'centre' },
-        phone && !presenting && viewSwitch(this.app),
+        { class: 'center-pane', key: 'center' },
+        phone && !presenting && renderViewSwitch(this.app),
         renderViews(this.app, branch),
         renderDivergenceNotice(this.app, branch),
       ),
       narrated &&
         phone &&
-        h('div', { class: 'told', key: 'told' }, this.#renderCompactScenario(narrated, sections, current)),
-      h('div', { class: 'question-place', key: 'question', 'aria-live': 'polite' }, h('rp-question')),
-      explanation && !presenting && h('div', { class: 'right', key: 'why' }, h('rp-why')),
+        h(
+          'div',
+          { class: 'scenario-summary', key: 'narration' },
+          this.#renderCompactScenario(narrated, sections, current),
+        ),
+      h('div', { class: 'question-area', key: 'question', 'aria-live': 'polite' }, h('rp-question')),
+      explanation && !presenting && h('div', { class: 'right-pane', key: 'why' }, h('rp-explanation')),
     ]
   }
 
-  /** @param {Scenario} scenario @param {SectionReading[]} sections @param {SectionReading} [current] */
+  /** @param {Scenario} scenario @param {SectionStatus[]} sections @param {SectionStatus} [current] */
   #renderScenario(scenario, sections, current) {
     return [
-      h('h2', { class: 'unseen' }, 'Scenario text'),
+      h('h2', { class: 'visually-hidden' }, 'Scenario text'),
       scenario.about && renderDescription(scenario, sections),
       sections.length > 1 && renderSectionList(this.app, sections, current),
       current && renderSectionText(this.app, current),
@@ -109,11 +113,11 @@ class HandoutView extends Component {
   /**
    * Renders the compact scenario text for phones, which is a section selector and the current section's text.
    * @param {Scenario} scenario
-   * @param {SectionReading[]} sections
-   * @param {SectionReading} [current]
+   * @param {SectionStatus[]} sections
+   * @param {SectionStatus} [current]
    */
   #renderCompactScenario(scenario, sections, current) {
-    const prose = (current?.state !== 'ahead' && current?.section.prose) || scenario.about
+    const prose = (current?.state !== 'upcoming' && current?.section.prose) || scenario.about
     return [
       sections.length > 1 &&
         h(
@@ -135,7 +139,7 @@ class HandoutView extends Component {
     ]
   }
 }
-defineComponent('rp-handed-run', HandoutView)
+defineComponent('rp-handout-view', HandoutView)
 
 class HandoutBar extends Component {
   static watchedKeys = stateKeys('breakpoint', 'scenario', 'viewMode')
@@ -145,9 +149,9 @@ class HandoutBar extends Component {
     return [
       h('h1', { class: 'handout-title' }, scenario?.title ?? `A run with ${config.nodes ?? 3} nodes`),
       breakpoint !== 'phone' && [
-        viewSwitch(this.app),
-        h('button', { class: 'btn quiet', onclick: () => setPresenting(this.app, true) }, 'Present'),
-        h('button', { class: 'btn quiet', onclick: () => print() }, 'Print…'),
+        renderViewSwitch(this.app),
+        h('button', { class: 'btn ghost', onclick: () => setPresenting(this.app, true) }, 'Present'),
+        h('button', { class: 'btn ghost', onclick: () => print() }, 'Print…'),
       ],
     ]
   }

@@ -8,24 +8,24 @@ import { buildViewModel } from './view-model.js'
 import { icon } from './icons.js'
 import { shortLegend, fullLegend } from './legend-list.js'
 import { whyButton } from './why.js'
-import { currentSection, sectionsAt } from '../app/scenario-progress.js'
-import { questionAt } from '../app/questions.js'
+import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
+import { getQuestionAtCursor } from '../app/questions.js'
 import { captionAt } from '../model/captions.js'
 import '../cluster/cluster.js'
 
-/** @typedef {import('../app/scenario-progress.js').SectionStatus} SectionReading */
+/** @typedef {import('../app/scenario-progress.js').SectionStatus} SectionStatus */
 
 class Intro extends Component {
   static watchedKeys = stateKeys('branches', 'revision', 'cursor', 'playing', 'virtualNow', 'explanation')
 
   render() {
     const { branch } = this.app.store
-    if (!branch) return [h('p', { class: 'muted opening-wait' }, 'Starting a cluster…')]
+    if (!branch) return [h('p', { class: 'muted intro-loading' }, 'Starting a cluster…')]
     const { cursor, playing } = this.state
     return [
       h(
         'div',
-        { class: 'opening-ring', key: 'ring' },
+        { class: 'intro-cluster', key: 'ring' },
         h(
           'p',
           { class: 'small muted' },
@@ -37,8 +37,8 @@ class Intro extends Component {
       ),
       h(
         'aside',
-        { class: 'opening-legend', key: 'legend', 'aria-labelledby': 'what-you-see' },
-        h('h2', { id: 'what-you-see' }, 'Legend'),
+        { class: 'intro-legend', key: 'legend', 'aria-labelledby': 'intro-legend-title' },
+        h('h2', { id: 'intro-legend-title' }, 'Legend'),
         shortLegend(),
         h('details', null, h('summary', null, 'Full legend'), fullLegend()),
         h('button', { class: 'btn', onclick: () => void this.app.leaveIntro() }, 'Skip the intro'),
@@ -54,21 +54,22 @@ class Intro extends Component {
   #renderNarration({ journal }) {
     const { cursor, playing, explanation } = this.state
     const { atEnd } = this.app.store
-    const sections = sectionsAt(this.app.store)
+    const sections = getSectionStatuses(this.app.store)
     const section = currentSection(sections, cursor)
     const started = section.first > 0 && cursor >= section.first
     const last = started ? captionAt(journal, cursor) : null
-    // A section's title describes its outcome, so show the previous caption instead of spoiling it.
+    // A section's title gives away its outcome, so show the previous event's caption instead of the title.
     const caption = last && journal.event(last.seq).k === 'section' ? captionAt(journal, last.seq - 1) : last
     const narrated = playing || !started ? null : section
-    if (!playing && questionAt(this.app.store)) return h('rp-question', { class: 'opening-question', key: 'question' })
+    if (!playing && getQuestionAtCursor(this.app.store))
+      return h('rp-question', { class: 'intro-question', key: 'question' })
     return h(
       'section',
-      { class: 'opening-band', key: 'band', 'aria-label': 'What just happened', role: 'status' },
+      { class: 'intro-caption', key: 'caption', 'aria-label': 'What just happened', role: 'status' },
       h(
         'span',
-        { class: 'opening-dots', 'aria-hidden': 'true' },
-        sections.map(dot => h('span', { class: dot === section && started ? 'now' : dot.state })),
+        { class: 'intro-progress', 'aria-hidden': 'true' },
+        sections.map(dot => h('span', { class: dot === section && started ? 'current' : dot.state })),
       ),
       h(
         'div',
@@ -96,13 +97,13 @@ class Intro extends Component {
         : atEnd
           ? h(
               'button',
-              { class: 'btn primary onward', key: 'play', onclick: () => void this.app.leaveIntro() },
+              { class: 'btn primary intro-next', key: 'play', onclick: () => void this.app.leaveIntro() },
               'Try it yourself',
               icon('on'),
             )
           : h(
               'button',
-              { class: 'btn primary onward', key: 'on', onclick: () => this.#resume() },
+              { class: 'btn primary intro-next', key: 'on', onclick: () => this.#resume() },
               started ? 'Continue' : 'Start',
               icon('on'),
             ),
@@ -114,4 +115,4 @@ class Intro extends Component {
     this.app.togglePlay()
   }
 }
-defineComponent('rp-opening', Intro)
+defineComponent('rp-intro', Intro)

@@ -7,12 +7,12 @@ import { renderDivergenceNotice } from './divergence-notice.js'
 import { renderLinkStatus } from './link-status.js'
 import { showInPanel, openMessageMenu, openNodeMenu, handleHeaderKey } from './context-menus.js'
 import { loadComponent, openDialog } from './lazy.js'
-import { answerFromClick, questionAt } from '../app/questions.js'
+import { answerFromClick, getQuestionAtCursor } from '../app/questions.js'
 import { toSentence } from '../model/format.js'
 import { currentLocalScenario } from '../app/local-scenarios.js'
 import { renderScenarioErrorNotice, renderScenarioErrorPage } from './scenario-errors.js'
 import { splitter } from './splitter.js'
-import { viewSwitch, renderViews } from './views.js'
+import { renderViewSwitch, renderViews } from './views.js'
 import './caption.js'
 import './side-panel.js'
 
@@ -20,7 +20,7 @@ import './side-panel.js'
  * Maps each page that consists of a single component to its element name, without the "rp-" prefix.
  * @type {Partial<Record<import('../app/store.js').View['page'], string>>}
  */
-const FULL_PAGE_COMPONENTS = { gallery: 'gallery', write: 'editor', intro: 'opening', class: 'class' }
+const FULL_PAGE_COMPONENTS = { gallery: 'catalog', write: 'editor', intro: 'intro', class: 'class-page' }
 
 class MainArea extends Component {
   /** The explanation that the diagram last scrolled to. @type {import('../app/store.js').Explanation|null} */
@@ -57,13 +57,13 @@ class MainArea extends Component {
     /** @param {string} name @param {(detail: any) => void} handler */
     const on = (name, handler) =>
       this.addEventListener(name, event => {
-        const inComparedBranch = /** @type {Element} */ (event.target).closest('#other')
+        const inComparedBranch = /** @type {Element} */ (event.target).closest('#compared-diagram')
         if (inComparedBranch && name !== 'rp-seek')
           this.app.showToast('This branch is shown only for comparison. Switch to it in the branch menu to act on it.')
         else if (!this.#answerQuestion(/** @type {CustomEvent} */ (event).detail))
           handler(/** @type {CustomEvent} */ (event).detail)
       })
-    on('rp-act', detail => {
+    on('rp-action', detail => {
       if (detail.action.do === 'delay' && !this.app.store.disabledReason)
         openDialog('rp-delay-dialog', { message: detail.action.message })
       else void this.app.act(detail.action)
@@ -74,8 +74,8 @@ class MainArea extends Component {
       if (detail.kind === 'message')
         this.#inspectTimer = window.setTimeout(() => showInPanel(this.app, 'message', detail.id))
     })
-    on('rp-why', detail => this.app.explain(detail.target, detail.title))
-    on('rp-menu', detail => {
+    on('rp-explain', detail => this.app.explain(detail.target, detail.title))
+    on('rp-open-menu', detail => {
       clearTimeout(this.#inspectTimer)
       if (detail.kind === 'node') openNodeMenu(this.app, detail.id, detail.element, detail.anchor)
       else openMessageMenu(this.app, detail.id, detail.element, detail.anchor)
@@ -89,7 +89,7 @@ class MainArea extends Component {
    * @returns {boolean} Whether the click was used as an answer.
    */
   #answerQuestion(click) {
-    const open = questionAt(this.app.store)
+    const open = getQuestionAtCursor(this.app.store)
     const pickedAnswer = open && answerFromClick(open, click)
     if (pickedAnswer) this.app.store.set({ pickedAnswer })
     return Boolean(pickedAnswer)
@@ -97,8 +97,8 @@ class MainArea extends Component {
 
   /** Handles keyboard shortcuts on the header of a node or client. @param {KeyboardEvent} event */
   #handleKey(event) {
-    const header = /** @type {Element} */ (event.target).closest('.dg-headers [data-node]')
-    if (!(header instanceof HTMLElement) || header.closest('#other')) return
+    const header = /** @type {Element} */ (event.target).closest('.diagram-headers [data-node]')
+    if (!(header instanceof HTMLElement) || header.closest('#compared-diagram')) return
     if (event.ctrlKey || event.metaKey || event.altKey) return
     if (handleHeaderKey(this.app, header, event.key)) event.preventDefault()
   }
@@ -107,7 +107,7 @@ class MainArea extends Component {
     super.refresh()
     const { explanation } = this.state
     if (explanation && explanation !== this.#shownExplanation)
-      // Wait a frame, because the explanation shrinks the diagram.
+      // Wait a frame before scrolling, because opening the explanation changes the diagram's size.
       requestAnimationFrame(() =>
         /** @type {import('../diagram/diagram.js').Diagram|null} */ (this.querySelector('#diagram'))?.reveal(
           Math.min(...explanation.events),
@@ -134,31 +134,31 @@ class MainArea extends Component {
     if (scenario?.challenge) void loadComponent('rp-challenge')
     const wide = breakpoint === 'wide' && scenario && !comparedBranch && !presenting
     return [
-      presenting && h('rp-lecture-bar', { class: 'lecture-bar', key: 'lecture' }),
+      presenting && h('rp-presentation-bar', { class: 'presentation-bar', key: 'presentation' }),
       h('rp-caption', { class: 'caption', key: 'caption' }),
       wide &&
         h(
           'aside',
-          { class: 'left', key: 'left', 'aria-label': 'Scenario' },
-          h(scenario.challenge ? 'rp-challenge' : 'rp-scenario', { class: 'left-body' }),
+          { class: 'left-pane', key: 'left', 'aria-label': 'Scenario' },
+          h(scenario.challenge ? 'rp-challenge' : 'rp-scenario', { class: 'left-pane-body' }),
           splitter('left', 'Resize the scenario panel', 1),
         ),
       h(
         'div',
-        { class: 'centre', key: 'centre' },
-        breakpoint === 'phone' && !presenting && !comparedBranch && viewSwitch(this.app),
+        { class: 'center-pane', key: 'center' },
+        breakpoint === 'phone' && !presenting && !comparedBranch && renderViewSwitch(this.app),
         renderViews(this.app, branch),
         renderDivergenceNotice(this.app, branch, id => this.app.switchBranch(id)),
         renderScenarioErrorNotice(this.app.store),
-        h('rp-stuck', { key: 'stuck', role: 'status' }),
+        h('rp-stuck-notice', { key: 'stuck', role: 'status' }),
       ),
       scenario &&
         h(
           'div',
-          { class: 'question-place', key: 'question', 'aria-live': 'polite' },
+          { class: 'question-area', key: 'question', 'aria-live': 'polite' },
           h(scenario.challenge ? 'rp-solved' : 'rp-question', { key: scenario.name }),
         ),
-      !presenting && h('rp-side', { class: 'right', key: 'right' }),
+      !presenting && h('rp-side-panel', { class: 'right-pane', key: 'right' }),
     ]
   }
 
@@ -182,4 +182,4 @@ class MainArea extends Component {
     )
   }
 }
-defineComponent('rp-stage', MainArea)
+defineComponent('rp-main-area', MainArea)

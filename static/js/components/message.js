@@ -1,5 +1,5 @@
-// The message panel. It shows the selected message's fields under their names in the paper, its history, and the
-// available actions.
+// The message panel. It shows the selected message's fields, named as in the Raft paper, along with its history and
+// the available actions.
 
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
@@ -10,7 +10,7 @@ import { formatEntry } from '../model/entries.js'
 import { listPendingMessages } from '../model/pending.js'
 import { nodeName } from '../model/names.js'
 import { messageFields } from '../model/message-format.js'
-import { messageName, pendingStatus } from '../model/format.js'
+import { messageName, describeDeliveryStatus } from '../model/format.js'
 
 /** @typedef {import('../model/types.js').Message} Message */
 /** @typedef {import('../model/journal.js').MessageLifecycle} MessageLifecycle */
@@ -22,8 +22,8 @@ class MessagePanel extends Component {
   render() {
     const { store } = this.app
     const { selection, cursor } = this.state
-    const passage = selection?.kind === 'message' ? store.branch?.journal.message(selection.id) : undefined
-    if (!passage || !store.state || passage.created > cursor) {
+    const lifecycle = selection?.kind === 'message' ? store.branch?.journal.message(selection.id) : undefined
+    if (!lifecycle || !store.state || lifecycle.created > cursor) {
       return [
         h(
           'p',
@@ -32,25 +32,25 @@ class MessagePanel extends Component {
         ),
       ]
     }
-    const { message } = passage
+    const { message } = lifecycle
     const all = listPendingMessages(store.state)
-    const waiting = all.find(packet => packet.m.id === message.id)
+    const pendingMessage = all.find(packet => packet.m.id === message.id)
     return [
       h(
         'div',
-        { class: 'panel-head' },
+        { class: 'panel-header' },
         h('h2', null, messageName(message)),
         h(
           'p',
           { class: 'small muted' },
-          `m${message.id} · ${nodeName(message.f)} → ${nodeName(message.o)} · ${waiting ? pendingStatus(waiting) : deliveryStatus(passage, cursor)}`,
+          `m${message.id} · ${nodeName(message.f)} → ${nodeName(message.o)} · ${pendingMessage ? describeDeliveryStatus(pendingMessage) : deliveryStatus(lifecycle, cursor)}`,
         ),
       ),
-      waiting &&
+      pendingMessage &&
         h(
           'div',
           { class: 'row' },
-          messageCommands(waiting, all)
+          messageCommands(pendingMessage, all)
             .filter(command => !command.opens)
             .map(command =>
               h(
@@ -72,7 +72,7 @@ class MessagePanel extends Component {
       ),
       message.e && this.#renderEntries(message),
       h('h3', null, 'history'),
-      h('ol', { class: 'way' }, this.#renderHistory(passage, cursor)),
+      h('ol', { class: 'message-history' }, this.#renderHistory(lifecycle, cursor)),
       message.of &&
         h(
           'p',
@@ -95,7 +95,7 @@ class MessagePanel extends Component {
       h('h3', null, 'entries'),
       h(
         'ol',
-        { class: 'plain small nums' },
+        { class: 'unstyled small tabular-nums' },
         (message.e ?? []).map((entry, i) =>
           h('li', null, h('span', { class: 'muted' }, `${first + i}/t${entry[0]} `), formatEntry(entry)),
         ),
@@ -103,10 +103,10 @@ class MessagePanel extends Component {
     ]
   }
 
-  /** @param {MessageLifecycle} passage @param {number} cursor @returns {Child[]} */
-  #renderHistory(passage, cursor) {
-    const name = messageName(passage.message)
-    const outcome = { handle: 'handled', lose: 'lost', drop: 'dropped', '': '' }[passage.outcome]
+  /** @param {MessageLifecycle} lifecycle @param {number} cursor @returns {Child[]} */
+  #renderHistory(lifecycle, cursor) {
+    const name = messageName(lifecycle.message)
+    const outcome = { handle: 'handled', lose: 'lost', drop: 'dropped', '': '' }[lifecycle.outcome]
     /** @param {number} seq @param {string} verb */
     const historyItem = (seq, verb) =>
       seq > 0 &&
@@ -118,19 +118,19 @@ class MessagePanel extends Component {
         whyButton(this.app, { event: seq }, `Why was this ${name} ${verb}?`),
       )
     return [
-      historyItem(passage.created, 'created'),
-      passage.sent !== passage.created && historyItem(passage.sent, 'sent'),
-      historyItem(passage.heldAt, 'held by a partition'),
-      passage.heldAt < passage.releasedAt && historyItem(passage.releasedAt, 'released'),
-      historyItem(passage.ended, outcome),
+      historyItem(lifecycle.created, 'created'),
+      lifecycle.sent !== lifecycle.created && historyItem(lifecycle.sent, 'sent'),
+      historyItem(lifecycle.heldAt, 'held by a partition'),
+      lifecycle.heldAt < lifecycle.releasedAt && historyItem(lifecycle.releasedAt, 'released'),
+      historyItem(lifecycle.ended, outcome),
     ]
   }
 }
 
-/** @param {MessageLifecycle} passage @param {number} cursor */
-function deliveryStatus(passage, cursor) {
-  if (!passage.ended || passage.ended > cursor) return 'in flight'
-  return { handle: 'handled', lose: 'lost', drop: 'dropped (by you)', '': '' }[passage.outcome]
+/** @param {MessageLifecycle} lifecycle @param {number} cursor */
+function deliveryStatus(lifecycle, cursor) {
+  if (!lifecycle.ended || lifecycle.ended > cursor) return 'in flight'
+  return { handle: 'handled', lose: 'lost', drop: 'dropped (by you)', '': '' }[lifecycle.outcome]
 }
 
 defineComponent('rp-message', MessagePanel)

@@ -4,8 +4,8 @@
 import { linkGlossaryTerms } from './glossary-links.js'
 import { h } from './vdom.js'
 import { whyButton } from './why.js'
-import { lastRoleChange } from '../app/landmarks.js'
-import { configurations } from '../model/membership.js'
+import { findLastRoleChange } from '../app/landmarks.js'
+import { getVoterSets } from '../model/membership.js'
 import { nodeName, nodeIdsInSet } from '../model/names.js'
 import { LEADER } from '../model/types.js'
 import { roleName } from '../model/format.js'
@@ -15,10 +15,10 @@ import { roleName } from '../model/format.js'
 /** @typedef {import('./vdom.js').Child} Child */
 
 /** @param {number} set */
-const listNodes = set => nodeIdsInSet(set).map(nodeName).join(', ')
+const formatNodeSet = set => nodeIdsInSet(set).map(nodeName).join(', ')
 
 /** Lists the voters in a node's latest configuration. @param {NodeState} node @returns {string} */
-const describeMembership = node => configurations(node).map(listNodes).join(', joint with ') || 'not known yet'
+const describeMembership = node => getVoterSets(node).map(formatNodeSet).join(', joint with ') || 'not known yet'
 
 /** Describes the term, vote and log that a node has flushed to disk. @param {NodeState} node */
 const describeDisk = ({ diskTerm, diskVote, diskLast }) =>
@@ -35,7 +35,7 @@ export function renderNodeFields(app, node, before) {
   if (!branch || !state) return []
   const name = nodeName(node.id)
   const isLeader = node.role === LEADER
-  const since = lastRoleChange(branch.journal, node.id, view.cursor)
+  const since = findLastRoleChange(branch.journal, node.id, view.cursor)
   const role = node.up ? `${roleName(node.role)}${isLeader ? ` of term ${node.term}` : ''}` : 'down'
   const now = view.clock ?? state.t
   const { rules } = view.config
@@ -93,10 +93,10 @@ export function renderNodeFields(app, node, before) {
     ),
     isLeader &&
       ['next', 'match'].map(index =>
-        renderProgress(/** @type {'next'|'match'} */ (index), node, before, state.nodes.length),
+        renderFollowerIndexes(/** @type {'next'|'match'} */ (index), node, before, state.nodes.length),
       ),
     renderField('membership', describeMembership(node), describeMembership(before)),
-    optionalField('catching up', ({ joining }) => listNodes(joining)),
+    optionalField('catching up', ({ joining }) => formatNodeSet(joining)),
     optionalField('transferring to', ({ target }) => target && nodeName(target)),
     node.lease > now && renderField('lease', `expires in ${node.lease - now} ms`, '', ''),
     optionalField('unflushed', ({ writes }) => writes && `${writes} ${writes === 1 ? 'write' : 'writes'}`),
@@ -123,7 +123,7 @@ export function renderNodeFields(app, node, before) {
  * @param {NodeState} before
  * @param {number} count  The number of nodes plus one, because node ids start at 1.
  */
-function renderProgress(index, node, before, count) {
+function renderFollowerIndexes(index, node, before, count) {
   const [now, was] = [node[index], before[index]]
   const peers = now
     .map((_, id) => id)
@@ -138,7 +138,7 @@ function renderProgress(index, node, before, count) {
           'span',
           { class: now[id] !== was[id] ? 'changed' : '' },
           `${nodeName(id)}: ${now[id]}`,
-          now[id] !== was[id] && h('span', { class: 'was' }, ` was ${was[id]}`),
+          now[id] !== was[id] && h('span', { class: 'previous-value' }, ` was ${was[id]}`),
         ),
       ),
     ),
@@ -147,7 +147,8 @@ function renderProgress(index, node, before, count) {
 
 /**
  * @param {string} name @param {string|number} now @param {string|number} before
- * @param {string|number} [compare]  The value to compare with `before`, if it differs from the displayed value. @param {Child} [extra]
+ * @param {string|number} [compare]  The value to compare with `before` to detect a change. It defaults to the
+ *   displayed value. @param {Child} [extra]
  */
 function renderField(name, now, before, compare = now, extra = null) {
   const changed = compare !== before
@@ -157,7 +158,7 @@ function renderField(name, now, before, compare = now, extra = null) {
       'dd',
       { class: changed ? 'changed' : '' },
       now,
-      changed && h('span', { class: 'was' }, ` was ${before}`),
+      changed && h('span', { class: 'previous-value' }, ` was ${before}`),
       ' ',
       extra,
     ),

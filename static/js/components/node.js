@@ -12,7 +12,7 @@ import { openNodeMenu } from './context-menus.js'
 import { clientIds } from '../model/types.js'
 import { nonVoterStatus } from '../model/membership.js'
 import { nodeName, requestName } from '../model/names.js'
-import { roleName, termColor, overridesText } from '../model/format.js'
+import { roleName, termColor, formatOverrides } from '../model/format.js'
 import { listPendingMessages } from '../model/pending.js'
 
 /** @typedef {import('../model/types.js').NodeState} NodeState */
@@ -38,13 +38,13 @@ class NodePanel extends Component {
     }
     const id = state.nodes[selectedId] ? selectedId : 1
     const node = state.nodes[id]
-    const last = branch.landmarks.stopBefore(cursor)
+    const last = branch.landmarks.previousStepBoundary(cursor)
     const before = last > 0 ? (branch.journal.at(last).nodes[id] ?? node) : node
     const entryCount = node.log.lastIndex - node.log.snapshotIndex
     return [
       this.#renderSelector(ids, id),
       this.#renderHeader(node),
-      node.own && h('p', { class: 'note small' }, `Custom settings: ${overridesText(node.own)}.`),
+      node.own && h('p', { class: 'note small' }, `Custom settings: ${formatOverrides(node.own)}.`),
       nonVoterStatus(branch.journal, state, node) === 'left the cluster' &&
         ((node.voters | node.oldVoters) & (1 << id)) !== 0 &&
         h(
@@ -94,7 +94,7 @@ class NodePanel extends Component {
   #renderSelector(ids, id, label = 'Node') {
     return h(
       'div',
-      { class: 'segments nodes', role: 'group', 'aria-label': label, key: label },
+      { class: 'segmented-control nodes', role: 'group', 'aria-label': label, key: label },
       ids.map(option =>
         h(
           'button',
@@ -116,10 +116,10 @@ class NodePanel extends Component {
     const membershipStatus = branch && state && nonVoterStatus(branch.journal, state, node)
     return h(
       'div',
-      { class: 'row panel-head' },
+      { class: 'row panel-header' },
       h(
         'span',
-        { class: 'chip term', style: { '--term': `var(--term-${termColor(node.term)})` } },
+        { class: 'chip term', style: { '--chip-color': `var(--term-${termColor(node.term)})` } },
         `term ${node.term}`,
       ),
       h(
@@ -137,7 +137,7 @@ class NodePanel extends Component {
             openNodeMenu(this.app, node.id, /** @type {HTMLElement} */ (event.currentTarget)),
         },
         'Actions…',
-        h('span', { class: 'unseen' }, ` for ${name}`),
+        h('span', { class: 'visually-hidden' }, ` for ${name}`),
       ),
     )
   }

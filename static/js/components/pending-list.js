@@ -3,7 +3,7 @@
 import { h } from './vdom.js'
 import { openMessageMenu } from './context-menus.js'
 import { nodeName } from '../model/names.js'
-import { describePendingMessage, messageText, pendingStatus } from '../model/format.js'
+import { describePendingMessage, messageText, describeDeliveryStatus } from '../model/format.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../model/pending.js').PendingMessage} PendingMessage */
@@ -13,19 +13,19 @@ export function renderPendingList(app, list, emptyText) {
   if (list.length === 0) return h('p', { class: 'small muted' }, emptyText)
   return h(
     'ul',
-    { class: 'waiting' },
+    { class: 'pending-list' },
     list.slice(0, 50).map(packet =>
       h(
         'li',
         { key: packet.m.id, class: 'row' },
         h(
           'button',
-          { class: 'waiting-name', onclick: () => app.select({ kind: 'message', id: packet.m.id }) },
+          { class: 'pending-name', onclick: () => app.select({ kind: 'message', id: packet.m.id }) },
           h('span', null, messageText(packet.m)),
           h(
             'span',
             { class: 'small muted' },
-            `${nodeName(packet.m.f)} → ${nodeName(packet.m.o)} · ${pendingStatus(packet)}`,
+            `${nodeName(packet.m.f)} → ${nodeName(packet.m.o)} · ${describeDeliveryStatus(packet)}`,
           ),
         ),
         h(

@@ -4,21 +4,21 @@
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { icon } from './icons.js'
-import { challengeRestriction } from '../app/challenge-status.js'
+import { getChallengeRestriction } from '../app/challenge-status.js'
 import { toSentence } from '../model/format.js'
 import { countDeliverable } from '../app/store.js'
 import { segmentedControl } from './segmented-control.js'
 import { setPreference } from '../app/prefs.js'
 import './scrubber.js'
 
-const POLICIES = {
+const DELIVERY_ORDER_LABELS = {
   timed: 'by arrival time',
   drain: 'one node at a time',
   bounce: 'round robin',
   random: 'random (seeded)',
 }
-const CAPTIONS = { short: 'short', full: 'full', off: 'off' }
-const SPEEDS = [10, 20, 50, 100, 200, 500, 1000]
+const CAPTION_MODE_LABELS = { short: 'short', full: 'full', off: 'off' }
+const PLAYBACK_SPEEDS = [10, 20, 50, 100, 200, 500, 1000]
 
 class PlaybackBar extends Component {
   static watchedKeys = stateKeys(
@@ -61,7 +61,7 @@ class PlaybackBar extends Component {
     return [
       h(
         'div',
-        { class: 'transport-keys', role: 'group', 'aria-label': 'Playback controls' },
+        { class: 'playback-buttons', role: 'group', 'aria-label': 'Playback controls' },
         this.#renderStepButton('first', 'Go to start', cursor <= start, () => this.app.seek(0)),
         this.#renderStepButton('back', 'Step back', cursor <= start, () => this.app.step(-1)),
         this.#renderPlayButton(),
@@ -70,7 +70,7 @@ class PlaybackBar extends Component {
       ),
       !isRecording && this.#renderDeliverAllButton(),
       h('rp-scrubber', { class: 'scrubber' }),
-      h('p', { class: 'position nums small', 'aria-live': 'off' }, `event ${cursor} of ${length}`),
+      h('p', { class: 'position tabular-nums small', 'aria-live': 'off' }, `event ${cursor} of ${length}`),
       isRecording || breakpoint === 'phone'
         ? h(
             'details',
@@ -101,7 +101,7 @@ class PlaybackBar extends Component {
     return h(
       'button',
       {
-        class: `btn icon key-${name}`,
+        class: `btn icon step-${name}`,
         'aria-label': label,
         title: label,
         'aria-disabled': disabled ? 'true' : null,
@@ -138,7 +138,7 @@ class PlaybackBar extends Component {
     const count = store.state ? countDeliverable(store.state) : 0
     const reason =
       store.disabledReason ||
-      (count === 0 ? 'No messages can be delivered' : toSentence(challengeRestriction(store, 'run')))
+      (count === 0 ? 'No messages can be delivered' : toSentence(getChallengeRestriction(store, 'run')))
     const timed = store.state?.run
     return h(
       'button',
@@ -172,7 +172,7 @@ class PlaybackBar extends Component {
         h('span', null, 'Timers'),
         h(
           'div',
-          { class: 'segments', role: 'group', 'aria-label': 'Timers' },
+          { class: 'segmented-control', role: 'group', 'aria-label': 'Timers' },
           [false, true].map(on =>
             h(
               'button',
@@ -204,7 +204,7 @@ class PlaybackBar extends Component {
             title: 'The order in which Play and Deliver all deliver messages',
             onchange: (/** @type {any} */ event) => store.set({ policy: event.currentTarget.value }),
           },
-          Object.entries(POLICIES).map(([name, label]) => h('option', { value: name }, label)),
+          Object.entries(DELIVERY_ORDER_LABELS).map(([name, label]) => h('option', { value: name }, label)),
         ),
       ),
     ]
@@ -212,7 +212,8 @@ class PlaybackBar extends Component {
 
   /**
    * Renders the playback speed and caption settings.
-   * @param {boolean} isRecording  Whether the run is a recording, in which case the caption setting is not saved.
+   * @param {boolean} isRecording  Whether the run is a read-only recording, such as an embed. If so, the caption
+   *   setting is not saved as a preference.
    */
   #renderDisplaySettings(isRecording) {
     const { store } = this.app
@@ -229,18 +230,18 @@ class PlaybackBar extends Component {
             title: 'Simulated milliseconds per second',
             onchange: (/** @type {any} */ event) => store.set({ speed: Number(event.currentTarget.value) }),
           },
-          SPEEDS.map(speed => h('option', { value: String(speed) }, `${speed} ms/s`)),
+          PLAYBACK_SPEEDS.map(speed => h('option', { value: String(speed) }, `${speed} ms/s`)),
         ),
       ),
       h(
         'div',
         { class: 'setting' },
         h('span', null, 'Captions'),
-        segmentedControl('Captions', CAPTIONS, this.state.captions, captions =>
+        segmentedControl('Captions', CAPTION_MODE_LABELS, this.state.captions, captions =>
           isRecording ? store.set({ captions }) : setPreference(store, 'captions', captions),
         ),
       ),
     ]
   }
 }
-defineComponent('rp-transport', PlaybackBar)
+defineComponent('rp-playback-bar', PlaybackBar)

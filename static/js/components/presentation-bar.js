@@ -3,14 +3,14 @@
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { isScenarioFinished, setPresenting } from '../app/presentation.js'
-import { currentSection, sectionsAt } from '../app/scenario-progress.js'
+import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
 
 class PresentationBar extends Component {
   static watchedKeys = stateKeys('scenario', 'cursor', 'revision', 'branch')
 
   render() {
     const { scenario, cursor } = this.state
-    const sections = sectionsAt(this.app.store)
+    const sections = getSectionStatuses(this.app.store)
     const current = currentSection(sections, cursor)
     return [
       h('h1', null, scenario?.title ?? 'Sandbox'),
@@ -18,12 +18,12 @@ class PresentationBar extends Component {
       sections.length > 1 &&
         h(
           'span',
-          { class: 'lecture-progress', 'aria-hidden': 'true' },
+          { class: 'presentation-progress', 'aria-hidden': 'true' },
           sections.map(section => h('span', { class: section.state })),
         ),
       h('span', { class: 'muted' }, isScenarioFinished(this.app.store) ? 'End' : [h('kbd', null, 'PgDn'), ' next']),
-      h('button', { class: 'btn quiet', onclick: () => setPresenting(this.app, false) }, h('kbd', null, 'P'), ' exit'),
+      h('button', { class: 'btn ghost', onclick: () => setPresenting(this.app, false) }, h('kbd', null, 'P'), ' exit'),
     ]
   }
 }
-defineComponent('rp-lecture-bar', PresentationBar)
+defineComponent('rp-presentation-bar', PresentationBar)

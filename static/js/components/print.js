@@ -4,7 +4,7 @@
 import { h, patch } from './vdom.js'
 import { Component, defineComponent } from './component.js'
 import { renderInline, renderMarkdown } from './markdown.js'
-import { sectionsAt } from '../app/scenario-progress.js'
+import { getSectionStatuses } from '../app/scenario-progress.js'
 import { drawPages, printWidth } from '../export/pagination.js'
 
 /** @typedef {import('../net/wire.js').Question} Question */
@@ -27,7 +27,7 @@ class PrintView extends Component {
   #renderForPrint() {
     const { scenario, config } = this.state
     const goal = scenario?.challenge?.goal
-    const chapters = this.#chapters()
+    const chapters = this.#buildChapters()
     patch(this, [
       h('h1', null, scenario?.title ?? `A run with ${config.nodes ?? 3} nodes`),
       renderMarkdown(scenario?.about ?? '', scenario),
@@ -53,8 +53,8 @@ class PrintView extends Component {
    * Returns the sections that have started, or the whole run as one chapter if it has no sections.
    * @returns {Chapter[]}
    */
-  #chapters() {
-    const begun = sectionsAt(this.app.store).filter(({ first }) => first > 0)
+  #buildChapters() {
+    const begun = getSectionStatuses(this.app.store).filter(({ first }) => first > 0)
     if (begun.length === 0) return [{ title: '', prose: '', questions: [], first: 1, last: this.app.store.length }]
     return begun.map(({ number, title, section, first, last }) => ({
       title: title && `${number} · ${title}`,
@@ -95,7 +95,7 @@ class PrintView extends Component {
   }
 }
 
-/** @param {Chapter} chapter @param {import('./markdown.js').TextOwner} scenario */
+/** @param {Chapter} chapter @param {import('./markdown.js').MarkdownSource} scenario */
 const renderChapter = ({ title, prose, questions }, scenario) =>
   h(
     'section',
@@ -108,16 +108,16 @@ const renderChapter = ({ title, prose, questions }, scenario) =>
 /**
  * Renders a question and its choices without revealing the answer.
  * @param {Question} question
- * @param {import('./markdown.js').TextOwner} scenario
+ * @param {import('./markdown.js').MarkdownSource} scenario
  */
 const renderQuestion = ({ words, choices = [] }, scenario) => [
-  h('p', { class: 'asked' }, renderInline(words, scenario)),
+  h('p', { class: 'print-question' }, renderInline(words, scenario)),
   choices.length > 0 &&
     h(
       'ol',
-      { class: 'letters' },
+      { class: 'lettered-list' },
       choices.map(({ text }) => h('li', null, renderInline(text, scenario))),
     ),
 ]
 
-defineComponent('rp-paper', PrintView)
+defineComponent('rp-print-view', PrintView)

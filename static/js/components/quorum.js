@@ -1,9 +1,10 @@
-// Shows a candidate's votes, or the replicas of a leader's last entry, against the majority threshold.
+// Shows how close a candidate is to a majority of votes, or how close a leader's last entry is to being stored on a
+// majority of nodes.
 
 import { h } from './vdom.js'
 import { linkGlossaryTerms } from './glossary-links.js'
 import { Component, defineComponent, stateKeys } from './component.js'
-import { lastRoleChange } from '../app/landmarks.js'
+import { findLastRoleChange } from '../app/landmarks.js'
 import { electionTallies, tallyQuorums, replicationTallies } from '../model/majorities.js'
 import { nodeName } from '../model/names.js'
 import { FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
@@ -22,22 +23,22 @@ class QuorumMeter extends Component {
       const title = node.role === PRE_CANDIDATE ? `pre-votes for term ${node.term + 1}` : `votes in term ${node.term}`
       return renderTally(title, tallyQuorums(node, node.granted, node.refused), {
         yes: 'yes',
-        waits: 'no reply yet',
+        pending: 'no reply yet',
         no: 'no',
       })
     }
-    const elected = lastRoleChange(branch.journal, node.id, view.cursor)
+    const elected = findLastRoleChange(branch.journal, node.id, view.cursor)
     return [
       lastIndex > node.commit &&
         renderTally(`entry ${lastIndex}, not committed yet`, replicationTallies(node, lastIndex), {
           yes: 'stored',
-          waits: 'not stored yet',
+          pending: 'not stored yet',
           no: '',
         }),
       elected > 0 &&
         renderTally(`elected in term ${node.term}`, electionTallies(branch.journal, elected), {
           yes: 'yes',
-          waits: 'no reply',
+          pending: 'no reply',
           no: 'no',
         }),
     ]
@@ -72,11 +73,11 @@ function renderTally(title, tallies, labels) {
         ),
         h(
           'span',
-          { class: `small ${missing > 0 ? 'muted' : 'good'}` },
+          { class: `small ${missing > 0 ? 'muted' : 'success'}` },
           `${count} of ${voters.length}, `,
           missing > 0 ? `needs ${missing} more` : linkGlossaryTerms('a majority'),
         ),
-        h('span', { class: 'unseen' }, `. A majority is ${needed}. ${groups.filter(Boolean).join('; ')}`),
+        h('span', { class: 'visually-hidden' }, `. A majority is ${needed}. ${groups.filter(Boolean).join('; ')}`),
       )
     }),
   ]

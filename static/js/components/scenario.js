@@ -4,9 +4,9 @@
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { renderDescription, renderSectionList, renderSectionText } from './scenario-sections.js'
-import { currentSection, sectionsAt } from '../app/scenario-progress.js'
+import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
 import { counterexampleButton } from './counterexample-button.js'
-import { editCopy } from '../app/drafts.js'
+import { editScenarioCopy } from '../app/drafts.js'
 
 /** The name that the server gives to a scenario that is not in the catalog. */
 const CUSTOM_SCENARIO_NAME = 'scenario'
@@ -27,7 +27,7 @@ class ScenarioPanel extends Component {
   render() {
     const { scenario, cursor } = this.state
     if (!scenario) return [h('p', { class: 'muted' }, 'This run has no scenario. Open the catalog to find one.')]
-    const sections = sectionsAt(this.app.store)
+    const sections = getSectionStatuses(this.app.store)
     const current = currentSection(sections, cursor)
     return [
       h('h2', null, scenario.title),
@@ -35,7 +35,7 @@ class ScenarioPanel extends Component {
         scenario,
         sections,
         scenario.name !== CUSTOM_SCENARIO_NAME &&
-          h('button', { class: 'link', onclick: () => void editCopy(this.app, scenario.name) }, 'Edit a copy'),
+          h('button', { class: 'link', onclick: () => void editScenarioCopy(this.app, scenario.name) }, 'Edit a copy'),
       ),
       renderSectionList(this.app, sections, current),
       current && renderSectionText(this.app, current),
@@ -53,7 +53,10 @@ class ScenarioPanel extends Component {
     )
   }
 
-  /** Renders the script buttons. They run the script at the end of the run, and otherwise only move the cursor. */
+  /**
+   * Renders the buttons that advance the scenario. If the cursor is at the end of the run, they execute more of the
+   * script. Otherwise they move the cursor through existing events.
+   */
   #renderControls() {
     const { store } = this.app
     const script = store.branch?.info.script
@@ -127,7 +130,7 @@ class ScenarioPanel extends Component {
     if (to === 'step') this.app.step(1)
     else if (to === 'end') this.app.seek(this.app.store.length)
     else {
-      const ahead = sectionsAt(this.app.store).find(section => section.last > cursor)
+      const ahead = getSectionStatuses(this.app.store).find(section => section.last > cursor)
       this.app.seek(ahead?.last ?? this.app.store.length)
     }
   }

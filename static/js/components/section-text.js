@@ -4,7 +4,7 @@
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { renderInline } from './markdown.js'
-import { currentSection, sectionsAt } from '../app/scenario-progress.js'
+import { currentSection, getSectionStatuses } from '../app/scenario-progress.js'
 
 class SectionText extends Component {
   static watchedKeys = stateKeys('scenario', 'cursor', 'revision', 'branch', 'playing', 'presenting', 'breakpoint')
@@ -13,9 +13,9 @@ class SectionText extends Component {
     const { cursor, playing, scenario, presenting, breakpoint } = this.state
     const script = this.app.store.branch?.info.script
     if (!script || !scenario || scenario.challenge) return []
-    const { first, last, section } = currentSection(sectionsAt(this.app.store), cursor)
+    const { first, last, section } = currentSection(getSectionStatuses(this.app.store), cursor)
     const prose = section.prose && renderInline(section.prose, scenario)
-    if (presenting) return cursor === first ? [h('span', { class: 'caption-more' }, ' ', prose)] : []
+    if (presenting) return cursor === first ? [h('span', { class: 'caption-details' }, ' ', prose)] : []
     const finished = script.done && cursor === script.seq
     if (breakpoint !== 'phone' || playing || last !== cursor || (script.done && !finished)) return []
     return [
@@ -29,4 +29,4 @@ class SectionText extends Component {
     ]
   }
 }
-defineComponent('rp-played', SectionText)
+defineComponent('rp-section-text', SectionText)

@@ -4,12 +4,12 @@ import { openMenu } from './menu.js'
 import { openDialog } from './lazy.js'
 import { setHints, setTheme } from '../app/prefs.js'
 import { navigate } from '../app/route.js'
-import { EXPORT_FORMATS, exportAs } from '../app/exports.js'
+import { EXPORT_FORMATS, downloadExport } from '../app/exports.js'
 import { saveAsScenario } from '../app/drafts.js'
 import { describeNetwork } from '../model/network-text.js'
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('./menu.js').MenuItem} Item */
+/** @typedef {import('./menu.js').MenuItem} MenuItem */
 /** @typedef {import('../net/wire.js').BranchInfo} BranchInfo */
 
 /**
@@ -34,7 +34,7 @@ function describeBranch({ parent: id, at, script, differs, stopped }, length, pa
  */
 export function openBranchMenu(app, opener) {
   const { branches, branch, comparedBranch } = app.store.view
-  /** @type {Item[]} */
+  /** @type {MenuItem[]} */
   const items = (branches?.list() ?? []).map(({ info, journal }) => ({
     label: info.name,
     checked: info.id === branch,
@@ -54,7 +54,7 @@ export function openBranchMenu(app, opener) {
     label: 'Replay with other rules…',
     note: 'runs the same actions and compares the results',
     disabledReason: app.store.disabledReason,
-    run: () => openDialog('rp-other-rules-dialog'),
+    run: () => openDialog('rp-replay-dialog'),
   })
   if (comparedBranch) items.push({ label: 'Close the comparison', run: () => app.compareWith(0) })
   else if (others.length === 1)
@@ -70,12 +70,12 @@ export function openBranchMenu(app, opener) {
 
 /** Opens the menu of export formats for the current branch. @param {App} app @param {HTMLElement} opener */
 export function openExportMenu(app, opener) {
-  /** @type {Item[]} */
+  /** @type {MenuItem[]} */
   const items = [
     {
       label: 'Image (SVG, PNG)…',
       note: 'all or part of the diagram, static or animated',
-      run: () => openDialog('rp-picture-dialog'),
+      run: () => openDialog('rp-image-export-dialog'),
     },
     {
       label: 'Save as a scenario…',
@@ -86,7 +86,7 @@ export function openExportMenu(app, opener) {
       label,
       note,
       separatorBefore: i === 0,
-      run: () => void exportAs(app, format),
+      run: () => void downloadExport(app, format),
     })),
   ]
   openMenu({ title: 'Export this branch', anchor: opener.getBoundingClientRect(), opener, items })
@@ -112,12 +112,12 @@ export function openMoreMenu(app, opener) {
   const { page, hints } = app.store.view
   const live = page === 'session' && Boolean(app.store.branch)
   const { state } = app.store
-  /** @type {Item[]} */
+  /** @type {MenuItem[]} */
   const items = [
-    { label: 'New…', run: () => openDialog('rp-sandbox-dialog') },
+    { label: 'New…', run: () => openDialog('rp-new-cluster-dialog') },
     { label: 'Catalog', run: () => navigate({ page: 'gallery' }) },
     { label: 'Theme', run: () => openThemeMenu(app, opener) },
-    { label: 'Help and shortcuts', run: () => openDialog('rp-keys-dialog') },
+    { label: 'Help and shortcuts', run: () => openDialog('rp-help-dialog') },
     { label: hints ? 'Hide hints' : 'Show hints', run: () => setHints(app.store, !hints) },
   ]
   if (live)

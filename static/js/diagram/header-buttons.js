@@ -17,8 +17,8 @@
  */
 import { nonVoterStatus } from '../model/membership.js'
 import { nodeName } from '../model/names.js'
-import { describeNodeState, termColor, overridesText } from '../model/format.js'
-import { html, measure, svg } from './elements.js'
+import { describeNodeState, termColor, formatOverrides } from '../model/format.js'
+import { html, measureText, svg } from './elements.js'
 import {
   DISK_ICON,
   OVERRIDES_ICON,
@@ -34,10 +34,10 @@ import {
 } from './node-header.js'
 
 /** Font sizes and reserved widths, in pixels, that determine whether the role text fits in a header. */
-const NAME_PX = 14
-const ROLE_PX = 11.5
+const NAME_FONT_SIZE = 14
+const ROLE_FONT_SIZE = 11.5
 const RESERVED_WIDTH_PX = 84
-const BADGE_PX = 18
+const BADGE_WIDTH_PX = 18
 
 export class HeaderButtons {
   /** @type {HTMLButtonElement[]} */
@@ -62,10 +62,10 @@ export class HeaderButtons {
     /** @param {HTMLButtonElement[]} old @param {string} name @param {number[]} ids */
     const buttons = (old, name, ids) => ids.map((id, i) => old[i] ?? this.#createButton(name, id, context.hasMenus))
     const oldCount = this.buttons.length
-    this.#clients = buttons(this.#clients, 'dg-client', m.clients)
+    this.#clients = buttons(this.#clients, 'diagram-client', m.clients)
     this.#buttons = buttons(
       this.#buttons,
-      'dg-header',
+      'diagram-header',
       state.nodes.slice(1).map(n => n.id),
     )
     if (this.buttons.length !== oldCount || !oldCount) this.#syncButtons()
@@ -83,7 +83,7 @@ export class HeaderButtons {
       const n = state.nodes[i + 1]
       button.style.left = `${Math.round(m.x(n.id) - width / 2)}px`
       button.style.width = `${width}px`
-      const key = this.#renderKey(n, width, context)
+      const key = this.#computeRenderKey(n, width, context)
       if (button.dataset.key !== key) {
         button.dataset.key = key
         renderHeader(button, n, width / m.scale, size, context)
@@ -114,7 +114,7 @@ export class HeaderButtons {
   }
 
   /** @param {NodeState} n @param {number} width @param {HeaderContext} context */
-  #renderKey(n, width, context) {
+  #computeRenderKey(n, width, context) {
     const partition = context.partitioned.includes(n.id) ? 1 + Number(context.held.includes(n.id)) : 0
     return [
       n.role,
@@ -157,30 +157,31 @@ function renderHeader(button, n, width, size, context) {
   const memberStatus = context.memberStatuses[n.id]
   const partitioned = context.partitioned.includes(n.id)
   const name = `${nodeName(n.id)}, ${describeNodeState(n, memberStatus)}${partitioned ? ', partitioned' : ''}`
-  button.className = `dg-header ${displayRole(n)} t${termColor(n.term)}`
+  button.className = `diagram-header ${displayRole(n)} t${termColor(n.term)}`
   button.classList.toggle('selected', context.selected === n.id)
-  button.classList.toggle('walled', partitioned)
+  button.classList.toggle('partitioned', partitioned)
   button.classList.toggle('paused', Boolean(n.paused))
   button.classList.toggle('outside', Boolean(memberStatus))
-  button.title = [name, overridesText(n.own)].filter(Boolean).join(': ')
+  button.title = [name, formatOverrides(n.own)].filter(Boolean).join(': ')
   const badges = [
-    ...(n.own ? [createBadge('own', OVERRIDES_ICON)] : []),
+    ...(n.own ? [createBadge('overrides', OVERRIDES_ICON)] : []),
     ...(n.writes ? [createBadge('disk', DISK_ICON)] : []),
   ]
   const statusText = formatStatusLine(n, memberStatus, partitioned, context.held.includes(n.id))
-  const freeWidth = width - RESERVED_WIDTH_PX - measure(nodeName(n.id), NAME_PX, 650) - BADGE_PX * badges.length
+  const freeWidth =
+    width - RESERVED_WIDTH_PX - measureText(nodeName(n.id), NAME_FONT_SIZE, 650) - BADGE_WIDTH_PX * badges.length
   const parts = [
     ...(size === 'slim' ? [] : [createRoleIcon(n, memberStatus)]),
     html('span', { class: 'name' }, headerName(n.id, width)),
-    ...(size === 'wide' && measure(statusText, ROLE_PX) <= freeWidth
+    ...(size === 'wide' && measureText(statusText, ROLE_FONT_SIZE) <= freeWidth
       ? [html('span', { class: 'role' }, statusText)]
       : []),
     ...(size === 'slim' ? [] : badges),
     html('span', { class: `chip t${termColor(n.term)}` }, width < 34 ? `${n.term}` : `t${n.term}`),
     html('span', { class: 'timer' }),
   ]
-  for (const part of parts) part.ariaHidden = 'true' // The hidden label already describes the node to screen readers.
-  button.replaceChildren(html('span', { class: 'unseen' }, name), ...parts)
+  for (const part of parts) part.ariaHidden = 'true' // Screen readers skip these parts because a visually hidden label already describes the node.
+  button.replaceChildren(html('span', { class: 'visually-hidden' }, name), ...parts)
 }
 
 /** @param {string} name @param {string} d */
@@ -191,7 +192,7 @@ function createRoleIcon(n, memberStatus) {
   const shape = nodeIconName(n, memberStatus)
   return svg(
     'svg',
-    { class: 'glyph', viewBox: '-7 -7 14 14' },
+    { class: 'role-icon', viewBox: '-7 -7 14 14' },
     svg('path', { class: `shape ${shape}`, d: ROLE_ICONS[shape] }),
   )
 }

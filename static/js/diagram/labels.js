@@ -1,13 +1,13 @@
 /**
- * Fits message labels into the space beside a lifeline. A label consists of a name, a term chip and, if they fit,
- * details.
+ * Fits message labels into the space beside a lifeline. A label consists of the message's name, a colored badge
+ * (chip) with its term, and any details that fit.
  *
  * @typedef {import('./metrics.js').Metrics} Metrics
  * @typedef {import('../model/format.js').MessageLabel} MessageLabel
- * @typedef {{text: string, x: number, w: number, term: number}} LabelPart  One part of a label. `term` is the term of a
- *   chip, or -1 for plain text.
+ * @typedef {{text: string, x: number, w: number, term: number}} LabelPart  One part of a message label. If the part
+ *   is a term badge, `term` is its term number. For plain text, `term` is -1.
  */
-import { labelText } from '../model/format.js'
+import { formatMessageLabel } from '../model/format.js'
 
 /** The gap between the parts of a label, and the padding inside a term chip, in pixels at scale 1. */
 const PART_GAP = 4
@@ -21,8 +21,8 @@ export const TERM_CHIP_SCALE = 0.92
  * @param {[number, number]} slot
  * @param {-1 | 1} side  The side of the lifeline or handle on which the label is placed: -1 for left, 1 for right.
  * @param {Metrics} m
- * @param {number} [maxWidth]  The preferred maximum width. The default fits every lane, so messages of one type get the
- *   same label.
+ * @param {number} [maxWidth]  The preferred maximum width, in pixels. The default fits between any two lifelines,
+ *   so messages of the same type get the same label.
  * @returns {{text: string, x: number, w: number, parts: LabelPart[]} | null} the longest label that fits, or null if
  *   none does
  */
@@ -34,7 +34,7 @@ export function fitLabel(labels, [from, to], side, m, maxWidth = defaultLabelWid
     const w = last.x + last.w + 2 * pad
     if (w > to - from || (label.term >= 0 && w > maxWidth && label !== labels[labels.length - 1])) continue
     const x = side > 0 ? from : to - w
-    return { text: labelText(label), w, x, parts: parts.map(part => ({ ...part, x: x + pad + part.x })) }
+    return { text: formatMessageLabel(label), w, x, parts: parts.map(part => ({ ...part, x: x + pad + part.x })) }
   }
   return null
 }

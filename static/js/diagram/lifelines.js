@@ -16,21 +16,22 @@ const ROLES = /** @type {const} */ (['follower', 'candidate', 'candidate', 'lead
 /**
  * @param {Scene} scene
  * @param {View} view
- * @param {State} before  The cluster state before the first visible row.
+ * @param {State} stateBefore  The cluster state before the first visible row.
  * @param {number} from  The first visible row.
  * @param {number} to  The row after the last visible row.
  * @param {(seq: number) => number} yOf
  */
-export function layoutLifelines(scene, view, before, from, to, yOf) {
+export function layoutLifelines(scene, view, stateBefore, from, to, yOf) {
   const { journal, rows, cursor, m } = view
   const top = from ? TOP_PADDING + from * m.rowHeight : 0
   const end = Math.max(top, Math.min(scene.nowY, view.bottom))
   const last = to > from ? Math.min(cursor, rows.lastEvent(to - 1)) : 0
-  const [members, ...configChanges] = journal.members(before.n, Math.max(before.n, last))
+  const [members, ...configChanges] = journal.membershipHistory(stateBefore.n, Math.max(stateBefore.n, last))
   /**
-   * @type {(Lifeline & {up: number, raftRole: number, paused: number, isVoter: boolean})[]} The lifeline segment that is currently open for each node, indexed by node ID.
+   * @type {(Lifeline & {up: number, raftRole: number, paused: number, isVoter: boolean})[]} The unfinished last
+   *   segment of each node's lifeline, indexed by node ID.
    */
-  const openSegments = before.nodes.map(n => ({
+  const openSegments = stateBefore.nodes.map(n => ({
     node: n.id,
     from: top,
     to: end,
@@ -90,7 +91,7 @@ export function layoutLifelines(scene, view, before, from, to, yOf) {
   for (const n of openSegments.slice(1)) closeSegment(n, end)
   for (const node of m.clients)
     scene.lifelines.push({ node, from: top, to: end, role: 'client', term: 0, isPaused: false })
-  layoutPartitions(scene, view, Math.max(1, before.n), last, top, yOf)
+  layoutPartitions(scene, view, Math.max(1, stateBefore.n), last, top, yOf)
   layoutHighlights(scene, view, yOf)
 }
 
@@ -99,7 +100,7 @@ export function layoutLifelines(scene, view, before, from, to, yOf) {
  * @param {(seq: number) => number} yOf
  */
 function layoutPartitions(scene, { rows, m, bottom }, from, to, top, yOf) {
-  const partitions = rows.partitions.within(from, Math.max(from, to))
+  const partitions = rows.partitions.findInRange(from, Math.max(from, to))
   partitions.forEach((partition, i) => {
     const startY = i ? yOf(partition.seq) - m.rowHeight / 2 : top
     const endY = i + 1 < partitions.length ? yOf(partitions[i + 1].seq) - m.rowHeight / 2 : bottom

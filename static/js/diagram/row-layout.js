@@ -14,10 +14,10 @@ import { REGISTER_COMMAND } from '../model/entries.js'
 import { CLIENT } from '../model/types.js'
 import { changedValue } from '../model/state.js'
 import { nodeName } from '../model/names.js'
-import { clientReasonText, deviationTexts, messageFamily, messageLabels, describeMessage } from '../model/format.js'
+import { formatClientReason, deviationTexts, messageFamily, messageLabels, describeMessage } from '../model/format.js'
 import { messageDirection, findPartitionStop } from './arrows.js'
 import { fitLabel, arrowheadWidth } from './labels.js'
-import { placeTags, eventTags } from './tags.js'
+import { placeTags, buildEventTags } from './tags.js'
 import { TOP_PADDING } from './scene.js'
 
 /** The distance from a lifeline to the icon that marks a deviation from Raft, in pixels. */
@@ -29,7 +29,7 @@ export function layoutRow(scene, view, row, nodeRoles) {
   const first = rows.firstEvent(row)
   const last = Math.min(cursor, rows.lastEvent(row))
   const y = TOP_PADDING + (row + 0.5) * m.rowHeight
-  const e = mainEvent(view, first, last)
+  const e = findPrimaryEvent(view, first, last)
   const highlighted = Boolean(explanation?.has(first) || explanation?.has(e.n))
   const time = e.t ?? 0
   const before = rows.foldAt(row - 1)?.open ? row - 2 : row - 1
@@ -57,10 +57,10 @@ export function layoutRow(scene, view, row, nodeRoles) {
   }
   applyRoleChanges(nodeRoles, journal.events(first - 1, last))
   const message = e.m ? journal.message(e.m).message : undefined
-  const node = laneOf(e, message, view)
+  const node = findEventLane(e, message, view)
   const state = nodeRoles[e.at ?? 0] ?? { term: 0, role: 0 }
   const side = message ? layoutMessage(scene, view, e, message, y, highlighted) : 1
-  const list = m.showsText ? eventTags(e, state, violated, warningsByRow.get(row) ?? '') : []
+  const list = m.showsText ? buildEventTags(e, state, violated, warningsByRow.get(row) ?? '') : []
   if (m.showsText && message) addMessageTag(e, list)
   const seq = rows.lastEvent(row)
   const description = deviationTexts(e).join('; ')
@@ -79,7 +79,7 @@ export function layoutRow(scene, view, row, nodeRoles) {
  * @param {View} view
  * @returns {number} the ID of the node or client in whose lane the event is drawn
  */
-function laneOf(e, message, { journal }) {
+function findEventLane(e, message, { journal }) {
   if (e.k === 'ask') return message?.f ?? CLIENT
   if (e.k === 'forget') return journal.message(journal.event(e.by ?? 0).m ?? 0).message.f
   return e.at || CLIENT
@@ -91,7 +91,7 @@ function laneOf(e, message, { journal }) {
  * @param {number} last
  * @returns {Event} the event that the row displays, out of the events that share the row
  */
-function mainEvent({ journal, rows }, first, last) {
+function findPrimaryEvent({ journal, rows }, first, last) {
   const e = journal.event(first)
   const next = first < last ? journal.event(first + 1) : e
   return e.k === 'ask' && next.k === 'handle' && rows.rowOf(next.n) === rows.rowOf(first) ? next : e
@@ -135,7 +135,7 @@ function layoutMessage(scene, view, e, message, y, highlighted) {
   const direction = messageDirection(m, message)
   const opposite = /** @type {-1 | 1} */ (-direction)
   const lost = e.k === 'lose' || e.k === 'drop'
-  const texts = rowLabels(e, message, journal)
+  const texts = buildMessageLabels(e, message, journal)
   /** @param {[number, number]} slot @param {-1 | 1} side */
   const label = (slot, side) => {
     const fit = m.showsText ? fitLabel(texts, slot, side, m) : null
@@ -186,9 +186,9 @@ function layoutMessage(scene, view, e, message, y, highlighted) {
  * @param {Message} message
  * @param {Journal} journal
  */
-function rowLabels(e, message, journal) {
+function buildMessageLabels(e, message, journal) {
   const labels = messageLabels(message)
-  const retryReason = message.y === 'cq' && clientReasonText(journal.event(journal.message(message.id).created))
+  const retryReason = message.y === 'cq' && formatClientReason(journal.event(journal.message(message.id).created))
   const [first] = labels
   const longest = e.k === 'ask' ? { ...first, word: `${first.word} → ${nodeName(message.o)}` } : first
   if (!retryReason) return [longest, ...labels]

@@ -1,15 +1,15 @@
-// The editor's file operations: opening files, templates and library scenarios, and downloading the scenario and its
+// The editor's file operations: opening files, templates and catalog scenarios, and downloading the scenario and its
 // trace table.
 
 import * as api from '../net/api.js'
 import { openMenu } from '../components/menu.js'
 import { download } from '../app/exports.js'
-import { TEMPLATE, loadDraftBackup } from '../app/drafts.js'
+import { SCENARIO_TEMPLATE, loadDraftBackup } from '../app/drafts.js'
 import { LARGEST } from '../model/schema-steps.js'
 import { fileName, tooLargeMessage, withSchemaComment } from './scenario-file.js'
 
 /** @typedef {import('./editor.js').Editor} Editor */
-/** @typedef {import('../components/menu.js').MenuItem} Item */
+/** @typedef {import('../components/menu.js').MenuItem} MenuItem */
 
 /**
  * Opens the menu of scenarios to open. On a narrow screen, the menu also has the download commands.
@@ -20,7 +20,7 @@ import { fileName, tooLargeMessage, withSchemaComment } from './scenario-file.js
 export async function openFileMenu(editor, opener, narrow) {
   const cards = await api.fetchScenarios().catch(() => [])
   const previousDraft = loadDraftBackup()
-  /** @type {Item[]} */
+  /** @type {MenuItem[]} */
   const files = [
     { label: 'Download scenario', run: () => void downloadScenario(editor) },
     {
@@ -29,7 +29,7 @@ export async function openFileMenu(editor, opener, narrow) {
       run: () => void downloadTable(editor),
     },
   ]
-  /** @type {Item[]} */
+  /** @type {MenuItem[]} */
   const items = [
     ...(narrow ? files : []),
     {
@@ -41,7 +41,7 @@ export async function openFileMenu(editor, opener, narrow) {
     {
       label: 'New scenario',
       note: 'Starts from a template and saves the current draft as a backup',
-      run: () => editor.open(TEMPLATE),
+      run: () => editor.open(SCENARIO_TEMPLATE),
     },
     {
       label: 'Previous draft',
@@ -51,14 +51,14 @@ export async function openFileMenu(editor, opener, narrow) {
     ...cards.map((card, i) => ({
       label: `Copy of “${card.title}”`,
       separatorBefore: i === 0,
-      run: () => void openLibraryCopy(editor, card.name),
+      run: () => void openCatalogCopy(editor, card.name),
     })),
   ]
   openMenu({ title: narrow ? 'File' : 'Open', anchor: opener.getBoundingClientRect(), opener, items })
 }
 
-/** @param {Editor} editor @param {string} name  the name of a scenario in the library */
-async function openLibraryCopy(editor, name) {
+/** @param {Editor} editor @param {string} name  the name of a scenario in the catalog */
+async function openCatalogCopy(editor, name) {
   await api.fetchScenarioSource(name).then(
     text => editor.open(text),
     error => editor.app.showToast(error.message, 'warn'),
@@ -113,8 +113,8 @@ export async function downloadTable(editor) {
 const baseFileName = editor => fileName(editor.scenarioText.outline?.title?.value ?? '')
 
 /**
- * Returns the reason why the trace table cannot be downloaded, or '' if it can. The conditions match `raftplay verify
- * --update`.
+ * Returns the reason why the trace table cannot be downloaded, or '' if it can. Like `raftplay verify --update`, it
+ * requires a complete run that meets its expectations.
  * @param {Editor['scenarioText']} scenarioText
  */
 export function tableUnavailableReason(scenarioText) {

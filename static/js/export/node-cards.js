@@ -47,9 +47,9 @@ const ROLE_ABBREVIATIONS = {
   'left the cluster': ['left', 150],
 }
 
-const MUTED = { fill: '--muted' }
+const MUTED_TEXT_STYLE = { fill: '--muted' }
 const OVERRIDES_ICON_STYLE = { fill: 'none', stroke: '--accent', 'stroke-width': 1.6, 'stroke-linecap': 'round' }
-const RIGHT_ALIGNED = { ...MUTED, 'text-anchor': 'end' }
+const RIGHT_ALIGNED = { ...MUTED_TEXT_STYLE, 'text-anchor': 'end' }
 
 /** @param {string} role @param {number} width @returns {string} the role name, abbreviated if the card is narrow */
 function abbreviateRole(role, width) {
@@ -89,21 +89,21 @@ function drawNodeCard(n, width, now, m, context) {
     const middle = { 'text-anchor': 'middle' }
     return [
       box,
-      drawText(make, name, width / 2, 13, 12, { fill: '--ink', 'font-weight': 600, ...middle }),
+      drawText(make, name, width / 2, 13, 12, { fill: '--text', 'font-weight': 600, ...middle }),
       ...drawOverridesIcon(n, width / 2 + m.measure(name, 12, 600) / 2 + 8, 13),
       ...drawRoleWithTimer(n, memberStatus, width / 2, 32, 0.75, timerFraction),
       ...drawTermChip(n, `t${n.term}`, width / 2, 53, 10.5, m, 'middle'),
-      drawText(make, `c${n.commit}`, width / 2, 71, 10.5, { ...MUTED, ...middle }),
+      drawText(make, `c${n.commit}`, width / 2, 71, 10.5, { ...MUTED_TEXT_STYLE, ...middle }),
     ]
   }
   if (size === 'mid') {
     return [
       box,
-      drawText(make, name, 8, 15, 13, { fill: '--ink', 'font-weight': 600 }),
+      drawText(make, name, 8, 15, 13, { fill: '--text', 'font-weight': 600 }),
       ...drawOverridesIcon(n, 17 + m.measure(name, 13, 600), 15),
       ...drawTermChip(n, `t${n.term}`, width - 7, 15, 11, m, 'end'),
       ...drawRoleWithTimer(n, memberStatus, 15, 37, 0.66, timerFraction),
-      drawText(make, abbreviateRole(stateName(n, memberStatus), width - 10), 27, 37, 11, MUTED),
+      drawText(make, abbreviateRole(stateName(n, memberStatus), width - 10), 27, 37, 11, MUTED_TEXT_STYLE),
       ...drawLog(n, 8, 64, width - 14, m),
     ]
   }
@@ -113,15 +113,15 @@ function drawNodeCard(n, width, now, m, context) {
   return [
     box,
     ...drawRoleWithTimer(n, memberStatus, 24, 27, 13 / 12, timerFraction),
-    drawText(make, name, 45, 19, 14, { fill: '--ink', 'font-weight': 600 }),
+    drawText(make, name, 45, 19, 14, { fill: '--text', 'font-weight': 600 }),
     ...drawOverridesIcon(n, 55 + m.measure(name, 14, 600), 19),
     ...drawTermChip(n, `term ${n.term}`, width - 10, 19, 11.5, m, 'end'),
-    drawText(make, role, 45, 37, 11.5, MUTED),
+    drawText(make, role, 45, 37, 11.5, MUTED_TEXT_STYLE),
     ...(!memberStatus && m.measure(vote, 11.5) <= freeWidth
       ? [drawText(make, vote, width - 10, 37, 11.5, RIGHT_ALIGNED)]
       : []),
     ...drawLog(n, 10, 62, width - 20, m),
-    drawText(make, `last ${n.log.lastIndex} · commit ${n.commit}`, 10, 84, 11, MUTED),
+    drawText(make, `last ${n.log.lastIndex} · commit ${n.commit}`, 10, 84, 11, MUTED_TEXT_STYLE),
   ]
 }
 
@@ -155,12 +155,12 @@ function drawCardFrame(n, width, height, partitioned, memberStatus) {
   const styles = {
     leader: { stroke: termColorVar(n.term), 'stroke-width': 2 },
     candidate: { stroke: '--vote', 'stroke-width': 2, 'stroke-dasharray': '5 3' },
-    follower: { stroke: '--line', 'stroke-width': 1 },
-    down: { stroke: '--edge', 'stroke-width': 1, 'stroke-dasharray': '1 2' },
+    follower: { stroke: '--border', 'stroke-width': 1 },
+    down: { stroke: '--border-strong', 'stroke-width': 1, 'stroke-dasharray': '1 2' },
   }
   const style = styles[displayRole(n)]
   const inset = Number(style['stroke-width']) / 2
-  const fill = partitioned ? '--wall' : n.up && !memberStatus ? '--panel' : '--bg'
+  const fill = partitioned ? '--partition' : n.up && !memberStatus ? '--panel' : '--bg'
   return make('rect', {
     x: inset,
     y: inset,
@@ -178,15 +178,15 @@ function drawCardFrame(n, width, height, partitioned, memberStatus) {
  * @param {string} memberStatus
  * @param {number} x
  * @param {number} y
- * @param {number} scale
+ * @param {number} iconScale
  * @param {number} timerFraction  The fraction of the election timeout that remains.
  */
-function drawRoleWithTimer(n, memberStatus, x, y, scale, timerFraction) {
+function drawRoleWithTimer(n, memberStatus, x, y, iconScale, timerFraction) {
   return [
     make(
       'g',
-      { transform: `translate(${roundToTenth(x)} ${roundToTenth(y)}) scale(${Math.round(scale * 100) / 100})` },
-      make('circle', { cx: 0, cy: 0, r: 10.5, fill: 'none', stroke: '--line', 'stroke-width': 2 }),
+      { transform: `translate(${roundToTenth(x)} ${roundToTenth(y)}) scale(${Math.round(iconScale * 100) / 100})` },
+      make('circle', { cx: 0, cy: 0, r: 10.5, fill: 'none', stroke: '--border', 'stroke-width': 2 }),
       ...(timerFraction
         ? [make('path', { d: arcPath(timerFraction), fill: 'none', stroke: '--accent', 'stroke-width': 2.2 })]
         : []),
@@ -201,10 +201,10 @@ export function drawRoleShape(shape, term) {
   const styles = {
     leader: { fill: termColorVar(term) },
     candidate: { fill: 'none', stroke: '--vote', 'stroke-width': 2.4 },
-    follower: { fill: '--ink' },
+    follower: { fill: '--text' },
     down: { fill: 'none', stroke: '--warn', 'stroke-width': 2.6 },
-    paused: { fill: 'none', stroke: '--ink', 'stroke-width': 2.6 },
-    outside: { fill: 'none', stroke: '--ink', 'stroke-width': 1.6 },
+    paused: { fill: 'none', stroke: '--text', 'stroke-width': 2.6 },
+    outside: { fill: 'none', stroke: '--text', 'stroke-width': 1.6 },
   }
   return make('path', { d: ROLE_ICONS[shape], ...styles[shape] })
 }
@@ -232,7 +232,7 @@ function drawTermChip(n, text, x, y, size, m, anchor) {
   const from = anchor === 'end' ? x - w : x - w / 2
   return [
     make('rect', { x: roundToTenth(from), y: y - 8.5, width: w, height: 17, rx: 8.5, fill: termColorVar(n.term) }),
-    drawText(make, text, from + w / 2, y, size, { fill: '--term-ink', 'font-weight': 600, 'text-anchor': 'middle' }),
+    drawText(make, text, from + w / 2, y, size, { fill: '--on-term', 'font-weight': 600, 'text-anchor': 'middle' }),
   ]
 }
 
@@ -249,7 +249,7 @@ function drawLog(n, x, y, maxWidth, m) {
   const disk = drawUnflushedWrites(n, x + maxWidth, y)
   if (n.log.lastIndex === 0)
     return m.measure('empty log', 11) + (disk.length ? 26 : 0) <= maxWidth
-      ? [drawText(make, 'empty log', x, y, 11, MUTED), ...disk]
+      ? [drawText(make, 'empty log', x, y, 11, MUTED_TEXT_STYLE), ...disk]
       : disk
   return [...fitLogCells(n, maxWidth).flatMap((cell, i) => drawLogCell(cell, x + 24 * i, y)), ...disk]
 }
@@ -264,22 +264,23 @@ function drawLog(n, x, y, maxWidth, m) {
 export function drawUnflushedWrites({ writes }, right, y) {
   if (!writes) return []
   const digits = 7 * String(writes).length
-  const style = { fill: 'none', stroke: '--ink', 'stroke-width': 1.3 }
+  const style = { fill: 'none', stroke: '--text', 'stroke-width': 1.3 }
   return [
     make(
       'g',
       { transform: `translate(${roundToTenth(right - digits - 6)} ${roundToTenth(y)})` },
       make('path', { d: DISK_ICON, ...style }),
     ),
-    drawText(make, String(writes), right, y, 10.5, { fill: '--ink', 'font-weight': 600, 'text-anchor': 'end' }),
+    drawText(make, String(writes), right, y, 10.5, { fill: '--text', 'font-weight': 600, 'text-anchor': 'end' }),
   ]
 }
 
 /** @param {import('./node-cards.js').CardLogCell} cell @param {number} x @param {number} y @returns {SvgNode[]} */
 export function drawLogCell({ kind, text, term, committed, unflushed }, x, y) {
-  if (kind === 'more') return [drawText(make, text, x + 10.5, y, 10.5, { ...MUTED, 'text-anchor': 'middle' })]
+  if (kind === 'more')
+    return [drawText(make, text, x + 10.5, y, 10.5, { ...MUTED_TEXT_STYLE, 'text-anchor': 'middle' })]
   const solid = kind === 'entry' && committed
-  const textColor = solid ? '--term-ink' : '--ink'
+  const textColor = solid ? '--on-term' : '--text'
   const line = { fill: '--panel', stroke: termColorVar(term), 'stroke-width': 1.5 }
   /** @type {Style} */
   const rect = solid
@@ -297,7 +298,7 @@ export function drawLogCell({ kind, text, term, committed, unflushed }, x, y) {
       'font-weight': 600,
     }),
     ...(unflushed
-      ? [make('circle', { cx: x + 18.5, cy: y - 7, r: 2.6, fill: '--ink', stroke: '--panel', 'stroke-width': 1 })]
+      ? [make('circle', { cx: x + 18.5, cy: y - 7, r: 2.6, fill: '--text', stroke: '--panel', 'stroke-width': 1 })]
       : []),
   ]
 }
@@ -380,7 +381,7 @@ function drawHeader(n, width, m, { partitioned, memberStatuses }) {
   const memberStatus = memberStatuses[n.id]
   const box = drawCardFrame(n, width, HEADER_HEIGHTS[size], partitioned.includes(n.id), memberStatus)
   const name = headerName(n.id, width)
-  const nameStyle = { fill: '--ink', 'font-weight': 600 }
+  const nameStyle = { fill: '--text', 'font-weight': 600 }
   /** @param {number} x @param {number} y */
   const shape = (x, y) =>
     make('g', { transform: `translate(${x} ${y})` }, drawRoleShape(nodeIconName(n, memberStatus), n.term))

@@ -8,7 +8,7 @@ import { createGlossaryLinker } from '../components/glossary-links.js'
 import { renderInline, renderMarkdown } from '../components/markdown.js'
 import { icon } from '../components/icons.js'
 import { modelCheckerBranches } from '../app/branches.js'
-import { challengeStatus, starsFor } from '../app/challenge-status.js'
+import { getChallengeStatus, computeStars } from '../app/challenge-status.js'
 import { recordSolution } from '../app/progress.js'
 
 /** @typedef {import('../app/challenge-status.js').ChallengeStatus} Standing */
@@ -48,10 +48,10 @@ class ChallengePanel extends Component {
   #revealedHints = 0
 
   render() {
-    const standing = challengeStatus(this.app.store)
+    const status = getChallengeStatus(this.app.store)
     const { scenario } = this.state
-    if (!standing || !scenario) return []
-    const { challenge, parts, allowed, actionCount, start, ruleViolation } = standing
+    if (!status || !scenario) return []
+    const { challenge, parts, allowed, actionCount, start, ruleViolation } = status
     const terms = createGlossaryLinker()
     return [
       h('h2', null, scenario.title),
@@ -63,13 +63,13 @@ class ChallengePanel extends Component {
         parts.map(({ description: words, held }) =>
           h(
             'li',
-            { class: `expectation ${held ? 'held' : 'open'}` },
-            h('span', { class: 'expect-mark', 'aria-hidden': 'true' }, held ? '✓' : '○'),
+            { class: `expectation ${held ? 'passed' : 'pending'}` },
+            h('span', { class: 'status-icon', 'aria-hidden': 'true' }, held ? '✓' : '○'),
             h(
               'span',
               null,
               renderInline(words, scenario),
-              h('span', { class: 'unseen' }, held ? ', met' : ', not met yet'),
+              h('span', { class: 'visually-hidden' }, held ? ', met' : ', not met yet'),
             ),
           ),
         ),
@@ -80,26 +80,26 @@ class ChallengePanel extends Component {
       h('h3', null, 'Allowed actions'),
       h(
         'dl',
-        { class: 'fields allowed' },
-        allowed.map(({ do: verb, used: count, limit: most }) => [
+        { class: 'fields allowed-actions' },
+        allowed.map(({ do: verb, used: count, limit: limit }) => [
           h('dt', null, ACTION_LABELS[verb] ?? verb),
           h(
             'dd',
-            { class: most && count >= most ? 'warn' : '' },
-            most ? `${count} of ${most} used` : `${count ? `${count} used, ` : ''}unlimited`,
+            { class: limit && count >= limit ? 'warn' : '' },
+            limit ? `${count} of ${limit} used` : `${count ? `${count} used, ` : ''}unlimited`,
           ),
         ]),
       ),
       h('h3', null, 'Stars'),
       h(
         'ul',
-        { class: 'star-lines' },
-        challenge.stars.map((most, i) =>
+        { class: 'star-thresholds' },
+        challenge.stars.map((limit, i) =>
           h(
             'li',
-            { class: start && starsFor(challenge, actionCount) === 3 - i ? 'now' : '' },
+            { class: start && computeStars(challenge, actionCount) === 3 - i ? 'current' : '' },
             starRating(3 - i),
-            `${i > 0 ? 'up to ' : ''}${most} actions${i === 0 ? ' (best known)' : ''}`,
+            `${i > 0 ? 'up to ' : ''}${limit} actions${i === 0 ? ' (best known)' : ''}`,
           ),
         ),
       ),
@@ -111,7 +111,7 @@ class ChallengePanel extends Component {
         h('button', { class: 'btn', onclick: () => this.app.seek(start) }, 'Try again'),
         h(
           'button',
-          { class: 'btn', 'aria-disabled': actionCount ? null : 'true', onclick: () => this.#undo(standing) },
+          { class: 'btn', 'aria-disabled': actionCount ? null : 'true', onclick: () => this.#undo(status) },
           'Undo',
         ),
       ),
@@ -131,7 +131,7 @@ class ChallengePanel extends Component {
       h('h3', null, `Hints (${this.#revealedHints} of ${hints.length} shown)`),
       hints
         .slice(0, this.#revealedHints)
-        .map(hint => h('p', { class: 'note hint-open' }, renderInline(hint, this.state.scenario))),
+        .map(hint => h('p', { class: 'note challenge-hint' }, renderInline(hint, this.state.scenario))),
       this.#revealedHints < hints.length &&
         h(
           'div',
@@ -158,12 +158,12 @@ class SolvedCard extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'scenario')
 
   /**
-   * The IDs of the branches that were already solved when the page loaded. They do not count toward this user's
-   * progress.
+   * The IDs of the branches that had already solved the challenge when the page loaded. These solutions are not
+   * saved as the user's own.
    * @type {Set<number>}
    */
   #alreadySolved = new Set()
-  /** The ID of the branch whose card the user dismissed. */
+  /** The ID of the branch for which the user dismissed the "Solved" card. */
   #dismissedBranch = 0
 
   connectedCallback() {
@@ -175,18 +175,12 @@ class SolvedCard extends Component {
   }
 
   render() {
-    const standing = challengeStatus(this.app.store)
+    const status = getChallengeStatus(this.app.store)
     const { scenario, branch } = this.state
     const shown = this.app.store.branch
-    if (
-      !standing?.solvedAt ||
-      !scenario ||
-      !shown ||
-      this.#dismissedBranch === branch ||
-      modelCheckerBranches.has(shown)
-    )
+    if (!status?.solvedAt || !scenario || !shown || this.#dismissedBranch === branch || modelCheckerBranches.has(shown))
       return []
-    const { challenge, stars: earned, actions: acts, solvedAt, start } = standing
+    const { challenge, stars: earned, actions: acts, solvedAt, start } = status
     const actions = acts.filter(action => action.seq <= solvedAt).length
     const { at: from } = shown.info
     if (this.state.access === 'act' && !this.#alreadySolved.has(branch) && solvedAt > from)
@@ -194,10 +188,10 @@ class SolvedCard extends Component {
     return [
       h(
         'section',
-        { class: 'question right solved', 'aria-label': 'Solved' },
+        { class: 'question correct solved', 'aria-label': 'Solved' },
         h(
           'div',
-          { class: 'question-head' },
+          { class: 'question-header' },
           starRating(earned),
           h('h2', { class: 'grow' }, `Solved in ${actions} actions`),
         ),
@@ -205,8 +199,8 @@ class SolvedCard extends Component {
         h('p', null, renderInline(challenge.solved, scenario)),
         h(
           'div',
-          { class: 'row question-foot' },
-          h('button', { class: 'btn quiet', onclick: () => this.#dismiss(branch) }, 'Review'),
+          { class: 'row question-footer' },
+          h('button', { class: 'btn ghost', onclick: () => this.#dismiss(branch) }, 'Review'),
           earned < 3 &&
             h(
               'button',

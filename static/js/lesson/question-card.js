@@ -6,7 +6,7 @@ import { Component, defineComponent, stateKeys } from '../components/component.j
 import { renderInline } from '../components/markdown.js'
 import { icon } from '../components/icons.js'
 import { recordAnswer } from '../app/progress.js'
-import { checkAnswer, questionAt, correctAnswer } from '../app/questions.js'
+import { checkAnswer, getQuestionAtCursor, getCorrectAnswer } from '../app/questions.js'
 
 /** @typedef {import('../app/questions.js').Answer} Answer */
 /** @typedef {import('../app/questions.js').OpenQuestion} Open */
@@ -21,7 +21,7 @@ class QuestionCard extends Component {
   static watchedKeys = stateKeys('cursor', 'branch', 'revision', 'playing', 'answers', 'scenario', 'pickedAnswer')
 
   #selectedChoice = -1
-  /** The key of the question that is displayed. */
+  /** The identifier ("section.step") of the displayed question, or '' if none is displayed. */
   #questionKey = ''
   /** The outcome of the last answer. It is cleared when the cursor moves. @type {AnswerResult|null} */
   #result = null
@@ -41,30 +41,33 @@ class QuestionCard extends Component {
    * @param {KeyboardEvent} event
    */
   handleEvent(event) {
-    const open = questionAt(this.app.store)
+    const open = getQuestionAtCursor(this.app.store)
     const target = /** @type {Element} */ (event.target)
     if (event.key === 'PageDown' && open && this.app.store.view.presenting && !this.state.playing) {
       event.preventDefault()
-      this.#showResult(open, correctAnswer(open, this.#receiverOf(open.message)))
+      this.#showResult(open, getCorrectAnswer(open, this.#getMessageReceiver(open.message)))
       return
     }
     if (!open?.question.choices || this.#result || event.ctrlKey || event.metaKey || event.altKey) return
-    if (target.closest('input, select, textarea, dialog, [role="menu"], .dg-headers, .dg-handles, rp-cluster')) return
+    if (
+      target.closest('input, select, textarea, dialog, [role="menu"], .diagram-headers, .diagram-handles, rp-cluster')
+    )
+      return
     const choice = CHOICE_LETTERS.indexOf(event.key.toUpperCase())
     if (event.key.length !== 1 || choice < 0 || choice >= open.question.choices.length) return
     event.preventDefault()
-    this.#choose(choice)
+    this.#selectChoice(choice)
   }
 
   /** @param {number} choice */
-  #choose(choice) {
+  #selectChoice(choice) {
     this.#selectedChoice = choice
     this.refresh()
   }
 
   refresh() {
     const { pickedAnswer, cursor } = this.state
-    const open = questionAt(this.app.store)
+    const open = getQuestionAtCursor(this.app.store)
     if (pickedAnswer && open) {
       this.app.store.set({ pickedAnswer: null })
       this.#submitAnswer(open, pickedAnswer)
@@ -78,7 +81,7 @@ class QuestionCard extends Component {
 
   render() {
     if (this.#result) return [this.#renderResult(this.#result)]
-    const open = this.state.playing ? null : questionAt(this.app.store)
+    const open = this.state.playing ? null : getQuestionAtCursor(this.app.store)
     return open ? [this.#renderQuestion(open)] : []
   }
 
@@ -88,19 +91,19 @@ class QuestionCard extends Component {
     const instruction = message ? 'Click a message to answer. (This won’t deliver it.)' : 'Click a node to answer.'
     return h(
       'section',
-      { class: 'question', key: open.key, 'aria-labelledby': 'question-words' },
+      { class: 'question', key: open.key, 'aria-labelledby': 'question-title' },
       this.#renderHeader(open, renderInline(words, this.state.scenario)),
       choices
         ? h(
             'div',
-            { class: 'question-choices', role: 'group', 'aria-labelledby': 'question-words' },
+            { class: 'question-choices', role: 'group', 'aria-labelledby': 'question-title' },
             choices.map((choice, i) =>
               h(
                 'button',
                 {
                   class: 'btn question-choice',
                   'aria-pressed': String(i === this.#selectedChoice),
-                  onclick: () => this.#choose(i),
+                  onclick: () => this.#selectChoice(i),
                 },
                 h('span', { class: 'question-letter', 'aria-hidden': 'true' }, CHOICE_LETTERS[i]),
                 h('span', null, renderInline(choice.text, this.state.scenario)),
@@ -110,8 +113,8 @@ class QuestionCard extends Component {
         : h('p', { class: 'muted' }, instruction),
       h(
         'div',
-        { class: 'row question-foot' },
-        h('button', { class: 'btn quiet', onclick: () => this.#skip(open) }, 'Just show me'),
+        { class: 'row question-footer' },
+        h('button', { class: 'btn ghost', onclick: () => this.#skipQuestion(open) }, 'Just show me'),
         choices &&
           h(
             'button',
@@ -130,8 +133,8 @@ class QuestionCard extends Component {
   #renderHeader({ number, total }, title) {
     return h(
       'div',
-      { class: 'question-head' },
-      h('h2', { id: 'question-words', class: 'grow' }, title),
+      { class: 'question-header' },
+      h('h2', { id: 'question-title', class: 'grow' }, title),
       total > 1 && h('p', { class: 'small muted' }, `Question ${number} of ${total}`),
     )
   }
@@ -140,7 +143,7 @@ class QuestionCard extends Component {
   #renderResult({ open, verdict, correct }) {
     return h(
       'section',
-      { class: `question ${verdict.right ? 'right' : 'wrong'}`, key: 'told' },
+      { class: `question ${verdict.right ? 'correct' : 'incorrect'}`, key: 'narration' },
       this.#renderHeader(open, [
         `${verdict.right ? 'Correct' : 'Not quite'}: “`,
         renderInline(verdict.text, this.state.scenario),
@@ -156,20 +159,24 @@ class QuestionCard extends Component {
         ),
       h(
         'div',
-        { class: 'row question-foot' },
+        { class: 'row question-footer' },
         h('button', { class: 'btn primary', onclick: () => this.#resumePlayback() }, 'See it happen', icon('on')),
       ),
     )
   }
 
   /** Returns the ID of the node that receives the message, or undefined if `message` is 0. @param {number} message */
-  #receiverOf(message) {
+  #getMessageReceiver(message) {
     return message ? this.app.store.branch?.journal.message(message).message.o : undefined
   }
 
   /** @param {Open} open @param {Answer} answer */
   #submitAnswer(open, answer) {
-    const verdict = checkAnswer(open, answer, 'message' in answer ? this.#receiverOf(answer.message) : undefined)
+    const verdict = checkAnswer(
+      open,
+      answer,
+      'message' in answer ? this.#getMessageReceiver(answer.message) : undefined,
+    )
     const name = this.state.scenario?.name
     if (name) recordAnswer(name, open.key, verdict.right, open.total)
     this.#showResult(open, verdict)
@@ -183,7 +190,7 @@ class QuestionCard extends Component {
     this.#result = {
       open,
       verdict,
-      correct: correctAnswer(open, this.#receiverOf(open.message)),
+      correct: getCorrectAnswer(open, this.#getMessageReceiver(open.message)),
       cursor: this.state.cursor,
     }
     this.app.store.set({ answers: new Map([...this.state.answers, [open.key, verdict.right]]) })
@@ -191,7 +198,7 @@ class QuestionCard extends Component {
   }
 
   /** Skips the question and resumes playback. @param {Open} open */
-  #skip(open) {
+  #skipQuestion(open) {
     this.app.store.set({ answers: new Map([...this.state.answers, [open.key, false]]) })
     this.#resumePlayback()
   }

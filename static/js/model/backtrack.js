@@ -9,7 +9,8 @@ import { changedValue } from './state.js'
  * @param {number} node
  * @param {number} upTo
  * @param {(e: import('./types.js').Event) => boolean} predicate
- * @returns {number} the node's last event at or before `upTo` that satisfies `predicate`, or 0 if there is none
+ * @returns {number} the sequence number of the node's last event at or before `upTo` that satisfies `predicate`, or
+ *   0 if there is none
  */
 export function findLastEvent(journal, node, upTo, predicate) {
   for (let seq = upTo; seq > 0; seq--) {
@@ -23,11 +24,11 @@ export function findLastEvent(journal, node, upTo, predicate) {
  * @param {Journal} journal
  * @param {number} node
  * @param {number} upTo
- * @param {(e: import('./types.js').Event) => number|undefined} value  returns the new value that an event sets, or
- *   undefined if the event does not change it
+ * @param {(e: import('./types.js').Event) => number|undefined} value  returns the tracked value, such as the commit
+ *   index, that an event sets, or undefined if the event does not change it
  * @param {number} min
- * @returns {number} the event since which the value has been at least `min`, or 0 if the value is lower as of
- *   `upTo`
+ * @returns {number} the sequence number of the event that raised the tracked value to `min` or higher, or 0 if the
+ *   value is below `min` after event `upTo`
  */
 export function findThresholdEvent(journal, node, upTo, value, min) {
   let first = 0

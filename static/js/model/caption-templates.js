@@ -1,7 +1,7 @@
 /**
- * Caption templates for the notes that nodes record, written for readers who have not read the Raft paper. If an
- * event has several notes, the one listed first in CAPTION_TEMPLATES supplies the caption. A note without a template
- * is captioned with the node's name followed by the note's own text.
+ * Templates for the plain-language captions that explain a node's decisions. A node records each decision as a note,
+ * and CAPTION_TEMPLATES maps note names to captions. A note without a template is captioned with the node's name
+ * followed by the note's own text.
  *
  * @typedef {import('./majorities.js').QuorumTally} QuorumTally
  * @typedef {import('./journal.js').Journal} Journal
@@ -14,7 +14,7 @@
  * @property {Message} [m]  the message that the node handled
  * @property {string} at  the name of the node at which the event happened
  * @property {string} from  the name of the message's sender
- * @property {any[]} args  the note's arguments
+ * @property {any[]} args  the values that the node recorded with its decision, such as a term or a log index
  *
  * @typedef {0|1|2} Weight  A caption's importance: 2 marks a key event, 1 an ordinary event, and 0 a routine event
  *   that is captioned only when the user triggers it manually.
@@ -26,12 +26,15 @@ import { formatList, nodeName } from './names.js'
 import { changedValue } from './state.js'
 
 /** Returns the name of the candidate that a node has already voted for, or "itself". @param {CaptionContext} context */
-const votedForName = ({ e, args: [voted] }) => (voted === e.at ? 'itself' : nodeName(voted))
+const formatVotedFor = ({ e, args: [voted] }) => (voted === e.at ? 'itself' : nodeName(voted))
 
 /**
- * The weight and template of each note's caption, in priority order. In a template, {at} is the node's name, {from}
- * is the sender's name, and the other placeholders are the note's arguments (see formatNoteTemplate). Captions of
- * rejected votes must give their reason after "because", since the "Why?" summary quotes that clause.
+ * Maps each note name to its caption's importance and text. If an event has several notes, the first one listed here
+ * is used.
+ *
+ * In a template, {at} is the node's name, {from} is the sender's name, and the other placeholders are the note's
+ * arguments (see formatNoteTemplate). Captions of rejected votes must give their reason after "because", since the
+ * "Why?" summary quotes that clause.
  * @type {Record<string, [Weight, (string|((t: CaptionContext) => string))?]>}
  */
 export const CAPTION_TEMPLATES = {
@@ -69,7 +72,7 @@ export const CAPTION_TEMPLATES = {
   'already-voted': [
     2,
     t =>
-      `${t.at} does not vote for ${t.from} because it has already voted for ${votedForName(t)} in term ${t.args[1]}.`,
+      `${t.at} does not vote for ${t.from} because it has already voted for ${formatVotedFor(t)} in term ${t.args[1]}.`,
   ],
   'vote-stale-term': [
     2,
@@ -218,7 +221,8 @@ const formatTallies = tallies =>
 
 /**
  * @param {QuorumTally[]} tallies
- * @returns {string} the end of a sentence about a tally, which says how far the tally is from a majority
+ * @returns {string} the end of a sentence that says how many more nodes are needed, such as ", one short of a
+ *   majority."
  */
 function formatShortfall(tallies) {
   const shortfall = tallies[0].needed - tallies[0].count

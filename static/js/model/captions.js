@@ -1,5 +1,6 @@
 /**
- * Builds the captions that narrate a run in plain language, and finds the key events that a reader can step through.
+ * Builds the captions that narrate a run in plain language. It also finds the key events, such as elections and
+ * commits, that the user can jump between.
  *
  * @typedef {import('./types.js').Event} Event
  * @typedef {import('./journal.js').Journal} Journal
@@ -9,8 +10,8 @@
  * @property {string} text  one or two short sentences that describe the event
  * @property {string} details  the full text of the node's notes, or '' if it recorded none
  * @property {string} section  the relevant section of the paper, such as "§5.2", or '' if there is none
- * @property {import('./causes.js').WhyTarget} target  the subject of the caption's "Why?" button
- * @property {1|2} weight  2 for a key event, otherwise 1
+ * @property {import('./causes.js').WhyTarget} target  the event that the caption's "Why?" button explains
+ * @property {1|2} weight  the caption's importance: 2 for a key event such as an election or a commit, otherwise 1
  */
 import { CAPTION_TEMPLATES } from './caption-templates.js'
 import { upperBound } from './binary-search.js'
@@ -22,14 +23,18 @@ import { FOLLOWER, LEADER, isClient } from './types.js'
 import { formatNoteTemplate, isReply, noteTexts, toSentence } from './format.js'
 
 /**
- * Caption priorities. Among the events of one step, a caption replaces only captions of the same or a lower priority.
+ * Caption priorities, from lowest to highest. When one step produces several events, a later caption replaces an
+ * earlier one unless its priority is lower.
  */
 const HIDDEN = 0
 const LOW = 1
 const NORMAL = 2
 const KEY_EVENT = 3
 
-/** The rank of each note in CAPTION_TEMPLATES. The note with the lowest rank supplies an event's caption. */
+/**
+ * Maps each note name to its position in CAPTION_TEMPLATES. If an event has several notes, the earliest one supplies
+ * the caption.
+ */
 const NOTE_RANKS = new Map(Object.keys(CAPTION_TEMPLATES).map((name, i) => [name, i]))
 
 /**
@@ -53,7 +58,7 @@ function findPrimaryNote(e) {
 }
 
 /**
- * @param {string} name  the name of the event's primary note
+ * @param {string} name  the name of the note that supplies the event's caption
  * @param {Event} e
  * @param {Journal} journal
  * @returns {typeof CAPTION_TEMPLATES[string]}
@@ -65,7 +70,8 @@ function findTemplate(name, e, journal) {
 
 /**
  * @param {Event} e
- * @returns {import('./types.js').Note|undefined} the note that records a deviation from Raft, if a toggled rule caused one
+ * @returns {import('./types.js').Note|undefined} the note that says that the node deviated from standard Raft
+ *   because a rule was changed, or undefined if it did not
  */
 const findDeviation = e => e.why?.find(([name]) => NOTES[name]?.departs)
 
@@ -102,7 +108,7 @@ function isFirstLeaderContact(e, journal) {
 }
 
 /** @param {Event} e @param {Journal} journal @returns {number} */
-function captionPriority(e, journal) {
+function getCaptionPriority(e, journal) {
   if (findDeviation(e) || leaderStepsDown(e, journal) || isFirstLeaderContact(e, journal)) return KEY_EVENT
   const note = findPrimaryNote(e)
   if (note) {
@@ -122,7 +128,7 @@ function captionPriority(e, journal) {
  * @returns {Caption|null} the event's caption, or null if the event is too routine to have one
  */
 export function buildCaption(e, journal) {
-  const priority = captionPriority(e, journal)
+  const priority = getCaptionPriority(e, journal)
   if (priority === HIDDEN) return null
   const note = findPrimaryNote(e)
   const deviation = findDeviation(e)
@@ -193,7 +199,7 @@ class CaptionIndex {
       const e = journal.event(seq)
       const before = journal.event(seq - 1)
       if (before?.a !== e.a || before?.v !== e.v) this.#maxPriority = HIDDEN
-      const priority = captionPriority(e, journal)
+      const priority = getCaptionPriority(e, journal)
       if (priority === HIDDEN || priority < this.#maxPriority) continue
       this.#maxPriority = priority
       this.captions.push(seq)
@@ -227,7 +233,7 @@ export function getCaptionIndex(journal) {
 /**
  * @param {Journal} journal
  * @param {number} cursor
- * @returns {Caption|null} the caption to show at the cursor, which belongs to the latest captioned event at or before it
+ * @returns {Caption|null} the caption of the latest captioned event at or before `cursor`, or null if there is none
  */
 export function captionAt(journal, cursor) {
   const { captions } = getCaptionIndex(journal)

@@ -6,8 +6,9 @@
  * @typedef {import('./journal.js').Journal} Journal
  *
  * @typedef {{commit: number, index: number} | {vote: number} | {role: number} | {term: number} | {entry: number, index: number} |
- *   {event: number}} WhyTarget  The subject of a question. The first property holds a node ID, except in `event`,
- *   which holds a sequence number. An `entry` target may name an entry that has since been deleted.
+ *   {event: number}} WhyTarget  The fact that a "Why?" question asks about. For example, {commit: 2, index: 5} asks
+ *   why node 2 committed entry 5, and {event: 9} asks why event 9 happened. An `entry` target may name an entry
+ *   that has since been deleted.
  * @typedef {{because: string, events: number[], steps: {seq: number, text: string}[]}} Explanation
  */
 import { FOLLOWER, LEADER } from './types.js'
@@ -17,11 +18,11 @@ import { changedValue } from './state.js'
 import { findCommitEvent, findLastEvent, findThresholdEvent } from './backtrack.js'
 
 /**
- * Explains how the target came to be.
+ * Explains why a fact such as a commit, a vote or a role change happened, by tracing the events that caused it.
  * @param {Journal} journal
  * @param {WhyTarget} target
  * @param {{upTo?: number}} [options] `upTo` is the last event to consider; it defaults to the end of the journal
- * @returns {Explanation} the summary and the causal events in order, which are empty if there is nothing to explain
+ * @returns {Explanation} a summary and the causing events in order; both are empty if no event caused the target
  */
 export function explainCause(journal, target, { upTo = journal.length } = {}) {
   const tracer = new CauseTracer(journal)
@@ -34,7 +35,7 @@ export function explainCause(journal, target, { upTo = journal.length } = {}) {
   return {
     because: seq ? summarizeCause(journal, resolved, seq) : '',
     events,
-    steps: shown.map(eventSeq => ({ seq: eventSeq, text: stepText(journal, eventSeq) })),
+    steps: shown.map(eventSeq => ({ seq: eventSeq, text: describeCauseStep(journal, eventSeq) })),
   }
 }
 
@@ -43,7 +44,7 @@ export function explainCause(journal, target, { upTo = journal.length } = {}) {
  * @param {number} seq
  * @returns {string} the event's caption text, even for an event that is too routine to show a caption
  */
-function stepText(journal, seq) {
+function describeCauseStep(journal, seq) {
   const e = journal.event(seq)
   return buildCaption(e, journal)?.text ?? captionSentence(e, journal)
 }
@@ -51,7 +52,8 @@ function stepText(journal, seq) {
 /**
  * @param {Journal} journal
  * @param {number} seq
- * @returns {WhyTarget} the most important lasting change that the event made, or the event itself if it made none
+ * @returns {WhyTarget} the event's most important state change, such as an election win or a commit, or the event
+ *   itself if it changed nothing
  */
 function targetForEvent(journal, seq) {
   const e = journal.event(seq)
@@ -80,7 +82,7 @@ class CauseTracer {
   }
 
   /**
-   * Adds an event and all of its transitive causes.
+   * Adds an event to the causal chain, together with all of its direct and indirect causes.
    * @param {number} seq  the event's sequence number; 0 adds nothing
    * @returns {number} the `seq` argument, for chaining
    */
@@ -93,7 +95,7 @@ class CauseTracer {
   /**
    * @param {WhyTarget} target
    * @param {number} upTo
-   * @returns {number} the event that established the target, or 0 if there is none
+   * @returns {number} the sequence number of the event that made `target` true, or 0 if there is none
    */
   traceTarget(target, upTo) {
     if ('event' in target) return this.addWithCauses(target.event)
@@ -125,7 +127,7 @@ class CauseTracer {
   }
 
   /**
-   * Adds the event in which a node won its election and the votes that it counted.
+   * Adds the event in which a node won its election, and the votes that it counted, to the causal chain.
    * @param {number} node
    * @param {number} elected the event in which the node became leader
    */
@@ -135,12 +137,12 @@ class CauseTracer {
       const e = this.journal.event(seq)
       if (e.at !== node) continue
       if (changedValue(e, 'granted')) this.addWithCauses(seq)
-      if (e.k === 'timeout' || this.eventMessage(seq)?.message.y === 'tn') break
+      if (e.k === 'timeout' || this.findEventMessage(seq)?.message.y === 'tn') break
     }
   }
 
   /**
-   * Adds the node's election if the node is the leader as of event `upTo`.
+   * Adds the node's election to the causal chain if the node is the leader after event `upTo`.
    * @param {number} node
    * @param {number} upTo
    */
@@ -153,7 +155,7 @@ class CauseTracer {
    * @param {number} seq
    * @returns {import('./journal.js').MessageLifecycle|undefined} the lifecycle of the message that the event concerns, if any
    */
-  eventMessage(seq) {
+  findEventMessage(seq) {
     const { m } = this.journal.event(seq)
     return m ? this.journal.message(m) : undefined
   }
@@ -174,7 +176,7 @@ class CauseTracer {
     )
     if (!seq) return 0
     this.addWithCauses(seq)
-    const m = this.eventMessage(seq)
+    const m = this.findEventMessage(seq)
     if (m?.message.y === 'ae') this.traceEntry(m.message.f, index, m.created)
     else this.traceLeadership(node, seq)
     return seq
@@ -201,7 +203,8 @@ class CauseTracer {
   }
 
   /**
-   * Traces an entry that a snapshot covers, either to the node's earlier log or to the leader that sent the snapshot.
+   * Traces the origin of a compacted entry. The entry came either from the node's own log or from the leader that
+   * sent the snapshot.
    * @param {number} node
    * @param {number} index
    * @param {number} upTo
@@ -212,7 +215,7 @@ class CauseTracer {
     if (!seq) return 0
     const { log } = this.journal.at(seq - 1).nodes[node]
     if (index > log.snapshotIndex) this.addWithCauses(seq)
-    const m = this.eventMessage(seq)
+    const m = this.findEventMessage(seq)
     const installed = m?.message.y === 'is' && log.term(m.message.li ?? 0) !== m.message.lt
     if (installed) this.traceEntry(m.message.f, index, m.created)
     else this.traceEntry(node, index, seq - 1)
@@ -229,7 +232,7 @@ class CauseTracer {
     const seq = findCommitEvent(this.journal, node, index, upTo)
     if (!seq) return 0
     this.addWithCauses(seq)
-    const m = this.eventMessage(seq)
+    const m = this.findEventMessage(seq)
     if (m?.message.y === 'ae' || m?.message.y === 'is') {
       this.traceCommit(m.message.f, index, m.created)
       return seq

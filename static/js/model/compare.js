@@ -12,7 +12,7 @@ import { messageText, noteTexts } from './format.js'
  * @returns {number} the first event at which the runs differ, or 0 if they are equal or one is a prefix of the
  *   other
  */
-export function firstDifference(a, b) {
+export function findFirstDifference(a, b) {
   const commonLength = Math.min(a.length, b.length)
   for (let seq = 1; seq <= commonLength; seq++) {
     const x = a.event(seq)
@@ -23,8 +23,8 @@ export function firstDifference(a, b) {
 }
 
 /**
- * Describes what a node does at event `seq` of run `here` but not of run `there`. It reports the first category that
- * differs: notes, sent messages, readable state changes, or raw field changes.
+ * Describes what a node does at event `seq` in run `here` that it does not do in run `there`. It compares the node's
+ * notes, then its sent messages, then its state changes, and reports the first difference.
  * @param {Journal} here @param {Journal} there @param {number} seq
  * @returns {string} the node's name and the difference, such as "N-1: votes for N-3"
  */
@@ -41,7 +41,8 @@ export function describeDivergence(here, there, seq) {
 
 /**
  * @param {import('./types.js').Event} event
- * @returns {string[][]} descriptions of the event by category, from the most to the least readable
+ * @returns {string[][]} four lists that describe the event: its notes, its sent messages, its readable state
+ *   changes and its raw field changes
  */
 function describeByCategory(event) {
   return [

@@ -5,7 +5,7 @@ import { ENTRIES } from './schema.js'
 /** @typedef {import('./types.js').Entry} Entry */
 
 /** @param {Entry} entry @returns {typeof ENTRIES[number]} the schema's description of the entry's kind */
-function entryKind(entry) {
+function getEntryKind(entry) {
   const form = entry.length === 1 ? 'alone' : 'command'
   const kind = ENTRIES.find(candidate =>
     entry[3] === undefined ? candidate.form === form : candidate.name === entry[3],
@@ -22,9 +22,9 @@ export const REGISTER_COMMAND = 'register'
 
 /**
  * @param {Entry} entry
- * @returns {string} the client's command, or for other entries the kind's label followed by the entry's text
+ * @returns {string} the client's command, or for a no-op or configuration entry, its kind and text
  */
-export const formatEntry = entry => commandOf(entry) || `${entryKind(entry).label} ${entry[2] ?? ''}`.trim()
+export const formatEntry = entry => commandOf(entry) || `${getEntryKind(entry).label} ${entry[2] ?? ''}`.trim()
 
 /**
  * Abbreviated formats for client commands, keyed by verb.

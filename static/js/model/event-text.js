@@ -11,22 +11,22 @@ import { nodeName, nodeIdsInSet } from './names.js'
 import { describeNetwork } from './network-text.js'
 import {
   capitalize,
-  clientReasonText,
+  formatClientReason,
   deviationTexts,
   messageText,
   noteTexts,
   roleName,
-  spokenName,
+  messageDisplayName,
   formatTime,
   isForcedElection,
-  overridesText,
+  formatOverrides,
 } from './format.js'
 
 /**
  * @param {Event} e
  * @param {Journal} journal
- * @returns {string} the event, the node's notes and the state changes, such as "N-1’s election timer expires
- *   (candidate, term 1)"
+ * @returns {string} a sentence that gives the event, its reasons and its state changes, such as "N-1’s election
+ *   timer expires (candidate, term 1)"
  */
 export function eventSentence(e, journal) {
   const notes = noteTexts(e)
@@ -57,7 +57,7 @@ export function describeEvent(e, journal) {
     case 'heartbeat':
       return `${at}’s heartbeat timer fires`
     case 'ask':
-      return `${clientName(m?.f)} sends ${at} a request: ${m?.x ?? ''}${e.text ? ` (${clientReasonText(e)})` : ''}`
+      return `${clientName(m?.f)} sends ${at} a request: ${m?.x ?? ''}${e.text ? ` (${formatClientReason(e)})` : ''}`
     case 'send':
       return `${at} sends ${m ? `the ${messageNoun(m)} to ${endpointName(m.o)}` : 'a message'}`
     case 'handle':
@@ -65,7 +65,7 @@ export function describeEvent(e, journal) {
         ? `${clientName(e.at)} receives ${nodeName(m.f)}’s response: ${messageText(m)}`
         : `${at} handles the ${m ? `${messageNoun(m)} from ${endpointName(m.f)} (${messageText(m)})` : ''}`
     case 'lose':
-      return `${capitalize(name)} is lost${e.text ? `: ${clientReasonText(e)}` : ''}`
+      return `${capitalize(name)} is lost${e.text ? `: ${formatClientReason(e)}` : ''}`
     case 'drop':
       return `${capitalize(name)} is dropped manually`
     case 'duplicate':
@@ -85,11 +85,11 @@ export function describeEvent(e, journal) {
     case 'wipe':
       return `${at}’s disk is wiped`
     case 'network':
-      return networkSentence(e, journal)
+      return describeNetworkEvent(e, journal)
     case 'edit':
       return `${at} is edited manually`
     case 'clock':
-      return clockSentence(e)
+      return describeClockEvent(e)
     case 'stepdown':
       return `${at} is forced to step down`
     case 'forget':
@@ -110,7 +110,7 @@ export function describeEvent(e, journal) {
       return `${at} flushes a write to disk`
     case 'configure':
       return e.text
-        ? `${at} now has custom settings: ${overridesText(e.text)}`
+        ? `${at} now has custom settings: ${formatOverrides(e.text)}`
         : `${at} returns to the cluster-wide settings`
   }
   return throwUnknownKind(e.k)
@@ -126,10 +126,10 @@ const clientName = id => capitalize(endpointName(id || CLIENT))
  * Returns a message's name without a "client" prefix, which is redundant in a sentence that names the client.
  * @param {import('./types.js').Message} m
  */
-const messageNoun = m => spokenName(m).replace(/^client /, '')
+const messageNoun = m => messageDisplayName(m).replace(/^client /, '')
 
 /** @param {Event} e @param {Journal} journal */
-function networkSentence(e, journal) {
+function describeNetworkEvent(e, journal) {
   const links = e.net ?? []
   const restored = links.every(l => l[2] === 0)
   const handling = `, and its messages are ${links.some(l => l[2] === HOLDING) ? 'held' : 'dropped'}`
@@ -142,13 +142,16 @@ function networkSentence(e, journal) {
 }
 
 /** @param {Event} e */
-function clockSentence(e) {
+function describeClockEvent(e) {
   const timers = changedValue(e, 'timers')
   if (timers !== undefined) return timers ? 'The timers start running' : 'The timers are stopped'
   return `The clock advances to ${formatTime(e.t ?? 0)}`
 }
 
-/** @param {Event} e @returns {string[]} descriptions of the event's state changes that are of interest to a reader */
+/**
+ * @param {Event} e
+ * @returns {string[]} short descriptions of the event's main state changes, such as "term 2" or "votes for N-1"
+ */
 export function describeChanges(e) {
   if (e.k === 'start') return []
   const out = []

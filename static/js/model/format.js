@@ -21,7 +21,8 @@ export const roleName = role => ROLES[role].name
 
 /**
  * @param {import('./types.js').NodeState} n
- * @param {string} [nonVoterStatus]  the node's non-voter status, which replaces its role
+ * @param {string} [nonVoterStatus]  a status such as "catching up" to show instead of the role, if the node is not
+ *   a voter
  * @returns {string} a summary such as "leader, term 2, paused"
  */
 export function describeNodeState(n, nonVoterStatus) {
@@ -51,7 +52,7 @@ export const messageFamily = m => MESSAGES[m.y].family
 export const isReply = m => MESSAGES[m.y].reply ?? false
 
 /** @param {Message} m @returns {string} the message's name for use in a sentence, such as "pre-vote request" */
-export const spokenName = m => findMessageFormat(m).spoken
+export const messageDisplayName = m => findMessageFormat(m).spoken
 
 /** @param {Message} m @returns {number} the term that the message carries, or -1 if its type has no term */
 const messageTerm = m =>
@@ -64,7 +65,7 @@ const messageTerm = m =>
 
 /**
  * @param {Message} m
- * @returns {MessageLabel[]} the message's labels from longest to shortest; the shortest is the term alone, if there is one
+ * @returns {MessageLabel[]} alternative arrow labels for the message, from longest to shortest
  */
 export function messageLabels(m) {
   const { words, more = '' } = findMessageFormat(m)
@@ -75,21 +76,21 @@ export function messageLabels(m) {
 }
 
 /** @param {MessageLabel} label @returns {string} the label as text, such as "RequestVote t2 · last 3/t1" */
-export const labelText = ({ word, term, more }) =>
+export const formatMessageLabel = ({ word, term, more }) =>
   [word, term >= 0 && `t${term}`, more && `· ${more}`].filter(Boolean).join(' ')
 
 /** @param {Message} m @returns {string} the text of the message's longest label */
-export const messageText = m => labelText(messageLabels(m)[0])
+export const messageText = m => formatMessageLabel(messageLabels(m)[0])
 
 /**
  * @param {Message} m
  * @returns {string} a full description, such as "vote request from N-1 to N-2: RequestVote t2 last 3/t1"
  */
 export const describeMessage = m =>
-  `${spokenName(m)} from ${nodeName(m.f)} to ${nodeName(m.o)}: ${formatMessageTemplate(findMessageFormat(m).whole, m)}`
+  `${messageDisplayName(m)} from ${nodeName(m.f)} to ${nodeName(m.o)}: ${formatMessageTemplate(findMessageFormat(m).whole, m)}`
 
 /** @param {{hold: number, outbox?: boolean}} p @returns {string} the delivery status of a pending message */
-export function pendingStatus(p) {
+export function describeDeliveryStatus(p) {
   if (p.hold === HELD) return 'delayed'
   if (p.hold === HELD_AT_LINK) return 'held on a cut link'
   return p.outbox ? 'in the outbox' : 'pending'
@@ -100,20 +101,20 @@ export function pendingStatus(p) {
  * @returns {string} the accessible name of a pending message's button
  */
 export function describePendingMessage(p) {
-  const spoken = spokenName(p.m)
+  const spoken = messageDisplayName(p.m)
   const copy = p.m.of ? `copy of ${/^[aeiou]/.test(spoken) ? 'an' : 'a'} ` : ''
-  return `${copy}${spoken} from ${nodeName(p.m.f)} to ${nodeName(p.m.o)}, ${pendingStatus(p)}`
+  return `${copy}${spoken} from ${nodeName(p.m.f)} to ${nodeName(p.m.o)}, ${describeDeliveryStatus(p)}`
 }
 
 /**
- * Returns the text of each note in an event, with its citation. If the node deviated from a section of the paper,
- * only the deviation cites that section. It mirrors Explain in raft/note.go.
+ * Returns the text of each note in an event, followed by its section of the Raft paper. If the node deviated from a
+ * section, the event's other notes omit that section number. It mirrors Explain in raft/note.go.
  * @param {Event} e @returns {string[]}
  */
 export function noteTexts(e) {
   const notes = e.why ?? []
   const deviatedSections = notes.flatMap(([name]) => (NOTES[name]?.departs ? noteSections(name) : []))
-  return notes.map(note => noteText(note, deviatedSections))
+  return notes.map(note => formatNote(note, deviatedSections))
 }
 
 /** @param {string} name the name of a note */
@@ -121,10 +122,10 @@ const noteSections = name => (NOTES[name]?.section ?? '').split(', ')
 
 /**
  * @param {Note} note
- * @param {string[]} deviatedSections  the sections from which the node deviated in this event
+ * @param {string[]} deviatedSections  the sections of the Raft paper that the node violated in this event
  * @returns {string}
  */
-function noteText([name, ...args], deviatedSections) {
+function formatNote([name, ...args], deviatedSections) {
   const definition = NOTES[name]
   if (!definition) return name.replaceAll('-', ' ')
   const text = formatNoteTemplate(definition.text, args)
@@ -148,10 +149,11 @@ export const formatNoteTemplate = (template, args) =>
 
 /**
  * @param {Event} e
- * @returns {string[]} the text of each deviation from Raft that a toggled rule caused in this event
+ * @returns {string[]} a description of each way in which a changed rule made the node deviate from standard Raft in
+ *   this event
  */
 export const deviationTexts = e =>
-  (e.why ?? []).filter(([name]) => NOTES[name]?.departs).map(note => noteText(note, []))
+  (e.why ?? []).filter(([name]) => NOTES[name]?.departs).map(note => formatNote(note, []))
 
 /**
  * @param {Event} e
@@ -179,12 +181,12 @@ export function toSentence(text) {
 export const capitalize = text => text.charAt(0).toUpperCase() + text.slice(1)
 
 /**
- * Returns the display text for the reason why a client sent a request or ignored a response. The journal stores these
- * reasons in a fixed wording (see raft/sim/clients.go), which is not meant for display.
+ * Returns the text to display for why a client sent a request or ignored a response. It translates the fixed phrases
+ * stored in the journal (see raft/sim/clients.go), such as "sent again" to "retry".
  * @param {{text?: string}} e  an event that sends a client request or loses a response
  * @returns {string} the reason, or '' if the event has none
  */
-export function clientReasonText(e) {
+export function formatClientReason(e) {
   return (e.text ?? '')
     .replace(/^sent again$/, 'retry')
     .replace(/^goes where it was sent$/, 'following a redirect')
@@ -196,8 +198,8 @@ export function clientReasonText(e) {
 /**
  * Returns the display text for a node's overrides. The journal stores the clock speed in parts per thousand, but the
  * page shows it as a percentage.
- * @param {string} overrides  the overrides in the journal's wording
+ * @param {string} overrides  the node's custom settings, as the journal stores them
  */
-export function overridesText(overrides) {
+export function formatOverrides(overrides) {
   return overrides.replace(/clock at (\d+) ‰/, (_, perMille) => `clock speed ${Number(perMille) / 10}%`)
 }

@@ -181,16 +181,16 @@ export const GLOSSARY = [
 ]
 
 /** Maps every name and alias to its glossary entry. @type {Map<string, GlossaryEntry>} */
-const ENTRIES_BY_FORM = new Map(
+const ENTRIES_BY_PHRASE = new Map(
   GLOSSARY.flatMap(term => [term.name, ...(term.aliases ?? [])].map(form => [form, term])),
 )
 
 /**
- * Matches any name or alias as a whole word. Longer forms come first, so that "heartbeat timer" wins over
+ * Matches any glossary name or alias as a whole word. Longer phrases come first, so that "heartbeat timer" wins over
  * "heartbeat".
  */
 const TERM_PATTERN = new RegExp(
-  `(?<![\\w-])(${[...ENTRIES_BY_FORM.keys()].sort((a, b) => b.length - a.length).join('|')})(?![\\w-])`,
+  `(?<![\\w-])(${[...ENTRIES_BY_PHRASE.keys()].sort((a, b) => b.length - a.length).join('|')})(?![\\w-])`,
   'gi',
 )
 
@@ -200,11 +200,11 @@ const TERM_PATTERN = new RegExp(
  * @param {Set<GlossaryEntry>} [seen]  terms to skip because they were found earlier; newly found terms are added to the set
  * @returns {(string|{text: string, term: GlossaryEntry})[]} the text as a sequence of plain strings and matched terms
  */
-export function findTerms(text, seen = new Set()) {
+export function findGlossaryTerms(text, seen = new Set()) {
   const pieces = []
   let end = 0
   for (const found of text.matchAll(TERM_PATTERN)) {
-    const term = ENTRIES_BY_FORM.get(found[0]) ?? ENTRIES_BY_FORM.get(found[0].toLowerCase())
+    const term = ENTRIES_BY_PHRASE.get(found[0]) ?? ENTRIES_BY_PHRASE.get(found[0].toLowerCase())
     if (!term || seen.has(term)) continue
     seen.add(term)
     pieces.push(text.slice(end, found.index), { text: found[0], term })

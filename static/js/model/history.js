@@ -6,11 +6,11 @@
  * @typedef {import('./journal.js').Journal} Journal
  *
  * @typedef {import('./requests.js').ClientRequest & {client: number, column: number, top: number, bottom: number, violating: boolean}} Operation
- *   `top` and `bottom` are zero-based rows, and `violating` marks an operation that is part of a linearizability
- *   violation.
+ *   A client request and its position in the layout. `top` and `bottom` are zero-based rows. `violating` is true if
+ *   the request is part of a linearizability violation.
  * @typedef {{client: number, column: number, columns: number}} ClientLane
- * @typedef {{lines: ClientLane[], operations: Operation[], rows: number, omitted: number}} ClientHistory  `omitted` is the
- *   number of older operations that are not shown.
+ * @typedef {{lines: ClientLane[], operations: Operation[], rows: number, omitted: number}} ClientHistory  The
+ *   layout of the clients' operations. `omitted` is the number of older operations that are not shown.
  */
 
 import { listClientRequests } from './requests.js'
@@ -24,8 +24,8 @@ const MAX_OPERATIONS = 40
  * @param {number} upTo  the last event to include
  * @param {number} clients  the number of clients
  * @param {boolean} autoRetry  whether clients retry automatically after a redirect or a retry response
- * @param {number[]} violatingEvents  the request events that a linearizability violation names; these operations are always
- *   shown
+ * @param {number[]} violatingEvents  the sequence numbers of the requests involved in a linearizability violation,
+ *   which are shown however old they are
  * @returns {ClientHistory}
  */
 export function layoutHistory(journal, upTo, clients, autoRetry, violatingEvents) {

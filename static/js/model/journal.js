@@ -5,14 +5,13 @@
  * @typedef {import('./types.js').Message} Message
  * @typedef {import('./types.js').State} State
  *
- * @typedef {object} MessageLifecycle  The events in a message's life, as sequence numbers. A field is 0 if that event has
- *   not happened.
+ * @typedef {object} MessageLifecycle  The sequence numbers of the events that created, sent and ended a message. A
+ *   field is 0 if its event has not happened.
  * @property {Message} message
  * @property {number} created  the event that created the message
- * @property {number} sent  the event in which the message left its outbox; a client request is sent as soon as it
- *   is created
- * @property {number} heldAt  the last event in which a cut link held the message
- * @property {number} releasedAt  the last event that released the message
+ * @property {number} sent  the event in which the message was sent; for a client request, this equals `created`
+ * @property {number} heldAt  the last event in which the message was held back because its link was cut
+ * @property {number} releasedAt  the last event that released the message after it was delayed or held
  * @property {number} ended  the event in which the message was handled, lost or dropped
  * @property {'handle'|'lose'|'drop'|''} outcome
  */
@@ -23,7 +22,7 @@ const SNAPSHOT_INTERVAL = 256
 const STATE_CACHE_SIZE = 4
 
 export class Journal {
-  #nodes
+  #initialNodeCount
   /** @type {Event[]} */
   #events = []
   /** @type {MessageLifecycle[]} */
@@ -33,25 +32,25 @@ export class Journal {
   /** @type {State} */
   #latestState
   /**
-   * The history of the cluster's membership as seen by the leader of the highest term. Each element applies from
-   * event `seq` onward.
+   * The history of the cluster's membership, according to the leader with the highest term. Each element takes
+   * effect at event `seq`.
    * @type {{seq: number, term: number, set: number}[]}
    */
-  #members
+  #membershipHistory
 
   /** @type {State[]} the states most recently returned by at(), newest first */
   #stateCache = []
 
   /** @param {number} nodes the initial number of nodes */
   constructor(nodes) {
-    this.#nodes = nodes
+    this.#initialNodeCount = nodes
     this.#latestState = newState(nodes)
-    this.#members = [{ seq: 0, term: 0, set: 2 ** (nodes + 1) - 2 }]
+    this.#membershipHistory = [{ seq: 0, term: 0, set: 2 ** (nodes + 1) - 2 }]
   }
 
   /** The number of nodes at the start of the run. */
   get initialNodeCount() {
-    return this.#nodes
+    return this.#initialNodeCount
   }
 
   /** The total number of nodes, including nodes that joined later. */
@@ -115,26 +114,27 @@ export class Journal {
   }
 
   /**
-   * Records a membership change if the event happened at the newest leader and changed its voters or term.
+   * Adds to the membership history if the event changed the voters or the term of the leader with the highest term.
    * @param {Event} e  the event that was just appended
    */
   #trackMembership(e) {
     const node = this.#latestState.nodes[e.at ?? 0]
-    const { term, set } = this.#members[this.#members.length - 1]
+    const { term, set } = this.#membershipHistory[this.#membershipHistory.length - 1]
     if (node?.role !== LEADER || node.term < term) return
     const members = node.voters | node.oldVoters
-    if (members !== set || node.term > term) this.#members.push({ seq: e.n, term: node.term, set: members })
+    if (members !== set || node.term > term) this.#membershipHistory.push({ seq: e.n, term: node.term, set: members })
   }
 
   /**
-   * Returns the cluster's membership over a range of events. Each `set` is a bitset in which bit 1 is N-1.
+   * Returns the cluster's membership over a range of events. Each `set` is a bitset in which bit i represents node
+   * i.
    * @param {number} from  the first event of the range @param {number} [to]  the last event of the range
    * @returns {{seq: number, term: number, set: number}[]} the membership at `from`, followed by every change
    *   through `to`
    */
-  members(from, to = from) {
-    const first = this.#members.findLastIndex(membership => membership.seq <= from)
-    return this.#members.slice(first).filter(membership => membership.seq <= to)
+  membershipHistory(from, to = from) {
+    const first = this.#membershipHistory.findLastIndex(membership => membership.seq <= from)
+    return this.#membershipHistory.slice(first).filter(membership => membership.seq <= to)
   }
 
   /**
@@ -149,7 +149,7 @@ export class Journal {
     let state
     if (seq === this.length) state = cloneState(this.#latestState)
     else {
-      state = from ? cloneState(from) : newState(this.#nodes)
+      state = from ? cloneState(from) : newState(this.#initialNodeCount)
       while (state.n < seq) applyEvent(state, this.#events[state.n])
     }
     this.#stateCache = [state, ...this.#stateCache.slice(0, STATE_CACHE_SIZE - 1)]
@@ -158,11 +158,11 @@ export class Journal {
 
   /** @param {number} n @returns {Journal} a new journal with the first `n` events, for a branch that forks there */
   prefix(n) {
-    const branch = new Journal(this.#nodes)
+    const branch = new Journal(this.#initialNodeCount)
     branch.#latestState = cloneState(this.at(n))
     branch.#events = this.#events.slice(0, n)
     branch.#snapshots = this.#snapshots.slice(0, Math.floor(n / SNAPSHOT_INTERVAL))
-    branch.#members = this.#members.filter(membership => membership.seq <= n)
+    branch.#membershipHistory = this.#membershipHistory.filter(membership => membership.seq <= n)
     for (const e of branch.#events) branch.#trackMessages(e)
     return branch
   }

@@ -3,12 +3,14 @@
 /** @typedef {import('./types.js').Entry} Entry */
 
 /**
- * Log holds the entries that follow a node's snapshot, whose index is 0 until the node takes or installs one. Clones
+ * Log holds the entries that follow a node's snapshot. The snapshot index is 0 if the node has no snapshot. Clones
  * share one backing array until they diverge, so cloning a state does not copy thousands of entries.
  */
 export class Log {
-  /** @type {Entry[]} the backing array, which may extend past this log's end with entries that a clone appended */
-  #shared = []
+  /**
+   * @type {Entry[]} the array that stores the entries; it is shared with clones, so it may extend past the end of this log
+   */
+  #backingArray = []
   /** This log's entries are the half-open range [#from, #to) of the backing array. */
   #from = 0
   #to
@@ -19,7 +21,7 @@ export class Log {
 
   /** @param {Entry[]} [entries] */
   constructor(entries = []) {
-    this.#shared = entries
+    this.#backingArray = entries
     this.#to = entries.length
   }
 
@@ -44,7 +46,7 @@ export class Log {
    */
   at(index) {
     return index >= this.firstIndex && index <= this.lastIndex
-      ? this.#shared[this.#from + index - this.firstIndex]
+      ? this.#backingArray[this.#from + index - this.firstIndex]
       : undefined
   }
 
@@ -60,12 +62,12 @@ export class Log {
    */
   slice(from = this.firstIndex, to = this.lastIndex) {
     const offset = this.#from - this.firstIndex
-    return this.#shared.slice(Math.max(this.#from, offset + from), Math.min(this.#to, offset + to + 1))
+    return this.#backingArray.slice(Math.max(this.#from, offset + from), Math.min(this.#to, offset + to + 1))
   }
 
   clone() {
     const copy = new Log()
-    copy.#shared = this.#shared
+    copy.#backingArray = this.#backingArray
     copy.#from = this.#from
     copy.#to = this.#to
     copy.snapshotIndex = this.snapshotIndex
@@ -81,7 +83,7 @@ export class Log {
    */
   compact(to) {
     if (to < this.snapshotIndex || to > this.lastIndex) {
-      this.#shared = []
+      this.#backingArray = []
       this.#from = 0
       this.#to = 0
     } else this.#from += to - this.snapshotIndex
@@ -96,8 +98,9 @@ export class Log {
   /** @param {Entry[]} entries */
   append(entries) {
     for (const e of entries) {
-      if (this.#to < this.#shared.length && this.#shared[this.#to] !== e) this.#shared = this.#shared.slice(0, this.#to)
-      if (this.#to === this.#shared.length) this.#shared.push(e)
+      if (this.#to < this.#backingArray.length && this.#backingArray[this.#to] !== e)
+        this.#backingArray = this.#backingArray.slice(0, this.#to)
+      if (this.#to === this.#backingArray.length) this.#backingArray.push(e)
       this.#to++
     }
   }

@@ -4,25 +4,26 @@
  *
  * @typedef {import('./journal.js').Journal} Journal
  * @typedef {import('./types.js').NodeState} NodeState
- * @typedef {'yes'|'waits'|'no'} VoterStatus
+ * @typedef {'yes'|'pending'|'no'} VoterStatus
  * @typedef {{group: ''|'old voters'|'new voters', needed: number, count: number, voters: {id: number, status: VoterStatus}[]}} QuorumTally
- *   `voters` lists the nodes that agreed first, then those that have not replied, then those that refused.
+ *   A count of the nodes that agree, toward a majority. `voters` lists the nodes that agreed first, then those that
+ *   have not replied, then those that refused.
  */
 
-import { configurations, majoritySize, countNodes } from './membership.js'
+import { getVoterSets, majoritySize, countNodes } from './membership.js'
 import { nodeIdsInSet } from './names.js'
 
 /** @type {VoterStatus[]} */
-const STATUS_ORDER = ['yes', 'waits', 'no']
+const STATUS_ORDER = ['yes', 'pending', 'no']
 
 /**
  * @param {NodeState} node
- * @param {number} yes  the nodes that agreed, as a bitset in which bit 1 is N-1
+ * @param {number} yes  the nodes that agreed, as a bitset in which bit i represents node i
  * @param {number} [no]
- * @returns {QuorumTally[]} one tally for each of the node's configurations
+ * @returns {QuorumTally[]} one tally, or two during joint consensus (old voters, then new voters)
  */
 export function tallyQuorums(node, yes, no = 0) {
-  return configurations(node).map((set, i, { length }) => {
+  return getVoterSets(node).map((set, i, { length }) => {
     const voters = nodeIdsInSet(set).map(id => {
       const bit = 1 << id
       return { id, status: STATUS_ORDER[yes & bit ? 0 : no & bit ? 2 : 1] }

@@ -1,5 +1,5 @@
 /**
- * Helpers for cluster membership and quorums (§6). Sets of nodes are bitsets in which bit 1 is N-1.
+ * Helpers for cluster membership and quorums (§6). Sets of nodes are bitsets in which bit i represents node i.
  *
  * @typedef {import('./types.js').State} State
  * @typedef {import('./types.js').NodeState} NodeState
@@ -19,7 +19,7 @@ export const toNodeSet = nodes => nodes.reduce((set, node) => set | (1 << node.i
  * @param {NodeState} node
  * @returns {number[]}
  */
-export const configurations = ({ oldVoters, voters }) => [oldVoters, voters].filter(Boolean)
+export const getVoterSets = ({ oldVoters, voters }) => [oldVoters, voters].filter(Boolean)
 
 /** @param {number} voters @returns {number} the number of nodes that form a majority of `voters` */
 export const majoritySize = voters => Math.floor(countNodes(voters) / 2) + 1
@@ -30,7 +30,7 @@ export const majoritySize = voters => Math.floor(countNodes(voters) / 2) + 1
  * @returns {boolean} whether `set` contains a majority of each of the node's configurations
  */
 export function isQuorum(node, set) {
-  const all = configurations(node)
+  const all = getVoterSets(node)
   return all.length > 0 && all.every(voters => countNodes(set & voters) >= majoritySize(voters))
 }
 
@@ -40,18 +40,19 @@ export const newestLeader = state =>
 
 /**
  * Returns the status of a follower that is not a voter.
- * @param {import('./journal.js').Journal} journal @param {State} state  a state from that journal @param {NodeState} node
+ * @param {import('./journal.js').Journal} journal @param {State} state  the cluster state at some event of
+ *   `journal` @param {NodeState} node
  * @returns {''|'catching up'|'new node'|'left the cluster'} the status, or '' if the node is a voter or not a
  *   follower
  */
 export function nonVoterStatus(journal, state, { id, role }) {
   const bit = 1 << id
-  if (role !== FOLLOWER || journal.members(state.n)[0].set & bit) return ''
+  if (role !== FOLLOWER || journal.membershipHistory(state.n)[0].set & bit) return ''
   if (state.nodes.some(node => node.joining & bit)) return 'catching up'
-  const sets = journal.members(0, state.n)
+  const sets = journal.membershipHistory(0, state.n)
   /**
-   * Reports whether this membership change removed the node. A change of term does not count, because it means that a
-   * new leader overwrote the entry that added the node.
+   * Reports whether a membership change removed the node. If the term also changed, the node was never a member,
+   * because a new leader overwrote the entry that added it.
    * @param {typeof sets[number]} membership
    * @param {number} i
    */

@@ -13,7 +13,11 @@ export function findMessageFormat(m) {
   return form
 }
 
-/** @param {Message} m @param {string} key @returns {any} the field's value, or undefined if it is zero */
+/**
+ * @param {Message} m
+ * @param {string} key
+ * @returns {any} the value of the message's field `key`, or undefined if the field was omitted because it is zero
+ */
 const fieldValue = (m, key) => /** @type {Record<string, any>} */ (m)[key]
 
 /**
@@ -87,7 +91,8 @@ function truncate(text, width) {
 const FIELD_FORMATS = { flag: 'true|false', entries: 'entry|entries' }
 
 /**
- * Returns the fields that are meaningful in a message, including zero values, under their names from Figure 2.
+ * Returns the name and value of each field that applies to the message, including zero values. The names are those
+ * of Figure 2 in the Raft paper.
  * @param {Message} m
  * @returns {[name: string, value: string][]}
  */

@@ -1,7 +1,7 @@
 // Determines which nodes are partitioned from a majority. It mirrors the logic in raft/trace/table.go.
 
 import { linkStatus } from './state.js'
-import { configurations, majoritySize, countNodes } from './membership.js'
+import { getVoterSets, majoritySize, countNodes } from './membership.js'
 
 /** @typedef {import('./types.js').State} State */
 
@@ -9,7 +9,7 @@ import { configurations, majoritySize, countNodes } from './membership.js'
  * Returns the nodes that are connected to node `id` by two-way links, directly or through other nodes.
  * @param {State} s
  * @param {number} id
- * @returns {number} a bitset in which bit 1 is N-1
+ * @returns {number} the connected nodes, as a bitset in which bit i represents node i
  */
 function connectedComponent(s, id) {
   const found = [id]
@@ -23,14 +23,14 @@ function connectedComponent(s, id) {
 
 /**
  * @param {State} s
- * @returns {boolean[]} for each node ID, whether the node is partitioned from a majority. A node uses its own
- *   configuration (either one during joint consensus), or its peers' if it has none yet. If two groups each have a
- *   majority, which violates Raft, the smaller group counts as partitioned.
+ * @returns {boolean[]} for each node ID, whether the node is partitioned from a majority. The majority is that of
+ *   the node's own configuration (old or new during joint consensus), or of a peer's configuration if the node has
+ *   none. If two groups each have a majority, which violates Raft, the smaller group counts as partitioned.
  */
 export function findMinorityNodes(s) {
   const sets = s.nodes.map((_, id) => (id ? connectedComponent(s, id) : 0))
   const reachesOwnMajority = s.nodes.map((node, id) =>
-    configurations(node).some(voters => countNodes(sets[id] & voters) >= majoritySize(voters)),
+    getVoterSets(node).some(voters => countNodes(sets[id] & voters) >= majoritySize(voters)),
   )
   const inMajority = s.nodes.map(({ voters }, id) =>
     voters ? reachesOwnMajority[id] : reachesOwnMajority.some((won, b) => won && sets[id] & (1 << b)),

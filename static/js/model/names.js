@@ -23,5 +23,5 @@ export const nodeNames = ids => formatList(ids.map(nodeName))
 export const formatList = items =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items[items.length - 1]}`
 
-/** @param {number} set a bitset in which bit 1 is N-1 @returns {number[]} */
+/** @param {number} set a set of nodes, as a bitset in which bit i represents node i @returns {number[]} */
 export const nodeIdsInSet = set => Array.from({ length: 15 }, (_, i) => i + 1).filter(id => set & (1 << id))

@@ -9,7 +9,7 @@ import { linkStatus } from './state.js'
 import { formatList, nodeName, nodeNames } from './names.js'
 import { CUT, HOLDING } from './types.js'
 
-/** The maximum length of a network label, in characters. */
+/** The maximum length, in characters, of the summary of cut links that is shown on a button. */
 const MAX_LABEL_LENGTH = 37
 
 /**

@@ -1,5 +1,6 @@
 /**
- * Parses a node's per-node overrides from the text that sim.NodeConfig writes into the journal.
+ * Parses the settings that one node overrides, such as its election timeout, from the text that sim.NodeConfig
+ * writes into the journal.
  *
  * @typedef {'maxEntries'|'snapshotAfter'|'chunkSize'|'clockDrift'|'maxSessions'} ParamName  The name of a numeric
  *   protocol parameter.

@@ -11,7 +11,7 @@
  * @property {number} hold
  * @property {boolean} outbox  whether the message is still in its sender's outbox
  * @property {number} at  the node or client whose queue holds the message
- * @property {number} position  the message's zero-based position in that queue
+ * @property {number} position  the message's zero-based position in its inbox or outbox
  * @property {boolean} deliverable
  * @property {Record<'deliver'|'delay'|'release'|'drop'|'duplicate'|'reorder', string>} whyNot
  *   for each action, the reason why it is unavailable, or '' if it is available
@@ -72,8 +72,8 @@ function toPendingMessage(state, p, at, position, outbox) {
 
 /**
  * Returns how far a message has traveled at virtual time `now`.
- * @param {{sent: number, due: number}} flight  the send and arrival times, in virtual ms @param {number} now @param {boolean} [reducedMotion]  whether motion
- *   is disabled, in which case the message stays at the midpoint until it arrives
+ * @param {{sent: number, due: number}} flight  the send and arrival times, in virtual ms @param {number} now @param {boolean} [reducedMotion]  whether
+ *   the user prefers reduced motion, in which case the message is drawn halfway until it arrives
  * @returns {number} the fraction of the trip completed, from 0 to 1
  */
 export function flightProgress({ sent, due }, now, reducedMotion) {

@@ -1,11 +1,12 @@
 /**
  * Computes which nodes can still reply to each node, given the state of the links and the messages in flight. Sets
- * of nodes are bitsets in which bit 1 is N-1.
+ * of nodes are bitsets in which bit i represents node i.
  *
  * @typedef {import('./types.js').State} State
  * @typedef {import('./types.js').Packet} Packet
- * @typedef {{replies: number, support: number}} Reachability  `replies` is the set of nodes that can receive a request and
- *   reply to it. `support` is the set of nodes that have already agreed or whose agreement is in flight.
+ * @typedef {{replies: number, support: number}} Reachability  The peers that one node can count toward a majority.
+ *   `replies` is the set of nodes that can receive its requests and reply. `support` is the set of nodes that have
+ *   already sent it a vote or an acknowledgment.
  */
 import { linkStatus } from './state.js'
 import { HELD_AT_LINK, LEADER } from './types.js'

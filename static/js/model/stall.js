@@ -1,7 +1,7 @@
 /**
  * Diagnoses a cluster that cannot make progress, because no node can be elected or the leader cannot commit. It
- * reports only stalls that are certain to last until the user intervenes. Sets of nodes are bitsets in which bit 1
- * is N-1.
+ * reports only stalls that are certain to last until the user intervenes. Sets of nodes are bitsets in which bit i
+ * represents node i.
  *
  * @typedef {import('./types.js').State} State
  * @typedef {import('./types.js').NodeState} NodeState
@@ -13,7 +13,7 @@
  *   click.
  */
 import { messageFamily } from './format.js'
-import { configurations, countNodes, isQuorum, majoritySize, toNodeSet } from './membership.js'
+import { getVoterSets, countNodes, isQuorum, majoritySize, toNodeSet } from './membership.js'
 import { nodeIdsInSet, nodeName, nodeNames } from './names.js'
 import { parseNodeOverrides } from './node-config.js'
 import { computeReachability, isRunning } from './reachability.js'
@@ -41,9 +41,9 @@ export function diagnoseStall(state, rules) {
   const leaderHasQuorum = leaders.some(node => reachesQuorum(node))
   if (leaderHasQuorum && state.run) return null
   if (!leaderHasQuorum && !up.some(node => reachesQuorum(node))) return diagnoseNoQuorum(state, up, leaders, reach)
-  // A paused node can resume with its state intact, so the checks below would be inconclusive.
+  // A paused node can resume with its state intact, so the cluster may not be permanently stalled.
   if (nodes.some(node => node.paused)) return null
-  if (leaders.length === 0 && !up.some(node => reachesQuorum(node, eligibleVoters(state, rules, node))))
+  if (leaders.length === 0 && !up.some(node => reachesQuorum(node, findEligibleVoters(state, rules, node))))
     return diagnoseStaleLogs(
       state,
       up.filter(node => reachesQuorum(node)),
@@ -51,8 +51,10 @@ export function diagnoseStall(state, rules) {
   if (state.run) return diagnoseStaleLeader(state, rules, leaders, reachesQuorum)
   if (!rules.preVote && !rules.leaderStickiness) return null
   /** @param {NodeState} node */
-  const voters = node => reach[node.id].replies & eligibleVoters(state, rules, node)
-  return diagnoseStickiness(state, leaderHasQuorum, voters, (node, free) => reachesQuorum(node, voters(node) & free))
+  const voters = node => reach[node.id].replies & findEligibleVoters(state, rules, node)
+  return diagnoseLeaderStickiness(state, leaderHasQuorum, voters, (node, free) =>
+    reachesQuorum(node, voters(node) & free),
+  )
 }
 
 /**
@@ -60,7 +62,7 @@ export function diagnoseStall(state, rules) {
  * @param {State} state
  * @returns {NodeState|undefined}
  */
-const mostUpToDateNode = ({ nodes }) =>
+const findMostUpToDateNode = ({ nodes }) =>
   nodes
     .slice(1)
     .filter(({ voters }) => voters)
@@ -72,7 +74,7 @@ const mostUpToDateNode = ({ nodes }) =>
  * @returns {string}
  */
 function describeQuorum(node) {
-  const [first, joint] = configurations(node).map(voters => `${majoritySize(voters)} of ${countNodes(voters)}`)
+  const [first, joint] = getVoterSets(node).map(voters => `${majoritySize(voters)} of ${countNodes(voters)}`)
   return joint
     ? `joint consensus requires ${first} old voters and ${joint} new voters`
     : `a majority requires ${first} nodes`
@@ -87,11 +89,11 @@ function describeQuorum(node) {
  * @returns {StallDiagnosis|null}
  */
 function diagnoseNoQuorum(state, up, leaders, reach) {
-  const referenceNode = leaders[0] ?? mostUpToDateNode(state)
+  const referenceNode = leaders[0] ?? findMostUpToDateNode(state)
   if (!referenceNode) return null
   const needed = describeQuorum(referenceNode)
   const consequence = 'No leader can be elected, and no new entries can be committed'
-  const sets = configurations(referenceNode)
+  const sets = getVoterSets(referenceNode)
   const members = sets.reduce((all, voters) => all | voters, 0)
   const running = up.filter(node => members & (1 << node.id))
   const lacking = Math.max(...sets.map(voters => majoritySize(voters) - countNodes(voters & toNodeSet(running))))
@@ -128,11 +130,11 @@ function diagnoseNoQuorum(state, up, leaders, reach) {
  * that cannot be determined.
  * @param {State} state @param {Record<string, boolean>} rules @param {NodeState} node @returns {number}
  */
-function eligibleVoters(state, rules, { log }) {
+function findEligibleVoters(state, rules, { log }) {
   if (!rules.voteComparesLogs || !rules.voteComparesTerms || !rules.sendsLastEntryTerm) return -1
   /** @param {import('./types.js').Packet} packet */
   const extendsLog = ({ m, hold }) => (m.e || m.y === 'is') && hold !== HELD_AT_LINK
-  // Pending writes or messages may still extend a log.
+  // A pending write or message may still extend a log and change which node can win.
   if (state.nodes.some(node => node.writes || [...node.in, ...node.out].some(extendsLog))) return -1
   return toNodeSet(
     state.nodes.filter(
@@ -196,15 +198,15 @@ const hasVoteInFlight = state =>
  * Diagnoses elections that are blocked by leader stickiness. While the timers are stopped, followers never notice that
  * their leader is gone, so they keep refusing to vote for any other node (diss. §4.2.3, §9.6).
  * @param {State} state
- * @param {boolean} leaderHasQuorum  whether a leader is making progress, in which case only a failed candidate needs an
- *   explanation
+ * @param {boolean} leaderHasQuorum  whether a leader can reach a majority; if so, a stall is reported only for a
+ *   candidate that cannot win
  * @param {(node: NodeState) => number} voters  returns the set of nodes that would vote for `node` without leader
  *   stickiness
  * @param {(node: NodeState, free: number) => boolean} wins  reports whether `node` wins if only the nodes in the
  *   set `free` may vote
  * @returns {StallDiagnosis|null} the diagnosis, or null if a node can win now or if waiting would not help
  */
-function diagnoseStickiness(state, leaderHasQuorum, voters, wins) {
+function diagnoseLeaderStickiness(state, leaderHasQuorum, voters, wins) {
   const up = state.nodes.filter(node => node.up)
   const candidates = up.filter(node => node.role === PRE_CANDIDATE || node.role === CANDIDATE)
   if (candidates.length > 0 ? hasVoteInFlight(state) : leaderHasQuorum) return null

@@ -56,7 +56,7 @@ export function changedValue(e, field) {
 /**
  * @param {State} s
  * @param {number} id
- * @param {number} [firstNode]  the node whose queues are searched first
+ * @param {number} [firstNode]  the ID of the node whose inbox and outbox are searched first
  * @returns {{queue: Packet[], i: number, outbox: boolean} | null} the queue and position of pending message `id`,
  *   or null if it is not pending
  */
@@ -74,7 +74,7 @@ function findPacket(s, id, firstNode = 0) {
 }
 
 /** @param {State} s @param {number} to */
-const inbox = (s, to) => (isClient(to) ? s.client : s.nodes[to].in)
+const getInbox = (s, to) => (isClient(to) ? s.client : s.nodes[to].in)
 
 /** @param {State} s @param {Event} e */
 function requirePacket(s, e) {
@@ -95,7 +95,7 @@ function moveMessage(s, e) {
     case 'send': {
       const p = removePacket(s, e)
       p.due = changedValue(e, 'due') ?? 0
-      inbox(s, p.m.o).push(p)
+      getInbox(s, p.m.o).push(p)
       break
     }
     case 'handle':
@@ -107,7 +107,7 @@ function moveMessage(s, e) {
     case 'release':
     case 'park': {
       const { queue, i } = requirePacket(s, e)
-      updateHold(queue[i], e)
+      updateHoldStatus(queue[i], e)
       break
     }
     case 'reorder': {
@@ -118,7 +118,7 @@ function moveMessage(s, e) {
       break
     }
     case 'ask':
-      for (const m of e.new ?? []) inbox(s, m.o).push({ m, due: changedValue(e, 'due') ?? 0, hold: FREE })
+      for (const m of e.new ?? []) getInbox(s, m.o).push({ m, due: changedValue(e, 'due') ?? 0, hold: FREE })
       break
     case 'duplicate': {
       const { queue, i } = requirePacket(s, e)
@@ -152,7 +152,7 @@ function moveMessage(s, e) {
 }
 
 /** @param {Packet} p @param {Event} e */
-function updateHold(p, e) {
+function updateHoldStatus(p, e) {
   const due = changedValue(e, 'due')
   if (e.k === 'park') p.hold = HELD_AT_LINK
   else if (e.k === 'delay' && due === undefined) p.hold = HELD

@@ -1,20 +1,20 @@
 /**
- * Builds a trace table for each section of a run, in the format of raftengine's documentation. It mirrors
- * raft/trace/table.go.
+ * Builds a trace table for each section of a run. A trace table has one row per event and shows each node's role and
+ * state changes, in the format that the raftengine library's documentation uses. It mirrors raft/trace/table.go.
  *
  * @typedef {import('./types.js').Event} Event
  * @typedef {import('./types.js').State} State
  * @typedef {import('./journal.js').Journal} Journal
  *
- * @typedef {object} TraceRow  One recorded event at one node.
+ * @typedef {object} TraceRow  One row of a trace table, which describes an event at one node.
  * @property {number} event
  * @property {number} node
  * @property {string} op
  * @property {string[]} roles  the role of each node after the event, starting with N-1
  * @property {string[]} deltas  each node's changes since the previous row
  *
- * @typedef {{title: string, first: number, nodes: number, rows: TraceRow[]}} TraceTable  `nodes` is the number of nodes that
- *   have columns.
+ * @typedef {{title: string, first: number, nodes: number, rows: TraceRow[]}} TraceTable  The trace table of one
+ *   section. `nodes` is the number of nodes that have columns.
  * @typedef {{term: number, lastTerm: number, last: number, commit: number}} NodeSummary
  */
 import { findMinorityNodes } from './minorities.js'
@@ -29,25 +29,33 @@ export class TraceTableBuilder {
   constructor(journal) {
     this.journal = journal
     this.state = cloneState(journal.at(0))
-    /** The link states as of the last recorded event. Events that are hidden from the table do not update them. */
+    /**
+     * The network's link states as the table last showed them. Events that are hidden from the table do not update
+     * them.
+     */
     this.recorded = cloneState(this.state)
-    /** For each node, whether the recorded links partition it from a majority. @type {boolean[]} */
+    /** For each node, whether the table currently shows it as partitioned from a majority. @type {boolean[]} */
     this.minority = this.state.nodes.map(() => false)
     /** Each node's role. A crashed node retains the role that it had before the crash. @type {string[]} */
     this.roles = this.state.nodes.map(() => '')
     /** @type {TraceTable[]} */
     this.tables = []
-    /** @type {NodeSummary[] | null} each node's values as of the previous row, or null at the start of a section */
+    /**
+     * @type {NodeSummary[] | null} each node's term and log position in the previous row, or null at the start of a section
+     */
     this.previous = null
   }
 
-  /** The tables built so far. The first table is omitted if it has no title and no rows and other sections follow. */
+  /** The tables built so far, one per section. An empty, untitled table before the first section is omitted. */
   get sections() {
     const [before, ...sections] = this.tables
     return sections.length && !before.rows.length && !before.title ? sections : this.tables
   }
 
-  /** Processes the journal's unread events. @param {number} [upTo] the last event to process */
+  /**
+   * Adds rows for the journal's events that have not been processed yet.
+   * @param {number} [upTo] the last event to process
+   */
   read(upTo = this.journal.length) {
     while (this.state.n < upTo) this.addEvent(this.journal.event(this.state.n + 1))
   }
@@ -63,14 +71,14 @@ export class TraceTableBuilder {
     const before = this.roles[node]
     applyEvent(this.state, e)
     this.state.nodes.forEach((n, id) => {
-      if (n.up) this.roles[id] = tableRole(n.role)
+      if (n.up) this.roles[id] = abbreviateRole(n.role)
     })
     if (e.q) return
     if (e.k === 'network') this.addNetworkRows(e)
-    const [at, op] = this.eventOperation(e)
+    const [at, op] = this.describeOperation(e)
     if (op) this.addRow(e, at, op)
     const role = this.roles[node]
-    const manual = !e.v // a role change caused by a timer gets no row of its own and shows up in the next row
+    const manual = !e.v // A role change caused by a timer gets no row of its own, and appears in the next row instead.
     const switched = role !== before && (e.k === 'handle' || (manual && (e.k === 'timeout' || e.k === 'stepdown')))
     if (switched || (manual && e.k === 'timeout' && role === 'CNDI')) this.addRow(e, node, 'NEW ROLE')
   }
@@ -90,8 +98,8 @@ export class TraceTableBuilder {
   }
 
   /**
-   * Adds a NETSPLIT or NETJOIN row for each node that leaves or rejoins the majority. Splits take effect together,
-   * while joins take effect one row at a time.
+   * Adds a NETSPLIT or NETJOIN row for each node that leaves or rejoins the majority. All nodes that leave are
+   * marked as partitioned from the first of these rows, but a node that rejoins stays marked until its own row.
    * @param {Event} e
    */
   addNetworkRows(e) {
@@ -114,7 +122,7 @@ export class TraceTableBuilder {
    * @param {Event} e
    * @returns {[number, string]} the node and the operation text of the event's row; the text is '' if the event has no row
    */
-  eventOperation(e) {
+  describeOperation(e) {
     const at = e.at ?? 0
     if (e.k !== 'send' && e.k !== 'handle') return [at, EVENT_ROWS[e.k]]
     const { message } = this.journal.message(e.m ?? 0)
@@ -141,7 +149,7 @@ export class TraceTableBuilder {
       roles: this.roles.slice(1),
       deltas: now
         .map((after, id) =>
-          [seen ? deltaText(seen[id], after) : '', this.partitionMarker(e, id, node, op)].join(' ').trim(),
+          [seen ? formatDelta(seen[id], after) : '', this.partitionMarker(e, id, node, op)].join(' ').trim(),
         )
         .slice(1),
     })
@@ -149,8 +157,9 @@ export class TraceTableBuilder {
   }
 
   /**
-   * Returns a node's partition marker. A minority node shows "n=2" in every row except the first of a section and the
-   * row of its own crash. A node shows "n=1" in the row in which it rejoins.
+   * Returns the text that marks a node's network partition in a row. A node in the minority shows "n=2", except in
+   * the first row of a section and in the row of its own crash. A node shows "n=1" in the row in which it rejoins
+   * the majority.
    * @param {Event} e
    * @param {number} id
    * @param {number} node
@@ -173,12 +182,12 @@ export const DELTA_FIELDS = [
   ['ci', 'commit', 'commitIndex'],
 ]
 
-/** The meanings of the partition markers. */
+/** Maps each marker that a trace table uses for network partitions to its explanation in the legend. */
 export const PARTITION_MARKERS = { 'n=2': 'partitioned from the majority', 'n=1': 'reconnected to the majority' }
 
 /** @param {NodeSummary} before @param {NodeSummary} after */
-const deltaText = (before, after) =>
+const formatDelta = (before, after) =>
   DELTA_FIELDS.flatMap(([short, of]) => (before[of] === after[of] ? [] : `${short}-${after[of]}`)).join(' ')
 
 /** @param {number} role */
-const tableRole = role => ROLES[role].table
+const abbreviateRole = role => ROLES[role].table

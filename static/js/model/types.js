@@ -2,11 +2,11 @@
  * Types and constants for the journal's compact JSON format, which raft/trace/json.go writes and the page uses
  * without conversion. Keys with a zero value are omitted.
  *
- * @typedef {number} NodeId  1 to 15 identifies a node, 16 and above a client, and 0 means none.
+ * @typedef {number} NodeId  The ID of a node (1 to 15) or a client (16 and above). Zero means none.
  *
  * @typedef {[number] | [number, number, string] | [number, number, string, string]} Entry
- *   A log entry: [term] is a no-op, [term, serial, command] is a client command, and [term, serial, text, kind] is
- *   any other kind.
+ *   A log entry. [term] is a no-op, [term, requestId, command] is a client command, and [term, requestId, text,
+ *   kind] is any other kind of entry, such as a configuration.
  *
  * @typedef {import('./schema.js').MessageType} MessageType
  * @typedef {import('./schema.js').Message} Message
@@ -27,8 +27,8 @@
  * @property {number} [m]  the ID of the message that the event concerns
  * @property {number} [by]  the sequence number of the event that caused this one
  * @property {number} [a]  the number of the action that produced the event, starting at 1
- * @property {number} [v]  the step number within an automatic delivery policy, starting at 1; absent for manual
- *   actions
+ * @property {number} [v]  the number of the step that produced the event when messages are delivered automatically,
+ *   starting at 1; absent for manual actions
  * @property {number} [q]  1 if the event is hidden from the trace table
  * @property {Change[]} [c]  the fields that the event changed
  * @property {Entry[]} [log]  the entries appended to the node's log
@@ -40,7 +40,7 @@
  * @property {[NodeId, NodeId, number][]} [net]  link changes as [from, to, state], where the state is 0 (open), CUT
  *   or HOLDING
  * @property {Note[]} [why]  the notes that explain the node's decisions
- * @property {string} [text]  free text that depends on the kind, such as a section title
+ * @property {string} [text]  text whose meaning depends on the event's kind, such as the title of a section event
  *
  * @typedef {object} Packet  A pending message with its delivery state.
  * @property {Message} m
@@ -80,7 +80,10 @@ export const isClient = id => id >= CLIENT
 /** @param {number} count @returns {number[]} the IDs of the first `count` clients */
 export const clientIds = count => Array.from({ length: count }, (_, i) => CLIENT + i)
 
-/** The value of a node's `paused` field when its clock is frozen too. The value is 1 if the clock keeps running. */
+/**
+ * The value of a node's `paused` field when both the node and its clock are stopped. A paused node whose clock keeps
+ * running has the value 1.
+ */
 export const CLOCK_FROZEN = 2
 
 // Node roles.
@@ -89,7 +92,8 @@ export const PRE_CANDIDATE = 1
 export const CANDIDATE = 2
 export const LEADER = 3
 
-// Values of Packet.hold.
+// The values of Packet.hold. A pending message is deliverable (FREE), delayed manually (HELD), or held on a cut link
+// (HELD_AT_LINK).
 export const FREE = 0
 export const HELD = 1
 export const HELD_AT_LINK = 2

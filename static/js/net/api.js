@@ -49,8 +49,8 @@ export async function fetchScenarios() {
 }
 
 /**
- * Fetches the local scenarios, or null if the server watches no files. If `knownEdition` is given, the server waits
- * until it has a different edition.
+ * Fetches the scenarios that the server reads from local files, or null if it watches no files. If `knownEdition` is
+ * given, the request blocks until the list's version differs from it (long polling).
  * @param {number} [knownEdition]
  * @returns {Promise<import('./wire.js').LocalScenarioList|null>}
  */
@@ -91,7 +91,8 @@ export function createSession(request) {
 }
 
 /**
- * Encodes a branch as a share link that opens at the cursor. For a short link, the server stores the run.
+ * Creates a link that shares a branch and opens at event `cursor`. If `short` is true, the server stores the run and
+ * also returns an ID for a short link.
  * @param {string} session @param {string} key @param {{branch: number, cursor: number, short: boolean}} options @returns {Promise<ShareLink>}
  */
 export function createShareLink(session, key, options) {
@@ -99,7 +100,8 @@ export function createShareLink(session, key, options) {
 }
 
 /**
- * Plays a link, a stored run or a scenario source on the server without creating a session.
+ * Runs a share link, a stored run or a scenario's YAML on the server without creating a session, and returns the
+ * resulting events.
  * @param {{link: string}|{run: string}|{source: string}} request
  * @returns {Promise<PlayedRun>}
  */
@@ -118,7 +120,8 @@ export function editScenario(source, edit) {
 }
 
 /**
- * @typedef {{format: string, branch: number, section?: number, cursor?: number}} ExportRequest  `cursor` is the event at which an exported HTML page opens.
+ * @typedef {{format: string, branch: number, section?: number, cursor?: number}} ExportRequest  The options for
+ *   exporting a run. `cursor` is the event at which an exported HTML page opens.
  */
 
 /**

@@ -3,15 +3,22 @@
 
 import { apiFetch, postJSON } from './api.js'
 
-/** @typedef {'open'|'ask'|'closed'} AdmissionPolicy  Who can join a class. With 'ask', the teacher must admit each student. */
+/**
+ * @typedef {'open'|'ask'|'closed'} AdmissionPolicy  Who can join a class. With 'ask', the teacher must admit each student.
+ */
 /** @typedef {{title: string, door?: AdmissionPolicy, scenario?: string, challenges?: string[]}} ClassRequest */
 /**
- * @typedef {{class: string, title: string, door: AdmissionPolicy, people: number, kept: number}} ClassInfo  Public information about a class. `people` is the number of students, and `kept` is the retention after the last use in seconds, or 0 if the class lasts until the server stops.
+ * @typedef {{class: string, title: string, door: AdmissionPolicy, people: number, kept: number}} ClassInfo  Public
+ *   information about a class. `people` is the number of students. `kept` is how many seconds the server stores the
+ *   class after its last use, or 0 if it is stored until the server stops.
  */
 /**
- * @typedef {{text: string, right?: boolean, why?: string}} ClassChoice  `right` and `why` are present only after the results are revealed.
+ * @typedef {{text: string, right?: boolean, why?: string}} ClassChoice  One option of a multiple-choice question.
+ *   Its correctness (`right`) and explanation (`why`) are present only after the teacher reveals the results.
  */
-/** @typedef {{node?: number, message?: number}} QuestionAnchor  The node or message in the diagram that a question refers to. */
+/**
+ * @typedef {{node?: number, message?: number}} QuestionAnchor  The node or message in the diagram that a question refers to.
+ */
 /**
  * A question that the teacher has put to the class.
  * @typedef {object} ClassQuestion
@@ -27,25 +34,28 @@ import { apiFetch, postJSON } from './api.js'
  * @property {boolean} [shown]  whether the results are revealed
  * @property {Record<string, number>} [counts]  the number of students who gave each answer
  * @property {number} [right]  the correct answer, which is absent in a poll
- * @property {string} [why]  the explanation of the correct node or message
+ * @property {string} [why]  the explanation of why the correct node or message is the answer
  * @property {Record<string, string>} [wrong]  feedback for specific wrong answers, keyed by node
- * @property {string} [others]  feedback for all other wrong answers
- * @property {import('./wire.js').MarkdownTrees} [markdown]  the parsed form of the texts above
+ * @property {string} [others]  the feedback for wrong answers that have no entry in `wrong`
+ * @property {import('./wire.js').MarkdownTrees} [markdown]  the parsed Markdown of the question's text, choices and
+ *   feedback
  */
 /** @typedef {{challenge: string, solved: boolean, stars?: number, actions?: number}} Submission */
 /** @typedef {{session: string, viewKey: string}} StudentSession */
 /**
- * @typedef {{who: number, name: string, sign: number, colour: number, hand?: boolean, waits?: boolean, own?: StudentSession, handIns?: Submission[]}} CurrentStudent  The current student. `who` is the student's ID, `sign` and `colour` select an avatar, and `own` is the student's private session, if the student is using it.
+ * @typedef {{who: number, name: string, sign: number, colour: number, hand?: boolean, waits?: boolean, own?: StudentSession, handIns?: Submission[]}} CurrentStudent  The
+ *   student who is using this page. `who` is the student's ID, and `sign` and `colour` select an avatar. `own` is
+ *   the student's private session, if the student is using it.
  */
 /**
- * The state of the class as one member may see it. A student who is waiting for admission receives only some of the
- * fields.
+ * The class state that the server sends to one teacher or student. A student who is waiting for admission receives
+ * only some of the fields.
  * @typedef {object} ClassFrame
  * @property {'class'} is
  * @property {string} class  the class code
  * @property {string} title
  * @property {AdmissionPolicy} door
- * @property {number} kept  the retention after the last use, in seconds
+ * @property {number} kept  how many seconds the server stores the class after its last use
  * @property {'lead'|'learn'} may  the member's role: 'lead' for a teacher or 'learn' for a student
  * @property {CurrentStudent} [me]  the current student; absent for a teacher
  * @property {boolean} [locked]  whether students are locked out of their private sessions
@@ -57,7 +67,9 @@ import { apiFetch, postJSON } from './api.js'
  * @property {string} [damaged]  a message that describes corruption of the class's stored data and how to proceed
  */
 /**
- * @typedef {{is: 'stage', session?: string, viewKey?: string, key?: string, branch?: number, at?: number, shows?: 'both'|'cluster'|'diagram', by?: string}} TeacherViewFrame  The teacher's view that students follow. `key` is the session's write key, sent only to teachers, and `by` names the student whose run is shown, unless it is anonymous.
+ * @typedef {{is: 'stage', session?: string, viewKey?: string, key?: string, branch?: number, at?: number, shows?: 'both'|'cluster'|'diagram', by?: string}} TeacherViewFrame  The
+ *   run and position that the teacher is presenting to the class. `key` is the session's write key, which only
+ *   teachers receive. If a student's run is presented, `by` is the student's name, unless the run is anonymous.
  */
 /** @typedef {{role: string, term: number, runs: boolean}} ClusterSummaryNode */
 /**
@@ -78,7 +90,7 @@ import { apiFetch, postJSON } from './api.js'
  * @property {string} [viewKey]
  * @property {number} [acted]  the time of the student's last action, in seconds on the server's clock
  * @property {ClusterSummary} [look]  a summary of the student's cluster
- * @property {string} [says]  the same summary as text
+ * @property {string} [says]  a text description of the student's cluster
  * @property {number} [answer]  the student's answer to the current question
  * @property {Submission[]} [handIns]  the student's best submission for each challenge
  */
@@ -108,7 +120,8 @@ export const fetchClassInfo = async code => (await apiFetch(classPath(code))).js
 export const joinClass = (code, name) => postJSON(`${classPath(code)}/people`, { name })
 
 /**
- * Creates a session that counts against the class's quota instead of the client IP's.
+ * Creates a session for a member of a class. The session counts against the class's session limit instead of the
+ * limit per client IP.
  * @param {import('./wire.js').SessionRequest} request
  * @param {string} code
  * @param {string} key

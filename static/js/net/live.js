@@ -42,24 +42,24 @@ export const webSocketURL = path => `${location.protocol === 'https:' ? 'wss' : 
 /** A WebSocket connection that reconnects automatically until it is stopped or the server ends it. */
 export class LiveConnection {
   #options
-  #open
+  #openSocket
   #clock
   /** @type {WebSocket|null} */
   #socket = null
   #lastRequestId = 0
-  #failures = 0
+  #failedAttempts = 0
   #stopped = false
   #ready = false
   #closeReason = ''
   /** @type {unknown} */
-  #timer = null
+  #reconnectTimer = null
   /** @type {Map<number, {resolve: (done: DoneFrame) => void, reject: (error: Error) => void}>} */
   #pendingRequests = new Map()
 
   /** @param {ConnectionOptions} options */
   constructor(options) {
     this.#options = options
-    this.#open = options.open ?? (url => new WebSocket(url))
+    this.#openSocket = options.open ?? (url => new WebSocket(url))
     this.#clock = options.clock ?? {
       set: (f, ms) => setTimeout(f, ms),
       clear: id => clearTimeout(id),
@@ -69,20 +69,20 @@ export class LiveConnection {
 
   start() {
     this.#stopped = false
-    this.#options.onChange(this.#failures ? 'reconnecting' : 'connecting', this.#closeReason)
+    this.#options.onChange(this.#failedAttempts ? 'reconnecting' : 'connecting', this.#closeReason)
     this.#connect()
   }
 
   /** Closes the connection permanently and rejects all pending requests. */
   stop() {
     this.#stopped = true
-    this.#clock.clear(this.#timer)
+    this.#clock.clear(this.#reconnectTimer)
     const socket = this.#socket
     // Browsers log a warning if a socket is closed while it is connecting, so wait until it opens.
     if (socket && socket.readyState === socket.CONNECTING) socket.onopen = () => socket.close(1000)
     else socket?.close(1000)
     this.#socket = null
-    this.#rejectAll('You have left this session.')
+    this.#rejectPendingRequests('You have left this session.')
   }
 
   /**
@@ -96,11 +96,11 @@ export class LiveConnection {
       this.#handleDisconnect(0, '')
     }
     if (this.#socket) return
-    this.#clock.clear(this.#timer)
+    this.#clock.clear(this.#reconnectTimer)
     this.#connect()
   }
 
-  /** Closes the socket so that a new handshake fetches any frames that the page missed. */
+  /** Closes the socket to force a reconnect, after which the server resends any events that the page missed. */
   resync() {
     this.#socket?.close(4000)
   }
@@ -125,12 +125,12 @@ export class LiveConnection {
 
   #connect() {
     const { url, key, eventCounts } = this.#options
-    const socket = this.#open(url)
+    const socket = this.#openSocket(url)
     this.#socket = socket
     socket.onopen = () =>
       socket.send(JSON.stringify({ do: 'hello', v: 1, key, have: eventCounts(), id: ++this.#lastRequestId }))
     socket.onmessage = message => {
-      if (socket === this.#socket) this.#receive(JSON.parse(message.data))
+      if (socket === this.#socket) this.#handleFrame(JSON.parse(message.data))
     }
     socket.onclose = close => {
       if (socket === this.#socket) this.#handleDisconnect(close.code, close.reason)
@@ -138,7 +138,7 @@ export class LiveConnection {
   }
 
   /** @param {Frame} frame */
-  #receive(frame) {
+  #handleFrame(frame) {
     if (frame.is === 'done' || frame.is === 'rejected') {
       const pending = this.#pendingRequests.get(frame.id)
       this.#pendingRequests.delete(frame.id)
@@ -151,7 +151,7 @@ export class LiveConnection {
     this.#options.onFrame(frame)
     if (frame.is === 'welcome') {
       this.#ready = true
-      this.#failures = 0
+      this.#failedAttempts = 0
       this.#closeReason = ''
       this.#options.onChange('open', '')
     }
@@ -161,7 +161,7 @@ export class LiveConnection {
   #handleDisconnect(code, reason) {
     this.#socket = null
     this.#ready = false
-    this.#rejectAll('The connection was lost, so the request may or may not have been applied.')
+    this.#rejectPendingRequests('The connection was lost, so the request may or may not have been applied.')
     if (this.#stopped) return
     const fatalMessage = FATAL_CLOSE_CODES.get(code)
     if (fatalMessage) {
@@ -169,13 +169,14 @@ export class LiveConnection {
       this.#options.onChange('ended', this.#closeReason || reason || fatalMessage)
       return
     }
-    const wait = Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** this.#failures++) * (0.75 + this.#clock.random() / 2)
+    const wait =
+      Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** this.#failedAttempts++) * (0.75 + this.#clock.random() / 2)
     this.#options.onChange('reconnecting', this.#closeReason)
-    this.#timer = this.#clock.set(() => this.#connect(), wait)
+    this.#reconnectTimer = this.#clock.set(() => this.#connect(), wait)
   }
 
   /** @param {string} message */
-  #rejectAll(message) {
+  #rejectPendingRequests(message) {
     for (const { reject } of this.#pendingRequests.values()) reject(new RequestRejectedError(message, 'offline'))
     this.#pendingRequests.clear()
   }

@@ -3,19 +3,25 @@
 import { ApiError, apiFetch } from './api.js'
 
 /**
- * @typedef {{id?: string, paused?: boolean, depth: number, states: number, moves: number, new: number[], ms: number, bytes: number, chance?: boolean}} SearchProgress  A progress report. `id` identifies a running search so that it can be paused, `moves` counts the steps explored, `new` counts the states first reached at each depth, and `chance` is true once exhaustive search has given way to random search.
+ * @typedef {{id?: string, paused?: boolean, depth: number, states: number, moves: number, new: number[], ms: number, bytes: number, chance?: boolean}} SearchProgress  A
+ *   progress report from the model checker. `id` identifies the search so that it can be paused. `moves` is the
+ *   number of transitions explored, and `new` is the number of new states at each depth. `chance` is true after the
+ *   checker switches from exhaustive to random search.
  */
 /**
  * @typedef {{action: Record<string, unknown>, length: number}} CounterexampleAction  One action of a counterexample. `length` is the journal's length after the action.
  */
 /**
- * @typedef {{goal: string, moves: number, phases: {title: string, moves: number}[], needs: string[], spare?: boolean, actions: CounterexampleAction[], at: number, link: string}} Counterexample  A trace that reaches the goal. `at` is the event at which the goal holds, `needs` explains why each step is necessary, and `spare` is true if some step is not.
+ * @typedef {{goal: string, moves: number, phases: {title: string, moves: number}[], needs: string[], spare?: boolean, actions: CounterexampleAction[], at: number, link: string}} Counterexample  A
+ *   trace that reaches the search goal. `at` is the event at which the goal holds. `needs` explains why each step
+ *   is necessary, and `spare` is true if the trace may contain unnecessary steps.
  */
 /**
  * @typedef {SearchProgress & {ended?: 'depth'|'time'|'memory'|'pause', cut: boolean, says: string, found?: Counterexample, others?: Counterexample[]}} SearchResult  The result of a search. `ended` names the limit that stopped it early, `says` is a summary for the user, and `others` lists equally short counterexamples.
  */
 /**
- * @typedef {{goal: string, moves: import('../model/schema-search.js').Moves, bounds: import('../model/schema-search.js').Bounds}} SearchSpec  The goal to search for, with the allowed steps and the bounds.
+ * @typedef {{goal: string, moves: import('../model/schema-search.js').Moves, bounds: import('../model/schema-search.js').Bounds}} SearchSpec  The
+ *   parameters of a model checker search: the goal, the allowed kinds of step and the bounds.
  */
 /** @typedef {SearchSpec & {branch: number, at: number, inOrder: boolean}} SearchRequest */
 

@@ -9,7 +9,7 @@
 /**
  * The initial configuration of a run. Every field is optional in a request.
  * @typedef {object} Config
- * @property {string} [engine]  the behavior version
+ * @property {string} [engine]  the version of the simulator's behavior, which lets old runs replay exactly
  * @property {number} [nodes]
  * @property {string} [profile]
  * @property {Record<string, boolean>} [rules]
@@ -24,8 +24,8 @@
  * @property {{running?: boolean, election?: [number, number], heartbeat?: number}} [timers]
  * @property {LinkConfig} [links]
  * @property {Record<string, NodeOverrides>} [each]  per-node overrides, keyed by node name
- * @property {{count?: number, patience?: number}} [clients]  the number of clients and their timeout (`patience`)
- *   in ms, after which a client retries at the next node; 0 disables retries
+ * @property {{count?: number, patience?: number}} [clients]  the client settings; `count` is the number of clients,
+ *   and `patience` is the timeout in ms after which a client retries at the next node (0 disables retries)
  * @property {'immediate'|'held'} [sending]
  * @property {number} [seed]
  */
@@ -46,21 +46,23 @@
  * @property {string} words  the question's text
  * @property {Choice[]} [choices]  the options of a multiple-choice question, one of which is correct
  * @property {number} [node]  the correct node, if the answer is a node
- * @property {boolean} [message]  true if the answer is a message; ReachedQuestion.message identifies the correct
- *   one
- * @property {string} [why]  the explanation of the correct node or message
- * @property {Record<string, string>} [wrong]  feedback for picking a wrong node or a message to it, keyed by node
+ * @property {boolean} [message]  true if the user answers by clicking a message; ReachedQuestion.message holds the
+ *   correct message's ID
+ * @property {string} [why]  the explanation of why the correct node or message is the answer
+ * @property {Record<string, string>} [wrong]  maps a node ID to the feedback shown if the user wrongly picks that
+ *   node or a message addressed to it
  * @property {string} [others]  feedback for wrong answers that `wrong` does not list
  */
 /**
- * @typedef {{section: number, step: number, seq: number, message?: number}} ReachedQuestion  A question that a run has reached. It is asked after event `seq`.
+ * @typedef {{section: number, step: number, seq: number, message?: number}} ReachedQuestion  The position of a
+ *   lesson question in a run. The question is asked after event `seq`.
  */
 /**
  * A block or an inline element of parsed Markdown. The kinds are listed under MarkdownNode in web/openapi.yaml.
  * @typedef {{kind: string, text?: string, url?: string, level?: number, start?: number, children?: MarkdownNode[]}} MarkdownNode
  */
 /**
- * Maps Markdown texts to their blocks. Texts without markup have no entry.
+ * Maps each Markdown source text to its parsed syntax tree. Plain texts without markup have no entry.
  * @typedef {Record<string, MarkdownNode[]>} MarkdownTrees
  */
 /** @typedef {{text: string, expect: boolean, question?: Question}} ScenarioStep */
@@ -75,22 +77,23 @@
  * @property {string[]} parts  descriptions of the conditions that make up the goal
  * @property {{do: string, most?: number}[]} may  the allowed actions, each with an optional maximum number of uses
  *   (`most`)
- * @property {[number, number, number]} stars  the maximum number of actions that earns three stars, two stars and
- *   one star
+ * @property {[number, number, number]} stars  the score thresholds: the maximum number of actions for three stars,
+ *   for two stars and for one star
  * @property {string[]} hints
  * @property {string} solved  the message to show when the goal is reached
  * @property {Race} [race]
  */
 /**
- * A model checker search that races the reader to a challenge's goal, starting `start` seconds after the reader.
+ * The settings for a race in which the user and the model checker both try to solve a challenge. The model checker
+ * starts `start` seconds after the user.
  * @typedef {{start: number, moves: import('../model/schema-search.js').Moves, bounds: import('../model/schema-search.js').Bounds}} Race
  */
 /**
- * The progress of one branch's attempt at the challenge.
+ * The user's progress on a challenge, tracked separately for each branch.
  * @typedef {object} Attempt
- * @property {number} start  the last event of the challenge's setup
- * @property {number[][]} parts  for each condition of the goal, the events at which it alternately became true and
- *   false
+ * @property {number} start  the last event of the scripted setup, after which the user takes over
+ * @property {number[][]} parts  for each condition of the goal, the events at which it switched between false and
+ *   true
  * @property {{seq: number, do: string}[]} acts  the first 200 actions that count toward the score
  * @property {number} actions  the total number of actions that count toward the score
  * @property {number} [solved]  the event at which the challenge was solved
@@ -107,7 +110,9 @@
  * @typedef {{section: number, step: number, done: boolean, seq?: number, results?: ExpectResult[], asked?: ReachedQuestion[]}} ScriptProgress  How far a branch has played its scenario. `seq` is the journal's length after the last step played.
  */
 /**
- * @typedef {{section: string, event: number, nodes?: number[], asked?: number[], text: string, edit?: number}} Finding  The fields that violations and warnings share. `asked` lists the request events of a non-linearizable history, and `edit` is the event of a manual edit or disk wipe that preceded the finding.
+ * @typedef {{section: string, event: number, nodes?: number[], asked?: number[], text: string, edit?: number}} Finding  The
+ *   fields that invariant violations and warnings have in common. For a linearizability violation, `asked` lists
+ *   the request events involved. `edit` is the event of an earlier manual edit or disk wipe, if there was one.
  */
 /** @typedef {Finding & {invariant: string}} Violation */
 /** @typedef {Finding & {lemma: string}} Warning */
@@ -125,12 +130,14 @@
  * @property {ScriptProgress} [script]
  * @property {Violation[]} [violations]
  * @property {Warning[]} [warnings]
- * @property {number} [unjudged]  the event from which the linearizability of the client history is unknown
+ * @property {number} [unjudged]  the first event at which the server could no longer decide whether the client
+ *   history is linearizable
  * @property {boolean} [last]
  * @property {ReplayDivergence} [differs]
  * @property {Config} [config] the branch's configuration, if it was replayed under different rules
- * @property {string} [stopped] which of the parent's actions could not be replayed under those rules, and why
- * @property {Attempt} [attempt] the challenge attempt, if the branch continues from the challenge's setup
+ * @property {string} [stopped] if the branch replays its parent under different rules, a description of the action
+ *   at which the replay failed
+ * @property {Attempt} [attempt] the user's progress on the challenge, if the branch starts from a challenge's setup
  */
 
 /**
@@ -186,20 +193,21 @@
  * @property {Warning[]} warnings
  * @property {string} table
  * @property {PlayedStep[]} [steps]  the scenario's steps in the order in which they were played
- * @property {ParseError[]} mistakes  the errors in the scenario's source; if there are any, the other fields cover
- *   only the steps before them
+ * @property {ParseError[]} mistakes  the errors in the scenario's source; if there are any, only the steps before
+ *   the first error were played
  * @property {string} [link]  a link that continues from the end of a catalog scenario
  */
 
 /**
- * @typedef {{value: string, locked: string}} EditableText  A text field of a scenario. `locked` is the reason why the outline editor cannot change it, or '' if it can.
+ * @typedef {{value: string, locked: string}} EditableText  A text field in the scenario editor. `locked` is the
+ *   reason why the field is read-only, or '' if it is editable.
  */
 /**
  * @typedef {{text: string, remark: string, from: number, to: number}} OutlineStep  A step in the outline. `from` and `to` are its first and last source lines, starting at 1.
  */
 /**
  * @typedef {object} OutlineSection
- * @property {boolean} before  true for the steps before the first section, which have no title or text
+ * @property {boolean} before  true if this is the untitled group of steps that precedes the first section
  * @property {EditableText|null} title
  * @property {EditableText|null} prose
  * @property {OutlineStep[]} steps
@@ -217,7 +225,8 @@
  * @property {[number, number][]} comments  the line and column at which each YAML comment starts
  */
 /**
- * @typedef {{do: string, section?: number, step?: number, text?: string}} OutlineEdit  An edit to a scenario's source, addressed through its outline. `section` and `step` are zero-based.
+ * @typedef {{do: string, section?: number, step?: number, text?: string}} OutlineEdit  An edit to a scenario's
+ *   source, such as changing a title or a step. `section` and `step` are the zero-based position to edit.
  */
 /**
  * @typedef {{source: string, outline: Outline|null}} EditResult  The source after an edit. `outline` is null if the source is not valid YAML.

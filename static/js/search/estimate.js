@@ -6,9 +6,9 @@ import { BUDGETS } from '../model/schema-search.js'
 /** @typedef {import('../model/schema-search.js').Bounds} Bounds */
 
 /**
- * Approximate growth factors of the state space for each extra client command, each extra node, and each extra
- * election timeout when the goal is a state condition (which allows fewer reductions). Like the factors in BUDGETS,
- * they were measured with three nodes.
+ * Approximate factors by which the state space grows for each extra client command, node and election timeout. The
+ * timeout factor applies only if the goal is a condition on the cluster's state, because the model checker can then
+ * prune fewer states. All factors were measured with three nodes.
  */
 const GROWTH_PER_COMMAND = 9
 const GROWTH_PER_NODE = 10
@@ -25,7 +25,8 @@ const TIME_LIMIT_SECONDS = 30
 /**
  * Estimates the number of reachable states.
  * @param {{moves: Moves, bounds: Bounds}} budgets
- * @param {{nodes: number, goal: string, midRun: boolean}} about  `midRun` is true if the search starts in the middle of a run
+ * @param {{nodes: number, goal: string, midRun: boolean}} about  the cluster size, the goal, and whether the search
+ *   starts in the middle of a run
  */
 export function estimateStates({ moves, bounds }, { nodes, goal, midRun }) {
   let states = 0.45 * GROWTH_PER_COMMAND ** moves.commands.length

@@ -7,17 +7,19 @@ import { STATE_GOAL_GROUP } from './search-text.js'
 /** @typedef {import('../model/schema-search.js').Goal} Goal */
 /** @typedef {import('./search-state.js').SearchState} SearchState */
 
-/** The value of the "custom condition" option. No predefined goal has this text. */
-const CUSTOM_OPTION = 'own'
+/**
+ * The value of the "custom condition" option in the goal list. It differs from the value of every predefined goal.
+ */
+const CUSTOM_GOAL_OPTION = 'own'
 
 /**
  * @param {SearchState} searchState
  * @param {Goal[]} goals
  * @param {string} selected  the selected node or log entry, such as "N-1" or "entry 2 of N-1", or '' if nothing is selected
  */
-export function goalSelector(searchState, goals, selected) {
+export function renderGoalSelector(searchState, goals, selected) {
   const { goal, customGoal } = searchState
-  const all = customGoal || goals.some(({ text }) => text === goal.text) ? goals : [...goals, goal] // Keep listing a goal that refers to a previously selected node.
+  const all = customGoal || goals.some(({ text }) => text === goal.text) ? goals : [...goals, goal] // Keep the current goal in the list even if it refers to a node that is no longer selected.
   return [
     h(
       'label',
@@ -26,7 +28,7 @@ export function goalSelector(searchState, goals, selected) {
       h(
         'select',
         {
-          '.value': customGoal ? CUSTOM_OPTION : goal.text,
+          '.value': customGoal ? CUSTOM_GOAL_OPTION : goal.text,
           onchange: (/** @type {any} */ event) => {
             const chosen = all.find(({ text }) => text === event.currentTarget.value)
             searchState.setOptions(chosen ? { customGoal: false, goal: chosen } : { customGoal: true })
@@ -41,14 +43,14 @@ export function goalSelector(searchState, goals, selected) {
               .map(({ says, text }) => h('option', { value: text }, says)),
           ),
         ),
-        h('option', { value: CUSTOM_OPTION }, 'a custom condition…'),
+        h('option', { value: CUSTOM_GOAL_OPTION }, 'a custom condition…'),
       ),
     ),
     customGoal
-      ? customGoalField(searchState)
+      ? renderCustomGoalField(searchState)
       : goal.about && h('p', { class: 'small muted', key: 'about' }, goal.about),
     customGoal || selected
-      ? goalSuggestions(searchState, goals, selected)
+      ? renderGoalSuggestions(searchState, goals, selected)
       : h('p', { class: 'small muted', key: 'pointing' }, 'Click a node or a log entry to check a condition about it.'),
   ]
 }
@@ -63,10 +65,10 @@ const refersToExistingEntry = ({ text }) => text.endsWith('is removed') && text.
  * Renders the input for a custom goal, which uses the syntax of a scenario's `expect` step.
  * @param {SearchState} searchState
  */
-function customGoalField(searchState) {
+function renderCustomGoalField(searchState) {
   return h(
     'label',
-    { class: 'field', key: 'words' },
+    { class: 'field', key: 'text' },
     h('span', null, 'Condition, in the syntax of a scenario’s ', h('code', null, 'expect'), ' step'),
     h('input', {
       type: 'text',
@@ -90,7 +92,7 @@ function customGoalField(searchState) {
  * @param {Goal[]} goals
  * @param {string} selected
  */
-function goalSuggestions(searchState, goals, selected) {
+function renderGoalSuggestions(searchState, goals, selected) {
   const [entry, node = entry] = selected.split(' of ')
   const mentionsSelection = (/** @type {Goal} */ { says }) => says.includes(entry) && says.includes(node)
   const suggestions = goals.filter(

@@ -1,12 +1,12 @@
-// Components for racing the model checker in a challenge: the race controls in the challenge panel, and the verdict
-// on the solved card.
+// Components for the race in which the user tries to solve a challenge before the model checker. One shows the race
+// controls, and the other shows the winner.
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { describeBounds } from './estimate.js'
 import { formatStats, describeProgress } from './search-text.js'
 import { getRace } from './race.js'
-import { formatClock, describeRace } from './race-text.js'
+import { formatMinutesSeconds, describeRace } from './race-text.js'
 
 class RaceComponent extends Component {
   static watchedKeys = stateKeys('session', 'scenario', 'access', 'limits')
@@ -64,21 +64,21 @@ class RaceCard extends RaceComponent {
         !over &&
         h(
           'p',
-          { role: 'timer', class: 'small nums' },
-          !player && h('strong', null, formatClock(elapsedMs)),
+          { role: 'timer', class: 'small tabular-nums' },
+          !player && h('strong', null, formatMinutesSeconds(elapsedMs)),
           !player && ' ',
           search
             ? search.running && describeProgress(search.progress)
-            : `The model checker starts in ${formatClock(left + 999)}.`,
+            : `The model checker starts in ${formatMinutesSeconds(left + 999)}.`,
         ),
       search?.progress &&
-        h('p', { class: 'small muted nums' }, formatStats(search.progress).filter(Boolean).join(' · ')),
+        h('p', { class: 'small muted tabular-nums' }, formatStats(search.progress).filter(Boolean).join(' · ')),
       search?.failure && h('p', { class: 'note warn' }, search.failure),
       h(
         'div',
         { class: 'row' },
         h('button', { class: 'btn', onclick: () => race.start() }, startedAt ? 'Race again' : 'Start the race'),
-        checker && h('button', { class: 'btn quiet', onclick: () => void search?.playTrace() }, 'Show its solution'),
+        checker && h('button', { class: 'btn ghost', onclick: () => void search?.playTrace() }, 'Show its solution'),
       ),
     ]
   }

@@ -2,11 +2,13 @@
 
 /** @typedef {import('./race.js').RaceFinish} Finish */
 /**
- * @typedef {{player: Finish|null, checker: Finish|null, searching: boolean, finished: boolean, depth: number}} RaceStatus  `searching` is true while the model checker runs, `finished` is true once it has a result, and `depth` is the depth it has checked exhaustively.
+ * @typedef {{player: Finish|null, checker: Finish|null, searching: boolean, finished: boolean, depth: number}} RaceStatus  The
+ *   state of a race between the player and the model checker. `searching` is true while the checker runs, and
+ *   `finished` is true once it has a result. `depth` is the depth that it has checked exhaustively.
  */
 
 /** Formats a duration as minutes and seconds, such as "1:35". @param {number} ms */
-export const formatClock = ms => {
+export const formatMinutesSeconds = ms => {
   const seconds = Math.max(0, Math.floor(ms / 1000))
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`
 }
@@ -19,16 +21,16 @@ const pluralize = (n, noun) => `${n} ${noun}${n === 1 ? '' : 's'}`
  * @param {RaceStatus} race
  */
 export function describeRace({ player, checker, searching, finished, depth }) {
-  const playerResult = player && `${pluralize(player.moves, 'action')} in ${formatClock(player.ms)}`
+  const playerResult = player && `${pluralize(player.moves, 'action')} in ${formatMinutesSeconds(player.ms)}`
   const checkerSteps = checker && `${pluralize(checker.moves, 'step')}`
   if (!player && checker)
-    return `The model checker won with ${checkerSteps}, after ${formatClock(checker.ms)}. Can you solve it too?`
+    return `The model checker won with ${checkerSteps}, after ${formatMinutesSeconds(checker.ms)}. Can you solve it too?`
   if (!player)
     return finished
       ? `The model checker found no solution within ${pluralize(depth, 'step')} and stopped. It is up to you.`
       : ''
   if (checker && checker.ms < player.ms)
-    return `The model checker won with ${checkerSteps}, after ${formatClock(checker.ms)}. You solved it with ${playerResult}. ${compareSolutions(player, checker)}`
+    return `The model checker won with ${checkerSteps}, after ${formatMinutesSeconds(checker.ms)}. You solved it with ${playerResult}. ${compareSolutions(player, checker)}`
   if (checker)
     return `You won with ${playerResult}! The model checker then found a solution with ${checkerSteps}. ${compareSolutions(player, checker)}`
   if (searching) return `You won with ${playerResult}! The model checker is still searching.`

@@ -1,17 +1,18 @@
-// A race in which the player tries to solve a challenge before the model checker, which starts after a head start. As
-// in any attempt, the server decides when the challenge is solved.
+// A race in which the player tries to solve a challenge before the model checker does. The player gets a head start,
+// and the server decides when the challenge is solved.
 
-import { challengeStatus } from '../app/challenge-status.js'
+import { getChallengeStatus } from '../app/challenge-status.js'
 import { modelCheckerBranches } from '../app/branches.js'
 import { setPanelOpen } from '../app/prefs.js'
 import { ANY_VIOLATION, getSearchState } from './search-state.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /**
- * @typedef {{ms: number, moves: number}} RaceFinish  The time since the start of the race, and the number of actions or steps in the solution.
+ * @typedef {{ms: number, moves: number}} RaceFinish  The result of the player or the model checker in a race. `ms`
+ *   is the time taken, and `moves` is the number of steps in the solution.
  */
 
-/** The goal text that makes the server search for a solution to the current challenge. */
+/** The special search goal that tells the model checker to solve the current challenge. */
 const CHALLENGE_GOAL = 'the challenge is solved'
 
 /** @type {WeakMap<App, Race>} */
@@ -42,8 +43,8 @@ class Race {
   #timer = 0
   #unsubscribe = () => {}
   /**
-   * The length of each branch when the race started, keyed by branch ID. Solutions that existed before the race do
-   * not count.
+   * The length of each branch when the race started, keyed by branch ID. It is used to ignore solutions that were
+   * found before the race.
    * @type {Map<number, number>}
    */
   #initialLengths = new Map()
@@ -72,14 +73,14 @@ class Race {
     this.search?.setOptions({ goal: ANY_VIOLATION })
     Object.assign(this, { startedAt: Date.now(), player: null, checker: null })
     this.#initialLengths = new Map(store.view.branches?.list().map(({ info }) => [info.id, info.length]))
-    this.#app.seek(challengeStatus(store)?.start ?? 0)
+    this.#app.seek(getChallengeStatus(store)?.start ?? 0)
     if (store.view.breakpoint === 'phone') setPanelOpen(store, false) // On a phone, the panel covers the run.
     this.#timer = window.setInterval(() => this.#tick(), 1000)
     this.#unsubscribe = store.subscribe(changed => {
       if (changed.has('session')) this.stop()
       else this.#checkPlayerFinish()
     })
-    this.#notify()
+    this.#notifyListeners()
   }
 
   /** Stops the race and cancels the model checker's search. */
@@ -89,14 +90,14 @@ class Race {
     if (this.search?.running) this.search.cancel()
   }
 
-  #notify = () => {
+  #notifyListeners = () => {
     for (const listener of this.listeners) listener()
   }
 
   #tick() {
     const { race } = this.#app.store.view.scenario?.challenge ?? {}
     if (race && this.elapsedMs >= race.start * 1000) void this.#startChecker()
-    this.#notify()
+    this.#notifyListeners()
   }
 
   /**
@@ -105,20 +106,20 @@ class Race {
    */
   #checkPlayerFinish() {
     const { store } = this.#app
-    const standing = challengeStatus(store)
+    const standing = getChallengeStatus(store)
     if (this.player || !standing?.solvedAt || !store.branch || modelCheckerBranches.has(store.branch)) return
     const { id, at } = store.branch.info
     if (standing.solvedAt <= (this.#initialLengths.get(id) ?? at)) return
     const moves = standing.actions.filter(({ seq }) => seq <= standing.solvedAt).length
     this.player = { ms: this.elapsedMs, moves }
     void this.#startChecker()
-    this.#notify()
+    this.#notifyListeners()
   }
 
   /** Starts the model checker, unless it has already started in this race. */
   async #startChecker() {
     const { challenge } = this.#app.store.view.scenario ?? {}
-    const start = challengeStatus(this.#app.store)?.start
+    const start = getChallengeStatus(this.#app.store)?.start
     if (this.search || !challenge?.race || !start) return
     const { moves, bounds } = challenge.race
     const searchState = getSearchState(this.#app)
@@ -132,13 +133,13 @@ class Race {
       inOrder: false,
       budgets: structuredClone({ moves, bounds }),
     })
-    searchState.listeners.add(this.#notify)
+    searchState.listeners.add(this.#notifyListeners)
     await searchState.search(start)
     const { found } = searchState.result ?? {}
     if (found && searchState === this.search) this.checker = { ms: this.elapsedMs, moves: found.moves }
     if (this.checker && !this.player)
       this.#app.showToast(`The model checker found a solution in ${this.checker.moves} steps.`)
     if (this.player) clearInterval(this.#timer)
-    this.#notify()
+    this.#notifyListeners()
   }
 }

@@ -6,7 +6,7 @@ import { h } from '../components/vdom.js'
 /** @typedef {import('./search-state.js').SearchState} SearchState */
 
 /** @param {Pick<SearchState, 'running'|'progress'|'cancel'|'togglePause'>} searchState */
-export function searchButtons(searchState) {
+export function renderSearchButtons(searchState) {
   const { running, progress } = searchState
   return [
     h(

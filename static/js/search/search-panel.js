@@ -7,19 +7,20 @@ import { segmentedControl } from '../components/segmented-control.js'
 import { BUDGETS, SIZES } from '../model/schema-search.js'
 import { nodeName } from '../model/names.js'
 import { toSentence } from '../model/format.js'
-import { goalSelector } from './goal-selector.js'
+import { renderGoalSelector } from './goal-selector.js'
 import { ANY_VIOLATION, getSearchState } from './search-state.js'
 import { describeEstimate, estimateStates } from './estimate.js'
-import { searchResult } from './search-result.js'
-import { parseCommands, goalsFor, scenarioBugSearch } from './search-text.js'
-import { searchButtons } from './search-buttons.js'
+import { renderSearchResult } from './search-result.js'
+import { parseCommands, listGoalsForNode, getScenarioBugSearch } from './search-text.js'
+import { renderSearchButtons } from './search-buttons.js'
 
 class ModelCheckerPanel extends Component {
   /** @type {import('./search-state.js').SearchState|null} */
   #subscribedState = null
   #onSearchChange = () => this.refresh()
   /**
-   * The result that was last scrolled into view, or true if the running status was.
+   * The search result that the panel last scrolled into view, or true if it last scrolled to the progress message.
+   * This prevents scrolling again on every redraw.
    * @type {import('../net/search.js').SearchResult|boolean}
    */
   #lastScrolledTo = false
@@ -28,14 +29,14 @@ class ModelCheckerPanel extends Component {
 
   connectedCallback() {
     super.connectedCallback()
-    document.addEventListener('rp-why', this)
+    document.addEventListener('rp-explain', this)
     document.addEventListener('rp-select', this)
   }
 
   disconnectedCallback() {
     super.disconnectedCallback()
     this.#subscribedState?.listeners.delete(this.#onSearchChange)
-    document.removeEventListener('rp-why', this)
+    document.removeEventListener('rp-explain', this)
     document.removeEventListener('rp-select', this)
   }
 
@@ -84,14 +85,14 @@ class ModelCheckerPanel extends Component {
             void searchState.search()
           },
         },
-        goalSelector(
+        renderGoalSelector(
           searchState,
-          goalsFor(state, targetNode || 1, index),
+          listGoalsForNode(state, targetNode || 1, index),
           (index && `entry ${index} of ${nodeName(targetNode)}`) || (targetNode ? nodeName(targetNode) : ''),
         ),
         h(
           'div',
-          { class: 'search-choices' },
+          { class: 'search-options' },
           h('span', { class: 'small muted' }, 'Start from'),
           segmentedControl(
             'Start from',
@@ -115,9 +116,9 @@ class ModelCheckerPanel extends Component {
           `${describeEstimate(states)}.`,
         ),
         this.#renderBounds(),
-        h('div', { class: 'row' }, searchButtons(searchState)),
+        h('div', { class: 'row' }, renderSearchButtons(searchState)),
       ),
-      searchResult(this.app, searchState),
+      renderSearchResult(this.app, searchState),
     ]
   }
 
@@ -125,7 +126,7 @@ class ModelCheckerPanel extends Component {
     const { autoStartSearch, scenario } = this.state
     if (autoStartSearch) {
       this.app.store.set({ autoStartSearch: false })
-      const bugSearch = scenario && scenarioBugSearch(scenario)
+      const bugSearch = scenario && getScenarioBugSearch(scenario)
       this.#searchState.selectPreset('medium')
       this.#searchState.setOptions({
         goal: ANY_VIOLATION,
@@ -152,7 +153,7 @@ class ModelCheckerPanel extends Component {
     const numberField = (label, target, name, max = 15) =>
       h(
         'label',
-        { class: 'search-budget', key: name },
+        { class: 'search-bound', key: name },
         h('span', null, label),
         h('input', {
           type: 'number',
@@ -169,11 +170,11 @@ class ModelCheckerPanel extends Component {
       )
     return h(
       'details',
-      { key: 'budgets', class: 'search-budgets' },
+      { key: 'bounds', class: 'search-bounds' },
       h('summary', { class: 'small' }, 'Custom bounds'),
       h(
         'div',
-        { class: 'search-numbers' },
+        { class: 'search-bound-fields' },
         BUDGETS.map(({ name, many }) => numberField(many, moves, name)),
         numberField('new terms', bounds, 'terms', 99),
         numberField('new entries per log', bounds, 'log', 64),

@@ -5,7 +5,7 @@ import { runUrl } from '../app/share-urls.js'
 import { h } from '../components/vdom.js'
 import {
   describeResult,
-  logBarWidths,
+  computeLogScaleBarWidths,
   describeCanceled,
   formatStats,
   describeGoal,
@@ -19,29 +19,29 @@ import {
 /** @typedef {import('../net/search.js').SearchProgress} SearchProgress */
 
 /** @param {App} app @param {SearchState} searchState */
-export function searchResult(app, searchState) {
+export function renderSearchResult(app, searchState) {
   const { result, failure, progress, running } = searchState
   return [
     h(
       'div',
       { key: 'answer', role: 'status', tabindex: -1 },
-      failure && h('p', { class: 'search-answer no' }, failure),
-      result && resultCard(app, searchState, result),
+      failure && h('p', { class: 'search-result no' }, failure),
+      result && renderResultCard(app, searchState, result),
       running && h('p', { class: 'small' }, describeProgress(progress), ' ', describeGoal(searchState.goal)),
       progress && !running && !result && !failure && h('p', { class: 'small' }, describeCanceled(progress)),
     ),
-    progress && depthHistogram(progress, result),
+    progress && renderDepthHistogram(progress, result),
   ]
 }
 
 /** @param {App} app @param {SearchState} searchState @param {SearchResult} answer */
-function resultCard(app, searchState, answer) {
+function renderResultCard(app, searchState, answer) {
   const { yes, heading, text } = describeResult(answer)
   const { traces, traceIndex } = searchState
   const found = traces[traceIndex]
   return h(
     'section',
-    { class: `search-answer ${yes ? 'yes' : 'no'}` },
+    { class: `search-result ${yes ? 'yes' : 'no'}` },
     h('h3', null, heading),
     h('p', null, text),
     h(
@@ -74,7 +74,7 @@ function resultCard(app, searchState, answer) {
     ),
     found &&
       found.moves > 0 &&
-      stepExplanations(app, found, app.store.view.branch === searchState.traceBranches.get(traceIndex)),
+      renderStepExplanations(app, found, app.store.view.branch === searchState.traceBranches.get(traceIndex)),
   )
 }
 
@@ -94,9 +94,10 @@ async function copyResult(app, { says }, found) {
  * Renders the explanation of why each step of the trace is needed, grouped by phase.
  * @param {App} app
  * @param {Counterexample} found
- * @param {boolean} played  true if the trace's branch is displayed, so that clicking a step can seek to it
+ * @param {boolean} played  true if the trace has been replayed on the displayed branch, so that clicking a step can
+ *   seek to it
  */
-function stepExplanations(app, { phases, needs, actions }, played) {
+function renderStepExplanations(app, { phases, needs, actions }, played) {
   const moves = actions.filter(({ action }) => action.do !== 'section')
   const renderStep = (/** @type {number} */ i) =>
     played ? h('button', { class: 'link', onclick: () => app.seek(moves[i].length) }, needs[i]) : needs[i]
@@ -127,17 +128,17 @@ function stepExplanations(app, { phases, needs, actions }, played) {
 }
 
 /** @param {SearchProgress} progress @param {SearchResult|null} answer */
-function depthHistogram(progress, answer) {
-  const widths = logBarWidths(progress.new)
+function renderDepthHistogram(progress, answer) {
+  const widths = computeLogScaleBarWidths(progress.new)
   const last = answer?.found && !answer.ended ? progress.new.length - 1 : -1
   return h(
     'div',
-    { key: 'measures', class: 'search-measures' },
+    { key: 'stats', class: 'search-stats' },
     h('h3', null, 'New states at each depth'),
-    h('p', { class: 'small muted nums' }, formatStats(progress).filter(Boolean).join(' · ')),
+    h('p', { class: 'small muted tabular-nums' }, formatStats(progress).filter(Boolean).join(' · ')),
     h(
       'ol',
-      { class: 'search-bars small nums' },
+      { class: 'search-bars small tabular-nums' },
       progress.new.map((n, i) =>
         h(
           'li',

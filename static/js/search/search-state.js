@@ -6,7 +6,7 @@ import { setPanelOpen } from '../app/prefs.js'
 import { GOALS } from '../model/schema-search.js'
 import { errorMessage } from '../net/api.js'
 import { pauseSearch, streamSearch } from '../net/search.js'
-import { presetBudgets } from './search-text.js'
+import { getPresetBudgets } from './search-text.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../net/search.js').SearchProgress} SearchProgress */
@@ -39,7 +39,7 @@ export class SearchState {
   /** Whether the search starts at the current event instead of the start of the run. */
   fromCursor = false
   preset = 'small'
-  budgets = presetBudgets('small')
+  budgets = getPresetBudgets('small')
   inOrder = false
   /** @type {SearchProgress|null} */
   progress = null
@@ -58,7 +58,7 @@ export class SearchState {
 
   #app
   /** @type {AbortController|null} */
-  #running = null
+  #abortController = null
 
   /** @param {App} app */
   constructor(app) {
@@ -76,7 +76,7 @@ export class SearchState {
   }
 
   get running() {
-    return this.#running !== null
+    return this.#abortController !== null
   }
 
   /** The traces that reach the goal, all of the same length. The list is empty if none was found. */
@@ -90,14 +90,14 @@ export class SearchState {
    * @param {Partial<SearchState>} values
    */
   setOptions(values) {
-    this.#abort()
+    this.#abortSearch()
     Object.assign(this, values, { result: null, progress: null, failure: '', traceIndex: 0, traceBranches: new Map() })
     this.notify()
   }
 
   /** @param {string} size */
   selectPreset(size) {
-    this.setOptions({ preset: size, budgets: presetBudgets(size) })
+    this.setOptions({ preset: size, budgets: getPresetBudgets(size) })
   }
 
   /**
@@ -110,7 +110,7 @@ export class SearchState {
     const { session, key, branch, cursor } = this.#app.store.view
     const { goal, inOrder, budgets } = this
     const running = new AbortController()
-    this.#running = running
+    this.#abortController = running
     this.from = { branch, at: at ?? (this.fromCursor ? cursor : 0) }
     this.notify()
     const question = { ...this.from, goal: goal.text, ...budgets, inOrder }
@@ -126,25 +126,25 @@ export class SearchState {
       if (running.signal.aborted) return
       this.failure = errorMessage(error)
     }
-    this.#running = null
+    this.#abortController = null
     this.notify()
   }
 
   /** Cancels the search, on the server too. The progress so far stays visible. */
   cancel() {
-    this.#abort()
+    this.#abortSearch()
     this.notify()
   }
 
-  #abort() {
-    this.#running?.abort()
-    this.#running = null
+  #abortSearch() {
+    this.#abortController?.abort()
+    this.#abortController = null
   }
 
   /** Pauses or resumes the search. The server confirms the change in its next progress report. */
   async togglePause() {
     const { id, paused } = this.progress ?? {}
-    if (id) await pauseSearch(id, !paused).catch(() => {}) // If the search has just ended, its result reports that.
+    if (id) await pauseSearch(id, !paused).catch(() => {}) // Ignore errors, because the search may have finished just before the request arrived.
   }
 
   /** Selects and replays the next trace of the same length. */
@@ -192,8 +192,8 @@ export class SearchState {
   }
 
   /**
-   * Seeks to the event at which the trace reaches the goal, and compares its branch with the branch that was
-   * searched.
+   * Shows a replayed trace at the event where it reaches the goal, side by side with the branch on which the search
+   * started.
    * @param {number} branch
    * @param {import('../net/search.js').Counterexample} found
    */

@@ -9,7 +9,9 @@ import { nodeName } from '../model/names.js'
 /** @typedef {import('../net/search.js').SearchProgress} SearchProgress */
 /** @typedef {import('../net/search.js').SearchResult} SearchResult */
 
-/** The name of the group of goals that are conditions on the cluster's state, written in `expect` syntax. */
+/**
+ * The heading of the goals that describe a cluster state, such as "{leaders: N-3}", in the model checker's goal list.
+ */
 export const STATE_GOAL_GROUP = GOALS.find(({ text }) => text.startsWith('{'))?.group ?? ''
 
 /**
@@ -19,7 +21,7 @@ export const STATE_GOAL_GROUP = GOALS.find(({ text }) => text.startsWith('{'))?.
  * @param {number} [entry]  the index of the selected log entry, or 0 if none is selected
  * @returns {Goal[]}
  */
-export function goalsFor(state, id, entry = 0) {
+export function listGoalsForNode(state, id, entry = 0) {
   const node = state.nodes[id] ?? state.nodes[1]
   /** @type {Record<string, string>} */
   const values = {
@@ -39,17 +41,18 @@ export function goalsFor(state, id, entry = 0) {
   return goals
 }
 
-/** Returns an editable copy of the budgets of the named size preset. @param {string} name */
-export function presetBudgets(name) {
+/** Returns an editable copy of the search limits for a preset, such as "small" or "medium". @param {string} name */
+export function getPresetBudgets(name) {
   const { moves, bounds } = structuredClone(SIZES.find(size => size.name === name) ?? SIZES[0])
   return { moves, bounds }
 }
 
 /**
- * Returns the goal and budgets that reproduce a scenario's bug, or null if the scenario has none.
+ * Returns the model checker goal and limits that find the bug that a scenario demonstrates, or null if the scenario
+ * defines none.
  * @param {import('../net/wire.js').Scenario} scenario
  */
-export function scenarioBugSearch({ find }) {
+export function getScenarioBugSearch({ find }) {
   const goal = GOALS.find(({ text }) => text === find?.goal)
   return find && goal ? { goal, budgets: structuredClone({ moves: find.moves, bounds: find.bounds }) } : null
 }
@@ -65,7 +68,8 @@ export const parseCommands = text =>
 const pluralize = (n, noun) => `${n.toLocaleString('en')} ${noun}${n === 1 ? '' : 's'}`
 
 /**
- * Returns the search statistics as a list of labels. The rate is false during the first 100 ms.
+ * Returns the search statistics as a list of labels. During the first 100 ms, the states-per-second label is
+ * replaced by false.
  * @param {SearchProgress} progress
  */
 export const formatStats = ({ states, moves, ms, bytes }) => [
@@ -93,7 +97,7 @@ export function describeGoal({ text, says }) {
   return `Looking for: ${text ? says : `a violation of any of the ${invariants.length} invariants`}.`
 }
 
-/** Explains each reason for which a search can stop before it is exhaustive. */
+/** Maps each reason for ending a search early to the explanation shown to the user. */
 const STOP_REASONS = {
   depth: 'Longer traces were not explored.',
   time: 'Time limit reached. Start from a later state or lower the bounds.',
@@ -102,7 +106,8 @@ const STOP_REASONS = {
 }
 
 /**
- * Describes a search result: whether the goal is reachable, and which bounds that conclusion holds for.
+ * Describes a search result for the user. It says whether the goal is reachable, and within which bounds the search
+ * looked.
  * @param {SearchResult} answer
  * @returns {{yes: boolean, heading: string, text: string}}
  */
@@ -142,7 +147,7 @@ export function describeResult({ found, depth, states, ended, cut, chance }) {
  * Returns the bar width in percent for the number of new states at each depth, on a logarithmic scale.
  * @param {number[]} counts
  */
-export function logBarWidths(counts) {
+export function computeLogScaleBarWidths(counts) {
   const maxLog = Math.log(Math.max(...counts, 2) + 1)
   return counts.map(n => Math.round((Math.log(n + 1) / maxLog) * 100))
 }

@@ -4,7 +4,7 @@ import { h } from '../vdom.js'
 import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
 import { defineComponent } from '../component.js'
-import { firstDifference } from '../../model/compare.js'
+import { findFirstDifference } from '../../model/compare.js'
 
 class RenameDialog extends Dialog {
   name = ''
@@ -62,7 +62,7 @@ class CompareDialog extends Dialog {
         'ul',
         { class: 'choices' },
         others.map(other => {
-          const difference = branch ? firstDifference(branch.journal, other.journal) : 0
+          const difference = branch ? findFirstDifference(branch.journal, other.journal) : 0
           return h(
             'li',
             null,

@@ -3,7 +3,7 @@
 import { h } from '../vdom.js'
 import { Dialog } from '../dialog.js'
 import { defineComponent } from '../component.js'
-import { configurations, newestLeader } from '../../model/membership.js'
+import { getVoterSets, newestLeader } from '../../model/membership.js'
 import { nodeName, nodeIdsInSet } from '../../model/names.js'
 import { CLIENT } from '../../model/types.js'
 
@@ -21,7 +21,7 @@ class MembersDialog extends Dialog {
     const { state } = this.app.store
     const leader = state && newestLeader(state)
     this.leader = leader?.id ?? 0
-    this.members = leader ? nodeIdsInSet(configurations(leader).at(-1) ?? 0) : []
+    this.members = leader ? nodeIdsInSet(getVoterSets(leader).at(-1) ?? 0) : []
     this.selected = this.members
     super.connectedCallback()
   }

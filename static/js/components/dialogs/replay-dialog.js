@@ -5,9 +5,9 @@ import { h } from '../vdom.js'
 import { Dialog } from '../dialog.js'
 import { defineComponent } from '../component.js'
 import { isRuleEnabled, ruleLabel } from '../rules.js'
-import { firstDifference } from '../../model/compare.js'
+import { findFirstDifference } from '../../model/compare.js'
 import { RULES } from '../../model/schema-rules.js'
-import { ruleSwitches, withRuleChange } from './rule-switches.js'
+import { renderRuleSwitches, withRuleChange } from './rule-switches.js'
 
 class ReplayDialog extends Dialog {
   /** The ID of the branch to replay. */
@@ -66,7 +66,7 @@ class ReplayDialog extends Dialog {
         'Changes: ',
         h('strong', { class: 'changed' }, changes.length > 0 ? changes.join(', ') : 'none yet'),
       ),
-      ruleSwitches(this.originalRules, this.changedRules, (rule, on) => {
+      renderRuleSwitches(this.originalRules, this.changedRules, (rule, on) => {
         this.changedRules = withRuleChange(this.originalRules, this.changedRules, rule, on)
         this.refresh()
       }),
@@ -82,7 +82,7 @@ class ReplayDialog extends Dialog {
     if (!original || !replayed) return true
     this.app.switchBranch(response.branch)
     this.app.compareWith(this.branch)
-    const difference = firstDifference(original.journal, replayed.journal)
+    const difference = findFirstDifference(original.journal, replayed.journal)
     if (difference > 0) this.app.seek(difference)
     this.app.showToast(
       difference > 0
@@ -92,4 +92,4 @@ class ReplayDialog extends Dialog {
     return true
   }
 }
-defineComponent('rp-other-rules-dialog', ReplayDialog)
+defineComponent('rp-replay-dialog', ReplayDialog)

@@ -3,13 +3,13 @@
 
 import { loadAllClassKeys, saveClassKeys } from '../../app/class-keys.js'
 import { MAX_SAFE_URL_LENGTH } from '../../app/share-urls.js'
-import { exportAs } from '../../app/exports.js'
+import { downloadExport } from '../../app/exports.js'
 import { h } from '../vdom.js'
 import { labeledField } from '../labeled-field.js'
 import { qrCode, shortLinkText } from '../short-link.js'
 
 /** @typedef {import('./share.js').ShareDialog} ShareDialog */
-/** @typedef {import('../../app/sharing.js').ShareMethod} Way */
+/** @typedef {import('../../app/sharing.js').ShareMethod} ShareMethod */
 /** @typedef {import('../vdom.js').Child} Child */
 
 const THEMES = { auto: 'Match system', light: 'Light', dark: 'Dark' }
@@ -19,14 +19,14 @@ const CAPTIONS = { short: 'Short', full: 'Full', off: 'Off' }
  * Renders the section for the self-contained link, which encodes the whole run in the URL.
  * @param {ShareDialog} dialog
  */
-export function linkSection(dialog) {
+export function renderLinkSection(dialog) {
   const text = dialog.sharing.text('link')
   const { cursor } = dialog.sharing
   const where = cursor < dialog.length ? `at event ${cursor} of ${dialog.length}` : 'at the end'
   const length = `${text.length.toLocaleString('en')} characters`
   return h(
     'section',
-    { class: 'share-way' },
+    { class: 'share-section' },
     h('h3', { id: 'share-link' }, 'Link'),
     h(
       'p',
@@ -63,21 +63,21 @@ export function linkSection(dialog) {
  * @param {ShareDialog} dialog
  * @param {string} text  the short link, or '' if it has not been created yet
  */
-export function shortLinkSection(dialog, text) {
+export function renderShortLinkSection(dialog, text) {
   const description = `Good for slides, print and long runs. This server stores the run at this address${dialog.state.limits.kept ? '' : ' until it is stopped'}.`
   return h(
     'section',
-    { class: 'share-way' },
+    { class: 'share-section' },
     h('h3', { id: 'share-short' }, 'Short link'),
     h('p', { class: 'small muted' }, description),
     text
       ? h(
           'div',
-          { class: 'short-link', key: 'made' },
+          { class: 'short-link', key: 'created' },
           qrCode(text),
           h(
             'div',
-            { class: 'short-words' },
+            { class: 'short-link-details' },
             dialog.manualCopy === 'short' ? shareTextField(dialog, 'short') : shortLinkText(text),
             h(
               'div',
@@ -90,7 +90,7 @@ export function shortLinkSection(dialog, text) {
       : h(
           'button',
           {
-            class: 'btn make-short',
+            class: 'btn create-short-link',
             key: 'make',
             'aria-disabled': dialog.sharing.loading ? 'true' : null,
             onclick: () => dialog.createShortLink(),
@@ -106,7 +106,7 @@ export function embedOptions(dialog) {
   const open = dialog.manualCopy === 'embed' ? { open: true } : {}
   return h(
     'details',
-    { class: 'embed-choices', ...open },
+    { class: 'embed-options', ...open },
     h('summary', { class: 'small' }, 'Height, theme, captions, preview'),
     h(
       'div',
@@ -162,41 +162,41 @@ function embedOptionHandler(dialog, option) {
 /**
  * Renders a one-row section with a title, a description and a copy button.
  * @param {ShareDialog} dialog
- * @param {Way} way
+ * @param {ShareMethod} method
  * @param {string} title
  * @param {string} description
  * @param {Child} [details]
  */
-export function copySection(
+export function renderCopySection(
   dialog,
-  way,
+  method,
   title,
   description,
-  details = dialog.manualCopy === way && shareTextField(dialog, way),
+  details = dialog.manualCopy === method && shareTextField(dialog, method),
 ) {
   return h(
     'section',
-    { class: 'share-way', key: way },
+    { class: 'share-section', key: method },
     h(
       'div',
       { class: 'share-row' },
       h(
         'div',
         { class: 'grow' },
-        h('h3', { id: `share-${way}` }, title),
+        h('h3', { id: `share-${method}` }, title),
         h('p', { class: 'small muted' }, description),
       ),
-      copyButton(dialog, way),
+      copyButton(dialog, method),
     ),
     details,
   )
 }
 
 /** Renders the section for downloading the run as a standalone HTML page. @param {ShareDialog} dialog */
-export const fileSection = dialog =>
+export const renderFileSection = dialog =>
   h(
     'section',
-    { class: 'share-way' },
+    { class: 'share-section' },
     h(
       'div',
       { class: 'share-row' },
@@ -216,48 +216,48 @@ export const fileSection = dialog =>
           class: 'btn',
           id: 'download-file',
           'aria-labelledby': 'download-file share-file',
-          onclick: () => void exportAs(dialog.app, 'html', dialog.sharing.cursor),
+          onclick: () => void downloadExport(dialog.app, 'html', dialog.sharing.cursor),
         },
         'Download',
       ),
     ),
   )
 
-/** @param {ShareDialog} dialog @param {Way} way */
-function shareTextField(dialog, way) {
+/** @param {ShareDialog} dialog @param {ShareMethod} method */
+function shareTextField(dialog, method) {
   return h('input', {
     type: 'text',
     class: 'share-text',
     readonly: true,
-    'data-way': way,
-    'aria-labelledby': `share-${way}`,
-    '.value': dialog.sharing.text(way),
+    'data-share-method': method,
+    'aria-labelledby': `share-${method}`,
+    '.value': dialog.sharing.text(method),
     onfocus: (/** @type {any} */ event) => event.currentTarget.select(),
   })
 }
 
-/** @param {ShareDialog} dialog @param {Way} way */
-function copyButton(dialog, way) {
-  const text = dialog.sharing.text(way)
+/** @param {ShareDialog} dialog @param {ShareMethod} method */
+function copyButton(dialog, method) {
+  const text = dialog.sharing.text(method)
   return h(
     'button',
     {
-      class: `btn share-copy ${way === 'link' ? 'primary' : ''}`,
-      id: `copy-${way}`,
-      'aria-labelledby': `copy-${way} share-${way}`,
+      class: `btn share-copy ${method === 'link' ? 'primary' : ''}`,
+      id: `copy-${method}`,
+      'aria-labelledby': `copy-${method} share-${method}`,
       'aria-disabled': text ? null : 'true',
-      onclick: () => text && void dialog.copy(way, text),
+      onclick: () => text && void dialog.copy(method, text),
     },
-    dialog.copied === way ? 'Copied' : 'Copy',
+    dialog.copied === method ? 'Copied' : 'Copy',
   )
 }
 
 /**
- * Renders the section that offers to create a class from this run, or to present the run in the most recent class
- * that this browser teaches.
+ * Renders the section that offers to create a class from this run, or to present the run in the class that this user
+ * most recently taught.
  * @param {ShareDialog} dialog
  */
-export function classSection(dialog) {
+export function renderClassSection(dialog) {
   if (location.hash.startsWith('#/class/')) return null // The run is already part of a class.
   const link = dialog.sharing.payload
   const [code, latestClass] = Object.entries(loadAllClassKeys()).findLast(([, { leads }]) => leads) ?? []
@@ -269,7 +269,7 @@ export function classSection(dialog) {
   }
   return h(
     'section',
-    { class: 'share-way' },
+    { class: 'share-section' },
     h(
       'div',
       { class: 'share-row' },
