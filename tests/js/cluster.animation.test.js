@@ -1,9 +1,9 @@
 // Tests the message animations of the cluster view and the queue that delays renders until messages arrive.
 import { test } from 'node:test'
 import assert from 'node:assert/strict'
-import { groupFlights } from '../../static/js/cluster/flights.js'
+import { groupPendingMessages } from '../../static/js/cluster/flights.js'
 import { RenderQueue } from '../../static/js/cluster/render-queue.js'
-import { planMoves } from '../../static/js/cluster/moves.js'
+import { planMessageAnimations } from '../../static/js/cluster/moves.js'
 import { playScenario } from './journals.js'
 
 const { journal } = await playScenario(`
@@ -33,7 +33,7 @@ const findEvent = (kind, at) => {
  * @param {number} n
  */
 const placedFlights = n =>
-  groupFlights(journal, journal.at(n)).map(flight => ({ flight, x: 100 * flight.messages[0].m.id, y: n / 100 }))
+  groupPendingMessages(journal, journal.at(n)).map(flight => ({ flight, x: 100 * flight.messages[0].m.id, y: n / 100 }))
 
 /**
  * @param {number} from  The event at which the cursor starts.
@@ -41,10 +41,14 @@ const placedFlights = n =>
  * @param {Partial<import('../../static/js/cluster/moves.js').CursorChange>} [overrides]
  */
 const planBetween = (from, to, overrides) =>
-  planMoves({ journal, from, to, timeIsRunning: false, ...overrides }, placedFlights(from), placedFlights(to))
+  planMessageAnimations(
+    { journal, from, to, timeIsRunning: false, ...overrides },
+    placedFlights(from),
+    placedFlights(to),
+  )
 
 /**
- * @param {import('../../static/js/cluster/moves.js').MovePlan} plan
+ * @param {import('../../static/js/cluster/moves.js').AnimationPlan} plan
  * @returns {string[]} a description of each move, such as "arrives at 2, 0 to 250 ms"
  */
 const describeMoves = ({ moves }) =>
@@ -91,7 +95,11 @@ test('only arrivals are animated during timed playback', () => {
 test('a repositioned message slides from its old position', () => {
   const before = placedFlights(dropped)
   const after = before.map(placed => ({ ...placed, x: placed.x + 30, y: placed.y + 40 }))
-  const { moves } = planMoves({ journal, from: dropped - 1, to: dropped, timeIsRunning: false }, before, after)
+  const { moves } = planMessageAnimations(
+    { journal, from: dropped - 1, to: dropped, timeIsRunning: false },
+    before,
+    after,
+  )
   assert.deepEqual(
     moves.map(({ kind, offset }) => [kind, offset]),
     [['shifts', [-30, -40]]],

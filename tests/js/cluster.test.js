@@ -2,7 +2,7 @@
 import { test } from 'node:test'
 import assert from 'node:assert/strict'
 import { computeTimers, remainingTime } from '../../static/js/cluster/timers.js'
-import { groupFlights, travelFraction } from '../../static/js/cluster/flights.js'
+import { groupPendingMessages, travelFraction } from '../../static/js/cluster/flights.js'
 import { findHighlightedNodes } from '../../static/js/cluster/node-buttons.js'
 import { buildRemarks } from '../../static/js/cluster/annotations.js'
 import { layoutRing } from '../../static/js/cluster/ring-layout.js'
@@ -89,7 +89,7 @@ test('tallies are abbreviated, and then omitted, as the view gets narrower', () 
 
 test('in manual mode, messages wait at their receiver or at the partition', () => {
   const { journal } = manualRun
-  const locations = groupFlights(journal, journal.at(journal.length)).map(flight => {
+  const locations = groupPendingMessages(journal, journal.at(journal.length)).map(flight => {
     const { m } = flight.messages[0]
     return `${m.f} to ${m.o}: ${flight.location}, ${travelFraction(flight, 0, false)}`
   })
@@ -113,7 +113,7 @@ sections:
       - drain: {until: {elected: N-1}}
       - deliver: {from: N-1, to: N-2, type: AppendEntries}
 `)
-  const flights = groupFlights(journal, journal.at(journal.length))
+  const flights = groupPendingMessages(journal, journal.at(journal.length))
   /** @param {number} from @param {number} to */
   const titleLines = (from, to) =>
     flights.find(({ messages: [{ m }] }) => m.f === from && m.o === to)?.labels.map(({ word }) => word)
@@ -145,7 +145,9 @@ test('a barrier separates an isolated node and blocks paths to it', () => {
 
 test('an in-flight message follows virtual time, or stays halfway with reduced motion', () => {
   const { journal } = timedRun
-  const flight = groupFlights(journal, journal.at(journal.length)).find(candidate => candidate.location === 'inTransit')
+  const flight = groupPendingMessages(journal, journal.at(journal.length)).find(
+    candidate => candidate.location === 'inTransit',
+  )
   assert.ok(flight)
   const { sent, due } = flight
   assert.equal(due - sent, 10)

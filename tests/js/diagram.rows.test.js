@@ -131,7 +131,7 @@ test('a message is blocked at the band of whichever endpoint is partitioned', ()
 test('adjacent nodes in the same minority share one band', () => {
   /**
    * @param {...string} groups
-   * @returns {import('../../static/js/diagram/partitions.js').Band[]} the bands of a five-node cluster that is partitioned into the given groups
+   * @returns {import('../../static/js/diagram/partitions.js').PartitionBand[]} the bands of a five-node cluster that is partitioned into the given groups
    */
   const bands = (...groups) => {
     /** @type {[number, number, number][]} */

@@ -1,7 +1,7 @@
 // Tests the tags that summarize each kind of event.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { eventTags } from '../../static/js/diagram/tags.js'
+import { buildEventTags } from '../../static/js/diagram/tags.js'
 import { CUT, HOLDING } from '../../static/js/model/types.js'
 import { randomJournals } from './journals.js'
 import { makeChanges } from './states.js'
@@ -11,7 +11,7 @@ import { makeChanges } from './states.js'
 /** @typedef {Partial<Event> & Pick<Event, 'k'>} PartialEvent */
 
 /** Returns the tags of an event at N-1 in term 2. @param {PartialEvent} e @param {string} [violated] */
-const tagsOf = (e, violated = '') => eventTags({ n: 9, at: 1, ...e }, { term: 2, role: 0 }, violated, '')
+const tagsOf = (e, violated = '') => buildEventTags({ n: 9, at: 1, ...e }, { term: 2, role: 0 }, violated, '')
 /** Joins the longest text of each of an event's tags. @param {PartialEvent} e @param {string} [violated] */
 const tagText = (e, violated) =>
   tagsOf(e, violated)
@@ -107,7 +107,7 @@ test('each kind of tag has the expected style', () => {
 test('a tag’s alternative texts are not empty and go from longest to shortest', async () => {
   for (const journal of await randomJournals('-runs', '40')) {
     for (const e of journal.events()) {
-      for (const { texts } of eventTags(e, { term: 2, role: 0 }, 'Log Matching', '')) {
+      for (const { texts } of buildEventTags(e, { term: 2, role: 0 }, 'Log Matching', '')) {
         const lengths = texts.map(text => text.length)
         assert.ok(
           lengths.every((length, i) => length > 0 && (i === 0 || length <= lengths[i - 1])),

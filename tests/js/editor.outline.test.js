@@ -94,9 +94,9 @@ test('a step is marked as failed if any expectation fails, and as invalid if it 
   assert.deepEqual(
     [...computeStepStatuses(/** @type {any} */ (scenario))],
     [
-      ['0.0', 'held'],
+      ['0.0', 'passed'],
       ['0.1', 'failed'],
-      ['1.0', 'wrong'],
+      ['1.0', 'invalid'],
     ],
   )
   assert.equal(

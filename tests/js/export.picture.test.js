@@ -105,7 +105,7 @@ test('the legend lists only the symbols that appear in the image', () => {
   const cell = parseAndValidate(drawPicture(journal)).findLast(
     e => e.text === '1' && e.attributes['text-anchor'] === 'middle',
   )
-  assert.equal(cell?.attributes.fill, THEMES.light['--term-ink'], 'a committed entry is drawn on its term’s color')
+  assert.equal(cell?.attributes.fill, THEMES.light['--on-term'], 'a committed entry is drawn on its term’s color')
 })
 
 test('user input is escaped', () => {

@@ -1,14 +1,14 @@
 /**
  * Animates the cluster view's messages as the user steps through a run.
  *
- * @typedef {import('./moves.js').Move} Move
+ * @typedef {import('./moves.js').MessageAnimation} MessageAnimation
  * @typedef {import('./moves.js').CursorChange} CursorChange
  * @typedef {import('./node-buttons.js').NodeButtons} NodeButtons
  * @typedef {import('./pill-buttons.js').PillButtons} PillButtons
  * @typedef {import('./pill-buttons.js').PillView} PillView
  */
 import { RenderQueue } from './render-queue.js'
-import { planMoves } from './moves.js'
+import { planMessageAnimations } from './moves.js'
 import { trailTransform } from './pill-buttons.js'
 import { pillSize } from './pill-layout.js'
 
@@ -32,10 +32,11 @@ export class MessageAnimator {
   }
 
   /**
-   * Records the current message positions. When stepping manually, it also finishes any running animations.
+   * Records the current message positions before an update. If the user is stepping manually, it also finishes any
+   * running animations.
    * @param {boolean} timeIsRunning
    */
-  begin(timeIsRunning) {
+  recordPositions(timeIsRunning) {
     if (!timeIsRunning) {
       for (const animation of this.#running) animation.finish()
       this.#renderQueue.flush()
@@ -45,15 +46,16 @@ export class MessageAnimator {
   }
 
   /**
-   * Animates the messages from the positions recorded by `begin` to their current positions.
+   * Animates the messages from the positions saved by `recordPositions` to their current positions.
    * @param {CursorChange} step
-   * @param {() => void} show  Renders the nodes and tallies. It is called once the arriving messages have reached their nodes.
+   * @param {() => void} renderNodes  Renders the nodes and their vote counts. It is called once the arriving messages have
+   *   reached their nodes.
    */
-  end(step, show) {
+  animateChanges(step, renderNodes) {
     const { views: shown, root } = this.pills
     const pillsOf = (/** @type {PillView[]} */ views) => views.map(({ pill }) => pill)
-    const { crossfade, moves } = planMoves(step, pillsOf(this.#previousViews), pillsOf(shown))
-    if (crossfade) this.#play(root, [{ opacity: 0.35 }, { opacity: 1 }], SEEK_FADE_MS)
+    const { crossfade, moves } = planMessageAnimations(step, pillsOf(this.#previousViews), pillsOf(shown))
+    if (crossfade) this.#startAnimation(root, [{ opacity: 0.35 }, { opacity: 1 }], SEEK_FADE_MS)
     const viewsById = new Map([...this.#previousViews, ...shown].map(view => [view.pill.flight.messages[0].m.id, view]))
     /** @type {Promise<unknown>[]} */
     const arrivals = []
@@ -67,10 +69,14 @@ export class MessageAnimator {
         if (move.kind === 'arrives') arrivals.push(finished)
       }
     }
-    this.#renderQueue.add(show, arrivals)
+    this.#renderQueue.add(renderNodes, arrivals)
   }
 
-  /** @param {PillView} one  The pill that has just been removed. @param {Move} move @returns {Animation} */
+  /**
+   * @param {PillView} view  The message that has just been removed from the view.
+   * @param {MessageAnimation} move
+   * @returns {Animation}
+   */
   #animateExit({ pill, button }, { kind, node, duration }) {
     const to = this.nodes.button(node)
     const ghost = /** @type {HTMLElement} */ (button.cloneNode(true))
@@ -86,33 +92,33 @@ export class MessageAnimator {
       { transform: end, opacity: 0 },
     ]
     if (to && kind === 'arrives')
-      this.#play(to, [{ scale: 1 }, { scale: 1.08 }, { scale: 1 }], FLASH_MS, CONTACT_FRACTION * duration)
-    const animation = this.#play(ghost, frames, duration)
+      this.#startAnimation(to, [{ scale: 1 }, { scale: 1.08 }, { scale: 1 }], FLASH_MS, CONTACT_FRACTION * duration)
+    const animation = this.#startAnimation(ghost, frames, duration)
     animation.onfinish = () => ghost.remove()
     return animation
   }
 
-  /** @param {PillView} one  A pill that was already displayed. @param {Move} move */
+  /** @param {PillView} view  A message that was already displayed and has changed position. @param {MessageAnimation} move */
   #animateShift({ button }, { offset: [dx, dy] = [0, 0], duration }) {
     const { transform } = button.style
-    this.#play(button, [{ transform: `translate(${dx}px, ${dy}px) ${transform}` }, { transform }], duration)
+    this.#startAnimation(button, [{ transform: `translate(${dx}px, ${dy}px) ${transform}` }, { transform }], duration)
   }
 
-  /** @param {PillView} one  The pill that has just been added. @param {Move} move */
+  /** @param {PillView} view  The message that has just been added to the view. @param {MessageAnimation} move */
   #animateEntry({ pill, button, path, trail }, { kind, node, delay, duration }) {
     const from = this.nodes.button(node)
     if (!from) return
     const { transform } = button.style
     const start = { transform: centerOnNode(from, pill), opacity: 0 }
-    this.#play(button, [start, { opacity: 1, offset: 0.2 }, { transform }], duration, delay)
+    this.#startAnimation(button, [start, { opacity: 1, offset: 0.2 }, { transform }], duration, delay)
     const fadeIn = [{ opacity: 0 }, { opacity: 1 }]
-    this.#play(path, fadeIn, duration, delay)
+    this.#startAnimation(path, fadeIn, duration, delay)
     const growFrames = [0, 1].map(fraction => ({ transform: trailTransform(pill.from, pill.x, pill.y, fraction) }))
-    this.#play(trail, kind === 'leaves' ? growFrames : fadeIn, duration, delay)
+    this.#startAnimation(trail, kind === 'leaves' ? growFrames : fadeIn, duration, delay)
   }
 
   /** @param {Element} element @param {Keyframe[]} frames @param {number} duration @param {number} [delay] */
-  #play(element, frames, duration, delay = 0) {
+  #startAnimation(element, frames, duration, delay = 0) {
     const animation = element.animate(frames, { duration, delay, easing: EASE, fill: 'backwards' })
     this.#running.push(animation)
     return animation

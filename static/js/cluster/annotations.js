@@ -6,10 +6,10 @@
  * @typedef {import('../model/types.js').State} State
  * @typedef {import('./ring-layout.js').Ring} Ring
  * @typedef {import('./occupancy.js').OccupancyMap} OccupancyMap
- * @typedef {import('../diagram/metrics.js').Measure} Measure
- * @typedef {{text: string, tone: 'warn'|'vote'|'muted', inTally: boolean}} Remark  One fact about a node. `inTally`
- *   is true if a tally shows the same fact.
- * @typedef {Omit<Remark, 'inTally'> & {id: number, x: number, y: number, font: number}} Annotation  The text displayed
+ * @typedef {import('../diagram/metrics.js').TextMeasurer} TextMeasurer
+ * @typedef {{text: string, tone: 'warn'|'vote'|'muted', inTally: boolean}} NodeRemark  One fact about a node, such as
+ *   "down". `inTally` is true if the vote count below the ring shows the same fact.
+ * @typedef {Omit<NodeRemark, 'inTally'> & {id: number, x: number, y: number, font: number}} Annotation  The text displayed
  *   beside a node, centered on (x, y).
  */
 import { nonVoterStatus } from '../model/membership.js'
@@ -19,11 +19,15 @@ import { LINE_HEIGHT, HIGHLIGHT_WIDTH } from './ring-layout.js'
 
 /** The largest cluster in which annotations show each node's vote. */
 const MAX_NODES_FOR_VOTE_REMARKS = 7
-/** The ring height, in node radii, below which vote annotations are dropped to leave space for messages. */
+/**
+ * The minimum height of the ring of nodes, as a multiple of a node's radius, at which "voted for" annotations are
+ * shown. A flatter ring needs the space for messages.
+ */
 const MIN_RING_HEIGHT = 4.5
 
 /**
- * Names the other nodes on the same side of a partition if they are not all adjacent on the ring.
+ * Returns the names of the other nodes on this node's side of a partition. The names are needed only if those nodes
+ * are not drawn next to each other.
  * @param {number[]} groups
  * @param {number} id
  * @returns {string[]} a single formatted list of names, or an empty array if the nodes are adjacent
@@ -37,13 +41,13 @@ function namesOfDistantPeers(groups, id) {
 /**
  * @param {Journal} journal @param {State} state @param {{groups: number[], inMinority: boolean[]}} sides
  * @param {Set<number>} candidates  The IDs of the nodes whose votes are being tallied.
- * @returns {Remark[][]} the remarks for each node, indexed by node ID, most important first
+ * @returns {NodeRemark[][]} the remarks for each node, indexed by node ID, most important first
  */
 export function buildRemarks(journal, state, { groups, inMinority }, candidates) {
   return state.nodes.map(n => {
     if (!n.id) return []
     const votedForCandidate = candidates.has(n.vote) && state.nodes[n.vote].term === n.term && n.vote !== n.id
-    /** @type {[applies: boolean | number, text: string, tone: Remark['tone'], inTally?: boolean][]} */
+    /** @type {[applies: boolean | number, text: string, tone: NodeRemark['tone'], inTally?: boolean][]} */
     const all = [
       [!n.up, 'down', 'warn'],
       [n.paused, n.paused === CLOCK_FROZEN ? 'frozen (clock included)' : 'paused', 'warn'],
@@ -64,10 +68,10 @@ export function buildRemarks(journal, state, { groups, inMinority }, candidates)
 
 /**
  * Places up to two remarks beside each node, preferring the outside of the ring, where no messages travel.
- * @param {Remark[][]} remarks
+ * @param {NodeRemark[][]} remarks
  * @param {Ring} ring
  * @param {OccupancyMap} occupied
- * @param {Measure} measure
+ * @param {TextMeasurer} measure
  * @returns {Annotation[]}
  */
 export function placeAnnotations(remarks, ring, occupied, measure) {

@@ -7,7 +7,8 @@
  * @typedef {[number, number]} Point
  * @typedef {{nodes: number[], line: Point[], controlPoints: [Point, Point, Point]}} Barrier  A quadratic Bézier curve around
  *   `nodes`. `controlPoints` defines the curve, and `line` approximates it as a polyline.
- * @typedef {{from: number, to: number, holds: boolean}} CutLink  A cut link that no barrier accounts for.
+ * @typedef {{from: number, to: number, holds: boolean}} CutLink  A cut link that needs its own marker because it
+ *   does not cross a partition boundary.
  */
 import { linkStatus } from '../model/state.js'
 import { findMinorityNodes } from '../model/minorities.js'
@@ -17,8 +18,8 @@ import { LINE_HEIGHT } from './ring-layout.js'
 const CURVE_SEGMENTS = 24
 
 /**
- * The weight that shifts a barrier's ends toward its own group, so that the barriers of adjacent groups do not
- * overlap.
+ * Where a partition barrier ends between two neighboring nodes, as the weight of the enclosed node's position. A
+ * value above 0.5 keeps adjacent barriers from overlapping.
  */
 const OWN_GROUP_WEIGHT = 0.58
 
@@ -90,7 +91,7 @@ function buildBarrier(ring, nodeIds) {
    * @param {number} b  The ID of the adjacent node outside the barrier.
    * @returns {Point} a point between the two nodes, slightly outside the ring
    */
-  const gap = (a, b) => {
+  const findEndpointBetween = (a, b) => {
     const [p, q] = [nodes[a - 1], nodes[b - 1]]
     const middle = /** @type {Point} */ ([
       OWN_GROUP_WEIGHT * p.x + (1 - OWN_GROUP_WEIGHT) * q.x,
@@ -101,8 +102,8 @@ function buildBarrier(ring, nodeIds) {
     return [x + ((middle[0] - x) / outward) * 1.04, y + ((middle[1] - y) / outward) * 1.04]
   }
   const last = nodeIds[nodeIds.length - 1]
-  let from = gap(nodeIds[0], ((nodeIds[0] + count - 2) % count) + 1)
-  let to = gap(last, (last % count) + 1)
+  let from = findEndpointBetween(nodeIds[0], ((nodeIds[0] + count - 2) % count) + 1)
+  let to = findEndpointBetween(last, (last % count) + 1)
   if (count === 2) {
     from = [x, y - 0.8 * ring.ry]
     to = [x, y + 0.8 * ring.ry]

@@ -3,7 +3,7 @@
  * move on every frame during playback.
  *
  * @typedef {import('../diagram/diagram.js').DiagramModel} DiagramModel
- * @typedef {import('../diagram/metrics.js').Measure} Measure
+ * @typedef {import('../diagram/metrics.js').TextMeasurer} TextMeasurer
  * @typedef {import('../model/types.js').State} State
  * @typedef {import('./ring-layout.js').Ring} Ring
  *
@@ -12,7 +12,7 @@
  * @property {Ring} ring
  * @property {import('./barriers.js').Barrier[]} barriers
  * @property {import('./barriers.js').CutLink[]} cuts
- * @property {import('./annotations.js').Remark[][]} remarks
+ * @property {import('./annotations.js').NodeRemark[][]} remarks
  * @property {import('./annotations.js').Annotation[]} annotations
  * @property {import('./tallies.js').Tally[]} tallies
  * @property {import('./tallies.js').TallyRow[]} tallyRows
@@ -22,12 +22,12 @@
  * @property {string[]} memberStatuses  Each node's non-voter status, indexed by node ID, or '' for a voter.
  * @property {import('./flights.js').Flight[]} flights
  * @property {OccupancyMap} occupied  The areas that messages must avoid.
- * @property {Measure} measure
+ * @property {TextMeasurer} measure
  */
 import { nonVoterStatus } from '../model/membership.js'
 import { OccupancyMap } from './occupancy.js'
 import { computeTimers } from './timers.js'
-import { groupFlights } from './flights.js'
+import { groupPendingMessages } from './flights.js'
 import { buildRemarks, placeAnnotations } from './annotations.js'
 import { placePills } from './pill-layout.js'
 import { LINE_HEIGHT } from './ring-layout.js'
@@ -37,7 +37,7 @@ import { computeTallies, layoutTallies } from './tallies.js'
 /**
  * @param {Pick<DiagramModel, 'journal'|'cursor'|'config'>} model
  * @param {Ring} ring  The ring layout, which must have a position for every node.
- * @param {Measure} measure
+ * @param {TextMeasurer} measure
  * @returns {ClusterScene}
  */
 export function layoutCluster({ journal, cursor, config }, ring, measure) {
@@ -66,7 +66,7 @@ export function layoutCluster({ journal, cursor, config }, ring, measure) {
     tallyRows: layoutTallies(tallies, ring, measure),
     timers: computeTimers(journal, state, config),
     memberStatuses: state.nodes.map(node => nonVoterStatus(journal, state, node)),
-    flights: groupFlights(journal, state),
+    flights: groupPendingMessages(journal, state),
     occupied,
     measure,
   }

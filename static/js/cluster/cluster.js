@@ -1,13 +1,13 @@
 /**
  * Defines <rp-cluster>, which draws the nodes in a ring with their roles, timers, vote tallies and in-flight
- * messages. It takes the same `model` as <rp-diagram> and emits the rp-act, rp-select and rp-menu events.
+ * messages. It takes the same `model` as <rp-diagram> and emits the rp-action, rp-select and rp-open-menu events.
  *
  * @typedef {import('../diagram/diagram.js').DiagramModel} DiagramModel
  * @typedef {import('./cluster-scene.js').ClusterScene} ClusterScene
  */
 
 import { describePendingMessage } from '../model/format.js'
-import { createFrameScheduler, emit, html, measure, svg } from '../diagram/elements.js'
+import { createFrameScheduler, emit, html, measureText, svg } from '../diagram/elements.js'
 import { watchGestures } from '../diagram/gestures.js'
 import { MessageAnimator } from './animator.js'
 import { layoutCluster, placeMessages } from './cluster-scene.js'
@@ -26,21 +26,21 @@ export class ClusterView extends HTMLElement {
   /** @type {ClusterScene | null} */
   #scene = null
   /**
-   * The scene that the nodes and tallies display. It lags behind the current scene until arriving messages finish
-   * animating.
+   * The scene from which the nodes and vote counts are currently drawn. It lags behind `#scene` until arriving
+   * messages finish animating.
    * @type {ClusterScene | null}
    */
   #displayedScene = null
   /** The inputs from which the current scene was built, used to detect changes. @type {unknown[]} */
   #sceneInputs = []
-  #drawSoon = createFrameScheduler(this, () => this.#draw())
-  #resizeObserver = new ResizeObserver(this.#drawSoon)
-  #backdrop = svg('svg', { class: 'cl-backdrop', 'aria-hidden': 'true' })
-  #paths = svg('svg', { class: 'cl-ways', 'aria-hidden': 'true' })
-  #timeDisplay = html('p', { class: 'cl-time', 'aria-hidden': 'true' })
-  #tallySummary = html('p', { class: 'unseen' })
-  #moreButton = html('button', { class: 'cl-more', type: 'button', hidden: '' })
-  #root = html('div', { class: 'cl-room', role: 'group', 'aria-label': 'Cluster' })
+  #scheduleDraw = createFrameScheduler(this, () => this.#draw())
+  #resizeObserver = new ResizeObserver(this.#scheduleDraw)
+  #backdrop = svg('svg', { class: 'cluster-backdrop', 'aria-hidden': 'true' })
+  #paths = svg('svg', { class: 'cluster-trails', 'aria-hidden': 'true' })
+  #timeDisplay = html('p', { class: 'cluster-clock', 'aria-hidden': 'true' })
+  #tallySummary = html('p', { class: 'visually-hidden' })
+  #moreButton = html('button', { class: 'cluster-more', type: 'button', hidden: '' })
+  #root = html('div', { class: 'cluster-root', role: 'group', 'aria-label': 'Cluster' })
   #nodes = new NodeButtons(this.#root)
   #pills = new PillButtons(this.#root, this.#paths)
   /** @type {MessageAnimator | undefined} */
@@ -53,7 +53,7 @@ export class ClusterView extends HTMLElement {
       this.append(this.#root, this.#moreButton, this.#tallySummary)
       this.#moreButton.addEventListener('click', () => {
         const [element, id] = [this.#moreButton, Number(this.#moreButton.dataset.message)]
-        emit(element, 'rp-menu', { kind: 'message', id, element, anchor: element.getBoundingClientRect() })
+        emit(element, 'rp-open-menu', { kind: 'message', id, element, anchor: element.getBoundingClientRect() })
       })
       watchGestures(this.#root, this.#pills)
       watchClusterKeys(this.#root, this.#nodes, this.#pills)
@@ -68,7 +68,7 @@ export class ClusterView extends HTMLElement {
   /** @param {DiagramModel | null} model */
   set model(model) {
     this.#model = model
-    this.#drawSoon()
+    this.#scheduleDraw()
   }
 
   get model() {
@@ -95,7 +95,9 @@ export class ClusterView extends HTMLElement {
     ]
     const changed = sceneInputs.some((part, i) => part !== this.#sceneInputs[i])
     const scene =
-      changed || !this.#scene ? layoutCluster(model, this.#getRing(model, width, height, scale), measure) : this.#scene
+      changed || !this.#scene
+        ? layoutCluster(model, this.#getRing(model, width, height, scale), measureText)
+        : this.#scene
     const now = model.virtualNow ?? scene.state.t
     const timeIsRunning = typeof model.virtualNow === 'number'
     const before = timeIsRunning ? this.#pills.views.map(view => view.pill) : undefined
@@ -113,13 +115,13 @@ export class ClusterView extends HTMLElement {
       if (!this.#reducedMotion.matches) this.#animator ??= new MessageAnimator(this.#pills, this.#nodes)
       const animator = this.#reducedMotion.matches ? undefined : this.#animator
       const show = () => this.#renderNodes(scene, model, now)
-      animator?.begin(timeIsRunning)
+      animator?.recordPositions(timeIsRunning)
       if (!animator || scene.ring !== this.#displayedScene?.ring) show()
       this.#pills.update(pills, model)
-      animator?.end(step, show)
+      animator?.animateChanges(step, show)
     } else {
       if (this.#displayedScene) this.#nodes.updateTimers(this.#displayedScene, now)
-      this.#pills.move(pills, model)
+      this.#pills.updatePositions(pills, model)
     }
     this.#timeDisplay.textContent = scene.timePosition && `${Math.round(model.clock ?? scene.state.t)} ms`
     const hiddenMessages = unplaced.flatMap(flight => flight.messages)

@@ -3,7 +3,7 @@
  *
  * @typedef {import('./cluster-scene.js').ClusterScene} ClusterScene
  * @typedef {import('./tallies.js').TallyRow} TallyRow
- * @typedef {import('./tallies.js').PipState} PipState
+ * @typedef {import('./tallies.js').VoterResponse} VoterResponse
  * @typedef {import('../diagram/shape-styles.js').Style} Style
  */
 /**
@@ -20,7 +20,7 @@ const CENTERED = { 'text-anchor': 'middle' }
 /** @template T @param {ElementFactory<T>} make @param {ClusterScene} scene @returns {T[]} */
 export function drawBackdrop(make, { ring, barriers, cuts, annotations, tallyRows: rows }) {
   const { x, y, rx, ry, scale, nodes, clients } = ring
-  const line = { ...NO_FILL, stroke: '--line', 'stroke-width': 1.5 }
+  const line = { ...NO_FILL, stroke: '--border', 'stroke-width': 1.5 }
   /** @type {Record<string, string>} */
   const toneColors = { warn: '--warn', vote: '--vote', muted: '--muted' }
   return [
@@ -73,7 +73,7 @@ export function drawBarrier(make, { controlPoints: ends }, scale) {
 }
 
 /**
- * Draws a cut link as a short bar that blocks the link's lane just before the receiver.
+ * Draws a cut link as a short bar across the path of its messages, just before the receiver.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {ClusterScene['cuts'][number]} cut
@@ -95,22 +95,25 @@ export function drawCutLink(make, { from, to, holds }, { nodes, scale }) {
   })
 }
 
-/** SVG paths of the icons inside a tally's pips, centered on the origin. @type {Record<PipState, string>} */
-const PIP_ICONS = {
+/**
+ * SVG paths of the icons that show each voter's response in a tally, centered on the origin.
+ * @type {Record<VoterResponse, string>}
+ */
+const VOTER_ICONS = {
   yes: 'M-4 .5l2.8 3L4.2 -3.2',
   yesInFlight: 'M-4 0h7.5m-3 -3.2l3.2 3.2l-3.2 3.2',
-  waits: '',
+  pending: '',
   noInFlight: 'M-4 0h7.5m-3 -3.2l3.2 3.2l-3.2 3.2',
   no: 'M-3.2 -3.2l6.4 6.4m0 -6.4l-6.4 6.4',
 }
 
-/** @param {PipState} state @param {string} color @returns {Style} */
-function pipStyle(state, color) {
+/** @param {VoterResponse} state @param {string} color @returns {Style} */
+function voterIndicatorStyle(state, color) {
   switch (state) {
     case 'yes':
       return { fill: color, stroke: color }
-    case 'waits':
-      return { ...NO_FILL, stroke: '--edge', 'stroke-dasharray': '1.5 3' }
+    case 'pending':
+      return { ...NO_FILL, stroke: '--border-strong', 'stroke-dasharray': '1.5 3' }
     case 'yesInFlight':
       return { ...NO_FILL, stroke: color, 'stroke-dasharray': '4 2.5' }
     case 'noInFlight':
@@ -124,19 +127,19 @@ function pipStyle(state, color) {
  * Draws a pip, which is a small circle that shows one voter's response.
  * @template T
  * @param {ElementFactory<T>} make
- * @param {PipState} state
+ * @param {VoterResponse} state
  * @param {string} color
  * @param {number} x
  * @param {number} y
  * @param {number} r
  * @returns {T[]}
  */
-export function drawPip(make, state, color, x, y, r) {
+export function drawVoterIndicator(make, state, color, x, y, r) {
   const iconColor = state === 'yes' ? '--panel' : state === 'yesInFlight' ? color : '--warn'
   return [
-    make('circle', { cx: x, cy: y, r: roundToTenth(r), 'stroke-width': 1.8, ...pipStyle(state, color) }),
+    make('circle', { cx: x, cy: y, r: roundToTenth(r), 'stroke-width': 1.8, ...voterIndicatorStyle(state, color) }),
     make('path', {
-      d: PIP_ICONS[state],
+      d: VOTER_ICONS[state],
       transform: `translate(${x} ${y}) scale(${(r / 9.5).toFixed(2)})`,
       ...{ ...NO_FILL, stroke: iconColor, 'stroke-width': 2, 'stroke-linecap': 'round', 'stroke-linejoin': 'round' },
     }),
@@ -144,7 +147,8 @@ export function drawPip(make, state, color, x, y, r) {
 }
 
 /**
- * Draws a tally with its title, one pip per voter, and a vertical line at the majority threshold.
+ * Draws a tally of votes or acknowledgments: a title, one small circle per voter, and a vertical line at the
+ * majority threshold.
  * @template T
  * @param {ElementFactory<T>} make
  * @param {TallyRow} row
@@ -156,13 +160,13 @@ function drawTally(make, { tally, x, y, titleLines, firstPipX, gap, r }, scale) 
   const line = roundToTenth(firstPipX + (tally.needed - 0.5) * gap)
   const titles = titleLines.map((title, i) => {
     const [at, size] = [titleLines.length > 1 ? y + (i ? 12 : -5) * scale : y, (i ? 11.5 : 12.5) * scale]
-    return drawText(make, title, x, at, size, i ? { fill: '--muted' } : { fill: '--ink', 'font-weight': 600 })
+    return drawText(make, title, x, at, size, i ? { fill: '--muted' } : { fill: '--text', 'font-weight': 600 })
   })
   const pips = tally.pips.flatMap(({ id, state }, i) => {
     const at = roundToTenth(firstPipX + i * gap)
     const label = gap > 24 * scale ? nodeName(id) : String(id)
     return [
-      ...drawPip(make, state, color, at, y, r),
+      ...drawVoterIndicator(make, state, color, at, y, r),
       drawText(make, label, at, y + r + 9 * scale, 11.5 * scale, { ...CENTERED, fill: '--muted' }),
     ]
   })
@@ -173,7 +177,7 @@ function drawTally(make, { tally, x, y, titleLines, firstPipX, gap, r }, scale) 
     ...pips,
     make('path', {
       d: `M${line} ${roundToTenth(y - 14 * scale)}V${roundToTenth(y + 13 * scale)}`,
-      stroke: '--ink',
+      stroke: '--text',
       'stroke-width': 2.4,
     }),
   )

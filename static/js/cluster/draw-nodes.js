@@ -26,16 +26,16 @@ const NO_FILL = { fill: 'none' }
  * @returns {Style}
  */
 export function nodeOutlineStyle(n, memberStatus, unit) {
-  if (memberStatus && n.up) return { stroke: '--edge', 'stroke-width': 1.6 * unit, 'stroke-dasharray': '5 4' }
+  if (memberStatus && n.up) return { stroke: '--border-strong', 'stroke-width': 1.6 * unit, 'stroke-dasharray': '5 4' }
   switch (displayRole(n)) {
     case 'leader':
       return { stroke: termColorVar(n.term), 'stroke-width': 4.5 * unit }
     case 'candidate':
       return { stroke: '--vote', 'stroke-width': 3 * unit, 'stroke-dasharray': `${7 * unit} ${4 * unit}` }
     case 'down':
-      return { stroke: '--edge', 'stroke-width': 1.8 * unit, 'stroke-dasharray': '2 4' }
+      return { stroke: '--border-strong', 'stroke-width': 1.8 * unit, 'stroke-dasharray': '2 4' }
     default:
-      return { stroke: '--edge', 'stroke-width': 1.6 * unit }
+      return { stroke: '--border-strong', 'stroke-width': 1.6 * unit }
   }
 }
 
@@ -57,7 +57,7 @@ export function drawNode(make, n, { r, scale, showsDetails }, { memberStatus, ti
     return [
       ...drawTimerRing(make, timer, r, now),
       disc,
-      drawText(make, String(n.id), 0, -0.42 * r, size, { 'text-anchor': 'middle', 'font-weight': 700, fill: '--ink' }),
+      drawText(make, String(n.id), 0, -0.42 * r, size, { 'text-anchor': 'middle', 'font-weight': 700, fill: '--text' }),
       drawText(make, term, 0, 0.42 * r, size, { 'text-anchor': 'middle', 'font-weight': 700, fill: color }),
     ]
   }
@@ -70,11 +70,11 @@ export function drawNode(make, n, { r, scale, showsDetails }, { memberStatus, ti
     ...drawTimerRing(make, timer, r, now),
     disc,
     drawRoleIcon(make, n, nodeIconName(n, memberStatus), -0.62 * r, r / 34),
-    drawText(make, nodeName(n.id), 0, -0.12 * r, name, { 'text-anchor': 'middle', 'font-weight': 700, fill: '--ink' }),
+    drawText(make, nodeName(n.id), 0, -0.12 * r, name, { 'text-anchor': 'middle', 'font-weight': 700, fill: '--text' }),
     make('rect', { ...chipBox, height: roundToTenth(1.4 * chip), rx: roundToTenth(0.7 * chip), ...style.rect }),
     drawText(make, termLabel, 0, 0.54 * r, chip, { 'text-anchor': 'middle', ...style.text }),
     ...(n.own ? [drawBadge(make, OVERRIDES_ICON, r, -1, scale, '--accent')] : []),
-    ...(n.writes ? [drawBadge(make, DISK_ICON, r, 1, scale, '--ink')] : []),
+    ...(n.writes ? [drawBadge(make, DISK_ICON, r, 1, scale, '--text')] : []),
   ]
 }
 
@@ -88,11 +88,11 @@ export function drawRoleIcon(make, n, icon, y, size) {
     leader: { fill: termColorVar(n.term) },
     candidate: { ...NO_FILL, stroke: '--vote', 'stroke-width': 2.2 },
     down: { ...NO_FILL, stroke: '--warn', 'stroke-width': 2.6 },
-    paused: { ...NO_FILL, stroke: '--ink', 'stroke-width': 2.6 },
-    outside: { ...NO_FILL, stroke: '--ink', 'stroke-width': 1.6 },
+    paused: { ...NO_FILL, stroke: '--text', 'stroke-width': 2.6 },
+    outside: { ...NO_FILL, stroke: '--text', 'stroke-width': 1.6 },
   }
   const scaled = `translate(0 ${roundToTenth(y)}) scale(${size.toFixed(2)})`
-  return make('path', { d: ROLE_ICONS[icon], transform: scaled, ...(styles[icon] ?? { fill: '--ink' }) })
+  return make('path', { d: ROLE_ICONS[icon], transform: scaled, ...(styles[icon] ?? { fill: '--text' }) })
 }
 
 /**
@@ -111,7 +111,7 @@ export function drawBadge(make, d, r, side, scale, color) {
   return make(
     'g',
     { transform },
-    make('circle', { r: 9, fill: '--panel', stroke: '--line' }),
+    make('circle', { r: 9, fill: '--panel', stroke: '--border' }),
     make('path', { d, ...NO_FILL, stroke: color, 'stroke-width': 1.4, 'stroke-linecap': 'round' }),
   )
 }
@@ -136,14 +136,14 @@ export function drawTimerRing(make, timer, r, now) {
       transform: `rotate(${roundToTenth((360 * ms) / timer.ringDuration)})`,
     })
   return [
-    make('circle', { ...ring, stroke: '--line', 'stroke-dasharray': `${timer.timeout} ${timer.ringDuration}` }),
+    make('circle', { ...ring, stroke: '--border', 'stroke-dasharray': `${timer.timeout} ${timer.ringDuration}` }),
     make('circle', {
       ...ring,
-      class: 'left',
+      class: 'timer-remaining',
       stroke: timer.isHeartbeat ? '--append' : '--accent',
       'stroke-dasharray': `${roundToTenth(remainingTime(timer, now))} ${timer.ringDuration}`,
     }),
-    ...(timer.minTimeout ? [tick(timer.timeout, '--edge'), tick(timer.minTimeout, '--ink')] : []),
+    ...(timer.minTimeout ? [tick(timer.timeout, '--border-strong'), tick(timer.minTimeout, '--text')] : []),
   ]
 }
 

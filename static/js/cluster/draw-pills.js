@@ -1,6 +1,6 @@
 /**
- * Draws messages as pills, along with their paths. Requests are solid, replies are outlined, and held messages have
- * a pause icon.
+ * Draws messages as pill-shaped labels, along with their paths. Requests are solid, replies are outlined, and held
+ * messages have a pause icon.
  *
  * @typedef {import('./pill-layout.js').Pill} Pill
  */
@@ -111,11 +111,11 @@ export function drawMessagePath(make, { flight, from, to, direction, x, y }) {
   if (flight.location === 'atReceiver') return []
   const held = flight.location === 'atPartition'
   const color = `--${messageFamily(flight.messages[0].m)}`
-  const [[ax, ay], [bx, offset]] = [from, held ? [x, y] : to].map(point => point.map(roundToTenth))
+  const [[ax, ay], [bx, by]] = [from, held ? [x, y] : to].map(point => point.map(roundToTenth))
   const line = { fill: 'none', stroke: color, 'stroke-width': 1.5, 'stroke-opacity': 0.8, 'stroke-linecap': 'round' }
-  const dots = make('path', { d: `M${ax} ${ay}L${bx} ${offset}`, ...line, 'stroke-dasharray': '1.5 4.5' })
+  const dots = make('path', { d: `M${ax} ${ay}L${bx} ${by}`, ...line, 'stroke-dasharray': '1.5 4.5' })
   if (held) return [dots]
-  const head = `translate(${bx} ${offset}) rotate(${roundToTenth((Math.atan2(direction[1], direction[0]) * 180) / Math.PI)})`
+  const head = `translate(${bx} ${by}) rotate(${roundToTenth((Math.atan2(direction[1], direction[0]) * 180) / Math.PI)})`
   return [dots, make('path', { d: 'M0 0l-8 -4v8z', transform: head, fill: color })]
 }
 

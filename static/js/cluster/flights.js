@@ -1,6 +1,6 @@
 /**
- * Groups pending messages into flights, each of which the cluster view draws as one pill. Identical messages that
- * are waiting in the same place form a single stack.
+ * Groups pending messages for the cluster view. Identical messages that are waiting in the same place form one group
+ * (a Flight), which is drawn as a single stack.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').State} State
@@ -8,7 +8,7 @@
  * @typedef {import('../model/format.js').MessageLabel} MessageLabel
  *
  * @typedef {object} Flight
- * @property {PendingMessage[]} messages  The messages in the stack. The first is delivered next.
+ * @property {PendingMessage[]} messages  The identical messages in this group, in delivery order.
  * @property {'inTransit'|'atReceiver'|'atPartition'|'inOutbox'} location  Where the messages are: in transit, waiting at the receiver,
  *   held by a partition or in the sender's outbox.
  * @property {number} sent  The virtual time at which the first message was sent, in milliseconds.
@@ -20,14 +20,18 @@ import { flightProgress, listPendingMessages } from '../model/pending.js'
 import { FREE, HELD_AT_LINK } from '../model/types.js'
 import { messageLabels } from '../model/format.js'
 
-/** The largest cluster in which pills show long message names. */
+/** The maximum number of nodes for which the cluster view shows unabbreviated message names. */
 const MAX_NODES_FOR_LONG_LABELS = 5
 
 /** The maximum lengths of long and short message names. Longer text would cover the nodes. */
 const [MAX_LABEL_LENGTH, MAX_SHORT_LABEL_LENGTH] = [10, 5]
 
-/** @param {Journal} journal @param {State} state @returns {Flight[]} the flights, ordered by arrival time */
-export function groupFlights(journal, state) {
+/**
+ * @param {Journal} journal
+ * @param {State} state
+ * @returns {Flight[]} the groups of pending messages, ordered by arrival time
+ */
+export function groupPendingMessages(journal, state) {
   /** @type {Map<string, Flight>} */
   const flights = new Map()
   for (const message of listPendingMessages(state)) {
@@ -69,7 +73,7 @@ function selectPillLabels(labels, isLargeCluster) {
  * @param {Flight} flight
  * @param {number} now  The virtual time, in milliseconds.
  * @param {boolean} reducedMotion  Whether the user prefers reduced motion.
- * @returns {number} the fraction of the distance that the flight has traveled, from 0 to 1
+ * @returns {number} the fraction of the distance to the receiver that the messages have traveled, from 0 to 1
  */
 export function travelFraction(flight, now, reducedMotion) {
   if (flight.location === 'inTransit') return flightProgress(flight, now, reducedMotion)

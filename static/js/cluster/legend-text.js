@@ -4,12 +4,12 @@
  *
  * @typedef {import('../diagram/scene.js').Arrow} Arrow
  * @typedef {Exclude<import('../diagram/scene.js').Mark['shape'], 'dot'>} Mark  The diagram marks that have a legend
- *   entry. The dot, which only locates an event, has none.
+ *   entry. The plain dot, which only shows where an event happened, is excluded.
  * @typedef {Exclude<import('../diagram/tags.js').Tag['style'], 'plain' | 'leader'>} Tag  The tag styles that have a
- *   legend entry. A leader tag uses its term's color and has none.
+ *   legend entry. The 'leader' style is excluded because it takes the color of its term.
  * @typedef {keyof typeof import('../diagram/node-header.js').ROLE_ICONS} Role
- * @typedef {import('./tallies.js').PipState} PipState
- * @typedef {Role | `mark ${Mark}` | `tag ${Tag}` | `vote ${PipState}` | `request ${Arrow['family']}` | `arrowhead ${Arrow['family']}` | 'reply' | 'copy' | 'held' | 'handle'
+ * @typedef {import('./tallies.js').VoterResponse} VoterResponse
+ * @typedef {Role | `mark ${Mark}` | `tag ${Tag}` | `vote ${VoterResponse}` | `request ${Arrow['family']}` | `arrowhead ${Arrow['family']}` | 'reply' | 'copy' | 'held' | 'handle'
  *   | 'term' | 'timer' | 'heartbeat' | 'client' | 'overrides' | 'disk' | 'highlight' | 'majority' | 'partition' | 'cut' | 'band' | 'fold'
  *   | 'committed' | 'uncommitted' | 'snapshot' | 'unflushed' | 'match' | 'next' | 'changed' | 'decided' | 'gone'} LegendSymbol
  */
@@ -50,7 +50,7 @@ export const LEGEND_TEXT = {
 
   'vote yes': ['granted', ''],
   'vote yesInFlight': ['granted, reply in flight', ''],
-  'vote waits': ['no reply yet', ''],
+  'vote pending': ['no reply yet', ''],
   'vote noInFlight': ['rejected, reply in flight', ''],
   'vote no': ['rejected', ''],
   majority: ['majority', 'A candidate wins, or an entry commits, once enough nodes agree to reach this line.'],

@@ -24,7 +24,7 @@ import { LEADER } from '../model/types.js'
  * @param {number} index  The index of an entry. The function throws an error if the log does not contain it.
  * @returns {LogCell}
  */
-export function logCell({ log, commit, writes, diskLast }, index) {
+export function buildLogCell({ log, commit, writes, diskLast }, index) {
   const entry = log.at(index)
   if (!entry) throw new Error(`the log has no entry at index ${index}`)
   const unflushed = writes > 0 && index > diskLast
@@ -48,7 +48,7 @@ export const describeLogCell = ({ index, term, fullText, committed, unflushed })
   `entry ${index}, term ${term}, ${fullText}, ${committed ? 'committed' : 'not committed'}${unflushed ? ', not on disk' : ''}`
 
 /**
- * Formats a log's snapshot in the notation of a scenario's `expect` step.
+ * Formats the index and term of a log's snapshot, such as "snapshot 5/t2". Scenario files use the same notation.
  * @param {import('../model/log.js').Log} log
  * @returns {string[]} alternative labels, from longest to shortest
  */
@@ -81,7 +81,7 @@ export const findLeaders = nodes => nodes.filter(n => n.up && n.role === LEADER)
 /**
  * @param {NodeState[]} leaders
  * @param {number} node
- * @returns {IndexMarker[]} the markers that the leaders have for the node's log
+ * @returns {IndexMarker[]} the matchIndex and nextIndex that each leader has recorded for the node
  */
 export const markersForNode = (leaders, node) =>
   leaders.flatMap(({ id, term, next, match }, line) =>

@@ -12,8 +12,8 @@
 import { changedValue } from '../model/state.js'
 
 /**
- * For each note name, the positions of the note's arguments that hold the deciding log index at the node and at the
- * message's sender. @internal
+ * Maps a note (a node's recorded reason for a decision) to the arguments that hold the relevant log indexes. The
+ * first number selects the index in the node's own log, and the second selects the index in the sender's log. @internal
  * @type {Record<string, [own: number, sender?: number]>}
  */
 export const DECISIVE_INDEX_ARGS = {
@@ -29,7 +29,7 @@ export const DECISIVE_INDEX_ARGS = {
   'commit-old-term': [0],
 }
 
-/** The names of the commit notes, whose outcome depends on which nodes have replicated the entry. */
+/** The names of the notes that a leader records when it commits an entry. */
 const COMMIT_NOTES = ['committed', 'committed-old-term']
 
 /**
@@ -42,7 +42,7 @@ export function findDecisiveEntries(e, journal) {
   const sender = e.m ? journal.message(e.m).message.f : 0
   return (e.why ?? [])
     .flatMap(([name, ...numbers]) => {
-      if (COMMIT_NOTES.includes(name)) return findReplicas(journal, e.n, node, Number(numbers[0]))
+      if (COMMIT_NOTES.includes(name)) return findReplicatedPositions(journal, e.n, node, Number(numbers[0]))
       const [nodeArg, senderArg] = DECISIVE_INDEX_ARGS[name] ?? []
       return [
         { node, index: nodeArg === undefined ? 0 : Number(numbers[nodeArg]) },
@@ -53,8 +53,8 @@ export function findDecisiveEntries(e, journal) {
 }
 
 /**
- * Returns the log positions that an explanation depends on: those that decided its events and those that its events
- * stored.
+ * Returns the log positions to highlight in the answer to a "Why?" question. These are the entries that `events`
+ * stored and the entries that determined their outcomes.
  * @param {Iterable<number>} events @param {Journal} journal @returns {(LogPosition & {seq: number})[]} the positions,
  *   each with the sequence number of its event
  */
@@ -76,7 +76,7 @@ export function findExplanationEntries(events, journal) {
  * @param {number} index
  * @returns {LogPosition[]}
  */
-function findReplicas(journal, seq, leader, index) {
+function findReplicatedPositions(journal, seq, leader, index) {
   const { match, voters, oldVoters, writes, diskLast } = journal.at(seq).nodes[leader]
   /** @param {number} node */
   const hasEntry = node => (node === leader ? !writes || diskLast >= index : match[node] >= index)

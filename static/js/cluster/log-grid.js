@@ -1,15 +1,14 @@
 /**
  * Defines <rp-logs>, a table of every node's log at the cursor, aligned by index. It takes the same `model` as
- * <rp-diagram> and emits rp-select and rp-menu, as well as rp-why when the user asks how an entry got into a log.
+ * <rp-diagram> and emits rp-select and rp-open-menu, as well as rp-explain when the user asks how an entry got
+ * into a log.
  *
  * @typedef {import('../diagram/diagram.js').DiagramModel} DiagramModel
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('./log-events.js').LogChange} LogChange
  * @typedef {import('./log-events.js').LogPosition} LogPosition
- * @typedef {DiagramModel & {captionEvent?: number}} LogModel  `captionEvent` is the event that the caption describes. It
- *   defaults to the cursor.
  */
-import { createFrameScheduler, emit, html, measure } from '../diagram/elements.js'
+import { createFrameScheduler, emit, html, measureText } from '../diagram/elements.js'
 import { nonVoterStatus } from '../model/membership.js'
 import { nodeName } from '../model/names.js'
 import { renderLogLegend, renderLogTable, watchTableKeys } from './log-table.js'
@@ -17,23 +16,25 @@ import { computeLogChange, findDecisiveEntries, findExplanationEntries } from '.
 import { fitLogTable } from './log-layout.js'
 
 export class LogGrid extends HTMLElement {
-  /** @type {LogModel | null} */
+  /** @type {DiagramModel | null} */
   #model = null
-  #drawSoon = createFrameScheduler(this, () => this.#draw())
+  #scheduleDraw = createFrameScheduler(this, () => this.#draw())
   /** The first index that the user asked to see, or 0 to follow the end of the logs. */
   #startIndex = 0
   #size = { width: 0, em: 0 }
   /**
-   * @type {{seq: number, change: LogChange | null, decisive: LogPosition[]}} The cached effects of the event that the caption describes.
+   * @type {{seq: number, change: LogChange | null, decisive: LogPosition[]}} A cache of the log entries that event
+   *   `seq` changed and the entries that determined its outcome.
    */
   #eventEffects = { seq: -1, change: null, decisive: [] }
   /**
-   * @type {{events?: Set<number>, positions: (LogPosition & {seq: number})[]}} The cached log positions that the current explanation depends on.
+   * @type {{events?: Set<number>, positions: (LogPosition & {seq: number})[]}} A cache of the log positions to
+   *   highlight in the answer to the current "Why?" question.
    */
   #explanationCache = { positions: [] }
   /** @type {import('./log-layout.js').LogTable | null} */
   #layout = null
-  #legend = html('p', { class: 'lg-key' })
+  #legend = html('p', { class: 'log-legend' })
   #table = html('table', { role: 'grid', 'aria-label': 'Logs' })
   #resizeObserver = new ResizeObserver(() => {
     const em = parseFloat(getComputedStyle(this).fontSize)
@@ -67,14 +68,14 @@ export class LogGrid extends HTMLElement {
     this.#resizeObserver.disconnect()
   }
 
-  /** @param {LogModel | null} model */
+  /** @param {DiagramModel | null} model */
   set model(model) {
     if (model?.journal !== this.#model?.journal) {
       this.#startIndex = 0
       this.#eventEffects.seq = -1
     }
     this.#model = model
-    this.#drawSoon()
+    this.#scheduleDraw()
   }
 
   get model() {
@@ -89,7 +90,7 @@ export class LogGrid extends HTMLElement {
     const nodes = state.nodes.slice(1)
     const memberStatuses = nodes.map(n => nonVoterStatus(journal, state, n))
     const view = { nodes, from: this.#startIndex, ...this.#getHighlights(model) }
-    const table = fitLogTable(view, { ...this.#size, measure, memberStatuses })
+    const table = fitLogTable(view, { ...this.#size, measure: measureText, memberStatuses })
     this.#startIndex = table.from
     this.#layout = table
     renderLogTable(this.#table, table, {
@@ -101,15 +102,15 @@ export class LogGrid extends HTMLElement {
   }
 
   /**
-   * Returns the latest log change and the entries to highlight as decisive, either for the current event or for the
-   * explanation.
-   * @param {LogModel} model
+   * Returns the latest log change and the entries to highlight. These are the entries that determined the outcome of
+   * the current event or, if a "Why?" answer is open, of its events.
+   * @param {DiagramModel} model
    */
-  #getHighlights({ journal, cursor, captionEvent = cursor, explanation }) {
-    if (this.#eventEffects.seq !== captionEvent) {
-      const event = captionEvent > 0 ? journal.event(captionEvent) : null
+  #getHighlights({ journal, cursor, explanation }) {
+    if (this.#eventEffects.seq !== cursor) {
+      const event = cursor > 0 ? journal.event(cursor) : null
       this.#eventEffects = {
-        seq: captionEvent,
+        seq: cursor,
         change: event && computeLogChange(event, journal),
         decisive: event ? findDecisiveEntries(event, journal) : [],
       }
@@ -159,13 +160,13 @@ function emitCellEvent(cell, id, gridCell) {
   const name = nodeName(id)
   if (!gridCell) {
     emit(cell, 'rp-select', { kind: 'node', id })
-    emit(cell, 'rp-menu', { kind: 'node', id, anchor: cell.getBoundingClientRect(), element: cell })
+    emit(cell, 'rp-open-menu', { kind: 'node', id, anchor: cell.getBoundingClientRect(), element: cell })
   } else if (gridCell.kind === 'entry' || gridCell.kind === 'snapshot') {
     const title =
       gridCell.kind === 'entry'
         ? `Why does ${name} have entry ${gridCell.to}?`
         : `Why does ${name} have a snapshot through index ${gridCell.to}?`
-    emit(cell, 'rp-why', { target: { entry: id, index: gridCell.to }, title })
+    emit(cell, 'rp-explain', { target: { entry: id, index: gridCell.to }, title })
   }
 }
 

@@ -12,7 +12,7 @@
  *
  * @typedef {object} GridCell
  * @property {'entry' | 'snapshot' | 'hidden' | 'empty'} kind  The kind of cell. A 'hidden' cell stands for entries
- *   that have no column.
+ *   that are omitted for lack of space.
  * @property {number} from
  * @property {number} to  The last log index that the cell covers.
  * @property {number} span  The number of columns that the cell spans.
@@ -22,9 +22,10 @@
  * @property {boolean} committed
  * @property {boolean} unflushed  Whether the entry has not been flushed to disk yet.
  * @property {EntryChange} change
- * @property {boolean} decided  Whether this position decided the outcome of the current event.
- * @property {(IndexMarker & {at: number})[]} marks  The markers under the cell. `at` is the horizontal position within the
- *   cell, from 0 to 1.
+ * @property {boolean} decided  Whether the entry at this index, or its absence, determined the outcome of the
+ *   current event.
+ * @property {(IndexMarker & {at: number})[]} marks  The matchIndex and nextIndex markers under the cell. `at` is
+ *   the horizontal position within the cell, from 0 to 1.
  *
  * @typedef {{columns: Column[], rows: {id: number, cells: GridCell[]}[], leaders: NodeState[]}} LogTable
  *
@@ -35,12 +36,19 @@
  * @property {number} from  The first index to show, or 0 to show the end of the logs.
  * @property {LogChange | null} [change]
  * @property {LogPosition[]} [decisive]
- * @property {(labels: string[], term: number, width: number) => string} fit  Returns the longest label that fits
- *   beside `term` (0 for no term) in `width` columns.
+ * @property {(labels: string[], term: number, width: number) => string} fit  Returns the longest label that fits in
+ *   a cell that is `width` columns wide and also shows the term number. A `term` of 0 means that no term is shown.
  */
 
 import { nodeName } from '../model/names.js'
-import { describeLogCell, describeMarker, findLeaders, logCell, markersForNode, snapshotLabels } from './log-cell.js'
+import {
+  describeLogCell,
+  describeMarker,
+  findLeaders,
+  buildLogCell,
+  markersForNode,
+  snapshotLabels,
+} from './log-cell.js'
 import { selectColumns } from './log-columns.js'
 
 /** The suffix that each kind of change adds to a cell's screen reader label. @type {Record<EntryChange, string>} */
@@ -76,7 +84,7 @@ function layoutRowCells(node, columns, leaders, view) {
     } else cells.push(layoutCell(node, column, view))
   }
   for (const cell of cells) {
-    if (cell.kind === 'snapshot') cell.text = view.fit(snapshotLabels(node.log), 0, widthOf(columns, cell))
+    if (cell.kind === 'snapshot') cell.text = view.fit(snapshotLabels(node.log), 0, rangeWidthInColumns(columns, cell))
     cell.marks = marks
       .filter(({ index }) => index >= cell.from && index <= cell.to)
       .map(mark => ({ ...mark, at: markerOffset(cell, columns, mark) }))
@@ -85,7 +93,7 @@ function layoutRowCells(node, columns, leaders, view) {
   return cells
 }
 
-/** The width of a hidden column as a fraction of a normal column. */
+/** The width of a column that stands for omitted entries, as a fraction of a normal column's width. */
 export const HIDDEN_COLUMN_RATIO = 0.5
 
 /**
@@ -93,7 +101,7 @@ export const HIDDEN_COLUMN_RATIO = 0.5
  * @param {{from: number, to: number}} range
  * @returns {number} the width of the index range, in columns
  */
-const widthOf = (columns, { from, to }) =>
+const rangeWidthInColumns = (columns, { from, to }) =>
   columns.reduce(
     (sum, column) => (column.from >= from && column.to <= to ? sum + (column.hidden ? HIDDEN_COLUMN_RATIO : 1) : sum),
     0,
@@ -143,7 +151,7 @@ function layoutCell(node, { from, to, hidden }, { change, decisive = [], fit }) 
       ? { ...cell, change: 'gone', term: removed[0], name: `${name}, entry ${from}, term ${removed[0]}, removed` }
       : cell
   }
-  const entry = logCell(node, from)
+  const entry = buildLogCell(node, from)
   const { term, committed, unflushed } = entry
   const entryChange = changed ? classifyChange(changed, from) : ''
   const text = fit(entry.labels, term, 1)
@@ -176,7 +184,7 @@ const STATUS_LABELS = { 'catching up': 'new', 'new node': 'new', 'left the clust
 const MIN_WIDTH_FOR_STATUS = 34
 
 /** The font size of terms and node names, relative to the table's font size. */
-const BOLD_SCALE = 1.1
+const BOLD_FONT_SCALE = 1.1
 
 /** The total horizontal padding of an entry cell and of a row header, in em. */
 const CELL_PADDING = 1.4
@@ -187,38 +195,38 @@ const MIN_TEXT_WIDTH = 2
 
 /**
  * Computes how many columns fit. Columns get narrower on small screens so that several are always visible.
- * @param {number} width  The available width, in em. @returns {[showsDetails: number, tight: number]} the preferred column count, and a higher
+ * @param {number} width  The available width, in em. @returns {[preferred: number, compact: number]} the preferred column count, and a higher
  *   count for logs that would not otherwise fit
  */
 function countColumns(width) {
   /** @param {number} columnWidth @param {number} maxCount */
   const countFitting = (columnWidth, maxCount) => Math.min(maxCount, Math.floor(width / columnWidth))
-  const showsDetails = Math.max(2, countFitting(6.6, Infinity), countFitting(5.4, 4))
-  return [showsDetails, Math.max(showsDetails, countFitting(4.4, 5), countFitting(3.4, 4))]
+  const preferredCount = Math.max(2, countFitting(6.6, Infinity), countFitting(5.4, 4))
+  return [preferredCount, Math.max(preferredCount, countFitting(4.4, 5), countFitting(3.4, 4))]
 }
 
 /**
  * @param {Omit<LogView, 'maxColumns' | 'fit'>} view
- * @param {AvailableSpace} maxColumns
+ * @param {AvailableSpace} space
  * @returns {LogTable & TableSizing}
  */
 export function fitLogTable(view, { width, em, measure, memberStatuses }) {
   const members = view.nodes.filter((_, i) => memberStatuses[i] !== 'left the cluster')
   const statusLabels = memberStatuses.map(status => (width > MIN_WIDTH_FOR_STATUS * em && STATUS_LABELS[status]) || '')
-  const names = view.nodes.map(
+  const nameWidths = view.nodes.map(
     ({ id, term }, i) =>
-      measure(nodeName(id), BOLD_SCALE * em, 700) +
+      measure(nodeName(id), BOLD_FONT_SCALE * em, 700) +
       measure(`t${term}`, em, 700) +
       (statusLabels[i] ? measure(statusLabels[i], em) + em / 2 : 0),
   )
-  const headerWidth = HEADER_PADDING * em + Math.max(...names)
+  const headerWidth = HEADER_PADDING * em + Math.max(...nameWidths)
   /** @param {number} count @param {number} from */
-  const table = (count, from) => {
+  const buildTable = (count, from) => {
     const columnWidth = (width - headerWidth) / count
     /** @type {LogView['fit']} */
     const fit = (labels, term, columns) => {
       const left =
-        columnWidth * columns - CELL_PADDING * em - (term && measure(`${term}`, BOLD_SCALE * em, 700) + 0.3 * em)
+        columnWidth * columns - CELL_PADDING * em - (term && measure(`${term}`, BOLD_FONT_SCALE * em, 700) + 0.3 * em)
       return (
         labels.find(label => measure(label, em) <= left) ??
         (left > MIN_TEXT_WIDTH * em ? labels[labels.length - 1] : '')
@@ -232,9 +240,12 @@ export function fitLogTable(view, { width, em, measure, memberStatuses }) {
       columnWidth,
     }
   }
-  const [showsDetails, tight] = countColumns((width - headerWidth) / em)
-  const first = table(showsDetails, view.from)
-  const fitted = first.columns.some(({ hidden }) => hidden) && tight > showsDetails ? table(tight, view.from) : first
+  const [preferredCount, compactCount] = countColumns((width - headerWidth) / em)
+  const first = buildTable(preferredCount, view.from)
+  const fitted =
+    first.columns.some(({ hidden }) => hidden) && compactCount > preferredCount
+      ? buildTable(compactCount, view.from)
+      : first
   const atEnd = !fitted.columns[fitted.columns.length - 1].hidden
-  return view.from && atEnd ? table(tight, 0) : fitted
+  return view.from && atEnd ? buildTable(compactCount, 0) : fitted
 }

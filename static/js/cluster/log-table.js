@@ -36,22 +36,25 @@ export function renderLogTable(
     ...columns.map(({ hidden }) => (hidden ? HIDDEN_COLUMN_RATIO * columnWidth : columnWidth)),
   ]
   const lines = [
-    [index, ...columns.map((col, i) => columnHeader(col, i < shown))],
-    ...rows.map(({ cells }, i) => [rowHeader(nodes[i], memberStatuses[i], statusLabels[i]), ...cells.map(entryCell)]),
+    [index, ...columns.map((col, i) => buildColumnHeader(col, i < shown))],
+    ...rows.map(({ cells }, i) => [
+      buildRowHeader(nodes[i], memberStatuses[i], statusLabels[i]),
+      ...cells.map(buildEntryCell),
+    ]),
   ]
   lines.forEach((cells, i) => {
     const row = element.rows[i] ?? element.insertRow()
     renderRow(row, cells)
     row.classList.toggle('selected', rows[i - 1]?.id === selected)
     row.classList.toggle(
-      'leads',
+      'leader-row',
       leaders.some(({ id }) => id === rows[i - 1]?.id),
     )
   })
   while (element.rows.length > lines.length) element.deleteRow(-1)
   widths.forEach((width, i) => (element.rows[0].cells[i].style.width = `${width}px`))
   element.style.width = `${widths.reduce((a, b) => a + b)}px`
-  element.style.setProperty('--lines', `${Math.max(1, leaders.length)}`)
+  element.style.setProperty('--marker-rows', `${Math.max(1, leaders.length)}`)
   if (!element.querySelector('[tabindex="0"]')) element.rows[1].cells[0].tabIndex = 0
 }
 
@@ -84,11 +87,11 @@ function renderRow(row, cells) {
     last.remove()
   }
   cells.forEach(({ key, span = 1, class: className, name, createChildren }, i) => {
-    const headerWidth = i === 0 || !row.rowIndex
+    const isHeader = i === 0 || !row.rowIndex
     const cell =
       row.cells[i] ??
       row.appendChild(
-        html(headerWidth ? 'th' : 'td', { tabindex: -1, ...(headerWidth && { scope: row.rowIndex ? 'row' : 'col' }) }),
+        html(isHeader ? 'th' : 'td', { tabindex: -1, ...(isHeader && { scope: row.rowIndex ? 'row' : 'col' }) }),
       )
     if (cell.dataset.key === key) return
     cell.dataset.key = key
@@ -98,7 +101,7 @@ function renderRow(row, cells) {
     cell.replaceChildren(...createChildren())
     if (!name) return
     for (const part of cell.children) part.ariaHidden = 'true'
-    cell.prepend(html('span', { class: 'unseen' }, name))
+    cell.prepend(html('span', { class: 'visually-hidden' }, name))
   })
 }
 
@@ -107,11 +110,11 @@ function renderRow(row, cells) {
  * @param {boolean} earlier  Whether the column comes before the last visible column.
  * @returns {CellSpec}
  */
-function columnHeader({ from, to, hidden }, earlier) {
+function buildColumnHeader({ from, to, hidden }, earlier) {
   const range = from === to ? `${from}` : `${from}–${to}`
   if (!hidden) return { key: range, class: '', createChildren: () => [range] }
   const name = `Show ${earlier ? 'earlier' : 'later'} entries: ${range}`
-  return { key: name, class: 'lg-more', name, createChildren: () => [html('span', {}, earlier ? '‹' : '›')] }
+  return { key: name, class: 'log-more', name, createChildren: () => [html('span', {}, earlier ? '‹' : '›')] }
 }
 
 /**
@@ -120,42 +123,48 @@ function columnHeader({ from, to, hidden }, earlier) {
  * @param {string} statusLabel  The abbreviated status to display, or '' if it does not fit.
  * @returns {CellSpec}
  */
-function rowHeader(n, memberStatus, statusLabel) {
+function buildRowHeader(n, memberStatus, statusLabel) {
   const name = `${nodeName(n.id)}, ${describeNodeState(n, memberStatus)}`
   const icon = nodeIconName(n, memberStatus)
   return {
     key: name + statusLabel,
-    class: `lg-node ${displayRole(n)} t${termColor(n.term)}`,
+    class: `log-node ${displayRole(n)} t${termColor(n.term)}`,
     name,
     createChildren: () => [
       svg('svg', { viewBox: '-7 -7 14 14' }, svg('path', { class: icon, d: ROLE_ICONS[icon] })),
       html('b', {}, nodeName(n.id)),
-      ...(statusLabel ? [html('span', { class: 'lg-standing' }, statusLabel)] : []),
-      html('span', { class: 'lg-term' }, `t${n.term}`),
+      ...(statusLabel ? [html('span', { class: 'log-node-status' }, statusLabel)] : []),
+      html('span', { class: 'log-term' }, `t${n.term}`),
     ],
   }
 }
 
 /** @param {GridCell} c @returns {CellSpec} */
-function entryCell(c) {
+function buildEntryCell(c) {
   const gone = c.change === 'gone'
-  const className = [c.kind, !c.committed && 'open', c.change && 'changed', gone && 'gone', c.decided && 'decided']
+  const className = [
+    c.kind,
+    !c.committed && 'uncommitted',
+    c.change && 'changed',
+    gone && 'removed',
+    c.decided && 'decisive',
+  ]
   return {
     key: JSON.stringify(c),
     span: c.span,
-    class: [...className.filter(Boolean).map(name => `lg-${name}`), `t${termColor(c.term)}`].join(' '),
+    class: [...className.filter(Boolean).map(name => `log-${name}`), `t${termColor(c.term)}`].join(' '),
     name: c.name,
     createChildren: () => [
       html(
         'span',
-        { class: 'lg-box' },
+        { class: 'log-box' },
         ...(c.kind !== 'snapshot' && c.term ? [html('b', {}, `${c.term}`)] : []),
         html('span', {}, c.text),
       ),
       ...c.marks.map(mark => {
-        const marker = html('i', { class: `lg-mark t${termColor(mark.term)}` }, markerSymbol(mark))
+        const marker = html('i', { class: `log-marker t${termColor(mark.term)}` }, markerSymbol(mark))
         marker.style.left = `${mark.at * 100}%`
-        marker.style.setProperty('--line', `${mark.line}`)
+        marker.style.setProperty('--marker-row', `${mark.line}`)
         return marker
       }),
     ],

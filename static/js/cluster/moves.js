@@ -1,25 +1,27 @@
 /**
- * Plans the message animations for a cursor change. A handled message flies to its receiver, which then sends its
- * replies; stepping backward reverses this. Larger jumps only fade, and timed playback animates only arrivals.
+ * Plans the message animations for a cursor change. When the user steps forward, a delivered message flies to its
+ * receiver and the replies fly out. Stepping backward reverses this. A jump over several events fades the view
+ * instead, and timed playback animates only arrivals.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('./pill-layout.js').Pill} Pill
  * @typedef {Pick<Pill, 'flight'|'x'|'y'>} PlacedFlight  A message or stack of messages with its position.
- * @typedef {{journal: Journal, from: number, to: number, timeIsRunning: boolean}} CursorChange  A cursor change between two events.
- *   `timeIsRunning` is true during timed playback.
+ * @typedef {{journal: Journal, from: number, to: number, timeIsRunning: boolean}} CursorChange  A move of the
+ *   cursor from event `from` to event `to`. `timeIsRunning` is true during timed playback.
  *
- * @typedef {object} Move
+ * @typedef {object} MessageAnimation
  * @property {number} id  The message ID.
  * @property {'arrives'|'falls'|'unsent'|'leaves'|'returns'|'shifts'} kind  The kind of animation. When stepping
  *   backward, 'unsent' returns a message to its sender and 'returns' brings it back out of its receiver.
  * @property {number} node  The node at which the animation starts or ends.
  * @property {number} delay  The delay before the animation starts, in milliseconds.
  * @property {number} duration  The duration of the animation, in milliseconds.
- * @property {[number, number]} [offset]  For a shift, the old position relative to the new one, in pixels.
+ * @property {[number, number]} [offset]  The message's old position relative to its new position, in pixels. It is
+ *   set only if `kind` is 'shifts'.
  *
- * @typedef {object} MovePlan
+ * @typedef {object} AnimationPlan
  * @property {boolean} crossfade  Whether to fade the whole view instead, because the cursor skipped several events.
- * @property {Move[]} moves
+ * @property {MessageAnimation[]} moves
  */
 
 const FLIGHT_MS = 250
@@ -28,7 +30,10 @@ const REVERSE_MS = 160
 const ARRIVAL_MS = 120
 const DROP_MS = 200
 
-/** The kinds of events that accompany another event and do not count as a separate step. */
+/**
+ * The kinds of events that are ignored when deciding whether the cursor moved by a single step, because they only
+ * accompany another event.
+ */
 const INCIDENTAL_EVENTS = new Set(['send', 'park', 'lose', 'clock', 'section', 'start'])
 
 /** @param {CursorChange} step @returns {boolean} whether the cursor change spans at most one significant event */
@@ -41,9 +46,9 @@ function isSingleStep({ journal, from, to }) {
  * @param {CursorChange} step
  * @param {PlacedFlight[]} before  The messages displayed before the cursor change.
  * @param {PlacedFlight[]} after  The messages displayed after the cursor change.
- * @returns {MovePlan}
+ * @returns {AnimationPlan}
  */
-export function planMoves(step, before, after) {
+export function planMessageAnimations(step, before, after) {
   const { journal, from, to, timeIsRunning } = step
   if (from === to) return { crossfade: false, moves: [] }
   if (!timeIsRunning && !isSingleStep(step)) return { crossfade: true, moves: [] }
@@ -54,11 +59,11 @@ export function planMoves(step, before, after) {
     .map(({ flight }) => flight.messages[0].m)
     .filter(({ id }) => !newPositions.has(id))
     .map(({ id, f, o }) => {
-      if (backward) return createMove(id, 'unsent', f, 0, REVERSE_MS)
+      if (backward) return createMessageAnimation(id, 'unsent', f, 0, REVERSE_MS)
       const arrives = journal.message(id).outcome === 'handle'
       return arrives
-        ? createMove(id, 'arrives', o, 0, timeIsRunning ? ARRIVAL_MS : FLIGHT_MS)
-        : createMove(id, 'falls', 0, 0, DROP_MS)
+        ? createMessageAnimation(id, 'arrives', o, 0, timeIsRunning ? ARRIVAL_MS : FLIGHT_MS)
+        : createMessageAnimation(id, 'falls', 0, 0, DROP_MS)
     })
   if (timeIsRunning) return { crossfade: false, moves: exits }
   const arrivalTime = Math.max(0, ...exits.map(({ kind, duration }) => (kind === 'arrives' ? duration : 0)))
@@ -67,26 +72,29 @@ export function planMoves(step, before, after) {
     const old = oldPositions.get(id)
     if (!old)
       return [
-        backward ? createMove(id, 'returns', o, 0, REVERSE_MS) : createMove(id, 'leaves', f, arrivalTime, FLIGHT_MS),
+        backward
+          ? createMessageAnimation(id, 'returns', o, 0, REVERSE_MS)
+          : createMessageAnimation(id, 'leaves', f, arrivalTime, FLIGHT_MS),
       ]
     const offset = /** @type {[number, number]} */ ([old.x - x, old.y - y])
-    return Math.hypot(...offset) > 1 ? [{ ...createMove(id, 'shifts', 0, 0, REVERSE_MS), offset }] : []
+    return Math.hypot(...offset) > 1 ? [{ ...createMessageAnimation(id, 'shifts', 0, 0, REVERSE_MS), offset }] : []
   })
   return { crossfade: false, moves: [...exits, ...others] }
 }
 
 /**
  * @param {number} id
- * @param {Move['kind']} kind
+ * @param {MessageAnimation['kind']} kind
  * @param {number} node
  * @param {number} delay
  * @param {number} duration
- * @returns {Move}
+ * @returns {MessageAnimation}
  */
-const createMove = (id, kind, node, delay, duration) => ({ id, kind, node, delay, duration })
+const createMessageAnimation = (id, kind, node, delay, duration) => ({ id, kind, node, delay, duration })
 
 /**
  * @param {PlacedFlight[]} shown
- * @returns {Map<number, PlacedFlight>} the pills keyed by message ID, including every message in a stack
+ * @returns {Map<number, PlacedFlight>} the displayed message groups, keyed by the ID of every message that they
+ *   contain
  */
 const indexByMessage = shown => new Map(shown.flatMap(placed => placed.flight.messages.map(({ m }) => [m.id, placed])))

@@ -42,13 +42,13 @@ export class NodeButtons {
     const highlighted = findHighlightedNodes(model)
     for (const spot of [...ring.nodes, ...ring.clients]) {
       const { id, x, y, r } = spot
-      const button = old.get(id) ?? this.#create(id, model.access !== 'look')
+      const button = old.get(id) ?? this.#createButton(id, model.access !== 'look')
       old.delete(id)
       this.#buttons.set(id, button)
       button.style.translate = `${(x - r).toFixed(1)}px ${(y - r).toFixed(1)}px`
       button.style.width = button.style.height = `${(2 * r).toFixed(1)}px`
       button.classList.toggle('selected', model.selection?.kind === 'node' && model.selection.id === id)
-      button.classList.toggle('lit', highlighted.has(id))
+      button.classList.toggle('highlighted', highlighted.has(id))
       const name = isClient(id) ? nodeName(id) : describeNode(scene, id)
       const drawing = isClient(id)
         ? drawClient(svg, r)
@@ -57,16 +57,19 @@ export class NodeButtons {
             timer: scene.timers[id],
             now,
           })
-      button.replaceChildren(html('span', { class: 'unseen' }, name), svg('svg', { 'aria-hidden': 'true' }, ...drawing))
+      button.replaceChildren(
+        html('span', { class: 'visually-hidden' }, name),
+        svg('svg', { 'aria-hidden': 'true' }, ...drawing),
+      )
     }
     for (const stale of old.values()) stale.remove()
     if (!this.buttons.some(button => button.tabIndex === 0)) this.buttons[0].tabIndex = 0
   }
 
   /** @param {number} id @param {boolean} hasMenus */
-  #create(id, hasMenus) {
+  #createButton(id, hasMenus) {
     const button = html('button', {
-      class: isClient(id) ? 'cl-node cl-client' : 'cl-node',
+      class: isClient(id) ? 'cluster-node cluster-client' : 'cluster-node',
       type: 'button',
       'data-node': id,
       tabindex: -1,
@@ -87,15 +90,15 @@ export class NodeButtons {
     this.#lastTimerUpdate = time
     timers.forEach((timer, id) => {
       if (!timer) return
-      const arc = this.#buttons.get(id)?.querySelector('.left')
+      const arc = this.#buttons.get(id)?.querySelector('.timer-remaining')
       arc?.setAttribute('stroke-dasharray', `${remainingTime(timer, now).toFixed(1)} ${timer.ringDuration}`)
     })
   }
 }
 
 /**
- * Returns the IDs of the nodes involved in the current explanation or event. Start events are ignored because all
- * nodes start together. @internal
+ * Returns the IDs of the nodes involved in the current event or, if a "Why?" answer is open, in its events. Start
+ * events are ignored because all nodes start together. @internal
  * @param {Pick<DiagramModel, 'journal'|'cursor'|'explanation'>} model
  * @returns {Set<number>}
  */

@@ -22,7 +22,8 @@ export class PillButtons {
   }
 
   /**
-   * Always empty, because messages cannot be reordered by dragging in the cluster view.
+   * Returns the buttons that can be dragged to reorder messages. The list is always empty because the cluster view
+   * does not support dragging.
    * @returns {HTMLButtonElement[]}
    */
   get buttons() {
@@ -46,7 +47,7 @@ export class PillButtons {
     this.#views = new Map()
     for (const pill of pills) {
       const { id } = pill.flight.messages[0].m
-      const view = old.get(id) ?? this.#create(id, pill)
+      const view = old.get(id) ?? this.#createView(id, pill)
       old.delete(id)
       this.#views.set(id, view)
       this.#render(view, pill, model)
@@ -61,7 +62,7 @@ export class PillButtons {
    * @param {Pill[]} pills
    * @param {DiagramModel} model
    */
-  move(pills, model) {
+  updatePositions(pills, model) {
     if (pills.length !== this.#views.size) {
       this.update(pills, model)
       return
@@ -73,8 +74,8 @@ export class PillButtons {
   }
 
   /** @param {number} id @param {Pill} pill @returns {PillView} */
-  #create(id, pill) {
-    const button = html('button', { class: 'cl-pill', type: 'button', 'data-message': id, tabindex: -1 })
+  #createView(id, pill) {
+    const button = html('button', { class: 'cluster-pill', type: 'button', 'data-message': id, tabindex: -1 })
     const [path, trail] = [svg('g'), drawTrail(svg, pill)]
     this.root.append(button)
     this.paths.append(path, trail)
@@ -109,12 +110,12 @@ export class PillButtons {
       (flight.location === 'inTransit' ? `, due at ${flight.due} ms` : '') +
       (extraCount ? `, and ${extraCount} more` : '')
     button.title = name
-    button.className = `cl-pill ${messageFamily(first.m)}${isSelected ? ' selected' : ''}`
+    button.className = `cluster-pill ${messageFamily(first.m)}${isSelected ? ' selected' : ''}`
     button.setAttribute('aria-disabled', String(access !== undefined && access !== 'act'))
     button.style.width = `${w.toFixed(1)}px`
     button.style.height = `${h.toFixed(1)}px`
     button.replaceChildren(
-      html('span', { class: 'unseen' }, name),
+      html('span', { class: 'visually-hidden' }, name),
       svg('svg', { 'aria-hidden': 'true' }, ...drawPill(svg, pill)),
     )
     path.replaceChildren(...drawMessagePath(svg, pill))

@@ -2,15 +2,16 @@
  * Computes the size, label and position of pills, the shapes that represent messages in the cluster view.
  *
  * @typedef {import('./flights.js').Flight} Flight
- * @typedef {import('../diagram/metrics.js').Measure} Measure
+ * @typedef {import('../diagram/metrics.js').TextMeasurer} TextMeasurer
  * @typedef {import('./ring-layout.js').Ring} Ring
  * @typedef {import('./ring-layout.js').NodePosition} NodePosition
  * @typedef {import('./barriers.js').Barrier} Barrier
  * @typedef {import('./occupancy.js').OccupancyMap} OccupancyMap
  *
- * @typedef {object} PillFace  One way to label a pill. The x offsets are measured from the pill's left edge.
+ * @typedef {object} PillLabel  The text and size of one possible label for a message. The x offsets are measured
+ *   from the label's left edge.
  * @property {string} word
- * @property {number} term  The term shown in the chip, or -1 for no chip.
+ * @property {number} term  The term number to show in a badge, or -1 to show no badge.
  * @property {boolean} isHeld  Whether the pill shows a pause icon because the message is held.
  * @property {number} wordX
  * @property {number} chipX
@@ -21,14 +22,15 @@
  *
  * @typedef {object} Pill
  * @property {Flight} flight
- * @property {PillFace} face
+ * @property {PillLabel} face
  * @property {number} x  The x coordinate of the pill's center.
  * @property {number} y
  * @property {[number, number]} direction  The unit vector in the direction of travel.
  * @property {[number, number]} from  The start of the message's path.
  * @property {[number, number]} to
- * @property {{face: number, lane: number, slide: number}} offset  The adjustments made to avoid overlaps: the
- *   index of the face, the lanes beside the path and the pixels along it.
+ * @property {{face: number, lane: number, slide: number}} offset  The adjustments made to avoid overlaps. `face` is
+ *   the index of the chosen label, `lane` is the sideways shift in multiples of the pill's height, and `slide` is
+ *   the shift along the path in pixels.
  */
 
 import { FREE } from '../model/types.js'
@@ -42,10 +44,10 @@ export const PAUSE_ICON_WIDTH = 11
 /**
  * @param {Flight} flight
  * @param {number} scale
- * @param {Measure} measure
- * @returns {PillFace[]} the alternative faces, from widest to narrowest
+ * @param {TextMeasurer} measure
+ * @returns {PillLabel[]} the possible labels for the message, from widest to narrowest
  */
-export function buildPillFaces({ messages, location, labels }, scale, measure) {
+export function buildPillLabels({ messages, location, labels }, scale, measure) {
   const count = messages.length
   const isHeld = location === 'atPartition' || (location === 'atReceiver' && messages[0].hold !== FREE)
   const font = 12.5 * scale
@@ -85,24 +87,25 @@ export function pillSize(pill) {
  * @typedef {object} PlacementOptions
  * @property {number} now  The virtual time, in milliseconds.
  * @property {boolean} reducedMotion  Whether the user prefers reduced motion.
- * @property {Measure} measure
+ * @property {TextMeasurer} measure
  * @property {Pill[]} [before]  The pills from the previous frame, used to keep positions stable.
  */
 
 const SLIDE_STEP = 7
 /** The distance that a pill may slide along its path before its label is shortened, in pixels at scale 1. */
 const MAX_SLIDE = 70
-/** The number of positions tried around a node. */
+/** The number of angles to try when searching for free space around a node. */
 const ANGLE_STEPS = 24
 /** The gap between a waiting pill and its receiver, in pixels. */
 const RECEIVER_GAP = 9
 
 /**
- * Places a pill for each flight. Pills keep to the right of their path so that opposing messages pass each other.
- * To avoid an overlap, a pill first slides along its path, then shortens its label, then moves beside the path, and
- * finally shows only its term.
+ * Positions a pill-shaped label for each group of pending messages. Pills keep to the right of their path so that
+ * opposing messages pass each other. To avoid an overlap, a pill first slides along its path, then shortens its
+ * label, then moves beside the path, and finally shows only its term.
  * @param {Flight[]} flights @param {Ring} ring @param {Barrier[]} barriers @param {OccupancyMap} occupied @param {PlacementOptions} options
- * @returns {{pills: Pill[], unplaced: Flight[]}} the placed pills, and the flights for which there is no space
+ * @returns {{pills: Pill[], unplaced: Flight[]}} the positioned pills, and the message groups for which there is no
+ *   space
  */
 export function placePills(flights, ring, barriers, occupied, options) {
   const available = occupied.copy()
@@ -129,15 +132,15 @@ export function placePills(flights, ring, barriers, occupied, options) {
 class PillPlacer {
   #flight
   #ring
-  #available
-  #faces
+  #occupancy
+  #labels
   #progress
   /** The positions of the sender and the receiver. */
-  #ends
+  #endpoints
   #distance
   /** @type {[number, number]} */
   #direction
-  #lane
+  #sidewaysOffset
   /** The fraction of the path that the message can travel before it reaches a partition barrier. */
   #maxProgress
 
@@ -152,17 +155,21 @@ class PillPlacer {
   constructor(flight, [a, b], ring, barriers, available, { now, reducedMotion, measure }) {
     this.#flight = flight
     this.#ring = ring
-    this.#available = available
-    this.#faces = buildPillFaces(flight, ring.scale, measure)
+    this.#occupancy = available
+    this.#labels = buildPillLabels(flight, ring.scale, measure)
     this.#progress = travelFraction(flight, now, reducedMotion)
-    this.#ends = [a, b]
+    this.#endpoints = [a, b]
     this.#distance = Math.hypot(b.x - a.x, b.y - a.y)
     this.#direction = [(b.x - a.x) / this.#distance, (b.y - a.y) / this.#distance]
-    this.#lane = Math.min(12 * ring.scale, 0.5 * Math.min(a.r, b.r))
+    this.#sidewaysOffset = Math.min(12 * ring.scale, 0.5 * Math.min(a.r, b.r))
     const isUnblocked = flight.location !== 'atPartition'
     this.#maxProgress = isUnblocked
       ? 1
-      : findBarrierCrossing(barriers, this.#pointAt(0, this.#lane), this.#pointAt(this.#distance, this.#lane))
+      : findBarrierCrossing(
+          barriers,
+          this.#pointAt(0, this.#sidewaysOffset),
+          this.#pointAt(this.#distance, this.#sidewaysOffset),
+        )
   }
 
   /**
@@ -171,7 +178,7 @@ class PillPlacer {
    * @returns {[number, number]}
    */
   #pointAt(along, right) {
-    const [{ x, y }] = this.#ends
+    const [{ x, y }] = this.#endpoints
     const [dx, dy] = this.#direction
     return [x + dx * along - dy * right, y + dy * along + dx * right]
   }
@@ -181,10 +188,10 @@ class PillPlacer {
    * @returns {Pill | null} the pill at that offset, or null if the position is off the path or occupied
    */
   #tryOffset(offset) {
-    const [a, b] = this.#ends
+    const [a, b] = this.#endpoints
     const direction = this.#direction
     const { scale } = this.#ring
-    const face = this.#faces[offset.face]
+    const face = this.#labels[offset.face]
     const { w, h } = pillSize({ face, direction })
     const half = Math.min(w / 2 / Math.abs(direction[0] || 1e-9), h / 2 / Math.abs(direction[1] || 1e-9))
     const start = a.r + half + 4
@@ -193,15 +200,18 @@ class PillPlacer {
     const last = Math.max(start, end - half)
     const along = start + (last - start) * this.#progress + offset.slide
     if (along < start - 1 || along > last + 1) return null
-    const [x, y] = this.#pointAt(along, this.#lane + offset.lane * (h + 3))
-    return this.#available.isFree({ x, y, w, h }) ? this.#createPill(offset, x, y) : null
+    const [x, y] = this.#pointAt(along, this.#sidewaysOffset + offset.lane * (h + 3))
+    return this.#occupancy.isFree({ x, y, w, h }) ? this.#createPill(offset, x, y) : null
   }
 
   /** @param {Pill['offset']} offset @param {number} x @param {number} y @returns {Pill} */
   #createPill(offset, x, y) {
-    const [a, b] = this.#ends
-    const [from, to] = [this.#pointAt(a.r + 2, this.#lane), this.#pointAt(this.#distance - b.r - 3, this.#lane)]
-    return { flight: this.#flight, face: this.#faces[offset.face], x, y, direction: this.#direction, from, to, offset }
+    const [a, b] = this.#endpoints
+    const [from, to] = [
+      this.#pointAt(a.r + 2, this.#sidewaysOffset),
+      this.#pointAt(this.#distance - b.r - 3, this.#sidewaysOffset),
+    ]
+    return { flight: this.#flight, face: this.#labels[offset.face], x, y, direction: this.#direction, from, to, offset }
   }
 
   /**
@@ -210,7 +220,7 @@ class PillPlacer {
    * @returns {Pill | null}
    */
   placeNear(old) {
-    if (!this.#faces[old.face]) return null
+    if (!this.#labels[old.face]) return null
     const back = Math.sign(old.slide) * Math.min(SLIDE_STEP, Math.abs(old.slide))
     const slides = [old.slide - back, old.slide, old.slide - SLIDE_STEP, old.slide + SLIDE_STEP]
     return findFirst(slides, slide => this.#tryOffset({ ...old, slide }))
@@ -219,8 +229,8 @@ class PillPlacer {
   /** Places the pill at the best free position on or beside its path. @returns {Pill | null} */
   placeOnPath() {
     const { scale } = this.#ring
-    const namedFaces = [...this.#faces.keys()].filter(face => this.#faces[face].word)
-    const shortest = new Set([...namedFaces.slice(-1), this.#faces.length - 1])
+    const namedFaces = [...this.#labels.keys()].filter(face => this.#labels[face].word)
+    const shortest = new Set([...namedFaces.slice(-1), this.#labels.length - 1])
     /** @param {number} face @param {number[]} lanes @param {number} reach */
     const search = (face, lanes, reach) =>
       findFirst(lanes, lane => {
@@ -242,15 +252,15 @@ class PillPlacer {
   placeAroundNode() {
     const { x: cx, y: cy } = this.#ring
     const { location } = this.#flight
-    const node = this.#ends[location === 'atPartition' || location === 'inOutbox' ? 0 : 1]
-    const face = this.#faces.length - 1
-    const { w, h } = pillSize({ face: this.#faces[face], direction: this.#direction })
+    const node = this.#endpoints[location === 'atPartition' || location === 'inOutbox' ? 0 : 1]
+    const face = this.#labels.length - 1
+    const { w, h } = pillSize({ face: this.#labels[face], direction: this.#direction })
     for (const gap of [5, 8 + h, 11 + 2 * h]) {
       for (let turn = 0; turn < ANGLE_STEPS; turn++) {
         const angle = Math.atan2(cy - node.y, cx - node.x) + (turn % 2 ? -1 : 1) * (Math.PI / ANGLE_STEPS) * turn
         const x = node.x + (node.r + gap + w / 2) * Math.cos(angle)
         const y = node.y + (node.r + gap + h / 2) * Math.sin(angle)
-        if (this.#available.isFree({ x, y, w, h })) return this.#createPill({ face, lane: 0, slide: 0 }, x, y)
+        if (this.#occupancy.isFree({ x, y, w, h })) return this.#createPill({ face, lane: 0, slide: 0 }, x, y)
       }
     }
     return null

@@ -1,6 +1,6 @@
 /**
- * Defers renders until the animations that lead up to them have finished. Renders stay in order, and a render is
- * skipped if a later one is ready at the same time.
+ * Delays each render callback until its animations have finished. Callbacks run in order, and a callback is skipped
+ * if a later one is ready at the same time.
  *
  * @typedef {{render: () => void, ready: boolean}} PendingRender
  */
@@ -21,17 +21,17 @@ export class RenderQueue {
     this.#queue.push(entry)
     void Promise.all(arrivals).then(() => {
       entry.ready = true
-      this.#runReady()
+      this.#runLatestReadyRender()
     })
   }
 
   /** Runs the most recent render immediately and discards the earlier ones. */
   flush() {
     for (const entry of this.#queue) entry.ready = true
-    this.#runReady()
+    this.#runLatestReadyRender()
   }
 
-  #runReady() {
+  #runLatestReadyRender() {
     const firstBlocked = this.#queue.findIndex(({ ready }) => !ready)
     const ready = this.#queue.splice(0, firstBlocked < 0 ? this.#queue.length : firstBlocked)
     ready.at(-1)?.render()

@@ -1,6 +1,6 @@
 /**
- * Positions the nodes at equal distances around an ellipse, with the clients beside it and a strip for tallies below
- * it. All lengths are in pixels.
+ * Positions the nodes at equal distances around an ellipse, with the clients beside it and a strip for vote and
+ * replication counts below it. All lengths are in pixels.
  *
  * @typedef {{id: number, x: number, y: number, r: number}} NodePosition  The position of a node or client. For a node, the
  *   radius includes the timer ring.
@@ -17,7 +17,7 @@
  * @property {number} ry
  * @property {NodePosition[]} nodes
  * @property {NodePosition[]} clients
- * @property {number} stripTop  The y coordinate of the top of the tally strip.
+ * @property {number} stripTop  The y coordinate of the top of the strip that shows vote and replication counts.
  */
 import { clientIds } from '../model/types.js'
 
@@ -29,12 +29,15 @@ const MIN_NODE_RADIUS = 12
 const LEGIBLE_RADIUS = 27
 
 /**
- * Returns the ring's maximum radius in node radii, which keeps the cluster compact on large screens.
+ * Returns the maximum radius of the ring of nodes, as a multiple of a node's radius. The limit keeps the cluster
+ * compact on large screens.
  * @param {number} nodes
  */
 const maxRingRadius = nodes => 1.3 + 0.8 * nodes
 
-/** The smallest node radius at which details are shown, at scale 1. */
+/**
+ * The smallest node radius, in pixels at scale 1, at which a node shows its role icon, term badge and annotations.
+ */
 const MIN_DETAILED_RADIUS = 21
 
 /** The heights of the tally strip and of a line of annotation text, at scale 1. */

@@ -7,9 +7,9 @@
  * @typedef {import('../model/types.js').State} State
  * @typedef {import('../model/majorities.js').QuorumTally} QuorumTally
  * @typedef {import('./ring-layout.js').Ring} Ring
- * @typedef {import('../diagram/metrics.js').Measure} Measure
+ * @typedef {import('../diagram/metrics.js').TextMeasurer} TextMeasurer
  *
- * @typedef {'yes'|'yesInFlight'|'waits'|'noInFlight'|'no'} PipState  The state of one voter. 'waits' means that it has not
+ * @typedef {'yes'|'yesInFlight'|'pending'|'noInFlight'|'no'} VoterResponse  The state of one voter. 'pending' means that it has not
  *   replied yet.
  *
  * @typedef {object} Tally
@@ -19,7 +19,7 @@
  * @property {string} subject  The subject of the tally, such as "votes" or "entry 4".
  * @property {number} needed
  * @property {number} count
- * @property {{id: number, state: PipState}[]} pips
+ * @property {{id: number, state: VoterResponse}[]} pips
  */
 
 import { electionTallies, replicationTallies, tallyQuorums } from '../model/majorities.js'
@@ -27,8 +27,8 @@ import { nodeName, nodeNames } from '../model/names.js'
 import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
 import { changedValue } from '../model/state.js'
 
-/** @type {PipState[]} */
-const PIP_ORDER = ['yes', 'yesInFlight', 'waits', 'noInFlight', 'no']
+/** @type {VoterResponse[]} */
+const RESPONSE_ORDER = ['yes', 'yesInFlight', 'pending', 'noInFlight', 'no']
 
 /**
  * @param {Journal} journal
@@ -45,7 +45,7 @@ export function computeTallies(journal, state) {
 /** @param {State} state @param {NodeState} node */
 function candidateTallies(state, node) {
   const [type, subject] = node.role === PRE_CANDIDATE ? ['pvr', 'pre-votes'] : ['rvr', 'votes']
-  /** @type {Map<number, PipState>} */
+  /** @type {Map<number, VoterResponse>} */
   const inFlight = new Map()
   for (const m of pendingReplies(state, node, type))
     if (!m.ok || isCurrentReply(m, node)) inFlight.set(m.f, m.ok ? 'yesInFlight' : 'noInFlight')
@@ -62,8 +62,8 @@ function candidateTallies(state, node) {
 const isCurrentReply = (m, node) => node.role !== CANDIDATE || m.t === node.term
 
 /**
- * Returns the replication tallies for a leader's last entry. A new leader whose entry no follower has stored yet
- * shows its election tallies instead.
+ * Returns the tallies that show how many nodes have stored a leader's last entry. If the leader was just elected and
+ * no follower has the entry yet, it returns the vote tallies of the election instead.
  * @param {Journal} journal
  * @param {State} state
  * @param {NodeState} node
@@ -71,7 +71,7 @@ const isCurrentReply = (m, node) => node.role !== CANDIDATE || m.t === node.term
 function leaderTallies(journal, state, node) {
   const { lastIndex } = node.log
   if (lastIndex <= node.commit) return []
-  /** @type {Map<number, PipState>} */
+  /** @type {Map<number, VoterResponse>} */
   const inFlight = new Map()
   const stored = replicationTallies(node, lastIndex)
   if (stored.every(({ count }) => count < 2)) {
@@ -87,7 +87,7 @@ function leaderTallies(journal, state, node) {
   return stored.map(quorum => buildTally(node, 'append', `entry ${lastIndex}`, quorum, inFlight))
 }
 
-/** The number of events for which a new leader's election tally can remain visible. */
+/** The maximum number of events after an election during which its vote count is still shown. */
 const RECENT_ELECTION_EVENTS = 100
 
 /**
@@ -122,12 +122,12 @@ const pendingReplies = (state, { id }, type) =>
  * @param {Tally['family']} family
  * @param {string} subject
  * @param {QuorumTally} majority
- * @param {Map<number, PipState>} inFlight
+ * @param {Map<number, VoterResponse>} inFlight
  * @returns {Tally}
  */
 function buildTally(node, family, subject, { group, needed, count, voters }, inFlight) {
-  const pips = voters.map(({ id, status }) => ({ id, state: (status === 'waits' && inFlight.get(id)) || status }))
-  pips.sort((a, b) => PIP_ORDER.indexOf(a.state) - PIP_ORDER.indexOf(b.state))
+  const pips = voters.map(({ id, status }) => ({ id, state: (status === 'pending' && inFlight.get(id)) || status }))
+  pips.sort((a, b) => RESPONSE_ORDER.indexOf(a.state) - RESPONSE_ORDER.indexOf(b.state))
   return {
     node: node.id,
     term: node.term,
@@ -140,38 +140,40 @@ function buildTally(node, family, subject, { group, needed, count, voters }, inF
 }
 
 /** @param {Tally} tally @returns {string} text such as "2 of 5, needs 3" */
-const formatScore = ({ family, count, needed, pips }) =>
+const formatTallyCount = ({ family, count, needed, pips }) =>
   `${family === 'append' ? 'on ' : ''}${count} of ${pips.length}${count < needed ? `, needs ${needed}` : ', a majority'}`
 
-/** @type {Record<PipState, string>} */
-const PIP_LABELS = {
+/** @type {Record<VoterResponse, string>} */
+const RESPONSE_LABELS = {
   yes: 'yes',
   yesInFlight: 'yes, in flight',
-  waits: 'no reply yet',
+  pending: 'no reply yet',
   noInFlight: 'no, in flight',
   no: 'no',
 }
 
 /** @param {Tally} tally @returns {string} a description of the tally for screen readers */
 export function describeTally(tally) {
-  const groups = PIP_ORDER.map(state => [state, tally.pips.filter(pip => pip.state === state).map(pip => pip.id)])
+  const groups = RESPONSE_ORDER.map(state => [state, tally.pips.filter(pip => pip.state === state).map(pip => pip.id)])
   const parts = groups.flatMap(([state, ids]) =>
-    ids.length ? [`${PIP_LABELS[/** @type {PipState} */ (state)]}: ${nodeNames(/** @type {number[]} */ (ids))}`] : [],
+    ids.length
+      ? [`${RESPONSE_LABELS[/** @type {VoterResponse} */ (state)]}: ${nodeNames(/** @type {number[]} */ (ids))}`]
+      : [],
   )
-  return `${nodeName(tally.node)}, term ${tally.term}, ${tally.subject}: ${formatScore(tally)}. ${parts.join('; ')}.`
+  return `${nodeName(tally.node)}, term ${tally.term}, ${tally.subject}: ${formatTallyCount(tally)}. ${parts.join('; ')}.`
 }
 
 /**
  * @typedef {object} TallyRow  The position and size of one tally.
  * @property {Tally} tally
  * @property {number} x  The left edge of the tally.
- * @property {number} y  The vertical center of the pips.
+ * @property {number} y  The y coordinate of the centers of the circles that represent voters.
  * @property {number} w
- * @property {string[]} titleLines  One or two lines of text to the left of the pips.
- * @property {number} firstPipX  The x coordinate of the first pip's center.
- * @property {number} gap  The distance between adjacent pips.
+ * @property {string[]} titleLines  One or two lines of text to the left of the voters' circles.
+ * @property {number} firstPipX  The x coordinate of the center of the first voter's circle.
+ * @property {number} gap  The distance between the centers of adjacent voters' circles, in pixels.
  * @property {number} r
- * @property {boolean} showsNames  Whether node names are shown below the pips.
+ * @property {boolean} showsNames  Whether node names are shown below the voters' circles.
  */
 
 /** The gap between two tallies, in pixels at scale 1. */
@@ -193,7 +195,7 @@ const TALLY_LAYOUTS = [
  * Lays out as many tallies as fit side by side below the ring, using more compact layouts as needed.
  * @param {Tally[]} tallies
  * @param {Ring} ring
- * @param {Measure} measure
+ * @param {TextMeasurer} measure
  * @returns {TallyRow[]}
  */
 export function layoutTallies(tallies, { width, stripTop, scale }, measure) {
@@ -226,5 +228,5 @@ function formatTitle(tally, lines) {
   const name = nodeName(tally.node)
   if (!lines) return [name]
   const title = tally.family === 'vote' ? `${tally.subject} for ${name}` : `${tally.subject} of ${name}`
-  return [title.charAt(0).toUpperCase() + title.slice(1), ...(lines > 1 ? [formatScore(tally)] : [])]
+  return [title.charAt(0).toUpperCase() + title.slice(1), ...(lines > 1 ? [formatTallyCount(tally)] : [])]
 }

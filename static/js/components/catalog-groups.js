@@ -9,7 +9,10 @@ const DIFFICULTIES = ['Easy', 'Medium', 'Hard', 'Expert']
 /** Returns the label of a challenge's difficulty level, which starts at 1. @param {number} level */
 export const difficultyLabel = level => DIFFICULTIES[level - 1] ?? `Difficulty ${level}`
 
-/** The order of the scenarios that have neither a lesson number nor a difficulty. Unlisted scenarios come last. */
+/**
+ * The catalog order of scenarios that are neither numbered lessons nor challenges. Scenarios missing from this list
+ * come last.
+ */
 const PREFERRED_ORDER = [
   'compaction',
   'snapshot-for-a-follower',
@@ -27,7 +30,7 @@ const PREFERRED_ORDER = [
 ]
 
 /** Returns the sort key of a card within its group. @param {ScenarioCard} card */
-export function sortRank({ name, path, grade, own }) {
+export function cardSortKey({ name, path, grade, own }) {
   if (own) return 0
   const at = PREFERRED_ORDER.indexOf(name)
   return path ?? grade ?? (at < 0 ? PREFERRED_ORDER.length : at)
@@ -71,10 +74,11 @@ export function groupIndexOf({ tags = [], path, grade, own }) {
 }
 
 /**
- * Returns the searchable text for a note or event that occurs in a scenario.
+ * Returns the text that a catalog search matches for an event kind or a note (a node's recorded reason for a
+ * decision).
  * @param {string} name  The name of the note or event kind.
  */
-const eventText = name => `${name.replaceAll('-', ' ')} ${NOTES[name]?.text ?? ''}`
+const searchableEventText = name => `${name.replaceAll('-', ' ')} ${NOTES[name]?.text ?? ''}`
 
 /** Matches query words that are too common to be useful, so that "a node crashes" searches only for "crashes". */
 const STOP_WORDS = /^(an?|the|is|are|was|were|nodes?|servers?|messages?)$/
@@ -83,9 +87,9 @@ const STOP_WORDS = /^(an?|the|is|are|was|were|nodes?|servers?|messages?)$/
 const stemWords = queryWords => queryWords.map(word => word.replace(/(?<=.{4})(es|ed|ing|s)$/, ''))
 
 /**
- * Returns the scenarios that match a query. It first requires all words to occur in the description or in a single
- * event, so that "vote rejected" does not match a granted vote plus a rejected entry. If nothing matches, the words
- * may occur anywhere in the scenario.
+ * Returns the scenarios that match a search query. All query words must occur in the scenario's description or in a
+ * single one of its events, so that "vote rejected" does not match a granted vote plus a rejected entry. If no
+ * scenario matches that way, the words may occur anywhere in a scenario.
  * @param {ScenarioCard[]} cards @param {string} query @returns {ScenarioCard[]}
  */
 export function searchCatalog(cards, query) {
@@ -96,7 +100,7 @@ export function searchCatalog(cards, query) {
   const matches = text => stemmed.every(word => text.toLowerCase().includes(word))
   const texts = cards.map(({ name, title, about, profile, tags = [], sections, happens }) => [
     [name, title, about, profile, ...tags, ...sections].join(' '),
-    ...happens.map(eventText),
+    ...happens.map(searchableEventText),
   ])
   const found = cards.filter((_, i) => texts[i].some(matches))
   return found.length > 0 ? found : cards.filter((_, i) => matches(texts[i].join(' ')))

@@ -8,7 +8,7 @@ import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { renderInline } from './markdown.js'
 import { openDialog } from './lazy.js'
-import { CATALOG_GROUPS, sortRank, searchCatalog, groupIndexOf, difficultyLabel } from './catalog-groups.js'
+import { CATALOG_GROUPS, cardSortKey, searchCatalog, groupIndexOf, difficultyLabel } from './catalog-groups.js'
 import { renderErrorList } from './scenario-errors.js'
 import { starRating } from './stars.js'
 
@@ -29,7 +29,10 @@ class Catalog extends Component {
   /** The user's saved progress in lessons and challenges. @type {import('../app/progress.js').Progress} */
   progress = {}
 
-  /** The revision of the local scenarios at the time that the cards were fetched. */
+  /**
+   * The version number of the local scenario files when the catalog was last fetched. The catalog is fetched again
+   * when the number changes.
+   */
   #localRevision = 0
 
   static watchedKeys = stateKeys('breakpoint', 'localScenarios')
@@ -39,10 +42,10 @@ class Catalog extends Component {
     const { progress, corrupted } = readProgress()
     this.progress = progress
     if (corrupted) this.app.showToast('Your saved progress was corrupted and has been reset.', 'warn')
-    void this.#load()
+    void this.#loadScenarios()
   }
 
-  async #load() {
+  async #loadScenarios() {
     this.#localRevision = this.state.localScenarios?.edition ?? 0
     try {
       this.cards = await api.fetchScenarios()
@@ -56,7 +59,7 @@ class Catalog extends Component {
   refresh() {
     super.refresh()
     const { localScenarios } = this.state
-    if (localScenarios && localScenarios.edition !== this.#localRevision) void this.#load()
+    if (localScenarios && localScenarios.edition !== this.#localRevision) void this.#loadScenarios()
   }
 
   render() {
@@ -68,7 +71,7 @@ class Catalog extends Component {
     return [
       h(
         'div',
-        { class: 'gallery-head' },
+        { class: 'catalog-header' },
         h(
           'div',
           { class: 'grow' },
@@ -81,18 +84,18 @@ class Catalog extends Component {
         ),
         h('a', { class: 'btn', href: '#/class/new' }, 'Create a class'),
         h('a', { class: 'btn', href: '#/write' }, 'Write a scenario'),
-        h('button', { class: 'btn primary', onclick: () => openDialog('rp-sandbox-dialog') }, 'New cluster…'),
+        h('button', { class: 'btn primary', onclick: () => openDialog('rp-new-cluster-dialog') }, 'New cluster…'),
       ),
       classes.length > 0 &&
         h(
           'p',
-          { class: 'gallery-classes' },
+          { class: 'catalog-classes' },
           'Your classes: ',
           classes.map(([code, { title }]) => h('a', { key: code, href: `#/class/${code}` }, title || code)),
         ),
       h(
         'div',
-        { class: 'gallery-find' },
+        { class: 'catalog-filters' },
         h('input', {
           type: 'search',
           placeholder: 'Search, e.g. “vote rejected”',
@@ -132,12 +135,14 @@ class Catalog extends Component {
         this.loadError || (this.cards ? `${found.length} of ${cards.length} scenarios` : 'Loading…'),
       ),
       CATALOG_GROUPS.map((group, i) => {
-        const groupCards = found.filter(card => groupIndexOf(card) === i).sort((a, b) => sortRank(a) - sortRank(b))
+        const groupCards = found
+          .filter(card => groupIndexOf(card) === i)
+          .sort((a, b) => cardSortKey(a) - cardSortKey(b))
         return (
           groupCards.length > 0 &&
           h(
             'section',
-            { class: 'shelf', key: group.title },
+            { class: 'catalog-group', key: group.title },
             h('h3', null, group.title),
             h('p', { class: 'small muted' }, group.about, this.#progressSummary(cards, i)),
             h(
@@ -177,7 +182,7 @@ class Catalog extends Component {
     return h(
       'li',
       { key: card.name, class: `card ${done ? 'done' : ''}` },
-      card.path && h('span', { class: 'card-place', 'aria-hidden': 'true' }, done ? '✓' : card.path),
+      card.path && h('span', { class: 'card-number', 'aria-hidden': 'true' }, done ? '✓' : card.path),
       h(
         'h4',
         { class: 'card-title' },
@@ -191,7 +196,9 @@ class Catalog extends Component {
           card.title,
         ),
       ),
-      card.mistakes ? this.#renderErrors(card) : h('p', { class: 'small card-about' }, renderInline(card.about, card)),
+      card.mistakes
+        ? this.#renderErrors(card)
+        : h('p', { class: 'small card-description' }, renderInline(card.about, card)),
       card.sections.some(Boolean) &&
         h(
           'ol',
@@ -201,9 +208,9 @@ class Catalog extends Component {
         ),
       h(
         'p',
-        { class: 'card-foot small muted' },
+        { class: 'card-footer small muted' },
         earned ? starRating(earned) : card.grade && h('span', null, difficultyLabel(card.grade)),
-        done && h('span', { class: 'good' }, 'completed'),
+        done && h('span', { class: 'success' }, 'completed'),
         card.questions &&
           h(
             'span',
@@ -240,4 +247,4 @@ class Catalog extends Component {
     this.refresh()
   }
 }
-defineComponent('rp-gallery', Catalog)
+defineComponent('rp-catalog', Catalog)

@@ -11,25 +11,29 @@ import { nodeName } from '../model/names.js'
 export function renderClientHistory(app, clients, retriesOnTimeout) {
   const { branch, view } = app.store
   if (!branch) return null
-  const broken = branch.info.violations?.find(
+  const linearizabilityViolation = branch.info.violations?.find(
     violation => violation.invariant === 'Linearizable' && violation.event <= view.cursor,
   )
   const {
     lines,
     operations,
     rows,
-    omitted: earlier,
-  } = layoutHistory(branch.journal, view.cursor, clients, retriesOnTimeout, broken?.asked ?? [])
+    omitted: omittedCount,
+  } = layoutHistory(branch.journal, view.cursor, clients, retriesOnTimeout, linearizabilityViolation?.asked ?? [])
   if (operations.length === 0) return null
   const { unjudged = 0 } = branch.info
   return [
     h('h3', null, 'client history'),
-    broken &&
+    linearizabilityViolation &&
       h(
         'p',
-        { class: 'history-broken small' },
+        { class: 'history-violation small' },
         'Linearizability is violated: no sequential order explains the operations marked ✗. See ',
-        h('button', { class: 'link', onclick: () => app.seek(broken.event) }, `event ${broken.event}`),
+        h(
+          'button',
+          { class: 'link', onclick: () => app.seek(linearizabilityViolation.event) },
+          `event ${linearizabilityViolation.event}`,
+        ),
       ),
     unjudged > 0 &&
       unjudged <= view.cursor &&
@@ -38,7 +42,7 @@ export function renderClientHistory(app, clients, retriesOnTimeout) {
         { class: 'small' },
         `Linearizability is unknown from event ${unjudged} on, because there are too many concurrent operations to check.`,
       ),
-    earlier > 0 && h('p', { class: 'small muted' }, `Earlier operations not shown: ${earlier}.`),
+    omittedCount > 0 && h('p', { class: 'small muted' }, `Earlier operations not shown: ${omittedCount}.`),
     h(
       'div',
       { class: 'history' },
@@ -54,23 +58,23 @@ export function renderClientHistory(app, clients, retriesOnTimeout) {
 /** @param {App} app @param {Operation} operation */
 function renderOperation(
   app,
-  { client, command, response: answer, succeeded: done, sent, ended, column, top, bottom, violating: broken },
+  { client, command, response: answer, succeeded: done, sent, ended, column, top, bottom, violating: isViolating },
 ) {
   const status = answer || (ended ? 'abandoned' : 'pending')
   /** @param {string} text  Text for screen readers only. */
-  const screenReaderText = text => h('span', { class: 'unseen' }, text)
+  const screenReaderText = text => h('span', { class: 'visually-hidden' }, text)
   return h(
     'button',
     {
       key: sent[0],
-      class: `operation ${ended ? '' : 'open'} ${broken ? 'broken' : ''}`,
+      class: `operation ${ended ? '' : 'pending'} ${isViolating ? 'violated' : ''}`,
       style: gridArea(1 + top, bottom - top + 1, column, 1),
       onclick: () => app.seek(ended || sent[0]),
     },
-    h('samp', null, broken && '✗ ', screenReaderText(`${nodeName(client)}: `), command),
-    h('span', { class: 'nums muted' }, screenReaderText(', events '), `${sent[0]}–${ended || ''}`),
-    h('strong', { class: done ? 'good' : 'muted' }, screenReaderText(', '), status),
-    broken && screenReaderText(', not linearizable'),
+    h('samp', null, isViolating && '✗ ', screenReaderText(`${nodeName(client)}: `), command),
+    h('span', { class: 'tabular-nums muted' }, screenReaderText(', events '), `${sent[0]}–${ended || ''}`),
+    h('strong', { class: done ? 'success' : 'muted' }, screenReaderText(', '), status),
+    isViolating && screenReaderText(', not linearizable'),
   )
 }
 

@@ -10,10 +10,10 @@ import { patch } from './vdom.js'
 /** @type {App|undefined} */
 let currentApp
 /**
- * The components whose definition is deferred until `setApp` is called.
+ * The custom elements that are waiting to be registered until `setApp` is called.
  * @type {[name: string, component: CustomElementConstructor][]}
  */
-const deferred = []
+const deferredComponents = []
 
 /**
  * Sets the app that all components use, and defines the deferred components. Call it once at startup.
@@ -21,7 +21,7 @@ const deferred = []
  */
 export function setApp(app) {
   currentApp = app
-  for (const [name, component] of deferred.splice(0)) customElements.define(name, component)
+  for (const [name, component] of deferredComponents.splice(0)) customElements.define(name, component)
 }
 
 /**
@@ -31,7 +31,7 @@ export function setApp(app) {
  */
 export function defineComponent(name, component) {
   if (currentApp) customElements.define(name, component)
-  else deferred.push([name, component])
+  else deferredComponents.push([name, component])
 }
 
 /** Returns the app, or throws if `setApp` has not been called. @returns {App} */
@@ -41,7 +41,8 @@ export function getApp() {
 }
 
 /**
- * Returns its arguments as an array, so that TypeScript checks them as keys of the store.
+ * Returns its arguments unchanged. It exists so that TypeScript verifies that each argument is a key of the app's
+ * state.
  * @param {...keyof View} keys
  */
 export function stateKeys(...keys) {

@@ -6,7 +6,10 @@ import { Component } from './component.js'
 
 /** @typedef {import('./vdom.js').Child} Child */
 
-/** Matches the control that gets the initial focus when no element has `autofocus`. The fallback is the title. */
+/**
+ * Matches the control that gets the initial focus when no element has `autofocus`. If nothing matches, the dialog's
+ * title gets the focus.
+ */
 const INITIAL_FOCUS_SELECTOR = '.dialog-body :is(.choice, select, textarea, input:not([type="checkbox"], [readonly]))'
 
 /** A modal dialog. `openDialog` adds it to the document, and it removes itself when it closes. */
@@ -87,22 +90,22 @@ export class Dialog extends Component {
         'dialog',
         { class: `dialog ${this.sizeClass}`, 'aria-labelledby': 'dialog-title' },
         h(
-          this.submitLabel ? 'form' : 'div', // Without a submit button, the body may contain its own forms.
+          this.submitLabel ? 'form' : 'div', // A dialog without a submit button uses a div, so that its body can contain forms.
           {
             class: 'dialog-frame',
             onsubmit: this.submitLabel ? (/** @type {SubmitEvent} */ event) => this.#handleSubmit(event) : null,
           },
           h(
             'header',
-            { class: 'dialog-head' },
+            { class: 'dialog-header' },
             h('h2', { id: 'dialog-title', tabindex: -1 }, this.heading),
-            h('button', { class: 'btn quiet icon', 'aria-label': 'Close', onclick: () => this.close() }, '✕'),
+            h('button', { class: 'btn ghost icon', 'aria-label': 'Close', onclick: () => this.close() }, '✕'),
           ),
           h('div', { class: 'dialog-body' }, this.renderBody()),
           this.submitLabel &&
             h(
               'footer',
-              { class: 'dialog-foot' },
+              { class: 'dialog-footer' },
               h('p', { class: 'small warn grow', role: 'status' }, reason),
               h('button', { class: 'btn', onclick: () => this.close() }, 'Cancel'),
               h(

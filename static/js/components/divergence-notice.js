@@ -16,7 +16,7 @@ export function renderDivergenceNotice(app, branch, switchTo) {
   const { dismissedNotices, branches } = app.store.view
   const { id, differs, stopped } = branch.info
   if (dismissedNotices.includes(id)) return null
-  const next = switchTo && branches?.list().find(other => isContinuation(branch, other))
+  const next = switchTo && branches?.list().find(other => isContinuationBranch(branch, other))
   /** @type {Child[]} */
   let content = []
   if (next)
@@ -31,12 +31,12 @@ export function renderDivergenceNotice(app, branch, switchTo) {
   return h(
     'div',
     { class: 'notice', key: 'notice', role: 'status' },
-    h('span', { class: 'notice-sign', 'aria-hidden': 'true' }, '≠'),
+    h('span', { class: 'notice-icon', 'aria-hidden': 'true' }, '≠'),
     h('p', { class: 'grow' }, content),
     h(
       'button',
       {
-        class: 'btn quiet icon',
+        class: 'btn ghost icon',
         'aria-label': 'Close this notice',
         title: 'Close this notice',
         onclick: () => app.store.set({ dismissedNotices: [...dismissedNotices, id] }),
@@ -47,17 +47,18 @@ export function renderDivergenceNotice(app, branch, switchTo) {
 }
 
 /**
- * Reports whether `other` was forked from the end of a branch to replay its remaining stored actions.
+ * Reports whether the second branch continues the first. Such a branch starts where a stored run ends and holds the
+ * stored actions that now replay differently.
  * @param {Branch} branch
  * @param {Branch} other
  */
-function isContinuation({ info: { id, length } }, { info: { parent, at, differs } }) {
+function isContinuationBranch({ info: { id, length } }, { info: { parent, at, differs } }) {
   return parent === id && at === length && Boolean(differs && differs.event > at)
 }
 
 /**
- * Returns the description of a divergence with a link to its event, or to the end of the run if the event no longer
- * exists.
+ * Describes where a replay differs from the original run. The description links to the first differing event, or to
+ * the end of the run if that event no longer exists.
  * @param {ReplayDivergence} differs @param {number} length The number of events on the branch. @param {() => void} seek @returns {Child[]}
  */
 function describeDivergence({ event, last, text }, length, seek) {

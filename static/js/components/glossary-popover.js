@@ -4,20 +4,20 @@
 import { h, patch } from './vdom.js'
 
 /** The id of the popover element. */
-export const GLOSSARY_POPOVER_ID = 'term-entry'
+export const GLOSSARY_POPOVER_ID = 'glossary-popover'
 
 /** The minimum distance between the popover and the term or the window's edge, in pixels. */
-const GAP = 6
+const POPOVER_GAP = 6
 
 const popover = document.createElement('div')
 popover.id = GLOSSARY_POPOVER_ID
-popover.className = 'term-entry'
+popover.className = 'glossary-popover'
 popover.popover = 'auto'
 popover.tabIndex = -1
 popover.setAttribute('role', 'dialog')
 popover.addEventListener('keydown', event => {
   if (event.key !== 'Escape') return
-  event.preventDefault() // Do not also close the sheet that contains the term.
+  event.preventDefault() // This keeps Escape from also closing the panel that contains the term.
   popover.hidePopover()
 })
 document.body.append(popover)
@@ -27,11 +27,11 @@ document.body.append(popover)
  * @param {import('../model/glossary.js').GlossaryEntry} term
  * @param {HTMLElement} anchor
  */
-export function showDefinition({ name, definition: says, section }, anchor) {
+export function showDefinition({ name, definition: definition, section }, anchor) {
   popover.setAttribute('aria-label', name)
   patch(popover, [
     h('p', null, h('strong', null, name), ' ', h('span', { class: 'small muted' }, section)),
-    h('p', null, says),
+    h('p', null, definition),
   ])
   requestAnimationFrame(() => {
     if (!popover.matches(':popover-open')) return
@@ -49,11 +49,20 @@ function positionPopover(anchor) {
   const { width, height } = popover.getBoundingClientRect()
   const anchorBox = anchor.getBoundingClientRect()
   const text = (anchor.closest('p, dl, ul, ol') ?? anchor).getBoundingClientRect()
-  const requiredWidth = width + 2 * GAP
+  const requiredWidth = width + 2 * POPOVER_GAP
   const beside =
-    innerWidth - text.right > requiredWidth ? text.right + GAP : text.left > requiredWidth ? text.left - width - GAP : 0
-  const above = innerHeight - anchorBox.bottom < height + 2 * GAP && anchorBox.top > innerHeight - anchorBox.bottom
-  const top = beside ? anchorBox.top - GAP : above ? anchorBox.top - GAP - height : anchorBox.bottom + GAP
-  popover.style.left = `${beside || Math.max(GAP, Math.min(anchorBox.left, innerWidth - requiredWidth + GAP))}px`
-  popover.style.top = `${Math.max(GAP, Math.min(top, innerHeight - height - GAP))}px`
+    innerWidth - text.right > requiredWidth
+      ? text.right + POPOVER_GAP
+      : text.left > requiredWidth
+        ? text.left - width - POPOVER_GAP
+        : 0
+  const above =
+    innerHeight - anchorBox.bottom < height + 2 * POPOVER_GAP && anchorBox.top > innerHeight - anchorBox.bottom
+  const top = beside
+    ? anchorBox.top - POPOVER_GAP
+    : above
+      ? anchorBox.top - POPOVER_GAP - height
+      : anchorBox.bottom + POPOVER_GAP
+  popover.style.left = `${beside || Math.max(POPOVER_GAP, Math.min(anchorBox.left, innerWidth - requiredWidth + POPOVER_GAP))}px`
+  popover.style.top = `${Math.max(POPOVER_GAP, Math.min(top, innerHeight - height - POPOVER_GAP))}px`
 }

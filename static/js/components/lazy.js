@@ -6,7 +6,8 @@ import { getApp } from './component.js'
 /**
  * A lazily loaded bundle of components.
  * @typedef {object} Chunk
- * @property {string} name  The chunk's style sheets are disabled `<link>` elements with the class `NAME-chunk`.
+ * @property {string} name  The chunk's name. Its style sheets are the disabled `<link>` elements with the class
+ *   `${name}-chunk`.
  * @property {string} label  Describes the chunk in the error message if it fails to load.
  * @property {() => Promise<unknown>} load  Imports the chunk's module.
  */
@@ -55,7 +56,7 @@ let dialogLoading = false
 /**
  * Opens a dialog, loading its chunk first if necessary.
  * @param {string} element  The name of the dialog's custom element.
- * @param {Record<string, any>} [args]  Becomes the dialog's `args` property.
+ * @param {Record<string, any>} [args]  The arguments for the dialog, which it reads from its `args` property.
  */
 export async function openDialog(element, args = {}) {
   if (dialogLoading) return

@@ -2,7 +2,7 @@
 
 import { h } from './vdom.js'
 import { LEGEND_TEXT } from '../cluster/legend-text.js'
-import { measure } from '../diagram/elements.js'
+import { measureText } from '../diagram/elements.js'
 import { toSentence } from '../model/format.js'
 import { drawLegendSymbols } from './legend-symbols.js'
 
@@ -32,7 +32,7 @@ export const LEGEND_SECTIONS = [
     ],
   ],
   ['Messages', ['request vote', 'request append', 'request client', 'reply', 'held', 'partition', 'cut']],
-  ['Votes and replicas', ['vote yes', 'vote yesInFlight', 'vote waits', 'vote noInFlight', 'vote no', 'majority']],
+  ['Votes and replicas', ['vote yes', 'vote yesInFlight', 'vote pending', 'vote noInFlight', 'vote no', 'majority']],
   ['Logs', ['committed', 'uncommitted', 'unflushed', 'snapshot', 'match', 'next', 'changed', 'decided', 'gone']],
   [
     'Diagram',
@@ -60,8 +60,8 @@ export const LEGEND_SECTIONS = [
 ]
 
 /**
- * Caches the result of `compute`. The virtual DOM skips a node that it has already rendered, so a cached legend
- * costs nothing during animations.
+ * Returns a function that calls `compute` once and caches the result. The virtual DOM skips nodes that it has
+ * already rendered, so a cached legend costs nothing during animations.
  * @template T @param {() => T} compute @returns {() => T}
  */
 function memoize(compute) {
@@ -70,7 +70,7 @@ function memoize(compute) {
   return () => (cached ??= compute())
 }
 
-const pictures = memoize(() => drawLegendSymbols(measure))
+const getLegendSymbols = memoize(() => drawLegendSymbols(measureText))
 
 /** @param {LegendSymbol[]} signs @param {string} className  The CSS classes of the list. */
 function renderLegendList(signs, className) {
@@ -80,7 +80,7 @@ function renderLegendList(signs, className) {
     signs.map(sign => {
       const [name, details] = LEGEND_TEXT[sign]
       return [
-        h('dt', null, pictures()[sign]),
+        h('dt', null, getLegendSymbols()[sign]),
         h('dd', null, h('strong', null, toSentence(name)), details && ` ${details}`),
       ]
     }),

@@ -2,10 +2,10 @@
 // match.
 
 import { h } from './vdom.js'
-import { drawCutLink, drawPip, drawBarrier } from '../cluster/draw-backdrop.js'
+import { drawCutLink, drawVoterIndicator, drawBarrier } from '../cluster/draw-backdrop.js'
 import { drawBadge, drawClient, drawTimerRing, drawRoleIcon, nodeOutlineStyle } from '../cluster/draw-nodes.js'
 import { drawPill } from '../cluster/draw-pills.js'
-import { buildPillFaces } from '../cluster/pill-layout.js'
+import { buildPillLabels } from '../cluster/pill-layout.js'
 import { drawFoldLabel } from '../diagram/draw-scene.js'
 import { drawArrow, drawMark, drawChip } from '../diagram/draw-shapes.js'
 import { INDEX_SYMBOLS, UNFLUSHED_SYMBOL } from '../diagram/symbols.js'
@@ -21,13 +21,13 @@ import { messageLabels } from '../model/format.js'
 /** @typedef {import('../cluster/legend-text.js').LegendSymbol} LegendSymbol */
 /** @typedef {import('../cluster/legend-text.js').Tag} Tag */
 /** @typedef {import('../model/types.js').Message} Message */
-/** @typedef {import('../diagram/metrics.js').Measure} Measure */
+/** @typedef {import('../diagram/metrics.js').TextMeasurer} TextMeasurer */
 
 /**
  * Creates an SVG element as a virtual DOM node, converting "--name" attribute values to CSS variables.
  * @type {import('../diagram/draw-shapes.js').ElementFactory<VNode>}
  */
-const make = (name, attributes = {}, ...children) =>
+const createSvgNode = (name, attributes = {}, ...children) =>
   h(
     name,
     Object.fromEntries(
@@ -37,10 +37,11 @@ const make = (name, attributes = {}, ...children) =>
   )
 
 /** @param {...VNode} shapes  The shapes to draw, centered on the origin. */
-const picture = (...shapes) => h('svg', { class: 'sign', viewBox: '-42 -22 84 44', 'aria-hidden': 'true' }, shapes)
+const renderSymbolSvg = (...shapes) =>
+  h('svg', { class: 'legend-symbol', viewBox: '-42 -22 84 44', 'aria-hidden': 'true' }, shapes)
 
 const NODE_RADIUS = 16
-const TERM = 1
+const SAMPLE_TERM = 1
 
 /**
  * Draws a node with its role symbol and no name.
@@ -49,36 +50,41 @@ const TERM = 1
  * @param {...VNode} more
  */
 function drawNode(state, memberStatus = '', ...more) {
-  const n = { ...newState(1).nodes[1], up: 1, term: TERM, ...state }
-  const disc = make('circle', {
+  const n = { ...newState(1).nodes[1], up: 1, term: SAMPLE_TERM, ...state }
+  const disc = createSvgNode('circle', {
     r: NODE_RADIUS,
     fill: n.up ? '--panel' : '--bg',
     ...nodeOutlineStyle(n, memberStatus, 0.6),
   })
-  return picture(disc, drawRoleIcon(make, n, nodeIconName(n, memberStatus), 0, 1.2), ...more)
+  return renderSymbolSvg(disc, drawRoleIcon(createSvgNode, n, nodeIconName(n, memberStatus), 0, 1.2), ...more)
 }
 
 /** @param {boolean} isHeartbeat */
 const drawTimer = isHeartbeat =>
   drawTimerRing(
-    make,
+    createSvgNode,
     { ringDuration: 300, timeout: 240, minTimeout: isHeartbeat ? 0 : 150, due: 200, isHeartbeat },
     NODE_RADIUS,
     0,
   )
 
 /** The highlight ring around a node that is involved in the selected event. */
-const glow = make('circle', { r: NODE_RADIUS + 3, fill: 'none', stroke: '--glow', 'stroke-width': 4 })
+const highlightRing = createSvgNode('circle', {
+  r: NODE_RADIUS + 3,
+  fill: 'none',
+  stroke: '--highlight',
+  'stroke-width': 4,
+})
 
-/** @param {Message} m @param {number} hold @param {Measure} measure */
+/** @param {Message} m @param {number} hold @param {TextMeasurer} measure */
 function drawMessage(m, hold, measure) {
   const label = messageLabels(m).find(({ more, word }) => !more && word.length < 9)
   const waiting = /** @type {import('../model/pending.js').PendingMessage[]} */ ([{ m, hold }])
   /** @type {import('../cluster/flights.js').Flight} */
   const flight = { messages: waiting, location: 'atReceiver', sent: 0, due: 0, labels: label ? [label] : [] }
-  const [face] = buildPillFaces(flight, 0.88, measure)
-  return picture(
-    ...drawPill(make, {
+  const [face] = buildPillLabels(flight, 0.88, measure)
+  return renderSymbolSvg(
+    ...drawPill(createSvgNode, {
       flight,
       face,
       x: 0,
@@ -92,10 +98,10 @@ function drawMessage(m, hold, measure) {
 }
 
 /** @type {Record<'ask'|'grant'|'append'|'client', Message>} */
-const MESSAGES = {
-  ask: { id: 1, y: 'rv', f: 1, o: 2, t: TERM },
-  grant: { id: 1, y: 'rvr', f: 2, o: 1, t: TERM, ok: 1 },
-  append: { id: 1, y: 'ae', f: 1, o: 2, t: TERM },
+const SAMPLE_MESSAGES = {
+  ask: { id: 1, y: 'rv', f: 1, o: 2, t: SAMPLE_TERM },
+  grant: { id: 1, y: 'rvr', f: 2, o: 1, t: SAMPLE_TERM, ok: 1 },
+  append: { id: 1, y: 'ae', f: 1, o: 2, t: SAMPLE_TERM },
   client: { id: 1, y: 'cq', f: 16, o: 1, x: 'get x' },
 }
 
@@ -108,30 +114,31 @@ const MESSAGES = {
 const logCellSymbol = (className, term, text, ...marks) =>
   h(
     'span',
-    { class: `sign-cell ${className} t1`, 'aria-hidden': 'true' },
-    h('span', { class: 'lg-box' }, term && h('b', null, term), h('span', null, text)),
+    { class: `legend-cell ${className} t1`, 'aria-hidden': 'true' },
+    h('span', { class: 'log-box' }, term && h('b', null, term), h('span', null, text)),
     marks,
   )
 
 /** @param {keyof typeof INDEX_SYMBOLS} sign */
-const logMarkSymbol = sign => h('span', { class: 'sign-mark t1', 'aria-hidden': 'true' }, INDEX_SYMBOLS[sign].join(' '))
+const logMarkSymbol = sign =>
+  h('span', { class: 'legend-marker t1', 'aria-hidden': 'true' }, INDEX_SYMBOLS[sign].join(' '))
 
-/** @param {Measure} measure @returns {Record<LegendSymbol, VNode>} */
+/** @param {TextMeasurer} measure @returns {Record<LegendSymbol, VNode>} */
 export function drawLegendSymbols(measure) {
   const m = { ...computeMetrics({ width: 700, nodes: 2, measure }), small: 11.5, handle: 12 }
   /** @param {string} text @param {ReturnType<typeof tagStyle>} style */
-  const plate = (text, style) => {
+  const chipSymbol = (text, style) => {
     const w = measure(text, m.small, 600) + 14
-    return picture(...drawChip(make, { x: -w / 2, y: 0, w, text }, m, style))
+    return renderSymbolSvg(...drawChip(createSvgNode, { x: -w / 2, y: 0, w, text }, m, style))
   }
   /**
    * @param {import('../cluster/legend-text.js').Arrow['family']} family
    * @param {import('../cluster/legend-text.js').Arrow['stroke']} [stroke]
    */
   const arrow = (family, stroke = 'sent') =>
-    picture(
+    renderSymbolSvg(
       ...drawArrow(
-        make,
+        createSvgNode,
         {
           id: 0,
           y: 0,
@@ -147,11 +154,11 @@ export function drawLegendSymbols(measure) {
       ),
     )
   /** @param {import('../cluster/legend-text.js').Mark} shape */
-  const sign = shape => picture(drawMark(make, { shape, x: 0, y: 0, highlighted: false }))
-  /** @param {import('../cluster/tallies.js').PipState} state */
-  const pip = state => picture(...drawPip(make, state, '--vote', 0, 0, 10))
+  const markSymbol = shape => renderSymbolSvg(drawMark(createSvgNode, { shape, x: 0, y: 0, highlighted: false }))
+  /** @param {import('../cluster/tallies.js').VoterResponse} state */
+  const voterSymbol = state => renderSymbolSvg(...drawVoterIndicator(createSvgNode, state, '--vote', 0, 0, 10))
   const waiting = /** @type {import('../model/pending.js').PendingMessage} */ ({
-    m: MESSAGES.ask,
+    m: SAMPLE_MESSAGES.ask,
     hold: FREE,
     deliverable: true,
   })
@@ -163,7 +170,7 @@ export function drawLegendSymbols(measure) {
   ]
   const [left, right] = [-24, 26].map((x, i) => ({ id: i + 1, x, y: 0, r: 7 }))
   const ends = [left, right].map(({ x, r }) =>
-    make('circle', { cx: x, r, fill: '--panel', stroke: '--edge', 'stroke-width': 1.5 }),
+    createSvgNode('circle', { cx: x, r, fill: '--panel', stroke: '--border-strong', 'stroke-width': 1.5 }),
   )
   return {
     leader: drawNode({ role: LEADER }),
@@ -172,72 +179,76 @@ export function drawLegendSymbols(measure) {
     down: drawNode({ up: 0 }),
     paused: drawNode({ paused: 1 }),
     outside: drawNode({}, 'new node'),
-    client: picture(...drawClient(make, NODE_RADIUS)),
-    term: plate('t1', termStyle(TERM)),
+    client: renderSymbolSvg(...drawClient(createSvgNode, NODE_RADIUS)),
+    term: chipSymbol('t1', termStyle(SAMPLE_TERM)),
     timer: drawNode({}, '', ...drawTimer(false)),
     heartbeat: drawNode({ role: LEADER }, '', ...drawTimer(true)),
-    overrides: drawNode({}, '', drawBadge(make, OVERRIDES_ICON, NODE_RADIUS, -1, 0.8, '--accent')),
-    disk: drawNode({}, '', drawBadge(make, DISK_ICON, NODE_RADIUS, 1, 0.8, '--ink')),
-    highlight: drawNode({}, '', glow),
+    overrides: drawNode({}, '', drawBadge(createSvgNode, OVERRIDES_ICON, NODE_RADIUS, -1, 0.8, '--accent')),
+    disk: drawNode({}, '', drawBadge(createSvgNode, DISK_ICON, NODE_RADIUS, 1, 0.8, '--text')),
+    highlight: drawNode({}, '', highlightRing),
 
-    'request vote': drawMessage(MESSAGES.ask, FREE, measure),
-    'request append': drawMessage(MESSAGES.append, FREE, measure),
-    'request client': drawMessage(MESSAGES.client, FREE, measure),
-    reply: drawMessage(MESSAGES.grant, FREE, measure),
+    'request vote': drawMessage(SAMPLE_MESSAGES.ask, FREE, measure),
+    'request append': drawMessage(SAMPLE_MESSAGES.append, FREE, measure),
+    'request client': drawMessage(SAMPLE_MESSAGES.client, FREE, measure),
+    reply: drawMessage(SAMPLE_MESSAGES.grant, FREE, measure),
     'arrowhead vote': arrow('vote'),
     'arrowhead append': arrow('append'),
     'arrowhead client': arrow('client'),
     copy: arrow('vote', 'copy'),
-    held: drawMessage(MESSAGES.ask, HELD, measure),
-    handle: picture(drawHandle(make, { message: waiting, x: 0, y: 0, hint: false }, m)),
+    held: drawMessage(SAMPLE_MESSAGES.ask, HELD, measure),
+    handle: renderSymbolSvg(drawHandle(createSvgNode, { message: waiting, x: 0, y: 0, hint: false }, m)),
 
-    partition: picture(
-      drawBarrier(make, { nodes: [], line: [], controlPoints: [arc[0], arc[1], arc[2]] }, 0.8),
-      make('circle', { cy: 12, r: 7, fill: '--panel', stroke: '--edge', 'stroke-width': 1.5 }),
+    partition: renderSymbolSvg(
+      drawBarrier(createSvgNode, { nodes: [], line: [], controlPoints: [arc[0], arc[1], arc[2]] }, 0.8),
+      createSvgNode('circle', { cy: 12, r: 7, fill: '--panel', stroke: '--border-strong', 'stroke-width': 1.5 }),
     ),
-    cut: picture(
+    cut: renderSymbolSvg(
       ...ends,
-      make('path', { d: 'M-14 7H6', stroke: '--vote', 'stroke-width': 1.5, 'stroke-dasharray': '1.5 4' }),
-      drawCutLink(make, { from: 1, to: 2, holds: false }, /** @type {any} */ ({ nodes: [left, right], scale: 0.7 })),
+      createSvgNode('path', { d: 'M-14 7H6', stroke: '--vote', 'stroke-width': 1.5, 'stroke-dasharray': '1.5 4' }),
+      drawCutLink(
+        createSvgNode,
+        { from: 1, to: 2, holds: false },
+        /** @type {any} */ ({ nodes: [left, right], scale: 0.7 }),
+      ),
     ),
-    band: picture(
-      make('rect', { x: -13, y: -18, width: 26, height: 36, ...partitionStyle(true) }),
-      make('path', { d: 'M0 -18V18', stroke: '--edge', 'stroke-width': 2 }),
-    ),
-
-    'vote yes': pip('yes'),
-    'vote yesInFlight': pip('yesInFlight'),
-    'vote waits': pip('waits'),
-    'vote noInFlight': pip('noInFlight'),
-    'vote no': pip('no'),
-    majority: picture(
-      ...drawPip(make, 'yes', '--vote', -23, 0, 8),
-      ...drawPip(make, 'yesInFlight', '--vote', -3, 0, 8),
-      make('path', { d: 'M8 -14V14', stroke: '--ink', 'stroke-width': 2.4 }),
-      ...drawPip(make, 'waits', '--vote', 19, 0, 8),
+    band: renderSymbolSvg(
+      createSvgNode('rect', { x: -13, y: -18, width: 26, height: 36, ...partitionStyle(true) }),
+      createSvgNode('path', { d: 'M0 -18V18', stroke: '--border-strong', 'stroke-width': 2 }),
     ),
 
-    committed: logCellSymbol('lg-entry', '1', 'x=1'),
-    uncommitted: logCellSymbol('lg-entry lg-open', '1', 'x=1'),
-    snapshot: logCellSymbol('lg-snapshot', '', '3/t1'),
-    unflushed: logCellSymbol('lg-entry lg-open', '1', UNFLUSHED_SYMBOL),
+    'vote yes': voterSymbol('yes'),
+    'vote yesInFlight': voterSymbol('yesInFlight'),
+    'vote pending': voterSymbol('pending'),
+    'vote noInFlight': voterSymbol('noInFlight'),
+    'vote no': voterSymbol('no'),
+    majority: renderSymbolSvg(
+      ...drawVoterIndicator(createSvgNode, 'yes', '--vote', -23, 0, 8),
+      ...drawVoterIndicator(createSvgNode, 'yesInFlight', '--vote', -3, 0, 8),
+      createSvgNode('path', { d: 'M8 -14V14', stroke: '--text', 'stroke-width': 2.4 }),
+      ...drawVoterIndicator(createSvgNode, 'pending', '--vote', 19, 0, 8),
+    ),
+
+    committed: logCellSymbol('log-entry', '1', 'x=1'),
+    uncommitted: logCellSymbol('log-entry log-uncommitted', '1', 'x=1'),
+    snapshot: logCellSymbol('log-snapshot', '', '3/t1'),
+    unflushed: logCellSymbol('log-entry log-uncommitted', '1', UNFLUSHED_SYMBOL),
     match: logMarkSymbol('match'),
     next: logMarkSymbol('next'),
-    changed: logCellSymbol('lg-entry lg-open lg-changed', '1', 'x=1'),
-    decided: logCellSymbol('lg-entry lg-decided', '1', 'x=1'),
-    gone: logCellSymbol('lg-gone', '1', 'x=1'),
+    changed: logCellSymbol('log-entry log-uncommitted log-changed', '1', 'x=1'),
+    decided: logCellSymbol('log-entry log-decisive', '1', 'x=1'),
+    gone: logCellSymbol('log-removed', '1', 'x=1'),
 
-    fold: picture(...drawFoldLabel(make, { open: false, text: '9 …', x: -28, y: 0, w: 56 }, m)),
-    'mark cross': sign('cross'),
-    'mark down': sign('down'),
-    'mark pause': sign('pause'),
-    'mark deviation': sign('deviation'),
-    'tag term': plate('term 1', tagStyle('term', TERM)),
-    'tag candidate': plate('votes 2', tagStyle('candidate', TERM)),
-    'tag commit': plate('commit', tagStyle('commit', TERM)),
-    'tag warn': plate('timeout', tagStyle('warn', TERM)),
-    'tag edit': plate('edit', tagStyle('edit', TERM)),
-    'tag lemma': plate('warning', tagStyle('lemma', TERM)),
-    'tag violation': plate('violation', tagStyle('violation', TERM)),
+    fold: renderSymbolSvg(...drawFoldLabel(createSvgNode, { open: false, text: '9 …', x: -28, y: 0, w: 56 }, m)),
+    'mark cross': markSymbol('cross'),
+    'mark down': markSymbol('down'),
+    'mark pause': markSymbol('pause'),
+    'mark deviation': markSymbol('deviation'),
+    'tag term': chipSymbol('term 1', tagStyle('term', SAMPLE_TERM)),
+    'tag candidate': chipSymbol('votes 2', tagStyle('candidate', SAMPLE_TERM)),
+    'tag commit': chipSymbol('commit', tagStyle('commit', SAMPLE_TERM)),
+    'tag warn': chipSymbol('timeout', tagStyle('warn', SAMPLE_TERM)),
+    'tag edit': chipSymbol('edit', tagStyle('edit', SAMPLE_TERM)),
+    'tag lemma': chipSymbol('warning', tagStyle('lemma', SAMPLE_TERM)),
+    'tag violation': chipSymbol('violation', tagStyle('violation', SAMPLE_TERM)),
   }
 }

@@ -14,7 +14,7 @@ export function renderLinkStatus(error) {
     'div',
     { class: 'empty', key: 'error' },
     h('h2', null, 'Could not open this link'),
-    h('p', { class: 'link-failure', role: 'alert' }, toSentence(error)),
+    h('p', { class: 'link-error', role: 'alert' }, toSentence(error)),
     h('p', { class: 'muted' }, 'Check the URL in the address bar, or ask the sender for the link again.'),
     h(
       'div',

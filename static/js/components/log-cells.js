@@ -5,7 +5,7 @@ import {
   describeLogCell,
   describeMarker,
   findLeaders,
-  logCell,
+  buildLogCell,
   markerSymbol,
   markersForNode,
   snapshotLabels,
@@ -38,8 +38,8 @@ export function renderLogCells(app, nodes, node, from, showPage) {
   const explainer = (index, title) => () => app.explain({ entry: node.id, index }, title)
   /** @param {number} index */
   const entry = index => {
-    const cell = logCell(node, index)
-    const className = `lg-entry ${cell.committed ? '' : 'lg-open'} t${termColor(cell.term)}`
+    const cell = buildLogCell(node, index)
+    const className = `log-entry ${cell.committed ? '' : 'log-uncommitted'} t${termColor(cell.term)}`
     const text = [h('b', null, cell.term), h('span', null, cell.labels[0])]
     return renderCell(
       index,
@@ -58,7 +58,7 @@ export function renderLogCells(app, nodes, node, from, showPage) {
       snapshotIndex > 0 &&
         renderCell(
           snapshotIndex,
-          `lg-snapshot t${termColor(snapshotTerm)}`,
+          `log-snapshot t${termColor(snapshotTerm)}`,
           h('span', null, snapshotLabels(node.log)[0]),
           `${snapshotLabels(node.log)[0]}, which replaces the entries up to that index`,
           marks,
@@ -84,11 +84,15 @@ function renderCell(index, className, text, description, marks, onClick) {
     h(
       'button',
       { class: className, title: name, onclick: onClick },
-      h('span', { class: 'unseen' }, `${name}. Why?`),
+      h('span', { class: 'visually-hidden' }, `${name}. Why?`),
       h('span', { class: 'muted', 'aria-hidden': 'true' }, index),
-      h('span', { class: 'lg-box', 'aria-hidden': 'true' }, text),
+      h('span', { class: 'log-box', 'aria-hidden': 'true' }, text),
       cellMarks.map(mark =>
-        h('i', { class: `lg-mark ${mark.sign} t${termColor(mark.term)}`, 'aria-hidden': 'true' }, markerSymbol(mark)),
+        h(
+          'i',
+          { class: `log-marker ${mark.sign} t${termColor(mark.term)}`, 'aria-hidden': 'true' },
+          markerSymbol(mark),
+        ),
       ),
     ),
   )
@@ -128,7 +132,7 @@ function renderPager(first, last, { firstIndex, lastIndex }, showPage) {
         onchange: (/** @type {any} */ event) =>
           showPage(Math.max(firstIndex, event.currentTarget.valueAsNumber || firstIndex)),
       }),
-      h('span', { class: 'muted nums' }, `to ${last} of ${lastIndex}`),
+      h('span', { class: 'muted tabular-nums' }, `to ${last} of ${lastIndex}`),
     ),
     h(
       'button',

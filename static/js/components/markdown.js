@@ -7,38 +7,50 @@ import { h } from './vdom.js'
 /** @typedef {import('./vdom.js').Child} Child */
 /** @typedef {import('../net/wire.js').MarkdownNode} MarkdownNode */
 /**
- * A scenario, catalog card or class question, which carries the trees of its own texts.
- * @typedef {{markdown?: import('../net/wire.js').MarkdownTrees}|null|undefined} TextOwner
+ * An object with Markdown text, such as a scenario, catalog card or class question. Its `markdown` field maps each
+ * of its texts to the parsed syntax tree.
+ * @typedef {{markdown?: import('../net/wire.js').MarkdownTrees}|null|undefined} MarkdownSource
  */
-/** Renders a run of plain text, for example by linking its glossary terms. @typedef {(text: string) => Child[]} TextRenderer */
+/**
+ * Renders a run of plain text, for example by linking its glossary terms.
+ * @typedef {(text: string) => Child[]} TextRenderer
+ */
 
-/** The server sends only these schemes. Checking them again keeps a server bug from producing a script link. */
+/**
+ * Matches the URL schemes that are safe to link to. The server already filters links, and this second check keeps a
+ * server bug from producing a `javascript:` link.
+ */
 const SAFE_URL = /^(https?:\/\/|mailto:)/i
 
 /**
  * Renders a text as paragraphs, lists and other blocks.
- * @param {string} text @param {TextOwner} owner @param {TextRenderer} [renderText] @returns {Child[]}
+ * @param {string} text @param {MarkdownSource} owner @param {TextRenderer} [renderText] @returns {Child[]}
  */
-export const renderMarkdown = (text, owner, renderText) => renderBlocks(findTree(text, owner), renderText)
+export const renderMarkdown = (text, owner, renderText) => renderBlocks(findSyntaxTree(text, owner), renderText)
 
 /**
  * Renders a text for use inside a heading, button or paragraph. Blocks are joined with spaces.
- * @param {string} text @param {TextOwner} owner @returns {Child[]}
+ * @param {string} text @param {MarkdownSource} owner @returns {Child[]}
  */
-export const renderInline = (text, owner) => renderInlineNodes(flattenBlocks(findTree(text, owner)), noWrapNames)
+export const renderInline = (text, owner) => renderInlineNodes(flattenBlocks(findSyntaxTree(text, owner)), noWrapNames)
 
 /**
- * Returns the blocks of a text. The server sends no tree for a single paragraph without markup.
- * @param {string} text @param {TextOwner} owner @returns {MarkdownNode[]}
+ * Returns the parsed Markdown blocks of a text. If the server sent no syntax tree, the text is a single paragraph
+ * without markup.
+ * @param {string} text @param {MarkdownSource} owner @returns {MarkdownNode[]}
  */
-function findTree(text, owner) {
+function findSyntaxTree(text, owner) {
   const trees = owner?.markdown ?? {}
   if (Object.hasOwn(trees, text)) return trees[text]
   const plain = text.trim().replace(/\s+/g, ' ')
   return plain ? [{ kind: 'paragraph', children: [{ kind: 'text', text: plain }] }] : []
 }
 
-/** Returns the inline nodes of all blocks, with a space between blocks. @param {MarkdownNode[]} blocks @returns {MarkdownNode[]} */
+/**
+ * Returns the inline nodes of all blocks, with a space between blocks.
+ * @param {MarkdownNode[]} blocks
+ * @returns {MarkdownNode[]}
+ */
 function flattenBlocks(blocks) {
   return blocks.flatMap(({ kind, text, children = [] }, i) => {
     /** @type {MarkdownNode[]} */
@@ -68,11 +80,11 @@ export function renderBlocks(blocks, renderText = noWrapNames, minHeadingLevel =
       case 'quote':
         return h('blockquote', { class: 'markdown-quote' }, renderNested(children))
       case 'bulletList':
-        return h('ul', { class: 'bullets' }, renderNested(children))
+        return h('ul', { class: 'bullet-list' }, renderNested(children))
       case 'orderedList':
-        return h('ol', { class: 'numbers', start: start !== 1 && start }, renderNested(children))
+        return h('ol', { class: 'numbered-list', start: start !== 1 && start }, renderNested(children))
       case 'item': {
-        // The first paragraph of an item gets no element of its own, which keeps lists compact.
+        // The first paragraph of a list item is not wrapped in <p>, which keeps lists compact.
         const [first, ...rest] = children
         if (first?.kind !== 'paragraph') return h('li', null, renderNested(children))
         return h('li', null, renderInlineNodes(first.children ?? [], renderText), renderNested(rest))

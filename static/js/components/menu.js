@@ -6,7 +6,7 @@ import { h, patch } from './vdom.js'
 /**
  * @typedef {object} MenuItem
  * @property {string} label
- * @property {string} [handleKey]  The keyboard shortcut, which is shown next to the label.
+ * @property {string} [key]  The keyboard shortcut, which is shown next to the label.
  * @property {string} [disabledReason]  If set, the item is disabled and this reason is shown below the label.
  * @property {boolean} [checked]  If set, the item is a radio item with this state.
  * @property {boolean} [separatorBefore]  Whether to draw a separator above the item.
@@ -14,13 +14,13 @@ import { h, patch } from './vdom.js'
  * @property {MenuItem[]} [items]  The items of a submenu, which replaces the current menu when it is opened.
  * @property {() => void} run  Called when the item is chosen, unless it has a submenu.
  */
-/** @typedef {{title: string, anchor: DOMRect, opener: HTMLElement|SVGElement|null, items: MenuItem[]}} MenuRequest */
+/** @typedef {{title: string, anchor: DOMRect, opener: HTMLElement|SVGElement|null, items: MenuItem[]}} MenuOptions */
 
 export class Menu extends HTMLElement {
-  /** @type {MenuRequest|null} */
+  /** @type {MenuOptions|null} */
   #request = null
   /** The parent items of the open submenu, outermost first. @type {MenuItem[]} */
-  #path = []
+  #submenuPath = []
 
   connectedCallback() {
     // An 'auto' popover would close as soon as the finger lifts from the long press that opened it.
@@ -33,34 +33,34 @@ export class Menu extends HTMLElement {
     })
   }
 
-  /** @param {MenuRequest} request */
+  /** @param {MenuOptions} request */
   open(request) {
     if (this.matches(':popover-open')) this.hidePopover()
     this.#request = request
-    this.#path = []
+    this.#submenuPath = []
     this.setAttribute('role', 'menu')
     this.#render(request)
     this.showPopover()
-    this.#position(request.anchor)
+    this.#positionMenu(request.anchor)
     this.#buttons()[0]?.focus()
     request.opener?.setAttribute('aria-expanded', 'true')
   }
 
   /** The items of the open menu or submenu, excluding the Back item. @returns {MenuItem[]} */
   get #visibleItems() {
-    return this.#path.at(-1)?.items ?? this.#request?.items ?? []
+    return this.#submenuPath.at(-1)?.items ?? this.#request?.items ?? []
   }
 
-  /** @param {MenuRequest} request */
+  /** @param {MenuOptions} request */
   #render({ title }) {
-    const parent = this.#path.at(-1)
+    const parent = this.#submenuPath.at(-1)
     this.setAttribute('aria-label', parent ? `${title}: ${parent.label}` : title)
     patch(this, [
       h('div', { class: 'menu-title', role: 'presentation' }, parent?.label ?? title),
       this.#visibleItems.map(item => this.#renderItem(item)),
       parent &&
         this.#renderItem({ label: 'Back', separatorBefore: true, run: () => {} }, () =>
-          this.#showSubmenu(this.#path.slice(0, -1)),
+          this.#showSubmenu(this.#submenuPath.slice(0, -1)),
         ),
     ])
   }
@@ -68,18 +68,18 @@ export class Menu extends HTMLElement {
   /** Shows the submenu at the end of `path`, or the top-level menu if `path` is empty. @param {MenuItem[]} path */
   #showSubmenu(path) {
     if (!this.#request) return
-    const left = path.length < this.#path.length ? this.#path.at(-1) : undefined
-    this.#path = path
+    const left = path.length < this.#submenuPath.length ? this.#submenuPath.at(-1) : undefined
+    this.#submenuPath = path
     this.#render(this.#request)
-    this.#position(this.#request.anchor)
+    this.#positionMenu(this.#request.anchor)
     this.#buttons()[left ? this.#visibleItems.indexOf(left) : 0]?.focus()
   }
 
   /** @param {MenuItem} item @param {() => void} [onClick] */
-  #renderItem(item, onClick = () => this.#activate(item)) {
+  #renderItem(item, onClick = () => this.#activateItem(item)) {
     const role = item.checked === undefined ? 'menuitem' : 'menuitemradio'
     return [
-      item.separatorBefore && h('div', { role: 'separator', class: 'menu-line' }),
+      item.separatorBefore && h('div', { role: 'separator', class: 'menu-separator' }),
       h(
         'button',
         {
@@ -90,7 +90,7 @@ export class Menu extends HTMLElement {
           'aria-disabled': item.disabledReason ? 'true' : null,
           'aria-haspopup': item.items ? 'menu' : null,
           'aria-description': item.disabledReason || item.note || null,
-          'aria-keyshortcuts': item.handleKey?.toUpperCase() || null,
+          'aria-keyshortcuts': item.key?.toUpperCase() || null,
           onclick: onClick,
         },
         h(
@@ -100,11 +100,11 @@ export class Menu extends HTMLElement {
             h('span', { class: 'menu-check', 'aria-hidden': 'true' }, item.checked ? '✓' : ''),
           item.label,
         ),
-        (item.handleKey || item.items) &&
+        (item.key || item.items) &&
           h(
             'span',
-            { class: 'menu-keys', 'aria-hidden': 'true' },
-            item.handleKey && h('kbd', null, item.handleKey.toUpperCase()),
+            { class: 'menu-shortcut', 'aria-hidden': 'true' },
+            item.key && h('kbd', null, item.key.toUpperCase()),
             item.items && ' ›',
           ),
         (item.disabledReason || item.note) &&
@@ -114,10 +114,10 @@ export class Menu extends HTMLElement {
   }
 
   /** @param {MenuItem} item */
-  #activate(item) {
+  #activateItem(item) {
     if (item.disabledReason) return
     if (item.items) {
-      this.#showSubmenu([...this.#path, item])
+      this.#showSubmenu([...this.#submenuPath, item])
       return
     }
     this.hidePopover()
@@ -150,28 +150,28 @@ export class Menu extends HTMLElement {
     if (to !== undefined) {
       event.preventDefault()
       buttons[(to + buttons.length) % buttons.length].focus()
-    } else if (this.#path.length && (event.key === 'ArrowLeft' || event.key === 'Escape')) {
+    } else if (this.#submenuPath.length && (event.key === 'ArrowLeft' || event.key === 'Escape')) {
       event.preventDefault()
-      this.#showSubmenu(this.#path.slice(0, -1))
+      this.#showSubmenu(this.#submenuPath.slice(0, -1))
     } else if (event.key === 'ArrowRight') {
       const item = this.#visibleItems[at]
-      if (item?.items) this.#activate(item)
+      if (item?.items) this.#activateItem(item)
     } else if (event.key === 'Tab' || event.key === 'Escape') {
       event.preventDefault()
       this.hidePopover()
     } else if (event.key.length === 1 && event.key !== ' ' && !event.ctrlKey && !event.metaKey) {
       const item = this.#visibleItems
         .flatMap(candidate => [candidate, ...(candidate.items ?? [])])
-        .find(candidate => candidate.handleKey === event.key.toLowerCase())
+        .find(candidate => candidate.key === event.key.toLowerCase())
       if (item) {
         event.preventDefault()
-        this.#activate(item)
+        this.#activateItem(item)
       }
     }
   }
 
   /** Positions the menu below or above its anchor, within the window. @param {DOMRect} anchor */
-  #position(anchor) {
+  #positionMenu(anchor) {
     const { width, height } = this.getBoundingClientRect()
     const margin = 8
     const below = anchor.bottom + 6 + height + margin <= innerHeight
@@ -185,7 +185,7 @@ export class Menu extends HTMLElement {
 }
 customElements.define('rp-menu', Menu)
 
-/** Opens the page's shared popup menu. @param {MenuRequest} request */
+/** Opens the page's shared popup menu. @param {MenuOptions} request */
 export function openMenu(request) {
   ;/** @type {Menu} */ (document.querySelector('rp-menu')).open(request)
 }

@@ -6,4 +6,4 @@ import { h } from './vdom.js'
  * @returns {import('./vdom.js').Child[]}
  */
 export const noWrapNames = text =>
-  text.split(/\b([NC]-\d+)/).map((part, i) => (i % 2 ? h('span', { class: 'whole' }, part) : part))
+  text.split(/\b([NC]-\d+)/).map((part, i) => (i % 2 ? h('span', { class: 'nowrap' }, part) : part))

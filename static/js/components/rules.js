@@ -27,7 +27,7 @@ class RulesPanel extends Component {
         INVARIANTS.map(property =>
           this.#renderProperty(
             property,
-            'broken',
+            'violated',
             broken.find(violation => violation.invariant === property.name),
           ),
         ),
@@ -39,27 +39,27 @@ class RulesPanel extends Component {
         LEMMAS.map(property =>
           this.#renderProperty(
             property,
-            'warned',
+            'warning',
             warned.find(warning => warning.lemma === property.name),
           ),
         ),
       ),
       h(
         'div',
-        { class: 'row panel-head' },
+        { class: 'row panel-header' },
         h('span', { class: 'grow' }, 'Profile ', h('strong', null, config.profile || 'custom')),
-        h('button', { class: 'btn', onclick: () => openDialog('rp-sandbox-dialog', { config }) }, 'Change rules…'),
+        h('button', { class: 'btn', onclick: () => openDialog('rp-new-cluster-dialog', { config }) }, 'Change rules…'),
       ),
       h(
         'p',
         { class: 'small muted' },
         'Changing the rules starts a new run with the same settings. To see their effect on this run instead: ',
-        h('button', { class: 'link', onclick: () => openDialog('rp-other-rules-dialog') }, 'Replay with other rules…'),
+        h('button', { class: 'link', onclick: () => openDialog('rp-replay-dialog') }, 'Replay with other rules…'),
       ),
       RULES.some(({ name, kind }) => kind === 'safety' && !isRuleEnabled(name, config)) &&
         h(
           'p',
-          { class: 'note row small', key: 'broken' },
+          { class: 'note row small', key: 'violated' },
           'A safety rule is disabled.',
           counterexampleButton(this.app),
         ),
@@ -78,41 +78,44 @@ class RulesPanel extends Component {
 
   /**
    * Renders an invariant or lemma, with the event at which it first failed.
-   * @param {(typeof INVARIANTS)[number]} property @param {'broken'|'warned'} failedStatus  The status to show if it has failed. @param {Finding} [finding]
+   * @param {(typeof INVARIANTS)[number]} property @param {'violated'|'warning'} failedStatus  The status to show if it has failed. @param {Finding} [finding]
    */
   #renderProperty(property, failedStatus, finding) {
-    const [sign, statusText] = failedStatus === 'broken' ? ['✗', ', violated'] : ['!', ', warning']
+    const [sign, statusText] = failedStatus === 'violated' ? ['✗', ', violated'] : ['!', ', warning']
     return h(
       'li',
       { class: finding ? failedStatus : '', key: property.name },
-      h('span', { class: finding ? 'warn' : 'good', 'aria-hidden': 'true' }, finding ? sign : '✓'),
+      h('span', { class: finding ? 'warn' : 'success', 'aria-hidden': 'true' }, finding ? sign : '✓'),
       h(
         'div',
         null,
         h('span', { title: property.statement }, property.name),
         ' ',
         h('span', { class: 'muted small' }, property.section),
-        h('span', { class: 'unseen' }, finding ? statusText : ', holds'),
+        h('span', { class: 'visually-hidden' }, finding ? statusText : ', holds'),
         finding &&
           h(
             'p',
             { class: 'small' },
             finding.text,
             ' ',
-            this.#eventLink(finding.event, 'at '),
+            this.#renderEventLink(finding.event, 'at '),
             this.#renderPrecedingEdit(finding),
           ),
       ),
     )
   }
 
-  /** Links to the manual edit or disk wipe that preceded a violation, if there was property. @param {Finding} found */
+  /**
+   * Renders a link to the manual edit or disk wipe that preceded a violation, or returns null if there was none.
+   * @param {Finding} found
+   */
   #renderPrecedingEdit({ edit }) {
-    return edit ? [' · preceded by a manual edit or disk wipe at ', this.#eventLink(edit)] : null
+    return edit ? [' · preceded by a manual edit or disk wipe at ', this.#renderEventLink(edit)] : null
   }
 
   /** @param {number} seq @param {string} [before] */
-  #eventLink(seq, before = '') {
+  #renderEventLink(seq, before = '') {
     return h('button', { class: 'link', onclick: () => this.app.seek(seq) }, `${before}event ${seq}`)
   }
 

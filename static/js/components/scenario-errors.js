@@ -16,7 +16,7 @@ export function renderScenarioErrorNotice(store) {
   return h(
     'div',
     { class: 'notice', key: 'saved', role: 'status' },
-    h('span', { class: 'notice-sign', 'aria-hidden': 'true' }, '✎'),
+    h('span', { class: 'notice-icon', 'aria-hidden': 'true' }, '✎'),
     h(
       'div',
       { class: 'grow' },
@@ -48,7 +48,7 @@ export function renderScenarioErrorPage(saved) {
 export function renderErrorList({ file, mistakes }) {
   return h(
     'ul',
-    { class: 'saved-mistakes' },
+    { class: 'scenario-errors' },
     mistakes.map(({ line, column, text }) => h('li', null, h('code', null, `${file}:${line}:${column}`), ` ${text}`)),
   )
 }

@@ -6,28 +6,33 @@ import { noWrapNames } from './nowrap.js'
 import { createGlossaryLinker } from './glossary-links.js'
 
 /** @typedef {import('../app/viewer.js').Viewer} Viewer */
-/** @typedef {import('../app/scenario-progress.js').SectionStatus} SectionReading */
+/** @typedef {import('../app/scenario-progress.js').SectionStatus} SectionStatus */
 
-const EXPECTATION_MARKS = { open: '○', held: '✓', failed: '✗' }
-const EXPECTATION_LABELS = { open: 'not checked yet', held: 'passed', failed: 'failed' }
-const SECTION_LABELS = { ahead: 'not started', now: 'in progress', done: 'done', failed: 'an expectation failed' }
+const EXPECTATION_MARKS = { pending: '○', passed: '✓', failed: '✗' }
+const EXPECTATION_LABELS = { pending: 'not checked yet', passed: 'passed', failed: 'failed' }
+const SECTION_LABELS = {
+  upcoming: 'not started',
+  current: 'in progress',
+  done: 'done',
+  failed: 'an expectation failed',
+}
 
 /**
  * Renders a scenario's description, which is expanded until the first section starts.
  * @param {import('../net/wire.js').Scenario} scenario
- * @param {SectionReading[]} sections
+ * @param {SectionStatus[]} sections
  * @param {import('./vdom.js').Child} [extra]
  */
 export const renderDescription = (scenario, sections, extra) =>
   h(
     'details',
-    { class: 'about small muted', open: sections.every(section => section.state === 'ahead') },
+    { class: 'about small muted', open: sections.every(section => section.state === 'upcoming') },
     h('summary', null, 'About'),
     renderMarkdown(scenario.about, scenario, createGlossaryLinker()),
     extra,
   )
 
-/** @param {Viewer} app @param {SectionReading[]} sections @param {SectionReading} [current] */
+/** @param {Viewer} app @param {SectionStatus[]} sections @param {SectionStatus} [current] */
 export const renderSectionList = (app, sections, current) =>
   h(
     'ol',
@@ -35,9 +40,9 @@ export const renderSectionList = (app, sections, current) =>
     sections.map(section => renderSectionButton(app, section, section === current)),
   )
 
-/** @param {Viewer} app @param {SectionReading} section @param {boolean} isCurrent */
+/** @param {Viewer} app @param {SectionStatus} section @param {boolean} isCurrent */
 function renderSectionButton(app, section, isCurrent) {
-  const mark = { ahead: '', now: '', done: '✓', failed: '✗' }[section.state]
+  const mark = { upcoming: '', current: '', done: '✓', failed: '✗' }[section.state]
   return h(
     'li',
     { key: section.number },
@@ -50,13 +55,18 @@ function renderSectionButton(app, section, isCurrent) {
         onclick: () => section.first && app.seek(section.first),
       },
       h('span', { class: 'section-number' }, section.number),
-      h('span', { class: 'grow' }, section.title, h('span', { class: 'unseen' }, `, ${SECTION_LABELS[section.state]}`)),
-      h('span', { class: section.state === 'failed' ? 'warn' : 'good', 'aria-hidden': 'true' }, mark),
+      h(
+        'span',
+        { class: 'grow' },
+        section.title,
+        h('span', { class: 'visually-hidden' }, `, ${SECTION_LABELS[section.state]}`),
+      ),
+      h('span', { class: section.state === 'failed' ? 'warn' : 'success', 'aria-hidden': 'true' }, mark),
     ),
   )
 }
 
-/** @param {Viewer} app @param {SectionReading} current */
+/** @param {Viewer} app @param {SectionStatus} current */
 export function renderSectionText({ store }, current) {
   const { section, number } = current
   const { scenario } = store.view
@@ -64,7 +74,7 @@ export function renderSectionText({ store }, current) {
   const hasOpenQuestion = section.steps.some(
     (step, i) => step.question && !store.view.answers.has(`${number}.${i + 1}`),
   )
-  const expectations = current.expectations.filter(item => !hasOpenQuestion || item.state !== 'open')
+  const expectations = current.expectations.filter(item => !hasOpenQuestion || item.state !== 'pending')
   const features = [...(section.tests ?? []), ...(section.uses ?? [])]
   return h(
     'section',
@@ -88,24 +98,24 @@ const renderExpectation = item =>
   h(
     'li',
     { class: `expectation ${item.state}` },
-    h('span', { class: 'expect-mark', 'aria-hidden': 'true' }, EXPECTATION_MARKS[item.state]),
+    h('span', { class: 'status-icon', 'aria-hidden': 'true' }, EXPECTATION_MARKS[item.state]),
     h(
       'span',
       null,
       noWrapNames(item.text),
-      h('span', { class: 'unseen' }, `, ${EXPECTATION_LABELS[item.state]}`),
+      h('span', { class: 'visually-hidden' }, `, ${EXPECTATION_LABELS[item.state]}`),
       item.failureReason && item.state === 'failed' && h('span', { class: 'warn' }, ` (${item.failureReason})`),
     ),
   )
 
-/** @param {string} title @param {string[]|undefined} list @param {import('./markdown.js').TextOwner} scenario */
+/** @param {string} title @param {string[]|undefined} list @param {import('./markdown.js').MarkdownSource} scenario */
 const renderFeatureList = (title, list, scenario) =>
   list &&
   list.length > 0 && [
     h('p', { class: 'muted' }, title),
     h(
       'ul',
-      { class: 'bullets' },
+      { class: 'bullet-list' },
       list.map(item => h('li', null, renderInline(item, scenario))),
     ),
   ]

@@ -34,7 +34,7 @@ class Scrubber extends Component {
       h(
         'svg',
         {
-          class: 'scrub-picture',
+          class: 'scrub-track',
           viewBox: `0 0 ${VIEW_WIDTH} ${height}`,
           preserveAspectRatio: 'none',
           height,

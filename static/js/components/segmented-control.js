@@ -7,7 +7,7 @@ import { h } from './vdom.js'
  * @param {string} label
  * @param {Partial<Record<T, string>>} options
  * @param {T} selected
- * @param {(renderOption: T) => void} onSelect
+ * @param {(option: T) => void} onSelect
  */
 export function segmentedControl(label, options, selected, onSelect) {
   const renderOption = (/** @type {T} */ name) =>
@@ -18,7 +18,7 @@ export function segmentedControl(label, options, selected, onSelect) {
     )
   return h(
     'div',
-    { class: 'segments', role: 'group', 'aria-label': label },
+    { class: 'segmented-control', role: 'group', 'aria-label': label },
     /** @type {T[]} */ (Object.keys(options)).map(renderOption),
   )
 }

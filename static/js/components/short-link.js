@@ -19,5 +19,5 @@ export function qrCode(url) {
 /** @param {string} url */
 export function shortLinkText(url) {
   const [host, id] = url.replace(/^https?:\/\//, '').split('/s/')
-  return h('p', { class: 'spelt' }, h('span', null, `${host}/s/`), h('strong', null, id))
+  return h('p', { class: 'short-link-url' }, h('span', null, `${host}/s/`), h('strong', null, id))
 }

@@ -80,7 +80,12 @@ class SidePanel extends Component {
               TAB_LABELS[name],
               name === 'rules' &&
                 violationCount > 0 &&
-                h('span', { class: 'badge' }, violationCount, h('span', { class: 'unseen' }, ' violated invariants')),
+                h(
+                  'span',
+                  { class: 'badge' },
+                  violationCount,
+                  h('span', { class: 'visually-hidden' }, ' violated invariants'),
+                ),
             ),
           ),
         ),
@@ -88,7 +93,7 @@ class SidePanel extends Component {
           h(
             'button',
             {
-              class: 'btn quiet icon sheet-close',
+              class: 'btn ghost icon sheet-close',
               'aria-label': 'Close the panel',
               title: 'Close the panel',
               onclick: () => setPanelOpen(this.app.store, false),
@@ -107,17 +112,17 @@ class SidePanel extends Component {
             tabindex: '0',
             'aria-labelledby': `tab-${panel}`,
           },
-          h('h2', { class: 'unseen', key: 'heading' }, TAB_LABELS[panel]),
+          h('h2', { class: 'visually-hidden', key: 'heading' }, TAB_LABELS[panel]),
           h(element, { key: element }),
         ),
-      explanation && h('rp-why', { key: 'why' }),
+      explanation && h('rp-explanation', { key: 'why' }),
     ]
   }
 
   refresh() {
-    const focused = this.state.explanation && !this.querySelector('rp-why') ? document.activeElement : null
+    const focused = this.state.explanation && !this.querySelector('rp-explanation') ? document.activeElement : null
     super.refresh()
-    if (this.contains(focused)) focused?.scrollIntoView({ block: 'nearest' }) // The explanation shrinks the panel.
+    if (this.contains(focused)) focused?.scrollIntoView({ block: 'nearest' }) // Opening an explanation shrinks the panel, which could hide the focused element.
   }
 
   /** @param {Panel} name @param {boolean} isOpen */
@@ -147,4 +152,4 @@ class SidePanel extends Component {
     document.getElementById(`tab-${name}`)?.focus()
   }
 }
-defineComponent('rp-side', SidePanel)
+defineComponent('rp-side-panel', SidePanel)

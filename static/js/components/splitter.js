@@ -3,14 +3,14 @@
 import { h } from './vdom.js'
 import { setPaneWidth } from '../app/prefs.js'
 
-/** @typedef {import('../app/prefs.js').Pane} Part */
+/** @typedef {import('../app/prefs.js').Pane} Pane */
 
 const MIN_WIDTH = 240
 /** The change in width per arrow key press, in pixels. */
 const KEYBOARD_STEP = 24
 
 /**
- * @param {Part} pane  The pane to resize, which must be the splitter's parent element.
+ * @param {Pane} pane  The pane to resize, which must be the splitter's parent element.
  * @param {string} label
  * @param {1|-1} direction  1 if the pane grows to the right, or -1 if it grows to the left.
  */
@@ -24,8 +24,8 @@ export function splitter(pane, label, direction) {
     handle.setAttribute('aria-valuenow', String(clamped))
   }
   return h('div', {
-    class: `edge ${direction > 0 ? 'after' : 'before'}`,
-    key: 'edge',
+    class: `splitter ${direction > 0 ? 'after' : 'before'}`,
+    key: 'splitter',
     role: 'separator',
     tabindex: 0,
     'aria-orientation': 'vertical',

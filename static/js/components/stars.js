@@ -8,5 +8,5 @@ export const starRating = count =>
     'span',
     { class: 'stars' },
     h('span', { 'aria-hidden': 'true' }, '★'.repeat(count), h('span', { class: 'unearned' }, '★'.repeat(3 - count))),
-    h('span', { class: 'unseen' }, `${count} of 3 stars`),
+    h('span', { class: 'visually-hidden' }, `${count} of 3 stars`),
   )

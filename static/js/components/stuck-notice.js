@@ -19,11 +19,11 @@ class StuckNotice extends Component {
       h(
         'div',
         { class: 'notice' },
-        h('span', { class: 'notice-sign warn', 'aria-hidden': 'true' }, '!'),
+        h('span', { class: 'notice-icon warn', 'aria-hidden': 'true' }, '!'),
         h('p', { class: 'grow' }, found.why, ' ', found.help),
         offer && h('button', { class: 'btn', onclick: () => void this.app.act(offer.action) }, offer.label),
       ),
     ]
   }
 }
-defineComponent('rp-stuck', StuckNotice)
+defineComponent('rp-stuck-notice', StuckNotice)

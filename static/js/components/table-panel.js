@@ -26,7 +26,7 @@ function renderTableLegend(table) {
   const { roles, ops, deltas } = traceTableLegend(table)
   return h(
     'details',
-    { class: 'small table-key', key: 'key' },
+    { class: 'small table-legend', key: 'key' },
     h('summary', null, 'How to read this table'),
     h('p', null, 'Each row is an event. Click a row to go to that event.'),
     [roles, ops, deltas].map((entries, i) => [
@@ -46,16 +46,16 @@ class TablePanel extends Component {
   /** The cursor position at which the current row was last scrolled into view. */
   #scrolledCursor = -1
   /** @type {TraceTableBuilder|null} */
-  #writer = null
+  #tableBuilder = null
 
   /**
    * Returns the trace tables of a journal, processing only the events added since the last call.
    * @param {Journal} journal
    */
   #buildTables(journal) {
-    if (this.#writer?.journal !== journal) this.#writer = new TraceTableBuilder(journal)
-    this.#writer.read()
-    return this.#writer.sections
+    if (this.#tableBuilder?.journal !== journal) this.#tableBuilder = new TraceTableBuilder(journal)
+    this.#tableBuilder.read()
+    return this.#tableBuilder.sections
   }
 
   render() {
@@ -83,7 +83,7 @@ class TablePanel extends Component {
     return [
       h(
         'div',
-        { class: 'row panel-head' },
+        { class: 'row panel-header' },
         all.length > 1
           ? h(
               'select',
@@ -102,11 +102,11 @@ class TablePanel extends Component {
               ),
             )
           : h('span', { class: 'grow' }),
-        h('button', { class: 'btn', title: 'Copy all columns', onclick: () => void this.#copy(table) }, 'Copy'),
+        h('button', { class: 'btn', title: 'Copy all columns', onclick: () => void this.#copyTable(table) }, 'Copy'),
         h(
           'button',
           {
-            class: 'btn wider',
+            class: 'btn expand-table',
             title: 'Show all columns for every node',
             'aria-pressed': String(this.expanded),
             onclick: () => this.#toggleExpanded(),
@@ -137,7 +137,7 @@ class TablePanel extends Component {
     const first = Math.max(0, Math.min(table.rows.length - MAX_ROWS, currentRow - MAX_ROWS + 20))
     return h(
       'table',
-      { class: this.expanded ? 'trace' : 'trace brief' },
+      { class: this.expanded ? 'trace' : 'trace compact' },
       h(
         'thead',
         null,
@@ -162,21 +162,21 @@ class TablePanel extends Component {
             'tr',
             {
               key: first + i,
-              class: `${now ? 'now' : ''} ${row.event > cursor ? 'later' : ''}`,
+              class: `${now ? 'current' : ''} ${row.event > cursor ? 'later' : ''}`,
               'aria-current': now ? 'true' : null,
               onclick: () => this.app.seek(row.event),
             },
             h(
               'th',
               { scope: 'row' },
-              h('button', { class: 'link nums', 'aria-label': `Go to event ${row.event}` }, row.event),
+              h('button', { class: 'link tabular-nums', 'aria-label': `Go to event ${row.event}` }, row.event),
             ),
             ids.map(id => [
-              h('td', { class: row.node === id ? 'acts' : 'aside', 'data-node': nodeName(id) }, row.roles[id - 1]),
-              h('td', { class: row.node === id ? 'op' : 'op aside' }, row.node === id ? row.op : ''),
+              h('td', { class: row.node === id ? 'acting' : 'inactive', 'data-node': nodeName(id) }, row.roles[id - 1]),
+              h('td', { class: row.node === id ? 'op' : 'op inactive' }, row.node === id ? row.op : ''),
               h(
                 'td',
-                { class: row.deltas[id - 1] ? 'delta' : 'delta aside', 'data-node': nodeName(id) },
+                { class: row.deltas[id - 1] ? 'delta' : 'delta inactive', 'data-node': nodeName(id) },
                 row.deltas[id - 1],
               ),
             ]),
@@ -198,11 +198,11 @@ class TablePanel extends Component {
     const { cursor } = this.state
     if (cursor === this.#scrolledCursor) return
     this.#scrolledCursor = cursor
-    requestAnimationFrame(() => this.querySelector('tr.now')?.scrollIntoView({ block: 'nearest' }))
+    requestAnimationFrame(() => this.querySelector('tr.current')?.scrollIntoView({ block: 'nearest' }))
   }
 
   /** @param {TraceTable} table */
-  async #copy(table) {
+  async #copyTable(table) {
     await navigator.clipboard.writeText(formatTsv(table))
     this.app.showToast('Copied the table as tab-separated text.')
   }

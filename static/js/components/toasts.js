@@ -30,7 +30,7 @@ class Toasts extends Component {
         connection === 'reconnecting' &&
         h(
           'div',
-          { class: 'toast warn-edge', key: 'lost' },
+          { class: 'toast toast-warning', key: 'lost' },
           h('p', { class: 'grow' }, toSentence(connectionError || 'the connection was lost'), ' Reconnecting…'),
           h('button', { class: 'btn', onclick: () => this.app.reconnect() }, 'Retry now'),
         ),
@@ -39,19 +39,19 @@ class Toasts extends Component {
         this.app.store.branch &&
         h(
           'div',
-          { class: 'toast warn-edge', key: 'ended' },
+          { class: 'toast toast-warning', key: 'ended' },
           h('p', { class: 'grow' }, toSentence(connectionError)),
           h('button', { class: 'btn', onclick: () => location.reload() }, 'Try again'),
-          h('button', { class: 'btn primary', onclick: () => openDialog('rp-sandbox-dialog') }, 'New…'),
+          h('button', { class: 'btn primary', onclick: () => openDialog('rp-new-cluster-dialog') }, 'New…'),
         ),
       toasts.map(toast =>
         h(
           'div',
-          { class: `toast ${toast.tone === 'warn' ? 'warn-edge' : ''}`, key: toast.id },
+          { class: `toast ${toast.tone === 'warn' ? 'toast-warning' : ''}`, key: toast.id },
           h('p', { class: 'grow' }, toast.text),
           h(
             'button',
-            { class: 'btn quiet icon', 'aria-label': 'Dismiss', onclick: () => this.app.dismissToast(toast.id) },
+            { class: 'btn ghost icon', 'aria-label': 'Dismiss', onclick: () => this.app.dismissToast(toast.id) },
             '✕',
           ),
         ),

@@ -6,7 +6,7 @@ import { icon } from './icons.js'
 import { openDialog } from './lazy.js'
 import { toSentence } from '../model/format.js'
 import { openBranchMenu, openExportMenu, openMoreMenu, openThemeMenu } from './topbar-menus.js'
-import { viewSwitch } from './views.js'
+import { renderViewSwitch } from './views.js'
 import { networkLabel, describeNetwork } from '../model/network-text.js'
 
 /** @typedef {typeof openMoreMenu} OpenMenu  A function that opens one of the top bar's menus. */
@@ -71,23 +71,23 @@ class Topbar extends Component {
       access === 'watch' && live && h('span', { class: 'chip', title: this.app.store.disabledReason }, 'read-only'),
       viewers > 1 && live && !phone && h('span', { class: 'chip' }, `${viewers} viewers`),
       h('span', { class: 'grow' }),
-      live && !phone && !this.state.comparedBranch && viewSwitch(this.app),
+      live && !phone && !this.state.comparedBranch && renderViewSwitch(this.app),
       live && this.#renderBranchButton(breakpoint),
       live && !phone && this.#renderNetworkButton(),
       page === 'intro' &&
         h(
           'a',
-          { key: 'learn', class: 'btn quiet', href: '#/scenario/first-election' },
+          { key: 'learn', class: 'btn ghost', href: '#/scenario/first-election' },
           phone ? 'Learn Raft' : 'Learn Raft in 3 minutes',
         ),
       !phone &&
         page !== 'intro' &&
-        h('button', { key: 'new', class: 'btn', onclick: () => openDialog('rp-sandbox-dialog') }, 'New…'),
+        h('button', { key: 'new', class: 'btn', onclick: () => openDialog('rp-new-cluster-dialog') }, 'New…'),
       !phone &&
         (page === 'gallery' ? live : true) &&
         h(
           'a',
-          { key: 'gallery', class: 'btn', href: '#/gallery', 'aria-current': page === 'gallery' ? 'page' : null },
+          { key: 'catalog', class: 'btn', href: '#/gallery', 'aria-current': page === 'gallery' ? 'page' : null },
           'Catalog',
         ),
       live && !phone && this.#renderMenuButton('Export', openExportMenu),
@@ -97,7 +97,7 @@ class Topbar extends Component {
           'button',
           {
             key: 'theme',
-            class: 'btn icon quiet',
+            class: 'btn icon ghost',
             'aria-label': `Theme: ${this.state.theme}`,
             'aria-haspopup': 'menu',
             title: 'Theme',
@@ -111,10 +111,10 @@ class Topbar extends Component {
             'button',
             {
               key: 'help',
-              class: 'btn icon quiet',
+              class: 'btn icon ghost',
               'aria-label': 'Help and shortcuts',
               title: 'Help and shortcuts (?)',
-              onclick: () => openDialog('rp-keys-dialog'),
+              onclick: () => openDialog('rp-help-dialog'),
             },
             '?',
           ),
@@ -144,13 +144,13 @@ class Topbar extends Component {
     return h(
       'button',
       {
-        class: 'btn quiet branch-button',
+        class: 'btn ghost branch-button',
         'aria-haspopup': 'menu',
         onclick: (/** @type {any} */ event) => openBranchMenu(this.app, event.currentTarget),
       },
-      !/^branch /i.test(name) && h('span', { class: breakpoint === 'wide' ? 'muted' : 'unseen' }, 'branch '),
+      !/^branch /i.test(name) && h('span', { class: breakpoint === 'wide' ? 'muted' : 'visually-hidden' }, 'branch '),
       h('strong', { class: 'branch-name' }, name),
-      h('span', { class: 'unseen' }, `, ${list.length} total`),
+      h('span', { class: 'visually-hidden' }, `, ${list.length} total`),
       icon('down'),
     )
   }
@@ -164,12 +164,12 @@ class Topbar extends Component {
       'button',
       {
         class: `btn ${summary ? 'warn' : ''}`,
-        'aria-label': `Network: ${label || 'all links are up'}`, // Includes the visible text, for voice control.
+        'aria-label': `Network: ${label || 'all links are up'}`, // The label includes the visible text so that voice control users can say it.
         title: summary ? toSentence(summary) : 'All links are up',
         onclick: () => openDialog('rp-network-dialog'),
       },
       icon('network'),
-      wide && h('span', { class: 'network-words' }, label || 'Network'),
+      wide && h('span', { class: 'network-label' }, label || 'Network'),
     )
   }
 

@@ -5,7 +5,7 @@
 /** @typedef {{tag: string, props: Props, children: Child[], key: string|number|undefined}} VNode */
 /** @typedef {VNode|string|number|boolean|null|undefined|Child[]} Child */
 
-const SVG = 'http://www.w3.org/2000/svg'
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg'
 
 /** Maps each DOM element to the virtual node that it was last rendered from. @type {WeakMap<Node, VNode>} */
 const renderedNodes = new WeakMap()
@@ -94,8 +94,8 @@ function patchNode(old, child, parent) {
 
 /** @param {string} tag @param {Element} parent @returns {HTMLElement} */
 function createElement(tag, parent) {
-  const insideSvg = parent.namespaceURI === SVG && parent.localName !== 'foreignObject'
-  if (tag === 'svg' || insideSvg) return /** @type {any} */ (document.createElementNS(SVG, tag))
+  const insideSvg = parent.namespaceURI === SVG_NAMESPACE && parent.localName !== 'foreignObject'
+  if (tag === 'svg' || insideSvg) return /** @type {any} */ (document.createElementNS(SVG_NAMESPACE, tag))
   return document.createElement(tag)
 }
 

@@ -7,7 +7,7 @@ import '../diagram/diagram.js'
 /** @typedef {import('../app/branches.js').Branch} Branch */
 
 /** @param {import('../app/store.js').Store} store @param {boolean} isCurrent @returns {'act'|'watch'|'look'} */
-function accessOf(store, isCurrent) {
+function getAccessLevel(store, isCurrent) {
   if (store.isRecording) return 'look'
   return isCurrent && !store.disabledReason ? 'act' : 'watch'
 }
@@ -33,7 +33,7 @@ export function buildViewModel(app, branch, cursor, isCurrent, difference = 0) {
     divergence: difference,
     config: branch.info.config ?? store.view.config,
     explanation: isCurrent ? (explanation?.events ?? null) : null,
-    access: accessOf(store, isCurrent),
+    access: getAccessLevel(store, isCurrent),
     live: cursor >= branch.journal.length,
     playing: isCurrent && playing,
     violations: branch.info.violations ?? [],

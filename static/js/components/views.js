@@ -8,13 +8,13 @@ import { icon } from './icons.js'
 import { loadComponent } from './lazy.js'
 
 /** @typedef {import('../app/app.js').App} App */
-/** @typedef {import('../app/store.js').ViewMode} Shows */
+/** @typedef {import('../app/store.js').ViewMode} ViewMode */
 /** @typedef {import('../app/branches.js').Branch} Branch */
 
 /**
  * Returns the view mode to display. A phone has space for only one view, so "both" shows the cluster.
  * @param {App} app
- * @returns {Shows}
+ * @returns {ViewMode}
  */
 function effectiveViewMode({ store }) {
   const { viewMode, breakpoint } = store.view
@@ -39,7 +39,7 @@ export function renderViews(app, branch) {
         { class: 'cluster-pane', key: 'cluster' },
         h(
           'div',
-          { class: 'cluster-parts' },
+          { class: 'cluster-layout' },
           h('rp-cluster', { id: 'cluster', '.model': model }),
           h('rp-logs', { id: 'logs', '.model': model }),
         ),
@@ -50,9 +50,9 @@ export function renderViews(app, branch) {
 }
 
 /** Renders the buttons that select the view mode. @param {App} app */
-export function viewSwitch(app) {
+export function renderViewSwitch(app) {
   const phone = app.store.view.breakpoint === 'phone'
-  /** @type {[Shows, string][]} */
+  /** @type {[ViewMode, string][]} */
   const modes = [
     ['cluster', 'Cluster'],
     ['both', 'Both'],
@@ -61,7 +61,7 @@ export function viewSwitch(app) {
   const viewMode = effectiveViewMode(app)
   return h(
     'div',
-    { class: 'segments view-switch', key: 'shows', role: 'group', 'aria-label': 'View' },
+    { class: 'segmented-control view-switch', key: 'view-mode', role: 'group', 'aria-label': 'View' },
     modes
       .filter(([name]) => !phone || name !== 'both')
       .map(([name, label]) =>

@@ -44,21 +44,21 @@ class ExplanationCard extends Component {
           h(
             'button',
             {
-              class: 'btn quiet icon',
+              class: 'btn ghost icon',
               'aria-label': 'Close the explanation',
               onclick: () => this.app.store.set({ explanation: null }),
             },
             '✕',
           ),
         ),
-        h('p', { class: 'because', role: 'status' }, noWrapNames(explanation.because)),
+        h('p', { class: 'explanation-summary', role: 'status' }, noWrapNames(explanation.because)),
         h(
           'details',
           { open: breakpoint !== 'phone' },
           h('summary', null, count === 1 ? 'Cause' : `Chain of causes: ${count} events`),
           h(
             'ol',
-            { class: 'why-steps' },
+            { class: 'explanation-steps' },
             explanation.steps.map(step => this.#renderStep(step)),
           ),
         ),
@@ -75,14 +75,14 @@ class ExplanationCard extends Component {
       h(
         'button',
         {
-          class: 'why-step',
+          class: 'explanation-step',
           'aria-current': seq === this.state.cursor ? 'true' : null,
           onclick: () => this.app.seek(seq),
         },
-        h('span', { class: 'nums muted' }, seq),
-        h('span', null, event && deviationTexts(event).length > 0 && icon('departs'), noWrapNames(text)),
+        h('span', { class: 'tabular-nums muted' }, seq),
+        h('span', null, event && deviationTexts(event).length > 0 && icon('deviation'), noWrapNames(text)),
       ),
     )
   }
 }
-defineComponent('rp-why', ExplanationCard)
+defineComponent('rp-explanation', ExplanationCard)

@@ -18,7 +18,7 @@ export class Announcer {
   /** @type {{journal: Journal, cursor: number} | null} */
   #announced = null
 
-  root = html('div', { class: 'dg-announcer' }, this.#list, this.#live)
+  root = html('div', { class: 'diagram-announcer' }, this.#list, this.#live)
 
   /** @param {Journal} journal @param {number} cursor */
   update(journal, cursor) {

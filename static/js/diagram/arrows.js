@@ -18,27 +18,27 @@ import { TOP_PADDING } from './scene.js'
 /**
  * @param {Scene} scene
  * @param {View} view
- * @param {State} before  The cluster state before the first visible row.
+ * @param {State} stateBefore  The cluster state before the first visible row.
  * @param {number} from  The first visible row.
  * @param {number} to  The row after the last visible row.
  * @param {(seq: number) => number} yOf
  */
-export function layoutArrows(scene, view, before, from, to, yOf) {
+export function layoutArrows(scene, view, stateBefore, from, to, yOf) {
   const { journal, cursor } = view
   const marks = new Map(scene.marks.filter(k => k.shape === 'cross' || k.shape === 'pause').map(k => [k.y, k.x]))
   const seen = new Set()
   /** @param {number} id */
-  const draw = id => {
+  const layoutOnce = id => {
     if (seen.has(id)) return
     seen.add(id)
     const lifecycle = journal.message(id)
     if (lifecycle.sent && lifecycle.sent <= cursor) layoutArrow(scene, view, lifecycle, marks, yOf)
   }
-  for (const n of before.nodes) for (const p of n.in) draw(p.m.id)
-  for (const p of before.client) draw(p.m.id)
+  for (const n of stateBefore.nodes) for (const p of n.in) layoutOnce(p.m.id)
+  for (const p of stateBefore.client) layoutOnce(p.m.id)
   for (const e of unfoldedEvents(view, from, to)) {
-    if (e.m) draw(e.m)
-    for (const m of e.new ?? []) draw(m.id)
+    if (e.m) layoutOnce(e.m)
+    for (const m of e.new ?? []) layoutOnce(m.id)
   }
 }
 
@@ -94,7 +94,7 @@ function layoutArrow(scene, view, { message, created, sent, heldAt, ended, outco
 export const messageDirection = (m, message) => (m.x(message.o) > m.x(message.f) ? 1 : -1)
 
 /** @param {number} v */
-const round1 = v => Math.round(v * 10) / 10
+const roundToTenth = v => Math.round(v * 10) / 10
 
 /**
  * Returns the SVG path of a message arrow. The arrow runs down from the sender's lifeline and then horizontally to
@@ -114,23 +114,23 @@ export function arrowPath(from, to, m, id, visible) {
   const dy = to.y - from.y
   const dx = Math.abs(to.x - from.x)
   if (to.y < visible.top - m.rowHeight || from.y > visible.bottom + m.rowHeight) return ''
-  if (dy < 1) return `M${round1(from.x)} ${round1(from.y)}H${round1(to.x)}`
+  if (dy < 1) return `M${roundToTenth(from.x)} ${roundToTenth(from.y)}H${roundToTenth(to.x)}`
   const bend = Math.min(Math.max(16, m.laneGap * 0.16), dx * 0.7, 40)
   if (dy <= 2.5 * m.rowHeight) {
     return (
-      `M${round1(from.x)} ${round1(from.y)}C${round1(from.x + direction * bend * 0.3)} ${round1(from.y + dy * 0.6)} ` +
-      `${round1(from.x + direction * bend * 0.45)} ${round1(to.y)} ${round1(from.x + direction * bend)} ${round1(to.y)}H${round1(to.x)}`
+      `M${roundToTenth(from.x)} ${roundToTenth(from.y)}C${roundToTenth(from.x + direction * bend * 0.3)} ${roundToTenth(from.y + dy * 0.6)} ` +
+      `${roundToTenth(from.x + direction * bend * 0.45)} ${roundToTenth(to.y)} ${roundToTenth(from.x + direction * bend)} ${roundToTenth(to.y)}H${roundToTenth(to.x)}`
     )
   }
   const verticalX = from.x + direction * Math.min(dx * 0.5, 5 + (id % 4) * Math.max(2.2, m.laneGap * 0.018))
   const cornerRadius = Math.min(m.rowHeight * 0.8, 20)
   const start =
     from.y < visible.top - cornerRadius
-      ? `M${round1(verticalX)} ${round1(visible.top - cornerRadius)}`
-      : `M${round1(from.x)} ${round1(from.y)}Q${round1(verticalX)} ${round1(from.y + cornerRadius * 0.3)} ${round1(verticalX)} ${round1(from.y + cornerRadius)}`
-  if (to.y > visible.bottom + cornerRadius) return `${start}V${round1(visible.bottom + cornerRadius)}`
+      ? `M${roundToTenth(verticalX)} ${roundToTenth(visible.top - cornerRadius)}`
+      : `M${roundToTenth(from.x)} ${roundToTenth(from.y)}Q${roundToTenth(verticalX)} ${roundToTenth(from.y + cornerRadius * 0.3)} ${roundToTenth(verticalX)} ${roundToTenth(from.y + cornerRadius)}`
+  if (to.y > visible.bottom + cornerRadius) return `${start}V${roundToTenth(visible.bottom + cornerRadius)}`
   const cornerWidth = Math.min(cornerRadius, Math.abs(to.x - verticalX) * 0.8)
-  return `${start}V${round1(to.y - cornerRadius)}Q${round1(verticalX)} ${round1(to.y)} ${round1(verticalX + direction * cornerWidth)} ${round1(to.y)}H${round1(to.x)}`
+  return `${start}V${roundToTenth(to.y - cornerRadius)}Q${roundToTenth(verticalX)} ${roundToTenth(to.y)} ${roundToTenth(verticalX + direction * cornerWidth)} ${roundToTenth(to.y)}H${roundToTenth(to.x)}`
 }
 
 /**

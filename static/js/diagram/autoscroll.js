@@ -1,6 +1,6 @@
 /**
- * Scrolls the diagram automatically to keep the now line near the bottom, with space for the pending messages below
- * it. Auto-scrolling is suspended while the user is scrolled up during playback.
+ * Scrolls the diagram automatically so that the now line (the line below the current event) stays near the bottom,
+ * with space for the pending messages below it. Auto-scrolling is suspended if the user scrolls up during playback.
  *
  * @typedef {import('./diagram.js').DiagramModel} DiagramModel
  */
@@ -13,11 +13,13 @@ const SCROLL_TOLERANCE = 8
 
 export class AutoScroller {
   #cursor = -1
-  /** The scroll position that auto-scrolling last chose. */
+  /** The scroll position, in pixels, that the auto-scroller most recently set. */
   #targetTop = 0
   #scrolledAway = false
   #autoAdvancing = false
-  /** The height reserved below the now line since playback was last idle, in pixels. */
+  /**
+   * The height reserved for pending messages below the current event, in pixels. It never shrinks during playback.
+   */
   #reservedHeight = 0
   /** Whether auto-scrolling is suspended because the user scrolled up during playback. */
   suspended = false
@@ -30,7 +32,7 @@ export class AutoScroller {
 
   /**
    * @param {number} top  The new scroll position, in pixels.
-   * @returns {boolean} whether the user has just scrolled away from the now line or back to it
+   * @returns {boolean} whether the user has just scrolled away from the current event or back to it
    */
   onScroll(top) {
     const scrolledAway = top < this.#targetTop - SCROLL_TOLERANCE
@@ -58,7 +60,7 @@ export class AutoScroller {
    * @param {{followsCursor: boolean, height: number, minHeight: number, anchorRow: number | null, revealRange: [number, number] | null}} options  `height`
    *   is the height of the pending rows, and `minHeight` is the minimum space below the now line. `anchorRow` must
    *   stay at the top of the viewport, and `revealRange` is a range of events to scroll into view.
-   * @returns {boolean} whether the caller must apply the scroll position
+   * @returns {boolean} whether `viewport.top` was updated, in which case the caller must scroll the element to it
    */
   updateScrollPosition(viewport, rows, m, model, { followsCursor, height, minHeight, anchorRow, revealRange }) {
     const { rowsHeight } = viewport
@@ -82,8 +84,8 @@ export class AutoScroller {
 
   /**
    * @param {number} rowsHeight @param {number} height @param {number} minHeight @param {DiagramModel} model
-   * @returns {number} the height to reserve below the now line, which grows with the pending rows and shrinks only
-   *   when playback is idle
+   * @returns {number} the height to reserve for pending messages, in pixels. It grows with the number of messages
+   *   and shrinks only when playback is stopped.
    */
   #reserveHeight(rowsHeight, height, minHeight, { playing }) {
     if (height <= minHeight && !playing) this.#reservedHeight = minHeight

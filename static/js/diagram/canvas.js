@@ -16,18 +16,17 @@ import { TOP_PADDING, emptyScene } from './scene.js'
 
 const COLOR_NAMES = [
   'bg',
-  'line',
   'muted',
-  'edge',
-  'ink',
+  'border-strong',
+  'text',
   'vote',
   'append',
   'client',
   'warn',
-  'wall',
-  'soft',
+  'partition',
+  'surface',
   'accent',
-  'glow',
+  'highlight',
   'term-0',
   'term-1',
   'term-2',
@@ -74,7 +73,7 @@ export function paintScene(ctx, colors, scene, m) {
   }
   paintPartitions(ctx, colors, scene, m)
   for (const b of scene.bands) {
-    ctx.fillStyle = colors.soft
+    ctx.fillStyle = colors.surface
     ctx.fillRect(0, b.y, m.width, b.h)
   }
   for (const r of scene.rows) {
@@ -101,7 +100,7 @@ export function paintScene(ctx, colors, scene, m) {
   }
   ctx.setLineDash([])
   for (const k of scene.marks) {
-    ctx.fillStyle = colors.glow
+    ctx.fillStyle = colors.highlight
     ctx.strokeStyle = k.shape === 'cross' || k.shape === 'down' ? colors.warn : colors.muted
     ctx.translate(k.x, k.y)
     if (k.shape === 'deviation') ctx.fill(marks.deviation)
@@ -112,7 +111,7 @@ export function paintScene(ctx, colors, scene, m) {
 
 /** @param {CanvasRenderingContext2D} ctx @param {Colors} colors @param {Scene} scene @param {Metrics} m */
 function paintPartitions(ctx, colors, scene, m) {
-  ctx.fillStyle = colors.wall
+  ctx.fillStyle = colors.partition
   for (const w of scene.partitions) {
     const to = Math.min(w.to, scene.nowY)
     ctx.fillRect(
@@ -136,7 +135,7 @@ function paintLifeline(ctx, colors, { role, term, isPaused, from, to }, x) {
         ? colors.vote
         : role === 'client'
           ? colors.client
-          : colors.edge
+          : colors['border-strong']
   const w = role === 'leader' ? 5 : role === 'candidate' ? 3 : role === 'client' || role === 'outside' ? 1 : 2
   ctx.globalAlpha = isPaused ? 0.3 : role === 'client' || role === 'follower' ? 0.55 : 1
   ctx.fillRect(x - w / 2, from, w, Math.max(0.5, to - from))
@@ -147,8 +146,8 @@ function paintLifeline(ctx, colors, { role, term, isPaused, from, to }, x) {
 const BAR_HEIGHT = 4
 
 /**
- * Paints the density view, in which many events share a pixel. Bars beside each lifeline count the messages that
- * the node handled, by message family.
+ * Paints the diagram when it is zoomed out so far that several events share a pixel row. Bars beside each lifeline
+ * show how many vote, replication and client messages the node handled.
  * @param {CanvasRenderingContext2D} ctx @param {Colors} colors @param {View} view @param {number} nowY
  * @returns {Scene} a scene that contains only lifelines and partitions
  */
@@ -165,12 +164,12 @@ export function paintDensityView(ctx, colors, view, nowY) {
   layoutLifelines(scene, view, journal.at(rows.firstEvent(from) - 1), from, to, yOf)
   paintPartitions(ctx, colors, scene, m)
   const events = [...unfoldedEvents(view, from, to)]
-  paintBars(ctx, colors, view, events, yOf)
+  paintMessageCountBars(ctx, colors, view, events, yOf)
   for (const l of scene.lifelines) paintLifeline(ctx, colors, l, m.x(l.node))
   for (const e of events) {
     const { n: seq, at = 0 } = e
     if (violationsByRow.has(rows.rowOf(seq))) paintHorizontalLine(ctx, colors.warn, 0, m.width, yOf(seq))
-    else if (e.k === 'section') paintHorizontalLine(ctx, colors.ink, 0, m.width, yOf(seq))
+    else if (e.k === 'section') paintHorizontalLine(ctx, colors.text, 0, m.width, yOf(seq))
     else if (e.k === 'crash') paintHorizontalLine(ctx, colors.warn, m.x(at) - 8, m.x(at) + 8, yOf(seq))
     else if (e.k === 'timeout') paintHorizontalLine(ctx, colors.vote, m.x(at) - 8, m.x(at) + 8, yOf(seq))
   }
@@ -189,13 +188,13 @@ function paintHorizontalLine(ctx, color, from, to, y) {
   ctx.fillRect(from, y - 1, to - from, 2)
 }
 
-const FAMILIES = /** @type {const} */ (['vote', 'append', 'client'])
+const MESSAGE_FAMILIES = /** @type {const} */ (['vote', 'append', 'client'])
 
 /**
  * @param {CanvasRenderingContext2D} ctx @param {Colors} colors @param {View} view @param {Event[]} events
  * @param {(seq: number) => number} yOf
  */
-function paintBars(ctx, colors, { journal, m }, events, yOf) {
+function paintMessageCountBars(ctx, colors, { journal, m }, events, yOf) {
   if (!events.length) return
   const maxCount = Math.max(1, BAR_HEIGHT / m.rowHeight)
   const counts = new Uint16Array(3 * (CLIENT + m.clients.length))
@@ -207,7 +206,7 @@ function paintBars(ctx, colors, { journal, m }, events, yOf) {
         const count = counts[3 * id + f]
         if (!count) continue
         const w = Math.max(2, (Math.min(count, maxCount) / maxCount) * m.laneGap * 0.8)
-        ctx.fillStyle = colors[FAMILIES[f]]
+        ctx.fillStyle = colors[MESSAGE_FAMILIES[f]]
         ctx.fillRect(x, bin * BAR_HEIGHT, w, BAR_HEIGHT - 0.8)
         x += w
       }
@@ -222,7 +221,7 @@ function paintBars(ctx, colors, { journal, m }, events, yOf) {
       flush()
       bin = at
     }
-    counts[3 * e.at + FAMILIES.indexOf(messageFamily(journal.message(e.m ?? 0).message))]++
+    counts[3 * e.at + MESSAGE_FAMILIES.indexOf(messageFamily(journal.message(e.m ?? 0).message))]++
   }
   flush()
   ctx.globalAlpha = 1

@@ -1,6 +1,6 @@
 /**
  * Defines <rp-diagram>, the interactive sequence diagram of a run. It renders its `model` property and reports user
- * input through the rp-act, rp-seek, rp-select, rp-menu and rp-zoom events.
+ * input through the rp-action, rp-seek, rp-select, rp-open-menu and rp-zoom events.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('./layout.js').View} View
@@ -10,7 +10,8 @@
  * @property {Journal} journal
  * @property {number} cursor  The sequence number of the current event.
  * @property {{kind: 'node'|'message'|'event', id: number} | null} [selection]
- * @property {Set<number> | null} [explanation]  The events to highlight as part of a "Why?" explanation.
+ * @property {Set<number> | null} [explanation]  The events to highlight because they caused the outcome that the
+ *   user asked "Why?" about.
  * @property {'act'|'watch'|'look'} [access]  The user's access level. 'watch' disables actions, and 'look' also hides
  *   menus.
  * @property {boolean} [live]  Whether the cursor follows the end of the run.
@@ -20,7 +21,7 @@
  * @property {import('./metrics.js').RunConfig} [config]
  * @property {number | null} [virtualNow]  The virtual time in milliseconds while timed playback is running.
  * @property {number | null} [clock]  The virtual time to display, in milliseconds.
- * @property {string} [name]  The name of the run, when two runs are shown side by side.
+ * @property {string} [name]  The name of the run. It is set only when two runs are shown side by side.
  * @property {number} [divergence]  The first event at which two compared runs differ.
  */
 import { listPendingMessages } from '../model/pending.js'
@@ -44,8 +45,8 @@ export class Diagram extends HTMLElement {
   /** @type {DiagramModel | null} */
   #model = null
   #zoom = 0
-  #expanded = false
-  #drawSoon = createFrameScheduler(this, () => this.#draw(true))
+  #showsAllPending = false
+  #scheduleDraw = createFrameScheduler(this, () => this.#draw(true))
   /** @type {FoldState | null} */
   #foldState = null
   /** @type {Scene | null} */
@@ -56,10 +57,10 @@ export class Diagram extends HTMLElement {
   /** The first and last events to scroll into view on the next draw. @type {[number, number]|null} */
   #revealRange = null
   #rowHeight = ROW_HEIGHTS[0]
-  #scroller = html('div', { class: 'dg-scroll', role: 'region', 'aria-label': 'Sequence diagram', tabindex: -1 })
-  #headerRoot = html('div', { class: 'dg-headers', role: 'group', 'aria-label': 'Nodes' })
-  #body = html('div', { class: 'dg-body' })
-  #handleRoot = html('div', { class: 'dg-handles', role: 'group', 'aria-label': 'Pending messages' })
+  #scroller = html('div', { class: 'diagram-scroll', role: 'region', 'aria-label': 'Sequence diagram', tabindex: -1 })
+  #headerRoot = html('div', { class: 'diagram-headers', role: 'group', 'aria-label': 'Nodes' })
+  #body = html('div', { class: 'diagram-body' })
+  #handleRoot = html('div', { class: 'diagram-handles', role: 'group', 'aria-label': 'Pending messages' })
   #headers = new HeaderButtons(this.#headerRoot)
   #handles = new MessageHandles(this.#handleRoot, this.#scroller)
   #renderer = new DiagramRenderer(this.#body)
@@ -76,7 +77,7 @@ export class Diagram extends HTMLElement {
   #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
 
   connectedCallback() {
-    if (!this.#scroller.isConnected) this.#build()
+    if (!this.#scroller.isConnected) this.#buildDom()
     this.#resizeObserver.observe(this.#scroller)
   }
 
@@ -84,12 +85,12 @@ export class Diagram extends HTMLElement {
     this.#resizeObserver.disconnect()
   }
 
-  #build() {
+  #buildDom() {
     this.#body.append(this.#foldButtons.root, this.#handleRoot)
     this.#scroller.append(this.#headerRoot, this.#body)
     this.append(this.#scroller, this.#overlay.zoomButtons, this.#overlay.followButton, this.#announcer.root)
     this.#scroller.addEventListener('scroll', () => this.#onScroll(), { passive: true })
-    watchRowClicks(this.#body, y => this.#seqAt(y))
+    watchRowClicks(this.#body, y => this.#findEventAtY(y))
     watchGestures(this.#scroller, this.#handles)
     watchZoom(this, steps => (this.zoom += steps))
     watchRovingFocus(
@@ -107,9 +108,9 @@ export class Diagram extends HTMLElement {
         handler(/** @type {CustomEvent} */ (e).detail)
         this.#draw(true)
       })
-    on('dg-expand', () => (this.#expanded = true))
-    on('dg-fold', fold => this.#foldState?.toggle(fold))
-    on('dg-follow', () => this.#autoScroller.resume())
+    on('rp-expand-pending', () => (this.#showsAllPending = true))
+    on('rp-toggle-fold', fold => this.#foldState?.toggle(fold))
+    on('rp-follow-latest', () => this.#autoScroller.resume())
   }
 
   /** @param {DiagramModel | null} model */
@@ -117,11 +118,11 @@ export class Diagram extends HTMLElement {
     if (!this.#foldState || this.#model?.journal !== model?.journal) {
       this.#foldState = model && new FoldState(model.journal.initialNodeCount)
       this.#autoScroller.resume()
-      this.#expanded = false
+      this.#showsAllPending = false
     }
     this.#model = model
     this.#scroller.ariaLabel = model?.name ? `Sequence diagram of ${model.name}` : 'Sequence diagram'
-    this.#drawSoon()
+    this.#scheduleDraw()
   }
 
   get model() {
@@ -153,7 +154,7 @@ export class Diagram extends HTMLElement {
    */
   reveal(from, to) {
     this.#revealRange = [from, to]
-    this.#drawSoon()
+    this.#scheduleDraw()
   }
 
   /** The range of events that is currently visible. */
@@ -166,7 +167,7 @@ export class Diagram extends HTMLElement {
 
   /**
    * @param {number} screens
-   * @returns {boolean} whether the now line is within `screens` viewport heights of the viewport's center
+   * @returns {boolean} whether the current event is within `screens` viewport heights of the viewport's center
    */
   #isNearNowLine(screens) {
     return this.#scene !== null && this.#viewport.isNear(this.#scene.nowY, screens)
@@ -177,7 +178,7 @@ export class Diagram extends HTMLElement {
     if (this.#autoScroller.onScroll(this.#viewport.top)) this.#draw(true)
     const { top, rowsHeight } = this.#viewport
     if (top < this.#renderedRange.top || top + rowsHeight > this.#renderedRange.bottom) this.#draw(false)
-    this.#overlay.scrolled(top)
+    this.#overlay.updateSectionTitle(top)
   }
 
   /** @param {boolean} changed  Whether the model or the size changed, as opposed to only the scroll position. */
@@ -188,7 +189,7 @@ export class Diagram extends HTMLElement {
     if (!model || !foldState || !viewport.width) return
     const { rows } = foldState
     const { journal, cursor } = model
-    const m = viewport.metrics(model, Math.max(0, this.#zoom), this.#coarsePointer.matches)
+    const m = viewport.getMetrics(model, Math.max(0, this.#zoom), this.#coarsePointer.matches)
     const followsCursor = this.#autoScroller.beginDraw(model)
     const anchorRow = foldState.update(
       model,
@@ -202,13 +203,13 @@ export class Diagram extends HTMLElement {
     const pendingOptions = {
       now,
       reducedMotion: this.#reducedMotion.matches,
-      expanded: this.#expanded,
+      expanded: this.#showsAllPending,
       showHeldHeartbeats: foldState.showHeldHeartbeats,
     }
     const shouldScroll = this.#autoScroller.updateScrollPosition(viewport, rows, m, model, {
       followsCursor,
       height: pendingRowsHeight(planPendingRows(listPendingMessages(state), pendingOptions), m),
-      minHeight: this.#coarsePointer.matches ? 62 : 46, // The minimum height keeps the zoom buttons below the now line.
+      minHeight: this.#coarsePointer.matches ? 62 : 46, // This minimum leaves space for the zoom buttons below the last event.
       anchorRow,
       revealRange: this.#revealRange,
     })
@@ -249,9 +250,10 @@ export class Diagram extends HTMLElement {
 
   /**
    * @param {number} y
-   * @returns {number} the event at that height in canvas mode, where rows have no DOM elements, or 0 if there is none
+   * @returns {number} the sequence number of the event drawn at `y`, or 0 if there is none. The result is always 0
+   *   unless the diagram is painted on a canvas, because SVG rows handle their own clicks.
    */
-  #seqAt(y) {
+  #findEventAtY(y) {
     const row = Math.floor((y - TOP_PADDING) / this.#rowHeight)
     const rows = this.#foldState?.rows
     return this.#zoom >= CANVAS_ZOOM_STEP && rows && row >= 0 && row < rows.length ? rows.lastEvent(row) : 0

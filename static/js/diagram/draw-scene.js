@@ -12,12 +12,12 @@
  */
 import { drawArrow, drawLabel, drawVerticalLine, drawMark, drawTag, drawText, roundToTenth } from './draw-shapes.js'
 import {
-  FUTURE_LIFELINE,
+  PENDING_LIFELINE_STYLE,
   EXPLANATION_HIGHLIGHT,
   CHEVRON,
-  NOW_LINE,
+  NOW_LINE_STYLE,
   FOLD_LINE,
-  FOLD_CARD,
+  FOLD_LABEL_STYLE,
   lifelineStyle,
   termColorVar,
   partitionStyle,
@@ -28,8 +28,8 @@ import {
  * @param {ElementFactory<T>} make
  * @param {Scene} scene
  * @param {Metrics} m
- * @param {{cursorRow: number, selected: number, explaining: boolean}} state  When `explaining` is true, shapes outside
- *   the "Why?" explanation are dimmed.
+ * @param {{cursorRow: number, selected: number, explaining: boolean}} state  When `explaining` is true, all shapes
+ *   are dimmed except those of the events that answer the user's "Why?" question.
  * @returns {T[]}
  */
 export function drawScene(make, scene, m, { cursorRow, selected, explaining }) {
@@ -37,10 +37,14 @@ export function drawScene(make, scene, m, { cursorRow, selected, explaining }) {
     ...drawBackground(make, scene, m, cursorRow),
     make(
       'g',
-      { class: explaining ? 'arrows asked' : 'arrows' },
+      { class: explaining ? 'arrows explaining' : 'arrows' },
       ...scene.arrows.flatMap(a => drawArrow(make, a, a.id === selected, m.scale)),
     ),
-    make('g', { class: explaining ? 'words asked' : 'words' }, ...drawAnnotations(make, scene, m, selected)),
+    make(
+      'g',
+      { class: explaining ? 'annotations explaining' : 'annotations' },
+      ...drawAnnotations(make, scene, m, selected),
+    ),
     ...drawBands(make, scene, m),
   ]
 }
@@ -53,7 +57,7 @@ export function drawScene(make, scene, m, { cursorRow, selected, explaining }) {
 export const drawBackground = (make, scene, m, cursorRow) => [
   make('g', { class: 'rows' }, ...scene.rows.map(r => drawRow(make, r, m, r.row === cursorRow))),
   ...drawPendingArea(make, scene, m),
-  make('g', { class: 'walls' }, ...scene.partitions.map(w => drawPartition(make, w, m))),
+  make('g', { class: 'partitions' }, ...scene.partitions.map(w => drawPartition(make, w, m))),
   make(
     'g',
     { class: 'chains' },
@@ -81,13 +85,13 @@ export const drawAnnotations = (make, { marks, labels, tags }, m, selected) => [
 ]
 
 /**
- * Draws the folds and section bands, which span all lifelines.
+ * Draws the collapsed-row summaries and the section headings, both of which span all lifelines.
  * @template T
  * @param {ElementFactory<T>} make @param {Scene} scene @param {Metrics} m @returns {T[]}
  */
 export const drawBands = (make, scene, m) => [
   make('g', { class: 'folds' }, ...scene.folds.flatMap(f => drawFold(make, f, m))),
-  make('g', { class: 'bands' }, ...scene.bands.map(b => drawBand(make, b, m))),
+  make('g', { class: 'section-headers' }, ...scene.bands.map(b => drawSectionBand(make, b, m))),
 ]
 
 /**
@@ -103,8 +107,8 @@ export function drawCanvasOverlay(make, scene, m, selected) {
       { class: 'arrows' },
       ...scene.arrows.filter(a => a.isPending).flatMap(a => drawArrow(make, a, a.id === selected, m.scale)),
     ),
-    make('g', { class: 'words' }, ...scene.labels.map(l => drawLabel(make, l, m, false))),
-    make('g', { class: 'signposts' }, ...scene.milestones.map(s => drawMilestone(make, s, m))),
+    make('g', { class: 'annotations' }, ...scene.labels.map(l => drawLabel(make, l, m, false))),
+    make('g', { class: 'milestones' }, ...scene.milestones.map(s => drawMilestone(make, s, m))),
   ]
 }
 
@@ -124,8 +128,8 @@ function drawPartition(make, w, m) {
 }
 
 /**
- * Draws a fold as a faint line across the lifelines, with a label that looks like a stack of cards while it is
- * collapsed.
+ * Draws a fold (a summary of repetitive rows) as a faint line across the lifelines. While the fold is collapsed, its
+ * label looks like a stack of cards.
  * @template T
  * @param {ElementFactory<T>} make @param {Scene['folds'][number]} f @param {Metrics} m @returns {T[]}
  */
@@ -159,7 +163,7 @@ export function drawFoldLabel(make, f, m) {
       width: roundToTenth(width),
       height: roundToTenth(h),
       rx: 4,
-      ...FOLD_CARD,
+      ...FOLD_LABEL_STYLE,
     })
   const [chevronX, chevronY] = [roundToTenth(f.x + 1.05 * m.smallFontSize), roundToTenth(f.y)]
   const chevron = f.open
@@ -169,7 +173,7 @@ export function drawFoldLabel(make, f, m) {
     ...(f.open ? [] : [card(x + 3, y + 3, f.w - 6)]),
     card(x, y, f.w),
     make('path', { d: chevron, ...CHEVRON }),
-    drawText(make, f.text, f.x + 1.9 * m.smallFontSize, f.y, m.smallFontSize, { fill: '--ink' }),
+    drawText(make, f.text, f.x + 1.9 * m.smallFontSize, f.y, m.smallFontSize, { fill: '--text' }),
   ]
 }
 
@@ -178,12 +182,14 @@ export function drawFoldLabel(make, f, m) {
  * @param {ElementFactory<T>} make @param {Scene['rows'][number]} r @param {Metrics} m @param {boolean} current @returns {T}
  */
 function drawRow(make, r, m, current) {
-  const name = ['row', r.hasViolation && 'bad', r.highlighted && 'lit', current && 'current'].filter(Boolean).join(' ')
+  const name = ['diagram-row', r.hasViolation && 'violated', r.highlighted && 'highlighted', current && 'current']
+    .filter(Boolean)
+    .join(' ')
   /** @type {Style} */
   const number = r.hasViolation ? { fill: '--warn', 'font-weight': 700 } : { fill: '--muted' }
   const parts = [
     make('rect', {
-      class: 'hit',
+      class: 'hit-area',
       x: 0,
       y: roundToTenth(r.y - m.rowHeight / 2),
       width: m.width,
@@ -202,7 +208,7 @@ function drawRow(make, r, m, current) {
  * @param {ElementFactory<T>} make @param {Scene['milestones'][number]} s @param {Metrics} m @returns {T}
  */
 function drawMilestone(make, s, m) {
-  const fill = s.kind === 'leader' ? termColorVar(s.term) : s.kind === 'commit' ? '--good' : '--warn'
+  const fill = s.kind === 'leader' ? termColorVar(s.term) : s.kind === 'commit' ? '--success' : '--warn'
   return drawText(make, s.text, 6, s.y, m.smallFontSize, { 'data-seq': s.seq, fill, 'font-weight': 600 })
 }
 
@@ -210,17 +216,17 @@ function drawMilestone(make, s, m) {
  * @template T
  * @param {ElementFactory<T>} make @param {Scene['bands'][number]} b @param {Metrics} m @returns {T}
  */
-function drawBand(make, b, m) {
+function drawSectionBand(make, b, m) {
   return make(
     'g',
-    { class: 'band' },
-    make('rect', { x: 0, y: roundToTenth(b.y + 2), width: m.width, height: roundToTenth(b.h - 4), fill: '--soft' }),
-    drawText(make, `${b.number} · ${b.title}`, 12, b.y + b.h / 2, m.fontSize, { fill: '--ink', 'font-weight': 600 }),
+    { class: 'section-header' },
+    make('rect', { x: 0, y: roundToTenth(b.y + 2), width: m.width, height: roundToTenth(b.h - 4), fill: '--surface' }),
+    drawText(make, `${b.number} · ${b.title}`, 12, b.y + b.h / 2, m.fontSize, { fill: '--text', 'font-weight': 600 }),
   )
 }
 
 /**
- * Draws the now line and the background of the pending area below it.
+ * Draws the horizontal line that marks the present, and the background of the list of pending messages below it.
  * @template T
  * @param {ElementFactory<T>} make @param {Pick<Scene, 'nowY'|'bottom'|'nodes'>} scene @param {Metrics} m @returns {T[]}
  */
@@ -230,11 +236,11 @@ export function drawPendingArea(make, scene, m) {
     make(
       'g',
       { class: 'future' },
-      make('rect', { x: 0, y: scene.nowY, width: m.width, height: scene.bottom - scene.nowY, fill: '--future' }),
+      make('rect', { x: 0, y: scene.nowY, width: m.width, height: scene.bottom - scene.nowY, fill: '--pending-bg' }),
       ...Array.from({ length: scene.nodes }, (_, i) =>
-        drawVerticalLine(make, m.x(i + 1), scene.nowY, scene.bottom, FUTURE_LIFELINE),
+        drawVerticalLine(make, m.x(i + 1), scene.nowY, scene.bottom, PENDING_LIFELINE_STYLE),
       ),
-      make('path', { d: `M0 ${scene.nowY}H${m.width}`, ...NOW_LINE }),
+      make('path', { d: `M0 ${scene.nowY}H${m.width}`, ...NOW_LINE_STYLE }),
     ),
   ]
 }

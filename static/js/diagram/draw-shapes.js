@@ -14,12 +14,12 @@
  */
 import { TERM_CHIP_SCALE } from './labels.js'
 import {
-  CROSS,
+  CROSS_STYLE,
   DEVIATION_TRIANGLE,
   DEVIATION_EXCLAMATION,
-  DOT,
-  CRASH_CROSS,
-  PAUSE,
+  DOT_STYLE,
+  CRASH_CROSS_STYLE,
+  PAUSE_CIRCLE_STYLE,
   PAUSE_BARS,
   arrowStyle,
   arrowheadStyle,
@@ -53,7 +53,7 @@ export const drawVerticalLine = (make, x, from, to, style) =>
 export function drawArrow(make, a, selected, scale = 1) {
   const style = arrowStyle(a.family, a.stroke, a.isPending)
   if (scale !== 1) style['stroke-width'] = roundToTenth(Number(style['stroke-width']) * scale)
-  const name = `arrow${a.highlighted ? ' lit' : ''}${selected ? ' selected' : ''}`
+  const name = `arrow${a.highlighted ? ' highlighted' : ''}${selected ? ' selected' : ''}`
   const parts = [
     make(
       'path',
@@ -65,8 +65,8 @@ export function drawArrow(make, a, selected, scale = 1) {
     const [x, y, direction] = a.head
     parts.push(
       make('path', {
-        class: `head${a.highlighted ? ' lit' : ''}`,
-        d: headPath(a.family, x, y, direction * scale, scale),
+        class: `arrowhead${a.highlighted ? ' highlighted' : ''}`,
+        d: arrowheadPath(a.family, x, y, direction * scale, scale),
         ...arrowheadStyle(a.family),
       }),
     )
@@ -81,7 +81,7 @@ export function drawArrow(make, a, selected, scale = 1) {
  * @param {number} direction  The arrow's direction (1 or -1) multiplied by the scale.
  * @param {number} scale
  */
-function headPath(family, x, y, direction, scale) {
+function arrowheadPath(family, x, y, direction, scale) {
   const [length, half] = [roundToTenth(9 * direction), roundToTenth(4.5 * scale)]
   return family === 'client'
     ? `M${roundToTenth(x - length)} ${roundToTenth(y - half)}l${length} ${half}l${-length} ${half}`
@@ -97,19 +97,23 @@ export function drawMark(make, k, scale = 1) {
     const at = `translate(${roundToTenth(k.x)} ${roundToTenth(k.y)}) scale(${roundToTenth(scale)})`
     return make('g', { transform: at }, drawMark(make, { ...k, x: 0, y: 0 }))
   }
-  const highlighted = k.highlighted ? ' lit' : ''
+  const highlighted = k.highlighted ? ' highlighted' : ''
   const [x, y] = [roundToTenth(k.x), roundToTenth(k.y)]
   switch (k.shape) {
     case 'dot':
-      return make('circle', { class: 'dot' + highlighted, cx: x, cy: y, r: 3.2, ...DOT })
+      return make('circle', { class: 'dot' + highlighted, cx: x, cy: y, r: 3.2, ...DOT_STYLE })
     case 'cross':
-      return make('path', { class: 'cross' + highlighted, d: `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`, ...CROSS })
+      return make('path', { class: 'cross' + highlighted, d: `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`, ...CROSS_STYLE })
     case 'down':
-      return make('path', { class: 'cross' + highlighted, d: `M${x - 6} ${y - 6}l12 12m0 -12l-12 12`, ...CRASH_CROSS })
+      return make('path', {
+        class: 'cross' + highlighted,
+        d: `M${x - 6} ${y - 6}l12 12m0 -12l-12 12`,
+        ...CRASH_CROSS_STYLE,
+      })
     case 'deviation':
       return make(
         'g',
-        { class: 'departs' + highlighted, 'data-seq': k.seq ?? 0 },
+        { class: 'deviation' + highlighted, 'data-seq': k.seq ?? 0 },
         make('title', {}, k.description ?? ''),
         make('path', { d: `M${x} ${roundToTenth(y - 7)}l7.5 13h-15z`, ...DEVIATION_TRIANGLE }),
         make('path', { d: `M${x} ${roundToTenth(y - 2)}v3.4m0 2.8v.1`, ...DEVIATION_EXCLAMATION }),
@@ -118,7 +122,7 @@ export function drawMark(make, k, scale = 1) {
       return make(
         'g',
         { class: 'pause' + highlighted },
-        make('circle', { cx: x, cy: y, r: 7, ...PAUSE }),
+        make('circle', { cx: x, cy: y, r: 7, ...PAUSE_CIRCLE_STYLE }),
         make('path', { d: `M${roundToTenth(x - 2.2)} ${y - 3}v6m4.4 -6v6`, ...PAUSE_BARS }),
       )
   }
@@ -153,7 +157,7 @@ export function drawChip(make, p, m, style, size = 1) {
  * @param {ElementFactory<T>} make @param {Scene['labels'][number]} l @param {Metrics} m @param {boolean} selected @returns {T}
  */
 export function drawLabel(make, l, m, selected) {
-  const name = `label${l.highlighted ? ' lit' : ''}${selected ? ' selected' : ''}`
+  const name = `label${l.highlighted ? ' highlighted' : ''}${selected ? ' selected' : ''}`
   const h = chipHeight(m)
   return make(
     'g',
@@ -176,7 +180,8 @@ export function drawLabel(make, l, m, selected) {
 }
 
 /**
- * Draws a tag. If its text is abbreviated, the full text appears as a tooltip.
+ * Draws a tag, a small label that describes a state change. If its text is abbreviated, the full text appears as a
+ * tooltip.
  * @template T
  * @param {ElementFactory<T>} make @param {Scene['tags'][number]} t @param {Metrics} m @returns {T}
  */
@@ -184,7 +189,7 @@ export function drawTag(make, t, m) {
   const fullText = t.fullText === t.text ? [] : [make('title', {}, t.fullText)]
   return make(
     'g',
-    { class: `tag${t.highlighted ? ' lit' : ''}`, 'data-seq': t.seq },
+    { class: `tag${t.highlighted ? ' highlighted' : ''}`, 'data-seq': t.seq },
     ...fullText,
     ...drawChip(make, t, m, tagStyle(t.style, t.term)),
   )

@@ -62,15 +62,15 @@ export function createFrameScheduler(view, draw) {
  * @param {number} [weight]
  * @returns {number} the width of the text in the page's font, in pixels
  */
-export function measure(text, size, weight = 400) {
+export function measureText(text, size, weight = 400) {
   const font = `${weight} ${size}px ${getFontFamily()}`
   const key = font + text
   let width = widthCache.get(key)
   if (width === undefined) {
     if (widthCache.size > 5000) widthCache.clear()
-    ctx ??= /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'))
-    ctx.font = font
-    width = ctx.measureText(text).width
+    measuringContext ??= /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'))
+    measuringContext.font = font
+    width = measuringContext.measureText(text).width
     widthCache.set(key, width)
   }
   return width
@@ -79,7 +79,7 @@ export function measure(text, size, weight = 400) {
 /** @type {Map<string, number>} */
 const widthCache = new Map()
 /** @type {CanvasRenderingContext2D | undefined} */
-let ctx
+let measuringContext
 let fontFamily = ''
 
 const getFontFamily = () => (fontFamily ||= getComputedStyle(document.body).fontFamily || 'sans-serif')

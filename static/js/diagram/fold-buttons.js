@@ -1,5 +1,6 @@
 /**
- * Places a transparent HTML button over each fold in the diagram so that the user can expand and collapse it.
+ * Places a transparent HTML button over each collapsible group of rows in the diagram so that the user can expand
+ * and collapse it.
  *
  * @typedef {import('./scene.js').PlacedFold} PlacedFold
  */
@@ -10,12 +11,12 @@ export class FoldButtons {
   buttons = []
   /** @type {PlacedFold[]} */
   #folds = []
-  root = html('div', { class: 'dg-folds', role: 'group', 'aria-label': 'Collapsed rows' })
+  root = html('div', { class: 'diagram-folds', role: 'group', 'aria-label': 'Collapsed rows' })
 
   constructor() {
     this.root.addEventListener('click', e => {
       const fold = this.#folds[this.buttons.findIndex(button => button === e.target)]
-      if (fold) emit(this.root, 'dg-fold', fold)
+      if (fold) emit(this.root, 'rp-toggle-fold', fold)
     })
   }
 
@@ -24,7 +25,7 @@ export class FoldButtons {
     this.#folds = folds
     while (this.buttons.length > folds.length) this.buttons.pop()?.remove()
     while (this.buttons.length < folds.length) {
-      const button = html('button', { class: 'dg-fold', type: 'button', tabindex: -1 })
+      const button = html('button', { class: 'diagram-fold', type: 'button', tabindex: -1 })
       this.buttons.push(button)
       this.root.append(button)
     }

@@ -1,6 +1,6 @@
 /**
- * Incrementally finds the rows of a run that can be folded: heartbeat rounds that change nothing, and batches of
- * messages affected by one network change.
+ * Incrementally finds the diagram rows that can be collapsed (folded): heartbeat rounds that change nothing, and
+ * batches of messages affected by one network change.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').Event} Event
@@ -9,14 +9,15 @@
  *   delayed heartbeat that has no effect. The other kinds are messages that a network change released, dropped or
  *   held.
  *
- * @typedef {object} FoldCounts  Cumulative counts over all units up to and including a given unit.
+ * @typedef {object} FoldCounts  Running totals of heartbeat rounds and messages, from the start of the run to the
+ *   end of a FoldUnit.
  * @property {number} rounds
  * @property {number} messages  The number of messages that were created or affected.
  * @property {number} held
  * @property {number} lost
  *
- * @typedef {{kind: FoldKind, from: number, to: number, sum: FoldCounts}} FoldUnit  The rows from `from` up to but not including
- *   `to`, which are always folded together.
+ * @typedef {{kind: FoldKind, from: number, to: number, sum: FoldCounts}} FoldUnit  A range of rows that is always
+ *   collapsed as a whole, such as one heartbeat round. `from` is inclusive and `to` is exclusive.
  */
 import { isIdleHeartbeatEvent } from '../model/idle-heartbeats.js'
 import { hadNoEffect, isReply } from '../model/format.js'
@@ -25,7 +26,7 @@ import { hadNoEffect, isReply } from '../model/format.js'
 const ZERO_COUNTS = { rounds: 0, messages: 0, held: 0, lost: 0 }
 
 export class FoldIndex {
-  /** @type {FoldUnit[]} The fold units, in ascending row order. */
+  /** @type {FoldUnit[]} The ranges of rows that can be collapsed, in ascending order. */
   units = []
   /** The number of the most recent action that changed the network. */
   #lastNetworkAction = -1
@@ -36,9 +37,9 @@ export class FoldIndex {
    * @param {Event} e  The row's first event.
    * @param {number} row
    */
-  add(journal, e, row) {
+  addRow(journal, e, row) {
     if (e.k === 'network') this.#lastNetworkAction = e.a ?? 0
-    const kind = this.#classify(journal, e)
+    const kind = this.#classifyEvent(journal, e)
     if (!kind) return
     const last = this.units.at(-1)
     const extendsLast = last && last.to === row && last.kind === kind && e.k !== 'heartbeat'
@@ -55,18 +56,18 @@ export class FoldIndex {
   }
 
   /** @param {Journal} journal @param {Event} e @returns {FoldKind | ''} */
-  #classify(journal, e) {
+  #classifyEvent(journal, e) {
     if (e.a === this.#lastNetworkAction && (e.k === 'release' || e.k === 'lose' || e.k === 'park')) return e.k
     if (isIdleHeartbeatEvent(e, journal)) return 'heartbeats'
     return isLateHeartbeat(journal, e) ? 'late' : ''
   }
 
   /**
-   * @param {number} first  The index of the first unit.
-   * @param {number} last  The index of the last unit.
-   * @returns {FoldCounts} the counts for that inclusive range of units
+   * @param {number} first  The index in `units` at which the range starts.
+   * @param {number} last  The index in `units` at which the range ends, inclusive.
+   * @returns {FoldCounts} the numbers of heartbeat rounds and messages in `units[first]` through `units[last]`
    */
-  sum(first, last) {
+  sumCounts(first, last) {
     const [before, after] = [this.units[first - 1]?.sum ?? ZERO_COUNTS, this.units[last].sum]
     return {
       rounds: after.rounds - before.rounds,
@@ -80,7 +81,8 @@ export class FoldIndex {
 /**
  * @param {Journal} journal
  * @param {Event} e
- * @returns {boolean} whether the event handles a heartbeat that a partition delayed, or the reply to one, without changing any state
+ * @returns {boolean} whether the event delivers a heartbeat that a partition had delayed (or the reply to such a
+ *   heartbeat) and changes no state
  */
 function isLateHeartbeat(journal, e) {
   if (e.k !== 'handle' || !e.m || e.c || e.log) return false

@@ -13,7 +13,7 @@ import { TOP_PADDING } from './scene.js'
  * @param {View} view
  * @param {number} from  The first row.
  * @param {number} to  The row after the last row.
- * @returns {Generator<Event>} the events in those rows, excluding events inside collapsed folds
+ * @returns {Generator<Event>} the events in rows `from` to `to`, excluding the events in collapsed rows
  */
 export function* unfoldedEvents({ journal, rows, cursor }, from, to) {
   for (const [first, last] of rows.unfoldedRanges(from, to, cursor))

@@ -1,6 +1,6 @@
 /**
- * Tracks which folds the user has expanded or collapsed, and refolds the diagram's rows as the run and the selection
- * change.
+ * Tracks which groups of rows (folds) the user has expanded or collapsed, and recomputes the visible rows when the
+ * run or the selection changes.
  *
  * @typedef {import('./diagram.js').DiagramModel} DiagramModel
  * @typedef {import('./scene.js').PlacedFold} PlacedFold
@@ -9,18 +9,19 @@ import { FoldedRows } from './folded-rows.js'
 
 export class FoldState {
   /** @type {Set<number>} */
-  #opened = new Set()
+  #expandedUnits = new Set()
   /**
-   * The units that the user collapsed despite a required event. The set is cleared when the required events change.
+   * The row groups that the user collapsed even though they contain a selected, highlighted or violating event. The
+   * set is cleared when those events change.
    * @type {Set<number>}
    */
-  #collapsed = new Set()
-  /** A key that identifies the most recent set of required events. */
-  #requiredKey = ''
-  /** A key that identifies the inputs of the last refold. */
-  #key = ''
-  /** The event up to which rows may be folded. */
-  #seq = 0
+  #collapsedUnits = new Set()
+  /** The comma-separated numbers of the events that must stay visible, saved to detect when they change. */
+  #requiredEventsKey = ''
+  /** A cache key for the inputs from which the collapsed rows were last computed. */
+  #refoldCacheKey = ''
+  /** The sequence number of the last event whose row may be collapsed. */
+  #lastFoldableEvent = 0
   /** Whether heartbeats held by a partition are listed individually. */
   showHeldHeartbeats = false
 
@@ -33,19 +34,20 @@ export class FoldState {
   toggle({ units, open }) {
     if (!units.length) this.showHeldHeartbeats = !open
     for (const unit of units) {
-      if (open) this.#opened.delete(unit)
-      else this.#opened.add(unit)
-      if (open) this.#collapsed.add(unit)
-      else this.#collapsed.delete(unit)
+      if (open) this.#expandedUnits.delete(unit)
+      else this.#expandedUnits.add(unit)
+      if (open) this.#collapsedUnits.add(unit)
+      else this.#collapsedUnits.delete(unit)
     }
-    this.#key = ''
+    this.#refoldCacheKey = ''
   }
 
   /**
-   * @param {DiagramModel} model @param {number | null} seq  The current event, or null to stop new rows from
-   *   folding while the user is scrolled away.
+   * @param {DiagramModel} model @param {number | null} seq  The current event, or null to avoid collapsing more
+   *   rows while the user is reading an earlier part of the diagram.
    * @param {number} top  The fractional row number at the top of the viewport.
-   * @returns {number | null} the new fractional row number of the content at `top`, or null if it did not move
+   * @returns {number | null} the row number to which the content at the top of the viewport has moved, or null if
+   *   it did not move
    */
   update({ journal, cursor, explanation, selection, violations }, seq, top) {
     const { rows } = this
@@ -58,15 +60,20 @@ export class FoldState {
       ...(violations ?? []).map(violation => violation.event),
     ].filter(event => event > 0)
     const requiredKey = required.join()
-    if (requiredKey !== this.#requiredKey) this.#collapsed.clear()
-    this.#requiredKey = requiredKey
-    this.#seq = Math.min(seq ?? this.#seq, cursor)
-    const key = `${this.#seq} ${requiredKey}`
-    if (key === this.#key && !hasNewRows) return null
-    this.#key = key
+    if (requiredKey !== this.#requiredEventsKey) this.#collapsedUnits.clear()
+    this.#requiredEventsKey = requiredKey
+    this.#lastFoldableEvent = Math.min(seq ?? this.#lastFoldableEvent, cursor)
+    const key = `${this.#lastFoldableEvent} ${requiredKey}`
+    if (key === this.#refoldCacheKey && !hasNewRows) return null
+    this.#refoldCacheKey = key
     const row = Math.floor(top)
     const event = row < rows.length && row > 0 ? rows.firstEvent(row) : 0
-    rows.refold({ seq: this.#seq, opened: this.#opened, collapsed: this.#collapsed, required })
+    rows.refold({
+      seq: this.#lastFoldableEvent,
+      opened: this.#expandedUnits,
+      collapsed: this.#collapsedUnits,
+      required,
+    })
     const newRow = rows.rowOf(event)
     return event && newRow !== row ? newRow + top - row : null
   }

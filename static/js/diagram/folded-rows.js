@@ -1,22 +1,25 @@
 /**
- * Maps events to displayed rows after folding. A collapsed fold takes a single row, and an expanded fold adds a
- * header row that collapses it again.
+ * Maps events to displayed rows. Repetitive rows are grouped into folds. A collapsed fold takes a single row, and an
+ * expanded fold has an extra header row that the user can click to collapse it.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('./fold-index.js').FoldUnit} FoldUnit
  *
  * @typedef {object} Fold
  * @property {boolean} open  Whether the fold is expanded, in which case its rows follow it.
- * @property {number[]} units  The first base row of each unit in the fold.
+ * @property {number[]} units  The FoldUnits that make up the fold. Each is identified by the number that its first
+ *   row has when nothing is collapsed.
  * @property {string[]} texts  Alternative labels, from longest to shortest.
  *
- * @typedef {{row: number, base: number, fold: Fold | null}} Segment  A run of displayed rows that starts at `row` and
- *   corresponds to the RowIndex rows from `base` on. A segment with a fold is one row long.
+ * @typedef {{row: number, base: number, fold: Fold | null}} Segment  A range of consecutive displayed rows. `row`
+ *   is the number of its first row on screen, and `base` is that row's number when nothing is collapsed. A segment
+ *   with a fold is one row long.
  *
  * @typedef {object} FoldOptions
  * @property {number} seq  The current event. Rows shortly before this event are not folded.
- * @property {Set<number>} [opened]  The units that the user expanded, identified by their first base row.
- * @property {Set<number>} [collapsed]  The units that the user collapsed even though they contain a required event.
+ * @property {Set<number>} [opened]  The FoldUnits that the user expanded, identified by their `from` row.
+ * @property {Set<number>} [collapsed]  The FoldUnits that the user collapsed even though they contain an event
+ *   listed in `required`.
  * @property {number[]} [required]  The events that must stay visible.
  */
 import { foldLabels } from './fold-index.js'
@@ -27,7 +30,7 @@ import { RowIndex } from './row-index.js'
  * user is reading them.
  */
 const FOLD_DELAY_ROWS = 6
-/** The minimum number of rows in a fold. */
+/** The minimum number of consecutive rows that are worth collapsing into one. */
 const MIN_FOLD_ROWS = 3
 
 /** @type {Set<number>} */
@@ -102,7 +105,7 @@ export class FoldedRows {
         return folds.units.slice(first, last + 1).map(unit => unit.from)
       },
       get texts() {
-        return foldLabels(kind, folds.sum(first, last))
+        return foldLabels(kind, folds.sumCounts(first, last))
       },
     }
     this.#segments.push({ row: at, base: from, fold }, { row: at + 1, base: open ? from : to, fold: null })
@@ -111,7 +114,8 @@ export class FoldedRows {
   /**
    * @param {number} value
    * @param {'row' | 'base'} key
-   * @returns {Segment} the last segment that starts at or before the given displayed row or base row
+   * @returns {Segment} the segment that contains row `value`, which is a displayed row number if `key` is 'row' and
+   *   a row number before folding otherwise
    */
   #findSegment(value, key) {
     let [low, high] = [0, this.#segments.length - 1]
@@ -210,7 +214,7 @@ export class FoldedRows {
 /**
  * @param {FoldUnit[]} units  The fold units, in ascending order.
  * @param {Set<number>} rows
- * @returns {Set<number>} the first base row of each unit that contains one of the rows
+ * @returns {Set<number>} the `from` row of each unit that contains any of `rows`
  */
 function findUnitsContaining(units, rows) {
   const found = new Set()

@@ -5,7 +5,8 @@
  * @typedef {import('../model/pending.js').PendingMessage} PendingMessage
  *
  * @typedef {{buttons: HTMLButtonElement[], pendingMessage: (id: number) => PendingMessage | undefined}} Handles  The
- *   handles of pending messages. `buttons` is ordered from top to bottom.
+ *   buttons that represent pending messages, ordered from top to bottom, and a function that looks up a message by
+ *   ID.
  */
 
 import { HELD } from '../model/types.js'
@@ -29,31 +30,31 @@ const closestButton = t => (t instanceof Element ? t.closest('button[data-node],
 /** @param {HTMLElement} button */
 function openMenu(button) {
   emit(button, 'rp-select', selectionOf(button))
-  emit(button, 'rp-menu', { ...selectionOf(button), anchor: button.getBoundingClientRect(), element: button })
+  emit(button, 'rp-open-menu', { ...selectionOf(button), anchor: button.getBoundingClientRect(), element: button })
 }
 
 /**
  * Requests delivery of a message, or opens its menu if it cannot be delivered.
  * @param {HTMLElement} button
- * @param {PendingMessage} w
+ * @param {PendingMessage} pending
  */
-function deliver(button, w) {
-  if (w.whyNot.deliver) openMenu(button)
-  else emit(button, 'rp-act', { action: { do: 'deliver', message: w.m.id } })
+function deliverOrOpenMenu(button, pending) {
+  if (pending.whyNot.deliver) openMenu(button)
+  else emit(button, 'rp-action', { action: { do: 'deliver', message: pending.m.id } })
 }
 
-/** @type {Record<string, (w: PendingMessage) => {do: string, message: number} | null>} */
+/** @type {Record<string, (pending: PendingMessage) => {do: string, message: number} | null>} */
 const SHORTCUT_ACTIONS = {
-  d: w => ({ do: 'deliver', message: w.m.id }),
-  l: w => ({ do: w.hold === HELD ? 'release' : 'delay', message: w.m.id }),
-  x: w => ({ do: 'drop', message: w.m.id }),
-  u: w => ({ do: 'duplicate', message: w.m.id }),
+  d: pending => ({ do: 'deliver', message: pending.m.id }),
+  l: pending => ({ do: pending.hold === HELD ? 'release' : 'delay', message: pending.m.id }),
+  x: pending => ({ do: 'drop', message: pending.m.id }),
+  u: pending => ({ do: 'duplicate', message: pending.m.id }),
 }
 
 /** @param {HTMLElement} root @param {Handles} handles */
 export function watchGestures(root, handles) {
   let longPressTimer = 0
-  let suppressClick = false // Set to ignore the click that ends a long press or a drag.
+  let suppressClick = false // When true, the next click is ignored because it ends a long press or a drag.
   root.addEventListener(
     'click',
     e => {
@@ -66,9 +67,9 @@ export function watchGestures(root, handles) {
   root.addEventListener('click', e => {
     const button = closestButton(e.target)
     if (!button) return
-    const w = handles.pendingMessage(selectionOf(button).id)
+    const pending = handles.pendingMessage(selectionOf(button).id)
     if (button.dataset.node) openMenu(button)
-    else if (w) deliver(button, w)
+    else if (pending) deliverOrOpenMenu(button, pending)
   })
   root.addEventListener('contextmenu', e => {
     const button = closestButton(e.target)
@@ -94,22 +95,22 @@ export function watchGestures(root, handles) {
       })
   })
   for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, () => clearTimeout(longPressTimer))
-  root.addEventListener('keydown', e => onKey(e, handles))
+  root.addEventListener('keydown', e => handleKeyDown(e, handles))
 }
 
 /** @param {KeyboardEvent} e @param {Handles} handles */
-function onKey(e, handles) {
+function handleKeyDown(e, handles) {
   const button = closestButton(e.target)
   if (!button || e.ctrlKey || e.metaKey) return
-  const w = button.dataset.message ? handles.pendingMessage(selectionOf(button).id) : undefined
+  const pending = button.dataset.message ? handles.pendingMessage(selectionOf(button).id) : undefined
   const letter = e.key.toLowerCase()
   if (e.altKey) {
-    const next = w && e.key === 'ArrowDown' ? handlesBehind(handles, w)[0] : undefined
-    if (!w || !next) return
-    emit(button, 'rp-act', { action: { do: 'reorder', message: w.m.id, after: selectionOf(next).id } })
+    const next = pending && e.key === 'ArrowDown' ? findHandlesQueuedAfter(handles, pending)[0] : undefined
+    if (!pending || !next) return
+    emit(button, 'rp-action', { action: { do: 'reorder', message: pending.m.id, after: selectionOf(next).id } })
   } else if (e.key === 'ContextMenu' || (e.key === 'F10' && e.shiftKey)) openMenu(button)
-  else if (w && letter === 'i') emit(button, 'rp-select', selectionOf(button))
-  else if (w && SHORTCUT_ACTIONS[letter]) emit(button, 'rp-act', { action: SHORTCUT_ACTIONS[letter](w) })
+  else if (pending && letter === 'i') emit(button, 'rp-select', selectionOf(button))
+  else if (pending && SHORTCUT_ACTIONS[letter]) emit(button, 'rp-action', { action: SHORTCUT_ACTIONS[letter](pending) })
   else return
   e.preventDefault()
   e.stopPropagation()
@@ -117,45 +118,45 @@ function onKey(e, handles) {
 
 /**
  * @param {Handles} handles
- * @param {PendingMessage} w
+ * @param {PendingMessage} pending
  * @returns {HTMLButtonElement[]} the handles of the messages queued behind `w`, in queue order
  */
-function handlesBehind(handles, w) {
+function findHandlesQueuedAfter(handles, pending) {
   return handles.buttons.filter(b => {
     const other = handles.pendingMessage(selectionOf(b).id)
-    return other && other.at === w.at && other.outbox === w.outbox && other.position > w.position
+    return other && other.at === pending.at && other.outbox === pending.outbox && other.position > pending.position
   })
 }
 
 /**
  * Tracks a drag of a message handle. If the handle is dropped below other messages in the same queue, its message
  * moves behind the last of them.
- * @param {HTMLElement} button @param {PointerEvent} down @param {Handles} handles @param {() => void} onDragStart
+ * @param {HTMLElement} button @param {PointerEvent} downEvent @param {Handles} handles @param {() => void} onDragStart
  */
-function trackDrag(button, down, handles, onDragStart) {
+function trackDrag(button, downEvent, handles, onDragStart) {
   const moved = handles.pendingMessage(selectionOf(button).id)
-  if (!moved || handlesBehind(handles, moved).length === 0) return
+  if (!moved || findHandlesQueuedAfter(handles, moved).length === 0) return
   let dragging = false
   const list = /** @type {HTMLElement} */ (button.parentElement)
-  const dropIndicator = html('div', { class: 'dg-landing' }, html('span', {}, 'move here'))
+  const dropIndicator = html('div', { class: 'diagram-drop-indicator' }, html('span', {}, 'move here'))
   /** @param {PointerEvent} e */
   const findDropTarget = e =>
-    handlesBehind(handles, moved)
+    findHandlesQueuedAfter(handles, moved)
       .filter(b => b.getBoundingClientRect().top < e.clientY)
       .pop()
   /** @param {PointerEvent} e */
   const move = e => {
-    if (!dragging && Math.abs(e.clientY - down.clientY) < DRAG_THRESHOLD_PX) return
+    if (!dragging && Math.abs(e.clientY - downEvent.clientY) < DRAG_THRESHOLD_PX) return
     if (!dragging) {
       onDragStart()
       button.classList.add('dragged')
       list.append(dropIndicator)
     }
     dragging = true
-    button.style.translate = `0 ${e.clientY - down.clientY}px`
-    const over = findDropTarget(e)
-    const box = (over ?? button).getBoundingClientRect()
-    dropIndicator.hidden = !over
+    button.style.translate = `0 ${e.clientY - downEvent.clientY}px`
+    const dropTarget = findDropTarget(e)
+    const box = (dropTarget ?? button).getBoundingClientRect()
+    dropIndicator.hidden = !dropTarget
     dropIndicator.style.transform = `translateY(${box.bottom + 3 - list.getBoundingClientRect().top}px)`
   }
   /** @param {PointerEvent} e */
@@ -166,8 +167,9 @@ function trackDrag(button, down, handles, onDragStart) {
     button.style.translate = ''
     button.classList.remove('dragged')
     dropIndicator.remove()
-    const over = dragging && e.type === 'pointerup' ? findDropTarget(e) : undefined
-    if (over) emit(button, 'rp-act', { action: { do: 'reorder', message: moved.m.id, after: selectionOf(over).id } })
+    const dropTarget = dragging && e.type === 'pointerup' ? findDropTarget(e) : undefined
+    if (dropTarget)
+      emit(button, 'rp-action', { action: { do: 'reorder', message: moved.m.id, after: selectionOf(dropTarget).id } })
   }
   document.addEventListener('pointermove', move)
   document.addEventListener('pointerup', end)
@@ -175,8 +177,8 @@ function trackDrag(button, down, handles, onDragStart) {
 }
 
 /**
- * Implements a roving tabindex with one tab stop each for the headers, folds and handles. The arrow keys move
- * within a group, and the up and down keys also move between the headers and the handles.
+ * Implements a roving tabindex with one tab stop each for the node headers, the collapsed rows and the pending
+ * messages. The arrow keys move within a group, and Up and Down also move between the headers and the messages.
  * @param {HTMLElement} root
  * @param {() => HTMLElement[]} headers
  * @param {() => HTMLElement[]} folds
@@ -225,9 +227,10 @@ function nextHeaderOrHandle(key, from, headers, handles) {
 /**
  * Selects the message whose arrow or label is clicked. A click elsewhere in a row seeks to that row's event.
  * @param {HTMLElement} body
- * @param {(y: number) => number} seqAt  Returns the event at a y coordinate in canvas mode, or 0 if there is none.
+ * @param {(y: number) => number} findEventAtY  Returns the event at a y coordinate when the diagram is painted on a
+ *   canvas, or 0 if there is none.
  */
-export function watchRowClicks(body, seqAt) {
+export function watchRowClicks(body, findEventAtY) {
   body.addEventListener('click', e => {
     if (!(e.target instanceof Element) || e.target.closest('button')) return
     const message = e.target.closest('[data-message]')
@@ -235,7 +238,7 @@ export function watchRowClicks(body, seqAt) {
     if (message instanceof SVGElement) emit(body, 'rp-select', { kind: 'message', id: Number(message.dataset.message) })
     else {
       const seq =
-        row instanceof SVGElement ? Number(row.dataset.seq) : seqAt(e.clientY - body.getBoundingClientRect().top)
+        row instanceof SVGElement ? Number(row.dataset.seq) : findEventAtY(e.clientY - body.getBoundingClientRect().top)
       if (seq) emit(body, 'rp-seek', { seq })
     }
   })

@@ -42,7 +42,7 @@ export class MessageHandles {
     this.#messages = new Map()
     for (const h of handles) {
       const { id } = h.message.m
-      const button = old.get(id) ?? html('button', { class: 'dg-handle', type: 'button', 'data-message': id })
+      const button = old.get(id) ?? html('button', { class: 'diagram-handle', type: 'button', 'data-message': id })
       old.delete(id)
       this.#buttons.set(id, button)
       this.#messages.set(id, h.message)
@@ -78,7 +78,7 @@ function renderHandle(button, { message: w, x, y, hint }, radius, readOnly, sele
   button.style.transform = `translate(${(x - radius).toFixed(1)}px, ${(y - radius).toFixed(1)}px)`
   button.style.width = button.style.height = `${2 * radius}px`
   const icon = handleIconName(w)
-  button.className = `dg-handle ${messageFamily(w.m)} ${icon}${hint ? ' hint' : ''}${selected ? ' selected' : ''}`
+  button.className = `diagram-handle ${messageFamily(w.m)} ${icon}${hint ? ' hint' : ''}${selected ? ' selected' : ''}`
   const name = describePendingMessage(w)
   if (button.getAttribute('aria-label') !== name) {
     button.setAttribute('aria-label', name)

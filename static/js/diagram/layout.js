@@ -15,9 +15,11 @@
  * @property {number} top  The top of the range to lay out, in pixels.
  * @property {number} bottom
  * @property {Metrics} m
- * @property {Set<number> | null} explanation  The events to highlight as part of a "Why?" explanation.
+ * @property {Set<number> | null} explanation  The events to highlight because they caused the outcome that the user
+ *   asked "Why?" about.
  * @property {Map<number, string>} violationsByRow  The names of the violated invariants, by row.
- * @property {Map<number, string>} warningsByRow  The names of the lemmas that failed to hold, by row.
+ * @property {Map<number, string>} warningsByRow  The name of the lemma (an auxiliary safety property) that fails in
+ *   each row, keyed by row number.
  * @property {number | null} now  The virtual time in milliseconds while timed playback is running.
  * @property {boolean} [reducedMotion]  Whether the user prefers reduced motion.
  * @property {boolean} expanded  Whether to list every pending message instead of only the first few.
@@ -35,7 +37,7 @@ import { TOP_PADDING, emptyScene } from './scene.js'
  * @param {FoldedRows} rows
  * @param {number} cursor
  * @param {Metrics} m
- * @returns {number} the y coordinate of the now line
+ * @returns {number} the y coordinate of the line that separates past events from pending messages
  */
 export const nowLineY = (rows, cursor, m) => TOP_PADDING + rows.countUpTo(cursor) * m.rowHeight + 10
 

@@ -2,7 +2,7 @@
  * Computes the diagram's geometry for a given width and zoom level: lane positions, row heights and font sizes. All
  * lengths are in pixels.
  *
- * @typedef {(text: string, size: number, weight?: number) => number} Measure  Returns the width of a text, in
+ * @typedef {(text: string, size: number, weight?: number) => number} TextMeasurer  Returns the width of a text, in
  *   pixels.
  *
  * @typedef {{timers?: {election?: [number, number]}, clients?: {count?: number}} & Record<string, any>} RunConfig
@@ -23,21 +23,21 @@
  * @property {number} partitionHalfWidth  The distance from a lifeline to the edge of its partition band.
  * @property {number} seqX  The right edge of the event number column.
  * @property {number} timeX  The left edge of the time column, or 0 if the column is hidden.
- * @property {(id: number) => number} x  Returns the x coordinate of a node's or client's lane.
- * @property {(id: number, side: -1 | 1) => [number, number]} slot  Returns the horizontal space between a lane and
- *   its neighbor on the given side.
- * @property {(id: number, side: -1 | 1) => [number, number]} tagSlot  Returns the horizontal space for tags, which
- *   unlike labels may overlap the client lanes.
- * @property {Measure} measure
+ * @property {(id: number) => number} x  Returns the x coordinate of a node's or client's lifeline.
+ * @property {(id: number, side: -1 | 1) => [number, number]} slot  Returns the range of x coordinates between a
+ *   lifeline and its neighbor on the given side.
+ * @property {(id: number, side: -1 | 1) => [number, number]} tagSlot  Returns the range of x coordinates available
+ *   for state-change tags beside a lifeline. Unlike message labels, tags may overlap the clients' lifelines.
+ * @property {TextMeasurer} measure
  */
 import { clientIds, isClient } from '../model/types.js'
 
 /**
- * The row height at each zoom step. The first two steps show text, the third only arrows, and the rest only message
- * density.
+ * The row height in pixels at each zoom step. Steps 0 and 1 show text, step 2 shows only arrows, and higher steps
+ * show only message counts.
  */
 export const ROW_HEIGHTS = [30, 20, 10, 4, 1, 0.25]
-/** The scale factor at each magnifying zoom step, indexed by the negated step. */
+/** The scale factors for zooming in beyond 100%. Zoom step -n uses the factor at index n. */
 export const MAGNIFICATIONS = [1, 1.25, 1.5, 2, 2.5]
 /** The first zoom step at which the diagram is painted on a canvas without text. */
 export const CANVAS_ZOOM_STEP = 2
@@ -47,7 +47,7 @@ export const DENSITY_ZOOM_STEP = 3
 /** The distance between client lanes, as a fraction of the distance between node lanes. */
 const CLIENT_LANE_RATIO = 0.6
 
-/** Estimates an upper bound on text width, for use when no canvas is available to measure it. @type {Measure} */
+/** Estimates an upper bound on text width, for use when no canvas is available to measure it. @type {TextMeasurer} */
 const estimateWidth = (text, size, weight = 400) => [...text].length * size * (weight > 500 ? 0.66 : 0.61)
 
 /**
@@ -60,7 +60,7 @@ const estimateWidth = (text, size, weight = 400) => [...text].length * size * (w
  * @param {boolean} [options.coarse]  Whether the primary pointer is a touch screen.
  * @param {boolean} [options.timed]  Whether virtual time has advanced, so that a time column is needed.
  * @param {number} [options.events]
- * @param {Measure} [options.measure]
+ * @param {TextMeasurer} [options.measure]
  * @returns {Metrics}
  */
 export function computeMetrics({

@@ -10,7 +10,7 @@ import { nodeName } from '../model/names.js'
 import { LEADER } from '../model/types.js'
 
 /** The priority of each kind of milestone when two would overlap. The higher number wins. */
-const PRIORITY = { leader: 3, crash: 2, network: 2, commit: 1 }
+const MILESTONE_PRIORITY = { leader: 3, crash: 2, network: 2, commit: 1 }
 
 export class MilestoneIndex {
   /** @type {Milestone[]} */
@@ -40,15 +40,15 @@ export class MilestoneIndex {
    * @returns {(Milestone & {y: number})[]} the milestones in the range, omitting those that would overlap a more
    *   important one
    */
-  within(from, to, yOf, minSpacing) {
+  findInRange(from, to, yOf, minSpacing) {
     /** @type {(Milestone & {y: number})[]} */
     const shown = []
-    for (let i = this.#indexAfter(from - 1); i < this.#milestones.length && this.#milestones[i].seq <= to; i++) {
+    for (let i = this.#findIndexAfter(from - 1); i < this.#milestones.length && this.#milestones[i].seq <= to; i++) {
       const milestone = { ...this.#milestones[i], y: yOf(this.#milestones[i].seq) }
       const last = shown.at(-1)
       if (!last || milestone.y - last.y >= minSpacing) shown.push(milestone)
       else if (
-        PRIORITY[milestone.kind] > PRIORITY[last.kind] &&
+        MILESTONE_PRIORITY[milestone.kind] > MILESTONE_PRIORITY[last.kind] &&
         milestone.y - (shown.at(-2)?.y ?? -minSpacing) >= minSpacing
       )
         shown.splice(-1, 1, milestone)
@@ -57,7 +57,7 @@ export class MilestoneIndex {
   }
 
   /** @param {number} seq @returns {number} the index of the first milestone after the event */
-  #indexAfter(seq) {
+  #findIndexAfter(seq) {
     let [low, high] = [0, this.#milestones.length]
     while (low < high) {
       const middle = (low + high) >> 1

@@ -69,7 +69,8 @@ export const electionTimerFraction = (n, electionMax, now) =>
 
 /**
  * @param {number} width  The header's width at scale 1, in pixels.
- * @returns {'wide'|'mid'|'slim'} 'wide' for a single line, 'mid' for the term below the name, or 'slim' for two lines without icons
+ * @returns {'wide'|'mid'|'slim'} the header's layout: 'wide' has a single line, 'mid' puts the term below the name,
+ *   and 'slim' also omits the icons
  */
 export const headerSize = width => (width >= 94 ? 'wide' : width >= 50 ? 'mid' : 'slim')
 

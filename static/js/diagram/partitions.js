@@ -3,9 +3,9 @@
  *
  * @typedef {import('../model/types.js').Event} Event
  * @typedef {import('../model/types.js').Message} Message
- * @typedef {{first: number, last: number, holds: boolean}} Band  A range of adjacent nodes that are on the same
+ * @typedef {{first: number, last: number, holds: boolean}} PartitionBand  A range of adjacent nodes that are on the same
  *   side of a partition.
- * @typedef {{seq: number, nodes: number[], held: number[], bands: Band[]}} Partition  The partition in effect from event
+ * @typedef {{seq: number, nodes: number[], held: number[], bands: PartitionBand[]}} Partition  The partition in effect from event
  *   `seq` on. `held` lists the minority nodes whose messages are held instead of dropped.
  */
 import { linkStatus, newNode, newState } from '../model/state.js'
@@ -38,10 +38,10 @@ export class PartitionIndex {
   /**
    * @param {number[]} nodes  The IDs of the nodes that are partitioned from the majority.
    * @param {number[]} held
-   * @returns {Band[]}
+   * @returns {PartitionBand[]}
    */
   #groupIntoBands(nodes, held) {
-    /** @type {Band[]} */
+    /** @type {PartitionBand[]} */
     const bands = []
     for (const id of nodes) {
       const holds = held.includes(id)
@@ -70,14 +70,15 @@ export class PartitionIndex {
    * @param {number} to
    * @returns {Partition[]} the partition in effect at event `from`, followed by each change up to event `to`
    */
-  within(from, to) {
+  findInRange(from, to) {
     return [this.at(from), ...this.#partitions.filter(w => w.seq > from && w.seq <= to)]
   }
 
   /**
    * @param {Message} m
    * @param {number} seq
-   * @returns {(Band & {inside: boolean}) | null} the band that blocks the message, or null if none does. `inside` is true if the band contains the sender.
+   * @returns {(PartitionBand & {inside: boolean}) | null} the group of partitioned nodes whose boundary the message would
+   *   cross, or null if there is none. `inside` is true if the group contains the sender.
    */
   findBlockingBand(m, seq) {
     const { bands } = this.at(seq)

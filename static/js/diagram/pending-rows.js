@@ -1,5 +1,6 @@
 /**
- * Lays out the area below the diagram's now line, which has one row and one handle for each pending message.
+ * Lays out the area below the diagram's current event, which has one row and one button (handle) for each pending
+ * message.
  *
  * @typedef {import('../model/pending.js').PendingMessage} PendingMessage
  * @typedef {import('./metrics.js').Metrics} Metrics
@@ -16,14 +17,15 @@ import { fitLabel } from './labels.js'
 
 /** The maximum number of pending messages listed until the user asks to see all of them. */
 const MAX_PENDING_ROWS = 40
-/** The height reserved for the now line's label, in pixels. */
+/** The height reserved for the "now" label above the pending messages, in pixels. */
 const NOW_LABEL_HEIGHT = 26
 /** The minimum number of held heartbeats that are collapsed into one row. */
 const MIN_FOLDED_HEARTBEATS = 3
 
 /**
- * Describes the rows below the now line.
- * @typedef {{fold: number, open: boolean}} HeldHeartbeatsRow  A summary row for `fold` heartbeats that are held by a partition.
+ * Describes the rows that list pending messages.
+ * @typedef {{fold: number, open: boolean}} HeldHeartbeatsRow  A row that summarizes the heartbeats held by a
+ *   partition. `fold` is the number of heartbeats.
  * @typedef {{rows: (PendingMessage | HeldHeartbeatsRow)[], more: number}} PendingRows  The rows to show. `more` counts the pending
  *   messages that are omitted.
  */
@@ -37,7 +39,7 @@ export function planPendingRows(messages, { now, expanded, showHeldHeartbeats })
   const foldsHeld = held.length >= MIN_FOLDED_HEARTBEATS
   const others = foldsHeld ? messages.filter(w => !held.includes(w)) : messages
   const ordered =
-    now === null ? others : [...others].sort((a, b) => arrivalOrder(a) - arrivalOrder(b) || a.m.id - b.m.id)
+    now === null ? others : [...others].sort((a, b) => arrivalSortKey(a) - arrivalSortKey(b) || a.m.id - b.m.id)
   const shown = expanded ? ordered : ordered.slice(0, MAX_PENDING_ROWS)
   const summaryRows = foldsHeld ? [{ fold: held.length, open: showHeldHeartbeats }] : []
   return {
@@ -81,8 +83,9 @@ export const pendingRowsHeight = ({ rows, more }, m) =>
  * Limits the pending area to 60% of the viewport so that recent events stay visible.
  * @param {number} viewportHeight  The height of the viewport, in pixels. @param {number} height  The height of the pending rows, in
  *   pixels.
- * @param {number} reservedHeight  The minimum height, which keeps the now line steady as messages come and go.
- * @returns {number} the height of the area below the now line, in pixels
+ * @param {number} reservedHeight  The minimum height in pixels, which keeps the diagram from jumping as messages
+ *   come and go.
+ * @returns {number} the height of the area that lists pending messages, in pixels
  */
 export const pendingAreaHeight = (viewportHeight, height, reservedHeight) =>
   Math.min(Math.max(height, reservedHeight), viewportHeight * 0.6)
@@ -91,7 +94,7 @@ export const pendingAreaHeight = (viewportHeight, height, reservedHeight) =>
  * Returns a sort key that orders in-flight messages by arrival time, ahead of held and unsent messages.
  * @param {PendingMessage} w
  */
-const arrivalOrder = w => (w.hold === FREE && !w.outbox ? w.due : Infinity)
+const arrivalSortKey = w => (w.hold === FREE && !w.outbox ? w.due : Infinity)
 
 /**
  * @param {Scene} scene

@@ -15,8 +15,8 @@ import { TOP_PADDING } from './scene.js'
 export const OVERSCAN = 240
 
 export class DiagramRenderer {
-  #svg = svg('svg', { class: 'dg-svg', 'aria-hidden': 'true' })
-  #canvas = html('canvas', { class: 'dg-canvas', 'aria-hidden': 'true' })
+  #svg = svg('svg', { class: 'diagram-svg', 'aria-hidden': 'true' })
+  #canvas = html('canvas', { class: 'diagram-canvas', 'aria-hidden': 'true' })
 
   /** @param {HTMLElement} root */
   constructor(root) {
@@ -50,7 +50,7 @@ export class DiagramRenderer {
     /** @param {number} seq */
     const yOf = seq => TOP_PADDING + (rows.rowOf(seq) + 0.5) * m.rowHeight
     const visible = visibleEventRange(rows, cursor, m.rowHeight, top, bottom)
-    scene.milestones = rows.milestones.within(visible.from, visible.to, yOf, m.smallFontSize * 1.5)
+    scene.milestones = rows.milestones.findInRange(visible.from, visible.to, yOf, m.smallFontSize * 1.5)
     const { ctx, colors } = prepareCanvas(this.#canvas, m.width, top, Math.min(bottom, top + 4000))
     if (dense) paintDensityView(ctx, colors, view, scene.nowY)
     else paintScene(ctx, colors, scene, m)

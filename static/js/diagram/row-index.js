@@ -1,6 +1,7 @@
 /**
- * Assigns events to diagram rows. Each event gets its own row, except that a message sent immediately shares the row
- * that created it, and a client request delivered immediately shares the row of the request.
+ * Assigns events to diagram rows. Each event gets its own row, with two exceptions: an immediate send shares the row
+ * of the event that created the message, and the immediate delivery of a client request shares the row of that
+ * request.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').Event} Event
@@ -39,7 +40,7 @@ export class RowIndex {
     const shared = this.#findSharedRowEvent(journal, e)
     if (!shared) {
       if (this.#rowCount === this.#firstEventByRow.length) this.#firstEventByRow = doubleCapacity(this.#firstEventByRow)
-      this.folds.add(journal, e, this.#rowCount)
+      this.folds.addRow(journal, e, this.#rowCount)
       this.#firstEventByRow[this.#rowCount++] = e.n
       if (e.k === 'section') this.#sections.push(e.n)
     }

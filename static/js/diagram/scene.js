@@ -12,7 +12,8 @@
  * @property {number} y  The vertical center of the row.
  * @property {number} time
  * @property {boolean} timeChanged  Whether virtual time has advanced since the previous row.
- * @property {boolean} highlighted  Whether the row is part of the current explanation.
+ * @property {boolean} highlighted  Whether the row is highlighted as part of the answer to the user's "Why?"
+ *   question.
  * @property {boolean} hasViolation  Whether an invariant is violated in this row.
  *
  * @typedef {object} Arrow
@@ -30,7 +31,8 @@
  * @typedef {object} Label
  * @property {number} id  The message ID.
  * @property {string} text
- * @property {import('./labels.js').LabelPart[]} parts  The text runs and term chip that make up the label.
+ * @property {import('./labels.js').LabelPart[]} parts  The pieces of text and the term badge that make up the
+ *   label.
  * @property {string} description  The full description of the message, shown as a tooltip.
  * @property {'vote'|'append'|'client'} family
  * @property {number} x
@@ -43,8 +45,9 @@
  * @property {number} x
  * @property {number} y
  * @property {boolean} highlighted
- * @property {string} [description]  The tooltip of a deviation mark.
- * @property {number} [seq]  The event to seek to when a deviation mark is clicked.
+ * @property {string} [description]  The tooltip text. Only marks that flag a deviation from Raft have a tooltip.
+ * @property {number} [seq]  The event to jump to when the mark is clicked. Only marks that flag a deviation from
+ *   Raft are clickable.
  *
  * @typedef {object} Lifeline  A segment of a lifeline during which the node's role does not change.
  * @property {number} node
@@ -61,10 +64,11 @@
  * @property {number} y
  * @property {boolean} hint  Whether this is the first deliverable message, which is emphasized as a hint.
  *
- * @typedef {object} PlacedFold  The label of a collapsed fold, or the header row of an expanded fold.
+ * @typedef {object} PlacedFold  The positioned label of a collapsible group of rows. Clicking it expands or
+ *   collapses the group.
  * @property {boolean} open
- * @property {number[]} units  The fold units that the label toggles. The list is empty for the fold of held
- *   heartbeats.
+ * @property {number[]} units  The row ranges (FoldUnits) that clicking the label expands or collapses. The list is
+ *   empty if the label summarizes pending heartbeats instead of past events.
  * @property {string} text
  * @property {string} fullText  The unabbreviated label.
  * @property {number} x
@@ -73,13 +77,13 @@
  *
  * @typedef {object} Scene
  * @property {{seq: number, number: number, title: string, y: number, h: number}[]} bands
- * @property {(import('./partitions.js').Band & {from: number, to: number})[]} partitions
+ * @property {(import('./partitions.js').PartitionBand & {from: number, to: number})[]} partitions
  * @property {PlacedFold[]} folds
  * @property {(import('./milestones.js').Milestone & {y: number})[]} milestones  The margin labels that are shown at
  *   zoom levels without text.
  * @property {Lifeline[]} lifelines
- * @property {{node: number, from: number, to: number}[]} highlights  The lifeline segments that connect the events of
- *   an explanation.
+ * @property {{node: number, from: number, to: number}[]} highlights  The highlighted lifeline segments that connect
+ *   the events in the answer to a "Why?" question.
  * @property {Row[]} rows
  * @property {Arrow[]} arrows
  * @property {Label[]} labels

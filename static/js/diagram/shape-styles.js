@@ -34,18 +34,24 @@ function roleStyle(role, term) {
     case 'down':
       return {
         ...NO_FILL,
-        stroke: '--edge',
+        stroke: '--border-strong',
         'stroke-width': 1.5,
         'stroke-opacity': 0.5,
         'stroke-dasharray': '1 7',
         'stroke-linecap': 'round',
       }
     case 'outside':
-      return { ...NO_FILL, stroke: '--edge', 'stroke-width': 1.5, 'stroke-opacity': 0.6, 'stroke-dasharray': '3 3' }
+      return {
+        ...NO_FILL,
+        stroke: '--border-strong',
+        'stroke-width': 1.5,
+        'stroke-opacity': 0.6,
+        'stroke-dasharray': '3 3',
+      }
     case 'client':
       return { ...NO_FILL, stroke: '--client', 'stroke-width': 2, 'stroke-opacity': 0.75, 'stroke-dasharray': '2 4' }
     default:
-      return { ...NO_FILL, stroke: '--edge', 'stroke-width': 2, 'stroke-opacity': 0.55 }
+      return { ...NO_FILL, stroke: '--border-strong', 'stroke-width': 2, 'stroke-opacity': 0.55 }
   }
 }
 
@@ -66,7 +72,8 @@ export function arrowStyle(family, stroke, isPending) {
 }
 
 /**
- * Returns a hollow, solid or open arrowhead style, so that message families can be distinguished without color.
+ * Returns a hollow, solid or open arrowhead style, so that vote, replication and client messages can be
+ * distinguished without color.
  * @param {Arrow['family']} family
  * @returns {Style}
  */
@@ -79,17 +86,17 @@ export const arrowheadStyle = family =>
  * @type {Record<TagStyle, {rect: Style, text: Style}>} The base style of each kind of tag. tagStyle adds the term color.
  */
 const TAG_STYLES = {
-  plain: { rect: { fill: '--soft', stroke: '--line' }, text: { fill: '--ink' } },
-  term: { rect: { fill: '--panel' }, text: { fill: '--ink' } },
-  leader: { rect: {}, text: { fill: '--term-ink', 'font-weight': 600 } },
-  candidate: { rect: { fill: '--panel', stroke: '--vote', 'stroke-dasharray': '4 2' }, text: { fill: '--ink' } },
-  commit: { rect: { fill: '--panel', stroke: '--good' }, text: { fill: '--good', 'font-weight': 600 } },
+  plain: { rect: { fill: '--surface', stroke: '--border' }, text: { fill: '--text' } },
+  term: { rect: { fill: '--panel' }, text: { fill: '--text' } },
+  leader: { rect: {}, text: { fill: '--on-term', 'font-weight': 600 } },
+  candidate: { rect: { fill: '--panel', stroke: '--vote', 'stroke-dasharray': '4 2' }, text: { fill: '--text' } },
+  commit: { rect: { fill: '--panel', stroke: '--success' }, text: { fill: '--success', 'font-weight': 600 } },
   warn: { rect: { fill: '--panel', stroke: '--warn' }, text: { fill: '--warn' } },
   edit: {
-    rect: { fill: '--panel', stroke: '--ink', 'stroke-dasharray': '1 2', 'stroke-width': 1.5 },
-    text: { fill: '--ink' },
+    rect: { fill: '--panel', stroke: '--text', 'stroke-dasharray': '1 2', 'stroke-width': 1.5 },
+    text: { fill: '--text' },
   },
-  lemma: { rect: { fill: '--panel', stroke: '--warn', 'stroke-dasharray': '4 2' }, text: { fill: '--ink' } },
+  lemma: { rect: { fill: '--panel', stroke: '--warn', 'stroke-dasharray': '4 2' }, text: { fill: '--text' } },
   violation: { rect: { fill: '--warn', stroke: '--warn' }, text: { fill: '--panel', 'font-weight': 600 } },
 }
 
@@ -108,38 +115,38 @@ export function tagStyle(style, term) {
  */
 export const termStyle = term => ({
   rect: { fill: termColorVar(term) },
-  text: { fill: '--term-ink', 'font-weight': 600 },
+  text: { fill: '--on-term', 'font-weight': 600 },
 })
 
-export const CROSS = { ...NO_FILL, stroke: '--warn', 'stroke-width': 2.4, 'stroke-linecap': 'round' }
-export const CRASH_CROSS = { ...CROSS, 'stroke-width': 3 }
-export const DOT = { fill: '--bg', stroke: '--ink', 'stroke-width': 1.5 }
-export const PAUSE = { fill: '--panel', stroke: '--muted', 'stroke-width': 1.5, 'stroke-dasharray': '3 2' }
+export const CROSS_STYLE = { ...NO_FILL, stroke: '--warn', 'stroke-width': 2.4, 'stroke-linecap': 'round' }
+export const CRASH_CROSS_STYLE = { ...CROSS_STYLE, 'stroke-width': 3 }
+export const DOT_STYLE = { fill: '--bg', stroke: '--text', 'stroke-width': 1.5 }
+export const PAUSE_CIRCLE_STYLE = { fill: '--panel', stroke: '--muted', 'stroke-width': 1.5, 'stroke-dasharray': '3 2' }
 export const PAUSE_BARS = { ...NO_FILL, stroke: '--muted', 'stroke-width': 2 }
 /** The outline color of the deviation icon, which is the same in every theme. */
 const BLACK = '#1d2129'
-export const DEVIATION_TRIANGLE = { fill: '--glow', stroke: BLACK, 'stroke-width': 1.2 }
+export const DEVIATION_TRIANGLE = { fill: '--highlight', stroke: BLACK, 'stroke-width': 1.2 }
 export const DEVIATION_EXCLAMATION = { ...NO_FILL, stroke: BLACK, 'stroke-width': 1.8, 'stroke-linecap': 'round' }
 export const EXPLANATION_HIGHLIGHT = {
   ...NO_FILL,
-  stroke: '--glow',
+  stroke: '--highlight',
   'stroke-width': 14,
   'stroke-opacity': 0.55,
   'stroke-linecap': 'round',
 }
-/** The styles of a fold's line, label and chevron. */
+/** The styles of the line, label and chevron that stand for a group of collapsed rows. */
 export const FOLD_LINE = { ...NO_FILL, stroke: '--append', 'stroke-opacity': 0.18, 'stroke-linecap': 'round' }
-export const FOLD_CARD = { fill: '--panel', stroke: '--edge', 'stroke-width': 1 }
+export const FOLD_LABEL_STYLE = { fill: '--panel', stroke: '--border-strong', 'stroke-width': 1 }
 export const CHEVRON = {
   ...NO_FILL,
   stroke: '--accent',
   'stroke-width': 2,
   'stroke-linecap': 'round',
 }
-export const NOW_LINE = { ...NO_FILL, stroke: '--accent', 'stroke-width': 1.6 }
-export const FUTURE_LIFELINE = {
+export const NOW_LINE_STYLE = { ...NO_FILL, stroke: '--accent', 'stroke-width': 1.6 }
+export const PENDING_LIFELINE_STYLE = {
   ...NO_FILL,
-  stroke: '--edge',
+  stroke: '--border-strong',
   'stroke-opacity': 0.3,
   'stroke-width': 1.5,
   'stroke-dasharray': '1 5',
@@ -148,7 +155,7 @@ export const FUTURE_LIFELINE = {
 
 /** @param {boolean} holds @returns {Style} */
 export const partitionStyle = holds => ({
-  fill: '--wall',
+  fill: '--partition',
   'fill-opacity': 0.8,
   ...(holds ? { stroke: '--warn', 'stroke-opacity': 0.3, 'stroke-dasharray': '3 4' } : {}),
 })

@@ -10,20 +10,20 @@ import { FREE } from '../model/types.js'
 export const HANDLE_ICONS = {
   play: 'M-3 -5L5.5 0L-3 5z',
   pause: 'M-2.8 -4.5v9M2.8 -4.5v9',
-  out: 'M-4 3.5L4 -3.5M-1.5 -4H4.5V2',
+  outbox: 'M-4 3.5L4 -3.5M-1.5 -4H4.5V2',
 }
 
 /**
  * @param {PendingMessage} w
  * @returns {keyof typeof HANDLE_ICONS} the handle's icon, which is 'pause' if the message is held or cannot be delivered yet
  */
-export const handleIconName = w => (w.hold !== FREE ? 'pause' : w.outbox ? 'out' : w.deliverable ? 'play' : 'pause')
+export const handleIconName = w => (w.hold !== FREE ? 'pause' : w.outbox ? 'outbox' : w.deliverable ? 'play' : 'pause')
 
 /** Marks a log entry that has not been flushed to disk. */
 export const UNFLUSHED_SYMBOL = '◌'
 
 /**
- * The symbols for matchIndex and nextIndex. The first of each pair is for the newest leader, and the second is for
- * stale leaders.
+ * The symbols that mark matchIndex and nextIndex in a log. Filled symbols belong to the leader with the highest term,
+ * and hollow symbols belong to stale leaders.
  */
 export const INDEX_SYMBOLS = { match: ['●', '○'], next: ['▲', '△'] }

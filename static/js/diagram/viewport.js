@@ -3,7 +3,7 @@
  * layout.
  */
 
-import { measure } from './elements.js'
+import { measureText } from './elements.js'
 import { computeMetrics } from './metrics.js'
 
 /**
@@ -31,7 +31,7 @@ export class Viewport {
   }
 
   /** Reads the size and scale factor from the DOM again. */
-  measure() {
+  readSize() {
     this.width = this.#scroller.clientWidth
     this.#height = this.#scroller.clientHeight
     this.scale = Number(getComputedStyle(this.#scroller).getPropertyValue('--scale')) || 1
@@ -48,7 +48,7 @@ export class Viewport {
       const inheritedScale = Number(getComputedStyle(host).getPropertyValue('--scale')) || 1
       host.style.setProperty('--scale', String(inheritedScale * factor))
     }
-    this.measure()
+    this.readSize()
   }
 
   /**
@@ -56,7 +56,7 @@ export class Viewport {
    * @param {number} zoom
    * @param {boolean} coarse  Whether the primary pointer is a touch screen.
    */
-  metrics({ journal, config }, zoom, coarse) {
+  getMetrics({ journal, config }, zoom, coarse) {
     const { width, scale } = this
     const { nodes, length: events } = journal
     const timed = Boolean(events && journal.event(events).t)
@@ -68,7 +68,7 @@ export class Viewport {
       zoom,
       coarse,
       events,
-      measure,
+      measure: measureText,
       timed,
     })
   }

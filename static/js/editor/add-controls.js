@@ -22,7 +22,7 @@ export function openStepForm(editor, position) {
 }
 
 /** Renders the new-step form as an item in the list of steps. @param {Editor} editor @param {StepPosition} position */
-export function stepFormItem(editor, { section, step }) {
+export function renderStepFormItem(editor, { section, step }) {
   const { preview } = editor.scenarioText
   return h(
     'li',
@@ -32,7 +32,7 @@ export function stepFormItem(editor, { section, step }) {
       '.add': async (/** @type {string} */ text) => {
         let errorMessage = ''
         const edit = { do: 'step', section, step, text }
-        if (await editor.edit(edit, reason => (errorMessage = reason))) editor.focusStep({ section, step })
+        if (await editor.applyEdit(edit, reason => (errorMessage = reason))) editor.focusStep({ section, step })
         return errorMessage
       },
       '.cancel': () => {
@@ -40,7 +40,7 @@ export function stepFormItem(editor, { section, step }) {
         editor.refresh()
         const { steps = [] } = editor.scenarioText.outline?.sections[section] ?? {}
         if (steps.length > 0) editor.focusStep({ section, step: Math.max(0, step - 1) })
-        else /** @type {HTMLElement|null} */ (editor.querySelector(`[data-adds-to="${section}"]`))?.focus()
+        else /** @type {HTMLElement|null} */ (editor.querySelector(`[data-add-to-section="${section}"]`))?.focus()
       },
     }),
   )
@@ -53,14 +53,14 @@ export function stepFormItem(editor, { section, step }) {
  * @param {number} steps  the number of steps in the section
  * @param {string} name  the section's display name
  */
-export function addStepButton(editor, section, steps, name) {
+export function renderAddStepButton(editor, section, steps, name) {
   return h(
     'button',
     {
-      class: 'btn quiet small outline-add',
+      class: 'btn ghost small outline-add',
       key: 'add',
       'aria-label': `Add step at the end of “${name}”`,
-      'data-adds-to': section,
+      'data-add-to-section': section,
       onclick: () => openStepForm(editor, { section, step: steps }),
     },
     '+ Add step',
@@ -73,15 +73,15 @@ export function addStepButton(editor, section, steps, name) {
  * @param {number} after
  * @param {string} [name]  the display name of the preceding section
  */
-export function addSectionButton(editor, after, name) {
+export function renderAddSectionButton(editor, after, name) {
   const onclick = async () => {
-    const applied = await editor.edit({ do: 'section', section: Math.max(0, after), text: 'New section' })
+    const applied = await editor.applyEdit({ do: 'section', section: Math.max(0, after), text: 'New section' })
     if (applied) editor.focusTitle(after + 1)
   }
   return h(
     'button',
     {
-      class: 'btn quiet small outline-add between',
+      class: 'btn ghost small outline-add between',
       key: `add ${after}`,
       'aria-label': name ? `Add section after “${name}”` : 'Add section',
       onclick,

@@ -1,10 +1,12 @@
-// A queue of outline edits, which the server applies to the scenario text one at a time. Typing in a field is
-// debounced, and it is retried until the server is reachable.
+// A queue of edits made in the scenario editor's outline view. The server applies them to the YAML text one at a
+// time. Edits to text fields are debounced, and they are retried if the server is unreachable.
 
 /** @typedef {import('../net/wire.js').OutlineEdit} OutlineEdit */
 /** @typedef {import('../net/wire.js').EditResult} EditResult */
 /**
- * @typedef {{edit: OutlineEdit, fieldName: string, isFieldEdit: boolean, resolve: (made: boolean) => void, onRejected: (reason: string) => void}} QueuedEdit  `fieldName` identifies the field that was typed in, so that consecutive edits to one field can be merged. It is '' for a structural edit.
+ * @typedef {{edit: OutlineEdit, fieldName: string, isFieldEdit: boolean, resolve: (made: boolean) => void, onRejected: (reason: string) => void}} QueuedEdit  An
+ *   edit that is waiting to be sent. `fieldName` identifies the edited text field, so that consecutive edits to it
+ *   can be merged. It is '' for an edit that adds, removes or regroups steps.
  */
 /**
  * @typedef {object} QueueDependencies
@@ -13,7 +15,7 @@
  * @property {(timer: number) => void} clearTimer
  */
 /**
- * The owner of the text that the queue edits.
+ * The object that holds the scenario's YAML text and receives the results of edits.
  * @typedef {object} TextOwner
  * @property {string} text
  * @property {(edited: EditResult, fieldName: string) => void} onEditApplied
@@ -54,21 +56,24 @@ export class EditQueue {
 
   /** Whether any edit has not been applied to the text yet. */
   get pending() {
-    return this.#outstanding.length > 0
+    return this.#unappliedEdits.length > 0
   }
 
-  /** Whether a structural edit is pending. If so, the displayed outline is out of date and cannot be edited. */
+  /**
+   * Whether an edit that adds, removes or regroups steps is pending. If so, the displayed outline is out of date and
+   * cannot be edited.
+   */
   get busy() {
-    return this.#outstanding.some(item => !item.isFieldEdit)
+    return this.#unappliedEdits.some(item => !item.isFieldEdit)
   }
 
-  get #outstanding() {
+  get #unappliedEdits() {
     return this.#inFlight ? [this.#inFlight, ...this.#queued] : this.#queued
   }
 
   /** Reports whether an edit to the named field is pending. @param {string} field */
-  has(field) {
-    return this.#outstanding.some(item => item.fieldName === field)
+  hasPendingEditFor(field) {
+    return this.#unappliedEdits.some(item => item.fieldName === field)
   }
 
   /**
@@ -79,27 +84,35 @@ export class EditQueue {
   enqueueFieldEdit(edit, field) {
     const last = this.#queued.at(-1)
     if (last?.fieldName === field) last.edit = edit
-    else this.#queued.push({ edit, fieldName: field, isFieldEdit: true, resolve: () => {}, onRejected: this.#rejected })
+    else
+      this.#queued.push({
+        edit,
+        fieldName: field,
+        isFieldEdit: true,
+        resolve: () => {},
+        onRejected: this.#reportRejection,
+      })
     this.#scheduleSend(DEBOUNCE_MS)
   }
 
-  #rejected = (/** @type {string} */ reason) => this.#owner.onEditRejected(reason)
+  #reportRejection = (/** @type {string} */ reason) => this.#owner.onEditRejected(reason)
 
   /**
    * Queues a structural edit, such as adding or removing a step, and sends it without delay.
-   * @param {OutlineEdit} edit @param {(reason: string) => void} [rejected]  called on failure instead of the owner's handler @returns {Promise<boolean>} whether
+   * @param {OutlineEdit} edit @param {(reason: string) => void} [rejected]  called with the error message if the
+   *   edit fails; the default is `onEditRejected` @returns {Promise<boolean>} whether
    *   the edit was applied
    */
-  enqueueStructuralEdit(edit, rejected = this.#rejected) {
+  enqueueStructuralEdit(edit, rejected = this.#reportRejection) {
     return new Promise(done => {
       this.#queued.push({ edit, fieldName: '', isFieldEdit: false, resolve: done, onRejected: rejected })
-      void this.#send()
+      void this.#sendQueuedEdits()
     })
   }
 
   /** Discards all pending edits. @returns {boolean} whether any edits were discarded */
   discardAll() {
-    const dropped = this.#outstanding
+    const dropped = this.#unappliedEdits
     this.#queued = []
     this.#inFlight = null
     this.#dependencies.clearTimer(this.#timer)
@@ -116,17 +129,17 @@ export class EditQueue {
     if (!this.pending) return Promise.resolve(true)
     return new Promise(done => {
       this.#idleCallbacks.push(() => done(!this.pending))
-      void this.#send()
+      void this.#sendQueuedEdits()
     })
   }
 
   /** @param {number} ms */
   #scheduleSend(ms) {
     this.#dependencies.clearTimer(this.#timer)
-    this.#timer = this.#dependencies.setTimer(() => void this.#send(), ms)
+    this.#timer = this.#dependencies.setTimer(() => void this.#sendQueuedEdits(), ms)
   }
 
-  async #send() {
+  async #sendQueuedEdits() {
     this.#dependencies.clearTimer(this.#timer)
     while (!this.#inFlight && this.#queued.length > 0) {
       const item = /** @type {QueuedEdit} */ (this.#queued.shift())
@@ -157,9 +170,9 @@ export class EditQueue {
       item.resolve(false)
       return false
     }
-    const structural = this.#queued.filter(other => !other.isFieldEdit) // Structural edits are not retried, because their callers are waiting.
+    const structural = this.#queued.filter(other => !other.isFieldEdit) // Edits that add or remove steps fail instead of being retried, because their callers are waiting for a result.
     this.#queued = this.#queued.filter(other => other.isFieldEdit)
-    if (!this.has(item.fieldName)) this.#queued.unshift(item)
+    if (!this.hasPendingEditFor(item.fieldName)) this.#queued.unshift(item)
     this.#owner.onUnreachable(error.message)
     for (const other of structural) {
       other.onRejected(error.message)

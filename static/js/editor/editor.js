@@ -6,18 +6,18 @@ import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
 import { acceptDroppedFiles } from './files.js'
 import { loadFormatReference } from './format-reference.js'
-import { previewPane } from './preview-pane.js'
-import { outlineForm } from './outline-form.js'
+import { renderPreviewPane } from './preview-pane.js'
+import { renderOutlineForm } from './outline-form.js'
 import { computeStepStatuses } from './step-status.js'
 import { highlightsByLine, stepAtLine } from './outline.js'
-import { errorList } from './error-list.js'
+import { renderErrorList } from './error-list.js'
 import { ScenarioText } from './scenario-text.js'
-import { toolbar } from './toolbar.js'
+import { renderToolbar } from './toolbar.js'
 import { loadDraft } from '../app/drafts.js'
 import '../diagram/diagram.js'
 import './source.js'
 
-/** @typedef {import('./source.js').SourceEditor} Source */
+/** @typedef {import('./source.js').SourceEditor} SourceEditor */
 /** @typedef {import('./outline.js').StepPosition} StepPosition */
 /** @typedef {import('../net/wire.js').OutlineEdit} OutlineEdit */
 
@@ -41,7 +41,10 @@ export class Editor extends Component {
   newStepPosition = null
   /** The 1-based line of the caret in the YAML text. */
   #caretLine = 0
-  /** The name and raw value of the last field typed in, including whitespace that the server trims. */
+  /**
+   * The name and untrimmed value of the field that the user last typed in. The value is saved because the server
+   * trims whitespace.
+   */
   lastInput = { name: '', text: '' }
   /**
    * The status of each step (passed, failed or invalid), keyed by stepKey.
@@ -58,7 +61,7 @@ export class Editor extends Component {
    * @type {import('../components/vdom.js').Child[]}
    */
   formatReference = []
-  /** The preview that was displayed after the last change. @type {unknown} */
+  /** The most recently displayed preview, saved to detect when a new preview arrives. @type {unknown} */
   #lastPreview = null
   /**
    * The syntax highlighting from the last outline, and the source lines that it applies to.
@@ -70,16 +73,16 @@ export class Editor extends Component {
 
   connectedCallback() {
     super.connectedCallback()
-    this.addEventListener('rp-typed', event =>
+    this.addEventListener('rp-input', event =>
       this.scenarioText.setText(/** @type {CustomEvent} */ (event).detail.text),
     )
-    this.addEventListener('rp-caret', event => {
+    this.addEventListener('rp-caret-move', event => {
       this.#caretLine = /** @type {CustomEvent} */ (event).detail.line
-      this.selectStep(this.#stepAt(this.#caretLine))
+      this.selectStep(this.#findStepAtLine(this.#caretLine))
     })
     this.addEventListener('rp-seek', event => this.seek(/** @type {CustomEvent} */ (event).detail.seq))
     // The preview is read-only, so its events must not reach the app's handlers.
-    for (const name of ['rp-act', 'rp-seek', 'rp-select', 'rp-menu'])
+    for (const name of ['rp-action', 'rp-seek', 'rp-select', 'rp-open-menu'])
       this.addEventListener(name, event => this.#blockPreviewEvent(event))
     this.addEventListener('keydown', event => {
       const inside = /** @type {Element} */ (event.target).closest('rp-diagram')
@@ -101,7 +104,7 @@ export class Editor extends Component {
   /** @param {Event} event */
   #blockPreviewEvent(event) {
     event.stopPropagation()
-    if (event.type === 'rp-act' || event.type === 'rp-menu')
+    if (event.type === 'rp-action' || event.type === 'rp-open-menu')
       this.app.showToast('This preview is read-only. Click Play to start an interactive run.')
   }
 
@@ -114,13 +117,13 @@ export class Editor extends Component {
     this.stepStatuses = computeStepStatuses(this.scenarioText)
     if (outline && outline !== this.#highlighting.outline) {
       this.#highlighting = { outline, lines: parsedText.split('\n'), highlights: highlightsByLine(outline) }
-      if (this.tab === 'text') this.selectedStep = this.#stepAt(this.#caretLine)
+      if (this.tab === 'text') this.selectedStep = this.#findStepAtLine(this.#caretLine)
     }
     this.refresh()
   }
 
   /** @param {number} line  a 1-based line number */
-  #stepAt(line) {
+  #findStepAtLine(line) {
     return this.scenarioText.outlineIsCurrent ? stepAtLine(this.scenarioText.outline, line) : null
   }
 
@@ -167,11 +170,11 @@ export class Editor extends Component {
   }
 
   /**
-   * Applies a structural edit from the outline to the YAML text.
+   * Applies an outline edit, such as adding or removing a step, to the YAML text.
    * @param {OutlineEdit} edit @param {(reason: string) => void} [rejected]  called with the reason if the edit fails @returns {Promise<boolean>} whether
    *   the edit was applied
    */
-  async edit(edit, rejected = reason => this.app.showToast(reason, 'warn')) {
+  async applyEdit(edit, rejected = reason => this.app.showToast(reason, 'warn')) {
     const { editBlockedReason } = this
     if (editBlockedReason) rejected(editBlockedReason)
     const applied = !editBlockedReason && (await this.scenarioText.edits.enqueueStructuralEdit(edit, rejected))
@@ -180,7 +183,10 @@ export class Editor extends Component {
     return applied
   }
 
-  /** Sends pending outline edits and reports whether they all reached the text. Shows a warning if they did not. */
+  /**
+   * Sends the pending outline edits and reports whether all of them were applied to the YAML text. It shows a warning
+   * if any were not.
+   */
   async flushEdits() {
     const settled = await this.scenarioText.edits.flush()
     if (!settled)
@@ -205,7 +211,7 @@ export class Editor extends Component {
   }
 
   get #source() {
-    return /** @type {Source|null} */ (this.querySelector('rp-source'))
+    return /** @type {SourceEditor|null} */ (this.querySelector('rp-source-editor'))
   }
 
   /** @param {import('../net/wire.js').ParseError} mistake */
@@ -233,16 +239,16 @@ export class Editor extends Component {
     if (!phone && this.tab === 'run') this.tab = 'outline'
     const { text, errors } = scenarioText
     return [
-      toolbar(this, phone),
+      renderToolbar(this, phone),
       h(
         'div',
         { class: 'editor-panes', key: 'panes' },
         h(
           'div',
-          { class: 'editor-write', key: 'write', hidden: this.tab === 'run' },
+          { class: 'editor-input', key: 'write', hidden: this.tab === 'run' },
           this.tab === 'outline' &&
-            h('div', { class: 'editor-scroll outline-form', key: 'outline' }, outlineForm(this)),
-          h('rp-source', {
+            h('div', { class: 'editor-scroll outline-form', key: 'outline' }, renderOutlineForm(this)),
+          h('rp-source-editor', {
             class: 'source',
             key: 'source',
             hidden: this.tab !== 'text',
@@ -250,12 +256,12 @@ export class Editor extends Component {
           }),
           h(
             'p',
-            { class: 'small muted editor-keys', id: 'editor-keys', key: 'keys', hidden: this.tab !== 'text' },
+            { class: 'small muted editor-shortcuts', id: 'editor-shortcuts', key: 'keys', hidden: this.tab !== 'text' },
             'Tab indents. To leave the text: Escape, then Tab.',
           ),
-          errorList(errors, error => this.#goToError(error)),
+          renderErrorList(errors, error => this.#goToError(error)),
         ),
-        previewPane(this, phone && this.tab !== 'run'),
+        renderPreviewPane(this, phone && this.tab !== 'run'),
       ),
     ]
   }

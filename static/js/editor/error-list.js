@@ -5,13 +5,13 @@ import { h } from '../components/vdom.js'
 /** @typedef {import('../net/wire.js').ParseError} ParseError */
 
 /** @param {ParseError[]} errors @param {(error: ParseError) => void} goTo */
-export function errorList(errors, goTo) {
+export function renderErrorList(errors, goTo) {
   return h(
     'ul',
     {
-      class: 'mistakes',
-      id: 'editor-mistakes',
-      key: 'mistakes',
+      class: 'error-list',
+      id: 'editor-errors',
+      key: 'errors',
       'aria-label': 'Errors',
       hidden: errors.length === 0,
     },
@@ -21,8 +21,8 @@ export function errorList(errors, goTo) {
         null,
         h(
           'button',
-          { class: 'mistake', onclick: () => goTo(error) },
-          h('span', { class: 'nums warn' }, `${error.line}:${error.column}`),
+          { class: 'error-item', onclick: () => goTo(error) },
+          h('span', { class: 'tabular-nums warn' }, `${error.line}:${error.column}`),
           ' ',
           error.text,
         ),

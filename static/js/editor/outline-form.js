@@ -3,7 +3,7 @@
 
 import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
-import { addSectionButton, addStepButton, openStepForm, stepFormItem } from './add-controls.js'
+import { renderAddSectionButton, renderAddStepButton, openStepForm, renderStepFormItem } from './add-controls.js'
 import { stepKey } from './outline.js'
 
 /** @typedef {import('./editor.js').Editor} Editor */
@@ -17,7 +17,7 @@ import { stepKey } from './outline.js'
 const MARKDOWN_HINT = 'Markdown: **strong**, *emphasis*, `code`'
 
 /** @param {Editor} editor */
-export function outlineForm(editor) {
+export function renderOutlineForm(editor) {
   const { outline, outlineIsCurrent } = editor.scenarioText
   if (!outline) {
     const syntaxErrorNote =
@@ -27,9 +27,9 @@ export function outlineForm(editor) {
   return [
     h(
       'div',
-      { class: 'outline-words', key: 'words' },
-      textField(editor, 'title', 'Title', outline.title, { do: 'title' }),
-      textField(
+      { class: 'outline-metadata', key: 'text' },
+      renderTextField(editor, 'title', 'Title', outline.title, { do: 'title' }),
+      renderTextField(
         editor,
         'about',
         'Description',
@@ -38,10 +38,10 @@ export function outlineForm(editor) {
         `What the scenario demonstrates. ${MARKDOWN_HINT}`,
       ),
     ),
-    outline.sections.length === 0 && addSectionButton(editor, -1),
+    outline.sections.length === 0 && renderAddSectionButton(editor, -1),
     outline.sections.map((section, number) => [
-      sectionCard(editor, outline, section, number),
-      addSectionButton(editor, number, sectionName(outline, number)),
+      renderSectionCard(editor, outline, section, number),
+      renderAddSectionButton(editor, number, sectionName(outline, number)),
     ]),
   ]
 }
@@ -53,7 +53,7 @@ export function outlineForm(editor) {
  * @param {OutlineEdit} edit  the edit to send, without its `text` @param {string} [hint]  placeholder text, which also makes
  *   the input multiline
  */
-function textField(editor, name, label, source, edit, hint) {
+function renderTextField(editor, name, label, source, edit, hint) {
   const { value = '', locked = '' } = source ?? {}
   const { edits } = editor.scenarioText
   const [visibleLabel] = label.split(' of section')
@@ -70,7 +70,8 @@ function textField(editor, name, label, source, edit, hint) {
       maxlength: hint ? null : 200,
       readonly: disabledReason !== '',
       title: disabledReason || null,
-      '.value': edits.has(name) || raw.trim() === value || trimTrailingWhitespace(raw) === value ? raw : value,
+      '.value':
+        edits.hasPendingEditFor(name) || raw.trim() === value || trimTrailingWhitespace(raw) === value ? raw : value,
       oninput: (/** @type {any} */ event) => {
         editor.onFieldInput(name, { ...edit, text: event.currentTarget.value })
       },
@@ -90,8 +91,8 @@ const trimTrailingWhitespace = text =>
     .trimEnd()
 
 /**
- * Returns the displayed number of the section at index `number`. Steps before the first section do not count as a
- * section.
+ * Returns the 1-based number to display for the section at index `number`. The untitled group of steps that may
+ * precede the first section is skipped in the numbering.
  * @param {Outline} outline
  * @param {number} number
  */
@@ -104,10 +105,10 @@ function sectionName(outline, number) {
 }
 
 /** @param {Editor} editor @param {Outline} outline @param {OutlineSection} section @param {number} number */
-function sectionCard(editor, outline, section, number) {
+function renderSectionCard(editor, outline, section, number) {
   const titled = sectionNumber(outline, number)
   const name = sectionName(outline, number)
-  const rows = section.steps.map((outlineStep, step) => stepRow(editor, outlineStep, { section: number, step }))
+  const rows = section.steps.map((outlineStep, step) => getStepRow(editor, outlineStep, { section: number, step }))
   const form =
     editor.newStepPosition?.section === number && editor.newStepPosition.step <= rows.length
       ? editor.newStepPosition
@@ -115,7 +116,7 @@ function sectionCard(editor, outline, section, number) {
   const { selectedStep } = editor
   const last = section.steps.length - 1
   const addsAtEnd = form?.step === last + 1 || (selectedStep?.section === number && selectedStep.step === last)
-  if (form) rows.splice(form.step, 0, stepFormItem(editor, form))
+  if (form) rows.splice(form.step, 0, renderStepFormItem(editor, form))
   return h(
     'section',
     {
@@ -133,13 +134,13 @@ function sectionCard(editor, outline, section, number) {
           h(
             'div',
             { class: 'outline-heading' },
-            textField(editor, `title ${number}`, `Section ${titled}`, section.title, {
+            renderTextField(editor, `title ${number}`, `Section ${titled}`, section.title, {
               do: 'sectionTitle',
               section: number,
             }),
-            section.join === '' && mergeButton(editor, number),
+            section.join === '' && renderMergeButton(editor, number),
           ),
-          textField(
+          renderTextField(
             editor,
             `prose ${number}`,
             `Text of section ${titled}`,
@@ -150,19 +151,19 @@ function sectionCard(editor, outline, section, number) {
         ],
     h('p', { class: 'small muted', 'aria-hidden': 'true' }, 'Steps'),
     rows.length > 0 && h('ol', { class: 'outline-steps', 'aria-label': 'Steps', key: 'steps' }, rows),
-    !addsAtEnd && addStepButton(editor, number, section.steps.length, name),
+    !addsAtEnd && renderAddStepButton(editor, number, section.steps.length, name),
   )
 }
 
 /** @param {Editor} editor @param {number} number */
-function mergeButton(editor, number) {
+function renderMergeButton(editor, number) {
   const onclick = async () => {
-    if (await editor.edit({ do: 'join', section: number })) editor.focusTitle(number - 1)
+    if (await editor.applyEdit({ do: 'join', section: number })) editor.focusTitle(number - 1)
   }
   return h(
     'button',
     {
-      class: 'btn quiet small',
+      class: 'btn ghost small',
       title: 'Moves these steps to the end of the previous section and deletes this section’s title and text',
       onclick,
     },
@@ -174,7 +175,7 @@ function mergeButton(editor, number) {
  * Returns the row for a step. A long scenario has hundreds of steps, so unchanged rows come from a cache.
  * @param {Editor} editor @param {OutlineStep} outlineStep @param {StepPosition} position
  */
-function stepRow(editor, outlineStep, position) {
+function getStepRow(editor, outlineStep, position) {
   const key = stepKey(position)
   const isSelected = editor.selectedStep?.section === position.section && editor.selectedStep.step === position.step
   const mark = editor.stepStatuses.get(key)
@@ -208,21 +209,21 @@ function renderStepRow(editor, outlineStep, position, mark, isSelected) {
       },
       h(
         'span',
-        { class: 'expect-mark' },
+        { class: 'status-icon' },
         mark ? STATUS_ICONS[mark] : '·',
-        mark && h('span', { class: 'unseen' }, STATUS_LABELS[mark]),
+        mark && h('span', { class: 'visually-hidden' }, STATUS_LABELS[mark]),
       ),
       h('span', null, h('code', null, text), remark && h('span', { class: 'small muted' }, ` ${remark}`)),
     ),
-    isSelected && stepActions(editor, position),
+    isSelected && renderStepActions(editor, position),
   )
 }
 
-const STATUS_ICONS = { held: '✓', failed: '✗', wrong: '!' }
-const STATUS_LABELS = { held: ' passed:', failed: ' failed:', wrong: ' error:' }
+const STATUS_ICONS = { passed: '✓', failed: '✗', invalid: '!' }
+const STATUS_LABELS = { passed: ' passed:', failed: ' failed:', invalid: ' error:' }
 
 /** Renders the buttons for the selected step. @param {Editor} editor @param {StepPosition} position */
-function stepActions(editor, { section, step }) {
+function renderStepActions(editor, { section, step }) {
   const { outline } = editor.scenarioText
   const { before, begin } = /** @type {Outline} */ (outline).sections[section]
   /**
@@ -240,7 +241,7 @@ function stepActions(editor, { section, step }) {
         title: disabledReason || null,
         onclick: async () => {
           if (disabledReason) editor.app.showToast(`${disabledReason}.`, 'warn')
-          else if (await editor.edit({ ...edit, section, step })) onApplied()
+          else if (await editor.applyEdit({ ...edit, section, step })) onApplied()
         },
       },
       label,

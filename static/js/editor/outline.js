@@ -1,7 +1,9 @@
 // Maps between lines of a scenario's YAML text and the outline that the server parses from it.
 
 /** @typedef {import('../net/wire.js').Outline} Outline */
-/** @typedef {{section: number, step: number}} StepPosition  Both indexes are 0-based. */
+/**
+ * @typedef {{section: number, step: number}} StepPosition  The position of a step in a scenario, as a 0-based section index and a 0-based step index within that section.
+ */
 
 /**
  * Returns the position of the step that covers a line, or null if there is none.

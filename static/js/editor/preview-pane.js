@@ -8,31 +8,31 @@ import { NO_STEP_EXPECTS } from '../model/schema-steps.js'
 /** @typedef {import('./editor.js').Editor} Editor */
 /** @typedef {import('./scenario-text.js').Preview} Preview */
 
-const VIEWS = { diagram: 'Diagram', expected: 'Expectations', table: 'Trace table', format: 'Reference' }
-/** @typedef {keyof typeof VIEWS} View */
+const PREVIEW_TAB_LABELS = { diagram: 'Diagram', expected: 'Expectations', table: 'Trace table', format: 'Reference' }
+/** @typedef {keyof typeof PREVIEW_TAB_LABELS} View */
 
 /** @param {Editor} editor @param {boolean} hidden */
-export function previewPane(editor, hidden) {
+export function renderPreviewPane(editor, hidden) {
   const { previewIsStale, previewIsPartial } = editor.scenarioText
   return h(
     'section',
-    { class: `editor-run${previewIsStale ? ' stale' : ''}`, key: 'run', 'aria-label': 'Preview', hidden },
+    { class: `editor-preview${previewIsStale ? ' stale' : ''}`, key: 'run', 'aria-label': 'Preview', hidden },
     h(
       'div',
-      { class: 'editor-views', key: 'views' },
-      segmentedControl('Preview type', VIEWS, editor.view, view => editor.showView(view)),
+      { class: 'editor-preview-tabs', key: 'views' },
+      segmentedControl('Preview type', PREVIEW_TAB_LABELS, editor.view, view => editor.showView(view)),
       h(
         'span',
         { class: 'small muted' },
         previewIsStale ? 'showing the last valid version' : previewIsPartial ? 'showing the run up to the error' : '',
       ),
     ),
-    previewContent(editor),
+    renderPreviewContent(editor),
   )
 }
 
 /** @param {Editor} editor */
-function previewContent(editor) {
+function renderPreviewContent(editor) {
   if (editor.view === 'format')
     return h(
       'div',
@@ -41,9 +41,13 @@ function previewContent(editor) {
     )
   const { preview } = editor.scenarioText
   if (!preview) return h('p', { class: 'note', key: 'none' }, 'The preview appears once the scenario can run.')
-  if (editor.view === 'diagram') return diagramPreview(editor, preview)
+  if (editor.view === 'diagram') return renderDiagramPreview(editor, preview)
   if (editor.view === 'expected')
-    return h('div', { class: 'editor-scroll', key: 'expected', tabindex: '0' }, expectationResults(editor, preview))
+    return h(
+      'div',
+      { class: 'editor-scroll', key: 'expected', tabindex: '0' },
+      renderExpectationResults(editor, preview),
+    )
   return h(
     'pre',
     { class: 'editor-scroll editor-table small', key: 'table', tabindex: '0', 'aria-label': 'Trace table' },
@@ -52,7 +56,7 @@ function previewContent(editor) {
 }
 
 /** @param {Editor} editor @param {Preview} preview */
-function diagramPreview(editor, { journal, played }) {
+function renderDiagramPreview(editor, { journal, played }) {
   const cursor = Math.min(editor.cursor, journal.length)
   return [
     h('rp-diagram', {
@@ -79,13 +83,13 @@ function diagramPreview(editor, { journal, played }) {
         'aria-label': 'Current event',
         oninput: (/** @type {any} */ event) => editor.seek(event.currentTarget.valueAsNumber),
       }),
-      h('span', { class: 'small muted nums' }, `event ${cursor} of ${journal.length}`),
+      h('span', { class: 'small muted tabular-nums' }, `event ${cursor} of ${journal.length}`),
     ),
   ]
 }
 
 /** @param {Editor} editor @param {Preview} preview */
-function expectationResults(editor, { played }) {
+function renderExpectationResults(editor, { played }) {
   const { results, violations, failures } = played
   const sections = played.scenario?.sections ?? []
   const unexpected = failures.filter(failure => failure.includes(NO_STEP_EXPECTS))
@@ -107,13 +111,13 @@ function expectationResults(editor, { played }) {
             sectionResults.map(result =>
               h(
                 'li',
-                { class: `expectation ${result.held ? 'held' : 'failed'}` },
-                h('span', { class: 'expect-mark', 'aria-hidden': 'true' }, result.held ? '✓' : '✗'),
+                { class: `expectation ${result.held ? 'passed' : 'failed'}` },
+                h('span', { class: 'status-icon', 'aria-hidden': 'true' }, result.held ? '✓' : '✗'),
                 h(
                   'span',
                   null,
                   result.text,
-                  h('span', { class: 'unseen' }, result.held ? ', passed' : ', failed'),
+                  h('span', { class: 'visually-hidden' }, result.held ? ', passed' : ', failed'),
                   !result.held && h('span', { class: 'warn' }, ` (${result.why ?? ''})`),
                   ' ',
                   h(

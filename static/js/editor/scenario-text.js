@@ -11,7 +11,9 @@ import { tooLargeMessage } from './scenario-file.js'
 /** @typedef {import('../net/wire.js').ParseError} ParseError */
 /** @typedef {import('../net/wire.js').Outline} Outline */
 /** @typedef {import('../net/wire.js').EditResult} EditResult */
-/** @typedef {{played: PlayedRun, journal: Journal, text: string}} Preview  `text` is the YAML that produced this run. */
+/**
+ * @typedef {{played: PlayedRun, journal: Journal, text: string}} Preview  A run of the scenario that the editor displays. `text` is the YAML that produced the run.
+ */
 /**
  * @typedef {object} Dependencies
  * @property {(source: string) => Promise<PlayedRun>} play
@@ -35,7 +37,7 @@ export class ScenarioText {
   preview = null
   /** @type {ParseError[]} */
   errors = []
-  /** The reason reason the text could not be checked, or '' if it was checked. */
+  /** The reason why the server could not validate the text, such as a network error, or '' if it could. */
   checkError = ''
   checking = false
   /** @type {Required<Dependencies>} */
@@ -167,12 +169,15 @@ export class ScenarioText {
     this.#timer = this.#dependencies.setTimer(() => void this.check(), ms)
   }
 
-  /** Cancels the scheduled check. The next change schedules a new one. */
+  /** Cancels the scheduled validation of the text. The next change to the text schedules it again. */
   cancelCheck() {
     this.#dependencies.clearTimer(this.#timer)
   }
 
-  /** Has the server parse and run the text. The result is ignored if the text changed in the meantime. */
+  /**
+   * Asks the server to parse and run the scenario text. The result is ignored if the text has changed in the
+   * meantime.
+   */
   async check() {
     const { text } = this
     const size = new TextEncoder().encode(text).length
@@ -213,7 +218,8 @@ export class ScenarioText {
   }
 
   /**
-   * Returns the number of the preview event at which a step completed, or 0 if the step did not run.
+   * Returns the sequence number of the event at which a step finished in the preview run, or 0 if the step did not
+   * run.
    * @param {import('./outline.js').StepPosition} position
    */
   eventAt({ section, step }) {
@@ -226,8 +232,8 @@ export class ScenarioText {
 const describePassed = count => (count === 1 ? '1 expectation passed' : `all ${count} expectations passed`)
 
 /**
- * Summarizes the last check for the toolbar. If an error stopped the run, the summary also includes the expectations
- * that failed before it.
+ * Returns the toolbar's summary of the scenario's errors and expectation results. If an error stopped the run, the
+ * summary also counts the expectations that failed before the error.
  * @param {ScenarioText} scenarioText
  */
 export function statusText({ checkError, errors, preview, failures, previewIsPartial }) {

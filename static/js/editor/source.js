@@ -1,15 +1,15 @@
 /**
- * <rp-source> is the YAML editor, a plain textarea that grows with its text. A layer behind it draws line numbers,
+ * <rp-source-editor> is the YAML editor, a plain textarea that grows with its text. A layer behind it draws line numbers,
  * syntax highlighting and error markers for the visible lines. A changed line is highlighted once the server has
  * parsed it.
  *
- * It dispatches rp-typed with {text} and rp-caret with the 1-based {line}.
+ * It dispatches rp-input with {text} and rp-caret-move with the 1-based {line}.
  */
 import { h, patch } from '../components/vdom.js'
 import { mapToParsedLines } from './outline.js'
 
 /** @typedef {import('../net/wire.js').ParseError} ParseError */
-/** @typedef {import('./outline.js').LineHighlights} LineColours */
+/** @typedef {import('./outline.js').LineHighlights} LineHighlights */
 
 /** The number of extra lines drawn above and below the visible lines. */
 const OVERSCAN_LINES = 30
@@ -26,7 +26,7 @@ export class SourceEditor extends HTMLElement {
   #caretLine = 1
   /**
    * The positions of keys and comments in the last parsed text, keyed by line number.
-   * @type {Map<number, LineColours>}
+   * @type {Map<number, LineHighlights>}
    */
   #highlights = new Map()
   /** @type {string[]} */
@@ -37,14 +37,14 @@ export class SourceEditor extends HTMLElement {
 
   connectedCallback() {
     const area = this.#textarea
-    area.className = 'source-text'
+    area.className = 'source-input'
     area.wrap = 'off'
     area.spellcheck = false
     area.autocapitalize = 'off'
     area.setAttribute('autocorrect', 'off')
     area.setAttribute('aria-label', 'Scenario YAML')
-    area.setAttribute('aria-describedby', 'editor-keys editor-mistakes')
-    this.#highlightLayer.className = 'source-behind'
+    area.setAttribute('aria-describedby', 'editor-shortcuts editor-errors')
+    this.#highlightLayer.className = 'source-highlights'
     this.#highlightLayer.ariaHidden = 'true'
     this.append(this.#highlightLayer, area)
     area.addEventListener('input', () => this.#onInput())
@@ -61,7 +61,9 @@ export class SourceEditor extends HTMLElement {
   }
 
   /**
-   * @param {{text: string, errors: ParseError[], lines: string[], highlights: Map<number, LineColours>}} model  `lines` is the parsed text that the highlights refer to
+   * @param {{text: string, errors: ParseError[], lines: string[], highlights: Map<number, LineHighlights>}} model  the
+   *   text and errors to display; `highlights` refers to `lines`, the version of the text that the server last
+   *   parsed
    */
   set model({ text, errors, lines, highlights }) {
     if (text !== this.#textarea.value) this.#textarea.value = text
@@ -105,7 +107,7 @@ export class SourceEditor extends HTMLElement {
   #onInput() {
     this.#setLines(this.#textarea.value)
     this.#draw()
-    this.dispatchEvent(new CustomEvent('rp-typed', { bubbles: true, detail: { text: this.#textarea.value } }))
+    this.dispatchEvent(new CustomEvent('rp-input', { bubbles: true, detail: { text: this.#textarea.value } }))
   }
 
   #onSelectionChange = () => {
@@ -114,7 +116,7 @@ export class SourceEditor extends HTMLElement {
     if (line === this.#caretLine) return
     this.#caretLine = line
     this.#draw()
-    this.dispatchEvent(new CustomEvent('rp-caret', { bubbles: true, detail: { line } }))
+    this.dispatchEvent(new CustomEvent('rp-caret-move', { bubbles: true, detail: { line } }))
   }
 
   /**
@@ -182,11 +184,11 @@ export class SourceEditor extends HTMLElement {
     const errorOffsets = this.#errors.filter(item => item.line === line).map(item => columnToOffset(text, item.column))
     return h(
       'div',
-      { class: `source-line${errorOffsets.length > 0 ? ' wrong' : ''}${line === this.#caretLine ? ' here' : ''}` },
-      h('span', { class: 'source-number' }, line),
+      { class: `source-line${errorOffsets.length > 0 ? ' invalid' : ''}${line === this.#caretLine ? ' current' : ''}` },
+      h('span', { class: 'source-line-number' }, line),
       h(
         'span',
-        { class: 'source-words' },
+        { class: 'source-code' },
         highlightLine(text, errorOffsets, this.#highlights.get(this.#toParsedLine(line))),
       ),
     )
@@ -206,7 +208,7 @@ const columnToOffset = (line, column) => [...line].slice(0, column - 1).join('')
 
 /**
  * Splits a line into spans that highlight its keys, its comment and its errors.
- * @param {string} line @param {number[]} errorOffsets  the offsets at which errors start @param {LineColours} [highlights]
+ * @param {string} line @param {number[]} errorOffsets  the offsets at which errors start @param {LineHighlights} [highlights]
  */
 function highlightLine(line, errorOffsets, highlights = { keys: [], comment: 0 }) {
   const keys = highlights.keys.map(([from, to]) => ({
@@ -226,10 +228,10 @@ function highlightLine(line, errorOffsets, highlights = { keys: [], comment: 0 }
   const pieces = cuts.slice(1).map((end, i) => {
     const from = cuts[i]
     const className = from >= comment ? 'source-comment' : within(keys, from) ? 'source-key' : ''
-    const marked = within(marks, from) ? 'source-wrong' : ''
+    const marked = within(marks, from) ? 'source-error' : ''
     return h('span', { class: `${className} ${marked}`.trim() || null }, line.slice(from, end))
   })
-  return marks.some(mark => mark.at >= line.length) ? [...pieces, h('span', { class: 'source-wrong' }, ' ')] : pieces
+  return marks.some(mark => mark.at >= line.length) ? [...pieces, h('span', { class: 'source-error' }, ' ')] : pieces
 }
 
-customElements.define('rp-source', SourceEditor)
+customElements.define('rp-source-editor', SourceEditor)

@@ -7,8 +7,8 @@ import { h } from '../components/vdom.js'
 import { labeledField } from '../components/labeled-field.js'
 import { findPlaceholder, suggestSteps, splitTemplate, stepYaml } from './step-templates.js'
 
-/** @typedef {import('./step-templates.js').TemplateMatch} Found */
-/** @typedef {import('./step-templates.js').Blank} Blank */
+/** @typedef {import('./step-templates.js').TemplateMatch} TemplateMatch */
+/** @typedef {import('./step-templates.js').Placeholder} Placeholder */
 
 export class StepForm extends Component {
   /** The number of nodes in the cluster. */
@@ -19,9 +19,9 @@ export class StepForm extends Component {
   cancel = () => {}
   #query = ''
   /** The index of the highlighted suggestion. */
-  #highlighted = 0
-  /** The selected template while the author fills in its placeholders, and null otherwise. @type {Found|null} */
-  #selected = null
+  #highlightedIndex = 0
+  /** The selected template while the author fills in its placeholders, and null otherwise. @type {TemplateMatch|null} */
+  #selectedTemplate = null
   #errorMessage = ''
 
   connectedCallback() {
@@ -29,7 +29,7 @@ export class StepForm extends Component {
     this.addEventListener('keydown', event => {
       if (event.key !== 'Escape') return
       event.stopPropagation()
-      if (this.#selected) this.#returnToSearch(this.#query)
+      if (this.#selectedTemplate) this.#returnToSearch(this.#query)
       else this.cancel()
     })
   }
@@ -45,7 +45,7 @@ export class StepForm extends Component {
     this.scrollIntoView({ block: 'nearest' })
   }
 
-  get #choices() {
+  get #suggestions() {
     return suggestSteps(this.#query.trim(), this.nodes)
   }
 
@@ -55,13 +55,13 @@ export class StepForm extends Component {
     if (this.isConnected) this.refresh()
   }
 
-  /** @param {Found|string|undefined} choice */
+  /** @param {TemplateMatch|string|undefined} choice */
   #selectSuggestion(choice) {
     if (choice === undefined) return
     if (typeof choice === 'string') void this.#submit(choice)
     else if (!choice.incomplete) void this.#submit(stepYaml(choice.template, choice.values))
     else {
-      this.#selected = choice
+      this.#selectedTemplate = choice
       this.#errorMessage = ''
       this.refresh()
       this.focusFirstField()
@@ -77,27 +77,27 @@ export class StepForm extends Component {
   /** @param {string} query */
   #setQuery(query) {
     this.#query = query
-    this.#selected = null
-    this.#highlighted = 0
+    this.#selectedTemplate = null
+    this.#highlightedIndex = 0
     this.#errorMessage = ''
     this.refresh()
   }
 
   /** @param {KeyboardEvent} event */
   #onKeyDown(event) {
-    const choices = this.#choices
+    const choices = this.#suggestions
     const direction = { ArrowDown: 1, ArrowUp: -1 }[event.key]
     if (event.isComposing || (!direction && event.key !== 'Enter')) return
     event.preventDefault()
     if (direction) {
-      this.#highlighted = (this.#highlighted + direction + choices.length) % (choices.length || 1)
+      this.#highlightedIndex = (this.#highlightedIndex + direction + choices.length) % (choices.length || 1)
       this.refresh()
       this.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' })
-    } else this.#selectSuggestion(choices[this.#highlighted])
+    } else this.#selectSuggestion(choices[this.#highlightedIndex])
   }
 
   render() {
-    return [this.#selected ? this.#renderTemplateForm(this.#selected) : this.#renderSearch()]
+    return [this.#selectedTemplate ? this.#renderTemplateForm(this.#selectedTemplate) : this.#renderSearch()]
   }
 
   get #errorAlert() {
@@ -105,8 +105,8 @@ export class StepForm extends Component {
   }
 
   #renderSearch() {
-    const choices = this.#choices
-    const active = choices.length > 0 ? `step-offer-${this.#highlighted}` : null
+    const choices = this.#suggestions
+    const active = choices.length > 0 ? `step-template-${this.#highlightedIndex}` : null
     return h(
       'div',
       { class: 'step-search', key: 'search' },
@@ -120,7 +120,7 @@ export class StepForm extends Component {
           autocapitalize: 'off',
           spellcheck: 'false',
           'aria-expanded': 'true',
-          'aria-controls': 'step-offers',
+          'aria-controls': 'step-templates',
           'aria-autocomplete': 'list',
           'aria-activedescendant': active,
           '.value': this.#query,
@@ -132,8 +132,8 @@ export class StepForm extends Component {
       h(
         'div',
         {
-          class: 'step-offers',
-          id: 'step-offers',
+          class: 'step-templates',
+          id: 'step-templates',
           role: 'listbox',
           tabindex: '-1',
           'aria-label': 'Suggested steps',
@@ -153,7 +153,7 @@ export class StepForm extends Component {
     )
   }
 
-  /** Renders the suggestions, grouped under headings. @param {(Found|string)[]} choices */
+  /** Renders the suggestions, grouped under headings. @param {(TemplateMatch|string)[]} choices */
   #renderGroups(choices) {
     const names = choices.map(choice => (typeof choice === 'string' ? 'As typed' : choice.template.group))
     return [...new Set(names)].map(name =>
@@ -166,16 +166,16 @@ export class StepForm extends Component {
     )
   }
 
-  /** @param {Found|string} choice @param {number} i */
+  /** @param {TemplateMatch|string} choice @param {number} i */
   #renderOption(choice, i) {
     const isRawYaml = typeof choice === 'string'
     return h(
       'div',
       {
-        class: 'step-offer',
-        id: `step-offer-${i}`,
+        class: 'step-template',
+        id: `step-template-${i}`,
         role: 'option',
-        'aria-selected': String(i === this.#highlighted),
+        'aria-selected': String(i === this.#highlightedIndex),
         onclick: () => this.#selectSuggestion(choice),
       },
       !isRawYaml &&
@@ -188,14 +188,14 @@ export class StepForm extends Component {
     )
   }
 
-  /** Renders the selected template as a sentence with an input for each placeholder. @param {Found} chosen */
+  /** Renders the selected template as a sentence with an input for each placeholder. @param {TemplateMatch} chosen */
   #renderTemplateForm({ template, values }) {
     const text = stepYaml(template, values)
     return h(
       'form',
       {
-        class: 'step-blanks',
-        key: 'blanks',
+        class: 'step-fields',
+        key: 'fields',
         onsubmit: (/** @type {SubmitEvent} */ event) => {
           event.preventDefault()
           void this.#submit(text)
@@ -220,7 +220,7 @@ export class StepForm extends Component {
     )
   }
 
-  /** @param {Blank} blank @param {import('./step-templates.js').PlaceholderValues} values */
+  /** @param {Placeholder} blank @param {import('./step-templates.js').PlaceholderValues} values */
   #renderPlaceholderInput({ name, kind, label, choices }, values) {
     const names = kind === 'node' ? Array.from({ length: this.nodes }, (_, i) => `N-${i + 1}`) : choices
     const field = {
@@ -247,6 +247,6 @@ export class StepForm extends Component {
 }
 
 /** @param {string} label @param {() => void} onclick */
-const button = (label, onclick) => h('button', { class: 'btn quiet', onclick }, label)
+const button = (label, onclick) => h('button', { class: 'btn ghost', onclick }, label)
 
 defineComponent('rp-step-form', StepForm)

@@ -3,7 +3,7 @@
 
 import { stepKey, stepAtLine } from './outline.js'
 
-/** @typedef {'held'|'failed'|'wrong'} StepStatus */
+/** @typedef {'passed'|'failed'|'invalid'} StepStatus */
 
 /**
  * Returns the status of each step that has one, keyed by stepKey.
@@ -14,11 +14,11 @@ export function computeStepStatuses({ preview, text, errors, outline, outlineIsC
   const statuses = new Map()
   for (const { section, step, held } of preview?.text === text ? preview.played.results : []) {
     const key = stepKey({ section: section - 1, step: step - 1 })
-    if (statuses.get(key) !== 'failed') statuses.set(key, held ? 'held' : 'failed')
+    if (statuses.get(key) !== 'failed') statuses.set(key, held ? 'passed' : 'failed')
   }
   for (const { line } of outlineIsCurrent ? errors : []) {
     const at = stepAtLine(outline, line)
-    if (at) statuses.set(stepKey(at), 'wrong')
+    if (at) statuses.set(stepKey(at), 'invalid')
   }
   return statuses
 }

@@ -2,11 +2,13 @@
 
 import { BLANKS, OFFERS } from '../model/schema-steps.js'
 
-/** @typedef {import('../model/schema-steps.js').Offer} Offer */
-/** @typedef {import('../model/schema-steps.js').Blank} Blank */
+/** @typedef {import('../model/schema-steps.js').Offer} StepTemplate */
+/** @typedef {import('../model/schema-steps.js').Blank} Placeholder */
 /** @typedef {Record<string, string>} PlaceholderValues  Placeholder values, keyed by placeholder name. */
 /**
- * @typedef {{template: Offer, values: PlaceholderValues, incomplete: boolean}} TemplateMatch  `incomplete` is true if the query did not supply a value for every placeholder.
+ * @typedef {{template: StepTemplate, values: PlaceholderValues, incomplete: boolean}} TemplateMatch  A step template that
+ *   matches the user's query, with the placeholder values found in the query. `incomplete` is true if some values
+ *   are missing.
  */
 
 /** Words that are ignored when matching a query. */
@@ -20,18 +22,18 @@ const VALUE_PATTERNS = {
   command: /\b((?:set|add|get|delete) +\S.*)/i,
 }
 
-/** @param {string} name @returns {Blank} */
-export const findPlaceholder = name => /** @type {Blank} */ (BLANKS.find(candidate => candidate.name === name))
+/** @param {string} name @returns {Placeholder} */
+export const findPlaceholder = name => /** @type {Placeholder} */ (BLANKS.find(candidate => candidate.name === name))
 
 /**
  * Splits a template's description into parts. Even indexes hold text, and odd indexes hold placeholder names.
- * @param {Offer} offer
+ * @param {StepTemplate} offer
  */
 export const splitTemplate = ({ says }) => says.split(/<(\w+)>/)
 
 /**
- * Returns the templates that match a query, in template order. If the query looks like a YAML step that no template
- * produces, the query itself comes first.
+ * Returns the step templates that match the user's query. If the query looks like YAML and no template produces it,
+ * the list starts with the query itself, so that the user can add it verbatim.
  * @param {string} query @param {number} nodes  the number of nodes in the cluster @returns {(TemplateMatch|string)[]}
  */
 export function suggestSteps(query, nodes) {
@@ -40,43 +42,43 @@ export function suggestSteps(query, nodes) {
   return query.includes(':') && !offered ? [query, ...found] : found
 }
 
-/** @param {Offer} offer @param {string} query @param {number} nodes @returns {TemplateMatch|null} */
+/** @param {StepTemplate} offer @param {string} query @param {number} nodes @returns {TemplateMatch|null} */
 function matchTemplate(offer, query, nodes) {
   /** @type {PlaceholderValues} */
   const values = {}
   let remaining = query
-  let open = false
+  let incomplete = false
   for (const [i, name] of splitTemplate(offer).entries()) {
     if (i % 2 === 0) continue
     const placeholder = findPlaceholder(name)
     const found = valuePattern(placeholder).exec(remaining)
     if (found) remaining = remaining.replace(found[0], ' ')
-    open ||= !found
+    incomplete ||= !found
     values[name] = found ? normalizeValue(placeholder, found[1]) : defaultValue(placeholder, nodes)
   }
   const keywords = tokenize(`${offer.says} ${offer.text} ${offer.words ?? ''}`)
   const fits = tokenize(remaining).every(
     word => STOP_WORDS.has(word) || keywords.some(candidate => candidate.startsWith(word)),
   )
-  return fits ? { template: offer, values, incomplete: open } : null
+  return fits ? { template: offer, values, incomplete: incomplete } : null
 }
 
 /** @param {string} text */
 const tokenize = text => text.toLowerCase().match(/[\p{L}\d-]+/gu) ?? []
 
-/** @param {Blank} blank */
+/** @param {Placeholder} blank */
 function valuePattern({ kind, choices = [] }) {
   if (kind === 'choice') return new RegExp(`\\b(${[...choices].sort((a, b) => b.length - a.length).join('|')})\\b`, 'i')
   return kind === 'text' ? /$^(.)/ : VALUE_PATTERNS[kind]
 }
 
-/** @param {Blank} blank @param {string} query */
+/** @param {Placeholder} blank @param {string} query */
 function normalizeValue({ kind, choices = [] }, query) {
   if (kind === 'choice') return choices.find(candidate => candidate.toLowerCase() === query.toLowerCase()) ?? query
   return kind === 'node' || kind === 'new' ? `N-${query}` : query.trim()
 }
 
-/** @param {Blank} blank @param {number} nodes */
+/** @param {Placeholder} blank @param {number} nodes */
 function defaultValue({ kind, start }, nodes) {
   if (kind === 'new') return `N-${nodes + 1}`
   return kind === 'node' && Number(start.slice(2)) > nodes ? `N-${nodes}` : start
@@ -84,7 +86,7 @@ function defaultValue({ kind, start }, nodes) {
 
 /**
  * Returns the YAML for a step, with the template's placeholders filled in.
- * @param {Offer} offer
+ * @param {StepTemplate} offer
  * @param {PlaceholderValues} values
  */
 export function stepYaml({ text }, values) {

@@ -15,20 +15,22 @@ const TABS = { outline: 'Outline', text: 'YAML', run: 'Preview' }
  * @param {Editor} editor
  * @param {boolean} phone  true on a phone, where the preview is a tab and the file commands share one menu
  */
-export function toolbar(editor, phone) {
+export function renderToolbar(editor, phone) {
   const { scenarioText, tab } = editor
   const { errors, canUndo, hasProblems } = scenarioText
   const status = statusText(scenarioText)
   return h(
     'div',
     { class: 'editor-bar', key: 'bar' },
-    h('h2', { class: 'unseen' }, 'Write a scenario'),
+    h('h2', { class: 'visually-hidden' }, 'Write a scenario'),
     segmentedControl('Editor view', phone ? TABS : { outline: TABS.outline, text: TABS.text }, tab, selected =>
       editor.switchTab(selected),
     ),
     h('p', { class: `grow small ${hasProblems ? 'warn' : 'muted'}`, role: 'status', title: status }, status),
     tab === 'outline' &&
-      toolbarButton(editor, 'Undo', canUndo ? '' : 'There is no outline change to undo', () => scenarioText.undo()),
+      renderToolbarButton(editor, 'Undo', canUndo ? '' : 'There is no outline change to undo', () =>
+        scenarioText.undo(),
+      ),
     h(
       'button',
       {
@@ -41,7 +43,7 @@ export function toolbar(editor, phone) {
       icon('down'),
     ),
     !phone &&
-      toolbarButton(
+      renderToolbarButton(
         editor,
         'Download',
         '',
@@ -49,18 +51,18 @@ export function toolbar(editor, phone) {
         'Download the scenario as a YAML file',
       ),
     !phone &&
-      toolbarButton(
+      renderToolbarButton(
         editor,
         'Table',
         tableUnavailableReason(scenarioText),
         () => void downloadTable(editor),
         'Download the trace table, which raftplay verify compares with the scenario’s output',
       ),
-    toolbarButton(
+    renderToolbarButton(
       editor,
       'Play',
       errors.length > 0 ? 'Fix the listed errors first' : '',
-      () => void play(editor),
+      () => void startInteractiveRun(editor),
       'Start an interactive run of this scenario',
       true,
     ),
@@ -68,7 +70,7 @@ export function toolbar(editor, phone) {
 }
 
 /** @param {Editor} editor */
-async function play(editor) {
+async function startInteractiveRun(editor) {
   if (await editor.flushEdits()) await editor.app.startSession({ source: editor.scenarioText.text })
 }
 
@@ -80,7 +82,7 @@ async function play(editor) {
  * @param {string} [tooltip]
  * @param {boolean} [primary]
  */
-function toolbarButton(editor, label, disabledReason, run, tooltip, primary) {
+function renderToolbarButton(editor, label, disabledReason, run, tooltip, primary) {
   const onclick = () => (disabledReason ? editor.app.showToast(`${disabledReason}.`, 'warn') : run())
   return h(
     'button',

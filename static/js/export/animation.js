@@ -13,7 +13,7 @@ import { drawArrow, drawLabel, drawText, roundToTenth } from '../diagram/draw-sh
 import { TOP_PADDING } from '../diagram/scene.js'
 import { Keyframes } from './keyframes.js'
 import { element as make } from './markup.js'
-import { OVERHANG } from './excerpt.js'
+import { LINE_OVERHANG } from './excerpt.js'
 import { wrapText } from './text-width.js'
 import { mergeFrames } from './merge-frames.js'
 import { buildCaption, getCaptionIndex } from '../model/captions.js'
@@ -21,14 +21,14 @@ import { buildCaption, getCaptionIndex } from '../model/captions.js'
 /** The caption's font size in pixels, and its line height as a multiple of that size. */
 const CAPTION_FONT_SIZE = 14.5
 const CAPTION_LINE_HEIGHT = 1.35
-/** The number of pixels of the next row that are already visible. */
+/** The height, in pixels, of the sliver of the next row that shows before the row is revealed. */
 const NEXT_ROW_PEEK = 4
 
 export class AnimatedPicture {
   #excerpt
   /** @type {AnimationStep[]} */
   #steps
-  #end
+  #loopDuration
   #keyframes
   /** @type {{from: number, to: number, lines: string[]}[]} */
   #captions
@@ -45,8 +45,12 @@ export class AnimatedPicture {
     if (problem) throw new RangeError(`${problem}; choose a section or a different range, or export a static image`)
     this.#excerpt = excerpt
     this.#steps = steps
-    this.#end = end
-    this.#keyframes = new Keyframes(cssPrefix(excerpt), { begin: FINAL_HOLD_MS + REWIND_MS, end, travel: TRAVEL_MS })
+    this.#loopDuration = end
+    this.#keyframes = new Keyframes(cssPrefix(excerpt), {
+      startTime: FINAL_HOLD_MS + REWIND_MS,
+      loopDuration: end,
+      travelDuration: TRAVEL_MS,
+    })
     const { m } = excerpt
     const captioned = steps.filter(step => step.caption)
     this.#captions = captioned.map(({ doneTime, caption }, i) => ({
@@ -69,14 +73,14 @@ export class AnimatedPicture {
   /**
    * Draws the diagram so that its rows appear one at a time.
    * @param {Scene} scene
-   * @param {SvgNode[]} handles  The handles of the messages that are pending at the end.
+   * @param {SvgNode[]} handles  The icons of the messages that are still pending at the end of the animation.
    * @returns {SvgNode[]}
    */
   drawScene(scene, handles) {
     const { m, journal } = this.#excerpt
     const rows = this.#steps.map((step, i) => {
       /** @param {SvgNode[]} parts */
-      const showAfterStep = parts => this.#keyframes.showDuring([[step.doneTime, this.#end]], parts)
+      const showAfterStep = parts => this.#keyframes.showDuring([[step.doneTime, this.#loopDuration]], parts)
       /** @param {number} id  The message ID. @param {SvgNode[]} parts */
       const wipeInMessage = (id, parts) =>
         i
@@ -87,8 +91,8 @@ export class AnimatedPicture {
             )
           : parts
       /** @param {{y: number}} shape */
-      const isInStep = ({ y }) => this.#stepAt(y) === i
-      const lifelines = scene.lifelines.filter(l => this.#stepAt(l.from - 1) === i) // Subtract 1 because a lifeline that continues from above starts exactly on the row boundary.
+      const isInStep = ({ y }) => this.#findStepAtY(y) === i
+      const lifelines = scene.lifelines.filter(l => this.#findStepAtY(l.from - 1) === i) // Subtract 1 because a lifeline that continues from above starts exactly on the row boundary.
       const annotations = { labels: [], marks: scene.marks.filter(isInStep), tags: scene.tags.filter(isInStep) }
       return {
         lifelines: showAfterStep(drawLifelines(make, lifelines, m)),
@@ -103,7 +107,7 @@ export class AnimatedPicture {
       ...rows.flatMap(row => row.arrows),
       ...rows.flatMap(row => [...row.labels, ...row.annotations]),
       ...drawBands(make, scene, m),
-      ...this.#keyframes.showDuring([[this.#steps[this.#steps.length - 1].doneTime, this.#end]], handles),
+      ...this.#keyframes.showDuring([[this.#steps[this.#steps.length - 1].doneTime, this.#loopDuration]], handles),
     ]
   }
 
@@ -111,7 +115,7 @@ export class AnimatedPicture {
    * @param {number} y
    * @returns {number} the index of the step that reveals the content at `y`, clamped to the first and last steps
    */
-  #stepAt(y) {
+  #findStepAtY(y) {
     const row = Math.floor((y - TOP_PADDING) / this.#excerpt.m.rowHeight)
     return Math.min(Math.max(row - this.#steps[0].row, 0), this.#steps.length - 1)
   }
@@ -123,20 +127,20 @@ export class AnimatedPicture {
    */
   drawFooter({ bottom: y, cardsBottom, drawBackgroundFrom, drawNodes }) {
     const { m, top, bottom, showsPending } = this.#excerpt
-    const lowest = bottom + (showsPending ? 0 : OVERHANG)
+    const lowest = bottom + (showsPending ? 0 : LINE_OVERHANG)
     const slides = this.#steps.map(({ row, startTime }, i) => ({
       time: i ? startTime : FINAL_HOLD_MS,
       duration: i ? ROW_REVEAL_MS : REWIND_MS,
       y: i < this.#steps.length - 1 ? roundToTenth(TOP_PADDING + (row + 1) * m.rowHeight + NEXT_ROW_PEEK - lowest) : 0,
     }))
-    const future = { nowY: roundToTenth(y), bottom: roundToTenth(cardsBottom + bottom - top), nodes: m.nodes }
+    const pendingArea = { nowY: roundToTenth(y), bottom: roundToTenth(cardsBottom + bottom - top), nodes: m.nodes }
     /** @param {number} i @returns {[number, number]} */
-    const timeOf = i => [this.#steps[i].doneTime, this.#steps[i + 1]?.doneTime ?? this.#end]
+    const timeOf = i => [this.#steps[i].doneTime, this.#steps[i + 1]?.doneTime ?? this.#loopDuration]
     const footer = this.#keyframes.slide(slides, [
       drawBackgroundFrom(y),
       ...this.#keyframes.showDuring(
         [[FINAL_HOLD_MS, this.#steps[this.#steps.length - 1].doneTime]],
-        drawPendingArea(make, future, m),
+        drawPendingArea(make, pendingArea, m),
       ),
       ...this.#drawCaptions(y),
       ...mergeFrames(
@@ -164,7 +168,7 @@ export class AnimatedPicture {
         this.#keyframes.showDuring(
           [[from, to]],
           lines.map((text, i) =>
-            drawText(make, text, this.#captionX, y + 6 * m.scale + (i + 0.5) * line, size, { fill: '--ink' }),
+            drawText(make, text, this.#captionX, y + 6 * m.scale + (i + 0.5) * line, size, { fill: '--text' }),
           ),
         ),
       ),

@@ -19,8 +19,8 @@ import { estimateTextWidth, truncateText } from './text-width.js'
 /** The maximum number of rows in an image. A taller image would be unreadable. @internal */
 export const MAX_ROWS = 2000
 
-/** The distance that lines extend above and below the excerpt, in pixels. */
-export const OVERHANG = 16
+/** The distance, in pixels, that lifelines and arrows extend above and below the exported rows. */
+export const LINE_OVERHANG = 16
 
 /**
  * @param {Journal} journal @param {PictureOptions} options
@@ -39,7 +39,7 @@ export function resolveEventRange(journal, { section, from, to, cursor }) {
 }
 
 /**
- * @param {Journal} journal @param {PictureOptions} options @param {number} width @param {import('../diagram/metrics.js').Measure} measure
+ * @param {Journal} journal @param {PictureOptions} options @param {number} width @param {import('../diagram/metrics.js').TextMeasurer} measure
  */
 export function selectExcerpt(journal, options, width, measure) {
   const range = resolveEventRange(journal, options)

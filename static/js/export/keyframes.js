@@ -14,9 +14,9 @@ const CLIP_INSET = '-9px'
 
 export class Keyframes {
   #prefix
-  #begin
-  #end
-  #travel
+  #startTime
+  #loopDuration
+  #travelDuration
   /**
    * The generated CSS classes, keyed by their animation so that identical ones are shared.
    * @type {Map<string, {name: string, frames: string, extraCss: string}>}
@@ -26,14 +26,14 @@ export class Keyframes {
   /**
    * @param {string} prefix  A prefix for class and keyframe names, which keeps several images on one page
    *   independent.
-   * @param {{begin: number, end: number, travel: number}} times  Times in milliseconds. The loop shows the final
-   *   state until `begin`, and `travel` is the duration of a message's wipe-in.
+   * @param {{startTime: number, loopDuration: number, travelDuration: number}} times  Times in milliseconds. The loop shows the final
+   *   state until `begin` and restarts at `end`. `travel` is the time that a message arrow takes to appear.
    */
-  constructor(prefix, { begin, end, travel }) {
+  constructor(prefix, { startTime: begin, loopDuration: end, travelDuration: travel }) {
     this.#prefix = prefix
-    this.#begin = begin
-    this.#end = end
-    this.#travel = travel
+    this.#startTime = begin
+    this.#loopDuration = end
+    this.#travelDuration = travel
   }
 
   /**
@@ -57,7 +57,9 @@ export class Keyframes {
    */
   wipeIn(time, direction, parts) {
     const wipeCss = `,${this.#prefix}${direction > 0 ? 'R' : 'L'};animation-delay:0s,${time / 1000}s`
-    return parts.length ? [this.#wrapAnimated(parts, this.#visibilityFrames([[time, this.#end]]), wipeCss)] : []
+    return parts.length
+      ? [this.#wrapAnimated(parts, this.#visibilityFrames([[time, this.#loopDuration]]), wipeCss)]
+      : []
   }
 
   /**
@@ -80,10 +82,10 @@ export class Keyframes {
     const classes = [...this.#classes.values()]
     const wipeKeyframes = (/** @type {string} */ direction, /** @type {string} */ covered) =>
       `@keyframes ${this.#prefix}${direction}{0%{clip-path:inset(${covered});animation-timing-function:ease-in-out}` +
-      `${this.#toPercent(this.#travel)},to{clip-path:inset(${CLIP_INSET})}}`
+      `${this.#toPercent(this.#travelDuration)},to{clip-path:inset(${CLIP_INSET})}}`
     const rules = [
       '@media screen and (prefers-reduced-motion:no-preference){',
-      `${all}{animation:${this.#end / 1000}s step-end infinite}`,
+      `${all}{animation:${this.#loopDuration / 1000}s step-end infinite}`,
       ...classes.map(({ name, extraCss }) => `.${name}{animation-name:${name}${extraCss}}`),
       '}',
       ...classes.map(({ name, frames }) => `@keyframes ${name}{${frames}}`),
@@ -97,10 +99,10 @@ export class Keyframes {
   }
 
   /** @param {number} time @returns {string} "12.5%" */
-  #toPercent = time => `${Math.round((time / this.#end) * 1e4) / 100}%`
+  #toPercent = time => `${Math.round((time / this.#loopDuration) * 1e4) / 100}%`
 
   /** Reports whether the last time range extends to the end of the loop. @param {TimeRange[]} spans */
-  #isVisibleAtEnd = spans => spans[spans.length - 1][1] >= this.#end
+  #isVisibleAtEnd = spans => spans[spans.length - 1][1] >= this.#loopDuration
 
   /** @param {TimeRange[]} spans @returns {string} the visibility keyframes, or '' if the elements are always visible */
   #visibilityFrames(spans) {
@@ -112,10 +114,10 @@ export class Keyframes {
         frames += `${this.#toPercent(time)}{visibility:${nextVisible ? 'visible' : 'hidden'}}`
       visible = nextVisible
     }
-    if (spans[0][0] > this.#begin) setVisible(this.#begin, false)
+    if (spans[0][0] > this.#startTime) setVisible(this.#startTime, false)
     spans.forEach(([from, to], i) => {
       setVisible(from, true)
-      if (to < this.#end && to !== spans[i + 1]?.[0]) setVisible(to, false)
+      if (to < this.#loopDuration && to !== spans[i + 1]?.[0]) setVisible(to, false)
     })
     return frames
   }

@@ -88,7 +88,7 @@ function termItems({ lifelines, tags: all }, state, m) {
  * @param {string} text
  * @param {ReturnType<typeof tagStyle>} style
  * @param {Metrics} m
- * @returns {LegendItem} a legend entry that consists of a labeled chip with no separate caption
+ * @returns {LegendItem} a legend entry whose text is inside a colored badge instead of beside a symbol
  */
 function chipItem(text, style, m) {
   const w = Math.ceil(m.measure(text, m.smallFontSize, 600)) + 14
@@ -246,7 +246,7 @@ export function drawLegend(scene, state, m, top) {
   const elements = [
     make('path', {
       d: `M${margin} ${roundToTenth(top + 6)}H${m.width - margin}`,
-      stroke: '--line',
+      stroke: '--border',
       'stroke-width': 1,
       fill: 'none',
     }),
@@ -256,7 +256,7 @@ export function drawLegend(scene, state, m, top) {
     const itemWidth = w + (text ? 7 + Math.ceil(m.measure(text, m.smallFontSize)) : 0)
     if (x > margin && x + itemWidth > m.width - margin) [x, y] = [margin, y + line]
     elements.push(...draw(x, y))
-    if (text) elements.push(drawText(make, text, x + w + 7, y, m.smallFontSize, { fill: '--ink' }))
+    if (text) elements.push(drawText(make, text, x + w + 7, y, m.smallFontSize, { fill: '--text' }))
     x += itemWidth + ITEM_GAP
   }
   return { elements, height: y + line * 0.65 - top }

@@ -26,7 +26,7 @@ const isVisible = e => typeof e === 'string' || e.name !== 'rect' || e.attribute
 
 /**
  * @param {SvgNode | string} e
- * @param {Record<string, string>} colors  The theme's colors, which replace attribute values such as "--ink".
+ * @param {Record<string, string>} colors  The theme's colors, which replace attribute values such as "--text".
  * @returns {string}
  */
 export function serializeSvg(e, colors) {

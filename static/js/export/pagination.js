@@ -8,7 +8,7 @@ const ROW_HEIGHT = 30
 /** The minimum number of rows worth starting on a partly filled page. */
 const MIN_ROWS_PER_PAGE = 4
 /** The factor by which the last image may be shrunk to avoid an extra page. */
-const MAX_SHRINK = 1.15
+const MAX_SHRINK_FACTOR = 1.15
 
 /** @param {number} nodes @returns {number} the image width, in pixels, at which text is legible in print */
 export const printWidth = nodes => Math.max(720, 140 + 115 * nodes)
@@ -29,7 +29,7 @@ export function drawPages(journal, options, pageHeight, firstPageHeight, maxPage
   rows.refold({ seq: to, required: [from, ...violations.map(violation => violation.event)] })
   const last = rows.rowOf(to)
   /** @param {number} row @param {number} end */
-  const draw = (row, end) => {
+  const drawRowRange = (row, end) => {
     const range = { from: Math.max(from, rows.firstEvent(row)), to: end < last ? rows.lastEvent(end) : to }
     return drawPicture(journal, { ...options, ...range, cursor: end < last ? undefined : to })
   }
@@ -44,14 +44,14 @@ export function drawPages(journal, options, pageHeight, firstPageHeight, maxPage
   ) {
     /** @param {number} height */
     const lastRowFitting = height => row + Math.max(0, Math.floor((height - overhead) / ROW_HEIGHT) - 1)
-    let end = lastRowFitting(availableHeight * MAX_SHRINK) < last ? lastRowFitting(availableHeight) : last
-    let svg = draw(row, end)
+    let end = lastRowFitting(availableHeight * MAX_SHRINK_FACTOR) < last ? lastRowFitting(availableHeight) : last
+    let svg = drawRowRange(row, end)
     for (
       let overflow = 0;
-      end > row && (overflow = parseSvgSize(svg).height - availableHeight * (end < last ? 1 : MAX_SHRINK)) > 0;
+      end > row && (overflow = parseSvgSize(svg).height - availableHeight * (end < last ? 1 : MAX_SHRINK_FACTOR)) > 0;
     ) {
       end = Math.max(row, end - Math.ceil(overflow / ROW_HEIGHT))
-      svg = draw(row, end)
+      svg = drawRowRange(row, end)
     }
     if (end < last) overhead = parseSvgSize(svg).height - (end - row + 1) * ROW_HEIGHT
     if (availableHeight < pageHeight && end < last && end - row + 1 < MIN_ROWS_PER_PAGE) continue

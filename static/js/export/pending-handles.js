@@ -1,5 +1,5 @@
 /**
- * Draws the pending messages below the now line of an exported image.
+ * Draws the pending messages at the bottom of an exported diagram.
  *
  * @typedef {import('../model/journal.js').Journal} Journal
  * @typedef {import('../model/types.js').State} State
@@ -13,7 +13,7 @@ import { messageFamily } from '../model/format.js'
 import { element as make } from './markup.js'
 
 /**
- * Draws the handles of the pending messages and the label of the now line.
+ * Draws an icon for each pending message, and the "now" label above them.
  * @param {Scene} scene
  * @param {{m: Metrics, cursor: number, journal: Journal, state: State}} view
  * @returns {SvgNode[]}
@@ -22,7 +22,7 @@ export function drawPendingHandles(scene, { m, cursor, journal, state }) {
   const time = state.t ? ` · ${Math.round(state.t)} ms` : ''
   const text = `${cursor < journal.length ? `event ${cursor}` : 'now'}${time}`
   const w = Math.ceil(m.measure(text, m.smallFontSize, 600)) + 18
-  const style = { rect: { fill: '--accent' }, text: { fill: '--accent-ink', 'font-weight': 600 } }
+  const style = { rect: { fill: '--accent' }, text: { fill: '--on-accent', 'font-weight': 600 } }
   const omittedLabel = scene.omittedCount
     ? [
         drawText(make, `and ${scene.omittedCount} more pending`, m.width / 2, scene.omittedY, m.fontSize, {

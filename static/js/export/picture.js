@@ -22,9 +22,10 @@
  * @property {boolean} [unfolded]  Whether to show idle heartbeat rounds in full instead of folding them.
  * @property {{invariant: string, event: number}[]} [violations]
  * @property {{lemma: string, event: number}[]} [warnings]
- * @property {import('../diagram/metrics.js').Measure} [measure]
+ * @property {import('../diagram/metrics.js').TextMeasurer} [measure]
  *
- * @typedef {object} FooterLayout  The geometry and drawing callbacks for the area below the diagram.
+ * @typedef {object} FooterLayout  The geometry and drawing callbacks for the area below the diagram, which holds
+ *   the captions and a summary card for each node.
  * @property {number} bottom  The y coordinate of the bottom of the diagram.
  * @property {number} cardsBottom  The y coordinate of the bottom of the node cards.
  * @property {(y: number) => SvgNode} drawBackgroundFrom  Draws a background rectangle from `y` to the bottom of the image.
@@ -41,7 +42,7 @@ import { drawText, roundToTenth } from '../diagram/draw-shapes.js'
 import { layoutDiagram } from '../diagram/layout.js'
 import { nonVoterStatus } from '../model/membership.js'
 import { drawHeaders, drawNodeCards, headersHeight, nodeCardsHeight } from './node-cards.js'
-import { OVERHANG, cropScene, describeExcerpt, selectExcerpt } from './excerpt.js'
+import { LINE_OVERHANG, cropScene, describeExcerpt, selectExcerpt } from './excerpt.js'
 import { drawLegend } from './legend.js'
 import { element as make, serializeSvg } from './markup.js'
 import { AnimatedPicture } from './animation.js'
@@ -67,15 +68,15 @@ export function drawPicture(journal, options = {}) {
   if (!THEMES[theme]) throw new RangeError(`unknown theme "${theme}" (expected light or dark)`)
   const view = selectExcerpt(journal, options, Math.round(width), measure)
   const { m, showsPending } = view
-  const renderer = options.animate ? new AnimatedPicture(view) : staticRenderer(view)
+  const renderer = options.animate ? new AnimatedPicture(view) : createStaticRenderer(view)
   const scene = layoutDiagram(view)
   const cropped = cropScene(scene, view)
   const violations = (options.violations ?? []).filter(
     violation => violation.event >= view.from && violation.event <= view.to,
   )
   const header = drawTitle(title, describeExcerpt(view), violations, m)
-  const top = header.height + headersHeight(m) + (view.top ? OVERHANG : 0)
-  const bottom = top + view.bottom - view.top + (showsPending ? 0 : OVERHANG)
+  const top = header.height + headersHeight(m) + (view.top ? LINE_OVERHANG : 0)
+  const bottom = top + view.bottom - view.top + (showsPending ? 0 : LINE_OVERHANG)
   const cardsBottom = bottom + renderer.height + nodeCardsHeight(m)
   const legend = options.legend ? drawLegend(cropped, view.state, m, cardsBottom) : { elements: [], height: 0 }
   const height = Math.ceil(cardsBottom + legend.height)
@@ -92,7 +93,7 @@ export function drawPicture(journal, options = {}) {
   }
   /** @param {number} y */
   const drawBackgroundFrom = y => drawBackgroundRect(y, height - y, m)
-  const document = make(
+  const svgRoot = make(
     'svg',
     {
       xmlns: 'http://www.w3.org/2000/svg',
@@ -120,7 +121,7 @@ export function drawPicture(journal, options = {}) {
     ...drawHeaders(view.startState, m, header.height, contextFor(view.startState)),
     ...legend.elements,
   )
-  return `${serializeSvg(document, THEMES[theme])}\n`
+  return `${serializeSvg(svgRoot, THEMES[theme])}\n`
 }
 
 /**
@@ -128,7 +129,7 @@ export function drawPicture(journal, options = {}) {
  * @param {import('./excerpt.js').Excerpt} excerpt
  * @returns {PictureRenderer}
  */
-const staticRenderer = ({ m, to }) => ({
+const createStaticRenderer = ({ m, to }) => ({
   height: 0,
   drawScene: (scene, handles) => [
     ...drawScene(make, scene, m, { cursorRow: -1, selected: 0, explaining: false }),
@@ -160,7 +161,7 @@ function drawTitle(title, subtitle, violations, m) {
   if (title) {
     elements.push(
       drawText(make, truncateText(title, maxWidth, large, 600), 14, height + large * 0.8, large, {
-        fill: '--ink',
+        fill: '--text',
         'font-weight': 600,
       }),
     )

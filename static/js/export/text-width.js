@@ -1,7 +1,7 @@
 /**
  * Estimates text widths without a DOM. The estimates are upper bounds, so the text fits in any of the page's fonts.
  *
- * @typedef {import('../diagram/metrics.js').Measure} Measure
+ * @typedef {import('../diagram/metrics.js').TextMeasurer} TextMeasurer
  */
 
 /**
@@ -19,7 +19,7 @@ const ASCII_WIDTHS = (
 const BOLD_FACTOR = 1.18
 const MIDDLE_DOT = 0xb7
 
-/** @type {Measure} */
+/** @type {TextMeasurer} */
 export function estimateTextWidth(text, size, weight = 400) {
   let width = 0
   for (const char of text) width += charWidth(/** @type {number} */ (char.codePointAt(0)))

@@ -91,7 +91,7 @@ class CommandDialog extends Dialog {
       ),
       h(
         'fieldset',
-        { class: 'plain' },
+        { class: 'unstyled' },
         h('legend', { class: 'small muted' }, 'Hold for manual delivery'),
         h(
           'div',

@@ -99,4 +99,4 @@ class EditStateDialog extends Dialog {
     return this.app.act(action).then(done => done !== null)
   }
 }
-defineComponent('rp-edit-dialog', EditStateDialog)
+defineComponent('rp-edit-state-dialog', EditStateDialog)

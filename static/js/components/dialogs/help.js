@@ -57,7 +57,7 @@ class HelpDialog extends Dialog {
 const renderShortcuts = () =>
   h(
     'div',
-    { class: 'key-lists', key: 'keys' },
+    { class: 'shortcut-groups', key: 'keys' },
     SHORTCUTS.map(group =>
       h(
         'section',
@@ -65,7 +65,7 @@ const renderShortcuts = () =>
         h('h3', null, group.title),
         h(
           'dl',
-          { class: 'keys' },
+          { class: 'shortcuts' },
           group.keys.map(([key, description]) => [
             h(
               'dt',
@@ -82,8 +82,8 @@ const renderShortcuts = () =>
 const renderGlossary = () =>
   h(
     'dl',
-    { class: 'fields', key: 'words' },
+    { class: 'fields', key: 'text' },
     GLOSSARY.map(({ name, definition: says, section }) => [h('dt', null, name), h('dd', null, `${says} ${section}`)]),
   )
 
-defineComponent('rp-keys-dialog', HelpDialog)
+defineComponent('rp-help-dialog', HelpDialog)

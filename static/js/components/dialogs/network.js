@@ -12,11 +12,12 @@ import { nodeName } from '../../model/names.js'
 import { toSentence } from '../../model/format.js'
 
 /**
- * Converts group assignments to one node bitmask per non-empty group. Bit 1 stands for N-1.
+ * Converts group assignments to one bitmask of nodes per non-empty group. Bit i is set if the node with ID i is in
+ * the group.
  * @param {number[]} groups  the group number (1 to 3) of each node, in node order
  * @returns {number[]}
  */
-function groupMasks(groups) {
+function toGroupBitmasks(groups) {
   return [1, 2, 3]
     .map(group => groups.reduce((set, assigned, i) => (assigned === group ? set | (1 << (i + 1)) : set), 0))
     .filter(set => set > 0)
@@ -45,10 +46,10 @@ function initialGroups(state) {
  * @param {string} holdLabel
  * @param {string} dropLabel
  */
-function holdOrDropChoice(dialog, holdLabel, dropLabel) {
+function renderHoldOrDropChoice(dialog, holdLabel, dropLabel) {
   return h(
     'fieldset',
-    { class: 'plain' },
+    { class: 'unstyled' },
     h('legend', { class: 'small muted' }, 'Blocked messages'),
     [true, false].map(keep =>
       h(
@@ -81,7 +82,7 @@ class IsolateDialog extends Dialog {
   }
 
   renderBody() {
-    return [holdOrDropChoice(this, 'Hold them until the node reconnects', 'Drop them')]
+    return [renderHoldOrDropChoice(this, 'Hold them until the node reconnects', 'Drop them')]
   }
 
   submit() {
@@ -104,7 +105,7 @@ class RejoinDialog extends Dialog {
   }
 
   renderBody() {
-    return [holdOrDropChoice(this, 'Release them for delivery', 'Drop them')]
+    return [renderHoldOrDropChoice(this, 'Release them for delivery', 'Drop them')]
   }
 
   submit() {
@@ -115,7 +116,7 @@ class RejoinDialog extends Dialog {
 }
 defineComponent('rp-rejoin-dialog', RejoinDialog)
 
-const LINK_LABELS = { open: 'up', holds: 'held', cut: 'cut' }
+const LINK_LABELS = { open: 'up', holding: 'held', cut: 'cut' }
 
 class NetworkDialog extends Dialog {
   static watchedKeys = /** @type {(keyof import('../../app/store.js').View)[]} */ (['cursor', 'revision', 'branch'])
@@ -185,13 +186,13 @@ class NetworkDialog extends Dialog {
           ),
         ),
       ),
-      holdOrDropChoice(this, 'Hold them until the partition heals', 'Drop them'),
+      renderHoldOrDropChoice(this, 'Hold them until the partition heals', 'Drop them'),
       h(
         'div',
         { class: 'row' },
         button(
           'Partition',
-          { do: 'partition', groups: groupMasks(this.groups), ...(this.keep ? { keep: true } : {}) },
+          { do: 'partition', groups: toGroupBitmasks(this.groups), ...(this.keep ? { keep: true } : {}) },
           blockedReason || (new Set(this.groups).size < 2 ? 'all nodes are in the same group' : ''),
         ),
       ),
@@ -231,7 +232,7 @@ class NetworkDialog extends Dialog {
             ids.map(to => {
               if (from === to) return h('td', { class: 'muted' }, '·')
               const linkState = linkStatus(state, from, to)
-              const status = linkState === CUT ? 'cut' : linkState === HOLDING ? 'holds' : 'open'
+              const status = linkState === CUT ? 'cut' : linkState === HOLDING ? 'holding' : 'open'
               /** @type {import('../../model/types.js').Action} */
               const action = { do: linkState ? 'mend' : 'cut', node: from, to, ...(this.keep ? { keep: true } : {}) }
               return h(

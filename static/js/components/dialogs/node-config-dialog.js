@@ -3,7 +3,7 @@
 import { h } from '../vdom.js'
 import { Dialog } from '../dialog.js'
 import { defineComponent } from '../component.js'
-import { nodeConfigForm } from './node-config-form.js'
+import { renderNodeConfigForm } from './node-config-form.js'
 import { nodeName } from '../../model/names.js'
 import { parseNodeOverrides } from '../../model/node-config.js'
 
@@ -45,7 +45,7 @@ class NodeConfigDialog extends Dialog {
         { class: 'small muted' },
         'Empty fields use the cluster’s settings. A new timeout takes effect the next time the timer starts.',
       ),
-      nodeConfigForm(this.overrides, this.state.config, change),
+      renderNodeConfigForm(this.overrides, this.state.config, change),
       Object.keys(this.overrides).length > 0 &&
         h('button', { class: 'btn', onclick: () => change({}) }, 'Remove all overrides'),
     ]
@@ -55,4 +55,4 @@ class NodeConfigDialog extends Dialog {
     return this.app.act({ do: 'set', node: this.args.node, own: this.overrides }).then(done => done !== null)
   }
 }
-defineComponent('rp-own-dialog', NodeConfigDialog)
+defineComponent('rp-node-config-dialog', NodeConfigDialog)

@@ -29,7 +29,7 @@ function clusterDefaults(config) {
  * @param {Config} config  the cluster's configuration
  * @param {(overrides: NodeOverrides) => void} onChange
  */
-export function nodeConfigForm(overrides, config, onChange) {
+export function renderNodeConfigForm(overrides, config, onChange) {
   const defaults = clusterDefaults(config)
   const [defaultMin, defaultMax] = defaults.election
   /** @param {Partial<NodeOverrides>} values */
@@ -94,7 +94,7 @@ export function nodeConfigForm(overrides, config, onChange) {
         set({ clockDrift }),
       ),
     ),
-    ruleOverrides(overrides.rules ?? {}, config, rules => set({ rules })),
+    renderRuleOverrides(overrides.rules ?? {}, config, rules => set({ rules })),
   ]
 }
 
@@ -103,10 +103,10 @@ export function nodeConfigForm(overrides, config, onChange) {
  * @param {Config} config @param {string} chosen  the name of the selected node
  * @param {(values: {selectedNode: string}|{each: Record<string, NodeOverrides>}) => void} onChange
  */
-export function nodeOverridesSection(config, chosen, onChange) {
+export function renderNodeOverridesSection(config, chosen, onChange) {
   const names = Array.from({ length: config.nodes || 0 }, (_, i) => nodeName(i + 1))
   const selected = names.includes(chosen) ? chosen : names[0]
-  const { [selected]: undefined = {}, ...rest } = config.each ?? {}
+  const { [selected]: selectedOverrides = {}, ...rest } = config.each ?? {}
   const changed = names.filter(name => config.each?.[name])
   return h(
     'details',
@@ -131,7 +131,7 @@ export function nodeOverridesSection(config, chosen, onChange) {
           names.map(name => h('option', { value: name }, name)),
         ),
       ),
-      nodeConfigForm(undefined, config, updated =>
+      renderNodeConfigForm(selectedOverrides, config, updated =>
         onChange({ each: Object.keys(updated).length ? { ...rest, [selected]: updated } : rest }),
       ),
     ),
@@ -167,13 +167,13 @@ function withoutDefaults(overrides, config) {
  * @param {Config} config
  * @param {(rules: Record<string, boolean>) => void} onChange
  */
-function ruleOverrides(rules, config, onChange) {
+function renderRuleOverrides(rules, config, onChange) {
   const names = Object.keys(rules)
   return [
     names.length > 0 &&
       h(
         'ul',
-        { class: 'own-rules', 'aria-label': 'Rule overrides' },
+        { class: 'rule-overrides', 'aria-label': 'Rule overrides' },
         names.map(name =>
           h(
             'li',
@@ -183,11 +183,11 @@ function ruleOverrides(rules, config, onChange) {
             h(
               'button',
               {
-                class: 'btn quiet',
+                class: 'btn ghost',
                 onclick: () => onChange(Object.fromEntries(Object.entries(rules).filter(([other]) => other !== name))),
               },
               'Remove override',
-              h('span', { class: 'unseen' }, `: ${ruleLabel(name)}`),
+              h('span', { class: 'visually-hidden' }, `: ${ruleLabel(name)}`),
             ),
           ),
         ),

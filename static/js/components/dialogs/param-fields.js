@@ -6,16 +6,19 @@ import { SIZES } from '../../model/schema-rules.js'
 import { percentInput } from './percent.js'
 
 /** @typedef {import('../../model/node-config.js').ParamName} ParamName */
-/** @typedef {Partial<Record<ParamName, number>>} Sizes */
+/** @typedef {Partial<Record<ParamName, number>>} ParamValues */
 
-/** Replaces the schema's description of clockDrift, which gives the value in thousandths. */
+/**
+ * The help text for clockDrift. It replaces the server's text, which uses thousandths, because the form shows a
+ * percentage.
+ */
 const CLOCK_DRIFT_DESCRIPTION = 'the maximum clock drift that a lease tolerates, in percent'
 
 /**
  * Returns the parameters in `sizes` that are integers and differ from their defaults.
  * @param {Record<ParamName, number>} defaults
- * @param {Sizes} sizes
- * @returns {Sizes}
+ * @param {ParamValues} sizes
+ * @returns {ParamValues}
  */
 export const changedParams = (defaults, sizes) =>
   Object.fromEntries(
@@ -26,12 +29,12 @@ export const changedParams = (defaults, sizes) =>
 
 /**
  * Renders a number input and a description for each protocol parameter.
- * @param {Record<ParamName, number>} defaults @param {Sizes} changed  the parameters that differ from their defaults, which
+ * @param {Record<ParamName, number>} defaults @param {ParamValues} changed  the parameters that differ from their defaults, which
  *   are highlighted
  * @param {number|undefined} entryLimit  the server's limit on entries per AppendEntries
- * @param {(changed: Sizes) => void} onChange
+ * @param {(changed: ParamValues) => void} onChange
  */
-export function paramFields(defaults, changed, entryLimit, onChange) {
+export function renderParamFields(defaults, changed, entryLimit, onChange) {
   const fields = SIZES.map(({ name, least, most, does }) =>
     h(
       'label',

@@ -24,7 +24,7 @@ class ImageExportDialog extends Dialog {
   unfolded = false
   width = 0
   /** The last rendered image: its cache key, SVG source, error message and object URL. */
-  #rendered = { key: '', svg: '', why: '', url: '' }
+  #cachedImage = { key: '', svg: '', why: '', url: '' }
   /** The result of the last clipboard copy, and the cache key of the image that it applies to. */
   #copyStatus = { key: '', words: '' }
   /** The range of events that was visible in the diagram when the dialog opened. */
@@ -41,7 +41,7 @@ class ImageExportDialog extends Dialog {
   }
 
   disconnectedCallback() {
-    URL.revokeObjectURL(this.#rendered.url)
+    URL.revokeObjectURL(this.#cachedImage.url)
     super.disconnectedCallback()
   }
 
@@ -66,23 +66,23 @@ class ImageExportDialog extends Dialog {
     const { branch } = this.app.store
     const { range, theme, legend, unfolded, width, format } = this
     const key = JSON.stringify([range, theme, legend, unfolded, width, format])
-    if (!branch || this.#rendered.key === key) return this.#rendered
-    URL.revokeObjectURL(this.#rendered.url)
-    this.#rendered = { key, svg: '', why: '', url: '' }
+    if (!branch || this.#cachedImage.key === key) return this.#cachedImage
+    URL.revokeObjectURL(this.#cachedImage.url)
+    this.#cachedImage = { key, svg: '', why: '', url: '' }
     try {
-      const svg = drawPicture(branch.journal, this.#options(branch))
+      const svg = drawPicture(branch.journal, this.#buildExportOptions(branch))
       if (format === 'png' && !choosePngScale(parseSvgSize(svg)))
         throw new RangeError('the image is too large for PNG. Choose part of the run, or use SVG')
-      Object.assign(this.#rendered, { svg, url: URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' })) })
+      Object.assign(this.#cachedImage, { svg, url: URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' })) })
     } catch (error) {
       if (!(error instanceof RangeError)) throw error
-      this.#rendered.why = error.message[0].toUpperCase() + error.message.slice(1)
+      this.#cachedImage.why = error.message[0].toUpperCase() + error.message.slice(1)
     }
-    return this.#rendered
+    return this.#cachedImage
   }
 
   /** @param {Branch} branch @returns {PictureOptions} */
-  #options({ info }) {
+  #buildExportOptions({ info }) {
     const { scenario, cursor } = this.state
     const { config } = this.app.store
     const { theme, legend, unfolded, width, range, format } = this
@@ -154,17 +154,17 @@ class ImageExportDialog extends Dialog {
         svg && h('span', { class: 'small muted' }, this.#formatDimensions(svg)),
         svg &&
           'ClipboardItem' in window &&
-          h('button', { class: 'btn', onclick: () => void this.#copy(key, svg) }, 'Copy as PNG'),
+          h('button', { class: 'btn', onclick: () => void this.#copyAsPng(key, svg) }, 'Copy as PNG'),
       ),
       h(
         'div',
-        { class: 'picture', tabindex: 0, role: 'group', 'aria-label': 'Preview' },
+        { class: 'image-preview', tabindex: 0, role: 'group', 'aria-label': 'Preview' },
         url &&
           h('img', {
             key: url,
             src: url,
             decoding: 'async',
-            alt: `Preview: ${this.#rendered.svg.match(/<desc>(.*?)<\/desc>/)?.[1] ?? ''}`,
+            alt: `Preview: ${this.#cachedImage.svg.match(/<desc>(.*?)<\/desc>/)?.[1] ?? ''}`,
           }),
       ),
     ]
@@ -195,7 +195,7 @@ class ImageExportDialog extends Dialog {
    * @param {string} key
    * @param {string} svg
    */
-  async #copy(key, svg) {
+  async #copyAsPng(key, svg) {
     /** @param {string} message */
     const showStatus = message => {
       this.#copyStatus = { key, words: message }
@@ -225,4 +225,4 @@ class ImageExportDialog extends Dialog {
     }
   }
 }
-defineComponent('rp-picture-dialog', ImageExportDialog)
+defineComponent('rp-image-export-dialog', ImageExportDialog)

@@ -10,17 +10,17 @@ import { RULE_KINDS, RULES } from '../../model/schema-rules.js'
  * @param {Record<string, boolean>} changed  the rules that differ from their defaults, which are highlighted
  * @param {(name: string, on: boolean) => void} toggle
  */
-export function ruleSwitches(defaults, changed, toggle) {
+export function renderRuleSwitches(defaults, changed, toggle) {
   return Object.entries(RULE_KINDS).map(([kind, kindDescription]) =>
     h(
       'fieldset',
-      { class: 'plain' },
+      { class: 'unstyled' },
       h('legend', { class: 'small muted' }, kindDescription),
       RULES.filter(rule => rule.kind === kind).map(rule => {
         const on = changed[rule.name] ?? defaults[rule.name] ?? false
         return h(
           'label',
-          { class: 'check top', title: `If turned off: ${rule.without}` },
+          { class: 'check multiline', title: `If turned off: ${rule.without}` },
           h('input', {
             type: 'checkbox',
             '.checked': on,
@@ -49,6 +49,6 @@ export function ruleSwitches(defaults, changed, toggle) {
  * @returns {Record<string, boolean>}
  */
 export function withRuleChange(defaults, changed, name, on) {
-  const { [name]: undefined, ...others } = changed
+  const { [name]: _, ...others } = changed
   return (defaults[name] ?? false) === on ? others : { ...others, [name]: on }
 }

@@ -6,10 +6,10 @@ import { Dialog } from '../dialog.js'
 import { defineComponent } from '../component.js'
 import { isRuleEnabled } from '../rules.js'
 import { PROFILES, RULES } from '../../model/schema-rules.js'
-import { nodeOverridesSection } from './node-config-form.js'
+import { renderNodeOverridesSection } from './node-config-form.js'
 import { percentInput } from './percent.js'
-import { ruleSwitches, withRuleChange } from './rule-switches.js'
-import { changedParams, paramFields } from './param-fields.js'
+import { renderRuleSwitches, withRuleChange } from './rule-switches.js'
+import { changedParams, renderParamFields } from './param-fields.js'
 
 /** @typedef {import('../../net/wire.js').Config} Config */
 /** @typedef {import('../../model/node-config.js').NodeOverrides} NodeOverrides */
@@ -41,7 +41,7 @@ class NewClusterDialog extends Dialog {
   nodes = 3
   profile = 'paper'
   /** The rules that differ from the selected profile. @type {Record<string, boolean>} */
-  rules = {}
+  renderRules = {}
   /** The numeric parameters that differ from the selected profile. @type {Partial<Record<ParamName, number>>} */
   sizes = {}
   autoTimers = false
@@ -113,7 +113,7 @@ class NewClusterDialog extends Dialog {
 
   /** @param {string} name @param {boolean} on */
   #setRule(name, on) {
-    this.rules = withRuleChange(this.#profile.rules, this.rules, name, on)
+    this.renderRules = withRuleChange(this.#profile.rules, this.renderRules, name, on)
   }
 
   renderBody() {
@@ -136,7 +136,8 @@ class NewClusterDialog extends Dialog {
             'select',
             {
               '.value': this.autoTimers ? '1' : '',
-              onchange: (/** @type {any} */ event) => this.#set({ autoTimers: event.currentTarget.value === '1' }),
+              onchange: (/** @type {any} */ event) =>
+                this.#updateFields({ autoTimers: event.currentTarget.value === '1' }),
             },
             h('option', { value: '' }, 'manual'),
             h('option', { value: '1' }, 'automatic'),
@@ -145,7 +146,7 @@ class NewClusterDialog extends Dialog {
         this.#renderNumberField('seed', 'Seed', 0, Number.MAX_SAFE_INTEGER),
       ),
       h('p', { class: 'small muted' }, this.#profile?.about),
-      this.#rules(),
+      this.#renderRules(),
       h(
         'details',
         null,
@@ -160,7 +161,7 @@ class NewClusterDialog extends Dialog {
         this.#renderCheckbox('reorder', 'Allow messages on a link to arrive out of order'),
         this.#renderCheckbox('holdOutgoing', 'Hold messages in the sender’s outbox until they are sent manually'),
       ),
-      nodeOverridesSection(this.#buildConfig(), this.selectedNode, values => this.#set(values)),
+      renderNodeOverridesSection(this.#buildConfig(), this.selectedNode, values => this.#updateFields(values)),
       !this.args.config &&
         h(
           'p',
@@ -172,22 +173,24 @@ class NewClusterDialog extends Dialog {
     ]
   }
 
-  #rules() {
-    const changed = Object.keys(this.rules).length + Object.keys(this.sizes).length
+  #renderRules() {
+    const changed = Object.keys(this.renderRules).length + Object.keys(this.sizes).length
     return h(
       'details',
       null,
       h('summary', null, `Protocol rules${changed ? ` (${changed} changed)` : ''}`),
-      ruleSwitches(this.#profile.rules, this.rules, (name, on) => {
+      renderRuleSwitches(this.#profile.rules, this.renderRules, (name, on) => {
         this.#setRule(name, on)
         this.refresh()
       }),
-      paramFields(this.#profile.sizes, this.sizes, this.state.limits.entries, sizes => this.#set({ sizes })),
+      renderParamFields(this.#profile.sizes, this.sizes, this.state.limits.entries, sizes =>
+        this.#updateFields({ sizes }),
+      ),
     )
   }
 
   /** @param {Partial<NewClusterDialog>} values */
-  #set(values) {
+  #updateFields(values) {
     Object.assign(this, values)
     this.refresh()
   }
@@ -197,7 +200,9 @@ class NewClusterDialog extends Dialog {
     if (PERCENT_FIELDS.has(field))
       return labeledField(
         label,
-        percentInput(Number(this[field]), { min, max, required: true }, value => this.#set({ [field]: value })),
+        percentInput(Number(this[field]), { min, max, required: true }, value =>
+          this.#updateFields({ [field]: value }),
+        ),
       )
     return labeledField(
       label,
@@ -228,7 +233,7 @@ class NewClusterDialog extends Dialog {
     return {
       nodes: this.nodes,
       profile: this.profile,
-      rules: this.rules,
+      rules: this.renderRules,
       seed: this.seed,
       sending: this.holdOutgoing ? 'held' : 'immediate',
       timers: { running: this.autoTimers, election: [this.electionMin, this.electionMax], heartbeat: this.heartbeat },
@@ -249,4 +254,4 @@ class NewClusterDialog extends Dialog {
     return this.app.startSession({ config: this.#buildConfig() })
   }
 }
-defineComponent('rp-sandbox-dialog', NewClusterDialog)
+defineComponent('rp-new-cluster-dialog', NewClusterDialog)

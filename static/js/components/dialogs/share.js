@@ -12,15 +12,15 @@ import { segmentedControl } from '../segmented-control.js'
 import { qrCode, shortLinkText } from '../short-link.js'
 import { toSentence } from '../../model/format.js'
 import {
-  classSection,
+  renderClassSection,
   embedOptions,
-  fileSection,
-  linkSection,
-  copySection,
-  shortLinkSection,
+  renderFileSection,
+  renderLinkSection,
+  renderCopySection,
+  renderShortLinkSection,
 } from './share-sections.js'
 
-/** @typedef {import('../../app/sharing.js').ShareMethod} Way */
+/** @typedef {import('../../app/sharing.js').ShareMethod} ShareMethod */
 
 /** @type {Record<import('../../app/sharing.js').StartPosition, string>} */
 const START_POSITION_LABELS = { start: 'the start', here: 'this event', end: 'the end' }
@@ -40,11 +40,11 @@ export class ShareDialog extends Dialog {
     { start: this.app.store.branch?.landmarks.start ?? 0, end: this.length },
     location.origin,
   )
-  /** The sharing option whose text was copied last. @type {Way|''} */
+  /** The sharing option whose text was copied last. @type {ShareMethod|''} */
   copied = ''
   /**
    * The sharing option that the user must copy manually, because the browser blocked clipboard access.
-   * @type {Way|''}
+   * @type {ShareMethod|''}
    */
   manualCopy = ''
   /** Whether the dialog shows only the short link and its QR code, sized for a projector. */
@@ -55,7 +55,7 @@ export class ShareDialog extends Dialog {
   }
 
   get sizeClass() {
-    return this.fullScreen ? 'whole' : 'large'
+    return this.fullScreen ? 'fullscreen' : 'large'
   }
 
   connectedCallback() {
@@ -75,13 +75,14 @@ export class ShareDialog extends Dialog {
     }
   }
 
-  /** @param {Way} way @param {string|Promise<string>} text */
-  async copy(way, text) {
+  /** @param {ShareMethod} method @param {string|Promise<string>} text */
+  async copy(method, text) {
     const done = await copyToClipboard(text)
-    this.copied = done ? way : ''
-    this.manualCopy = done || this.sharing.error ? '' : way
+    this.copied = done ? method : ''
+    this.manualCopy = done || this.sharing.error ? '' : method
     this.refresh()
-    if (this.manualCopy) /** @type {HTMLInputElement|null} */ (this.querySelector(`[data-way="${way}"]`))?.select()
+    if (this.manualCopy)
+      /** @type {HTMLInputElement|null} */ (this.querySelector(`[data-share-method="${method}"]`))?.select()
   }
 
   renderBody() {
@@ -91,7 +92,7 @@ export class ShareDialog extends Dialog {
       return [
         h(
           'div',
-          { class: 'projected' },
+          { class: 'short-link-fullscreen' },
           qrCode(short),
           shortLinkText(short),
           h('button', { class: 'btn', onclick: () => this.setFullScreen(false) }, 'Back'),
@@ -116,25 +117,25 @@ export class ShareDialog extends Dialog {
           opens => void this.setStartPosition(opens),
         ),
       ),
-      linkSection(this),
-      shortLinkSection(this, short),
-      copySection(
+      renderLinkSection(this),
+      renderShortLinkSection(this, short),
+      renderCopySection(
         this,
         'embed',
         'Embed',
         'A read-only iframe with the diagram and playback controls, for example for a course page.',
         embedOptions(this),
       ),
-      classSection(this),
-      fileSection(this),
-      copySection(
+      renderClassSection(this),
+      renderFileSection(this),
+      renderCopySection(
         this,
         'watch',
         'Watch live',
         `Others can watch this run live but cannot change it. The session is stored ${describeRetention(this.state.limits.kept ?? 0)}.`,
       ),
       access === 'act' &&
-        copySection(
+        renderCopySection(
           this,
           'act',
           'Collaborate (edit link)',
@@ -148,19 +149,19 @@ export class ShareDialog extends Dialog {
     if (error) return h('span', { class: 'warn' }, toSentence(error))
     if (this.manualCopy)
       return 'The browser blocked clipboard access. The text is selected below, so press Ctrl+C or ⌘C to copy it.'
-    if (this.copied) return [h('span', { class: 'good', 'aria-hidden': 'true' }, '✓ '), COPIED_MESSAGES[this.copied]]
+    if (this.copied) return [h('span', { class: 'success', 'aria-hidden': 'true' }, '✓ '), COPIED_MESSAGES[this.copied]]
     return loading ? 'Creating the link…' : ''
   }
 
   /**
    * Creates a link, copies it, and focuses its copy button unless the user has moved the focus in the meantime.
-   * @param {'link'|'short'} way
+   * @param {'link'|'short'} method
    */
-  async #createAndCopy(way) {
+  async #createAndCopy(method) {
     const focused = document.activeElement
-    await this.copy(way, this.#createLink(way === 'short'))
+    await this.copy(method, this.#createLink(method === 'short'))
     if (!this.manualCopy && [focused, document.body].includes(document.activeElement))
-      document.getElementById(`copy-${way}`)?.focus()
+      document.getElementById(`copy-${method}`)?.focus()
   }
 
   async retry() {
@@ -190,7 +191,9 @@ export class ShareDialog extends Dialog {
   setFullScreen(large) {
     this.fullScreen = large
     this.refresh()
-    ;/** @type {HTMLElement|null} */ (this.querySelector(large ? '.projected .btn' : '#copy-short'))?.focus()
+    ;/** @type {HTMLElement|null} */ (
+      this.querySelector(large ? '.short-link-fullscreen .btn' : '#copy-short')
+    )?.focus()
   }
 }
 defineComponent('rp-share-dialog', ShareDialog)
