@@ -109,7 +109,7 @@ func (a *Attempt) Update(run *sim.Run, violations []check.Violation) {
 	if a.solvedAt > 0 || a.conditionChanges != nil && a.eventsSeen == j.Len() {
 		return
 	}
-	m := &evalContext{state: j.At(a.eventsSeen), journal: j, responses: a.responses}
+	m := &evalContext{state: j.StateAt(a.eventsSeen), journal: j, responses: a.responses}
 	if a.conditionChanges == nil {
 		a.conditionChanges = make([][]int, len(a.challenge.Conditions))
 		a.evaluateConditions(m, nil, violations)

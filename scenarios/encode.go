@@ -125,8 +125,8 @@ func (w *scenarioEncoder) writeHeader(s *Scenario) {
 	}
 	var rules []string
 	for _, d := range raft.RuleList {
-		if d.On(c.Rules) != d.On(p.Rules) {
-			rules = append(rules, fmt.Sprintf("%s: %t", d.Name, d.On(c.Rules)))
+		if d.IsEnabled(c.Rules) != d.IsEnabled(p.Rules) {
+			rules = append(rules, fmt.Sprintf("%s: %t", d.Name, d.IsEnabled(c.Rules)))
 		}
 	}
 	for _, size := range raft.Params {

@@ -66,7 +66,7 @@ func (s runSegment) merge(next runSegment) (all runSegment, ok bool) {
 	}
 	all.action = sim.Action{Do: sim.RunPolicy, Policy: a.Policy, Nodes: a.Nodes, Unrecorded: a.Unrecorded}
 	if all.hasWait {
-		all.action.Until = &sim.Until{When: sim.Elapsed, Ms: all.endTime - all.startTime}
+		all.action.Until = &sim.StopCondition{When: sim.Elapsed, Ms: all.endTime - all.startTime}
 	} else {
 		all.action.Count = all.moves
 	}

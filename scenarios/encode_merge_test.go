@@ -40,7 +40,7 @@ func playLive(t *testing.T, run *sim.Run, until int64) {
 		s := run.Journal().Last()
 		a := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 1}
 		if due := nextDue(s); due > s.Time {
-			a.Count, a.Until = 0, &sim.Until{When: sim.Elapsed, Ms: due - s.Time}
+			a.Count, a.Until = 0, &sim.StopCondition{When: sim.Elapsed, Ms: due - s.Time}
 		}
 		if err := run.Apply(a); err != nil {
 			t.Fatal(err)
@@ -128,7 +128,7 @@ func TestMergedWaitsReplay(t *testing.T) {
 				a.Policy, a.Count = sim.Random, 1+r.IntN(3)
 			default:
 				if due, now := nextDue(run.Journal().Last()), run.Journal().Last().Time; a.Count == 0 || due-now > 0 && due-now < 1000 && r.IntN(3) > 0 {
-					a.Until = &sim.Until{When: sim.Elapsed, Ms: max(1, min(due-now, 50)) + int64(r.IntN(2)*r.IntN(9))}
+					a.Until = &sim.StopCondition{When: sim.Elapsed, Ms: max(1, min(due-now, 50)) + int64(r.IntN(2)*r.IntN(9))}
 				}
 			}
 			_ = run.Apply(a) // fails if there is nothing to move, which is harmless

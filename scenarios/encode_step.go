@@ -238,7 +238,7 @@ func formatEditKeys(a sim.Action) []string {
 	return keys
 }
 
-func formatUntil(u sim.Until) string {
+func formatUntil(u sim.StopCondition) string {
 	var keys []string
 	name := alias.Scenario["until"].Resolve(string(u.When))
 	switch u.When {

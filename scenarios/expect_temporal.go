@@ -105,7 +105,7 @@ func (p *Player) evaluateTemporal(results []Result, m *evalContext) error {
 		m.since = p.sectionStart
 	}
 	begin := *m
-	begin.state = m.journal.At(m.since)
+	begin.state = m.journal.StateAt(m.since)
 	passed := m.state.Time - begin.state.Time
 	for _, r := range open {
 		r.Text = r.describeWithWindow(passed)

@@ -127,7 +127,7 @@ func (q *openQuestion) check(t *testing.T, p *scenarios.Player) {
 	if !slices.ContainsFunc(results, about) {
 		t.Errorf("line %d: no expectation confirms the answer before the next question", q.line)
 	}
-	if asked.Message != 0 && p.Run().Journal().Last().Find(asked.Message) != nil {
+	if asked.Message != 0 && p.Run().Journal().Last().FindPending(asked.Message) != nil {
 		t.Errorf("line %d: the correct message is still pending at the next question", q.line)
 	}
 }

@@ -191,7 +191,7 @@ func (q *Question) resolveAnswer(state *trace.State) (AskedQuestion, error) {
 	if q.message == nil {
 		return asked, nil
 	}
-	if q.message.id != 0 && state.Find(q.message.id) == nil {
+	if q.message.id != 0 && state.FindPending(q.message.id) == nil {
 		return asked, fmt.Errorf("m%d is not pending (%s)", q.message.id, describePending(state))
 	}
 	found, err := q.message.findMessages(state)

@@ -279,7 +279,7 @@ func (s *scenarioReader) stepKeyParser(name string, step *Step) func(yamlValue) 
 	case "ms":
 		return func(v yamlValue) {
 			if a.Do == sim.RunPolicy {
-				a.Until = &sim.Until{When: sim.Elapsed, Ms: int64(s.parseUint(v, 1, maxWaitMs))}
+				a.Until = &sim.StopCondition{When: sim.Elapsed, Ms: int64(s.parseUint(v, 1, maxWaitMs))}
 			} else {
 				a.Ms = int64(s.parseUint(v, 1, 600_000))
 			}
@@ -366,8 +366,8 @@ func (s *scenarioReader) parseGroups(v yamlValue) []raft.NodeSet {
 }
 
 // parseUntil parses the "until" key, which is the condition that stops scheduling policy p.
-func (s *scenarioReader) parseUntil(v yamlValue, p sim.Policy) *sim.Until {
-	u := &sim.Until{}
+func (s *scenarioReader) parseUntil(v yamlValue, p sim.Policy) *sim.StopCondition {
+	u := &sim.StopCondition{}
 	when := func(c sim.Condition) {
 		if u.When != "" {
 			names := alias.Scenario["until"]

@@ -69,7 +69,7 @@ type ruleCheckResult struct {
 // to random search.
 func (o *exploreOptions) checkWithoutRule(rule raft.Rule, query explore.Options) (ruleCheckResult, error) {
 	config := query.Start.Config()
-	rule.Set(&config.Rules, !rule.On(config.Rules))
+	rule.Set(&config.Rules, !rule.IsEnabled(config.Rules))
 	exhaustiveOnly := *o
 	exhaustiveOnly.randomTime = 0
 	result, err := exhaustiveOnly.searchNewCluster(config, query)

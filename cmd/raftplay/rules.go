@@ -39,7 +39,7 @@ func ruleCompletions() []string {
 	var completions []string
 	defaults := sim.DefaultConfig().Rules
 	for _, rule := range raft.RuleList {
-		completions = append(completions, fmt.Sprintf("%s=%t", rule.Name, !rule.On(defaults)))
+		completions = append(completions, fmt.Sprintf("%s=%t", rule.Name, !rule.IsEnabled(defaults)))
 	}
 	return completions
 }

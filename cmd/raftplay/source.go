@@ -210,7 +210,7 @@ func playLink(payload string) (runResult, error) {
 		scenario = scenarios.Untitled(played.Run.Config())
 	}
 	result := runResult{run: played.Run, scenario: scenario, missingFile: missingFile}
-	if result.attempt, err = script.Judge(scenario, played.Run); err != nil {
+	if result.attempt, err = script.EvaluateAttempt(scenario, played.Run); err != nil {
 		return runResult{}, err
 	}
 	if played.Divergence != nil {

@@ -69,7 +69,7 @@ func printExplanation(_ context.Context, cmd *cli.Command) error {
 	if event < 0 || event > journal.Len() {
 		return fmt.Errorf("--at %d is out of range; the run has events 1 to %d", event, journal.Len())
 	}
-	target, err := parseWhyTarget(cmd.Args().Tail(), journal.Len(), len(journal.At(event).Nodes)-1)
+	target, err := parseWhyTarget(cmd.Args().Tail(), journal.Len(), len(journal.StateAt(event).Nodes)-1)
 	if err != nil {
 		return err
 	}

@@ -106,7 +106,7 @@ func TestBugScenariosDeviateInOneRule(t *testing.T) {
 		s := load(t, rule.Name)
 		for _, other := range prescribedRules() {
 			if other.DeviatesIn(s.Config.Rules) != (other.Name == rule.Name) {
-				t.Errorf("%s: %s is %t", rule.Name, other.Name, other.On(s.Config.Rules))
+				t.Errorf("%s: %s is %t", rule.Name, other.Name, other.IsEnabled(s.Config.Rules))
 			}
 		}
 	}

@@ -53,7 +53,7 @@ func playRandomFaults(t *testing.T, config sim.Config, rng *rand.Rand) {
 			{Do: sim.Crash, Node: node}, {Do: sim.Restart, Node: node}, {Do: sim.Restart, Node: node}, {Do: sim.Isolate, Node: node},
 			{Do: sim.Heal}, {Do: sim.Request, Node: node, Command: "add x 1"}, {Do: sim.Campaign, Node: node}, {Do: sim.StepDown, Node: node},
 		}[rng.IntN(8)])
-		_ = run.Apply(sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.Until{When: sim.Elapsed, Ms: 60}})
+		_ = run.Apply(sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: 60}})
 	}
 }
 
@@ -77,7 +77,7 @@ func (w *deviationChecker) correctedOptions(o engine.Options) map[string]engine.
 	for _, rule := range prescribedRules() {
 		if rule.DeviatesIn(o.Rules) {
 			with := o
-			rule.Set(&with.Rules, !rule.On(o.Rules))
+			rule.Set(&with.Rules, !rule.IsEnabled(o.Rules))
 			out[rule.Name] = with
 		}
 	}
@@ -117,7 +117,7 @@ func (s *checkedNode) Step(in *engine.Input) *engine.Output {
 			}
 		}
 	}
-	for n, text := range raft.Explain(notes) {
+	for n, text := range raft.FormatNotes(notes) {
 		if n.Code.Kind().Flags&raft.Deviates == 0 {
 			texts = append(texts, text)
 		}

@@ -28,7 +28,7 @@ func BenchmarkSeek(b *testing.B) {
 	b.ReportAllocs()
 	for b.Loop() {
 		at := rng.IntN(journal.Len() + 1)
-		if s := journal.At(at); s.Seq != at {
+		if s := journal.StateAt(at); s.Seq != at {
 			b.Fatalf("At(%d) returned the state at event %d", at, s.Seq)
 		}
 	}

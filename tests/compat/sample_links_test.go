@@ -67,7 +67,7 @@ func buildLinks(t testing.TB) (links []sampleLink) {
 	addAtEnd("admin-actions", adminActionsRun(t))
 	addAtEnd("all-rules-inverted", applyRandomActions(t, newRun(t, "paper", func(c *sim.Config) {
 		for _, rule := range raft.RuleList {
-			rule.Set(&c.Rules, !rule.On(c.Rules))
+			rule.Set(&c.Rules, !rule.IsEnabled(c.Rules))
 		}
 		c.Rules.MaxEntries = 3
 	}), 150, 43))

@@ -146,17 +146,17 @@ func basicActionsRun(t testing.TB) *sim.Run {
 		sim.Action{Do: sim.Release, Message: to4},
 		sim.Action{Do: sim.Delay, Message: to5},
 		sim.Action{Do: sim.Release, Message: to5},
-		sim.Action{Do: sim.RunPolicy, Policy: sim.RoundRobin, Until: &sim.Until{When: sim.Elected, Node: 1}},
+		sim.Action{Do: sim.RunPolicy, Policy: sim.RoundRobin, Until: &sim.StopCondition{When: sim.Elected, Node: 1}},
 		drain,
 		sim.Action{Do: sim.Request, Node: 1, Command: "set x 1", Hold: sim.HoldBoth})
 	request := findPending(t, run, 1, raft.ClientRequest)
 	mustApply(t, run, sim.Action{Do: sim.Deliver, Message: request},
 		sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Nodes: raft.SetOf(1, 2), Unrecorded: true},
-		sim.Action{Do: sim.RunPolicy, Policy: sim.Random, Until: &sim.Until{When: sim.Committed, AllNodes: true, Index: 2}, Count: 3},
-		sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Until: &sim.Until{When: sim.Applied, Node: 3, Index: 1}},
+		sim.Action{Do: sim.RunPolicy, Policy: sim.Random, Until: &sim.StopCondition{When: sim.Committed, AllNodes: true, Index: 2}, Count: 3},
+		sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Until: &sim.StopCondition{When: sim.Applied, Node: 3, Index: 1}},
 		sim.Action{Do: sim.Heartbeat, Node: 1},
-		sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.Until{When: sim.Sent, Type: raft.AppendEntriesReply}},
-		sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.Until{When: sim.Handled, Node: 1, Type: raft.AppendEntriesReply}},
+		sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Sent, Type: raft.AppendEntriesReply}},
+		sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Handled, Node: 1, Type: raft.AppendEntriesReply}},
 		drain,
 		sim.Action{Do: sim.Crash, Node: 3}, sim.Action{Do: sim.Wipe, Node: 3}, sim.Action{Do: sim.Restart, Node: 3},
 		sim.Action{Do: sim.Isolate, Node: 2, Keep: true},
@@ -169,7 +169,7 @@ func basicActionsRun(t testing.TB) *sim.Run {
 		sim.Action{Do: sim.EditNode, Node: 4, Edit: &raft.Edit{Term: &term, Vote: &vote, TruncateFrom: 1}, Clear: sim.BothQueues},
 		sim.Action{Do: sim.SetLinks, Links: &sim.Links{LatencyMin: 1, LatencyMax: 40, Loss: 100, Duplicate: 200, Reorder: true}},
 		sim.Action{Do: sim.SetTimers, Running: true},
-		sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.Until{When: sim.Elapsed, Ms: 900}},
+		sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: 900}},
 		sim.Action{Do: sim.SetTimers},
 		sim.Action{Do: sim.RunPolicy, Policy: sim.Random, Count: 10})
 	return run

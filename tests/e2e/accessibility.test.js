@@ -72,7 +72,7 @@ chromiumTest('earlier states, new branches and branch comparisons are accessible
   await assertAccessible(app, 'a new branch')
   await app.button(/^branch /).click()
   await app.menuItem('Compare with main').click()
-  await app.page.locator('#other').getByText('first difference').waitFor()
+  await app.page.locator('#compared-diagram').getByText('first difference').waitFor()
   await assertAccessible(app, 'side by side')
 
   // On a busy machine, a view can be in the DOM for a while before it is rendered, so check that state too.
@@ -83,9 +83,9 @@ chromiumTest('earlier states, new branches and branch comparisons are accessible
   await assertAccessible(app, 'cluster, logs and diagram before rendering')
   await app.button(/^branch /).click()
   await app.menuItem('Compare with main').click()
-  await app.page.locator('#other').waitFor()
+  await app.page.locator('#compared-diagram').waitFor()
   await assertAccessible(app, 'comparison before rendering')
-  assert.equal(await app.page.locator('.dg-header').count(), 0, 'the diagrams should not have been rendered')
+  assert.equal(await app.page.locator('.diagram-header').count(), 0, 'the diagrams should not have been rendered')
 })
 
 /** Stops new views from rendering by disabling animation frames and resize notifications. */

@@ -64,7 +64,7 @@ export class AppPage {
   /** Returns the accessible names of the pending messages, from top to bottom. @returns {Promise<string[]>} */
   pendingMessages() {
     return this.diagram
-      .locator('.dg-handle')
+      .locator('.diagram-handle')
       .evaluateAll(handles => handles.map(handle => handle.getAttribute('aria-label') ?? ''))
   }
 
@@ -158,9 +158,9 @@ export class AppPage {
     return {
       position: await this.position(),
       nodes: await this.diagram
-        .locator('.dg-header')
-        .evaluateAll(heads => heads.map(head => head.querySelector('.unseen')?.textContent)),
-      rows: await this.diagram.locator('.dg-svg [data-seq]').evaluateAll(rows => rows.map(row => row.textContent)),
+        .locator('.diagram-header')
+        .evaluateAll(heads => heads.map(head => head.querySelector('.visually-hidden')?.textContent)),
+      rows: await this.diagram.locator('.diagram-svg [data-seq]').evaluateAll(rows => rows.map(row => row.textContent)),
       pending: await this.pendingMessages(),
     }
   }

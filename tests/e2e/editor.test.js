@@ -33,8 +33,8 @@ chromiumTest(
     await editor.textarea.fill(validText.replace('timeout: N-1', 'timeot: N-1').replace('term: 1', 'term: one'))
     await editor.waitForStatus('2 errors')
     assert.equal(await editor.textarea.getAttribute('aria-invalid'), 'true')
-    assert.deepEqual(await app.page.locator('.source-wrong').allInnerTexts(), ['timeot', 'one'])
-    assert.deepEqual(await app.page.locator('.source-line.wrong .source-number').allInnerTexts(), ['10', '14'])
+    assert.deepEqual(await app.page.locator('.source-error').allInnerTexts(), ['timeot', 'one'])
+    assert.deepEqual(await app.page.locator('.source-line.invalid .source-line-number').allInnerTexts(), ['10', '14'])
     const first = app.button(/^10:9 unknown step "timeot"/)
     await first.click()
     assert.ok(await app.isFocused(editor.textarea))
@@ -47,7 +47,7 @@ chromiumTest(
     await editor.textarea.fill(validText)
     await editor.waitForStatus('34 events; all 3 expectations passed')
     assert.equal(await editor.textarea.getAttribute('aria-invalid'), 'false')
-    assert.equal(await app.page.locator('.source-wrong').count(), 0)
+    assert.equal(await app.page.locator('.source-error').count(), 0)
   },
 )
 

@@ -97,8 +97,8 @@ chromiumTest('on a phone, an explanation leaves its field and the highlighted ca
   await app.page
     .getByText('Because N-1 and N-2 (2 of 3) have stored the entry, and it is from the leader’s current term (§5.4.2).')
     .waitFor()
-  const card = await app.page.locator('rp-why').boundingBox()
+  const card = await app.page.locator('rp-explanation').boundingBox()
   const button = await whyButton.boundingBox()
   assert.ok(card && button && button.y + button.height <= card.y + 1, 'the field should be above the explanation')
-  await app.diagram.locator('.lit').first().waitFor()
+  await app.diagram.locator('.highlighted').first().waitFor()
 })

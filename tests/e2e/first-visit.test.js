@@ -157,7 +157,7 @@ chromiumTest('a dialog’s delayed close event does not take the focus from anot
   const app = await openPage()
   await app.chooseNodeAction(1, 'Client command…')
   await app.dialog.evaluate(dialog => {
-    const next = /** @type {HTMLElement} */ ([...document.querySelectorAll('.dg-header')].at(-1))
+    const next = /** @type {HTMLElement} */ ([...document.querySelectorAll('.diagram-header')].at(-1))
     if (dialog instanceof HTMLDialogElement) dialog.close()
     next.focus()
   })

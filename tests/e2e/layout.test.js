@@ -19,7 +19,7 @@ async function assertFitsWindow(app) {
     outside: [...document.querySelectorAll('button, a, input, select, summary')]
       .filter(control => {
         const { left, right, width } = control.getBoundingClientRect()
-        const scrolls = control.closest('.tabs, .table-scroll, .cells, .skip')
+        const scrolls = control.closest('.tabs, .table-scroll, .cells, .skip-link')
         return width > 0 && !scrolls && (left < -1 || right > innerWidth + 1)
       })
       .map(control => control.getAttribute('aria-label') || control.textContent),
@@ -150,7 +150,7 @@ chromiumTest('long titles do not clip buttons or overflow their panels', async (
     await app.eventually(async () => {
       await assertFitsWindow(app)
       const clipped = await app.page.evaluate(() =>
-        [...document.querySelectorAll('.topbar .btn, .left-body')]
+        [...document.querySelectorAll('.topbar .btn, .left-pane-body')]
           .filter(element => element.scrollWidth > element.clientWidth + 1)
           .map(element => element.textContent),
       )
@@ -166,8 +166,8 @@ chromiumTest('the now line stays visible when the window gets shorter', async op
     await app.page.setViewportSize({ width: 1440, height })
     await app.eventually(async () => {
       const [now, scroll] = [
-        await app.diagram.locator('.dg-now').boundingBox(),
-        await app.diagram.locator('.dg-scroll').boundingBox(),
+        await app.diagram.locator('.diagram-now').boundingBox(),
+        await app.diagram.locator('.diagram-scroll').boundingBox(),
       ]
       assert.ok(now && scroll && now.y + now.height < scroll.y + scroll.height, `${height} pixels high`)
     })
@@ -178,9 +178,10 @@ chromiumTest('the skip link stays off screen in presentation mode on a large dis
   const app = await openPage({ viewport: { width: 2560, height: 1440 } })
   await app.elect(1)
   await app.page.keyboard.press('p')
-  await app.page.locator('.lecture-bar').waitFor()
+  await app.page.locator('.presentation-bar').waitFor()
   await app.eventually(async () => {
-    const { y, height } = (await app.page.locator('.skip').boundingBox()) ?? assert.fail('the skip link is missing')
+    const { y, height } =
+      (await app.page.locator('.skip-link').boundingBox()) ?? assert.fail('the skip link is missing')
     assert.ok(height > 60 && y + height <= 0, `${y + height} pixels of the skip link are visible`)
   })
 })

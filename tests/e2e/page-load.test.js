@@ -114,7 +114,7 @@ chromiumTest(
       })
       const panel = app.page.getByRole('tabpanel', { name })
       const shown = async () => {
-        await panel.locator('h2.unseen + :not(:empty)').waitFor()
+        await panel.locator('h2.visually-hidden + :not(:empty)').waitFor()
         return panel.ariaSnapshot()
       }
       await app.waitForRole(1, 'follower', 0)

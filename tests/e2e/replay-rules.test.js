@@ -52,7 +52,7 @@ for (const [device, viewport, colorScheme] of /** @type {const} */ ([
     await app.waitForText('The branches diverge at event 4')
     await app.waitForText(/^N-1: times out, becomes a candidate in term 1/)
     await app.waitForText(/^N-1: times out and requests pre-votes for term 1/)
-    await app.page.locator('#other').waitFor()
+    await app.page.locator('#compared-diagram').waitFor()
     assert.equal((await app.events()).length, 6, 'the new branch should be selected')
     await app.waitForText(
       /^The replay stopped at action 2 \(deliver: {type: RequestVote, from: N-1, to: N-2}\), which is not possible/,

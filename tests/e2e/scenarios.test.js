@@ -93,8 +93,8 @@ for (const [name, title] of Object.entries(REFERENCE_TITLES)) {
 chromiumTest('stepping through a scenario marks its expectations as passed', async openPage => {
   const app = await openPage()
   await openScenario(app, 'Leader election')
-  await app.page.locator('.expectation.open').first().waitFor()
-  for (let steps = 0; (await app.page.locator('.expectation.held').count()) === 0; steps++) {
+  await app.page.locator('.expectation.pending').first().waitFor()
+  for (let steps = 0; (await app.page.locator('.expectation.passed').count()) === 0; steps++) {
     assert.ok(steps < 30, 'an expectation should pass within 30 steps')
     const { of } = await app.position()
     const next = await app.page.locator('.script').innerText()

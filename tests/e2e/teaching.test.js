@@ -17,16 +17,16 @@ crossBrowserTest(
     await app.button('Next step').waitFor()
     await keyboard.press('p')
     await app.page.getByRole('heading', { name: 'Log replication' }).waitFor()
-    const done = app.page.locator('.lecture-progress > .done')
-    const sections = await app.page.locator('.lecture-progress > *').count()
+    const done = app.page.locator('.presentation-progress > .done')
+    const sections = await app.page.locator('.presentation-progress > *').count()
     await app.eventually(async () => {
       await keyboard.press('PageDown')
       assert.equal(await done.count(), sections)
     })
     const minFontSize = await app.page.evaluate(() =>
       Math.min(
-        ...[...document.querySelectorAll('.caption-words, .lecture-bar p, #diagram text, #logs .cell')].map(element =>
-          parseFloat(getComputedStyle(element).fontSize),
+        ...[...document.querySelectorAll('.caption-text, .presentation-bar p, #diagram text, #logs .cell')].map(
+          element => parseFloat(getComputedStyle(element).fontSize),
         ),
       ),
     )

@@ -62,13 +62,14 @@ crossBrowserTest('acting in the past creates a branch, and a comparison marks th
   await app.menuItem('Compare with main').click()
   await app.waitForText(`The branches diverge at event ${fork + 1}`)
   await app.page
-    .locator('#other')
+    .locator('#compared-diagram')
     .getByRole('button', { name: /^N-1, / })
     .waitFor()
   assert.equal(await app.page.locator('rp-diagram').count(), 2)
-  for (const diagram of ['#diagram', '#other']) await app.page.locator(diagram).getByText('first difference').waitFor()
+  for (const diagram of ['#diagram', '#compared-diagram'])
+    await app.page.locator(diagram).getByText('first difference').waitFor()
   await app.button('Close').click()
-  await app.page.locator('#other').waitFor({ state: 'detached' })
+  await app.page.locator('#compared-diagram').waitFor({ state: 'detached' })
 
   await branches.click()
   await app.page.getByRole('menuitemradio', { name: /^main/ }).click()
@@ -106,7 +107,7 @@ chromiumTest('both diagrams keep rendering when the selected branch changes duri
   await app.button(/^branch /).click()
   await app.menuItem('Compare side by side…').click()
   await app.dialog.getByRole('listitem').last().getByRole('button').click()
-  await app.page.locator('#other').getByRole('button', { name: 'N-2, candidate, term 1' }).waitFor()
+  await app.page.locator('#compared-diagram').getByRole('button', { name: 'N-2, candidate, term 1' }).waitFor()
 
   await app.button(/^branch /).click()
   await app.page.getByRole('menuitemradio', { name: /^main/ }).click()
@@ -120,7 +121,7 @@ chromiumTest('both diagrams keep rendering when the selected branch changes duri
 
   await app.page.getByRole('banner').getByRole('button', { name: /main/ }).click()
   await app.page.getByRole('menuitemradio', { name: /^branch 2/ }).click()
-  await app.page.locator('#other').waitFor({ state: 'detached' })
+  await app.page.locator('#compared-diagram').waitFor({ state: 'detached' })
   assert.equal(await app.button('Cluster').count(), 1, 'switching to the compared branch should end the comparison')
 })
 
@@ -135,7 +136,7 @@ chromiumTest(
     await chain.waitFor()
     const steps = chain.getByRole('listitem')
     assert.ok((await steps.count()) >= 3)
-    await app.diagram.locator('.lit').first().waitFor({ state: 'attached' })
+    await app.diagram.locator('.highlighted').first().waitFor({ state: 'attached' })
     const first = Number((await steps.first().innerText()).match(/\d+/)?.[0])
     await steps.first().getByRole('button').click()
     await app.waitForCursor(first)
@@ -150,7 +151,7 @@ chromiumTest('during playback, timers fire and messages move until it is paused'
   await app.button('running').click()
   await app.page.locator('[aria-pressed="true"]', { hasText: 'running' }).waitFor()
   await app.button('Play').click()
-  const handle = app.diagram.locator('.dg-handle').first()
+  const handle = app.diagram.locator('.diagram-handle').first()
   await app.page.getByLabel('Playback speed').selectOption('20')
   await handle.waitFor()
   const transform = () => handle.evaluate(element => element.style.transform)
@@ -183,7 +184,7 @@ chromiumTest(
       const sample = () => {
         const now = diagram.model?.virtualNow
         if (typeof now === 'number' && now !== seen.times.at(-1)) seen.times.push(now)
-        for (const handle of diagram.querySelectorAll('.dg-handle')) {
+        for (const handle of diagram.querySelectorAll('.diagram-handle')) {
           const places = (seen.places[handle.getAttribute('data-message') ?? ''] ??= [])
           const x = parseFloat(/** @type {HTMLElement} */ (handle).style.transform.slice('translate('.length))
           if (!places.includes(x)) places.push(x)
@@ -220,8 +221,8 @@ chromiumTest('a vote is not counted until its animation reaches the candidate', 
   await app.page.evaluate(() => {
     const seen = /** @type {string[]} */ ([])
     const sample = () => {
-      const motion = document.querySelector('.cl-pill[inert]') ? 'in flight' : 'at rest'
-      const counted = document.querySelector('#cluster > .unseen')?.textContent?.includes('2 of 3')
+      const motion = document.querySelector('.cluster-pill[inert]') ? 'in flight' : 'at rest'
+      const counted = document.querySelector('#cluster > .visually-hidden')?.textContent?.includes('2 of 3')
         ? 'counted'
         : 'not counted'
       const now = `${motion}, ${counted}`

@@ -118,7 +118,7 @@ func (a *harness) outbox(id raft.NodeID) []trace.Packet {
 
 // refOf returns a reference to the pending message id.
 func (a *harness) refOf(id trace.MessageID) messageRef {
-	p := a.state.Find(id)
+	p := a.state.FindPending(id)
 	m := messageRef{From: p.From, To: p.To, Type: p.Type}
 	for a.find(m) != id {
 		m.Nth++
@@ -157,7 +157,7 @@ func randomConfig(r *rand.Rand) sim.Config {
 			rule.Set(&c.Rules, chance(50))
 		case rule.Name == "snapshotDiscardsLog": // without this rule, a leader overestimates what a follower has stored and the checker warns
 		case rule.Kind != raft.Safety && rule.Kind != raft.Dialect && chance(15):
-			rule.Set(&c.Rules, !rule.On(c.Rules))
+			rule.Set(&c.Rules, !rule.IsEnabled(c.Rules))
 		}
 	}
 	c.Rules.ReadIndex, c.Rules.LeaseReads = chance(50), false
@@ -419,7 +419,7 @@ func (g *generator) policy() sim.Action {
 	default:
 		a.Policy = sim.Timed
 		if g.chance(50) {
-			a.Until = &sim.Until{When: sim.Elapsed, Ms: int64(1 + g.IntN(400))}
+			a.Until = &sim.StopCondition{When: sim.Elapsed, Ms: int64(1 + g.IntN(400))}
 		}
 	}
 	if g.chance(25) {

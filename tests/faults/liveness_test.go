@@ -22,7 +22,7 @@ func (a *harness) heal() {
 }
 
 func (a *harness) wait(ms int64) {
-	a.apply(step{Action: sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.Until{When: sim.Elapsed, Ms: ms}}})
+	a.apply(step{Action: sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: ms}}})
 }
 
 // stopRemovedNodes crashes the nodes that are no longer members, because a removed node that does

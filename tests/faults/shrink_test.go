@@ -79,8 +79,8 @@ func simplifyConfig(s schedule, i check.Invariant) schedule {
 		try(func(c *sim.Config) { c.Nodes = n; clear(c.Overrides[n+1:]) })
 	}
 	for _, rule := range raft.RuleList {
-		if rule.Kind != raft.Safety && rule.On(s.config.Rules) != rule.On(standard.Rules) {
-			try(func(c *sim.Config) { c.SetRule(rule, rule.On(standard.Rules)) })
+		if rule.Kind != raft.Safety && rule.IsEnabled(s.config.Rules) != rule.IsEnabled(standard.Rules) {
+			try(func(c *sim.Config) { c.SetRule(rule, rule.IsEnabled(standard.Rules)) })
 		}
 	}
 	return s
@@ -151,7 +151,7 @@ func (b *expander) takeAction(a sim.Action) {
 		name *messageRef
 	}{{a.Message, &s.Message}, {a.After, &s.After}} {
 		if m.id != 0 {
-			if b.state.Find(m.id) == nil {
+			if b.state.FindPending(m.id) == nil {
 				return
 			}
 			*m.name = b.refOf(m.id)
@@ -166,7 +166,7 @@ func (b *expander) wait(ms int64) {
 	for id := 1; id < len(b.state.Nodes) && ms > 0; id++ {
 		if n := &b.state.Nodes[id]; n.Inbox.Len()+n.Outbox.Len() == 0 {
 			b.take(step{Action: sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Nodes: raft.SetOf(n.ID),
-				Until: &sim.Until{When: sim.Elapsed, Ms: ms}}})
+				Until: &sim.StopCondition{When: sim.Elapsed, Ms: ms}}})
 			return
 		}
 	}
@@ -175,7 +175,7 @@ func (b *expander) wait(ms int64) {
 // mirror takes the explicit step that reproduces e, unless e has already happened as a side effect.
 func (b *expander) mirror(e *trace.Event) {
 	b.wait(e.Time - b.state.Time)
-	p := b.state.Find(e.Message)
+	p := b.state.FindPending(e.Message)
 	on := func(do sim.Verb) { b.takeAction(sim.Action{Do: do, Message: e.Message}) }
 	switch {
 	case e.Kind == trace.Timeout && e.Move > 0:
@@ -189,7 +189,7 @@ func (b *expander) mirror(e *trace.Event) {
 		on(sim.Deliver)
 	case e.Kind == trace.Lose:
 		on(sim.Drop)
-	case e.Kind == trace.Duplicate && b.state.Find(e.Created[0].ID) == nil:
+	case e.Kind == trace.Duplicate && b.state.FindPending(e.Created[0].ID) == nil:
 		on(sim.Duplicate)
 	}
 }

@@ -46,7 +46,7 @@ test('students are sorted by urgency, and idle students by how long they have be
   assert.deepEqual(tileNames(people, 'name')[0], 'Away')
   assert.equal(describeStatus(people[4], NOW), 'idle for 5 min')
   assert.equal(describeStatus(people[2], NOW), 'N-1 leads term 1')
-  assert.equal(countByStatus(people, NOW).stuck, 2)
+  assert.equal(countByStatus(people, NOW).idle, 2)
 })
 
 test('a class of 500 is grouped by state, but a few raised hands keep separate tiles', () => {
@@ -65,9 +65,9 @@ test('a class of 500 is grouped by state, but a few raised hands keep separate t
       ['hand', 1],
       ['hand', 1],
       ['hand', 1],
-      ['plays', 200],
-      ['plays', 200],
-      ['stage', 97],
+      ['working', 200],
+      ['working', 200],
+      ['following', 97],
     ],
   )
 })

@@ -48,7 +48,7 @@ for (const { name, main, text } of PAGES) {
 }
 
 /** The style sheets that only handouts use. */
-const HANDOUT_SHEETS = ['css/handout.css', 'css/paper.css']
+const HANDOUT_SHEETS = ['css/handout.css', 'css/print.css']
 
 test('index.html links every shared style sheet, and embed.html adds only its own', () => {
   const [page, embed] = PAGES.map(({ text }) => captureAll(text, /<link rel="stylesheet" href="([^"]+)"/g))
@@ -68,7 +68,7 @@ test('a handout uses the page’s style sheets plus the print style sheet', () =
   assert.ok(imported.length > 10)
   assert.deepEqual(
     imported.filter(sheet => !page.includes(sheet)),
-    ['css/paper.css'],
+    ['css/print.css'],
   )
 })
 
@@ -98,7 +98,7 @@ test('the main bundle excludes the catalog, the model checker, the editor and cl
   const modules = [...staticImports('js/main.js')]
   assert.ok(modules.includes('js/diagram/diagram.js'))
   assert.deepEqual(
-    modules.filter(module => /catalog|gallery|search\/|editor\/|class\//.test(module)),
+    modules.filter(module => /catalog|search\/|editor\/|class\//.test(module)),
     [],
   )
 })
@@ -136,18 +136,18 @@ function contrast(a, b) {
 }
 
 const TERMS = Array.from({ length: 9 }, (_, i) => `--term-${i}`)
-const TEXTS = ['--ink', '--muted', '--accent', '--good', '--warn', '--vote', '--append', '--client', ...TERMS]
-const BACKGROUNDS = ['--bg', '--panel', '--soft', '--softer', '--future']
+const TEXTS = ['--text', '--muted', '--accent', '--success', '--warn', '--vote', '--append', '--client', ...TERMS]
+const BACKGROUNDS = ['--bg', '--panel', '--surface', '--surface-subtle', '--pending-bg']
 const PAIRS = [
   ...TEXTS.flatMap(text => BACKGROUNDS.map(ground => [text, ground])),
-  ...TERMS.map(term => ['--term-ink', term]),
-  ['--accent-ink', '--accent'],
-  ['--ink', '--accent-soft'],
+  ...TERMS.map(term => ['--on-term', term]),
+  ['--on-accent', '--accent'],
+  ['--text', '--accent-soft'],
   ['--accent', '--accent-soft'],
-  ['--ink', '--wall'],
+  ['--text', '--partition'],
   ['--warn', '--warn-soft'],
-  ['--ink', '--warn-soft'],
-  ['--panel', '--good'],
+  ['--text', '--warn-soft'],
+  ['--panel', '--success'],
 ]
 
 for (const theme of ['light', 'dark']) {

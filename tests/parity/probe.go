@@ -59,7 +59,7 @@ func probeRun() *sim.Run {
 		{Do: sim.RunPolicy, Policy: sim.Drain},
 		{Do: sim.CutLink, Node: 1, To: 3},
 		{Do: sim.Heartbeat, Node: 1},
-		{Do: sim.RunPolicy, Policy: sim.Drain, Until: &sim.Until{When: sim.Handled, Type: raft.Probe}},
+		{Do: sim.RunPolicy, Policy: sim.Drain, Until: &sim.StopCondition{When: sim.Handled, Type: raft.Probe}},
 		{Do: sim.RunPolicy, Policy: sim.Drain},
 		{Do: sim.Request, Node: 1, Command: "get x"},
 	} {

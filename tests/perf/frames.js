@@ -21,7 +21,7 @@ export function measureFrames(page, frames, step) {
       const slider = find('.scrub-input')
       const tools = {
         find,
-        scroll: find('#diagram .dg-scroll'),
+        scroll: find('#diagram .diagram-scroll'),
         /** @param {number} seq */
         seek(seq) {
           slider.value = String(seq)

@@ -34,7 +34,7 @@ const INTERACTIONS = {
 
 /** @param {number} length */
 const renderedAtEnd = length =>
-  `document.querySelector('.position')?.textContent === 'event ${length} of ${length}' && document.querySelector('#diagram .dg-svg text')`
+  `document.querySelector('.position')?.textContent === 'event ${length} of ${length}' && document.querySelector('#diagram .diagram-svg text')`
 
 /** @type {{name: string, value: string, budget: string, met: boolean}[]} */
 const results = []
@@ -131,7 +131,7 @@ function reportCold(name, { ms, baseline }, limit) {
 /** @param {Browser} browser */
 async function measureFirstVisit(browser) {
   const readyCondition =
-    'document.querySelectorAll("#diagram .dg-header").length === 3 && document.querySelectorAll("#cluster [data-node]").length > 2'
+    'document.querySelectorAll("#diagram .diagram-header").length === 3 && document.querySelectorAll("#cluster [data-node]").length > 2'
   reportCold('first visit: time to first render', await openCold(browser, '/#/new', readyCondition), 500)
   const wire = new CountingProxy(Number(new URL(server.url).port))
   const page = await browser.newPage()
@@ -178,7 +178,7 @@ async function createRun(browser, events, nodes, stopTimers) {
  * @param {Browser} browser
  */
 async function measureLink(browser) {
-  const { page } = await openPage(browser, '/#/new', 'document.querySelector("#diagram .dg-header")')
+  const { page } = await openPage(browser, '/#/new', 'document.querySelector("#diagram .diagram-header")')
   for (const actions of [400, 1000]) {
     const { payload, length } = await createRunLink(page, actions)
     report(
@@ -191,7 +191,7 @@ async function measureLink(browser) {
     const warmTimes = []
     for (let pass = 0; pass < PASSES; pass++) {
       await page.goto(`${server.url}/?${pass}#/new`)
-      await page.waitForFunction('document.querySelector("#diagram .dg-header")')
+      await page.waitForFunction('document.querySelector("#diagram .diagram-header")')
       warmTimes.push(
         await page.evaluate(
           ({ address, readyCondition }) =>
@@ -247,7 +247,7 @@ async function measureClickLatency(page) {
         poll()
       })
     /** @param {string} name @returns {any} */
-    const button = name => document.querySelector(`#diagram .dg-${name}`)
+    const button = name => document.querySelector(`#diagram .diagram-${name}`)
     /** @type {number[]} */
     const latencies = []
     while (latencies.length < count) {
@@ -256,7 +256,7 @@ async function measureClickLatency(page) {
       if (handle) {
         const { message } = handle.dataset
         handle.click()
-        await until(() => !document.querySelector(`.dg-handle[data-message="${message}"]`))
+        await until(() => !document.querySelector(`.diagram-handle[data-message="${message}"]`))
       } else {
         button('header.leader').dispatchEvent(
           new KeyboardEvent('keydown', { key: 'h', bubbles: true, cancelable: true }),
