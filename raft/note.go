@@ -297,7 +297,7 @@ var NoteKinds = append([]NoteKind{
 	{NotePreVoteLeaderKnown, "pre-vote-leader-known", "pre-vote rejected: {n0} is still considered the leader, no matter how long it has been silent", "", Explains},
 	{NoteVoteRequestToLeader, "vote-request-to-leader", "vote request ignored: this node is the leader of term {0}", "diss. §4.2.3", NoEffect | Explains},
 
-	{NoteHeartbeatTo, "heartbeat-to", "sends AppendEntries only to {n0} as leader of term {1}", "§5.2", 0},
+	{NoteHeartbeatTo, "heartbeat-to", "is the leader of term {1} and sends a heartbeat to a single follower, {n0}", "§5.2", 0},
 	{NoteRejectedForTerm, "rejected-for-term", "keeps nextIndex at {1}, because {n0} rejected the request for its stale term, not for a log mismatch", "§5.3", NoEffect | Explains},
 	{NoteLostEntries, "lost-entries", "resets matchIndex for {n0}, which acknowledged index {1} but whose log now ends at {2}; Raft assumes that acknowledged entries are never lost", "", Explains},
 	{NoteLogDiverged, "log-diverged", "resets matchIndex for {n0}, which no longer has the entries it acknowledged through index {1}; Raft assumes that acknowledged entries are never lost", "", Explains},
@@ -317,8 +317,8 @@ var NoteKinds = append([]NoteKind{
 	{NoteChunkOutOfOrder, "chunk-out-of-order", "receives a chunk at offset {0} out of order and requests offset {1}", "Figure 13", Explains},
 	{NoteChunkStored, "chunk-stored", "has received the snapshot through key {0} and waits for the next chunk", "Figure 13", 0},
 	{NoteSnapshotSkipped, "snapshot-skipped", "skips the snapshot because it has an entry at index {0}, although that entry has term {1} and the snapshot has term {2}", "", Explains},
-	{NoteSnapshotLogKept, "snapshot-log-kept", "installs the snapshot through {0}/t{1} and keeps the entries that follow it ({2})", "Figure 13", 0},
-	{NoteSnapshotLogDiscarded, "snapshot-log-discarded", "installs the snapshot through {0}/t{1} and discards its entire log, including any entries that follow it ({2})", "Figure 13", 0},
+	{NoteSnapshotLogKept, "snapshot-log-kept", "installs the snapshot that ends at entry {0}/t{1} and keeps the rest of its log (entries kept beyond the snapshot: {2})", "Figure 13", 0},
+	{NoteSnapshotLogDiscarded, "snapshot-log-discarded", "installs the snapshot that ends at entry {0}/t{1} and discards its entire log (entries discarded beyond the snapshot: {2})", "Figure 13", 0},
 	{NoteChunkOld, "chunk-old", "reply ignored: {n0} already has the snapshot through key {1} or no longer needs it", "Figure 13", NoEffect | Explains},
 	{NoteChunkReceived, "chunk-received", "sends the next chunk, because {n0} has the snapshot through key {1}", "Figure 13", 0},
 
@@ -379,7 +379,7 @@ var NoteKinds = append([]NoteKind{
 	{NoteStops, "stops", "shuts down and no longer participates in the cluster", "", Explains},
 	{NoteTimeoutNowMismatch, "timeout-now-mismatch", "ignores TimeoutNow, because the leader expects its log to end at {0}/t{1} but it ends at {2}/t{3}", "", NoEffect | Explains},
 	{NoteTargetReplied, "target-replied", "learns that {n0} is starting an election", "", NoEffect | Explains},
-	{NoteSnapshotRejected, "snapshot-rejected", "rejects the snapshot from term {0}, because only a follower in that term may install it (current term: {1})", "", Explains},
+	{NoteSnapshotRejected, "snapshot-rejected", "rejects the snapshot sent in term {0}, because it is not a follower in that term (its current term is {1})", "", Explains},
 
 	{NoteRegistered, "registered", "opens a session for {n0}", "diss. §6.3", 0},
 	{NoteSessionExpired, "session-expired", "expires the session of {n0}, which was the least recently used, because the session limit is {1}", "diss. §6.3", Explains},

@@ -81,8 +81,10 @@ func (r *yamlReader) failBothSpellings(at position, former, current string) {
 	r.addError(at, "%q is the former name of %q, and both are present: remove %q", former, current, former)
 }
 
-// keyAsWritten returns the name under which the mapping v holds the given key, which is either a
-// former name or name itself. The editor uses it to change old files without renaming their keys.
+// keyAsWritten returns the spelling that the YAML mapping v uses for the key whose current name is
+// name. For example, it returns "about" for "description" in a file that predates that rename. If v
+// lacks the key, it returns name. context selects the table in [alias.Scenario], such as "scenario"
+// or "section". The editor uses it to change old files without renaming their keys.
 func (v *yamlValue) keyAsWritten(context, name string) string {
 	if v.findField(name) == nil {
 		for _, f := range v.fields {

@@ -6,10 +6,14 @@ import (
 	"raftplay/raft/sim"
 )
 
-// VerifyChallenge plays the challenge's solution and wrong solution and returns the problems that
-// it finds, each with a file position. It returns no problems if there is no challenge, or if the
-// setup's own expectations fail, because [Player.Failures] reports those. If bound is not nil, it
-// is called for each run and returns the [Player.Continue] callback that limits the run's length.
+// VerifyChallenge checks that the challenge's sample solution reaches the goal in exactly the
+// number of actions allowed for three stars, and that its optional wrong solution does not reach
+// the goal. It returns an error message with a file position for each problem. It returns nil if
+// the scenario has no challenge, or if an expectation fails in the steps that set up the challenge,
+// because [Player.Failures] already reports that failure.
+//
+// To limit how long a solution may run, pass a non-nil bound. It is called once for each run, and
+// the function that it returns is used as that run's [Player.Continue] callback.
 func (s *Scenario) VerifyChallenge(bound func(*sim.Run) (goOn func() bool)) []string {
 	if s.Challenge == nil {
 		return nil

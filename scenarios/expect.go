@@ -142,7 +142,7 @@ func (s *scenarioReader) stateKeys(add addExpectationFunc) []keySpec {
 		s.progressKey("nextIndex", add, func(p raft.Progress) raft.Index { return p.NextIndex }),
 		s.progressKey("matchIndex", add, func(p raft.Progress) raft.Index { return p.MatchIndex }),
 		{"stateMachine", func(v yamlValue) { s.parseStateMachine(v, add) }},
-		{"pending", func(v yamlValue) { s.parsePending(v, add) }},
+		{"pending", func(v yamlValue) { s.parsePendingMessageCount(v, add) }},
 		{"electionTimer", func(v yamlValue) { s.parseTimers(v, electionTimer, add) }},
 		{"heartbeatTimer", func(v yamlValue) { s.parseTimers(v, heartbeatTimer, add) }},
 	}

@@ -17,9 +17,9 @@ func formatListOrNone(list []string) string {
 	return strings.Join(list, "; ")
 }
 
-// parsePending parses the "pending" expectation: the number of pending messages, in total or per
-// node.
-func (s *scenarioReader) parsePending(v yamlValue, add addExpectationFunc) {
+// parsePendingMessageCount parses the "pending" expectation, which gives the number of pending
+// messages, in total or per node.
+func (s *scenarioReader) parsePendingMessageCount(v yamlValue, add addExpectationFunc) {
 	addCount := func(v yamlValue, at, unsearchable string, count func(*trace.State) int) {
 		want := s.parseQuantity(v, 0, 1_000_000)
 		add(v, fmt.Sprintf("pending messages%s: %s", at, want), predicate{

@@ -96,7 +96,7 @@ const maxLookBackEvents = 10 * MaxEvents
 // evaluateTemporal completes the results whose expectations cover a time window, by replaying the
 // events of that window.
 func (p *Player) evaluateTemporal(results []Result, m *evalContext) error {
-	open := slices.DeleteFunc(pointersTo(results), func(r *Result) bool { return r.when == now })
+	open := slices.DeleteFunc(resultPointers(results), func(r *Result) bool { return r.when == now })
 	if len(open) == 0 {
 		return nil
 	}
@@ -148,7 +148,9 @@ func (r *Result) updateAfterEvent(m *evalContext, e *trace.Event) bool {
 	return true
 }
 
-func pointersTo(results []Result) []*Result {
+// resultPointers returns a pointer to each element of results, so that the caller can update the
+// elements in place.
+func resultPointers(results []Result) []*Result {
 	out := make([]*Result, len(results))
 	for i := range results {
 		out[i] = &results[i]

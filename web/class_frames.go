@@ -82,7 +82,7 @@ func (p classParticipant) decodeSubmission(text []byte) (class.Request, *class.V
 	}
 	var submission class.Submission
 	if err == nil {
-		err = p.ValidateRequest(class.Submit{Submission: class.Submission{Challenge: f.Challenge}})
+		err = p.ValidateRequest(class.RecordSubmission{Submission: class.Submission{Challenge: f.Challenge}})
 	}
 	if err == nil {
 		err = p.server.Hub.RunJob(context.Background(), p.client, func(job *session.Job) error {
@@ -93,5 +93,5 @@ func (p classParticipant) decodeSubmission(text []byte) (class.Request, *class.V
 	if err != nil {
 		return nil, nil, err
 	}
-	return class.Submit{Submission: submission}, &class.Verdict{Solved: submission.Solved, Stars: submission.Stars, Actions: submission.Actions, Explanation: submission.Explanation}, nil
+	return class.RecordSubmission{Submission: submission}, &class.Verdict{Solved: submission.Solved, Stars: submission.Stars, Actions: submission.Actions, Explanation: submission.Explanation}, nil
 }

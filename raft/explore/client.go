@@ -33,7 +33,7 @@ func (c *clientState) afterRequest(m *raft.Message, recordOperation bool) *clien
 		op.Invoked = 2*next.round + 1
 		next.operations = append(slices.Clip(next.operations), op)
 	}
-	return next.withHash()
+	return next.copyWithUpdatedHash()
 }
 
 // afterResponse returns the client state after it receives m, and whether its history is no longer
@@ -53,17 +53,17 @@ func (c *clientState) afterResponse(m *raft.Message) (after *clientState, violat
 		relevant, holds := check.CheckHistory(next.operations)
 		next.operations, violated = relevant, !holds
 	}
-	return next.withHash(), violated
+	return next.copyWithUpdatedHash(), violated
 }
 
 // sessionOnly returns the client state without its operations.
 func (c clientState) sessionOnly() *clientState {
 	c.operations, c.round, c.responded = nil, 0, false
-	return c.withHash()
+	return c.copyWithUpdatedHash()
 }
 
-// withHash returns a copy of c with an up-to-date hash.
-func (c clientState) withHash() *clientState {
+// copyWithUpdatedHash returns a copy of c with an up-to-date hash.
+func (c clientState) copyWithUpdatedHash() *clientState {
 	c.hash = raft.Mix(uint64(c.session)<<1|boolToBit(c.sessionOpen), uint64(c.round)<<1|boolToBit(c.responded))
 	for _, o := range c.operations {
 		c.hash = raft.MixString(raft.Mix(raft.Mix(c.hash, uint64(o.Request)), uint64(o.Invoked)<<32|uint64(o.Returned)), o.Command+o.Result)

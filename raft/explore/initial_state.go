@@ -192,7 +192,7 @@ type journalTracker struct {
 
 // newJournalTracker returns a tracker that has processed no events.
 func newJournalTracker(journal *trace.Journal, logs *logTable) *journalTracker {
-	return &journalTracker{journal: journal, logs: logs, state: trace.NewState(journal.Nodes()), history: history{client: clientState{}.withHash()}, nodes: make(nodeStates, journal.TotalNodes())}
+	return &journalTracker{journal: journal, logs: logs, state: trace.NewState(journal.Nodes()), history: history{client: clientState{}.copyWithUpdatedHash()}, nodes: make(nodeStates, journal.TotalNodes())}
 }
 
 // fork returns a copy of the tracker that continues with journal, which must start with the events

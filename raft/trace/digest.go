@@ -90,8 +90,8 @@ func (d Digest) FindDivergence(j *Journal, from int, schema SchemaVersion) (firs
 	return from + agreed + 1, max(from+last, from+1)
 }
 
-// AppendBinary appends the digest to b as a uvarint event count, followed by the sum and the check
-// bytes.
+// AppendBinary appends the binary encoding of d to b and returns the extended slice. The encoding
+// is d.Events as a uvarint, followed by the bytes of d.Sum and d.Checks. The error is always nil.
 func (d Digest) AppendBinary(b []byte) ([]byte, error) {
 	return append(append(binary.AppendUvarint(b, uint64(d.Events)), d.Sum...), d.Checks...), nil
 }

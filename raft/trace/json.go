@@ -24,8 +24,9 @@ import (
 //	          "done":[[request,result]…],"own":overrides,"out":[packet…],"in":[packet…]}
 //	packet   {"m":message,"due":ms,"hold":1 if held manually or 2 if held on a cut link}
 //
-// The tables [Kinds], [Fields], [raft.NoteKinds] and [raft.MessageKinds] list the values of kind,
-// field, note and type. A link's state is its numeric [LinkState].
+// An event's "k" key holds a kind from [Kinds]. Each item of its "c" key starts with a field from
+// [Fields], and each item of its "why" key starts with a note from [raft.NoteKinds]. A message's
+// "y" key holds a type from [raft.MessageKinds]. In a "net" key, state is a numeric [LinkState].
 
 // jsonWriter appends JSON to a buffer, omitting keys whose value is zero.
 type jsonWriter struct {

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema.json
-title: Serving reads before the leader's no-op commits
+title: A new leader serves reads before committing an entry from its term
 description: |
   A new leader has every committed entry, but it does not know which entries are committed until it commits one from
   its own term. Until then its state machine may lag, so linearizable reads must wait (§8, dissertation §6.4). See

@@ -57,7 +57,7 @@ sections:
           notes: {N-2: vote-leader-active}
           leaders: N-1
           term: {N-1: 5, N-2: 5, N-3: 6}
-  - title: Pre-vote on the removed node
+  - title: Pre-vote stops the removed node from disrupting the cluster
     text: |
       The other solution runs on N-3 itself. With `preVote`, it first asks whether it *could* win, and starts a new
       term only if it could (dissertation §9.6). N-1 and N-2, now without leader stickiness, reject the pre-vote,

@@ -58,7 +58,7 @@ sections:
             - correct: It rejects, because its entry 3 is a different entry
               explanation: An index and a term together identify an entry. If two logs agree on both, they are identical up to that entry. This is the Log Matching property.
             - incorrect: It rejects, because entries from term 1 take priority
-              explanation: Older entries have no priority. The rejection only tells the leader that the two logs differ at that index.
+              explanation: Raft does not prefer an entry because it is from an earlier term. N-1 rejects the message only because the two logs have different terms at index 3.
       - deliver: {from: N-3, to: N-1, type: AppendEntries}
       - expect: {log: {N-1: [1, 1, 1]}, notes: {N-1: prev-conflict}}
       - question:

@@ -212,11 +212,11 @@ func newRunRef(session, viewKey string) (*RunRef, error) {
 	return &RunRef{Session: session, ViewKey: viewKey}, nil
 }
 
-// Submit records a submission that the server has already judged. Only a student's best submission
-// for each challenge is stored.
-type Submit struct{ Submission }
+// RecordSubmission is a request to store a student's challenge submission, which the server has
+// already judged. Only a student's best submission for each challenge is stored.
+type RecordSubmission struct{ Submission }
 
-func (r Submit) buildEntry(s *State, senderID int) (Entry, error) {
+func (r RecordSubmission) buildEntry(s *State, senderID int) (Entry, error) {
 	if err := requireAssigned(s, r.Challenge); err != nil {
 		return Entry{}, err
 	}

@@ -70,7 +70,7 @@ func TestReplayingEntriesRestoresState(t *testing.T) {
 	tc.mustDo(lynx, answerRequest(1, 1))
 	tc.mustDo(gone, answerRequest(1, 1))
 	tc.mustDo(teacherID, RevealAnswer{Question: 1, Revealed: true})
-	tc.mustDo(kiwi, Submit{Submission{Challenge: "two-leaders", Solved: true, Actions: 4}})
+	tc.mustDo(kiwi, RecordSubmission{Submission{Challenge: "two-leaders", Solved: true, Actions: 4}})
 	tc.mustDo(teacherID, RemoveStudent{StudentID: gone})
 	tc.mustDo(teacherID, SetTitle{Title: " Week  6 "})
 	tc.mustDo(teacherID, SetJoinPolicy{JoinPolicy: JoinClosed})
@@ -95,12 +95,12 @@ func TestClonesAreIndependent(t *testing.T) {
 	lynx := tc.mustJoin("Lynx")
 	tc.mustDo(teacherID, sampleQuestion())
 	tc.mustDo(lynx, answerRequest(1, 0))
-	tc.mustDo(lynx, Submit{Submission{Challenge: "two-leaders"}})
+	tc.mustDo(lynx, RecordSubmission{Submission{Challenge: "two-leaders"}})
 	original := tc.clone()
 	before := api.Encode(original)
 	tc.mustDo(lynx, answerRequest(1, 1))
 	tc.mustDo(lynx, RaiseHand{Up: true})
-	tc.mustDo(lynx, Submit{Submission{Challenge: "two-leaders", Solved: true}})
+	tc.mustDo(lynx, RecordSubmission{Submission{Challenge: "two-leaders", Solved: true}})
 	tc.mustDo(teacherID, RevealAnswer{Question: 1, Revealed: true})
 	tc.mustDo(teacherID, RemoveStudent{StudentID: lynx})
 	if after := api.Encode(original); string(after) != string(before) {
@@ -148,7 +148,7 @@ func TestInvalidRequestIsRejected(t *testing.T) {
 	tc.expectRejected(teacherID, ShowStudentRun{StudentID: lynx}, api.Refused, "Lynx is following the teacher")
 	tc.expectRejected(teacherID, SetJoinPolicy{JoinPolicy: "ajar"}, api.Refused, "open, ask or closed")
 	tc.expectRejected(teacherID, AssignChallenges{Challenges: make([]string, maxChallenges+1)}, api.Refused, "at most 50")
-	tc.expectRejected(lynx, Submit{Submission{Challenge: "another"}}, api.Refused, "is not assigned")
+	tc.expectRejected(lynx, RecordSubmission{Submission{Challenge: "another"}}, api.Refused, "is not assigned")
 	tc.expectRejected(lynx, SetOwnRun{Session: "s"}, api.Malformed, "viewKey")
 	tc.expectRejected(lynx, answerRequest(1, 0), api.Stale, "not the current question")
 	tc.mustDo(teacherID, sampleQuestion())
@@ -189,7 +189,7 @@ func TestOnlyBestSubmissionIsStored(t *testing.T) {
 		{Submission{Solved: true, Actions: 5}, false}, {Submission{Actions: 1}, false}, {Submission{Solved: true, Actions: 4}, true},
 	} {
 		h.Challenge = "two-leaders"
-		if e := tc.mustDo(lynx, Submit{h.Submission}); (e.Do == entrySubmission) != h.wantStored {
+		if e := tc.mustDo(lynx, RecordSubmission{h.Submission}); (e.Do == entrySubmission) != h.wantStored {
 			t.Errorf("submission %d: unexpected entry %+v", i, e)
 		}
 	}
@@ -228,7 +228,7 @@ func TestQuestionsAreValidated(t *testing.T) {
 func TestCSVEscapesFormulas(t *testing.T) {
 	tc := newTestClass(t)
 	for _, name := range []string{"=1+1", "+1", "-1", "@SUM(A1)", `He said "hi", twice`} {
-		tc.mustDo(tc.mustJoin(name), Submit{Submission{Challenge: "two-leaders", Solved: true, Stars: 3, Actions: 2, Link: "abc"}})
+		tc.mustDo(tc.mustJoin(name), RecordSubmission{Submission{Challenge: "two-leaders", Solved: true, Stars: 3, Actions: 2, Link: "abc"}})
 	}
 	table := string(tc.submissionsCSV("http://host/#/r/"))
 	for _, row := range []string{"\ufeffnickname,challenge,verdict,actions,time,link\n", "\n'=1+1,two-leaders,\"solved, 3 of 3 stars\",2,", "\n'+1,", "\n'-1,", "\n'@SUM(A1),", "\n\"He said \"\"hi\"\", twice\",", ",http://host/#/r/abc\n"} {

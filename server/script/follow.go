@@ -30,8 +30,9 @@ func (s *Script) FollowActions(actions []sim.Action) bool {
 	return len(actions) == 0
 }
 
-// matchNextStep reports whether the actions of the next step are a prefix of actions, and returns
-// the length of that prefix.
+// matchNextStep reports whether the recorded actions begin with the actions that the scenario's
+// next step would perform, ignoring section titles. If they do, n is the number of actions in that
+// step. It does not play the step.
 func (s *Script) matchNextStep(actions []sim.Action) (n int, same bool) {
 	next, known := s.nextActions()
 	if !known || len(next) > len(actions) {

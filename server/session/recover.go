@@ -112,7 +112,9 @@ func (r *changeReplayer) forkBranch(b *branch, at int) *branch {
 	return f
 }
 
-// applyRerun adds the branch that a stored rerun created.
+// applyRerun restores a rerun, which is a branch that repeats the actions of parent with different
+// rules. It plays the run stored in c and adds the result to the session as a new branch. If the
+// run cannot be played, it records a nil placeholder so that later stored branch IDs stay valid.
 func (r *changeReplayer) applyRerun(parent *branch, c storedChange) {
 	s := r.session
 	if parent == nil {

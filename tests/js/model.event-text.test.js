@@ -62,7 +62,7 @@ test('message events are described', () => {
   assert.equal(sentenceFor({ k: 'park', m: 1 }), `${subject} is held on a cut link`)
   assert.equal(
     sentenceFor({ k: 'reorder', m: 1, c: makeChanges({ after: 2 }) }),
-    `${subject} is moved behind message m2`,
+    `${subject} is reordered in its queue to come after message m2`,
   )
 })
 

@@ -12,7 +12,7 @@ const readBatchSize = 500
 
 // Read implements [storage.Store].
 func (s *store) Read(id string, from int) (head []byte, entries [][]byte, err error) {
-	r := sessionReader{store: s, id: id, from: from, next: headIndex}
+	r := sessionReader{store: s, id: id, from: from, next: sessionHeadEntryIndex}
 	for !r.ended {
 		var after sessionReader
 		if err := s.submitJob(func() error { after = r; return after.readBatch() }); err != nil {
@@ -47,7 +47,7 @@ type sessionReader struct {
 // result with the session's record.
 func (r *sessionReader) readBatch() error {
 	if r.rewrites != r.store.rewrites { // a rewrite may have changed the checksum chain, so start over
-		*r = sessionReader{store: r.store, id: r.id, from: r.from, next: headIndex, rewrites: r.store.rewrites}
+		*r = sessionReader{store: r.store, id: r.id, from: r.from, next: sessionHeadEntryIndex, rewrites: r.store.rewrites}
 	}
 	stored, err := r.store.loadRecord(r.id)
 	if err != nil && !errors.As(err, new(*storage.CorruptionError)) {
@@ -94,7 +94,7 @@ func (r *sessionReader) scanEntries() error {
 		}
 		r.next, r.sum = index+1, sum
 		switch {
-		case index == headIndex && r.from == 0:
+		case index == sessionHeadEntryIndex && r.from == 0:
 			r.head = entry
 		case index >= r.from:
 			r.entries = append(r.entries, entry)

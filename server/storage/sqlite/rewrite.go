@@ -17,7 +17,7 @@ func (s *store) Rewrite(id string, entries [][]byte) error {
 		}
 		previous := r
 		var headBytes int64
-		switch err := s.scanRow("SELECT length(entry), sum FROM entries WHERE session = ? AND at = ?", []any{id, headIndex}, &headBytes, &r.sum); {
+		switch err := s.scanRow("SELECT length(entry), sum FROM entries WHERE session = ? AND at = ?", []any{id, sessionHeadEntryIndex}, &headBytes, &r.sum); {
 		case err == storage.ErrNotFound:
 			return fmt.Errorf("%w: the session's head is missing", errCorruptRow)
 		case err != nil:

@@ -7,8 +7,9 @@ import (
 	"raftplay/server/storage"
 )
 
-// headIndex is the index of a session's head in the entries table.
-const headIndex = -1
+// sessionHeadEntryIndex is the index under which the entries table stores a session's head, the
+// record that precedes entry 0.
+const sessionHeadEntryIndex = -1
 
 // sessionRecord is a session's row in the sessions table.
 type sessionRecord struct {
@@ -65,14 +66,14 @@ func (s *store) Create(id, owner string, head []byte) error {
 		if err := s.ensureCapacity(bytes, id); err != nil {
 			return err
 		}
-		sum := chainChecksum(0, id, headIndex, head)
+		sum := chainChecksum(0, id, sessionHeadEntryIndex, head)
 		if _, err := s.execCached("INSERT INTO sessions (id, holder, entries, bytes, used, sum) VALUES (?, ?, 0, ?, ?, ?)", id, owner, bytes, s.now(), sum); err != nil {
 			return err
 		}
 		s.guard.recordWrite(id, 0)
 		s.usage.sessions++
 		s.addOwnerUsage(owner, bytes)
-		return s.insertEntry(id, headIndex, sum, head)
+		return s.insertEntry(id, sessionHeadEntryIndex, sum, head)
 	})
 }
 

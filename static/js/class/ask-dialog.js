@@ -31,7 +31,7 @@ class AskDialog extends ClassDialog {
     return 'Ask'
   }
 
-  get sizeClass() {
+  get sizeCssClass() {
     return 'large'
   }
 

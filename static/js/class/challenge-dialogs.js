@@ -19,7 +19,7 @@ class ChallengeListDialog extends ClassDialog {
   cards = []
   #unsubscribe = this.classroom.subscribe(() => this.refresh())
 
-  get sizeClass() {
+  get sizeCssClass() {
     return 'large'
   }
 

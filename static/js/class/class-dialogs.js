@@ -21,7 +21,7 @@ class ClassCodeDialog extends ClassDialog {
     return this.classroom.frame?.title ?? 'Class'
   }
 
-  get sizeClass() {
+  get sizeCssClass() {
     return 'large class-code-dialog'
   }
 

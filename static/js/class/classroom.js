@@ -4,7 +4,7 @@ import { createShareLink, errorMessage } from '../net/api.js'
 import { createClassSession } from '../net/classes.js'
 import { saveClassKeys, loadClassKeys, studentRuns } from '../app/class-keys.js'
 import { ClassConnection } from './class-connection.js'
-import { restorePosition, withCurrentPosition, moveToFront } from './student-runs.js'
+import { restorePosition, copyRunWithCurrentCursor, moveToFront } from './student-runs.js'
 import { TeacherView, seekWhenLoaded } from './teacher-view.js'
 
 /** @typedef {import('../app/app.js').App} App */
@@ -162,7 +162,7 @@ export class Classroom extends ClassConnection {
     this.inOwnRun = true
     this.#saveRun(ownRun)
     this.#openPrivateRun(ownRun.session, ownRun.key)
-    restorePosition(this.app, ownRun, () => this.#saveRun(withCurrentPosition(this.app, ownRun)))
+    restorePosition(this.app, ownRun, () => this.#saveRun(copyRunWithCurrentCursor(this.app, ownRun)))
   }
 
   /**
@@ -192,7 +192,7 @@ export class Classroom extends ClassConnection {
 
   #leaveOwnRun() {
     const [ownRun] = this.runs
-    if (this.inOwnRun && ownRun) this.#saveRun(withCurrentPosition(this.app, ownRun))
+    if (this.inOwnRun && ownRun) this.#saveRun(copyRunWithCurrentCursor(this.app, ownRun))
     this.inOwnRun = false
   }
 

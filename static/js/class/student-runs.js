@@ -21,7 +21,7 @@ export const moveToFront = (runs, run) =>
  * @param {RunKey} run
  * @returns {RunKey}
  */
-export function withCurrentPosition({ store }, run) {
+export function copyRunWithCurrentCursor({ store }, run) {
   const { session, branch, cursor, scenario } = store.view
   if (session !== run.session) return run
   return { ...run, title: scenario?.title ?? run.title, left: { branch, cursor, length: store.length } }

@@ -1,5 +1,6 @@
 /**
- * Describes a log entry, and the matchIndex and nextIndex markers under it, for every view that shows logs.
+ * Builds the display data for a log cell, which is the box that represents one log entry, and for the markers that
+ * show a leader's matchIndex and nextIndex under the cells. All views that draw logs share this module.
  *
  * @typedef {import('../model/types.js').NodeState} NodeState
  *

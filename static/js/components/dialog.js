@@ -30,7 +30,7 @@ export class Dialog extends Component {
   }
 
   /** An additional CSS class for a dialog that needs more space. */
-  get sizeClass() {
+  get sizeCssClass() {
     return ''
   }
 
@@ -88,7 +88,7 @@ export class Dialog extends Component {
     return [
       h(
         'dialog',
-        { class: `dialog ${this.sizeClass}`, 'aria-labelledby': 'dialog-title' },
+        { class: `dialog ${this.sizeCssClass}`, 'aria-labelledby': 'dialog-title' },
         h(
           this.submitLabel ? 'form' : 'div', // A dialog without a submit button uses a div, so that its body can contain forms.
           {

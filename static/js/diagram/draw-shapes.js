@@ -15,8 +15,8 @@
 import { TERM_CHIP_SCALE } from './labels.js'
 import {
   CROSS_STYLE,
-  DEVIATION_TRIANGLE,
-  DEVIATION_EXCLAMATION,
+  DEVIATION_ICON_TRIANGLE_STYLE,
+  DEVIATION_ICON_MARK_STYLE,
   DOT_STYLE,
   CRASH_CROSS_STYLE,
   PAUSE_CIRCLE_STYLE,
@@ -115,8 +115,8 @@ export function drawMark(make, k, scale = 1) {
         'g',
         { class: 'deviation' + highlighted, 'data-seq': k.seq ?? 0 },
         make('title', {}, k.description ?? ''),
-        make('path', { d: `M${x} ${roundToTenth(y - 7)}l7.5 13h-15z`, ...DEVIATION_TRIANGLE }),
-        make('path', { d: `M${x} ${roundToTenth(y - 2)}v3.4m0 2.8v.1`, ...DEVIATION_EXCLAMATION }),
+        make('path', { d: `M${x} ${roundToTenth(y - 7)}l7.5 13h-15z`, ...DEVIATION_ICON_TRIANGLE_STYLE }),
+        make('path', { d: `M${x} ${roundToTenth(y - 2)}v3.4m0 2.8v.1`, ...DEVIATION_ICON_MARK_STYLE }),
       )
     default:
       return make(

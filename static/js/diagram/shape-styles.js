@@ -125,8 +125,9 @@ export const PAUSE_CIRCLE_STYLE = { fill: '--panel', stroke: '--muted', 'stroke-
 export const PAUSE_BARS = { ...NO_FILL, stroke: '--muted', 'stroke-width': 2 }
 /** The outline color of the deviation icon, which is the same in every theme. */
 const BLACK = '#1d2129'
-export const DEVIATION_TRIANGLE = { fill: '--highlight', stroke: BLACK, 'stroke-width': 1.2 }
-export const DEVIATION_EXCLAMATION = { ...NO_FILL, stroke: BLACK, 'stroke-width': 1.8, 'stroke-linecap': 'round' }
+export const DEVIATION_ICON_TRIANGLE_STYLE = { fill: '--highlight', stroke: BLACK, 'stroke-width': 1.2 }
+/** The style of the exclamation mark inside the deviation icon's warning triangle. */
+export const DEVIATION_ICON_MARK_STYLE = { ...NO_FILL, stroke: BLACK, 'stroke-width': 1.8, 'stroke-linecap': 'round' }
 export const EXPLANATION_HIGHLIGHT = {
   ...NO_FILL,
   stroke: '--highlight',

@@ -75,7 +75,7 @@ export function describeEvent(e, journal) {
     case 'release':
       return `${capitalize(name)} is released`
     case 'reorder':
-      return `${capitalize(name)} is moved behind message m${changedValue(e, 'after')}`
+      return `${capitalize(name)} is reordered in its queue to come after message m${changedValue(e, 'after')}`
     case 'park':
       return `${capitalize(name)} is held on a cut link`
     case 'crash':

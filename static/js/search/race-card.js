@@ -8,7 +8,8 @@ import { formatStats, describeProgress } from './search-text.js'
 import { getRace } from './race.js'
 import { formatMinutesSeconds, describeRace } from './race-text.js'
 
-class RaceComponent extends Component {
+/** The base class for components that render again whenever the state of the race changes. */
+class RaceSubscriberComponent extends Component {
   static watchedKeys = stateKeys('session', 'scenario', 'access', 'limits')
 
   /** @type {ReturnType<typeof getRace>|null} */
@@ -41,7 +42,7 @@ class RaceComponent extends Component {
   }
 }
 
-class RaceCard extends RaceComponent {
+class RaceCard extends RaceSubscriberComponent {
   render() {
     const { scenario, limits, access } = this.state
     const bounds = scenario?.challenge?.race
@@ -85,7 +86,7 @@ class RaceCard extends RaceComponent {
 }
 defineComponent('rp-race', RaceCard)
 
-class RaceVerdict extends RaceComponent {
+class RaceVerdict extends RaceSubscriberComponent {
   render() {
     return this.race.player ? [h('p', { class: 'race-verdict' }, this.verdict)] : []
   }

@@ -27,7 +27,7 @@ export function describeRace({ player, checker, searching, finished, depth }) {
     return `The model checker won with ${checkerSteps}, after ${formatMinutesSeconds(checker.ms)}. Can you solve it too?`
   if (!player)
     return finished
-      ? `The model checker found no solution within ${pluralize(depth, 'step')} and stopped. It is up to you.`
+      ? `The model checker found no solution within ${pluralize(depth, 'step')} and stopped searching. You can keep trying to solve the challenge.`
       : ''
   if (checker && checker.ms < player.ms)
     return `The model checker won with ${checkerSteps}, after ${formatMinutesSeconds(checker.ms)}. You solved it with ${playerResult}. ${compareSolutions(player, checker)}`

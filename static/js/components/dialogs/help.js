@@ -21,7 +21,7 @@ class HelpDialog extends Dialog {
     return 'Help and shortcuts'
   }
 
-  get sizeClass() {
+  get sizeCssClass() {
     return 'large'
   }
 

@@ -128,7 +128,7 @@ class NetworkDialog extends Dialog {
     return 'Network'
   }
 
-  get sizeClass() {
+  get sizeCssClass() {
     return 'large'
   }
 

@@ -53,7 +53,7 @@ class ImageExportDialog extends Dialog {
     return 'Download'
   }
 
-  get sizeClass() {
+  get sizeCssClass() {
     return 'large'
   }
 

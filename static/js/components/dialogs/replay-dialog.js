@@ -41,7 +41,7 @@ class ReplayDialog extends Dialog {
     return 'Replay'
   }
 
-  get sizeClass() {
+  get sizeCssClass() {
     return 'large'
   }
 

@@ -79,7 +79,7 @@ class NewClusterDialog extends Dialog {
     return 'Start'
   }
 
-  get sizeClass() {
+  get sizeCssClass() {
     return 'large'
   }
 

@@ -54,7 +54,7 @@ export class ShareDialog extends Dialog {
     return this.fullScreen ? 'Open this run' : 'Share this run'
   }
 
-  get sizeClass() {
+  get sizeCssClass() {
     return this.fullScreen ? 'fullscreen' : 'large'
   }
 
