@@ -331,3 +331,47 @@ func TestCompletionScriptsWorkInShells(t *testing.T) {
 		}
 	}
 }
+
+func TestVerifyPrefersDirectoryToLibraryScenario(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFiles(t, "first-election", map[string]string{"a.yaml": lesson})
+	if out, stderr, status := raftplay("", "verify", "first-election"); status != exitOK || out != "ok    first-election/a.yaml\n" {
+		t.Errorf("status %d: %s%s", status, out, stderr)
+	}
+}
+
+// fullDisk is a writer whose writes always fail.
+type fullDisk struct{}
+
+func (fullDisk) Write([]byte) (int, error) { return 0, os.ErrInvalid }
+
+func TestVerifyReportsWriteErrors(t *testing.T) {
+	var stderr strings.Builder
+	status := runCLI(t.Context(), []string{"verify", "-"}, strings.NewReader(lesson), fullDisk{}, &stderr)
+	if status != exitUsage || !strings.Contains(stderr.String(), os.ErrInvalid.Error()) {
+		t.Errorf("status %d: %s", status, &stderr)
+	}
+}
+
+func TestNewRequiresPlainName(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, name := range []string{".", "..", ".yaml", " ", "-x", "a;id", "my lesson", "a/b"} {
+		if _, stderr, status := raftplay("", "new", "--", name); status != exitUsage || !strings.Contains(stderr, "use only letters") {
+			t.Errorf("%q: status %d: %s", name, status, stderr)
+		}
+	}
+}
+
+func TestFlagErrorsSayWhatIsExpected(t *testing.T) {
+	for flag, want := range map[string]string{
+		"--nodes=x":                    `invalid value "x" for --nodes; expected a whole number;`,
+		"--nodes=99999999999999999999": "is out of range",
+		"--seed=-1":                    "expected a whole number, 0 or more",
+		"--max-time=5":                 "expected a duration such as 30s",
+		"--liveness=maybe":             "expected true or false",
+	} {
+		if _, stderr, status := raftplay("", "explore", flag); status != exitUsage || !strings.Contains(stderr, want) {
+			t.Errorf("%s: status %d: %s", flag, status, stderr)
+		}
+	}
+}

@@ -130,7 +130,7 @@ func (r searchResult) summarizeNoTrace() string {
 		}
 		return text
 	}
-	text := fmt.Sprintf("No trace found within %s (%s checked). The search stopped at its %s limit.", formatSteps(bfs.Depth), formatStates(bfs.States), bfs.StopReason)
+	text := fmt.Sprintf("No trace found within %s (%s checked). The search stopped at its %s.", formatSteps(bfs.Depth), formatStates(bfs.States), describeLimit(bfs.StopReason))
 	if r.random != nil {
 		text += fmt.Sprintf(" Random search found none either (%s checked, up to %s).", formatStates(r.random.States), formatSteps(r.random.Depth))
 	}
@@ -148,9 +148,18 @@ func (r searchResult) summarizeLiveness() string {
 		text += " The bounds are too tight to decide the remaining states."
 	}
 	if bfs.StopReason != "" {
-		text += fmt.Sprintf(" The search stopped at its %s limit.", bfs.StopReason)
+		text += fmt.Sprintf(" The search stopped at its %s.", describeLimit(bfs.StopReason))
 	}
 	return text
+}
+
+// describeLimit names the limit that stopped a search. The model checker reports
+// the state limit as "memory".
+func describeLimit(stopReason string) string {
+	if stopReason == "memory" {
+		return "state limit (--max-states)"
+	}
+	return stopReason + " limit"
 }
 
 func formatSteps(n int) string  { return english.Plural(n, "step", "") }

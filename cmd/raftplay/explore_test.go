@@ -129,3 +129,10 @@ func TestExploreSummarizesResult(t *testing.T) {
 		}
 	}
 }
+
+func TestExploreNamesStateLimit(t *testing.T) {
+	_, stderr, status := raftplay("", "explore", "--max-states", "10", "--random-time", "0")
+	if status != exitIncomplete || !strings.Contains(stderr, "state limit (--max-states)") {
+		t.Errorf("status %d: %s", status, stderr)
+	}
+}

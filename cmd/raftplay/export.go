@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -92,7 +93,11 @@ func (o *exportOptions) exportRun(_ context.Context, cmd *cli.Command) error {
 	if err := o.validate(cmd); err != nil {
 		return err
 	}
-	result, err := loadAndPlay(cmd.Args().First(), cmd.Reader)
+	name := cmd.Args().First()
+	if name != "-" && resolveLibraryName(name) == "" && !isStdout(o.file) && isSameFile(name, o.file) {
+		return fmt.Errorf("the output file %s is the scenario being exported; choose another name", o.file)
+	}
+	result, err := loadAndPlay(name, cmd.Reader)
 	if err != nil {
 		return err
 	}
@@ -100,6 +105,13 @@ func (o *exportOptions) exportRun(_ context.Context, cmd *cli.Command) error {
 		return err
 	}
 	return result.reportFailures(cmd.ErrWriter)
+}
+
+// isSameFile reports whether paths a and b lead to the same existing file.
+func isSameFile(a, b string) bool {
+	infoA, errA := os.Stat(a)
+	infoB, errB := os.Stat(b)
+	return errA == nil && errB == nil && os.SameFile(infoA, infoB)
 }
 
 // validate infers the format from the output file if necessary, and returns an

@@ -170,3 +170,14 @@ func TestMarkdownExportContainsMermaidDiagrams(t *testing.T) {
 		t.Errorf("checked only %d diagrams, want at least one per scenario", seen)
 	}
 }
+
+func TestExportNeverOverwritesItsInput(t *testing.T) {
+	file := writeScenario(t, lesson)
+	t.Chdir(filepath.Dir(file))
+	if _, stderr, status := raftplay("", "export", file, "-o", "lesson.yaml"); status != exitUsage || !strings.Contains(stderr, "is the scenario being exported") {
+		t.Errorf("status %d: %s", status, stderr)
+	}
+	if text, err := os.ReadFile(file); string(text) != lesson {
+		t.Errorf("the file now holds %q (error: %v)", text, err)
+	}
+}

@@ -61,8 +61,9 @@ func runCLI(ctx context.Context, args []string, stdin io.Reader, stdout, stderr 
 		return int(status)
 	}
 	prefix := root.Name
-	if root.Command(args[0]) != nil {
+	if cmd := root.Command(args[0]); cmd != nil {
 		prefix += " " + args[0]
+		err = explainFlagError(cmd, err) // Errors in environment variables bypass OnUsageError.
 	}
 	fmt.Fprintf(stderr, "%s: %v\n", prefix, err)
 	return exitUsage
@@ -101,7 +102,7 @@ func newRootCommand() *cli.Command {
 func configureCommand(cmd *cli.Command) {
 	cmd.CustomHelpTemplate = commandHelpTemplate
 	cmd.OnUsageError = func(_ context.Context, cmd *cli.Command, err error, _ bool) error {
-		return usageErrorf(cmd, "%v", err)
+		return usageErrorf(cmd, "%v", explainFlagError(cmd, err))
 	}
 	// In "raftplay run FILE --help", the library takes FILE for a help topic.
 	cmd.CommandNotFound = func(_ context.Context, cmd *cli.Command, _ string) {

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"strings"
+	"regexp"
 
 	"github.com/urfave/cli/v3"
 )
@@ -16,6 +16,10 @@ import (
 //
 //go:embed lesson_template.yaml
 var lessonTemplate string
+
+// lessonNamePattern matches a base name, with an optional extension, that needs no
+// quoting in the shell commands that "raftplay new" prints.
+var lessonNamePattern = regexp.MustCompile(`^[\pL\p{Nd}_][\pL\pM\p{Nd}_-]*(\.ya?ml)?$`)
 
 // newTemplateCommand returns the "new" command.
 func newTemplateCommand() *cli.Command {
@@ -31,8 +35,11 @@ func newTemplateCommand() *cli.Command {
 
 func createLesson(_ context.Context, cmd *cli.Command) error {
 	file := cmd.Args().First()
-	if cmd.NArg() != 1 || file == "" || file == "-" || strings.HasSuffix(file, "/") {
+	if cmd.NArg() != 1 {
 		return usageErrorf(cmd, "expected one name for the lesson, such as week-1")
+	}
+	if !lessonNamePattern.MatchString(file) {
+		return usageErrorf(cmd, `invalid name %q; use only letters, digits, "-" and "_", and do not start with "-"`, file)
 	}
 	if !hasYAMLExtension(file) {
 		file += ".yaml"

@@ -112,6 +112,9 @@ func loadSource(name string, stdin io.Reader) (scenarioSource, error) {
 	case err != nil:
 		return scenarioSource{}, err
 	}
+	if info, err := os.Stat(tablePath(name)); err == nil && !info.Mode().IsRegular() { // Opening a FIFO can block forever.
+		return scenarioSource{}, fmt.Errorf("%s is not a regular file", tablePath(name))
+	}
 	table, err := os.ReadFile(tablePath(name))
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return scenarioSource{}, err

@@ -36,15 +36,14 @@ func (v verdict) exitStatus() int {
 }
 
 // print writes an "ok" or "FAIL" line for the scenario, followed by its failures.
-func (v verdict) print(w io.Writer) {
+func (v verdict) print(w io.Writer) error {
 	label := "FAIL  "
 	if v.Status == verdictOK {
 		label = "ok    "
 	}
-	fmt.Fprintf(w, "%s%s\n", label, v.Name)
-	for _, line := range v.Failures {
-		fmt.Fprintf(w, "      %s\n", line)
-	}
+	lines := append([]string{label + v.Name}, v.Failures...)
+	_, err := fmt.Fprintln(w, strings.Join(lines, "\n      "))
+	return err
 }
 
 // writeJSON writes verdicts as an indented JSON array.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -31,7 +32,7 @@ func newVerifyCommand() *cli.Command {
 		ArgsUsage: "[NAME|FILE|DIR|-]...",
 		Description: "Runs scenarios and checks their expectations. If NAME.table exists next to NAME.yaml, the trace must also match that table. " +
 			"Every question must be answerable at the point where it is asked, and every challenge needs a solution that earns three stars.\n\n" +
-			"A DIR is searched recursively for .yaml and .yml files, skipping hidden files and directories. Without arguments, verify checks the whole library.",
+			"A DIR is searched recursively for .yaml and .yml files, skipping hidden files and directories. A DIR takes precedence over a library scenario of the same name. Without arguments, verify checks the whole library.",
 		Metadata: exampleMetadata(
 			"raftplay verify first-election lesson.yaml",
 			"raftplay verify lessons --junit > report.xml",
@@ -76,38 +77,26 @@ func (o *verifyOptions) verifyAll(_ context.Context, cmd *cli.Command) error {
 	if o.referenceFile != "" {
 		return verifyAgainstDocument(cmd, o.referenceFile)
 	}
-	names, err := expandDirectories(cmd.Args().Slice())
+	targets, err := expandDirectories(cmd.Args().Slice())
 	if err != nil {
 		return err
 	}
-	if len(names) == 0 {
-		names = scenarios.List()
+	if len(targets) == 0 {
+		for _, name := range scenarios.List() {
+			targets = append(targets, verifyTarget{name: name})
+		}
 	}
 	status, start := exitOK, time.Now()
 	var verdicts []verdict
-	for _, name := range names {
-		src, err := loadSource(name, cmd.Reader)
-		switch {
-		case err != nil:
-			return err
-		case src.isLink:
-			return errors.New(`a share link has no expectations to verify; use "raftplay run" to replay it`)
-		case o.update && (src.inLibrary || name == "-"):
-			return fmt.Errorf("--update writes a table next to a scenario file, but %s is not a file; pass a path", name)
-		}
-		failures, err := verifySource(src, o.update)
-		v := newVerdict(name, failures)
-		var parseErr scenarios.ErrorList
-		switch {
-		case errors.As(err, &parseErr): // An invalid file does not stop the remaining checks.
-			v = verdict{name, verdictInvalid, strings.Split(parseErr.Error(), "\n")}
-		case err != nil:
+	for _, target := range targets {
+		v, err := o.verifyOne(target, cmd.Reader)
+		if err != nil {
 			return err
 		}
 		if status = max(status, v.exitStatus()); o.json || o.junit {
 			verdicts = append(verdicts, v)
-		} else {
-			v.print(cmd.Writer)
+		} else if err := v.print(cmd.Writer); err != nil {
+			return err
 		}
 	}
 	switch {
@@ -122,13 +111,58 @@ func (o *verifyOptions) verifyAll(_ context.Context, cmd *cli.Command) error {
 	return exitWith(status)
 }
 
+// verifyTarget is one scenario to verify.
+type verifyTarget struct {
+	name        string
+	inDirectory bool // True if a directory search found the file, and false if the user named it.
+}
+
+// load reads the target. It opens a file from a directory search only if it is a
+// regular file, because opening a FIFO or a device can block forever.
+func (t verifyTarget) load(stdin io.Reader) (scenarioSource, error) {
+	if t.inDirectory {
+		switch info, err := os.Stat(t.name); {
+		case errors.Is(err, fs.ErrNotExist):
+			return scenarioSource{}, fmt.Errorf("%s is a symbolic link to a file that does not exist", t.name)
+		case err != nil:
+			return scenarioSource{}, err
+		case !info.Mode().IsRegular():
+			return scenarioSource{}, fmt.Errorf("%s is not a regular file", t.name)
+		}
+	}
+	return loadSource(t.name, stdin)
+}
+
+// verifyOne returns the verdict for target, or an error that ends the command. An
+// invalid scenario or an unreadable file in a directory gets a verdict, so that
+// the remaining checks still run.
+func (o *verifyOptions) verifyOne(target verifyTarget, stdin io.Reader) (verdict, error) {
+	name := target.name
+	src, err := target.load(stdin)
+	switch {
+	case err != nil && target.inDirectory:
+		return newVerdict(name, []string{err.Error()}), nil
+	case err != nil:
+		return verdict{}, err
+	case src.isLink:
+		return verdict{}, errors.New(`a share link has no expectations to verify; use "raftplay run" to replay it`)
+	case o.update && (src.inLibrary || name == "-"):
+		return verdict{}, fmt.Errorf("--update writes a table next to a scenario file, but %s is not a file; pass a path", name)
+	}
+	failures, err := verifySource(src, o.update)
+	if parseErr, ok := errors.AsType[scenarios.ErrorList](err); ok {
+		return verdict{name, verdictInvalid, strings.Split(parseErr.Error(), "\n")}, nil
+	}
+	return newVerdict(name, failures), err
+}
+
 // expandDirectories replaces each directory in args with the scenario files
-// under it. A library name takes precedence over a directory of the same name.
-func expandDirectories(args []string) ([]string, error) {
-	var names []string
+// under it. A directory takes precedence over a library scenario of the same name.
+func expandDirectories(args []string) ([]verifyTarget, error) {
+	var targets []verifyTarget
 	for _, arg := range args {
-		if info, err := os.Stat(arg); err != nil || !info.IsDir() || resolveLibraryName(arg) != "" {
-			names = append(names, arg)
+		if info, err := os.Stat(arg); err != nil || !info.IsDir() {
+			targets = append(targets, verifyTarget{name: arg})
 			continue
 		}
 		files, err := findScenarioFiles(arg)
@@ -138,9 +172,11 @@ func expandDirectories(args []string) ([]string, error) {
 		if len(files) == 0 {
 			return nil, fmt.Errorf("no scenarios in %s: the directory and its subdirectories have no .yaml or .yml files", arg)
 		}
-		names = append(names, files...)
+		for _, file := range files {
+			targets = append(targets, verifyTarget{name: file, inDirectory: true})
+		}
 	}
-	return names, nil
+	return targets, nil
 }
 
 // findScenarioFiles returns the YAML files under dir in lexical order. It skips
@@ -178,7 +214,12 @@ func verifySource(src scenarioSource, update bool) ([]string, error) {
 	case update && len(failures) > 0:
 		failures = append(failures, "the trace table was not updated because the scenario failed")
 	case update:
-		return nil, os.WriteFile(tablePath(src.file), []byte(got), 0o644)
+		table := tablePath(src.file)
+		// Writing through a symbolic link could overwrite a file anywhere on the system.
+		if info, err := os.Lstat(table); err == nil && !info.Mode().IsRegular() {
+			return []string{fmt.Sprintf("the trace table was not updated because %s is not a regular file; remove it first", table)}, nil
+		}
+		return nil, os.WriteFile(table, []byte(got), 0o644)
 	case result.aborted: // Comparing a truncated trace would only list the missing rows.
 	case src.hasTable:
 		failures = append(failures, scenarios.CompareTables(string(src.table), got)...)
@@ -229,10 +270,12 @@ func verifyAgainstDocument(cmd *cli.Command, document string) error {
 	}
 	report, equal := recorded.Compare(result.run.Journal())
 	if equal && len(result.failures) == 0 {
-		fmt.Fprintf(cmd.Writer, "ok    %s: %s\n", name, report[0])
-		return nil
+		_, err := fmt.Fprintf(cmd.Writer, "ok    %s: %s\n", name, report[0])
+		return err
 	}
 	v := newVerdict(name, append(result.failures, report...))
-	v.print(cmd.Writer)
+	if err := v.print(cmd.Writer); err != nil {
+		return err
+	}
 	return exitWith(v.exitStatus())
 }
