@@ -93,11 +93,7 @@ func (o *exportOptions) exportRun(_ context.Context, cmd *cli.Command) error {
 	if err := o.validate(cmd); err != nil {
 		return err
 	}
-	name := cmd.Args().First()
-	if name != "-" && resolveLibraryName(name) == "" && !isStdout(o.file) && isSameFile(name, o.file) {
-		return fmt.Errorf("the output file %s is the scenario being exported; choose another name", o.file)
-	}
-	result, err := loadAndPlay(name, cmd.Reader)
+	result, err := loadAndPlay(cmd.Args().First(), cmd.Reader)
 	if err != nil {
 		return err
 	}
@@ -115,8 +111,12 @@ func isSameFile(a, b string) bool {
 }
 
 // validate infers the format from the output file if necessary, and returns an
-// error for flags that do not apply to that format.
+// error for flags that do not apply to that format. It also rejects an output
+// file that would overwrite the command's input.
 func (o *exportOptions) validate(cmd *cli.Command) error {
+	if name := cmd.Args().First(); name != "-" && resolveLibraryName(name) == "" && !isStdout(o.file) && isSameFile(name, o.file) {
+		return fmt.Errorf("the output file %s is the scenario being read; choose another name", o.file)
+	}
 	if o.format == "" {
 		o.format = formatForFile(o.file)
 	}

@@ -171,11 +171,13 @@ func TestMarkdownExportContainsMermaidDiagrams(t *testing.T) {
 	}
 }
 
-func TestExportNeverOverwritesItsInput(t *testing.T) {
+func TestOutputNeverOverwritesInput(t *testing.T) {
 	file := writeScenario(t, lesson)
 	t.Chdir(filepath.Dir(file))
-	if _, stderr, status := raftplay("", "export", file, "-o", "lesson.yaml"); status != exitUsage || !strings.Contains(stderr, "is the scenario being exported") {
-		t.Errorf("status %d: %s", status, stderr)
+	for _, command := range []string{"export", "explore"} {
+		if _, stderr, status := raftplay("", command, file, "-o", "lesson.yaml"); status != exitUsage || !strings.Contains(stderr, "is the scenario being read") {
+			t.Errorf("status %d: %s", status, stderr)
+		}
 	}
 	if text, err := os.ReadFile(file); string(text) != lesson {
 		t.Errorf("the file now holds %q (error: %v)", text, err)
