@@ -20,7 +20,7 @@ const ELECTION = 'title: One\nnodes: 5\nsteps:\n  - timeout: N-3\n  - drain\n'
 test('captions narrate an election vote by vote until the candidate has a majority', async () => {
   const all = (await playCaptions(ELECTION)).map(caption => caption.text)
   assert.deepEqual(all.slice(0, 8), [
-    '5 nodes start as followers. There is no leader yet.',
+    'All 5 nodes start as followers. There is no leader yet.',
     'N-3’s election timer expires. It becomes a candidate and requests votes for term 1.',
     'N-1 votes for N-3 in term 1.',
     'N-2 votes for N-3 in term 1.',

@@ -27,7 +27,7 @@ export const JOIN_POLICIES = {
  */
 const renderRunOptions = cards => [
   h('option', { value: '' }, 'A new five-node cluster'),
-  CATALOG_GROUPS.map((shelf, i) => {
+  CATALOG_GROUPS.map((category, i) => {
     const groupCards = cards
       .filter(card => groupIndexOf(card) === i && !card.mistakes)
       .sort((a, b) => cardSortKey(a) - cardSortKey(b))
@@ -35,7 +35,7 @@ const renderRunOptions = cards => [
       groupCards.length > 0 &&
       h(
         'optgroup',
-        { label: shelf.title },
+        { label: category.title },
         groupCards.map(({ name, title }) => h('option', { value: name }, title)),
       )
     )

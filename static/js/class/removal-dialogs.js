@@ -31,11 +31,7 @@ class RemoveStudentsDialog extends ClassDialog {
     return [
       h('p', null, 'Their nicknames, answers and submissions will be deleted immediately.'),
       open &&
-        h(
-          'p',
-          { class: 'muted' },
-          'Removed students can join again, because anyone with the class code can join.',
-        ),
+        h('p', { class: 'muted' }, 'Removed students can join again, because anyone with the class code can join.'),
       open &&
         h(
           'label',

@@ -57,7 +57,7 @@ const CHANGE_SUFFIXES = { new: ', new', committed: ', newly committed', gone: ''
 /** @param {NodeState[]} nodes */
 const logsOf = nodes => nodes.map(({ log }) => log)
 
-/** @param {LogView} view @returns {LogTable} */
+/** Lays out the log table for a fixed number of columns. @internal @param {LogView} view @returns {LogTable} */
 export function layoutLogTable(view) {
   const { nodes, maxColumns, from, members = nodes } = view
   const columns = selectColumns(logsOf(nodes), maxColumns, from, logsOf(members))

@@ -312,6 +312,7 @@ export function drawLogCell({ kind, text, term, committed, unflushed }, x, y) {
 const CELL_WIDTH = 24
 
 /**
+ * @internal
  * @param {NodeState} n
  * @param {number} maxWidth
  * @returns {CardLogCell[]} the cells for as much of the end of the log as fits in `maxWidth` pixels

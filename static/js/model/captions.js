@@ -159,7 +159,7 @@ export const captionSentence = (e, journal) => toSentence(composeCaptionText(e, 
 /** @param {Event} e @param {Journal} journal @param {import('./types.js').Note} [note] @returns {string} */
 function composeCaptionText(e, journal, note) {
   if (e.k === 'start')
-    return `${e.n} ${e.n === 1 ? 'node starts as a follower' : 'nodes start as followers'}. There is no leader yet.`
+    return `${e.n === 1 ? 'The node starts as a follower' : `All ${e.n} nodes start as followers`}. There is no leader yet.`
   if (!note || NOTES[note[0]]?.departs) return describeEvent(e, journal)
   const [name, ...args] = note
   const at = nodeName(e.at ?? 0)

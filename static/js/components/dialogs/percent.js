@@ -5,12 +5,13 @@ import { h } from '../vdom.js'
 
 /**
  * Formats thousandths as a percentage with one decimal and no unit, so 125 becomes "12.5". A missing value becomes "".
+ * @internal
  * @param {number|undefined} thousandths
  */
 export const formatPercent = thousandths =>
   thousandths === undefined || Number.isNaN(thousandths) ? '' : (thousandths / 10).toFixed(1)
 
-/** Converts a percentage to the nearest whole number of thousandths. @param {number} percent */
+/** Converts a percentage to the nearest whole number of thousandths. @internal @param {number} percent */
 export const percentToThousandths = percent => Math.round(percent * 10)
 
 /**
