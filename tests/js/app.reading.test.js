@@ -70,7 +70,7 @@ test('an expectation passes once the cursor reaches the event at which it was ch
   )
   assert.deepEqual(
     sectionsAtCursor(9)[0].expectations.map(expectation => `${expectation.state} ${expectation.text}`),
-    ['held N-1 leads term 1'],
+    ['passed N-1 leads term 1'],
   )
 })
 

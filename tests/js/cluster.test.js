@@ -61,8 +61,8 @@ test('each candidate’s tally shows granted, in-flight, missing and rejected vo
   assert.deepEqual(
     tallies.map(({ node, needed, count, pips }) => ({ node, needed, count, pips: formatPips(pips) })),
     [
-      { node: 1, needed: 3, count: 2, pips: ['1 yes', '3 yes', '2 waits', '4 waits'] },
-      { node: 2, needed: 3, count: 1, pips: ['2 yes', '1 waits', '4 waits', '3 noInFlight'] },
+      { node: 1, needed: 3, count: 2, pips: ['1 yes', '3 yes', '2 pending', '4 pending'] },
+      { node: 2, needed: 3, count: 1, pips: ['2 yes', '1 pending', '4 pending', '3 noInFlight'] },
     ],
   )
   assert.equal(

@@ -89,7 +89,7 @@ test('joint consensus needs a majority of each configuration', () => {
     ]),
     [
       ['old voters', 2, 2, '1 yes,2 yes,3 no'],
-      ['new voters', 3, 2, '1 yes,2 yes,4 waits,3 no'],
+      ['new voters', 3, 2, '1 yes,2 yes,4 pending,3 no'],
     ],
   )
 })

@@ -163,8 +163,6 @@ export class ClusterView extends HTMLElement {
   }
 }
 
-customElements.define('rp-cluster', ClusterView)
-
 /** @type {Record<string, number>} */
 const ARROW_KEY_STEPS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }
 
@@ -191,3 +189,5 @@ function watchClusterKeys(root, nodes, pills) {
     for (const button of [...nodes.buttons, ...messages()]) button.tabIndex = button === e.target ? 0 : -1
   })
 }
+
+customElements.define('rp-cluster', ClusterView)
