@@ -77,12 +77,17 @@ func documentedCommandLines(t *testing.T) map[string]string {
 }
 
 // Every command line in the documentation and the help must work when a reader
-// copies it. Each runs in a new directory that holds a few sample files.
+// copies it. Each runs in a new directory that holds a few sample files
+// and a link to the front-end sources.
 func TestDocumentedCommandLinesWork(t *testing.T) {
 	testenv.SkipIfShort(t)
 	testenv.RequireTool(t, "bash", "bash")
 	program := executable(t)
 	document, _, _ := raftplay(lesson, "run", "--format", "rst", "-")
+	staticDir, err := filepath.Abs("../../static")
+	if err != nil {
+		t.Fatal(err)
+	}
 	skipped := map[string]bool{}
 	ran := 0
 lines:
@@ -99,6 +104,9 @@ lines:
 				"lesson.yaml": lesson, "my-lesson.yaml": lesson, "mine.yaml": lesson, "lessons/one.yaml": lesson,
 				"their.rst": document, "document.rst": document, "other-library.rst": document,
 			})
+		}
+		if err := os.Symlink(staticDir, filepath.Join(dir, "static")); err != nil {
+			t.Fatal(err)
 		}
 		match := commandLinePattern.FindStringSubmatch(line)
 		cmd := exec.Command("bash", "-c", match[1]+"raftplay"+match[2])
