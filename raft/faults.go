@@ -33,8 +33,8 @@ func (n *Node) Resume(now, pausedFor int64) {
 }
 
 // Crash discards the node's volatile state (Figure 2, §5.5), along with any state that is not
-// persisted because a rule is off. On a slow disk, the argument flushed is the number of pending
-// writes, oldest first, that survive the crash.
+// persisted because a rule is off. On a slow disk, the oldest pending writes can survive the crash.
+// The argument gives their number.
 func (n *Node) Crash(flushed int) {
 	n.beginStep(n.now)
 	n.losePendingWrites(flushed)

@@ -6,7 +6,7 @@ var RuleList = []Rule{
 	{
 		Number: 1, Name: "votesOncePerTerm", Kind: Safety, Section: "§5.2",
 		Description:   "A node votes for at most one candidate per term, on a first-come, first-served basis.",
-		WhenOff:       "Two candidates can each win a majority, producing two leaders in one term (Election Safety).",
+		WhenOff:       "Two candidates can each win a majority, producing two leaders in one term (violates Election Safety).",
 		CorrectAction: "rejected the request, because a node votes only once per term",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.VotesOncePerTerm },
@@ -14,7 +14,7 @@ var RuleList = []Rule{
 	{
 		Number: 2, Name: "voteComparesLogs", Kind: Safety, Section: "§5.4.1",
 		Description:   "A node votes only for a candidate whose log is at least as up to date as its own.",
-		WhenOff:       "A candidate that lacks committed entries can win and overwrite them (Leader Completeness).",
+		WhenOff:       "A candidate that lacks committed entries can win and overwrite them (violates Leader Completeness).",
 		CorrectAction: "rejected a candidate whose log is behind",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.VoteComparesLogs },
@@ -22,7 +22,7 @@ var RuleList = []Rule{
 	{
 		Number: 3, Name: "voteComparesTerms", Kind: Safety, Section: "§5.4.1",
 		Description:   "The log whose last entry has the higher term is more up to date. Length matters only when the last terms are equal.",
-		WhenOff:       "A long log from an old term beats a shorter log that holds a committed entry (Leader Completeness).",
+		WhenOff:       "A long log from an old term beats a shorter log that holds a committed entry (violates Leader Completeness).",
 		CorrectAction: "compared the terms of the last entries first",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.VoteComparesTerms },
@@ -30,7 +30,7 @@ var RuleList = []Rule{
 	{
 		Number: 4, Name: "sendsLastEntryTerm", Kind: Safety, Section: "§5.4.1",
 		Description:   "A vote request carries the term of the candidate's last log entry.",
-		WhenOff:       "The request carries currentTerm instead, so an outdated log looks up to date (Leader Completeness). The raftengine library does this.",
+		WhenOff:       "The request carries currentTerm instead, so an outdated log looks up to date (violates Leader Completeness). The raftengine library does this.",
 		CorrectAction: "sent the term of its last entry",
 		enabled:       inPaper | inProduction,
 		field:         func(r *Rules) *bool { return &r.SendsLastEntryTerm },
@@ -38,7 +38,7 @@ var RuleList = []Rule{
 	{
 		Number: 5, Name: "electionNeedsMajority", Kind: Safety, Section: "§5.2",
 		Description:   "A candidate becomes leader only after a majority of the voters has voted for it.",
-		WhenOff:       "A candidate wins with only its own vote, producing two leaders in one term (Election Safety).",
+		WhenOff:       "A candidate wins with only its own vote, producing two leaders in one term (violates Election Safety).",
 		CorrectAction: "waited for votes from a majority",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.ElectionNeedsMajority },
@@ -46,7 +46,7 @@ var RuleList = []Rule{
 	{
 		Number: 6, Name: "countsCurrentVotesOnly", Kind: Safety, Section: "§5.2",
 		Description:   "A candidate counts only votes granted in its current term.",
-		WhenOff:       "A delayed vote from an earlier term can help elect a second leader (Election Safety).",
+		WhenOff:       "A delayed vote from an earlier term can help elect a second leader (violates Election Safety).",
 		CorrectAction: "ignored a vote from an earlier term",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.CountsCurrentVotesOnly },
@@ -54,7 +54,7 @@ var RuleList = []Rule{
 	{
 		Number: 7, Name: "stepsDown", Kind: Safety, Section: "§5.1",
 		Description:   "A leader that sees a higher term adopts it and becomes a follower.",
-		WhenOff:       "The leader adopts the higher term but keeps leading without being elected, producing two leaders in one term (Election Safety).",
+		WhenOff:       "The leader adopts the higher term but keeps leading without being elected, producing two leaders in one term (violates Election Safety).",
 		CorrectAction: "stepped down",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.StepsDown },
@@ -62,7 +62,7 @@ var RuleList = []Rule{
 	{
 		Number: 8, Name: "rejectsStaleLeaders", Kind: Safety, Section: "§5.1",
 		Description:   "A node rejects AppendEntries from a term lower than its own.",
-		WhenOff:       "A delayed message from a deposed leader can overwrite a committed entry, so the next leader lacks it (Leader Completeness).",
+		WhenOff:       "A delayed message from a deposed leader can overwrite a committed entry, so the next leader lacks it (violates Leader Completeness).",
 		CorrectAction: "rejected a message from an earlier term",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.RejectsStaleLeaders },
@@ -70,7 +70,7 @@ var RuleList = []Rule{
 	{
 		Number: 9, Name: "checksPrevLog", Kind: Safety, Section: "§5.3",
 		Description:   "A follower rejects AppendEntries unless its log has an entry at prevLogIndex whose term is prevLogTerm.",
-		WhenOff:       "New entries can follow a gap or a conflicting entry, so two logs can share an entry but differ before it (Log Matching).",
+		WhenOff:       "New entries can follow a gap or a conflicting entry, so two logs can share an entry but differ before it (violates Log Matching).",
 		CorrectAction: "rejected entries that fail the consistency check",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.ChecksPrevLog },
@@ -78,7 +78,7 @@ var RuleList = []Rule{
 	{
 		Number: 10, Name: "truncatesConflicts", Kind: Safety, Section: "§5.3",
 		Description:   "A follower deletes an entry that conflicts with one from the leader, along with all entries after it.",
-		WhenOff:       "The follower keeps the conflicting entry and appends the leader's later entries after it (Log Matching).",
+		WhenOff:       "The follower keeps the conflicting entry and appends the leader's later entries after it (violates Log Matching).",
 		CorrectAction: "deleted the conflicting entry and all that follow it",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.TruncatesConflicts },
@@ -86,7 +86,7 @@ var RuleList = []Rule{
 	{
 		Number: 11, Name: "keepsMatchingEntries", Kind: Safety, Section: "§5.3, §5.5",
 		Description:   "A follower truncates its log only at a conflict. It keeps matching entries and the entries after them.",
-		WhenOff:       "A delayed AppendEntries can delete entries that the follower has since acknowledged (Leader Completeness).",
+		WhenOff:       "A delayed AppendEntries can delete entries that the follower has since acknowledged (violates Leader Completeness).",
 		CorrectAction: "kept the entries that match the leader's",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.KeepsMatchingEntries },
@@ -94,7 +94,7 @@ var RuleList = []Rule{
 	{
 		Number: 12, Name: "clampsCommit", Kind: Safety, Section: "§5.3",
 		Description:   "A follower sets commitIndex to min(leaderCommit, index of last new entry), so it commits only entries known to match the leader's.",
-		WhenOff:       "The follower can commit stale entries left by an earlier leader (State Machine Safety).",
+		WhenOff:       "The follower can commit stale entries left by an earlier leader (violates State Machine Safety).",
 		CorrectAction: "committed no further than the last entry in the message",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.ClampsCommit },
@@ -102,7 +102,7 @@ var RuleList = []Rule{
 	{
 		Number: 13, Name: "reportsMatchedOnly", Kind: Safety, Section: "§5.3",
 		Description:   "A follower acknowledges only the entries known to match the leader's: prevLogIndex plus the number of entries received.",
-		WhenOff:       "The follower acknowledges its entire log, so stale entries from an earlier leader count as replicas (Leader Completeness). The raftengine library does this.",
+		WhenOff:       "The follower acknowledges its entire log, so stale entries from an earlier leader count as replicas (violates Leader Completeness). The raftengine library does this.",
 		CorrectAction: "acknowledged only the entries known to match",
 		enabled:       inPaper | inProduction,
 		field:         func(r *Rules) *bool { return &r.ReportsMatchedOnly },
@@ -110,7 +110,7 @@ var RuleList = []Rule{
 	{
 		Number: 14, Name: "countsCurrentAcksOnly", Kind: Safety, Section: "§5.3",
 		Description:   "A leader counts only acknowledgments from its current term.",
-		WhenOff:       "A delayed acknowledgment from an earlier term can count entries that the follower has since deleted (Leader Completeness).",
+		WhenOff:       "A delayed acknowledgment from an earlier term can count entries that the follower has since deleted (violates Leader Completeness).",
 		CorrectAction: "ignored a reply from an earlier term",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.CountsCurrentAcksOnly },
@@ -126,7 +126,7 @@ var RuleList = []Rule{
 	{
 		Number: 16, Name: "commitsOwnTermOnly", Kind: Safety, Section: "§5.4.2",
 		Description:   "A leader commits by counting replicas only for entries from its own term. Earlier entries are committed indirectly.",
-		WhenOff:       "As in Figure 8, an entry from an earlier term can be committed and then overwritten by a later leader (Leader Completeness).",
+		WhenOff:       "As in Figure 8, an entry from an earlier term can be committed and then overwritten by a later leader (violates Leader Completeness).",
 		CorrectAction: "waited to commit an entry from its own term",
 		enabled:       inPaper | inProduction,
 		field:         func(r *Rules) *bool { return &r.CommitsOwnTermOnly },
@@ -134,7 +134,7 @@ var RuleList = []Rule{
 	{
 		Number: 17, Name: "appliesCommittedOnly", Kind: Safety, Section: "§5.3",
 		Description:   "A node applies an entry to its state machine only after the entry is committed.",
-		WhenOff:       "A node can apply entries that are later overwritten (State Machine Safety).",
+		WhenOff:       "A node can apply entries that are later overwritten (violates State Machine Safety).",
 		CorrectAction: "applied only committed entries",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.AppliesCommittedOnly },
@@ -158,7 +158,7 @@ var RuleList = []Rule{
 	{
 		Number: 20, Name: "persistsVote", Kind: Safety, Section: "Figure 2",
 		Description:   "A node persists votedFor before it grants a vote.",
-		WhenOff:       "A restarted node can vote twice in the same term (Election Safety).",
+		WhenOff:       "A restarted node can vote twice in the same term (violates Election Safety).",
 		CorrectAction: "persisted its vote",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.PersistsVote },
@@ -166,7 +166,7 @@ var RuleList = []Rule{
 	{
 		Number: 21, Name: "persistsLog", Kind: Safety, Section: "Figure 2",
 		Description:   "A node persists log entries before it acknowledges them.",
-		WhenOff:       "A restarted node loses entries that counted toward a commit (Leader Completeness).",
+		WhenOff:       "A restarted node loses entries that counted toward a commit (violates Leader Completeness).",
 		CorrectAction: "persisted its log",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.PersistsLog },
@@ -174,7 +174,7 @@ var RuleList = []Rule{
 	{
 		Number: 33, Name: "countsVotersOnce", Kind: Safety, Section: "§5.2",
 		Description:   "A candidate counts each voter once, even if its vote arrives several times.",
-		WhenOff:       "A vote that the network duplicates counts twice, which can produce two leaders in one term (Election Safety).",
+		WhenOff:       "A duplicated vote is counted twice, which can produce two leaders in one term (violates Election Safety).",
 		CorrectAction: "counted each voter only once",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.CountsVotersOnce },
@@ -182,7 +182,7 @@ var RuleList = []Rule{
 	{
 		Number: 34, Name: "truncatesTail", Kind: Safety, Section: "§5.3",
 		Description:   "When a follower deletes a conflicting entry, it also deletes all entries after it.",
-		WhenOff:       "The follower overwrites the conflicting entry in place and keeps the stale entries after it (Log Matching).",
+		WhenOff:       "The follower overwrites the conflicting entry in place and keeps the stale entries after it (violates Log Matching).",
 		CorrectAction: "also deleted the entries after the conflict",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.TruncatesTail },
@@ -190,7 +190,7 @@ var RuleList = []Rule{
 	{
 		Number: 35, Name: "keepsVoteOnStepDown", Kind: Safety, Section: "Figure 2, §5.2",
 		Description:   "A candidate or leader that steps down within the same term remembers that it voted for itself.",
-		WhenOff:       "The node can vote for another candidate in the same term, producing two leaders (Election Safety).",
+		WhenOff:       "The node can vote for another candidate in the same term, producing two leaders (violates Election Safety).",
 		CorrectAction: "kept its vote until the end of the term",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.KeepsVoteOnStepDown },
@@ -198,7 +198,7 @@ var RuleList = []Rule{
 	{
 		Number: 47, Name: "snapshotKeepsSuffix", Kind: Safety, Section: "§7, Figure 13",
 		Description:   "If a snapshot matches a prefix of the log, the follower keeps the entries that follow the snapshot.",
-		WhenOff:       "A delayed snapshot can delete entries that the follower has since acknowledged (Leader Completeness).",
+		WhenOff:       "A delayed snapshot can delete entries that the follower has since acknowledged (violates Leader Completeness).",
 		CorrectAction: "kept the entries after the snapshot",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.SnapshotKeepsSuffix },
@@ -206,7 +206,7 @@ var RuleList = []Rule{
 	{
 		Number: 49, Name: "ignoresOldSnapshots", Kind: Safety, Section: "§7",
 		Description:   "A node ignores a snapshot that covers only entries it has already committed.",
-		WhenOff:       "A delayed snapshot rolls the state machine back to an earlier state (State Never Goes Back).",
+		WhenOff:       "A delayed snapshot rolls the state machine back to an earlier state (violates State Never Goes Back).",
 		CorrectAction: "ignored an outdated snapshot",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.IgnoresOldSnapshots },
@@ -246,7 +246,7 @@ var RuleList = []Rule{
 	{
 		Number: 62, Name: "confirmsReads", Kind: Safety, Section: "§8, diss. §6.4",
 		Description:   "Before it serves a read without the log, a leader confirms its leadership with a heartbeat round or a lease.",
-		WhenOff:       "A leader that does not know it has been deposed can return a stale value (Linearizable).",
+		WhenOff:       "A leader that does not know it has been deposed can return a stale value (violates the Linearizable invariant).",
 		CorrectAction: "confirmed that it is still the leader",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.ConfirmsReads },
@@ -254,7 +254,7 @@ var RuleList = []Rule{
 	{
 		Number: 63, Name: "readsAfterTermCommit", Kind: Safety, Section: "§8, diss. §6.4",
 		Description:   "A new leader serves reads without the log only after it has committed an entry from its own term.",
-		WhenOff:       "The new leader's commit index may lag behind its predecessor's, so it can return a stale value (Linearizable).",
+		WhenOff:       "The new leader's commit index may lag behind its predecessor's, so it can return a stale value (violates the Linearizable invariant).",
 		CorrectAction: "waited to commit an entry from its own term",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.ReadsAfterTermCommit },
@@ -262,7 +262,7 @@ var RuleList = []Rule{
 	{
 		Number: 65, Name: "leaseAllowsForDrift", Kind: Safety, Section: "diss. §6.4.1",
 		Description:   "A lease is shorter than the election timeout by a margin that covers the maximum clock drift (clockDrift).",
-		WhenOff:       "A leader with a slow clock can trust its lease after a new leader has been elected, and return a stale value (Linearizable).",
+		WhenOff:       "A leader with a slow clock can trust its lease after a new leader has been elected, and return a stale value (violates the Linearizable invariant).",
 		CorrectAction: "let its lease expire earlier",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.LeaseAllowsForDrift },
@@ -270,7 +270,7 @@ var RuleList = []Rule{
 	{
 		Number: 66, Name: "leaseEndsWithTransfer", Kind: Safety, Section: "diss. §6.4.1",
 		Description:   "A leader gives up its lease when it starts a leadership transfer, because the target can be elected before the lease expires.",
-		WhenOff:       "The old leader can serve reads under its lease after the target has been elected, and return a stale value (Linearizable).",
+		WhenOff:       "The old leader can serve reads under its lease after the target has been elected, and return a stale value (violates the Linearizable invariant).",
 		CorrectAction: "given up its lease when the transfer started",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.LeaseEndsWithTransfer },
@@ -278,7 +278,7 @@ var RuleList = []Rule{
 	{
 		Number: 68, Name: "acksAfterFlush", Kind: Safety, Section: "Figure 2",
 		Description:   "With disk latency, a follower acknowledges entries only after they are flushed to disk (fsync).",
-		WhenOff:       "A crash can lose entries that counted toward a commit (Leader Completeness).",
+		WhenOff:       "A crash can lose entries that counted toward a commit (violates Leader Completeness).",
 		CorrectAction: "flushed the entries to disk before acknowledging them",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.AcksAfterFlush },
@@ -286,7 +286,7 @@ var RuleList = []Rule{
 	{
 		Number: 69, Name: "votesAfterFlush", Kind: Safety, Section: "Figure 2",
 		Description:   "With disk latency, a node sends its vote only after votedFor is flushed to disk (fsync).",
-		WhenOff:       "After a crash, the node can vote again in the same term, producing two leaders (Election Safety).",
+		WhenOff:       "After a crash, the node can vote again in the same term, producing two leaders (violates Election Safety).",
 		CorrectAction: "flushed its vote to disk before sending it",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.VotesAfterFlush },
@@ -294,7 +294,7 @@ var RuleList = []Rule{
 	{
 		Number: 70, Name: "acksInOrder", Kind: Safety, Section: "Figure 2",
 		Description:   "A node acknowledges a write only after all earlier writes are also on disk.",
-		WhenOff:       "If the disk completes writes out of order, a crash can lose an acknowledged write along with the earlier ones it depends on (Leader Completeness).",
+		WhenOff:       "If the disk completes writes out of order, a crash can lose an acknowledged write along with the earlier ones it depends on (violates Leader Completeness).",
 		CorrectAction: "also waited for the earlier writes",
 		enabled:       inAllProfiles,
 		field:         func(r *Rules) *bool { return &r.AcksInOrder },

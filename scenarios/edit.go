@@ -14,7 +14,7 @@ import (
 // EditKind identifies the operation of an [Edit].
 type EditKind string
 
-// The kinds of edit. Section, Step and Text refer to the fields of [Edit].
+// These constants are the kinds of edit. Their comments mention the [Edit] fields that they use.
 const (
 	EditTitle        EditKind = "title"        // sets the scenario's title to Text
 	EditDescription  EditKind = "about"        // sets the scenario's description to Text

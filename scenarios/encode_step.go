@@ -12,8 +12,8 @@ import (
 	"raftplay/raft/trace"
 )
 
-// formatStep formats action a as a step. The state s is used to describe the messages that a refers
-// to.
+// formatStep formats an action as a scenario step. It uses the cluster state to describe the
+// action's messages.
 func formatStep(a sim.Action, s *trace.State) (string, error) {
 	a = a.Normalize()
 	name := stepName(a)

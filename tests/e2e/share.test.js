@@ -63,7 +63,7 @@ chromiumTest('a short link has a QR code and a stable URL, and opens the run', a
   await app.elect(2)
   const expected = await app.stableSnapshot()
   await app.button('Share').click()
-  await app.dialog.getByText('stores the run at this address until it is stopped').waitFor()
+  await app.dialog.getByText('stores the run at this address until the server stops').waitFor()
   await app.dialog.getByRole('button', { name: 'Create a short link' }).click()
   const code = app.dialog.getByRole('img', { name: /^QR code for / })
   await code.waitFor()

@@ -85,8 +85,8 @@ func joinPolygon(a, b segment) []point {
 	return []point{at, at.plus(first), at.plus(last)}
 }
 
-// capPolygon returns the semicircle that caps a line end, or nil if caps are not round. It sweeps
-// clockwise from at+side to at-side.
+// capPolygon returns the semicircle that caps a line end, or nil if caps are not round. The first
+// point is the center of the cap, and the second is the offset from there to one edge of the line.
 func (s stroke) capPolygon(at, side point) []point {
 	if !s.roundCaps {
 		return nil

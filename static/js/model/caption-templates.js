@@ -148,7 +148,7 @@ export const CAPTION_TEMPLATES = {
 
   'duplicate-request': [
     2,
-    '{at} recognizes a duplicate request and returns the saved response without applying it again.',
+    '{at} recognizes a duplicate request and returns the saved response without reapplying the command.',
   ],
   'no-session': [2, '{at} rejects the request because, without the client’s session, it cannot detect duplicates.'],
   'session-expired': [1, '{at} expires {n0}’s session, which is the least recently used.'],

@@ -64,7 +64,7 @@ export function renderLinkSection(dialog) {
  * @param {string} text  the short link, or '' if it has not been created yet
  */
 export function renderShortLinkSection(dialog, text) {
-  const description = `Good for slides, print and long runs. This server stores the run at this address${dialog.state.limits.kept ? '' : ' until it is stopped'}.`
+  const description = `Good for slides, print and long runs. This server stores the run at this address${dialog.state.limits.kept ? '' : ' until the server stops'}.`
   return h(
     'section',
     { class: 'share-section' },
