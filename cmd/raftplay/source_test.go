@@ -175,7 +175,7 @@ func TestRunReportsLinkThatReplaysDifferently(t *testing.T) {
 	for _, command := range [][]string{{"run"}, {"export", "--format", "table"}} {
 		out, stderr, status := raftplay("", append(command, packed)...)
 		if status != exitFailure || out == "" || out == want || strings.Count(stderr, "\n") != 1 ||
-			!strings.Contains(stderr, "The replay differs from the recorded run, starting at event ") || !strings.Contains(stderr, "created with behavior version 3; the current version is next. Changes since then: "+simtest.FixText) {
+			!strings.Contains(stderr, "The replay differs from the recorded run, starting at event ") || !strings.Contains(stderr, "created with behavior version 4; the current version is next. Changes since then: "+simtest.FixText) {
 			t.Errorf("%v: status %d, stderr %q\n%s", command, status, stderr, out)
 		}
 	}

@@ -39,6 +39,7 @@ var behaviorHashes = map[string]string{
 	"1": "c0410f079bddfc8d9be0ad949ebe19c44eeaaeae457978144d781c3018e4117a",
 	"2": "589cdeeba30febe1f8a5c7e2d4e162581b868be25443fb1bf58f1c8cad6b3957",
 	"3": "6779318f22ced00067983e2d352691b3deec95968b76083c6d7d16987facd847",
+	"4": "6779318f22ced00067983e2d352691b3deec95968b76083c6d7d16987facd847",
 }
 
 // Every behavior version produces the same events that it produced when it was released.

@@ -68,6 +68,19 @@ var versionDeltas = []versionDelta{{
 	},
 }, {
 	version: "3",
+	schema:  trace.SchemaVersion{MessageFields: 25, Fields: trace.DiskDue, Notes: raft.NoteLeaveRequested, Responses: true},
+	revertRules: map[string]func(*raft.Rules){
+		"paper": func(r *raft.Rules) {
+		},
+		"production": func(r *raft.Rules) {
+		},
+		"raftengine": func(r *raft.Rules) {
+		},
+	},
+}, {
+	version: "4",
+	fixes: "" +
+		"",
 }}
 
 // latestDefaults holds the default settings of the latest version, apart from the rules.

@@ -58,7 +58,7 @@ func TestPlayRejectsInvalidOrOversizedRuns(t *testing.T) {
 	}{
 		{"a rule with a long name", strings.Repeat("m", 200), func(r *Run) { r.Config.Rules = map[string]bool{strings.Repeat("m", 1000): true} }},
 		{"no such rule", "configuration is invalid: unknown rule", func(r *Run) { r.Config.Rules = map[string]bool{"magic": true} }},
-		{"no such rule, from another behavior version", "created with behavior version 99, but this program has behavior version 3: open it with the raftplay that created it",
+		{"no such rule, from another behavior version", "created with behavior version 99, but this program has behavior version 4: open it with the raftplay that created it",
 			func(r *Run) { r.Engine, r.Config.Rules = "99", map[string]bool{"magic": true} }},
 		{"too many nodes", "nodes is 9, but this server allows at most 7", func(r *Run) { r.Config.Nodes = &nine }},
 		{"too many entries", "maxEntries is 500, but this server allows at most 64", func(r *Run) { r.Config.MaxEntries = &fast }},
@@ -112,9 +112,9 @@ func TestPlayReportsDivergences(t *testing.T) {
 		{"another behavior version with the same result", good, sim.Divergence{}, 5, func(r *Run) { r.Engine = "0" }},
 		{"a cursor beyond the end", good, sim.Divergence{}, length, func(r *Run) { r.Cursor = 100_000 }},
 		{"a missing action", good, sim.Divergence{Event: after(39) + 1, Text: altered}, 5, func(r *Run) { r.Actions = r.Actions[:39] }},
-		{"an extra action", good, sim.Divergence{Event: length + 1, Text: fmt.Sprintf("starting at event %d. The run was created with behavior version 3, ", length+1)}, 5,
+		{"an extra action", good, sim.Divergence{Event: length + 1, Text: fmt.Sprintf("starting at event %d. The run was created with behavior version 4, ", length+1)}, 5,
 			func(r *Run) { r.Actions = append(r.Actions[:40:40], sim.Action{Do: sim.Campaign, Node: 1}) }},
-		{"an extra action from another behavior version", good, sim.Divergence{Event: length + 1, Text: "behavior version 0, which this program does not support; the current version is 3"}, 5,
+		{"an extra action from another behavior version", good, sim.Divergence{Event: length + 1, Text: "behavior version 0, which this program does not support; the current version is 4"}, 5,
 			func(r *Run) {
 				r.Engine, r.Actions = "0", append(r.Actions[:40:40], sim.Action{Do: sim.Campaign, Node: 1})
 			}},
@@ -193,8 +193,8 @@ func TestLinksFromOlderBehaviorVersionsReplay(t *testing.T) {
 	t.Run("bug fix", func(t *testing.T) {
 		simtest.AddVersionWithFix(t)
 		p := play(t, payload)
-		if p.Divergence == nil || p.Divergence.Event != elected || p.Divergence.Last != elected || p.Divergence.Version != "3" ||
-			!strings.Contains(p.Divergence.Text, fmt.Sprintf("starting at event %d. The run was created with behavior version 3; the current version is next. Changes since then: %s", elected, simtest.FixText)) {
+		if p.Divergence == nil || p.Divergence.Event != elected || p.Divergence.Last != elected || p.Divergence.Version != "4" ||
+			!strings.Contains(p.Divergence.Text, fmt.Sprintf("starting at event %d. The run was created with behavior version 4; the current version is next. Changes since then: %s", elected, simtest.FixText)) {
 			t.Errorf("want a divergence at event %d, where N-1 becomes leader, got %+v", elected, p.Divergence)
 		}
 		if p := play(t, goldenLinks["1"][1]); p.Divergence == nil || p.Divergence.Event > 1 && p.Divergence.Action == 0 {
