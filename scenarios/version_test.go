@@ -70,7 +70,7 @@ func TestScenariosPinTheirBehaviorVersion(t *testing.T) {
 // An unknown behavior version is reported with its position and the known versions.
 func TestUnknownBehaviorVersionIsRejected(t *testing.T) {
 	for text, want := range map[string]string{
-		strings.Replace(pinned, "behaviorVersion: 4", "behaviorVersion: 9", 1):   `s.yaml:3:18: unknown behavior version "9": the supported versions are 1, 2, 3`,
+		strings.Replace(pinned, "behaviorVersion: 4", "behaviorVersion: 9", 1):   `s.yaml:3:18: unknown behavior version "9": the supported versions are 1, 2, 3, 4`,
 		strings.Replace(pinned, "behaviorVersion: 4", "behaviorVersion: [1]", 1): "s.yaml:3:18: expected a behavior version, got a list",
 		strings.Replace(pinned, "behaviorVersion: 4", "behaviorVersion:", 1):     "s.yaml:3:1: missing value: expected a behavior version",
 	} {

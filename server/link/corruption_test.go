@@ -169,7 +169,7 @@ func TestUnpackRejectsInvalidFormat1JSON(t *testing.T) {
 		{"no JSON", packFormat1(t, "hello"), "the link does not contain a valid run: invalid character"},
 		{"no object", packFormat1(t, "[]"), "the link does not contain a valid run: json: cannot unmarshal array"},
 		{"no behavior version", packFormat1(t, `{"actions":[]}`), "the behavior version is missing"},
-		{"no actions", packFormat1(t, `{"engine":"3"}`), "the link does not contain a valid run"},
+		{"no actions", packFormat1(t, `{"engine":"4"}`), "the link does not contain a valid run"},
 		{"deep", packFormat1(t, begin+strings.Repeat("[", 200_000)), "the link does not contain a valid run"},
 		{"deep, inside", packFormat1(t, begin+`[{"do":"x","until":`+strings.Repeat(`{"when":`, 50_000)), "the link does not contain a valid run"},
 		{"many actions", packFormat1(t, begin+`[`+strings.Repeat(`{},`, 160_000)+`{}]}`), "the run has 160001 actions, but a link may have at most 50000"},

@@ -87,7 +87,8 @@ func decodeCSV(t *testing.T, data []byte) [][]string {
 }
 
 // decodeExport parses a JSON export, replaces former rule and note names with the current ones,
-// and removes the sentences that describe violations and per-node overrides.
+// and removes the sentences that describe violations and per-node overrides. It also removes the
+// behavior version, because an export names the version of the program that wrote it.
 func decodeExport(t *testing.T, data []byte) any {
 	t.Helper()
 	var update func(v any)
@@ -120,6 +121,7 @@ func decodeExport(t *testing.T, data []byte) any {
 	}
 	v := decodeJSON(t, data)
 	update(v)
+	delete(v.(map[string]any), "engine")
 	return v
 }
 
