@@ -24,8 +24,8 @@ func (n *Node) handleClientRequest(m *Message) {
 			return
 		}
 	}
-	if voters, ok := n.requestedVoters(m.Text); ok {
-		n.changeMembership(m.Serial, voters)
+	if change, ok := n.Configuration.parseMembershipCommand(m.Text); ok {
+		n.changeMembership(m.Serial, change)
 		return
 	}
 	n.propose(Entry{Term: n.CurrentTerm, Kind: CommandEntry, Serial: m.Serial, Command: m.Text})

@@ -9,10 +9,30 @@ type Configuration struct {
 	// Old holds the previous voters during joint consensus, when a quorum needs a majority of both
 	// sets. It is empty otherwise.
 	Old NodeSet
+	// Learners holds the nodes that receive the log but do not count toward any quorum (diss.
+	// §4.2.1). It is disjoint from Voters. A node that is being demoted is in both Old and Learners.
+	Learners NodeSet
 }
 
-// Members returns all voters, both old and new.
-func (c Configuration) Members() NodeSet { return c.Voters | c.Old }
+// Members returns all nodes in the configuration, including the learners.
+func (c Configuration) Members() NodeSet { return c.AllVoters() | c.Learners }
+
+// AllVoters returns all voters, both old and new.
+func (c Configuration) AllVoters() NodeSet { return c.Voters | c.Old }
+
+// IsLearner reports whether id is a member that does not vote.
+func (c Configuration) IsLearner(id NodeID) bool { return (c.Learners &^ c.Old).Has(id) }
+
+// withVoters returns a configuration that has the given voters and is not joint. It retains the
+// learners of c that are not among those voters.
+func (c Configuration) withVoters(voters NodeSet) Configuration {
+	return Configuration{Voters: voters, Learners: c.Learners &^ voters}
+}
+
+// without returns a configuration that lacks the given nodes and is not joint.
+func (c Configuration) without(nodes NodeSet) Configuration {
+	return Configuration{Voters: c.Voters &^ nodes, Learners: c.Learners &^ nodes}
+}
 
 // IsQuorum reports whether set contains a majority of the voters (§5.2) and, during joint
 // consensus, a majority of the old voters (§6).
@@ -63,13 +83,21 @@ func nthHighestIndex(voters NodeSet, reached *[MaxNodes + 1]Index, nth int) Inde
 // jointSeparator separates the old voters from the new ones in the text of a joint configuration.
 const jointSeparator = " + "
 
+// learnersSeparator separates the voters from the learners in the text of a configuration.
+const learnersSeparator = " learners "
+
 // String returns the configuration as it is stored in a log entry: "N-1 N-2 N-3", or "N-1 N-2 N-3 +
-// N-2 N-3 N-4" for a joint configuration, with the old voters first.
+// N-2 N-3 N-4" for a joint configuration, with the old voters first. Any learners come last, as in
+// "N-1 N-2 N-3 learners N-4".
 func (c Configuration) String() string {
-	if c.Old == 0 {
-		return formatNodes(c.Voters)
+	text := formatNodes(c.Voters)
+	if c.Old != 0 {
+		text = formatNodes(c.Old) + jointSeparator + text
 	}
-	return formatNodes(c.Old) + jointSeparator + formatNodes(c.Voters)
+	if c.Learners != 0 {
+		text += learnersSeparator + formatNodes(c.Learners)
+	}
+	return text
 }
 
 func formatNodes(s NodeSet) string { return strings.ReplaceAll(s.String(), ", ", " ") }
@@ -77,11 +105,12 @@ func formatNodes(s NodeSet) string { return strings.ReplaceAll(s.String(), ", ",
 // parseConfiguration parses the output of [Configuration.String]. It skips words that are not node
 // names, because users can edit log entries.
 func parseConfiguration(text string) (c Configuration) {
-	old, voters, joined := strings.Cut(text, jointSeparator)
-	if !joined {
-		return Configuration{Voters: parseNodes(old)}
+	text, learners, _ := strings.Cut(text, learnersSeparator)
+	if old, voters, joint := strings.Cut(text, jointSeparator); joint {
+		c.Old, text = parseNodes(old), voters
 	}
-	return Configuration{Voters: parseNodes(voters), Old: parseNodes(old)}
+	c.Voters, c.Learners = parseNodes(text), parseNodes(learners)
+	return c
 }
 
 // ConfigurationOf returns the configuration stored in e, which must be a [ConfigurationEntry].

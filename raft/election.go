@@ -3,6 +3,10 @@ package raft
 // campaign starts an election (§5.2), or a pre-vote round if that rule is on (diss. §9.6). forced
 // means that the election was requested and not caused by a timeout.
 func (n *Node) campaign(forced bool) {
+	if n.isLearner() {
+		n.recordNote(NoteLearnerDoesNotCampaign)
+		return
+	}
 	if n.isRemoved() {
 		n.recordNote(NoteNotAVoter)
 		return
@@ -36,7 +40,7 @@ func (n *Node) becomePreCandidate(forced bool) {
 }
 
 // becomeCandidate starts an election. It increments currentTerm, votes for itself, resets the
-// election timer and sends RequestVote to all other nodes (Figure 2, candidates).
+// election timer and sends RequestVote to all other voters (Figure 2, candidates).
 func (n *Node) becomeCandidate(forced bool) {
 	reason := NoteElectionStarted
 	switch {
@@ -68,7 +72,8 @@ func (n *Node) requestVotes(kind MessageType, t Term) {
 	if !n.Rules.SendsLastEntryTerm {
 		lastTerm = n.CurrentTerm
 	}
-	for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
+	voters := n.Configuration.AllVoters().Without(n.ID)
+	for id := voters.Next(None); id != None; id = voters.Next(id) {
 		n.send(Message{Type: kind, To: id, Term: t, Forced: n.Forced,
 			LastLogIndex: n.Log.LastIndex(), LastLogTerm: lastTerm})
 	}

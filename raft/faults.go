@@ -75,6 +75,7 @@ func (n *Node) Boot(now int64) {
 func (n *Node) Wipe() {
 	n.beginStep(n.now)
 	n.Log.Wipe()
+	n.learnerSince = 0
 	n.State, n.StateMachine = State{Visible: Visible{ID: n.ID}}, StateMachine{}
 	n.Configuration = n.activeConfiguration()
 	n.markPersisted()

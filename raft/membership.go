@@ -1,15 +1,12 @@
 package raft
 
-import (
-	"fmt"
-	"slices"
-	"strings"
-)
+import "fmt"
 
 // PendingMembershipChange is a membership change that is waiting for the new nodes to catch up (diss.
 // §4.2.1). Voters is empty if no change is pending.
 type PendingMembershipChange struct {
 	Voters    NodeSet   // requested set of voters
+	Learners  NodeSet   // requested set of learners
 	Request   RequestID // client request that asked for the change
 	Round     uint8     // current catch-up round, starting at 1
 	End       Index     // index that the new nodes must reach to complete the round
@@ -32,6 +29,7 @@ func (n *Node) reconfigure() {
 	default:
 		n.recordNote(NoteMembershipChanged, uint64(config.Voters))
 	}
+	n.noteLearnerChanges(config)
 	removed := n.Configuration.Members() &^ (config.Members() | n.Leaving)
 	n.Configuration = config
 	n.resetProgress(removed)
@@ -63,54 +61,10 @@ func (n *Node) isRemoved() bool {
 	return from <= n.CommitIndex
 }
 
-// requestedVoters returns the set of voters that a join, leave or members command asks for. ok is
-// false for any other command.
-func (n *Node) requestedVoters(command string) (requested NodeSet, ok bool) {
-	switch verb, rest, _ := strings.Cut(command, " "); verb {
-	case "join":
-		return n.Configuration.Voters | parseNodes(rest), true
-	case "leave":
-		return n.Configuration.Voters &^ parseNodes(rest), true
-	case "members":
-		return parseNodes(rest), true
-	}
-	return 0, false
-}
-
-// checkMembershipCommand validates a join, leave or members command. ok is false for any other
-// command.
-func checkMembershipCommand(command string) (ok bool, err error) {
-	verb, rest, _ := strings.Cut(command, " ")
-	if verb != "join" && verb != "leave" && verb != "members" {
-		return false, nil
-	}
-	names := strings.Fields(rest)
-	if len(names) == 0 || verb != "members" && len(names) > 1 {
-		return true, fmt.Errorf("invalid membership command %q: expected \"join N-4\", \"leave N-1\" or \"members N-1 N-2 N-4\"", command)
-	}
-	for i, name := range names {
-		if id, known := ParseNodeID(name); !known || id.String() != name {
-			return true, fmt.Errorf("unknown node %.20q (expected N-1 to N-%d)", name, MaxNodes)
-		}
-		if slices.Contains(names[:i], name) {
-			return true, fmt.Errorf("the command lists %s twice", name)
-		}
-	}
-	return true, nil
-}
-
-// NodesAddedBy returns the nodes that a join or members command lists, or the empty set for any
-// other command.
-func NodesAddedBy(command string) NodeSet {
-	if verb, rest, _ := strings.Cut(command, " "); verb == "join" || verb == "members" {
-		return parseNodes(rest)
-	}
-	return 0
-}
-
-// changeMembership handles a client's request that the leader change the set of voters (§6; diss.
+// changeMembership handles a client's request that the leader change the configuration (§6; diss.
 // Figure 4.1).
-func (n *Node) changeMembership(request RequestID, requested NodeSet) {
+func (n *Node) changeMembership(request RequestID, r membershipRequest) {
+	requested := r.target.Voters
 	n.resetProgress(requested &^ n.peers()) // A node that left earlier may have sent a late reply since then.
 	voters := n.Configuration.Voters
 	_, from := n.Log.Configuration()
@@ -132,16 +86,22 @@ func (n *Node) changeMembership(request RequestID, requested NodeSet) {
 		// "wait until previous configuration in log is committed" (diss. Figure 4.1)
 		n.recordNote(NoteChangeInProgress)
 		n.rejectMembershipChange(request, reasonChangeInProgress)
+	case r.problem != 0:
+		n.recordNote(r.problem, uint64(r.node))
+		n.rejectMembershipChange(request, fmt.Sprintf(reasonsByProblem[r.problem], r.node))
+	case requested == voters && r.target.Learners != n.Configuration.Learners:
+		// The quorums stay the same, so the change needs neither catch-up nor joint consensus.
+		n.proposeConfiguration(r.target, request)
 	case requested == voters:
 		// Append the configuration even though it looks unchanged, because this node may be a
 		// deposed leader with a stale configuration.
 		n.recordNote(NoteMembershipUnchanged, uint64(voters))
-		n.proposeConfiguration(Configuration{Voters: requested}, request)
+		n.proposeConfiguration(r.target, request)
 	case (requested^voters).Len() > 1 && !n.Rules.JointConsensus:
 		n.recordNote(NoteOneNodeAtATime)
 		n.rejectMembershipChange(request, reasonOneNodeAtATime)
 	case requested&^voters != 0 && n.Rules.LearnerCatchUp:
-		n.Change = PendingMembershipChange{Voters: requested, Request: request}
+		n.Change = PendingMembershipChange{Voters: requested, Learners: r.target.Learners, Request: request}
 		n.Joining = requested &^ voters
 		n.initProgress(n.Joining)
 		n.startCatchUpRound()
@@ -150,7 +110,7 @@ func (n *Node) changeMembership(request RequestID, requested NodeSet) {
 			n.sendEntries(id, n.Progress[id].NextIndex, n.Rules.MaxEntries)
 		}
 	default:
-		n.proposeVoters(requested, request)
+		n.proposeVoters(r.target, request)
 	}
 }
 
@@ -162,6 +122,14 @@ const (
 	reasonOneNodeAtATime   = "without joint consensus only one server can come or go at a time"
 	reasonCatchUpFailed    = "could not bring %s up to date: the servers stay as they are"
 )
+
+// reasonsByProblem gives the reason for rejecting a command that does not apply to the node that it
+// names.
+var reasonsByProblem = map[NoteCode]string{
+	NoteNotALearner:  "%s is not a learner: add it with the learner command first",
+	NoteNotDemotable: "%s is not a voter: add it with the learner command instead",
+	NoteAlreadyVoter: "%s is a voter: use the demote command instead",
+}
 
 // rejectMembershipChange rejects a client's membership request with the given reason.
 func (n *Node) rejectMembershipChange(request RequestID, reason string) {
@@ -199,7 +167,7 @@ func (n *Node) checkCatchUp() {
 	case n.now-c.StartTime < n.minElectionTimeout || c.End == n.Log.LastIndex():
 		n.recordNote(NoteCaughtUp, uint64(n.Joining), uint64(c.Round))
 		n.Change, n.Joining = PendingMembershipChange{}, 0
-		n.proposeVoters(c.Voters, c.Request)
+		n.proposeVoters(Configuration{Voters: c.Voters, Learners: c.Learners}, c.Request)
 	case c.Round == maxCatchUpRounds:
 		n.abortMembershipChange()
 	default:
@@ -212,7 +180,7 @@ func (n *Node) checkCatchUp() {
 // catch up (diss. §4.2.1).
 func (n *Node) abortMembershipChange() {
 	request, joining := n.Change.Request, n.Joining
-	n.resetProgress(joining)
+	n.resetProgress(joining &^ n.Configuration.Learners)
 	n.Change, n.Joining = PendingMembershipChange{}, 0
 	n.recordNote(NoteCatchUpFailed, uint64(joining))
 	if !n.raftengineRejectJoin() {
@@ -222,8 +190,7 @@ func (n *Node) abortMembershipChange() {
 
 // proposeVoters appends the configuration entry that changes the voters, either directly or through
 // joint consensus (§6).
-func (n *Node) proposeVoters(requested NodeSet, request RequestID) {
-	next := Configuration{Voters: requested}
+func (n *Node) proposeVoters(next Configuration, request RequestID) {
 	if n.Rules.JointConsensus {
 		next.Old = n.Configuration.Voters
 	}
@@ -231,9 +198,10 @@ func (n *Node) proposeVoters(requested NodeSet, request RequestID) {
 }
 
 func (n *Node) proposeConfiguration(next Configuration, request RequestID) {
+	n.startReplicatingToLearners(next.Learners)
 	n.initProgress(next.Members())
 	if n.Rules.NotifyRemoved {
-		n.Leaving = n.Configuration.Members() &^ next.Members()
+		n.Leaving = (n.Leaving | n.Configuration.Members()) &^ next.Members()
 	}
 	n.propose(Entry{Term: n.CurrentTerm, Kind: ConfigurationEntry, Serial: request, Command: next.String()})
 }
@@ -245,6 +213,7 @@ func (n *Node) applyConfiguration(at Index, e Entry) {
 		n.reconfigure()
 	}
 	config := parseConfiguration(e.Command)
+	n.recordLearnerStatus(at, config)
 	if n.Rules.ExactlyOnce && e.Serial != 0 && config.Old == 0 {
 		n.StateMachine.CacheResult(e.Serial, "servers "+e.Command)
 	}
@@ -260,7 +229,7 @@ func (n *Node) applyConfiguration(at Index, e Entry) {
 
 // finishMembershipChange continues a membership change once the leader has committed the latest
 // configuration. It moves from a joint configuration to the new one, notifies removed nodes, and
-// steps down if the leader itself was removed (§6).
+// steps down if the leader itself was removed or demoted (§6).
 func (n *Node) finishMembershipChange() {
 	config, from := n.Log.Configuration()
 	if n.Role != Leader || from > n.CommitIndex || config != n.Configuration {
@@ -278,7 +247,7 @@ func (n *Node) finishMembershipChange() {
 		if from > 0 {
 			request = n.Log.Entry(from).Serial
 		}
-		n.proposeConfiguration(Configuration{Voters: config.Voters}, request)
+		n.proposeConfiguration(config.withVoters(config.Voters), request)
 		return
 	}
 	leaving := n.Leaving.Without(n.ID)
@@ -290,6 +259,10 @@ func (n *Node) finishMembershipChange() {
 	n.resetProgress(leaving)
 	if !config.Voters.Has(n.ID) {
 		n.becomeFollower(n.CurrentTerm, None)
-		n.recordNote(NoteLeaderRemoved, uint64(n.CurrentTerm))
+		reason := NoteLeaderRemoved
+		if config.Learners.Has(n.ID) {
+			reason = NoteLeaderDemoted
+		}
+		n.recordNote(reason, uint64(n.CurrentTerm))
 	}
 }

@@ -26,7 +26,7 @@ type Visible struct {
 
 	// The following fields are volatile state on leaders.
 	Active         NodeSet // nodes heard from since the last quorum check (diss. §6.2)
-	Joining        NodeSet // learners that are catching up and cannot vote yet (diss. §4.2.1)
+	Joining        NodeSet // nodes that are catching up before they become voters (diss. §4.2.1)
 	TransferTarget NodeID  // target of the leadership transfer in progress, or None (diss. §3.10)
 	// LeaseUntil is the virtual time, in milliseconds, before which no other leader can be elected
 	// (diss. §6.4.1).
@@ -117,6 +117,11 @@ type Node struct {
 	// Deviations lists the rules whose current settings Raft forbids.
 	Deviations []*Rule
 
+	// learnerSince is the index of the latest applied configuration if the node is a learner in it,
+	// and 0 otherwise. Unlike commitIndex it survives a crash, so that a demoted node does not take its
+	// demotion for uncommitted after a restart.
+	learnerSince Index
+
 	membershipRequestState
 	snapshotDeferred   bool          // snapshotDeferred is true if the node will take a snapshot after it has transferred leadership (rule onlyFollowersSnapshot).
 	incomingSnapshot   Snapshot      // snapshot chunks received so far
@@ -167,7 +172,7 @@ func (n *Node) Successor() *Node {
 func (n *Node) Output() *Output {
 	n.StateMachine.markShared()
 	n.out.Role, n.out.ShutDown = n.Role, n.stopped
-	if n.out.Election == Restart && n.Role != Leader && n.isRemoved() {
+	if n.out.Election == Restart && n.Role != Leader && (n.isRemoved() || n.isLearner()) {
 		n.out.Election = Stop
 	}
 	if n.stopped {
@@ -187,7 +192,7 @@ func (n *Node) ActiveTimers() (election, heartbeat bool) {
 	if n.stopped {
 		return false, false
 	}
-	return !isLeader && !n.isRemoved() || isLeader && (n.Rules.CheckQuorum || n.TransferTarget != None), isLeader
+	return !isLeader && !n.isRemoved() && !n.isLearner() || isLeader && (n.Rules.CheckQuorum || n.TransferTarget != None), isLeader
 }
 
 // Receive handles one message at the virtual time now, in milliseconds.

@@ -193,6 +193,14 @@ const (
 	NotePreVoteLeaseGuard  NoteCode = 311
 	NoteVoteLeaseGuard     NoteCode = 312
 
+	// These notes describe permanent learners.
+	NoteLearners               NoteCode = 370
+	NoteLearnerDoesNotCampaign NoteCode = 371
+	NoteLeaderDemoted          NoteCode = 372
+	NoteNotALearner            NoteCode = 373
+	NoteNotDemotable           NoteCode = 374
+	NoteAlreadyVoter           NoteCode = 375
+
 	// These notes describe disk writes and flushes.
 	NoteAwaitingFlush     NoteCode = 320
 	NoteNothingToFlush    NoteCode = 321
@@ -339,6 +347,13 @@ var NoteKinds = append([]NoteKind{
 	{NoteRemovalSent, "removal-sent", "notifies {n0} that it has been removed", "diss. §4.2.3", Explains},
 	{NoteLeaderRemoved, "leader-removed", "steps down in term {0} after committing a configuration that excludes it", "diss. §4.2.2", Explains},
 	{NoteJointVotes, "joint-votes", "has {0} of {1} votes in the old configuration and {2} of {3} in the new one", "§6", 0},
+
+	{NoteLearners, "learners", "has a configuration that lists {s0} as non-voting", "diss. §4.2.1", Explains},
+	{NoteLearnerDoesNotCampaign, "learner-does-not-campaign", "is a learner and does not start an election", "diss. §4.2.1", NoEffect | Explains},
+	{NoteLeaderDemoted, "leader-demoted", "steps down in term {0} after committing a configuration that makes it a learner", "diss. §4.2.2", Explains},
+	{NoteNotALearner, "not-a-learner", "cannot promote {n0}, which is not in the configuration", "diss. §4.2.1", NoEffect | Explains},
+	{NoteNotDemotable, "not-demotable", "cannot demote {n0}, which is not in the configuration", "diss. §4.2.1", NoEffect | Explains},
+	{NoteAlreadyVoter, "already-voter", "cannot add {n0} as a learner, because that node is a voter", "diss. §4.2.1", NoEffect | Explains},
 
 	{NoteTransferNotLeader, "transfer-not-leader", "is not the leader and cannot transfer leadership", "diss. §3.10", NoEffect | Explains},
 	{NoteTransferStarted, "transfer-started", "starts transferring leadership to {n0}", "diss. §3.10", Explains},

@@ -265,7 +265,7 @@ func (n *Node) handleChangeServers(m *Message) {
 	case n.Role != Leader:
 		n.recordNote(NoteMembershipNotLeader)
 		n.sendMembershipMessage(Message{Type: ChangeServersReply, To: m.From, Done: m.Done}, m.From)
-	case n.requester != None || n.Change.Voters != 0 || from > n.CommitIndex || n.Configuration.Voters.Has(m.From) != m.Done:
+	case n.requester != None || n.Change.Voters != 0 || from > n.CommitIndex || n.Configuration.Voters.Has(m.From) != m.Done && !n.Configuration.Learners.Has(m.From):
 		n.recordNote(NoteMembershipIgnored, uint64(m.From))
 	case m.Done:
 		n.removeRequester(m.From)
@@ -291,7 +291,7 @@ func (n *Node) handleChangeServersReply(m *Message) {
 }
 
 // replicationTargets returns the nodes that a leader broadcasts AppendEntries to. While a node's
-// own membership request is in progress, only voters receive broadcasts.
+// own membership request is in progress, only members receive broadcasts.
 func (n *Node) replicationTargets() NodeSet {
 	if n.requester != None {
 		return n.Configuration.Members().Without(n.ID)
@@ -309,7 +309,7 @@ func (n *Node) raftengineCheckCatchUp() (handled bool) {
 	switch {
 	case match == n.Log.LastIndex():
 		n.recordNote(NoteCaughtUp, uint64(n.Joining), uint64(n.Change.Round))
-		config := Configuration{Voters: n.Change.Voters}
+		config := n.Configuration.withVoters(n.Change.Voters)
 		n.Change, n.Joining = PendingMembershipChange{}, 0
 		at := n.appendToLeaderLog(Entry{Term: n.CurrentTerm, Kind: ConfigurationEntry, Command: config.String()})
 		n.broadcastAppend(at, n.peers().Without(id)) // The new node receives the entry through normal replication.
@@ -327,7 +327,7 @@ func (n *Node) raftengineCheckCatchUp() (handled bool) {
 // removeRequester appends a configuration without the node id and replicates it to all peers,
 // including that node.
 func (n *Node) removeRequester(id NodeID) {
-	config := Configuration{Voters: n.Configuration.Voters.Without(id)}
+	config := n.Configuration.without(SetOf(id))
 	if config.Voters == 0 || n.Role != Leader {
 		n.recordNote(NoteLastVoter)
 		return

@@ -32,6 +32,9 @@ func (n *Node) maybeSendTimeoutNow() {
 	if index, handled := n.raftengineTransferIndex(); handled {
 		needed = index
 	}
+	if n.Configuration.Learners.Has(n.TransferTarget) { // The target was demoted during the transfer, which will time out.
+		return
+	}
 	if n.TransferTarget == None || n.TimeoutNowSent || n.Progress[n.TransferTarget].MatchIndex < needed && n.Rules.TransferCatchUp {
 		return
 	}

@@ -138,6 +138,7 @@ func (s *scenarioReader) stateKeys(add addExpectationFunc) []keySpec {
 		index("applied", "lastApplied", func(n *trace.NodeState) uint64 { return uint64(n.LastApplied) }),
 		perNode("log", s.parseLog),
 		perNode("members", s.parseMembers),
+		perNode("learners", s.parseLearners),
 		index("pendingWrites", "unsynced writes:", func(n *trace.NodeState) uint64 { return uint64(n.Disk.Writes) }),
 		s.progressKey("nextIndex", add, func(p raft.Progress) raft.Index { return p.NextIndex }),
 		s.progressKey("matchIndex", add, func(p raft.Progress) raft.Index { return p.MatchIndex }),
@@ -264,19 +265,25 @@ func currentLeaders(s *trace.State) raft.NodeSet {
 	return set
 }
 
-const downKeyword = "down"
+const (
+	downKeyword    = "down"
+	learnerKeyword = "learner"
+)
 
 func (s *scenarioReader) parseRole(v yamlValue) nodePredicate {
-	want := s.parseKeyword(v, raft.Follower.String(), raft.PreCandidate.String(), raft.Candidate.String(), raft.Leader.String(), downKeyword)
+	want := s.parseKeyword(v, raft.Follower.String(), raft.PreCandidate.String(), raft.Candidate.String(), raft.Leader.String(), learnerKeyword, downKeyword)
 	role := func(n *trace.NodeState) string {
 		if !n.Up {
 			return downKeyword
+		}
+		if n.Role == raft.Follower && n.Configuration.IsLearner(n.ID) {
+			return learnerKeyword
 		}
 		return n.Role.String()
 	}
 	return nodePredicate{"is " + want, func(n *trace.NodeState) bool {
 		got := role(n)
-		return got == want || want == raft.Candidate.String() && got == raft.PreCandidate.String()
+		return got == want || want == raft.Candidate.String() && got == raft.PreCandidate.String() || want == raft.Follower.String() && got == learnerKeyword
 	}, role}
 }
 
@@ -289,8 +296,16 @@ func (s *scenarioReader) parseMembers(v yamlValue) nodePredicate {
 	} else {
 		want.Voters = s.parseNodeSetOrNone(v)
 	}
-	return nodePredicate{"has members " + want.String(), func(n *trace.NodeState) bool { return n.Configuration == want },
-		func(n *trace.NodeState) string { return n.Configuration.String() }}
+	return nodePredicate{"has members " + want.String(), func(n *trace.NodeState) bool {
+		return n.Configuration.Voters == want.Voters && n.Configuration.Old == want.Old
+	}, func(n *trace.NodeState) string { return n.Configuration.String() }}
+}
+
+// parseLearners parses the learners that a node's configuration is expected to list.
+func (s *scenarioReader) parseLearners(v yamlValue) nodePredicate {
+	want := s.parseNodeSetOrNone(v)
+	return nodePredicate{"has learners " + want.String(), func(n *trace.NodeState) bool { return n.Configuration.Learners == want },
+		func(n *trace.NodeState) string { return n.Configuration.Learners.String() }}
 }
 
 // progressKey defines a key for a leader's per-follower index, such as nextIndex: {N-1: {N-2: 4}}.

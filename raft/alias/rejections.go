@@ -86,7 +86,7 @@ var rejections = []rewording{
 	{"the command is %d bytes long; the limit is %d", "the command has %s bytes; %s are allowed"},
 	{"the command %q contains an unprintable character", "the command %s has a character that is not printable"},
 	{"add requires an integer, not %q", "add takes a whole number, not %s"},
-	{`unknown command %q: use "set KEY VALUE", "add KEY NUMBER", "get KEY", "delete KEY" or "fail REASON"; to change membership, use "join N-4", "leave N-1" or "members N-1 N-2 N-4"`, `unknown command %s: use "set KEY VALUE", "add KEY NUMBER", "get KEY", "delete KEY" or "fail REASON"; or, for other servers, "join N-4", "leave N-1" or "members N-1 N-2 N-4"`},
+	{`unknown command %q: use "set KEY VALUE", "add KEY NUMBER", "get KEY", "delete KEY" or "fail REASON"; to change membership, use "join N-4", "leave N-1" or "members N-1 N-2 N-4"; for learners, use "learner N-4", "promote N-4" or "demote N-3"`, `unknown command %s: use "set KEY VALUE", "add KEY NUMBER", "get KEY", "delete KEY" or "fail REASON"; or, for other servers, "join N-4", "leave N-1" or "members N-1 N-2 N-4"`},
 	{"the inbox of %s has no deliverable message (%s)", "nothing that can be handled waits in the inbox of %s: %s"},
 	{"no pending message matches (%s)", "no message that waits is the one wanted: %s"},
 	{"no messages are pending", "no message waits"},

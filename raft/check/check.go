@@ -156,6 +156,8 @@ func (c *Checker) Check(e *trace.Event) {
 			n.config.Voters = raft.NodeSet(change.Value)
 		case trace.OldVoters:
 			n.config.Old = raft.NodeSet(change.Value)
+		case trace.Learners:
+			n.config.Learners = raft.NodeSet(change.Value)
 		case trace.Writes:
 			n.disk.Writes = uint8(change.Value)
 		case trace.DiskTerm:

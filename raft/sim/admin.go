@@ -29,6 +29,8 @@ func (c *Cluster) transferLeadership(a Action) error {
 		return fmt.Errorf("%s is not a leader: only a leader can transfer leadership", a.Node)
 	case a.To == a.Node:
 		return fmt.Errorf("%s is already the leader", a.Node)
+	case state.Configuration.Learners.Has(a.To):
+		return fmt.Errorf("%s is a learner, not a voter, so it cannot become leader: promote it first", a.To)
 	case !state.Configuration.Voters.Has(a.To):
 		return fmt.Errorf("%s is not a voter, so it cannot become leader", a.To)
 	}

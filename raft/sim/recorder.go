@@ -175,6 +175,7 @@ func (r *recorder) diffMembershipAndDisk(before *trace.NodeState, after *engine.
 	if before.Configuration != after.Configuration {
 		r.addChange(trace.Voters, before.Configuration.Voters != after.Configuration.Voters, uint64(after.Configuration.Voters))
 		r.addChange(trace.OldVoters, before.Configuration.Old != after.Configuration.Old, uint64(after.Configuration.Old))
+		r.addChange(trace.Learners, before.Configuration.Learners != after.Configuration.Learners, uint64(after.Configuration.Learners))
 	}
 	r.addChange(trace.Joining, before.Joining != after.Joining, uint64(after.Joining))
 	r.addChange(trace.Target, before.TransferTarget != after.TransferTarget, uint64(after.TransferTarget))

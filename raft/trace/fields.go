@@ -43,6 +43,7 @@ const (
 	DiskVote            Field = 33
 	DiskLast            Field = 34 // DiskLast is the index of the last durable log entry.
 	DiskDue             Field = 35 // DiskDue is the time in virtual ms at which the oldest unflushed write becomes durable.
+	Learners            Field = 38 // Learners holds the non-voting members of the node's configuration.
 )
 
 // Scope is the part of the state that a [Field] belongs to.
@@ -82,7 +83,8 @@ var Fields = []FieldInfo{
 	{Active, "active", NodeScope, raft.UnitNodes, "the nodes that the leader has heard from since its last quorum check", func(n *NodeState) uint64 { return uint64(n.Active) }},
 	{Voters, "voters", NodeScope, raft.UnitNodes, "the voting members according to the node's log", func(n *NodeState) uint64 { return uint64(n.Configuration.Voters) }},
 	{OldVoters, "oldVoters", NodeScope, raft.UnitNodes, "the old voters during joint consensus, of which a majority is also required", func(n *NodeState) uint64 { return uint64(n.Configuration.Old) }},
-	{Joining, "joining", NodeScope, raft.UnitNodes, "the learners that the leader is catching up before they can vote", func(n *NodeState) uint64 { return uint64(n.Joining) }},
+	{Learners, "learners", NodeScope, raft.UnitNodes, "the non-voting members according to the node's log", func(n *NodeState) uint64 { return uint64(n.Configuration.Learners) }},
+	{Joining, "joining", NodeScope, raft.UnitNodes, "the nodes that the leader is catching up before they can vote", func(n *NodeState) uint64 { return uint64(n.Joining) }},
 	{Target, "target", NodeScope, raft.UnitNode, "the target of the leader's leadership transfer", func(n *NodeState) uint64 { return uint64(n.TransferTarget) }},
 	{LeaseUntil, "lease", NodeScope, raft.UnitTime, "the time at which the leader's lease expires", func(n *NodeState) uint64 { return uint64(n.LeaseUntil) }},
 	{Writes, "writes", NodeScope, raft.UnitNumber, "the number of unflushed writes", func(n *NodeState) uint64 { return uint64(n.Disk.Writes) }},

@@ -252,6 +252,8 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.Configuration.Voters = raft.NodeSet(c.Value)
 		case OldVoters:
 			n.Configuration.Old = raft.NodeSet(c.Value)
+		case Learners:
+			n.Configuration.Learners = raft.NodeSet(c.Value)
 		case Joining:
 			n.Joining = raft.NodeSet(c.Value)
 		case Target:

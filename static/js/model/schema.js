@@ -7,7 +7,7 @@
 
 /** @typedef {'start' | 'section' | 'timeout' | 'heartbeat' | 'ask' | 'send' | 'handle' | 'lose' | 'drop' | 'duplicate' | 'delay' | 'release' | 'reorder' | 'park' | 'crash' | 'restart' | 'wipe' | 'network' | 'edit' | 'clock' | 'stepdown' | 'forget' | 'pause' | 'resume' | 'configure' | 'arrive' | 'compact' | 'transfer' | 'flush' | 'petition'} Kind */
 
-/** @typedef {'role' | 'term' | 'vote' | 'leader' | 'commit' | 'applied' | 'contact' | 'granted' | 'refused' | 'active' | 'voters' | 'oldVoters' | 'joining' | 'target' | 'lease' | 'writes' | 'diskTerm' | 'diskVote' | 'diskLast' | 'diskDue' | 'next' | 'match' | 'last' | 'snapshot' | 'snapshotTerm' | 'snapshotDigest' | 'emptied' | 'up' | 'electionDue' | 'heartbeatDue' | 'paused' | 'answersEmptied' | 'timers' | 'due' | 'after'} Field */
+/** @typedef {'role' | 'term' | 'vote' | 'leader' | 'commit' | 'applied' | 'contact' | 'granted' | 'refused' | 'active' | 'voters' | 'oldVoters' | 'learners' | 'joining' | 'target' | 'lease' | 'writes' | 'diskTerm' | 'diskVote' | 'diskLast' | 'diskDue' | 'next' | 'match' | 'last' | 'snapshot' | 'snapshotTerm' | 'snapshotDigest' | 'emptied' | 'up' | 'electionDue' | 'heartbeatDue' | 'paused' | 'answersEmptied' | 'timers' | 'due' | 'after'} Field */
 
 /**
  * @typedef {object} Message  A message as the journal encodes it. Optional properties are omitted when they are zero.
@@ -55,7 +55,8 @@
  * @property {number} active  the nodes that the leader has heard from since its last quorum check
  * @property {number} voters  the voting members according to the node's log
  * @property {number} oldVoters  the old voters during joint consensus, of which a majority is also required
- * @property {number} joining  the learners that the leader is catching up before they can vote
+ * @property {number} learners  the non-voting members according to the node's log
+ * @property {number} joining  the nodes that the leader is catching up before they can vote
  * @property {number} target  the target of the leader's leadership transfer
  * @property {number} lease  the time at which the leader's lease expires
  * @property {number} writes  the number of unflushed writes
@@ -142,7 +143,7 @@ export const MESSAGES = {
 export const ENTRIES = [
   {"name":"command","label":"command","form":"command","says":"a client command for the state machine"},
   {"name":"start","label":"no-op","form":"alone","says":"the empty entry that a new leader appends so that it has an entry from its own term to commit"},
-  {"name":"servers","label":"servers","form":"named","says":"a new cluster configuration; during joint consensus, the old and new members separated by a plus sign"},
+  {"name":"servers","label":"servers","form":"named","says":"a new cluster configuration; during joint consensus, the old and new members separated by a plus sign; any learners come last"},
 ]
 
 /** The roles, indexed by role number. `table` is the abbreviation in the trace table. @type {{name: string, table: string}[]} */
@@ -201,6 +202,7 @@ export const FIELDS = {
   "active": "node",
   "voters": "node",
   "oldVoters": "node",
+  "learners": "node",
   "joining": "node",
   "target": "node",
   "lease": "node",
@@ -331,6 +333,12 @@ export const NOTES = {
   "removal-sent": {"text":"notifies {n0} that it has been removed","section":"diss. §4.2.3"},
   "leader-removed": {"text":"steps down in term {0} after committing a configuration that excludes it","section":"diss. §4.2.2"},
   "joint-votes": {"text":"has {0} of {1} votes in the old configuration and {2} of {3} in the new one","section":"§6"},
+  "learners": {"text":"has a configuration that lists {s0} as non-voting","section":"diss. §4.2.1"},
+  "learner-does-not-campaign": {"text":"is a learner and does not start an election","section":"diss. §4.2.1","noEffect":true},
+  "leader-demoted": {"text":"steps down in term {0} after committing a configuration that makes it a learner","section":"diss. §4.2.2"},
+  "not-a-learner": {"text":"cannot promote {n0}, which is not in the configuration","section":"diss. §4.2.1","noEffect":true},
+  "not-demotable": {"text":"cannot demote {n0}, which is not in the configuration","section":"diss. §4.2.1","noEffect":true},
+  "already-voter": {"text":"cannot add {n0} as a learner, because that node is a voter","section":"diss. §4.2.1","noEffect":true},
   "transfer-not-leader": {"text":"is not the leader and cannot transfer leadership","section":"diss. §3.10","noEffect":true},
   "transfer-started": {"text":"starts transferring leadership to {n0}","section":"diss. §3.10"},
   "target-behind": {"text":"first brings {n0} up to date, because that node's log matches only through index {1} and the leader's log ends at index {2}","section":"diss. §3.10"},

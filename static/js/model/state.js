@@ -248,6 +248,7 @@ export function newNode(id, voters) {
     paused: 0,
     voters,
     oldVoters: 0,
+    learners: 0,
     joining: 0,
     target: 0,
     lease: 0,
