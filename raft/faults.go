@@ -89,6 +89,9 @@ type Edit struct {
 	TruncateFrom Index   `json:"truncateFrom,omitempty"` // remove the entries from this index on
 	// Append lists entries to add to the end of the log, after any truncation.
 	Append []EditedEntry `json:"append,omitempty"`
+	// Commit is the new commitIndex, which must be within the edited log. The node applies the log
+	// through that index.
+	Commit Index `json:"commit,omitempty"`
 }
 
 // EditedEntry is a log entry that an [Edit] appends.
@@ -117,6 +120,13 @@ func (n *Node) ApplyEdit(e Edit) {
 		n.Log.Append(added)
 	}
 	n.reconfigure()
+	if e.Commit > 0 {
+		n.CommitIndex = e.Commit
+		notes := len(n.out.Notes)
+		n.applyCommitted()
+		// An edit sends nothing, even if it commits an entry that a client is waiting for.
+		n.out.Messages, n.out.Notes = n.out.Messages[:0], n.out.Notes[:notes]
+	}
 	if len(n.writes) == 0 {
 		n.markPersisted()
 	}

@@ -53,6 +53,9 @@ func Encode(s *Scenario, actions []sim.Action) ([]byte, error) {
 			n++
 		}
 		w.writeLine("  - title: %s", quoteIfNeeded(actions[0].Title))
+		if actions[0].Unrecorded {
+			w.writeLine("    table: false")
+		}
 		w.applyAction(actions[0])
 		if len(sections) > 0 {
 			w.writeText("    ", "text", sections[0].Text)

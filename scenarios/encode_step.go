@@ -231,6 +231,9 @@ func formatEditKeys(a sim.Action) []string {
 		if len(e.Append) > 0 {
 			keys = append(keys, "append: "+formatEditedEntries(e.Append))
 		}
+		if e.Commit > 0 {
+			keys = append(keys, fmt.Sprintf("commit: %d", e.Commit))
+		}
 	}
 	if a.Clear != sim.NoQueue {
 		keys = append(keys, "clear: "+string(a.Clear))

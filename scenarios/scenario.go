@@ -50,6 +50,8 @@ type Section struct {
 	Uses  []string // Raft features that the section relies on
 	Tests []string // Raft features that the section demonstrates
 	Steps []Step
+
+	OmitTable bool // the section has no trace table, and documents omit it
 }
 
 // scenarioReader converts the YAML tree of a scenario file into a [Scenario].
@@ -180,6 +182,7 @@ func (s *scenarioReader) parseSection(v yamlValue) Section {
 		keySpec{"text", func(v yamlValue) { out.Text = s.parseText(v, maxMarkdownBytes) }},
 		keySpec{"uses", func(v yamlValue) { out.Uses = s.parseLines(v) }},
 		keySpec{"tests", func(v yamlValue) { out.Tests = s.parseLines(v) }},
+		keySpec{"table", func(v yamlValue) { out.OmitTable = !s.parseBool(v) }},
 		keySpec{"steps", func(v yamlValue) { out.Steps = s.parseSteps(s.requireList("steps", v)) }},
 	)
 	v.markRequired("title")
@@ -278,7 +281,7 @@ func (s *Scenario) Steps() (steps []Step, section []int) {
 	for i, part := range s.Sections {
 		if part.Title != "" {
 			steps = append(steps, Step{Text: "section: " + quoteIfNeeded(part.Title),
-				action: sim.Action{Do: sim.BeginSection, Title: part.Title}})
+				action: sim.Action{Do: sim.BeginSection, Title: part.Title, Unrecorded: part.OmitTable}})
 			section = append(section, i)
 		}
 		for _, step := range part.Steps {

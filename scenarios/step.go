@@ -79,7 +79,7 @@ var stepSpecs = []stepSpec{
 	{name: "reconnect", action: sim.Action{Do: sim.ReconnectLink}, keys: []string{"from", "to", "mode"}, required: []string{"from", "to"}},
 	{name: "timers", action: sim.Action{Do: sim.SetTimers}, shorthand: "mode", keys: []string{"mode"}, required: []string{"mode"}},
 	{name: "network", action: sim.Action{Do: sim.SetLinks}, keys: []string{"latency", "lossPercent", "duplicatePercent", "reorder"}},
-	{name: "edit", action: sim.Action{Do: sim.EditNode}, keys: []string{"node", "term", "vote", "truncate", "append", "clear"}, required: []string{"node"}},
+	{name: "edit", action: sim.Action{Do: sim.EditNode}, keys: []string{"node", "term", "vote", "truncate", "append", "commit", "clear"}, required: []string{"node"}},
 	{name: "wait", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Timed}, shorthand: "ms", keys: []string{"ms"}, required: []string{"ms"}},
 	{name: "drain", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Drain}, keys: orderedPolicyKeys},
 	{name: "roundRobin", action: sim.Action{Do: sim.RunPolicy, Policy: sim.RoundRobin}, keys: orderedPolicyKeys},
@@ -327,6 +327,11 @@ func (s *scenarioReader) editKeyParser(name string, a *sim.Action) func(yamlValu
 		return func(v yamlValue) {
 			entries := s.parseEditedEntries(v)
 			change(func(e *raft.Edit) { e.Append = entries })
+		}
+	case "commit":
+		return func(v yamlValue) {
+			index := raft.Index(s.parseUint(v, 1, maxCount))
+			change(func(e *raft.Edit) { e.Commit = index })
 		}
 	case "clear":
 		return func(v yamlValue) {

@@ -189,7 +189,9 @@ func (c *Checker) Check(e *trace.Event) {
 			c.recordCommit(e, commitRecord{t, n.log[:replicated:replicated], l.node, e.Seq, true})
 		}
 	}
-	if index := min(n.commit, raft.Index(len(n.log))); index > old.commit {
+	if index := min(n.commit, raft.Index(len(n.log))); index > old.commit && e.Kind == trace.Edit {
+		c.recordEditedCommit(e, n, index)
+	} else if index > old.commit {
 		if n.role == raft.Leader {
 			c.recordCommit(e, commitRecord{n.term, n.log[:index:index], e.Node, e.Seq, false})
 		}
@@ -198,6 +200,7 @@ func (c *Checker) Check(e *trace.Event) {
 	if n.applied > old.applied {
 		c.checkApplied(e, n, old.applied)
 	}
+	c.history.trackEditedCommands(e, n)
 	if !isIntervention {
 		c.checkProgress(e, n)
 	}

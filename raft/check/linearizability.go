@@ -26,6 +26,19 @@ type operation struct {
 	result   string
 	invoked  int // invoked is the sequence number of the event in which the client sent the command.
 	returned int // returned is the sequence number of the event in which the client received the result, or 0 if the operation is pending.
+	// laterCommands are applied atomically after command. Only an operation that comes from an edit
+	// has them. Such an operation has no request and no result.
+	laterCommands []string
+}
+
+// apply returns the value of key after the operation, given its value before, and the result of the
+// operation's last command.
+func (o *operation) apply(key, before string) (after, result string) {
+	after, result = raft.ApplyToKey(key, before, o.command)
+	for _, command := range o.laterCommands {
+		after, result = raft.ApplyToKey(key, after, command)
+	}
+	return after, result
 }
 
 // register is one key of the state machine, with the operations on it whose order is not yet
@@ -56,6 +69,8 @@ type history struct {
 	replies        []reply
 	latestRequest  [raft.MaxClients]uint32 // latestRequest is each client's highest request number so far.
 	uncheckedSince int
+	edited         []editedCommand // edited holds the commands from edits that no client could observe yet.
+	observedIndex  raft.Index      // observedIndex is the highest lastApplied of any node at the time that it responded with a result.
 }
 
 // clone returns a copy that has its own registers. The original can continue to append to its
@@ -63,6 +78,7 @@ type history struct {
 func (h *history) clone() history {
 	c := *h
 	c.replies, c.registers = slices.Clip(h.replies), slices.Clone(h.registers)
+	c.edited = slices.Clip(h.edited)
 	for i := range c.registers {
 		c.registers[i].operations = slices.Clip(c.registers[i].operations)
 	}
@@ -213,13 +229,13 @@ func (r *register) isLinearizable(operations []operation) (holds, known bool) {
 			if steps++; steps > maxSteps {
 				return false, state
 			}
-			value, result := raft.ApplyToKey(r.key, state.(string), input.(string))
+			value, result := input.(*operation).apply(r.key, state.(string))
 			return output.(string) == "" || output.(string) == result, value
 		},
 	}
 	history := make([]porcupine.Operation, len(operations))
 	for i, o := range operations {
-		history[i] = porcupine.Operation{Input: o.command, Call: int64(o.invoked), Output: o.result, Return: math.MaxInt64}
+		history[i] = porcupine.Operation{Input: &operations[i], Call: int64(o.invoked), Output: o.result, Return: math.MaxInt64}
 		if o.returned > 0 {
 			history[i].Return = int64(o.returned)
 		}
@@ -245,6 +261,8 @@ func (r *register) describeViolation() (text string, events []int) {
 		invocation := fmt.Sprintf("%s sent %q at event %d", clientName(o.request), o.command, o.invoked)
 		_, result := raft.ApplyToKey(r.key, r.value, o.command)
 		switch {
+		case o.request == 0:
+			parts = append(parts, fmt.Sprintf("a manual edit added %.80q, which took effect by event %d", strings.Join(append([]string{o.command}, o.laterCommands...), ", "), o.invoked))
 		case o.returned > 0:
 			parts = append(parts, fmt.Sprintf("%s and received %q at event %d", invocation, o.result, o.returned))
 			events = append(events, o.invoked)
@@ -291,7 +309,7 @@ func CheckHistory(operations []Operation) (reduced []Operation, holds bool) {
 		r := register{key: key}
 		for _, o := range operations {
 			if o.Key() == key {
-				r.operations = append(r.operations, operation{o.Request, o.Command, o.Result, o.Invoked, o.Returned})
+				r.operations = append(r.operations, operation{request: o.Request, command: o.Command, result: o.Result, invoked: o.Invoked, returned: o.Returned})
 			} else {
 				others = append(others, o)
 			}

@@ -98,5 +98,5 @@ func (in *Input) digest() uint64 {
 	for _, entry := range edit.Append {
 		h = raft.MixString(raft.Mix(h, uint64(entry.Term)), entry.Command)
 	}
-	return raft.Mix(h, uint64(edit.TruncateFrom))
+	return raft.Mix(raft.Mix(h, uint64(edit.TruncateFrom)), uint64(edit.Commit))
 }

@@ -21,7 +21,7 @@ func (r *ReferenceDocument) Compare(j *trace.Journal) (report []string, equal bo
 	if j.TotalNodes() != r.nodes {
 		return []string{fmt.Sprintf("%s has %d nodes, but the run has %d", r.file, r.nodes, j.TotalNodes())}, false
 	}
-	parts := numberSections(trace.Tables(j))
+	parts := slices.DeleteFunc(numberSections(trace.Tables(j)), func(p runSection) bool { return p.table.Omitted })
 	if !r.numbered { // If the document does not number its sections, it omits the sections that have no rows.
 		parts = slices.DeleteFunc(parts, func(p runSection) bool { return len(p.table.Rows) == 0 })
 	}

@@ -7,6 +7,7 @@ package export
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftplay/raft/check"
@@ -60,7 +61,8 @@ func Export(format string, d Document, section int) ([]byte, error) {
 //	mermaid  a Mermaid sequence diagram, or a Markdown document with one per section
 //	markdown a Markdown document with a Mermaid diagram and a table for each section
 //
-// Every format reports each violated invariant at the first event that violates it.
+// Every format reports each violated invariant at the first event that violates it. The formats with
+// trace tables print nothing else for a section whose table is omitted.
 //
 // Sections are numbered from 1, and section 0 selects the whole run. A run without sections
 // counts as one section. Write returns an error if the format or section does not exist, or
@@ -73,6 +75,9 @@ func Write(emit func(chunk []byte), format string, d Document, section int) erro
 	parts, err := selectSection(splitIntoSections(d, tables(d.Journal)), section)
 	if err != nil {
 		return err
+	}
+	if section != 0 && parts[0].table.Omitted && slices.Contains([]string{"table", "rst", "csv", "markdown"}, format) {
+		return fmt.Errorf("section %d has no trace table, because it specifies \"table: false\"", section)
 	}
 	w := &chunkWriter{emit: emit}
 	switch format {

@@ -86,7 +86,7 @@ func writeCSV(to *chunkWriter, j *trace.Journal, parts []runSection) {
 				for i, role := range r.Roles {
 					row = append(row, role, r.Deltas[i])
 				}
-				w.Write(append(row, make([]string, len(header)-len(row))...))
+				w.Write(row)
 			}
 			for _, v := range s.violations {
 				row := startRow(v.Event, j.Event(v.Event).Node, violationMarker+" "+v.String())

@@ -22,6 +22,10 @@ func writeMarkdown(b *chunkWriter, d Document, parts []runSection) {
 	b.WriteString("# " + escapeMarkdown(title) + "\n" + proseToMarkdown(d.About))
 	for i, g := range buildDiagrams(d, parts) {
 		p := &parts[i]
+		if p.table.Omitted {
+			writeAlerts(b, p.violations)
+			continue
+		}
 		if h := p.heading(); h != "" {
 			b.WriteString("\n## " + escapeMarkdown(h) + "\n")
 		}

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"raftplay/raft/check"
 )
 
 // writeRST writes the run as a reStructuredText document with a title and a description. Each
@@ -21,6 +23,10 @@ func writeRST(b *chunkWriter, d Document, parts []runSection) {
 	}
 	for i := range parts {
 		p := &parts[i]
+		if p.table.Omitted {
+			writeWarnings(b, p.violations)
+			continue
+		}
 		if h := escapeRST(p.heading()); h != "" {
 			b.WriteString("\n\n" + h + "\n" + strings.Repeat("=", displayWidth(h)) + "\n")
 		}
@@ -40,10 +46,15 @@ func writeRST(b *chunkWriter, d Document, parts []runSection) {
 				b.WriteString("\n")
 				writeGrid(b, gridRows(s.rows, nodes), 2, widths)
 			}
-			for _, v := range s.violations {
-				b.WriteString("\n.. warning::\n\n" + indent(escapeRSTItem(v.String()), "   "))
-			}
+			writeWarnings(b, s.violations)
 		}
+	}
+}
+
+// writeWarnings writes each violation as a warning directive.
+func writeWarnings(b *chunkWriter, violations []check.Violation) {
+	for _, v := range violations {
+		b.WriteString("\n.. warning::\n\n" + indent(escapeRSTItem(v.String()), "   "))
 	}
 }
 

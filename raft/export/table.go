@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftplay/raft"
+	"raftplay/raft/check"
 	"raftplay/raft/trace"
 )
 
@@ -23,8 +24,17 @@ func FormatTables(tables []trace.Table) string { return strings.Join(TableLines(
 func TableLines(tables []trace.Table) []string { return tableLines(numberSections(tables)) }
 
 func tableLines(parts []runSection) (text []string) {
+	violationLine := func(v check.Violation) string {
+		return padRight(violationMarker, len("N-10")) + "   " + v.String() + "\n"
+	}
 	for i := range parts {
-		if i > 0 {
+		if parts[i].table.Omitted {
+			for _, v := range parts[i].violations {
+				text = append(text, violationLine(v))
+			}
+			continue
+		}
+		if len(text) > 0 {
 			text = append(text, "\n")
 		}
 		if h := parts[i].heading(); h != "" {
@@ -37,7 +47,7 @@ func tableLines(parts []runSection) (text []string) {
 			text = append(text, lines[at:at+len(s.rows)]...)
 			at += len(s.rows)
 			for _, v := range s.violations {
-				text = append(text, padRight(violationMarker, len("N-10"))+"   "+v.String()+"\n")
+				text = append(text, violationLine(v))
 			}
 		}
 	}
@@ -122,7 +132,6 @@ func gridRows(recorded []trace.Row, nodes int) [][]string {
 			}
 			row = append(row, role, op, r.Deltas[i])
 		}
-		row = append(row, make([]string, 3*nodes-len(row))...)
 		rows = append(rows, row)
 	}
 	return rows

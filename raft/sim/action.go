@@ -48,7 +48,7 @@ const (
 	SetLinks      Verb = "links"     // SetLinks applies the network settings in Links to messages sent from now on.
 	EditNode      Verb = "edit"      // EditNode overwrites Node's state with Edit and empties the queues named by Clear.
 	RunPolicy     Verb = "run"       // RunPolicy delivers messages automatically according to Action.Policy. The action's Nodes or Order field selects the nodes, and its Until and Count fields determine when to stop.
-	BeginSection  Verb = "section"   // BeginSection starts a scenario section named Title.
+	BeginSection  Verb = "section"   // BeginSection starts a scenario section named Title. If the action is Unrecorded, the section has no trace table.
 	Compact       Verb = "compact"   // Compact makes Node take a snapshot.
 	Transfer      Verb = "transfer"  // Transfer makes the leader Action.Node transfer leadership to Action.To.
 	Join          Verb = "join"      // Join makes Action.Node ask the leader Action.To to add it to the cluster. It needs the rule nodesRequestMembership.

@@ -332,20 +332,27 @@ func (c *Cluster) editNode(a Action) error {
 const maxEditEntries = 1000
 
 // validateLogEdit checks the entries that an edit appends. Their terms must not decrease or exceed
-// the node's term, and their commands must be valid.
+// the node's term, and their commands must be valid. The commit index must not decrease or lie
+// beyond the end of the edited log.
 func (c *Cluster) validateLogEdit(id raft.NodeID, e *raft.Edit) error {
 	if len(e.Append) > maxEditEntries {
 		return fmt.Errorf("cannot append %d entries: the maximum per edit is %d", len(e.Append), maxEditEntries)
 	}
 	state := c.nodes[id].Observe()
-	term, last := state.CurrentTerm, state.Log.LastTerm()
+	term, last, retained := state.CurrentTerm, state.Log.LastTerm(), state.Log.LastIndex()
 	if e.Term != nil {
 		term = *e.Term
 	}
 	if from := max(e.TruncateFrom, state.Log.FirstIndex()); e.TruncateFrom > 0 && from <= state.Log.LastIndex() {
 		left := state.Log
 		left.Entries = left.Entries[:from-left.FirstIndex()]
-		last = left.LastTerm()
+		last, retained = left.LastTerm(), from-1
+	}
+	switch end := retained + raft.Index(len(e.Append)); {
+	case e.Commit > end:
+		return fmt.Errorf("cannot commit entry %d: the log of %s would end at index %d", e.Commit, id, end)
+	case e.Commit > 0 && e.Commit < state.CommitIndex:
+		return fmt.Errorf("cannot lower the commit index of %s from %d to %d", id, state.CommitIndex, e.Commit)
 	}
 	for _, entry := range e.Append {
 		switch {

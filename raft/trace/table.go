@@ -10,10 +10,11 @@ import (
 // Table is the trace table of one scenario section. It has a row for each recorded event at a node,
 // in the format of the raftengine library's test documentation.
 type Table struct {
-	Title string // Title is the section's title, or "" for events before the first section.
-	First int    // First is the sequence number of the section's first event.
-	Nodes int    // Nodes is the number of nodes at the end of the section. Each has its own columns.
-	Rows  []Row
+	Title   string // Title is the section's title, or "" for events before the first section.
+	First   int    // First is the sequence number of the section's first event.
+	Nodes   int    // Nodes is the number of nodes at the end of the run. Each has its own columns, which are empty until the node is added.
+	Omitted bool   // Omitted is true if the section's first event is unrecorded. The table then has no rows and is not printed.
+	Rows    []Row
 }
 
 // Row is one row of a trace table. It describes an event at one node.
@@ -28,14 +29,9 @@ type Row struct {
 // Sections returns a table without rows for each section of the journal, including the events
 // before the first section. It is much faster than [Tables].
 func Sections(j *Journal) (tables []Table) {
-	nodes := j.nodes
 	for e := range j.Events(0) {
 		if e.Kind == Section || len(tables) == 0 {
-			tables = append(tables, Table{Title: e.Text, First: e.Seq, Nodes: nodes})
-		}
-		if e.Kind == AddNode {
-			nodes++
-			tables[len(tables)-1].Nodes = nodes
+			tables = append(tables, Table{Title: e.Text, First: e.Seq, Nodes: j.TotalNodes(), Omitted: e.Kind == Section && e.Unrecorded})
 		}
 	}
 	return tables
@@ -60,7 +56,7 @@ type tableWriter struct {
 	recordedLinks *State // recordedLinks tracks the link states as the table shows them. It omits changes from events that are hidden from the table.
 	sections      []Table
 	minority      []bool   // minority is true for each node that the table shows as partitioned from the majority.
-	roles         []string // roles holds each node's role label. A crashed node retains its last role.
+	roles         []string // roles holds each node's role label.
 	tables        []Table
 	previous      []nodeSummary // previous holds the nodes' values at the last row, or is nil at the start of a section.
 }
@@ -86,7 +82,7 @@ func (w *tableWriter) addEvent(e *Event) {
 	}
 	w.state.Apply(e)
 	for i := range w.roles {
-		if w.state.Nodes[i].Up {
+		if e.Kind != Crash || e.Node != raft.NodeID(i) { // A CRASH row shows the role before the crash.
 			w.roles[i] = tableRole(w.state.Nodes[i].Role)
 		}
 	}
@@ -120,16 +116,12 @@ func (w *tableWriter) beginTable() {
 	w.tables[next-1].Rows = make([]Row, 0, end-w.tables[next-1].First)
 }
 
-// addNodeColumns adds columns for a new node, and leaves them empty in the table's earlier rows.
+// addNodeColumns starts filling in the columns of a new node.
 func (w *tableWriter) addNodeColumns() {
 	w.minority, w.roles = append(w.minority, false), append(w.roles, "")
 	w.recordedLinks.Nodes = append(w.recordedLinks.Nodes, NodeState{})
 	if w.previous != nil {
 		w.previous = append(w.previous, nodeSummary{})
-	}
-	t := &w.tables[len(w.tables)-1]
-	for i := range t.Rows {
-		t.Rows[i].Roles, t.Rows[i].Deltas = append(t.Rows[i].Roles, ""), append(t.Rows[i].Deltas, "")
 	}
 }
 
@@ -181,16 +173,19 @@ func (w *tableWriter) formatOp(e *Event) (raft.NodeID, string) {
 }
 
 func (w *tableWriter) addRow(e *Event, at raft.NodeID, op string) {
-	row := Row{Event: e.Seq, Node: at, Op: op}
+	t := &w.tables[len(w.tables)-1]
+	if t.Omitted {
+		return
+	}
+	row := Row{Event: e.Seq, Node: at, Op: op, Roles: make([]string, t.Nodes), Deltas: make([]string, t.Nodes)}
 	now := make([]nodeSummary, len(w.state.Nodes))
-	row.Roles, row.Deltas = make([]string, 0, len(now)-1), make([]string, 0, len(now)-1)
 	for i := 1; i < len(now); i++ {
 		n := &w.state.Nodes[i]
 		now[i] = nodeSummary{term: n.CurrentTerm, commit: n.CommitIndex}
 		if len(n.Log.Entries) > 0 { // Entries covered by a snapshot are not shown.
 			now[i].lastTerm, now[i].last = n.Log.LastTerm(), n.Log.LastIndex()
 		}
-		row.Roles = append(row.Roles, w.roles[i])
+		row.Roles[i-1] = w.roles[i]
 		delta := ""
 		if w.previous != nil {
 			delta = formatDelta(w.previous[i], now[i])
@@ -204,10 +199,9 @@ func (w *tableWriter) addRow(e *Event, at raft.NodeID, op string) {
 		case w.minority[i] && w.previous != nil && !(e.Kind == Crash && e.Node == raft.NodeID(i)):
 			delta = strings.TrimSpace(delta + " n=2")
 		}
-		row.Deltas = append(row.Deltas, delta)
+		row.Deltas[i-1] = delta
 	}
 	w.previous = now
-	t := &w.tables[len(w.tables)-1]
 	t.Rows = append(t.Rows, row)
 }
 

@@ -159,6 +159,7 @@ func writeEdit(w *fieldWriter, e *raft.Edit) {
 			w.writeString(2, entry.Command)
 		})
 	}
+	w.writeUint(5, uint64(e.Commit))
 }
 
 // writeSettings writes the settings that are not nil, including those whose value is 0.

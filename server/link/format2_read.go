@@ -222,6 +222,8 @@ func readEdit(f *fieldReader, e *raft.Edit) {
 			}
 		})
 		e.Append = append(e.Append, entry)
+	case 5:
+		e.Commit = raft.Index(f.readUintAtMost(math.MaxUint64))
 	}
 }
 

@@ -48,7 +48,7 @@ func runWithAllFields() Run {
 		{Do: sim.Drop, After: 3},
 		{Do: sim.RunPolicy, Node: 1, To: 2, Message: 3, After: 2, Ms: 4, Command: "set x \"1\" <&> é", Hold: sim.HoldBoth, Keep: true,
 			Groups: []raft.NodeSet{2, 12}, Running: true, Links: &sim.Links{LatencyMin: 1, LatencyMax: 2, Loss: 3, Duplicate: 4, Reorder: true},
-			Edit: &raft.Edit{Term: &term, Vote: &vote, TruncateFrom: 5, Append: []raft.EditedEntry{{Term: 1}, {Term: 2, Command: "set x 1"}}}, Clear: sim.BothQueues, Policy: sim.Timed, Nodes: 6,
+			Edit: &raft.Edit{Term: &term, Vote: &vote, TruncateFrom: 5, Append: []raft.EditedEntry{{Term: 1}, {Term: 2, Command: "set x 1"}}, Commit: 6}, Clear: sim.BothQueues, Policy: sim.Timed, Nodes: 6,
 			Until: &sim.StopCondition{When: sim.Committed, Node: 1, AllNodes: true, Index: 2, Type: raft.RequestVote, Ms: 9},
 			Count: 8, Title: "T", Unrecorded: true, Order: sim.Order{3, 1}, Client: 17, Request: 3, FreezeClock: true, Overrides: override},
 	}}

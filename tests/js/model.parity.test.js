@@ -26,6 +26,7 @@ test('states and trace tables match the Go implementation', async () => {
       const ours = writer.sections.map(t => ({
         Title: t.title,
         First: t.first,
+        Omitted: t.omitted,
         Nodes: t.nodes,
         Rows: t.rows.map(r => ({ Event: r.event, Node: r.node, Op: r.op, Roles: r.roles, Deltas: r.deltas })),
       }))

@@ -185,7 +185,7 @@ func randomAction(r *rand.Rand, s *trace.State, nodes int) sim.Action {
 		a.Policy = []sim.Policy{sim.Drain, sim.RoundRobin, sim.Timed, sim.Random}[r.IntN(4)]
 		a.Count = 1 + r.IntN(20)
 	case sim.BeginSection:
-		a.Title = "section"
+		a.Title, a.Unrecorded = "section", keep
 	}
 	return a
 }

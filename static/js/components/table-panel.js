@@ -115,6 +115,7 @@ class TablePanel extends Component {
         ),
       ),
       table.title && h('h3', null, table.title),
+      table.omitted && h('p', { class: 'muted' }, 'The scenario omits the rows of this section.'),
       renderTableLegend(table),
       h(
         'div',

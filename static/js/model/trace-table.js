@@ -13,8 +13,8 @@
  * @property {string[]} roles  the role of each node after the event, starting with N-1
  * @property {string[]} deltas  each node's changes since the previous row
  *
- * @typedef {{title: string, first: number, nodes: number, rows: TraceRow[]}} TraceTable  The trace table of one
- *   section. `nodes` is the number of nodes that have columns.
+ * @typedef {{title: string, first: number, nodes: number, omitted: boolean, rows: TraceRow[]}} TraceTable  The trace
+ *   table of one section. `nodes` is the number of nodes that have columns. An omitted table has no rows.
  * @typedef {{term: number, lastTerm: number, last: number, commit: number}} NodeSummary
  */
 import { findMinorityNodes } from './minorities.js'
@@ -36,7 +36,7 @@ export class TraceTableBuilder {
     this.recorded = cloneState(this.state)
     /** For each node, whether the table currently shows it as partitioned from a majority. @type {boolean[]} */
     this.minority = this.state.nodes.map(() => false)
-    /** Each node's role. A crashed node retains the role that it had before the crash. @type {string[]} */
+    /** Each node's role label. @type {string[]} */
     this.roles = this.state.nodes.map(() => '')
     /** @type {TraceTable[]} */
     this.tables = []
@@ -63,7 +63,8 @@ export class TraceTableBuilder {
   /** @param {Event} e */
   addEvent(e) {
     if (e.k === 'section' || !this.tables.length) {
-      this.tables.push({ title: e.text ?? '', first: e.n, nodes: this.state.nodes.length - 1, rows: [] })
+      const omitted = e.k === 'section' && Boolean(e.q)
+      this.tables.push({ title: e.text ?? '', first: e.n, nodes: this.state.nodes.length - 1, omitted, rows: [] })
       this.previous = null
     }
     if (e.k === 'arrive') this.addNodeColumns()
@@ -71,7 +72,7 @@ export class TraceTableBuilder {
     const before = this.roles[node]
     applyEvent(this.state, e)
     this.state.nodes.forEach((n, id) => {
-      if (n.up) this.roles[id] = abbreviateRole(n.role)
+      if (e.k !== 'crash' || id !== node) this.roles[id] = abbreviateRole(n.role) // A CRASH row shows the role before the crash.
     })
     if (e.q) return
     if (e.k === 'network') this.addNetworkRows(e)
@@ -83,17 +84,18 @@ export class TraceTableBuilder {
     if (switched || (manual && e.k === 'timeout' && role === 'CNDI')) this.addRow(e, node, 'NEW ROLE')
   }
 
-  /** Adds columns for a new node, which are empty in the existing rows. */
+  /** Adds columns for a new node, which are empty in the existing rows of every table. */
   addNodeColumns() {
     this.minority.push(false)
     this.roles.push('')
     applyEvent(this.recorded, { n: this.recorded.n + 1, k: 'arrive', at: this.recorded.nodes.length })
     this.previous?.push({ term: 0, lastTerm: 0, last: 0, commit: 0 })
-    const table = this.tables[this.tables.length - 1]
-    table.nodes++
-    for (const row of table.rows) {
-      row.roles.push('')
-      row.deltas.push('')
+    for (const table of this.tables) {
+      table.nodes++
+      for (const row of table.rows) {
+        row.roles.push('')
+        row.deltas.push('')
+      }
     }
   }
 
@@ -134,6 +136,8 @@ export class TraceTableBuilder {
 
   /** @param {Event} e @param {number} node @param {string} op */
   addRow(e, node, op) {
+    const table = this.tables[this.tables.length - 1]
+    if (table.omitted) return
     const now = this.state.nodes.map(n => ({
       term: n.term,
       // The table ignores entries that a snapshot covers.
@@ -142,7 +146,7 @@ export class TraceTableBuilder {
       commit: n.commit,
     }))
     const { previous: seen } = this
-    this.tables[this.tables.length - 1].rows.push({
+    table.rows.push({
       event: e.n,
       node,
       op,
