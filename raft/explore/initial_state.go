@@ -54,6 +54,7 @@ func newSearch(opts Options) (*search, error) {
 	if err != nil {
 		return nil, err
 	}
+	initial.Links = expanded.State().Links // New nodes have no links to isolated nodes.
 	s.tracksOperations = s.goalOutcomes&(1<<check.Linearizable) != 0 && canViolateLinearizability(opts.Budget.Commands, hist.client)
 	if s.tracksClient = s.tracksOperations || slices.Contains(s.needsSession, true); !s.tracksClient {
 		hist.client = nil
@@ -119,6 +120,9 @@ func (s *search) prepareRequests(cluster *sim.Cluster, commands []string) (*sim.
 		}
 		before := s.nodeCount
 		s.nodeCount = len(expanded.State().Nodes) - 1
+		if s.nodeCount > before && cluster.IsPartitioned() {
+			return nil, fmt.Errorf("%q: the model checker cannot start a new node during a partition; send the command before the search, or heal the network", command)
+		}
 		s.joiningNodes = append(s.joiningNodes, raft.FirstNodes(s.nodeCount)&^raft.FirstNodes(before))
 		s.needsSession = append(s.needsSession, rules.NeedsSession(command))
 	}

@@ -38,9 +38,9 @@ const (
 	Pause         Verb = "pause"     // Pause suspends Node like a stopped process. FreezeClock also stops the node's clock.
 	Resume        Verb = "resume"    // Resume continues a paused Node.
 	Override      Verb = "set"       // Override replaces Node's per-node settings with Overrides.
-	Isolate       Verb = "isolate"   // Isolate cuts every link to and from Action.Node. Action.Keep determines what happens to in-flight messages.
+	Isolate       Verb = "isolate"   // Isolate cuts every link to and from Action.Node, including the links to nodes that start later. Action.Keep determines what happens to in-flight messages.
 	Rejoin        Verb = "rejoin"    // Rejoin reconnects every link to and from Action.Node. Action.Keep determines what happens to held messages.
-	Partition     Verb = "partition" // Partition cuts every link between nodes in different Action.Groups. Action.Keep determines what happens to in-flight messages.
+	Partition     Verb = "partition" // Partition cuts every link between nodes in different Action.Groups. A node that starts later joins the group of the node that is asked to add it. Action.Keep determines what happens to in-flight messages.
 	Heal          Verb = "heal"      // Heal reconnects every link. Action.Keep determines what happens to held messages.
 	CutLink       Verb = "cut"       // CutLink cuts the one-way link from Action.Node to Action.To. Action.Keep determines what happens to in-flight messages.
 	ReconnectLink Verb = "mend"      // ReconnectLink restores the one-way link from Action.Node to Action.To. Action.Keep determines what happens to held messages.

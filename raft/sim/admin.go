@@ -63,7 +63,7 @@ func (c *Cluster) requestMembership(a Action) error {
 	if a.Do == Join {
 		in.Kind, joinCommand = engine.Join, command
 	}
-	if err := c.startNewNodes(joinCommand); err != nil {
+	if err := c.startNewNodes(joinCommand, leader); err != nil {
 		return err
 	}
 	switch {
@@ -76,9 +76,10 @@ func (c *Cluster) requestMembership(a Action) error {
 	return nil
 }
 
-// startNewNodes starts the nodes that a membership command adds and that do not exist yet. It
-// returns an error unless their IDs directly follow those of the existing nodes.
-func (c *Cluster) startNewNodes(command string) error {
+// startNewNodes starts the nodes that a membership command adds and that do not exist yet.
+// contact is the node that the command is sent to. startNewNodes returns an error unless the new
+// IDs directly follow those of the existing nodes.
+func (c *Cluster) startNewNodes(command string, contact raft.NodeID) error {
 	added := raft.NodesAddedBy(command)
 	newNodes := added &^ raft.FirstNodes(c.size)
 	for id := newNodes.Next(raft.None); id != raft.None; id = newNodes.Next(id) {
@@ -90,7 +91,8 @@ func (c *Cluster) startNewNodes(command string) error {
 		c.size++
 		c.createNode(id, raft.Configuration{})
 		c.up = c.up.With(id)
-		c.recordEvent(event{kind: trace.AddNode, node: id, extra: &eventExtra{text: c.nodeConfigs[id].describeOverrides(c.config)}})
+		seq := c.recordEvent(event{kind: trace.AddNode, node: id, extra: &eventExtra{text: c.nodeConfigs[id].describeOverrides(c.config)}})
+		c.connectNewNode(id, contact, seq)
 	}
 	return nil
 }

@@ -136,7 +136,7 @@ func (c *Cluster) submitRequest(a Action) error {
 	if err := raft.CheckCommand(a.Command); err != nil {
 		return err
 	}
-	if err := c.startNewNodes(a.Command); err != nil {
+	if err := c.startNewNodes(a.Command, a.Node); err != nil {
 		return err
 	}
 	if c.config.Rules.NeedsSession(a.Command) && !c.clients.sessions[id-raft.Client].open {

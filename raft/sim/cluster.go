@@ -49,6 +49,7 @@ type Cluster struct {
 	inbox        [numAddresses]trace.Queue[packet]
 	unordered    uint32 // unordered has a bit for each inbox in which a sender's messages may not be sorted by arrival time.
 	linkStates   [numAddresses][numAddresses]trace.LinkState
+	separation   separation
 
 	sharedNodes, sharedOut, sharedIn uint32 // These bitmasks mark the nodes, outboxes and inboxes that must be copied before a write.
 	ownsSuccessor                    uint32 // ownsSuccessor has a bit for each node whose buffers this cluster owns. Such a node can be copied with the cheap Successor method instead of Clone.
@@ -162,6 +163,7 @@ func (c *Cluster) Fingerprint() uint64 {
 		h = raft.Mix(h, c.nodes[id].Fingerprint())
 		for to := 1; to <= c.size; to++ {
 			h = h*3 + uint64(c.linkStates[id][to])
+			h = h*3 + uint64(c.separation.linkState(raft.NodeID(to), c.separation.group[id]))
 		}
 		h = mixQueue(mixQueue(h, c.outbox[id].All()), c.inbox[id].All())
 	}

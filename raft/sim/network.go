@@ -8,6 +8,48 @@ import (
 	"raftplay/raft/trace"
 )
 
+// separation records the isolations and the partition that are in effect. The link states cover only
+// the existing nodes, so the cluster needs it to decide which links of a new node are cut.
+type separation struct {
+	isolated     [raft.MaxNodes + 1]trace.LinkState // isolated is the state of each isolated node's links, and Open for other nodes.
+	group        [raft.MaxNodes + 1]uint8           // group is each node's partition group, or 0 if the node is in no group.
+	acrossGroups trace.LinkState                    // acrossGroups is the state of the links between two groups.
+}
+
+// release ends the isolation of the node id and takes the node out of its partition group.
+func (s *separation) release(id raft.NodeID) { s.isolated[id], s.group[id] = trace.Open, 0 }
+
+// linkState returns the state of the links between the existing node id and a new node in the given
+// partition group.
+func (s *separation) linkState(id raft.NodeID, group uint8) trace.LinkState {
+	if s.isolated[id] == trace.Open && group != 0 && s.group[id] != 0 && s.group[id] != group {
+		return s.acrossGroups
+	}
+	return s.isolated[id]
+}
+
+// IsPartitioned reports whether a [Partition] action is still in effect. The links of a new node then
+// depend on which node is asked to add it.
+func (c *Cluster) IsPartitioned() bool { return c.separation.group != [raft.MaxNodes + 1]uint8{} }
+
+// connectNewNode puts the new node id in the partition group of the node contact, which was asked to
+// add it. It cuts the new node's links to the other groups and to isolated nodes. cause is the event
+// that started the node.
+func (c *Cluster) connectNewNode(id, contact raft.NodeID, cause int) {
+	group := c.separation.group[contact]
+	c.separation.group[id] = group
+	var cut []trace.Link
+	for other := raft.NodeID(1); other < id; other++ {
+		if state := c.separation.linkState(other, group); state != trace.Open {
+			c.linkStates[other][id], c.linkStates[id][other] = state, state
+			cut = append(cut, trace.Link{From: other, To: id, State: state}, trace.Link{From: id, To: other, State: state})
+		}
+	}
+	if len(cut) > 0 {
+		c.recordEvent(event{kind: trace.Network, cause: cause, extra: &eventExtra{links: cut}})
+	}
+}
+
 // applyToNetwork cuts or reconnects links, and then loses, holds or releases the in-flight messages
 // on them.
 func (c *Cluster) applyToNetwork(a Action) error {
@@ -20,7 +62,7 @@ func (c *Cluster) applyToNetwork(a Action) error {
 	if a.Keep {
 		closed = trace.Holding
 	}
-	linkStates := c.linkStates
+	linkStates, separated := c.linkStates, c.separation
 	all := raft.FirstNodes(c.size)
 	set := func(from, to raft.NodeID, s trace.LinkState) {
 		if from != to {
@@ -43,6 +85,7 @@ func (c *Cluster) applyToNetwork(a Action) error {
 		if a.Do == Rejoin {
 			state = trace.Open
 		}
+		separated.isolated[a.Node] = state
 		forEachLink(func(x, y raft.NodeID) {
 			if x == a.Node || y == a.Node {
 				set(x, y, state)
@@ -53,6 +96,7 @@ func (c *Cluster) applyToNetwork(a Action) error {
 		if err != nil {
 			return err
 		}
+		separated = separation{group: group, acrossGroups: closed}
 		forEachLink(func(x, y raft.NodeID) {
 			if group[x] != group[y] {
 				set(x, y, closed)
@@ -76,7 +120,11 @@ func (c *Cluster) applyToNetwork(a Action) error {
 		set(a.Node, a.To, state)
 	}
 	var changed []trace.Link
+	connected := all // connected holds the nodes that have no cut link.
 	forEachLink(func(x, y raft.NodeID) {
+		if linkStates[x][y] != trace.Open {
+			connected = connected.Without(x).Without(y)
+		}
 		if linkStates[x][y] != c.linkStates[x][y] {
 			changed = append(changed, trace.Link{From: x, To: y, State: linkStates[x][y]})
 		}
@@ -84,17 +132,23 @@ func (c *Cluster) applyToNetwork(a Action) error {
 	if len(changed) == 0 {
 		return errors.New("the links are already in the requested state")
 	}
-	c.linkStates = linkStates
+	for id := connected.Next(raft.None); id != raft.None; id = connected.Next(id) {
+		separated.release(id)
+	}
+	c.linkStates, c.separation = linkStates, separated
 	seq := c.recordEvent(event{kind: trace.Network, node: a.Node, extra: &eventExtra{links: changed}})
 	c.applyLinkStates(seq, a.Keep)
 	return nil
 }
 
 // groupIndexes returns the 1-based partition group of each node. Nodes that are in none of the sets
-// are in group 0.
-func (c *Cluster) groupIndexes(sets []raft.NodeSet) ([numAddresses]int, error) {
-	var group [numAddresses]int
+// form the last group.
+func (c *Cluster) groupIndexes(sets []raft.NodeSet) ([raft.MaxNodes + 1]uint8, error) {
+	var group [raft.MaxNodes + 1]uint8
 	all := raft.FirstNodes(c.size)
+	for id := all.Next(raft.None); id != raft.None; id = all.Next(id) {
+		group[id] = uint8(len(sets) + 1)
+	}
 	var listed raft.NodeSet
 	for i, s := range sets {
 		switch {
@@ -105,7 +159,7 @@ func (c *Cluster) groupIndexes(sets []raft.NodeSet) ([numAddresses]int, error) {
 		}
 		listed |= s
 		for id := s.Next(raft.None); id != raft.None; id = s.Next(id) {
-			group[id] = i + 1
+			group[id] = uint8(i + 1)
 		}
 	}
 	if len(sets) == 0 {

@@ -80,6 +80,7 @@ var versionDeltas = []versionDelta{{
 }, {
 	version: "4",
 	fixes: "" +
+		"A new node no longer reaches isolated nodes or the other side of a partition. " +
 		"",
 }}
 
