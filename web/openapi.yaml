@@ -1026,6 +1026,13 @@ components:
         attempt: {$ref: "#/components/schemas/Attempt"}
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}}
         warnings: {type: array, items: {$ref: "#/components/schemas/Warning"}}
+        hint:
+          type: object
+          description: The suggested next action at the end of the branch. Omitted if the server found no action that works.
+          required: [text]
+          properties:
+            text: {type: string}
+            rule: {type: string, description: A rule that solves the problem that the text describes.}
         unjudged: {type: integer, description: The event from which linearizability is no longer checked because too many requests were concurrent. Omitted if the whole run was checked.}
         differs:
           type: object

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"raftplay/raft/check"
+	"raftplay/raft/hint"
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
 )
@@ -58,6 +59,7 @@ type BranchInfo struct {
 	Divergence    *sim.Divergence       `json:"differs,omitempty"`  // where a replay diverged from the recording, if it did
 	Config        *sim.Settings         `json:"config,omitempty"`   // set only if the branch's rules differ from the session's
 	StopReason    string                `json:"stopped,omitempty"`  // StopReason explains why a rerun could not replay all of the parent branch's actions.
+	Hint          hint.Hint             `json:"hint,omitzero"`      // Hint suggests the next action at the end of the branch.
 	Attempt       *scenarios.Evaluation `json:"attempt,omitempty"`  // Attempt is the progress toward the challenge's goal. It is nil unless the branch is an attempt at a challenge.
 }
 

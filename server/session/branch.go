@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"raftplay/raft/check"
+	"raftplay/raft/hint"
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
 	"raftplay/server/api"
@@ -35,6 +36,9 @@ type branch struct {
 	lastWeighedEvent int // lastWeighedEvent is the sequence number of the last event that has been added to weight.
 	weight           int // weight is the number of the branch's own events, with large events counting as several.
 	jsonBytes        int // total size of the encoded events, in bytes
+
+	hint       hint.Hint // hint is the cached result of [branch.currentHint].
+	hintLength int       // hintLength is the number of events that the branch had when hint was computed.
 
 	revision    int // incremented whenever the branch's metadata changes
 	events      api.EventBuffer
@@ -169,10 +173,23 @@ func (b *branch) encodeNewEvents(job *Job) {
 	b.revision++
 }
 
+// currentHint returns the suggested next action at the end of the branch. A branch has no hint while
+// it follows a scenario or attempts a challenge, because a hint could give away an answer.
+func (b *branch) currentHint() hint.Hint {
+	if b.attempt != nil || b.script != nil && !b.script.Progress.Done {
+		return hint.Hint{}
+	}
+	if b.hintLength != b.length() {
+		b.hint, b.hintLength = hint.Suggest(b.run), b.length()
+	}
+	return b.hint
+}
+
 func (s *Session) branchInfo(b *branch) api.BranchInfo {
 	info := api.BranchInfo{
 		ID: b.id, Name: b.name, Parent: b.parent, ForkPoint: b.forkPoint, Length: b.length(),
 		Violations: api.ViolationsOf(b.checker), Warnings: api.WarningsOf(b.checker), UncheckedFrom: b.checker.UncheckedSince(), Last: b == s.lastBranch, Divergence: b.divergence, StopReason: cmp.Or(s.corruption, b.stopReason),
+		Hint: b.currentHint(),
 	}
 	if config := b.run.Config(); config != s.config {
 		settings := sim.SettingsOf(config)

@@ -41,6 +41,33 @@ for (const [device, viewport] of Object.entries({
   )
 }
 
+/** @param {string} steps  the steps of a scenario, separated by commas */
+const playedScenario = steps => ({ source: `title: Test\nsteps: [${steps}]\n` })
+
+chromiumTest('after the leader crashes, the hint names the node whose log can win', async (openPage, server) => {
+  const steps = 'isolate: N-2, timeout: N-1, drain, request: {node: N-1, command: set x 1}, drain, heal, crash: N-1'
+  const app = await openPage({}, await createSession(server, playedScenario(steps)))
+  await app.skipAll()
+  await app.waitForText('Click N-3 and choose Time out to hold an election without N-1.')
+  await app.elect(3)
+})
+
+chromiumTest(
+  'the page explains a disruptive removed node and offers the rule that stops it',
+  async (openPage, server) => {
+    const steps =
+      'timeout: N-1, drain, isolate: N-3, request: {node: N-1, command: leave N-3}, drain, heal, timeout: N-3, drain'
+    const app = await openPage({}, await createSession(server, playedScenario(steps)))
+    await app.skipAll()
+    await app.waitForRole(1, 'follower', 2)
+    await app.waitForText(/^N-3 has been removed but does not know it\./)
+    const replay = app.button('Replay with leaderStickiness on')
+    await replay.click()
+    await app.waitForRole(1, 'leader', 1)
+    await replay.waitFor({ state: 'detached' })
+  },
+)
+
 chromiumTest(
   'the network description includes partitions, cut links and the handling of blocked messages',
   async (openPage, server) => {

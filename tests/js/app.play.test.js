@@ -7,12 +7,10 @@ import {
   nodeCommands,
   clientCommands,
 } from '../../static/js/app/menu-commands.js'
-import { chooseHint } from '../../static/js/app/hint.js'
 import { Playback, dueTimes, nextTick, nextTimerAction, computeDisplayTime } from '../../static/js/app/playback.js'
 import { countDeliverable } from '../../static/js/app/store.js'
 import { newState } from '../../static/js/model/state.js'
 import { listPendingMessages } from '../../static/js/model/pending.js'
-import { Log } from '../../static/js/model/log.js'
 import { makeLog } from './states.js'
 
 /** @typedef {import('../../static/js/model/types.js').State} State */
@@ -306,83 +304,4 @@ test('a node is isolated when all of its links are cut', () => {
   }
   assert.ok(isIsolated(state, 1))
   assert.equal(isIsolated(state, 2), false)
-})
-
-test('the hint follows the progress of an election and a first request', () => {
-  const context = { atEnd: true, responseCount: 0, branches: 1 }
-  const state = cluster()
-  assert.match(chooseHint(state, context), /Click N-1 and choose Time out/)
-  state.nodes[1].role = 2
-  assert.match(chooseHint(state, context), /^N-1 has no majority.*Time out a node again/)
-  assert.match(chooseHint(voteRequest(state), context), /^Click a message to deliver it/)
-  state.nodes[1].role = 3
-  state.nodes[1].term = 1
-  assert.match(chooseHint(state, context), /^Click N-1 and choose Client command/)
-  assert.match(chooseHint(state, { ...context, responseCount: 1 }), /^Deliver the remaining messages/)
-  assert.match(chooseHint(state, { ...context, atEnd: false }), /creates a branch/)
-  assert.equal(chooseHint(state, { atEnd: true, responseCount: 1, branches: 2 }), '')
-})
-
-test('the hint accounts for playback, read-only access and running timers', () => {
-  const context = { atEnd: true, responseCount: 0 }
-  const state = cluster()
-  assert.match(chooseHint(state, { ...context, playing: true }), /^Press Pause to stop, or click a message/)
-  assert.match(chooseHint(state, { ...context, atEnd: false, playing: true }), /to step through events/)
-  assert.match(chooseHint(state, { ...context, watching: true }), /^This session is read-only/)
-  state.run = 1
-  assert.match(chooseHint(state, context), /^Press Play to advance time/)
-})
-
-test('the hint covers membership changes, leadership transfers, pending writes and paused leaders', () => {
-  const context = { atEnd: true, responseCount: 1, branches: 1 }
-  const state = cluster()
-  const [, leader, follower] = state.nodes
-  Object.assign(leader, { role: 3, term: 1, joining: 1 << 4 })
-  assert.match(chooseHint(state, context), /choose Send heartbeat so that N-4 can catch up/)
-  Object.assign(leader, { joining: 0, oldVoters: leader.voters })
-  assert.match(chooseHint(state, context), /a majority of both the old and the new configuration/)
-  Object.assign(leader, { oldVoters: 0, target: 2 })
-  assert.match(chooseHint(state, context), /^Click N-1 and choose Time out to abort the transfer/)
-  follower.writes = 1
-  assert.match(chooseHint(state, context), /Click N-2 and choose Flush to disk/)
-  Object.assign(follower, { writes: 0, paused: 1 })
-  Object.assign(leader, { target: 0, paused: 1 })
-  assert.match(chooseHint(state, context), /^Time out another node, then resume N-1/)
-})
-
-test('the hint depends on the kind of uncommitted entry', () => {
-  const context = { atEnd: true, responseCount: 1, branches: 1 }
-  const state = voteRequest(cluster())
-  const [, leader] = state.nodes
-  Object.assign(leader, { role: 3, term: 1 })
-  leader.log = new Log([[1, 1, 'register']])
-  assert.match(chooseHint(state, context), /register the client’s session first/)
-  leader.log = new Log([[1, 0, 'N-1 N-2', 'servers']])
-  assert.match(chooseHint(state, context), /replicate the entry to a majority/)
-})
-
-test('the hint ignores nodes that have left the cluster', () => {
-  const state = cluster()
-  const { voters } = state.nodes[1]
-  Object.assign(state.nodes[1], { role: 3, term: 1, voters: voters & ~(1 << 3) })
-  state.nodes[3].up = 0
-  assert.match(
-    chooseHint(state, { atEnd: true, responseCount: 1, branches: 1, members: 0b110 }),
-    /^Click N-1 and choose Crash/,
-  )
-})
-
-test('the hint covers a crashed leader, competing candidates and a crashed follower', () => {
-  const context = { atEnd: true, responseCount: 1, branches: 1 }
-  const state = cluster()
-  const [, first, second, third] = state.nodes
-  Object.assign(first, { role: 3, term: 1 })
-  assert.match(chooseHint(state, context), /^Click N-1 and choose Crash/)
-  Object.assign(first, { role: 1, up: 0 })
-  assert.match(chooseHint(state, context), /^Click N-2 and choose Time out to hold an election without N-1/)
-  Object.assign(second, { role: 2, term: 2 })
-  Object.assign(third, { role: 2, term: 2 })
-  assert.match(chooseHint(state, context), /N-2 has no majority/)
-  Object.assign(second, { role: 3 })
-  assert.match(chooseHint(state, context), /^Restart N-1, then send a heartbeat from N-2/)
 })

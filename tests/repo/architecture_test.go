@@ -23,6 +23,7 @@ var layers = map[string]int{
 	"raft/export":                          4,
 	"raft/sim":                             4,
 	"raft/explore":                         5,
+	"raft/hint":                            5,
 	"raft/sim/simtest":                     5,
 	"scenarios":                            5,
 	"static":                               5,

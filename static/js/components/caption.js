@@ -6,7 +6,6 @@ import { CaptionThrottle } from './caption-throttle.js'
 import { renderInline } from './markdown.js'
 import { getSectionStatuses } from '../app/scenario-progress.js'
 import { whyButton } from './why.js'
-import { chooseHint } from '../app/hint.js'
 import { setHints } from '../app/prefs.js'
 import { formatTime } from '../model/format.js'
 
@@ -42,7 +41,7 @@ class CaptionBar extends Component {
     if (!branch || !state || this.state.comparedBranch) return []
     const { captions, cursor, playing } = this.state
     const caption = captions === 'off' ? null : this.#throttle.captionToShow(branch.journal, cursor, playing)
-    const hint = this.#currentHint(branch, state)
+    const hint = this.#currentHint(branch)
     return [
       captions !== 'off' && this.#renderCaption(caption, captions === 'full'),
       hint &&
@@ -97,10 +96,9 @@ class CaptionBar extends Component {
   /**
    * Returns the hint to show and the callback that dismisses it, or null if there is no hint.
    * @param {Branch} branch
-   * @param {import('../model/types.js').State} state
    */
-  #currentHint(branch, state) {
-    const { openedFromLink, hints, access, playing, branches, scenario } = this.state
+  #currentHint(branch) {
+    const { openedFromLink, hints, playing, scenario } = this.state
     const { atEnd, followsScript } = this.app.store
     if (openedFromLink)
       return {
@@ -119,17 +117,7 @@ class CaptionBar extends Component {
         dismissLabel: 'Hide hints',
         dismiss: () => setHints(this.app.store, false),
       }
-    const text =
-      followsScript && !playing
-        ? buildSectionHint(this.app.store)
-        : chooseHint(state, {
-            atEnd,
-            playing,
-            watching: access !== 'act',
-            responseCount: branch.landmarks.responseCount,
-            branches: branches?.list().length,
-            members: branch.journal.membershipHistory(state.n)[0].set,
-          })
+    const text = followsScript && !playing ? buildSectionHint(this.app.store) : chooseHint(this.app.store, branch)
     const prefix = playing ? (atEnd ? 'Running.' : 'Playing.') : atEnd ? 'Next:' : 'Viewing history.'
     return text ? { prefix, text, dismissLabel: 'Hide hints', dismiss: () => setHints(this.app.store, false) } : null
   }
@@ -140,4 +128,20 @@ defineComponent('rp-caption', CaptionBar)
 function buildSectionHint(store) {
   const next = getSectionStatuses(store).find(({ state }) => state === 'current' || state === 'upcoming')
   return next ? `Press Play to watch ${next.title ? `“${next.title}”` : 'the next section'}.` : ''
+}
+
+/**
+ * Returns the hint outside a scenario's script, or '' if there is none. Hints about the cluster come from the server,
+ * and stop once the user has completed a client request and created a branch.
+ * @param {import('../app/store.js').Store} store
+ * @param {Branch} branch
+ */
+function chooseHint({ atEnd, view: { playing, access, branches } }, { info, landmarks }) {
+  const watching = access !== 'act'
+  if (playing && atEnd && !watching) return 'Press Pause to stop, or click a message to deliver it manually.'
+  if (playing) return 'Press Pause to step through events.'
+  if (watching) return 'This session is read-only. Use Share to get your own copy.'
+  if (!atEnd) return 'Press Play to continue. Any action here creates a branch.'
+  if (landmarks.responseCount > 0 && (branches?.list().length ?? 1) > 1) return ''
+  return info.hint && !info.hint.rule ? info.hint.text : '' // The stuck notice shows a hint that offers a rule.
 }

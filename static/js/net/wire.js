@@ -133,6 +133,8 @@
  * @property {number} [unjudged]  the first event at which the server could no longer decide whether the client
  *   history is linearizable
  * @property {boolean} [last]
+ * @property {{text: string, rule?: string}} [hint]  the suggested next action at the end of the branch, or a problem and
+ *   the rule that solves it
  * @property {ReplayDivergence} [differs]
  * @property {Config} [config] the branch's configuration, if it was replayed under different rules
  * @property {string} [stopped] if the branch replays its parent under different rules, a description of the action

@@ -1,0 +1,200 @@
+package hint_test
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"strings"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/hint"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+	"raftplay/scenarios"
+)
+
+var seed = flag.Uint64("seed", 0, "replay only the random run with this seed")
+
+const (
+	elected   = "timeout: N-1, drain"
+	committed = elected + ", request: {node: N-1, command: set x 1}, drain"
+	// N-3 is removed without learning of it, and then starts an election.
+	disrupted = elected + ", isolate: N-3, request: {node: N-1, command: leave N-3}, drain, heal, timeout: N-3"
+)
+
+func play(t *testing.T, settings, steps string) *sim.Run {
+	t.Helper()
+	if steps == "" {
+		steps = "expect: {leaders: none}"
+	}
+	s, err := scenarios.Parse("test.yaml", fmt.Appendf(nil, "title: Test\n%s\nsteps: [%s]\n", settings, steps))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := s.Play()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p.Run()
+}
+
+func TestHintFitsTheState(t *testing.T) {
+	for _, c := range []struct{ settings, steps, want string }{
+		{"", "", "Click N-1 and choose Time out, or press Play."},
+		{"", "timers: running", "Press Play to advance time"},
+		{"", "timeout: N-1", "Click a message to deliver it"},
+		{"", "timeout: N-1, deliver: {to: N-2}", "Deliver the reply to N-1."},
+		{"", "timeout: N-1, timeout: N-2", "whether one of N-1 and N-2 wins"},
+		{"", "timeout: N-1, drop: {all: true}", "N-1 has no majority and no messages are in flight. Click N-1 and choose Time out again."},
+		{"", elected, "Click N-1 and choose Client command."},
+		{"", elected + ", request: {node: N-1, command: set x 1}", "Deliver the messages to replicate the entry to a majority."},
+		{"", elected + ", request: {node: N-1, command: set x 1}, drop: {all: true}", "Click N-1 and choose Send heartbeat to replicate the entry"},
+		{"profile: production", elected + ", request: {node: N-1, command: set x 1}", "register the client’s session first"},
+		{"", committed, "Send heartbeat so that the followers learn the commit index"},
+		{"", committed + ", heartbeat: N-1", "Deliver the remaining messages."},
+		{"", committed + ", heartbeat: N-1, drain", "Click N-1 and choose Crash"},
+		{"", committed + ", crash: N-3", "Restart N-3, then send a heartbeat from N-1."},
+		{"", "isolate: N-3, " + committed + ", heartbeat: N-1, drain", "Heal the network, then send a heartbeat from N-1."},
+		{"", committed + ", crash: N-1", "Click N-2 and choose Time out to hold an election without N-1."},
+		{"", committed + ", pause: N-1", "Click N-2 and choose Time out to hold an election without N-1."},
+		{"", committed + ", isolate: N-1", "N-1 cannot commit. Click N-2 and choose Time out to replace it."},
+		{"", committed + ", crash: N-1, crash: N-2", "Restart N-1 and N-2, then click N-1 and choose Time out."},
+		{"", committed + ", crash: N-1, isolate: N-2", "Restart N-1, then click N-1"},
+		{"", "isolate: N-1, isolate: N-2", "Heal the network, then click N-1"},
+		// N-2 misses the command, so only N-3 can win after the leader crashes.
+		{"", "isolate: N-2, " + committed + ", heal, crash: N-1", "Click N-3 and choose Time out to hold an election without N-1."},
+		{"profile: production", committed + ", crash: N-1", "Advance time by 150 ms, then click N-2 and choose Time out."},
+		{"", committed + ", isolate: N-2, timeout: N-2, timeout: N-2, heal, crash: N-1, crash: N-2, restart: N-2", "Click N-2 and choose Time out"},
+		{"", "isolate: N-2, " + committed + ", timeout: N-2, timeout: N-2, timeout: N-2, heal, crash: N-1", "Click N-3 and choose Time out. Its first election will fail"},
+		{"", elected + ", request: {node: N-1, command: join N-4}", "Deliver the messages so that N-4 can catch up."},
+		{"", elected + ", request: {node: N-1, command: leave N-3}", "a majority of both the old and the new configuration"},
+		{"", elected + ", transfer: {node: N-1, to: N-2}", "Deliver the messages so that N-2 takes over."},
+		{"", elected + ", isolate: N-2, transfer: {node: N-1, to: N-2}", "Click N-1 and choose Time out to abort the transfer."},
+		{"disk: buffered", "timeout: N-1", "Click N-1 and choose Flush to disk"},
+		{"", disrupted, "N-3 has been removed but does not know it."},
+		{"", disrupted + ", drain, timers: running, wait: 3000", "N-3 has been removed but does not know it."},
+		{"rules: {leaderStickiness: true}", disrupted + ", drain", "Click N-1 and choose Client command."},
+		{"", disrupted + ", drop: {all: true}, isolate: N-3", "Click N-1 and choose Client command."},
+	} {
+		got := hint.Suggest(play(t, c.settings, c.steps))
+		if !strings.Contains(got.Text, c.want) || (got.Rule == "leaderStickiness") != strings.Contains(c.want, "removed") {
+			t.Errorf("settings %q, steps [%s]:\n got %q with rule %q\nwant %q", c.settings, c.steps, got.Text, got.Rule, c.want)
+		}
+	}
+}
+
+func TestLargeClusterStateGetsNoHint(t *testing.T) {
+	run := play(t, "", elected)
+	for range 150 {
+		if err := run.Apply(sim.Action{Do: sim.Heartbeat, Node: 1}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got := hint.Suggest(run); got.Text != "" {
+		t.Errorf("with 300 messages pending, got the hint %q", got.Text)
+	}
+}
+
+var timeoutHint = regexp.MustCompile(`lick (N-\d) and choose Time out(?: to abort)?`)
+
+// In random runs, every hint can be carried out, and a node that a hint says to time out wins the
+// election. Whenever an idle cluster has no leader but could elect one, there is a hint.
+func TestHintsWorkInRandomRuns(t *testing.T) {
+	first, last := uint64(1), uint64(300)
+	if *seed != 0 {
+		first, last = *seed, *seed
+	}
+	elections := 0
+	for n := first; n <= last; n++ {
+		random := rand.New(rand.NewPCG(n, 0))
+		config := sim.DefaultConfig()
+		config.Nodes, config.Rules = 1+random.IntN(5), raft.Profiles[n%2].Rules
+		run, err := sim.NewRun(config)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for range 40 {
+			_ = run.Apply(randomAction(random, run)) // Many random actions are impossible, and leave the run unchanged.
+			before := run.Cluster().Fingerprint()
+			h := hint.Suggest(run)
+			problem := checkHint(run, h)
+			if run.Cluster().Fingerprint() != before {
+				problem = errors.New("Suggest changed the cluster")
+			}
+			if problem != nil {
+				t.Fatalf("at event %d, hint %q: %v\nreplay: go test ./raft/hint -run %s -seed %d", run.Journal().Len(), h.Text, problem, t.Name(), n)
+			}
+			if timeoutHint.MatchString(h.Text) {
+				elections++
+			}
+		}
+	}
+	if *seed == 0 && elections < 1000 {
+		t.Errorf("only %d hints suggested an election", elections)
+	}
+}
+
+func randomAction(random *rand.Rand, run *sim.Run) sim.Action {
+	state := run.Journal().Last()
+	pick := func() raft.NodeID { return raft.NodeID(1 + random.IntN(len(state.Nodes)-1)) }
+	node := pick()
+	leader := node
+	for _, n := range state.Nodes {
+		if n.Up && n.Role == raft.Leader {
+			leader = n.ID
+		}
+	}
+	drain := sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Count: 200}
+	actions := []sim.Action{
+		drain, drain, drain, drain, drain,
+		{Do: sim.RunPolicy, Policy: sim.Random, Count: 3},
+		{Do: sim.Timeout, Node: node}, {Do: sim.Timeout, Node: node},
+		{Do: sim.Request, Node: leader, Command: "add x 1"}, {Do: sim.Request, Node: leader, Command: "add x 1"},
+		{Do: sim.Request, Node: leader, Command: fmt.Sprintf("%s N-%d", []string{"join", "leave"}[random.IntN(2)], 1+random.IntN(len(state.Nodes)))},
+		{Do: sim.Crash, Node: leader}, {Do: sim.Restart, Node: node}, {Do: sim.Restart, Node: node},
+		{Do: sim.Isolate, Node: node}, {Do: sim.CutLink, Node: node, To: pick()}, {Do: sim.Heal},
+		{Do: sim.Pause, Node: node}, {Do: sim.Resume, Node: node},
+		{Do: sim.Transfer, Node: leader, To: node}, {Do: sim.Compact, Node: node},
+	}
+	return actions[random.IntN(len(actions))]
+}
+
+// checkHint carries out h on a fork of run, and returns an error if the result contradicts its text.
+func checkHint(run *sim.Run, h hint.Hint) error {
+	after, err := applyToFork(run, h.Actions...)
+	if err != nil {
+		return err
+	}
+	if match := timeoutHint.FindStringSubmatch(h.Text); match != nil && !strings.HasSuffix(match[0], "abort") {
+		id, _ := raft.ParseNodeID(match[1])
+		if n := after.Nodes[id]; !n.Up || n.Role != raft.Leader || n.CommitIndex != n.Log.LastIndex() {
+			return fmt.Errorf("%s ends as a %s with commit index %d of %d", id, n.Role, n.CommitIndex, n.Log.LastIndex())
+		}
+	}
+	if h.Text != "" {
+		return nil
+	}
+	for _, n := range run.Journal().Last().Nodes[1:] {
+		after, err := applyToFork(run, sim.Action{Do: sim.Timeout, Node: n.ID}, sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Count: 200})
+		if err == nil && n.Role != raft.Leader && after.Nodes[n.ID].Role == raft.Leader && after.Nodes[n.ID].CommitIndex == after.Nodes[n.ID].Log.LastIndex() {
+			return fmt.Errorf("there is no hint, although %s can be elected", n.ID)
+		}
+	}
+	return nil
+}
+
+func applyToFork(run *sim.Run, actions ...sim.Action) (*trace.State, error) {
+	fork, err := run.Fork(run.Journal().Len())
+	if err != nil {
+		return nil, err
+	}
+	for _, action := range actions {
+		if err := fork.Apply(action); err != nil && !errors.Is(err, sim.ErrNothingToDo) {
+			return nil, err
+		}
+	}
+	return fork.Journal().Last(), nil
+}
