@@ -49,8 +49,11 @@ func formatStep(a sim.Action, s *trace.State) (string, error) {
 		node()
 		a.Count = min(a.Count, maxCount)
 		count()
-	case sim.Timeout, sim.Campaign, sim.Restart, sim.Wipe, sim.Resume, sim.Compact:
+	case sim.Timeout, sim.Campaign, sim.Wipe, sim.Resume, sim.Compact:
 		node()
+	case sim.Restart:
+		node()
+		keys = append(keys, formatEditKeys(a)...)
 	case sim.Transfer:
 		node()
 		add("to", a.To.String())

@@ -48,7 +48,7 @@ func TestEveryActionHasAStep(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, err := s.Sections[0].Steps[0].Actions(state)
+		got, err := s.Sections[0].Steps[0].actions(state)
 		if err != nil || len(got) != 1 || asJSON(t, got[0]) != asJSON(t, a) {
 			t.Errorf("%s: got %s, %v; want %s", text, asJSON(t, got), err, asJSON(t, a))
 		}

@@ -56,8 +56,9 @@ type evalContext struct {
 	responses  *responseLog // client responses in the current section, computed on first use
 }
 
-// parseExpect parses the value of an expect step.
-func (s *scenarioReader) parseExpect(v yamlValue) []Expectation {
+// parseExpect parses the value of an expect step, or of a condition with the same keys. The what
+// argument names the value in error messages.
+func (s *scenarioReader) parseExpect(v yamlValue, what string) []Expectation {
 	var out []Expectation
 	add := func(v yamlValue, text string, c predicate) {
 		e := Expectation{Line: v.at.line, Column: v.at.column, Text: text, predicate: c}
@@ -70,10 +71,11 @@ func (s *scenarioReader) parseExpect(v yamlValue) []Expectation {
 	keys = append(keys,
 		keySpec{"responses", func(v yamlValue) { s.parseResponses(v, add) }},
 		keySpec{"violations", func(v yamlValue) { s.parseViolations(v, add) }},
+		keySpec{"stopped", func(v yamlValue) { s.parseStopped(v, add) }},
 		keySpec{"rejected", func(v yamlValue) { s.parseRejected(v, add) }},
 	)
 	section := false
-	s.parseMapping(v, "expect", append(keys, s.temporalKeys(&out, &section)...)...)
+	s.parseMapping(v, what, append(keys, s.temporalKeys(&out, &section)...)...)
 	looksBack := false
 	for i := range out {
 		out[i].wholeSection = section
@@ -83,8 +85,9 @@ func (s *scenarioReader) parseExpect(v yamlValue) []Expectation {
 		s.addError(f.at, "\"during\" has no effect here: it applies only to always, never, elected, notes, deviations and restarted timers")
 	}
 	if len(out) == 0 && len(s.errs) == 0 {
-		s.addError(v.at, "expect is empty: add an expectation, such as {leaders: N-1}")
+		s.addError(v.at, "%s is empty: add an expectation, such as {leaders: N-1}", what)
 	}
+	s.expectations += len(out)
 	return out
 }
 
@@ -272,19 +275,21 @@ const (
 
 func (s *scenarioReader) parseRole(v yamlValue) nodePredicate {
 	want := s.parseKeyword(v, raft.Follower.String(), raft.PreCandidate.String(), raft.Candidate.String(), raft.Leader.String(), learnerKeyword, downKeyword)
-	role := func(n *trace.NodeState) string {
-		if !n.Up {
-			return downKeyword
-		}
-		if n.Role == raft.Follower && n.Configuration.IsLearner(n.ID) {
-			return learnerKeyword
-		}
-		return n.Role.String()
-	}
 	return nodePredicate{"is " + want, func(n *trace.NodeState) bool {
-		got := role(n)
+		got := roleName(n)
 		return got == want || want == raft.Candidate.String() && got == raft.PreCandidate.String() || want == raft.Follower.String() && got == learnerKeyword
-	}, role}
+	}, roleName}
+}
+
+// roleName returns the node's role as a "roles" expectation spells it.
+func roleName(n *trace.NodeState) string {
+	if !n.Up {
+		return downKeyword
+	}
+	if n.Role == raft.Follower && n.Configuration.IsLearner(n.ID) {
+		return learnerKeyword
+	}
+	return n.Role.String()
 }
 
 // parseMembers parses a node's expected configuration: a set of voters, or a joint configuration

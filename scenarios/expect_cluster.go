@@ -45,6 +45,24 @@ func (s *scenarioReader) parsePendingMessageCount(v yamlValue, add addExpectatio
 	}})
 }
 
+// parseStopped parses the "stopped" expectation, which lists the nodes that have shut down because
+// they left the cluster.
+func (s *scenarioReader) parseStopped(v yamlValue, add addExpectationFunc) {
+	want := s.parseNodeSetOrNone(v)
+	add(v, "stopped nodes: "+formatNodeSet(want), predicate{
+		holds: func(m *evalContext) bool { return m.cluster.Stopped() == want },
+		describeActual: func(m *evalContext) string {
+			got := formatNodeSet(m.cluster.Stopped())
+			for _, id := range (want &^ m.cluster.Stopped()).IDs() {
+				if !nodeState(m.state, id).Up {
+					return fmt.Sprintf("%s (%s has crashed, which is expected with roles: {%[2]s: down})", got, id)
+				}
+			}
+			return got
+		},
+	})
+}
+
 // parseViolations parses the "violations" expectation.
 func (s *scenarioReader) parseViolations(v yamlValue, add addExpectationFunc) {
 	want := s.parseInvariants(v)

@@ -28,8 +28,8 @@ func (s *scenarioReader) parseRejected(v yamlValue, add addExpectationFunc) {
 		if !ok {
 			return
 		}
-		if step.Expect != nil || step.Question != nil {
-			s.addError(item.at, "\"rejected\" needs an action, not an expect or question step")
+		if step.Expect != nil || step.Question != nil || step.repeat != nil {
+			s.addError(item.at, "\"rejected\" needs an action, not an expect, question or repeat step")
 		}
 		text := "“" + step.Text + "” is rejected"
 		if reason != "" {
@@ -62,7 +62,7 @@ func matchesReason(err error, reason string) bool {
 // dryRun applies the step to a copy of the cluster. It returns the step's error, if any, and
 // whether the failed step changed the copy.
 func (s Step) dryRun(m *evalContext) (err error, changed bool) {
-	actions, err := s.Actions(m.state)
+	actions, err := s.actions(m.state)
 	if err != nil {
 		return err, false
 	}

@@ -35,6 +35,9 @@ func (s *scenarioReader) parseResponseList(v yamlValue, to raft.NodeID, add addE
 	if !v.isKeyword(raft.None.String()) {
 		s.forEachItem(v, func(item yamlValue) {
 			text := s.parseLine(item)
+			if strings.HasPrefix(text, raft.Redirect.String()+" ") {
+				text = s.replaceNodeSelectors(item.at, text)
+			}
 			status, rest, _ := strings.Cut(text, " ")
 			_, isNode := raft.ParseNodeID(rest)
 			if !((status == raft.Result.String() || status == raft.Rejected.String()) && rest != "" || status == raft.Redirect.String() && isNode || text == raft.Retry.String()) {
@@ -47,11 +50,14 @@ func (s *scenarioReader) parseResponseList(v yamlValue, to raft.NodeID, add addE
 	if to > raft.Client {
 		recipient = to.String()
 	}
-	add(v, "responses to "+recipient+" in this section: "+formatListOrNone(want), predicate{
+	add(v, "responses to "+recipient+inThisSection+": "+formatListOrNone(want), predicate{
 		holds:          func(m *evalContext) bool { return slices.Equal(m.responsesTo(to), want) },
 		describeActual: func(m *evalContext) string { return formatListOrNone(m.responsesTo(to)) },
 	})
 }
+
+// inThisSection is the part of a response expectation's text that names its time window.
+const inThisSection = " in this section"
 
 // responseLog holds the client responses of the current section in order. Element 0 lists all
 // responses, and the following elements list those of each client.

@@ -19,6 +19,11 @@ const (
 	never             // the expectation must not hold at any point in its time window
 )
 
+// prefix returns the words that precede the text of an expectation whose time window is implied.
+func (q quantifier) prefix() string {
+	return map[quantifier]string{always: "always: ", never: "never: "}[q]
+}
+
 // describeWithWindow returns the expectation's text followed by its time window, such as "N-1 is
 // leader for 2 s". The window lasted ms milliseconds.
 func (e *Expectation) describeWithWindow(ms int64) string {
@@ -93,6 +98,15 @@ func (s *scenarioReader) eventKeys(add addExpectationFunc) []keySpec {
 // [MaxEvents] events.
 const maxLookBackEvents = 10 * MaxEvents
 
+// chargeLookBack counts the given number of examined events against maxLookBackEvents, and returns
+// an error if the limit is exceeded.
+func (p *Player) chargeLookBack(events int) error {
+	if p.lookBackEvents = min(p.lookBackEvents+events, maxLookBackEvents+1); p.lookBackEvents > maxLookBackEvents {
+		return errors.New("the expectations look back at too many events: use fewer of them, or \"during: step\" instead of \"during: section\"")
+	}
+	return nil
+}
+
 // evaluateTemporal completes the results whose expectations cover a time window, by replaying the
 // events of that window.
 func (p *Player) evaluateTemporal(results []Result, m *evalContext) error {
@@ -100,7 +114,6 @@ func (p *Player) evaluateTemporal(results []Result, m *evalContext) error {
 	if len(open) == 0 {
 		return nil
 	}
-	m.since = p.stepStart
 	if open[0].wholeSection {
 		m.since = p.sectionStart
 	}
@@ -117,8 +130,8 @@ func (p *Player) evaluateTemporal(results []Result, m *evalContext) error {
 		if len(open) == 0 {
 			break
 		}
-		if p.lookBackEvents += len(open); p.lookBackEvents > maxLookBackEvents {
-			return errors.New("the expectations look back at too many events: use fewer of them, or \"during: step\" instead of \"during: section\"")
+		if err := p.chargeLookBack(len(open)); err != nil {
+			return err
 		}
 		at.state.Apply(e)
 		open = slices.DeleteFunc(open, func(r *Result) bool { return r.updateAfterEvent(at, e) })

@@ -196,15 +196,19 @@ func (r *yamlReader) parseLines(v yamlValue) []string {
 	return out
 }
 
-// parseNode parses the name or number of a node in the cluster, such as N-2 or 2.
+// parseNode parses the name or number of a node in the cluster, such as N-2 or 2, or a node
+// selector.
 func (s *scenarioReader) parseNode(v yamlValue) raft.NodeID {
 	expected := fmt.Sprintf("N-1 to N-%d", s.nodes)
 	if !s.requireScalar(v, "a node ("+expected+")") || v.isProbe() && v.reportSchema(s.nodeSchema()) {
 		return raft.None
 	}
+	if slices.Contains(nodeSelectors, v.text) {
+		return s.parseNodeSelector(v)
+	}
 	id, ok := raft.ParseNodeID(v.text)
 	if !ok || int(id) > s.nodes {
-		s.addError(v.at, "unknown node %q (expected %s)", v.text, expected)
+		s.addError(v.at, "unknown node %q (expected %s)%s", v.text, expected, Suggest(v.text, []string{leaderSelector, followerSelector}))
 		return raft.None
 	}
 	return id
@@ -229,7 +233,7 @@ func (s *scenarioReader) parseOrder(v yamlValue) (order sim.Order) {
 	s.forEachItem(v, func(item yamlValue) {
 		id := s.parseNode(item)
 		if id != raft.None && slices.Contains(order, id) {
-			s.addError(item.at, "%s is listed twice: each node gets one turn per round", id)
+			s.addError(item.at, "%s is listed twice: each node gets one turn per round", item.text)
 		}
 		order = append(order, id)
 	})
@@ -239,17 +243,27 @@ func (s *scenarioReader) parseOrder(v yamlValue) (order sim.Order) {
 	return order
 }
 
-// parseMessageType parses the name of a message type.
+// parseMessageType parses the name of a message type, or its name in trace tables.
 func (r *yamlReader) parseMessageType(v yamlValue) raft.MessageType {
-	keywords := make([]string, len(raft.MessageKinds))
-	for i, k := range raft.MessageKinds {
-		keywords[i] = k.Name
+	keywords := messageNames()
+	for _, k := range raft.MessageKinds {
+		if name := traceTableName(k); name != "" {
+			keywords = append(keywords, name)
+		}
 	}
 	name := r.parseKeyword(v, keywords...)
 	for _, k := range raft.MessageKinds {
-		if k.Name == name {
+		if name != "" && (name == k.Name || name == traceTableName(k)) {
 			return k.Type
 		}
 	}
 	return 0
+}
+
+// traceTableName returns the name of a message type in trace tables, such as "ae", or "" if the
+// tables do not name it.
+func traceTableName(k raft.MessageKind) string {
+	_, row, _ := strings.Cut(k.Forms[0].Row.Handled, "+")
+	name, _, _ := strings.Cut(row, " ")
+	return name
 }

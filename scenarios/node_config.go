@@ -134,10 +134,23 @@ func clientNames() []string {
 }
 
 // parseEditedEntries parses the entries that an edit step appends to a log: "2" or "2 no-op" for a
-// no-op of term 2, and "2 set x 1" for a command.
+// no-op of term 2, "2 set x 1" for a command, and {term: 2, count: 50} for several equal entries.
 func (s *scenarioReader) parseEditedEntries(v yamlValue) []raft.EditedEntry {
 	var out []raft.EditedEntry
 	s.forEachItem(v, func(item yamlValue) {
+		if item.kind == mappingKind {
+			entry, count := s.parseCountedEntry(item)
+			// The entries count as steps, so that a small file cannot allocate much memory.
+			switch s.steps += count; {
+			case len(out)+count > sim.MaxEditEntries:
+				s.addError(item.at, "the edit appends more than %d entries: split it into several steps", sim.MaxEditEntries)
+			case s.steps > MaxSteps:
+				s.addError(item.at, "the scenario has more than %d steps and appended entries: lower the count", MaxSteps)
+			default:
+				out = append(out, slices.Repeat([]raft.EditedEntry{entry}, count)...)
+			}
+			return
+		}
 		text := s.parseLine(item)
 		term, command, _ := strings.Cut(text, " ")
 		if words, _ := parseInternalEntry(command); words == raft.NoOpEntry.Info().Label {
@@ -155,6 +168,28 @@ func (s *scenarioReader) parseEditedEntries(v yamlValue) []raft.EditedEntry {
 		out = append(out, raft.EditedEntry{Term: raft.Term(s.parseUint(yamlValue{at: item.at, kind: scalarKind, text: term}, 1, 1_000_000)), Command: command})
 	})
 	return out
+}
+
+// parseCountedEntry parses an appended entry that is written as a mapping, and the number of times
+// to append it.
+func (s *scenarioReader) parseCountedEntry(v yamlValue) (entry raft.EditedEntry, count int) {
+	count = 1
+	s.parseMapping(v, "append",
+		keySpec{"term", func(v yamlValue) { entry.Term = raft.Term(s.parseUint(v, 1, 1_000_000)) }},
+		keySpec{"command", func(v yamlValue) {
+			if text := s.parseLine(v); v.kind == scalarKind && text != raft.NoOpEntry.Info().Label {
+				entry.Command = text
+				if err := raft.CheckCommand(text); err != nil {
+					s.addError(v.at, "%s", err)
+				}
+			}
+		}},
+		keySpec{"count", func(v yamlValue) { count = int(s.parseUint(v, 1, sim.MaxEditEntries)) }})
+	v.markRequired("term")
+	if entry.Term == 0 {
+		s.addError(v.at, "an appended entry needs the key \"term\"")
+	}
+	return entry, count
 }
 
 // entriesPerLine limits the entries written on one line, so that even the longest commands stay

@@ -42,7 +42,7 @@ func TestParseErrorsHavePositionAndHint(t *testing.T) {
 		{"merge key", "title: T\nrules:\n  <<: {preVote: true}\nsteps: []\n", "3:3", "merge keys", "write the value out"},
 		{"tag", "title: !!str T\nsteps: []\n", "1:8", "tags", "quotes"},
 		{"two documents", "title: T\nsteps: []\n---\ntitle: U\n", "4:1", "one scenario", "---"},
-		{"too deep", "title: T\nsteps: " + strings.Repeat("[", 50) + strings.Repeat("]", 50) + "\n", "2:20", "12 levels deep", ""},
+		{"too deep", "title: T\nsteps: " + strings.Repeat("[", 50) + strings.Repeat("]", 50) + "\n", "2:32", "24 levels deep", ""},
 		{"unknown step", steps("drian"), "3:5", `"drian"`, "drain"},
 		{"two steps in one", steps("crash: N-1\n    restart: N-1"), "4:5", "one key", "dash"},
 		{"unknown key of a step", steps("send: {nod: N-1}"), "3:12", `no key "nod"`, "node, count, recorded"},

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -14,16 +15,24 @@ import (
 // Player plays a scenario step by step. The caller may stop at any point and continue the run with
 // its own actions. A Player is not safe for concurrent use.
 type Player struct {
-	scenario         *Scenario
-	run              *sim.Run
-	checker          *check.Checker
-	checked          int // number of events passed to the checker
-	steps            []Step
-	sections         []int
-	next             int
-	results          []Result
-	asked            []AskedQuestion
-	invalidQuestions []failure // failures for questions whose answer, such as a pending message, did not exist when they were asked
+	scenario    *Scenario
+	run         *sim.Run
+	checker     *check.Checker
+	checked     int // number of events passed to the checker
+	steps       []Step
+	sections    []int
+	next        int    // index in steps of the step to play next, or of the repeat step that is being played
+	loops       []loop // the repeat steps that are being played, outermost first
+	lastLine    int    // line of the last step that was played, not counting the start of a section
+	results     []Result
+	asked       []AskedQuestion
+	predictions []prediction
+	mistakes    []failure // failures other than those of expectations and invariants, such as a wrong answer to a question
+	warnings    []ParseError
+
+	actionSteps map[int]*Step      // the step that performed each action, by action number
+	effective   map[position]bool  // the repeated steps that have had an effect
+	reported    map[resultKey]bool // the results of repeated expectations that are in results
 
 	stepStart, sectionStart int // number of journal events before the last action step, and before the current section
 	lookBackEvents          int // number of past events that expectations have examined so far, limited by maxLookBackEvents
@@ -42,6 +51,8 @@ func (s *Scenario) NewPlayer() (*Player, error) {
 	}
 	p := &Player{scenario: s, run: run, checker: check.New(s.Config.Nodes), stepStart: run.Journal().Len(), sectionStart: run.Journal().Len()}
 	p.steps, p.sections = s.Steps()
+	p.actionSteps, p.effective, p.reported = map[int]*Step{}, map[position]bool{}, map[resultKey]bool{}
+	p.enterLoops()
 	p.checkNewEvents()
 	return p, nil
 }
@@ -59,7 +70,8 @@ func (s *Scenario) Play() (*Player, error) {
 // Run returns the run played so far.
 func (p *Player) Run() *sim.Run { return p.run }
 
-// Results returns the results of all expectations evaluated so far, in order.
+// Results returns the results of all expectations evaluated so far, in order. A repeated expectation
+// contributes only its first result and its first failure.
 func (p *Player) Results() []Result { return p.results }
 
 // AskedQuestions returns the questions reached so far, in order. It omits a question whose answer
@@ -72,9 +84,34 @@ func (p *Player) Violations() []check.Violation { return p.checker.Violations() 
 // Done reports whether all steps have been played.
 func (p *Player) Done() bool { return p.next == len(p.steps) }
 
-// Next returns the step that [Player.Step] will play next and the index of its section. It panics
-// if the player is done.
-func (p *Player) Next() (step Step, section int) { return p.steps[p.next], p.sections[p.next] }
+// Next returns the step that [Player.Step] will play next and the index of its section. It never
+// returns a repeat step, because the player plays the repeated steps one at a time. It panics if
+// the player is done.
+func (p *Player) Next() (step Step, section int) { return *p.nextStep(), p.sections[p.next] }
+
+// Completed returns the number of steps of [Scenario.Steps] that have been played. A repeat step
+// counts when its last repetition has ended.
+func (p *Player) Completed() int { return p.next }
+
+// NextActions returns the simulator actions that the next step will perform. It returns an error if
+// the step selects a node or a message that does not exist, and it panics if the player is done.
+func (p *Player) NextActions() ([]sim.Action, error) {
+	step, err := p.resolveNextStep()
+	if err != nil {
+		return nil, err
+	}
+	return step.actions(p.run.Journal().Last())
+}
+
+// resolveNextStep returns the next step with its node selectors resolved.
+func (p *Player) resolveNextStep() (*Step, error) {
+	step := p.nextStep()
+	if step.resolve == nil {
+		return step, nil
+	}
+	resolved, err := step.resolve(selectNodes(p.run))
+	return &resolved, err
+}
 
 // RetitleNextSection changes the title that the next step records in the run, if that step begins a
 // section. It does not modify the scenario, and it panics if the player is done.
@@ -88,37 +125,48 @@ func (p *Player) RetitleNextSection(title string) {
 // performed, Step returns an [ErrorList] with the step's position and does not advance. A policy
 // with nothing to do is not an error, and a question never blocks.
 func (p *Player) Step() ([]Result, error) {
-	step := p.steps[p.next]
-	fail := func(err error) error {
-		return ErrorList{{p.scenario.File, step.Line, step.Column, fmt.Sprintf("%s: %s", step.Text, err)}}
-	}
-	if step.Question != nil {
+	var results []Result
+	step, err := p.resolveNextStep()
+	switch {
+	case err != nil:
+	case step.Question != nil:
 		p.recordQuestion(step)
-		p.next++
-		return nil, nil
+	case step.Expect != nil:
+		results, err = p.checkExpectations(step)
+	default:
+		err = p.performActions(step)
 	}
-	if step.Expect != nil {
-		results, err := p.evaluateExpectations(step.Expect)
-		if err != nil {
-			return nil, fail(err)
-		}
-		p.next++
-		return results, nil
-	}
-	if n := p.run.Journal().Len(); n > MaxEvents {
-		return nil, fail(fmt.Errorf("the run has %d events (a scenario may have at most %d)", n, MaxEvents))
-	}
-	actions, err := step.Actions(p.run.Journal().Last())
 	if err != nil {
-		return nil, fail(err)
+		text := fmt.Sprintf("%s: %s", step.Text, err)
+		if len(p.loops) > 0 {
+			text += " (in " + p.Repetition() + ")"
+		}
+		return nil, ErrorList{{p.scenario.File, step.Line, step.Column, text}}
+	}
+	p.lastLine = cmp.Or(step.Line, p.lastLine)
+	p.advance()
+	p.checkDuePredictions()
+	return results, nil
+}
+
+// performActions applies the actions of step, which is the next step, to the run.
+func (p *Player) performActions(step *Step) error {
+	if n := p.run.Journal().Len(); n > MaxEvents {
+		return fmt.Errorf("the run has %d events (a scenario may have at most %d)", n, MaxEvents)
+	}
+	actions, err := step.actions(p.run.Journal().Last())
+	if err != nil {
+		return p.explainError(step, err)
 	}
 	p.stepStart = p.run.Journal().Len()
 	if step.action.Do == sim.BeginSection {
 		p.sectionStart = p.stepStart
 	}
+	before := p.probeEffect(step)
 	for _, a := range actions {
-		if n := p.run.ActionCount(); n >= MaxSteps {
-			return nil, fail(fmt.Errorf("the run has reached the limit of %d actions", n))
+		n := p.run.ActionCount()
+		if n >= MaxSteps {
+			return fmt.Errorf("the run has reached the limit of %d actions", n)
 		}
 		stopped := false
 		err := p.run.ApplyWhile(a, func() bool {
@@ -126,23 +174,26 @@ func (p *Player) Step() ([]Result, error) {
 			return !stopped
 		})
 		p.checkNewEvents()
+		if err == nil {
+			p.actionSteps[n+1] = p.nextStep()
+		}
 		switch {
 		case errors.Is(err, sim.ErrNothingToDo):
 		case err != nil:
-			return nil, fail(err)
+			return p.explainError(step, err)
 		case stopped:
-			return nil, fail(errors.New("the run is too long to be played here"))
+			return errors.New("the run is too long to be played here")
 		case step.maxMoves > 0 && p.run.Journal().Event(p.run.Journal().Len()).Move >= step.maxMoves:
-			return nil, fail(fmt.Errorf("still running after %d moves: add count or until, or wait for a shorter time", step.maxMoves))
+			return fmt.Errorf("still running after %d moves: add count or until, or wait for a shorter time", step.maxMoves)
 		}
 	}
-	p.next++
-	return nil, nil
+	p.noteEffect(step, before)
+	return nil
 }
 
-// Actions returns the simulator actions that the step performs in the given state. It returns an
+// actions returns the simulator actions that the step performs in the given state. It returns an
 // error if the step selects a message that is not pending.
-func (s Step) Actions(state *trace.State) ([]sim.Action, error) {
+func (s Step) actions(state *trace.State) ([]sim.Action, error) {
 	if s.Expect != nil || s.Question != nil {
 		return nil, nil
 	}
@@ -173,7 +224,7 @@ func (s Step) Actions(state *trace.State) ([]sim.Action, error) {
 // fails if it returns false.
 func (p *Player) stepIfAllowed() error {
 	if p.Continue != nil && !p.Continue() {
-		next := p.steps[p.next]
+		next := p.nextStep()
 		return ErrorList{{p.scenario.File, next.Line, next.Column, "the run is too long to be played here"}}
 	}
 	_, err := p.Step()
@@ -181,14 +232,25 @@ func (p *Player) stepIfAllowed() error {
 }
 
 // recordQuestion records the question of step, or a failure if its answer does not exist.
-func (p *Player) recordQuestion(step Step) {
-	state := p.run.Journal().Last()
+func (p *Player) recordQuestion(step *Step) {
+	state, at := p.run.Journal().Last(), position{step.Line, step.Column}
 	asked, err := step.Question.resolveAnswer(state)
-	if err == nil {
-		p.asked = append(p.asked, asked)
+	if err != nil {
+		if len(p.mistakes) < maxErrors { // explaining the error can take a scan of the whole journal
+			p.addFailure(at, "the question cannot be asked after event %d: %s", state.Seq, p.explainError(step, err))
+		}
 		return
 	}
-	p.invalidQuestions = append(p.invalidQuestions, failure{state.Seq, p.scenario.formatError(step, "the question cannot be asked after event %d: %s", state.Seq, err)})
+	p.asked = append(p.asked, asked)
+	p.scheduleOutcomes(at, asked)
+}
+
+// addFailure records a failure at the given position and the current event. It records at most
+// maxErrors failures.
+func (p *Player) addFailure(at position, format string, args ...any) {
+	if len(p.mistakes) < maxErrors {
+		p.mistakes = append(p.mistakes, failure{p.run.Journal().Len(), ParseError{p.scenario.File, at.line, at.column, fmt.Sprintf(format, args...)}.Error()})
+	}
 }
 
 func (p *Player) checkNewEvents() {
@@ -197,15 +259,52 @@ func (p *Player) checkNewEvents() {
 	}
 }
 
-// evaluateExpectations returns the results of the given expectations at the current event. It
-// returns an error if the run's expectations have examined more than maxLookBackEvents past events.
-func (p *Player) evaluateExpectations(expected []Expectation) ([]Result, error) {
-	j := p.run.Journal()
-	m := &evalContext{state: j.Last(), journal: j, violations: p.checker.Violations(), cluster: p.run.Cluster()}
+// resultKey identifies the passing or the failing results of a repeated expectation.
+type resultKey struct {
+	step  position
+	index int // index of the expectation in the step
+	held  bool
+}
+
+// checkExpectations evaluates an expect step, and returns the results that it adds to
+// [Player.Results].
+func (p *Player) checkExpectations(step *Step) ([]Result, error) {
+	results, err := p.evaluateExpectations(step.Expect, p.newEvalContext(p.run, p.stepStart))
+	if len(p.loops) > 0 {
+		var fresh []Result
+		for i, r := range results {
+			key := resultKey{position{step.Line, step.Column}, i, r.Held}
+			if p.reported[key] || r.Held && p.reported[resultKey{key.step, i, false}] {
+				continue
+			}
+			if p.reported[key] = true; !r.Held {
+				r.Got += " (in " + p.Repetition() + ")"
+			}
+			fresh = append(fresh, r)
+		}
+		results = fresh
+	}
+	p.results = append(p.results, results...)
+	return results, err
+}
+
+// newEvalContext returns the context for evaluating expectations at the end of run, with a default
+// time window that starts after event number since.
+func (p *Player) newEvalContext(run *sim.Run, since int) *evalContext {
+	j, checker := run.Journal(), p.checker
+	if run != p.run {
+		checker = check.Journal(j)
+	}
+	return &evalContext{state: j.Last(), journal: j, since: since, violations: checker.Violations(), cluster: run.Cluster()}
+}
+
+// evaluateExpectations returns the results of the given expectations in m. It returns an error if
+// the run's expectations have examined more than maxLookBackEvents past events.
+func (p *Player) evaluateExpectations(expected []Expectation, m *evalContext) ([]Result, error) {
 	results := make([]Result, len(expected))
 	for i, e := range expected {
 		r := &results[i]
-		*r = Result{Expectation: e, Event: j.Len()}
+		*r = Result{Expectation: e, Event: m.state.Seq}
 		if r.when != now {
 			continue
 		}
@@ -216,7 +315,6 @@ func (p *Player) evaluateExpectations(expected []Expectation) ([]Result, error) 
 	if err := p.evaluateTemporal(results, m); err != nil {
 		return nil, err
 	}
-	p.results = append(p.results, results...)
 	return results, nil
 }
 
@@ -226,8 +324,8 @@ type failure struct {
 	text  string
 }
 
-// Failures describes the failed expectations, the questions without a valid answer, and the
-// invariant violations that no step of the scenario expects. The list covers the steps played so
+// Failures describes the failed expectations, the questions whose answer is invalid or contradicts
+// the run, and the invariant violations that no step of the scenario expects. The list covers the steps played so
 // far.
 func (p *Player) Failures() []string {
 	var out []string
@@ -258,7 +356,7 @@ func (p *Player) failures() []failure {
 				p.scenario.File, r.Line, r.Column, r.Event, r.Text, r.Got)})
 		}
 	}
-	out = append(out, p.invalidQuestions...)
+	out = append(out, p.mistakes...)
 	for _, v := range p.scenario.UnexpectedViolations(p.checker.Violations()) {
 		out = append(out, failure{v.Event, fmt.Sprintf("%s: %s: %s", p.scenario.File, UnexpectedViolation, v)})
 	}
@@ -274,7 +372,7 @@ func (s *Scenario) formatError(at Step, format string, args ...any) string {
 // step order.
 func (s *Scenario) ExpectedViolations() (expected []check.Invariant) {
 	steps, _ := s.Steps()
-	for _, step := range steps {
+	for step := range AllSteps(steps) {
 		for _, e := range step.Expect {
 			expected = append(expected, e.invariants...)
 		}

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftplay/raft"
@@ -23,6 +24,9 @@ type Question struct {
 	IncorrectDefault string
 
 	message *messageSelector // selects the correct message; nil if the answer is not a message
+
+	outcome    outcome // what makes a node or a message the right answer; "none" if the question predicts nothing
+	checkAfter int     // number of action steps after which the outcomes are checked, or 0 for the default
 }
 
 // Choice is one option of a multiple-choice question.
@@ -30,6 +34,8 @@ type Choice struct {
 	Text        string
 	Correct     bool
 	Explanation string // says why the choice is correct or incorrect
+
+	outcome outcome // what must happen in the run for the choice to be right
 }
 
 // Limits on the number of choices in a question.
@@ -67,13 +73,19 @@ func (s *scenarioReader) parseQuestion(v yamlValue) *Question {
 	s.parseMapping(v, "question",
 		keySpec{"prompt", func(v yamlValue) { q.Prompt = s.parseParagraph(v) }},
 		keySpec{"choices", func(v yamlValue) { q.Choices = s.parseChoices(v) }},
-		keySpec{"node", func(v yamlValue) { q.Node = s.parseNode(v) }},
+		keySpec{"node", func(v yamlValue) { s.withoutSelectors(func() { q.Node = s.parseNode(v) }) }},
 		keySpec{"message", func(v yamlValue) {
 			q.message = &messageSelector{scope: inAnyQueue}
 			s.parseSelector("message", v, q.message)
 		}},
 		keySpec{"explanation", func(v yamlValue) { q.Explanation = s.parseParagraph(v) }},
-		keySpec{"incorrect", func(v yamlValue) { s.parseIncorrect(v, q) }},
+		keySpec{"incorrect", func(v yamlValue) { s.withoutSelectors(func() { s.parseIncorrect(v, q) }) }},
+		keySpec{"outcome", func(value yamlValue) {
+			s.inNodeOutcome = v.findField("node") != nil
+			q.outcome = s.parseOutcome(value)
+			s.inNodeOutcome = false
+		}},
+		keySpec{"checkAfter", func(v yamlValue) { q.checkAfter = int(s.parseUint(v, 1, MaxSteps)) }},
 	)
 	v.markRequired("prompt")
 	if len(s.errs) > before {
@@ -90,6 +102,12 @@ func (s *scenarioReader) parseQuestion(v yamlValue) *Question {
 		s.addError(v.at, "the question has no \"prompt\": add the text of the question")
 	case kinds != 1:
 		s.addError(v.at, "a question needs exactly one of \"choices\", \"node\" and \"message\"")
+	case q.message != nil && q.checkAfter > 0:
+		s.addError(v.findField("checkAfter").at, "the outcome of a message is checked right after its delivery: remove \"checkAfter\"")
+	case q.Choices != nil && q.outcome.condition != nil:
+		s.addError(q.outcome.at, "a question with choices has no outcome of its own: give each choice its \"outcome\"")
+	case q.outcome.stated && slices.ContainsFunc(q.Choices, func(c Choice) bool { return c.outcome.stated }):
+		s.addError(q.outcome.at, "the choices have outcomes, so remove \"outcome: none\" from the question")
 	case q.Choices != nil:
 		for _, name := range []string{"explanation", "incorrect"} {
 			if f := v.findField(name); f != nil {
@@ -110,11 +128,12 @@ func (s *scenarioReader) parseChoices(v yamlValue) []Choice {
 	correctCount := 0
 	before := len(s.errs)
 	s.forEachItem(v, func(item yamlValue) {
-		var c Choice
+		c := Choice{outcome: outcome{at: item.at}}
 		s.parseMapping(item, "a choice",
 			keySpec{"correct", func(v yamlValue) { c.Text, c.Correct = s.parseParagraph(v), true }},
 			keySpec{"incorrect", func(v yamlValue) { c.Text = s.parseParagraph(v) }},
-			keySpec{"explanation", func(v yamlValue) { c.Explanation = s.parseParagraph(v) }})
+			keySpec{"explanation", func(v yamlValue) { c.Explanation = s.parseParagraph(v) }},
+			keySpec{"outcome", func(v yamlValue) { c.outcome = s.parseOutcome(v) }})
 		item.markRequired("explanation")
 		if item.kind != mappingKind {
 			return
@@ -127,6 +146,8 @@ func (s *scenarioReader) parseChoices(v yamlValue) []Choice {
 			s.addError(item.at, "a choice needs its text under exactly one of \"correct\" and \"incorrect\"")
 		case item.findField("explanation") == nil:
 			s.addError(item.at, "the choice has no \"explanation\": say why it is correct or incorrect")
+		case c.Correct && c.outcome.stated && c.outcome.condition == nil:
+			s.addError(c.outcome.at, "the correct choice needs an outcome: if the question predicts nothing, put \"outcome: none\" on the question instead")
 		case c.Correct && correctCount == 2:
 			s.addError(item.at, "a second choice is correct: mark all but one as \"incorrect\"")
 		}

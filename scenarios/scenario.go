@@ -63,6 +63,10 @@ type scenarioReader struct {
 	links          sim.Links
 
 	clientCount int
+
+	expectations  int          // number of expectations parsed so far that steps does not include
+	resolveNode   nodeResolver // resolves node selectors; nil where they are not allowed
+	inNodeOutcome bool         // true while parsing the outcome of a question whose answer is a node
 }
 
 // Parse parses a scenario of at most [MaxSize] bytes. The name is used in error messages and for
@@ -293,15 +297,16 @@ func (s *Scenario) Steps() (steps []Step, section []int) {
 }
 
 // Actions returns the action of each step, followed by those of the challenge's solution and wrong
-// solution. Message selectors are not resolved, so the result is only suitable for checking limits.
+// solution. Selectors are not resolved and a repeated step occurs only once, so the result is only
+// suitable for checking limits.
 func (s *Scenario) Actions() []sim.Action {
 	steps, _ := s.Steps()
 	if s.Challenge != nil {
 		steps = slices.Concat(steps, s.Challenge.Solution, s.Challenge.WrongSolution)
 	}
-	actions := make([]sim.Action, len(steps))
-	for i, step := range steps {
-		actions[i] = step.action
+	actions := make([]sim.Action, 0, len(steps))
+	for step := range AllSteps(steps) {
+		actions = append(actions, step.action)
 	}
 	return actions
 }

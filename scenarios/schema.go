@@ -63,7 +63,8 @@ func (s *scenarioReader) defineSteps() {
 	for name, step := range steps {
 		rejectable[name] = step
 	}
-	add("expect", "Asserts conditions on the cluster at this point.", func(v yamlValue) { s.parseExpect(v) })
+	add("expect", "Asserts conditions on the cluster at this point.", func(v yamlValue) { s.parseExpect(v, "expect") })
+	add("repeat", describeKey("a step", "repeat"), func(v yamlValue) { s.parseRepeat(v) })
 	add("question", "Asks the reader a question at this point.", func(v yamlValue) { s.parseQuestion(v) })
 	s.definitions["step"] = anyOf(enumSchema(alone...),
 		schema{"type": "object", "properties": steps, "additionalProperties": false, "minProperties": 1, "maxProperties": 1})
@@ -164,7 +165,7 @@ func (r *yamlReader) nodeMappingSchema(what string, read func(yamlValue), others
 // These regular expressions describe node names, ranges and quantities in the JSON Schema. Each
 // accepts at least everything that the parser accepts.
 const (
-	nodePattern     = `^(N-)?0*([1-9]|1[0-5])$`
+	nodePattern     = `^((N-)?0*([1-9]|1[0-5])|leader|follower|answer)$`
 	rangePattern    = `^\s*[0-9]+\s*(-\s*[0-9]+\s*)?$`
 	quantityPattern = `^(at least |at most )?\s*[0-9]+\s*(-\s*[0-9]+\s*)?$`
 )
@@ -173,7 +174,7 @@ var boolSchema = schema{"type": []string{"boolean", "string"}, "pattern": "^(tru
 
 // nodeSchema returns the schema of a node's name or number.
 func (r *yamlReader) nodeSchema() schema {
-	return r.addDefinition("node", anyOf(enumSchema(nodeNames()...),
+	return r.addDefinition("node", anyOf(enumSchema(append(nodeNames(), leaderSelector, followerSelector)...),
 		schema{"type": []string{"string", "integer"}, "pattern": nodePattern, "minimum": 1, "maximum": raft.MaxNodes}))
 }
 

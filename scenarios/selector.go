@@ -42,7 +42,7 @@ func (p *messageSelector) findMessages(s *trace.State) ([]trace.MessageID, error
 		return []trace.MessageID{p.id}, nil
 	}
 	if p.scope == headOfInbox {
-		for _, m := range s.Nodes[p.node].Inbox.All() {
+		for _, m := range nodeState(s, p.node).Inbox.All() {
 			if m.Hold == trace.NotHeld {
 				return []trace.MessageID{m.ID}, nil
 			}

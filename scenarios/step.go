@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"slices"
 	"strings"
 
 	"raftplay/raft"
@@ -8,10 +9,14 @@ import (
 	"raftplay/raft/sim"
 )
 
-// Step is one item in a scenario's list of steps: an action, a set of expectations, or a question.
+// Step is one item in a scenario's list of steps: an action, a set of expectations, a question or a
+// repetition of other steps.
 type Step struct {
 	Line, Column int    // position in the file, or 0 for a generated step
 	Text         string // the step as one line of YAML, with current key names
+	// Size is the length in bytes of the step as one line of YAML. It includes what Text omits, which
+	// is the answers to a question and the entries that an edit gives by count.
+	Size int
 	// Expect holds the expectations of an expect step and is nil for other steps.
 	Expect []Expectation
 	// Question holds the question of a question step and is nil for other steps.
@@ -21,6 +26,11 @@ type Step struct {
 	message  *messageSelector // selects the pending message that the action applies to, or nil
 	after    *messageSelector // for a reorder step, selects the message to move the other one behind
 	maxMoves int              // the step fails after this many moves of its scheduling policy; 0 if the step sets its own count
+
+	repeat *repetition // the content of a repeat step, or nil
+	// resolve returns the step with its node selectors resolved. It is nil if the step has none.
+	// Otherwise the other fields refer to stand-in nodes, and are only suitable for validation.
+	resolve lateParser[Step]
 }
 
 // stepSpec defines the syntax of one kind of step.
@@ -42,7 +52,7 @@ var policyKeys = []string{"nodes", "until", "count"}
 // (drain and roundRobin).
 var orderedPolicyKeys = []string{"nodes", "order", "until", "count"}
 
-// stepSpecs defines every step except expect and question.
+// stepSpecs defines every step except expect, question and repeat.
 var stepSpecs = []stepSpec{
 	{name: "deliver", action: sim.Action{Do: sim.Deliver}, shorthand: "message", keys: selectorKeyNames, scope: inAnyQueue},
 	{name: "handle", action: sim.Action{Do: sim.Deliver}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}, scope: headOfInbox},
@@ -61,7 +71,7 @@ var stepSpecs = []stepSpec{
 	{name: "retry", action: sim.Action{Do: sim.Retry}, shorthand: "node", keys: []string{"node", "client", "request", "hold"}, required: []string{"node"}},
 	{name: "abandon", action: sim.Action{Do: sim.Abandon}, shorthand: "client", keys: []string{"client", "request"}},
 	{name: "crash", action: sim.Action{Do: sim.Crash}, shorthand: "node", keys: []string{"node", "keepWrites"}, required: []string{"node"}},
-	{name: "restart", action: sim.Action{Do: sim.Restart}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
+	{name: "restart", action: sim.Action{Do: sim.Restart}, shorthand: "node", keys: []string{"node", "clear"}, required: []string{"node"}},
 	{name: "wipe", action: sim.Action{Do: sim.Wipe}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
 	{name: "pause", action: sim.Action{Do: sim.Pause}, shorthand: "node", keys: []string{"node", "clock"}, required: []string{"node"}},
 	{name: "resume", action: sim.Action{Do: sim.Resume}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
@@ -88,11 +98,11 @@ var stepSpecs = []stepSpec{
 }
 
 func stepNames() []string {
-	list := make([]string, 0, len(stepSpecs)+2)
+	list := make([]string, 0, len(stepSpecs)+3)
 	for _, f := range stepSpecs {
 		list = append(list, f.name)
 	}
-	return append(list, "expect", "question")
+	return append(list, "expect", "question", "repeat")
 }
 
 func (s *scenarioReader) parseSteps(v yamlValue) []Step {
@@ -123,27 +133,42 @@ func (s *scenarioReader) parseStep(v yamlValue) (Step, bool) {
 		s.addError(v.at, "expected a step; valid steps: %s", strings.Join(stepNames(), ", "))
 		return Step{}, false
 	}
+	if !slices.Contains(stepNames(), f.key) {
+		s.addError(f.at, "unknown step %q%s; valid steps: %s", f.key, suggestStep(f.key), strings.Join(stepNames(), ", "))
+		return Step{}, false
+	}
+	if f.key == "repeat" || s.resolveNode != nil { // the selectors belong to the repeated steps, or to the enclosing expect step
+		return s.parseNamedStep(f), true
+	}
+	step, usesSelectors, late := parseWithSelectors(s, f.value, func(s *scenarioReader) Step { return s.parseNamedStep(f) })
+	if usesSelectors {
+		step.resolve = late
+	}
+	return step, true
+}
+
+// parseNamedStep parses the step whose name and value are in f. The name must be valid.
+func (s *scenarioReader) parseNamedStep(f yamlField) Step {
 	step := Step{Line: f.at.line, Column: f.at.column, Text: f.key}
 	if text := f.value.String(); text != "" {
 		step.Text += ": " + text
 	}
+	step.Size = len(step.Text)
 	switch f.key {
+	case "repeat":
+		step.repeat = s.parseRepeat(f.value)
 	case "expect":
-		step.Expect = s.parseExpect(f.value)
-		return step, true
+		step.Expect = s.parseExpect(f.value, "expect")
 	case "question":
 		step.Question = s.parseQuestion(f.value)
 		step.Text = "question: " + step.Question.Prompt // do not reveal the answer
-		return step, true
-	}
-	for _, form := range stepSpecs {
-		if form.name == f.key {
-			s.parseAction(form, f.value, &step)
-			return step, true
+	default:
+		s.parseAction(stepSpecs[slices.IndexFunc(stepSpecs, func(spec stepSpec) bool { return spec.name == f.key })], f.value, &step)
+		if edit := step.action.Edit; edit != nil {
+			step.Size += len(edit.Append)
 		}
 	}
-	s.addError(f.at, "unknown step %q%s; valid steps: %s", f.key, Suggest(f.key, stepNames()), strings.Join(stepNames(), ", "))
-	return Step{}, false
+	return step
 }
 
 // parseAction parses the YAML value v of an action step according to the syntax in f, and stores
@@ -250,6 +275,9 @@ func (s *scenarioReader) stepKeyParser(name string, step *Step) func(yamlValue) 
 	case "command":
 		return func(v yamlValue) {
 			a.Command = s.parseText(v, maxTitleBytes)
+			if raft.CheckCommand(a.Command) != nil { // in a valid command, "leader" is a key or a value
+				a.Command = s.replaceNodeSelectors(v.at, a.Command)
+			}
 			if err := raft.CheckCommand(a.Command); err != nil && v.kind == scalarKind {
 				s.addError(v.at, "%s", err)
 			}
@@ -335,7 +363,11 @@ func (s *scenarioReader) editKeyParser(name string, a *sim.Action) func(yamlValu
 		}
 	case "clear":
 		return func(v yamlValue) {
-			a.Clear = sim.Queues(s.parseKeyword(v, string(sim.InboxOnly), string(sim.OutboxOnly), string(sim.BothQueues)))
+			queues := []string{string(sim.InboxOnly), string(sim.OutboxOnly), string(sim.BothQueues)}
+			if a.Do == sim.Restart { // the crash has emptied the outbox
+				queues = queues[:1]
+			}
+			a.Clear = sim.Queues(s.parseKeyword(v, queues...))
 		}
 	}
 	return func(v yamlValue) { // the only remaining key is "term"

@@ -97,6 +97,7 @@ var StepTemplates = []StepTemplate{
 	{"Messages", "<node> sends what is in its outbox", "send: <node>", "messages"},
 
 	{"Clients", "A client sends <node> the command <command>", "request: {node: <node>, command: <command>}", "asks request write read"},
+	{"Clients", "Repeat <number> times: send the leader the command <command> and deliver all messages", "repeat: {count: <number>, steps: [request: {node: leader, command: <command>}, drain]}", "loop many several"},
 	{"Clients", "Deliver the oldest response to its client", "deliverResponse", "result answer reply"},
 	{"Clients", "The client retries its last request on <node>", "retry: <node>", "retry repeat again twice"},
 	{"Clients", "The client abandons its last request", "abandon", "gives up forgets"},
@@ -105,6 +106,7 @@ var StepTemplates = []StepTemplate{
 	{"Expect", "Expect <node> to be the leader", "expect: {leaders: <node>}", "leads is elected won"},
 	{"Expect", "Expect no leader", "expect: {leaders: none}", "leads is elected"},
 	{"Expect", "Expect <node> to be a <role>", "expect: {roles: {<node>: <role>}}", "becomes"},
+	{"Expect", "Expect <node> to have stopped after leaving the cluster", "expect: {stopped: <node>}", "shut down removed"},
 	{"Expect", "Expect all nodes to be in term <term>", "expect: {term: <term>}", "every"},
 	{"Expect", "Expect <node> to be in term <term>", "expect: {term: {<node>: <term>}}", ""},
 	{"Expect", "Expect <node> to have voted for <other>", "expect: {vote: {<node>: <other>}}", "votes"},
@@ -115,10 +117,12 @@ var StepTemplates = []StepTemplate{
 	{"Expect", "Expect no invariant violations", "expect: {violations: none}", "broken safe safety"},
 	{"Expect", "Expect a violation of <invariant>", "expect: {violations: <invariant>}", "invariant broken unsafe bug"},
 
-	{"Questions", "Ask the reader to pick a node, with <node> as the answer", "question: {prompt: Which node wins?, node: <node>, explanation: Explain why., incorrect: Explain why the others do not.}", "question quiz lesson choose"},
+	{"Questions", "Ask the reader to pick a node, with <node> as the answer", "question: {prompt: Which node wins?, node: <node>, outcome: {leaders: answer}, explanation: Explain why., incorrect: Explain why the others do not.}", "question quiz lesson choose"},
 
 	{"Failures", "<node> crashes", "crash: <node>", "dies fails stops down"},
 	{"Failures", "<node> restarts", "restart: <node>", "starts again comes back up recovers"},
+	{"Failures", "<node> restarts with an empty inbox", "restart: {node: <node>, clear: inbox}", "discard drop messages"},
+	{"Failures", "Crash the current leader", "crash: leader", "crashes dies fails whichever"},
 	{"Failures", "<node> pauses", "pause: <node>", "freezes hangs sleeps stops"},
 	{"Failures", "<node> resumes", "resume: <node>", "continues wakes"},
 	{"Failures", "Wipe the disk of the crashed node <node>", "wipe: <node>", "wipes lost empty"},
@@ -143,5 +147,6 @@ var StepTemplates = []StepTemplate{
 	{"Membership and storage", "<node> takes a snapshot", "compact: <node>", "compacts log compaction"},
 	{"Membership and storage", "Flush the oldest write of <node> to disk", "flush: <node>", "flushes fsync durable"},
 	{"Membership and storage", "Run the clock of <node> at <speed> times normal speed", "override: {node: <node>, clockSpeed: <speed>}", "slow fast drift skew settings"},
+	{"Membership and storage", "Append <number> entries of term <term> to the log of <node>", "edit: {node: <node>, append: {term: <term>, count: <number>}}", "edits long manually"},
 	{"Membership and storage", "Force the term of <node> to <term>", "edit: {node: <node>, term: <term>}", "edits sets manually state"},
 }

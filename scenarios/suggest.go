@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/agnivade/levenshtein"
@@ -12,7 +13,7 @@ import (
 func Suggest(word string, names []string) string {
 	found, minDistance := "", (len(word)+1)/3+1
 	for _, name := range names {
-		if d := levenshtein.ComputeDistance(strings.ToLower(word), strings.ToLower(name)); d < minDistance {
+		if d := editDistance(strings.ToLower(word), strings.ToLower(name)); d < minDistance {
 			found, minDistance = name, d
 		}
 	}
@@ -20,4 +21,33 @@ func Suggest(word string, names []string) string {
 		return ""
 	}
 	return fmt.Sprintf(" (did you mean %s?)", found)
+}
+
+// editDistance returns the Levenshtein distance between word and name, except that a single swap of
+// adjacent letters counts as one edit.
+func editDistance(word, name string) int {
+	if word != name && slices.Contains(transpositions(name), word) {
+		return 1
+	}
+	return levenshtein.ComputeDistance(word, name)
+}
+
+// transpositions returns the words that result from swapping two adjacent bytes of name.
+func transpositions(name string) []string {
+	var words []string
+	for i := 1; i < len(name); i++ {
+		words = append(words, name[:i-1]+name[i:i+1]+name[i-1:i]+name[i+1:])
+	}
+	return words
+}
+
+// suggestStep is like [Suggest] for the name of a step. It also recognizes a step whose colon is
+// missing, such as "crash N-1".
+func suggestStep(text string) string {
+	name, value, hasValue := strings.Cut(strings.Replace(text, ":", " ", 1), " ")
+	hint := Suggest(text, stepNames())
+	if hint == "" && hasValue {
+		return strings.Replace(Suggest(name, stepNames()), "?", ": "+strings.TrimSpace(value)+"?", 1)
+	}
+	return hint
 }

@@ -28,7 +28,7 @@ const (
 const maxLineBytes = 32 << 10
 
 // maxDepth limits the nesting of values. No valid scenario comes close to it.
-const maxDepth = 12
+const maxDepth = 24
 
 // maxErrors is the maximum number of errors reported for one file.
 const maxErrors = 20

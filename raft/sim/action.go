@@ -33,7 +33,7 @@ const (
 	Retry         Verb = "retry"     // Retry makes a client resend the request numbered Action.Request to Action.Node.
 	Abandon       Verb = "forget"    // Abandon makes a client stop waiting for the request numbered Action.Request. A late response is discarded.
 	Crash         Verb = "crash"     // Crash stops Action.Node. Action.Count is the number of unflushed writes that survive, or -1 for a random number.
-	Restart       Verb = "restart"   // Restart boots a crashed Node from its disk.
+	Restart       Verb = "restart"   // Restart boots a crashed Node from its disk, and empties its inbox if Clear is InboxOnly.
 	Wipe          Verb = "wipe"      // Wipe erases the disk of a crashed Node.
 	Pause         Verb = "pause"     // Pause suspends Node like a stopped process. FreezeClock also stops the node's clock.
 	Resume        Verb = "resume"    // Resume continues a paused Node.
@@ -140,7 +140,7 @@ const (
 // Queues selects a node's inbox, its outbox or both.
 type Queues string
 
-// These values select the queues that an [EditNode] action empties.
+// These values select the queues that an [EditNode] or [Restart] action empties.
 const (
 	NoQueue    Queues = ""
 	InboxOnly  Queues = "inbox"
@@ -203,8 +203,10 @@ func (a Action) Normalize() Action {
 		p.Message, p.Ms = a.Message, a.Ms
 	case Reorder:
 		p.Message, p.After = a.Message, a.After
-	case Timeout, Campaign, StepDown, Restart, Wipe, Resume, Compact:
+	case Timeout, Campaign, StepDown, Wipe, Resume, Compact:
 		p.Node = a.Node
+	case Restart:
+		p.Node, p.Clear = a.Node, a.Clear
 	case Send:
 		p.Node, p.Count = a.Node, max(a.Count, 0)
 	case Crash, Flush:

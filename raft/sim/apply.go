@@ -237,8 +237,13 @@ func (c *Cluster) applyToNode(a Action) error {
 		if up {
 			return fmt.Errorf("%s is already running", id)
 		}
+		if a.Clear != NoQueue && a.Clear != InboxOnly {
+			return fmt.Errorf("clear is %q: a restart can clear only the inbox, because the crash has emptied the outbox", a.Clear)
+		}
 		c.up = c.up.With(id)
+		seq := c.seq + 1
 		c.stepAndRecord(id, trace.Restart, engine.Input{Kind: engine.Boot})
+		c.clearQueues(a, seq)
 	case Wipe:
 		if up {
 			return fmt.Errorf("%s is running: crash it before wiping its disk", id)
@@ -314,7 +319,13 @@ func (c *Cluster) editNode(a Action) error {
 		return fmt.Errorf("invalid log edit: %w", err)
 	}
 	c.stepAndRecord(a.Node, trace.Edit, engine.Input{Kind: engine.Edit, Edit: e})
-	seq := c.seq
+	c.clearQueues(a, c.seq)
+	return nil
+}
+
+// clearQueues drops the messages in the queues of a.Node that a.Clear selects. The drops are caused
+// by event seq.
+func (c *Cluster) clearQueues(a Action, seq int) {
 	if a.Clear == OutboxOnly || a.Clear == BothQueues {
 		for c.outbox[a.Node].Len() > 0 {
 			c.discardMessage(queuePos{a.Node, true, 0}, trace.Drop, seq)
@@ -325,18 +336,17 @@ func (c *Cluster) editNode(a Action) error {
 			c.discardMessage(queuePos{a.Node, false, 0}, trace.Drop, seq)
 		}
 	}
-	return nil
 }
 
-// maxEditEntries is the maximum number of entries that one edit can append to a log.
-const maxEditEntries = 1000
+// MaxEditEntries is the maximum number of entries that one edit can append to a log.
+const MaxEditEntries = 1000
 
 // validateLogEdit checks the entries that an edit appends. Their terms must not decrease or exceed
 // the node's term, and their commands must be valid. The commit index must not decrease or lie
 // beyond the end of the edited log.
 func (c *Cluster) validateLogEdit(id raft.NodeID, e *raft.Edit) error {
-	if len(e.Append) > maxEditEntries {
-		return fmt.Errorf("cannot append %d entries: the maximum per edit is %d", len(e.Append), maxEditEntries)
+	if len(e.Append) > MaxEditEntries {
+		return fmt.Errorf("cannot append %d entries: the maximum per edit is %d", len(e.Append), MaxEditEntries)
 	}
 	state := c.nodes[id].Observe()
 	term, last, retained := state.CurrentTerm, state.Log.LastTerm(), state.Log.LastIndex()

@@ -123,6 +123,9 @@ func (c *Cluster) Now() int64 { return c.now }
 // Seq returns the number of events so far. Events are counted even if the cluster has no journal.
 func (c *Cluster) Seq() int { return c.seq }
 
+// Stopped returns the nodes that have shut down because they left the cluster.
+func (c *Cluster) Stopped() raft.NodeSet { return c.removed }
+
 // Observe returns the visible state of the node id. The result shares memory with the node and is
 // valid only until the next action.
 func (c *Cluster) Observe(id raft.NodeID) engine.Observation { return c.nodes[id].Observe() }

@@ -61,7 +61,7 @@ type Section struct {
 	Steps []Step   `json:"steps"`
 }
 
-// Step is one step of a section: an action, an expectation or a question.
+// Step is one step of a section: an action, an expectation, a question or a repetition.
 type Step struct {
 	Text     string    `json:"text"`
 	Expect   bool      `json:"expect"`
@@ -108,7 +108,16 @@ type Progress struct {
 	Done      bool                `json:"done"`
 	Events    int                 `json:"seq"` // Events is the number of events in the run after the last step played.
 	Results   []ExpectationResult `json:"results"`
-	Questions []AskedQuestion     `json:"asked,omitempty"` // questions reached so far
+	Questions []AskedQuestion     `json:"asked,omitempty"`    // questions reached so far
+	Repeated  *RepeatedStep       `json:"repeated,omitempty"` // the next step, if it is inside a repeat step
+}
+
+// RepeatedStep is a step inside a repeat step. [Progress.Step] advances past the repeat step only
+// when its last repetition has ended.
+type RepeatedStep struct {
+	Text       string `json:"text"`
+	Expect     bool   `json:"expect"`
+	Repetition string `json:"repetition"` // such as "repetition 2 of 5"
 }
 
 // ExpectationResult is the outcome of evaluating one expectation.

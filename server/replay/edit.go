@@ -72,8 +72,13 @@ func checkAddedStep(ctx context.Context, source string, e scenarios.Edit, limits
 	}
 	added := scenario.Sections[e.Section].Steps[e.Step]
 	var sourceErrors scenarios.ErrorList
-	if errors.As(player.PlayThrough(e.Section, e.Step), &sourceErrors) && sourceErrors[0].Line == added.Line && sourceErrors[0].Column == added.Column {
-		return errors.New(strings.TrimPrefix(sourceErrors[0].Text, added.Text+": "))
+	if !errors.As(player.PlayThrough(e.Section, e.Step), &sourceErrors) {
+		return nil
+	}
+	for step := range scenarios.AllSteps([]scenarios.Step{added}) {
+		if sourceErrors[0].Line == step.Line && sourceErrors[0].Column == step.Column {
+			return errors.New(strings.TrimPrefix(sourceErrors[0].Text, added.Text+": "))
+		}
 	}
 	return nil
 }

@@ -30,18 +30,19 @@ type Replay struct {
 	Config          *sim.Settings           `json:"config"`
 	Scenario        *api.Scenario           `json:"scenario"`
 	Events          api.EventBuffer         `json:"events"`
-	Cursor          int                     `json:"cursor"`         // event at which to place the cursor
-	Divergence      *sim.Divergence         `json:"differs"`        // how the replay differs from the shared run; nil if it matches
-	Results         []api.ExpectationResult `json:"results"`        // results of the scenario's expectations, if the run follows the scenario
-	Questions       []api.AskedQuestion     `json:"asked"`          // questions that the run reached, if it follows the scenario
-	Attempt         *scenarios.Evaluation   `json:"attempt"`        // Attempt is the progress toward the challenge's goal. It is nil unless the run is an attempt at a challenge.
-	Failures        []string                `json:"failures"`       // messages for failed expectations and unexpected violations
-	Violations      []check.ViolationJSON   `json:"violations"`     // violations of safety invariants
-	Warnings        []check.WarningJSON     `json:"warnings"`       // conditions that can lead to a violation
-	Steps           []Step                  `json:"steps"`          // scenario steps that were played
-	Table           Lines                   `json:"table"`          // the run's trace tables, as text
-	Errors          []SourceError           `json:"mistakes"`       // errors in the scenario's source
-	Link            string                  `json:"link,omitempty"` // Link is a share link to the end of the run, without the lesson text. Only built-in scenarios have one.
+	Cursor          int                     `json:"cursor"`                   // event at which to place the cursor
+	Divergence      *sim.Divergence         `json:"differs"`                  // how the replay differs from the shared run; nil if it matches
+	Results         []api.ExpectationResult `json:"results"`                  // results of the scenario's expectations, if the run follows the scenario
+	Questions       []api.AskedQuestion     `json:"asked"`                    // questions that the run reached, if it follows the scenario
+	Attempt         *scenarios.Evaluation   `json:"attempt"`                  // Attempt is the progress toward the challenge's goal. It is nil unless the run is an attempt at a challenge.
+	Failures        []string                `json:"failures"`                 // messages for failed expectations and unexpected violations
+	Violations      []check.ViolationJSON   `json:"violations"`               // violations of safety invariants
+	Warnings        []check.WarningJSON     `json:"warnings"`                 // conditions that can lead to a violation
+	Steps           []Step                  `json:"steps"`                    // scenario steps that were played
+	Table           Lines                   `json:"table"`                    // the run's trace tables, as text
+	Errors          []SourceError           `json:"mistakes"`                 // errors in the scenario's source
+	SourceWarnings  []SourceError           `json:"sourceWarnings,omitempty"` // likely mistakes in the source that do not fail the scenario
+	Link            string                  `json:"link,omitempty"`           // Link is a share link to the end of the run, without the lesson text. Only built-in scenarios have one.
 }
 
 // Step is a scenario step that was played. Step 0 is the start of a section.
@@ -53,7 +54,7 @@ type Step struct {
 	Events  int `json:"seq"` // number of events in the run after the step
 }
 
-// SourceError is an error at a position in a scenario's source.
+// SourceError is an error or a warning at a position in a scenario's source.
 type SourceError struct {
 	Line   int    `json:"line"`
 	Column int    `json:"column"`
@@ -142,12 +143,14 @@ func playSource(ctx context.Context, parse func(name string, text []byte) (*scen
 	}
 	run = s.Run()
 	steps := []Step{}
+	all, _ := scenario.Steps()
 	cost := limits.Budget().NewBudget(run.Journal())
 	s.ContinueWhile(func() bool { return cost.HasRemaining() && ctx.Err() == nil })
 	for err == nil && !s.Progress.Done {
 		step := s.NextStep()
-		if err = s.PlayStep(); err == nil {
-			steps = append(steps, Step{s.Progress.Section, s.Progress.Step, step.Line, step.Column, run.Journal().Len()})
+		if err = s.PlayStep(); err == nil && len(steps) < s.Completed() {
+			written := all[len(steps)] // differs from step if step is inside a repeat step
+			steps = append(steps, Step{s.Progress.Section, s.Progress.Step, written.Line, written.Column, run.Journal().Len()})
 		}
 		switch {
 		case ctx.Err() != nil:
@@ -160,6 +163,9 @@ func playSource(ctx context.Context, parse func(name string, text []byte) (*scen
 	p = newReplay(run, limits)
 	p.Scenario, p.Cursor, p.Steps = api.NewScenario(scenario), run.Journal().Len(), steps
 	p.Results, p.Questions, p.Failures = s.Progress.Results, s.Progress.Questions, s.Failures()
+	for _, w := range s.Warnings() {
+		p.SourceWarnings = append(p.SourceWarnings, SourceError{w.Line, w.Column, w.Text})
+	}
 	if err != nil {
 		p, err = p.withSourceErrors(err)
 		return p, run, err

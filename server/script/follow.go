@@ -60,7 +60,7 @@ func (s *Script) playRecordedStep(recorded []sim.Action) error {
 // cannot be resolved in the current state.
 func (s *Script) nextActions() (actions []sim.Action, known bool) {
 	run := s.Run()
-	actions, err := s.NextStep().Actions(run.Journal().Last())
+	actions, err := s.player.NextActions()
 	if err != nil {
 		return nil, false
 	}

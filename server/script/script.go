@@ -12,6 +12,7 @@ import (
 	"raftplay/scenarios"
 	"raftplay/server/api"
 	"raftplay/server/budget"
+	"raftplay/server/sanitize"
 )
 
 // Script is a scenario that is being played. It is not safe for concurrent use.
@@ -39,7 +40,9 @@ func NewWithLimit(scenario *scenarios.Scenario, events int) (*Script, error) {
 	}
 	cost := budget.Limits{Events: events}.NewBudget(player.Run().Journal())
 	player.Continue = cost.HasRemaining
-	return &Script{cost: cost, Progress: api.Progress{Results: []api.ExpectationResult{}, Done: player.Done()}, scenario: scenario, player: player}, nil
+	s := &Script{cost: cost, Progress: api.Progress{Results: []api.ExpectationResult{}, Done: player.Done()}, scenario: scenario, player: player}
+	s.describeRepeatedStep()
+	return s, nil
 }
 
 // SetSpendFunc sets a callback that receives the number of events that later steps add. If spend
@@ -56,6 +59,13 @@ func (s *Script) Run() *sim.Run { return s.player.Run() }
 // Failures returns a message for each expectation that has failed so far.
 func (s *Script) Failures() []string { return s.player.Failures() }
 
+// Warnings returns the likely mistakes in the steps played so far. See [scenarios.Player.Warnings].
+func (s *Script) Warnings() []scenarios.ParseError { return s.player.Warnings() }
+
+// Completed returns the number of the scenario's steps that have been played. See
+// [scenarios.Player.Completed].
+func (s *Script) Completed() int { return s.player.Completed() }
+
 // NextStep returns the step that [Script.PlayStep] will play.
 func (s *Script) NextStep() scenarios.Step {
 	step, _ := s.player.Next()
@@ -66,29 +76,42 @@ func (s *Script) NextStep() scenarios.Step {
 // and is not an error.
 func (s *Script) PlayStep() error {
 	_, section := s.player.Next()
+	completed := s.player.Completed()
 	results, err := s.player.Step()
 	if err != nil {
 		return err
 	}
 	p := &s.Progress
-	if section+1 == p.Section {
-		p.Step++
-	} else {
-		p.Section, p.Step = section+1, 0
+	step := p.Step + 1
+	if section+1 != p.Section {
+		p.Section, p.Step, step = section+1, 0, 0
 		if s.scenario.Sections[section].Title == "" { // Step 0 stands for a section's title, so an untitled section starts at step 1.
-			p.Step = 1
+			step = 1
 		}
 	}
+	if s.player.Completed() > completed { // A repeat step is complete only after its last repetition.
+		p.Step = step
+	}
+	s.describeRepeatedStep()
 	asked := s.player.AskedQuestions()
 	if s.atQuestion = len(asked) > len(p.Questions); s.atQuestion {
 		q := asked[len(p.Questions)]
 		p.Questions = append(p.Questions, api.AskedQuestion{Section: p.Section, Step: p.Step, Event: q.Event, Message: q.Message})
 	}
 	for _, r := range results {
-		p.Results = append(p.Results, api.ExpectationResult{Section: p.Section, Step: p.Step, Event: r.Event, Text: r.Text, Passed: r.Held, Actual: r.Got})
+		p.Results = append(p.Results, api.ExpectationResult{Section: p.Section, Step: step, Event: r.Event, Text: r.Text, Passed: r.Held, Actual: r.Got})
 	}
 	p.Done, p.Events = s.player.Done(), s.Run().Journal().Len()
 	return nil
+}
+
+// describeRepeatedStep updates Progress.Repeated for the next step.
+func (s *Script) describeRepeatedStep() {
+	s.Progress.Repeated = nil
+	if repetition := s.player.Repetition(); repetition != "" {
+		step := s.NextStep()
+		s.Progress.Repeated = &api.RepeatedStep{Text: sanitize.Clean(step.Text), Expect: step.Expect != nil, Repetition: repetition}
+	}
 }
 
 // AtQuestion reports whether the last step that was played is a question.

@@ -23,8 +23,8 @@ func scenarioBytes(s *scenarios.Scenario) int64 {
 	}
 	bytes := len(s.Text)
 	for _, section := range s.Sections {
-		for _, step := range section.Steps {
-			bytes += stepBytes + stepTextBytes*len(step.Text)
+		for step := range scenarios.AllSteps(section.Steps) {
+			bytes += stepBytes + stepTextBytes*step.Size
 		}
 	}
 	return int64(bytes)
