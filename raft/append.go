@@ -50,6 +50,7 @@ func (n *Node) handleAppendEntries(m *Message) {
 	}
 	n.send(Message{Type: AppendEntriesReply, To: m.From, Term: n.CurrentTerm, OK: true,
 		PrevLogIndex: m.PrevLogIndex, MatchIndex: matched, Round: m.Round, Confirm: m.Confirm})
+	n.retryReadIndex(m)
 }
 
 // followSender makes the node a follower of the leader that sent m and resets the election timer.

@@ -34,7 +34,7 @@ func (e Entry) DigestAfter(before uint64) uint64 { return e.digest(before) }
 func (e *Entry) digest(h uint64) uint64 {
 	h = Mix(h, uint64(e.Term)<<8|uint64(e.Kind))
 	if e.Kind != NoOpEntry { // A no-op has no payload.
-		h = MixString(Mix(h, uint64(e.Serial)), e.Command)
+		h = MixString(Mix(h, uint64(e.Ack)<<32|uint64(e.Serial)), e.Command)
 	}
 	return h
 }
@@ -104,13 +104,16 @@ func (s *State) leaderDigest(h uint64) uint64 {
 	if s.Change != (PendingMembershipChange{}) || s.Joining != 0 || s.Leaving != 0 {
 		c := &s.Change
 		h = Mix(h, uint64(s.Joining)<<48|uint64(s.Leaving)<<32|uint64(c.Voters)<<16|uint64(c.Round))
-		h = Mix(Mix(Mix(h, uint64(c.Learners)<<32|uint64(c.Request)), uint64(c.End)), uint64(c.StartTime))
+		h = Mix(Mix(Mix(h, uint64(c.Learners)<<32|bit(c.Resent)<<32|uint64(c.Request)), uint64(c.End)), uint64(c.StartTime))
 	}
 	if s.TransferTarget != None || s.TimeoutNowSent || s.LeaseRevoked {
 		h = Mix(h, uint64(s.TransferTarget)<<2|bit(s.TimeoutNowSent)<<1|bit(s.LeaseRevoked))
 	}
 	if s.ReadRound != 0 || s.ConfirmedRound != 0 || s.ReadRoundStart != 0 || s.LeaseUntil != 0 {
 		h = Mix(Mix(Mix(h, uint64(s.ReadRound)<<32|uint64(s.ConfirmedRound)), uint64(s.ReadRoundStart)), uint64(s.LeaseUntil))
+	}
+	if s.FirstLeaseRound != 0 {
+		h = Mix(h, uint64(s.FirstLeaseRound))
 	}
 	return h
 }
@@ -123,6 +126,7 @@ func (n *Node) pendingDigest() uint64 {
 	for i := range n.reads {
 		r := &n.reads[i]
 		h = Mix(Mix(h, uint64(r.request)<<32|uint64(r.round)), uint64(r.index)<<9|uint64(r.follower)<<1|bit(r.hasIndex))
+		h = Mix(h, uint64(r.resendAt))
 	}
 	for i := range n.writes {
 		w := &n.writes[i]

@@ -63,5 +63,6 @@ type Entry struct {
 	Term    Term
 	Kind    EntryKind
 	Serial  RequestID // client request that created the entry (§8), or 0
+	Ack     uint32    // Ack is the request's [Message.Ack], or 0 if the entry acknowledges no responses.
 	Command string    // the client's command or the encoded configuration; empty for a no-op
 }

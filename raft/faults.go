@@ -3,10 +3,12 @@ package raft
 // This file implements the faults and interventions that come from outside the protocol: crash,
 // restart, disk wipe, manual edit, rule change and clock pause.
 
-// Configure replaces the node's rules and its minimum election timeout (in milliseconds). It does
-// not undo anything that the node did under the old rules.
-func (n *Node) Configure(now int64, rules Rules, minElectionTimeout int64) {
+// Configure replaces the node's rules and timeouts with those in o, and ignores the other options.
+// It does not undo anything that the node did under the old rules, except that a leader gives up a
+// lease whose bound has changed.
+func (n *Node) Configure(now int64, o Options) {
 	n.beginStep(now)
+	rules := o.Rules
 	if n.Role == Leader && rules.CheckQuorum != n.Rules.CheckQuorum {
 		switch {
 		case rules.CheckQuorum:
@@ -15,8 +17,17 @@ func (n *Node) Configure(now int64, rules Rules, minElectionTimeout int64) {
 			n.out.Election = Stop
 		}
 	}
-	n.Rules, n.Deviations, n.minElectionTimeout = rules, deviatingRules(rules), minElectionTimeout
+	n.Rules, n.Deviations, n.minElectionTimeout = rules, deviatingRules(rules), o.MinElectionTimeout
 	n.recordNote(NoteConfigured)
+	if o.LeaseTimeout == n.leaseTimeout {
+		return
+	}
+	if n.leaseTimeout = o.LeaseTimeout; n.Role == Leader {
+		n.LeaseUntil, n.FirstLeaseRound = 0, n.ReadRound+1
+	}
+	if rules.LeaseReads {
+		n.recordNote(NoteLeaseBound, uint64(n.leaseDuration()))
+	}
 }
 
 // Resume reports that the node's clock was stopped for pausedFor milliseconds. The node extends its

@@ -8,6 +8,7 @@ type PendingMembershipChange struct {
 	Voters    NodeSet   // requested set of voters
 	Learners  NodeSet   // requested set of learners
 	Request   RequestID // client request that asked for the change
+	Resent    bool      // an earlier attempt of the request may have been applied
 	Round     uint8     // current catch-up round, starting at 1
 	End       Index     // index that the new nodes must reach to complete the round
 	StartTime int64     // start of the round, in virtual milliseconds
@@ -61,10 +62,10 @@ func (n *Node) isRemoved() bool {
 	return from <= n.CommitIndex
 }
 
-// changeMembership handles a client's request that the leader change the configuration (§6; diss.
-// Figure 4.1).
-func (n *Node) changeMembership(request RequestID, r membershipRequest) {
-	requested := r.target.Voters
+// changeMembership handles the client request m, which asks the leader to make the change r to the
+// configuration (§6; diss. Figure 4.1).
+func (n *Node) changeMembership(m *Message, r membershipRequest) {
+	request, requested := m.Serial, r.target.Voters
 	n.resetProgress(requested &^ n.peers()) // A node that left earlier may have sent a late reply since then.
 	voters := n.Configuration.Voters
 	_, from := n.Log.Configuration()
@@ -73,22 +74,23 @@ func (n *Node) changeMembership(request RequestID, r membershipRequest) {
 	switch {
 	case requested == 0:
 		n.recordNote(NoteLastVoter)
-		n.rejectMembershipChange(request, reasonLastVoter)
+		n.rejectMembershipChange(request, m.Resent, reasonLastVoter)
 	case committed != n.CurrentTerm && n.Rules.CommitsBeforeConfigChange:
 		// Ongaro on raft-dev, July 2015: "a leader may not append a new configuration entry until
 		// it has committed an entry from its current term." This also commits any change that an
 		// earlier leader started.
 		n.recordNote(NoteNothingCommittedYet, uint64(n.CurrentTerm))
-		n.respondToClient(request, Message{Status: Retry})
+		n.respondToClient(request, Message{Status: Retry, NotApplied: !m.Resent})
 	case inProgress && (n.Change.Request == request || from > n.CommitIndex && n.Log.Entry(from).Serial == request):
 		n.recordNote(NoteDuplicateChange, uint64(request))
+		n.Change.Resent = n.Change.Resent || m.Resent && n.Change.Request == request
 	case inProgress && n.Rules.OneChangeAtATime:
 		// "wait until previous configuration in log is committed" (diss. Figure 4.1)
 		n.recordNote(NoteChangeInProgress)
-		n.rejectMembershipChange(request, reasonChangeInProgress)
+		n.rejectMembershipChange(request, m.Resent, reasonChangeInProgress)
 	case r.problem != 0:
 		n.recordNote(r.problem, uint64(r.node))
-		n.rejectMembershipChange(request, fmt.Sprintf(reasonsByProblem[r.problem], r.node))
+		n.rejectMembershipChange(request, m.Resent, fmt.Sprintf(reasonsByProblem[r.problem], r.node))
 	case requested == voters && r.target.Learners != n.Configuration.Learners:
 		// The quorums stay the same, so the change needs neither catch-up nor joint consensus.
 		n.proposeConfiguration(r.target, request)
@@ -99,9 +101,9 @@ func (n *Node) changeMembership(request RequestID, r membershipRequest) {
 		n.proposeConfiguration(r.target, request)
 	case (requested^voters).Len() > 1 && !n.Rules.JointConsensus:
 		n.recordNote(NoteOneNodeAtATime)
-		n.rejectMembershipChange(request, reasonOneNodeAtATime)
+		n.rejectMembershipChange(request, m.Resent, reasonOneNodeAtATime)
 	case requested&^voters != 0 && n.Rules.LearnerCatchUp:
-		n.Change = PendingMembershipChange{Voters: requested, Learners: r.target.Learners, Request: request}
+		n.Change = PendingMembershipChange{Voters: requested, Learners: r.target.Learners, Request: request, Resent: m.Resent}
 		n.Joining = requested &^ voters
 		n.initProgress(n.Joining)
 		n.startCatchUpRound()
@@ -131,9 +133,10 @@ var reasonsByProblem = map[NoteCode]string{
 	NoteAlreadyVoter: "%s is a voter: use the demote command instead",
 }
 
-// rejectMembershipChange rejects a client's membership request with the given reason.
-func (n *Node) rejectMembershipChange(request RequestID, reason string) {
-	n.respondToClient(request, Message{Status: Rejected, Text: reason})
+// rejectMembershipChange rejects a client's membership request with the given reason. resent is
+// the request's [Message.Resent] flag.
+func (n *Node) rejectMembershipChange(request RequestID, resent bool, reason string) {
+	n.respondToClient(request, Message{Status: Rejected, Text: reason, NotApplied: !resent})
 }
 
 // initProgress starts tracking replication progress for those of the given nodes that are not
@@ -179,12 +182,12 @@ func (n *Node) checkCatchUp() {
 // abortMembershipChange abandons a membership change because the new nodes are unavailable or too slow to
 // catch up (diss. §4.2.1).
 func (n *Node) abortMembershipChange() {
-	request, joining := n.Change.Request, n.Joining
+	change, joining := n.Change, n.Joining
 	n.resetProgress(joining &^ n.Configuration.Learners)
 	n.Change, n.Joining = PendingMembershipChange{}, 0
 	n.recordNote(NoteCatchUpFailed, uint64(joining))
 	if !n.raftengineRejectJoin() {
-		n.rejectMembershipChange(request, fmt.Sprintf(reasonCatchUpFailed, joining))
+		n.rejectMembershipChange(change.Request, change.Resent, fmt.Sprintf(reasonCatchUpFailed, joining))
 	}
 }
 
@@ -214,7 +217,9 @@ func (n *Node) applyConfiguration(at Index, e Entry) {
 	}
 	config := parseConfiguration(e.Command)
 	n.recordLearnerStatus(at, config)
-	if n.Rules.ExactlyOnce && e.Serial != 0 && config.Old == 0 {
+	if n.StateMachine.jointRequest = 0; config.Old != 0 {
+		n.StateMachine.jointRequest = e.Serial
+	} else if (n.Rules.ExactlyOnce || n.Rules.Sessions) && e.Serial != 0 {
 		n.StateMachine.CacheResult(e.Serial, "servers "+e.Command)
 	}
 	if n.Role == Leader && e.Serial != 0 && e.Term == n.CurrentTerm && config.Old == 0 {
@@ -243,11 +248,7 @@ func (n *Node) finishMembershipChange() {
 			return // The next leader will finish the change.
 		}
 		n.recordNote(NoteJointCommitted, uint64(config.Voters))
-		var request RequestID
-		if from > 0 {
-			request = n.Log.Entry(from).Serial
-		}
-		n.proposeConfiguration(config.withVoters(config.Voters), request)
+		n.proposeConfiguration(config.withVoters(config.Voters), n.StateMachine.jointRequest)
 		return
 	}
 	leaving := n.Leaving.Without(n.ID)

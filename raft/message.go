@@ -101,4 +101,14 @@ type Message struct {
 	Data   *Snapshot // Data is the snapshot chunk. It must not be modified.
 
 	Text string // the command in a ClientRequest, or the result in a ClientReply
+	// Ack is the lowest request number for which the client still needs a response (diss. §6.3). It
+	// is set in a ClientRequest that belongs to a session.
+	Ack uint32
+	// Resent marks a ClientRequest for which an earlier attempt may have been applied.
+	Resent bool
+	// NotApplied marks a ClientReply to an attempt that has had no effect and never will, so that
+	// the client can safely send the command again, even as a new request. If a response has neither
+	// this flag nor a result, the outcome is unknown, and only a retry with the same serial number
+	// can be detected as a duplicate (§8).
+	NotApplied bool
 }

@@ -283,7 +283,7 @@ var MessageKinds = []MessageKind{
 	},
 	{
 		Type: ClientRequest, Code: "cq", Name: "ClientRequest", Section: "§8", Family: "client",
-		Fields: []MessageFieldRef{{"s", "serial number", ""}, {"x", "command", ""}},
+		Fields: []MessageFieldRef{{"s", "serial number", ""}, {"x", "command", ""}, {"rs", "may already be applied", "rs"}, {"ak", "first unacknowledged request", "ak"}},
 		Forms: []MessageForm{{
 			SpokenName: "client request",
 			Summary:    "{x}",
@@ -292,24 +292,28 @@ var MessageKinds = []MessageKind{
 	},
 	{
 		Type: ClientReply, Code: "ca", Name: "ClientReply", Section: "§8", Family: "client", Reply: true, ForClient: true,
-		Fields: []MessageFieldRef{{"t", "term", ""}, {"s", "serial number", ""}, {"st", "status", ""}, {"ld", "leader", "st=redirect"}, {"x", "result", "st=result"}, {"x", "reason", "st=rejected"}},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"s", "serial number", ""}, {"st", "status", ""}, {"ld", "leader", "st=redirect"}, {"x", "result", "st=result"}, {"x", "reason", "st=rejected"},
+			{"na", "not applied", "na"}},
 		Forms: []MessageForm{{
 			When:       "st=redirect",
 			SpokenName: "client response",
-			Summary:    "redirect to {ld}",
+			Summary:    "redirect to {ld} · " + responseOutcome,
 			Labels:     []string{"redirect to {ld}", "try {ld}", "↪"},
+			Detail:     responseOutcome,
 			Row:        responseRow,
 		}, {
 			When:       "st=retry",
 			SpokenName: "client response",
-			Summary:    "retry",
+			Summary:    "retry · " + responseOutcome,
 			Labels:     []string{"retry later", "retry", "↻"},
+			Detail:     responseOutcome,
 			Row:        responseRow,
 		}, {
 			When:       "st=rejected",
 			SpokenName: "client response",
-			Summary:    "rejected: {x}",
+			Summary:    "rejected: {x} · " + responseOutcome,
 			Labels:     []string{"rejected: {x}", "rejected: {x 24}", "rejected", "✗"},
+			Detail:     responseOutcome,
 			Row:        responseRow,
 		}, {
 			SpokenName: "client response",
@@ -319,6 +323,9 @@ var MessageKinds = []MessageKind{
 		}},
 	},
 }
+
+// responseOutcome is the template that tells the client what a response without a result means.
+const responseOutcome = "{na not applied, safe to retry|outcome unknown}"
 
 // Fields and rows that several message forms share.
 var (

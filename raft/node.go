@@ -59,6 +59,9 @@ type State struct {
 	ReadRound      uint32 // ReadRound is the number of the latest heartbeat round that the leader started to confirm its leadership for reads.
 	ConfirmedRound uint32 // ConfirmedRound is the number of the latest read heartbeat round that a majority has acknowledged.
 	ReadRoundStart int64  // ReadRoundStart is the virtual time, in milliseconds, at which the latest read heartbeat round started.
+	// FirstLeaseRound is the lowest read heartbeat round that can grant a lease. Earlier rounds
+	// started before the shortest election timeout in the cluster changed.
+	FirstLeaseRound uint32
 }
 
 // ReplicationState is the leader's flow-control state for one follower.
@@ -104,6 +107,9 @@ type Options struct {
 	// MinElectionTimeout is the minimum election timeout in virtual milliseconds. A node considers
 	// a leader active for this long after hearing from it.
 	MinElectionTimeout int64
+	// LeaseTimeout is the shortest election timeout in the cluster in virtual milliseconds, or 0 if
+	// that is MinElectionTimeout. It bounds the node's leases (diss. §6.4.1).
+	LeaseTimeout int64
 	// SlowDisk makes writes durable only when [Node.Flush] is called, instead of immediately.
 	SlowDisk bool
 }
@@ -131,6 +137,7 @@ type Node struct {
 	writes             []pendingWrite  // unflushed writes, oldest first
 	released           int             // released is the number of outgoing messages that were waiting for the current disk flush and can now be sent.
 	minElectionTimeout int64
+	leaseTimeout       int64 // see [Options.LeaseTimeout]
 	now                int64 // virtual time of the current input, in milliseconds
 	out                Output
 	messageBatch       int // messageBatch is the number of extra slots in the last allocation of the outgoing message buffer.
@@ -138,7 +145,7 @@ type Node struct {
 
 // New returns a follower in term 0 with an empty log.
 func New(o Options) *Node {
-	n := &Node{Rules: o.Rules, Deviations: deviatingRules(o.Rules), Log: newLog(o.Configuration), minElectionTimeout: o.MinElectionTimeout}
+	n := &Node{Rules: o.Rules, Deviations: deviatingRules(o.Rules), Log: newLog(o.Configuration), minElectionTimeout: o.MinElectionTimeout, leaseTimeout: o.LeaseTimeout}
 	n.ID, n.Configuration = o.ID, o.Configuration
 	n.slowDisk = o.SlowDisk
 	n.markPersisted()
@@ -172,7 +179,7 @@ func (n *Node) Successor() *Node {
 func (n *Node) Output() *Output {
 	n.StateMachine.markShared()
 	n.out.Role, n.out.ShutDown = n.Role, n.stopped
-	if n.out.Election == Restart && n.Role != Leader && (n.isRemoved() || n.isLearner()) {
+	if n.out.Election == Restart && n.Role != Leader && !n.needsElectionTimer() {
 		n.out.Election = Stop
 	}
 	if n.stopped {
@@ -192,7 +199,16 @@ func (n *Node) ActiveTimers() (election, heartbeat bool) {
 	if n.stopped {
 		return false, false
 	}
-	return !isLeader && !n.isRemoved() && !n.isLearner() || isLeader && (n.Rules.CheckQuorum || n.TransferTarget != None), isLeader
+	return !isLeader && n.needsElectionTimer() || isLeader && (n.Rules.CheckQuorum || n.TransferTarget != None), isLeader
+}
+
+// canCampaign reports whether the node may start an election.
+func (n *Node) canCampaign() bool { return !n.isRemoved() && !n.isLearner() }
+
+// needsElectionTimer reports whether a node other than the leader must run its election timer. A
+// node that cannot campaign needs the timer only to give up on its pending reads.
+func (n *Node) needsElectionTimer() bool {
+	return n.canCampaign() || n.Rules.RetriesRPCs && len(n.reads) > 0
 }
 
 // Receive handles one message at the virtual time now, in milliseconds.
@@ -234,6 +250,7 @@ func (n *Node) ElectionTimeout(now int64) {
 		n.checkQuorum()
 		return
 	}
+	n.expireReads()
 	n.campaign(false)
 }
 
@@ -257,6 +274,8 @@ func (n *Node) HeartbeatTimeout(now int64) {
 		return
 	}
 	n.sendHeartbeats()
+	n.resendTimeoutNow()
+	n.maybeCompactAsSoleVoter()
 }
 
 // SendHeartbeatTo makes a leader send a heartbeat to one follower without resetting the heartbeat timer.
@@ -267,7 +286,9 @@ func (n *Node) SendHeartbeatTo(now int64, to NodeID) {
 		return
 	}
 	n.recordNote(NoteHeartbeatTo, uint64(to), uint64(n.CurrentTerm))
-	n.sendHeartbeat(to)
+	if n.sendHeartbeat(to); to == n.TransferTarget {
+		n.resendTimeoutNow()
+	}
 }
 
 // StepDown forces a leader or candidate to become a follower in its current term.
@@ -372,7 +393,7 @@ func (n *Node) becomeFollower(t Term, leader NodeID) {
 	}
 	if oldRole == Leader {
 		n.raftengineKeepSelfAsLeader(oldTerm)
-		n.failPendingRequests(oldTerm, change.Request)
+		n.failPendingRequests(oldTerm, change)
 		n.failPendingReads()
 	}
 	if leader != None {
@@ -388,6 +409,6 @@ func (n *Node) resetRoleState() {
 		n.Leader, n.Active, n.Progress, n.Replication = None, 0, [MaxNodes + 1]Progress{}, [MaxNodes + 1]ReplicationState{}
 		n.Change, n.Joining, n.Leaving = PendingMembershipChange{}, 0, 0
 		n.TransferTarget, n.TimeoutNowSent, n.LeaseRevoked = None, false, false
-		n.ReadRound, n.ConfirmedRound, n.ReadRoundStart, n.LeaseUntil = 0, 0, 0, 0
+		n.ReadRound, n.ConfirmedRound, n.ReadRoundStart, n.FirstLeaseRound, n.LeaseUntil = 0, 0, 0, 0, 0
 	}
 }

@@ -56,7 +56,7 @@ func TestOutputCoversOnlyTheLastInput(t *testing.T) {
 		"a heartbeat timeout": func(n *Node) { n.HeartbeatTimeout(0) },
 		"a heartbeat":         func(n *Node) { n.SendHeartbeatTo(0, 2) },
 		"a forced step-down":  func(n *Node) { n.StepDown(0) },
-		"new settings":        func(n *Node) { n.Configure(0, n.Rules, testTimeout) },
+		"new settings":        func(n *Node) { n.Configure(0, Options{Rules: n.Rules, MinElectionTimeout: testTimeout}) },
 		"a resume":            func(n *Node) { n.Resume(0, 1) },
 		"a crash":             func(n *Node) { n.Crash(0) },
 		"a restart":           func(n *Node) { n.Boot(0) },
@@ -134,7 +134,7 @@ func TestConfigure(t *testing.T) {
 		{newNode(with, 2), figure2(), Keep},
 	} {
 		before := c.n.State
-		c.n.Configure(0, c.to, 10*testTimeout)
+		c.n.Configure(0, Options{Rules: c.to, MinElectionTimeout: 10 * testTimeout})
 		expect(t, "election timer of a "+c.n.Role.String(), c.n.Output().Election, c.want)
 		expect(t, "state", c.n.State, before)
 		expect(t, "has NoteConfigured", hasNote(c.n, NoteConfigured), true)
@@ -142,7 +142,7 @@ func TestConfigure(t *testing.T) {
 		expect(t, "needs an election timer", election, c.to.CheckQuorum || c.n.Role != Leader)
 	}
 	n := follower(2)
-	n.Configure(0, figure2(), 10*testTimeout)
+	n.Configure(0, Options{Rules: figure2(), MinElectionTimeout: 10 * testTimeout})
 	deliver(n, Message{Type: AppendEntries, From: 2, Term: 2})
 	expect(t, "ContactUntil", n.ContactUntil, 10*testTimeout)
 }

@@ -228,6 +228,13 @@ const (
 	NoteRegistered     NoteCode = 330
 	NoteSessionExpired NoteCode = 331
 	NoteNoSession      NoteCode = 332
+
+	// These notes describe retries, lease bounds and acknowledged requests.
+	NoteReadIndexResent     NoteCode = 390
+	NoteReadIndexDuplicate  NoteCode = 391
+	NoteReadExpired         NoteCode = 392
+	NoteLeaseBound          NoteCode = 393
+	NoteAlreadyAcknowledged NoteCode = 394
 )
 
 // NoteKinds describes every kind of note. A text is displayed after the name of the node that made
@@ -398,6 +405,11 @@ var NoteKinds = append([]NoteKind{
 
 	{NoteRegistered, "registered", "opens a session for {n0}", "diss. §6.3", 0},
 	{NoteSessionExpired, "session-expired", "expires the session of {n0}, which was the least recently used, because the session limit is {1}", "diss. §6.3", Explains},
+	{NoteReadIndexResent, "read-index-resent", "requests the read index from {n0} again, because it has received no reply", "§5.1", Explains},
+	{NoteReadIndexDuplicate, "read-index-duplicate", "is already confirming request {r0} for {n1}", "diss. §6.4", NoEffect | Explains},
+	{NoteReadExpired, "read-expired", "gives up on request {r0} and tells the client to retry, because no leader has contacted it for an election timeout", "diss. §6.4", Explains},
+	{NoteLeaseBound, "lease-bound", "limits its leases to {0} ms, based on the shortest election timeout in the cluster", "diss. §6.4.1", Explains},
+	{NoteAlreadyAcknowledged, "already-acknowledged", "does not apply request {r0}, because the client has acknowledged it and its cached response is gone", "diss. §6.3", Explains},
 	{NoteNoSession, "no-session", "does not apply request {r0}, because without a session it cannot detect a duplicate", "diss. §6.3", Explains},
 }, deviationNoteKinds()...)
 

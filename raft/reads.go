@@ -1,6 +1,9 @@
 package raft
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // pendingRead is a read-only request that bypasses the log (diss. §6.4). The leader
 //
@@ -16,10 +19,11 @@ type pendingRead struct {
 	hasIndex bool   // hasIndex is true once the read index is known.
 	index    Index
 	round    uint32 // heartbeat round that will confirm the read, or 0 if none has started
+	resendAt int64  // resendAt is the virtual time, in milliseconds, after which a follower considers its ReadIndex lost.
 }
 
-// isRead reports whether command is read-only.
-func isRead(command string) bool { return len(command) > 4 && command[:4] == "get " }
+// IsRead reports whether command is read-only.
+func IsRead(command string) bool { return len(command) > 4 && command[:4] == "get " }
 
 // handleRead handles a client's read-only command without adding it to the log.
 func (n *Node) handleRead(m *Message) {
@@ -27,23 +31,63 @@ func (n *Node) handleRead(m *Message) {
 	case n.Role == Leader:
 		n.addPendingRead(pendingRead{request: m.Serial, command: m.Text})
 	case n.Rules.FollowerReads && n.Leader != None && n.Leader != n.ID:
+		if n.Rules.RetriesRPCs && !n.needsElectionTimer() {
+			n.out.Election = Restart
+		}
 		n.reads = append(slices.Clip(n.reads), pendingRead{request: m.Serial, command: m.Text})
-		n.recordNote(NoteReadIndexRequested, uint64(n.Leader))
-		n.send(Message{Type: ReadIndex, To: n.Leader, Term: n.CurrentTerm, Serial: m.Serial})
+		n.sendReadIndex(len(n.reads)-1, NoteReadIndexRequested)
 	default:
-		n.redirectClient(m.Serial)
+		n.redirectClient(m.Serial, true)
 	}
+}
+
+// sendReadIndex asks the leader for the read index of the follower's i-th pending read, and records
+// the given note as the reason.
+func (n *Node) sendReadIndex(i int, reason NoteCode) {
+	if n.Rules.RetriesRPCs {
+		n.reads = slices.Clone(n.reads)
+		n.reads[i].resendAt = n.now + n.minElectionTimeout
+	}
+	n.recordNote(reason, uint64(n.Leader))
+	n.send(Message{Type: ReadIndex, To: n.Leader, Term: n.CurrentTerm, Serial: n.reads[i].request})
 }
 
 // resendReadIndex asks a newly discovered leader for the read indexes that this follower is still
 // waiting for.
 func (n *Node) resendReadIndex() {
-	for _, r := range n.reads {
+	for i, r := range n.reads {
 		if !r.hasIndex && r.follower == None {
-			n.recordNote(NoteReadIndexRequested, uint64(n.Leader))
-			n.send(Message{Type: ReadIndex, To: n.Leader, Term: n.CurrentTerm, Serial: r.request})
+			n.sendReadIndex(i, NoteReadIndexRequested)
 		}
 	}
+}
+
+// retryReadIndex resends each ReadIndex whose request or reply appears to be lost (§5.1), after the
+// follower has accepted the AppendEntries m. An idle heartbeat shows that the leader is not
+// confirming any read. A busy leader may never send one, so the follower also retries after an
+// election timeout.
+func (n *Node) retryReadIndex(m *Message) {
+	for i, r := range n.reads {
+		idle := len(m.Entries) == 0 && m.Confirm == 0
+		justSent := slices.ContainsFunc(n.out.Messages, func(m Message) bool { return m.Type == ReadIndex && m.Serial == r.request })
+		if n.Rules.RetriesRPCs && !r.hasIndex && !justSent && (idle || n.now >= r.resendAt) {
+			n.sendReadIndex(i, NoteReadIndexResent)
+		}
+	}
+}
+
+// expireReads gives up on a follower's pending reads when its election timer expires, because no
+// leader may ever contact the node again, for example after its removal. A node that is about to
+// replace its leader keeps the reads for one election, so that the next leader can confirm them.
+func (n *Node) expireReads() {
+	if !n.Rules.RetriesRPCs || n.Leader != None && n.canCampaign() {
+		return
+	}
+	for _, r := range n.reads {
+		n.recordNote(NoteReadExpired, uint64(r.request))
+		n.respondToClient(r.request, Message{Status: Retry, NotApplied: true})
+	}
+	n.reads = nil
 }
 
 func (n *Node) addPendingRead(r pendingRead) {
@@ -69,6 +113,10 @@ func (n *Node) handleReadIndex(m *Message) {
 		n.send(Message{Type: ReadIndexReply, To: m.From, Term: n.CurrentTerm, Serial: m.Serial})
 		return
 	}
+	if n.Rules.RetriesRPCs && slices.ContainsFunc(n.reads, func(r pendingRead) bool { return r.request == m.Serial && r.follower == m.From }) {
+		n.recordNote(NoteReadIndexDuplicate, uint64(m.Serial), uint64(m.From))
+		return
+	}
 	n.addPendingRead(pendingRead{request: m.Serial, follower: m.From})
 }
 
@@ -82,7 +130,7 @@ func (n *Node) handleReadIndexReply(m *Message) {
 		return
 	case !m.OK:
 		n.reads = slices.Concat(n.reads[:i], n.reads[i+1:])
-		n.redirectClient(m.Serial)
+		n.redirectClient(m.Serial, true)
 		return
 	}
 	n.reads = slices.Clone(n.reads)
@@ -176,20 +224,20 @@ func (n *Node) checkReadRound() {
 		return
 	}
 	n.ConfirmedRound = n.ReadRound
-	if n.Rules.LeaseReads {
+	if n.Rules.LeaseReads && n.ReadRound >= n.FirstLeaseRound {
 		n.LeaseUntil = n.ReadRoundStart + n.leaseDuration()
 	}
 	n.serveReads()
 }
 
-// leaseDuration returns the length of a lease in milliseconds. It is the minimum election timeout,
-// shortened to allow for the maximum clock drift (diss. §6.4.1).
+// leaseDuration returns the length of a lease in milliseconds. It is the shortest election timeout
+// in the cluster, reduced to allow for the maximum clock drift (diss. §6.4.1).
 func (n *Node) leaseDuration() int64 {
 	drift := int64(n.Rules.ClockDrift)
 	if !n.Rules.LeaseAllowsForDrift {
 		drift = 0
 	}
-	return n.minElectionTimeout * (1000 - drift) / (1000 + drift)
+	return cmp.Or(n.leaseTimeout, n.minElectionTimeout) * (1000 - drift) / (1000 + drift)
 }
 
 // holdsLease reports whether the leader has a valid lease. A leadership transfer revokes the lease,
@@ -208,7 +256,7 @@ func (n *Node) failPendingReads() {
 			n.send(Message{Type: ReadIndexReply, To: r.follower, Term: n.CurrentTerm, Serial: r.request})
 		case n.Rules.FailPendingOnStepDown:
 			n.recordNote(NoteDeposed, uint64(r.request))
-			n.redirectClient(r.request)
+			n.redirectClient(r.request, true)
 		}
 	}
 }

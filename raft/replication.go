@@ -3,6 +3,7 @@ package raft
 // propose appends an entry to the leader's own log (Figure 2, leaders) and sends
 // it to the followers that are ready for it.
 func (n *Node) propose(e Entry) {
+	n.maybeCompactAsSoleVoter()
 	n.broadcastAppend(n.appendToLeaderLog(e), n.replicationTargets())
 	n.advanceCommit()
 }

@@ -407,6 +407,13 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.IgnoresOldTimeoutNow },
 	},
 	{
+		Number: 81, Name: "retriesRPCs", Kind: Liveness, Section: "§5.1",
+		Description: "A node resends ReadIndex and TimeoutNow if they appear to be lost. A follower that cannot reach any leader tells the clients of its pending reads to retry.",
+		WhenOff:     "One lost message makes a leadership transfer fail, or leaves a follower read without a response forever.",
+		enabled:     inPaper | inProduction,
+		field:       func(r *Rules) *bool { return &r.RetriesRPCs },
+	},
+	{
 		Number: 26, Name: "fastBackup", Kind: Optimization, Section: "§5.3",
 		Description: "A rejection includes the conflicting term and its first index, so the leader can skip that entire term.",
 		WhenOff:     "Repairing a follower's log takes one round trip per entry.",
@@ -443,7 +450,7 @@ var RuleList = []Rule{
 	},
 	{
 		Number: 64, Name: "leaseReads", Kind: Optimization, Section: "diss. §6.4.1",
-		Description: "After a majority acknowledges a heartbeat, the leader holds a lease for about an election timeout and serves reads without contacting the followers. This requires readIndex, and all nodes need leaderStickiness and the same election timeout.",
+		Description: "After a majority acknowledges a heartbeat, the leader holds a lease for slightly less than the shortest election timeout in the cluster and serves reads without contacting the followers. This requires readIndex, and all nodes need leaderStickiness.",
 		WhenOff:     "Each read, or batch of reads, costs a round of heartbeats.",
 		enabled:     inNoProfile,
 		field:       func(r *Rules) *bool { return &r.LeaseReads },
@@ -461,6 +468,13 @@ var RuleList = []Rule{
 		WhenOff:     "A leader replicates entries only after it has flushed them to its own disk.",
 		enabled:     inProduction,
 		field:       func(r *Rules) *bool { return &r.ParallelLeaderWrite },
+	},
+	{
+		Number: 82, Name: "discardsResponses", Kind: Optimization, Section: "diss. §6.3",
+		Description: "Each write in a session carries the lowest request number for which the client still needs a response. The state machine discards the cached responses to earlier requests, and rejects those requests if they arrive again.",
+		WhenOff:     "A session caches every response until it expires.",
+		enabled:     inPaper | inProduction,
+		field:       func(r *Rules) *bool { return &r.DiscardsResponses },
 	},
 	{
 		Number: 28, Name: "exactlyOnce", Kind: ExactlyOnce, Section: "§8, diss. §6.3",

@@ -70,6 +70,7 @@ type Rules struct {
 	TransferCatchUp        bool
 	TransferBlocksCommands bool
 	IgnoresOldTimeoutNow   bool
+	RetriesRPCs            bool
 
 	// These rules are optimizations.
 	FastBackup bool
@@ -81,6 +82,7 @@ type Rules struct {
 	LeaseReads          bool
 	FollowerReads       bool
 	ParallelLeaderWrite bool
+	DiscardsResponses   bool
 
 	// These rules provide exactly-once semantics for client commands.
 	ExactlyOnce bool

@@ -1,12 +1,19 @@
 package raft
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Register is the command that opens a client session (diss. §6.3).
 const Register = "register"
 
 // NoSession is the response text for a request that has no open session.
 const NoSession = "the client has no session, or it has expired"
+
+// Acknowledged is the response text for a request whose cached response has been discarded, because
+// the client reported that it no longer needs it.
+const Acknowledged = "the client has already acknowledged this request"
 
 // Registered is the response text for a successful Register command.
 const Registered = "registered"
@@ -15,15 +22,17 @@ const Registered = "registered"
 // idempotent and membership commands bypass the state machine, so neither needs a session.
 func (r *Rules) NeedsSession(command string) bool {
 	isMembership, _ := checkMembershipCommand(command)
-	return r.Sessions && command != Register && !isMembership && !isRead(command)
+	return r.Sessions && command != Register && !isMembership && !IsRead(command)
 }
 
 // session is a client's session in the state machine. from is the serial number of the request that
 // opened it. An expired session is retained with open set to false, so that a delayed duplicate of
-// that request cannot reopen it.
+// that request cannot reopen it. The client has acknowledged all requests with serial numbers below
+// acked, in this session or an earlier one.
 type session struct {
 	client NodeID
 	from   uint32
+	acked  uint32
 	open   bool
 }
 
@@ -32,15 +41,16 @@ type session struct {
 // apply the same requests in the same order. opened is false if the request is no newer than the
 // client's latest session.
 func (s *StateMachine) registerSession(request RequestID, maxSessions int) (expired []NodeID, opened bool) {
-	client := request.Client()
+	client, acked := request.Client(), uint32(0)
 	if i := s.sessionIndex(client); i >= 0 {
 		if s.sessions[i].from >= request.Number() {
 			return nil, false
 		}
-		s.evictResponses(client)
+		acked = s.sessions[i].acked
+		s.evictSessionResponses(client)
 		s.sessions = slices.Concat(s.sessions[:i], s.sessions[i+1:])
 	}
-	s.sessions = append(slices.Clone(s.sessions), session{client, request.Number(), true})
+	s.sessions = append(slices.Clone(s.sessions), session{client, request.Number(), acked, true})
 	open := 0
 	for i := len(s.sessions) - 1; i >= 0; i-- {
 		if !s.sessions[i].open {
@@ -48,7 +58,7 @@ func (s *StateMachine) registerSession(request RequestID, maxSessions int) (expi
 		}
 		if open++; open > maxSessions {
 			s.sessions[i].open = false
-			s.evictResponses(s.sessions[i].client)
+			s.evictSessionResponses(s.sessions[i].client)
 			expired = append(expired, s.sessions[i].client)
 		}
 	}
@@ -73,18 +83,53 @@ func (s *StateMachine) sessionIndex(client NodeID) int {
 	return slices.IndexFunc(s.sessions, func(o session) bool { return o.client == client })
 }
 
-// evictResponses discards the client's cached responses.
-func (s *StateMachine) evictResponses(client NodeID) {
+// evictSessionResponses discards the cached responses of the client's session. It retains the
+// responses to membership changes, which need no session and so would be executed again.
+func (s *StateMachine) evictSessionResponses(client NodeID) {
+	s.evictResponses(func(a CachedResponse) bool {
+		return a.Serial.Client() == client && !strings.HasPrefix(a.Result, "servers N-")
+	})
+}
+
+// evictResponses discards the cached responses that satisfy evict.
+func (s *StateMachine) evictResponses(evict func(CachedResponse) bool) {
 	s.responsesEvicted = true
-	s.responses = slices.DeleteFunc(slices.Clone(s.responses), func(a CachedResponse) bool { return a.Serial.Client() == client })
+	s.responses = slices.DeleteFunc(slices.Clone(s.responses), evict)
+}
+
+// acknowledge discards the cached responses to the requests of client, which must have a session,
+// whose serial numbers are below ack (diss. §6.3).
+func (s *StateMachine) acknowledge(client NodeID, ack uint32) {
+	i := s.sessionIndex(client)
+	if ack <= s.sessions[i].acked {
+		return
+	}
+	s.sessions = slices.Clone(s.sessions)
+	s.sessions[i].acked = ack
+	s.evictResponses(func(a CachedResponse) bool { return a.Serial.Client() == client && a.Serial.Number() < ack })
+}
+
+// isAcknowledged reports whether the client has acknowledged request. Such a request must not be
+// executed, because its cached response is no longer there to show whether it is a duplicate.
+func (s *StateMachine) isAcknowledged(request RequestID) bool {
+	i := s.sessionIndex(request.Client())
+	return i >= 0 && request.Number() < s.sessions[i].acked
 }
 
 // applyInSession applies the command in e when client sessions are enabled. It rejects writes from
-// an expired session, because it can no longer detect whether they are duplicates.
+// an expired session and writes that the client has acknowledged, because it can no longer detect
+// whether they are duplicates. For the same reason, their outcome is unknown.
 func (n *Node) applyInSession(e Entry) (result string, status ResponseStatus) {
 	if result, done := n.StateMachine.CachedResult(e.Serial); done {
 		n.recordNote(NoteDuplicateRequest, uint64(e.Serial))
 		return result, Result
+	}
+	if n.StateMachine.isAcknowledged(e.Serial) {
+		if IsRead(e.Command) {
+			return n.StateMachine.Apply(e.Command), Result
+		}
+		n.recordNote(NoteAlreadyAcknowledged, uint64(e.Serial))
+		return Acknowledged, Rejected
 	}
 	if e.Command == Register {
 		expired, opened := n.StateMachine.registerSession(e.Serial, n.Rules.MaxSessions)
@@ -101,12 +146,13 @@ func (n *Node) applyInSession(e Entry) (result string, status ResponseStatus) {
 	}
 	switch {
 	case n.StateMachine.touchSession(e.Serial):
-	case isRead(e.Command):
+	case IsRead(e.Command):
 		return n.StateMachine.Apply(e.Command), Result
 	default:
 		n.recordNote(NoteNoSession, uint64(e.Serial))
 		return NoSession, Rejected
 	}
+	n.StateMachine.acknowledge(e.Serial.Client(), e.Ack)
 	result = n.StateMachine.Apply(e.Command)
 	n.StateMachine.CacheResult(e.Serial, result)
 	return result, Result

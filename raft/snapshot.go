@@ -43,8 +43,8 @@ func (n *Node) compact() {
 
 // maybeCompact takes a snapshot when the log has more than snapshotAfter entries (§7: "when the log
 // reaches a fixed size"). It postpones a snapshot that would cover entries added in the current
-// step, so that the journal records every entry. It also postpones it during joint consensus,
-// because the leader still needs the joint entry to respond to the client.
+// step, so that the journal records every entry. It also postpones it until joint consensus
+// has ended.
 func (n *Node) maybeCompact() {
 	threshold, firstChanged := n.Rules.SnapshotAfter, n.Log.FirstChanged()
 	if threshold == 0 || n.Configuration.Old != 0 || int(n.Log.LastIndex()-n.Log.Snapshot().LastIndex) <= threshold {
@@ -52,6 +52,15 @@ func (n *Node) maybeCompact() {
 	}
 	if firstChanged == 0 || n.LastApplied < firstChanged {
 		n.compact()
+	}
+}
+
+// maybeCompactAsSoleVoter takes a snapshot that [Node.maybeCompact] has postponed. A leader that is
+// its own majority applies each entry in the step that appends it, so it would otherwise postpone
+// every snapshot.
+func (n *Node) maybeCompactAsSoleVoter() {
+	if n.Configuration.Voters == SetOf(n.ID) && n.LastApplied == n.Log.LastIndex() {
+		n.maybeCompact()
 	}
 }
 
@@ -200,11 +209,11 @@ func (n *Node) handleInstallSnapshotReply(m *Message) {
 }
 
 // chunk returns the keys in positions [from, to) as a snapshot chunk. The last chunk also carries
-// the cached responses and the sessions.
+// the rest of the state machine, which describes the clients.
 func (s *StateMachine) chunk(from, to int) StateMachine {
 	part := StateMachine{pairs: s.pairs[from:to:to], digest: s.digest}
 	if to == len(s.pairs) {
-		part.responses, part.sessions = s.responses[:len(s.responses):len(s.responses)], s.sessions
+		part.responses, part.sessions, part.jointRequest = s.responses[:len(s.responses):len(s.responses)], s.sessions, s.jointRequest
 	}
 	return part
 }
@@ -212,7 +221,7 @@ func (s *StateMachine) chunk(from, to int) StateMachine {
 // appendChunk adds the next snapshot chunk to a partially received state machine.
 func (s *StateMachine) appendChunk(next StateMachine) {
 	s.pairs = append(s.pairs[:len(s.pairs):len(s.pairs)], next.pairs...)
-	s.responses, s.sessions = next.responses, next.sessions
+	s.responses, s.sessions, s.jointRequest = next.responses, next.sessions, next.jointRequest
 }
 
 // String describes the contents of a snapshot or chunk, such as "x = 1, y = 2; 3 answers; servers

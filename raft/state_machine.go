@@ -31,7 +31,11 @@ type StateMachine struct {
 	responses        []CachedResponse
 	responsesEvicted bool      // cached responses were discarded during the current step
 	sessions         []session // sessions lists the client sessions, least recently used first. The slice is copied before each change.
-	digest           uint64    // hash of all applied commands and cached request IDs, in order
+	// jointRequest is the request that started the membership change if the last applied
+	// configuration is a joint one, and 0 otherwise. It is part of a snapshot, so that a leader can
+	// respond to and deduplicate the request after the joint entry has been compacted.
+	jointRequest RequestID
+	digest       uint64 // hash of all applied commands and cached request IDs, in order
 }
 
 // commandArity maps each command verb to its number of arguments.

@@ -49,6 +49,15 @@ func (n *Node) sendTimeoutNow() {
 	n.send(Message{Type: TimeoutNow, To: n.TransferTarget, Term: n.CurrentTerm, LastLogIndex: match, LastLogTerm: term})
 }
 
+// resendTimeoutNow sends TimeoutNow again, because the transfer has not completed by the next
+// heartbeat and the message may have been lost (§5.1). If it was only delayed, the target ignores
+// the copy for its stale term.
+func (n *Node) resendTimeoutNow() {
+	if n.Rules.RetriesRPCs && n.TimeoutNowSent {
+		n.sendTimeoutNow()
+	}
+}
+
 // abortTransfer cancels a leadership transfer that did not complete in time.
 func (n *Node) abortTransfer() {
 	n.recordNote(NoteTransferAborted, uint64(n.TransferTarget))

@@ -71,7 +71,7 @@ func TestSection3_10_TransferTimerSurvivesRuleChange(t *testing.T) {
 	n.Transfer(0, 2)
 	rules := production()
 	rules.CheckQuorum = false
-	n.Configure(0, rules, testTimeout)
+	n.Configure(0, Options{Rules: rules, MinElectionTimeout: testTimeout})
 	expect(t, "election timer", n.Output().Election, Keep)
 	n.ElectionTimeout(0)
 	expect(t, "has NoteTransferAborted", hasNote(n, NoteTransferAborted), true)

@@ -38,10 +38,11 @@ func (s *scenarioReader) parseResponseList(v yamlValue, to raft.NodeID, add addE
 			if strings.HasPrefix(text, raft.Redirect.String()+" ") {
 				text = s.replaceNodeSelectors(item.at, text)
 			}
-			status, rest, _ := strings.Cut(text, " ")
+			response := withoutOutcome(text)
+			status, rest, _ := strings.Cut(response, " ")
 			_, isNode := raft.ParseNodeID(rest)
-			if !((status == raft.Result.String() || status == raft.Rejected.String()) && rest != "" || status == raft.Redirect.String() && isNode || text == raft.Retry.String()) {
-				s.addError(item.at, "invalid response %q (expected \"result x = 1\", \"redirect N-2\", \"retry\", or \"rejected\" followed by the reason)", text)
+			if !((status == raft.Result.String() || status == raft.Rejected.String()) && rest != "" || status == raft.Redirect.String() && isNode || response == raft.Retry.String()) {
+				s.addError(item.at, "invalid response %q (expected \"result x = 1\", \"redirect N-2\", \"retry\", or \"rejected\" followed by the reason; all but a result may end with \"(not applied)\" or \"(outcome unknown)\")", text)
 			}
 			want = append(want, text)
 		})
@@ -51,13 +52,29 @@ func (s *scenarioReader) parseResponseList(v yamlValue, to raft.NodeID, add addE
 		recipient = to.String()
 	}
 	add(v, "responses to "+recipient+inThisSection+": "+formatListOrNone(want), predicate{
-		holds:          func(m *evalContext) bool { return slices.Equal(m.responsesTo(to), want) },
+		holds: func(m *evalContext) bool {
+			return slices.EqualFunc(m.responsesTo(to), want, func(got, want string) bool { return got == want || withoutOutcome(got) == want })
+		},
 		describeActual: func(m *evalContext) string { return formatListOrNone(m.responsesTo(to)) },
 	})
 }
 
 // inThisSection is the part of a response expectation's text that names its time window.
 const inThisSection = " in this section"
+
+// These suffixes state the outcome of a response that has no result. An expectation may omit them.
+const (
+	notAppliedSuffix     = " (not applied)"
+	outcomeUnknownSuffix = " (outcome unknown)"
+)
+
+// withoutOutcome returns the text of a response without its outcome suffix.
+func withoutOutcome(response string) string {
+	if text, found := strings.CutSuffix(response, notAppliedSuffix); found {
+		return text
+	}
+	return strings.TrimSuffix(response, outcomeUnknownSuffix)
+}
 
 // responseLog holds the client responses of the current section in order. Element 0 lists all
 // responses, and the following elements list those of each client.
@@ -101,6 +118,11 @@ func (a *responseLog) recordResponse(j *trace.Journal, e *trace.Event) {
 		text += " " + m.Text
 	case raft.Redirect:
 		text += " " + m.Leader.String()
+	}
+	if m.NotApplied {
+		text += notAppliedSuffix
+	} else if m.Status != raft.Result {
+		text += outcomeUnknownSuffix
 	}
 	for _, i := range []raft.NodeID{0, 1 + e.Node - raft.Client} {
 		a[i] = append(a[i], text)

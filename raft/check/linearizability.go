@@ -26,6 +26,7 @@ type operation struct {
 	result   string
 	invoked  int // invoked is the sequence number of the event in which the client sent the command.
 	returned int // returned is the sequence number of the event in which the client received the result, or 0 if the operation is pending.
+	attempts int // attempts counts the copies of the request that no node has reported as not applied.
 	// laterCommands are applied atomically after command. Only an operation that comes from an edit
 	// has them. Such an operation has no request and no result.
 	laterCommands []string
@@ -54,12 +55,14 @@ type register struct {
 	needsSearch     bool // needsSearch is true once a result differs from the result of running the operations in completion order.
 }
 
-// reply is a successful response that is in flight to a client.
+// reply is a response that is in flight to a client. It either has a result or reports that an
+// attempt was not applied. Other responses leave the outcome unknown, so the operation stays pending.
 type reply struct {
-	message trace.MessageID
-	request raft.RequestID
-	result  string
-	from    raft.NodeID
+	message    trace.MessageID
+	request    raft.RequestID
+	result     string
+	from       raft.NodeID
+	notApplied bool
 }
 
 // history holds the client operations needed to check linearizability (§8). Clones share the
@@ -68,6 +71,7 @@ type history struct {
 	registers      []register
 	replies        []reply
 	latestRequest  [raft.MaxClients]uint32 // latestRequest is each client's highest request number so far.
+	refused        []raft.RequestID        // refused lists the requests that were removed from the history, because no attempt was applied.
 	uncheckedSince int
 	edited         []editedCommand // edited holds the commands from edits that no client could observe yet.
 	observedIndex  raft.Index      // observedIndex is the highest lastApplied of any node at the time that it responded with a result.
@@ -77,7 +81,7 @@ type history struct {
 // slices in place.
 func (h *history) clone() history {
 	c := *h
-	c.replies, c.registers = slices.Clip(h.replies), slices.Clone(h.registers)
+	c.replies, c.refused, c.registers = slices.Clip(h.replies), slices.Clip(h.refused), slices.Clone(h.registers)
 	c.edited = slices.Clip(h.edited)
 	for i := range c.registers {
 		c.registers[i].operations = slices.Clip(c.registers[i].operations)
@@ -92,19 +96,16 @@ func (c *Checker) UncheckedSince() int { return c.history.uncheckedSince }
 
 // trackClients adds the event's client requests and responses to the history, and checks
 // linearizability whenever a client receives a result. A retry counts as the same operation as the
-// original request.
+// original request, unless all earlier attempts were reported as not applied.
 func (c *Checker) trackClients(e *trace.Event) {
 	h := &c.history
 	for i := range e.Created {
 		m := &e.Created[i]
 		switch {
-		case m.Type == raft.ClientRequest && e.Kind == trace.Request:
-			if newest := &h.latestRequest[m.Serial.Client()-raft.Client]; m.Serial.Number() > *newest {
-				*newest = m.Serial.Number()
-				h.beginOperation(operation{request: m.Serial, command: m.Text, invoked: e.Seq})
-			}
-		case m.Type == raft.ClientReply && m.Status == raft.Result && e.Kind != trace.Duplicate:
-			h.replies = append(h.replies, reply{m.ID, m.Serial, m.Text, m.From})
+		case m.Type == raft.ClientRequest:
+			h.addAttempt(operation{request: m.Serial, command: m.Text, invoked: e.Seq, attempts: 1})
+		case m.Type == raft.ClientReply && (m.Status == raft.Result || m.NotApplied) && e.Kind != trace.Duplicate:
+			h.replies = append(h.replies, reply{m.ID, m.Serial, m.Text, m.From, m.NotApplied})
 		}
 	}
 	if !e.Node.IsClient() || e.Message == 0 {
@@ -120,9 +121,72 @@ func (c *Checker) trackClients(e *trace.Event) {
 	} else { // Copy the list, because clones share it.
 		h.replies = slices.Concat(h.replies[:i], h.replies[i+1:])
 	}
-	if e.Kind == trace.Handle {
+	switch {
+	case e.Kind != trace.Handle:
+	case r.notApplied:
+		c.refuseAttempt(e, r)
+	default:
 		c.completeOperation(e, r)
 	}
+}
+
+// addAttempt records that a copy of the request for o is in flight. o is a new operation unless it
+// retries an operation that may have taken effect.
+func (h *history) addAttempt(o operation) {
+	if newest := &h.latestRequest[o.request.Client()-raft.Client]; o.request.Number() > *newest {
+		*newest = o.request.Number()
+		h.beginOperation(o)
+	} else if i := slices.Index(h.refused, o.request); i >= 0 {
+		h.refused = slices.Concat(h.refused[:i], h.refused[i+1:])
+		h.beginOperation(o)
+	} else if r, at := h.pendingOperation(o.request); r != nil {
+		r.operations[at].attempts++
+	}
+}
+
+// pendingOperation returns the register and the position of the request's operation, which the
+// caller may modify. The register is nil if the operation has returned or is not being checked.
+func (h *history) pendingOperation(request raft.RequestID) (r *register, at int) {
+	for i := range h.registers {
+		r = &h.registers[i]
+		at = slices.IndexFunc(r.operations, func(o operation) bool { return o.request == request })
+		if at >= 0 && !r.disabled && r.operations[at].returned == 0 {
+			r.operations = slices.Clone(r.operations)
+			return r, at
+		}
+	}
+	return nil, 0
+}
+
+// refuseAttempt records that a client learned in event e that an attempt was not applied. If that
+// is true of every attempt, the operation leaves the history, and no result may depend on it.
+func (c *Checker) refuseAttempt(e *trace.Event, response reply) {
+	h := &c.history
+	r, at := h.pendingOperation(response.request)
+	if r == nil {
+		return
+	}
+	if r.operations[at].attempts--; r.operations[at].attempts > 0 {
+		return
+	}
+	r.operations, h.refused = slices.Delete(r.operations, at, at+1), append(h.refused, response.request)
+	if r.needsSearch {
+		holds, known := r.isLinearizable(r.operations)
+		c.recordVerdict(e, response, r, holds, known)
+	}
+}
+
+// recordVerdict acts on the result of checking the register r after the response in event e. It
+// reports whether the register is still being checked.
+func (c *Checker) recordVerdict(e *trace.Event, response reply, r *register, holds, known bool) bool {
+	switch {
+	case !known:
+		c.history.stopChecking(r, e.Seq)
+	case !holds:
+		r.disabled = true
+		c.reportViolation(Linearizable, &trace.Event{Seq: e.Seq, Node: response.from}, func(f *Finding) { f.Text, f.Requests = r.describeViolation() })
+	}
+	return !r.disabled
 }
 
 // commandKey returns the state machine key that command reads or writes, or "" if it has none.
@@ -166,25 +230,13 @@ func (h *history) stopChecking(r *register, at int) {
 // completeOperation records the result that a client received in event e, and checks that the key's
 // history is still linearizable.
 func (c *Checker) completeOperation(e *trace.Event, response reply) {
-	h := &c.history
-	for i := range h.registers {
-		at := slices.IndexFunc(h.registers[i].operations, func(o operation) bool { return o.request == response.request })
-		if at < 0 || h.registers[i].disabled || h.registers[i].operations[at].returned != 0 {
-			continue
-		}
-		r := &h.registers[i]
-		r.operations = slices.Clone(r.operations)
-		r.operations[at].result, r.operations[at].returned = response.result, e.Seq
-		switch holds, known := r.checkResult(r.operations[at]); {
-		case !known:
-			h.stopChecking(r, e.Seq)
-		case !holds:
-			r.disabled = true
-			c.reportViolation(Linearizable, &trace.Event{Seq: e.Seq, Node: response.from}, func(f *Finding) { f.Text, f.Requests = r.describeViolation() })
-		default:
-			r.collapseOperations(at)
-		}
+	r, at := c.history.pendingOperation(response.request)
+	if r == nil {
 		return
+	}
+	r.operations[at].result, r.operations[at].returned = response.result, e.Seq
+	if holds, known := r.checkResult(r.operations[at]); c.recordVerdict(e, response, r, holds, known) {
+		r.collapseOperations(at)
 	}
 }
 

@@ -72,7 +72,7 @@ func (n raftNode) dispatch(in *Input) {
 	case StepDown:
 		n.Node.StepDown(in.Now)
 	case Configure:
-		n.Node.Configure(in.Now, in.Settings.Rules, in.Settings.MinElectionTimeout)
+		n.Node.Configure(in.Now, *in.Settings)
 	case Resume:
 		n.Node.Resume(in.Now, in.PausedFor)
 	case Compact:

@@ -61,6 +61,9 @@ func newSearch(opts Options) (*search, error) {
 	} else if !s.tracksOperations {
 		hist.client = hist.client.sessionOnly()
 	}
+	if slices.Contains(s.needsSession, true) {
+		hist.client = hist.client.withOpenRequests(cluster)
+	}
 	if !s.tracksVotes {
 		hist.votes = nil
 	}

@@ -158,8 +158,14 @@ func (t *internTable) internMessageLocked(m *raft.Message) *message {
 }
 
 // messageDigest hashes a message's content. It includes the digest of the log that a snapshot
-// covers, because different logs can produce the same snapshot data.
+// covers, because different logs can produce the same snapshot data. It ignores the Resent flag,
+// which the search does not model because the flag only changes how a response is labeled.
 func messageDigest(m *raft.Message) uint64 {
+	if m.Resent {
+		first := *m
+		first.Resent = false
+		return first.Digest()
+	}
 	if m.Data == nil {
 		return m.Digest()
 	}

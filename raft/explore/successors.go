@@ -84,20 +84,38 @@ func (w *worker) tryClientRequests() {
 		}
 		for i, s := range w.nodes {
 			if s != nil && !w.paused.Has(s.id) {
-				msg := w.requests[n][i]
+				msg := w.requestMessage(int(n), i, hist)
 				w.trySend(stepRequest.newStep(s.id, msg.internID), msg, hist, w.joiningNodes[n], w.usage.increment(stepRequest))
 			}
 		}
 	}
 	if w.hasBudget(stepRetry) {
-		for _, sent := range w.requests[:n] {
+		for k := range int(n) {
+			hist := w.history
+			if w.tracksClient && hist.client.acknowledges {
+				h := *hist
+				h.client = h.client.afterRetry(w.requests[k][0].raw.Serial)
+				hist = w.internHistory(h)
+			}
 			for i, s := range w.nodes {
 				if s != nil && !w.paused.Has(s.id) {
-					w.trySend(stepRetry.newStep(s.id, sent[i].internID), sent[i], w.history, 0, w.usage.increment(stepRetry))
+					msg := w.requestMessage(k, i, hist)
+					w.trySend(stepRetry.newStep(s.id, msg.internID), msg, hist, 0, w.usage.increment(stepRetry))
 				}
 			}
 		}
 	}
+}
+
+// requestMessage returns the request that sends the k-th command to node i, with the acknowledgment
+// that the client in hist attaches to it.
+func (w *worker) requestMessage(k, i int, hist *history) *message {
+	if !w.needsSession[k] {
+		return w.requests[k][i]
+	}
+	m := *w.requests[k][i].raw
+	m.Ack = hist.client.open.Ack(m.Serial)
+	return w.table.internMessage(&m)
 }
 
 // tryDelivery tries delivering the k-th in-flight message.

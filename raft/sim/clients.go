@@ -27,6 +27,7 @@ type clientState struct {
 	shared    bool                      // shared is true if a clone shares the pending slice, which must then be copied before a write.
 
 	sessions [raft.MaxClients]clientSession
+	open     [raft.MaxClients]OpenRequests
 }
 
 // pendingRequest is a client request that has not received a response yet.
@@ -43,6 +44,7 @@ func (s *clientState) clone() clientState {
 	c := *s
 	for i, commands := range c.commands {
 		c.commands[i] = commands[:len(commands):len(commands)]
+		c.open[i] = slices.Clone(c.open[i])
 	}
 	c.held, c.abandoned = c.held[:len(c.held):len(c.held)], c.abandoned[:len(c.abandoned):len(c.abandoned)]
 	return c
@@ -58,7 +60,7 @@ func (s *clientState) mixFingerprint(h uint64) uint64 {
 	}
 	for i := range s.sessions {
 		if s.sessions[i].registerRequest > 0 {
-			h = s.sessions[i].mixFingerprint(raft.Mix(h, uint64(i)))
+			h = s.open[i].MixFingerprint(s.sessions[i].mixFingerprint(raft.Mix(h, uint64(i))))
 		}
 	}
 	return h
@@ -161,7 +163,9 @@ func (c *Cluster) sendNewRequest(client, at raft.NodeID, command string, h HoldM
 func (s *clientState) assignRequestID(id raft.NodeID, command string) raft.RequestID {
 	commands := &s.commands[id-raft.Client]
 	*commands = append(*commands, command)
-	return raft.NewRequestID(id, uint32(len(*commands)))
+	requestID := raft.NewRequestID(id, uint32(len(*commands)))
+	s.open[id-raft.Client].Add(requestID, command)
+	return requestID
 }
 
 // retryRequest resends a request under the same ID, as a client does after a timeout (§8).
@@ -186,6 +190,7 @@ func (c *Cluster) abandonRequest(a Action) error {
 	if !pending {
 		return fmt.Errorf("%s is no longer waiting for a response to request %d", requestID.Client(), requestID.Number())
 	}
+	c.clients.open[requestID.Client()-raft.Client].remove(requestID)
 	c.clients.abandoned = append(c.clients.abandoned, requestID)
 	c.clients.sessions[requestID.Client()-raft.Client].abandonRegistration(requestID)
 	c.recordEvent(event{kind: trace.Abandon, node: r.target, cause: r.cause, extra: &eventExtra{text: fmt.Sprintf("request %s: %s", requestID, c.clients.commandOf(requestID))}})
@@ -202,8 +207,13 @@ func (s *clientState) commandOf(requestID raft.RequestID) string {
 func (c *Cluster) sendRequest(r pendingRequest, held bool, reason string) {
 	from := r.id.Client()
 	c.lastMessageID++
-	p := packet{id: c.lastMessageID, from: from, due: c.now, cause: c.seq + 1,
-		msg: c.allocMessage(&raft.Message{Type: raft.ClientRequest, From: from, To: r.target, Serial: r.id, Text: c.clients.commandOf(r.id)})}
+	m := c.allocMessage(&raft.Message{Type: raft.ClientRequest, From: from, To: r.target, Serial: r.id, Text: c.clients.commandOf(r.id)})
+	open := c.clients.open[from-raft.Client]
+	m.Resent = !raft.IsRead(m.Text) && open.Send(r.id)
+	if c.config.Rules.NeedsSession(m.Text) {
+		m.Ack = open.Ack(r.id)
+	}
+	p := packet{id: c.lastMessageID, from: from, due: c.now, cause: c.seq + 1, msg: m}
 	if c.timersRunning {
 		p.due = c.pickArrivalTime(from, r.target)
 		if c.config.Clients.Timeout > 0 {
@@ -230,6 +240,7 @@ func (c *Cluster) sendRequest(r pendingRequest, held bool, reason string) {
 // has a timeout follows a redirect immediately, and waits for its timeout if the node asks it to
 // retry. Any other response completes the request.
 func (c *Cluster) handleResponse(m *raft.Message) {
+	c.clients.open[m.Serial.Client()-raft.Client].Receive(m)
 	if m.Status != raft.Result && m.Status != raft.Rejected && c.config.Clients.Timeout > 0 {
 		i := slices.IndexFunc(c.clients.pending, func(r pendingRequest) bool { return r.id == m.Serial })
 		if i < 0 || m.Status == raft.Retry || c.clients.pending[i].redirects > c.size {

@@ -51,6 +51,10 @@ type Cluster struct {
 	linkStates   [numAddresses][numAddresses]trace.LinkState
 	separation   separation
 
+	// shortestTimeout is the shortest minimum election timeout of any node, in milliseconds. It
+	// includes the cluster-wide setting, because a node can join with that setting at any time.
+	shortestTimeout int64
+
 	sharedNodes, sharedOut, sharedIn uint32 // These bitmasks mark the nodes, outboxes and inboxes that must be copied before a write.
 	ownsSuccessor                    uint32 // ownsSuccessor has a bit for each node whose buffers this cluster owns. Such a node can be copied with the cheap Successor method instead of Clone.
 
@@ -87,6 +91,10 @@ func newCluster(config Config, journal *trace.Journal) (*Cluster, error) {
 	c := &Cluster{config: &config, size: config.Nodes, links: config.Links, timersRunning: config.Timers.Running, rand: newRNG(config.Seed), ownsSuccessor: ^uint32(0)}
 	c.attachJournal(journal)
 	voters := raft.FirstNodes(config.Nodes)
+	c.shortestTimeout = config.Timers.ElectionMin
+	for id := voters.Next(raft.None); id != raft.None; id = voters.Next(id) {
+		c.shortestTimeout = min(c.shortestTimeout, config.initialNodeConfig(id).ElectionMin)
+	}
 	for id := voters.Next(raft.None); id != raft.None; id = voters.Next(id) {
 		c.createNode(id, raft.Configuration{Voters: voters})
 	}
@@ -102,8 +110,20 @@ func newCluster(config Config, journal *trace.Journal) (*Cluster, error) {
 func (c *Cluster) createNode(id raft.NodeID, members raft.Configuration) {
 	nodeConfig := c.config.initialNodeConfig(id)
 	c.nodeConfigs[id] = &nodeConfig
-	c.nodes[id] = c.config.implementation().New(engine.Options{ID: id, Rules: nodeConfig.Rules, Configuration: members,
-		MinElectionTimeout: nodeConfig.toClusterTime(nodeConfig.ElectionMin), SlowDisk: c.config.Disk.Buffered})
+	options := c.nodeOptions(id)
+	options.Configuration = members
+	c.nodes[id] = c.config.implementation().New(options)
+}
+
+// nodeOptions returns the current options of the node id, except for its initial membership. The
+// node measures both timeouts on its own clock, so a clock that drifts too far still breaks a lease.
+func (c *Cluster) nodeOptions(id raft.NodeID) engine.Options {
+	n := c.nodeConfigs[id]
+	o := engine.Options{ID: id, Rules: n.Rules, MinElectionTimeout: n.toClusterTime(n.ElectionMin), SlowDisk: c.config.Disk.Buffered}
+	if c.shortestTimeout < n.ElectionMin {
+		o.LeaseTimeout = n.toClusterTime(c.shortestTimeout)
+	}
+	return o
 }
 
 // attachJournal makes the cluster record its future events in journal, which must end at the

@@ -54,7 +54,8 @@ func (c *Cluster) pauseState(id raft.NodeID) trace.PauseState {
 }
 
 // applyOverrides replaces a node's per-node settings. New timer durations take effect the next time
-// each timer restarts.
+// each timer restarts. If the shortest election timeout in the cluster changes, the other nodes
+// that use leases are reconfigured too.
 func (c *Cluster) applyOverrides(a Action) error {
 	nodeConfig := c.config.defaultNodeConfig()
 	if a.Overrides != nil {
@@ -67,12 +68,29 @@ func (c *Cluster) applyOverrides(a Action) error {
 		return fmt.Errorf("%s already has these settings", a.Node)
 	}
 	c.nodeConfigs[a.Node] = &nodeConfig
-	out := c.stepNode(a.Node, engine.Input{Kind: engine.Configure,
-		Settings: &engine.Options{Rules: nodeConfig.Rules, MinElectionTimeout: nodeConfig.toClusterTime(nodeConfig.ElectionMin)}})
-	if !c.up.Has(a.Node) {
+	before := c.shortestTimeout
+	c.shortestTimeout = c.config.Timers.ElectionMin
+	for _, n := range c.nodeConfigs[1 : c.size+1] {
+		c.shortestTimeout = min(c.shortestTimeout, n.ElectionMin)
+	}
+	cause := c.configureNode(a.Node, 0)
+	for id := raft.NodeID(1); int(id) <= c.size && c.shortestTimeout != before; id++ {
+		if id != a.Node && c.nodeConfigs[id].Rules.LeaseReads {
+			c.configureNode(id, cause)
+		}
+	}
+	return nil
+}
+
+// configureNode passes the node id its current options, and returns the sequence number of the
+// resulting event. cause is the event that made this necessary, or 0.
+func (c *Cluster) configureNode(id raft.NodeID, cause int) int {
+	options := c.nodeOptions(id)
+	out := c.stepNode(id, engine.Input{Kind: engine.Configure, Settings: &options})
+	if !c.up.Has(id) {
 		out.Election, out.Heartbeat = raft.Keep, raft.Keep
 	}
-	c.updateTimers(a.Node, out.Election, out.Heartbeat)
-	c.recordEvent(event{kind: trace.Configure, node: a.Node, extra: &eventExtra{notes: out.Notes, text: nodeConfig.describeOverrides(c.config)}})
-	return nil
+	c.updateTimers(id, out.Election, out.Heartbeat)
+	return c.recordEvent(event{kind: trace.Configure, node: id, cause: cause,
+		extra: &eventExtra{notes: out.Notes, text: c.nodeConfigs[id].describeOverrides(c.config)}})
 }

@@ -71,8 +71,10 @@ var versionDeltas = []versionDelta{{
 	schema:  trace.SchemaVersion{MessageFields: 25, Fields: trace.DiskDue, Notes: raft.NoteLeaveRequested, Responses: true},
 	revertRules: map[string]func(*raft.Rules){
 		"paper": func(r *raft.Rules) {
+			r.RetriesRPCs, r.DiscardsResponses = false, false
 		},
 		"production": func(r *raft.Rules) {
+			r.RetriesRPCs, r.DiscardsResponses = false, false
 		},
 		"raftengine": func(r *raft.Rules) {
 		},
@@ -81,6 +83,7 @@ var versionDeltas = []versionDelta{{
 	version: "4",
 	fixes: "" +
 		"A new node no longer reaches isolated nodes or the other side of a partition. " +
+		"A lease is bounded by the shortest election timeout, a membership change always gets a response and is not executed twice, and a single node takes automatic snapshots. " +
 		"",
 }}
 

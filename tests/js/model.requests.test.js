@@ -13,8 +13,10 @@ const SECOND_CLIENT_BASE = 1 << 24 // the base of C-2's request IDs
 /**
  * Returns a journal in which the first client's request is lost, redirected and finally answered, while C-2 sends a
  * request and abandons it.
+ * @param {Partial<import('../../static/js/model/schema.js').Message>} redirect  the response to the second attempt
+ * @param {boolean} resent  whether the client marks its retries as possibly applied
  */
-function journalWithRequests() {
+function journalWithRequests(redirect = { st: 'redirect', ld: 1 }, resent = false) {
   const journal = new Journal(2)
   /** @param {number} n @param {number} id @param {number} at @param {number} s @param {number} [f] @returns {Event} */
   const ask = (n, id, at, s, f = 16) => ({
@@ -22,7 +24,7 @@ function journalWithRequests() {
     k: 'ask',
     at,
     m: id,
-    new: [{ id, y: 'cq', f, o: at, s, x: 'add x 1' }],
+    new: [{ id, y: 'cq', f, o: at, s, x: 'add x 1', ...(resent && n > 1 && { rs: 1 }) }],
   })
   /**
    * @param {number} n
@@ -39,7 +41,7 @@ function journalWithRequests() {
     ask(1, 1, 1, 1),
     { n: 2, k: 'lose', at: 1, m: 1 },
     ask(3, 2, 2, 1),
-    ...answer(4, 3, { st: 'redirect', ld: 1 }),
+    ...answer(4, 3, redirect),
     ask(7, 4, 1, SECOND_CLIENT_BASE + 1, 17),
     { n: 8, k: 'forget', at: 1, by: 7, text: 'request C-2/1: add x 1' },
     ask(9, 5, 2, 1),
@@ -68,8 +70,16 @@ test('retries count as one request, and each client has its own requests', () =>
 test('a redirect ends a request unless the client retries automatically', () => {
   const journal = journalWithRequests()
   assert.equal(listClientRequests(journal, 5, 16, false)[0].ended, 0, 'no response has arrived yet')
-  assert.deepEqual(listClientRequests(journal, 6, 16, false)[0].response, 'redirect to N-1')
+  assert.deepEqual(listClientRequests(journal, 6, 16, false)[0].response, 'redirect to N-1 (outcome unknown)')
   assert.equal(listClientRequests(journal, 6, 16, true)[0].ended, 0)
+})
+
+test('a request is shown as not applied only if no other attempt can have been applied', () => {
+  /** @param {boolean} resent */
+  const response = resent =>
+    listClientRequests(journalWithRequests({ st: 'retry', na: 1 }, resent), 6, 16, false)[0].response
+  assert.equal(response(false), 'retry later (not applied, safe to retry)')
+  assert.equal(response(true), 'retry later (outcome unknown)')
 })
 
 test('a client’s menu acts on its latest request', () => {

@@ -151,6 +151,14 @@ export const CAPTION_TEMPLATES = {
     '{at} recognizes a duplicate request and returns the saved response without reapplying the command.',
   ],
   'no-session': [2, '{at} rejects the request because, without the client’s session, it cannot detect duplicates.'],
+  'already-acknowledged': [
+    2,
+    '{at} rejects the request because the client has acknowledged it and the saved response is gone.',
+  ],
+  'read-index-resent': [1, '{at} has received no read index, so it asks {n0} again.'],
+  'read-index-duplicate': [1],
+  'read-expired': [2, '{at} cannot reach a leader, so it gives up on the read and tells the client to retry.'],
+  'lease-bound': [2, '{at} now limits its leases to {0} ms, based on the shortest election timeout in the cluster.'],
   'session-expired': [1, '{at} expires {n0}’s session, which is the least recently used.'],
   registered: [1],
 

@@ -10,7 +10,8 @@
  * @property {number[]} sent  the events in which the request was sent, including retries
  * @property {number} ended  the event in which the client received a response or abandoned the request, or 0 while
  *   it is still waiting
- * @property {string} response  the text of the response, or '' if there is none
+ * @property {string} response  the text of the response, or '' if there is none. Unless the response is a result, the
+ *   text says whether the request was not applied or its outcome is unknown.
  * @property {boolean} succeeded  whether the response is a result, as opposed to a redirect, retry or rejection
  */
 import { isClient } from './types.js'
@@ -45,7 +46,11 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
       const request = all.get(response.s ?? 0)
       const willRetry = autoRetry && (response.st === 'redirect' || response.st === 'retry')
       if (!request || request.ended || willRetry) continue
-      Object.assign(request, { ended: seq, response: messageText(response), succeeded: response.st === 'result' })
+      const succeeded = response.st === 'result'
+      // A late response to an earlier attempt says nothing about a retry that the client has sent since.
+      const notApplied = response.na && !message(journal.event(request.sent[request.sent.length - 1]).m).rs
+      const outcome = succeeded ? '' : notApplied ? ' (not applied, safe to retry)' : ' (outcome unknown)'
+      Object.assign(request, { ended: seq, response: messageText(response) + outcome, succeeded })
     }
   }
   return [...all.values()]

@@ -38,6 +38,9 @@
  * @property {number} [os]  the position of a snapshot chunk, counted in keys; in the reply, the number of keys received
  * @property {number} [dn]  this is the last chunk
  * @property {number} [cf]  the heartbeat round that confirms leadership for reads
+ * @property {number} [na]  the request was not applied and is safe to retry; without this flag or a result, the outcome is unknown
+ * @property {number} [rs]  an earlier attempt of the request may have been applied
+ * @property {number} [ak]  the lowest request number for which the client still needs a response
  * @property {string} [sn]  the contents of the snapshot or chunk
  */
 
@@ -116,6 +119,9 @@ export const MESSAGE_FIELDS = {
   "os": "number",
   "dn": "flag",
   "cf": "number",
+  "na": "flag",
+  "rs": "flag",
+  "ak": "number",
   "sn": "text",
 }
 
@@ -135,8 +141,8 @@ export const MESSAGES = {
   "csr": {"name":"ChangeServersReply","section":"raftengine","family":"client","reply":true,"fields":[["x","server"],["dn","leaves","dn"],["ok","accepted"]],"forms":[{"when":"dn","spoken":"reply to a request to leave","whole":"ChangeServersReply: N-{x} {ok has left|stays}","words":["N-{x} {ok has left|stays}","{ok ✓|✗}"],"row":{"sent":"m_cr+{o} op-REMOVE n-mcpy://{x} ok-{ok True|False}","handled":"{f}+m_cr op-REMOVE n-mcpy://{x} ok-{ok True|False}"}},{"spoken":"reply to a request to join","whole":"ChangeServersReply: N-{x} {ok is accepted|is rejected}","words":["N-{x} {ok is accepted|is rejected}","{ok ✓|✗}"],"row":{"sent":"m_cr+{o} op-ADD n-mcpy://{x} ok-{ok True|False}","handled":"{f}+m_cr op-ADD n-mcpy://{x} ok-{ok True|False}"}}]},
   "ri": {"name":"ReadIndex","section":"diss. §6.4","family":"client","fields":[["t","term"],["s","serial number"]],"forms":[{"spoken":"ReadIndex request","whole":"ReadIndex t{t} for request {s}","words":["ReadIndex","Read?"],"more":"request {s}","row":{"sent":"r_i+{o} s-{s}","handled":"{f}+r_i s-{s}"}}]},
   "rir": {"name":"ReadIndexReply","section":"diss. §6.4","family":"client","reply":true,"fields":[["t","term"],["s","serial number"],["ok","leads"],["li","readIndex","ok"]],"forms":[{"when":"ok","spoken":"ReadIndex reply","whole":"ReadIndexReply t{t} for request {s} · index {li}","words":["✓ read at {li}","✓"],"row":{"sent":"r_ir+{o} s-{s} i-{li}","handled":"{f}+r_ir s-{s} i-{li}"}},{"spoken":"ReadIndex rejection","whole":"ReadIndexReply t{t} for request {s} · not the leader","words":["✗ no index","✗"],"more":"not the leader","row":{"sent":"r_ir+{o} s-{s} i-none","handled":"{f}+r_ir s-{s} i-none"}}]},
-  "cq": {"name":"ClientRequest","section":"§8","family":"client","fields":[["s","serial number"],["x","command"]],"forms":[{"spoken":"client request","whole":"{x}","words":["{x}","{x 24}","{x 16}","{x 11}","{x 7}","?"],"row":{"sent":"","handled":""}}]},
-  "ca": {"name":"ClientReply","section":"§8","family":"client","reply":true,"fields":[["t","term"],["s","serial number"],["st","status"],["ld","leader","st=redirect"],["x","result","st=result"],["x","reason","st=rejected"]],"forms":[{"when":"st=redirect","spoken":"client response","whole":"redirect to {ld}","words":["redirect to {ld}","try {ld}","↪"],"row":{"sent":"","handled":"CMD DONE","atSender":true}},{"when":"st=retry","spoken":"client response","whole":"retry","words":["retry later","retry","↻"],"row":{"sent":"","handled":"CMD DONE","atSender":true}},{"when":"st=rejected","spoken":"client response","whole":"rejected: {x}","words":["rejected: {x}","rejected: {x 24}","rejected","✗"],"row":{"sent":"","handled":"CMD DONE","atSender":true}},{"spoken":"client response","whole":"result: {x}","words":["{x}","{x 24}","{x 16}","{x 11}","{x 7}","="],"row":{"sent":"","handled":"CMD DONE","atSender":true}}]},
+  "cq": {"name":"ClientRequest","section":"§8","family":"client","fields":[["s","serial number"],["x","command"],["rs","may already be applied","rs"],["ak","first unacknowledged request","ak"]],"forms":[{"spoken":"client request","whole":"{x}","words":["{x}","{x 24}","{x 16}","{x 11}","{x 7}","?"],"row":{"sent":"","handled":""}}]},
+  "ca": {"name":"ClientReply","section":"§8","family":"client","reply":true,"fields":[["t","term"],["s","serial number"],["st","status"],["ld","leader","st=redirect"],["x","result","st=result"],["x","reason","st=rejected"],["na","not applied","na"]],"forms":[{"when":"st=redirect","spoken":"client response","whole":"redirect to {ld} · {na not applied, safe to retry|outcome unknown}","words":["redirect to {ld}","try {ld}","↪"],"more":"{na not applied, safe to retry|outcome unknown}","row":{"sent":"","handled":"CMD DONE","atSender":true}},{"when":"st=retry","spoken":"client response","whole":"retry · {na not applied, safe to retry|outcome unknown}","words":["retry later","retry","↻"],"more":"{na not applied, safe to retry|outcome unknown}","row":{"sent":"","handled":"CMD DONE","atSender":true}},{"when":"st=rejected","spoken":"client response","whole":"rejected: {x} · {na not applied, safe to retry|outcome unknown}","words":["rejected: {x}","rejected: {x 24}","rejected","✗"],"more":"{na not applied, safe to retry|outcome unknown}","row":{"sent":"","handled":"CMD DONE","atSender":true}},{"spoken":"client response","whole":"result: {x}","words":["{x}","{x 24}","{x 16}","{x 11}","{x 7}","="],"row":{"sent":"","handled":"CMD DONE","atSender":true}}]},
 }
 
 /** The kinds of log entry. `form` is the encoding in the journal, and `says` is a description. @type {{name: string, label: string, form: string, says: string}[]} */
@@ -378,6 +384,11 @@ export const NOTES = {
   "snapshot-rejected": {"text":"rejects the snapshot sent in term {0}, because it is not a follower in that term (its current term is {1})"},
   "registered": {"text":"opens a session for {n0}","section":"diss. §6.3"},
   "session-expired": {"text":"expires the session of {n0}, which was the least recently used, because the session limit is {1}","section":"diss. §6.3"},
+  "read-index-resent": {"text":"requests the read index from {n0} again, because it has received no reply","section":"§5.1"},
+  "read-index-duplicate": {"text":"is already confirming request {r0} for {n1}","section":"diss. §6.4","noEffect":true},
+  "read-expired": {"text":"gives up on request {r0} and tells the client to retry, because no leader has contacted it for an election timeout","section":"diss. §6.4"},
+  "lease-bound": {"text":"limits its leases to {0} ms, based on the shortest election timeout in the cluster","section":"diss. §6.4.1"},
+  "already-acknowledged": {"text":"does not apply request {r0}, because the client has acknowledged it and its cached response is gone","section":"diss. §6.3"},
   "no-session": {"text":"does not apply request {r0}, because without a session it cannot detect a duplicate","section":"diss. §6.3"},
   "deviation-votesOncePerTerm": {"text":"votesOncePerTerm is off: Raft would have rejected the request, because a node votes only once per term","section":"§5.2","departs":true},
   "deviation-voteComparesLogs": {"text":"voteComparesLogs is off: Raft would have rejected a candidate whose log is behind","section":"§5.4.1","departs":true},

@@ -1,0 +1,85 @@
+package sim
+
+import (
+	"slices"
+
+	"raftplay/raft"
+)
+
+// OpenRequests lists the requests of one client that have no final response yet, so that the client
+// may still retry them. It is sorted by request ID and excludes reads, which are safe to execute
+// again. The methods modify the list in place, so clone a list that is shared.
+type OpenRequests []openRequest
+
+type openRequest struct {
+	id       raft.RequestID
+	attempts int  // attempts counts the attempts that no node has reported as not applied.
+	answered bool // answered is true if a node has told the client to retry since the last attempt.
+	command  string
+}
+
+func (o OpenRequests) index(id raft.RequestID) int {
+	return slices.IndexFunc(o, func(r openRequest) bool { return r.id == id })
+}
+
+// Add records a new request. A client that was told to retry, and that sends the same command as a
+// new request instead, has given up on the earlier request.
+func (o *OpenRequests) Add(id raft.RequestID, command string) {
+	if !raft.IsRead(command) {
+		*o = slices.DeleteFunc(*o, func(r openRequest) bool { return r.answered && r.command == command })
+		*o = append(*o, openRequest{id: id, command: command})
+	}
+}
+
+// Send records an attempt to send the request id. It reports whether an earlier attempt may have
+// been applied.
+func (o OpenRequests) Send(id raft.RequestID) (resent bool) {
+	i := o.index(id)
+	if i < 0 {
+		return true
+	}
+	o[i].attempts, o[i].answered = o[i].attempts+1, false
+	return o[i].attempts > 1
+}
+
+// Receive records the response m.
+func (o *OpenRequests) Receive(m *raft.Message) {
+	if m.Status == raft.Result || m.Status == raft.Rejected {
+		o.remove(m.Serial)
+	} else if i := o.index(m.Serial); i >= 0 {
+		r := &(*o)[i]
+		if r.answered = true; m.NotApplied && r.attempts > 0 {
+			r.attempts--
+		}
+	}
+}
+
+func (o *OpenRequests) remove(id raft.RequestID) {
+	if i := o.index(id); i >= 0 {
+		*o = slices.Delete(*o, i, i+1)
+	}
+}
+
+// Ack returns the [raft.Message.Ack] field for an attempt to send the request id.
+func (o OpenRequests) Ack(id raft.RequestID) uint32 {
+	if len(o) > 0 {
+		id = min(id, o[0].id)
+	}
+	return id.Number()
+}
+
+// MixFingerprint mixes the state that determines future acknowledgments into the hash h.
+func (o OpenRequests) MixFingerprint(h uint64) uint64 {
+	for _, r := range o {
+		h = raft.Mix(h, uint64(r.id)<<1|boolToUint(r.answered))
+	}
+	return h
+}
+
+// OpenRequests returns a copy of the open requests of client.
+func (c *Cluster) OpenRequests(client raft.NodeID) OpenRequests {
+	return slices.Clone(c.clients.open[client-raft.Client])
+}
+
+// HeldRequests returns the requests whose responses are held for manual delivery.
+func (c *Cluster) HeldRequests() []raft.RequestID { return slices.Clone(c.clients.held) }
