@@ -177,8 +177,8 @@ func TestMessageSummaries(t *testing.T) {
 		"AppendEntriesReply t2 yes · match 5":                        {Type: AppendEntriesReply, Term: 2, OK: true, MatchIndex: 5},
 		"AppendEntriesReply t2 no · prev 4 · last 3":                 {Type: AppendEntriesReply, Term: 2, PrevLogIndex: 4, LastLogIndex: 3},
 		"AppendEntriesReply t2 no · prev 4 · last 4 · conflict 2/t1": {Type: AppendEntriesReply, Term: 2, PrevLogIndex: 4, LastLogIndex: 4, ConflictIndex: 2, ConflictTerm: 1},
-		"redirect to N-2":                                            {Type: ClientReply, Status: Redirect, Leader: 2},
-		"retry":                                                      {Type: ClientReply, Status: Retry},
+		"redirect to N-2 · outcome unknown":                          {Type: ClientReply, Status: Redirect, Leader: 2},
+		"retry · not applied, safe to retry":                         {Type: ClientReply, Status: Retry, NotApplied: true},
 		"result: {x} = 1":                                            {Type: ClientReply, Status: Result, Text: "{x} = 1"},
 	} {
 		expect(t, "message", m.Render(m.Form().Summary), want)

@@ -163,7 +163,7 @@ func overrideSettings(c *Config) map[string]*NodeSettings {
 }
 
 // SettingsOf returns settings that spell out every value of c, including every rule. It sets
-// Profile only if the rules exactly match a profile of the latest behavior version.
+// Profile only if the rules exactly match a profile of some behavior version.
 func SettingsOf(c Config) Settings {
 	s := Settings{
 		Nodes: &c.Nodes, Rules: RulesByName(c.Rules), Params: ParamsOf(c.Rules),
@@ -179,9 +179,11 @@ func SettingsOf(c Config) Settings {
 	if c.Implementation != nil {
 		s.Implementation = c.Implementation.Name()
 	}
-	for _, p := range LatestVersion().Profiles {
-		if p.Rules == c.Rules {
-			s.Profile = p.Name
+	for _, version := range BehaviorVersions {
+		for _, p := range version.Profiles {
+			if p.Rules == c.Rules {
+				s.Profile = p.Name
+			}
 		}
 	}
 	return s

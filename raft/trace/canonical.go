@@ -17,7 +17,7 @@ const (
 	tagMessage       = 3  // The tag is followed by the message ID.
 	tagChange        = 4  // The tag is followed by a field and its value.
 	tagPeer          = 5  // The tag is followed by a field, a peer and the value.
-	tagEntry         = 6  // The tag is followed by an entry's kind, term, request ID and command.
+	tagEntry         = 6  // The tag is followed by an entry's kind and acknowledgment, term, request ID and command.
 	tagWrite         = 7  // The tag is followed by a key and its value.
 	tagDelete        = 8  // The tag is followed by the deleted key.
 	tagCreated       = 9  // The tag is followed by a message's ID, parent, type and numbered fields.
@@ -147,7 +147,7 @@ func (c *canonicalEncoder) writeChanges(changes []Change) {
 
 func (c *canonicalEncoder) writeEntry(tag uint64, e *raft.Entry) {
 	c.uint(tag)
-	c.uint(uint64(e.Kind))
+	c.uint(uint64(e.Ack)<<8 | uint64(e.Kind)) // Sharing a number keeps the encoding of entries without an acknowledgment unchanged.
 	c.uint(uint64(e.Term))
 	c.uint(uint64(e.Serial))
 	c.string(e.Command)
