@@ -12,6 +12,9 @@ func (n *Node) handleClientRequest(m *Message) {
 		n.redirectClient(m.Serial, !m.Resent)
 		return
 	}
+	if m.Resent && n.Change.Request == m.Serial { // The response to the pending change will answer this attempt too.
+		n.Change.Resent = true
+	}
 	if n.isBlockedByTransfer() {
 		n.recordNote(NoteTransferring, uint64(n.TransferTarget))
 		n.respondToClient(m.Serial, Message{Status: Retry, NotApplied: !m.Resent})

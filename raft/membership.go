@@ -83,7 +83,6 @@ func (n *Node) changeMembership(m *Message, r membershipRequest) {
 		n.respondToClient(request, Message{Status: Retry, NotApplied: !m.Resent})
 	case inProgress && (n.Change.Request == request || from > n.CommitIndex && n.Log.Entry(from).Serial == request):
 		n.recordNote(NoteDuplicateChange, uint64(request))
-		n.Change.Resent = n.Change.Resent || m.Resent && n.Change.Request == request
 	case inProgress && n.Rules.OneChangeAtATime:
 		// "wait until previous configuration in log is committed" (diss. Figure 4.1)
 		n.recordNote(NoteChangeInProgress)
