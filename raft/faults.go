@@ -1,5 +1,11 @@
 package raft
 
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
 // This file implements the faults and interventions that come from outside the protocol: crash,
 // restart, disk wipe, manual edit, rule change and clock pause.
 
@@ -107,13 +113,57 @@ type Edit struct {
 
 // EditedEntry is a log entry that an [Edit] appends.
 type EditedEntry struct {
-	Term    Term   `json:"term"`
-	Command string `json:"command,omitempty"` // empty for a no-op
+	Term Term `json:"term"`
+	// Command is a client command, a configuration such as "servers N-1 N-2", or empty for a no-op.
+	Command string `json:"command,omitempty"`
 }
 
-// ApplyEdit applies a manual change to the node's state, bypassing the protocol.
+// configurationPrefix starts the command of an [EditedEntry] that holds a configuration.
+const configurationPrefix = "servers "
+
+// EditedConfiguration returns an entry of term t that holds the configuration c.
+func EditedConfiguration(t Term, c Configuration) EditedEntry {
+	return EditedEntry{Term: t, Command: configurationPrefix + c.String()}
+}
+
+// Entry returns the log entry that e describes.
+func (e EditedEntry) Entry() Entry {
+	if e.Command == "" {
+		return Entry{Term: e.Term, Kind: NoOpEntry}
+	}
+	if text, ok := strings.CutPrefix(e.Command, configurationPrefix); ok {
+		return Entry{Term: e.Term, Kind: ConfigurationEntry, Command: text}
+	}
+	return Entry{Term: e.Term, Command: e.Command}
+}
+
+// Validate checks the entry's command. The error describes the problem and the accepted syntax.
+func (e EditedEntry) Validate() error {
+	switch entry := e.Entry(); entry.Kind {
+	case CommandEntry:
+		return CheckCommand(e.Command)
+	case ConfigurationEntry:
+		if c := ConfigurationOf(entry); c.Voters == 0 || c.Voters&c.Learners != 0 || c.String() != entry.Command {
+			return fmt.Errorf("invalid configuration %.100q: list each node once and in order, as in \"servers N-1 N-2\" or \"servers N-1 N-2 learners N-3\"", e.Command)
+		}
+	case NoOpEntry:
+	}
+	return nil
+}
+
+// ApplyEdit applies a manual change to the node's state, bypassing the protocol. An edit that
+// appends a configuration also makes the node a follower without a leader, because its role and its
+// leader stem from the previous configuration.
 func (n *Node) ApplyEdit(e Edit) {
 	n.beginStep(n.now)
+	forcesConfiguration := slices.ContainsFunc(e.Append, func(e EditedEntry) bool { return e.Entry().Kind == ConfigurationEntry })
+	if forcesConfiguration {
+		n.becomeFollower(n.CurrentTerm, None)
+		n.Leader, n.out.Election = None, Restart
+		if !n.Rules.LeaseReads { // With lease reads, the node must keep refusing to vote until the lease expires.
+			n.ContactUntil = 0
+		}
+	}
 	if e.Term != nil {
 		n.CurrentTerm = *e.Term
 	}
@@ -124,11 +174,7 @@ func (n *Node) ApplyEdit(e Edit) {
 		n.Log.TruncateFrom(e.TruncateFrom)
 	}
 	for _, entry := range e.Append {
-		added := Entry{Term: entry.Term, Command: entry.Command}
-		if entry.Command == "" {
-			added.Kind = NoOpEntry
-		}
-		n.Log.Append(added)
+		n.Log.Append(entry.Entry())
 	}
 	n.reconfigure()
 	if e.Commit > 0 {
@@ -140,6 +186,11 @@ func (n *Node) ApplyEdit(e Edit) {
 	}
 	if len(n.writes) == 0 {
 		n.markPersisted()
+	}
+	if forcesConfiguration {
+		config, _ := n.Log.Configuration()
+		n.recordNote(NoteConfigurationForced, uint64(config.Voters))
+		return
 	}
 	n.recordNote(NoteEdited)
 }

@@ -34,13 +34,6 @@ func (n *Node) recordLearnerStatus(at Index, config Configuration) {
 	}
 }
 
-// noteLearnerChanges explains how the learners differ between the node's configuration and next.
-func (n *Node) noteLearnerChanges(next Configuration) {
-	if next.Learners != n.Configuration.Learners && next.Learners != 0 {
-		n.recordNote(NoteLearners, uint64(next.Learners))
-	}
-}
-
 // startReplicatingToLearners sends the log to each of the given learners that the leader does not
 // replicate to yet.
 func (n *Node) startReplicatingToLearners(learners NodeSet) {

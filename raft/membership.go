@@ -27,10 +27,11 @@ func (n *Node) reconfigure() {
 		return
 	case config.Old != 0:
 		n.recordNote(NoteJoint, uint64(config.Old), uint64(config.Voters))
+	case config.Learners != 0:
+		n.recordNote(NoteLearners, uint64(config.Voters), uint64(config.Learners))
 	default:
 		n.recordNote(NoteMembershipChanged, uint64(config.Voters))
 	}
-	n.noteLearnerChanges(config)
 	removed := n.Configuration.Members() &^ (config.Members() | n.Leaving)
 	n.Configuration = config
 	n.resetProgress(removed)

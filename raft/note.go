@@ -201,6 +201,9 @@ const (
 	NoteNotDemotable           NoteCode = 374
 	NoteAlreadyVoter           NoteCode = 375
 
+	// NoteConfigurationForced marks an edit that appends a configuration.
+	NoteConfigurationForced NoteCode = 376
+
 	// These notes describe disk writes and flushes.
 	NoteAwaitingFlush     NoteCode = 320
 	NoteNothingToFlush    NoteCode = 321
@@ -245,6 +248,7 @@ var NoteKinds = append([]NoteKind{
 	{NoteRestarted, "restarted", "restarts as a follower with term {0} and last index {1} from disk", "Figure 2", 0},
 	{NoteWiped, "wiped", "loses its disk, including its term, vote and log", "", 0},
 	{NoteEdited, "edited", "is edited manually, outside the protocol", "", 0},
+	{NoteConfigurationForced, "configuration-forced", "is forced into a configuration of {s0}, outside the protocol", "", 0},
 	{NoteHigherTerm, "higher-term", "sees term {0}, higher than its own term {1}, and becomes a follower in that term", "§5.1", 0},
 
 	{NoteNotAVoter, "not-a-voter", "is not a voter and does not start an election", "§6", NoEffect | Explains},
@@ -355,7 +359,7 @@ var NoteKinds = append([]NoteKind{
 	{NoteLeaderRemoved, "leader-removed", "steps down in term {0} after committing a configuration that excludes it", "diss. §4.2.2", Explains},
 	{NoteJointVotes, "joint-votes", "has {0} of {1} votes in the old configuration and {2} of {3} in the new one", "§6", 0},
 
-	{NoteLearners, "learners", "has a configuration that lists {s0} as non-voting", "diss. §4.2.1", Explains},
+	{NoteLearners, "learners", "switches to the latest configuration in its log: {s0} voting and {s1} non-voting", "diss. §4.2.1", Explains},
 	{NoteLearnerDoesNotCampaign, "learner-does-not-campaign", "is a learner and does not start an election", "diss. §4.2.1", NoEffect | Explains},
 	{NoteLeaderDemoted, "leader-demoted", "steps down in term {0} after committing a configuration that makes it a learner", "diss. §4.2.2", Explains},
 	{NoteNotALearner, "not-a-learner", "cannot promote {n0}, which is not in the configuration", "diss. §4.2.1", NoEffect | Explains},

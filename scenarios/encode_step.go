@@ -127,6 +127,8 @@ func formatStep(a sim.Action, s *trace.State) (string, error) {
 		add("mode", map[bool]string{true: "running", false: "manual"}[a.Running])
 	case sim.SetLinks:
 		keys = append(keys, formatNetwork(*a.Links))
+	case sim.ForceConfiguration:
+		add("nodes", "["+formatNodeSet(a.Nodes)+"]")
 	case sim.EditNode:
 		node()
 		keys = append(keys, formatEditKeys(a)...)

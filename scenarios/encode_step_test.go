@@ -18,6 +18,7 @@ func TestEveryActionHasAStep(t *testing.T) {
 		{Do: sim.Release, Message: 2}, {Do: sim.Duplicate, Message: 3}, {Do: sim.Reorder, Message: 4, After: 5},
 		{Do: sim.Send, Node: 1}, {Do: sim.Send, Node: 1, Count: 2}, {Do: sim.Timeout, Node: 1}, {Do: sim.Campaign, Node: 2},
 		{Do: sim.Heartbeat, Node: 3}, {Do: sim.Crash, Node: 1}, {Do: sim.Restart, Node: 1}, {Do: sim.Wipe, Node: 1},
+		{Do: sim.ForceConfiguration, Nodes: raft.SetOf(1, 3)},
 		{Do: sim.Request, Node: 1, Command: "get x"}, {Do: sim.Request, Node: 1, Command: `set a: "#b,{c}"`, Hold: sim.HoldBoth},
 		{Do: sim.Isolate, Node: 1}, {Do: sim.Isolate, Node: 1, Keep: true}, {Do: sim.Rejoin, Node: 1}, {Do: sim.Rejoin, Node: 1, Keep: true},
 		{Do: sim.Partition, Groups: []raft.NodeSet{raft.SetOf(1)}}, {Do: sim.Partition, Groups: []raft.NodeSet{raft.SetOf(1, 2), raft.SetOf(3)}, Keep: true},

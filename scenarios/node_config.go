@@ -134,7 +134,8 @@ func clientNames() []string {
 }
 
 // parseEditedEntries parses the entries that an edit step appends to a log: "2" or "2 no-op" for a
-// no-op of term 2, "2 set x 1" for a command, and {term: 2, count: 50} for several equal entries.
+// no-op of term 2, "2 set x 1" for a command, "2 servers N-1 N-2" for a configuration, and
+// {term: 2, count: 50} for several equal entries.
 func (s *scenarioReader) parseEditedEntries(v yamlValue) []raft.EditedEntry {
 	var out []raft.EditedEntry
 	s.forEachItem(v, func(item yamlValue) {
@@ -160,10 +161,8 @@ func (s *scenarioReader) parseEditedEntries(v yamlValue) []raft.EditedEntry {
 			s.addError(item.at, "invalid log entry %q (expected a term and an optional command, such as \"1\" or \"2 set x 1\")", text)
 			return
 		}
-		if command != "" {
-			if err := raft.CheckCommand(command); err != nil {
-				s.addError(item.at, "%s", err)
-			}
+		if err := (raft.EditedEntry{Command: command}).Validate(); err != nil {
+			s.addError(item.at, "%s", err)
 		}
 		out = append(out, raft.EditedEntry{Term: raft.Term(s.parseUint(yamlValue{at: item.at, kind: scalarKind, text: term}, 1, 1_000_000)), Command: command})
 	})

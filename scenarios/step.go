@@ -90,6 +90,7 @@ var stepSpecs = []stepSpec{
 	{name: "timers", action: sim.Action{Do: sim.SetTimers}, shorthand: "mode", keys: []string{"mode"}, required: []string{"mode"}},
 	{name: "network", action: sim.Action{Do: sim.SetLinks}, keys: []string{"latency", "lossPercent", "duplicatePercent", "reorder"}},
 	{name: "edit", action: sim.Action{Do: sim.EditNode}, keys: []string{"node", "term", "vote", "truncate", "append", "commit", "clear"}, required: []string{"node"}},
+	{name: "forceConfiguration", action: sim.Action{Do: sim.ForceConfiguration}, shorthand: "nodes", keys: []string{"nodes"}, required: []string{"nodes"}},
 	{name: "wait", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Timed}, shorthand: "ms", keys: []string{"ms"}, required: []string{"ms"}},
 	{name: "drain", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Drain}, keys: orderedPolicyKeys},
 	{name: "roundRobin", action: sim.Action{Do: sim.RunPolicy, Policy: sim.RoundRobin}, keys: orderedPolicyKeys},

@@ -142,6 +142,10 @@ var StepTemplates = []StepTemplate{
 
 	{"Membership and storage", "A client asks <node> to add the new node <new>", "request: {node: <node>, command: join <new>}", "joins membership member server"},
 	{"Membership and storage", "A client asks <node> to remove <other>", "request: {node: <node>, command: leave <other>}", "leaves membership member server"},
+	{"Membership and storage", "A client asks <node> to add the new node <new> as a learner", "request: {node: <node>, command: learner <new>}", "non-voter membership member server"},
+	{"Membership and storage", "A client asks <node> to promote the learner <other>", "request: {node: <node>, command: promote <other>}", "voter membership member server"},
+	{"Membership and storage", "A client asks <node> to demote <other> to a learner", "request: {node: <node>, command: demote <other>}", "non-voter membership member server"},
+	{"Membership and storage", "Force <node> into a cluster of its own", "forceConfiguration: [<node>]", "recover lost quorum survivor disaster membership"},
 	{"Membership and storage", "<node> asks to join the cluster (raftengine profile)", "join: <node>", "joins server membership"},
 	{"Membership and storage", "<node> asks to leave the cluster (raftengine profile)", "leave: <node>", "leaves server membership"},
 	{"Membership and storage", "<node> takes a snapshot", "compact: <node>", "compacts log compaction"},

@@ -167,7 +167,13 @@ func (w *diagramBuilder) addEvent(e *trace.Event) {
 			w.addClusterNote(map[bool]string{true: "timers start", false: "timers stop"}[v == 1])
 		}
 	case trace.Edit:
-		w.addNote(editNote, e.Node, strings.Join(append([]string{"edited manually, outside the protocol"}, describeChanges(e, &before)...), " · "))
+		text := "edited manually, outside the protocol"
+		for note := range e.Notes.All() {
+			if note.Code == raft.NoteConfigurationForced {
+				text = note.String()
+			}
+		}
+		w.addNote(editNote, e.Node, strings.Join(append([]string{text}, describeChanges(e, &before)...), " · "))
 	case trace.Timeout, trace.Heartbeat, trace.Handle, trace.StepDown, trace.Compact, trace.Transfer, trace.Flush, trace.MembershipRequest:
 		if isNode {
 			w.lastActiveEvent[e.Node] = e.Seq

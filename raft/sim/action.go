@@ -54,6 +54,9 @@ const (
 	Join          Verb = "join"      // Join makes Action.Node ask the leader Action.To to add it to the cluster. It needs the rule nodesRequestMembership.
 	Leave         Verb = "leave"     // Leave makes Action.Node ask the leader Action.To to remove it from the cluster. It needs the rule nodesRequestMembership.
 	Flush         Verb = "flush"     // Flush makes one unflushed write of Action.Node durable. Action.Count is the write's 1-based position, or 0 for the oldest.
+
+	// ForceConfiguration makes Action.Nodes the only voters by editing their logs, outside the protocol.
+	ForceConfiguration Verb = "force"
 )
 
 // Action is an external input to the cluster, such as a timeout, a message delivery or a crash. Do
@@ -79,7 +82,7 @@ type Action struct {
 	Edit    *raft.Edit     `json:"edit,omitempty"`
 	Clear   Queues         `json:"clear,omitempty"`
 	Policy  Policy         `json:"policy,omitempty"`
-	Nodes   raft.NodeSet   `json:"nodes,omitempty"` // Nodes limits a policy to these nodes' queues. Zero selects all nodes.
+	Nodes   raft.NodeSet   `json:"nodes,omitempty"` // Nodes limits a policy to these nodes' queues. Zero selects all nodes. For ForceConfiguration, Nodes holds the survivors.
 	Order   Order          `json:"order,omitempty"` // Order limits a policy to these nodes, and sets the order in which the Drain and RoundRobin policies visit them.
 	Until   *StopCondition `json:"until,omitempty"`
 	Count   int            `json:"count,omitempty"` // Count limits the number of moves that a policy makes, and 0 means no limit. The Send, Crash and Flush verbs document their own use of it.
@@ -237,6 +240,8 @@ func (a Action) Normalize() Action {
 		p.Links = a.Links
 	case EditNode:
 		p.Node, p.Edit, p.Clear = a.Node, normalizeEdit(a.Edit), a.Clear
+	case ForceConfiguration:
+		p.Nodes = a.Nodes
 	case BeginSection:
 		p.Title = a.Title
 	case RunPolicy:

@@ -56,6 +56,8 @@ func (c *Cluster) dispatchAction(a Action) error {
 		return c.applyToNode(a)
 	case Join, Leave:
 		return c.requestMembership(a)
+	case ForceConfiguration:
+		return c.forceConfiguration(a.Nodes)
 	case Abandon:
 		return c.abandonRequest(a)
 	case Isolate, Rejoin, Partition, Heal, CutLink, ReconnectLink:
@@ -92,6 +94,14 @@ func (c *Cluster) unknownMessageError(id trace.MessageID) error {
 func (c *Cluster) checkNodeID(id raft.NodeID) error {
 	if id < 1 || int(id) > c.size {
 		return fmt.Errorf("there is no node %d: the nodes are N-1 to N-%d", id, c.size)
+	}
+	return nil
+}
+
+// checkNodeIDs returns an error if the set contains a node that does not exist.
+func (c *Cluster) checkNodeIDs(nodes raft.NodeSet) error {
+	if unknown := nodes &^ raft.FirstNodes(c.size); unknown != 0 {
+		return c.checkNodeID(unknown.Next(raft.None))
 	}
 	return nil
 }
@@ -297,8 +307,8 @@ func (c *Cluster) crash(a Action) error {
 
 // editNode overwrites a node's state and empties its queues, bypassing the protocol.
 func (c *Cluster) editNode(a Action) error {
-	if impl := c.config.implementation(); !impl.Capabilities().Edits {
-		return fmt.Errorf("%s runs the implementation %s, whose state cannot be edited", a.Node, impl.Name())
+	if err := c.checkEditable(a.Node); err != nil {
+		return err
 	}
 	if a.Edit == nil && a.Clear == NoQueue {
 		return errors.New("the edit is empty: set a term or a vote, change the log, or clear a queue")
@@ -318,7 +328,7 @@ func (c *Cluster) editNode(a Action) error {
 	if err := c.validateLogEdit(a.Node, e); err != nil {
 		return fmt.Errorf("invalid log edit: %w", err)
 	}
-	c.stepAndRecord(a.Node, trace.Edit, engine.Input{Kind: engine.Edit, Edit: e})
+	c.applyEdit(a.Node, e)
 	c.clearQueues(a, c.seq)
 	return nil
 }
@@ -336,6 +346,23 @@ func (c *Cluster) clearQueues(a Action, seq int) {
 			c.discardMessage(queuePos{a.Node, false, 0}, trace.Drop, seq)
 		}
 	}
+}
+
+// checkEditable returns an error unless the implementation of the node id supports edits.
+func (c *Cluster) checkEditable(id raft.NodeID) error {
+	if impl := c.config.implementation(); !impl.Capabilities().Edits {
+		return fmt.Errorf("%s runs the implementation %s, whose state cannot be edited", id, impl.Name())
+	}
+	return nil
+}
+
+// applyEdit applies a valid edit to the node id and records it.
+func (c *Cluster) applyEdit(id raft.NodeID, e *raft.Edit) {
+	out := c.stepNode(id, engine.Input{Kind: engine.Edit, Edit: e})
+	if !c.up.Has(id) {
+		out.Election = raft.Keep // The timer starts when the node restarts.
+	}
+	c.processOutput(event{kind: trace.Edit, node: id}, out)
 }
 
 // MaxEditEntries is the maximum number of entries that one edit can append to a log.
@@ -370,8 +397,12 @@ func (c *Cluster) validateLogEdit(id raft.NodeID, e *raft.Edit) error {
 			return fmt.Errorf("an entry of term %d cannot be in the log of a node in term %d: set the node's term too", entry.Term, term)
 		case entry.Term < last:
 			return fmt.Errorf("an entry of term %d cannot follow an entry of term %d", entry.Term, last)
-		case entry.Command != "":
-			if err := raft.CheckCommand(entry.Command); err != nil {
+		}
+		if err := entry.Validate(); err != nil {
+			return err
+		}
+		if added := entry.Entry(); added.Kind == raft.ConfigurationEntry {
+			if err := c.checkNodeIDs(raft.ConfigurationOf(added).Members()); err != nil {
 				return err
 			}
 		}

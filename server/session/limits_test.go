@@ -112,7 +112,8 @@ func randomAction(r *rand.Rand, s *trace.State) sim.Action {
 	a := sim.Action{Do: []sim.Verb{sim.Deliver, sim.Deliver, sim.Deliver, sim.Send, sim.Drop, sim.Delay, sim.Release, sim.Duplicate, sim.Reorder, sim.Timeout,
 		sim.Campaign, sim.Heartbeat, sim.Request, sim.Request, sim.Crash, sim.Restart, sim.Restart, sim.Wipe, sim.Isolate, sim.Rejoin, sim.Partition, sim.Heal,
 		sim.CutLink, sim.ReconnectLink, sim.SetTimers, sim.SetLinks, sim.EditNode, sim.RunPolicy, sim.RunPolicy, sim.RunPolicy, sim.BeginSection,
-		sim.StepDown, sim.Retry, sim.Abandon, sim.Pause, sim.Resume, sim.Override, sim.Compact, sim.Transfer, sim.Flush, sim.Join, sim.Leave}[r.IntN(42)]}
+		sim.StepDown, sim.Retry, sim.Abandon, sim.Pause, sim.Resume, sim.Override, sim.Compact, sim.Transfer, sim.Flush, sim.Join, sim.Leave,
+		sim.ForceConfiguration}[r.IntN(43)]}
 	if a.Do == sim.RunPolicy && r.IntN(3) > 0 { // Most unbounded policies would use up the event limit.
 		return sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 1 + r.IntN(9)}
 	}

@@ -37,6 +37,7 @@ const TOOL_ELEMENTS = [
   'rp-compare-dialog',
   'rp-comparison',
   'rp-edit-state-dialog',
+  'rp-force-configuration-dialog',
   'rp-help-dialog',
   'rp-image-export-dialog',
   'rp-isolate-dialog',

@@ -64,6 +64,37 @@ chromiumTest('one membership change adds and removes several nodes', async openP
   await waitForHeader(app, 'N-3, left the cluster, term 1')
 })
 
+chromiumTest('a learner is added, promoted and demoted from the menus', async openPage => {
+  const app = await openPage()
+  await app.elect(1)
+  await changeMembership(app, 'Add a learner', 'N-4')
+  await app.button('Deliver all').click()
+  await waitForHeader(app, 'N-4, learner, term 1')
+  await app.waitForPending()
+  await app.chooseNodeAction(4, 'Inspect')
+  assert.match(await app.page.getByRole('tabpanel', { name: 'Node' }).innerText(), /learners\s+N-4/)
+  await app.chooseNodeAction(4, 'More', 'Promote to voter')
+  await app.button('Deliver all').click()
+  await waitForHeader(app, 'N-4, follower, term 1')
+  await app.waitForPending()
+  await app.chooseNodeAction(1, 'More', 'Demote to learner')
+  await app.button('Deliver all').click()
+  await waitForHeader(app, 'N-1, learner, term 1')
+})
+
+chromiumTest('a configuration is forced on the only surviving node', async openPage => {
+  const app = await openPage()
+  await app.elect(1)
+  for (const id of [1, 2]) await app.chooseNodeAction(id, 'Crash')
+  await app.chooseNodeAction(3, 'More', 'Force a new configuration…')
+  await app.dialog.getByLabel('N-2 (down)').waitFor()
+  await assertAccessible(app, 'force dialog')
+  await app.dialog.getByRole('button', { name: 'Force configuration' }).click()
+  await waitForHeader(app, 'N-3, follower, term 2')
+  await app.chooseNodeAction(3, 'Time out')
+  await app.diagram.getByRole('button', { name: /^N-3, leader, term 3/ }).waitFor()
+})
+
 chromiumTest('a snapshot replaces log entries and has an explanation', async openPage => {
   const app = await openPage()
   await app.elect(1)

@@ -370,6 +370,9 @@ func (g *generator) adminAction() sim.Action {
 	ask := func(command string) sim.Action {
 		return sim.Action{Do: sim.Request, Node: g.likelyLeader(), Command: command}
 	}
+	if g.chance(20) {
+		return g.learnerRequest()
+	}
 	switch g.IntN(9) {
 	case 0:
 		return ask("join " + next.String())

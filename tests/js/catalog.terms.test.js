@@ -56,7 +56,7 @@ const EXPECTED = {
   'joint consensus': ['joint-consensus', 'needsBothMajorities'],
   'leader election': ['first-election'],
   'leadership transfer': ['handing-over', 'transferCatchUp'],
-  learner: ['new-server', 'learnerCatchUp'],
+  learner: ['learners', 'new-server', 'learnerCatchUp'],
   lease: ['leases', 'lease-read'],
   linearizability: ['reads', 'stale-read'],
   linearizable: ['reads', 'follower-reads'],

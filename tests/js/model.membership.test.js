@@ -200,3 +200,26 @@ test('every entry and commit can be explained in a run with snapshots and member
     }
   }
 })
+
+test('a learner keeps its status under a new leader, and nodes that are forced out have left', async () => {
+  const { journal } = await playScenario(`title: Learners
+steps:
+  - timeout: N-1
+  - drain
+  - request: {node: N-1, command: learner N-4}
+  - drain
+  - request: {node: N-1, command: demote N-1}
+  - drain
+  - timeout: N-2
+  - drain
+  - forceConfiguration: [N-4]
+`)
+  /** @param {number} seq */
+  const statuses = seq =>
+    journal
+      .at(seq)
+      .nodes.slice(1)
+      .map(node => nonVoterStatus(journal, journal.at(seq), node))
+  assert.deepEqual(statuses(journal.length - 1), ['learner', '', '', 'learner'])
+  assert.deepEqual(statuses(journal.length), ['left the cluster', '', 'left the cluster', ''])
+})

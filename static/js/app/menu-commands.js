@@ -12,7 +12,7 @@ import { getVoterSets, newestLeader } from '../model/membership.js'
 /** @typedef {import('../model/pending.js').PendingMessage} PendingMessage */
 /** @typedef {import('../model/requests.js').ClientRequest} ClientRequest */
 /**
- * @typedef {'command'|'delay'|'edit-state'|'isolate'|'members'|'node-config'|'rejoin'} DialogName A dialog that collects more input before performing an action.
+ * @typedef {'command'|'delay'|'edit-state'|'force-configuration'|'isolate'|'members'|'node-config'|'rejoin'} DialogName A dialog that collects more input before performing an action.
  */
 /**
  * @typedef {object} MenuCommand
@@ -216,6 +216,7 @@ function advancedCommands(state, id, downReason) {
       disabledReason: node.up ? 'crash the node first' : '',
       action: { do: 'wipe', node: id },
     },
+    promoteOrDemoteCommand(state, id),
     removeNodeCommand(state, id),
     {
       label: 'Override settings…',
@@ -226,6 +227,7 @@ function advancedCommands(state, id, downReason) {
       separatorBefore: true,
     },
     { label: 'Edit state…', key: 'e', disabledReason: '', dialog: 'edit-state' },
+    { label: 'Force a new configuration…', key: '', disabledReason: '', dialog: 'force-configuration' },
   ]
 }
 
@@ -354,6 +356,43 @@ function currentVoters(state) {
   return leader ? nodeIdsInSet(getVoterSets(leader).reduce((all, voters) => all | voters, 0)) : []
 }
 
+/** @param {State} state @returns {number[]} the IDs of the learners according to the leader with the highest term */
+function currentLearners(state) {
+  const leader = newestLeader(state)
+  return leader ? nodeIdsInSet(leader.learners & ~leader.oldVoters) : []
+}
+
+/**
+ * Returns the command that asks the leader to promote a learner or to demote any other node (diss. §4.2.1).
+ * @param {State} state
+ * @param {number} id
+ * @returns {MenuCommand}
+ */
+function promoteOrDemoteCommand(state, id) {
+  const isLearner = currentLearners(state).includes(id)
+  return {
+    label: isLearner ? 'Promote to voter' : 'Demote to learner',
+    key: '',
+    disabledReason: explainFixedMembership(state, id, 'the last voter cannot be demoted'),
+    action: createLeaderRequester(state)(`${isLearner ? 'promote' : 'demote'} ${nodeName(id)}`),
+  }
+}
+
+/**
+ * Returns the reason why the leader cannot change a node's membership, or '' if it can.
+ * @param {State} state
+ * @param {number} id
+ * @param {string} lastVoterReason  The reason to return if the node is the only voter.
+ * @returns {string}
+ */
+function explainFixedMembership(state, id, lastVoterReason) {
+  if (!newestLeader(state)) return NO_LEADER_REASON
+  if (currentLearners(state).includes(id)) return ''
+  const voters = currentVoters(state)
+  if (!voters.includes(id)) return 'this node is not a member'
+  return voters.length === 1 ? lastVoterReason : ''
+}
+
 /**
  * Returns the command that asks the leader to remove a node from the cluster (§6).
  * @param {State} state
@@ -361,17 +400,10 @@ function currentVoters(state) {
  * @returns {MenuCommand}
  */
 function removeNodeCommand(state, id) {
-  const members = currentVoters(state)
   return {
     label: 'Remove from the cluster',
     key: 'r',
-    disabledReason: !newestLeader(state)
-      ? NO_LEADER_REASON
-      : !members.includes(id)
-        ? 'this node is not a member'
-        : members.length === 1
-          ? 'the last node cannot be removed'
-          : '',
+    disabledReason: explainFixedMembership(state, id, 'the last node cannot be removed'),
     action: createLeaderRequester(state)(`leave ${nodeName(id)}`),
   }
 }
@@ -386,34 +418,50 @@ function membershipCommand(state, client, maxNodes) {
   const members = currentVoters(state)
   const request = createLeaderRequester(state, client)
   const next = state.nodes.length
-  const nonVoters = state.nodes.slice(1).filter(({ id }) => !members.includes(id))
+  const learners = currentLearners(state)
+  const outsiders = state.nodes
+    .slice(1)
+    .map(({ id }) => id)
+    .filter(id => !members.includes(id) && !learners.includes(id))
+  const dispensableVoters = members.length > 1 ? members : []
+  /**
+   * Returns a submenu that sends the command `verb` for one of the nodes `ids`.
+   * @param {string} label @param {string} verb @param {number[]} ids @param {string} emptyReason
+   * @returns {MenuCommand}
+   */
+  const chooseNode = (label, verb, ids, emptyReason) => ({
+    label,
+    key: '',
+    disabledReason: ids.length ? '' : emptyReason,
+    submenu: ids.map(id => ({
+      label: nodeName(id),
+      key: '',
+      disabledReason: '',
+      note: id === next ? 'a new node' : '',
+      action: request(`${verb} ${nodeName(id)}`),
+    })),
+  })
+  const fullReason = `a cluster can have at most ${maxNodes} nodes`
   /** @type {MenuCommand[]} */
   const submenu = [
     {
       label: `Add ${nodeName(next)}`,
       key: '',
-      disabledReason: next > maxNodes ? `a cluster can have at most ${maxNodes} nodes` : '',
+      disabledReason: next > maxNodes ? fullReason : '',
       note: 'a new node',
       action: request(`join ${nodeName(next)}`),
     },
-    ...nonVoters.map(({ id }) => ({
+    ...outsiders.map(id => ({
       label: `Add ${nodeName(id)}`,
       key: '',
       disabledReason: '',
       note: 'an existing non-voting node',
       action: request(`join ${nodeName(id)}`),
     })),
-    {
-      label: 'Remove',
-      key: '',
-      disabledReason: members.length > 1 ? '' : 'the last node cannot be removed',
-      submenu: members.map(id => ({
-        label: nodeName(id),
-        key: '',
-        disabledReason: '',
-        action: request(`leave ${nodeName(id)}`),
-      })),
-    },
+    chooseNode('Remove', 'leave', [...dispensableVoters, ...learners], 'the last node cannot be removed'),
+    chooseNode('Add a learner', 'learner', next > maxNodes ? outsiders : [next, ...outsiders], fullReason),
+    chooseNode('Promote to voter', 'promote', learners, 'there are no learners'),
+    chooseNode('Demote to learner', 'demote', dispensableVoters, 'the last voter cannot be demoted'),
     { label: 'Choose members…', key: '', disabledReason: '', dialog: 'members' },
   ]
   return {

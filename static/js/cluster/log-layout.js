@@ -179,7 +179,7 @@ const classifyChange = ({ added, oldCommit, newCommit }, index) =>
  */
 
 /** The abbreviation of each non-voter status. @type {Record<string, string>} */
-const STATUS_LABELS = { 'catching up': 'new', 'new node': 'new', 'left the cluster': 'left' }
+const STATUS_LABELS = { 'catching up': 'new', 'new node': 'new', learner: 'learner', 'left the cluster': 'left' }
 /** The minimum table width at which status labels are shown, in em. */
 const MIN_WIDTH_FOR_STATUS = 34
 

@@ -21,6 +21,8 @@ const PREFERRED_ORDER = [
   'early-change',
   'joint-consensus',
   'removed-server',
+  'learners',
+  'force-new-cluster',
   'handing-over',
   'reads',
   'follower-reads',

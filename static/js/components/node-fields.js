@@ -96,6 +96,7 @@ export function renderNodeFields(app, node, before) {
         renderFollowerIndexes(/** @type {'next'|'match'} */ (index), node, before, state.nodes.length),
       ),
     renderField('membership', describeMembership(node), describeMembership(before)),
+    optionalField('learners', ({ learners }) => formatNodeSet(learners)),
     optionalField('catching up', ({ joining }) => formatNodeSet(joining)),
     optionalField('transferring to', ({ target }) => target && nodeName(target)),
     node.lease > now && renderField('lease', `expires in ${node.lease - now} ms`, '', ''),

@@ -46,7 +46,7 @@ class NodePanel extends Component {
       this.#renderHeader(node),
       node.own && h('p', { class: 'note small' }, `Custom settings: ${formatOverrides(node.own)}.`),
       nonVoterStatus(branch.journal, state, node) === 'left the cluster' &&
-        ((node.voters | node.oldVoters) & (1 << id)) !== 0 &&
+        ((node.voters | node.oldVoters | node.learners) & (1 << id)) !== 0 &&
         h(
           'p',
           { class: 'note small' },

@@ -13,6 +13,7 @@
  *   with its position. `fullText` is the unabbreviated text.
  */
 
+import { isForcedConfiguration } from '../model/membership.js'
 import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
 import { throwUnknownKind } from '../model/event-kinds.js'
 import { changedValue } from '../model/state.js'
@@ -75,6 +76,8 @@ function buildActionTags(e) {
     case 'wipe':
       return makeTag('edit', 'disk wiped', 'wiped', '×')
     case 'edit':
+      if (isForcedConfiguration(e))
+        return makeTag('edit', 'forced configuration (outside Raft)', 'forced configuration', 'forced', '✎')
       return makeTag('edit', 'manual edit (outside Raft)', 'manual edit', 'edited', '✎')
     case 'start':
       return makeTag('plain', 'cluster starts', 'start', '·')

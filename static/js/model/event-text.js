@@ -4,6 +4,7 @@
  * @typedef {import('./types.js').Event} Event
  * @typedef {import('./journal.js').Journal} Journal
  */
+import { isForcedConfiguration } from './membership.js'
 import { CLIENT, CLOCK_FROZEN, HOLDING, isClient } from './types.js'
 import { throwUnknownKind } from './event-kinds.js'
 import { changedValue } from './state.js'
@@ -87,7 +88,7 @@ export function describeEvent(e, journal) {
     case 'network':
       return describeNetworkEvent(e, journal)
     case 'edit':
-      return `${at} is edited manually`
+      return isForcedConfiguration(e) ? `${at} is forced into a new configuration` : `${at} is edited manually`
     case 'clock':
       return describeClockEvent(e)
     case 'stepdown':

@@ -162,8 +162,14 @@ export const GLOSSARY = [
     name: 'learner',
     aliases: ['learners', 'catching up'],
     definition:
-      'A new node that receives log entries but does not vote or count toward a majority. It becomes a voter only after it has caught up, so that it cannot stall commits.',
+      'A node that receives log entries but does not vote or count toward a majority. It can remain a learner, or be promoted to voter once it has caught up, so that it cannot stall commits.',
     section: 'diss. §4.2.1',
+  },
+  {
+    name: 'forced configuration',
+    definition:
+      'A configuration that an operator imposes on the surviving nodes after the majority is lost. It is outside the protocol, so committed entries can be lost, and the old majority can return and elect a second leader.',
+    section: 'not in the paper',
   },
   {
     name: 'session',

@@ -14,7 +14,10 @@
  * @property {number} releasedAt  the last event that released the message after it was delayed or held
  * @property {number} ended  the event in which the message was handled, lost or dropped
  * @property {'handle'|'lose'|'drop'|''} outcome
+ *
+ * @typedef {{seq: number, term: number, set: number, learners: number, forced: boolean}} Membership
  */
+import { isForcedConfiguration } from './membership.js'
 import { applyEvent, cloneState, newState } from './state.js'
 import { LEADER } from './types.js'
 
@@ -34,7 +37,7 @@ export class Journal {
   /**
    * The history of the cluster's membership, according to the leader with the highest term. Each element takes
    * effect at event `seq`.
-   * @type {{seq: number, term: number, set: number}[]}
+   * @type {Membership[]}
    */
   #membershipHistory
 
@@ -45,7 +48,7 @@ export class Journal {
   constructor(nodes) {
     this.#initialNodeCount = nodes
     this.#latestState = newState(nodes)
-    this.#membershipHistory = [{ seq: 0, term: 0, set: 2 ** (nodes + 1) - 2 }]
+    this.#membershipHistory = [{ seq: 0, term: 0, set: 2 ** (nodes + 1) - 2, learners: 0, forced: false }]
   }
 
   /** The number of nodes at the start of the run. */
@@ -114,20 +117,23 @@ export class Journal {
   }
 
   /**
-   * Adds to the membership history if the event changed the voters or the term of the leader with the highest term.
+   * Adds to the membership history if the event forced a configuration, or changed the configuration or the term of the
+   * leader with the highest term.
    * @param {Event} e  the event that was just appended
    */
   #trackMembership(e) {
     const node = this.#latestState.nodes[e.at ?? 0]
-    const { term, set } = this.#membershipHistory[this.#membershipHistory.length - 1]
-    if (node?.role !== LEADER || node.term < term) return
+    const { term, set, learners } = this.#membershipHistory[this.#membershipHistory.length - 1]
+    const forced = isForcedConfiguration(e)
+    if (!forced && (node?.role !== LEADER || node.term < term)) return
     const members = node.voters | node.oldVoters
-    if (members !== set || node.term > term) this.#membershipHistory.push({ seq: e.n, term: node.term, set: members })
+    if (members !== set || node.learners !== learners || node.term > term)
+      this.#membershipHistory.push({ seq: e.n, term: node.term, set: members, learners: node.learners, forced })
   }
 
   /**
-   * Returns the cluster's membership over a range of events. Each `set` is a bitset in which bit i represents node
-   * i.
+   * Returns the cluster's membership over a range of events. The voters in `set` and the `learners` are bitsets in
+   * which bit i represents node i. `forced` marks a configuration that was imposed outside the protocol.
    * @param {number} from  the first event of the range @param {number} [to]  the last event of the range
    * @returns {{seq: number, term: number, set: number}[]} the membership at `from`, followed by every change
    *   through `to`

@@ -38,24 +38,32 @@ export function isQuorum(node, set) {
 export const newestLeader = state =>
   state.nodes.filter(node => node.up && node.role === LEADER).sort((a, b) => b.term - a.term)[0]
 
+/** @param {import('./types.js').Event} e @returns {boolean} whether the event forces a configuration on its node */
+export const isForcedConfiguration = e => e.why?.some(([name]) => name === 'configuration-forced') ?? false
+
 /**
  * Returns the status of a follower that is not a voter.
  * @param {import('./journal.js').Journal} journal @param {State} state  the cluster state at some event of
  *   `journal` @param {NodeState} node
- * @returns {''|'catching up'|'new node'|'left the cluster'} the status, or '' if the node is a voter or not a
+ * @returns {''|'catching up'|'learner'|'new node'|'left the cluster'} the status, or '' if the node is a voter or not a
  *   follower
  */
 export function nonVoterStatus(journal, state, { id, role }) {
   const bit = 1 << id
-  if (role !== FOLLOWER || journal.membershipHistory(state.n)[0].set & bit) return ''
+  const [current] = journal.membershipHistory(state.n)
+  if (role !== FOLLOWER || current.set & bit) return ''
   if (state.nodes.some(node => node.joining & bit)) return 'catching up'
+  if (current.learners & bit) return 'learner'
   const sets = journal.membershipHistory(0, state.n)
+  /** @param {typeof current} membership */
+  const hasNode = ({ set, learners }) => (set | learners) & bit
   /**
-   * Reports whether a membership change removed the node. If the term also changed, the node was never a member,
-   * because a new leader overwrote the entry that added it.
+   * Reports whether a membership change removed the node. If the term also changed and the change was not forced, the
+   * node was never a member, because a new leader overwrote the entry that added it.
    * @param {typeof sets[number]} membership
    * @param {number} i
    */
-  const removesNode = ({ set, term }, i) => !(set & bit) && sets[i - 1]?.term === term && sets[i - 1].set & bit
+  const removesNode = (membership, i) =>
+    i > 0 && !hasNode(membership) && hasNode(sets[i - 1]) && (membership.forced || sets[i - 1].term === membership.term)
   return sets.some(removesNode) ? 'left the cluster' : 'new node'
 }

@@ -13,6 +13,7 @@ import { commandOf } from './entries.js'
 import { eventSentence } from './event-text.js'
 import { capitalize, deviationTexts } from './format.js'
 import { electionTallies, replicationTallies } from './majorities.js'
+import { isForcedConfiguration } from './membership.js'
 import { formatList, nodeName, nodeNames } from './names.js'
 import { NOTES } from './schema.js'
 import { changedValue, linkStatus } from './state.js'
@@ -149,6 +150,7 @@ function explainEntry(journal, node, index, seq) {
       : `${at} applied the entry and then compacted it into a snapshot (§7)`
   if (m?.y === 'ae') return `${leader} replicated the entry to ${at} (§5.3)`
   const entry = log.at(index)
+  if (isForcedConfiguration(e)) return `a new configuration was forced on ${at}, outside the protocol`
   if (e.k === 'edit' || !entry) return `${at} was edited manually`
   if (entry.length === 1) return `${at} was elected, and a new leader begins its term by appending a no-op entry (§8)`
   if (!commandOf(entry))
@@ -272,6 +274,9 @@ const NOTE_RATIONALES = {
   'next-index-lowered': 'the leader must find the last entry on which the two logs agree (§5.3)',
   'nothing-committed-yet':
     'uncommitted membership changes from different leaders could create two disjoint majorities (diss. §4.1)',
+  'learner-does-not-campaign':
+    'a learner only receives the log, and must be promoted before it can lead (diss. §4.2.1)',
+  'leader-demoted': 'a leader that is no longer a voter leads only until that change is committed (diss. §4.2.2)',
   'last-voter': 'a cluster needs at least one voter to make decisions (§6)',
   matched: '{from} has replied, and the leader tracks acknowledgments to decide when an entry is committed (§5.3)',
   'already-matched': 'the reply only confirms entries that {from} has acknowledged before',

@@ -14,6 +14,9 @@ class MembersDialog extends Dialog {
   /** The node IDs in the leader's latest configuration. @type {number[]} */
   members = []
 
+  /** The learners in the leader's latest configuration, as a bitset. */
+  learners = 0
+
   /** The node IDs that the user selected for the new configuration. @type {number[]} */
   selected = []
 
@@ -22,6 +25,7 @@ class MembersDialog extends Dialog {
     const leader = state && newestLeader(state)
     this.leader = leader?.id ?? 0
     this.members = leader ? nodeIdsInSet(getVoterSets(leader).at(-1) ?? 0) : []
+    this.learners = leader?.learners ?? 0
     this.selected = this.members
     super.connectedCallback()
   }
@@ -65,7 +69,11 @@ class MembersDialog extends Dialog {
               '.checked': this.selected.includes(id),
               onchange: () => this.#toggle(id),
             }),
-            id === count ? `${nodeName(id)} (new)` : nodeName(id),
+            id === count
+              ? `${nodeName(id)} (new)`
+              : this.learners & (1 << id)
+                ? `${nodeName(id)} (learner)`
+                : nodeName(id),
           ),
         ),
       ),
