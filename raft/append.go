@@ -25,6 +25,10 @@ func (n *Node) handleAppendEntries(m *Message) {
 		return
 	}
 
+	if n.raftengineIgnoreDuplicate(m) {
+		return
+	}
+
 	// Steps 3 and 4 of AppendEntries in Figure 2: delete conflicting entries and append the new
 	// ones.
 	n.appendNewEntries(m)
@@ -42,9 +46,14 @@ func (n *Node) handleAppendEntries(m *Message) {
 	}
 	n.applyCommitted()
 
+	n.acceptAppend(m, lastNew)
+}
+
+// acceptAppend replies true to the AppendEntries m. The log matches the leader's through the index
+// matched.
+func (n *Node) acceptAppend(m *Message, matched Index) {
 	// Report only the prefix that is known to match the leader's log, which can be shorter than
 	// this node's log (Figure 2, §5.3).
-	matched := lastNew
 	if !n.Rules.ReportsMatchedOnly {
 		matched = n.Log.LastIndex()
 	}
@@ -59,6 +68,9 @@ func (n *Node) followSender(m *Message) bool {
 	if n.Role == Leader {
 		// Two leaders can meet in one term only if Election Safety is already broken (§5.2).
 		n.recordNote(NoteAppendToLeader, uint64(m.From), uint64(m.Term))
+		return false
+	}
+	if n.raftengineStopBeforeFollowing() {
 		return false
 	}
 	// A candidate that hears from the leader of its term becomes a follower (§5.2).

@@ -84,6 +84,11 @@ func (n *Node) Fingerprint() uint64 {
 	if p := &n.membershipRequestState; *p != (membershipRequestState{}) || n.snapshotDeferred {
 		h = Mix(h, uint64(p.requester)<<3|bit(p.leaving)<<2|bit(p.stopped)<<1|bit(n.snapshotDeferred))
 	}
+	if n.keptProgress != nil {
+		for _, p := range n.keptProgress {
+			h = Mix(Mix(h, uint64(p.NextIndex)), uint64(p.MatchIndex))
+		}
+	}
 	if s.Role == Leader {
 		h = s.leaderDigest(h)
 		for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {

@@ -192,7 +192,9 @@ func (n *Node) handleRequestVote(m *Message) {
 		}
 		return
 	}
-	n.maybeStepDown(m)
+	if n.maybeStepDown(m); n.raftengineHasStopped() {
+		return
+	}
 	reply := Message{Type: RequestVoteReply, To: m.From, Term: n.CurrentTerm}
 	switch {
 	case m.Term < n.CurrentTerm: // 1. Reply false if term < currentTerm (§5.1)
@@ -200,6 +202,8 @@ func (n *Node) handleRequestVote(m *Message) {
 	case n.VotedFor != None && (n.VotedFor != m.From || n.raftengineRejectsRepeatVote()) && n.Rules.VotesOncePerTerm:
 		// "at most one candidate in a given term, on a first-come-first-served basis" (§5.2)
 		n.recordNote(NoteAlreadyVoted, uint64(n.VotedFor), uint64(n.CurrentTerm))
+	case n.raftengineWithholdsVote():
+		n.recordNote(NoteVoteNotFollower, uint64(n.CurrentTerm))
 	case !n.isUpToDate(m):
 		n.noteLogComparison(NoteVoteLogBehind, m)
 	default: // 2. votedFor is null or candidateId, and the log is up to date (§5.2, §5.4)
@@ -255,6 +259,7 @@ func (n *Node) becomeLeader() {
 	for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
 		n.Progress[id], n.Replication[id] = Progress{NextIndex: n.Log.LastIndex() + 1}, ReplicationState{}
 	}
+	n.raftengineRestoreProgress()
 	if n.Rules.LeaderNoOp {
 		n.propose(Entry{Term: n.CurrentTerm, Kind: NoOpEntry})
 		return

@@ -19,7 +19,7 @@ func (n *Node) Configure(now int64, o Options) {
 		switch {
 		case rules.CheckQuorum:
 			n.out.Election = Restart
-		case n.TransferTarget == None: // During a leadership transfer, the timer keeps running so that it can abort the transfer.
+		case n.TransferTarget == None && !n.raftengineHasLoadingDeadline(): // During a leadership transfer, the timer keeps running so that it can abort the transfer.
 			n.out.Election = Stop
 		}
 	}
@@ -70,7 +70,7 @@ func (n *Node) Crash(flushed int) {
 	disk.CommitIndex, disk.LastApplied = max(snapshot.LastIndex, n.raftenginePersistedCommit()), snapshot.LastIndex
 	n.State, n.StateMachine, n.incomingSnapshot = State{Visible: disk}, snapshot.StateMachine.Clone(), Snapshot{}
 	n.reads, n.StateMachine.responsesEvicted = nil, true
-	n.membershipRequestState, n.snapshotDeferred = membershipRequestState{}, false
+	n.membershipRequestState, n.snapshotDeferred, n.keptProgress = membershipRequestState{}, false, nil
 	n.Configuration = n.activeConfiguration()
 	n.markPersisted()
 	n.out.Election, n.out.Heartbeat = Stop, Stop

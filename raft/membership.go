@@ -33,6 +33,7 @@ func (n *Node) reconfigure() {
 		n.recordNote(NoteMembershipChanged, uint64(config.Voters))
 	}
 	removed := n.Configuration.Members() &^ (config.Members() | n.Leaving)
+	n.raftengineCancelLeave(config)
 	n.Configuration = config
 	n.resetProgress(removed)
 }

@@ -86,6 +86,7 @@ const (
 	Keep TimerOp = iota
 	Restart
 	Stop
+	RestartMax // RestartMax restarts the election timer with the maximum election timeout instead of a random one.
 )
 
 // Output holds the effects that a node requests after an input, and the notes that explain its
@@ -96,7 +97,7 @@ type Output struct {
 	Election  TimerOp
 	Heartbeat TimerOp
 	Role      Role // the node's role after the input
-	ShutDown  bool // the node has shut down for good, and messages to it are dropped
+	ShutDown  bool // the node has shut down, and messages to it have no effect
 }
 
 // Options configures a new node.
@@ -129,9 +130,10 @@ type Node struct {
 	learnerSince Index
 
 	membershipRequestState
-	snapshotDeferred   bool          // snapshotDeferred is true if the node will take a snapshot after it has transferred leadership (rule onlyFollowersSnapshot).
-	incomingSnapshot   Snapshot      // snapshot chunks received so far
-	reads              []pendingRead // pending reads, oldest first
+	keptProgress       *[MaxNodes + 1]Progress // keptProgress is the node's Progress when it last stepped down as leader, or nil (rule keepsProgress). Clones share it.
+	snapshotDeferred   bool                    // snapshotDeferred is true if the node will take a snapshot after it has transferred leadership (rule onlyFollowersSnapshot).
+	incomingSnapshot   Snapshot                // snapshot chunks received so far
+	reads              []pendingRead           // pending reads, oldest first
 	slowDisk           bool
 	disk               persistentState // state that survives a crash; used only with a slow disk
 	writes             []pendingWrite  // unflushed writes, oldest first
@@ -199,7 +201,7 @@ func (n *Node) ActiveTimers() (election, heartbeat bool) {
 	if n.stopped {
 		return false, false
 	}
-	return !isLeader && n.needsElectionTimer() || isLeader && (n.Rules.CheckQuorum || n.TransferTarget != None), isLeader
+	return !isLeader && n.needsElectionTimer() || isLeader && (n.Rules.CheckQuorum || n.TransferTarget != None || n.raftengineHasLoadingDeadline()), isLeader
 }
 
 // canCampaign reports whether the node may start an election.
@@ -214,6 +216,9 @@ func (n *Node) needsElectionTimer() bool {
 // Receive handles one message at the virtual time now, in milliseconds.
 func (n *Node) Receive(now int64, m *Message) {
 	n.beginStep(now)
+	if n.raftengineIgnoreAfterShutdown() {
+		return
+	}
 	messageHandlers[m.Type](n, m)
 }
 
@@ -242,6 +247,9 @@ var messageHandlers = [maxMessageType + 1]func(*Node, *Message){
 func (n *Node) ElectionTimeout(now int64) {
 	n.beginStep(now)
 	if n.Role == Leader {
+		if n.raftengineExpireLoadingRound() {
+			return
+		}
 		if n.TransferTarget != None {
 			if n.abortTransfer(); !n.Rules.CheckQuorum {
 				return
@@ -406,6 +414,7 @@ func (n *Node) becomeFollower(t Term, leader NodeID) {
 func (n *Node) resetRoleState() {
 	n.Granted, n.Rejected, n.Forced, n.Votes = 0, 0, false, 0
 	if n.Role == Leader {
+		n.raftengineEndLeadership()
 		n.Leader, n.Active, n.Progress, n.Replication = None, 0, [MaxNodes + 1]Progress{}, [MaxNodes + 1]ReplicationState{}
 		n.Change, n.Joining, n.Leaving = PendingMembershipChange{}, 0, 0
 		n.TransferTarget, n.TimeoutNowSent, n.LeaseRevoked = None, false, false

@@ -227,6 +227,15 @@ const (
 	NoteTargetReplied       NoteCode = 347
 	NoteSnapshotRejected    NoteCode = 348
 
+	// These notes describe variants of the raftengine library.
+	NoteVoteNotFollower      NoteCode = 450
+	NoteDuplicateAppend      NoteCode = 451
+	NoteProgressKept         NoteCode = 452
+	NoteEntryRetried         NoteCode = 453
+	NoteIgnoredAfterShutdown NoteCode = 454
+	NoteLoadingTimedOut      NoteCode = 455
+	NoteMatchIndexLowered    NoteCode = 456
+
 	// These notes describe client sessions.
 	NoteRegistered     NoteCode = 330
 	NoteSessionExpired NoteCode = 331
@@ -405,6 +414,13 @@ var NoteKinds = append([]NoteKind{
 	{NoteStops, "stops", "shuts down and no longer participates in the cluster", "", Explains},
 	{NoteTimeoutNowMismatch, "timeout-now-mismatch", "ignores TimeoutNow, because the leader expects its log to end at {0}/t{1} but it ends at {2}/t{3}", "", NoEffect | Explains},
 	{NoteTargetReplied, "target-replied", "learns that {n0} is starting an election", "", NoEffect | Explains},
+	{NoteVoteNotFollower, "vote-not-follower", "vote rejected: it is a candidate or leader in term {0}, and only followers vote", "", Explains},
+	{NoteDuplicateAppend, "duplicate-append", "already has entry {0} and ignores the rest of the request, including its commit index", "", Explains},
+	{NoteProgressKept, "progress-kept", "keeps nextIndex and matchIndex from its previous term as leader", "", Explains},
+	{NoteEntryRetried, "entry-retried", "retries {n0} from entry {1} and sets nextIndex to {2}", "", 0},
+	{NoteIgnoredAfterShutdown, "ignored-after-shutdown", "has shut down and ignores the message", "", NoEffect | Explains},
+	{NoteLoadingTimedOut, "loading-timed-out", "stops waiting for {n0} to complete catch-up round {1}", "", Explains},
+	{NoteMatchIndexLowered, "match-index-lowered", "lowers matchIndex for {n0} to {1}, the index in the reply", "", Explains},
 	{NoteSnapshotRejected, "snapshot-rejected", "rejects the snapshot sent in term {0}, because it is not a follower in that term (its current term is {1})", "", Explains},
 
 	{NoteRegistered, "registered", "opens a session for {n0}", "diss. §6.3", 0},

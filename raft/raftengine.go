@@ -32,6 +32,72 @@ func (n *Node) raftengineDefersCommit(m *Message) bool {
 	return n.Rules.CommitsWholeMessages && m.LeaderCommit < m.PrevLogIndex+Index(len(m.Entries))
 }
 
+// raftengineIgnoreDuplicate acknowledges m without processing it if the log already has the first
+// of its entries.
+func (n *Node) raftengineIgnoreDuplicate(m *Message) (handled bool) {
+	if !n.Rules.IgnoresDuplicateAppend || len(m.Entries) == 0 {
+		return false
+	}
+	first := m.PrevLogIndex + 1
+	if t, known := n.Log.Term(first); !known || t != m.Entries[0].Term {
+		return false
+	}
+	n.recordNote(NoteDuplicateAppend, uint64(first))
+	n.acceptAppend(m, first)
+	return true
+}
+
+// raftengineSendsEarly reports whether the leader sends the new entry at index at to a follower
+// because the follower's nextIndex is at least that index.
+func (n *Node) raftengineSendsEarly(to NodeID, at Index) bool {
+	return n.Rules.OptimisticNextIndex && n.Progress[to].NextIndex >= at
+}
+
+// raftengineHandleAccepted handles a successful AppendEntries. The leader tries to commit only if
+// nextIndex is past the end of its log. Unless the follower has also acknowledged the last entry,
+// the leader sends the entries after matchIndex, even if there are none.
+func (n *Node) raftengineHandleAccepted(m *Message) (handled bool) {
+	if !n.Rules.OptimisticNextIndex {
+		return false
+	}
+	p, s := &n.Progress[m.From], &n.Replication[m.From]
+	note := NoteMatched
+	if m.MatchIndex == p.MatchIndex {
+		note = NoteAlreadyMatched
+	} else if m.MatchIndex < p.MatchIndex {
+		note = NoteMatchIndexLowered
+	}
+	n.recordNote(note, uint64(m.From), uint64(m.MatchIndex))
+	p.MatchIndex, s.Probing = m.MatchIndex, false
+	if p.NextIndex == m.MatchIndex {
+		p.NextIndex++
+	}
+	if n.Joining.Has(m.From) {
+		n.checkCatchUp()
+	}
+	sentAll := p.NextIndex > n.Log.LastIndex()
+	if sentAll {
+		n.advanceCommit()
+	}
+	if n.Role != Leader || !n.peers().Has(m.From) { // The leader or the follower is no longer in the cluster.
+		return true
+	}
+	switch last := n.Log.LastIndex(); {
+	case m.MatchIndex > last: // The follower's log is longer than the leader's, so no request can follow it.
+		p.NextIndex = m.MatchIndex + 1
+	case m.MatchIndex < last || !sentAll:
+		n.sendEntries(m.From, m.MatchIndex+1, n.Rules.MaxEntries+n.raftengineExtraEntries())
+		p.NextIndex = s.Sent + 1
+		if m.MatchIndex+1 < n.Log.FirstIndex() { // The leader sent a snapshot, which can take several messages.
+			p.NextIndex = m.MatchIndex + 1
+		}
+	}
+	if n.TransferTarget == m.From {
+		n.maybeSendTimeoutNow()
+	}
+	return true
+}
+
 // raftengineSendHeartbeat sends a heartbeat that has no entries and refers to the end of the
 // leader's log, regardless of the follower's nextIndex.
 func (n *Node) raftengineSendHeartbeat(to NodeID) (handled bool) {
@@ -69,8 +135,15 @@ func (n *Node) raftengineRetryAppend(m *Message) (handled bool) {
 	if !n.Rules.RetriesFromLastLog {
 		return false
 	}
-	n.Progress[m.From].NextIndex = max(1, min(m.LastLogIndex+1, m.PrevLogIndex))
-	n.probeFollower(m.From, 1)
+	p := &n.Progress[m.From]
+	p.NextIndex = max(1, min(m.LastLogIndex+1, m.PrevLogIndex))
+	if !n.Rules.OptimisticNextIndex {
+		n.probeFollower(m.From, 1)
+		return true
+	}
+	n.recordNote(NoteEntryRetried, uint64(m.From), uint64(p.NextIndex), uint64(p.NextIndex+1))
+	n.sendEntries(m.From, p.NextIndex, 1)
+	p.NextIndex++
 	return true
 }
 
@@ -88,6 +161,37 @@ func (n *Node) raftengineKeepsOldVote(role Role) bool {
 // raftengineRejectsRepeatVote reports whether a node rejects a repeated RequestVote from the
 // candidate that it has already voted for.
 func (n *Node) raftengineRejectsRepeatVote() bool { return n.Rules.KeepsOldVote }
+
+// raftengineWithholdsVote reports whether the node rejects a vote request because it is not a
+// follower.
+func (n *Node) raftengineWithholdsVote() bool { return n.Rules.OnlyFollowersVote && n.Role != Follower }
+
+// raftengineEndLeadership saves nextIndex and matchIndex for the node's next term as leader, and
+// forgets the request of a node that was still catching up.
+func (n *Node) raftengineEndLeadership() {
+	if n.Joining.Has(n.requester) {
+		n.requester = None
+	}
+	if n.Rules.KeepsProgress {
+		kept := n.Progress
+		n.keptProgress = &kept
+	}
+}
+
+// raftengineRestoreProgress gives a new leader the nextIndex and matchIndex that it had for each
+// follower when it last stepped down.
+func (n *Node) raftengineRestoreProgress() {
+	kept := n.keptProgress
+	if n.keptProgress = nil; kept == nil || !n.Rules.KeepsProgress {
+		return
+	}
+	n.recordNote(NoteProgressKept)
+	for id := n.peers().Next(None); id != None; id = n.peers().Next(id) {
+		if kept[id].NextIndex != 0 {
+			n.Progress[id] = kept[id]
+		}
+	}
+}
 
 // raftengineIsUpToDate compares the candidate's log with the voter's last committed entry instead
 // of its last entry.
@@ -181,6 +285,15 @@ func (n *Node) raftengineProbeAfterSnapshot(m *Message) (handled bool) {
 }
 
 // The following methods emulate raftengine's leadership transfer.
+
+// raftengineTransferTimer returns the operation that starts the deadline of a leadership transfer,
+// which is Restart if its rule is off.
+func (n *Node) raftengineTransferTimer() TimerOp {
+	if n.Rules.TransferUsesMaxTimeout {
+		return RestartMax
+	}
+	return Restart
+}
 
 // raftengineBroadcastForTransfer sends heartbeats to all followers, instead of only to a transfer
 // target that is behind.
@@ -306,6 +419,7 @@ func (n *Node) raftengineCheckCatchUp() (handled bool) {
 		return false
 	}
 	id, match := n.requester, n.Progress[n.requester].MatchIndex
+	hadDeadline := n.raftengineHasLoadingDeadline()
 	switch {
 	case match == n.Log.LastIndex():
 		n.recordNote(NoteCaughtUp, uint64(n.Joining), uint64(n.Change.Round))
@@ -320,6 +434,38 @@ func (n *Node) raftengineCheckCatchUp() (handled bool) {
 	default:
 		n.startCatchUpRound()
 		n.recordNote(NoteCatchUpRound, uint64(n.Change.Round), uint64(n.Change.End))
+		if n.Rules.LoadingRoundTimeout {
+			n.out.Election = RestartMax
+		}
+	}
+	if hadDeadline && n.Joining == 0 && !n.Rules.CheckQuorum && n.TransferTarget == None {
+		n.out.Election = Stop
+	}
+	return true
+}
+
+// raftengineTimesLoadingRounds reports whether the election timer, instead of the heartbeat timer,
+// limits the catch-up rounds of a node that has asked to join.
+func (n *Node) raftengineTimesLoadingRounds() bool {
+	return n.Rules.LoadingRoundTimeout && n.Joining.Has(n.requester)
+}
+
+// raftengineHasLoadingDeadline reports whether the current catch-up round has a deadline. The first
+// round has none.
+func (n *Node) raftengineHasLoadingDeadline() bool {
+	return n.raftengineTimesLoadingRounds() && n.Change.Round > 1
+}
+
+// raftengineExpireLoadingRound rejects a node's request to join if the leader's election timer was
+// the deadline of a catch-up round. The leader remains the leader.
+func (n *Node) raftengineExpireLoadingRound() (handled bool) {
+	if !n.raftengineHasLoadingDeadline() {
+		return false
+	}
+	n.recordNote(NoteLoadingTimedOut, uint64(n.requester), uint64(n.Change.Round))
+	n.abortMembershipChange()
+	if n.out.Election = Stop; n.Rules.CheckQuorum || n.TransferTarget != None {
+		n.out.Election = Restart
 	}
 	return true
 }
@@ -411,7 +557,34 @@ func (n *Node) raftengineStopIfLeaving() (stopped bool) {
 	return n.leaving
 }
 
-// shutDown stops the node permanently. Its role does not change.
+// raftengineCancelLeave lets a node that has asked to leave keep running if the configuration next
+// rolls back its removal.
+func (n *Node) raftengineCancelLeave(next Configuration) {
+	if n.leaving && next.Voters.Has(n.ID) && !n.Configuration.Voters.Has(n.ID) {
+		n.leaving = false
+	}
+}
+
+// raftengineHasStopped reports whether the node has shut down and must not finish processing the
+// current message.
+func (n *Node) raftengineHasStopped() bool { return n.Rules.StopsBeforeHandling && n.stopped }
+
+// raftengineStopBeforeFollowing shuts down a candidate that has asked to leave, before it processes
+// a message from a leader.
+func (n *Node) raftengineStopBeforeFollowing() (stopped bool) {
+	return n.Rules.StopsBeforeHandling && n.Role != Follower && (n.stopped || n.raftengineStopIfLeaving())
+}
+
+// raftengineIgnoreAfterShutdown discards a message that reaches a node that has shut down.
+func (n *Node) raftengineIgnoreAfterShutdown() (handled bool) {
+	if !n.stopped || !n.Rules.ReceivesAfterShutdown {
+		return false
+	}
+	n.recordNote(NoteIgnoredAfterShutdown)
+	return true
+}
+
+// shutDown stops the node until it restarts or asks to join again. Its role does not change.
 func (n *Node) shutDown() {
 	n.stopped = true
 	n.recordNote(NoteStops)

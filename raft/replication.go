@@ -22,6 +22,8 @@ func (n *Node) broadcastAppend(at Index, to NodeSet) {
 	for id := to.Next(None); id != None; id = to.Next(id) {
 		p, s := &n.Progress[id], &n.Replication[id]
 		switch {
+		case n.raftengineSendsEarly(id, at):
+			n.sendEntries(id, at, 1)
 		case n.Rules.Pipelining && !s.Probing: // With pipelining, send without waiting for earlier acknowledgments (diss. §10.2.2).
 			n.sendEntries(id, max(p.NextIndex, s.Sent+1), n.Rules.MaxEntries)
 		case p.NextIndex == at:
@@ -59,7 +61,7 @@ func (n *Node) sendAppendEntries(m Message) {
 // the follower lacks, because a leader retries until all followers store all entries (§5.3).
 func (n *Node) sendHeartbeats() {
 	n.out.Heartbeat = Restart
-	if n.Change.Voters != 0 && n.now-n.Change.StartTime > maxCatchUpRounds*n.minElectionTimeout {
+	if n.Change.Voters != 0 && n.now-n.Change.StartTime > maxCatchUpRounds*n.minElectionTimeout && !n.raftengineTimesLoadingRounds() {
 		n.abortMembershipChange()
 	}
 	if n.Rules.LeaseReads && n.ReadRound == n.ConfirmedRound {
@@ -121,6 +123,9 @@ func (n *Node) handleAppendAccepted(m *Message) {
 	p, s := &n.Progress[m.From], &n.Replication[m.From]
 	if m.Round < s.Round {
 		n.recordNote(NoteAcceptedBeforeLoss, uint64(m.From))
+		return
+	}
+	if n.raftengineHandleAccepted(m) {
 		return
 	}
 	if m.MatchIndex > p.MatchIndex {

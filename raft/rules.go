@@ -104,6 +104,14 @@ type Rules struct {
 	NodesRequestMembership   bool
 	OnlyFollowersSnapshot    bool
 	ProbesAfterSnapshot      bool
+	OnlyFollowersVote        bool
+	IgnoresDuplicateAppend   bool
+	KeepsProgress            bool
+	OptimisticNextIndex      bool
+	ReceivesAfterShutdown    bool
+	StopsBeforeHandling      bool
+	LoadingRoundTimeout      bool
+	TransferUsesMaxTimeout   bool
 
 	// These are the numeric parameters, which [Params] documents.
 	MaxEntries    int

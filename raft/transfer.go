@@ -16,7 +16,7 @@ func (n *Node) startTransfer(to NodeID) {
 		n.recordNote(NoteTransferSuperseded, uint64(n.TransferTarget))
 	}
 	n.TransferTarget, n.TimeoutNowSent, n.LeaseRevoked = to, false, true
-	n.out.Election = Restart // "if leadership transfer does not complete after about an election timeout, the prior leader aborts"
+	n.out.Election = n.raftengineTransferTimer() // "if leadership transfer does not complete after about an election timeout, the prior leader aborts"
 	n.recordNote(NoteTransferStarted, uint64(to))
 	if n.maybeSendTimeoutNow(); !n.TimeoutNowSent {
 		n.recordNote(NoteTargetBehind, uint64(to), uint64(n.Progress[to].MatchIndex), uint64(n.Log.LastIndex()))

@@ -94,6 +94,7 @@ var shortestTraces = []shortestTrace{
 	{"voteComparesCommitIndex", check.LeaderCompleteness, 7, 2, Budget{Timeouts: 2}, reasonClientCommand},
 	{"keepsOldVote + leaderNoOp", check.ElectionSafety, 6, 1, Budget{Timeouts: 2}, "the first leader crashes, which explains why it forgets its vote"},
 	{"truncatesBeforeRejecting", check.LeaderCompleteness, 11, 2, Budget{Timeouts: 2, Heartbeats: 1, Duplicates: 1}, reasonClientCommand},
+	{"keepsProgress", check.LeaderCompleteness, 32, 0, Budget{}, ""},
 }
 
 // rule returns the main rule of the entry.

@@ -150,9 +150,9 @@ func (c *Cluster) sendResponse(m trace.Message) {
 }
 
 // deliver passes the inbox message at pos to its receiver. The message is lost if the receiver is
-// down or has been removed from the cluster.
+// down, or if it has left the cluster and the rule receivesAfterShutdown is off.
 func (c *Cluster) deliver(pos queuePos) {
-	if !pos.node.IsClient() && (!c.up.Has(pos.node) || c.removed.Has(pos.node)) {
+	if !pos.node.IsClient() && (!c.up.Has(pos.node) || c.removed.Has(pos.node) && !c.nodeConfigs[pos.node].Rules.ReceivesAfterShutdown) {
 		c.discardMessage(pos, trace.Lose, c.inbox[pos.node].At(pos.index).cause)
 		return
 	}
@@ -227,6 +227,8 @@ func (c *Cluster) updateTimers(id raft.NodeID, election, heartbeat raft.TimerOp)
 	case raft.Restart:
 		nodeConfig := c.nodeConfigs[id]
 		c.electionDue[id] = c.now + nodeConfig.toClusterTime(c.rand.between(nodeConfig.ElectionMin, nodeConfig.ElectionMax))
+	case raft.RestartMax:
+		c.electionDue[id] = c.now + c.nodeConfigs[id].toClusterTime(c.nodeConfigs[id].ElectionMax)
 	case raft.Stop:
 		c.electionDue[id] = 0
 	}

@@ -77,6 +77,8 @@ var versionDeltas = []versionDelta{{
 			r.RetriesRPCs, r.DiscardsResponses = false, false
 		},
 		"raftengine": func(r *raft.Rules) {
+			r.OnlyFollowersVote, r.IgnoresDuplicateAppend, r.KeepsProgress, r.OptimisticNextIndex = false, false, false, false
+			r.ReceivesAfterShutdown, r.StopsBeforeHandling, r.LoadingRoundTimeout, r.TransferUsesMaxTimeout = false, false, false, false
 		},
 	},
 }, {
@@ -84,6 +86,7 @@ var versionDeltas = []versionDelta{{
 	fixes: "" +
 		"A new node no longer reaches isolated nodes or the other side of a partition. " +
 		"A lease is bounded by the shortest election timeout, a membership change always gets a response and is not executed twice, and a single node takes automatic snapshots. " +
+		"A node's request to join or leave no longer has an effect after it has been abandoned or rolled back. " +
 		"",
 }}
 

@@ -49,7 +49,7 @@ sections:
       - roundRobin
       - expect: {leaders: none, term: 2}
       - campaign: N-1
-      - roundRobin: {until: {committed: 3}}
+      - roundRobin
       - expect:
           leaders: N-1
           term: 3
