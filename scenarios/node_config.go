@@ -178,7 +178,7 @@ func (s *scenarioReader) parseCountedEntry(v yamlValue) (entry raft.EditedEntry,
 		keySpec{"command", func(v yamlValue) {
 			if text := s.parseLine(v); v.kind == scalarKind && text != raft.NoOpEntry.Info().Label {
 				entry.Command = text
-				if err := raft.CheckCommand(text); err != nil {
+				if err := entry.Validate(); err != nil {
 					s.addError(v.at, "%s", err)
 				}
 			}

@@ -135,7 +135,7 @@ export class Journal {
    * Returns the cluster's membership over a range of events. The voters in `set` and the `learners` are bitsets in
    * which bit i represents node i. `forced` marks a configuration that was imposed outside the protocol.
    * @param {number} from  the first event of the range @param {number} [to]  the last event of the range
-   * @returns {{seq: number, term: number, set: number}[]} the membership at `from`, followed by every change
+   * @returns {Membership[]} the membership at `from`, followed by every change
    *   through `to`
    */
   membershipHistory(from, to = from) {
