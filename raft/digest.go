@@ -70,7 +70,7 @@ func (n *Node) Fingerprint() uint64 {
 	s := &n.State
 	h := Mix(uint64(s.Votes)<<32|uint64(s.ID)<<24|uint64(s.Role)<<16|uint64(s.VotedFor)<<8|uint64(s.Leader), uint64(s.CurrentTerm))
 	h = Mix(h, n.Log.Digest())
-	h = Mix(Mix(h, uint64(n.Log.snapshot.LastIndex)), uint64(n.Log.LastIndex()))
+	h = Mix(Mix(h, n.Log.compactionDigest()), uint64(n.Log.LastIndex()))
 	h = Mix(Mix(h, uint64(s.CommitIndex)), uint64(s.LastApplied))
 	h = Mix(h, n.StateMachine.digest)
 	h = Mix(h, uint64(s.ContactUntil)<<1|bit(s.Forced))
@@ -81,8 +81,8 @@ func (n *Node) Fingerprint() uint64 {
 	if len(n.reads)+len(n.writes) > 0 || n.incomingSnapshot.LastIndex != 0 || s.Disk != (Disk{}) {
 		h = Mix(h, n.pendingDigest())
 	}
-	if p := &n.membershipRequestState; *p != (membershipRequestState{}) || n.snapshotDeferred {
-		h = Mix(h, uint64(p.requester)<<3|bit(p.leaving)<<2|bit(p.stopped)<<1|bit(n.snapshotDeferred))
+	if p := &n.membershipRequestState; *p != (membershipRequestState{}) || n.deferredSnapshot != 0 {
+		h = Mix(Mix(h, uint64(p.requester)<<2|bit(p.leaving)<<1|bit(p.stopped)), uint64(n.deferredSnapshot))
 	}
 	if n.keptProgress != nil {
 		for _, p := range n.keptProgress {
@@ -101,6 +101,11 @@ func (n *Node) Fingerprint() uint64 {
 		}
 	}
 	return h
+}
+
+// compactionDigest combines the snapshot's last index with the number of retained entries.
+func (l *Log) compactionDigest() uint64 {
+	return uint64(l.snapshot.LastIndex) ^ uint64(len(l.retained))<<48
 }
 
 // leaderDigest folds a leader's membership change, leadership transfer and read state into the hash
@@ -135,13 +140,13 @@ func (n *Node) pendingDigest() uint64 {
 	}
 	for i := range n.writes {
 		w := &n.writes[i]
-		h = Mix(Mix(Mix(h, uint64(w.term)<<9|uint64(w.vote)<<1|bit(w.done)), w.log.Digest()), uint64(w.log.snapshot.LastIndex))
+		h = Mix(Mix(Mix(h, uint64(w.term)<<9|uint64(w.vote)<<1|bit(w.done)), w.log.Digest()), w.log.compactionDigest())
 		for k := range w.held {
 			h = Mix(h, w.held[k].Digest())
 		}
 	}
 	if len(n.writes) > 0 { // A crash would revert to the log on disk.
-		h = Mix(Mix(h, n.disk.log.Digest()), uint64(n.disk.log.snapshot.LastIndex))
+		h = Mix(Mix(h, n.disk.log.Digest()), n.disk.log.compactionDigest())
 	}
 	d := &n.Disk
 	return Mix(Mix(h, uint64(d.Writes)<<8|uint64(d.VotedFor)), Mix(uint64(d.Term), uint64(d.LastIndex)))

@@ -25,7 +25,7 @@ func TestEveryDifferenceChangesTheFingerprint(t *testing.T) {
 		"role":                       func(n *Node) { n.Role = Candidate },
 		"currentTerm":                func(n *Node) { n.CurrentTerm++ },
 		"votedFor":                   func(n *Node) { n.VotedFor = 2 },
-		"log compacted":              func(n *Node) { n.Log.Compact(1, StateMachine{}) },
+		"log compacted":              func(n *Node) { n.Log.Compact(1, StateMachine{}, 0) },
 		"log longer":                 func(n *Node) { n.Log.Append(Entry{Term: 2}) },
 		"log shorter":                func(n *Node) { n.Log.TruncateFrom(2) },
 		"entry's term":               func(n *Node) { n.Log.TruncateFrom(2); n.Log.Append(Entry{Term: 1, Serial: 2, Command: "add x 1"}) },

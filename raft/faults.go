@@ -64,13 +64,14 @@ func (n *Node) Crash(flushed int) {
 	}
 	if !n.Rules.PersistsLog {
 		n.Log.TruncateFrom(n.Log.FirstIndex())
+		n.Log.discardRetained()
 	}
 	// Entries covered by the snapshot are committed and applied (§7).
 	snapshot := n.Log.Snapshot()
 	disk.CommitIndex, disk.LastApplied = max(snapshot.LastIndex, n.raftenginePersistedCommit()), snapshot.LastIndex
 	n.State, n.StateMachine, n.incomingSnapshot = State{Visible: disk}, snapshot.StateMachine.Clone(), Snapshot{}
 	n.reads, n.StateMachine.responsesEvicted = nil, true
-	n.membershipRequestState, n.snapshotDeferred, n.keptProgress = membershipRequestState{}, false, nil
+	n.membershipRequestState, n.deferredSnapshot, n.keptProgress = membershipRequestState{}, 0, nil
 	n.Configuration = n.activeConfiguration()
 	n.markPersisted()
 	n.out.Election, n.out.Heartbeat = Stop, Stop

@@ -133,7 +133,7 @@ func TestSection7_NodeRestartsFromSnapshot(t *testing.T) {
 	early := StateMachine{}
 	early.Apply("set x 1")
 	early.Apply("add x 1")
-	n.Log.Compact(2, early)
+	n.Log.Compact(2, early, 0)
 	n.Crash(0)
 	n.Boot(0)
 	value, _ := n.StateMachine.Get("x")

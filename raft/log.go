@@ -1,5 +1,7 @@
 package raft
 
+import "slices"
+
 // Log is a node's replicated log (§5.3). It consists of a snapshot (§7), initially empty and at
 // index 0, and the entries that follow it. [Log.Clone] shares the entries and takes constant time.
 type Log struct {
@@ -7,6 +9,11 @@ type Log struct {
 	entries      []Entry
 	digests      []uint64 // digests[i] is the hash of the log up to and including entries[i].
 	firstChanged Index    // lowest index changed since the last ResetChanged, or 0
+
+	// retained holds the last entries that the snapshot covers. They are used only to catch up
+	// followers, so the other methods treat them as compacted unless they say otherwise.
+	retained           []Entry
+	termBeforeRetained Term // term of the entry that precedes retained
 
 	initialConfig Configuration // configuration that the node was first started with
 	config        Configuration // latest configuration in the log (§6)
@@ -19,8 +26,10 @@ func newLog(first Configuration) Log {
 }
 
 // Compact replaces the entries through index to with a snapshot. The log must contain that index,
-// and machine must be the state machine after applying it.
-func (l *Log) Compact(to Index, machine StateMachine) {
+// and machine must be the state machine after applying it. Up to retain of the covered entries stay
+// available to [Log.entriesToSend].
+func (l *Log) Compact(to Index, machine StateMachine, retain int) {
+	l.retain(to, retain)
 	term, _ := l.Term(to)
 	config, _ := l.configurationAt(to)
 	n := to - l.snapshot.LastIndex
@@ -30,6 +39,41 @@ func (l *Log) Compact(to Index, machine StateMachine) {
 	if l.configIndex <= to {
 		l.configIndex = 0
 	}
+}
+
+// retain prepares a snapshot through index to by saving up to count entries that end at that index.
+func (l *Log) retain(to Index, count int) {
+	count = min(count, int(to-l.firstRetainedIndex())+1)
+	if count == 0 {
+		l.discardRetained()
+		return
+	}
+	l.retained, l.termBeforeRetained = l.entriesToSend(to+1-Index(count), count)
+}
+
+func (l *Log) discardRetained() { l.retained, l.termBeforeRetained = nil, 0 }
+
+// Retained returns the number of entries that the log still has although the snapshot covers them.
+func (l *Log) Retained() int { return len(l.retained) }
+
+// firstRetainedIndex returns the lowest index that the log can send to a follower.
+func (l *Log) firstRetainedIndex() Index { return l.FirstIndex() - Index(len(l.retained)) }
+
+// entriesToSend is like [Log.Slice], but i may be as low as firstRetainedIndex. It also returns the
+// term of the entry before index i.
+func (l *Log) entriesToSend(i Index, limit int) (entries []Entry, prevTerm Term) {
+	if i >= l.FirstIndex() {
+		prevTerm, _ = l.Term(i - 1)
+		return l.Slice(i, limit), prevTerm
+	}
+	at := int(i - l.firstRetainedIndex())
+	if prevTerm = l.termBeforeRetained; at > 0 {
+		prevTerm = l.retained[at-1].Term
+	}
+	if entries = l.retained[at:]; limit > 0 && len(entries) >= limit {
+		return entries[:limit:limit], prevTerm
+	}
+	return slices.Concat(entries, l.Slice(l.FirstIndex(), max(limit-len(entries), 0))), prevTerm
 }
 
 // Install replaces the log with a snapshot received from another node. If keepSuffix is true, the
@@ -45,6 +89,7 @@ func (l *Log) Install(s Snapshot, keepSuffix bool) {
 		l.entries, l.digests = nil, nil
 	}
 	l.snapshot = s
+	l.discardRetained()
 	l.config, l.configIndex = l.configurationAt(l.LastIndex())
 }
 
@@ -178,14 +223,19 @@ func (l *Log) FirstIndexOfTerm(i Index) Index {
 }
 
 // LastIndexOfTerm returns the last index whose entry has term t, or 0 if the log
-// holds none.
+// holds none. It includes the retained entries.
 func (l *Log) LastIndexOfTerm(t Term) Index {
 	for i := l.LastIndex(); i >= l.FirstIndex(); i-- {
 		if at, _ := l.Term(i); at <= t {
 			if at == t {
 				return i
 			}
-			break
+			return 0
+		}
+	}
+	for k, e := range slices.Backward(l.retained) {
+		if e.Term == t {
+			return l.firstRetainedIndex() + Index(k)
 		}
 	}
 	return 0

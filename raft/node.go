@@ -131,7 +131,7 @@ type Node struct {
 
 	membershipRequestState
 	keptProgress       *[MaxNodes + 1]Progress // keptProgress is the node's Progress when it last stepped down as leader, or nil (rule keepsProgress). Clones share it.
-	snapshotDeferred   bool                    // snapshotDeferred is true if the node will take a snapshot after it has transferred leadership (rule onlyFollowersSnapshot).
+	deferredSnapshot   Index                   // deferredSnapshot is the index limit of the snapshot that the node will take after it has transferred leadership (rule onlyFollowersSnapshot), or 0.
 	incomingSnapshot   Snapshot                // snapshot chunks received so far
 	reads              []pendingRead           // pending reads, oldest first
 	slowDisk           bool

@@ -94,6 +94,7 @@ const (
 	NoteReplyLate          NoteCode = 39
 	NoteReplyOldTerm       NoteCode = 40
 	NoteMatched            NoteCode = 41
+	NoteMatchAssumed       NoteCode = 440
 	NoteAlreadyMatched     NoteCode = 42
 	NoteNextIndexLowered   NoteCode = 43
 	NoteRejectionStale     NoteCode = 44
@@ -141,6 +142,8 @@ const (
 	// deviation notes.
 	NoteNothingToCompact     NoteCode = 256
 	NoteCompacted            NoteCode = 257
+	NoteCompactedRetaining   NoteCode = 441
+	NoteRetainedEntriesSent  NoteCode = 442
 	NoteSnapshotNeeded       NoteCode = 258
 	NoteSnapshotOld          NoteCode = 259
 	NoteChunkOutOfOrder      NoteCode = 260
@@ -297,6 +300,7 @@ var NoteKinds = append([]NoteKind{
 	{NoteReplyLate, "reply-late", "reply from term {0} ignored: no longer the leader", "§5.3", NoEffect | Explains},
 	{NoteReplyOldTerm, "reply-old-term", "reply from term {0} ignored: the current term is {1}", "§5.3", NoEffect | Explains},
 	{NoteMatched, "matched", "learns that {n0} has replicated the log through index {1}", "§5.3", 0},
+	{NoteMatchAssumed, "match-assumed", "sets matchIndex for {n0} to its own last index, {1}, although the reply acknowledges only index {2}", "§5.3", Explains},
 	{NoteAlreadyMatched, "already-matched", "already knows that {n0} has replicated the log through index {1}", "§5.3", 0},
 	{NoteNextIndexLowered, "next-index-lowered", "lowers nextIndex for {n0} to {1}", "§5.3", 0},
 	{NoteRejectionStale, "rejection-stale", "outdated rejection ignored: nextIndex for {n0} stays {1}", "§5.3", NoEffect | Explains},
@@ -340,6 +344,8 @@ var NoteKinds = append([]NoteKind{
 
 	{NoteNothingToCompact, "nothing-to-compact", "has nothing new to snapshot: the last applied entry is {0}", "§7", NoEffect | Explains},
 	{NoteCompacted, "compacted", "takes a snapshot and discards its log through index {0} (entries remaining: {1})", "§7", 0},
+	{NoteCompactedRetaining, "compacted-retaining", "takes a snapshot through index {0} and retains the entries from index {1} on", "§7", 0},
+	{NoteRetainedEntriesSent, "retained-entries-sent", "sends entries instead of its snapshot, because {n0} needs entry {1}, which is retained behind the snapshot", "§7", Explains},
 	{NoteSnapshotNeeded, "snapshot-needed", "sends its snapshot through index {2}, because {n0} needs entry {1}, which has been compacted", "§7", Explains},
 	{NoteSnapshotOld, "snapshot-old", "snapshot ignored: it ends at index {0}, and the log is already committed through {1}", "§7", NoEffect | Explains},
 	{NoteChunkOutOfOrder, "chunk-out-of-order", "receives a chunk at offset {0} out of order and requests offset {1}", "Figure 13", Explains},

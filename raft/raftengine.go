@@ -238,23 +238,23 @@ func (n *Node) raftengineApplyPersistedCommit() {
 // The following methods emulate raftengine's snapshots.
 
 // raftengineDeferSnapshot makes a leader transfer leadership instead of taking a snapshot. The node
-// takes the snapshot once it is a follower.
-func (n *Node) raftengineDeferSnapshot() (handled bool) {
+// takes the snapshot, through index limit at most, once it is a follower.
+func (n *Node) raftengineDeferSnapshot(limit Index) (handled bool) {
 	if n.Role != Leader || !n.Rules.OnlyFollowersSnapshot {
 		return false
 	}
 	if other := n.Configuration.Voters.Without(n.ID).Next(None); other != None {
 		n.startTransfer(other)
-		n.snapshotDeferred = true
+		n.deferredSnapshot = limit
 	}
 	return true
 }
 
 // raftengineTakeDeferredSnapshot takes the snapshot that raftengineDeferSnapshot postponed, if any.
 func (n *Node) raftengineTakeDeferredSnapshot() {
-	if n.snapshotDeferred {
-		n.snapshotDeferred = false
-		n.compact()
+	if limit := n.deferredSnapshot; limit != 0 {
+		n.deferredSnapshot = 0
+		n.compact(limit)
 	}
 }
 

@@ -35,14 +35,16 @@ func (n *Node) broadcastAppend(at Index, to NodeSet) {
 }
 
 // sendEntries sends up to limit entries starting at index next, or all of them if limit is 0. If
-// that index has been compacted, it sends the snapshot instead (§7).
+// the entry at that index has been discarded, it sends the snapshot instead (§7).
 func (n *Node) sendEntries(to NodeID, next Index, limit int) {
-	if next < n.Log.FirstIndex() {
+	if next < n.Log.firstRetainedIndex() {
 		n.sendSnapshot(to)
 		return
 	}
-	entries := n.Log.Slice(next, limit)
-	prevTerm, _ := n.Log.Term(next - 1)
+	if next < n.Log.FirstIndex() {
+		n.recordNote(NoteRetainedEntriesSent, uint64(to), uint64(next))
+	}
+	entries, prevTerm := n.Log.entriesToSend(next, limit)
 	n.Replication[to].Sent = next - 1 + Index(len(entries))
 	n.sendAppendEntries(Message{To: to, PrevLogIndex: next - 1, PrevLogTerm: prevTerm, Entries: entries})
 }
@@ -128,10 +130,15 @@ func (n *Node) handleAppendAccepted(m *Message) {
 	if n.raftengineHandleAccepted(m) {
 		return
 	}
-	if m.MatchIndex > p.MatchIndex {
+	// The log may have grown since the request was sent, so only the reply says what the follower has.
+	switch last := n.Log.LastIndex(); {
+	case !n.Rules.MatchIndexFromRequest && last > max(m.MatchIndex, p.MatchIndex):
+		p.MatchIndex = last
+		n.recordNote(NoteMatchAssumed, uint64(m.From), uint64(last), uint64(m.MatchIndex))
+	case m.MatchIndex > p.MatchIndex:
 		p.MatchIndex = m.MatchIndex
 		n.recordNote(NoteMatched, uint64(m.From), uint64(m.MatchIndex))
-	} else {
+	default:
 		n.recordNote(NoteAlreadyMatched, uint64(m.From), uint64(p.MatchIndex))
 	}
 	p.NextIndex = max(p.NextIndex, p.MatchIndex+1)

@@ -108,6 +108,14 @@ var RuleList = []Rule{
 		field:         func(r *Rules) *bool { return &r.ReportsMatchedOnly },
 	},
 	{
+		Number: 84, Name: "matchIndexFromRequest", Kind: Safety, Section: "§5.3",
+		Description:   "When a follower acknowledges a request, the leader sets matchIndex to the last index that this request covered.",
+		WhenOff:       "The leader sets matchIndex to the end of its current log, so entries that the request did not carry count as replicated (violates Leader Completeness).",
+		CorrectAction: "set matchIndex from the request that was acknowledged",
+		enabled:       inAllProfiles,
+		field:         func(r *Rules) *bool { return &r.MatchIndexFromRequest },
+	},
+	{
 		Number: 14, Name: "countsCurrentAcksOnly", Kind: Safety, Section: "§5.3",
 		Description:   "A leader counts only acknowledgments from its current term.",
 		WhenOff:       "A delayed acknowledgment from an earlier term can count entries that the follower has since deleted (violates Leader Completeness).",

@@ -25,6 +25,7 @@ type Rules struct {
 	KeepsMatchingEntries   bool
 	ClampsCommit           bool
 	ReportsMatchedOnly     bool
+	MatchIndexFromRequest  bool
 	CountsCurrentAcksOnly  bool
 	CommitNeedsMajority    bool
 	CommitsOwnTermOnly     bool
@@ -119,6 +120,7 @@ type Rules struct {
 	ChunkSize     int
 	ClockDrift    int
 	MaxSessions   int
+	RetainEntries int
 }
 
 // Param describes a numeric protocol parameter. Min and Max are inclusive.
@@ -163,6 +165,12 @@ var Params = []Param{
 		Description: "maximum number of open client sessions (used with the rule sessions)",
 		defaults:    profileValues{paperProfile: 100, productionProfile: 100, raftengineProfile: 100},
 		field:       func(r *Rules) *int { return &r.MaxSessions },
+	},
+	{
+		Name: "retainEntries", Min: 0, Max: 10_000,
+		Description: "number of entries that a node retains behind its snapshot, so that a follower that lags slightly does not need the snapshot",
+		defaults:    profileValues{paperProfile: 0, productionProfile: 0, raftengineProfile: 0},
+		field:       func(r *Rules) *int { return &r.RetainEntries },
 	},
 }
 

@@ -1,6 +1,7 @@
 package raft
 
 import (
+	"math"
 	"strconv"
 	"strings"
 )
@@ -19,26 +20,53 @@ func (l *Log) Snapshot() *Snapshot { return &l.snapshot }
 
 // Compact makes the node take a snapshot of all applied entries: "each server takes snapshots
 // independently, covering just the committed entries in its log" (§7).
-func (n *Node) Compact(now int64) {
+func (n *Node) Compact(now int64) { n.CompactUpTo(now, allApplied) }
+
+// allApplied is the limit of a snapshot that covers all applied entries.
+const allApplied Index = math.MaxUint64
+
+// CompactUpTo is like [Node.Compact], but the snapshot covers no entry after index limit.
+func (n *Node) CompactUpTo(now int64, limit Index) {
 	n.beginStep(now)
-	if min(n.LastApplied, n.Log.LastIndex()) < n.Log.FirstIndex() {
+	if min(limit, n.LastApplied, n.Log.LastIndex()) < n.Log.FirstIndex() {
 		n.recordNote(NoteNothingToCompact, uint64(n.LastApplied))
 		return
 	}
-	if n.raftengineDeferSnapshot() {
+	if n.raftengineDeferSnapshot(limit) {
 		return
 	}
-	n.compact()
+	n.compact(limit)
 }
 
-// compact takes a snapshot unless the existing one already covers all applied entries.
-func (n *Node) compact() {
-	to := min(n.LastApplied, n.Log.LastIndex())
+// compact takes a snapshot of the applied entries through index limit, unless the existing snapshot
+// already covers them.
+func (n *Node) compact(limit Index) {
+	to := min(limit, n.LastApplied, n.Log.LastIndex())
 	if to < n.Log.FirstIndex() {
 		return
 	}
-	n.Log.Compact(to, n.StateMachine)
-	n.recordNote(NoteCompacted, uint64(to), uint64(n.Log.LastIndex()-to))
+	machine := n.StateMachine
+	if to == limit && to < n.LastApplied {
+		machine = n.stateMachineAt(to)
+	}
+	n.Log.Compact(to, machine, n.Rules.RetainEntries)
+	if n.Log.Retained() > 0 {
+		n.recordNote(NoteCompactedRetaining, uint64(to), uint64(n.Log.firstRetainedIndex()))
+	} else {
+		n.recordNote(NoteCompacted, uint64(to), uint64(n.Log.LastIndex()-to))
+	}
+}
+
+// stateMachineAt returns the state machine, including its sessions, as it was after the entry at
+// index to was applied. Like a restart, it applies the log on top of the current snapshot, but it
+// does so in a copy of the node.
+func (n *Node) stateMachineAt(to Index) StateMachine {
+	replay, snapshot := n.Clone(), n.Log.Snapshot()
+	replay.Role, replay.reads = Follower, nil
+	replay.Rules.SnapshotAfter, replay.Rules.AppliesCommittedOnly = 0, true
+	replay.StateMachine, replay.LastApplied, replay.CommitIndex = snapshot.StateMachine.Clone(), snapshot.LastIndex, to
+	replay.applyCommitted()
+	return replay.StateMachine
 }
 
 // maybeCompact takes a snapshot when the log has more than snapshotAfter entries (§7: "when the log
@@ -51,7 +79,7 @@ func (n *Node) maybeCompact() {
 		return
 	}
 	if firstChanged == 0 || n.LastApplied < firstChanged {
-		n.compact()
+		n.compact(allApplied)
 	}
 }
 

@@ -61,7 +61,7 @@ func (n *Node) resendTimeoutNow() {
 // abortTransfer cancels a leadership transfer that did not complete in time.
 func (n *Node) abortTransfer() {
 	n.recordNote(NoteTransferAborted, uint64(n.TransferTarget))
-	n.TransferTarget, n.TimeoutNowSent, n.snapshotDeferred = None, false, false
+	n.TransferTarget, n.TimeoutNowSent, n.deferredSnapshot = None, false, 0
 	n.out.Election = Stop
 	n.finishMembershipChange()
 }

@@ -49,11 +49,15 @@ func formatStep(a sim.Action, s *trace.State) (string, error) {
 		node()
 		a.Count = min(a.Count, maxCount)
 		count()
-	case sim.Timeout, sim.Campaign, sim.Wipe, sim.Resume, sim.Compact:
+	case sim.Timeout, sim.Campaign, sim.Wipe, sim.Resume:
 		node()
 	case sim.Restart:
 		node()
 		keys = append(keys, formatEditKeys(a)...)
+	case sim.Compact:
+		if node(); a.UpTo > 0 {
+			add("upTo", fmt.Sprint(a.UpTo))
+		}
 	case sim.Transfer:
 		node()
 		add("to", a.To.String())
@@ -126,7 +130,13 @@ func formatStep(a sim.Action, s *trace.State) (string, error) {
 	case sim.SetTimers:
 		add("mode", map[bool]string{true: "running", false: "manual"}[a.Running])
 	case sim.SetLinks:
-		keys = append(keys, formatNetwork(*a.Links))
+		if a.Link == nil {
+			keys = append(keys, formatNetwork(*a.Links))
+			break
+		}
+		add("from", a.Node.String())
+		add("to", a.To.String())
+		keys = append(keys, formatLinkOverride(a.Link)...)
 	case sim.ForceConfiguration:
 		add("nodes", "["+formatNodeSet(a.Nodes)+"]")
 	case sim.EditNode:

@@ -25,6 +25,8 @@ func TestEveryActionHasAStep(t *testing.T) {
 		{Do: sim.Heal}, {Do: sim.Heal, Keep: true}, {Do: sim.CutLink, Node: 1, To: 2, Keep: true}, {Do: sim.ReconnectLink, Node: 2, To: 1, Keep: true},
 		{Do: sim.SetTimers, Running: true}, {Do: sim.SetTimers},
 		{Do: sim.SetLinks, Links: &sim.Links{LatencyMin: 1, LatencyMax: 9, Loss: 20, Duplicate: 30, Reorder: true}},
+		{Do: sim.SetLinks, Node: 1, To: 3, Link: &sim.LinkSettings{Latency: &[2]int64{100, 120}, Loss: new(int), Duplicate: new(int), Reorder: new(bool)}},
+		{Do: sim.SetLinks, Node: 1, To: 3, Link: &sim.LinkSettings{}},
 		{Do: sim.EditNode, Node: 1, Edit: &raft.Edit{Term: &term, Vote: &nobody, TruncateFrom: 2}, Clear: sim.InboxOnly},
 		{Do: sim.EditNode, Node: 1, Edit: &raft.Edit{Vote: &two}}, {Do: sim.EditNode, Node: 1, Clear: sim.BothQueues},
 		{Do: sim.RunPolicy, Policy: sim.Drain, Count: MaxMoves}, {Do: sim.RunPolicy, Policy: sim.RoundRobin, Count: 5, Nodes: raft.SetOf(1, 3)},

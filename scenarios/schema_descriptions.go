@@ -87,6 +87,9 @@ func parentKey(what string) string {
 	if what == "a choice" {
 		return "choices"
 	}
+	if what == "a node's disk" {
+		return "disk"
+	}
 	return what
 }
 

@@ -75,8 +75,8 @@ var stepSpecs = []stepSpec{
 	{name: "wipe", action: sim.Action{Do: sim.Wipe}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
 	{name: "pause", action: sim.Action{Do: sim.Pause}, shorthand: "node", keys: []string{"node", "clock"}, required: []string{"node"}},
 	{name: "resume", action: sim.Action{Do: sim.Resume}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
-	{name: "override", action: sim.Action{Do: sim.Override}, keys: []string{"node", "rules", "electionTimeout", "heartbeatInterval", "clockSpeed"}, required: []string{"node"}},
-	{name: "compact", action: sim.Action{Do: sim.Compact}, shorthand: "node", keys: []string{"node"}, required: []string{"node"}},
+	{name: "override", action: sim.Action{Do: sim.Override}, keys: []string{"node", "rules", "electionTimeout", "heartbeatInterval", "clockSpeed", "disk"}, required: []string{"node"}},
+	{name: "compact", action: sim.Action{Do: sim.Compact}, shorthand: "node", keys: []string{"node", "upTo"}, required: []string{"node"}},
 	{name: "transfer", action: sim.Action{Do: sim.Transfer}, keys: []string{"node", "to"}, required: []string{"node", "to"}},
 	{name: "join", action: sim.Action{Do: sim.Join}, shorthand: "node", keys: []string{"node", "to"}, required: []string{"node"}},
 	{name: "leave", action: sim.Action{Do: sim.Leave}, shorthand: "node", keys: []string{"node", "to"}, required: []string{"node"}},
@@ -88,7 +88,7 @@ var stepSpecs = []stepSpec{
 	{name: "cut", action: sim.Action{Do: sim.CutLink}, keys: []string{"from", "to", "mode"}, required: []string{"from", "to"}},
 	{name: "reconnect", action: sim.Action{Do: sim.ReconnectLink}, keys: []string{"from", "to", "mode"}, required: []string{"from", "to"}},
 	{name: "timers", action: sim.Action{Do: sim.SetTimers}, shorthand: "mode", keys: []string{"mode"}, required: []string{"mode"}},
-	{name: "network", action: sim.Action{Do: sim.SetLinks}, keys: []string{"latency", "lossPercent", "duplicatePercent", "reorder"}},
+	{name: "network", action: sim.Action{Do: sim.SetLinks}, keys: []string{"from", "to", "latency", "lossPercent", "duplicatePercent", "reorder"}},
 	{name: "edit", action: sim.Action{Do: sim.EditNode}, keys: []string{"node", "term", "vote", "truncate", "append", "commit", "clear"}, required: []string{"node"}},
 	{name: "forceConfiguration", action: sim.Action{Do: sim.ForceConfiguration}, shorthand: "nodes", keys: []string{"nodes"}, required: []string{"nodes"}},
 	{name: "wait", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Timed}, shorthand: "ms", keys: []string{"ms"}, required: []string{"ms"}},
@@ -212,6 +212,9 @@ func (s *scenarioReader) parseAction(f stepSpec, v yamlValue, step *Step) {
 	if f.shorthand == "message" || f.name == "reorder" {
 		s.validateSelector(f.name, v.at, step.message, given)
 	}
+	if step.action.Do == sim.SetLinks {
+		s.selectLink(v.at, &step.action, given)
+	}
 	if given["nodes"] && given["order"] {
 		s.addError(v.at, "%s has both nodes and order: order already selects the nodes, so remove nodes", f.name)
 	}
@@ -260,6 +263,8 @@ func (s *scenarioReader) stepKeyParser(name string, step *Step) func(yamlValue) 
 		return func(v yamlValue) { a.Node = s.parseNode(v) }
 	case "to":
 		return func(v yamlValue) { a.To = s.parseNode(v) }
+	case "upTo":
+		return func(v yamlValue) { a.UpTo = raft.Index(s.parseUint(v, 1, maxCount)) }
 	case "write":
 		return func(v yamlValue) { a.Count = int(s.parseUint(v, 1, 255)) }
 	case "keepWrites":

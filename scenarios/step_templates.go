@@ -134,6 +134,8 @@ var StepTemplates = []StepTemplate{
 	{"Network", "Cut the link from <node> to <other>", "cut: {from: <node>, to: <other>}", "disconnect one way"},
 	{"Network", "Reconnect the link from <node> to <other>", "reconnect: {from: <node>, to: <other>}", "restore one way"},
 	{"Network", "Set the network latency to <ms> milliseconds", "network: {latency: <ms>}", "slow delay messages"},
+	{"Network", "Set the latency from <node> to <other> to <ms> milliseconds", "network: {from: <node>, to: <other>, latency: <ms>}", "slow link"},
+	{"Network", "Lose <number> percent of the messages from <node> to <other>", "network: {from: <node>, to: <other>, lossPercent: <number>}", "lossy flaky link"},
 
 	{"Time", "Wait <ms> milliseconds", "wait: <ms>", "time waits passes sleep"},
 	{"Time", "Advance time until a leader is elected", "timed: {until: elected}", "leader wins timers"},
@@ -149,7 +151,9 @@ var StepTemplates = []StepTemplate{
 	{"Membership and storage", "<node> asks to join the cluster (raftengine profile)", "join: <node>", "joins server membership"},
 	{"Membership and storage", "<node> asks to leave the cluster (raftengine profile)", "leave: <node>", "leaves server membership"},
 	{"Membership and storage", "<node> takes a snapshot", "compact: <node>", "compacts log compaction"},
+	{"Membership and storage", "<node> takes a snapshot up to index <index>", "compact: {node: <node>, upTo: <index>}", "compacts log compaction"},
 	{"Membership and storage", "Flush the oldest write of <node> to disk", "flush: <node>", "flushes fsync durable"},
+	{"Membership and storage", "Set the disk latency of <node> to <ms> milliseconds", "override: {node: <node>, disk: {latency: <ms>}}", "slow stall fsync"},
 	{"Membership and storage", "Run the clock of <node> at <speed> times normal speed", "override: {node: <node>, clockSpeed: <speed>}", "slow fast drift skew settings"},
 	{"Membership and storage", "Append <number> entries of term <term> to the log of <node>", "edit: {node: <node>, append: {term: <term>, count: <number>}}", "edits long manually"},
 	{"Membership and storage", "Force the term of <node> to <term>", "edit: {node: <node>, term: <term>}", "edits sets manually state"},

@@ -251,7 +251,7 @@ func TestSessionReportsCompleteConfig(t *testing.T) {
 	rules.Rules.PreVote, rules.Rules.MaxEntries = false, 3
 	want := sim.Config{Nodes: 5, Rules: rules.Rules, Timers: sim.Timers{Running: true, ElectionMin: 100, ElectionMax: 200, Heartbeat: 20},
 		Links: sim.Links{LatencyMin: 1, LatencyMax: 2, Loss: 10, Duplicate: 20, Reorder: true}, Clients: sim.Clients{Count: 2, Timeout: 90}, ManualSend: true, Seed: 7, Disk: sim.DefaultConfig().Disk}
-	want.Overrides[3] = sim.NodeConfig{Rules: rules.Rules, ElectionMin: 100, ElectionMax: 200, Heartbeat: 20, ClockPerMille: 500}
+	want.Overrides[3] = sim.NodeConfig{Rules: rules.Rules, ElectionMin: 100, ElectionMax: 200, Heartbeat: 20, ClockPerMille: 500, DiskLatency: [2]int64{1, 10}}
 	want.Overrides[3].Rules.PreVote = true
 	if got, err := info.Config.Config(); err != nil || got != want {
 		t.Errorf("%v\n got %+v\nwant %+v", err, got, want)

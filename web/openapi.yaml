@@ -885,6 +885,7 @@ components:
         chunkSize: {type: integer, minimum: 1, maximum: 1000, description: The maximum number of state machine keys in one snapshot chunk. Applies with the rule chunkedSnapshots.}
         clockDrift: {type: integer, minimum: 0, maximum: 900, description: "The maximum clock drift that a lease tolerates, in thousandths."}
         maxSessions: {type: integer, minimum: 1, maximum: 1000, description: The maximum number of concurrent client sessions. Applies with the rule sessions.}
+        retainEntries: {type: integer, minimum: 0, maximum: 10000, description: The number of entries that a node retains behind its snapshot for followers that lag.}
         timers:
           type: object
           additionalProperties: false
@@ -937,9 +938,11 @@ components:
         chunkSize: {type: integer, minimum: 1, maximum: 1000, description: The maximum number of state machine keys in one snapshot chunk. Applies with the rule chunkedSnapshots.}
         clockDrift: {type: integer, minimum: 0, maximum: 900, description: "The maximum clock drift that a lease tolerates, in thousandths."}
         maxSessions: {type: integer, minimum: 1, maximum: 1000, description: The maximum number of concurrent client sessions. Applies with the rule sessions.}
+        retainEntries: {type: integer, minimum: 0, maximum: 10000, description: The number of entries that a node retains behind its snapshot for followers that lag.}
         election: {type: array, items: {type: integer}, minItems: 2, maxItems: 2, description: "The range of the randomized election timeout, as [min, max] in milliseconds."}
         heartbeat: {type: integer, minimum: 1, maximum: 60000, description: The heartbeat interval in milliseconds.}
         clock: {type: integer, minimum: 100, maximum: 10000, default: 1000, description: The node's clock speed in thousandths of the normal speed.}
+        diskLatency: {type: array, items: {type: integer}, minItems: 2, maxItems: 2, description: "The range of the node's flush latency, as [min, max] in milliseconds. It requires `disk.steps`."}
     MarkdownNode:
       type: object
       description: A block or an inline element of parsed Markdown (CommonMark with tables, without raw HTML or images).

@@ -247,7 +247,7 @@ func (m *moduleWriter) writeJournalTables() {
 	for _, f := range trace.Fields {
 		keys, rows = append(keys, f.Name), append(rows, f.Scope)
 	}
-	m.writeTable("The scope of each state field that an event can change.", "FIELDS", "Record<Field, 'node'|'peer'|'log'|'cluster'|'message'>", keys, rows)
+	m.writeTable("The scope of each state field that an event can change.", "FIELDS", "Record<Field, 'node'|'peer'|'log'|'cluster'|'message'|'link'>", keys, rows)
 
 	keys, rows = nil, nil
 	for _, n := range raft.NoteKinds {

@@ -14,7 +14,7 @@ import (
 func snapshotChanges(to raft.Index, entries ...raft.Entry) []trace.Change {
 	var l raft.Log
 	l.Append(entries...)
-	l.Compact(to, raft.StateMachine{})
+	l.Compact(to, raft.StateMachine{}, 0)
 	s := l.Snapshot()
 	return set(uint64(trace.SnapshotIndex), uint64(s.LastIndex), uint64(trace.SnapshotTerm), uint64(s.LastTerm),
 		uint64(trace.SnapshotDigest), trace.TruncateDigest(s.Digest))

@@ -108,6 +108,7 @@ type Input struct {
 	Edit    *raft.Edit    // Edit is the manual change that an Edit input applies.
 	To      raft.NodeID   // To is the target node of a HeartbeatTo, Transfer, Join or Leave input.
 	Writes  int           // Writes is the position of the write that a Flush completes, or the number of pending writes that survive a Crash.
+	UpTo    raft.Index    // UpTo is the last index that the snapshot of a Compact input covers, or 0 for all applied entries.
 	// Settings holds the new rules and timeouts for Configure.
 	Settings  *Options
 	PausedFor int64 // PausedFor is the length of the pause that a Resume input ends, in milliseconds.

@@ -76,7 +76,11 @@ func (n raftNode) dispatch(in *Input) {
 	case Resume:
 		n.Node.Resume(in.Now, in.PausedFor)
 	case Compact:
-		n.Node.Compact(in.Now)
+		if in.UpTo == 0 {
+			n.Node.Compact(in.Now)
+		} else {
+			n.CompactUpTo(in.Now, in.UpTo)
+		}
 	case Transfer:
 		n.Node.Transfer(in.Now, in.To)
 	case Join, Leave:
@@ -106,7 +110,7 @@ func (n raftNode) Observe() Observation {
 func traceLog(l *raft.Log) trace.Log {
 	s := l.Snapshot()
 	return trace.Log{SnapshotIndex: s.LastIndex, SnapshotTerm: s.LastTerm, SnapshotDigest: trace.TruncateDigest(s.Digest),
-		Entries: l.Slice(l.FirstIndex(), 0)}
+		Retained: l.Retained(), Entries: l.Slice(l.FirstIndex(), 0)}
 }
 
 func (n raftNode) Clone() Node     { return raftNode{n.Node.Clone()} }

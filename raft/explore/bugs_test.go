@@ -57,6 +57,7 @@ var shortestTraces = []shortestTrace{
 	{"keepsMatchingEntries", check.LeaderCompleteness, 13, 2, Budget{Timeouts: 2, Heartbeats: 1, Commands: oneWrite}, reasonClientCommand},
 	{"clampsCommit + pipelining", check.StateMachineSafety, 17, 2, Budget{Timeouts: 2, Commands: twoWrites}, reasonDrains},
 	{"reportsMatchedOnly + pipelining", check.LeaderCompleteness, 18, 0, Budget{}, reasonDrains},
+	{"matchIndexFromRequest", check.LeaderCompleteness, 10, 2, Budget{Timeouts: 2, Commands: oneWrite}, reasonDrains},
 	{"countsCurrentAcksOnly", check.LeaderCompleteness, 29, 0, Budget{}, reasonDrains},
 	{"commitNeedsMajority", check.LeaderCompleteness, 6, 2, Budget{Timeouts: 2}, "the first leader crashes, so the reader need not track it"},
 	{"commitsOwnTermOnly", check.LeaderCompleteness, 18, 4, Budget{Timeouts: 4}, "it follows Figure 8 of the paper, with five nodes"},

@@ -10,17 +10,11 @@ import (
 // the given budget. The error says how to fix the problem.
 func validateRun(run *sim.Run, budget Budget) error {
 	c := run.Config()
-	links := c.Links
-	for n := range run.ActionCount() {
-		if a := run.Action(n + 1); a.Do == sim.SetLinks {
-			links = *a.Links
-		}
-	}
 	switch {
 	case c.ManualSend:
 		return errors.New("the model checker does not support sendMode: manual; use a run that sends messages immediately")
-	case links.Loss > 0 || links.Duplicate > 0:
-		return errors.New("the model checker does not support random message loss or duplication; set both to 0 and use the drops and duplicates budgets instead")
+	case run.Cluster().HasUnreliableLinks():
+		return errors.New("the model checker does not support random message loss or duplication; set both to 0 on every link and use the drops and duplicates budgets instead")
 	case c.Clients.Timeout > 0 && len(budget.Commands) > 0:
 		return errors.New("the model checker does not support clients that retry automatically; remove the client timeout, or search without client commands")
 	case c.Disk.Buffered && budget.Waits > 0:

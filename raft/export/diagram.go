@@ -187,6 +187,9 @@ func (w *diagramBuilder) addEvent(e *trace.Event) {
 		w.addNote(faultNote, e.Node, "paused")
 	case trace.Resume:
 		w.addNote(faultNote, e.Node, "resumed")
+	case trace.ConfigureLink:
+		to, _ := e.Value(trace.LinkTo)
+		w.addNote(faultNote, e.Node, fmt.Sprintf("link to %s: %s", raft.NodeID(to), cmp.Or(e.Text, "overrides cleared")))
 	case trace.Configure:
 		w.addNote(editNote, e.Node, cmp.Or(e.Text, "per-node overrides cleared"))
 	}

@@ -45,11 +45,11 @@ const (
 	CutLink       Verb = "cut"       // CutLink cuts the one-way link from Action.Node to Action.To. Action.Keep determines what happens to in-flight messages.
 	ReconnectLink Verb = "mend"      // ReconnectLink restores the one-way link from Action.Node to Action.To. Action.Keep determines what happens to held messages.
 	SetTimers     Verb = "timers"    // SetTimers makes timers fire automatically if Action.Running is true, and only on request otherwise.
-	SetLinks      Verb = "links"     // SetLinks applies the network settings in Links to messages sent from now on.
+	SetLinks      Verb = "links"     // SetLinks applies the network settings in Links to messages sent from now on. If Action.Link is set, it changes only the link from Node to To.
 	EditNode      Verb = "edit"      // EditNode overwrites Node's state with Edit and empties the queues named by Clear.
 	RunPolicy     Verb = "run"       // RunPolicy delivers messages automatically according to Action.Policy. The action's Nodes or Order field selects the nodes, and its Until and Count fields determine when to stop.
 	BeginSection  Verb = "section"   // BeginSection starts a scenario section named Title. If the action is Unrecorded, the section has no trace table.
-	Compact       Verb = "compact"   // Compact makes Node take a snapshot.
+	Compact       Verb = "compact"   // Compact makes Node take a snapshot through index UpTo, or of all applied entries if UpTo is 0.
 	Transfer      Verb = "transfer"  // Transfer makes the leader Action.Node transfer leadership to Action.To.
 	Join          Verb = "join"      // Join makes Action.Node ask the leader Action.To to add it to the cluster. It needs the rule nodesRequestMembership.
 	Leave         Verb = "leave"     // Leave makes Action.Node ask the leader Action.To to remove it from the cluster. It needs the rule nodesRequestMembership.
@@ -90,6 +90,8 @@ type Action struct {
 
 	FreezeClock bool          `json:"clockStands,omitempty"` // FreezeClock stops the clock of a paused node.
 	Overrides   *NodeSettings `json:"own,omitempty"`         // Overrides are per-node settings. Nil or empty restores the cluster's settings.
+	UpTo        raft.Index    `json:"upTo,omitempty"`        // UpTo is the last index that a snapshot covers.
+	Link        *LinkSettings `json:"link,omitempty"`        // Link replaces the overrides of one link. Its nil fields follow the network settings, so an empty value restores the link.
 
 	Unrecorded bool `json:"unrecorded,omitempty"` // Unrecorded omits the action's events from the trace table.
 }
@@ -206,10 +208,12 @@ func (a Action) Normalize() Action {
 		p.Message, p.Ms = a.Message, a.Ms
 	case Reorder:
 		p.Message, p.After = a.Message, a.After
-	case Timeout, Campaign, StepDown, Wipe, Resume, Compact:
+	case Timeout, Campaign, StepDown, Wipe, Resume:
 		p.Node = a.Node
 	case Restart:
 		p.Node, p.Clear = a.Node, a.Clear
+	case Compact:
+		p.Node, p.UpTo = a.Node, a.UpTo
 	case Send:
 		p.Node, p.Count = a.Node, max(a.Count, 0)
 	case Crash, Flush:
@@ -237,7 +241,11 @@ func (a Action) Normalize() Action {
 	case SetTimers:
 		p.Running = a.Running
 	case SetLinks:
-		p.Links = a.Links
+		if a.Link != nil {
+			p.Node, p.To, p.Link = a.Node, a.To, a.Link
+		} else {
+			p.Links = a.Links
+		}
 	case EditNode:
 		p.Node, p.Edit, p.Clear = a.Node, normalizeEdit(a.Edit), a.Clear
 	case ForceConfiguration:

@@ -8,13 +8,20 @@ import (
 	"raftplay/raft/trace"
 )
 
-// takeSnapshot makes the node id snapshot its state machine and compact its log.
-func (c *Cluster) takeSnapshot(id raft.NodeID) error {
-	if state := c.nodes[id].Observe(); min(state.LastApplied, state.Log.LastIndex()) <= state.Log.SnapshotIndex {
+// takeSnapshot makes the node id snapshot its state machine and compact its log through index upTo,
+// or through its last applied entry if upTo is 0.
+func (c *Cluster) takeSnapshot(id raft.NodeID, upTo raft.Index) error {
+	state := c.nodes[id].Observe()
+	switch first, last := state.Log.FirstIndex(), min(state.LastApplied, state.Log.LastIndex()); {
+	case last < first:
 		return fmt.Errorf("%s has no applied entries to include in a snapshot: %s", id, map[bool]string{
 			true: "its log has no committed entries", false: "its current snapshot already covers them all"}[state.LastApplied == 0])
+	case upTo > last:
+		return fmt.Errorf("%s has not applied entry %d: upTo must be from %d to %d", id, upTo, first, last)
+	case upTo != 0 && upTo < first:
+		return fmt.Errorf("the snapshot of %s already covers entry %d: upTo must be from %d to %d", id, upTo, first, last)
 	}
-	c.stepAndRecord(id, trace.Compact, engine.Input{Kind: engine.Compact})
+	c.stepAndRecord(id, trace.Compact, engine.Input{Kind: engine.Compact, UpTo: upTo})
 	return nil
 }
 

@@ -65,6 +65,9 @@ func (c *Cluster) dispatchAction(a Action) error {
 	case SetTimers:
 		return c.setTimers(a.Running)
 	case SetLinks:
+		if a.Link != nil {
+			return c.overrideLink(a)
+		}
 		if a.Links == nil {
 			return errors.New("the network settings are missing")
 		}
@@ -236,7 +239,7 @@ func (c *Cluster) applyToNode(a Action) error {
 	case Override:
 		return c.applyOverrides(a)
 	case Compact:
-		return c.takeSnapshot(id)
+		return c.takeSnapshot(id, a.UpTo)
 	case Transfer:
 		return c.transferLeadership(a)
 	case Flush:

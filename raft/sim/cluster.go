@@ -26,8 +26,9 @@ func inboxIndex(id raft.NodeID) raft.NodeID { return min(id, raft.Client) }
 // copy.
 type Cluster struct {
 	config        *Config
-	size          int   // size is the number of nodes, including those added by membership changes.
-	links         Links // links holds the current network settings.
+	size          int            // size is the number of nodes, including those added by membership changes.
+	links         Links          // links holds the current network settings.
+	linkOverrides []linkOverride // linkOverrides is sorted by sender and receiver. It is replaced instead of modified.
 	now           int64
 	timersRunning bool
 	rand          rng
@@ -181,6 +182,9 @@ func (c *Cluster) Fingerprint() uint64 {
 	h = raft.Mix(raft.Mix(h, uint64(c.links.LatencyMin)), uint64(c.links.LatencyMax))
 	h = raft.Mix(h, uint64(c.links.Loss)<<32|uint64(c.links.Duplicate)<<1|boolToUint(c.links.Reorder))
 	h = raft.Mix(h, uint64(c.paused)<<16|uint64(c.frozenClocks))
+	for _, o := range c.linkOverrides {
+		h = raft.MixString(raft.Mix(h, uint64(o.from)<<8|uint64(o.to)), o.settings.describe())
+	}
 	h = c.clients.mixFingerprint(h)
 	for id := 1; id <= c.size; id++ {
 		h = raft.Mix(h, c.nodes[id].Fingerprint())
@@ -222,6 +226,9 @@ func (c *Cluster) State() *trace.State {
 		for to := 1; to <= c.size; to++ {
 			s.Links[id][to] = c.linkStates[id][to]
 		}
+	}
+	for _, o := range c.linkOverrides {
+		s.Nodes[o.from].LinkOverrides = append(s.Nodes[o.from].LinkOverrides, trace.LinkOverride{To: o.to, Text: o.settings.describe()})
 	}
 	s.Client = toTraceQueue(c.inbox[raft.Client].All())
 	return s

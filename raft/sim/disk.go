@@ -38,6 +38,7 @@ func (c *Cluster) scheduleFlush(id raft.NodeID) {
 	case !pending:
 		c.diskDue[id] = 0
 	case c.diskDue[id] == 0:
-		c.diskDue[id] = max(1, c.now+c.rand.between(c.config.Disk.LatencyMin, c.config.Disk.LatencyMax))
+		latency := c.nodeConfigs[id].DiskLatency
+		c.diskDue[id] = max(1, c.now+c.rand.between(latency[0], latency[1]))
 	}
 }

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -16,7 +17,8 @@ type NodeConfig struct {
 	ElectionMin   int64 // ElectionMin, ElectionMax and Heartbeat have the same meaning as in [Timers], but are measured on the node's own clock.
 	ElectionMax   int64
 	Heartbeat     int64
-	ClockPerMille int64 // ClockPerMille is the node's clock speed, from 100 to 10000. 1000 is normal speed.
+	ClockPerMille int64    // ClockPerMille is the node's clock speed, from 100 to 10000. 1000 is normal speed.
+	DiskLatency   [2]int64 // DiskLatency is the minimum and maximum flush time in milliseconds. See [Disk].
 }
 
 // NodeSettings is the serialized form of a node's overrides. Omitted fields inherit the
@@ -27,11 +29,13 @@ type NodeSettings struct {
 	Election  *[2]int64 `json:"election,omitempty"`
 	Heartbeat *int64    `json:"heartbeat,omitempty"`
 	Clock     *int64    `json:"clock,omitempty"`
+	// DiskLatency is the minimum and maximum flush time in milliseconds. It needs a buffered disk.
+	DiskLatency *[2]int64 `json:"diskLatency,omitempty"`
 }
 
 // defaultNodeConfig returns the settings of a node that has no overrides.
 func (c *Config) defaultNodeConfig() NodeConfig {
-	return NodeConfig{c.Rules, c.Timers.ElectionMin, c.Timers.ElectionMax, c.Timers.Heartbeat, 1000}
+	return NodeConfig{c.Rules, c.Timers.ElectionMin, c.Timers.ElectionMax, c.Timers.Heartbeat, 1000, [2]int64{c.Disk.LatencyMin, c.Disk.LatencyMax}}
 }
 
 // initialNodeConfig returns the settings that the node id starts with.
@@ -52,6 +56,10 @@ func (c *Config) resolveOverrides(s *NodeSettings) (NodeConfig, error) {
 	s.applyTo(&n.Rules)
 	setIfPresent(&n.Heartbeat, s.Heartbeat)
 	setIfPresent(&n.ClockPerMille, s.Clock)
+	if s.DiskLatency != nil && !c.Disk.Buffered {
+		return n, errors.New("a disk latency needs buffered disks, because writes are otherwise durable immediately: start the cluster with disk: buffered")
+	}
+	setIfPresent(&n.DiskLatency, s.DiskLatency)
 	if s.Election != nil {
 		n.ElectionMin, n.ElectionMax = s.Election[0], s.Election[1]
 	}
@@ -99,6 +107,7 @@ func (n NodeConfig) validate(c *Config) error {
 		validateParams(n.Rules),
 		checkRange("electionTimeout minimum", n.ElectionMin, 1, maxDurationMs),
 		checkRange("electionTimeout maximum", n.ElectionMax, n.ElectionMin, maxDurationMs),
+		Disk{LatencyMin: n.DiskLatency[0], LatencyMax: n.DiskLatency[1]}.validate(),
 		checkRange("heartbeatInterval", n.Heartbeat, 1, maxDurationMs))
 }
 
@@ -126,11 +135,12 @@ func (n NodeConfig) overrides(c *Config) *NodeSettings {
 		return nil
 	}
 	return &NodeSettings{
-		Rules:     diffRules(n.Rules, defaults.Rules),
-		Params:    diffParams(n.Rules, defaults.Rules),
-		Election:  nilIfDefault([2]int64{defaults.ElectionMin, defaults.ElectionMax}, [2]int64{n.ElectionMin, n.ElectionMax}),
-		Heartbeat: nilIfDefault(defaults.Heartbeat, n.Heartbeat),
-		Clock:     nilIfDefault(defaults.ClockPerMille, n.ClockPerMille),
+		Rules:       diffRules(n.Rules, defaults.Rules),
+		Params:      diffParams(n.Rules, defaults.Rules),
+		Election:    nilIfDefault([2]int64{defaults.ElectionMin, defaults.ElectionMax}, [2]int64{n.ElectionMin, n.ElectionMax}),
+		Heartbeat:   nilIfDefault(defaults.Heartbeat, n.Heartbeat),
+		Clock:       nilIfDefault(defaults.ClockPerMille, n.ClockPerMille),
+		DiskLatency: nilIfDefault(defaults.DiskLatency, n.DiskLatency),
 	}
 }
 
@@ -154,16 +164,17 @@ func (n NodeConfig) describeOverrides(c *Config) string {
 			add("%s %d", raft.Params[i].Name, **n)
 		}
 	}
-	if e := s.Election; e != nil && e[0] == e[1] {
-		add("election timeout %d ms", e[0])
-	} else if e != nil {
-		add("election timeout %d to %d ms", e[0], e[1])
+	if s.Election != nil {
+		add("election timeout %s", formatMsRange(*s.Election))
 	}
 	if s.Heartbeat != nil {
 		add("heartbeat every %d ms", *s.Heartbeat)
 	}
 	if s.Clock != nil {
 		add("clock at %d ‰", *s.Clock)
+	}
+	if s.DiskLatency != nil {
+		add("disk latency %s", formatMsRange(*s.DiskLatency))
 	}
 	return strings.Join(parts, ", ")
 }

@@ -56,6 +56,7 @@ func (c *Cluster) pauseState(id raft.NodeID) trace.PauseState {
 // applyOverrides replaces a node's per-node settings. New timer durations take effect the next time
 // each timer restarts. If the shortest election timeout in the cluster changes, the other nodes
 // that use leases are reconfigured too.
+// A new disk latency restarts the flush in progress, so that a stall can end.
 func (c *Cluster) applyOverrides(a Action) error {
 	nodeConfig := c.config.defaultNodeConfig()
 	if a.Overrides != nil {
@@ -67,7 +68,12 @@ func (c *Cluster) applyOverrides(a Action) error {
 	if nodeConfig == *c.nodeConfigs[a.Node] {
 		return fmt.Errorf("%s already has these settings", a.Node)
 	}
+	diskChanged := nodeConfig.DiskLatency != c.nodeConfigs[a.Node].DiskLatency
 	c.nodeConfigs[a.Node] = &nodeConfig
+	if diskChanged && c.diskDue[a.Node] > 0 {
+		c.diskDue[a.Node] = 0
+		c.scheduleFlush(a.Node)
+	}
 	before := c.shortestTimeout
 	c.shortestTimeout = c.config.Timers.ElectionMin
 	for _, n := range c.nodeConfigs[1 : c.size+1] {

@@ -140,6 +140,7 @@ func (r *recorder) diffLog(before *trace.Log, after *engine.Observation) []raft.
 			last = covered // The snapshot replaces the whole log.
 		}
 	}
+	r.addChange(trace.Retained, before.Retained != after.Log.Retained, uint64(after.Log.Retained))
 	if after.Changed == 0 {
 		return nil
 	}

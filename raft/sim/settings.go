@@ -89,13 +89,8 @@ func (s Settings) Config() (Config, error) {
 			c.Timers.ElectionMin, c.Timers.ElectionMax = t.Election[0], t.Election[1]
 		}
 	}
-	if l := s.Links; l != nil {
-		setIfPresent(&c.Links.Loss, l.Loss)
-		setIfPresent(&c.Links.Duplicate, l.Duplicate)
-		setIfPresent(&c.Links.Reorder, l.Reorder)
-		if l.Latency != nil {
-			c.Links.LatencyMin, c.Links.LatencyMax = l.Latency[0], l.Latency[1]
-		}
+	if s.Links != nil {
+		c.Links = s.Links.applyTo(c.Links)
 	}
 	if s.Clients != nil {
 		setIfPresent(&c.Clients.Count, s.Clients.Count)
@@ -277,12 +272,13 @@ type Params struct {
 	ChunkSize     *int `json:"chunkSize,omitempty"`
 	ClockDrift    *int `json:"clockDrift,omitempty"`
 	MaxSessions   *int `json:"maxSessions,omitempty"`
+	RetainEntries *int `json:"retainEntries,omitempty"`
 }
 
 // Fields returns pointers to the fields in the order of [raft.Params], so that callers can read or
 // set them in a loop.
 func (s *Params) Fields() []**int {
-	return []**int{&s.MaxEntries, &s.SnapshotAfter, &s.ChunkSize, &s.ClockDrift, &s.MaxSessions}
+	return []**int{&s.MaxEntries, &s.SnapshotAfter, &s.ChunkSize, &s.ClockDrift, &s.MaxSessions, &s.RetainEntries}
 }
 
 // applyTo copies the non-nil parameters into r.

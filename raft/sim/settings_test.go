@@ -60,17 +60,20 @@ func TestSettingsRoundTripConfig(t *testing.T) {
 			c.Clients = Clients{Count: 1 + r.IntN(raft.MaxClients), Timeout: r.Int64N(3)}
 		}
 		if maybe() {
+			c.Disk = Disk{maybe(), r.Int64N(9), 9 + r.Int64N(9)}
+			c.Rules.SnapshotAfter, c.Rules.ChunkSize, c.Rules.ClockDrift = r.IntN(9), 1+r.IntN(9), r.IntN(900)
+		}
+		if maybe() {
 			id := 1 + r.IntN(c.Nodes)
 			c.Overrides[id] = c.defaultNodeConfig()
 			c.Overrides[id].ClockPerMille = 100 + r.Int64N(900)
+			if c.Disk.Buffered {
+				c.Overrides[id].DiskLatency[1] += r.Int64N(9)
+			}
 			if override := &c.Overrides[id]; maybe() {
 				override.Rules.PreVote, override.Rules.MaxEntries = !override.Rules.PreVote, 1+r.IntN(1000)
 				override.ElectionMin, override.ElectionMax, override.Heartbeat = 1+r.Int64N(300), 300+r.Int64N(300), 1+r.Int64N(90)
 			}
-		}
-		if maybe() {
-			c.Disk = Disk{maybe(), r.Int64N(9), 9 + r.Int64N(9)}
-			c.Rules.SnapshotAfter, c.Rules.ChunkSize, c.Rules.ClockDrift = r.IntN(9), 1+r.IntN(9), r.IntN(900)
 		}
 		c.ManualSend = maybe()
 		c.Seed = uint64(r.IntN(3))

@@ -81,19 +81,19 @@ func (c *Cluster) send(from raft.NodeID, i int) {
 	if p.msg.Type == c.awaitedType {
 		c.outcome.sent = c.outcome.sent.With(from)
 	}
-	cause := p.cause
+	cause, link := p.cause, c.linkSettings(from, to)
 	p.hold, p.due, p.cause = trace.NotHeld, c.pickArrivalTime(from, to), c.seq+1
-	pos := c.enqueue(to, p, !c.links.Reorder)
+	pos := c.enqueue(to, p, !link.Reorder)
 	c.recordEvent(event{kind: trace.Send, node: from, message: p.id, cause: cause, change: trace.Change{Field: trace.Due, Value: uint64(p.due)}})
 	if to.IsClient() {
 		return
 	}
 	switch {
-	case c.linkStates[from][to] == trace.Cut, c.rand.chance(c.links.Loss):
+	case c.linkStates[from][to] == trace.Cut, c.rand.chance(link.Loss):
 		c.discardMessage(pos, trace.Lose, p.cause)
 	case c.linkStates[from][to] == trace.Holding:
 		c.holdAtLink(pos, p.cause)
-	case c.rand.chance(c.links.Duplicate):
+	case c.rand.chance(link.Duplicate):
 		c.duplicateMessage(pos, p.cause)
 	}
 }
@@ -115,8 +115,9 @@ func (c *Cluster) enqueue(to raft.NodeID, p packet, inOrder bool) queuePos {
 // pickArrivalTime returns a random arrival time for a message sent now. Unless reordering is
 // enabled, the message does not overtake earlier messages on the same link.
 func (c *Cluster) pickArrivalTime(from, to raft.NodeID) int64 {
-	due := c.now + c.rand.between(c.links.LatencyMin, c.links.LatencyMax)
-	if c.links.Reorder {
+	link := c.linkSettings(from, to)
+	due := c.now + c.rand.between(link.LatencyMin, link.LatencyMax)
+	if link.Reorder {
 		return due
 	}
 	before := c.inbox[inboxIndex(to)].All()
@@ -212,7 +213,7 @@ func (c *Cluster) duplicateMessage(pos queuePos, cause int) {
 	} else {
 		copied.due = c.pickArrivalTime(p.from, p.msg.To)
 		e.change = trace.Change{Field: trace.Due, Value: uint64(copied.due)}
-		c.enqueue(pos.node, copied, !c.links.Reorder)
+		c.enqueue(pos.node, copied, !c.linkSettings(p.from, p.msg.To).Reorder)
 	}
 	c.recordEvent(e)
 }

@@ -36,6 +36,7 @@ const (
 	Transfer          Kind = 28 // Transfer means that a leader is told to transfer leadership.
 	Flush             Kind = 29 // Flush means that one of a node's writes becomes durable.
 	MembershipRequest Kind = 30 // MembershipRequest means that a node is told to ask a leader to add or remove it.
+	ConfigureLink     Kind = 34 // ConfigureLink means that the overrides of the link from the node to the receiver in LinkTo change. Text describes the new overrides.
 )
 
 // KindInfo holds the names and the description of an event kind.
@@ -78,6 +79,7 @@ var Kinds = []KindInfo{
 	{Transfer, "transfer", "", "a leader is told to transfer leadership"},
 	{Flush, "flush", "", "a node's write becomes durable"},
 	{MembershipRequest, "petition", "", "a node is told to ask a leader to add it to or remove it from the cluster"},
+	{ConfigureLink, "configure-link", "", "the setting overrides of one link are changed or removed"},
 }
 
 // kindsByNumber indexes [Kinds] by the numeric value of each kind.

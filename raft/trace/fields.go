@@ -31,6 +31,8 @@ const (
 	SnapshotIndex       Field = 21 // SnapshotIndex is the last index that the node's snapshot covers.
 	SnapshotTerm        Field = 22 // SnapshotTerm is the term of the last entry that the snapshot covers.
 	SnapshotDigest      Field = 23 // SnapshotDigest is the hash of the entries that the snapshot covers.
+	Retained            Field = 44 // Retained is the number of entries that the node retains behind its snapshot.
+	LinkTo              Field = 45 // LinkTo is the receiver of the link that a ConfigureLink event changes.
 	Paused              Field = 24 // Paused holds the node's [PauseState].
 	ResponsesEmptied    Field = 25 // ResponsesEmptied means that the node's response cache is cleared.
 	Voters              Field = 26
@@ -56,6 +58,7 @@ const (
 	LogScope     Scope = "log"     // LogScope fields modify the node's log or state machine.
 	ClusterScope Scope = "cluster" // ClusterScope fields apply to the whole cluster.
 	MessageScope Scope = "message" // MessageScope fields apply to the event's message.
+	LinkScope    Scope = "link"    // LinkScope fields identify a link from the event's node.
 )
 
 // FieldInfo holds the name, type and description of a field of the visible state.
@@ -92,6 +95,7 @@ var Fields = []FieldInfo{
 	{DiskVote, "diskVote", NodeScope, raft.UnitNode, "the durable votedFor, while writes are unflushed", func(n *NodeState) uint64 { return uint64(n.Disk.VotedFor) }},
 	{DiskLast, "diskLast", NodeScope, raft.UnitIndex, "the last durable log index, while writes are unflushed", func(n *NodeState) uint64 { return uint64(n.Disk.LastIndex) }},
 	{DiskDue, "diskDue", NodeScope, raft.UnitTime, "the time at which the oldest unflushed write becomes durable, or 0 if there is none", func(n *NodeState) uint64 { return uint64(n.DiskDue) }},
+	{Retained, "retained", NodeScope, raft.UnitNumber, "the number of entries that the node retains behind its snapshot", func(n *NodeState) uint64 { return uint64(n.Log.Retained) }},
 	{NextIndex, "next", PeerScope, raft.UnitIndex, "nextIndex", nil},
 	{MatchIndex, "match", PeerScope, raft.UnitIndex, "matchIndex", nil},
 	{LastLogIndex, "last", LogScope, raft.UnitIndex, "the index to which the log is truncated before entries are appended", nil},
@@ -107,6 +111,7 @@ var Fields = []FieldInfo{
 	{Timers, "timers", ClusterScope, raft.UnitFlag, "whether timers are running", nil},
 	{Due, "due", MessageScope, raft.UnitTime, "the arrival time of the message", nil},
 	{After, "after", MessageScope, raft.UnitMessage, "the message that the reordered message moves behind", nil},
+	{LinkTo, "linkTo", LinkScope, raft.UnitNode, "the receiver of the link whose overrides change", nil},
 }
 
 // fieldsByNumber indexes [Fields] by the numeric value of each field.

@@ -21,7 +21,8 @@ import (
 //	state    {"n":seq,"t":ms,"run":1,"nodes":[node…],"client":[packet…],"net":[[from,to,state]…]}
 //	node     {"id":…, a key for each node field,"next":[[peer,index]…],"match":[[peer,index]…],
 //	          "snapshot":index,"snapshotTerm":term,"snapshotDigest":number,"log":[entry…],"kv":[[key,value]…],
-//	          "done":[[request,result]…],"own":overrides,"out":[packet…],"in":[packet…]}
+//	          "done":[[request,result]…],"own":overrides,"linkOverrides":[[receiver,overrides]…],
+//	          "out":[packet…],"in":[packet…]}
 //	packet   {"m":message,"due":ms,"hold":1 if held manually or 2 if held on a cut link}
 //
 // An event's "k" key holds a kind from [Kinds]. Each item of its "c" key starts with a field from
@@ -315,6 +316,13 @@ func (w *jsonWriter) writeNode(n *NodeState) {
 		w.close(']')
 	})
 	w.writeTextField("own", n.Overrides)
+	w.writeListField("linkOverrides", len(n.LinkOverrides), func(i int) {
+		w.comma()
+		w.open('[')
+		w.uint(uint64(n.LinkOverrides[i].To))
+		w.string(n.LinkOverrides[i].Text)
+		w.close(']')
+	})
 	w.writePackets("out", n.Outbox.All())
 	w.writePackets("in", n.Inbox.All())
 	w.close('}')

@@ -44,20 +44,28 @@ type Packet struct {
 // ID, or the key of the message that a Reorder event moved it behind.
 func (p *Packet) OrderKey() MessageID { return cmp.Or(p.orderID, p.ID) }
 
+// LinkOverride describes the settings in which the link to one receiver differs from the network
+// settings.
+type LinkOverride struct {
+	To   raft.NodeID
+	Text string
+}
+
 // NodeState is the complete visible state of one node.
 type NodeState struct {
 	raft.Visible
-	Up           bool
-	Log          Log
-	StateMachine []raft.Pair
-	Responses    []raft.CachedResponse // Responses is the response cache (§8), sorted by request ID.
-	Paused       PauseState
-	Overrides    string // Overrides describes the node's per-node settings, or is "" if it has none.
-	ElectionDue  int64  // The deadlines are in virtual ms. Zero means that the timer is stopped.
-	HeartbeatDue int64
-	DiskDue      int64
-	Outbox       Queue[Packet] // Outbox holds the messages that the node has not sent yet, in order.
-	Inbox        Queue[Packet] // Inbox holds the messages in flight to the node, in delivery order.
+	Up            bool
+	Log           Log
+	StateMachine  []raft.Pair
+	Responses     []raft.CachedResponse // Responses is the response cache (§8), sorted by request ID.
+	Paused        PauseState
+	Overrides     string         // Overrides describes the node's per-node settings, or is "" if it has none.
+	LinkOverrides []LinkOverride // LinkOverrides describes the outgoing links that have their own settings, sorted by receiver. Clones share it.
+	ElectionDue   int64          // The deadlines are in virtual ms. Zero means that the timer is stopped.
+	HeartbeatDue  int64
+	DiskDue       int64
+	Outbox        Queue[Packet] // Outbox holds the messages that the node has not sent yet, in order.
+	Inbox         Queue[Packet] // Inbox holds the messages in flight to the node, in delivery order.
 
 	sharedPairs bool // sharedPairs is true if a clone shares StateMachine, which must then be copied before a write.
 }
@@ -192,7 +200,7 @@ func (s *State) updateQueues(e *Event) {
 			q.Push(Packet{Message: m, Due: changedValue(e, Due), Hold: q.At(i).Hold})
 		}
 	case Start, Section, Timeout, Heartbeat, Crash, Restart, Wipe, Network, Edit, Clock,
-		StepDown, Abandon, Pause, Resume, Configure, AddNode, Compact, Transfer, Flush, MembershipRequest: // These events do not affect pending messages.
+		StepDown, Abandon, Pause, Resume, Configure, ConfigureLink, AddNode, Compact, Transfer, Flush, MembershipRequest: // These events do not affect pending messages.
 	default:
 		panic(fmt.Sprintf("trace: event %d has unknown kind %d", e.Seq, e.Kind))
 	}
@@ -236,6 +244,8 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.Log.SnapshotTerm = raft.Term(c.Value)
 		case SnapshotDigest:
 			n.Log.SnapshotDigest = c.Value
+		case Retained:
+			n.Log.Retained = int(c.Value)
 		case StateMachineEmptied:
 			n.StateMachine, n.sharedPairs = nil, false
 		case ResponsesEmptied:
@@ -270,6 +280,8 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.DiskDue = int64(c.Value)
 		case DiskLast:
 			n.Disk.LastIndex = raft.Index(c.Value)
+		case LinkTo:
+			n.setLinkOverride(LinkOverride{raft.NodeID(c.Value), e.Text})
 		case Timers, Due, After: // These fields belong to the cluster or to a message, not to a node.
 		default:
 			panic(fmt.Sprintf("trace: event %d changes unknown field %d", e.Seq, c.Field))
@@ -288,6 +300,21 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.Outbox.Push(Packet{Message: m})
 		}
 	}
+}
+
+// setLinkOverride replaces the override of the link to o.To, or removes it if o.Text is empty.
+func (n *NodeState) setLinkOverride(o LinkOverride) {
+	var overrides []LinkOverride
+	for _, other := range n.LinkOverrides {
+		if other.To != o.To {
+			overrides = append(overrides, other)
+		}
+	}
+	if o.Text != "" {
+		overrides = append(overrides, o)
+	}
+	slices.SortFunc(overrides, func(a, b LinkOverride) int { return cmp.Compare(a.To, b.To) })
+	n.LinkOverrides = overrides
 }
 
 // applyWrites applies an event's writes to the node's state machine and response cache.

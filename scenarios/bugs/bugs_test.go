@@ -72,6 +72,7 @@ func TestWarningPrecedesViolation(t *testing.T) {
 		"keepsMatchingEntries":   check.MatchIsStored,
 		"clampsCommit":           check.CommittedIsStored,
 		"reportsMatchedOnly":     check.MatchIsStored,
+		"matchIndexFromRequest":  check.MatchIsStored,
 		"countsCurrentAcksOnly":  check.MatchIsStored,
 		"commitNeedsMajority":    check.CommittedIsStored,
 		"persistsVote":           check.OneVote,

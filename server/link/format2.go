@@ -111,6 +111,10 @@ func writeAction(w *fieldWriter, a *sim.Action, last trace.MessageID) error {
 	w.writeUint(21, uint64(a.Client))
 	w.writeUint(22, uint64(a.Request))
 	w.writeBool(23, a.FreezeClock)
+	w.writeUint(40, uint64(a.UpTo))
+	if a.Link != nil {
+		w.putRecord(41, func(w *fieldWriter) { writeLinkSettings(w, a.Link) })
+	}
 	if a.Overrides != nil {
 		w.putRecord(24, func(w *fieldWriter) { writeOverride(w, raft.None, a.Overrides) })
 	}
@@ -180,12 +184,7 @@ func writeSettings(w *fieldWriter, s sim.Settings) {
 		})
 	}
 	if l := s.Links; l != nil {
-		w.putRecord(9, func(w *fieldWriter) {
-			putRange(w, 1, l.Latency)
-			putInt(w, 3, l.Loss)
-			putInt(w, 4, l.Duplicate)
-			putBool(w, 5, l.Reorder)
-		})
+		w.putRecord(9, func(w *fieldWriter) { writeLinkSettings(w, l) })
 	}
 	w.writeString(10, s.Implementation)
 	writeOverrides(w, 11, s.Overrides)
@@ -198,6 +197,13 @@ func writeSettings(w *fieldWriter, s sim.Settings) {
 			putRange(w, 2, d.Latency)
 		})
 	}
+}
+
+func writeLinkSettings(w *fieldWriter, l *sim.LinkSettings) {
+	putRange(w, 1, l.Latency)
+	putInt(w, 3, l.Loss)
+	putInt(w, 4, l.Duplicate)
+	putBool(w, 5, l.Reorder)
 }
 
 func putInt[T int | int64](w *fieldWriter, number uint64, v *T) {

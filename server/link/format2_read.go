@@ -141,6 +141,11 @@ func readAction(b []byte, a *sim.Action, last trace.MessageID) (rest []byte, err
 			a.Request = uint32(f.readUintAtMost(math.MaxUint32))
 		case 23:
 			a.FreezeClock = f.readBool()
+		case 40:
+			a.UpTo = raft.Index(f.readUintAtMost(math.MaxUint64))
+		case 41:
+			a.Link = &sim.LinkSettings{}
+			f.readRecord(func(f *fieldReader) { readLinkSettings(f, a.Link) })
 		case 24:
 			a.Overrides = &sim.NodeSettings{}
 			f.readRecord(func(f *fieldReader) { readOverride(f, new(raft.NodeID), a.Overrides) })
@@ -235,7 +240,7 @@ func readSettings(f *fieldReader, s *sim.Settings) {
 		readRule(f, &s.Rules)
 	case 4:
 		s.Nodes = readIntPointer(f)
-	case 5, 13, 14, 15, 17:
+	case 5, 13, 14, 15, 17, 30:
 		readParam(f, paramFields, &s.Params)
 	case 6:
 		s.Sending = f.readString()

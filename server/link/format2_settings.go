@@ -14,8 +14,8 @@ import (
 // parameters, for the cluster's settings and for a per-node override. Both follow the order of the
 // parameter list in package raft.
 var (
-	paramFields         = []uint64{5, 13, 14, 15, 17}
-	overrideParamFields = []uint64{4, 9, 10, 11, 12}
+	paramFields         = []uint64{5, 13, 14, 15, 17, 30}
+	overrideParamFields = []uint64{4, 9, 10, 11, 12, 30}
 )
 
 func writeParams(w *fieldWriter, fields []uint64, s *sim.Params) {
@@ -48,6 +48,7 @@ func writeOverride(w *fieldWriter, id raft.NodeID, s *sim.NodeSettings) {
 	putRange(w, 5, s.Election)
 	putInt(w, 7, s.Heartbeat)
 	putInt(w, 8, s.Clock)
+	putRange(w, 31, s.DiskLatency)
 }
 
 func readOverride(f *fieldReader, id *raft.NodeID, s *sim.NodeSettings) {
@@ -56,7 +57,7 @@ func readOverride(f *fieldReader, id *raft.NodeID, s *sim.NodeSettings) {
 		*id = raft.NodeID(f.readUintAtMost(math.MaxUint8))
 	case 2, 3:
 		readRule(f, &s.Rules)
-	case 4, 9, 10, 11, 12:
+	case 4, 9, 10, 11, 12, 30:
 		readParam(f, overrideParamFields, &s.Params)
 	case 5:
 		readRangeBound(f, &s.Election, 0)
@@ -68,6 +69,8 @@ func readOverride(f *fieldReader, id *raft.NodeID, s *sim.NodeSettings) {
 	case 8:
 		v := f.readInt64()
 		s.Clock = &v
+	case 31, 32:
+		readRangeBound(f, &s.DiskLatency, int(f.number-31))
 	}
 }
 

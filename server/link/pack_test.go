@@ -32,8 +32,8 @@ func mustPack(t testing.TB, r Run) string {
 // cannot be played.
 func runWithAllFields() Run {
 	nodes, entries, seed, on, loss, duplicate, heartbeat := 5, 3, uint64(1<<64-1), true, 3, 4, int64(3)
-	sizes := sim.Params{MaxEntries: &entries, SnapshotAfter: &loss, ChunkSize: &nodes, ClockDrift: &duplicate, MaxSessions: &entries}
-	override := &sim.NodeSettings{Rules: map[string]bool{"preVote": true, "checkQuorum": false}, Params: sizes, Election: &[2]int64{4, 5}, Heartbeat: &heartbeat, Clock: &heartbeat}
+	sizes := sim.Params{MaxEntries: &entries, SnapshotAfter: &loss, ChunkSize: &nodes, ClockDrift: &duplicate, MaxSessions: &entries, RetainEntries: &loss}
+	override := &sim.NodeSettings{Rules: map[string]bool{"preVote": true, "checkQuorum": false}, Params: sizes, Election: &[2]int64{4, 5}, Heartbeat: &heartbeat, Clock: &heartbeat, DiskLatency: &[2]int64{6, 7}}
 	config := sim.Settings{Nodes: &nodes, Profile: "raftengine", Implementation: "raftplay", Rules: map[string]bool{"preVote": false}, Params: sizes, Sending: "held", Seed: &seed,
 		Timers:    &sim.TimerSettings{Running: &on, Election: &[2]int64{1, 2}, Heartbeat: &heartbeat},
 		Links:     &sim.LinkSettings{Latency: &[2]int64{1, 2}, Loss: &loss, Duplicate: &duplicate, Reorder: &on},
@@ -50,7 +50,7 @@ func runWithAllFields() Run {
 			Groups: []raft.NodeSet{2, 12}, Running: true, Links: &sim.Links{LatencyMin: 1, LatencyMax: 2, Loss: 3, Duplicate: 4, Reorder: true},
 			Edit: &raft.Edit{Term: &term, Vote: &vote, TruncateFrom: 5, Append: []raft.EditedEntry{{Term: 1}, {Term: 2, Command: "set x 1"}}, Commit: 6}, Clear: sim.BothQueues, Policy: sim.Timed, Nodes: 6,
 			Until: &sim.StopCondition{When: sim.Committed, Node: 1, AllNodes: true, Index: 2, Type: raft.RequestVote, Ms: 9},
-			Count: 8, Title: "T", Unrecorded: true, Order: sim.Order{3, 1}, Client: 17, Request: 3, FreezeClock: true, Overrides: override},
+			Count: 8, Title: "T", Unrecorded: true, Order: sim.Order{3, 1}, Client: 17, Request: 3, FreezeClock: true, Overrides: override, UpTo: 4, Link: config.Links},
 	}}
 }
 
@@ -88,6 +88,13 @@ var extendedLinks = []struct {
 		}
 		for _, s := range sizes {
 			s.SnapshotAfter, s.ChunkSize, s.ClockDrift, s.MaxSessions = nil, nil, nil, nil
+		}
+	}},
+	{"edits of commitIndex, partial snapshots and the latency of one link or disk", "PAYLOAD", func(r *Run) {
+		a := &r.Actions[len(r.Actions)-1]
+		a.UpTo, a.Link, a.Edit.Commit, r.Config.RetainEntries = 0, nil, 0, nil
+		if a.Overrides != nil { // The configuration shares this override.
+			a.Overrides.RetainEntries, a.Overrides.DiskLatency = nil, nil
 		}
 	}},
 }
@@ -281,5 +288,14 @@ func TestPackRejectsOversizedRuns(t *testing.T) {
 	}
 	if payload, err := (Run{Source: incompressibleText(MaxSize - 100), Digest: runWithAllFields().Digest}).Pack(); err != nil || len(payload) > MaxPayload {
 		t.Errorf("an incompressible run takes %d characters, error %v", len(payload), err)
+	}
+}
+
+// An empty link override stays distinct from none, because it restores the link's defaults.
+func TestEmptyLinkOverrideRoundTrips(t *testing.T) {
+	r := runWithAllFields()
+	r.Actions = []sim.Action{{Do: sim.SetLinks, Node: 1, To: 3, Link: &sim.LinkSettings{}}}
+	if got, err := Unpack(mustPack(t, r)); err != nil || !reflect.DeepEqual(got.Actions, r.Actions) {
+		t.Errorf("got %+v and error %v, want %+v", got.Actions, err, r.Actions)
 	}
 }

@@ -34,6 +34,7 @@ const TOOL_ELEMENTS = [
   'rp-catalog',
   'rp-challenge',
   'rp-client',
+  'rp-compact-dialog',
   'rp-compare-dialog',
   'rp-comparison',
   'rp-edit-state-dialog',

@@ -163,6 +163,7 @@ func randomConfig(r *rand.Rand) sim.Config {
 	c.Rules.ReadIndex, c.Rules.LeaseReads = chance(50), false
 	c.Rules.SnapshotAfter, c.Rules.ChunkSize = r.IntN(2)*(1+r.IntN(6)), 1+r.IntN(3)
 	c.Rules.MaxSessions = 1 + r.IntN(4)
+	c.Rules.RetainEntries = max(0, r.IntN(8)-4)
 	c.Disk.Buffered = chance(25)
 	if chance(30) {
 		c.Rules.MaxEntries = 1 + r.IntN(4)
@@ -383,17 +384,29 @@ func (g *generator) adminAction() sim.Action {
 	case 4:
 		return ask("members " + strings.ReplaceAll((g.nodeSubset()|raft.SetOf(other)).String(), ",", ""))
 	case 5:
-		return sim.Action{Do: sim.Compact, Node: g.likelyLeader()}
+		return g.snapshot(g.likelyLeader())
 	case 6, 7:
 		return sim.Action{Do: sim.Transfer, Node: g.likelyLeader(), To: other}
 	}
 	if id := g.findNode(func(n *trace.NodeState) bool { return n.Disk.Writes > 0 }); id != raft.None {
 		return sim.Action{Do: sim.Flush, Node: id, Count: 1 + g.IntN(int(g.state.Nodes[id].Disk.Writes))}
 	}
-	return sim.Action{Do: sim.Compact, Node: other}
+	return g.snapshot(other)
+}
+
+// snapshot returns a snapshot of the node id, which half of the time ends at a random applied entry.
+func (g *generator) snapshot(id raft.NodeID) sim.Action {
+	a, n := sim.Action{Do: sim.Compact, Node: id}, &g.state.Nodes[id]
+	if first := n.Log.FirstIndex(); n.LastApplied > first && g.chance(50) {
+		a.UpTo = first + raft.Index(g.IntN(int(n.LastApplied-first)))
+	}
+	return a
 }
 
 func (g *generator) network() sim.Action {
+	if g.chance(15) {
+		return g.linkOrDiskOverride()
+	}
 	keep := g.chance(50)
 	switch g.IntN(8) {
 	case 0:

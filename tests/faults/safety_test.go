@@ -109,6 +109,7 @@ func checkCoverage(t *testing.T, seen map[raft.NoteCode]int) {
 
 		raft.NoteCompacted:            500,
 		raft.NoteSnapshotNeeded:       200,
+		raft.NoteRetainedEntriesSent:  50,
 		raft.NoteSnapshotOld:          20,
 		raft.NoteSnapshotLogKept:      3,
 		raft.NoteSnapshotLogDiscarded: 30,
@@ -171,6 +172,7 @@ func TestFaultSchedulesFindMissingRules(t *testing.T) {
 		"rejectsStaleLeaders":   check.LeaderCompleteness,
 		"truncatesConflicts":    check.StateMachineSafety,
 		"keepsMatchingEntries":  check.LeaderCompleteness,
+		"matchIndexFromRequest": check.LeaderCompleteness,
 		"commitNeedsMajority":   check.LeaderCompleteness,
 		"leaderAppendOnly":      check.LeaderAppendOnly,
 		"persistsTerm":          check.TermsNeverGoBack,

@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"math/rand/v2"
 	"testing"
 
 	"raftplay/raft"
@@ -39,17 +40,36 @@ func (o *separationOracle) separates(a, b raft.NodeID) bool {
 	return o.isolated.Has(a) || o.isolated.Has(b) || o.group[a] != o.group[b] && o.group[a] != 0 && o.group[b] != 0
 }
 
+// growthStep returns a random step. It favors cutting links, adding nodes and letting the newest node
+// campaign, because a new node sends messages to its peers only as a candidate or a leader.
+func (g *generator) growthStep() step {
+	newest := raft.NodeID(g.size())
+	switch g.IntN(10) {
+	case 0:
+		return step{Action: g.network()}
+	case 1:
+		return step{Action: sim.Action{Do: sim.Request, Node: g.likelyLeader(), Command: "join " + min(newest+1, 9).String()}}
+	case 2:
+		return step{Action: sim.Action{Do: sim.Campaign, Node: newest}}
+	case 3, 4, 5:
+		return step{Action: sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Count: 200}}
+	}
+	return g.next()
+}
+
 // No message reaches or leaves an isolated node or crosses a partition, even if its sender or
 // receiver started after the links were cut.
 func TestNoMessageCrossesAnIsolationOrPartition(t *testing.T) {
 	lateSends := 0 // lateSends counts the messages sent on a cut link of a node that started after the cut.
-	for i := range scaled(600) {
+	for i := range max(scaled(400), 100) {
 		seed := *firstSeed + uint64(i)
-		s, _ := generateSchedule(seed, nil)
-		a := newHarness(s.config)
+		r := rand.New(rand.NewPCG(seed, 0))
+		a := newHarness(randomConfig(r))
+		g := generator{Rand: r, harness: a}
 		var oracle separationOracle
 		var late raft.NodeSet
-		for _, next := range s.steps {
+		for range 80 {
+			next := g.growthStep()
 			size := len(a.state.Nodes) - 1
 			events := a.apply(next)
 			if len(events) > 0 && events[0].Kind == trace.Network {
@@ -74,7 +94,7 @@ func TestNoMessageCrossesAnIsolationOrPartition(t *testing.T) {
 			}
 		}
 	}
-	if lateSends == 0 && !testing.Short() {
+	if lateSends == 0 {
 		t.Error("no schedule sent a message on a cut link of a new node")
 	}
 }

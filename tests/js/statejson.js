@@ -33,6 +33,7 @@ function encodeNode(n) {
     done: n.done,
   })
   if (n.own) out.own = n.own
+  if (n.linkOverrides.length) out.linkOverrides = n.linkOverrides
   setNonEmptyLists(out, { out: n.out.map(encodePacket), in: n.in.map(encodePacket) })
   return out
 }

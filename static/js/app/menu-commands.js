@@ -12,7 +12,7 @@ import { getVoterSets, newestLeader } from '../model/membership.js'
 /** @typedef {import('../model/pending.js').PendingMessage} PendingMessage */
 /** @typedef {import('../model/requests.js').ClientRequest} ClientRequest */
 /**
- * @typedef {'command'|'delay'|'edit-state'|'force-configuration'|'isolate'|'members'|'node-config'|'rejoin'} DialogName A dialog that collects more input before performing an action.
+ * @typedef {'command'|'compact'|'delay'|'edit-state'|'force-configuration'|'isolate'|'members'|'node-config'|'rejoin'} DialogName A dialog that collects more input before performing an action.
  */
 /**
  * @typedef {object} MenuCommand
@@ -152,6 +152,13 @@ function advancedCommands(state, id, downReason) {
   const targets = nodeIdsInSet(node.voters & ~(1 << id))
   const { snapshotIndex, lastIndex } = node.log
   const canSnapshot = Math.min(node.applied, lastIndex) > snapshotIndex
+  const snapshotReason =
+    downReason ||
+    (canSnapshot
+      ? ''
+      : snapshotIndex
+        ? 'the snapshot already covers all applied entries'
+        : 'no entries have been applied yet')
   const others = state.nodes.filter(other => other.id > 0 && other.id !== id)
   return [
     {
@@ -194,15 +201,10 @@ function advancedCommands(state, id, downReason) {
     {
       label: 'Take a snapshot',
       key: 'k',
-      disabledReason:
-        downReason ||
-        (canSnapshot
-          ? ''
-          : snapshotIndex
-            ? 'the snapshot already covers all applied entries'
-            : 'no entries have been applied yet'),
+      disabledReason: snapshotReason,
       action: { do: 'compact', node: id },
     },
+    { label: 'Snapshot up to an index…', key: '', disabledReason: snapshotReason, dialog: 'compact' },
     ...diskCommands(node),
     {
       label: 'Freeze (clock included)',

@@ -4,6 +4,7 @@
 import '../components/client.js'
 import '../components/comparison.js'
 import '../components/dialogs/branch-dialogs.js'
+import '../components/dialogs/compact.js'
 import '../components/dialogs/edit-state.js'
 import '../components/dialogs/force-configuration.js'
 import '../components/dialogs/help.js'

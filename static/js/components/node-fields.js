@@ -20,6 +20,12 @@ const formatNodeSet = set => nodeIdsInSet(set).map(nodeName).join(', ')
 /** Lists the voters in a node's latest configuration. @param {NodeState} node @returns {string} */
 const describeMembership = node => getVoterSets(node).map(formatNodeSet).join(', joint with ') || 'not known yet'
 
+/** Describes the entries that a node retains behind its snapshot, or returns '' if none. @param {NodeState} node */
+function describeRetained({ retained, log: { snapshotIndex: last } }) {
+  if (retained === 0) return ''
+  return retained === 1 ? `entry ${last} retained` : `entries ${last - retained + 1} to ${last} retained`
+}
+
 /** Describes the term, vote and log that a node has flushed to disk. @param {NodeState} node */
 const describeDisk = ({ diskTerm, diskVote, diskLast }) =>
   `term ${diskTerm}, voted for ${nodeName(diskVote)}, log through index ${diskLast}`
@@ -86,6 +92,7 @@ export function renderNodeFields(app, node, before) {
         whyButton(app, { commit: node.id, index: node.commit }, `Why did ${name} commit entry ${node.commit}?`),
     ),
     renderField('lastApplied', node.applied, before.applied),
+    optionalField('behind snapshot', describeRetained),
     renderField(
       'leader',
       node.leader ? nodeName(node.leader) : 'unknown',

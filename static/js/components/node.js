@@ -45,6 +45,9 @@ class NodePanel extends Component {
       this.#renderSelector(ids, id),
       this.#renderHeader(node),
       node.own && h('p', { class: 'note small' }, `Custom settings: ${formatOverrides(node.own)}.`),
+      node.linkOverrides.map(([to, settings]) =>
+        h('p', { class: 'note small' }, `Link to ${nodeName(to)}: ${settings}.`),
+      ),
       nonVoterStatus(branch.journal, state, node) === 'left the cluster' &&
         ((node.voters | node.oldVoters | node.learners) & (1 << id)) !== 0 &&
         h(

@@ -7,7 +7,7 @@ import { openDialog } from './lazy.js'
 import { toSentence } from '../model/format.js'
 import { openBranchMenu, openExportMenu, openMoreMenu, openThemeMenu } from './topbar-menus.js'
 import { renderViewSwitch } from './views.js'
-import { networkLabel, describeNetwork } from '../model/network-text.js'
+import { networkLabel, describeNetwork, linkOverridesLabel } from '../model/network-text.js'
 
 /** @typedef {typeof openMoreMenu} OpenMenu  A function that opens one of the top bar's menus. */
 
@@ -157,9 +157,9 @@ class Topbar extends Component {
 
   #renderNetworkButton() {
     const { state } = this.app.store
-    const summary = state ? describeNetwork(state) : ''
+    const summary = state ? describeNetwork(state) || linkOverridesLabel(state) : ''
     const wide = this.state.breakpoint === 'wide'
-    const label = state && summary && wide ? networkLabel(state) : summary
+    const label = (state && wide && networkLabel(state)) || summary
     return h(
       'button',
       {

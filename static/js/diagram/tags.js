@@ -98,6 +98,10 @@ function buildActionTags(e) {
       return makeTag('warn', 'paused', 'Ⅱ')
     case 'resume':
       return makeTag('plain', 'resumed', '▸')
+    case 'configure-link': {
+      const link = `link to ${nodeName(changedValue(e, 'linkTo') ?? 0)}`
+      return makeTag('edit', `${link}: ${e.text ?? 'defaults'}`, link, '⚙')
+    }
     case 'configure':
       return makeTag('edit', ...(e.text ? [formatOverrides(e.text)] : ['overrides cleared', 'defaults']), '⚙')
     case 'arrive':

@@ -61,6 +61,7 @@ export const CAPTION_TEMPLATES = {
   'pre-vote-started': [2, '{at}’s election timer expires. It starts a pre-vote to see if it could win term {0}.'],
   'forced-pre-vote': [2, '{at} is told to start an election. It starts a pre-vote to see if it could win term {0}.'],
 
+  'match-assumed': [2, '{at} assumes that {n0} has stored entry {1}, but the reply covers only index {2}.'],
   committed: [2, describeCommit],
   'committed-without-quorum': [2],
   'committed-old-term': [
@@ -128,6 +129,11 @@ export const CAPTION_TEMPLATES = {
   'snapshot-skipped': [1, '{at} already has an entry at index {0}, so it keeps its log and ignores {from}’s snapshot.'],
   'snapshot-old': [0, '{at} ignores the snapshot because it has already committed through entry {1}.'],
   compacted: [2, '{at} takes a snapshot and discards its log through entry {0}.'],
+  'compacted-retaining': [2, '{at} takes a snapshot through entry {0} but retains its log from entry {1} on.'],
+  'retained-entries-sent': [
+    1,
+    '{at} has retained entry {1} behind its snapshot, so it sends {n0} entries instead of the snapshot.',
+  ],
   'chunk-stored': [1, '{at} stores a chunk of {from}’s snapshot and waits for the rest.'],
   'chunk-out-of-order': [1, '{at} receives a snapshot chunk out of order and asks for the one that it needs next.'],
   'chunk-received': [1, '{n0} has acknowledged a snapshot chunk, so {at} sends the next one.'],

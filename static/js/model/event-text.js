@@ -109,6 +109,10 @@ export function describeEvent(e, journal) {
       return `${at} is told to request its own membership change`
     case 'flush':
       return `${at} flushes a write to disk`
+    case 'configure-link': {
+      const link = `The link from ${at} to ${nodeName(changedValue(e, 'linkTo') ?? 0)}`
+      return e.text ? `${link} now has custom settings: ${e.text}` : `${link} returns to the network’s settings`
+    }
     case 'configure':
       return e.text
         ? `${at} now has custom settings: ${formatOverrides(e.text)}`

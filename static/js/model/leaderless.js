@@ -20,8 +20,19 @@ const LIVELOCK_THRESHOLD_TIMEOUTS = 10
  * @param {Event} e
  */
 const isExternalChange = e =>
-  ['start', 'network', 'crash', 'restart', 'wipe', 'edit', 'resume', 'configure', 'stepdown', 'arrive'].includes(e.k) ||
-  changedValue(e, 'timers') !== undefined
+  [
+    'start',
+    'network',
+    'crash',
+    'restart',
+    'wipe',
+    'edit',
+    'resume',
+    'configure',
+    'configure-link',
+    'stepdown',
+    'arrive',
+  ].includes(e.k) || changedValue(e, 'timers') !== undefined
 
 /** @param {State} state */
 const hasLeader = state => state.nodes.some(node => node.up && node.role === LEADER)

@@ -107,3 +107,24 @@ export function networkLabel(state) {
   ]
   return `${formatList(counted.filter(part => part !== false))} · ${handling}`
 }
+
+/**
+ * @param {State} state
+ * @returns {{from: number, to: number, text: string}[]} the links that have their own settings, each with a
+ *   description such as "N-1 → N-3: latency 100 ms"
+ */
+export const listLinkOverrides = state =>
+  state.nodes.flatMap(({ id: from, linkOverrides }) =>
+    linkOverrides.map(([to, settings]) => ({ from, to, text: `${nodeName(from)} → ${nodeName(to)}: ${settings}` })),
+  )
+
+/**
+ * Returns a summary of the links that have their own settings that is short enough for a button.
+ * @param {State} state
+ * @returns {string} text such as "N-1 → N-3: latency 100 ms" or "2 custom links", or '' if there are none
+ */
+export function linkOverridesLabel(state) {
+  const links = listLinkOverrides(state)
+  if (links.length === 1) return links[0].text.length <= MAX_LABEL_LENGTH ? links[0].text : '1 custom link'
+  return links.length > 0 ? `${links.length} custom links` : ''
+}

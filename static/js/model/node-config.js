@@ -2,8 +2,8 @@
  * Parses the settings that one node overrides, such as its election timeout, from the text that sim.NodeConfig
  * writes into the journal.
  *
- * @typedef {'maxEntries'|'snapshotAfter'|'chunkSize'|'clockDrift'|'maxSessions'} ParamName  The name of a numeric
- *   protocol parameter.
+ * @typedef {'maxEntries'|'snapshotAfter'|'chunkSize'|'clockDrift'|'maxSessions'|'retainEntries'} ParamName  The name of
+ *   a numeric protocol parameter.
  *
  * @typedef {object} NodeOverrides  Per-node overrides. An omitted setting has the cluster-wide value.
  * @property {Record<string, boolean>} [rules]
@@ -12,7 +12,9 @@
  * @property {number} [chunkSize]
  * @property {number} [clockDrift]
  * @property {number} [maxSessions]
+ * @property {number} [retainEntries]
  * @property {[number, number]} [election]
+ * @property {[number, number]} [diskLatency]
  * @property {number} [heartbeat]
  * @property {number} [clock]  the node's clock speed in thousandths of normal speed
  */
@@ -23,6 +25,7 @@ const NUMERIC_SETTINGS = /** @type {const} */ ([
   'chunkSize',
   'clockDrift',
   'maxSessions',
+  'retainEntries',
   'heartbeat',
   'clock',
 ])
@@ -41,6 +44,7 @@ export function parseNodeOverrides(text) {
     if (rule) overrides.rules = { ...overrides.rules, [rule[1]]: rule[2] === 'on' }
     else if (number) overrides[number] = first
     else if (part.startsWith('election')) overrides.election = [first, second ?? first]
+    else if (part.startsWith('disk latency')) overrides.diskLatency = [first, second ?? first]
     else throw new Error(`unknown per-node override "${part}"`)
   }
   return overrides

@@ -140,6 +140,7 @@ function moveMessage(s, e) {
     case 'pause':
     case 'resume':
     case 'configure':
+    case 'configure-link':
     case 'arrive':
     case 'compact':
     case 'transfer':
@@ -190,6 +191,11 @@ function applyNodeChanges(n, e) {
         break
       case 'answersEmptied':
         n.done = []
+        break
+      case 'linkTo':
+        n.linkOverrides = n.linkOverrides.filter(([to]) => to !== value)
+        if (e.text) n.linkOverrides.push([value, e.text])
+        n.linkOverrides.sort(([a], [b]) => a - b)
         break
       case 'due':
       case 'after':
@@ -257,12 +263,14 @@ export function newNode(id, voters) {
     diskVote: 0,
     diskLast: 0,
     diskDue: 0,
+    retained: 0,
     next: new Array(NODE_SLOTS).fill(0),
     match: new Array(NODE_SLOTS).fill(0),
     log: new Log(),
     kv: [],
     done: [],
     own: '',
+    linkOverrides: [],
     out: [],
     in: [],
   }

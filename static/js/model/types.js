@@ -55,6 +55,8 @@
  * @property {[string, string][]} kv  the state machine's key-value pairs, sorted by key
  * @property {[number, string][]} done  the saved client responses, sorted by request ID
  * @property {string} own  the node's per-node overrides as text, or '' if it has none
+ * @property {[NodeId, string][]} linkOverrides  the receiver and the description of each outgoing link that has its own
+ *   settings, sorted by receiver
  * @property {Packet[]} out  the outbox, which holds messages that have not been sent yet
  * @property {Packet[]} in  the inbox, which holds messages that have been sent but not yet handled
  *

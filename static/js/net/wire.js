@@ -19,6 +19,7 @@
  * @property {number} [chunkSize]  the number of state machine keys in one snapshot chunk
  * @property {number} [clockDrift]  the maximum clock drift that a lease tolerates, in thousandths
  * @property {number} [maxSessions]
+ * @property {number} [retainEntries]  the number of entries that a node retains behind its snapshot
  * @property {{steps?: boolean, latency?: [number, number]}} [disk]  the disk model; if `steps` is true, writes are
  *   buffered until they are flushed
  * @property {{running?: boolean, election?: [number, number], heartbeat?: number}} [timers]

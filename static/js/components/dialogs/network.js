@@ -1,15 +1,16 @@
-// Dialogs for network faults: partitioning the cluster, cutting individual links, and isolating or reconnecting a
-// node.
+// Dialogs for network faults: partitioning the cluster, cutting or slowing individual links, and isolating or
+// reconnecting a node.
 
 import { h } from '../vdom.js'
 import { labeledField } from '../labeled-field.js'
 import { Dialog } from '../dialog.js'
 import { defineComponent } from '../component.js'
 import { linkStatus } from '../../model/state.js'
-import { partitionGroups, describeNetwork } from '../../model/network-text.js'
+import { partitionGroups, describeNetwork, listLinkOverrides } from '../../model/network-text.js'
 import { CUT, HOLDING } from '../../model/types.js'
 import { nodeName } from '../../model/names.js'
 import { toSentence } from '../../model/format.js'
+import { percentInput } from './percent.js'
 
 /**
  * Converts group assignments to one bitmask of nodes per non-empty group. Bit i is set if the node with ID i is in
@@ -123,6 +124,13 @@ class NetworkDialog extends Dialog {
   keep = true
   /** The group number (1 to 3) of each node, in node order. @type {number[]} */
   groups = initialGroups(this.app.store.state)
+  /** The link whose settings the form changes. */
+  from = 1
+  to = 2
+  /** The form's latency in milliseconds and loss in thousandths. NaN means that the field is empty. */
+  minLatency = NaN
+  maxLatency = NaN
+  loss = NaN
 
   get heading() {
     return 'Network'
@@ -145,7 +153,8 @@ class NetworkDialog extends Dialog {
           class: 'btn',
           'aria-disabled': disabledReason ? 'true' : null,
           title: disabledReason || null,
-          onclick: () => void this.app.act(action),
+          onclick: () =>
+            disabledReason ? this.app.showToast(toSentence(disabledReason), 'warn') : void this.app.act(action),
         },
         label,
       )
@@ -202,7 +211,84 @@ class NetworkDialog extends Dialog {
         { class: 'table-scroll', tabindex: '0', role: 'region', 'aria-label': 'Links' },
         this.#renderLinkMatrix(state, blockedReason),
       ),
+      h('h3', null, 'Latency and loss of one link'),
+      listLinkOverrides(state).map(({ from, to, text }) =>
+        h(
+          'div',
+          { class: 'row', key: `${from}-${to}`, role: 'group', 'aria-label': text },
+          h('span', { class: 'grow' }, text),
+          button('Restore defaults', { do: 'links', node: from, to, link: {} }),
+        ),
+      ),
+      this.#renderLinkFields(state),
+      h(
+        'div',
+        { class: 'row' },
+        button(
+          'Apply to link',
+          { do: 'links', node: this.from, to: this.to, link: this.#link },
+          blockedReason || this.#linkProblem,
+        ),
+        h(
+          'span',
+          { class: 'small muted' },
+          'Empty fields use the network’s settings. Latency applies when time passes.',
+        ),
+      ),
     ]
+  }
+
+  /** The overrides that the form describes. A single latency bound stands for a fixed latency. */
+  get #link() {
+    const bounds = [this.minLatency, this.maxLatency].filter(ms => !Number.isNaN(ms))
+    return {
+      ...(bounds.length > 0 ? { latency: [bounds[0], bounds.at(-1)] } : {}),
+      ...(Number.isNaN(this.loss) ? {} : { loss: this.loss }),
+    }
+  }
+
+  /** The reason why the link form cannot be applied, or '' if it is complete. */
+  get #linkProblem() {
+    if (this.from === this.to) return 'choose two different nodes'
+    return Object.keys(this.#link).length > 0 ? '' : 'enter a latency or a loss rate'
+  }
+
+  /** @param {import('../../model/types.js').State} state */
+  #renderLinkFields(state) {
+    /** @param {string} label @param {'from'|'to'} field */
+    const nodeField = (label, field) =>
+      labeledField(
+        label,
+        h(
+          'select',
+          {
+            '.value': String(this[field]),
+            onchange: (/** @type {any} */ event) => {
+              this[field] = Number(event.currentTarget.value)
+              this.refresh()
+            },
+          },
+          state.nodes.slice(1).map(({ id }) => h('option', { value: String(id) }, nodeName(id))),
+        ),
+      )
+    /** @param {string} label @param {'minLatency'|'maxLatency'} field */
+    const latencyField = (label, field) =>
+      labeledField(label, h('input', { type: 'number', min: 0, max: 60000, oninput: this.bindField(field) }))
+    return h(
+      'div',
+      { class: 'grid' },
+      nodeField('From', 'from'),
+      nodeField('To', 'to'),
+      latencyField('Min latency (ms)', 'minLatency'),
+      latencyField('Max latency (ms)', 'maxLatency'),
+      labeledField(
+        'Loss (%)',
+        percentInput(this.loss, { min: 0, max: 1000 }, loss => {
+          this.loss = loss
+          this.refresh()
+        }),
+      ),
+    )
   }
 
   /** @param {import('../../model/types.js').State} state @param {string} blockedReason */

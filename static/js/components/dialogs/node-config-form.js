@@ -18,6 +18,7 @@ function clusterDefaults(config) {
     election: config.timers?.election ?? [150, 300],
     heartbeat: config.timers?.heartbeat ?? 50,
     clock: 1000,
+    diskLatency: config.disk?.latency ?? [1, 10],
     ...profile.sizes,
     ...Object.fromEntries(SIZES.flatMap(({ name }) => (config[name] === undefined ? [] : [[name, config[name]]]))),
   }
@@ -31,7 +32,6 @@ function clusterDefaults(config) {
  */
 export function renderNodeConfigForm(overrides, config, onChange) {
   const defaults = clusterDefaults(config)
-  const [defaultMin, defaultMax] = defaults.election
   /** @param {Partial<NodeOverrides>} values */
   const set = values => onChange(withoutDefaults({ ...overrides, ...values }, config))
   /**
@@ -62,17 +62,30 @@ export function renderNodeConfigForm(overrides, config, onChange) {
         setValue(Number.isNaN(thousandths) ? undefined : thousandths),
       ),
     )
-  const [minTimeout, maxTimeout] = overrides.election ?? []
+  /**
+   * Renders the two bounds of a range of milliseconds. Moving one bound past the other moves both.
+   * @param {string} label
+   * @param {'election'|'diskLatency'} name
+   * @param {number} least  the lowest valid value
+   */
+  const rangeFields = (label, name, least) => {
+    const [min, max] = overrides[name] ?? []
+    const [defaultMin, defaultMax] = defaults[name]
+    return [
+      numberField(`Min ${label} (ms)`, min, defaultMin, [least, 60000], (value = defaultMin) =>
+        set({ [name]: [value, Math.max(value, max ?? defaultMax)] }),
+      ),
+      numberField(`Max ${label} (ms)`, max, defaultMax, [least, 60000], (value = defaultMax) =>
+        set({ [name]: [Math.min(value, min ?? defaultMin), value] }),
+      ),
+    ]
+  }
   return [
     h(
       'div',
       { class: 'grid' },
-      numberField('Min election timeout (ms)', minTimeout, defaultMin, [1, 60000], (value = defaultMin) =>
-        set({ election: [value, Math.max(value, maxTimeout ?? defaultMax)] }),
-      ),
-      numberField('Max election timeout (ms)', maxTimeout, defaultMax, [1, 60000], (value = defaultMax) =>
-        set({ election: [Math.min(value, minTimeout ?? defaultMin), value] }),
-      ),
+      rangeFields('election timeout', 'election', 1),
+      config.disk?.steps && rangeFields('disk latency', 'diskLatency', 0),
       numberField('Heartbeat interval (ms)', overrides.heartbeat, defaults.heartbeat, [1, 60000], heartbeat =>
         set({ heartbeat }),
       ),
@@ -86,6 +99,13 @@ export function renderNodeConfigForm(overrides, config, onChange) {
         defaults.snapshotAfter,
         [0, 10000],
         snapshotAfter => set({ snapshotAfter }),
+      ),
+      numberField(
+        'Entries retained behind a snapshot',
+        overrides.retainEntries,
+        defaults.retainEntries,
+        [0, 10000],
+        retainEntries => set({ retainEntries }),
       ),
       numberField('Snapshot chunk size (keys)', overrides.chunkSize, defaults.chunkSize, [1, 1000], chunkSize =>
         set({ chunkSize }),
@@ -151,8 +171,10 @@ function withoutDefaults(overrides, config) {
     'election',
     'heartbeat',
     'clock',
+    'diskLatency',
     'maxEntries',
     'snapshotAfter',
+    'retainEntries',
     'chunkSize',
     'clockDrift',
   ])

@@ -1,0 +1,65 @@
+// The dialog for taking a snapshot up to a chosen log index.
+
+import { h } from '../vdom.js'
+import { labeledField } from '../labeled-field.js'
+import { Dialog } from '../dialog.js'
+import { defineComponent } from '../component.js'
+import { nodeName } from '../../model/names.js'
+
+class CompactDialog extends Dialog {
+  upTo = 0
+
+  connectedCallback() {
+    this.upTo = this.#range.last
+    super.connectedCallback()
+  }
+
+  /** The indexes of the applied entries that the node's current snapshot does not cover. */
+  get #range() {
+    const node = this.app.store.state?.nodes[this.args.node]
+    return node
+      ? { first: node.log.firstIndex, last: Math.min(node.applied, node.log.lastIndex) }
+      : { first: 1, last: 0 }
+  }
+
+  get heading() {
+    return `Snapshot of ${nodeName(this.args.node)}`
+  }
+
+  get submitLabel() {
+    return 'Take snapshot'
+  }
+
+  get disabledReason() {
+    const { first, last } = this.#range
+    return Number.isInteger(this.upTo) && this.upTo >= first && this.upTo <= last
+      ? ''
+      : `Enter an index from ${first} to ${last}`
+  }
+
+  renderBody() {
+    const { first, last } = this.#range
+    return [
+      h(
+        'p',
+        { class: 'small muted' },
+        'The snapshot holds the state machine as it was after this entry. Later entries stay in the log.',
+      ),
+      labeledField(
+        `Last index in the snapshot (${first} to ${last})`,
+        h('input', {
+          type: 'number',
+          min: first,
+          max: last,
+          '.value': String(this.upTo),
+          oninput: this.bindField('upTo'),
+        }),
+      ),
+    ]
+  }
+
+  submit() {
+    return this.app.act({ do: 'compact', node: this.args.node, upTo: this.upTo }).then(done => done !== null)
+  }
+}
+defineComponent('rp-compact-dialog', CompactDialog)
