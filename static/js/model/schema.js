@@ -5,9 +5,9 @@
 
 /** @typedef {'pv' | 'pvr' | 'rv' | 'rvr' | 'ae' | 'aer' | 'is' | 'isr' | 'tn' | 'tnr' | 'cs' | 'csr' | 'ri' | 'rir' | 'cq' | 'ca'} MessageType */
 
-/** @typedef {'start' | 'section' | 'timeout' | 'heartbeat' | 'ask' | 'send' | 'handle' | 'lose' | 'drop' | 'duplicate' | 'delay' | 'release' | 'reorder' | 'park' | 'crash' | 'restart' | 'wipe' | 'network' | 'edit' | 'clock' | 'stepdown' | 'forget' | 'pause' | 'resume' | 'configure' | 'arrive' | 'compact' | 'transfer' | 'flush' | 'petition'} Kind */
+/** @typedef {'start' | 'section' | 'timeout' | 'heartbeat' | 'ask' | 'send' | 'handle' | 'lose' | 'drop' | 'duplicate' | 'delay' | 'release' | 'reorder' | 'park' | 'crash' | 'restart' | 'wipe' | 'network' | 'edit' | 'clock' | 'stepdown' | 'forget' | 'pause' | 'resume' | 'configure' | 'arrive' | 'compact' | 'transfer' | 'flush' | 'petition' | 'configure-link'} Kind */
 
-/** @typedef {'role' | 'term' | 'vote' | 'leader' | 'commit' | 'applied' | 'contact' | 'granted' | 'refused' | 'active' | 'voters' | 'oldVoters' | 'learners' | 'joining' | 'target' | 'lease' | 'writes' | 'diskTerm' | 'diskVote' | 'diskLast' | 'diskDue' | 'next' | 'match' | 'last' | 'snapshot' | 'snapshotTerm' | 'snapshotDigest' | 'emptied' | 'up' | 'electionDue' | 'heartbeatDue' | 'paused' | 'answersEmptied' | 'timers' | 'due' | 'after'} Field */
+/** @typedef {'role' | 'term' | 'vote' | 'leader' | 'commit' | 'applied' | 'contact' | 'granted' | 'refused' | 'active' | 'voters' | 'oldVoters' | 'learners' | 'joining' | 'target' | 'lease' | 'writes' | 'diskTerm' | 'diskVote' | 'diskLast' | 'diskDue' | 'retained' | 'next' | 'match' | 'last' | 'snapshot' | 'snapshotTerm' | 'snapshotDigest' | 'emptied' | 'up' | 'electionDue' | 'heartbeatDue' | 'paused' | 'answersEmptied' | 'timers' | 'due' | 'after' | 'linkTo'} Field */
 
 /**
  * @typedef {object} Message  A message as the journal encodes it. Optional properties are omitted when they are zero.
@@ -67,6 +67,7 @@
  * @property {number} diskVote  the durable votedFor, while writes are unflushed
  * @property {number} diskLast  the last durable log index, while writes are unflushed
  * @property {number} diskDue  the time at which the oldest unflushed write becomes durable, or 0 if there is none
+ * @property {number} retained  the number of entries that the node retains behind its snapshot
  * @property {number} up  whether the node is running
  * @property {number} electionDue  the election timer's deadline, or 0 if the timer is stopped
  * @property {number} heartbeatDue  the heartbeat timer's deadline, or 0 if the timer is stopped
@@ -192,9 +193,10 @@ export const EVENT_ROWS = {
   "transfer": "",
   "flush": "",
   "petition": "",
+  "configure-link": "",
 }
 
-/** The scope of each state field that an event can change. @type {Record<Field, 'node'|'peer'|'log'|'cluster'|'message'>} */
+/** The scope of each state field that an event can change. @type {Record<Field, 'node'|'peer'|'log'|'cluster'|'message'|'link'>} */
 export const FIELDS = {
   "role": "node",
   "term": "node",
@@ -217,6 +219,7 @@ export const FIELDS = {
   "diskVote": "node",
   "diskLast": "node",
   "diskDue": "node",
+  "retained": "node",
   "next": "peer",
   "match": "peer",
   "last": "log",
@@ -232,6 +235,7 @@ export const FIELDS = {
   "timers": "cluster",
   "due": "message",
   "after": "message",
+  "linkTo": "link",
 }
 
 /** The text template of each note. `noEffect` marks an ignored message or timer, `departs` a deviation from Raft, and `told` an election that no timeout caused. @type {Record<string, {text: string, section?: string, noEffect?: boolean, departs?: boolean, told?: boolean}>} */
@@ -278,6 +282,7 @@ export const NOTES = {
   "reply-late": {"text":"reply from term {0} ignored: no longer the leader","section":"§5.3","noEffect":true},
   "reply-old-term": {"text":"reply from term {0} ignored: the current term is {1}","section":"§5.3","noEffect":true},
   "matched": {"text":"learns that {n0} has replicated the log through index {1}","section":"§5.3"},
+  "match-assumed": {"text":"sets matchIndex for {n0} to its own last index, {1}, although the reply acknowledges only index {2}","section":"§5.3"},
   "already-matched": {"text":"already knows that {n0} has replicated the log through index {1}","section":"§5.3"},
   "next-index-lowered": {"text":"lowers nextIndex for {n0} to {1}","section":"§5.3"},
   "rejection-stale": {"text":"outdated rejection ignored: nextIndex for {n0} stays {1}","section":"§5.3","noEffect":true},
@@ -314,6 +319,8 @@ export const NOTES = {
   "resumed": {"text":"resumes with its clock where it stopped"},
   "nothing-to-compact": {"text":"has nothing new to snapshot: the last applied entry is {0}","section":"§7","noEffect":true},
   "compacted": {"text":"takes a snapshot and discards its log through index {0} (entries remaining: {1})","section":"§7"},
+  "compacted-retaining": {"text":"takes a snapshot through index {0} and retains the entries from index {1} on","section":"§7"},
+  "retained-entries-sent": {"text":"sends entries instead of its snapshot, because {n0} needs entry {1}, which is retained behind the snapshot","section":"§7"},
   "snapshot-needed": {"text":"sends its snapshot through index {2}, because {n0} needs entry {1}, which has been compacted","section":"§7"},
   "snapshot-old": {"text":"snapshot ignored: it ends at index {0}, and the log is already committed through {1}","section":"§7","noEffect":true},
   "chunk-out-of-order": {"text":"receives a chunk at offset {0} out of order and requests offset {1}","section":"Figure 13"},
@@ -411,6 +418,7 @@ export const NOTES = {
   "deviation-keepsMatchingEntries": {"text":"keepsMatchingEntries is off: Raft would have kept the entries that match the leader's","section":"§5.3, §5.5","departs":true},
   "deviation-clampsCommit": {"text":"clampsCommit is off: Raft would have committed no further than the last entry in the message","section":"§5.3","departs":true},
   "deviation-reportsMatchedOnly": {"text":"reportsMatchedOnly is off: Raft would have acknowledged only the entries known to match","section":"§5.3","departs":true},
+  "deviation-matchIndexFromRequest": {"text":"matchIndexFromRequest is off: Raft would have set matchIndex from the request that was acknowledged","section":"§5.3","departs":true},
   "deviation-countsCurrentAcksOnly": {"text":"countsCurrentAcksOnly is off: Raft would have ignored a reply from an earlier term","section":"§5.3","departs":true},
   "deviation-commitNeedsMajority": {"text":"commitNeedsMajority is off: Raft would have waited until a majority stored the entry","section":"§5.3","departs":true},
   "deviation-commitsOwnTermOnly": {"text":"commitsOwnTermOnly is off: Raft would have waited to commit an entry from its own term","section":"§5.4.2","departs":true},
