@@ -220,7 +220,7 @@ func (n *Node) applyConfiguration(at Index, e Entry) {
 	n.recordLearnerStatus(at, config)
 	if n.StateMachine.jointRequest = 0; config.Old != 0 {
 		n.StateMachine.jointRequest = e.Serial
-	} else if (n.Rules.ExactlyOnce || n.Rules.Sessions) && e.Serial != 0 {
+	} else if (n.Rules.ExactlyOnce || n.Rules.Sessions) && e.Serial != 0 && !n.StateMachine.isAcknowledged(e.Serial) {
 		n.StateMachine.CacheResult(e.Serial, "servers "+e.Command)
 	}
 	if n.Role == Leader && e.Serial != 0 && e.Term == n.CurrentTerm && config.Old == 0 {

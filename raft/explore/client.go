@@ -71,7 +71,7 @@ func (c *clientState) afterResponse(m *raft.Message) (after *clientState, violat
 	}
 	if c.acknowledges && !slices.Contains(c.held, m.Serial) {
 		next.open = slices.Clone(c.open)
-		next.open.Receive(m)
+		next.open.Receive(m, false)
 	}
 	i := slices.IndexFunc(next.operations, func(o check.Operation) bool { return o.Request == m.Serial && o.Returned == 0 })
 	if m.Status == raft.Result && i >= 0 {

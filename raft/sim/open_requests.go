@@ -14,7 +14,7 @@ type OpenRequests []openRequest
 type openRequest struct {
 	id       raft.RequestID
 	attempts int  // attempts counts the attempts that no node has reported as not applied.
-	answered bool // answered is true if a node has told the client to retry since the last attempt.
+	answered bool // answered is true if the client was told to retry and has stopped waiting.
 	command  string
 }
 
@@ -42,13 +42,14 @@ func (o OpenRequests) Send(id raft.RequestID) (resent bool) {
 	return o[i].attempts > 1
 }
 
-// Receive records the response m.
-func (o *OpenRequests) Receive(m *raft.Message) {
+// Receive records the response m. autoRetry is true if the client retries on its own, so that it
+// keeps waiting after a response that is not final.
+func (o *OpenRequests) Receive(m *raft.Message, autoRetry bool) {
 	if m.Status == raft.Result || m.Status == raft.Rejected {
 		o.remove(m.Serial)
 	} else if i := o.index(m.Serial); i >= 0 {
 		r := &(*o)[i]
-		if r.answered = true; m.NotApplied && r.attempts > 0 {
+		if r.answered = !autoRetry; m.NotApplied && r.attempts > 0 {
 			r.attempts--
 		}
 	}

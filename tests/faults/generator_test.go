@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -28,12 +29,14 @@ type messageRef struct {
 
 // harness runs a fault schedule on a cluster and passes every event to an invariant checker.
 type harness struct {
-	run     *sim.Run
-	state   *trace.State // current state of the run
-	checker *check.Checker
-	applied []sim.Action // actions that the simulator accepted
-	notes   map[raft.NoteCode]int
-	events  int
+	run      *sim.Run
+	rules    raft.Rules   // cluster-wide rules
+	state    *trace.State // current state of the run
+	checker  *check.Checker
+	requests requestOracle
+	applied  []sim.Action // actions that the simulator accepted
+	notes    map[raft.NoteCode]int
+	events   int
 }
 
 func newHarness(config sim.Config) *harness {
@@ -41,7 +44,7 @@ func newHarness(config sim.Config) *harness {
 	if err != nil {
 		panic(err)
 	}
-	a := &harness{run: run, state: run.Journal().Last(), checker: check.New(config.Nodes), notes: map[raft.NoteCode]int{}}
+	a := &harness{run: run, rules: config.Rules, state: run.Journal().Last(), checker: check.New(config.Nodes), requests: newRequestOracle(), notes: map[raft.NoteCode]int{}}
 	a.checkNewEvents()
 	return a
 }
@@ -53,12 +56,25 @@ func (a *harness) checkNewEvents() []*trace.Event {
 	a.events += len(events)
 	for _, e := range events {
 		a.checker.Check(e)
+		a.requests.observe(a.run.Journal(), e)
 		for n := range e.Notes.All() {
 			a.notes[n.Code]++
 		}
 	}
+	a.requests.checkState(a.state, &a.rules)
 	return events
 }
+
+// safetyFailure returns the first invariant violation or broken promise to a client, or nil.
+func (a *harness) safetyFailure() error {
+	if v := a.checker.Violations(); len(v) > 0 {
+		return errors.New(v[0].String())
+	}
+	return a.requests.failure
+}
+
+// do applies an action, unless it is not possible.
+func (a *harness) do(action sim.Action) { a.apply(step{Action: action}) }
 
 // apply performs a step and returns its events. A step that is not possible is skipped.
 func (a *harness) apply(s step) []*trace.Event {
@@ -131,7 +147,8 @@ func (a *harness) refOf(id trace.MessageID) messageRef {
 type generator struct {
 	*rand.Rand
 	*harness
-	basicOnly bool // excludes membership changes, snapshots, transfers and flushes
+	basicOnly bool    // excludes membership changes, snapshots, transfers, flushes and patterns
+	pending   pattern // remaining steps of the current pattern
 }
 
 // size returns the current number of nodes.
@@ -144,7 +161,7 @@ func (g *generator) chance(percent int) bool { return g.IntN(100) < percent }
 func randomConfig(r *rand.Rand) sim.Config {
 	chance := func(percent int) bool { return r.IntN(100) < percent }
 	c := sim.DefaultConfig()
-	c.Nodes = []int{1, 2, 3, 3, 3, 3, 4, 5, 5, 6, 7, 9}[r.IntN(12)]
+	c.Nodes = []int{1, 1, 2, 2, 3, 3, 3, 3, 3, 4, 5, 5, 6, 7, 9}[r.IntN(15)]
 	profile := []string{"paper", "production"}[r.IntN(2)]
 	p, err := raft.ProfileByName(profile)
 	if err != nil {
@@ -175,13 +192,13 @@ func randomConfig(r *rand.Rand) sim.Config {
 	}
 	c.Clients = sim.Clients{Count: 1 + r.IntN(3)}
 	if c.Seed = r.Uint64(); chance(15) {
-		return withLeaseReads(c)
+		c = withLeaseReads(c)
 	}
 	if chance(30) && c.Rules.ExactlyOnce {
 		c.Clients.Timeout = int64(20 + r.IntN(400))
 	}
 	if chance(30) {
-		override := randomOverride(r)
+		override := randomOverride(r, c.Rules.LeaseReads)
 		if err := c.SetOverrides(map[string]*sim.NodeSettings{raft.NodeID(1 + r.IntN(c.Nodes)).String(): &override}); err != nil {
 			panic(err)
 		}
@@ -189,17 +206,21 @@ func randomConfig(r *rand.Rand) sim.Config {
 	return c
 }
 
-// withLeaseReads enables lease reads in c. Leases depend on clocks, so it also starts the timers,
-// and the caller must not add per-node overrides.
+// withLeaseReads enables lease reads in c. Leases depend on clocks, so it also starts the timers.
+// It also makes nodes ignore a delayed TimeoutNow, which would let them bypass a later lease.
 func withLeaseReads(c sim.Config) sim.Config {
 	c.Rules.ReadIndex, c.Rules.LeaseReads, c.Rules.LeaderStickiness = true, true, true
-	c.Timers.Running = true
+	c.Rules.IgnoresOldTimeoutNow, c.Timers.Running = true, true
 	return c
 }
 
 // randomOverride returns a per-node override with clock skew, its own election timeout and some
-// optional rules.
-func randomOverride(r *rand.Rand) sim.NodeSettings {
+// optional rules. With leases, it changes no rules and keeps the skew within the tolerated drift.
+func randomOverride(r *rand.Rand, leases bool) sim.NodeSettings {
+	if leases {
+		clock, shortest := int64(950+r.IntN(100)), int64(30+r.IntN(1000))
+		return sim.NodeSettings{Clock: &clock, Election: &[2]int64{shortest, shortest + int64(r.IntN(200))}}
+	}
 	clock, shortest := int64(250+r.IntN(2000)), int64(50+r.IntN(300))
 	override := sim.NodeSettings{Clock: &clock, Election: &[2]int64{shortest, shortest + int64(r.IntN(200))}, Rules: map[string]bool{}}
 	for _, name := range []string{"preVote", "leaderStickiness", "checkQuorum", "fastBackup", "pipelining", "leaderNoOp"} {
@@ -266,7 +287,7 @@ func (g *generator) next() step {
 		s := g.anyStep()
 		rules := g.run.Config().Rules
 		twice := s.Do == sim.Retry || s.Do == sim.Duplicate && s.Message.Type == raft.ClientRequest
-		tampers := s.Do == sim.Timeout || s.Do == sim.Campaign || s.Do == sim.SetTimers || s.Do == sim.Override || s.Do == sim.Pause && s.FreezeClock
+		tampers := s.Do == sim.Timeout || s.Do == sim.Campaign || s.Do == sim.SetTimers || s.Do == sim.Pause && s.FreezeClock
 		if !(twice && !rules.ExactlyOnce && !rules.Sessions || tampers && rules.LeaseReads) {
 			return s
 		}
@@ -274,6 +295,14 @@ func (g *generator) next() step {
 }
 
 func (g *generator) anyStep() step {
+	if len(g.pending) == 0 && !g.basicOnly && g.chance(1) {
+		g.pending = patterns[g.IntN(len(patterns))](g)
+	}
+	if len(g.pending) > 0 {
+		next := g.pending[0]
+		g.pending = g.pending[1:]
+		return next()
+	}
 	kinds := 108
 	if g.basicOnly {
 		kinds = 100
@@ -322,7 +351,7 @@ func (g *generator) nodeOrClientAction() sim.Action {
 	case 0:
 		return sim.Action{Do: sim.Pause, Node: g.likelyLeader(), FreezeClock: g.chance(50)}
 	case 1:
-		override := randomOverride(g.Rand)
+		override := randomOverride(g.Rand, g.rules.LeaseReads)
 		return sim.Action{Do: sim.Override, Node: g.node(), Overrides: &override}
 	case 2:
 		return sim.Action{Do: sim.StepDown, Node: g.likelyLeader()}

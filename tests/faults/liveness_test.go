@@ -1,6 +1,8 @@
 package faults
 
 import (
+	"fmt"
+	"slices"
 	"testing"
 
 	"raftplay/raft"
@@ -24,6 +26,17 @@ func (a *harness) heal() {
 
 func (a *harness) wait(ms int64) {
 	a.apply(step{Action: sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: ms}}})
+}
+
+// waitUntil lets time pass until condition holds. It returns false if that takes more than 20 s of
+// virtual time.
+func (a *harness) waitUntil(condition func() bool) bool {
+	for start := a.state.Time; !condition(); a.wait(20 + (a.state.Time-start)/4) {
+		if a.state.Time-start > 20_000 {
+			return false
+		}
+	}
+	return true
 }
 
 // stopRemovedNodes crashes the nodes that are no longer members, because a removed node that does
@@ -100,6 +113,114 @@ func TestClusterMakesProgressAfterHealing(t *testing.T) {
 			}
 		})
 	}
+}
+
+// Once the cluster is healthy, every running node responds to every request that it has received,
+// even if the node has been removed. Clients have no timeout here, so a retry cannot hide a missing
+// response. Leadership transfers and automatic snapshots complete too. The schedules use any
+// combination of rules, except that the rules in responseRules are on.
+func TestEveryRequestGetsAResponse(t *testing.T) {
+	t.Parallel()
+	for i := range scheduleCount(1000, 100) {
+		seed := *firstSeed + uint64(i)
+		if err := checkResponses(seed, nil); err != nil {
+			t.Fatalf("%v\nreplay it with: go test ./tests/faults -run %s -seed %d -schedules 1", err, t.Name(), seed)
+		}
+	}
+}
+
+// responseRules lists the rules without which a request can go unanswered in a healthy cluster.
+var responseRules = []string{"checkReplyTerm", "failPendingOnStepDown", "retriesRPCs"}
+
+// The response check fails if one of the rules that it needs is off.
+func TestResponseCheckFindsMissingRules(t *testing.T) {
+	for _, name := range responseRules {
+		found := false
+		for seed := uint64(1); seed <= 500 && !found; seed++ {
+			found = checkResponses(seed, map[string]bool{name: false}) != nil
+		}
+		if !found {
+			t.Errorf("every request gets a response although %s is off", name)
+		}
+	}
+}
+
+// checkResponses plays the schedule for seed with the given rules changed, and heals the cluster. It
+// returns an error if a request, transfer or snapshot does not complete.
+func checkResponses(seed uint64, rules map[string]bool) error {
+	_, a := generateSchedule(seed, func(c *sim.Config) {
+		c.Clients.Timeout = 0
+		for _, rule := range raft.RuleList {
+			if on, changed := rules[rule.Name]; changed || slices.Contains(responseRules, rule.Name) {
+				c.SetRule(rule, on || !changed)
+			}
+		}
+	})
+	a.heal()
+	a.wait(300)
+	answered := a.waitUntil(func() bool {
+		// Without a no-op, only a write lets a new leader commit, serve reads and finish a change.
+		if leader := a.leader(); leader != nil && leader.Log.LastTerm() != leader.CurrentTerm {
+			a.do(sim.Action{Do: sim.Request, Node: leader.ID, Command: raft.Register})
+			return false
+		}
+		return len(a.requests.owed) == 0
+	})
+	if !answered && len(a.requests.owed) > 0 {
+		return a.requests.unanswered()
+	}
+	if err := a.checkMaintenance(); err != nil {
+		return err
+	}
+	return a.safetyFailure()
+}
+
+// checkMaintenance waits for a stable leader, and returns an error if that leader does not take
+// automatic snapshots or cannot transfer its leadership. It does nothing if no leader becomes
+// stable, which is possible when a liveness rule is off.
+func (a *harness) checkMaintenance() error {
+	stable := func() bool {
+		leader := a.leader()
+		if leader == nil || leader.Configuration.Old != 0 || leader.TransferTarget != raft.None || leader.Joining != 0 {
+			return false
+		}
+		return !slices.ContainsFunc(leader.Configuration.Voters.IDs(), func(id raft.NodeID) bool {
+			n := &a.state.Nodes[id]
+			return n.Leader != leader.ID || n.CommitIndex != leader.Log.LastIndex()
+		})
+	}
+	for range 2 { // Messages from the removed nodes can still be in flight after the first wait.
+		if !a.waitUntil(stable) {
+			return nil
+		}
+		a.stopRemovedNodes()
+		a.wait(120)
+	}
+	if !stable() {
+		return nil
+	}
+	leader := a.leader()
+	if limit := a.rules.SnapshotAfter; limit > 0 && len(leader.Log.Entries) > limit {
+		return fmt.Errorf("%s keeps %d committed entries, although snapshotAfter is %d", leader.ID, len(leader.Log.Entries), limit)
+	}
+	if target := leader.Configuration.Voters.Without(leader.ID).Next(raft.None); target != raft.None {
+		return a.transferDespiteLoss(target)
+	}
+	return nil
+}
+
+// transferDespiteLoss transfers leadership to target, which must be up to date, and loses the first
+// TimeoutNow. It returns an error unless the target is elected.
+func (a *harness) transferDespiteLoss(target raft.NodeID) error {
+	from, elections := a.leader().ID, a.notes[raft.NoteForcedElection]
+	a.do(sim.Action{Do: sim.Transfer, Node: from, To: target})
+	a.apply(step{Action: sim.Action{Do: sim.Drop}, Message: messageRef{From: from, To: target, Type: raft.TimeoutNow}})
+	if !a.waitUntil(func() bool {
+		return a.notes[raft.NoteForcedElection] > elections && a.leader() != nil && a.leader().ID == target
+	}) {
+		return fmt.Errorf("the transfer from %s to %s does not complete after a TimeoutNow is lost", from, target)
+	}
+	return nil
 }
 
 func valueAt(n *trace.NodeState, key string) string {

@@ -19,23 +19,18 @@ import (
 )
 
 var (
-	schedules = flag.Int("schedules", 0, "number of random fault schedules to play (default 20000, or 400 with -short)")
+	schedules = flag.Int("schedules", 0, "number of random fault schedules that the safety and response tests play (the default depends on the test and on -short)")
 	firstSeed = flag.Uint64("seed", 1, "seed of the first schedule; the others use consecutive seeds")
 )
 
-// No random fault schedule violates an invariant or causes a checker warning, in the paper and
-// production profiles with any combination of the rules that are not needed for safety. For a
+// No random fault schedule violates an invariant, causes a checker warning or breaks a promise to a
+// client (see requestOracle), in the paper and production profiles with any combination of the rules that are not needed for safety. For a
 // longer run, use:
 //
 //	go test ./tests/faults -run TestNoFaultScheduleBreaksAnInvariant -timeout 0 -schedules 1000000
 func TestNoFaultScheduleBreaksAnInvariant(t *testing.T) {
 	const parts = 4
-	if *schedules == 0 {
-		*schedules = 20_000
-		if testing.Short() {
-			*schedules = 400
-		}
-	}
+	count := scheduleCount(20_000, 400)
 	var mutex sync.Mutex
 	seen := map[raft.NoteCode]int{}
 	t.Run("schedules", func(t *testing.T) {
@@ -43,7 +38,7 @@ func TestNoFaultScheduleBreaksAnInvariant(t *testing.T) {
 			t.Run(fmt.Sprint(part), func(t *testing.T) {
 				t.Parallel()
 				notes := map[raft.NoteCode]int{}
-				for i := part; i < *schedules && !t.Failed(); i += parts {
+				for i := part; i < count && !t.Failed(); i += parts {
 					seed := *firstSeed + uint64(i)
 					s, a := generateSchedule(seed, nil)
 					for code, n := range a.notes {
@@ -52,6 +47,9 @@ func TestNoFaultScheduleBreaksAnInvariant(t *testing.T) {
 					if v := a.checker.Violations(); len(v) > 0 {
 						t.Errorf("%s\nreplay it with: go test ./tests/faults -run %s -seed %d -schedules 1\nshrunk scenario:\n%s",
 							v[0], "TestNoFaultScheduleBreaksAnInvariant", seed, encodeSchedule(t, shrink(s, v[0].Invariant), v[0].Invariant))
+					}
+					if err := a.requests.failure; err != nil {
+						t.Errorf("%v\nreplay it with: go test ./tests/faults -run TestNoFaultScheduleBreaksAnInvariant -seed %d -schedules 1", err, seed)
 					}
 					if w := a.checker.Warnings(); len(w) > 0 {
 						t.Errorf("seed %d: the checker warns although all safety rules are on: %s", seed, w[0])
@@ -65,7 +63,19 @@ func TestNoFaultScheduleBreaksAnInvariant(t *testing.T) {
 			})
 		}
 	})
-	checkCoverage(t, seen)
+	checkCoverage(t, seen, count)
+}
+
+// scheduleCount returns the value of the flag -schedules. Without the flag it returns regular, or
+// short with -short.
+func scheduleCount(regular, short int) int {
+	switch {
+	case *schedules > 0:
+		return *schedules
+	case testing.Short():
+		return short
+	}
+	return regular
 }
 
 // scaled returns the number of schedules to play: n, or a tenth of n with -short.
@@ -78,7 +88,7 @@ func scaled(n int) int {
 
 // checkCoverage fails unless the schedules reached each interesting protocol situation often
 // enough. It is only effective with at least 1000 schedules.
-func checkCoverage(t *testing.T, seen map[raft.NoteCode]int) {
+func checkCoverage(t *testing.T, seen map[raft.NoteCode]int, count int) {
 	t.Helper()
 	perThousand := map[raft.NoteCode]int{
 		raft.NoteElected:          1000,
@@ -130,10 +140,14 @@ func checkCoverage(t *testing.T, seen map[raft.NoteCode]int) {
 		raft.NoteWritesLost:           100,
 		raft.NoteRegistered:           100,
 		raft.NoteSessionExpired:       5,
+		raft.NoteAlreadyAcknowledged:  2,
+		raft.NoteReadIndexResent:      2,
+		raft.NoteReadExpired:          5,
+		raft.NoteLeaseBound:           50,
 	}
 	for code, want := range perThousand {
-		if got := seen[code]; *schedules >= 1000 && got < want**schedules/1000 {
-			t.Errorf("%q occurred only %d times in %d schedules, too rarely for a meaningful test", code.Kind().Name, got, *schedules)
+		if got := seen[code]; count >= 1000 && got < want*count/1000 {
+			t.Errorf("%q occurred only %d times in %d schedules, too rarely for a meaningful test", code.Kind().Name, got, count)
 		}
 	}
 }
