@@ -37,6 +37,12 @@ func (c clientFixture) respond(client, request int, result string) {
 	c.event(trace.Handle, raft.Client+raft.NodeID(client), c.message)
 }
 
+// refuse tells the client to retry, and says whether the attempt was certainly not applied.
+func (c clientFixture) refuse(client, request int, notApplied bool) {
+	c.event(trace.Handle, 1, 0, raft.Message{Type: raft.ClientReply, From: 1, Status: raft.Retry, Serial: requestID(client, request), NotApplied: notApplied})
+	c.event(trace.Handle, raft.Client+raft.NodeID(client), c.message)
+}
+
 // A history is linearizable if some sequential order that respects the real-time order of the
 // operations explains every response (§8).
 func TestLinearizable(t *testing.T) {
@@ -71,6 +77,38 @@ func TestLinearizable(t *testing.T) {
 			c.respond(1, 1, "x = 2")
 			c.request(0, 2, "get x")
 			c.respond(0, 2, "x = 1")
+		}, ""},
+		"write with an unknown outcome may take effect": {func(c clientFixture) {
+			c.request(0, 1, "set x 1")
+			c.refuse(0, 1, false)
+			c.request(1, 1, "get x")
+			c.respond(1, 1, "x = 1")
+		}, ""},
+		"read sees a write that was not applied": {func(c clientFixture) {
+			c.request(0, 1, "set x 1")
+			c.refuse(0, 1, true)
+			c.request(1, 1, "get x")
+			c.respond(1, 1, "x = 1")
+		}, "x was not set"},
+		"write is reported as not applied after a read saw it": {func(c clientFixture) {
+			c.request(0, 1, "set x 1")
+			c.request(1, 1, "get x")
+			c.respond(1, 1, "x = 1")
+			c.refuse(0, 1, true)
+		}, "x was not set"},
+		"only one of two attempts was not applied": {func(c clientFixture) {
+			c.request(0, 1, "set x 1")
+			c.request(0, 1, "set x 1")
+			c.refuse(0, 1, true)
+			c.request(1, 1, "get x")
+			c.respond(1, 1, "x = 1")
+		}, ""},
+		"retry of a write that was not applied may take effect": {func(c clientFixture) {
+			c.request(0, 1, "set x 1")
+			c.refuse(0, 1, true)
+			c.request(0, 1, "set x 1")
+			c.request(1, 1, "get x")
+			c.respond(1, 1, "x = 1")
 		}, ""},
 		"stale read": {func(c clientFixture) {
 			c.request(0, 1, "set x 1")

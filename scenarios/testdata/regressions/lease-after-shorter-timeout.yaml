@@ -8,18 +8,18 @@ steps:
   - heartbeat: N-1
   - drain
   - isolate: N-1
-  - override: {node: N-2, electionTimeout: 40}
-  - override: {node: N-3, electionTimeout: 45}
+  - override: {node: N-2, electionTimeout: 30}
+  - override: {node: N-3, electionTimeout: [20, 5000]}
   - crash: N-2
   - crash: N-3
   - restart: N-2
   - restart: N-3
-  - wait: 46
+  - wait: 31
   - drain
+  - wait: 1
   - request: {node: N-2, command: set x 1}
-  - request: {node: N-3, command: set x 1}
   - drain
   - wait: 20
   - request: {node: N-1, command: get x}
   - wait: 30
-  - expect: {violations: none, responses: [redirect N-2, result x = 1]}
+  - expect: {violations: none, responses: result x = 1}
