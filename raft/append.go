@@ -40,11 +40,13 @@ func (n *Node) handleAppendEntries(m *Message) {
 	if n.Rules.ClampsCommit {
 		limit = min(limit, lastNew)
 	}
+	oldCommit := n.CommitIndex
 	if to := min(m.LeaderCommit, limit); to > n.CommitIndex && !n.raftengineDefersCommit(m) {
 		n.CommitIndex = to
 		n.recordNote(NoteCommitLearned, uint64(to), uint64(m.LeaderCommit))
 	}
 	n.applyCommitted()
+	n.checkRemoval(m, oldCommit)
 
 	n.acceptAppend(m, lastNew)
 }
@@ -58,12 +60,13 @@ func (n *Node) acceptAppend(m *Message, matched Index) {
 		matched = n.Log.LastIndex()
 	}
 	n.send(Message{Type: AppendEntriesReply, To: m.From, Term: n.CurrentTerm, OK: true,
-		PrevLogIndex: m.PrevLogIndex, MatchIndex: matched, Round: m.Round, Confirm: m.Confirm})
+		PrevLogIndex: m.PrevLogIndex, MatchIndex: matched, Round: m.Round, Incarnation: m.Incarnation, Confirm: m.Confirm})
 	n.retryReadIndex(m)
 }
 
 // followSender makes the node a follower of the leader that sent m and resets the election timer.
-// It returns false, and ignores m, if the node is itself a leader.
+// It returns false, and ignores m, if the node is itself a leader or m is meant for one of its
+// earlier incarnations.
 func (n *Node) followSender(m *Message) bool {
 	if n.Role == Leader {
 		// Two leaders can meet in one term only if Election Safety is already broken (§5.2).
@@ -73,6 +76,10 @@ func (n *Node) followSender(m *Message) bool {
 	if n.raftengineStopBeforeFollowing() {
 		return false
 	}
+	if n.ignoreEarlierIncarnation(m) {
+		return false
+	}
+	n.learnMembership(m)
 	// A candidate that hears from the leader of its term becomes a follower (§5.2).
 	if n.Role != Follower || n.Leader != m.From {
 		if n.Role != Follower {
@@ -161,7 +168,7 @@ func (n *Node) truncateUnsafely(i Index) {
 // mismatch.
 func (n *Node) rejectAppend(m *Message, stale bool) {
 	reply := Message{Type: AppendEntriesReply, To: m.From, Term: n.CurrentTerm, Stale: stale,
-		PrevLogIndex: m.PrevLogIndex, LastLogIndex: n.Log.LastIndex(), Probe: m.Probe, Round: m.Round, Confirm: m.Confirm}
+		PrevLogIndex: m.PrevLogIndex, LastLogIndex: n.Log.LastIndex(), Probe: m.Probe, Round: m.Round, Incarnation: m.Incarnation, Confirm: m.Confirm}
 	if n.Rules.FastBackup {
 		if t, known := n.Log.Term(m.PrevLogIndex); known {
 			reply.ConflictTerm, reply.ConflictIndex = t, n.Log.FirstIndexOfTerm(m.PrevLogIndex)

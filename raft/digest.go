@@ -75,8 +75,11 @@ func (n *Node) Fingerprint() uint64 {
 	h = Mix(h, n.StateMachine.digest)
 	h = Mix(h, uint64(s.ContactUntil)<<1|bit(s.Forced))
 	h = Mix(h, uint64(s.Granted)<<48|uint64(s.Rejected)<<32|uint64(s.Active)<<16|uint64(s.Configuration.Voters))
-	if s.Configuration.Old != 0 || s.Configuration.Learners != 0 || n.learnerSince != 0 {
-		h = Mix(h, uint64(n.learnerSince)<<32|uint64(s.Configuration.Learners)<<16|uint64(s.Configuration.Old))
+	if s.Configuration.Old != 0 || s.Configuration.Learners != 0 {
+		h = Mix(h, uint64(s.Configuration.Learners)<<16|uint64(s.Configuration.Old))
+	}
+	if n.committedConfig.index != 0 || n.admission.incarnation != 0 || n.wipes != 0 {
+		h = n.incarnationDigest(h)
 	}
 	if len(n.reads)+len(n.writes) > 0 || n.incomingSnapshot.LastIndex != 0 || s.Disk != (Disk{}) {
 		h = Mix(h, n.pendingDigest())
@@ -115,6 +118,14 @@ func (s *State) leaderDigest(h uint64) uint64 {
 		c := &s.Change
 		h = Mix(h, uint64(s.Joining)<<48|uint64(s.Leaving)<<32|uint64(c.Voters)<<16|uint64(c.Round))
 		h = Mix(Mix(Mix(h, uint64(c.Learners)<<32|bit(c.Resent)<<32|uint64(c.Request)), uint64(c.End)), uint64(c.StartTime))
+	}
+	if s.Removed != 0 {
+		h = Mix(h, uint64(s.Removed))
+	}
+	for id := range s.Replication { // The number also matters for nodes that are no longer peers.
+		if incarnation := s.Replication[id].Incarnation; incarnation != 0 {
+			h = Mix(h, uint64(id)<<16|uint64(incarnation))
+		}
 	}
 	if s.TransferTarget != None || s.TimeoutNowSent || s.LeaseRevoked {
 		h = Mix(h, uint64(s.TransferTarget)<<2|bit(s.TimeoutNowSent)<<1|bit(s.LeaseRevoked))

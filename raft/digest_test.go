@@ -93,7 +93,11 @@ func TestFingerprintCoversEveryStateField(t *testing.T) {
 // Fingerprint packs several small fields into one word. They must not overlap or overflow for any
 // node ID.
 func TestFingerprintDistinguishesEveryNodeID(t *testing.T) {
-	fresh := func() *Node { return New(Options{Configuration: Configuration{Voters: FirstNodes(3)}}) }
+	fresh := func() *Node {
+		n := New(Options{})
+		n.Configuration.Voters = FirstNodes(3)
+		return n
+	}
 	seen := map[uint64]string{fresh().Fingerprint(): "nobody"}
 	for name, set := range map[string]func(*Node, NodeID){
 		"id":        func(n *Node, id NodeID) { n.ID = id },

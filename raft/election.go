@@ -11,6 +11,15 @@ func (n *Node) campaign(forced bool) {
 		n.recordNote(NoteNotAVoter)
 		return
 	}
+	if n.hasOutdatedConfiguration() {
+		if index := n.committedConfig.index; index == unknownIndex {
+			n.recordNote(NoteConfigurationUnknown)
+		} else {
+			n.recordNote(NoteConfigurationOutdated, uint64(index))
+		}
+		n.out.Election = Restart
+		return
+	}
 	n.ContactUntil = 0 // The node has given up on its leader.
 	// The target of a leadership transfer skips the pre-vote and starts "a new election,
 	// incrementing its term" (diss. §3.10).
@@ -72,9 +81,13 @@ func (n *Node) requestVotes(kind MessageType, t Term) {
 	if !n.Rules.SendsLastEntryTerm {
 		lastTerm = n.CurrentTerm
 	}
+	var configIndex Index
+	if kind == PreVote {
+		configIndex = n.committedConfig.index
+	}
 	voters := n.Configuration.AllVoters().Without(n.ID)
 	for id := voters.Next(None); id != None; id = voters.Next(id) {
-		n.send(Message{Type: kind, To: id, Term: t, Forced: n.Forced,
+		n.send(Message{Type: kind, To: id, Term: t, Forced: n.Forced, Incarnation: n.wipes, ConfigIndex: configIndex,
 			LastLogIndex: n.Log.LastIndex(), LastLogTerm: lastTerm})
 	}
 }
@@ -133,7 +146,7 @@ func (n *Node) noteLogComparison(code NoteCode, m *Message) {
 // handlePreVote replies whether this node would vote for the sender in the proposed term (diss.
 // §9.6). It does not change the node's term or vote.
 func (n *Node) handlePreVote(m *Message) {
-	reply := Message{Type: PreVoteReply, To: m.From, Term: n.CurrentTerm}
+	reply := Message{Type: PreVoteReply, To: m.From, Term: n.CurrentTerm, Incarnation: m.Incarnation, ConfigIndex: m.ConfigIndex}
 	switch {
 	case m.Term <= n.CurrentTerm:
 		n.recordNote(NotePreVoteStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
@@ -169,6 +182,10 @@ func (n *Node) handlePreVoteReply(m *Message) {
 		n.recordNote(NotePreVoteLate, uint64(n.CurrentTerm))
 	case m.OK && m.Term != n.CurrentTerm+1:
 		n.recordNote(NotePreVoteLate, uint64(n.CurrentTerm))
+	case m.Incarnation != n.wipes:
+		n.recordNote(NoteVoteBeforeWipe, uint64(m.From))
+	case m.ConfigIndex != n.committedConfig.index: // The voter may have been removed and added again since it replied.
+		n.recordNote(NotePreVoteOldConfiguration, uint64(m.From))
 	case !m.OK:
 		n.Rejected = n.Rejected.With(m.From)
 		n.noteVoteTally()
@@ -195,7 +212,7 @@ func (n *Node) handleRequestVote(m *Message) {
 	if n.maybeStepDown(m); n.raftengineHasStopped() {
 		return
 	}
-	reply := Message{Type: RequestVoteReply, To: m.From, Term: n.CurrentTerm}
+	reply := Message{Type: RequestVoteReply, To: m.From, Term: n.CurrentTerm, Incarnation: m.Incarnation}
 	switch {
 	case m.Term < n.CurrentTerm: // 1. Reply false if term < currentTerm (§5.1)
 		n.recordNote(NoteVoteStaleTerm, uint64(m.Term), uint64(n.CurrentTerm))
@@ -228,6 +245,8 @@ func (n *Node) handleRequestVoteReply(m *Message) {
 	case m.Term < n.CurrentTerm && n.Rules.CountsCurrentVotesOnly:
 		// "votes from a majority of the servers in the full cluster for the same term" (§5.2)
 		n.recordNote(NoteVoteOldTerm, uint64(m.Term), uint64(n.CurrentTerm))
+	case m.Incarnation != n.wipes: // The voter judged a log that this node no longer has.
+		n.recordNote(NoteVoteBeforeWipe, uint64(m.From))
 	case !m.OK:
 		n.Rejected = n.Rejected.With(m.From)
 		n.noteVoteTally()

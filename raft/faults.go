@@ -65,13 +65,14 @@ func (n *Node) Crash(flushed int) {
 	if !n.Rules.PersistsLog {
 		n.Log.TruncateFrom(n.Log.FirstIndex())
 		n.Log.discardRetained()
+		n.committedConfig = committedConfiguration{}
 	}
 	// Entries covered by the snapshot are committed and applied (§7).
 	snapshot := n.Log.Snapshot()
 	disk.CommitIndex, disk.LastApplied = max(snapshot.LastIndex, n.raftenginePersistedCommit()), snapshot.LastIndex
 	n.State, n.StateMachine, n.incomingSnapshot = State{Visible: disk}, snapshot.StateMachine.Clone(), Snapshot{}
-	n.reads, n.StateMachine.responsesEvicted = nil, true
 	n.membershipRequestState, n.deferredSnapshot, n.keptProgress = membershipRequestState{}, 0, nil
+	n.reads, n.admission, n.StateMachine.responsesEvicted = nil, admission{}, true
 	n.Configuration = n.activeConfiguration()
 	n.markPersisted()
 	n.out.Election, n.out.Heartbeat = Stop, Stop
@@ -89,11 +90,16 @@ func (n *Node) Boot(now int64) {
 	n.raftengineApplyPersistedCommit()
 }
 
-// Wipe erases the node's disk, so that it restarts with no term, vote or log.
-func (n *Node) Wipe() {
+// Wipe erases the node's disk, so that it restarts with no term, vote or log. The argument
+// reconfigured tells the node that the cluster no longer has its initial configuration, as an operator
+// would when replacing a disk. The node then starts no election until it has heard from a leader.
+func (n *Node) Wipe(reconfigured bool) {
 	n.beginStep(n.now)
 	n.Log.Wipe()
-	n.learnerSince = 0
+	n.wipes++
+	if n.committedConfig = (committedConfiguration{}); reconfigured {
+		n.committedConfig.index = unknownIndex
+	}
 	n.State, n.StateMachine = State{Visible: Visible{ID: n.ID}}, StateMachine{}
 	n.Configuration = n.activeConfiguration()
 	n.markPersisted()
@@ -170,6 +176,9 @@ func (n *Node) ApplyEdit(e Edit) {
 	}
 	if e.Vote != nil {
 		n.VotedFor = *e.Vote
+	}
+	if e.TruncateFrom > 0 || len(e.Append) > 0 {
+		n.committedConfig = committedConfiguration{} // The index may not apply to the edited log.
 	}
 	if e.TruncateFrom > 0 {
 		n.Log.TruncateFrom(e.TruncateFrom)

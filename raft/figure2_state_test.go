@@ -149,7 +149,7 @@ func TestSection7_NodeRestartsFromSnapshot(t *testing.T) {
 	n.SendHeartbeatTo(0, 2)
 	expect(t, "message sent to a follower that needs compacted entries", sent(n)[0].Type, InstallSnapshot)
 	n.Crash(0)
-	n.Wipe()
+	n.Wipe(false)
 	expect(t, "last index after the disk is wiped", n.Log.LastIndex(), 0)
 	n.Boot(0)
 	_, found := n.StateMachine.Get("x")

@@ -15,7 +15,7 @@ type Log struct {
 	retained           []Entry
 	termBeforeRetained Term // term of the entry that precedes retained
 
-	initialConfig Configuration // configuration that the node was first started with
+	initialConfig Configuration // configuration that the cluster was created with
 	config        Configuration // latest configuration in the log (§6)
 	configIndex   Index         // index of the entry that holds config, or 0 if it comes from the snapshot
 }

@@ -16,7 +16,7 @@ func TestAFollowerThatLostItsLogIsRepaired(t *testing.T) {
 			expect(t, p.Name+": matchIndex", g.nodes[1].Progress[3].MatchIndex, 4)
 			if left == 0 {
 				g.run(3, func(n *Node) { n.Crash(0) })
-				g.run(3, func(n *Node) { n.Wipe() })
+				g.run(3, func(n *Node) { n.Wipe(false) })
 				g.run(3, func(n *Node) { n.Boot(0) })
 			} else {
 				g.run(3, func(n *Node) { n.ApplyEdit(Edit{TruncateFrom: left + 1}) })

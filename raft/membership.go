@@ -32,43 +32,56 @@ func (n *Node) reconfigure() {
 	default:
 		n.recordNote(NoteMembershipChanged, uint64(config.Voters))
 	}
-	removed := n.Configuration.Members() &^ (config.Members() | n.Leaving)
+	removed := n.Configuration.Members() &^ config.Members()
 	n.raftengineCancelLeave(config)
 	n.Configuration = config
-	n.resetProgress(removed)
+	if n.Role == Leader {
+		n.Removed |= removed
+		n.resetProgress(removed &^ n.Leaving)
+		if removed.Has(n.TransferTarget) {
+			n.cancelTransferToRemovedNode()
+		}
+	}
 }
 
 // resetProgress discards the replication state of the given nodes. A node that leaves and later
 // rejoins may have a different log.
 func (n *Node) resetProgress(nodes NodeSet) {
 	for id := nodes.Next(None); id != None; id = nodes.Next(id) {
-		n.Progress[id], n.Replication[id] = Progress{}, ReplicationState{}
+		n.Progress[id], n.Replication[id] = Progress{}, ReplicationState{Incarnation: n.Replication[id].Incarnation}
 	}
 }
 
+// endIncarnation discards the replication state of the given nodes, and makes the leader ignore
+// their replies to all requests that it has sent so far.
+func (n *Node) endIncarnation(nodes NodeSet) {
+	n.resetProgress(nodes)
+	for id := nodes.Next(None); id != None; id = nodes.Next(id) {
+		n.Replication[id].Incarnation++
+	}
+}
+
+// activeConfiguration returns the configuration that the node must use. A node that joined an
+// existing cluster has none until it has a configuration entry or a snapshot.
 func (n *Node) activeConfiguration() Configuration {
 	config, from := n.Log.Configuration()
 	if from > n.LastApplied && !n.Rules.AppliesConfigOnAppend {
-		config, _ = n.Log.configurationAt(n.LastApplied)
+		config, from = n.Log.configurationAt(n.LastApplied)
+	}
+	if from == 0 && n.Log.snapshot.LastIndex == 0 && !config.Members().Has(n.ID) {
+		return Configuration{}
 	}
 	return config
 }
 
-// isRemoved reports whether the node is absent from its latest configuration and that configuration
-// is committed. Until then, the node "might still be needed" (diss. §4.2.2).
-func (n *Node) isRemoved() bool {
-	if n.Configuration.Members().Has(n.ID) {
-		return false
-	}
-	_, from := n.Log.Configuration()
-	return from <= n.CommitIndex
-}
+// isRemoved reports whether the node is absent from its latest configuration and cannot be needed
+// as a leader. That is also true of a node that is still joining.
+func (n *Node) isRemoved() bool { return !n.Configuration.Members().Has(n.ID) && !n.mayBeNeeded() }
 
 // changeMembership handles the client request m, which asks the leader to make the change r to the
 // configuration (§6; diss. Figure 4.1).
 func (n *Node) changeMembership(m *Message, r membershipRequest) {
 	request, requested := m.Serial, r.target.Voters
-	n.resetProgress(requested &^ n.peers()) // A node that left earlier may have sent a late reply since then.
 	voters := n.Configuration.Voters
 	_, from := n.Log.Configuration()
 	committed, _ := n.Log.Term(n.CommitIndex)
@@ -141,8 +154,14 @@ func (n *Node) rejectMembershipChange(request RequestID, resent bool, reason str
 }
 
 // initProgress starts tracking replication progress for those of the given nodes that are not
-// tracked yet.
+// tracked yet. A node that the leader removed earlier starts a new incarnation.
 func (n *Node) initProgress(nodes NodeSet) {
+	returning := nodes & n.Removed
+	n.Removed &^= returning
+	n.endIncarnation(returning)
+	if !n.Rules.LearnerCatchUp { // Otherwise the node has to reply again before it becomes a voter.
+		n.Active &^= returning
+	}
 	for id := nodes.Next(None); id != None; id = nodes.Next(id) {
 		if id != n.ID && n.Progress[id].NextIndex == 0 {
 			n.Progress[id] = Progress{NextIndex: 1} // Assume that a new node's log is empty.
@@ -184,7 +203,7 @@ func (n *Node) checkCatchUp() {
 // catch up (diss. §4.2.1).
 func (n *Node) abortMembershipChange() {
 	change, joining := n.Change, n.Joining
-	n.resetProgress(joining &^ n.Configuration.Learners)
+	n.endIncarnation(joining &^ n.Configuration.Learners)
 	n.Change, n.Joining = PendingMembershipChange{}, 0
 	n.recordNote(NoteCatchUpFailed, uint64(joining))
 	if !n.raftengineRejectJoin() {
@@ -213,11 +232,11 @@ func (n *Node) proposeConfiguration(next Configuration, request RequestID) {
 // applyConfiguration applies the configuration entry e at index at, and responds to the client if
 // the change is complete.
 func (n *Node) applyConfiguration(at Index, e Entry) {
-	if !n.Rules.AppliesConfigOnAppend {
-		n.reconfigure()
-	}
+	n.reconfigure() // Without the rule appliesConfigOnAppend, the entry takes effect only now.
 	config := parseConfiguration(e.Command)
-	n.recordLearnerStatus(at, config)
+	if at > n.committedConfig.index && at <= n.CommitIndex {
+		n.committedConfig = committedConfiguration{at, n.CurrentTerm}
+	}
 	if n.StateMachine.jointRequest = 0; config.Old != 0 {
 		n.StateMachine.jointRequest = e.Serial
 	} else if (n.Rules.ExactlyOnce || n.Rules.Sessions) && e.Serial != 0 && !n.StateMachine.isAcknowledged(e.Serial) {
@@ -226,10 +245,6 @@ func (n *Node) applyConfiguration(at Index, e Entry) {
 	if n.Role == Leader && e.Serial != 0 && e.Term == n.CurrentTerm && config.Old == 0 {
 		n.recordNote(NoteResponded, uint64(e.Serial), uint64(at))
 		n.respondToClient(e.Serial, Message{Status: Result, Text: "servers " + e.Command})
-	}
-	if n.Role != Leader && !config.Members().Has(n.ID) && n.isRemoved() {
-		n.recordNote(NoteRemoved)
-		n.raftengineStopIfLeaving()
 	}
 }
 

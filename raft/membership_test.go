@@ -18,7 +18,7 @@ func withSingleNodeChanges() Rules {
 func newClusterWithSpares(rules Rules, spares int) *testCluster {
 	g := newCluster(rules, 3)
 	for range spares {
-		g.nodes = append(g.nodes, New(Options{ID: NodeID(len(g.nodes)), Rules: rules, MinElectionTimeout: testTimeout}))
+		g.nodes = append(g.nodes, New(Options{ID: NodeID(len(g.nodes)), Rules: rules, Configuration: Configuration{Voters: FirstNodes(3)}, MinElectionTimeout: testTimeout}))
 	}
 	g.timeout(1)
 	return g

@@ -100,6 +100,16 @@ type Message struct {
 	Offset uint16    // Offset is the number of snapshot keys that precede this chunk. In the reply, it is the number of keys received.
 	Data   *Snapshot // Data is the snapshot chunk. It must not be modified.
 
+	// Removed tells the receiver of an AppendEntries or InstallSnapshot that its removal is committed.
+	Removed bool
+	// Incarnation tells apart the lives of a node that was wiped or added again, and is echoed in the
+	// reply. In a leader's request it is the receiver's [ReplicationState.Incarnation]. In RequestVote
+	// and PreVote it is the number of times that the candidate has been wiped.
+	Incarnation uint16
+	// ConfigIndex is the index of the latest configuration entry that the sender of an AppendEntries,
+	// InstallSnapshot or PreVote knows to be committed, or 0. A PreVoteReply echoes it.
+	ConfigIndex Index
+
 	Text string // the command in a ClientRequest, or the result in a ClientReply
 	// Ack is the lowest request number for which the client still needs a response (diss. §6.3). It
 	// is set in a ClientRequest that belongs to a session.

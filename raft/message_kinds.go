@@ -56,7 +56,7 @@ func rowTemplates(op, fields string) RowTemplates {
 var MessageKinds = []MessageKind{
 	{
 		Type: PreVote, Code: "pv", Name: "PreVote", Section: "diss. §9.6", Family: "vote",
-		Fields: requestVoteFields,
+		Fields: append(slices.Clip(requestVoteFields), configIndexField),
 		Forms: []MessageForm{{
 			SpokenName: "pre-vote request",
 			Summary:    "PreVote t{t} last {li}/t{lt}{fd  · forced|}",
@@ -67,7 +67,7 @@ var MessageKinds = []MessageKind{
 	},
 	{
 		Type: PreVoteReply, Code: "pvr", Name: "PreVoteReply", Section: "diss. §9.6", Family: "vote", Reply: true,
-		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "voteGranted", ""}},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "voteGranted", ""}, incarnationField, configIndexField},
 		Forms: []MessageForm{{
 			SpokenName: "pre-vote reply",
 			Summary:    "PreVoteReply t{t} {ok yes|no}",
@@ -88,7 +88,7 @@ var MessageKinds = []MessageKind{
 	},
 	{
 		Type: RequestVoteReply, Code: "rvr", Name: "RequestVoteReply", Section: "§5.2", Family: "vote", Reply: true,
-		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "voteGranted", ""}},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "voteGranted", ""}, incarnationField},
 		Forms: []MessageForm{{
 			SpokenName: "vote reply",
 			Summary:    "RequestVoteReply t{t} {ok yes|no}",
@@ -99,7 +99,7 @@ var MessageKinds = []MessageKind{
 	{
 		Type: AppendEntries, Code: "ae", Name: "AppendEntries", Section: "§5.3", Family: "append",
 		Fields: []MessageFieldRef{{"t", "term", ""}, {"f", "leaderId", ""}, {"pi", "prevLogIndex", ""}, {"pt", "prevLogTerm", ""}, {"e", "entries", ""}, {"lc", "leaderCommit", ""},
-			{"pb", "probe", "pb"}, {"rd", "round", "rd"}, {"cf", "read round", "cf"}},
+			{"pb", "probe", "pb"}, {"rd", "round", "rd"}, {"cf", "read round", "cf"}, incarnationField, configIndexField, removedField},
 		Forms: []MessageForm{{
 			When:       "e",
 			SpokenName: "append request",
@@ -119,7 +119,7 @@ var MessageKinds = []MessageKind{
 		Type: AppendEntriesReply, Code: "aer", Name: "AppendEntriesReply", Section: "§5.3", Family: "append", Reply: true,
 		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "success", ""}, {"pi", "prevLogIndex", ""}, {"mi", "matchIndex", "ok"},
 			{"li", "lastLogIndex", "!ok"}, {"ci", "conflictIndex", "ci"}, {"ct", "conflictTerm", "ci"},
-			{"sl", "stale term", "sl"}, {"pb", "probe", "pb"}, {"rd", "round", "rd"}, {"cf", "read round", "cf"}},
+			{"sl", "stale term", "sl"}, {"pb", "probe", "pb"}, {"rd", "round", "rd"}, {"cf", "read round", "cf"}, incarnationField},
 		Forms: []MessageForm{{
 			When:       "ok",
 			SpokenName: "append reply",
@@ -151,7 +151,7 @@ var MessageKinds = []MessageKind{
 	{
 		Type: InstallSnapshot, Code: "is", Name: "InstallSnapshot", Section: "§7", Family: "append",
 		Fields: []MessageFieldRef{{"t", "term", ""}, {"f", "leaderId", ""}, {"li", "lastIncludedIndex", ""}, {"lt", "lastIncludedTerm", ""},
-			{"os", "offset", "os"}, {"sn", "data", ""}, {"dn", "done", ""}, {"rd", "round", "rd"}},
+			{"os", "offset", "os"}, {"sn", "data", ""}, {"dn", "done", ""}, {"rd", "round", "rd"}, incarnationField, configIndexField, removedField},
 		Forms: []MessageForm{{
 			When:       "!dn",
 			SpokenName: "snapshot chunk",
@@ -177,7 +177,7 @@ var MessageKinds = []MessageKind{
 	{
 		Type: InstallSnapshotReply, Code: "isr", Name: "InstallSnapshotReply", Section: "§7", Family: "append", Reply: true,
 		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "installed", ""}, {"li", "lastIncludedIndex", ""}, {"mi", "matchIndex", "ok"},
-			{"os", "offset", "os"}, {"sl", "stale term", "sl"}, {"rd", "round", "rd"}},
+			{"os", "offset", "os"}, {"sl", "stale term", "sl"}, {"rd", "round", "rd"}, incarnationField},
 		Forms: []MessageForm{{
 			When:       "ok",
 			SpokenName: "snapshot reply",
@@ -201,7 +201,7 @@ var MessageKinds = []MessageKind{
 	},
 	{
 		Type: TimeoutNow, Code: "tn", Name: "TimeoutNow", Section: "diss. §3.10", Family: "vote",
-		Fields: []MessageFieldRef{{"t", "term", ""}, {"f", "leaderId", ""}, {"li", "lastLogIndex", ""}, {"lt", "lastLogTerm", ""}},
+		Fields: []MessageFieldRef{{"t", "term", ""}, {"f", "leaderId", ""}, {"li", "lastLogIndex", ""}, {"lt", "lastLogTerm", ""}, incarnationField},
 		Forms: []MessageForm{{
 			SpokenName: "TimeoutNow request",
 			Summary:    "TimeoutNow t{t} last {li}/t{lt}",
@@ -329,7 +329,10 @@ const responseOutcome = "{na not applied, safe to retry|outcome unknown}"
 
 // Fields and rows that several message forms share.
 var (
-	requestVoteFields = []MessageFieldRef{{"t", "term", ""}, {"f", "candidateId", ""}, {"li", "lastLogIndex", ""}, {"lt", "lastLogTerm", ""}, {"fd", "forced", "fd"}}
+	requestVoteFields = []MessageFieldRef{{"t", "term", ""}, {"f", "candidateId", ""}, {"li", "lastLogIndex", ""}, {"lt", "lastLogTerm", ""}, {"fd", "forced", "fd"}, incarnationField}
+	incarnationField  = MessageFieldRef{"in", "incarnation", "in"}
+	configIndexField  = MessageFieldRef{"cx", "committed configuration", "cx"}
+	removedField      = MessageFieldRef{"rm", "removed", "rm"}
 	appendEntriesRow  = rowTemplates("ae", " t-{t} i-{pi} lt-{pt} e-{e} c-{lc}")
 	snapshotRow       = rowTemplates("sn", " i-{li}")
 	responseRow       = RowTemplates{Handled: "CMD DONE", AtSender: true}

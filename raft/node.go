@@ -52,6 +52,7 @@ type State struct {
 	Replication    [MaxNodes + 1]ReplicationState
 	Change         PendingMembershipChange // membership change that is waiting for learners to catch up
 	Leaving        NodeSet                 // removed nodes that the leader still has to notify
+	Removed        NodeSet                 // nodes that the leader has removed in this term and has not added again
 	TimeoutNowSent bool                    // TimeoutNow has been sent to the transfer target
 	// LeaseRevoked is set when a leadership transfer starts. Leases are invalid for the rest of the
 	// term (diss. §6.4.1).
@@ -71,6 +72,9 @@ type ReplicationState struct {
 	// Round counts how many times the follower has lost entries in this term. The leader ignores
 	// acknowledgments from earlier rounds, because those entries may be gone.
 	Round uint16
+	// Incarnation counts how many times the leader has started over with the follower in this term,
+	// after removing it or giving up on adding it. Replies must echo the current number.
+	Incarnation uint16
 	// Snapshot is the last index of the snapshot being sent, and Offset is the number of its keys
 	// that the follower has received (Figure 13).
 	Snapshot       Index
@@ -102,8 +106,10 @@ type Output struct {
 
 // Options configures a new node.
 type Options struct {
-	ID            NodeID
-	Rules         Rules
+	ID    NodeID
+	Rules Rules
+	// Configuration is the configuration that the cluster was created with. No log entry holds it,
+	// so a node that joins later needs it too, in order to take correct snapshots (§7).
 	Configuration Configuration
 	// MinElectionTimeout is the minimum election timeout in virtual milliseconds. A node considers
 	// a leader active for this long after hearing from it.
@@ -124,10 +130,11 @@ type Node struct {
 	// Deviations lists the rules whose current settings Raft forbids.
 	Deviations []*Rule
 
-	// learnerSince is the index of the latest applied configuration if the node is a learner in it,
-	// and 0 otherwise. Unlike commitIndex it survives a crash, so that a demoted node does not take its
-	// demotion for uncommitted after a restart.
-	learnerSince Index
+	committedConfig committedConfiguration
+	admission       admission
+	// wipes counts how often the node's disk has been wiped. It stands for the random ID that a real
+	// node would write to a new disk.
+	wipes uint16
 
 	membershipRequestState
 	keptProgress       *[MaxNodes + 1]Progress // keptProgress is the node's Progress when it last stepped down as leader, or nil (rule keepsProgress). Clones share it.
@@ -148,7 +155,8 @@ type Node struct {
 // New returns a follower in term 0 with an empty log.
 func New(o Options) *Node {
 	n := &Node{Rules: o.Rules, Deviations: deviatingRules(o.Rules), Log: newLog(o.Configuration), minElectionTimeout: o.MinElectionTimeout, leaseTimeout: o.LeaseTimeout}
-	n.ID, n.Configuration = o.ID, o.Configuration
+	n.ID = o.ID
+	n.Configuration = n.activeConfiguration()
 	n.slowDisk = o.SlowDisk
 	n.markPersisted()
 	return n
@@ -416,7 +424,7 @@ func (n *Node) resetRoleState() {
 	if n.Role == Leader {
 		n.raftengineEndLeadership()
 		n.Leader, n.Active, n.Progress, n.Replication = None, 0, [MaxNodes + 1]Progress{}, [MaxNodes + 1]ReplicationState{}
-		n.Change, n.Joining, n.Leaving = PendingMembershipChange{}, 0, 0
+		n.Change, n.Joining, n.Leaving, n.Removed = PendingMembershipChange{}, 0, 0, 0
 		n.TransferTarget, n.TimeoutNowSent, n.LeaseRevoked = None, false, false
 		n.ReadRound, n.ConfirmedRound, n.ReadRoundStart, n.FirstLeaseRound, n.LeaseUntil = 0, 0, 0, 0, 0
 	}

@@ -24,7 +24,7 @@ func TestWipe(t *testing.T) {
 	for _, log := range [][]Term{{1, 1}, {1}, {}} {
 		n := leader(2, log...)
 		n.Crash(0)
-		n.Wipe()
+		n.Wipe(false)
 		expect(t, "state is that of a new node", n.State, newNode(figure2(), 0).State)
 		expectLog(t, n)
 		expect(t, "log has changed", n.Log.FirstChanged() != 0, len(log) > 0)
@@ -60,7 +60,7 @@ func TestOutputCoversOnlyTheLastInput(t *testing.T) {
 		"a resume":            func(n *Node) { n.Resume(0, 1) },
 		"a crash":             func(n *Node) { n.Crash(0) },
 		"a restart":           func(n *Node) { n.Boot(0) },
-		"a disk wipe":         func(n *Node) { n.Wipe() },
+		"a disk wipe":         func(n *Node) { n.Wipe(false) },
 		"an edit":             func(n *Node) { n.ApplyEdit(Edit{}) },
 	} {
 		n := leader(2, 1) // The leader's output holds its initial heartbeats.

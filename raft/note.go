@@ -196,6 +196,16 @@ const (
 	NotePreVoteLeaseGuard  NoteCode = 311
 	NoteVoteLeaseGuard     NoteCode = 312
 
+	// These notes describe outdated messages and configurations.
+	NoteReplyFromEarlierIncarnation NoteCode = 360
+	NoteRequestToEarlierIncarnation NoteCode = 361
+	NoteConfigurationOutdated       NoteCode = 362
+	NoteConfigurationUnknown        NoteCode = 363
+	NoteVoteBeforeWipe              NoteCode = 364
+	NotePreVoteOldConfiguration     NoteCode = 365
+	NoteTransferTargetRemoved       NoteCode = 366
+	NoteSnapshotNoLongerNeeded      NoteCode = 367
+
 	// These notes describe permanent learners.
 	NoteLearners               NoteCode = 370
 	NoteLearnerDoesNotCampaign NoteCode = 371
@@ -373,6 +383,15 @@ var NoteKinds = append([]NoteKind{
 	{NoteRemovalSent, "removal-sent", "notifies {n0} that it has been removed", "diss. §4.2.3", Explains},
 	{NoteLeaderRemoved, "leader-removed", "steps down in term {0} after committing a configuration that excludes it", "diss. §4.2.2", Explains},
 	{NoteJointVotes, "joint-votes", "has {0} of {1} votes in the old configuration and {2} of {3} in the new one", "§6", 0},
+
+	{NoteReplyFromEarlierIncarnation, "reply-from-earlier-incarnation", "reply ignored: it answers a request from before {n0} was last added or given up on", "§6", NoEffect | Explains},
+	{NoteRequestToEarlierIncarnation, "request-to-earlier-incarnation", "request ignored: {n0} sent it before adding this node again", "§6", NoEffect | Explains},
+	{NoteConfigurationOutdated, "configuration-outdated", "does not start an election, because its log lacks the configuration that was committed at index {0}", "§5.4.1", NoEffect | Explains},
+	{NoteConfigurationUnknown, "configuration-unknown", "does not start an election, because the membership has changed and it has not heard from a leader since its disk was wiped", "§6", NoEffect | Explains},
+	{NoteVoteBeforeWipe, "vote-before-wipe", "reply ignored: {n0} answered a request from before this node's disk was wiped", "§5.4.1", NoEffect | Explains},
+	{NotePreVoteOldConfiguration, "pre-vote-old-configuration", "reply ignored: {n0} answered a request from before the latest membership change", "diss. §9.6", NoEffect | Explains},
+	{NoteTransferTargetRemoved, "transfer-target-removed", "cancels the leadership transfer, because {n0} is no longer in the configuration", "diss. §3.10", Explains},
+	{NoteSnapshotNoLongerNeeded, "snapshot-no-longer-needed", "reply ignored: {n0} no longer needs the snapshot through index {1}", "Figure 13", NoEffect | Explains},
 
 	{NoteLearners, "learners", "switches to the latest configuration in its log: {s0} voting and {s1} non-voting", "diss. §4.2.1", Explains},
 	{NoteLearnerDoesNotCampaign, "learner-does-not-campaign", "is a learner and does not start an election", "diss. §4.2.1", NoEffect | Explains},

@@ -56,7 +56,7 @@ func (n *Node) sendAppendEntries(m Message) {
 	if n.ReadRound != n.ConfirmedRound {
 		m.Confirm = n.ReadRound
 	}
-	n.send(m)
+	n.sendToFollower(m)
 }
 
 // sendHeartbeats sends AppendEntries to every follower (§5.2). Each message includes entries that
@@ -114,6 +114,12 @@ func (n *Node) acceptReply(m *Message) bool {
 		// (§5.3).
 		n.recordNote(NoteReplyOldTerm, uint64(m.Term), uint64(n.CurrentTerm))
 		return false
+	case m.Incarnation != n.Replication[m.From].Incarnation:
+		n.recordNote(NoteReplyFromEarlierIncarnation, uint64(m.From))
+		return false
+	case m.OK && m.Round < n.Replication[m.From].Round:
+		n.recordNote(NoteAcceptedBeforeLoss, uint64(m.From))
+		return false
 	}
 	n.Active = n.Active.With(m.From)
 	return true
@@ -123,10 +129,6 @@ func (n *Node) acceptReply(m *Message) bool {
 // matchIndex (§5.3), advances the commit index, and sends any remaining entries.
 func (n *Node) handleAppendAccepted(m *Message) {
 	p, s := &n.Progress[m.From], &n.Replication[m.From]
-	if m.Round < s.Round {
-		n.recordNote(NoteAcceptedBeforeLoss, uint64(m.From))
-		return
-	}
 	if n.raftengineHandleAccepted(m) {
 		return
 	}
@@ -213,7 +215,7 @@ func (n *Node) resetMatchIndex(m *Message) {
 		n.recordNote(NoteLogDiverged, uint64(m.From), uint64(p.MatchIndex))
 	}
 	s.Round++
-	p.MatchIndex = 0
+	p.MatchIndex, s.AckedReadRound = 0, m.Confirm
 }
 
 // fastBackupIndex returns the nextIndex to try after the rejection m (§5.3). It is the index after

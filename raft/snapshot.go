@@ -55,6 +55,7 @@ func (n *Node) compact(limit Index) {
 	} else {
 		n.recordNote(NoteCompacted, uint64(to), uint64(n.Log.LastIndex()-to))
 	}
+	n.reconfigure() // A joining node may have had no configuration until now.
 }
 
 // stateMachineAt returns the state machine, including its sessions, as it was after the entry at
@@ -107,7 +108,7 @@ func (n *Node) sendSnapshot(to NodeID) {
 	snapshot.StateMachine = snapshot.StateMachine.chunk(from, end)
 	s.Sent = snapshot.LastIndex
 	n.recordNote(NoteSnapshotNeeded, uint64(to), uint64(n.Progress[to].NextIndex), uint64(snapshot.LastIndex))
-	n.send(Message{Type: InstallSnapshot, To: to, Term: n.CurrentTerm, LastLogIndex: snapshot.LastIndex, LastLogTerm: snapshot.LastTerm,
+	n.sendToFollower(Message{Type: InstallSnapshot, To: to, Term: n.CurrentTerm, LastLogIndex: snapshot.LastIndex, LastLogTerm: snapshot.LastTerm,
 		Offset: s.Offset, Done: end == keys, Data: &snapshot, Round: s.Round})
 }
 
@@ -149,7 +150,9 @@ func (n *Node) handleInstallSnapshot(m *Message) {
 		n.replyToSnapshot(m, Message{Offset: n.keysReceived(m)})
 		return
 	}
+	oldCommit := n.CommitIndex
 	n.installSnapshot(n.incomingSnapshot)
+	n.checkRemoval(m, oldCommit)
 	n.incomingSnapshot = Snapshot{}
 	n.replyToSnapshot(m, Message{OK: true, MatchIndex: m.LastLogIndex})
 }
@@ -174,7 +177,7 @@ func (n *Node) keysReceived(m *Message) uint16 {
 // the sender of m.
 func (n *Node) replyToSnapshot(m *Message, reply Message) {
 	reply.Type, reply.To, reply.Term = InstallSnapshotReply, m.From, n.CurrentTerm
-	reply.LastLogIndex, reply.Round = m.LastLogIndex, m.Round
+	reply.LastLogIndex, reply.Round, reply.Incarnation = m.LastLogIndex, m.Round, m.Incarnation
 	n.send(reply)
 }
 
@@ -225,6 +228,8 @@ func (n *Node) handleInstallSnapshotReply(m *Message) {
 		if !n.raftengineProbeAfterSnapshot(m) {
 			n.handleAppendAccepted(m)
 		}
+	case n.Progress[m.From].NextIndex >= min(m.LastLogIndex+1, n.Log.firstRetainedIndex()):
+		n.recordNote(NoteSnapshotNoLongerNeeded, uint64(m.From), uint64(m.LastLogIndex))
 	case m.LastLogIndex != s.Snapshot || m.Round != s.Round || m.Offset == s.Offset && m.Offset > 0:
 		// Ignore duplicates and outdated replies. A lower offset is not ignored, because the
 		// follower may have restarted.

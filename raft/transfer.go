@@ -46,7 +46,8 @@ func (n *Node) sendTimeoutNow() {
 	n.recordNote(NoteTimeoutNow, uint64(n.TransferTarget))
 	match := n.Progress[n.TransferTarget].MatchIndex
 	term, _ := n.Log.Term(match)
-	n.send(Message{Type: TimeoutNow, To: n.TransferTarget, Term: n.CurrentTerm, LastLogIndex: match, LastLogTerm: term})
+	n.send(Message{Type: TimeoutNow, To: n.TransferTarget, Term: n.CurrentTerm, LastLogIndex: match, LastLogTerm: term,
+		Incarnation: n.Replication[n.TransferTarget].Incarnation})
 }
 
 // resendTimeoutNow sends TimeoutNow again, because the transfer has not completed by the next
@@ -66,6 +67,16 @@ func (n *Node) abortTransfer() {
 	n.finishMembershipChange()
 }
 
+// cancelTransferToRemovedNode ends a leadership transfer whose target has left the configuration, so
+// that the transfer does not resume if the node is added again.
+func (n *Node) cancelTransferToRemovedNode() {
+	n.recordNote(NoteTransferTargetRemoved, uint64(n.TransferTarget))
+	n.TransferTarget, n.TimeoutNowSent, n.deferredSnapshot = None, false, 0
+	if !n.Rules.CheckQuorum {
+		n.out.Election = Stop
+	}
+}
+
 // isBlockedByTransfer reports whether the leader must not append entries, so that the transfer
 // target can catch up.
 func (n *Node) isBlockedByTransfer() bool {
@@ -81,7 +92,8 @@ func (n *Node) handleTimeoutNow(m *Message) {
 		n.recordNote(NoteTimeoutNowOld, uint64(m.Term), uint64(n.CurrentTerm))
 	case n.Role == Leader:
 		n.recordNote(NoteAlreadyLeader)
-	case n.raftengineIgnoresTimeoutNow(m):
+	case n.ignoreEarlierIncarnation(m):
+	case n.raftengineIgnoresTimeoutNow(m) || m.Term == n.CurrentTerm && m.LastLogIndex > n.Log.LastIndex(): // A wiped node lacks the entries that it acknowledged.
 		n.noteLogComparison(NoteTimeoutNowMismatch, m)
 	default:
 		n.raftengineReplyToTimeoutNow(m)

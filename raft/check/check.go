@@ -25,6 +25,7 @@ type Checker struct {
 	nodes             [raft.MaxNodes + 1]node
 	progress          [raft.MaxNodes + 1][raft.MaxNodes + 1]raft.Progress // progress[l][f] is leader l's nextIndex and matchIndex for follower f.
 	maxID             raft.NodeID                                         // maxID is the highest node ID in the cluster.
+	initialConfig     raft.Configuration                                  // initialConfig is the configuration that the cluster was created with.
 	lastIntervention  intervention                                        // lastIntervention is the latest intervention on any node.
 	appendTerms       []appendTermRange                                   // appendTerms records the term of every AppendEntries message, sorted by message ID.
 	leaders           []leaderRecord                                      // leaders lists every elected leader, sorted by term and then by time of election.
@@ -47,11 +48,12 @@ type node struct {
 	installedUpTo    raft.Index // installedUpTo is the last index that came from another node's snapshot.
 	snapshotIndex    raft.Index // snapshotIndex is the last index covered by the node's snapshot.
 	config           raft.Configuration
-	configEntries    []configEntry // configEntries lists the configurations in the log, in index order.
-	disk             raft.Disk     // disk describes the durable state while writes are unflushed.
-	ackedUpTo        raft.Index    // ackedUpTo is the highest index that the node has acknowledged to a leader.
-	votes            []vote        // votes lists every vote that the node has granted, sorted by term.
-	lastIntervention intervention  // lastIntervention is the latest intervention on this node.
+	snapshotConfig   raft.Configuration // snapshotConfig is the configuration that the node's snapshot stores.
+	configEntries    []configEntry      // configEntries lists the configurations in the log, in index order.
+	disk             raft.Disk          // disk describes the durable state while writes are unflushed.
+	ackedUpTo        raft.Index         // ackedUpTo is the highest index that the node has acknowledged to a leader.
+	votes            []vote             // votes lists every vote that the node has granted, sorted by term.
+	lastIntervention intervention       // lastIntervention is the latest intervention on this node.
 }
 
 // intervention is a change from outside the protocol, namely an edit, a disk wipe, or a crash that
@@ -85,8 +87,8 @@ type appliedEntry struct {
 
 // New returns a checker for a run that starts with the given number of nodes and has no events yet.
 func New(nodes int) *Checker {
-	c := &Checker{maxID: raft.NodeID(nodes)}
 	first := raft.Configuration{Voters: raft.FirstNodes(nodes)}
+	c := &Checker{maxID: raft.NodeID(nodes), initialConfig: first}
 	for id := 1; id <= nodes; id++ {
 		c.nodes[id].config, c.nodes[id].configEntries = first, []configEntry{{0, first}}
 	}
@@ -119,6 +121,7 @@ func (c *Checker) Warnings() []Warning { return c.warnings }
 func (c *Checker) Check(e *trace.Event) {
 	if e.Kind == trace.AddNode {
 		c.maxID = e.Node
+		c.nodes[e.Node].configEntries = []configEntry{{0, c.initialConfig}}
 	}
 	c.trackClients(e)
 	if e.Node == raft.None || e.Node > c.maxID {
@@ -158,6 +161,12 @@ func (c *Checker) Check(e *trace.Event) {
 			n.config.Old = raft.NodeSet(change.Value)
 		case trace.Learners:
 			n.config.Learners = raft.NodeSet(change.Value)
+		case trace.SnapshotVoters:
+			n.snapshotConfig.Voters = raft.NodeSet(change.Value)
+		case trace.SnapshotOldVoters:
+			n.snapshotConfig.Old = raft.NodeSet(change.Value)
+		case trace.SnapshotLearners:
+			n.snapshotConfig.Learners = raft.NodeSet(change.Value)
 		case trace.Writes:
 			n.disk.Writes = uint8(change.Value)
 		case trace.DiskTerm:
@@ -201,6 +210,7 @@ func (c *Checker) Check(e *trace.Event) {
 		c.checkApplied(e, n, old.applied)
 	}
 	c.history.trackEditedCommands(e, n)
+	c.checkConfiguration(e, &old, n)
 	if !isIntervention {
 		c.checkProgress(e, n)
 	}

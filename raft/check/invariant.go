@@ -13,7 +13,8 @@ import (
 type Invariant uint8
 
 // The invariants are the five properties in Figure 3 of the Raft paper, three per-node properties
-// from Figure 2, and linearizability as seen by clients (§8).
+// from Figure 2, linearizability as seen by clients (§8), and the agreement of configurations with
+// the log (§6, §7).
 const (
 	ElectionSafety Invariant = iota
 	LeaderAppendOnly
@@ -24,12 +25,14 @@ const (
 	CommitNeverGoesBack
 	StateNeverGoesBack
 	Linearizable
+	ConfigurationAgreement
 	numInvariants
 )
 
 // Invariants lists every invariant.
 var Invariants = [numInvariants]Invariant{ElectionSafety, LeaderAppendOnly, LogMatching,
-	LeaderCompleteness, StateMachineSafety, TermsNeverGoBack, CommitNeverGoesBack, StateNeverGoesBack, Linearizable}
+	LeaderCompleteness, StateMachineSafety, TermsNeverGoBack, CommitNeverGoesBack, StateNeverGoesBack, Linearizable,
+	ConfigurationAgreement}
 
 var invariantTexts = [numInvariants]struct{ name, section, statement, violation string }{
 	{"Election Safety", "§5.2", "At most one leader can be elected in a given term.",
@@ -50,6 +53,8 @@ var invariantTexts = [numInvariants]struct{ name, section, statement, violation 
 		"a running node’s state machine skips or loses entries"},
 	{"Linearizable", "§8", "Each operation appears to execute instantaneously, exactly once, at some point between its invocation and its response.",
 		"clients receive responses that are not linearizable"},
+	{"Configuration Agreement", "§6, §7", "A snapshot stores the configuration that was committed as of its last entry, and a node uses the last configuration that it has applied or a later one in its log.",
+		"a node’s configuration or snapshot disagrees with the committed log"},
 }
 
 // String returns the invariant's name.

@@ -25,6 +25,7 @@ func (c *Checker) checkSnapshot(e *trace.Event, n *node) {
 	if raft.Index(index) < n.snapshotIndex { // A crash lost the latest snapshot. The event's entries restore the rest of the log.
 		n.log = slices.Clip(n.log[:index])
 		n.installedUpTo = min(n.installedUpTo, raft.Index(index))
+		n.truncateConfigEntries()
 	}
 	n.snapshotIndex = raft.Index(index)
 	digest, _ := e.Value(trace.SnapshotDigest)

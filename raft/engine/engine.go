@@ -109,6 +109,9 @@ type Input struct {
 	To      raft.NodeID   // To is the target node of a HeartbeatTo, Transfer, Join or Leave input.
 	Writes  int           // Writes is the position of the write that a Flush completes, or the number of pending writes that survive a Crash.
 	UpTo    raft.Index    // UpTo is the last index that the snapshot of a Compact input covers, or 0 for all applied entries.
+	// Reconfigured tells the node of a Wipe input that the cluster no longer has its initial
+	// configuration.
+	Reconfigured bool
 	// Settings holds the new rules and timeouts for Configure.
 	Settings  *Options
 	PausedFor int64 // PausedFor is the length of the pause that a Resume input ends, in milliseconds.

@@ -64,7 +64,7 @@ func (n raftNode) dispatch(in *Input) {
 	case Boot:
 		n.Boot(in.Now)
 	case Wipe:
-		n.Wipe()
+		n.Wipe(in.Reconfigured)
 	case Edit:
 		n.ApplyEdit(*in.Edit)
 	case HeartbeatTo:
@@ -109,8 +109,12 @@ func (n raftNode) Observe() Observation {
 // traceLog converts l to a trace.Log that shares its entries.
 func traceLog(l *raft.Log) trace.Log {
 	s := l.Snapshot()
-	return trace.Log{SnapshotIndex: s.LastIndex, SnapshotTerm: s.LastTerm, SnapshotDigest: trace.TruncateDigest(s.Digest),
+	log := trace.Log{SnapshotIndex: s.LastIndex, SnapshotTerm: s.LastTerm, SnapshotDigest: trace.TruncateDigest(s.Digest),
 		Retained: l.Retained(), Entries: l.Slice(l.FirstIndex(), 0)}
+	if s.LastIndex > 0 {
+		log.SnapshotConfiguration = s.Configuration
+	}
+	return log
 }
 
 func (n raftNode) Clone() Node     { return raftNode{n.Node.Clone()} }

@@ -82,6 +82,9 @@ func (in *Input) digest() uint64 {
 		h = raft.Mix(h, in.Message.Digest())
 	}
 	h = raft.Mix(h, uint64(in.To)<<32^uint64(in.PausedFor)^uint64(in.Writes)<<48)
+	if in.Reconfigured {
+		h = raft.Mix(h, 1)
+	}
 	if in.Settings != nil {
 		h = raft.Mix(raft.Mix(h, in.Settings.Rules.Digest()), uint64(in.Settings.MinElectionTimeout))
 	}

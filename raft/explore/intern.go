@@ -369,6 +369,16 @@ func (p *logPrefix) prefixOfLength(length int) *logPrefix {
 	return p
 }
 
+// configEntryAt returns the prefix that ends with the configuration in effect at index, which is
+// the empty prefix for the initial configuration. It returns nil if the entries are unknown.
+func (p *logPrefix) configEntryAt(index int) *logPrefix {
+	p = p.prefixOfLength(index)
+	for p != nil && p.length > 0 && p.kind != raft.ConfigurationEntry {
+		p = p.parent
+	}
+	return p
+}
+
 // hasPrefix reports whether the log p starts with other.
 func (p *logPrefix) hasPrefix(other *logPrefix) bool {
 	return other != nil && p.length >= other.length && p.prefixOfLength(other.length) == other

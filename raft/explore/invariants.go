@@ -33,7 +33,29 @@ func localViolations(prev, cur *nodeState, in packedInput) outcomeSet {
 	return violationIf(termDecreased, check.TermsNeverGoBack) |
 		violationIf(!crash && cur.observed.CommitIndex < prev.observed.CommitIndex, check.CommitNeverGoesBack) |
 		violationIf(mayApply && cur.observed.LastApplied == prev.observed.LastApplied && len(cur.observed.Pairs) > 0 && !slices.Equal(prev.observed.Pairs, cur.observed.Pairs), check.StateNeverGoesBack) |
-		violationIf(cur.observed.Role == raft.Leader && (truncated || commonPrefixLength(prev, cur) < prev.log.length), check.LeaderAppendOnly)
+		violationIf(cur.observed.Role == raft.Leader && (truncated || commonPrefixLength(prev, cur) < prev.log.length), check.LeaderAppendOnly) |
+		violationIf(!satisfiesConfigurationAgreement(cur), check.ConfigurationAgreement)
+}
+
+// satisfiesConfigurationAgreement reports whether a node's configuration and snapshot agree with
+// its log (§6, §7).
+func satisfiesConfigurationAgreement(s *nodeState) bool {
+	o := &s.observed
+	applied, covered := s.log.configEntryAt(int(o.LastApplied)), s.log.configEntryAt(int(o.Log.SnapshotIndex))
+	switch {
+	case covered == nil:
+		return true // The node's snapshot matches no log, so the entries that it covers are unknown.
+	case o.Log.SnapshotIndex > 0 && o.Log.SnapshotConfiguration != covered.config:
+		return false
+	case o.Configuration == raft.Configuration{} && applied.length == 0 && o.Log.SnapshotIndex == 0 && !applied.config.Voters.Has(s.id):
+		return true // The node is new and has no configuration yet.
+	}
+	for p := s.log; p != applied; p = p.parent {
+		if p.kind == raft.ConfigurationEntry && p.config == o.Configuration {
+			return true
+		}
+	}
+	return applied.config == o.Configuration
 }
 
 // needsHistoryCheck reports whether a step must be checked against the history and recorded in it.

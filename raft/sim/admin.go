@@ -96,10 +96,21 @@ func (c *Cluster) startNewNodes(command string, contact raft.NodeID) error {
 	}
 	for id := newNodes.Next(raft.None); id != raft.None; id = newNodes.Next(id) {
 		c.size++
-		c.createNode(id, raft.Configuration{})
+		c.createNode(id)
 		c.up = c.up.With(id)
 		seq := c.recordEvent(event{kind: trace.AddNode, node: id, extra: &eventExtra{text: c.nodeConfigs[id].describeOverrides(c.config)}})
 		c.connectNewNode(id, contact, seq)
 	}
 	return nil
+}
+
+// isReconfigured reports whether any node has a configuration other than the cluster's initial one.
+func (c *Cluster) isReconfigured() bool {
+	initial := raft.Configuration{Voters: raft.FirstNodes(c.config.Nodes)}
+	for id := 1; id <= c.size; id++ {
+		if config := c.nodes[id].Observe().Configuration; config != initial && config.Voters != 0 {
+			return true
+		}
+	}
+	return false
 }

@@ -261,7 +261,7 @@ func (c *Cluster) applyToNode(a Action) error {
 		if up {
 			return fmt.Errorf("%s is running: crash it before wiping its disk", id)
 		}
-		c.stepAndRecord(id, trace.Wipe, engine.Input{Kind: engine.Wipe})
+		c.stepAndRecord(id, trace.Wipe, engine.Input{Kind: engine.Wipe, Reconfigured: c.isReconfigured()})
 	case EditNode:
 		return c.editNode(a)
 	}

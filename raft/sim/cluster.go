@@ -97,7 +97,7 @@ func newCluster(config Config, journal *trace.Journal) (*Cluster, error) {
 		c.shortestTimeout = min(c.shortestTimeout, config.initialNodeConfig(id).ElectionMin)
 	}
 	for id := voters.Next(raft.None); id != raft.None; id = voters.Next(id) {
-		c.createNode(id, raft.Configuration{Voters: voters})
+		c.createNode(id)
 	}
 	for id := voters.Next(raft.None); id != raft.None; id = voters.Next(id) {
 		c.up = c.up.With(id)
@@ -107,8 +107,9 @@ func newCluster(config Config, journal *trace.Journal) (*Cluster, error) {
 	return c, nil
 }
 
-// createNode creates the node id with an empty log and the given initial membership.
-func (c *Cluster) createNode(id raft.NodeID, members raft.Configuration) {
+// createNode creates the node id with an empty log.
+func (c *Cluster) createNode(id raft.NodeID) {
+	members := raft.Configuration{Voters: raft.FirstNodes(c.config.Nodes)}
 	nodeConfig := c.config.initialNodeConfig(id)
 	c.nodeConfigs[id] = &nodeConfig
 	options := c.nodeOptions(id)

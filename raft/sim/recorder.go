@@ -178,6 +178,11 @@ func (r *recorder) diffMembershipAndDisk(before *trace.NodeState, after *engine.
 		r.addChange(trace.OldVoters, before.Configuration.Old != after.Configuration.Old, uint64(after.Configuration.Old))
 		r.addChange(trace.Learners, before.Configuration.Learners != after.Configuration.Learners, uint64(after.Configuration.Learners))
 	}
+	if a, b := &before.Log, &after.Log; a.SnapshotIndex != b.SnapshotIndex || a.SnapshotConfiguration != b.SnapshotConfiguration {
+		r.addChange(trace.SnapshotVoters, true, uint64(b.SnapshotConfiguration.Voters))
+		r.addChange(trace.SnapshotOldVoters, a.SnapshotConfiguration.Old != b.SnapshotConfiguration.Old, uint64(b.SnapshotConfiguration.Old))
+		r.addChange(trace.SnapshotLearners, a.SnapshotConfiguration.Learners != b.SnapshotConfiguration.Learners, uint64(b.SnapshotConfiguration.Learners))
+	}
 	r.addChange(trace.Joining, before.Joining != after.Joining, uint64(after.Joining))
 	r.addChange(trace.Target, before.TransferTarget != after.TransferTarget, uint64(after.TransferTarget))
 	r.addChange(trace.LeaseUntil, before.LeaseUntil != after.LeaseUntil, uint64(after.LeaseUntil))

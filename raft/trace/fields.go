@@ -45,6 +45,9 @@ const (
 	DiskVote            Field = 33
 	DiskLast            Field = 34 // DiskLast is the index of the last durable log entry.
 	DiskDue             Field = 35 // DiskDue is the time in virtual ms at which the oldest unflushed write becomes durable.
+	SnapshotVoters      Field = 36 // SnapshotVoters holds the voters that the node's snapshot stores. It accompanies every change of SnapshotIndex.
+	SnapshotOldVoters   Field = 37 // SnapshotOldVoters holds the old voters of a joint configuration that the node's snapshot stores.
+	SnapshotLearners    Field = 48 // SnapshotLearners holds the learners that the node's snapshot stores.
 	Learners            Field = 38 // Learners holds the non-voting members of the node's configuration.
 )
 
@@ -96,6 +99,9 @@ var Fields = []FieldInfo{
 	{DiskLast, "diskLast", NodeScope, raft.UnitIndex, "the last durable log index, while writes are unflushed", func(n *NodeState) uint64 { return uint64(n.Disk.LastIndex) }},
 	{DiskDue, "diskDue", NodeScope, raft.UnitTime, "the time at which the oldest unflushed write becomes durable, or 0 if there is none", func(n *NodeState) uint64 { return uint64(n.DiskDue) }},
 	{Retained, "retained", NodeScope, raft.UnitNumber, "the number of entries that the node retains behind its snapshot", func(n *NodeState) uint64 { return uint64(n.Log.Retained) }},
+	{SnapshotVoters, "snapshotVoters", NodeScope, raft.UnitNodes, "the voting members according to the node's snapshot", func(n *NodeState) uint64 { return uint64(n.Log.SnapshotConfiguration.Voters) }},
+	{SnapshotOldVoters, "snapshotOldVoters", NodeScope, raft.UnitNodes, "the old voters, if the node's snapshot stores a joint configuration", func(n *NodeState) uint64 { return uint64(n.Log.SnapshotConfiguration.Old) }},
+	{SnapshotLearners, "snapshotLearners", NodeScope, raft.UnitNodes, "the non-voting members according to the node's snapshot", func(n *NodeState) uint64 { return uint64(n.Log.SnapshotConfiguration.Learners) }},
 	{NextIndex, "next", PeerScope, raft.UnitIndex, "nextIndex", nil},
 	{MatchIndex, "match", PeerScope, raft.UnitIndex, "matchIndex", nil},
 	{LastLogIndex, "last", LogScope, raft.UnitIndex, "the index to which the log is truncated before entries are appended", nil},

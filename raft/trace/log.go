@@ -9,7 +9,10 @@ type Log struct {
 	SnapshotTerm   raft.Term  // SnapshotTerm is the term of the entry at SnapshotIndex.
 	SnapshotDigest uint64     // SnapshotDigest is the hash of the covered entries. See [TruncateDigest].
 	Retained       int        // Retained is the number of covered entries that the node still has for followers that lag. They are not in Entries.
-	Entries        []raft.Entry
+	// SnapshotConfiguration is the configuration that the snapshot stores. It is empty if there is no
+	// snapshot.
+	SnapshotConfiguration raft.Configuration
+	Entries               []raft.Entry
 }
 
 // TruncateDigest truncates a log digest (see [raft.Log.Digest]) to the 48 bits that the journal

@@ -246,6 +246,12 @@ func (n *NodeState) apply(e *Event, log []raft.Entry) {
 			n.Log.SnapshotDigest = c.Value
 		case Retained:
 			n.Log.Retained = int(c.Value)
+		case SnapshotVoters:
+			n.Log.SnapshotConfiguration.Voters = raft.NodeSet(c.Value)
+		case SnapshotOldVoters:
+			n.Log.SnapshotConfiguration.Old = raft.NodeSet(c.Value)
+		case SnapshotLearners:
+			n.Log.SnapshotConfiguration.Learners = raft.NodeSet(c.Value)
 		case StateMachineEmptied:
 			n.StateMachine, n.sharedPairs = nil, false
 		case ResponsesEmptied:

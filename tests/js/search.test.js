@@ -69,7 +69,7 @@ test('a running search reports its depth and goal', () => {
   assert.match(describeProgress({ ...progress, chance: true }), /random search/)
   assert.equal(
     describeGoal({ group: '', says: 'an invariant breaks', text: '' }),
-    'Looking for: a violation of any of the 9 invariants.',
+    'Looking for: a violation of any of the 10 invariants.',
   )
   assert.equal(describeGoal({ group: '', says: 'N-3 leads', text: '{leaders: N-3}' }), 'Looking for: N-3 leads.')
 })

@@ -133,6 +133,7 @@ export const INVARIANTS = [
   {"name":"Commit Never Goes Back","section":"Figure 2","statement":"A node's commitIndex never decreases while the node is running."},
   {"name":"State Never Goes Back","section":"Figure 2, §7","statement":"A running node's state machine changes only by applying the next log entries in order."},
   {"name":"Linearizable","section":"§8","statement":"Each operation appears to execute instantaneously, exactly once, at some point between its invocation and its response."},
+  {"name":"Configuration Agreement","section":"§6, §7","statement":"A snapshot stores the configuration that was committed as of its last entry, and a node uses the last configuration that it has applied or a later one in its log."},
 ]
 
 /** The lemmas that the proofs of the invariants depend on. @type {{name: string, section: string, statement: string}[]} */

@@ -1,0 +1,98 @@
+package raft
+
+import "math"
+
+// A node can be removed, wiped and added again under the same ID. This file keeps the messages and
+// configurations of such a node's earlier incarnations from counting in its current one. The paper
+// does not cover this case.
+
+// committedConfiguration identifies the latest configuration entry that a node knows to be
+// committed, whether or not its own log has that entry. Leaders include the index in their requests.
+// Unlike commitIndex it survives a crash, so that a restarted node does not take its removal or
+// demotion for uncommitted.
+type committedConfiguration struct {
+	index Index // index of the entry, 0 for the initial configuration, or unknownIndex
+	term  Term  // term in which the node learned the index
+}
+
+// unknownIndex is the index of the committed configuration on a node that was wiped after the
+// cluster's membership had changed. No log reaches it.
+const unknownIndex = math.MaxUint64
+
+// admission is the highest incarnation number that the leader of a term has used for this node.
+type admission struct {
+	term        Term
+	incarnation uint16
+}
+
+// hasOutdatedConfiguration reports whether the node's log lacks a configuration that is known to be
+// committed. The node must not campaign then, because it may be replaying the configurations of an
+// earlier incarnation. This costs no availability, because a node that lacks a committed entry must
+// not win (§5.4.1).
+func (n *Node) hasOutdatedConfiguration() bool {
+	return max(n.Log.configIndex, n.Log.snapshot.LastIndex) < n.committedConfig.index
+}
+
+// mayBeNeeded reports whether a node that is not a voter must still start elections. That is the
+// case if the entry that took its vote away may be uncommitted, because the node's log can then be
+// the only one that is up to date enough to win (diss. §4.2.2).
+func (n *Node) mayBeNeeded() bool {
+	_, from := n.Log.Configuration()
+	if from <= max(n.CommitIndex, n.committedConfig.index) {
+		return false
+	}
+	previous, _ := n.Log.configurationAt(from - 1)
+	return previous.AllVoters().Has(n.ID)
+}
+
+// sendToFollower fills in the fields that tell a follower about its membership, and sends the
+// leader's request m.
+func (n *Node) sendToFollower(m Message) {
+	m.Incarnation, m.ConfigIndex = n.Replication[m.To].Incarnation, n.committedConfig.index
+	m.Removed = n.Removed.Has(m.To) && n.Log.configIndex <= m.ConfigIndex
+	n.send(m)
+}
+
+// ignoreEarlierIncarnation reports whether the leader sent m before it added this node again, and
+// adds a note if so.
+func (n *Node) ignoreEarlierIncarnation(m *Message) bool {
+	if m.Term != n.admission.term || m.Incarnation >= n.admission.incarnation {
+		return false
+	}
+	n.recordNote(NoteRequestToEarlierIncarnation, uint64(m.From))
+	return true
+}
+
+// learnMembership records what the leader's request m says about the node's membership. A later
+// leader overrides an index that the node has not reached, because an operator may have forced a
+// configuration that discards that entry.
+func (n *Node) learnMembership(m *Message) {
+	if m.Incarnation != 0 {
+		n.admission = admission{m.Term, m.Incarnation}
+	}
+	if known := &n.committedConfig; m.ConfigIndex > known.index || m.Term > known.term && n.hasOutdatedConfiguration() {
+		*known = committedConfiguration{m.ConfigIndex, m.Term}
+	}
+}
+
+// checkRemoval acts on the leader's removal notice m if m has just raised commitIndex from
+// oldCommit past the removal. The log alone is not enough to tell, because a joining node also
+// replays committed configurations that do not include it.
+func (n *Node) checkRemoval(m *Message, oldCommit Index) {
+	if m.Removed && oldCommit < m.ConfigIndex && m.ConfigIndex <= n.CommitIndex {
+		n.recordNote(NoteRemoved)
+		n.raftengineStopIfLeaving()
+	}
+}
+
+// incarnationDigest folds the state that this file maintains into the hash h.
+func (n *Node) incarnationDigest(h uint64) uint64 {
+	h = Mix(Mix(h, uint64(n.committedConfig.index)), uint64(n.wipes))
+	if n.hasOutdatedConfiguration() {
+		h = Mix(h, uint64(n.committedConfig.term))
+	}
+	if n.admission.term == n.CurrentTerm {
+		h = Mix(h, uint64(n.admission.incarnation))
+	}
+	return h
+}

@@ -1,0 +1,31 @@
+title: A snapshot with an empty configuration leaves a connected majority without a leader
+rules: {jointConsensus: false}
+steps:
+  - crash: N-3
+  - timeout: N-1
+  - drain
+  - request: {node: N-1, command: join N-4}
+  - drain: {nodes: [N-1, N-4]}
+  - drop: {all: true}
+  - compact: N-4
+  - crash: N-1
+  - restart: N-3
+  - timeout: N-4
+  - drain: {until: elected}
+  - drop: {to: N-2, all: true}
+  - drain: {until: {handled: InstallSnapshot}}
+  - crash: N-4
+  - drop: {all: true}
+  - restart: N-1
+  - timeout: N-2
+  - drain
+  - expect: {leaders: N-2, members: {N-1: [N-1, N-2, N-3], N-2: [N-1, N-2, N-3]}}
+  - isolate: N-1
+  - request: {node: N-2, command: set x 1}
+  - drain
+  - expect: {responses: result x = 1}
+  - crash: N-2
+  - heal
+  - timers: running
+  - wait: 60000
+  - expect: {leaders: some, members: {N-3: [N-1, N-2, N-3]}, violations: none}
