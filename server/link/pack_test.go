@@ -90,7 +90,7 @@ var extendedLinks = []struct {
 			s.SnapshotAfter, s.ChunkSize, s.ClockDrift, s.MaxSessions = nil, nil, nil, nil
 		}
 	}},
-	{"edits of commitIndex, partial snapshots and the latency of one link or disk", "PAYLOAD", func(r *Run) {
+	{"edits of commitIndex, partial snapshots and the latency of one link or disk", "2ZzUfCAsCMTIzNDU2NzhhYpTPTUrDUBDA8cy8l8l0moT0Q_tBqa8BC4oUs5VQPIJicV_q0xZrW2oKehVv4B3c9QbeRhAiUZRund0s5sd_FCTuCyhZj28zu7ibLaznrdb2eplZFqE2daTLMaUU6Kmd34T570CFETSSZqoJotZEzAJ7XEir-fi5cYrolSdTO7m_3CzXmwf3D6Yq1WWfm5SSsC8hRTT0z8OGRh1Sq0CpRwgFWapms2xuz0ycjoamb7ZvsYgfvANQ6HgErB2PAgZH0Wee5weOYnKa32Ufxc5KOIgebWaeTJzEJu0PzfY1VBHUEP06NHbaWy30tENuCRFKZUTX-7lLhNqqo7rU8xE1EDCK8qtxdAijPhxXTtQALvTVjpQM_vf5ESpwvgIAAP__", func(r *Run) {
 		a := &r.Actions[len(r.Actions)-1]
 		a.UpTo, a.Link, a.Edit.Commit, r.Config.RetainEntries = 0, nil, 0, nil
 		if a.Overrides != nil { // The configuration shares this override.
