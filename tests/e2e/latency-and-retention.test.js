@@ -10,7 +10,6 @@ chromiumTest('one link gets its own latency and loss, and returns to the default
   await app.dialog.getByLabel('Loss (%)').fill('5')
   await app.dialog.getByRole('button', { name: 'Apply to link' }).click()
   await app.dialog.getByText('N-1 → N-3: latency 100 ms, loss 5%').waitFor()
-  await app.page.screenshot({ path: '/tmp/w/fs1.png' }) // SHOT
   await app.dialog.getByRole('button', { name: 'Close' }).click()
   await app.page.getByText('The link from N-1 to N-3 now has custom settings').first().waitFor()
   await app.button('Network: N-1 → N-3: latency 100 ms, loss 5%').click()
@@ -19,27 +18,27 @@ chromiumTest('one link gets its own latency and loss, and returns to the default
   await app.button('Network: all links are up').waitFor()
 })
 
-chromiumTest('a node gets its own disk latency and retains entries behind a partial snapshot', async (openPage, server) => {
-  const app = await openPage({}, await createSession(server, { config: { disk: { steps: true } } }))
-  await app.elect(1)
-  await app.sendCommand(1, 'set x 1')
-  await app.sendCommand(1, 'set x 2')
-  await app.button('Deliver all').click()
-  await app.waitForPending()
-  await app.chooseNodeAction(1, 'More', 'Override settings…')
-  await app.dialog.getByLabel('Min disk latency (ms)').fill('500')
-  await app.dialog.getByLabel('Entries retained behind a snapshot').fill('2')
-  await app.page.keyboard.press('Tab')
-  await app.page.screenshot({ path: '/tmp/w/fs2.png' }) // SHOT
-  await app.dialog.getByRole('button', { name: 'Apply' }).click()
-  await app.dialog.waitFor({ state: 'detached' })
-  await app.chooseNodeAction(1, 'More', 'Snapshot up to an index…')
-  await app.dialog.getByLabel('Last index in the snapshot (1 to 3)').fill('2')
-  await app.page.screenshot({ path: '/tmp/w/fs3.png' }) // SHOT
-  await app.dialog.getByRole('button', { name: 'Take snapshot' }).click()
-  await app.dialog.waitFor({ state: 'detached' })
-  await app.openPanel('Node')
-  await app.page.getByText('Custom settings: retainEntries 2, disk latency 500 ms.', { exact: true }).waitFor()
-  await app.page.getByText('entries 1 to 2 retained').waitFor()
-  await app.page.screenshot({ path: '/tmp/w/fs4.png' }) // SHOT
-})
+chromiumTest(
+  'a node gets its own disk latency and retains entries behind a partial snapshot',
+  async (openPage, server) => {
+    const app = await openPage({}, await createSession(server, { config: { disk: { steps: true } } }))
+    await app.elect(1)
+    await app.sendCommand(1, 'set x 1')
+    await app.sendCommand(1, 'set x 2')
+    await app.button('Deliver all').click()
+    await app.waitForPending()
+    await app.chooseNodeAction(1, 'More', 'Override settings…')
+    await app.dialog.getByLabel('Min disk latency (ms)').fill('500')
+    await app.dialog.getByLabel('Entries retained behind a snapshot').fill('2')
+    await app.page.keyboard.press('Tab')
+    await app.dialog.getByRole('button', { name: 'Apply' }).click()
+    await app.dialog.waitFor({ state: 'detached' })
+    await app.chooseNodeAction(1, 'More', 'Snapshot up to an index…')
+    await app.dialog.getByLabel('Last index in the snapshot (1 to 3)').fill('2')
+    await app.dialog.getByRole('button', { name: 'Take snapshot' }).click()
+    await app.dialog.waitFor({ state: 'detached' })
+    await app.openPanel('Node')
+    await app.page.getByText('Custom settings: retainEntries 2, disk latency 500 ms.', { exact: true }).waitFor()
+    await app.page.getByText('entries 1 to 2 retained').waitFor()
+  },
+)
