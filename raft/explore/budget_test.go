@@ -5,6 +5,7 @@ import (
 
 	"raftplay/raft/check"
 	"raftplay/raft/sim"
+	"raftplay/raft/trace"
 )
 
 // newRunWithLeader returns a run in which every node knows that N-1 is the leader.
@@ -60,6 +61,29 @@ func TestClientRegistersSessionFirst(t *testing.T) {
 	result := mustSearch(t, opts)
 	applyAll(t, run, result.Counterexamples[0].Actions...)
 	expectTrace(t, Options{Start: run, Goals: opts.Goals, Budget: opts.Budget}, 4)
+}
+
+// The search's client acknowledges responses exactly as the simulator's client does, whether it
+// sends its commands one by one or concurrently. Otherwise the run would not replay.
+func TestClientAcknowledgesResponses(t *testing.T) {
+	run := newRunWithLeader(t, func(c *sim.Config) { c.Nodes, c.Rules.Sessions = 2, true })
+	for _, ack := range []uint32{2, 3} {
+		applied := func(s *trace.State) bool {
+			n := &s.Nodes[1]
+			return n.LastApplied == 4 && n.Log.Entries[3].Serial == 3 && n.Log.Entries[3].Ack == ack
+		}
+		result := mustSearch(t, Options{Start: run, Goals: []Goal{{Name: "acknowledged", Holds: applied}}, Budget: Budget{Commands: []string{"add x 1", "add x 1"}}})
+		if len(result.Counterexamples) == 0 {
+			t.Fatalf("found no run in which the second command acknowledges the requests below %d", ack)
+		}
+		replay, err := run.Fork(run.Journal().Len())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if applyAll(t, replay, result.Counterexamples[0].Actions...); !applied(replay.Journal().Last()) {
+			t.Errorf("the simulator's client does not acknowledge the requests below %d", ack)
+		}
+	}
 }
 
 // N-2 stays isolated or paused throughout the search, so an election needs both other nodes.

@@ -9,7 +9,7 @@ steps:
   - drain
   - isolate: N-1
   - override: {node: N-2, electionTimeout: 30}
-  - override: {node: N-3, electionTimeout: [20, 5000]}
+  - override: {node: N-3, electionTimeout: 20-5000}
   - crash: N-2
   - crash: N-3
   - restart: N-2
