@@ -39,7 +39,7 @@ type Edit struct {
 }
 
 // ApplyEdit returns the scenario file src with e applied. Everything that the edit does not concern
-// is preserved byte for byte, including comments and former key names. It returns an error if the
+// is preserved byte for byte, including comments and former key names, but not a byte order mark. It returns an error if the
 // edit is not possible or adds an invalid step, and an [ErrorList] if src is not valid YAML.
 func ApplyEdit(src []byte, e Edit) ([]byte, error) {
 	d, err := newTextEditor(src)

@@ -69,6 +69,12 @@ func LoadWithVersion(version, name string) (*Scenario, error) {
 	return ParseWithVersion(version, name+".yaml", src)
 }
 
+// IsBuiltIn reports whether s has the same name and text as a built-in scenario.
+func (s *Scenario) IsBuiltIn() bool {
+	text, err := Source(s.Name)
+	return err == nil && slices.Contains(List(), s.Name) && string(text) == s.Text
+}
+
 func readLibraryFile(name, extension string) ([]byte, error) {
 	name = alias.Scenarios.Resolve(name)
 	if !slices.Contains(List(), name) {

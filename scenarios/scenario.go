@@ -29,7 +29,7 @@ const (
 // outcome, and text for the reader.
 type Scenario struct {
 	File            string   // file name used in error messages
-	Text            string   // the complete YAML source
+	Text            string   // the complete YAML source, without a byte order mark
 	Name            string   // the file name without its directory and extension
 	Title           string   // the scenario's title, on a single line
 	Description     string   // introductory text in Markdown
@@ -92,7 +92,7 @@ func parseWithLimit(maxSize int, version, name string, src []byte) (*Scenario, e
 		})
 		return nil, s.errs
 	}
-	parsed.File, parsed.Name, parsed.Text = name, baseName(name), string(src)
+	parsed.File, parsed.Name, parsed.Text = name, baseName(name), string(DecodeText(src))
 	return parsed, nil
 }
 

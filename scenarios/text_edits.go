@@ -39,7 +39,7 @@ type sectionRef struct {
 func newTextEditor(src []byte) (*textEditor, error) {
 	r := &yamlReader{file: "scenario.yaml", spans: tokenSpans{}}
 	root := r.parseYAML(src)
-	d := &textEditor{src: string(src), newline: "\n", root: root, tokens: r.tokens, spans: r.spans}
+	d := &textEditor{src: string(DecodeText(src)), newline: "\n", root: root, tokens: r.tokens, spans: r.spans}
 	if len(r.errs) == 0 && d.root.kind != mappingKind {
 		r.addError(d.root.at, "a scenario must be a mapping, not %s", d.root.kind)
 	}

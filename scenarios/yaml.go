@@ -146,6 +146,7 @@ func (r *yamlReader) parseYAML(src []byte) yamlValue {
 		r.addError(position{1, 1}, "the file has %d bytes (a scenario may have at most %d)", len(src), limit)
 		return yamlValue{}
 	}
+	src = DecodeText(src)
 	n := 0
 	for line := range bytes.Lines(src) {
 		if n++; len(line) > maxLineBytes {

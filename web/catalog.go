@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"raftplay/scenarios"
+	"raftplay/scenarios/watch"
 	"raftplay/server/api"
 	"raftplay/server/budget"
 	"raftplay/server/session"
@@ -43,7 +44,11 @@ func (s *Server) listScenarios(w http.ResponseWriter, r *http.Request) {
 		all, _ := s.LocalScenarios.All()
 		entries := s.localCatalog.catalogEntries(all, s.Hub.Limits.Events)
 		if !s.NoLibrary {
-			entries = slices.Concat(entries, builtinCatalog())
+			for _, entry := range builtinCatalog() {
+				if !slices.ContainsFunc(all, func(local *watch.Scenario) bool { return local.Name == entry.Name }) { // A local scenario shadows a built-in one.
+					entries = append(entries, entry)
+				}
+			}
 		}
 		return jsonAsset(entries, nil)
 	})

@@ -87,7 +87,9 @@ func solutionLink(loaded *scenarios.Scenario) (any, error) {
 		return nil, err
 	}
 	solution := link.FromRun(run, start)
-	solution.Scenario = loaded.Name
+	if solution.Scenario = loaded.Name; !loaded.IsBuiltIn() {
+		solution.SetLocalScenario(loaded.Name)
+	}
 	payload, err := solution.Pack()
 	return linkResponse{Link: payload}, err
 }

@@ -128,8 +128,8 @@ func (s *Server) omitLocalSource(r *link.Run) (file string) {
 	}
 	all, _ := s.LocalScenarios.All()
 	for _, local := range all {
-		if local.Parsed != nil && local.Text == r.Source {
-			r.Scenario, r.Source = local.Name, ""
+		if local.Parsed != nil && local.Parsed.Text == r.Source {
+			r.SetLocalScenario(local.Name)
 			return local.File
 		}
 	}
@@ -138,7 +138,7 @@ func (s *Server) omitLocalSource(r *link.Run) (file string) {
 
 // restoreLocalSource restores the scenario source that omitLocalSource removed from r.
 func (s *Server) restoreLocalSource(r *link.Run) {
-	if local := s.localScenario(r.Scenario); local != nil && local.Parsed != nil {
-		r.Source = local.Text
+	if local := s.localScenario(r.LocalScenario()); local != nil && local.Parsed != nil {
+		r.Scenario, r.Source = local.Name, local.Parsed.Text
 	}
 }

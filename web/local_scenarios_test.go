@@ -3,8 +3,10 @@ package web
 import (
 	"log/slog"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -91,6 +93,34 @@ func TestLinkOmitsLocalScenarioSource(t *testing.T) {
 		if got != title || *opened.Cursor != *keys.Cursor {
 			t.Errorf("the link opens at %d with title %q, want %q at %d", *opened.Cursor, got, title, *keys.Cursor)
 		}
+	}
+}
+
+// A local scenario replaces the built-in scenario of the same name in the catalog and in new
+// sessions. Links keep referring to the scenario that they were created from.
+func TestLocalScenarioShadowsBuiltInScenario(t *testing.T) {
+	shadowed, plain := newTestServer(t, nil), newTestServer(t, nil)
+	shadowed.addLocalScenarios(map[string]string{"first-election.yaml": "\ufeff" + localLesson})
+	share := func(site *testServer) string {
+		keys := site.start(`{"scenario":"first-election","section":1,"step":1}`)
+		return site.share(keys, keys.Key, 1, *keys.Cursor, false).Link
+	}
+	titleOf := func(site *testServer, link string) string {
+		opened := site.start(`{"link":"` + link + `"}`)
+		if scenario := site.open(opened.Session, opened.Key, nil).welcome.Scenario; scenario != nil {
+			return scenario.Title
+		}
+		return ""
+	}
+	toLocal, toBuiltIn := share(shadowed), share(plain)
+	got := []string{titleOf(shadowed, toLocal), titleOf(plain, toLocal), titleOf(shadowed, toBuiltIn)}
+	if want := []string{"Own", "", titleOf(plain, toBuiltIn)}; !slices.Equal(got, want) || want[2] == "" {
+		t.Errorf("the links open with the titles %q, want %q", got, want)
+	}
+	response := httptest.NewRecorder()
+	shadowed.listScenarios(response, httptest.NewRequest(http.MethodGet, "/api/scenarios", nil))
+	if n := strings.Count(response.Body.String(), `"name":"first-election"`); n != 1 {
+		t.Errorf("the catalog lists first-election %d times, want 1", n)
 	}
 }
 

@@ -147,7 +147,7 @@ func (o *exploreOptions) runModelChecker(_ context.Context, cmd *cli.Command) er
 	if err != nil {
 		return err
 	}
-	if err := o.output.saveRun(extended, cmd.Writer); err != nil {
+	if err := o.output.saveRun(extended, cmd.Writer, cmd.ErrWriter); err != nil {
 		return err
 	}
 	return exitWith(exitFailure)

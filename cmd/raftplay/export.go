@@ -97,7 +97,7 @@ func (o *exportOptions) exportRun(_ context.Context, cmd *cli.Command) error {
 	if err != nil {
 		return err
 	}
-	if err := o.saveRun(result, cmd.Writer); err != nil {
+	if err := o.saveRun(result, cmd.Writer, cmd.ErrWriter); err != nil {
 		return err
 	}
 	return result.reportFailures(cmd.ErrWriter)
@@ -114,7 +114,7 @@ func isSameFile(a, b string) bool {
 // error for flags that do not apply to that format. It also rejects an output
 // file that would overwrite the command's input.
 func (o *exportOptions) validate(cmd *cli.Command) error {
-	if name := cmd.Args().First(); name != "-" && resolveLibraryName(name) == "" && !isStdout(o.file) && isSameFile(name, o.file) {
+	if name := resolveShadowing(cmd.Args().First()); name != "-" && resolveLibraryName(name) == "" && !isStdout(o.file) && isSameFile(name, o.file) {
 		return fmt.Errorf("the output file %s is the scenario being read; choose another name", o.file)
 	}
 	if o.format == "" {
@@ -145,16 +145,21 @@ func (o *exportOptions) validate(cmd *cli.Command) error {
 }
 
 // saveRun encodes a run in the selected format and writes it to the output file or to stdout.
-func (o *exportOptions) saveRun(result runResult, stdout io.Writer) error {
-	data, err := o.encodeRun(result)
+// It writes warnings to stderr.
+func (o *exportOptions) saveRun(result runResult, stdout, stderr io.Writer) error {
+	data, err := o.encodeRun(result, stderr)
 	if err != nil {
 		return err
+	}
+	if o.format == "mermaid" && len(data) > export.MaxMermaidBytes {
+		fmt.Fprintf(stderr, "warning: the diagram has %d bytes, but Mermaid draws at most %d by default; export one section with --section, or raise Mermaid's maxTextSize\n",
+			len(data), export.MaxMermaidBytes)
 	}
 	return writeOutput(o.file, stdout, data)
 }
 
-// encodeRun returns a run encoded in the selected export format.
-func (o *exportOptions) encodeRun(result runResult) ([]byte, error) {
+// encodeRun returns a run encoded in the selected export format, and writes warnings to stderr.
+func (o *exportOptions) encodeRun(result runResult, stderr io.Writer) ([]byte, error) {
 	switch o.format {
 	case "scenario":
 		// A run from a share link can have a different configuration than its scenario.
@@ -168,7 +173,15 @@ func (o *exportOptions) encodeRun(result runResult) ([]byte, error) {
 		if err != nil || o.format == "svg" {
 			return svg, err
 		}
-		return render.PNG(svg)
+		picture, missing, err := render.PNG(svg)
+		if len(missing) > 0 {
+			names := make([]string, len(missing))
+			for i, r := range missing {
+				names[i] = fmt.Sprintf("%#U", r)
+			}
+			fmt.Fprintf(stderr, "warning: the PNG font lacks these characters, which appear as empty boxes: %s; export an SVG to show them\n", strings.Join(names, ", "))
+		}
+		return picture, err
 	}
 	return export.Export(o.format, result.exportDocument(), o.image.Section)
 }

@@ -146,22 +146,22 @@ func TestREADMEPicturesAreExports(t *testing.T) {
 	}
 }
 
-// The Markdown export must contain the same diagrams as the Mermaid export, because tests/diagrams
-// renders only the latter.
-func TestMarkdownExportContainsMermaidDiagrams(t *testing.T) {
+// The Mermaid export must be a single bare diagram. It must also contain the diagrams of the Markdown
+// export, because tests/diagrams renders only the former.
+func TestMermaidExportContainsMarkdownDiagrams(t *testing.T) {
 	testenv.SkipIfShort(t)
-	title := regexp.MustCompile(`(?m)^ +title: .*\n`) // Markdown uses headings instead of diagram titles.
+	fenced := regexp.MustCompile("(?s)```mermaid\nsequenceDiagram\n.*participant [^\n]*\n(.*?)```")
 	seen := 0
 	for _, name := range scenarios.List() {
 		document, _, _ := raftplay("", "export", "--format", "markdown", name)
-		diagrams, _, _ := raftplay("", "export", "--format", "mermaid", name)
-		for diagram := range strings.SplitSeq(diagrams, "```mermaid\n") {
-			diagram, _, _ = strings.Cut(diagram, "```")
-			diagram = title.ReplaceAllString(diagram, "")
-			const maxDiagramBytes = 50_000 // The Markdown export omits diagrams with more bytes than this.
-			if strings.Contains(diagram, "sequenceDiagram") && len(diagram) <= maxDiagramBytes {
-				if seen++; !strings.Contains(document, diagram) {
-					t.Errorf("%s: this diagram is missing:\n%.300s", name, diagram)
+		diagram, _, _ := raftplay("", "export", "--format", "mermaid", name)
+		if !strings.HasPrefix(diagram, "sequenceDiagram\n") || strings.Count(diagram, "sequenceDiagram") != 1 || strings.Contains(diagram, "```") {
+			t.Errorf("%s: the export is not a single bare diagram:\n%.300s", name, diagram)
+		}
+		for section := range strings.SplitSeq(document, "\n## ") {
+			if match := fenced.FindStringSubmatch(section); match != nil {
+				if seen++; !strings.Contains(diagram, match[1]) {
+					t.Errorf("%s: this diagram is missing:\n%.300s", name, match[1])
 				}
 			}
 		}

@@ -47,7 +47,8 @@ const exitStatusHelp = `0  success
 
 // scenarioArgumentHelp is the paragraph of help text that explains a SCENARIO
 // argument.
-const scenarioArgumentHelp = `SCENARIO is a library name (see "raftplay list"), a YAML file, a share link, or - for standard input.`
+const scenarioArgumentHelp = `SCENARIO is a library name (see "raftplay list"), a YAML file, a share link, or - for standard input. ` +
+	"A file NAME.yaml or NAME.yml in the current directory takes precedence over the library scenario NAME."
 
 // init makes the functions that the help templates call available to the CLI
 // library, which has only a package-level hook for them.

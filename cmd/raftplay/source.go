@@ -35,13 +35,14 @@ type scenarioSource struct {
 
 // runResult is the result of running a scenario file or replaying a share link.
 type runResult struct {
-	run         *sim.Run
-	scenario    *scenarios.Scenario   // The scenario that supplies the titles and text for the run.
-	failures    []string              // Failed expectations, unexpected violations and replay differences.
-	failedAt    int                   // The event after which the first failure occurred, or 0 if unknown.
-	attempt     *scenarios.Evaluation // The score, if the share link holds an attempt at a challenge. Otherwise nil.
-	missingFile string                // A local scenario file that the link refers to but that was not found.
-	aborted     bool                  // True if the run ended early because a step could not be executed.
+	run           *sim.Run
+	scenario      *scenarios.Scenario   // The scenario that supplies the titles and text for the run.
+	failures      []string              // Failed expectations, unexpected violations and replay differences.
+	failedAt      int                   // The event after which the first failure occurred, or 0 if unknown.
+	attempt       *scenarios.Evaluation // The score, if the share link holds an attempt at a challenge. Otherwise nil.
+	missingFile   string                // A local scenario file that the link refers to but that was not found.
+	shadowingFile string                // The local file that was played instead of the library scenario of the same name.
+	aborted       bool                  // True if the run ended early because a step could not be executed.
 }
 
 // exportDocument returns the run together with its scenario's text, ready for export.
@@ -52,6 +53,9 @@ func (r runResult) exportDocument() export.Document { return r.scenario.ExportDo
 func (r runResult) reportFailures(stderr io.Writer) error {
 	for _, failure := range r.failures {
 		fmt.Fprintln(stderr, failure)
+	}
+	if r.shadowingFile != "" {
+		fmt.Fprintf(stderr, "using %s in the current directory instead of the library scenario of that name\n", r.shadowingFile)
 	}
 	if r.missingFile != "" {
 		fmt.Fprintf(stderr, "the link refers to %s, which is not in the current directory, so the scenario's text and challenge are omitted\n", r.missingFile)
@@ -74,23 +78,22 @@ var (
 )
 
 // loadSource resolves a SCENARIO argument. In order of precedence, name can be
-// "-" for stdin, a library name or its URL, a share link, a file, the former name
+// "-" for stdin, a file that shadows a library name, a library name or its URL, a share link, a file, the former name
 // or path of a library scenario, or the payload of a share link without its URL.
 func loadSource(name string, stdin io.Reader) (scenarioSource, error) {
+	name = resolveShadowing(name)
 	if match := scenarioURLPattern.FindStringSubmatch(name); match != nil {
 		name = match[1]
 	}
 	if name == "-" {
 		text, err := io.ReadAll(io.LimitReader(stdin, scenarios.MaxFileSize+1))
-		if payload, ok := linkPayload(strings.TrimSpace(string(text))); ok {
+		if payload, ok := linkPayload(strings.TrimSpace(string(scenarios.DecodeText(text)))); ok {
 			return scenarioSource{isLink: true, payload: payload}, err
 		}
 		return scenarioSource{file: "standard input", text: text}, err
 	}
 	if current := cmp.Or(resolveLibraryName(name), movedScenarioName(name)); current != "" {
-		text, err := scenarios.Source(current)
-		table, tableErr := scenarios.ExpectedTable(current)
-		return scenarioSource{file: current + ".yaml", text: text, table: table, hasTable: tableErr == nil, inLibrary: true}, err
+		return loadLibrarySource(current)
 	}
 	if payload, ok := linkPayload(name); ok {
 		return scenarioSource{isLink: true, payload: payload}, nil
@@ -119,7 +122,28 @@ func loadSource(name string, stdin io.Reader) (scenarioSource, error) {
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return scenarioSource{}, err
 	}
-	return scenarioSource{file: name, text: text, table: table, hasTable: err == nil}, nil
+	return scenarioSource{file: name, text: text, table: scenarios.DecodeText(table), hasTable: err == nil}, nil
+}
+
+// loadLibrarySource returns the library scenario with the given current name.
+func loadLibrarySource(name string) (scenarioSource, error) {
+	text, err := scenarios.Source(name)
+	table, tableErr := scenarios.ExpectedTable(name)
+	return scenarioSource{file: name + ".yaml", text: text, table: table, hasTable: tableErr == nil, inLibrary: true}, err
+}
+
+// resolveShadowing returns NAME.yaml or NAME.yml if name is the name of a library scenario and the
+// current directory has such a file. Otherwise, it returns name.
+func resolveShadowing(name string) string {
+	if resolveLibraryName(name) == "" {
+		return name
+	}
+	for _, file := range []string{name + ".yaml", name + ".yml"} {
+		if isRegularFile(file) {
+			return file
+		}
+	}
+	return name
 }
 
 // resolveLibraryName returns the current name of the library scenario that is or was
@@ -162,7 +186,11 @@ func loadAndPlay(name string, stdin io.Reader) (runResult, error) {
 	if err != nil {
 		return runResult{}, err
 	}
-	return src.play()
+	result, err := src.play()
+	if file := resolveShadowing(name); file != name {
+		result.shadowingFile = file
+	}
+	return result, err
 }
 
 // play runs the source to its end, or up to the first step that cannot be
@@ -229,15 +257,16 @@ func playLink(payload string) (runResult, error) {
 // include its text. It reads the scenario from the current directory into r, or
 // returns the file name if the file does not exist.
 func attachLocalScenario(r *link.Run) (missingFile string, err error) {
-	if r.Scenario == "" || r.Source != "" || resolveLibraryName(r.Scenario) != "" || filepath.Base(r.Scenario) != r.Scenario {
+	name := r.LocalScenario()
+	if name == "" || filepath.Base(name) != name {
 		return "", nil
 	}
-	file := r.Scenario + ".yaml"
+	file := name + ".yaml"
 	text, err := readScenarioFile(file)
 	if errors.Is(err, os.ErrNotExist) {
 		return file, nil
 	}
-	r.Source = string(text)
+	r.Scenario, r.Source = name, string(text)
 	return "", err
 }
 
@@ -260,7 +289,17 @@ func hasYAMLExtension(file string) bool {
 	return strings.HasSuffix(file, ".yaml") || strings.HasSuffix(file, ".yml")
 }
 
-// tablePath returns the path of the expected trace table for a scenario file.
+// tablePath returns the path of the expected trace table for a scenario file, which is
+// NAME.table. So that NAME.yaml and NAME.yml never share a table, the latter uses NAME.yml.table if
+// NAME.yaml or that table exists.
 func tablePath(file string) string {
-	return strings.TrimSuffix(strings.TrimSuffix(file, ".yaml"), ".yml") + ".table"
+	if stem, found := strings.CutSuffix(file, ".yml"); found && !isRegularFile(stem+".yaml") && !isRegularFile(file+".table") {
+		return stem + ".table"
+	}
+	return strings.TrimSuffix(file, ".yaml") + ".table"
+}
+
+func isRegularFile(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Mode().IsRegular()
 }

@@ -17,7 +17,7 @@ type verdict struct {
 	Failures []string `json:"wrong"` // The lines of the failure report.
 }
 
-// Values of verdict.Status. An invalid scenario is one that cannot be parsed.
+// Values of verdict.Status. An invalid scenario is one that cannot be read or parsed.
 const (
 	verdictOK      = "ok"
 	verdictFailed  = "failed"

@@ -31,8 +31,9 @@ func newVerifyCommand() *cli.Command {
 		Usage:     "Check that scenarios behave as they expect",
 		ArgsUsage: "[NAME|FILE|DIR|-]...",
 		Description: "Runs scenarios and checks their expectations. If NAME.table exists next to NAME.yaml, the trace must also match that table. " +
+			"If both NAME.yaml and NAME.yml exist, the table of the latter is NAME.yml.table. " +
 			"Every question must be answerable at the point where it is asked, and every challenge needs a solution that earns three stars.\n\n" +
-			"A DIR is searched recursively for .yaml and .yml files, skipping hidden files and directories. A DIR takes precedence over a library scenario of the same name. Without arguments, verify checks the whole library.",
+			"A DIR is searched recursively for .yaml and .yml files, skipping hidden files and directories. A DIR, or a file NAME.yaml or NAME.yml in the current directory, takes precedence over a library scenario of the same name. Without arguments, verify checks the whole library.",
 		Metadata: exampleMetadata(
 			"raftplay verify first-election lesson.yaml",
 			"raftplay verify lessons --junit > report.xml",
@@ -45,7 +46,7 @@ func newVerifyCommand() *cli.Command {
 			&cli.BoolFlag{Name: "update", Destination: &o.update,
 				Usage: "write each file's trace table instead of comparing with it"},
 			&cli.StringFlag{Name: "against", Destination: &o.referenceFile,
-				Usage: "compare one run, row by row, with the trace tables in the reStructuredText `FILE`, and show the first difference"},
+				Usage: "compare one run, row by row, with the trace tables in the reStructuredText `FILE`, and show all differences"},
 			&cli.BoolFlag{Name: "json", Destination: &o.json, Usage: "print the results as JSON"},
 			&cli.BoolFlag{Name: "junit", Destination: &o.junit, Usage: "print the results as a JUnit XML report"},
 		},
@@ -77,21 +78,20 @@ func (o *verifyOptions) verifyAll(_ context.Context, cmd *cli.Command) error {
 	if o.referenceFile != "" {
 		return verifyAgainstDocument(cmd, o.referenceFile)
 	}
-	targets, err := expandDirectories(cmd.Args().Slice())
-	if err != nil {
-		return err
-	}
+	targets := expandDirectories(cmd.Args().Slice())
 	if len(targets) == 0 {
 		for _, name := range scenarios.List() {
-			targets = append(targets, verifyTarget{name: name})
+			targets = append(targets, verifyTarget{name: name, inLibrary: true})
 		}
 	}
 	status, start := exitOK, time.Now()
 	var verdicts []verdict
 	for _, target := range targets {
 		v, err := o.verifyOne(target, cmd.Reader)
-		if err != nil {
+		if err != nil && len(targets) == 1 {
 			return err
+		} else if err != nil { // The remaining targets are still checked.
+			v = verdict{target.name, verdictInvalid, []string{err.Error()}}
 		}
 		if status = max(status, v.exitStatus()); o.json || o.junit {
 			verdicts = append(verdicts, v)
@@ -99,6 +99,7 @@ func (o *verifyOptions) verifyAll(_ context.Context, cmd *cli.Command) error {
 			return err
 		}
 	}
+	var err error
 	switch {
 	case o.json:
 		err = writeJSON(cmd.Writer, verdicts)
@@ -114,13 +115,20 @@ func (o *verifyOptions) verifyAll(_ context.Context, cmd *cli.Command) error {
 // verifyTarget is one scenario to verify.
 type verifyTarget struct {
 	name        string
-	inDirectory bool // True if a directory search found the file, and false if the user named it.
+	inDirectory bool  // True if a directory search found the file, and false if the user named it.
+	inLibrary   bool  // True if name refers to the library even if a local file has that name.
+	err         error // The reason why name, a directory, could not be searched.
 }
 
 // load reads the target. It opens a file from a directory search only if it is a
 // regular file, because opening a FIFO or a device can block forever.
 func (t verifyTarget) load(stdin io.Reader) (scenarioSource, error) {
-	if t.inDirectory {
+	switch {
+	case t.err != nil:
+		return scenarioSource{}, t.err
+	case t.inLibrary:
+		return loadLibrarySource(t.name)
+	case t.inDirectory:
 		switch info, err := os.Stat(t.name); {
 		case errors.Is(err, fs.ErrNotExist):
 			return scenarioSource{}, fmt.Errorf("%s is a symbolic link to a file that does not exist", t.name)
@@ -133,9 +141,8 @@ func (t verifyTarget) load(stdin io.Reader) (scenarioSource, error) {
 	return loadSource(t.name, stdin)
 }
 
-// verifyOne returns the verdict for target, or an error that ends the command. An
-// invalid scenario or an unreadable file in a directory gets a verdict, so that
-// the remaining checks still run.
+// verifyOne returns the verdict for target, or an error if the argument cannot be
+// verified. An invalid scenario or an unreadable file in a directory gets a verdict.
 func (o *verifyOptions) verifyOne(target verifyTarget, stdin io.Reader) (verdict, error) {
 	name := target.name
 	src, err := target.load(stdin)
@@ -158,25 +165,25 @@ func (o *verifyOptions) verifyOne(target verifyTarget, stdin io.Reader) (verdict
 
 // expandDirectories replaces each directory in args with the scenario files
 // under it. A directory takes precedence over a library scenario of the same name.
-func expandDirectories(args []string) ([]verifyTarget, error) {
+func expandDirectories(args []string) []verifyTarget {
 	var targets []verifyTarget
 	for _, arg := range args {
 		if info, err := os.Stat(arg); err != nil || !info.IsDir() {
-			targets = append(targets, verifyTarget{name: arg})
+			targets = append(targets, verifyTarget{name: resolveShadowing(arg)})
 			continue
 		}
 		files, err := findScenarioFiles(arg)
-		if err != nil {
-			return nil, err
+		if err == nil && len(files) == 0 {
+			err = fmt.Errorf("no scenarios in %s: the directory and its subdirectories have no .yaml or .yml files", arg)
 		}
-		if len(files) == 0 {
-			return nil, fmt.Errorf("no scenarios in %s: the directory and its subdirectories have no .yaml or .yml files", arg)
+		if err != nil {
+			targets = append(targets, verifyTarget{name: arg, err: err})
 		}
 		for _, file := range files {
 			targets = append(targets, verifyTarget{name: file, inDirectory: true})
 		}
 	}
-	return targets, nil
+	return targets
 }
 
 // findScenarioFiles returns the YAML files under dir in lexical order. It skips
@@ -253,17 +260,17 @@ func (r runResult) rowsBeforeFailure() []string {
 }
 
 // verifyAgainstDocument compares the run that cmd's argument names with the trace
-// tables in a reStructuredText file, and prints the first difference.
+// tables in a reStructuredText file, and prints the differences.
 func verifyAgainstDocument(cmd *cli.Command, document string) error {
 	text, err := os.ReadFile(document)
 	if err != nil {
 		return err
 	}
-	recorded, err := export.ParseRST(document, string(text))
+	recorded, err := export.ParseRST(document, string(scenarios.DecodeText(text)))
 	if err != nil {
 		return err
 	}
-	name := cmd.Args().First()
+	name := resolveShadowing(cmd.Args().First())
 	result, err := loadAndPlay(name, cmd.Reader)
 	if err != nil {
 		return err

@@ -3,103 +3,158 @@ package export
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
+
+	"github.com/aymanbagabas/go-udiff/lcs"
 
 	"raftplay/raft/trace"
 )
 
-// contextRows is the number of matching rows shown before the first mismatch.
+// contextRows is the number of matching rows shown before and after each difference.
 const contextRows = 3
 
 // maxCellWidth is the number of characters after which a cell is truncated in a report.
 const maxCellWidth = 60
 
-// Compare checks the run in j against the document, section by section and row by row. The report
-// describes the first mismatch with its surrounding rows and counts the matching sections. The
-// equal result is true if every row matches.
+// Compare checks the run in j against the document, section by section and row by row. It skips
+// sections whose table is omitted. The report shows all differences as a diff in aligned columns,
+// and counts the matching sections. The equal result is true if every row matches.
 func (r *ReferenceDocument) Compare(j *trace.Journal) (report []string, equal bool) {
-	if j.TotalNodes() != r.nodes {
+	if r.nodes != 0 && j.TotalNodes() != r.nodes {
 		return []string{fmt.Sprintf("%s has %d nodes, but the run has %d", r.file, r.nodes, j.TotalNodes())}, false
 	}
-	parts := slices.DeleteFunc(numberSections(trace.Tables(j)), func(p runSection) bool { return p.table.Omitted })
-	if !r.numbered { // If the document does not number its sections, it omits the sections that have no rows.
-		parts = slices.DeleteFunc(parts, func(p runSection) bool { return len(p.table.Rows) == 0 })
-	}
+	parts := slices.DeleteFunc(numberSections(trace.Tables(j)), func(p runSection) bool {
+		// If the document does not number its sections, it omits the sections that have no rows.
+		return p.table.Omitted || !r.numbered && len(p.table.Rows) == 0
+	})
 	same, rows := 0, 0
-	for i := range max(len(r.sections), len(parts)) {
-		differs := r.compareSection(i, parts)
-		if differs == nil {
+	for _, pair := range r.pairSections(parts) {
+		differences := r.compareSection(pair, j.TotalNodes())
+		if report = append(report, differences...); differences == nil {
 			same++
-			rows += len(r.sections[i].rows)
-		} else if report == nil {
-			report = differs
+			rows += len(pair.want.rows)
 		}
 	}
 	total := len(r.sections)
 	if report == nil {
 		return []string{fmt.Sprintf("%s, %s: all equal", pluralize(total, "section", "sections"), pluralize(rows, "row", "rows"))}, true
 	}
-	return append(report, fmt.Sprintf("%d of the document's %s equal", same, pluralize(total, "section is", "sections are"))), false
+	return append(report, fmt.Sprintf("%d of the document's %s equal (- marks a row of the document, + a row of the run)",
+		same, pluralize(total, "section is", "sections are"))), false
 }
 
-// compareSection describes the first mismatch between section i of the document and of the run. It
-// returns nil if they match.
-func (r *ReferenceDocument) compareSection(i int, parts []runSection) []string {
-	if i >= len(r.sections) {
-		title := parts[i].heading()
-		return []string{fmt.Sprintf("%s ends here, but the run continues with %s", r.file, quoteTitle(title))}
+// sectionPair is a section of the document and the corresponding section of the run. One of them is
+// nil if it does not exist.
+type sectionPair struct {
+	want *referenceSection
+	got  *runSection
+}
+
+// pairSections matches the sections of the document with those of the run, in order. If one side
+// has more sections, the section numbers determine which of them have no counterpart.
+func (r *ReferenceDocument) pairSections(parts []runSection) (pairs []sectionPair) {
+	sections := r.sections
+	for len(sections) > 0 || len(parts) > 0 {
+		var pair sectionPair
+		both := len(sections) > 0 && len(parts) > 0
+		onlyInRun := len(sections) == 0 || both && r.numbered && len(parts) > len(sections) && parts[0].number < sections[0].number
+		onlyInDocument := len(parts) == 0 || both && r.numbered && len(sections) > len(parts) && sections[0].number < parts[0].number
+		if !onlyInRun {
+			pair.want, sections = &sections[0], sections[1:]
+		}
+		if !onlyInDocument {
+			pair.got, parts = &parts[0], parts[1:]
+		}
+		pairs = append(pairs, pair)
 	}
-	section := &r.sections[i]
-	name := quoteTitle(section.title)
-	if i >= len(parts) {
-		return []string{fmt.Sprintf("%s:%d: the run has no %s: it has %s", r.file, section.line, name, pluralize(len(parts), "section", "sections"))}
+	return pairs
+}
+
+// compareSection returns a line that describes the first difference between two sections, followed
+// by a diff of their rows. It returns nil if they match.
+func (r *ReferenceDocument) compareSection(pair sectionPair, nodes int) []string {
+	var want []referenceRow
+	var got [][]string
+	if pair.want != nil {
+		want = pair.want.rows
 	}
-	got := gridRows(parts[i].table.Rows, r.nodes)[2:]
-	want := make([][]string, len(section.rows))
-	for k, row := range section.rows {
-		want[k] = row.cells
+	if pair.got != nil {
+		got = gridRows(pair.got.table.Rows, nodes)[2:]
 	}
-	k := 0
-	for k < len(want) && k < len(got) && slices.Equal(want[k], got[k]) {
-		k++
+	wantKeys, gotKeys := make([]string, len(want)), make([]string, len(got))
+	for i, row := range want {
+		wantKeys[i] = strings.Join(row.cells, "|")
 	}
-	if k == len(want) && k == len(got) {
+	for i, cells := range got {
+		gotKeys[i] = strings.Join(cells, "|")
+	}
+	changes := lcs.DiffLines(wantKeys, gotKeys)
+	var summary string
+	switch {
+	case pair.want == nil:
+		summary = fmt.Sprintf("%s: the document has no counterpart of %s", r.file, quoteTitle(pair.got.heading()))
+	case pair.got == nil:
+		summary = fmt.Sprintf("%s:%d: the run has no counterpart of %s", r.file, pair.want.line, quoteTitle(pair.want.title))
+	case len(changes) == 0:
+		return nil
+	default:
+		summary = r.describeChange(pair.want, got, changes[0])
+	}
+	return append([]string{summary}, formatDiff(want, got, changes, nodes)...)
+}
+
+// describeChange returns the position and a description of one difference between a section of the
+// document and the rows of the run.
+func (r *ReferenceDocument) describeChange(section *referenceSection, got [][]string, change lcs.Diff) string {
+	name, k := quoteTitle(section.title), change.Start
+	if k == len(section.rows) {
+		return fmt.Sprintf("%s:%d: %s has %s, but the run has more", r.file, section.line, name, pluralize(k, "row", "rows"))
+	}
+	position := fmt.Sprintf("%s:%d: %s, row %d of %d: ", r.file, section.rows[k].line, name, k+1, len(section.rows))
+	if change.Start == change.End {
+		return position + "the run has " + pluralize(change.ReplEnd-change.ReplStart, "extra row", "extra rows") + " before this one"
+	}
+	if change.ReplStart < change.ReplEnd {
+		for c, want := range section.rows[k].cells {
+			if cell := got[change.ReplStart][c]; cell != want {
+				return position + fmt.Sprintf("%s of %s: want %s, got %s",
+					[]string{"Role", "Op", "Delta"}[c%3], nodeNames(r.nodes)[c/3], describeCell(want), describeCell(cell))
+			}
+		}
+	}
+	return position + "the run lacks this row"
+}
+
+// formatDiff returns a table of the changed rows, each with up to contextRows matching rows around
+// it. The first column has the row's line in the document.
+func formatDiff(want []referenceRow, got [][]string, changes []lcs.Diff, nodes int) []string {
+	if len(changes) == 0 {
 		return nil
 	}
-	if k == len(want) {
-		return append([]string{fmt.Sprintf("%s:%d: %s has %s, but the run has more", r.file, section.line, name, pluralize(k, "row", "rows"))},
-			r.formatContext(want, got, k)...)
-	}
-	message := fmt.Sprintf("%s:%d: %s, row %d of %d: ", r.file, section.rows[k].line, name, k+1, len(want))
-	if k == len(got) {
-		message += "the run has no more rows"
-	} else {
-		c := 0
-		for want[k][c] == got[k][c] {
-			c++
+	rows := [][]string{append([]string{"  Line", "Node", "Op"}, nodeNames(nodes)...)}
+	addWanted := func(marker string, from, to int) {
+		for _, row := range want[from:to] {
+			rows = append(rows, compactRow(marker+strconv.Itoa(row.line), row.cells))
 		}
-		message += fmt.Sprintf("%s of %s: want %s, got %s",
-			[]string{"Role", "Op", "Delta"}[c%3], nodeNames(r.nodes)[c/3], describeCell(want[k][c]), describeCell(got[k][c]))
 	}
-	return append([]string{message}, r.formatContext(want, got, k)...)
-}
-
-// formatContext returns a table with the expected and the actual version of row k, preceded by up
-// to contextRows matching rows.
-func (r *ReferenceDocument) formatContext(want, got [][]string, k int) []string {
-	rows := [][]string{append([]string{"", "Node", "Op"}, nodeNames(r.nodes)...)}
-	for at := max(0, k-contextRows); at < k; at++ {
-		rows = append(rows, r.compactRow("", got[at]))
-	}
-	for _, side := range []struct {
-		label string
-		rows  [][]string
-	}{{"want", want}, {"got", got}} {
-		if k < len(side.rows) {
-			rows = append(rows, r.compactRow(side.label, side.rows[k]))
-		} else {
-			rows = append(rows, append([]string{side.label, "", "(no more rows)"}, make([]string, r.nodes)...))
+	shown := 0 // shown is the number of the document's rows that have been printed or skipped.
+	for i, change := range changes {
+		if from := change.Start - contextRows; from > shown {
+			if shown = from; i > 0 {
+				rows = append(rows, []string{"  ..."})
+			}
 		}
+		addWanted("  ", shown, change.Start)
+		addWanted("- ", change.Start, change.End)
+		for _, cells := range got[change.ReplStart:change.ReplEnd] {
+			rows = append(rows, compactRow("+", cells))
+		}
+		shown = min(change.End+contextRows, len(want))
+		if i+1 < len(changes) {
+			shown = min(shown, changes[i+1].Start)
+		}
+		addWanted("  ", change.End, shown)
 	}
 	widths := columnWidths(rows, make([]int, len(rows[0])))
 	lines := make([]string, len(rows))
@@ -107,17 +162,17 @@ func (r *ReferenceDocument) formatContext(want, got [][]string, k int) []string 
 		for c, cell := range row {
 			row[c] = padRight(cell, widths[c])
 		}
-		lines[i] = strings.TrimRight("  "+row[0]+" "+strings.Join(row[1:], " | "), " |")
+		lines[i] = strings.TrimRight(strings.Join(row, " | "), " |")
 	}
 	return lines
 }
 
 // compactRow converts a row of a grid table to the narrower terminal layout, which has the label,
 // the acting nodes, their operations, and one cell per node.
-func (r *ReferenceDocument) compactRow(label string, cells []string) []string {
+func compactRow(label string, cells []string) []string {
 	var at, ops []string
 	row := []string{label, "", ""}
-	for i, name := range nodeNames(r.nodes) {
+	for i, name := range nodeNames(len(cells) / 3) {
 		role, op, delta := cells[3*i], cells[3*i+1], cells[3*i+2]
 		if op != "" {
 			at, ops = append(at, name), append(ops, op)

@@ -58,7 +58,7 @@ func Export(format string, d Document, section int) ([]byte, error) {
 //	json     the configuration, actions and events, for other programs
 //	csv      the trace tables, for a spreadsheet
 //	puml     a PlantUML sequence diagram for each section
-//	mermaid  a Mermaid sequence diagram, or a Markdown document with one per section
+//	mermaid  one Mermaid sequence diagram
 //	markdown a Markdown document with a Mermaid diagram and a table for each section
 //
 // Every format reports each violated invariant at the first event that violates it. The formats with

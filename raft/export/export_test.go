@@ -49,7 +49,11 @@ func TestSectionExportIsPartOfFullExport(t *testing.T) {
 			if !strings.Contains(sectionText, heading) {
 				t.Errorf("the %s export of section %d lacks the heading %q", format, section, heading)
 			}
-			if body := sectionText[strings.Index(sectionText, heading):]; !strings.Contains(whole, body) {
+			body := sectionText[strings.Index(sectionText, heading):]
+			if format == "mermaid" { // The full export is one diagram, which declares its participants only once.
+				body = regexp.MustCompile(`(?m)^ +(actor|participant) .*\n`).ReplaceAllString(body, "")
+			}
+			if !strings.Contains(whole, body) {
 				t.Errorf("the %s export of section %d is not part of the full export:\n%s", format, section, body)
 			}
 		}

@@ -8,9 +8,9 @@ import (
 	"raftplay/raft/check"
 )
 
-// maxMermaidBytes is Mermaid's default limit on the size of a diagram's source. Viewers refuse to
+// MaxMermaidBytes is Mermaid's default limit on the size of a diagram's source. Viewers refuse to
 // draw a larger diagram.
-const maxMermaidBytes = 50_000
+const MaxMermaidBytes = 50_000
 
 // writeMarkdown writes the run as a Markdown document with a title and a description. Each section
 // has its text, its lists of features and questions, a Mermaid diagram and a trace table.
@@ -34,7 +34,7 @@ func writeMarkdown(b *chunkWriter, d Document, parts []runSection) {
 		writeList(b, "Raft features tested:", p.Tests, escapeMarkdown)
 		writeList(b, "Questions in this section:", p.Questions, inlineToMarkdown)
 		g.title = ""
-		if drawn, fits := renderMermaid(g, maxMermaidBytes); fits {
+		if drawn, fits := renderMermaid(g, MaxMermaidBytes); fits {
 			b.WriteString("\n```mermaid\n" + drawn + "```\n")
 		} else {
 			b.WriteString("\nThe section is too long for a Mermaid diagram.\n")

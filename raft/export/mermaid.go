@@ -7,21 +7,20 @@ import (
 	"raftplay/raft"
 )
 
-// writeMermaid writes one Mermaid diagram for each section. Because a Mermaid file holds only one
-// diagram, several sections are written as a Markdown document with one code block each.
+// writeMermaid writes the run as one Mermaid diagram, because a Mermaid file cannot hold more. If
+// there are several sections, a note across all nodes introduces each of them.
 func writeMermaid(b *chunkWriter, d Document, parts []runSection) {
 	all := buildDiagrams(d, parts)
+	if len(all) == 1 {
+		writeMermaidDiagram(b, all[0])
+		return
+	}
+	writeMermaidDiagram(b, diagram{title: collapseWhitespace(d.Title), nodes: d.Journal.TotalNodes()})
 	for i, g := range all {
-		if i > 0 {
-			b.WriteString("\n")
+		if heading := parts[i].heading(); heading != "" {
+			writeMermaidElements(b, diagramElement{text: heading, first: 1, last: raft.NodeID(g.nodes)})
 		}
-		if len(all) > 1 {
-			b.WriteString("```mermaid\n")
-		}
-		writeMermaidDiagram(b, g)
-		if len(all) > 1 {
-			b.WriteString("```\n")
-		}
+		writeMermaidElements(b, g.elements...)
 	}
 }
 
@@ -34,7 +33,11 @@ func writeMermaidDiagram(b *chunkWriter, g diagram) {
 	for id := raft.NodeID(1); int(id) <= g.nodes; id++ {
 		fmt.Fprintf(b, "    participant %s as %s\n", participantID(id), id)
 	}
-	for _, m := range g.elements {
+	writeMermaidElements(b, g.elements...)
+}
+
+func writeMermaidElements(b *chunkWriter, elements ...diagramElement) {
+	for _, m := range elements {
 		b.WriteString("    " + formatMermaidElement(m) + "\n")
 	}
 }

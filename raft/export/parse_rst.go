@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -14,15 +15,16 @@ import (
 // another Raft library or written by [Export].
 type ReferenceDocument struct {
 	file     string
-	nodes    int
+	nodes    int  // nodes is 0 if the document states that it has no events.
 	numbered bool // numbered is true if the section titles have the form "Section 1".
 	sections []referenceSection
 }
 
 type referenceSection struct {
-	line  int // line is the line number of the title.
-	title string
-	rows  []referenceRow
+	line   int // line is the line number of the title.
+	title  string
+	number int // number is the N of a title "Section N", or 0 for any other title.
+	rows   []referenceRow
 }
 
 // referenceRow is a table row with three cells for each node: role, operation and delta.
@@ -37,10 +39,11 @@ type referenceRow struct {
 // followed by a trace table. All other content is ignored.
 //
 // The file name is used only in messages. ParseRST returns an error if a table is malformed or if
-// the document has no trace table.
+// the document has no trace table, unless [Export] wrote it for a run without rows.
 func ParseRST(file, text string) (*ReferenceDocument, error) {
 	text = strings.ReplaceAll(strings.ToValidUTF8(text, "\ufffd"), "\r\n", "\n")
 	r := rstParser{ReferenceDocument: ReferenceDocument{file: file}, lines: strings.Split(text, "\n")}
+	isEmptyRun := false
 	for r.pos < len(r.lines) {
 		switch {
 		case r.pos+1 < len(r.lines) && isTitle(r.lines[r.pos], r.lines[r.pos+1]):
@@ -52,10 +55,11 @@ func ParseRST(file, text string) (*ReferenceDocument, error) {
 				return nil, err
 			}
 		default:
+			isEmptyRun = isEmptyRun || strings.HasPrefix(r.lines[r.pos], noEvents)
 			r.pos++
 		}
 	}
-	if r.nodes == 0 {
+	if r.nodes == 0 && !isEmptyRun {
 		return nil, fmt.Errorf("%s: no trace table found: expected a grid table with the columns Role, Op and Delta for each node, "+
 			"as written by \"raftplay run --format rst\"", file)
 	}
@@ -64,7 +68,7 @@ func ParseRST(file, text string) (*ReferenceDocument, error) {
 			section.rows[i].cells = append(row.cells, make([]string, 3*r.nodes-len(row.cells))...)
 		}
 	}
-	r.sections = slices.DeleteFunc(r.sections, func(s referenceSection) bool { return len(s.rows) == 0 && !numberedTitle.MatchString(s.title) })
+	r.sections = slices.DeleteFunc(r.sections, func(s referenceSection) bool { return len(s.rows) == 0 && s.number == 0 })
 	return &r.ReferenceDocument, nil
 }
 
@@ -75,15 +79,20 @@ type rstParser struct {
 }
 
 // numberedTitle matches a title that starts a section even if no table follows.
-var numberedTitle = regexp.MustCompile(`(?i)^section \d+\b`)
+var numberedTitle = regexp.MustCompile(`(?i)^section (\d{1,9})\b`)
 
 // parseTitle consumes a title and starts a section. After the first numbered title, it ignores
 // titles without a number.
 func (r *rstParser) parseTitle() {
 	title := sanitizeLine(r.lines[r.pos])
-	if is := numberedTitle.MatchString(title); is || !r.numbered {
-		r.numbered = is
-		r.sections = append(r.sections, referenceSection{line: r.pos + 1, title: title})
+	isDocumentTitle := r.pos == 1 && r.lines[0] == r.lines[2] // The title of a run can also start with "Section 1".
+	number := 0
+	if match := numberedTitle.FindStringSubmatch(title); match != nil && !isDocumentTitle {
+		number, _ = strconv.Atoi(match[1]) // The pattern matches only valid numbers.
+	}
+	if number > 0 || !r.numbered {
+		r.numbered = number > 0
+		r.sections = append(r.sections, referenceSection{line: r.pos + 1, title: title, number: number})
 	}
 	r.pos += 2
 }

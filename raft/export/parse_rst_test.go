@@ -3,6 +3,7 @@ package export
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -24,14 +25,25 @@ func compareWithRST(t *testing.T, document string, j *trace.Journal) (report str
 func TestRunMatchesItsOwnRSTExport(t *testing.T) {
 	withCode := smallRun(t)
 	withCode.Sections[1].Prose = "Code:\n\n```\nSection 9: no title\n===================\n\n+------+----+-------+\n| Role | Op | Delta |\n+======+====+=======+\n| LEAD |    |       |\n+------+----+-------+\n```\n# Section 8: no title"
-	timeout := sim.Action{Do: sim.Timeout, Node: 1}
+	numberedTitle, withTable := smallRun(t), smallRun(t)
+	numberedTitle.Title = "Section 5 of the paper"
+	withTable.About = "Section 7\n---\n\n| Role | Op | Delta |\n|---|---|---|\n| LEAD | a | b |\n"
+	withTable.Sections[1].Prose = withTable.About
+	timeout, omitted := sim.Action{Do: sim.Timeout, Node: 1}, sim.Action{Do: sim.BeginSection, Title: "Omitted", Unrecorded: true}
 	for name, d := range map[string]Document{
-		"small":            smallRun(t),
-		"with code":        withCode,
-		"without sections": playDocument(t, sim.DefaultConfig(), timeout),
-		"before sections":  playDocument(t, sim.DefaultConfig(), timeout, sim.Action{Do: sim.BeginSection, Title: "First"}, drain),
-		"a quiet section":  playDocument(t, sim.DefaultConfig(), sim.Action{Do: sim.BeginSection, Title: "Quiet"}, sim.Action{Do: sim.BeginSection, Title: "Loud"}, timeout),
-		"broken":           twoLeadersRun(t, false),
+		"small":               smallRun(t),
+		"with code":           withCode,
+		"without sections":    playDocument(t, sim.DefaultConfig(), timeout),
+		"before sections":     playDocument(t, sim.DefaultConfig(), timeout, sim.Action{Do: sim.BeginSection, Title: "First"}, drain),
+		"a quiet section":     playDocument(t, sim.DefaultConfig(), sim.Action{Do: sim.BeginSection, Title: "Quiet"}, sim.Action{Do: sim.BeginSection, Title: "Loud"}, timeout),
+		"no events":           playDocument(t, sim.DefaultConfig()),
+		"no rows":             playDocument(t, sim.DefaultConfig(), sim.Action{Do: sim.BeginSection, Title: "Quiet"}),
+		"all omitted":         playDocument(t, sim.DefaultConfig(), omitted, timeout),
+		"one omitted":         playDocument(t, sim.DefaultConfig(), omitted, timeout, sim.Action{Do: sim.BeginSection, Title: "Shown"}, drain),
+		"numbered title":      numberedTitle,
+		"a table in the text": withTable,
+		"a late node":         playDocument(t, sim.DefaultConfig(), timeout, drain, omitted, sim.Action{Do: sim.Request, Node: 1, Command: "join N-4"}),
+		"broken":              twoLeadersRun(t, false),
 	} {
 		if report, equal := compareWithRST(t, mustExport(t, "rst", d, 0), d.Journal); !equal || !strings.HasSuffix(report, ": all equal") {
 			t.Errorf("%s: %s", name, report)
@@ -113,16 +125,38 @@ func TestParseRSTAcceptsOtherStyles(t *testing.T) {
 	}
 }
 
-func TestCompareShowsFirstMismatchInContext(t *testing.T) {
+func TestCompareShowsAllDifferences(t *testing.T) {
 	d := smallRun(t)
 	document := mustExport(t, "rst", d, 0)
-	if report, equal := compareWithRST(t, strings.Replace(document, "poll+N-2 t-1 li-0", "poll+N-2 t-1 li-7", 1), d.Journal); equal || report != strings.TrimSpace(`
-doc.rst:35: “Section 1: An election”, row 2 of 18: Op of N-1: want “poll+N-2 t-1 li-7 lt-0”, got “poll+N-2 t-1 li-0 lt-0”
-       Node | Op                     | N-1  | N-2  | N-3
-       N-1  | NEW ROLE               | CNDI | FLWR | FLWR
-  want N-1  | poll+N-2 t-1 li-7 lt-0 | CNDI | FLWR | FLWR
-  got  N-1  | poll+N-2 t-1 li-0 lt-0 | CNDI | FLWR | FLWR
-2 of the document's 3 sections are equal`) {
+	changed := strings.Replace(document, "poll+N-2 t-1 li-0", "poll+N-2 t-1 li-7", 1)
+	changed = regexp.MustCompile(`(?m)^.*\| (N-3\+vote yes-True|RESTART) .*\n.*\n`).ReplaceAllString(changed, "")
+	if report, equal := compareWithRST(t, changed, d.Journal); equal || report != strings.TrimSpace(`
+doc.rst:35: “Section 1: An election”, row 2 of 17: Op of N-1: want “poll+N-2 t-1 li-7 lt-0”, got “poll+N-2 t-1 li-0 lt-0”
+  Line | Node | Op                          | N-1  | N-2            | N-3
+  33   | N-1  | NEW ROLE                    | CNDI | FLWR           | FLWR
+- 35   | N-1  | poll+N-2 t-1 li-7 lt-0      | CNDI | FLWR           | FLWR
++      | N-1  | poll+N-2 t-1 li-0 lt-0      | CNDI | FLWR           | FLWR
+  37   | N-1  | poll+N-3 t-1 li-0 lt-0      | CNDI | FLWR           | FLWR
+  39   | N-2  | N-1+poll t-1 li-0 lt-0      | CNDI | FLWR t-1       | FLWR
+  41   | N-2  | vote+N-1 yes-True           | CNDI | FLWR           | FLWR
+  ...
+  49   | N-1  | NEW ROLE                    | LEAD | FLWR           | FLWR
+  51   | N-1  | ae+N-2 t-1 i-0 lt-0 e-1 c-0 | LEAD | FLWR           | FLWR
+  53   | N-1  | ae+N-3 t-1 i-0 lt-0 e-1 c-0 | LEAD | FLWR           | FLWR
++      | N-1  | N-3+vote yes-True           | LEAD | FLWR           | FLWR
+  55   | N-2  | N-1+ae t-1 i-0 lt-0 e-1 c-0 | LEAD | FLWR lt-1 li-1 | FLWR
+  57   | N-2  | N-2+ae_reply ok-True mi-1   | LEAD | FLWR           | FLWR
+  59   | N-3  | N-1+ae t-1 i-0 lt-0 e-1 c-0 | LEAD | FLWR           | FLWR lt-1 li-1
+doc.rst:131: “Section 3: A crash”, row 10 of 20: the run has 1 extra row before this one
+  Line | Node | Op                          | N-1      | N-2  | N-3
+  125  | N-2  | N-2+ae_reply ok-True mi-2   | FLWR     | FLWR | FLWR
+  127  | N-3  | N-1+ae t-1 i-1 lt-1 e-1 c-1 | FLWR     | FLWR | FLWR li-2 ci-1
+  129  | N-3  | N-3+ae_reply ok-True mi-2   | FLWR     | FLWR | FLWR
++      | N-1  | RESTART                     | FLWR     | FLWR | FLWR t-3
+  131  | N-3  | NEW ROLE                    | FLWR     | FLWR | CNDI t-4
+  133  | N-1  | NETSPLIT                    | FLWR n=2 | FLWR | CNDI
+  135  | N-3  | poll+N-2 t-4 li-2 lt-1      | FLWR n=2 | FLWR | CNDI
+1 of the document's 3 sections are equal (- marks a row of the document, + a row of the run)`) {
 		t.Errorf("equal %t:\n%s", equal, report)
 	}
 	lines := strings.SplitAfter(document, "\n")
@@ -133,13 +167,14 @@ doc.rst:35: “Section 1: An election”, row 2 of 18: Op of N-1: want “poll+N
 		}
 	}
 	for _, c := range []struct{ document, want string }{
-		{strings.Join(lines[:third], ""), "doc.rst ends here, but the run continues with “Section 3: A crash”"},
-		{document + "\nSection 4: More\n===============\n", "the run has no “Section 4: More”: it has 3 sections"},
+		{strings.Join(lines[:third], ""), "doc.rst: the document has no counterpart of “Section 3: A crash”"},
+		{document[:strings.Index(document, "Section 2")] + strings.Join(lines[third:], ""), "\n2 of the document's 2 sections are equal"},
+		{document + "\nSection 4: More\n===============\n", "the run has no counterpart of “Section 4: More”"},
 		{strings.ReplaceAll(document, "ok-True", "ok-False"), "doc.rst:59: “Section 1"},
 		{strings.Replace(document, "| LEAD |", "| FLWR |", 1), "Role of N-1: want “FLWR”, got “LEAD”"},
 		{strings.Replace(document, "| t-1 ", "|     ", 1), "Delta of N-2: want nothing, got “t-1”"},
 		{strings.Join(lines[:len(lines)-3], ""), " rows, but the run has more\n"},
-		{document + strings.Join(lines[len(lines)-3:], ""), "the run has no more rows\n"},
+		{document + strings.Join(lines[len(lines)-3:], ""), "the run lacks this row\n"},
 	} {
 		if report, equal := compareWithRST(t, c.document, d.Journal); equal || !strings.Contains(report, c.want) {
 			t.Errorf("want %q, got equal %t:\n%s", c.want, equal, report)

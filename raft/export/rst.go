@@ -1,12 +1,16 @@
 package export
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"raftplay/raft/check"
 )
+
+// noEvents starts the sentence that takes the place of a table without rows.
+const noEvents = "No events are recorded"
 
 // writeRST writes the run as a reStructuredText document with a title and a description. Each
 // section has its text, its lists of features and questions, and a trace table.
@@ -20,6 +24,9 @@ func writeRST(b *chunkWriter, d Document, parts []runSection) {
 	b.WriteString(line + "\n" + title + "\n" + line + "\n")
 	if about := proseToRST(d.About); about != "" {
 		b.WriteString("\n" + indent(about, "    "))
+	}
+	if !slices.ContainsFunc(parts, func(p runSection) bool { return !p.table.Omitted }) {
+		b.WriteString("\n" + noEvents + " in this run.\n")
 	}
 	for i := range parts {
 		p := &parts[i]
@@ -37,7 +44,7 @@ func writeRST(b *chunkWriter, d Document, parts []runSection) {
 		writeList(b, "Raft features tested:", p.Tests, escapeRSTItem)
 		writeList(b, "Questions in this section:", p.Questions, inlineToRST)
 		if len(p.table.Rows) == 0 { // RST does not allow a table without rows.
-			b.WriteString("\nNo events are recorded in this section.\n")
+			b.WriteString("\n" + noEvents + " in this section.\n")
 		}
 		nodes := p.table.Nodes
 		widths := columnWidths(gridRows(p.table.Rows, nodes), make([]int, 3*nodes))

@@ -107,8 +107,8 @@ type Watcher struct {
 }
 
 // Open loads the given files, and the .yaml and .yml files in the given directories, and watches
-// them until [Watcher.Close] is called. It returns an error if a path cannot be read or a scenario
-// name is already in use. Other problems with a file are logged and stored in [Scenario.Errors].
+// them until [Watcher.Close] is called. It returns an error if a path cannot be read or two files
+// have the same scenario name. Other problems with a file are logged and stored in [Scenario.Errors].
 func Open(paths []string, log *slog.Logger) (*Watcher, error) {
 	found, err := findFiles(paths)
 	if err != nil {
@@ -224,17 +224,14 @@ func describeReadError(cause error) string {
 }
 
 // claimName derives a scenario name from path and adds it to names. If the name is already used by
-// another file or by the library, claimName appends a number and explains the conflict.
+// another file, claimName appends a number and explains the conflict.
 func claimName(path string, names map[string]bool) (name, conflict string) {
 	base := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path))
-	switch {
-	case slices.Contains(scenarios.List(), base):
-		conflict = fmt.Sprintf("the library already has a scenario named %q: rename the file", base)
-	case names[base]:
+	if names[base] {
 		conflict = fmt.Sprintf("another file is also named %s: rename one of them", base)
 	}
 	name = base
-	for n := 2; names[name] || conflict != "" && name == base; n++ {
+	for n := 2; names[name]; n++ {
 		name = fmt.Sprintf("%s (%d)", base, n)
 	}
 	names[name] = true

@@ -185,23 +185,18 @@ func TestRemovedFilesAreDropped(t *testing.T) {
 // file.
 func TestNameConflictsAreReported(t *testing.T) {
 	dir, other := t.TempDir(), t.TempDir()
-	for file, want := range map[string]string{
-		filepath.Join(dir, "first-election.yaml"): "the library already has a scenario",
-		filepath.Join(dir, "same.yml"):            "another file is also named same",
-	} {
-		write(t, filepath.Join(other, "same.yaml"), scenarioTitled("Same"))
-		write(t, file, scenarioTitled("T"))
-		if _, err := Open([]string{dir, other}, silent); err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), ".y") {
-			t.Errorf("%s: %v", file, err)
-		}
-		os.Remove(file)
-		s := openStopped(t, dir, other)
-		write(t, file, scenarioTitled("T"))
-		s.refresh()
-		if s.refresh(); !strings.Contains(contents(s), want) {
-			t.Errorf("after adding %s: got %s", file, contents(s))
-		}
-		os.Remove(file)
+	file, want := filepath.Join(dir, "same.yml"), "another file is also named same"
+	write(t, filepath.Join(other, "same.yaml"), scenarioTitled("Same"))
+	write(t, file, scenarioTitled("T"))
+	if _, err := Open([]string{dir, other}, silent); err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), ".y") {
+		t.Errorf("%s: %v", file, err)
+	}
+	os.Remove(file)
+	s := openStopped(t, dir, other)
+	write(t, file, scenarioTitled("T"))
+	s.refresh()
+	if s.refresh(); !strings.Contains(contents(s), want) {
+		t.Errorf("after adding %s: got %s", file, contents(s))
 	}
 }
 

@@ -18,7 +18,7 @@ import (
 type Run struct {
 	Engine   string        `json:"engine"`             // Engine is the behavior version that created the run. It defines the profiles and defaults.
 	Config   sim.Settings  `json:"config"`             // Config holds only the settings that differ from the profile and the defaults.
-	Scenario string        `json:"scenario,omitempty"` // Scenario is the name of the built-in scenario that describes the run, if any.
+	Scenario string        `json:"scenario,omitempty"` // Scenario is the name of the built-in scenario that describes the run, if any. See also [Run.LocalScenario].
 	Source   string        `json:"source,omitempty"`   // Source is the YAML of a custom scenario. A link has at most one of Scenario and Source.
 	Actions  []sim.Action  `json:"actions"`
 	Cursor   int           `json:"at"`               // Cursor is the event to show, or 0 for the state before the first event.
@@ -72,4 +72,32 @@ func (r Run) LoadScenario() (*scenarios.Scenario, error) {
 		return nil, nil
 	}
 	return scenarios.LoadWithVersion(r.Engine, r.Scenario)
+}
+
+// shadowPrefix precedes the name of a local scenario in [Run.Scenario] if the library has a
+// scenario of the same name. No file name contains a slash.
+const shadowPrefix = "./"
+
+// SetLocalScenario makes the run refer to the local scenario with the given name, without including
+// its source.
+func (r *Run) SetLocalScenario(name string) {
+	if r.Scenario, r.Source = name, ""; isLibraryName(name) {
+		r.Scenario = shadowPrefix + name
+	}
+}
+
+// LocalScenario returns the name of the local scenario that the run refers to without including its
+// source, or "" if there is none. A link to a library scenario never refers to a local scenario of
+// the same name.
+func (r Run) LocalScenario() string {
+	if r.Source != "" || isLibraryName(r.Scenario) {
+		return ""
+	}
+	return strings.TrimPrefix(r.Scenario, shadowPrefix)
+}
+
+// isLibraryName reports whether name is the current or a former name of a library scenario.
+func isLibraryName(name string) bool {
+	_, err := scenarios.Source(name)
+	return err == nil
 }

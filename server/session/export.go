@@ -39,21 +39,12 @@ func (s *Session) ExportLink(job *Job, key string, id, cursor int) (r link.Run, 
 	r = link.FromRunYielding(run, cursor, job.Yield)
 	switch {
 	case s.scenario == nil:
-	case s.hasBuiltInScenario():
+	case s.scenario.IsBuiltIn():
 		r.Scenario = s.scenario.Name
 	default:
 		r.Source = s.scenario.Text
 	}
 	return r, nil
-}
-
-// hasBuiltInScenario reports whether the session's scenario is identical to a built-in scenario.
-func (s *Session) hasBuiltInScenario() bool {
-	if !slices.Contains(scenarios.List(), s.scenario.Name) {
-		return false
-	}
-	text, err := scenarios.Source(s.scenario.Name)
-	return err == nil && string(text) == s.scenario.Text
 }
 
 // ExportScenario returns the run of branch id as the YAML source of a scenario.

@@ -67,15 +67,6 @@ test('PlantUML reports a syntax error with its file name', () => {
   assert.match(plantUMLErrors([file]), /invalid\.puml/)
 })
 
-/**
- * @param {string} text  The output of a Mermaid export.
- * @returns {string[]} the source of each diagram in the export
- */
-function extractDiagrams(text) {
-  const fenced = [...text.matchAll(/^```mermaid\n(.*?)^```$/gms)].map(found => found[1])
-  return fenced.length ? fenced : [text]
-}
-
 /** Reduces a diagram line to its syntax by removing node numbers and message text. @param {string} line */
 const lineSyntax = line => line.replace(/:.*/, ':').replace(/\bN\d+/g, 'N')
 
@@ -104,7 +95,7 @@ async function checkWithMermaid(all) {
     }))
     return await page.evaluate(async named => {
       const { mermaid } = /** @type {any} */ (window)
-      mermaid.initialize({ startOnLoad: false, securityLevel: 'strict' })
+      mermaid.initialize({ startOnLoad: false, securityLevel: 'strict', maxTextSize: Infinity })
       /** @type {string[]} */
       const errors = []
       for (const { name, sources } of named) {
@@ -134,14 +125,14 @@ async function checkWithMermaid(all) {
 test('Mermaid parses the diagrams of every scenario and renders every kind of line', { timeout: 300_000 }, async () => {
   assert.deepEqual(
     await checkWithMermaid(
-      Object.fromEntries(scenarios.map(scenario => [scenario, extractDiagrams(exportScenario(scenario, 'mermaid'))])),
+      Object.fromEntries(scenarios.map(scenario => [scenario, [exportScenario(scenario, 'mermaid')]])),
     ),
     [],
   )
 })
 
 test('Mermaid reports a syntax error with its scenario name', async () => {
-  const [first] = extractDiagrams(exportScenario('scenarios/lessons/first-election.yaml', 'mermaid'))
+  const first = exportScenario('scenarios/lessons/first-election.yaml', 'mermaid')
   const errors = await checkWithMermaid({ invalid: [`${first}\nN1 ((( N2`, 'sequenceDiagram\nA->>B: $$x$$'] })
   assert.match(errors.join(), /invalid, diagram 1: .*invalid, diagram 2: a formula/)
 })

@@ -3,6 +3,7 @@ package render
 import (
 	"image"
 	"image/color"
+	"slices"
 	"strings"
 	"sync"
 
@@ -33,8 +34,9 @@ type faceKey struct {
 
 // textDrawer draws text into an image and caches font faces.
 type textDrawer struct {
-	dst   *image.RGBA
-	faces map[faceKey]font.Face
+	dst     *image.RGBA
+	faces   map[faceKey]font.Face
+	missing []rune // missing lists the characters drawn so far that the fonts lack.
 }
 
 // draw draws text with its baseline at y. The anchor is an SVG text-anchor value, which determines
@@ -45,6 +47,11 @@ func (l *textDrawer) draw(text string, x, y float64, anchor string, f faceKey, p
 		return err
 	}
 	text = glyphFallbacks.Replace(text)
+	for _, r := range text {
+		if _, found := fontFace.GlyphAdvance(r); !found && !slices.Contains(l.missing, r) {
+			l.missing = append(l.missing, r)
+		}
+	}
 	d := font.Drawer{Dst: l.dst, Src: image.NewUniform(paint), Face: fontFace, Dot: fixed.Point26_6{X: toFixed(x), Y: toFixed(y)}}
 	switch anchor {
 	case "middle":

@@ -17,8 +17,9 @@ const maxPixels = 48 << 20
 
 // PNG rasterizes a document produced by [SVG]. It renders at twice the SVG's size, or at the
 // original size if the image is large. It returns an error if the image is too large or uses
-// unsupported SVG features.
-func PNG(svg []byte) ([]byte, error) {
+// unsupported SVG features. The missing result lists the characters that the fonts lack, in order
+// of first use. The image shows them as empty boxes.
+func PNG(svg []byte) (picture []byte, missing []rune, err error) {
 	decoder := xml.NewDecoder(bytes.NewReader(svg))
 	var p *painter
 	for {
@@ -27,18 +28,18 @@ func PNG(svg []byte) ([]byte, error) {
 			break
 		}
 		if err != nil {
-			return nil, fmt.Errorf("invalid SVG: %w", err)
+			return nil, nil, fmt.Errorf("invalid SVG: %w", err)
 		}
 		switch t := token.(type) {
 		case xml.StartElement:
 			e := element{name: t.Name.Local, attributes: t.Attr}
 			if p == nil {
 				if p, err = newPainter(e); err != nil {
-					return nil, err
+					return nil, nil, err
 				}
 			}
 			if err := p.startElement(e); err != nil {
-				return nil, fmt.Errorf("cannot draw <%s>: %w", e.name, err)
+				return nil, nil, fmt.Errorf("cannot draw <%s>: %w", e.name, err)
 			}
 		case xml.CharData:
 			if p != nil {
@@ -46,16 +47,16 @@ func PNG(svg []byte) ([]byte, error) {
 			}
 		case xml.EndElement:
 			if err := p.endElement(); err != nil {
-				return nil, fmt.Errorf("cannot draw <%s>: %w", t.Name.Local, err)
+				return nil, nil, fmt.Errorf("cannot draw <%s>: %w", t.Name.Local, err)
 			}
 		}
 	}
 	if p == nil {
-		return nil, errors.New("invalid SVG: the document is empty")
+		return nil, nil, errors.New("invalid SVG: the document is empty")
 	}
 	var out bytes.Buffer
-	err := png.Encode(&out, p.filler.dst)
-	return out.Bytes(), err
+	err = png.Encode(&out, p.filler.dst)
+	return out.Bytes(), p.textDrawer.missing, err
 }
 
 // newPainter returns a painter with an image sized for the root element e.
@@ -73,7 +74,7 @@ func newPainter(e element) (*painter, error) {
 	}
 	to := image.NewRGBA(image.Rect(0, 0, int(w*scale), int(h*scale)))
 	return &painter{
-		filler: polygonFiller{dst: to}, textDrawer: textDrawer{to, map[faceKey]font.Face{}},
+		filler: polygonFiller{dst: to}, textDrawer: textDrawer{dst: to, faces: map[faceKey]font.Face{}},
 		stack: []element{{transform: transform{scale: scale}}},
 	}, nil
 }

@@ -113,7 +113,7 @@ func TestPNGContainsDiagramColors(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	picture, err := PNG(svg)
+	picture, _, err := PNG(svg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -138,7 +138,7 @@ func TestPNGContainsDiagramColors(t *testing.T) {
 // rasterize draws SVG elements on a white 40 × 40 canvas and returns the image.
 func rasterize(t *testing.T, elements string) image.Image {
 	t.Helper()
-	picture, err := PNG([]byte(`<svg width="40" height="40"><rect x="0" y="0" width="40" height="40" fill="#ffffff"/>` + elements + `</svg>`))
+	picture, _, err := PNG([]byte(`<svg width="40" height="40"><rect x="0" y="0" width="40" height="40" fill="#ffffff"/>` + elements + `</svg>`))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -216,7 +216,7 @@ func TestDiagramSymbolsHaveGlyphs(t *testing.T) {
 func TestLongLinesKeepDashPattern(t *testing.T) {
 	const style = ` fill="none" stroke="#000000" stroke-width="4" stroke-dasharray="4 4"/></svg>`
 	for _, shape := range []string{`<path d="M5 0V8000"`, `<rect x="5" y="-20" width="40" height="8040"`} {
-		picture, err := PNG([]byte(`<svg width="10" height="8000"><rect x="0" y="0" width="10" height="8000" fill="#ffffff"/>` + shape + style))
+		picture, _, err := PNG([]byte(`<svg width="10" height="8000"><rect x="0" y="0" width="10" height="8000" fill="#ffffff"/>` + shape + style))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -244,11 +244,11 @@ func TestPNGRejectsInvalidOrOversizedSVG(t *testing.T) {
 		`<svg width="9" height="9"><path d="M0 0V5" stroke="#000000" stroke-dasharray="x"/></svg>`: "cannot draw <path>: ",
 		`<svg width="9" height="9"><rect fill="red"/></svg>`:                                       `invalid fill color "red"`,
 	} {
-		if _, err := PNG([]byte(svg)); err == nil || !strings.Contains(err.Error(), want) {
+		if _, _, err := PNG([]byte(svg)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %q", svg, err, want)
 		}
 	}
-	large, err := PNG([]byte(`<svg width="3600" height="3600"></svg>`))
+	large, _, err := PNG([]byte(`<svg width="3600" height="3600"></svg>`))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -137,7 +137,7 @@ func TestPNGRejectsUnsupportedFeatures(t *testing.T) {
 		`<path d="M1 1z5"/>`:                                          `unexpected path command '5' before ""`,
 		`<path d="M1 1H5" stroke="#000000" stroke-dasharray="1 -1"/>`: `invalid length "-1" in stroke-dasharray`,
 	} {
-		if _, err := PNG([]byte(`<svg width="9" height="9">` + element + `</svg>`)); err == nil || !strings.Contains(err.Error(), want) {
+		if _, _, err := PNG([]byte(`<svg width="9" height="9">` + element + `</svg>`)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %q", element, err, want)
 		}
 	}

@@ -10,7 +10,7 @@ export const EXPORT_FORMATS = [
   { format: 'markdown', label: 'Markdown', note: 'sections, trace tables and diagrams', extension: 'md' },
   { format: 'rst', label: 'reStructuredText', note: 'sections, features and trace tables', extension: 'rst' },
   { format: 'puml', label: 'PlantUML', note: 'a sequence diagram for each section', extension: 'puml' },
-  { format: 'mermaid', label: 'Mermaid', note: 'a sequence diagram for each section', extension: 'mmd' },
+  { format: 'mermaid', label: 'Mermaid', note: 'one sequence diagram of the whole run', extension: 'mmd' },
   { format: 'table', label: 'Trace table', note: 'plain text', extension: 'txt' },
   { format: 'csv', label: 'CSV', note: 'the trace table for a spreadsheet', extension: 'csv' },
   { format: 'json', label: 'JSON journal', note: 'every event', extension: 'json' },
