@@ -20,16 +20,16 @@ func TestRunComparesRules(t *testing.T) {
 + voteComparesLogs=true  N-2: vote rejected: the candidate's log ends at 0/t0, the voter's at 1/t1, §5.4.1
 
   Node | Op                            | N-1            | N-2            | N-3
-  N-3  | poll+N-1 t-2 li-0 lt-0        | LEAD           | FLWR           | CNDI
-  N-3  | poll+N-2 t-2 li-0 lt-0        | LEAD           | FLWR           | CNDI
-  N-2  | N-3+poll t-2 li-0 lt-0        | LEAD           | FLWR t-2       | CNDI
-- N-2  | vote+N-3 yes-True             | LEAD           | FLWR           | CNDI
-- N-3  | N-2+vote yes-True             | LEAD           | FLWR           | LEAD lt-2 li-1
-- N-3  | NEW ROLE                      | LEAD           | FLWR           | LEAD
-- N-3  | ae+N-1 t-2 i-0 lt-0 e-1 c-0   | LEAD           | FLWR           | LEAD
-- N-3  | ae+N-2 t-2 i-0 lt-0 e-1 c-0   | LEAD           | FLWR           | LEAD
-+ N-2  | vote+N-3 yes-False            | LEAD           | FLWR           | CNDI
-+ N-3  | N-2+vote yes-False            | LEAD           | FLWR           | CNDI
+  N-3  | poll+N-1 t-2 li-0 lt-0        | FLWR           | FLWR           | CNDI
+  N-3  | poll+N-2 t-2 li-0 lt-0        | FLWR           | FLWR           | CNDI
+  N-2  | N-3+poll t-2 li-0 lt-0        | FLWR           | FLWR t-2       | CNDI
+- N-2  | vote+N-3 yes-True             | FLWR           | FLWR           | CNDI
+- N-3  | N-2+vote yes-True             | FLWR           | FLWR           | LEAD lt-2 li-1
+- N-3  | NEW ROLE                      | FLWR           | FLWR           | LEAD
+- N-3  | ae+N-1 t-2 i-0 lt-0 e-1 c-0   | FLWR           | FLWR           | LEAD
+- N-3  | ae+N-2 t-2 i-0 lt-0 e-1 c-0   | FLWR           | FLWR           | LEAD
++ N-2  | vote+N-3 yes-False            | FLWR           | FLWR           | CNDI
++ N-3  | N-2+vote yes-False            | FLWR           | FLWR           | CNDI
 
 - original rules: Leader Completeness (§5.4) is violated at event 30: N-3, leader of term 2, is missing entry 1/t1, which N-1 replicated to a majority in term 1 at event 18
 + voteComparesLogs=true: no invariant is violated
