@@ -115,7 +115,8 @@ func (n *Node) appendNewEntries(m *Message) {
 	for k, e := range m.Entries {
 		i := at + Index(k)
 		if i < n.Log.FirstIndex() {
-			continue // The snapshot already covers this entry.
+			existing++ // The snapshot already covers this entry.
+			continue
 		}
 		if localTerm, known := n.Log.Term(i); known {
 			if localTerm == e.Term {
@@ -128,7 +129,7 @@ func (n *Node) appendNewEntries(m *Message) {
 			}
 			if !n.Rules.TruncatesTail {
 				n.recordNote(NoteConflictReplaced, uint64(i), uint64(localTerm), uint64(e.Term))
-				added = len(m.Entries) - k
+				added = int(at) + len(m.Entries) - 1 - int(n.Log.LastIndex())
 				n.Log.Replace(i, m.Entries[k:])
 				break
 			}
@@ -145,10 +146,13 @@ func (n *Node) appendNewEntries(m *Message) {
 	switch {
 	case added > 0:
 		n.recordNote(NoteStored, uint64(added), uint64(n.Log.LastIndex()))
+	case existing < len(m.Entries): // The notes about the conflicts say what happened.
 	case existing > 0:
 		n.recordNote(NoteAlreadyStored, uint64(existing), uint64(m.PrevLogIndex)+uint64(len(m.Entries)))
-	default:
+	case n.logMatchesAt(m.PrevLogIndex, m.PrevLogTerm):
 		n.recordNote(NoteHeartbeatReceived, uint64(m.From), uint64(m.PrevLogIndex))
+	default:
+		n.recordNote(NoteHeartbeatUnchecked, uint64(m.From), uint64(m.PrevLogIndex))
 	}
 	n.reconfigure()
 }

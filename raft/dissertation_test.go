@@ -85,7 +85,7 @@ func TestDissertation9_6_RepliesFromAnotherTermDoNotCount(t *testing.T) {
 	n.ElectionTimeout(0)
 	deliver(n, Message{Type: PreVoteReply, From: 2, Term: 4, OK: true})
 	expect(t, "role", n.Role, PreCandidate)
-	expect(t, "has NotePreVoteLate", hasNote(n, NotePreVoteLate), true)
+	expect(t, "has NotePreVoteOldTerm", hasNote(n, NotePreVoteOldTerm), true)
 	deliver(n, Message{Type: AppendEntries, From: 3, Term: 4})
 	for _, id := range []NodeID{2, 3} {
 		deliver(n, Message{Type: PreVoteReply, From: id, Term: 5, OK: true})

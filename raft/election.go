@@ -27,7 +27,11 @@ func (n *Node) campaign(forced bool) {
 		n.becomePreCandidate(forced)
 		return
 	}
-	n.becomeCandidate(forced)
+	if forced {
+		n.becomeCandidate(true, NoteForcedElection)
+	} else {
+		n.becomeCandidate(false, NoteElectionStarted)
+	}
 }
 
 // becomePreCandidate requests pre-votes for the next term without incrementing currentTerm.
@@ -42,22 +46,17 @@ func (n *Node) becomePreCandidate(forced bool) {
 		n.recordNote(NotePreVoteStarted, uint64(n.CurrentTerm+1))
 	}
 	if n.hasWonElection() {
-		n.becomeCandidate(forced)
+		n.becomeCandidate(forced, NotePreVoteWon)
 		return
 	}
+	n.noteOwnVote()
 	n.requestVotes(PreVote, n.CurrentTerm+1)
 }
 
 // becomeCandidate starts an election. It increments currentTerm, votes for itself, resets the
-// election timer and sends RequestVote to all other voters (Figure 2, candidates).
-func (n *Node) becomeCandidate(forced bool) {
-	reason := NoteElectionStarted
-	switch {
-	case n.Role == PreCandidate:
-		reason = NotePreVoteWon
-	case forced:
-		reason = NoteForcedElection
-	}
+// election timer and sends RequestVote to all other voters (Figure 2, candidates). reason is the note
+// that says why the election starts.
+func (n *Node) becomeCandidate(forced bool, reason NoteCode) {
 	n.resetRoleState()
 	n.Role, n.Leader = Candidate, None
 	n.CurrentTerm++
@@ -67,11 +66,19 @@ func (n *Node) becomeCandidate(forced bool) {
 	n.Granted, n.Forced = SetOf(n.ID), forced
 	n.out.Election = Restart
 	n.recordNote(reason, uint64(n.CurrentTerm))
+	n.noteOwnVote()
 	if n.hasWonElection() && !(n.slowDisk && n.Rules.VotesAfterFlush) { // On a slow disk, the node's own vote must be flushed first.
 		n.becomeLeader()
 		return
 	}
 	n.requestVotes(RequestVote, n.CurrentTerm)
+}
+
+// noteOwnVote adds a note if the node campaigns although it is not a voter in its own configuration.
+func (n *Node) noteOwnVote() {
+	if !n.Configuration.AllVoters().Has(n.ID) && n.Rules.CountsVotersOnce {
+		n.recordNote(NoteOwnVoteNotCounted)
+	}
 }
 
 func (n *Node) requestVotes(kind MessageType, t Term) {
@@ -111,16 +118,23 @@ func (n *Node) recordVote(from NodeID) bool {
 
 // noteVoteTally adds a note with the current vote tally.
 func (n *Node) noteVoteTally() {
-	if old := n.quorumConfig().Old; old != 0 {
-		n.recordNote(NoteJointVotes, uint64((n.Granted & old).Len()), uint64(old.Len()),
-			uint64((n.Granted & n.Configuration.Voters).Len()), uint64(n.Configuration.Voters.Len()))
+	voters := n.Configuration.Voters
+	if counted, granted := 1+int(n.Votes), (n.Granted & voters).Len(); !n.Rules.CountsVotersOnce && counted > granted && n.Configuration.Old == 0 {
+		n.recordNote(NoteVotesMiscounted, uint64(counted), uint64(granted), uint64(voters.Len()))
 		return
 	}
-	votes := (n.Granted & n.Configuration.Voters).Len()
-	if !n.Rules.CountsVotersOnce {
-		votes = 1 + int(n.Votes)
+	n.recordTally(NoteVoteCounted, NoteJointVotes, n.Configuration, n.Granted)
+}
+
+// recordTally adds a note that says how many voters of c are in set. It uses the code joint during
+// joint consensus, when the old and the new voters are counted separately, and simple otherwise.
+func (n *Node) recordTally(simple, joint NoteCode, c Configuration, set NodeSet) {
+	count, of := uint64((set & c.Voters).Len()), uint64(c.Voters.Len())
+	if c.Old == 0 {
+		n.recordNote(simple, count, of)
+		return
 	}
-	n.recordNote(NoteVoteCounted, uint64(votes), uint64(n.Configuration.Voters.Len()))
+	n.recordNote(joint, uint64((set & c.Old).Len()), uint64(c.Old.Len()), count, of)
 }
 
 // isUpToDate reports whether the log of the candidate that sent m is at least as up to date as this
@@ -181,7 +195,7 @@ func (n *Node) handlePreVoteReply(m *Message) {
 	case n.Role != PreCandidate:
 		n.recordNote(NotePreVoteLate, uint64(n.CurrentTerm))
 	case m.OK && m.Term != n.CurrentTerm+1:
-		n.recordNote(NotePreVoteLate, uint64(n.CurrentTerm))
+		n.recordNote(NotePreVoteOldTerm, uint64(m.Term), uint64(n.CurrentTerm+1))
 	case m.Incarnation != n.wipes:
 		n.recordNote(NoteVoteBeforeWipe, uint64(m.From))
 	case m.ConfigIndex != n.committedConfig.index: // The voter may have been removed and added again since it replied.
@@ -190,7 +204,7 @@ func (n *Node) handlePreVoteReply(m *Message) {
 		n.Rejected = n.Rejected.With(m.From)
 		n.noteVoteTally()
 	case n.recordVote(m.From):
-		n.becomeCandidate(n.Forced)
+		n.becomeCandidate(n.Forced, NotePreVoteWon)
 	}
 }
 
@@ -258,7 +272,7 @@ func (n *Node) handleRequestVoteReply(m *Message) {
 // becomeLeader makes the node the leader. It initializes nextIndex and matchIndex (Figure 2),
 // appends the term's no-op entry (§8) and sends AppendEntries to all followers (§5.2).
 func (n *Node) becomeLeader() {
-	quorum := n.quorumConfig().IsQuorum(n.Granted)
+	quorum := n.Configuration.IsQuorum(n.Granted)
 	n.resetRoleState()
 	n.Role, n.Leader = Leader, n.ID
 	n.Active = SetOf(n.ID)
@@ -293,20 +307,15 @@ func (n *Node) checkQuorum() {
 		n.recordNote(NoteAlreadyLeader)
 		return
 	}
-	heard, quorum := n.Active, n.quorumConfig()
-	voters := quorum.Voters
-	if isMajority(heard, voters) && quorum.Old != 0 { // The new voters form a majority, so the outcome depends on the old ones (§6).
-		voters = quorum.Old
-	}
-	heardFrom, of := uint64((heard & voters).Len()), uint64(voters.Len())
-	if !quorum.IsQuorum(heard) {
+	heard := n.Active
+	if !n.quorumConfig().IsQuorum(heard) {
 		n.becomeFollower(n.CurrentTerm, None)
-		n.recordNote(NoteQuorumLost, heardFrom, of)
+		n.recordTally(NoteQuorumLost, NoteJointQuorumLost, n.Configuration, heard)
 		return
 	}
 	n.Active = SetOf(n.ID)
 	n.out.Election = Restart
-	n.recordNote(NoteQuorumHeld, heardFrom, of)
+	n.recordTally(NoteQuorumHeld, NoteJointQuorumHeld, n.Configuration, heard)
 }
 
 // maybeResetElectionTimer resets the election timer after a rejected request. Figure 2 forbids that, so it

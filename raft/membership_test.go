@@ -239,8 +239,8 @@ func TestSection6_CheckQuorumNeedsBothMajorities(t *testing.T) {
 	n.Configuration = Configuration{Old: FirstNodes(3), Voters: SetOf(1, 4, 5)}
 	n.Active = SetOf(1, 4, 5, 6)
 	n.ElectionTimeout(0)
-	i := slices.IndexFunc(n.Output().Notes, func(note Note) bool { return note.Code == NoteQuorumLost })
-	expect(t, "note", n.Output().Notes[max(i, 0)].String(), "steps down after hearing from only 1 of 3 voters since the last check, diss. §6.2")
+	i := slices.IndexFunc(n.Output().Notes, func(note Note) bool { return note.Code == NoteJointQuorumLost })
+	expect(t, "note", n.Output().Notes[max(i, 0)].String(), "steps down after hearing from only 1 of 3 old voters and 3 of 3 new voters since the last check, diss. §6.2")
 }
 
 // With exactlyOnce, a retry of a committed change is not applied again, even after later changes.

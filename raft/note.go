@@ -240,6 +240,15 @@ const (
 	NoteTargetReplied       NoteCode = 347
 	NoteSnapshotRejected    NoteCode = 348
 
+	// These notes replace or qualify a more common note in states in which that note would be false.
+	NoteOwnVoteNotCounted  NoteCode = 410
+	NoteVotesMiscounted    NoteCode = 411
+	NotePreVoteOldTerm     NoteCode = 412
+	NoteJointQuorumLost    NoteCode = 413
+	NoteJointQuorumHeld    NoteCode = 414
+	NoteHeartbeatUnchecked NoteCode = 415
+	NoteAppendRetried      NoteCode = 416
+
 	// These notes describe variants of the raftengine library.
 	NoteVoteNotFollower      NoteCode = 450
 	NoteDuplicateAppend      NoteCode = 451
@@ -294,28 +303,36 @@ var NoteKinds = append([]NoteKind{
 	{NoteQuorumLost, "quorum-lost", "steps down after hearing from only {0} of {1} voters since the last check", "diss. §6.2", Explains},
 	{NoteQuorumHeld, "quorum-held", "remains leader after hearing from {0} of {1} voters since the last check", "diss. §6.2", 0},
 
+	{NoteOwnVoteNotCounted, "own-vote-not-counted", "is not a voter in its configuration, so its own vote does not count", "diss. §4.2.2", Explains},
+	{NoteVotesMiscounted, "votes-miscounted", "counts {0} votes, although only {1} of {2} voters have granted one", "", Explains},
+	{NotePreVoteOldTerm, "pre-vote-old-term", "pre-vote for term {0} ignored: now requesting pre-votes for term {1}", "diss. §9.6", NoEffect | Explains},
+	{NoteJointQuorumLost, "joint-quorum-lost", "steps down after hearing from only {0} of {1} old voters and {2} of {3} new voters since the last check", "diss. §6.2", Explains},
+	{NoteJointQuorumHeld, "joint-quorum-held", "remains leader after hearing from {0} of {1} old voters and {2} of {3} new voters since the last check", "diss. §6.2", 0},
+
 	{NoteHeartbeatNotLeader, "heartbeat-not-leader", "is not the leader and sends no heartbeats", "§5.2", NoEffect | Explains},
 	{NoteHeartbeat, "heartbeat", "sends AppendEntries to all followers as leader of term {0}", "§5.2", 0},
 	{NoteAppended, "appended", "appends entry {0}/t{1} to its log", "§5.3", 0},
 	{NoteEntryQueued, "entry-queued", "holds entry {0} until {n1} acknowledges the earlier entries", "§5.3", Explains},
 	{NoteAppendStaleTerm, "append-stale-term", "rejected: term {0} is lower than the current term {1}", "§5.1", Explains},
-	{NoteAppendToLeader, "append-to-leader", "ignored: {n0} also claims to be the leader of term {1}", "§5.2", NoEffect | Explains},
+	{NoteAppendToLeader, "append-to-leader", "ignored: {n0} claims to be the leader of term {1}, but this node is a leader too", "§5.2", NoEffect | Explains},
 	{NoteLeaderRecognized, "leader-recognized", "recognizes {n0} as the leader of term {1}", "§5.2", 0},
 	{NotePrevMissing, "prev-missing", "rejected: entry {0} is missing because the log ends at {1}", "§5.3", Explains},
 	{NotePrevConflict, "prev-conflict", "rejected: entry {0} has term {1}, not {2}", "§5.3", Explains},
 	{NoteConflict, "conflict", "deletes entry {0} and all that follow, because its term {1} conflicts with the leader's term {2}", "§5.3", Explains},
 	{NoteStored, "stored", "appends new entries ({0}), so its log now ends at {1}", "§5.3", 0},
 	{NoteAlreadyStored, "already-stored", "already has the entries ({0}) through index {1}", "§5.3", 0},
-	{NoteHeartbeatReceived, "heartbeat-received", "receives a heartbeat from {n0}; their logs match through index {1}", "§5.2", 0},
+	{NoteHeartbeatReceived, "heartbeat-received", "receives a heartbeat from {n0} that passes the consistency check at index {1}", "§5.2", 0},
+	{NoteHeartbeatUnchecked, "heartbeat-unchecked", "accepts a heartbeat from {n0} that fails the consistency check at index {1}", "", Explains},
 	{NoteReplyLate, "reply-late", "reply from term {0} ignored: no longer the leader", "§5.3", NoEffect | Explains},
 	{NoteReplyOldTerm, "reply-old-term", "reply from term {0} ignored: the current term is {1}", "§5.3", NoEffect | Explains},
-	{NoteMatched, "matched", "learns that {n0} has replicated the log through index {1}", "§5.3", 0},
+	{NoteMatched, "matched", "records that {n0} has replicated the log through index {1}", "§5.3", 0},
 	{NoteMatchAssumed, "match-assumed", "sets matchIndex for {n0} to its own last index, {1}, although the reply acknowledges only index {2}", "§5.3", Explains},
-	{NoteAlreadyMatched, "already-matched", "already knows that {n0} has replicated the log through index {1}", "§5.3", 0},
+	{NoteAlreadyMatched, "already-matched", "has already recorded that {n0} has replicated the log through index {1}", "§5.3", 0},
 	{NoteNextIndexLowered, "next-index-lowered", "lowers nextIndex for {n0} to {1}", "§5.3", 0},
+	{NoteAppendRetried, "append-retried", "retries with nextIndex {1} for {n0}", "§5.3", 0},
 	{NoteRejectionStale, "rejection-stale", "outdated rejection ignored: nextIndex for {n0} stays {1}", "§5.3", NoEffect | Explains},
-	{NoteCommitted, "committed", "commits entry {0}, which is from the current term and stored on a majority", "§5.4.2", 0},
-	{NoteCommitOldTerm, "commit-old-term", "cannot commit entry {0} yet: it is stored on a majority, but it is from term {1}, not {2}", "§5.4.2", Explains},
+	{NoteCommitted, "committed", "commits entry {0}, which is from the current term and recorded as stored on a majority", "§5.4.2", 0},
+	{NoteCommitOldTerm, "commit-old-term", "cannot commit entry {0} yet: it is recorded as stored on a majority, but it is from term {1}, not {2}", "§5.4.2", Explains},
 	{NoteCommitLearned, "commit-learned", "commits through index {0} because the leader's commit index is {1}", "§5.3", 0},
 
 	{NoteRedirected, "redirected", "is not the leader and redirects the client to {n0}", "§8", 0},
@@ -324,10 +341,10 @@ var NoteKinds = append([]NoteKind{
 	{NoteDuplicateRequest, "duplicate-request", "has already applied request {r0} and returns the cached result", "§8", Explains},
 
 	{NoteStaysLeader, "stays-leader", "adopts term {0}, higher than its own term {1}, but remains leader", "", Explains},
-	{NoteElectedWithoutQuorum, "elected-without-quorum", "becomes leader of term {0} without a majority", "", Explains},
+	{NoteElectedWithoutQuorum, "elected-without-quorum", "becomes leader of term {0} without the required majority", "", Explains},
 	{NoteLogTruncated, "log-truncated", "deletes entries {0} to {1} without checking for a conflict", "", Explains},
 	{NoteConflictIgnored, "conflict-ignored", "keeps entry {0} although its term {1} conflicts with the leader's term {2}", "", Explains},
-	{NoteCommittedWithoutQuorum, "committed-without-quorum", "commits through index {0} without waiting for a majority", "", Explains},
+	{NoteCommittedWithoutQuorum, "committed-without-quorum", "commits through index {0} without waiting for the required majority", "", Explains},
 	{NoteCommittedOldTerm, "committed-old-term", "commits entry {0} from the earlier term {1} by counting replicas", "", Explains},
 
 	{NoteFreeText, "free-text", "{0}", "", Explains},
@@ -341,9 +358,9 @@ var NoteKinds = append([]NoteKind{
 
 	{NoteHeartbeatTo, "heartbeat-to", "is the leader of term {1} and sends a heartbeat to a single follower, {n0}", "§5.2", 0},
 	{NoteRejectedForTerm, "rejected-for-term", "keeps nextIndex at {1}, because {n0} rejected the request for its stale term, not for a log mismatch", "§5.3", NoEffect | Explains},
-	{NoteLostEntries, "lost-entries", "resets matchIndex for {n0}, which acknowledged index {1} but whose log now ends at {2}; Raft assumes that acknowledged entries are never lost", "", Explains},
-	{NoteLogDiverged, "log-diverged", "resets matchIndex for {n0}, which no longer has the entries it acknowledged through index {1}; Raft assumes that acknowledged entries are never lost", "", Explains},
-	{NoteAcceptedBeforeLoss, "accepted-before-loss", "reply ignored: {n0} has lost entries since the request was sent", "", NoEffect | Explains},
+	{NoteLostEntries, "lost-entries", "resets matchIndex for {n0} from {1}, because that node reports that its log ends at {2}; Raft assumes that acknowledged entries are never lost", "", Explains},
+	{NoteLogDiverged, "log-diverged", "resets matchIndex for {n0} from {1}, because that node rejects entries that were recorded as replicated; Raft assumes that acknowledged entries are never lost", "", Explains},
+	{NoteAcceptedBeforeLoss, "accepted-before-loss", "reply ignored: matchIndex for {n0} was reset after the request was sent", "", NoEffect | Explains},
 	{NoteConflictReplaced, "conflict-replaced", "replaces entry {0}, whose term {1} conflicts with the leader's term {2}, but keeps the entries that follow", "", Explains},
 	{NoteDeposed, "deposed", "is no longer the leader and responds to request {r0} without a result", "§8", Explains},
 
@@ -355,8 +372,8 @@ var NoteKinds = append([]NoteKind{
 	{NoteNothingToCompact, "nothing-to-compact", "has nothing new to snapshot: the last applied entry is {0}", "§7", NoEffect | Explains},
 	{NoteCompacted, "compacted", "takes a snapshot and discards its log through index {0} (entries remaining: {1})", "§7", 0},
 	{NoteCompactedRetaining, "compacted-retaining", "takes a snapshot through index {0} and retains the entries from index {1} on", "§7", 0},
-	{NoteRetainedEntriesSent, "retained-entries-sent", "sends entries instead of its snapshot, because {n0} needs entry {1}, which is retained behind the snapshot", "§7", Explains},
-	{NoteSnapshotNeeded, "snapshot-needed", "sends its snapshot through index {2}, because {n0} needs entry {1}, which has been compacted", "§7", Explains},
+	{NoteRetainedEntriesSent, "retained-entries-sent", "sends entries instead of its snapshot, because the next entry for {n0} is {1}, which is retained behind the snapshot", "§7", Explains},
+	{NoteSnapshotNeeded, "snapshot-needed", "sends its snapshot through index {2}, because the next entry for {n0} is {1}, which has been compacted", "§7", Explains},
 	{NoteSnapshotOld, "snapshot-old", "snapshot ignored: it ends at index {0}, and the log is already committed through {1}", "§7", NoEffect | Explains},
 	{NoteChunkOutOfOrder, "chunk-out-of-order", "receives a chunk at offset {0} out of order and requests offset {1}", "Figure 13", Explains},
 	{NoteChunkStored, "chunk-stored", "has received the snapshot through key {0} and waits for the next chunk", "Figure 13", 0},
@@ -366,8 +383,8 @@ var NoteKinds = append([]NoteKind{
 	{NoteChunkOld, "chunk-old", "reply ignored: {n0} already has the snapshot through key {1} or no longer needs it", "Figure 13", NoEffect | Explains},
 	{NoteChunkReceived, "chunk-received", "sends the next chunk, because {n0} has the snapshot through key {1}", "Figure 13", 0},
 
-	{NoteMembershipChanged, "membership-changed", "switches to the latest configuration in its log: {s0}", "§6", Explains},
-	{NoteJoint, "joint", "enters joint consensus and now needs majorities of both {s0} and {s1}", "§6", Explains},
+	{NoteMembershipChanged, "membership-changed", "switches to the configuration {s0}", "§6", Explains},
+	{NoteJoint, "joint", "enters joint consensus, in which Raft requires majorities of both {s0} and {s1}", "§6", Explains},
 	{NoteLastVoter, "last-voter", "cannot remove the last voter", "§6", NoEffect | Explains},
 	{NoteMembershipUnchanged, "membership-unchanged", "already has the configuration {s0} and appends an entry to confirm it", "§6", Explains},
 	{NoteDuplicateChange, "duplicate-change", "is already processing request {r0} and will respond when the change commits", "§6", NoEffect | Explains},
@@ -376,7 +393,7 @@ var NoteKinds = append([]NoteKind{
 	{NoteOneNodeAtATime, "one-node-at-a-time", "can add or remove only one node at a time without joint consensus", "diss. §4.1", NoEffect | Explains},
 	{NoteCatchUpStarted, "catch-up-started", "replicates the log through index {1} to {s0} before granting voting rights", "diss. §4.2.1", Explains},
 	{NoteCaughtUp, "caught-up", "promotes {s0} to voter after catch-up round {1}", "diss. §4.2.1", Explains},
-	{NoteCatchUpRound, "catch-up-round", "starts catch-up round {0}, through index {1}, because the last round was slow and the log has grown", "diss. §4.2.1", Explains},
+	{NoteCatchUpRound, "catch-up-round", "starts catch-up round {0}, through index {1}, because the log has grown during the last round", "diss. §4.2.1", Explains},
 	{NoteCatchUpFailed, "catch-up-failed", "aborts the membership change because {s0} did not catch up", "diss. §4.2.1", Explains},
 	{NoteRemoved, "removed", "learns that it has been removed from the cluster and stops participating", "§6", Explains},
 	{NoteJointCommitted, "joint-committed", "commits the joint configuration and moves on to the new configuration {s0}", "§6", Explains},
@@ -393,7 +410,7 @@ var NoteKinds = append([]NoteKind{
 	{NoteTransferTargetRemoved, "transfer-target-removed", "cancels the leadership transfer, because {n0} is no longer in the configuration", "diss. §3.10", Explains},
 	{NoteSnapshotNoLongerNeeded, "snapshot-no-longer-needed", "reply ignored: {n0} no longer needs the snapshot through index {1}", "Figure 13", NoEffect | Explains},
 
-	{NoteLearners, "learners", "switches to the latest configuration in its log: {s0} voting and {s1} non-voting", "diss. §4.2.1", Explains},
+	{NoteLearners, "learners", "switches to a configuration with {s0} voting and {s1} non-voting", "diss. §4.2.1", Explains},
 	{NoteLearnerDoesNotCampaign, "learner-does-not-campaign", "is a learner and does not start an election", "diss. §4.2.1", NoEffect | Explains},
 	{NoteLeaderDemoted, "leader-demoted", "steps down in term {0} after committing a configuration that makes it a learner", "diss. §4.2.2", Explains},
 	{NoteNotALearner, "not-a-learner", "cannot promote {n0}, which is not in the configuration", "diss. §4.2.1", NoEffect | Explains},
@@ -402,10 +419,10 @@ var NoteKinds = append([]NoteKind{
 
 	{NoteTransferNotLeader, "transfer-not-leader", "is not the leader and cannot transfer leadership", "diss. §3.10", NoEffect | Explains},
 	{NoteTransferStarted, "transfer-started", "starts transferring leadership to {n0}", "diss. §3.10", Explains},
-	{NoteTargetBehind, "target-behind", "first brings {n0} up to date, because that node's log matches only through index {1} and the leader's log ends at index {2}", "diss. §3.10", Explains},
+	{NoteTargetBehind, "target-behind", "first brings {n0} up to date, because that node's log is known to match only through index {1} and the leader's log ends at index {2}", "diss. §3.10", Explains},
 	{NoteTimeoutNow, "timeout-now", "tells {n0} to start an election immediately", "diss. §3.10", 0},
 	{NoteTransferSuperseded, "transfer-superseded", "cancels the leadership transfer to {n0}", "diss. §3.10", Explains},
-	{NoteTransferAborted, "transfer-aborted", "aborts the leadership transfer because {n0} was not elected in time, and accepts commands again", "diss. §3.10", Explains},
+	{NoteTransferAborted, "transfer-aborted", "aborts the leadership transfer to {n0}, because it is still the leader when its election timer expires", "diss. §3.10", Explains},
 	{NoteTimeoutNowOld, "timeout-now-old", "TimeoutNow from term {0} ignored: the current term is {1}", "§5.1", NoEffect | Explains},
 	{NoteTransferring, "transferring", "is transferring leadership to {n0} and tells the client to retry", "diss. §3.10", Explains},
 
@@ -435,7 +452,7 @@ var NoteKinds = append([]NoteKind{
 	{NoteMembershipNotLeader, "membership-not-leader", "is not the leader and rejects the membership request", "", Explains},
 	{NoteMembershipIgnored, "membership-ignored", "ignores the request from {n0}, because another change is in progress or no change is needed", "", NoEffect | Explains},
 	{NoteMembershipGranted, "membership-granted", "learns that {n0} has completed the membership change", "", NoEffect | Explains},
-	{NoteMembershipRejected, "membership-rejected", "learns that {n0} has rejected its request to join", "", Explains},
+	{NoteMembershipRejected, "membership-rejected", "learns that {n0} has rejected its membership request", "", Explains},
 	{NoteStops, "stops", "shuts down and no longer participates in the cluster", "", Explains},
 	{NoteTimeoutNowMismatch, "timeout-now-mismatch", "ignores TimeoutNow, because the leader expects its log to end at {0}/t{1} but it ends at {2}/t{3}", "", NoEffect | Explains},
 	{NoteTargetReplied, "target-replied", "learns that {n0} is starting an election", "", NoEffect | Explains},
@@ -452,7 +469,7 @@ var NoteKinds = append([]NoteKind{
 	{NoteSessionExpired, "session-expired", "expires the session of {n0}, which was the least recently used, because the session limit is {1}", "diss. §6.3", Explains},
 	{NoteReadIndexResent, "read-index-resent", "requests the read index from {n0} again, because it has received no reply", "§5.1", Explains},
 	{NoteReadIndexDuplicate, "read-index-duplicate", "is already confirming request {r0} for {n1}", "diss. §6.4", NoEffect | Explains},
-	{NoteReadExpired, "read-expired", "gives up on request {r0} and tells the client to retry, because no leader has contacted it for an election timeout", "diss. §6.4", Explains},
+	{NoteReadExpired, "read-expired", "gives up on request {r0} and tells the client to retry, because its election timer expired first", "diss. §6.4", Explains},
 	{NoteLeaseBound, "lease-bound", "limits its leases to {0} ms, based on the shortest election timeout in the cluster", "diss. §6.4.1", Explains},
 	{NoteAlreadyAcknowledged, "already-acknowledged", "does not apply request {r0}, because the client has acknowledged it and its cached response is gone", "diss. §6.3", Explains},
 	{NoteNoSession, "no-session", "does not apply request {r0}, because without a session it cannot detect a duplicate", "diss. §6.3", Explains},
@@ -474,13 +491,16 @@ func (c NoteCode) Kind() *NoteKind { return noteKinds[c] }
 // String returns the note's text, followed by the section of the paper that it cites.
 func (n Note) String() string { return n.format("") }
 
-// FormerString is like [Note.String], but uses the wording of earlier releases. Use it only to
-// match text that old scenario files quote.
-func (n Note) FormerString() string {
-	if template, reworded := alias.FormerNoteTexts[n.Code.Kind().Name]; reworded {
-		return n.expandPlaceholders(template)
+// Wordings returns the result of [Note.String], followed by the note's text in each earlier release
+// that worded it differently. Use it only to match text that scenario files quote.
+func (n Note) Wordings() []string {
+	texts := []string{n.String()}
+	for _, release := range alias.FormerNoteTexts {
+		if template, reworded := release[n.Code.Kind().Name]; reworded {
+			texts = append(texts, n.expandPlaceholders(template))
+		}
 	}
-	return n.String()
+	return texts
 }
 
 // FormatNotes yields each note of one step together with its display text. If the step violates a

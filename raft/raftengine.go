@@ -135,14 +135,15 @@ func (n *Node) raftengineRetryAppend(m *Message) (handled bool) {
 	if !n.Rules.RetriesFromLastLog {
 		return false
 	}
-	p := &n.Progress[m.From]
-	p.NextIndex = max(1, min(m.LastLogIndex+1, m.PrevLogIndex))
+	next := max(1, min(m.LastLogIndex+1, m.PrevLogIndex))
 	if !n.Rules.OptimisticNextIndex {
-		n.probeFollower(m.From, 1)
+		n.probeFollower(m.From, next, 1)
 		return true
 	}
-	n.recordNote(NoteEntryRetried, uint64(m.From), uint64(p.NextIndex), uint64(p.NextIndex+1))
-	n.sendEntries(m.From, p.NextIndex, 1)
+	p := &n.Progress[m.From]
+	p.NextIndex = next
+	n.recordNote(NoteEntryRetried, uint64(m.From), uint64(next), uint64(next+1))
+	n.sendEntries(m.From, next, 1)
 	p.NextIndex++
 	return true
 }
@@ -395,12 +396,13 @@ func (n *Node) handleChangeServers(m *Message) {
 
 // handleChangeServersReply shuts the node down if its request to join was rejected.
 func (n *Node) handleChangeServersReply(m *Message) {
-	if m.OK || m.Done {
+	if m.OK {
 		n.recordNote(NoteMembershipGranted, uint64(m.From))
 		return
 	}
-	n.recordNote(NoteMembershipRejected, uint64(m.From))
-	n.shutDown()
+	if n.recordNote(NoteMembershipRejected, uint64(m.From)); !m.Done {
+		n.shutDown()
+	}
 }
 
 // replicationTargets returns the nodes that a leader broadcasts AppendEntries to. While a node's

@@ -28,7 +28,7 @@ func (n *Node) broadcastAppend(at Index, to NodeSet) {
 			n.sendEntries(id, max(p.NextIndex, s.Sent+1), n.Rules.MaxEntries)
 		case p.NextIndex == at:
 			n.sendEntries(id, at, n.Rules.MaxEntries)
-		default:
+		case p.NextIndex < at:
 			n.recordNote(NoteEntryQueued, uint64(at), uint64(id))
 		}
 	}
@@ -186,21 +186,22 @@ func (n *Node) handleAppendRejected(m *Message) {
 	switch {
 	case !lost && (m.Round < s.Round || m.PrevLogIndex <= p.MatchIndex || s.Probing && m.PrevLogIndex != p.NextIndex-1):
 		n.recordNote(NoteRejectionStale, uint64(m.From), uint64(p.NextIndex))
-		return
 	case n.Rules.FastBackup: // Skip a whole term at once, as described at the end of §5.3.
-		p.NextIndex = max(p.MatchIndex+1, min(n.fastBackupIndex(m), m.PrevLogIndex))
+		n.probeFollower(m.From, max(p.MatchIndex+1, min(n.fastBackupIndex(m), m.PrevLogIndex)), n.Rules.MaxEntries)
 	default:
-		p.NextIndex = max(p.MatchIndex+1, min(p.NextIndex-1, m.PrevLogIndex))
+		n.probeFollower(m.From, max(p.MatchIndex+1, min(p.NextIndex-1, m.PrevLogIndex)), n.Rules.MaxEntries)
 	}
-	n.probeFollower(m.From, n.Rules.MaxEntries)
 }
 
-// probeFollower retries AppendEntries at the follower's lowered nextIndex, with up to limit
-// entries.
-func (n *Node) probeFollower(to NodeID, limit int) {
-	next := n.Progress[to].NextIndex
-	n.Replication[to].Probing = true
-	n.recordNote(NoteNextIndexLowered, uint64(to), uint64(next))
+// probeFollower sets the follower's nextIndex to next and retries AppendEntries from there, with up
+// to limit entries.
+func (n *Node) probeFollower(to NodeID, next Index, limit int) {
+	if next < n.Progress[to].NextIndex {
+		n.recordNote(NoteNextIndexLowered, uint64(to), uint64(next))
+	} else {
+		n.recordNote(NoteAppendRetried, uint64(to), uint64(next))
+	}
+	n.Progress[to].NextIndex, n.Replication[to].Probing = next, true
 	n.sendEntries(to, next, limit)
 }
 
@@ -249,10 +250,11 @@ func (n *Node) advanceCommit() {
 	if majority = min(majority, n.Log.LastIndex()); majority > n.CommitIndex {
 		// "Raft never commits log entries from previous terms by counting replicas" (§5.4.2). They
 		// are committed indirectly, along with an entry from the current term.
+		replicated := majority <= n.Configuration.QuorumIndex(&reached) // A rule can make the leader settle for fewer replicas.
 		if t, _ := n.Log.Term(majority); t == n.CurrentTerm || !n.Rules.CommitsOwnTermOnly {
 			n.CommitIndex = majority
-			n.noteCommitted(t)
-		} else {
+			n.noteCommitted(t, replicated)
+		} else if replicated {
 			n.recordNote(NoteCommitOldTerm, uint64(majority), uint64(t), uint64(n.CurrentTerm))
 		}
 	}
@@ -261,11 +263,11 @@ func (n *Node) advanceCommit() {
 }
 
 // noteCommitted adds a note that explains why the entry at commitIndex, which has term t, was
-// committed.
-func (n *Node) noteCommitted(t Term) {
+// committed. replicated is true if a quorum has acknowledged the entry.
+func (n *Node) noteCommitted(t Term, replicated bool) {
 	at := uint64(n.CommitIndex)
 	switch {
-	case !n.Rules.CommitNeedsMajority:
+	case !replicated:
 		n.recordNote(NoteCommittedWithoutQuorum, at)
 	case t != n.CurrentTerm:
 		n.recordNote(NoteCommittedOldTerm, at, uint64(t))

@@ -78,8 +78,8 @@ func TestTurningOffARuleChangesBehavior(t *testing.T) {
 		{"checksPrevLog", func(r Rules) *Node { return after(newNode(r, 3, 1), entriesOf(3, 1, 2, 3)) }, log, "[1]", "[1 3]", NoteStored},
 		{"truncatesConflicts", func(r Rules) *Node { return after(newNode(r, 3, 1, 1, 1), entriesOf(3, 1, 1, 3, 3, 3)) }, log, "[1 3 3 3]", "[1 1 1 3]", NoteConflictIgnored},
 		{"truncatesTail", func(r Rules) *Node { return after(newNode(r, 3, 1, 1, 1, 1), entriesOf(3, 1, 1, 3, 3)) }, log, "[1 3 3]", "[1 3 3 1]", NoteConflictReplaced},
-		{"truncatesTail", func(r Rules) *Node { return after(newNode(r, 3, 1, 1, 1, 1), entriesOf(3, 0, 0, 1, 3, 3)) },
-			func(n *Node) string { return fmt.Sprint(n.Output().Notes[1]) }, "appends new entries (2), so its log now ends at 3, §5.3", "appends new entries (2), so its log now ends at 4, §5.3", NoteConflictReplaced},
+		{"truncatesTail", func(r Rules) *Node { return after(newNode(r, 3, 1, 1), entriesOf(3, 0, 0, 1, 3, 3)) },
+			func(n *Node) string { return fmt.Sprint(n.Output().Notes[1]) }, "appends new entries (2), so its log now ends at 3, §5.3", "appends new entries (1), so its log now ends at 3, §5.3", NoteConflictReplaced},
 		{"keepsMatchingEntries", func(r Rules) *Node { return after(newNode(r, 1, 1, 1, 1), entriesOf(1, 0, 0, 1)) }, log, "[1 1 1]", "[1]", NoteLogTruncated},
 		{"keepsMatchingEntries", func(r Rules) *Node { return after(newNode(r, 1, 1), entriesOf(1, 1, 1, 1)) },
 			func(n *Node) string { return fmt.Sprint(log(n), " ", hasNote(n, NoteLogTruncated)) }, "[1 1] false", "[1 1] false", 0}, // There is nothing to truncate.

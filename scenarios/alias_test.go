@@ -291,15 +291,17 @@ func TestFormerNoteWordingIsAccepted(t *testing.T) {
 
 // A former text that is listed under an outdated name would never match.
 func TestFormerNoteTextsUseCurrentNames(t *testing.T) {
-	for name, text := range alias.FormerNoteTexts {
-		i := slices.IndexFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return k.Name == name })
-		if i < 0 {
-			t.Errorf("there is no note named %q; update its row in alias.FormerNoteTexts", name)
-			continue
-		}
-		former := raft.NoteKind{Text: text}
-		if got, want := former.NumArgs(), raft.NoteKinds[i].NumArgs(); got != want {
-			t.Errorf("the former text of %s has %d arguments, want %d", name, got, want)
+	for _, release := range alias.FormerNoteTexts {
+		for name, text := range release {
+			i := slices.IndexFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return k.Name == name })
+			if i < 0 {
+				t.Errorf("there is no note named %q; update its row in alias.FormerNoteTexts", name)
+				continue
+			}
+			former := raft.NoteKind{Text: text}
+			if got, want := former.NumArgs(), raft.NoteKinds[i].NumArgs(); got != want {
+				t.Errorf("the former text of %s has %d arguments, want %d", name, got, want)
+			}
 		}
 	}
 }

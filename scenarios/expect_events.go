@@ -59,7 +59,7 @@ func (s *scenarioReader) parseNote(v yamlValue, node raft.NodeID, add addExpecta
 	text := s.parseLine(v)
 	subject := map[bool]string{true: "a node", false: node.String()}[node == raft.None]
 	matches := func(n raft.Note) bool {
-		return containsPhrase(n.String(), text) || containsPhrase(n.FormerString(), text)
+		return slices.ContainsFunc(n.Wordings(), func(wording string) bool { return containsPhrase(wording, text) })
 	}
 	quoted := "“" + text + "”"
 	if i := slices.IndexFunc(raft.NoteKinds, func(k raft.NoteKind) bool { return k.Name == alias.Notes.Resolve(text) }); i >= 0 {

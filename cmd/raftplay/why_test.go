@@ -16,7 +16,7 @@ func TestWhyPrintsReasonAndCausalChain(t *testing.T) {
 		{"vote N-2", "Because N-1 asked first in term 1, and its log is at least as up to date as N-2’s: both are empty (§5.4.1).", "N-2 votes for N-1 in term 1."},
 		{"role N-1", "Because N-1 and N-2 (2 of 3) voted for it in term 1 (§5.2).", "N-1 has 2 of 3 votes, a majority"},
 		{"term N-3", "Because N-1 is in term 1, and a node adopts any higher term that it sees (§5.1).", "N-3 votes for N-1 in term 1."},
-		{"5", "Because its election timeout elapsed without a message from a leader, so it assumes that there is none (§5.2).", "N-1’s election timer expires"},
+		{"5", "Because its election timer expired before a message from a leader reset it, so it assumes that there is no leader (§5.2).", "N-1’s election timer expires"},
 	} {
 		out, stderr, status := raftplay(lesson+"      - heartbeat: N-1\n      - drain\n", append([]string{"why", "-"}, strings.Fields(c.target)...)...)
 		lines := strings.Split(strings.TrimSpace(out), "\n")

@@ -1,9 +1,10 @@
 package alias
 
-// FormerNoteTexts maps the current name of each reworded note to its text in earlier releases,
-// including the citation. The placeholders are those of raft.NoteKind. Scenario files quote parts
-// of these texts in "notes" expectations. The texts are only matched and are never displayed.
-var FormerNoteTexts = map[string]string{
+// FormerNoteTexts has one map for each release that reworded notes, oldest first. A map leads from
+// the current name of a note to its text before that release, including the citation. The
+// placeholders are those of raft.NoteKind. Scenario files quote parts of these texts in "notes"
+// expectations. The texts are only matched and are never displayed.
+var FormerNoteTexts = []map[string]string{{
 	"crashed":                             "crashes: what is not on disk is lost, and what it has not sent, Figure 2",
 	"restarted":                           "restarts as a follower from its disk: term {0}, last entry {1}, Figure 2",
 	"wiped":                               "its disk is emptied: term, vote and log are gone",
@@ -188,4 +189,23 @@ var FormerNoteTexts = map[string]string{
 	"deviation-voteComparesCommitIndex":   "votesByCommit is on: Raft would have compared the candidate's log with its own last entry, reference documents, D1",
 	"deviation-keepsOldVote":              "keepsOldVote is on: Raft would have kept one vote for each term, a candidate's for itself, reference documents, D2",
 	"deviation-truncatesBeforeRejecting":  "cutsBeforeRejecting is on: Raft would have deleted nothing, reference documents, D3",
-}
+}, {
+	"append-to-leader":         "ignored: {n0} also claims to be the leader of term {1}, §5.2",
+	"heartbeat-received":       "receives a heartbeat from {n0}; their logs match through index {1}, §5.2",
+	"matched":                  "learns that {n0} has replicated the log through index {1}, §5.3",
+	"already-matched":          "already knows that {n0} has replicated the log through index {1}, §5.3",
+	"committed":                "commits entry {0}, which is from the current term and stored on a majority, §5.4.2",
+	"commit-old-term":          "cannot commit entry {0} yet: it is stored on a majority, but it is from term {1}, not {2}, §5.4.2",
+	"elected-without-quorum":   "becomes leader of term {0} without a majority",
+	"committed-without-quorum": "commits through index {0} without waiting for a majority",
+	"lost-entries":             "resets matchIndex for {n0}, which acknowledged index {1} but whose log now ends at {2}; Raft assumes that acknowledged entries are never lost",
+	"log-diverged":             "resets matchIndex for {n0}, which no longer has the entries it acknowledged through index {1}; Raft assumes that acknowledged entries are never lost",
+	"accepted-before-loss":     "reply ignored: {n0} has lost entries since the request was sent",
+	"snapshot-needed":          "sends its snapshot through index {2}, because {n0} needs entry {1}, which has been compacted, §7",
+	"membership-changed":       "switches to the latest configuration in its log: {s0}, §6",
+	"joint":                    "enters joint consensus and now needs majorities of both {s0} and {s1}, §6",
+	"catch-up-round":           "starts catch-up round {0}, through index {1}, because the last round was slow and the log has grown, diss. §4.2.1",
+	"target-behind":            "first brings {n0} up to date, because that node's log matches only through index {1} and the leader's log ends at index {2}, diss. §3.10",
+	"transfer-aborted":         "aborts the leadership transfer because {n0} was not elected in time, and accepts commands again, diss. §3.10",
+	"membership-rejected":      "learns that {n0} has rejected its request to join",
+}}

@@ -12,7 +12,7 @@ crossBrowserTest(
     await app.button('Start').click()
     await app.waitForText('N-3 times out first, so it starts an election.')
     await app.button(/^Why /).click()
-    await app.waitForText('Because its election timeout elapsed without a message from a leader')
+    await app.waitForText('Because its election timer expired before a message from a leader reset it')
     await app.button('Continue').click()
     await app.waitForText('There are five nodes. How many votes does N-3 need to win?')
     await app.page.getByRole('button', { name: 'Three', exact: true }).click()

@@ -121,7 +121,7 @@ test('notes are formatted with their arguments and citation', () => {
     formatNote(['vote-granted', 3, 1, 2, 1]),
     "vote granted: the candidate's log ends at 3/t1, the voter's at 2/t1, §5.4.1",
   )
-  assert.equal(formatNote(['matched', 2, 5]), 'learns that N-2 has replicated the log through index 5, §5.3')
+  assert.equal(formatNote(['matched', 2, 5]), 'records that N-2 has replicated the log through index 5, §5.3')
   assert.equal(formatNote(['free-text', 'leads {0} <b> $& {n0}']), 'leads {0} <b> $& {n0}')
   assert.equal(formatNote(['edited']), 'is edited manually, outside the protocol')
   assert.equal(formatNote(['not-yet-known', 1, 3]), 'not yet known')

@@ -14,6 +14,7 @@
  * @property {Message} [m]  the message that the node handled
  * @property {string} at  the name of the node at which the event happened
  * @property {string} from  the name of the message's sender
+ * @property {import('./types.js').Note} note  the note that supplies the caption
  * @property {any[]} args  the values that the node recorded with its decision, such as a term or a log index
  *
  * @typedef {0|1|2} Weight  A caption's importance: 2 marks a key event, 1 an ordinary event, and 0 a routine event
@@ -21,7 +22,16 @@
  */
 import { formatEntry } from './entries.js'
 import { describeEvent } from './event-text.js'
-import { replicationTallies, tallyQuorums } from './majorities.js'
+import {
+  commitTallies,
+  electionTallies,
+  hasEntry,
+  isSoleVoter,
+  listSupporters,
+  listVoters,
+  replicationTallies,
+  tallyQuorums,
+} from './majorities.js'
 import { formatList, nodeName } from './names.js'
 import { changedValue } from './state.js'
 
@@ -35,6 +45,9 @@ const formatVotedFor = ({ e, args: [voted] }) => (voted === e.at ? 'itself' : no
  * In a template, {at} is the node's name, {from} is the sender's name, and the other placeholders are the note's
  * arguments (see formatNoteTemplate). Captions of rejected votes must give their reason after "because", since the
  * "Why?" summary quotes that clause.
+ *
+ * A string template may only restate its note. A caption that says more must be a function that computes it from the
+ * state, and it needs a claim in tests/claims.
  * @type {Record<string, [Weight, (string|((t: CaptionContext) => string))?]>}
  */
 export const CAPTION_TEMPLATES = {
@@ -42,11 +55,15 @@ export const CAPTION_TEMPLATES = {
   'elected-without-quorum': [2],
   'forced-step-down': [2],
   'quorum-lost': [2, '{at} steps down because it has heard from only {0} of {1} voters, not a majority.'],
+  'joint-quorum-lost': [
+    2,
+    '{at} steps down because it has heard from only {0} of {1} old voters and {2} of {3} new voters.',
+  ],
   'leader-removed': [2, '{at} steps down because it has committed a configuration that excludes it.'],
   'leader-demoted': [2, '{at} steps down because it has committed a configuration that makes it a learner.'],
   'configuration-forced': [
     2,
-    'Outside the protocol, {at} is forced into a configuration of {s0}. No majority has agreed to this.',
+    'Outside the protocol, {at} is forced into a configuration of {s0} without the consent of a majority.',
   ],
   'joint-committed': [2, 'The joint configuration is committed, so {at} moves on to the new one: {s0}.'],
   'pre-vote-won': [2, '{at} wins the pre-vote. It becomes a candidate and requests votes for term {0}.'],
@@ -66,12 +83,9 @@ export const CAPTION_TEMPLATES = {
   'committed-without-quorum': [2],
   'committed-old-term': [
     2,
-    '{at} commits entry {0} because a majority has stored it, even though it is from the earlier term {1}.',
+    '{at} commits entry {0} by counting replicas, even though it is from the earlier term {1}.',
   ],
-  'commit-old-term': [
-    2,
-    'A majority has stored entry {0}, but {at} cannot commit it yet because it is from term {1}, not term {2}.',
-  ],
+  'commit-old-term': [2, describeOldTermEntry],
 
   'vote-granted': [1, t => `${t.at} votes for ${t.from} in term ${t.m?.t}${describeLogComparison(t, true)}.`],
   'vote-log-behind': [2, t => `${t.at} does not vote for ${t.from}${describeLogComparison(t, false)}.`],
@@ -102,20 +116,21 @@ export const CAPTION_TEMPLATES = {
   'pre-vote-lease-guard': [2, '{at} would not vote for {from} because a leader may still hold a lease.'],
   'vote-counted': [1, describeVoteReply],
   'joint-votes': [1, describeVoteReply],
+  'votes-miscounted': [1],
   'vote-late': [0, '{at} ignores {from}’s reply because its election is already over.'],
 
   'caught-up': [2, '{at} has brought {s0} up to date and now proposes the new configuration.'],
   'catch-up-failed': [2, '{at} could not bring {s0} up to date, so it abandons the membership change.'],
   'catch-up-started': [2, '{at} replicates its log through entry {1} to {s0}, which cannot vote until caught up.'],
   'catch-up-round': [1, 'The log has grown, so {at} starts catch-up round {0}, which runs through entry {1}.'],
-  'membership-unchanged': [1, 'The cluster already consists of {s0}, so {at} appends an entry that confirms this.'],
-  'lost-entries': [
-    2,
-    '{n0} has lost entries that it acknowledged, which Raft forbids. {at} discards those acknowledgments.',
+  'membership-unchanged': [
+    1,
+    '{at}’s configuration already consists of {s0}, so it appends an entry that confirms this.',
   ],
+  'lost-entries': [2, '{n0}’s log is shorter than {at} had recorded, so {at} discards that node’s acknowledgments.'],
   'log-diverged': [
     2,
-    '{n0}’s log differs from what it acknowledged, which Raft forbids. {at} discards those acknowledgments.',
+    '{n0} rejects entries that {at} had recorded as stored, so {at} discards that node’s acknowledgments.',
   ],
   'log-truncated': [
     2,
@@ -137,15 +152,15 @@ export const CAPTION_TEMPLATES = {
   'chunk-stored': [1, '{at} stores a chunk of {from}’s snapshot and waits for the rest.'],
   'chunk-out-of-order': [1, '{at} receives a snapshot chunk out of order and asks for the one that it needs next.'],
   'chunk-received': [1, '{n0} has acknowledged a snapshot chunk, so {at} sends the next one.'],
-  'snapshot-needed': [1, '{n0} needs entry {1}, which {at} has already compacted, so {at} sends its snapshot instead.'],
+  'snapshot-needed': [1, '{at} has compacted entry {1}, the next one for {n0}, so it sends its snapshot instead.'],
 
-  'transfer-aborted': [2, '{n0} was not elected in time, so {at} aborts the transfer and remains leader.'],
+  'transfer-aborted': [2, '{at} is still the leader when its timer expires, so it aborts the transfer to {n0}.'],
   'timeout-now': [2, '{at} transfers leadership by telling {n0} to start an election immediately.'],
   'target-behind': [1, '{at} brings {n0}’s log up to date before transferring leadership to it.'],
   'timeout-now-old': [0, '{at} ignores a stale TimeoutNow from term {0} because it is already in term {1}.'],
 
   'read-confirmed': [2, 'A majority has confirmed that {at} is still the leader, so it serves the read.'],
-  'read-lease': [1, '{at} holds a lease until {2} ms, so it serves the read without contacting the other nodes.'],
+  'read-lease': [1, '{at} holds a lease until {2} ms, so it serves the read without another round of heartbeats.'],
   'read-follower': [2, '{at} has applied its log up to the leader’s read index, so it serves the read itself.'],
   'read-unconfirmed': [2, '{at} serves the read without confirming that it is still the leader.'],
   'read-deferred': [1, '{at} defers the read until it has committed an entry from its current term, {1}.'],
@@ -157,10 +172,7 @@ export const CAPTION_TEMPLATES = {
   'read-index-sent': [1, '{at} tells {n0} that it can serve the read once it has applied entry {1}.'],
   'read-index': [1, '{at} can serve the read once it has applied entry {1}.'],
 
-  'duplicate-request': [
-    2,
-    '{at} recognizes a duplicate request and returns the saved response without reapplying the command.',
-  ],
+  'duplicate-request': [2, '{at} recognizes a duplicate request and does not apply its command again.'],
   'no-session': [2, '{at} rejects the request because, without the client’s session, it cannot detect duplicates.'],
   'already-acknowledged': [
     2,
@@ -168,7 +180,7 @@ export const CAPTION_TEMPLATES = {
   ],
   'read-index-resent': [1, '{at} has received no read index, so it asks {n0} again.'],
   'read-index-duplicate': [1],
-  'read-expired': [2, '{at} cannot reach a leader, so it gives up on the read and tells the client to retry.'],
+  'read-expired': [2, '{at}’s election timer expires first, so it gives up on the read and tells the client to retry.'],
   'lease-bound': [2, '{at} now limits its leases to {0} ms, based on the shortest election timeout in the cluster.'],
   'session-expired': [1, '{at} expires {n0}’s session, which is the least recently used.'],
   registered: [1],
@@ -178,21 +190,24 @@ export const CAPTION_TEMPLATES = {
   'commit-learned': [1, describeFollowerAppend],
   'already-stored': [1, describeFollowerAppend],
   'heartbeat-received': [0, describeFollowerAppend],
-  joint: [2, '{at} enters joint consensus. Decisions now need a majority of both the old and the new voters.'],
+  'heartbeat-unchecked': [1],
+  joint: [2, '{at} enters joint consensus. Raft now requires a majority of both the old and the new voters.'],
   learners: [2, '{at} switches to a new configuration, with {s0} voting and {s1} receiving the log without a vote.'],
   'membership-changed': [2, '{at} switches to a new configuration, which consists of {s0}.'],
   appended: [1, describeLeaderAppend],
   'prev-missing': [1, '{at} rejects {from}’s AppendEntries because it is missing the preceding entry, {0}.'],
   'prev-conflict': [1, '{at} rejects {from}’s AppendEntries because its entry {0} is from term {1}, not term {2}.'],
   'append-stale-term': [1, '{at} rejects {from}’s stale request from term {0} because it is already in term {1}.'],
-  'append-to-leader': [1, '{at} ignores {from}’s request because {at} is also a leader of term {1}.'],
+  'append-to-leader': [1, '{at} ignores {from}’s request because {at} is a leader itself.'],
   matched: [1, describeAcknowledgment],
   'already-matched': [0, '{at} receives an acknowledgment from {n0} that covers no new entries.'],
-  'next-index-lowered': [1, '{n0}’s log does not match yet, so {at} lowers nextIndex and retries from entry {1}.'],
+  'next-index-lowered': [1, '{n0} has rejected the entries, so {at} lowers nextIndex and retries from entry {1}.'],
+  'append-retried': [1, '{n0} has rejected the entries, so {at} retries from entry {1}.'],
   'reply-late': [0, '{at} ignores {from}’s reply because it is no longer the leader.'],
   heartbeat: [0, '{at} sends heartbeats to show that it is still the leader of term {0}.'],
   'heartbeat-to': [0, '{at} sends {n0} a heartbeat to show that it is still the leader of term {1}.'],
   'quorum-held': [0, '{at} has heard from {0} of {1} voters, a majority, so it remains leader.'],
+  'joint-quorum-held': [0],
 
   redirected: [1, '{at} is not the leader, so it redirects the client to {n0}.'],
   'no-leader': [1, '{at} does not know of a leader, so it tells the client to retry later.'],
@@ -207,8 +222,9 @@ export const CAPTION_TEMPLATES = {
   crashed: [2, '{at} crashes. Only the state on its disk survives.'],
   restarted: [2, '{at} reloads its state from disk and restarts as a follower in term {0}.'],
   wiped: [2, '{at}’s disk is wiped, which erases its term, its vote and its log.'],
+  'flushed-out-of-order': [1, 'One of {at}’s writes is flushed out of order, so a crash can still lose it.'],
   flushed: [0, 'One of {at}’s writes is now durable, so any messages waiting on it can be sent.'],
-  'membership-rejected': [1, '{n0} rejects {at}’s request to join the cluster.'],
+  'membership-rejected': [1, '{n0} rejects {at}’s membership request.'],
   'free-text': [1, '{at}: {0}'],
   'not-a-voter': [1],
   'learner-does-not-campaign': [1, '{at} is a learner, so it does not start an election.'],
@@ -269,18 +285,31 @@ const formatEntryRange = (from, to) =>
 const quoteCommand = entry => (entry?.[2] ? `“${formatEntry(entry)}”` : '')
 
 /**
+ * @param {Journal} journal
+ * @param {Event} e  an event that handles a vote request or a pre-vote request
+ * @returns {boolean} whether the request describes the end of the candidate's log correctly. It does not if the
+ *   candidate's log has changed since, or if a rule makes the candidate send a different term.
+ */
+export function reportsOwnLog(journal, e) {
+  const { f, li = 0, lt = 0 } = journal.message(e.m ?? 0).message
+  const { log } = journal.at(e.n).nodes[f]
+  return log.lastIndex === li && log.lastTerm === lt
+}
+
+/**
  * Returns a clause that compares the voter's log with the candidate's (§5.4.1), or '' if both are empty or the voter
  * did not compare them.
  * @param {CaptionContext} context
  * @param {boolean} granted  whether the voter granted the vote
  * @returns {string} a clause such as " because its own log is longer"
  */
-function describeLogComparison({ e, from, args: [index, term, ownIndex, ownTerm] }, granted) {
+function describeLogComparison({ e, journal, from, args: [index, term, ownIndex, ownTerm] }, granted) {
   if (comparesCommitIndex(e) || !(index || ownIndex)) return ''
-  if (term === ownTerm && index === ownIndex) return ' because their logs are equally up to date'
+  const source = reportsOwnLog(journal, e) ? '' : ', according to the request,'
+  if (term === ownTerm && index === ownIndex) return ` because${source} their logs are equally up to date`
   const behind = term === ownTerm ? index < ownIndex : term < ownTerm
   const comparison = term === ownTerm ? 'is longer' : 'ends in a later term'
-  return `${behind === granted ? ', even though' : ' because'} ${behind ? 'its own' : `${from}’s`} log ${comparison}`
+  return `${behind === granted ? ', even though' : ' because'}${source} ${behind ? 'its own' : `${from}’s`} log ${comparison}`
 }
 
 /**
@@ -293,18 +322,31 @@ function describeVoteReply({ e, journal, m, at, from }) {
   const tallies = tallyQuorums(node, node.granted)
   const vote = m?.y === 'pvr' ? 'pre-vote' : 'vote'
   if (!m?.ok) return `${at} does not get ${from}’s ${vote} and still has ${formatTallies(tallies)}.`
+  if (!listVoters(tallies).includes(m.f))
+    return `${at} does not count ${from}’s ${vote} because ${from} is not a voter in its configuration.`
   if (changedValue(e, 'granted') === undefined)
     return `${at} has already counted ${from}’s ${vote} and still has ${formatTallies(tallies)}.`
   return `${at} receives ${from}’s ${vote} and now has ${formatTallies(tallies)}${formatShortfall(tallies)}`
 }
 
 /** Returns the caption for a candidate that wins its election. @param {CaptionContext} context @returns {string} */
-function describeElectionWon({ e, at, args: [term] }) {
-  const [votes, voters, newVotes, newVoters] = findNoteArgs(e, 'joint-votes') ?? findNoteArgs(e, 'vote-counted') ?? []
-  if (!voters) return `${at}’s own vote is a majority, so it becomes leader of term ${term}.`
-  return newVoters
-    ? `${at} has both majorities, ${votes} of ${voters} old voters and ${newVotes} of ${newVoters} new voters, and becomes leader of term ${term}.`
-    : `${at} has ${votes} of ${voters} votes, a majority, and becomes leader of term ${term}.`
+function describeElectionWon({ e, journal, at, args: [term] }) {
+  const tallies = electionTallies(journal, e.n)
+  if (isSoleVoter(tallies, e.at ?? 0)) return `${at}’s own vote is a majority, so it becomes leader of term ${term}.`
+  return tallies.length > 1
+    ? `${at} has both majorities, ${formatTallies(tallies)}, and becomes leader of term ${term}.`
+    : `${at} has ${formatTallies(tallies)} votes, a majority, and becomes leader of term ${term}.`
+}
+
+/**
+ * @param {CaptionContext} context
+ * @param {number} term  the term of the entry that the note is about
+ * @returns {{tallies: QuorumTally[], accurate: boolean}} the leader's count of the entry's replicas, and whether all
+ *   the nodes that it counted really have the entry
+ */
+function countReplicas({ e, journal, note, args: [index] }, term) {
+  const tallies = commitTallies(journal, e, note)
+  return { tallies, accurate: listSupporters(tallies).every(id => hasEntry(journal.at(e.n).nodes[id], index, term)) }
 }
 
 /**
@@ -312,28 +354,34 @@ function describeElectionWon({ e, at, args: [term] }) {
  * @param {CaptionContext} context
  * @returns {string}
  */
-function describeCommit({ e, journal, at, args: [index] }) {
+function describeCommit(context) {
+  const { e, journal, at } = context
+  const [index] = context.args
   const before = journal.at(e.n - 1).nodes[e.at ?? 0].commit
-  const { nodes } = journal.at(e.n)
-  const leader = nodes[e.at ?? 0]
-  const quorums = replicationTallies(leader, index)
+  const leader = journal.at(e.n).nodes[e.at ?? 0]
+  const { tallies, accurate } = countReplicas(context, leader.term)
   const command = quoteCommand(leader.log.at(index))
   const several = before + 1 < index
   const mainClause = `${at} commits ${formatEntryRange(before + 1, index)}${command && !several ? ` (${command})` : ''}`
-  if (quorums.some(({ count, needed }) => count < needed)) return `${mainClause}.`
-  if (quorums.every(({ needed }) => needed === 1)) return `${mainClause} because it forms a majority on its own.`
-  /**
-   * Reports whether a node really has the entry. With a safety rule off, a leader can count a node that lost the
-   * entry or never had it.
-   * @param {number} id
-   */
-  const hasEntry = id => nodes[id].log.snapshotIndex >= index || nodes[id].log.term(index) === leader.log.term(index)
-  const accurate = quorums.every(({ voters }) => voters.every(({ id, status }) => status !== 'yes' || hasEntry(id)))
-  const tallies = `${formatTallies(quorums)}${quorums.length > 1 ? '' : ' nodes'}`
+  if (isSoleVoter(tallies, leader.id)) return `${mainClause} because it forms a majority on its own.`
+  const counts = `${formatTallies(tallies)}${tallies.length > 1 ? '' : ' nodes'}`
   const stored = `have stored ${several ? `entry ${index}` : 'it'}`
   return accurate
-    ? `${mainClause} because ${tallies}, ${quorums.length > 1 ? 'both majorities' : 'a majority'}, ${stored}.`
-    : `${mainClause} because it believes that ${tallies} ${stored}.`
+    ? `${mainClause} because ${counts}, ${tallies.length > 1 ? 'both majorities' : 'a majority'}, ${stored}.`
+    : `${mainClause} because it believes that ${counts} ${stored}.`
+}
+
+/**
+ * Returns the caption for a leader that cannot commit an entry from an earlier term by counting replicas.
+ * @param {CaptionContext} context
+ * @returns {string}
+ */
+function describeOldTermEntry(context) {
+  const [index, term, currentTerm] = context.args
+  const reason = `cannot commit it yet because it is from term ${term}, not term ${currentTerm}.`
+  return countReplicas(context, term).accurate
+    ? `A majority has stored entry ${index}, but ${context.at} ${reason}`
+    : `${context.at} believes that a majority has stored entry ${index}, but it ${reason}`
 }
 
 /**
@@ -342,11 +390,12 @@ function describeCommit({ e, journal, at, args: [index] }) {
  * @returns {string}
  */
 function describeAcknowledgment({ e, journal, at, args: [peer, index] }) {
-  const leader = journal.at(e.n).nodes[e.at ?? 0]
-  const mainClause = `${at} learns that ${nodeName(peer)} has stored entry ${index}`
+  const { nodes } = journal.at(e.n)
+  const leader = nodes[e.at ?? 0]
+  const stored = index <= leader.log.lastIndex && hasEntry(nodes[peer], index, leader.log.term(index))
+  const mainClause = `${at} ${stored ? 'learns' : 'now believes'} that ${nodeName(peer)} has stored entry ${index}`
   const tallies = replicationTallies(leader, index)
-  const counted = tallies.some(({ voters }) => voters.some(({ id }) => id === peer))
-  return index <= leader.commit || !counted
+  return index <= leader.commit || !listVoters(tallies).includes(peer)
     ? `${mainClause} as well.`
     : `${mainClause}. That makes ${formatTallies(tallies)}${formatShortfall(tallies)}`
 }
@@ -362,9 +411,12 @@ function describeLeaderAppend({ e, journal, at, args: [index] }) {
   const tallies = replicationTallies(leader, index)
   const [{ needed, voters }] = tallies
   const command = quoteCommand(e.log?.[0])
-  const quorum = tallies.length > 1 ? 'both majorities' : `${needed} of ${voters.length} nodes`
+  const quorum =
+    tallies.length > 1
+      ? 'Raft requires both majorities to commit it.'
+      : `It needs ${needed} of ${voters.length} nodes to commit.`
   const queued = findNoteArgs(e, 'entry-queued') ? ' It will be sent once the earlier entries are acknowledged.' : ''
-  return `${at} appends ${command && `${command} as `}entry ${index}${sent ? ` and replicates it. It needs ${quorum} to commit.` : `.${queued}`}`
+  return `${at} appends ${command && `${command} as `}entry ${index}${sent ? ` and replicates it. ${quorum}` : `.${queued}`}`
 }
 
 /**

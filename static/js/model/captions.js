@@ -136,10 +136,13 @@ export function buildCaption(e, journal) {
   const flushRemark = e.why?.some(([name]) => name === 'awaiting-flush')
     ? ' Its messages are held until the write is durable.'
     : ''
+  const outsiderRemark = e.why?.some(([name]) => name === 'own-vote-not-counted')
+    ? ' Its own vote does not count, because it is not a voter.'
+    : ''
   const deviationRemark = deviation ? ` Raft ${NOTES[deviation[0]].text.split(': Raft ')[1]}.` : ''
   return {
     seq: e.n,
-    text: captionSentence(e, journal) + flushRemark + deviationRemark,
+    text: captionSentence(e, journal) + outsiderRemark + flushRemark + deviationRemark,
     details: noteTexts(e)
       .map(text => toSentence(text.replace(`, ${section}`, '')))
       .join(' '),
@@ -175,10 +178,20 @@ function composeCaptionText(e, journal, note) {
             .replace('{s0}', () => nodeNames(nodeIdsInSet(Number(args[0]))) || 'no nodes'),
           args,
         )
-      : template({ e, journal, m, at, from, args })
-  const higherTermNote = leaderStepsDown(e, journal) && e.why?.find(candidate => candidate[0] === 'higher-term')
+      : template({ e, journal, m, at, from, note, args })
+  const deposed = leaderStepsDown(e, journal) && e.why?.some(candidate => candidate[0] === 'higher-term')
   const suffix = weight ? ` ${text}` : ''
-  return higherTermNote ? `${at} sees that ${from} is in term ${higherTermNote[1]} and steps down.${suffix}` : text
+  return deposed ? `${at} sees that ${describeSenderTerm(e, journal)} and steps down.${suffix}` : text
+}
+
+/**
+ * @param {Event} e  an event that handles a message
+ * @param {Journal} journal
+ * @returns {string} a clause such as "N-2 is in term 3", in the past tense if the sender has left that term since
+ */
+export function describeSenderTerm(e, journal) {
+  const { f, t } = journal.message(e.m ?? 0).message
+  return `${nodeName(f)} ${journal.at(e.n).nodes[f].term === t ? 'is' : 'was'} in term ${t}`
 }
 
 /**

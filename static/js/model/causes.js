@@ -25,18 +25,27 @@ import { findCommitEvent, findLastEvent, findThresholdEvent } from './backtrack.
  * @returns {Explanation} a summary and the causing events in order; both are empty if no event caused the target
  */
 export function explainCause(journal, target, { upTo = journal.length } = {}) {
+  const { because, causes } = traceCause(journal, target, upTo)
+  const events = [...causes].sort((a, b) => a - b)
+  const shown = events.filter(seq => journal.event(seq).k !== 'send')
+  return { because, events, steps: shown.map(seq => ({ seq, text: describeCauseStep(journal, seq) })) }
+}
+
+/**
+ * Is like explainCause, but does not describe the causing events.
+ * @internal
+ * @param {Journal} journal
+ * @param {WhyTarget} target
+ * @param {number} upTo  the last event to consider
+ * @returns {{because: string, seq: number, causes: Set<number>}} the summary, the event that it is about (or 0 if
+ *   there is none), and the causing events
+ */
+export function traceCause(journal, target, upTo) {
   const tracer = new CauseTracer(journal)
   const resolved = 'event' in target ? targetForEvent(journal, target.event) : target
-  const until = 'event' in target ? target.event : upTo
-  const seq = tracer.traceTarget(resolved, until)
+  const seq = tracer.traceTarget(resolved, 'event' in target ? target.event : upTo)
   if ('event' in target) tracer.addWithCauses(target.event)
-  const events = [...tracer.events].sort((a, b) => a - b)
-  const shown = events.filter(eventSeq => journal.event(eventSeq).k !== 'send')
-  return {
-    because: seq ? summarizeCause(journal, resolved, seq) : '',
-    events,
-    steps: shown.map(eventSeq => ({ seq: eventSeq, text: describeCauseStep(journal, eventSeq) })),
-  }
+  return { because: seq ? summarizeCause(journal, resolved, seq) : '', seq, causes: tracer.events }
 }
 
 /**
@@ -65,11 +74,27 @@ function targetForEvent(journal, seq) {
   if (e.why?.some(([name]) => name === 'election-started')) return { event: seq }
   if (changedValue(e, 'vote')) return { vote: at }
   if (e.why?.some(([name]) => /^(already-voted|(pre-)?vote-(?!started|won))/.test(name))) return { event: seq }
-  if (changedValue(e, 'last') !== undefined || e.log)
-    return { entry: at, index: journal.at(seq).nodes[at].log.lastIndex }
+  if (changedValue(e, 'last') !== undefined || e.log) {
+    const { lastIndex, snapshotIndex } = journal.at(seq).nodes[at].log
+    for (let index = lastIndex; index > snapshotIndex; index--)
+      if (wroteEntry(journal, e, index)) return { entry: at, index }
+    if (journal.at(seq - 1).nodes[at].log.lastIndex > lastIndex) return { entry: at, index: lastIndex + 1 }
+  }
+  if (e.why?.some(([name]) => name === 'read-lease')) return { event: seq }
   if (commit) return { commit: at, index: commit }
   if (role === FOLLOWER && e.k === 'handle') return { role: at }
   return { event: seq }
+}
+
+/**
+ * @param {Journal} journal
+ * @param {import('./types.js').Event} e
+ * @param {number} index
+ * @returns {boolean} whether the event changed the entry at `index` in its node's log
+ */
+function wroteEntry(journal, e, index) {
+  const [before, after] = [e.n - 1, e.n].map(seq => JSON.stringify(journal.at(seq).nodes[e.at ?? 0].log.at(index)))
+  return before !== after
 }
 
 /** Collects the events that caused a target by following the journal's causal links backward. */
@@ -172,7 +197,7 @@ class CauseTracer {
     if (index > log.lastIndex) return this.addWithCauses(this.findRemoval(node, index, upTo))
     const entryJSON = JSON.stringify(log.at(index))
     const seq = findLastEvent(this.journal, node, upTo, e =>
-      Boolean(e.log?.some(appended => JSON.stringify(appended) === entryJSON)),
+      Boolean(e.log?.some(appended => JSON.stringify(appended) === entryJSON) && wroteEntry(this.journal, e, index)),
     )
     if (!seq) return 0
     this.addWithCauses(seq)
@@ -211,10 +236,10 @@ class CauseTracer {
    * @returns {number}
    */
   traceSnapshot(node, index, upTo) {
-    const seq = this.findLastChange('snapshot', node, upTo)
+    const seq = findThresholdEvent(this.journal, node, upTo, e => changedValue(e, 'snapshot'), index)
     if (!seq) return 0
     const { log } = this.journal.at(seq - 1).nodes[node]
-    if (index > log.snapshotIndex) this.addWithCauses(seq)
+    this.addWithCauses(seq)
     const m = this.findEventMessage(seq)
     const installed = m?.message.y === 'is' && log.term(m.message.li ?? 0) !== m.message.lt
     if (installed) this.traceEntry(m.message.f, index, m.created)

@@ -12,6 +12,7 @@
 
 import { getVoterSets, majoritySize, countNodes } from './membership.js'
 import { nodeIdsInSet } from './names.js'
+import { changedValue } from './state.js'
 
 /** @type {VoterStatus[]} */
 const STATUS_ORDER = ['yes', 'pending', 'no']
@@ -44,8 +45,10 @@ export function tallyQuorums(node, yes, no = 0) {
  * @returns {QuorumTally[]}
  */
 export function electionTallies(journal, elected) {
-  const { at = 0, m } = journal.event(elected)
+  const e = journal.event(elected)
+  const { at = 0, m } = e
   const before = journal.at(elected - 1).nodes[at]
+  if (changedValue(e, 'term')) return tallyQuorums(before, 1 << at) // The node won as soon as it became a candidate.
   const last = m ? journal.message(m).message : undefined
   return tallyQuorums(before, before.granted | (1 << at) | (last?.ok ? 1 << last.f : 0), before.refused)
 }
@@ -65,3 +68,46 @@ export function replicationTallies(leader, index) {
     stored.reduce((set, last, id) => (id && last >= index ? set | (1 << id) : set), 0),
   )
 }
+
+/**
+ * Returns the replication tallies at the moment of a leader's decision about an entry. The state after the event
+ * does not show them, because a commit can make the leader switch its configuration or step down.
+ * @param {Journal} journal
+ * @param {import('./types.js').Event} e
+ * @param {import('./types.js').Note} decision  the note of `e` that records the decision; its first argument is the
+ *   entry's index
+ * @returns {QuorumTally[]}
+ */
+export function commitTallies(journal, e, decision) {
+  const { match, voters, oldVoters } = journal.at(e.n - 1).nodes[e.at ?? 0]
+  const leader = { ...journal.at(e.n).nodes[e.at ?? 0], match: match.slice(), voters, oldVoters }
+  for (const note of e.why?.slice(0, e.why.indexOf(decision)) ?? []) {
+    const [first, second] = note.slice(1).map(Number)
+    if (/^(matched|match-assumed|match-index-lowered)$/.test(note[0])) leader.match[first] = second
+    if (note[0] === 'joint') Object.assign(leader, { oldVoters: first, voters: second })
+    if (note[0] === 'membership-changed' || note[0] === 'learners')
+      Object.assign(leader, { oldVoters: 0, voters: first })
+  }
+  return replicationTallies(leader, Number(decision[1]))
+}
+
+/** @param {QuorumTally[]} tallies @returns {number[]} the voters that agreed, in ascending order */
+export const listSupporters = tallies =>
+  listVoters(tallies.map(tally => ({ ...tally, voters: tally.voters.filter(({ status }) => status === 'yes') })))
+
+/** @param {QuorumTally[]} tallies @returns {number[]} the old and the new voters, in ascending order */
+export const listVoters = tallies =>
+  [...new Set(tallies.flatMap(({ voters }) => voters.map(({ id }) => id)))].sort((a, b) => a - b)
+
+/** @param {QuorumTally[]} tallies @param {number} id @returns {boolean} whether node `id` is the only voter */
+export const isSoleVoter = (tallies, id) => tallies.every(({ voters }) => voters.every(voter => voter.id === id))
+
+/**
+ * Reports whether a node's log or snapshot has an entry. After a wiped disk or an edit, or with a safety rule off, a
+ * leader can count a node that lost the entry or never had it.
+ * @param {NodeState|undefined} node
+ * @param {number} index
+ * @param {number} term
+ */
+export const hasEntry = (node, index, term) =>
+  !!node && (node.log.snapshotIndex > index || node.log.term(index) === term)

@@ -1,23 +1,24 @@
 /**
  * Writes the summary that answers a "Why?" question. The summary names the Raft rule behind a decision and the facts
- * that triggered it.
+ * that triggered it. Every fact is computed from the journal, and tests/claims checks each sentence against the state.
  *
  * @typedef {import('./types.js').Event} Event
  * @typedef {import('./journal.js').Journal} Journal
  * @typedef {import('./causes.js').WhyTarget} WhyTarget
  * @typedef {import('./majorities.js').QuorumTally} QuorumTally
  */
-import { findCommitEvent } from './backtrack.js'
-import { buildCaption, captionSentence } from './captions.js'
+import { findCommitEvent, findLastEvent } from './backtrack.js'
+import { reportsOwnLog } from './caption-templates.js'
+import { buildCaption, captionSentence, describeSenderTerm } from './captions.js'
 import { commandOf } from './entries.js'
-import { eventSentence } from './event-text.js'
 import { capitalize, deviationTexts } from './format.js'
-import { electionTallies, replicationTallies } from './majorities.js'
+import { commitTallies, electionTallies, hasEntry, isSoleVoter, listSupporters, listVoters } from './majorities.js'
 import { isForcedConfiguration } from './membership.js'
 import { formatList, nodeName, nodeNames } from './names.js'
 import { NOTES } from './schema.js'
 import { changedValue, linkStatus } from './state.js'
-import { FOLLOWER, LEADER } from './types.js'
+import { CANDIDATE, FOLLOWER, LEADER, isClient } from './types.js'
+import { explainLeaseRead, wasFiredEarly } from './why-leases.js'
 
 /**
  * @param {Journal} journal
@@ -32,7 +33,7 @@ export function summarizeCause(journal, target, seq) {
   const [deviation] =
     'term' in target || ('role' in target && changedValue(e, 'role') === FOLLOWER) ? [] : deviationTexts(e)
   if (reason) return `Because ${reason}.${deviation ? ` However, ${deviation}.` : ''}`
-  return deviation ? `Because ${deviation}.` : (buildCaption(e, journal)?.text ?? `${eventSentence(e, journal)}.`)
+  return deviation ? `Because ${deviation}.` : (buildCaption(e, journal)?.text ?? captionSentence(e, journal))
 }
 
 /**
@@ -70,15 +71,39 @@ function getEventContext(journal, seq) {
 /** @param {QuorumTally[]} tallies @returns {string} the nodes that agreed, such as "N-1 and N-3 (2 of 3)" */
 const formatSupporters = tallies =>
   formatList(
-    tallies.map(({ voters, count, group }) => {
-      const yes = voters.filter(voter => voter.status === 'yes').map(voter => voter.id)
-      return `${nodeNames(yes.sort((a, b) => a - b))} (${count} of ${voters.length}${group && ` ${group}`})`
+    tallies.map(tally => {
+      const { voters, count, group } = tally
+      return `${nodeNames(listSupporters([tally])) || 'no node'} (${count} of ${voters.length}${group && ` ${group}`})`
     }),
   )
 
+/**
+ * @param {QuorumTally[]} tallies
+ * @param {import('./types.js').NodeState} node  the candidate or leader that counted
+ * @returns {string} a sentence, preceded by a period, that names the voters if `node` is not one of them, or ''
+ */
+function remarkOnOutsider(tallies, { id, learners }) {
+  const voters = listVoters(tallies)
+  if (voters.includes(id) || !voters.length) return ''
+  const counted = `${nodeNames(voters)} ${voters.length > 1 ? 'count' : 'counts'}`
+  return `. ${nodeName(id)} is ${learners & (1 << id) ? 'a learner' : 'not in the configuration'}, so only ${counted} toward a majority (diss. §4.2.2)`
+}
+
+/**
+ * @param {Event} e
+ * @returns {string} the reason for a change that came from outside the protocol, or '' if `e` is not such an event
+ */
+function explainIntervention(e) {
+  const at = nodeName(e.at ?? 0)
+  if (isForcedConfiguration(e)) return `a new configuration was forced on ${at}, outside the protocol`
+  if (e.k === 'edit') return `${at} was edited manually`
+  if (e.k === 'wipe') return `${at}’s disk was wiped`
+  return e.k === 'crash' ? `${at} crashed and kept only the state on its disk (Figure 2)` : ''
+}
+
 /** @param {Journal} journal @param {number} index @param {number} seq @returns {string} */
 function explainCommit(journal, index, seq) {
-  const { e, m, at, from } = getEventContext(journal, seq)
+  const { e, m, from } = getEventContext(journal, seq)
   if (m?.y === 'ae' || m?.y === 'is') {
     const source =
       m.y === 'is'
@@ -88,9 +113,7 @@ function explainCommit(journal, index, seq) {
     const reason = counted && explainLeaderCommit(journal, index, counted)
     return reason ? `${source}. ${capitalize(reason)}` : source
   }
-  if (e.k === 'restart')
-    return `${at} restarted from a snapshot that covers the entry, and snapshots contain only committed entries (§7)`
-  return e.k === 'edit' ? `${at} was edited manually` : explainLeaderCommit(journal, index, seq)
+  return explainIntervention(e) || explainLeaderCommit(journal, index, seq)
 }
 
 /**
@@ -116,18 +139,28 @@ function findLeaderCommit(journal, index, seq) {
  *   commit
  */
 function explainLeaderCommit(journal, index, seq) {
-  const { e, note, at } = getEventContext(journal, seq)
-  const [commitIndex] = note('committed') ?? []
-  if (!commitIndex) return ''
-  const tallies = replicationTallies(journal.at(seq).nodes[e.at ?? 0], commitIndex)
-  // A leader that is leaving the cluster has already cleared its matchIndex values, so the nodes cannot be named.
-  const supporters = tallies.some(({ count, needed }) => count < needed) ? 'a majority' : formatSupporters(tallies)
-  const stores = tallies.some(({ needed }) => needed > 1)
-    ? `${supporters} ${supporters === 'a majority' ? 'has' : 'have'} stored`
-    : `${at}, which is a majority on its own, has stored`
-  return commitIndex > index
-    ? `${stores} entry ${commitIndex} from the leader’s current term, and committing it also commits all earlier entries (§5.4.2)`
-    : `${stores} the entry, and it is from the leader’s current term (§5.4.2)`
+  const { e, at } = getEventContext(journal, seq)
+  const decision = e.why?.find(([name, last]) => name.startsWith('committed') && Number(last) >= index)
+  if (!decision) return ''
+  const commitIndex = Number(decision[1])
+  const tallies = commitTallies(journal, e, decision)
+  const { nodes } = journal.at(seq)
+  const { id, term } = nodes[e.at ?? 0]
+  const supporters = listSupporters(tallies)
+  const entry = commitIndex > index ? `entry ${commitIndex}` : 'the entry'
+  if (decision[0] === 'committed-without-quorum')
+    return `${at} committed ${entry} after counting ${formatSupporters(tallies)}, which is less than Raft requires`
+  if (decision[0] === 'committed-old-term')
+    return `${at} committed ${entry} after counting ${formatSupporters(tallies)}, although it is from the earlier term ${decision[2]}`
+  const belief = supporters.every(peer => hasEntry(nodes[peer], commitIndex, term)) ? '' : `${at} believes that `
+  const stores = isSoleVoter(tallies, id)
+    ? `${at}, which is a majority on its own, has stored`
+    : `${belief}${formatSupporters(tallies)} ${supporters.length > 1 ? 'have' : 'has'} stored`
+  const rule =
+    commitIndex > index
+      ? ' from the leader’s current term, and committing it also commits all earlier entries'
+      : ', and it is from the leader’s current term'
+  return `${stores} ${entry}${rule} (§5.4.2)${remarkOnOutsider(tallies, nodes[id])}`
 }
 
 /**
@@ -138,20 +171,24 @@ function explainLeaderCommit(journal, index, seq) {
  * @returns {string}
  */
 function explainEntry(journal, node, index, seq) {
-  const { e, m, at, from } = getEventContext(journal, seq)
+  const { e, m, at, from, note } = getEventContext(journal, seq)
   const leader = `${from}, the leader of term ${m?.t},`
   const log = journal.at(seq).nodes[node].log
-  if (m?.y === 'ae' && changedValue(e, 'last') !== undefined)
-    return `${leader} has a different entry at that index, and a follower deletes entries that conflict with the leader’s log (§5.3)`
-  if (log.lastIndex < index) return ''
+  const entry = log.at(index)
+  const intervention = explainIntervention(e)
+  if (intervention) return intervention
   if (log.snapshotIndex >= index)
-    return m?.y === 'is'
+    return m?.y === 'is' && (m.li ?? 0) >= index && !note('compacted') && !note('compacted-retaining')
       ? `the snapshot sent by ${leader} covers the entry (§7)`
       : `${at} applied the entry and then compacted it into a snapshot (§7)`
+  const [conflict = Infinity] = note('conflict') ?? []
+  if (conflict <= index)
+    return `${leader} has a different entry at ${conflict < index ? `index ${conflict}` : 'that index'}, and a follower deletes entries that conflict with the leader’s log (§5.3)`
+  if (!entry)
+    return note('snapshot-log-discarded')
+      ? `${at} replaced its entire log with the snapshot from ${from} (Figure 13)`
+      : ''
   if (m?.y === 'ae') return `${leader} replicated the entry to ${at} (§5.3)`
-  const entry = log.at(index)
-  if (isForcedConfiguration(e)) return `a new configuration was forced on ${at}, outside the protocol`
-  if (e.k === 'edit' || !entry) return `${at} was edited manually`
   if (entry.length === 1) return `${at} was elected, and a new leader begins its term by appending a no-op entry (§8)`
   if (!commandOf(entry))
     return `${at} is leading a membership change, and configurations are stored as log entries (§6)`
@@ -161,7 +198,8 @@ function explainEntry(journal, node, index, seq) {
 /** @param {Journal} journal @param {number} seq @returns {string} */
 function explainVote(journal, seq) {
   const { e, m, at, from, note } = getEventContext(journal, seq)
-  if (m?.y !== 'rv') return `${at} started an election, and a candidate always votes for itself (§5.2)`
+  if (m?.y !== 'rv')
+    return explainIntervention(e) || `${at} started an election, and a candidate always votes for itself (§5.2)`
   const [index, term, ownIndex, ownTerm] = note('vote-granted') ?? []
   const behind = term === ownTerm ? index < ownIndex : term < ownTerm
   const ends =
@@ -170,9 +208,14 @@ function explainVote(journal, seq) {
         ? `both end at index ${index}, term ${term}`
         : 'both are empty'
       : `${from}’s log ends at index ${index}, term ${term}, and ${at}’s log ends at index ${ownIndex}, term ${ownTerm}`
-  return term === undefined || behind || deviationTexts(e).length
-    ? `${from} requested its vote in term ${m.t}`
-    : `${from} asked first in term ${m.t}, and its log is at least as up to date as ${at}’s: ${ends} (§5.4.1)`
+  if (term === undefined || behind || deviationTexts(e).length) return `${from} requested its vote in term ${m.t}`
+  const rival = findLastEvent(journal, e.at ?? 0, seq - 1, other => {
+    const request = other.k === 'handle' ? journal.message(other.m ?? 0).message : undefined
+    return request?.y === 'rv' && request.t === m.t && request.f !== m.f
+  })
+  const request = `${from} ${rival ? 'requested its vote' : 'asked first'} in term ${m.t}`
+  const source = reportsOwnLog(journal, e) ? '' : ', according to the request,'
+  return `${request}, and${source} its log is at least as up to date as ${at}’s: ${ends} (§5.4.1)`
 }
 
 /** @param {Journal} journal @param {number} seq @returns {string} */
@@ -189,53 +232,105 @@ function explainVoteRejection(journal, seq) {
 
 /** @param {Journal} journal @param {number} seq @returns {string} */
 function explainRole(journal, seq) {
-  const { e, m, at, from, note } = getEventContext(journal, seq)
+  const { e, m, from, note } = getEventContext(journal, seq)
   const newRole = changedValue(e, 'role')
-  if (newRole === LEADER) {
-    const tallies = electionTallies(journal, seq)
-    if (tallies.every(({ needed }) => needed === 1)) return `${at}’s own vote is a majority (§5.2)`
-    return `${formatSupporters(tallies)} voted for it in term ${journal.at(seq).nodes[e.at ?? 0].term} (§5.2)`
-  }
+  if (newRole === LEADER) return explainElection(journal, seq)
   if (e.k === 'crash') return 'it crashed'
-  if (e.k === 'restart') return 'every node starts as a follower, even after a crash (§5.2)'
-  const [higher] = note('higher-term') ?? []
-  if (higher)
-    return `${from} is in term ${higher}, and any node that sees a higher term than its own becomes a follower (§5.1)`
-  if (m?.y === 'ae') return `${from} has already won this term, and a term has at most one leader (§5.2)`
-  if (note('election-started')) return 'it started an election and has not yet received votes from a majority (§5.2)'
-  return ''
+  if (e.k === 'edit') return explainIntervention(e)
+  if (newRole === CANDIDATE && note('election-started')) return 'it started an election that it has not yet won (§5.2)'
+  if (newRole !== FOLLOWER) return ''
+  if (note('higher-term'))
+    return `${describeSenderTerm(e, journal)}, and any node that sees a higher term than its own becomes a follower (§5.1)`
+  return note('leader-recognized')
+    ? `${from} has won term ${m?.t}, and a candidate that hears from a leader becomes a follower (§5.2)`
+    : ''
+}
+
+/** @param {Journal} journal @param {number} seq  the event in which a node became leader @returns {string} */
+function explainElection(journal, seq) {
+  const { e, at, note } = getEventContext(journal, seq)
+  const { id, term } = journal.at(seq).nodes[e.at ?? 0]
+  const tallies = electionTallies(journal, seq)
+  const remark = remarkOnOutsider(tallies, journal.at(seq).nodes[id])
+  if (note('elected-without-quorum'))
+    return `it became leader with the votes of ${formatSupporters(tallies)}, which is less than Raft requires${remark}`
+  if (isSoleVoter(tallies, id)) return `${at}’s own vote is a majority (§5.2)`
+  /** @param {number} voter */
+  const votedInTerm = voter =>
+    findLastEvent(journal, id, seq, other => {
+      const reply = other.k === 'handle' ? journal.message(other.m ?? 0).message : undefined
+      return reply?.y === 'rvr' && reply.f === voter && reply.t === term && Boolean(reply.ok)
+    })
+  const stale = listSupporters(tallies).filter(voter => voter !== id && !votedInTerm(voter))
+  return stale.length
+    ? `it counted the votes of ${formatSupporters(tallies)}, although ${nodeNames(stale)} voted in a different term${remark}`
+    : `${formatSupporters(tallies)} voted for it in term ${term} (§5.2)${remark}`
 }
 
 /** @param {Journal} journal @param {number} seq @returns {string} */
 function explainTerm(journal, seq) {
-  const { from, note } = getEventContext(journal, seq)
-  const [higher] = note('higher-term') ?? []
-  return higher
-    ? `${from} is in term ${higher}, and a node adopts any higher term that it sees (§5.1)`
-    : 'it started an election, and every election begins a new term (§5.2)'
+  const e = journal.event(seq)
+  const adopted = e.why?.some(
+    ([name, term]) => /^(higher-term|stays-leader)$/.test(name) && term === changedValue(e, 'term'),
+  )
+  if (adopted) return `${describeSenderTerm(e, journal)}, and a node adopts any higher term that it sees (§5.1)`
+  return explainIntervention(e) || 'it started an election, and every election begins a new term (§5.2)'
+}
+
+/**
+ * @param {Event} e  an event in which an election timer fired
+ * @param {Journal} journal
+ * @returns {string}
+ */
+const explainTimeout = (e, journal) =>
+  wasFiredEarly(journal, e)
+    ? 'its election timer was fired manually, before its election timeout had elapsed'
+    : 'its election timer expired before a message from a leader reset it'
+
+/** @param {Event} e @param {Journal} journal @param {any[]} args  the target of the transfer @returns {string} */
+function explainTimeoutNow(e, journal, [target]) {
+  const { match, log } = journal.at(e.n).nodes[e.at ?? 0]
+  return match[target] >= log.lastIndex
+    ? '{at} is transferring leadership, and it has recorded that the target’s log is up to date (diss. §3.10)'
+    : '{at} is transferring leadership without waiting for the target to acknowledge its whole log'
+}
+
+/** @param {Event} e @param {Journal} journal @param {any[]} args  the ends of both logs @returns {string} */
+function explainPreVote(e, journal, [index, term, ownIndex, ownTerm]) {
+  if (term === ownTerm ? index < ownIndex : term < ownTerm) return '{from} requested a pre-vote'
+  const source = reportsOwnLog(journal, e) ? '' : 'the request says that '
+  return `${source}{from}’s log is at least as up to date as {at}’s (diss. §9.6)`
 }
 
 /**
  * Maps each note name to the reason why Raft behaves that way, as a clause that follows "Because". If an event has
- * several notes, the first one listed here is used. {at} is the node's name and {from} is the sender's name.
- * @type {Record<string, string>}
+ * several notes, the first one listed here is used. {at} is the node's name and {from} is the sender's name. A
+ * string may state only a rule of Raft or a fact that the note implies. Any other reason is a function that computes
+ * it from the journal and the note's arguments.
+ * @type {Record<string, string | ((e: Event, journal: Journal, args: any[]) => string)>}
  */
 const NOTE_RATIONALES = {
+  'read-lease': (e, journal, [, , until]) => explainLeaseRead(journal, e, until),
+  'leader-removed': 'a leader steps down once it has committed a configuration that excludes it (diss. §4.2.2)',
   'transfer-aborted':
     'a leader accepts no commands during a transfer, so the transfer must not last indefinitely (diss. §3.10)',
-  'timeout-now': '{at} is transferring leadership, and the target’s log is now up to date (diss. §3.10)',
+  'timeout-now': explainTimeoutNow,
   'target-behind': 'the target of a leadership transfer needs an up-to-date log to win the election (diss. §3.10)',
   transferring: 'the log must stop growing so that the target of the transfer can catch up (diss. §3.10)',
   'forced-election': 'it was told to start an election without waiting for its election timeout',
   'forced-pre-vote': 'it was told to start an election without waiting for its election timeout',
-  'election-started':
-    'its election timeout elapsed without a message from a leader, so it assumes that there is none (§5.2)',
-  'pre-vote-started':
-    'it has not heard from a leader, and a pre-vote avoids disrupting the cluster with an election that it cannot win (diss. §9.6)',
+  'election-started': (e, journal) => `${explainTimeout(e, journal)}, so it assumes that there is no leader (§5.2)`,
+  'pre-vote-started': (e, journal) =>
+    `${explainTimeout(e, journal)}, and a pre-vote avoids disrupting the cluster with an election that it cannot win (diss. §9.6)`,
+  'pre-vote-won': 'a node starts the real election once it has won the pre-vote (diss. §9.6)',
+  'not-a-voter': 'a node that is not a voter in a committed configuration must not start elections (diss. §4.2.2)',
   'already-leader': 'only a node that has lost contact with the leader needs to start an election (§5.2)',
   'quorum-lost': 'a leader that cannot reach a majority cannot commit any entries (diss. §6.2)',
   'quorum-held': 'a leader that can reach a majority can still commit entries (diss. §6.2)',
-  'pre-vote-granted': '{from}’s log is at least as up to date as {at}’s (diss. §9.6)',
+  'joint-quorum-lost': 'a leader that cannot reach both majorities cannot commit any entries (§6, diss. §6.2)',
+  'joint-quorum-held': 'a leader that can reach both majorities can still commit entries (§6, diss. §6.2)',
+  'pre-vote-granted': explainPreVote,
+  'pre-vote-old-term': 'that pre-vote is already over',
   'pre-vote-late': 'that pre-vote is already over',
   'vote-late': 'the election that the reply belongs to is already over',
   'vote-counted': '{from} has replied, and a candidate counts replies until it has votes from a majority (§5.2)',
@@ -245,21 +340,19 @@ const NOTE_RATIONALES = {
   'lost-entries': 'an acknowledgment counts only if the follower keeps the entries in stable storage (Figure 2)',
   'log-diverged': 'an acknowledgment counts only if the follower keeps the entries in stable storage (Figure 2)',
   'snapshot-needed':
-    'the leader has discarded the entries that the follower needs, and only its snapshot covers them (§7)',
+    'the leader has discarded the next entries for the follower, and only its snapshot covers them (§7)',
   'chunk-received': 'a snapshot can be too large for one message, so it is sent in chunks (§7)',
   'chunk-out-of-order': 'snapshot chunks must be assembled in order (§7)',
   'chunk-stored': 'a snapshot can be too large for one message, so it is sent in chunks (§7)',
   'catch-up-started': 'a new node could stall commits if it became a voter before catching up (diss. §4.2.1)',
   'catch-up-round': 'a new node could stall commits if it became a voter before catching up (diss. §4.2.1)',
   'catch-up-failed': 'a new node could stall commits if it became a voter before catching up (diss. §4.2.1)',
-  'read-lease':
-    'a majority has recently acknowledged {at} and will not elect another leader until the lease expires (diss. §6.4.1)',
   'read-confirmed':
-    'a majority still acknowledges {at}, so no newer leader had been elected when the read arrived (§8)',
+    'a majority has acknowledged {at} since the read arrived, which is how a leader checks that it has not been replaced (§8)',
   'read-index-sent':
-    'a majority still acknowledges {at}, so no newer leader had been elected when the read arrived (§8)',
+    'a follower can serve a read once it has applied the log through the leader’s commit index (diss. §6.4)',
   'read-index': 'a read must reflect every entry that was committed before the read arrived (diss. §6.4)',
-  'read-follower': '{at} has applied every entry that was committed before the read arrived (diss. §6.4)',
+  'read-follower': '{at} has applied its log through the read index that it received (diss. §6.4)',
   'read-round': 'a newer leader may have been elected, in which case {at}’s data could be stale (§8)',
   'read-next-round':
     'only heartbeats sent after the read arrived can prove that {at} was still the leader at that time (§8)',
@@ -272,6 +365,7 @@ const NOTE_RATIONALES = {
   'prev-conflict': 'a follower accepts entries only if its log matches the leader’s at the preceding entry (§5.3)',
   'append-stale-term': 'a node rejects any request from an earlier term than its own (§5.1)',
   'next-index-lowered': 'the leader must find the last entry on which the two logs agree (§5.3)',
+  'append-retried': 'the leader must find the last entry on which the two logs agree (§5.3)',
   'nothing-committed-yet':
     'uncommitted membership changes from different leaders could create two disjoint majorities (diss. §4.1)',
   'learner-does-not-campaign':
@@ -279,7 +373,7 @@ const NOTE_RATIONALES = {
   'leader-demoted': 'a leader that is no longer a voter leads only until that change is committed (diss. §4.2.2)',
   'last-voter': 'a cluster needs at least one voter to make decisions (§6)',
   matched: '{from} has replied, and the leader tracks acknowledgments to decide when an entry is committed (§5.3)',
-  'already-matched': 'the reply only confirms entries that {from} has acknowledged before',
+  'already-matched': 'the reply does not raise the matchIndex that {at} has recorded for {from}',
   'reply-late': 'only a leader processes acknowledgments',
   'already-stored': '{at} already has all the entries in the message',
   'heartbeat-received': 'a heartbeat carries no entries and only shows that the leader is alive (§5.2)',
@@ -300,15 +394,34 @@ const EXTERNAL_EVENT_KINDS =
  * @returns {string} the general Raft rationale for the event, as a clause that follows "Because", or '' if there is none
  */
 function findEventRationale(e, journal) {
+  const { message, created = 0 } = journal.message(e.m ?? 0) ?? {}
+  const from = nodeName(message?.f ?? 0)
   const name = Object.keys(NOTE_RATIONALES).find(candidate => e.why?.some(([note]) => note === candidate))
-  const { f = 0, o = 0 } = (e.m && journal.message(e.m).message) || {}
-  if (name) return NOTE_RATIONALES[name].replaceAll('{at}', nodeName(e.at ?? 0)).replaceAll('{from}', nodeName(f))
+  const note = e.why?.find(candidate => candidate[0] === name)
+  if (note) {
+    const rationale = NOTE_RATIONALES[note[0]]
+    const text = typeof rationale === 'string' ? rationale : rationale(e, journal, note.slice(1))
+    return text.replaceAll('{at}', nodeName(e.at ?? 0)).replaceAll('{from}', from)
+  }
   if (e.k === 'start') return 'every node starts as a follower (§5.2)'
-  if (e.k === 'lose' || e.k === 'park')
-    return linkStatus(journal.at(e.n), f, o)
-      ? `the link from ${nodeName(f)} to ${nodeName(o)} is cut`
-      : 'the network can lose messages, and Raft is designed to tolerate that'
-  if (e.k === 'handle' && !e.why) return `${nodeName(f)} has replied`
+  if (e.k === 'lose' || e.k === 'park') return explainUndelivered(e, journal)
+  if (e.k === 'handle' && isClient(e.at ?? 0)) {
+    const served = journal.event(created)
+    const lease = served.why?.find(([name, request]) => name === 'read-lease' && request === message?.s)
+    return lease ? explainLeaseRead(journal, served, Number(lease[3])) : `${from} has replied`
+  }
   if (e.k === 'ask') return 'clients can send requests at any time'
   return EXTERNAL_EVENT_KINDS.test(e.k) ? 'it was an external event, which Raft does not control but must tolerate' : ''
+}
+
+/** @param {Event} e  an event that loses or holds a message @param {Journal} journal @returns {string} */
+function explainUndelivered(e, journal) {
+  const { message, sent } = journal.message(e.m ?? 0)
+  const [from, to] = [nodeName(message.f), nodeName(message.o)]
+  if (!sent) return `${from} crashed before it sent the message`
+  if (isClient(message.o)) return 'the client has abandoned the request'
+  const state = journal.at(e.n)
+  if (!isClient(message.f) && linkStatus(state, message.f, message.o)) return `the link from ${from} to ${to} is cut`
+  if (!state.nodes[message.o].up) return `${to} is down`
+  return 'the network can lose messages, and Raft is designed to tolerate that'
 }
