@@ -63,15 +63,22 @@ func (n *Node) ignoreEarlierIncarnation(m *Message) bool {
 	return true
 }
 
-// learnMembership records what the leader's request m says about the node's membership. A later
-// leader overrides an index that the node has not reached, because an operator may have forced a
-// configuration that discards that entry.
+// learnMembership records what the leader's request m says about the node's membership.
 func (n *Node) learnMembership(m *Message) {
 	if m.Incarnation != 0 {
 		n.admission = admission{m.Term, m.Incarnation}
 	}
-	if known := &n.committedConfig; m.ConfigIndex > known.index || m.Term > known.term && n.hasOutdatedConfiguration() {
+	if known := &n.committedConfig; m.ConfigIndex > known.index || known.index == unknownIndex {
 		*known = committedConfiguration{m.ConfigIndex, m.Term}
+	}
+}
+
+// forgetDiscardedConfiguration stops waiting for a committed configuration that the log lacks even
+// though it has an entry from a later leader. Leader Completeness rules that out (§5.4), so the
+// configuration was lost outside the protocol, for example because an operator forced another one.
+func (n *Node) forgetDiscardedConfiguration() {
+	if n.hasOutdatedConfiguration() && n.Log.LastTerm() > n.committedConfig.term {
+		n.committedConfig = committedConfiguration{}
 	}
 }
 

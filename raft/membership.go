@@ -21,6 +21,7 @@ const maxCatchUpRounds = 10
 // reconfigure switches to the latest configuration in the log: "a server always uses the latest
 // configuration in its log, regardless of whether the entry is committed" (§6).
 func (n *Node) reconfigure() {
+	n.forgetDiscardedConfiguration()
 	config := n.activeConfiguration()
 	switch {
 	case config == n.Configuration:
