@@ -1,11 +1,9 @@
 package scenarios
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftplay/raft"
 	"raftplay/raft/sim"
@@ -133,20 +131,19 @@ func describeMessage(m trace.Message) string {
 type effectProbe struct {
 	events      int
 	fingerprint uint64
-	overrides   string // the per-node settings of the step's node, which the fingerprint does not cover
 }
 
 // alwaysHasEffect reports whether every event of step is an effect. Such a step needs no
 // fingerprint, whose cost grows with the number of pending messages.
 func (s *Step) alwaysHasEffect() bool {
-	return s.message != nil || slices.Contains([]sim.Verb{sim.RunPolicy, sim.BeginSection, sim.Send, sim.Request, sim.Retry, sim.Abandon}, s.action.Do)
+	return s.message != nil || slices.Contains([]sim.Verb{sim.RunPolicy, sim.BeginSection, sim.Send, sim.Request, sim.Retry, sim.Abandon, sim.Override}, s.action.Do)
 }
 
 func (p *Player) probeEffect(step *Step) effectProbe {
 	j := p.run.Journal()
 	probe := effectProbe{events: j.Len()}
 	if !step.alwaysHasEffect() {
-		probe.fingerprint, probe.overrides = p.run.Cluster().Fingerprint(), nodeState(j.Last(), step.action.Node).Overrides
+		probe.fingerprint = p.run.Cluster().Fingerprint()
 	}
 	return probe
 }
@@ -158,9 +155,8 @@ func (p *Player) noteEffect(step *Step, before effectProbe) {
 	last := j.Event(j.Len())
 	effective := j.Len() > before.events
 	if j.Len() == before.events+1 && !step.alwaysHasEffect() {
-		after := p.probeEffect(step)
 		changes := slices.ContainsFunc(last.Changes, func(c trace.Change) bool { return c.Field != trace.Timers })
-		effective = after.fingerprint != before.fingerprint || after.overrides != before.overrides || changes || len(last.Links) > 0
+		effective = changes || len(last.Links) > 0 || p.run.Cluster().Fingerprint() != before.fingerprint
 	}
 	switch {
 	case effective:
@@ -168,7 +164,7 @@ func (p *Player) noteEffect(step *Step, before effectProbe) {
 			p.effective[at] = true
 			p.warnings = slices.DeleteFunc(p.warnings, func(w ParseError) bool { return position{w.Line, w.Column} == at })
 		}
-	case !p.effective[at] && p.canWarn(at):
+	case !step.allowNoEffect && !p.effective[at] && p.canWarn(at):
 		p.addWarning(at, "%s has no effect: %s", step.Text, p.explainNoEffect(step, j.Len() > before.events))
 	}
 }
@@ -179,14 +175,12 @@ func (p *Player) explainNoEffect(step *Step, hasEvent bool) string {
 	switch {
 	case hasEvent:
 		e := j.Event(j.Len())
-		var notes []string
 		for n := range e.Notes.All() {
-			notes = append(notes, formatNote(e, n))
+			if e.Kind != trace.Edit && e.Kind != trace.Wipe { // the notes of these events only restate the action
+				return formatNote(e, n)
+			}
 		}
-		if len(notes) == 0 && e.Kind == trace.Timeout && j.Last().Nodes[e.Node].Role == raft.Leader {
-			return e.Node.String() + " is already the leader"
-		}
-		return cmp.Or(strings.Join(notes, "; "), "the cluster is in the same state as before")
+		return "the cluster is in the same state as before"
 	case step.message != nil:
 		return p.explainError(step, errors.New("no pending message matches")).Error()
 	}

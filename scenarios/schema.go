@@ -6,8 +6,10 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 
 	"raftplay/raft"
+	"raftplay/raft/alias"
 )
 
 //go:generate go run ../cmd/raftplay schema -o schema.json
@@ -66,10 +68,53 @@ func (s *scenarioReader) defineSteps() {
 	add("expect", "Asserts conditions on the cluster at this point.", func(v yamlValue) { s.parseExpect(v, "expect") })
 	add("repeat", describeKey("a step", "repeat"), func(v yamlValue) { s.parseRepeat(v) })
 	add("question", "Asks the reader a question at this point.", func(v yamlValue) { s.parseQuestion(v) })
-	s.definitions["step"] = anyOf(enumSchema(alone...),
-		schema{"type": "object", "properties": steps, "additionalProperties": false, "minProperties": 1, "maxProperties": 1})
+	// A validator reports the errors of every branch of a failed "anyOf", but only those of the
+	// branch that "if" selects.
+	s.definitions["step-name"] = stepNameSchema()
+	s.definitions["step"] = conditional(schema{"type": "string"},
+		conditional(enumSchema(stepNames()...), enumSchema(alone...), refTo("step-name")),
+		schema{"type": "object", "properties": steps, "propertyNames": refTo("step-name"), "minProperties": 1, "maxProperties": 1})
 	s.definitions["rejected-step"] = anyOf(enumSchema(alone...),
 		schema{"type": "object", "properties": rejectable, "additionalProperties": false, "minProperties": 1, "maxProperties": 2})
+}
+
+// stepNameSchema returns the schema of a step's name. JSON Schema has no portable way to customize
+// an error message, so the schema requires a name that is one typo away from a step, or is a former
+// name of that step, to equal the step's name. A validator then reports, for example, that the
+// value must be "timeout". For any other unknown name, it lists all steps.
+func stepNameSchema() schema {
+	var corrections []schema
+	var typos []schema
+	for _, name := range stepNames() {
+		misspelled := schema{"pattern": typoPattern(name)}
+		corrections, typos = append(corrections, schema{"if": misspelled, "then": schema{"const": name}}), append(typos, misspelled)
+	}
+	all := enumSchema(stepNames()...)
+	return schema{"if": all, "else": conditional(anyOf(typos...), schema{"allOf": corrections}, all)}
+}
+
+// typoPattern returns a regular expression that matches the former names of a step, and its name
+// with one letter added, removed or replaced, or with two adjacent letters swapped.
+func typoPattern(name string) string {
+	forms := append(transpositions(name), name+".")
+	for i := range len(name) {
+		forms = append(forms, name[:i]+"(.?|."+name[i:i+1]+")"+name[i+1:])
+	}
+	for _, former := range slices.Sorted(maps.Keys(alias.Scenario["step"])) {
+		if alias.Scenario["step"].Resolve(former) == name {
+			forms = append(forms, former)
+		}
+	}
+	return "^(" + strings.Join(forms, "|") + ")$"
+}
+
+func conditional(condition, then, otherwise schema) schema {
+	return schema{"if": condition, "then": then, "else": otherwise}
+}
+
+// oneOrListOf returns the schema of a list of items, or of a single item without the list.
+func oneOrListOf(item schema) schema {
+	return conditional(schema{"type": []string{"object", "string"}}, item, listSchema(item))
 }
 
 // schemaOf returns the schema of the values that the parse function read accepts. It calls read
@@ -90,7 +135,21 @@ func (r *yamlReader) schemaOf(read func(yamlValue)) schema {
 		}
 	}
 	r.errs = nil
+	if item, ok := structuredListItem(all); ok {
+		return oneOrListOf(item)
+	}
 	return anyOf(all...)
+}
+
+// structuredListItem reports whether the alternatives are a step or a mapping, and a list of such
+// values. If so, it returns the schema of one value.
+func structuredListItem(alternatives []schema) (item schema, ok bool) {
+	i := slices.IndexFunc(alternatives, func(s schema) bool { return s["type"] == "array" })
+	if len(alternatives) != 2 || i < 0 {
+		return nil, false
+	}
+	item = alternatives[1-i]
+	return item, reflect.DeepEqual(alternatives[i], listSchema(item)) && (item["type"] == "object" || reflect.DeepEqual(item, refTo("step")))
 }
 
 // isProbe reports whether v is a dummy value that [yamlReader.schemaOf] passes to a parse function to

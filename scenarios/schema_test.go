@@ -3,6 +3,7 @@ package scenarios
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -145,6 +146,31 @@ func mutate(r *rand.Rand, v *yamlValue) {
 		}
 	default:
 		*v = textValue(mutationValues[r.IntN(len(mutationValues))])
+	}
+}
+
+// For a step name with one typo, both the parser and a standard validator name the right step, and
+// the validator reports nothing else.
+func TestMisspelledStepSuggestsTheRightOne(t *testing.T) {
+	validate := validator(t)
+	for _, name := range stepNames() {
+		for _, typo := range []string{transpositions(name)[0], name + "q", "z" + name[1:], name[:2] + name[3:]} {
+			for _, text := range []string{"title: T\nsteps: [%s]", "title: T\nsections: [{title: S, steps: [repeat: {count: 1, steps: [%s: N-1]}]}]"} {
+				text = fmt.Sprintf(text, typo)
+				if err := validate(text); err == nil || !strings.Contains(err.Error(), "value must be '"+name+"'") || strings.Contains(err.Error(), "one of") {
+					t.Errorf("the validator reports %v for\n%s", err, text)
+				}
+				if _, err := Parse("f", []byte(text)); err == nil || !strings.Contains(err.Error(), "did you mean") {
+					t.Errorf("the parser reports %v for\n%s", err, text)
+				}
+			}
+		}
+	}
+	if err := validate("title: T\nsteps: [fly: N-1]"); err == nil || !strings.Contains(err.Error(), "must be one of 'deliver'") {
+		t.Errorf("a name that resembles no step should list the steps, got %v", err)
+	}
+	if _, err := Parse("f", []byte("title: T\nsteps: [crahs N-1]")); err == nil || !strings.Contains(err.Error(), "did you mean crash: N-1?") {
+		t.Errorf("a step without its colon should suggest the colon, got %v", err)
 	}
 }
 

@@ -27,7 +27,8 @@ type Step struct {
 	after    *messageSelector // for a reorder step, selects the message to move the other one behind
 	maxMoves int              // the step fails after this many moves of its scheduling policy; 0 if the step sets its own count
 
-	repeat *repetition // the content of a repeat step, or nil
+	allowNoEffect bool        // if true, the step gets no warning for changing nothing
+	repeat        *repetition // the content of a repeat step, or nil
 	// resolve returns the step with its node selectors resolved. It is nil if the step has none.
 	// Otherwise the other fields refer to stand-in nodes, and are only suitable for validation.
 	resolve lateParser[Step]
@@ -38,7 +39,7 @@ type stepSpec struct {
 	name      string
 	action    sim.Action
 	shorthand string     // key that a bare value sets, as in "crash: N-1"; "" if there is no shorthand
-	keys      []string   // keys that the step accepts, in addition to "recorded", which every step accepts
+	keys      []string   // keys that the step accepts, in addition to "recorded" and "allowNoEffect", which every step accepts
 	required  []string   // keys that must be present
 	scope     queueScope // queues in which the step looks for its message; noMessageScope if the step selects no message
 }
@@ -185,7 +186,7 @@ func (s *scenarioReader) parseAction(f stepSpec, v yamlValue, step *Step) {
 	}
 	given := map[string]bool{}
 	var keys []keySpec
-	for _, name := range append(f.keys[:len(f.keys):len(f.keys)], "recorded") {
+	for _, name := range append(f.keys[:len(f.keys):len(f.keys)], "recorded", "allowNoEffect") {
 		read := s.stepKeyParser(name, step)
 		keys = append(keys, keySpec{name, func(v yamlValue) { given[name] = true; read(v) }})
 	}
@@ -246,6 +247,8 @@ func (s *scenarioReader) stepKeyParser(name string, step *Step) func(yamlValue) 
 		}
 	}
 	switch name {
+	case "allowNoEffect":
+		return func(v yamlValue) { step.allowNoEffect = s.parseBool(v) }
 	case "recorded":
 		return func(v yamlValue) { a.Unrecorded = !s.parseBool(v) }
 	case "node":

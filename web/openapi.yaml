@@ -818,6 +818,10 @@ components:
           type: array
           description: "The errors in the scenario's source, with 1-based positions."
           items: {type: object, required: [line, column, text], properties: {line: {type: integer}, column: {type: integer}, text: {type: string}}}
+        sourceWarnings:
+          type: array
+          description: "Likely mistakes that do not fail the scenario, such as a step that has no effect. Omitted if there are none."
+          items: {type: object, required: [line, column, text], properties: {line: {type: integer}, column: {type: integer}, text: {type: string}}}
         link: {$ref: "#/components/schemas/Payload"}
     Words:
       description: A text field of a scenario, or null if the field is absent.
@@ -1026,6 +1030,11 @@ components:
             seq: {type: integer, description: The number of events in the run after this step.}
             results: {type: array, items: {$ref: "#/components/schemas/Result"}}
             asked: {type: array, items: {$ref: "#/components/schemas/Asked"}}
+            repeated:
+              type: object
+              description: The next step, if it is inside a repeat step. `step` advances past a repeat step only after its last repetition.
+              required: [text, expect, repetition]
+              properties: {text: {type: string}, expect: {type: boolean}, repetition: {type: string}}
         attempt: {$ref: "#/components/schemas/Attempt"}
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}}
         warnings: {type: array, items: {$ref: "#/components/schemas/Warning"}}

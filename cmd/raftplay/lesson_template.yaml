@@ -22,14 +22,22 @@ sections:
     steps:
       # Make the election timer of N-1 expire.
       - timeout: N-1
-      # A question pauses the lesson until the student answers.
+      # A question pauses the lesson until the student answers. Each outcome
+      # says what would make its choice right, and "raftplay verify" checks the
+      # outcomes against the run, here after the next two steps.
       - question:
           prompt: N-1 has voted for itself. How many more votes does it need?
+          checkAfter: 2
           choices:
             - correct: One
               explanation: Two of three nodes are a majority.
+              outcome: {leaders: N-1, vote: {N-3: none}}
             - incorrect: Two
               explanation: A candidate needs a majority, not every vote.
+              outcome: {leaders: none}
+      # Deliver the vote request to N-2, and then its reply.
+      - deliver: {from: N-1, to: N-2}
+      - deliver: {from: N-2, to: N-1}
       # Deliver messages until none are in flight.
       - drain
       # "raftplay verify" fails if an expectation does not hold.

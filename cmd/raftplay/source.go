@@ -38,6 +38,7 @@ type runResult struct {
 	run           *sim.Run
 	scenario      *scenarios.Scenario   // The scenario that supplies the titles and text for the run.
 	failures      []string              // Failed expectations, unexpected violations and replay differences.
+	warnings      []string              // Likely mistakes in the scenario that do not fail it.
 	failedAt      int                   // The event after which the first failure occurred, or 0 if unknown.
 	attempt       *scenarios.Evaluation // The score, if the share link holds an attempt at a challenge. Otherwise nil.
 	missingFile   string                // A local scenario file that the link refers to but that was not found.
@@ -51,8 +52,8 @@ func (r runResult) exportDocument() export.Document { return r.scenario.ExportDo
 // reportFailures prints the run's failures and notices to stderr. If there are failures, it returns
 // an error that sets the exit status to exitFailure.
 func (r runResult) reportFailures(stderr io.Writer) error {
-	for _, failure := range r.failures {
-		fmt.Fprintln(stderr, failure)
+	for _, line := range slices.Concat(r.warnings, r.failures) {
+		fmt.Fprintln(stderr, line)
 	}
 	if r.shadowingFile != "" {
 		fmt.Fprintf(stderr, "using %s in the current directory instead of the library scenario of that name\n", r.shadowingFile)
@@ -209,6 +210,10 @@ func (s scenarioSource) play() (runResult, error) {
 		return runResult{}, err
 	}
 	result := runResult{run: player.Run(), scenario: scenario, failures: player.Failures(), failedAt: player.FailedAt()}
+	for _, w := range player.Warnings() {
+		w.Text = "warning: " + w.Text
+		result.warnings = append(result.warnings, w.Error())
+	}
 	if stepErr != nil {
 		result.failures, result.aborted = append(result.failures, stepErr.Error()+"; the run ends before this step"), true
 		result.failedAt = cmp.Or(result.failedAt, result.run.Journal().Len())

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,7 +15,8 @@ import (
 type verdict struct {
 	Name     string   `json:"name"`
 	Status   string   `json:"status"`
-	Failures []string `json:"wrong"` // The lines of the failure report.
+	Failures []string `json:"wrong"`              // The lines of the failure report.
+	Warnings []string `json:"warnings,omitempty"` // Likely mistakes that do not affect Status.
 }
 
 // Values of verdict.Status. An invalid scenario is one that cannot be read or parsed.
@@ -26,22 +28,22 @@ const (
 
 func newVerdict(name string, failures []string) verdict {
 	if len(failures) == 0 {
-		return verdict{name, verdictOK, []string{}}
+		return verdict{Name: name, Status: verdictOK, Failures: []string{}}
 	}
-	return verdict{name, verdictFailed, failures}
+	return verdict{Name: name, Status: verdictFailed, Failures: failures}
 }
 
 func (v verdict) exitStatus() int {
 	return map[string]int{verdictOK: exitOK, verdictFailed: exitFailure, verdictInvalid: exitUsage}[v.Status]
 }
 
-// print writes an "ok" or "FAIL" line for the scenario, followed by its failures.
+// print writes an "ok" or "FAIL" line for the scenario, followed by its warnings and failures.
 func (v verdict) print(w io.Writer) error {
 	label := "FAIL  "
 	if v.Status == verdictOK {
 		label = "ok    "
 	}
-	lines := append([]string{label + v.Name}, v.Failures...)
+	lines := slices.Concat([]string{label + v.Name}, v.Warnings, v.Failures)
 	_, err := fmt.Fprintln(w, strings.Join(lines, "\n      "))
 	return err
 }
@@ -67,6 +69,9 @@ func writeJUnit(w io.Writer, verdicts []verdict, elapsed time.Duration) error {
 			} else {
 				test.Failure = result
 			}
+		}
+		if len(v.Warnings) > 0 {
+			test.SystemErr = &junit.Output{Data: strings.Join(v.Warnings, "\n")}
 		}
 		suite.AddTestcase(test)
 	}

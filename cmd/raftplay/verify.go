@@ -32,7 +32,8 @@ func newVerifyCommand() *cli.Command {
 		ArgsUsage: "[NAME|FILE|DIR|-]...",
 		Description: "Runs scenarios and checks their expectations. If NAME.table exists next to NAME.yaml, the trace must also match that table. " +
 			"If both NAME.yaml and NAME.yml exist, the table of the latter is NAME.yml.table. " +
-			"Every question must be answerable at the point where it is asked, and every challenge needs a solution that earns three stars.\n\n" +
+			"Every question must be answerable at the point where it is asked, its stated outcomes must agree with its marked answer, and every challenge needs a solution that earns three stars. " +
+			"A step that has no effect and a question without outcomes get a warning, which does not change the exit status.\n\n" +
 			"A DIR is searched recursively for .yaml and .yml files, skipping hidden files and directories. A DIR, or a file NAME.yaml or NAME.yml in the current directory, takes precedence over a library scenario of the same name. Without arguments, verify checks the whole library.",
 		Metadata: exampleMetadata(
 			"raftplay verify first-election lesson.yaml",
@@ -156,11 +157,17 @@ func (o *verifyOptions) verifyOne(target verifyTarget, stdin io.Reader) (verdict
 	case o.update && (src.inLibrary || name == "-"):
 		return verdict{}, fmt.Errorf("--update writes a table next to a scenario file, but %s is not a file; pass a path", name)
 	}
-	failures, err := verifySource(src, o.update)
+	result, err := src.play()
 	if parseErr, ok := errors.AsType[scenarios.ErrorList](err); ok {
-		return verdict{name, verdictInvalid, strings.Split(parseErr.Error(), "\n")}, nil
+		return verdict{Name: name, Status: verdictInvalid, Failures: strings.Split(parseErr.Error(), "\n")}, nil
 	}
-	return newVerdict(name, failures), err
+	if err != nil {
+		return verdict{}, err
+	}
+	failures, err := verifyResult(src, result, o.update)
+	v := newVerdict(name, failures)
+	v.Warnings = result.warnings
+	return v, err
 }
 
 // expandDirectories replaces each directory in args with the scenario files
@@ -207,14 +214,10 @@ func findScenarioFiles(dir string) ([]string, error) {
 	return files, err
 }
 
-// verifySource plays one scenario and returns its failures as lines of text. If
+// verifyResult returns the failures of src, which has been played, as lines of text. If
 // update is true and there are no failures, it writes the trace table instead of
-// comparing with it. It returns an error if the scenario cannot be parsed.
-func verifySource(src scenarioSource, update bool) ([]string, error) {
-	result, err := src.play()
-	if err != nil {
-		return nil, err
-	}
+// comparing with it. It returns an error if the table cannot be written.
+func verifyResult(src scenarioSource, result runResult, update bool) ([]string, error) {
 	failures := append(result.failures, result.rowsBeforeFailure()...)
 	got := export.FormatTables(trace.Tables(result.run.Journal()))
 	switch {

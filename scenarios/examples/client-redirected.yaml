@@ -46,7 +46,7 @@ sections:
       - timeout: N-3
       - drain
       - request: {node: N-1, command: add x 1}
-      - drain
+      - drain: {allowNoEffect: true}
       - expect: {responses: none}
       - request: {node: N-2, command: add x 1}
       - expect: {responses: redirect N-3}

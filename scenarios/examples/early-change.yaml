@@ -22,7 +22,7 @@ sections:
       - drain
       - isolate: N-1
       - request: {node: N-1, command: leave N-2}
-      - drain
+      - drain: {allowNoEffect: true}
       - expect:
           members: {N-1: [N-1, N-3, N-4], N-2: [N-1, N-2, N-3, N-4]}
           commit: {N-1: 1}

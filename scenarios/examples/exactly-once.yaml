@@ -48,7 +48,7 @@ sections:
       - timeout: N-3
       - drain
       - retry: N-3
-      - drain
+      - drain: {allowNoEffect: true}
       - expect:
           leaders: N-3
           notes: {N-3: duplicate-request}

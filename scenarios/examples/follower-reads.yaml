@@ -48,7 +48,7 @@ sections:
     steps:
       - isolate: N-3
       - request: {node: N-3, client: C-2, command: get x}
-      - drain
+      - drain: {allowNoEffect: true}
       - expect: {responses: {C-2: none}}
       - retry: {node: N-2, client: C-2}
       - drain

@@ -50,7 +50,7 @@ sections:
       - request: {node: N-2, command: set x 2}
       - drain
       - request: {node: N-1, client: C-2, command: get x}
-      - drain
+      - drain: {allowNoEffect: true}
       - expect:
           leaders: [N-1, N-2]
           stateMachine: {N-1: {x: 1}, N-2: {x: 2}}

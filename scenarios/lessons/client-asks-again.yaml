@@ -25,6 +25,7 @@ sections:
       - question:
           prompt: Three messages are in flight. Which one must arrive for the client to learn that x is 5?
           message: {to: client}
+          outcome: {responses: result x = 5}
           explanation: This is the response. If it is lost, the command has taken effect but the client does not know it.
           incorrect: That is a heartbeat. If it is lost, the next heartbeat carries the same information.
   - title: The response is lost
@@ -45,10 +46,13 @@ sections:
           choices:
             - incorrect: 10, because the command is applied again
               explanation: The client meant to add 5 only once. Applying the command twice would silently corrupt its data.
+              outcome: {stateMachine: {N-2: {x: 10}}}
             - correct: 5, because N-2 returns the saved result
               explanation: Each request has a unique ID, and every node records the IDs and results of the requests that it has applied. N-2 recognizes this one.
+              outcome: {stateMachine: {N-2: {x: 5}}, responses: result x = 5}
             - incorrect: 5, because N-2 rejects the request
               explanation: Then the client would still have no result and would retry forever.
+              outcome: {stateMachine: {N-2: {x: 5}}, never: {notes: {N-2: duplicate-request}}}
   - title: The new leader detects the duplicate
     text: |
       N-2 finds the request's ID among those it has already applied and returns the saved result. It does not apply
@@ -56,15 +60,17 @@ sections:
     tests: [exactly-once semantics]
     steps:
       - retry: N-2
-      - drain
+      - drain: {allowNoEffect: true}
       - expect: {responses: result x = 5, stateMachine: {N-2: {x: 5}}}
       - question:
           prompt: Now a second client also sends "add 5 to x". What will x be?
           choices:
             - incorrect: 5, because this command was already applied
               explanation: The command is the same, but the request is not. A request is identified by its client and its sequence number.
+              outcome: {stateMachine: {N-2: {x: 5}}}
             - correct: "10"
               explanation: This is a new request from a different client, so it must be applied too.
+              outcome: {stateMachine: {N-2: {x: 10}}}
   - title: The same command from another client
     text: |
       N-2 has not seen the second client's request ID, so it appends, replicates and applies the command as usual.

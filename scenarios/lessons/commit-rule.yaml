@@ -46,10 +46,13 @@ sections:
           choices:
             - incorrect: No, because a leader must have every entry
               explanation: A leader must have every *committed* entry. This entry is on only two of the five nodes, so it is not committed.
+              outcome: {never: {elected: N-5}}
             - correct: Yes, because N-3 and N-4 lack the entry too
               explanation: N-5's log is as up to date as theirs. With their votes and its own, it has three of five.
+              outcome: {elected: N-5}
             - incorrect: No, because N-2 will reject it
               explanation: N-2 would reject the request if it were reachable, but N-5 can get three of the five votes without it.
+              outcome: {never: {elected: N-5}}
       - drain: {until: {elected: N-5}}
       - drop: {from: N-5, all: true}
       - expect:
@@ -83,10 +86,13 @@ sections:
           choices:
             - correct: Commit nothing yet
               explanation: The entry is from term 2, and the current term is 4. N-1 must wait until a majority stores an entry from term 4.
+              outcome: {commit: {N-1: 0}, notes: {N-1: commit-old-term}}
             - incorrect: Commit the entry from term 2
               explanation: A leader must not commit entries from earlier terms by counting replicas. The next section shows why.
+              outcome: {commit: {N-1: at least 2}}
             - incorrect: Send the entry to N-5 and then commit it
               explanation: N-5 is down. Besides, no number of replicas lets a leader directly commit an entry from an earlier term.
+              outcome: {commit: {N-1: at least 2}, matchIndex: {N-1: {N-5: at least 2}}}
       - deliver: {from: N-4, to: N-1, type: AppendEntriesReply}
       - expect:
           log: {N-1: [1, 2, 4], N-2: [1, 2], N-3: [1, 2], N-4: [1, 2], N-5: [1, 3]}
@@ -107,10 +113,13 @@ sections:
           choices:
             - incorrect: No, because a majority stores an entry that N-5 lacks
               explanation: Voters do not count replicas. Each voter only compares the candidate's log with its own.
+              outcome: {never: {elected: N-5}}
             - incorrect: No, because its log is not longer than theirs
               explanation: Its log does not have to be longer. The terms of the last entries are compared first.
+              outcome: {never: {elected: N-5}}
             - correct: Yes, because its last entry has a higher term
               explanation: Term 3 is higher than term 2, so N-5's log counts as more up to date and the other nodes vote for it.
+              outcome: {elected: N-5}
       - timeout: N-5
       - drop: {from: N-5, all: true}
       - timeout: N-5
@@ -124,10 +133,13 @@ sections:
           choices:
             - incorrect: It stays, because a majority has it
               explanation: A follower does not know how many other nodes have an entry. It always makes its log match the leader's.
+              outcome: {never: {notes: conflict}}
             - correct: It is overwritten
               explanation: N-5 has a different entry at index 2, and the leader's log is authoritative.
+              outcome: {log: {N-2: [1, 3, 5], N-3: [1, 3, 5], N-4: [1, 3, 5]}}
             - incorrect: N-5 copies it from them
               explanation: A leader never overwrites its own log and never takes entries from followers.
+              outcome: {notes: {N-5: stored}}
   - title: N-5 overwrites the entry
     text: |
       N-5 overwrites the entry from term 2 on all three nodes. That is safe, because the entry was never committed.
@@ -142,6 +154,7 @@ sections:
           commit: {N-5: 3}
       - question:
           prompt: Suppose N-1 had committed the entry from term 2 in (c), because a majority stored it. What would be wrong now?
+          outcome: none
           choices:
             - incorrect: Nothing, because N-1 is down anyway
               explanation: A commit must outlast the leader that made it. A client could already have been told that its command succeeded.

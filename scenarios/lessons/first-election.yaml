@@ -33,13 +33,17 @@ sections:
           pending: 2
       - question:
           prompt: N-1 has voted for itself. How many more votes does it need to become leader?
+          checkAfter: 2
           choices:
             - incorrect: None, because there is no other candidate
               explanation: Being the only candidate is not enough. A candidate needs votes from a majority, and N-1 has only one vote out of three.
+              outcome: {always: {leaders: N-1}}
             - correct: One
               explanation: Two of three is a majority. Any two majorities share a node, and that node votes only once per term, so a term cannot have two leaders.
+              outcome: {elected: N-1, vote: {N-2: N-1, N-3: none}}
             - incorrect: Two
               explanation: A majority is enough, and that is two of three. If every vote were required, a single failed node would block every election.
+              outcome: {leaders: none}
   - title: N-2 grants its vote
     text: |
       The request carries a higher term than N-2's, so N-2 moves to that term. It has not yet voted in term 1, so it
@@ -53,6 +57,7 @@ sections:
       - question:
           prompt: Which message will make N-1 the leader when it arrives?
           message: {from: N-2, to: N-1}
+          outcome: {leaders: N-1}
           explanation: This reply carries N-2's vote. Together with its own vote, N-1 then has two of three.
           incorrect: That message only asks N-3 for its vote. N-1 can win even if it arrives late or is lost.
       - deliver: {from: N-2, to: N-1}
@@ -65,10 +70,13 @@ sections:
           choices:
             - incorrect: It rejects the request, because the election is over
               explanation: N-3 cannot know that the election is over. It decides from its own state, and it has not voted in term 1.
+              outcome: {vote: {N-3: none}}
             - correct: It grants its vote, because it has not voted in term 1
               explanation: The vote arrives too late to affect the result. It is also harmless, because it goes to the node that has already won.
+              outcome: {vote: {N-3: N-1}, notes: {N-3: vote-granted}}
             - incorrect: It does not reply, because its vote is not needed
               explanation: N-3 does not know how the other nodes have voted, so it replies as usual.
+              outcome: {never: {notes: {N-1: vote-late}}}
   - title: The leader announces itself
     text: |
       The new leader appends a no-op, an entry without a command, and sends it to both followers in an AppendEntries
@@ -84,6 +92,7 @@ sections:
       - question:
           prompt: All three nodes now store the entry. Which node knows that it is committed?
           node: N-1
+          outcome: {commit: {answer: 1}}
           explanation: The followers send their acknowledgments to the leader, so only the leader knows that a majority stores the entry.
           incorrect: That follower stores the entry but does not know which other nodes do. The leader's next message will tell it that the entry is committed.
       - heartbeat: N-1

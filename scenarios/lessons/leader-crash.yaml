@@ -38,10 +38,13 @@ sections:
           choices:
             - incorrect: Yes, it is lost along with the leader
               explanation: The command does not depend on the leader. The leader responded only after a majority had stored it.
+              outcome: {stateMachine: {N-2: {x: 10}}}
             - correct: No, N-2 and N-3 store it
               explanation: Whichever of them becomes the next leader has the entry and will never remove it.
+              outcome: {stateMachine: {N-2: {x: 11}}}
             - incorrect: Only if N-1 never comes back
               explanation: N-1 can stay down forever, because the other nodes have their own copies.
+              outcome: {roles: {N-1: down}, stateMachine: {N-2: {x: 10}}}
   - title: N-2 takes over
     text: |
       N-2 stops receiving heartbeats and starts an election. Its log is as up to date as N-3's, so N-3 votes for it,
@@ -61,10 +64,13 @@ sections:
           choices:
             - incorrect: Leader, as before
               explanation: Leadership does not survive a restart. While N-1 was down, the other nodes elected N-2.
+              outcome: {roles: {N-1: leader}}
             - incorrect: Candidate, so that it can become leader again
               explanation: A node becomes a candidate only after a whole election timeout passes without a message from a leader.
+              outcome: {roles: {N-1: candidate}}
             - correct: Follower
               explanation: Every node starts as a follower and waits to hear from a leader.
+              outcome: {roles: {N-1: follower}}
   - title: The old leader restarts
     text: |
       N-1 reloads its state from disk and is still in term 1. At index 3 it has `set x 2`, which the other nodes
@@ -83,10 +89,13 @@ sections:
           choices:
             - correct: It is deleted
               explanation: The entry was never committed and the client never got a response, so it is safe to delete. N-1 replaces it with the leader's entries.
+              outcome: {log: [1 no-op, 1 set x 1, 2 no-op, 2 add x 10]}
             - incorrect: N-2 appends it to the end of its log
               explanation: N-2 never learns about it. Entries flow only from the leader to the followers.
+              outcome: {log: {N-2: [1, 1, 2, 2, 2 set x 2]}}
             - incorrect: N-1 keeps it alongside the leader's entries
               explanation: Each log index holds exactly one entry, and all nodes must eventually agree on that entry.
+              outcome: {never: {notes: {N-1: conflict}}}
       - drain
       - heartbeat: N-2
       - drain

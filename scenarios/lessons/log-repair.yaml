@@ -38,6 +38,7 @@ sections:
       - question:
           prompt: N-3 has its own vote and needs one more. Which node will grant it?
           node: N-1
+          outcome: {vote: {answer: N-3}, notes: {answer: vote-granted}}
           explanation: Both logs have three entries, but N-3's last entry has the higher term, so N-1 grants its vote.
           incorrect:
             N-2: N-2 is down, so it cannot vote.
@@ -55,21 +56,28 @@ sections:
           choices:
             - incorrect: It accepts, because it has an entry at index 3
               explanation: The index alone is not enough. N-1 would append the new entry after different entries, and the conflict would go undetected.
+              outcome: {notes: {N-1: stored}}
             - correct: It rejects, because its entry 3 is a different entry
               explanation: An index and a term together identify an entry. If two logs agree on both, they are identical up to that entry. This is the Log Matching property.
+              outcome: {notes: {N-1: prev-conflict}}
             - incorrect: It rejects, because entries from term 1 take priority
               explanation: Raft does not prefer an entry because it is from an earlier term. N-1 rejects the message only because the two logs have different terms at index 3.
+              outcome: {notes: {N-1: append-stale-term}}
       - deliver: {from: N-3, to: N-1, type: AppendEntries}
       - expect: {log: {N-1: [1, 1, 1]}, notes: {N-1: prev-conflict}}
       - question:
           prompt: N-1 has rejected entry 4. What will N-3 try next?
+          checkAfter: 1
           choices:
             - incorrect: Send the same message again
               explanation: N-1 would reject it again, so the leader would never make progress.
+              outcome: {nextIndex: {N-3: {N-1: 4}}}
             - incorrect: Erase N-1's log and send every entry
               explanation: That would be wasteful. A log can hold millions of entries, and usually only the last few differ.
+              outcome: {nextIndex: {N-3: {N-1: 1}}}
             - correct: Retry one entry earlier
               explanation: N-3 decrements nextIndex and checks entry 2. It keeps backing up until it finds an entry on which the logs agree.
+              outcome: {nextIndex: {N-3: {N-1: 3}}}
   - title: The leader backs up
     text: |
       N-3 checks entry 2 next. The terms differ there too, so N-1 rejects again and the leader backs up one more
@@ -83,6 +91,7 @@ sections:
       - question:
           prompt: The logs agree on entry 1 but conflict at index 2. Which node must delete its entry?
           node: N-1
+          outcome: {notes: {answer: conflict}}
           explanation: The leader's log is authoritative. N-1 can safely delete its conflicting entries, because they were never committed.
           incorrect:
             N-3: N-3 is the leader. A leader only appends to its log and never deletes or overwrites its own entries.

@@ -34,13 +34,17 @@ sections:
           commit: 1
       - question:
           prompt: The command is in the leader's log. When can the leader report success to the client?
+          checkAfter: 2
           choices:
             - incorrect: Now, because the leader has stored it
               explanation: If N-1 failed now, no other node would have the command. The client would have been told that a lost write had succeeded.
+              outcome: {responses: result colour = blue, matchIndex: {N-1: {N-2: 1, N-3: 1}}}
             - correct: When one follower has also stored it
               explanation: Then two of the three nodes, a majority, have the command. It survives the failure of any one node.
+              outcome: {responses: result colour = blue, matchIndex: {N-1: {N-2: 2, N-3: 1}}}
             - incorrect: When both followers have stored it
               explanation: That would be safe but too strict, because a single failed node would block every client.
+              outcome: {responses: none}
   - title: A follower stores the entry
     text: |
       The leader has not applied the command yet, and the client is still waiting. N-2 receives the entry, appends
@@ -54,6 +58,7 @@ sections:
       - question:
           prompt: Which message does the leader need before it can respond to the client?
           message: {from: N-2, to: N-1}
+          outcome: {responses: result colour = blue}
           explanation: N-2 has stored the entry, but the leader does not know that until this acknowledgment arrives.
           incorrect: That message carries the entry to N-3. The leader does not need N-3, because N-1 and N-2 already form a majority.
       - deliver: {from: N-2, to: N-1, type: AppendEntriesReply}
@@ -71,6 +76,7 @@ sections:
       - question:
           prompt: N-2 stores the entry, but N-3 does not. Which node has applied the command so far?
           node: N-1
+          outcome: {applied: {answer: 2}}
           explanation: Only the leader knows that a majority stores the entry. A node applies an entry only when it knows that the entry is committed.
           incorrect:
             N-2: N-2 stores the entry but does not yet know that it is committed, so it cannot apply it.
@@ -84,10 +90,13 @@ sections:
           choices:
             - incorrect: No, because a majority is enough
               explanation: A majority is enough to respond to the client. But if N-3 stayed behind, the next failure could leave only one copy.
+              outcome: {log: {N-3: [1]}}
             - incorrect: Only if N-3 asks for it
               explanation: N-3 does not know that it is missing anything. Followers never request entries.
+              outcome: none
             - correct: Yes, the leader sends it again
               explanation: The leader tracks each follower's progress and retries until every follower has every entry.
+              outcome: {log: {N-3: [1, 1 set colour blue]}}
   - title: The followers catch up
     text: |
       The heartbeat to N-3 carries the missing entry. Both heartbeats also carry the leader's *commit index*, the

@@ -44,10 +44,13 @@ sections:
           choices:
             - incorrect: Yes, because a majority stores it
               explanation: That is enough only for entries from the leader's current term. This entry is from term 1, and N-1 is the leader of term 2.
+              outcome: {commit: {N-1: at least 2}}
             - correct: No, because the entry is from an earlier term
               explanation: A leader commits by counting replicas only for entries from its current term.
+              outcome: {commit: {N-1: 0}, notes: {N-1: commit-old-term}}
             - incorrect: No, because N-3 must store it too
               explanation: Committing never requires every node. Even if N-3 stored this entry, N-1 would not commit it yet.
+              outcome: {commit: {N-1: 0}, never: {notes: {N-1: commit-old-term}}}
   - title: The no-op reaches a majority
     text: |
       N-1 receives the acknowledgment but commits nothing. It immediately sends N-2 the next entry, the no-op from
@@ -63,10 +66,13 @@ sections:
           choices:
             - incorrect: Only the no-op
               explanation: Entries are committed in log order. An entry cannot be committed unless all earlier entries are committed too.
+              outcome: {commit: {N-1: 3}, stateMachine: {N-1: {}}}
             - incorrect: Still nothing
               explanation: The no-op is from the leader's current term and a majority stores it, so it can be committed.
+              outcome: {commit: {N-1: 0}}
             - correct: All three entries
               explanation: Committing the no-op also commits every entry before it, including `set x 1`.
+              outcome: {commit: {N-1: 3}, stateMachine: {N-1: {x: 1}}}
   - title: The no-op commits the earlier entries
     text: |
       N-1 commits the no-op from term 2, which indirectly commits the earlier entries. It then applies `set x 1`.
@@ -75,6 +81,7 @@ sections:
       - expect: {commit: {N-1: 3}, stateMachine: {N-1: {x: 1}}}
       - question:
           prompt: A no-op does not change the state machine. Why does every new leader append one immediately?
+          outcome: none
           choices:
             - incorrect: To announce that it is the leader
               explanation: A heartbeat does that without using a log entry.

@@ -25,10 +25,13 @@ sections:
           choices:
             - incorrect: No, the leader waits for N-3
               explanation: Then a single broken link would stop the whole cluster.
+              outcome: {responses: none}
             - correct: Yes, N-1 and N-2 are enough
               explanation: Two of the three nodes will store the commands, and that is a majority.
+              outcome: {responses: [result x = 1, result y = 2], matchIndex: {N-1: {N-2: 3}}}
             - incorrect: Yes, the leader does not need any follower
               explanation: A leader cannot commit on its own. If N-2 were also unreachable, the client would have to wait.
+              outcome: {responses: [result x = 1, result y = 2], matchIndex: {N-1: {N-2: 1}}}
   - title: The majority continues
     text: |
       N-2 stores both commands, so the leader commits them and responds to the client. N-3's log still has only one
@@ -42,13 +45,17 @@ sections:
       - rejoin: N-3
       - question:
           prompt: N-3 is connected again. How will it get the two commands?
+          checkAfter: 2
           choices:
             - incorrect: N-3 notices the gap and requests them
               explanation: N-3 cannot tell that anything is missing. Its log has no gap; it is just shorter than the leader's.
+              outcome: {notes: {N-3: prev-missing}}
             - incorrect: The client sends them again
               explanation: The client already has its responses, so it has no reason to retry.
+              outcome: {notes: {N-1: appended}}
             - correct: They arrive with the leader's next heartbeat
               explanation: The leader sends AppendEntries at regular intervals and includes any entries that the follower is missing.
+              outcome: {notes: {N-1: heartbeat}, log: {N-3: [1, 1 set x 1, 1 set y 2]}}
   - title: N-3 catches up
     text: |
       For each follower, the leader records the last index at which their logs are known to match. This is the
@@ -89,10 +96,13 @@ sections:
           choices:
             - incorrect: Store it at index 5 and leave a gap
               explanation: A Raft log never has gaps, because entries must be applied in order.
+              outcome: {notes: {N-3: stored}}
             - correct: Reject it
               explanation: A follower accepts an entry only if it has the entry before it. This consistency check ensures that its log matches the leader's up to the new entry.
+              outcome: {log: {N-3: [1, 1, 1]}, notes: {N-3: prev-missing}}
             - incorrect: Store it at index 4
               explanation: Then N-2 and N-3 would have different entries at index 4. An entry has the same index on every node.
+              outcome: {log: {N-3: [1, 1, 1, 2]}}
   - title: The leader backs up and retries
     text: |
       N-3 rejects the message, so N-2 decrements nextIndex and retries with the entries that follow entry 3. N-3 has

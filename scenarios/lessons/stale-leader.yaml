@@ -31,10 +31,13 @@ sections:
           choices:
             - incorrect: Yes, because both reachable nodes store it
               explanation: The majority is counted over all five nodes, not just the reachable ones. Otherwise, each side could commit on its own.
+              outcome: {commit: {N-1: 2}}
             - correct: No, because two of five is not a majority
               explanation: A majority of five is three. While the partition lasts, the entry can reach only N-1 and N-2.
+              outcome: {commit: {N-1: 1}}
             - incorrect: Yes, because N-1 is still the leader
               explanation: A leader cannot commit on its own. It needs a majority for every entry.
+              outcome: {commit: {N-1: 2}}
       - drain
       - expect:
           log: {N-1: [1, 1 set x 2], N-2: [1, 1 set x 2]}
@@ -45,10 +48,13 @@ sections:
           choices:
             - incorrect: No, because there can be only one leader
               explanation: There can be only one leader *per term*. N-1 is the leader of term 1, and N-3 is requesting votes for term 2.
+              outcome: {leaders: N-1}
             - incorrect: No, because N-1 has to step down first
               explanation: Then a failed leader could never be replaced. The other nodes cannot tell whether N-1 has crashed or is just unreachable.
+              outcome: {never: {leaders: [N-1, N-3]}}
             - correct: Yes, because it can get three of the five votes
               explanation: N-3, N-4 and N-5 form a majority, so they can elect a leader without N-1.
+              outcome: {leaders: [N-1, N-3]}
   - title: The majority elects a new leader
     text: |
       N-3 wins term 2. Two nodes now believe that they are the leader. Raft allows this, because they are in
@@ -63,6 +69,7 @@ sections:
       - question:
           prompt: The cluster has two leaders. Which node can still commit a command?
           node: N-3
+          outcome: {notes: {answer: committed}}
           explanation: N-3 is a leader and can reach three of the five nodes. At most one side of a partition has a majority, so the two leaders cannot both commit.
           incorrect:
             N-1: N-1 can append commands, but it reaches only two of the five nodes, so it cannot commit them.
@@ -85,6 +92,7 @@ sections:
       - question:
           prompt: N-1 still thinks it is the leader. Which message will make it step down?
           message: {from: N-3, to: N-1}
+          outcome: {roles: {N-1: follower}}
           explanation: The rejection carries term 2. When N-1 sees the higher term, it becomes a follower.
           incorrect: That is one of N-1's own heartbeats, in flight to another node. It gives N-1 no information.
       - deliver: {from: N-3, to: N-1}

@@ -39,16 +39,20 @@ sections:
           choices:
             - incorrect: It grants the vote, because term 2 is higher than its own
               explanation: N-2 does move to term 2, but a higher term alone is not enough to win its vote.
+              outcome: {vote: {N-2: N-3}}
             - correct: It rejects the request, because its own log is more up to date
               explanation: N-2 has entry 2 and N-3 does not. That entry might be committed, so N-2 must not help elect a node that lacks it.
+              outcome: {notes: {N-2: vote-log-behind}}
             - incorrect: It ignores the request, because it still follows N-1
               explanation: N-1 was the leader of term 1. The request is for term 2, and the higher term takes precedence.
+              outcome: {term: {N-2: 1}}
       - deliver: {from: N-3, to: N-2}
       - expect: {vote: {N-2: none}, term: {N-2: 2}, notes: {N-2: vote-log-behind}}
       - drain
       - question:
           prompt: N-3 has lost the election, and N-1 is down. Which node can be elected now?
           node: N-2
+          outcome: {elected: answer}
           explanation: N-2's log contains everything in N-3's log, so N-3 can vote for it.
           incorrect:
             N-1: N-1 is down, so it cannot request votes.
@@ -74,10 +78,13 @@ sections:
           choices:
             - incorrect: It rejects the request, because its own log is longer
               explanation: Length matters only when the last entries of both logs have the same term.
+              outcome: {notes: {N-1: vote-log-behind}}
             - correct: It grants the vote, because N-3's last entry has a higher term
               explanation: The terms of the last entries are compared first. An entry from term 3 was written by a leader that already had every committed entry from term 1.
+              outcome: {vote: {N-1: N-3}}
             - incorrect: It rejects the request, because each log has entries that the other lacks
               explanation: Then neither node could ever win. Given any two logs, one is always at least as up to date as the other.
+              outcome: {vote: {N-1: none}}
   - title: The shorter log wins
     text: |
       N-1 votes for N-3, which becomes the leader of term 4. N-3's log is now authoritative, so N-1 must discard the
@@ -88,6 +95,7 @@ sections:
       - expect: {leaders: N-3, vote: {N-1: N-3}}
       - question:
           prompt: N-1 will lose `set x 2` and `set x 3`. Does that break a guarantee to the client?
+          outcome: none
           choices:
             - incorrect: Yes, because N-1 had accepted both commands
               explanation: Appending a command guarantees nothing. The client never received a response for either command.

@@ -21,10 +21,13 @@ sections:
           choices:
             - incorrect: "Done: x is 1"
               explanation: At the same moment, another client could tell N-3 to set x to 2. The nodes would then disagree, with no way to decide which value is correct.
+              outcome: {responses: result x = 1}
             - incorrect: Ask N-1, because it has the lowest number
               explanation: Node numbers are only names. They play no part in choosing the leader.
+              outcome: {responses: redirect N-1}
             - correct: Try again later
               explanation: Only the leader accepts commands. N-2 does not know of a leader, so it tells the client to retry.
+              outcome: {responses: retry}
       - request: {node: N-2, command: set x 1}
       - expect: {responses: retry, log: []}
   - title: N-1 is elected
@@ -41,6 +44,7 @@ sections:
       - question:
           prompt: "Two clients send commands at the same moment: one wants `x = 1` and the other wants `x = 2`. Which node decides the order?"
           node: N-1
+          outcome: {notes: {answer: appended}}
           explanation: The leader puts all commands in a single order, and the followers adopt that order.
           incorrect: That node is a follower. If each node chose its own order, x could end up as 1 on one node and 2 on another.
   - title: The leader orders the commands
@@ -67,10 +71,13 @@ sections:
           choices:
             - incorrect: Term 1, continuing where N-1 stopped
               explanation: A term never passes from one leader to another. If it did, two nodes could both claim to lead term 1, and followers could not tell which to obey.
+              outcome: {leaders: N-2, term: {N-2: 1}}
             - correct: Term 2
               explanation: Every election starts a new term with a higher number, so a higher term always means a more recent leader.
+              outcome: {leaders: N-2, term: {N-2: 2}}
             - incorrect: None, because the cluster must wait for N-1
               explanation: There is no need to wait. Two of the three nodes can elect a leader, which is why a three-node cluster tolerates one failure.
+              outcome: {never: {elected: some}}
   - title: A new leader takes over
     text: |
       N-2 stops hearing from N-1 and starts an election for term 2. N-3 votes for it. No data is lost, because both
@@ -90,6 +97,7 @@ sections:
       - question:
           prompt: Which message tells N-1 that there is a newer leader?
           message: {from: N-2, to: N-1}
+          outcome: {leaderId: {N-1: N-2}}
           explanation: This heartbeat carries term 2. N-1 is still in term 1, so it will adopt the higher term and follow N-2.
           incorrect: That message goes to N-3, which voted for N-2 and is already in term 2.
   - title: The higher term wins

@@ -1,11 +1,15 @@
 package script
 
 import (
+	"encoding/json"
+	"fmt"
 	"reflect"
+	"strings"
 	"testing"
 
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
+	"raftplay/server/api"
 	"raftplay/server/budget"
 )
 
@@ -157,5 +161,76 @@ func TestRerunPreservesFormerSectionTitles(t *testing.T) {
 	}
 	if got, want := result.Run.Actions(), original.Actions(); !reflect.DeepEqual(got, want) {
 		t.Errorf("actions = %+v, want %+v", got, want)
+	}
+}
+
+// The steps inside a repeat step are played one at a time, and a recorded run is matched against
+// them in the same way.
+func TestRepeatedStepsArePlayedOneAtATime(t *testing.T) {
+	scenario, err := scenarios.Parse("lesson.yaml", []byte(`
+title: T
+steps:
+  - repeat: {count: 5, until: {term: 2}, steps: [timeout: follower, drain, expect: {leaders: one}]}
+  - crash: leader
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := New(scenario)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for !s.Progress.Done {
+		if next := s.Progress.Repeated; next != nil {
+			got = append(got, fmt.Sprintf("%d %.7s, %s", s.Progress.Step, next.Text, next.Repetition))
+		} else {
+			got = append(got, fmt.Sprint(s.Progress.Step))
+		}
+		if err := s.PlayStep(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	want := []string{"0 timeout, repetition 1 of 5", "0 drain, repetition 1 of 5", "0 expect:, repetition 1 of 5",
+		"0 timeout, repetition 2 of 5", "0 drain, repetition 2 of 5", "0 expect:, repetition 2 of 5", "1"}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if results := s.Progress.Results; len(results) != 1 || results[0].Section != 1 || results[0].Step != 1 {
+		t.Errorf("the result should belong to the repeat step, got %+v", results)
+	}
+	follower, err := New(scenario)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !follower.FollowActions(s.Run().Actions()) || !reflect.DeepEqual(follower.Progress, s.Progress) {
+		t.Errorf("following the run gives %+v, want %+v", follower.Progress, s.Progress)
+	}
+}
+
+// Neither the scenario nor the progress that a student receives contains a question's outcomes.
+func TestOutcomesAreNotSentToClients(t *testing.T) {
+	scenario, err := scenarios.Parse("lesson.yaml", []byte(`
+title: T
+steps:
+  - question:
+      prompt: P
+      choices:
+        - {correct: A, explanation: E, outcome: {term: at most 987}}
+        - {incorrect: B, explanation: E, outcome: {term: 987}}
+  - timeout: N-1
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := New(scenario)
+	for err == nil && !s.Progress.Done {
+		err = s.PlayStep()
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	if sent, err := json.Marshal([]any{api.NewScenario(scenario), s.Progress, s.Failures()}); err != nil || strings.Contains(string(sent), "987") {
+		t.Errorf("got %s, %v", sent, err)
 	}
 }

@@ -248,3 +248,21 @@ chromiumTest(
     await assertAccessible(app, 'format reference')
   },
 )
+
+chromiumTest('the editor lists warnings and answers that contradict the run', async (openPage, server) => {
+  const app = await openPage({}, `${server.url}/#/write`)
+  const editor = await openEditor(app)
+  await editor.showYaml()
+  await editor.textarea.fill(`title: T
+steps:
+  - drain
+  - question: {prompt: P, node: N-2, outcome: {leaders: answer}, explanation: E, incorrect: I}
+  - repeat: {count: 3, until: {leaders: one}, steps: [timeout: follower, drain]}
+`)
+  await editor.waitForStatus('2 other checks failed; 1 warning')
+  await app.button(/^3:5 Warning: drain has no effect/).click()
+  assert.equal(await caretPosition(editor), '3:5')
+  await app.button('Expectations').click()
+  await app.waitForText(/Line 4: the answer N-2 is marked as correct/)
+  await assertAccessible(app)
+})

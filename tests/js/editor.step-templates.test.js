@@ -49,6 +49,20 @@ test('an unrelated query matches no template, and an empty query matches all of 
   assert.ok(suggestSteps('', 3).length > 40)
 })
 
+test('a misspelled step suggests the right one', () => {
+  for (const [query, step] of [
+    ['tiemout N-2', 'timeout: N-2'],
+    ['crsh N-2', 'crash: N-2'],
+    ['draiin', 'drain'],
+    ['izolate N-3', 'isolate: N-3'],
+  ]) {
+    const found = suggestSteps(query, 3).map(
+      match => typeof match === 'object' && stepYaml(match.template, match.values),
+    )
+    assert.equal(found[0], step, query)
+  }
+})
+
 test('values that are unsafe in a YAML flow mapping are quoted', () => {
   const ask = /** @type {import('../../static/js/editor/step-templates.js').TemplateMatch} */ (
     suggestSteps('client asks', 3)[0]

@@ -174,8 +174,8 @@ export class App extends Viewer {
   }
 
   #isExpectStepNext() {
-    const { section = 0, step = 0 } = this.store.branch?.info.script ?? {}
-    return Boolean(this.store.view.scenario?.sections[section - 1]?.steps[step]?.expect)
+    const { section = 0, step = 0, repeated } = this.store.branch?.info.script ?? {}
+    return Boolean((repeated ?? this.store.view.scenario?.sections[section - 1]?.steps[step])?.expect)
   }
 
   /**

@@ -49,9 +49,8 @@ export function getSectionStatuses(store) {
 function getExpectationStatuses(section, number, results, cursor) {
   return section.steps.flatMap(
     /** @returns {Expectation[]} */ (step, i) => {
-      if (!step.expect) return []
       const found = results.filter(result => result.section === number && result.step === i + 1 && result.seq <= cursor)
-      if (found.length === 0) return [{ text: step.text, state: 'pending', seq: 0, failureReason: '' }]
+      if (found.length === 0 && step.expect) return [{ text: step.text, state: 'pending', seq: 0, failureReason: '' }]
       return found.map(
         result =>
           /** @type {Expectation} */ ({

@@ -110,14 +110,14 @@ class ScenarioPanel extends Component {
   }
 
   /** @param {import('../net/wire.js').ScriptProgress} script */
-  #renderNextStep({ section, step }) {
-    const next = this.state.scenario?.sections[section - 1]?.steps[step]
-    const begin = section === 0 || !next
+  #renderNextStep({ section, step, repeated }) {
+    const next = repeated ?? this.state.scenario?.sections[section - 1]?.steps[step]
     return h(
       'p',
       { class: 'small' },
       h('span', { class: 'muted' }, 'Next: '),
-      begin ? 'start of the next section' : h('code', null, next.text),
+      next ? h('code', null, next.text) : 'start of the next section',
+      repeated && h('span', { class: 'muted' }, ` (${repeated.repetition})`),
     )
   }
 

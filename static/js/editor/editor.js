@@ -259,7 +259,7 @@ export class Editor extends Component {
             { class: 'small muted editor-shortcuts', id: 'editor-shortcuts', key: 'keys', hidden: this.tab !== 'text' },
             'Tab indents. To leave the text: Escape, then Tab.',
           ),
-          renderErrorList(errors, error => this.#goToError(error)),
+          renderErrorList(errors, this.scenarioText.warnings, error => this.#goToError(error)),
         ),
         renderPreviewPane(this, phone && this.tab !== 'run'),
       ),

@@ -1,21 +1,22 @@
-// The list of errors below the editor. Clicking an error jumps to its position in the YAML text.
+// The list of errors and warnings below the editor. Clicking one jumps to its position in the YAML text.
 
 import { h } from '../components/vdom.js'
 
 /** @typedef {import('../net/wire.js').ParseError} ParseError */
 
-/** @param {ParseError[]} errors @param {(error: ParseError) => void} goTo */
-export function renderErrorList(errors, goTo) {
+/** @param {ParseError[]} errors @param {ParseError[]} warnings @param {(error: ParseError) => void} goTo */
+export function renderErrorList(errors, warnings, goTo) {
+  const items = [...errors, ...warnings.map(warning => ({ ...warning, text: `Warning: ${warning.text}` }))]
   return h(
     'ul',
     {
       class: 'error-list',
       id: 'editor-errors',
       key: 'errors',
-      'aria-label': 'Errors',
-      hidden: errors.length === 0,
+      'aria-label': warnings.length > 0 ? 'Errors and warnings' : 'Errors',
+      hidden: items.length === 0,
     },
-    errors.map(error =>
+    items.map(error =>
       h(
         'li',
         null,

@@ -4,6 +4,7 @@
 import { segmentedControl } from '../components/segmented-control.js'
 import { h } from '../components/vdom.js'
 import { NO_STEP_EXPECTS } from '../model/schema-steps.js'
+import { otherFailures } from './scenario-text.js'
 
 /** @typedef {import('./editor.js').Editor} Editor */
 /** @typedef {import('./scenario-text.js').Preview} Preview */
@@ -92,6 +93,7 @@ function renderDiagramPreview(editor, { journal, played }) {
 function renderExpectationResults(editor, { played }) {
   const { results, violations, failures } = played
   const sections = played.scenario?.sections ?? []
+  const others = otherFailures(played)
   const unexpected = failures.filter(failure => failure.includes(NO_STEP_EXPECTS))
   return [
     results.length === 0 &&
@@ -132,6 +134,8 @@ function renderExpectationResults(editor, { played }) {
         ]
       )
     }),
+    others.length > 0 && h('h3', null, 'Other failed checks'),
+    others.map(failure => h('p', { class: 'warn' }, failure.replace(/^scenario\.yaml:(\d+):\d+/, 'Line $1'))),
     violations.length > 0 && h('h3', null, 'Invariant violations'),
     violations.map(violation =>
       h(

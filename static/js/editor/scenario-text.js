@@ -1,6 +1,7 @@
 // The editor's model: the scenario's YAML text, its outline, its undo history and its preview run. The server parses
 // and runs the text after each pause in typing.
 
+import { NO_STEP_EXPECTS } from '../model/schema-steps.js'
 import { Journal } from '../model/journal.js'
 import { saveDraft, backUpDraft } from '../app/drafts.js'
 import { EditQueue, isTransientError } from './edit-queue.js'
@@ -84,6 +85,11 @@ export class ScenarioText {
   /** The failure messages of the previewed run. */
   get failures() {
     return this.preview?.played.failures ?? []
+  }
+
+  /** The warnings about the current text, such as a step that has no effect. */
+  get warnings() {
+    return (this.preview?.text === this.text && this.preview.played.sourceWarnings) || []
   }
 
   /** Whether the last check found errors or failed expectations, or could not be completed. */
@@ -228,6 +234,15 @@ export class ScenarioText {
   }
 }
 
+/**
+ * Returns the failures that are neither failed expectations nor invariant violations, such as an answer that
+ * contradicts the run. The server lists the failed expectations first.
+ * @param {PlayedRun} played
+ */
+export function otherFailures({ results, failures }) {
+  return failures.slice(results.filter(result => !result.held).length).filter(text => !text.includes(NO_STEP_EXPECTS))
+}
+
 /** @param {number} count */
 const describePassed = count => (count === 1 ? '1 expectation passed' : `all ${count} expectations passed`)
 
@@ -236,7 +251,7 @@ const describePassed = count => (count === 1 ? '1 expectation passed' : `all ${c
  * summary also counts the expectations that failed before the error.
  * @param {ScenarioText} scenarioText
  */
-export function statusText({ checkError, errors, preview, failures, previewIsPartial }) {
+export function statusText({ checkError, errors, warnings, preview, failures, previewIsPartial }) {
   if (checkError) return checkError
   const errorSummary = errors.length === 1 ? '1 error' : `${errors.length} errors`
   if (errors.length > 0 && !previewIsPartial) return errorSummary
@@ -246,6 +261,9 @@ export function statusText({ checkError, errors, preview, failures, previewIsPar
   const parts = previewIsPartial ? [errorSummary] : failed > 0 ? [] : [`${events.length} events`]
   if (failed > 0) parts.push(`${failed} of ${results.length} expectations failed`)
   else if (!previewIsPartial && results.length > 0) parts.push(describePassed(results.length))
-  if (failures.length > failed) parts.push('unexpected invariant violation')
+  if (failures.some(failure => failure.includes(NO_STEP_EXPECTS))) parts.push('unexpected invariant violation')
+  const others = otherFailures(preview.played).length
+  if (others > 0) parts.push(others === 1 ? '1 other check failed' : `${others} other checks failed`)
+  if (warnings.length > 0) parts.push(warnings.length === 1 ? '1 warning' : `${warnings.length} warnings`)
   return parts.join('; ')
 }

@@ -33,17 +33,47 @@ export const splitTemplate = ({ says }) => says.split(/<(\w+)>/)
 
 /**
  * Returns the step templates that match the user's query. If the query looks like YAML and no template produces it,
- * the list starts with the query itself, so that the user can add it verbatim.
+ * the list starts with the query itself, so that the user can add it verbatim. If no template matches, each word of
+ * the query may have one typo.
  * @param {string} query @param {number} nodes  the number of nodes in the cluster @returns {(TemplateMatch|string)[]}
  */
 export function suggestSteps(query, nodes) {
-  const found = OFFERS.flatMap(offer => matchTemplate(offer, query, nodes) ?? [])
+  const search = (/** @type {WordMatcher} */ matches) =>
+    OFFERS.flatMap(offer => matchTemplate(offer, query, nodes, matches) ?? [])
+  const exact = search(isPrefix)
+  const found = exact.length > 0 ? exact : search((word, keyword) => isPrefix(word, keyword) || isTypo(word, keyword))
   const offered = found.some(({ template, values }) => stepYaml(template, values) === query)
   return query.includes(':') && !offered ? [query, ...found] : found
 }
 
-/** @param {StepTemplate} offer @param {string} query @param {number} nodes @returns {TemplateMatch|null} */
-function matchTemplate(offer, query, nodes) {
+/** @typedef {(word: string, keyword: string) => boolean} WordMatcher */
+
+/** @type {WordMatcher} */
+const isPrefix = (word, keyword) => keyword.startsWith(word)
+
+/** The length of the shortest word that is corrected. Shorter words resemble too many keywords. */
+const MIN_TYPO_LENGTH = 3
+
+/**
+ * Reports whether `word` is `keyword` with one letter added, removed or replaced, or with two adjacent letters swapped.
+ * @type {WordMatcher}
+ */
+function isTypo(word, keyword) {
+  let same = 0
+  while (same < word.length && word[same] === keyword[same]) same++
+  const [a, b] = [word.slice(same), keyword.slice(same)]
+  const swapped = a.charAt(1) + a.charAt(0) + a.slice(2)
+  return (
+    word.length >= MIN_TYPO_LENGTH &&
+    (a.slice(1) === b || a === b.slice(1) || a.slice(1) === b.slice(1) || swapped === b)
+  )
+}
+
+/**
+ * @param {StepTemplate} offer @param {string} query @param {number} nodes @param {WordMatcher} matches
+ * @returns {TemplateMatch|null}
+ */
+function matchTemplate(offer, query, nodes, matches) {
   /** @type {PlaceholderValues} */
   const values = {}
   let remaining = query
@@ -58,7 +88,7 @@ function matchTemplate(offer, query, nodes) {
   }
   const keywords = tokenize(`${offer.says} ${offer.text} ${offer.words ?? ''}`)
   const fits = tokenize(remaining).every(
-    word => STOP_WORDS.has(word) || keywords.some(candidate => candidate.startsWith(word)),
+    word => STOP_WORDS.has(word) || keywords.some(keyword => matches(word, keyword)),
   )
   return fits ? { template: offer, values, incomplete: incomplete } : null
 }

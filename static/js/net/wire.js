@@ -108,7 +108,7 @@
 
 /** @typedef {{section: number, step: number, seq: number, text: string, held: boolean, why?: string}} ExpectResult */
 /**
- * @typedef {{section: number, step: number, done: boolean, seq?: number, results?: ExpectResult[], asked?: ReachedQuestion[]}} ScriptProgress  How far a branch has played its scenario. `seq` is the journal's length after the last step played.
+ * @typedef {{section: number, step: number, done: boolean, seq?: number, results?: ExpectResult[], asked?: ReachedQuestion[], repeated?: {text: string, expect: boolean, repetition: string}}} ScriptProgress  How far a branch has played its scenario. `seq` is the journal's length after the last step played. `repeated` is the next step if that step is inside a repeat step.
  */
 /**
  * @typedef {{section: string, event: number, nodes?: number[], asked?: number[], text: string, edit?: number}} Finding  The
@@ -198,6 +198,7 @@
  * @property {PlayedStep[]} [steps]  the scenario's steps in the order in which they were played
  * @property {ParseError[]} mistakes  the errors in the scenario's source; if there are any, only the steps before
  *   the first error were played
+ * @property {ParseError[]} [sourceWarnings]  likely mistakes in the source that do not fail the scenario
  * @property {string} [link]  a link that continues from the end of a catalog scenario
  */
 
