@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"raftplay/raft"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 )

@@ -107,7 +107,7 @@ func TestUsageErrorsPrintOneLine(t *testing.T) {
 		args []string
 		want string
 	}{
-		{[]string{"rnu"}, `unknown command or file "rnu"; see "raftplay help"`},
+		{[]string{"rnu"}, `unknown command or file "rnu" (did you mean run?); see "raftplay help"`},
 		{[]string{"run"}, "expected one scenario, got 0 arguments"},
 		{[]string{"run", "a", "b"}, "expected one scenario, got 2 arguments"},
 		{[]string{"run", "."}, ". is a directory; pass one scenario file"},
@@ -135,6 +135,19 @@ func TestUsageErrorsPrintOneLine(t *testing.T) {
 		if status != exitUsage || out != "" || !strings.Contains(stderr, c.want) || strings.Count(stderr, "\n") != 1 {
 			t.Errorf("%v: status %d, printed %q, want %q in one line, got %q", c.args, status, out, c.want, stderr)
 		}
+	}
+}
+
+func TestWarningsDoNotFailAScenario(t *testing.T) {
+	file := writeScenario(t, "title: T\nsteps:\n  - drain\n")
+	const want = ":3:5: warning: drain has no effect"
+	for _, args := range [][]string{{"verify"}, {"verify", "--json"}, {"verify", "--junit"}} {
+		if out, _, status := raftplay("", append(args, file)...); status != exitOK || !strings.Contains(out, want) {
+			t.Errorf("%v: status %d, output:\n%s", args, status, out)
+		}
+	}
+	if _, stderr, status := raftplay("", "run", file); status != exitOK || !strings.Contains(stderr, want) {
+		t.Errorf("run: status %d, stderr %q", status, stderr)
 	}
 }
 

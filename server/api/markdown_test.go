@@ -2,9 +2,12 @@ package api
 
 import (
 	"maps"
+	"os"
+	"reflect"
 	"slices"
 	"testing"
 
+	"raftplay/raft/export"
 	"raftplay/raft/export/markdown"
 	"raftplay/scenarios"
 )
@@ -15,6 +18,31 @@ func TestMarkdownTreesOmitPlainText(t *testing.T) {
 	trees.AddInline("1. Yes", "*No*")
 	if got, want := slices.Sorted(maps.Keys(trees)), []string{"*No*", "- item", "Two\n\nparagraphs"}; !slices.Equal(got, want) {
 		t.Errorf("got trees for %q, want %q", got, want)
+	}
+}
+
+// An exported description has the same blocks as the page's, except that a heading becomes a bold
+// paragraph so that it cannot change the document's outline.
+func TestPageAndExportAgreeOnMarkdown(t *testing.T) {
+	source, err := os.ReadFile("../../scenarios/testdata/regressions/markdown.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := scenarios.Parse("markdown.yaml", source)
+	if err != nil {
+		t.Fatal(err)
+	}
+	player, err := s.Play()
+	if err != nil {
+		t.Fatal(err)
+	}
+	text, err := export.Export("markdown", s.ExportDocument(player.Run()), 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	page, exported := NewScenario(s).Markdown[s.Description], markdown.Parse(string(text))[1:] // The export starts with the title.
+	if len(page) != 3 || !reflect.DeepEqual(exported[0], markdown.Parse("**Heading**")[0]) || !reflect.DeepEqual(exported[1:3], page[1:]) {
+		t.Errorf("the page has %+v, but the export is\n%s", page, text)
 	}
 }
 

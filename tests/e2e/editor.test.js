@@ -264,5 +264,20 @@ steps:
   assert.equal(await caretPosition(editor), '3:5')
   await app.button('Expectations').click()
   await app.waitForText(/Line 4: the answer N-2 is marked as correct/)
-  await assertAccessible(app)
+  await assertAccessible(app, 'warnings')
+
+  await editor.textarea.fill(
+    'title: T\nsteps:\n  - repeat: {count: 2, steps: [timeout: follower, drain, expect: {leaders: one}]}\n',
+  )
+  await editor.waitForStatus(/1 expectation passed$/)
+  await app.button('Play').click()
+  for (const next of [
+    'timeout: follower (repetition 1 of 2)',
+    'drain (repetition 1 of 2)',
+    'timeout: follower (repetition 2 of 2)',
+  ]) {
+    await app.waitForText(`Next: ${next}`)
+    await app.button('Next step').click()
+  }
+  await app.page.locator('.expectation.passed').waitFor()
 })
