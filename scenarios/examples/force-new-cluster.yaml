@@ -22,7 +22,7 @@ sections:
       - crash: N-1
       - crash: N-2
       - timeout: N-3
-      - drain
+      - drain: {allowNoEffect: true}
       - expect: {leaders: none, responses: [result x = 1, result x = 2]}
   - title: The operator forces a configuration
     text: |
@@ -42,7 +42,7 @@ sections:
     steps:
       - timeout: N-3
       - request: {node: N-3, command: get x}
-      - drain
+      - drain: {allowNoEffect: true}
       - expect:
           leaders: N-3
           responses: result x = 1

@@ -16,7 +16,7 @@ sections:
       - drain
       - request: {node: N-1, command: learner N-4}
       - drain
-      - timeout: N-4
+      - timeout: {node: N-4, allowNoEffect: true}
       - expect:
           responses: result servers N-1 N-2 N-3 learners N-4
           roles: {N-4: learner}

@@ -166,9 +166,13 @@ test('the status text summarizes events, expectations and violations', () => {
   }
   assert.equal(status({ results: [held, held] }), '2 events; all 2 expectations passed')
   assert.equal(status({ results: [held, failed], failures: ['a'] }), '1 of 2 expectations failed')
-  assert.equal(status({ failures: ['b'] }), '2 events; unexpected invariant violation')
   assert.equal(
-    status({ results: [failed], failures: ['a', 'b'] }),
+    status({ failures: ['f: unexpected invariant violation: b'] }),
+    '2 events; unexpected invariant violation',
+  )
+  assert.equal(status({ failures: ['f:3:5: the answer A is marked as correct'] }), '2 events; 1 other check failed')
+  assert.equal(
+    status({ results: [failed], failures: ['a', 'f: unexpected invariant violation: b'] }),
     '1 of 1 expectations failed; unexpected invariant violation',
   )
 })
