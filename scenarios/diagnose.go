@@ -102,7 +102,7 @@ func (p *Player) describeFate(e *trace.Event) string {
 	fate := map[trace.Kind]string{trace.Handle: "delivered by", trace.Drop: "dropped by", trace.Lose: "lost during"}[e.Kind]
 	source := fmt.Sprintf("event %d", e.Seq)
 	if step := p.actionSteps[e.Action]; step != nil {
-		source = fmt.Sprintf("the step at line %d (%s)", step.Line, step.Text)
+		source = fmt.Sprintf("the step at line %d (%.100s)", step.Line, step.Text)
 	}
 	text := fmt.Sprintf("%s was %s %s", describeMessage(m), fate, source)
 	if e.Kind != trace.Lose {

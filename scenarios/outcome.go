@@ -14,12 +14,13 @@ import (
 // to be right.
 type outcome struct {
 	at        position
+	size      int                       // length of the value in bytes
 	stated    bool                      // true if the key is present, even with the value "none"
 	condition lateParser[[]Expectation] // nil if the key is absent or "none"
 }
 
 func (s *scenarioReader) parseOutcome(v yamlValue) outcome {
-	o := outcome{at: v.at, stated: true}
+	o := outcome{at: v.at, size: len(v.String()), stated: true}
 	if !v.isKeyword(raft.None.String()) {
 		o.condition = s.parseRunCondition(v, "an outcome")
 	}
@@ -153,7 +154,7 @@ func (p *Player) checkDuePredictions() {
 // only the correct message leads to the question's outcome.
 func (p *Player) checkMessageOutcome(q AskedQuestion) {
 	for _, m := range pendingMessages(p.run.Journal().Last()) {
-		err := p.chargeLookBack(q.Event) // a fork replays at most this many events
+		err := p.chargeLookBack(4*q.Event + q.outcome.size) // each copy replays and checks the run, and parses the outcome
 		var fork *sim.Run
 		if err == nil {
 			fork, err = p.run.Fork(q.Event)

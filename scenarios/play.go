@@ -269,8 +269,14 @@ type resultKey struct {
 // checkExpectations evaluates an expect step, and returns the results that it adds to
 // [Player.Results].
 func (p *Player) checkExpectations(step *Step) ([]Result, error) {
-	results, err := p.evaluateExpectations(step.Expect, p.newEvalContext(p.run, p.stepStart))
-	if len(p.loops) > 0 {
+	m := p.newEvalContext(p.run, p.stepStart)
+	results, err := p.evaluateExpectations(step.Expect, m)
+	if len(p.loops) > 0 && err == nil {
+		if m.responses != nil { // every repetition collects the responses of the whole section
+			if err := p.chargeLookBack(m.state.Seq - p.sectionStart); err != nil {
+				return nil, err
+			}
+		}
 		var fresh []Result
 		for i, r := range results {
 			key := resultKey{position{step.Line, step.Column}, i, r.Held}

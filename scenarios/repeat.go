@@ -13,6 +13,10 @@ type repetition struct {
 	until lateParser[[]Expectation] // ends the repetition early if it holds after the last of the steps; nil if there is no condition
 }
 
+// bytesPerStep is the length of repeated text that counts as one more step. A step with node
+// selectors is parsed again in every repetition, so its cost depends on its length.
+const bytesPerStep = 256
+
 // parseRepeat parses the value of a repeat step. It counts the steps against [MaxSteps] as if every
 // repetition were written out, so nested repeats cannot exceed the limit.
 func (s *scenarioReader) parseRepeat(v yamlValue) *repetition {
@@ -33,7 +37,7 @@ func (s *scenarioReader) parseRepeat(v yamlValue) *repetition {
 		}
 	}
 	// Each expectation counts as a step, because one expect step can hold thousands of them.
-	size := int64(s.steps-stepsBefore+s.expectations-expectationsBefore) * int64(r.count)
+	size := int64(s.steps-stepsBefore+s.expectations-expectationsBefore+len(v.String())/bytesPerStep) * int64(r.count)
 	switch {
 	case len(s.errs) > errsBefore:
 	case r.count == 0:
@@ -41,7 +45,7 @@ func (s *scenarioReader) parseRepeat(v yamlValue) *repetition {
 	case len(r.steps) == 0:
 		s.addError(v.at, "repeat needs the key \"steps\" with at least one step")
 	case int64(stepsBefore)+size > MaxSteps:
-		s.addError(v.at, "with every repetition written out, the scenario has %d steps and expectations up to here (maximum %d): lower the count", int64(stepsBefore)+size, MaxSteps)
+		s.addError(v.at, "with every repetition written out, the scenario counts as %d steps up to here (maximum %d): lower the count", int64(stepsBefore)+size, MaxSteps)
 	default:
 		s.steps, s.expectations = stepsBefore+int(size), expectationsBefore
 	}

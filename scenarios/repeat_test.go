@@ -107,6 +107,7 @@ func TestRepeatCannotExceedTheStepLimit(t *testing.T) {
 		{repeat(most/2, "drain"), repeat(most/2, "drain")},
 		{repeat(most/10, "expect: {notes: [a, b, c, d, e, f, g, h, i, j]}")},
 		{fmt.Sprintf("repeat: {count: %d, until: {notes: [a, b, c, d, e, f, g, h, i, j]}, steps: [drain]}", most/10)},
+		{repeat(most/10, "expect: {log: {leader: ["+strings.Repeat("1, ", 1000)+"1]}}")},
 		{repeat(100, "edit: {node: N-1, term: 1, append: {term: 1, count: 1000}}")},
 		slices.Repeat([]string{"edit: {node: N-1, term: 1, append: {term: 1, count: 1000}}"}, 51),
 	} {

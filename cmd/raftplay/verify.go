@@ -92,7 +92,7 @@ func (o *verifyOptions) verifyAll(_ context.Context, cmd *cli.Command) error {
 		if err != nil && len(targets) == 1 {
 			return err
 		} else if err != nil { // The remaining targets are still checked.
-			v = verdict{target.name, verdictInvalid, []string{err.Error()}}
+			v = verdict{Name: target.name, Status: verdictInvalid, Failures: []string{err.Error()}}
 		}
 		if status = max(status, v.exitStatus()); o.json || o.junit {
 			verdicts = append(verdicts, v)
