@@ -57,7 +57,7 @@ func (n *Node) raftengineSendsEarly(to NodeID, at Index) bool {
 // nextIndex is past the end of its log. Unless the follower has also acknowledged the last entry,
 // the leader sends the entries after matchIndex, even if there are none.
 func (n *Node) raftengineHandleAccepted(m *Message) (handled bool) {
-	if !n.Rules.OptimisticNextIndex {
+	if !n.Rules.OptimisticNextIndex || n.overstatesMatchIndex(m) {
 		return false
 	}
 	p, s := &n.Progress[m.From], &n.Replication[m.From]

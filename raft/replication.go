@@ -132,11 +132,9 @@ func (n *Node) handleAppendAccepted(m *Message) {
 	if n.raftengineHandleAccepted(m) {
 		return
 	}
-	// The log may have grown since the request was sent, so only the reply says what the follower has.
-	switch last := n.Log.LastIndex(); {
-	case !n.Rules.MatchIndexFromRequest && last > max(m.MatchIndex, p.MatchIndex):
-		p.MatchIndex = last
-		n.recordNote(NoteMatchAssumed, uint64(m.From), uint64(last), uint64(m.MatchIndex))
+	switch {
+	case n.overstatesMatchIndex(m):
+		n.assumeLogReplicated(m)
 	case m.MatchIndex > p.MatchIndex:
 		p.MatchIndex = m.MatchIndex
 		n.recordNote(NoteMatched, uint64(m.From), uint64(m.MatchIndex))
@@ -165,6 +163,19 @@ func (n *Node) handleAppendAccepted(m *Message) {
 	if next := max(p.NextIndex, s.Sent+1); next <= n.Log.LastIndex() {
 		n.sendEntries(m.From, next, n.Rules.MaxEntries+n.raftengineExtraEntries())
 	}
+}
+
+// overstatesMatchIndex reports whether the leader takes the acknowledgment m to cover more entries
+// than it does, because the rule matchIndexFromRequest is off. The log can be longer than the request,
+// so only the reply says what the follower has (§5.3).
+func (n *Node) overstatesMatchIndex(m *Message) bool {
+	return !n.Rules.MatchIndexFromRequest && n.Log.LastIndex() > max(m.MatchIndex, n.Progress[m.From].MatchIndex)
+}
+
+// assumeLogReplicated sets matchIndex for the sender of m to the end of the leader's log.
+func (n *Node) assumeLogReplicated(m *Message) {
+	n.Progress[m.From].MatchIndex = n.Log.LastIndex()
+	n.recordNote(NoteMatchAssumed, uint64(m.From), uint64(n.Log.LastIndex()), uint64(m.MatchIndex))
 }
 
 // handleAppendRejected lowers nextIndex and retries (§5.3). While probing, it ignores rejections of all

@@ -119,3 +119,16 @@ func TestTurningOffARuleChangesBehavior(t *testing.T) {
 		}
 	}
 }
+
+// Without matchIndexFromRequest, a leader of any profile counts its whole log as acknowledged.
+func TestMatchIndexComesFromTheRequestOnlyWithTheRule(t *testing.T) {
+	for _, profile := range Profiles {
+		for on, want := range map[bool]Index{true: 1, false: 3} {
+			n := leader(2, 1, 1, 1)
+			n.Rules = profile.Rules
+			n.Rules.MatchIndexFromRequest = on
+			deliver(n, Message{Type: AppendEntriesReply, From: 2, Term: n.CurrentTerm, OK: true, MatchIndex: 1})
+			expect(t, profile.Name+": matchIndex", n.Progress[2].MatchIndex, want)
+		}
+	}
+}

@@ -48,7 +48,7 @@ func (a *harness) stopRemovedNodes() {
 		return
 	}
 	for id := raft.NodeID(1); int(id) < len(a.state.Nodes); id++ {
-		if !leader.Configuration.Voters.Has(id) {
+		if !leader.Configuration.Members().Has(id) {
 			a.apply(step{Action: sim.Action{Do: sim.Crash, Node: id}})
 		}
 	}

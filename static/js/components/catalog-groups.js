@@ -16,6 +16,7 @@ export const difficultyLabel = level => DIFFICULTIES[level - 1] ?? `Difficulty $
 const PREFERRED_ORDER = [
   'compaction',
   'snapshot-for-a-follower',
+  'retained-entries',
   'exactly-once',
   'new-server',
   'early-change',
@@ -29,6 +30,7 @@ const PREFERRED_ORDER = [
   'leases',
   'slow-disk',
   'parallel-writes',
+  'slow-minority',
 ]
 
 /** Returns the sort key of a card within its group. @param {ScenarioCard} card */

@@ -335,10 +335,12 @@ const NOTE_RATIONALES = {
   'vote-late': 'the election that the reply belongs to is already over',
   'vote-counted': '{from} has replied, and a candidate counts replies until it has votes from a majority (§5.2)',
   'joint-votes': 'during joint consensus a candidate needs a majority of both the old and the new voters (§6)',
+  'match-assumed': '{at} takes matchIndex from its own log instead of from the request that {from} acknowledged',
   'commit-old-term':
     'an entry from an earlier term can still be overwritten, even if a majority has stored it (§5.4.2)',
   'lost-entries': 'an acknowledgment counts only if the follower keeps the entries in stable storage (Figure 2)',
   'log-diverged': 'an acknowledgment counts only if the follower keeps the entries in stable storage (Figure 2)',
+  'retained-entries-sent': 'a few entries are cheaper than a whole snapshot for a follower that lags slightly (§7)',
   'snapshot-needed':
     'the leader has discarded the next entries for the follower, and only its snapshot covers them (§7)',
   'chunk-received': 'a snapshot can be too large for one message, so it is sent in chunks (§7)',
@@ -380,13 +382,14 @@ const NOTE_RATIONALES = {
   heartbeat: 'followers start an election if they do not hear from the leader in time (§5.2)',
   'heartbeat-to': 'followers start an election if they do not hear from the leader in time (§5.2)',
   compacted: 'the log would otherwise grow without bound (§7)',
+  'compacted-retaining': 'a few entries are cheaper than a whole snapshot for a follower that lags slightly (§7)',
 }
 
 /**
  * Matches the event kinds that come from outside the protocol: from the user, a client, the network or the hardware.
  */
 const EXTERNAL_EVENT_KINDS =
-  /^(forget|drop|duplicate|delay|release|reorder|crash|restart|wipe|network|clock|pause|resume|edit|configure|arrive|flush|stepdown|transfer|petition)$/
+  /^(forget|drop|duplicate|delay|release|reorder|crash|restart|wipe|network|clock|pause|resume|edit|configure|configure-link|arrive|flush|stepdown|transfer|petition)$/
 
 /**
  * @param {Event} e

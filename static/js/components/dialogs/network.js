@@ -232,7 +232,7 @@ class NetworkDialog extends Dialog {
         h(
           'span',
           { class: 'small muted' },
-          'Empty fields use the network’s settings. Latency applies when time passes.',
+          'Empty fields use the network’s settings. Latency matters when messages are delivered by arrival time.',
         ),
       ),
     ]
