@@ -119,3 +119,30 @@ func TestInvariantChecksAgreeWithSimulator(t *testing.T) {
 		t.Errorf("the walks violate only %d invariants in total, want at least 4", n)
 	}
 }
+
+func TestConfigurationAgreementOfANodeState(t *testing.T) {
+	three, four := raft.Configuration{Voters: raft.FirstNodes(3)}, raft.Configuration{Voters: raft.FirstNodes(4)}
+	logs := newLogTable(three)
+	short := logs.append(logs.empty, raft.Entry{Term: 1, Kind: raft.NoOpEntry})
+	long := logs.append(short, raft.Entry{Term: 1, Kind: raft.ConfigurationEntry, Command: four.String()})
+	for name, c := range map[string]struct {
+		log              *logPrefix
+		applied, covered raft.Index
+		active, stored   raft.Configuration
+		want             bool
+	}{
+		"new node":                 {log: short, applied: 1, want: true},
+		"entry not applied yet":    {log: long, applied: 1, active: three, want: true},
+		"correct snapshot":         {log: long, applied: 1, covered: 1, active: four, stored: three, want: true},
+		"empty snapshot":           {log: long, applied: 1, covered: 1, active: four},
+		"applied entry is ignored": {log: long, applied: 2, active: three},
+		"truncated entry is used":  {log: short, active: four},
+	} {
+		s := &nodeState{id: 4, log: c.log}
+		s.observed.Visible = &raft.Visible{LastApplied: c.applied, Configuration: c.active}
+		s.observed.Log.SnapshotIndex, s.observed.Log.SnapshotConfiguration = c.covered, c.stored
+		if got := localViolations(s, s, inputBoot)&(1<<check.ConfigurationAgreement) == 0; got != c.want {
+			t.Errorf("%s: the invariant holds = %t, want %t", name, got, c.want)
+		}
+	}
+}

@@ -53,6 +53,7 @@ sections:
       - expect:
           notes: {N-1: catch-up-round}
           responses: [result x = 2, result servers N-1 N-2 N-3 N-4 N-5]
+          never: {notes: removed}
   - title: An unreachable learner
     text: |
       N-6 is cut off as soon as it starts. After ten election timeouts, the leader aborts the change and reports the

@@ -76,8 +76,22 @@ func (g *generator) churnSteps() []step {
 		return on([]raft.NodeID{leader.ID, outsider, g.node()}[g.IntN(3)], sim.Compact)
 	case k < 93:
 		return []step{{Action: sim.Action{Do: sim.Heal}}, {Action: sim.Action{Do: sim.Restart, Node: g.node()}}}
+	case k < 94:
+		return g.wipeCandidate()
 	}
 	return []step{g.next()}
+}
+
+// wipeCandidate makes a node lose its disk while a vote for it is in flight, and then return to the
+// term of that vote.
+func (g *generator) wipeCandidate() []step {
+	candidate, voter := g.node(), g.node()
+	campaign := step{Action: sim.Action{Do: sim.Campaign, Node: candidate}}
+	steps := []step{campaign, {Action: sim.Action{Do: sim.Deliver}, Message: messageRef{From: candidate, To: voter, Type: raft.RequestVote}}}
+	for _, verb := range []sim.Verb{sim.Crash, sim.Wipe, sim.Restart} {
+		steps = append(steps, step{Action: sim.Action{Do: verb, Node: candidate}})
+	}
+	return append(steps, slices.Repeat([]step{campaign}, int(g.state.Nodes[candidate].CurrentTerm)+1)...)
 }
 
 // holdCopy duplicates a message between two nodes and holds one of the copies. It prefers the
