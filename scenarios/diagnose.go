@@ -115,7 +115,7 @@ func (p *Player) describeFate(e *trace.Event) string {
 		return text + ", because the client had abandoned the request"
 	case !m.From.IsClient() && state.Links[m.From][m.To] == trace.Cut:
 		return text + ", because its link was cut"
-	case !state.Nodes[m.To].Up:
+	case !nodeState(state, m.To).Up:
 		return text + fmt.Sprintf(", because %s was down", m.To)
 	}
 	return text
