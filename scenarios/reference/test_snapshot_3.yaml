@@ -27,15 +27,45 @@ sections:
     steps:
       - edit:
           node: N-1
-          append: [1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1]
+          append:
+            - {term: 1, count: 10, command: add a 1}
+            - {term: 1, count: 10, command: add b 1}
+            - {term: 1, count: 10, command: add c 1}
+            - {term: 1, count: 10, command: add d 1}
+            - {term: 1, count: 10, command: add e 1}
+            - {term: 1, count: 10, command: add f 1}
+            - {term: 1, count: 10, command: add g 1}
+            - {term: 1, count: 10, command: add h 1}
+            - {term: 1, count: 10, command: add i 1}
+            - {term: 1, count: 10, command: add j 1}
           commit: 101
       - edit:
           node: N-2
-          append: [1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1]
+          append:
+            - {term: 1, count: 10, command: add a 1}
+            - {term: 1, count: 10, command: add b 1}
+            - {term: 1, count: 10, command: add c 1}
+            - {term: 1, count: 10, command: add d 1}
+            - {term: 1, count: 10, command: add e 1}
+            - {term: 1, count: 10, command: add f 1}
+            - {term: 1, count: 10, command: add g 1}
+            - {term: 1, count: 10, command: add h 1}
+            - {term: 1, count: 10, command: add i 1}
+            - {term: 1, count: 10, command: add j 1}
           commit: 101
       - edit:
           node: N-3
-          append: [1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add a 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add b 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add c 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add d 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add e 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add f 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add g 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add h 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add i 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1, 1 add j 1]
+          append:
+            - {term: 1, count: 10, command: add a 1}
+            - {term: 1, count: 10, command: add b 1}
+            - {term: 1, count: 10, command: add c 1}
+            - {term: 1, count: 10, command: add d 1}
+            - {term: 1, count: 10, command: add e 1}
+            - {term: 1, count: 10, command: add f 1}
+            - {term: 1, count: 10, command: add g 1}
+            - {term: 1, count: 10, command: add h 1}
+            - {term: 1, count: 10, command: add i 1}
+            - {term: 1, count: 10, command: add j 1}
           commit: 101
       - expect: {commit: 101, nextIndex: {N-1: {N-2: 2, N-3: 2}}}
   - title: A snapshot fails
