@@ -8,56 +8,47 @@ tags: [beyond, membership, crash]
 sections:
   - title: The majority is lost
     text: |
-      N-1 and N-2 commit `set x 2` while N-3 is cut off, and then both crash. N-3 cannot win an election alone.
+      N-2 and N-3 commit `set x 2` while N-1 is cut off, and then both crash. N-1 cannot win an election alone.
     uses: [leader election, log replication]
     tests: [quorum loss]
     steps:
-      - timeout: N-1
-      - drain
-      - request: {node: N-1, command: set x 1}
-      - drain
-      - isolate: N-3
-      - request: {node: N-1, command: set x 2}
-      - drain
-      - crash: N-1
-      - crash: N-2
       - timeout: N-3
       - drain: {allowNoEffect: true}
       - expect: {leaders: none, responses: [result x = 1, result x = 2]}
   - title: The operator forces a configuration
     text: |
-      The operator makes N-3 the only voter. No majority has agreed to this, but no invariant is broken yet.
+      The operator makes N-1 the only voter. No majority has agreed to this, but no invariant is broken yet.
     tests: [forced configuration]
     steps:
-      - forceConfiguration: [N-3]
+      - forceConfiguration: [N-1]
       - expect:
-          members: {N-3: [N-3]}
-          notes: {N-3: configuration-forced}
+          members: {N-1: [N-1]}
+          notes: {N-1: configuration-forced}
           violations: none
   - title: A committed write is lost
     text: |
-      N-3 elects itself and serves clients again. It never received `set x 2`, so a write that was acknowledged to a
+      N-1 elects itself and serves clients again. It never received `set x 2`, so a write that was acknowledged to a
       client is gone.
     tests: [lost writes]
     steps:
-      - timeout: N-3
-      - request: {node: N-3, command: get x}
+      - timeout: N-1
+      - request: {node: N-1, command: get x}
       - drain: {allowNoEffect: true}
       - expect:
-          leaders: N-3
+          leaders: N-1
           responses: result x = 1
           violations: [Leader Completeness, State Machine Safety, Linearizable]
   - title: The old majority returns
     text: |
-      N-1 and N-2 restart with the old configuration, in which they are a majority, and elect their own leader. Two
-      clusters now give different answers. To prevent this, wipe the lost nodes before they start again.
+      N-2 and N-3 restart with the old configuration, in which they are a majority, and elect their own leader. Two
+      clusters now give different answers. The operator must make sure that the lost nodes stay down.
     tests: [split brain]
     steps:
-      - restart: N-1
+      - restart: N-3
       - restart: N-2
-      - timeout: N-1
+      - timeout: N-3
       - drain
-      - request: {node: N-1, command: get x}
+      - request: {node: N-3, command: get x}
       - drain
       - expect:
           leaders: [N-1, N-3]

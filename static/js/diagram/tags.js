@@ -77,7 +77,7 @@ function buildActionTags(e) {
       return makeTag('edit', 'disk wiped', 'wiped', '×')
     case 'edit':
       if (isForcedConfiguration(e))
-        return makeTag('edit', 'forced configuration (outside Raft)', 'forced configuration', 'forced', '✎')
+        return makeTag('edit', 'forced configuration (outside Raft)', 'forced (outside Raft)', 'forced', '✎')
       return makeTag('edit', 'manual edit (outside Raft)', 'manual edit', 'edited', '✎')
     case 'start':
       return makeTag('plain', 'cluster starts', 'start', '·')

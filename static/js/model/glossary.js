@@ -169,7 +169,7 @@ export const GLOSSARY = [
     name: 'forced configuration',
     definition:
       'A configuration that an operator imposes on the surviving nodes after the majority is lost. It is outside the protocol, so committed entries can be lost, and the old majority can return and elect a second leader.',
-    section: 'not in the paper',
+    section: '§6',
   },
   {
     name: 'session',
