@@ -155,6 +155,10 @@ func TestForcedConfigurationRestoresAvailability(t *testing.T) {
 		g := playLearnerSchedule(seed)
 		do := func(a sim.Action) { g.apply(step{Action: a}) }
 		survivors := g.nodeSubset()
+		if wiped := g.node(); g.chance(20) {
+			do(sim.Action{Do: sim.Crash, Node: wiped})
+			do(sim.Action{Do: sim.Wipe, Node: wiped})
+		}
 		findings := len(g.checker.Violations()) + len(g.checker.Warnings())
 		do(sim.Action{Do: sim.ForceConfiguration, Nodes: survivors})
 		if len(g.checker.Violations())+len(g.checker.Warnings()) > findings {

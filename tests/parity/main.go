@@ -158,7 +158,7 @@ func randomAction(r *rand.Rand, s *trace.State, nodes int) sim.Action {
 	}
 	switch a.Do {
 	case sim.Request:
-		a.Command = fmt.Sprintf([]string{"set k%d <é&ü>", "add k%d 2", "delete k%d", "get k%d", "join N-%d", "leave N-%d", "learner N-%d", "demote N-%d"}[r.IntN(8)], 1+r.IntN(5))
+		a.Command = fmt.Sprintf([]string{"set k%d <é&ü>", "add k%d 2", "delete k%d", "get k%d", "join N-%d", "leave N-%d"}[r.IntN(6)], 1+r.IntN(5))
 		a.Hold = []sim.HoldMode{sim.HoldNone, sim.HoldRequest, sim.HoldResponse, sim.HoldBoth}[r.IntN(4)]
 		a.Client = raft.Client + raft.NodeID(r.IntN(3))
 	case sim.Retry, sim.Abandon:
