@@ -51,7 +51,9 @@ func (c *Cluster) processOutput(e event, out *engine.Output) {
 			outbox.Push(packet{id: c.lastMessageID, from: e.node, cause: c.seq + 1, msg: m})
 		}
 	}
-	c.created = created
+	// A response can make a client send its next request at once, which reenters this function. That
+	// call must not reuse the buffer.
+	c.created = nil
 	e.extra = &eventExtra{notes: out.Notes, created: created}
 	c.recordEvent(e)
 	for _, m := range created {
@@ -61,6 +63,7 @@ func (c *Cluster) processOutput(e event, out *engine.Output) {
 			c.sendByID(e.node, m.ID)
 		}
 	}
+	c.created = created
 }
 
 // sendByID sends the message id from the outbox of the node from.

@@ -42,7 +42,9 @@ func (g *generator) learnerRequest() sim.Action {
 // deliveries for most of them to complete.
 func playLearnerSchedule(seed uint64) *generator {
 	r := rand.New(rand.NewPCG(seed, 1))
-	g := &generator{Rand: r, harness: newHarness(randomConfig(r))}
+	config := randomConfig(r)
+	config.Rules.StrictTimerReset, config.Rules.TermInPreVoteReply = true, true // Without these rules, elections can livelock.
+	g := &generator{Rand: r, harness: newHarness(config)}
 	for range 150 {
 		switch k := g.IntN(10); {
 		case k < 2:
@@ -164,22 +166,17 @@ func TestForcedConfigurationRestoresAvailability(t *testing.T) {
 		if len(g.checker.Violations())+len(g.checker.Warnings()) > findings {
 			return fmt.Errorf("forcing %s is reported: %v %v", survivors, g.checker.Violations(), g.checker.Warnings())
 		}
-		do(sim.Action{Do: sim.Heal})
-		do(sim.Action{Do: sim.SetLinks, Links: &sim.Links{LatencyMin: 1, LatencyMax: 5}})
+		g.heal()
 		for _, id := range raft.FirstNodes(g.size()).IDs() {
-			if !survivors.Has(id) {
+			if survivors.Has(id) {
+				do(sim.Action{Do: sim.EditNode, Node: id, Clear: sim.BothQueues})
+			} else {
 				do(sim.Action{Do: sim.Crash, Node: id})
-				continue
-			}
-			do(sim.Action{Do: sim.EditNode, Node: id, Clear: sim.BothQueues})
-			for _, verb := range []sim.Verb{sim.Restart, sim.Resume, sim.Override} {
-				do(sim.Action{Do: verb, Node: id})
 			}
 		}
-		do(sim.Action{Do: sim.SetTimers, Running: true})
 		commits := g.notes[raft.NoteCommitted]
 		for range 40 {
-			do(sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: 200}})
+			g.wait(200)
 			if g.notes[raft.NoteCommitted] > commits {
 				return nil
 			}
