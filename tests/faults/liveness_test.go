@@ -81,8 +81,8 @@ func TestClusterMakesProgressAfterHealing(t *testing.T) {
 					c.Overrides, c.Clients.Timeout = sim.DefaultConfig().Overrides, 0
 				})
 				a.heal()
-				for range 5 {
-					a.wait(2500)
+				for range 25 { // A removed node may depose each leader quickly, so look for a leader often.
+					a.wait(500)
 					a.stopRemovedNodes()
 				}
 				if leader := a.leader(); leader != nil {
