@@ -160,7 +160,7 @@ test('in random runs, no leader is elected and no entry is committed during a re
   let rules = /** @type {Record<string, boolean>} */ ({})
   /** @type {{reason: string, why: string, until: number}|null} */
   let claim = null
-  await streamParityRuns(['-runs', '500'], ({ nodes, rules: named = {}, event: e }) => {
+  await streamParityRuns(['-runs', '1500'], ({ nodes, rules: named = {}, event: e }) => {
     if (nodes) {
       state = newState(nodes)
       rules = named

@@ -192,7 +192,8 @@ function diagnoseStaleLeader(state, rules, leaders, reachesQuorum) {
 
 /** @param {State} state @returns {boolean} whether any vote or pre-vote message is in flight */
 const hasVoteInFlight = state =>
-  state.nodes.some(node => [...node.in, ...node.out].some(({ m }) => messageFamily(m) === 'vote'))
+  // An unflushed write may be holding back a vote or a vote request.
+  state.nodes.some(node => node.writes || [...node.in, ...node.out].some(({ m }) => messageFamily(m) === 'vote'))
 
 /**
  * Diagnoses elections that are blocked by leader stickiness. While the timers are stopped, followers never notice that
