@@ -13,7 +13,15 @@ sections:
     tests: [quorum loss]
     steps:
       - timeout: N-3
-      - drain: {allowNoEffect: true}
+      - drain
+      - request: {node: N-3, command: set x 1}
+      - drain
+      - isolate: N-1
+      - request: {node: N-3, command: set x 2}
+      - drain
+      - crash: N-3
+      - crash: N-2
+      - timeout: N-1
       - expect: {leaders: none, responses: [result x = 1, result x = 2]}
   - title: The operator forces a configuration
     text: |
@@ -33,7 +41,6 @@ sections:
     steps:
       - timeout: N-1
       - request: {node: N-1, command: get x}
-      - drain: {allowNoEffect: true}
       - expect:
           leaders: N-1
           responses: result x = 1

@@ -30,7 +30,7 @@ steps:
   - drain
   - crash: N-2
   - restart: N-2
-  - timeout: N-2
+  - timeout: {node: N-2, allowNoEffect: true}
   - expect: {roles: {N-2: learner}, leaders: N-1}
   # The two nodes swap roles in one joint change.
   - request: {node: N-1, command: members N-2 learners N-1}
@@ -39,5 +39,4 @@ steps:
   - drain
   - expect: {leaders: N-2, roles: {N-1: learner}}
   - request: {node: N-2, command: leave N-1}
-  - drain
   - expect: {members: {N-2: [N-2]}, learners: {N-2: none}, violations: none}

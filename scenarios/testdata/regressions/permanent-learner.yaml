@@ -12,7 +12,7 @@ steps:
   - restart: N-2
   - crash: N-4
   - restart: N-4
-  - timeout: N-4
+  - timeout: {node: N-4, allowNoEffect: true}
   - expect:
       roles: {N-4: learner}
       rejected: {transfer: {node: N-1, to: N-4}, reason: promote it first}
