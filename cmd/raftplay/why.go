@@ -10,6 +10,7 @@ import (
 
 	"github.com/urfave/cli/v3"
 
+	"raftplay/raft/explain"
 	"raftplay/scenarios"
 	"raftplay/web/render/jsvm"
 )
@@ -17,12 +18,13 @@ import (
 func newWhyCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "why",
-		Usage:     "Explain how a run reached a state or decision",
+		Usage:     "Explain how a run reached a state, decision or invariant violation",
 		ArgsUsage: "SCENARIO TARGET",
 		Description: `Runs a scenario and explains one fact about it, like "Why?" in the playground. ` +
 			"It prints the reason in one sentence, followed by the events that led to it.\n\n" +
 			scenarioArgumentHelp + " TARGET is one of the following:\n\n" +
-			"    EVENT              the decision made in the event with this number\n" +
+			"    violation [N]      the first or Nth invariant violation: its evidence, root cause and key events\n" +
+			"    EVENT              the decision made, or the invariant violated, in the event with this number\n" +
 			"    commit NODE/INDEX  why the node considers the entry committed\n" +
 			"    entry NODE/INDEX   why the node has the entry in its log\n" +
 			"    vote NODE          why the node voted as it did\n" +
@@ -33,6 +35,8 @@ func newWhyCommand() *cli.Command {
 			"raftplay why leader-crash commit N-2/3",
 			"raftplay why --at 30 lesson.yaml role N-1",
 			"raftplay why commit-rule 122",
+			"# Explain the stale read in a bug scenario.",
+			"raftplay why confirmsReads violation",
 		),
 		Flags: []cli.Flag{
 			&cli.IntFlag{Name: "at", DefaultText: "the end of the run", Usage: "explain the state after event `N`"},
@@ -69,6 +73,18 @@ func printExplanation(_ context.Context, cmd *cli.Command) error {
 	if event < 0 || event > journal.Len() {
 		return fmt.Errorf("--at %d is out of range; the run has events 1 to %d", event, journal.Len())
 	}
+	violations, err := selectViolations(journal, cmd.Args().Tail(), event)
+	if err != nil {
+		return err
+	}
+	if len(violations) > 0 {
+		printViolations(cmd.Writer, explain.Violations(journal, result.run.Config(), violations, nil))
+		return result.reportFailures(cmd.ErrWriter)
+	}
+	if cmd.Args().Get(1) == violationTarget {
+		fmt.Fprintf(cmd.Writer, "No invariant is violated up to event %d.\n", event)
+		return exitWith(exitFailure)
+	}
 	target, err := parseWhyTarget(cmd.Args().Tail(), journal.Len(), len(journal.StateAt(event).Nodes)-1)
 	if err != nil {
 		return err
@@ -104,7 +120,7 @@ func parseWhyTarget(args []string, eventCount, nodeCount int) (map[string]int, e
 	}
 	needsIndex := kind == "commit" || kind == "entry"
 	if !needsIndex && kind != "vote" && kind != "role" && kind != "term" {
-		return nil, fmt.Errorf("unknown target %q; expected an event number, or commit, entry, vote, role or term followed by a node", kind)
+		return nil, fmt.Errorf("unknown target %q; expected violation, an event number, or commit, entry, vote, role or term followed by a node", kind)
 	}
 	match := nodeIndexPattern.FindStringSubmatch(strings.Join(args[1:], " "))
 	switch {

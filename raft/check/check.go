@@ -353,7 +353,7 @@ func (c *Checker) checkApplied(e *trace.Event, n *node, before raft.Index) {
 				if first.node != e.Node {
 					f.Nodes = append(f.Nodes, first.node)
 				}
-				f.Entries = []EntryID{{i + 1, s.term}, {i + 1, first.term}}
+				f.Entries, f.Related = []EntryID{{i + 1, s.term}, {i + 1, first.term}}, []int{first.event}
 				f.Text = fmt.Sprintf("%s applies entry %s, but %s applied entry %s at event %d",
 					e.Node, f.Entries[0], first.node, f.Entries[1], first.event)
 			})

@@ -71,7 +71,7 @@ func (c *Checker) sourceTerm(e *trace.Event, n *node) raft.Term {
 func (c *Checker) checkNewLeader(e *trace.Event, n *node) {
 	if first := c.leaderOf(n.term); first != nil && first.node != e.Node {
 		c.reportViolation(ElectionSafety, e, func(f *Finding) {
-			f.Nodes = append(f.Nodes, first.node)
+			f.Nodes, f.Related = append(f.Nodes, first.node), []int{first.event}
 			f.Text = fmt.Sprintf("%s becomes leader of term %d, but %s already won that term at event %d", e.Node, n.term, first.node, first.event)
 		})
 	}
@@ -155,7 +155,7 @@ func (c *Checker) checkCompleteness(e *trace.Event, l *leaderRecord, committed *
 		return
 	}
 	c.reportViolation(LeaderCompleteness, e, func(f *Finding) {
-		f.Nodes = []raft.NodeID{l.node}
+		f.Nodes, f.Related = []raft.NodeID{l.node}, []int{committed.event, l.event}
 		if committed.node != l.node {
 			f.Nodes = append(f.Nodes, committed.node)
 		}

@@ -105,9 +105,13 @@ func (v Violation) String() string {
 
 // Finding holds the details of a [Violation] or a [Warning].
 type Finding struct {
-	Event    int // Event is the sequence number of the event at which the problem was detected.
-	Nodes    []raft.NodeID
-	Entries  []EntryID
+	Event   int // Event is the sequence number of the event at which the problem was detected.
+	Nodes   []raft.NodeID
+	Entries []EntryID
+	// Related holds the earlier events that a violation contradicts. They are the first election for
+	// Election Safety, the commit and the election for Leader Completeness, and the first application
+	// of the index for State Machine Safety.
+	Related  []int
 	Requests []int  // Requests holds the event numbers of the client requests involved in a linearizability violation.
 	Text     string // Text describes the problem to the user.
 	// Cause is the event number of the latest edit, disk wipe or data-losing crash before the

@@ -22,6 +22,7 @@ var layers = map[string]int{
 	"raft/engine":                          3,
 	"raft/export":                          4,
 	"raft/sim":                             4,
+	"raft/explain":                         5,
 	"raft/explore":                         5,
 	"raft/hint":                            5,
 	"raft/sim/simtest":                     5,

@@ -1,0 +1,161 @@
+package explain
+
+import (
+	"fmt"
+
+	"raftplay/raft"
+	"raftplay/raft/check"
+	"raftplay/raft/trace"
+)
+
+func (a *analysis) analyzeStateMachineSafety(v check.Violation) account {
+	s, at := a.stateAt(v.Nodes[0], v.Event), v.Entries[0].Index
+	if len(v.Related) == 0 {
+		return a.analyzeForeignSnapshot(s, s.log.prefix(at))
+	}
+	first := a.stateAt(v.Nodes[len(v.Nodes)-1], v.Related[0])
+	x, y := first.log.prefix(at), s.log.prefix(at)
+	applied := a.say(first.seq, "%s applies %s.", first.node, x.withContent())
+	conflicting := a.say(s.seq, "%s applies %s at the same index.", s.node, y.withContent())
+	return account{
+		evidence: []Statement{applied, conflicting},
+		logs:     []LogExcerpt{excerpt(first, at), excerpt(s, at)},
+		events:   []Statement{conflicting, applied, a.describeCreation(x), a.describeCreation(y)},
+		misstep:  a.traceDivergence(first, x, s, y),
+	}
+}
+
+// analyzeForeignSnapshot analyzes the state s, whose snapshot ends with an entry x that no node's
+// log has any longer.
+func (a *analysis) analyzeForeignSnapshot(s state, x *entry) account {
+	m, _ := a.handledAt(s.seq)
+	if m.Type != raft.InstallSnapshot {
+		return account{}
+	}
+	c, found := a.traceApplied(a.stateAt(m.From, m.created), x)
+	if found == nil && c != nil {
+		found = a.traceLoss(c, m.From, m.created, s.seq)
+	}
+	return account{events: []Statement{a.describeCreation(x)}, misstep: found}
+}
+
+// traceDivergence finds out why a node in the state s had applied x while a node in the state other
+// had applied y, where neither log contains the other.
+func (a *analysis) traceDivergence(s state, x *entry, other state, y *entry) *misstep {
+	first, m := a.traceApplied(s, x)
+	if m != nil {
+		return m
+	}
+	second, m := a.traceApplied(other, y)
+	if m != nil || first == nil || second == nil {
+		return m
+	}
+	if first.leader.term > second.leader.term || first.leader.term == second.leader.term && first.seq > second.seq {
+		first, second = second, first
+	}
+	return a.traceLeaderWithout(first, second.leader.node, second.seq, first.entry).with(a.describeCommit(first))
+}
+
+// traceApplied finds out why a node in the state s had applied x. It follows the commit index from
+// node to node, and returns either the leader's commit that justifies applying x or a misstep on the
+// way. Both results are nil if the trail ends.
+func (a *analysis) traceApplied(s state, x *entry) (*commit, *misstep) {
+	if s.commit < x.index {
+		applied, _ := a.lastChange(s.node, s.seq, func(old, _ state) bool { return old.applied < x.index })
+		return nil, blame(a.say(applied.seq, "%s applies %s, although its commit index is only %d.", s.node, x.withContent(), applied.commit),
+			"An entry that is not committed can still be replaced, but the state machine cannot undo it.", "appliesCommittedOnly")
+	}
+	for a.spend(traceCost) {
+		s, _ = a.lastChange(s.node, s.seq, func(old, s state) bool { return old.commit < x.index && s.commit >= x.index })
+		m, _ := a.handledAt(s.seq)
+		switch committed := s.log.prefix(x.index); {
+		case s.seq == 0:
+			return nil, nil
+		case committed != x: // The node replaced the entry after committing it.
+			return nil, a.traceReplacement(s, committed)
+		case a.kindAt(s.seq) == trace.Crash || a.kindAt(s.seq) == trace.Restart:
+			s = a.previous(s)
+		case m.Type != raft.AppendEntries && m.Type != raft.InstallSnapshot:
+			s.role = raft.Leader // A leader steps down in the event that commits its removal.
+			c := a.commitBy(s)
+			return c, a.checkCommit(c)
+		default:
+			leader := a.stateAt(m.From, m.created)
+			if !leader.log.contains(x) {
+				return nil, a.traceFalseCommit(m, x, leader.log)
+			}
+			if s = leader; s.commit < x.index {
+				return a.traceApplied(s, x)
+			}
+		}
+	}
+	return nil, nil
+}
+
+// traceReplacement finds out why a node that committed x when it entered the state s later had a
+// different entry at that index.
+func (a *analysis) traceReplacement(s state, x *entry) *misstep {
+	c, m := a.traceApplied(s, x)
+	if m != nil || c == nil {
+		return m
+	}
+	covered := *c
+	covered.entry = x
+	return a.traceLoss(&covered, s.node, s.seq, a.current.Seq)
+}
+
+// traceFalseCommit finds out why a follower committed x because of m, although the log of the
+// sender did not contain x.
+func (a *analysis) traceFalseCommit(m delivery, x, leaderLog *entry) *misstep {
+	verified := m.PrevLogIndex + raft.Index(len(m.Entries))
+	consequence := fmt.Sprintf("The leader's commit index refers to its own log, which %s.", describeAbsence(leaderLog, x))
+	if verified < x.index {
+		return blame(a.say(m.handled, "%s commits its own %s, although the AppendEntries from %s shows only that their logs match through index %d.", m.To, x.withContent(), m.From, verified),
+			consequence, "clampsCommit").
+			with(a.say(m.created, "%s sends %s an AppendEntries with commit index %d that covers the log only through index %d.", m.From, m.To, m.LeaderCommit, verified))
+	}
+	if log := a.stateAt(m.To, m.handled).log; log.hasTermAt(verified, leaderLog.prefix(verified).Term) {
+		return a.traceMismatch(log.prefix(verified), leaderLog.prefix(verified))
+	}
+	return blame(a.say(m.handled, "%s accepts an AppendEntries from %s that conflicts with its log, and commits its own %s.", m.To, m.From, x.withContent()),
+		consequence, a.appendSuspects(m)...)
+}
+
+// analyzeRollback analyzes a running node whose commit index or state machine went backward.
+func (a *analysis) analyzeRollback(v check.Violation) account {
+	id := v.Nodes[0]
+	old, s := a.stateAt(id, v.Event-1), a.stateAt(id, v.Event)
+	change := fmt.Sprintf("lowers its commit index from %d to %d", old.commit, s.commit)
+	reached, _ := a.lastChange(id, old.seq, func(before, after state) bool { return before.commit != after.commit })
+	progress := a.say(reached.seq, "%s commits the log through index %d.", id, old.commit)
+	if v.Invariant == check.StateNeverGoesBack {
+		change = a.describeOverwrite(id, v.Event)
+		reached, _ = a.lastChange(id, old.seq, func(before, after state) bool { return before.applied != after.applied })
+		progress = a.say(reached.seq, "%s applies the log through index %d.", id, old.applied)
+	}
+	rollback := a.say(v.Event, "%s and %s.", a.trigger(v.Event), change)
+	found := account{evidence: []Statement{rollback}, misstep: blame(rollback, "The node thereby undoes progress that it had already made.")}
+	if progress.Event > 0 {
+		found.evidence, found.events = []Statement{progress, rollback}, []Statement{progress}
+	}
+	if m, _ := a.handledAt(v.Event); m.Type == raft.InstallSnapshot && m.LastLogIndex <= old.applied {
+		found.misstep = blame(a.say(v.Event, "%s installs a snapshot through index %d, although it has already applied the log through index %d.", id, m.LastLogIndex, old.applied),
+			"The snapshot replaces its state machine, and the node does not apply the later entries again.", "ignoresOldSnapshots", "appliesCommittedOnly").
+			with(a.say(m.created, "%s sends %s its snapshot through index %d.", m.From, id, m.LastLogIndex))
+	}
+	return found
+}
+
+// describeOverwrite describes the first change that event seq made to a node's state machine.
+func (a *analysis) describeOverwrite(id raft.NodeID, seq int) string {
+	w, before := a.journal.Event(seq).Writes[0], "not set"
+	for _, pair := range a.visibleAt(id, seq-1).StateMachine {
+		if pair.Key == w.Key {
+			before = pair.Value
+		}
+	}
+	if w.Deleted {
+		return fmt.Sprintf("deletes %s, which was %s, without applying an entry", w.Key, before)
+	}
+	return fmt.Sprintf("changes %s from %s to %s without applying an entry", w.Key, before, w.Value)
+}

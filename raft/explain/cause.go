@@ -1,0 +1,203 @@
+package explain
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/trace"
+)
+
+// CauseKind classifies the root cause of a violation.
+type CauseKind string
+
+// These are the kinds of root cause. Their values appear in the server's API.
+const (
+	RuleSetting         CauseKind = "rule"                 // A necessary rule is off, or an unsafe rule is on.
+	ManualEdit          CauseKind = "edit"                 // A node's state was edited.
+	ForcedConfiguration CauseKind = "forced-configuration" // A configuration was forced on a node.
+	WipedDisk           CauseKind = "wipe"                 // A node's disk was erased.
+	ClockDrift          CauseKind = "clock-drift"          // Clocks differed by more than a lease allows for.
+	PausedClock         CauseKind = "paused-clock"         // A leader's clock stopped during its lease.
+	EarlyTimeout        CauseKind = "early-timeout"        // An election was started by hand during a lease.
+	Unknown             CauseKind = "unknown"              // No setting or intervention accounts for the violation.
+)
+
+// Cause is the root cause of a violation.
+type Cause struct {
+	Kind CauseKind `json:"kind"`
+	// Event is the event at which the cause made the difference. If Kind is Unknown, it is the event
+	// at which a node departed from Raft, or 0 if the analysis found no such event.
+	Event int         `json:"event,omitempty"`
+	Node  raft.NodeID `json:"node,omitempty"`
+	Rule  *RuleChange `json:"rule,omitempty"` // Rule is set only if Kind is RuleSetting.
+	Text  string      `json:"text"`           // Text says what happened, why it matters and what allowed it.
+}
+
+// RuleChange is the change of setting that removes a root cause.
+type RuleChange struct {
+	Name        string `json:"name"`
+	Enable      bool   `json:"enable"` // Enable is true if the rule must be turned on, and false if it must be turned off.
+	Section     string `json:"section"`
+	Description string `json:"description"` // Description describes the behavior when the rule is on.
+}
+
+// misstep is an event that Raft's safety argument does not allow.
+type misstep struct {
+	Statement
+	consequence string      // consequence says how the misstep led to the violation.
+	suspects    []string    // suspects names the rules that can allow such a misstep, most likely first.
+	decidedAt   []int       // decidedAt lists other events in which the node may have made the faulty decision.
+	kind        CauseKind   // kind is set if the circumstances already determine the cause.
+	context     []Statement // context lists the events that connect the misstep to the violation, most important first.
+}
+
+// blame returns a misstep that the suspects can allow.
+func blame(s Statement, consequence string, suspects ...string) *misstep {
+	return &misstep{Statement: s, consequence: consequence, suspects: suspects}
+}
+
+// with adds events to the misstep's context. It returns nil if m is nil.
+func (m *misstep) with(context ...Statement) *misstep {
+	if m != nil {
+		m.context = append(m.context, context...)
+	}
+	return m
+}
+
+// interventions gives the cause for each kind of event that changes a node from outside the protocol.
+var interventions = map[trace.Kind]struct {
+	kind CauseKind
+	text string
+}{
+	trace.Edit: {ManualEdit, "A manual edit bypasses the protocol, so Raft's guarantees do not cover it."},
+	trace.Wipe: {WipedDisk, "Raft assumes that a disk never loses data, so a wiped node must not rejoin under its old identity."},
+}
+
+// isIntervention reports whether event seq changed a node from outside the protocol.
+func (h *history) isIntervention(seq int) bool {
+	_, found := interventions[h.kindAt(seq)]
+	return found
+}
+
+// causeOf determines what allowed the misstep m, which may be nil.
+func (a *analysis) causeOf(m *misstep) Cause {
+	if m == nil {
+		return Cause{Kind: Unknown, Text: "The violation could not be traced to a single event."}
+	}
+	c := Cause{Kind: m.kind, Event: m.Event, Node: m.Node, Text: m.Text + " " + m.consequence}
+	if c.Kind != "" {
+		return c
+	}
+	if intervention, found := interventions[a.kindAt(m.Event)]; found {
+		c.Kind, c.Text = intervention.kind, c.Text+" "+intervention.text
+		return c
+	}
+	rule, found := a.responsibleRule(m)
+	if !found {
+		c.Kind = Unknown
+		return c
+	}
+	enable := rule.Kind != raft.Dialect
+	c.Kind, c.Rule = RuleSetting, &RuleChange{rule.Name, enable, rule.Section, rule.Description}
+	c.Text += fmt.Sprintf(" The rule %s (%s) is %s.", rule.Name, rule.Section, onOff(!enable))
+	if rule.CorrectAction != "" {
+		c.Text += fmt.Sprintf(" With the rule %s, %s would have %s.", onOff(enable), m.Node, rule.CorrectAction)
+	}
+	return c
+}
+
+// responsibleRule returns the rule that allowed the misstep m.
+//
+// A deviation note proves that a rule changed the outcome of an event, so a suspect with a note comes
+// first. An event has no note if two rules would each have allowed it, or if Raft permits both
+// settings of the rule. The node's settings decide in that case.
+func (a *analysis) responsibleRule(m *misstep) (raft.Rule, bool) {
+	var suspects []raft.Rule
+	for _, name := range m.suspects {
+		if rule, err := raft.RuleByName(name); err == nil {
+			suspects = append(suspects, rule)
+		}
+	}
+	for _, rule := range suspects {
+		if a.deviatesAt(rule, m.Event) || slices.ContainsFunc(m.decidedAt, func(seq int) bool { return a.deviatesAt(rule, seq) }) {
+			return rule, true
+		}
+	}
+	if a.rules != nil {
+		settings := a.settingsAt(m.Node, m.Event)
+		for _, rule := range suspects {
+			if settings.isEnabled(rule) == (rule.Kind == raft.Dialect) {
+				return rule, true
+			}
+		}
+	}
+	for _, rule := range raft.RuleList {
+		if rule.Kind != raft.Liveness && a.deviatesAt(rule, m.Event) {
+			return rule, true
+		}
+	}
+	return raft.Rule{}, false
+}
+
+// deviatesAt reports whether the rule's setting changed the outcome of event seq.
+func (h *history) deviatesAt(rule raft.Rule, seq int) bool {
+	if seq < 1 || rule.CorrectAction == "" {
+		return false
+	}
+	for note := range h.journal.Event(seq).Notes.All() {
+		if note.Code == rule.DeviationNote() {
+			return true
+		}
+	}
+	return false
+}
+
+// nodeSettings holds the settings of one node at one time.
+type nodeSettings struct {
+	rules     raft.Rules // rules holds the cluster-wide rules.
+	overrides []string   // overrides holds the node's overrides as the journal describes them, such as "preVote off".
+}
+
+// settingsAt returns a node's settings after event seq.
+func (a *analysis) settingsAt(id raft.NodeID, seq int) nodeSettings {
+	s := nodeSettings{overrides: strings.Split(a.visibleAt(id, seq).Overrides, ", ")}
+	if a.rules != nil {
+		s.rules = *a.rules
+	}
+	return s
+}
+
+func (s nodeSettings) isEnabled(rule raft.Rule) bool {
+	on := rule.IsEnabled(s.rules)
+	return on != slices.Contains(s.overrides, rule.Name+" "+onOff(!on))
+}
+
+// clockSpeed returns the speed of the node's clock in thousandths of the normal speed.
+func (s nodeSettings) clockSpeed() int { return s.number("clock at ", 1000) }
+
+// driftBound returns the clock drift that the node's leases tolerate, in thousandths.
+func (s nodeSettings) driftBound() int { return s.number("clockDrift ", s.rules.ClockDrift) }
+
+// number returns the number that follows prefix in an override, or fallback if there is no such
+// override.
+func (s nodeSettings) number(prefix string, fallback int) int {
+	for _, override := range s.overrides {
+		if rest, found := strings.CutPrefix(override, prefix); found {
+			digits, _, _ := strings.Cut(rest, " ")
+			if n, err := strconv.Atoi(digits); err == nil {
+				return n
+			}
+		}
+	}
+	return fallback
+}
+
+func onOff(on bool) string {
+	if on {
+		return "on"
+	}
+	return "off"
+}

@@ -1,0 +1,367 @@
+package explain
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/check"
+	"raftplay/raft/trace"
+)
+
+// operation is a client request that received a result.
+type operation struct {
+	response delivery
+	command  string
+	invoked  int   // invoked is the event in which the client first sent the request.
+	server   state // server is the state of the responding node when it responded.
+}
+
+// maxEarlierOperations limits the earlier operations on a key that are compared with a response.
+const maxEarlierOperations = 16
+
+// requestsBefore returns the first transmission of every client request through event seq.
+func (a *analysis) requestsBefore(seq int) map[raft.RequestID]delivery {
+	requests := map[raft.RequestID]delivery{}
+	for e := range a.journal.Events(0) {
+		if e.Seq > seq || !a.spend(1) {
+			break
+		}
+		for _, m := range e.Created {
+			if _, seen := requests[m.Serial]; !seen && e.Kind == trace.Request && m.Type == raft.ClientRequest {
+				requests[m.Serial] = delivery{Message: m.Message, created: e.Seq}
+			}
+		}
+	}
+	return requests
+}
+
+func (a *analysis) operationOf(response delivery, requests map[raft.RequestID]delivery) (operation, bool) {
+	request, found := requests[response.Serial]
+	if !found || response.Status != raft.Result {
+		return operation{}, false
+	}
+	return operation{response, request.Text, request.created, a.stateAt(response.From, response.created)}, true
+}
+
+func keyOf(command string) string { return check.Operation{Command: command}.Key() }
+
+func isRead(command string) bool { return strings.HasPrefix(command, "get ") }
+
+// observedLog returns the part of the server's log that the operation's result reflects, and whether
+// the operation itself is the last entry of that part.
+func (a *analysis) observedLog(o operation) (log *entry, logged bool) {
+	applied := o.server.log.prefix(o.server.applied)
+	for x := applied; x.index > 0 && a.spend(1); x = x.parent {
+		if x.Serial == o.response.Serial {
+			return x, true
+		}
+	}
+	return applied, false
+}
+
+// lastWrite returns the last entry of log that writes key, or nil if there is none.
+func (a *analysis) lastWrite(log *entry, key string) *entry {
+	for x := log; x.index > 0 && a.spend(1); x = x.parent {
+		if x.Kind == raft.CommandEntry && !isRead(x.Command) && keyOf(x.Command) == key {
+			return x
+		}
+	}
+	return nil
+}
+
+func (a *analysis) describeResponse(o operation) Statement {
+	return a.say(o.response.handled, "%s receives %q from %s in response to %q.", capitalize(name(o.response.To)), o.response.Text, o.response.From, o.command)
+}
+
+func (a *analysis) analyzeLinearizability(v check.Violation) account {
+	requests := a.requestsBefore(v.Event)
+	response, _ := a.handledAt(v.Event)
+	o, found := a.operationOf(response, requests)
+	if !found {
+		return account{}
+	}
+	// The response that exposes a violation is usually the wrong one. Otherwise it proves that an
+	// earlier response, to one of the other requests in the violation, was wrong.
+	suspects := []operation{o}
+	var earlier []operation
+	for m := range a.deliveriesBackward(raft.Client, raft.ClientReply, 1, v.Event-1) {
+		if other, found := a.operationOf(m, requests); found && keyOf(other.command) == keyOf(o.command) {
+			if slices.Contains(v.Requests, other.invoked) {
+				suspects = append(suspects, other)
+			}
+			if other.response.handled < o.invoked || slices.Contains(v.Requests, other.invoked) {
+				if earlier = append(earlier, other); len(earlier) == maxEarlierOperations {
+					break
+				}
+			}
+		}
+	}
+	for _, suspect := range suspects {
+		if found, ok := a.analyzeMissedWrite(suspect, earlier); ok {
+			return found.endingWith(a.describeResponse(o))
+		}
+	}
+	for _, suspect := range suspects {
+		if found, ok := a.analyzeRepeatedWrite(suspect); ok {
+			return found.endingWith(a.describeResponse(o))
+		}
+	}
+	result := account{events: []Statement{a.describeResponse(o)}, misstep: a.traceCorruptState(o, slices.Concat(suspects[1:], earlier))}
+	for _, other := range slices.Concat(suspects[1:], earlier[:min(1, len(earlier))]) {
+		result.events = append(result.events, a.describeResponse(other))
+	}
+	return result
+}
+
+// endingWith returns the account with last as its most important event.
+func (c account) endingWith(last Statement) account {
+	if c.events[0].Event != last.Event {
+		c.events = append([]Statement{last}, c.events...)
+	}
+	return c
+}
+
+// analyzeMissedWrite looks for a write that an earlier operation had made visible before o began, but
+// that the result of o does not reflect. It returns false if there is none.
+func (a *analysis) analyzeMissedWrite(o operation, earlier []operation) (account, bool) {
+	log, logged := a.observedLog(o)
+	for _, before := range earlier {
+		if before.response.handled > o.invoked {
+			continue
+		}
+		seen, _ := a.observedLog(before)
+		write := a.lastWrite(seen, keyOf(o.command))
+		if write == nil || log.contains(write) {
+			continue
+		}
+		invocation := a.say(o.invoked, "After that response, %s sends %q.", name(o.response.To), o.command)
+		found := account{
+			evidence: []Statement{a.describeResponse(before), invocation,
+				a.say(o.response.handled, "%s receives %q from %s, which has not applied %s.", capitalize(name(o.response.To)), o.response.Text, o.response.From, write.withContent())},
+			events: []Statement{a.describeResponse(o), a.describeResponse(before),
+				a.say(o.response.created, "%s answers %q without having applied %s.", o.server.node, o.command, write.withContent())},
+		}
+		if logged || !seen.contains(log) {
+			found.misstep = a.traceConflictingResults(before.server, seen, o.server, log)
+		}
+		if found.misstep == nil && !logged {
+			found.misstep = a.traceStaleRead(o, before, write)
+		}
+		return found, true
+	}
+	return account{}, false
+}
+
+// traceConflictingResults finds out why two nodes responded from the logs x and y. It returns nil if
+// one log contains the other.
+func (a *analysis) traceConflictingResults(s state, x *entry, other state, y *entry) *misstep {
+	at := commonPrefix(x, y).index + 1
+	if at > x.index || at > y.index {
+		return nil
+	}
+	return a.traceDivergence(s, x.prefix(at), other, y.prefix(at))
+}
+
+// analyzeRepeatedWrite looks for a request that was applied twice and thereby changed the result of o.
+// It returns false if there is none.
+func (a *analysis) analyzeRepeatedWrite(o operation) (account, bool) {
+	log, logged := a.observedLog(o)
+	key := keyOf(o.command)
+	var writes []*entry
+	for x := a.lastWrite(log, key); x != nil; x = a.lastWrite(x.parent, key) {
+		writes = append(writes, x)
+	}
+	var original, repeated *entry
+	var value, result, valueOnce, resultOnce string // The last two ignore repeated requests.
+	first := map[raft.RequestID]*entry{}
+	for _, x := range slices.Backward(writes) {
+		value, result = raft.ApplyToKey(key, value, x.Command)
+		if earlier := first[x.Serial]; earlier != nil && x.Serial != 0 {
+			original, repeated = earlier, x
+			continue
+		}
+		first[x.Serial] = x
+		var once string
+		if valueOnce, once = raft.ApplyToKey(key, valueOnce, x.Command); x.Serial == o.response.Serial {
+			resultOnce = once
+		}
+	}
+	if !logged || isRead(o.command) {
+		_, result = raft.ApplyToKey(key, value, o.command)
+		_, resultOnce = raft.ApplyToKey(key, valueOnce, o.command)
+	}
+	if repeated == nil || result != o.response.Text || result == resultOnce {
+		return account{}, false
+	}
+	id := o.server.node
+	applied, _ := a.lastChange(id, o.server.seq, func(old, _ state) bool { return old.applied < repeated.index })
+	again := a.say(applied.seq, "%s applies %s, although %s holds the same request.", id, repeated.withContent(), original)
+	appended := a.say(repeated.origin, "%s receives the request again and appends it as %s.", repeated.creator, repeated)
+	return account{
+		evidence: []Statement{
+			a.say(repeated.origin, "%s issued %q once, but the log holds that request as both %s and %s.", capitalize(name(repeated.Serial.Client())), repeated.Command, original, repeated),
+			a.say(o.response.handled, "%s With each request applied once, the result would be %q.", a.describeResponse(o).Text, resultOnce)},
+		logs:    []LogExcerpt{excerpt(o.server, repeated.index)},
+		events:  []Statement{a.describeResponse(o), a.describeCreation(original), appended},
+		misstep: blame(again, "A retried or duplicated request therefore takes effect twice.", "exactlyOnce"),
+	}, true
+}
+
+// traceCorruptState finds out why the result of o is wrong although its server missed no completed
+// write. Either the server's log conflicts with that of another operation, or its state machine does
+// not correspond to its log.
+func (a *analysis) traceCorruptState(o operation, others []operation) *misstep {
+	log, _ := a.observedLog(o)
+	for _, other := range others {
+		seen, _ := a.observedLog(other)
+		if m := a.traceConflictingResults(other.server, seen, o.server, log); m != nil {
+			return m
+		}
+	}
+	for x := a.lastWrite(log, keyOf(o.command)); x != nil; x = a.lastWrite(x.parent, keyOf(o.command)) {
+		if !a.isAuthentic(x) {
+			return a.traceForgedEntry(x)
+		}
+	}
+	id := o.server.node
+	replaced, found := a.lastChange(id, o.server.seq, func(old, s state) bool {
+		return s.applied >= old.applied && !s.log.contains(old.log.prefix(old.applied))
+	})
+	if found {
+		old := a.previous(replaced)
+		x := old.log.prefix(commonPrefix(old.log, replaced.log).index + 1)
+		return a.traceReplacement(old, x)
+	}
+	for m := range a.deliveriesBackward(id, raft.InstallSnapshot, 1, o.response.created) {
+		if writes := a.journal.Event(m.handled).Writes; len(writes) > 0 && writes[0].Request == 0 && m.LastLogIndex <= a.stateAt(id, m.handled-1).applied {
+			return a.analyzeRollback(check.Violation{Invariant: check.StateNeverGoesBack, Finding: check.Finding{Event: m.handled, Nodes: []raft.NodeID{id}}}).misstep
+		}
+	}
+	return nil
+}
+
+// read describes a leader's part in a read that bypasses the log (diss. §6.4).
+type read struct {
+	leader   state
+	arrived  int    // arrived is the event in which the leader received the request.
+	answered int    // answered is the event in which the leader responded.
+	action   string // action describes the response as a clause, such as `N-1 answers "get x"`.
+}
+
+// readOf returns the leader's part in the read o. If a follower served the read, the leader supplied
+// the read index.
+func (a *analysis) readOf(o operation) read {
+	r := read{leader: o.server, answered: o.response.created, action: fmt.Sprintf("%s answers %q", o.server.node, o.command)}
+	for m := range a.deliveriesBackward(o.server.node, raft.ReadIndexReply, o.invoked, r.answered) {
+		if m.OK && m.Serial == o.response.Serial && o.server.role != raft.Leader {
+			r.leader, r.answered = a.stateAt(m.From, m.created), m.created
+			r.action = fmt.Sprintf("%s gives %s read index %d", m.From, m.To, m.LastLogIndex)
+		}
+	}
+	r.arrived = r.answered
+	for e := range a.eventsBackward(r.leader.node, o.invoked, r.answered) {
+		if m, _ := a.deliveryOf(e); m.Serial == o.response.Serial {
+			r.arrived = e.Seq
+		}
+	}
+	return r
+}
+
+// traceStaleRead finds out why the read o, which bypassed the log, missed a write that the operation
+// before had observed. A leader must know every committed entry, and must confirm that no other leader
+// has replaced it (diss. §6.4).
+func (a *analysis) traceStaleRead(o, before operation, write *entry) *misstep {
+	c, m := a.traceApplied(before.server, write)
+	if m != nil || c == nil {
+		return m
+	}
+	r := a.readOf(o)
+	leader := r.leader
+	switch {
+	case leader.role != raft.Leader:
+		return blame(a.say(r.answered, "%s, although it is not the leader.", r.action), "Only a leader knows which entries are committed.")
+	case leader.term < c.leader.term:
+		return a.traceDeposedReader(r)
+	case !leader.log.contains(write):
+		return a.traceLeaderWithout(c, leader.node, r.answered, write)
+	}
+	arrival := a.stateAt(leader.node, r.arrived)
+	if arrival.log.prefix(arrival.commit).Term == leader.term {
+		return nil
+	}
+	m = blame(a.say(r.arrived, "%s accepts the read at its commit index %d, although it has not committed an entry in its term %d.", leader.node, arrival.commit, leader.term),
+		fmt.Sprintf("It has %s in its log, but does not know yet that %s committed that entry.", write.withContent(), c.leader.node), "readsAfterTermCommit")
+	m.decidedAt = []int{r.answered}
+	return m.with(a.describeElection(a.electionOf(leader.node, r.answered)))
+}
+
+// traceDeposedReader finds out why a leader answered a read after a leader of a later term had been
+// elected.
+func (a *analysis) traceDeposedReader(r read) *misstep {
+	leader := r.leader
+	i := slices.IndexFunc(a.elections, func(s state) bool { return s.term > leader.term })
+	if i < 0 || a.elections[i].seq > r.answered {
+		return nil
+	}
+	successor := a.electionOf(a.elections[i].node, a.elections[i].seq)
+	elected := a.describeElection(successor)
+	confirmed := a.acknowledgments(leader.node, r.arrived, r.answered, func(m delivery) bool { return m.created > r.arrived })
+	if leader.config.IsQuorum(confirmed.nodes) {
+		return a.traceFalseConfirmation(leader, confirmed, successor).with(elected)
+	}
+	if lease := a.visibleAt(leader.node, r.answered).LeaseUntil; lease > a.journal.Event(r.answered).Time {
+		return a.traceLease(r, lease, successor).with(elected,
+			a.say(r.answered, "%s under its lease, without contacting a majority.", r.action))
+	}
+	m := blame(a.say(r.answered, "%s as the leader of term %d, without confirming with a majority that it still leads.", r.action, leader.term),
+		fmt.Sprintf("It does not know that %s has been elected for term %d.", successor.node, successor.term), "confirmsReads", "needsBothMajorities", "countsCurrentAcksOnly")
+	m.decidedAt = []int{r.arrived}
+	return m.with(elected, a.describeElection(a.electionOf(leader.node, r.answered)))
+}
+
+// confirmation is a set of replies to a leader's heartbeats.
+type confirmation struct {
+	nodes   raft.NodeSet // nodes holds the leader and the nodes that replied.
+	replies [raft.MaxNodes + 1]delivery
+}
+
+// acknowledgments returns each node's latest AppendEntries reply that satisfies match, among those
+// that leader handled in the events from first through last.
+func (a *analysis) acknowledgments(leader raft.NodeID, first, last int, match func(delivery) bool) *confirmation {
+	c := &confirmation{nodes: raft.SetOf(leader)}
+	for m := range a.deliveriesBackward(leader, raft.AppendEntriesReply, first, last) {
+		if !c.nodes.Has(m.From) && !m.Stale && match(m) {
+			c.nodes, c.replies[m.From] = c.nodes.With(m.From), m
+		}
+	}
+	return c
+}
+
+// traceFalseConfirmation finds out how a majority could confirm a leader after another majority had
+// elected its successor. It returns nil if every shared node confirmed the leader before it voted.
+func (a *analysis) traceFalseConfirmation(leader state, c *confirmation, successor *election) *misstep {
+	if m := a.checkElection(successor); m != nil {
+		return m
+	}
+	shared := c.nodes & successor.voters & leader.config.Members()
+	if shared == 0 {
+		return a.traceDisjointQuorums(leader, c.nodes, successor.state, successor.voters)
+	}
+	for _, id := range shared.Without(leader.node).IDs() {
+		reply, vote := c.replies[id], a.describeVote(successor, id)
+		if reply.Term != leader.term {
+			suspect := "countsCurrentAcksOnly"
+			if reply.Term > leader.term {
+				suspect = "checkReplyTerm"
+			}
+			return blame(a.say(reply.handled, "%s, the leader of term %d, counts a reply that %s sent in term %d as a confirmation of its leadership.", leader.node, leader.term, id, reply.Term),
+				fmt.Sprintf("It therefore serves reads although %s has been elected for term %d.", successor.node, successor.term), suspect).with(vote)
+		}
+		if m := a.traceTermDecrease(id, successor.votedAt[id], reply.created, successor.term); m != nil {
+			return m.with(vote, a.say(reply.created, "%s confirms %s as the leader of term %d.", id, leader.node, leader.term))
+		}
+	}
+	return nil
+}

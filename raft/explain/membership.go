@@ -1,0 +1,115 @@
+package explain
+
+import (
+	"fmt"
+
+	"raftplay/raft"
+)
+
+// traceDisjointQuorums finds out why two leaders could rely on quorums that share no node. Raft
+// prevents that by allowing only one uncommitted configuration change at a time (§6, diss. §4.1).
+func (a *analysis) traceDisjointQuorums(first state, firstQuorum raft.NodeSet, second state, secondQuorum raft.NodeSet) *misstep {
+	m := a.traceConfigurations(first, second)
+	if m != nil {
+		m.consequence += fmt.Sprintf(" As a result, %s relies on a majority (%s) of %s, and %s relies on a majority (%s) of %s. The two majorities share no node.",
+			first.node, list(firstQuorum&first.config.Members()), describeConfig(first.config), second.node, list(secondQuorum&second.config.Members()), describeConfig(second.config))
+	}
+	return m
+}
+
+// traceConfigurations finds the misstep that let the configurations of two nodes drift apart.
+func (a *analysis) traceConfigurations(first, second state) *misstep {
+	if !a.spend(traceCost) {
+		return nil
+	}
+	for _, s := range []state{second, first} {
+		if m := a.checkActiveConfig(s); m != nil {
+			return m
+		}
+	}
+	shared := commonPrefix(first.log, second.log)
+	for _, pair := range [][2]state{{first, second}, {second, first}} {
+		for x := pair[0].log.lastConfig; x != nil && x.index > shared.index && a.spend(traceCost); x = x.parent.lastConfig {
+			if m := a.checkConfigChange(x); m != nil {
+				return m.with(a.describeLastConfig(pair[0].log), a.describeLastConfig(pair[1].log))
+			}
+		}
+	}
+	// Every change was made properly, so one node lacks a configuration that was committed.
+	for _, pair := range [][2]state{{first, second}, {second, first}} {
+		if m := a.traceMissingConfig(pair[0].log, pair[1]); m != nil {
+			return m
+		}
+	}
+	return nil
+}
+
+// traceMissingConfig finds out why the leader in the state s lacks a configuration entry that log
+// builds on. The leader's election must have overlapped with the commit of the first such entry.
+func (a *analysis) traceMissingConfig(log *entry, s state) *misstep {
+	var missing, next *entry
+	for x := log.lastConfig; x != nil && !s.log.contains(x) && a.spend(1); x = x.parent.lastConfig {
+		missing, next = x, missing
+	}
+	if next == nil {
+		return nil
+	}
+	c, m := a.traceApplied(a.stateAt(next.creator, next.origin), missing)
+	if m != nil || c == nil || c.leader.term > s.term {
+		return m
+	}
+	return a.traceLeaderWithout(c, s.node, s.seq, missing).with(a.describeCommit(c))
+}
+
+// checkActiveConfig returns a misstep if the node in the state s does not use the latest
+// configuration in its log (§6).
+func (a *analysis) checkActiveConfig(s state) *misstep {
+	want := raft.Configuration{Voters: raft.FirstNodes(a.journal.Nodes())}
+	x := s.log.lastConfig
+	if x != nil {
+		want = raft.ConfigurationOf(x.Entry)
+	}
+	if s.config.Voters == want.Voters && s.config.Old == want.Old || x == nil && s.config.Voters == 0 {
+		return nil
+	}
+	since, _ := a.lastChange(s.node, s.seq, func(old, s state) bool { return old.config != s.config || old.log.lastConfig != s.log.lastConfig })
+	consequence := "A node must use the latest configuration in its log, whether or not that entry is committed."
+	if x != nil && !a.previous(since).log.contains(x) {
+		return blame(a.say(since.seq, "%s stores %s, but keeps using %s.", s.node, x.withContent(), describeConfig(s.config)), consequence, "appliesConfigOnAppend").
+			with(a.describeCreation(x))
+	}
+	return blame(a.say(since.seq, "%s and then uses %s, although its log specifies %s.", a.trigger(since.seq), describeConfig(s.config), describeConfig(want)),
+		consequence, "appliesConfigOnAppend")
+}
+
+// checkConfigChange returns a misstep if the configuration entry x should not have been appended.
+func (a *analysis) checkConfigChange(x *entry) *misstep {
+	if !a.isAuthentic(x) {
+		return a.traceForgedEntry(x)
+	}
+	leader := a.stateAt(x.creator, x.origin)
+	committed := min(leader.commit, x.index-1)
+	prior := x.parent.lastConfig
+	if prior != nil && prior.index > committed {
+		return blame(a.say(x.origin, "%s appends %s, although the previous change, %s, is not committed.", x.creator, x.withContent(), prior),
+			"Majorities are guaranteed to overlap only between consecutive configurations.", "oneChangeAtATime").with(a.describeCreation(prior))
+	}
+	if prior != nil {
+		if _, m := a.traceApplied(leader, prior); m != nil {
+			return m.with(a.describeCreation(x))
+		}
+	}
+	if finishesJoint := prior != nil && raft.ConfigurationOf(prior.Entry).Old != 0; !finishesJoint && leader.log.prefix(committed).Term != x.Term {
+		return blame(a.say(x.origin, "%s appends %s before it has committed an entry from its term %d.", x.creator, x.withContent(), x.Term),
+			"Until a leader commits such an entry, an uncommitted change from another term can still take effect.", "commitsBeforeConfigChange")
+	}
+	return nil
+}
+
+// describeLastConfig describes the creation of the latest configuration entry in log, if it has one.
+func (a *analysis) describeLastConfig(log *entry) Statement {
+	if log.lastConfig == nil {
+		return Statement{}
+	}
+	return a.describeCreation(log.lastConfig)
+}

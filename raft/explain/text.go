@@ -1,0 +1,168 @@
+package explain
+
+import (
+	"fmt"
+	"strings"
+
+	"raftplay/raft"
+	"raftplay/raft/trace"
+)
+
+// say returns a statement about event seq. If seq is 0, the statement is empty.
+func (h *history) say(seq int, format string, args ...any) Statement {
+	if seq < 1 {
+		return Statement{}
+	}
+	return Statement{seq, h.journal.Event(seq).Node, fmt.Sprintf(format, args...)}
+}
+
+// trigger describes the input of event seq as a clause, such as "N-2 crashes".
+func (h *history) trigger(seq int) string {
+	if seq < 1 {
+		return ""
+	}
+	e := h.journal.Event(seq)
+	subject := capitalize(name(e.Node))
+	if m, ok := h.deliveryOf(e); ok {
+		return fmt.Sprintf("%s receives %s from %s", subject, m.Type, name(m.From))
+	}
+	if phrase, found := triggerPhrases[e.Kind]; found {
+		return subject + " " + phrase
+	}
+	if e.Message != 0 && e.Kind == trace.Send {
+		m := h.journal.Message(e.Message)
+		return fmt.Sprintf("%s sends %s to %s", subject, m.Type, name(m.To))
+	}
+	if e.Node == raft.None {
+		return capitalize(e.Kind.Info().Description)
+	}
+	return fmt.Sprintf("At %s, %s", name(e.Node), e.Kind.Info().Description)
+}
+
+// triggerPhrases describes the kinds of event that often matter. The others use the general
+// description of their kind.
+var triggerPhrases = map[trace.Kind]string{
+	trace.Start:     "starts",
+	trace.AddNode:   "starts",
+	trace.Timeout:   "times out",
+	trace.Heartbeat: "sends a heartbeat",
+	trace.Crash:     "crashes",
+	trace.Restart:   "restarts",
+	trace.Wipe:      "has its disk wiped",
+	trace.Edit:      "is edited manually",
+	trace.StepDown:  "is forced to step down",
+	trace.Compact:   "takes a snapshot",
+	trace.Flush:     "flushes a write to disk",
+}
+
+// describe describes event seq by its input and its most important effect.
+func (h *history) describe(seq int) Statement {
+	if seq < 1 {
+		return Statement{}
+	}
+	s := h.stateAt(h.journal.Event(seq).Node, seq)
+	effect := ""
+	switch old := h.previous(s); {
+	case s.seq != seq:
+	case old.seq == 0 && s.config.Voters != 0 && s.term == 0:
+		effect = " as a follower in a cluster of " + list(s.config.Members())
+	case becomesLeader(old, s):
+		effect = fmt.Sprintf(" and becomes leader of term %d", s.term)
+	case s.role == raft.Candidate && s.term != old.term:
+		effect = fmt.Sprintf(" and becomes a candidate in term %d", s.term)
+	case !old.log.contains(s.log):
+		effect = " and stores " + s.log.withContent()
+	case s.commit > old.commit:
+		effect = fmt.Sprintf(" and commits through index %d", s.commit)
+	case s.term != old.term:
+		effect = fmt.Sprintf(" and moves to term %d", s.term)
+	}
+	return h.say(seq, "%s%s.", h.trigger(seq), effect)
+}
+
+// describeCreation describes the event in which x was first appended to a log.
+func (h *history) describeCreation(x *entry) Statement {
+	if h.isAuthentic(x) {
+		return h.say(x.origin, "%s, the leader of term %d, appends %s.", x.creator, x.Term, x.withContent())
+	}
+	return h.say(x.origin, "%s and stores %s.", h.trigger(x.origin), x.withContent())
+}
+
+// name returns the name of a node or client for use in a sentence.
+func name(id raft.NodeID) string {
+	if id == raft.Client {
+		return "the client"
+	}
+	return id.String()
+}
+
+// list formats a set of nodes, such as "N-1, N-2 and N-3".
+func list(nodes raft.NodeSet) string {
+	if nodes == 0 {
+		return "no node"
+	}
+	text := nodes.String()
+	if i := strings.LastIndex(text, ", "); i >= 0 {
+		return text[:i] + " and " + text[i+len(", "):]
+	}
+	return text
+}
+
+// describeConfig formats a configuration, such as "the configuration {N-1, N-2}".
+func describeConfig(c raft.Configuration) string {
+	if c.Old != 0 {
+		return fmt.Sprintf("the joint configuration {%s} + {%s}", c.Old, c.Voters)
+	}
+	return fmt.Sprintf("the configuration {%s}", c.Voters)
+}
+
+// describeShortfall names the set of voters in c of which nodes is not a majority.
+func describeShortfall(c raft.Configuration, nodes raft.NodeSet) string {
+	if lacksOnlyOldMajority(c, nodes) {
+		return fmt.Sprintf("the old voters {%s} of its joint configuration", c.Old)
+	}
+	return fmt.Sprintf("the voters {%s}", c.Voters)
+}
+
+// lacksOnlyOldMajority reports whether nodes, which is not a quorum of c, is a majority of the new
+// voters.
+func lacksOnlyOldMajority(c raft.Configuration, nodes raft.NodeSet) bool {
+	return raft.Configuration{Voters: c.Voters}.IsQuorum(nodes)
+}
+
+// describeEnd describes where a log ends, as a predicate such as "ends at 3/t2".
+func describeEnd(log *entry) string {
+	if log.index == 0 {
+		return "is empty"
+	}
+	return fmt.Sprintf("ends at %d/t%d", log.index, log.Term)
+}
+
+// describeAbsence describes what log has in place of x, as a predicate such as "ends at index 2".
+func describeAbsence(log, x *entry) string {
+	switch other := log.prefix(x.index); {
+	case log.index == 0:
+		return "is empty"
+	case other.index < x.index:
+		return fmt.Sprintf("ends at index %d", log.index)
+	case other.Entry == x.Entry:
+		return fmt.Sprintf("has different entries before index %d", x.index)
+	default:
+		return fmt.Sprintf("has %s at that index", other.withContent())
+	}
+}
+
+// describeRange names the entries of log from index first on.
+func describeRange(log *entry, first raft.Index) string {
+	if first >= log.index {
+		return log.withContent()
+	}
+	return fmt.Sprintf("entries %d to %d", first, log.index)
+}
+
+func capitalize(text string) string {
+	if text == "" || text[0] < 'a' || text[0] > 'z' {
+		return text
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}
