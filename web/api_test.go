@@ -21,6 +21,7 @@ import (
 
 	"raftplay/raft"
 	"raftplay/raft/check"
+	"raftplay/raft/explain"
 	"raftplay/raft/explore"
 	"raftplay/raft/export"
 	"raftplay/raft/sim"
@@ -150,6 +151,7 @@ func TestOpenAPIHasEveryField(t *testing.T) {
 		"SearchBounds":   {slices.Collect(maps.Keys(schemas["SearchBounds"].Properties)), explore.Bounds{}},
 		"SearchProgress": {slices.Collect(maps.Keys(schemas["SearchProgress"].Properties)), search.Progress{}},
 		"Branch":         {slices.Collect(maps.Keys(schemas["Branch"].Properties)), api.BranchInfo{}},
+		"Explanation":    {slices.Collect(maps.Keys(schemas["Explanation"].Properties)), explain.Explanation{}},
 		"Vocabulary":     {slices.Collect(maps.Keys(schemas["Vocabulary"].Properties)), vocabulary{}},
 	} {
 		sent := jsonFieldNames(reflect.TypeOf(c.sent))

@@ -86,13 +86,19 @@ func decodeHello(text []byte) (key string, have map[int]int, err error) {
 func (s *Server) handleSessionFrame(p *session.Participant, client string, text []byte) any {
 	var e envelope
 	var r session.Request
+	var explain session.ExplainRequest
 	var done api.DoneFrame
 	err := s.Hub.RunJob(context.Background(), client, func(*session.Job) (err error) { // decode as a scheduled job, because a frame can be large
-		if e, err = decodeEnvelope(text); err == nil {
+		if e, err = decodeEnvelope(text); err == nil && e.Do == "explain" {
+			explain, err = decodeFrame[session.ExplainRequest](text)
+		} else if err == nil {
 			r, err = decodeSessionRequest(e.Do, text)
 		}
 		return err
 	})
+	if err == nil && e.Do == "explain" {
+		return handleExplainFrame(p, e, explain)
+	}
 	if err == nil {
 		done, err = p.ExecuteRequest(r)
 	}
@@ -101,6 +107,16 @@ func (s *Server) handleSessionFrame(p *session.Participant, client string, text 
 	}
 	done.ID = e.requestID()
 	return done
+}
+
+// handleExplainFrame executes an explain request and returns the frame to send back.
+func handleExplainFrame(p *session.Participant, e envelope, r session.ExplainRequest) any {
+	frame, err := p.Explain(r)
+	if err != nil {
+		return rejectedFrame(e.requestID(), err)
+	}
+	frame.ID = e.requestID()
+	return frame
 }
 
 // decodeSessionRequest decodes a session request, whose kind is given by the frame's "do" value.
@@ -121,7 +137,7 @@ func decodeSessionRequest(do string, text []byte) (r session.Request, err error)
 	case "hello":
 		err = badRequest("hello was already sent on this connection: open a new connection to send it again")
 	default:
-		err = badRequest("unknown request %q: expected act, script, replay or name", do)
+		err = badRequest("unknown request %q: expected act, script, replay, name or explain", do)
 	}
 	return r, err
 }

@@ -94,7 +94,7 @@ func FuzzFrames(f *testing.F) {
 		}
 		for range 2 {
 			switch resp := s.handleSessionFrame(reader, "", text).(type) {
-			case api.DoneFrame:
+			case api.DoneFrame, api.ExplanationsFrame:
 			case api.RejectedFrame:
 				if resp.Message == "" || resp.Code == "" {
 					t.Fatalf("%q was rejected without a reason: %+v", text, resp)

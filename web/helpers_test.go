@@ -15,6 +15,7 @@ import (
 	"github.com/gorilla/websocket"
 	"github.com/prometheus/client_golang/prometheus"
 
+	"raftplay/raft/explain"
 	"raftplay/server/api"
 	"raftplay/server/session"
 	"raftplay/server/storage/sqlite"
@@ -143,6 +144,8 @@ type frame struct {
 	Count    int               `json:"count"`
 	Viewers  int               `json:"viewers"`
 	Scenario *api.Scenario     `json:"scenario"`
+
+	Explanations []explain.Explanation `json:"explanations"`
 }
 
 func (f frame) branch() int {

@@ -297,6 +297,25 @@ paths:
         "422": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/TooMany"}
         "503": {$ref: "#/components/responses/Problem"}
+  /api/sessions/{id}/violations:
+    parameters: [{$ref: "#/components/parameters/session"}]
+    get:
+      summary: Explain a branch's invariant violations
+      description: Accepts the owner's key or the view key.
+      security: [{key: []}]
+      parameters:
+        - {name: branch, in: query, schema: {type: integer, minimum: 1, default: 1}}
+      responses:
+        "200":
+          description: One explanation for each of the branch's violations, in the same order.
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: "#/components/schemas/Explanation"}}
+        "400": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/TooMany"}
+        "503": {$ref: "#/components/responses/Problem"}
   /api/sessions/{id}/link:
     parameters: [{$ref: "#/components/parameters/session"}]
     post:
@@ -752,6 +771,57 @@ components:
         asked: {type: array, items: {type: integer}, description: "For a linearizability violation, the events at which clients sent the conflicting requests."}
         text: {type: string}
         edit: {type: integer, description: "The event of an earlier manual edit or disk wipe, if there was one."}
+    Explanation:
+      type: object
+      description: The explanation of an invariant violation.
+      required: [invariant, section, definition, event, evidence, cause, keyEvents]
+      properties:
+        invariant: {type: string}
+        section: {type: string, description: The section of the Raft paper that states the invariant.}
+        definition: {type: string}
+        event: {type: integer, description: The event that violated the invariant.}
+        evidence: {type: array, items: {$ref: "#/components/schemas/Statement"}, description: "The facts that together contradict the invariant, in order."}
+        logs:
+          type: array
+          description: The log entries that lead up to a disputed index. Omitted unless the evidence is about a log entry.
+          items:
+            type: object
+            required: [node, event, index, entries]
+            properties:
+              node: {type: integer}
+              event: {type: integer, description: The event after which the node had this log.}
+              index: {type: integer, description: "The disputed index, which may be beyond the end of the log."}
+              entries:
+                type: array
+                items:
+                  type: object
+                  required: [index, term, text]
+                  properties: {index: {type: integer}, term: {type: integer}, text: {type: string}}
+        cause:
+          type: object
+          required: [kind, text]
+          properties:
+            kind: {enum: [rule, edit, forced-configuration, wipe, clock-drift, paused-clock, early-timeout, unknown]}
+            event: {type: integer, description: "The event at which the cause made the difference. If the kind is unknown, it is the event at which a node departed from Raft, and is omitted if none was found."}
+            node: {type: integer}
+            text: {type: string}
+            rule:
+              type: object
+              description: The setting that removes the cause. Omitted unless the kind is rule.
+              required: [name, enable, section, description]
+              properties:
+                name: {type: string}
+                enable: {type: boolean, description: "True if the rule must be turned on, and false if it must be turned off."}
+                section: {type: string}
+                description: {type: string, description: The behavior when the rule is on.}
+        keyEvents: {type: array, minItems: 3, maxItems: 6, items: {$ref: "#/components/schemas/Statement"}, description: "The events that matter, in order. They include the cause and end with the violation."}
+    Statement:
+      type: object
+      required: [event, node, text]
+      properties:
+        event: {type: integer}
+        node: {type: integer, description: The node or client at which the event occurred.}
+        text: {type: string}
     Warning:
       type: object
       description: >
@@ -779,7 +849,7 @@ components:
         text: {type: string, description: A readable explanation of the divergence.}
     Played:
       type: object
-      required: [engine, config, scenario, events, cursor, differs, results, asked, attempt, failures, violations, warnings, steps, table, mistakes]
+      required: [engine, config, scenario, events, cursor, differs, results, asked, attempt, failures, violations, explanations, warnings, steps, table, mistakes]
       properties:
         engine: {type: string, description: The server's behavior version.}
         config:
@@ -800,6 +870,7 @@ components:
           oneOf: [{$ref: "#/components/schemas/Attempt"}, {type: "null"}]
         failures: {type: array, items: {type: string}, description: "A message for each outcome that differs from what the scenario expects, even if an error stops the run later."}
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}}
+        explanations: {type: array, items: {$ref: "#/components/schemas/Explanation"}, description: "One explanation for each violation, in the same order."}
         warnings: {type: array, items: {$ref: "#/components/schemas/Warning"}}
         steps:
           type: array

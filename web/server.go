@@ -142,6 +142,7 @@ func (s *Server) routes() chi.Router {
 		r.Get("/sessions/{id}", s.getSession)
 		r.Delete("/sessions/{id}", s.deleteSession)
 		r.Get("/sessions/{id}/export", s.exportSession)
+		r.Get("/sessions/{id}/violations", s.explainViolations)
 		r.With(s.reserveRequestBody).Post("/sessions/{id}/link", s.createLink)
 		r.With(s.reserveRequestBody).Post("/sessions/{id}/search", s.runSearch)
 		r.Put("/searches/{search}/pause", s.pauseSearch(true))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
+	"raftplay/raft/explain"
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
 	"raftplay/server/api"
@@ -174,6 +175,22 @@ func (s *Server) getSession(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	writeJSON(w, http.StatusOK, info)
+}
+
+func (s *Server) explainViolations(w http.ResponseWriter, r *http.Request) {
+	var explanations []explain.Explanation
+	branch, err := queryInt(r, "branch", 1)
+	if err == nil {
+		err = s.runSessionJob(r, func(job *session.Job, session *session.Session, key string) (err error) {
+			explanations, err = session.ExplainViolations(job, key, branch)
+			return err
+		})
+	}
+	if err != nil {
+		writeError(w, err)
+		return
+	}
+	writeJSON(w, http.StatusOK, explanations)
 }
 
 func (s *Server) deleteSession(w http.ResponseWriter, r *http.Request) {

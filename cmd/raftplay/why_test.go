@@ -1,6 +1,7 @@
 package main
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -33,18 +34,38 @@ func TestWhyFailsForFactThatDoesNotHold(t *testing.T) {
 	}
 }
 
+func TestWhyExplainsViolation(t *testing.T) {
+	for target, want := range map[string][]string{
+		"confirmsReads violation":  {"Linearizable (§8) is violated at event 64.\nEach operation", "Evidence:\n    60  ", "Root cause:\n    62  ", "The rule confirmsReads", "Key events:\n"},
+		"confirmsReads 64":         {"Linearizable (§8) is violated at event 64.", "The rule confirmsReads"},
+		"persistsTerm violation":   {"Terms Never Go Back"},
+		"persistsTerm violation 2": {"Election Safety", "The rule persistsTerm"},
+		"commitNeedsMajority 22":   {"Leader Completeness", "State Machine Safety"},
+	} {
+		out, stderr, status := raftplay("", append([]string{"why"}, strings.Fields(target)...)...)
+		if status != exitOK || slices.ContainsFunc(want, func(part string) bool { return !strings.Contains(out, part) }) {
+			t.Errorf("%s: status %d, stderr %q\n%s", target, status, stderr, out)
+		}
+	}
+	if out, _, status := raftplay("", "why", "--at", "63", "confirmsReads", "violation"); status != exitFailure || out != "No invariant is violated up to event 63.\n" {
+		t.Errorf("before the violation: status %d, %q", status, out)
+	}
+}
+
 func TestWhyRejectsInvalidTargets(t *testing.T) {
 	for target, want := range map[string]string{
-		"- 9999":           "event 9999 is out of range; the run has events 1 to ",
-		"- commit N-2":     "commit requires a node and a log index, such as N-2/3",
-		"- vote N-2/1":     "vote requires a node, such as N-2",
-		"- role N-7":       "unknown node N-7 (expected N-1 to N-3)",
-		"- entry N-1/0":    "invalid log index 0; indexes start at 1",
-		"- leader N-1":     `unknown target "leader"`,
-		"-":                "expected a scenario and a target to explain",
-		"--at 9999 - 4":    "--at 9999 is out of range; the run has events 1 to ",
-		"nowhere.yaml 4":   "nowhere.yaml",
-		"- 99999999999999": "is out of range",
+		"- 9999":                   "event 9999 is out of range; the run has events 1 to ",
+		"- commit N-2":             "commit requires a node and a log index, such as N-2/3",
+		"- violation 0":            `invalid violation number "0"`,
+		"persistsTerm violation 3": "there is no violation 3; expected 1 (Terms Never Go Back) or 2 (Election Safety)",
+		"- vote N-2/1":             "vote requires a node, such as N-2",
+		"- role N-7":               "unknown node N-7 (expected N-1 to N-3)",
+		"- entry N-1/0":            "invalid log index 0; indexes start at 1",
+		"- leader N-1":             `unknown target "leader"`,
+		"-":                        "expected a scenario and a target to explain",
+		"--at 9999 - 4":            "--at 9999 is out of range; the run has events 1 to ",
+		"nowhere.yaml 4":           "nowhere.yaml",
+		"- 99999999999999":         "is out of range",
 	} {
 		out, stderr, status := raftplay(lesson, append([]string{"why"}, strings.Fields(target)...)...)
 		if status != exitUsage || out != "" || !strings.Contains(stderr, want) {

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 
 	"raftplay/raft"
@@ -43,27 +44,27 @@ func (a *analysis) analyzeForeignSnapshot(s state, x *entry) account {
 // had applied y, where neither log contains the other.
 func (a *analysis) traceDivergence(s state, x *entry, other state, y *entry) *misstep {
 	first, m := a.traceApplied(s, x)
-	if m != nil {
-		return m
-	}
-	second, m := a.traceApplied(other, y)
-	if m != nil || first == nil || second == nil {
+	second, otherMisstep := a.traceApplied(other, y)
+	if m = cmp.Or(m, otherMisstep); first == nil || second == nil {
 		return m
 	}
 	if first.leader.term > second.leader.term || first.leader.term == second.leader.term && first.seq > second.seq {
 		first, second = second, first
 	}
-	return a.traceLeaderWithout(first, second.leader.node, second.seq, first.entry).with(a.describeCommit(first))
+	return cmp.Or(a.traceLeaderWithout(first, second.leader.node, second.seq, first.entry).with(a.describeCommit(first)), m)
 }
 
 // traceApplied finds out why a node in the state s had applied x. It follows the commit index from
-// node to node, and returns either the leader's commit that justifies applying x or a misstep on the
-// way. Both results are nil if the trail ends.
+// node to node, and returns the leader's commit that it reaches and any misstep on the way. Both
+// results are nil if the trail ends.
 func (a *analysis) traceApplied(s state, x *entry) (*commit, *misstep) {
 	if s.commit < x.index {
-		applied, _ := a.lastChange(s.node, s.seq, func(old, _ state) bool { return old.applied < x.index })
-		return nil, blame(a.say(applied.seq, "%s applies %s, although its commit index is only %d.", s.node, x.withContent(), applied.commit),
-			"An entry that is not committed can still be replaced, but the state machine cannot undo it.", "appliesCommittedOnly")
+		// Applying an entry early is harmless if the node goes on to commit it.
+		later, found := a.firstChange(s.node, s.seq, a.current.Seq, func(_, s state) bool { return s.commit >= x.index })
+		if !found || !later.log.contains(x) {
+			return nil, a.blameEarlyApplication(s, x)
+		}
+		s = later
 	}
 	for a.spend(traceCost) {
 		s, _ = a.lastChange(s.node, s.seq, func(old, s state) bool { return old.commit < x.index && s.commit >= x.index })
@@ -76,7 +77,6 @@ func (a *analysis) traceApplied(s state, x *entry) (*commit, *misstep) {
 		case a.kindAt(s.seq) == trace.Crash || a.kindAt(s.seq) == trace.Restart:
 			s = a.previous(s)
 		case m.Type != raft.AppendEntries && m.Type != raft.InstallSnapshot:
-			s.role = raft.Leader // A leader steps down in the event that commits its removal.
 			c := a.commitBy(s)
 			return c, a.checkCommit(c)
 		default:
@@ -90,6 +90,14 @@ func (a *analysis) traceApplied(s state, x *entry) (*commit, *misstep) {
 		}
 	}
 	return nil, nil
+}
+
+// blameEarlyApplication returns the misstep of a node in the state s that has applied x without
+// committing it.
+func (a *analysis) blameEarlyApplication(s state, x *entry) *misstep {
+	applied, _ := a.lastChange(s.node, s.seq, func(old, _ state) bool { return old.applied < x.index })
+	return blame(a.say(applied.seq, "%s applies %s, although its commit index is only %d.", s.node, applied.log.prefix(x.index).withContent(), applied.commit),
+		"An entry that is not committed can still be replaced, but the state machine cannot undo it.", "appliesCommittedOnly")
 }
 
 // traceReplacement finds out why a node that committed x when it entered the state s later had a
@@ -134,9 +142,10 @@ func (a *analysis) analyzeRollback(v check.Violation) account {
 		progress = a.say(reached.seq, "%s applies the log through index %d.", id, old.applied)
 	}
 	rollback := a.say(v.Event, "%s and %s.", a.trigger(v.Event), change)
-	found := account{evidence: []Statement{rollback}, misstep: blame(rollback, "The node thereby undoes progress that it had already made.")}
-	if progress.Event > 0 {
-		found.evidence, found.events = []Statement{progress, rollback}, []Statement{progress}
+	found := account{
+		evidence: []Statement{progress, rollback},
+		events:   []Statement{progress},
+		misstep:  blame(rollback, "The node thereby undoes progress that it had already made."),
 	}
 	if m, _ := a.handledAt(v.Event); m.Type == raft.InstallSnapshot && m.LastLogIndex <= old.applied {
 		found.misstep = blame(a.say(v.Event, "%s installs a snapshot through index %d, although it has already applied the log through index %d.", id, m.LastLogIndex, old.applied),

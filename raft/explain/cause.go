@@ -67,19 +67,24 @@ func (m *misstep) with(context ...Statement) *misstep {
 	return m
 }
 
-// interventions gives the cause for each kind of event that changes a node from outside the protocol.
-var interventions = map[trace.Kind]struct {
-	kind CauseKind
-	text string
-}{
-	trace.Edit: {ManualEdit, "A manual edit bypasses the protocol, so Raft's guarantees do not cover it."},
-	trace.Wipe: {WipedDisk, "Raft assumes that a disk never loses data, so a wiped node must not rejoin under its old identity."},
+// interventionAt classifies event seq if it changed a node from outside the protocol. It also returns a
+// sentence about why Raft does not tolerate the change. For any other event, both results are empty.
+func (h *history) interventionAt(seq int) (CauseKind, string) {
+	switch kind := h.kindAt(seq); {
+	case kind == trace.Wipe:
+		return WipedDisk, "Raft assumes that a disk never loses data, so a wiped node must not rejoin under its old identity."
+	case kind != trace.Edit:
+		return "", ""
+	case slices.ContainsFunc(h.journal.Event(seq).Entries, func(e raft.Entry) bool { return e.Kind == raft.ConfigurationEntry }):
+		return ForcedConfiguration, "Forcing a configuration bypasses the protocol, so Raft's guarantees do not cover it."
+	}
+	return ManualEdit, "A manual edit bypasses the protocol, so Raft's guarantees do not cover it."
 }
 
 // isIntervention reports whether event seq changed a node from outside the protocol.
 func (h *history) isIntervention(seq int) bool {
-	_, found := interventions[h.kindAt(seq)]
-	return found
+	kind, _ := h.interventionAt(seq)
+	return kind != ""
 }
 
 // causeOf determines what allowed the misstep m, which may be nil.
@@ -91,8 +96,8 @@ func (a *analysis) causeOf(m *misstep) Cause {
 	if c.Kind != "" {
 		return c
 	}
-	if intervention, found := interventions[a.kindAt(m.Event)]; found {
-		c.Kind, c.Text = intervention.kind, c.Text+" "+intervention.text
+	if kind, reason := a.interventionAt(m.Event); kind != "" {
+		c.Kind, c.Text = kind, c.Text+" "+reason
 		return c
 	}
 	rule, found := a.responsibleRule(m)

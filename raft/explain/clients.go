@@ -3,7 +3,6 @@ package explain
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftplay/raft"
 	"raftplay/raft/check"
@@ -21,15 +20,19 @@ type operation struct {
 // maxEarlierOperations limits the earlier operations on a key that are compared with a response.
 const maxEarlierOperations = 16
 
-// requestsBefore returns the first transmission of every client request through event seq.
-func (a *analysis) requestsBefore(seq int) map[raft.RequestID]delivery {
+// requestsBefore returns the transmission that began each client operation before the violation v. It
+// is the first one, unless v cites a retry because the earlier attempts were not applied.
+func (a *analysis) requestsBefore(v check.Violation) map[raft.RequestID]delivery {
 	requests := map[raft.RequestID]delivery{}
 	for e := range a.journal.Events(0) {
-		if e.Seq > seq || !a.spend(1) {
+		if e.Seq > v.Event || !a.spend(1) {
 			break
 		}
 		for _, m := range e.Created {
-			if _, seen := requests[m.Serial]; !seen && e.Kind == trace.Request && m.Type == raft.ClientRequest {
+			if e.Kind != trace.Request || m.Type != raft.ClientRequest {
+				continue
+			}
+			if _, seen := requests[m.Serial]; !seen || slices.Contains(v.Requests, e.Seq) {
 				requests[m.Serial] = delivery{Message: m.Message, created: e.Seq}
 			}
 		}
@@ -47,8 +50,6 @@ func (a *analysis) operationOf(response delivery, requests map[raft.RequestID]de
 
 func keyOf(command string) string { return check.Operation{Command: command}.Key() }
 
-func isRead(command string) bool { return strings.HasPrefix(command, "get ") }
-
 // observedLog returns the part of the server's log that the operation's result reflects, and whether
 // the operation itself is the last entry of that part.
 func (a *analysis) observedLog(o operation) (log *entry, logged bool) {
@@ -64,7 +65,7 @@ func (a *analysis) observedLog(o operation) (log *entry, logged bool) {
 // lastWrite returns the last entry of log that writes key, or nil if there is none.
 func (a *analysis) lastWrite(log *entry, key string) *entry {
 	for x := log; x.index > 0 && a.spend(1); x = x.parent {
-		if x.Kind == raft.CommandEntry && !isRead(x.Command) && keyOf(x.Command) == key {
+		if x.Kind == raft.CommandEntry && !raft.IsRead(x.Command) && keyOf(x.Command) == key {
 			return x
 		}
 	}
@@ -76,11 +77,11 @@ func (a *analysis) describeResponse(o operation) Statement {
 }
 
 func (a *analysis) analyzeLinearizability(v check.Violation) account {
-	requests := a.requestsBefore(v.Event)
+	requests := a.requestsBefore(v)
 	response, _ := a.handledAt(v.Event)
 	o, found := a.operationOf(response, requests)
 	if !found {
-		return account{}
+		return a.analyzeFalseRefusal(response)
 	}
 	// The response that exposes a violation is usually the wrong one. Otherwise it proves that an
 	// earlier response, to one of the other requests in the violation, was wrong.
@@ -113,6 +114,13 @@ func (a *analysis) analyzeLinearizability(v check.Violation) account {
 		result.events = append(result.events, a.describeResponse(other))
 	}
 	return result
+}
+
+// analyzeFalseRefusal analyzes a response that reports a request as not applied, although an earlier
+// result depends on that request.
+func (a *analysis) analyzeFalseRefusal(response delivery) account {
+	return account{misstep: blame(a.say(response.created, "%s tells %s that its request was not applied.", response.From, name(response.To)),
+		"Another response shows that the request did take effect.")}
 }
 
 // endingWith returns the account with last as its most important event.
@@ -188,7 +196,7 @@ func (a *analysis) analyzeRepeatedWrite(o operation) (account, bool) {
 			resultOnce = once
 		}
 	}
-	if !logged || isRead(o.command) {
+	if !logged || raft.IsRead(o.command) {
 		_, result = raft.ApplyToKey(key, value, o.command)
 		_, resultOnce = raft.ApplyToKey(key, valueOnce, o.command)
 	}
@@ -273,17 +281,24 @@ func (a *analysis) readOf(o operation) read {
 // before had observed. A leader must know every committed entry, and must confirm that no other leader
 // has replaced it (diss. §6.4).
 func (a *analysis) traceStaleRead(o, before operation, write *entry) *misstep {
-	c, m := a.traceApplied(before.server, write)
-	if m != nil || c == nil {
-		return m
-	}
 	r := a.readOf(o)
 	leader := r.leader
-	switch {
-	case leader.role != raft.Leader:
+	if leader.role != raft.Leader && a.previous(leader).role != raft.Leader {
 		return blame(a.say(r.answered, "%s, although it is not the leader.", r.action), "Only a leader knows which entries are committed.")
-	case leader.term < c.leader.term:
-		return a.traceDeposedReader(r)
+	}
+	// A deposed leader would miss the write even if the write had been committed properly.
+	if leader.term < before.server.term {
+		if m := a.traceDeposedReader(r); m != nil {
+			return m
+		}
+	}
+	if before.server.commit < write.index {
+		return a.blameEarlyApplication(before.server, write)
+	}
+	c, m := a.traceApplied(before.server, write)
+	switch {
+	case m != nil || c == nil || leader.term < c.leader.term:
+		return m
 	case !leader.log.contains(write):
 		return a.traceLeaderWithout(c, leader.node, r.answered, write)
 	}
@@ -345,9 +360,9 @@ func (a *analysis) traceFalseConfirmation(leader state, c *confirmation, success
 	if m := a.checkElection(successor); m != nil {
 		return m
 	}
-	shared := c.nodes & successor.voters & leader.config.Members()
+	shared := c.nodes & successor.voters & leader.config.AllVoters()
 	if shared == 0 {
-		return a.traceDisjointQuorums(leader, c.nodes, successor.state, successor.voters)
+		return a.traceDisjointQuorums(leader, c.nodes, successor.basis, successor.voters)
 	}
 	for _, id := range shared.Without(leader.node).IDs() {
 		reply, vote := c.replies[id], a.describeVote(successor, id)

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 
 	"raftplay/raft"
@@ -13,6 +14,7 @@ type commit struct {
 	entry    *entry
 	seq      int
 	leader   state                  // leader is the state of the responsible leader at event seq, or its last state as leader.
+	basis    state                  // basis is the state whose configuration determines the quorum for the commit.
 	explicit bool                   // explicit is true if the leader advanced its commitIndex, and false if a majority merely stored the entry.
 	replicas raft.NodeSet           // replicas holds the members that had stored or acknowledged the entry in the leader's term or later.
 	storedAt [raft.MaxNodes + 1]int // storedAt holds the event in which each replica did so.
@@ -20,18 +22,24 @@ type commit struct {
 
 // commitBy returns the commit that a leader made when it entered the state s.
 func (a *analysis) commitBy(s state) *commit {
-	return a.findReplicas(&commit{entry: s.log.prefix(s.commit), seq: s.seq, leader: s, explicit: true})
+	c := a.findReplicas(&commit{entry: s.log.prefix(s.commit), seq: s.seq, leader: s, basis: s, explicit: true})
+	// The same event can change the configuration, either before or after the commit.
+	old, latest := a.previous(s), s.log.lastConfig
+	if latest == old.log.lastConfig && old.config.IsQuorum(c.replicas) || latest != old.log.lastConfig && latest != nil && latest.index > s.commit {
+		c.basis = old
+	}
+	return c
 }
 
 // commitByReplication returns the commit of x, which reached a majority in event seq.
 func (a *analysis) commitByReplication(x *entry, leader raft.NodeID, seq int) *commit {
 	s, _ := a.lastChange(leader, seq, func(_, s state) bool { return s.leads(x.Term) })
-	return a.findReplicas(&commit{entry: x, seq: seq, leader: s})
+	return a.findReplicas(&commit{entry: x, seq: seq, leader: s, basis: s})
 }
 
 func (a *analysis) findReplicas(c *commit) *commit {
 	x := c.entry
-	for _, id := range (c.leader.config.Members() | a.previous(c.leader).config.Members()).IDs() {
+	for _, id := range (c.basis.config.AllVoters() | a.previous(c.leader).config.AllVoters()).IDs() {
 		holds := func(s state) bool { return s.term >= c.leader.term && s.log.contains(x) }
 		if s, found := a.firstChange(id, x.origin, c.seq, func(_, s state) bool { return holds(s) && s.durable >= x.index }); found {
 			c.replicas, c.storedAt[id] = c.replicas.With(id), s.seq
@@ -46,6 +54,9 @@ func (a *analysis) findReplicas(c *commit) *commit {
 }
 
 func (a *analysis) describeCommit(c *commit) Statement {
+	if a.isIntervention(c.seq) && c.explicit {
+		return a.say(c.seq, "%s and then considers %s committed.", a.trigger(c.seq), c.entry.withContent())
+	}
 	if c.explicit {
 		return a.say(c.seq, "%s, the leader of term %d, commits %s.", c.leader.node, c.leader.term, c.entry.withContent())
 	}
@@ -65,17 +76,17 @@ func (a *analysis) holders(c *commit) (nodes raft.NodeSet) {
 // checkCommit returns a misstep if a leader committed an entry that no majority had stored.
 func (a *analysis) checkCommit(c *commit) *misstep {
 	leader, x := c.leader, c.entry
-	config := a.previous(leader).config
-	if !c.explicit || leader.config.IsQuorum(c.replicas) || config.IsQuorum(c.replicas) && leader.log.lastConfig != x {
+	config := c.basis.config
+	if !c.explicit || config.IsQuorum(c.replicas) {
 		return nil
 	}
-	if leader.log.lastConfig == x {
-		config = leader.config
+	if a.isIntervention(c.seq) {
+		return blame(a.describeCommit(c), "No majority has stored that entry in the node's term, so a node without it can still be elected.")
 	}
 	// A leader clears its progress if the commit removes it, so the earlier state is needed too.
 	before, after := a.visibleAt(leader.node, c.seq-1).Progress, a.visibleAt(leader.node, c.seq).Progress
 	counted := c.replicas
-	for _, id := range config.Members().IDs() {
+	for _, id := range config.AllVoters().IDs() {
 		if max(before[id].MatchIndex, after[id].MatchIndex) >= x.index {
 			counted = counted.With(id)
 		}
@@ -128,12 +139,15 @@ search:
 	acknowledgment := a.say(ack.created, "%s acknowledges the log through index %d in term %d.", follower, ack.MatchIndex, ack.Term)
 	log := a.stateAt(follower, ack.created).log
 	switch {
+	case ack.handled == a.electionOf(leader.node, c.seq).seq:
+		return blame(a.say(ack.handled, "%s becomes leader of term %d with a matchIndex of %d for %s, which is left over from an earlier term.", leader.node, leader.term, match, follower),
+			consequence, "keepsProgress").with(a.describeCreation(x))
 	case ack.Term < leader.term:
 		return blame(a.say(ack.handled, "%s, the leader of term %d, accepts an acknowledgment that %s sent in term %d.", leader.node, leader.term, follower, ack.Term),
 			consequence, "countsCurrentAcksOnly").with(acknowledgment, a.describeCreation(x))
 	case ack.Type == raft.AppendEntriesReply && ack.MatchIndex < x.index:
 		return blame(a.say(ack.handled, "%s sets its matchIndex for %s to %d, although %s acknowledged the log only through index %d.", leader.node, follower, match, follower, ack.MatchIndex),
-			consequence).with(acknowledgment, a.describeCreation(x))
+			consequence, "matchIndexFromRequest").with(acknowledgment, a.describeCreation(x))
 	case log.hasTermAt(x.index, x.Term):
 		return a.traceMismatch(log.prefix(x.index), x).with(acknowledgment)
 	}
@@ -158,7 +172,7 @@ func (a *analysis) analyzeLeaderCompleteness(v check.Violation) account {
 	s := a.stateAt(a.journal.Event(committedAt).Node, committedAt)
 	x := s.log.prefix(v.Entries[0].Index)
 	var c *commit
-	if s.role == raft.Leader && s.seq == committedAt && min(s.commit, s.log.index) == x.index && a.previous(s).commit < x.index {
+	if (s.role == raft.Leader || a.isIntervention(s.seq)) && s.seq == committedAt && min(s.commit, s.log.index) == x.index && a.previous(s).commit < x.index {
 		c = a.commitBy(s)
 	} else {
 		c = a.commitByReplication(x, committer, committedAt)
@@ -166,11 +180,22 @@ func (a *analysis) analyzeLeaderCompleteness(v check.Violation) account {
 	e := a.electionOf(v.Nodes[0], v.Related[1])
 	elected := a.say(e.seq, "%s becomes leader of term %d without %s. Its log %s.", e.node, e.term, x, describeAbsence(a.logWhenElected(e), x))
 	return account{
-		evidence: []Statement{a.describeCommit(c), elected},
+		evidence: []Statement{a.describeCommit(c), a.describeSuccess(x, v.Event), elected},
 		logs:     []LogExcerpt{excerpt(s, x.index), excerpt(e.state, x.index)},
 		events:   []Statement{a.describeIncompleteLeader(e, x), a.describeCommit(c), a.describeCreation(x)},
 		misstep:  a.traceIncompleteLeader(c, e),
 	}
+}
+
+// describeSuccess describes the response in which a client learned, by event last, that the command in
+// x had succeeded. The statement is empty if there was no such response.
+func (a *analysis) describeSuccess(x *entry, last int) Statement {
+	for m := range a.deliveriesBackward(raft.Client, raft.ClientReply, x.origin, last) {
+		if m.Serial == x.Serial && m.Status == raft.Result {
+			return a.say(m.handled, "%s receives the result %q for that entry's command.", capitalize(name(m.To)), m.Text)
+		}
+	}
+	return Statement{}
 }
 
 // logWhenElected returns the winner's log without the entries that it appended on taking office.
@@ -192,11 +217,21 @@ func (a *analysis) traceIncompleteLeader(c *commit, e *election) *misstep {
 	if !a.spend(traceCost) {
 		return nil
 	}
-	x, started := c.entry, e.votedAt[e.node]
-	if m := a.checkCommit(c); m != nil {
-		return m
+	early := a.checkCommit(c)
+	if early == nil {
+		return a.traceMajorityCommit(c, e)
 	}
-	if a.stateAt(e.node, started).log.contains(x) {
+	// An early commit is not the cause if the entry reached a majority before the election anyway.
+	late := a.findReplicas(&commit{entry: c.entry, seq: max(c.seq, e.seq), leader: c.leader, basis: c.basis})
+	if c.entry.Term != c.leader.term || !c.basis.config.IsQuorum(late.replicas) || late.replicas&e.voters == 0 {
+		return early
+	}
+	return cmp.Or(a.traceMajorityCommit(late, e), early)
+}
+
+// traceMajorityCommit is like traceIncompleteLeader for an entry that a majority did store.
+func (a *analysis) traceMajorityCommit(c *commit, e *election) *misstep {
+	if started := e.votedAt[e.node]; a.stateAt(e.node, started).log.contains(c.entry) {
 		return a.traceLoss(c, e.node, started, e.seq)
 	}
 	if m := a.checkElection(e); m != nil {
@@ -204,7 +239,7 @@ func (a *analysis) traceIncompleteLeader(c *commit, e *election) *misstep {
 	}
 	shared := c.replicas & e.voters
 	if shared == 0 {
-		return a.traceDisjointQuorums(c.leader, c.replicas, e.state, e.voters)
+		return a.traceDisjointQuorums(c.basis, c.replicas, e.basis, e.voters)
 	}
 	for _, voter := range shared.IDs() {
 		if m := a.traceVote(c, e, voter); m != nil {
@@ -270,8 +305,14 @@ func (a *analysis) traceNewerLog(c *commit, log, complete *entry) *misstep {
 // blameOldTermCommit returns the misstep of Figure 8. A leader committed an entry from an earlier
 // term while the entry rival, from a term in between, could still replace it.
 func (a *analysis) blameOldTermCommit(c *commit, rival *entry) *misstep {
-	x := c.entry
-	return blame(a.say(c.seq, "%s, the leader of term %d, commits %s from the earlier term %d because a majority stores it.", c.leader.node, c.leader.term, x.withContent(), x.Term),
+	x, s := c.entry, a.describeCommit(c)
+	if x.Term == c.leader.term {
+		return nil
+	}
+	if !a.isIntervention(c.seq) {
+		s = a.say(c.seq, "%s, the leader of term %d, commits %s from the earlier term %d because a majority stores it.", c.leader.node, c.leader.term, x.withContent(), x.Term)
+	}
+	return blame(s,
 		fmt.Sprintf("A log that ends with %s from %s is more up to date than a log that ends with %s, so a node without the committed entry can still be elected.", rival, rival.creator, x),
 		"commitsOwnTermOnly").with(a.describeCreation(rival))
 }
@@ -298,13 +339,6 @@ func (a *analysis) traceLoss(c *commit, id raft.NodeID, first, last int) *misste
 		return nil
 	}
 	old := a.previous(s)
-	stored := a.say(first, "%s stores %s.", id, x.withContent())
-	if got, _ := a.lastChange(id, first, func(before, _ state) bool { return !before.log.contains(x) }); got.seq != first {
-		stored = a.say(got.seq, "%s stores %s.", id, x.withContent())
-	}
-	if stored.Event == x.origin {
-		stored = a.describeCreation(x)
-	}
 	loss := a.say(s.seq, "%s and loses %s.", a.trigger(s.seq), x.withContent())
 	consequence := fmt.Sprintf("The commit of that entry relies on the copy at %s, and without it a node that lacks the entry can be elected.", id)
 	m, _ := a.handledAt(s.seq)
@@ -313,7 +347,7 @@ func (a *analysis) traceLoss(c *commit, id raft.NodeID, first, last int) *misste
 			fmt.Sprintf("The leader counts that copy toward the commit, but the crash at event %d erases it.", s.seq), "acksAfterFlush", "acksInOrder").with(loss)
 	}
 	if !replacesConflict(m, old, x) {
-		return a.blameDeletion(s, x.withContent(), consequence).with(stored)
+		return a.blameDeletion(s, x.withContent(), consequence).with(a.describeStorage(id, x, first))
 	}
 	loss = a.say(s.seq, "%s deletes %s, because it conflicts with the log of %s, the leader of term %d.", id, x, m.From, m.Term)
 	switch sender := a.stateAt(m.From, m.created); {

@@ -11,6 +11,7 @@ import (
 // election describes how a node became leader.
 type election struct {
 	state                            // state is the winner's state after the election.
+	basis     state                  // basis is the state whose configuration determines the quorum for the election.
 	voters    raft.NodeSet           // voters holds the members whose votes for this term the winner had, including its own.
 	votedAt   [raft.MaxNodes + 1]int // votedAt holds the event in which each voter voted. For the winner, it is the start of the term.
 	staleVote delivery               // staleVote is a vote from an earlier term that the winner received, if any.
@@ -21,7 +22,7 @@ type election struct {
 func (a *analysis) electionOf(id raft.NodeID, seq int) *election {
 	won, _ := a.lastChange(id, seq, becomesLeader)
 	start, _ := a.lastChange(id, won.seq, func(old, s state) bool { return old.term != s.term })
-	e := &election{state: won, voters: raft.SetOf(id)}
+	e := &election{state: won, basis: won, voters: raft.SetOf(id)}
 	e.votedAt[id] = start.seq
 	for m := range a.deliveriesBackward(id, raft.RequestVoteReply, start.seq, won.seq) {
 		switch {
@@ -34,7 +35,10 @@ func (a *analysis) electionOf(id raft.NodeID, seq int) *election {
 			e.voters, e.votedAt[m.From] = e.voters.With(m.From), a.decisionOf(m, raft.RequestVote)
 		}
 	}
-	e.voters &= won.config.Members() | raft.SetOf(id)
+	if old := a.previous(won); old.config != won.config && old.config.IsQuorum(e.voters) {
+		e.basis = old // The new leader changed its configuration in the same event.
+	}
+	e.voters &= e.basis.config.AllVoters() | raft.SetOf(id)
 	return e
 }
 
@@ -104,7 +108,7 @@ func (a *analysis) traceTwoLeaders(first, second *election) *misstep {
 	}
 	voter := (first.voters & second.voters).Next(raft.None)
 	if voter == raft.None {
-		return a.traceDisjointQuorums(first.state, first.voters, second.state, second.voters).with(both...)
+		return a.traceDisjointQuorums(first.basis, first.voters, second.basis, second.voters).with(both...)
 	}
 	if first.votedAt[voter] > second.votedAt[voter] {
 		first, second = second, first
@@ -118,7 +122,7 @@ func (a *analysis) checkElection(e *election) *misstep {
 		return blame(a.say(e.seq, "%s and moves from term %d to term %d, but remains leader.", a.trigger(e.seq), old.term, e.term),
 			fmt.Sprintf("No node elected it for term %d.", e.term), "stepsDown").with(a.describeElection(a.electionOf(e.node, old.seq)))
 	}
-	if e.seq == 0 || e.config.IsQuorum(e.voters) || a.previous(e.state).config.IsQuorum(e.voters) {
+	if e.seq == 0 || e.basis.config.IsQuorum(e.voters) {
 		return nil
 	}
 	shortfall := fmt.Sprintf("In term %d it has %s, which is not a majority of %s.", e.term, e.votes(), describeShortfall(e.config, e.voters))
@@ -168,7 +172,11 @@ func (a *analysis) traceDoubleVote(voter raft.NodeID, first, second *election) *
 	if forgot.term < first.term {
 		lost = fmt.Sprintf("that it voted in term %d", first.term)
 	}
-	loss := a.say(forgot.seq, "%s and forgets %s.", a.trigger(forgot.seq), lost)
+	action := a.trigger(forgot.seq)
+	if forgot.role == raft.Follower && a.previous(forgot).role != raft.Follower && (a.kindAt(forgot.seq) == trace.Timeout || a.kindAt(forgot.seq) == trace.Handle) {
+		action += ", steps down"
+	}
+	loss := a.say(forgot.seq, "%s and forgets %s.", action, lost)
 	if a.kindAt(forgot.seq) != trace.Crash {
 		return blame(loss, consequence, "keepsVoteOnStepDown", "keepsOldVote").with(votes...)
 	}

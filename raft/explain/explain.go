@@ -27,7 +27,7 @@ type Explanation struct {
 	Section    string `json:"section"`    // Section is the section of the Raft paper that states the invariant.
 	Definition string `json:"definition"` // Definition states the invariant in one sentence.
 	Event      int    `json:"event"`      // Event is the event that violated the invariant.
-	// Evidence lists the facts that together contradict the invariant.
+	// Evidence lists the facts that together contradict the invariant, in order.
 	Evidence []Statement `json:"evidence"`
 	// Logs shows the conflicting parts of two logs, if the evidence is about a log entry.
 	Logs  []LogExcerpt `json:"logs,omitempty"`
@@ -104,12 +104,13 @@ type account struct {
 
 func (a *analysis) explain(v check.Violation) Explanation {
 	found := a.analyze(v)
+	found.evidence = slices.DeleteFunc(found.evidence, func(s Statement) bool { return s.Event == 0 })
 	if len(found.evidence) == 0 {
 		found.evidence = []Statement{a.say(v.Event, "%s.", capitalize(v.Text))}
 	}
 	return Explanation{
 		Invariant: v.Invariant.String(), Section: v.Invariant.Section(), Definition: v.Invariant.Statement(), Event: v.Event,
-		Evidence: found.evidence, Logs: found.logs, Cause: a.causeOf(found.misstep), KeyEvents: a.selectKeyEvents(v, found),
+		Evidence: sortedByEvent(found.evidence), Logs: found.logs, Cause: a.causeOf(found.misstep), KeyEvents: a.selectKeyEvents(v, found),
 	}
 }
 
@@ -141,7 +142,7 @@ func (a *analysis) selectKeyEvents(v check.Violation, found account) []Statement
 	var selected []Statement
 	add := func(limit int, statements ...Statement) {
 		for _, s := range statements {
-			if s.Event > 0 && len(selected) < limit && !slices.ContainsFunc(selected, func(other Statement) bool { return other.Event == s.Event }) {
+			if s.Event > 0 && s.Event <= v.Event && len(selected) < limit && !slices.ContainsFunc(selected, func(other Statement) bool { return other.Event == s.Event }) {
 				selected = append(selected, s)
 			}
 		}
@@ -157,14 +158,19 @@ func (a *analysis) selectKeyEvents(v check.Violation, found account) []Statement
 	add(maxKeyEvents, a.describe(v.Event))
 	add(maxKeyEvents, context...)
 	add(maxKeyEvents, found.events[sides:]...)
+	add(minKeyEvents, a.describe(a.predecessor(v.Event)))
 	for i := 0; i < len(selected) && len(selected) < minKeyEvents; i++ {
 		add(minKeyEvents, a.describe(a.predecessor(selected[i].Event)))
 	}
 	for seq := v.Event - 1; seq > 0 && len(selected) < minKeyEvents; seq-- {
 		add(minKeyEvents, a.describe(seq))
 	}
-	slices.SortFunc(selected, func(x, y Statement) int { return cmp.Compare(x.Event, y.Event) })
-	return selected
+	return sortedByEvent(selected)
+}
+
+func sortedByEvent(statements []Statement) []Statement {
+	slices.SortStableFunc(statements, func(x, y Statement) int { return cmp.Compare(x.Event, y.Event) })
+	return statements
 }
 
 // predecessor returns the event that created the message handled in event seq. If that event

@@ -78,7 +78,7 @@ func (a *analysis) traceBrokenPromise(l lease, successor *election, voter raft.N
 	assumption := fmt.Sprintf("The lease of %s lasts until %d ms, and assumes that the nodes that acknowledged it", l.leader.node, l.until)
 	vote := blame(a.say(votedAt, "%s votes for %s at %d ms, during the lease that it acknowledged to %s.", voter, selfOr(successor.node, voter), a.timeAt(votedAt), l.leader.node),
 		assumption+" ignore vote requests until then. Lease reads therefore need leader stickiness.", "leaderStickiness")
-	if request, _ := a.handledAt(votedAt); request.Type == raft.RequestVote && request.Forced {
+	if a.isForced(successor) {
 		started := successor.votedAt[successor.node]
 		m := blame(a.say(started, "%s is told to start an election at %d ms, without waiting for a timeout.", successor.node, a.timeAt(started)),
 			assumption+" do not vote before then, but voters accept a forced election immediately.").with(vote.Statement)
@@ -107,6 +107,12 @@ func (a *analysis) traceBrokenPromise(l lease, successor *election, voter raft.N
 		assumption+" do not vote before then.", "leaseReads").with(vote.Statement)
 }
 
+// isForced reports whether the vote requests of e told the voters to disregard their current leader.
+func (a *analysis) isForced(e *election) bool {
+	request, _ := a.handledAt(e.votedAt[e.voters.Without(e.node).Next(raft.None)])
+	return request.Forced
+}
+
 // traceLongLease finds out why a lease outlasted the time promise, at which voter became free to vote.
 func (a *analysis) traceLongLease(l lease, voter raft.NodeID, promise int64) *misstep {
 	leader := l.leader.node
@@ -128,7 +134,7 @@ func (a *analysis) traceLongLease(l lease, voter raft.NodeID, promise int64) *mi
 	if leaderSpeed < voterSpeed {
 		m.consequence = fmt.Sprintf("The clock of %s runs at %g%% of the normal speed, and the clock of %s at %g%%. %s", leader, percent(leaderSpeed), voter, percent(voterSpeed), overlap)
 	}
-	if voterSpeed*(1000-bound) > leaderSpeed*(1000+bound) {
+	if a.rules != nil && voterSpeed*(1000-bound) > leaderSpeed*(1000+bound) {
 		m.kind = ClockDrift
 		m.consequence += fmt.Sprintf(" The lease allows for a drift of only %g%% per clock (clockDrift).", percent(bound))
 	}

@@ -11,8 +11,7 @@ func (a *analysis) analyzeLeaderAppendOnly(v check.Violation) account {
 	s := a.stateAt(v.Nodes[0], v.Event)
 	old := a.previous(s)
 	x := old.log.prefix(commonPrefix(old.log, s.log).index + 1)
-	got, _ := a.lastChange(s.node, old.seq, func(before, _ state) bool { return !before.log.contains(x) })
-	stored, lost := a.say(got.seq, "%s stores %s.", s.node, x.withContent()), describeRange(old.log, x.index)
+	stored, lost := a.describeStorage(s.node, x, old.seq), describeRange(old.log, x.index)
 	return account{
 		evidence: []Statement{stored, a.say(s.seq, "%s, the leader of term %d, removes %s from its log.", s.node, s.term, lost)},
 		logs:     []LogExcerpt{excerpt(old, x.index), excerpt(s, x.index)},
@@ -42,7 +41,10 @@ func (a *analysis) analyzeLogMatching(v check.Violation) account {
 
 // isAuthentic reports whether the leader of x's term created the log that ends with x.
 func (h *history) isAuthentic(x *entry) bool {
-	return !h.isIntervention(x.origin) && (h.stateAt(x.creator, x.origin).leads(x.Term) || h.stateAt(x.creator, x.origin-1).leads(x.Term))
+	if m, _ := h.handledAt(x.origin); h.isIntervention(x.origin) || m.Type == raft.AppendEntries || m.Type == raft.InstallSnapshot {
+		return false
+	}
+	return h.stateAt(x.creator, x.origin).leads(x.Term) || h.stateAt(x.creator, x.origin-1).leads(x.Term)
 }
 
 // traceMismatch finds out why two different logs end with the same index and term. A leader creates
@@ -78,9 +80,9 @@ func (a *analysis) traceMismatch(x, y *entry) *misstep {
 // traceForgedEntry returns the misstep that produced the log x, which no leader created.
 func (a *analysis) traceForgedEntry(x *entry) *misstep {
 	m, _ := a.handledAt(x.origin)
-	consequence := fmt.Sprintf("No leader created this log, so %s no longer identifies the entries before it.", x)
+	consequence := "No leader ever had this log, so matching indexes and terms no longer imply matching logs."
 	if m.Type != raft.AppendEntries {
-		return blame(a.describeCreation(x), fmt.Sprintf("No leader of term %d created this entry.", x.Term))
+		return blame(a.describeCreation(x), fmt.Sprintf("That entry does not come from a leader of term %d.", x.Term))
 	}
 	old, leader := a.stateAt(x.creator, x.origin-1).log, a.stateAt(m.From, m.created).log
 	differ := x.prefix(commonPrefix(x, leader).index + 1)
@@ -88,7 +90,10 @@ func (a *analysis) traceForgedEntry(x *entry) *misstep {
 	suspects := a.appendSuspects(m)
 	switch {
 	case !old.hasTermAt(m.PrevLogIndex, m.PrevLogTerm):
-		s = a.say(x.origin, "%s accepts %s from %s, although it does not have the preceding entry %d/t%d.", x.creator, x.withContent(), m.From, m.PrevLogIndex, m.PrevLogTerm)
+		s = a.say(x.origin, "%s accepts an AppendEntries from %s although it lacks the preceding entry %d/t%d, and stores %s.", x.creator, m.From, m.PrevLogIndex, m.PrevLogTerm, x.withContent())
+		if old.index < m.PrevLogIndex {
+			consequence = fmt.Sprintf("Its log %s, so the new entries end up at the wrong indexes.", describeEnd(old))
+		}
 	case old.prefix(m.PrevLogIndex) != leader.prefix(m.PrevLogIndex):
 		return a.traceMismatch(old.prefix(m.PrevLogIndex), leader.prefix(m.PrevLogIndex))
 	case differ.index > m.PrevLogIndex+raft.Index(len(m.Entries)):

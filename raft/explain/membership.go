@@ -12,7 +12,7 @@ func (a *analysis) traceDisjointQuorums(first state, firstQuorum raft.NodeSet, s
 	m := a.traceConfigurations(first, second)
 	if m != nil {
 		m.consequence += fmt.Sprintf(" As a result, %s relies on a majority (%s) of %s, and %s relies on a majority (%s) of %s. The two majorities share no node.",
-			first.node, list(firstQuorum&first.config.Members()), describeConfig(first.config), second.node, list(secondQuorum&second.config.Members()), describeConfig(second.config))
+			first.node, list(firstQuorum&first.config.AllVoters()), describeConfig(first.config), second.node, list(secondQuorum&second.config.AllVoters()), describeConfig(second.config))
 	}
 	return m
 }
@@ -78,8 +78,8 @@ func (a *analysis) checkActiveConfig(s state) *misstep {
 		return blame(a.say(since.seq, "%s stores %s, but keeps using %s.", s.node, x.withContent(), describeConfig(s.config)), consequence, "appliesConfigOnAppend").
 			with(a.describeCreation(x))
 	}
-	return blame(a.say(since.seq, "%s and then uses %s, although its log specifies %s.", a.trigger(since.seq), describeConfig(s.config), describeConfig(want)),
-		consequence, "appliesConfigOnAppend")
+	return blame(a.say(since.seq, "%s and afterward uses %s, although its log specifies %s.", a.trigger(since.seq), describeConfig(s.config), describeConfig(want)),
+		consequence, "appliesConfigOnAppend").with(a.describeLastConfig(s.log))
 }
 
 // checkConfigChange returns a misstep if the configuration entry x should not have been appended.
@@ -90,13 +90,16 @@ func (a *analysis) checkConfigChange(x *entry) *misstep {
 	leader := a.stateAt(x.creator, x.origin)
 	committed := min(leader.commit, x.index-1)
 	prior := x.parent.lastConfig
+	if m, _ := a.handledAt(x.origin); m.Type == raft.ClientRequest && (prior == nil || prior.origin != x.origin) {
+		committed = min(committed, a.previous(leader).commit) // The commit index can advance only after the leader appends x.
+	}
 	if prior != nil && prior.index > committed {
 		return blame(a.say(x.origin, "%s appends %s, although the previous change, %s, is not committed.", x.creator, x.withContent(), prior),
 			"Majorities are guaranteed to overlap only between consecutive configurations.", "oneChangeAtATime").with(a.describeCreation(prior))
 	}
 	if prior != nil {
-		if _, m := a.traceApplied(leader, prior); m != nil {
-			return m.with(a.describeCreation(x))
+		if m := a.checkConfigCommit(leader, prior); m != nil {
+			return m.with(a.describeCreation(prior), a.describeCreation(x))
 		}
 	}
 	if finishesJoint := prior != nil && raft.ConfigurationOf(prior.Entry).Old != 0; !finishesJoint && leader.log.prefix(committed).Term != x.Term {
@@ -104,6 +107,20 @@ func (a *analysis) checkConfigChange(x *entry) *misstep {
 			"Until a leader commits such an entry, an uncommitted change from another term can still take effect.", "commitsBeforeConfigChange")
 	}
 	return nil
+}
+
+// checkConfigCommit returns a misstep if the leader in the state s was wrong to consider the
+// configuration entry x committed.
+func (a *analysis) checkConfigCommit(s state, x *entry) *misstep {
+	if a.previous(s).commit >= x.index {
+		_, m := a.traceApplied(s, x)
+		return m
+	}
+	// The leader committed x and appended the next configuration in one event, so its state already
+	// reflects the next one.
+	basis := s
+	basis.config = raft.ConfigurationOf(x.Entry)
+	return a.checkCommit(a.findReplicas(&commit{entry: x, seq: s.seq, leader: s, basis: basis, explicit: true}))
 }
 
 // describeLastConfig describes the creation of the latest configuration entry in log, if it has one.

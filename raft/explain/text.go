@@ -26,6 +26,9 @@ func (h *history) trigger(seq int) string {
 	if m, ok := h.deliveryOf(e); ok {
 		return fmt.Sprintf("%s receives %s from %s", subject, m.Type, name(m.From))
 	}
+	if kind, _ := h.interventionAt(seq); kind == ForcedConfiguration {
+		return subject + " is forced into a new configuration"
+	}
 	if phrase, found := triggerPhrases[e.Kind]; found {
 		return subject + " " + phrase
 	}
@@ -65,11 +68,16 @@ func (h *history) describe(seq int) Statement {
 	switch old := h.previous(s); {
 	case s.seq != seq:
 	case old.seq == 0 && s.config.Voters != 0 && s.term == 0:
-		effect = " as a follower in a cluster of " + list(s.config.Members())
+		effect = " as a follower in a cluster of " + list(s.config.AllVoters())
 	case becomesLeader(old, s):
 		effect = fmt.Sprintf(" and becomes leader of term %d", s.term)
 	case s.role == raft.Candidate && s.term != old.term:
 		effect = fmt.Sprintf(" and becomes a candidate in term %d", s.term)
+	case s.vote != raft.None && (s.vote != old.vote || s.term != old.term) && h.kindAt(seq) == trace.Handle:
+		effect = fmt.Sprintf(" and votes for it in term %d", s.term)
+		if m, _ := h.handledAt(seq); m.Type != raft.RequestVote || m.From != s.vote {
+			effect = fmt.Sprintf(" and moves to term %d", s.term)
+		}
 	case !old.log.contains(s.log):
 		effect = " and stores " + s.log.withContent()
 	case s.commit > old.commit:
@@ -86,6 +94,15 @@ func (h *history) describeCreation(x *entry) Statement {
 		return h.say(x.origin, "%s, the leader of term %d, appends %s.", x.creator, x.Term, x.withContent())
 	}
 	return h.say(x.origin, "%s and stores %s.", h.trigger(x.origin), x.withContent())
+}
+
+// describeStorage describes the latest event, through last, in which a node added x to its log.
+func (h *history) describeStorage(id raft.NodeID, x *entry, last int) Statement {
+	s, _ := h.lastChange(id, last, func(old, s state) bool { return s.log.contains(x) && !old.log.contains(x) })
+	if s.seq == x.origin {
+		return h.describeCreation(x)
+	}
+	return h.say(s.seq, "%s stores %s.", id, x.withContent())
 }
 
 // name returns the name of a node or client for use in a sentence.
@@ -147,6 +164,8 @@ func describeAbsence(log, x *entry) string {
 		return fmt.Sprintf("ends at index %d", log.index)
 	case other.Entry == x.Entry:
 		return fmt.Sprintf("has different entries before index %d", x.index)
+	case other.Term == x.Term:
+		return fmt.Sprintf("has a different entry (%s) with that index and term", other.content())
 	default:
 		return fmt.Sprintf("has %s at that index", other.withContent())
 	}

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"raftplay/raft/check"
+	"raftplay/raft/explain"
 	"raftplay/raft/hint"
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
@@ -101,6 +102,12 @@ type DoneFrame struct {
 	ID     int64  `json:"id"`
 	Branch int    `json:"branch"`
 	Length int    `json:"length"`
+}
+
+// ExplanationsFrame is the response to a successful explain request.
+type ExplanationsFrame struct {
+	DoneFrame
+	Explanations []explain.Explanation `json:"explanations"` // Explanations has one element for each of the branch's violations.
 }
 
 // RejectedFrame is the response to a failed request.

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"raftplay/raft/check"
+	"raftplay/raft/explain"
 	"raftplay/raft/export"
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
@@ -37,6 +38,7 @@ type Replay struct {
 	Attempt         *scenarios.Evaluation   `json:"attempt"`                  // Attempt is the progress toward the challenge's goal. It is nil unless the run is an attempt at a challenge.
 	Failures        []string                `json:"failures"`                 // messages for failed expectations and unexpected violations
 	Violations      []check.ViolationJSON   `json:"violations"`               // violations of safety invariants
+	Explanations    []explain.Explanation   `json:"explanations"`             // explanation of each violation, in the same order
 	Warnings        []check.WarningJSON     `json:"warnings"`                 // conditions that can lead to a violation
 	Steps           []Step                  `json:"steps"`                    // scenario steps that were played
 	Table           Lines                   `json:"table"`                    // the run's trace tables, as text
@@ -191,6 +193,7 @@ func newReplay(run *sim.Run, limits api.Limits) Replay {
 	}
 	writer.Flush()
 	p := Replay{Config: &config, Events: writer.Buffer, Violations: api.ViolationsOf(checker), Warnings: api.WarningsOf(checker)}
+	p.Explanations = explain.Violations(journal, run.Config(), checker.Violations(), limits.Yield)
 	if n := journal.Len(); limits.ExportEvents > 0 && n > limits.ExportEvents {
 		p.Table = Lines{fmt.Sprintf("The run has %d events, but this server generates tables for at most %d.\n", n, limits.ExportEvents)}
 	} else {
@@ -274,6 +277,7 @@ func (p Replay) withDefaults() Replay {
 	ensureNonNil(&p.Results)
 	ensureNonNil(&p.Questions)
 	ensureNonNil(&p.Violations)
+	ensureNonNil(&p.Explanations)
 	ensureNonNil(&p.Warnings)
 	ensureNonNil(&p.Steps)
 	ensureNonNil(&p.Errors)

@@ -1,6 +1,8 @@
-// Tests the warning that appears before an invariant is violated when a rule is disabled.
+// Tests the warning that appears before an invariant is violated when a rule is disabled, and the explanation of the
+// violation.
 
 import assert from 'node:assert/strict'
+import { assertAccessible } from './axe.js'
 import { chromiumTest } from './harness.js'
 
 chromiumTest(
@@ -29,3 +31,19 @@ chromiumTest(
     await app.eventually(async () => assert.match(await safety.innerText(), /violated/))
   },
 )
+
+chromiumTest('"why?" at a stale read explains the violation and its root cause', async (openPage, { url }) => {
+  const app = await openPage({}, `${url}/#/scenario/confirmsReads`)
+  await app.skipAll()
+  const card = app.page.getByRole('region', { name: 'Linearizable (§8) is violated at event 64' })
+  await app.button('Why did event 64 happen?').click()
+  assert.match(await card.innerText(), /Evidence: [^]*"x = 1"[^]*Root cause: [^]*confirmsReads[^]*Key events/)
+  await assertAccessible(app.page, 'the explanation of a violation')
+  await app.button('Close the explanation').click()
+
+  await app.page.getByRole('tab', { name: /^Rules/ }).click()
+  await app.button('Why is Linearizable violated?').click()
+  await card.getByRole('button', { name: /without confirming with a majority/ }).click()
+  await card.locator('[aria-current]', { hasText: /^62/ }).waitFor()
+  await app.page.screenshot({ path: '/tmp/viol.png' })
+})

@@ -255,4 +255,19 @@ export class App extends Viewer {
   explain(target, title) {
     this.showExplanation(explainCause, target, title)
   }
+
+  /**
+   * Requests the explanations from the live session, if there is one. A failure shows a toast.
+   * @override
+   * @param {import('../net/wire.js').BranchInfo} info
+   */
+  async loadExplanations(info) {
+    if (!this.#session) return super.loadExplanations(info)
+    try {
+      return (await this.#session.live.request({ do: 'explain', branch: info.id })).explanations ?? []
+    } catch (error) {
+      this.showToast(toSentence(api.errorMessage(error)), 'warn')
+      return []
+    }
+  }
 }

@@ -13,7 +13,17 @@ import { Landmarks } from './landmarks.js'
  * @param {import('../net/wire.js').PlayedRun} played
  * @returns {Branches}
  */
-export function branchesFromRecording({ config, scenario, events, violations, warnings, differs, results, asked }) {
+export function branchesFromRecording({
+  config,
+  scenario,
+  events,
+  violations,
+  explanations,
+  warnings,
+  differs,
+  results,
+  asked,
+}) {
   const branches = new Branches(config.nodes ?? 3)
   branches.update({
     id: 1,
@@ -22,6 +32,7 @@ export function branchesFromRecording({ config, scenario, events, violations, wa
     at: 0,
     length: events.length,
     violations,
+    explanations,
     warnings,
     differs: differs ?? undefined,
     script: scenario ? { section: scenario.sections.length, step: Infinity, done: true, results, asked } : undefined,

@@ -8,7 +8,8 @@
 /** @typedef {import('../net/live.js').ConnectionState} ConnectionState */
 /** @typedef {{kind: 'node'|'message'|'event', id: number}} Selection */
 /**
- * @typedef {{title: string, because: string, steps: {seq: number, text: string}[], events: Set<number>}} Explanation
+ * @typedef {{title: string, because: string, steps: {seq: number, text: string}[], events: Set<number>,
+ *   violation?: import('../net/wire.js').ViolationExplanation}} Explanation
  */
 /** @typedef {{id: number, text: string, tone: 'plain'|'warn'}} Toast */
 /** @typedef {'scenario'|'node'|'message'|'table'|'rules'|'search'} Panel */

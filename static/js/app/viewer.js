@@ -76,7 +76,7 @@ export class Viewer {
 
   /**
    * Finds the causes of `target` and highlights them. The caller passes in the analysis function so that embeds do
-   * not have to bundle it.
+   * not have to bundle it. An event that violates an invariant gets the server's explanation of the violation instead.
    * @param {typeof import('../model/causes.js').explainCause} findCauses
    * @param {import('../model/causes.js').WhyTarget} target
    * @param {string} title
@@ -84,9 +84,39 @@ export class Viewer {
   showExplanation(findCauses, target, title) {
     const { branch, view } = this.store
     if (!branch) return
+    const violation = 'event' in target && branch.info.violations?.find(({ event }) => event === target.event)
+    if (violation) return void this.explainViolation(violation.invariant)
     const { because, steps, events } = findCauses(branch.journal, target, { upTo: view.cursor })
     if (events.length === 0) this.showToast('No event caused this. It has been true since the start of the run.')
     this.store.set({ explanation: events.length > 0 ? { title, because, steps, events: new Set(events) } : null })
+  }
+
+  /** Explains the current branch's violation of `invariant` and highlights its key events. @param {string} invariant */
+  async explainViolation(invariant) {
+    const { branch, view } = this.store
+    if (!branch) return
+    const { explanation: shown } = view
+    const violation = (await this.loadExplanations(branch.info)).find(found => found.invariant === invariant)
+    if (!violation || this.store.branch !== branch || this.store.view.explanation !== shown) return
+    const steps = violation.keyEvents.map(({ event, text }) => ({ seq: event, text }))
+    this.store.set({
+      explanation: {
+        title: `${invariant} (${violation.section}) is violated at event ${violation.event}`,
+        because: violation.definition,
+        steps,
+        events: new Set(steps.map(step => step.seq)),
+        violation,
+      },
+    })
+  }
+
+  /**
+   * Returns the explanations of a branch's violations.
+   * @param {import('../net/wire.js').BranchInfo} info
+   * @returns {Promise<import('../net/wire.js').ViolationExplanation[]>}
+   */
+  async loadExplanations(info) {
+    return info.explanations ?? []
   }
 
   /**

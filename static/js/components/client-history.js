@@ -1,5 +1,6 @@
 // Renders the history of all client operations as intervals on one line per client. Time flows from top to bottom.
 
+import { whyViolatedButton } from './why.js'
 import { h } from './vdom.js'
 import { layoutHistory } from '../model/history.js'
 import { nodeName } from '../model/names.js'
@@ -34,6 +35,8 @@ export function renderClientHistory(app, clients, retriesOnTimeout) {
           { class: 'link', onclick: () => app.seek(linearizabilityViolation.event) },
           `event ${linearizabilityViolation.event}`,
         ),
+        ' ',
+        whyViolatedButton(app, linearizabilityViolation.invariant),
       ),
     unjudged > 0 &&
       unjudged <= view.cursor &&

@@ -5,6 +5,7 @@ import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { counterexampleButton } from './counterexample-button.js'
 import { openDialog } from './lazy.js'
+import { whyViolatedButton } from './why.js'
 import { INVARIANTS, LEMMAS, PROFILES, RULE_KINDS, RULES } from '../model/schema-rules.js'
 
 /** @typedef {(typeof RULES)[number]} RuleInfo */
@@ -100,14 +101,16 @@ class RulesPanel extends Component {
             finding.text,
             ' ',
             this.#renderEventLink(finding.event, 'at '),
-            this.#renderPrecedingEdit(finding),
+            failedStatus === 'violated'
+              ? [' ', whyViolatedButton(this.app, property.name)]
+              : this.#renderPrecedingEdit(finding),
           ),
       ),
     )
   }
 
   /**
-   * Renders a link to the manual edit or disk wipe that preceded a violation, or returns null if there was none.
+   * Renders a link to the manual edit or disk wipe that preceded a warning, or returns null if there was none.
    * @param {Finding} found
    */
   #renderPrecedingEdit({ edit }) {

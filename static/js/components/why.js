@@ -24,6 +24,23 @@ export function whyButton(app, target, question) {
   )
 }
 
+/**
+ * Renders a "why?" button that explains the current branch's violation of `invariant`.
+ * @param {App} app
+ * @param {string} invariant
+ */
+export function whyViolatedButton(app, invariant) {
+  return h(
+    'button',
+    {
+      class: 'link small',
+      'aria-label': `Why is ${invariant} violated?`,
+      onclick: () => app.explainViolation(invariant),
+    },
+    'why?',
+  )
+}
+
 /** Displays the store's current explanation, if there is one. */
 class ExplanationCard extends Component {
   static watchedKeys = stateKeys('explanation', 'cursor', 'breakpoint')
@@ -31,7 +48,7 @@ class ExplanationCard extends Component {
   render() {
     const { explanation, breakpoint } = this.state
     if (!explanation) return []
-    const { title } = explanation
+    const { title, violation } = explanation
     const count = explanation.steps.length
     return [
       h(
@@ -52,10 +69,14 @@ class ExplanationCard extends Component {
           ),
         ),
         h('p', { class: 'explanation-summary', role: 'status' }, noWrapNames(explanation.because)),
+        violation && [
+          renderLabeled('Evidence', violation.evidence.map(statement => statement.text).join(' ')),
+          renderLabeled(violation.cause.kind === 'unknown' ? 'Root cause unknown' : 'Root cause', violation.cause.text),
+        ],
         h(
           'details',
           { open: breakpoint !== 'phone' },
-          h('summary', null, count === 1 ? 'Cause' : `Chain of causes: ${count} events`),
+          h('summary', null, violation ? 'Key events' : count === 1 ? 'Cause' : `Chain of causes: ${count} events`),
           h(
             'ol',
             { class: 'explanation-steps' },
@@ -86,3 +107,8 @@ class ExplanationCard extends Component {
   }
 }
 defineComponent('rp-explanation', ExplanationCard)
+
+/** Renders a paragraph that starts with a bold label. @param {string} label @param {string} text */
+function renderLabeled(label, text) {
+  return h('p', { class: 'explanation-summary small' }, h('strong', null, `${label}: `), noWrapNames(text))
+}

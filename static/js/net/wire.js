@@ -117,6 +117,18 @@
  */
 /** @typedef {Finding & {invariant: string}} Violation */
 /** @typedef {Finding & {lemma: string}} Warning */
+/** @typedef {{event: number, node: number, text: string}} Statement  A description of one event. */
+/**
+ * The server's explanation of an invariant violation.
+ * @typedef {object} ViolationExplanation
+ * @property {string} invariant
+ * @property {string} section
+ * @property {string} definition
+ * @property {number} event
+ * @property {Statement[]} evidence
+ * @property {{kind: string, event?: number, text: string, rule?: {name: string, enable: boolean}}} cause
+ * @property {Statement[]} keyEvents
+ */
 /**
  * @typedef {{engine: string, event: number, last: number, action?: number, text: string}} ReplayDivergence  The point at which a replay diverges from the original run. `event` is 0 if it is unknown whether the runs diverge.
  */
@@ -130,6 +142,7 @@
  * @property {number} length
  * @property {ScriptProgress} [script]
  * @property {Violation[]} [violations]
+ * @property {ViolationExplanation[]} [explanations]  set only for a recording; a live session provides them on request
  * @property {Warning[]} [warnings]
  * @property {number} [unjudged]  the first event at which the server could no longer decide whether the client
  *   history is linearizable
@@ -160,7 +173,7 @@
  */
 /** @typedef {{is: 'events', branch: number, from: number, events: Event[]}} EventsFrame */
 /** @typedef {{is: 'branch', branch: BranchInfo}} BranchFrame */
-/** @typedef {{is: 'done', id: number, branch?: number, length?: number}} DoneFrame */
+/** @typedef {{is: 'done', id: number, branch?: number, length?: number, explanations?: ViolationExplanation[]}} DoneFrame */
 /** @typedef {{is: 'rejected', id: number, why: string, code: string}} RejectedFrame */
 /** @typedef {{is: 'viewers', count: number}} ViewersFrame */
 /** @typedef {{is: 'goodbye', why: string}} GoodbyeFrame */
@@ -193,6 +206,7 @@
  * @property {Attempt|null} [attempt]
  * @property {string[]} failures
  * @property {Violation[]} violations
+ * @property {ViolationExplanation[]} explanations
  * @property {Warning[]} warnings
  * @property {string} table
  * @property {PlayedStep[]} [steps]  the scenario's steps in the order in which they were played

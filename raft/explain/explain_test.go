@@ -1,0 +1,189 @@
+package explain_test
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/check"
+	"raftplay/raft/engine"
+	"raftplay/raft/explain"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+	"raftplay/scenarios"
+)
+
+func play(t *testing.T, s *scenarios.Scenario, err error) *sim.Run {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+	player, err := s.Play()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return player.Run()
+}
+
+// explainRun explains the violations of a run and checks each explanation against the journal.
+func explainRun(t *testing.T, j *trace.Journal, config sim.Config) []explain.Explanation {
+	t.Helper()
+	violations := check.Journal(j).Violations()
+	explanations := explain.Violations(j, config, violations, nil)
+	for i, e := range explanations {
+		if problems := verify(j, violations[i], e); len(problems) > 0 {
+			t.Errorf("%s\n%s", strings.Join(problems, "\n"), format(e))
+		}
+	}
+	return explanations
+}
+
+func format(e explain.Explanation) string {
+	text := fmt.Sprintf("%s at %d\n", e.Invariant, e.Event)
+	for _, s := range e.Evidence {
+		text += fmt.Sprintf("evidence %d: %s\n", s.Event, s.Text)
+	}
+	text += fmt.Sprintf("cause %s at %d: %s\n", e.Cause.Kind, e.Cause.Event, e.Cause.Text)
+	for _, s := range e.KeyEvents {
+		text += fmt.Sprintf("event %d: %s\n", s.Event, s.Text)
+	}
+	return text
+}
+
+// causeName returns the name of the rule that is the root cause, or else the kind of the cause.
+func causeName(e explain.Explanation) string {
+	if e.Cause.Rule != nil {
+		return e.Cause.Rule.Name
+	}
+	return string(e.Cause.Kind)
+}
+
+// forEachBug runs a subtest for each bug scenario that violates an invariant.
+func forEachBug(t *testing.T, test func(t *testing.T, rule raft.Rule, s *scenarios.Scenario, run *sim.Run)) {
+	count := 0
+	for _, rule := range raft.RuleList {
+		if rule.CorrectAction == "" {
+			continue
+		}
+		s, err := scenarios.Load(rule.Name)
+		if run := play(t, s, err); len(check.Journal(run.Journal()).Violations()) > 0 {
+			count++
+			t.Run(rule.Name, func(t *testing.T) { test(t, rule, s, run) })
+		}
+	}
+	if count < 40 {
+		t.Errorf("only %d bug scenarios violate an invariant", count)
+	}
+}
+
+func TestBugScenarioIsTracedToItsRule(t *testing.T) {
+	forEachBug(t, func(t *testing.T, rule raft.Rule, _ *scenarios.Scenario, run *sim.Run) {
+		for _, e := range explainRun(t, run.Journal(), run.Config()) {
+			t.Log(format(e))
+			if causeName(e) != rule.Name || e.Cause.Rule.Enable == rule.IsEnabled(run.Config().Rules) {
+				t.Fatalf("the cause is %s, %+v", causeName(e), e.Cause.Rule)
+			}
+			if !slices.ContainsFunc(slices.Collect(run.Journal().Event(e.Cause.Event).Notes.All()), func(n raft.Note) bool { return n.Code == rule.DeviationNote() }) {
+				t.Errorf("the rule made no difference in event %d", e.Cause.Event)
+			}
+		}
+	})
+}
+
+// A second unsafe rule is harmless if the run has the same violation at the same event and, with only
+// that second rule, has none.
+func TestHarmlessSecondRuleIsNotBlamed(t *testing.T) {
+	forEachBug(t, func(t *testing.T, rule raft.Rule, s *scenarios.Scenario, run *sim.Run) {
+		want := check.Journal(run.Journal()).Violations()[0]
+		replay := func(toggled ...raft.Rule) (*sim.Run, []check.Violation) {
+			changed := *s
+			for _, r := range toggled {
+				changed.Config.SetRule(r, !r.IsEnabled(s.Config.Rules))
+			}
+			player, _ := changed.Play() // A step may be impossible under the changed rules.
+			return player.Run(), check.Journal(player.Run().Journal()).Violations()
+		}
+		for _, other := range raft.RuleList {
+			if other.Kind != raft.Safety || other.DeviatesIn(s.Config.Rules) {
+				continue
+			}
+			both, violations := replay(other)
+			if len(violations) == 0 || violations[0].Text != want.Text || violations[0].Event != want.Event {
+				continue
+			}
+			if _, alone := replay(rule, other); len(alone) > 0 {
+				continue
+			}
+			if e := explainRun(t, both.Journal(), both.Config())[0]; causeName(e) != rule.Name {
+				t.Errorf("with %s off too:\n%s", other.Name, format(e))
+			}
+		}
+	})
+}
+
+// foreign stands for an implementation that has no rules.
+type foreign struct{ engine.Raftplay }
+
+func (foreign) Capabilities() engine.Capabilities { return engine.Capabilities{} }
+
+func TestMisstepIsFoundWithoutNotesOrRules(t *testing.T) {
+	forEachBug(t, func(t *testing.T, _ raft.Rule, _ *scenarios.Scenario, run *sim.Run) {
+		silent := trace.NewJournal(run.Journal().Nodes())
+		for e := range run.Journal().Events(0) {
+			e.Notes = trace.Notes{}
+			silent.Append(e)
+		}
+		want := explainRun(t, run.Journal(), run.Config())
+		for i, e := range explainRun(t, silent, sim.Config{Implementation: foreign{}}) {
+			if e.Cause.Kind != explain.Unknown || e.Cause.Event != want[i].Cause.Event || !slices.Equal(e.Evidence, want[i].Evidence) || !slices.Equal(e.KeyEvents, want[i].KeyEvents) {
+				t.Errorf("without notes:\n%s\nwith notes:\n%s", format(e), format(want[i]))
+			}
+		}
+	})
+}
+
+func TestCausesOutsideTheSafetyRules(t *testing.T) {
+	for _, c := range []struct {
+		file, cause string
+		kind        trace.Kind // kind and node identify the event of the cause.
+		node        raft.NodeID
+		text        string
+	}{
+		{"../../scenarios/testdata/regressions/lease-without-stickiness", "leaderStickiness", trace.Handle, 2, "N-2 votes for N-3 at 200 ms, during the lease"},
+		{"../../scenarios/testdata/regressions/lease-broken-by-manual-timeout", "early-timeout", trace.Timeout, 2, "The election timer of N-2 is fired by hand at 200 ms, although its election timeout cannot elapse before 350 ms"},
+		{"testdata/forced-election", "early-timeout", trace.Timeout, 2, "N-2 is told to start an election"},
+		{"testdata/clock-drift", "clock-drift", trace.Handle, 1, "The clock of N-1 runs at 50% of the normal speed"},
+		{"testdata/paused-clock", "paused-clock", trace.Resume, 1, "N-1 resumes at 200 ms with its clock where it stopped"},
+		{"testdata/wipe", "wipe", trace.Wipe, 2, "N-2 has its disk wiped and loses entry 2/t1 (set x 1)"},
+		{"testdata/edit", "edit", trace.Edit, 3, "N-3 is edited manually and forgets its vote for N-1 in term 1"},
+		{"testdata/forced-configuration", "forced-configuration", trace.Edit, 3, "The two majorities share no node"},
+		{"testdata/harmless-interventions", "voteComparesLogs", trace.Handle, 2, "N-2 votes for N-3 in term 2, although the candidate's log is empty"},
+		{"testdata/repeated-request", "exactlyOnce", trace.Handle, 1, "holds the same request"},
+		{"testdata/overridden-rule", "votesOncePerTerm", trace.Handle, 3, "N-3 votes for N-2 in term 1, although it already voted for N-1"},
+	} {
+		t.Run(filepath.Base(c.file), func(t *testing.T) {
+			text, err := os.ReadFile(c.file + ".yaml")
+			if err != nil {
+				t.Fatal(err)
+			}
+			s, err := scenarios.Parse(c.file, text)
+			run := play(t, s, err)
+			explanations := explainRun(t, run.Journal(), run.Config())
+			if len(explanations) == 0 {
+				t.Fatal("the run has no violation")
+			}
+			e := explanations[0]
+			t.Log(format(e))
+			if causeName(e) != c.cause || !strings.Contains(e.Cause.Text, c.text) {
+				t.Fatalf("want the cause %s with the text %q", c.cause, c.text)
+			}
+			if at := run.Journal().Event(e.Cause.Event); at.Kind != c.kind || at.Node != c.node {
+				t.Errorf("the cause is a %s event at %s, want a %s event at %s", at.Kind, at.Node, c.kind, c.node)
+			}
+		})
+	}
+}

@@ -1,0 +1,157 @@
+package explain_test
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/check"
+	"raftplay/raft/explain"
+	"raftplay/raft/sim"
+)
+
+var (
+	runCount  = flag.Int("runs", 1000, "number of random runs")
+	firstSeed = flag.Uint64("seed", 1, "seed of the first random run")
+)
+
+// randomRun plays a run with random faults. It returns the causes that an explanation may name, which
+// are up to three unsafe rules and the interventions that occurred.
+func randomRun(t testing.TB, seed uint64) (run *sim.Run, possible []string) {
+	rng := rand.New(rand.NewPCG(seed, 0))
+	config := sim.DefaultConfig()
+	config.Nodes, config.Seed, config.Clients.Count = 3+rng.IntN(3), seed, 2
+	config.Timers.Running, config.Disk = true, sim.Disk{Buffered: rng.IntN(4) == 0, LatencyMin: 1, LatencyMax: 60}
+	config.Links = sim.Links{LatencyMin: 1, LatencyMax: 10 + rng.Int64N(90), Loss: 50, Duplicate: 50, Reorder: true}
+	rules := &config.Rules
+	rules.ReadIndex, rules.FollowerReads, rules.JointConsensus, rules.Pipelining = rng.IntN(3) > 0, rng.IntN(2) == 0, rng.IntN(2) == 0, rng.IntN(2) == 0
+	rules.MaxEntries, rules.ExactlyOnce = 1+rng.IntN(3), rng.IntN(8) > 0
+	if !rules.ExactlyOnce {
+		possible = append(possible, "exactlyOnce")
+	}
+	if rng.IntN(4) == 0 {
+		rules.LeaseReads, rules.LeaderStickiness = true, rng.IntN(2) == 0
+		possible = append(possible, "leaderStickiness", string(explain.EarlyTimeout))
+	}
+	unsafe := slices.DeleteFunc(slices.Clone(raft.RuleList), func(r raft.Rule) bool { return r.CorrectAction == "" || r.Kind == raft.Liveness })
+	for _, i := range rng.Perm(len(unsafe))[:1+rng.IntN(3)] {
+		unsafe[i].Toggle(rules)
+		possible = append(possible, unsafe[i].Name)
+	}
+	run, err := sim.NewRun(config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	intervenes, reconfigures := rng.IntN(4) == 0, rng.IntN(3) == 0
+	for range 60 {
+		node := raft.NodeID(1 + rng.IntN(config.Nodes))
+		leader := node
+		for _, n := range run.Journal().Last().Nodes {
+			if n.Role == raft.Leader && rng.IntN(4) > 0 {
+				leader = n.ID
+			}
+		}
+		request := func(to raft.NodeID, command string) sim.Action {
+			return sim.Action{Do: sim.Request, Node: to, Client: raft.Client + raft.NodeID(rng.IntN(2)), Command: command}
+		}
+		actions := []sim.Action{
+			{Do: sim.Crash, Node: node}, {Do: sim.Restart, Node: node}, {Do: sim.Restart, Node: node}, {Do: sim.Restart, Node: node},
+			{Do: sim.Isolate, Node: leader, Keep: rng.IntN(2) == 0}, {Do: sim.Heal, Keep: true}, {Do: sim.Timeout, Node: node}, {Do: sim.Campaign, Node: node},
+			{Do: sim.StepDown, Node: node}, {Do: sim.Compact, Node: node}, {Do: sim.Transfer, Node: leader, To: node}, {Do: sim.Retry, Node: leader},
+			request(leader, "add x 1"), request(leader, "add x 1"), request(leader, "get x"), request(node, "get x"),
+		}
+		if reconfigures {
+			actions = append(actions, request(leader, "leave "+node.String()), request(leader, "join "+node.String()))
+		}
+		if intervenes {
+			actions = append(actions, sim.Action{Do: sim.Wipe, Node: node}, sim.Action{Do: sim.Wipe, Node: node},
+				sim.Action{Do: sim.EditNode, Node: node, Edit: &raft.Edit{TruncateFrom: raft.Index(1 + rng.IntN(8))}})
+			if rng.IntN(4) == 0 {
+				actions = append(actions, sim.Action{Do: sim.ForceConfiguration, Nodes: raft.SetOf(node)})
+			}
+		}
+		action := actions[rng.IntN(len(actions))]
+		if kind, intervention := interventionKinds[action.Do]; run.Apply(action) == nil && intervention { // An impossible action has no effect.
+			possible = append(possible, string(kind))
+		}
+		_ = run.Apply(sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Count: 200, Until: &sim.StopCondition{When: sim.Elapsed, Ms: 1 + rng.Int64N(120)}})
+	}
+	return run, possible
+}
+
+var interventionKinds = map[sim.Verb]explain.CauseKind{sim.Wipe: explain.WipedDisk, sim.EditNode: explain.ManualEdit, sim.ForceConfiguration: explain.ForcedConfiguration}
+
+func TestExplanationsOfRandomRunsAgreeWithTheJournal(t *testing.T) {
+	runs := *runCount
+	if testing.Short() {
+		runs /= 5
+	}
+	var first, later tally
+	for seed := *firstSeed; seed < *firstSeed+uint64(runs) && !t.Failed(); seed++ {
+		run, possible := randomRun(t, seed)
+		for i, e := range explainRun(t, run.Journal(), run.Config()) {
+			if i == 0 {
+				first.add(e)
+			} else {
+				later.add(e)
+			}
+			if e.Cause.Kind == explain.Unknown {
+				t.Logf("seed %d, violation %d, possible causes %v: %s", seed, i+1, possible, format(e))
+			} else if !slices.Contains(possible, causeName(e)) {
+				t.Errorf("the cause is not among %v:\n%s", possible, format(e))
+			}
+		}
+		if t.Failed() {
+			t.Logf("replay with: go test ./raft/explain -run RandomRuns -runs 1 -seed %d", seed)
+		}
+	}
+	t.Logf("first violations: %s; later violations: %s", first, later)
+	if runs >= 200 && !t.Failed() && (first.total < runs/5 || first.unknown > first.total/50) {
+		t.Errorf("too few runs have a violation with a known cause")
+	}
+}
+
+// tally counts explanations.
+type tally struct{ total, unknown int }
+
+func (c *tally) add(e explain.Explanation) {
+	c.total++
+	if e.Cause.Kind == explain.Unknown {
+		c.unknown++
+	}
+}
+
+func (c tally) String() string { return fmt.Sprintf("%d of %d causes are unknown", c.unknown, c.total) }
+
+// The number of calls to yield measures the work, because the analysis calls it for every event or
+// state that it visits.
+func TestWorkIsProportionalToTheRun(t *testing.T) {
+	config := sim.DefaultConfig()
+	config.Timers.Running, config.Rules.VoteComparesLogs = true, false
+	run, err := sim.NewRun(config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	apply := func(actions ...sim.Action) {
+		for _, a := range actions {
+			if err := run.Apply(a); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	wait := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: 50}}
+	apply(sim.Action{Do: sim.Isolate, Node: 3}, sim.Action{Do: sim.Pause, Node: 3}, sim.Action{Do: sim.Timeout, Node: 1}, wait, wait)
+	for run.Journal().Len() < 100_000 {
+		apply(sim.Action{Do: sim.Request, Node: 1, Command: "add x 1"}, wait)
+	}
+	apply(sim.Action{Do: sim.Heal}, sim.Action{Do: sim.Crash, Node: 1}, sim.Action{Do: sim.Resume, Node: 3},
+		sim.Action{Do: sim.Timeout, Node: 3}, sim.Action{Do: sim.Timeout, Node: 3}, wait, wait)
+	work := 0
+	explanations := explain.Violations(run.Journal(), config, check.Journal(run.Journal()).Violations(), func() { work++ })
+	if len(explanations) == 0 || causeName(explanations[0]) != "voteComparesLogs" || work > 3*run.Journal().Len() {
+		t.Errorf("visited %d items for %d events, and found %+v", work, run.Journal().Len(), explanations)
+	}
+}

@@ -1,0 +1,65 @@
+package session
+
+import (
+	"context"
+	"slices"
+
+	"raftplay/raft/check"
+	"raftplay/raft/explain"
+	"raftplay/raft/sim"
+	"raftplay/raft/trace"
+	"raftplay/server/api"
+)
+
+// ExplainRequest is a request to explain the invariant violations of a branch. It changes nothing,
+// so it is not a [Request], and read-only participants may send it too.
+type ExplainRequest struct {
+	api.FrameHead
+	Branch int `json:"branch"`
+}
+
+// ExplainViolations explains the invariant violations of branch id, in the order of the branch's
+// list of violations. key may be the edit key or the view key.
+func (s *Session) ExplainViolations(job *Job, key string, id int) ([]explain.Explanation, error) {
+	frame, err := s.explainBranch(job, key, id)
+	return frame.Explanations, err
+}
+
+// Explain executes r and returns the response.
+func (p *Participant) Explain(r ExplainRequest) (frame api.ExplanationsFrame, err error) {
+	s := p.session
+	err = s.hub.RunJob(context.Background(), p.clientIP, func(job *Job) (err error) {
+		frame, err = s.explainBranch(job, s.ViewKey, r.Branch)
+		return err
+	})
+	return frame, err
+}
+
+// explainBranch analyzes a snapshot of the branch, so that the session can continue meanwhile.
+func (s *Session) explainBranch(job *Job, key string, id int) (frame api.ExplanationsFrame, err error) {
+	var journal *trace.Journal
+	var config sim.Config
+	var violations []check.Violation
+	err = s.withBranch(job, key, id, func(b *branch) error {
+		frame.DoneFrame = api.DoneFrame{Type: "done", Branch: b.id, Length: b.length()}
+		config, violations = b.run.Config(), slices.Clone(b.checker.Violations())
+		last := 0
+		if len(violations) > 0 {
+			last = violations[len(violations)-1].Event
+		}
+		journal = b.run.Journal().Prefix(last)
+		return nil
+	})
+	if err != nil {
+		return frame, err
+	}
+	if !job.Spend(journal.Len() / analysisMemoryRatio) {
+		return frame, job.Err()
+	}
+	frame.Explanations = explain.Violations(journal, config, violations, job.Yield)
+	return frame, nil
+}
+
+// analysisMemoryRatio is the number of events whose analysis needs as much memory as one stored
+// event.
+const analysisMemoryRatio = 4
