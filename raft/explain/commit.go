@@ -192,7 +192,7 @@ func (a *analysis) analyzeLeaderCompleteness(v check.Violation) account {
 func (a *analysis) describeSuccess(x *entry, last int) Statement {
 	for m := range a.deliveriesBackward(raft.Client, raft.ClientReply, x.origin, last) {
 		if m.Serial == x.Serial && m.Status == raft.Result {
-			return a.say(m.handled, "%s receives the result %q for that entry's command.", capitalize(name(m.To)), m.Text)
+			return a.say(m.handled, "%s receives the result %q for %s.", capitalize(name(m.To)), m.Text, x)
 		}
 	}
 	return Statement{}

@@ -132,6 +132,8 @@ func (a *analysis) analyze(v check.Violation) account {
 		return a.analyzeRollback(v)
 	case check.Linearizable:
 		return a.analyzeLinearizability(v)
+	case check.ConfigurationAgreement:
+		return a.analyzeConfigurationAgreement(v)
 	}
 	return account{}
 }

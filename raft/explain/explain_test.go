@@ -146,6 +146,28 @@ func TestMisstepIsFoundWithoutNotesOrRules(t *testing.T) {
 	})
 }
 
+// No rule makes a node store a wrong configuration, so the test falsifies a correct journal.
+func TestWrongSnapshotConfigurationIsExplained(t *testing.T) {
+	s, err := scenarios.Parse("test", []byte("title: Test\nsteps: [timeout: N-1, drain, request: {node: N-1, command: leave N-3}, drain, compact: N-1]"))
+	run := play(t, s, err)
+	falsified := trace.NewJournal(run.Journal().Nodes())
+	for e := range run.Journal().Events(0) {
+		e.Changes = slices.Clone(e.Changes)
+		for i := range e.Changes {
+			if e.Changes[i].Field == trace.SnapshotVoters {
+				e.Changes[i].Value = uint64(raft.SetOf(1))
+			}
+		}
+		falsified.Append(e)
+	}
+	e := explainRun(t, falsified, run.Config())[0]
+	t.Log(format(e))
+	if e.Invariant != "Configuration Agreement" || e.Cause.Kind != explain.Unknown || e.Cause.Event != falsified.Len() ||
+		!strings.Contains(e.Cause.Text, "stores the configuration {N-1}. The log specifies the configuration {N-1, N-2} at that index") {
+		t.Error("the explanation does not identify the snapshot")
+	}
+}
+
 func TestCausesOutsideTheSafetyRules(t *testing.T) {
 	for _, c := range []struct {
 		file, cause string

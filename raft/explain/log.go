@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 
 	"raftplay/raft"
@@ -86,6 +87,14 @@ func (a *analysis) traceForgedEntry(x *entry) *misstep {
 	}
 	old, leader := a.stateAt(x.creator, x.origin-1).log, a.stateAt(m.From, m.created).log
 	differ := x.prefix(commonPrefix(x, leader).index + 1)
+	if differ.index <= a.visibleAt(x.creator, x.origin-1).Log.SnapshotIndex {
+		// A follower cannot compare the entries that its snapshot covers, and assumes that they match.
+		c, found := a.traceApplied(a.stateAt(x.creator, x.origin-1), differ)
+		if c != nil && c.leader.term <= m.Term {
+			found = cmp.Or(a.traceLeaderWithout(c, m.From, m.created, differ), found)
+		}
+		return found
+	}
 	var s Statement
 	suspects := a.appendSuspects(m)
 	switch {

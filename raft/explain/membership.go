@@ -4,7 +4,48 @@ import (
 	"fmt"
 
 	"raftplay/raft"
+	"raftplay/raft/check"
+	"raftplay/raft/trace"
 )
+
+func (a *analysis) analyzeConfigurationAgreement(v check.Violation) account {
+	s, m := a.stateAt(v.Nodes[0], v.Event), a.traceWrongSnapshot(v.Nodes[0], v.Event)
+	if m == nil {
+		m = a.checkActiveConfig(s)
+	}
+	found := account{misstep: m}
+	for _, id := range v.Entries {
+		if x := s.log.prefix(id.Index); x.Kind == raft.ConfigurationEntry {
+			found.events = append(found.events, a.describeCreation(x))
+		}
+	}
+	return found
+}
+
+// traceWrongSnapshot finds the event that produced the snapshot that a node has after event seq, if
+// that snapshot stores the wrong configuration. Otherwise it returns nil.
+func (a *analysis) traceWrongSnapshot(id raft.NodeID, seq int) *misstep {
+	snapshot := a.visibleAt(id, seq).Log
+	want := a.configOf(a.stateAt(id, seq).log.prefix(snapshot.SnapshotIndex))
+	if snapshot.SnapshotIndex == 0 || snapshot.SnapshotConfiguration == want {
+		return nil
+	}
+	for e := range a.eventsBackward(id, 1, seq) {
+		if _, changed := e.Value(trace.SnapshotIndex); changed {
+			return blame(a.say(e.Seq, "%s and then has a snapshot through index %d that stores %s.", a.trigger(e.Seq), snapshot.SnapshotIndex, describeConfig(snapshot.SnapshotConfiguration)),
+				fmt.Sprintf("The log specifies %s at that index, and a node that loads the snapshot can learn its configuration only from the snapshot.", describeConfig(want)))
+		}
+	}
+	return nil
+}
+
+// configOf returns the latest configuration in log, or the initial one if it has none.
+func (h *history) configOf(log *entry) raft.Configuration {
+	if log.lastConfig == nil {
+		return raft.Configuration{Voters: raft.FirstNodes(h.journal.Nodes())}
+	}
+	return raft.ConfigurationOf(log.lastConfig.Entry)
+}
 
 // traceDisjointQuorums finds out why two leaders could rely on quorums that share no node. Raft
 // prevents that by allowing only one uncommitted configuration change at a time (§6, diss. §4.1).
@@ -64,17 +105,16 @@ func (a *analysis) traceMissingConfig(log *entry, s state) *misstep {
 // checkActiveConfig returns a misstep if the node in the state s does not use the latest
 // configuration in its log (§6).
 func (a *analysis) checkActiveConfig(s state) *misstep {
-	want := raft.Configuration{Voters: raft.FirstNodes(a.journal.Nodes())}
-	x := s.log.lastConfig
-	if x != nil {
-		want = raft.ConfigurationOf(x.Entry)
-	}
-	if s.config.Voters == want.Voters && s.config.Old == want.Old || x == nil && s.config.Voters == 0 {
+	want, x := a.configOf(s.log), s.log.lastConfig
+	if isNew := x == nil && s.config.Voters == 0 && !want.Voters.Has(s.node); s.config == want || isNew {
 		return nil
 	}
 	since, _ := a.lastChange(s.node, s.seq, func(old, s state) bool { return old.config != s.config || old.log.lastConfig != s.log.lastConfig })
 	consequence := "A node must use the latest configuration in its log, whether or not that entry is committed."
-	if x != nil && !a.previous(since).log.contains(x) {
+	if m := a.traceWrongSnapshot(s.node, s.seq); m != nil {
+		return m
+	}
+	if x != nil && !a.previous(since).log.contains(x) && a.previous(since).config == s.config {
 		return blame(a.say(since.seq, "%s stores %s, but keeps using %s.", s.node, x.withContent(), describeConfig(s.config)), consequence, "appliesConfigOnAppend").
 			with(a.describeCreation(x))
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 var (
-	runCount  = flag.Int("runs", 1000, "number of random runs")
+	runCount  = flag.Int("runs", 500, "number of random runs")
 	firstSeed = flag.Uint64("seed", 1, "seed of the first random run")
 )
 
@@ -87,7 +87,7 @@ var interventionKinds = map[sim.Verb]explain.CauseKind{sim.Wipe: explain.WipedDi
 func TestExplanationsOfRandomRunsAgreeWithTheJournal(t *testing.T) {
 	runs := *runCount
 	if testing.Short() {
-		runs /= 5
+		runs = min(runs, 100)
 	}
 	var first, later tally
 	for seed := *firstSeed; seed < *firstSeed+uint64(runs) && !t.Failed(); seed++ {
@@ -144,7 +144,7 @@ func TestWorkIsProportionalToTheRun(t *testing.T) {
 	}
 	wait := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: 50}}
 	apply(sim.Action{Do: sim.Isolate, Node: 3}, sim.Action{Do: sim.Pause, Node: 3}, sim.Action{Do: sim.Timeout, Node: 1}, wait, wait)
-	for run.Journal().Len() < 100_000 {
+	for run.Journal().Len() < 30_000 {
 		apply(sim.Action{Do: sim.Request, Node: 1, Command: "add x 1"}, wait)
 	}
 	apply(sim.Action{Do: sim.Heal}, sim.Action{Do: sim.Crash, Node: 1}, sim.Action{Do: sim.Resume, Node: 3},

@@ -127,10 +127,17 @@ func list(nodes raft.NodeSet) string {
 
 // describeConfig formats a configuration, such as "the configuration {N-1, N-2}".
 func describeConfig(c raft.Configuration) string {
-	if c.Old != 0 {
-		return fmt.Sprintf("the joint configuration {%s} + {%s}", c.Old, c.Voters)
+	learners := ""
+	if c.Learners != 0 {
+		learners = fmt.Sprintf(" with the learners {%s}", c.Learners)
 	}
-	return fmt.Sprintf("the configuration {%s}", c.Voters)
+	switch {
+	case c.Voters == 0:
+		return "an empty configuration"
+	case c.Old != 0:
+		return fmt.Sprintf("the joint configuration {%s} + {%s}%s", c.Old, c.Voters, learners)
+	}
+	return fmt.Sprintf("the configuration {%s}%s", c.Voters, learners)
 }
 
 // describeShortfall names the set of voters in c of which nodes is not a majority.

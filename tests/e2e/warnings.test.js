@@ -38,7 +38,7 @@ chromiumTest('"why?" at a stale read explains the violation and its root cause',
   const card = app.page.getByRole('region', { name: 'Linearizable (§8) is violated at event 64' })
   await app.button('Why did event 64 happen?').click()
   assert.match(await card.innerText(), /Evidence: [^]*"x = 1"[^]*Root cause: [^]*confirmsReads[^]*Key events/)
-  await assertAccessible(app.page, 'the explanation of a violation')
+  await assertAccessible(app, 'the explanation of a violation')
   await app.button('Close the explanation').click()
 
   await app.page.getByRole('tab', { name: /^Rules/ }).click()
