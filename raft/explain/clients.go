@@ -54,7 +54,7 @@ func keyOf(command string) string { return check.Operation{Command: command}.Key
 // the operation itself is the last entry of that part.
 func (a *analysis) observedLog(o operation) (log *entry, logged bool) {
 	applied := o.server.log.prefix(o.server.applied)
-	for x := applied; x.index > 0 && a.spend(1); x = x.parent {
+	for x := applied; x.origin > o.invoked && a.spend(1); x = x.parent {
 		if x.Serial == o.response.Serial {
 			return x, true
 		}

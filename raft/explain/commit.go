@@ -136,12 +136,17 @@ search:
 		return nil
 	}
 	consequence := fmt.Sprintf("%s therefore counts %s as a replica of %s, which %s does not have, and commits that entry without a real majority.", leader.node, follower, x, follower)
-	acknowledgment := a.say(ack.created, "%s acknowledges the log through index %d in term %d.", follower, ack.MatchIndex, ack.Term)
+	acknowledgment := a.describeAcknowledgment(ack)
 	log := a.stateAt(follower, ack.created).log
 	switch {
 	case ack.handled == a.electionOf(leader.node, c.seq).seq:
-		return blame(a.say(ack.handled, "%s becomes leader of term %d with a matchIndex of %d for %s, which is left over from an earlier term.", leader.node, leader.term, match, follower),
-			consequence, "keepsProgress").with(a.describeCreation(x))
+		m := blame(a.say(ack.handled, "%s becomes leader of term %d with a matchIndex of %d for %s, which is left over from an earlier term.", leader.node, leader.term, match, follower),
+			consequence, "keepsProgress")
+		old := a.acknowledgments(leader.node, 1, ack.handled, func(reply delivery) bool { return reply.OK && reply.MatchIndex == match })
+		if old.nodes.Has(follower) {
+			m.with(a.describeAcknowledgment(old.replies[follower]))
+		}
+		return m.with(a.describeCreation(x))
 	case ack.Term < leader.term:
 		return blame(a.say(ack.handled, "%s, the leader of term %d, accepts an acknowledgment that %s sent in term %d.", leader.node, leader.term, follower, ack.Term),
 			consequence, "countsCurrentAcksOnly").with(acknowledgment, a.describeCreation(x))
@@ -165,6 +170,10 @@ search:
 		m.with(a.describeCreation(log.prefix(x.index)))
 	}
 	return m.with(a.describeCreation(x))
+}
+
+func (a *analysis) describeAcknowledgment(ack delivery) Statement {
+	return a.say(ack.created, "%s acknowledges the log through index %d in term %d.", ack.From, ack.MatchIndex, ack.Term)
 }
 
 func (a *analysis) analyzeLeaderCompleteness(v check.Violation) account {

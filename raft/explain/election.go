@@ -2,6 +2,7 @@ package explain
 
 import (
 	"fmt"
+	"strings"
 
 	"raftplay/raft"
 	"raftplay/raft/check"
@@ -84,13 +85,12 @@ func (a *analysis) describeVote(e *election, voter raft.NodeID) Statement {
 
 func (a *analysis) analyzeElectionSafety(v check.Violation) account {
 	first, second := a.electionOf(v.Nodes[1], v.Related[0]), a.electionOf(v.Nodes[0], v.Event)
+	again := a.describeElection(second)
+	again.Text = strings.Replace(again.Text, " becomes ", " also becomes ", 1)
 	return account{
-		evidence: []Statement{
-			a.describeElection(first),
-			a.say(second.seq, "%s also%s", second.node, a.describeElection(second).Text[len(second.node.String()):]),
-		},
-		events:  []Statement{a.describeElection(second), a.describeElection(first)},
-		misstep: a.traceTwoLeaders(first, second),
+		evidence: []Statement{a.describeElection(first), again},
+		events:   []Statement{a.describeElection(second), a.describeElection(first)},
+		misstep:  a.traceTwoLeaders(first, second),
 	}
 }
 

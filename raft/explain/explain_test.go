@@ -15,6 +15,7 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/raft/trace"
 	"raftplay/scenarios"
+	"raftplay/tests/testenv"
 )
 
 func play(t *testing.T, s *scenarios.Scenario, err error) *sim.Run {
@@ -98,6 +99,7 @@ func TestBugScenarioIsTracedToItsRule(t *testing.T) {
 // that second rule, has none.
 func TestHarmlessSecondRuleIsNotBlamed(t *testing.T) {
 	forEachBug(t, func(t *testing.T, rule raft.Rule, s *scenarios.Scenario, run *sim.Run) {
+		testenv.SkipIfShort(t)
 		want := check.Journal(run.Journal()).Violations()[0]
 		replay := func(toggled ...raft.Rule) (*sim.Run, []check.Violation) {
 			changed := *s

@@ -23,12 +23,13 @@ var (
 func randomRun(t testing.TB, seed uint64) (run *sim.Run, possible []string) {
 	rng := rand.New(rand.NewPCG(seed, 0))
 	config := sim.DefaultConfig()
-	config.Nodes, config.Seed, config.Clients.Count = 3+rng.IntN(3), seed, 2
+	config.Nodes, config.Seed, config.Clients.Count = []int{2, 3, 3, 3, 4, 5}[rng.IntN(6)], seed, 2
 	config.Timers.Running, config.Disk = true, sim.Disk{Buffered: rng.IntN(4) == 0, LatencyMin: 1, LatencyMax: 60}
 	config.Links = sim.Links{LatencyMin: 1, LatencyMax: 10 + rng.Int64N(90), Loss: 50, Duplicate: 50, Reorder: true}
 	rules := &config.Rules
 	rules.ReadIndex, rules.FollowerReads, rules.JointConsensus, rules.Pipelining = rng.IntN(3) > 0, rng.IntN(2) == 0, rng.IntN(2) == 0, rng.IntN(2) == 0
 	rules.MaxEntries, rules.ExactlyOnce = 1+rng.IntN(3), rng.IntN(8) > 0
+	rules.PreVote, rules.CheckQuorum, rules.SnapshotAfter = rng.IntN(4) == 0, rng.IntN(4) == 0, 3*rng.IntN(2)
 	if !rules.ExactlyOnce {
 		possible = append(possible, "exactlyOnce")
 	}
@@ -47,7 +48,7 @@ func randomRun(t testing.TB, seed uint64) (run *sim.Run, possible []string) {
 	}
 	intervenes, reconfigures := rng.IntN(4) == 0, rng.IntN(3) == 0
 	for range 60 {
-		node := raft.NodeID(1 + rng.IntN(config.Nodes))
+		node := raft.NodeID(1 + rng.IntN(run.Journal().TotalNodes()))
 		leader := node
 		for _, n := range run.Journal().Last().Nodes {
 			if n.Role == raft.Leader && rng.IntN(4) > 0 {
@@ -64,11 +65,14 @@ func randomRun(t testing.TB, seed uint64) (run *sim.Run, possible []string) {
 			request(leader, "add x 1"), request(leader, "add x 1"), request(leader, "get x"), request(node, "get x"),
 		}
 		if reconfigures {
-			actions = append(actions, request(leader, "leave "+node.String()), request(leader, "join "+node.String()))
+			actions = append(actions, request(leader, "leave "+node.String()), request(leader, "join "+(node+1).String()), request(leader, "demote "+node.String()))
 		}
 		if intervenes {
+			term := raft.Term(1 + rng.IntN(4))
 			actions = append(actions, sim.Action{Do: sim.Wipe, Node: node}, sim.Action{Do: sim.Wipe, Node: node},
-				sim.Action{Do: sim.EditNode, Node: node, Edit: &raft.Edit{TruncateFrom: raft.Index(1 + rng.IntN(8))}})
+				sim.Action{Do: sim.EditNode, Node: node, Edit: &raft.Edit{TruncateFrom: raft.Index(1 + rng.IntN(8))}},
+				sim.Action{Do: sim.EditNode, Node: node, Edit: []*raft.Edit{{Term: &term}, {Vote: &leader}, {Commit: raft.Index(1 + rng.IntN(8))},
+					{Append: []raft.EditedEntry{{Term: term, Command: "set x 7"}}}}[rng.IntN(4)]})
 			if rng.IntN(4) == 0 {
 				actions = append(actions, sim.Action{Do: sim.ForceConfiguration, Nodes: raft.SetOf(node)})
 			}

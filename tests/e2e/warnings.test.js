@@ -45,5 +45,4 @@ chromiumTest('"why?" at a stale read explains the violation and its root cause',
   await app.button('Why is Linearizable violated?').click()
   await card.getByRole('button', { name: /without confirming with a majority/ }).click()
   await card.locator('[aria-current]', { hasText: /^62/ }).waitFor()
-  await app.page.screenshot({ path: '/tmp/viol.png' })
 })
