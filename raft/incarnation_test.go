@@ -163,3 +163,14 @@ func TestNodeWithOutdatedConfigurationDoesNotCampaign(t *testing.T) {
 	n.Campaign(0)
 	expect(t, "role after the entry was discarded", n.Role, Candidate)
 }
+
+// A follower that may not campaign gives up on its reads when its leader falls silent.
+func TestNodeWithOutdatedConfigurationRespondsToReads(t *testing.T) {
+	rules := paper()
+	rules.ReadIndex, rules.FollowerReads, rules.RetriesRPCs = true, true, true
+	n := newNode(rules, 1)
+	deliver(n, Message{Type: AppendEntries, From: 2, Term: 1, ConfigIndex: 5})
+	deliver(n, Message{Type: ClientRequest, From: Client, Serial: 1, Text: "get x"})
+	n.ElectionTimeout(testTimeout)
+	expect(t, "has NoteReadExpired", hasNote(n, NoteReadExpired), true)
+}

@@ -96,16 +96,15 @@ type Message struct {
 	ConflictIndex Index // fast-backup hint for the leader's nextIndex (§5.3)
 	ConflictTerm  Term  // term of the conflicting entry, or 0 if the follower's log is too short
 
-	// Fields of InstallSnapshot.
-	Offset uint16    // Offset is the number of snapshot keys that precede this chunk. In the reply, it is the number of keys received.
-	Data   *Snapshot // Data is the snapshot chunk. It must not be modified.
-
-	// Removed tells the receiver of an AppendEntries or InstallSnapshot that its removal is committed.
-	Removed bool
 	// Incarnation tells apart the lives of a node that was wiped or added again, and is echoed in the
 	// reply. In a leader's request it is the receiver's [ReplicationState.Incarnation]. In RequestVote
 	// and PreVote it is the number of times that the candidate has been wiped.
 	Incarnation uint16
+
+	// Fields of InstallSnapshot.
+	Offset uint16    // Offset is the number of snapshot keys that precede this chunk. In the reply, it is the number of keys received.
+	Data   *Snapshot // Data is the snapshot chunk. It must not be modified.
+
 	// ConfigIndex is the index of the latest configuration entry that the sender of an AppendEntries,
 	// InstallSnapshot or PreVote knows to be committed, or 0. A PreVoteReply echoes it.
 	ConfigIndex Index
@@ -121,4 +120,6 @@ type Message struct {
 	// this flag nor a result, the outcome is unknown, and only a retry with the same serial number
 	// can be detected as a duplicate (§8).
 	NotApplied bool
+	// Removed tells the receiver of an AppendEntries or InstallSnapshot that its removal is committed.
+	Removed bool
 }

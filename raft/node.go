@@ -213,12 +213,14 @@ func (n *Node) ActiveTimers() (election, heartbeat bool) {
 }
 
 // canCampaign reports whether the node may start an election.
-func (n *Node) canCampaign() bool { return !n.isRemoved() && !n.isLearner() }
+func (n *Node) canCampaign() bool {
+	return !n.isRemoved() && !n.isLearner() && !n.hasOutdatedConfiguration()
+}
 
 // needsElectionTimer reports whether a node other than the leader must run its election timer. A
-// node that cannot campaign needs the timer only to give up on its pending reads.
+// learner or removed node needs the timer only to give up on its pending reads.
 func (n *Node) needsElectionTimer() bool {
-	return n.canCampaign() || n.Rules.RetriesRPCs && len(n.reads) > 0
+	return !n.isRemoved() && !n.isLearner() || n.Rules.RetriesRPCs && len(n.reads) > 0
 }
 
 // Receive handles one message at the virtual time now, in milliseconds.
@@ -334,7 +336,7 @@ func (n *Node) beginStep(now int64) {
 
 // maxMessageBatch limits how many messages share one allocation. It is the number that fits in 8192
 // bytes, including the allocator's header.
-const maxMessageBatch = 63
+const maxMessageBatch = 56
 
 func (n *Node) send(m Message) {
 	m.From = n.ID
