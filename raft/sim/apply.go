@@ -362,8 +362,14 @@ func (c *Cluster) checkEditable(id raft.NodeID) error {
 // applyEdit applies a valid edit to the node id and records it.
 func (c *Cluster) applyEdit(id raft.NodeID, e *raft.Edit) {
 	out := c.stepNode(id, engine.Input{Kind: engine.Edit, Edit: e})
-	if !c.up.Has(id) {
+	switch {
+	case !c.up.Has(id):
 		out.Election = raft.Keep // The timer starts when the node restarts.
+	case c.frozenClocks.Has(id) && c.timersRunning && out.Election == raft.Restart:
+		// Start the timer at the beginning of the pause, because resuming adds the whole pause.
+		c.updateTimers(id, raft.Restart, raft.Keep)
+		c.electionDue[id] -= c.now - c.pausedAt[id]
+		out.Election = raft.Keep
 	}
 	c.processOutput(event{kind: trace.Edit, node: id}, out)
 }
