@@ -311,7 +311,7 @@ var RuleList = []Rule{
 	{
 		Number: 22, Name: "leaderNoOp", Kind: Liveness, Section: "§8",
 		Description: "A new leader immediately appends a no-op entry for its term.",
-		WhenOff:     "Entries from earlier terms stay uncommitted until a client sends a command.",
+		WhenOff:     "Entries from earlier terms stay uncommitted until a client sends a command. Until then, the leader also cannot serve reads without the log or change the membership.",
 		enabled:     inAllProfiles,
 		field:       func(r *Rules) *bool { return &r.LeaderNoOp },
 	},

@@ -86,15 +86,10 @@ func (s *StateMachine) sessionIndex(client NodeID) int {
 // evictSessionResponses discards the cached responses of the client's session. It retains the
 // responses to membership changes, which need no session and so would be executed again.
 func (s *StateMachine) evictSessionResponses(client NodeID) {
-	s.evictResponses(func(a CachedResponse) bool {
+	s.responsesEvicted = true
+	s.responses = slices.DeleteFunc(slices.Clone(s.responses), func(a CachedResponse) bool {
 		return a.Serial.Client() == client && !strings.HasPrefix(a.Result, "servers N-")
 	})
-}
-
-// evictResponses discards the cached responses that satisfy evict.
-func (s *StateMachine) evictResponses(evict func(CachedResponse) bool) {
-	s.responsesEvicted = true
-	s.responses = slices.DeleteFunc(slices.Clone(s.responses), evict)
 }
 
 // acknowledge discards the cached responses to the requests of client, which must have a session,
@@ -106,7 +101,12 @@ func (s *StateMachine) acknowledge(client NodeID, ack uint32) {
 	}
 	s.sessions = slices.Clone(s.sessions)
 	s.sessions[i].acked = ack
-	s.evictResponses(func(a CachedResponse) bool { return a.Serial.Client() == client && a.Serial.Number() < ack })
+	from, to := s.responseIndex(NewRequestID(client, 0)), s.responseIndex(NewRequestID(client, ack))
+	if s.responsesEvicted = true; from == 0 {
+		s.responses = s.responses[to:] // Avoid a copy, because nearly every write discards a response.
+	} else {
+		s.responses = slices.Concat(s.responses[:from], s.responses[to:])
+	}
 }
 
 // isAcknowledged reports whether the client has acknowledged request. Such a request must not be

@@ -162,11 +162,16 @@ func (s *StateMachine) ResponsesEvicted() bool { return s.responsesEvicted }
 // CachedResult returns the result of the request if it has already been applied (§8: "the state
 // machine tracks the latest serial number").
 func (s *StateMachine) CachedResult(serial RequestID) (result string, found bool) {
-	i := sort.Search(len(s.responses), func(i int) bool { return s.responses[i].Serial >= serial })
+	i := s.responseIndex(serial)
 	if i < len(s.responses) && s.responses[i].Serial == serial {
 		return s.responses[i].Result, true
 	}
 	return "", false
+}
+
+// responseIndex returns the position of the first cached response whose request ID is at least serial.
+func (s *StateMachine) responseIndex(serial RequestID) int {
+	return sort.Search(len(s.responses), func(i int) bool { return s.responses[i].Serial >= serial })
 }
 
 // CacheResult stores the result of a request for [StateMachine.CachedResult].
@@ -177,7 +182,7 @@ func (s *StateMachine) CacheResult(serial RequestID, result string) {
 		s.responses = append(s.responses, CachedResponse{serial, result})
 		return
 	}
-	i := sort.Search(n, func(i int) bool { return s.responses[i].Serial >= serial })
+	i := s.responseIndex(serial)
 	grown := make([]CachedResponse, 0, n+1)
 	grown = append(append(grown, s.responses[:i]...), CachedResponse{serial, result})
 	s.responses = append(grown, s.responses[i:]...)
