@@ -212,11 +212,6 @@ func (n *Node) ActiveTimers() (election, heartbeat bool) {
 	return !isLeader && n.needsElectionTimer() || isLeader && (n.Rules.CheckQuorum || n.TransferTarget != None || n.raftengineHasLoadingDeadline()), isLeader
 }
 
-// canCampaign reports whether the node may start an election.
-func (n *Node) canCampaign() bool {
-	return !n.isRemoved() && !n.isLearner() && !n.hasOutdatedConfiguration()
-}
-
 // needsElectionTimer reports whether a node other than the leader must run its election timer. A
 // learner or removed node needs the timer only to give up on its pending reads.
 func (n *Node) needsElectionTimer() bool {
@@ -268,8 +263,9 @@ func (n *Node) ElectionTimeout(now int64) {
 		n.checkQuorum()
 		return
 	}
-	n.expireReads()
+	hadLeader := n.Leader != None
 	n.campaign(false)
+	n.expireReads(hadLeader)
 }
 
 // Campaign forces the node to start an election that bypasses leader stickiness, as the target of a

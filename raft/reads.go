@@ -77,10 +77,10 @@ func (n *Node) retryReadIndex(m *Message) {
 }
 
 // expireReads gives up on a follower's pending reads when its election timer expires, because no
-// leader may ever contact the node again, for example after its removal. A node that is about to
-// replace its leader keeps the reads for one election, so that the next leader can confirm them.
-func (n *Node) expireReads() {
-	if !n.Rules.RetriesRPCs || n.Leader != None && n.canCampaign() {
+// leader may ever contact the node again, for example after its removal. A node that had a leader and
+// has started an election keeps the reads for that election, so that the next leader can confirm them.
+func (n *Node) expireReads(hadLeader bool) {
+	if !n.Rules.RetriesRPCs || n.Role == Leader || hadLeader && n.Role != Follower {
 		return
 	}
 	for _, r := range n.reads {

@@ -43,15 +43,21 @@ func (a *harness) waitUntil(condition func() bool) bool {
 // not know it can disrupt the cluster (§6). It waits until the change is committed, since the nodes
 // may be needed until then.
 func (a *harness) stopRemovedNodes() {
-	leader := a.leader()
-	if leader == nil || leader.Configuration.Old != 0 || leader.CommitIndex < leader.Log.LastIndex() {
+	if !a.hasSettledLeader() {
 		return
 	}
+	leader := a.leader()
 	for id := raft.NodeID(1); int(id) < len(a.state.Nodes); id++ {
 		if !leader.Configuration.Members().Has(id) {
 			a.apply(step{Action: sim.Action{Do: sim.Crash, Node: id}})
 		}
 	}
+}
+
+// hasSettledLeader reports whether a leader has committed its whole log and is not in joint consensus.
+func (a *harness) hasSettledLeader() bool {
+	leader := a.leader()
+	return leader != nil && leader.Configuration.Old == 0 && leader.CommitIndex == leader.Log.LastIndex()
 }
 
 // leader returns the running leader with the highest term, or nil.
@@ -176,12 +182,12 @@ func checkResponses(seed uint64, rules map[string]bool) error {
 }
 
 // checkMaintenance waits for a stable leader, and returns an error if that leader does not take
-// automatic snapshots or cannot transfer its leadership. It does nothing if no leader becomes
-// stable, which is possible when a liveness rule is off.
+// automatic snapshots, or if a lost message blocks a follower read or a leadership transfer.
+// It does nothing if no leader becomes stable, which is possible when a liveness rule is off.
 func (a *harness) checkMaintenance() error {
 	stable := func() bool {
 		leader := a.leader()
-		if leader == nil || leader.Configuration.Old != 0 || leader.TransferTarget != raft.None || leader.Joining != 0 {
+		if !a.hasSettledLeader() || leader.TransferTarget != raft.None || leader.Joining != 0 {
 			return false
 		}
 		return !slices.ContainsFunc(leader.Configuration.Voters.IDs(), func(id raft.NodeID) bool {
@@ -204,9 +210,25 @@ func (a *harness) checkMaintenance() error {
 		return fmt.Errorf("%s keeps %d committed entries, although snapshotAfter is %d", leader.ID, len(leader.Log.Entries), limit)
 	}
 	if target := leader.Configuration.Voters.Without(leader.ID).Next(raft.None); target != raft.None {
+		if err := a.readDespiteLoss(target); err != nil || !stable() || a.leader().ID != leader.ID {
+			return err
+		}
 		return a.transferDespiteLoss(target)
 	}
 	return nil
+}
+
+// readDespiteLoss sends a read to the follower id and loses the first ReadIndex, if there is one. It
+// returns an error unless the follower responds.
+func (a *harness) readDespiteLoss(id raft.NodeID) error {
+	leader := a.leader().ID
+	a.do(sim.Action{Do: sim.Request, Node: id, Command: "get k0", Hold: sim.HoldRequest})
+	if inbox := a.inbox(id); len(inbox) > 0 {
+		a.do(sim.Action{Do: sim.Deliver, Message: inbox[len(inbox)-1].ID})
+	}
+	a.apply(step{Action: sim.Action{Do: sim.Drop}, Message: messageRef{From: id, To: leader, Type: raft.ReadIndex}})
+	a.waitUntil(func() bool { return len(a.requests.owed) == 0 })
+	return a.requests.unanswered()
 }
 
 // transferDespiteLoss transfers leadership to target, which must be up to date, and loses the first
