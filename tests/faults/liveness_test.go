@@ -164,21 +164,28 @@ func checkResponses(seed uint64, rules map[string]bool) error {
 	})
 	a.heal()
 	a.wait(300)
-	answered := a.waitUntil(func() bool {
-		// Without a no-op, only a write lets a new leader commit, serve reads and finish a change.
-		if leader := a.leader(); leader != nil && leader.Log.LastTerm() != leader.CurrentTerm {
-			a.do(sim.Action{Do: sim.Request, Node: leader.ID, Command: raft.Register})
-			return false
-		}
-		return len(a.requests.owed) == 0
-	})
-	if !answered && len(a.requests.owed) > 0 {
-		return a.requests.unanswered()
+	if err := a.awaitResponses(); err != nil {
+		return err
 	}
 	if err := a.checkMaintenance(); err != nil {
 		return err
 	}
 	return a.safetyFailure()
+}
+
+// awaitResponses lets time pass until every request has a response, and returns an error if one
+// never gets it.
+func (a *harness) awaitResponses() error {
+	var written raft.Term
+	a.waitUntil(func() bool {
+		// Without a no-op, only a write lets a new leader commit, serve reads and finish a change.
+		if leader := a.leader(); leader != nil && leader.Log.LastTerm() != leader.CurrentTerm && written != leader.CurrentTerm && leader.TransferTarget == raft.None {
+			written = leader.CurrentTerm
+			a.do(sim.Action{Do: sim.Request, Node: leader.ID, Command: raft.Register})
+		}
+		return len(a.requests.owed) == 0
+	})
+	return a.requests.unanswered()
 }
 
 // checkMaintenance waits for a stable leader, and returns an error if that leader does not take
@@ -227,8 +234,7 @@ func (a *harness) readDespiteLoss(id raft.NodeID) error {
 		a.do(sim.Action{Do: sim.Deliver, Message: inbox[len(inbox)-1].ID})
 	}
 	a.apply(step{Action: sim.Action{Do: sim.Drop}, Message: messageRef{From: id, To: leader, Type: raft.ReadIndex}})
-	a.waitUntil(func() bool { return len(a.requests.owed) == 0 })
-	return a.requests.unanswered()
+	return a.awaitResponses()
 }
 
 // transferDespiteLoss transfers leadership to target, which must be up to date, and loses the first
