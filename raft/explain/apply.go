@@ -147,9 +147,14 @@ func (a *analysis) analyzeRollback(v check.Violation) account {
 		events:   []Statement{progress},
 		misstep:  blame(rollback, "The node thereby undoes progress that it had already made."),
 	}
-	if m, _ := a.handledAt(v.Event); m.Type == raft.InstallSnapshot && m.LastLogIndex <= old.applied {
+	switch m, _ := a.handledAt(v.Event); {
+	case m.Type != raft.InstallSnapshot || m.LastLogIndex > old.applied:
+	case m.LastLogIndex > old.commit:
+		found.events = append(found.events, rollback)
+		found.misstep = a.blameEarlyApplication(old, old.log.prefix(old.applied))
+	default:
 		found.misstep = blame(a.say(v.Event, "%s installs a snapshot through index %d, although it has already applied the log through index %d.", id, m.LastLogIndex, old.applied),
-			"The snapshot replaces its state machine, and the node does not apply the later entries again.", "ignoresOldSnapshots", "appliesCommittedOnly").
+			"The snapshot replaces its state machine, and the node does not apply the later entries again.", "ignoresOldSnapshots").
 			with(a.say(m.created, "%s sends %s its snapshot through index %d.", m.From, id, m.LastLogIndex))
 	}
 	return found

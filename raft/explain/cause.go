@@ -89,7 +89,7 @@ func (h *history) isIntervention(seq int) bool {
 
 // causeOf determines what allowed the misstep m, which may be nil.
 func (a *analysis) causeOf(m *misstep) Cause {
-	if m == nil {
+	if m == nil || m.Event == 0 {
 		return Cause{Kind: Unknown, Text: "The violation could not be traced to a single event."}
 	}
 	c := Cause{Kind: m.kind, Event: m.Event, Node: m.Node, Text: m.Text + " " + m.consequence}
@@ -108,7 +108,7 @@ func (a *analysis) causeOf(m *misstep) Cause {
 	enable := rule.Kind != raft.Dialect
 	c.Kind, c.Rule = RuleSetting, &RuleChange{rule.Name, enable, rule.Section, rule.Description}
 	c.Text += fmt.Sprintf(" The rule %s (%s) is %s.", rule.Name, rule.Section, onOff(!enable))
-	if rule.CorrectAction != "" {
+	if a.changedOutcome(rule, m) {
 		c.Text += fmt.Sprintf(" With the rule %s, %s would have %s.", onOff(enable), m.Node, rule.CorrectAction)
 	}
 	return c
@@ -127,7 +127,7 @@ func (a *analysis) responsibleRule(m *misstep) (raft.Rule, bool) {
 		}
 	}
 	for _, rule := range suspects {
-		if a.deviatesAt(rule, m.Event) || slices.ContainsFunc(m.decidedAt, func(seq int) bool { return a.deviatesAt(rule, seq) }) {
+		if a.changedOutcome(rule, m) {
 			return rule, true
 		}
 	}
@@ -145,6 +145,11 @@ func (a *analysis) responsibleRule(m *misstep) (raft.Rule, bool) {
 		}
 	}
 	return raft.Rule{}, false
+}
+
+// changedOutcome reports whether correcting the rule alone would have changed the decision behind m.
+func (h *history) changedOutcome(rule raft.Rule, m *misstep) bool {
+	return h.deviatesAt(rule, m.Event) || slices.ContainsFunc(m.decidedAt, func(seq int) bool { return h.deviatesAt(rule, seq) })
 }
 
 // deviatesAt reports whether the rule's setting changed the outcome of event seq.

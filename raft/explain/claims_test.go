@@ -108,6 +108,9 @@ var claims = compileClaims(map[string]func(m moment) bool{
 		response := m.journal.Message(m.event.Message)
 		return m.event.Kind == trace.Handle && response.Text == m.groups[1] && int(response.From) == m.number(2)
 	},
+	`^@ acknowledges the log through index #, although its log matches the log of @ only through index #`: func(m moment) bool {
+		return m.number(4) < m.number(2)
+	},
 	`^After that response, .* sends "(.*)"`: func(m moment) bool {
 		return m.event.Kind == trace.Request && m.event.Created[0].Text == m.groups[1]
 	},

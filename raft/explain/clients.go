@@ -228,10 +228,8 @@ func (a *analysis) traceCorruptState(o operation, others []operation) *misstep {
 			return m
 		}
 	}
-	for x := a.lastWrite(log, keyOf(o.command)); x != nil; x = a.lastWrite(x.parent, keyOf(o.command)) {
-		if !a.isAuthentic(x) {
-			return a.traceForgedEntry(x)
-		}
+	if m := a.traceForgedWrite(log, keyOf(o.command)); m != nil {
+		return m
 	}
 	id := o.server.node
 	replaced, found := a.lastChange(id, o.server.seq, func(old, s state) bool {
@@ -245,6 +243,23 @@ func (a *analysis) traceCorruptState(o operation, others []operation) *misstep {
 	for m := range a.deliveriesBackward(id, raft.InstallSnapshot, 1, o.response.created) {
 		if writes := a.journal.Event(m.handled).Writes; len(writes) > 0 && writes[0].Request == 0 && m.LastLogIndex <= a.stateAt(id, m.handled-1).applied {
 			return a.analyzeRollback(check.Violation{Invariant: check.StateNeverGoesBack, Finding: check.Finding{Event: m.handled, Nodes: []raft.NodeID{id}}}).misstep
+		}
+	}
+	// Another node may have exposed a write that never reached this server.
+	for _, other := range raft.FirstNodes(len(a.current.Nodes) - 1).IDs() {
+		s := a.stateAt(other, o.response.created)
+		if m := a.traceForgedWrite(s.log.prefix(s.applied), keyOf(o.command)); m != nil {
+			return m
+		}
+	}
+	return nil
+}
+
+// traceForgedWrite returns the misstep that put a write of key into log without a leader, if any did.
+func (a *analysis) traceForgedWrite(log *entry, key string) *misstep {
+	for x := a.lastWrite(log, key); x != nil; x = a.lastWrite(x.parent, key) {
+		if !a.isAuthentic(x) {
+			return a.traceForgedEntry(x)
 		}
 	}
 	return nil

@@ -150,7 +150,7 @@ search:
 	case ack.Term < leader.term:
 		return blame(a.say(ack.handled, "%s, the leader of term %d, accepts an acknowledgment that %s sent in term %d.", leader.node, leader.term, follower, ack.Term),
 			consequence, "countsCurrentAcksOnly").with(acknowledgment, a.describeCreation(x))
-	case ack.Type == raft.AppendEntriesReply && ack.MatchIndex < x.index:
+	case ack.MatchIndex < x.index:
 		return blame(a.say(ack.handled, "%s sets its matchIndex for %s to %d, although %s acknowledged the log only through index %d.", leader.node, follower, match, follower, ack.MatchIndex),
 			consequence, "matchIndexFromRequest").with(acknowledgment, a.describeCreation(x))
 	case log.hasTermAt(x.index, x.Term):
@@ -330,6 +330,9 @@ func (a *analysis) blameOldTermCommit(c *commit, rival *entry) *misstep {
 // commit c covers. The node's term is at least the term of the commit.
 func (a *analysis) traceLeaderWithout(c *commit, leader raft.NodeID, seq int, x *entry) *misstep {
 	e := a.electionOf(leader, seq)
+	if e.term != a.stateAt(leader, seq).term {
+		return nil // The node became leader and stepped down within one event, so no state shows its election.
+	}
 	if had, found := a.lastChange(leader, seq, func(_, s state) bool { return s.log.contains(x) }); found && had.seq >= e.seq {
 		return a.traceLoss(c, leader, had.seq, seq)
 	}

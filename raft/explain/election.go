@@ -165,6 +165,9 @@ func (a *analysis) traceDoubleVote(voter raft.NodeID, first, second *election) *
 		return a.traceTermDecrease(voter, forgot.seq, to, first.term+1).with(votes...)
 	}
 	if !found || forgot.vote != raft.None && forgot.term == first.term && !a.isIntervention(forgot.seq) && a.kindAt(forgot.seq) != trace.Crash {
+		if found && forgot.vote == second.node {
+			to = forgot.seq // The winner counted a repetition of this vote.
+		}
 		return blame(a.say(to, "%s votes for %s in term %d, although it already voted for %s in that term.", voter, selfOr(second.node, voter), first.term, selfOr(first.node, voter)),
 			"It therefore counts toward both majorities.", "votesOncePerTerm").with(votes...)
 	}

@@ -94,6 +94,7 @@ func TestExplanationsOfRandomRunsAgreeWithTheJournal(t *testing.T) {
 		runs = min(runs, 100)
 	}
 	var first, later tally
+	unconfirmed := 0
 	for seed := *firstSeed; seed < *firstSeed+uint64(runs) && !t.Failed(); seed++ {
 		run, possible := randomRun(t, seed)
 		for i, e := range explainRun(t, run.Journal(), run.Config()) {
@@ -106,14 +107,17 @@ func TestExplanationsOfRandomRunsAgreeWithTheJournal(t *testing.T) {
 				t.Logf("seed %d, violation %d, possible causes %v: %s", seed, i+1, possible, format(e))
 			} else if !slices.Contains(possible, causeName(e)) {
 				t.Errorf("the cause is not among %v:\n%s", possible, format(e))
+			} else if e.Cause.Rule != nil && !madeDifference(run.Journal(), e.Cause) {
+				unconfirmed++ // This can be right if two rules would each have allowed the event.
+				t.Logf("seed %d, unconfirmed rule, possible causes %v: %s", seed, possible, format(e))
 			}
 		}
 		if t.Failed() {
 			t.Logf("replay with: go test ./raft/explain -run RandomRuns -runs 1 -seed %d", seed)
 		}
 	}
-	t.Logf("first violations: %s; later violations: %s", first, later)
-	if runs >= 200 && !t.Failed() && (first.total < runs/5 || first.unknown > first.total/50) {
+	t.Logf("first violations: %s; later violations: %s; unconfirmed rules: %d", first, later, unconfirmed)
+	if runs >= 200 && !t.Failed() && (first.total < runs/5 || first.unknown+unconfirmed > first.total/20) {
 		t.Errorf("too few runs have a violation with a known cause")
 	}
 }

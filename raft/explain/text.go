@@ -32,7 +32,11 @@ func (h *history) trigger(seq int) string {
 	if phrase, found := triggerPhrases[e.Kind]; found {
 		return subject + " " + phrase
 	}
-	if e.Message != 0 && e.Kind == trace.Send {
+	if e.Kind == trace.Request && len(e.Created) > 0 {
+		m := e.Created[0]
+		return fmt.Sprintf("%s sends %q to %s", capitalize(name(m.From)), m.Text, m.To)
+	}
+	if e.Kind == trace.Send {
 		m := h.journal.Message(e.Message)
 		return fmt.Sprintf("%s sends %s to %s", subject, m.Type, name(m.To))
 	}
