@@ -5,11 +5,13 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/urfave/cli/v3"
 
+	"raftplay/raft/check"
 	"raftplay/raft/explain"
 	"raftplay/scenarios"
 	"raftplay/web/render/jsvm"
@@ -73,12 +75,16 @@ func printExplanation(_ context.Context, cmd *cli.Command) error {
 	if event < 0 || event > journal.Len() {
 		return fmt.Errorf("--at %d is out of range; the run has events 1 to %d", event, journal.Len())
 	}
-	violations, err := selectViolations(journal, cmd.Args().Tail(), event)
+	violations := check.Journal(journal).Violations()
+	selected, err := selectViolations(violations, cmd.Args().Tail(), event)
 	if err != nil {
 		return err
 	}
-	if len(violations) > 0 {
-		printViolations(cmd.Writer, explain.Violations(journal, result.run.Config(), violations, nil))
+	if len(selected) > 0 {
+		explanations := explain.Violations(journal, result.run.Config(), violations, nil)
+		printViolations(cmd.Writer, slices.DeleteFunc(explanations, func(e explain.Explanation) bool {
+			return !slices.ContainsFunc(selected, func(v check.Violation) bool { return v.Invariant.String() == e.Invariant })
+		}))
 		return result.reportFailures(cmd.ErrWriter)
 	}
 	if cmd.Args().Get(1) == violationTarget {

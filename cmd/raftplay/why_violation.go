@@ -9,7 +9,6 @@ import (
 
 	"raftplay/raft/check"
 	"raftplay/raft/explain"
-	"raftplay/raft/trace"
 )
 
 // violationTarget is the TARGET of "raftplay why" that selects an invariant violation.
@@ -18,9 +17,9 @@ const violationTarget = "violation"
 // selectViolations returns the violations that the TARGET arguments of "raftplay why" refer to. For
 // an event number, those are the violations in that event. For "violation", it is one of the
 // violations up to event upTo, or none if the run has none.
-func selectViolations(journal *trace.Journal, args []string, upTo int) ([]check.Violation, error) {
+func selectViolations(violations []check.Violation, args []string, upTo int) ([]check.Violation, error) {
 	violationsWhere := func(match func(event int) bool) []check.Violation {
-		return slices.DeleteFunc(slices.Clone(check.Journal(journal).Violations()), func(v check.Violation) bool { return !match(v.Event) })
+		return slices.DeleteFunc(slices.Clone(violations), func(v check.Violation) bool { return !match(v.Event) })
 	}
 	if event, err := strconv.Atoi(args[0]); err == nil && len(args) == 1 {
 		return violationsWhere(func(at int) bool { return at == event }), nil

@@ -115,6 +115,12 @@ func (a *analysis) traceReplacement(s state, x *entry) *misstep {
 // traceFalseCommit finds out why a follower committed x because of m, although the log of the
 // sender did not contain x.
 func (a *analysis) traceFalseCommit(m delivery, x, leaderLog *entry) *misstep {
+	if old := a.stateAt(m.To, m.handled-1); old.applied >= x.index && a.visibleAt(m.To, m.handled-1).Log.SnapshotIndex >= x.index {
+		return a.blameEarlyApplication(old, x) // The follower can no longer compare or replace x.
+	}
+	if m.Type != raft.AppendEntries {
+		return nil
+	}
 	verified := m.PrevLogIndex + raft.Index(len(m.Entries))
 	consequence := fmt.Sprintf("The leader's commit index refers to its own log, which %s.", describeAbsence(leaderLog, x))
 	if verified < x.index {

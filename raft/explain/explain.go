@@ -13,6 +13,7 @@ package explain
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"raftplay/raft"
@@ -84,6 +85,9 @@ func Violations(j *trace.Journal, config sim.Config, violations []check.Violatio
 		a.readThrough(v.Event)
 		a.resetBudget(v.Event)
 		explanations[i] = a.explain(v)
+		if cause, first := &explanations[i].Cause, violations[0]; cause.Kind == Unknown && first.Event < v.Event {
+			cause.Text += fmt.Sprintf(" This may be a consequence of the earlier violation of %s at event %d.", first.Invariant, first.Event)
+		}
 	}
 	return explanations
 }

@@ -63,12 +63,17 @@ func (a *analysis) traceConfigurations(first, second state) *misstep {
 	if !a.spend(traceCost) {
 		return nil
 	}
+	shared := commonPrefix(first.log, second.log)
+	for _, s := range []state{second, first} {
+		if x := s.log.lastConfig; x != nil && x.index > shared.index && a.isIntervention(x.origin) {
+			return blame(a.describeCreation(x), "No majority of the previous configuration has agreed to that change.")
+		}
+	}
 	for _, s := range []state{second, first} {
 		if m := a.checkActiveConfig(s); m != nil {
 			return m
 		}
 	}
-	shared := commonPrefix(first.log, second.log)
 	for _, pair := range [][2]state{{first, second}, {second, first}} {
 		for x := pair[0].log.lastConfig; x != nil && x.index > shared.index && a.spend(traceCost); x = x.parent.lastConfig {
 			if m := a.checkConfigChange(x); m != nil {
