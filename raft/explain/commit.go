@@ -138,8 +138,10 @@ search:
 	consequence := fmt.Sprintf("%s therefore counts %s as a replica of %s, which %s does not have, and commits that entry without a real majority.", leader.node, follower, x, follower)
 	acknowledgment := a.describeAcknowledgment(ack)
 	log := a.stateAt(follower, ack.created).log
-	switch {
-	case ack.handled == a.electionOf(leader.node, c.seq).seq:
+	switch e := a.electionOf(leader.node, c.seq); {
+	case ack.handled < e.seq && a.skippedElection(e):
+		return a.checkElection(e).with(acknowledgment)
+	case ack.handled == e.seq:
 		m := blame(a.say(ack.handled, "%s becomes leader of term %d with a matchIndex of %d for %s, which is left over from an earlier term.", leader.node, leader.term, match, follower),
 			consequence, "keepsProgress")
 		old := a.acknowledgments(leader.node, 1, ack.handled, func(reply delivery) bool { return reply.OK && reply.MatchIndex == match })

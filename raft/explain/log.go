@@ -89,7 +89,12 @@ func (a *analysis) traceForgedEntry(x *entry) *misstep {
 	differ := x.prefix(commonPrefix(x, leader).index + 1)
 	if differ.index <= a.visibleAt(x.creator, x.origin-1).Log.SnapshotIndex {
 		// A follower cannot compare the entries that its snapshot covers, and assumes that they match.
-		c, found := a.traceApplied(a.stateAt(x.creator, x.origin-1), differ)
+		follower := a.stateAt(x.creator, x.origin-1)
+		if m.Term < follower.term {
+			return blame(a.say(x.origin, "%s, which is in term %d, accepts %s from %s, the leader of the earlier term %d.", x.creator, follower.term, x.withContent(), m.From, m.Term),
+				consequence, "rejectsStaleLeaders")
+		}
+		c, found := a.traceApplied(follower, differ)
 		if c != nil && c.leader.term <= m.Term {
 			found = cmp.Or(a.traceLeaderWithout(c, m.From, m.created, differ), found)
 		}
