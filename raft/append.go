@@ -161,7 +161,9 @@ func (n *Node) appendNewEntries(m *Message) {
 // only when a rule is set to deviate from Raft.
 func (n *Node) truncateUnsafely(i Index) {
 	if last := n.Log.LastIndex(); i <= last {
-		n.recordNote(NoteLogTruncated, uint64(i), uint64(last))
+		if first := max(i, n.Log.FirstIndex()); first <= last { // The entries in the snapshot remain.
+			n.recordNote(NoteLogTruncated, uint64(first), uint64(last))
+		}
 		n.Log.TruncateFrom(i)
 		n.reconfigure()
 	}

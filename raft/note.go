@@ -396,7 +396,7 @@ var NoteKinds = append([]NoteKind{
 	{NoteCatchUpRound, "catch-up-round", "starts catch-up round {0}, through index {1}, because the log has grown during the last round", "diss. §4.2.1", Explains},
 	{NoteCatchUpFailed, "catch-up-failed", "aborts the membership change because {s0} did not catch up", "diss. §4.2.1", Explains},
 	{NoteRemoved, "removed", "learns that it has been removed from the cluster and stops participating", "§6", Explains},
-	{NoteJointCommitted, "joint-committed", "commits the joint configuration and moves on to the new configuration {s0}", "§6", Explains},
+	{NoteJointCommitted, "joint-committed", "moves on to the new configuration {s0}, because the joint configuration is committed", "§6", Explains},
 	{NoteRemovalSent, "removal-sent", "notifies {n0} that it has been removed", "diss. §4.2.3", Explains},
 	{NoteLeaderRemoved, "leader-removed", "steps down in term {0} after committing a configuration that excludes it", "diss. §4.2.2", Explains},
 	{NoteJointVotes, "joint-votes", "has {0} of {1} votes in the old configuration and {2} of {3} in the new one", "§6", 0},

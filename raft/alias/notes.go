@@ -208,4 +208,5 @@ var FormerNoteTexts = []map[string]string{{
 	"target-behind":            "first brings {n0} up to date, because that node's log matches only through index {1} and the leader's log ends at index {2}, diss. §3.10",
 	"transfer-aborted":         "aborts the leadership transfer because {n0} was not elected in time, and accepts commands again, diss. §3.10",
 	"membership-rejected":      "learns that {n0} has rejected its request to join",
+	"joint-committed":          "commits the joint configuration and moves on to the new configuration {s0}, §6",
 }}

@@ -87,7 +87,7 @@ export const CAPTION_TEMPLATES = {
   ],
   'commit-old-term': [2, describeOldTermEntry],
 
-  'vote-granted': [1, t => `${t.at} votes for ${t.from} in term ${t.m?.t}${describeLogComparison(t, true)}.`],
+  'vote-granted': [1, t => `${t.at} votes for ${t.from} in term ${t.m?.t ?? 0}${describeLogComparison(t, true)}.`],
   'vote-log-behind': [2, t => `${t.at} does not vote for ${t.from}${describeLogComparison(t, false)}.`],
   'already-voted': [
     2,
@@ -429,7 +429,7 @@ function describeFollowerAppend({ e, at, from, m }) {
   const command = e.log?.length === 1 && quoteCommand(e.log[0])
   const newCommit = findNoteArgs(e, 'commit-learned') && changedValue(e, 'commit')
   const clauses = [
-    changedValue(e, 'leader') === m?.f && `recognizes ${from} as leader of term ${m?.t}`,
+    changedValue(e, 'leader') === m?.f && `recognizes ${from} as leader of term ${m?.t ?? 0}`,
     count && `stores ${command ? `${command} as ` : ''}${formatEntryRange(last - count + 1, last)}`,
     newCommit && newCommit !== last && `learns that entry ${newCommit} is committed`,
   ].filter(clause => typeof clause === 'string')

@@ -190,7 +190,7 @@ function composeCaptionText(e, journal, note) {
  * @returns {string} a clause such as "N-2 is in term 3", in the past tense if the sender has left that term since
  */
 export function describeSenderTerm(e, journal) {
-  const { f, t } = journal.message(e.m ?? 0).message
+  const { f, t = 0 } = journal.message(e.m ?? 0).message
   return `${nodeName(f)} ${journal.at(e.n).nodes[f].term === t ? 'is' : 'was'} in term ${t}`
 }
 

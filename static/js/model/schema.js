@@ -362,7 +362,7 @@ export const NOTES = {
   "catch-up-round": {"text":"starts catch-up round {0}, through index {1}, because the log has grown during the last round","section":"diss. §4.2.1"},
   "catch-up-failed": {"text":"aborts the membership change because {s0} did not catch up","section":"diss. §4.2.1"},
   "removed": {"text":"learns that it has been removed from the cluster and stops participating","section":"§6"},
-  "joint-committed": {"text":"commits the joint configuration and moves on to the new configuration {s0}","section":"§6"},
+  "joint-committed": {"text":"moves on to the new configuration {s0}, because the joint configuration is committed","section":"§6"},
   "removal-sent": {"text":"notifies {n0} that it has been removed","section":"diss. §4.2.3"},
   "leader-removed": {"text":"steps down in term {0} after committing a configuration that excludes it","section":"diss. §4.2.2"},
   "joint-votes": {"text":"has {0} of {1} votes in the old configuration and {2} of {3} in the new one","section":"§6"},

@@ -108,7 +108,7 @@ function explainCommit(journal, index, seq) {
     const source =
       m.y === 'is'
         ? `the snapshot from ${from} covers the entry`
-        : `${from}, the leader of term ${m.t}, reported the entry as committed`
+        : `${from}, the leader of term ${m.t ?? 0}, reported the entry as committed`
     const counted = findLeaderCommit(journal, index, seq)
     const reason = counted && explainLeaderCommit(journal, index, counted)
     return reason ? `${source}. ${capitalize(reason)}` : source
@@ -172,7 +172,7 @@ function explainLeaderCommit(journal, index, seq) {
  */
 function explainEntry(journal, node, index, seq) {
   const { e, m, at, from, note } = getEventContext(journal, seq)
-  const leader = `${from}, the leader of term ${m?.t},`
+  const leader = `${from}, the leader of term ${m?.t ?? 0},`
   const log = journal.at(seq).nodes[node].log
   const entry = log.at(index)
   const intervention = explainIntervention(e)
@@ -208,12 +208,12 @@ function explainVote(journal, seq) {
         ? `both end at index ${index}, term ${term}`
         : 'both are empty'
       : `${from}’s log ends at index ${index}, term ${term}, and ${at}’s log ends at index ${ownIndex}, term ${ownTerm}`
-  if (term === undefined || behind || deviationTexts(e).length) return `${from} requested its vote in term ${m.t}`
+  if (term === undefined || behind || deviationTexts(e).length) return `${from} requested its vote in term ${m.t ?? 0}`
   const rival = findLastEvent(journal, e.at ?? 0, seq - 1, other => {
     const request = other.k === 'handle' ? journal.message(other.m ?? 0).message : undefined
     return request?.y === 'rv' && request.t === m.t && request.f !== m.f
   })
-  const request = `${from} ${rival ? 'requested its vote' : 'asked first'} in term ${m.t}`
+  const request = `${from} ${rival ? 'requested its vote' : 'asked first'} in term ${m.t ?? 0}`
   const source = reportsOwnLog(journal, e) ? '' : ', according to the request,'
   return `${request}, and${source} its log is at least as up to date as ${at}’s: ${ends} (§5.4.1)`
 }
@@ -242,7 +242,7 @@ function explainRole(journal, seq) {
   if (note('higher-term'))
     return `${describeSenderTerm(e, journal)}, and any node that sees a higher term than its own becomes a follower (§5.1)`
   return note('leader-recognized')
-    ? `${from} has won term ${m?.t}, and a candidate that hears from a leader becomes a follower (§5.2)`
+    ? `${from} has won term ${m?.t ?? 0}, and a candidate that hears from a leader becomes a follower (§5.2)`
     : ''
 }
 
@@ -307,9 +307,10 @@ function explainPreVote(e, journal, [index, term, ownIndex, ownTerm]) {
  * several notes, the first one listed here is used. {at} is the node's name and {from} is the sender's name. A
  * string may state only a rule of Raft or a fact that the note implies. Any other reason is a function that computes
  * it from the journal and the note's arguments.
+ * @internal
  * @type {Record<string, string | ((e: Event, journal: Journal, args: any[]) => string)>}
  */
-const NOTE_RATIONALES = {
+export const NOTE_RATIONALES = {
   'read-lease': (e, journal, [, , until]) => explainLeaseRead(journal, e, until),
   'leader-removed': 'a leader steps down once it has committed a configuration that excludes it (diss. §4.2.2)',
   'transfer-aborted':
@@ -323,7 +324,7 @@ const NOTE_RATIONALES = {
   'pre-vote-started': (e, journal) =>
     `${explainTimeout(e, journal)}, and a pre-vote avoids disrupting the cluster with an election that it cannot win (diss. §9.6)`,
   'pre-vote-won': 'a node starts the real election once it has won the pre-vote (diss. §9.6)',
-  'not-a-voter': 'a node that is not a voter in a committed configuration must not start elections (diss. §4.2.2)',
+  'not-a-voter': 'a node that is not a voter campaigns only while its removal may be uncommitted (diss. §4.2.2)',
   'already-leader': 'only a node that has lost contact with the leader needs to start an election (§5.2)',
   'quorum-lost': 'a leader that cannot reach a majority cannot commit any entries (diss. §6.2)',
   'quorum-held': 'a leader that can reach a majority can still commit entries (diss. §6.2)',

@@ -1,0 +1,215 @@
+/**
+ * Checks every note, caption and "Why?" summary of a run against its claim.
+ *
+ * @typedef {import('./facts.js').Facts} Facts
+ * @typedef {import('../../static/js/model/causes.js').WhyTarget} WhyTarget
+ * @typedef {{name: string, nodes: number, rules: Record<string, boolean>, events: import('./facts.js').Event[]}} Run
+ */
+import { CAPTION_TEMPLATES } from '../../static/js/model/caption-templates.js'
+import { buildCaption, captionSentence } from '../../static/js/model/captions.js'
+import { traceCause } from '../../static/js/model/causes.js'
+import { describeEvent } from '../../static/js/model/event-text.js'
+import { capitalize, formatNoteTemplate } from '../../static/js/model/format.js'
+import { Journal } from '../../static/js/model/journal.js'
+import { nodeName, nodeNames } from '../../static/js/model/names.js'
+import { NOTES } from '../../static/js/model/schema.js'
+import { NOTE_RATIONALES } from '../../static/js/model/why-summary.js'
+import { collectFacts, members, parseNodes } from './facts.js'
+import { NOTE_CLAIMS } from './notes.js'
+import { SENTENCE_CLAIMS } from './sentences.js'
+
+/** The regular expression of each placeholder in a sentence's pattern. @type {Record<string, string>} */
+const PLACEHOLDERS = {
+  at: 'N-(\\d+)',
+  from: 'N-(\\d+)',
+  n: '(\\d+)',
+  node: 'N-(\\d+)',
+  nodes: '(N-\\d+(?:(?:,| and) N-\\d+)*)',
+  text: '(.+?)',
+  any: '.*?',
+}
+
+/** The sentence patterns, with the placeholder that each capturing group stands for. */
+const PATTERNS = Object.keys(SENTENCE_CLAIMS).map(pattern => ({
+  pattern,
+  regexp: new RegExp(`^${pattern.replace(/\{(\w+)\}/g, (_, name) => PLACEHOLDERS[name])}$`, 'i'),
+  groups: [...pattern.matchAll(/\{(?!any)(\w+)\}|(?<!\\)\((?![?\]])/g)].map(([, name = 'text']) => name),
+}))
+
+/** @param {string} text @returns {string[]} the text's sentences, without citations, "Because" and periods */
+const splitSentences = text =>
+  text
+    .replace(/ \((?:§|diss\. |Figure )[^)]*\)/g, '')
+    .replace(/^Because /, '')
+    .split(/\.(?: +(?=[A-Z])| *$)/)
+    .map(sentence => sentence.trim())
+    .filter(Boolean)
+
+/** @param {string} sentence @returns {{pattern: string, groups: string[], values: string[]}|undefined} */
+function matchSentence(sentence) {
+  const found = PATTERNS.find(({ regexp }) => regexp.test(sentence))
+  return found && { ...found, values: found.regexp.exec(sentence)?.slice(1) ?? [] }
+}
+
+/** @returns {string[]} a message for each note or fixed rationale that has no claim, and for each claim without a note */
+export function findMissingClaims() {
+  const rationales = Object.values(NOTE_RATIONALES).flatMap(text =>
+    typeof text === 'string' ? splitSentences(text.replace(/\{(at|from)\}/g, 'N-1')) : [],
+  )
+  return [
+    ...Object.keys(NOTES)
+      .filter(name => !NOTE_CLAIMS[name])
+      .map(name => `the note ${name} has no claim: add one to tests/claims/notes.js`),
+    ...Object.keys(NOTE_CLAIMS)
+      .filter(name => !NOTES[name])
+      .map(name => `tests/claims/notes.js has a claim for the unknown note ${name}`),
+    ...rationales
+      .filter(text => !matchSentence(text))
+      .map(text => `“${text}” has no claim: add one to tests/claims/sentences.js`),
+  ]
+}
+
+/**
+ * Returns the parts of a caption or summary that merely restate the event or one of its notes. The claims of the
+ * notes cover them.
+ * @param {Facts} f
+ * @param {Journal} journal
+ * @returns {string[]}
+ */
+function listRestatements(f, journal) {
+  const texts = (f.e.why ?? []).flatMap(([name, ...args]) => {
+    const { text, section, departs } = NOTES[name]
+    if (departs)
+      return [` However, ${text}, ${section}.`, `Because ${text}, ${section}.`, ` Raft ${text.split(': Raft ')[1]}.`]
+    const [, template = `{at} ${text}`] = CAPTION_TEMPLATES[name] ?? []
+    if (typeof template !== 'string') return []
+    const named = template
+      .replaceAll('{at}', nodeName(f.id))
+      .replaceAll('{from}', nodeName(f.m.f))
+      .replace('{s0}', nodeNames(members(Number(args[0]))) || 'no nodes')
+    return formatNoteTemplate(named, args).replace(/\.?$/, '.')
+  })
+  const onlyDescribed = f.e.k === 'configure' || (f.e.why ?? []).every(([name]) => NOTES[name].departs)
+  return onlyDescribed ? [...texts, `${capitalize(describeEvent(f.e, journal))}.`] : texts
+}
+
+/** @param {Facts} f @returns {WhyTarget[]} the facts that the event changed, about which the user can ask */
+function listChangedTargets({ e, id, before, after }) {
+  if (!after.id || e.k === 'start') return []
+  /** @type {WhyTarget[]} */
+  const targets = []
+  if (after.role !== before.role) targets.push({ role: id })
+  if (after.term !== before.term) targets.push({ term: id })
+  if (after.vote !== before.vote) targets.push({ vote: id })
+  if (after.commit > before.commit) targets.push({ commit: id, index: before.commit + 1 })
+  if (after.log.snapshotIndex > before.log.snapshotIndex) targets.push({ entry: id, index: after.log.snapshotIndex })
+  if (after.log.lastIndex !== before.log.lastIndex)
+    targets.push({ entry: id, index: Math.max(before.log.lastIndex, after.log.lastIndex) })
+  return targets
+}
+
+/** @param {Facts} f @returns {WhyTarget[]} questions about the whole state after the event, however old its causes */
+const listAllTargets = ({ nodes }) =>
+  nodes
+    .slice(1)
+    .flatMap(({ id, commit, log }) => [
+      { role: id },
+      { term: id },
+      { vote: id },
+      ...[1, commit].filter(Boolean).map(index => ({ commit: id, index })),
+      ...[1, log.lastIndex, log.lastIndex + 1].filter(Boolean).map(index => ({ entry: id, index })),
+    ])
+
+/** @param {Facts} f @returns {number[]} the log indexes that the event may have changed or committed */
+function listAffectedIndexes({ before, after }) {
+  const last = Math.max(before.log.lastIndex, after.log.lastIndex, after.commit)
+  return Array.from({ length: last - Math.min(before.log.snapshotIndex, before.commit) }, (_, i) => last - i)
+}
+
+/** Collects the false statements of any number of runs, and records which claims the runs have reached. */
+export class Checker {
+  /** The first example and the number of failures for each claim. @type {Map<string, {example: string, count: number}>} */
+  failures = new Map()
+  /** The number of statements that have been checked. */
+  statements = 0
+  /** The note names and sentence patterns that have been checked. @type {Set<string>} */
+  #reached = new Set()
+  /** @type {Map<string, ReturnType<typeof matchSentence>>} */
+  #matchCache = new Map()
+  #runName = ''
+
+  /** The note names and sentence patterns that no run has produced. */
+  get unreached() {
+    return [...Object.keys(NOTE_CLAIMS), ...Object.keys(SENTENCE_CLAIMS)].filter(key => !this.#reached.has(key))
+  }
+
+  /** @param {Run} run */
+  checkRun({ name, nodes, rules, events }) {
+    this.#runName = name
+    const run = collectFacts(nodes, rules, events)
+    const journal = new Journal(nodes)
+    journal.append(events)
+    // Seeking would take half of the test's time, so serve the states that are already known.
+    const initial = journal.at(0)
+    const states = [initial, ...run.map(f => ({ ...initial, n: f.e.n, t: f.now, nodes: f.nodes, links: f.links }))]
+    journal.at = seq => states[seq]
+    for (const f of run) {
+      const { e } = f
+      if (e.k === 'send' || e.k === 'section' || (e.k === 'start' && e.n < nodes)) continue
+      for (const [note, ...args] of e.why ?? []) {
+        const values = args.map(Number)
+        this.#record(
+          note,
+          NOTE_CLAIMS[note]?.(f, values),
+          f,
+          () => `note “${formatNoteTemplate(NOTES[note].text, args)}”`,
+        )
+      }
+      this.#checkText(buildCaption(e, journal)?.text ?? captionSentence(e, journal), f, journal, [])
+      for (const target of [{ event: e.n }, ...listChangedTargets(f)]) this.#checkSummary(target, e.n, run, journal)
+    }
+    for (const target of listAllTargets(run[run.length - 1])) this.#checkSummary(target, run.length, run, journal)
+  }
+
+  /** @param {WhyTarget} target @param {number} upTo @param {Facts[]} run @param {Journal} journal */
+  #checkSummary(target, upTo, run, journal) {
+    const { because, seq } = traceCause(journal, target, upTo)
+    const f = run[('event' in target ? target.event : seq) - 1]
+    if (f) this.#checkText(because, f, journal, 'index' in target ? [target.index] : listAffectedIndexes(f))
+  }
+
+  /** @param {string} text @param {Facts} f @param {Journal} journal @param {number[]} indexes */
+  #checkText(text, f, journal, indexes) {
+    const computed = listRestatements(f, journal).reduce((rest, part) => rest.replace(part, ''), text)
+    for (const sentence of splitSentences(computed)) {
+      if (!this.#matchCache.has(sentence)) this.#matchCache.set(sentence, matchSentence(sentence))
+      const match = this.#matchCache.get(sentence)
+      const describe = () => `“${sentence}” in “${text}”`
+      if (!match) {
+        this.#record(`no claim in tests/claims/sentences.js: ${sentence.replace(/\d+/g, '#')}`, false, f, describe)
+        continue
+      }
+      const args = []
+      let named = true
+      for (const [i, group] of match.groups.entries()) {
+        const value = match.values[i]
+        if (group === 'at' || group === 'from') named &&= !value || Number(value) === (group === 'at' ? f.id : f.m.f)
+        else if (group === 'text' || value === undefined) args.push(value)
+        else args.push(group === 'nodes' ? parseNodes(value) : Number(value))
+      }
+      this.#record(match.pattern, named && SENTENCE_CLAIMS[match.pattern](f, args, indexes), f, describe)
+    }
+  }
+
+  /** @param {string} key @param {unknown} holds @param {Facts} f @param {() => string} describe */
+  #record(key, holds, f, describe) {
+    this.statements++
+    this.#reached.add(key)
+    if (holds) return
+    const { example, count } = this.failures.get(key) ?? {
+      example: `${describe()}\n    event: ${JSON.stringify(f.e)}\n    message: ${JSON.stringify(f.m)}\n    run: ${this.#runName}`,
+      count: 0,
+    }
+    this.failures.set(key, { example, count: count + 1 })
+  }
+}

@@ -1,0 +1,20 @@
+// Checks the explanations of the runs on standard input, which has one JSON-encoded run per line. It prints each false
+// statement and the claims that no run has reached, and exits with status 1 if a statement is false or has no claim.
+// TestEveryExplanationIsTrue in tests/faults generates the runs.
+import { createInterface } from 'node:readline'
+import { Checker, findMissingClaims } from './checker.js'
+
+const checker = new Checker()
+let runs = 0
+for await (const line of createInterface({ input: process.stdin })) {
+  checker.checkRun(JSON.parse(line))
+  runs++
+}
+const problems = [
+  ...findMissingClaims(),
+  ...[...checker.failures].map(([claim, { example, count }]) => `FALSE (${count} times): ${claim}\n    ${example}`),
+]
+console.log(`checked ${checker.statements} statements in ${runs} runs`)
+console.log(`claims that no run reached:\n${checker.unreached.map(claim => `    ${claim}`).join('\n')}`)
+for (const problem of problems) console.log(problem)
+process.exitCode = problems.length ? 1 : 0

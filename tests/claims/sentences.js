@@ -1,0 +1,470 @@
+/**
+ * The claims of the computed captions and of the "Why?" summaries. A claim is found by matching the text that the user
+ * reads, and it takes its numbers and nodes from that text. A reworded sentence therefore needs a new claim.
+ *
+ * A pattern is a regular expression for one sentence, without its citation, its leading "Because" or its period. In a
+ * pattern, {at} and {from} must be the event's node and the sender of its message, and {any} is any text. The other
+ * placeholders become the claim's arguments, in order:
+ *
+ *     {n}       a number
+ *     {node}    a node's ID
+ *     {nodes}   a list of nodes, as a bitset
+ *     {text}    any text, as a string; a capturing group has the same effect
+ *
+ * @typedef {import('./facts.js').Facts} Facts
+ * @typedef {(f: Facts, args: any[], indexes: number[]) => unknown} Claim  It returns a truthy value if the sentence is
+ *   true. `indexes` lists the log indexes that "the entry" can refer to.
+ */
+import { CANDIDATE, FOLLOWER, LEADER, isClient } from '../../static/js/model/types.js'
+import { allVoters, includes, isQuorum, isTally, members, parseNodes, size, stores } from './facts.js'
+
+/** @param {string} text @returns {number[]} the numbers of each "k of n" in the text */
+const parseCounts = text => [...text.matchAll(/(\d+) of (\d+)/g)].flatMap(([, k, n]) => [Number(k), Number(n)])
+
+/** @param {string} text  text such as "entry 2" or "entries 2 to 4" @returns {number[]} the first and last index */
+function parseRange(text) {
+  const [first, last = first] = (text.match(/\d+/g) ?? []).map(Number)
+  return [first, last]
+}
+
+/**
+ * Reports whether a text such as "N-1 and N-3 (2 of 3)" names and counts exactly the voters of `c` that are in `set`.
+ * @param {import('./facts.js').Configuration} c @param {number} set @param {string} text
+ */
+const namesSupporters = (c, set, text) =>
+  parseNodes(text) === (set & allVoters(c)) && isTally(c, set, parseCounts(text))
+
+/** @param {import('./facts.js').Configuration} c @param {number} set @param {string} [missing]  "one" or a number */
+const isShortBy = (c, set, missing) =>
+  !missing || Math.floor(size(c.voters) / 2) + 1 - size(set & c.voters) === (missing === 'one' ? 1 : Number(missing))
+
+/** @param {Facts} f @param {number} set @param {number} index @param {number} term */
+const allStore = (f, set, index, term) => members(set).every(id => stores(f.nodes[id], index, term))
+
+/** @param {Facts} f @param {number} index @returns {boolean} whether the event changed that entry in the node's log */
+const writes = (f, index) => String(f.before.log.at(index)) !== String(f.after.log.at(index))
+
+/**
+ * Returns a claim about the leader's commit of the entry, which for a follower is an earlier event at another node.
+ * @param {(leader: Facts, args: any[], index: number) => unknown} claim
+ * @returns {Claim}
+ */
+const atLeaderCommit = claim => (f, args, indexes) =>
+  indexes.some(index =>
+    f.handles('ae', 'is')
+      ? f.findLast(g => g.leads && g.commits(index) && claim(g, args, index))
+      : f.commits(index) && claim(f, args, index),
+  )
+
+/** @param {Facts} f @param {string} text  the replicas @param {number} index @param {boolean} [quorum] */
+const countsReplicas = (f, text, index, quorum = true) =>
+  f.commits(index) &&
+  f.configurations.some(c => namesSupporters(c, f.replicas(index), text) && isQuorum(c, f.replicas(index)) === quorum)
+
+/** @param {Facts} f @param {number} index */
+const commitsAlone = (f, index) =>
+  f.commits(index) && includes(f.replicas(index), f.id) && f.configurations.some(c => allVoters(c) === 1 << f.id)
+
+/** @param {Facts} f @param {string} text  the range of entries @returns {number} its last index, or NaN if it is wrong */
+function committedRange(f, text) {
+  const [first, last] = parseRange(text)
+  return first === f.before.commit + 1 && f.commits(last) ? last : NaN
+}
+
+/** @param {Facts} f @param {number} voter @param {number} term @returns {unknown} whether that node voted for this one */
+const votedFor = (f, voter, term) =>
+  voter === f.id ||
+  f.findLast(g => g.id === voter && g.handles('rv') && g.m.f === f.id && g.m.t === term && g.after.vote === f.id)
+
+/** @param {Facts} f @returns {number} the sign of the comparison of the candidate's log with the voter's (§5.4.1) */
+const compareLogs = f => Math.sign(f.m.lt - f.before.log.lastTerm || f.m.li - f.before.log.lastIndex)
+
+/** Reports whether the request is only being quoted, or is true of its sender. @param {Facts} f @param {string} [quoted] */
+const isFaithful = (f, quoted) =>
+  quoted || (f.nodes[f.m.f].log.lastIndex === f.m.li && f.nodes[f.m.f].log.lastTerm === f.m.lt)
+
+/** @param {Facts} f @param {string} text  a comparison such as "its own log is longer" */
+function isLogComparison(f, text) {
+  if (text === 'their logs are equally up to date') return compareLogs(f) === 0
+  const sameTerm = f.m.lt === f.before.log.lastTerm
+  const owner = compareLogs(f) < 0 ? 'its own' : `N-${f.m.f}’s`
+  return compareLogs(f) !== 0 && text === `${owner} log ${sameTerm ? 'is longer' : 'ends in a later term'}`
+}
+
+/** @param {Facts} f @param {number} term @returns {unknown} whether the sender of the message led that term */
+const senderLed = (f, term) => f.m.t === term && f.findLast(g => g.id === f.m.f && g.leads && g.after.term === term)
+
+/** @param {Facts} f @param {string} tense @param {number} term */
+const isSenderTerm = (f, tense, term) =>
+  f.m.t === term &&
+  f.before.term < term &&
+  (f.nodes[f.m.f].term === term) === (tense === 'is') &&
+  f.findLast(g => g.id === f.m.f && g.after.term === term)
+
+/** @param {Facts} f @returns {Facts} the event that served the read, which precedes the client's event */
+const servingEvent = f => (isClient(f.id) ? f.origin : f)
+
+/**
+ * Reports whether a node left the lease holder, in a matching event, while it should still have been loyal to it.
+ * @param {Facts} f @param {number} node @param {(g: Facts) => unknown} matches
+ */
+const abandonsLeaseHolder = (f, node, matches) =>
+  f.findLast(g => g.id === node && g.before.leader === servingEvent(f).id && g.now < g.before.contact && matches(g))
+
+/**
+ * Returns the claim of a sentence that states a rule of Raft and no fact beyond the notes to which the rule applies.
+ * @param {...string} names  those notes, whose own claims are checked separately
+ * @returns {Claim}
+ */
+const appliesTo =
+  (...names) =>
+  f =>
+    f.has(...names)
+
+const COMPARISON = '(?:(?: because|, even though)(, according to the request,)? {text})?'
+const SHORTFALL = '(?:, (\\w+) short of a majority)?'
+const COMMITS = '{at} commits (entr[^(]*?)(?: \\(“{any}”\\))? because'
+
+/** @type {Claim} */
+const describesVote = (f, [quoted, comparison]) =>
+  !comparison || (isFaithful(f, quoted) && isLogComparison(f, comparison))
+
+/** @type {Record<string, Claim>} */
+const CAPTION_CLAIMS = {
+  '(?:the node starts as a follower|all \\d+ nodes start as followers)': f =>
+    f.e.k === 'start' && f.nodes.every(n => n.role === FOLLOWER),
+  'there is no leader yet': f => f.nodes.every(n => n.role !== LEADER),
+  '{at} sees that {from} (is|was) in term {n} and steps down': (f, [tense, term]) =>
+    isSenderTerm(f, tense, term) && f.before.role === LEADER && f.after.role === FOLLOWER,
+  'its messages are held until the write is durable': appliesTo('awaiting-flush'),
+  'its own vote does not count, because it is not a voter': appliesTo('own-vote-not-counted'),
+
+  '{at}’s election timer expires': f => f.e.k === 'timeout' && !f.has('forced-election', 'forced-pre-vote'),
+  'it becomes a candidate and requests votes for term {n}': (f, [term]) =>
+    f.before.role !== CANDIDATE && f.after.role === CANDIDATE && f.after.term === term,
+  '{at}’s election times out before it has won': f => f.e.k === 'timeout' && f.before.role === CANDIDATE,
+  'it starts a new election in term {n}': (f, [term]) =>
+    f.after.role === CANDIDATE && f.after.term === term && f.before.term < term,
+  [`{at} votes for {from} in term {n}${COMPARISON}`]: (f, [term, ...rest]) =>
+    f.after.vote === f.m.f && f.after.term === term && describesVote(f, rest, []),
+  [`{at} does not vote for {from} because it has already voted for (itself|N-\\d+) in term {n}`]: (f, [voted, term]) =>
+    f.has('already-voted') && f.after.term === term && 1 << f.after.vote === (parseNodes(voted) || 1 << f.id),
+  [`{at} (?:does|would) not vote for {from}${COMPARISON}`]: (f, args) =>
+    f.has('vote-log-behind', 'pre-vote-log-behind') && describesVote(f, args, []),
+  [`{at} would vote for {from}${COMPARISON}`]: (f, args) => f.has('pre-vote-granted') && describesVote(f, args, []),
+  '{at} does not get {from}’s (?:pre-)?vote and still has {text}': (f, [tally]) =>
+    !f.m.ok && isTally(f.after, f.after.granted, parseCounts(tally)),
+  '{at} does not count {from}’s (?:pre-)?vote because {from} is not a voter in its configuration': f =>
+    f.m.ok && !includes(allVoters(f.before), f.m.f),
+  '{at} has already counted {from}’s (?:pre-)?vote and still has {text}': (f, [tally]) =>
+    includes(f.before.granted, f.m.f) && isTally(f.after, f.after.granted, parseCounts(tally)),
+  [`{at} receives {from}’s (?:pre-)?vote and now has {text}${SHORTFALL}`]: (f, [tally, missing]) =>
+    f.m.ok && isTally(f.after, f.votes, parseCounts(tally)) && isShortBy(f.after, f.votes, missing),
+  '{at}’s own vote is a majority, so it becomes leader of term {n}': (f, [term]) =>
+    f.wins && f.after.term === term && isQuorum(f.before, 1 << f.id),
+  '{at} has (both majorities, {any},|{any} votes, a majority,) and becomes leader of term {n}': (f, [tally, term]) =>
+    f.wins &&
+    f.after.term === term &&
+    isTally(f.before, f.winningVotes, parseCounts(tally)) &&
+    isQuorum(f.before, f.winningVotes),
+
+  [`${COMMITS} it forms a majority on its own`]: (f, [range]) => commitsAlone(f, committedRange(f, range)),
+  [`${COMMITS} (it believes that )?{text}(?:, a majority,|, both majorities,)? have stored (?:it|entry \\d+)`]: (
+    f,
+    [range, belief, tally],
+  ) => {
+    const index = committedRange(f, range)
+    const set = f.replicas(index)
+    return f.configurations.some(
+      c =>
+        isTally(c, set, parseCounts(tally)) &&
+        isQuorum(c, set) &&
+        allStore(f, set & allVoters(c), index, f.after.term) === !belief,
+    )
+  },
+  '(?:a majority|(N-\\d+) believes that a majority) has stored entry {n}, but (?:{at}|it) cannot commit it yet because it is from term {n}, not term {n}':
+    (f, [belief, index, term, own]) =>
+      String(f.note('commit-old-term')) === String([index, term, own]) &&
+      (belief || allStore(f, f.replicas(index) & allVoters(f.after), index, term)),
+  '{at} (learns|now believes) that {from} has stored entry {n}(?: as well)?': (f, [verb, index]) =>
+    f.after.match[f.m.f] === index && (verb !== 'learns' || stores(f.nodes[f.m.f], index, f.after.log.term(index))),
+  [`that makes {text}${SHORTFALL}`]: (f, [tally, missing]) => {
+    const set = f.replicas(f.after.match[f.m.f])
+    return isTally(f.after, set, parseCounts(tally)) && isShortBy(f.after, set, missing)
+  },
+  '{at} appends (?:“{text}” as )?entry {n}( and replicates it)?': (f, [command, index, replicates]) =>
+    f.leads &&
+    writes(f, index) &&
+    (!command || f.after.log.at(index)?.[2] === command.replace(/^servers /, '')) &&
+    (!replicates || f.sends(m => m.e)),
+  'it needs {n} of {n} nodes to commit': (f, [needed, voters]) =>
+    !f.after.oldVoters && voters === size(f.after.voters) && needed === Math.floor(voters / 2) + 1,
+  'Raft requires both majorities to commit it': f => f.after.oldVoters,
+  'it will be sent once the earlier entries are acknowledged': appliesTo('entry-queued'),
+  '{at} deletes (entr.*) without checking for a conflict': (f, [range]) =>
+    String(f.note('log-truncated')) === String(parseRange(range)),
+  '{at} hears from its leader, {from}, but receives nothing new': f =>
+    f.after.leader === f.m.f && f.after.commit === f.before.commit && f.after.log.lastIndex === f.before.log.lastIndex,
+  '{at} (?=recognizes|stores|learns that entry)(?:recognizes {from} as leader of term {n})?(?:, | and )?(?:stores (?:“{text}” as )?(entry \\d+|entries \\d+ \\w+ \\d+))?(?: and )?(?:learns that entry {n} is committed)?(, which (?:is|are) already committed)?':
+    (f, [term, command, range = '', commit, committed]) => {
+      const [first, last] = parseRange(range)
+      return (
+        (!term || (f.after.leader === f.m.f && senderLed(f, term))) &&
+        (!range || (f.after.log.lastIndex === last && stores(f.after, first, f.m.e.at(first - last - 1)?.[0] ?? 0))) &&
+        (!command || f.m.e.at(-1)?.[2] === command.replace(/^servers /, '')) &&
+        (!commit || f.commits(commit)) &&
+        (!committed || f.after.commit >= last)
+      )
+    },
+  '{at} ignores {from}’s reply': f => f.e.k === 'handle' && f.unchanged,
+}
+
+/** @type {Record<string, Claim>} */
+const WHY_CLAIMS = {
+  // Commits.
+  '{from}, the leader of term {n}, reported the entry as committed': (f, [term], indexes) =>
+    senderLed(f, term) && indexes.some(i => f.commits(i) && f.m.lc >= i),
+  'the snapshot from {from} covers the entry': (f, _, indexes) =>
+    f.handles('is') && indexes.some(i => f.commits(i) && f.m.li >= i),
+  '{node}, which is a majority on its own, has stored (?:the entry, and it is|entry {n}) from the leader’s current term{any}':
+    atLeaderCommit(
+      (g, [leader, last], index) =>
+        g.id === leader && commitsAlone(g, last ?? index) && stores(g.after, last ?? index, g.after.term),
+    ),
+  '(N-\\d+ believes that )?({any}\\)) ha(?:s|ve) stored (?:the entry, and it is|entry {n}) from the leader’s current term{any}':
+    atLeaderCommit(
+      (g, [belief, text, last], index) =>
+        countsReplicas(g, text, last ?? index) &&
+        stores(g.after, last ?? index, g.after.term) &&
+        allStore(g, parseNodes(text), last ?? index, g.after.term) === !belief,
+    ),
+  '{node} committed (?:the entry|entry {n}) after counting {text}, which is less than Raft requires': atLeaderCommit(
+    (g, [leader, last, text], index) => g.id === leader && countsReplicas(g, text, last ?? index, false),
+  ),
+  '{node} committed (?:the entry|entry {n}) after counting {text}, although it is from the earlier term {n}':
+    atLeaderCommit(
+      (g, [leader, last, text, term], index) =>
+        g.id === leader &&
+        countsReplicas(g, text, last ?? index) &&
+        stores(g.after, last ?? index, term) &&
+        term < g.after.term,
+    ),
+  '{node} is (a learner|not in the configuration), so only {nodes} counts? toward a majority': (
+    f,
+    [node, status, voters],
+    indexes,
+  ) => {
+    /** @param {Facts} g */
+    const isOutside = g =>
+      g.id === node &&
+      g.configurations.some(
+        c =>
+          allVoters(c) === voters && !includes(voters, node) && includes(c.learners, node) === (status === 'a learner'),
+      )
+    return isOutside(f) || atLeaderCommit(isOutside)(f, [], indexes)
+  },
+
+  // Log entries.
+  'the snapshot sent by {from}, the leader of term {n}, covers the entry': (f, [term], indexes) =>
+    senderLed(f, term) && indexes.some(i => f.before.log.snapshotIndex < i && i <= f.m.li),
+  '{at} applied the entry and then compacted it into a snapshot': (f, _, indexes) =>
+    f.has('compacted', 'compacted-retaining') &&
+    indexes.some(i => f.before.log.snapshotIndex < i && i <= Math.min(f.after.applied, f.after.log.snapshotIndex)),
+  '{from}, the leader of term {n}, has a different entry at (?:that index|index {n}), and a follower deletes entries that conflict with the leader’s log':
+    (f, [term, conflict], indexes) =>
+      senderLed(f, term) &&
+      (conflict ? [conflict] : indexes).some(
+        i => f.before.log.at(i) && f.m.e[i - f.m.pi - 1] && f.before.log.term(i) !== f.m.e[i - f.m.pi - 1][0],
+      ),
+  '{at} replaced its entire log with the snapshot from {from}': f =>
+    f.handles('is') && f.after.log.snapshotIndex === f.m.li && f.after.log.lastIndex === f.m.li,
+  '{from}, the leader of term {n}, replicated the entry to {at}': (f, [term], indexes) =>
+    senderLed(f, term) &&
+    indexes.some(i => writes(f, i) && f.m.e.some(entry => String(entry) === String(f.after.log.at(i)))),
+  '{at} was elected, and a new leader begins its term by appending a no-op entry': (f, _, indexes) =>
+    f.wins && indexes.some(i => writes(f, i) && f.after.log.at(i)?.length === 1),
+  '{at} is leading a membership change, and configurations are stored as log entries': (f, _, indexes) =>
+    f.leads && indexes.some(i => writes(f, i) && f.after.log.at(i)?.[3] === 'servers'),
+  'a client sent the command to {at}, the leader of term {n}': (f, [term], indexes) =>
+    f.handles('cq') &&
+    f.before.role === LEADER &&
+    f.before.term === term &&
+    indexes.some(i => writes(f, i) && f.after.log.at(i)?.[2] === f.m.x),
+
+  // Interventions.
+  '{at} was edited manually': f => f.e.k === 'edit' && !f.has('configuration-forced'),
+  'a new configuration was forced on {at}, outside the protocol': appliesTo('configuration-forced'),
+  '{at}’s disk was wiped': f => f.e.k === 'wipe',
+  '(?:it crashed|{at} crashed and kept only the state on its disk)': f => f.e.k === 'crash',
+  'it was an external event, which Raft does not control but must tolerate': f =>
+    !/^(handle|timeout|heartbeat|send)$/.test(f.e.k),
+
+  // Votes, roles and terms.
+  '{at} started an election, and a candidate always votes for itself': f =>
+    f.after.vote === f.id && f.after.term > f.before.term && f.after.role !== FOLLOWER,
+  '{from} requested its vote in term {n}': (f, [term]) => f.handles('rv') && f.m.t === term,
+  '{from} (asked first|requested its vote) in term {n}, and(, according to the request,)? its log is at least as up to date as {at}’s: {text}':
+    (f, [order, term, quoted, ends]) => {
+      const own = [f.before.log.lastIndex, f.before.log.lastTerm]
+      const stated = [...ends.matchAll(/index (\d+), term (\d+)/g)].flatMap(([, i, t]) => [Number(i), Number(t)])
+      const first = !f.findLastHere(g => g.handles('rv') && g.m.t === term && g.m.f !== f.m.f)
+      const actual = compareLogs(f) ? [f.m.li, f.m.lt, ...own] : own[0] ? own : []
+      return (
+        f.m.t === term &&
+        compareLogs(f) >= 0 &&
+        isFaithful(f, quoted) &&
+        String(stated) === String(actual) &&
+        (first || order !== 'asked first')
+      )
+    },
+  'it has already voted for (itself|N-\\d+) in term {n}': (f, [voted, term]) =>
+    f.after.term === term && 1 << f.before.vote === (parseNodes(voted) || 1 << f.id),
+  '(?:the request is for term \\d+ and )?{at} is already in term {n}': (f, [term]) =>
+    f.before.term === term && f.m.t <= term,
+  'it has recently heard from its leader, {node}': (f, [leader]) =>
+    f.before.leader === leader && f.now < f.before.contact,
+  '{at} is the leader of term {n}': (f, [term]) => f.before.role === LEADER && f.before.term === term,
+  'a leader may still hold a lease': f => f.now < f.before.contact,
+  'it stays loyal to {node}, however long that leader is silent': (f, [leader]) =>
+    f.before.leader === leader && f.rule('stickyWithoutTimeout'),
+  '(according to the request, )?((?:its own|N-\\d+’s) log (?:is longer|ends in a later term)|their logs are equally up to date)':
+    describesVote,
+  '{at}’s own vote is a majority': f => f.wins && isQuorum(f.before, 1 << f.id),
+  '({any}\\)) voted for it in term {n}': (f, [text, term]) =>
+    f.wins &&
+    f.after.term === term &&
+    namesSupporters(f.before, f.winningVotes, text) &&
+    isQuorum(f.before, parseNodes(text)) &&
+    members(parseNodes(text)).every(id => votedFor(f, id, term)),
+  'it became leader with the votes of {text}, which is less than Raft requires': (f, [text]) =>
+    f.wins && namesSupporters(f.before, f.winningVotes, text) && !isQuorum(f.before, f.winningVotes),
+  'it counted the votes of {text}, although {nodes} voted in a different term': (f, [text, stale]) =>
+    f.wins &&
+    namesSupporters(f.before, f.winningVotes, text) &&
+    members(stale).every(id => f.findLastHere(g => g.handles('rvr') && g.m.ok && g.m.f === id)?.m.t !== f.after.term),
+  'it started an election that it has not yet won': f => f.after.role === CANDIDATE && f.after.term > f.before.term,
+  '{from} (is|was) in term {n}, and any node that sees a higher term than its own becomes a follower': (
+    f,
+    [tense, term],
+  ) => isSenderTerm(f, tense, term) && f.after.role === FOLLOWER,
+  '{from} (is|was) in term {n}, and a node adopts any higher term that it sees': (f, [tense, term]) =>
+    isSenderTerm(f, tense, term) && f.after.term === term,
+  '{from} has won term {n}, and a candidate that hears from a leader becomes a follower': (f, [term]) =>
+    senderLed(f, term) && f.before.role !== LEADER && f.after.role === FOLLOWER,
+  'it started an election, and every election begins a new term': f =>
+    f.after.term > f.before.term && f.has('election-started', 'forced-election', 'pre-vote-won'),
+  'its election timer (was fired manually, before its election timeout had elapsed|expired before a message from a leader reset it), (?:so it assumes that there is no leader|and a pre-vote avoids disrupting the cluster with an election that it cannot win)':
+    (f, [how]) => f.has('election-started', 'pre-vote-started') && f.firedEarly === how.startsWith('was fired'),
+  'it was told to start an election without waiting for its election timeout': appliesTo(
+    'forced-election',
+    'forced-pre-vote',
+  ),
+  '{from} requested a pre-vote': f => f.handles('pv'),
+  '(the request says that )?{from}’s log is at least as up to date as {at}’s': (f, [quoted]) =>
+    compareLogs(f) >= 0 && isFaithful(f, quoted),
+  'a node starts the real election once it has won the pre-vote': appliesTo('pre-vote-won'),
+  'a node that is not a voter campaigns only while its removal may be uncommitted': appliesTo('not-a-voter'),
+  'a learner only receives the log, and must be promoted before it can lead': appliesTo('learner-does-not-campaign'),
+  'only a node that has lost contact with the leader needs to start an election': appliesTo('already-leader'),
+  'a leader that cannot reach (?:a majority|both majorities) cannot commit any entries': f =>
+    f.configurations.some(c => !isQuorum(c, f.before.active)),
+  'a leader that can reach (?:a majority|both majorities) can still commit entries': f =>
+    isQuorum(f.after, f.before.active) || f.has('deviation-needsBothMajorities'),
+  'that pre-vote is already over': appliesTo('pre-vote-late', 'pre-vote-old-term'),
+  'the election that the reply belongs to is already over': appliesTo('vote-late'),
+  '{from} has replied, and a candidate counts replies until it has votes from a majority': f => f.handles('rvr', 'pvr'),
+  'during joint consensus a candidate needs a majority of both the old and the new voters': f => f.before.oldVoters,
+  'every node starts as a follower': f => f.e.k === 'start',
+
+  // Replication.
+  'an entry from an earlier term can still be overwritten, even if a majority has stored it':
+    appliesTo('commit-old-term'),
+  'an acknowledgment counts only if the follower keeps the entries in stable storage': appliesTo(
+    'lost-entries',
+    'log-diverged',
+  ),
+  'accepting the entries would leave a gap in the log': f => f.m.pi > f.before.log.lastIndex,
+  'a follower accepts entries only if its log matches the leader’s at the preceding entry': appliesTo('prev-conflict'),
+  'a node rejects any request from an earlier term than its own': f => f.m.t < f.before.term,
+  'the leader must find the last entry on which the two logs agree': appliesTo('next-index-lowered', 'append-retried'),
+  '{from} has replied, and the leader tracks acknowledgments to decide when an entry is committed': f =>
+    f.leads && f.m.ok,
+  'the reply does not raise the matchIndex that {at} has recorded for {from}': f =>
+    f.after.match[f.m.f] <= f.before.match[f.m.f],
+  'only a leader processes acknowledgments': appliesTo('reply-late'),
+  '{at} already has all the entries in the message': appliesTo('already-stored'),
+  'a heartbeat carries no entries and only shows that the leader is alive': f => f.handles('ae') && !f.m.e.length,
+  'followers start an election if they do not hear from the leader in time': appliesTo('heartbeat', 'heartbeat-to'),
+
+  // Snapshots, membership changes and transfers.
+  'the leader has discarded the next entries for the follower, and only its snapshot covers them':
+    appliesTo('snapshot-needed'),
+  'a snapshot can be too large for one message, so it is sent in chunks': appliesTo('chunk-received', 'chunk-stored'),
+  'snapshot chunks must be assembled in order': appliesTo('chunk-out-of-order'),
+  'the log would otherwise grow without bound': appliesTo('compacted'),
+  'a new node could stall commits if it became a voter before catching up': appliesTo(
+    'catch-up-started',
+    'catch-up-round',
+    'catch-up-failed',
+  ),
+  'uncommitted membership changes from different leaders could create two disjoint majorities':
+    appliesTo('nothing-committed-yet'),
+  'a cluster needs at least one voter to make decisions': appliesTo('last-voter'),
+  'a leader steps down once it has committed a configuration that excludes it': appliesTo('leader-removed'),
+  'a leader that is no longer a voter leads only until that change is committed': appliesTo('leader-demoted'),
+  'a leader accepts no commands during a transfer, so the transfer must not last indefinitely':
+    appliesTo('transfer-aborted'),
+  '{at} is transferring leadership(, and it has recorded that the target’s log is up to date| without waiting for the target to acknowledge its whole log)':
+    (f, [how]) => f.matchIndex(f.note('timeout-now')?.[0] ?? 0) >= f.after.log.lastIndex === how.startsWith(','),
+  'the target of a leadership transfer needs an up-to-date log to win the election': appliesTo('target-behind'),
+  'the log must stop growing so that the target of the transfer can catch up': appliesTo('transferring'),
+
+  // Reads and leases.
+  '{node} holds a lease until {n} ms and assumes that no other leader is elected before then': (f, [holder, until]) =>
+    servingEvent(f).id === holder && servingEvent(f).note('read-lease')?.[2] === until,
+  'that assumption is wrong, because {node} has been elected in term {n}': (f, [winner, term]) =>
+    term > servingEvent(f).after.term &&
+    servingEvent(f).findLast(g => g.id === winner && g.wins && g.after.term === term),
+  '{node} was told to start an election before its election timeout had elapsed': (f, [node]) =>
+    abandonsLeaseHolder(f, node, g => g.has('forced-election', 'forced-pre-vote')),
+  'the user fired {node}’s election timer before its election timeout had elapsed, which a lease assumes cannot happen':
+    (f, [node]) => abandonsLeaseHolder(f, node, g => g.firedEarly),
+  '{node} voted (during the lease|while it still heard from N-\\d+) because (the election was forced|leader stickiness is off)':
+    (f, [node, when, reason]) =>
+      abandonsLeaseHolder(
+        f,
+        node,
+        g =>
+          g.has('vote-granted') &&
+          (reason.endsWith('forced') ? g.m.fd : !g.rule('leaderStickiness')) &&
+          (when !== 'during the lease' || g.now < g.nodes[g.before.leader].lease),
+      ),
+  'a majority has acknowledged {at} since the read arrived, which is how a leader checks that it has not been replaced':
+    appliesTo('read-confirmed'),
+  'a follower can serve a read once it has applied the log through the leader’s commit index':
+    appliesTo('read-index-sent'),
+  'a read must reflect every entry that was committed before the read arrived': appliesTo('read-index'),
+  '{at} has applied its log through the read index that it received': appliesTo('read-follower'),
+  'a newer leader may have been elected, in which case {at}’s data could be stale': appliesTo('read-round'),
+  'only heartbeats sent after the read arrived can prove that {at} was still the leader at that time':
+    appliesTo('read-next-round'),
+  'a new leader does not know which entries are committed until it commits one from its own term':
+    appliesTo('read-deferred'),
+  'only the leader knows the latest commit index': appliesTo('read-index-requested'),
+
+  // Clients and the network.
+  'a client retries when it gets no response, but its command must take effect only once':
+    appliesTo('duplicate-request'),
+  'only the leader accepts commands, and {at} does not know which node that is': appliesTo('no-leader'),
+  'only the leader accepts commands': appliesTo('redirected'),
+  'clients can send requests at any time': f => f.e.k === 'ask',
+  '{from} has replied': f => f.handles('ca'),
+  '{from} crashed before it sent the message': f => !f.nodes[f.m.f].up && f.run[(f.e.by ?? 0) - 1].e.k === 'crash',
+  'the client has abandoned the request': f => f.m.y === 'ca' && f.findLast(g => g.e.k === 'forget'),
+  'the link from {from} to {node} is cut': (f, [to]) => f.m.o === to && f.links[16 * f.m.f + to],
+  '{node} is down': (f, [to]) => f.m.o === to && !f.nodes[to].up,
+  'the network can lose messages, and Raft is designed to tolerate that': f => f.e.k === 'lose' && f.nodes[f.m.o].up,
+}
+
+/** Maps the pattern of each sentence to its claim. The first pattern that matches applies. */
+export const SENTENCE_CLAIMS = { ...CAPTION_CLAIMS, ...WHY_CLAIMS }

@@ -1,0 +1,163 @@
+package faults
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"raftplay/raft"
+	"raftplay/raft/sim"
+	"raftplay/scenarios"
+	"raftplay/tests/testenv"
+)
+
+// Every note, caption and "Why?" summary is true in the state that it describes, and none lacks a
+// claim. The claims are in tests/claims. They are checked in the library's scenarios, the regression
+// scenarios and random runs that also break the assumptions of Raft. With -v, the test lists the
+// claims that no run reached. For a longer run, use:
+//
+//	go test ./tests/faults -run TestEveryExplanationIsTrue -timeout 0 -schedules 100000 -v
+func TestEveryExplanationIsTrue(t *testing.T) {
+	testenv.RequireTool(t, "node", "nodejs")
+	var report bytes.Buffer
+	checker := exec.CommandContext(t.Context(), "node", "../claims/main.js")
+	checker.Stdout, checker.Stderr = &report, &report
+	stdin, err := checker.StdinPipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := checker.Start(); err != nil {
+		t.Fatal(err)
+	}
+	// A write fails only if the checker has exited, which Wait reports.
+	out := bufio.NewWriter(stdin)
+	for name, s := range loadScenarios(t) {
+		player, err := s.Play()
+		if err != nil {
+			t.Fatal(err)
+		}
+		writeRun(t, out, "the scenario "+name, player.Run())
+	}
+	for i := range scheduleCount(1000, 100) {
+		seed := *firstSeed + uint64(i)
+		writeRun(t, out, fmt.Sprintf("go test ./tests/faults -run %s -seed %d -schedules 1", t.Name(), seed), playUnrestrictedSchedule(seed))
+	}
+	out.Flush()
+	stdin.Close()
+	if err := checker.Wait(); err != nil {
+		t.Errorf("the checker failed: %v", err)
+	}
+	t.Log(report.String())
+}
+
+// loadScenarios returns the library's scenarios and the regression scenarios, by name.
+func loadScenarios(t *testing.T) map[string]*scenarios.Scenario {
+	all := map[string]*scenarios.Scenario{}
+	paths, err := filepath.Glob("../../scenarios/testdata/regressions/*.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, path := range paths {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if all[path], err = scenarios.Parse(path, text); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, name := range scenarios.List() {
+		if all[name], err = scenarios.Load(name); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return all
+}
+
+// writeRun writes a run as one line of JSON. The checker prints name if it finds a false statement.
+func writeRun(t *testing.T, w io.Writer, name string, run *sim.Run) {
+	rules, err := json.Marshal(sim.RulesByName(run.Config().Rules))
+	if err != nil {
+		t.Fatal(err)
+	}
+	line := fmt.Appendf(nil, `{"name":%q,"nodes":%d,"rules":%s,"events":[`, name, run.Journal().Nodes(), rules)
+	for e := range run.Journal().Events(0) {
+		line = append(e.AppendJSON(line), ',')
+	}
+	fmt.Fprintf(w, "%s]}\n", line[:len(line)-1])
+}
+
+// playUnrestrictedSchedule plays a random schedule that may break any assumption of Raft. It uses
+// all profiles, turns off safety rules, interferes with leases, and edits and wipes nodes. It
+// continues after a violation, because explanations matter most from then on.
+func playUnrestrictedSchedule(seed uint64) *sim.Run {
+	r := rand.New(rand.NewPCG(seed, 1))
+	g := generator{Rand: r, harness: newHarness(unrestrictedConfig(r))}
+	for range 40 + r.IntN(80) {
+		switch k := r.IntN(100); {
+		case k < 5:
+			g.breakAssumption()
+		case k < 12:
+			g.do(g.adminAction())
+		case k < 20:
+			g.do(sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Count: 30})
+		default:
+			g.apply(g.anyStep())
+		}
+	}
+	return g.run
+}
+
+// unrestrictedConfig returns a configuration of one to five nodes in any profile. Half of the time
+// it toggles up to three arbitrary rules.
+func unrestrictedConfig(r *rand.Rand) sim.Config {
+	c := randomConfig(r)
+	for c.Nodes > 5 {
+		c = randomConfig(r)
+	}
+	switch r.IntN(5) {
+	case 0:
+		c.Rules = raft.Profiles[r.IntN(len(raft.Profiles))].Rules
+	case 1:
+		c.Rules.ReadIndex, c.Rules.LeaseReads = true, true
+	}
+	for range r.IntN(2) * (1 + r.IntN(3)) {
+		raft.RuleList[r.IntN(len(raft.RuleList))].Toggle(&c.Rules)
+	}
+	return c
+}
+
+// breakAssumption wipes or edits a node, forces a configuration, or makes a node request its own
+// membership change.
+func (g *generator) breakAssumption() {
+	id := g.node()
+	n := &g.state.Nodes[id]
+	term, vote := n.CurrentTerm+raft.Term(g.IntN(3)), raft.NodeID(g.IntN(g.size()+1))
+	edits := []raft.Edit{
+		{Term: &term},
+		{Term: new(n.CurrentTerm / 2)},
+		{Vote: &vote},
+		{TruncateFrom: raft.Index(1 + g.IntN(int(n.Log.LastIndex())+1))},
+		{Term: &term, Append: []raft.EditedEntry{{Term: term}, {Term: term, Command: "set k0 9"}}},
+		{Commit: n.Log.LastIndex()},
+	}
+	switch k := g.IntN(10); {
+	case k < 2:
+		for _, verb := range []sim.Verb{sim.Crash, sim.Wipe, sim.Restart} {
+			g.do(sim.Action{Do: verb, Node: id})
+		}
+	case k < 3:
+		g.do(sim.Action{Do: sim.ForceConfiguration, Nodes: g.nodeSubset()})
+	case g.rules.NodesRequestMembership && k < 8:
+		g.do(sim.Action{Do: []sim.Verb{sim.Join, sim.Leave}[g.IntN(2)], Node: id + raft.NodeID(g.IntN(2)), To: g.likelyLeader()})
+	default:
+		g.do(sim.Action{Do: sim.EditNode, Node: id, Edit: &edits[g.IntN(len(edits))]})
+	}
+}
