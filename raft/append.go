@@ -83,7 +83,7 @@ func (n *Node) followSender(m *Message) bool {
 	// A candidate that hears from the leader of its term becomes a follower (§5.2).
 	if n.Role != Follower || n.Leader != m.From {
 		if n.Role != Follower {
-			n.recordNote(NoteLeaderRecognized, uint64(m.From), uint64(m.Term))
+			n.noteBecomingFollower(NoteLeaderRecognized, uint64(m.From), uint64(m.Term))
 		}
 		n.becomeFollower(n.CurrentTerm, m.From)
 	}

@@ -42,7 +42,7 @@
 //  4. the handler, in the file for its feature
 //  5. the code that sends the message
 //  6. a [NoteCode] constant for each decision that the handler can make
-//  7. a row in [NoteKinds] for each of those notes
+//  7. a row in [NoteKinds] for each of those notes, and its claim in tests/claims/notes.js
 //
 // If the message carries new data, also add a field to [Message] and a row to [MessageFields]. Then
 // add the new numbers to raft/trace/testdata/numbers.txt, and run go generate ./... to update the

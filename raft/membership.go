@@ -117,9 +117,9 @@ func (n *Node) changeMembership(m *Message, r membershipRequest) {
 	case (requested^voters).Len() > 1 && !n.Rules.JointConsensus:
 		n.recordNote(NoteOneNodeAtATime)
 		n.rejectMembershipChange(request, m.Resent, reasonOneNodeAtATime)
-	case requested&^voters != 0 && n.Rules.LearnerCatchUp:
+	case (requested&^voters).Without(n.ID) != 0 && n.Rules.LearnerCatchUp: // A leader that adds itself back is up to date.
 		n.Change = PendingMembershipChange{Voters: requested, Learners: r.target.Learners, Request: request, Resent: m.Resent}
-		n.Joining = requested &^ voters
+		n.Joining = (requested &^ voters).Without(n.ID)
 		n.initProgress(n.Joining)
 		n.startCatchUpRound()
 		n.recordNote(NoteCatchUpStarted, uint64(n.Joining), uint64(n.Change.End))

@@ -312,7 +312,7 @@ func (n *Node) StepDown(now int64) {
 		n.recordNote(NoteAlreadyFollower)
 		return
 	}
-	n.recordNote(NoteForcedStepDown, uint64(n.CurrentTerm))
+	n.noteBecomingFollower(NoteForcedStepDown, uint64(n.CurrentTerm))
 	n.out.Election = Restart
 	n.becomeFollower(n.CurrentTerm, None)
 }
@@ -371,7 +371,7 @@ func (n *Node) maybeStepDown(m *Message) {
 		n.CurrentTerm, n.VotedFor = m.Term, None
 		return
 	}
-	n.recordNote(NoteHigherTerm, uint64(m.Term), uint64(n.CurrentTerm))
+	n.noteBecomingFollower(NoteHigherTerm, uint64(m.Term), uint64(n.CurrentTerm))
 	leader := None
 	if m.Type == AppendEntries { // Only the leader of a term sends AppendEntries.
 		leader = m.From
@@ -379,11 +379,20 @@ func (n *Node) maybeStepDown(m *Message) {
 	n.becomeFollower(m.Term, leader)
 }
 
+// noteBecomingFollower adds a note that announces a call of becomeFollower, unless that call will
+// shut the node down instead.
+func (n *Node) noteBecomingFollower(code NoteCode, args ...uint64) {
+	if !n.raftengineStopsInsteadOfFollowing() {
+		n.recordNote(code, args...)
+	}
+}
+
 // becomeFollower makes the node a follower in term t, which must be at least currentTerm. leader is
 // None if the leader is unknown.
 func (n *Node) becomeFollower(t Term, leader NodeID) {
 	oldRole, oldTerm, change := n.Role, n.CurrentTerm, n.Change
-	if (oldRole == Candidate || oldRole == PreCandidate) && n.raftengineStopIfLeaving() {
+	if n.raftengineStopsInsteadOfFollowing() {
+		n.shutDown()
 		return
 	}
 	if oldRole == Leader {

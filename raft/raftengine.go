@@ -551,6 +551,12 @@ func (n *Node) finishMembershipRequest() {
 	n.shutDown()
 }
 
+// raftengineStopsInsteadOfFollowing reports whether the node is a candidate that has asked to leave
+// the cluster. Such a node shuts down when it would otherwise become a follower.
+func (n *Node) raftengineStopsInsteadOfFollowing() bool {
+	return n.leaving && (n.Role == Candidate || n.Role == PreCandidate)
+}
+
 // raftengineStopIfLeaving shuts the node down if it has asked to leave the cluster.
 func (n *Node) raftengineStopIfLeaving() (stopped bool) {
 	if n.leaving {

@@ -28,7 +28,7 @@ func (n *Node) broadcastAppend(at Index, to NodeSet) {
 			n.sendEntries(id, max(p.NextIndex, s.Sent+1), n.Rules.MaxEntries)
 		case p.NextIndex == at:
 			n.sendEntries(id, at, n.Rules.MaxEntries)
-		case p.NextIndex < at:
+		case max(p.NextIndex, p.MatchIndex+1) < at:
 			n.recordNote(NoteEntryQueued, uint64(at), uint64(id))
 		}
 	}

@@ -11,7 +11,18 @@
 import { RULES } from '../../static/js/model/schema-rules.js'
 import { NOTES } from '../../static/js/model/schema.js'
 import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../../static/js/model/types.js'
-import { allVoters, includes, isMajority, isQuorum, isTally, members, parseNodes, size, stores } from './facts.js'
+import {
+  allVoters,
+  configurationsIn,
+  includes,
+  isMajority,
+  isQuorum,
+  isTally,
+  members,
+  parseNodes,
+  size,
+  stores,
+} from './facts.js'
 
 /** @type {Claim} */
 const startsElection = (f, [term]) =>
@@ -90,11 +101,11 @@ const installsSnapshot = (f, [index, term, beyond]) =>
 function switchesTo(f, voters, oldVoters, learners) {
   /** @param {import('./facts.js').Configuration} c */
   const matches = c => c.voters === voters && c.oldVoters === oldVoters && (learners ?? c.learners) === c.learners
-  // A follower that deletes or applies several configuration entries in one step passes through them.
-  const intermediate = f.e.why?.filter(([name]) => /^(joint|learners|membership-changed)$/.test(name)).length !== 1
-  return intermediate
-    ? f.configurations.some(matches) || f.handles('ae', 'is', 'aer', 'isr') || f.e.k !== 'handle'
-    : matches(f.after)
+  if (f.e.why?.filter(([name]) => /^(joint|learners|membership-changed)$/.test(name)).length === 1)
+    return matches(f.after)
+  // The node passes through several configurations. After a truncation, one of them can be the initial configuration.
+  const logged = [...f.before.log.slice(), ...f.m.e].flatMap(configurationsIn)
+  return [...f.configurations, ...logged].some(matches) || f.has('log-truncated') || f.handles('is')
 }
 
 /** @param {Facts} f */
@@ -344,7 +355,8 @@ export const NOTE_CLAIMS = {
   'duplicate-change': (f, [request]) => f.m.s === request && isChanging(f) && ignores(f, 'cq'),
   'change-in-progress': f => rejectsChange(f) && isChanging(f),
   'nothing-committed-yet': (f, [term]) => hasNoCommitIn(f, term) && f.responds('retry', f.m.s),
-  'one-node-at-a-time': f => rejectsChange(f) && size(parseNodes(f.m.x ?? '') ^ f.before.voters) > 1,
+  'one-node-at-a-time': f =>
+    rejectsChange(f) && size(parseNodes(f.m.x?.split(' learners ')[0] ?? '') ^ f.before.voters) > 1,
   'not-a-learner': (f, [node]) => rejectsUnknown(f, node, 'promote'),
   'not-demotable': (f, [node]) => rejectsUnknown(f, node, 'demote'),
   'already-voter': (f, [node]) => rejectsChange(f) && includes(allVoters(f.before), node),

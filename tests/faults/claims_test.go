@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"encoding/json"
+	"flag"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -18,12 +19,14 @@ import (
 	"raftplay/tests/testenv"
 )
 
+var explainedRuns = flag.Int("explained-runs", 1500, "number of random runs whose explanations are checked")
+
 // Every note, caption and "Why?" summary is true in the state that it describes, and none lacks a
 // claim. The claims are in tests/claims. They are checked in the library's scenarios, the regression
 // scenarios and random runs that also break the assumptions of Raft. With -v, the test lists the
 // claims that no run reached. For a longer run, use:
 //
-//	go test ./tests/faults -run TestEveryExplanationIsTrue -timeout 0 -schedules 100000 -v
+//	go test ./tests/faults -run TestEveryExplanationIsTrue -timeout 0 -explained-runs 100000 -v
 func TestEveryExplanationIsTrue(t *testing.T) {
 	testenv.RequireTool(t, "node", "nodejs")
 	var report bytes.Buffer
@@ -45,9 +48,13 @@ func TestEveryExplanationIsTrue(t *testing.T) {
 		}
 		writeRun(t, out, "the scenario "+name, player.Run())
 	}
-	for i := range scheduleCount(1000, 100) {
+	count := *explainedRuns
+	if testing.Short() {
+		count = min(count, 100)
+	}
+	for i := range count {
 		seed := *firstSeed + uint64(i)
-		writeRun(t, out, fmt.Sprintf("go test ./tests/faults -run %s -seed %d -schedules 1", t.Name(), seed), playUnrestrictedSchedule(seed))
+		writeRun(t, out, fmt.Sprintf("go test ./tests/faults -run %s -seed %d -explained-runs 1", t.Name(), seed), playUnrestrictedSchedule(seed))
 	}
 	out.Flush()
 	stdin.Close()

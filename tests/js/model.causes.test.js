@@ -297,3 +297,57 @@ test('every caption in random runs has a "Because" summary', async () => {
     }
   }
 })
+
+/** Returns the summary of the last event that has the note. @param {Journal} run @param {string} note */
+function explainLastNote(run, note) {
+  const event = run.events().findLast(e => e.why?.some(([name]) => name === note))?.n ?? 0
+  return explainCause(run, { event }).because
+}
+
+test('a leader outside its configuration does not count its own vote or its own copy', async () => {
+  const path = new URL('../../scenarios/testdata/regressions/leader-outside-configuration.yaml', import.meta.url)
+  const { journal: whole } = await playScenario(readFileSync(path, 'utf8'))
+  const run = whole.prefix(whole.events().find(e => e.why?.some(([name]) => name === 'leader-removed'))?.n ?? 0)
+  const remark = 'N-1 is not in the configuration, so only N-2 counts toward a majority (diss. §4.2.2).'
+  assert.equal(explainLastNote(run, 'elected'), `Because N-2 (1 of 1) voted for it in term 3 (§5.2). ${remark}`)
+  assert.equal(
+    explainLastNote(run, 'committed'),
+    `Because N-2 (1 of 1) has stored the entry, and it is from the leader’s current term (§5.4.2). ${remark}`,
+  )
+})
+
+test('a lease read says whether and why another leader was elected during the lease', async () => {
+  /** @param {boolean} sticky @param {...string} steps  the steps between the renewal of the lease and the read */
+  const explainRead = async (sticky, ...steps) => {
+    const all = [
+      'timeout: N-1',
+      'drain',
+      'cut: {from: N-1, to: N-3}',
+      'cut: {from: N-3, to: N-1}',
+      'wait: 200',
+      'heartbeat: N-1',
+      'drain',
+      ...steps,
+      'request: {node: N-1, command: get x}',
+    ]
+    const rules = `{readIndex: true, leaseReads: true, leaderStickiness: ${sticky}}`
+    const source = `title: Lease\nrules: ${rules}\nsteps:\n${all.map(step => `  - ${step}\n`).join('')}`
+    return explainLastNote((await playScenario(source)).journal, 'read-lease')
+  }
+  assert.match(
+    await explainRead(true),
+    /^Because N-1 holds a lease until \d+ ms and assumes that [^.]+ \(diss\. §6\.4\.1\)\.$/,
+  )
+  assert.match(
+    await explainRead(false, 'timeout: N-3', 'drain'),
+    /wrong, because N-3 has been elected in term 2\. N-2 voted during the lease because leader stickiness is off/,
+  )
+  assert.match(
+    await explainRead(true, 'campaign: N-3', 'drain'),
+    /N-2 voted during the lease because the election was forced/,
+  )
+  assert.match(
+    await explainRead(true, 'isolate: N-1', 'timeout: N-2', 'drain'),
+    /wrong, because N-2 has been elected in term 2\. The user fired N-2’s election timer before its election timeout/,
+  )
+})
