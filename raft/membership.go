@@ -39,6 +39,7 @@ func (n *Node) reconfigure() {
 	if n.Role == Leader {
 		n.Removed |= removed
 		n.resetProgress(removed &^ n.Leaving)
+		n.initProgress(config.Members()) // An edit can bring back a member that the leader no longer tracks.
 		if removed.Has(n.TransferTarget) {
 			n.cancelTransferToRemovedNode()
 		}

@@ -262,10 +262,13 @@ func (n *Node) advanceCommit() {
 		// "Raft never commits log entries from previous terms by counting replicas" (§5.4.2). They
 		// are committed indirectly, along with an entry from the current term.
 		replicated := majority <= n.Configuration.QuorumIndex(&reached) // A rule can make the leader settle for fewer replicas.
-		if t, _ := n.Log.Term(majority); t == n.CurrentTerm || !n.Rules.CommitsOwnTermOnly {
+		// The term is unknown only if a rule has let the node compact an uncommitted entry.
+		if t, known := n.Log.Term(majority); t == n.CurrentTerm || !n.Rules.CommitsOwnTermOnly {
 			n.CommitIndex = majority
-			n.noteCommitted(t, replicated)
-		} else if replicated {
+			if known || !replicated {
+				n.noteCommitted(t, replicated)
+			}
+		} else if replicated && known {
 			n.recordNote(NoteCommitOldTerm, uint64(majority), uint64(t), uint64(n.CurrentTerm))
 		}
 	}

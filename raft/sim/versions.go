@@ -90,6 +90,7 @@ var versionDeltas = []versionDelta{{
 		"A snapshot that a new node takes now includes the cluster's initial configuration. " +
 		"Messages and configurations from before a node was wiped or added again no longer count, a node that is catching up does not campaign, and a late chunk reply does not restart a snapshot transfer. " +
 		"A node now sends all its messages when one of its responses triggers a client's next request. " +
+		"A leader no longer sends a snapshot to itself or to a member that an edit has restored. " +
 		"",
 }}
 

@@ -51,7 +51,7 @@ export const stores = ({ log }, index, term) =>
 /** @param {import('../../static/js/model/types.js').Entry|undefined} entry @returns {Configuration[]} zero or one */
 export function configurationsIn(entry) {
   if (entry?.[3] !== 'servers') return []
-  const [all, learners = ''] = entry[2].split(' learners ')
+  const [all, learners = ''] = String(entry[2]).split(' learners ')
   const [voters, old = ''] = all.split(' + ').reverse()
   return [{ voters: parseNodes(voters), oldVoters: parseNodes(old), learners: parseNodes(learners) }]
 }
@@ -80,6 +80,7 @@ export class Facts {
     this.after = nodes[this.id] ?? nodes[0]
     /** The event's message with its omitted numbers filled in, or an empty message if there is none. */
     this.m = { y: '', f: 0, o: 0, t: 0, li: 0, lt: 0, pi: 0, pt: 0, lc: 0, mi: 0, os: 0, e: [], ...subject?.message }
+    /** The event that created the message, or this event if there is no message. @type {Facts} */
     this.origin = subject?.origin ?? this
   }
 
@@ -166,11 +167,6 @@ export class Facts {
   /** The votes with which the node won its election in this event. */
   get winningVotes() {
     return this.after.term > this.before.term ? 1 << this.id : this.votes
-  }
-
-  /** @param {number} index @returns {number} the term of the node's entry during the event, or 0 if it is compacted */
-  termOf(index) {
-    return this.after.log.term(index) || this.before.log.term(index)
   }
 
   /** @param {number} peer @returns {number} the leader's matchIndex, even if the event went on to reset it */

@@ -227,7 +227,7 @@ export const NOTE_CLAIMS = {
     f.after.term === term &&
     stores(f.after, index, term) &&
     (index > f.before.log.lastIndex || f.has('log-truncated')),
-  'entry-queued': (f, [index, peer]) => f.leads && f.matchIndex(peer) < index - 1,
+  'entry-queued': (f, [index, peer]) => f.leads && f.after.match[peer] < index - 1,
   'reply-late': (f, [term]) => f.handles('aer', 'isr') && f.m.t === term && f.after.role !== LEADER,
   'reply-old-term': (f, [term, own]) => ignores(f, f.m.y) && f.m.t === term && f.after.term === own && term < own,
   matched: (f, [peer, index]) => f.m.f === peer && f.m.ok && f.matchIndex(peer) === index,
@@ -251,7 +251,8 @@ export const NOTE_CLAIMS = {
   committed: (f, [index]) =>
     f.leads && f.commits(index) && stores(f.after, index, f.after.term) && isReplicated(f, index),
   'commit-old-term': (f, [index, term, own]) =>
-    f.termOf(index) === term &&
+    f.before.log.snapshotIndex <= index &&
+    stores(f.after, index, term) &&
     f.after.term === own &&
     term !== own &&
     f.before.commit < index &&
@@ -371,7 +372,7 @@ export const NOTE_CLAIMS = {
     members(nodes).every(id => f.matchIndex(id) > 0 || !f.before.log.lastIndex),
   'catch-up-round': (f, [round, index]) => round > 1 && f.after.joining && f.before.log.lastIndex === index,
   'catch-up-failed': (f, [nodes]) => f.before.joining === nodes && !f.after.joining,
-  removed: f => !includes(allVoters(f.after) | f.after.learners, f.id),
+  removed: f => [f.after, ...f.origin.configurations].some(c => !includes(allVoters(c) | c.learners, f.id)),
   'joint-committed': (f, [voters]) =>
     f.leads &&
     f.has('appended') &&

@@ -386,11 +386,18 @@ const WHY_CLAIMS = {
   'accepting the entries would leave a gap in the log': f => f.m.pi > f.before.log.lastIndex,
   'a follower accepts entries only if its log matches the leader’s at the preceding entry': appliesTo('prev-conflict'),
   'a node rejects any request from an earlier term than its own': f => f.m.t < f.before.term,
-  'the leader must find the last entry on which the two logs agree': appliesTo('next-index-lowered', 'append-retried'),
+  'the leader must find the last entry on which the two logs agree': appliesTo(
+    'next-index-lowered',
+    'append-retried',
+    'entry-retried',
+  ),
   '{from} has replied, and the leader tracks acknowledgments to decide when an entry is committed': f =>
     f.leads && f.m.ok,
   'the reply does not raise the matchIndex that {at} has recorded for {from}': f =>
     f.after.match[f.m.f] <= f.before.match[f.m.f],
+  '{at} takes matchIndex from its own log instead of from the request that {from} acknowledged':
+    appliesTo('match-assumed'),
+  'the reply requires no action from {at} in its current state': f => !f.e.log && !f.e.new?.some(m => m.o === f.m.f),
   'only a leader processes acknowledgments': appliesTo('reply-late'),
   '{at} already has all the entries in the message': appliesTo('already-stored'),
   'a heartbeat carries no entries and only shows that the leader is alive': f => f.handles('ae') && !f.m.e.length,
@@ -400,6 +407,10 @@ const WHY_CLAIMS = {
   'the leader has discarded the next entries for the follower, and only its snapshot covers them':
     appliesTo('snapshot-needed'),
   'a snapshot can be too large for one message, so it is sent in chunks': appliesTo('chunk-received', 'chunk-stored'),
+  'a few entries are cheaper than a whole snapshot for a follower that lags slightly': appliesTo(
+    'compacted-retaining',
+    'retained-entries-sent',
+  ),
   'snapshot chunks must be assembled in order': appliesTo('chunk-out-of-order'),
   'the log would otherwise grow without bound': appliesTo('compacted'),
   'a new node could stall commits if it became a voter before catching up': appliesTo(
@@ -451,6 +462,14 @@ const WHY_CLAIMS = {
   'a new leader does not know which entries are committed until it commits one from its own term':
     appliesTo('read-deferred'),
   'only the leader knows the latest commit index': appliesTo('read-index-requested'),
+
+  // The raftengine library.
+  'the raftengine library takes a request for a duplicate if it has the first entry': appliesTo('duplicate-append'),
+  'the raftengine library takes matchIndex from each reply, even an outdated one': appliesTo('match-index-lowered'),
+  'only followers vote in the raftengine library': appliesTo('vote-not-follower'),
+  'a node of the raftengine library stops when it leaves the cluster or is not allowed to join': f =>
+    f.has('stops') && f.findLastHere(g => g.e.k === 'petition' || g.handles('csr')),
+  'a node that has shut down takes no part in the protocol': appliesTo('ignored-after-shutdown'),
 
   // Clients and the network.
   'a client retries when it gets no response, but its command must take effect only once':

@@ -13,8 +13,8 @@ steps:
   - drain
   - expect: {leaders: none, notes: {N-1: vote-log-behind}}
   - timeout: N-1
+  - expect: {notes: {N-1: own-vote-not-counted}}
   - drain
-  - expect: {elected: N-1, leaders: none, notes: {N-1: [own-vote-not-counted, leader-removed]}}
+  - expect: {elected: N-1, leaders: none, notes: {N-1: leader-removed}}
   - timeout: N-2
-  - drain
   - expect: {leaders: N-2, members: [N-2]}

@@ -11,7 +11,7 @@ import { findCommitEvent, findLastEvent } from './backtrack.js'
 import { reportsOwnLog } from './caption-templates.js'
 import { buildCaption, captionSentence, describeSenderTerm } from './captions.js'
 import { commandOf } from './entries.js'
-import { capitalize, deviationTexts } from './format.js'
+import { capitalize, deviationTexts, hadNoEffect, isReply } from './format.js'
 import { commitTallies, electionTallies, hasEntry, isSoleVoter, listSupporters, listVoters } from './majorities.js'
 import { isForcedConfiguration } from './membership.js'
 import { formatList, nodeName, nodeNames } from './names.js'
@@ -382,6 +382,12 @@ export const NOTE_RATIONALES = {
   'heartbeat-received': 'a heartbeat carries no entries and only shows that the leader is alive (§5.2)',
   heartbeat: 'followers start an election if they do not hear from the leader in time (§5.2)',
   'heartbeat-to': 'followers start an election if they do not hear from the leader in time (§5.2)',
+  'duplicate-append': 'the raftengine library takes a request for a duplicate if it has the first entry',
+  'entry-retried': 'the leader must find the last entry on which the two logs agree (§5.3)',
+  'match-index-lowered': 'the raftengine library takes matchIndex from each reply, even an outdated one',
+  'vote-not-follower': 'only followers vote in the raftengine library',
+  stops: 'a node of the raftengine library stops when it leaves the cluster or is not allowed to join',
+  'ignored-after-shutdown': 'a node that has shut down takes no part in the protocol',
   compacted: 'the log would otherwise grow without bound (§7)',
   'compacted-retaining': 'a few entries are cheaper than a whole snapshot for a follower that lags slightly (§7)',
 }
@@ -407,6 +413,8 @@ function findEventRationale(e, journal) {
     const text = typeof rationale === 'string' ? rationale : rationale(e, journal, note.slice(1))
     return text.replaceAll('{at}', nodeName(e.at ?? 0)).replaceAll('{from}', from)
   }
+  if (message && isReply(message) && hadNoEffect(e))
+    return `the reply requires no action from ${nodeName(e.at ?? 0)} in its current state`
   if (e.k === 'start') return 'every node starts as a follower (§5.2)'
   if (e.k === 'lose' || e.k === 'park') return explainUndelivered(e, journal)
   if (e.k === 'handle' && isClient(e.at ?? 0)) {
