@@ -38,7 +38,7 @@ func (n *Node) broadcastAppend(at Index, to NodeSet) {
 // the entry at that index has been discarded, it sends the snapshot instead (§7).
 func (n *Node) sendEntries(to NodeID, next Index, limit int) {
 	if next < n.Log.firstRetainedIndex() {
-		n.sendSnapshot(to)
+		n.sendSnapshot(to, next)
 		return
 	}
 	if next < n.Log.FirstIndex() {

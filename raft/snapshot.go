@@ -93,9 +93,9 @@ func (n *Node) maybeCompactAsSoleVoter() {
 	}
 }
 
-// sendSnapshot sends the snapshot, or its next chunk, to a follower that needs an entry that has
+// sendSnapshot sends the snapshot, or its next chunk, to a follower whose next entry, at index next, has
 // been compacted (§7).
-func (n *Node) sendSnapshot(to NodeID) {
+func (n *Node) sendSnapshot(to NodeID, next Index) {
 	snapshot, s := *n.Log.Snapshot(), &n.Replication[to]
 	if s.Snapshot != snapshot.LastIndex {
 		s.Snapshot, s.Offset = snapshot.LastIndex, 0
@@ -107,7 +107,7 @@ func (n *Node) sendSnapshot(to NodeID) {
 	}
 	snapshot.StateMachine = snapshot.StateMachine.chunk(from, end)
 	s.Sent = snapshot.LastIndex
-	n.recordNote(NoteSnapshotNeeded, uint64(to), uint64(n.Progress[to].NextIndex), uint64(snapshot.LastIndex))
+	n.recordNote(NoteSnapshotNeeded, uint64(to), uint64(next), uint64(snapshot.LastIndex))
 	n.sendToFollower(Message{Type: InstallSnapshot, To: to, Term: n.CurrentTerm, LastLogIndex: snapshot.LastIndex, LastLogTerm: snapshot.LastTerm,
 		Offset: s.Offset, Done: end == keys, Data: &snapshot, Round: s.Round})
 }
@@ -237,7 +237,7 @@ func (n *Node) handleInstallSnapshotReply(m *Message) {
 	default:
 		n.recordNote(NoteChunkReceived, uint64(m.From), uint64(m.Offset))
 		s.Offset = m.Offset
-		n.sendSnapshot(m.From)
+		n.sendSnapshot(m.From, n.Progress[m.From].NextIndex)
 	}
 }
 
