@@ -139,7 +139,10 @@ export class Facts {
 
   /** Whether the node won an election in the event. */
   get wins() {
-    return this.before.role !== LEADER && (this.after.role === LEADER || this.after.leader === this.id)
+    return (
+      this.before.role !== LEADER &&
+      (this.after.role === LEADER || (this.after.leader === this.id && this.before.leader !== this.id))
+    )
   }
 
   /** Whether the event left the node's term, vote, role, log and commit index unchanged. */

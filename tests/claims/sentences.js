@@ -187,7 +187,7 @@ const CAPTION_CLAIMS = {
       String(f.note('commit-old-term')) === String([index, term, own]) &&
       (belief || allStore(f, f.replicas(index) & allVoters(f.after), index, term)),
   '{at} (learns|now believes) that {from} has stored entry {n}(?: as well)?': (f, [verb, index]) =>
-    f.after.match[f.m.f] === index && (verb !== 'learns' || stores(f.nodes[f.m.f], index, f.after.log.term(index))),
+    f.matchIndex(f.m.f) === index && (verb !== 'learns' || stores(f.nodes[f.m.f], index, f.after.log.term(index))),
   [`that makes {text}${SHORTFALL}`]: (f, [tally, missing]) => {
     const set = f.replicas(f.after.match[f.m.f])
     return isTally(f.after, set, parseCounts(tally)) && isShortBy(f.after, set, missing)
