@@ -72,7 +72,10 @@ test('client requests and responses are described', () => {
     sentenceFor({ k: 'ask', m: 3, text, new: [{ id: 3, y: 'cq', f: from, o: 1, x: 'set x 1' }] })
   assert.equal(requestSentence(CLIENT), 'The client sends N-1 a request: set x 1')
   assert.equal(requestSentence(CLIENT + 1, 'again'), 'C-2 sends N-1 a request: set x 1 (again)')
-  assert.equal(sentenceFor({ k: 'handle', at: CLIENT, m: 2 }), 'The client receives N-1’s response: redirect to N-2')
+  assert.equal(
+    sentenceFor({ k: 'handle', at: CLIENT, m: 2 }),
+    'The client receives N-1’s response: redirect to N-2 · outcome unknown',
+  )
 })
 
 test('network events are described', () => {

@@ -61,7 +61,10 @@ test('messages have the paper’s names and progressively shorter labels', () =>
     'AppendEntries +2 t2 · prev 2/t1',
   )
   assert.equal(messageText({ id: 1, y: 'aer', f: 1, o: 2, t: 1, ok: 1, mi: 3 }), 'ok 3 t1')
-  assert.equal(messageText({ id: 1, y: 'ca', f: 1, o: 16, t: 1, st: 'redirect', ld: 2 }), 'redirect to N-2')
+  assert.equal(
+    messageText({ id: 1, y: 'ca', f: 1, o: 16, t: 1, st: 'redirect', ld: 2 }),
+    'redirect to N-2 · outcome unknown',
+  )
   assert.equal(nodeName(16), 'client')
 })
 

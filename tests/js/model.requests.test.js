@@ -70,7 +70,7 @@ test('retries count as one request, and each client has its own requests', () =>
 test('a redirect ends a request unless the client retries automatically', () => {
   const journal = journalWithRequests()
   assert.equal(listClientRequests(journal, 5, 16, false)[0].ended, 0, 'no response has arrived yet')
-  assert.deepEqual(listClientRequests(journal, 6, 16, false)[0].response, 'redirect to N-1 (outcome unknown)')
+  assert.deepEqual(listClientRequests(journal, 6, 16, false)[0].response, 'redirect to N-1 · outcome unknown')
   assert.equal(listClientRequests(journal, 6, 16, true)[0].ended, 0)
 })
 
@@ -78,8 +78,8 @@ test('a request is shown as not applied only if no other attempt can have been a
   /** @param {boolean} resent */
   const response = resent =>
     listClientRequests(journalWithRequests({ st: 'retry', na: 1 }, resent), 6, 16, false)[0].response
-  assert.equal(response(false), 'retry later (not applied, safe to retry)')
-  assert.equal(response(true), 'retry later (outcome unknown)')
+  assert.equal(response(false), 'retry later · not applied, safe to retry')
+  assert.equal(response(true), 'retry later · outcome unknown')
 })
 
 test('a client’s menu acts on its latest request', () => {

@@ -46,11 +46,10 @@ export function listClientRequests(journal, upTo, client, autoRetry) {
       const request = all.get(response.s ?? 0)
       const willRetry = autoRetry && (response.st === 'redirect' || response.st === 'retry')
       if (!request || request.ended || willRetry) continue
-      const succeeded = response.st === 'result'
       // A late response to an earlier attempt says nothing about a retry that the client has sent since.
-      const notApplied = response.na && !message(journal.event(request.sent[request.sent.length - 1]).m).rs
-      const outcome = succeeded ? '' : notApplied ? ' (not applied, safe to retry)' : ' (outcome unknown)'
-      Object.assign(request, { ended: seq, response: messageText(response) + outcome, succeeded })
+      const resent = message(journal.event(request.sent[request.sent.length - 1]).m).rs
+      const text = messageText(resent ? { ...response, na: undefined } : response)
+      Object.assign(request, { ended: seq, response: text, succeeded: response.st === 'result' })
     }
   }
   return [...all.values()]
