@@ -333,7 +333,9 @@ export const NOTE_CLAIMS = {
     next <= f.after.log.snapshotIndex && f.sends(m => m.y === 'ae' && m.o === peer && (m.pi ?? 0) === next - 1),
   'snapshot-no-longer-needed': (f, [peer, last]) => f.m.f === peer && f.m.li === last && ignores(f, 'isr'),
   'snapshot-needed': (f, [peer, next, last]) =>
-    next <= last && f.after.match[peer] < next && f.e.new?.some(m => m.y === 'is' && m.o === peer && m.li === last),
+    next <= last &&
+    (f.after.match[peer] < next || f.rule('retriesFromLastLog')) &&
+    f.e.new?.some(m => m.y === 'is' && m.o === peer && m.li === last),
   'snapshot-old': (f, [last, commit]) => f.m.li === last && f.before.commit === commit && last <= commit,
   'chunk-out-of-order': (f, [offset, wanted]) =>
     f.m.os === offset && offset !== wanted && f.sends(m => m.y === 'isr' && (m.os ?? 0) === wanted),
