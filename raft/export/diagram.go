@@ -161,7 +161,7 @@ func (w *diagramBuilder) addEvent(e *trace.Event) {
 		n := &w.state.Nodes[e.Node]
 		w.addNote(faultNote, e.Node, fmt.Sprintf("restarts from disk · term %d · log %s", n.CurrentTerm, formatPosition(n.Log.LastIndex(), n.Log.LastTerm())))
 	case trace.Network:
-		w.addClusterNote(describeLinks(e.Links))
+		w.addClusterNote(cmp.Or(e.Text, describeLinks(e.Links)))
 	case trace.Clock:
 		if v, changed := e.Value(trace.Timers); changed {
 			w.addClusterNote(map[bool]string{true: "timers start", false: "timers stop"}[v == 1])

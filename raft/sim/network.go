@@ -129,14 +129,24 @@ func (c *Cluster) applyToNetwork(a Action) error {
 			changed = append(changed, trace.Link{From: x, To: y, State: linkStates[x][y]})
 		}
 	})
-	if len(changed) == 0 {
-		return errors.New("the links are already in the requested state")
+	if a.Do == Isolate { // The only node of a cluster has no link to cut yet.
+		connected = connected.Without(a.Node)
 	}
 	for id := connected.Next(raft.None); id != raft.None; id = connected.Next(id) {
 		separated.release(id)
 	}
+	extra := &eventExtra{links: changed}
+	switch {
+	case len(changed) > 0:
+	case separated.isolated == c.separation.isolated || a.Do == Partition:
+		return errors.New("the links are already in the requested state")
+	case a.Do == Isolate:
+		extra.text = fmt.Sprintf("%s is isolated from nodes that join later", a.Node)
+	default:
+		extra.text = "Nodes that join later are connected"
+	}
 	c.linkStates, c.separation = linkStates, separated
-	seq := c.recordEvent(event{kind: trace.Network, node: a.Node, extra: &eventExtra{links: changed}})
+	seq := c.recordEvent(event{kind: trace.Network, node: a.Node, extra: extra})
 	c.applyLinkStates(seq, a.Keep)
 	return nil
 }

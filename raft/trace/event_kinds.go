@@ -23,7 +23,7 @@ const (
 	Crash             Kind = 15 // Crash means that a node stops and loses its volatile state.
 	Restart           Kind = 16 // Restart means that a node boots from its disk.
 	Wipe              Kind = 17 // Wipe means that a node's disk is erased.
-	Network           Kind = 18 // Network means that links are cut or reconnected.
+	Network           Kind = 18 // Network means that links are cut or reconnected. If only the links of future nodes change, Text describes the change.
 	Edit              Kind = 19 // Edit means that an action overwrites a node's state.
 	Clock             Kind = 20 // Clock means that time passes, or that the timer mode or network settings change.
 	StepDown          Kind = 21 // StepDown means that a node is forced to become a follower in its current term.

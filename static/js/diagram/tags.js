@@ -132,6 +132,7 @@ function buildActionTags(e) {
 
 /** @param {Event} e @returns {Tag[]} */
 function buildNetworkTags(e) {
+  if (e.text) return [{ texts: [e.text, 'new links', '·'], style: 'plain' }]
   const links = e.net ?? []
   const healed = links.every(l => l[2] === 0)
   const holds = links.some(l => l[2] === 2) ? ' · held' : ''

@@ -135,6 +135,7 @@ const messageNoun = m => messageDisplayName(m).replace(/^client /, '')
 
 /** @param {Event} e @param {Journal} journal */
 function describeNetworkEvent(e, journal) {
+  if (e.text) return e.text
   const links = e.net ?? []
   const restored = links.every(l => l[2] === 0)
   const handling = `, and its messages are ${links.some(l => l[2] === HOLDING) ? 'held' : 'dropped'}`
