@@ -64,11 +64,12 @@ func (n *Node) resendReadIndex() {
 
 // retryReadIndex resends each ReadIndex whose request or reply appears to be lost (§5.1), after the
 // follower has accepted the AppendEntries m. An idle heartbeat shows that the leader is not
-// confirming any read. A busy leader may never send one, so the follower also retries after an
-// election timeout.
+// confirming any read. With leases, a read round does not suggest otherwise, because every heartbeat
+// belongs to one. A busy leader may never send an idle heartbeat, so the follower also retries after
+// an election timeout.
 func (n *Node) retryReadIndex(m *Message) {
 	for i, r := range n.reads {
-		idle := len(m.Entries) == 0 && m.Confirm == 0
+		idle := len(m.Entries) == 0 && (m.Confirm == 0 || n.Rules.LeaseReads)
 		justSent := slices.ContainsFunc(n.out.Messages, func(m Message) bool { return m.Type == ReadIndex && m.Serial == r.request })
 		if n.Rules.RetriesRPCs && !r.hasIndex && !justSent && (idle || n.now >= r.resendAt) {
 			n.sendReadIndex(i, NoteReadIndexResent)
