@@ -197,7 +197,7 @@ func (n *Node) handlePreVoteReply(m *Message) {
 	case m.OK && m.Term != n.CurrentTerm+1:
 		n.recordNote(NotePreVoteOldTerm, uint64(m.Term), uint64(n.CurrentTerm+1))
 	case m.Incarnation != n.wipes:
-		n.recordNote(NoteVoteBeforeWipe, uint64(m.From))
+		n.recordNote(NoteReplyBeforeWipe, uint64(m.From))
 	case m.ConfigIndex != n.committedConfig.index: // The voter may have been removed and added again since it replied.
 		n.recordNote(NotePreVoteOldConfiguration, uint64(m.From))
 	case !m.OK:
@@ -260,7 +260,7 @@ func (n *Node) handleRequestVoteReply(m *Message) {
 		// "votes from a majority of the servers in the full cluster for the same term" (§5.2)
 		n.recordNote(NoteVoteOldTerm, uint64(m.Term), uint64(n.CurrentTerm))
 	case m.Incarnation != n.wipes: // The voter judged a log that this node no longer has.
-		n.recordNote(NoteVoteBeforeWipe, uint64(m.From))
+		n.recordNote(NoteReplyBeforeWipe, uint64(m.From))
 	case !m.OK:
 		n.Rejected = n.Rejected.With(m.From)
 		n.noteVoteTally()

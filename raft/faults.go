@@ -96,7 +96,7 @@ func (n *Node) Boot(now int64) {
 func (n *Node) Wipe(reconfigured bool) {
 	n.beginStep(n.now)
 	n.Log.Wipe()
-	n.wipes++
+	n.wipes, n.wipedTerm = n.wipes+1, max(n.wipedTerm, n.CurrentTerm)
 	if n.committedConfig = (committedConfiguration{}); reconfigured {
 		n.committedConfig.index = unknownIndex
 	}
@@ -194,7 +194,7 @@ func (n *Node) ApplyEdit(e Edit) {
 		// An edit sends nothing, even if it commits an entry that a client is waiting for.
 		n.out.Messages, n.out.Notes = n.out.Messages[:0], n.out.Notes[:notes]
 	}
-	if len(n.writes) == 0 {
+	if len(n.writes) == 0 || forcesConfiguration { // An operator writes a forced configuration straight to the disk.
 		n.markPersisted()
 	}
 	if forcesConfiguration {

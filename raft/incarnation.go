@@ -45,16 +45,35 @@ func (n *Node) mayBeNeeded() bool {
 	return previous.AllVoters().Has(n.ID)
 }
 
+// incarnationsPerWipe is the size of the range of incarnation numbers that a leader uses between two
+// wipes of its own disk.
+const incarnationsPerWipe = 1000
+
+// firstIncarnation returns the number with which the leader starts to count the incarnations of its
+// followers. A wiped node can be elected again in a term that it has already led. It then uses a new
+// range of numbers, because replies to its earlier requests describe a log that it no longer has.
+func (n *Node) firstIncarnation() uint16 {
+	if n.CurrentTerm > n.wipedTerm {
+		return 0
+	}
+	return n.wipes * incarnationsPerWipe
+}
+
+// incarnationOf returns the incarnation number that the leader sends to the follower id.
+func (n *Node) incarnationOf(id NodeID) uint16 {
+	return n.firstIncarnation() + n.Replication[id].Incarnation
+}
+
 // sendToFollower fills in the fields that tell a follower about its membership, and sends the
 // leader's request m.
 func (n *Node) sendToFollower(m Message) {
-	m.Incarnation, m.ConfigIndex = n.Replication[m.To].Incarnation, n.committedConfig.index
+	m.Incarnation, m.ConfigIndex = n.incarnationOf(m.To), n.committedConfig.index
 	m.Removed = n.Removed.Has(m.To) && n.Log.configIndex <= m.ConfigIndex
 	n.send(m)
 }
 
-// ignoreEarlierIncarnation reports whether the leader sent m before it added this node again, and
-// adds a note if so.
+// ignoreEarlierIncarnation reports whether the leader sent m before it added this node again or
+// before it was wiped itself, and adds a note if so.
 func (n *Node) ignoreEarlierIncarnation(m *Message) bool {
 	if m.Term != n.admission.term || m.Incarnation >= n.admission.incarnation {
 		return false
@@ -94,7 +113,7 @@ func (n *Node) checkRemoval(m *Message, oldCommit Index) {
 
 // incarnationDigest folds the state that this file maintains into the hash h.
 func (n *Node) incarnationDigest(h uint64) uint64 {
-	h = Mix(Mix(h, uint64(n.committedConfig.index)), uint64(n.wipes))
+	h = Mix(Mix(h, uint64(n.committedConfig.index)), uint64(n.wipedTerm)<<16|uint64(n.wipes))
 	if n.hasOutdatedConfiguration() {
 		h = Mix(h, uint64(n.committedConfig.term))
 	}

@@ -13,6 +13,21 @@ func (n *Node) isLearner() bool {
 	return n.Configuration.IsLearner(n.ID) && !n.mayBeNeeded()
 }
 
+// notifyDemoted tells the nodes that the committed entry at index at has demoted that the entry is
+// committed. Until they know that, they still start elections (diss. §4.2.2), so the leader does not
+// wait for its next heartbeat.
+func (n *Node) notifyDemoted(at Index, config Configuration) {
+	if n.Role != Leader || config.Learners == 0 || config.Old != 0 || config != n.Configuration {
+		return
+	}
+	previous, _ := n.Log.configurationAt(at - 1)
+	demoted := (config.Learners & previous.AllVoters()).Without(n.ID)
+	for id := demoted.Next(None); id != None; id = demoted.Next(id) {
+		n.recordNote(NoteDemotionSent, uint64(id))
+		n.sendHeartbeat(id)
+	}
+}
+
 // startReplicatingToLearners sends the log to each of the given learners that the leader does not
 // replicate to yet.
 func (n *Node) startReplicatingToLearners(learners NodeSet) {

@@ -238,6 +238,7 @@ func (n *Node) applyConfiguration(at Index, e Entry) {
 	config := parseConfiguration(e.Command)
 	if at > n.committedConfig.index && at <= n.CommitIndex {
 		n.committedConfig = committedConfiguration{at, n.CurrentTerm}
+		n.notifyDemoted(at, config)
 	}
 	if n.StateMachine.jointRequest = 0; config.Old != 0 {
 		n.StateMachine.jointRequest = e.Serial

@@ -97,8 +97,9 @@ type Message struct {
 	ConflictTerm  Term  // term of the conflicting entry, or 0 if the follower's log is too short
 
 	// Incarnation tells apart the lives of a node that was wiped or added again, and is echoed in the
-	// reply. In a leader's request it is the receiver's [ReplicationState.Incarnation]. In RequestVote
-	// and PreVote it is the number of times that the candidate has been wiped.
+	// reply. In a leader's request it is the receiver's [ReplicationState.Incarnation], plus an offset
+	// if the leader was wiped in this term or a later one. In RequestVote and PreVote
+	// it is the number of times that the candidate has been wiped.
 	Incarnation uint16
 
 	// Fields of InstallSnapshot.

@@ -75,7 +75,7 @@ var MessageFields = []MessageField{
 	numberField(29, "na", UnitFlag, "the request was not applied and is safe to retry; without this flag or a result, the outcome is unknown", func(m *Message) uint64 { return bit(m.NotApplied) }),
 	numberField(30, "rs", UnitFlag, "an earlier attempt of the request may have been applied", func(m *Message) uint64 { return bit(m.Resent) }),
 	numberField(31, "ak", UnitNumber, "the lowest request number for which the client still needs a response", func(m *Message) uint64 { return uint64(m.Ack) }),
-	numberField(26, "in", UnitNumber, "how many times the leader has started over with the follower in this term; in an election, how many times the candidate has been wiped", func(m *Message) uint64 { return uint64(m.Incarnation) }),
+	numberField(26, "in", UnitNumber, "how many times the leader has started over with the follower in this term, plus 1000 per wipe if the leader reuses a term; in an election, how many times the candidate has been wiped", func(m *Message) uint64 { return uint64(m.Incarnation) }),
 	numberField(27, "cx", UnitIndex, "the index of the latest configuration that is known to be committed", func(m *Message) uint64 { return uint64(m.ConfigIndex) }),
 	numberField(34, "rm", UnitFlag, "the receiver's removal from the cluster is committed", func(m *Message) uint64 { return bit(m.Removed) }),
 	textField(24, "sn", "the contents of the snapshot or chunk", func(m *Message) string { return m.Data.String() }),

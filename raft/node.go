@@ -73,7 +73,8 @@ type ReplicationState struct {
 	// acknowledgments from earlier rounds, because those entries may be gone.
 	Round uint16
 	// Incarnation counts how many times the leader has started over with the follower in this term,
-	// after removing it or giving up on adding it. Replies must echo the current number.
+	// after removing it or giving up on adding it. Replies must echo the number that
+	// [Node.incarnationOf] derives from it.
 	Incarnation uint16
 	// Snapshot is the last index of the snapshot being sent, and Offset is the number of its keys
 	// that the follower has received (Figure 13).
@@ -135,6 +136,8 @@ type Node struct {
 	// wipes counts how often the node's disk has been wiped. It stands for the random ID that a real
 	// node would write to a new disk.
 	wipes uint16
+	// wipedTerm is the highest term that a wipe has erased from the node's disk.
+	wipedTerm Term
 
 	membershipRequestState
 	keptProgress       *[MaxNodes + 1]Progress // keptProgress is the node's Progress when it last stepped down as leader, or nil (rule keepsProgress). Clones share it.

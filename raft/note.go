@@ -201,7 +201,7 @@ const (
 	NoteRequestToEarlierIncarnation NoteCode = 361
 	NoteConfigurationOutdated       NoteCode = 362
 	NoteConfigurationUnknown        NoteCode = 363
-	NoteVoteBeforeWipe              NoteCode = 364
+	NoteReplyBeforeWipe             NoteCode = 364
 	NotePreVoteOldConfiguration     NoteCode = 365
 	NoteTransferTargetRemoved       NoteCode = 366
 	NoteSnapshotNoLongerNeeded      NoteCode = 367
@@ -213,6 +213,7 @@ const (
 	NoteNotALearner            NoteCode = 373
 	NoteNotDemotable           NoteCode = 374
 	NoteAlreadyVoter           NoteCode = 375
+	NoteDemotionSent           NoteCode = 377
 
 	// NoteConfigurationForced marks an edit that appends a configuration.
 	NoteConfigurationForced NoteCode = 376
@@ -402,16 +403,17 @@ var NoteKinds = append([]NoteKind{
 	{NoteJointVotes, "joint-votes", "has {0} of {1} votes in the old configuration and {2} of {3} in the new one", "§6", 0},
 
 	{NoteReplyFromEarlierIncarnation, "reply-from-earlier-incarnation", "reply ignored: it answers a request from before {n0} was last added or given up on", "§6", NoEffect | Explains},
-	{NoteRequestToEarlierIncarnation, "request-to-earlier-incarnation", "request ignored: {n0} sent it before adding this node again", "§6", NoEffect | Explains},
+	{NoteRequestToEarlierIncarnation, "request-to-earlier-incarnation", "request ignored: {n0} sent it before adding this node again or before losing its own disk", "§6", NoEffect | Explains},
 	{NoteConfigurationOutdated, "configuration-outdated", "does not start an election, because its log lacks the configuration that was committed at index {0}", "§5.4.1", NoEffect | Explains},
 	{NoteConfigurationUnknown, "configuration-unknown", "does not start an election, because the membership has changed and it has not heard from a leader since its disk was wiped", "§6", NoEffect | Explains},
-	{NoteVoteBeforeWipe, "vote-before-wipe", "reply ignored: {n0} answered a request from before this node's disk was wiped", "§5.4.1", NoEffect | Explains},
+	{NoteReplyBeforeWipe, "reply-before-wipe", "reply ignored: {n0} answered a request from before this node's disk was wiped", "§5.4.1", NoEffect | Explains},
 	{NotePreVoteOldConfiguration, "pre-vote-old-configuration", "reply ignored: {n0} answered a request from before the latest membership change", "diss. §9.6", NoEffect | Explains},
 	{NoteTransferTargetRemoved, "transfer-target-removed", "cancels the leadership transfer, because {n0} is no longer in the configuration", "diss. §3.10", Explains},
 	{NoteSnapshotNoLongerNeeded, "snapshot-no-longer-needed", "reply ignored: {n0} no longer needs the snapshot through index {1}", "Figure 13", NoEffect | Explains},
 
 	{NoteLearners, "learners", "switches to a configuration with {s0} voting and {s1} non-voting", "diss. §4.2.1", Explains},
 	{NoteLearnerDoesNotCampaign, "learner-does-not-campaign", "is a learner and does not start an election", "diss. §4.2.1", NoEffect | Explains},
+	{NoteDemotionSent, "demotion-sent", "notifies {n0} that its demotion is committed", "diss. §4.2.2", Explains},
 	{NoteLeaderDemoted, "leader-demoted", "steps down in term {0} after committing a configuration that makes it a learner", "diss. §4.2.2", Explains},
 	{NoteNotALearner, "not-a-learner", "cannot promote {n0}, which is not in the configuration", "diss. §4.2.1", NoEffect | Explains},
 	{NoteNotDemotable, "not-demotable", "cannot demote {n0}, which is not in the configuration", "diss. §4.2.1", NoEffect | Explains},

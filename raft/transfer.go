@@ -47,7 +47,7 @@ func (n *Node) sendTimeoutNow() {
 	match := n.Progress[n.TransferTarget].MatchIndex
 	term, _ := n.Log.Term(match)
 	n.send(Message{Type: TimeoutNow, To: n.TransferTarget, Term: n.CurrentTerm, LastLogIndex: match, LastLogTerm: term,
-		Incarnation: n.Replication[n.TransferTarget].Incarnation})
+		Incarnation: n.incarnationOf(n.TransferTarget)})
 }
 
 // resendTimeoutNow sends TimeoutNow again, because the transfer has not completed by the next

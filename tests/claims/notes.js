@@ -170,7 +170,7 @@ export const NOTE_CLAIMS = {
     f.findLast(g => g.after.commit >= index),
   'configuration-unknown': f =>
     f.findLastHere(g => g.e.k === 'wipe' || g.has('stored', 'heartbeat-received'))?.e.k === 'wipe',
-  'vote-before-wipe': (f, [voter]) =>
+  'reply-before-wipe': (f, [voter]) =>
     f.m.f === voter &&
     f.after.granted === f.before.granted &&
     f.findLastHere(g => g.e.k === 'wipe' && g.e.n > f.origin.origin.e.n),
@@ -381,6 +381,7 @@ export const NOTE_CLAIMS = {
     (f.has('log-truncated') ||
       (f.configurations.some(c => c.oldVoters && c.voters === voters) && f.configurationIndex <= f.after.commit)),
   'removal-sent': (f, [peer]) => !includes(allVoters(f.after) | f.after.learners, peer) && f.replicatesTo(peer),
+  'demotion-sent': (f, [peer]) => includes(f.after.learners, peer) && f.replicatesTo(peer),
   'leader-removed': (f, args) => leavesOffice(f, args) && !includes(f.after.learners, f.id),
   'leader-demoted': (f, args) => leavesOffice(f, args) && includes(f.after.learners, f.id),
 

@@ -41,7 +41,7 @@
  * @property {number} [na]  the request was not applied and is safe to retry; without this flag or a result, the outcome is unknown
  * @property {number} [rs]  an earlier attempt of the request may have been applied
  * @property {number} [ak]  the lowest request number for which the client still needs a response
- * @property {number} [in]  how many times the leader has started over with the follower in this term; in an election, how many times the candidate has been wiped
+ * @property {number} [in]  how many times the leader has started over with the follower in this term, plus 1000 per wipe if the leader reuses a term; in an election, how many times the candidate has been wiped
  * @property {number} [cx]  the index of the latest configuration that is known to be committed
  * @property {number} [rm]  the receiver's removal from the cluster is committed
  * @property {string} [sn]  the contents of the snapshot or chunk
@@ -367,15 +367,16 @@ export const NOTES = {
   "leader-removed": {"text":"steps down in term {0} after committing a configuration that excludes it","section":"diss. §4.2.2"},
   "joint-votes": {"text":"has {0} of {1} votes in the old configuration and {2} of {3} in the new one","section":"§6"},
   "reply-from-earlier-incarnation": {"text":"reply ignored: it answers a request from before {n0} was last added or given up on","section":"§6","noEffect":true},
-  "request-to-earlier-incarnation": {"text":"request ignored: {n0} sent it before adding this node again","section":"§6","noEffect":true},
+  "request-to-earlier-incarnation": {"text":"request ignored: {n0} sent it before adding this node again or before losing its own disk","section":"§6","noEffect":true},
   "configuration-outdated": {"text":"does not start an election, because its log lacks the configuration that was committed at index {0}","section":"§5.4.1","noEffect":true},
   "configuration-unknown": {"text":"does not start an election, because the membership has changed and it has not heard from a leader since its disk was wiped","section":"§6","noEffect":true},
-  "vote-before-wipe": {"text":"reply ignored: {n0} answered a request from before this node's disk was wiped","section":"§5.4.1","noEffect":true},
+  "reply-before-wipe": {"text":"reply ignored: {n0} answered a request from before this node's disk was wiped","section":"§5.4.1","noEffect":true},
   "pre-vote-old-configuration": {"text":"reply ignored: {n0} answered a request from before the latest membership change","section":"diss. §9.6","noEffect":true},
   "transfer-target-removed": {"text":"cancels the leadership transfer, because {n0} is no longer in the configuration","section":"diss. §3.10"},
   "snapshot-no-longer-needed": {"text":"reply ignored: {n0} no longer needs the snapshot through index {1}","section":"Figure 13","noEffect":true},
   "learners": {"text":"switches to a configuration with {s0} voting and {s1} non-voting","section":"diss. §4.2.1"},
   "learner-does-not-campaign": {"text":"is a learner and does not start an election","section":"diss. §4.2.1","noEffect":true},
+  "demotion-sent": {"text":"notifies {n0} that its demotion is committed","section":"diss. §4.2.2"},
   "leader-demoted": {"text":"steps down in term {0} after committing a configuration that makes it a learner","section":"diss. §4.2.2"},
   "not-a-learner": {"text":"cannot promote {n0}, which is not in the configuration","section":"diss. §4.2.1","noEffect":true},
   "not-demotable": {"text":"cannot demote {n0}, which is not in the configuration","section":"diss. §4.2.1","noEffect":true},
