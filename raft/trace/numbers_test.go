@@ -120,7 +120,7 @@ func TestEventKindsAndFieldsAreFullyDefined(t *testing.T) {
 		if f.Scope == PeerScope {
 			change.Peer = 1
 		}
-		s.Apply(&Event{Seq: 1, Kind: Clock, Node: 1, Changes: []Change{change}})
+		s.Apply(&Event{Seq: 1, Kind: Clock, Node: 1, Text: "loss 5%", Changes: []Change{change}})
 		s.Seq = 0
 		if after := string(s.AppendJSON(nil)); (after == before) != (f.Scope == MessageScope) {
 			t.Errorf("unexpected state after changing %q (scope %s): %s", f.Name, f.Scope, after)
