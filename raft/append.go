@@ -60,7 +60,7 @@ func (n *Node) acceptAppend(m *Message, matched Index) {
 		matched = n.Log.LastIndex()
 	}
 	n.send(Message{Type: AppendEntriesReply, To: m.From, Term: n.CurrentTerm, OK: true,
-		PrevLogIndex: m.PrevLogIndex, MatchIndex: matched, Round: m.Round, Incarnation: m.Incarnation, Confirm: m.Confirm})
+		PrevLogIndex: m.PrevLogIndex, MatchIndex: matched, Round: m.Round, Incarnation: m.Incarnation, Wipes: n.wipes, Confirm: m.Confirm})
 	n.retryReadIndex(m)
 }
 
@@ -174,7 +174,7 @@ func (n *Node) truncateUnsafely(i Index) {
 // mismatch.
 func (n *Node) rejectAppend(m *Message, stale bool) {
 	reply := Message{Type: AppendEntriesReply, To: m.From, Term: n.CurrentTerm, Stale: stale,
-		PrevLogIndex: m.PrevLogIndex, LastLogIndex: n.Log.LastIndex(), Probe: m.Probe, Round: m.Round, Incarnation: m.Incarnation, Confirm: m.Confirm}
+		PrevLogIndex: m.PrevLogIndex, LastLogIndex: n.Log.LastIndex(), Probe: m.Probe, Round: m.Round, Incarnation: m.Incarnation, Wipes: n.wipes, Confirm: m.Confirm}
 	if n.Rules.FastBackup {
 		if t, known := n.Log.Term(m.PrevLogIndex); known {
 			reply.ConflictTerm, reply.ConflictIndex = t, n.Log.FirstIndexOfTerm(m.PrevLogIndex)

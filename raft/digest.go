@@ -98,8 +98,8 @@ func (n *Node) Fingerprint() uint64 {
 			p, sending := &s.Progress[id], &s.Replication[id]
 			h = Mix(Mix(h, uint64(p.NextIndex)), uint64(p.MatchIndex))
 			h = Mix(h, uint64(sending.Sent)<<17|uint64(sending.Round)<<1|bit(sending.Probing))
-			if sending.Snapshot != 0 || sending.Offset != 0 || sending.AckedReadRound != 0 {
-				h = Mix(Mix(h, uint64(sending.Snapshot)), uint64(sending.AckedReadRound)<<16|uint64(sending.Offset))
+			if sending.Snapshot != 0 || sending.Offset != 0 || sending.AckedReadRound != 0 || sending.Wipes != 0 {
+				h = Mix(Mix(h, uint64(sending.Snapshot)), uint64(sending.Wipes)<<48|uint64(sending.AckedReadRound)<<16|uint64(sending.Offset))
 			}
 		}
 	}

@@ -101,6 +101,9 @@ type Message struct {
 	// if the leader was wiped in this term or a later one. In RequestVote and PreVote
 	// it is the number of times that the candidate has been wiped.
 	Incarnation uint16
+	// Wipes is the number of times that the sender of an AppendEntriesReply or InstallSnapshotReply
+	// has been wiped.
+	Wipes uint16
 
 	// Fields of InstallSnapshot.
 	Offset uint16    // Offset is the number of snapshot keys that precede this chunk. In the reply, it is the number of keys received.

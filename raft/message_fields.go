@@ -78,6 +78,7 @@ var MessageFields = []MessageField{
 	numberField(26, "in", UnitNumber, "how many times the leader has started over with the follower in this term, plus 1000 per wipe if the leader reuses a term; in an election, how many times the candidate has been wiped", func(m *Message) uint64 { return uint64(m.Incarnation) }),
 	numberField(27, "cx", UnitIndex, "the index of the latest configuration that is known to be committed", func(m *Message) uint64 { return uint64(m.ConfigIndex) }),
 	numberField(34, "rm", UnitFlag, "the receiver's removal from the cluster is committed", func(m *Message) uint64 { return bit(m.Removed) }),
+	numberField(35, "wp", UnitNumber, "how many times the follower's disk has been wiped", func(m *Message) uint64 { return uint64(m.Wipes) }),
 	textField(24, "sn", "the contents of the snapshot or chunk", func(m *Message) string { return m.Data.String() }),
 }
 

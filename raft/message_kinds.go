@@ -119,7 +119,7 @@ var MessageKinds = []MessageKind{
 		Type: AppendEntriesReply, Code: "aer", Name: "AppendEntriesReply", Section: "§5.3", Family: "append", Reply: true,
 		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "success", ""}, {"pi", "prevLogIndex", ""}, {"mi", "matchIndex", "ok"},
 			{"li", "lastLogIndex", "!ok"}, {"ci", "conflictIndex", "ci"}, {"ct", "conflictTerm", "ci"},
-			{"sl", "stale term", "sl"}, {"pb", "probe", "pb"}, {"rd", "round", "rd"}, {"cf", "read round", "cf"}, incarnationField},
+			{"sl", "stale term", "sl"}, {"pb", "probe", "pb"}, {"rd", "round", "rd"}, {"cf", "read round", "cf"}, incarnationField, wipesField},
 		Forms: []MessageForm{{
 			When:       "ok",
 			SpokenName: "append reply",
@@ -177,7 +177,7 @@ var MessageKinds = []MessageKind{
 	{
 		Type: InstallSnapshotReply, Code: "isr", Name: "InstallSnapshotReply", Section: "§7", Family: "append", Reply: true,
 		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "installed", ""}, {"li", "lastIncludedIndex", ""}, {"mi", "matchIndex", "ok"},
-			{"os", "offset", "os"}, {"sl", "stale term", "sl"}, {"rd", "round", "rd"}, incarnationField},
+			{"os", "offset", "os"}, {"sl", "stale term", "sl"}, {"rd", "round", "rd"}, incarnationField, wipesField},
 		Forms: []MessageForm{{
 			When:       "ok",
 			SpokenName: "snapshot reply",
@@ -331,6 +331,7 @@ const responseOutcome = "{na not applied, safe to retry|outcome unknown}"
 var (
 	requestVoteFields = []MessageFieldRef{{"t", "term", ""}, {"f", "candidateId", ""}, {"li", "lastLogIndex", ""}, {"lt", "lastLogTerm", ""}, {"fd", "forced", "fd"}, incarnationField}
 	incarnationField  = MessageFieldRef{"in", "incarnation", "in"}
+	wipesField        = MessageFieldRef{"wp", "wipes", "wp"}
 	configIndexField  = MessageFieldRef{"cx", "committed configuration", "cx"}
 	removedField      = MessageFieldRef{"rm", "removed", "rm"}
 	appendEntriesRow  = rowTemplates("ae", " t-{t} i-{pi} lt-{pt} e-{e} c-{lc}")

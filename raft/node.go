@@ -76,6 +76,9 @@ type ReplicationState struct {
 	// after removing it or giving up on adding it. Replies must echo the number that
 	// [Node.incarnationOf] derives from it.
 	Incarnation uint16
+	// Wipes is the highest [Message.Wipes] that the follower has reported. The leader ignores
+	// acknowledgments with a lower number, because they describe an earlier disk.
+	Wipes uint16
 	// Snapshot is the last index of the snapshot being sent, and Offset is the number of its keys
 	// that the follower has received (Figure 13).
 	Snapshot       Index

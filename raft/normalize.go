@@ -33,7 +33,7 @@ func (n *Node) Ignores(m *Message) bool {
 	case RequestVoteReply:
 		return !m.OK || n.Rules.CountsCurrentVotesOnly && (earlier || n.Role != Candidate)
 	case AppendEntriesReply, InstallSnapshotReply:
-		return m.Stale && !n.Rules.CheckQuorum || n.Rules.CountsCurrentAcksOnly && (earlier || n.Role != Leader && n.Role != Candidate)
+		return m.Stale && m.Wipes == 0 && !n.Rules.CheckQuorum || n.Rules.CountsCurrentAcksOnly && (earlier || n.Role != Leader && n.Role != Candidate)
 	case TimeoutNow:
 		return earlier && n.Rules.IgnoresOldTimeoutNow
 	}

@@ -205,6 +205,7 @@ const (
 	NotePreVoteOldConfiguration     NoteCode = 365
 	NoteTransferTargetRemoved       NoteCode = 366
 	NoteSnapshotNoLongerNeeded      NoteCode = 367
+	NoteAcceptedBeforeWipe          NoteCode = 368
 
 	// These notes describe permanent learners.
 	NoteLearners               NoteCode = 370
@@ -408,6 +409,7 @@ var NoteKinds = append([]NoteKind{
 	{NoteConfigurationUnknown, "configuration-unknown", "does not start an election, because the membership has changed and it has not heard from a leader since its disk was wiped", "§6", NoEffect | Explains},
 	{NoteReplyBeforeWipe, "reply-before-wipe", "reply ignored: {n0} answered a request from before this node's disk was wiped", "§5.4.1", NoEffect | Explains},
 	{NotePreVoteOldConfiguration, "pre-vote-old-configuration", "reply ignored: {n0} answered a request from before the latest membership change", "diss. §9.6", NoEffect | Explains},
+	{NoteAcceptedBeforeWipe, "accepted-before-wipe", "acknowledgment ignored: {n0} sent it before its disk was wiped", "§5.3", NoEffect | Explains},
 	{NoteTransferTargetRemoved, "transfer-target-removed", "cancels the leadership transfer, because {n0} is no longer in the configuration", "diss. §3.10", Explains},
 	{NoteSnapshotNoLongerNeeded, "snapshot-no-longer-needed", "reply ignored: {n0} no longer needs the snapshot through index {1}", "Figure 13", NoEffect | Explains},
 

@@ -123,6 +123,12 @@ func (n *Node) acceptReply(m *Message) bool {
 	case m.OK && m.Round < n.Replication[m.From].Round:
 		n.recordNote(NoteAcceptedBeforeLoss, uint64(m.From))
 		return false
+	case m.OK && m.Wipes < n.Replication[m.From].Wipes:
+		n.recordNote(NoteAcceptedBeforeWipe, uint64(m.From))
+		return false
+	}
+	if s := &n.Replication[m.From]; m.Wipes > s.Wipes {
+		s.Wipes = m.Wipes
 	}
 	n.Active = n.Active.With(m.From)
 	return true

@@ -177,7 +177,7 @@ func (n *Node) keysReceived(m *Message) uint16 {
 // the sender of m.
 func (n *Node) replyToSnapshot(m *Message, reply Message) {
 	reply.Type, reply.To, reply.Term = InstallSnapshotReply, m.From, n.CurrentTerm
-	reply.LastLogIndex, reply.Round, reply.Incarnation = m.LastLogIndex, m.Round, m.Incarnation
+	reply.LastLogIndex, reply.Round, reply.Incarnation, reply.Wipes = m.LastLogIndex, m.Round, m.Incarnation, n.wipes
 	n.send(reply)
 }
 

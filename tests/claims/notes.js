@@ -235,6 +235,8 @@ export const NOTE_CLAIMS = {
     f.m.f === peer && f.m.mi === acknowledged && f.before.log.lastIndex === last && acknowledged < last,
   'reply-from-earlier-incarnation': (f, [peer]) =>
     f.m.f === peer && f.unchanged && f.after.match[peer] === f.before.match[peer],
+  'accepted-before-wipe': (f, [peer]) =>
+    f.m.f === peer && f.m.ok && f.unchanged && f.findLast(g => g.e.k === 'wipe' && g.id === peer),
   'request-to-earlier-incarnation': (f, [leader]) => f.m.f === leader && !f.e.log && f.after.commit === f.before.commit,
   'already-matched': (f, [peer, index]) => f.m.f === peer && f.before.match[peer] === index && f.m.mi <= index,
   'next-index-lowered': (f, [peer, next]) => retriesAt(f, peer, next) && next < f.before.next[peer],
