@@ -814,6 +814,7 @@ components:
                 enable: {type: boolean, description: "True if the rule must be turned on, and false if it must be turned off."}
                 section: {type: string}
                 description: {type: string, description: The behavior when the rule is on.}
+                overridden: {type: boolean, description: "True if the setting is an override on the node of the cause, so that changing the cluster-wide rule does not remove the cause."}
         keyEvents: {type: array, minItems: 3, maxItems: 6, items: {$ref: "#/components/schemas/Statement"}, description: "The events that matter, in order. They include the cause and end with the violation."}
     Statement:
       type: object

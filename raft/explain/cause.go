@@ -42,6 +42,9 @@ type RuleChange struct {
 	Enable      bool   `json:"enable"` // Enable is true if the rule must be turned on, and false if it must be turned off.
 	Section     string `json:"section"`
 	Description string `json:"description"` // Description describes the behavior when the rule is on.
+	// Overridden is true if the setting is an override on the node of the cause, so that changing the
+	// cluster-wide rule does not remove the cause.
+	Overridden bool `json:"overridden,omitempty"`
 }
 
 // misstep is an event that Raft's safety argument does not allow.
@@ -106,8 +109,13 @@ func (a *analysis) causeOf(m *misstep) Cause {
 		return c
 	}
 	enable := rule.Kind != raft.Dialect
-	c.Kind, c.Rule = RuleSetting, &RuleChange{rule.Name, enable, rule.Section, rule.Description}
-	c.Text += fmt.Sprintf(" The rule %s (%s) is %s.", rule.Name, rule.Section, onOff(!enable))
+	overridden := slices.Contains(a.settingsAt(m.Node, m.Event).overrides, rule.Name+" "+onOff(!enable))
+	c.Kind, c.Rule = RuleSetting, &RuleChange{rule.Name, enable, rule.Section, rule.Description, overridden}
+	if overridden {
+		c.Text += fmt.Sprintf(" An override turns the rule %s (%s) %s for %s.", rule.Name, rule.Section, onOff(!enable), m.Node)
+	} else {
+		c.Text += fmt.Sprintf(" The rule %s (%s) is %s.", rule.Name, rule.Section, onOff(!enable))
+	}
 	if a.changedOutcome(rule, m) {
 		c.Text += fmt.Sprintf(" With the rule %s, %s would have %s.", onOff(enable), m.Node, rule.CorrectAction)
 	}

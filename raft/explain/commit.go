@@ -160,6 +160,9 @@ search:
 	}
 	decided := a.decisionOf(ack, raft.AppendEntries)
 	request, _ := a.handledAt(decided)
+	if acked := log.prefix(x.index); acked.index == x.index && a.stateAt(leader.node, request.created).log.contains(acked) {
+		return a.traceOutdatedAcknowledgment(c, acked, request.created, consequence).with(acknowledgment, a.describeCreation(x))
+	}
 	m := blame(a.say(decided, "%s acknowledges the log through index %d, although its log matches the log of %s only through index %d.", follower, ack.MatchIndex, leader.node, commonPrefix(log, x).index),
 		consequence, "reportsMatchedOnly")
 	switch {
@@ -172,6 +175,20 @@ search:
 		m.with(a.describeCreation(log.prefix(x.index)))
 	}
 	return m.with(a.describeCreation(x))
+}
+
+// traceOutdatedAcknowledgment finds out why a follower's correct acknowledgment of the entry acked,
+// which the leader had in event seq, came to stand for a different entry.
+func (a *analysis) traceOutdatedAcknowledgment(c *commit, acked *entry, seq int, consequence string) *misstep {
+	id := c.leader.node
+	if first, second := a.electionOf(id, seq), a.electionOf(id, c.seq); first.seq != second.seq && first.term == second.term {
+		return a.traceTwoLeaders(first, second)
+	}
+	s, found := a.firstChange(id, seq+1, c.seq, func(_, s state) bool { return !s.log.contains(acked) })
+	if !found || !s.leads(c.leader.term) {
+		return nil
+	}
+	return a.blameDeletion(s, acked.withContent(), "The acknowledgments of that entry still count for its index. "+consequence)
 }
 
 func (a *analysis) describeAcknowledgment(ack delivery) Statement {
@@ -215,7 +232,7 @@ func (a *analysis) logWhenElected(e *election) *entry {
 }
 
 func (a *analysis) describeIncompleteLeader(e *election, x *entry) Statement {
-	if a.skippedElection(e) {
+	if a.skippedElection(e) || x.origin > e.seq {
 		return a.describeElection(e)
 	}
 	return a.say(e.seq, "%s becomes leader of term %d with %s, although it lacks %s.", e.node, e.term, e.votes(), x)
@@ -285,11 +302,15 @@ func (a *analysis) traceVote(c *commit, e *election, voter raft.NodeID) *misstep
 		return a.traceNewerLog(c, candidateLog, log).with(a.say(votedAt, "%s votes for %s in term %d, because the candidate's log, which %s, is at least as up to date as its own, which %s.",
 			voter, e.node, e.term, describeEnd(candidateLog), describeEnd(log)))
 	}
-	consequence := fmt.Sprintf("%s has the committed %s, so its refusal would have protected that entry.", voter, x)
+	held := fmt.Sprintf("the committed %s", x)
+	if c.seq > votedAt {
+		held = fmt.Sprintf("%s, which is committed later", x)
+	}
+	consequence := fmt.Sprintf("%s has %s, so its refusal would have protected that entry.", voter, held)
 	vote = a.say(votedAt, "%s votes for %s in term %d, although the candidate's log %s and its own log %s.", voter, e.node, e.term, describeEnd(candidateLog), describeEnd(log))
 	if claimed := (&entry{Entry: raft.Entry{Term: request.LastLogTerm}, index: request.LastLogIndex}); !claimed.isBehind(log) {
 		return blame(a.say(started, "%s requests votes for term %d and reports %d/t%d as its last entry, although its log %s.", e.node, e.term, claimed.index, claimed.Term, describeEnd(candidateLog)),
-			fmt.Sprintf("Its log therefore looks up to date to %s, which has the committed %s.", voter, x), "sendsLastEntryTerm").with(vote)
+			fmt.Sprintf("Its log therefore looks up to date to %s, although %s has %s.", voter, voter, held), "sendsLastEntryTerm").with(vote)
 	}
 	m := blame(vote, consequence, "voteComparesLogs", "voteComparesCommitIndex", "voteComparesTerms")
 	if candidateLog.index >= log.index {
@@ -305,6 +326,8 @@ func (a *analysis) traceNewerLog(c *commit, log, complete *entry) *misstep {
 	switch {
 	case log.Term == complete.Term:
 		return a.traceMismatch(log.prefix(complete.index), complete)
+	case log.Term < c.leader.term && c.leader.log.prefix(c.leader.commit).Term < c.leader.term && x.Term < c.leader.term:
+		return a.blameOldTermCommit(c, log) // The commit is unsafe even if an edit created the rival log.
 	case !a.isAuthentic(log):
 		return a.traceForgedEntry(log)
 	case log.Term < c.leader.term:
@@ -324,7 +347,7 @@ func (a *analysis) blameOldTermCommit(c *commit, rival *entry) *misstep {
 		s = a.say(c.seq, "%s, the leader of term %d, commits %s from the earlier term %d because a majority stores it.", c.leader.node, c.leader.term, x.withContent(), x.Term)
 	}
 	return blame(s,
-		fmt.Sprintf("A log that ends with %s from %s is more up to date than a log that ends with %s, so a node without the committed entry can still be elected.", rival, rival.creator, x),
+		fmt.Sprintf("A log that ends with %s, such as that of %s, is more up to date than a log that ends with %s, so a node without the committed entry can still be elected.", rival, rival.creator, x),
 		"commitsOwnTermOnly").with(a.describeCreation(rival))
 }
 

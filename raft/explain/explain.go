@@ -84,10 +84,7 @@ func Violations(j *trace.Journal, config sim.Config, violations []check.Violatio
 	for i, v := range violations {
 		a.readThrough(v.Event)
 		a.resetBudget(v.Event)
-		explanations[i] = a.explain(v)
-		if cause, first := &explanations[i].Cause, violations[0]; cause.Kind == Unknown && first.Event < v.Event {
-			cause.Text += fmt.Sprintf(" This may be a consequence of the earlier violation of %s at event %d.", first.Invariant, first.Event)
-		}
+		explanations[i] = a.explain(v, violations[0])
 	}
 	return explanations
 }
@@ -106,16 +103,38 @@ type account struct {
 	misstep  *misstep    // misstep is nil if the analysis found none.
 }
 
-func (a *analysis) explain(v check.Violation) Explanation {
+// explain explains v. first is the run's first violation.
+func (a *analysis) explain(v, first check.Violation) Explanation {
 	found := a.analyze(v)
+	cause := a.causeOf(found.misstep)
+	if disturbance := a.describeDisturbance(v, first); cause.Kind == Unknown && disturbance != "" {
+		// After a disturbance, a correct node can appear to misbehave. If the node's rules are known and
+		// none of them allows the misstep, the node is not at fault.
+		if a.rules != nil {
+			found.misstep, cause = nil, a.causeOf(nil)
+		}
+		cause.Text += fmt.Sprintf(" This may be a consequence of %s.", disturbance)
+	}
 	found.evidence = slices.DeleteFunc(found.evidence, func(s Statement) bool { return s.Event == 0 })
 	if len(found.evidence) == 0 {
 		found.evidence = []Statement{a.say(v.Event, "%s.", capitalize(v.Text))}
 	}
 	return Explanation{
 		Invariant: v.Invariant.String(), Section: v.Invariant.Section(), Definition: v.Invariant.Statement(), Event: v.Event,
-		Evidence: sortedByEvent(found.evidence), Logs: found.logs, Cause: a.causeOf(found.misstep), KeyEvents: a.selectKeyEvents(v, found),
+		Evidence: sortedByEvent(found.evidence), Logs: found.logs, Cause: cause, KeyEvents: a.selectKeyEvents(v, found),
 	}
+}
+
+// describeDisturbance names an event before v after which Raft's safety argument no longer applies. It
+// returns "" if there is none. first is the run's first violation.
+func (a *analysis) describeDisturbance(v, first check.Violation) string {
+	switch {
+	case first.Event < v.Event:
+		return fmt.Sprintf("the earlier violation of %s at event %d", first.Invariant, first.Event)
+	case a.isIntervention(v.Cause):
+		return fmt.Sprintf("a change outside the protocol, such as the one at event %d", v.Cause)
+	}
+	return ""
 }
 
 func (a *analysis) analyze(v check.Violation) account {

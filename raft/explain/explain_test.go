@@ -139,15 +139,19 @@ type foreign struct{ engine.Raftplay }
 
 func (foreign) Capabilities() engine.Capabilities { return engine.Capabilities{} }
 
+func withoutNotes(j *trace.Journal) *trace.Journal {
+	silent := trace.NewJournal(j.Nodes())
+	for e := range j.Events(0) {
+		e.Notes = trace.Notes{}
+		silent.Append(e)
+	}
+	return silent
+}
+
 func TestMisstepIsFoundWithoutNotesOrRules(t *testing.T) {
 	forEachBug(t, func(t *testing.T, _ raft.Rule, _ *scenarios.Scenario, run *sim.Run) {
-		silent := trace.NewJournal(run.Journal().Nodes())
-		for e := range run.Journal().Events(0) {
-			e.Notes = trace.Notes{}
-			silent.Append(e)
-		}
 		want := explainRun(t, run.Journal(), run.Config())
-		for i, e := range explainRun(t, silent, sim.Config{Implementation: foreign{}}) {
+		for i, e := range explainRun(t, withoutNotes(run.Journal()), sim.Config{Implementation: foreign{}}) {
 			if e.Cause.Kind != explain.Unknown || e.Cause.Event != want[i].Cause.Event || !slices.Equal(e.Evidence, want[i].Evidence) || !slices.Equal(e.KeyEvents, want[i].KeyEvents) {
 				t.Errorf("without notes:\n%s\nwith notes:\n%s", format(e), format(want[i]))
 			}
@@ -177,6 +181,17 @@ func TestWrongSnapshotConfigurationIsExplained(t *testing.T) {
 	}
 }
 
+// The configuration passed to the analysis hides the disabled rule, so nothing accounts for the misstep.
+func TestUnexplainedMisstepAfterEditAccusesNoNode(t *testing.T) {
+	s, err := scenarios.Parse("test", []byte(`title: Test
+rules: {electionNeedsMajority: false}
+steps: [edit: {node: N-2, term: 1}, edit: {node: N-1, term: 1}, timeout: N-1, timeout: N-2]`))
+	silent := withoutNotes(play(t, s, err).Journal())
+	if e := explainRun(t, silent, sim.DefaultConfig())[0]; e.Cause.Kind != explain.Unknown || e.Cause.Event != 0 || !strings.Contains(e.Cause.Text, "a change outside the protocol") {
+		t.Error(format(e))
+	}
+}
+
 func TestCausesOutsideTheSafetyRules(t *testing.T) {
 	for _, c := range []struct {
 		file, cause string
@@ -194,7 +209,12 @@ func TestCausesOutsideTheSafetyRules(t *testing.T) {
 		{"testdata/forced-configuration", "forced-configuration", trace.Edit, 3, "The two majorities share no node"},
 		{"testdata/harmless-interventions", "voteComparesLogs", trace.Handle, 2, "N-2 votes for N-3 in term 2, although the candidate's log is empty"},
 		{"testdata/repeated-request", "exactlyOnce", trace.Handle, 1, "holds the same request"},
-		{"testdata/overridden-rule", "votesOncePerTerm", trace.Handle, 3, "N-3 votes for N-2 in term 1, although it already voted for N-1"},
+		{"testdata/overridden-rule", "votesOncePerTerm", trace.Handle, 3, "An override turns the rule votesOncePerTerm (§5.2) off for N-3"},
+		{"testdata/short-pauses", "paused-clock", trace.Resume, 1, "N-1 resumes at 101 ms with its clock where it stopped, which moves the end of its lease from 123 ms to 223 ms"},
+		{"testdata/edited-figure-8", "commitsOwnTermOnly", trace.Handle, 1, "commits entry 2/t2 (no-op) from the earlier term 2"},
+		{"testdata/vote-before-commit", "voteComparesLogs", trace.Handle, 2, "N-2 has entry 1/t1, which is committed later"},
+		{"testdata/truncated-leader", "edit", trace.Edit, 1, "N-1 is edited manually and loses entry 1/t1"},
+		{"testdata/overlapping-promotion", "oneChangeAtATime", trace.Handle, 1, "although the previous change, entry 2/t1, is not committed"},
 	} {
 		t.Run(filepath.Base(c.file), func(t *testing.T) {
 			text, err := os.ReadFile(c.file + ".yaml")

@@ -12,7 +12,7 @@ type lease struct {
 	read
 	granted int   // granted is the event in which the leader obtained the lease.
 	until   int64 // until is the time at which the lease expires, in virtual ms.
-	resumed int   // resumed is the event in which the leader's clock resumed during the lease, or 0.
+	resumed int   // resumed is the first event in which the leader's clock resumed with a lease that covers the read, or 0.
 }
 
 // traceLease finds out why successor was elected during a lease that lasted until the given time.
@@ -22,11 +22,13 @@ func (a *analysis) traceLease(r read, until int64, successor *election) *misstep
 	l, leader := lease{read: r, until: until}, r.leader.node
 	elected := a.electionOf(leader, r.answered).seq
 	for e := range a.eventsBackward(leader, elected, r.answered) {
-		if _, changed := e.Value(trace.LeaseUntil); changed && e.Kind == trace.Resume {
-			l.resumed = e.Seq
-		} else if changed {
+		end, changed := e.Value(trace.LeaseUntil)
+		if changed && e.Kind != trace.Resume {
 			l.granted = e.Seq
 			break
+		}
+		if changed && int64(end) > a.timeAt(r.answered) {
+			l.resumed = e.Seq
 		}
 	}
 	last, _ := a.handledAt(l.granted)
@@ -118,7 +120,8 @@ func (a *analysis) traceLongLease(l lease, voter raft.NodeID, promise int64) *mi
 	leader := l.leader.node
 	overlap := fmt.Sprintf("%s is free to vote from %d ms, but %s trusts its lease until %d ms.", voter, promise, leader, l.until)
 	if l.resumed > 0 && a.visibleAt(leader, l.granted).LeaseUntil <= a.timeAt(l.answered) {
-		m := blame(a.say(l.resumed, "%s resumes at %d ms with its clock where it stopped, so it does not notice that its lease has expired.", leader, a.timeAt(l.resumed)),
+		m := blame(a.say(l.resumed, "%s resumes at %d ms with its clock where it stopped, which moves the end of its lease from %d ms to %d ms.",
+			leader, a.timeAt(l.resumed), a.visibleAt(leader, l.resumed-1).LeaseUntil, a.visibleAt(leader, l.resumed).LeaseUntil),
 			overlap+" A lease assumes that the leader's clock never stops.")
 		m.kind = PausedClock
 		for e := range a.eventsBackward(leader, l.granted, l.resumed) {

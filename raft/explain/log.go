@@ -106,7 +106,7 @@ func (a *analysis) traceForgedEntry(x *entry) *misstep {
 	case !old.hasTermAt(m.PrevLogIndex, m.PrevLogTerm):
 		s = a.say(x.origin, "%s accepts an AppendEntries from %s although it lacks the preceding entry %d/t%d, and stores %s.", x.creator, m.From, m.PrevLogIndex, m.PrevLogTerm, x.withContent())
 		if old.index < m.PrevLogIndex {
-			consequence = fmt.Sprintf("Its log %s, so the new entries end up at the wrong indexes.", describeEnd(old))
+			consequence = fmt.Sprintf("Before that, its log %s, so the new entries end up at the wrong indexes.", describeEnd(old))
 		}
 	case old.prefix(m.PrevLogIndex) != leader.prefix(m.PrevLogIndex):
 		return a.traceMismatch(old.prefix(m.PrevLogIndex), leader.prefix(m.PrevLogIndex))

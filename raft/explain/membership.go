@@ -138,7 +138,7 @@ func (a *analysis) checkConfigChange(x *entry) *misstep {
 	if m, _ := a.handledAt(x.origin); m.Type == raft.ClientRequest && (prior == nil || prior.origin != x.origin) {
 		committed = min(committed, a.previous(leader).commit) // The commit index can advance only after the leader appends x.
 	}
-	if prior != nil && prior.index > committed {
+	if prior != nil && (prior.index > committed || a.isCommittedBySuccessor(prior, x)) {
 		return blame(a.say(x.origin, "%s appends %s, although the previous change, %s, is not committed.", x.creator, x.withContent(), prior),
 			"Majorities are guaranteed to overlap only between consecutive configurations.", "oneChangeAtATime").with(a.describeCreation(prior))
 	}
@@ -152,6 +152,18 @@ func (a *analysis) checkConfigChange(x *entry) *misstep {
 			"Until a leader commits such an entry, an uncommitted change from another term can still take effect.", "commitsBeforeConfigChange")
 	}
 	return nil
+}
+
+// isCommittedBySuccessor reports whether the event that appended the configuration x also committed the
+// previous configuration, prior, with a majority that exists only in x. The leader must then have
+// appended x first.
+func (a *analysis) isCommittedBySuccessor(prior, x *entry) bool {
+	s, config := a.stateAt(x.creator, x.origin), raft.ConfigurationOf(prior.Entry)
+	if config.Old != 0 || a.previous(s).commit >= prior.index {
+		return false
+	}
+	replicas := a.findReplicas(&commit{entry: prior, seq: s.seq, leader: s, basis: s}).replicas
+	return !config.IsQuorum(replicas) && s.config.IsQuorum(replicas)
 }
 
 // checkConfigCommit returns a misstep if the leader in the state s was wrong to consider the

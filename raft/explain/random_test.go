@@ -103,7 +103,9 @@ func TestExplanationsOfRandomRunsAgreeWithTheJournal(t *testing.T) {
 			} else {
 				later.add(e)
 			}
-			if e.Cause.Kind == explain.Unknown {
+			if e.Cause.Kind == explain.Unknown && e.Cause.Event != 0 {
+				t.Errorf("a node is accused, although no rule allowed it to misbehave:\n%s", format(e))
+			} else if e.Cause.Kind == explain.Unknown {
 				t.Logf("seed %d, violation %d, possible causes %v: %s", seed, i+1, possible, format(e))
 			} else if !slices.Contains(possible, causeName(e)) {
 				t.Errorf("the cause is not among %v:\n%s", possible, format(e))
