@@ -37,7 +37,10 @@ chromiumTest('"why?" at a stale read explains the violation and its root cause',
   await app.skipAll()
   const card = app.page.getByRole('region', { name: 'Linearizable (§8) is violated at event 64' })
   await app.button('Why did event 64 happen?').click()
-  assert.match(await card.innerText(), /Evidence: [^]*"x = 1"[^]*Root cause: [^]*confirmsReads[^]*Key events/)
+  assert.match(
+    await card.innerText(),
+    /Root cause: [^]*confirmsReads[^]*Invariant: [^]*Evidence: [^]*"x = 1"[^]*Key events/,
+  )
   await assertAccessible(app, 'the explanation of a violation')
   await app.button('Close the explanation').click()
 
@@ -45,4 +48,8 @@ chromiumTest('"why?" at a stale read explains the violation and its root cause',
   await app.button('Why is Linearizable violated?').click()
   await card.getByRole('button', { name: /without confirming with a majority/ }).click()
   await card.locator('[aria-current]', { hasText: /^62/ }).waitFor()
+
+  await app.button('Replay with confirmsReads on').click()
+  await card.waitFor({ state: 'detached' })
+  await app.button('Why is Linearizable violated?').waitFor({ state: 'detached' })
 })

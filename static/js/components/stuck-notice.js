@@ -2,6 +2,7 @@
 
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
+import { replayButton } from './replay-button.js'
 import { diagnoseElectionLivelock } from '../model/leaderless.js'
 import { diagnoseStall } from '../model/stall.js'
 
@@ -15,31 +16,29 @@ class StuckNotice extends Component {
     const found = diagnoseStall(state, rules) ?? diagnoseElectionLivelock(branch.journal, state.n, timers.election)
     if (found) {
       const fix = 'quickFix' in found ? found.quickFix : undefined
-      return this.#renderNotice(`${found.why} ${found.help}`, fix && [fix.label, () => this.app.act(fix.action)])
+      return this.#renderNotice(
+        `${found.why} ${found.help}`,
+        fix &&
+          !this.app.store.disabledReason &&
+          h('button', { class: 'btn', onclick: () => this.app.act(fix.action) }, fix.label),
+      )
     }
     const { text = '', rule } = branch.info.hint ?? {}
     if (!rule || !atEnd) return []
-    return this.#renderNotice(text, [`Replay with ${rule} on`, () => this.#replayWith(branch.info.id, rule)])
+    return this.#renderNotice(text, replayButton(this.app, rule, true))
   }
 
-  /** @param {string} text @param {[label: string, run: () => unknown]} [offer] */
-  #renderNotice(text, offer) {
+  /** @param {string} text @param {ReturnType<typeof replayButton>} [button] */
+  #renderNotice(text, button) {
     return [
       h(
         'div',
         { class: 'notice' },
         h('span', { class: 'notice-icon warn', 'aria-hidden': 'true' }, '!'),
         h('p', { class: 'grow' }, text),
-        offer && !this.app.store.disabledReason && h('button', { class: 'btn', onclick: offer[1] }, offer[0]),
+        button,
       ),
     ]
-  }
-
-  /** Replays a branch with `rule` on, and shows the result. @param {number} branch @param {string} rule */
-  async #replayWith(branch, rule) {
-    this.app.playback.pause()
-    const response = await this.app.request({ do: 'replay', branch, rules: { [rule]: true } })
-    if (response?.branch) this.app.switchBranch(response.branch)
   }
 }
 defineComponent('rp-stuck-notice', StuckNotice)

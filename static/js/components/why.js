@@ -4,6 +4,7 @@
 import { icon } from './icons.js'
 import { noWrapNames } from './nowrap.js'
 import { Component, defineComponent, stateKeys } from './component.js'
+import { replayButton } from './replay-button.js'
 import { h } from './vdom.js'
 import { deviationTexts } from '../model/format.js'
 
@@ -43,7 +44,7 @@ export function whyViolatedButton(app, invariant) {
 
 /** Displays the store's current explanation, if there is one. */
 class ExplanationCard extends Component {
-  static watchedKeys = stateKeys('explanation', 'cursor', 'breakpoint')
+  static watchedKeys = stateKeys('explanation', 'cursor', 'breakpoint', 'access', 'connection')
 
   render() {
     const { explanation, breakpoint } = this.state
@@ -53,7 +54,7 @@ class ExplanationCard extends Component {
     return [
       h(
         'section',
-        { 'aria-label': title },
+        { 'aria-label': title, class: violation ? 'explains-violation' : null },
         h(
           'div',
           { class: 'row' },
@@ -68,11 +69,9 @@ class ExplanationCard extends Component {
             '✕',
           ),
         ),
-        h('p', { class: 'explanation-summary', role: 'status' }, noWrapNames(explanation.because)),
-        violation && [
-          renderLabeled('Evidence', violation.evidence.map(statement => statement.text).join(' ')),
-          renderLabeled(violation.cause.kind === 'unknown' ? 'Root cause unknown' : 'Root cause', violation.cause.text),
-        ],
+        violation
+          ? renderViolation(this.app, violation)
+          : h('p', { class: 'explanation-summary', role: 'status' }, noWrapNames(explanation.because)),
         h(
           'details',
           { open: breakpoint !== 'phone' },
@@ -107,6 +106,26 @@ class ExplanationCard extends Component {
   }
 }
 defineComponent('rp-explanation', ExplanationCard)
+
+/**
+ * Renders the explanation of a violation, except for its key events. The root cause comes first, because a small
+ * screen shows only the top of the card.
+ * @param {App} app
+ * @param {import('../net/wire.js').ViolationExplanation} violation
+ */
+function renderViolation(app, { cause, definition, evidence }) {
+  const { rule } = cause
+  return [
+    h(
+      'div',
+      { role: 'status' },
+      renderLabeled(cause.kind === 'unknown' ? 'Root cause unknown' : 'Root cause', cause.text),
+    ),
+    rule && !rule.overridden && replayButton(app, rule.name, rule.enable),
+    renderLabeled('Invariant', definition),
+    renderLabeled('Evidence', evidence.map(statement => statement.text).join(' ')),
+  ]
+}
 
 /** Renders a paragraph that starts with a bold label. @param {string} label @param {string} text */
 function renderLabeled(label, text) {

@@ -126,7 +126,8 @@
  * @property {string} definition
  * @property {number} event
  * @property {Statement[]} evidence
- * @property {{kind: string, event?: number, text: string, rule?: {name: string, enable: boolean}}} cause
+ * @property {{kind: string, event?: number, text: string,
+ *   rule?: {name: string, enable: boolean, overridden?: boolean}}} cause
  * @property {Statement[]} keyEvents
  */
 /**
