@@ -80,14 +80,25 @@ func (a *analysis) analyzeLinearizability(v check.Violation) account {
 	requests := a.requestsBefore(v)
 	response, _ := a.handledAt(v.Event)
 	o, found := a.operationOf(response, requests)
-	if !found {
+	if !found && a.isLogged(response.Serial, v.Event) {
 		return a.analyzeFalseRefusal(response)
+	}
+	// A correct refusal rules out the last explanation for an earlier result, so that result is wrong.
+	for m := range a.deliveriesBackward(raft.Client, raft.ClientReply, 1, v.Event-1) {
+		if found {
+			break
+		}
+		o, found = a.operationOf(m, requests)
+		found = found && slices.Contains(v.Requests, o.invoked)
+	}
+	if !found {
+		return account{}
 	}
 	// The response that exposes a violation is usually the wrong one. Otherwise it proves that an
 	// earlier response, to one of the other requests in the violation, was wrong.
 	suspects := []operation{o}
 	var earlier []operation
-	for m := range a.deliveriesBackward(raft.Client, raft.ClientReply, 1, v.Event-1) {
+	for m := range a.deliveriesBackward(raft.Client, raft.ClientReply, 1, o.response.handled-1) {
 		if other, found := a.operationOf(m, requests); found && keyOf(other.command) == keyOf(o.command) {
 			if slices.Contains(v.Requests, other.invoked) {
 				suspects = append(suspects, other)
@@ -114,6 +125,16 @@ func (a *analysis) analyzeLinearizability(v check.Violation) account {
 		result.events = append(result.events, a.describeResponse(other))
 	}
 	return result
+}
+
+// isLogged reports whether any node had stored the request in its log by event last.
+func (a *analysis) isLogged(request raft.RequestID, last int) bool {
+	for seq := last; seq > 0 && a.spend(1); seq-- {
+		if slices.ContainsFunc(a.journal.Event(seq).Entries, func(e raft.Entry) bool { return e.Serial == request }) {
+			return true
+		}
+	}
+	return false
 }
 
 // analyzeFalseRefusal analyzes a response that reports a request as not applied, although an earlier

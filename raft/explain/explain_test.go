@@ -213,6 +213,7 @@ func TestCausesOutsideTheSafetyRules(t *testing.T) {
 		{"testdata/short-pauses", "paused-clock", trace.Resume, 1, "N-1 resumes at 101 ms with its clock where it stopped, which moves the end of its lease from 123 ms to 223 ms"},
 		{"testdata/edited-figure-8", "commitsOwnTermOnly", trace.Handle, 1, "commits entry 2/t2 (no-op) from the earlier term 2"},
 		{"testdata/vote-before-commit", "voteComparesLogs", trace.Handle, 2, "N-2 has entry 1/t1, which is committed later"},
+		{"testdata/truthful-refusal", "exactlyOnce", trace.Handle, 1, "holds the same request"},
 		{"testdata/truncated-leader", "edit", trace.Edit, 1, "N-1 is edited manually and loses entry 1/t1"},
 		{"testdata/overlapping-promotion", "oneChangeAtATime", trace.Handle, 1, "although the previous change, entry 2/t1, is not committed"},
 	} {

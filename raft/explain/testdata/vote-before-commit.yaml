@@ -7,6 +7,7 @@ steps:
   - deliver: {to: N-3}
   - deliver: {to: N-1, all: true}
   - deliver: {to: N-2, type: AppendEntries}
+  - deliver: {to: N-5, type: RequestVote}
   - timeout: N-5
   - deliver: {from: N-5, to: N-2}
   - deliver: {from: N-5, to: N-4}
