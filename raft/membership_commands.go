@@ -94,3 +94,10 @@ func NodesAddedBy(command string) NodeSet {
 	}
 	return 0
 }
+
+// IsMembershipCommand reports whether command starts with the verb of a membership change, such as
+// "join". The rest of the command may be invalid.
+func IsMembershipCommand(command string) bool {
+	verb, _, _ := strings.Cut(command, " ")
+	return isMembershipVerb(verb)
+}

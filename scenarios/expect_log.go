@@ -36,6 +36,7 @@ func (s *scenarioReader) parseLog(v yamlValue) nodePredicate {
 			return
 		}
 		entry, ok := parseExpectedEntry(text)
+		entry.content = s.replaceConfigurationSelectors(item.at, entry.content)
 		if !ok {
 			s.addError(item.at, "invalid log entry %q (expected a term and optional content, such as \"1\", \"1 no-op\" or \"2 add x 1\")", text)
 		} else if content, ok := parseInternalEntry(entry.content); ok {

@@ -37,6 +37,8 @@ func (s *scenarioReader) parseResponseList(v yamlValue, to raft.NodeID, add addE
 			text := s.parseLine(item)
 			if strings.HasPrefix(text, raft.Redirect.String()+" ") {
 				text = s.replaceNodeSelectors(item.at, text)
+			} else if result, ok := strings.CutPrefix(text, raft.Result.String()+" "); ok {
+				text = raft.Result.String() + " " + s.replaceConfigurationSelectors(item.at, result)
 			}
 			response := withoutOutcome(text)
 			status, rest, _ := strings.Cut(response, " ")

@@ -202,6 +202,7 @@ func (s *scenarioReader) parseEditedEntries(v yamlValue) []raft.EditedEntry {
 		}
 		text := s.parseLine(item)
 		term, command, _ := strings.Cut(text, " ")
+		command = s.replaceConfigurationSelectors(item.at, command)
 		if words, _ := parseInternalEntry(command); words == raft.NoOpEntry.Info().Label {
 			command = ""
 		}
@@ -225,7 +226,7 @@ func (s *scenarioReader) parseCountedEntry(v yamlValue) (entry raft.EditedEntry,
 		keySpec{"term", func(v yamlValue) { entry.Term = raft.Term(s.parseUint(v, 1, 1_000_000)) }},
 		keySpec{"command", func(v yamlValue) {
 			if text := s.parseLine(v); v.kind == scalarKind && text != raft.NoOpEntry.Info().Label {
-				entry.Command = text
+				entry.Command = s.replaceConfigurationSelectors(v.at, text)
 				if err := entry.Validate(); err != nil {
 					s.addError(v.at, "%s", err)
 				}

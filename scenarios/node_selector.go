@@ -1,8 +1,10 @@
 package scenarios
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -103,6 +105,27 @@ func (s *scenarioReader) replaceNodeSelectors(at position, text string) string {
 	}
 	return strings.Join(words, " ")
 }
+
+// replaceConfigurationSelectors is like replaceNodeSelectors for a configuration, such as "servers
+// leader N-2". It sorts each group of nodes, because the author cannot know their order. It returns
+// any other text unchanged.
+func (s *scenarioReader) replaceConfigurationSelectors(at position, text string) string {
+	if !strings.HasPrefix(text, raft.ConfigurationEntry.Info().Label+" ") {
+		return text
+	}
+	replaced := s.replaceNodeSelectors(at, text)
+	if replaced == text {
+		return text
+	}
+	return nodeGroup.ReplaceAllStringFunc(replaced, func(group string) string {
+		names := strings.Fields(group)
+		slices.SortFunc(names, func(a, b string) int { return cmp.Or(len(a)-len(b), strings.Compare(a, b)) })
+		return strings.Join(names, " ")
+	})
+}
+
+// nodeGroup matches consecutive node names.
+var nodeGroup = regexp.MustCompile(`N-\d+(?: N-\d+)+`)
 
 // selectNodes returns a resolver for the selectors "leader" and "follower" at the end of run.
 func selectNodes(run *sim.Run) nodeResolver {

@@ -256,6 +256,9 @@ func (s *scenarioReader) stepKeyParser(name string, step *Step) func(yamlValue) 
 			if id, known := raft.ParseNodeID(v.text); known && a.Do == sim.Join { // later steps may name the joining node
 				s.nodes = max(s.nodes, int(id))
 			}
+			if (a.Do == sim.Restart || a.Do == sim.Wipe) && (v.text == leaderSelector || v.text == followerSelector) {
+				s.addError(v.at, "%s needs a crashed node, but %q selects only a running node: name the node, such as N-1", a.Do, v.text)
+			}
 			if step.message != nil {
 				step.message.node = s.parseNode(v)
 			} else {
@@ -284,7 +287,7 @@ func (s *scenarioReader) stepKeyParser(name string, step *Step) func(yamlValue) 
 	case "command":
 		return func(v yamlValue) {
 			a.Command = s.parseText(v, maxTitleBytes)
-			if raft.CheckCommand(a.Command) != nil { // in a valid command, "leader" is a key or a value
+			if raft.IsMembershipCommand(a.Command) { // in any other command, "leader" is a key or a value
 				a.Command = s.replaceNodeSelectors(v.at, a.Command)
 			}
 			if err := raft.CheckCommand(a.Command); err != nil && v.kind == scalarKind {
