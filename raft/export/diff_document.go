@@ -8,6 +8,7 @@ import (
 
 	"github.com/aymanbagabas/go-udiff/lcs"
 
+	"raftplay/raft"
 	"raftplay/raft/trace"
 )
 
@@ -22,7 +23,7 @@ const maxCellWidth = 60
 // and counts the matching sections. The equal result is true if every row matches.
 func (r *ReferenceDocument) Compare(j *trace.Journal) (report []string, equal bool) {
 	if r.nodes != 0 && j.TotalNodes() != r.nodes {
-		return []string{fmt.Sprintf("%s has %d nodes, but the run has %d", r.file, r.nodes, j.TotalNodes())}, false
+		report = []string{fmt.Sprintf("%s has %d nodes, but the run has %d", r.file, r.nodes, j.TotalNodes())}
 	}
 	parts := slices.DeleteFunc(numberSections(trace.Tables(j)), func(p runSection) bool {
 		// If the document does not number its sections, it omits the sections that have no rows.
@@ -30,7 +31,7 @@ func (r *ReferenceDocument) Compare(j *trace.Journal) (report []string, equal bo
 	})
 	same, rows := 0, 0
 	for _, pair := range r.pairSections(parts) {
-		differences := r.compareSection(pair, j.TotalNodes())
+		differences := r.compareSection(pair, max(r.nodes, j.TotalNodes()))
 		if report = append(report, differences...); differences == nil {
 			same++
 			rows += len(pair.want.rows)
@@ -72,12 +73,15 @@ func (r *ReferenceDocument) pairSections(parts []runSection) (pairs []sectionPai
 }
 
 // compareSection returns a line that describes the first difference between two sections, followed
-// by a diff of their rows. It returns nil if they match.
+// by a diff of their rows, which it pads to the given number of nodes. It returns nil if they match.
 func (r *ReferenceDocument) compareSection(pair sectionPair, nodes int) []string {
 	var want []referenceRow
 	var got [][]string
 	if pair.want != nil {
-		want = pair.want.rows
+		want = slices.Clone(pair.want.rows)
+		for i, row := range want {
+			want[i].cells = slices.Concat(row.cells, make([]string, 3*nodes-len(row.cells)))
+		}
 	}
 	if pair.got != nil {
 		got = gridRows(pair.got.table.Rows, nodes)[2:]
@@ -99,14 +103,14 @@ func (r *ReferenceDocument) compareSection(pair sectionPair, nodes int) []string
 	case len(changes) == 0:
 		return nil
 	default:
-		summary = r.describeChange(pair.want, got, changes[0])
+		summary = r.describeChange(pair.want, want, got, changes[0])
 	}
 	return append([]string{summary}, formatDiff(want, got, changes, nodes)...)
 }
 
 // describeChange returns the position and a description of one difference between a section of the
-// document and the rows of the run.
-func (r *ReferenceDocument) describeChange(section *referenceSection, got [][]string, change lcs.Diff) string {
+// document, whose padded rows are in rows, and the rows of the run.
+func (r *ReferenceDocument) describeChange(section *referenceSection, rows []referenceRow, got [][]string, change lcs.Diff) string {
 	name, k := quoteTitle(section.title), change.Start
 	if k == len(section.rows) {
 		return fmt.Sprintf("%s:%d: %s has %s, but the run has more", r.file, section.line, name, pluralize(k, "row", "rows"))
@@ -116,10 +120,10 @@ func (r *ReferenceDocument) describeChange(section *referenceSection, got [][]st
 		return position + "the run has " + pluralize(change.ReplEnd-change.ReplStart, "extra row", "extra rows") + " before this one"
 	}
 	if change.ReplStart < change.ReplEnd {
-		for c, want := range section.rows[k].cells {
+		for c, want := range rows[k].cells {
 			if cell := got[change.ReplStart][c]; cell != want {
 				return position + fmt.Sprintf("%s of %s: want %s, got %s",
-					[]string{"Role", "Op", "Delta"}[c%3], nodeNames(r.nodes)[c/3], describeCell(want), describeCell(cell))
+					[]string{"Role", "Op", "Delta"}[c%3], raft.NodeID(c/3+1), describeCell(want), describeCell(cell))
 			}
 		}
 	}

@@ -63,11 +63,6 @@ func ParseRST(file, text string) (*ReferenceDocument, error) {
 		return nil, fmt.Errorf("%s: no trace table found: expected a grid table with the columns Role, Op and Delta for each node, "+
 			"as written by \"raftplay run --format rst\"", file)
 	}
-	for _, section := range r.sections { // Pad the rows of early tables, which have no columns for nodes that joined later.
-		for i, row := range section.rows {
-			section.rows[i].cells = append(row.cells, make([]string, 3*r.nodes-len(row.cells))...)
-		}
-	}
 	r.sections = slices.DeleteFunc(r.sections, func(s referenceSection) bool { return len(s.rows) == 0 && s.number == 0 })
 	return &r.ReferenceDocument, nil
 }

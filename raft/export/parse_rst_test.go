@@ -181,7 +181,11 @@ doc.rst:131: “Section 3: A crash”, row 10 of 20: the run has 1 extra row bef
 		}
 	}
 	other, _ := foreignDocument(t)
-	if report, equal := compareWithRST(t, document, other); equal || report != "doc.rst has 3 nodes, but the run has 2" {
+	if report, equal := compareWithRST(t, document, other); equal || !strings.HasPrefix(report, "doc.rst has 3 nodes, but the run has 2\n") || !strings.Contains(report, "\n- ") {
+		t.Errorf("equal %t: %s", equal, report)
+	}
+	smaller := strings.Join([]string{"+--+", "| Role | Op | Delta |", "+==+", "| CNDI | NEW ROLE | |", "+--+"}, "\n")
+	if report, equal := compareWithRST(t, smaller, d.Journal); equal || !strings.Contains(report, "Role of N-2: want nothing, got “FLWR”") {
 		t.Errorf("equal %t: %s", equal, report)
 	}
 }

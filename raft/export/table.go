@@ -132,7 +132,7 @@ func gridRows(recorded []trace.Row, nodes int) [][]string {
 			}
 			row = append(row, role, op, r.Deltas[i])
 		}
-		rows = append(rows, row)
+		rows = append(rows, append(row, make([]string, 3*nodes-len(row))...))
 	}
 	return rows
 }
