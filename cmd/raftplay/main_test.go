@@ -182,7 +182,7 @@ func TestVerifyComparesTables(t *testing.T) {
 		t.Fatal(err)
 	}
 	out, _, status := raftplay("", "verify", file)
-	if status != exitFailure || strings.Count(out, "  want ") != 1 || !strings.Contains(out, "yes-False") || !strings.Contains(out, "FAIL") {
+	if status != exitFailure || strings.Count(out, "  want ") != 1 || !strings.Contains(out, "verify --update") || !strings.Contains(out, "yes-False") || !strings.Contains(out, "FAIL") {
 		t.Errorf("status %d\n%s", status, out)
 	}
 }

@@ -232,7 +232,10 @@ func verifyResult(src scenarioSource, result runResult, update bool) ([]string, 
 		return nil, os.WriteFile(table, []byte(got), 0o644)
 	case result.aborted: // Comparing a truncated trace would only list the missing rows.
 	case src.hasTable:
-		failures = append(failures, scenarios.CompareTables(string(src.table), got)...)
+		differences := scenarios.CompareTables(string(src.table), got)
+		if failures = append(failures, differences...); differences != nil && !src.inLibrary {
+			failures = append(failures, `if the new trace is correct, save it with "raftplay verify --update"`)
+		}
 	case src.inLibrary:
 		failures = append(failures, `the trace table is missing; create it with "raftplay verify --update"`)
 	}
