@@ -122,14 +122,18 @@ class ScenarioPanel extends Component {
   }
 
   /**
-   * Moves the cursor forward through recorded events by a step, by a section or to the end.
+   * Moves the cursor forward through recorded events by a step, by a section or to the end. Skipping to the end also
+   * runs the rest of the script.
    * @param {'step'|'section'|'end'} to
    */
   #seekRecorded(to) {
     const { cursor } = this.state
     if (to === 'step') this.app.step(1)
-    else if (to === 'end') this.app.seek(this.app.store.length)
-    else {
+    else if (to === 'end') {
+      const { store } = this.app
+      this.app.seek(store.length)
+      if (store.followsScript && !store.disabledReason) void this.app.advanceScript(to)
+    } else {
       const ahead = getSectionStatuses(this.app.store).find(section => section.last > cursor)
       this.app.seek(ahead?.last ?? this.app.store.length)
     }
