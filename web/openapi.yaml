@@ -1117,6 +1117,7 @@ components:
           properties:
             text: {type: string}
             rule: {type: string, description: A rule that solves the problem that the text describes.}
+            waitMs: {type: integer, description: The simulated milliseconds that must pass as the first step of the suggestion.}
         unjudged: {type: integer, description: The event from which linearizability is no longer checked because too many requests were concurrent. Omitted if the whole run was checked.}
         differs:
           type: object

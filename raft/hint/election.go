@@ -95,7 +95,7 @@ func (a *advisor) waitForElection(p preparation) bool {
 			return after.Observe(n.ID).CurrentTerm > n.CurrentTerm && a.leadsQuorum(after, n.ID)
 		}) != 0
 	}
-	return a.offer(p.sentence("press Play to advance time until a timer expires"), elected, slices.Concat(p.actions, []sim.Action{wait, deliverAll})...)
+	return a.offer(p.sentence("press Play to advance time until a timer expires"), elected, slices.Concat(p.actions, []sim.Action{wait, a.deliverAll()})...)
 }
 
 // timeOutAfterContactExpires is like timeOutWinner, but first lets time pass until no node still
@@ -109,7 +109,13 @@ func (a *advisor) timeOutAfterContactExpires(p preparation, prepared *sim.Cluste
 		return false
 	}
 	wait := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: ms}, Count: maxMovesPerTrial}
-	return a.timeOutWinner(p.then(preparation{[]string{fmt.Sprintf("advance time by %d ms", ms)}, []sim.Action{wait}}), a.try(prepared, wait))
+	if !a.timeOutWinner(p.then(preparation{[]string{fmt.Sprintf("advance time by %d ms", ms)}, []sim.Action{wait}}), a.try(prepared, wait)) {
+		return false
+	}
+	if len(p.actions) == 0 {
+		a.hint.WaitMs = ms
+	}
+	return true
 }
 
 // timeOutWinner suggests p followed by timing out a node that then wins the election. prepared is a
@@ -121,7 +127,10 @@ func (a *advisor) timeOutWinner(p preparation, prepared *sim.Cluster) bool {
 	}
 	for timeouts := 1; timeouts <= maxTimeouts; timeouts++ {
 		for _, n := range a.nodesByLog() {
-			election := []sim.Action{{Do: sim.Timeout, Node: n.ID}, deliverAll}
+			if before := trials[n.ID]; before == nil || before.Observe(n.ID).Role == raft.Leader {
+				continue // The page does not offer to time out a leader.
+			}
+			election := []sim.Action{{Do: sim.Timeout, Node: n.ID}, a.deliverAll()}
 			after := a.try(trials[n.ID], election...)
 			if trials[n.ID] = after; after != nil && after.Observe(n.ID).CurrentTerm > n.CurrentTerm && a.leadsQuorum(after, n.ID) {
 				a.hint = Hint{Text: a.describeTimeout(p, n, timeouts), Actions: slices.Concat(p.actions, slices.Repeat(election, timeouts))}
@@ -172,9 +181,9 @@ func (a *advisor) stopDisruption() bool {
 	stable, leader := a.stabilize()
 	for _, id := range suspects.IDs() {
 		// The node's term may be behind, so it gets a second election.
-		attack := slices.Repeat([]sim.Action{{Do: sim.Timeout, Node: id}, deliverAll}, maxTimeouts)
+		attack := slices.Repeat([]sim.Action{{Do: sim.Timeout, Node: id}, a.deliverAll()}, maxTimeouts)
 		without := a.try(stable, attack...)
-		with := a.try(stable, slices.Concat(enableRule, []sim.Action{{Do: sim.Heartbeat, Node: leader}, deliverAll}, attack)...)
+		with := a.try(stable, slices.Concat(enableRule, []sim.Action{{Do: sim.Heartbeat, Node: leader}, a.deliverAll()}, attack)...)
 		if without != nil && with != nil && !a.leadsQuorum(without, leader) && a.leadsQuorum(with, leader) {
 			a.hint = Hint{Rule: disruptionRule, Text: fmt.Sprintf("%[1]s has been removed but does not know it. It receives no heartbeats, so it keeps "+
 				"starting elections, and its higher term deposes the leader each time (diss. §4.2.3). With the rule %[2]s, a node "+
@@ -188,9 +197,9 @@ func (a *advisor) stopDisruption() bool {
 // stabilize returns a copy of the cluster in which no messages are in flight and a member leads a
 // quorum, and that leader. It returns nil if it cannot elect one.
 func (a *advisor) stabilize() (*sim.Cluster, raft.NodeID) {
-	quiet := a.try(a.cluster, deliverAll)
+	quiet := a.try(a.cluster, a.deliverAll())
 	for _, id := range (a.members & a.running).IDs() {
-		after := a.try(quiet, sim.Action{Do: sim.Timeout, Node: id}, deliverAll, sim.Action{Do: sim.Heartbeat, Node: id}, deliverAll)
+		after := a.try(quiet, sim.Action{Do: sim.Timeout, Node: id}, a.deliverAll(), sim.Action{Do: sim.Heartbeat, Node: id}, a.deliverAll())
 		if after != nil && a.leadsQuorum(after, id) {
 			return after, id
 		}

@@ -27,6 +27,9 @@ type Hint struct {
 	// Rule is the name of a rule that solves the problem that Text describes, or "" if the hint
 	// suggests actions instead.
 	Rule string `json:"rule,omitempty"`
+	// WaitMs is the number of simulated milliseconds that must pass before the rest of the suggestion
+	// works, if waiting is its first step. The page offers a button that advances the clock.
+	WaitMs int64 `json:"waitMs,omitempty"`
 	// Actions carry out the suggestion, and deliver the messages that result from it.
 	Actions []sim.Action `json:"-"`
 }
@@ -117,8 +120,16 @@ type goal func(after *sim.Cluster) bool
 
 func anyOutcome(*sim.Cluster) bool { return true }
 
-// deliverAll is the action behind the page's "Deliver all" button.
-var deliverAll = sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Count: maxMovesPerTrial}
+// deliverAll returns the action behind the page's "Deliver all" button, which by default delivers
+// messages in order of arrival. With running timers, that policy would never run out of messages, so
+// trials drain the queues instead.
+func (a *advisor) deliverAll() sim.Action {
+	policy := sim.Timed
+	if a.state.Running {
+		policy = sim.Drain
+	}
+	return sim.Action{Do: sim.RunPolicy, Policy: policy, Count: maxMovesPerTrial}
+}
 
 // try applies actions to a copy of the cluster from, and returns the copy. It returns nil if from is
 // nil, if an action fails, or if the trials have used up their budget.

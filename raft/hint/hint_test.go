@@ -164,9 +164,12 @@ func randomAction(random *rand.Rand, run *sim.Run) sim.Action {
 
 // checkHint carries out h on a fork of run, and returns an error if the result contradicts its text.
 func checkHint(run *sim.Run, h hint.Hint) error {
-	after, err := applyToFork(run, h.Actions...)
+	after, err := applyAsOnPage(run, h.Actions...)
 	if err != nil {
 		return err
+	}
+	if strings.HasPrefix(h.Text, "Advance time") != (h.WaitMs > 0) {
+		return fmt.Errorf("the page would offer to wait for %d ms", h.WaitMs)
 	}
 	if match := timeoutHint.FindStringSubmatch(h.Text); match != nil && !strings.HasSuffix(match[0], "abort") {
 		id, _ := raft.ParseNodeID(match[1])
@@ -178,7 +181,7 @@ func checkHint(run *sim.Run, h hint.Hint) error {
 		return nil
 	}
 	for _, n := range run.Journal().Last().Nodes[1:] {
-		after, err := applyToFork(run, sim.Action{Do: sim.Timeout, Node: n.ID}, sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Count: 200})
+		after, err := applyAsOnPage(run, sim.Action{Do: sim.Timeout, Node: n.ID}, sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Count: 200})
 		if err == nil && n.Role != raft.Leader && after.Nodes[n.ID].Role == raft.Leader && after.Nodes[n.ID].CommitIndex == after.Nodes[n.ID].Log.LastIndex() {
 			return fmt.Errorf("there is no hint, although %s can be elected", n.ID)
 		}
@@ -186,12 +189,23 @@ func checkHint(run *sim.Run, h hint.Hint) error {
 	return nil
 }
 
-func applyToFork(run *sim.Run, actions ...sim.Action) (*trace.State, error) {
+// applyAsOnPage carries out actions on a fork of run with the controls that the page has. Its
+// "Deliver all" button delivers by arrival time, and its menu disables "Time out" on a leader unless
+// a transfer is in progress.
+func applyAsOnPage(run *sim.Run, actions ...sim.Action) (*trace.State, error) {
 	fork, err := run.Fork(run.Journal().Len())
 	if err != nil {
 		return nil, err
 	}
 	for _, action := range actions {
+		if action.Do == sim.RunPolicy {
+			action.Policy = sim.Timed
+		}
+		if action.Do == sim.Timeout {
+			if n := fork.Journal().Last().Nodes[action.Node]; n.Role == raft.Leader && n.TransferTarget == raft.None {
+				return nil, fmt.Errorf("the page cannot time out %s, because it is a leader", n.ID)
+			}
+		}
 		if err := fork.Apply(action); err != nil && !errors.Is(err, sim.ErrNothingToDo) {
 			return nil, err
 		}

@@ -22,18 +22,18 @@ func (a *advisor) deliverPending() bool {
 		return id != raft.None && a.offer(clickAndChoose(id, "Flush to disk")+", so that its writes become durable.", anyOutcome, sim.Action{Do: sim.Flush, Node: id})
 	}
 	if a.leader != nil {
-		return a.finishChange("Deliver the messages", deliverAll)
+		return a.finishChange("Deliver the messages", a.deliverAll())
 	}
 	candidates := a.selectNodes(a.running, func(n *trace.NodeState) bool { return n.Role != raft.Follower })
 	if candidates.Len() > 1 {
-		return a.offer(fmt.Sprintf("Deliver the messages to see whether one of %s wins.", listNodes(candidates)), anyOutcome, deliverAll)
+		return a.offer(fmt.Sprintf("Deliver the messages to see whether one of %s wins.", listNodes(candidates)), anyOutcome, a.deliverAll())
 	}
 	for _, p := range a.deliverable {
 		if candidates.Has(p.To) && p.Type.Kind().Reply {
-			return a.offer(fmt.Sprintf("Deliver the reply to %s.", p.To), anyOutcome, deliverAll)
+			return a.offer(fmt.Sprintf("Deliver the reply to %s.", p.To), anyOutcome, a.deliverAll())
 		}
 	}
-	return a.offer("Click a message to deliver it, or press Deliver all.", anyOutcome, deliverAll)
+	return a.offer("Click a message to deliver it, or press Deliver all.", anyOutcome, a.deliverAll())
 }
 
 // finishChange suggests actions if they complete the leader's leadership transfer, membership change
@@ -78,13 +78,13 @@ func (a *advisor) useLeader() bool {
 	}
 	leader, id := a.leader, a.leader.ID
 	heartbeat := sim.Action{Do: sim.Heartbeat, Node: id}
-	command := []sim.Action{{Do: sim.Request, Node: id, Command: "set x 1"}, deliverAll}
+	command := []sim.Action{{Do: sim.Request, Node: id, Command: "set x 1"}, a.deliverAll()}
 	commits := func(after *sim.Cluster) bool {
 		now := after.Observe(id)
 		return now.CurrentTerm == leader.CurrentTerm && now.CommitIndex > leader.Log.LastIndex()
 	}
 	if len(a.deliverable) == 0 {
-		if a.finishChange(clickAndChoose(id, "Send heartbeat"), heartbeat, deliverAll) {
+		if a.finishChange(clickAndChoose(id, "Send heartbeat"), heartbeat, a.deliverAll()) {
 			return true
 		}
 		aborts := func(after *sim.Cluster) bool {
@@ -99,10 +99,10 @@ func (a *advisor) useLeader() bool {
 		return true
 	}
 	if len(a.deliverable) > 0 {
-		return a.offer("Deliver the remaining messages.", anyOutcome, deliverAll)
+		return a.offer("Deliver the remaining messages.", anyOutcome, a.deliverAll())
 	}
 	// The heartbeat comes first, because the leader may be waiting for a reply that was lost.
-	if after := a.try(a.try(a.cluster, heartbeat, deliverAll), command...); after == nil || !commits(after) {
+	if after := a.try(a.try(a.cluster, heartbeat, a.deliverAll()), command...); after == nil || !commits(after) {
 		return false
 	}
 	if a.updateFollowers(heartbeat) {
@@ -131,7 +131,7 @@ func (a *advisor) updateFollowers(heartbeat sim.Action) bool {
 	}
 	for _, id := range a.selectNodes(followers, func(n *trace.NodeState) bool { return !n.Up }).IDs() {
 		updated := func(after *sim.Cluster) bool { return isUpdated(after, id) }
-		if a.offer(fmt.Sprintf("Restart %s, then send a heartbeat from %s.", id, leader.ID), updated, sim.Action{Do: sim.Restart, Node: id}, heartbeat, deliverAll) {
+		if a.offer(fmt.Sprintf("Restart %s, then send a heartbeat from %s.", id, leader.ID), updated, sim.Action{Do: sim.Restart, Node: id}, heartbeat, a.deliverAll()) {
 			return true
 		}
 	}
@@ -142,6 +142,6 @@ func (a *advisor) updateFollowers(heartbeat sim.Action) bool {
 	if lagging == 0 {
 		return false
 	}
-	return a.offer(clickAndChoose(leader.ID, "Send heartbeat")+" so that the followers learn the commit index.", anyUpdated, heartbeat, deliverAll) ||
-		a.offer(fmt.Sprintf("Heal the network, then send a heartbeat from %s.", leader.ID), anyUpdated, sim.Action{Do: sim.Heal}, heartbeat, deliverAll)
+	return a.offer(clickAndChoose(leader.ID, "Send heartbeat")+" so that the followers learn the commit index.", anyUpdated, heartbeat, a.deliverAll()) ||
+		a.offer(fmt.Sprintf("Heal the network, then send a heartbeat from %s.", leader.ID), anyUpdated, sim.Action{Do: sim.Heal}, heartbeat, a.deliverAll())
 }

@@ -4,7 +4,7 @@ import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { replayButton } from './replay-button.js'
 import { diagnoseElectionLivelock } from '../model/leaderless.js'
-import { diagnoseStall } from '../model/stall.js'
+import { advanceTimeFix, diagnoseStall } from '../model/stall.js'
 
 class StuckNotice extends Component {
   static watchedKeys = stateKeys('cursor', 'revision', 'branch', 'config', 'access', 'connection')
@@ -16,16 +16,20 @@ class StuckNotice extends Component {
     const found = diagnoseStall(state, rules) ?? diagnoseElectionLivelock(branch.journal, state.n, timers.election)
     if (found) {
       const fix = 'quickFix' in found ? found.quickFix : undefined
-      return this.#renderNotice(
-        `${found.why} ${found.help}`,
-        fix &&
-          !this.app.store.disabledReason &&
-          h('button', { class: 'btn', onclick: () => this.app.act(fix.action) }, fix.label),
-      )
+      return this.#renderNotice(`${found.why} ${found.help}`, fix && this.#renderFixButton(fix))
     }
-    const { text = '', rule } = branch.info.hint ?? {}
-    if (!rule || !atEnd) return []
-    return this.#renderNotice(text, replayButton(this.app, rule, true))
+    const { text = '', rule, waitMs } = (atEnd && branch.info.hint) || {}
+    if (waitMs)
+      return this.#renderNotice(
+        `Nodes that recently heard from a leader will not vote for another node yet. ${text}`,
+        this.#renderFixButton(advanceTimeFix(waitMs)),
+      )
+    return rule ? this.#renderNotice(text, replayButton(this.app, rule, true)) : []
+  }
+
+  /** @param {ReturnType<typeof advanceTimeFix>} fix */
+  #renderFixButton({ label, action }) {
+    return !this.app.store.disabledReason && h('button', { class: 'btn', onclick: () => this.app.act(action) }, label)
   }
 
   /** @param {string} text @param {ReturnType<typeof replayButton>} [button] */

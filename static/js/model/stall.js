@@ -243,9 +243,16 @@ function diagnoseLeaderStickiness(state, leaderHasQuorum, voters, wins) {
       candidates.length > 0
         ? `Let that time pass and then trigger another election timeout on ${name}, or trigger one on ${blockingNames} as well.`
         : `Let that time pass and then trigger an election timeout on ${name}.`,
-    quickFix: {
-      label: `Advance ${ms} ms`,
-      action: { do: 'run', policy: 'timed', until: { when: 'passed', ms } },
-    },
+    quickFix: advanceTimeFix(ms),
   }
 }
+
+/**
+ * Returns the quick fix that lets `ms` simulated milliseconds pass.
+ * @param {number} ms
+ * @returns {NonNullable<StallDiagnosis['quickFix']>}
+ */
+export const advanceTimeFix = ms => ({
+  label: `Advance ${ms} ms`,
+  action: { do: 'run', policy: 'timed', until: { when: 'passed', ms } },
+})

@@ -148,7 +148,7 @@
  * @property {number} [unjudged]  the first event at which the server could no longer decide whether the client
  *   history is linearizable
  * @property {boolean} [last]
- * @property {{text: string, rule?: string}} [hint]  the suggested next action at the end of the branch, or a problem and
+ * @property {{text: string, rule?: string, waitMs?: number}} [hint]  the suggested next action at the end of the branch, or a problem and
  *   the rule that solves it
  * @property {ReplayDivergence} [differs]
  * @property {Config} [config] the branch's configuration, if it was replayed under different rules
