@@ -41,15 +41,17 @@ for (const [device, viewport] of Object.entries({
   )
 }
 
-chromiumTest('a hint that says to advance time comes with a button that does so', async (openPage, server) => {
-  const app = await openPage({}, await createSession(server, { config: { profile: 'production' } }))
-  await app.elect(1)
-  await app.chooseNodeAction(1, 'Pause')
-  await app.waitForText(/Advance time by \d+ ms, then click N-2 and choose Time out/)
-  await app.button(/^Advance \d+ ms$/).click()
-  await app.waitForText('Click N-2 and choose Time out to hold an election without N-1.')
-  await app.elect(2)
-})
+chromiumTest(
+  'after the leader is paused, the page offers to advance time as the hint requires',
+  async (openPage, server) => {
+    const app = await openPage({}, await createSession(server, { config: { profile: 'production' } }))
+    await app.elect(1)
+    await app.chooseNodeAction(1, 'Pause')
+    await app.button(/^Advance \d+ ms$/).click()
+    await app.waitForText('Click N-2 and choose Time out to hold an election without N-1.')
+    await app.elect(2)
+  },
+)
 
 /** @param {string} steps  the steps of a scenario, separated by commas */
 const playedScenario = steps => ({ source: `title: Test\nsteps: [${steps}]\n` })

@@ -171,7 +171,7 @@ chromiumTest(
 chromiumTest('"Skip all" completes the scenario from an earlier event', async (openPage, { url }) => {
   const app = await openPage({}, `${url}/#/scenario/test_command_1`)
   await app.button('Skip section').click()
-  await app.waitForRole(1, 'leader', 1)
+  await app.diagram.getByRole('button', { name: /, leader, term 1$/ }).waitFor()
   await app.button('Step back').click()
   await app.waitForText('Viewing history.')
   await app.skipAll()
