@@ -49,7 +49,9 @@ chromiumTest(
     await app.chooseNodeAction(1, 'Pause')
     await app.button(/^Advance \d+ ms$/).click()
     await app.waitForText('Click N-2 and choose Time out to hold an election without N-1.')
-    await app.elect(2)
+    await app.chooseNodeAction(2, 'Time out')
+    await app.button('Deliver all').click()
+    await app.waitForRole(2, 'leader', 2)
   },
 )
 
