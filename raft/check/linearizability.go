@@ -66,7 +66,7 @@ type reply struct {
 }
 
 // history holds the client operations needed to check linearizability (§8). Clones share the
-// elements of its slices, so those must not be modified in place.
+// elements of its slices other than registers, so those must not be modified in place.
 type history struct {
 	registers      []register
 	replies        []reply
@@ -84,7 +84,7 @@ func (h *history) clone() history {
 	c.replies, c.refused, c.registers = slices.Clip(h.replies), slices.Clip(h.refused), slices.Clone(h.registers)
 	c.edited = slices.Clip(h.edited)
 	for i := range c.registers {
-		c.registers[i].operations = slices.Clip(c.registers[i].operations)
+		c.registers[i].operations = slices.Clone(c.registers[i].operations)
 	}
 	return c
 }
@@ -151,7 +151,6 @@ func (h *history) pendingOperation(request raft.RequestID) (r *register, at int)
 		r = &h.registers[i]
 		at = slices.IndexFunc(r.operations, func(o operation) bool { return o.request == request })
 		if at >= 0 && !r.disabled && r.operations[at].returned == 0 {
-			r.operations = slices.Clone(r.operations)
 			return r, at
 		}
 	}
