@@ -109,7 +109,8 @@ func (a archive) versions(t *testing.T) []string {
 var requiredVerbs = []sim.Verb{sim.Deliver, sim.Send, sim.Drop, sim.Delay, sim.Release, sim.Duplicate, sim.Reorder, sim.Timeout, sim.Campaign,
 	sim.Heartbeat, sim.Request, sim.Crash, sim.Restart, sim.Wipe, sim.Isolate, sim.Rejoin, sim.Partition, sim.Heal, sim.CutLink,
 	sim.ReconnectLink, sim.SetTimers, sim.SetLinks, sim.EditNode, sim.RunPolicy, sim.BeginSection,
-	sim.StepDown, sim.Retry, sim.Abandon, sim.Pause, sim.Resume, sim.Override, sim.Compact, sim.Transfer, sim.Flush, sim.Join, sim.Leave}
+	sim.StepDown, sim.Retry, sim.Abandon, sim.Pause, sim.Resume, sim.Override, sim.Compact, sim.Transfer, sim.Flush, sim.Join, sim.Leave,
+	sim.ForceConfiguration}
 
 // exportedLinks names the links whose runs a new archive includes in every stable export format.
 var exportedLinks = []string{"basic-actions", "admin-actions", "scenario-commitsOwnTermOnly"}

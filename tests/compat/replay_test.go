@@ -111,8 +111,10 @@ func (a archive) replayLinks(t *testing.T, journals map[string][]recordedJournal
 		reported := same
 		if played.Divergence != nil {
 			reported = fmt.Sprintf("differs at event %d", played.Divergence.Event)
-			if r.Digest == nil && actual != same {
-				reported = actual // A format 1 link cannot locate the divergence.
+			// A format 1 link cannot locate the divergence, and a long run locates it within a range.
+			at := firstDifference(t, journals[fixture][0].events, eventsAsJSON(played.Run))
+			if at > 0 && (r.Digest == nil || played.Divergence.Event <= at && at <= played.Divergence.Last) {
+				reported = actual
 			}
 		}
 		if reported != actual {
