@@ -26,6 +26,7 @@ var legacyNoteCodes = map[raft.NoteCode]raft.NoteCode{
 	raft.NoteForcedPreVote:       raft.NotePreVoteStarted,
 	raft.NoteForcedElection:      raft.NoteElectionStarted,
 	raft.NotePreVoteWon:          raft.NoteElectionStarted,
+	raft.NoteAppendRetried:       raft.NoteNextIndexLowered,
 	raft.NotePreVoteToLeader:     raft.NotePreVoteLeaderActive,
 	raft.NoteVoteRequestToLeader: raft.NoteVoteLeaderActive,
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"raftplay/raft/check"
+	"raftplay/raft/hint"
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
 	"raftplay/server/api"
@@ -254,7 +255,8 @@ func TestWelcomeDescribesSessionAndPermission(t *testing.T) {
 			t.Fatal(err)
 		}
 		want := api.Welcome{Type: "welcome", Version: 1, BehaviorVersion: sim.LatestVersion().Version, Session: s.ID, Permission: api.MayWatch, Config: sim.SettingsOf(sim.DefaultConfig()),
-			Branches: []api.BranchInfo{{ID: 1, Name: "main", Length: 3, Violations: []check.ViolationJSON{}, Warnings: []check.WarningJSON{}, Last: true}}, Viewers: i + 1, Limits: limits}
+			Branches: []api.BranchInfo{{ID: 1, Name: "main", Length: 3, Violations: []check.ViolationJSON{}, Warnings: []check.WarningJSON{}, Last: true,
+				Hint: hint.Hint{Text: "Click N-1 and choose Time out, or press Play."}}}, Viewers: i + 1, Limits: limits}
 		if key == s.Key {
 			want.Permission, want.ViewKey = api.MayAct, s.ViewKey
 		} else {
@@ -293,11 +295,11 @@ func TestBranchChangesAreBroadcast(t *testing.T) {
 		request Request
 		want    []string
 	}{
-		{RenameBranch{Branch: 1, Name: "mine"}, []string{`{"id":1,"name":"mine","parent":0,"at":0,"length":3,"violations":[],"warnings":[],"last":true}`}},
-		{campaignAt(3), []string{`{"id":1,"name":"mine","parent":0,"at":0,"length":6,"violations":[],"warnings":[],"last":true}`}},
+		{RenameBranch{Branch: 1, Name: "mine"}, []string{`{"id":1,"name":"mine","parent":0,"at":0,"length":3,"violations":[],"warnings":[],"last":true,"hint":{"text":"Click N-1 and choose Time out, or press Play."}}`}},
+		{campaignAt(3), []string{`{"id":1,"name":"mine","parent":0,"at":0,"length":6,"violations":[],"warnings":[],"last":true,"hint":{"text":"Click a message to deliver it, or press Deliver all."}}`}},
 		{ApplyAction{Branch: 1, At: new(int), Fork: true, Action: &sim.Action{Do: sim.Crash, Node: 2}}, []string{
-			`{"id":1,"name":"mine","parent":0,"at":0,"length":6,"violations":[],"warnings":[],"last":false}`,
-			`{"id":2,"name":"branch 2","parent":1,"at":3,"length":4,"violations":[],"warnings":[],"last":true}`}},
+			`{"id":1,"name":"mine","parent":0,"at":0,"length":6,"violations":[],"warnings":[],"last":false,"hint":{"text":"Click a message to deliver it, or press Deliver all."}}`,
+			`{"id":2,"name":"branch 2","parent":1,"at":3,"length":4,"violations":[],"warnings":[],"last":true,"hint":{"text":"Click N-1 and choose Time out to hold an election without N-2."}}`}},
 	} {
 		if _, err := r.ExecuteRequest(c.request); err != nil {
 			t.Fatal(err)

@@ -193,6 +193,10 @@ func adminActionsRun(t testing.TB) *sim.Run {
 		sim.Action{Do: sim.Restart, Node: 2},
 		sim.Action{Do: sim.Pause, Node: 1}, sim.Action{Do: sim.Resume, Node: 1},
 		sim.Action{Do: sim.Override, Node: 1, Overrides: &sim.NodeSettings{Rules: map[string]bool{"preVote": false}}},
-		sim.Action{Do: sim.Campaign, Node: 1}, sim.Action{Do: sim.StepDown, Node: 1}, drain)
+		sim.Action{Do: sim.Campaign, Node: 1}, sim.Action{Do: sim.StepDown, Node: 1}, drain,
+		sim.Action{Do: sim.SetLinks, Node: 1, To: 2, Link: &sim.LinkSettings{Latency: &[2]int64{20, 30}}},
+		sim.Action{Do: sim.Compact, Node: 4, UpTo: 2},
+		sim.Action{Do: sim.Crash, Node: 1}, sim.Action{Do: sim.Restart, Node: 1, Clear: sim.InboxOnly},
+		sim.Action{Do: sim.ForceConfiguration, Nodes: raft.SetOf(4)}, sim.Action{Do: sim.Timeout, Node: 4})
 	return run
 }

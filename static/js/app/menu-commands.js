@@ -250,6 +250,7 @@ export function findCommandByKey(commands, key) {
  * @param {State} state
  * @param {number} id
  * @returns {boolean}
+ * @internal
  */
 export function isIsolated(state, id) {
   const others = state.nodes.filter(node => node.id > 0 && node.id !== id)
