@@ -338,7 +338,7 @@ func (n *Node) beginStep(now int64) {
 
 // maxMessageBatch limits how many messages share one allocation. It is the number that fits in 8192
 // bytes, including the allocator's header.
-const maxMessageBatch = 56
+const maxMessageBatch = 53
 
 func (n *Node) send(m Message) {
 	m.From = n.ID

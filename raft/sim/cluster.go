@@ -316,7 +316,7 @@ func (c *Cluster) removePacket(p queuePos) packet { return c.mutableQueue(p).Tak
 
 // maxSlabLen is the maximum number of messages per allocation block. A full block fits in 8192
 // bytes, including the allocator's header.
-const maxSlabLen = 56
+const maxSlabLen = 53
 
 // allocMessage returns a copy of m allocated from the cluster's slab.
 func (c *Cluster) allocMessage(m *raft.Message) *raft.Message {

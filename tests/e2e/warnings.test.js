@@ -16,7 +16,7 @@ chromiumTest(
     await app.page.getByRole('tab', { name: /^Rules/ }).click()
     const vote = app.page.getByRole('listitem').filter({ hasText: 'One Vote Per Term' })
     assert.match(await vote.innerText(), /warning[^]*N-3 votes for N-2 in term 1, but it already voted for N-1/)
-    await vote.getByRole('button', { name: /^at event/ }).click()
+    await vote.getByRole('button', { name: /^At event/ }).click()
     const position = app.page.getByRole('slider', { name: 'Position in the run' })
     await app.eventually(async () =>
       assert.match(

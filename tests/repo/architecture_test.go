@@ -51,6 +51,7 @@ var layers = map[string]int{
 	"web":                                  11,
 	"cmd/genschema":                        12,
 	"cmd/raftplay":                         12,
+	"tests/bench/publish":                  12,
 	"tests/load":                           12,
 	"tests/parity":                         12,
 }

@@ -98,9 +98,9 @@ class RulesPanel extends Component {
           h(
             'p',
             { class: 'small' },
+            this.#renderEventLink(finding.event, 'At '),
+            ': ',
             finding.text,
-            ' ',
-            this.#renderEventLink(finding.event, 'at '),
             failedStatus === 'violated'
               ? [' ', whyViolatedButton(this.app, property.name)]
               : this.#renderPrecedingEdit(finding),
