@@ -81,16 +81,11 @@ func (n *Node) Fingerprint() uint64 {
 	if n.committedConfig.index != 0 || n.admission.incarnation != 0 || n.wipes != 0 {
 		h = n.incarnationDigest(h)
 	}
-	if len(n.reads)+len(n.writes) > 0 || n.incomingSnapshot.LastIndex != 0 || s.Disk != (Disk{}) {
+	if len(n.reads)+len(n.writes) > 0 || n.incomingSnapshot.LastIndex != 0 || s.Disk != (Disk{}) || n.keptProgress != nil {
 		h = Mix(h, n.pendingDigest())
 	}
 	if p := &n.membershipRequestState; *p != (membershipRequestState{}) || n.deferredSnapshot != 0 {
 		h = Mix(Mix(h, uint64(p.requester)<<2|bit(p.leaving)<<1|bit(p.stopped)), uint64(n.deferredSnapshot))
-	}
-	if n.keptProgress != nil {
-		for _, p := range n.keptProgress {
-			h = Mix(Mix(h, uint64(p.NextIndex)), uint64(p.MatchIndex))
-		}
 	}
 	if s.Role == Leader {
 		h = s.leaderDigest(h)
@@ -139,11 +134,16 @@ func (s *State) leaderDigest(h uint64) uint64 {
 	return h
 }
 
-// pendingDigest returns a hash of the pending reads, the unflushed writes and the partially
-// received snapshot.
+// pendingDigest returns a hash of the pending reads, the unflushed writes, the progress saved from
+// an earlier term as leader, and the partially received snapshot.
 func (n *Node) pendingDigest() uint64 {
 	h := Mix(uint64(len(n.reads))<<32|uint64(len(n.writes)), uint64(len(n.incomingSnapshot.StateMachine.pairs)))
 	h = Mix(Mix(h, uint64(n.incomingSnapshot.LastIndex)), uint64(n.incomingSnapshot.LastTerm))
+	if n.keptProgress != nil {
+		for _, p := range n.keptProgress {
+			h = Mix(Mix(h, uint64(p.NextIndex)), uint64(p.MatchIndex))
+		}
+	}
 	for i := range n.reads {
 		r := &n.reads[i]
 		h = Mix(Mix(h, uint64(r.request)<<32|uint64(r.round)), uint64(r.index)<<9|uint64(r.follower)<<1|bit(r.hasIndex))

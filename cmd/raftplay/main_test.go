@@ -169,8 +169,8 @@ func TestVerifyComparesTables(t *testing.T) {
 	if out, _, status := raftplay("", "verify", file); status != exitOK {
 		t.Fatalf("status %d\n%s", status, out)
 	}
-	if short := strings.TrimSuffix(file, "yaml") + "yml"; tablePath(short) != tablePath(file) {
-		t.Errorf("the table of %s is %s", short, tablePath(short))
+	if short := strings.TrimSuffix(file, "yaml") + "yml"; tablePath(short) == tablePath(file) {
+		t.Errorf("%s and %s share the table %s", file, short, tablePath(short))
 	}
 	table := strings.TrimSuffix(file, ".yaml") + ".table"
 	text, err := os.ReadFile(table)

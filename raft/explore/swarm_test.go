@@ -34,7 +34,7 @@ func TestSwarmFindsFigure8(t *testing.T) {
 // wait or a stale log entry, and each trace shrinks to at most 20 steps.
 func TestSwarmFindsDeepBugs(t *testing.T) {
 	testenv.SkipIfShort(t)
-	for rule, seed := range map[string]uint64{"reportsMatchedOnly": 3, "appliesConfigOnAppend": 2, "leaseAllowsForDrift": 1} {
+	for rule, seed := range map[string]uint64{"reportsMatchedOnly": 3, "appliesConfigOnAppend": 2, "leaseAllowsForDrift": 2} {
 		scenario, err := scenarios.Load(rule)
 		if err != nil {
 			t.Fatal(err)

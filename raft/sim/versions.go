@@ -83,15 +83,8 @@ var versionDeltas = []versionDelta{{
 	},
 }, {
 	version: "4",
-	fixes: "" +
-		"A new node no longer reaches isolated nodes or the other side of a partition. " +
-		"A lease is bounded by the shortest election timeout, a membership change always gets a response and is not executed twice, and a single node takes automatic snapshots. " +
-		"A node's request to join or leave no longer has an effect after it has been abandoned or rolled back. " +
-		"A snapshot that a new node takes now includes the cluster's initial configuration. " +
-		"Messages and configurations from before a node was wiped or added again no longer count, a node that is catching up does not campaign, and a late chunk reply does not restart a snapshot transfer. " +
-		"A node now sends all its messages when one of its responses triggers a client's next request. " +
-		"A leader no longer sends a snapshot to itself or to a member that an edit has restored. " +
-		"",
+	fixes: "Version 4 fixes bugs that affect nodes that join, are demoted or are wiped, snapshots, leases, and responses to clients. " +
+		"The changelog lists them.",
 }}
 
 // latestDefaults holds the default settings of the latest version, apart from the rules.
