@@ -13,7 +13,7 @@ import (
 
 // journalsHash is the SHA-256 of the JSON journals of [goldenRun], including notes and causes.
 // Links of format 1 and stored changes of version 1 are verified against hashes of the same JSON.
-const journalsHash = "3d6900645eb842ba1e7c80d627c83ba9412624ca9ee897784fec7dbf755418df"
+const journalsHash = "feaf28a6abeaa2f100cd900ab326eda0c3767caf1d1bd934fc4647ccca592b55"
 
 // The same runs produce byte-identical journals on every machine and with every compiler. Adding or
 // renaming a note does not require a new behavior version, but it makes links of format 1 open with
@@ -39,7 +39,7 @@ var behaviorHashes = map[string]string{
 	"1": "c0410f079bddfc8d9be0ad949ebe19c44eeaaeae457978144d781c3018e4117a",
 	"2": "589cdeeba30febe1f8a5c7e2d4e162581b868be25443fb1bf58f1c8cad6b3957",
 	"3": "6779318f22ced00067983e2d352691b3deec95968b76083c6d7d16987facd847",
-	"4": "6779318f22ced00067983e2d352691b3deec95968b76083c6d7d16987facd847",
+	"4": "c9532ecd72aacc4e59bea463c8ad11712107f9158e6a25f4763fdc098b7de4d8",
 }
 
 // Every behavior version produces the same events that it produced when it was released.
