@@ -149,9 +149,10 @@ func (h *history) addAttempt(o operation) {
 func (h *history) pendingOperation(request raft.RequestID) (r *register, at int) {
 	for i := range h.registers {
 		r = &h.registers[i]
-		at = slices.IndexFunc(r.operations, func(o operation) bool { return o.request == request })
-		if at >= 0 && !r.disabled && r.operations[at].returned == 0 {
-			return r, at
+		for at := 0; at < len(r.operations) && !r.disabled; at++ {
+			if o := &r.operations[at]; o.request == request && o.returned == 0 {
+				return r, at
+			}
 		}
 	}
 	return nil, 0

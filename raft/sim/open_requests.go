@@ -2,6 +2,7 @@ package sim
 
 import (
 	"slices"
+	"sort"
 
 	"raftplay/raft"
 )
@@ -19,7 +20,10 @@ type openRequest struct {
 }
 
 func (o OpenRequests) index(id raft.RequestID) int {
-	return slices.IndexFunc(o, func(r openRequest) bool { return r.id == id })
+	if i := sort.Search(len(o), func(i int) bool { return o[i].id >= id }); i < len(o) && o[i].id == id {
+		return i
+	}
+	return -1
 }
 
 // Add records a new request. A client that was told to retry, and that sends the same command as a
