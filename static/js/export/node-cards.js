@@ -107,7 +107,9 @@ function drawNodeCard(n, width, now, m, context) {
       ...drawLog(n, 8, 64, width - 14, m),
     ]
   }
-  const role = formatStatusLine(n, memberStatus, partitioned, context.held.includes(n.id))
+  const fullStatus = formatStatusLine(n, memberStatus, partitioned, context.held.includes(n.id))
+  // The card's background also shows a partition, so that word is the one to omit if the line is too long.
+  const role = m.measure(fullStatus, 11.5) <= width - 50 ? fullStatus : formatStatusLine(n, memberStatus, false, false)
   const vote = n.vote ? `voted ${nodeName(n.vote)}` : 'no vote'
   const freeWidth = width - 66 - m.measure(role, 11.5)
   return [

@@ -38,7 +38,8 @@ export function computeReachability(state) {
     let [replies, support] = [0, granted[id] | node.granted | (1 << id)]
     for (const other of state.nodes) {
       if (!other.id || other === node) continue
-      const getsRequest = !linkStatus(state, id, other.id) || requesters[other.id] & (1 << id)
+      // A node with unflushed writes may be withholding a reply to an earlier request.
+      const getsRequest = !linkStatus(state, id, other.id) || requesters[other.id] & (1 << id) || other.writes
       if (isRunning(other) && getsRequest && !linkStatus(state, other.id, id)) replies |= 1 << other.id
       if (node.role === LEADER && node.match[other.id] > node.commit) support |= 1 << other.id
     }
