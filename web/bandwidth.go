@@ -54,7 +54,7 @@ const (
 // bandwidth.
 func (s *Server) limitBandwidth(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		client, cost := clientKey(r.Context()), requestCostBytes
+		client, cost := requestOwner(r.Context()), requestCostBytes
 		if s.requestQuota.Acquire(client, 1) != nil {
 			closeAfterResponse(w)
 			writeError(w, api.Errorf(api.LimitReached, "too many concurrent requests from your IP address: wait for some to finish"))

@@ -36,7 +36,7 @@ func (s *Server) reserveRequestBody(next http.Handler) http.Handler {
 // withBodyQuota reserves size bytes of the client's memory quota while do runs. If the quota is
 // exhausted, it responds with status 503 instead.
 func (s *Server) withBodyQuota(w http.ResponseWriter, r *http.Request, size int64, do func()) {
-	client := clientKey(r.Context())
+	client := requestOwner(r.Context())
 	if size <= smallBodyBytes {
 		s.bodyQuota.Add(client, size)
 	} else if s.bodyQuota.Acquire(client, size) != nil {

@@ -38,7 +38,7 @@ func (s *Server) createClass(w http.ResponseWriter, r *http.Request) {
 	var req createClassRequest
 	var keys classKeys
 	err := s.readJSON(w, r, &req)
-	if err == nil && s.creationRate.Wait(r.Context(), clientKey(r.Context()), 1) != nil {
+	if err == nil && s.creationRate.Wait(r.Context(), requestOwner(r.Context()), 1) != nil {
 		err = api.Errorf(api.RateLimited, "too many classes are being created from your IP address: try again in a moment")
 	}
 	if err == nil && req.Scenario != "" {
@@ -48,7 +48,7 @@ func (s *Server) createClass(w http.ResponseWriter, r *http.Request) {
 		err = s.validateChallenges(req.Challenges)
 	}
 	if err == nil {
-		keys.Class, keys.Key, err = s.classes.Create(clientKey(r.Context()),
+		keys.Class, keys.Key, err = s.classes.Create(requestOwner(r.Context()),
 			class.Header{Title: req.Title, JoinPolicy: req.Access, Scenario: req.Scenario, Challenges: req.Challenges})
 	}
 	if err != nil {
@@ -75,7 +75,7 @@ func (s *Server) validateChallenges(names []string) error {
 // waitForClassLookup blocks until the client may try another class code or key. Callers must not
 // reveal whether the class exists until it returns.
 func (s *Server) waitForClassLookup(ctx context.Context) error {
-	if s.classLookupRate.Wait(ctx, clientKey(ctx), 1) != nil {
+	if s.classLookupRate.Wait(ctx, requestOwner(ctx), 1) != nil {
 		return api.Errorf(api.RateLimited, "too many class codes have been tried from your IP address: try again in a moment")
 	}
 	return nil
@@ -87,14 +87,14 @@ func (s *Server) withClassByCode(r *http.Request, do func(*class.Class) error) e
 	if err := s.waitForClassLookup(r.Context()); err != nil {
 		return err
 	}
-	return s.classes.WithClass(clientKey(r.Context()), class.NormalizeCode(chi.URLParam(r, "code")), do)
+	return s.classes.WithClass(requestOwner(r.Context()), class.NormalizeCode(chi.URLParam(r, "code")), do)
 }
 
 // withClassByKey looks up a class by its code and passes it to do, which must check the client's
 // key. Failed attempts count toward the class lookup rate limit, so that a client cannot use these
 // routes to guess codes.
 func (s *Server) withClassByKey(ctx context.Context, code string, do func(*class.Class) error) error {
-	err := s.classes.WithClass(clientKey(ctx), class.NormalizeCode(code), do)
+	err := s.classes.WithClass(requestOwner(ctx), class.NormalizeCode(code), do)
 	if ok := api.CodeOf(err); err != nil && (ok == api.NotFound || ok == api.Forbidden) {
 		if limitErr := s.waitForClassLookup(ctx); limitErr != nil {
 			return limitErr
@@ -153,7 +153,7 @@ func (s *Server) connectClass(w http.ResponseWriter, r *http.Request) {
 			if err != nil {
 				return nil, nil, cmp.Or(s.waitForClassLookup(ctx), err)
 			}
-			c.chargeTo(m.QuotaKey())
+			c.chargeTo(m.Owner())
 			return classParticipant{m, s, c.client}, welcome, nil
 		})
 	})
@@ -173,10 +173,11 @@ func (s *Server) chargeToClass(next http.Handler) http.Handler {
 			return
 		}
 		err := s.withClassByKey(r.Context(), code, func(c *class.Class) error {
-			if !c.IsMember(key) {
+			member, ok := c.MemberOwner(key)
+			if !ok {
 				return api.Errorf(api.Forbidden, "invalid class key: omit the %s header or join the class again", memberHeader)
 			}
-			next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), classContextKey{}, c)))
+			next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), ownerContextKey{}, member)))
 			return nil
 		})
 		if err != nil {

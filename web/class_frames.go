@@ -5,6 +5,7 @@ import (
 
 	"raftplay/server/api"
 	"raftplay/server/class"
+	"raftplay/server/fairshare"
 	"raftplay/server/session"
 )
 
@@ -12,7 +13,7 @@ import (
 type classParticipant struct {
 	*class.Member
 	server *Server
-	client string
+	client fairshare.Owner
 }
 
 // handle executes one request frame and returns the done or rejected frame to send back.

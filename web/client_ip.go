@@ -13,7 +13,7 @@ import (
 	"github.com/go-chi/httprate"
 
 	"raftplay/server/api"
-	"raftplay/server/class"
+	"raftplay/server/fairshare"
 )
 
 // shortLinkKBPerHour is the number of kilobytes of short links that one client IP may store per
@@ -92,28 +92,28 @@ func (s *Server) warnProxyMisconfigured(next http.Handler) http.Handler {
 // monitoringPaths are the routes that operators may request directly, bypassing the proxy.
 var monitoringPaths = map[string]bool{"/healthz": true, "/metrics": true}
 
-// classContextKey is the context key for the class whose quotas a request counts against.
-type classContextKey struct{}
+// ownerContextKey is the context key for the class member who sent a request.
+type ownerContextKey struct{}
 
-// clientKey returns the string that identifies a request's client for rate limits and quotas.
-// Members of a class share the class's key, and other clients are identified by IP address.
-func clientKey(ctx context.Context) string {
-	if c, ok := ctx.Value(classContextKey{}).(*class.Class); ok {
-		return c.QuotaKey()
+// requestOwner returns the owner that is charged for a request, which is the class member who sent
+// it or else the client IP.
+func requestOwner(ctx context.Context) fairshare.Owner {
+	if member, ok := ctx.Value(ownerContextKey{}).(fairshare.Owner); ok {
+		return member
 	}
-	return clientKeyForIP(middleware.GetClientIPAddr(ctx))
+	return ownerForIP(middleware.GetClientIPAddr(ctx))
 }
 
-// clientKeyForIP returns the rate limit key for an IP address. Loopback addresses map to "", which
-// is exempt from limits, and IPv6 addresses are grouped by their /64 prefix.
-func clientKeyForIP(address netip.Addr) string {
+// ownerForIP returns the owner for an IP address. Loopback addresses are the local user, who is
+// exempt from limits, and IPv6 addresses are grouped by their /64 prefix.
+func ownerForIP(address netip.Addr) fairshare.Owner {
 	switch {
 	case !address.IsValid():
 		return "somebody" // all clients with an unknown IP address share this key
 	case address.IsLoopback():
-		return ""
+		return fairshare.Local
 	}
-	return httprate.CanonicalizeIP(address.String())
+	return fairshare.Owner(httprate.CanonicalizeIP(address.String()))
 }
 
 // newWindowLimiter returns a limiter that allows limit units per client in each window, and

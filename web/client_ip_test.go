@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 	"raftplay/server/storage"
 )
 
@@ -135,10 +136,10 @@ func TestOneClientCannotFillLinkStorage(t *testing.T) {
 		client, stored := fmt.Sprintf("192.0.2.%d", i+1), 0
 		for stored < 10 {
 			payload := fmt.Sprintf("run %d of %d", stored, i)
-			if _, err := s.saveShortLink(client, payload); err != nil {
+			if _, err := s.saveShortLink(fairshare.Owner(client), payload); err != nil {
 				break
 			}
-			if _, err := s.saveShortLink(client, payload); err != nil {
+			if _, err := s.saveShortLink(fairshare.Owner(client), payload); err != nil {
 				t.Fatalf("storing the same link again: %v", err)
 			}
 			stored++

@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 	"raftplay/server/session"
 )
 
@@ -83,7 +84,7 @@ func decodeHello(text []byte) (key string, have map[int]int, err error) {
 
 // handleSessionFrame executes one session request and returns the done or rejected frame to send
 // back.
-func (s *Server) handleSessionFrame(p *session.Participant, client string, text []byte) any {
+func (s *Server) handleSessionFrame(p *session.Participant, client fairshare.Owner, text []byte) any {
 	var e envelope
 	var r session.Request
 	var explain session.ExplainRequest

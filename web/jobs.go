@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"time"
 
-	"raftplay/server/class"
 	"raftplay/server/session"
 )
 
@@ -17,10 +16,7 @@ const jobTimeout = 20 * time.Second
 func (s *Server) runJob(ctx context.Context, do func(context.Context, *session.Job) error) error {
 	ctx, cancel := context.WithTimeout(ctx, jobTimeout)
 	defer cancel()
-	return s.Hub.RunJob(ctx, clientKey(ctx), func(w *session.Job) error {
-		if c, ok := ctx.Value(classContextKey{}).(*class.Class); ok {
-			w.SetClass(c.Code)
-		}
+	return s.Hub.RunJob(ctx, requestOwner(ctx), func(w *session.Job) error {
 		return do(ctx, w)
 	})
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/go-chi/httprate"
 
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 	"raftplay/server/link"
 	"raftplay/server/session"
 	"raftplay/server/storage"
@@ -95,9 +96,9 @@ func (s *Server) createLink(w http.ResponseWriter, r *http.Request) {
 	if err == nil {
 		resp.Link, resp.LocalFile, err = s.encodeLink(r, req)
 	}
-	if client := clientKey(r.Context()); err == nil && req.Short {
+	if client := requestOwner(r.Context()); err == nil && req.Short {
 		weighted := r.WithContext(httprate.WithIncrement(r.Context(), 1+len(resp.Link)>>10))
-		if client != "" && s.shortLinkRate.RespondOnLimit(w, weighted, client) {
+		if client != "" && s.shortLinkRate.RespondOnLimit(w, weighted, string(client)) {
 			return
 		}
 		resp.Run, err = s.saveShortLink(client, resp.Link)
@@ -129,25 +130,25 @@ func (s *Server) encodeLink(r *http.Request, req linkRequest) (payload, localFil
 
 // saveShortLink stores a link payload and returns the ID of its short link. It fails if the
 // client's links would use more storage than remains free for other clients.
-func (s *Server) saveShortLink(client, payload string) (string, error) {
+func (s *Server) saveShortLink(client fairshare.Owner, payload string) (string, error) {
 	id := link.ID(payload)
-	_, err, _ := s.shortLinkWrites.Do(client+" "+id, func() (any, error) { return nil, s.writeShortLink(client, id, payload) })
+	_, err, _ := s.shortLinkWrites.Do(string(client)+" "+id, func() (any, error) { return nil, s.writeShortLink(client, id, payload) })
 	return id, err
 }
 
-func (s *Server) writeShortLink(client, id, payload string) error {
+func (s *Server) writeShortLink(client fairshare.Owner, id, payload string) error {
 	if stored, err := s.Hub.Store.Get(id); err == nil && string(stored) == payload {
 		return nil
 	}
 	if store, err := s.Hub.Store.Stats(); err == nil { // refresh the free space, because other replicas store links too
 		s.shortLinkQuota.SetAvailable(store.FreeBlobBytes)
 	}
-	owner, size := s.Hub.OwnerID(client), int64(len(payload))
-	if s.shortLinkQuota.Acquire(owner, size) != nil {
+	size := int64(len(payload))
+	if s.shortLinkQuota.Acquire(client, size) != nil {
 		return api.Errorf(api.LimitReached, "your IP address has reached its storage quota for short links: share the full link instead")
 	}
 	if err := s.Hub.Store.Put(id, []byte(payload)); err != nil {
-		s.shortLinkQuota.Add(owner, -size)
+		s.shortLinkQuota.Add(client, -size)
 		s.Log.Warn("failed to store short link", "cause", err)
 		return api.Errorf(api.LimitReached, "the server could not store the short link: share the full link instead")
 	}

@@ -195,7 +195,7 @@ func (l *admissionListener) rejectLoop() {
 type trackedConn struct {
 	net.Conn
 	listener  *admissionListener
-	client    string
+	client    fairshare.Owner
 	header    []byte // buffered request header that the HTTP server has not read yet
 	keepAlive bool   // whether the connection may stay open after its first response
 
@@ -207,7 +207,7 @@ type trackedConn struct {
 // chargeTo charges the connection to the client at address and reports whether that client's quota
 // allows it.
 func (c *trackedConn) chargeTo(address netip.Addr) bool {
-	c.client = clientKeyForIP(address)
+	c.client = ownerForIP(address)
 	c.charged = c.listener.connQuota.Acquire(c.client, 1) == nil
 	return c.charged
 }

@@ -202,7 +202,7 @@ func TestListenerTrustsOnlyLastForwardedAddress(t *testing.T) {
 		"X-Forwarded-For: 127.0.0.1\r\nLong: as a head may be":             "somebody",
 		"\r\n": "somebody",
 	} {
-		if got := clientKeyForIP(parseForwardedFor([]byte("GET / HTTP/1.1\r\n" + head))); got != want {
+		if got := ownerForIP(parseForwardedFor([]byte("GET / HTTP/1.1\r\n" + head))); string(got) != want {
 			t.Errorf("%q has client key %q", head, got)
 		}
 	}

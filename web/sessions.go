@@ -42,7 +42,7 @@ func (s *Server) createSession(w http.ResponseWriter, r *http.Request) {
 	err := s.readJSON(w, r, &req)
 	var started *session.Session
 	var cursor *int
-	if err == nil && s.creationRate.Wait(r.Context(), clientKey(r.Context()), 1) != nil {
+	if err == nil && s.creationRate.Wait(r.Context(), requestOwner(r.Context()), 1) != nil {
 		err = api.Errorf(api.RateLimited, "too many sessions are being created from your IP address: try again in a moment")
 	}
 	if err == nil {
@@ -160,7 +160,7 @@ func (s *Server) lookupSession(r *http.Request) (*session.Session, string, error
 	if key == "" {
 		return nil, "", api.Errorf(api.Forbidden, "missing session key: send the header Authorization: Bearer KEY")
 	}
-	session, err := s.Hub.Session(clientKey(r.Context()), chi.URLParam(r, "id"))
+	session, err := s.Hub.Session(requestOwner(r.Context()), chi.URLParam(r, "id"))
 	return session, key, err
 }
 

@@ -17,6 +17,7 @@ import (
 
 	"raftplay/server/api"
 	"raftplay/server/class"
+	"raftplay/server/fairshare"
 	"raftplay/server/session"
 )
 
@@ -59,7 +60,7 @@ func (s *Server) connectSession(w http.ResponseWriter, r *http.Request) {
 			c.serve(err, nil)
 			return
 		}
-		s.withSessionClass(session, c.client, func(quotaKey string) {
+		s.withSessionClass(session, c.client, func(quotaKey fairshare.Owner) {
 			c.serve(nil, func(key string, have map[int]int) (participant, []byte, error) {
 				if _, err := session.Authorize(key); err == nil && quotaKey != "" {
 					c.chargeTo(quotaKey)
@@ -74,8 +75,8 @@ func (s *Server) connectSession(w http.ResponseWriter, r *http.Request) {
 // withSessionClass calls do with the quota key of the class that the session belongs to, or with ""
 // if there is no such class. The class stays loaded while do runs, so that a teacher on another
 // replica receives updates about the session.
-func (s *Server) withSessionClass(session *session.Session, client string, do func(quotaKey string)) {
-	if session.Class != "" && s.classes.WithClass(client, session.Class, func(c *class.Class) error { do(c.QuotaKey()); return nil }) == nil {
+func (s *Server) withSessionClass(session *session.Session, client fairshare.Owner, do func(quotaKey fairshare.Owner)) {
+	if session.Class != "" && s.classes.WithClass(client, session.Class, func(c *class.Class) error { do(c.Owner()); return nil }) == nil {
 		return
 	}
 	do("")
@@ -85,7 +86,7 @@ func (s *Server) withSessionClass(session *session.Session, client string, do fu
 type sessionParticipant struct {
 	*session.Participant
 	server *Server
-	client string
+	client fairshare.Owner
 }
 
 func (p sessionParticipant) handle(text []byte) any {
@@ -96,7 +97,7 @@ func (p sessionParticipant) handle(text []byte) any {
 // goroutine. The id identifies the connection in logs. Errors after the upgrade are reported in
 // frames, because browsers do not let scripts see why a handshake failed.
 func (s *Server) upgradeToWebSocket(w http.ResponseWriter, r *http.Request, id string, run func(*socket)) {
-	client := clientKey(r.Context())
+	client := requestOwner(r.Context())
 	if s.webSocketQuota.Acquire(client, 1) != nil {
 		writeError(w, api.Errorf(api.LimitReached, "too many open connections from your IP address: close some tabs or try again later"))
 		return
@@ -131,7 +132,7 @@ func (s *Server) upgradeToWebSocket(w http.ResponseWriter, r *http.Request, id s
 }
 
 // chargeTo moves the connection to another client's quota, unless that quota is full.
-func (c *socket) chargeTo(client string) {
+func (c *socket) chargeTo(client fairshare.Owner) {
 	if c.server.webSocketQuota.Acquire(client, 1) == nil {
 		c.server.webSocketQuota.Add(c.client, -1)
 		c.client = client
@@ -185,8 +186,8 @@ type socket struct {
 	server      *Server
 	id          string // identifies the session in logs
 	participant participant
-	client      string // client IP or class that the connection is charged to
-	caughtUp    bool   // true once the events that predate the connection have been sent
+	client      fairshare.Owner // client IP or class that the connection is charged to
+	caughtUp    bool            // true once the events that predate the connection have been sent
 	responses   chan []byte
 	violation   *api.CloseReason // set when the server stops reading because of a protocol violation
 	readDone    chan struct{}    // closed when the read loop has ended

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"runtime/debug"
 	"slices"
-	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -38,7 +37,7 @@ type Class struct {
 	stop          chan struct{} // closed to unload the class when it is no longer in use
 	done          chan struct{} // closed when the class's goroutine has exited
 
-	quotaKey    atomic.Pointer[string] // quotaKey identifies the resource quota that all members of the class share.
+	owner       atomic.Pointer[fairshare.Owner] // owner that is charged for the class
 	state       atomic.Pointer[State]
 	teacherView atomic.Pointer[teacherView]
 	counts      atomic.Pointer[attendanceCounts]
@@ -77,8 +76,8 @@ type pendingRequest struct {
 type attendanceCounts struct{ students, online, answered int }
 
 // loadClass reads a class from the store and starts its goroutine. Until a teacher connects, the
-// class's resource use counts against the class quota of clientIP.
-func loadClass(registry *Registry, clientIP, code string) (*Class, error) {
+// class's resource use counts against the class quota of owner.
+func loadClass(registry *Registry, owner fairshare.Owner, code string) (*Class, error) {
 	head, entries, err := registry.Store.Read(storeID(code), 0)
 	var damage *storage.CorruptionError
 	switch {
@@ -114,7 +113,7 @@ func loadClass(registry *Registry, clientIP, code string) (*Class, error) {
 		run.Branch, run.At, run.ViewName = 0, nil, ""
 		state.TeacherView = &run
 	}
-	c.setQuotaOwner(clientIP)
+	c.setQuotaOwner(owner)
 	c.state.Store(state)
 	c.teacherView.Store(newTeacherView(state.TeacherView))
 	c.counts.Store(&attendanceCounts{})
@@ -307,13 +306,4 @@ func (c *Class) localMembers(sizeHint int) (connected map[int]bool, hasTeacher b
 		connected[m.id] = true
 	}
 	return connected, connected[teacherID]
-}
-
-// rateLimitKey returns the rate limiter's key for a member. The teacher's key is empty, which means
-// no limit.
-func rateLimitKey(memberID int) string {
-	if memberID == teacherID {
-		return ""
-	}
-	return strconv.Itoa(memberID)
 }

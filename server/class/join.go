@@ -5,7 +5,7 @@ import (
 	"crypto/subtle"
 
 	"raftplay/server/api"
-	"raftplay/server/session"
+	"raftplay/server/fairshare"
 )
 
 // PublicInfo is the information about a class that is visible to anyone who has its code.
@@ -39,21 +39,22 @@ func (c *Class) Join(name string) (JoinResult, error) {
 	return JoinResult{e.Key, e.StudentID, e.Name, e.On}, err
 }
 
-// QuotaKey returns the key of the resource quota that all members of the class share.
-func (c *Class) QuotaKey() string { return *c.quotaKey.Load() }
+// Owner returns the owner that is charged for the class. Its members are below it.
+func (c *Class) Owner() fairshare.Owner { return *c.owner.Load() }
 
-// setQuotaOwner makes the class's future resource use count against the quota that the classes of
-// clientIP share.
-func (c *Class) setQuotaOwner(clientIP string) {
-	key := session.GroupKey(clientIP)
-	c.quotaKey.Store(&key)
+// setQuotaOwner makes the class's future resource use count against the account that the classes of
+// client share.
+func (c *Class) setQuotaOwner(client fairshare.Owner) {
+	owner := client.Class(c.Code)
+	c.owner.Store(&owner)
 }
 
-// IsMember reports whether key belongs to the teacher or to an admitted student.
-func (c *Class) IsMember(key string) bool {
+// MemberOwner returns the owner that is charged for the member who has key. ok is false unless key
+// belongs to the teacher or to an admitted student.
+func (c *Class) MemberOwner(key string) (owner fairshare.Owner, ok bool) {
 	s := c.state.Load()
 	memberID, known := s.authenticate(key)
-	return known && (memberID == teacherID || !s.Students[memberID-1].Waiting)
+	return c.Owner().Member(memberID), known && (memberID == teacherID || !s.Students[memberID-1].Waiting)
 }
 
 // requireTeacher returns an error unless key is the teacher's key.

@@ -3,7 +3,7 @@ package class
 import (
 	"testing"
 
-	"raftplay/server/session"
+	"raftplay/server/fairshare"
 )
 
 // A class's resource use is charged to the client that loaded it until the teacher connects, and to
@@ -20,13 +20,13 @@ func TestClassIsChargedToTeacher(t *testing.T) {
 		{"192.0.2.2", key, "192.0.2.2"},
 		{"192.0.2.3", lynx.Key, "192.0.2.2"},
 	} {
-		m, _, err := registries[0].Connect(step.from, code, step.key)
+		m, _, err := registries[0].Connect(fairshare.Owner(step.from), code, step.key)
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer m.Leave()
-		if m.QuotaKey() != session.GroupKey(step.wantCharged) {
-			t.Errorf("after %s connected, the quota key is %s, want the group of %s", step.from, m.QuotaKey(), step.wantCharged)
+		if m.class.Owner() != fairshare.Owner(step.wantCharged).Class(code) {
+			t.Errorf("after %s connected, the quota key is %s, want the group of %s", step.from, m.Owner(), step.wantCharged)
 		}
 	}
 }

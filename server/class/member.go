@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 )
 
 // Member is one connection to a class, from a student or a teacher. Instead of queuing frames, it
@@ -43,8 +44,8 @@ type welcomeFrame struct {
 // Connect adds a connection to the class with the given code and returns it with its encoded
 // welcome frame. key must be the teacher's key or a student's key. The class stays in memory until
 // [Member.Leave] is called.
-func (reg *Registry) Connect(clientIP, code, key string) (*Member, []byte, error) {
-	ref, err := reg.acquireClass(clientIP, code)
+func (reg *Registry) Connect(owner fairshare.Owner, code, key string) (*Member, []byte, error) {
+	ref, err := reg.acquireClass(owner, code)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -55,7 +56,7 @@ func (reg *Registry) Connect(clientIP, code, key string) (*Member, []byte, error
 		return nil, nil, api.Errorf(api.Forbidden, "this key is not valid for the class; you may have been removed, so join again with the class code")
 	}
 	if memberID == teacherID { // Use the teacher's quota from now on, because the client that loaded the class may have exhausted its own.
-		c.setQuotaOwner(clientIP)
+		c.setQuotaOwner(owner)
 	}
 	m := &Member{class: c, ref: ref, id: memberID, wake: make(chan struct{}, 1)}
 	c.mu.Lock()
@@ -81,8 +82,8 @@ func (m *Member) Leave() {
 	m.class.registry.releaseClass(m.ref)
 }
 
-// QuotaKey returns the key of the resource quota that all members of the class share.
-func (m *Member) QuotaKey() string { return m.class.QuotaKey() }
+// Owner returns the owner that is charged for the member.
+func (m *Member) Owner() fairshare.Owner { return m.class.Owner().Member(m.id) }
 
 // MayAct always returns true, because every member can send requests.
 func (m *Member) MayAct() bool { return true }
@@ -161,7 +162,7 @@ func (m *Member) ExecuteRequest(ctx context.Context, r Request) (done Done, err 
 		c.wakeMembers(func(*Member) bool { return true })
 		return Done{Is: "done"}, nil
 	}
-	if err := c.limiter.Wait(ctx, rateLimitKey(m.id), 1); err != nil {
+	if m.id != teacherID && c.limiter.Wait(ctx, m.Owner(), 1) != nil {
 		return done, api.Errorf(api.RateLimited, "too many requests; wait a moment")
 	}
 	entry, err := c.executeRequest(m.id, r)

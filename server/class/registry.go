@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 	"raftplay/server/session"
 	"raftplay/server/storage"
 )
@@ -90,9 +91,9 @@ func storeID(code string) string { return session.AuxiliaryPrefix + "class-" + c
 // errClassNotFound is returned for a code that matches no class.
 var errClassNotFound = api.Errorf(api.NotFound, "no class has this code; check it for typos, or ask whether the class has ended")
 
-// Create validates the settings in header, stores a new class that is charged to clientIP, and
+// Create validates the settings in header, stores a new class that is charged to owner, and
 // returns the class code and the teacher's key.
-func (reg *Registry) Create(clientIP string, header Header) (code, key string, err error) {
+func (reg *Registry) Create(owner fairshare.Owner, header Header) (code, key string, err error) {
 	if header.Title, err = normalizeLine("a class title", header.Title, maxTitleLength); err != nil {
 		return "", "", err
 	}
@@ -105,7 +106,7 @@ func (reg *Registry) Create(clientIP string, header Header) (code, key string, e
 	header.Version, header.Key = headerVersion, rand.Text()
 	for {
 		code = newCode()
-		switch err := reg.Store.Create(storeID(code), reg.OwnerID(clientIP), api.Encode(header)); {
+		switch err := reg.Store.Create(storeID(code), reg.OwnerID(owner), api.Encode(header)); {
 		case errors.Is(err, storage.ErrExists):
 		case err != nil:
 			reg.Log.Error("failed to store new class", "error", err)
@@ -116,10 +117,10 @@ func (reg *Registry) Create(clientIP string, header Header) (code, key string, e
 	}
 }
 
-// WithClass calls do with the class that has the given code, loading the class for clientIP if
+// WithClass calls do with the class that has the given code, loading the class for owner if
 // necessary. The class stays in memory until do returns.
-func (reg *Registry) WithClass(clientIP, code string, do func(*Class) error) error {
-	c, err := reg.acquireClass(clientIP, code)
+func (reg *Registry) WithClass(owner fairshare.Owner, code string, do func(*Class) error) error {
+	c, err := reg.acquireClass(owner, code)
 	if err != nil {
 		return err
 	}
@@ -129,8 +130,8 @@ func (reg *Registry) WithClass(clientIP, code string, do func(*Class) error) err
 
 // acquireClass returns a reference to a class after applying all changes from other replicas,
 // because the client may already have seen them. The caller must call releaseClass.
-func (reg *Registry) acquireClass(clientIP, code string) (*classRef, error) {
-	c, err := reg.acquireLocalClass(clientIP, code)
+func (reg *Registry) acquireClass(owner fairshare.Owner, code string) (*classRef, error) {
+	c, err := reg.acquireLocalClass(owner, code)
 	if err != nil || !reg.shared {
 		return c, err
 	}
@@ -146,7 +147,7 @@ func (reg *Registry) acquireClass(clientIP, code string) (*classRef, error) {
 
 // acquireLocalClass returns a reference to this replica's copy of a class, loading the class if
 // necessary.
-func (reg *Registry) acquireLocalClass(clientIP, code string) (*classRef, error) {
+func (reg *Registry) acquireLocalClass(owner fairshare.Owner, code string) (*classRef, error) {
 	if code == "" {
 		return nil, errClassNotFound
 	}
@@ -169,22 +170,22 @@ func (reg *Registry) acquireLocalClass(clientIP, code string) (*classRef, error)
 			<-c.done // The class is shutting down, so this wait is short.
 			continue
 		}
-		_, err, _ := reg.loading.Do(code, func() (any, error) { return nil, reg.ensureLoaded(clientIP, code) })
+		_, err, _ := reg.loading.Do(code, func() (any, error) { return nil, reg.ensureLoaded(owner, code) })
 		if err != nil {
 			return nil, err
 		}
 	}
 }
 
-// ensureLoaded loads a class for clientIP unless the class is already in memory.
-func (reg *Registry) ensureLoaded(clientIP, code string) error {
+// ensureLoaded loads a class for owner unless the class is already in memory.
+func (reg *Registry) ensureLoaded(owner fairshare.Owner, code string) error {
 	reg.mu.Lock()
 	loaded := reg.classes[code] != nil
 	reg.mu.Unlock()
 	if loaded {
 		return nil
 	}
-	c, err := loadClass(reg, clientIP, code)
+	c, err := loadClass(reg, owner, code)
 	if err != nil {
 		return err
 	}

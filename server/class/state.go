@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 )
 
 // State is the current state of a class, which results from applying its entries in order. It is
@@ -76,7 +77,7 @@ func (s *State) Student(id int) *Student {
 }
 
 // teacherID is the member ID of the teacher. Student IDs start at 1.
-const teacherID = 0
+const teacherID = fairshare.TeacherID
 
 // authenticate returns the ID of the member that has key. known is false if no member has it.
 func (s *State) authenticate(key string) (id int, known bool) {

@@ -15,7 +15,7 @@ type AdmissionQueue struct {
 	timeout        time.Duration
 
 	mu      sync.Mutex
-	clients map[string]*clientQueue // clients that have waiting or admitted applicants, by key
+	clients map[Owner]*clientQueue // clients that have waiting or admitted applicants, by key
 }
 
 // Applicant is an item, such as a connection, that waits in an [AdmissionQueue]. The queue calls
@@ -50,12 +50,12 @@ const admissionBurst = 8
 // to perSecond of each client's applicants per second. An applicant that finds no free slot within
 // timeout is rejected.
 func NewAdmissionQueue(slots, perSecond int, timeout time.Duration) *AdmissionQueue {
-	return &AdmissionQueue{slotsPerClient: slots, limiter: NewRateLimiter(perSecond, admissionBurst, timeout), timeout: timeout, clients: map[string]*clientQueue{}}
+	return &AdmissionQueue{slotsPerClient: slots, limiter: NewRateLimiter(perSecond, admissionBurst, timeout), timeout: timeout, clients: map[Owner]*clientQueue{}}
 }
 
 // Enqueue adds an applicant to the back of client's queue and returns without waiting. If client is
 // "", which denotes the local user, the applicant is admitted immediately.
-func (q *AdmissionQueue) Enqueue(client string, a Applicant) {
+func (q *AdmissionQueue) Enqueue(client Owner, a Applicant) {
 	if client == "" {
 		a.Admit(1, func() {})
 		return
@@ -75,7 +75,7 @@ func (q *AdmissionQueue) Enqueue(client string, a Applicant) {
 }
 
 // admitLoop admits or rejects a client's applicants until none is waiting.
-func (q *AdmissionQueue) admitLoop(client string, c *clientQueue) {
+func (q *AdmissionQueue) admitLoop(client Owner, c *clientQueue) {
 	release := func() {
 		q.mu.Lock()
 		defer q.mu.Unlock()
@@ -94,7 +94,7 @@ func (q *AdmissionQueue) admitLoop(client string, c *clientQueue) {
 
 // dequeue removes and returns the client's oldest waiting applicant. If there is none, it marks the
 // client's admitLoop as stopped and returns false.
-func (q *AdmissionQueue) dequeue(client string, c *clientQueue) (w waiter, ok bool) {
+func (q *AdmissionQueue) dequeue(client Owner, c *clientQueue) (w waiter, ok bool) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if len(c.waiting) == 0 {
@@ -124,7 +124,7 @@ func (c *clientQueue) acquireSlot(deadline time.Time) bool {
 
 // deleteIfIdle deletes the state of a client that has no waiting or admitted applicants. The caller
 // must hold q.mu.
-func (q *AdmissionQueue) deleteIfIdle(client string, c *clientQueue) {
+func (q *AdmissionQueue) deleteIfIdle(client Owner, c *clientQueue) {
 	if !c.loopRunning && len(c.slots) == 0 {
 		delete(q.clients, client)
 	}

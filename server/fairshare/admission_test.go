@@ -74,7 +74,7 @@ func TestAdmissionsAreRateLimited(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			q, log := NewAdmissionQueue(1000, 100, time.Minute), &admissionLog{start: time.Now()}
 			for range admissionBurst + 100 {
-				q.Enqueue(client, testApplicant{log, "x", time.Minute})
+				q.Enqueue(Owner(client), testApplicant{log, "x", time.Minute})
 			}
 			if last := log.finalLines()[admissionBurst+99]; last != want {
 				t.Errorf("client %q: the last log line is %q", client, last)

@@ -2,8 +2,7 @@
 // the others. [Quota] shares a fixed capacity, [Scheduler] shares CPU time, [RateLimiter] limits
 // throughput, and [AdmissionQueue] limits concurrent connections.
 //
-// A client is identified by a string key, usually its IP address. The key "" denotes the local
-// user, who is exempt from the per-client limits of Quota, RateLimiter and AdmissionQueue.
+// A client is identified by an [Owner].
 package fairshare
 
 import (
@@ -20,7 +19,7 @@ type Quota struct {
 
 	mu     sync.Mutex
 	used   int64
-	usedBy map[string]int64
+	usedBy map[Owner]int64
 }
 
 // Errors returned by [Quota.Acquire].
@@ -30,11 +29,11 @@ var (
 )
 
 // NewQuota returns an unused quota with the given capacity.
-func NewQuota(capacity int64) *Quota { return &Quota{capacity: capacity, usedBy: map[string]int64{}} }
+func NewQuota(capacity int64) *Quota { return &Quota{capacity: capacity, usedBy: map[Owner]int64{}} }
 
 // Acquire charges n units to client. It returns ErrExhausted if fewer than n units are free, and
 // ErrOverShare if the client would then hold more than remains free. On error, it charges nothing.
-func (q *Quota) Acquire(client string, n int64) error {
+func (q *Quota) Acquire(client Owner, n int64) error {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	free := q.capacity - q.used - n
@@ -57,13 +56,13 @@ func (q *Quota) SetAvailable(n int64) {
 }
 
 // Add charges n units to client without checking any limit. A negative n releases units.
-func (q *Quota) Add(client string, n int64) {
+func (q *Quota) Add(client Owner, n int64) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.add(client, n)
 }
 
-func (q *Quota) add(client string, n int64) {
+func (q *Quota) add(client Owner, n int64) {
 	q.used += n
 	if q.usedBy[client] += n; q.usedBy[client] == 0 {
 		delete(q.usedBy, client)
@@ -71,7 +70,7 @@ func (q *Quota) add(client string, n int64) {
 }
 
 // Used returns the number of units held by all clients and by the given client.
-func (q *Quota) Used(client string) (total, byClient int64) {
+func (q *Quota) Used(client Owner) (total, byClient int64) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	return q.used, q.usedBy[client]
@@ -79,7 +78,7 @@ func (q *Quota) Used(client string) (total, byClient int64) {
 
 // LargestClient returns the client that holds the most units. It returns "" if no units are held or
 // the local client holds the most.
-func (q *Quota) LargestClient() (client string) {
+func (q *Quota) LargestClient() (client Owner) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for key, held := range q.usedBy {

@@ -6,7 +6,7 @@ import (
 )
 
 // acquireAll acquires single units for client until Acquire fails, and returns their number.
-func acquireAll(q *Quota, client string) (n int) {
+func acquireAll(q *Quota, client Owner) (n int) {
 	for q.Acquire(client, 1) == nil {
 		n++
 	}
@@ -17,7 +17,7 @@ func acquireAll(q *Quota, client string) (n int) {
 func TestClientGetsHalfOfRemainingCapacity(t *testing.T) {
 	q := NewQuota(1000)
 	for i, want := range []int{500, 250, 125} {
-		if got := acquireAll(q, fmt.Sprint(i)); got != want {
+		if got := acquireAll(q, Owner(fmt.Sprint(i))); got != want {
 			t.Errorf("client %d acquired %d units, want %d", i, got, want)
 		}
 	}

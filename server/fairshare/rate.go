@@ -17,7 +17,7 @@ type RateLimiter struct {
 	timeout   time.Duration
 
 	mu      sync.Mutex
-	buckets map[string]*rate.Limiter // token bucket of each recently active client
+	buckets map[Owner]*rate.Limiter // token bucket of each recently active client
 	// sizeAfterSweep is the number of buckets that remained when full buckets were last deleted.
 	sizeAfterSweep int
 }
@@ -29,13 +29,13 @@ var ErrRateLimited = errors.New("rate limit exceeded for this client")
 // NewRateLimiter returns a limiter whose buckets hold burst tokens and refill at perSecond tokens
 // per second. Wait blocks for at most timeout.
 func NewRateLimiter(perSecond, burst int, timeout time.Duration) *RateLimiter {
-	return &RateLimiter{perSecond: rate.Limit(perSecond), burst: burst, timeout: timeout, buckets: map[string]*rate.Limiter{}}
+	return &RateLimiter{perSecond: rate.Limit(perSecond), burst: burst, timeout: timeout, buckets: map[Owner]*rate.Limiter{}}
 }
 
 // Wait blocks until n tokens, capped at the burst size, are available for client, and consumes
 // them. If that would take longer than the timeout, Wait blocks for the timeout and returns
 // ErrRateLimited. It returns ctx.Err() if ctx ends first. The local client "" is never limited.
-func (rl *RateLimiter) Wait(ctx context.Context, client string, n int) error {
+func (rl *RateLimiter) Wait(ctx context.Context, client Owner, n int) error {
 	if client == "" {
 		return nil
 	}
@@ -65,7 +65,7 @@ func (rl *RateLimiter) Wait(ctx context.Context, client string, n int) error {
 
 // bucketFor returns the client's token bucket, creating it if necessary. Whenever the map has
 // roughly doubled in size, it deletes the full buckets, which are equivalent to new buckets.
-func (rl *RateLimiter) bucketFor(client string) *rate.Limiter {
+func (rl *RateLimiter) bucketFor(client Owner) *rate.Limiter {
 	rl.mu.Lock()
 	defer rl.mu.Unlock()
 	if bucket := rl.buckets[client]; bucket != nil {

@@ -27,7 +27,7 @@ func TestRateLimitIsPerClient(t *testing.T) {
 		}
 		before := time.Now()
 		for _, client := range []string{"other", "", "", ""} {
-			if err := limiter.Wait(t.Context(), client, 50); err != nil || time.Since(before) > 0 {
+			if err := limiter.Wait(t.Context(), Owner(client), 50); err != nil || time.Since(before) > 0 {
 				t.Errorf("client %q waited for %v, want no delay: %v", client, time.Since(before), err)
 			}
 		}
@@ -60,7 +60,7 @@ func TestRateLimiterDeletesIdleBuckets(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		limiter := NewRateLimiter(10, 10, time.Second)
 		for i := range 5000 {
-			_ = limiter.Wait(t.Context(), fmt.Sprint(i), 10)
+			_ = limiter.Wait(t.Context(), Owner(fmt.Sprint(i)), 10)
 			time.Sleep(10 * time.Millisecond)
 		}
 		if n := len(limiter.buckets); n > 400 {

@@ -30,8 +30,8 @@ type Scheduler struct {
 	mu         sync.Mutex
 	short      runQueue
 	long       runQueue
-	clients    map[string]*clientState // clients that have unfinished tasks, by key
-	minRuntime time.Duration           // minRuntime is the initial virtual runtime of a new client. Starting from 0 would let that client starve the others.
+	clients    map[Owner]*clientState // clients that have unfinished tasks, by key
+	minRuntime time.Duration          // minRuntime is the initial virtual runtime of a new client. Starting from 0 would let that client starve the others.
 }
 
 // runQueue holds the running and waiting tasks of one kind. The scheduler has one queue for short
@@ -47,7 +47,7 @@ type runQueue struct {
 
 // clientState is the scheduler's state for a client that has unfinished tasks.
 type clientState struct {
-	key     string
+	key     Owner
 	runtime time.Duration // virtual runtime: CPU time used, on a scale shared by all clients
 	tasks   int           // number of unfinished tasks
 	waiting map[*runQueue][]*Task
@@ -70,12 +70,12 @@ type Task struct {
 // NewScheduler returns a scheduler for the given number of processors.
 func NewScheduler(processors int) *Scheduler {
 	long := max(1, processors-1)
-	return &Scheduler{short: runQueue{maxPerClient: long, overrunLimit: 2 * TimeSlice, freeSlots: processors}, long: runQueue{maxPerClient: long, overrunLimit: 10 * TimeSlice, freeSlots: long}, clients: map[string]*clientState{}}
+	return &Scheduler{short: runQueue{maxPerClient: long, overrunLimit: 2 * TimeSlice, freeSlots: processors}, long: runQueue{maxPerClient: long, overrunLimit: 10 * TimeSlice, freeSlots: long}, clients: map[Owner]*clientState{}}
 }
 
 // Begin blocks until a new task for client may run. The caller must call End on the task. Begin
 // returns ctx.Err() if ctx ends first.
-func (s *Scheduler) Begin(ctx context.Context, client string) (*Task, error) {
+func (s *Scheduler) Begin(ctx context.Context, client Owner) (*Task, error) {
 	s.mu.Lock()
 	c := s.clients[client]
 	if c == nil {

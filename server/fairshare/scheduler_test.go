@@ -10,7 +10,7 @@ import (
 )
 
 // runTask runs a task for client that lasts for duration and yields every 100 µs.
-func runTask(t *testing.T, s *Scheduler, client string, duration time.Duration) {
+func runTask(t *testing.T, s *Scheduler, client Owner, duration time.Duration) {
 	task, err := s.Begin(t.Context(), client)
 	if err != nil {
 		t.Error(err)
@@ -35,7 +35,7 @@ func TestGreedyClientDoesNotDelayOthers(t *testing.T) {
 			for i := range 50 {
 				time.Sleep(20 * time.Millisecond)
 				start := time.Now()
-				runTask(t, s, fmt.Sprint("client ", i%5), time.Millisecond)
+				runTask(t, s, Owner(fmt.Sprint("client ", i%5)), time.Millisecond)
 				if took := time.Since(start); took > time.Millisecond+2*TimeSlice {
 					t.Errorf("%d processors: a 1 ms task took %v", processors, took)
 				}
@@ -58,7 +58,7 @@ func TestCPUTimeIsSharedPerClient(t *testing.T) {
 			for range requests {
 				wg.Go(func() {
 					for ctx.Err() == nil {
-						task, err := s.Begin(ctx, client)
+						task, err := s.Begin(ctx, Owner(client))
 						if err != nil {
 							return
 						}

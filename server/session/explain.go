@@ -28,7 +28,7 @@ func (s *Session) ExplainViolations(job *Job, key string, id int) ([]explain.Exp
 // Explain executes r and returns the response.
 func (p *Participant) Explain(r ExplainRequest) (frame api.ExplanationsFrame, err error) {
 	s := p.session
-	err = s.hub.RunJob(context.Background(), p.clientIP, func(job *Job) (err error) {
+	err = s.hub.RunJob(context.Background(), p.owner, func(job *Job) (err error) {
 		frame, err = s.explainBranch(job, s.ViewKey, r.Branch)
 		return err
 	})

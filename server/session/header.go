@@ -11,6 +11,7 @@ import (
 	"raftplay/scenarios"
 	"raftplay/server/api"
 	"raftplay/server/budget"
+	"raftplay/server/fairshare"
 	"raftplay/server/link"
 	"raftplay/server/script"
 )
@@ -32,7 +33,8 @@ type header struct {
 	File            string        `json:"file,omitempty"` // file name of the scenario
 	Source          string        `json:"source,omitempty"`
 	Run             *link.Run     `json:"run,omitempty"`
-	Class           string        `json:"class,omitempty"` // code of the class whose member created the session, if any
+	Class           string        `json:"class,omitempty"`  // code of the class whose member created the session, if any
+	Member          *int          `json:"member,omitempty"` // ID of that member; older versions did not store it
 	// MaxEvents is the event limit at which scenario steps are cut short, or 0 for
 	// [scenarios.MaxEvents]. It is stored so that a server with a different limit replays the steps
 	// identically.
@@ -72,11 +74,20 @@ func decodeHeader(text []byte) (h header, err error) {
 	return h, err
 }
 
-// belongsToClass reports whether a stored header names a class. It returns false if the header
-// cannot be decoded.
-func belongsToClass(text []byte) bool {
-	var h struct{ Class string }
-	return json.Unmarshal(text, &h) == nil && h.Class != ""
+// storedOwner returns the owner of the session with the stored header text when loader loads it.
+// That is the class member who created the session, or loader if the session belongs to no class.
+func storedOwner(text []byte, loader fairshare.Owner) fairshare.Owner {
+	var h struct {
+		Class  string
+		Member *int
+	}
+	switch {
+	case json.Unmarshal(text, &h) != nil || h.Class == "":
+		return loader
+	case h.Member == nil:
+		return loader.Class(h.Class)
+	}
+	return loader.Class(h.Class).Member(*h.Member)
 }
 
 // newScript returns a player for the header's scenario, positioned before the first step.

@@ -85,7 +85,7 @@ func (h *Hub) retentionText() string {
 	return "for " + h.Limits.Retention.String() + " after its last use"
 }
 
-// Start creates a session from config and charges it to the job's client IP.
+// Start creates a session from config and charges it to the job's owner.
 func (h *Hub) Start(job *Job, config sim.Config) (*Session, error) {
 	settings := sim.SettingsOf(config)
 	return h.createSession(job, header{Config: &settings})
@@ -117,7 +117,10 @@ func (h *Hub) StartRun(job *Job, r link.Run) (s *Session, cursor int, err error)
 // createSession creates a session from head and stores it.
 func (h *Hub) createSession(job *Job, head header) (*Session, error) {
 	head.Version, head.BehaviorVersion, head.Created = headerVersion, sim.LatestVersion().Version, time.Now().UTC()
-	head.Key, head.ViewKey, head.Class = rand.Text(), rand.Text(), job.classCode()
+	head.Key, head.ViewKey, head.Class = rand.Text(), rand.Text(), job.Owner().ClassCode()
+	if id, ok := job.Owner().MemberID(); ok {
+		head.Member = &id
+	}
 	if h.Limits.Events != scenarios.MaxEvents {
 		head.MaxEvents = h.Limits.Events
 	}
@@ -126,7 +129,7 @@ func (h *Hub) createSession(job *Job, head header) (*Session, error) {
 		if err != nil {
 			return nil, err
 		}
-		if err := h.Store.Create(s.ID, h.OwnerID(job.quotaKey()), api.Encode(head)); err != nil {
+		if err := h.Store.Create(s.ID, h.OwnerID(job.Owner()), api.Encode(head)); err != nil {
 			h.Log.Error("failed to store new session", "error", err)
 			return nil, api.Errorf(api.LimitReached, "the server cannot save a new session right now; try again later (%v)", err)
 		}
@@ -135,22 +138,22 @@ func (h *Hub) createSession(job *Job, head header) (*Session, error) {
 	})
 }
 
-// OwnerID returns the pseudonym under which the store accounts for clientIP's data. It is an HMAC
+// OwnerID returns the pseudonym under which the store accounts for owner's data. It is an HMAC
 // with a per-process key, so the store never contains IP addresses, and a pseudonym cannot be
 // traced back after the process exits.
-func (h *Hub) OwnerID(clientIP string) string {
-	if clientIP == "" {
+func (h *Hub) OwnerID(owner fairshare.Owner) string {
+	if owner == "" {
 		return ""
 	}
 	mac := hmac.New(sha256.New, h.secret)
-	mac.Write([]byte(clientIP))
+	mac.Write([]byte(owner.Account()))
 	return base64.RawURLEncoding.EncodeToString(mac.Sum(nil)[:9])
 }
 
 // admitSession reserves a session slot, calls build, and starts serving the session that build
 // returns. It releases the slot if build fails.
 func (h *Hub) admitSession(job *Job, build func() (*Session, error)) (s *Session, err error) {
-	clientIP := job.quotaKey()
+	owner := job.Owner()
 	if h.isClosed() {
 		return nil, errRestarting
 	}
@@ -167,7 +170,7 @@ func (h *Hub) admitSession(job *Job, build func() (*Session, error)) (s *Session
 			s, err = nil, errRestarting
 		}
 		if s == nil {
-			h.sessionSlots.Add(clientIP, -1)
+			h.sessionSlots.Add(owner, -1)
 			return
 		}
 		s.updateMemoryUsage()
@@ -223,7 +226,7 @@ func (h *Hub) unregister(s *Session) {
 	defer h.mu.Unlock()
 	delete(h.sessions, s.ID)
 	s.setResourceUsage(0, 0)
-	h.sessionSlots.Add(s.clientIP, -1)
+	h.sessionSlots.Add(s.owner, -1)
 	h.updateMetrics()
 }
 

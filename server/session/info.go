@@ -6,6 +6,7 @@ import (
 
 	"raftplay/raft/sim"
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 )
 
 // Info returns the session's configuration, branches and viewer count. key may be the edit key or
@@ -54,9 +55,9 @@ func (s *Session) buildWelcome(p *Participant) api.Welcome {
 }
 
 // encodeWelcome adds the scenario to a welcome frame and encodes the frame. It runs as a job for
-// clientIP, because a scenario can be large.
-func (s *Session) encodeWelcome(w api.Welcome, clientIP string) (text []byte, err error) {
-	err = s.hub.RunJob(context.Background(), clientIP, func(job *Job) error {
+// owner, because a scenario can be large.
+func (s *Session) encodeWelcome(w api.Welcome, owner fairshare.Owner) (text []byte, err error) {
+	err = s.hub.RunJob(context.Background(), owner, func(job *Job) error {
 		if s.scenario != nil {
 			job.BeginParse(s.scenario.Text)
 			w.Scenario = api.NewScenario(s.scenario)

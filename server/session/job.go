@@ -19,33 +19,32 @@ const (
 // maxPendingJobs is the maximum number of queued and running jobs across all clients.
 const maxPendingJobs = 4096
 
-// Job is a unit of work whose CPU time and memory are charged to a client IP. It must be used by
+// Job is a unit of work whose CPU time and memory are charged to an owner. It must be used by
 // only one goroutine. Most methods accept a nil *Job, which is not scheduled or charged.
 type Job struct {
 	hub           *Hub
-	clientIP      string
-	class         string // code of the class on whose behalf the job runs, or ""
+	owner         fairshare.Owner
 	task          *fairshare.Task
 	reservedBytes int64 // bytes taken from the memory quota
 	usedBytes     int64 // bytes of the reservation that are in use
 	err           error // set when the memory quota is exhausted
 }
 
-// RunJob waits until the scheduler admits clientIP, and then calls do with a new job. It returns an
+// RunJob waits until the scheduler admits owner, and then calls do with a new job. It returns an
 // error if the client has too many pending jobs, if ctx ends while the job is queued, or if the job
 // exhausts the memory quota. Otherwise it returns the result of do.
-func (h *Hub) RunJob(ctx context.Context, clientIP string, do func(*Job) error) error {
-	if h.pendingJobs.Acquire(clientIP, 1) != nil {
+func (h *Hub) RunJob(ctx context.Context, owner fairshare.Owner, do func(*Job) error) error {
+	if h.pendingJobs.Acquire(owner, 1) != nil {
 		return api.Errorf(api.RateLimited, "too many concurrent requests from your IP address; wait a moment")
 	}
-	defer h.pendingJobs.Add(clientIP, -1)
-	task, err := h.scheduler.Begin(ctx, clientIP)
+	defer h.pendingJobs.Add(owner, -1)
+	task, err := h.scheduler.Begin(ctx, owner)
 	if err != nil {
 		return api.Errorf(api.LimitReached, "the server is busy; try again in a moment")
 	}
-	job := &Job{hub: h, clientIP: clientIP, task: task}
+	job := &Job{hub: h, owner: owner, task: task}
 	defer func() { // This is deferred so that the resources are released even if do panics.
-		h.memory.Add(job.clientIP, -job.reservedBytes)
+		h.memory.Add(job.owner, -job.reservedBytes)
 		task.End()
 	}()
 	err = do(job)
@@ -55,38 +54,26 @@ func (h *Hub) RunJob(ctx context.Context, clientIP string, do func(*Job) error) 
 	return err
 }
 
-// SetClass marks the job as running for a member of the class with the given code. Sessions that
-// the job creates belong to that class.
-func (job *Job) SetClass(code string) { job.class = code }
-
-func (job *Job) classCode() string {
-	if job == nil {
-		return ""
-	}
-	return job.class
+// transferTo charges the job's memory to owner from now on.
+func (job *Job) transferTo(owner fairshare.Owner) {
+	job.hub.memory.Add(job.owner, -job.reservedBytes)
+	job.owner = owner
+	job.hub.memory.Add(job.owner, job.reservedBytes)
 }
 
-// chargeToGroup makes the job's memory count against the quota that the classes of its client IP
-// share, instead of the client IP's own quota. See [GroupKey].
-func (job *Job) chargeToGroup() {
-	job.hub.memory.Add(job.clientIP, -job.reservedBytes)
-	job.clientIP = GroupKey(job.clientIP)
-	job.hub.memory.Add(job.clientIP, job.reservedBytes)
-}
-
-// quotaKey returns the client IP or group that is charged for the job, or "" if the job is nil.
-func (job *Job) quotaKey() string {
+// Owner returns the owner that is charged for the job, or [fairshare.Local] if the job is nil.
+func (job *Job) Owner() fairshare.Owner {
 	if job == nil {
-		return ""
+		return fairshare.Local
 	}
-	return job.clientIP
+	return job.owner
 }
 
 // Limits returns the server's limits, with callbacks that charge simulated events to this job.
 func (job *Job) Limits() api.Limits {
 	limits := job.hub.Limits
 	limits.Spend, limits.BeginUninterruptible = job.Spend, job.BeginUninterruptible
-	if job.clientIP == "" { // An empty client IP is the local user, whose exports are not limited.
+	if job.owner == fairshare.Local {
 		limits.ExportEvents = math.MaxInt
 	}
 	return limits
@@ -166,7 +153,7 @@ func (job *Job) SetMemoryUsage(bytes int64) {
 	if job == nil {
 		return
 	}
-	job.hub.memory.Add(job.clientIP, bytes+reservationBytes-job.reservedBytes)
+	job.hub.memory.Add(job.owner, bytes+reservationBytes-job.reservedBytes)
 	job.usedBytes, job.reservedBytes = bytes, bytes+reservationBytes
 }
 

@@ -11,10 +11,11 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 )
 
 // startWatched starts a session for clientIP and joins it, so that it cannot be evicted.
-func startWatched(h *Hub, clientIP string, start func(*Job) (*Session, error)) error {
+func startWatched(h *Hub, clientIP fairshare.Owner, start func(*Job) (*Session, error)) error {
 	var s *Session
 	err := h.RunJob(context.Background(), clientIP, func(job *Job) (err error) {
 		s, err = start(job)
@@ -27,7 +28,7 @@ func startWatched(h *Hub, clientIP string, start func(*Job) (*Session, error)) e
 }
 
 // startAs starts a session from config for clientIP and joins it as the owner.
-func startAs(t testing.TB, h *Hub, clientIP string, config sim.Config) (*Session, *Participant) {
+func startAs(t testing.TB, h *Hub, clientIP fairshare.Owner, config sim.Config) (*Session, *Participant) {
 	t.Helper()
 	var s *Session
 	err := h.RunJob(t.Context(), clientIP, func(job *Job) (err error) {
@@ -164,8 +165,7 @@ func TestReloadedClassSessionIsChargedToClass(t *testing.T) {
 	const sharedIP = "192.0.2.1"
 	var ids []string
 	for range 3 {
-		err := h.RunJob(t.Context(), GroupKey(sharedIP), func(job *Job) error {
-			job.SetClass("KQMRWF")
+		err := h.RunJob(t.Context(), fairshare.Owner(sharedIP).Class("KQMRWF"), func(job *Job) error {
 			s, err := h.Start(job, sim.DefaultConfig())
 			if err == nil {
 				ids = append(ids, s.ID)
@@ -184,13 +184,13 @@ func TestReloadedClassSessionIsChargedToClass(t *testing.T) {
 		if err != nil || s.Class != "KQMRWF" {
 			t.Fatalf("got session %+v, %v", s, err)
 		}
-		for range 90 {
-			if _, _, err := s.Join(GroupKey(sharedIP), s.ViewKey, nil); err != nil {
+		for i := range 90 {
+			if _, _, err := s.Join(fairshare.Owner(sharedIP).Class("KQMRWF").Member(i+1), s.ViewKey, nil); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
-	if _, used := h.sessionSlots.Used(GroupKey(sharedIP)); used != 3 {
+	if _, used := h.sessionSlots.Used(fairshare.Owner(sharedIP).Class("KQMRWF")); used != 3 {
 		t.Errorf("%d sessions are charged to the class, want 3", used)
 	}
 }
@@ -202,7 +202,7 @@ func TestViewersCannotLockOutOwner(t *testing.T) {
 	defer h.Close()
 	s, owner := startAs(t, h, "owner", sim.DefaultConfig())
 	owner.Leave()
-	for clientIP, want := range map[string]int{"student": 45} {
+	for clientIP, want := range map[fairshare.Owner]int{"student": 45} {
 		joined := 0
 		for ; joined < 1000; joined++ {
 			if _, _, err := s.Join(clientIP, s.ViewKey, nil); err != nil {
@@ -214,7 +214,7 @@ func TestViewersCannotLockOutOwner(t *testing.T) {
 		}
 	}
 	for i := range 45 { // Fill the remaining viewer slots.
-		_, _, _ = s.Join(fmt.Sprint("other ", i), s.ViewKey, nil)
+		_, _, _ = s.Join(fairshare.Owner(fmt.Sprint("other ", i)), s.ViewKey, nil)
 	}
 	if _, _, err := s.Join("late", s.ViewKey, nil); api.CodeOf(err) != api.LimitReached {
 		t.Errorf("viewer over the limit: error = %v, want a limit error", err)
@@ -233,7 +233,7 @@ func TestOwnerHasSlotWithLowViewerLimit(t *testing.T) {
 		owner.Leave()
 		viewers := 0
 		for i := range 2 * limit {
-			if _, _, err := s.Join(fmt.Sprint("student ", i), s.ViewKey, nil); err == nil {
+			if _, _, err := s.Join(fairshare.Owner(fmt.Sprint("student ", i)), s.ViewKey, nil); err == nil {
 				viewers++
 			}
 		}

@@ -10,6 +10,7 @@ import (
 
 	"raftplay/raft/sim"
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 	"raftplay/server/storage"
 )
 
@@ -17,17 +18,17 @@ import (
 const AuxiliaryPrefix = "+"
 
 // Session returns the session with the given ID. If the session is not in memory, it is loaded from
-// the store and charged to clientIP. The result includes every change that any replica acknowledged
+// the store and charged to owner. The result includes every change that any replica acknowledged
 // before the call.
-func (h *Hub) Session(clientIP, id string) (*Session, error) {
+func (h *Hub) Session(owner fairshare.Owner, id string) (*Session, error) {
 	ranLookup := false
-	open := func() (any, error) { ranLookup = true; return h.lookupSession(clientIP, id) }
-	s, err, _ := h.lookups.Do(clientIP+" "+id, open)
+	open := func() (any, error) { ranLookup = true; return h.lookupSession(owner, id) }
+	s, err, _ := h.lookups.Do(string(owner)+" "+id, open)
 	if err == nil && h.shared && !ranLookup {
 		// This call joined a lookup that was already in flight, which may have read the store
 		// before a change that the caller has seen on another replica. The next lookup is
 		// guaranteed to start after this call did.
-		s, err, _ = h.lookups.Do(clientIP+" "+id, open)
+		s, err, _ = h.lookups.Do(string(owner)+" "+id, open)
 	}
 	if err != nil {
 		return nil, err
@@ -35,9 +36,9 @@ func (h *Hub) Session(clientIP, id string) (*Session, error) {
 	return s.(*Session), nil
 }
 
-// lookupSession returns the up-to-date session, loading it if necessary. Each client IP waits in
+// lookupSession returns the up-to-date session, loading it if necessary. Each owner waits in
 // its own queue and uses its own quota, so an overloaded client cannot block other clients.
-func (h *Hub) lookupSession(clientIP, id string) (s *Session, err error) {
+func (h *Hub) lookupSession(owner fairshare.Owner, id string) (s *Session, err error) {
 	for s == nil && err == nil {
 		if live := h.loadedSession(id); live != nil {
 			if ok, err := live.ensureCurrent(); err != nil {
@@ -46,7 +47,7 @@ func (h *Hub) lookupSession(clientIP, id string) (s *Session, err error) {
 				return live, nil
 			}
 		}
-		err = h.RunJob(context.Background(), clientIP, func(job *Job) error {
+		err = h.RunJob(context.Background(), owner, func(job *Job) error {
 			s, err = h.loadOrWait(job, id)
 			return err
 		})
@@ -99,9 +100,7 @@ func (h *Hub) loadSession(job *Job, id string) (*Session, error) {
 	case err != nil:
 		return nil, h.readError(err)
 	}
-	if belongsToClass(rawHeader) {
-		job.chargeToGroup()
-	}
+	job.transferTo(storedOwner(rawHeader, job.owner))
 	s, err := h.admitSession(job, func() (*Session, error) {
 		s, err := h.rebuildSession(job, id, rawHeader, changes)
 		if err != nil {

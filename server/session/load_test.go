@@ -14,6 +14,7 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 	"raftplay/server/storage"
 	"raftplay/server/storage/sqlite"
 )
@@ -287,7 +288,7 @@ func TestViewerCannotBlockOwnerFromLoading(t *testing.T) {
 		}
 		evict(s)
 		startAs(t, h, greedy, sim.DefaultConfig()) // This uses up the viewer's session quota.
-		lookUp := func(clientIP string) chan error {
+		lookUp := func(clientIP fairshare.Owner) chan error {
 			answer := make(chan error, 1)
 			go func() {
 				_, err := h.Session(clientIP, s.ID)

@@ -2,7 +2,6 @@ package session
 
 import (
 	"errors"
-	"strings"
 	"time"
 
 	"raftplay/server/api"
@@ -17,7 +16,7 @@ import (
 // the connection.
 type Participant struct {
 	session     *Session
-	clientIP    string
+	owner       fairshare.Owner
 	permission  api.Permission
 	slots       *fairshare.Quota // quota from which the participant's connection slot was taken
 	wake        chan struct{}
@@ -36,12 +35,12 @@ type branchPosition struct{ length, revision int }
 // If a count exceeds the branch's length, the whole branch is sent again.
 //
 // Join returns an error if key is invalid, the session is full or the session has been unloaded.
-func (s *Session) Join(clientIP, key string, have map[int]int) (*Participant, []byte, error) {
+func (s *Session) Join(owner fairshare.Owner, key string, have map[int]int) (*Participant, []byte, error) {
 	permission, err := s.effectivePermission(key)
 	if err != nil {
 		return nil, nil, err
 	}
-	p := &Participant{session: s, clientIP: clientIP, permission: permission, wake: make(chan struct{}, 1), positions: map[int]branchPosition{}}
+	p := &Participant{session: s, owner: owner, permission: permission, wake: make(chan struct{}, 1), positions: map[int]branchPosition{}}
 	var welcome api.Welcome
 	closedErr := s.runInEventLoop(func() {
 		if err = s.acquireConnectionSlot(p); err != nil {
@@ -71,7 +70,7 @@ func (s *Session) Join(clientIP, key string, have map[int]int) (*Participant, []
 	if err != nil {
 		return nil, nil, err
 	}
-	text, err := s.encodeWelcome(welcome, clientIP)
+	text, err := s.encodeWelcome(welcome, owner)
 	if err != nil {
 		p.Leave()
 		return nil, nil, err
@@ -86,12 +85,12 @@ func (s *Session) acquireConnectionSlot(p *Participant) error {
 	p.slots = s.viewerSlots
 	err := fairshare.ErrExhausted
 	if p.permission == api.MayAct {
-		if err = s.editorSlots.Acquire(s.quotaKey(p.clientIP), 1); err == nil {
+		if err = s.editorSlots.Acquire(p.owner, 1); err == nil {
 			p.slots = s.editorSlots
 		}
 	}
 	if err != nil {
-		err = s.viewerSlots.Acquire(s.quotaKey(p.clientIP), 1)
+		err = s.viewerSlots.Acquire(p.owner, 1)
 	}
 	switch {
 	case errors.Is(err, fairshare.ErrOverShare):
@@ -102,18 +101,9 @@ func (s *Session) acquireConnectionSlot(p *Participant) error {
 	return nil
 }
 
-// quotaKey returns the key under which clientIP's connections to the session are counted. It
-// returns "", which has no per-IP limit, when a class member connects to a class session.
-func (s *Session) quotaKey(clientIP string) string {
-	if s.Class != "" && strings.HasPrefix(clientIP, groupPrefix) {
-		return ""
-	}
-	return clientIP
-}
-
 func (s *Session) removeParticipant(p *Participant) {
 	delete(s.participants, p)
-	p.slots.Add(s.quotaKey(p.clientIP), -1)
+	p.slots.Add(p.owner, -1)
 	s.hub.Metrics.Viewers.Dec()
 	s.resetIdleTimer()
 	s.viewerCountTimer.Reset(viewerCountDelay)

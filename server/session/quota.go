@@ -2,7 +2,6 @@ package session
 
 import (
 	"errors"
-	"strings"
 
 	"raftplay/scenarios"
 	"raftplay/server/api"
@@ -38,27 +37,15 @@ func (job *Job) acquireMemory(bytes int64) error {
 		api.Errorf(api.LimitReached, "the server has no memory left for more events; try again later"))
 }
 
-// groupPrefix starts the quota key of a group of users, such as a class.
-const groupPrefix = "many of "
-
-// GroupKey returns the quota key for a group, such as a class, that clientIP created. The group
-// gets the same fair share as a single client IP, but is exempt from the per-IP session limit.
-func GroupKey(clientIP string) string {
-	if clientIP == "" || strings.HasPrefix(clientIP, groupPrefix) {
-		return clientIP
-	}
-	return groupPrefix + clientIP
-}
-
 // acquireSessionSlot reserves a slot for a loaded session, evicting unwatched sessions if
 // necessary.
 func (job *Job) acquireSessionSlot(h *Hub) error {
-	clientIP, limit := job.quotaKey(), h.Limits.SessionsPerIP
-	if strings.HasPrefix(clientIP, groupPrefix) {
+	owner, limit := job.Owner(), h.Limits.SessionsPerIP
+	if owner.ClassCode() != "" {
 		limit = 0
 	}
-	for _, used := h.sessionSlots.Used(clientIP); clientIP != "" && limit > 0 && used >= int64(limit); _, used = h.sessionSlots.Used(clientIP) {
-		if !job.evictOldestSession(h, clientIP) {
+	for _, used := h.sessionSlots.Used(owner); owner != "" && limit > 0 && used >= int64(limit); _, used = h.sessionSlots.Used(owner) {
+		if !job.evictOldestSession(h, owner) {
 			return api.Errorf(api.RateLimited, "your IP address has reached its limit of %d open sessions; close some or try again later", used)
 		}
 	}
@@ -73,11 +60,11 @@ func (job *Job) acquireSessionSlot(h *Hub) error {
 // errFull when none is left.
 func (job *Job) acquireQuota(h *Hub, quota *fairshare.Quota, n int64, errOverShare, errFull error) error {
 	for {
-		err := quota.Acquire(job.quotaKey(), n)
+		err := quota.Acquire(job.Owner(), n)
 		if err == nil {
 			return nil
 		}
-		victim := job.quotaKey()
+		victim := job.Owner()
 		if errors.Is(err, fairshare.ErrExhausted) {
 			victim, errOverShare = quota.LargestClient(), errFull
 		}
@@ -87,13 +74,13 @@ func (job *Job) acquireQuota(h *Hub, quota *fairshare.Quota, n int64, errOverSha
 	}
 }
 
-// evictOldestSession unloads the least recently used session of clientIP that has no viewers, and
+// evictOldestSession unloads the least recently used session of owner that has no viewers, and
 // reports whether there was such a session.
-func (job *Job) evictOldestSession(h *Hub, clientIP string) bool {
+func (job *Job) evictOldestSession(h *Hub, owner fairshare.Owner) bool {
 	h.mu.Lock()
 	var oldest *Session
 	for _, s := range h.sessions {
-		if s.clientIP == clientIP && s.view.Load().viewers == 0 && (oldest == nil || s.lastUsed.Load() < oldest.lastUsed.Load()) {
+		if s.owner == owner && s.view.Load().viewers == 0 && (oldest == nil || s.lastUsed.Load() < oldest.lastUsed.Load()) {
 			oldest = s
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/server/api"
 	"raftplay/server/budget"
+	"raftplay/server/fairshare"
 	"raftplay/server/sanitize"
 	"raftplay/server/storage"
 )
@@ -31,21 +32,21 @@ func (p *Participant) ExecuteRequest(r Request) (done api.DoneFrame, err error) 
 	if p.permission != api.MayAct {
 		return done, api.Errorf(api.Forbidden, "%s", cmp.Or(p.session.corruption, "this link is view-only; start your own session to make changes"))
 	}
-	closedErr := p.session.runInEventLoop(func() { done, err = p.session.handleRequest(p.clientIP, r) })
+	closedErr := p.session.runInEventLoop(func() { done, err = p.session.handleRequest(p.owner, r) })
 	return done, errors.Join(closedErr, err)
 }
 
 // handleRequest applies the rate limit, executes r and stores the result. After a write conflict
 // with another replica, it reloads the session and tries again.
-func (s *Session) handleRequest(clientIP string, r Request) (done api.DoneFrame, err error) {
+func (s *Session) handleRequest(owner fairshare.Owner, r Request) (done api.DoneFrame, err error) {
 	if !s.limiter.Allow() {
 		return done, api.Errorf(api.RateLimited, "rate limit of %g requests per second exceeded; wait a moment", s.hub.Limits.RequestRate)
 	}
 	s.resetIdleTimer()
-	done, err = s.tryRequest(clientIP, r)
+	done, err = s.tryRequest(owner, r)
 	for errors.Is(err, storage.ErrConflict) {
-		if err = s.reloadAfterConflict(clientIP); err == nil {
-			done, err = s.tryRequest(clientIP, r)
+		if err = s.reloadAfterConflict(owner); err == nil {
+			done, err = s.tryRequest(owner, r)
 		}
 	}
 	return done, err
@@ -53,7 +54,7 @@ func (s *Session) handleRequest(clientIP string, r Request) (done api.DoneFrame,
 
 // tryRequest executes r on this replica's copy of the session and stores the result. It returns
 // [storage.ErrConflict] if another replica wrote first.
-func (s *Session) tryRequest(clientIP string, r Request) (done api.DoneFrame, err error) {
+func (s *Session) tryRequest(owner fairshare.Owner, r Request) (done api.DoneFrame, err error) {
 	switch id := r.branchID(); {
 	case id < 1 || id > len(s.branches):
 		return done, api.Errorf(api.Refused, "branch %d does not exist (the session has %d)", id, len(s.branches))
@@ -63,7 +64,7 @@ func (s *Session) tryRequest(clientIP string, r Request) (done api.DoneFrame, er
 	var b *branch
 	var c storedChange
 	events := 0
-	err = s.hub.RunJob(context.Background(), clientIP, func(job *Job) (err error) {
+	err = s.hub.RunJob(context.Background(), owner, func(job *Job) (err error) {
 		if b, c, err = r.apply(job, s, s.branches[r.branchID()-1]); b != nil {
 			events = c.recordOutcome(job, b)
 			s.updateMemoryUsage() // Charge the session for the new events before the job releases its memory.

@@ -153,8 +153,8 @@ type runningSearch struct {
 // already has a search running. The caller must call endSearch.
 func (h *Hub) beginSearch(job *Job, onProgress func(search.Progress)) (*runningSearch, error) {
 	ended := make(chan struct{})
-	for clientIP := job.quotaKey(); clientIP != ""; {
-		previous, exists := h.searchesByIP.LoadOrStore(clientIP, ended)
+	for owner := job.Owner(); owner != ""; {
+		previous, exists := h.searchesByIP.LoadOrStore(owner, ended)
 		if !exists {
 			break
 		}
@@ -177,7 +177,7 @@ func (h *Hub) beginSearch(job *Job, onProgress func(search.Progress)) (*runningS
 
 func (h *Hub) endSearch(running *runningSearch) {
 	h.searchesByID.Delete(running.id)
-	h.searchesByIP.Delete(running.job.quotaKey())
+	h.searchesByIP.Delete(running.job.Owner())
 	close(running.ended)
 }
 

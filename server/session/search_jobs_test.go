@@ -9,6 +9,7 @@ import (
 	"raftplay/raft/explore"
 	"raftplay/raft/sim"
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 	"raftplay/server/search"
 	"raftplay/tests/testenv"
 )
@@ -20,7 +21,7 @@ var twoLeadersSearch = SearchRequest{Branch: 1, Request: search.Request{Goal: "E
 var endlessSearch = SearchRequest{Branch: 1, Request: search.Request{Goal: "Log Matching", Budget: explore.Budget{Timeouts: 9, Heartbeats: 9, Crashes: 9, Commands: []string{"set x 1"}}}}
 
 // searchAs runs a search as a job for clientIP.
-func searchAs(ctx context.Context, s *Session, clientIP, key string, request SearchRequest, onProgress func(search.Progress)) (answer search.Response, err error) {
+func searchAs(ctx context.Context, s *Session, clientIP fairshare.Owner, key string, request SearchRequest, onProgress func(search.Progress)) (answer search.Response, err error) {
 	err = s.hub.RunJob(ctx, clientIP, func(w *Job) (err error) {
 		answer, err = s.Search(ctx, w, key, request, onProgress)
 		return err
@@ -104,7 +105,7 @@ func TestClientIsLimitedToOneSearch(t *testing.T) {
 	if answer, err := searchAs(t.Context(), s, "b", s.Key, twoLeadersSearch, ignoreProgress); err != nil || answer.Trace == nil {
 		t.Errorf("search from another client: %v, %+v", err, answer)
 	}
-	for _, clientIP := range []string{"a", "b"} {
+	for _, clientIP := range []fairshare.Owner{"a", "b"} {
 		_, p := startAs(t, h, clientIP, sim.DefaultConfig())
 		if _, err := p.ExecuteRequest(campaignAt(3)); err != nil {
 			t.Errorf("client %s cannot act: %v", clientIP, err)

@@ -32,7 +32,7 @@ type Session struct {
 	behaviorVersion string // behavior version that created the session
 	config          sim.Config
 	scenario        *scenarios.Scenario // nil if the session has no scenario
-	clientIP        string              // client that is charged for the session on this replica
+	owner           fairshare.Owner     // owner that is charged for the session on this replica
 	hub             *Hub
 	tasks           chan func()
 	syncRequested   chan struct{} // signaled when another replica may have changed the session
@@ -77,7 +77,7 @@ func newSession(h *Hub, job *Job, id string, head header) (*Session, error) {
 	editorSlots := (h.Limits.Viewers + editorSlotRatio - 1) / editorSlotRatio
 	s := &Session{
 		ID: id, Key: head.Key, ViewKey: head.ViewKey, Class: head.Class,
-		behaviorVersion: head.BehaviorVersion, config: main.run.Config(), scenario: head.scenario, clientIP: job.quotaKey(), hub: h,
+		behaviorVersion: head.BehaviorVersion, config: main.run.Config(), scenario: head.scenario, owner: job.Owner(), hub: h,
 		tasks: make(chan func()), syncRequested: make(chan struct{}, 1), done: make(chan struct{}),
 		participants: map[*Participant]struct{}{},
 		editorSlots:  fairshare.NewQuota(int64(editorSlots)),
@@ -251,7 +251,7 @@ func (s *Session) memoryUsage() (bytes int64, events int) {
 
 // setResourceUsage sets the number of bytes and events that the hub counts for the session.
 func (s *Session) setResourceUsage(bytes int64, events int) {
-	s.hub.memory.Add(s.clientIP, bytes-s.chargedBytes)
+	s.hub.memory.Add(s.owner, bytes-s.chargedBytes)
 	s.hub.Metrics.EventsInMemory.Add(float64(events - s.countedEvents))
 	s.chargedBytes, s.countedEvents = bytes, events
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 	"raftplay/server/storage"
 )
 
@@ -106,7 +107,7 @@ func (s *Session) applyRemoteChanges() error {
 	case err != nil || len(entries) == 0:
 		return err
 	}
-	err = s.hub.RunJob(context.Background(), s.syncClientIP(), func(job *Job) error {
+	err = s.hub.RunJob(context.Background(), s.syncOwner(), func(job *Job) error {
 		recovery := newChangeReplayer(s, job)
 		for _, entry := range entries {
 			if err := recovery.applyChange(entry); err != nil {
@@ -127,16 +128,16 @@ func (s *Session) applyRemoteChanges() error {
 	return nil
 }
 
-// syncClientIP returns the client IP that is charged for replaying remote changes. It prefers a
+// syncOwner returns the owner that is charged for replaying remote changes. It prefers a
 // connected editor, because the client that loaded the session may be a viewer with a long queue of
 // jobs.
-func (s *Session) syncClientIP() string {
+func (s *Session) syncOwner() fairshare.Owner {
 	for p := range s.participants {
 		if p.permission == api.MayAct {
-			return p.clientIP
+			return p.owner
 		}
 	}
-	return s.clientIP
+	return s.owner
 }
 
 // forceReconnect unloads the session and tells its participants to reconnect, which reloads it from
@@ -147,13 +148,13 @@ func (s *Session) forceReconnect(reason string) {
 
 // reloadAfterConflict rebuilds the session from the store after a write conflict with another
 // replica. If that fails, it unloads the session and returns an error.
-func (s *Session) reloadAfterConflict(clientIP string) error {
+func (s *Session) reloadAfterConflict(owner fairshare.Owner) error {
 	head, changes, err := s.hub.Store.Read(s.ID, 0)
 	if err == nil && len(changes) <= s.storedEntries {
 		err = storage.ErrConflict // The store has no newer changes, so it must have lost data.
 	}
 	if err == nil {
-		err = s.hub.RunJob(context.Background(), clientIP, func(job *Job) error {
+		err = s.hub.RunJob(context.Background(), owner, func(job *Job) error {
 			newer, err := s.hub.rebuildSession(job, s.ID, head, changes)
 			if err == nil && (s.pendingRenumbering != nil || newer.pendingRenumbering != nil) {
 				err = errDiverged

@@ -1,0 +1,93 @@
+package fairshare
+
+import (
+	"strconv"
+	"strings"
+)
+
+// Owner identifies who is charged for a resource. Owners form a tree below the server:
+//
+//	client IP                  Owner("192.0.2.1")
+//	classes of a client IP     class.Account()
+//	    class                  class := ip.Class("KQMRWF")
+//	        teacher            class.Member(TeacherID)
+//	        student            class.Member(7)
+//
+// The two top-level kinds are called accounts. All classes of a client IP share one account, so
+// creating more classes or members gains no capacity. An Owner is the path from its account to
+// itself, and it is meaningful only within one process.
+type Owner string
+
+// Local is the user on the server's own machine, who is exempt from per-owner limits.
+const Local Owner = ""
+
+// TeacherID is the member ID of a class's teacher. Student IDs start at 1.
+const TeacherID = 0
+
+// separator joins the parts of an Owner. It occurs in neither IP addresses nor class codes.
+const separator = "|"
+
+// split returns the parts of o. The parts that o does not have are empty.
+func (o Owner) split() (ip Owner, code, member string) {
+	address, rest, _ := strings.Cut(string(o), separator)
+	code, member, _ = strings.Cut(rest, separator)
+	return Owner(address), code, member
+}
+
+// Class returns the owner for the class with the given code, under the client IP of o.
+func (o Owner) Class(code string) Owner {
+	ip, _, _ := o.split()
+	return ip + separator + Owner(code)
+}
+
+// Member returns the owner for the member with the given ID in the class of o.
+func (o Owner) Member(id int) Owner {
+	return o.Class(o.ClassCode()) + separator + Owner(strconv.Itoa(id))
+}
+
+// Account returns the top-level owner that o belongs to, which is o itself for a client IP.
+func (o Owner) Account() Owner {
+	if i := strings.Index(string(o), separator); i >= 0 {
+		return o[:i+len(separator)]
+	}
+	return o
+}
+
+// ClassCode returns the code of the class that o is or belongs to, or "" if there is none.
+func (o Owner) ClassCode() string {
+	_, code, _ := o.split()
+	return code
+}
+
+// MemberID returns the ID of o within its class. ok is false if o is not a class member.
+func (o Owner) MemberID() (id int, ok bool) {
+	_, _, member := o.split()
+	if member == "" {
+		return 0, false
+	}
+	id, err := strconv.Atoi(member)
+	return id, err == nil
+}
+
+// IsTeacher reports whether o is the teacher of a class.
+func (o Owner) IsTeacher() bool {
+	id, ok := o.MemberID()
+	return ok && id == TeacherID
+}
+
+// IsStudent reports whether o is a student in a class.
+func (o Owner) IsStudent() bool {
+	id, ok := o.MemberID()
+	return ok && id != TeacherID
+}
+
+// Subject names o as the subject of a message to its user, followed by the right form of "to be".
+func (o Owner) Subject() string {
+	switch _, isMember := o.MemberID(); {
+	case isMember:
+		return "you are"
+	case o.ClassCode() != "":
+		return "this class is"
+	}
+	return "your IP address is"
+}
