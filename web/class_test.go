@@ -11,7 +11,6 @@ import (
 
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
-	"raftplay/server/session"
 )
 
 // Two students follow the teacher's view. One of them then works on a private copy, which is
