@@ -22,12 +22,17 @@ const (
 )
 
 // reserveRequestBody is middleware that reserves memory for the request body until the handler
-// returns.
+// returns. While the server is low on memory, it rejects large bodies without reading them.
 func (s *Server) reserveRequestBody(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		size := min(r.ContentLength, s.Hub.Limits.BodyBytes)
 		if size < 0 { // the length is unknown, so assume the maximum
 			size = s.Hub.Limits.BodyBytes
+		}
+		if err := s.Hub.CheckMemory(); err != nil && size > smallBodyBytes {
+			closeAfterResponse(w)
+			writeError(w, err)
+			return
 		}
 		s.withBodyQuota(w, r, size, func() { next.ServeHTTP(w, r) })
 	})

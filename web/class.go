@@ -41,6 +41,9 @@ func (s *Server) createClass(w http.ResponseWriter, r *http.Request) {
 	if err == nil && s.creationRate.Wait(r.Context(), requestOwner(r.Context()), 1) != nil {
 		err = api.Errorf(api.RateLimited, "too many classes are being created from your IP address: try again in a moment")
 	}
+	if err == nil {
+		err = s.Hub.CheckMemory()
+	}
 	if err == nil && req.Scenario != "" {
 		_, err = s.loadScenario(req.Scenario)
 	}

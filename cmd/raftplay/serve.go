@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"log/slog"
+	"math"
 	"net"
 	"net/http"
 	"net/url"
@@ -21,6 +22,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/KimMachineGun/automemlimit/memlimit"
 	"github.com/cli/browser"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
@@ -263,6 +265,10 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 	if err != nil {
 		return err
 	}
+	// Set fails on systems without cgroups, and then returns the unchanged limit.
+	if limit, _ := memlimit.Set(memlimit.WithRatio(containerMemoryRatio)); limit < math.MaxInt64 {
+		go hub.WatchMemory(limit, session.LiveHeap)
+	}
 	if !site.LocalOnly {
 		defer runtime.KeepAlive(allocateBallast())
 	}
@@ -295,6 +301,11 @@ func serve(ctx context.Context, o serveOptions, stdout, stderr io.Writer) error 
 	site.Close(shutdownCtx)
 	return <-stopped
 }
+
+// containerMemoryRatio is the share of a container's memory that the Go runtime
+// may use unless GOMEMLIMIT is set. The rest is for SQLite, network buffers and
+// the program itself.
+const containerMemoryRatio = 0.85
 
 // allocateBallast returns an unused buffer that makes garbage collection less
 // frequent. Go collects whenever the heap doubles and has no setting for a

@@ -172,6 +172,17 @@ func (t *Task) End() {
 	s.finishTask(t.client)
 }
 
+// Runtime returns how long the task has run, excluding the time that it waited. Unlike the other
+// methods, it may be called from any goroutine.
+func (t *Task) Runtime() time.Duration {
+	t.scheduler.mu.Lock()
+	defer t.scheduler.mu.Unlock()
+	if slices.Contains(t.queue.running, t) {
+		return t.runtime + time.Since(t.sliceStart)
+	}
+	return t.runtime
+}
+
 func (t *Task) addRuntime(slice time.Duration) {
 	t.runtime += slice
 	t.client.runtime += slice

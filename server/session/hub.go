@@ -36,6 +36,9 @@ type Hub struct {
 	memory       *fairshare.Quota     // quota on the memory used by runs, in bytes
 	sessionSlots *fairshare.Quota     // quota on loaded sessions
 
+	lowMemory   atomic.Bool // whether the live heap is close to the memory limit; see [Hub.WatchMemory]
+	runningJobs sync.Map    // has a *Job key for each job that has started and not ended
+
 	inMemory          bool            // whether the store loses its data when the process exits
 	shared            bool            // whether other replicas can write to the store
 	notifications     atomic.Int64    // number of change notifications received from the store
@@ -116,6 +119,9 @@ func (h *Hub) StartRun(job *Job, r link.Run) (s *Session, cursor int, err error)
 
 // createSession creates a session from head and stores it.
 func (h *Hub) createSession(job *Job, head header) (*Session, error) {
+	if err := h.CheckMemory(); err != nil {
+		return nil, err
+	}
 	head.Version, head.BehaviorVersion, head.Created = headerVersion, sim.LatestVersion().Version, time.Now().UTC()
 	head.Key, head.ViewKey, head.Class = rand.Text(), rand.Text(), job.Owner().ClassCode()
 	if id, ok := job.Owner().MemberID(); ok {

@@ -3,6 +3,7 @@ package session
 import (
 	"context"
 	"math"
+	"sync/atomic"
 
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
@@ -28,6 +29,12 @@ type Job struct {
 	reservedBytes int64 // bytes taken from the memory quota
 	usedBytes     int64 // bytes of the reservation that are in use
 	err           error // set when the memory quota is exhausted
+
+	// [Hub.WatchMemory] uses the remaining fields, also from its own goroutine.
+	ctx         context.Context // ends when the job is canceled to free memory
+	cancel      context.CancelFunc
+	peakBytes   atomic.Int64 // largest amount of memory that the job has asked for
+	mustBeCheap bool         // whether the job started while memory was low
 }
 
 // RunJob waits until the scheduler admits owner, and then calls do with a new job. It returns an
@@ -43,6 +50,7 @@ func (h *Hub) RunJob(ctx context.Context, owner fairshare.Owner, do func(*Job) e
 		return api.Errorf(api.LimitReached, "the server is busy; try again in a moment")
 	}
 	job := &Job{hub: h, owner: owner, task: task}
+	defer h.trackJob(job)()
 	defer func() { // This is deferred so that the resources are released even if do panics.
 		h.memory.Add(job.owner, -job.reservedBytes)
 		task.End()
@@ -124,6 +132,9 @@ func (job *Job) Spend(events int) bool {
 		return true
 	}
 	job.task.Yield()
+	if job.err == nil {
+		job.err = job.checkGrowth(job.usedBytes + int64(events)*eventBytes)
+	}
 	for job.usedBytes += int64(events) * eventBytes; job.usedBytes > job.reservedBytes-reservationBytes/2 && job.err == nil; {
 		more := job.usedBytes - job.reservedBytes + reservationBytes
 		if job.err = job.acquireMemory(more); job.err == nil {
@@ -135,8 +146,11 @@ func (job *Job) Spend(events int) bool {
 
 // reserveMemory grows the job's memory reservation to at least bytes.
 func (job *Job) reserveMemory(bytes int64) error {
-	if job == nil || bytes <= job.reservedBytes {
+	if job == nil {
 		return nil
+	}
+	if err := job.checkGrowth(bytes); err != nil || bytes <= job.reservedBytes {
+		return err
 	}
 	more := bytes - job.reservedBytes
 	err := job.acquireMemory(more)

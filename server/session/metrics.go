@@ -23,6 +23,10 @@ type Metrics struct {
 	Evicted         prometheus.Counter
 	Pruned          prometheus.Counter
 	Corrupted       prometheus.Counter
+	LowMemory       prometheus.Gauge
+	CanceledJobs    prometheus.Counter
+	JobBytes        prometheus.Counter
+	JobTime         prometheus.Counter
 	AppendLatency   prometheus.Histogram
 	RequestLatency  prometheus.Histogram
 	DeliveryLatency prometheus.Histogram
@@ -49,6 +53,10 @@ func NewMetrics(r prometheus.Registerer) *Metrics {
 		Evicted:         factory.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_put_away_total", Help: "Total number of sessions evicted from memory."}),
 		Pruned:          factory.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_pruned_total", Help: "Total number of sessions deleted because of the retention period or the storage limit."}),
 		Corrupted:       factory.NewCounter(prometheus.CounterOpts{Name: "raftplay_sessions_damaged_total", Help: "Total number of sessions found to be corrupted when they were loaded."}),
+		LowMemory:       factory.NewGauge(prometheus.GaugeOpts{Name: "raftplay_memory_low", Help: "1 while the server rejects new work because it is close to its memory limit, and 0 otherwise."}),
+		CanceledJobs:    factory.NewCounter(prometheus.CounterOpts{Name: "raftplay_jobs_canceled_total", Help: "Total number of jobs canceled because memory was low."}),
+		JobBytes:        factory.NewCounter(prometheus.CounterOpts{Name: "raftplay_job_bytes_total", Help: "Sum of the peak memory that each finished job was charged for, in bytes."}),
+		JobTime:         factory.NewCounter(prometheus.CounterOpts{Name: "raftplay_job_seconds_total", Help: "Total run time that finished jobs were charged for, in seconds."}),
 		AppendLatency:   factory.NewHistogram(prometheus.HistogramOpts{Name: "raftplay_append_seconds", Help: "Time to persist one session change, in seconds.", Buckets: buckets}),
 		RequestLatency:  factory.NewHistogram(prometheus.HistogramOpts{Name: "raftplay_request_seconds", Help: "Time from the arrival of a request to its response, in seconds.", Buckets: buckets}),
 		DeliveryLatency: factory.NewHistogram(prometheus.HistogramOpts{Name: "raftplay_delivery_seconds", Help: "Time from publishing an event to writing it to a waiting connection, in seconds.", Buckets: buckets}),

@@ -89,7 +89,7 @@ func (job *Job) evictOldestSession(h *Hub, owner fairshare.Owner) bool {
 		return false
 	}
 	job.waitWithoutCPU(func() {
-		oldest.closeWithReason(api.CloseReason{Code: api.CloseRestart, Message: "the session was unloaded to free memory and will reload"})
+		oldest.closeWithReason(reasonUnloaded)
 		<-oldest.done
 	})
 	return true

@@ -29,6 +29,9 @@ func (s *Session) Search(ctx context.Context, job *Job, key string, request Sear
 	if s.hub.Limits.SearchTime <= 0 {
 		return answer, api.Errorf(api.LimitReached, "the model checker is disabled on this server; run raftplay explore on your own machine")
 	}
+	if err := s.hub.CheckMemory(); err != nil {
+		return answer, err
+	}
 	var from *sim.Run
 	err = s.withBranch(job, key, request.Branch, func(b *branch) (err error) {
 		if request.At < 0 || request.At > b.length() {
@@ -64,6 +67,7 @@ func (h *Hub) runSearch(ctx context.Context, running *runningSearch, request sea
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	defer context.AfterFunc(h.ctx, func() { cancel(errRestarting) })()
+	defer context.AfterFunc(running.job.ctx, func() { cancel(errJobCanceled) })()
 	q.Workers, q.Yield = 1, func() { running.yieldOrPause(ctx, cancel) }
 	if q.Bounds.States <= 0 || q.Bounds.States > h.Limits.SearchStates {
 		q.Bounds.States = h.Limits.SearchStates

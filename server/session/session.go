@@ -195,7 +195,7 @@ func (s *Session) resetIdleTimer() {
 
 // publishView stores a new view of the session and wakes all participants.
 func (s *Session) publishView() {
-	v := &sessionView{viewers: len(s.participants), remoteViewers: s.remoteViewers, published: time.Now(), branches: make([]branchView, len(s.branches))}
+	v := &sessionView{chargedBytes: s.chargedBytes, viewers: len(s.participants), remoteViewers: s.remoteViewers, published: time.Now(), branches: make([]branchView, len(s.branches))}
 	previous := s.view.Load()
 	for i, b := range s.branches {
 		var info []byte

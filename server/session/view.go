@@ -14,6 +14,7 @@ const maxEventFrameBytes = 48 << 10
 // sessionView is an immutable snapshot of a session that participants read without locking. Its
 // slices share memory with the session's lists, which is safe because those lists are append-only.
 type sessionView struct {
+	chargedBytes  int64 // memory that the session is charged for
 	branches      []branchView
 	viewers       int // number of participants on this replica
 	remoteViewers int // number of participants on other replicas
