@@ -50,14 +50,14 @@ const (
 	maxFrameDelay = 30 * time.Second
 )
 
-// limitBandwidth is middleware that enforces the per-IP limits on concurrent requests and
+// limitBandwidth is middleware that enforces each owner's limits on concurrent requests and
 // bandwidth.
 func (s *Server) limitBandwidth(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		client, cost := requestOwner(r.Context()), requestCostBytes
 		if s.requestQuota.Acquire(client, 1) != nil {
 			closeAfterResponse(w)
-			writeError(w, api.Errorf(api.LimitReached, "too many concurrent requests from your IP address: wait for some to finish"))
+			writeError(w, api.Errorf(api.LimitReached, "%s sending too many concurrent requests: wait for some to finish", client.Subject()))
 			return
 		}
 		defer s.requestQuota.Add(client, -1)
@@ -66,7 +66,7 @@ func (s *Server) limitBandwidth(next http.Handler) http.Handler {
 		}
 		if s.httpBandwidth.Wait(r.Context(), client, cost) == fairshare.ErrRateLimited {
 			w.Header().Set("Retry-After", "10")
-			writeError(w, api.Errorf(api.RateLimited, "too many requests from your IP address: try again in a moment"))
+			writeError(w, api.Errorf(api.RateLimited, "%s sending too many requests: try again in a moment", client.Subject()))
 			return
 		}
 		wait := func(bytes int) { _ = s.httpBandwidth.Wait(r.Context(), client, bytes) } // ignore a rate limiter timeout, so that a transfer in progress can finish

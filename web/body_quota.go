@@ -46,7 +46,7 @@ func (s *Server) withBodyQuota(w http.ResponseWriter, r *http.Request, size int6
 		s.bodyQuota.Add(client, size)
 	} else if s.bodyQuota.Acquire(client, size) != nil {
 		closeAfterResponse(w)
-		writeError(w, api.Errorf(api.LimitReached, "too many large transfers are in progress for your IP address: let them finish or try again in a minute"))
+		writeError(w, api.Errorf(api.LimitReached, "%s share of memory for large transfers: let them finish or try again in a minute", client.UsingFull()))
 		return
 	}
 	defer s.bodyQuota.Add(client, -size)

@@ -156,36 +156,12 @@ func (s *Server) connectClass(w http.ResponseWriter, r *http.Request) {
 			if err != nil {
 				return nil, nil, cmp.Or(s.waitForClassLookup(ctx), err)
 			}
-			c.chargeTo(m.Owner())
+			if err := c.chargeTo(m.Owner()); err != nil {
+				m.Leave()
+				return nil, nil, err
+			}
 			return classParticipant{m, s, c.client}, welcome, nil
 		})
-	})
-}
-
-// memberHeader is the HTTP header that identifies the class member who creates a session. Its value
-// is the class code, a space and the member's key.
-const memberHeader = "Raftplay-Class"
-
-// chargeToClass is middleware that charges a request with a valid memberHeader to the quotas of the
-// class instead of those of the client IP.
-func (s *Server) chargeToClass(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		code, key, found := strings.Cut(r.Header.Get(memberHeader), " ")
-		if !found {
-			next.ServeHTTP(w, r)
-			return
-		}
-		err := s.withClassByKey(r.Context(), code, func(c *class.Class) error {
-			member, ok := c.MemberOwner(key)
-			if !ok {
-				return api.Errorf(api.Forbidden, "invalid class key: omit the %s header or join the class again", memberHeader)
-			}
-			next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), ownerContextKey{}, member)))
-			return nil
-		})
-		if err != nil {
-			writeError(w, err)
-		}
 	})
 }
 

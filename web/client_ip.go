@@ -101,8 +101,16 @@ func requestOwner(ctx context.Context) fairshare.Owner {
 	if member, ok := ctx.Value(ownerContextKey{}).(fairshare.Owner); ok {
 		return member
 	}
-	return ownerForIP(middleware.GetClientIPAddr(ctx))
+	return ipOwner(ctx)
 }
+
+// withOwner returns a context for which requestOwner returns owner.
+func withOwner(ctx context.Context, owner fairshare.Owner) context.Context {
+	return context.WithValue(ctx, ownerContextKey{}, owner)
+}
+
+// ipOwner returns the owner for the client IP of a request.
+func ipOwner(ctx context.Context) fairshare.Owner { return ownerForIP(middleware.GetClientIPAddr(ctx)) }
 
 // ownerForIP returns the owner for an IP address. Loopback addresses are the local user, who is
 // exempt from limits, and IPv6 addresses are grouped by their /64 prefix.

@@ -24,8 +24,8 @@ func (s *Server) runJob(ctx context.Context, do func(context.Context, *session.J
 // runSessionJob runs do under the fair-share scheduler, like runJob. It passes do the session named
 // in the URL and the request's bearer key.
 func (s *Server) runSessionJob(r *http.Request, do func(job *session.Job, sess *session.Session, key string) error) error {
-	return s.withSession(r, func(sess *session.Session, key string) error {
-		return s.runJob(r.Context(), func(_ context.Context, job *session.Job) error { return do(job, sess, key) })
+	return s.withSessionOwner(r, func(ctx context.Context, sess *session.Session, key string) error {
+		return s.runJob(ctx, func(_ context.Context, job *session.Job) error { return do(job, sess, key) })
 	})
 }
 

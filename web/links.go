@@ -145,7 +145,7 @@ func (s *Server) writeShortLink(client fairshare.Owner, id, payload string) erro
 	}
 	size := int64(len(payload))
 	if s.shortLinkQuota.Acquire(client, size) != nil {
-		return api.Errorf(api.LimitReached, "your IP address has reached its storage quota for short links: share the full link instead")
+		return api.Errorf(api.LimitReached, "%s storage quota for short links: share the full link instead", client.UsingFull())
 	}
 	if err := s.Hub.Store.Put(id, []byte(payload)); err != nil {
 		s.shortLinkQuota.Add(client, -size)

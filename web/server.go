@@ -95,7 +95,7 @@ func New(o Options) (*Server, error) {
 		httpBandwidth: fairshare.NewRateLimiter(bytesPerSecond, bytesBurst, maxHTTPDelay), frameBandwidth: fairshare.NewRateLimiter(bytesPerSecond, bytesBurst, maxFrameDelay),
 		socketRequestRate: fairshare.NewRateLimiter(socketRequestsPerSecond, socketRequestBurst, maxFrameDelay), creationRate: fairshare.NewRateLimiter(creationsPerSecond, creationBurst, maxHTTPDelay),
 		classLookupRate: fairshare.NewRateLimiter(classLookupsPerSecond, classLookupBurst, maxHTTPDelay), classes: class.NewRegistry(o.Hub),
-		shortLinkRate: newWindowLimiter(shortLinkKBPerHour, time.Hour, "your IP address has reached its hourly limit for short links: share the full link instead")}
+		shortLinkRate: newWindowLimiter(shortLinkKBPerHour, time.Hour, "the hourly limit for short links has been reached: share the full link instead")}
 	s.handoutGenerator = func() (*handout.Generator, error) { return handout.New(o.Assets) }
 	if !o.ReloadAssets {
 		s.handoutGenerator = sync.OnceValues(s.handoutGenerator)
@@ -120,7 +120,7 @@ var compressResponse = middleware.Compress(5, "application/json", "application/y
 
 func (s *Server) routes() chi.Router {
 	r := chi.NewRouter()
-	r.Use(commonHeaders, limitKeepAlive, s.logRequests, s.recoverHandlerPanics, resolveClientIP(s.BehindProxy), s.warnProxyMisconfigured, s.Hosts.checkOrigin, middleware.GetHead, s.limitBandwidth)
+	r.Use(commonHeaders, limitKeepAlive, s.logRequests, s.recoverHandlerPanics, resolveClientIP(s.BehindProxy), s.warnProxyMisconfigured, s.Hosts.checkOrigin, middleware.GetHead, s.identifyMember, s.limitBandwidth)
 	r.Get("/healthz", s.serveHealth)
 	r.Method(http.MethodGet, "/metrics", promhttp.HandlerFor(s.Metrics, promhttp.HandlerOpts{}))
 	r.Route("/api", func(r chi.Router) {
@@ -138,7 +138,7 @@ func (s *Server) routes() chi.Router {
 		r.Get("/scenarios/{name}", s.getScenario)
 		r.Get("/scenarios/{name}/run", s.getScenarioRun)
 		r.Get("/scenarios/{name}/solution", s.getSolution)
-		r.With(s.chargeToClass, s.reserveRequestBody).Post("/sessions", s.createSession)
+		r.With(s.reserveRequestBody).Post("/sessions", s.createSession)
 		r.Get("/sessions/{id}", s.getSession)
 		r.Delete("/sessions/{id}", s.deleteSession)
 		r.Get("/sessions/{id}/export", s.exportSession)

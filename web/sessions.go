@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"strings"
 
 	"github.com/go-chi/chi/v5"
 
@@ -43,7 +42,7 @@ func (s *Server) createSession(w http.ResponseWriter, r *http.Request) {
 	var started *session.Session
 	var cursor *int
 	if err == nil && s.creationRate.Wait(r.Context(), requestOwner(r.Context()), 1) != nil {
-		err = api.Errorf(api.RateLimited, "too many sessions are being created from your IP address: try again in a moment")
+		err = api.Errorf(api.RateLimited, "%s creating too many sessions: try again in a moment", requestOwner(r.Context()).Subject())
 	}
 	if err == nil {
 		started, cursor, err = s.startFromRequest(r.Context(), req)
@@ -135,34 +134,33 @@ func (s *Server) startFromConfig(ctx context.Context, settings *sim.Settings) (s
 // withSession calls do with the session named in the URL and the request's bearer key. If the
 // session is evicted from memory in the meantime, it reloads the session and retries.
 func (s *Server) withSession(r *http.Request, do func(sess *session.Session, key string) error) error {
+	return s.withSessionOwner(r, func(_ context.Context, sess *session.Session, key string) error { return do(sess, key) })
+}
+
+// withSessionOwner is like withSession, but it also passes do a context whose owner is charged for
+// using the session.
+func (s *Server) withSessionOwner(r *http.Request, do func(ctx context.Context, sess *session.Session, key string) error) error {
+	ctx, key := r.Context(), bearerKey(r)
+	if key == "" {
+		return api.Errorf(api.Forbidden, "missing session key: send the header Authorization: Bearer KEY")
+	}
 	for {
-		sess, key, err := s.lookupSession(r)
+		var access sessionAccess
+		sess, err := s.Hub.Session(requestOwner(ctx), chi.URLParam(r, "id"))
 		if err == nil {
-			err = do(sess, key)
+			access, err = s.checkSessionAccess(ctx, sess, key)
 		}
-		if !errors.Is(err, session.ErrUnloaded) || r.Context().Err() != nil {
+		if err == nil {
+			err = do(withOwner(ctx, access.owner), sess, key)
+		}
+		if !errors.Is(err, session.ErrUnloaded) || ctx.Err() != nil {
 			return err
 		}
 	}
 }
 
-// bearerKey returns the bearer token in the Authorization header, or "" if there is none.
-func bearerKey(r *http.Request) string {
-	scheme, key, _ := strings.Cut(r.Header.Get("Authorization"), " ")
-	if !strings.EqualFold(scheme, "Bearer") {
-		return ""
-	}
-	return key
-}
-
-func (s *Server) lookupSession(r *http.Request) (*session.Session, string, error) {
-	key := bearerKey(r)
-	if key == "" {
-		return nil, "", api.Errorf(api.Forbidden, "missing session key: send the header Authorization: Bearer KEY")
-	}
-	session, err := s.Hub.Session(requestOwner(r.Context()), chi.URLParam(r, "id"))
-	return session, key, err
-}
+// bearerKey returns the session or class key in the Authorization header, or "" if there is none.
+func bearerKey(r *http.Request) string { return requestCredentials(r).key }
 
 func (s *Server) getSession(w http.ResponseWriter, r *http.Request) {
 	var info api.SessionInfo

@@ -53,40 +53,79 @@ type joinFunc func(key string, have map[int]int) (participant, []byte, error)
 
 // connectSession upgrades the request to a WebSocket connection to a session.
 func (s *Server) connectSession(w http.ResponseWriter, r *http.Request) {
-	id := chi.URLParam(r, "id")
+	id, ctx := chi.URLParam(r, "id"), context.WithoutCancel(r.Context())
 	s.upgradeToWebSocket(w, r, id, func(c *socket) {
-		session, err := s.Hub.Session(c.client, id)
+		sess, err := s.Hub.Session(c.client, id)
 		if err != nil {
 			c.serve(err, nil)
 			return
 		}
-		s.withSessionClass(session, c.client, func(quotaKey fairshare.Owner) {
-			c.serve(nil, func(key string, have map[int]int) (participant, []byte, error) {
-				if _, err := session.Authorize(key); err == nil && quotaKey != "" {
-					c.chargeTo(quotaKey)
-				}
-				p, welcome, err := session.Join(c.client, key, have)
-				return sessionParticipant{p, s, c.client}, welcome, err
+		s.withSessionClass(ctx, sess, func() {
+			c.serve(nil, func(token string, have map[int]int) (participant, []byte, error) {
+				return c.joinSession(ctx, sess, parseCredentials(token), have)
 			})
 		})
 	})
 }
 
-// withSessionClass calls do with the quota key of the class that the session belongs to, or with ""
-// if there is no such class. The class stays loaded while do runs, so that a teacher on another
-// replica receives updates about the session.
-func (s *Server) withSessionClass(session *session.Session, client fairshare.Owner, do func(quotaKey fairshare.Owner)) {
-	if session.Class != "" && s.classes.WithClass(client, session.Class, func(c *class.Class) error { do(c.Owner()); return nil }) == nil {
-		return
+// withSessionClass calls do. If the session belongs to a class, the class stays loaded while do
+// runs, so that it can revoke the connection's access, and so that a teacher on another replica
+// receives updates about the session.
+func (s *Server) withSessionClass(ctx context.Context, sess *session.Session, do func()) {
+	if sess.Class == "" || s.classes.WithClass(ipOwner(ctx), sess.Class, func(*class.Class) error { do(); return nil }) != nil {
+		do()
 	}
-	do("")
+}
+
+// joinSession checks the client's credentials, charges the connection to its owner and joins sess.
+func (c *socket) joinSession(ctx context.Context, sess *session.Session, keys credentials, have map[int]int) (participant, []byte, error) {
+	if keys.class != sess.Class { // Only the session's own class can close the connection when it removes the member.
+		keys.class = ""
+	}
+	ctx, err := c.server.withMember(ctx, keys)
+	if err != nil {
+		return nil, nil, err
+	}
+	access, err := c.server.checkSessionAccess(ctx, sess, keys.key)
+	if err == nil {
+		err = c.chargeTo(access.owner)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	p, welcome, err := sess.Join(c.client, keys.key, have)
+	if err != nil {
+		return nil, nil, err
+	}
+	return sessionParticipant{p, c.server, c.client, access.granted, context.AfterFunc(access.granted, p.Notify)}, welcome, nil
 }
 
 // sessionParticipant adapts a session viewer to the participant interface.
 type sessionParticipant struct {
 	*session.Participant
-	server *Server
-	client fairshare.Owner
+	server       *Server
+	client       fairshare.Owner
+	granted      context.Context // canceled when the client loses access to the session
+	stopWatching func() bool     // stops watching granted
+}
+
+func (p sessionParticipant) Next() []byte {
+	if p.granted.Err() != nil {
+		return nil
+	}
+	return p.Participant.Next()
+}
+
+func (p sessionParticipant) CloseReason() *api.CloseReason {
+	if err := context.Cause(p.granted); err != nil {
+		return &api.CloseReason{Code: closeCodeFor(err), Message: err.Error()}
+	}
+	return p.Participant.CloseReason()
+}
+
+func (p sessionParticipant) Leave() {
+	p.stopWatching()
+	p.Participant.Leave()
 }
 
 func (p sessionParticipant) handle(text []byte) any {
@@ -99,7 +138,7 @@ func (p sessionParticipant) handle(text []byte) any {
 func (s *Server) upgradeToWebSocket(w http.ResponseWriter, r *http.Request, id string, run func(*socket)) {
 	client := requestOwner(r.Context())
 	if s.webSocketQuota.Acquire(client, 1) != nil {
-		writeError(w, api.Errorf(api.LimitReached, "too many open connections from your IP address: close some tabs or try again later"))
+		writeError(w, errTooManyConnections(client))
 		return
 	}
 	if !s.registerWebSocket() {
@@ -107,8 +146,9 @@ func (s *Server) upgradeToWebSocket(w http.ResponseWriter, r *http.Request, id s
 		writeError(w, api.Errorf(api.LimitReached, "the server is restarting: try again in a moment"))
 		return
 	}
+	c := &socket{server: s, id: id, client: client, responses: make(chan []byte, maxQueuedResponses), readDone: make(chan struct{}), writeDone: make(chan struct{})}
 	ws, err := upgrader.Upgrade(throttlingHijacker{w, func(bytes int) {
-		_ = s.frameBandwidth.Wait(context.Background(), client, bytes) // ignore a rate limiter timeout, because the bytes have already been read
+		_ = s.frameBandwidth.Wait(context.Background(), c.client, bytes) // ignore a rate limiter timeout, because the bytes have already been read
 	}}, r, nil)
 	if err != nil {
 		s.webSocketQuota.Add(client, -1)
@@ -121,8 +161,7 @@ func (s *Server) upgradeToWebSocket(w http.ResponseWriter, r *http.Request, id s
 	// Continue in a new goroutine so that the handler returns and the HTTP server can free its
 	// per-request memory.
 	go func() {
-		c := &socket{Conn: ws, server: s, id: id, client: client, responses: make(chan []byte, maxQueuedResponses),
-			readDone: make(chan struct{}), writeDone: make(chan struct{})}
+		c.Conn = ws
 		defer s.webSockets.Done()
 		defer func() { s.webSocketQuota.Add(c.client, -1) }()
 		defer ws.Close()
@@ -131,12 +170,23 @@ func (s *Server) upgradeToWebSocket(w http.ResponseWriter, r *http.Request, id s
 	}()
 }
 
-// chargeTo moves the connection to another client's quota, unless that quota is full.
-func (c *socket) chargeTo(client fairshare.Owner) {
-	if c.server.webSocketQuota.Acquire(client, 1) == nil {
-		c.server.webSocketQuota.Add(c.client, -1)
-		c.client = client
+// chargeTo moves the connection to the quota of owner. It returns an error if that quota is full.
+func (c *socket) chargeTo(owner fairshare.Owner) error {
+	if owner == c.client {
+		return nil
 	}
+	quota := c.server.webSocketQuota
+	quota.Add(c.client, -1)
+	if quota.Acquire(owner, 1) != nil {
+		quota.Add(c.client, 1)
+		return errTooManyConnections(owner)
+	}
+	c.client = owner
+	return nil
+}
+
+func errTooManyConnections(owner fairshare.Owner) error {
+	return api.Errorf(api.LimitReached, "%s share of open connections: close some tabs or try again later", owner.UsingFull())
 }
 
 // registerWebSocket adds a connection to the set that Close waits for. It returns false if the
@@ -186,7 +236,7 @@ type socket struct {
 	server      *Server
 	id          string // identifies the session in logs
 	participant participant
-	client      fairshare.Owner // client IP or class that the connection is charged to
+	client      fairshare.Owner // owner that the connection is charged to
 	caughtUp    bool            // true once the events that predate the connection have been sent
 	responses   chan []byte
 	violation   *api.CloseReason // set when the server stops reading because of a protocol violation
@@ -396,7 +446,7 @@ func (c *socket) waitForBandwidth(frame []byte) bool {
 	if c.server.frameBandwidth.Wait(context.Background(), c.client, len(frame)) == nil {
 		return true
 	}
-	c.sendGoodbye(api.CloseReason{Code: api.CloseSlow, Message: "your IP address has exceeded its bandwidth limit: reconnect to resume"})
+	c.sendGoodbye(api.CloseReason{Code: api.CloseSlow, Message: c.client.UsingFull() + " share of bandwidth: reconnect to resume"})
 	return false
 }
 

@@ -49,6 +49,8 @@ type Class struct {
 
 	teacherViewMu sync.Mutex // held while teacherView changes, so that it stays consistent with state
 
+	grants accessGrants
+
 	mu      sync.Mutex
 	members map[*Member]struct{} // open connections, guarded by mu
 
@@ -176,6 +178,7 @@ func (c *Class) shutDown() {
 		c.closeReason.Store(&api.CloseReason{Code: api.CloseRestart, Message: "an internal server error interrupted the class; it will reload from its last saved state"})
 	}
 	c.registry.unregister(c)
+	c.expireGrants()
 	close(c.done)
 	c.wakeMembers(func(*Member) bool { return true })
 }
@@ -212,6 +215,7 @@ func (c *Class) executeRequest(senderID int, r Request) (Entry, error) {
 
 // setState publishes state and updates the teacher's view to match. It does not wake the members.
 func (c *Class) setState(state *State) {
+	defer c.revokeAccess(state)
 	c.teacherViewMu.Lock()
 	defer c.teacherViewMu.Unlock()
 	before, run := c.state.Swap(state).TeacherView, state.TeacherView

@@ -2,6 +2,7 @@ package class
 
 import (
 	"context"
+	"strconv"
 	"time"
 
 	"raftplay/server/api"
@@ -138,7 +139,7 @@ func (m *Member) Next() []byte {
 // CloseReason returns why the connection must be closed, or nil if it can stay open.
 func (m *Member) CloseReason() *api.CloseReason {
 	if m.id != teacherID && m.state.Student(m.id) == nil {
-		return &api.CloseReason{Code: api.CloseNotAllowed, Message: "you have left the class, or the teacher has removed you"}
+		return &api.CloseReason{Code: api.CloseNotAllowed, Message: errRemoved.Message}
 	}
 	return m.class.closeReason.Load()
 }
@@ -162,7 +163,7 @@ func (m *Member) ExecuteRequest(ctx context.Context, r Request) (done Done, err 
 		c.wakeMembers(func(*Member) bool { return true })
 		return Done{Is: "done"}, nil
 	}
-	if m.id != teacherID && c.limiter.Wait(ctx, m.Owner(), 1) != nil {
+	if m.id != teacherID && c.limiter.Wait(ctx, fairshare.Owner(strconv.Itoa(m.id)), 1) != nil {
 		return done, api.Errorf(api.RateLimited, "too many requests; wait a moment")
 	}
 	entry, err := c.executeRequest(m.id, r)

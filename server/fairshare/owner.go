@@ -24,6 +24,10 @@ const Local Owner = ""
 // TeacherID is the member ID of a class's teacher. Student IDs start at 1.
 const TeacherID = 0
 
+// plannedStudents is the number of students for whom a part of each resource is set aside. It is a
+// constant, so that the part is still there for students who join late.
+const plannedStudents = 500
+
 // separator joins the parts of an Owner. It occurs in neither IP addresses nor class codes.
 const separator = "|"
 
@@ -81,6 +85,31 @@ func (o Owner) IsStudent() bool {
 	return ok && id != TeacherID
 }
 
+// isLocal reports whether o is exempt from limits, because it is the local user, or the local
+// user's class or its teacher. The students of such a class are not exempt.
+func (o Owner) isLocal() bool {
+	ip, _, _ := o.split()
+	return ip == Local && !o.IsStudent()
+}
+
+// Contains reports whether other is o or is below o in the tree.
+func (o Owner) Contains(other Owner) bool {
+	return other == o || other.Account() == o || other.ClassCode() != "" && other.Class(other.ClassCode()) == o
+}
+
+// group returns the owner under which o competes for the server's resources. The teachers of an
+// account form one group and its students form another, so that students never use up what teachers
+// need. Any other owner is grouped with its account.
+func (o Owner) group() Owner {
+	switch {
+	case o.IsTeacher():
+		return o.Account() + separator + "teachers"
+	case o.IsStudent():
+		return o.Account() + separator + "students"
+	}
+	return o.Account()
+}
+
 // Subject names o as the subject of a message to its user, followed by the right form of "to be".
 func (o Owner) Subject() string {
 	switch _, isMember := o.MemberID(); {
@@ -90,4 +119,13 @@ func (o Owner) Subject() string {
 		return "this class is"
 	}
 	return "your IP address is"
+}
+
+// UsingFull returns the start of a message that tells the user of o that a share is used up, such
+// as "you are using your full". The caller appends a phrase such as "share of sessions".
+func (o Owner) UsingFull() string {
+	if _, isMember := o.MemberID(); isMember {
+		return o.Subject() + " using your full"
+	}
+	return o.Subject() + " using its full"
 }

@@ -10,16 +10,25 @@ import (
 	"sync"
 )
 
-// Quota divides a fixed capacity, such as bytes of memory or connection slots, among clients. A
-// client may hold at most as much as remains free. A single client therefore gets half of the
-// capacity, and two competing clients get a third each. This leaves capacity for new clients
+// Quota divides a fixed capacity, such as bytes of memory or connection slots, among owners.
+//
+// An account may hold at most as much as remains free. A single account therefore gets half of the
+// capacity, and two competing accounts get a third each. This leaves capacity for new clients
 // without reserving any in advance.
+//
+// The account of a client IP's classes is divided further:
+//
+//   - Its teachers can always get an eighth of what remains free, whatever its students hold.
+//   - Its students together may hold three quarters of what remains free. This is their pool.
+//   - Half of the pool is set aside in equal allowances for [plannedStudents] students.
+//   - A student can borrow from the other half, up to a quarter of what remains of that half.
 type Quota struct {
 	capacity int64
 
-	mu     sync.Mutex
-	used   int64
-	usedBy map[Owner]int64
+	mu       sync.Mutex
+	used     int64
+	usedBy   map[Owner]int64           // units held by each owner, including the owners below it
+	students map[Owner]map[Owner]int64 // units held by each student, by account
 }
 
 // Errors returned by [Quota.Acquire].
@@ -29,22 +38,67 @@ var (
 )
 
 // NewQuota returns an unused quota with the given capacity.
-func NewQuota(capacity int64) *Quota { return &Quota{capacity: capacity, usedBy: map[Owner]int64{}} }
+func NewQuota(capacity int64) *Quota {
+	return &Quota{capacity: capacity, usedBy: map[Owner]int64{}, students: map[Owner]map[Owner]int64{}}
+}
 
-// Acquire charges n units to client. It returns ErrExhausted if fewer than n units are free, and
-// ErrOverShare if the client would then hold more than remains free. On error, it charges nothing.
-func (q *Quota) Acquire(client Owner, n int64) error {
+// Acquire charges n units to owner. It returns ErrExhausted if fewer than n units are free, and
+// ErrOverShare if the owner would then exceed its share. On error, it charges nothing.
+func (q *Quota) Acquire(owner Owner, n int64) error {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	free := q.capacity - q.used - n
-	switch {
-	case free < 0:
+	if q.used+n > q.capacity {
 		return ErrExhausted
-	case client != "" && q.usedBy[client]+n > max(free, 1): // a client that holds nothing may take the last unit
+	}
+	q.add(owner, n)
+	if q.exceedsShare(owner) {
+		q.add(owner, -n)
 		return ErrOverShare
 	}
-	q.add(client, n)
 	return nil
+}
+
+// exceedsShare reports whether owner holds more than the rules of [Quota] allow.
+func (q *Quota) exceedsShare(owner Owner) bool {
+	free, account, held := q.capacity-q.used, q.usedBy[owner.Account()], q.usedBy[owner]
+	switch {
+	case owner.IsStudent():
+		return q.exceedsStudentShare(owner, free)
+	case owner.isLocal():
+		return false
+	case owner.IsTeacher(): // Beyond the reserve, a teacher leaves half of the account's share to the students.
+		return q.usedBy[owner.group()] > max(free/8, 1) && account+held > free
+	}
+	return account > max(free, 1) // An account that holds nothing may take the last unit.
+}
+
+// exceedsStudentShare reports whether a student holds more than their allowance and what they may
+// borrow, or whether the students' pool is overdrawn. free is the number of free units.
+func (q *Quota) exceedsStudentShare(student Owner, free int64) bool {
+	all := q.usedBy[student.group()]
+	// The pool is what the students would hold on reaching the first of two limits: three quarters
+	// of what remains free for them, and all that remains free for their account.
+	pool := max(min((all+free)*3/7, all+(free-q.usedBy[student.Account()])/2), 1)
+	if all > pool {
+		return true
+	}
+	allowance := max((pool+plannedStudents)/(2*plannedStudents), 1) // Round to the nearest unit.
+	borrowed := q.usedBy[student] - allowance
+	if borrowed <= 0 {
+		return false
+	}
+	lendable := max(pool-plannedStudents*allowance, pool/4) // A small pool cannot set aside a unit for every student.
+	for _, held := range q.students[student.Account()] {
+		lendable -= max(held-allowance, 0)
+	}
+	return borrowed > (lendable+3)/4
+}
+
+// Capacity returns the total number of units.
+func (q *Quota) Capacity() int64 {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return q.capacity
 }
 
 // SetAvailable adjusts the capacity so that n units are free. Use it when other consumers share the
@@ -55,36 +109,56 @@ func (q *Quota) SetAvailable(n int64) {
 	q.capacity = q.used + n
 }
 
-// Add charges n units to client without checking any limit. A negative n releases units.
-func (q *Quota) Add(client Owner, n int64) {
+// Add charges n units to owner without checking any limit. A negative n releases units.
+func (q *Quota) Add(owner Owner, n int64) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	q.add(client, n)
+	q.add(owner, n)
 }
 
-func (q *Quota) add(client Owner, n int64) {
+func (q *Quota) add(owner Owner, n int64) {
 	q.used += n
-	if q.usedBy[client] += n; q.usedBy[client] == 0 {
-		delete(q.usedBy, client)
+	addCount(q.usedBy, owner, n)
+	account := owner.Account()
+	if account != owner {
+		addCount(q.usedBy, account, n)
+	}
+	if _, isMember := owner.MemberID(); isMember {
+		addCount(q.usedBy, owner.Class(owner.ClassCode()), n)
+		addCount(q.usedBy, owner.group(), n)
+	}
+	if owner.IsStudent() {
+		if q.students[account] == nil {
+			q.students[account] = map[Owner]int64{}
+		}
+		if addCount(q.students[account], owner, n); len(q.students[account]) == 0 {
+			delete(q.students, account)
+		}
 	}
 }
 
-// Used returns the number of units held by all clients and by the given client.
-func (q *Quota) Used(client Owner) (total, byClient int64) {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	return q.used, q.usedBy[client]
+// addCount adds n to the count of owner, and deletes a count that reaches zero.
+func addCount(counts map[Owner]int64, owner Owner, n int64) {
+	if counts[owner] += n; counts[owner] == 0 {
+		delete(counts, owner)
+	}
 }
 
-// LargestClient returns the client that holds the most units. It returns "" if no units are held or
-// the local client holds the most.
-func (q *Quota) LargestClient() (client Owner) {
+// Used returns the number of units held in total, and by owner and the owners below it.
+func (q *Quota) Used(owner Owner) (total, byOwner int64) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return q.used, q.usedBy[owner]
+}
+
+// LargestClient returns the account that holds the most units, or [Local] if no units are held.
+func (q *Quota) LargestClient() (account Owner) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for key, held := range q.usedBy {
-		if maxHeld := q.usedBy[client]; held > maxHeld || held == maxHeld && key > client {
-			client = key
+		if maxHeld := q.usedBy[account]; key == key.Account() && (held > maxHeld || held == maxHeld && key > account) {
+			account = key
 		}
 	}
-	return client
+	return account
 }

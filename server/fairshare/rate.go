@@ -11,13 +11,17 @@ import (
 
 // RateLimiter is a token bucket per client, shared by all of that client's connections. Wait blocks
 // until tokens are available.
+//
+// The teachers of an account share one bucket, and its students share another, of which one student
+// can use a tenth. Each student also has a small allowance that does not wait for the shared
+// bucket, so that busy classmates do not delay a student who needs little.
 type RateLimiter struct {
 	perSecond rate.Limit
 	burst     int
 	timeout   time.Duration
 
 	mu      sync.Mutex
-	buckets map[Owner]*rate.Limiter // token bucket of each recently active client
+	buckets map[bucketKey]*rate.Limiter // token bucket of each recently active client
 	// sizeAfterSweep is the number of buckets that remained when full buckets were last deleted.
 	sizeAfterSweep int
 }
@@ -29,17 +33,37 @@ var ErrRateLimited = errors.New("rate limit exceeded for this client")
 // NewRateLimiter returns a limiter whose buckets hold burst tokens and refill at perSecond tokens
 // per second. Wait blocks for at most timeout.
 func NewRateLimiter(perSecond, burst int, timeout time.Duration) *RateLimiter {
-	return &RateLimiter{perSecond: rate.Limit(perSecond), burst: burst, timeout: timeout, buckets: map[Owner]*rate.Limiter{}}
+	return &RateLimiter{perSecond: rate.Limit(perSecond), burst: burst, timeout: timeout, buckets: map[bucketKey]*rate.Limiter{}}
+}
+
+// bucketKey identifies a token bucket.
+type bucketKey struct {
+	owner     Owner
+	allowance bool // whether the bucket holds the allowance of a student or of a group of students
 }
 
 // Wait blocks until n tokens, capped at the burst size, are available for client, and consumes
 // them. If that would take longer than the timeout, Wait blocks for the timeout and returns
-// ErrRateLimited. It returns ctx.Err() if ctx ends first. The local client "" is never limited.
+// ErrRateLimited. It returns ctx.Err() if ctx ends first. The local user is never limited.
 func (rl *RateLimiter) Wait(ctx context.Context, client Owner, n int) error {
-	if client == "" {
+	if client.isLocal() {
 		return nil
 	}
-	r := rl.bucketFor(client).ReserveN(time.Now(), min(n, rl.burst))
+	if client.IsStudent() {
+		now := time.Now()
+		if rl.bucketFor(bucketKey{client, true}, plannedStudents, 100).AllowN(now, n) && rl.bucketFor(bucketKey{client.group(), true}, 1, 1).AllowN(now, n) {
+			return nil
+		}
+		if err := rl.waitFor(ctx, rl.bucketFor(bucketKey{owner: client}, 10, 10), n); err != nil {
+			return err
+		}
+	}
+	return rl.waitFor(ctx, rl.bucketFor(bucketKey{owner: client.group()}, 1, 1), n)
+}
+
+// waitFor takes n tokens from bucket, as described for [RateLimiter.Wait].
+func (rl *RateLimiter) waitFor(ctx context.Context, bucket *rate.Limiter, n int) error {
+	r := bucket.ReserveN(time.Now(), min(n, bucket.Burst()))
 	wait := r.Delay()
 	if wait == 0 {
 		return nil
@@ -63,23 +87,24 @@ func (rl *RateLimiter) Wait(ctx context.Context, client Owner, n int) error {
 	}
 }
 
-// bucketFor returns the client's token bucket, creating it if necessary. Whenever the map has
-// roughly doubled in size, it deletes the full buckets, which are equivalent to new buckets.
-func (rl *RateLimiter) bucketFor(client Owner) *rate.Limiter {
+// bucketFor returns a token bucket, creating it if necessary with the limiter's rate and burst size
+// divided by the given numbers. Whenever the map has roughly doubled in size, it deletes the full
+// buckets, which are equivalent to new buckets.
+func (rl *RateLimiter) bucketFor(id bucketKey, rateDivisor, burstDivisor int) *rate.Limiter {
 	rl.mu.Lock()
 	defer rl.mu.Unlock()
-	if bucket := rl.buckets[client]; bucket != nil {
+	if bucket := rl.buckets[id]; bucket != nil {
 		return bucket
 	}
 	if len(rl.buckets) > 2*rl.sizeAfterSweep+100 {
 		for key, bucket := range rl.buckets {
-			if bucket.Tokens() >= float64(rl.burst) {
+			if bucket.Tokens() >= float64(bucket.Burst()) {
 				delete(rl.buckets, key)
 			}
 		}
 		rl.sizeAfterSweep = len(rl.buckets)
 	}
-	bucket := rate.NewLimiter(rl.perSecond, rl.burst)
-	rl.buckets[client] = bucket
+	bucket := rate.NewLimiter(rl.perSecond/rate.Limit(rateDivisor), max(rl.burst/burstDivisor, 1))
+	rl.buckets[id] = bucket
 	return bucket
 }

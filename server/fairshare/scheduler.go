@@ -22,7 +22,8 @@ const (
 )
 
 // Scheduler is a cooperative fair-share CPU scheduler. It always runs the waiting client that has
-// used the least CPU time, regardless of how many tasks each client submits.
+// used the least CPU time, regardless of how many tasks each client submits. The teachers of an
+// account count as one client and its students as another, and the same rule then picks one of them.
 //
 // Long tasks move to a separate queue with one slot fewer than there are processors (but at least
 // one), so that they do not delay short tasks.
@@ -31,7 +32,8 @@ type Scheduler struct {
 	short      runQueue
 	long       runQueue
 	clients    map[Owner]*clientState // clients that have unfinished tasks, by key
-	minRuntime time.Duration          // minRuntime is the initial virtual runtime of a new client. Starting from 0 would let that client starve the others.
+	groups     map[Owner]*groupState  // groups that have unfinished tasks
+	minRuntime time.Duration          // minRuntime is the initial virtual runtime of a new group. Starting from 0 would let that group starve the others.
 }
 
 // runQueue holds the running and waiting tasks of one kind. The scheduler has one queue for short
@@ -45,11 +47,20 @@ type runQueue struct {
 	watchdogArmed bool // a timer is pending that checks for overrunning tasks
 }
 
+// groupState is the scheduler's state for the clients that compete for CPU time as one. See
+// [Owner.group].
+type groupState struct {
+	runtime    time.Duration // virtual runtime: CPU time used, on a scale shared by all groups
+	minRuntime time.Duration // initial virtual runtime of a new client in the group
+	tasks      int           // number of unfinished tasks
+}
+
 // clientState is the scheduler's state for a client that has unfinished tasks.
 type clientState struct {
 	key     Owner
-	runtime time.Duration // virtual runtime: CPU time used, on a scale shared by all clients
-	tasks   int           // number of unfinished tasks
+	runtime time.Duration // virtual runtime: CPU time used, on a scale shared by the group's clients
+	group   *groupState
+	tasks   int // number of unfinished tasks
 	waiting map[*runQueue][]*Task
 }
 
@@ -70,7 +81,7 @@ type Task struct {
 // NewScheduler returns a scheduler for the given number of processors.
 func NewScheduler(processors int) *Scheduler {
 	long := max(1, processors-1)
-	return &Scheduler{short: runQueue{maxPerClient: long, overrunLimit: 2 * TimeSlice, freeSlots: processors}, long: runQueue{maxPerClient: long, overrunLimit: 10 * TimeSlice, freeSlots: long}, clients: map[Owner]*clientState{}}
+	return &Scheduler{short: runQueue{maxPerClient: long, overrunLimit: 2 * TimeSlice, freeSlots: processors}, long: runQueue{maxPerClient: long, overrunLimit: 10 * TimeSlice, freeSlots: long}, clients: map[Owner]*clientState{}, groups: map[Owner]*groupState{}}
 }
 
 // Begin blocks until a new task for client may run. The caller must call End on the task. Begin
@@ -79,10 +90,16 @@ func (s *Scheduler) Begin(ctx context.Context, client Owner) (*Task, error) {
 	s.mu.Lock()
 	c := s.clients[client]
 	if c == nil {
-		c = &clientState{key: client, runtime: s.minRuntime, waiting: map[*runQueue][]*Task{}}
+		g := s.groups[client.group()]
+		if g == nil {
+			g = &groupState{runtime: s.minRuntime}
+			s.groups[client.group()] = g
+		}
+		c = &clientState{key: client, group: g, runtime: g.minRuntime, waiting: map[*runQueue][]*Task{}}
 		s.clients[client] = c
 	}
 	c.tasks++
+	c.group.tasks++
 	t := &Task{scheduler: s, client: c, ready: make(chan struct{}, 1)}
 	s.enqueue(t, &s.short, false)
 	s.mu.Unlock()
@@ -186,6 +203,7 @@ func (t *Task) Runtime() time.Duration {
 func (t *Task) addRuntime(slice time.Duration) {
 	t.runtime += slice
 	t.client.runtime += slice
+	t.client.group.runtime += slice
 }
 
 // enqueue adds t to q, at the front or back of its client's waiting tasks. The caller must hold
@@ -223,7 +241,7 @@ func (s *Scheduler) dispatch(q *runQueue) {
 	for q.freeSlots > 0 {
 		var next *clientState
 		for _, c := range q.waiting {
-			if (next == nil || c.runtime < next.runtime) && q.countRunningTasks(c) < q.maxPerClient {
+			if (next == nil || c.runsBefore(next)) && q.hasRoomFor(c) {
 				next = c
 			}
 		}
@@ -234,21 +252,37 @@ func (s *Scheduler) dispatch(q *runQueue) {
 		next.removeWaiting(q, 0)
 		q.freeSlots--
 		q.running = append(q.running, t)
-		s.minRuntime = max(s.minRuntime, next.runtime)
+		s.minRuntime, next.group.minRuntime = max(s.minRuntime, next.group.runtime), max(next.group.minRuntime, next.runtime)
 		t.sliceStart, t.lastCPUYield = time.Now(), 0
 		t.ready <- struct{}{}
 	}
 	s.armWatchdog(q)
 }
 
-// countRunningTasks returns the number of tasks that client c is running in the queue.
-func (q *runQueue) countRunningTasks(c *clientState) (n int) {
+// runsBefore reports whether c has a better claim to the next time slice than other.
+func (c *clientState) runsBefore(other *clientState) bool {
+	if c.group != other.group {
+		return c.group.runtime < other.group.runtime
+	}
+	return c.runtime < other.runtime
+}
+
+// hasRoomFor reports whether client c may run another task in the queue. One overdue task does not
+// count against the group, so that a student whose task does not yield cannot stall the class.
+func (q *runQueue) hasRoomFor(c *clientState) bool {
+	own, group, overdue := 0, 0, 0
 	for _, t := range q.running {
 		if t.client == c {
-			n++
+			own++
+		}
+		if t.client.group == c.group {
+			group++
+			if t.overdue {
+				overdue = 1
+			}
 		}
 	}
-	return n
+	return own < q.maxPerClient && group-overdue < q.maxPerClient
 }
 
 // armWatchdog starts a timer that reassigns the slots of tasks that do not yield, so that such a
@@ -287,5 +321,8 @@ func (c *clientState) removeWaiting(q *runQueue, i int) {
 func (s *Scheduler) finishTask(c *clientState) {
 	if c.tasks--; c.tasks == 0 {
 		delete(s.clients, c.key)
+	}
+	if c.group.tasks--; c.group.tasks == 0 {
+		delete(s.groups, c.key.group())
 	}
 }

@@ -84,6 +84,8 @@ func storedOwner(text []byte, loader fairshare.Owner) fairshare.Owner {
 	switch {
 	case json.Unmarshal(text, &h) != nil || h.Class == "":
 		return loader
+	case loader.ClassCode() != "" && loader.ClassCode() != h.Class: // A member must not spend another share of the account.
+		return loader
 	case h.Member == nil:
 		return loader.Class(h.Class)
 	}

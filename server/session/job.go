@@ -42,7 +42,7 @@ type Job struct {
 // exhausts the memory quota. Otherwise it returns the result of do.
 func (h *Hub) RunJob(ctx context.Context, owner fairshare.Owner, do func(*Job) error) error {
 	if h.pendingJobs.Acquire(owner, 1) != nil {
-		return api.Errorf(api.RateLimited, "too many concurrent requests from your IP address; wait a moment")
+		return api.Errorf(api.RateLimited, "%s sending too many concurrent requests; wait a moment", owner.Subject())
 	}
 	defer h.pendingJobs.Add(owner, -1)
 	task, err := h.scheduler.Begin(ctx, owner)

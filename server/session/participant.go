@@ -19,6 +19,7 @@ type Participant struct {
 	owner       fairshare.Owner
 	permission  api.Permission
 	slots       *fairshare.Quota // quota from which the participant's connection slot was taken
+	slotOwner   fairshare.Owner  // owner that the slot is charged to
 	wake        chan struct{}
 	positions   map[int]branchPosition // progress in each branch, by branch ID
 	viewers     int
@@ -75,35 +76,60 @@ func (s *Session) Join(owner fairshare.Owner, key string, have map[int]int) (*Pa
 		p.Leave()
 		return nil, nil, err
 	}
-	p.notify()
+	p.Notify()
 	return p, text, nil
 }
 
-// acquireConnectionSlot reserves a connection slot for p. Some slots are reserved for editors, so
-// that viewers cannot lock the owner out.
+// maxMemberConnections is the number of connections that a class member may have to one session of
+// the class.
+const maxMemberConnections = 8
+
+// acquireConnectionSlot reserves a connection slot for p. Some slots are reserved for editors and
+// the teacher, so that viewers cannot lock them out.
 func (s *Session) acquireConnectionSlot(p *Participant) error {
-	p.slots = s.viewerSlots
+	_, isMember := p.owner.MemberID()
+	isMember = isMember && p.owner.ClassCode() == s.Class
+	p.slots, p.slotOwner = s.editorSlots, p.owner.Account()
 	err := fairshare.ErrExhausted
-	if p.permission == api.MayAct {
-		if err = s.editorSlots.Acquire(p.owner, 1); err == nil {
-			p.slots = s.editorSlots
-		}
+	if p.permission == api.MayAct || isMember && p.owner.IsTeacher() {
+		err = p.slots.Acquire(p.slotOwner, 1)
 	}
 	if err != nil {
-		err = s.viewerSlots.Acquire(p.owner, 1)
+		p.slots = s.viewerSlots
+		if isMember {
+			err = s.acquireMemberSlot(p)
+		} else {
+			err = p.slots.Acquire(p.slotOwner, 1)
+		}
 	}
 	switch {
 	case errors.Is(err, fairshare.ErrOverShare):
-		return api.Errorf(api.LimitReached, "your IP address is using its full share of connections to this session; close some tabs or try again later")
+		return api.Errorf(api.LimitReached, "%s share of connections to this session; close some tabs or try again later", p.owner.UsingFull())
 	case err != nil:
 		return api.Errorf(api.LimitReached, "the session has reached its limit of %d viewers; try again later", len(s.participants))
 	}
 	return nil
 }
 
+// acquireMemberSlot reserves a viewer slot for a member of the session's class. A member's first
+// connection may take any free slot. Further connections leave half of the slots free for classmates.
+func (s *Session) acquireMemberSlot(p *Participant) error {
+	own := 0
+	for other := range s.participants {
+		if other.owner == p.owner {
+			own++
+		}
+	}
+	if used, _ := s.viewerSlots.Used(p.owner); own >= maxMemberConnections || own > 0 && 2*used >= s.viewerSlots.Capacity() {
+		return fairshare.ErrOverShare
+	}
+	p.slotOwner = fairshare.Local
+	return s.viewerSlots.Acquire(p.slotOwner, 1)
+}
+
 func (s *Session) removeParticipant(p *Participant) {
 	delete(s.participants, p)
-	p.slots.Add(p.owner, -1)
+	p.slots.Add(p.slotOwner, -1)
 	s.hub.Metrics.Viewers.Dec()
 	s.resetIdleTimer()
 	s.viewerCountTimer.Reset(viewerCountDelay)
@@ -169,7 +195,8 @@ func (p *Participant) Leave() {
 	_ = p.session.runInEventLoop(func() { p.session.removeParticipant(p) }) // If the session has already ended, there is nothing to release.
 }
 
-func (p *Participant) notify() {
+// Notify makes the channel from [Participant.Wake] ready. It does not block.
+func (p *Participant) Notify() {
 	select {
 	case p.wake <- struct{}{}:
 	default:

@@ -65,6 +65,9 @@ func (s *Session) tryRequest(owner fairshare.Owner, r Request) (done api.DoneFra
 	var c storedChange
 	events := 0
 	err = s.hub.RunJob(context.Background(), owner, func(job *Job) (err error) {
+		if err := job.takeOver(s); err != nil {
+			return err
+		}
 		if b, c, err = r.apply(job, s, s.branches[r.branchID()-1]); b != nil {
 			events = c.recordOutcome(job, b)
 			s.updateMemoryUsage() // Charge the session for the new events before the job releases its memory.

@@ -29,10 +29,11 @@ type Session struct {
 	Key             string // Key is the edit key, which allows changes.
 	ViewKey         string // ViewKey allows read-only access.
 	Class           string // Class is the code of the class whose member created the session, or "".
+	Member          *int   // Member is the ID of that member, or nil if it is unknown.
 	behaviorVersion string // behavior version that created the session
 	config          sim.Config
 	scenario        *scenarios.Scenario // nil if the session has no scenario
-	owner           fairshare.Owner     // owner that is charged for the session on this replica
+	owner           fairshare.Owner     // owner that is charged for the session on this replica; changes hold hub.mu
 	hub             *Hub
 	tasks           chan func()
 	syncRequested   chan struct{} // signaled when another replica may have changed the session
@@ -76,7 +77,7 @@ func newSession(h *Hub, job *Job, id string, head header) (*Session, error) {
 	}
 	editorSlots := (h.Limits.Viewers + editorSlotRatio - 1) / editorSlotRatio
 	s := &Session{
-		ID: id, Key: head.Key, ViewKey: head.ViewKey, Class: head.Class,
+		ID: id, Key: head.Key, ViewKey: head.ViewKey, Class: head.Class, Member: head.Member,
 		behaviorVersion: head.BehaviorVersion, config: main.run.Config(), scenario: head.scenario, owner: job.Owner(), hub: h,
 		tasks: make(chan func()), syncRequested: make(chan struct{}, 1), done: make(chan struct{}),
 		participants: map[*Participant]struct{}{},
@@ -127,7 +128,7 @@ func (s *Session) shutDown() {
 	v.closeReason = s.closeReason
 	s.view.Store(&v)
 	for p := range s.participants {
-		p.notify()
+		p.Notify()
 	}
 	s.recordUnload()
 	s.hub.unregister(s)
@@ -208,7 +209,7 @@ func (s *Session) publishView() {
 	}
 	s.view.Store(v)
 	for p := range s.participants {
-		p.notify()
+		p.Notify()
 	}
 }
 

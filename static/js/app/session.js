@@ -1,5 +1,6 @@
 // Connects to a live session and applies the frames that the server sends to the store.
 
+import { accessToken } from '../net/api.js'
 import { LiveConnection, RequestRejectedError, webSocketURL } from '../net/live.js'
 import { Branches } from './branches.js'
 
@@ -35,7 +36,7 @@ export class Session {
     this.#initialCursor = startAt
     this.live = new LiveConnection({
       url: webSocketURL(`/api/sessions/${encodeURIComponent(id)}/live`),
-      key,
+      key: accessToken(key),
       eventCounts: () => store.view.branches?.eventCounts() ?? {},
       onFrame: frame => this.receive(frame),
       onChange: (connection, connectionError) => store.set({ connection, connectionError }),

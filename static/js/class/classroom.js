@@ -1,7 +1,6 @@
 // The class that this page has joined, and the actions that a teacher or student can take in it.
 
-import { createShareLink, errorMessage } from '../net/api.js'
-import { createClassSession } from '../net/classes.js'
+import { createSession, createShareLink, errorMessage, setClassMember } from '../net/api.js'
 import { saveClassKeys, loadClassKeys, studentRuns } from '../app/class-keys.js'
 import { ClassConnection } from './class-connection.js'
 import { restorePosition, copyRunWithCurrentCursor, moveToFront } from './student-runs.js'
@@ -48,6 +47,7 @@ export class Classroom extends ClassConnection {
 
   stop() {
     super.stop()
+    setClassMember(null)
     this.teacherView.stop()
   }
 
@@ -58,6 +58,7 @@ export class Classroom extends ClassConnection {
   /** @param {ClassFrame} frame @param {boolean} first */
   onClassState(frame, first) {
     const leads = frame.may === 'lead'
+    if (!frame.me?.waits) setClassMember({ code: this.code, key: this.keys.key })
     if (frame.title !== this.keys.title || leads !== this.keys.leads) this.#saveKeys({ title: frame.title, leads })
     const ownRun = first && this.runs.find(({ session }) => session === frame.me?.own?.session)
     if (first) requestAnimationFrame(focusOnName)
@@ -82,6 +83,7 @@ export class Classroom extends ClassConnection {
   }
 
   onEnded() {
+    setClassMember(null)
     for (const dialog of document.querySelectorAll('dialog')) dialog.close()
     this.teacherView.exit()
     this.app.closeSession()
@@ -119,18 +121,10 @@ export class Classroom extends ClassConnection {
     }
   }
 
-  /**
-   * Creates a session that counts against the class's session limit instead of the limit per client IP.
-   * @param {SessionRequest} request
-   */
-  #createSession(request) {
-    return createClassSession(request, this.code, this.keys.key)
-  }
-
   /** Creates a copy of the displayed run that opens at the current event. */
   async #copyCurrentRun() {
     const { session, key, branch, cursor } = this.app.store.view
-    return this.#createSession({ link: (await createShareLink(session, key, { branch, cursor, short: false })).link })
+    return createSession({ link: (await createShareLink(session, key, { branch, cursor, short: false })).link })
   }
 
   /** Copies the displayed run and lets the student continue it on their own. */
@@ -141,7 +135,7 @@ export class Classroom extends ClassConnection {
 
   /** Starts an assigned challenge as the student's own run. @param {string} scenario */
   async startChallenge(scenario) {
-    const created = await this.#tryOrWarn(() => this.#createSession({ scenario }))
+    const created = await this.#tryOrWarn(() => createSession({ scenario }))
     if (created) await this.#startOwnRun(created)
   }
 
@@ -255,7 +249,7 @@ export class Classroom extends ClassConnection {
    * @returns {Promise<boolean>}
    */
   async presentNewRun(request) {
-    const created = await this.#tryOrWarn(() => this.#createSession(request))
+    const created = await this.#tryOrWarn(() => createSession(request))
     if (created) await this.#presentSession(created)
     return Boolean(created)
   }

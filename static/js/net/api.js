@@ -18,6 +18,24 @@ export class ApiError extends Error {
 /** Returns the message to show the user for a caught error. @param {unknown} error */
 export const errorMessage = error => (error instanceof Error ? error.message : String(error))
 
+/** The class code and member key that identify this page's user, joined by a period, or '' outside a class. */
+let classMember = ''
+
+/**
+ * Makes the page's requests count against a member of a class instead of the IP address, which the whole class may
+ * share. Pass null when the page leaves the class.
+ * @param {{code: string, key: string}|null} member
+ */
+export function setClassMember(member) {
+  classMember = member ? `${member.code}.${member.key}` : ''
+}
+
+/** Returns the token that holds a session's key and identifies the class member, if any. @param {string} [key] */
+export const accessToken = key => [classMember, key].filter(Boolean).join('.')
+
+/** Returns the headers that send `accessToken(key)`. @param {string} [key] @returns {Record<string, string>} */
+export const authorization = key => (accessToken(key) ? { Authorization: `Bearer ${accessToken(key)}` } : {})
+
 /**
  * Sends a request and throws an ApiError unless it succeeds.
  * @param {string} path
@@ -87,7 +105,7 @@ export async function postJSON(path, body, headers) {
 
 /** Creates a session on the server. @param {SessionRequest} request @returns {Promise<NewSession>} */
 export function createSession(request) {
-  return postJSON('/api/sessions', request)
+  return postJSON('/api/sessions', request, authorization())
 }
 
 /**
@@ -96,7 +114,7 @@ export function createSession(request) {
  * @param {string} session @param {string} key @param {{branch: number, cursor: number, short: boolean}} options @returns {Promise<ShareLink>}
  */
 export function createShareLink(session, key, options) {
-  return postJSON(`/api/sessions/${session}/link`, options, { Authorization: `Bearer ${key}` })
+  return postJSON(`/api/sessions/${session}/link`, options, authorization(key))
 }
 
 /**
@@ -106,7 +124,7 @@ export function createShareLink(session, key, options) {
  * @returns {Promise<PlayedRun>}
  */
 export function playRun(request) {
-  return postJSON('/api/play', request)
+  return postJSON('/api/play', request, authorization())
 }
 
 /**
@@ -116,7 +134,7 @@ export function playRun(request) {
  * @returns {Promise<import('./wire.js').EditResult>}
  */
 export function editScenario(source, edit) {
-  return postJSON('/api/edit', { source, edit })
+  return postJSON('/api/edit', { source, edit }, authorization())
 }
 
 /**
@@ -136,7 +154,7 @@ export async function exportRun(session, key, options) {
   if (options.section) query.set('section', String(options.section))
   if (options.cursor) query.set('cursor', String(options.cursor))
   const response = await apiFetch(`/api/sessions/${session}/export?${query}`, {
-    headers: { Authorization: `Bearer ${key}` },
+    headers: authorization(key),
   })
   return response.blob()
 }

@@ -119,17 +119,6 @@ export const fetchClassInfo = async code => (await apiFetch(classPath(code))).js
  */
 export const joinClass = (code, name) => postJSON(`${classPath(code)}/people`, { name })
 
-/**
- * Creates a session for a member of a class. The session counts against the class's session limit instead of the
- * limit per client IP.
- * @param {import('./wire.js').SessionRequest} request
- * @param {string} code
- * @param {string} key
- * @returns {Promise<import('./wire.js').NewSession>}
- */
-export const createClassSession = (request, code, key) =>
-  postJSON('/api/sessions', request, { 'Raftplay-Class': `${code} ${key}` })
-
 /** @param {string} code @param {string} key @returns {Promise<Blob>} the class's submissions as CSV */
 export const fetchSubmissionsCSV = async (code, key) =>
   (await apiFetch(`${classPath(code)}/hand-ins`, { headers: { Authorization: `Bearer ${key}` } })).blob()

@@ -1,6 +1,6 @@
 // Client for the model checker API, which streams progress as newline-delimited JSON and ends with the result.
 
-import { ApiError, apiFetch } from './api.js'
+import { ApiError, apiFetch, authorization } from './api.js'
 
 /**
  * @typedef {{id?: string, paused?: boolean, depth: number, states: number, moves: number, new: number[], ms: number, bytes: number, chance?: boolean}} SearchProgress  A
@@ -34,7 +34,7 @@ import { ApiError, apiFetch } from './api.js'
 export async function streamSearch(session, key, request, signal, onProgress) {
   const response = await apiFetch(`/api/sessions/${session}/search`, {
     method: 'POST',
-    headers: { 'Content-Type': 'application/json', Authorization: `Bearer ${key}` },
+    headers: { 'Content-Type': 'application/json', ...authorization(key) },
     body: JSON.stringify(request),
     signal,
   })

@@ -1,0 +1,111 @@
+package class
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"raftplay/server/api"
+	"raftplay/server/fairshare"
+	"raftplay/server/session"
+)
+
+// guestID stands for all clients that watch a session of the class without a member's key.
+const guestID = -1
+
+// Errors for clients that have lost access to the sessions of a class.
+var (
+	errRemoved     = api.Errorf(api.Forbidden, "you have left the class, or the teacher has removed you")
+	errMembersOnly = api.Errorf(api.Forbidden, "only members of the class can watch this run; join the class with its code")
+)
+
+// accessGrants holds a context for each member who uses a session, and one for all guests.
+type accessGrants struct {
+	mu       sync.Mutex
+	byMember map[int]accessGrant
+}
+
+type accessGrant struct {
+	ctx    context.Context
+	revoke context.CancelCauseFunc
+}
+
+// SessionAccess decides whether client may use s, which is a session of the class. mayAct is true
+// if the client has the session's edit key. It returns the owner to charge, and a context that is
+// canceled when the client loses access. The context's cause is the error to report.
+//
+// The edit key stands for the member who created the session. Every student knows the view key, so
+// it stops being sufficient once a student has left the class or has been removed.
+func (c *Class) SessionAccess(s *session.Session, client fairshare.Owner, mayAct bool) (fairshare.Owner, context.Context, error) {
+	id, isMember := client.MemberID()
+	switch {
+	case mayAct && s.Member != nil:
+		id = *s.Member
+	case isMember && client.ClassCode() == c.Code:
+	case mayAct: // Older versions did not store the creator.
+		return c.Owner(), context.Background(), nil
+	default:
+		access, err := c.grantAccess(guestID)
+		return client, access, err
+	}
+	access, err := c.grantAccess(id)
+	return c.Owner().Member(id), access, err
+}
+
+// grantAccess returns the context for a member or for guestID, or an error if access is denied.
+func (c *Class) grantAccess(id int) (context.Context, error) {
+	c.grants.mu.Lock()
+	defer c.grants.mu.Unlock()
+	if err := c.state.Load().checkAccess(id); err != nil {
+		return nil, err
+	}
+	grant, exists := c.grants.byMember[id]
+	if !exists {
+		grant.ctx, grant.revoke = context.WithCancelCause(context.Background())
+		if c.grants.byMember == nil {
+			c.grants.byMember = map[int]accessGrant{}
+		}
+		c.grants.byMember[id] = grant
+	}
+	return grant.ctx, nil
+}
+
+// checkAccess returns an error if the member with the given ID, or a guest, may not use the
+// sessions of the class.
+func (s *State) checkAccess(id int) error {
+	switch {
+	case id == guestID && slices.ContainsFunc(s.Students, func(p Student) bool { return p.Removed }):
+		return errMembersOnly
+	case id > teacherID && s.Student(id) == nil:
+		return errRemoved
+	}
+	return nil
+}
+
+// revokeAccess ends the access that state no longer allows, and unloads the sessions of the
+// students who lose it.
+func (c *Class) revokeAccess(state *State) {
+	c.grants.mu.Lock()
+	defer c.grants.mu.Unlock()
+	for id, grant := range c.grants.byMember {
+		if err := state.checkAccess(id); err != nil {
+			grant.revoke(err)
+			delete(c.grants.byMember, id)
+			c.registry.UnloadSessionsOf(c.Code, id)
+		}
+	}
+}
+
+// expireGrants makes all clients of the class's sessions reconnect if the class is about to be
+// reloaded, because the reloaded class could not revoke their access.
+func (c *Class) expireGrants() {
+	end := c.closeReason.Load()
+	if end == nil || end.Code != api.CloseRestart || end == &reasonRestarting {
+		return
+	}
+	c.grants.mu.Lock()
+	defer c.grants.mu.Unlock()
+	for _, grant := range c.grants.byMember {
+		grant.revoke(session.ErrUnloaded)
+	}
+}
