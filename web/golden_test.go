@@ -230,7 +230,7 @@ func TestGoldenFramesForDivergedLink(t *testing.T) {
 // read any short link.
 type corruptedStore struct{ storage.Store }
 
-func (d corruptedStore) Read(id string, from int) ([]byte, [][]byte, error) {
+func (d corruptedStore) Read(id string, from *storage.Position) ([]byte, [][]byte, error) {
 	head, changes, err := d.Store.Read(id, from)
 	return head, changes, errors.Join(err, &storage.CorruptionError{LostEntries: 2})
 }

@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"net"
 	"net/http"
+	"net/url"
 	"runtime/debug"
 	"sync"
 	"time"
@@ -53,7 +54,7 @@ type joinFunc func(key string, have map[int]int) (participant, []byte, error)
 
 // connectSession upgrades the request to a WebSocket connection to a session.
 func (s *Server) connectSession(w http.ResponseWriter, r *http.Request) {
-	id, ctx := chi.URLParam(r, "id"), context.WithoutCancel(r.Context())
+	id, query, ctx := chi.URLParam(r, "id"), r.URL.Query(), context.WithoutCancel(r.Context())
 	s.upgradeToWebSocket(w, r, id, func(c *socket) {
 		sess, err := s.Hub.Session(c.client, id)
 		if err != nil {
@@ -62,7 +63,7 @@ func (s *Server) connectSession(w http.ResponseWriter, r *http.Request) {
 		}
 		s.withSessionClass(ctx, sess, func() {
 			c.serve(nil, func(token string, have map[int]int) (participant, []byte, error) {
-				return c.joinSession(ctx, sess, parseCredentials(token), have)
+				return c.joinSession(ctx, sess, parseCredentials(token), have, query)
 			})
 		})
 	})
@@ -78,7 +79,7 @@ func (s *Server) withSessionClass(ctx context.Context, sess *session.Session, do
 }
 
 // joinSession checks the client's credentials, charges the connection to its owner and joins sess.
-func (c *socket) joinSession(ctx context.Context, sess *session.Session, keys credentials, have map[int]int) (participant, []byte, error) {
+func (c *socket) joinSession(ctx context.Context, sess *session.Session, keys credentials, have map[int]int, query url.Values) (participant, []byte, error) {
 	if keys.class != sess.Class { // Only the session's own class can close the connection when it removes the member.
 		keys.class = ""
 	}
@@ -88,6 +89,9 @@ func (c *socket) joinSession(ctx context.Context, sess *session.Session, keys cr
 	}
 	access, err := c.server.checkSessionAccess(ctx, sess, keys.key)
 	if err == nil {
+		err = sess.CheckHistory(query.Get("history"))
+	}
+	if err == nil {
 		err = c.chargeTo(access.owner)
 	}
 	if err != nil {
@@ -96,6 +100,9 @@ func (c *socket) joinSession(ctx context.Context, sess *session.Session, keys cr
 	p, welcome, err := sess.Join(c.client, keys.key, have)
 	if err != nil {
 		return nil, nil, err
+	}
+	if query.Has("history") {
+		p.EnableHistoryFrames()
 	}
 	return sessionParticipant{p, c.server, c.client, access.granted, context.AfterFunc(access.granted, p.Notify)}, welcome, nil
 }
@@ -318,6 +325,8 @@ func (c *socket) handshake(join joinFunc) bool {
 // closeCodeFor returns the WebSocket close code for a failed attempt to join.
 func closeCodeFor(err error) int {
 	switch {
+	case errors.Is(err, session.ErrRolledBack):
+		return api.CloseRolledBack
 	case errors.Is(err, session.ErrUnloaded):
 		return api.CloseRestart
 	case api.CodeOf(err) == api.Forbidden:

@@ -13,4 +13,5 @@ const (
 	CloseNotAllowed = 4003 // The client's access key is invalid.
 	CloseNotFound   = 4004 // The session or class does not exist.
 	CloseRestart    = 4005 // The server or session is restarting, and the client should reconnect.
+	CloseRolledBack = 4006 // The database lost recent changes, so the client should discard its state and reconnect.
 )

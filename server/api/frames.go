@@ -95,6 +95,12 @@ type ViewersFrame struct {
 	Count int    `json:"count"`
 }
 
+// HistoryFrame identifies the stored history from which the frames that follow it are derived.
+type HistoryFrame struct {
+	Type    string `json:"is"`
+	History string `json:"history"`
+}
+
 // DoneFrame is the response to a successful request. It identifies the branch that changed and
 // gives its new length.
 type DoneFrame struct {

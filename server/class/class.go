@@ -55,10 +55,10 @@ type Class struct {
 	members map[*Member]struct{} // open connections, guarded by mu
 
 	// Only the class's goroutine may use the remaining fields.
-	storedEntries int // number of records in the store
-	storedBytes   int64
-	summaries     []runSummary // summaries of the students' own runs, indexed by student ID minus 1
-	lastTouch     time.Time
+	position    storage.Position // end of the stored records that the class has applied
+	storedBytes int64
+	summaries   []runSummary // summaries of the students' own runs, indexed by student ID minus 1
+	lastTouch   time.Time
 
 	lastRewrite    time.Time         // time at which a student's data was last erased
 	deferredLeaves []*pendingRequest // deferredLeaves holds requests to remove a student that wait for the next refresh tick.
@@ -80,7 +80,8 @@ type attendanceCounts struct{ students, online, answered int }
 // loadClass reads a class from the store and starts its goroutine. Until a teacher connects, the
 // class's resource use counts against the class quota of owner.
 func loadClass(registry *Registry, owner fairshare.Owner, code string) (*Class, error) {
-	head, entries, err := registry.Store.Read(storeID(code), 0)
+	var end storage.Position
+	head, entries, err := registry.Store.Read(storeID(code), &end)
 	var damage *storage.CorruptionError
 	switch {
 	case errors.As(err, &damage):
@@ -102,7 +103,7 @@ func loadClass(registry *Registry, owner fairshare.Owner, code string) (*Class, 
 	c := &Class{Code: code, registry: registry, corruption: corruptionMessage(damage), loadedAt: time.Now(), limiter: fairshare.NewRateLimiter(studentRequestRate, studentRequestBurst, time.Minute), requests: make(chan *pendingRequest, maxBatchSize), syncRequested: make(chan struct{}, 1),
 		stop: make(chan struct{}), done: make(chan struct{}), members: map[*Member]struct{}{}}
 	state := newState(header)
-	if err := c.applyRecords(state, entries); err != nil {
+	if err := c.applyRecords(state, entries, end); err != nil {
 		return nil, err
 	}
 	if slices.ContainsFunc(state.Students, func(p Student) bool { return p.Removed }) { // Older versions did not erase the data of students who left.
@@ -166,7 +167,7 @@ func (c *Class) runEventLoop() {
 // Reasons for closing the connections to a class.
 var (
 	reasonRestarting = api.CloseReason{Code: api.CloseRestart, Message: "the server is restarting"}
-	reasonDataLost   = api.CloseReason{Code: api.CloseRestart, Message: "the class is reloading because its latest changes were lost in a disk failure or a restore from backup"}
+	reasonDataLost   = api.CloseReason{Code: api.CloseRolledBack, Message: "the database lost the class's latest changes, so the class has returned to an earlier state"}
 	reasonEnded      = api.CloseReason{Code: api.CloseEnded, Message: "the teacher has ended the class, and its data has been deleted"}
 )
 
@@ -185,7 +186,7 @@ func (c *Class) shutDown() {
 
 // closedError returns the error for a request to a class whose goroutine has exited.
 func (c *Class) closedError() error {
-	if end := c.closeReason.Load(); end != nil && end.Code == api.CloseRestart {
+	if end := c.closeReason.Load(); end != nil && end.Code != api.CloseEnded {
 		return api.Errorf(api.LimitReached, "%s; try again in a moment", end.Message)
 	}
 	return api.Errorf(api.NotFound, "the class has ended")

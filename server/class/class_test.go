@@ -29,12 +29,12 @@ type faultyStore struct {
 	rewrites  atomic.Int32
 }
 
-func (f *faultyStore) Rewrite(id string, entries [][]byte) error {
+func (f *faultyStore) Rewrite(id string, at *storage.Position, entries [][]byte) error {
 	f.rewrites.Add(1)
-	return f.Store.Rewrite(id, entries)
+	return f.Store.Rewrite(id, at, entries)
 }
 
-func (f *faultyStore) Read(id string, from int) ([]byte, [][]byte, error) {
+func (f *faultyStore) Read(id string, from *storage.Position) ([]byte, [][]byte, error) {
 	head, entries, err := f.Store.Read(id, from)
 	switch {
 	case err != nil || f.lost == 0:
@@ -50,7 +50,7 @@ func (f *faultyStore) Touch(ids ...string) error {
 	return f.Store.Touch(ids...)
 }
 
-func (f *faultyStore) Append(id string, at int, entry []byte) error {
+func (f *faultyStore) Append(id string, at *storage.Position, entry []byte) error {
 	if f.appendErr != nil {
 		return f.appendErr
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftplay/server/api"
+	"raftplay/server/storage"
 )
 
 // Classes stored by earlier versions must load with the same state. In testdata/stored-v1.jsonl,
@@ -23,7 +24,7 @@ func TestVersion1ClassLoads(t *testing.T) {
 		t.Fatal(err)
 	}
 	c, state, last := &Class{}, newState(header), len(lines)-1
-	if err := c.applyRecords(state, lines[1:last]); err != nil {
+	if err := c.applyRecords(state, lines[1:last], storage.Position{}); err != nil {
 		t.Fatal(err)
 	}
 	var want State // Fields that were added later have their zero values.

@@ -41,11 +41,12 @@ func (c *Class) deferLeaves(batch []*pendingRequest) []*pendingRequest {
 // rewriteLog appends entries to the stored log and erases the data of all students who have left.
 // It returns [storage.ErrConflict] if another replica has written to the log.
 func (c *Class) rewriteLog(entries []Entry) error {
-	_, records, err := c.registry.Store.Read(storeID(c.Code), 0)
+	var end storage.Position
+	_, records, err := c.registry.Store.Read(storeID(c.Code), &end)
 	switch {
 	case err != nil:
 		return err
-	case len(records) != c.storedEntries:
+	case end != c.position:
 		return storage.ErrConflict
 	}
 	journal := make([][]Entry, len(records), len(records)+1)
@@ -63,10 +64,10 @@ func (c *Class) rewriteLog(entries []Entry) error {
 		texts[i] = api.Encode(journal[i])
 		bytes += len(texts[i])
 	}
-	if err := c.registry.Store.Rewrite(storeID(c.Code), texts); err != nil {
+	if err := c.registry.Store.Rewrite(storeID(c.Code), &c.position, texts); err != nil {
 		return err
 	}
-	c.storedEntries, c.storedBytes, c.lastRewrite = len(texts), int64(bytes), time.Now()
+	c.storedBytes, c.lastRewrite = int64(bytes), time.Now()
 	return nil
 }
 

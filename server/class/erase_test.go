@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"raftplay/server/api"
+	"raftplay/server/storage"
 )
 
 // When students leave, only anonymous join and remove entries remain in the store. Other students'
@@ -66,7 +67,7 @@ func TestLeavingErasesStudentData(t *testing.T) {
 			t.Error(err)
 		}
 	})
-	_, entries, err := store.Read(storeID(code), 0)
+	_, entries, err := store.Read(storeID(code), storage.At(0))
 	stored := string(bytes.Join(entries, []byte("\n")))
 	for _, secret := range []string{"Lynx", "Yak", "Otter", students[0].Key, students[1].Key, "lynx-1", "yak-1", "link-lynx", `"who":1,"number"`} {
 		if err != nil || strings.Contains(stored, secret) {
@@ -104,7 +105,7 @@ func TestLoadingErasesFormerStudents(t *testing.T) {
 		t.Fatal(err)
 	}
 	for at, entry := range lines[1 : len(lines)-1] {
-		if err := store.Append(storeID("KQMRWF"), at, entry); err != nil {
+		if err := store.Append(storeID("KQMRWF"), storage.At(at), entry); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -119,7 +120,7 @@ func TestLoadingErasesFormerStudents(t *testing.T) {
 			}
 			registries[0].unregister(c)
 		})
-		_, entries, err := store.Read(storeID("KQMRWF"), 0)
+		_, entries, err := store.Read(storeID("KQMRWF"), storage.At(0))
 		if stored := bytes.Join(entries, nil); err != nil || bytes.Contains(stored, []byte("key of Yak")) || !bytes.Contains(stored, []byte("key of Lynx")) || len(entries) != len(lines)-1 {
 			t.Errorf("unexpected stored entries: %s (error: %v)", stored, err)
 		}
@@ -180,7 +181,7 @@ func TestLeavePreservesJoinsOnOtherReplica(t *testing.T) {
 			}
 		})
 	})
-	_, entries, err := store.Read(storeID(code), 0)
+	_, entries, err := store.Read(storeID(code), storage.At(0))
 	if stored := string(bytes.Join(entries, nil)); err != nil || strings.Count(stored, "Lynx") != 1 || len(entries) != 5 {
 		t.Errorf("unexpected stored entries: %s (error: %v)", stored, err)
 	}

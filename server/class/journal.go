@@ -54,10 +54,10 @@ func (c *Class) commitBatch(base *State, batch []*pendingRequest) (*State, error
 		case len(entries) == 0:
 			return base, nil
 		case errors.Is(err, storage.ErrConflict): // Another replica wrote first.
-			known := c.storedEntries
-			if base, err = c.catchUp(base); err == nil && c.storedEntries == known {
+			known := c.position
+			if base, err = c.catchUp(base); err == nil && c.position == known {
 				err = storage.ErrConflict // The store has no newer entries, so it must have lost data.
-				c.closeReason.Store(&reasonDataLost)
+				c.unloadAfterRollback()
 			}
 			if err != nil {
 				return base, api.Errorf(api.LimitReached, "the change was not saved because the class cannot be read: %v", err)
@@ -111,39 +111,55 @@ func (c *Class) persistEntries(entries []Entry) error {
 		return c.rewriteLog(entries)
 	}
 	text := api.Encode(entries)
-	if err := c.registry.Store.Append(storeID(c.Code), c.storedEntries, text); err != nil {
+	if err := c.registry.Store.Append(storeID(c.Code), &c.position, text); err != nil {
 		return err
 	}
-	c.storedEntries++
 	c.storedBytes += int64(len(text))
 	return nil
 }
 
-// applyRecords decodes stored records and applies their entries to state.
-func (c *Class) applyRecords(state *State, records [][]byte) error {
-	for _, text := range records {
+// applyRecords decodes stored records and applies their entries to state. On success, it advances the
+// class's position to end. On error, the caller must discard state.
+func (c *Class) applyRecords(state *State, records [][]byte, end storage.Position) error {
+	bytes := c.storedBytes
+	for n, text := range records {
 		var entries []Entry
 		if err := json.Unmarshal(text, &entries); err != nil {
-			return api.Errorf(api.Internal, "entry %d of the class is invalid: %v", c.storedEntries+1, err)
+			return api.Errorf(api.Internal, "entry %d of the class is invalid: %v", c.position.Index+n+1, err)
 		}
 		for i := range entries {
 			state.apply(&entries[i])
 		}
-		c.storedEntries++
-		c.storedBytes += int64(len(text))
+		bytes += int64(len(text))
 	}
+	c.position, c.storedBytes = end, bytes
 	return nil
 }
 
 // catchUp returns base plus the changes that other replicas have stored since the last read. On
-// error, the result includes the changes that could be read.
+// error, it returns base. If the store has lost changes that base includes, it unloads the class.
 func (c *Class) catchUp(base *State) (*State, error) {
-	_, records, err := c.registry.Store.Read(storeID(c.Code), c.storedEntries)
+	end := c.position
+	_, records, err := c.registry.Store.Read(storeID(c.Code), &end)
+	if errors.Is(err, storage.ErrHistoryLost) {
+		c.unloadAfterRollback()
+	}
 	if err != nil || len(records) == 0 {
 		return base, err
 	}
 	state := base.clone()
-	return state, c.applyRecords(state, records)
+	if err := c.applyRecords(state, records, end); err != nil {
+		return base, err
+	}
+	return state, nil
+}
+
+// unloadAfterRollback unloads a class that has changes that the store has lost. A student ID may now
+// belong to a different student, so every member must reconnect and present their key again.
+func (c *Class) unloadAfterRollback() {
+	if c.closeReason.CompareAndSwap(nil, &reasonDataLost) {
+		c.registry.Log.Error("the database lost acknowledged changes; reloading the class", "records_in_memory", c.position.Index)
+	}
 }
 
 // syncFromStore publishes the changes that other replicas have stored, and schedules a retry if the

@@ -140,6 +140,9 @@ func (reg *Registry) acquireClass(owner fairshare.Owner, code string) (*classRef
 	}
 	if err != nil {
 		reg.releaseClass(c)
+		if c.closeReason.Load() == &reasonDataLost { // The class still exists, so load its surviving history.
+			return reg.acquireClass(owner, code)
+		}
 		return nil, err
 	}
 	return c, nil

@@ -129,10 +129,10 @@ func (s *Session) appendEntry(entry []byte) error {
 	if entry == nil {
 		return nil
 	}
-	if err := s.hub.Store.Append(s.ID, s.storedEntries, entry); err != nil {
+	if err := s.hub.Store.Append(s.ID, &s.position, entry); err != nil {
 		return err
 	}
-	s.storedEntries++
+	s.history.add(entry)
 	s.storedBytes += int64(len(entry))
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftplay/server/api"
+	"raftplay/server/storage"
 )
 
 // A session with invalid stored data fails to load with a specific error, and its data is left
@@ -33,13 +34,13 @@ func TestInvalidStoredSessionFailsToLoad(t *testing.T) {
 		{`{"v":1,"key":"k","viewKey":"w","source":"title: ["}`, `{}`, "header is invalid"},
 	} {
 		h := newHub(func(l *api.Limits) { l.Nodes = 9 })
-		if err := errors.Join(h.Store.Create("a", "", []byte(c.head)), h.Store.Append("a", 0, []byte(c.change))); err != nil {
+		if err := errors.Join(h.Store.Create("a", "", []byte(c.head)), h.Store.Append("a", storage.At(0), []byte(c.change))); err != nil {
 			t.Fatal(err)
 		}
 		if _, err := h.Session("", "a"); api.CodeOf(err) != api.Refused || !errorContains(err, c.wantErr) {
 			t.Errorf("%s: unexpected error: %v", c.head, err)
 		}
-		if _, changes, err := h.Store.Read("a", 0); err != nil || len(changes) != 1 {
+		if _, changes, err := h.Store.Read("a", storage.At(0)); err != nil || len(changes) != 1 {
 			t.Errorf("%s: the store has %d changes, want 1 (error: %v)", c.head, len(changes), err)
 		}
 		if slots, _ := h.sessionSlots.Used(""); slots != 0 {

@@ -86,7 +86,8 @@ func (h *Hub) loadSession(job *Job, id string) (*Session, error) {
 		return nil, api.Errorf(api.NotFound, "session not found")
 	}
 	notifications := h.notifications.Load()
-	rawHeader, changes, err := h.Store.Read(id, 0)
+	var end storage.Position
+	rawHeader, changes, err := h.Store.Read(id, &end)
 	var damage *storage.CorruptionError
 	switch {
 	case errors.As(err, &damage):
@@ -109,6 +110,7 @@ func (h *Hub) loadSession(job *Job, id string) (*Session, error) {
 			}
 			return nil, err
 		}
+		s.position = end
 		if damage != nil {
 			s.markCorrupted(damage.LostEntries)
 		}

@@ -265,7 +265,7 @@ type gatedStore struct {
 	read chan struct{}
 }
 
-func (s *gatedStore) Read(id string, from int) ([]byte, [][]byte, error) {
+func (s *gatedStore) Read(id string, from *storage.Position) ([]byte, [][]byte, error) {
 	<-s.read
 	return s.Store.Read(id, from)
 }

@@ -25,6 +25,9 @@ type Participant struct {
 	viewers     int
 	view        *sessionView
 	branchIndex int // index in view of the branch whose frames are being sent
+
+	wantsHistory bool // whether the client asked for history frames
+	sentHistory  int  // number of changes that the last history frame covers
 }
 
 // branchPosition records how much of a branch a participant has received: the number of events and
@@ -158,6 +161,9 @@ func (p *Participant) Refresh() {
 // Next returns the next frame that the participant has not received, or nil if the participant has
 // caught up with the last Refresh.
 func (p *Participant) Next() []byte {
+	if f := p.nextHistoryFrame(); f != nil {
+		return f
+	}
 	for ; p.branchIndex < len(p.view.branches); p.branchIndex++ {
 		b := &p.view.branches[p.branchIndex]
 		pos, known := p.positions[b.id]

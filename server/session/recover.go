@@ -58,7 +58,7 @@ func (r *changeReplayer) applyChange(entry []byte) error {
 	if c.BehaviorVersion == "" {
 		c.BehaviorVersion = r.session.behaviorVersion
 	}
-	r.session.storedEntries++
+	r.session.history.add(entry)
 	r.session.storedBytes += int64(len(entry))
 	switch {
 	case c.Renumbering != nil:

@@ -14,6 +14,7 @@ import (
 	"raftplay/raft/sim/simtest"
 	"raftplay/scenarios"
 	"raftplay/server/api"
+	"raftplay/server/storage"
 )
 
 // reopen unloads s and loads it again from the store.
@@ -137,7 +138,7 @@ func TestSessionContinuesUnderNewerVersion(t *testing.T) {
 		t.Fatalf("unexpected branches after the upgrade: %+v", got)
 	}
 	mustAct(t, s, 1, drain)
-	_, changes, err := h.Store.Read(s.ID, 0)
+	_, changes, err := h.Store.Read(s.ID, storage.At(0))
 	if err != nil || !strings.Contains(string(changes[3]), `"engine":"next"`) || strings.Contains(string(changes[2]), "engine") {
 		t.Errorf("only the last change should record a behavior version: %v, %s", err, changes)
 	}
@@ -244,7 +245,7 @@ func TestDivergedSessionContinuesOnNewBranch(t *testing.T) {
 	}
 	check("first load", 4)
 	countChanges := func() int {
-		_, changes, err := h.Store.Read(s.ID, 0)
+		_, changes, err := h.Store.Read(s.ID, storage.At(0))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -314,11 +315,11 @@ func TestImpossibleStoredActionEndsBranch(t *testing.T) {
 	mustAct(t, s, 1, timeout, sim.Action{Do: sim.RunPolicy, Policy: sim.Drain, Count: 4})
 	last := branchInfos(t, s)[0].Length
 	if err := errors.Join(
-		h.Store.Append(s.ID, 2, []byte(`{"v":2,"branch":1,"action":{"do":"deliver","message":999},"length":`+fmt.Sprint(last+1)+`,"digest":"AXh4eHh4eHh4eA"}`)),
-		h.Store.Append(s.ID, 3, []byte(`{"v":2,"branch":1,"action":{"do":"crash","node":1},"length":`+fmt.Sprint(last+2)+`}`)),
-		h.Store.Append(s.ID, 4, []byte(`{"v":2,"branch":1,"name":"named later","length":3}`)),
-		h.Store.Append(s.ID, 5, []byte(`{"v":2,"branch":1,"fork":`+fmt.Sprint(last+1)+`,"action":{"do":"crash","node":1},"length":9}`)),
-		h.Store.Append(s.ID, 6, []byte(`{"v":2,"branch":2,"action":{"do":"crash","node":2},"length":10}`))); err != nil {
+		h.Store.Append(s.ID, storage.At(2), []byte(`{"v":2,"branch":1,"action":{"do":"deliver","message":999},"length":`+fmt.Sprint(last+1)+`,"digest":"AXh4eHh4eHh4eA"}`)),
+		h.Store.Append(s.ID, storage.At(3), []byte(`{"v":2,"branch":1,"action":{"do":"crash","node":1},"length":`+fmt.Sprint(last+2)+`}`)),
+		h.Store.Append(s.ID, storage.At(4), []byte(`{"v":2,"branch":1,"name":"named later","length":3}`)),
+		h.Store.Append(s.ID, storage.At(5), []byte(`{"v":2,"branch":1,"fork":`+fmt.Sprint(last+1)+`,"action":{"do":"crash","node":1},"length":9}`)),
+		h.Store.Append(s.ID, storage.At(6), []byte(`{"v":2,"branch":2,"action":{"do":"crash","node":2},"length":10}`))); err != nil {
 		t.Fatal(err)
 	}
 	s = reopen(t, h, s)
@@ -390,7 +391,7 @@ func TestMissingScenarioStepsAreReported(t *testing.T) {
 	} {
 		h := newHub(nil)
 		head := api.Encode(header{Version: 1, BehaviorVersion: "2", Key: "k", ViewKey: "w", Config: &sim.Settings{}, File: "a.yaml", Source: c.source})
-		if err := errors.Join(h.Store.Create("aaaaaa", "", head), h.Store.Append("aaaaaa", 0, []byte(`{"v":2,"branch":1,"steps":2,"length":3}`))); err != nil {
+		if err := errors.Join(h.Store.Create("aaaaaa", "", head), h.Store.Append("aaaaaa", storage.At(0), []byte(`{"v":2,"branch":1,"steps":2,"length":3}`))); err != nil {
 			t.Fatal(err)
 		}
 		s, err := h.Session("", "aaaaaa")
@@ -414,12 +415,12 @@ func TestDigestDetectsDifferentEvents(t *testing.T) {
 		length := branchLengths(t, s)[0]
 		s.closeWithReason(api.CloseReason{Code: api.CloseEnded, Message: "evicted"})
 		<-s.done
-		head, changes, err := h.Store.Read(s.ID, 0)
+		head, changes, err := h.Store.Read(s.ID, storage.At(0))
 		if err != nil {
 			t.Fatal(err)
 		}
 		altered := strings.Replace(string(changes[0]), `"node":2`, fmt.Sprintf(`"node":%d`, last.Node), 1)
-		if err := errors.Join(h.Store.Create("altered", "", head), h.Store.Append("altered", 0, []byte(altered))); err != nil {
+		if err := errors.Join(h.Store.Create("altered", "", head), h.Store.Append("altered", storage.At(0), []byte(altered))); err != nil {
 			t.Fatal(err)
 		}
 		reloaded, err := h.Session("", "altered")
@@ -450,7 +451,7 @@ func TestRerunIsRestoredWithoutItsParent(t *testing.T) {
 		`{"v":2,"branch":1,"fork":4,"action":{"do":"crash","node":1},"length":5}`,
 		`{"v":2,"branch":2,"name":"with rules","run":` + string(api.Encode(r)) + `,"length":3}`,
 	} {
-		if err := h.Store.Append(s.ID, i, []byte(entry)); err != nil {
+		if err := h.Store.Append(s.ID, storage.At(i), []byte(entry)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -467,7 +468,7 @@ func TestVersion1ChangesAreCompared(t *testing.T) {
 		defer h.Close()
 		if err := errors.Join(
 			h.Store.Create("aaaaaa", "", []byte(`{"v":1,"engine":"1","key":"k","viewKey":"w","config":{}}`)),
-			h.Store.Append("aaaaaa", 0, []byte(fmt.Sprintf(`{"v":1,"branch":1,"action":{"do":"campaign","node":1},"length":%d,"hash":"%s"}`, length, hash)))); err != nil {
+			h.Store.Append("aaaaaa", storage.At(0), []byte(fmt.Sprintf(`{"v":1,"branch":1,"action":{"do":"campaign","node":1},"length":%d,"hash":"%s"}`, length, hash)))); err != nil {
 			t.Fatal(err)
 		}
 		s, err := h.Session("", "aaaaaa")

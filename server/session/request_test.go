@@ -11,6 +11,7 @@ import (
 	"raftplay/scenarios"
 	"raftplay/server/api"
 	"raftplay/server/link"
+	"raftplay/server/storage"
 )
 
 // An invalid request returns a specific error and leaves the session unchanged.
@@ -145,7 +146,7 @@ func TestStoredChangeFormatIsStable(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	_, changes, err := h.Store.Read(s.ID, 0)
+	_, changes, err := h.Store.Read(s.ID, storage.At(0))
 	if err != nil {
 		t.Fatal(err)
 	}

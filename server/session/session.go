@@ -12,6 +12,7 @@ import (
 	"raftplay/scenarios"
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
+	"raftplay/server/storage"
 )
 
 // viewerCountDelay is how long a change in the viewer count waits before it is broadcast, so that a
@@ -50,10 +51,11 @@ type Session struct {
 	editorSlots        *fairshare.Quota // connection slots reserved for editors
 	viewerSlots        *fairshare.Quota // connection slots open to all participants
 	limiter            *rate.Limiter
-	scenarioBytes      int64  // estimated memory use of the scenario
-	chargedBytes       int64  // bytes charged to the hub's memory quota
-	countedEvents      int    // number of events counted in the hub's metrics
-	storedEntries      int    // number of stored changes
+	scenarioBytes      int64            // estimated memory use of the scenario
+	chargedBytes       int64            // bytes charged to the hub's memory quota
+	countedEvents      int              // number of events counted in the hub's metrics
+	position           storage.Position // end of the stored changes that the session has applied
+	history            history
 	storedBytes        int64  // total size of the stored changes
 	syncDeferred       bool   // whether a sync was deferred because the session has no local viewers
 	corruption         string // explanation of why the session is read-only; empty unless its stored data is corrupted
@@ -196,7 +198,7 @@ func (s *Session) resetIdleTimer() {
 
 // publishView stores a new view of the session and wakes all participants.
 func (s *Session) publishView() {
-	v := &sessionView{chargedBytes: s.chargedBytes, viewers: len(s.participants), remoteViewers: s.remoteViewers, published: time.Now(), branches: make([]branchView, len(s.branches))}
+	v := &sessionView{chargedBytes: s.chargedBytes, viewers: len(s.participants), remoteViewers: s.remoteViewers, published: time.Now(), history: s.history, branches: make([]branchView, len(s.branches))}
 	previous := s.view.Load()
 	for i, b := range s.branches {
 		var info []byte

@@ -26,14 +26,14 @@ func (r *failingStore) Touch(ids ...string) error {
 	return r.Store.Touch(ids...)
 }
 
-func (r *failingStore) Read(id string, from int) ([]byte, [][]byte, error) {
+func (r *failingStore) Read(id string, from *storage.Position) ([]byte, [][]byte, error) {
 	if r.readErr != nil {
 		return nil, nil, r.readErr
 	}
 	return r.Store.Read(id, from)
 }
 
-func (r *failingStore) Append(id string, at int, entry []byte) error {
+func (r *failingStore) Append(id string, at *storage.Position, entry []byte) error {
 	if r.writeErr != nil {
 		return r.writeErr
 	}
@@ -171,7 +171,7 @@ func TestOnlyDeletedSessionsLeaveTheStore(t *testing.T) {
 	h := newHub(nil)
 	defer h.Close()
 	isStored := func(s *Session) bool {
-		_, _, err := h.Store.Read(s.ID, 0)
+		_, _, err := h.Store.Read(s.ID, storage.At(0))
 		return err == nil
 	}
 	ended := startSession(t, h)

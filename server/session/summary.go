@@ -31,7 +31,7 @@ func (h *Hub) UpdateSummary(id, key string, summary *Summary) {
 	select {
 	case s.tasks <- func() {
 		cluster := api.SummarizeCluster(s.lastBranch.run.Journal().Last())
-		result <- Summary{s.storedEntries, s.lastAction, &cluster, cluster.Describe(), s.view.Load()}
+		result <- Summary{s.position.Index, s.lastAction, &cluster, cluster.Describe(), s.view.Load()}
 	}:
 		*summary = <-result
 	default:

@@ -96,8 +96,11 @@ func (s *Session) applyRemoteChanges() error {
 	if s.corruption != "" {
 		return nil
 	}
-	_, entries, err := s.hub.Store.Read(s.ID, s.storedEntries)
+	_, entries, err := s.hub.Store.Read(s.ID, &s.position)
 	switch {
+	case errors.Is(err, storage.ErrHistoryLost):
+		s.unloadAfterRollback()
+		return nil
 	case errors.Is(err, storage.ErrNotFound):
 		s.closeReason = &api.CloseReason{Code: api.CloseEnded, Message: "the session has ended because it was removed from storage"}
 		return nil
@@ -149,9 +152,15 @@ func (s *Session) forceReconnect(reason string) {
 // reloadAfterConflict rebuilds the session from the store after a write conflict with another
 // replica. If that fails, it unloads the session and returns an error.
 func (s *Session) reloadAfterConflict(owner fairshare.Owner) error {
-	head, changes, err := s.hub.Store.Read(s.ID, 0)
-	if err == nil && len(changes) <= s.storedEntries {
-		err = storage.ErrConflict // The store has no newer changes, so it must have lost data.
+	var end storage.Position
+	head, changes, err := s.hub.Store.Read(s.ID, &end)
+	var stored history
+	for _, entry := range changes {
+		stored.add(entry)
+	}
+	if err == nil && (len(stored) <= len(s.history) || !stored.contains(s.history.id(len(s.history)))) {
+		s.unloadAfterRollback() // The conflict was not caused by newer changes that extend this replica's history.
+		return ErrRolledBack
 	}
 	if err == nil {
 		err = s.hub.RunJob(context.Background(), owner, func(job *Job) error {
@@ -161,6 +170,7 @@ func (s *Session) reloadAfterConflict(owner fairshare.Owner) error {
 			}
 			if err == nil {
 				s.adoptState(newer)
+				s.position = end
 			}
 			return err
 		})
@@ -181,7 +191,7 @@ func (s *Session) adoptState(newer *Session) {
 			b.revision = s.branches[i].revision + 1
 		}
 	}
-	s.branches, s.lastBranch, s.storedEntries, s.storedBytes = newer.branches, newer.lastBranch, newer.storedEntries, newer.storedBytes
+	s.branches, s.lastBranch, s.history, s.storedBytes = newer.branches, newer.lastBranch, newer.history, newer.storedBytes
 	s.updateMemoryUsage()
 }
 

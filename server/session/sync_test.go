@@ -180,14 +180,14 @@ type racingStore struct {
 	alwaysConflict bool // makes every append conflict, as if the store had lost data
 }
 
-func (o *racingStore) Append(id string, at int, entry []byte) error {
+func (o *racingStore) Append(id string, at *storage.Position, entry []byte) error {
 	if o.alwaysConflict {
 		return storage.ErrConflict
 	}
 	return o.Store.Append(id, at, entry)
 }
 
-func (o *racingStore) Read(id string, from int) (head []byte, entries [][]byte, err error) {
+func (o *racingStore) Read(id string, from *storage.Position) (head []byte, entries [][]byte, err error) {
 	if err = o.readErr; err != nil {
 		o.readErr = nil
 		return nil, nil, err
@@ -274,8 +274,8 @@ func TestSessionReloadsAfterStoreLosesData(t *testing.T) {
 	}
 	<-s.done
 	p.readFrames()
-	if e := p.CloseReason(); e == nil || e.Code != api.CloseRestart {
-		t.Errorf("close reason = %+v, want CloseRestart", e)
+	if e := p.CloseReason(); e == nil || e.Code != api.CloseRolledBack {
+		t.Errorf("close reason = %+v, want CloseRolledBack", e)
 	}
 }
 

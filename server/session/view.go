@@ -16,6 +16,7 @@ const maxEventFrameBytes = 48 << 10
 type sessionView struct {
 	chargedBytes  int64 // memory that the session is charged for
 	branches      []branchView
+	history       history
 	viewers       int // number of participants on this replica
 	remoteViewers int // number of participants on other replicas
 	published     time.Time

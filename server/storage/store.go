@@ -27,21 +27,22 @@ type Store interface {
 	// Create stores a new session and charges its size to owner, a short opaque ID. It returns
 	// ErrExists if id is in use, and ErrFull if evicting other sessions cannot free enough space.
 	Create(id, owner string, head []byte) error
-	// Append adds an entry to a session, provided that the session has exactly index entries.
-	// Otherwise it returns ErrConflict. It returns ErrNotFound if the session does not exist,
-	// ErrFull if evicting other sessions cannot free enough space, and a [CorruptionError] if the
-	// session is corrupt.
-	Append(id string, index int, entry []byte) error
+	// Append adds an entry to a session, and advances at past that entry. It returns ErrConflict
+	// unless both the index and the checksum of at match the end of the session. It returns
+	// ErrNotFound if the session does not exist, ErrFull if evicting other sessions cannot free
+	// enough space, and a [CorruptionError] if the session is corrupt.
+	Append(id string, at *Position, entry []byte) error
 	// Rewrite replaces all of a session's entries and appends a new entry, so entries must have
-	// exactly one more element than the session has now. A reader that resumes from its last index
-	// sees the new entry as if it had been appended. The old contents are erased as by Delete.
-	// Rewrite returns the same errors as Append.
-	Rewrite(id string, entries [][]byte) error
-	// Read returns a session's entries starting at index from. It also returns the head if from is
-	// 0. It returns ErrNotFound if the session does not exist. If the session is corrupt, Read
-	// returns the intact prefix with a [CorruptionError], and head is nil if the head is corrupt
-	// too.
-	Read(id string, from int) (head []byte, entries [][]byte, err error)
+	// at.Index+1 elements. Earlier positions stay valid, so a reader that resumes from its last
+	// position sees the new entry as if it had been appended. The old contents are erased as by
+	// Delete. Rewrite advances at and returns errors as Append does.
+	Rewrite(id string, at *Position, entries [][]byte) error
+	// Read returns a session's entries starting at from, and advances from past those entries. It
+	// also returns the head if from.Index is 0. It returns ErrNotFound if the session does not exist,
+	// and ErrHistoryLost if the session no longer has the entries that precede from. If the session
+	// is corrupt, Read returns the intact prefix with a [CorruptionError], and head is nil if the
+	// head is corrupt too.
+	Read(id string, from *Position) (head []byte, entries [][]byte, err error)
 	// Touch updates the last-used time of the given sessions and ignores unknown IDs. Create also
 	// sets that time, and Append updates it at most once a minute.
 	Touch(ids ...string) error
@@ -89,6 +90,19 @@ type Store interface {
 	Close() error
 }
 
+// Position identifies a prefix of a session's entries. The index alone is not enough, because a
+// database can go back in time, as after a failover to a lagging standby, and then receive different
+// entries at the same indexes.
+type Position struct {
+	Index int // number of entries in the prefix
+	// Checksum is the opaque chained checksum that the last entry of the prefix, or the head, had
+	// when it was first written. If it is empty, the store compares only the index.
+	Checksum string
+}
+
+// At returns a position without a checksum, for a caller that has not read any entries.
+func At(index int) *Position { return &Position{Index: index} }
+
 // PresenceTTL is how long a presence record stays visible to other replicas. A replica must publish
 // its record again within this time.
 const PresenceTTL = 5 * time.Second
@@ -110,6 +124,7 @@ var (
 	ErrNotFound        = errors.New("not found in the store")
 	ErrExists          = errors.New("the ID is already in use")
 	ErrConflict        = errors.New("another writer appended to the session first")
+	ErrHistoryLost     = errors.New("the database has lost changes that it had acknowledged")
 	ErrTooLarge        = errors.New("the data is too large to store")
 	ErrFull            = errors.New("the server's storage is full; try again later, or save the run as a file")
 	ErrClosed          = errors.New("the store is closed")

@@ -18,6 +18,7 @@ import (
 	"raftplay/scenarios"
 	"raftplay/server/link"
 	"raftplay/server/session"
+	"raftplay/server/storage"
 )
 
 var add = flag.String("add", "", "save the archive that TestNewArchiveReplaysTheSame builds as testdata/NAME.tar.gz")
@@ -93,7 +94,7 @@ func (a archive) versions(t *testing.T) []string {
 	h := a.openStore(t)
 	defer h.Close()
 	for _, id := range a.readIndex(sessionsFile) {
-		head, changes, err := h.Store.Read(id, 0)
+		head, changes, err := h.Store.Read(id, storage.At(0))
 		if err != nil {
 			t.Fatal(err)
 		}

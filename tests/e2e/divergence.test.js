@@ -123,7 +123,7 @@ chromiumTest(
   async (openPage, server) => {
     const app = await openPage({}, `${server.url}/#/gallery`, async page => {
       // Mark the second branch as divergent, as a server with a newer behavior version would.
-      await page.routeWebSocket(/\/live$/, socket => {
+      await page.routeWebSocket(/\/live\b/, socket => {
         const upstream = socket.connectToServer()
         upstream.onMessage(message => {
           const frame = JSON.parse(String(message))
@@ -173,7 +173,7 @@ chromiumTest(
     const reportedCounts = []
     let engine = '1'
     const app = await openPage({}, `${server.url}/#/new`, async page => {
-      await page.routeWebSocket(/\/live$/, socket => {
+      await page.routeWebSocket(/\/live\b/, socket => {
         const upstream = socket.connectToServer()
         sockets.push(socket)
         socket.onMessage(message => {

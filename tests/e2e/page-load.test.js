@@ -51,7 +51,7 @@ chromiumTest('the first page load takes at most 20 requests and 200 KB, even aft
     await app.waitForRole(1, 'follower', 0)
     await idleTenSeconds(app.page)
     assert.ok(
-      proxy.requests.some(path => path.endsWith('/live')),
+      proxy.requests.some(path => path.includes('/live')),
       'the page should have connected to its session',
     )
     assertWithinBudget(proxy, FIRST_LOAD, 'after ten seconds')

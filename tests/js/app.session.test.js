@@ -79,3 +79,49 @@ test('a recording is read-only, and Play restarts it from the end', () => {
   assert.ok(store.view.cursor < 9)
   viewer.playback.pause()
 })
+
+test('the page discards its events and branches after the server loses changes', t => {
+  /** @type {any[]} */
+  const sockets = []
+  const { WebSocket } = globalThis
+  t.after(() => Object.assign(globalThis, { WebSocket }))
+  Object.assign(globalThis, {
+    WebSocket: class {
+      /** @param {string} url */
+      constructor(url) {
+        sockets.push(Object.assign(this, { url, send: t.mock.fn(), close() {} }))
+      }
+    },
+  })
+  /** @param {object} frame */
+  const receive = frame => sockets.at(-1).onmessage({ data: JSON.stringify(frame) })
+  /** @param {number} code */
+  const reconnect = code => {
+    sockets.at(-1).onclose({ code })
+    session.live.reconnectNow()
+    sockets.at(-1).onopen()
+    const { url, send } = sockets.at(-1)
+    return [new URL(url).search, JSON.parse(send.mock.calls[0].arguments[0]).have]
+  }
+  const main = { id: 1, name: 'main', parent: 0, at: 0, length: 5 }
+  const welcome = { is: 'welcome', may: 'act', config: { nodes: 3 }, branches: [main] }
+  const store = new Store()
+  /** @type {string[]} */
+  const toasts = []
+  const session = new Session(store, 's', 'k', text => toasts.push(text))
+  t.after(() => session.stop())
+  session.live.start()
+  receive(welcome)
+  receive({ is: 'history', history: '2-ab' })
+  receive({ is: 'events', branch: 1, from: 0, events: events(1, 5) })
+  receive({ is: 'branch', branch: { id: 2, name: 'lost', parent: 1, at: 4, length: 4 } })
+  store.set({ branch: 2 })
+  assert.deepEqual(reconnect(4005), ['?history=2-ab', { 1: 5, 2: 4 }])
+
+  receive({ is: 'goodbye', why: 'changes were lost' })
+  assert.deepEqual(reconnect(4006), ['?history=', {}])
+  receive(welcome) // The new history has as many events as the lost one.
+  assert.deepEqual(store.view.branches?.eventCounts(), { 1: 0 })
+  assert.equal(store.view.branch, 1)
+  assert.deepEqual(toasts, ['Changes were lost.'])
+})

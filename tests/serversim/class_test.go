@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"net"
 	"net/http"
+	"strings"
 	"sync"
 	"testing"
 
@@ -51,8 +52,9 @@ func (d replicaClient) post(path, member, body string, result any) {
 
 // classFrame holds the fields that this test reads from a class or session frame.
 type classFrame struct {
-	Is, Why string
-	People  json.RawMessage
+	Is, Why, History string
+	Me               struct{ Name string }
+	People           json.RawMessage
 }
 
 // liveConn is a WebSocket connection that a goroutine reads continuously, because the simulated
@@ -67,7 +69,8 @@ type liveConn struct {
 func (d replicaClient) connect(path, key string) liveConn {
 	d.Helper()
 	dialer := websocket.Dialer{NetDialContext: d.dial}
-	conn, _, err := dialer.Dial("ws://"+host+path+"/live", nil)
+	path, query, _ := strings.Cut(path, "?")
+	conn, _, err := dialer.Dial("ws://"+host+path+"/live?"+query, nil)
 	if err != nil {
 		d.Fatal(err)
 	}

@@ -17,6 +17,9 @@ var faultCount = flag.Int("faults", 8, "number of faults to inject, alternating 
 func TestOnPostgreSQL(t *testing.T) {
 	database := postgrestest.Start(t)
 	t.Run("dashboard shows students on other replicas", func(t *testing.T) { testDashboardAcrossReplicas(t, database.CreateDatabase(t)) })
+	for _, trigger := range []string{"write", "read", "notification"} {
+		t.Run("rollback detected by a "+trigger, func(t *testing.T) { testRollback(t, database, trigger) })
+	}
 	t.Run("history is linearizable under faults", func(t *testing.T) { testFaultsWithPostgreSQL(t, database) })
 }
 

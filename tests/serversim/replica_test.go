@@ -43,11 +43,11 @@ func (d *faultyStore) Create(id, holder string, head []byte) error {
 	return d.withFaults(func() error { return d.Store.Create(id, holder, head) })
 }
 
-func (d *faultyStore) Append(id string, at int, entry []byte) error {
+func (d *faultyStore) Append(id string, at *storage.Position, entry []byte) error {
 	return d.withFaults(func() error { return d.Store.Append(id, at, entry) })
 }
 
-func (d *faultyStore) Read(id string, from int) (head []byte, entries [][]byte, err error) {
+func (d *faultyStore) Read(id string, from *storage.Position) (head []byte, entries [][]byte, err error) {
 	err = d.withFaults(func() error { head, entries, err = d.Store.Read(id, from); return err })
 	return head, entries, err
 }

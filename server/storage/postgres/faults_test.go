@@ -84,7 +84,7 @@ func testRestarts(t *testing.T, server *postgrestest.Server) {
 					return
 				default:
 				}
-				if err := stores[i%2].Append(id, acknowledged[i], fmt.Append(nil, acknowledged[i])); err != nil {
+				if err := stores[i%2].Append(id, storage.At(acknowledged[i]), fmt.Append(nil, acknowledged[i])); err != nil {
 					t.Errorf("entry %d of session %d: %v", acknowledged[i], i, err)
 					return
 				}
@@ -101,14 +101,14 @@ func testRestarts(t *testing.T, server *postgrestest.Server) {
 		if err := server.Run(); err != nil {
 			t.Fatal(err)
 		}
-		if err := stores[1].Append("0", -1, nil); !errors.Is(err, storage.ErrConflict) { // the conflict shows that PostgreSQL is reachable again
+		if err := stores[1].Append("0", storage.At(-1), nil); !errors.Is(err, storage.ErrConflict) { // the conflict shows that PostgreSQL is reachable again
 			t.Error(err)
 		}
 	}
 	close(stop)
 	writing.Wait()
 	for i, n := range acknowledged {
-		_, entries, err := stores[0].Read(fmt.Sprint(i), 0)
+		_, entries, err := stores[0].Read(fmt.Sprint(i), storage.At(0))
 		if err != nil || len(entries) != n || n == 0 {
 			t.Errorf("session %d has %d entries, want %d: %v", i, len(entries), n, err)
 		}
@@ -132,11 +132,11 @@ func testOutage(t *testing.T, server *postgrestest.Server) {
 		t.Fatal(err)
 	}
 	server.Stop()
-	if err := s.Append("a", 0, nil); !errors.Is(err, storage.ErrUnavailable) && !errors.Is(err, storage.ErrAmbiguousCommit) || !strings.Contains(err.Error(), "check that it is running") {
+	if err := s.Append("a", storage.At(0), nil); !errors.Is(err, storage.ErrUnavailable) && !errors.Is(err, storage.ErrAmbiguousCommit) || !strings.Contains(err.Error(), "check that it is running") {
 		t.Errorf("first Append during the outage returned %v, want ErrUnavailable or ErrAmbiguousCommit with a hint", err)
 	}
-	_, _, read := s.Read("a", 0)
-	for _, err := range []error{s.Append("a", 0, nil), read, s.Health()} {
+	_, _, read := s.Read("a", storage.At(0))
+	for _, err := range []error{s.Append("a", storage.At(0), nil), read, s.Health()} {
 		if !errors.Is(err, storage.ErrUnavailable) {
 			t.Errorf("later call during the outage returned %v, want ErrUnavailable", err)
 		}
@@ -144,7 +144,7 @@ func testOutage(t *testing.T, server *postgrestest.Server) {
 	if err := server.Run(); err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(s.Append("a", 0, nil), s.Health()); err != nil {
+	if err := errors.Join(s.Append("a", storage.At(0), nil), s.Health()); err != nil {
 		t.Errorf("after the outage: %v", err)
 	}
 }
@@ -211,7 +211,7 @@ func testMigrationFromV1(t *testing.T, server *postgrestest.Server) {
 	}
 	defer s.Close()
 	server.Exec(t, address, "SELECT raftplay.append('a', 0, 'one', 2, 1000000)")
-	if _, entries, err := s.Read("a", 0); err != nil || len(entries) != 1 {
+	if _, entries, err := s.Read("a", storage.At(0)); err != nil || len(entries) != 1 {
 		t.Errorf("Read() = %q, %v; want one entry", entries, err)
 	}
 	if _, err := s.ExchangePresence("a", nil); err != nil {

@@ -23,6 +23,7 @@ func (s *store) runRead(read func(context.Context) error) error {
 // always returns at least one row.
 const readSessionSQL = `
 SELECT s.entries, s.sum, e.at, CASE WHEN e.at >= $3 OR e.at < 0 THEN e.entry END, e.sum,
+	coalesce(encode(coalesce(e.first_sum, e.sum), 'hex'), ''),
 	e.sum = raftplay.chain(lag(e.sum, 1, '') OVER (ORDER BY e.at), e.session, e.at, e.entry)
 FROM (SELECT $1::bytea AS id) AS asked
 LEFT JOIN raftplay.sessions AS s ON s.id = asked.id
@@ -30,21 +31,22 @@ LEFT JOIN raftplay.entries AS e ON e.session = asked.id AND e.at >= $2
 ORDER BY e.at`
 
 // Read implements [storage.Store].
-func (s *store) Read(id string, from int) (head []byte, entries [][]byte, err error) {
+func (s *store) Read(id string, from *storage.Position) (head []byte, entries [][]byte, err error) {
 	var r *sessionReader
 	err = s.runRead(func(ctx context.Context) error {
-		r = &sessionReader{from: from, next: from - 1} // start one entry early, because the checksum chain needs the preceding checksum
-		rows, err := s.pool.Query(ctx, readSessionSQL, []byte(id), r.next, from)
+		r = &sessionReader{from: from.Index, next: from.Index - 1, end: *from} // start one entry early, because the checksum chain needs the preceding checksum
+		rows, err := s.pool.Query(ctx, readSessionSQL, []byte(id), r.next, from.Index)
 		if err != nil {
 			return err
 		}
-		_, err = pgx.ForEachRow(rows, []any{&r.recordedEntries, &r.recordedSum, &r.index, &r.entry, &r.sum, &r.sumValid}, r.addRow)
+		_, err = pgx.ForEachRow(rows, []any{&r.recordedEntries, &r.recordedSum, &r.index, &r.entry, &r.sum, &r.firstSum, &r.sumValid}, r.addRow)
 		return err
 	})
 	if err == nil {
 		err = r.finalError()
 	}
 	if errors.As(err, new(*storage.CorruptionError)) || err == nil {
+		*from = r.end
 		return r.head, r.entries, err
 	}
 	return nil, nil, translateError(err)
@@ -58,6 +60,7 @@ type sessionReader struct {
 	index           *int
 	entry           []byte
 	sum             []byte
+	firstSum        string // checksum of the entry before any rewrite, in hex
 	sumValid        *bool
 
 	from     int
@@ -65,6 +68,8 @@ type sessionReader struct {
 	prevSum  []byte // checksum of the last intact entry
 	rowCount int    // number of entries found, whether intact or not
 	corrupt  bool
+	end      storage.Position // position after the last intact entry; initially the caller's position
+	diverged bool             // whether the entry before from has a different checksum than the caller expects
 	head     []byte
 	entries  [][]byte
 }
@@ -82,7 +87,8 @@ func (r *sessionReader) addRow() error {
 	if r.corrupt = r.corrupt || index != r.next || !*r.sumValid && (index < 0 || !first); r.corrupt {
 		return nil
 	}
-	r.next, r.prevSum = index+1, r.sum
+	r.diverged = r.diverged || first && r.end.Checksum != "" && r.end.Checksum != r.firstSum
+	r.next, r.prevSum, r.end = index+1, r.sum, storage.Position{Index: index + 1, Checksum: r.firstSum}
 	switch {
 	case index < 0:
 		r.head = r.entry
@@ -92,8 +98,9 @@ func (r *sessionReader) addRow() error {
 	return nil
 }
 
-// finalError returns ErrNotFound if the session does not exist, a [storage.CorruptionError] if the
-// rows do not match the session's record, and otherwise nil.
+// finalError returns ErrNotFound if the session does not exist, ErrHistoryLost if it does not
+// contain the caller's position, a [storage.CorruptionError] if the rows do not match the session's
+// record, and otherwise nil.
 func (r *sessionReader) finalError() error {
 	recorded := 0
 	switch {
@@ -101,6 +108,9 @@ func (r *sessionReader) finalError() error {
 		return storage.ErrNotFound
 	case r.recordedEntries != nil:
 		recorded = *r.recordedEntries
+		if r.diverged || recorded < r.from && r.index == nil && r.end.Checksum != "" {
+			return storage.ErrHistoryLost
+		}
 	}
 	if r.recordedEntries != nil && (recorded < r.from || !r.corrupt && r.next == recorded && bytes.Equal(r.prevSum, r.recordedSum)) {
 		return nil

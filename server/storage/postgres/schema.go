@@ -12,7 +12,7 @@ import (
 
 // migrations lists the SQL scripts in order. migrations[i] upgrades the schema from version i to
 // version i+1.
-var migrations = []string{schema1, schema2, schema3}
+var migrations = []string{schema1, schema2, schema3, schema4}
 
 //go:embed schema1.sql
 var schema1 string
@@ -22,6 +22,9 @@ var schema2 string
 
 //go:embed schema3.sql
 var schema3 string
+
+//go:embed schema4.sql
+var schema4 string
 
 // minServerVersion is the oldest supported PostgreSQL version, in the format of server_version_num.
 const minServerVersion = 140000

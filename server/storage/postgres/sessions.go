@@ -25,17 +25,33 @@ func (s *store) Create(id, owner string, head []byte) error {
 }
 
 // Append implements [storage.Store].
-func (s *store) Append(id string, index int, entry []byte) error {
-	return s.callWriteFunction("append($1, $2, $3, $4, $5)", []byte(id), index, emptyIfNil(entry), newRequestToken(), s.maxBytes)
+func (s *store) Append(id string, at *storage.Position, entry []byte) error {
+	return s.writeAfter(id, at, [][]byte{entry})
 }
 
 // Rewrite implements [storage.Store].
-func (s *store) Rewrite(id string, entries [][]byte) error {
+func (s *store) Rewrite(id string, at *storage.Position, entries [][]byte) error {
+	if len(entries) != at.Index+1 {
+		return storage.ErrConflict
+	}
+	return s.writeAfter(id, at, entries)
+}
+
+// writeAfter appends the last element of entries and advances at. Any other elements replace the
+// session's existing entries.
+func (s *store) writeAfter(id string, at *storage.Position, entries [][]byte) error {
 	texts := make([][]byte, len(entries))
 	for i, entry := range entries {
 		texts[i] = emptyIfNil(entry)
 	}
-	return s.callWriteFunction("rewrite($1, $2, $3, $4)", []byte(id), texts, newRequestToken(), s.maxBytes)
+	result, err := s.callFunction("write_after($1, $2, $3, $4, $5, $6)", []byte(id), at.Index, at.Checksum, texts, newRequestToken(), s.maxBytes)
+	if err == nil {
+		err = statusErrors[result]
+	}
+	if err == nil {
+		*at = storage.Position{Index: at.Index + 1, Checksum: result}
+	}
+	return err
 }
 
 // Touch implements [storage.Store].

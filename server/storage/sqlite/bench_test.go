@@ -3,6 +3,8 @@ package sqlite
 import (
 	"fmt"
 	"testing"
+
+	"raftplay/server/storage"
 )
 
 // BenchmarkAppendInFullStore measures appends that must evict old sessions, for stores with
@@ -21,7 +23,7 @@ func BenchmarkAppendInFullStore(b *testing.B) {
 						b.Fatal(err)
 					}
 				}
-				if err := s.Append(id, i%10, entry); err != nil {
+				if err := s.Append(id, storage.At(i%10), entry); err != nil {
 					b.Fatal(err)
 				}
 				i++

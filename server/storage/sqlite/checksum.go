@@ -3,7 +3,11 @@ package sqlite
 import (
 	"crypto/sha256"
 	"encoding/binary"
+	"strconv"
 )
+
+// formatChecksum converts a checksum to the form that a storage.Position holds.
+func formatChecksum(sum int64) string { return strconv.FormatInt(sum, 16) }
 
 // chainChecksum returns the checksum of an entry. prev is the checksum of the preceding entry, or 0
 // for a session's head or a blob. The checksum covers the entry's session, its index and all

@@ -64,11 +64,11 @@ func (o *oracle) runWorkload(s *store, rng *rand.Rand, n int) {
 				tried[at+1] = fmt.Sprint(i, " replaces ", at)
 				entries[at] = []byte(tried[at+1])
 			}
-			if err = s.Rewrite(id, entries); err == nil {
+			if err = s.Rewrite(id, storage.At(len(entries)-1), entries); err == nil {
 				o.sessions[id] = tried
 			}
 		default:
-			if err = s.Append(id, len(stored)-1, []byte(text)); err == nil {
+			if err = s.Append(id, storage.At(len(stored)-1), []byte(text)); err == nil {
 				o.sessions[id] = tried
 			}
 		}
@@ -91,7 +91,7 @@ func (o *oracle) verify(s *store, allowCorruption bool) error {
 		if strings.HasPrefix(id, "blob") {
 			continue
 		}
-		head, entries, err := s.Read(id, 0)
+		head, entries, err := s.Read(id, storage.At(0))
 		got := []string{string(head)}
 		for _, e := range entries {
 			got = append(got, string(e))
@@ -324,7 +324,7 @@ func TestWALCorruptionIsDetected(t *testing.T) {
 	o := newOracle()
 	o.runWorkload(opened.(*store), rand.New(rand.NewPCG(5, 0)), 60)
 	for id, stored := range o.sessions { // refill the WAL, which deletions have truncated
-		if err := opened.Append(id, len(stored)-1, []byte("last")); err != nil {
+		if err := opened.Append(id, storage.At(len(stored)-1), []byte("last")); err != nil {
 			t.Fatal(err)
 		}
 		o.sessions[id] = append(stored, "last")

@@ -49,7 +49,7 @@ func TestClockJumpsDoNotExpireSessions(t *testing.T) {
 		}
 		time.Sleep(month/2 + time.Hour)
 		prune(s, 1)
-		if _, _, err := s.Read("b", 0); err != nil {
+		if _, _, err := s.Read("b", storage.At(0)); err != nil {
 			t.Error(err)
 		}
 	})
@@ -75,13 +75,13 @@ func TestStoreDetectsTakeover(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer second.Close()
-	if err := first.Append("a", 0, []byte("lost")); err == nil || !strings.Contains(err.Error(), "another server has taken over the data directory") {
+	if err := first.Append("a", storage.At(0), []byte("lost")); err == nil || !strings.Contains(err.Error(), "another server has taken over the data directory") {
 		t.Errorf("Append on the first store returned %v, want a takeover error", err)
 	}
-	if err := second.Append("a", 0, []byte("kept")); err != nil {
+	if err := second.Append("a", storage.At(0), []byte("kept")); err != nil {
 		t.Error(err)
 	}
-	if _, entries, err := second.Read("a", 0); err != nil || len(entries) != 1 || string(entries[0]) != "kept" {
+	if _, entries, err := second.Read("a", storage.At(0)); err != nil || len(entries) != 1 || string(entries[0]) != "kept" {
 		t.Errorf("Read() = %q, %v; want only the second store's entry", entries, err)
 	}
 }
@@ -99,7 +99,7 @@ func TestStoreDetectsDeletedDataFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, name := range []string{"deleted file", "replaced file"} {
-		if err := s.Append("a", 0, []byte("lost")); !errors.Is(err, errDataFileReplaced) {
+		if err := s.Append("a", storage.At(0), []byte("lost")); !errors.Is(err, errDataFileReplaced) {
 			t.Errorf("%s: Append() = %v, want errDataFileReplaced", name, err)
 		}
 		if err := os.WriteFile(file, nil, 0o600); err != nil {

@@ -11,14 +11,20 @@ import (
 const readBatchSize = 500
 
 // Read implements [storage.Store].
-func (s *store) Read(id string, from int) (head []byte, entries [][]byte, err error) {
-	r := sessionReader{store: s, id: id, from: from, next: sessionHeadEntryIndex}
+func (s *store) Read(id string, from *storage.Position) (head []byte, entries [][]byte, err error) {
+	r := sessionReader{store: s, id: id, from: from.Index, next: sessionHeadEntryIndex}
 	for !r.ended {
 		var after sessionReader
 		if err := s.submitJob(func() error { after = r; return after.readBatch() }); err != nil {
 			return nil, nil, translateCorruption(err)
 		}
 		r = after
+	}
+	if !r.corrupt && from.Checksum != "" && from.Checksum != r.fromSum {
+		return nil, nil, storage.ErrHistoryLost
+	}
+	if r.next >= from.Index {
+		*from = storage.Position{Index: r.next, Checksum: formatChecksum(r.sum)}
 	}
 	if _, marked := s.corruptSessions.Load(id); marked || r.corrupt {
 		return r.head, r.entries, &storage.CorruptionError{LostEntries: r.lostEntries}
@@ -36,6 +42,7 @@ type sessionReader struct {
 	entries     [][]byte // verified entries, starting at index from
 	next        int      // index of the next entry to read
 	sum         int64    // checksum of the last verified entry
+	fromSum     string   // checksum that the entry before from had when it was first written
 	ended       bool
 	corrupt     bool
 	lostEntries int
@@ -73,7 +80,7 @@ func (r *sessionReader) readBatch() error {
 
 // scanEntries reads up to readBatchSize entries, and stops early at a gap or a checksum mismatch.
 func (r *sessionReader) scanEntries() error {
-	p, err := r.store.prepareCached("SELECT at, sum, entry FROM entries WHERE session = ? AND at >= ? ORDER BY at LIMIT ?")
+	p, err := r.store.prepareCached("SELECT at, sum, CAST(coalesce(first_sum, sum) AS INTEGER), entry FROM entries WHERE session = ? AND at >= ? ORDER BY at LIMIT ?")
 	if err != nil {
 		return err
 	}
@@ -84,15 +91,18 @@ func (r *sessionReader) scanEntries() error {
 	defer rows.Close()
 	for rows.Next() {
 		var index int
-		var sum int64
+		var sum, firstSum int64
 		var entry []byte
-		if err := rows.Scan(&index, &sum, &entry); err != nil {
+		if err := rows.Scan(&index, &sum, &firstSum, &entry); err != nil {
 			return wrapScanError(err)
 		}
 		if index != r.next || sum != chainChecksum(r.sum, r.id, index, entry) {
 			return nil
 		}
 		r.next, r.sum = index+1, sum
+		if r.next == r.from {
+			r.fromSum = formatChecksum(firstSum)
+		}
 		switch {
 		case index == sessionHeadEntryIndex && r.from == 0:
 			r.head = entry

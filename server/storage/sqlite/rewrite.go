@@ -8,13 +8,12 @@ import (
 )
 
 // Rewrite implements [storage.Store].
-func (s *store) Rewrite(id string, entries [][]byte) error {
-	return s.writeSession(id, func() error {
-		last := len(entries) - 1
-		r, err := s.loadRecordWithLength(id, last)
-		if err != nil {
-			return err
-		}
+func (s *store) Rewrite(id string, at *storage.Position, entries [][]byte) error {
+	last := len(entries) - 1
+	if last != at.Index {
+		return storage.ErrConflict
+	}
+	return s.writeSession(id, at, func(r sessionRecord) error {
 		previous := r
 		var headBytes int64
 		switch err := s.scanRow("SELECT length(entry), sum FROM entries WHERE session = ? AND at = ?", []any{id, sessionHeadEntryIndex}, &headBytes, &r.sum); {
@@ -32,7 +31,7 @@ func (s *store) Rewrite(id string, entries [][]byte) error {
 		}
 		for index, entry := range entries[:last] {
 			r.sum = chainChecksum(r.sum, id, index, entry)
-			switch n, err := s.execCached("UPDATE entries SET sum = ?, entry = ? WHERE session = ? AND at = ?", r.sum, emptyIfNil(entry), id, index); {
+			switch n, err := s.execCached("UPDATE entries SET first_sum = coalesce(first_sum, sum), sum = ?, entry = ? WHERE session = ? AND at = ?", r.sum, emptyIfNil(entry), id, index); {
 			case err != nil:
 				return err
 			case n == 0:
@@ -43,7 +42,7 @@ func (s *store) Rewrite(id string, entries [][]byte) error {
 		s.cacheRecord(id, r)
 		s.rewrites++
 		s.needsScrub = true
-		return s.appendEntry(id, last, entries[last])
+		return s.appendEntry(id, r, entries[last])
 	})
 }
 

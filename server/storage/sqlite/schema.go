@@ -6,7 +6,7 @@ import (
 )
 
 // schemaVersion is the current version of the schema. It is stored in SQLite's user_version field.
-const schemaVersion = 2
+const schemaVersion = 3
 
 const schema = `
 CREATE TABLE sessions (
@@ -24,6 +24,7 @@ CREATE TABLE entries ( -- entries are indexed from 0, and the head has index -1
 	at      INTEGER NOT NULL,
 	sum     INTEGER NOT NULL, -- checksum chained over this entry and all earlier entries
 	entry   BLOB NOT NULL,
+	first_sum INTEGER, -- checksum before the first rewrite, or NULL if the entry was never rewritten
 	PRIMARY KEY (session, at)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE removed ( -- removed sessions whose entries are not all deleted yet
@@ -46,7 +47,7 @@ CREATE TABLE store ( -- has exactly one row
 // a corrupted column name.
 const selectAllColumns = `
 SELECT id, holder, entries, bytes, used, sum FROM sessions LIMIT 0;
-SELECT session, at, sum, entry FROM entries LIMIT 0;
+SELECT session, at, sum, entry, first_sum FROM entries LIMIT 0;
 SELECT session, entries FROM removed LIMIT 0;
 SELECT id, sum, blob FROM blobs LIMIT 0;
 SELECT clock, sum, owner FROM store LIMIT 0`
@@ -64,6 +65,8 @@ func (s *store) prepareSchema() error {
 		return fmt.Errorf("the file was written by a newer version of Raftplay (schema version %d; this binary supports up to %d); upgrade Raftplay", version, schemaVersion)
 	case version == schemaVersion:
 		return s.exec(selectAllColumns)
+	case version == 2:
+		migrate = func() error { return s.exec("ALTER TABLE entries ADD COLUMN first_sum INTEGER;" + selectAllColumns) }
 	case version == 1:
 		migrate = s.migrateFromV1
 	case tables > 0:

@@ -95,14 +95,26 @@ func emptyIfNil(b []byte) []byte {
 const touchInterval = int64(time.Minute)
 
 // Append implements [storage.Store].
-func (s *store) Append(id string, index int, entry []byte) error {
-	return s.writeSession(id, func() error { return s.appendEntry(id, index, entry) })
+func (s *store) Append(id string, at *storage.Position, entry []byte) error {
+	return s.writeSession(id, at, func(r sessionRecord) error { return s.appendEntry(id, r, entry) })
 }
 
-// writeSession runs a job that writes to a session. If the job finds corruption, writeSession marks
+// writeSession passes a session's record to do, which must append an entry, and then advances at. It
+// returns ErrConflict if the session does not end at that position. If it finds corruption, it marks
 // the session as corrupt, so that later reads report it too.
-func (s *store) writeSession(id string, do func() error) error {
-	err := s.submitJob(do)
+func (s *store) writeSession(id string, at *storage.Position, do func(sessionRecord) error) error {
+	var sum int64
+	err := s.submitJob(func() error {
+		r, err := s.loadRecordEndingAt(id, *at)
+		if err == nil {
+			err = do(r)
+			sum = s.recordCache[id].sum
+		}
+		return err
+	})
+	if err == nil {
+		*at = storage.Position{Index: at.Index + 1, Checksum: formatChecksum(sum)}
+	}
 	if isCorruption(err) {
 		s.corruptSessions.Store(id, true)
 		return &storage.CorruptionError{}
@@ -110,12 +122,9 @@ func (s *store) writeSession(id string, do func() error) error {
 	return err
 }
 
-func (s *store) appendEntry(id string, index int, entry []byte) error {
-	r, err := s.loadRecordWithLength(id, index)
-	if err != nil {
-		return err
-	}
-	bytes := int64(len(entry)) + itemOverhead
+// appendEntry adds an entry to the session whose record is r, and caches the updated record.
+func (s *store) appendEntry(id string, r sessionRecord, entry []byte) error {
+	index, bytes := r.entries, int64(len(entry))+itemOverhead
 	if err := s.ensureCapacity(bytes, id); err != nil {
 		return err
 	}
@@ -138,14 +147,14 @@ func (s *store) appendEntry(id string, index int, entry []byte) error {
 	return nil
 }
 
-// loadRecordWithLength returns a session's record, or ErrConflict if the session does not have
-// exactly the given number of entries.
-func (s *store) loadRecordWithLength(id string, entries int) (r sessionRecord, err error) {
+// loadRecordEndingAt returns a session's record, or ErrConflict if the session does not end at the
+// given position.
+func (s *store) loadRecordEndingAt(id string, at storage.Position) (r sessionRecord, err error) {
 	r, cached := s.recordCache[id]
 	if !cached {
 		r, err = s.loadRecord(id)
 	}
-	if err == nil && r.entries != entries {
+	if err == nil && (r.entries != at.Index || at.Checksum != "" && at.Checksum != formatChecksum(r.sum)) {
 		err = storage.ErrConflict
 	}
 	return r, err

@@ -62,21 +62,25 @@ func TestFileStoreConformance(t *testing.T) {
 type faultyStore struct {
 	storage.Store
 	create func(id, owner string, head []byte) error
-	append func(id string, at int, entry []byte) error
-	read   func(id string, from int) ([]byte, [][]byte, error)
+	append func(id string, at *storage.Position, entry []byte) error
+	read   func(id string, from *storage.Position) ([]byte, [][]byte, error)
 	remove func(id string) error
 	put    func(id string, blob []byte) error
 	prune  func(maxIdle time.Duration) (int, error)
 	close  func() error
 }
 
-func (w faultyStore) Create(id, owner string, head []byte) error       { return w.create(id, owner, head) }
-func (w faultyStore) Append(id string, at int, entry []byte) error     { return w.append(id, at, entry) }
-func (w faultyStore) Read(id string, at int) ([]byte, [][]byte, error) { return w.read(id, at) }
-func (w faultyStore) Delete(id string) error                           { return w.remove(id) }
-func (w faultyStore) Put(id string, blob []byte) error                 { return w.put(id, blob) }
-func (w faultyStore) Prune(maxIdle time.Duration) (int, error)         { return w.prune(maxIdle) }
-func (w faultyStore) Close() error                                     { return w.close() }
+func (w faultyStore) Create(id, owner string, head []byte) error { return w.create(id, owner, head) }
+func (w faultyStore) Append(id string, at *storage.Position, entry []byte) error {
+	return w.append(id, at, entry)
+}
+func (w faultyStore) Read(id string, at *storage.Position) ([]byte, [][]byte, error) {
+	return w.read(id, at)
+}
+func (w faultyStore) Delete(id string) error                   { return w.remove(id) }
+func (w faultyStore) Put(id string, blob []byte) error         { return w.put(id, blob) }
+func (w faultyStore) Prune(maxIdle time.Duration) (int, error) { return w.prune(maxIdle) }
+func (w faultyStore) Close() error                             { return w.close() }
 
 // The conformance suite rejects a store with any of these bugs.
 func TestConformanceSuiteRejectsFaultyStores(t *testing.T) {
@@ -86,24 +90,24 @@ func TestConformanceSuiteRejectsFaultyStores(t *testing.T) {
 			w.create = func(id, owner string, head []byte) error { _ = s.Delete(id); return s.Create(id, owner, head) }
 		},
 		"ignores the append index": func(w *faultyStore, s storage.Store) {
-			w.append = func(id string, _ int, entry []byte) error {
-				_, entries, err := s.Read(id, 0)
+			w.append = func(id string, _ *storage.Position, entry []byte) error {
+				_, entries, err := s.Read(id, storage.At(0))
 				if err != nil {
 					return err
 				}
-				return s.Append(id, len(entries), entry)
+				return s.Append(id, storage.At(len(entries)), entry)
 			}
 		},
 		"drops an acknowledged write": func(w *faultyStore, s storage.Store) {
-			w.append = func(id string, at int, entry []byte) error {
-				if at == 15 {
+			w.append = func(id string, at *storage.Position, entry []byte) error {
+				if at.Index == 15 {
 					return nil
 				}
 				return s.Append(id, at, entry)
 			}
 		},
 		"ignores the read index": func(w *faultyStore, s storage.Store) {
-			w.read = func(id string, _ int) ([]byte, [][]byte, error) { return s.Read(id, 0) }
+			w.read = func(id string, _ *storage.Position) ([]byte, [][]byte, error) { return s.Read(id, storage.At(0)) }
 		},
 		"does not delete": func(w *faultyStore, s storage.Store) { w.remove = func(string) error { return nil } },
 		"prunes nothing":  func(w *faultyStore, s storage.Store) { w.prune = func(time.Duration) (int, error) { return 0, nil } },
@@ -213,7 +217,7 @@ func TestCheckCountsIncompleteSessions(t *testing.T) {
 	for _, kind := range []storagetest.Corruption{storagetest.LostTail, storagetest.LostRecord, ""} {
 		err := s.Create(string(kind), "", nil)
 		for at := 0; at < 4 && err == nil; at++ {
-			err = s.Append(string(kind), at, nil)
+			err = s.Append(string(kind), storage.At(at), nil)
 		}
 		if err != nil {
 			t.Fatal(err)
@@ -268,19 +272,19 @@ func TestDeletedDataIsOverwritten(t *testing.T) {
 	}
 	defer s.Close()
 	for _, id := range []string{"a", "b"} {
-		if err := errors.Join(s.Create(id, "", nil), s.Append(id, 0, []byte("Lynx of "+id)), s.Append(id, 1, []byte("others of "+id))); err != nil {
+		if err := errors.Join(s.Create(id, "", nil), s.Append(id, storage.At(0), []byte("Lynx of "+id)), s.Append(id, storage.At(1), []byte("others of "+id))); err != nil {
 			t.Fatal(err)
 		}
 	}
 	for at := 2; at < 1200; at++ { // more entries than the store deletes in one transaction
-		if err := s.Append("a", at, []byte("more of a")); err != nil {
+		if err := s.Append("a", storage.At(at), []byte("more of a")); err != nil {
 			t.Fatal(err)
 		}
 	}
 	if err := s.Delete("a"); err != nil || filesContain(t, dir, "Lynx of a") || filesContain(t, dir, "more of a") {
 		t.Errorf("deleted data is still in the files, or Delete failed: %v", err)
 	}
-	if err := s.Rewrite("b", [][]byte{nil, []byte("others of b"), nil}); err != nil || filesContain(t, dir, "Lynx") || !filesContain(t, dir, "others of b") {
+	if err := s.Rewrite("b", storage.At(2), [][]byte{nil, []byte("others of b"), nil}); err != nil || filesContain(t, dir, "Lynx") || !filesContain(t, dir, "others of b") {
 		t.Errorf("after Rewrite, the files contain the old data or lack the new data: %v", err)
 	}
 }
@@ -311,7 +315,7 @@ func TestDataDeletedDuringBackupIsOverwrittenLater(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer s.Close()
-		if err := errors.Join(s.Create("a", "", nil), s.Append("a", 0, []byte("Lynx"))); err != nil {
+		if err := errors.Join(s.Create("a", "", nil), s.Append("a", storage.At(0), []byte("Lynx"))); err != nil {
 			t.Fatal(err)
 		}
 		backup, err := sql.Open("sqlite", filepath.Join(dir, "raftplay.db"))
@@ -416,10 +420,10 @@ func TestRestoredBackupIgnoresStaleWAL(t *testing.T) {
 	} {
 		dir, killed := t.TempDir(), t.TempDir()
 		s := mustOpen(t, dir)
-		err := errors.Join(s.Create("a", "", []byte("head")), s.Append("a", 0, []byte("in the backup")),
+		err := errors.Join(s.Create("a", "", []byte("head")), s.Append("a", storage.At(0), []byte("in the backup")),
 			backUp(s, filepath.Join(dir, "raftplay.db"), filepath.Join(killed, "raftplay.db")), s.Close())
 		s = mustOpen(t, dir)
-		err = errors.Join(err, s.Append("a", 1, []byte("later")), s.Create("b", "", []byte("later")))
+		err = errors.Join(err, s.Append("a", storage.At(1), []byte("later")), s.Create("b", "", []byte("later")))
 		for _, sidecar := range []string{"raftplay.db-wal", "raftplay.db-shm", "raftplay.recent"} {
 			err = errors.Join(err, copyFile(filepath.Join(dir, sidecar), filepath.Join(killed, sidecar)))
 		}
@@ -428,13 +432,13 @@ func TestRestoredBackupIgnoresStaleWAL(t *testing.T) {
 		}
 		for at := 1; at < 3; at++ {
 			s := mustOpen(t, killed)
-			if _, entries, err := s.Read("a", 0); err != nil || len(entries) != at || string(entries[0]) != "in the backup" {
+			if _, entries, err := s.Read("a", storage.At(0)); err != nil || len(entries) != at || string(entries[0]) != "in the backup" {
 				t.Errorf("backup %s contains entries %q: %v", name, entries, err)
 			}
-			if _, _, err := s.Read("b", 0); err != storage.ErrNotFound {
+			if _, _, err := s.Read("b", storage.At(0)); err != storage.ErrNotFound {
 				t.Errorf("backup %s: reading a session created after the backup returned %v, want ErrNotFound", name, err)
 			}
-			if err := errors.Join(s.Append("a", at, []byte("after the restore")), s.Check(t.Context()), s.Close()); err != nil {
+			if err := errors.Join(s.Append("a", storage.At(at), []byte("after the restore")), s.Check(t.Context()), s.Close()); err != nil {
 				t.Errorf("backup %s: %v", name, err)
 			}
 		}

@@ -30,24 +30,24 @@ func TestWritesFailCleanlyOnFullDisk(t *testing.T) {
 	pages(40)
 	appended := 0
 	for ; err == nil; appended++ {
-		err = s.Append("a", appended, make([]byte, 3000))
+		err = s.Append("a", storage.At(appended), make([]byte, 3000))
 	}
 	appended--
 	if !strings.Contains(err.Error(), "store operation failed") || !strings.Contains(err.Error(), "full") || appended < 5 {
 		t.Fatalf("Append failed after %d entries with %v, want a disk-full error after at least 5", appended, err)
 	}
-	if err := s.Append("a", appended, make([]byte, 9000)); err == nil {
+	if err := s.Append("a", storage.At(appended), make([]byte, 9000)); err == nil {
 		t.Error("Append succeeded on a full disk")
 	}
 	before, err := s.Stats()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, entries, err := s.Read("a", 0); err != nil || len(entries) != appended {
+	if _, entries, err := s.Read("a", storage.At(0)); err != nil || len(entries) != appended {
 		t.Errorf("Read returned %d entries, want %d: %v", len(entries), appended, err)
 	}
 	pages(1000)
-	if err := s.Append("a", appended, nil); err != nil {
+	if err := s.Append("a", storage.At(appended), nil); err != nil {
 		t.Errorf("Append after freeing space: %v", err)
 	}
 	if after, err := s.Stats(); err != nil || after.Bytes != before.Bytes+itemOverhead {
@@ -98,24 +98,24 @@ func TestFailedAppendMarksSessionCorrupt(t *testing.T) {
 	defer opened.Close()
 	s := opened.(*store)
 	for _, id := range []string{"a", "b"} {
-		if err := errors.Join(s.Create(id, "", []byte("head")), s.Append(id, 0, []byte("one"))); err != nil {
+		if err := errors.Join(s.Create(id, "", []byte("head")), s.Append(id, storage.At(0), []byte("one"))); err != nil {
 			t.Fatal(err)
 		}
 	}
 	if err := s.submitJob(func() error { return s.insertEntry("a", 1, 0, []byte("stray row")) }); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.Append("a", 1, []byte("two")); !errors.As(err, new(*storage.CorruptionError)) {
+	if err := s.Append("a", storage.At(1), []byte("two")); !errors.As(err, new(*storage.CorruptionError)) {
 		t.Errorf("Append() = %v, want a CorruptionError", err)
 	}
 	if err := s.submitJob(func() error { return s.exec("DELETE FROM entries WHERE session = 'a' AND at = 1") }); err != nil {
 		t.Fatal(err)
 	}
 	var corruption *storage.CorruptionError
-	if head, entries, err := s.Read("a", 0); !errors.As(err, &corruption) || corruption.LostEntries != 0 || string(head) != "head" || len(entries) != 1 {
+	if head, entries, err := s.Read("a", storage.At(0)); !errors.As(err, &corruption) || corruption.LostEntries != 0 || string(head) != "head" || len(entries) != 1 {
 		t.Errorf("Read() = %q, %q, %v; want the head, one entry and a CorruptionError", head, entries, err)
 	}
-	if err := s.Append("b", 1, nil); err != nil {
+	if err := s.Append("b", storage.At(1), nil); err != nil {
 		t.Errorf("Append to an intact session: %v", err)
 	}
 }

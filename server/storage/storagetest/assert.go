@@ -32,7 +32,7 @@ func expectErr(want, got error) error {
 }
 
 func expectSession(s storage.Store, id, head string, entries ...string) error {
-	gotHead, got, err := s.Read(id, 0)
+	gotHead, got, err := s.Read(id, storage.At(0))
 	text := make([]string, len(got))
 	for i, e := range got {
 		text[i] = string(e)
@@ -96,7 +96,7 @@ func expectCorruptionDetected(b Backend, id string, kind Corruption, lost int, i
 	err := withStore(func(s storage.Store) error {
 		errs := []error{s.Create(id, "", []byte("head")), s.Create(id+" control", "", []byte("head"))}
 		for i, entry := range []string{"one", "two", "three", "four"} {
-			errs = append(errs, s.Append(id, i, []byte(entry)))
+			errs = append(errs, s.Append(id, storage.At(i), []byte(entry)))
 		}
 		return errors.Join(errs...)
 	})(b)
@@ -107,7 +107,7 @@ func expectCorruptionDetected(b Backend, id string, kind Corruption, lost int, i
 		return err
 	}
 	return withStore(func(s storage.Store) error {
-		head, entries, err := s.Read(id, 0)
+		head, entries, err := s.Read(id, storage.At(0))
 		var corruption *storage.CorruptionError
 		if !errors.As(err, &corruption) || corruption.LostEntries != lost {
 			return fmt.Errorf("the read returned %v, want a CorruptionError with %d lost entries", err, lost)

@@ -18,7 +18,7 @@ func BenchmarkAppend(b *testing.B, sessions int, stores ...storage.Store) {
 		s, id := stores[i%len(stores)], fmt.Sprint(i)
 		err := s.Create(id, "", nil)
 		for n := 0; n < b.N/sessions && err == nil; n++ {
-			err = s.Append(id, n, entry)
+			err = s.Append(id, storage.At(n), entry)
 		}
 		return err
 	}) {

@@ -56,15 +56,15 @@ var replicaCases = []Case{
 		return firstError(
 			expectErr(nil, s[0].Create("a", "", []byte("head"))),
 			expectErr(storage.ErrExists, s[1].Create("a", "", []byte("head"))),
-			expectErr(nil, s[1].Append("a", 0, []byte("one"))),
-			expectErr(storage.ErrConflict, s[0].Append("a", 0, []byte("late"))),
-			expectErr(nil, s[2].Append("a", 1, []byte("two"))),
+			expectErr(nil, s[1].Append("a", storage.At(0), []byte("one"))),
+			expectErr(storage.ErrConflict, s[0].Append("a", storage.At(0), []byte("late"))),
+			expectErr(nil, s[2].Append("a", storage.At(1), []byte("two"))),
 			expectSession(s[0], "a", "head", "one", "two"),
 			expectErr(nil, s[0].Put("b", []byte("blob"))),
 			expectBlob(s[1], "b", "blob"),
 			expectCounts(s[2], 1, 1),
 			expectErr(nil, s[2].Delete("a")),
-			expectErr(storage.ErrNotFound, s[0].Append("a", 2, nil)),
+			expectErr(storage.ErrNotFound, s[0].Append("a", storage.At(2), nil)),
 		)
 	})},
 	{"exactly one replica's append at an index succeeds", isShared, withThreeReplicas(ampleCapacity, func(s []storage.Store) error {
@@ -74,7 +74,7 @@ var replicaCases = []Case{
 		const rounds, writers = 20, 12
 		for round := range rounds {
 			won := 0
-			for _, err := range runConcurrently(writers, func(i int) error { return s[i%len(s)].Append("a", round, []byte("the same")) }) {
+			for _, err := range runConcurrently(writers, func(i int) error { return s[i%len(s)].Append("a", storage.At(round), []byte("the same")) }) {
 				switch {
 				case err == nil:
 					won++
@@ -93,7 +93,7 @@ var replicaCases = []Case{
 			id := fmt.Sprint("session ", i)
 			err := s[i%3].Create(id, id, bytes.Repeat([]byte{'x'}, 2000))
 			if err == nil {
-				err = s[(i+1)%3].Append(id, 0, bytes.Repeat([]byte{'x'}, 2000))
+				err = s[(i+1)%3].Append(id, storage.At(0), bytes.Repeat([]byte{'x'}, 2000))
 			}
 			if errors.Is(err, storage.ErrNotFound) { // the session has already been evicted
 				err = nil
@@ -116,9 +116,9 @@ var replicaCases = []Case{
 		return firstError(
 			expectNotification(""), // the initial notification covers any earlier changes
 			expectErr(nil, s[1].Create("a\x00", "", nil)),
-			expectErr(nil, s[1].Append("a\x00", 0, nil)),
+			expectErr(nil, s[1].Append("a\x00", storage.At(0), nil)),
 			expectNotification("a\x00"),
-			expectErr(nil, s[0].Append("a\x00", 1, nil)), // a replica is not notified of its own write
+			expectErr(nil, s[0].Append("a\x00", storage.At(1), nil)), // a replica is not notified of its own write
 			expectErr(nil, s[2].Delete("a\x00")),
 			expectNotification("a\x00"),
 			expectErr(nil, s[0].Notify("mine")),

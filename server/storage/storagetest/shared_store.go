@@ -35,7 +35,7 @@ func (s *SharedStore) NewReplica() storage.Store {
 	return &replica{s.Store, s}
 }
 
-func (m *replica) Append(id string, index int, entry []byte) error {
+func (m *replica) Append(id string, index *storage.Position, entry []byte) error {
 	err := m.Store.Append(id, index, entry)
 	if err == nil {
 		m.shared.notifyOthers(m, id)
@@ -43,8 +43,8 @@ func (m *replica) Append(id string, index int, entry []byte) error {
 	return err
 }
 
-func (m *replica) Rewrite(id string, entries [][]byte) error {
-	err := m.Store.Rewrite(id, entries)
+func (m *replica) Rewrite(id string, at *storage.Position, entries [][]byte) error {
+	err := m.Store.Rewrite(id, at, entries)
 	if err == nil {
 		m.shared.notifyOthers(m, id)
 	}

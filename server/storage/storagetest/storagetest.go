@@ -55,7 +55,7 @@ type Case struct {
 // Run runs every conformance case as a subtest. newBackend must return an empty backend on each
 // call.
 func Run(t *testing.T, newBackend func(t *testing.T) Backend) {
-	for _, c := range slices.Concat(Cases, replicaCases) {
+	for _, c := range slices.Concat(Cases, historyCases, replicaCases) {
 		t.Run(strings.ReplaceAll(c.Name, " ", "_"), func(t *testing.T) {
 			b := newBackend(t)
 			if !c.AppliesTo(b) {
@@ -92,8 +92,8 @@ var Cases = []Case{
 		return firstError(
 			expectErr(nil, s.Create("a", "", []byte("head"))),
 			expectSession(s, "a", "head"),
-			expectErr(nil, s.Append("a", 0, []byte("one"))),
-			expectErr(nil, s.Append("a", 1, []byte("two"))),
+			expectErr(nil, s.Append("a", storage.At(0), []byte("one"))),
+			expectErr(nil, s.Append("a", storage.At(1), []byte("two"))),
 			expectSession(s, "a", "head", "one", "two"),
 		)
 	})},
@@ -101,8 +101,8 @@ var Cases = []Case{
 		hostile := "\x00\xff'; DROP TABLE sessions; --\u2028"
 		return firstError(
 			expectErr(nil, s.Create(hostile, "", nil)),
-			expectErr(nil, s.Append(hostile, 0, []byte(hostile))),
-			expectErr(nil, s.Append(hostile, 1, nil)),
+			expectErr(nil, s.Append(hostile, storage.At(0), []byte(hostile))),
+			expectErr(nil, s.Append(hostile, storage.At(1), nil)),
 			expectSession(s, hostile, "", hostile, ""),
 		)
 	})},
@@ -111,12 +111,12 @@ var Cases = []Case{
 			return err
 		}
 		for i := range 600 { // more entries than a store reads in one batch
-			if err := s.Append("a", i, fmt.Append(nil, i)); err != nil {
+			if err := s.Append("a", storage.At(i), fmt.Append(nil, i)); err != nil {
 				return err
 			}
 		}
 		for _, from := range []int{0, 1, 500, 599, 600, 601} {
-			_, entries, err := s.Read("a", from)
+			_, entries, err := s.Read("a", storage.At(from))
 			if want := max(0, 600-from); err != nil || len(entries) != want {
 				return fmt.Errorf("from %d: %d entries, want %d: %v", from, len(entries), want, err)
 			}
@@ -139,10 +139,10 @@ var Cases = []Case{
 	{"Append rejects a wrong index", anyBackend, withStore(func(s storage.Store) error {
 		return firstError(
 			expectErr(nil, s.Create("a", "", nil)),
-			expectErr(storage.ErrConflict, s.Append("a", 1, []byte("early"))),
-			expectErr(storage.ErrConflict, s.Append("a", -1, []byte("before"))),
-			expectErr(nil, s.Append("a", 0, []byte("one"))),
-			expectErr(storage.ErrConflict, s.Append("a", 0, []byte("again"))),
+			expectErr(storage.ErrConflict, s.Append("a", storage.At(1), []byte("early"))),
+			expectErr(storage.ErrConflict, s.Append("a", storage.At(-1), []byte("before"))),
+			expectErr(nil, s.Append("a", storage.At(0), []byte("one"))),
+			expectErr(storage.ErrConflict, s.Append("a", storage.At(0), []byte("again"))),
 			expectSession(s, "a", "", "one"),
 		)
 	})},
@@ -152,7 +152,7 @@ var Cases = []Case{
 		}
 		const rounds, writers = 20, 16
 		for round := range rounds {
-			errs := runConcurrently(writers, func(i int) error { return s.Append("a", round, fmt.Append(nil, i)) })
+			errs := runConcurrently(writers, func(i int) error { return s.Append("a", storage.At(round), fmt.Append(nil, i)) })
 			winner := -1
 			for i, err := range errs {
 				switch {
@@ -162,7 +162,7 @@ var Cases = []Case{
 					return fmt.Errorf("round %d: the winner is writer %d, but writer %d returned %v instead of ErrConflict", round, winner, i, err)
 				}
 			}
-			_, entries, err := s.Read("a", round)
+			_, entries, err := s.Read("a", storage.At(round))
 			if err != nil || winner < 0 || len(entries) != 1 || string(entries[0]) != fmt.Sprint(winner) {
 				return fmt.Errorf("round %d: writer %d won, but the stored entries are %q: %v", round, winner, entries, err)
 			}
@@ -175,7 +175,7 @@ var Cases = []Case{
 			id := fmt.Sprint("session ", i)
 			err := s.Create(id, "", []byte(id))
 			for k := 0; k < entries && err == nil; k++ {
-				err = s.Append(id, k, fmt.Appendf(nil, "%d of %d", k, i))
+				err = s.Append(id, storage.At(k), fmt.Appendf(nil, "%d of %d", k, i))
 			}
 			return err
 		})
@@ -196,7 +196,7 @@ var Cases = []Case{
 	})},
 	{"the store does not alias the caller's buffers", anyBackend, withStore(func(s storage.Store) error {
 		head, entry, blob := []byte("head"), []byte("entry"), []byte("blob")
-		err := firstError(expectErr(nil, s.Create("a", "", head)), expectErr(nil, s.Append("a", 0, entry)), expectErr(nil, s.Put("b", blob)))
+		err := firstError(expectErr(nil, s.Create("a", "", head)), expectErr(nil, s.Append("a", storage.At(0), entry)), expectErr(nil, s.Put("b", blob)))
 		for _, buffer := range [][]byte{head, entry, blob} {
 			clear(buffer)
 		}
@@ -205,12 +205,12 @@ var Cases = []Case{
 		return firstError(err, expectSession(s, "a", "head", "entry"), expectBlob(s, "b", "blob"))
 	})},
 	{"unknown IDs are not found", anyBackend, withStore(func(s storage.Store) error {
-		_, _, read := s.Read("a", 0)
+		_, _, read := s.Read("a", storage.At(0))
 		_, got := s.Get("a")
 		return firstError(
 			expectErr(storage.ErrNotFound, read),
 			expectErr(storage.ErrNotFound, got),
-			expectErr(storage.ErrNotFound, s.Append("a", 0, nil)),
+			expectErr(storage.ErrNotFound, s.Append("a", storage.At(0), nil)),
 			expectErr(nil, s.Touch("a")),
 			expectErr(nil, s.Delete("a")),
 			expectCounts(s, 0, 0),
@@ -219,10 +219,10 @@ var Cases = []Case{
 	{"Delete removes a session and its entries", anyBackend, withStore(func(s storage.Store) error {
 		return firstError(
 			expectErr(nil, s.Create("a", "", []byte("head"))),
-			expectErr(nil, s.Append("a", 0, []byte("one"))),
+			expectErr(nil, s.Append("a", storage.At(0), []byte("one"))),
 			expectErr(nil, s.Create("b", "", []byte("other"))),
 			expectErr(nil, s.Delete("a")),
-			expectErr(storage.ErrNotFound, s.Append("a", 1, nil)),
+			expectErr(storage.ErrNotFound, s.Append("a", storage.At(1), nil)),
 			expectErr(nil, s.Create("a", "", []byte("new"))),
 			expectSession(s, "a", "new"),
 			expectSession(s, "b", "other"),
@@ -236,21 +236,21 @@ var Cases = []Case{
 			return out
 		}
 		err := firstError(
-			expectErr(storage.ErrNotFound, s.Rewrite("a", entries("one"))),
+			expectErr(storage.ErrNotFound, s.Rewrite("a", storage.At(0), entries("one"))),
 			expectErr(nil, s.Create("a", "", []byte("head"))),
-			expectErr(storage.ErrConflict, s.Rewrite("a", nil)),
-			expectErr(nil, s.Rewrite("a", entries("one"))),
-			expectErr(nil, s.Append("a", 1, []byte("two, which is long"))),
-			expectErr(storage.ErrConflict, s.Rewrite("a", entries("1", "2"))),
-			expectErr(storage.ErrConflict, s.Rewrite("a", entries("1", "2", "3", "4"))),
+			expectErr(storage.ErrConflict, s.Rewrite("a", storage.At(0), nil)),
+			expectErr(nil, s.Rewrite("a", storage.At(0), entries("one"))),
+			expectErr(nil, s.Append("a", storage.At(1), []byte("two, which is long"))),
+			expectErr(storage.ErrConflict, s.Rewrite("a", storage.At(1), entries("1", "2"))),
+			expectErr(storage.ErrConflict, s.Rewrite("a", storage.At(3), entries("1", "2", "3", "4"))),
 			expectSession(s, "a", "head", "one", "two, which is long"),
-			expectErr(nil, s.Rewrite("a", entries("1", "", "three"))),
-			expectErr(nil, s.Append("a", 3, []byte("four"))),
+			expectErr(nil, s.Rewrite("a", storage.At(2), entries("1", "", "three"))),
+			expectErr(nil, s.Append("a", storage.At(3), []byte("four"))),
 			expectSession(s, "a", "head", "1", "", "three", "four"),
 			expectErr(nil, s.Create("b", "", []byte("head"))),
 		)
 		for i, text := range []string{"1", "", "three", "four"} {
-			err = firstError(err, expectErr(nil, s.Append("b", i, []byte(text))))
+			err = firstError(err, expectErr(nil, s.Append("b", storage.At(i), []byte(text))))
 		}
 		both, _ := s.Stats()
 		err = firstError(err, expectErr(nil, s.Delete("b")))
@@ -265,7 +265,7 @@ var Cases = []Case{
 			return err
 		}
 		for at := range long {
-			if err := s.Append("a", at, []byte("0")); err != nil {
+			if err := s.Append("a", storage.At(at), []byte("0")); err != nil {
 				return err
 			}
 		}
@@ -273,11 +273,11 @@ var Cases = []Case{
 			for round := range 5 {
 				if i == 0 {
 					entries := slices.Repeat([][]byte{fmt.Append(nil, round)}, long+round+1)
-					if err := s.Rewrite("a", entries); err != nil {
+					if err := s.Rewrite("a", storage.At(long+round), entries); err != nil {
 						return err
 					}
 				}
-				_, entries, err := s.Read("a", 0)
+				_, entries, err := s.Read("a", storage.At(0))
 				if err != nil || len(entries) < long || !bytes.Equal(entries[0], entries[len(entries)-1]) {
 					return fmt.Errorf("the read returned %d entries, with first %s and last %s: %w", len(entries), entries[0], entries[len(entries)-1], err)
 				}
@@ -330,7 +330,7 @@ var Cases = []Case{
 		return firstError(
 			expectPruned(s, time.Hour, 0),
 			expectPruned(s, 0, 1),
-			expectErr(storage.ErrNotFound, s.Append("a", 0, nil)),
+			expectErr(storage.ErrNotFound, s.Append("a", storage.At(0), nil)),
 			expectBlob(s, "a", ""),
 			expectCounts(s, 0, 1),
 		)
@@ -344,7 +344,7 @@ var Cases = []Case{
 		}
 		evicted := 0
 		for i := range 30 {
-			_, _, err := s.Read(fmt.Sprint(i), 0)
+			_, _, err := s.Read(fmt.Sprint(i), storage.At(0))
 			if err != nil {
 				evicted++
 			}
@@ -376,7 +376,7 @@ var Cases = []Case{
 			id := fmt.Sprint("attacker ", i)
 			err := s.Create(id, "attacker", nil)
 			for at := 0; at < 10 && err == nil; at++ {
-				err = s.Append(id, at, bytes.Repeat([]byte{'x'}, 15_000))
+				err = s.Append(id, storage.At(at), bytes.Repeat([]byte{'x'}, 15_000))
 			}
 			if err != nil && !errors.Is(err, storage.ErrFull) {
 				return err
@@ -398,7 +398,7 @@ var Cases = []Case{
 		return firstError(
 			expectErr(nil, s.Create("a", "", nil)),
 			expectErr(storage.ErrFull, s.Create("b", "", bytes.Repeat([]byte{'x'}, 10_000))),
-			expectErr(storage.ErrFull, s.Append("a", 0, bytes.Repeat([]byte{'x'}, 10_000))),
+			expectErr(storage.ErrFull, s.Append("a", storage.At(0), bytes.Repeat([]byte{'x'}, 10_000))),
 			expectSession(s, "a", ""),
 		)
 	})},
@@ -408,14 +408,14 @@ var Cases = []Case{
 			return err
 		}
 		err = firstError(expectErr(nil, s.Create("a", "", nil)), expectErr(nil, s.Close()))
-		_, _, read := s.Read("a", 0)
+		_, _, read := s.Read("a", storage.At(0))
 		_, got := s.Get("a")
 		_, pruned := s.Prune(0)
 		_, stats := s.Stats()
 		return firstError(
 			err,
 			expectErr(storage.ErrClosed, s.Create("b", "", nil)),
-			expectErr(storage.ErrClosed, s.Append("a", 0, nil)),
+			expectErr(storage.ErrClosed, s.Append("a", storage.At(0), nil)),
 			expectErr(storage.ErrClosed, s.Touch("a")),
 			expectErr(storage.ErrClosed, s.Delete("a")),
 			expectErr(storage.ErrClosed, s.Put("a", nil)),
@@ -429,7 +429,7 @@ var Cases = []Case{
 			return firstError(
 				expectErr(nil, s.Create("old", "", bytes.Repeat([]byte{'x'}, 60_000))),
 				expectErr(nil, s.Create("a", "", []byte("head"))),
-				expectErr(nil, s.Append("a", 0, []byte("one"))),
+				expectErr(nil, s.Append("a", storage.At(0), []byte("one"))),
 				expectErr(nil, s.Create("b", "", nil)),
 				expectErr(nil, s.Delete("b")),
 				expectErr(nil, s.Put("c", []byte("blob"))),
@@ -440,8 +440,8 @@ var Cases = []Case{
 				expectSession(s, "a", "head", "one"),
 				expectBlob(s, "c", "blob"),
 				expectCounts(s, 2, 1),
-				expectErr(storage.ErrConflict, s.Append("a", 0, []byte("again"))),
-				expectErr(nil, s.Append("a", 1, []byte("two"))),
+				expectErr(storage.ErrConflict, s.Append("a", storage.At(0), []byte("again"))),
+				expectErr(nil, s.Append("a", storage.At(1), []byte("two"))),
 				expectSession(s, "a", "head", "one", "two"),
 				expectErr(storage.ErrExists, s.Put("c", []byte("other"))),
 				expectErr(nil, s.Check(context.Background())),

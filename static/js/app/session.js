@@ -1,5 +1,6 @@
 // Connects to a live session and applies the frames that the server sends to the store.
 
+import { toSentence } from '../model/format.js'
 import { accessToken } from '../net/api.js'
 import { LiveConnection, RequestRejectedError, webSocketURL } from '../net/live.js'
 import { Branches } from './branches.js'
@@ -24,6 +25,10 @@ export class Session {
    * The version of the simulator that produced the events received so far. If it changes, the events are reloaded.
    */
   #behaviorVersion = ''
+  /** The server's ID for the history that produced the events received so far. */
+  #history = ''
+  /** Whether the server lost changes, in which case the next connection replaces all events. */
+  #rolledBack = false
 
   /**
    * @param {Store} store @param {string} id @param {string} key
@@ -37,7 +42,13 @@ export class Session {
     this.live = new LiveConnection({
       url: webSocketURL(`/api/sessions/${encodeURIComponent(id)}/live`),
       key: accessToken(key),
-      eventCounts: () => store.view.branches?.eventCounts() ?? {},
+      query: () => `?history=${this.#history}`,
+      eventCounts: () => (this.#rolledBack ? {} : (store.view.branches?.eventCounts() ?? {})),
+      onRollback: why => {
+        this.#history = ''
+        this.#rolledBack = true
+        showToast(toSentence(why), 'warn')
+      },
       onFrame: frame => this.receive(frame),
       onChange: (connection, connectionError) => store.set({ connection, connectionError }),
     })
@@ -52,6 +63,7 @@ export class Session {
   receive(frame) {
     const { view } = this.#store
     if (frame.is === 'welcome') this.#handleWelcome(frame)
+    else if (frame.is === 'history') this.#history = frame.history
     else if (frame.is === 'viewers') this.#store.set({ viewers: frame.count })
     else if (frame.is === 'branch') {
       this.#reportViolation(frame.branch)
@@ -77,6 +89,21 @@ export class Session {
 
   /** @param {WelcomeFrame} welcome */
   #handleWelcome(welcome) {
+    if (this.#rolledBack) {
+      this.#rolledBack = false
+      // Reset everything that can refer to a lost event or branch.
+      this.#store.set({
+        branches: null,
+        branch: 1,
+        comparedBranch: 0,
+        cursor: 0,
+        followEnd: true,
+        playing: false,
+        selection: null,
+        explanation: null,
+        pickedAnswer: null,
+      })
+    }
     const existing = this.#store.view.branches
     const isStale =
       existing &&

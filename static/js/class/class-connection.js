@@ -41,6 +41,7 @@ export class ClassConnection {
       key,
       eventCounts: () => undefined,
       onFrame: frame => this.handleFrame(/** @type {any} */ (frame)),
+      onRollback: why => warn(toSentence(why)),
       onChange: (connection, reason) => {
         this.connection = connection
         this.closeReason = reason

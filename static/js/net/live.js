@@ -12,6 +12,9 @@ const FATAL_CLOSE_CODES = new Map([
   [4004, 'This session does not exist or has expired.'],
 ])
 
+/** The close code with which the server reports that its database lost recent changes. */
+const ROLLED_BACK_CLOSE_CODE = 4006
+
 const MIN_BACKOFF_MS = 250
 const MAX_BACKOFF_MS = 8000
 
@@ -27,11 +30,14 @@ export class RequestRejectedError extends Error {
 /**
  * @typedef {object} ConnectionOptions
  * @property {string} url
+ * @property {() => string} [query]  returns the query string, including the question mark, for the next connection
  * @property {string} key
  * @property {() => Record<string, number>|undefined} eventCounts  returns the number of events that the page already has
  *   for each branch, or undefined for a class connection
  * @property {(frame: Frame) => void} onFrame  receives every frame except responses to requests
  * @property {(connection: ConnectionState, why: string) => void} onChange
+ * @property {(why: string) => void} [onRollback]  is called before reconnecting if the server lost changes that the page
+ *   may have received
  * @property {(url: string) => WebSocket} [open]
  * @property {{set: (f: () => void, ms: number) => unknown, clear: (id: any) => void, random: () => number}} [clock]
  */
@@ -124,8 +130,8 @@ export class LiveConnection {
   }
 
   #connect() {
-    const { url, key, eventCounts } = this.#options
-    const socket = this.#openSocket(url)
+    const { url, query, key, eventCounts } = this.#options
+    const socket = this.#openSocket(url + (query?.() ?? ''))
     this.#socket = socket
     socket.onopen = () =>
       socket.send(JSON.stringify({ do: 'hello', v: 1, key, have: eventCounts(), id: ++this.#lastRequestId }))
@@ -169,6 +175,7 @@ export class LiveConnection {
       this.#options.onChange('ended', this.#closeReason || reason || fatalMessage)
       return
     }
+    if (code === ROLLED_BACK_CLOSE_CODE) this.#options.onRollback?.(this.#closeReason)
     const wait =
       Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** this.#failedAttempts++) * (0.75 + this.#clock.random() / 2)
     this.#options.onChange('reconnecting', this.#closeReason)

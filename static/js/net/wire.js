@@ -178,7 +178,8 @@
 /** @typedef {{is: 'rejected', id: number, why: string, code: string}} RejectedFrame */
 /** @typedef {{is: 'viewers', count: number}} ViewersFrame */
 /** @typedef {{is: 'goodbye', why: string}} GoodbyeFrame */
-/** @typedef {WelcomeFrame|EventsFrame|BranchFrame|DoneFrame|RejectedFrame|ViewersFrame|GoodbyeFrame} Frame */
+/** @typedef {{is: 'history', history: string}} HistoryFrame */
+/** @typedef {WelcomeFrame|HistoryFrame|EventsFrame|BranchFrame|DoneFrame|RejectedFrame|ViewersFrame|GoodbyeFrame} Frame */
 
 /**
  * @typedef {{session: string, key: string, viewKey: string, cursor?: number}} NewSession  The ID and keys of a new session. `cursor` is the event at which a shared run opens.
