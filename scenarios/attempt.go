@@ -1,6 +1,8 @@
 package scenarios
 
 import (
+	"crypto/sha256"
+	"encoding/base64"
 	"fmt"
 	"slices"
 
@@ -50,6 +52,20 @@ func (j *Evaluation) String() string {
 		return fmt.Sprintf("the challenge is not solved: %s (event %d)", j.DisallowedReason, j.DisallowedAt)
 	}
 	return fmt.Sprintf("the challenge is not solved after %s", formatActionCount(j.ActionCount))
+}
+
+// Fingerprint returns a short hash of the solution in journal, which must be the evaluated run's.
+// It covers the number of actions and the events from the end of the setup to the goal. Section
+// titles, later actions and pauses in playback do not affect it.
+func (j *Evaluation) Fingerprint(journal *trace.Journal) string {
+	h := sha256.New()
+	fmt.Fprintln(h, j.ActionCount)
+	for seq := j.Start + 1; seq <= j.SolvedAt; seq++ {
+		if e := journal.Event(seq); e.Kind != trace.Section {
+			fmt.Fprintln(h, e.Kind, e.Node, e.Message, e.Links)
+		}
+	}
+	return base64.RawURLEncoding.EncodeToString(h.Sum(nil)[:12])
 }
 
 func formatActionCount(n int) string {

@@ -13,18 +13,25 @@ import (
 // Challenge is a puzzle that starts where a scenario's steps (the setup) end. The user must reach a
 // goal in as few actions as possible, using only the allowed kinds of action.
 type Challenge struct {
-	Difficulty     int             // 1 (easy) to 4 (hard)
-	Goal           string          // the task as shown to the user
-	Conditions     []GoalCondition // the goal is reached when all of these conditions hold at the same time
-	Allowed        []AllowedAction // the only kinds of action that the user may take
-	Stars          [3]int          // maximum number of actions for three, two and one star
-	Hints          []string
-	SuccessMessage string // text shown to the user when the goal is reached
-	Solution       []Step // best known solution, which earns three stars
-	WrongSolution  []Step // an optional tempting but incorrect solution, which must not reach the goal
-	RaceSeconds    int    // the user's head start in a race against the model checker, or 0 for no race
+	Difficulty      int             // 1 (easy) to 4 (hard)
+	Goal            string          // the task as shown to the user
+	Conditions      []GoalCondition // the goal is reached when all of these conditions hold at the same time
+	Allowed         []AllowedAction // the only kinds of action that the user may take
+	Stars           [3]int          // maximum number of actions for three, two and one star
+	Hints           []string
+	SuccessMessage  string // text shown to the user when the goal is reached
+	Solution        []Step // best known solution, which earns three stars
+	WrongSolution   []Step // an optional tempting but incorrect solution, which must not reach the goal
+	RaceSeconds     int    // the user's head start in a race against the model checker, or 0 for no race
+	PublishSolution bool   // whether a server may reveal the solution and the source of a local file
 
 	at position
+}
+
+// HasUnpublishedSolution reports whether the scenario has a challenge whose solution is neither in
+// the built-in library nor published by its author.
+func (s *Scenario) HasUnpublishedSolution() bool {
+	return s.Challenge != nil && !s.Challenge.PublishSolution && !s.IsBuiltIn()
 }
 
 // GoalCondition is one of the conditions that make up the goal of a challenge.
@@ -70,6 +77,7 @@ func (s *scenarioReader) parseChallenge(v yamlValue) *Challenge {
 		keySpec{"successMessage", func(v yamlValue) { c.SuccessMessage = s.parseParagraph(v) }},
 		keySpec{"solution", func(v yamlValue) { c.Solution = s.parseSolution(v) }},
 		keySpec{"wrongSolution", func(v yamlValue) { c.WrongSolution = s.parseSolution(v) }},
+		keySpec{"publishSolution", func(v yamlValue) { c.PublishSolution = s.parseBool(v) }},
 		keySpec{"raceSeconds", func(v yamlValue) { c.RaceSeconds = int(s.parseUint(v, 1, maxRaceSeconds)) }},
 	)
 	if v.kind != mappingKind {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftplay/raft/sim"
+	"raftplay/raft/trace"
 )
 
 // VerifyChallenge checks that the challenge's sample solution reaches the goal in exactly the
@@ -52,6 +53,7 @@ func (s *Scenario) formatChallengeError(format string, args ...any) string {
 // solutionResult is the outcome of playing a solution or a wrong solution.
 type solutionResult struct {
 	*Evaluation
+	journal        *trace.Journal
 	failed         []string // errors and failed expectations; if it is not nil, the other fields are meaningless
 	solvedBySetup  bool     // true if the goal already holds after the challenge's setup
 	last           Step     // last step evaluated: the solving step, the disallowed step or the final step
@@ -87,6 +89,16 @@ func (s *Scenario) PlaySolution() (run *sim.Run, start int, err error) {
 	return p.run, start, err
 }
 
+// SolutionFingerprint returns the [Evaluation.Fingerprint] of the challenge's solution, or "" if the
+// solution cannot be played. The scenario must have a challenge.
+func (s *Scenario) SolutionFingerprint() string {
+	w := s.trySolution(s.Challenge.Solution, nil)
+	if w.Evaluation == nil {
+		return ""
+	}
+	return w.Fingerprint(w.journal)
+}
+
 // trySolution plays the setup and then steps, stopping at the first disallowed action or once the
 // goal is reached.
 func (s *Scenario) trySolution(steps []Step, bound func(*sim.Run) (goOn func() bool)) (w solutionResult) {
@@ -114,7 +126,7 @@ func (s *Scenario) trySolution(steps []Step, bound func(*sim.Run) (goOn func() b
 		}
 		attempt.Update(p.run, p.Violations())
 	}
-	w.failed = p.Failures()
+	w.failed, w.journal = p.Failures(), p.run.Journal()
 	w.Evaluation, w.unmetCondition = attempt.Evaluation(), attempt.firstUnmetCondition()
 	return w
 }

@@ -40,6 +40,10 @@ type Scenario struct {
 	Sections        []Section // the steps, grouped into sections; only the first section can be untitled
 
 	Challenge *Challenge // an optional puzzle that starts after the scenario's last step, or nil
+
+	// Private is true if a server must not send Text or the challenge's solution to its clients. The
+	// parser never sets it, because it depends on where the file comes from.
+	Private bool
 }
 
 // Section is a titled group of steps. The top-level steps of a file form a first section without a

@@ -31,6 +31,7 @@ type catalogEntry struct {
 	Difficulty   int `json:"grade,omitempty"`     // difficulty of the challenge, from 1 to 4
 	LessonNumber int `json:"path,omitempty"`      // position in the lesson sequence, starting at 1
 
+	Private    bool `json:"private,omitempty"`  // true for a challenge whose solution and source are private
 	Local      bool `json:"own,omitempty"`      // true for a scenario loaded from a local file
 	ErrorCount int  `json:"mistakes,omitempty"` // number of errors that prevent the scenario from loading
 }
@@ -85,7 +86,7 @@ func newCatalogEntry(loaded *scenarios.Scenario, maxEvents int) catalogEntry {
 		}
 	}
 	if scenario.Challenge != nil {
-		entry.Difficulty = scenario.Challenge.Difficulty
+		entry.Difficulty, entry.Private = scenario.Challenge.Difficulty, loaded.Private
 	}
 	return entry
 }

@@ -82,6 +82,9 @@ func solutionLink(loaded *scenarios.Scenario) (any, error) {
 	if loaded.Challenge == nil {
 		return nil, api.Errorf(api.NotFound, "scenario %q is not a challenge", loaded.Name)
 	}
+	if loaded.Private {
+		return nil, api.Errorf(api.Forbidden, "the solution of %q is private: its author can publish it by adding \"publishSolution: true\" to the challenge", loaded.Name)
+	}
 	run, start, err := loaded.PlaySolution()
 	if err != nil {
 		return nil, err
@@ -95,7 +98,12 @@ func solutionLink(loaded *scenarios.Scenario) (any, error) {
 }
 
 func (s *Server) getScenario(w http.ResponseWriter, r *http.Request) {
-	s.serveScenario(w, r, func(b cachedScenario) func() (*asset, error) { return b.details }, scenarioDetails)
+	s.serveScenario(w, r, func(b cachedScenario) func() (*asset, error) { return b.details }, func(loaded *scenarios.Scenario) (any, error) {
+		if loaded.Private && !s.LocalOnly { // The only client of a local-only server is the file's author, who needs the source for the editor.
+			return api.NewScenario(loaded), nil
+		}
+		return scenarioDetails(loaded)
+	})
 }
 
 func (s *Server) getSolution(w http.ResponseWriter, r *http.Request) {
@@ -120,7 +128,11 @@ func (s *Server) serveScenario(w http.ResponseWriter, r *http.Request, cached fu
 		case err != nil:
 			return nil, err
 		case compute == nil:
-			return jsonAsset(replay.FromFile(ctx, loaded.Text, job.Limits()))
+			played, err := replay.FromFile(ctx, loaded.Text, job.Limits())
+			if loaded.Private && !s.LocalOnly && len(played.Failures) > 0 { // A failure can quote the solution.
+				played.Failures = []string{"the challenge has errors: its author can list them with raftplay verify"}
+			}
+			return jsonAsset(played, err)
 		}
 		return jsonAsset(compute(loaded))
 	})

@@ -121,8 +121,16 @@ func (s *Server) listLocalScenarios(w http.ResponseWriter, r *http.Request) {
 }
 
 // omitLocalSource replaces the scenario source in r with the scenario's name if the source matches
-// a local file. It returns the file name, or "" if no file matches.
+// a local file or is private. It returns the file name, or "" if it keeps the source.
 func (s *Server) omitLocalSource(r *link.Run) (file string) {
+	if r.Private { // The file may have been edited or deleted since the session started.
+		file = r.Scenario + ".yaml"
+		if local := s.localScenario(r.Scenario); local != nil {
+			file = local.File
+		}
+		r.SetLocalScenario(r.Scenario)
+		return file
+	}
 	if s.LocalScenarios == nil || r.Source == "" {
 		return ""
 	}
@@ -139,6 +147,6 @@ func (s *Server) omitLocalSource(r *link.Run) (file string) {
 // restoreLocalSource restores the scenario source that omitLocalSource removed from r.
 func (s *Server) restoreLocalSource(r *link.Run) {
 	if local := s.localScenario(r.LocalScenario()); local != nil && local.Parsed != nil {
-		r.Scenario, r.Source = local.Name, local.Parsed.Text
+		r.SetSource(local.Parsed)
 	}
 }

@@ -133,7 +133,7 @@ challenge: {difficulty: 1, goal: N-2 leads, conditions: [{description: N-2 leads
 // A class can use local scenarios as its lesson and as assigned challenges.
 func TestClassCanUseLocalScenarios(t *testing.T) {
 	s := newTestServer(t, nil)
-	s.addLocalScenarios(map[string]string{"own.yaml": localLesson, "task.yaml": localChallenge})
+	s.addLocalScenarios(map[string]string{"own.yaml": localLesson, "task.yaml": strings.Replace(localChallenge, "difficulty:", "publishSolution: true, difficulty:", 1)})
 	keys := s.createClass(`{"title":"Week 5","scenario":"own","challenges":["task"]}`)
 	student := s.connectToClass(keys.Class, s.joinClassAs(keys.Class, "Lynx").Key)
 	var solution linkResponse

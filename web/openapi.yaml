@@ -131,6 +131,7 @@ paths:
                         sections: {type: array, description: The section titles., items: {type: string}}
                         questions: {type: integer, description: The number of questions. Omitted if there are none.}
                         grade: {type: integer, description: "The difficulty of the scenario's challenge, from 1 to 4. Omitted if it has no challenge."}
+                        private: {type: boolean, description: True for a local challenge whose solution and source are private.}
                         own: {type: boolean, description: True for a local scenario (see /api/shelf). Omitted for built-in scenarios.}
                         mistakes: {type: integer, description: The number of errors that prevent the scenario from loading. Omitted if there are none.}
   /api/shelf:
@@ -176,6 +177,7 @@ paths:
   /api/scenarios/{name}:
     get:
       summary: Get a scenario with its sections, steps and source
+      description: The source of a private challenge is omitted, unless the server accepts connections only from its own machine.
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}, example: first-election}
       responses:
@@ -194,12 +196,14 @@ paths:
   /api/scenarios/{name}/solution:
     get:
       summary: Get a link to the solution of a challenge
+      description: The solution of a local challenge is private (status 403) unless its file sets `publishSolution`.
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}, example: elect-n2}
       responses:
         "200":
           description: A link that opens the solution at the end of the challenge's setup steps.
           content: {application/json: {schema: {type: object, required: [link], properties: {link: {$ref: "#/components/schemas/Payload"}}}}}
+        "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "422": {$ref: "#/components/responses/Problem"}
   /api/sessions:
@@ -511,7 +515,7 @@ paths:
       summary: Export the submissions as CSV
       description: >
         Requires the teacher's key. Lists each student's best submission for each challenge, with the nickname,
-        challenge, verdict, number of actions, time and a link to the run.
+        challenge, verdict, number of actions, time, a link to the run and a note about identical solutions.
       security: [{key: []}]
       responses:
         "200": {description: The CSV file. Cells are escaped so that spreadsheets do not evaluate them as formulas., content: {text/csv: {schema: {type: string}}}}

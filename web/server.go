@@ -42,7 +42,8 @@ type Options struct {
 	// reachable solely through a reverse proxy.
 	BehindProxy bool
 	// LocalOnly indicates that all clients run on the same machine. It disables Brotli, which would
-	// take longer than the transfer time that it saves.
+	// take longer than the transfer time that it saves, and it lets the editor load the source of a
+	// private challenge.
 	LocalOnly bool
 	// LocalScenarios provides scenarios from local files and may be nil. If NoLibrary is true, the
 	// catalog lists only those scenarios.

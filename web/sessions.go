@@ -109,7 +109,7 @@ func (s *Server) startAtStep(ctx context.Context, scenario *scenarios.Scenario, 
 			err = playing.PlayStep()
 		}
 		run := link.FromRunYielding(playing.Run(), playing.Run().Journal().Len(), job.Yield)
-		run.Scenario, run.Source = scenario.Name, scenario.Text
+		run.SetSource(scenario)
 		started, cursor, err = s.Hub.StartRun(job, run)
 		return err
 	})

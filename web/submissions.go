@@ -39,8 +39,14 @@ func (s *Server) gradeSubmission(job *session.Job, challenge string, shared shar
 	if attempt == nil {
 		return h, api.Errorf(api.Refused, "this run does not continue from the start of %q: open the challenge and submit the run that you make there", scenario.Title)
 	}
-	return class.Submission{Challenge: challenge, Link: payload, Time: time.Now().UTC().Truncate(time.Second),
-		Solved: attempt.SolvedAt > 0, Stars: attempt.Stars, Actions: attempt.ActionCount, Explanation: attempt.String()}, nil
+	h = class.Submission{Challenge: challenge, Link: payload, Time: time.Now().UTC().Truncate(time.Second),
+		Solved: attempt.SolvedAt > 0, Stars: attempt.Stars, Actions: attempt.ActionCount, Explanation: attempt.String()}
+	if h.Solved {
+		h.Fingerprint = attempt.Fingerprint(played.Run.Journal())
+		job.Yield()
+		h.MatchesPublished = !scenario.Private && h.Fingerprint == scenario.SolutionFingerprint()
+	}
+	return h, nil
 }
 
 // exportSubmissions responds with the submissions of a class as CSV.

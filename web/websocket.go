@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"runtime/debug"
 	"sync"
+	"sync/atomic"
 	"time"
 	"unicode/utf8"
 
@@ -246,6 +247,7 @@ type socket struct {
 	client      fairshare.Owner // owner that the connection is charged to
 	caughtUp    bool            // true once the events that predate the connection have been sent
 	responses   chan []byte
+	unanswered  atomic.Int32     // number of requests that have been read, but whose responses have not been sent
 	violation   *api.CloseReason // set when the server stops reading because of a protocol violation
 	readDone    chan struct{}    // closed when the read loop has ended
 	writeDone   chan struct{}    // closed when the write loop has ended
@@ -371,6 +373,7 @@ func (c *socket) readLoop() {
 		_ = frameLimiter.Wait(context.Background())                            // cannot fail with a background context
 		_ = c.server.socketRequestRate.Wait(context.Background(), c.client, 1) // execute the request even if the wait times out
 		start := time.Now()
+		c.unanswered.Add(1)
 		var resp any = rejectedFrame(0, errBinaryFrame)
 		if kind == websocket.TextMessage {
 			resp = c.participant.handle(text)
@@ -410,6 +413,7 @@ func (c *socket) writeLoop() {
 		select {
 		case <-c.participant.Wake():
 		case resp = <-c.responses:
+			c.unanswered.Add(-1)
 		case <-ping.C:
 			if c.WriteControl(websocket.PingMessage, nil, time.Now().Add(c.server.Hub.Limits.WriteTimeout)) != nil {
 				return
@@ -425,10 +429,30 @@ func (c *socket) writeLoop() {
 			return
 		}
 		if e := c.participant.CloseReason(); e != nil {
-			c.sendGoodbye(*e)
+			if c.sendLastResponses() {
+				c.sendGoodbye(*e)
+			}
 			return
 		}
 	}
+}
+
+// sendLastResponses waits for at most lingerTimeout to send the responses to the requests in
+// progress. A request such as "leave" closes its own connection, and its response must precede the
+// goodbye frame. sendLastResponses returns false if a write fails.
+func (c *socket) sendLastResponses() bool {
+	timeout := time.After(lingerTimeout)
+	for range c.unanswered.Load() {
+		select {
+		case resp := <-c.responses:
+			if !c.send(resp) {
+				return false
+			}
+		case <-timeout:
+			return true
+		}
+	}
+	return true
 }
 
 // sendUpdates sends all frames that the client is missing. It returns false if the connection must

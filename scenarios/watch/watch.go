@@ -210,6 +210,7 @@ func (scenario *Scenario) parse() {
 	}
 	parsed, err := scenarios.ParseFile(scenario.File, []byte(scenario.Text))
 	if !errors.As(err, &scenario.Errors) {
+		parsed.Private = parsed.HasUnpublishedSolution()
 		scenario.Parsed = parsed
 	}
 }

@@ -3,8 +3,8 @@ package class
 import (
 	"bytes"
 	"encoding/csv"
+	"regexp"
 	"strconv"
-	"strings"
 	"time"
 )
 
@@ -27,24 +27,26 @@ func (s *State) submissionsCSV(base string) []byte {
 		}
 		_ = w.Write(cells) // Writing to a bytes.Buffer cannot fail.
 	}
-	row("nickname", "challenge", "verdict", "actions", "time", "link")
+	row("nickname", "challenge", "verdict", "actions", "time", "link", "note")
+	groups := s.groupSolutions()
 	for i := range s.Students {
 		for _, h := range s.Students[i].Submissions {
 			verdict := "not solved"
 			if h.Solved {
 				verdict = "solved, " + strconv.Itoa(h.Stars) + " of 3 stars"
 			}
-			row(s.Students[i].Name, h.Challenge, verdict, strconv.Itoa(h.Actions), h.Time.Format(time.RFC3339), base+h.Link)
+			row(s.Students[i].Name, h.Challenge, verdict, strconv.Itoa(h.Actions), h.Time.Format(time.RFC3339), base+h.Link, groups.describeMatches(h))
 		}
 	}
 	w.Flush()
 	return out.Bytes()
 }
 
-// escapeCell prefixes text with an apostrophe if a spreadsheet would interpret it as a formula.
-func escapeCell(text string) string {
-	if text != "" && strings.ContainsRune("=+-@\t\r＝＋－＠", []rune(text)[0]) {
-		return "'" + text
-	}
-	return text
-}
+// formulaStart matches the start of a formula wherever a spreadsheet may begin a cell. Depending on
+// its locale and import settings, a spreadsheet splits a line at commas, semicolons or tabs, and it
+// ignores quotes that were written for another separator.
+var formulaStart = regexp.MustCompile(`(^|[,;\t\r\n])([\pZ"]*[=+\-@＝＋－＠])`)
+
+// escapeCell inserts an apostrophe before each part of text that a spreadsheet could interpret as a
+// formula.
+func escapeCell(text string) string { return formulaStart.ReplaceAllString(text, "$1'$2") }

@@ -87,9 +87,9 @@ func (c *Class) secondsSinceLoad(at time.Time) float64 {
 func (c *Class) updateDashboard(s *State, online map[int]bool) bool {
 	previous := c.dashboard.Load()
 	view := &dashboard{version: previous.version + 1, now: c.secondsSinceLoad(time.Now()), rows: make([]dashboardRow, len(s.Students))}
-	changed := false
+	changed, groups := false, s.groupSolutions()
 	for i := range s.Students {
-		text := c.encodeStudentStatus(s, i+1, online[i+1])
+		text := c.encodeStudentStatus(s, i+1, online[i+1], groups)
 		if i < len(previous.rows) && bytes.Equal(text, previous.rows[i].encoded) {
 			view.rows[i] = previous.rows[i]
 			continue
@@ -105,12 +105,15 @@ func (c *Class) updateDashboard(s *State, online map[int]bool) bool {
 
 // encodeStudentStatus returns the dashboard row for a student as JSON, or nil if the student has
 // left.
-func (c *Class) encodeStudentStatus(s *State, studentID int, online bool) []byte {
+func (c *Class) encodeStudentStatus(s *State, studentID int, online bool, groups solutionGroups) []byte {
 	p := s.Student(studentID)
 	if p == nil {
 		return nil
 	}
 	out := studentStatus{studentBadge: newBadge(studentID, p), HandRaised: p.HandRaised, Waiting: p.Waiting, Online: online, Location: "stage", Submissions: submissionResults(p)}
+	for i, h := range p.Submissions {
+		out.Submissions[i].Note = groups.describeMatches(h)
+	}
 	if s.ActiveQuestion != nil {
 		if answer, ok := s.ActiveQuestion.Answers[studentID]; ok {
 			out.Answer = &answer

@@ -111,6 +111,10 @@ type Submission struct {
 	Explanation string    `json:"why"` // human-readable explanation of the verdict
 	Link        string    `json:"link"`
 	Time        time.Time `json:"time"`
+
+	// Fingerprint is equal for solutions that take the same steps. It is empty if Solved is false.
+	Fingerprint      string `json:"fingerprint,omitempty"`
+	MatchesPublished bool   `json:"published,omitempty"` // whether the steps are those of the challenge's published solution
 }
 
 // isBetterThan reports whether h should replace other as the student's best submission. A solution

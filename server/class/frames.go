@@ -70,12 +70,13 @@ type submissionResult struct {
 	Solved    bool   `json:"solved"`
 	Stars     int    `json:"stars"`
 	Actions   int    `json:"actions"`
+	Note      string `json:"note,omitempty"` // Note describes identical solutions. Only teachers receive it.
 }
 
 func submissionResults(p *Student) []submissionResult {
 	all := make([]submissionResult, len(p.Submissions))
 	for i, h := range p.Submissions {
-		all[i] = submissionResult{h.Challenge, h.Solved, h.Stars, h.Actions}
+		all[i] = submissionResult{Challenge: h.Challenge, Solved: h.Solved, Stars: h.Stars, Actions: h.Actions}
 	}
 	return all
 }

@@ -4,10 +4,6 @@ import (
 	"crypto/subtle"
 	"maps"
 	"slices"
-	"strconv"
-	"strings"
-
-	"golang.org/x/text/unicode/norm"
 
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
@@ -39,6 +35,8 @@ type Student struct {
 
 	revision   int      // incremented by each change to this student
 	sessionIDs []string // session IDs of all runs that the student has used
+
+	skeletons [2]string // cached result of nameSkeletons for Name
 }
 
 // ActiveQuestion is the question that the class is currently being asked, with the answers so far.
@@ -102,32 +100,12 @@ func (s *State) CountAdmitted() (n int) {
 	return n
 }
 
-// uniqueName returns name, with a number appended if another student has a similar nickname. It
-// ignores the student with the given ID.
-func (s *State) uniqueName(name string, id int) string {
-	taken := map[string]bool{}
-	for i := range s.Students {
-		if p := &s.Students[i]; !p.Removed && i+1 != id {
-			taken[foldName(p.Name)] = true
-		}
-	}
-	requested := name
-	for n := 2; taken[foldName(name)]; n++ {
-		name = requested + " " + strconv.Itoa(n)
-	}
-	return name
-}
-
-// foldName returns a key that is equal for names that differ only in case, character width or the
-// encoding of accents.
-func foldName(name string) string { return strings.ToLower(norm.NFKC.String(name)) }
-
 // apply updates the state with an entry. It ignores references to a missing student or question,
 // because entries are validated before they are stored.
 func (s *State) apply(e *Entry) {
 	switch e.Do {
 	case entryJoin:
-		s.Students = append(s.Students, Student{Key: e.Key, Name: e.Name, Waiting: e.On})
+		s.Students = append(s.Students, Student{Key: e.Key, Name: e.Name, Waiting: e.On, skeletons: nameSkeletons(e.Name)})
 	case entryTeacherView:
 		s.TeacherView = e.Run
 	case entryTitle:
@@ -195,7 +173,7 @@ func (s *State) updateStudents(id int, change func(*Student)) {
 func (p *Student) apply(e *Entry) {
 	switch e.Do {
 	case entryRename:
-		p.Name, p.NamedByTeacher = e.Name, e.On
+		p.Name, p.NamedByTeacher, p.skeletons = e.Name, e.On, nameSkeletons(e.Name)
 	case entryAdmit:
 		p.Waiting = false
 	case entryRemove:

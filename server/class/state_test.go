@@ -231,7 +231,7 @@ func TestCSVEscapesFormulas(t *testing.T) {
 		tc.mustDo(tc.mustJoin(name), RecordSubmission{Submission{Challenge: "two-leaders", Solved: true, Stars: 3, Actions: 2, Link: "abc"}})
 	}
 	table := string(tc.submissionsCSV("http://host/#/r/"))
-	for _, row := range []string{"\ufeffnickname,challenge,verdict,actions,time,link\n", "\n'=1+1,two-leaders,\"solved, 3 of 3 stars\",2,", "\n'+1,", "\n'-1,", "\n'@SUM(A1),", "\n\"He said \"\"hi\"\", twice\",", ",http://host/#/r/abc\n"} {
+	for _, row := range []string{"\ufeffnickname,challenge,verdict,actions,time,link,note\n", "\n'=1+1,two-leaders,\"solved, 3 of 3 stars\",2,", "\n'+1,", "\n'-1,", "\n'@SUM(A1),", "\n\"He said \"\"hi\"\", twice\",", ",http://host/#/r/abc,"} {
 		if !strings.Contains(table, row) {
 			t.Errorf("missing %q in:\n%s", row, table)
 		}

@@ -24,6 +24,10 @@ type Run struct {
 	Cursor   int           `json:"at"`               // Cursor is the event to show, or 0 for the state before the first event.
 	Digest   *trace.Digest `json:"digest,omitempty"` // Digest summarizes the original events, so that a replay can detect a divergence.
 	Hash     string        `json:"hash,omitempty"`   // Hash takes the place of Digest in format 1. See [format1Hash].
+
+	// Private is true if Source is that of the private local scenario named Scenario, so that the
+	// server must omit it before it packs the run. See [scenarios.Scenario.Private].
+	Private bool `json:"-"`
 }
 
 // FromRun returns the shareable form of run, which opens at the event numbered cursor. The caller
@@ -66,12 +70,21 @@ func ID(payload string) string {
 // names a built-in scenario that no longer exists, and an error if Source cannot be parsed.
 func (r Run) LoadScenario() (*scenarios.Scenario, error) {
 	if r.Source != "" {
-		return scenarios.ParseWithVersion(r.Engine, cmp.Or(r.Scenario, "scenario")+".yaml", []byte(r.Source))
+		s, err := scenarios.ParseWithVersion(r.Engine, cmp.Or(r.Scenario, "scenario")+".yaml", []byte(r.Source))
+		if err == nil {
+			s.Private = r.Private
+		}
+		return s, err
 	}
 	if _, missing := scenarios.Source(r.Scenario); missing != nil {
 		return nil, nil
 	}
 	return scenarios.LoadWithVersion(r.Engine, r.Scenario)
+}
+
+// SetSource makes the run refer to s by name and include its source.
+func (r *Run) SetSource(s *scenarios.Scenario) {
+	r.Scenario, r.Source, r.Private = s.Name, s.Text, s.Private
 }
 
 // shadowPrefix precedes the name of a local scenario in [Run.Scenario] if the library has a

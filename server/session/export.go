@@ -41,6 +41,8 @@ func (s *Session) ExportLink(job *Job, key string, id, cursor int) (r link.Run, 
 	case s.scenario == nil:
 	case s.scenario.IsBuiltIn():
 		r.Scenario = s.scenario.Name
+	case s.scenario.Private:
+		r.SetSource(s.scenario)
 	default:
 		r.Source = s.scenario.Text
 	}

@@ -32,6 +32,7 @@ type header struct {
 	Config          *sim.Settings `json:"config,omitempty"`
 	File            string        `json:"file,omitempty"` // file name of the scenario
 	Source          string        `json:"source,omitempty"`
+	Private         bool          `json:"private,omitempty"` // see [scenarios.Scenario.Private]
 	Run             *link.Run     `json:"run,omitempty"`
 	Class           string        `json:"class,omitempty"`  // code of the class whose member created the session, if any
 	Member          *int          `json:"member,omitempty"` // ID of that member; older versions did not store it
@@ -47,7 +48,7 @@ type header struct {
 // setScenario records scenario and its source in the header. It does nothing if scenario is nil.
 func (h *header) setScenario(scenario *scenarios.Scenario) {
 	if scenario != nil {
-		h.scenario, h.File, h.Source = scenario, scenario.File, scenario.Text
+		h.scenario, h.File, h.Source, h.Private = scenario, scenario.File, scenario.Text, scenario.Private
 	}
 }
 
@@ -70,7 +71,9 @@ func decodeHeader(text []byte) (h header, err error) {
 	if h.Run != nil { // The scenario was written for the behavior version that recorded the run.
 		version = h.Run.Engine
 	}
-	h.scenario, err = scenarios.ParseWithVersion(version, h.File, []byte(h.Source))
+	if h.scenario, err = scenarios.ParseWithVersion(version, h.File, []byte(h.Source)); err == nil {
+		h.scenario.Private = h.Private
+	}
 	return h, err
 }
 

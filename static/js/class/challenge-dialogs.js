@@ -11,6 +11,7 @@ import { toSentence } from '../model/format.js'
 import { renderBadge } from './badge.js'
 import { ClassDialog } from './class-dialogs.js'
 import { challengeChecklist } from './challenge-checklist.js'
+import { countMatchingSubmissions } from './roster.js'
 
 /** @typedef {import('../net/wire.js').ScenarioCard} ScenarioCard */
 
@@ -106,12 +107,15 @@ class AssignChallengesDialog extends ChallengeListDialog {
                           ? [starRating(submission.stars ?? 0), ` ${submission.actions ?? 0}`]
                           : 'not solved'
                         : '',
+                      submission?.note && h('p', { class: 'small muted submission-note' }, submission.note),
                     )
                   }),
                 ),
               ),
             ),
           ),
+          countMatchingSubmissions(submitters) > 0 &&
+            h('p', { class: 'small muted' }, 'Short solutions often coincide, so the same steps do not prove copying.'),
           h('button', { class: 'btn', onclick: () => void this.#downloadCsv() }, 'Download all submissions (CSV)'),
         ),
       h('h3', null, 'Assigned challenges'),

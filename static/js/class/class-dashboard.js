@@ -8,7 +8,14 @@ import { h } from '../components/vdom.js'
 import { renderBadge, handIcon } from './badge.js'
 import { ClassComponent } from './class-component.js'
 import { answerLabel } from './class-questions.js'
-import { MAX_INDIVIDUAL_TILES, groupStudents, countByStatus, groupLabel, describeStatus } from './roster.js'
+import {
+  MAX_INDIVIDUAL_TILES,
+  groupStudents,
+  countByStatus,
+  countMatchingSubmissions,
+  groupLabel,
+  describeStatus,
+} from './roster.js'
 import { studentButton } from './student-button.js'
 import { clusterThumbnail } from './cluster-thumbnail.js'
 
@@ -71,6 +78,7 @@ class ClassDashboard extends ClassComponent {
     const groups = groupStudents(found, { order: this.#order, now: serverNow })
     const counts = countByStatus(students.values(), serverNow)
     const handIns = [...students.values()].reduce((sum, { handIns = [] }) => sum + handIns.length, 0)
+    const matching = countMatchingSubmissions(students.values())
     /** @type {[number, string][]} */
     const summary = [
       [counts.waiting, 'waiting to join'],
@@ -159,7 +167,9 @@ class ClassDashboard extends ClassComponent {
         h(
           'button',
           { class: 'link', onclick: () => openDialog('rp-assign-challenges-dialog') },
-          frame?.challenges?.length ? `Submissions: ${handIns}` : 'Assign challenges',
+          frame?.challenges?.length
+            ? `Submissions: ${handIns}${matching ? ` (${matching} identical to another solution)` : ''}`
+            : 'Assign challenges',
         ),
       ),
     ]

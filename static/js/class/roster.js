@@ -30,6 +30,13 @@ export function updateRoster(roster, { people: changed, gone = [] }) {
 /** Returns the number of assigned challenges that the student has solved. @param {Student} person */
 const countSolvedChallenges = ({ handIns = [] }) => handIns.filter(submission => submission.solved).length
 
+/**
+ * Counts the submissions that take the same steps as the published solution or as another student's submission.
+ * @param {Iterable<Student>} roster
+ */
+export const countMatchingSubmissions = roster =>
+  [...roster].flatMap(({ handIns = [] }) => handIns).filter(submission => submission.note).length
+
 /** @param {Student} student @param {number} now  the server's time in seconds @returns {StudentStatus} */
 function getStudentStatus(student, now) {
   const { waits, here, hand, where, acted = now } = student

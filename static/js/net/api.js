@@ -85,6 +85,8 @@ export async function fetchScenarioRun(name) {
 /** Fetches the YAML source of a catalog scenario. @param {string} name @returns {Promise<string>} */
 export async function fetchScenarioSource(name) {
   const { source } = await (await apiFetch(`/api/scenarios/${encodeURIComponent(name)}`)).json()
+  if (source === undefined)
+    throw new Error('The source of this challenge is private. If you are its author, open its file in the editor.')
   return source
 }
 

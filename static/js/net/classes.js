@@ -40,7 +40,7 @@ import { apiFetch, postJSON } from './api.js'
  * @property {import('./wire.js').MarkdownTrees} [markdown]  the parsed Markdown of the question's text, choices and
  *   feedback
  */
-/** @typedef {{challenge: string, solved: boolean, stars?: number, actions?: number}} Submission */
+/** @typedef {{challenge: string, solved: boolean, stars?: number, actions?: number, note?: string}} Submission  Only teachers receive `note`, which names identical solutions. */
 /** @typedef {{session: string, viewKey: string}} StudentSession */
 /**
  * @typedef {{who: number, name: string, sign: number, colour: number, hand?: boolean, waits?: boolean, own?: StudentSession, handIns?: Submission[]}} CurrentStudent  The

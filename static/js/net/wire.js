@@ -32,7 +32,7 @@
  */
 
 /**
- * @typedef {{name: string, title: string, about: string, markdown?: MarkdownTrees, tags?: string[], nodes: number, profile: string, sections: string[], happens: string[], questions?: number, grade?: number, path?: number, own?: boolean, mistakes?: number}} ScenarioCard  A scenario's entry in the catalog. `happens` lists the notes and event kinds in its run, `questions` counts its questions, `grade` is its challenge's difficulty, `path` is its position in the lesson sequence, `own` marks a local scenario, and `mistakes` counts the errors that prevent it from running.
+ * @typedef {{name: string, title: string, about: string, markdown?: MarkdownTrees, tags?: string[], nodes: number, profile: string, sections: string[], happens: string[], questions?: number, grade?: number, path?: number, own?: boolean, private?: boolean, mistakes?: number}} ScenarioCard  A scenario's entry in the catalog. `happens` lists the notes and event kinds in its run, `questions` counts its questions, `grade` is its challenge's difficulty, `path` is its position in the lesson sequence, `own` marks a local scenario, `private` marks a challenge with a private solution, and `mistakes` counts the errors that prevent it from running.
  */
 /**
  * @typedef {{name: string, file: string, saved: string, mistakes: ParseError[]}} LocalScenario  A local scenario file. `saved` is a token that changes whenever the file's content changes.
