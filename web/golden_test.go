@@ -300,7 +300,7 @@ func TestGoldenFramesForClass(t *testing.T) {
 }
 
 // solutionPayload returns the link payload of a challenge's reference solution.
-func solutionPayload(t *testing.T, name string) string {
+func solutionPayload(t testing.TB, name string) string {
 	t.Helper()
 	challenge, err := scenarios.Load(name)
 	if err != nil {

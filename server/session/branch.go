@@ -185,6 +185,36 @@ func (b *branch) currentHint() hint.Hint {
 	return b.hint
 }
 
+// computeHints updates the hint of every branch. Calling it before [Session.publishView] charges
+// the hints' trial runs to job.
+func (s *Session) computeHints(job *Job) {
+	for _, b := range s.branches {
+		b.currentHint()
+		job.Yield()
+	}
+}
+
+// Measured memory use of a fork's copy of the cluster, in bytes: a fixed cost for each node, plus a
+// cost for each log entry and pending message.
+const (
+	copiedNodeBytes = 3 << 10
+	copiedItemBytes = 140
+)
+
+// copiedStateBytes estimates the memory of the logs and queues that b copied from its parent. It
+// returns 0 for the first branch, whose events account for its state.
+func (b *branch) copiedStateBytes() (bytes int64) {
+	if b.parent == 0 {
+		return 0
+	}
+	nodes := b.run.Journal().Last().Nodes
+	for id := 1; id < len(nodes); id++ {
+		n := &nodes[id]
+		bytes += copiedNodeBytes + copiedItemBytes*int64(len(n.Log.Entries)+n.Inbox.Len()+n.Outbox.Len())
+	}
+	return bytes
+}
+
 func (s *Session) branchInfo(b *branch) api.BranchInfo {
 	info := api.BranchInfo{
 		ID: b.id, Name: b.name, Parent: b.parent, ForkPoint: b.forkPoint, Length: b.length(),

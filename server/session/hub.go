@@ -184,7 +184,11 @@ func (h *Hub) admitSession(job *Job, build func() (*Session, error)) (s *Session
 		h.updateMetrics()
 		s.startServing()
 	}()
-	return build()
+	built, err := build()
+	if err == nil {
+		built.computeHints(job) // Otherwise they would be computed while h.mu is held.
+	}
+	return built, err
 }
 
 var errRestarting = api.Errorf(api.LimitReached, "the server is restarting; try again in a moment")
@@ -221,6 +225,12 @@ func (h *Hub) Close() {
 	if err := h.Store.Close(); err != nil {
 		h.Log.Error("failed to close store", "error", err)
 	}
+}
+
+// ChargedMemory returns the number of bytes that all owners together are charged for.
+func (h *Hub) ChargedMemory() int64 {
+	total, _ := h.memory.Used(fairshare.Local)
+	return total
 }
 
 // Done returns a channel that is closed when the hub is closed.

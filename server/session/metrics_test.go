@@ -31,6 +31,7 @@ func TestMetricsTrackSessionLifecycle(t *testing.T) {
 			}
 		}
 		delete(got, "stored_bytes")
+		delete(got, "job_seconds_total")
 		if !maps.Equal(got, want) {
 			t.Errorf("%s: got metrics\n%v\nwant\n%v", when, got, want)
 		}

@@ -70,6 +70,7 @@ func (s *Session) tryRequest(owner fairshare.Owner, r Request) (done api.DoneFra
 		}
 		if b, c, err = r.apply(job, s, s.branches[r.branchID()-1]); b != nil {
 			events = c.recordOutcome(job, b)
+			s.computeHints(job)
 			s.updateMemoryUsage() // Charge the session for the new events before the job releases its memory.
 		}
 		return err
@@ -125,6 +126,7 @@ func (r ApplyAction) apply(job *Job, s *Session, b *branch) (*branch, storedChan
 		if err != nil {
 			return nil, c, err
 		}
+		job.Spend(int(b.copiedStateBytes() / eventBytes)) // checkRunLimits reports a failure.
 	}
 	action := r.Action.Normalize()
 	if err := api.ValidateActionTexts(action); err != nil {

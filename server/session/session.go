@@ -242,7 +242,7 @@ func (s *Session) updateMemoryUsage() { s.setResourceUsage(s.memoryUsage()) }
 func (s *Session) memoryUsage() (bytes int64, events int) {
 	bytes = s.scenarioBytes
 	for _, b := range s.branches {
-		bytes += b.memoryBytes()
+		bytes += b.memoryBytes() + b.copiedStateBytes()
 		events += b.events.Len()
 		if s.isRerun(b) { // A rerun has its own copy of the events that it shares with its parent.
 			bytes += int64(b.forkPoint) * journalEventBytes

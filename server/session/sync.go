@@ -118,6 +118,7 @@ func (s *Session) applyRemoteChanges() error {
 			}
 		}
 		s.updateMemoryUsage()
+		s.computeHints(job)
 		if s.pendingRenumbering != nil || !recovery.matchesHistory() {
 			return errDiverged
 		}
@@ -171,6 +172,7 @@ func (s *Session) reloadAfterConflict(owner fairshare.Owner) error {
 			if err == nil {
 				s.adoptState(newer)
 				s.position = end
+				s.computeHints(job)
 			}
 			return err
 		})
