@@ -1,6 +1,8 @@
 package web
 
 import (
+	"context"
+	"io"
 	"net/http"
 	"time"
 
@@ -51,10 +53,12 @@ func (s *Server) gradeSubmission(job *session.Job, challenge string, shared shar
 
 // exportSubmissions responds with the submissions of a class as CSV.
 func (s *Server) exportSubmissions(w http.ResponseWriter, r *http.Request) {
-	var table []byte
-	err := s.withClassByKey(r.Context(), chi.URLParam(r, "code"), func(c *class.Class) (err error) {
-		table, err = c.SubmissionsCSV(bearerKey(r), baseURL(r)+"/#/r/")
-		return err
+	var table responseBuffer
+	err := s.withClassByKey(r.Context(), chi.URLParam(r, "code"), func(c *class.Class) error {
+		return s.runJob(r.Context(), func(_ context.Context, job *session.Job) (err error) {
+			table, err = bufferResponse(job, r, func(to io.Writer) error { return c.WriteSubmissionsCSV(to, bearerKey(r), baseURL(r)+"/#/r/") })
+			return err
+		})
 	})
 	if err != nil {
 		writeError(w, err)
@@ -62,7 +66,7 @@ func (s *Server) exportSubmissions(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Content-Type", "text/csv; charset=utf-8")
 	w.Header().Set("Content-Disposition", `attachment; filename="hand-ins.csv"`)
-	_, _ = w.Write(table) // a write error only means that the client disconnected
+	s.sendBuffered(w, r, table)
 }
 
 // baseURL returns the scheme and host that the client used to reach the server.

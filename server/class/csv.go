@@ -1,31 +1,33 @@
 package class
 
 import (
-	"bytes"
 	"encoding/csv"
+	"io"
 	"regexp"
 	"strconv"
+	"strings"
 	"time"
 )
 
-// SubmissionsCSV returns each student's best submissions as CSV. key must be the teacher's key.
-// base is the URL prefix for the link to each submission.
-func (c *Class) SubmissionsCSV(key, base string) ([]byte, error) {
+// WriteSubmissionsCSV writes each student's best submissions to out as CSV. key must be the
+// teacher's key. base is the URL prefix for the link to each submission.
+func (c *Class) WriteSubmissionsCSV(out io.Writer, key, base string) error {
 	if err := c.requireTeacher(key); err != nil {
-		return nil, err
+		return err
 	}
-	return c.state.Load().submissionsCSV(base), nil
+	return c.state.Load().writeSubmissionsCSV(out, base)
 }
 
-func (s *State) submissionsCSV(base string) []byte {
-	var out bytes.Buffer
-	out.WriteString("\ufeff") // Without a byte order mark, Excel assumes another encoding and garbles names.
-	w := csv.NewWriter(&out)
+func (s *State) writeSubmissionsCSV(out io.Writer, base string) error {
+	if _, err := io.WriteString(out, "\ufeff"); err != nil { // Without a byte order mark, Excel assumes another encoding and garbles names.
+		return err
+	}
+	w := csv.NewWriter(out)
 	row := func(cells ...string) {
 		for i := range cells {
 			cells[i] = escapeCell(cells[i])
 		}
-		_ = w.Write(cells) // Writing to a bytes.Buffer cannot fail.
+		_ = w.Write(cells) // w.Error reports a failure below.
 	}
 	row("nickname", "challenge", "verdict", "actions", "time", "link", "note")
 	groups := s.groupSolutions()
@@ -39,7 +41,7 @@ func (s *State) submissionsCSV(base string) []byte {
 		}
 	}
 	w.Flush()
-	return out.Bytes()
+	return w.Error()
 }
 
 // formulaStart matches the start of a formula wherever a spreadsheet may begin a cell. Depending on
@@ -49,4 +51,9 @@ var formulaStart = regexp.MustCompile(`(^|[,;\t\r\n])([\pZ"]*[=+\-@＝＋－＠]
 
 // escapeCell inserts an apostrophe before each part of text that a spreadsheet could interpret as a
 // formula.
-func escapeCell(text string) string { return formulaStart.ReplaceAllString(text, "$1'$2") }
+func escapeCell(text string) string {
+	if strings.HasPrefix(text, "http") && !strings.ContainsAny(text, ",;\t\r\n") { // The pattern is too slow for long links.
+		return text
+	}
+	return formulaStart.ReplaceAllString(text, "$1'$2")
+}

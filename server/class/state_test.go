@@ -230,7 +230,11 @@ func TestCSVEscapesFormulas(t *testing.T) {
 	for _, name := range []string{"=1+1", "+1", "-1", "@SUM(A1)", `He said "hi", twice`} {
 		tc.mustDo(tc.mustJoin(name), RecordSubmission{Submission{Challenge: "two-leaders", Solved: true, Stars: 3, Actions: 2, Link: "abc"}})
 	}
-	table := string(tc.submissionsCSV("http://host/#/r/"))
+	var out strings.Builder
+	if err := tc.writeSubmissionsCSV(&out, "http://host/#/r/"); err != nil {
+		t.Fatal(err)
+	}
+	table := out.String()
 	for _, row := range []string{"\ufeffnickname,challenge,verdict,actions,time,link,note\n", "\n'=1+1,two-leaders,\"solved, 3 of 3 stars\",2,", "\n'+1,", "\n'-1,", "\n'@SUM(A1),", "\n\"He said \"\"hi\"\", twice\",", ",http://host/#/r/abc,"} {
 		if !strings.Contains(table, row) {
 			t.Errorf("missing %q in:\n%s", row, table)
