@@ -82,17 +82,21 @@ func (s *Server) identifyMember(next http.Handler) http.Handler {
 type sessionAccess struct {
 	owner   fairshare.Owner // owner that is charged
 	granted context.Context // canceled when the client loses access
+	guard   func() error    // rejects changes while the session is locked; nil if it cannot be locked
 }
 
 // checkSessionAccess returns the access that key gives the owner of ctx to sess. It returns an
 // error if key is invalid or the session's class does not admit the client.
 func (s *Server) checkSessionAccess(ctx context.Context, sess *session.Session, key string) (sessionAccess, error) {
-	access := sessionAccess{requestOwner(ctx), context.Background()}
+	access := sessionAccess{owner: requestOwner(ctx), granted: context.Background()}
 	permission, err := sess.Authorize(key)
 	if err != nil || sess.Class == "" {
 		return access, err
 	}
 	err = s.classes.WithClass(ipOwner(ctx), sess.Class, func(c *class.Class) (err error) {
+		if sess.BelongsToStudent() {
+			access.guard = c.RequireUnlocked
+		}
 		access.owner, access.granted, err = c.SessionAccess(sess, access.owner, permission == api.MayAct)
 		return err
 	})

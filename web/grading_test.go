@@ -2,10 +2,14 @@ package web
 
 import (
 	"encoding/csv"
+	"encoding/json"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/gorilla/websocket"
 
 	"raftplay/raft/export"
 	"raftplay/raft/sim"
@@ -127,4 +131,120 @@ func TestRequestThatClosesConnectionGetsResponse(t *testing.T) {
 		s.connectToClass(keys.Class, s.joinClassAs(keys.Class, "Lynx").Key).mustCall(`{"do":"leave"}`)
 		s.connectToClass(keys.Class, keys.Key).mustCall(`{"do":"close"}`)
 	}
+}
+
+// markedLesson marks its answers with ANSWER, and the text after its first question with LATER.
+const markedLesson = `title: Quiz
+sections:
+  - title: One
+    steps:
+      - timeout: N-1
+      - question: {prompt: Which message?, message: {to: N-2}, explanation: "*ANSWER*", incorrect: ANSWER}
+      - repeat: {count: 2, steps: [expect: {log: [1 set LATER 1]}]}
+      - drain
+  - title: LATER
+    text: "*LATER*"
+    uses: [LATER]
+    steps:
+      - question:
+          prompt: Who LATER?
+          choices:
+            - {correct: A, explanation: "*ANSWER*", outcome: {leaders: N-1}}
+            - {incorrect: B, explanation: ANSWER, outcome: {log: [1 set ANSWER 1]}}
+      - expect: {log: [1 set ANSWER 1]}
+`
+
+// startInClass creates a session as the class member who has key.
+func (s *testServer) startInClass(code, key string, body any) (keys sessionKeys) {
+	s.t.Helper()
+	status, text := s.request(http.MethodPost, "/api/sessions", "", body, memberHeader, code+" "+key)
+	if err := json.Unmarshal([]byte(text), &keys); err != nil || status != http.StatusCreated {
+		s.t.Fatalf("creating a session: status %d, %s", status, text)
+	}
+	return keys
+}
+
+// frameRecorder connects to a session and returns a function that sends a request and returns the
+// text of all frames up to its response.
+func (s *testServer) frameRecorder(session, key string) func(request string) string {
+	conn, all := s.dial(session), ""
+	if err := conn.WriteJSON(map[string]any{"do": "hello", "v": 1, "key": key}); err != nil {
+		s.t.Fatal(err)
+	}
+	return func(request string) string {
+		err := conn.WriteMessage(websocket.TextMessage, []byte(request))
+		for err == nil {
+			var text []byte
+			setReadTimeout(conn)
+			_, text, err = conn.ReadMessage()
+			if all += string(text); strings.HasPrefix(string(text), `{"is":"done"`) || strings.HasPrefix(string(text), `{"is":"rejected"`) {
+				return all
+			}
+		}
+		s.t.Fatal(err)
+		return ""
+	}
+}
+
+func TestStudentsDoNotReceiveAnswers(t *testing.T) {
+	const play, playAll = `{"do":"script","branch":1,"to":"end","ask":true}`, `{"do":"script","branch":1,"to":"end"}`
+	answers := regexp.MustCompile(`ANSWER|"right":true|"asked":\[[^\]]*"message"`)
+	s := newTestServer(t, nil)
+	s.addLocalScenarios(map[string]string{"quiz.yaml": markedLesson})
+	keys := s.createClass(`{"title":"Week 5"}`)
+	teacher, student := s.connectToClass(keys.Class, keys.Key), s.joinClassAs(keys.Class, "Lynx")
+	check := func(route, text string, wantLater bool) {
+		t.Helper()
+		if found, later := answers.FindString(text), strings.Contains(text, "LATER"); found != "" || later != wantLater {
+			t.Errorf("%s: found the answer %q; has later text = %v, want %v", route, found, later, wantLater)
+		}
+	}
+	for name, stage := range map[string]sessionKeys{
+		"local file":        s.startInClass(keys.Class, keys.Key, `{"scenario":"quiz"}`),
+		"source":            s.startInClass(keys.Class, keys.Key, map[string]string{"source": markedLesson}),
+		"without class key": s.start(`{"scenario":"quiz"}`),
+	} {
+		teacher.mustCall(`{"do":"stage","session":"` + stage.Session + `","viewKey":"` + stage.ViewKey + `"}`)
+		present, watch := s.frameRecorder(stage.Session, stage.Key), s.frameRecorder(stage.Session, stage.ViewKey)
+		check(name+", at the start", watch(play), false)
+		if text := present(play); !strings.Contains(text, "ANSWER") {
+			t.Errorf("%s: the teacher does not get the answers", name)
+		}
+		check(name+", at the first question", watch(play)+s.frameRecorder(stage.Session, stage.ViewKey)(play)+s.readExports(stage.Session, stage.ViewKey), false)
+		copied := s.startInClass(keys.Class, student.Key, map[string]string{"link": s.share(stage, stage.ViewKey, 1, 0, false).Link})
+		check(name+", student's copy", s.frameRecorder(copied.Session, copied.Key)(playAll), false)
+		present(play)
+		check(name+", at the second question", watch(play), true)
+		check(name+", exports at the second question", s.readExports(stage.Session, stage.ViewKey), true)
+	}
+	for _, body := range []string{`{"scenario":"quiz"}`, `{"scenario":"quiz","section":9}`} {
+		own := s.startInClass(keys.Class, student.Key, body)
+		act := s.frameRecorder(own.Session, own.Key)
+		check("student's session "+body, act(playAll)+act(playAll)+s.readExports(own.Session, own.Key), false)
+	}
+	stage := s.startInClass(keys.Class, keys.Key, map[string]string{"source": localChallenge + "# ANSWER\n"})
+	check("challenge from the editor", s.readExports(stage.Session, stage.ViewKey), false)
+}
+
+func TestLockAppliesToStudentsOwnRuns(t *testing.T) {
+	s := newTestServer(t, nil)
+	keys := s.createClass(`{"title":"Week 5"}`)
+	teacher, student := s.connectToClass(keys.Class, keys.Key), s.joinClassAs(keys.Class, "Lynx")
+	own, stage := s.startInClass(keys.Class, student.Key, `{}`), s.startInClass(keys.Class, keys.Key, `{}`)
+	connected, timeout := s.open(own.Session, own.Key, nil), map[string]any{"do": "timeout", "node": 1}
+	teacher.mustCall(`{"do":"lock","on":true}`)
+	for _, p := range []*sessionClient{connected, s.open(own.Session, own.Key, nil)} {
+		p.waitForEvents(1, p.branches[1].Length)
+		if f := p.act(1, timeout); !strings.Contains(f.Why, "locked") {
+			t.Errorf("a student's action during the lock: %+v", f)
+		}
+	}
+	if _, text := s.request(http.MethodPost, "/api/sessions", "", `{}`, memberHeader, keys.Class+" "+student.Key); !strings.Contains(text, "locked") {
+		t.Errorf("a student's new session during the lock: %s", text)
+	}
+	presenter := s.open(stage.Session, stage.Key, nil)
+	presenter.waitForEvents(1, presenter.branches[1].Length)
+	presenter.requireDone(presenter.act(1, timeout))
+	teacher.mustCall(`{"do":"lock","on":false}`)
+	connected.requireDone(connected.act(1, timeout))
 }

@@ -11,6 +11,7 @@ import (
 	"raftplay/raft/sim"
 	"raftplay/scenarios"
 	"raftplay/server/api"
+	"raftplay/server/class"
 	"raftplay/server/link"
 	"raftplay/server/script"
 	"raftplay/server/session"
@@ -43,6 +44,9 @@ func (s *Server) createSession(w http.ResponseWriter, r *http.Request) {
 	var cursor *int
 	if err == nil && s.creationRate.Wait(r.Context(), requestOwner(r.Context()), 1) != nil {
 		err = api.Errorf(api.RateLimited, "%s creating too many sessions: try again in a moment", requestOwner(r.Context()).Subject())
+	}
+	if owner := requestOwner(r.Context()); err == nil && owner.IsStudent() {
+		err = s.classes.WithClass(ipOwner(r.Context()), owner.ClassCode(), (*class.Class).RequireUnlocked)
 	}
 	if err == nil {
 		started, cursor, err = s.startFromRequest(r.Context(), req)
@@ -106,7 +110,9 @@ func (s *Server) startAtStep(ctx context.Context, scenario *scenarios.Scenario, 
 		cost := job.Limits().Budget().NewBudget(playing.Run().Journal())
 		playing.ContinueWhile(cost.HasRemaining)
 		for p := &playing.Progress; err == nil && !p.Done && cost.HasRemaining() && (p.Section < section || p.Section == section && p.Step < step); {
-			err = playing.PlayStep()
+			if err = playing.PlayStep(); playing.AtQuestion() && scenario.Challenge == nil && job.Owner().IsStudent() {
+				break // The next steps would show the answer.
+			}
 		}
 		run := link.FromRunYielding(playing.Run(), playing.Run().Journal().Len(), job.Yield)
 		run.SetSource(scenario)

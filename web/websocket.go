@@ -102,6 +102,7 @@ func (c *socket) joinSession(ctx context.Context, sess *session.Session, keys cr
 	if err != nil {
 		return nil, nil, err
 	}
+	p.Guard = access.guard
 	if query.Has("history") {
 		p.EnableHistoryFrames()
 	}

@@ -89,6 +89,13 @@ type BranchFrame struct {
 	Branch BranchInfo `json:"branch"`
 }
 
+// ScenarioFrame replaces the scenario of the welcome frame. Students receive it when a lesson
+// continues past a question.
+type ScenarioFrame struct {
+	Type     string    `json:"is"`
+	Scenario *Scenario `json:"scenario"`
+}
+
 // ViewersFrame reports the number of connections to a session.
 type ViewersFrame struct {
 	Type  string `json:"is"`

@@ -117,6 +117,7 @@ func loadClass(registry *Registry, owner fairshare.Owner, code string) (*Class, 
 		state.TeacherView = &run
 	}
 	c.setQuotaOwner(owner)
+	c.protectAnswers(state.TeacherView)
 	c.state.Store(state)
 	c.teacherView.Store(newTeacherView(state.TeacherView))
 	c.counts.Store(&attendanceCounts{})
@@ -178,6 +179,7 @@ func (c *Class) shutDown() {
 		c.registry.Log.Error("panic in class", "cause", cause, "stack", string(debug.Stack()))
 		c.closeReason.Store(&api.CloseReason{Code: api.CloseRestart, Message: "an internal server error interrupted the class; it will reload from its last saved state"})
 	}
+	c.protectAnswers(nil)
 	c.registry.unregister(c)
 	c.expireGrants()
 	close(c.done)
@@ -219,6 +221,7 @@ func (c *Class) setState(state *State) {
 	defer c.revokeAccess(state)
 	c.teacherViewMu.Lock()
 	defer c.teacherViewMu.Unlock()
+	c.protectAnswers(state.TeacherView)
 	before, run := c.state.Swap(state).TeacherView, state.TeacherView
 	if run == before {
 		return
@@ -227,6 +230,16 @@ func (c *Class) setState(state *State) {
 		run = c.teacherView.Load().run.withoutOwner()
 	}
 	c.teacherView.Store(newTeacherView(run))
+}
+
+// protectAnswers tells the hub which run the class presents, so that students who open the run do
+// not get its lesson's answers. run is nil if there is none.
+func (c *Class) protectAnswers(run *RunRef) {
+	viewKey := ""
+	if run != nil {
+		viewKey = run.ViewKey
+	}
+	c.registry.SetPresented(c.Code, viewKey)
 }
 
 // tryMoveCursor applies r and returns true if r only moves the cursor within the run that the

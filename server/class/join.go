@@ -57,6 +57,14 @@ func (c *Class) MemberOwner(key string) (owner fairshare.Owner, ok bool) {
 	return c.Owner().Member(memberID), known && (memberID == teacherID || !s.Students[memberID-1].Waiting)
 }
 
+// RequireUnlocked returns an error for a student if the teacher has locked student controls.
+func (c *Class) RequireUnlocked() error {
+	if c.state.Load().Locked {
+		return errLocked
+	}
+	return nil
+}
+
 // requireTeacher returns an error unless key is the teacher's key.
 func (c *Class) requireTeacher(key string) error {
 	if subtle.ConstantTimeCompare([]byte(key), []byte(c.state.Load().Key)) != 1 {

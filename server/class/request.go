@@ -175,6 +175,8 @@ func currentQuestion(s *State, number int) (*ActiveQuestion, error) {
 	return s.ActiveQuestion, nil
 }
 
+var errLocked = api.Errorf(api.Refused, "the teacher has locked student controls; you can experiment after they are unlocked")
+
 // SetOwnRun reports that a student has switched to their own run or, if Session is empty, back to
 // the teacher's view.
 type SetOwnRun struct {
@@ -190,7 +192,7 @@ func (r SetOwnRun) buildEntry(s *State, senderID int) (Entry, error) {
 	case err != nil:
 		return Entry{}, err
 	case own != nil && s.Locked:
-		return Entry{}, api.Errorf(api.Refused, "the teacher has locked student controls; you can experiment after they are unlocked")
+		return Entry{}, errLocked
 	case own.sameSession(previous):
 		return Entry{}, nil
 	}

@@ -14,7 +14,7 @@ import (
 // affect the snapshot. key may be the edit key or the view key.
 func (s *Session) ExportDocument(job *Job, key string, id int) (doc export.Document, err error) {
 	err = s.withBranch(job, key, id, func(b *branch) error {
-		doc = s.scenarioFor(b).ExportDocument(b.run)
+		doc = s.exportedScenario(b, key).ExportDocument(b.run)
 		doc.Actions = slices.Clone(b.run.Actions())
 		doc.Journal = b.run.Journal().Prefix(b.run.Journal().Len())
 		return nil
@@ -39,6 +39,8 @@ func (s *Session) ExportLink(job *Job, key string, id, cursor int) (r link.Run, 
 	r = link.FromRunYielding(run, cursor, job.Yield)
 	switch {
 	case s.scenario == nil:
+	case s.hidesAnswers(key) && (len(s.questionSteps) > 0 || s.scenario.HasUnpublishedSolution() && !s.scenario.Private):
+		// Opening the link outside the class would show the answers or the solution.
 	case s.scenario.IsBuiltIn():
 		r.Scenario = s.scenario.Name
 	case s.scenario.Private:
@@ -55,7 +57,7 @@ func (s *Session) ExportScenario(job *Job, key string, id int) (source []byte, e
 	var actions []sim.Action
 	weight := 0
 	err = s.withBranch(job, key, id, func(b *branch) error {
-		scenario, actions, weight = s.scenarioFor(b), slices.Clone(b.run.Actions()), b.run.Journal().Weight()
+		scenario, actions, weight = s.exportedScenario(b, key), slices.Clone(b.run.Actions()), b.run.Journal().Weight()
 		return nil
 	})
 	if err != nil {
@@ -69,6 +71,14 @@ func (s *Session) ExportScenario(job *Job, key string, id int) (source []byte, e
 		return nil, api.Errorf(api.Refused, "%v", err)
 	}
 	return source, nil
+}
+
+// exportedScenario is like scenarioFor, but omits what the client that has key may not see.
+func (s *Session) exportedScenario(b *branch, key string) *scenarios.Scenario {
+	if s.hidesAnswers(key) {
+		return s.scenarioFor(b).WithoutAnswers(s.countPassedQuestions())
+	}
+	return s.scenarioFor(b)
 }
 
 // scenarioFor returns a copy of the session's scenario with b's configuration. If the session has

@@ -45,6 +45,7 @@ type Hub struct {
 	onAuxiliaryChange func(id string) // onAuxiliaryChange is called when another replica changes a record that is not a session, such as a class. It may be nil.
 	searchesByIP      sync.Map        // maps a client IP to a channel that is closed when its search ends
 	searchesByID      sync.Map        // maps a search ID to its *runningSearch
+	presented         sync.Map        // maps the code of a loaded class to the view key of the session that it presents
 	ctx               context.Context // canceled when the hub is closed
 	cancel            context.CancelFunc
 

@@ -6,7 +6,6 @@ import (
 
 	"raftplay/raft/sim"
 	"raftplay/server/api"
-	"raftplay/server/fairshare"
 )
 
 // Info returns the session's configuration, branches and viewer count. key may be the edit key or
@@ -17,19 +16,22 @@ func (s *Session) Info(key string) (info api.SessionInfo, err error) {
 		return info, err
 	}
 	err = s.runInEventLoop(func() {
-		info = api.SessionInfo{Permission: permission, Config: sim.SettingsOf(s.config), Branches: s.branchInfos(), Viewers: len(s.participants) + s.remoteViewers}
+		info = api.SessionInfo{Permission: permission, Config: sim.SettingsOf(s.config), Branches: s.branchInfos(s.hidesAnswers(key)), Viewers: len(s.participants) + s.remoteViewers}
 	})
 	return info, err
 }
 
 // branchInfos returns a snapshot of the metadata of every branch.
-func (s *Session) branchInfos() []api.BranchInfo {
+func (s *Session) branchInfos(hideAnswers bool) []api.BranchInfo {
 	infos := make([]api.BranchInfo, len(s.branches))
 	for i, b := range s.branches {
 		infos[i] = s.branchInfo(b)
 		if script := infos[i].Script; script != nil { // Copy the progress, because the session continues to modify it.
 			copied := *script
 			infos[i].Script = &copied
+		}
+		if hideAnswers {
+			infos[i] = withoutAnswers(infos[i])
 		}
 	}
 	return infos
@@ -42,7 +44,7 @@ const viewOnlyReason = "This link is view-only. Only people with the edit link c
 func (s *Session) buildWelcome(p *Participant) api.Welcome {
 	w := api.Welcome{
 		Type: "welcome", Version: api.Version, BehaviorVersion: sim.LatestVersion().Version, Session: s.ID, Permission: p.permission,
-		Config: sim.SettingsOf(s.config), Branches: s.branchInfos(), Viewers: len(s.participants) + s.remoteViewers, Limits: s.hub.Limits,
+		Config: sim.SettingsOf(s.config), Branches: s.branchInfos(p.hidesAnswers), Viewers: len(s.participants) + s.remoteViewers, Limits: s.hub.Limits,
 	}
 	w.Limits.Retention = s.hub.Retention()
 	if p.permission == api.MayAct || s.corruption != "" {
@@ -55,12 +57,16 @@ func (s *Session) buildWelcome(p *Participant) api.Welcome {
 }
 
 // encodeWelcome adds the scenario to a welcome frame and encodes the frame. It runs as a job for
-// owner, because a scenario can be large.
-func (s *Session) encodeWelcome(w api.Welcome, owner fairshare.Owner) (text []byte, err error) {
-	err = s.hub.RunJob(context.Background(), owner, func(job *Job) error {
+// p's owner, because a scenario can be large.
+func (s *Session) encodeWelcome(w api.Welcome, p *Participant) (text []byte, err error) {
+	err = s.hub.RunJob(context.Background(), p.owner, func(job *Job) error {
 		if s.scenario != nil {
 			job.BeginParse(s.scenario.Text)
-			w.Scenario = api.NewScenario(s.scenario)
+			scenario := s.scenario
+			if p.hidesAnswers {
+				scenario = scenario.WithoutAnswers(p.passedQuestions)
+			}
+			w.Scenario = api.NewScenario(scenario)
 		}
 		text = api.Encode(w)
 		return nil

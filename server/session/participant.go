@@ -15,6 +15,10 @@ import (
 // Refresh, Next, CloseReason and Published must be called only from the goroutine that writes to
 // the connection.
 type Participant struct {
+	// Guard is an optional check that can reject any request to change the session. It must be set
+	// before the first request.
+	Guard func() error
+
 	session     *Session
 	owner       fairshare.Owner
 	permission  api.Permission
@@ -25,6 +29,9 @@ type Participant struct {
 	viewers     int
 	view        *sessionView
 	branchIndex int // index in view of the branch whose frames are being sent
+
+	hidesAnswers    bool // whether the participant gets the student's view of the scenario
+	passedQuestions int  // studentScenario.passed of the scenario that the participant has received
 
 	wantsHistory bool // whether the client asked for history frames
 	sentHistory  int  // number of changes that the last history frame covers
@@ -45,6 +52,7 @@ func (s *Session) Join(owner fairshare.Owner, key string, have map[int]int) (*Pa
 		return nil, nil, err
 	}
 	p := &Participant{session: s, owner: owner, permission: permission, wake: make(chan struct{}, 1), positions: map[int]branchPosition{}}
+	p.hidesAnswers = s.hidesAnswers(key)
 	var welcome api.Welcome
 	closedErr := s.runInEventLoop(func() {
 		if err = s.acquireConnectionSlot(p); err != nil {
@@ -66,7 +74,7 @@ func (s *Session) Join(owner fairshare.Owner, key string, have map[int]int) (*Pa
 			}
 			p.positions[b.id] = pos
 		}
-		welcome = s.buildWelcome(p)
+		welcome, p.passedQuestions = s.buildWelcome(p), s.countPassedQuestions()
 	})
 	if closedErr != nil {
 		return nil, nil, closedErr
@@ -74,7 +82,7 @@ func (s *Session) Join(owner fairshare.Owner, key string, have map[int]int) (*Pa
 	if err != nil {
 		return nil, nil, err
 	}
-	text, err := s.encodeWelcome(welcome, owner)
+	text, err := s.encodeWelcome(welcome, p)
 	if err != nil {
 		p.Leave()
 		return nil, nil, err
@@ -161,6 +169,12 @@ func (p *Participant) Refresh() {
 // Next returns the next frame that the participant has not received, or nil if the participant has
 // caught up with the last Refresh.
 func (p *Participant) Next() []byte {
+	if scenario := p.view.studentScenario; p.hidesAnswers && scenario.passed > p.passedQuestions {
+		p.passedQuestions = scenario.passed
+		if f := scenario.frame(); f != nil {
+			return f
+		}
+	}
 	if f := p.nextHistoryFrame(); f != nil {
 		return f
 	}
@@ -169,7 +183,7 @@ func (p *Participant) Next() []byte {
 		pos, known := p.positions[b.id]
 		if !known {
 			p.positions[b.id] = branchPosition{b.forkPoint, b.revision}
-			return b.infoFrame
+			return p.infoFrame(b)
 		}
 		if pos.length < b.length() {
 			f, at := b.nextFrame(pos.length)
@@ -180,7 +194,7 @@ func (p *Participant) Next() []byte {
 		if pos.revision < b.revision {
 			pos.revision = b.revision
 			p.positions[b.id] = pos
-			return b.infoFrame
+			return p.infoFrame(b)
 		}
 	}
 	if n := p.view.totalViewers(); p.viewers != n {
@@ -188,6 +202,14 @@ func (p *Participant) Next() []byte {
 		return api.Encode(api.ViewersFrame{Type: "viewers", Count: p.viewers})
 	}
 	return nil
+}
+
+// infoFrame returns the frame with the metadata of b that the participant may see.
+func (p *Participant) infoFrame(b *branchView) []byte {
+	if p.hidesAnswers {
+		return b.studentInfoFrame
+	}
+	return b.infoFrame
 }
 
 // CloseReason returns why the session ended, or nil if it was still running at the last Refresh.

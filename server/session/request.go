@@ -32,6 +32,11 @@ func (p *Participant) ExecuteRequest(r Request) (done api.DoneFrame, err error) 
 	if p.permission != api.MayAct {
 		return done, api.Errorf(api.Forbidden, "%s", cmp.Or(p.session.corruption, "this link is view-only; start your own session to make changes"))
 	}
+	if p.Guard != nil {
+		if err := p.Guard(); err != nil {
+			return done, err
+		}
+	}
 	closedErr := p.session.runInEventLoop(func() { done, err = p.session.handleRequest(p.owner, r) })
 	return done, errors.Join(closedErr, err)
 }
@@ -178,6 +183,11 @@ func (r PlayScript) apply(job *Job, s *Session, b *branch) (*branch, storedChang
 		return nil, c, api.Errorf(api.Refused, "the scenario has already finished")
 	case r.To != OneStep && r.To != OneSection && r.To != ToTheEnd:
 		return nil, c, api.Errorf(api.Malformed, "unknown value %q for \"to\" (expected step, section or end)", r.To)
+	}
+	if s.BelongsToStudent() && len(s.questionSteps) > 0 {
+		if r.StopAtQuestions = true; b.script.AtQuestion() {
+			return nil, c, api.Errorf(api.Refused, "in a class, only the teacher can play a lesson past a question; act on a node or a message to continue on your own")
+		}
 	}
 	b.script.SetSpendFunc(job.Spend)
 	defer b.script.SetSpendFunc(nil)

@@ -34,6 +34,7 @@ type Session struct {
 	behaviorVersion string // behavior version that created the session
 	config          sim.Config
 	scenario        *scenarios.Scenario // nil if the session has no scenario
+	questionSteps   []int               // see [scenarios.Scenario.QuestionSteps]
 	owner           fairshare.Owner     // owner that is charged for the session on this replica; changes hold hub.mu
 	hub             *Hub
 	tasks           chan func()
@@ -88,6 +89,9 @@ func newSession(h *Hub, job *Job, id string, head header) (*Session, error) {
 		limiter:      rate.NewLimiter(rate.Limit(h.Limits.RequestRate), max(1, int(2*h.Limits.RequestRate))),
 	}
 	s.scenarioBytes, s.lastBranch, s.branches = scenarioSize, main, []*branch{main}
+	if s.scenario != nil {
+		s.questionSteps = s.scenario.QuestionSteps()
+	}
 	return s, nil
 }
 
@@ -200,12 +204,16 @@ func (s *Session) resetIdleTimer() {
 func (s *Session) publishView() {
 	v := &sessionView{chargedBytes: s.chargedBytes, viewers: len(s.participants), remoteViewers: s.remoteViewers, published: time.Now(), history: s.history, branches: make([]branchView, len(s.branches))}
 	previous := s.view.Load()
+	if previous != nil {
+		v.studentScenario = previous.studentScenario
+	}
+	v.studentScenario = s.updateStudentScenario(v.studentScenario)
 	for i, b := range s.branches {
-		var info []byte
+		var info infoFrames
 		if previous != nil && i < len(previous.branches) && previous.branches[i].revision == b.revision {
-			info = previous.branches[i].infoFrame
+			info = previous.branches[i].infoFrames
 		} else {
-			info = api.Encode(api.BranchFrame{Type: "branch", Branch: s.branchInfo(b)})
+			info = encodeInfoFrames(s.branchInfo(b))
 		}
 		v.branches[i] = branchView{b.id, b.forkPoint, info, b.revision, b.events, b.latestFrame, b.latestFrom}
 	}

@@ -21,6 +21,8 @@ type sessionView struct {
 	remoteViewers int // number of participants on other replicas
 	published     time.Time
 	closeReason   *api.CloseReason // non-nil after the session has ended
+
+	studentScenario *studentScenario
 }
 
 // totalViewers returns the number of participants on all replicas.
@@ -28,13 +30,27 @@ func (v *sessionView) totalViewers() int { return v.viewers + v.remoteViewers }
 
 // branchView is the snapshot of one branch in a view.
 type branchView struct {
-	id          int
-	forkPoint   int             // number of leading events shared with the parent
-	infoFrame   []byte          // encoded frame with the branch's metadata
+	id        int
+	forkPoint int // number of leading events shared with the parent
+	infoFrames
 	revision    int             // incremented whenever infoFrame changes
 	events      api.EventBuffer // the branch's own events, encoded as JSON
 	latestFrame []byte          // latestFrame caches the encoded frame of the newest events, so that up-to-date participants can share it.
 	latestFrom  int             // number of events that precede latestFrame
+}
+
+// infoFrames holds the encoded frames with a branch's metadata.
+type infoFrames struct {
+	infoFrame        []byte
+	studentInfoFrame []byte // studentInfoFrame is like infoFrame, but without answers.
+}
+
+func encodeInfoFrames(info api.BranchInfo) infoFrames {
+	frame := api.Encode(api.BranchFrame{Type: "branch", Branch: info})
+	if public := withoutAnswers(info); public.Script != info.Script {
+		return infoFrames{frame, api.Encode(api.BranchFrame{Type: "branch", Branch: public})}
+	}
+	return infoFrames{frame, frame}
 }
 
 func (b *branchView) length() int { return b.forkPoint + b.events.Len() }

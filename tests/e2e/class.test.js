@@ -129,7 +129,9 @@ crossBrowserTest(
     await otter.button('Submit…').press('Enter')
     await otter.button('Submit this run').press('Enter')
     await otter.waitForText(/^Submitted\. You solved it in \d+ actions/)
-    await teacher.button('Submissions: 1').click()
+    await teacher.button('Submissions: 1 (1 identical to another solution)').click()
+    await teacher.waitForText('same steps as the published solution')
+    await teacher.waitForText(/^The built-in challenges have public solutions/)
     const [table] = await Promise.all([
       teacher.page.waitForEvent('download'),
       teacher.button('Download all submissions (CSV)').click(),

@@ -30,6 +30,7 @@ export function getQuestionAtCursor({ branch, view }) {
   const key = `${asked.section}.${asked.step}`
   const { question } = scenario.sections[asked.section - 1].steps[asked.step - 1]
   if (!question || answers.has(key)) return null
+  if (!question.choices && !question.node && !question.message) return null // A student in a class receives only the prompt.
   const all = scenario.sections.flatMap(({ steps }, section) =>
     steps.flatMap((step, i) => (step.question ? [`${section + 1}.${i + 1}`] : [])),
   )

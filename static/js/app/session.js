@@ -64,6 +64,7 @@ export class Session {
     const { view } = this.#store
     if (frame.is === 'welcome') this.#handleWelcome(frame)
     else if (frame.is === 'history') this.#history = frame.history
+    else if (frame.is === 'scenario') this.#store.set({ scenario: frame.scenario })
     else if (frame.is === 'viewers') this.#store.set({ viewers: frame.count })
     else if (frame.is === 'branch') {
       this.#reportViolation(frame.branch)

@@ -129,8 +129,9 @@ export class Classroom extends ClassConnection {
 
   /** Copies the displayed run and lets the student continue it on their own. */
   async startOwnCopy() {
+    const title = this.app.store.view.scenario?.title // The server omits the lesson from a student's copy.
     const created = await this.#tryOrWarn(() => this.#copyCurrentRun())
-    if (created) await this.#startOwnRun(created)
+    if (created) await this.#startOwnRun(created, title)
   }
 
   /** Starts an assigned challenge as the student's own run. @param {string} scenario */
@@ -139,10 +140,17 @@ export class Classroom extends ClassConnection {
     if (created) await this.#startOwnRun(created)
   }
 
-  /** @param {import('../net/wire.js').NewSession} made */
-  async #startOwnRun({ session, key, viewKey, cursor }) {
+  /** @param {import('../net/wire.js').NewSession} made @param {string} [title] */
+  async #startOwnRun({ session, key, viewKey, cursor }, title) {
     if (!(await this.request({ do: 'work', session, viewKey }))) return
-    this.#openOwnRun({ session, key, viewKey, begun: Date.now(), ...(cursor ? { left: { branch: 1, cursor } } : {}) })
+    this.#openOwnRun({
+      session,
+      key,
+      viewKey,
+      title,
+      begun: Date.now(),
+      ...(cursor ? { left: { branch: 1, cursor } } : {}),
+    })
   }
 
   /** Reopens one of the student's earlier runs. @param {RunKey} run */

@@ -177,9 +177,10 @@
 /** @typedef {{is: 'done', id: number, branch?: number, length?: number, explanations?: ViolationExplanation[]}} DoneFrame */
 /** @typedef {{is: 'rejected', id: number, why: string, code: string}} RejectedFrame */
 /** @typedef {{is: 'viewers', count: number}} ViewersFrame */
+/** @typedef {{is: 'scenario', scenario: Scenario}} ScenarioFrame */
 /** @typedef {{is: 'goodbye', why: string}} GoodbyeFrame */
 /** @typedef {{is: 'history', history: string}} HistoryFrame */
-/** @typedef {WelcomeFrame|HistoryFrame|EventsFrame|BranchFrame|DoneFrame|RejectedFrame|ViewersFrame|GoodbyeFrame} Frame */
+/** @typedef {WelcomeFrame|HistoryFrame|EventsFrame|BranchFrame|DoneFrame|RejectedFrame|ViewersFrame|ScenarioFrame|GoodbyeFrame} Frame */
 
 /**
  * @typedef {{session: string, key: string, viewKey: string, cursor?: number}} NewSession  The ID and keys of a new session. `cursor` is the event at which a shared run opens.

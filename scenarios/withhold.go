@@ -1,0 +1,49 @@
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+)
+
+// QuestionSteps returns the indexes in [Scenario.Steps] of a lesson's questions. It returns nil for
+// a challenge, whose setup plays without stopping.
+func (s *Scenario) QuestionSteps() (indexes []int) {
+	if s.Challenge != nil {
+		return nil
+	}
+	steps, _ := s.Steps()
+	for i := range steps {
+		if steps[i].Question != nil {
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
+}
+
+// WithoutAnswers returns a copy of s for a student who has seen the lesson continue past its first
+// passed questions. Every question keeps only its prompt. All steps and sections after the next
+// question are replaced by placeholders, because their titles, text, actions and expectations tell
+// what happens next. The copy has no source, and it is meant for display and cannot be played.
+func (s *Scenario) WithoutAnswers(passed int) *Scenario {
+	out := *s
+	out.Text, out.Sections = "", slices.Clone(s.Sections)
+	hidden := false
+	for i := range out.Sections {
+		section := &out.Sections[i]
+		if hidden {
+			*section = Section{Title: fmt.Sprintf("Section %d", i+1), Steps: section.Steps}
+		}
+		section.Steps = slices.Clone(section.Steps)
+		for j, step := range section.Steps {
+			switch {
+			case hidden:
+				section.Steps[j] = Step{Text: "hidden until the lesson continues"}
+			case step.Question != nil:
+				section.Steps[j] = Step{Text: step.Text, Question: &Question{Prompt: step.Question.Prompt}}
+				hidden = passed == 0 && s.Challenge == nil
+				passed--
+			}
+		}
+	}
+	return &out
+}
