@@ -3,13 +3,13 @@ package class
 import (
 	"errors"
 	"runtime/debug"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
+	"raftplay/server/session"
 	"raftplay/server/storage"
 )
 
@@ -47,6 +47,8 @@ type Class struct {
 	remotePresence     atomic.Pointer[[]presenceReport] // latest presence reports from other replicas
 	exchangingPresence atomic.Bool                      // exchangingPresence is true while this replica is exchanging presence reports with the other replicas.
 
+	mustStayLoaded atomic.Bool // mustStayLoaded is true while the data of former students waits for erasure.
+
 	teacherViewMu sync.Mutex // held while teacherView changes, so that it stays consistent with state
 
 	grants accessGrants
@@ -60,8 +62,9 @@ type Class struct {
 	summaries   []runSummary // summaries of the students' own runs, indexed by student ID minus 1
 	lastTouch   time.Time
 
-	lastRewrite    time.Time         // time at which a student's data was last erased
-	deferredLeaves []*pendingRequest // deferredLeaves holds requests to remove a student that wait for the next refresh tick.
+	erasure erasure
+	seating seating
+	memory  *session.MemoryCharge
 }
 
 // pendingRequest is a request that is queued for the class's goroutine, together with its result.
@@ -78,8 +81,8 @@ type pendingRequest struct {
 type attendanceCounts struct{ students, online, answered int }
 
 // loadClass reads a class from the store and starts its goroutine. Until a teacher connects, the
-// class's resource use counts against the class quota of owner.
-func loadClass(registry *Registry, owner fairshare.Owner, code string) (*Class, error) {
+// class's resource use counts against the owner of job.
+func loadClass(registry *Registry, job *session.Job, code string) (*Class, error) {
 	var end storage.Position
 	head, entries, err := registry.Store.Read(storeID(code), &end)
 	var damage *storage.CorruptionError
@@ -102,22 +105,28 @@ func loadClass(registry *Registry, owner fairshare.Owner, code string) (*Class, 
 	}
 	c := &Class{Code: code, registry: registry, corruption: corruptionMessage(damage), loadedAt: time.Now(), limiter: fairshare.NewRateLimiter(studentRequestRate, studentRequestBurst, time.Minute), requests: make(chan *pendingRequest, maxBatchSize), syncRequested: make(chan struct{}, 1),
 		stop: make(chan struct{}), done: make(chan struct{}), members: map[*Member]struct{}{}}
+	c.seating = seating{lastSeen: map[int]sighting{}, joins: map[string]int{}}
+	c.memory = registry.NewMemoryCharge(job.Owner())
+	cost := logCost(len(entries), 0)
+	for _, text := range entries {
+		cost += int64(len(text))
+	}
+	job.BeginUninterruptible(int(cost / recordOverheadBytes))
 	state := newState(header)
 	if err := c.applyRecords(state, entries, end); err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(state.Students, func(p Student) bool { return p.Removed }) { // Older versions did not erase the data of students who left.
-		if err := c.rewriteLog(nil); err != nil {
-			registry.Log.Error("failed to erase data of former students", "error", err)
-		}
+	if err := c.memory.Grow(job, state.memoryUsage()); err != nil {
+		return nil, err
 	}
+	c.mustStayLoaded.Store(state.unerasedBytes > 0)
 	if state.TeacherView != nil && !registry.shared { // A server without replicas does not store the teacher's cursor moves, so the stored position is stale.
 		run := *state.TeacherView
 		run.Branch, run.At, run.ViewName = 0, nil, ""
 		state.TeacherView = &run
 	}
-	c.setQuotaOwner(owner)
 	c.protectAnswers(state.TeacherView)
+	c.setQuotaOwner(job.Owner())
 	c.state.Store(state)
 	c.teacherView.Store(newTeacherView(state.TeacherView))
 	c.counts.Store(&attendanceCounts{})
@@ -145,16 +154,15 @@ func (c *Class) runEventLoop() {
 	defer c.shutDown()
 	tick := time.NewTicker(refreshInterval)
 	defer tick.Stop()
+	c.eraseIfDue()
 	for c.closeReason.Load() == nil {
 		select {
 		case r := <-c.requests:
 			c.handleBatch(storage.DrainBatch(r, c.requests, maxBatchSize))
 		case <-tick.C:
-			if leaving := c.deferredLeaves; len(leaving) > 0 {
-				c.deferredLeaves, c.lastRewrite = nil, time.Time{}
-				c.handleBatch(leaving)
-			}
+			c.eraseIfDue()
 			c.refreshStatus()
+			c.updateMemoryCharge()
 		case <-c.syncRequested:
 			c.syncFromStore()
 		case <-c.registry.Done():
@@ -180,6 +188,7 @@ func (c *Class) shutDown() {
 		c.closeReason.Store(&api.CloseReason{Code: api.CloseRestart, Message: "an internal server error interrupted the class; it will reload from its last saved state"})
 	}
 	c.protectAnswers(nil)
+	c.memory.Set(c.Owner(), 0)
 	c.registry.unregister(c)
 	c.expireGrants()
 	close(c.done)
@@ -285,6 +294,7 @@ func (c *Class) refreshStatus() {
 	state := c.state.Load()
 	local, hasTeacher := c.localMembers(len(state.Students))
 	all := c.onlineMembers(local)
+	c.seating.recordAttendance(state, all)
 	c.updateSummaries(state, all[teacherID])
 	c.exchangePresence(local, all[teacherID])
 	now := attendanceCounts{students: state.CountAdmitted()}

@@ -102,7 +102,7 @@ func TestConcurrentJoinsGetDistinctNames(t *testing.T) {
 	for range 200 {
 		wait.Go(func() {
 			withClass(t, registries[0], code, func(c *Class) {
-				joined, err := c.Join("Lynx")
+				joined, err := c.Join("", "Lynx")
 				_, named := names.LoadOrStore(joined.Name, true)
 				_, known := keys.LoadOrStore(joined.Key, true)
 				if err != nil || named || known {
@@ -125,7 +125,7 @@ func TestReplicaCatchesUpAfterConflict(t *testing.T) {
 	code, _ := createClass(t, registries[0])
 	for i, want := range []string{"Lynx", "Lynx 2", "Lynx 3", "Lynx 4"} {
 		withClass(t, registries[i%2], code, func(c *Class) {
-			if joined, err := c.Join("Lynx"); err != nil || joined.Name != want || joined.StudentID != i+1 {
+			if joined, err := c.Join("", "Lynx"); err != nil || joined.Name != want || joined.StudentID != i+1 {
 				t.Errorf("got %+v, want name %s (error: %v)", joined, want, err)
 			}
 		})
@@ -162,7 +162,7 @@ func TestMembersCanUseDifferentReplicas(t *testing.T) {
 	defer teacher.Leave()
 	for range 20 {
 		var joined JoinResult
-		withClass(t, registries[0], code, func(c *Class) { joined, err = c.Join("Lynx") })
+		withClass(t, registries[0], code, func(c *Class) { joined, err = c.Join("", "Lynx") })
 		remote, _, connectErr := registries[1].Connect("", code, joined.Key)
 		if err != nil || connectErr != nil {
 			t.Fatalf("join error: %v; connect error: %v", err, connectErr)
@@ -193,43 +193,43 @@ func TestUnstoredChangeIsNotApplied(t *testing.T) {
 	code, _ := createClass(t, registries[0])
 	withClass(t, registries[0], code, func(c *Class) {
 		store.appendErr = errors.New("the disk is full")
-		if _, err := c.Join("Lynx"); err == nil || !strings.Contains(err.Error(), "the disk is full") || c.PublicInfo().Students != 0 {
+		if _, err := c.Join("", "Lynx"); err == nil || !strings.Contains(err.Error(), "the disk is full") || c.PublicInfo().Students != 0 {
 			t.Errorf("got error %v and class %+v; want the storage error and no students", err, c.PublicInfo())
 		}
 		store.appendErr = nil
-		if joined, err := c.Join("Lynx"); err != nil || joined.Name != "Lynx" || joined.StudentID != 1 {
+		if joined, err := c.Join("", "Lynx"); err != nil || joined.Name != "Lynx" || joined.StudentID != 1 {
 			t.Errorf("join after the store recovered: got %+v, %v", joined, err)
 		}
 	})
 }
 
-// Students cannot use the last quarter of a class's storage. Leaving and ending the class work even
+// A student can use only a 64th of a class's storage. Leaving and ending the class work even
 // when the storage is full.
 func TestStudentsCannotFillClassStorage(t *testing.T) {
 	registries, _ := newRegistries(t, 1)
 	reg := registries[0]
 	code, key := createClass(t, reg)
-	reg.Limits.SessionBytes = 4000
+	reg.Limits.SessionBytes = 40_000
 	var joined JoinResult
-	withClass(t, reg, code, func(c *Class) { joined, _ = c.Join("Lynx") })
+	withClass(t, reg, code, func(c *Class) { joined, _ = c.Join("", "Lynx") })
 	withClass(t, reg, code, func(c *Class) {
 		// repeatUntilError sends requests until one is rejected, and returns the error.
 		repeatUntilError := func(memberID int, newRequest func(n int) Request) (err error) {
-			for n := 0; err == nil && n < 1000; n++ {
+			for n := 0; err == nil && n < 3000; n++ {
 				_, err = c.executeRequest(memberID, newRequest(n))
 			}
 			return err
 		}
-		if err := repeatUntilError(joined.StudentID, func(n int) Request { return RaiseHand{Up: n%2 == 0} }); api.CodeOf(err) != api.LimitReached || c.storedBytes < 3000 || c.storedBytes > 3200 {
-			t.Errorf("student request after %d bytes: error = %v, want a limit error near 3000 bytes", c.storedBytes, err)
+		if err := repeatUntilError(joined.StudentID, func(n int) Request { return RaiseHand{Up: n%2 == 0} }); api.CodeOf(err) != api.LimitReached || c.storedBytes < 500 || c.storedBytes > 625 {
+			t.Errorf("student request after %d bytes: error = %v, want a limit error near 625 bytes", c.storedBytes, err)
 		}
 		if _, err := c.executeRequest(teacherID, LockControls{On: true}); err != nil {
 			t.Errorf("the teacher's request was rejected: %v", err)
 		}
-		if err := repeatUntilError(teacherID, func(n int) Request { return LockControls{On: n%2 == 1} }); api.CodeOf(err) != api.LimitReached || c.storedBytes < 4000 {
-			t.Errorf("teacher request after %d bytes: error = %v, want a limit error at 4000 bytes", c.storedBytes, err)
+		if err := repeatUntilError(teacherID, func(n int) Request { return LockControls{On: n%2 == 1} }); api.CodeOf(err) != api.LimitReached || c.storedBytes < 40_000 {
+			t.Errorf("teacher request after %d bytes: error = %v, want a limit error at 40,000 bytes", c.storedBytes, err)
 		}
-		if _, err := c.executeRequest(joined.StudentID, Leave{}); err != nil || c.storedBytes > 3600 {
+		if _, err := c.executeRequest(joined.StudentID, Leave{}); err != nil || c.storedBytes > 39_800 {
 			t.Errorf("leaving a full class: %d bytes remain, error = %v", c.storedBytes, err)
 		}
 		if err := c.Close(key); err != nil {
@@ -244,7 +244,7 @@ func TestEditKeyIsSentOnlyToTeachers(t *testing.T) {
 	registries, _ := newRegistries(t, 1)
 	code, key := createClass(t, registries[0])
 	var joined JoinResult
-	withClass(t, registries[0], code, func(c *Class) { joined, _ = c.Join("Lynx") })
+	withClass(t, registries[0], code, func(c *Class) { joined, _ = c.Join("", "Lynx") })
 	teacherViewFor := func(key string) (frame string) {
 		m, _, err := registries[0].Connect("", code, key)
 		if err != nil {
@@ -289,7 +289,7 @@ func TestWaitingStudentSeesNoClassContent(t *testing.T) {
 		t.Fatal(err)
 	}
 	var joined JoinResult
-	withClass(t, registries[0], code, func(c *Class) { joined, _ = c.Join("Lynx") })
+	withClass(t, registries[0], code, func(c *Class) { joined, _ = c.Join("", "Lynx") })
 	waiting, _, err := registries[0].Connect("", code, joined.Key)
 	if err != nil {
 		t.Fatal(err)
@@ -310,7 +310,7 @@ func TestIdleClassIsEvicted(t *testing.T) {
 		var before *Class
 		withClass(t, reg, code, func(c *Class) {
 			before = c
-			if _, err := c.Join("Lynx"); err != nil {
+			if _, err := c.Join("", "Lynx"); err != nil {
 				t.Error(err)
 			}
 			time.Sleep(10 * idleTimeout)
@@ -347,7 +347,7 @@ func TestRenameWakesOnlyThatStudent(t *testing.T) {
 		withClass(t, registries[0], code, func(c *Class) {
 			var members [2]*Member
 			for i := range members {
-				joined, err := c.Join("Lynx")
+				joined, err := c.Join("", "Lynx")
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -387,7 +387,7 @@ func TestLargeDashboardIsSentInChunks(t *testing.T) {
 		const numStudents = 400
 		withClass(t, registries[0], code, func(c *Class) {
 			for range numStudents {
-				if _, err := c.Join(strings.Repeat("x", maxNameLength)); err != nil {
+				if _, err := c.Join("", strings.Repeat("x", maxNameLength)); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -450,13 +450,13 @@ func TestClassReloadsAfterStoreLosesData(t *testing.T) {
 	code, _ := createClass(t, registries[0])
 	withClass(t, registries[0], code, func(c *Class) {
 		store.appendErr = storage.ErrConflict
-		if _, err := c.Join("Lynx"); err == nil || !strings.Contains(err.Error(), "the change was not saved") {
+		if _, err := c.Join("", "Lynx"); err == nil || !strings.Contains(err.Error(), "the change was not saved") {
 			t.Error(err)
 		}
 	})
 	store.appendErr = nil
 	withClass(t, registries[0], code, func(c *Class) {
-		if joined, err := c.Join("Lynx"); err != nil || joined.StudentID != 1 {
+		if joined, err := c.Join("", "Lynx"); err != nil || joined.StudentID != 1 {
 			t.Errorf("join after reloading: got %+v, %v", joined, err)
 		}
 	})

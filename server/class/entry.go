@@ -83,6 +83,9 @@ type Entry struct {
 	Number     int         `json:"number,omitempty"` // number of the question that the change affects
 	Answer     int         `json:"answer,omitempty"`
 	Submission *Submission `json:"handIn,omitempty"`
+	Origin     string      `json:"from,omitempty"` // pseudonym for the client IP of a student who joins
+
+	removes []int // IDs of students whose removal is stored as separate entries before this entry
 }
 
 // RunRef identifies a session that other members can watch. In the teacher's view, it also

@@ -1,46 +1,87 @@
 package class
 
 import (
+	"context"
 	"encoding/json"
+	"errors"
 	"slices"
 	"time"
 
 	"raftplay/server/api"
+	"raftplay/server/session"
 	"raftplay/server/storage"
 )
 
-// When a student leaves or is removed, their data is erased from the store. Erasing rewrites the
-// whole log, so departures within the same second are batched into a single rewrite.
+// When a student leaves or is removed, the class appends one small entry and forgets the student at
+// once. Erasing the student's data from the store rewrites the whole log, which delays the writes of
+// all other users. The owner of the class therefore pays for each rewrite in advance, from a token
+// bucket that all of its classes share. One rewrite covers every student who has left by then.
 
-// removesStudent reports whether r takes a student out of the class.
-func removesStudent(r *pendingRequest) bool {
-	switch r.Request.(type) {
-	case Leave, RemoveStudent:
-		return true
-	}
-	return false
+// The bucket's rate and size, in the unit of [logCost].
+const (
+	rewriteBytesPerSecond = 64 << 10
+	rewriteBurstBytes     = 2 << 20
+)
+
+// minRewriteCost covers the work that every rewrite causes, such as a checkpoint in SQLite.
+const minRewriteCost = 32 << 10
+
+// maxErasureDelay is the time after which data is erased even if the rewrite is not paid for. The
+// whole store is then rewritten at most once in that time.
+const maxErasureDelay = time.Hour
+
+// erasure tracks the next rewrite of a class's log.
+type erasure struct {
+	deadline time.Time // zero if no data waits for erasure
+	paid     int64     // tokens taken for the next rewrite
+	last     time.Time // time of the last attempt
 }
 
-// deferLeaves returns the requests in batch that can run now. If the log was rewritten recently, it
-// holds requests that remove a student until the next tick.
-func (c *Class) deferLeaves(batch []*pendingRequest) []*pendingRequest {
-	if time.Since(c.lastRewrite) >= refreshInterval || !slices.ContainsFunc(batch, removesStudent) {
-		return batch
+// eraseIfDue erases the stored data of former students if the rewrite is paid for, is overdue, or is
+// needed to keep the students' reserved storage available.
+func (c *Class) eraseIfDue() {
+	state, next := c.state.Load(), &c.erasure
+	pending := state.unerasedBytes > 0 && c.corruption == "" && c.closeReason.Load() == nil
+	c.mustStayLoaded.Store(pending)
+	if !pending {
+		*next = erasure{last: next.last}
+		return
 	}
-	var ready []*pendingRequest
-	for _, r := range batch {
-		if removesStudent(r) {
-			c.deferredLeaves = append(c.deferredLeaves, r)
-		} else {
-			ready = append(ready, r)
+	if next.deadline.IsZero() {
+		next.deadline = time.Now().Add(maxErasureDelay - refreshInterval)
+	}
+	cost, plan := minRewriteCost+logCost(c.position.Index, c.storedBytes), planStorage(&c.registry.Limits)
+	next.paid += c.registry.rewriteRate.Take(c.Owner(), cost-next.paid)
+	due := next.paid >= cost || !time.Now().Before(next.deadline) || state.sharedStorageUsed(plan) > plan.shared+plan.unerased
+	if !due || time.Since(next.last) < refreshInterval {
+		return
+	}
+	next.last = time.Now()
+	err := c.registry.RunJob(context.Background(), c.Owner(), func(job *session.Job) error {
+		job.BeginUninterruptible(int(cost / recordOverheadBytes))
+		return c.rewriteLog()
+	})
+	switch {
+	case err == nil:
+		state = state.clone()
+		state.unerasedBytes = 0
+		c.setState(state)
+		*next = erasure{last: next.last}
+		c.mustStayLoaded.Store(false)
+	case errors.Is(err, storage.ErrConflict):
+		if c.syncFromStore(); c.state.Load() == state && c.closeReason.Load() == nil { // The store has no newer entries, so it has lost data.
+			c.unloadAfterRollback()
 		}
+	case errors.Is(err, storage.ErrNotFound):
+		c.syncFromStore()
+	default:
+		c.registry.Log.Error("failed to erase data of former students", "error", err)
 	}
-	return ready
 }
 
-// rewriteLog appends entries to the stored log and erases the data of all students who have left.
-// It returns [storage.ErrConflict] if another replica has written to the log.
-func (c *Class) rewriteLog(entries []Entry) error {
+// rewriteLog erases the data of all students who have left from the stored log, and appends an empty
+// record. It returns [storage.ErrConflict] if another replica has written to the log.
+func (c *Class) rewriteLog() error {
 	var end storage.Position
 	_, records, err := c.registry.Store.Read(storeID(c.Code), &end)
 	switch {
@@ -55,8 +96,8 @@ func (c *Class) rewriteLog(entries []Entry) error {
 			return err
 		}
 	}
-	journal = append(journal, append([]Entry{}, entries...))
-	if erased := eraseFormerStudents(journal); !erased && len(entries) == 0 {
+	journal = append(journal, []Entry{})
+	if !eraseFormerStudents(journal) {
 		return nil
 	}
 	texts, bytes := make([][]byte, len(journal)), 0
@@ -67,7 +108,7 @@ func (c *Class) rewriteLog(entries []Entry) error {
 	if err := c.registry.Store.Rewrite(storeID(c.Code), &c.position, texts); err != nil {
 		return err
 	}
-	c.storedBytes, c.lastRewrite = int64(bytes), time.Now()
+	c.storedBytes = int64(bytes)
 	return nil
 }
 

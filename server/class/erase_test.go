@@ -16,7 +16,9 @@ import (
 
 // When students leave, only anonymous join and remove entries remain in the store. Other students'
 // data and the position of the teacher's view are unaffected.
-func TestLeavingErasesStudentData(t *testing.T) {
+func TestLeavingErasesStudentData(t *testing.T) { synctest.Test(t, checkLeavingErasesStudentData) }
+
+func checkLeavingErasesStudentData(t *testing.T) {
 	registries, store := newRegistries(t, 1)
 	code, key := createClass(t, registries[0])
 	teacher, _, err := registries[0].Connect("", code, key)
@@ -27,7 +29,7 @@ func TestLeavingErasesStudentData(t *testing.T) {
 	var students [3]JoinResult
 	withClass(t, registries[0], code, func(c *Class) {
 		for i, name := range []string{"Lynx", "Yak", "Kea"} {
-			if students[i], err = c.Join(name); err != nil {
+			if students[i], err = c.Join("", name); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -67,6 +69,8 @@ func TestLeavingErasesStudentData(t *testing.T) {
 			t.Error(err)
 		}
 	})
+	time.Sleep(refreshInterval)
+	synctest.Wait()
 	_, entries, err := store.Read(storeID(code), storage.At(0))
 	stored := string(bytes.Join(entries, []byte("\n")))
 	for _, secret := range []string{"Lynx", "Yak", "Otter", students[0].Key, students[1].Key, "lynx-1", "yak-1", "link-lynx", `"who":1,"number"`} {
@@ -86,7 +90,7 @@ func TestLeavingErasesStudentData(t *testing.T) {
 		if kea == nil || kea.Name != "Kea" || len(kea.Submissions) != 1 || s.CountAdmitted() != 1 || len(s.ActiveQuestion.Answers) != 1 || s.TeacherView.Session != "lynx-2" {
 			t.Errorf("unexpected state after reloading: %s", api.Encode(s))
 		}
-		if joined, err := c.Join("Lynx"); err != nil || joined.StudentID != 4 || joined.Name != "Lynx" {
+		if joined, err := c.Join("", "Lynx"); err != nil || joined.StudentID != 4 || joined.Name != "Lynx" {
 			t.Errorf("join with a freed name: got %+v, %v", joined, err)
 		}
 	})
@@ -118,6 +122,7 @@ func TestLoadingErasesFormerStudents(t *testing.T) {
 			if students := api.Encode(c.state.Load().Students); !bytes.Equal(students, api.Encode(want.Students)) {
 				t.Errorf("unexpected students: %s", students)
 			}
+			mustExecute(t, c, teacherID, syncRequest{}) // The class erases the data before it handles a request.
 			registries[0].unregister(c)
 		})
 		_, entries, err := store.Read(storeID("KQMRWF"), storage.At(0))
@@ -135,11 +140,10 @@ func TestConcurrentLeavesAreBatched(t *testing.T) {
 		withClass(t, registries[0], code, func(c *Class) {
 			const numStudents = 100
 			for range numStudents {
-				if _, err := c.Join("Lynx"); err != nil {
+				if _, err := c.Join("", "Lynx"); err != nil {
 					t.Fatal(err)
 				}
 			}
-			started := time.Now()
 			var wait sync.WaitGroup
 			for i := range numStudents {
 				wait.Go(func() {
@@ -150,8 +154,9 @@ func TestConcurrentLeavesAreBatched(t *testing.T) {
 				})
 			}
 			wait.Wait()
-			if n, took := store.rewrites.Load(), time.Since(started); n != 2 || took > refreshInterval || c.PublicInfo().Students != 0 {
-				t.Errorf("the log was rewritten %d times in %s and %d students remain; want 2 rewrites and no students", n, took, c.PublicInfo().Students)
+			time.Sleep(refreshInterval)
+			if n := store.rewrites.Load(); n != 2 || c.PublicInfo().Students != 0 {
+				t.Errorf("the log was rewritten %d times and %d students remain; want 2 rewrites and no students", n, c.PublicInfo().Students)
 			}
 		})
 	})
@@ -163,7 +168,7 @@ func TestLeavePreservesJoinsOnOtherReplica(t *testing.T) {
 	code, _ := createClass(t, registries[0])
 	join := func(c *Class, name string) {
 		t.Helper()
-		if joined, err := c.Join(name); err != nil || joined.Name != name {
+		if joined, err := c.Join("", name); err != nil || joined.Name != name {
 			t.Errorf("unexpected join result: %+v, %v", joined, err)
 		}
 	}
@@ -182,7 +187,7 @@ func TestLeavePreservesJoinsOnOtherReplica(t *testing.T) {
 		})
 	})
 	_, entries, err := store.Read(storeID(code), storage.At(0))
-	if stored := string(bytes.Join(entries, nil)); err != nil || strings.Count(stored, "Lynx") != 1 || len(entries) != 5 {
+	if stored := string(bytes.Join(entries, nil)); err != nil || strings.Count(stored, "Lynx") != 1 || len(entries) != 6 {
 		t.Errorf("unexpected stored entries: %s (error: %v)", stored, err)
 	}
 }

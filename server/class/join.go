@@ -31,11 +31,15 @@ type JoinResult struct {
 	Waiting   bool   `json:"waits"`
 }
 
-// Join adds a student with the given nickname. If the class requires approval, the student waits
-// until the teacher admits them. Join returns an error if the name is invalid or the class is
-// closed or full.
-func (c *Class) Join(name string) (JoinResult, error) {
-	e, err := c.executeRequest(teacherID, joinRequest{name, rand.Text(), c.registry.Limits.Students})
+// Join adds a student with the given nickname from the IP address client. If the class requires
+// approval, or if client has its full share of the seats, the student waits until the teacher admits
+// them. Join returns an error if the name is invalid or the class is closed or full.
+func (c *Class) Join(client fairshare.Owner, name string) (JoinResult, error) {
+	origin := ""
+	if client != fairshare.Local { // Including the code makes the pseudonyms of different classes unrelated.
+		origin = c.registry.OwnerID(client + fairshare.Owner(" "+c.Code))
+	}
+	e, err := c.executeRequest(teacherID, joinRequest{name, rand.Text(), c.registry.Limits.Students, origin, &c.seating})
 	return JoinResult{e.Key, e.StudentID, e.Name, e.On}, err
 }
 

@@ -19,15 +19,18 @@ func (c *Class) handleBatch(batch []*pendingRequest) {
 	if slices.ContainsFunc(batch, func(r *pendingRequest) bool { return r.Request == syncRequest{} }) {
 		c.syncFromStore()
 	}
-	if batch = c.deferLeaves(batch); len(batch) == 0 {
-		return
-	}
 	base := c.state.Load()
 	state, err := c.commitBatch(base, batch)
 	c.setState(state)
+	if state.unerasedBytes > base.unerasedBytes {
+		c.eraseIfDue()
+	}
 	for _, r := range batch {
 		if err != nil && r.err == nil && r.entry.Do != entryNone {
 			r.err = err
+		}
+		if r.err == nil && r.entry.Origin != "" {
+			c.seating.joins[r.entry.Origin]++
 		}
 		close(r.done)
 	}
@@ -45,7 +48,17 @@ func (c *Class) commitBatch(base *State, batch []*pendingRequest) (*State, error
 			if r.entry, r.err = buildAuthorizedEntry(state, r.senderID, r.Request); r.err != nil || r.entry.Do == entryNone {
 				continue
 			}
-			if r.err = c.checkWritable(r); r.err == nil {
+			if r.err = c.checkWritable(state, r); r.err != nil {
+				continue
+			}
+			if bytes := r.entry.memoryGrowth(); bytes > 0 {
+				r.err = c.memory.Grow(nil, bytes)
+			}
+			if r.err == nil {
+				for _, id := range r.entry.removes {
+					entries = append(entries, Entry{Do: entryRemove, StudentID: id})
+					state.apply(&entries[len(entries)-1])
+				}
 				state.apply(&r.entry)
 				entries = append(entries, r.entry)
 			}
@@ -75,27 +88,26 @@ func (c *Class) commitBatch(base *State, batch []*pendingRequest) (*State, error
 	}
 }
 
-// checkWritable returns an error if the class is corrupted or has no storage left for r. The last
-// quarter of the storage quota is reserved for the teacher. Ending the class is always allowed, and
-// a student can leave even if the quota is used up.
-func (c *Class) checkWritable(r *pendingRequest) error {
-	limit := c.registry.Limits.SessionBytes
-	if _, fromTeacher := r.Request.(teacherRequest); !fromTeacher {
-		limit -= limit / 4
-	}
+// checkWritable returns an error if the class is corrupted or has no storage left for r in state s.
+// Ending the class is always allowed, and a student can leave even if the storage is used up.
+func (c *Class) checkWritable(s *State, r *pendingRequest) error {
 	switch {
 	case r.entry.Do == entryEndClass:
 		return nil
 	case c.corruption != "":
 		return api.Errorf(api.Internal, "%s", c.corruption)
-	case c.storedBytes < limit || r.entry.Do == entryRemove:
+	case r.entry.Do == entryRemove:
 		return nil
+	case c.storedBytes >= c.registry.Limits.SessionBytes:
+		return api.Errorf(api.LimitReached, "the class has reached its storage limit; the teacher can create a new class")
+	case r.senderID != teacherID:
+		return s.checkStudentStorage(planStorage(&c.registry.Limits), s.Student(r.senderID), &r.entry)
 	}
-	return api.Errorf(api.LimitReached, "the class has reached its storage limit; the teacher can create a new class")
+	return nil
 }
 
 // persistEntries stores entries as one record. If an entry ends the class, it deletes the class
-// instead, and if an entry removes a student, it rewrites the log.
+// instead.
 func (c *Class) persistEntries(entries []Entry) error {
 	if len(entries) == 0 {
 		return nil
@@ -106,9 +118,6 @@ func (c *Class) persistEntries(entries []Entry) error {
 			c.closeReason.Store(&reasonEnded)
 		}
 		return err
-	}
-	if slices.ContainsFunc(entries, func(e Entry) bool { return e.Do == entryRemove }) {
-		return c.rewriteLog(entries)
 	}
 	text := api.Encode(entries)
 	if err := c.registry.Store.Append(storeID(c.Code), &c.position, text); err != nil {
@@ -126,6 +135,9 @@ func (c *Class) applyRecords(state *State, records [][]byte, end storage.Positio
 		var entries []Entry
 		if err := json.Unmarshal(text, &entries); err != nil {
 			return api.Errorf(api.Internal, "entry %d of the class is invalid: %v", c.position.Index+n+1, err)
+		}
+		if len(entries) == 0 { // Only rewriteLog stores empty records.
+			state.unerasedBytes = 0
 		}
 		for i := range entries {
 			state.apply(&entries[i])

@@ -24,6 +24,7 @@ type Member struct {
 	teacherView *teacherView
 	counts      *attendanceCounts
 	dashboard   *dashboard
+	removed     bool // whether the snapshot shows that the student has left
 
 	sentClassFrame      bool // whether the first class frame has been sent
 	sentRevision        int  // State.revision at the time of the last class frame
@@ -105,11 +106,23 @@ func (m *Member) Refresh() {
 	c := m.class
 	m.published = time.Time{}
 	m.state, m.teacherView, m.counts, m.dashboard = c.state.Load(), c.teacherView.Load(), c.counts.Load(), c.dashboard.Load()
+	m.removed = m.id != teacherID && m.state.Student(m.id) == nil
 }
 
 // Next returns the next frame that the member has not received, or nil if the member has caught up
 // with the last Refresh.
 func (m *Member) Next() []byte {
+	if m.state == nil {
+		return nil
+	}
+	frame := m.buildNextFrame()
+	if frame == nil { // Release the snapshot, or else each idle member could keep a different copy of the state.
+		m.state, m.dashboard = nil, nil
+	}
+	return frame
+}
+
+func (m *Member) buildNextFrame() []byte {
 	p := m.state.Student(m.id)
 	if m.id != teacherID && p == nil {
 		return nil // The student was removed, which CloseReason reports.
@@ -138,7 +151,7 @@ func (m *Member) Next() []byte {
 
 // CloseReason returns why the connection must be closed, or nil if it can stay open.
 func (m *Member) CloseReason() *api.CloseReason {
-	if m.id != teacherID && m.state.Student(m.id) == nil {
+	if m.removed {
 		return &api.CloseReason{Code: api.CloseNotAllowed, Message: errRemoved.Message}
 	}
 	return m.class.closeReason.Load()

@@ -1,6 +1,7 @@
 package class
 
 import (
+	"context"
 	"crypto/rand"
 	"errors"
 	"math/big"
@@ -20,7 +21,8 @@ import (
 // the hub's sessions, and it is safe for concurrent use.
 type Registry struct {
 	*session.Hub
-	shared bool // whether other replicas can change classes
+	shared      bool                   // whether other replicas can change classes
+	rewriteRate *fairshare.RateLimiter // limits how much each account rewrites to erase former students
 
 	mu      sync.Mutex
 	classes map[string]*classRef
@@ -31,6 +33,7 @@ type Registry struct {
 type classRef struct {
 	*Class
 	refs      int
+	lastUsed  time.Time   // time at which refs last fell to 0
 	idleTimer *time.Timer // idleTimer unloads the class when it fires. It runs only while refs is 0.
 }
 
@@ -39,7 +42,8 @@ const idleTimeout = time.Minute
 
 // NewRegistry returns a registry that uses the store and limits of hub.
 func NewRegistry(hub *session.Hub) *Registry {
-	reg := &Registry{Hub: hub, classes: map[string]*classRef{}}
+	reg := &Registry{Hub: hub, classes: map[string]*classRef{}, rewriteRate: fairshare.NewRateLimiter(rewriteBytesPerSecond, rewriteBurstBytes, 0)}
+	hub.SetAuxiliaryEvictor(reg.evictOldestClass)
 	reg.shared = hub.WatchAuxiliary(reg.onStoreChange)
 	return reg
 }
@@ -173,8 +177,9 @@ func (reg *Registry) acquireLocalClass(owner fairshare.Owner, code string) (*cla
 			<-c.done // The class is shutting down, so this wait is short.
 			continue
 		}
-		_, err, _ := reg.loading.Do(code, func() (any, error) { return nil, reg.ensureLoaded(owner, code) })
-		if err != nil {
+		ranLoad := false
+		_, err, _ := reg.loading.Do(code, func() (any, error) { ranLoad = true; return nil, reg.ensureLoaded(owner, code) })
+		if err != nil && (ranLoad || api.CodeOf(err) != api.RateLimited) { // Another client's exhausted quota must not fail this client.
 			return nil, err
 		}
 	}
@@ -188,13 +193,17 @@ func (reg *Registry) ensureLoaded(owner fairshare.Owner, code string) error {
 	if loaded {
 		return nil
 	}
-	c, err := loadClass(reg, owner, code)
-	if err != nil {
+	var c *Class
+	err := reg.RunJob(context.Background(), owner.Class(code), func(job *session.Job) (err error) {
+		c, err = loadClass(reg, job, code)
+		return err
+	})
+	if c == nil {
 		return err
 	}
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	reg.classes[code] = &classRef{Class: c, idleTimer: time.AfterFunc(idleTimeout, func() { reg.evictClass(c) })}
+	reg.classes[code] = &classRef{Class: c, lastUsed: time.Now(), idleTimer: time.AfterFunc(idleTimeout, func() { reg.evictClass(c) })}
 	return nil
 }
 
@@ -204,18 +213,51 @@ func (reg *Registry) releaseClass(c *classRef) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	if c.refs--; c.refs == 0 {
+		c.lastUsed = time.Now()
 		c.idleTimer.Reset(idleTimeout)
 	}
 }
 
-// evictClass unloads a class unless it is in use.
+// evictClass unloads a class unless it is in use or has data to erase.
 func (reg *Registry) evictClass(c *Class) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	if ref := reg.classes[c.Code]; ref != nil && ref.Class == c && ref.refs == 0 {
-		delete(reg.classes, c.Code)
-		close(c.stop)
+	switch ref := reg.classes[c.Code]; {
+	case ref == nil || ref.Class != c || ref.refs > 0:
+	case c.mustStayLoaded.Load():
+		ref.idleTimer.Reset(idleTimeout)
+	default:
+		reg.unload(ref)
 	}
+}
+
+// minResidence is how long a class stays loaded after its last use even if memory is short.
+// Otherwise a client could make two large classes unload each other with every request.
+const minResidence = 5 * time.Second
+
+// evictOldestClass unloads the least recently used idle class whose owner matches. It returns a
+// channel that is closed when the class has released its memory, or nil if there is no such class.
+func (reg *Registry) evictOldestClass(match func(fairshare.Owner) bool) <-chan struct{} {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	var oldest *classRef
+	for _, c := range reg.classes {
+		if c.refs == 0 && !c.mustStayLoaded.Load() && match(c.Owner()) && (oldest == nil || c.lastUsed.Before(oldest.lastUsed)) {
+			oldest = c
+		}
+	}
+	if oldest == nil || time.Since(oldest.lastUsed) < minResidence {
+		return nil
+	}
+	reg.unload(oldest)
+	return oldest.done
+}
+
+// unload stops a class that is not in use. The caller must hold reg.mu.
+func (reg *Registry) unload(c *classRef) {
+	c.idleTimer.Stop() // A running timer would keep the class in memory.
+	delete(reg.classes, c.Code)
+	close(c.stop)
 }
 
 // unregister removes a class whose goroutine has exited.

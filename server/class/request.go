@@ -85,7 +85,9 @@ func (syncRequest) buildEntry(*State, int) (Entry, error) { return Entry{}, nil 
 // joinRequest adds a student with a newly generated key.
 type joinRequest struct {
 	name, key   string
-	maxStudents int // maximum number of students, including those who are waiting
+	maxStudents int    // maximum number of students, including those who are waiting
+	origin      string // pseudonym for the client IP
+	seating     *seating
 }
 
 func (r joinRequest) buildEntry(s *State, _ int) (Entry, error) {
@@ -95,20 +97,16 @@ func (r joinRequest) buildEntry(s *State, _ int) (Entry, error) {
 		return Entry{}, err
 	case s.JoinPolicy == JoinClosed:
 		return Entry{}, api.Errorf(api.Forbidden, "this class is closed to new students; ask the teacher to let you join")
-	case s.countEnrolled() >= r.maxStudents:
-		return Entry{}, api.Errorf(api.LimitReached, "the class has reached its limit of %d students", r.maxStudents)
 	}
-	return Entry{Do: entryJoin, StudentID: len(s.Students) + 1, Key: r.key, Name: s.uniqueName(name, 0), On: s.JoinPolicy == JoinWithApproval}, nil
-}
-
-// countEnrolled returns the number of students, including those who are waiting to be admitted.
-func (s *State) countEnrolled() (n int) {
-	for i := range s.Students {
-		if !s.Students[i].Removed {
-			n++
-		}
+	reclaimed, overShare, err := r.seating.findSeat(s, r.origin, r.maxStudents)
+	if err != nil {
+		return Entry{}, err
 	}
-	return n
+	e := Entry{Do: entryJoin, StudentID: len(s.Students) + 1, Key: r.key, Name: s.uniqueName(name, reclaimed), On: overShare || s.JoinPolicy == JoinWithApproval, Origin: r.origin}
+	if reclaimed != 0 {
+		e.removes = []int{reclaimed}
+	}
+	return e, nil
 }
 
 // SetNickname is a student's request to change their own nickname.

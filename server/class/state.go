@@ -19,7 +19,8 @@ type State struct {
 	Questions      int             // number of questions asked so far
 	ActiveQuestion *ActiveQuestion `json:"Asked"` // current question, or nil
 
-	revision int // incremented by each change that affects every member's class frame
+	revision      int   // incremented by each change that affects every member's class frame
+	unerasedBytes int64 // stored size of the former students' data that has not been erased yet
 }
 
 // Student is a student who has joined a class.
@@ -35,6 +36,9 @@ type Student struct {
 
 	revision   int      // incremented by each change to this student
 	sessionIDs []string // session IDs of all runs that the student has used
+	origin     string   // pseudonym for the client IP from which the student joined
+	active     bool     // whether the student has answered, submitted, raised a hand or used their own run
+	stored     storageUsage
 
 	skeletons [2]string // cached result of nameSkeletons for Name
 }
@@ -48,6 +52,7 @@ type ActiveQuestion struct {
 	Answers  map[int]int // answers by student ID
 
 	trees api.MarkdownTrees // trees caches the question's parsed Markdown, because every class frame includes it.
+	bytes int64             // memory that the question and its trees use
 }
 
 // newState returns the state of a class before its first entry.
@@ -103,9 +108,10 @@ func (s *State) CountAdmitted() (n int) {
 // apply updates the state with an entry. It ignores references to a missing student or question,
 // because entries are validated before they are stored.
 func (s *State) apply(e *Entry) {
+	s.recordUsage(e)
 	switch e.Do {
 	case entryJoin:
-		s.Students = append(s.Students, Student{Key: e.Key, Name: e.Name, Waiting: e.On, skeletons: nameSkeletons(e.Name)})
+		s.Students = append(s.Students, Student{Key: e.Key, Name: e.Name, Waiting: e.On, skeletons: nameSkeletons(e.Name), origin: e.Origin, stored: storageUsage{}.with(e)})
 	case entryTeacherView:
 		s.TeacherView = e.Run
 	case entryTitle:
@@ -120,6 +126,7 @@ func (s *State) apply(e *Entry) {
 	case entryQuestion:
 		s.Questions++
 		s.ActiveQuestion = &ActiveQuestion{Question: e.Question, Number: s.Questions, Answers: map[int]int{}, trees: e.Question.parseMarkdown()}
+		s.ActiveQuestion.bytes = e.Question.memoryUsage(s.ActiveQuestion.trees)
 	case entryReveal, entryCloseQuestion, entryAnswer:
 		s.applyQuestionEntry(e)
 	default:
@@ -161,8 +168,15 @@ func (s *State) applyQuestionEntry(e *Entry) {
 // updateStudents calls change for the student with the given ID, or for all students if id is 0,
 // and increments their revisions.
 func (s *State) updateStudents(id int, change func(*Student)) {
-	for i := range s.Students {
-		if p := &s.Students[i]; !p.Removed && (id == 0 || id == i+1) {
+	students := s.Students
+	if id != 0 {
+		if s.Student(id) == nil {
+			return
+		}
+		students = students[id-1 : id]
+	}
+	for i := range students {
+		if p := &students[i]; !p.Removed {
 			change(p)
 			p.revision++
 		}

@@ -49,7 +49,7 @@ func (tc *testClass) expectRejected(id int, r Request, code api.Code, wantErr st
 
 func (tc *testClass) mustJoin(name string) int {
 	tc.t.Helper()
-	return tc.mustDo(teacherID, joinRequest{name, "key of " + name, 10}).StudentID
+	return tc.mustDo(teacherID, joinRequest{name, "key of " + name, 10, "", &seating{}}).StudentID
 }
 
 // sampleQuestion returns a request to ask a question with two choices.
@@ -128,7 +128,7 @@ func TestNamesAreDistinct(t *testing.T) {
 	}
 	tc.expectRejected(second, SetNickname{Name: "Rascal"}, api.Forbidden, "chose this name for you")
 	for _, name := range []string{"", "  ", "a\u202eb", "\u2800", strings.Repeat("x", maxNameLength+1)} {
-		tc.expectRejected(teacherID, joinRequest{name, "k", 10}, api.Refused, "1 to 30 printable characters")
+		tc.expectRejected(teacherID, joinRequest{name, "k", 10, "", &seating{}}, api.Refused, "1 to 30 printable characters")
 	}
 }
 
@@ -167,13 +167,13 @@ func TestInvalidRequestIsRejected(t *testing.T) {
 	}
 	tc.expectRejected(lynx, SetOwnRun{Session: "s", ViewKey: "v"}, api.Refused, "locked student controls")
 	tc.mustDo(teacherID, SetJoinPolicy{JoinPolicy: JoinClosed})
-	tc.expectRejected(teacherID, joinRequest{"Yak", "k", 10}, api.Forbidden, "is closed")
+	tc.expectRejected(teacherID, joinRequest{"Yak", "k", 10, "", &seating{}}, api.Forbidden, "is closed")
 	tc.mustDo(teacherID, SetJoinPolicy{JoinPolicy: JoinOpen})
-	tc.expectRejected(teacherID, joinRequest{"Yak", "k", 2}, api.LimitReached, "limit of 2 students")
+	tc.expectRejected(teacherID, joinRequest{"Yak", "k", 2, "", &seating{}}, api.LimitReached, "limit of 2 students")
 	tc.mustDo(waiting, Leave{})
 	for _, key := range []string{"key of Kiwi", ""} {
-		if id, known := tc.authenticate(key); known || tc.countEnrolled() != 1 {
-			t.Errorf("after a student left, %d are enrolled and key %q belongs to member %d", tc.countEnrolled(), key, id)
+		if id, known := tc.authenticate(key); known || tc.Student(waiting) != nil || tc.CountAdmitted() != 1 {
+			t.Errorf("after a student left, %d are enrolled and key %q belongs to member %d", tc.CountAdmitted(), key, id)
 		}
 	}
 }

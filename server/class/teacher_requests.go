@@ -81,15 +81,27 @@ func (r RenameStudent) buildEntry(s *State, _ int) (Entry, error) {
 	return buildRenameEntry(s, r.Name, Entry{StudentID: r.StudentID, On: true})
 }
 
-// RemoveStudent is the teacher's request to remove a student and erase their data.
+// RemoveStudent is the teacher's request to remove one or more students and erase their data.
 type RemoveStudent struct {
 	teacherOnly
-	StudentID int `json:"who"`
+	StudentID int   `json:"who"`
+	Many      []int `json:"many"` // Many lists further students to remove. Those who have already left are ignored.
 }
 
 func (r RemoveStudent) buildEntry(s *State, _ int) (Entry, error) {
-	_, err := findStudent(s, r.StudentID)
-	return Entry{Do: entryRemove, StudentID: r.StudentID}, err
+	ids := slices.Clone(r.Many)
+	if r.StudentID != 0 || r.Many == nil {
+		if _, err := findStudent(s, r.StudentID); err != nil {
+			return Entry{}, err
+		}
+		ids = append(ids, r.StudentID)
+	}
+	ids = slices.DeleteFunc(ids, func(id int) bool { return s.Student(id) == nil })
+	slices.Sort(ids)
+	if ids = slices.Compact(ids); len(ids) == 0 {
+		return Entry{}, nil
+	}
+	return Entry{Do: entryRemove, StudentID: ids[0], removes: ids[1:]}, nil
 }
 
 // LockControls is the teacher's request to make all students follow the teacher's view, or to let

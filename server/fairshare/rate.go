@@ -87,6 +87,18 @@ func (rl *RateLimiter) waitFor(ctx context.Context, bucket *rate.Limiter, n int)
 	}
 }
 
+// Take consumes up to n of the client's tokens without waiting, and returns how many it consumed.
+func (rl *RateLimiter) Take(client Owner, n int64) int64 {
+	if client.isLocal() {
+		return n
+	}
+	bucket := rl.bucketFor(bucketKey{owner: client.group()}, 1, 1)
+	if n = min(n, int64(bucket.Tokens())); n <= 0 || !bucket.AllowN(time.Now(), int(n)) {
+		return 0
+	}
+	return n
+}
+
 // bucketFor returns a token bucket, creating it if necessary with the limiter's rate and burst size
 // divided by the given numbers. Whenever the map has roughly doubled in size, it deletes the full
 // buckets, which are equivalent to new buckets.

@@ -39,6 +39,8 @@ type Hub struct {
 	lowMemory   atomic.Bool // whether the live heap is close to the memory limit; see [Hub.WatchMemory]
 	runningJobs sync.Map    // has a *Job key for each job that has started and not ended
 
+	auxiliaryEvictor atomic.Pointer[func(match func(fairshare.Owner) bool) <-chan struct{}] // see [Hub.SetAuxiliaryEvictor]
+
 	inMemory          bool            // whether the store loses its data when the process exits
 	shared            bool            // whether other replicas can write to the store
 	notifications     atomic.Int64    // number of change notifications received from the store

@@ -114,7 +114,7 @@ func (job *Job) BeginUninterruptible(events int) {
 // waitWithoutCPU releases the job's CPU slot while wait runs. Use it to wait for work that may need
 // a CPU slot itself.
 func (job *Job) waitWithoutCPU(wait func()) {
-	if job == nil {
+	if job == nil || job.task == nil {
 		wait()
 		return
 	}

@@ -64,6 +64,15 @@ func (job *Job) acquireQuota(h *Hub, quota *fairshare.Quota, n int64, errOverSha
 		if err == nil {
 			return nil
 		}
+		if quota == h.memory { // Unused classes go first, because they load faster than runs replay.
+			holder := job.Owner()
+			if errors.Is(err, fairshare.ErrExhausted) {
+				holder = quota.LargestClient()
+			}
+			if job.evictAuxiliary(h, holder) {
+				continue
+			}
+		}
 		owner := job.Owner()
 		isClassmate := func(other fairshare.Owner) bool { return other.Account() == owner.Account() && !other.IsTeacher() }
 		switch {

@@ -29,7 +29,7 @@ class RemoveStudentsDialog extends ClassDialog {
   renderBody() {
     const open = this.classroom.frame?.door === 'open'
     return [
-      h('p', null, 'Their nicknames, answers and submissions will be deleted immediately.'),
+      h('p', null, 'Their nicknames, answers and submissions will be deleted.'),
       open &&
         h('p', { class: 'muted' }, 'Removed students can join again, because anyone with the class code can join.'),
       open &&
@@ -49,8 +49,7 @@ class RemoveStudentsDialog extends ClassDialog {
   async submit() {
     const { classroom } = this
     if (this.requireApproval && !(await classroom.request({ do: 'door', door: 'ask' }))) return false
-    const done = await Promise.all(this.#studentIds.map(who => classroom.request({ do: 'remove', who })))
-    return done.every(Boolean)
+    return Boolean(await classroom.request({ do: 'remove', many: this.#studentIds }))
   }
 }
 defineComponent('rp-remove-students-dialog', RemoveStudentsDialog)

@@ -1,0 +1,117 @@
+package class
+
+import (
+	"cmp"
+	"time"
+
+	"raftplay/server/api"
+)
+
+// Anyone who has the code can join a class, and one client that joins many times looks like a
+// lecture hall behind one router. The class therefore rejects nobody while it has free seats.
+// Instead, it limits how many students of one origin (a pseudonym for a client IP) are admitted
+// without approval, and it gives unused seats to newcomers.
+
+// minOriginShare is the number of students that can always be admitted from one origin.
+const minOriginShare = 500
+
+// A seat is unused if its student has never acted and has been offline for one of these durations.
+const (
+	firstConnectionGrace = 10 * time.Second // for a student who has not been seen online
+	reconnectionGrace    = 10 * time.Minute // for any other student
+)
+
+// joinsPerSeat bounds the number of joins in the lifetime of a class, because each former student
+// leaves a small record in memory and in the store.
+const joinsPerSeat = 5
+
+// seating holds what a loaded class knows about its students' attendance. It is not stored.
+type seating struct {
+	lastSeen map[int]sighting // by student ID
+	joins    map[string]int   // number of joins by origin since the class was loaded
+}
+
+// sighting is the last time at which a student was online. If online is false, the student has not
+// been seen, and at is when the class started to look for the student.
+type sighting struct {
+	at     time.Time
+	online bool
+}
+
+// recordAttendance notes which of the students in s are online.
+func (t *seating) recordAttendance(s *State, online map[int]bool) {
+	now := time.Now()
+	for i := range s.Students {
+		if _, known := t.lastSeen[i+1]; s.Students[i].Removed {
+			delete(t.lastSeen, i+1)
+		} else if online[i+1] || !known {
+			t.lastSeen[i+1] = sighting{now, online[i+1]}
+		}
+	}
+}
+
+// isAbsent reports whether a student has been offline for longer than the grace period.
+func (t *seating) isAbsent(id int, now time.Time) bool {
+	last, known := t.lastSeen[id]
+	if last.online {
+		return now.Sub(last.at) > reconnectionGrace
+	}
+	return known && now.Sub(last.at) > firstConnectionGrace
+}
+
+// findSeat decides how a newcomer from origin enters a class with maxStudents seats. It returns the
+// ID of a student who must give up their seat, or 0, and whether the newcomer needs the teacher's
+// approval because the origin has its full share. The local user's origin "" has no share.
+func (t *seating) findSeat(s *State, origin string, maxStudents int) (reclaimed int, overShare bool, err error) {
+	if left := joinsPerSeat*max(maxStudents, 2*minOriginShare) - len(s.Students); left <= t.joins[origin] {
+		return 0, false, api.Errorf(api.LimitReached, "too many students have joined and left this class; try another network, or ask the teacher to create a new class")
+	}
+	seats, enrolled, admitted := map[string]int{}, 0, 0
+	for i := range s.Students {
+		if p := &s.Students[i]; !p.Removed {
+			seats[p.origin]++
+			enrolled++
+			if p.origin == origin && !p.Waiting {
+				admitted++
+			}
+		}
+	}
+	share := max(minOriginShare, maxStudents/2)
+	if overShare = origin != "" && admitted >= share; overShare {
+		if id := t.findUnusedSeat(s, seats, func(p *Student, absent bool) bool { return absent && p.origin == origin && !p.Waiting }); id != 0 {
+			return id, false, nil
+		}
+	}
+	if enrolled < maxStudents {
+		return 0, overShare, nil
+	}
+	reclaimed = t.findUnusedSeat(s, seats, func(p *Student, absent bool) bool {
+		held := seats[p.origin]
+		return absent && held >= seats[origin] || p.Waiting && held > max(share, seats[origin]+1)
+	})
+	if reclaimed == 0 {
+		err = api.Errorf(api.LimitReached, "the class has reached its limit of %d students; try again in ten seconds, or ask the teacher to remove absent students", maxStudents)
+	}
+	return reclaimed, overShare, err
+}
+
+// findUnusedSeat returns the ID of an eligible student who has never acted, or 0 if there is none.
+// It prefers the origin with the most seats, then students who were never online, and then the
+// earliest to join.
+func (t *seating) findUnusedSeat(s *State, seats map[string]int, eligible func(p *Student, absent bool) bool) (best int) {
+	now, bestSeats, bestUnseen := time.Now(), 0, 0
+	for i := range s.Students {
+		p := &s.Students[i]
+		if p.Removed || p.active || !eligible(p, t.isAbsent(i+1, now)) {
+			continue
+		}
+		unseen := 1
+		if t.lastSeen[i+1].online {
+			unseen = 0
+		}
+		if cmp.Or(seats[p.origin]-bestSeats, unseen-bestUnseen) > 0 {
+			best, bestSeats, bestUnseen = i+1, seats[p.origin], unseen
+		}
+	}
+	return best
+}

@@ -1,0 +1,171 @@
+package class
+
+import (
+	"unsafe"
+
+	"raftplay/raft/export/markdown"
+	"raftplay/server/api"
+)
+
+// This file accounts for the storage and the memory that a class uses.
+
+// storageUsage is the number of stored bytes that one student has caused. Answers are counted
+// separately, so that large submissions cannot use the space that is reserved for answers.
+type storageUsage struct{ answers, other int64 }
+
+// with returns u plus the stored size of e.
+func (u storageUsage) with(e *Entry) storageUsage {
+	size := int64(len(api.Encode(e))) + 2 // An entry is stored in a JSON array.
+	if e.Do == entryAnswer {
+		u.answers += size
+	} else {
+		u.other += size
+	}
+	return u
+}
+
+func (u storageUsage) total() int64 { return u.answers + u.other }
+
+// beyond returns the part of u that exceeds reserve bytes of each kind.
+func (u storageUsage) beyond(reserve int64) int64 {
+	return max(0, u.answers-reserve) + max(0, u.other-reserve)
+}
+
+// storagePlan divides the storage limit of a class, in bytes. Three eighths are reserved for
+// individual students, a quarter is shared by them, and an eighth holds data that waits for erasure.
+// The last quarter remains for the teacher.
+type storagePlan struct {
+	reserve    int64 // space that each student has for answers, and again for other changes
+	perStudent int64 // maximum that one student may use for each of those two kinds
+	shared     int64 // space for all use beyond the reserves
+	unerased   int64 // amount by which former students' data may overfill the shared space
+}
+
+func planStorage(limits *api.Limits) storagePlan {
+	total := limits.SessionBytes
+	return storagePlan{reserve: total * 3 / 16 / int64(limits.Students), perStudent: total / 64, shared: total / 4, unerased: total / 8}
+}
+
+// sharedStorageUsed returns the bytes that students use beyond their reserves, plus the bytes of
+// former students that have not been erased yet.
+func (s *State) sharedStorageUsed(plan storagePlan) int64 {
+	used := s.unerasedBytes
+	for i := range s.Students {
+		used += s.Students[i].stored.beyond(plan.reserve)
+	}
+	return used
+}
+
+// checkStudentStorage returns an error if the student p has no storage left for e.
+func (s *State) checkStudentStorage(plan storagePlan, p *Student, e *Entry) error {
+	after := p.stored.with(e)
+	growth := after.beyond(plan.reserve) - p.stored.beyond(plan.reserve)
+	switch {
+	case growth == 0:
+	case max(after.answers, after.other) > plan.perStudent:
+		return api.Errorf(api.LimitReached, "this would exceed your %d KB of the class's storage; submit a shorter run, or send its link to the teacher", plan.perStudent>>10)
+	case s.sharedStorageUsed(plan)+growth > plan.shared:
+		return api.Errorf(api.LimitReached, "this does not fit in your part of the class's storage, and the shared part is full; submit a shorter run, or tell the teacher")
+	}
+	return nil
+}
+
+// recordUsage attributes e to the student whom it concerns. It must be called before e is applied.
+func (s *State) recordUsage(e *Entry) {
+	p := s.Student(e.StudentID)
+	switch {
+	case p == nil:
+	case e.Do == entryRemove:
+		if p.Key != "" { // The join entry of an erased student has no key.
+			s.unerasedBytes += p.stored.total()
+		}
+	default:
+		p.stored = p.stored.with(e)
+		p.active = p.active || e.Do == entryAnswer || e.Do == entrySubmission || e.Do == entryOwnRun || e.Do == entryHand && e.On
+	}
+}
+
+// Memory use in bytes, apart from text. TestChargeMatchesHeap compares these values with the heap.
+const (
+	classBytes      = 32 << 10 // request queue, goroutine, timers and the teacher's view
+	seatBytes       = int64(unsafe.Sizeof(Student{}) + unsafe.Sizeof(runSummary{}) + unsafe.Sizeof(dashboardRow{}))
+	studentBytes    = 600 // key, nickname, answer, own run, attendance and rate limiter
+	submissionBytes = int64(unsafe.Sizeof(Submission{})) + 64
+	sessionIDBytes  = 16 + maxIDLength
+)
+
+// textBytes returns the memory that n bytes of text use after the allocator has rounded them up.
+func textBytes(n int) int64 { return int64(n + min(n/4, 8<<10)) }
+
+func (h *Submission) memoryUsage() int64 {
+	return submissionBytes + textBytes(len(h.Challenge)+len(h.Explanation)+len(h.Link)+len(h.Fingerprint))
+}
+
+// treeBytes returns the memory that parsed Markdown uses.
+func treeBytes(nodes []markdown.Node) int64 {
+	bytes := textBytes(cap(nodes) * int(unsafe.Sizeof(markdown.Node{})))
+	for _, n := range nodes {
+		bytes += textBytes(len(n.Text)+len(n.URL)) + treeBytes(n.Children)
+	}
+	return bytes
+}
+
+// memoryUsage returns the memory that the question and its parsed Markdown use.
+func (q *Question) memoryUsage(trees api.MarkdownTrees) int64 {
+	bytes := textBytes(len(api.Encode(q)))
+	for _, tree := range trees {
+		bytes += treeBytes(tree)
+	}
+	return bytes
+}
+
+// memoryGrowth returns the most memory that applying e can add to a class. A student's answer is
+// paid for when the student joins, so answering works even when memory is short.
+func (e *Entry) memoryGrowth() int64 {
+	switch e.Do {
+	case entryJoin:
+		return seatBytes + studentBytes
+	case entrySubmission:
+		return e.Submission.memoryUsage()
+	case entryQuestion:
+		return e.Question.memoryUsage(e.Question.parseMarkdown())
+	default:
+		return 0 // Other entries are small, and the next call of updateMemoryCharge covers them.
+	}
+}
+
+// memoryUsage returns the memory that a loaded class with this state uses, without its dashboard.
+func (s *State) memoryUsage() int64 {
+	bytes := classBytes + seatBytes*int64(len(s.Students))
+	for _, name := range s.Challenges {
+		bytes += 16 + textBytes(len(name))
+	}
+	if s.ActiveQuestion != nil {
+		bytes += s.ActiveQuestion.bytes
+	}
+	for i := range s.Students {
+		if p := &s.Students[i]; !p.Removed {
+			bytes += studentBytes + sessionIDBytes*int64(len(p.sessionIDs))
+			for _, h := range p.Submissions {
+				bytes += h.memoryUsage()
+			}
+		}
+	}
+	return bytes
+}
+
+// updateMemoryCharge charges the class's current memory use to its current owner.
+func (c *Class) updateMemoryCharge() {
+	bytes := c.state.Load().memoryUsage()
+	for _, row := range c.dashboard.Load().rows {
+		bytes += int64(cap(row.encoded))
+	}
+	c.memory.Set(c.Owner(), bytes)
+}
+
+// recordOverheadBytes is the cost of reading or writing one record, expressed as the number of bytes
+// of its contents that cost as much.
+const recordOverheadBytes = 256
+
+// logCost returns the cost of reading or rewriting a log, in bytes.
+func logCost(records int, bytes int64) int64 { return bytes + recordOverheadBytes*int64(records) }
