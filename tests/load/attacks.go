@@ -50,6 +50,10 @@ var attacks = []attack{
 	{"searches", "4 clients keep the model checker searching for a violation that does not exist", (*attacker).runSearches, nil},
 	{"reads", "64 connections fetch the longest scenario repeatedly", (*attacker).fetchScenarios, nil},
 
+	{"submissions", "96 clients create classes in which new students submit runs of 240 KB", (*attacker).submitLargeRuns, nil},
+	{"leaves", "students join and leave six full classes in a loop", (*attacker).leaveFullClasses, nil},
+	{"join-flood", "32 connections join one class without pausing, even when it is full", (*attacker).floodClass, nil},
+
 	{"lecture-hall", "not an attack: 300 users behind one IP address arrive within seconds, and each has a session", nil, nil},
 }
 
