@@ -6,7 +6,7 @@ import (
 )
 
 // schemaVersion is the current version of the schema. It is stored in SQLite's user_version field.
-const schemaVersion = 3
+const schemaVersion = 2
 
 const schema = `
 CREATE TABLE sessions (
@@ -47,7 +47,7 @@ CREATE TABLE store ( -- has exactly one row
 // a corrupted column name.
 const selectAllColumns = `
 SELECT id, holder, entries, bytes, used, sum FROM sessions LIMIT 0;
-SELECT session, at, sum, entry, first_sum FROM entries LIMIT 0;
+SELECT session, at, sum, entry FROM entries LIMIT 0;
 SELECT session, entries FROM removed LIMIT 0;
 SELECT id, sum, blob FROM blobs LIMIT 0;
 SELECT clock, sum, owner FROM store LIMIT 0`
@@ -64,9 +64,10 @@ func (s *store) prepareSchema() error {
 	case version > schemaVersion:
 		return fmt.Errorf("the file was written by a newer version of Raftplay (schema version %d; this binary supports up to %d); upgrade Raftplay", version, schemaVersion)
 	case version == schemaVersion:
-		return s.exec(selectAllColumns)
-	case version == 2:
-		migrate = func() error { return s.exec("ALTER TABLE entries ADD COLUMN first_sum INTEGER;" + selectAllColumns) }
+		if err := s.exec(selectAllColumns); err != nil {
+			return err
+		}
+		return s.ensureFirstSumColumn()
 	case version == 1:
 		migrate = s.migrateFromV1
 	case tables > 0:
@@ -85,6 +86,16 @@ func (s *store) prepareSchema() error {
 		_ = s.exec("ROLLBACK") // fails harmlessly if SQLite has already rolled back
 	}
 	return err
+}
+
+// ensureFirstSumColumn adds the column first_sum to a file that lacks it. The column needs no new
+// schema version, because older releases ignore it and positions do not outlive a server process.
+func (s *store) ensureFirstSumColumn() error {
+	var exists bool
+	if err := s.queryRow("SELECT count(*) > 0 FROM pragma_table_info('entries') WHERE name = 'first_sum'").Scan(&exists); err != nil || exists {
+		return err
+	}
+	return s.exec("ALTER TABLE entries ADD COLUMN first_sum INTEGER")
 }
 
 // migrateFromV1 upgrades a version 1 file, which has no owners or checksums. It copies every table,
