@@ -1,4 +1,4 @@
-# Builds a minimal image that contains only the static raftplay binary.
+# Builds a minimal image that contains only the static raftplay binary and CA certificates.
 #   docker build -t raftplay .
 #   docker run --rm -p 127.0.0.1:8080:8080 --read-only -v raftplay-data:/data raftplay
 FROM golang:1.26 AS build
@@ -10,6 +10,8 @@ RUN mkdir /out/data
 
 FROM scratch
 COPY --from=build /out/raftplay /raftplay
+# The server needs these certificates to verify a PostgreSQL server with sslmode=verify-full.
+COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 # The server writes only to /data.
 COPY --from=build --chown=65532:65532 --chmod=0700 /out/data /data
 VOLUME /data

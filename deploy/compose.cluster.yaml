@@ -6,14 +6,20 @@
 # Volume names start with the project name, so changing it detaches the existing data.
 name: raftplay-cluster
 
+# Docker does not rotate logs by default.
+x-logging: &logging
+  driver: json-file
+  options:
+    max-size: 10m
+    max-file: "5"
+
 x-replica: &replica
-  build: ..
   image: raftplay
   command:
     - serve
     - --addr=:8080
     - --host=${RAFTPLAY_HOST:?set it to the public host name, such as raft.example.org}
-    # These names allow scraping /metrics from the Compose network.
+    # These names allow Caddy's health checks, and scraping /metrics from the Compose network.
     - --host=raftplay-1:8080
     - --host=raftplay-2:8080
     - --host=raftplay-3:8080
@@ -31,15 +37,21 @@ x-replica: &replica
   mem_limit: 2g
   pids_limit: 256
   restart: unless-stopped
+  logging: *logging
   stop_grace_period: 15s
   depends_on:
     postgres:
       condition: service_healthy
 
 services:
-  raftplay-1: *replica
-  raftplay-2: *replica
-  raftplay-3: *replica
+  # The first replica builds the image, and the others reuse it.
+  raftplay-1:
+    <<: *replica
+    build: ..
+  raftplay-2: &other-replica
+    <<: *replica
+    pull_policy: never
+  raftplay-3: *other-replica
 
   postgres:
     image: postgres:17
@@ -55,6 +67,7 @@ services:
     shm_size: 256m
     mem_limit: 2g
     restart: unless-stopped
+    logging: *logging
     stop_grace_period: 1m
 
   proxy:
@@ -71,19 +84,43 @@ services:
     cap_drop: [ALL]
     cap_add: [NET_BIND_SERVICE]
     restart: unless-stopped
+    logging: *logging
     depends_on: [raftplay-1, raftplay-2, raftplay-3]
 
 configs:
   caddyfile:
     content: |
-      # Any replica can serve any session. Caddy skips a failed replica for two seconds and retries the request on another.
+      {
+        # Caddy logs failed requests. Omit their headers, which hold keys, and any path that holds a class code.
+        log {
+          format filter {
+            wrap json
+            fields {
+              request>headers delete
+              request>uri regexp ^/(c|api/classes)/.* /CLASS
+            }
+          }
+        }
+      }
+
+      # Any replica can serve any session. If Caddy cannot connect to a replica, it retries the request on another.
+      # Only Caddy's own health checks take a replica out of rotation. Do not add fail_duration, because it counts a
+      # client's malformed request as a failure of the replica.
       (any) {
         to raftplay-1:8080 raftplay-2:8080 raftplay-3:8080
         lb_try_duration 10s
-        fail_duration 2s
+        health_uri /healthz
+        health_interval 1s
+        health_timeout 5s
+        # A loopback address exempts the checks from per-IP limits, so no client can use up their quota.
+        health_headers {
+          X-Forwarded-For 127.0.0.1
+        }
       }
 
       ${RAFTPLAY_HOST} {
+        header Strict-Transport-Security max-age=31536000
+
         # Hide the metrics from the public. Scrape each replica from the Compose network instead.
         handle /metrics {
           respond 404
@@ -112,6 +149,14 @@ configs:
           }
         }
       }
+
+# On a network without IPv6, Docker relays IPv6 connections from its own address, so all IPv6 clients would share one quota.
+networks:
+  default:
+    enable_ipv6: true
+    ipam:
+      config:
+        - subnet: fd72:6166:7470:2::/64
 
 volumes:
   database:

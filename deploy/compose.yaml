@@ -6,6 +6,13 @@
 # Volume names start with the project name, so changing it detaches the existing data.
 name: raftplay
 
+# Docker does not rotate logs by default.
+x-logging: &logging
+  driver: json-file
+  options:
+    max-size: 10m
+    max-file: "5"
+
 services:
   raftplay:
     build: ..
@@ -28,6 +35,7 @@ services:
     mem_limit: 2g
     pids_limit: 256
     restart: unless-stopped
+    logging: *logging
     stop_grace_period: 15s
 
   proxy:
@@ -44,6 +52,7 @@ services:
     cap_drop: [ALL]
     cap_add: [NET_BIND_SERVICE]
     restart: unless-stopped
+    logging: *logging
     depends_on:
       raftplay:
         condition: service_healthy
@@ -51,7 +60,22 @@ services:
 configs:
   caddyfile:
     content: |
+      {
+        # Caddy logs failed requests. Omit their headers, which hold keys, and any path that holds a class code.
+        log {
+          format filter {
+            wrap json
+            fields {
+              request>headers delete
+              request>uri regexp ^/(c|api/classes)/.* /CLASS
+            }
+          }
+        }
+      }
+
       ${RAFTPLAY_HOST}
+
+      header Strict-Transport-Security max-age=31536000
 
       # Hide the metrics from the public. Scrape raftplay:8080 from the Compose network instead.
       @metrics path /metrics
@@ -59,6 +83,14 @@ configs:
 
       # No encode directive is needed, because Raftplay compresses its own responses.
       reverse_proxy raftplay:8080
+
+# On a network without IPv6, Docker relays IPv6 connections from its own address, so all IPv6 clients would share one quota.
+networks:
+  default:
+    enable_ipv6: true
+    ipam:
+      config:
+        - subnet: fd72:6166:7470:1::/64
 
 volumes:
   data:

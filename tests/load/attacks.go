@@ -46,6 +46,7 @@ var attacks = []attack{
 	{"idle-connections", "18,000 connections send one request and then stay open", (*attacker).holdIdleConnections, nil},
 	{"silent-viewers", "18,000 WebSocket connections never send a hello frame", (*attacker).withholdHello, nil},
 	{"early-close", "64 clients request a run and disconnect before the response, as fast as they can", (*attacker).closeEarly, nil},
+	{"malformed-chunks", "10 requests per second have an invalid chunked body, which a proxy may blame on the server", (*attacker).sendMalformedChunks, nil},
 	{"session-flood", "64 connections create sessions without pausing, even when rejected", (*attacker).floodSessions, nil},
 	{"searches", "4 clients keep the model checker searching for a violation that does not exist", (*attacker).runSearches, nil},
 	{"reads", "64 connections fetch the longest scenario repeatedly", (*attacker).fetchScenarios, nil},

@@ -28,7 +28,7 @@ func (d replicaClient) dial(context.Context, string, string) (net.Conn, error) {
 }
 
 // post sends a POST request, expects status 201, and decodes the response into result. If member is
-// not empty, it is sent as the Raftplay-Class header.
+// not empty, it is sent as the bearer token.
 func (d replicaClient) post(path, member, body string, result any) {
 	d.Helper()
 	r, err := http.NewRequest(http.MethodPost, "http://"+host+path, bytes.NewBufferString(body))
@@ -37,7 +37,7 @@ func (d replicaClient) post(path, member, body string, result any) {
 	}
 	r.Header.Set("Content-Type", "application/json")
 	if member != "" {
-		r.Header.Set("Raftplay-Class", member)
+		r.Header.Set("Authorization", "Bearer "+member)
 	}
 	client := http.Client{Transport: &http.Transport{DialContext: d.dial, DisableKeepAlives: true}}
 	resp, err := client.Do(r)
@@ -131,7 +131,7 @@ func testDashboardAcrossReplicas(t *testing.T, address string) {
 	var student struct{ Key string }
 	clients[1].post(path+"/people", "", `{"name":"Lynx"}`, &student)
 	var run struct{ Session, Key, ViewKey string }
-	clients[1].post("/api/sessions", class.Class+" "+student.Key, `{}`, &run)
+	clients[1].post("/api/sessions", class.Class+"."+student.Key, `{}`, &run)
 
 	matchAny := func(string) bool { return true }
 	teacher, studentConn, sessionConn := clients[0].connect(path, class.Key), clients[1].connect(path, student.Key), clients[2].connect("/api/sessions/"+run.Session, run.Key)
