@@ -205,7 +205,7 @@ func (p *Player) canWarn(at position) bool {
 
 func (p *Player) addWarning(at position, format string, args ...any) {
 	if p.canWarn(at) {
-		p.warnings = append(p.warnings, ParseError{p.scenario.File, at.line, at.column, fmt.Sprintf(format, args...)})
+		p.warnings = append(p.warnings, ParseError{p.scenario.File, at.line, at.column, formatMessage(format, args...)})
 	}
 }
 

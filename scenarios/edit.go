@@ -42,6 +42,9 @@ type Edit struct {
 // is preserved byte for byte, including comments and former key names, but not a byte order mark. It returns an error if the
 // edit is not possible or adds an invalid step, and an [ErrorList] if src is not valid YAML.
 func ApplyEdit(src []byte, e Edit) ([]byte, error) {
+	if len(e.Text) > MaxSize {
+		return nil, fmt.Errorf("the text has %d bytes (maximum %d)", len(e.Text), MaxSize)
+	}
 	d, err := newTextEditor(src)
 	if err != nil {
 		return nil, err
@@ -260,10 +263,13 @@ func (d *textEditor) formatTextField(indent, name, text string, block bool) stri
 }
 
 // indentLines prefixes each non-empty line of text with indent and ends every line with the file's
-// line ending.
+// line ending. It stops after [MaxSize] bytes, because the edit is then rejected.
 func (d *textEditor) indentLines(indent, text string) string {
 	var b strings.Builder
-	for _, l := range strings.Split(text, "\n") {
+	for l := range strings.SplitSeq(text, "\n") {
+		if b.Len() > MaxSize {
+			break
+		}
 		if l != "" {
 			b.WriteString(indent + l)
 		}
@@ -425,13 +431,13 @@ func (d *textEditor) isBlockList(f *yamlField) bool {
 
 // checkSplit returns an error if section i cannot be split in two.
 func (d *textEditor) checkSplit(parts []sectionRef, i int) error {
-	steps, sections := parts[i].node.findField("steps"), d.root.findField("sections")
+	steps, sections := parts[i].node.findField("steps"), d.sectionsField
 	switch {
 	case steps == nil || len(steps.value.items) == 0:
 		return errNoSteps
 	case !d.isBlockList(steps):
 		return errFlowStyle
-	case sections != nil && sections.value.kind == listKind && len(sections.value.items) > 0 && !d.isBlockList(sections):
+	case sections != nil && sections.value.kind == listKind && len(sections.value.items) > 0 && !d.hasBlockSections:
 		return errFlowStyle
 	case parts[i].topLevel && (d.root.flow || !d.startsLine(steps.from)):
 		return errFlowStyle
@@ -444,7 +450,7 @@ func (d *textEditor) checkMerge(parts []sectionRef, i int) error {
 	switch {
 	case i == 0 || parts[i].topLevel || parts[i-1].topLevel:
 		return errors.New("there is no previous section")
-	case !d.isBlockList(d.root.findField("sections")):
+	case !d.hasBlockSections:
 		return errFlowStyle
 	}
 	for _, p := range parts[i-1 : i+1] {
@@ -542,11 +548,14 @@ func (d *textEditor) splitTopLevel(step int, title string, moved span, section y
 }
 
 // shiftLines changes the indentation of the non-blank lines of text by the given number of spaces.
-// A negative number removes only as many spaces as a line has.
+// A negative number removes only as many spaces as a line has. It stops after [MaxSize] bytes,
+// because the edit is then rejected.
 func shiftLines(text string, by int) string {
 	var b strings.Builder
 	for l := range strings.Lines(text) {
 		switch {
+		case b.Len() > MaxSize:
+			return b.String()
 		case strings.TrimSpace(l) == "":
 		case by > 0:
 			b.WriteString(strings.Repeat(" ", by))

@@ -37,6 +37,9 @@ func (r *yamlReader) parseMapping(v yamlValue, what string, keys ...keySpec) {
 	seen := map[string]string{} // for each key that was read, its spelling in the file
 fields:
 	for _, f := range v.fields {
+		if r.hasMaxErrors() {
+			return
+		}
 		for _, k := range keys {
 			if k.matches(f.key) {
 				switch first, duplicate := seen[k.name]; {
@@ -170,6 +173,9 @@ func (r *yamlReader) forEachItem(v yamlValue, read func(yamlValue)) {
 			v.reportSchema(listSchema(r.schemaOf(read)))
 		}
 		for _, item := range v.items {
+			if r.hasMaxErrors() {
+				return
+			}
 			read(item)
 		}
 	case emptyKind:

@@ -240,8 +240,7 @@ func (s *scenarioReader) parseCountedEntry(v yamlValue) (entry raft.EditedEntry,
 	return entry, count
 }
 
-// entriesPerLine limits the entries written on one line, so that even the longest commands stay
-// within maxLineBytes.
+// entriesPerLine limits the entries written on one line, which keeps the file readable.
 const entriesPerLine = 100
 
 // formatEditedEntries formats entries in the syntax that parseEditedEntries accepts.

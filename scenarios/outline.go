@@ -2,10 +2,9 @@ package scenarios
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
-
-	"github.com/goccy/go-yaml/token"
 )
 
 // Outline is the structure of a scenario file as the editor displays it: title, description,
@@ -60,12 +59,12 @@ func ParseOutline(src []byte) (*Outline, error) {
 		}
 		if steps := p.node.findField("steps"); steps != nil {
 			for _, item := range steps.value.items {
-				section.Steps = append(section.Steps, d.outlineStep(item))
+				section.Steps = appendDoubling(section.Steps, d.outlineStep(item))
 			}
 		}
 		section.SplitError = errorText(d.checkSplit(parts, i))
 		section.MergeError = errorText(d.checkMerge(parts, i))
-		out.Sections = append(out.Sections, section)
+		out.Sections = appendDoubling(out.Sections, section)
 	}
 	d.addHighlights(out)
 	return out, nil
@@ -92,17 +91,20 @@ func (d *textEditor) outlineText(f *yamlField) *OutlineText {
 
 // outlineStep returns the source of a step with its indentation removed.
 func (d *textEditor) outlineStep(item yamlValue) OutlineStep {
-	first := lineStart(d.src, item.from)
-	column := strings.Repeat(" ", item.from-first)
-	lines := strings.Split(d.src[item.from:item.to], "\n")
+	lines, indent := strings.Split(d.src[item.from:item.to], "\n"), ""
+	if len(lines) > 1 { // Only one step on each line has more lines, so the total cost is linear.
+		indent = strings.Repeat(" ", d.columnOf(item.from))
+	}
 	for i, l := range lines {
 		lines[i] = strings.TrimSuffix(l, "\r")
 		if i > 0 {
-			lines[i] = strings.TrimPrefix(lines[i], column)
+			lines[i] = strings.TrimPrefix(lines[i], indent)
 		}
 	}
-	out := OutlineStep{Text: strings.Join(lines, "\n"), From: lineAt(d.src, item.from), To: lineAt(d.src, item.to)}
-	if remark, found := strings.CutPrefix(strings.TrimLeft(d.src[item.to:lineEnd(d.src, item.to)], " \t"), "#"); found {
+	before, _ := slices.BinarySearch(d.lineBreaks, item.from)
+	out := OutlineStep{Text: strings.Join(lines, "\n"), From: before + 1, To: before + len(lines)}
+	if rest, found := strings.CutPrefix(strings.TrimLeft(d.src[item.to:], " \t"), "#"); found {
+		remark := rest[:lineEnd(rest, 0)]
 		out.Comment = strings.TrimSpace(remark)
 	}
 	return out
@@ -110,23 +112,11 @@ func (d *textEditor) outlineStep(item yamlValue) OutlineStep {
 
 // addHighlights records the positions of keys and comments in out, for syntax highlighting.
 func (d *textEditor) addHighlights(out *Outline) {
-	at, line, start := 0, 1, 0
-	column := func(to int) int { // offsets must be passed in ascending order
-		line += strings.Count(d.src[at:to], "\n")
-		at, start = to, lineStart(d.src, to)
-		return 1 + utf8.RuneCountInString(d.src[start:to])
-	}
-	keys := map[int]int{} // maps the start offset of each key to its end offset
-	d.root.walkFields(func(f yamlField) { keys[f.from] = f.to })
-	for _, t := range d.tokens {
-		from := d.spans[t].from
-		if to, ok := keys[from]; ok && t.Type != token.CommentType {
-			first := column(from)
-			out.Keys = append(out.Keys, [3]int{line, first, first + utf8.RuneCountInString(d.src[from:to]) - 1})
-		} else if t.Type == token.CommentType {
-			first := column(from)
-			out.Comments = append(out.Comments, [2]int{line, first})
-		}
+	d.root.walkFields(func(f yamlField) {
+		out.Keys = append(out.Keys, [3]int{f.at.line, f.at.column, f.at.column + utf8.RuneCountInString(d.src[f.from:f.to]) - 1})
+	})
+	for _, at := range d.comments {
+		out.Comments = append(out.Comments, [2]int{at.line, at.column})
 	}
 }
 

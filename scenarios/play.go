@@ -249,7 +249,7 @@ func (p *Player) recordQuestion(step *Step) {
 // maxErrors failures.
 func (p *Player) addFailure(at position, format string, args ...any) {
 	if len(p.mistakes) < maxErrors {
-		p.mistakes = append(p.mistakes, failure{p.run.Journal().Len(), ParseError{p.scenario.File, at.line, at.column, fmt.Sprintf(format, args...)}.Error()})
+		p.mistakes = append(p.mistakes, failure{p.run.Journal().Len(), ParseError{p.scenario.File, at.line, at.column, formatMessage(format, args...)}.Error()})
 	}
 }
 

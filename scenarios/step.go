@@ -99,6 +99,9 @@ var stepSpecs = []stepSpec{
 	{name: "random", action: sim.Action{Do: sim.RunPolicy, Policy: sim.Random}, keys: policyKeys},
 }
 
+// allStepNames caches the result of stepNames, which parsing needs for every step.
+var allStepNames = stepNames()
+
 func stepNames() []string {
 	list := make([]string, 0, len(stepSpecs)+3)
 	for _, f := range stepSpecs {
@@ -112,7 +115,7 @@ func (s *scenarioReader) parseSteps(v yamlValue) []Step {
 	s.forEachItem(v, func(item yamlValue) {
 		s.steps++
 		if step, ok := s.parseStep(item); ok {
-			out = append(out, step)
+			out = appendDoubling(out, step)
 		}
 	})
 	return out
@@ -135,7 +138,7 @@ func (s *scenarioReader) parseStep(v yamlValue) (Step, bool) {
 		s.addError(v.at, "expected a step; valid steps: %s", strings.Join(stepNames(), ", "))
 		return Step{}, false
 	}
-	if !slices.Contains(stepNames(), f.key) {
+	if !slices.Contains(allStepNames, f.key) {
 		s.addError(f.at, "unknown step %q%s; valid steps: %s", f.key, suggestStep(f.key), strings.Join(stepNames(), ", "))
 		return Step{}, false
 	}

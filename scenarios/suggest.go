@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/agnivade/levenshtein"
 )
@@ -13,6 +14,9 @@ import (
 func Suggest(word string, names []string) string {
 	found, minDistance := "", (len(word)+1)/3+1
 	for _, name := range names {
+		if len(word) > 2*len(name)+utf8.UTFMax { // too long to be a misspelling, and expensive to compare
+			continue
+		}
 		if d := editDistance(strings.ToLower(word), strings.ToLower(name)); d < minDistance {
 			found, minDistance = name, d
 		}

@@ -5,20 +5,22 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"github.com/goccy/go-yaml/token"
 )
 
 // textEditor collects byte-range replacements in a scenario file, leaving all other bytes
 // untouched. In parallel it maintains want, the YAML tree that the edited file must parse to.
 type textEditor struct {
-	src     string
-	newline string // the file's line ending, LF or CRLF
-	tokens  token.Tokens
-	spans   tokenSpans
-	root    yamlValue
-	want    yamlValue
-	splices []splice
+	src      string
+	newline  string // the file's line ending, LF or CRLF
+	comments []position
+	root     yamlValue
+	want     yamlValue
+	splices  []splice
+
+	// The outline needs the following facts for every step or section, so they are computed once.
+	lineBreaks       []int      // offset of each newline
+	sectionsField    *yamlField // the "sections" field of root, or nil
+	hasBlockSections bool       // whether sectionsField satisfies [textEditor.isBlockList]
 }
 
 // splice is a pending replacement of a byte range with new text.
@@ -37,14 +39,11 @@ type sectionRef struct {
 
 // newTextEditor parses src for editing. If src cannot be edited, the error is an [ErrorList].
 func newTextEditor(src []byte) (*textEditor, error) {
-	r := &yamlReader{file: "scenario.yaml", spans: tokenSpans{}}
+	r := &yamlReader{file: "scenario.yaml"}
 	root := r.parseYAML(src)
-	d := &textEditor{src: string(DecodeText(src)), newline: "\n", root: root, tokens: r.tokens, spans: r.spans}
+	d := &textEditor{src: string(DecodeText(src)), newline: "\n", root: root, comments: r.comments}
 	if len(r.errs) == 0 && d.root.kind != mappingKind {
 		r.addError(d.root.at, "a scenario must be a mapping, not %s", d.root.kind)
-	}
-	if len(r.errs) == 0 && r.spanErr != nil {
-		r.addError(position{1, 1}, "the outline cannot edit this YAML formatting; edit the text instead (%s)", r.spanErr)
 	}
 	if len(r.errs) > 0 {
 		return nil, r.errs
@@ -52,6 +51,11 @@ func newTextEditor(src []byte) (*textEditor, error) {
 	if strings.Contains(d.src, "\r\n") {
 		d.newline = "\r\n"
 	}
+	for at := lineEnd(d.src, 0); at < len(d.src); at = lineEnd(d.src, at+1) {
+		d.lineBreaks = appendDoubling(d.lineBreaks, at)
+	}
+	d.sectionsField = d.root.findField("sections")
+	d.hasBlockSections = d.isBlockList(d.sectionsField)
 	d.want = d.root.clone()
 	return d, nil
 }
@@ -105,7 +109,8 @@ func (d *textEditor) columnOf(at int) int { return at - lineStart(d.src, at) }
 
 // startsLine reports whether only spaces precede the given byte offset on its line.
 func (d *textEditor) startsLine(at int) bool {
-	return strings.TrimLeft(d.src[lineStart(d.src, at):at], " ") == ""
+	before := strings.TrimRight(d.src[:at], " ")
+	return before == "" || strings.HasSuffix(before, "\n")
 }
 
 // applySplices performs the queued replacements and returns the edited file. It parses the output
@@ -124,7 +129,7 @@ func (d *textEditor) applySplices() ([]byte, error) {
 	}
 	out.WriteString(d.src[at:])
 	if out.Len() > MaxSize {
-		return nil, fmt.Errorf("the edited scenario would have %d bytes (maximum %d)", out.Len(), MaxSize)
+		return nil, fmt.Errorf("the edited scenario would have too many bytes (maximum %d)", MaxSize)
 	}
 	r := &yamlReader{}
 	if got := r.parseYAML([]byte(out.String())); len(r.errs) > 0 || !got.equal(d.want) {

@@ -1,17 +1,9 @@
 package scenarios
 
 import (
-	"bytes"
 	"cmp"
-	"errors"
 	"fmt"
 	"strings"
-
-	"github.com/goccy/go-yaml"
-	"github.com/goccy/go-yaml/ast"
-	"github.com/goccy/go-yaml/lexer"
-	"github.com/goccy/go-yaml/parser"
-	"github.com/goccy/go-yaml/token"
 )
 
 // Size limits for a scenario, in bytes.
@@ -23,12 +15,16 @@ const (
 	MaxFileSize = 8 << 20
 )
 
-// maxLineBytes limits the length of a line, because the YAML lexer's running time is quadratic in
-// the line length.
-const maxLineBytes = 32 << 10
+// Limits on the YAML of a scenario. No handwritten or exported scenario comes close to them.
+const (
+	maxDepth    = 24      // levels of nesting
+	maxKeyBytes = 1024    // length of a key
+	maxValues   = 100_000 // scalars, lists and mappings, not counting keys; see [maxValuesFor]
+)
 
-// maxDepth limits the nesting of values. No valid scenario comes close to it.
-const maxDepth = 24
+// maxValuesFor returns the maximum number of values in a file of the given size in bytes. Only a
+// local file that is larger than [MaxSize] may have more than maxValues.
+func maxValuesFor(size int) int { return max(maxValues, size/3) }
 
 // maxErrors is the maximum number of errors reported for one file.
 const maxErrors = 20
@@ -84,7 +80,7 @@ type yamlValue struct {
 	items  []yamlValue // items of a list
 	fields []yamlField // fields of a mapping, in file order
 
-	// The following byte ranges are set only when the file is parsed for editing.
+	// The editor uses the following fields to change the source.
 	span         // byte range of the whole value, without surrounding white space
 	flow   bool  // true if the list or mapping is written in flow style, with brackets or braces
 	header span  // the "|" or ">" header of a block scalar
@@ -104,23 +100,56 @@ type yamlField struct {
 
 // String formats the value as one line of flow-style YAML.
 func (v yamlValue) String() string {
+	var b strings.Builder
+	v.writeTo(&b)
+	return b.String()
+}
+
+func (v *yamlValue) writeTo(b *strings.Builder) {
+	separate := func(i int) {
+		if i > 0 {
+			b.WriteString(", ")
+		}
+	}
 	switch v.kind {
 	case scalarKind:
-		return quoteIfNeeded(v.text)
+		b.WriteString(quoteIfNeeded(v.text))
 	case listKind:
-		parts := make([]string, len(v.items))
-		for i, item := range v.items {
-			parts[i] = item.String()
+		b.WriteByte('[')
+		for i := range v.items {
+			separate(i)
+			v.items[i].writeTo(b)
 		}
-		return "[" + strings.Join(parts, ", ") + "]"
+		b.WriteByte(']')
 	case mappingKind:
-		parts := make([]string, len(v.fields))
-		for i, f := range v.fields {
-			parts[i] = quoteIfNeeded(f.key) + ": " + f.value.String()
+		b.WriteByte('{')
+		for i := range v.fields {
+			separate(i)
+			b.WriteString(quoteIfNeeded(v.fields[i].key))
+			b.WriteString(": ")
+			v.fields[i].value.writeTo(b)
 		}
-		return "{" + strings.Join(parts, ", ") + "}"
+		b.WriteByte('}')
 	}
-	return ""
+}
+
+// Upper bounds on the memory that parsing needs, in bytes. The tests measure them.
+const (
+	memoryPerByte  = 96   // for each byte of the source
+	memoryPerValue = 1280 // for each value, including the step or expectation that it becomes
+)
+
+// ParseCost returns an upper bound on the peak memory in bytes that [Parse], [ParseOutline],
+// [ApplyEdit] or [ParseCondition] needs for src, not counting the entries that edit steps give by
+// count, of which there are at most [MaxSteps]. It does not parse src, so a server can charge the
+// cost in advance. The running time is proportional to the same bound.
+func ParseCost(src string) int64 {
+	values := 1
+	for _, introducer := range []string{"-", ":", ",", "[", "{"} {
+		values += strings.Count(src, introducer)
+	}
+	size := min(len(src), MaxFileSize)
+	return int64(size)*memoryPerByte + int64(min(values, maxValuesFor(size)))*memoryPerValue
 }
 
 // yamlReader parses the YAML of one file and collects its errors.
@@ -128,16 +157,30 @@ type yamlReader struct {
 	file        string
 	maxSize     int // size limit in bytes; 0 means MaxSize
 	errs        ErrorList
-	tokens      token.Tokens
-	spans       tokenSpans // non-nil only when the file is parsed for editing
-	spanErr     error      // set if a token could not be located in the source
+	comments    []position // start of each comment
 	definitions schema     // shared schema definitions; non-nil only while generating the schema
 }
 
 func (r *yamlReader) addError(at position, format string, args ...any) {
-	if len(r.errs) < maxErrors {
-		r.errs = append(r.errs, ParseError{r.file, max(at.line, 1), max(at.column, 1), fmt.Sprintf(format, args...)})
+	if !r.hasMaxErrors() {
+		r.errs = append(r.errs, ParseError{r.file, max(at.line, 1), max(at.column, 1), formatMessage(format, args...)})
 	}
+}
+
+// hasMaxErrors reports whether further errors would be discarded, so that parsing can stop.
+func (r *yamlReader) hasMaxErrors() bool { return len(r.errs) >= maxErrors }
+
+// maxMessageBytes limits the length of an error or a warning, which can quote its input.
+const maxMessageBytes = 8 << 10
+
+// formatMessage formats an error or a warning. It cuts the middle out of a message that is longer
+// than maxMessageBytes, because the problem and the fix are at the two ends.
+func formatMessage(format string, args ...any) string {
+	text := fmt.Sprintf(format, args...)
+	if len(text) <= maxMessageBytes {
+		return text
+	}
+	return strings.ToValidUTF8(text[:maxMessageBytes/2]+"…"+text[len(text)-maxMessageBytes/2:], "")
 }
 
 // parseYAML parses src into a YAML tree. After a syntax or size error it returns an empty value.
@@ -146,187 +189,6 @@ func (r *yamlReader) parseYAML(src []byte) yamlValue {
 		r.addError(position{1, 1}, "the file has %d bytes (a scenario may have at most %d)", len(src), limit)
 		return yamlValue{}
 	}
-	src = DecodeText(src)
-	n := 0
-	for line := range bytes.Lines(src) {
-		if n++; len(line) > maxLineBytes {
-			r.addError(position{n, 1}, "the line has %d bytes (maximum %d): split it into several lines", len(line), maxLineBytes)
-			return yamlValue{}
-		}
-	}
-	tokens := lexer.Tokenize(string(src))
-	if !r.checkSubset(tokens) {
-		return yamlValue{}
-	}
-	if r.spans != nil {
-		r.tokens = tokens
-		r.spans, r.spanErr = locateTokens(string(src), tokens)
-	}
-	file, err := parseTokens(tokens)
-	if err != nil {
-		at, text := position{1, 1}, err.Error()
-		var syntax *yaml.SyntaxError
-		if errors.As(err, &syntax) {
-			at, text = positionOf(syntax.Token), syntax.Message
-		}
-		r.addError(at, "invalid YAML: %s", text)
-		return yamlValue{}
-	}
-	var bodies []ast.Node
-	for _, d := range file.Docs {
-		if d.Body != nil {
-			bodies = append(bodies, d.Body)
-		}
-	}
-	switch {
-	case len(bodies) == 0:
-		r.addError(position{1, 1}, "the file is empty: a scenario starts with \"title: …\"")
-		return yamlValue{}
-	case len(bodies) > 1:
-		r.addError(r.convertNode(bodies[1], 0).at, "a file can hold only one scenario: remove the \"---\" line and everything after it")
-		return yamlValue{}
-	}
-	return r.convertNode(bodies[0], 0)
-}
-
-// checkSubset rejects unsupported YAML features and excessive nesting before the tokens are parsed,
-// because both can make parsing expensive.
-func (r *yamlReader) checkSubset(tokens token.Tokens) bool {
-	depth, line, dashes := 0, 0, 0
-	for _, t := range tokens {
-		at := positionOf(t)
-		if at.line != line {
-			line, dashes = at.line, 0
-		}
-		switch t.Type {
-		case token.SequenceStartType, token.MappingStartType:
-			depth++
-		case token.SequenceEndType, token.MappingEndType:
-			depth--
-		case token.SequenceEntryType:
-			dashes++
-		case token.AnchorType, token.AliasType, token.MergeKeyType:
-			r.addError(at, "anchors (&), aliases (*) and merge keys (<<) are not allowed: write the value out, or put it in quotes if it is text")
-			return false
-		case token.TagType, token.DirectiveType, token.MappingKeyType:
-			r.addError(at, "tags (!), directives (%%) and complex keys (?) are not allowed: put the value in quotes if it is text")
-			return false
-		}
-		if depth > maxDepth || dashes > maxDepth {
-			r.addError(at, "values are nested more than %d levels deep", maxDepth)
-			return false
-		}
-	}
-	return true
-}
-
-// parseTokens runs the YAML parser and converts a panic into an error, since the input is
-// untrusted.
-func parseTokens(tokens token.Tokens) (file *ast.File, err error) {
-	defer func() {
-		if p := recover(); p != nil {
-			err = fmt.Errorf("the YAML parser failed: %v", p)
-		}
-	}()
-	return parser.Parse(tokens, 0)
-}
-
-func positionOf(t *token.Token) position {
-	if t == nil || t.Position == nil {
-		return position{1, 1}
-	}
-	return position{t.Position.Line, t.Position.Column}
-}
-
-// convertNode translates a node of the YAML library's syntax tree into a yamlValue.
-func (r *yamlReader) convertNode(n ast.Node, depth int) yamlValue {
-	v := yamlValue{at: positionOf(n.GetToken())}
-	if depth > maxDepth {
-		r.addError(v.at, "values are nested more than %d levels deep", maxDepth)
-		return v
-	}
-	switch n := n.(type) {
-	case *ast.NullNode:
-	case *ast.StringNode:
-		v.kind, v.text, v.span = scalarKind, n.Value, r.spanOf(n.Token)
-	case *ast.LiteralNode:
-		v.kind, v.text, v.header = scalarKind, n.Value.Value, r.spanOf(n.Start)
-		v.span = span{v.header.from, max(v.header.to, r.spans[n.Value.Token].to)}
-	case *ast.BoolNode, *ast.IntegerNode, *ast.FloatNode, *ast.InfinityNode, *ast.NanNode:
-		v.kind, v.text, v.span = scalarKind, strings.TrimSpace(n.GetToken().Value), r.spanOf(n.GetToken())
-	case *ast.SequenceNode:
-		v.kind, v.flow = listKind, n.IsFlowStyle
-		for _, item := range n.Values {
-			v.items = append(v.items, r.convertNode(item, depth+1))
-		}
-		r.setListSpans(&v, n)
-	case *ast.MappingNode:
-		v.kind, v.flow = mappingKind, n.IsFlowStyle
-		for _, f := range n.Values {
-			v.fields = append(v.fields, r.convertField(f, depth))
-		}
-		v.span = v.fieldsSpan()
-		if v.flow {
-			v.span = span{r.spanOf(n.Start).from, r.spanOf(n.End).to}
-		}
-	case *ast.MappingValueNode:
-		v.kind, v.fields = mappingKind, []yamlField{r.convertField(n, depth)}
-		v.span = v.fieldsSpan()
-	default:
-		r.addError(v.at, "%s is not allowed in a scenario", n.Type())
-	}
-	if len(v.fields) > 0 {
-		v.at = v.fields[0].at
-	}
-	return v
-}
-
-// spanOf returns the byte range of t, or the zero span if the file is not parsed for editing.
-func (r *yamlReader) spanOf(t *token.Token) span {
-	found, known := r.spans[t]
-	if r.spans != nil && !known {
-		r.spanErr = cmp.Or(r.spanErr, errors.New("cannot locate a value"))
-	}
-	return found
-}
-
-// setListSpans records the byte range of the list v and the offsets of its dashes.
-func (r *yamlReader) setListSpans(v *yamlValue, n *ast.SequenceNode) {
-	if v.flow {
-		v.span = span{r.spanOf(n.Start).from, r.spanOf(n.End).to}
-		return
-	}
-	for i, e := range n.Entries {
-		dash := r.spanOf(e.Start)
-		v.dashes = append(v.dashes, dash.from)
-		if i < len(v.items) && v.items[i].kind == emptyKind {
-			v.items[i].span = span{dash.to, dash.to}
-		}
-	}
-	if len(v.dashes) != len(v.items) {
-		r.spanErr = cmp.Or(r.spanErr, errors.New("cannot locate the items of a list"))
-	} else if len(v.items) > 0 {
-		v.span = span{v.dashes[0], v.items[len(v.items)-1].to}
-	}
-}
-
-// fieldsSpan returns the byte range from the first key to the last value of a mapping.
-func (v yamlValue) fieldsSpan() span {
-	if len(v.fields) == 0 {
-		return span{}
-	}
-	return span{v.fields[0].from, v.fields[len(v.fields)-1].value.to}
-}
-
-func (r *yamlReader) convertField(n *ast.MappingValueNode, depth int) yamlField {
-	key := r.convertNode(n.Key, depth+1)
-	if key.kind != scalarKind {
-		r.addError(key.at, "a key must be a single word")
-	}
-	v := r.convertNode(n.Value, depth+1)
-	colon := r.spanOf(n.Start).to
-	if v.kind == emptyKind { // an empty value has no token, so use the key's position
-		v.at, v.span = key.at, span{colon, colon}
-	}
-	return yamlField{key.at, key.text, v, key.span, colon}
+	p := yamlParser{yamlReader: r, src: string(DecodeText(src))}
+	return p.parseDocument()
 }
