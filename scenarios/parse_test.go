@@ -131,10 +131,8 @@ func TestSizeIsBounded(t *testing.T) {
 	if _, err := scenarios.ParseFile("f", []byte(large+strings.Repeat("#\n", scenarios.MaxFileSize/2))); err == nil || !strings.Contains(err.Error(), "at most 8388608") {
 		t.Errorf("ParseFile: %v", err)
 	}
-	for _, long := range []string{strings.Repeat("a: ", 80_000), "title: T\n# " + strings.Repeat("x", 40_000) + "\nsteps: []\n"} {
-		if _, err := scenarios.Parse("f", []byte(long)); err == nil || !strings.Contains(err.Error(), "(maximum 32768): split it") {
-			t.Errorf("got %.100v", err)
-		}
+	if _, err := scenarios.Parse("f", []byte("title: T\n# "+strings.Repeat("x", 40_000)+"\nsteps: []\n")); err != nil {
+		t.Errorf("a long line: %.100v", err)
 	}
 	many := "title: T\nsteps:\n" + strings.Repeat("- drain\n", scenarios.MaxSteps+1)
 	if _, err := scenarios.ParseFile("f", []byte(many)); err == nil || !strings.Contains(err.Error(), "50000") {

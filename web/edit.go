@@ -27,7 +27,13 @@ func (s *Server) editScenario(w http.ResponseWriter, r *http.Request) {
 	var resp responseBuffer
 	if err == nil {
 		err = s.runJob(r.Context(), func(ctx context.Context, job *session.Job) error {
-			job.BeginParse(*req.Source)
+			cost := scenarios.ParseCost(*req.Source)
+			if req.Edit != nil {
+				cost += scenarios.ParseCost(req.Edit.Text)
+			}
+			if err := job.BeginParse(cost); err != nil {
+				return err
+			}
 			edited, err := replay.EditScenario(ctx, *req.Source, req.Edit, job.Limits())
 			if err == nil {
 				resp, err = bufferResponse(job, r, rawBody(api.Encode(edited)).write)

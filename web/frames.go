@@ -30,6 +30,9 @@ func (e envelope) requestID() int64 {
 // decodeEnvelope decodes the shared fields of a request frame and ignores the others. It returns an
 // error if the frame is not a valid JSON object.
 func decodeEnvelope(text []byte) (envelope, error) {
+	if _, err := measureJSON(text); err != nil {
+		return envelope{}, badRequest("invalid frame: %v", err)
+	}
 	var e envelope
 	if err := json.Unmarshal(text, &e); err != nil {
 		return envelope{}, badRequest("invalid frame: %s", describeJSONError(err))

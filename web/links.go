@@ -10,6 +10,7 @@ import (
 	"github.com/go-chi/chi/v5"
 	"github.com/go-chi/httprate"
 
+	"raftplay/scenarios"
 	"raftplay/server/api"
 	"raftplay/server/fairshare"
 	"raftplay/server/link"
@@ -24,17 +25,17 @@ type sharedRun struct {
 }
 
 // decodeSharedRun decodes a shared run and restores the source of a local scenario that it refers
-// to.
-func (s *Server) decodeSharedRun(p sharedRun) (r link.Run, err error) {
+// to. It charges job for decoding the run and for parsing its source later.
+func (s *Server) decodeSharedRun(job *session.Job, p sharedRun) (r link.Run, err error) {
 	payload, err := s.resolvePayload(p)
 	if err != nil {
 		return r, err
 	}
-	if r, err = link.Unpack(payload); err != nil {
+	if r, err = link.UnpackCharged(payload, job.BeginParse); err != nil {
 		return r, api.Errorf(api.Refused, "%v", err)
 	}
 	s.restoreLocalSource(&r)
-	return r, nil
+	return r, job.BeginParse(scenarios.ParseCost(r.Source))
 }
 
 // resolvePayload returns the link payload of a shared run, loading it from the store for a short
@@ -64,9 +65,8 @@ func (s *Server) loadShortLink(id string) (payload string, err error) {
 // startFromLink starts a session that continues a shared run.
 func (s *Server) startFromLink(ctx context.Context, p sharedRun) (started *session.Session, cursor int, err error) {
 	err = s.runJob(ctx, func(_ context.Context, job *session.Job) error {
-		r, err := s.decodeSharedRun(p)
+		r, err := s.decodeSharedRun(job, p)
 		if err == nil {
-			job.BeginParse(r.Source)
 			started, cursor, err = s.Hub.StartRun(job, r)
 		}
 		return err

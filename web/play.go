@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 
+	"raftplay/scenarios"
 	"raftplay/server/link"
 	"raftplay/server/replay"
 	"raftplay/server/session"
@@ -40,12 +41,12 @@ func (s *Server) buildPlayResponse(r *http.Request, req playRequest) (resp respo
 	err = s.runJob(r.Context(), func(ctx context.Context, job *session.Job) error {
 		var played replay.Replay
 		if req.Source != nil {
-			job.BeginParse(*req.Source)
-			played, err = replay.FromSource(ctx, *req.Source, job.Limits())
+			if err = job.BeginParse(scenarios.ParseCost(*req.Source)); err == nil {
+				played, err = replay.FromSource(ctx, *req.Source, job.Limits())
+			}
 		} else {
 			var shared link.Run
-			if shared, err = s.decodeSharedRun(req.sharedRun); err == nil {
-				job.BeginParse(shared.Source)
+			if shared, err = s.decodeSharedRun(job, req.sharedRun); err == nil {
 				played, err = replay.FromLink(shared, job.Limits())
 			}
 		}

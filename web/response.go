@@ -95,7 +95,13 @@ func (s *Server) readJSON(w http.ResponseWriter, r *http.Request, to any) error 
 		return badRequest("cannot read the request body: %v", err)
 	}
 	return s.runJob(r.Context(), func(_ context.Context, job *session.Job) error {
-		job.BeginUninterruptible(len(text) / jsonBytesPerEvent)
+		cost, err := measureJSON(text)
+		if err != nil {
+			return badRequest("invalid request body: %v", err)
+		}
+		if err := job.BeginParse(cost); err != nil {
+			return err
+		}
 		d := json.NewDecoder(bytes.NewReader(text))
 		d.DisallowUnknownFields()
 		if err := d.Decode(to); err != nil {
@@ -107,7 +113,3 @@ func (s *Server) readJSON(w http.ResponseWriter, r *http.Request, to any) error 
 		return nil
 	})
 }
-
-// jsonBytesPerEvent converts a body size to the scheduler's unit of work. Decoding this many bytes
-// takes about as long as processing one event.
-const jsonBytesPerEvent = 64

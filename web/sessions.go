@@ -72,7 +72,9 @@ func (s *Server) startFromRequest(ctx context.Context, req sessionRequest) (star
 		scenario, err = s.loadScenario(req.Scenario)
 	case req.Source != "":
 		err = s.runJob(ctx, func(_ context.Context, job *session.Job) error {
-			job.BeginParse(req.Source)
+			if err := job.BeginParse(scenarios.ParseCost(req.Source)); err != nil {
+				return err
+			}
 			if scenario, err = scenarios.Parse("scenario.yaml", []byte(req.Source)); err != nil {
 				return err
 			}

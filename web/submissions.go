@@ -26,7 +26,7 @@ func (s *Server) gradeSubmission(job *session.Job, challenge string, shared shar
 	if err != nil {
 		return h, err
 	}
-	run, err := link.Unpack(payload)
+	run, err := link.UnpackCharged(payload, job.BeginParse)
 	if err != nil {
 		return h, api.Errorf(api.Refused, "%v", err)
 	}

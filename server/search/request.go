@@ -34,6 +34,9 @@ type Request struct {
 	Challenge *scenarios.Challenge `json:"-"` // Challenge is the run's challenge, or nil. It is needed only to search for a solution to that challenge.
 }
 
+// maxGoalBytes limits the length of a goal, which a search evaluates in every state.
+const maxGoalBytes = 4 << 10
+
 // ParseGoals parses a goal for a cluster with the given number of nodes. The text is the name of an
 // invariant to violate, the name of a transition goal such as "a command is removed", or a
 // condition in the syntax of an expect step such as "{leaders: N-3}". Empty text selects a
@@ -41,6 +44,9 @@ type Request struct {
 func ParseGoals(text string, nodes int) ([]explore.Goal, error) {
 	if text == "" {
 		return explore.ViolationGoals(check.Invariants[:]...), nil
+	}
+	if len(text) > maxGoalBytes {
+		return nil, fmt.Errorf("the goal has %d bytes (maximum %d): use fewer conditions", len(text), maxGoalBytes)
 	}
 	if invariant, err := check.InvariantByName(text); err == nil {
 		return explore.ViolationGoals(invariant), nil

@@ -61,7 +61,7 @@ func (s *Session) buildWelcome(p *Participant) api.Welcome {
 func (s *Session) encodeWelcome(w api.Welcome, p *Participant) (text []byte, err error) {
 	err = s.hub.RunJob(context.Background(), p.owner, func(job *Job) error {
 		if s.scenario != nil {
-			job.BeginParse(s.scenario.Text)
+			job.BeginUninterruptible(len(s.scenario.Text) / sourceBytesPerEvent)
 			scenario := s.scenario
 			if p.hidesAnswers {
 				scenario = scenario.WithoutAnswers(p.passedQuestions)

@@ -98,8 +98,8 @@ func (job *Job) Yield() {
 // be scheduled as a short task.
 const longJobEvents = 2000
 
-// sourceBytesPerEvent is the amount of scenario source that takes about as long to parse as one
-// event takes to process.
+// sourceBytesPerEvent is the amount of scenario source whose Markdown takes about as long to parse
+// as one event takes to process.
 const sourceBytesPerEvent = 16
 
 // BeginUninterruptible must be called before a computation that processes the given number of
@@ -121,9 +121,15 @@ func (job *Job) waitWithoutCPU(wait func()) {
 	job.task.Block(wait)
 }
 
-// BeginParse must be called before parsing the scenario source text, because the parser does not
-// yield.
-func (job *Job) BeginParse(text string) { job.BeginUninterruptible(len(text) / sourceBytesPerEvent) }
+// BeginParse must be called before running a parser, which does not yield. It charges the parser's
+// peak memory in bytes, which also stands for its CPU time, and returns an error if the quota does
+// not allow it.
+func (job *Job) BeginParse(bytes int64) error {
+	events := int(bytes / eventBytes)
+	job.BeginUninterruptible(events)
+	job.Spend(events)
+	return job.Err()
+}
 
 // Spend lets other jobs run, and then counts the given number of new events against the memory
 // quota. It returns false if the quota is exhausted, in which case [Job.Err] returns the error.

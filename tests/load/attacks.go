@@ -33,6 +33,7 @@ var attacks = []attack{
 	{"handouts", "32 connections export a long run as HTML and as text documents", (*attacker).exportHandouts, nil},
 	{"solutions", "64 connections request the challenge solution that takes longest to play", (*attacker).fetchSolutions, nil},
 	{"edits", "32 connections send a 400 KB scenario to the editor endpoint", (*attacker).editLargeScenarios, nil},
+	{"yaml", "32 connections send 250 KB of long nested YAML keys, plain keys or dashes to be played and edited", (*attacker).sendCostlyYAML, nil},
 	{"scripts", "190 clients each create a session, play a long script to its end, and start over", (*attacker).playScripts, nil},
 	{"late-starts", "32 connections create sessions at the end of a long scenario and abandon them", (*attacker).startLateInScenarios, nil},
 	{"resumes", "100 long sessions are reopened as soon as they are evicted, with an idle timeout of 1 s", (*attacker).resumeSessions, []string{"--idle-timeout=1s"}},
