@@ -4,7 +4,9 @@ import (
 	"encoding/csv"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"strconv"
+	"strings"
 
 	"raftplay/raft"
 	"raftplay/raft/trace"
@@ -78,13 +80,13 @@ func writeCSV(to *chunkWriter, j *trace.Journal, parts []runSection) {
 	w.Write(header)
 	for _, p := range parts {
 		startRow := func(event int, node raft.NodeID, op string) []string {
-			return []string{strconv.Itoa(p.number), strconv.Itoa(event), strconv.FormatInt(j.Event(event).Time, 10), node.String(), op}
+			return []string{strconv.Itoa(p.number), strconv.Itoa(event), strconv.FormatInt(j.Event(event).Time, 10), node.String(), EscapeCell(op)}
 		}
 		for _, s := range p.splitAtViolations() {
 			for _, r := range s.rows {
 				row := startRow(r.Event, r.Node, r.Op)
 				for i, role := range r.Roles {
-					row = append(row, role, r.Deltas[i])
+					row = append(row, role, EscapeCell(r.Deltas[i]))
 				}
 				w.Write(row)
 			}
@@ -95,4 +97,18 @@ func writeCSV(to *chunkWriter, j *trace.Journal, parts []runSection) {
 		}
 	}
 	w.Flush()
+}
+
+// formulaStart matches the start of a formula wherever a spreadsheet may begin a cell. Depending on
+// its locale and import settings, a spreadsheet splits a line at commas, semicolons or tabs, and it
+// ignores quotes that were written for another separator.
+var formulaStart = regexp.MustCompile(`(^|[,;\t\r\n])([\pZ"]*[=+\-@＝＋－＠])`)
+
+// EscapeCell inserts an apostrophe before each part of text that a spreadsheet could interpret as a
+// formula.
+func EscapeCell(text string) string {
+	if strings.HasPrefix(text, "http") && !strings.ContainsAny(text, ",;\t\r\n") { // The pattern is too slow for long links.
+		return text
+	}
+	return formulaStart.ReplaceAllString(text, "$1'$2")
 }

@@ -3,10 +3,10 @@ package class
 import (
 	"encoding/csv"
 	"io"
-	"regexp"
 	"strconv"
-	"strings"
 	"time"
+
+	"raftplay/raft/export"
 )
 
 // WriteSubmissionsCSV writes each student's best submissions to out as CSV. key must be the
@@ -25,7 +25,7 @@ func (s *State) writeSubmissionsCSV(out io.Writer, base string) error {
 	w := csv.NewWriter(out)
 	row := func(cells ...string) {
 		for i := range cells {
-			cells[i] = escapeCell(cells[i])
+			cells[i] = export.EscapeCell(cells[i])
 		}
 		_ = w.Write(cells) // w.Error reports a failure below.
 	}
@@ -42,18 +42,4 @@ func (s *State) writeSubmissionsCSV(out io.Writer, base string) error {
 	}
 	w.Flush()
 	return w.Error()
-}
-
-// formulaStart matches the start of a formula wherever a spreadsheet may begin a cell. Depending on
-// its locale and import settings, a spreadsheet splits a line at commas, semicolons or tabs, and it
-// ignores quotes that were written for another separator.
-var formulaStart = regexp.MustCompile(`(^|[,;\t\r\n])([\pZ"]*[=+\-@＝＋－＠])`)
-
-// escapeCell inserts an apostrophe before each part of text that a spreadsheet could interpret as a
-// formula.
-func escapeCell(text string) string {
-	if strings.HasPrefix(text, "http") && !strings.ContainsAny(text, ",;\t\r\n") { // The pattern is too slow for long links.
-		return text
-	}
-	return formulaStart.ReplaceAllString(text, "$1'$2")
 }

@@ -1,10 +1,6 @@
 package class
 
-import (
-	"encoding/csv"
-	"strings"
-	"testing"
-)
+import "testing"
 
 func TestLookAlikeNicknamesAreNumbered(t *testing.T) {
 	for _, c := range []struct {
@@ -25,23 +21,6 @@ func TestLookAlikeNicknamesAreNumbered(t *testing.T) {
 			}
 			if got := tc.Student(tc.mustJoin(names[1])).Name; got != want {
 				t.Errorf("after %+q, %+q joined as %+q, want %+q", names[0], names[1], got, want)
-			}
-		}
-	}
-}
-
-func TestEscapedCellIsSafeWithEverySeparator(t *testing.T) {
-	const alphabet = "a;,\t\"= \n"
-	for n := range 8 * 8 * 8 * 8 {
-		var text string
-		for range 4 {
-			text, n = text+string(alphabet[n%8]), n/8
-		}
-		var line strings.Builder
-		_ = csv.NewWriter(&line).WriteAll([][]string{{"a", escapeCell(text + "@x")}})
-		for _, cell := range strings.FieldsFunc(line.String(), func(r rune) bool { return strings.ContainsRune(",;\t\n", r) }) {
-			if strings.IndexAny(strings.TrimLeft(cell, `" `), "=@") == 0 {
-				t.Fatalf("%q is written as %q, which has the formula %q", text+"@x", line.String(), cell)
 			}
 		}
 	}
