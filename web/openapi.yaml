@@ -214,7 +214,7 @@ paths:
         one of these. An empty object creates a three-node cluster with manual timers. If a shared run replays
         differently than it was recorded, the branch reports that in `differs`.
       parameters:
-        - {name: Raftplay-Class, in: header, schema: {type: string}, description: "A class code and a member's key, separated by a space. The session and its connections then count toward the class's quota instead of the client IP's."}
+        - {name: Raftplay-Class, in: header, deprecated: true, schema: {type: string}, description: "A class code and a member's key, separated by a space. Send `Authorization: Bearer CODE.MEMBERKEY` instead. With either header, the session belongs to the class and counts against that member instead of the client IP."}
       requestBody:
         required: true
         content:

@@ -72,6 +72,7 @@ type Server struct {
 	requestQuota      *fairshare.Quota       // limits each client's concurrent HTTP requests
 	bodyQuota         *fairshare.Quota       // limits the memory used by each client's request and response bodies
 	webSocketQuota    *fairshare.Quota       // limits each client's open WebSocket connections
+	provisionalQuota  *fairshare.Quota       // limits the WebSocket connections that must prove class membership to stay open
 	httpBandwidth     *fairshare.RateLimiter // limits each client's HTTP traffic in bytes per second
 	frameBandwidth    *fairshare.RateLimiter
 	socketRequestRate *fairshare.RateLimiter // limits each client's WebSocket requests per second
@@ -93,7 +94,8 @@ func New(o Options) (*Server, error) {
 	}
 	s := &Server{Options: o, assets: a, shortLinkQuota: fairshare.NewQuota(store.FreeBlobBytes), libraryCatalog: sync.OnceValue(func() *asset { return newAsset("application/json", api.Encode(builtinCatalog())) }), library: newLibraryCache(o.Hub.Limits),
 		requestQuota: fairshare.NewQuota(maxConcurrentRequests), bodyQuota: fairshare.NewQuota(maxBufferedBytes), webSocketQuota: fairshare.NewQuota(int64(o.Hub.Limits.Connections)),
-		httpBandwidth: fairshare.NewRateLimiter(bytesPerSecond, bytesBurst, maxHTTPDelay), frameBandwidth: fairshare.NewRateLimiter(bytesPerSecond, bytesBurst, maxFrameDelay),
+		provisionalQuota: fairshare.NewQuota(maxProvisionalSockets),
+		httpBandwidth:    fairshare.NewRateLimiter(bytesPerSecond, bytesBurst, maxHTTPDelay), frameBandwidth: fairshare.NewRateLimiter(bytesPerSecond, bytesBurst, maxFrameDelay),
 		socketRequestRate: fairshare.NewRateLimiter(socketRequestsPerSecond, socketRequestBurst, maxFrameDelay), creationRate: fairshare.NewRateLimiter(creationsPerSecond, creationBurst, maxHTTPDelay),
 		classLookupRate: fairshare.NewRateLimiter(classLookupsPerSecond, classLookupBurst, maxHTTPDelay), classes: class.NewRegistry(o.Hub),
 		shortLinkRate: newWindowLimiter(shortLinkKBPerHour, time.Hour, "the hourly limit for short links has been reached: share the full link instead")}

@@ -146,21 +146,22 @@ func (p sessionParticipant) handle(text []byte) any {
 // frames, because browsers do not let scripts see why a handshake failed.
 func (s *Server) upgradeToWebSocket(w http.ResponseWriter, r *http.Request, id string, run func(*socket)) {
 	client := requestOwner(r.Context())
-	if s.webSocketQuota.Acquire(client, 1) != nil {
-		writeError(w, errTooManyConnections(client))
+	quota, err := s.acquireSocketSlot(r, client)
+	if err != nil {
+		writeError(w, err)
 		return
 	}
 	if !s.registerWebSocket() {
-		s.webSocketQuota.Add(client, -1)
+		quota.Add(client, -1)
 		writeError(w, api.Errorf(api.LimitReached, "the server is restarting: try again in a moment"))
 		return
 	}
-	c := &socket{server: s, id: id, client: client, responses: make(chan []byte, maxQueuedResponses), readDone: make(chan struct{}), writeDone: make(chan struct{})}
+	c := &socket{server: s, id: id, client: client, quota: quota, responses: make(chan []byte, maxQueuedResponses), readDone: make(chan struct{}), writeDone: make(chan struct{})}
 	ws, err := upgrader.Upgrade(throttlingHijacker{w, func(bytes int) {
 		_ = s.frameBandwidth.Wait(context.Background(), c.client, bytes) // ignore a rate limiter timeout, because the bytes have already been read
 	}}, r, nil)
 	if err != nil {
-		s.webSocketQuota.Add(client, -1)
+		quota.Add(client, -1)
 		s.webSockets.Done()
 		return // Upgrade has already sent an error response
 	}
@@ -172,25 +173,49 @@ func (s *Server) upgradeToWebSocket(w http.ResponseWriter, r *http.Request, id s
 	go func() {
 		c.Conn = ws
 		defer s.webSockets.Done()
-		defer func() { s.webSocketQuota.Add(c.client, -1) }()
+		defer func() { c.quota.Add(c.client, -1) }()
 		defer ws.Close()
 		defer s.recoverPanic(id)
 		run(c)
 	}()
 }
 
-// chargeTo moves the connection to the quota of owner. It returns an error if that quota is full.
+// A class member is identified only by the hello frame, and anonymous clients behind the same
+// router may have used up the connections of that IP address. Such a connection is admitted
+// provisionally. The bandwidth limit lets one IP address open too few connections within
+// provisionalTimeout to use up its share of maxProvisionalSockets.
+const (
+	maxProvisionalSockets = 4096
+	provisionalTimeout    = 2 * time.Second
+)
+
+// acquireSocketSlot reserves a slot for a new connection from client, and returns the quota that the
+// slot belongs to.
+func (s *Server) acquireSocketSlot(r *http.Request, client fairshare.Owner) (*fairshare.Quota, error) {
+	err := s.webSocketQuota.Acquire(client, 1)
+	if err == nil {
+		return s.webSocketQuota, nil
+	}
+	_, inClasses := s.webSocketQuota.Used(client.Class("").Account())
+	mayBeMember := inClasses > 0 || chi.URLParam(r, "code") != ""
+	if errors.Is(err, fairshare.ErrOverShare) && mayBeMember && s.provisionalQuota.Acquire(client, 1) == nil {
+		return s.provisionalQuota, nil
+	}
+	return nil, errTooManyConnections(client)
+}
+
+// chargeTo moves the connection to the share of owner. It returns an error if that share is used up.
 func (c *socket) chargeTo(owner fairshare.Owner) error {
-	if owner == c.client {
+	quota := c.server.webSocketQuota
+	if owner == c.client && quota == c.quota {
 		return nil
 	}
-	quota := c.server.webSocketQuota
-	quota.Add(c.client, -1)
+	c.quota.Add(c.client, -1)
 	if quota.Acquire(owner, 1) != nil {
-		quota.Add(c.client, 1)
+		c.quota.Add(c.client, 1)
 		return errTooManyConnections(owner)
 	}
-	c.client = owner
+	c.client, c.quota = owner, quota
 	return nil
 }
 
@@ -245,8 +270,9 @@ type socket struct {
 	server      *Server
 	id          string // identifies the session in logs
 	participant participant
-	client      fairshare.Owner // owner that the connection is charged to
-	caughtUp    bool            // true once the events that predate the connection have been sent
+	client      fairshare.Owner  // owner that the connection is charged to
+	quota       *fairshare.Quota // quota in which the connection holds a slot
+	caughtUp    bool             // true once the events that predate the connection have been sent
 	responses   chan []byte
 	unanswered  atomic.Int32     // number of requests that have been read, but whose responses have not been sent
 	violation   *api.CloseReason // set when the server stops reading because of a protocol violation
@@ -286,7 +312,11 @@ func (c *socket) serve(err error, join joinFunc) {
 // handshake waits for the hello frame, joins the session or class, and sends the welcome frame. It
 // reports whether the client joined.
 func (c *socket) handshake(join joinFunc) bool {
-	_ = c.SetReadDeadline(time.Now().Add(c.server.Hub.Limits.HelloTimeout)) // ignore the error, because the next read would fail too
+	timeout := c.server.Hub.Limits.HelloTimeout
+	if c.quota == c.server.provisionalQuota {
+		timeout = min(timeout, provisionalTimeout)
+	}
+	_ = c.SetReadDeadline(time.Now().Add(timeout)) // ignore the error, because the next read would fail too
 	for range maxInvalidHellos {
 		kind, text, err := c.ReadMessage()
 		if err != nil {

@@ -51,6 +51,8 @@ var attacks = []attack{
 	{"session-flood", "64 connections create sessions without pausing, even when rejected", (*attacker).floodSessions, nil},
 	{"searches", "4 clients keep the model checker searching for a violation that does not exist", (*attacker).runSearches, nil},
 	{"reads", "64 connections fetch the longest scenario repeatedly", (*attacker).fetchScenarios, nil},
+	{"greedy-students", "20 students use up their memory, sessions and connections while their teacher and a classmate work", (*attacker).exhaustClass, nil},
+	{"removed-student", "students take viewer slots of the teacher's session, are removed, and come back with the view key", (*attacker).returnAfterRemoval, nil},
 
 	{"submissions", "96 clients create classes in which new students submit runs of 240 KB", (*attacker).submitLargeRuns, nil},
 	{"leaves", "students join and leave six full classes in a loop", (*attacker).leaveFullClasses, nil},

@@ -171,7 +171,7 @@ func (c *classSimulation) join(ctx context.Context, i int, start time.Time, even
 		s.classConn, err = c.connectToClass(ctx, s.Key)
 	}
 	if err == nil {
-		err = c.teacherSession.join(ctx, c.apiClient, false, events)
+		err = c.teacherSession.join(ctx, c.asClassMember(c.Class, s.Key), false, events)
 	}
 	if err != nil {
 		return err

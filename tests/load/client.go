@@ -11,6 +11,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"strings"
 	"time"
 )
 
@@ -40,18 +41,18 @@ func waitFor(ctx context.Context, condition func() bool) bool {
 
 // apiClient is an HTTP and WebSocket client with a simulated client IP.
 type apiClient struct {
-	base        *url.URL
-	clientIP    string // The value of X-Forwarded-For, or "" to omit the header.
-	httpClient  http.Client
-	dialer      dialFunc // Nil to connect directly to base.
-	classHeader string   // The value of the Raftplay-Class header, which is a class code and a member's key.
+	base       *url.URL
+	clientIP   string // The value of X-Forwarded-For, or "" to omit the header.
+	httpClient http.Client
+	dialer     dialFunc // Nil to connect directly to base.
+	member     string   // A class code and a member's key, joined by a period, or "" outside a class.
 }
 
-// asClassMember returns a copy of the client whose requests count against the class's quota.
+// asClassMember returns a copy of the client whose requests count against a class member.
 func (v *apiClient) asClassMember(class, key string) *apiClient {
-	member := *v
-	member.classHeader = class + " " + key
-	return &member
+	client := *v
+	client.member = class + "." + key
+	return &client
 }
 
 // dialFunc opens a connection to address, or to a replica that serves it.
@@ -75,14 +76,14 @@ func (v *apiClient) headers(key string) http.Header {
 	if v.clientIP != "" {
 		h.Set("X-Forwarded-For", v.clientIP)
 	}
-	if v.classHeader != "" {
-		h.Set("Raftplay-Class", v.classHeader)
-	}
-	if key != "" {
-		h.Set("Authorization", "Bearer "+key)
+	if token := v.accessToken(key); token != "" {
+		h.Set("Authorization", "Bearer "+token)
 	}
 	return h
 }
+
+// accessToken returns the token that holds key and identifies the client's class member, if any.
+func (v *apiClient) accessToken(key string) string { return strings.Trim(v.member+"."+key, ".") }
 
 // doJSON sends a request with a JSON body and decodes the response into result. If result is nil,
 // it accepts a compressed response, as a browser would, and discards it. A status of 400 or above

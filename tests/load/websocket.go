@@ -68,7 +68,7 @@ func (v *apiClient) connect(ctx context.Context, s *liveSession, key string, hav
 		if err != nil {
 			return nil, err
 		}
-		if err = l.hello(key, have); err == nil {
+		if err = l.hello(v.accessToken(key), have); err == nil {
 			return l, nil
 		}
 		_, _, closeErr := l.NextReader()
@@ -82,7 +82,9 @@ func (v *apiClient) connect(ctx context.Context, s *liveSession, key string, hav
 // dial opens a WebSocket connection to path without sending a hello frame.
 func (v *apiClient) dial(ctx context.Context, path string) (*liveConn, error) {
 	dialer := websocket.Dialer{NetDialContext: v.dialer, ReadBufferSize: 1024, WriteBufferSize: 512, HandshakeTimeout: requestTimeout}
-	conn, resp, err := dialer.DialContext(ctx, "ws://"+v.base.Host+path, v.headers(""))
+	header := v.headers("")
+	header.Del("Authorization") // Browsers cannot send it in a WebSocket handshake.
+	conn, resp, err := dialer.DialContext(ctx, "ws://"+v.base.Host+path, header)
 	if err != nil {
 		if resp != nil && resp.StatusCode != http.StatusSwitchingProtocols {
 			err = fmt.Errorf("%s: %w", resp.Status, err)
