@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/go-chi/chi/v5"
-	"github.com/go-chi/chi/v5/middleware"
 
 	"raftplay/server/api"
 	"raftplay/server/class"
@@ -128,7 +127,7 @@ func (s *Server) joinClass(w http.ResponseWriter, r *http.Request) {
 	err := s.readJSON(w, r, &req)
 	if err == nil {
 		err = s.withClassByCode(r, func(c *class.Class) error {
-			joined, err = c.Join(ownerForIP(middleware.GetClientIPAddr(r.Context())), req.Name)
+			joined, err = c.Join(ipOwner(r.Context()), req.Name)
 			return err
 		})
 	}

@@ -195,8 +195,8 @@ func (p *Student) apply(e *Entry) {
 	case entryHand:
 		p.HandRaised = e.On
 	case entryOwnRun:
-		if p.OwnRun = e.Run; e.Run != nil && !slices.Contains(p.sessionIDs, e.Run.Session) {
-			p.sessionIDs = append(slices.Clip(p.sessionIDs), e.Run.Session)
+		if p.OwnRun = e.Run; e.Run != nil {
+			p.sessionIDs = append(p.sessionIDs, e.Run.Session) // Earlier states share the array, but they never read beyond their own length.
 		}
 	case entrySubmission:
 		others := slices.DeleteFunc(slices.Clone(p.Submissions), func(h *Submission) bool { return h.Challenge == e.Submission.Challenge })

@@ -113,7 +113,7 @@ func TestChargeMatchesHeap(t *testing.T) {
 				}
 				time.Sleep(2 * refreshInterval)
 				synctest.Wait()
-				if heap, charge := liveHeap()-before, c.memory.Bytes(); heap > charge*3/2 || charge > heap*3 {
+				if heap, charge := liveHeap()-before, c.registry.ChargedMemory(); heap > charge*3/2 || charge > heap*3 {
 					t.Errorf("the class holds %d bytes, but is charged %d", heap, charge)
 				}
 			})

@@ -36,9 +36,6 @@ func (m *MemoryCharge) Set(owner fairshare.Owner, bytes int64) {
 	m.owner, m.bytes = owner, bytes
 }
 
-// Bytes returns the size of the charge.
-func (m *MemoryCharge) Bytes() int64 { return m.bytes }
-
 // SetAuxiliaryEvictor registers a function that the hub calls when memory is short.
 // evict starts to unload one unused holder of a [MemoryCharge] whose owner matches.
 // It returns a channel that is closed after the charge is released, or nil if there is no such holder.
