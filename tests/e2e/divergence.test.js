@@ -206,3 +206,24 @@ chromiumTest(
     await app.waitForRole(1, 'down', 1)
   },
 )
+
+chromiumTest('a page whose history the server has lost says so and reloads the run', async (openPage, server) => {
+  /** @type {import('playwright-core').WebSocketRoute[]} */
+  const sockets = []
+  const app = await openPage({}, `${server.url}/#/gallery`, async page => {
+    await page.routeWebSocket(/\/live\b/, socket => {
+      sockets.push(socket)
+      socket.connectToServer()
+    })
+  })
+  await app.button('Recovering from a leader crash').click()
+  await app.button('Skip section').click()
+  await app.eventually(async () => assert.ok((await app.position()).of > 20))
+  const { of } = await app.position()
+  await app.chooseNodeAction(3, 'Crash') // leaving the script creates a branch
+  await app.waitForText('Created a new branch')
+  sockets[0].send(JSON.stringify({ is: 'goodbye', why: 'the database lost changes' }))
+  await sockets[0].close({ code: 4006 })
+  await app.eventually(async () => assert.equal((await app.position()).of, of)) // the page is back on the first branch
+  await app.waitForText('The database lost changes.')
+})
