@@ -186,7 +186,7 @@ func (p *yamlParser) countValue(depth int) {
 // by parent columns. If allowCollection is false, the value cannot be a block list or mapping.
 func (p *yamlParser) parseBlock(parent, depth int, allowCollection bool) yamlValue {
 	p.countValue(depth)
-	column, line := p.at-p.lineStart, p.line
+	column, line := p.indent+p.at-p.textStart, p.line
 	switch c := p.peek(); {
 	case c == '[' || c == '{':
 		return p.parseFlowCollection(depth, false)
@@ -205,10 +205,11 @@ func (p *yamlParser) parseBlock(parent, depth int, allowCollection bool) yamlVal
 	return p.parseBlockMapping(v, column, depth)
 }
 
-// checkIndentation rejects a tab before a key or a dash that starts the current line at offset from.
+// checkIndentation rejects a line that starts with a tab, if its first key or dash is at offset
+// from. A tab after spaces is ignored, because earlier releases ignored it.
 func (p *yamlParser) checkIndentation(from int) {
-	if from == p.textStart && from != p.lineStart+p.indent {
-		p.fail(position{p.line, p.indent + 1}, "invalid YAML: a tab cannot indent a line: use spaces")
+	if from == p.textStart && p.indent == 0 && from > p.lineStart {
+		p.fail(position{p.line, 1}, "invalid YAML: a tab cannot indent a line: use spaces")
 	}
 }
 
@@ -251,7 +252,7 @@ func (p *yamlParser) parseBlockMapping(key yamlValue, column, depth int) yamlVal
 		f := p.beginField(key, seen)
 		p.skipToToken()
 		startsLine := p.at == p.textStart
-		if !p.atDocumentEnd() && (!startsLine || p.indent > column || p.indent == column && (p.atIndicator('-') || p.peek() == '[')) {
+		if !p.atDocumentEnd() && (!startsLine || p.indent > column || p.indent == column && p.atUnindentedValue()) {
 			f.setValue(p.parseBlock(column, depth+1, startsLine))
 		} else {
 			p.countValue(depth + 1)
@@ -266,6 +267,20 @@ func (p *yamlParser) parseBlockMapping(key yamlValue, column, depth int) yamlVal
 		}
 	}
 	return v
+}
+
+// atUnindentedValue reports whether a line that lines up with the key above it holds that key's
+// value instead of the next key. YAML allows this for a block list. Earlier releases also allowed
+// it for a list in brackets and for plain text.
+func (p *yamlParser) atUnindentedValue() bool {
+	if c := p.peek(); c == '[' || c == '"' || c == '\'' || p.atIndicator('-') {
+		return c == '[' || c == '-'
+	}
+	next := *p
+	for !next.endsPlain(inBlock, false) {
+		next.at++
+	}
+	return next.peek() != ':'
 }
 
 // keyLines maps the keys of a mapping to their line numbers.
@@ -314,6 +329,9 @@ func (p *yamlParser) parseFlowCollection(depth int, braced bool) yamlValue {
 		v.kind, closer, braced = mappingKind, '}', true
 	}
 	p.at++
+	if p.skipToToken(); v.kind == mappingKind && p.peek() == ',' { // Earlier releases ignored this comma.
+		p.at++
+	}
 	for p.skipToToken(); p.peek() != closer && !p.atDocumentEnd(); p.skipToToken() {
 		p.countValue(depth + 1)
 		entry := p.parseFlowValue(flowEntry, depth+1, braced)

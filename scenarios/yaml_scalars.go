@@ -60,8 +60,10 @@ func (p *yamlParser) endsPlain(context scalarContext, continued bool) bool {
 		return true
 	case '#':
 		return p.at > 0 && isSpace(p.src[p.at-1])
-	case ',', '[', ']', '{', '}':
+	case ',', '[', ']', '{':
 		return context != inBlock
+	case '}':
+		return context&inBraces != 0
 	case ':':
 		if context == flowEntry|inBraces {
 			return p.byteAt(p.at+1) != '/'

@@ -39,7 +39,7 @@ func TestParserAgreesWithTheLibraryOfEarlierReleases(t *testing.T) {
 		"a: {b:1, c:d e, f:[g:1]}", "a: {b: who? me?, c: x: y, d: 10:30, e:, f}", "a: [b:1, c: 2, -, http://x,]", "a:\n  b: [1,\n2\n]\n", "a:\n[b]\n",
 		"a: b\x01c\u2028d\xff", "a: \"x \n  y\n\n z\\\n  w\"#c", `a: "\ud83d\ude00\x80\e\"\\"`, "a: 'it''s\n  so'", "a: ,x [y] a#b # c", "a: b\n  c\n\n  d\ne: ~",
 		"a: >\n  x\n  y\n\n  z\n   w\n  v\nb: |+\n\n  x\n\nc: |2-\n    x\n  # y\nd: |\ne: 1\n", "---\na:\n- - b\n  - c\n-\n- d: 1\n  e:\n  - f\ng: null\n...\n",
-		`{"a":{"b":["c",1]}}`, "'a b' : c\n\"d\":\n  # e\n  f\n", "a: {b: c\n     d, # e\n  f: g}",
+		"a:\n  \t- b\n  - {,c: d}\ne:\nf\ng: [h}i]\n", `{"a":{"b":["c",1]}}`, "'a b' : c\n\"d\":\n  # e\n  f\n", "a: {b: c\n     d, # e\n  f: g}",
 	}
 	for _, file := range scenarioFiles(t) {
 		text, err := os.ReadFile(file)
@@ -121,6 +121,7 @@ func TestParsingAllocatesInProportionToItsCost(t *testing.T) {
 		"blank lines in a block": "description: |\n x" + fill("\n"),
 		"tabs in quotes":         "title: \"" + fill("\tx") + "\"",
 		"comments":               steps + fill("#\n"),
+		"sections with steps":    "sections:\n" + fill("- steps:\n  - heal\n"),
 		"documents":              fill("---\n"),
 		"aliases":                "a: &a [" + fill("*a,") + "]",
 		"deep indentation":       "sections:\n" + deep + "- title: S\n",

@@ -53,7 +53,7 @@ func (h *header) setScenario(scenario *scenarios.Scenario) {
 }
 
 // decodeHeader decodes and validates a stored session header, and parses its scenario.
-func decodeHeader(text []byte) (h header, err error) {
+func decodeHeader(job *Job, text []byte) (h header, err error) {
 	if err := json.Unmarshal(text, &h); err != nil {
 		return h, err
 	}
@@ -66,6 +66,9 @@ func decodeHeader(text []byte) (h header, err error) {
 	h.fromStore = true
 	if h.Source == "" {
 		return h, nil
+	}
+	if err := job.BeginParse(scenarios.ParseCost(h.Source)); err != nil {
+		return h, err
 	}
 	version := h.BehaviorVersion
 	if h.Run != nil { // The scenario was written for the behavior version that recorded the run.

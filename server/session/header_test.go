@@ -73,7 +73,7 @@ func FuzzEntry(f *testing.F) {
 	h := newHub(func(l *api.Limits) { l.Events = 2000 })
 	f.Cleanup(h.Close)
 	f.Fuzz(func(t *testing.T, head, change []byte) {
-		decoded, err := decodeHeader(head)
+		decoded, err := decodeHeader(nil, head)
 		if err != nil {
 			return
 		}

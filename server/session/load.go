@@ -160,7 +160,10 @@ func (h *Hub) rebuildSession(job *Job, id string, rawHeader []byte, changes [][]
 			s, err = nil, api.Errorf(api.Internal, "an internal server error prevented the session from loading; please report this bug")
 		}
 	}()
-	head, err := decodeHeader(rawHeader)
+	head, err := decodeHeader(job, rawHeader)
+	if job.Err() != nil {
+		return nil, job.Err()
+	}
 	if err != nil {
 		return nil, api.Errorf(api.Refused, "the session's stored header is invalid: %v", err)
 	}
