@@ -7,7 +7,8 @@ const actionsPerPage = 68
 // actionLog stores the actions of a run. It is paged so that a long log grows without being copied,
 // and so that [actionLog.prefix] can share pages with a fork.
 type actionLog struct {
-	pages [][]loggedAction // Every page except the last is full.
+	released int              // released is the number of actions that precede the first page. See [Run.ReleaseHistory].
+	pages    [][]loggedAction // Every page except the last is full.
 }
 
 // loggedAction is an applied action and the sequence number of its last event.
@@ -18,19 +19,20 @@ type loggedAction struct {
 
 func (p *actionLog) len() int {
 	if len(p.pages) == 0 {
-		return 0
+		return p.released
 	}
 	last := len(p.pages) - 1
-	return last*actionsPerPage + len(p.pages[last])
+	return p.released + last*actionsPerPage + len(p.pages[last])
 }
 
 // at returns the i-th action, counting from 1.
 func (p *actionLog) at(i int) *loggedAction {
-	return &p.pages[(i-1)/actionsPerPage][(i-1)%actionsPerPage]
+	index := i - 1 - p.released
+	return &p.pages[index/actionsPerPage][index%actionsPerPage]
 }
 
 func (p *actionLog) add(a *Action) *loggedAction {
-	switch n := p.len(); {
+	switch n := p.len() - p.released; {
 	case n == 0:
 		p.pages = append(p.pages, nil) // Grow the first page on demand, so that a short run stays small.
 	case n%actionsPerPage == 0:
@@ -54,10 +56,8 @@ func (p *actionLog) prefix(n int) actionLog {
 // all returns a copy of the actions in order.
 func (p *actionLog) all() []Action {
 	all := make([]Action, 0, p.len())
-	for _, page := range p.pages {
-		for i := range page {
-			all = append(all, page[i].Action)
-		}
+	for i := range p.len() {
+		all = append(all, p.at(i+1).Action)
 	}
 	return all
 }

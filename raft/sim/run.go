@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"errors"
 	"fmt"
 
 	"raftplay/raft/trace"
@@ -17,8 +18,8 @@ type Run struct {
 	cluster     *Cluster
 	journal     *trace.Journal
 	actions     actionLog
-	checkpoints []checkpoint
-	interval    int // interval is the minimum number of events between checkpoints. Tests lower it.
+	checkpoints []checkpoint // checkpoints is nil after [Run.ReleaseHistory].
+	interval    int          // interval is the minimum number of events between checkpoints. Tests lower it.
 }
 
 // checkpoint is a saved copy of the cluster, taken between two actions or two policy moves.
@@ -106,6 +107,9 @@ func (r *Run) runPolicy(p *policyRun, shouldContinue func() bool) {
 // maybeCheckpoint saves a checkpoint if enough events have occurred since the previous one. p is
 // the running policy, or nil between actions.
 func (r *Run) maybeCheckpoint(p *policyRun) {
+	if !r.HasHistory() {
+		return
+	}
 	last := r.checkpoints[len(r.checkpoints)-1]
 	if r.cluster.seq-last.cluster.seq < r.interval {
 		return
@@ -119,13 +123,29 @@ func (r *Run) maybeCheckpoint(p *policyRun) {
 	r.checkpoints = append(r.checkpoints, c)
 }
 
+// ReleaseHistory frees the run's events, actions and checkpoints. The run can continue, and it
+// numbers and records later events and actions as usual. The caller must not read the released
+// events or actions, and the run can no longer be forked. Earlier forks are not affected.
+func (r *Run) ReleaseHistory() {
+	r.journal.ReleaseEvents()
+	r.actions, r.checkpoints = actionLog{released: r.actions.len()}, nil
+}
+
+// HasHistory reports whether the run holds all of its events and actions, which is true until
+// [Run.ReleaseHistory] is called.
+func (r *Run) HasHistory() bool { return r.checkpoints != nil }
+
 // Fork returns an independent run that shares this run's history through event seq, extended to the
 // end of the action or policy move that contains seq. A policy that is cut short is stored with
-// Count set to the number of moves retained. Fork returns an error if seq is out of range.
+// Count set to the number of moves retained. Fork returns an error if seq is out of range or if the
+// history was released.
 //
 // Fork replays only the events since the nearest checkpoint. The only cost that grows with the
 // length of the run is one copy of the nodes' logs.
 func (r *Run) Fork(seq int) (*Run, error) {
+	if !r.HasHistory() {
+		return nil, errors.New("the run cannot be forked because its history was released")
+	}
 	if seq < 0 || seq > r.journal.Len() {
 		return nil, fmt.Errorf("there is no event %d: the run has %d events", seq, r.journal.Len())
 	}

@@ -76,9 +76,18 @@ func (j *Journal) Append(e *Event) { j.AppendWithLog(e, nil) }
 func (j *Journal) AppendWithLog(e *Event, log []raft.Entry) {
 	j.storage.add(e)
 	j.last.apply(e, log)
-	if j.last.Seq%checkpointInterval == 0 {
+	if j.last.Seq%checkpointInterval == 0 && j.storage.released == 0 {
 		j.checkpoints = append(j.checkpoints, j.last.Clone())
 	}
+}
+
+// ReleaseEvents frees the events and saved states that the journal holds. The journal keeps its
+// length and its last state, and the caller can append and read later events. The caller must not
+// read the released events or their messages, or call StateAt or Prefix again. Journals that Prefix
+// returned earlier are not affected.
+func (j *Journal) ReleaseEvents() {
+	j.storage = eventStorage{released: j.Len(), created: chunkedList[Message]{length: j.storage.created.length}}
+	j.checkpoints = nil
 }
 
 // Last returns the state after the last event. The caller must not modify it, and the next Append

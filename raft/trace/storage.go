@@ -12,6 +12,8 @@ const eventsPerPage = 128
 // eventStorage stores a journal's events compactly. The fixed-size part of each event is a header
 // in a page. The variable-size parts are consecutive ranges of lists that all events share.
 type eventStorage struct {
+	released int // released is the number of events that precede the first page. See [Journal.ReleaseEvents].
+
 	pages   []*eventPage // Every page except the last is full.
 	changes chunkedList[Change]
 	notes   chunkedList[uint64]  // notes holds the packed words of every event's [Notes].
@@ -64,7 +66,7 @@ type eventExtra struct {
 // add appends an event. It copies the contents of the event's slices, except for Entries, which it
 // shares.
 func (r *eventStorage) add(e *Event) {
-	p := r.pageFor(e.Seq)
+	p := r.pageFor(e.Seq - r.released)
 	if len(e.Changes) > 0 {
 		r.changes.add(e.Changes, changesPerChunk)
 	}
@@ -99,12 +101,12 @@ func (r *eventStorage) addNotes(notes Notes) {
 	r.notes.add(notes.words, noteWordsPerChunk)
 }
 
-// pageFor returns the page for the next event, whose sequence number is seq. It starts a new page
+// pageFor returns the page for the next event, which is the n-th stored event. It starts a new page
 // if the last one is full.
-func (r *eventStorage) pageFor(seq int) *eventPage {
-	if (seq-1)%eventsPerPage == 0 {
+func (r *eventStorage) pageFor(n int) *eventPage {
+	if (n-1)%eventsPerPage == 0 {
 		p := &eventPage{start: r.listLengths(), chunkHints: listOffsets{r.changes.lastChunk(), r.notes.lastChunk(), r.created.lastChunk(), r.writes.lastChunk(), r.entries.lastChunk()}}
-		if seq > 1 { // The first page grows on demand, so that a short journal stays small.
+		if n > 1 { // The first page grows on demand, so that a short journal stays small.
 			p.headers = make([]eventHeader, 0, eventsPerPage)
 		}
 		r.pages = append(r.pages, p)
@@ -119,7 +121,8 @@ func (r *eventStorage) listLengths() listOffsets {
 // readEvent fills in the fields of the event whose sequence number is e.Seq. The event's slices
 // share memory with the storage.
 func (r *eventStorage) readEvent(e *Event) {
-	p, i := r.pages[(e.Seq-1)/eventsPerPage], (e.Seq-1)%eventsPerPage
+	index := e.Seq - 1 - r.released
+	p, i := r.pages[index/eventsPerPage], index%eventsPerPage
 	from, to, hints := &p.start, &p.headers[i], &p.chunkHints
 	if i > 0 {
 		from = &p.headers[i-1].listOffsets

@@ -16,12 +16,17 @@ type SizeCounter struct {
 // FitsInLink reports whether run would still fit in a link after applying the action next. It takes
 // time proportional to the number of actions added since the previous call.
 func (t *SizeCounter) FitsInLink(run *sim.Run, next sim.Action) bool {
-	for t.actions < run.ActionCount() {
-		t.add(run.Action(t.actions + 1))
-	}
+	t.Update(run)
 	with := *t
 	with.add(next)
 	return with.actions <= MaxActions && with.bytes <= budget.MaxActionBytes
+}
+
+// Update counts the actions that were added to run since the previous call of Update or FitsInLink.
+func (t *SizeCounter) Update(run *sim.Run) {
+	for t.actions < run.ActionCount() {
+		t.add(run.Action(t.actions + 1))
+	}
 }
 
 func (t *SizeCounter) add(a sim.Action) {

@@ -33,9 +33,8 @@ type branch struct {
 	attempt     *scenarios.Attempt // attempt at the scenario's challenge; nil unless the branch continues from the challenge's start
 	stopReason  string             // why a rerun stopped early, if it did; see [script.RerunResult]
 
-	lastWeighedEvent int // lastWeighedEvent is the sequence number of the last event that has been added to weight.
-	weight           int // weight is the number of the branch's own events, with large events counting as several.
-	jsonBytes        int // total size of the encoded events, in bytes
+	size           branchSize
+	releasedEvents int // number of the branch's own events that precede events; see [branch.releaseHistory]
 
 	hint       hint.Hint // hint is the cached result of [branch.currentHint].
 	hintLength int       // hintLength is the number of events that the branch had when hint was computed.
@@ -59,7 +58,7 @@ func (b *branch) fork(id, at int) (*branch, error) {
 	if err != nil {
 		return nil, api.Errorf(api.Stale, "%v", err)
 	}
-	f := &branch{id: id, name: fmt.Sprintf("branch %d", id), parent: b.id, run: run, forkPoint: run.Journal().Len(), lastWeighedEvent: run.Journal().Len()}
+	f := &branch{id: id, name: fmt.Sprintf("branch %d", id), parent: b.id, run: run, forkPoint: run.Journal().Len(), size: branchSize{events: run.Journal().Len(), actions: run.ActionCount()}}
 	f.restoreChecker(b)
 	f.attempt = b.attemptAt(run)
 	if b.divergence != nil && b.divergence.Event <= f.forkPoint {
@@ -90,39 +89,35 @@ func (b *branch) split(at, id int, name string) (*branch, error) {
 		return nil, err
 	}
 	first, others := b.events.Split(at - b.forkPoint)
-	old := &branch{id: b.id, name: b.name, parent: b.parent, forkPoint: b.forkPoint, run: run, lastWeighedEvent: b.forkPoint, events: first, latestFrom: at, divergence: b.divergence, stopReason: b.stopReason}
+	old := &branch{id: b.id, name: b.name, parent: b.parent, forkPoint: b.forkPoint, run: run, size: branchSize{events: b.forkPoint}, events: first, latestFrom: at, divergence: b.divergence, stopReason: b.stopReason}
 	old.restoreChecker(b)
 	old.attempt = b.attemptAt(run)
 	b.id, b.name, b.parent, b.forkPoint, b.events = id, name, old.id, at, others
 	for _, e := range old.events.All() {
-		old.jsonBytes += len(e)
+		old.size.jsonBytes += len(e)
 	}
-	b.jsonBytes -= old.jsonBytes
-	b.lastWeighedEvent, b.weight, b.latestFrame, b.latestFrom, b.stopReason = at, 0, nil, at, ""
+	b.size = branchSize{events: at, actions: run.ActionCount(), jsonBytes: b.size.jsonBytes - old.size.jsonBytes}
+	b.latestFrame, b.latestFrom, b.stopReason = nil, at, ""
 	b.revision++
 	return old, nil
 }
 
-func (b *branch) length() int { return b.forkPoint + b.events.Len() }
+// eventsStart returns the number of events that precede b.events.
+func (b *branch) eventsStart() int { return b.forkPoint + b.releasedEvents }
 
-// totalWeight returns the number of inherited events plus the weight of the branch's own events.
-func (b *branch) totalWeight() int {
-	b.addEventWeights(b.run.Journal().Len())
-	return b.forkPoint + b.weight
-}
+func (b *branch) length() int { return b.eventsStart() + b.events.Len() }
 
-// addEventWeights adds the weights of the events up to sequence number seq to b.weight.
-func (b *branch) addEventWeights(seq int) {
-	for ; b.lastWeighedEvent < seq; b.lastWeighedEvent++ {
-		b.weight += b.run.Journal().Event(b.lastWeighedEvent + 1).Weight()
+// resumePoint returns the number of events after which to start sending b to a client that claims to
+// have the given number of events.
+func (b *branch) resumePoint(have int) int {
+	if have > b.length() {
+		return b.forkPoint
 	}
+	return max(have, b.forkPoint)
 }
 
-// memoryBytes estimates the memory that the branch uses, excluding the events shared with its
-// parent.
-func (b *branch) memoryBytes() int64 {
-	return int64(b.totalWeight()-b.forkPoint)*journalEventBytes + int64(b.jsonBytes)
-}
+// followsScript reports whether the branch has scenario steps left to play.
+func (b *branch) followsScript() bool { return b.script != nil && !b.script.Progress.Done }
 
 // attemptAt returns a copy of the branch's challenge attempt as it was at the end of run, which
 // must be a prefix of b's run. It returns nil if b has no attempt.
@@ -161,13 +156,13 @@ func (b *branch) encodeNewEvents(job *Job) {
 			b.checkpoints = append(b.checkpoints, b.checker.Clone())
 		}
 		writer.Add(e)
-		b.addEventWeights(seq)
+		b.size.countEvents(b.run, seq)
 		job.Yield()
 	}
 	writer.Flush()
 	b.events = writer.Buffer
-	b.jsonBytes += writer.Bytes
-	if f, at := encodeEventsFrame(b.id, b.latestFrom, b.events, b.latestFrom-b.forkPoint); at == b.length() {
+	b.size.jsonBytes += writer.Bytes
+	if f, at := encodeEventsFrame(b.id, b.latestFrom, b.events, b.latestFrom-b.eventsStart()); at == b.length() {
 		b.latestFrame = f
 	}
 	b.revision++
@@ -176,7 +171,7 @@ func (b *branch) encodeNewEvents(job *Job) {
 // currentHint returns the suggested next action at the end of the branch. A branch has no hint while
 // it follows a scenario or attempts a challenge, because a hint could give away an answer.
 func (b *branch) currentHint() hint.Hint {
-	if b.attempt != nil || b.script != nil && !b.script.Progress.Done {
+	if b.attempt != nil || b.followsScript() {
 		return hint.Hint{}
 	}
 	if b.hintLength != b.length() {

@@ -104,16 +104,16 @@ func TestSplitDividesEventsAndWeight(t *testing.T) {
 		b.processNewEvents(nil)
 	}
 	b.stopReason = "an action was not possible"
-	length := b.totalWeight()
+	length := b.length()
 	old, err := b.split(at, 2, "later")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if old.id != 1 || old.name != "main" || old.stopReason == "" || old.length() != at || old.totalWeight() != at {
-		t.Errorf("earlier part: ID %d, name %q, %d events, weight %d", old.id, old.name, old.length(), old.totalWeight())
+	if old.id != 1 || old.name != "main" || old.stopReason == "" || old.length() != at || old.chargedEvents() != at {
+		t.Errorf("earlier part: ID %d, name %q, %d events, weight %d", old.id, old.name, old.length(), old.chargedEvents())
 	}
-	if b.id != 2 || b.name != "later" || b.parent != 1 || b.forkPoint != at || b.stopReason != "" || b.length() != length || b.totalWeight() != length {
-		t.Errorf("later part: ID %d, name %q, fork point %d, %d events, weight %d", b.id, b.name, b.forkPoint, b.length(), b.totalWeight())
+	if b.id != 2 || b.name != "later" || b.parent != 1 || b.forkPoint != at || b.stopReason != "" || b.length() != length || b.chargedEvents() != length {
+		t.Errorf("later part: ID %d, name %q, fork point %d, %d events, weight %d", b.id, b.name, b.forkPoint, b.length(), b.chargedEvents())
 	}
 }
 
@@ -146,7 +146,18 @@ func TestSmallEventsHaveUnitWeight(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if b.totalWeight() != b.length() || f.totalWeight() != f.length() {
-		t.Errorf("the branch has %d small events and weight %d, and its fork has %d events and weight %d", b.length(), b.totalWeight(), f.length(), f.totalWeight())
+	if b.chargedEvents() != b.length() || f.chargedEvents() != f.length() {
+		t.Errorf("the branch has %d small events and weight %d, and its fork has %d events and weight %d", b.length(), b.chargedEvents(), f.length(), f.chargedEvents())
 	}
+}
+
+// chargedEvents returns the number of inherited events plus the number of small events for which the
+// branch is charged.
+func (b *branch) chargedEvents() int {
+	b.memoryBytes()
+	j, actions := b.run.Journal(), b.run.ActionCount()
+	if b.forkPoint > 0 {
+		actions -= j.Event(b.forkPoint).Action
+	}
+	return b.forkPoint + (int(b.size.historyBytes)-actions*actionBytes)/journalEventBytes
 }

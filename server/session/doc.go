@@ -12,7 +12,8 @@
 //
 // Every change is persisted before any participant sees it. An idle session is evicted from memory.
 // Because the simulator is deterministic, the session is restored by replaying its stored changes,
-// and digests in those changes detect a replay that diverges.
+// and digests in those changes detect a replay that diverges. A long run with timers on releases its
+// history while it stays loaded, and restores it in the same way when the history is needed.
 //
 // Expensive work runs as a [Job], which charges its CPU time and memory to a client IP.
 package session

@@ -92,8 +92,8 @@ func (s *Session) scenarioFor(b *branch) *scenarios.Scenario {
 	return &scenario
 }
 
-// withBranch calls fn with branch id on the session's goroutine. key may be the edit key or the
-// view key.
+// withBranch calls fn with branch id and its whole history on the session's goroutine. key may be
+// the edit key or the view key.
 func (s *Session) withBranch(job *Job, key string, id int, fn func(*branch) error) (err error) {
 	if _, err := s.Authorize(key); err != nil {
 		return err
@@ -105,7 +105,9 @@ func (s *Session) withBranch(job *Job, key string, id int, fn func(*branch) erro
 				err = api.Errorf(api.NotFound, "branch %d does not exist (the session has %d)", id, len(s.branches))
 				return
 			}
-			err = fn(s.branches[id-1])
+			if err = s.restoreHistory(job.Owner()); err == nil {
+				err = fn(s.branches[id-1])
+			}
 		})
 	})
 	if closedErr != nil {

@@ -9,12 +9,11 @@ import (
 	"raftplay/server/fairshare"
 )
 
-// Estimated memory use of an event, in bytes. An event is held both in the journal and as encoded
-// JSON for clients.
+// A job reserves memory for an event before the size of the event is known. A session is charged for
+// the actual sizes; see [branchSize].
 const (
-	eventBytes        = 400 // eventBytes is the average memory use of an event, including its JSON.
-	journalEventBytes = 200 // journalEventBytes is the average memory use of an event without its JSON.
-	reservationBytes  = 64 * eventBytes
+	eventBytes       = 400 // eventBytes is the average memory use of an event, including its JSON.
+	reservationBytes = 64 * eventBytes
 )
 
 // maxPendingJobs is the maximum number of queued and running jobs across all clients.

@@ -2,6 +2,7 @@ package session
 
 import (
 	"errors"
+	"sync/atomic"
 	"time"
 
 	"raftplay/server/api"
@@ -35,6 +36,8 @@ type Participant struct {
 
 	wantsHistory bool // whether the client asked for history frames
 	sentHistory  int  // number of changes that the last history frame covers
+
+	caughtUpTo atomic.Int64 // sum of the branches' lengths when the participant last had all events
 }
 
 // branchPosition records how much of a branch a participant has received: the number of events and
@@ -55,6 +58,11 @@ func (s *Session) Join(owner fairshare.Owner, key string, have map[int]int) (*Pa
 	p.hidesAnswers = s.hidesAnswers(key)
 	var welcome api.Welcome
 	closedErr := s.runInEventLoop(func() {
+		if s.lacksEventsAfter(have) {
+			if err = s.restoreHistory(p.owner); err != nil {
+				return
+			}
+		}
 		if err = s.acquireConnectionSlot(p); err != nil {
 			return
 		}
@@ -68,11 +76,7 @@ func (s *Session) Join(owner fairshare.Owner, key string, have map[int]int) (*Pa
 		s.updateViewerCount()
 		p.viewers = s.view.Load().totalViewers()
 		for _, b := range s.branches {
-			pos := branchPosition{max(have[b.id], b.forkPoint), b.revision}
-			if pos.length > b.length() {
-				pos.length = b.forkPoint
-			}
-			p.positions[b.id] = pos
+			p.positions[b.id] = branchPosition{b.resumePoint(have[b.id]), b.revision}
 		}
 		welcome, p.passedQuestions = s.buildWelcome(p), s.countPassedQuestions()
 	})
@@ -197,6 +201,7 @@ func (p *Participant) Next() []byte {
 			return p.infoFrame(b)
 		}
 	}
+	p.caughtUpTo.Store(p.view.totalLength())
 	if n := p.view.totalViewers(); p.viewers != n {
 		p.viewers = n
 		return api.Encode(api.ViewersFrame{Type: "viewers", Count: p.viewers})

@@ -158,7 +158,7 @@ func (r *changeReplayer) applyToBranch(b *branch, c storedChange) {
 	}
 	divergence := c.findDivergence(b, before)
 	if err != nil {
-		divergence = sim.RejectedActionDivergence(divergence, c.BehaviorVersion, b.length(), len(b.run.Actions())+1, description, err)
+		divergence = sim.RejectedActionDivergence(divergence, c.BehaviorVersion, b.length(), b.run.ActionCount()+1, description, err)
 		r.failed[b] = true
 	}
 	switch {
@@ -174,7 +174,7 @@ func (r *changeReplayer) applyToBranch(b *branch, c storedChange) {
 	if r.divergedAtStart[b] {
 		return // The branch already reports its earlier divergence.
 	}
-	if b.length() > before && before > b.forkPoint && b.run.Journal().Event(before).Action > 0 {
+	if b.length() > before && before > b.forkPoint && b.run.HasHistory() && b.run.Journal().Event(before).Action > 0 {
 		r.splitBranch(b, before)
 	}
 	b.divergence = divergence

@@ -20,6 +20,8 @@ import (
 type Request interface {
 	// branchID returns the ID of the branch that the request targets.
 	branchID() int
+	// readsHistory reports whether applying the request to the branch reads past events or actions.
+	readsHistory(*branch) bool
 	// apply executes the request. It returns the branch that changed, which may be a new branch,
 	// and the change to store. The branch is nil if nothing changed.
 	apply(*Job, *Session, *branch) (*branch, storedChange, error)
@@ -65,6 +67,11 @@ func (s *Session) tryRequest(owner fairshare.Owner, r Request) (done api.DoneFra
 		return done, api.Errorf(api.Refused, "branch %d does not exist (the session has %d)", id, len(s.branches))
 	case s.storedBytes >= s.hub.Limits.SessionBytes:
 		return done, api.Errorf(api.LimitReached, "the session has reached its storage limit; share the run and continue from that link")
+	}
+	if r.readsHistory(s.branches[r.branchID()-1]) {
+		if err := s.restoreHistory(owner); err != nil {
+			return done, err
+		}
 	}
 	var b *branch
 	var c storedChange
@@ -113,6 +120,14 @@ func (r ApplyAction) Validate() error {
 
 func (r ApplyAction) branchID() int { return r.Branch }
 
+// startsBranch reports whether the action, if it is accepted, starts a new branch instead of
+// extending b.
+func (r ApplyAction) startsBranch(b *branch) bool {
+	return b.followsScript() || r.ForceFork || r.Fork && *r.At < b.length()
+}
+
+func (r ApplyAction) readsHistory(b *branch) bool { return r.startsBranch(b) }
+
 func (r ApplyAction) apply(job *Job, s *Session, b *branch) (*branch, storedChange, error) {
 	c := storedChange{Branch: b.id}
 	switch {
@@ -121,8 +136,7 @@ func (r ApplyAction) apply(job *Job, s *Session, b *branch) (*branch, storedChan
 	case *r.At < b.length() && !r.Fork:
 		return nil, c, api.Errorf(api.Stale, "the run has advanced to event %d; go to the latest event, or start a branch at event %d", b.length(), *r.At)
 	}
-	scripted := b.script != nil && !b.script.Progress.Done
-	if scripted || r.ForceFork || *r.At < b.length() {
+	if r.startsBranch(b) {
 		err := s.checkBranchLimit()
 		if err == nil {
 			c.Fork = r.At
@@ -174,6 +188,9 @@ type PlayScript struct {
 
 func (r PlayScript) branchID() int { return r.Branch }
 
+// readsHistory returns false because a branch keeps its history while it follows a scenario.
+func (PlayScript) readsHistory(*branch) bool { return false }
+
 func (r PlayScript) apply(job *Job, s *Session, b *branch) (*branch, storedChange, error) {
 	c := storedChange{Branch: b.id}
 	switch {
@@ -221,6 +238,8 @@ type RenameBranch struct {
 }
 
 func (r RenameBranch) branchID() int { return r.Branch }
+
+func (RenameBranch) readsHistory(*branch) bool { return false }
 
 func (r RenameBranch) apply(_ *Job, _ *Session, b *branch) (*branch, storedChange, error) {
 	c := storedChange{Branch: b.id, Name: strings.TrimSpace(r.Name)}

@@ -22,6 +22,8 @@ type Rerun struct {
 
 func (r Rerun) branchID() int { return r.Branch }
 
+func (Rerun) readsHistory(*branch) bool { return true }
+
 func (r Rerun) apply(w *Job, s *Session, b *branch) (*branch, storedChange, error) {
 	c := storedChange{Branch: b.id}
 	oldConfig := b.run.Config()
@@ -81,7 +83,7 @@ func (b *branch) newRerunBranch(id int, c storedChange, run *sim.Run) *branch {
 	if first := trace.FirstDifference(b.run.Journal(), run.Journal()); first > 0 {
 		shared = first - 1
 	}
-	f := &branch{id: id, name: c.Name, parent: b.id, run: run, forkPoint: shared, lastWeighedEvent: shared, stopReason: c.StopReason}
+	f := &branch{id: id, name: c.Name, parent: b.id, run: run, forkPoint: shared, stopReason: c.StopReason}
 	f.restoreChecker(b)
 	return f
 }

@@ -278,7 +278,7 @@ func TestRerunIsChargedForCopiedEvents(t *testing.T) {
 		t.Fatal(err)
 	}
 	rerunBranch := s.branches[1]
-	if all, _ := h.memory.Used(""); all != s.chargedBytes || all != bytesBefore+rerunBranch.memoryBytes()+rerunBranch.copiedStateBytes()+int64(rerunBranch.forkPoint)*journalEventBytes || rerunBranch.forkPoint == 0 {
+	if all, _ := h.memory.Used(""); all != s.chargedBytes || all != bytesBefore+rerunBranch.memoryBytes()+rerunBranch.copiedStateBytes() || rerunBranch.memoryBytes() < int64(rerunBranch.length())*journalEventBytes || rerunBranch.forkPoint == 0 {
 		t.Errorf("%d bytes are charged after the rerun, and %d before it", all, bytesBefore)
 	}
 }

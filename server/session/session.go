@@ -64,7 +64,8 @@ type Session struct {
 	closeReason        *api.CloseReason
 	deleted            bool // whether to delete the session from the store when it ends
 	idleTimer          *time.Timer
-	viewerCountTimer   *time.Timer // fires when a changed viewer count should be broadcast
+	viewerCountTimer   *time.Timer      // fires when a changed viewer count should be broadcast
+	releaseTimer       <-chan time.Time // fires when the session should try to release its history; nil if no attempt is scheduled
 }
 
 // newSession builds a session at the starting point that head describes. The caller must call
@@ -108,6 +109,7 @@ func (s *Session) startServing() {
 func (s *Session) runEventLoop() {
 	defer s.shutDown()
 	for s.closeReason == nil {
+		s.scheduleRelease()
 		select {
 		case f := <-s.tasks:
 			f()
@@ -115,6 +117,8 @@ func (s *Session) runEventLoop() {
 			s.syncFromStore()
 		case <-s.viewerCountTimer.C:
 			s.publishView()
+		case <-s.releaseTimer:
+			s.releaseHistory()
 		case <-s.idleTimer.C:
 			s.closeReason = &api.CloseReason{Code: api.CloseEnded, Message: "the session was closed because it was inactive; open its link again to continue. It is stored " + s.hub.retentionText()}
 		}
@@ -215,7 +219,7 @@ func (s *Session) publishView() {
 		} else {
 			info = encodeInfoFrames(s.branchInfo(b))
 		}
-		v.branches[i] = branchView{b.id, b.forkPoint, info, b.revision, b.events, b.latestFrame, b.latestFrom}
+		v.branches[i] = branchView{b.id, b.forkPoint, info, b.revision, b.eventsStart(), b.events, b.latestFrame, b.latestFrom}
 	}
 	s.view.Store(v)
 	for p := range s.participants {
@@ -248,12 +252,11 @@ func (s *Session) updateMemoryUsage() { s.setResourceUsage(s.memoryUsage()) }
 // memoryUsage returns the session's estimated size in bytes and the number of events that it holds
 // in memory.
 func (s *Session) memoryUsage() (bytes int64, events int) {
-	bytes = s.scenarioBytes
+	bytes = s.scenarioBytes + checksumBytes*int64(cap(s.history))
 	for _, b := range s.branches {
 		bytes += b.memoryBytes() + b.copiedStateBytes()
 		events += b.events.Len()
-		if s.isRerun(b) { // A rerun has its own copy of the events that it shares with its parent.
-			bytes += int64(b.forkPoint) * journalEventBytes
+		if s.isRerun(b) && b.run.HasHistory() { // A rerun has its own copy of the events that it shares with its parent.
 			events += b.forkPoint
 		}
 	}

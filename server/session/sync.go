@@ -109,6 +109,11 @@ func (s *Session) applyRemoteChanges() error {
 		return nil
 	case err != nil || len(entries) == 0:
 		return err
+	case !s.hasHistory() && slices.ContainsFunc(entries, changeReadsHistory):
+		if err := s.restoreHistory(s.syncOwner()); err != nil && s.closeReason == nil { // The replay includes the new changes.
+			s.forceReconnect(err.Error())
+		}
+		return nil
 	}
 	err = s.hub.RunJob(context.Background(), s.syncOwner(), func(job *Job) error {
 		recovery := newChangeReplayer(s, job)
@@ -153,14 +158,27 @@ func (s *Session) forceReconnect(reason string) {
 // reloadAfterConflict rebuilds the session from the store after a write conflict with another
 // replica. If that fails, it unloads the session and returns an error.
 func (s *Session) reloadAfterConflict(owner fairshare.Owner) error {
+	if err := s.reloadFromStore(owner, len(s.history)+1); errors.Is(err, ErrRolledBack) {
+		return err
+	} else if err != nil {
+		s.forceReconnect("another replica changed it")
+		return api.Errorf(api.Internal, "the change was not saved because another replica changed the session and reloading it failed (%v)", err)
+	}
+	return nil
+}
+
+// reloadFromStore rebuilds the session from the store, which must hold at least minChanges changes,
+// and publishes the result. The replay is charged to owner. If the store has lost changes, it
+// unloads the session and returns [ErrRolledBack]. After any other error, the session is unchanged.
+func (s *Session) reloadFromStore(owner fairshare.Owner, minChanges int) error {
 	var end storage.Position
 	head, changes, err := s.hub.Store.Read(s.ID, &end)
 	var stored history
 	for _, entry := range changes {
 		stored.add(entry)
 	}
-	if err == nil && (len(stored) <= len(s.history) || !stored.contains(s.history.id(len(s.history)))) {
-		s.unloadAfterRollback() // The conflict was not caused by newer changes that extend this replica's history.
+	if err == nil && (len(stored) < minChanges || !stored.contains(s.history.id(len(s.history)))) {
+		s.unloadAfterRollback()
 		return ErrRolledBack
 	}
 	if err == nil {
@@ -177,16 +195,14 @@ func (s *Session) reloadAfterConflict(owner fairshare.Owner) error {
 			return err
 		})
 	}
-	if err != nil {
-		s.forceReconnect("another replica changed it")
-		return api.Errorf(api.Internal, "the change was not saved because another replica changed the session and reloading it failed (%v)", err)
+	if err == nil {
+		s.publishView()
 	}
-	s.publishView()
-	return nil
+	return err
 }
 
-// adoptState replaces the branches of s with those of newer, which was rebuilt from a longer
-// version of the same stored log.
+// adoptState replaces the branches of s with those of newer, which was rebuilt from the same
+// stored log or a longer version of it.
 func (s *Session) adoptState(newer *Session) {
 	for i, b := range newer.branches {
 		if i < len(s.branches) {

@@ -28,13 +28,22 @@ type sessionView struct {
 // totalViewers returns the number of participants on all replicas.
 func (v *sessionView) totalViewers() int { return v.viewers + v.remoteViewers }
 
+// totalLength returns the sum of the branches' lengths.
+func (v *sessionView) totalLength() (events int64) {
+	for i := range v.branches {
+		events += int64(v.branches[i].length())
+	}
+	return events
+}
+
 // branchView is the snapshot of one branch in a view.
 type branchView struct {
 	id        int
 	forkPoint int // number of leading events shared with the parent
 	infoFrames
 	revision    int             // incremented whenever infoFrame changes
-	events      api.EventBuffer // the branch's own events, encoded as JSON
+	eventsStart int             // number of events that precede events
+	events      api.EventBuffer // the branch's own events that are in memory, encoded as JSON
 	latestFrame []byte          // latestFrame caches the encoded frame of the newest events, so that up-to-date participants can share it.
 	latestFrom  int             // number of events that precede latestFrame
 }
@@ -53,7 +62,7 @@ func encodeInfoFrames(info api.BranchInfo) infoFrames {
 	return infoFrames{frame, frame}
 }
 
-func (b *branchView) length() int { return b.forkPoint + b.events.Len() }
+func (b *branchView) length() int { return b.eventsStart + b.events.Len() }
 
 // nextFrame returns the events frame for a participant that has received the first at events, and
 // the number of events that the participant has after that frame.
@@ -61,7 +70,7 @@ func (b *branchView) nextFrame(at int) ([]byte, int) {
 	if b.latestFrame != nil && at == b.latestFrom {
 		return b.latestFrame, b.length()
 	}
-	return encodeEventsFrame(b.id, at, b.events, at-b.forkPoint)
+	return encodeEventsFrame(b.id, at, b.events, at-b.eventsStart)
 }
 
 // encodeEventsFrame encodes as many events as fit in one frame, starting at index from in events.
