@@ -117,6 +117,17 @@ test('with timers running, a tick advances to the next due event and batches tho
   assert.equal(/** @type {any} */ (nextTick(fakeStore(state, { view: fast }), false)).until, 130)
 })
 
+test('after five quiet seconds, playback requests five seconds of events at once', () => {
+  const store = fakeStore({ ...voteRequest(cluster(), 110), t: 100, run: 1 })
+  assert.equal(nextTick(store, false, 4999).do, 'flow')
+  assert.deepEqual(nextTick(store, false, 5000), {
+    do: 'prefetch',
+    action: { do: 'run', policy: 'timed', until: { when: 'passed', ms: 250 } },
+  })
+  store.branch.info.attempt = {}
+  assert.equal(nextTick(store, false, 5000).do, 'flow', 'a challenge should not run ahead of the student')
+})
+
 test('with reduced motion, time advances in 10 ms steps and the clock updates once a second', () => {
   const flow = { from: 100, until: 200, speed: 50, reducedMotion: true }
   const shown = [0, 99, 101, 299, 301, 1500, 1900, 1999].map(passed => computeDisplayTime(passed, flow))

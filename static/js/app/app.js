@@ -31,11 +31,17 @@ export class App extends Viewer {
   #actionQueue = this.#createActionQueue(null)
   /** The session that was just created from a shared link, and the event that the link points to. */
   #linkTarget = { session: '', cursor: 0 }
+  /**
+   * Replaces `startSession` in `continueInNewRun`. A class sets it, so that the new run belongs to the class.
+   * @type {((request: SessionRequest) => Promise<boolean>)|null}
+   */
+  startClassRun = null
 
   /** @param {Store} store */
   constructor(store) {
     super(store, {
       act: async action => (await this.act(action, true)) !== null,
+      prefetch: async action => (await this.#actionQueue.extend(action)) !== null,
       script: () => this.#playSection(),
     })
   }
@@ -140,6 +146,20 @@ export class App extends Viewer {
     }
   }
 
+  /**
+   * Starts a new run with the current settings, after the current run has reached a limit. The current run stays
+   * stored. The page disconnects from it first, so that the server can unload it to make room.
+   */
+  async continueInNewRun() {
+    const { session, key } = this.store.view
+    const { config, state } = this.store
+    const request = { config: { ...config, timers: { ...config.timers, running: Boolean(state?.run) } } }
+    this.closeSession()
+    this.store.set({ limitNotice: '' })
+    const started = await (this.startClassRun ? this.startClassRun(request) : this.startSession(request))
+    if (!started && !this.#session && this.store.view.session === session) this.openSession(session, key)
+  }
+
   /** Retries the session's connection immediately. */
   reconnect() {
     this.#session?.live.reconnectNow()
@@ -152,7 +172,7 @@ export class App extends Viewer {
    * @returns {Promise<DoneFrame|null>}
    */
   async act(action, playing = false) {
-    if (!playing) this.playback.pause()
+    if (!playing) this.playback.pause({ keepCursor: 'message' in action }) // The message may be gone at a later event.
     const restriction = getChallengeRestriction(this.store, action.do)
     if (restriction) {
       this.showToast(toSentence(restriction), 'warn')

@@ -70,6 +70,15 @@ export class Landmarks {
   }
 
   /**
+   * Reports whether there is a key event after event `seq` and no later than event `last`.
+   * @param {number} seq
+   * @param {number} [last]
+   */
+  hasKeyEventAfter(seq, last = this.#length) {
+    return (this.keyEvents?.previousKeyEvent(last + 1) ?? 0) > seq
+  }
+
+  /**
    * Returns the first key event or section start after `seq`, or the last event if there is none.
    * @param {number} seq
    */

@@ -12,7 +12,7 @@ import { countDeliverable } from './store.js'
 /** @typedef {import('../model/types.js').State} State */
 /** @typedef {import('../model/types.js').Action} Action */
 /**
- * @typedef {{do: 'seek', seq: number, until: number, delay: number}|{do: 'script'}|{do: 'act', action: Action}|{do: 'flow', until: number, action: Action}|{do: 'stop'}} Tick  One
+ * @typedef {{do: 'seek', seq: number, until: number, delay: number}|{do: 'script'}|{do: 'act', action: Action}|{do: 'flow', until: number, action: Action}|{do: 'prefetch', action: Action}|{do: 'stop'}} Tick  One
  *   step of playback. `until` is the simulated time to reach before the step, and `delay` is the pause after the
  *   step, in real milliseconds.
  */
@@ -26,6 +26,11 @@ const IDLE_DELAY_MS = 60
 /** Playback sends one server request for all events that are due within this many real milliseconds. */
 const BATCH_WINDOW_MS = 40
 /**
+ * After this many real milliseconds without a key event, playback requests the events of the same amount of time in
+ * advance. An unattended cluster then costs the server one request per interval instead of five or more per second.
+ */
+const PREFETCH_MS = 5000
+/**
  * If the user prefers reduced motion, the displayed time advances in multiples of this many simulated milliseconds.
  */
 const REDUCED_MOTION_STEP_MS = 10
@@ -36,15 +41,16 @@ const REDUCED_MOTION_INTERVAL_MS = 200
  * Returns the next step of playback. @internal
  * @param {Store} store
  * @param {boolean} isFirst Whether this is the first tick after Play was pressed or a script section was loaded.
+ * @param {number} [quietMs] How long playback has run without a key event, in real milliseconds.
  * @returns {Tick}
  */
-export function nextTick(store, isFirst) {
+export function nextTick(store, isFirst, quietMs = 0) {
   const { view, branch, state } = store
   if (!branch || !state || (!isFirst && getQuestionAtCursor(store))) return { do: 'stop' }
   if (!store.atEnd) return nextReplayTick(branch, state, isFirst)
   if (store.disabledReason || (store.followsScript && !isFirst)) return { do: 'stop' }
   if (store.followsScript) return { do: 'script' }
-  if (state.run) return nextTimedTick(state, view.speed)
+  if (state.run) return nextTimedTick(state, view.speed, quietMs >= PREFETCH_MS && !branch.info.attempt)
   const move = { do: 'run', policy: view.policy, count: 1 }
   const action = countDeliverable(state) > 0 ? move : isFirst ? nextTimerAction(state) : null
   return action && !getChallengeRestriction(store, action.do) ? { do: 'act', action } : { do: 'stop' }
@@ -73,12 +79,16 @@ function nextReplayTick({ journal, landmarks }, state, isFirst) {
  * Returns the tick that advances time to the next due event, including any others that are due shortly after it.
  * @param {State} state
  * @param {number} speed
+ * @param {boolean} prefetch Whether to request the next PREFETCH_MS of playback at once.
  * @returns {Tick}
  */
-function nextTimedTick(state, speed) {
+function nextTimedTick(state, speed, prefetch) {
   const times = dueTimes(state)
   if (times.length === 0) return { do: 'stop' }
   const next = Math.min(...times)
+  const ms = (speed * PREFETCH_MS) / 1000
+  if (prefetch && next < state.t + ms)
+    return { do: 'prefetch', action: { do: 'run', policy: 'timed', until: { when: 'passed', ms } } }
   const soon = state.t + (speed * BATCH_WINDOW_MS) / 1000
   const until = Math.max(next, ...times.filter(time => time <= soon))
   const action =
@@ -123,11 +133,14 @@ export function nextTimerAction(state) {
  * @property {() => Promise<boolean>} script  Runs the script's next section without moving the cursor. Resolves to
  *   false if playback should stop.
  * @property {(action: Action) => Promise<boolean>} act  Performs an action. Resolves to false if it was rejected.
+ * @property {(action: Action) => Promise<boolean>} prefetch  Like `act`, but leaves the cursor in place.
  */
 export class Playback {
   #store
   #controls
   #generation = 0
+  /** Whether the events after the cursor were prefetched, so that the user has not seen them yet. */
+  #isPrefetched = false
 
   /** @param {Store} store @param {PlaybackControls} controls */
   constructor(store, controls) {
@@ -141,19 +154,33 @@ export class Playback {
     void this.#runPlaybackLoop(++this.#generation)
   }
 
-  pause() {
+  /**
+   * Stops playback. The cursor skips any uneventful prefetched events, so that the user's next action extends the run
+   * instead of starting a branch.
+   * @param {{keepCursor?: boolean}} [options] With `keepCursor` set, the cursor stays at the displayed event.
+   */
+  pause({ keepCursor = false } = {}) {
+    const { branch, view, length } = this.#store
+    if (this.#isPrefetched && !keepCursor && !branch?.landmarks.hasKeyEventAfter(view.cursor))
+      this.#controls.seek(length)
+    this.#isPrefetched = false
     this.#generation++
     this.#store.set({ playing: false, virtualNow: null, clock: null })
   }
 
   /** @param {number} run */
   async #runPlaybackLoop(run) {
+    let quietSince = performance.now()
     for (let isFirst = true; run === this.#generation;) {
-      const tick = nextTick(this.#store, isFirst)
+      const tick = nextTick(this.#store, isFirst, performance.now() - quietSince)
       isFirst = tick.do === 'script'
       if (tick.do === 'stop') break
       const started = performance.now()
-      if (tick.do === 'flow') {
+      const { cursor } = this.#store.view
+      if (this.#store.atEnd) this.#isPrefetched = tick.do === 'prefetch'
+      if (tick.do === 'prefetch') {
+        if (!(await this.#controls.prefetch(tick.action))) break
+      } else if (tick.do === 'flow') {
         const { length } = this.#store
         await this.#animateTime(run, tick.until)
         if (run !== this.#generation) return
@@ -166,12 +193,13 @@ export class Playback {
         this.#controls.seek(tick.seq)
         const { view, branch } = this.#store
         if (view.presenting && (tick.delay === KEY_EVENT_DELAY_MS || branch?.journal.event(tick.seq).k === 'section'))
-          break
+          return this.pause({ keepCursor: true })
         await sleep(tick.until > 0 && tick.delay < KEY_EVENT_DELAY_MS ? 0 : tick.delay)
       } else {
         if (!(await this.#controls.act(tick.action))) break
         await sleep(STEP_DELAY_MS - (performance.now() - started))
       }
+      if (this.#store.branch?.landmarks.hasKeyEventAfter(cursor, this.#store.view.cursor)) quietSince = performance.now()
     }
     if (run === this.#generation) this.pause()
   }

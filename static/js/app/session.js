@@ -13,6 +13,9 @@ import { Branches } from './branches.js'
 /** The minimum interval between redraws while a long run is still loading, in milliseconds. */
 const REDRAW_INTERVAL_MS = 200
 
+/** The error codes with which the server rejects a request because of a limit or a quota. */
+const LIMIT_CODES = ['limit', 'rate']
+
 export class Session {
   #store
   #showToast
@@ -174,12 +177,13 @@ export class Session {
       this.#showToast(reason, 'warn')
       return null
     }
-    this.#store.set({ pendingRequests: this.#store.view.pendingRequests + 1 })
+    this.#store.set({ pendingRequests: this.#store.view.pendingRequests + 1, limitNotice: '' })
     try {
       return await this.live.request(frame)
     } catch (error) {
       if (!(error instanceof RequestRejectedError)) throw error
-      this.#showToast(error.message, 'warn')
+      if (frame.do === 'act' && LIMIT_CODES.includes(error.code)) this.#store.set({ limitNotice: error.message })
+      else this.#showToast(error.message, 'warn')
       return null
     } finally {
       this.#store.set({ pendingRequests: this.#store.view.pendingRequests - 1 })

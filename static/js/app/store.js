@@ -59,6 +59,7 @@
  * @property {number|null} clock  The simulated time to show as text during an animation. With reduced motion it
  *   updates once a second.
  * @property {number} pendingRequests  The number of requests that are awaiting a reply from the server.
+ * @property {string} limitNotice  The server's explanation of the limit that rejected the last action, or ''.
  * @property {Panel} panel
  * @property {boolean} panelOpen
  * @property {boolean} [autoStartSearch]  Whether the model checker starts looking for a violation as soon as its
@@ -102,6 +103,7 @@ export const SESSION_DEFAULTS = /** @type {const} */ ({
   virtualNow: null,
   clock: null,
   pendingRequests: 0,
+  limitNotice: '',
 })
 
 export class Store {

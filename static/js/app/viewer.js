@@ -21,7 +21,7 @@ export class Viewer {
   constructor(store, controls = {}) {
     this.store = store
     const none = async () => false
-    this.playback = new Playback(store, { seek: seq => this.seek(seq, true), act: none, script: none, ...controls })
+    this.playback = new Playback(store, { seek: seq => this.seek(seq, true), act: none, prefetch: none, script: none, ...controls })
   }
 
   /**
@@ -30,7 +30,7 @@ export class Viewer {
    * @param {boolean} [playing]
    */
   seek(seq, playing = false) {
-    if (!playing) this.playback.pause()
+    if (!playing) this.playback.pause({ keepCursor: true })
     this.navigationCount++
     const cursor = Math.min(Math.max(seq, this.store.branch?.landmarks.start ?? 0), this.store.length)
     this.store.set({ cursor, followEnd: cursor >= this.store.length })

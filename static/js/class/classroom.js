@@ -31,6 +31,7 @@ export class Classroom extends ClassConnection {
     const keys = loadClassKeys(code) ?? { key: '', title: '', leads: false }
     super(code, keys.key, text => app.showToast(text, 'warn'))
     this.app = app
+    app.startClassRun = request => (this.keys.leads ? this.presentNewRun(request) : this.#startNewRun(request))
     this.keys = keys
     this.projector = projector
     this.teacherView = new TeacherView({
@@ -47,6 +48,7 @@ export class Classroom extends ClassConnection {
 
   stop() {
     super.stop()
+    this.app.startClassRun = null
     setClassMember(null)
     this.teacherView.stop()
   }

@@ -6,7 +6,7 @@ import { openDialog } from './lazy.js'
 import { toSentence } from '../model/format.js'
 
 class Toasts extends Component {
-  static watchedKeys = stateKeys('toasts', 'connection', 'connectionError', 'page')
+  static watchedKeys = stateKeys('toasts', 'connection', 'connectionError', 'limitNotice', 'page')
 
   connectedCallback() {
     this.setAttribute('role', 'alert')
@@ -24,7 +24,7 @@ class Toasts extends Component {
   }
 
   render() {
-    const { toasts, connection, connectionError, page } = this.state
+    const { toasts, connection, connectionError, limitNotice, page } = this.state
     return [
       page === 'session' &&
         connection === 'reconnecting' &&
@@ -43,6 +43,19 @@ class Toasts extends Component {
           h('p', { class: 'grow' }, toSentence(connectionError)),
           h('button', { class: 'btn', onclick: () => location.reload() }, 'Try again'),
           h('button', { class: 'btn primary', onclick: () => openDialog('rp-new-cluster-dialog') }, 'New…'),
+        ),
+      page === 'session' &&
+        limitNotice &&
+        h(
+          'div',
+          { class: 'toast toast-warning', key: 'limit' },
+          h('p', { class: 'grow' }, toSentence(limitNotice), ' This run is paused and stays saved.'),
+          h('button', { class: 'btn primary', onclick: () => void this.app.continueInNewRun() }, 'Continue in a new run'),
+          h(
+            'button',
+            { class: 'btn ghost icon', 'aria-label': 'Dismiss', onclick: () => this.app.store.set({ limitNotice: '' }) },
+            '✕',
+          ),
         ),
       toasts.map(toast =>
         h(
