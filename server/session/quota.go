@@ -64,7 +64,10 @@ func (job *Job) acquireQuota(h *Hub, quota *fairshare.Quota, n int64, errOverSha
 		if err == nil {
 			return nil
 		}
-		if quota == h.memory { // Unused classes go first, because they load faster than runs replay.
+		if quota == h.memory && job.releaseLargestHistory() { // This goes first, because no viewer notices it.
+			continue
+		}
+		if quota == h.memory { // Unused classes go before sessions, because they load faster than runs replay.
 			holder := job.Owner()
 			if errors.Is(err, fairshare.ErrExhausted) {
 				holder = quota.LargestClient()

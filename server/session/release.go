@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"time"
@@ -52,17 +53,17 @@ func (s *Session) shouldReleaseHistory() bool {
 	return timersOn && events >= minReleasedEvents
 }
 
-// releaseHistory frees the history of every branch that does not follow a scenario. It does nothing
-// while a participant is still receiving events.
-func (s *Session) releaseHistory() {
+// releaseHistory frees the history of every branch that does not follow a scenario, and reports
+// whether it did. It does nothing while a participant is still receiving events.
+func (s *Session) releaseHistory() bool {
 	s.releaseTimer = nil
 	if !s.shouldReleaseHistory() {
-		return
+		return false
 	}
 	events := s.view.Load().totalLength()
 	for p := range s.participants {
 		if p.caughtUpTo.Load() < events {
-			return
+			return false
 		}
 	}
 	for _, b := range s.branches {
@@ -72,6 +73,35 @@ func (s *Session) releaseHistory() {
 	}
 	s.updateMemoryUsage()
 	s.publishView() // The previous view refers to the encoded events.
+	return true
+}
+
+// releaseLargestHistory makes the largest session in the job's account that can release its history
+// do so at once, and reports whether there was such a session. It skips busy sessions, because they
+// may be waiting for this job.
+func (job *Job) releaseLargestHistory() (released bool) {
+	type candidate struct {
+		*Session
+		bytes int64
+	}
+	var candidates []candidate
+	job.hub.mu.Lock()
+	for _, s := range job.hub.sessions {
+		if v := s.view.Load(); v.canRelease && s.owner.Account() == job.Owner().Account() {
+			candidates = append(candidates, candidate{s, v.chargedBytes})
+		}
+	}
+	job.hub.mu.Unlock()
+	slices.SortFunc(candidates, func(a, b candidate) int { return cmp.Compare(b.bytes, a.bytes) })
+	for i := 0; i < len(candidates) && !released; i++ {
+		s, result := candidates[i].Session, make(chan bool, 1)
+		select {
+		case s.tasks <- func() { defer close(result); result <- s.releaseHistory() }:
+			released = <-result
+		default:
+		}
+	}
+	return released
 }
 
 // releaseHistory frees everything that b does not need in order to apply another action at its end.

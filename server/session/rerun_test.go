@@ -274,11 +274,12 @@ func TestRerunIsChargedForCopiedEvents(t *testing.T) {
 	s := startEmptyScenario(t, h)
 	mustAct(t, s, 1, timeout, drain)
 	bytesBefore := s.chargedBytes
+	checksums := cap(s.history)
 	if _, err := rerun(t, s, 1, map[string]bool{"persistsVote": false}); err != nil {
 		t.Fatal(err)
 	}
 	rerunBranch := s.branches[1]
-	if all, _ := h.memory.Used(""); all != s.chargedBytes || all != bytesBefore+rerunBranch.memoryBytes()+rerunBranch.copiedStateBytes() || rerunBranch.memoryBytes() < int64(rerunBranch.length())*journalEventBytes || rerunBranch.forkPoint == 0 {
+	if all, _ := h.memory.Used(""); all != s.chargedBytes || all != bytesBefore+checksumBytes*int64(cap(s.history)-checksums)+rerunBranch.memoryBytes()+rerunBranch.copiedStateBytes() || rerunBranch.memoryBytes() < int64(rerunBranch.length())*journalEventBytes || rerunBranch.forkPoint == 0 {
 		t.Errorf("%d bytes are charged after the rerun, and %d before it", all, bytesBefore)
 	}
 }

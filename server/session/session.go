@@ -211,6 +211,7 @@ func (s *Session) publishView() {
 	if previous != nil {
 		v.studentScenario = previous.studentScenario
 	}
+	v.canRelease = s.shouldReleaseHistory()
 	v.studentScenario = s.updateStudentScenario(v.studentScenario)
 	for i, b := range s.branches {
 		var info infoFrames

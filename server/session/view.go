@@ -17,8 +17,9 @@ type sessionView struct {
 	chargedBytes  int64 // memory that the session is charged for
 	branches      []branchView
 	history       history
-	viewers       int // number of participants on this replica
-	remoteViewers int // number of participants on other replicas
+	viewers       int  // number of participants on this replica
+	remoteViewers int  // number of participants on other replicas
+	canRelease    bool // result of [Session.shouldReleaseHistory]
 	published     time.Time
 	closeReason   *api.CloseReason // non-nil after the session has ended
 

@@ -199,7 +199,8 @@ export class Playback {
         if (!(await this.#controls.act(tick.action))) break
         await sleep(STEP_DELAY_MS - (performance.now() - started))
       }
-      if (this.#store.branch?.landmarks.hasKeyEventAfter(cursor, this.#store.view.cursor)) quietSince = performance.now()
+      if (this.#store.branch?.landmarks.hasKeyEventAfter(cursor, this.#store.view.cursor))
+        quietSince = performance.now()
     }
     if (run === this.#generation) this.pause()
   }

@@ -21,7 +21,13 @@ export class Viewer {
   constructor(store, controls = {}) {
     this.store = store
     const none = async () => false
-    this.playback = new Playback(store, { seek: seq => this.seek(seq, true), act: none, prefetch: none, script: none, ...controls })
+    this.playback = new Playback(store, {
+      seek: seq => this.seek(seq, true),
+      act: none,
+      prefetch: none,
+      script: none,
+      ...controls,
+    })
   }
 
   /**

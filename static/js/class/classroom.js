@@ -138,13 +138,21 @@ export class Classroom extends ClassConnection {
 
   /** Starts an assigned challenge as the student's own run. @param {string} scenario */
   async startChallenge(scenario) {
-    const created = await this.#tryOrWarn(() => createSession({ scenario }))
-    if (created) await this.#startOwnRun(created)
+    await this.#startNewRun({ scenario })
   }
 
-  /** @param {import('../net/wire.js').NewSession} made @param {string} [title] */
+  /** Creates a run as the student's own run, and returns whether it was opened. @param {SessionRequest} request */
+  async #startNewRun(request) {
+    const created = await this.#tryOrWarn(() => createSession(request))
+    return created !== null && this.#startOwnRun(created)
+  }
+
+  /**
+   * Opens a new run as the student's own run, and returns whether the class allowed it.
+   * @param {import('../net/wire.js').NewSession} made @param {string} [title]
+   */
   async #startOwnRun({ session, key, viewKey, cursor }, title) {
-    if (!(await this.request({ do: 'work', session, viewKey }))) return
+    if (!(await this.request({ do: 'work', session, viewKey }))) return false
     this.#openOwnRun({
       session,
       key,
@@ -153,6 +161,7 @@ export class Classroom extends ClassConnection {
       begun: Date.now(),
       ...(cursor ? { left: { branch: 1, cursor } } : {}),
     })
+    return true
   }
 
   /** Reopens one of the student's earlier runs. @param {RunKey} run */

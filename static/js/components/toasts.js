@@ -50,10 +50,18 @@ class Toasts extends Component {
           'div',
           { class: 'toast toast-warning', key: 'limit' },
           h('p', { class: 'grow' }, toSentence(limitNotice), ' This run is paused and stays saved.'),
-          h('button', { class: 'btn primary', onclick: () => void this.app.continueInNewRun() }, 'Continue in a new run'),
           h(
             'button',
-            { class: 'btn ghost icon', 'aria-label': 'Dismiss', onclick: () => this.app.store.set({ limitNotice: '' }) },
+            { class: 'btn primary', onclick: () => void this.app.continueInNewRun() },
+            'Continue in a new run',
+          ),
+          h(
+            'button',
+            {
+              class: 'btn ghost icon',
+              'aria-label': 'Dismiss',
+              onclick: () => this.app.store.set({ limitNotice: '' }),
+            },
             '✕',
           ),
         ),

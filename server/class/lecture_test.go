@@ -1,0 +1,158 @@
+package class
+
+import (
+	"flag"
+	"fmt"
+	"log/slog"
+	"runtime/metrics"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"raftplay/raft/sim"
+	"raftplay/server/api"
+	"raftplay/server/session"
+	"raftplay/server/storage/sqlite"
+)
+
+var fullLecture = flag.Bool("full-lecture", false, "simulate 500 students for 90 minutes instead of a scaled-down lecture")
+
+// These constants mirror playback at normal speed in static/js/app/playback.js, which requests one
+// step at a time until the cluster has been quiet for five seconds, and then prefetches.
+const (
+	simulatedMsPerSecond = 50
+	stepInterval         = 200 * time.Millisecond // average for three nodes
+	prefetchInterval     = 5 * time.Second
+	roundTrip            = 20 * time.Millisecond
+	commandInterval      = 10 * time.Minute // time between a member's commands, which restart playback
+)
+
+// The teacher and every student play a cluster with timers on for a whole lecture, and no request
+// is rejected. At the end, each page is reloaded, which needs the whole run.
+func TestLectureWithTimersRunning(t *testing.T) {
+	limits, storageBytes := api.DefaultLimits(), int64(256<<20) // A server without --data has the least storage.
+	students, duration := 500, 90*time.Minute
+	if !*fullLecture { // The runs together are larger than the students' share of this memory.
+		students, duration = 12, 12*time.Minute
+		limits.TotalEvents /= 8
+	}
+	synctest.Test(t, func(t *testing.T) {
+		store, err := sqlite.Open("", storageBytes)
+		if err != nil {
+			t.Fatal(err)
+		}
+		hub := session.NewHub(limits, session.NewMetrics(prometheus.NewRegistry()), slog.New(slog.DiscardHandler), store)
+		defer hub.Close()
+		reg := NewRegistry(hub)
+		code, teacherKey, err := reg.Create(lectureHall, Header{Title: "Week 5"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		var members sync.WaitGroup
+		for i := range students + 1 {
+			members.Go(func() {
+				time.Sleep(time.Duration(i) * 600 * time.Millisecond) // The class arrives within five minutes.
+				key := ""
+				if i == 0 {
+					key = teacherKey
+				}
+				if err := attendLecture(t, reg, code, key, duration); err != nil {
+					t.Errorf("member %d: %v", i, err)
+				}
+			})
+		}
+		heap, peak := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}, uint64(0)
+		for end := time.Now().Add(duration + 6*time.Minute); time.Now().Before(end); time.Sleep(time.Second) {
+			metrics.Read(heap)
+			peak = max(peak, heap[0].Value.Uint64())
+		}
+		members.Wait()
+		stats, err := store.Stats()
+		if err != nil || stats.Sessions != students+2 {
+			t.Errorf("the store has %d records, want the class and %d runs (error: %v)", stats.Sessions, students+1, err)
+		}
+		t.Logf("%d students for %v: peak live heap %d MB, stored %d MB", students, duration, peak>>20, stats.Bytes>>20)
+	})
+}
+
+// lectureHall is the client IP that the whole class shares.
+const lectureHall = "192.0.2.1"
+
+// attendLecture connects to the class with key, or joins it as a student if key is empty. It then
+// plays a run for the given duration, and returns the first error.
+func attendLecture(t *testing.T, reg *Registry, code, key string, duration time.Duration) error {
+	isStudent := key == ""
+	if isStudent {
+		err := reg.WithClass(lectureHall, code, func(c *Class) error {
+			joined, err := c.Join(lectureHall, "Lynx")
+			key = joined.Key
+			return err
+		})
+		if err != nil {
+			return err
+		}
+	}
+	member, _, err := reg.Connect(lectureHall, code, key)
+	if err != nil {
+		return err
+	}
+	defer member.Leave()
+	config := sim.DefaultConfig()
+	config.Timers.Running = true
+	var s *session.Session
+	err = reg.RunJob(t.Context(), member.Owner(), func(job *session.Job) (err error) {
+		s, err = reg.Start(job, config)
+		return err
+	})
+	if err == nil && isStudent {
+		_, err = member.ExecuteRequest(t.Context(), SetOwnRun{Session: s.ID, ViewKey: s.ViewKey})
+	}
+	if err != nil {
+		return err
+	}
+	page, _, err := s.Join(member.Owner(), s.Key, nil)
+	if err != nil {
+		return err
+	}
+	if err := playRun(page, config.Nodes, duration); err != nil {
+		return err
+	}
+	page.Leave()
+	if page, _, err = s.Join(member.Owner(), s.Key, nil); err != nil {
+		return fmt.Errorf("reloading the page: %w", err)
+	}
+	readFrames(page)
+	page.Leave()
+	return nil
+}
+
+// playRun sends the requests of a page that plays a run of the given length for duration.
+func playRun(page *session.Participant, length int, duration time.Duration) error {
+	start := time.Now()
+	for lastCommand := start; time.Since(start) < duration; {
+		interval := prefetchInterval
+		if time.Since(lastCommand) < 2*prefetchInterval { // An election or a commit takes up to five seconds.
+			interval = stepInterval
+		}
+		action := sim.Action{Do: sim.RunPolicy, Policy: sim.Timed, Until: &sim.StopCondition{When: sim.Elapsed, Ms: interval.Milliseconds() * simulatedMsPerSecond / 1000}}
+		if time.Since(lastCommand) >= commandInterval {
+			action, interval, lastCommand = sim.Action{Do: sim.Request, Node: 1, Command: "set x 1"}, 0, time.Now()
+		}
+		done, err := page.ExecuteRequest(session.ApplyAction{Branch: 1, At: &length, Action: &action})
+		if err != nil {
+			return fmt.Errorf("after %v: %w", time.Since(start), err)
+		}
+		length = done.Length
+		readFrames(page)
+		time.Sleep(interval + roundTrip)
+	}
+	return nil
+}
+
+func readFrames(page *session.Participant) {
+	for page.Refresh(); page.Next() != nil; {
+	}
+}
