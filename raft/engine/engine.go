@@ -61,6 +61,9 @@ type Node interface {
 	// cheaper than Clone, but afterward the original may only be observed and cloned, never
 	// stepped.
 	Successor() Node
+	// UnsharedBytes returns the heap memory that the node holds in addition to prev. The node must be
+	// a clone of prev that has since processed at most one input.
+	UnsharedBytes(prev Node) int
 }
 
 // Reducer is an optional interface for nodes that can identify irrelevant state and messages. The

@@ -117,5 +117,12 @@ func traceLog(l *raft.Log) trace.Log {
 	return log
 }
 
+func (n raftNode) UnsharedBytes(prev Node) int {
+	if prev, ok := prev.(raftNode); ok {
+		return n.Node.UnsharedBytes(prev.Node)
+	}
+	return n.Node.UnsharedBytes(&raft.Node{}) // prev is wrapped in another type, so assume that nothing is shared.
+}
+
 func (n raftNode) Clone() Node     { return raftNode{n.Node.Clone()} }
 func (n raftNode) Successor() Node { return raftNode{n.Node.Successor()} }

@@ -1,6 +1,10 @@
 package engine
 
-import "raftplay/raft"
+import (
+	"reflect"
+
+	"raftplay/raft"
+)
 
 // Stepper is the minimal interface of a node that cannot be copied. See [NewReplayNode].
 type Stepper interface {
@@ -64,6 +68,11 @@ func (r *replayNode) Observe() Observation {
 }
 
 func (r *replayNode) Fingerprint() uint64 { return r.digest }
+
+// UnsharedBytes omits the wrapped node, whose size is unknown.
+func (r *replayNode) UnsharedBytes(Node) int {
+	return int(reflect.TypeFor[replayNode]().Size()) + cap(r.inputs)*int(reflect.TypeFor[Input]().Size())
+}
 
 func (r *replayNode) Clone() Node {
 	return &replayNode{start: r.start, inputs: r.inputs[:len(r.inputs):len(r.inputs)], digest: r.digest,

@@ -31,6 +31,10 @@ type Options struct {
 	// Yield, if not nil, is called frequently by every worker. It may block to share the CPU or to
 	// pause the search.
 	Yield func()
+	// Reserve, if not nil, is called with the total number of bytes that the search needs, whenever
+	// that number grows. The total excludes the journal of Start. If Reserve returns false, the search
+	// stops. Calls are not concurrent.
+	Reserve func(bytes int64) bool
 
 	// filterFrontier, if not nil, is called after each depth and returns the states to expand next.
 	filterFrontier  func(*search, []packedStates) []packedStates
@@ -79,11 +83,12 @@ type Result struct {
 	Transitions     int // number of steps tried, including those that led to a visited state
 	Depth           int // Depth is the trace length, in steps, up to which the search has checked every trace.
 	// StopReason is empty if the search reached its goals or exhausted the state space. Otherwise
-	// it is "depth" for [Bounds.Depth], "memory" for [Bounds.States], or "time" if the context was
-	// done.
+	// it is "depth" for [Bounds.Depth], "memory" for [Bounds.States] or [Options.Reserve], or "time"
+	// if the context was done.
 	StopReason string
 	Truncated  bool // Truncated is true if the search skipped states that exceeded the term or log bound.
 	Coverage   Coverage
+	Bytes      int64 // Bytes is the memory that the search holds, or held when it ended.
 }
 
 // Counterexample is a trace that reaches a goal. Applying its actions to the starting run
@@ -103,6 +108,7 @@ type goalHit struct {
 
 // search holds the state that the workers of one breadth-first search share.
 type search struct {
+	*monitor
 	table                  *internTable
 	visited                [shardCount]visitedShard
 	parents                parentTable
@@ -133,7 +139,6 @@ type search struct {
 	nodeCount              int
 	originalRun            *sim.Run // the run that the caller passed in
 	startRun               *sim.Run // originalRun with manual timers
-	yield                  func()
 
 	frontier []packedStates    // frontier holds the states to expand next, in chunks.
 	pool     chunkPool         // pool holds the buffers of already expanded chunks for reuse.
@@ -144,18 +149,21 @@ type search struct {
 // the run uses a feature that the model checker does not support. If ctx is done first, Search
 // returns the partial result and a nil error.
 func Search(ctx context.Context, opts Options) (Result, error) {
-	s, err := newSearch(opts)
+	s, err := newSearch(ctx, opts)
+	if err == errStopped {
+		return Result{States: 1, StopReason: s.stopReason(), Bytes: s.used.Load()}, nil
+	}
 	if err != nil {
 		return Result{}, err
 	}
-	result := s.run(ctx, opts)
-	result.Coverage = s.table.coverage
+	result := s.run(opts)
+	result.Coverage, result.Bytes = s.table.coverage, s.used.Load()
 	return result, nil
 }
 
 // run expands the frontier depth by depth until the goals are reached, the frontier is empty or a
 // limit is hit.
-func (s *search) run(ctx context.Context, opts Options) Result {
+func (s *search) run(opts Options) Result {
 	workerCount := opts.Workers
 	if workerCount == 0 {
 		workerCount = runtime.GOMAXPROCS(0)
@@ -164,6 +172,7 @@ func (s *search) run(ctx context.Context, opts Options) Result {
 	for i := range workers {
 		workers[i] = s.newWorker()
 		workers[i].recent = make(recentCache, recentCacheSize)
+		s.charge(sliceBytes(workers[i].recent))
 	}
 	result := Result{States: 1}
 	if goals := s.goalsReachedBy(0, s.startRun.Journal().Last()); goals != 0 {
@@ -174,12 +183,13 @@ func (s *search) run(ctx context.Context, opts Options) Result {
 		s.frontier = nil
 		for len(chunks) > 0 && (s.unreachedGoals != 0 || len(result.Counterexamples) < s.maxTraces) {
 			if opts.OnProgress != nil {
+				result.Bytes = s.used.Load()
 				opts.OnProgress(result)
 			}
 			n := min(chunksPerRound(result.States), len(chunks))
-			if s.expandRound(ctx, workers, chunks[:n], &result) != nil {
+			if !s.expandRound(workers, chunks[:n], &result) {
 				if s.unreachedGoals != 0 {
-					result.StopReason = "time"
+					result.StopReason = s.stopReason()
 				}
 				return result
 			}
@@ -191,6 +201,10 @@ func (s *search) run(ctx context.Context, opts Options) Result {
 		}
 		if opts.filterFrontier != nil {
 			s.frontier = opts.filterFrontier(s, s.frontier)
+			if len(s.frontier) > 0 && s.unreachedGoals != 0 && s.isStopped() {
+				result.StopReason = s.stopReason()
+				return result
+			}
 		}
 		result.Depth++
 	}
@@ -218,7 +232,7 @@ func (s *search) recordGoals(goals uint32, result *Result, counterexample Counte
 	for i, g := range s.goals {
 		if goals&(1<<i) != 0 && (s.anyGoal || s.unreachedGoals&(1<<i) != 0) {
 			counterexample.Goal = g
-			result.Counterexamples = append(result.Counterexamples, groupStepsByPhase(s.originalRun, counterexample))
+			result.Counterexamples = append(result.Counterexamples, groupStepsByPhase(s.originalRun, s.yield, counterexample))
 			if s.anyGoal {
 				s.unreachedGoals = 0
 				return

@@ -82,7 +82,7 @@ func sameActions(a, b []sim.Action) bool {
 func (w *worker) successors() (all []packedStates) {
 	states := w.out.states
 	for _, item := range w.out.successors {
-		all, states = append(all, states[:item.length]), states[item.length:]
+		all, states = append(all, states[:item.length()]), states[item.length():]
 	}
 	return all
 }
@@ -91,7 +91,7 @@ func (w *worker) successors() (all []packedStates) {
 // state space under node permutations.
 func TestSymmetryVisitsOneStatePerOrbit(t *testing.T) {
 	opts := Options{Start: newRun(t, nil), Goals: ViolationGoals(check.ElectionSafety), Budget: Budget{Timeouts: 2, Crashes: 1}, Bounds: Bounds{Terms: 1, Depth: 7}}
-	s, err := newSearch(opts)
+	s, err := newSearch(t.Context(), opts)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -229,7 +229,7 @@ func scenarioSteps(t *testing.T, scenario *scenarios.Scenario) []sim.Action {
 		t.Fatal(err)
 	}
 	run := player.Run()
-	p := newReplayer(scenarioStart(t, scenario), scenarioGoal(scenario)).newReplay()
+	p := newReplayer(scenarioStart(t, scenario), func() {}, scenarioGoal(scenario)).newReplay()
 	for e := range run.Journal().Events(0) {
 		if d, ok := stepForEvent(run, e); ok {
 			if reached, err := p.applyStep(d); err != nil {

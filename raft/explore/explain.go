@@ -26,7 +26,15 @@ type Explanation struct {
 // phases, and gives a reason for each step. It does not modify the run. It returns an error that
 // names the first step that cannot be applied.
 func Explain(from *sim.Run, ce Counterexample) (Explanation, error) {
-	r := newReplayer(from, ce.Goal)
+	return ExplainYielding(from, ce, nil)
+}
+
+// ExplainYielding is like [Explain], but frequently calls yield if it is not nil.
+func ExplainYielding(from *sim.Run, ce Counterexample, yield func()) (Explanation, error) {
+	if yield == nil {
+		yield = func() {}
+	}
+	r := newReplayer(from, yield, ce.Goal)
 	records, err := r.recordSteps(ce.Actions)
 	if err != nil {
 		return Explanation{}, err

@@ -85,8 +85,8 @@ func phaseKeyOfMessage(m *raft.Message, before []trace.NodeState) phaseKey {
 // groupStepsByPhase reorders a counterexample so that steps of the same phase are adjacent where possible.
 // It swaps only independent steps, so each node behaves the same, and the step that reaches the
 // goal stays last.
-func groupStepsByPhase(from *sim.Run, ce Counterexample) Counterexample {
-	r := newReplayer(from, ce.Goal)
+func groupStepsByPhase(from *sim.Run, yield func(), ce Counterexample) Counterexample {
+	r := newReplayer(from, yield, ce.Goal)
 	records, err := r.recordSteps(ce.Actions)
 	if err != nil || len(records) < 3 {
 		return ce

@@ -14,7 +14,7 @@ import (
 // fingerprints.
 func countStatesExactly(t *testing.T, opts Options) int {
 	t.Helper()
-	s, err := newSearch(opts)
+	s, err := newSearch(t.Context(), opts)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,7 +1,6 @@
 package explore
 
 import (
-	"context"
 	"sync"
 	"sync/atomic"
 )
@@ -25,26 +24,40 @@ type successorBatch struct {
 	states       packedStates              // states holds the encoded successor states, in the same order as successors.
 	fingerprints [shardCount][]fingerprint // fingerprints holds the successors' fingerprints, grouped by shard. Deduplication zeroes the fingerprints of visited states.
 	hits         []goalHit
+
+	full      []packedStates // full holds the earlier successor states, if states has reached maxBufferWords.
+	fullBytes int            // memory that the buffers in full take
+	charged   int            // bytes charged for the batch
 }
+
+// maxBufferWords is the length at which a batch starts a new buffer for its states. Growing a single
+// buffer would copy all successors of a huge state at once, without yielding.
+const maxBufferWords = 1 << 17
 
 // successor describes a generated state that may not have been visited yet.
 type successor struct {
 	parentEdge
-	length uint16 // length of the packed state in 16-bit words
-	shard  uint8  // the shard of the visited set that the state belongs to
+	lengthAndShard uint32
 }
 
-// reset empties the batch and keeps its buffers.
+// length returns the length of the packed state in 16-bit words.
+func (s successor) length() uint32 { return s.lengthAndShard / shardCount }
+
+// shard returns the shard of the visited set that the state belongs to.
+func (s successor) shard() uint32 { return s.lengthAndShard % shardCount }
+
+// reset empties the batch and keeps its buffers, except for the full ones.
 func (batch *successorBatch) reset() {
+	batch.full, batch.fullBytes = nil, 0
 	batch.successors, batch.states, batch.hits = batch.successors[:0], batch.states[:0], batch.hits[:0]
 	for shard := range batch.fingerprints {
 		batch.fingerprints[shard] = batch.fingerprints[shard][:0]
 	}
 }
 
-// expandRound expands the chunks, appends the new states to the frontier and updates result. If ctx
-// is done during the expansion, it changes neither and returns the context's error.
-func (s *search) expandRound(ctx context.Context, workers []*worker, chunks []packedStates, result *Result) error {
+// expandRound expands the chunks, appends the new states to the frontier and updates result. It
+// returns false if the search was stopped before the round was complete.
+func (s *search) expandRound(workers []*worker, chunks []packedStates, result *Result) bool {
 	for len(s.batches) < len(chunks) {
 		s.batches = append(s.batches, &successorBatch{})
 	}
@@ -52,9 +65,9 @@ func (s *search) expandRound(ctx context.Context, workers []*worker, chunks []pa
 	for _, w := range workers {
 		w.syncInternTable()
 	}
-	runParallel(len(workers), len(chunks), func(workerID, i int) { workers[workerID].expandChunk(ctx, chunks[i], batches[i]) })
-	if err := ctx.Err(); err != nil {
-		return err
+	runParallel(len(workers), len(chunks), func(workerID, i int) { workers[workerID].expandChunk(chunks[i], batches[i]) })
+	if !s.mayContinue() {
+		return false
 	}
 	s.pool = append(s.pool, chunks...)
 	for _, w := range workers {
@@ -66,20 +79,24 @@ func (s *search) expandRound(ctx context.Context, workers []*worker, chunks []pa
 		s.recordGoalHits(batch.hits, result)
 	}
 	if goalsDone { // This round only collected additional traces, so the frontier is not needed.
-		return nil
+		return true
 	}
 	runParallel(len(workers), shardCount, func(_, shard int) {
+		before := s.visited[shard].bytes()
 		for _, batch := range batches {
 			s.yield()
 			s.visited[shard].addAll(batch.fingerprints[shard])
 		}
+		s.charge(s.visited[shard].bytes() - before)
 	})
 	for _, batch := range batches {
-		s.yield()
-		s.enqueueUnvisited(batch)
+		complete := s.enqueueUnvisited(batch)
+		s.charge((int(s.parents.len) - result.States) * sizeOf[parentEdge]())
+		if result.States = int(s.parents.len); !complete {
+			return false
+		}
 	}
-	result.States = int(s.parents.len)
-	return nil
+	return true
 }
 
 // runParallel runs the jobs on up to the given number of goroutines and waits for all of them. Each
@@ -107,21 +124,34 @@ func (s *search) recordGoalHits(hits []goalHit, result *Result) {
 		if hit.goals&s.unreachedGoals == 0 && (len(result.Counterexamples) >= s.maxTraces || hit.state != fingerprint{} && s.goalStates[hit.state]) {
 			continue
 		}
+		if len(result.Counterexamples) > 0 && s.anyGoal && !s.mayContinue() {
+			return
+		}
 		s.goalStates[hit.state] = true
 		s.recordGoals(hit.goals, result, s.buildCounterexample(hit.parentEdge))
 	}
 }
 
 // enqueueUnvisited appends the batch's unvisited successors to the frontier and records their parents.
-func (s *search) enqueueUnvisited(batch *successorBatch) {
+// It returns false if the search was stopped first.
+func (s *search) enqueueUnvisited(batch *successorBatch) bool {
 	var read [shardCount]int
-	states := batch.states
+	var states packedStates
+	buffers := append(batch.full, batch.states)
 	for _, succ := range batch.successors {
-		if batch.fingerprints[succ.shard][read[succ.shard]] != (fingerprint{}) {
-			states.setID(s.parents.add(succ.parentEdge))
-			s.pool.appendState(&s.frontier, states[:succ.length])
+		if len(states) == 0 {
+			if !s.mayContinue() {
+				return false
+			}
+			states, buffers = buffers[0], buffers[1:]
 		}
-		read[succ.shard]++
-		states = states[succ.length:]
+		shard := succ.shard()
+		if batch.fingerprints[shard][read[shard]] != (fingerprint{}) {
+			states.setID(s.parents.add(succ.parentEdge))
+			s.charge(s.pool.appendState(&s.frontier, states[:succ.length()]))
+		}
+		read[shard]++
+		states = states[succ.length():]
 	}
+	return true
 }

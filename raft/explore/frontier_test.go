@@ -45,12 +45,12 @@ func TestParallelSearchMatchesSequentialOrder(t *testing.T) {
 			opts.Start = newRun(t, nil)
 		}
 		opts.Goals, opts.Bounds, opts.Workers = ViolationGoals(check.Invariants[:]...), Bounds{Terms: 2, States: 8000}, 3
-		s, err := newSearch(opts)
+		s, err := newSearch(t.Context(), opts)
 		if err != nil {
 			t.Fatal(err)
 		}
 		want := sequentialBFS(s, s.frontier[0], maxStates)
-		if got := s.run(t.Context(), opts).States; got <= len(want) || len(want) < 1000 {
+		if got := s.run(opts).States; got <= len(want) || len(want) < 1000 {
 			t.Fatalf("%s: too few states to compare: %d in the parallel search and %d in the sequential search", name, got, len(want)+1)
 		}
 		for i := range want {

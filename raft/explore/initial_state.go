@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -13,8 +14,12 @@ import (
 	"raftplay/raft/trace"
 )
 
+// errStopped reports that a search was canceled or ran out of memory before it had an initial state.
+var errStopped = errors.New("the search was stopped")
+
 // newSearch validates the options and returns a search whose frontier holds the initial state.
-func newSearch(opts Options) (*search, error) {
+// With errStopped, it also returns the search, whose monitor knows the reason.
+func newSearch(ctx context.Context, opts Options) (*search, error) {
 	if len(opts.Goals) == 0 || len(opts.Goals) > 32 {
 		return nil, errors.New("a search needs 1 to 32 goals")
 	}
@@ -28,10 +33,9 @@ func newSearch(opts Options) (*search, error) {
 	if err := opts.Bounds.validate(initial); err != nil {
 		return nil, err
 	}
-	s := &search{goalStates: map[fingerprint]bool{}, table: newInternTable(config, initial), bounds: opts.Bounds.toAbsolute(initial), inOrder: opts.InOrder, flushesInOrder: config.Rules.AcksInOrder, originalRun: original, startRun: opts.Start, yield: opts.Yield}
-	if s.yield == nil {
-		s.yield = func() {}
-	}
+	m := newMonitor(ctx, opts)
+	m.charge(3 * forkBytes(original)) // The search forks the run to stop its timers, to build a trace and to reorder the trace.
+	s := &search{monitor: m, goalStates: map[fingerprint]bool{}, table: newInternTable(m, config, initial), bounds: opts.Bounds.toAbsolute(initial), inOrder: opts.InOrder, flushesInOrder: config.Rules.AcksInOrder, originalRun: original, startRun: opts.Start}
 	for shard := range s.visited {
 		s.visited[shard].yield = s.yield
 	}
@@ -45,6 +49,9 @@ func newSearch(opts Options) (*search, error) {
 		s.maxTraces = max(1, opts.MaxTraces)
 	}
 	hist, nodes := s.table.replayHistory(opts.Start.Journal())
+	if m.isStopped() {
+		return s, errStopped
+	}
 	opts.Budget.Commands = withSessionRegistration(config, hist.client, opts.Budget.Commands)
 	s.budget = opts.Budget.counts()
 	if err := opts.Budget.validate(); err != nil {
@@ -161,7 +168,7 @@ func canViolateLinearizability(commands []string, client *clientState) bool {
 // addInitialState adds the history and the in-flight messages to st, whose nodes are already set.
 // It then marks the state as visited and puts it on the frontier.
 func (s *search) addInitialState(st globalState, hist history, initial *trace.State) {
-	st.history = s.table.internHistory(hist).internID
+	st.history = s.table.internHistory(hist, &history{}).internID
 	for id := range initial.Nodes {
 		for _, p := range initial.Nodes[id].Inbox.All() {
 			if p.Hold != trace.HeldOnLink {
@@ -170,17 +177,23 @@ func (s *search) addInitialState(st globalState, hist history, initial *trace.St
 		}
 	}
 	encoded := packedStates{}.appendState(&st)
-	root := s.newWorker().fingerprintOf(encoded)
+	w := s.newWorker()
+	defer w.release()
+	root := w.fingerprintOf(encoded)
 	s.visited[root.shard()].add(root)
 	encoded.setID(s.parents.add(parentEdge{}))
-	s.pool.appendState(&s.frontier, encoded)
+	s.charge(s.visited[root.shard()].bytes() + s.pool.appendState(&s.frontier, encoded))
 }
 
 // replayHistory reads a journal and returns the history and the node states at its end.
 func (t *internTable) replayHistory(journal *trace.Journal) (history, nodeStates) {
 	tracker := newJournalTracker(journal, &t.logs)
 	for e := range journal.Events(0) {
+		if !t.monitor.mayContinue() {
+			break
+		}
 		tracker.processEvent(e)
+		t.chargeLogsLocked() // No worker is running yet.
 	}
 	return tracker.history, tracker.nodes
 }

@@ -15,6 +15,7 @@ import (
 // transitions. Many global states share few node states, so a global state is just a list of IDs,
 // and the Raft code runs only once per transition. The table is safe for concurrent use.
 type internTable struct {
+	monitor          *monitor
 	startTime        int64
 	waitDuration     int64           // duration of a wait step in milliseconds
 	initial          *trace.State    // initial is the state at the start of the search. Links that are cut in this state stay cut.
@@ -32,6 +33,7 @@ type internTable struct {
 	messagesByHash  map[hash128]*message
 	transitions     map[transitionKey]*transition
 	logs            logTable
+	chargedLogs     int // number of log prefixes whose memory has been charged
 }
 
 // hash128 identifies an interned value. It is wide enough that collisions are ignored.
@@ -110,9 +112,9 @@ type transition struct {
 	delta             atomic.Pointer[[]fingerprint] // the change to a state's fingerprints, or nil until first needed
 }
 
-func newInternTable(c sim.Config, state *trace.State) *internTable {
+func newInternTable(m *monitor, c sim.Config, state *trace.State) *internTable {
 	first := raft.Configuration{Voters: raft.FirstNodes(c.Nodes)}
-	return &internTable{startTime: state.Time, waitDuration: c.Timers.ElectionMin, initial: state, coverage: Coverage{}, nodesByHash: map[hash128]*nodeState{}, historiesByHash: map[hash128]*history{}, messagesByHash: map[hash128]*message{}, transitions: map[transitionKey]*transition{}, logs: newLogTable(first)}
+	return &internTable{monitor: m, startTime: state.Time, waitDuration: c.Timers.ElectionMin, initial: state, coverage: Coverage{}, nodesByHash: map[hash128]*nodeState{}, historiesByHash: map[hash128]*history{}, messagesByHash: map[hash128]*message{}, transitions: map[transitionKey]*transition{}, logs: newLogTable(first)}
 }
 
 // addInitialNode interns the state of a node at the start of the search. The tracked argument
@@ -124,6 +126,7 @@ func (t *internTable) addInitialNode(node engine.Node, tracked *nodeState) *node
 	gone := node.Clone().Step(&engine.Input{Kind: engine.Flush, Now: t.startTime}).ShutDown // Step a throwaway clone to learn whether the node has left the cluster, because only the step output reports that.
 	s := &nodeState{id: tracked.id, node: node, reducer: reducer, up: tracked.up, shutDown: gone, observed: node.Observe(), log: tracked.log, fromLeaderMask: tracked.fromLeaderMask}
 	s = t.internNodeLocked(s)
+	t.monitor.chargeObjects(node.UnsharedBytes(node))
 	t.initialNodes = append(t.initialNodes, s)
 	return s
 }
@@ -140,6 +143,7 @@ func (t *internTable) internNodeLocked(s *nodeState) *nodeState {
 	s.logHash = raft.Mix(raft.Mix(s.log.chainDigest, s.fromLeaderMask), uint64(s.durableLength())<<8|uint64(s.id))
 	s.internID = t.nodes.add(s)
 	t.nodesByHash[s.hash] = s
+	t.monitor.chargeObjects(sizeOf[nodeState]() + indexBytes)
 	return s
 }
 
@@ -154,6 +158,7 @@ func (t *internTable) internMessageLocked(m *raft.Message) *message {
 	msg.singleton = []*message{msg}
 	msg.internID = t.messages.add(msg)
 	t.messagesByHash[hash] = msg
+	t.monitor.chargeObjects(sizeOf[message]() + sizeOf[raft.Message]() + indexBytes)
 	return msg
 }
 
@@ -172,8 +177,9 @@ func messageDigest(m *raft.Message) uint64 {
 	return raft.Mix(m.Digest(), m.Data.Digest)
 }
 
-// internHistory returns the interned history that equals h, adding h if there is none.
-func (t *internTable) internHistory(h history) *history {
+// internHistory returns the interned history that equals h, adding h if there is none. h must be
+// derived from prev.
+func (t *internTable) internHistory(h history, prev *history) *history {
 	h.hash = h.permutedHash(t.permutations[0])
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -187,6 +193,7 @@ func (t *internTable) internHistory(h history) *history {
 	interned := &h
 	interned.internID = t.histories.add(interned)
 	t.historiesByHash[h.hash] = interned
+	t.monitor.chargeObjects(h.unsharedBytes(prev) + indexBytes)
 	return interned
 }
 
@@ -226,10 +233,12 @@ func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition
 	tr.outcomes = localViolations(s, next, in) | localTransitionOutcomes(s, next, decoded.Message, slices.Values(out.Notes))
 	tr.votes = votesCast(s, next, out.Messages)
 	tr.next = t.internNodeLocked(next)
+	knownMessages := len(t.messagesByHash)
 	for i := range out.Messages {
 		switch m := &out.Messages[i]; {
 		case m.To.IsClient():
-			tr.responses = append(tr.responses, m) // Responses reach the client immediately.
+			response := *m                                 // The copy does not retain the node's output buffer.
+			tr.responses = append(tr.responses, &response) // Responses reach the client immediately.
 		case t.initial.Links[m.From][m.To] == trace.Open:
 			tr.sent = append(tr.sent, t.internMessageLocked(m))
 		}
@@ -241,7 +250,20 @@ func (t *internTable) applyInputLocked(s *nodeState, in packedInput) *transition
 	}
 	tr.needsHistoryCheck = needsHistoryCheck(s, tr.next)
 	t.transitions[key] = tr
+	bytes := sizeOf[transition]() + indexBytes + sliceBytes(tr.sent) + sliceBytes(tr.votes) + sliceBytes(tr.responses) + len(tr.responses)*sizeOf[raft.Message]()
+	if tr.next == next || len(t.messagesByHash) > knownMessages { // A new message retains the buffers of its sender.
+		bytes += node.UnsharedBytes(s.node)
+	}
+	t.monitor.chargeObjects(bytes)
+	t.chargeLogsLocked()
 	return tr
+}
+
+// chargeLogsLocked charges for the log prefixes added since the last call. The caller must hold the
+// lock.
+func (t *internTable) chargeLogsLocked() {
+	t.monitor.chargeObjects((len(t.logs.byChain) - t.chargedLogs) * (sizeOf[logPrefix]() + indexBytes))
+	t.chargedLogs = len(t.logs.byChain)
 }
 
 // nodeFingerprints returns the node state's contribution to a global state's fingerprint under each
@@ -272,6 +294,7 @@ func (t *internTable) computeFingerprints(cache *atomic.Pointer[[]fingerprint], 
 		fingerprints[i] = hashUnder(perm).fingerprint()
 	}
 	cache.Store(&fingerprints)
+	t.monitor.chargeObjects(sizeOf[[]fingerprint]() + sliceBytes(fingerprints))
 	return fingerprints
 }
 

@@ -371,6 +371,7 @@ type historyCheck struct {
 func (w *worker) checkHistory(tr *cachedTransition, prev *nodeState, hist *history) *historyCheck {
 	if tr.lastCheck == nil {
 		tr.lastCheck = &historyCheck{}
+		w.charge(sizeOf[historyCheck]())
 	}
 	if tr.lastCheck.before != hist || tr.lastCheck.logsHash != w.logsHash {
 		next, outcomes := hist.checkStep(w.nodes, prev, tr.next)
@@ -388,7 +389,7 @@ func (w *worker) internHistory(h history) *history {
 	h.hash = h.permutedHash(w.table.permutations[0])
 	slot := &w.historyCache[h.hash[0]%uint64(len(w.historyCache))]
 	if *slot == nil || (*slot).hash != h.hash {
-		*slot = w.table.internHistory(h)
+		*slot = w.table.internHistory(h, w.history)
 	}
 	return *slot
 }

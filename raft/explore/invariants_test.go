@@ -47,7 +47,7 @@ func TestInvariantChecksAgreeWithSimulator(t *testing.T) {
 				budget.Commands = append(budget.Commands, command)
 			}
 		}
-		s, err := newSearch(Options{Start: run, Budget: budget, Goals: goals})
+		s, err := newSearch(t.Context(), Options{Start: run, Budget: budget, Goals: goals})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -70,7 +70,7 @@ func TestInvariantChecksAgreeWithSimulator(t *testing.T) {
 		encoded, violations := s.frontier[0], outcomeSet(0)
 		for step := range 60 {
 			if step == 30 { // A search that starts mid-run must reconstruct the history.
-				if s, err = newSearch(Options{Start: run, Budget: Budget{Timeouts: 1, Heartbeats: 2, Duplicates: 2}, Goals: goals}); err != nil {
+				if s, err = newSearch(t.Context(), Options{Start: run, Budget: Budget{Timeouts: 1, Heartbeats: 2, Duplicates: 2}, Goals: goals}); err != nil {
 					t.Fatal(err)
 				}
 				encoded = s.frontier[0]

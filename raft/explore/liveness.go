@@ -32,14 +32,14 @@ type LivenessResult struct {
 // schedule. If the search violates Election Safety before it finds a stuck state, it stops and
 // returns that counterexample instead.
 func CheckLiveness(ctx context.Context, opts Options) (LivenessResult, error) {
-	c := livenessChecker{ctx: ctx, checked: map[string]bool{}}
+	c := livenessChecker{checked: map[string]bool{}}
 	// Search requires at least one goal.
 	opts.Goals, opts.filterFrontier = ViolationGoals(check.ElectionSafety), c.checkFrontier
 	// Disable these reductions, because they discard state that a later election may depend on.
 	opts.DisabledReductions |= DeadFields | DeadMessages
 	result, err := Search(ctx, opts)
 	if c.Result = result; c.stuck != nil {
-		c.Counterexamples = []Counterexample{groupStepsByPhase(opts.Start, *c.stuck)}
+		c.Counterexamples = []Counterexample{groupStepsByPhase(opts.Start, newMonitor(ctx, opts).yield, *c.stuck)}
 	}
 	return c.LivenessResult, err
 }
@@ -47,7 +47,6 @@ func CheckLiveness(ctx context.Context, opts Options) (LivenessResult, error) {
 // livenessChecker checks every state that a breadth-first search reaches.
 type livenessChecker struct {
 	LivenessResult
-	ctx     context.Context
 	checked map[string]bool // the combinations of node states already checked, keyed by recoveryKey
 	stuck   *Counterexample
 }
@@ -61,7 +60,7 @@ func (c *livenessChecker) checkFrontier(s *search, frontier []packedStates) []pa
 	}
 	knownNodes := s.table.nodes.get()
 	s.forEachState(frontier, func(st *globalState, _ packedStates) {
-		if s.yield(); c.stuck != nil || c.ctx.Err() != nil {
+		if c.stuck != nil || !s.mayContinue() {
 			return
 		}
 		r := recoveryState{search: s, time: packedInput(st.usage.count(stepWait)) << timeShift}
@@ -91,6 +90,7 @@ func (c *livenessChecker) mayElectLeader(r recoveryState) bool {
 	}
 	c.checked[key] = true
 	c.Checked++
+	r.chargeObjects(len(key) + indexBytes)
 	if r.tryRoundRobin() {
 		return true
 	}
@@ -136,6 +136,9 @@ func (r recoveryState) tryRoundRobin() bool {
 			p = p.afterRestartAndFlush(i)
 		}
 		for round := range maxRecoveryRounds {
+			if !r.mayContinue() {
+				return false
+			}
 			p = p.afterWait()
 			p = p.afterInput((first+round)%len(p.nodes), inputElectionTimeout)
 			for steps := 0; len(p.inFlight) > 0 && steps < maxRecoveryDeliveries && !p.elected; steps++ {
@@ -153,7 +156,12 @@ func (r recoveryState) tryRoundRobin() bool {
 // truncated reports whether a bound cut the search short.
 func (r recoveryState) searchForElection() (possible, truncated bool) {
 	visited := map[string]bool{recoveryKey(r.nodes, nil, r.time): true}
+	charged := 0
+	defer func() { r.charge(-charged) }()
 	for queue := []recoveryState{r}; len(queue) > 0; queue = queue[1:] {
+		if !r.mayContinue() {
+			return false, true
+		}
 		next, excluded := queue[0].successors()
 		truncated = truncated || excluded
 		for _, successor := range next {
@@ -162,6 +170,9 @@ func (r recoveryState) searchForElection() (possible, truncated bool) {
 			}
 			if key := recoveryKey(successor.nodes, successor.inFlight, successor.time); !visited[key] {
 				visited[key] = true
+				bytes := len(key) + indexBytes + sizeOf[recoveryState]() + sliceBytes(successor.nodes) + sliceBytes(successor.inFlight)
+				r.charge(bytes)
+				charged += bytes
 				queue = append(queue, successor)
 			}
 		}
@@ -226,7 +237,7 @@ func (r recoveryState) afterRestartAndFlush(i int) recoveryState {
 	if !r.nodes[i].up && !r.nodes[i].shutDown && !r.paused.Has(r.nodes[i].id) {
 		r = r.afterInput(i, inputBoot)
 	}
-	for r.nodes[i].up && r.nodes[i].observed.Disk.Writes > 0 {
+	for r.nodes[i].up && r.nodes[i].observed.Disk.Writes > 0 && r.mayContinue() {
 		r = r.afterTransition(i, r.table.applyInput(r.nodes[i], inputFlush|r.time), -1)
 	}
 	return r

@@ -29,16 +29,21 @@ type stepRecord struct {
 type replayer struct {
 	start   *sim.Run
 	goal    Goal
+	yield   func()
 	checker *check.Checker  // checker is an invariant checker that has processed every event of the starting run.
 	tracker *journalTracker // tracker has processed every event of the starting run. It is nil unless the goal is a transition goal.
 }
 
-func newReplayer(from *sim.Run, goal Goal) *replayer {
-	r := &replayer{start: from, goal: goal, checker: check.Journal(from.Journal())}
+func newReplayer(from *sim.Run, yield func(), goal Goal) *replayer {
+	r := &replayer{start: from, goal: goal, yield: yield, checker: check.New(from.Journal().Nodes())}
 	if goal.Transition != nil {
 		logs := newLogTable(raft.Configuration{Voters: raft.FirstNodes(from.Journal().Nodes())})
 		r.tracker = newJournalTracker(from.Journal(), &logs)
-		for e := range from.Journal().Events(0) {
+	}
+	for e := range from.Journal().Events(0) {
+		yield()
+		r.checker.Check(e)
+		if r.tracker != nil {
 			r.tracker.processEvent(e)
 		}
 	}
@@ -72,6 +77,7 @@ type replay struct {
 // applyStep applies a step and reports whether that step reaches the goal. If the step is impossible in
 // the current state, apply returns an error and changes nothing.
 func (p *replay) applyStep(d replayStep) (reached bool, err error) {
+	p.yield()
 	if d.msg != nil {
 		found := p.findMessage(d)
 		if found == nil {

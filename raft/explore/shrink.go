@@ -13,10 +13,19 @@ import (
 // debugging. It then runs a breadth-first search of at most maxStates states from each point of the
 // trace, looking for a shorter ending.
 //
-// Only the Start, Workers and Yield options are used. If ctx is done, Shrink returns the best trace
-// so far. It returns an error if an action cannot be applied or the trace does not reach its goal.
+// Only the Start, Workers, Yield and Reserve options are used. If ctx is done or memory runs out,
+// Shrink returns the best trace so far.
+// It returns an error if an action cannot be applied or the trace does not reach its goal.
 func Shrink(ctx context.Context, opts Options, ce Counterexample, maxStates int) (Counterexample, error) {
-	r := newReplayer(opts.Start, ce.Goal)
+	m := newMonitor(ctx, opts)
+	held := 4 * forkBytes(opts.Start) // the replayer, the best replay, a candidate and the start of a shortcut
+	if m.charge(held); !m.mayContinue() {
+		return ce, nil
+	}
+	if opts.Reserve != nil {
+		opts.Reserve = func(bytes int64) bool { return m.reserve(int64(held) + bytes) }
+	}
+	r := newReplayer(opts.Start, m.yield, ce.Goal)
 	records, err := r.recordSteps(ce.Actions)
 	if err != nil {
 		return ce, err
@@ -30,13 +39,13 @@ func Shrink(ctx context.Context, opts Options, ce Counterexample, maxStates int)
 		return ce, errors.New("the trace does not reach the goal " + ce.Goal.Name)
 	}
 	for improved := true; improved; {
-		best = r.deltaDebug(ctx, opts, best)
+		best = r.deltaDebug(ctx, best)
 		var shorter *replay
 		if shorter, improved = r.findShortcut(ctx, opts, best, maxStates); improved {
 			best = shorter
 		}
 	}
-	return groupStepsByPhase(opts.Start, Counterexample{ce.Goal, best.actions(), best.stepCount()}), nil
+	return groupStepsByPhase(opts.Start, m.yield, Counterexample{ce.Goal, best.actions(), best.stepCount()}), nil
 }
 
 // replayUntilGoal applies steps until the goal is reached, skipping any that are impossible. It
@@ -54,14 +63,14 @@ func (r *replayer) replayUntilGoal(steps []replayStep) *replay {
 
 // deltaDebug removes ever smaller ranges of steps as long as the trace still reaches the goal. It
 // finishes by trying every pair of steps, because some steps can only be removed together.
-func (r *replayer) deltaDebug(ctx context.Context, opts Options, best *replay) *replay {
+func (r *replayer) deltaDebug(ctx context.Context, best *replay) *replay {
 	for size := max(1, len(best.steps)/2); ; {
 		before := len(best.steps)
 		for at := len(best.steps) - size; at >= 0; at -= size {
 			if at+size > len(best.steps) { // An earlier removal shortened the trace past this range.
 				continue
 			}
-			if p := r.replayWithout(ctx, opts, best, func(i int) bool { return at <= i && i < at+size }); p != nil {
+			if p := r.replayWithout(ctx, best, func(i int) bool { return at <= i && i < at+size }); p != nil {
 				best = p
 			}
 		}
@@ -70,7 +79,7 @@ func (r *replayer) deltaDebug(ctx context.Context, opts Options, best *replay) *
 			size /= 2
 		case len(best.steps) < before:
 		default:
-			p := r.removeAnyPair(ctx, opts, best)
+			p := r.removeAnyPair(ctx, best)
 			if p == nil {
 				return best
 			}
@@ -80,10 +89,10 @@ func (r *replayer) deltaDebug(ctx context.Context, opts Options, best *replay) *
 }
 
 // removeAnyPair returns a replay without some pair of steps, or nil if no pair can be removed.
-func (r *replayer) removeAnyPair(ctx context.Context, opts Options, best *replay) *replay {
+func (r *replayer) removeAnyPair(ctx context.Context, best *replay) *replay {
 	for second := len(best.steps) - 1; second > 0; second-- {
 		for first := range second {
-			if p := r.replayWithout(ctx, opts, best, func(i int) bool { return i == first || i == second }); p != nil {
+			if p := r.replayWithout(ctx, best, func(i int) bool { return i == first || i == second }); p != nil {
 				return p
 			}
 		}
@@ -93,12 +102,9 @@ func (r *replayer) removeAnyPair(ctx context.Context, opts Options, best *replay
 
 // replayWithout replays best without the steps for which omit is true. It returns nil if the result
 // misses the goal or is not shorter, or if ctx is done.
-func (r *replayer) replayWithout(ctx context.Context, opts Options, best *replay, omit func(i int) bool) *replay {
+func (r *replayer) replayWithout(ctx context.Context, best *replay, omit func(i int) bool) *replay {
 	if ctx.Err() != nil {
 		return nil
-	}
-	if opts.Yield != nil {
-		opts.Yield()
 	}
 	var rest []replayStep
 	for i, d := range best.steps {
@@ -130,7 +136,7 @@ func (r *replayer) findShortcut(ctx context.Context, opts Options, best *replay,
 			}
 		}
 		budget.Heartbeats++
-		result, err := Search(ctx, Options{Start: p.run, Goals: []Goal{r.goal}, Budget: budget, Bounds: Bounds{Depth: len(rest) - 1, States: maxStates}, Workers: opts.Workers, Yield: opts.Yield})
+		result, err := Search(ctx, Options{Start: p.run, Goals: []Goal{r.goal}, Budget: budget, Bounds: Bounds{Depth: len(rest) - 1, States: maxStates}, Workers: opts.Workers, Yield: opts.Yield, Reserve: opts.Reserve})
 		if err != nil || result.StopReason == "memory" {
 			return nil, false // A search from an earlier point would be even larger.
 		}

@@ -16,7 +16,7 @@ import (
 // actions.
 func randomViolation(t *testing.T, run *sim.Run, invariant check.Invariant, seed uint64) []sim.Action {
 	t.Helper()
-	s, rng := newReplayer(run, ViolationGoals(invariant)[0]), rand.New(rand.NewPCG(seed, 2))
+	s, rng := newReplayer(run, func() {}, ViolationGoals(invariant)[0]), rand.New(rand.NewPCG(seed, 2))
 	for {
 		p := s.newReplay()
 		for range 400 {

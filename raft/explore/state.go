@@ -106,21 +106,23 @@ type chunkPool []packedStates
 
 const chunkWords = 1 << 13
 
-func (p *chunkPool) get() (empty packedStates) {
-	if last := len(*p) - 1; last >= 0 {
-		empty, *p = (*p)[last][:0], (*p)[:last]
-		return empty
-	}
-	return make(packedStates, 0, chunkWords)
-}
-
 // appendState appends a packed state to the last of the chunks, and takes a new chunk from the pool
-// if the state does not fit.
-func (p *chunkPool) appendState(chunks *[]packedStates, encoded packedStates) {
+// if the state does not fit. It returns the number of bytes that it allocated.
+func (p *chunkPool) appendState(chunks *[]packedStates, encoded packedStates) (allocated int) {
 	last := len(*chunks) - 1
 	if last < 0 || len((*chunks)[last])+len(encoded) > cap((*chunks)[last]) {
-		*chunks = append(*chunks, p.get())
+		var chunk packedStates
+		if len(*p) > 0 {
+			chunk, *p = (*p)[len(*p)-1][:0], (*p)[:len(*p)-1]
+		}
+		if cap(chunk) < len(encoded) {
+			allocated = -sliceBytes(chunk)
+			chunk = slices.Grow(packedStates(nil), max(chunkWords, len(encoded)))
+			allocated += sliceBytes(chunk)
+		}
+		*chunks = append(*chunks, chunk)
 		last++
 	}
 	(*chunks)[last] = append((*chunks)[last], encoded...)
+	return allocated
 }

@@ -8,10 +8,16 @@ import (
 	"raftplay/raft/trace"
 )
 
+// messagesPerYield is how many in-flight messages of one state a worker tries before it yields.
+const messagesPerYield = 32
+
 // expandState tries every enabled step from the current state, in the order that the package
 // documentation specifies.
 func (w *worker) expandState() {
 	for k, msg := range w.inFlight {
+		if k%messagesPerYield == messagesPerYield-1 && !w.mayContinue() {
+			return
+		}
 		if w.isDuplicateMessage(k) {
 			continue
 		}
@@ -236,6 +242,7 @@ func (w *worker) fingerprintDelta(tr *transition, prev *nodeState, k int) []fing
 		}
 	}
 	tr.delta.Store(&delta)
+	w.chargeObjects(sizeOf[[]fingerprint]() + sliceBytes(delta))
 	return delta
 }
 
@@ -269,9 +276,16 @@ func (w *worker) finishStep(hist *history, delta []fingerprint, usage budgetUsag
 // state predicates on it.
 func (w *worker) emitSuccessor(fp fingerprint, c *stateChange) {
 	out, shard, edge := w.out, fp.shard(), parentEdge{w.state.id, c.step}
+	if len(out.states) >= maxBufferWords {
+		if w.chargeBatch(); !w.mayContinue() {
+			return
+		}
+		out.full, out.fullBytes = append(out.full, out.states), out.fullBytes+sliceBytes(out.states)
+		out.states = make(packedStates, 0, len(out.states)+2*len(w.state.packedMessages))
+	}
 	start := len(out.states)
 	out.states = w.packSuccessor(out.states, c)
-	out.successors = append(out.successors, successor{edge, uint16(len(out.states) - start), uint8(shard)})
+	out.successors = append(out.successors, successor{edge, uint32((len(out.states)-start)*shardCount + shard)})
 	out.fingerprints[shard] = append(out.fingerprints[shard], fp)
 	if w.hasStateGoal && !w.visited[shard].has(fp) {
 		if goals := w.goalsReachedBy(0, w.toTraceState(out.states[start:])); goals != 0 {

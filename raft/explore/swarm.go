@@ -30,6 +30,7 @@ func Swarm(ctx context.Context, opts Options, seed uint64) (Result, error) {
 		result, err := Search(ctx, attempt)
 		total.States, total.Transitions, total.Depth = total.States+result.States, total.Transitions+result.Transitions, max(total.Depth, result.Depth)
 		total.Counterexamples, total.StopReason = result.Counterexamples, result.StopReason
+		total.Bytes = max(total.Bytes, result.Bytes)
 		total.Coverage.add(result.Coverage)
 		if err != nil || len(total.Counterexamples) > 0 || total.StopReason == "time" || total.StopReason == "memory" {
 			return total, err
@@ -88,13 +89,17 @@ func (c frontierSampler) sample(s *search, frontier []packedStates) (sampled []p
 		quotas[group] = classQuota(classSizes[group], c.width/deviationGroups)
 	}
 	w := s.newWorker()
+	defer w.release()
 	s.forEachState(frontier, func(st *globalState, encoded packedStates) {
 		group, class := deviationGroup(st), s.similarityClass(knownNodes, st)
 		sizes := classSizes[group]
 		if c.shouldSample(class, c.width/deviationGroups, len(sizes)) && c.shouldSample(w.fingerprintOf(encoded).first, quotas[group], sizes[class]) {
-			s.pool.appendState(&sampled, encoded)
+			s.charge(s.pool.appendState(&sampled, encoded))
 		}
 	})
+	if s.isStopped() {
+		return frontier
+	}
 	s.pool = append(s.pool, frontier...)
 	return sampled
 }
@@ -143,12 +148,14 @@ func (s *search) similarityClass(knownNodes []*nodeState, st *globalState) (clas
 	return class
 }
 
-// forEachState calls do for each state in chunks, and yields the CPU between chunks. The state is
-// reused, so do must not retain it.
+// forEachState calls do for each state in chunks, and yields the CPU between chunks. It returns early if
+// the search is stopped. The state is reused, so do must not retain it.
 func (s *search) forEachState(chunks []packedStates, do func(st *globalState, encoded packedStates)) {
 	var st globalState
 	for _, states := range chunks {
-		s.yield()
+		if !s.mayContinue() {
+			return
+		}
 		for len(states) > 0 {
 			rest := st.unpack(states, s.nodeCount)
 			do(&st, states[:len(states)-len(rest)])

@@ -36,7 +36,7 @@ func TestNewNodeCannotReachIsolatedNodeInSearch(t *testing.T) {
 	if err := opts.Start.Apply(sim.Action{Do: sim.Isolate, Node: 3}); err != nil {
 		t.Fatal(err)
 	}
-	s, err := newSearch(opts)
+	s, err := newSearch(t.Context(), opts)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -46,7 +46,7 @@ func TestNewNodeCannotReachIsolatedNodeInSearch(t *testing.T) {
 	if err := opts.Start.Apply(sim.Action{Do: sim.Partition, Groups: []raft.NodeSet{raft.SetOf(1)}}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := newSearch(opts); err == nil || !strings.Contains(err.Error(), "during a partition") {
+	if _, err := newSearch(t.Context(), opts); err == nil || !strings.Contains(err.Error(), "during a partition") {
 		t.Errorf("want an error about the partition, got %v", err)
 	}
 }

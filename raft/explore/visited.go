@@ -36,6 +36,9 @@ const (
 // loads the start of the array as a nil check, which costs a cache miss.
 type fingerprintPage []fingerprint
 
+// bytes returns the memory that the shard's pages take.
+func (v *visitedShard) bytes() int { return len(v.pages) * slotsPerPage * sizeOf[fingerprint]() }
+
 func (v *visitedShard) slotAt(slot uint64) *fingerprint {
 	return &v.pages[slot/slotsPerPage][slot%slotsPerPage]
 }

@@ -1,8 +1,6 @@
 package explore
 
 import (
-	"context"
-
 	"raftplay/raft"
 	"raftplay/raft/trace"
 )
@@ -50,9 +48,13 @@ func (s *search) newWorker() *worker {
 		base: makePadded[fingerprint](permCount), scratch: makePadded[fingerprint](permCount), zeroDelta: makePadded[fingerprint](permCount)}
 	w.state.nodes, w.state.messages = makePadded[uint32](0), makePadded[uint32](0)
 	w.view = trace.NewState(s.nodeCount)
+	s.charge(sizeOf[worker]())
 	w.syncInternTable()
 	return w
 }
+
+// release returns the memory of a worker that has expanded no states and is no longer needed.
+func (w *worker) release() { w.charge(-sizeOf[worker]() - sliceBytes(w.transitions)) }
 
 // makePadded returns a slice with spare capacity. The padding prevents false sharing, which occurs
 // when the short slices of different workers lie in the same cache line.
@@ -62,21 +64,34 @@ func makePadded[T any](length int) []T { return make([]T, length, length+64) }
 // histories.
 func (w *worker) syncInternTable() {
 	w.knownNodes, w.knownMessages, w.knownHistories = w.table.nodes.get(), w.table.messages.get(), w.table.histories.get()
+	before := sliceBytes(w.transitions)
 	w.transitions = append(w.transitions, make([]transitionCache, len(w.knownNodes)-len(w.transitions))...)
+	w.charge(sliceBytes(w.transitions) - before)
 }
 
-// expandChunk writes the successors of every state in a chunk to batch. It returns early if ctx is
-// done.
-func (w *worker) expandChunk(ctx context.Context, states packedStates, batch *successorBatch) {
+// expandChunk writes the successors of every state in a chunk to batch. It returns early if the
+// search is stopped.
+func (w *worker) expandChunk(states packedStates, batch *successorBatch) {
 	batch.reset()
+	defer w.chargeBatch()
 	w.out = batch
 	for len(states) > 0 {
-		if w.yield(); ctx.Err() != nil {
+		if !w.mayContinue() {
 			return
 		}
 		states = w.loadState(states)
 		w.expandState()
 	}
+}
+
+// chargeBatch charges for the change in size of the output batch since the last call.
+func (w *worker) chargeBatch() {
+	bytes := w.out.fullBytes + sliceBytes(w.out.states) + sliceBytes(w.out.successors) + sliceBytes(w.out.hits)
+	for _, fingerprints := range &w.out.fingerprints {
+		bytes += sliceBytes(fingerprints)
+	}
+	w.charge(bytes - w.out.charged)
+	w.out.charged = bytes
 }
 
 // loadState unpacks the first state of from as the worker's current state, and returns the remaining
@@ -123,7 +138,10 @@ func (w *worker) transitionFor(i int, in packedInput) *cachedTransition {
 	}
 	w.yield() // Yield the CPU here, because computing an uncached transition is slow.
 	tr := w.table.applyInput(w.nodes[i], in)
-	return cache.add(cachedTransition{in: in, transition: tr, unchanged: tr.next == w.nodes[i],
+	slots := len(cache.slots)
+	entry := cache.add(cachedTransition{in: in, transition: tr, unchanged: tr.next == w.nodes[i],
 		skipChecks:  tr.outcomes&w.goalOutcomes == 0 && !tr.needsHistoryCheck && !w.needsGlobalCheck && !w.tracksVotes && !w.tracksClient,
 		outOfBounds: int(tr.next.term) > w.bounds.Terms || tr.next.log.length > w.bounds.Log})
+	w.chargeObjects((len(cache.slots) - slots) * sizeOf[cachedTransition]())
+	return entry
 }

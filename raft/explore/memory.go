@@ -1,0 +1,120 @@
+package explore
+
+import (
+	"context"
+	"reflect"
+	"sync"
+	"sync/atomic"
+
+	"raftplay/raft/sim"
+)
+
+// monitor counts the memory that a search holds, and decides whether the search may continue. It is
+// safe for concurrent use.
+type monitor struct {
+	ctx     context.Context
+	yield   func()
+	reserve func(bytes int64) bool // nil if memory is unlimited
+
+	used, reserved atomic.Int64
+	outOfMemory    atomic.Bool
+	mu             sync.Mutex // serializes the calls of reserve
+}
+
+func newMonitor(ctx context.Context, opts Options) *monitor {
+	m := &monitor{ctx: ctx, yield: opts.Yield, reserve: opts.Reserve}
+	if m.yield == nil {
+		m.yield = func() {}
+	}
+	return m
+}
+
+// reservationStep is how many bytes a search reserves ahead of its use.
+const reservationStep = 256 << 10
+
+// charge records that the search has allocated bytes, or released them if bytes is negative.
+func (m *monitor) charge(bytes int) {
+	if bytes != 0 {
+		m.used.Add(int64(bytes))
+	}
+}
+
+// chargeObjects is like charge for small objects, which the allocator rounds up by as much as an
+// eighth.
+func (m *monitor) chargeObjects(bytes int) { m.charge(bytes + bytes/8) }
+
+// mayContinue yields the CPU, reserves the memory charged so far, and reports whether the search
+// may continue. Once it has returned false, it always does.
+func (m *monitor) mayContinue() bool {
+	m.yield()
+	if m.reserve != nil && m.used.Load() > m.reserved.Load() {
+		m.growReservation()
+	}
+	return !m.isStopped()
+}
+
+func (m *monitor) growReservation() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	switch want := m.used.Load() + reservationStep; {
+	case m.isStopped():
+	case m.reserve(want):
+		m.reserved.Store(want)
+	default:
+		m.outOfMemory.Store(true)
+	}
+}
+
+func (m *monitor) isStopped() bool { return m.outOfMemory.Load() || m.ctx.Err() != nil }
+
+// stopReason returns the [Result.StopReason] of a search that the monitor has stopped.
+func (m *monitor) stopReason() string {
+	if m.outOfMemory.Load() {
+		return "memory"
+	}
+	return "time"
+}
+
+func sizeOf[T any]() int { return int(reflect.TypeFor[T]().Size()) }
+
+// sliceBytes returns the size of the array behind s.
+func sliceBytes[T any](s []T) int { return cap(s) * sizeOf[T]() }
+
+// copiedBytes returns the size of the array behind s, or 0 if s is the same slice as prev.
+func copiedBytes[T any](s, prev []T) int {
+	if isDifferentSlice(s, prev) {
+		return sliceBytes(s)
+	}
+	return 0
+}
+
+// indexBytes is the memory of a value's entries in a map and in a list. It allows for the unused
+// slots that both have after they grow.
+const indexBytes = 72
+
+// forkBytes estimates the memory of a fork of run and its invariant checker. A fork shares the
+// journal, but copies the nodes and the message queues.
+func forkBytes(run *sim.Run) int {
+	const baseBytes, messageBytes, eventBytes = 64 << 10, 128, 8
+	return baseBytes + messageBytes*countInFlight(run) + eventBytes*run.Journal().Len()
+}
+
+// countInFlight returns the number of messages in the nodes' inboxes at the end of run.
+func countInFlight(run *sim.Run) (n int) {
+	nodes := run.Journal().Last().Nodes
+	for id := range nodes {
+		n += nodes[id].Inbox.Len()
+	}
+	return n
+}
+
+// unsharedBytes returns the memory that h holds in addition to the history that it was derived
+// from.
+func (h *history) unsharedBytes(prev *history) int {
+	bytes := sizeOf[history]() + sliceBytes(h.fingerprints) + copiedBytes(h.leaders, prev.leaders) + copiedBytes(h.commits, prev.commits) +
+		copiedBytes(h.applied, prev.applied) + copiedBytes(h.votes, prev.votes)
+	if h.client != prev.client {
+		bytes += sizeOf[clientState]() + sliceBytes(h.client.operations) + sliceBytes(h.client.open)
+	}
+	return bytes
+}

@@ -1,0 +1,45 @@
+package raft
+
+import "reflect"
+
+// UnsharedBytes returns the heap memory that n holds in addition to prev, before the allocator
+// rounds it up. n must be a clone of prev that has since handled at most one input.
+func (n *Node) UnsharedBytes(prev *Node) int {
+	bytes := sizeOf[Node]() + unsharedBytes(n.out.Messages, nil) + unsharedBytes(n.out.Notes, nil) +
+		unsharedBytes(n.Log.entries, prev.Log.entries) + unsharedBytes(n.Log.digests, prev.Log.digests) + unsharedBytes(n.Log.retained, prev.Log.retained) +
+		unsharedBytes(n.reads, prev.reads) + unsharedBytes(n.writes, prev.writes) +
+		n.StateMachine.unsharedBytes(&prev.StateMachine) + n.incomingSnapshot.StateMachine.unsharedBytes(&prev.incomingSnapshot.StateMachine)
+	if n.Log.snapshot.LastIndex != prev.Log.snapshot.LastIndex {
+		bytes += n.Log.snapshot.StateMachine.unsharedBytes(&n.StateMachine)
+	}
+	if n.keptProgress != prev.keptProgress {
+		bytes += sizeOf[[MaxNodes + 1]Progress]()
+	}
+	if len(n.writes) > 0 {
+		bytes += unsharedBytes(n.writes[len(n.writes)-1].held, nil)
+	}
+	for i := range n.out.Messages {
+		m := &n.out.Messages[i]
+		if m.Data != nil {
+			bytes += sizeOf[Snapshot]()
+		}
+		if len(n.Log.retained) > 0 { // Entries that span the snapshot's last index are copied.
+			bytes += unsharedBytes(m.Entries, n.Log.entries)
+		}
+	}
+	return bytes
+}
+
+func (s *StateMachine) unsharedBytes(prev *StateMachine) int {
+	return unsharedBytes(s.pairs, prev.pairs) + unsharedBytes(s.responses, prev.responses) + unsharedBytes(s.sessions, prev.sessions)
+}
+
+// unsharedBytes returns the size of the array behind s, or 0 if s starts or ends where prev does.
+func unsharedBytes[T any](s, prev []T) int {
+	if len(s) > 0 && len(prev) > 0 && (&s[0] == &prev[0] || &s[len(s)-1] == &prev[len(prev)-1]) {
+		return 0
+	}
+	return cap(s) * sizeOf[T]()
+}
+
+func sizeOf[T any]() int { return int(reflect.TypeFor[T]().Size()) }
