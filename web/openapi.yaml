@@ -364,8 +364,8 @@ paths:
       description: >
         Searches breadth-first from an event of a branch for a trace that reaches the goal. The session is not changed.
         The response is a stream of JSON lines. Each line has `progress`, except that the last has the result in
-        `answer`, or `error` if the search failed. Closing the connection cancels the search. Each client IP may run one
-        search at a time. Message deliveries and restarts are unlimited, and `moves` limits all other steps.
+        `answer`, or `error` if the search failed. Closing the connection cancels the search. A search that must wait
+        for others reports its `position` in the queue. Message deliveries and restarts are unlimited, and `moves` limits all other steps.
       security: [{key: []}]
       requestBody:
         required: true
@@ -711,6 +711,7 @@ components:
         ms: {type: integer, description: The elapsed time in milliseconds.}
         bytes: {type: integer, description: The approximate memory use in bytes.}
         id: {type: string, description: The ID for pausing and resuming the search. Present only while the search is running.}
+        position: {type: integer, description: "The place in the queue, counting from 1. Omitted once the search has started."}
         paused: {type: boolean, description: "True while the search is paused, and omitted otherwise."}
         chance: {type: boolean, description: "True once the search has switched from exhaustive to randomized exploration, and omitted otherwise."}
     SearchAnswer:
@@ -720,7 +721,7 @@ components:
         - type: object
           required: [cut, says]
           properties:
-            ended: {enum: [depth, time, memory, pause], description: The limit that stopped the search. Omitted if the search explored every state within the bounds.}
+            ended: {enum: [depth, time, memory, pause, busy], description: The limit that stopped the search. `busy` means that other searches were waiting. Omitted if the search explored every state within the bounds.}
             cut: {type: boolean, description: True if the term or log bound excluded some states.}
             says: {type: string, description: "A readable summary of the goal, the result and the bounds."}
             found: {$ref: "#/components/schemas/SearchFound"}

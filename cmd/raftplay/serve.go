@@ -135,7 +135,7 @@ func limitFlags(l *api.Limits) []cli.Flag {
 		size("max-frame-bytes", &l.FrameBytes, "accept WebSocket frames of at most `N` bytes"),
 		size("max-body-bytes", &l.BodyBytes, "accept request bodies of at most `N` bytes; the default fits the longest share link"),
 		duration("max-search-time", (*time.Duration)(&l.SearchTime), "stop a model checker search after `DURATION`; 0 disables the model checker"),
-		count("max-search-states", &l.SearchStates, "stop a model checker search after `N` states, which take up to 250 bytes each"),
+		count("max-search-states", &l.SearchStates, "stop a model checker search after `N` states, or earlier if it runs out of memory"),
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"raftplay/raft"
 	"raftplay/raft/check"
 	"raftplay/raft/sim"
+	"raftplay/raft/trace"
 )
 
 func liveHeap() int64 {
@@ -85,5 +86,25 @@ func TestSearchIsCanceledWithinHugeState(t *testing.T) {
 	w.expandChunk(s.frontier[0], w.out)
 	if w.stepsTried == 0 || w.stepsTried > 100 {
 		t.Errorf("the search tried %d steps, want 1 to 100", w.stepsTried)
+	}
+}
+
+// Shrinking reserves at least the memory that it holds, and returns its input if it gets none.
+func TestShrinkReservesMemory(t *testing.T) {
+	run := newRunAfterTimeouts(t, 250, false)
+	long := Counterexample{Goal: Goal{Name: "N-1 is down", Holds: func(s *trace.State) bool { return !s.Nodes[1].Up }}, Steps: 2,
+		Actions: []sim.Action{{Do: sim.Timeout, Node: 2}, {Do: sim.Crash, Node: 1}}}
+	for granted, wantSteps := range map[bool]int{true: 1, false: 2} {
+		before, heap, counted, yields := liveHeap(), int64(0), int64(0), 0
+		opts := Options{Start: run, Workers: 1, Reserve: func(bytes int64) bool { counted = max(counted, bytes); return granted }}
+		opts.Yield = func() {
+			if yields++; yields > run.Journal().Len() && yields < run.Journal().Len()+10 { // Sample the replays, which follow one yield per event.
+				heap = max(heap, liveHeap()-before)
+			}
+		}
+		short, err := Shrink(t.Context(), opts, long, 1000)
+		if err != nil || short.Steps != wantSteps || heap > counted {
+			t.Errorf("granted %t: %d steps, error %v, heap %d, counted %d", granted, short.Steps, err, heap, counted)
+		}
 	}
 }

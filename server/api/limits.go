@@ -30,7 +30,7 @@ type Limits struct {
 	SessionsPerIP   int           `json:"-"`        // SessionsPerIP caps the loaded sessions of one client IP. If it is 0, only the fair-share quota limits them.
 	Retention       Duration      `json:"kept"`     // Retention is how long an unused session is stored. A welcome frame reports 0 if sessions last only until the server stops.
 	SearchTime      Duration      `json:"search"`   // time limit of one search; 0 disables the model checker
-	SearchStates    int           `json:"-"`        // maximum number of states in one model checker search; each state uses up to 250 bytes
+	SearchStates    int           `json:"-"`        // maximum number of states in one model checker search
 	SearchPause     time.Duration `json:"-"`        // total time that a search may spend paused before it ends
 	IdleTimeout     time.Duration `json:"-"`        // time after which a session without participants is unloaded
 	InactiveTimeout time.Duration `json:"-"`        // time after which a session with participants but no activity is unloaded

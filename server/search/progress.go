@@ -6,22 +6,17 @@ import (
 	"raftplay/raft/explore"
 )
 
-// A search uses at most about BaseBytes of memory, plus StateBytes for each visited state.
-const (
-	StateBytes = 250
-	BaseBytes  = 32 << 20
-)
-
 // Progress is a status report of a running or finished search.
 type Progress struct {
 	ID               string `json:"id"` // identifies the search in a request to pause it
 	Paused           bool   `json:"paused,omitempty"`
 	Depth            int    `json:"depth"` // Depth is the length, in steps, up to which the search has checked every trace.
 	States           int    `json:"states"`
-	Transitions      int    `json:"moves"` // number of steps tried, including those that led to a visited state
-	NewStatesByDepth []int  `json:"new"`   // number of states first reached at depth 1, depth 2, and so on
-	Millis           int64  `json:"ms"`    // running time in milliseconds, excluding pauses
-	Bytes            int64  `json:"bytes"` // estimated memory use
+	Transitions      int    `json:"moves"`              // number of steps tried, including those that led to a visited state
+	NewStatesByDepth []int  `json:"new"`                // number of states first reached at depth 1, depth 2, and so on
+	Millis           int64  `json:"ms"`                 // running time in milliseconds, excluding pauses
+	Bytes            int64  `json:"bytes"`              // memory that the search holds
+	Position         int    `json:"position,omitempty"` // Position is the search's place in the queue, counting from 1, or 0 once it has started.
 	// Random is true once the exhaustive search has hit a limit and random search has taken over.
 	Random bool `json:"chance,omitempty"`
 }
@@ -44,7 +39,7 @@ func (t *ProgressTracker) Progress(result explore.Result) Progress {
 	for len(t.statesByDepth) <= result.Depth {
 		t.statesByDepth = append(t.statesByDepth, result.States)
 	}
-	p := Progress{Depth: result.Depth, States: result.States, Transitions: result.Transitions, NewStatesByDepth: []int{}, Millis: time.Since(t.start).Milliseconds(), Bytes: BaseBytes + int64(result.States)*StateBytes}
+	p := Progress{Depth: result.Depth, States: result.States, Transitions: result.Transitions, NewStatesByDepth: []int{}, Millis: time.Since(t.start).Milliseconds(), Bytes: result.Bytes}
 	before := t.statesByDepth[0]
 	for _, states := range append(t.statesByDepth[1:len(t.statesByDepth):len(t.statesByDepth)], result.States) { // result.States covers the current depth, which may not be fully explored yet.
 		if states > before {

@@ -17,7 +17,7 @@ import (
 // Response is the final result of a search, as sent to the client.
 type Response struct {
 	Progress
-	StopReason string `json:"ended,omitempty"` // why the search stopped early: "depth", "time", "memory", or "pause" if it was paused for too long
+	StopReason string `json:"ended,omitempty"` // why the search stopped early: "depth", "time", "memory", "busy" if others were waiting, or "pause" if it was paused for too long
 	Truncated  bool   `json:"cut"`             // Truncated is true if the search skipped states that exceed the maximum term or log length.
 	Summary    string `json:"says"`            // Summary states the search's question and its answer in sentences that the user can share.
 	Trace      *Trace `json:"found,omitempty"`
@@ -43,8 +43,8 @@ type Action struct {
 
 // NewResponse converts the result of a search that started at the end of run. If the search found
 // traces, NewResponse appends the first trace to run. It returns an error if a trace cannot be
-// replayed.
-func (r Request) NewResponse(run *sim.Run, result explore.Result, p Progress) (resp Response, err error) {
+// replayed. It frequently calls yield, which may be nil.
+func (r Request) NewResponse(run *sim.Run, result explore.Result, p Progress, yield func()) (resp Response, err error) {
 	resp = Response{Progress: p, StopReason: result.StopReason, Truncated: result.Truncated, Summary: r.summarizeResult(run, result)}
 	for i := len(result.Counterexamples) - 1; i >= 0 && err == nil; i-- {
 		from := run
@@ -53,7 +53,7 @@ func (r Request) NewResponse(run *sim.Run, result explore.Result, p Progress) (r
 				return resp, err
 			}
 		}
-		if resp.Trace, err = newTrace(from, result.Counterexamples[i]); i > 0 {
+		if resp.Trace, err = newTrace(from, result.Counterexamples[i], yield); i > 0 {
 			resp.Alternatives = append(resp.Alternatives, resp.Trace)
 		}
 	}
@@ -62,10 +62,10 @@ func (r Request) NewResponse(run *sim.Run, result explore.Result, p Progress) (r
 }
 
 // newTrace explains a counterexample and appends its actions to run.
-func newTrace(run *sim.Run, f explore.Counterexample) (*Trace, error) {
+func newTrace(run *sim.Run, f explore.Counterexample, yield func()) (*Trace, error) {
 	result := Trace{Goal: describeGoal(f.Goal), Steps: f.Steps, Actions: []Action{}}
 	var err error
-	if result.Explanation, err = explore.Explain(run, f); err != nil {
+	if result.Explanation, err = explore.ExplainYielding(run, f, yield); err != nil {
 		return nil, err
 	}
 	for _, action := range result.ActionsWithSections(f) {
@@ -107,6 +107,8 @@ func (r Request) summarizeResult(run *sim.Run, result explore.Result) string {
 		return fmt.Sprintf("Is it possible%s that %s? Yes, in %s. No shorter trace exists with %s.", from, goal, pluralize(steps, "step"), bounds)
 	case result.StopReason == "":
 		return fmt.Sprintf("Is it possible%s that %s? Not with %s. All %s were checked, up to %s.", from, goal, bounds, states, pluralize(result.Depth, "step"))
+	case result.StopReason == "memory":
+		return fmt.Sprintf("Is it possible%s that %s? Not within %s with %s. The search checked %s and ran out of memory before it was complete.", from, goal, pluralize(result.Depth, "step"), bounds, states)
 	default:
 		return fmt.Sprintf("Is it possible%s that %s? Not within %s with %s. The search checked %s and stopped before it was complete.", from, goal, pluralize(result.Depth, "step"), bounds, states)
 	}

@@ -46,7 +46,7 @@ func runRequest(t *testing.T, rule string, q Request) (Response, *sim.Run) {
 	if last.States > result.States || last.Depth > result.Depth {
 		t.Errorf("the last progress report %+v exceeds the final result %+v", last, result)
 	}
-	resp, err := q.NewResponse(run, result, tracker.Progress(result))
+	resp, err := q.NewResponse(run, result, tracker.Progress(result), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

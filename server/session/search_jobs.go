@@ -11,6 +11,7 @@ import (
 	"raftplay/raft/explore"
 	"raftplay/raft/sim"
 	"raftplay/server/api"
+	"raftplay/server/fairshare"
 	"raftplay/server/search"
 )
 
@@ -50,36 +51,44 @@ func (s *Session) Search(ctx context.Context, job *Job, key string, request Sear
 	if err != nil {
 		return answer, err
 	}
-	running, err := s.hub.beginSearch(job, onProgress)
+	runBytes := int64(from.Journal().Weight()) * journalEventBytes // The search retains the journal even if the session is unloaded.
+	if err := job.reserveMemory(runBytes); err != nil {
+		return answer, err
+	}
+	running, err := s.hub.beginSearch(job, s.ID, onProgress)
 	if err != nil {
 		return answer, err
 	}
 	defer s.hub.endSearch(running)
-	return s.hub.runSearch(ctx, running, request.Request, q)
+	return s.hub.runSearch(ctx, running, request.Request, q, runBytes)
 }
 
-// runSearch runs a breadth-first search for up to half of the time limit. If that search runs out
-// of time or memory, it switches to randomized search.
-func (h *Hub) runSearch(ctx context.Context, running *runningSearch, request search.Request, q explore.Options) (answer search.Response, err error) {
-	if err := running.job.reserveMemory(search.BaseBytes); err != nil {
-		return answer, err
-	}
+// runSearch waits for its turn, and then runs a breadth-first search for up to half of the time
+// limit. If that search runs out of time or memory, it switches to randomized search. runBytes is
+// the memory that the starting run takes.
+func (h *Hub) runSearch(ctx context.Context, running *runningSearch, request search.Request, q explore.Options, runBytes int64) (answer search.Response, err error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	defer context.AfterFunc(h.ctx, func() { cancel(errRestarting) })()
 	defer context.AfterFunc(running.job.ctx, func() { cancel(errJobCanceled) })()
+	if running.waitForTurn(ctx); ctx.Err() != nil {
+		return answer, context.Cause(ctx)
+	}
+	go func() {
+		select {
+		case <-running.ticket.Preempted:
+			cancel(errPreempted)
+		case <-ctx.Done():
+		}
+	}()
 	q.Workers, q.Yield = 1, func() { running.yieldOrPause(ctx, cancel) }
+	q.Reserve = func(bytes int64) bool { return running.job.reserveMemory(runBytes+bytes) == nil }
 	if q.Bounds.States <= 0 || q.Bounds.States > h.Limits.SearchStates {
 		q.Bounds.States = h.Limits.SearchStates
 	}
+	running.tracker = search.NewProgressTracker()
 	watch := running.tracker
-	q.OnProgress = func(a explore.Result) {
-		p := watch.Progress(a)
-		if running.job.reserveMemory(p.Bytes) != nil {
-			cancel(errOutOfMemory)
-		}
-		running.reportProgress(p)
-	}
+	q.OnProgress = func(a explore.Result) { running.reportProgress(watch.Progress(a)) }
 	timeout := time.Duration(h.Limits.SearchTime)
 	found, err := withSearchTimeout(ctx, running, timeout/2, func(ctx context.Context) (explore.Result, error) { return request.Search(ctx, q) })
 	if err != nil {
@@ -87,8 +96,8 @@ func (h *Hub) runSearch(ctx context.Context, running *runningSearch, request sea
 	}
 	progress := watch.Progress(found)
 	switch cause := context.Cause(ctx); {
-	case cause == errOutOfMemory:
-		found.StopReason = "memory"
+	case cause == errPreempted && found.StopReason == "time":
+		found.StopReason = "busy"
 	case cause == errPausedTooLong:
 		found.StopReason = "pause"
 	case cause == nil && q.Goals != nil && (found.StopReason == "time" || found.StopReason == "memory"):
@@ -98,17 +107,17 @@ func (h *Hub) runSearch(ctx context.Context, running *runningSearch, request sea
 		}
 		progress = watch.RandomProgress(progress)
 	}
-	if cause := context.Cause(ctx); cause != nil && cause != errOutOfMemory && cause != errPausedTooLong {
+	if cause := context.Cause(ctx); cause != nil && cause != errPreempted && cause != errPausedTooLong {
 		return answer, cause
 	}
-	if answer, err = request.NewResponse(q.Start, found, progress); err != nil {
+	if answer, err = request.NewResponse(q.Start, found, progress, running.job.Yield); err != nil {
 		return answer, api.Errorf(api.Internal, "%v", err)
 	}
 	return answer, nil
 }
 
-// errOutOfMemory is the cancellation cause of a search that exceeded its memory quota.
-var errOutOfMemory = errors.New("memory quota exceeded")
+// errPreempted is the cancellation cause of a search that must make room for a queued search.
+var errPreempted = errors.New("other searches are waiting")
 
 // maxShrinkStates is the number of states to explore from each step of a counterexample when
 // looking for a shorter counterexample.
@@ -130,11 +139,16 @@ func randomSearch(ctx context.Context, running *runningSearch, q explore.Options
 // progressInterval is the minimum time between progress reports of a search.
 const progressInterval = 100 * time.Millisecond
 
-// cancelGracePeriod is how long a new search waits for the same client's previous search to end. A
-// canceled search can take a moment to notice the cancellation.
-const cancelGracePeriod = 300 * time.Millisecond
+// Limits of the search queue.
+const (
+	minSearchSlots   = 4                      // number of searches that can run at once, unless there are more processors
+	maxSearches      = 1400                   // number of queued and running searches; a class's share exceeds 500
+	searchTurn       = 10 * time.Second       // how long a search can run or pause before a queued search preempts it
+	positionInterval = 500 * time.Millisecond // time between checks of a queued search's position
+)
 
-// runningSearch is a search that is running or paused. A paused search holds on to its memory, but
+// runningSearch is a search that is queued, running or paused.
+// A paused search holds on to its memory, but
 // it releases the CPU and its timeout stops counting. Only the resume field may be used outside the
 // search's own goroutine.
 type runningSearch struct {
@@ -147,42 +161,53 @@ type runningSearch struct {
 	pauseBudget time.Duration                 // remaining time that the search may spend paused
 	keepAlive   time.Duration                 // interval between progress reports while paused
 	resume      atomic.Pointer[chan struct{}] // non-nil while paused; closed to resume the search
-	ended       chan struct{}                 // closed when the search ends
+	ticket      *fairshare.Ticket
 
 	timer    *time.Timer // cancels the current phase of the search
 	deadline time.Time   // time at which timer fires
 }
 
-// beginSearch registers a search for the job's client. It returns an error if that client IP
-// already has a search running. The caller must call endSearch.
-func (h *Hub) beginSearch(job *Job, onProgress func(search.Progress)) (*runningSearch, error) {
-	ended := make(chan struct{})
-	for owner := job.Owner(); owner != ""; {
-		previous, exists := h.searchesByIP.LoadOrStore(owner, ended)
-		if !exists {
-			break
-		}
-		stillRunning := false
-		job.waitWithoutCPU(func() {
-			select {
-			case <-previous.(chan struct{}):
-			case <-time.After(cancelGracePeriod):
-				stillRunning = true
-			}
-		})
-		if stillRunning {
-			return nil, api.Errorf(api.RateLimited, "a search from your IP address is already running; cancel it or wait for it to finish")
-		}
+// beginSearch queues a search of the given session for the job's owner. It returns an error if the
+// owner's share of the queue is full. The caller must call endSearch.
+func (h *Hub) beginSearch(job *Job, sessionID string, onProgress func(search.Progress)) (*runningSearch, error) {
+	ticket, err := h.searchQueue.Enqueue(job.Owner(), sessionID)
+	if errors.Is(err, fairshare.ErrOverShare) {
+		return nil, api.Errorf(api.RateLimited, "%s share of the search queue; cancel a search or wait for one to finish", job.Owner().UsingFull())
 	}
-	running := &runningSearch{id: rand.Text(), job: job, ended: ended, tracker: search.NewProgressTracker(), onProgress: onProgress, pauseBudget: h.Limits.SearchPause, keepAlive: h.Limits.PingInterval}
+	if err != nil {
+		return nil, api.Errorf(api.LimitReached, "the search queue is full; try again in a minute")
+	}
+	running := &runningSearch{id: rand.Text(), job: job, ticket: ticket, onProgress: onProgress, pauseBudget: h.Limits.SearchPause, keepAlive: h.Limits.PingInterval}
 	h.searchesByID.Store(running.id, running)
 	return running, nil
 }
 
 func (h *Hub) endSearch(running *runningSearch) {
 	h.searchesByID.Delete(running.id)
-	h.searchesByIP.Delete(running.job.Owner())
-	close(running.ended)
+	running.ticket.Leave()
+}
+
+// waitForTurn blocks until the search may start or ctx is done. It reports the search's position
+// when that changes, and often enough that proxies do not close the idle connection.
+func (running *runningSearch) waitForTurn(ctx context.Context) {
+	running.job.waitWithoutCPU(func() {
+		var reported int
+		var reportedAt time.Time
+		for {
+			if position := running.ticket.Position(); position > 0 && (position != reported || time.Since(reportedAt) >= running.keepAlive) {
+				running.onProgress(search.Progress{ID: running.id, Position: position, NewStatesByDepth: []int{}})
+				reported, reportedAt = position, time.Now()
+			}
+			select {
+			case <-time.After(positionInterval):
+			case <-running.ticket.Admitted:
+				return
+			case <-ctx.Done():
+				return
+			}
+		}
+	})
+	running.progress = search.Progress{ID: running.id, NewStatesByDepth: []int{}}
 }
 
 // Prefixes of the notifications that ask another replica to pause or resume a search. The search ID

@@ -80,9 +80,9 @@ func TestCounterexampleCanBePlayed(t *testing.T) {
 	}
 }
 
-// A client IP can run only one search at a time, and that search blocks neither actions nor other
+// A user's second search waits for the first, which blocks neither actions nor other
 // clients. Canceling it allows the next search.
-func TestClientIsLimitedToOneSearch(t *testing.T) {
+func TestSecondSearchIsQueued(t *testing.T) {
 	skipOnPostgres(t, storeIndependent)
 	h := newHub(nil)
 	defer h.Close()
@@ -99,8 +99,13 @@ func TestClientIsLimitedToOneSearch(t *testing.T) {
 		ended <- err
 	}()
 	<-begun
-	if _, err := searchAs(t.Context(), s, "a", s.Key, twoLeadersSearch, ignoreProgress); api.CodeOf(err) != api.RateLimited || !errorContains(err, "cancel it or wait") {
-		t.Errorf("second search from the same client: error = %v", err)
+	for range 2 { // The second search is first in line only if the canceled one has left the queue.
+		queued, leave := context.WithCancel(t.Context())
+		position := 0
+		_, err := searchAs(queued, s, "a", s.Key, twoLeadersSearch, func(p search.Progress) { position = p.Position; leave() })
+		if leave(); position != 1 || !errors.Is(err, context.Canceled) {
+			t.Errorf("second search from the same client: position %d, error %v", position, err)
+		}
 	}
 	if answer, err := searchAs(t.Context(), s, "b", s.Key, twoLeadersSearch, ignoreProgress); err != nil || answer.Trace == nil {
 		t.Errorf("search from another client: %v, %+v", err, answer)
@@ -181,7 +186,7 @@ func TestSearchEndsWhenPausedTooLong(t *testing.T) {
 	if err := h.PauseSearch(id, false); api.CodeOf(err) != api.NotFound || !errorContains(err, "search not found") {
 		t.Errorf("resuming a finished search: error = %v", err)
 	}
-	if _, held := h.memory.Used("a"); held > search.BaseBytes {
+	if _, held := h.memory.Used("a"); held > 0 {
 		t.Errorf("%d bytes are still charged after the search", held)
 	}
 }
@@ -190,7 +195,7 @@ func TestSearchEndsWhenPausedTooLong(t *testing.T) {
 // that it reserved.
 func TestSearchStopsAtLimits(t *testing.T) {
 	testenv.SkipIfShort(t)
-	const quotaBytes = 300 << 20
+	const quotaBytes = 30 << 20
 	for name, c := range map[string]struct {
 		limit func(*api.Limits)
 		ended string

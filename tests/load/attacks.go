@@ -50,6 +50,7 @@ var attacks = []attack{
 	{"malformed-chunks", "10 requests per second have an invalid chunked body, which a proxy may blame on the server", (*attacker).sendMalformedChunks, nil},
 	{"session-flood", "64 connections create sessions without pausing, even when rejected", (*attacker).floodSessions, nil},
 	{"searches", "4 clients keep the model checker searching for a violation that does not exist", (*attacker).runSearches, nil},
+	{"huge-searches", "30 sessions queue searches from states with nine nodes and 2,000 messages in flight", (*attacker).searchHugeStates, nil},
 	{"reads", "64 connections fetch the longest scenario repeatedly", (*attacker).fetchScenarios, nil},
 	{"greedy-students", "20 students use up their memory, sessions and connections while their teacher and a classmate work", (*attacker).exhaustClass, nil},
 	{"removed-student", "students take viewer slots of the teacher's session, are removed, and come back with the view key", (*attacker).returnAfterRemoval, nil},

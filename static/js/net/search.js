@@ -3,10 +3,11 @@
 import { ApiError, apiFetch, authorization } from './api.js'
 
 /**
- * @typedef {{id?: string, paused?: boolean, depth: number, states: number, moves: number, new: number[], ms: number, bytes: number, chance?: boolean}} SearchProgress  A
+ * @typedef {{id?: string, paused?: boolean, position?: number, depth: number, states: number, moves: number, new: number[], ms: number, bytes: number, chance?: boolean}} SearchProgress  A
  *   progress report from the model checker. `id` identifies the search so that it can be paused. `moves` is the
  *   number of transitions explored, and `new` is the number of new states at each depth. `chance` is true after the
- *   checker switches from exhaustive to random search.
+ *   checker switches from exhaustive to random search. `position` is the place in the queue of a search that has not
+ *   started.
  */
 /**
  * @typedef {{action: Record<string, unknown>, length: number}} CounterexampleAction  One action of a counterexample. `length` is the journal's length after the action.
@@ -17,7 +18,7 @@ import { ApiError, apiFetch, authorization } from './api.js'
  *   is necessary, and `spare` is true if the trace may contain unnecessary steps.
  */
 /**
- * @typedef {SearchProgress & {ended?: 'depth'|'time'|'memory'|'pause', cut: boolean, says: string, found?: Counterexample, others?: Counterexample[]}} SearchResult  The result of a search. `ended` names the limit that stopped it early, `says` is a summary for the user, and `others` lists equally short counterexamples.
+ * @typedef {SearchProgress & {ended?: 'depth'|'time'|'memory'|'pause'|'busy', cut: boolean, says: string, found?: Counterexample, others?: Counterexample[]}} SearchResult  The result of a search. `ended` names the limit that stopped it early, `says` is a summary for the user, and `others` lists equally short counterexamples.
  */
 /**
  * @typedef {{goal: string, moves: import('../model/schema-search.js').Moves, bounds: import('../model/schema-search.js').Bounds}} SearchSpec  The

@@ -73,6 +73,7 @@ class RaceCard extends RaceSubscriberComponent {
             : `The model checker starts in ${formatMinutesSeconds(left + 999)}.`,
         ),
       search?.progress &&
+        !search.progress.position &&
         h('p', { class: 'small muted tabular-nums' }, formatStats(search.progress).filter(Boolean).join(' · ')),
       search?.failure && h('p', { class: 'note warn' }, search.failure),
       h(

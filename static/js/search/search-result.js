@@ -30,7 +30,7 @@ export function renderSearchResult(app, searchState) {
       running && h('p', { class: 'small' }, describeProgress(progress), ' ', describeGoal(searchState.goal)),
       progress && !running && !result && !failure && h('p', { class: 'small' }, describeCanceled(progress)),
     ),
-    progress && renderDepthHistogram(progress, result),
+    progress && !progress.position && renderDepthHistogram(progress, result),
   ]
 }
 

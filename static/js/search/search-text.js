@@ -82,14 +82,16 @@ export const formatStats = ({ states, moves, ms, bytes }) => [
 
 /** Describes the progress of a running search. @param {SearchProgress|null} progress */
 export function describeProgress(progress) {
-  const { depth = 0, chance, paused } = progress ?? {}
+  const { depth = 0, chance, paused, position } = progress ?? {}
+  if (position) return `Waiting for other searches to finish. Position in the queue: ${position}.`
   if (paused) return `Paused at depth ${depth}. After five minutes, the search ends and reports its results so far.`
   if (chance) return `Not found within ${pluralize(depth, 'step')}. Switching to random search to go deeper…`
   return `Not found within ${pluralize(depth, 'step')}. Still searching…`
 }
 
 /** Describes how far a canceled search got. @param {SearchProgress} progress */
-export const describeCanceled = ({ depth }) => `Canceled. Not found within ${pluralize(depth, 'step')}.`
+export const describeCanceled = ({ depth, position }) =>
+  position ? 'Canceled before the search started.' : `Canceled. Not found within ${pluralize(depth, 'step')}.`
 
 /** Describes the goal that a running search is looking for. @param {Goal} goal */
 export function describeGoal({ text, says }) {
@@ -102,7 +104,8 @@ const STOP_REASONS = {
   depth: 'Longer traces were not explored.',
   time: 'Time limit reached. Start from a later state or lower the bounds.',
   pause: 'The search ended because it was paused for too long.',
-  memory: 'Memory limit reached. Start from a later state or lower the bounds.',
+  busy: 'The search ended early because other searches were waiting. Try again later or lower the bounds.',
+  memory: 'Out of memory. Start from a later state or lower the bounds.',
 }
 
 /**

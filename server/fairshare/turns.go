@@ -1,0 +1,170 @@
+package fairshare
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+	"time"
+)
+
+// TurnQueue limits how many long operations run at once. The others wait, in round-robin order
+// among accounts and then among the users of each account. An operation that has had its turn is
+// preempted if another needs its slot. Operations of [Local] neither wait nor take a slot.
+type TurnQueue struct {
+	slots  int // number of operations that can run at once; one account can use half of them
+	turn   time.Duration
+	places *Quota
+
+	mu      sync.Mutex
+	clock   int       // logical time, which orders the tickets
+	running []*Ticket // oldest first
+	waiting []*Ticket // in the order of admission
+}
+
+// Ticket is an operation's place in a [TurnQueue].
+type Ticket struct {
+	Admitted  chan struct{} // closed when the operation may start
+	Preempted chan struct{} // closed when the operation must end
+
+	queue                   *TurnQueue
+	owner, account, user    Owner
+	userSince, accountSince int // logical times at which the user and the account began to wait for their next turn
+	userRank, accountRank   int // number of tickets of the same user and of the same account that come first
+	timer                   *time.Timer
+	turnOver, preempted     bool
+}
+
+// NewTurnQueue returns a queue that holds up to capacity operations, shared like a [Quota]. It runs
+// up to slots of them at once, each for at least the duration turn.
+func NewTurnQueue(slots int, capacity int64, turn time.Duration) *TurnQueue {
+	return &TurnQueue{slots: slots, turn: turn, places: NewQuota(capacity)}
+}
+
+// Enqueue returns a ticket for owner, on which the caller must call Leave. Unless owner is a class
+// member, the key user tells apart the people who share that owner. Enqueue returns the errors of
+// [Quota.Acquire].
+func (q *TurnQueue) Enqueue(owner Owner, user string) (*Ticket, error) {
+	if err := q.places.Acquire(owner, 1); err != nil {
+		return nil, err
+	}
+	t := &Ticket{Admitted: make(chan struct{}), Preempted: make(chan struct{}), queue: q, owner: owner, account: owner.group(), user: owner}
+	if owner == Local {
+		close(t.Admitted)
+		return t, nil
+	}
+	if _, isMember := owner.MemberID(); !isMember {
+		t.user += " " + Owner(user)
+	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	q.clock++
+	t.userSince, t.accountSince = q.clock, q.clock
+	if i := slices.IndexFunc(q.waiting, func(other *Ticket) bool { return other.account == t.account }); i >= 0 {
+		t.accountSince = q.waiting[i].accountSince
+	}
+	q.waiting = append(q.waiting, t)
+	q.dispatch()
+	return t, nil
+}
+
+// Position returns the ticket's place among the waiting tickets, counting from 1, or 0 if it is not
+// waiting.
+func (t *Ticket) Position() int {
+	t.queue.mu.Lock()
+	defer t.queue.mu.Unlock()
+	return slices.Index(t.queue.waiting, t) + 1
+}
+
+// Leave removes the ticket from the queue, whether it is waiting or running.
+func (t *Ticket) Leave() {
+	q := t.queue
+	q.places.Add(t.owner, -1)
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if t.timer != nil {
+		t.timer.Stop()
+	}
+	isTicket := func(other *Ticket) bool { return other == t }
+	q.running, q.waiting = slices.DeleteFunc(q.running, isTicket), slices.DeleteFunc(q.waiting, isTicket)
+	q.dispatch()
+}
+
+// dispatch admits the tickets that can run, and preempts those that are in the way of the rest. The
+// caller must hold q.mu.
+func (q *TurnQueue) dispatch() {
+	for {
+		q.sortWaiting()
+		i := slices.IndexFunc(q.waiting, func(t *Ticket) bool { return q.fits(t, q.running) })
+		if i < 0 {
+			break
+		}
+		q.admit(i)
+	}
+	// planned holds the tickets that will run once the preempted ones have left.
+	planned := slices.DeleteFunc(slices.Clone(q.running), func(t *Ticket) bool { return t.preempted })
+	for _, t := range q.waiting {
+		for i := 0; i < len(planned) && !q.fits(t, planned); i++ {
+			if victim := planned[i]; victim.turnOver {
+				if rest := slices.Delete(slices.Clone(planned), i, i+1); q.fits(t, rest) {
+					victim.preempted, planned = true, rest
+					close(victim.Preempted)
+				}
+			}
+		}
+		if q.fits(t, planned) {
+			planned = append(planned, t)
+		}
+	}
+}
+
+// fits reports whether t can run alongside the given tickets.
+func (q *TurnQueue) fits(t *Ticket, running []*Ticket) bool {
+	sameAccount := 0
+	for _, other := range running {
+		if other.user == t.user {
+			return false
+		}
+		if other.account == t.account {
+			sameAccount++
+		}
+	}
+	return len(running) < q.slots && sameAccount < max(1, q.slots/2)
+}
+
+// admit starts the ith waiting ticket, and moves its user and account to the back of the rotation.
+func (q *TurnQueue) admit(i int) {
+	t := q.waiting[i]
+	q.waiting, q.running = slices.Delete(q.waiting, i, i+1), append(q.running, t)
+	q.clock++
+	for _, other := range q.waiting {
+		if other.account == t.account {
+			other.accountSince = q.clock
+		}
+		if other.user == t.user {
+			other.userSince = q.clock
+		}
+	}
+	t.timer = time.AfterFunc(q.turn, func() {
+		q.mu.Lock()
+		defer q.mu.Unlock()
+		t.turnOver = true
+		q.dispatch()
+	})
+	close(t.Admitted)
+}
+
+// sortWaiting interleaves the waiting tickets of each account's users, and then those of the
+// accounts.
+func (q *TurnQueue) sortWaiting() {
+	users, accounts := map[Owner]int{}, map[Owner]int{}
+	for _, t := range q.waiting {
+		t.userRank = users[t.user]
+		users[t.user]++
+	}
+	slices.SortStableFunc(q.waiting, func(a, b *Ticket) int { return cmp.Or(a.userRank-b.userRank, a.userSince-b.userSince) })
+	for _, t := range q.waiting {
+		t.accountRank = accounts[t.account]
+		accounts[t.account]++
+	}
+	slices.SortStableFunc(q.waiting, func(a, b *Ticket) int { return cmp.Or(a.accountRank-b.accountRank, a.accountSince-b.accountSince) })
+}
