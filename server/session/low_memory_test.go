@@ -160,12 +160,18 @@ func TestLowMemoryCancelsAPausedSearch(t *testing.T) {
 		s, _ := startAs(t, h, "192.0.2.1", sim.DefaultConfig())
 		request := SearchRequest{Branch: 1, At: 3}
 		request.Budget.Timeouts, request.Budget.Crashes, request.Bounds.States = 9, 9, 50_000
-		_, err := searchAs(t.Context(), s, "192.0.2.1", s.Key, request, func(p search.Progress) {
-			if p.Paused {
-				report(90)
-			} else if err := h.PauseSearch(p.ID, true); err != nil {
-				t.Error(err)
+		err := h.RunJob(t.Context(), "192.0.2.1", func(job *Job) error {
+			if err := job.reserveMemory(2 * cheapJobBytes); err != nil { // A search that has only just started is too cheap to be canceled.
+				return err
 			}
+			_, err := s.Search(t.Context(), job, s.Key, request, func(p search.Progress) {
+				if p.Paused {
+					report(90)
+				} else if err := h.PauseSearch(p.ID, true); err != nil {
+					t.Error(err)
+				}
+			})
+			return err
 		})
 		if !errors.Is(err, errJobCanceled) {
 			t.Errorf("the search returned %v", err)
