@@ -72,7 +72,7 @@ func (n *Node) stateMachineAt(to Index) StateMachine {
 
 // maybeCompact takes a snapshot when the log has more than snapshotAfter entries (§7: "when the log
 // reaches a fixed size"). It postpones a snapshot that would cover entries added in the current
-// step, so that the journal records every entry. It also postpones it until joint consensus
+// step, so that the journal records every entry. The node also postpones the snapshot until joint consensus
 // has ended.
 func (n *Node) maybeCompact() {
 	threshold, firstChanged := n.Rules.SnapshotAfter, n.Log.FirstChanged()

@@ -20,8 +20,8 @@ type operation struct {
 // maxEarlierOperations limits the earlier operations on a key that are compared with a response.
 const maxEarlierOperations = 16
 
-// requestsBefore returns the transmission that began each client operation before the violation v. It
-// is the first one, unless v cites a retry because the earlier attempts were not applied.
+// requestsBefore returns the request that started each client operation before the violation v. That
+// is normally the first attempt. If the earlier attempts were not applied, it is the retry that v cites.
 func (a *analysis) requestsBefore(v check.Violation) map[raft.RequestID]delivery {
 	requests := map[raft.RequestID]delivery{}
 	for e := range a.journal.Events(0) {

@@ -319,8 +319,8 @@ func (a *analysis) traceVote(c *commit, e *election, voter raft.NodeID) *misstep
 	return m.with(a.describeVote(e, e.node))
 }
 
-// traceNewerLog finds out how log can lack a committed entry and still be at least as up to date as
-// complete, which contains the entry.
+// traceNewerLog finds out how a log that lacks a committed entry can be at least as up to date as
+// a log that contains it. The argument log lacks the entry, and the argument complete contains it.
 func (a *analysis) traceNewerLog(c *commit, log, complete *entry) *misstep {
 	x := c.entry
 	switch {

@@ -102,8 +102,8 @@ func TestBugScenarioIsTracedToItsRule(t *testing.T) {
 	})
 }
 
-// A second unsafe rule is harmless if the run has the same violation at the same event and, with only
-// that second rule, has none.
+// A second unsafe rule is harmless if adding it leaves the same violation at the same event, and
+// if it causes no violation on its own.
 func TestHarmlessSecondRuleIsNotBlamed(t *testing.T) {
 	forEachBug(t, func(t *testing.T, rule raft.Rule, s *scenarios.Scenario, run *sim.Run) {
 		testenv.SkipIfShort(t)

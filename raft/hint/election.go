@@ -25,7 +25,7 @@ func (p preparation) then(next preparation) preparation {
 	return preparation{slices.Concat(p.phrases, next.phrases), slices.Concat(p.actions, next.actions)}
 }
 
-// sentence returns the instruction to perform p and then the step that last describes.
+// sentence returns an instruction to perform p, followed by a final step whose text is last.
 func (p preparation) sentence(last string) string {
 	text := last
 	if len(p.phrases) > 0 {

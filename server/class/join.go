@@ -43,7 +43,8 @@ func (c *Class) Join(client fairshare.Owner, name string) (JoinResult, error) {
 	return JoinResult{e.Key, e.StudentID, e.Name, e.On}, err
 }
 
-// Owner returns the owner that is charged for the class. Its members are below it.
+// Owner returns the owner that is charged for the class's resources. The members of the class are
+// its children in the owner hierarchy.
 func (c *Class) Owner() fairshare.Owner { return *c.owner.Load() }
 
 // setQuotaOwner makes the class's future resource use count against the account that the classes of
