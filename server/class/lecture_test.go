@@ -18,7 +18,7 @@ import (
 	"raftplay/server/storage/sqlite"
 )
 
-var fullLecture = flag.Bool("full-lecture", false, "simulate 500 students for 90 minutes instead of a scaled-down lecture")
+var lectureStudents = flag.Int("lecture-students", 0, "simulate this many students for 90 minutes with the default limits, instead of a scaled-down lecture")
 
 // These constants mirror playback at normal speed in static/js/app/playback.js, which requests one
 // step at a time until the cluster has been quiet for five seconds, and then prefetches.
@@ -34,8 +34,8 @@ const (
 // is rejected. At the end, each page is reloaded, which needs the whole run.
 func TestLectureWithTimersRunning(t *testing.T) {
 	limits, storageBytes := api.DefaultLimits(), int64(256<<20) // A server without --data has the least storage.
-	students, duration := 500, 90*time.Minute
-	if !*fullLecture { // The runs together are larger than the students' share of this memory.
+	students, duration := *lectureStudents, 90*time.Minute
+	if students == 0 { // The runs together are larger than the students' share of this memory.
 		students, duration = 12, 12*time.Minute
 		limits.TotalEvents /= 8
 	}
