@@ -86,5 +86,13 @@ func (c *Cluster) OpenRequests(client raft.NodeID) OpenRequests {
 	return slices.Clone(c.clients.open[client-raft.Client])
 }
 
+// CountOpenRequests returns the number of open requests of all clients.
+func (c *Cluster) CountOpenRequests() (n int) {
+	for _, open := range c.clients.open {
+		n += len(open)
+	}
+	return n
+}
+
 // HeldRequests returns the requests whose responses are held for manual delivery.
 func (c *Cluster) HeldRequests() []raft.RequestID { return slices.Clone(c.clients.held) }

@@ -190,10 +190,11 @@ func (s *Session) computeHints(job *Job) {
 }
 
 // Measured memory use of a fork's copy of the cluster, in bytes: a fixed cost for each node, plus a
-// cost for each log entry and pending message.
+// cost for each log entry, pending message and open client request.
 const (
-	copiedNodeBytes = 3 << 10
-	copiedItemBytes = 140
+	copiedNodeBytes    = 3 << 10
+	copiedItemBytes    = 140
+	copiedRequestBytes = 500
 )
 
 // copiedStateBytes estimates the memory of the logs and queues that b copied from its parent. It
@@ -207,7 +208,7 @@ func (b *branch) copiedStateBytes() (bytes int64) {
 		n := &nodes[id]
 		bytes += copiedNodeBytes + copiedItemBytes*int64(len(n.Log.Entries)+n.Inbox.Len()+n.Outbox.Len())
 	}
-	return bytes
+	return bytes + copiedRequestBytes*int64(b.run.Cluster().CountOpenRequests())
 }
 
 func (s *Session) branchInfo(b *branch) api.BranchInfo {

@@ -208,8 +208,11 @@ func (r PlayScript) apply(job *Job, s *Session, b *branch) (*branch, storedChang
 	}
 	b.script.SetSpendFunc(job.Spend)
 	defer b.script.SetSpendFunc(nil)
-	for {
+	for start := b.run.Journal().Weight(); ; {
 		err := s.checkRunLimits(job, b, sim.Action{})
+		if err == nil { // Only the steps that run a policy report their events to job.Spend.
+			err = job.reserveMemory(int64(b.run.Journal().Weight()-start) * eventBytes)
+		}
 		if err == nil {
 			c.Steps++
 			if err = b.script.PlayStep(); err != nil && job.Err() != nil { // A step that ran out of memory would not replay identically, so discard it.
