@@ -29,6 +29,7 @@ var attacks = []attack{
 	{"junk-frames", "10 viewers send meaningless 56 KB frames", (*attacker).sendJunkFrames, nil},
 
 	{"links", "32 connections create, play and open the share link of a long run", (*attacker).openLinks, nil},
+	{"branches", "32 clients create sessions with long logs, branch them up to the limit and start over", (*attacker).copyLongLogs, nil},
 	{"replays", "20 sessions replay a long run under different rules", (*attacker).replayRuns, nil},
 	{"handouts", "32 connections export a long run as HTML and as text documents", (*attacker).exportHandouts, nil},
 	{"solutions", "64 connections request the challenge solution that takes longest to play", (*attacker).fetchSolutions, nil},

@@ -148,6 +148,7 @@ type liveSession struct {
 	ID      string `json:"session"`
 	Key     string `json:"key"`
 	ViewKey string `json:"viewKey"`
+	Cursor  int    `json:"cursor"` // The event to show first, if the session starts from a link or a step.
 }
 
 func (s *liveSession) path(suffix string) string { return "/api/sessions/" + s.ID + suffix }

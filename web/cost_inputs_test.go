@@ -1,0 +1,613 @@
+//go:build unix
+
+package web
+
+import (
+	"bytes"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/gorilla/websocket"
+
+	"raftplay/raft/export"
+	"raftplay/raft/sim"
+	"raftplay/server/api"
+	"raftplay/server/fairshare"
+	"raftplay/server/link"
+)
+
+// costGenerator returns the inputs for target, which is a key of costGenerators.
+type costGenerator func(w *costWorld, target string) []costInput
+
+// costGenerators has an entry for every route and frame type. For most of them, a valid example is
+// enough, because [mutations] derives extreme inputs from it.
+var costGenerators = map[string]costGenerator{
+	"GET /*":                              route(""),
+	"GET /healthz":                        route(""),
+	"GET /metrics":                        route(""),
+	"GET /embed":                          route("?theme=dark"),
+	"GET /schema/scenario.json":           route(""),
+	"GET /s/{id}":                         route("?view=cluster"),
+	"GET /c":                              route(""),
+	"GET /c/":                             route(""),
+	"GET /c/{code}":                       route(""),
+	"GET /c/{code}/":                      route(""),
+	"GET /class":                          route(""),
+	"GET /class/new":                      route(""),
+	"GET /api/":                           route(""),
+	"GET /api/reference/*":                route(""),
+	"GET /api/openapi.yaml":               route(""),
+	"GET /api/scenario-format.md":         route(""),
+	"GET /api/scenario-format.json":       route(""),
+	"GET /api/vocabulary":                 route(""),
+	"GET /api/scenarios":                  route(""),
+	"GET /api/shelf":                      route("?after=1"),
+	"GET /api/scenarios/{name}":           route(""),
+	"GET /api/scenarios/{name}/run":       route(""),
+	"GET /api/scenarios/{name}/solution":  route(""),
+	"GET /api/qr.svg":                     route("?text=http://raft.example.org/" + fill("x", 270)),
+	"PUT /api/searches/{search}/pause":    route(""),
+	"DELETE /api/searches/{search}/pause": route(""),
+	"GET /api/sessions/{id}":              combine(route(""), onLargeRuns("")),
+	"DELETE /api/sessions/{id}":           route(""),
+	"GET /api/sessions/{id}/violations":   combine(route("?branch=1"), onLargeRuns("")),
+	"GET /api/sessions/{id}/export":       combine(route("?format=table&branch=1&section=0&cursor=0"), exportInputs),
+	"POST /api/sessions/{id}/link":        combine(route("", `{"branch":1,"cursor":0,"short":true}`), onLargeRuns(`{"branch":1,"short":true}`)),
+	"POST /api/sessions/{id}/search":      combine(route("", searchExample), searchInputs),
+	"POST /api/sessions":                  combine(route("", `{"scenario":"two-leaders","section":1,"step":1}`, `{"run":"a"}`, configExample), withSources(object{"section": 9999}), linkInputs),
+	"POST /api/play":                      combine(route("", `{"source":"title: A"}`, `{"link":"a"}`, `{"run":"a"}`), withSources(object{}), linkInputs),
+	"POST /api/edit":                      combine(route("", editExample), withSources(object{"edit": object{"do": "expect", "step": 1}}), editInputs),
+	"POST /api/classes":                   route("", `{"title":"A","door":"open","scenario":"two-leaders","challenges":["two-leaders"]}`),
+	"GET /api/classes/{code}":             route(""),
+	"DELETE /api/classes/{code}":          route(""),
+	"POST /api/classes/{code}/people":     route("", `{"name":"Ann"}`),
+	"GET /api/classes/{code}/hand-ins":    combine(route(""), submissionTableInputs),
+	"GET /api/classes/{code}/live":        combine(route(""), helloInputs),
+	"GET /api/sessions/{id}/live":         combine(route(""), catchUpInputs),
+
+	"session hello":   helloInputs,
+	"session act":     combine(sessionFrames(actionExamples()...), actInputs),
+	"session script":  combine(sessionFrames(`{"do":"script","branch":1,"to":"step","ask":true}`), scriptInputs),
+	"session replay":  combine(sessionFrames(rerunExample), frameOnLargeRuns(rerunExample)),
+	"session name":    sessionFrames(`{"do":"name","id":1,"branch":1,"name":"A"}`),
+	"session explain": combine(sessionFrames(`{"do":"explain","branch":1}`), frameOnLargeRuns(`{"do":"explain","branch":1}`)),
+
+	"class name":     classFrames(asStudent, `{"do":"name","id":1,"name":"A"}`),
+	"class hand":     classFrames(asStudent, `{"do":"hand","up":true}`),
+	"class answer":   classFrames(asStudent, `{"do":"answer","question":1,"answer":1}`),
+	"class work":     classFrames(asStudent, `{"do":"work","session":"a","viewKey":"b"}`),
+	"class hand-in":  combine(classFrames(asStudent, `{"do":"hand-in","challenge":"two-leaders","link":"a"}`), submissionInputs),
+	"class leave":    combine(classFrames(asStudent, `{"do":"leave"}`), departureInputs),
+	"class remove":   classFrames(asTeacher, `{"do":"remove","who":1}`),
+	"class stage":    classFrames(asTeacher, `{"do":"stage","session":"a","viewKey":"b","key":"c","branch":1,"at":1,"shows":"cluster"}`),
+	"class show":     classFrames(asTeacher, `{"do":"show","who":1,"named":true}`),
+	"class ask":      combine(classFrames(asTeacher, questionExample, `{"do":"ask","words":"A?","choices":[{"text":"a","right":true},{"text":"b"}]}`), questionInputs),
+	"class reveal":   classFrames(asTeacher, `{"do":"reveal","question":1,"shown":true}`),
+	"class put-away": classFrames(asTeacher, `{"do":"put-away","question":1}`),
+	"class assign":   classFrames(asTeacher, `{"do":"assign","challenges":["elect-n2"]}`),
+	"class lock":     classFrames(asTeacher, `{"do":"lock","on":true}`),
+	"class door":     classFrames(asTeacher, `{"do":"door","door":"ask"}`),
+	"class title":    classFrames(asTeacher, `{"do":"title","title":"A"}`),
+	"class admit":    classFrames(asTeacher, `{"do":"admit","who":1}`),
+	"class rename":   classFrames(asTeacher, `{"do":"rename","who":1,"name":"A"}`),
+	"class lower":    classFrames(asTeacher, `{"do":"lower","who":1}`),
+	"class close":    classFrames(asTeacher, `{"do":"close"}`),
+}
+
+// Valid requests from which extreme ones are derived.
+const (
+	configExample   = `{"config":{"nodes":3,"profile":"production","rules":{"preVote":true},"maxEntries":2,"timers":{"election":[150,300],"heartbeat":50},"each":{"N-1":{}}}}`
+	editExample     = `{"source":"title: A\nsteps: [heal]\n","edit":{"do":"step","section":0,"step":0,"text":"heal"}}`
+	searchExample   = `{"branch":1,"at":3,"goal":"{leaders: N-3}","moves":{"timeouts":1,"commands":["set x 1"]},"bounds":{"depth":3,"terms":1,"log":1,"states":100}}`
+	rerunExample    = `{"do":"replay","branch":1,"rules":{"checkQuorum":true}}`
+	questionExample = `{"do":"ask","words":"Who?","find":"node","node":1,"why":"A","wrong":{"2":"B"},"others":"C","at":{"node":1}}`
+	// emptyBusyRun is a scenario whose run continues for as long as it is asked to.
+	emptyBusyRun = "title: Busy\nnodes: 9\nsteps: [timers: running]\n"
+	// smallRun is a scenario that ends with a leader and pending messages.
+	smallRun = "title: Small\nsteps: [timeout: N-1, drain, request: {node: N-1, command: set x 1}]\n"
+)
+
+func combine(generators ...costGenerator) costGenerator {
+	return func(w *costWorld, target string) (all []costInput) {
+		for _, generate := range generators {
+			all = append(all, generate(w, target)...)
+		}
+		return all
+	}
+}
+
+// countingWriter is a response writer that discards the body unless it is an error.
+type countingWriter struct {
+	*httptest.ResponseRecorder
+	bytes int
+}
+
+func (c *countingWriter) Write(text []byte) (int, error) {
+	if c.bytes += len(text); c.Code >= http.StatusBadRequest {
+		c.Body.Write(text)
+	}
+	return len(text), nil
+}
+
+func (c *countingWriter) WriteString(text string) (int, error) { return c.Write([]byte(text)) }
+
+// send returns a function that sends a request such as "GET /healthz". Each request comes from a new
+// public IP address, so that it has the limits of a stranger but is not rate limited.
+func (w *costWorld) send(line, key, body string) func() int {
+	method, path, _ := strings.Cut(line, " ")
+	r := httptest.NewRequest(method, "http://raft.example.org"+path, strings.NewReader(body))
+	w.requests++
+	r.RemoteAddr = fmt.Sprintf("10.1.%d.%d:1", w.requests>>8&255, w.requests&255)
+	r.Header.Set("Content-Type", "application/json")
+	r.Header.Set("Authorization", "Bearer "+key)
+	return func() int {
+		response := &countingWriter{ResponseRecorder: httptest.NewRecorder()}
+		w.ServeHTTP(response, r)
+		var failure errorResponse
+		_ = json.Unmarshal(response.Body.Bytes(), &failure) // A successful response leaves failure empty.
+		w.rejection = failure.Error
+		return len(line) + len(body) + response.bytes
+	}
+}
+
+// sendValid is like send, but replaces the parameters in the request line with those of a new
+// session or class.
+func (w *costWorld) sendValid(line, body string) func() int {
+	id, key := "a", ""
+	if strings.Contains(line, "/sessions/{id}") {
+		keys := w.start(`{}`)
+		id, key = keys.Session, keys.Key
+	} else if strings.Contains(line, "{code}") {
+		keys := w.createClass(`{"title":"A"}`)
+		id, key = keys.Class, keys.Key
+	}
+	return w.send(routeParameter.ReplaceAllString(strings.Replace(line, "{name}", "two-leaders", 1), id), key, body)
+}
+
+var routeParameter = regexp.MustCompile(`\{\w+\}|\*$`)
+
+// route returns a generator that makes each path parameter, query parameter and value in the example
+// bodies extreme.
+func route(query string, bodies ...string) costGenerator {
+	return func(w *costWorld, target string) (all []costInput) {
+		body := append(bodies, "")[0]
+		add := func(name, line string, body func() string) {
+			all = append(all, costInput{name: name, timeLimited: strings.HasSuffix(target, "/search"), prepare: func() func() int { return w.sendValid(line, body()) }})
+		}
+		valid := func() string { return body }
+		add("a valid request", target+query, valid)
+		add("many query parameters", target+"?"+fill("a=1&", MaxHeaderBytes), valid)
+		for _, value := range []string{"-1", "9223372036854775807", fill("x", MaxHeaderBytes), fill("%2e%2e%2f", MaxHeaderBytes), "%00%ff"} {
+			if routeParameter.MatchString(target) {
+				add(fmt.Sprintf("the path parameter %.20s", value), routeParameter.ReplaceAllString(target, value)+query, valid)
+			}
+			parameters, _ := url.ParseQuery(strings.TrimPrefix(query, "?"))
+			for _, name := range slices.Sorted(maps.Keys(parameters)) {
+				add(fmt.Sprintf("%s=%.20s", name, value), target+"?"+name+"="+value+"&"+query[1:], valid)
+			}
+		}
+		for _, example := range bodies {
+			for _, m := range mutations(example, w.size(200_000, int(w.Hub.Limits.BodyBytes)-1000)) {
+				add(m.name, target+query, m.value)
+			}
+		}
+		return all
+	}
+}
+
+// post returns an input that sends body to target.
+func (w *costWorld) post(name, target string, body object) costInput {
+	text := string(api.Encode(body))
+	return costInput{name: name, large: strings.HasSuffix(target, "/sessions"), prepare: func() func() int { return w.sendValid(target, text) }}
+}
+
+// withSources returns a generator that adds each costly scenario source to body.
+func withSources(body object) costGenerator {
+	return func(w *costWorld, target string) (all []costInput) {
+		for _, source := range w.costlySources() {
+			body["source"] = source.value
+			all = append(all, w.post("a source with "+source.name, target, body))
+		}
+		return all
+	}
+}
+
+// linkInputs returns links that are small, but expand to costly sources and runs.
+func linkInputs(w *costWorld, target string) (all []costInput) {
+	empty, err := link.Unpack(solutionPayload(w.t, "two-leaders"))
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	empty.Scenario, empty.Actions, empty.Cursor = "", nil, 0
+	run := empty
+	run.Actions = slices.Repeat([]sim.Action{{Do: sim.Campaign, Node: 1}}, w.size(2000, link.MaxActions))
+	all = append(all, w.post("a link with many actions", target, object{"link": w.pack(run)}))
+	for _, source := range w.costlyYAML(250_000)[:3] {
+		run = empty
+		run.Source = source.value
+		all = append(all, w.post("a link with "+source.name, target, object{"link": w.pack(run)}))
+	}
+	return all
+}
+
+func (w *costWorld) pack(run link.Run) string {
+	payload, err := run.Pack()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return payload
+}
+
+func editInputs(w *costWorld, target string) (all []costInput) {
+	for _, text := range w.costlyYAML(w.size(200_000, 500_000)) {
+		all = append(all, w.post("a new step with "+text.name, target, object{"source": smallRun, "edit": object{"do": "step", "text": text.value}}))
+	}
+	return all
+}
+
+// startPlayed starts a session in which the scenario source has been played to its end. It returns
+// the session's keys and its number of events.
+func (w *costWorld) startPlayed(source string) (sessionKeys, int) {
+	keys := w.start(string(api.Encode(object{"source": source})))
+	p := w.joinSession(keys)
+	response := p.handle([]byte(`{"do":"script","branch":1,"to":"end"}`))
+	done, ok := response.(api.DoneFrame)
+	if rejected, _ := response.(api.RejectedFrame); rejected.Code == api.LimitReached { // A random size can exceed the limit on events.
+		return keys, 0
+	} else if !ok {
+		w.t.Fatalf("playing %.300s: %+v", source, response)
+	}
+	return keys, done.Length
+}
+
+// joinSession joins a session without a network connection, whose read rate is limited.
+func (w *costWorld) joinSession(keys sessionKeys) participant {
+	s, err := w.Hub.Session(fairshare.Local, keys.Session)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	p, _, err := s.Join(fairshare.Local, keys.Key, nil)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return sessionParticipant{Participant: p, server: w.Server, granted: w.t.Context()}
+}
+
+// forLargeRuns starts a session for each costly run and collects the inputs that build returns.
+func (w *costWorld) forLargeRuns(build func(name string, keys sessionKeys, events int) []costInput) (all []costInput) {
+	for _, run := range w.costlyRuns() {
+		keys, events := w.startPlayed(run.value)
+		all = append(all, build(run.name, keys, events)...)
+	}
+	return all
+}
+
+// sessionRequest returns an input that sends a request about an existing session.
+func (w *costWorld) sessionRequest(name, line string, keys sessionKeys, body string) costInput {
+	return costInput{name: name, prepare: func() func() int { return w.send(strings.Replace(line, "{id}", keys.Session, 1), keys.Key, body) }}
+}
+
+func onLargeRuns(body string) costGenerator {
+	return func(w *costWorld, target string) []costInput {
+		return w.forLargeRuns(func(name string, keys sessionKeys, _ int) []costInput {
+			return []costInput{w.sessionRequest(name, target, keys, body)}
+		})
+	}
+}
+
+func exportInputs(w *costWorld, target string) []costInput {
+	return w.forLargeRuns(func(name string, keys sessionKeys, _ int) (all []costInput) {
+		for _, format := range slices.Concat(export.Formats, slices.Sorted(maps.Keys(extraExtensions))) {
+			all = append(all, w.sessionRequest(name+" as "+format, target+"?format="+format, keys, ""))
+		}
+		return all
+	})
+}
+
+func searchInputs(w *costWorld, target string) (all []costInput) {
+	for _, goal := range w.costlyYAML(w.size(200_000, 500_000)) {
+		all = append(all, w.post("a goal with "+goal.name, target, object{"branch": 1, "goal": goal.value + ":", "bounds": object{"states": 10}}))
+	}
+	return append(all, w.forLargeRuns(func(name string, keys sessionKeys, events int) []costInput {
+		states := w.size(1000, 20_000)
+		if name == "many pending messages" { // These states are the largest, and there must be enough of them to outweigh the fixed charge.
+			states = max(states, 10_000)
+		}
+		body := object{"branch": 1, "at": events, "moves": object{"timeouts": 2, "crashes": 1}, "bounds": object{"states": states}}
+		in := w.sessionRequest(name, target, keys, string(api.Encode(body)))
+		in.timeLimited, in.large = true, true
+		return []costInput{in}
+	})...)
+}
+
+// connect returns a function that sends hello on a new connection and reads until last matches a
+// frame or the connection closes.
+func (w *costWorld) connect(path, hello, last string) func() int {
+	return func() int {
+		conn := w.dialAt(path)
+		defer conn.Close()
+		total := len(hello)
+		for _, text := range []string{hello, `{"do":"none"}`} { // The second frame is rejected after the backlog has been sent.
+			_ = conn.WriteMessage(websocket.TextMessage, []byte(text)) // The server may already have closed the connection.
+		}
+		for {
+			_, frame, err := conn.NextReader()
+			if err != nil {
+				return total
+			}
+			start := make([]byte, 32)
+			n, _ := io.ReadFull(frame, start)
+			rest, _ := io.Copy(io.Discard, frame)
+			if total += n + int(rest); bytes.Contains(start, []byte(last)) {
+				return total
+			}
+		}
+	}
+}
+
+func helloInputs(w *costWorld, target string) (all []costInput) {
+	session, class := w.start(`{}`), w.createClass(`{"title":"A"}`)
+	path, key := "/api/sessions/"+session.Session+"/live", session.Key
+	if strings.Contains(target, "classes") {
+		path, key = "/api/classes/"+class.Class+"/live", class.Key
+	}
+	for _, m := range mutations(`{"do":"hello","v":1,"key":"`+key+`","have":{"1":1}}`, w.frameSize()/2) {
+		all = append(all, costInput{name: m.name, prepare: func() func() int { return w.connect(path, m.value(), "rejected") }})
+	}
+	return all
+}
+
+func catchUpInputs(w *costWorld, _ string) []costInput {
+	return w.forLargeRuns(func(name string, keys sessionKeys, _ int) []costInput {
+		return []costInput{{name: name, prepare: func() func() int {
+			return w.connect("/api/sessions/"+keys.Session+"/live", `{"do":"hello","v":1,"key":"`+keys.ViewKey+`"}`, "rejected")
+		}}}
+	})
+}
+
+func (w *costWorld) frameSize() int { return w.size(60_000, int(w.Hub.Limits.FrameBytes)-1000) }
+
+// drainFrames builds the frames that p has not received, and returns their size.
+func drainFrames(p participant) (bytes int) {
+	p.Refresh()
+	for frame := p.Next(); frame != nil; frame = p.Next() {
+		bytes += len(frame)
+	}
+	return bytes
+}
+
+// handle returns a function that handles frames as p's connection would.
+func (w *costWorld) handle(p participant, frames ...string) func() int {
+	drainFrames(p)
+	return func() (bytes int) {
+		for _, frame := range frames {
+			response := p.handle([]byte(frame))
+			if rejected, ok := response.(api.RejectedFrame); ok {
+				w.rejection = errorDetail{Code: rejected.Code, Message: rejected.Message}
+			}
+			bytes += len(frame) + len(api.Encode(response)) + drainFrames(p)
+		}
+		return bytes
+	}
+}
+
+// atEnd stands for the number of events in the run in a frame that is passed to sessionFrame.
+const atEnd = "123456"
+
+// act returns a frame that applies action in a new branch at the end of the first branch.
+func act(action string) string {
+	return `{"do":"act","branch":1,"at":` + atEnd + `,"beside":true,"action":` + action + `}`
+}
+
+func timedRun(moves int) string {
+	return fmt.Sprintf(`{"do":"run","policy":"timed","count":%d}`, moves)
+}
+
+// sessionFrame returns an input that sends a frame several times, after source has been played.
+func (w *costWorld) sessionFrame(name, source string, frame func() string, times int) costInput {
+	return costInput{name: name, requests: times, prepare: func() func() int {
+		keys, events := w.startPlayed(source)
+		return w.handle(w.joinSession(keys), slices.Repeat([]string{strings.Replace(frame(), atEnd, itoa(events), 1)}, times)...)
+	}}
+}
+
+func constant(text string) func() string { return func() string { return text } }
+
+// sessionFrames returns a generator that makes each value in the example frames extreme.
+func sessionFrames(examples ...string) costGenerator {
+	return func(w *costWorld, _ string) (all []costInput) {
+		for i, example := range examples {
+			for _, m := range mutations(example, w.frameSize()) {
+				if i == 0 || m.name == unchanged || !strings.HasPrefix(example, `{"do":"act"`) || strings.HasPrefix(m.name, "$.action.") && !strings.HasPrefix(m.name, "$.action.do") {
+					all = append(all, w.sessionFrame(fmt.Sprintf("example %d: %s", i, m.name), smallRun, m.value, 1))
+				}
+			}
+		}
+		return all
+	}
+}
+
+// actionExamples returns act frames that together use every kind of field of an action.
+func actionExamples() (frames []string) {
+	for _, action := range []string{
+		`{"do":"ask","node":1,"command":"set x 1","client":1}`,
+		`{"do":"retry","node":1,"request":1}`,
+		`{"do":"delay","message":6,"ms":1}`,
+		`{"do":"reorder","message":6,"after":7}`,
+		`{"do":"crash","node":1,"count":1}`,
+		`{"do":"compact","node":1,"upTo":1}`,
+		`{"do":"transfer","node":1,"to":2}`,
+		`{"do":"partition","groups":[2,4]}`,
+		`{"do":"force","nodes":2}`,
+		`{"do":"section","title":"A"}`,
+		`{"do":"set","node":1,"own":{"rules":{"preVote":true},"maxEntries":1}}`,
+		`{"do":"cut","node":1,"to":2}`,
+		`{"do":"edit","node":2,"edit":{"term":2,"vote":1,"truncateFrom":1,"append":[{"term":1,"command":"set x 1"}],"commit":1}}`,
+		`{"do":"run","policy":"drain","order":[1,2],"count":5,"until":{"when":"committed","node":1,"index":1}}`,
+	} {
+		frames = append(frames, act(action))
+	}
+	return frames
+}
+
+func frameOnLargeRuns(frame string) costGenerator {
+	return func(w *costWorld, _ string) (all []costInput) {
+		for _, run := range w.costlyRuns() {
+			in := w.sessionFrame(run.name, run.value, constant(frame), 1)
+			in.large = true
+			all = append(all, in)
+		}
+		return all
+	}
+}
+
+// actInputs returns long actions, and many branches of large states and of a state in which no
+// election can succeed, where the search for a hint takes longest.
+func actInputs(w *costWorld, target string) []costInput {
+	all := frameOnLargeRuns(act(timedRun(w.size(2000, 20_000))))(w, target)
+	hopeless := scenarioWith("nodes: 9\nnetwork: {lossPercent: 60}", "isolate: N-1, crash: N-2")
+	for _, run := range append(w.costlyRuns(), named[string]{"a hopeless election", hopeless}) {
+		in := w.sessionFrame("many branches of "+run.name, run.value, constant(act(`{"do":"section","title":"A"}`)), w.size(25, 60))
+		in.large = true
+		all = append(all, in)
+	}
+	return all
+}
+
+func scriptInputs(w *costWorld, _ string) (all []costInput) {
+	for _, run := range w.costlyRuns() {
+		all = append(all, costInput{name: run.name, large: true, prepare: func() func() int {
+			return w.handle(w.joinSession(w.start(string(api.Encode(object{"source": run.value})))), `{"do":"script","branch":1,"to":"end"}`)
+		}})
+	}
+	return all
+}
+
+// joinClass connects to a class from a public IP address, but without a network connection.
+func (w *costWorld) joinClass(code, key string) participant {
+	m, _, err := w.classes.Connect("192.0.2.1", code, key)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return classParticipant{m, w.Server, m.Owner()}
+}
+
+// Roles in which a class frame is sent.
+const (
+	asTeacher = true
+	asStudent = false
+)
+
+const classExample = `{"title":"A","challenges":["two-leaders"]}`
+
+// classFrame returns an input that sends a frame in a new class with a student and a question.
+func (w *costWorld) classFrame(name string, teacher bool, frame func() string) costInput {
+	return costInput{name: name, prepare: func() func() int {
+		keys := w.createClass(classExample)
+		p := w.joinClass(keys.Class, keys.Key)
+		student := w.joinClass(keys.Class, w.joinClassAs(keys.Class, "Ann").Key)
+		w.handle(p, questionExample)()
+		if !teacher {
+			p = student
+		}
+		return w.handle(p, frame())
+	}}
+}
+
+// classFrames returns a generator that makes each value in the example frames extreme.
+func classFrames(teacher bool, examples ...string) costGenerator {
+	return func(w *costWorld, _ string) (all []costInput) {
+		for _, example := range examples {
+			for _, m := range mutations(example, w.frameSize()) {
+				all = append(all, w.classFrame(m.name, teacher, m.value))
+			}
+		}
+		return all
+	}
+}
+
+func questionInputs(w *costWorld, _ string) (all []costInput) {
+	for _, size := range []int{1000, w.frameSize() / 2} {
+		for _, text := range costlyMarkdown(size) {
+			all = append(all, w.classFrame(text.name, asTeacher, constant(string(api.Encode(object{"do": "ask", "find": "node", "words": text.value})))))
+		}
+	}
+	return all
+}
+
+const fullClassStudents = 45
+
+// prepareSubmissions creates a class, and returns it with a function in which every student submits
+// a solution. Each frame is small, but names a short link that is padded to the largest size.
+func (w *costWorld) prepareSubmissions() (keys classKeys, submit func() int) {
+	solution, err := link.Unpack(solutionPayload(w.t, "two-leaders"))
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	padding := make([]byte, 180_000)
+	for i := range padding {
+		padding[i] = byte(w.random.Uint32())
+	}
+	solution.Scenario, solution.Source = "", "# "+base64.StdEncoding.EncodeToString(padding)
+	id, err := w.saveShortLink(fairshare.Local, w.pack(solution))
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	keys = w.createClass(classExample)
+	w.joinClass(keys.Class, keys.Key) // A class is charged to the address of its teacher.
+	var sends []func() int
+	for i := range fullClassStudents {
+		student := w.joinClass(keys.Class, w.joinClassAs(keys.Class, fmt.Sprint("Student ", i)).Key)
+		sends = append(sends, w.handle(student, `{"do":"hand-in","challenge":"two-leaders","run":"`+id+`"}`))
+	}
+	return keys, inSequence(sends)
+}
+
+// inSequence returns a function that calls each of sends and adds up their results.
+func inSequence(sends []func() int) func() int {
+	return func() (bytes int) {
+		for _, send := range sends {
+			bytes += send()
+		}
+		return bytes
+	}
+}
+
+func submissionInputs(w *costWorld, _ string) []costInput {
+	return []costInput{{name: "large submissions from many students", large: true, requests: fullClassStudents, prepare: func() func() int {
+		_, submit := w.prepareSubmissions()
+		return submit
+	}}}
+}
+
+// startFullClass returns a class in which every student has made a large submission.
+func (w *costWorld) startFullClass() classKeys {
+	keys, submit := w.prepareSubmissions()
+	submit()
+	return keys
+}
+
+func submissionTableInputs(w *costWorld, target string) []costInput {
+	keys := w.startFullClass()
+	return []costInput{{name: "a full class", large: true, prepare: func() func() int { return w.send(strings.Replace(target, "{code}", keys.Class, 1), keys.Key, "") }}}
+}
+
+func departureInputs(w *costWorld, _ string) []costInput {
+	return []costInput{{name: "leaving a full class", large: true, allowance: 2 << 20, prepare: func() func() int {
+		keys := w.startFullClass()
+		var leaves []func() int
+		for range 10 {
+			leaves = append(leaves, w.handle(w.joinClass(keys.Class, w.joinClassAs(keys.Class, "Visitor").Key), `{"do":"leave"}`))
+		}
+		return inSequence(leaves)
+	}}}
+}
