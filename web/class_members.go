@@ -85,6 +85,14 @@ type sessionAccess struct {
 	guard   func() error    // rejects changes while the session is locked; nil if it cannot be locked
 }
 
+// run calls do with a context that belongs to a.owner and is canceled when the client loses access.
+func (a sessionAccess) run(ctx context.Context, do func(context.Context) error) error {
+	ctx, cancel := context.WithCancelCause(withOwner(ctx, a.owner))
+	defer cancel(nil)
+	defer context.AfterFunc(a.granted, func() { cancel(context.Cause(a.granted)) })()
+	return do(ctx)
+}
+
 // checkSessionAccess returns the access that key gives the owner of ctx to sess. It returns an
 // error if key is invalid or the session's class does not admit the client.
 func (s *Server) checkSessionAccess(ctx context.Context, sess *session.Session, key string) (sessionAccess, error) {

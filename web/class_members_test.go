@@ -64,6 +64,26 @@ func TestRemovedStudentLosesAccessToSessions(t *testing.T) {
 	})
 }
 
+func TestRemovingStudentCancelsTheirSearch(t *testing.T) {
+	s := newTestServer(t, nil)
+	keys := s.createClass(`{"title":"Week 5"}`)
+	teacher, lynx := s.connectToClass(keys.Class, keys.Key), keys.Class+"."+s.joinClassAs(keys.Class, "Lynx").Key
+	stage := s.startAsMember(keys.Class + "." + keys.Key)
+	stage.ViewKey = lynx + "." + stage.ViewKey
+	lines, end := s.startSearch(t.Context(), stage, endlessSearch)
+	defer end()
+	teacher.mustCall(`{"do":"remove","who":1}`)
+	var line searchLine
+	for line.Error == nil && line.Result == nil {
+		if err := lines.Decode(&line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if line.Error == nil || line.Error.Code != api.Forbidden {
+		t.Errorf("the search ended with the error %+v, want the code %s", line.Error, api.Forbidden)
+	}
+}
+
 // Anonymous clients that use up the limits of a router do not lock out the class behind it.
 func TestMembersAreNotChargedToTheirRouter(t *testing.T) {
 	inSimulatedTime(t, nil, func(t *testing.T, s *testServer) {

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"net/http"
 	"time"
 
@@ -20,18 +21,20 @@ type searchLine struct {
 }
 
 // runSearch runs the model checker and streams its progress and result. The search is canceled if
-// the client disconnects.
+// the client disconnects or loses access to the session.
 func (s *Server) runSearch(w http.ResponseWriter, r *http.Request) {
 	var req session.SearchRequest
 	err := s.readJSON(w, r, &req)
 	stream := searchStream{ResponseController: http.NewResponseController(w), to: w, writeTimeout: s.Hub.Limits.WriteTimeout}
 	if err == nil {
-		err = s.runSessionJob(r, func(job *session.Job, session *session.Session, key string) error {
-			result, err := session.Search(r.Context(), job, key, req, func(p search.Progress) { stream.write(searchLine{Progress: &p}) })
-			if err == nil {
-				stream.write(searchLine{Result: &result})
-			}
-			return err
+		err = s.withSessionOwner(r, func(ctx context.Context, sess *session.Session, key string) error {
+			return s.runJob(ctx, func(_ context.Context, job *session.Job) error { // The search has its own time limit, so it does not use the job's deadline.
+				result, err := sess.Search(ctx, job, key, req, func(p search.Progress) { stream.write(searchLine{Progress: &p}) })
+				if err == nil {
+					stream.write(searchLine{Result: &result})
+				}
+				return err
+			})
 		})
 	}
 	switch {

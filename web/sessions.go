@@ -146,7 +146,7 @@ func (s *Server) withSession(r *http.Request, do func(sess *session.Session, key
 }
 
 // withSessionOwner is like withSession, but it also passes do a context whose owner is charged for
-// using the session.
+// using the session, and that is canceled if the client loses access.
 func (s *Server) withSessionOwner(r *http.Request, do func(ctx context.Context, sess *session.Session, key string) error) error {
 	ctx, key := r.Context(), bearerKey(r)
 	if key == "" {
@@ -159,7 +159,7 @@ func (s *Server) withSessionOwner(r *http.Request, do func(ctx context.Context, 
 			access, err = s.checkSessionAccess(ctx, sess, key)
 		}
 		if err == nil {
-			err = do(withOwner(ctx, access.owner), sess, key)
+			err = access.run(ctx, func(ctx context.Context) error { return do(ctx, sess, key) })
 		}
 		if !errors.Is(err, session.ErrUnloaded) || ctx.Err() != nil {
 			return err
