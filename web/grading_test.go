@@ -54,6 +54,30 @@ func TestLocalChallengeIsPrivate(t *testing.T) {
 	}
 }
 
+func TestErrorsDoNotQuoteSolution(t *testing.T) {
+	s := newTestServer(t, nil)
+	s.addLocalScenarios(map[string]string{"task.yaml": strings.Replace(localChallenge, "[timeout: N-2, drain]", "[timeout N-2 SECRET]", 1)})
+	for _, s.LocalOnly = range []bool{false, true} {
+		for _, path := range []string{"/api/shelf", "/api/scenarios/task", "/api/scenarios/task/run", "/api/scenarios/task/solution"} {
+			if _, text := s.request(http.MethodGet, path, "", nil); strings.Contains(text, "SECRET") != s.LocalOnly {
+				t.Errorf("%s, local only = %v: %.300s", path, s.LocalOnly, text)
+			}
+		}
+	}
+}
+
+func TestModelCheckerSolvesPrivateChallengeOnlyInRace(t *testing.T) {
+	s := newTestServer(t, nil)
+	for option, want := range map[string]int{"": http.StatusForbidden, "raceSeconds: 10, ": http.StatusOK, "publishSolution: true, ": http.StatusOK} {
+		s.addLocalScenarios(map[string]string{"task.yaml": strings.Replace(localChallenge, "difficulty:", option+"difficulty:", 1)})
+		keys := s.start(`{"scenario":"task"}`)
+		status, text := s.request(http.MethodPost, "/api/sessions/"+keys.Session+"/search", keys.Key, `{"branch":1,"goal":"the challenge is solved","moves":{"timeouts":1}}`)
+		if status != want {
+			t.Errorf("%q: status %d, want %d: %.300s", option, status, want, text)
+		}
+	}
+}
+
 // readExports returns everything that a session's key gives access to over HTTP, including the
 // content of its share link and the result of playing that link.
 func (s *testServer) readExports(session, key string) string {

@@ -3,6 +3,8 @@ package web
 import (
 	"context"
 	"net/http"
+	"regexp"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
@@ -55,7 +57,7 @@ func localCatalogEntry(local *watch.Scenario, maxEvents int) catalogEntry {
 func (s *Server) loadScenario(name string) (*scenarios.Scenario, error) {
 	if local := s.localScenario(name); local != nil {
 		if local.Parsed == nil {
-			return nil, local.Errors
+			return nil, s.visibleErrors(local)
 		}
 		return local.Parsed, nil
 	}
@@ -67,6 +69,23 @@ func (s *Server) loadScenario(name string) (*scenarios.Scenario, error) {
 	}
 	return scenarios.Load(name) // the name is an alias of a renamed scenario
 }
+
+// visibleErrors returns the errors of a local file that clients may see. An error can quote the
+// file, so other machines get only its position if the file may have a solution. The file's text
+// decides that, because a file with errors has no parsed form.
+func (s *Server) visibleErrors(local *watch.Scenario) scenarios.ErrorList {
+	if s.LocalOnly || len(local.Errors) == 0 || !solutionKeyPattern.Match(scenarios.DecodeText([]byte(local.Text))) {
+		return local.Errors
+	}
+	errs := slices.Clone(local.Errors)
+	for i := range errs {
+		errs[i].Text = "the challenge has an error here: its author can see the details with raftplay verify"
+	}
+	return errs
+}
+
+// solutionKeyPattern matches the key of a challenge or of one of its solutions.
+var solutionKeyPattern = regexp.MustCompile(`(?i)(challenge|solution)["']?\s*:`)
 
 // localScenario returns the local scenario with the given name, or nil if there is none.
 func (s *Server) localScenario(name string) *watch.Scenario {
@@ -111,7 +130,7 @@ func (s *Server) listLocalScenarios(w http.ResponseWriter, r *http.Request) {
 		resp := localScenariosResponse{revision, []localScenarioStatus{}}
 		for _, local := range all {
 			status := localScenarioStatus{local.Name, local.File, newAsset("", []byte(local.Text)).etag, []replay.SourceError{}}
-			for _, m := range local.Errors {
+			for _, m := range s.visibleErrors(local) {
 				status.Errors = append(status.Errors, replay.SourceError{Line: m.Line, Column: m.Column, Text: m.Text})
 			}
 			resp.Scenarios = append(resp.Scenarios, status)

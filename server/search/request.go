@@ -94,6 +94,9 @@ const maxTraces = 10
 // challenge.
 const challengeGoal = "the challenge is solved"
 
+// SolvesChallenge reports whether the request asks for a solution to the run's challenge.
+func (r Request) SolvesChallenge() bool { return r.Goal == challengeGoal }
+
 // parseGoals extends [ParseGoals] with the goals that depend on the run: the removal of a log entry
 // and the solution of the challenge.
 func (r Request) parseGoals(run *sim.Run) ([]explore.Goal, error) {
@@ -101,7 +104,7 @@ func (r Request) parseGoals(run *sim.Run) ([]explore.Goal, error) {
 	if goal, err := parseEntryRemovedGoal(r.Goal, state); goal != nil || err != nil {
 		return goal, err
 	}
-	if r.Goal != challengeGoal {
+	if !r.SolvesChallenge() {
 		return ParseGoals(r.Goal, len(state.Nodes)-1)
 	}
 	if r.Challenge == nil {
