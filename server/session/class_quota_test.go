@@ -87,3 +87,24 @@ func TestStudentsCannotTakeClassmatesViewerSlots(t *testing.T) {
 		t.Error("the teacher got no slot")
 	}
 }
+
+// A student who has used up their share can still watch a long run of the teacher.
+func TestStudentAtLimitCanWatchTeachersReleasedRun(t *testing.T) {
+	runWithFakeClock(t, func(t *testing.T) {
+		h := newHub(nil)
+		defer h.Close()
+		teacher, student := lecture.Member(fairshare.TeacherID), lecture.Member(1)
+		s, p := startAs(t, h, teacher, sim.DefaultConfig())
+		for _, a := range []sim.Action{startTimers, passTime(7000)} {
+			extend(t, p, a)
+		}
+		if !releasesHistory(s) {
+			t.Fatal("the history was not released")
+		}
+		for h.memory.Acquire(student, reservationBytes) == nil {
+		}
+		if _, _, err := s.Join(student, s.ViewKey, nil); err != nil {
+			t.Error(err)
+		}
+	})
+}

@@ -128,7 +128,13 @@ func (s *Session) lacksEventsAfter(have map[int]int) bool {
 // restoreHistory ensures that all branches hold their whole history for the next historyLifetime.
 // A replay is charged to owner and replaces the session's branches. If a quota does not allow the
 // replay, the session continues without its history. After any other error, it is unloaded.
+//
+// The teacher pays for the replay if one of their students needs the teacher's run. The teacher's
+// requests wait for the replay, so it must not depend on that student's share of CPU time or memory.
 func (s *Session) restoreHistory(owner fairshare.Owner) error {
+	if owner.IsStudent() && s.owner.IsTeacher() && owner.ClassCode() == s.owner.ClassCode() {
+		owner = s.owner
+	}
 	if !s.hasHistory() {
 		err := s.reloadFromStore(owner, len(s.history))
 		if code := api.CodeOf(err); code == api.RateLimited || code == api.LimitReached || errors.Is(err, ErrRolledBack) {
