@@ -56,7 +56,7 @@ var attacks = []attack{
 	{"greedy-students", "20 students use up their memory, sessions and connections while their teacher and a classmate work", (*attacker).exhaustClass, nil},
 	{"removed-student", "students take viewer slots of the teacher's session, are removed, and come back with the view key", (*attacker).returnAfterRemoval, nil},
 
-	{"submissions", "96 clients create classes in which new students submit runs of 240 KB", (*attacker).submitLargeRuns, nil},
+	{"submissions", "96 clients create classes in which new students submit runs of 45 KB", (*attacker).submitLargeRuns, nil},
 	{"leaves", "students join and leave six full classes in a loop", (*attacker).leaveFullClasses, nil},
 	{"join-flood", "32 connections join one class without pausing, even when it is full", (*attacker).floodClass, nil},
 

@@ -46,8 +46,8 @@ func (a *attacker) joinAndCall(ctx context.Context, path, label string, request 
 	return a.record(ctx, label, err)
 }
 
-// storeLargeSubmission stores a solution that is padded to about 240 KB as a short link, and
-// returns the request that submits it.
+// storeLargeSubmission stores a solution that is padded to about 45 KB as a short link, and
+// returns the request that submits it. A student does not have enough memory to submit a much larger one.
 func (a *attacker) storeLargeSubmission(ctx context.Context) (map[string]any, error) {
 	var solution struct{ Link string }
 	if err := a.doJSON(ctx, http.MethodGet, "/api/scenarios/"+attackedChallenge+"/solution", "", nil, &solution); err != nil {
@@ -58,7 +58,7 @@ func (a *attacker) storeLargeSubmission(ctx context.Context) (map[string]any, er
 		return nil, err
 	}
 	run.Scenario, run.Source = "", "title: Padded\nsteps:\n  - timeout: N-1\n"
-	for len(run.Source) < 260_000 { // Random text keeps the link from being compressed.
+	for len(run.Source) < 50_000 { // Random text keeps the link from being compressed.
 		run.Source += "# " + rand.Text() + rand.Text() + rand.Text() + rand.Text() + "\n"
 	}
 	padded, err := run.Pack()
