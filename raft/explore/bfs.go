@@ -183,6 +183,7 @@ func (s *search) run(opts Options) Result {
 		s.frontier = nil
 		for len(chunks) > 0 && (s.unreachedGoals != 0 || len(result.Counterexamples) < s.maxTraces) {
 			if opts.OnProgress != nil {
+				s.reserveCharged()
 				result.Bytes = s.used.Load()
 				opts.OnProgress(result)
 			}

@@ -43,17 +43,19 @@ func (m *monitor) charge(bytes int) {
 // eighth.
 func (m *monitor) chargeObjects(bytes int) { m.charge(bytes + bytes/8) }
 
-// mayContinue yields the CPU, reserves the memory charged so far, and reports whether the search
+// mayContinue reserves the memory charged so far, yields the CPU, and reports whether the search
 // may continue. Once it has returned false, it always does.
 func (m *monitor) mayContinue() bool {
-	m.yield()
-	if m.reserve != nil && m.used.Load() > m.reserved.Load() {
-		m.growReservation()
-	}
+	m.reserveCharged()
+	m.yield() // The search may be paused here, so its memory must already be reserved.
 	return !m.isStopped()
 }
 
-func (m *monitor) growReservation() {
+// reserveCharged grows the reservation if it does not cover the memory charged so far.
+func (m *monitor) reserveCharged() {
+	if m.reserve == nil || m.used.Load() <= m.reserved.Load() {
+		return
+	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	switch want := m.used.Load() + reservationStep; {
