@@ -46,7 +46,7 @@ func (s successor) length() uint32 { return s.lengthAndShard / shardCount }
 // shard returns the shard of the visited set that the state belongs to.
 func (s successor) shard() uint32 { return s.lengthAndShard % shardCount }
 
-// reset empties the batch and keeps its buffers, except for the full ones.
+// reset empties the batch. It releases the buffers that were filled, and reuses the others.
 func (batch *successorBatch) reset() {
 	batch.full, batch.fullBytes = nil, 0
 	batch.successors, batch.states, batch.hits = batch.successors[:0], batch.states[:0], batch.hits[:0]

@@ -40,9 +40,9 @@ func NewTurnQueue(slots int, capacity int64, turn time.Duration) *TurnQueue {
 	return &TurnQueue{slots: slots, turn: turn, places: NewQuota(capacity)}
 }
 
-// Enqueue returns a ticket for owner, on which the caller must call Leave. Unless owner is a class
-// member, the key user tells apart the people who share that owner. Enqueue returns the errors of
-// [Quota.Acquire].
+// Enqueue returns a ticket for owner, on which the caller must call Leave. If several people share
+// one owner, as they do behind a router, the argument user identifies the person. It is ignored for a
+// class member. Enqueue returns the errors of [Quota.Acquire].
 func (q *TurnQueue) Enqueue(owner Owner, user string) (*Ticket, error) {
 	if err := q.places.Acquire(owner, 1); err != nil {
 		return nil, err
