@@ -38,8 +38,8 @@ test('if the notes are equal, sent messages are reported, and then state changes
   assertDivergence(
     { new: [{ ...reply, mi: 2 }] },
     { new: [{ ...reply, mi: 1 }] },
-    'N-1: sends ok 2 t1',
-    'N-1: sends ok 1 t1',
+    'N-1: sends Success t1 · match 2',
+    'N-1: sends Success t1 · match 1',
   )
   assertDivergence({ c: [['vote', 0]] }, {}, 'N-1: vote becomes 0', 'N-1: does not do this')
 })

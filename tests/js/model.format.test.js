@@ -50,17 +50,16 @@ test('a pending message is described by its type, sender, receiver and status', 
 
 test('messages have the paper’s names and progressively shorter labels', () => {
   assert.equal(messageName(preVote), 'PreVote')
-  assert.deepEqual(messageLabels(preVote).map(formatMessageLabel), [
-    'PreVote t2 · last 3/t1',
-    'PreVote t2',
-    'Pre? t2',
-    't2',
+  assert.equal(messageText(preVote), 'PreVote t2 · last 3/t1')
+  assert.deepEqual(messageLabels({ id: 1, y: 'rvr', f: 1, o: 2, t: 2, ok: 1 }).map(formatMessageLabel), [
+    'Vote granted t2',
+    'Granted t2',
   ])
   assert.equal(
     messageText({ id: 1, y: 'ae', f: 1, o: 2, t: 2, pi: 2, pt: 1, e: [[2], [2, 1, 'add x 1']] }),
-    'AppendEntries +2 t2 · prev 2/t1',
+    'AppendEntries t2 · 2 entries after 2/t1',
   )
-  assert.equal(messageText({ id: 1, y: 'aer', f: 1, o: 2, t: 1, ok: 1, mi: 3 }), 'ok 3 t1')
+  assert.equal(messageText({ id: 1, y: 'aer', f: 1, o: 2, t: 1, ok: 1, mi: 3 }), 'Success t1 · match 3')
   assert.equal(
     messageText({ id: 1, y: 'ca', f: 1, o: 16, t: 1, st: 'redirect', ld: 2 }),
     'redirect to N-2 · outcome unknown',
@@ -105,7 +104,7 @@ test('a request’s name includes its client', () => {
   assert.ok(messageFields(request).some(([, value]) => value === 'C-2/3'))
 })
 
-test('each label is shorter than the previous one, and every label includes the term', async () => {
+test('each label is shorter than the previous one, and every label between nodes has a name and the term', async () => {
   for (const journal of await randomJournals('-runs', '40')) {
     for (let id = 1; journal.message(id); id++) {
       const { message } = journal.message(id)
@@ -114,7 +113,7 @@ test('each label is shorter than the previous one, and every label includes the 
       texts.slice(1).forEach((text, i) => assert.ok(text.length < texts[i].length, texts.join(' | ')))
       const between = message.f < CLIENT && message.o < CLIENT
       if (between && message.t)
-        assert.ok(texts.every(text => text.includes(`t${message.t}`)) && texts.at(-1) === `t${message.t}`)
+        for (const text of texts) assert.match(text, new RegExp(`^[A-Z][A-Za-z-]{3}.* t${message.t}$`))
     }
   }
 })

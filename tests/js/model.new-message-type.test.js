@@ -48,11 +48,10 @@ test('the page replays, describes and tabulates a message type that only its sch
       const m = event.m ? journal.message(event.m).message : undefined
       if (/** @type {string | undefined} */ (m?.y) !== 'pb') return
       probes++
+      assert.equal(format.messageText(m), `Probe is "anyone" <there>? t1 · N-1, N-${m?.o}`)
       assert.deepEqual(format.messageLabels(m).map(format.formatMessageLabel), [
-        `Probe is "anyone" <there>? t1 · N-1, N-${m?.o}`,
         'Probe is "anyone" <there>? t1',
         'Probe t1',
-        't1',
       ])
       assert.equal(format.messageFamily(m), 'append')
       assert.equal(format.isReply(m), false)

@@ -60,13 +60,8 @@ export function groupPendingMessages(journal, state) {
 
 /** @param {MessageLabel[]} labels @param {boolean} isLargeCluster @returns {MessageLabel[]} */
 function selectPillLabels(labels, isLargeCluster) {
-  const plain = labels.filter(({ more, word }) => !more && word.length <= MAX_LABEL_LENGTH)
-  const all = plain.filter(({ word }) => word)
-  const named = isLargeCluster
-    ? all.filter((label, i) => label.word.length <= MAX_SHORT_LABEL_LENGTH || i === all.length - 1)
-    : all
-  const termOnly = plain.filter(({ word }) => !word)
-  return [...named, ...termOnly]
+  const maxLength = isLargeCluster ? MAX_SHORT_LABEL_LENGTH : MAX_LABEL_LENGTH
+  return labels.filter(({ word }, i) => word.length <= maxLength || i === labels.length - 1)
 }
 
 /**

@@ -78,7 +78,7 @@ const highlightRing = createSvgNode('circle', {
 
 /** @param {Message} m @param {number} hold @param {TextMeasurer} measure */
 function drawMessage(m, hold, measure) {
-  const label = messageLabels(m).find(({ more, word }) => !more && word.length < 9)
+  const label = messageLabels(m).at(-1)
   const waiting = /** @type {import('../model/pending.js').PendingMessage[]} */ ([{ m, hold }])
   /** @type {import('../cluster/flights.js').Flight} */
   const flight = { messages: waiting, location: 'atReceiver', sent: 0, due: 0, labels: label ? [label] : [] }

@@ -47,7 +47,7 @@ const defaultLabelWidth = m => m.laneGap - 2 * m.inset - arrowheadWidth(m)
  * @param {Metrics} m
  * @returns {LabelPart[]} the parts of the label, laid out from left to right starting at x = 0
  */
-function layoutLabelParts({ word, term, more }, m) {
+function layoutLabelParts({ word, term }, m) {
   /** @type {LabelPart[]} */
   const parts = []
   const space = PART_GAP * m.scale
@@ -63,6 +63,5 @@ function layoutLabelParts({ word, term, more }, m) {
   }
   if (word) add(word, -1)
   if (term >= 0) add(`t${term}`, term)
-  if (more) add(more, -1)
   return parts
 }

@@ -193,7 +193,11 @@ function buildMessageLabels(e, message, journal) {
   const longest = e.k === 'ask' ? { ...first, word: `${first.word} → ${nodeName(message.o)}` } : first
   if (!retryReason) return [longest, ...labels]
   const retryLabel = { ...first, word: `↻ ${first.word}` }
-  return [{ ...longest, more: retryReason }, ...(message.x === REGISTER_COMMAND ? [] : [retryLabel]), ...labels]
+  return [
+    { ...longest, word: `${longest.word} (${retryReason})` },
+    ...(message.x === REGISTER_COMMAND ? [] : [retryLabel]),
+    ...labels,
+  ]
 }
 
 /**

@@ -59,28 +59,28 @@ const messageTerm = m =>
   isClient(m.f) || isClient(m.o) || !MESSAGES[m.y].fields.some(([key]) => key === 't') ? -1 : (m.t ?? 0)
 
 /**
- * The label of a message's arrow in the diagram: a name, a term and optional details.
- * @typedef {{word: string, term: number, more: string}} MessageLabel  `term` is -1 if the message has no term.
+ * The label of a message's arrow. `term` is -1 if the message has no term.
+ * @typedef {{word: string, term: number}} MessageLabel
  */
 
 /**
  * @param {Message} m
- * @returns {MessageLabel[]} alternative arrow labels for the message, from longest to shortest
+ * @returns {MessageLabel[]} the message's readable names, such as "Vote granted" and "Granted", from longest to
+ *   shortest. The list is never empty.
  */
 export function messageLabels(m) {
-  const { words, more = '' } = findMessageFormat(m)
-  const term = messageTerm(m)
-  const short = [...new Set(words.map(word => formatMessageTemplate(word, m)))].map(word => ({ word, term, more: '' }))
-  const alone = term < 0 ? [] : [{ word: '', term, more: '' }]
-  return [...(more ? [{ ...short[0], more: formatMessageTemplate(more, m) }] : []), ...short, ...alone]
+  const words = findMessageFormat(m).words.map(word => formatMessageTemplate(word, m))
+  return [...new Set(words)].map(word => ({ word, term: messageTerm(m) }))
 }
 
-/** @param {MessageLabel} label @returns {string} the label as text, such as "RequestVote t2 · last 3/t1" */
-export const formatMessageLabel = ({ word, term, more }) =>
-  [word, term >= 0 && `t${term}`, more && `· ${more}`].filter(Boolean).join(' ')
+/** @param {MessageLabel} label @returns {string} the label as text, such as "RequestVote t2" */
+export const formatMessageLabel = ({ word, term }) => (term < 0 ? word : `${word} t${term}`)
 
-/** @param {Message} m @returns {string} the text of the message's longest label */
-export const messageText = m => formatMessageLabel(messageLabels(m)[0])
+/** @param {Message} m @returns {string} the message's longest label and its details, such as "RequestVote t2 · last 3/t1" */
+export function messageText(m) {
+  const { more } = findMessageFormat(m)
+  return formatMessageLabel(messageLabels(m)[0]) + (more ? ` · ${formatMessageTemplate(more, m)}` : '')
+}
 
 /**
  * @param {Message} m
