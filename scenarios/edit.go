@@ -18,6 +18,9 @@ type EditKind string
 const (
 	EditTitle        EditKind = "title"        // sets the scenario's title to Text
 	EditDescription  EditKind = "about"        // sets the scenario's description to Text
+	EditSummary      EditKind = "summary"      // sets the scenario's summary to Text
+	EditTakeaway     EditKind = "takeaway"     // sets the scenario's takeaway to Text
+	EditStage        EditKind = "stage"        // sets the stage of Section to Text
 	EditSectionTitle EditKind = "sectionTitle" // sets the title of Section to Text
 	EditSectionText  EditKind = "prose"        // sets the text of Section to Text
 	EditSplitSection EditKind = "begin"        // moves Step and the steps after it into a new section titled Text
@@ -33,7 +36,7 @@ type Edit struct {
 	Do      EditKind `json:"do"`
 	Section int      `json:"section"` // 0-based index in [Outline.Sections]
 	Step    int      `json:"step"`    // 0-based index in the section's steps
-	Text    string   `json:"text"`    // the new title, text or step; for a description or section text, "" removes the field
+	Text    string   `json:"text"`    // the new title, text or step; "" removes an optional field
 
 	expectations yamlValue // content of the step that EditExpect inserts
 }
@@ -68,6 +71,8 @@ func (d *textEditor) apply(e Edit) error {
 		return d.setTitle(&d.root, &d.want, e.Text, maxTitleBytes)
 	case EditDescription:
 		return d.setText(&d.root, &d.want, d.root.keyAsWritten("scenario", "description"), e.Text)
+	case EditSummary, EditTakeaway:
+		return d.setLine(&d.root, &d.want, string(e.Do), e.Text)
 	}
 	parts := d.sections()
 	if e.Do == EditAddSection && len(parts) == 0 {
@@ -78,7 +83,7 @@ func (d *textEditor) apply(e Edit) error {
 	}
 	p := parts[e.Section]
 	switch e.Do {
-	case EditSectionTitle, EditSectionText:
+	case EditSectionTitle, EditSectionText, EditStage:
 		if p.topLevel {
 			return errors.New("steps outside a section have no title or text: start a section there first")
 		}
@@ -87,6 +92,12 @@ func (d *textEditor) apply(e Edit) error {
 		}
 		if e.Do == EditSectionTitle {
 			return d.setTitle(p.node, p.want, e.Text, sim.MaxTitle)
+		}
+		if e.Do == EditStage {
+			if stage := Stage(e.Text); stage != "" && stage != StageCluster && stage != StageDiagram {
+				return fmt.Errorf("the stage must be %s or %s", StageCluster, StageDiagram)
+			}
+			return d.setLine(p.node, p.want, "stage", e.Text)
 		}
 		return d.setText(p.node, p.want, p.node.keyAsWritten("section", "text"), e.Text)
 	case EditMergeSection:
@@ -119,13 +130,16 @@ func (d *textEditor) apply(e Edit) error {
 }
 
 // cleanTitle trims text and checks that it is a single line of at most maxBytes bytes.
-func cleanTitle(text string, maxBytes int) (string, error) {
+func cleanTitle(text string, maxBytes int) (string, error) { return cleanLine("title", text, maxBytes) }
+
+// cleanLine is like [cleanTitle] for the value of the given key.
+func cleanLine(key, text string, maxBytes int) (string, error) {
 	text = strings.TrimSpace(text)
 	switch {
 	case strings.ContainsFunc(text, func(c rune) bool { return c < ' ' || c == 0x7f }):
-		return "", errors.New("a title must be a single line without control characters")
+		return "", fmt.Errorf("a %s must be a single line without control characters", key)
 	case len(text) > maxBytes:
-		return "", fmt.Errorf("the title has %d bytes (maximum %d)", len(text), maxBytes)
+		return "", fmt.Errorf("the %s has %d bytes (maximum %d)", key, len(text), maxBytes)
 	}
 	return text, nil
 }
@@ -156,6 +170,28 @@ func (d *textEditor) setTitle(node, want *yamlValue, text string, maxBytes int) 
 	}
 	want.findField("title").value = textValue(text)
 	d.replaceValue(*old, quoteIfNeeded(text))
+	return nil
+}
+
+// setLine sets an optional single-line field in the YAML mapping node. Empty text removes the field.
+func (d *textEditor) setLine(node, want *yamlValue, name, text string) error {
+	text, err := cleanLine(name, text, maxTitleBytes)
+	if err != nil {
+		return err
+	}
+	old, title := node.findField(name), node.findField("title")
+	switch {
+	case text != "" && old != nil && old.checkScalar() == nil:
+		want.findField(name).value = textValue(text)
+		d.replaceValue(*old, quoteIfNeeded(text))
+	case text != "" && old == nil && title != nil && !node.flow:
+		want.insertAfter("title", name, textValue(text))
+		d.insertLines(nextLineStart(d.src, title.value.to), strings.Repeat(" ", d.columnOf(node.from))+name+": "+quoteIfNeeded(text)+d.newline)
+	case text != "" && old == nil:
+		return d.addText(node, want, name, text, false)
+	default:
+		return d.setText(node, want, name, text)
+	}
 	return nil
 }
 

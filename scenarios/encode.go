@@ -17,7 +17,7 @@ import (
 // Encode writes a scenario file that plays actions from the configuration of s and so reproduces
 // the same journal.
 //
-// The title, description and section texts come from s. Its titled sections are matched, in order,
+// The title, summary, description, takeaway and section texts come from s. Its titled sections are matched, in order,
 // with the actions that begin a section. Default settings, expectations, questions and the
 // challenge are omitted. If the run violates invariants, a final expect step lists them, so that
 // the file verifies.
@@ -58,6 +58,7 @@ func Encode(s *Scenario, actions []sim.Action) ([]byte, error) {
 		}
 		w.applyAction(actions[0])
 		if len(sections) > 0 {
+			w.writeOptionalLine("    ", "stage", string(sections[0].Stage))
 			w.writeText("    ", "text", sections[0].Text)
 			w.writeList("    ", "uses", sections[0].Uses)
 			w.writeList("    ", "tests", sections[0].Tests)
@@ -105,10 +106,19 @@ func (w *scenarioEncoder) writeLine(format string, args ...any) {
 	fmt.Fprintf(&w.b, format+"\n", args...)
 }
 
+// writeOptionalLine writes a key with a single-line value, unless the value is empty.
+func (w *scenarioEncoder) writeOptionalLine(indent, key, value string) {
+	if value != "" {
+		w.writeLine("%s%s: %s", indent, key, quoteIfNeeded(value))
+	}
+}
+
 func (w *scenarioEncoder) writeHeader(s *Scenario) {
 	title := cmp.Or(s.Title, defaultTitle)
 	w.writeLine("title: %s", quoteIfNeeded(title))
+	w.writeOptionalLine("", "summary", s.Summary)
 	w.writeText("", "description", s.Description)
+	w.writeOptionalLine("", "takeaway", s.Takeaway)
 	w.writeList("", "tags", s.Tags)
 	engine, err := sim.VersionByName(s.BehaviorVersion)
 	if err != nil {

@@ -52,13 +52,13 @@ func TestEncodedRunReplays(t *testing.T) {
 		if !sameEvents(run, play(t, again).Run()) {
 			t.Errorf("%s: the journals differ; the encoded scenario was\n%s", name, src)
 		}
-		if again.Title != s.Title || again.Description != s.Description || !reflect.DeepEqual(again.Tags, s.Tags) ||
+		if again.Title != s.Title || again.Summary != s.Summary || again.Description != s.Description || again.Takeaway != s.Takeaway || !reflect.DeepEqual(again.Tags, s.Tags) ||
 			!reflect.DeepEqual(again.Config, s.Config) || len(again.Sections) != len(s.Sections) {
 			t.Errorf("%s: the title, description, tags or configuration changed:\n%s", name, src)
 		}
 		for i := range s.Sections {
 			a, b := s.Sections[i], again.Sections[i]
-			if a.Title != b.Title || a.Text != b.Text || !reflect.DeepEqual(a.Uses, b.Uses) || !reflect.DeepEqual(a.Tests, b.Tests) {
+			if a.Title != b.Title || a.Text != b.Text || a.Stage != b.Stage || !reflect.DeepEqual(a.Uses, b.Uses) || !reflect.DeepEqual(a.Tests, b.Tests) {
 				t.Errorf("%s: section %d changed:\n%s", name, i+1, src)
 			}
 		}

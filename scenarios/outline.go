@@ -12,6 +12,8 @@ import (
 type Outline struct {
 	Title       *OutlineText     `json:"title"` // the scenario's title, or nil if the file has none
 	Description *OutlineText     `json:"about"`
+	Summary     *OutlineText     `json:"summary"`
+	Takeaway    *OutlineText     `json:"takeaway"`
 	Sections    []OutlineSection `json:"sections"`
 	Keys        [][3]int         `json:"keys"`     // line, first column and last column of each key, in file order
 	Comments    [][2]int         `json:"comments"` // 1-based line and column at which each comment starts
@@ -29,6 +31,7 @@ type OutlineSection struct {
 	TopLevel   bool          `json:"before"` // true for the top-level steps, which have no title or text
 	Title      *OutlineText  `json:"title"`
 	Text       *OutlineText  `json:"prose"`
+	Stage      *OutlineText  `json:"stage"`
 	Steps      []OutlineStep `json:"steps"`
 	SplitError string        `json:"begin"` // reason why the section cannot be split, or ""
 	MergeError string        `json:"join"`  // reason why the section cannot be merged into the previous one, or ""
@@ -50,12 +53,14 @@ func ParseOutline(src []byte) (*Outline, error) {
 		return nil, err
 	}
 	out := &Outline{Title: d.outlineText(d.root.findField("title")), Description: d.outlineText(d.root.findField(d.root.keyAsWritten("scenario", "description"))),
+		Summary: d.outlineText(d.root.findField("summary")), Takeaway: d.outlineText(d.root.findField("takeaway")),
 		Sections: []OutlineSection{}, Keys: [][3]int{}, Comments: [][2]int{}}
 	parts := d.sections()
 	for i, p := range parts {
 		section := OutlineSection{TopLevel: p.topLevel, Steps: []OutlineStep{}}
 		if !p.topLevel {
 			section.Title, section.Text = d.outlineText(p.node.findField("title")), d.outlineText(p.node.findField(p.node.keyAsWritten("section", "text")))
+			section.Stage = d.outlineText(p.node.findField("stage"))
 		}
 		if steps := p.node.findField("steps"); steps != nil {
 			for _, item := range steps.value.items {

@@ -32,7 +32,9 @@ type Scenario struct {
 	Text            string   // the complete YAML source, without a byte order mark
 	Name            string   // the file name without its directory and extension
 	Title           string   // the scenario's title, on a single line
+	Summary         string   // one line of plain text for the catalog
 	Description     string   // introductory text in Markdown
+	Takeaway        string   // one sentence in inline Markdown, shown after the last section
 	Tags            []string // keywords for the catalog
 	BehaviorVersion string   // version of the simulator's behavior, which determines the available profiles and default settings
 	Profile         string   // name of the profile that the rules are based on
@@ -51,12 +53,22 @@ type Scenario struct {
 type Section struct {
 	Title string
 	Text  string   // explanatory text in Markdown
+	Stage Stage    // view that accompanies the text, or "" if the author did not choose one
 	Uses  []string // Raft features that the section relies on
 	Tests []string // Raft features that the section demonstrates
 	Steps []Step
 
 	OmitTable bool // the section has no trace table, and documents omit it
 }
+
+// Stage is the view of the run that the lesson player shows beside a section's text.
+type Stage string
+
+// These constants are the values of a section's "stage" key.
+const (
+	StageCluster Stage = "cluster" // the ring of nodes and their logs
+	StageDiagram Stage = "diagram" // the sequence diagram
+)
 
 // scenarioReader converts the YAML tree of a scenario file into a [Scenario].
 type scenarioReader struct {
@@ -129,7 +141,9 @@ func (s *scenarioReader) parseScenario(v yamlValue) *Scenario {
 	readSection := func(v yamlValue) { out.Sections = append(out.Sections, s.parseSection(v)) }
 	s.parseMapping(v, "a scenario",
 		keySpec{"title", func(v yamlValue) { out.Title = s.parseLine(v) }},
+		keySpec{"summary", func(v yamlValue) { out.Summary = s.parseLine(v) }},
 		keySpec{"description", func(v yamlValue) { out.Description = s.parseText(v, maxMarkdownBytes) }},
+		keySpec{"takeaway", func(v yamlValue) { out.Takeaway = s.parseLine(v) }},
 		keySpec{"tags", func(v yamlValue) { out.Tags = s.parseLines(v) }},
 		keySpec{"behaviorVersion", parseForSchemaOnly(func(v yamlValue) { v.reportSchema(enumSchema(versionNames()...)) })},
 		keySpec{"nodes", parseForSchemaOnly(func(v yamlValue) { s.parseUint(v, 1, raft.MaxNodes) })},
@@ -188,6 +202,7 @@ func (s *scenarioReader) parseSection(v yamlValue) Section {
 	s.parseMapping(v, "a section",
 		keySpec{"title", func(v yamlValue) { out.Title = s.parseLine(v) }},
 		keySpec{"text", func(v yamlValue) { out.Text = s.parseText(v, maxMarkdownBytes) }},
+		keySpec{"stage", func(v yamlValue) { out.Stage = Stage(s.parseKeyword(v, string(StageCluster), string(StageDiagram))) }},
 		keySpec{"uses", func(v yamlValue) { out.Uses = s.parseLines(v) }},
 		keySpec{"tests", func(v yamlValue) { out.Tests = s.parseLines(v) }},
 		keySpec{"table", func(v yamlValue) { out.OmitTable = !s.parseBool(v) }},

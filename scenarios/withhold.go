@@ -23,7 +23,8 @@ func (s *Scenario) QuestionSteps() (indexes []int) {
 // WithoutAnswers returns a copy of s for a student who has seen the lesson continue past its first
 // passed questions. Every question keeps only its prompt. All steps and sections after the next
 // question are replaced by placeholders, because their titles, text, actions and expectations tell
-// what happens next. The copy has no source, and it is meant for display and cannot be played.
+// what happens next, and the takeaway is removed for the same reason. The copy has no source, and it
+// is meant for display and cannot be played.
 func (s *Scenario) WithoutAnswers(passed int) *Scenario {
 	out := *s
 	out.Text, out.Sections = "", slices.Clone(s.Sections)
@@ -44,6 +45,9 @@ func (s *Scenario) WithoutAnswers(passed int) *Scenario {
 				passed--
 			}
 		}
+	}
+	if hidden {
+		out.Takeaway = ""
 	}
 	return &out
 }

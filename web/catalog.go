@@ -17,6 +17,7 @@ import (
 type catalogEntry struct {
 	Name        string   `json:"name"`
 	Title       string   `json:"title"`
+	Summary     string   `json:"summary,omitempty"`
 	Description string   `json:"about"`
 	Tags        []string `json:"tags"`
 	Nodes       int      `json:"nodes"`
@@ -72,7 +73,7 @@ var builtinCatalog = sync.OnceValue(func() []catalogEntry {
 // names.
 func newCatalogEntry(loaded *scenarios.Scenario, maxEvents int) catalogEntry {
 	scenario := api.NewScenario(loaded)
-	entry := catalogEntry{Name: scenario.Name, Title: scenario.Title, Description: scenario.Description, Tags: scenario.Tags, Nodes: scenario.Nodes,
+	entry := catalogEntry{Name: scenario.Name, Title: scenario.Title, Summary: scenario.Summary, Description: scenario.Description, Tags: scenario.Tags, Nodes: scenario.Nodes,
 		Profile: scenario.Profile, Sections: []string{}, EventNames: collectEventNames(loaded, maxEvents), LessonNumber: scenario.LessonNumber}
 	if tree, found := scenario.Markdown[scenario.Description]; found {
 		entry.Markdown = api.MarkdownTrees{scenario.Description: tree}

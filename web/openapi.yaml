@@ -586,7 +586,7 @@ paths:
                   required: [do]
                   properties:
                     do:
-                      enum: [title, about, sectionTitle, prose, begin, join, remove, expect, step, section]
+                      enum: [title, about, summary, takeaway, sectionTitle, prose, stage, begin, join, remove, expect, step, section]
                       description: >
                         The kind of edit. `title`, `about`, `sectionTitle` and `prose` set the scenario title, the
                         scenario description, a section title and a section's text to `text`. `begin` splits the section
@@ -597,7 +597,7 @@ paths:
                         with the title `text` after the given section, or as the first section if there is none.
                     section: {type: integer, minimum: 0, description: "The index of a section in the outline, counted from 0."}
                     step: {type: integer, minimum: 0, description: "The index of a step in the section, counted from 0."}
-                    text: {type: string, description: "The new text. For `about` and `prose`, an empty string removes the field."}
+                    text: {type: string, description: "The new text. For `about`, `summary`, `takeaway`, `prose` and `stage`, an empty string removes the field."}
       responses:
         "200":
           description: The edited source and its outline.
@@ -923,6 +923,8 @@ components:
               properties:
                 title: {$ref: "#/components/schemas/Words"}
                 about: {$ref: "#/components/schemas/Words", description: The scenario's description.}
+                summary: {$ref: "#/components/schemas/Words"}
+                takeaway: {$ref: "#/components/schemas/Words"}
                 sections:
                   type: array
                   items:
@@ -932,6 +934,7 @@ components:
                       before: {type: boolean, description: "True for the steps before the first section, which have no title or text."}
                       title: {$ref: "#/components/schemas/Words"}
                       prose: {$ref: "#/components/schemas/Words", description: The section's text.}
+                      stage: {$ref: "#/components/schemas/Words"}
                       begin: {type: string, description: "The reason why the section cannot be split, or an empty string if it can."}
                       join: {type: string, description: "The reason why the section cannot be merged into the previous one, or an empty string if it can."}
                       steps:
@@ -1041,6 +1044,7 @@ components:
       properties:
         name: {type: string}
         title: {type: string}
+        summary: {type: string, description: One line of plain text for the catalog. Omitted if the scenario has none.}
         about: {type: string, description: "The scenario's description, in Markdown."}
         markdown:
           type: object
@@ -1057,6 +1061,7 @@ components:
           required: [sections]
           properties:
             source: {type: string, description: The scenario's YAML source. Omitted in welcome frames.}
+            takeaway: {type: string, description: "One sentence in inline Markdown, to show after the last section. Omitted if the scenario has none."}
             next: {type: string, description: The name of the next lesson or challenge. Omitted if there is none.}
             sections:
               type: array
@@ -1066,6 +1071,7 @@ components:
                 properties:
                   title: {type: string}
                   prose: {type: string, description: "The section's text, in Markdown."}
+                  stage: {type: string, enum: [cluster, diagram], description: The view to show beside the text. Omitted if the author did not choose one.}
                   uses: {type: array, items: {type: string}, description: The Raft features that the section uses.}
                   tests: {type: array, items: {type: string}, description: The Raft features that the section tests.}
                   steps:

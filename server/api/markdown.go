@@ -59,6 +59,7 @@ func sanitizeTree(nodes []markdown.Node) {
 func (s *Scenario) parseMarkdown() MarkdownTrees {
 	trees := MarkdownTrees{}
 	trees.AddBlocks(s.Description)
+	trees.AddInline(s.Takeaway)
 	for _, section := range s.Sections {
 		trees.AddBlocks(section.Text)
 		trees.AddInline(section.Uses...)

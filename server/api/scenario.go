@@ -11,7 +11,9 @@ import (
 type Scenario struct {
 	Name            string    `json:"name"`
 	Title           string    `json:"title"`
+	Summary         string    `json:"summary,omitempty"`
 	Description     string    `json:"about"`
+	Takeaway        string    `json:"takeaway,omitempty"`
 	Tags            []string  `json:"tags"`
 	Nodes           int       `json:"nodes"`
 	BehaviorVersion string    `json:"engine,omitempty"` // BehaviorVersion is the simulator behavior version that defines Profile. It is empty for the latest version.
@@ -54,11 +56,12 @@ func suggestSearch(s *scenarios.Scenario) *SuggestedSearch {
 
 // Section is a titled group of steps in a scenario.
 type Section struct {
-	Title string   `json:"title"`
-	Text  string   `json:"prose"`
-	Uses  []string `json:"uses"`
-	Tests []string `json:"tests"`
-	Steps []Step   `json:"steps"`
+	Title string          `json:"title"`
+	Text  string          `json:"prose"`
+	Stage scenarios.Stage `json:"stage,omitempty"`
+	Uses  []string        `json:"uses"`
+	Tests []string        `json:"tests"`
+	Steps []Step          `json:"steps"`
 }
 
 // Step is one step of a section: an action, an expectation, a question or a repetition.
@@ -82,6 +85,7 @@ func cleanTexts(texts []string) []string {
 // the text, because the author may be another user.
 func NewScenario(s *scenarios.Scenario) *Scenario {
 	out := &Scenario{Name: s.Name, Title: sanitize.Clean(s.Title), Description: sanitize.Clean(s.Description), Tags: cleanTexts(s.Tags),
+		Summary: sanitize.Clean(s.Summary), Takeaway: sanitize.Clean(s.Takeaway),
 		Nodes: s.Config.Nodes, Profile: s.Profile, Sections: []Section{}, Challenge: newChallenge(s), Search: suggestSearch(s)}
 	if s.BehaviorVersion != sim.LatestVersion().Version {
 		out.BehaviorVersion = s.BehaviorVersion
@@ -90,7 +94,7 @@ func NewScenario(s *scenarios.Scenario) *Scenario {
 		out.Next = scenarios.NextChallenge(s.Name)
 	}
 	for _, from := range s.Sections {
-		to := Section{sanitize.Clean(from.Title), sanitize.Clean(from.Text), cleanTexts(from.Uses), cleanTexts(from.Tests), []Step{}}
+		to := Section{sanitize.Clean(from.Title), sanitize.Clean(from.Text), from.Stage, cleanTexts(from.Uses), cleanTexts(from.Tests), []Step{}}
 		for _, step := range from.Steps {
 			to.Steps = append(to.Steps, Step{sanitize.Clean(step.Text), step.Expect != nil, newQuestion(step.Question)})
 		}

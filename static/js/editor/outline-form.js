@@ -29,6 +29,7 @@ export function renderOutlineForm(editor) {
       'div',
       { class: 'outline-metadata', key: 'text' },
       renderTextField(editor, 'title', 'Title', outline.title, { do: 'title' }),
+      renderTextField(editor, 'summary', 'Summary', outline.summary, { do: 'summary' }),
       renderTextField(
         editor,
         'about',
@@ -37,6 +38,7 @@ export function renderOutlineForm(editor) {
         { do: 'about' },
         `What the scenario demonstrates. ${MARKDOWN_HINT}`,
       ),
+      renderTextField(editor, 'takeaway', 'Takeaway', outline.takeaway, { do: 'takeaway' }),
     ),
     outline.sections.length === 0 && renderAddSectionButton(editor, -1),
     outline.sections.map((section, number) => [
@@ -49,7 +51,7 @@ export function renderOutlineForm(editor) {
 /**
  * Renders an input for one of the scenario's text values. The server trims trailing whitespace, so the input keeps
  * showing the raw value while the user types.
- * @param {Editor} editor @param {string} name @param {string} label @param {EditableText|null} source
+ * @param {Editor} editor @param {string} name @param {string} label @param {EditableText|null|undefined} source
  * @param {OutlineEdit} edit  the edit to send, without its `text` @param {string} [hint]  placeholder text, which also makes
  *   the input multiline
  */
@@ -138,6 +140,7 @@ function renderSectionCard(editor, outline, section, number) {
               do: 'sectionTitle',
               section: number,
             }),
+            renderStageSelector(editor, section, number, titled),
             section.join === '' && renderMergeButton(editor, number),
           ),
           renderTextField(
@@ -152,6 +155,30 @@ function renderSectionCard(editor, outline, section, number) {
     h('p', { class: 'small muted', 'aria-hidden': 'true' }, 'Steps'),
     rows.length > 0 && h('ol', { class: 'outline-steps', 'aria-label': 'Steps', key: 'steps' }, rows),
     !addsAtEnd && renderAddStepButton(editor, number, section.steps.length, name),
+  )
+}
+
+const STAGE_LABELS = { '': 'Default', cluster: 'Cluster', diagram: 'Sequence diagram' }
+
+/**
+ * Renders the choice of the view that the lesson player shows beside a section's text.
+ * @param {Editor} editor @param {OutlineSection} section @param {number} index @param {number} displayedNumber
+ */
+function renderStageSelector(editor, { stage }, index, displayedNumber) {
+  return labeledField(
+    'Stage',
+    h(
+      'select',
+      {
+        'aria-label': `Stage of section ${displayedNumber}`,
+        disabled: Boolean(stage?.locked || editor.editBlockedReason),
+        onchange: (/** @type {any} */ event) =>
+          editor.applyEdit({ do: 'stage', section: index, text: event.currentTarget.value }),
+      },
+      Object.entries(STAGE_LABELS).map(([value, label]) =>
+        h('option', { value, '.selected': value === (stage?.value ?? '') }, label),
+      ),
+    ),
   )
 }
 

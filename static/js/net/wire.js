@@ -32,7 +32,7 @@
  */
 
 /**
- * @typedef {{name: string, title: string, about: string, markdown?: MarkdownTrees, tags?: string[], nodes: number, profile: string, sections: string[], happens: string[], questions?: number, grade?: number, path?: number, own?: boolean, private?: boolean, mistakes?: number}} ScenarioCard  A scenario's entry in the catalog. `happens` lists the notes and event kinds in its run, `questions` counts its questions, `grade` is its challenge's difficulty, `path` is its position in the lesson sequence, `own` marks a local scenario, `private` marks a challenge with a private solution, and `mistakes` counts the errors that prevent it from running.
+ * @typedef {{name: string, title: string, summary?: string, about: string, markdown?: MarkdownTrees, tags?: string[], nodes: number, profile: string, sections: string[], happens: string[], questions?: number, grade?: number, path?: number, own?: boolean, private?: boolean, mistakes?: number}} ScenarioCard  A scenario's entry in the catalog. `happens` lists the notes and event kinds in its run, `questions` counts its questions, `grade` is its challenge's difficulty, `path` is its position in the lesson sequence, `own` marks a local scenario, `private` marks a challenge with a private solution, and `mistakes` counts the errors that prevent it from running.
  */
 /**
  * @typedef {{name: string, file: string, saved: string, mistakes: ParseError[]}} LocalScenario  A local scenario file. `saved` is a token that changes whenever the file's content changes.
@@ -68,7 +68,7 @@
  */
 /** @typedef {{text: string, expect: boolean, question?: Question}} ScenarioStep */
 /**
- * @typedef {{title: string, prose?: string, uses?: string[], tests?: string[], steps: ScenarioStep[]}} ScenarioSection
+ * @typedef {{title: string, prose?: string, stage?: 'cluster'|'diagram', uses?: string[], tests?: string[], steps: ScenarioStep[]}} ScenarioSection
  */
 /**
  * A goal that the reader must reach, starting from the end of the scenario's steps.
@@ -103,7 +103,7 @@
  * @property {string} [why]  a description of the action that was not allowed
  */
 /**
- * @typedef {{name: string, title: string, about: string, markdown?: MarkdownTrees, tags?: string[], nodes: number, engine?: string, profile: string, sections: ScenarioSection[], source?: string, challenge?: Challenge, path?: number, next?: string, find?: import('./search.js').SearchSpec}} Scenario  A parsed scenario. `path` is its position in the lesson sequence, `next` names the following lesson, and `find` is a model checker search for the bug that it demonstrates, if any.
+ * @typedef {{name: string, title: string, summary?: string, about: string, takeaway?: string, markdown?: MarkdownTrees, tags?: string[], nodes: number, engine?: string, profile: string, sections: ScenarioSection[], source?: string, challenge?: Challenge, path?: number, next?: string, find?: import('./search.js').SearchSpec}} Scenario  A parsed scenario. `path` is its position in the lesson sequence, `next` names the following lesson, and `find` is a model checker search for the bug that it demonstrates, if any.
  */
 
 /** @typedef {{section: number, step: number, seq: number, text: string, held: boolean, why?: string}} ExpectResult */
@@ -231,6 +231,7 @@
  * @property {boolean} before  true if this is the untitled group of steps that precedes the first section
  * @property {EditableText|null} title
  * @property {EditableText|null} prose
+ * @property {EditableText|null} [stage]
  * @property {OutlineStep[]} steps
  * @property {string} begin  the reason why this section cannot be split, or '' if it can
  * @property {string} join  the reason why this section cannot be merged with the previous one, or '' if it can
@@ -240,6 +241,8 @@
  * @typedef {object} Outline
  * @property {EditableText|null} title
  * @property {EditableText|null} about
+ * @property {EditableText|null} [summary]
+ * @property {EditableText|null} [takeaway]
  * @property {OutlineSection[]} sections
  * @property {[number, number, number][]} keys  the position of each YAML key as line, first column and last column,
  *   starting at 1
