@@ -1,8 +1,8 @@
 // The entry point of the main page. It creates the store and the app, registers the components, and routes the URL.
 
-import { App, INTRO_SEEN_KEY } from './app/app.js'
+import { App } from './app/app.js'
 import { listenForKeys } from './app/keys.js'
-import { loadItem, loadPrefs } from './app/prefs.js'
+import { loadPrefs } from './app/prefs.js'
 import { setPresenting } from './app/presentation.js'
 import { parseRoute, parseViewMode } from './app/route.js'
 import { watchLocalScenarios } from './app/local-scenarios.js'
@@ -22,12 +22,16 @@ import './components/intro.js'
 import './components/section-text.js'
 import './components/quorum.js'
 import './components/scenario.js'
-import './components/main-area.js'
 import './components/stuck-notice.js'
 import './components/toasts.js'
 import './components/topbar.js'
 import './components/playback-bar.js'
 import './lesson/question-card.js'
+import './screens/home.js'
+import './screens/player.js'
+import './screens/playground.js'
+import './screens/presentation-screen.js'
+import './screens/screen.js'
 
 /** The custom elements that chunks/tools.js defines. */
 const TOOL_ELEMENTS = [
@@ -73,9 +77,9 @@ addEventListener('hashchange', applyRoute)
 addEventListener('online', () => app.reconnect())
 document.querySelector('.skip-link')?.addEventListener('click', event => {
   event.preventDefault()
-  ;/** @type {HTMLElement|null} */ (
-    document.querySelector('rp-editor input, rp-editor textarea, rp-diagram .diagram-header, rp-catalog input')
-  )?.focus()
+  const main = document.querySelector('main')
+  main?.setAttribute('tabindex', '-1')
+  main?.focus()
 })
 applyRoute()
 setApp(app)
@@ -87,7 +91,7 @@ function applyRoute() {
   const viewMode = parseViewMode(location.hash)
   if (viewMode) store.set({ viewMode })
   if (route.page !== 'session') setPresenting(app, false)
-  if (route.page === 'gallery' || route.page === 'write' || route.page === 'class') {
+  if (route.page === 'learn' || route.page === 'write' || route.page === 'class') {
     app.closeSession()
     store.set({ page: route.page })
   } else if (route.page === 'link') {
@@ -99,7 +103,8 @@ function applyRoute() {
   } else if (route.page === 'session') {
     if (route.session !== store.view.session || route.key !== store.view.key || store.view.page !== 'session')
       app.openSession(route.session, route.key)
-  } else if (route.page === 'new' || loadItem(INTRO_SEEN_KEY)) {
+    if (history.state?.sessionScreen) store.set({ sessionScreen: history.state.sessionScreen })
+  } else if (route.page === 'playground') {
     void app.startSession({}, true)
   } else {
     void app.playIntro()

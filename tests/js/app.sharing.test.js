@@ -12,9 +12,9 @@ test('every route survives formatting and parsing', () => {
     { page: 'link', payload: '1aZ_-9' },
     { page: 'run', id: 'k7d2m4xaq5zt6wbn' },
     { page: 'scenario', name: 'commit-rule' },
-    { page: 'gallery' },
+    { page: 'learn' },
     { page: 'write' },
-    { page: 'new' },
+    { page: 'playground' },
     { page: 'home' },
   ]))
     assert.deepEqual(parseRoute(formatRoute(route)), route)
@@ -25,7 +25,7 @@ test('a malformed link is still parsed as a link, so that the server can report 
   assert.deepEqual(parseRoute('#/r/1ab/cd'), { page: 'link', payload: '1ab/cd' })
   assert.deepEqual(parseRoute('#/k'), { page: 'run', id: '' })
   assert.deepEqual(parseRoute('#/s/only'), { page: 'home' })
-  assert.deepEqual(parseRoute('#/scenario'), { page: 'gallery' })
+  assert.deepEqual(parseRoute('#/scenario'), { page: 'learn' })
 })
 
 test('an embed URL contains the run or its id, and the theme if one is set', () => {

@@ -14,7 +14,6 @@ import { navigate } from './route.js'
 import { Viewer } from './viewer.js'
 
 /** @typedef {import('./store.js').Store} Store */
-/** @typedef {import('./store.js').Panel} Panel */
 /** @typedef {import('../net/wire.js').SessionRequest} SessionRequest */
 /** @typedef {import('../net/wire.js').DoneFrame} DoneFrame */
 /** @typedef {import('../model/types.js').Action} Action */
@@ -71,14 +70,14 @@ export class App extends Viewer {
     this.closeSession()
     this.store.set({
       ...SESSION_DEFAULTS,
-      page: 'intro',
+      page: 'home',
       session: '',
       key: '',
       revision: this.store.view.revision + 1,
     })
     try {
       const recording = await api.fetchScenarioRun('opening')
-      if (this.store.view.page !== 'intro') return
+      if (this.store.view.page !== 'home') return
       const { config, scenario, link: continueLink } = recording
       this.store.set({
         branches: branchesFromRecording(recording),
@@ -90,7 +89,7 @@ export class App extends Viewer {
       this.seek(0)
       if (!matchMedia('(prefers-reduced-motion: reduce)').matches) this.playback.play()
     } catch {
-      if (this.store.view.page === 'intro') await this.startSession({}, true) // Skip the intro if it fails to load.
+      if (this.store.view.page === 'home') await this.startSession({}, true) // Skip the intro if it fails to load.
     }
   }
 
@@ -104,7 +103,7 @@ export class App extends Viewer {
   /** Stops playback and disconnects from the current session, if there is one. */
   closeSession() {
     this.playback.pause()
-    if (this.store.view.page === 'intro') this.store.set({ speed: DEFAULT_SPEED })
+    if (this.store.view.page === 'home') this.store.set({ speed: DEFAULT_SPEED })
     this.#session?.stop()
     this.#session = null
   }
@@ -238,7 +237,13 @@ export class App extends Viewer {
     this.playback.pause()
     this.navigationCount++
     if (id === this.store.view.comparedBranch) this.compareWith(0)
-    this.store.set({ branch: id, followEnd: true, explanation: null, selection: this.#getSelectionForBranchSwitch() })
+    this.store.set({
+      branch: id,
+      followEnd: true,
+      explanation: null,
+      keyEvents: null,
+      selection: this.#getSelectionForBranchSwitch(),
+    })
     this.store.set({ cursor: this.store.length })
   }
 
@@ -262,9 +267,14 @@ export class App extends Viewer {
     this.store.set({ comparedBranch: id })
   }
 
-  /** Opens a tab of the side panel. @param {Panel} panel */
-  showPanel(panel) {
-    this.store.set({ panel, panelOpen: true })
+  /**
+   * Shows the open session on another screen. The history entry records the choice, so that a reload keeps it.
+   * @param {import('./store.js').SessionScreen} sessionScreen
+   */
+  showSessionScreen(sessionScreen) {
+    history.replaceState({ sessionScreen }, '')
+    this.store.set({ sessionScreen })
+    this.showPanel('cluster')
   }
 
   /**

@@ -19,7 +19,7 @@ export function listenForKeys(app, showHelp) {
       target.closest(KEY_HANDLING_ELEMENTS)
     )
       return
-    if (event.key === 'Escape' && app.store.view.breakpoint === 'phone') app.store.set({ panelOpen: false })
+    if (event.key === 'Escape' && app.store.view.panel !== 'cluster') app.showPanel('cluster')
     else if (event.key === '?' && showHelp) showHelp()
     else if ((app.store.view.page !== 'session' && !app.store.isRecording) || !app.store.branch) return
     else if (event.key === ' ' && !target.closest('button, a, summary')) app.togglePlay()

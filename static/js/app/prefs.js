@@ -5,7 +5,6 @@
 
 const THEME_KEY = 'raftplay.theme'
 const HINTS_KEY = 'raftplay.hints'
-const PANEL_KEY = 'raftplay.panel'
 const PREFERENCE_STORAGE_KEYS = { viewMode: 'raftplay.shows', captions: 'raftplay.captions' }
 
 /** @param {unknown} name @returns {Theme} */
@@ -24,7 +23,7 @@ const PANES = /** @type {const} */ (['left', 'right', 'cluster'])
 /** Loads the saved preferences and applies them to the store and the document. @param {Store} store */
 export function loadPrefs(store) {
   applyTheme(store, parseTheme(loadItem(THEME_KEY)))
-  store.set({ hints: loadItem(HINTS_KEY) !== 'off', panelOpen: loadItem(PANEL_KEY) === 'open' })
+  store.set({ hints: loadItem(HINTS_KEY) !== 'off' })
   for (const [name, all] of Object.entries(PREFERENCE_CHOICES)) {
     const saved = all.find(
       value => value === loadItem(PREFERENCE_STORAGE_KEYS[/** @type {keyof typeof PREFERENCE_CHOICES} */ (name)]),
@@ -44,16 +43,6 @@ export function loadPrefs(store) {
 export function setPreference(store, name, value) {
   saveItem(PREFERENCE_STORAGE_KEYS[name], value)
   store.set({ [name]: value })
-}
-
-/**
- * Opens or collapses the side panel. The setting is saved except on phones, where the panel covers the run.
- * @param {Store} store
- * @param {boolean} panelOpen
- */
-export function setPanelOpen(store, panelOpen) {
-  if (store.view.breakpoint !== 'phone') saveItem(PANEL_KEY, panelOpen ? 'open' : 'closed')
-  store.set({ panelOpen })
 }
 
 /**

@@ -4,14 +4,16 @@
 //     #/r/<payload>, #/k/<id>  a shared run
 //     #/class/…, #/c/<code>    a class
 //     #/scenario/<name>        a catalog scenario, from its start
-//     #/gallery, #/write       the catalog and the scenario editor
-//     #/new                    a new default cluster
-//     (anything else)          the intro on a first visit, and otherwise a new cluster
+//     #/learn, #/write         the catalog and the scenario editor
+//     #/playground             a new default cluster
+//     (anything else)          the home page
+//
+// #/gallery and #/new are the former names of #/learn and #/playground.
 
 import { PREFERENCE_CHOICES } from './prefs.js'
 
 /**
- * @typedef {{page: 'session', session: string, key: string}|{page: 'link', payload: string}|{page: 'run', id: string}|{page: 'scenario', name: string}|{page: 'gallery'}|{page: 'write'}|{page: 'new'}|{page: 'class'}|{page: 'home'}} Route
+ * @typedef {{page: 'session', session: string, key: string}|{page: 'link', payload: string}|{page: 'run', id: string}|{page: 'scenario', name: string}|{page: 'learn'}|{page: 'write'}|{page: 'playground'}|{page: 'class'}|{page: 'home'}} Route
  */
 
 /**
@@ -36,9 +38,11 @@ export const parseCaptions = url => queryParam(url, 'captions', PREFERENCE_CHOIC
 /** @param {string} hash @returns {Route} */
 export function parseRoute(hash) {
   const [page, ...rest] = hash.replace(/^#\/?/, '').split('?')[0].split('/')
-  if (page === 'gallery' || page === 'write' || page === 'new' || page === 'class') return { page }
+  if (page === 'learn' || page === 'write' || page === 'playground' || page === 'class') return { page }
+  if (page === 'gallery') return { page: 'learn' }
+  if (page === 'new') return { page: 'playground' }
   if (page === 'c') return { page: 'class' }
-  if (page === 'scenario') return rest[0] ? { page, name: safeDecode(rest.join('/')) } : { page: 'gallery' }
+  if (page === 'scenario') return rest[0] ? { page, name: safeDecode(rest.join('/')) } : { page: 'learn' }
   if (page === 'r') return { page: 'link', payload: rest.join('/') }
   if (page === 'k') return { page: 'run', id: rest.join('/') }
   if (page === 's' && rest.length === 2 && rest[0] && rest[1])

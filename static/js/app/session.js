@@ -105,6 +105,7 @@ export class Session {
         playing: false,
         selection: null,
         explanation: null,
+        keyEvents: null,
         pickedAnswer: null,
       })
     }
@@ -126,6 +127,7 @@ export class Session {
       viewers: welcome.viewers,
       scenario: welcome.scenario ?? null,
     })
+    if (!welcome.scenario) this.#store.set({ sessionScreen: 'playground' })
     this.#updateStore()
     if (isStale) this.live.resync() // The local events may be stale, so request all of them again.
   }

@@ -12,7 +12,9 @@
  *   violation?: import('../net/wire.js').ViolationExplanation}} Explanation
  */
 /** @typedef {{id: number, text: string, tone: 'plain'|'warn'}} Toast */
-/** @typedef {'scenario'|'node'|'message'|'table'|'rules'|'search'} Panel */
+/** @typedef {'cluster'|'inspector'|'settings'|'search'|'table'|'violation'|'why'} Panel */
+/** @typedef {'playground'|'player'} SessionScreen */
+/** @typedef {{seq: number, text: string, kind: 'step'|'cause'|'violation'}} KeyEvent */
 /** @typedef {'wide'|'middle'|'phone'} Breakpoint  The size class of the window. */
 /** @typedef {'both'|'cluster'|'diagram'} ViewMode  Selects the cluster view, the sequence diagram or both. */
 /** @typedef {'short'|'full'|'off'} Captions */
@@ -20,7 +22,8 @@
 /**
  * The UI state of the page.
  * @typedef {object} View
- * @property {'session'|'intro'|'gallery'|'write'|'class'|'link'|'embed'|'handout'} page
+ * @property {'session'|'home'|'learn'|'write'|'class'|'link'|'embed'|'handout'} page
+ * @property {SessionScreen} sessionScreen  The screen that shows an open session, unless `presenting` is set.
  * @property {string} continueLink  The encoded run from which a session starts when the user leaves the intro.
  * @property {import('../net/wire.js').LocalScenarioList|null} localScenarios  The scenarios that the server reads from local
  *   files, or null if there are none.
@@ -46,6 +49,7 @@
  * @property {boolean} followEnd  Whether the cursor moves to the end of the run as new events arrive.
  * @property {Selection|null} selection
  * @property {Explanation|null} explanation
+ * @property {KeyEvent[]|null} keyEvents  The events that the diagram and the timeline number, or null for none.
  * @property {ReadonlyMap<string, boolean>} answers  Maps the key of each answered lesson question to whether the
  *   answer was correct.
  * @property {import('./questions.js').Answer|null} pickedAnswer  The node or message that the user clicked to
@@ -60,8 +64,7 @@
  *   updates once a second.
  * @property {number} pendingRequests  The number of requests that are awaiting a reply from the server.
  * @property {string} limitNotice  The server's explanation of the limit that rejected the last action, or ''.
- * @property {Panel} panel
- * @property {boolean} panelOpen
+ * @property {Panel} panel  The content of the side column. 'cluster' means that no panel is open.
  * @property {boolean} [autoStartSearch]  Whether the model checker starts looking for a violation as soon as its
  *   panel opens.
  * @property {ViewMode} viewMode
@@ -96,6 +99,9 @@ export const SESSION_DEFAULTS = /** @type {const} */ ({
   followEnd: true,
   selection: null,
   explanation: null,
+  keyEvents: null,
+  panel: 'cluster',
+  sessionScreen: 'player',
   answers: new Map(),
   pickedAnswer: null,
   comparedBranch: 0,
@@ -120,8 +126,6 @@ export class Store {
     revision: 0,
     speed: DEFAULT_SPEED,
     policy: 'timed',
-    panel: 'node',
-    panelOpen: false,
     viewMode: 'both',
     captions: 'short',
     presenting: false,
@@ -201,7 +205,7 @@ export class Store {
 
   /** The reason why the user cannot act on the run right now, or '' if they can. */
   get disabledReason() {
-    if (this.view.page === 'intro') return 'This is a demo. Choose “Skip the intro” to control the cluster yourself.'
+    if (this.view.page === 'home') return 'This is a demo. Choose “Skip the intro” to control the cluster yourself.'
     if (this.view.page === 'embed') return 'This is a recording. Open it in Raftplay to interact with it.'
     if (this.view.page === 'handout') return 'This is a recording, so it cannot be changed.'
     if (this.view.connection === 'ended') return this.view.connectionError

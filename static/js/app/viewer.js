@@ -74,10 +74,17 @@ export class Viewer {
 
   /** @param {Selection|null} selection */
   select(selection) {
-    const { panel } = this.store.view
-    const kind = selection?.kind
-    const keepPanel = !kind || kind === 'event' || panel === 'search' // Stay on the model checker panel, which uses the selected node for its goal.
-    this.store.set({ selection, panel: keepPanel ? panel : kind })
+    this.store.set({ selection })
+  }
+
+  /**
+   * Shows a panel in the side column, where 'cluster' closes the open panel. Leaving the "Why?" panel also removes the
+   * highlighting of its events.
+   * @param {import('./store.js').Panel} panel
+   */
+  showPanel(panel) {
+    if (this.store.view.panel === 'why' && panel !== 'why') this.store.set({ explanation: null })
+    this.store.set({ panel })
   }
 
   /**
@@ -95,6 +102,7 @@ export class Viewer {
     const { because, steps, events } = findCauses(branch.journal, target, { upTo: view.cursor })
     if (events.length === 0) this.showToast('No event caused this. It has been true since the start of the run.')
     this.store.set({ explanation: events.length > 0 ? { title, because, steps, events: new Set(events) } : null })
+    if (events.length > 0) this.showPanel('why')
   }
 
   /** Explains the current branch's violation of `invariant` and highlights its key events. @param {string} invariant */
@@ -114,6 +122,7 @@ export class Viewer {
         violation,
       },
     })
+    this.showPanel('why')
   }
 
   /**

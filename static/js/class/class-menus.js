@@ -85,7 +85,7 @@ export function openStudentMenu(classroom, opener) {
         separatorBefore: true,
         run: () => {
           deleteClassKeys(classroom.code)
-          location.hash = '#/gallery'
+          location.hash = '#/learn'
         },
       },
       { label: 'Leave class…', run: () => openDialog('rp-leave-class-dialog') },

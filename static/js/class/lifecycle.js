@@ -9,11 +9,11 @@ import { Classroom } from './classroom.js'
 
 /** @typedef {import('../app/app.js').App} App */
 
-/** Maps each custom element that is added to the page during a class to the CSS selector of its parent. */
-const COMPONENT_PARENTS = {
-  'rp-class-bar': 'header.page-header',
-  'rp-class-footer': 'main',
-  'rp-class-dashboard': 'body',
+/** The custom elements that are added to the page during a class, with their attributes. */
+const CLASS_COMPONENTS = {
+  'rp-class-bar': { role: 'banner' },
+  'rp-class-footer': { role: 'region', 'aria-label': 'Class activity' },
+  'rp-class-dashboard': {},
 }
 
 /** @type {HTMLElement[]} */
@@ -36,10 +36,12 @@ export function enterClass(app, code, projector) {
   const classroom = new Classroom(app, code, { projector })
   setCurrentClassroom(classroom)
   if (classroom.keys.leads && !loadItem('raftplay.shows')) app.store.set({ viewMode: 'cluster' }) // Show only the cluster, to leave room for the dashboard.
-  mountedComponents = Object.entries(COMPONENT_PARENTS).map(([name, place]) => {
+  mountedComponents = Object.entries(CLASS_COMPONENTS).map(([name, attributes]) => {
     const part = document.createElement(name)
     part.className = name.replace('rp-', '')
-    document.querySelector(place)?.append(part)
+    for (const [attribute, value] of Object.entries(attributes)) part.setAttribute(attribute, value)
+    if (name === 'rp-class-bar') document.querySelector('rp-screen')?.before(part)
+    else document.body.append(part)
     return part
   })
   classroom.subscribe(() => updateLayout(classroom))

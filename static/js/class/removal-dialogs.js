@@ -74,7 +74,7 @@ class LeaveClassDialog extends ClassDialog {
     const { classroom } = this
     if (!(await classroom.request({ do: 'leave' })) && classroom.connection !== 'ended') return false
     deleteClassKeys(classroom.code)
-    location.hash = '#/gallery'
+    location.hash = '#/learn'
     return true
   }
 }
@@ -113,7 +113,7 @@ class DeleteClassDialog extends ClassDialog {
       return false
     }
     deleteClassKeys(code)
-    location.hash = '#/gallery'
+    location.hash = '#/learn'
     return true
   }
 }

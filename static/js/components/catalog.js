@@ -5,6 +5,7 @@ import { readProgress } from '../app/progress.js'
 import { navigate } from '../app/route.js'
 import * as api from '../net/api.js'
 import { h } from './vdom.js'
+import { renderSiteHeader } from './site-header.js'
 import { Component, defineComponent, stateKeys } from './component.js'
 import { renderInline } from './markdown.js'
 import { openDialog } from './lazy.js'
@@ -63,6 +64,10 @@ class Catalog extends Component {
   }
 
   render() {
+    return [renderSiteHeader('Learn'), h('main', { class: 'site-page' }, this.#renderContent())]
+  }
+
+  #renderContent() {
     const cards = this.cards ?? []
     const phone = this.state.breakpoint === 'phone'
     const classes = Object.entries(loadAllClassKeys()).reverse().slice(0, MAX_CLASS_LINKS)

@@ -176,5 +176,5 @@ export function runCommand(app, command, target) {
 /** @param {App} app @param {'node'|'message'} kind @param {number} id */
 export function showInPanel(app, kind, id) {
   app.select({ kind, id })
-  app.showPanel(kind)
+  app.showPanel('inspector')
 }

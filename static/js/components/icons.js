@@ -1,34 +1,56 @@
-// The SVG icons of the page. Each is a single path in a 16 by 16 view box.
+// The SVG icons of the page. Each is a single stroked path in a 16 by 16 view box.
 
 import { h } from './vdom.js'
 
 const ICON_PATHS = {
-  play: 'M4 2.6v10.8c0 .5.6.8 1 .5l8.2-5.4c.4-.2.4-.8 0-1L5 2.1c-.4-.3-1 0-1 .5z',
-  pause: 'M4 2.5h2.7v11H4zM9.3 2.5H12v11H9.3z',
-  first: 'M3 2.5h1.8v11H3zM13 3.2v9.6c0 .4-.5.7-.9.4L6 8.5a.6.6 0 0 1 0-1l6.1-4.7c.4-.3.9 0 .9.4z',
-  last: 'M11.2 2.5H13v11h-1.8zM3 3.2v9.6c0 .4.5.7.9.4L10 8.5a.6.6 0 0 0 0-1L3.9 2.8c-.4-.3-.9 0-.9.4z',
-  back: 'M10.6 2.4 5 8l5.6 5.6 1.2-1.2L7.4 8l4.4-4.4z',
-  on: 'M5.4 2.4 11 8l-5.6 5.6-1.2-1.2L8.6 8 4.2 3.6z',
-  deviation: 'M8 1.6l6.9 12.4H1.1zM7.3 5.8v4h1.4v-4zM7.3 11v1.5h1.4V11z',
-  fold: 'M3 2.4 8.6 8 3 13.6l-1.2-1.2L6.2 8 1.8 3.6zM9 2.4 14.6 8 9 13.6l-1.2-1.2L12.2 8 7.8 3.6z',
-  down: 'M3 5.8 8 10.8l5-5L11.9 4.7 8 8.6 4.1 4.7z',
-  close: 'M3.9 2.8 8 6.9l4.1-4.1 1.1 1.1L9.1 8l4.1 4.1-1.1 1.1L8 9.1l-4.1 4.1-1.1-1.1L6.9 8 2.8 3.9z',
-  theme: 'M8 1.5a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13zm0 1.6v9.8a4.9 4.9 0 0 1 0-9.8z',
-  network:
-    'M3.5 1.8a2 2 0 0 1 1 3.7v5a2 2 0 1 1-1.9 0v-5a2 2 0 0 1 .9-3.7zm9 0a2 2 0 0 1 .9 3.7v5a2 2 0 1 1-1.8 0v-5a2 2 0 0 1 .9-3.7zM6.5 7.2h3v1.6h-3z',
+  arrowLeft: 'M13 8H3M7 4 3 8l4 4',
+  arrowRight: 'M3 8h10M9 4l4 4-4 4',
+  back: 'M10 3.5 5.5 8l4.5 4.5',
+  bolt: 'M9 1.8 3.5 9H8l-1 5.2L12.5 7H8z',
+  book: 'M8 4c-1.5-1.2-3.5-1.3-6-1v9.5c2.5-.3 4.5-.2 6 1 1.5-1.2 3.5-1.3 6-1V3c-2.5-.3-4.5-.2-6 1zM8 4v9.5',
+  both: 'M2 3h12v10H2zM8 3v10',
+  branch: 'M4.5 2v12M4.5 10.5c0-3.5 7-1.5 7-5.5M11.5 2.2a1.4 1.4 0 1 0 0 2.8 1.4 1.4 0 0 0 0-2.8z',
+  check: 'M3.2 8.4l3.2 3.2 6.4-7',
+  clock: 'M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zM8 4.8V8l2.2 1.4',
+  close: 'M4 4l8 8M12 4l-8 8',
   cluster:
-    'M8 1.2a1.8 1.8 0 1 1 0 3.6 1.8 1.8 0 0 1 0-3.6zM3 9.5a1.8 1.8 0 1 1 0 3.6 1.8 1.8 0 0 1 0-3.6zm10 0a1.8 1.8 0 1 1 0 3.6 1.8 1.8 0 0 1 0-3.6z',
-  both: 'M1.5 2.5h5v5h-5zM1.5 9h5v4.5h-5zM8.6 2.5h1.3v11H8.6zM13.2 2.5h1.3v11h-1.3zM9.9 5.4h3.3v1.2H9.9zM9.9 9.6h3.3v1.2H9.9z',
-  diagram: 'M2.5 2H4v12H2.5zM12 2h1.5v12H12zM4 5h6v1.3H4zM10 3.6l2 2-2 2zM6 10h6v1.3H6zM6 8.6l-2 2 2 2z',
-  forward:
-    'M2 3.2v9.6c0 .4.5.7.9.4L8 9.4v3.4c0 .4.5.7.9.4l5.9-4.7a.6.6 0 0 0 0-1L8.9 2.8c-.4-.3-.9 0-.9.4v3.4L2.9 2.8c-.4-.3-.9 0-.9.4z',
+    'M8 2a1.7 1.7 0 1 0 0 3.4A1.7 1.7 0 0 0 8 2zM3.5 10a1.7 1.7 0 1 0 0 3.4 1.7 1.7 0 0 0 0-3.4zM12.5 10a1.7 1.7 0 1 0 0 3.4 1.7 1.7 0 0 0 0-3.4z',
+  deviation: 'M8 2.2 14.2 13.2H1.8zM8 6.5v3M8 11.3v.1',
+  diagram: 'M3 2v12M13 2v12M3 4.5l7.5 2M13 9l-7.5 2.5',
+  down: 'M4 6.2l4 4 4-4',
+  external: 'M6.5 3.5H3v9.5h9.5V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5',
+  first: 'M3.5 3v10M12.5 3.5 7 8l5.5 4.5z',
+  forward: 'M2 4v8l5.2-4zM8.8 4v8L14 8z',
+  last: 'M12.5 3v10M3.5 3.5 9 8l-5.5 4.5z',
+  menu: 'M2.5 4h11M2.5 8h11M2.5 12h11',
+  more: 'M3 7.4a.6.6 0 1 0 0 1.2.6.6 0 0 0 0-1.2zM8 7.4a.6.6 0 1 0 0 1.2.6.6 0 0 0 0-1.2zM13 7.4a.6.6 0 1 0 0 1.2.6.6 0 0 0 0-1.2z',
+  network:
+    'M8 1.5v2M8 7v2M8 12.5v2M3.2 6.3a1.7 1.7 0 1 0 0 3.4 1.7 1.7 0 0 0 0-3.4zM12.8 6.3a1.7 1.7 0 1 0 0 3.4 1.7 1.7 0 0 0 0-3.4z',
+  on: 'M6 3.5 10.5 8 6 12.5',
+  pause: 'M4.5 3.5h1.5v9H4.5zM10 3.5h1.5v9H10z',
+  people:
+    'M6 3a2.2 2.2 0 1 0 0 4.4A2.2 2.2 0 0 0 6 3zM1.8 13c0-4.6 8.4-4.6 8.4 0M10.8 3.2c2.3.5 2.3 3.5 0 4M12 9.7c1.4.5 2.2 1.6 2.2 3.3',
+  play: 'M5 3.5v9L12.3 8z',
+  plus: 'M8 3v10M3 8h10',
+  present: 'M2 3h12v8H2zM5.5 14h5',
+  replay: 'M13 8a5 5 0 1 1-1.6-3.7M12 1.8v3H9',
+  search: 'M7 2.5a4.5 4.5 0 1 0 0 9 4.5 4.5 0 0 0 0-9zM10.4 10.4 14 14',
+  settings:
+    'M2 4.5h6M12 4.5h2M2 11.5h2M8 11.5h6M10 2.5a2 2 0 1 0 0 4 2 2 0 0 0 0-4zM6 9.5a2 2 0 1 0 0 4 2 2 0 0 0 0-4z',
+  shield: 'M8 1.8 13 3.6V8c0 3-2.2 5-5 6.2C5.2 13 3 11 3 8V3.6zM5.8 8l1.6 1.6 2.9-3.2',
+  theme: 'M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zM8 2v12',
 }
 
-/** @param {keyof typeof ICON_PATHS} name @returns {import('./vdom.js').VNode} */
+/** @typedef {keyof typeof ICON_PATHS} IconName */
+
+/** The icons whose paths are filled as well as stroked. @type {IconName[]} */
+const FILLED_ICONS = ['first', 'forward', 'last', 'more', 'pause', 'play']
+
+/** @param {IconName} name @returns {import('./vdom.js').VNode} */
 export function icon(name) {
   return h(
     'svg',
-    { class: `icon-${name}`, viewBox: '0 0 16 16', 'aria-hidden': 'true', focusable: 'false' },
-    h('path', { d: ICON_PATHS[name] }),
+    { class: `svg-icon icon-${name}`, viewBox: '0 0 16 16', 'aria-hidden': 'true', focusable: 'false' },
+    h('path', { d: ICON_PATHS[name], fill: FILLED_ICONS.includes(name) ? 'currentColor' : 'none' }),
   )
 }

@@ -1,4 +1,4 @@
-// The placeholder that is shown while a shared link loads or after it has failed to open.
+// The placeholders that are shown while a shared link or a session loads, or after it has failed to open.
 
 import { h } from './vdom.js'
 import { toSentence } from '../model/format.js'
@@ -19,9 +19,29 @@ export function renderLinkStatus(error) {
     h(
       'div',
       { class: 'row' },
-      h('a', { class: 'btn primary', href: '#/new' }, 'Start a cluster'),
-      h('a', { class: 'btn', href: '#/gallery' }, 'Catalog'),
+      h('a', { class: 'btn primary', href: '#/playground' }, 'Start a cluster'),
+      h('a', { class: 'btn', href: '#/learn' }, 'Browse lessons'),
       h('button', { class: 'btn', onclick: () => location.reload() }, 'Try again'),
+    ),
+  )
+}
+
+/**
+ * Renders the connecting message, or the error with ways to continue.
+ * @param {string} error  The reason why the connection ended, or '' while the page is connecting.
+ */
+export function renderConnectionStatus(error) {
+  if (!error) return h('div', { class: 'empty', key: 'empty' }, h('p', { class: 'muted' }, 'Connecting…'))
+  return h(
+    'div',
+    { class: 'empty', key: 'ended' },
+    h('h2', null, 'This session is not available'),
+    h('p', null, toSentence(error)),
+    h(
+      'div',
+      { class: 'row' },
+      h('a', { class: 'btn primary', href: '#/playground' }, 'Start a cluster'),
+      h('a', { class: 'btn', href: '#/learn' }, 'Browse lessons'),
     ),
   )
 }

@@ -115,7 +115,7 @@ export function openMoreMenu(app, opener) {
   /** @type {MenuItem[]} */
   const items = [
     { label: 'New…', run: () => openDialog('rp-new-cluster-dialog') },
-    { label: 'Catalog', run: () => navigate({ page: 'gallery' }) },
+    { label: 'Catalog', run: () => navigate({ page: 'learn' }) },
     { label: 'Theme', run: () => openThemeMenu(app, opener) },
     { label: 'Help and shortcuts', run: () => openDialog('rp-help-dialog') },
     { label: hints ? 'Hide hints' : 'Show hints', run: () => setHints(app.store, !hints) },

@@ -6,12 +6,10 @@ import { icon } from './icons.js'
 import { openDialog } from './lazy.js'
 import { toSentence } from '../model/format.js'
 import { openBranchMenu, openExportMenu, openMoreMenu, openThemeMenu } from './topbar-menus.js'
-import { renderViewSwitch } from './views.js'
+import { renderBrand } from './site-header.js'
 import { networkLabel, describeNetwork, linkOverridesLabel } from '../model/network-text.js'
 
 /** @typedef {typeof openMoreMenu} OpenMenu  A function that opens one of the top bar's menus. */
-
-const FAVICON = /** @type {HTMLLinkElement} */ (document.querySelector('link[rel="icon"]'))
 
 class Topbar extends Component {
   static watchedKeys = stateKeys(
@@ -32,64 +30,19 @@ class Topbar extends Component {
     'viewMode',
   )
 
-  refresh() {
-    super.refresh()
-    document.title = `${this.#title} · Raftplay`
-  }
-
-  get #title() {
-    const { page, scenario } = this.state
-    const titles = {
-      gallery: 'Catalog',
-      write: 'Write a scenario',
-      class: 'Class',
-      link: 'Shared link',
-      session: '',
-      intro: '',
-      embed: '',
-      handout: '',
-    }
-    return titles[page] || (scenario?.title ?? 'Sandbox')
-  }
-
   render() {
     const { page, breakpoint, viewers, access } = this.state
     const phone = breakpoint === 'phone'
     const live = page === 'session' && Boolean(this.app.store.branch)
     return [
-      h(
-        'h1',
-        { class: 'brand' },
-        h(
-          'a',
-          { href: '#/gallery', class: 'brand-link' },
-          h('img', { src: FAVICON.href, alt: '', width: 22, height: 22 }),
-          'Raftplay',
-        ),
-      ),
-      !phone && h('p', { class: 'run-title' }, this.#title),
+      renderBrand(),
+      !phone && h('p', { class: 'run-title' }, this.state.scenario?.title ?? 'Playground'),
       access === 'watch' && live && h('span', { class: 'chip', title: this.app.store.disabledReason }, 'read-only'),
       viewers > 1 && live && !phone && h('span', { class: 'chip' }, `${viewers} viewers`),
       h('span', { class: 'grow' }),
-      live && !phone && !this.state.comparedBranch && renderViewSwitch(this.app),
       live && this.#renderBranchButton(breakpoint),
       live && !phone && this.#renderNetworkButton(),
-      page === 'intro' &&
-        h(
-          'a',
-          { key: 'learn', class: 'btn ghost', href: '#/scenario/first-election' },
-          phone ? 'Learn Raft' : 'Learn Raft in 3 minutes',
-        ),
-      !phone &&
-        page !== 'intro' &&
-        h('button', { key: 'new', class: 'btn', onclick: () => openDialog('rp-new-cluster-dialog') }, 'New…'),
-      !phone &&
-        (page === 'gallery' ? live : true) &&
-        h(
-          'a',
-          { key: 'catalog', class: 'btn', href: '#/gallery', 'aria-current': page === 'gallery' ? 'page' : null },
-          'Catalog',
-        ),
+      h('button', { class: 'btn ghost', onclick: () => this.app.showPanel('settings') }, icon('settings'), 'Settings'),
       live && !phone && this.#renderMenuButton('Export', openExportMenu),
       live && this.#renderShareButton(),
       !phone &&

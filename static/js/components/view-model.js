@@ -6,6 +6,26 @@ import '../diagram/diagram.js'
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('../app/branches.js').Branch} Branch */
 
+/**
+ * The store keys that `buildViewModel` depends on. A component that calls it must watch them.
+ * @type {(keyof import('../app/store.js').View)[]}
+ */
+export const VIEW_MODEL_KEYS = [
+  'branches',
+  'branch',
+  'revision',
+  'cursor',
+  'selection',
+  'explanation',
+  'keyEvents',
+  'comparedBranch',
+  'access',
+  'connection',
+  'virtualNow',
+  'playing',
+  'config',
+]
+
 /** @param {import('../app/store.js').Store} store @param {boolean} isCurrent @returns {'act'|'watch'|'look'} */
 function getAccessLevel(store, isCurrent) {
   if (store.isRecording) return 'look'

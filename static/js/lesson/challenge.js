@@ -209,7 +209,7 @@ class SolvedCard extends Component {
             ),
           h(
             'a',
-            { class: 'btn primary', href: scenario.next ? `#/scenario/${scenario.next}` : '#/gallery' },
+            { class: 'btn primary', href: scenario.next ? `#/scenario/${scenario.next}` : '#/learn' },
             scenario.next ? 'Next challenge' : 'Catalog',
             icon('on'),
           ),

@@ -3,7 +3,6 @@
 
 import { getChallengeStatus } from '../app/challenge-status.js'
 import { modelCheckerBranches } from '../app/branches.js'
-import { setPanelOpen } from '../app/prefs.js'
 import { ANY_VIOLATION, getSearchState } from './search-state.js'
 
 /** @typedef {import('../app/app.js').App} App */
@@ -74,7 +73,7 @@ class Race {
     Object.assign(this, { startedAt: Date.now(), player: null, checker: null })
     this.#initialLengths = new Map(store.view.branches?.list().map(({ info }) => [info.id, info.length]))
     this.#app.seek(getChallengeStatus(store)?.start ?? 0)
-    if (store.view.breakpoint === 'phone') setPanelOpen(store, false) // On a phone, the panel covers the run.
+    if (store.view.breakpoint === 'phone') this.#app.showPanel('cluster') // On a phone, the panel covers the run.
     this.#timer = window.setInterval(() => this.#tick(), 1000)
     this.#unsubscribe = store.subscribe(changed => {
       if (changed.has('session')) this.stop()

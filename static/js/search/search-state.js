@@ -2,7 +2,6 @@
 // switching panels and is discarded with the session.
 
 import { modelCheckerBranches } from '../app/branches.js'
-import { setPanelOpen } from '../app/prefs.js'
 import { GOALS } from '../model/schema-search.js'
 import { errorMessage } from '../net/api.js'
 import { pauseSearch, streamSearch } from '../net/search.js'
@@ -202,7 +201,7 @@ export class SearchState {
     const before = this.from.branch
     app.switchBranch(branch)
     app.seek(event)
-    if (app.store.view.breakpoint === 'phone') setPanelOpen(app.store, false) // On a phone, the panel covers the run.
+    if (app.store.view.breakpoint === 'phone') app.showPanel('cluster') // On a phone, the panel covers the run.
     const parent = app.store.view.branches?.get(before)
     const { at } = app.store.view.branches?.get(branch)?.info ?? { at: 0 }
     if (parent && parent.journal.length > at) app.compareWith(before)

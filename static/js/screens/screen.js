@@ -1,0 +1,87 @@
+// The root component of the main page, which shows the one screen that the store selects.
+
+import { h } from '../components/vdom.js'
+import { Component, defineComponent, stateKeys } from '../components/component.js'
+import { loadComponent } from '../components/lazy.js'
+import { renderConnectionStatus, renderLinkStatus } from '../components/link-status.js'
+import { renderScenarioErrorPage } from '../components/scenario-errors.js'
+import { renderSiteHeader } from '../components/site-header.js'
+import { currentLocalScenario } from '../app/local-scenarios.js'
+
+/** @typedef {import('../components/vdom.js').Child} Child */
+
+class Screen extends Component {
+  static watchedKeys = stateKeys(
+    'page',
+    'sessionScreen',
+    'presenting',
+    'branches',
+    'branch',
+    'revision',
+    'connection',
+    'connectionError',
+    'scenario',
+    'linkError',
+    'localScenarios',
+  )
+
+  /** The name of the current screen, for the document title. */
+  #title = ''
+
+  refresh() {
+    super.refresh()
+    if (!document.body.dataset.classRole)
+      document.title = this.#title ? `${this.#title} · Raftplay` : 'Raftplay: an interactive Raft simulator'
+  }
+
+  render() {
+    const { page, sessionScreen, presenting, scenario, linkError, connection, connectionError } = this.state
+    if (page === 'home') return this.#renderScreen('home', '')
+    if (page === 'learn') return this.#renderScreen('catalog', 'Learn')
+    if (page === 'write') return this.#renderSitePage('Write a scenario', renderLazy('editor', 'editor'))
+    if (page === 'class') return this.#renderSitePage('Class', renderLazy('class-page', 'class-page'), 'Teach')
+    if (page === 'link') {
+      const saved = currentLocalScenario(this.app.store)
+      const status = saved?.mistakes.length ? renderScenarioErrorPage(saved) : renderLinkStatus(linkError)
+      return this.#renderSitePage('Shared link', status)
+    }
+    if (!this.app.store.branch)
+      return this.#renderSitePage('Playground', renderConnectionStatus(connection === 'ended' ? connectionError : ''))
+    return this.#renderScreen(presenting ? 'presentation' : sessionScreen, scenario?.title ?? 'Playground')
+  }
+
+  /**
+   * Renders a screen that has its own header, main landmark and footer.
+   * @param {string} name  The name of the screen's element, without the "rp-" prefix.
+   * @param {string} title
+   */
+  #renderScreen(name, title) {
+    this.#title = title
+    return [renderLazy(name, `screen ${name}`)]
+  }
+
+  /**
+   * Renders `content` below the site header.
+   * @param {string} title
+   * @param {Child} content
+   * @param {import('../components/site-header.js').SiteSection} [section]
+   */
+  #renderSitePage(title, content, section) {
+    this.#title = title
+    return [
+      h(
+        'div',
+        { class: 'screen', key: 'site-page' },
+        renderSiteHeader(section),
+        h('main', { class: 'site-page' }, h('h1', { class: 'visually-hidden' }, title), content),
+      ),
+    ]
+  }
+}
+defineComponent('rp-screen', Screen)
+
+/** Renders the element `rp-${name}` and loads its chunk, if it has one. @param {string} name @param {string} classes */
+function renderLazy(name, classes) {
+  void loadComponent(`rp-${name}`)
+  return h(`rp-${name}`, { key: name, class: classes })
+}
