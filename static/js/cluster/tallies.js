@@ -17,11 +17,13 @@
  * @property {number} term
  * @property {'vote'|'append'} family
  * @property {string} subject  The subject of the tally, such as "votes" or "entry 4".
+ * @property {number} index  The index of the log entry that is being replicated, or 0 for an election.
  * @property {number} needed
  * @property {number} count
  * @property {{id: number, state: VoterResponse}[]} pips
  */
 
+import { capitalize } from '../model/format.js'
 import { electionTallies, replicationTallies, tallyQuorums } from '../model/majorities.js'
 import { nodeName, nodeNames } from '../model/names.js'
 import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE } from '../model/types.js'
@@ -133,6 +135,7 @@ function buildTally(node, family, subject, { group, needed, count, voters }, inF
     term: node.term,
     family,
     subject: group ? `${subject}, ${group}` : subject,
+    index: family === 'append' ? node.log.lastIndex : 0,
     needed,
     count,
     pips,
@@ -142,6 +145,15 @@ function buildTally(node, family, subject, { group, needed, count, voters }, inF
 /** @param {Tally} tally @returns {string} text such as "2 of 5, needs 3" */
 const formatTallyCount = ({ family, count, needed, pips }) =>
   `${family === 'append' ? 'on ' : ''}${count} of ${pips.length}${count < needed ? `, needs ${needed}` : ', a majority'}`
+
+/** @param {Tally} tally @returns {string} text such as "Entry 2 is on 2 of 5 nodes" or "N-1 has 3 of 5 votes" */
+export function formatTallyTitle({ node, family, subject, count, pips }) {
+  const [noun, group] = subject.split(', ')
+  const fraction = `${count} of ${pips.length}`
+  const title =
+    family === 'vote' ? `${nodeName(node)} has ${fraction} ${noun}` : `${capitalize(noun)} is on ${fraction} nodes`
+  return group ? `${title} (${group})` : title
+}
 
 /** @type {Record<VoterResponse, string>} */
 const RESPONSE_LABELS = {
