@@ -32,6 +32,7 @@ type MessageFieldRef struct{ Key, Name, When string }
 type MessageForm struct {
 	When       string
 	SpokenName string   // plain-English name, used in sentences and by screen readers
+	Sentence   string   // one sentence that tells a student what the message carries or means
 	Summary    string   // one line with all of the message's fields
 	Labels     []string // readable names for the message's arrow, from longest to shortest, without the term
 	Detail     string   // Detail is extra text that follows the label in lists and sentences.
@@ -59,6 +60,7 @@ var MessageKinds = []MessageKind{
 		Fields: append(slices.Clip(requestVoteFields), configIndexField),
 		Forms: []MessageForm{{
 			SpokenName: "pre-vote request",
+			Sentence:   "It asks whether {f} could win an election for term {t}.",
 			Summary:    "PreVote t{t} last {li}/t{lt}{fd  · forced|}",
 			Labels:     []string{"PreVote"},
 			Detail:     "last {li}/t{lt}",
@@ -70,6 +72,7 @@ var MessageKinds = []MessageKind{
 		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "voteGranted", ""}, incarnationField, configIndexField},
 		Forms: []MessageForm{{
 			SpokenName: "pre-vote reply",
+			Sentence:   "The pre-vote is {ok granted|denied}.",
 			Summary:    "PreVoteReply t{t} {ok yes|no}",
 			Labels:     []string{"Pre-vote {ok granted|denied}", "{ok Granted|Denied}"},
 			Row:        rowTemplates("p_v", " yes-{ok True|False}"),
@@ -80,6 +83,7 @@ var MessageKinds = []MessageKind{
 		Fields: requestVoteFields,
 		Forms: []MessageForm{{
 			SpokenName: "vote request",
+			Sentence:   "It asks for a vote in term {t}.",
 			Summary:    "RequestVote t{t} last {li}/t{lt}{fd  · forced|}",
 			Labels:     []string{"RequestVote"},
 			Detail:     "last {li}/t{lt}",
@@ -91,6 +95,7 @@ var MessageKinds = []MessageKind{
 		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "voteGranted", ""}, incarnationField},
 		Forms: []MessageForm{{
 			SpokenName: "vote reply",
+			Sentence:   "The vote is {ok granted|denied} in term {t}.",
 			Summary:    "RequestVoteReply t{t} {ok yes|no}",
 			Labels:     []string{"Vote {ok granted|denied}", "{ok Granted|Denied}"},
 			Row:        rowTemplates("vote", " yes-{ok True|False}"),
@@ -103,12 +108,14 @@ var MessageKinds = []MessageKind{
 		Forms: []MessageForm{{
 			When:       "e",
 			SpokenName: "append request",
+			Sentence:   "It carries {e entry|entries} to append after index {pi}.",
 			Summary:    "AppendEntries t{t} prev {pi}/t{pt} · {e entry|entries} · commit {lc}",
 			Labels:     []string{"AppendEntries"},
 			Detail:     "{e entry|entries} after {pi}/t{pt}",
 			Row:        appendEntriesRow,
 		}, {
 			SpokenName: "heartbeat",
+			Sentence:   "It is a heartbeat, and it carries commit index {lc}.",
 			Summary:    "AppendEntries t{t} prev {pi}/t{pt} · heartbeat · commit {lc}",
 			Labels:     []string{"Heartbeat"},
 			Detail:     "commit {lc}",
@@ -123,6 +130,7 @@ var MessageKinds = []MessageKind{
 		Forms: []MessageForm{{
 			When:       "ok",
 			SpokenName: "append reply",
+			Sentence:   "The sender’s log matches the leader’s through index {mi}.",
 			Summary:    "AppendEntriesReply t{t} yes · match {mi}",
 			Labels:     []string{"Success"},
 			Detail:     "match {mi}",
@@ -130,6 +138,7 @@ var MessageKinds = []MessageKind{
 		}, {
 			When:       "sl",
 			SpokenName: "append reply",
+			Sentence:   "The request was rejected because its term is older than term {t}.",
 			Summary:    "AppendEntriesReply t{t} no · stale term",
 			Labels:     []string{"Rejected"},
 			Detail:     "stale term",
@@ -137,12 +146,14 @@ var MessageKinds = []MessageKind{
 		}, {
 			When:       "ci",
 			SpokenName: "append reply",
+			Sentence:   "The request was rejected because the logs do not match at index {pi}.",
 			Summary:    "AppendEntriesReply t{t} no · prev {pi} · last {li} · conflict {ci}/t{ct}",
 			Labels:     []string{"Rejected"},
 			Detail:     "log ends at {li}",
 			Row:        appendReplyRow(" ok-False mi-{li}"),
 		}, {
 			SpokenName: "append reply",
+			Sentence:   "The request was rejected, and the sender’s log ends at index {li}.",
 			Summary:    "AppendEntriesReply t{t} no · prev {pi} · last {li}",
 			Labels:     []string{"Rejected"},
 			Detail:     "log ends at {li}",
@@ -156,6 +167,7 @@ var MessageKinds = []MessageKind{
 		Forms: []MessageForm{{
 			When:       "!dn",
 			SpokenName: "snapshot chunk",
+			Sentence:   "It carries a chunk of a snapshot through index {li}.",
 			Summary:    "InstallSnapshot t{t} up to {li}/t{lt} · from key {os} · more to come",
 			Labels:     []string{"InstallSnapshot chunk", "Snapshot chunk"},
 			Detail:     "last {li}/t{lt} · from key {os}",
@@ -163,12 +175,14 @@ var MessageKinds = []MessageKind{
 		}, {
 			When:       "os",
 			SpokenName: "last snapshot chunk",
+			Sentence:   "It carries the last chunk of a snapshot through index {li}.",
 			Summary:    "InstallSnapshot t{t} up to {li}/t{lt} · from key {os} · done",
 			Labels:     []string{"InstallSnapshot, last chunk", "Last chunk"},
 			Detail:     "last {li}/t{lt} · from key {os}",
 			Row:        snapshotRow,
 		}, {
 			SpokenName: "snapshot",
+			Sentence:   "It carries a snapshot through index {li}.",
 			Summary:    "InstallSnapshot t{t} up to {li}/t{lt}",
 			Labels:     []string{"InstallSnapshot", "Snapshot"},
 			Detail:     "last {li}/t{lt}",
@@ -182,6 +196,7 @@ var MessageKinds = []MessageKind{
 		Forms: []MessageForm{{
 			When:       "ok",
 			SpokenName: "snapshot reply",
+			Sentence:   "The sender now has the log through index {mi}.",
 			Summary:    "InstallSnapshotReply t{t} yes · match {mi}",
 			Labels:     []string{"Snapshot installed", "Installed"},
 			Detail:     "match {mi}",
@@ -189,12 +204,14 @@ var MessageKinds = []MessageKind{
 		}, {
 			When:       "sl",
 			SpokenName: "snapshot reply",
+			Sentence:   "The snapshot was rejected because its term is older than term {t}.",
 			Summary:    "InstallSnapshotReply t{t} no · stale term",
 			Labels:     []string{"Rejected"},
 			Detail:     "stale term",
 			Row:        rowTemplates("snr", " i-{li} s-False"),
 		}, {
 			SpokenName: "snapshot reply",
+			Sentence:   "The sender has not received the whole snapshot yet.",
 			Summary:    "InstallSnapshotReply t{t} up to {li} · {os} keys received",
 			Labels:     []string{"Chunk received", "Received"},
 			Detail:     "{os} keys received",
@@ -206,6 +223,7 @@ var MessageKinds = []MessageKind{
 		Fields: []MessageFieldRef{{"t", "term", ""}, {"f", "leaderId", ""}, {"li", "lastLogIndex", ""}, {"lt", "lastLogTerm", ""}, incarnationField},
 		Forms: []MessageForm{{
 			SpokenName: "TimeoutNow request",
+			Sentence:   "It tells the receiver to start an election at once.",
 			Summary:    "TimeoutNow t{t} last {li}/t{lt}",
 			Labels:     []string{"TimeoutNow"},
 			Detail:     "last {li}/t{lt}",
@@ -217,6 +235,7 @@ var MessageKinds = []MessageKind{
 		Fields: []MessageFieldRef{{"t", "term", ""}, {"ok", "accepted", ""}, {"li", "lastLogIndex", ""}},
 		Forms: []MessageForm{{
 			SpokenName: "TimeoutNow reply",
+			Sentence:   "It acknowledges the leadership transfer.",
 			Summary:    "TimeoutNowReply t{t} last {li}",
 			Labels:     []string{"Accepted"},
 			Detail:     "starts an election",
@@ -229,11 +248,13 @@ var MessageKinds = []MessageKind{
 		Forms: []MessageForm{{
 			When:       "dn",
 			SpokenName: "request to leave",
+			Sentence:   "It asks to remove N-{x} from the cluster.",
 			Summary:    "ChangeServers: N-{x} leaves",
 			Labels:     []string{"N-{x} wants to leave", "N-{x} leaves"},
 			Row:        rowTemplates("m_c", " op-REMOVE n-mcpy://{x}"),
 		}, {
 			SpokenName: "request to join",
+			Sentence:   "It asks to add N-{x} to the cluster.",
 			Summary:    "ChangeServers: N-{x} joins",
 			Labels:     []string{"N-{x} wants to join", "N-{x} joins"},
 			Row:        rowTemplates("m_c", " op-ADD n-mcpy://{x}"),
@@ -245,11 +266,13 @@ var MessageKinds = []MessageKind{
 		Forms: []MessageForm{{
 			When:       "dn",
 			SpokenName: "reply to a request to leave",
+			Sentence:   "N-{x} {ok has left|stays in} the cluster.",
 			Summary:    "ChangeServersReply: N-{x} {ok has left|stays}",
 			Labels:     []string{"N-{x} {ok has left|stays}"},
 			Row:        rowTemplates("m_cr", " op-REMOVE n-mcpy://{x} ok-{ok True|False}"),
 		}, {
 			SpokenName: "reply to a request to join",
+			Sentence:   "The request to add N-{x} is {ok accepted|rejected}.",
 			Summary:    "ChangeServersReply: N-{x} {ok is accepted|is rejected}",
 			Labels:     []string{"N-{x} {ok is accepted|is rejected}", "{ok Accepted|Rejected}"},
 			Row:        rowTemplates("m_cr", " op-ADD n-mcpy://{x} ok-{ok True|False}"),
@@ -260,6 +283,7 @@ var MessageKinds = []MessageKind{
 		Fields: []MessageFieldRef{{"t", "term", ""}, {"s", "serial number", ""}},
 		Forms: []MessageForm{{
 			SpokenName: "ReadIndex request",
+			Sentence:   "It asks for the index at which a read is safe.",
 			Summary:    "ReadIndex t{t} for request {s}",
 			Labels:     []string{"ReadIndex"},
 			Detail:     "request {s}",
@@ -272,11 +296,13 @@ var MessageKinds = []MessageKind{
 		Forms: []MessageForm{{
 			When:       "ok",
 			SpokenName: "ReadIndex reply",
+			Sentence:   "The read is safe once entry {li} has been applied.",
 			Summary:    "ReadIndexReply t{t} for request {s} · index {li}",
 			Labels:     []string{"Read at index {li}", "Index {li}"},
 			Row:        rowTemplates("r_ir", " s-{s} i-{li}"),
 		}, {
 			SpokenName: "ReadIndex rejection",
+			Sentence:   "The sender cannot provide a read index.",
 			Summary:    "ReadIndexReply t{t} for request {s} · not the leader",
 			Labels:     []string{"Rejected"},
 			Detail:     "not the leader",
@@ -288,6 +314,7 @@ var MessageKinds = []MessageKind{
 		Fields: []MessageFieldRef{{"s", "serial number", ""}, {"x", "command", ""}, {"rs", "may already be applied", "rs"}, {"ak", "first unacknowledged request", "ak"}},
 		Forms: []MessageForm{{
 			SpokenName: "client request",
+			Sentence:   "It carries the command “{x 40}”.",
 			Summary:    "{x}",
 			Labels:     []string{"{x}", "{x 24}", "{x 16}", "{x 11}"},
 		}},
@@ -299,6 +326,7 @@ var MessageKinds = []MessageKind{
 		Forms: []MessageForm{{
 			When:       "st=redirect",
 			SpokenName: "client response",
+			Sentence:   "It redirects the client to {ld}.",
 			Summary:    "redirect to {ld} · " + responseOutcome,
 			Labels:     []string{"redirect to {ld}", "try {ld}"},
 			Detail:     responseOutcome,
@@ -306,6 +334,7 @@ var MessageKinds = []MessageKind{
 		}, {
 			When:       "st=retry",
 			SpokenName: "client response",
+			Sentence:   "It tells the client to retry later.",
 			Summary:    "retry · " + responseOutcome,
 			Labels:     []string{"retry later", "retry"},
 			Detail:     responseOutcome,
@@ -313,12 +342,14 @@ var MessageKinds = []MessageKind{
 		}, {
 			When:       "st=rejected",
 			SpokenName: "client response",
+			Sentence:   "It rejects the request: {x 60}.",
 			Summary:    "rejected: {x} · " + responseOutcome,
 			Labels:     []string{"rejected: {x}", "rejected: {x 24}", "rejected"},
 			Detail:     responseOutcome,
 			Row:        responseRow,
 		}, {
 			SpokenName: "client response",
+			Sentence:   "It carries the result “{x 40}”.",
 			Summary:    "result: {x}",
 			Labels:     []string{"{x}", "{x 24}", "{x 16}", "{x 11}"},
 			Row:        responseRow,

@@ -34,9 +34,10 @@ func missingParts(k MessageKind) (lacks []string) {
 	for i, f := range k.Forms {
 		need(isValidCondition(f.When), "fields of MessageFields in the condition %q", f.When)
 		need(f.SpokenName != "", "form %d: a spoken name", i+1)
+		need(f.Sentence != "", "form %d: a sentence", i+1)
 		need(f.Summary != "", "form %d: a summary", i+1)
 		need(len(f.Labels) > 0, "form %d: arrow labels", i+1)
-		for _, template := range append([]string{f.SpokenName, f.Summary, f.Detail, f.Row.Sent, f.Row.Handled}, f.Labels...) {
+		for _, template := range append([]string{f.SpokenName, f.Sentence, f.Summary, f.Detail, f.Row.Sent, f.Row.Handled}, f.Labels...) {
 			expandTemplate(template, func(key, spec string) string {
 				field := messageFields[key]
 				need(field != nil && has[key], "a field %q among its own, for %q", key, template)
@@ -106,7 +107,7 @@ func TestMissingPartsReportsEveryProblem(t *testing.T) {
 		{When: "t=retry"},
 	}}), "; ")
 	for _, part := range []string{"code", "name", "section", "family", "a field \"zz\" among", "condition \"!yy\"", "condition \"st=soon\"", "condition \"t=retry\"",
-		"a field \"xx\" among its own", "a field \"zz\" among its own", "a field \"t\" among its own, for \"{t}\"", "format for {f yes|no}", "empty condition", "spoken", "summary", "arrow labels", "row", "handler"} {
+		"a field \"xx\" among its own", "a field \"zz\" among its own", "a field \"t\" among its own, for \"{t}\"", "format for {f yes|no}", "empty condition", "spoken", "sentence", "summary", "arrow labels", "row", "handler"} {
 		if !strings.Contains(lacks, part) {
 			t.Errorf("missingParts does not report %s: %s", part, lacks)
 		}

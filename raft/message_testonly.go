@@ -34,12 +34,14 @@ func init() {
 		Forms: []MessageForm{{
 			When:       "x",
 			SpokenName: "probe with a question",
+			Sentence:   "It probes term {t}.",
 			Summary:    "Probe t{t} · {x} · commit {lc} · {pn}",
 			Labels:     []string{"Probe {x}", "Probe"},
 			Detail:     "{pn}",
 			Row:        rowTemplates("probe", " t-{t} c-{lc} x-{x} of {pn} {ps ✓|✗}"),
 		}, {
 			SpokenName: "probe",
+			Sentence:   "It probes term {t}.",
 			Summary:    "Probe t{t} · commit {lc}",
 			Labels:     []string{"Probe", "PB"},
 			Row:        rowTemplates("probe", " t-{t} c-{lc}"),

@@ -118,7 +118,7 @@ func generateJournalSchema() []byte {
 	m.writeObjectType("Message", "A message as the journal encodes it. Optional properties are omitted when they are zero.", messageProperties())
 	m.writeObjectType("NodeFields", "The scalar state variables of a node.", nodeProperties())
 	m.writeObjectType("MessageForm", "The text templates for a message. A form applies if the message meets every condition in `when`.", []string{
-		"{string} [when]", "{string} spoken", "{string} whole", "{string[]} words", "{string} [more]",
+		"{string} [when]", "{string} spoken", "{string} sentence", "{string} whole", "{string[]} words", "{string} [more]",
 		"{{sent: string, handled: string, atSender?: boolean}} row",
 	})
 	m.writeObjectType("MessageInfo", "A message type. Each item of `fields` holds a journal key, the name in Figure 2 and the condition under which the field is used.", []string{
@@ -185,6 +185,7 @@ func (m *moduleWriter) writeMessageTables() {
 		type form struct {
 			When       string   `json:"when,omitempty"`
 			SpokenName string   `json:"spoken"`
+			Sentence   string   `json:"sentence"`
 			Summary    string   `json:"whole"`
 			Labels     []string `json:"words"`
 			Detail     string   `json:"more,omitempty"`
@@ -206,7 +207,7 @@ func (m *moduleWriter) writeMessageTables() {
 			info.Fields = append(info.Fields, field)
 		}
 		for _, f := range k.Forms {
-			info.Forms = append(info.Forms, form{f.When, f.SpokenName, f.Summary, f.Labels, f.Detail, row(f.Row)})
+			info.Forms = append(info.Forms, form{f.When, f.SpokenName, f.Sentence, f.Summary, f.Labels, f.Detail, row(f.Row)})
 		}
 		keys, rows = append(keys, k.Code), append(rows, info)
 	}
