@@ -85,7 +85,7 @@ export class AppPage {
 
   /** Waits until the cursor is at event `at`. @param {number} at */
   async waitForCursor(at) {
-    await this.page.getByText(new RegExp(`^event ${at} of \\d+$`)).waitFor()
+    await this.page.getByText(new RegExp(`^Event ${at} of \\d+$`)).waitFor()
   }
 
   /** Waits until `text` is visible anywhere on the page. @param {string|RegExp} text */

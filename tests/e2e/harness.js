@@ -70,19 +70,13 @@ after(async () => {
 })
 
 /**
- * The stored preferences for most tests, which show only the diagram and an open side panel. Tests with the `fresh`
- * option start without them.
- */
-const DEFAULT_PREFS = { 'raftplay.shows': 'diagram', 'raftplay.panel': 'open' }
-
-/**
  * Declares an end-to-end test that runs in every browser. The test fails if one of its pages contacts another host,
  * violates the Content Security Policy, or logs an error or a warning.
  * @param {string} name
  * @param {(openPage: (options?: Options, address?: string, prepare?: (page: import('playwright-core').Page) => Promise<void>) => Promise<AppPage>, server: TestServer) => Promise<void>} body  the
  *   test body. It opens each page with `openPage`, which calls `prepare` before navigating.
  * @param {{expected?: RegExp, fullBrowser?: boolean, fresh?: boolean}} [testOptions] `expected` matches errors to ignore,
- *   `fullBrowser` selects full Chromium, and `fresh` simulates a first visit
+ *   `fullBrowser` selects full Chromium, and `fresh` opens the home page in a context with an empty cache
  */
 export function crossBrowserTest(name, body, { expected, fullBrowser, fresh = false } = {}) {
   test(name, { timeout: 180_000 }, async () => {
@@ -97,7 +91,7 @@ export function crossBrowserTest(name, body, { expected, fullBrowser, fresh = fa
     let done = false
     try {
       await body(
-        async (options = {}, address = fresh ? url : `${url}/#/new`, prepare) => {
+        async (options = {}, address = fresh ? url : `${url}/#/playground`, prepare) => {
           const { viewport, colorScheme, ...contextOptions } = options // these two can be set per page in a reused context
           const reusable =
             !launchOtherBrowser &&
@@ -107,8 +101,8 @@ export function crossBrowserTest(name, body, { expected, fullBrowser, fresh = fa
             address.startsWith(url) &&
             !Object.keys(contextOptions).length
           const user = reusable
-            ? (idleContexts.pop() ?? (await createContext(browser, {}, fresh, url)))
-            : await createContext(browser, options, fresh)
+            ? (idleContexts.pop() ?? (await createContext(browser, {}, url)))
+            : await createContext(browser, options)
           users.push(user)
           user.host = new URL(address).host
           user.report = error => expected?.test(error) || errors.push(error)
@@ -127,12 +121,6 @@ export function crossBrowserTest(name, body, { expected, fullBrowser, fresh = fa
     }
     assert.deepEqual(errors, [], 'pages should not log errors or contact other hosts')
   })
-}
-
-/** Runs in the page and stores each preference that is not already set. @param {Record<string, string>} prefs */
-function storeDefaultPrefs(prefs) {
-  if (origin === 'null') return // about:blank has no localStorage
-  for (const [name, value] of Object.entries(prefs)) localStorage.getItem(name) ?? localStorage.setItem(name, value)
 }
 
 /** Declares an end-to-end test that runs only in Chromium. @type {typeof crossBrowserTest} */
@@ -158,17 +146,16 @@ export async function createSession({ url }, request) {
 /**
  * Creates a browser context. A reusable context gets an idle page, which keeps its renderer process alive between
  * tests.
- * @param {import('playwright-core').Browser} browser @param {Options} options @param {boolean} fresh
+ * @param {import('playwright-core').Browser} browser @param {Options} options
  * @param {string} [serverUrl]  the server's URL, if the context will be reused
  */
-async function createContext(browser, options, fresh, serverUrl) {
+async function createContext(browser, options, serverUrl) {
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
     reducedMotion: 'reduce',
     ...options,
   })
   context.setDefaultTimeout(TIMEOUT_MS)
-  if (!fresh) await context.addInitScript(storeDefaultPrefs, DEFAULT_PREFS)
   /** @type {UserContext} */
   const user = { context, host: '', report: () => {} }
   reportErrors(user)

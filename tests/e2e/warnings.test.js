@@ -10,8 +10,8 @@ chromiumTest(
   async (openPage, { url }) => {
     const app = await openPage({}, `${url}/#/scenario/votesOncePerTerm`)
     await app.skipAll()
-    assert.equal(await app.page.locator('.scrub-mark.warning').count(), 1)
-    assert.equal(await app.page.locator('.scrub-mark.violation').count(), 1)
+    assert.equal(await app.page.locator('.timeline-mark.warning').count(), 1)
+    assert.equal(await app.page.locator('.timeline-mark.violation').count(), 1)
 
     await app.page.getByRole('tab', { name: /^Rules/ }).click()
     const vote = app.page.getByRole('listitem').filter({ hasText: 'One Vote Per Term' })

@@ -18,7 +18,7 @@ export function measureFrames(page, frames, step) {
       const act = new Function('i', 'tools', body)
       /** @param {string} selector @returns {any} */
       const find = selector => document.querySelector(selector)
-      const slider = find('.scrub-input')
+      const slider = find('.timeline-input')
       const tools = {
         find,
         scroll: find('#diagram .diagram-scroll'),

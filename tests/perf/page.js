@@ -28,13 +28,13 @@ const COLD_LOADS = 9
 const INTERACTIONS = {
   'scrolling one screen per frame': 'tools.scroll.scrollTop -= 700',
   'scrolling to random positions': 'tools.scroll.scrollTop = tools.random() * tools.scroll.scrollHeight',
-  seeking: 'tools.seek(Math.floor(tools.random() * tools.find(".scrub-input").max))',
+  seeking: 'tools.seek(Math.floor(tools.random() * tools.find(".timeline-input").max))',
   zooming: `if (i % 8 === 0) tools.find(\`#diagram [aria-label="Zoom \${i % 96 < 48 ? 'out' : 'in'}"]\`).click()`,
 }
 
 /** @param {number} length */
 const renderedAtEnd = length =>
-  `document.querySelector('.position')?.textContent === 'event ${length} of ${length}' && document.querySelector('#diagram .diagram-svg text')`
+  `document.querySelector('.position')?.textContent === 'Event ${length} of ${length}' && document.querySelector('#diagram .diagram-svg text')`
 
 /** @type {{name: string, value: string, budget: string, met: boolean}[]} */
 const results = []

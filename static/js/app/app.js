@@ -39,7 +39,7 @@ export class App extends Viewer {
   /** @param {Store} store */
   constructor(store) {
     super(store, {
-      act: async action => (await this.act(action, true)) !== null,
+      act: async action => (await this.#queueAction(action)) !== null,
       prefetch: async action => (await this.#actionQueue.extend(action)) !== null,
       script: () => this.#playSection(),
     })
@@ -165,13 +165,18 @@ export class App extends Viewer {
   }
 
   /**
-   * Performs an action at the cursor and shows its result. Acting before the end of the run forks a new branch.
+   * Performs an action at the cursor and shows its result. Acting before the end of the run forks a new branch. If
+   * the run is playing, it continues to play afterward.
    * @param {Action} action
-   * @param {boolean} [playing]
    * @returns {Promise<DoneFrame|null>}
    */
-  async act(action, playing = false) {
-    if (!playing) this.playback.pause({ keepCursor: 'message' in action }) // The message may be gone at a later event.
+  act(action) {
+    const keepCursor = 'message' in action // The message may be gone at a later event.
+    return this.playback.interrupt(() => this.#queueAction(action), { keepCursor })
+  }
+
+  /** Queues an action, unless the current challenge forbids it. @param {Action} action */
+  async #queueAction(action) {
     const restriction = getChallengeRestriction(this.store, action.do)
     if (restriction) {
       this.showToast(toSentence(restriction), 'warn')

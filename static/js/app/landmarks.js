@@ -1,4 +1,4 @@
-// An index of the notable events in a journal: step boundaries, terms, elections, crashes and sections. The timeline
+// An index of the notable events in a journal: step boundaries, terms, sections and key events. The timeline
 // slider and the step buttons use it for navigation.
 
 import { changedValue } from '../model/state.js'
@@ -8,10 +8,7 @@ import { getCaptionIndex } from '../model/captions.js'
 /** @typedef {import('../model/journal.js').Journal} Journal */
 /** @typedef {import('../model/types.js').Event} Event */
 /** @typedef {{seq: number, term: number}} TermSpan The event at which a new highest term begins. */
-/** @typedef {{seq: number, node: number}} NodeEvent */
 /** @typedef {{seq: number, title: string}} SectionMark */
-
-const LEADER = 3
 
 export class Landmarks {
   #length = 0
@@ -21,10 +18,6 @@ export class Landmarks {
   stops = []
   /** @type {TermSpan[]} */
   terms = []
-  /** The events at which a node became leader. @type {NodeEvent[]} */
-  elections = []
-  /** @type {NodeEvent[]} */
-  crashes = []
   /** @type {SectionMark[]} */
   sections = []
   /**
@@ -52,8 +45,6 @@ export class Landmarks {
 
     const term = changedValue(event, 'term')
     if (term && term > (this.terms.at(-1)?.term ?? 0)) this.terms.push({ seq, term })
-    if (event.at && changedValue(event, 'role') === LEADER) this.elections.push({ seq, node: event.at })
-    if (event.k === 'crash' && event.at) this.crashes.push({ seq, node: event.at })
     if (event.k === 'section') this.sections.push({ seq, title: event.text ?? '' })
     if (event.k === 'handle' && event.m) {
       const { message } = journal.message(event.m)

@@ -5,7 +5,7 @@ import { getChallengeRestriction } from './challenge-status.js'
 import { getQuestionAtCursor } from './questions.js'
 import { isIdleHeartbeatEvent } from '../model/idle-heartbeats.js'
 import { LEADER } from '../model/types.js'
-import { countDeliverable } from './store.js'
+import { DEFAULT_SPEED, countDeliverable } from './store.js'
 
 /** @typedef {import('./store.js').Store} Store */
 /** @typedef {import('./branches.js').Branch} Branch */
@@ -54,6 +54,18 @@ export function nextTick(store, isFirst, quietMs = 0) {
   const move = { do: 'run', policy: view.policy, count: 1 }
   const action = countDeliverable(state) > 0 ? move : isFirst ? nextTimerAction(state) : null
   return action && !getChallengeRestriction(store, action.do) ? { do: 'act', action } : { do: 'stop' }
+}
+
+/**
+ * Returns the tick that starts an election in an idle cluster with manual timers and no leader. Without it, playback
+ * would end as soon as the user crashes the leader. In a script or a challenge, only the script and the user fire timers.
+ * @param {Store} store
+ * @returns {Tick}
+ */
+function nextElectionTick({ state, atEnd, disabledReason, followsScript, view }) {
+  const isUsersRun = atEnd && !disabledReason && !followsScript && !view.scenario?.challenge
+  const action = isUsersRun && state && !state.run ? nextTimerAction(state) : null
+  return action?.do === 'timeout' ? { do: 'act', action } : { do: 'stop' }
 }
 
 /**
@@ -160,19 +172,47 @@ export class Playback {
    * @param {{keepCursor?: boolean}} [options] With `keepCursor` set, the cursor stays at the displayed event.
    */
   pause({ keepCursor = false } = {}) {
+    this.#stopLoop(keepCursor)
+    this.#store.set({ playing: false })
+  }
+
+  /**
+   * Suspends playback while `task` changes the run, and then resumes it, unless it was paused in the meantime.
+   * @template T
+   * @param {() => Promise<T>} task
+   * @param {{keepCursor?: boolean}} [options] The same options as for `pause`.
+   * @returns {Promise<T>}
+   */
+  async interrupt(task, { keepCursor = false } = {}) {
+    this.#stopLoop(keepCursor)
+    const run = this.#generation
+    try {
+      return await task()
+    } finally {
+      if (run === this.#generation && this.#store.view.playing) void this.#runPlaybackLoop(run, true)
+    }
+  }
+
+  /** @param {boolean} keepCursor */
+  #stopLoop(keepCursor) {
     const { branch, view, length } = this.#store
     if (this.#isPrefetched && !keepCursor && !branch?.landmarks.hasKeyEventAfter(view.cursor))
       this.#controls.seek(length)
     this.#isPrefetched = false
     this.#generation++
-    this.#store.set({ playing: false, virtualNow: null, clock: null })
+    this.#store.set({ virtualNow: null, clock: null })
   }
 
-  /** @param {number} run */
-  async #runPlaybackLoop(run) {
+  /** @param {number} run @param {boolean} [isResumed] Whether playback continues after an action by the user. */
+  async #runPlaybackLoop(run, isResumed = false) {
     let quietSince = performance.now()
-    for (let isFirst = true; run === this.#generation;) {
-      const tick = nextTick(this.#store, isFirst, performance.now() - quietSince)
+    let mayElect = isResumed
+    for (let isFirst = !isResumed; run === this.#generation;) {
+      let tick = nextTick(this.#store, isFirst, performance.now() - quietSince)
+      if (tick.do === 'stop' && mayElect) {
+        tick = nextElectionTick(this.#store)
+        mayElect = false
+      }
       isFirst = tick.do === 'script'
       if (tick.do === 'stop') break
       const started = performance.now()
@@ -194,15 +234,20 @@ export class Playback {
         const { view, branch } = this.#store
         if (view.presenting && (tick.delay === KEY_EVENT_DELAY_MS || branch?.journal.event(tick.seq).k === 'section'))
           return this.pause({ keepCursor: true })
-        await sleep(tick.until > 0 && tick.delay < KEY_EVENT_DELAY_MS ? 0 : tick.delay)
+        await sleep(tick.until > 0 && tick.delay < KEY_EVENT_DELAY_MS ? 0 : this.#scaleDelay(tick.delay))
       } else {
         if (!(await this.#controls.act(tick.action))) break
-        await sleep(STEP_DELAY_MS - (performance.now() - started))
+        await sleep(this.#scaleDelay(STEP_DELAY_MS) - (performance.now() - started))
       }
       if (this.#store.branch?.landmarks.hasKeyEventAfter(cursor, this.#store.view.cursor))
         quietSince = performance.now()
     }
     if (run === this.#generation) this.pause()
+  }
+
+  /** Adjusts a delay in real milliseconds to the playback speed. @param {number} ms */
+  #scaleDelay(ms) {
+    return (ms * DEFAULT_SPEED) / this.#store.view.speed
   }
 
   /**

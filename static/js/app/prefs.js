@@ -1,4 +1,4 @@
-// Persists user preferences (theme, view mode, captions, hints and pane widths) in localStorage.
+// Persists user preferences (theme, view mode, captions and hints) in localStorage.
 
 /** @typedef {import('./store.js').Store} Store */
 /** @typedef {'auto'|'light'|'dark'} Theme */
@@ -17,8 +17,6 @@ export const PREFERENCE_CHOICES = {
   viewMode: /** @type {const} */ (['both', 'cluster', 'diagram']),
   captions: /** @type {const} */ (['short', 'full', 'off']),
 }
-/** A pane that the user can resize. @typedef {'left'|'right'|'cluster'} Pane */
-const PANES = /** @type {const} */ (['left', 'right', 'cluster'])
 
 /** Loads the saved preferences and applies them to the store and the document. @param {Store} store */
 export function loadPrefs(store) {
@@ -30,7 +28,6 @@ export function loadPrefs(store) {
     )
     if (saved) store.set({ [name]: saved })
   }
-  for (const pane of PANES) applyPaneWidth(pane, Number(loadItem(`raftplay.${pane}`)))
 }
 
 /**
@@ -43,23 +40,6 @@ export function loadPrefs(store) {
 export function setPreference(store, name, value) {
   saveItem(PREFERENCE_STORAGE_KEYS[name], value)
   store.set({ [name]: value })
-}
-
-/**
- * Saves and applies the width of a pane.
- * @param {Pane} pane
- * @param {number} width The width in pixels, or 0 for the default width.
- */
-export function setPaneWidth(pane, width) {
-  saveItem(`raftplay.${pane}`, String(width))
-  applyPaneWidth(pane, width)
-}
-
-/** @param {Pane} pane @param {number} width */
-function applyPaneWidth(pane, width) {
-  const { style } = document.documentElement
-  if (width > 0) style.setProperty(`--${pane}-width`, `${Math.round(width)}px`)
-  else style.removeProperty(`--${pane}-width`)
 }
 
 /** Saves and applies a theme. @param {Store} store @param {Theme} theme */

@@ -135,7 +135,7 @@ export class Viewer {
   }
 
   /**
-   * Shows a message for a few seconds. At most three toasts are visible at a time.
+   * Shows a message for a few seconds. It hides any earlier toast.
    * @param {string} text
    * @param {'plain'|'warn'} [tone]
    */

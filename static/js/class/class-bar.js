@@ -4,14 +4,13 @@
 import { openDialog } from '../components/lazy.js'
 import { defineComponent, stateKeys } from '../components/component.js'
 import { h } from '../components/vdom.js'
-import { renderViewSwitch } from '../components/views.js'
 import { renderBadge, describeBadge } from './badge.js'
 import { openTeacherMenu, openStudentMenu } from './class-menus.js'
 import { formatClassCode } from './class-code.js'
 import { ClassComponent, currentClassroom } from './class-component.js'
 
 class ClassBar extends ClassComponent {
-  static watchedKeys = stateKeys('page', 'breakpoint', 'viewMode', 'cursor', 'branch', 'connection', 'revision')
+  static watchedKeys = stateKeys('page', 'breakpoint', 'cursor', 'branch', 'connection', 'revision')
 
   refresh() {
     super.refresh()
@@ -78,7 +77,6 @@ class ClassBar extends ClassComponent {
     if (!frame) return null
     const narrow = this.state.breakpoint === 'phone'
     return [
-      !narrow && this.state.page === 'session' && renderViewSwitch(this.app),
       h(
         'button',
         {

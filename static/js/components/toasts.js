@@ -2,6 +2,7 @@
 
 import { h } from './vdom.js'
 import { Component, defineComponent, stateKeys } from './component.js'
+import { icon } from './icons.js'
 import { openDialog } from './lazy.js'
 import { toSentence } from '../model/format.js'
 
@@ -30,7 +31,7 @@ class Toasts extends Component {
         connection === 'reconnecting' &&
         h(
           'div',
-          { class: 'toast toast-warning', key: 'lost' },
+          { class: 'toast', key: 'lost' },
           h('p', { class: 'grow' }, toSentence(connectionError || 'the connection was lost'), ' Reconnecting…'),
           h('button', { class: 'btn', onclick: () => this.app.reconnect() }, 'Retry now'),
         ),
@@ -39,7 +40,7 @@ class Toasts extends Component {
         this.app.store.branch &&
         h(
           'div',
-          { class: 'toast toast-warning', key: 'ended' },
+          { class: 'toast', key: 'ended' },
           h('p', { class: 'grow' }, toSentence(connectionError)),
           h('button', { class: 'btn', onclick: () => location.reload() }, 'Try again'),
           h('button', { class: 'btn primary', onclick: () => openDialog('rp-new-cluster-dialog') }, 'New…'),
@@ -48,7 +49,7 @@ class Toasts extends Component {
         limitNotice &&
         h(
           'div',
-          { class: 'toast toast-warning', key: 'limit' },
+          { class: 'toast', key: 'limit' },
           h('p', { class: 'grow' }, toSentence(limitNotice), ' This run is paused and stays saved.'),
           h(
             'button',
@@ -62,20 +63,23 @@ class Toasts extends Component {
               'aria-label': 'Dismiss',
               onclick: () => this.app.store.set({ limitNotice: '' }),
             },
-            '✕',
+            icon('close'),
           ),
         ),
-      toasts.map(toast =>
-        h(
-          'div',
-          { class: `toast ${toast.tone === 'warn' ? 'toast-warning' : ''}`, key: toast.id },
-          h('p', { class: 'grow' }, toast.text),
-          h(
-            'button',
-            { class: 'btn ghost icon', 'aria-label': 'Dismiss', onclick: () => this.app.dismissToast(toast.id) },
-            '✕',
-          ),
-        ),
+      // Only the newest toast is visible, because a stack of them would cover the run.
+      toasts.map(({ id, text, tone }, i) =>
+        i < toasts.length - 1
+          ? h('div', { class: 'visually-hidden', key: id }, h('p', null, text))
+          : h(
+              'div',
+              { class: `toast transient ${tone === 'warn' ? 'toast-warning' : ''}`, key: id },
+              h('p', { class: 'grow' }, text),
+              h(
+                'button',
+                { class: 'btn ghost icon', 'aria-label': 'Dismiss', onclick: () => this.app.store.set({ toasts: [] }) },
+                icon('close'),
+              ),
+            ),
       ),
     ]
   }

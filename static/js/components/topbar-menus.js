@@ -1,12 +1,10 @@
-// The menus of the top bar: branches, export, theme, and the overflow menu on phones.
+// The menus of the top bar: branches, export and theme.
 
 import { openMenu } from './menu.js'
 import { openDialog } from './lazy.js'
-import { setHints, setTheme } from '../app/prefs.js'
-import { navigate } from '../app/route.js'
+import { setTheme } from '../app/prefs.js'
 import { EXPORT_FORMATS, downloadExport } from '../app/exports.js'
 import { saveAsScenario } from '../app/drafts.js'
-import { describeNetwork } from '../model/network-text.js'
 
 /** @typedef {import('../app/app.js').App} App */
 /** @typedef {import('./menu.js').MenuItem} MenuItem */
@@ -101,29 +99,4 @@ export function openThemeMenu(app, opener) {
     run: () => setTheme(app.store, /** @type {'auto'|'light'|'dark'} */ (theme)),
   }))
   openMenu({ title: 'Theme', anchor: opener.getBoundingClientRect(), opener, items })
-}
-
-/**
- * Opens the overflow menu, which holds the commands that do not fit in the top bar on a phone.
- * @param {App} app
- * @param {HTMLElement} opener
- */
-export function openMoreMenu(app, opener) {
-  const { page, hints } = app.store.view
-  const live = page === 'session' && Boolean(app.store.branch)
-  const { state } = app.store
-  /** @type {MenuItem[]} */
-  const items = [
-    { label: 'New…', run: () => openDialog('rp-new-cluster-dialog') },
-    { label: 'Catalog', run: () => navigate({ page: 'learn' }) },
-    { label: 'Theme', run: () => openThemeMenu(app, opener) },
-    { label: 'Help and shortcuts', run: () => openDialog('rp-help-dialog') },
-    { label: hints ? 'Hide hints' : 'Show hints', run: () => setHints(app.store, !hints) },
-  ]
-  if (live)
-    items.unshift(
-      { label: 'Network…', note: state && describeNetwork(state), run: () => openDialog('rp-network-dialog') },
-      { label: 'Export', run: () => openExportMenu(app, opener) },
-    )
-  openMenu({ title: 'More', anchor: opener.getBoundingClientRect(), opener, items })
 }

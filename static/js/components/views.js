@@ -3,7 +3,6 @@
 import { h } from './vdom.js'
 import { setPreference } from '../app/prefs.js'
 import { buildViewModel } from './view-model.js'
-import { splitter } from './splitter.js'
 import { icon } from './icons.js'
 import { loadComponent } from './lazy.js'
 
@@ -43,7 +42,6 @@ export function renderViews(app, branch) {
           h('rp-cluster', { id: 'cluster', '.model': model }),
           h('rp-logs', { id: 'logs', '.model': model }),
         ),
-        viewMode === 'both' && splitter('cluster', 'Resize the cluster view', 1),
       ),
     viewMode !== 'cluster' && h('rp-diagram', { key: 'diagram', id: 'diagram', '.model': model }),
   )

@@ -1,52 +1,265 @@
-// The playground, where the user controls a cluster through its sequence diagram.
+// The playground, where the user controls a cluster through its sequence diagram. A wide window shows the cluster
+// overview or a panel beside the diagram, and a narrow window shows the diagram, the cluster and the logs as tabs.
 
 import { h } from '../components/vdom.js'
 import { Component, defineComponent, stateKeys } from '../components/component.js'
-import { handleStageEvents } from '../components/stage-events.js'
-import { VIEW_MODEL_KEYS } from '../components/view-model.js'
-import { renderPanel } from '../components/side-panel.js'
+import { renderDivergenceNotice } from '../components/divergence-notice.js'
+import { icon } from '../components/icons.js'
 import { loadComponent } from '../components/lazy.js'
-import { buildViewModel } from '../components/view-model.js'
+import { renderScenarioErrorNotice } from '../components/scenario-errors.js'
+import { getVisiblePanel, renderPanel } from '../components/side-panel.js'
+import { handleStageEvents } from '../components/stage-events.js'
+import { VIEW_MODEL_KEYS, buildViewModel } from '../components/view-model.js'
+import { isEmptyRun } from '../app/hints.js'
+import { renderClusterActions, renderInvariantStatus } from './cluster-overview.js'
 import '../components/caption.js'
+import '../components/hint.js'
+import '../components/playback-bar.js'
+import './playground-header.js'
+
+/** @typedef {import('../diagram/diagram.js').DiagramModel} Model */
+/** @typedef {keyof typeof TAB_LABELS} Tab */
+
+const TAB_LABELS = { diagram: 'Diagram', cluster: 'Cluster', logs: 'Logs' }
 
 class Playground extends Component {
-  static watchedKeys = stateKeys(...VIEW_MODEL_KEYS, 'breakpoint', 'viewMode', 'scenario', 'panel')
+  static watchedKeys = stateKeys(
+    ...VIEW_MODEL_KEYS,
+    'breakpoint',
+    'viewMode',
+    'scenario',
+    'panel',
+    'hints',
+    'localScenarios',
+    'dismissedNotices',
+  )
+
+  #isLogsTabSelected = false
+  /** @type {import('../app/store.js').Panel} */
+  #shownPanel = 'cluster'
+  /** The element that had the focus when a panel opened. @type {Element|null} */
+  #panelOpener = null
+  /** The explanation that the diagram last scrolled to. @type {import('../app/store.js').Explanation|null} */
+  #revealedExplanation = null
 
   constructor() {
     super()
     handleStageEvents(this, this.app)
   }
 
+  /** The view that fills the stage. @returns {Tab} */
+  get #tab() {
+    const { breakpoint, viewMode } = this.state
+    if (this.#isLogsTabSelected && breakpoint !== 'wide') return 'logs'
+    return viewMode === 'cluster' ? 'cluster' : 'diagram'
+  }
+
+  refresh() {
+    const focused = document.activeElement
+    super.refresh()
+    const panel = getVisiblePanel(this.state)
+    if (panel !== this.#shownPanel) this.#keepFocus(focused, panel)
+    this.#shownPanel = panel
+    this.#revealExplanation()
+  }
+
+  /**
+   * Moves the focus into a panel that replaced the focused element, and returns it when the panel closes.
+   * @param {Element|null} focused  The element that had the focus before the panel changed.
+   * @param {import('../app/store.js').Panel} panel
+   */
+  #keepFocus(focused, panel) {
+    if (this.#shownPanel === 'cluster') this.#panelOpener = focused
+    const { activeElement } = document
+    if (activeElement && activeElement !== document.body && !activeElement.closest('[hidden]')) return
+    const target = panel === 'cluster' ? this.#panelOpener : this.querySelector('#panel')
+    if (target instanceof HTMLElement) target.focus({ preventScroll: true })
+  }
+
+  /** Scrolls the diagram to the events of a new explanation. */
+  #revealExplanation() {
+    const { explanation } = this.state
+    if (explanation && explanation !== this.#revealedExplanation)
+      // Wait a frame before scrolling, because opening the explanation can change the diagram's size.
+      requestAnimationFrame(() =>
+        /** @type {import('../diagram/diagram.js').Diagram|null} */ (this.querySelector('#diagram'))?.reveal(
+          Math.min(...explanation.events),
+          Math.max(...explanation.events),
+        ),
+      )
+    this.#revealedExplanation = explanation
+  }
+
   render() {
-    const { branch } = this.app.store
+    const { app } = this
+    const { branch } = app.store
     if (!branch) return []
-    const { cursor, comparedBranch } = this.state
-    const model = buildViewModel(this.app, branch, cursor, true)
+    const { cursor, comparedBranch, breakpoint, hints } = this.state
+    const model = buildViewModel(app, branch, cursor, true)
+    const panel = renderPanel(app)
+    const hasTabs = breakpoint !== 'wide' && !comparedBranch
+    const hasOverview = breakpoint === 'wide' && !comparedBranch
+    const isEmpty = isEmptyRun(app.store) && this.#tab === 'diagram' && !comparedBranch
     if (comparedBranch) void loadComponent('rp-comparison')
     return [
-      h('header', null, h('rp-topbar', { class: 'screen-header' })),
+      h('header', null, h('rp-playground-header', { class: 'screen-header' })),
       h(
         'main',
         null,
+        hasTabs && this.#renderTabs(),
         h(
           'div',
-          { class: 'playground-stage' },
+          { class: 'playground-stage', key: 'stage' },
+          renderDivergenceNotice(app, branch, id => app.switchBranch(id)),
+          renderScenarioErrorNotice(app.store),
           comparedBranch
-            ? h('rp-comparison', { class: 'comparison' })
-            : h('rp-diagram', { id: 'diagram', '.model': model }),
-          h('rp-caption', { class: 'caption' }),
+            ? h('rp-comparison', { class: 'comparison', key: 'comparison' })
+            : [
+                h(
+                  'div',
+                  {
+                    class: 'playground-view',
+                    id: 'view',
+                    key: 'view',
+                    role: hasTabs && 'tabpanel',
+                    'aria-labelledby': hasTabs && `tab-${this.#tab}`,
+                  },
+                  this.#renderView(model, hasTabs),
+                  isEmpty && this.#renderFirstAction(),
+                ),
+                h(
+                  'div',
+                  { class: hints ? 'caption-bar with-hints' : 'caption-bar', key: 'caption' },
+                  h('rp-caption', { class: 'caption' }),
+                  h('rp-hint', { class: isEmpty ? 'hint-line stalls-only' : 'hint-line', role: 'status' }),
+                ),
+              ],
         ),
-        h(
-          'div',
-          { class: 'side-column' },
-          renderPanel(this.app) ?? [
-            h('rp-cluster', { id: 'cluster', compact: true, '.model': model }),
-            h('rp-logs', { id: 'logs', '.model': model }),
-          ],
-        ),
+        (panel || hasOverview) &&
+          h(
+            'div',
+            { class: 'side-column', key: 'side' },
+            hasOverview && this.#renderOverview(model, Boolean(panel)),
+            panel,
+          ),
       ),
       h('footer', { class: 'screen-footer' }, h('rp-playback-bar', { class: 'playback-bar' })),
     ]
+  }
+
+  /** @param {Model} model @param {boolean} hasTabs */
+  #renderView(model, hasTabs) {
+    const tab = this.#tab
+    if (tab === 'diagram') return h('rp-diagram', { id: 'diagram', key: tab, '.model': model })
+    if (tab === 'logs') return h('rp-logs', { id: 'logs', key: tab, '.model': model })
+    return [
+      hasTabs && this.#renderOverviewHeading(),
+      h('rp-cluster', { id: 'cluster', key: tab, '.model': model }),
+      hasTabs && renderClusterActions(this.app),
+    ]
+  }
+
+  /** Renders the invitation to start an election, which covers the unused part of an empty diagram. */
+  #renderFirstAction() {
+    return h(
+      'div',
+      { class: 'first-action', key: 'first' },
+      h(
+        'button',
+        { class: 'btn primary large', onclick: () => this.#startElection() },
+        icon('clock'),
+        'Time out N-1 to start an election',
+      ),
+      h('p', { class: 'muted' }, 'Or press Play to watch the cluster elect a leader.'),
+    )
+  }
+
+  /** Times out N-1. The button disappears, so the focus moves to the button that continues the election. */
+  async #startElection() {
+    if (!(await this.app.act({ do: 'timeout', node: 1 }))) return
+    this.app.store.flush()
+    if (document.activeElement === document.body)
+      /** @type {HTMLElement|null} */ (this.querySelector('.deliver-all'))?.focus()
+  }
+
+  #renderOverviewHeading() {
+    return h(
+      'div',
+      { class: 'overview-heading', key: 'heading' },
+      h('h2', null, 'Cluster'),
+      renderInvariantStatus(this.app),
+    )
+  }
+
+  /**
+   * Renders the cluster overview. While a panel hides it, its buttons stay in the document to get the focus back.
+   * @param {Model} model
+   * @param {boolean} hidden
+   */
+  #renderOverview(model, hidden) {
+    const showDiagram = () => this.app.store.set({ viewMode: 'both' })
+    return h(
+      'section',
+      { class: 'overview', key: 'overview', 'aria-label': 'Cluster overview', hidden },
+      this.#renderOverviewHeading(),
+      this.#tab === 'cluster'
+        ? h(
+            'button',
+            { class: 'btn show-diagram', key: 'diagram', onclick: showDiagram },
+            icon('diagram'),
+            'Show the sequence diagram',
+          )
+        : !hidden && h('rp-cluster', { id: 'cluster', key: 'ring', compact: true, '.model': model }),
+      renderClusterActions(this.app),
+      !hidden &&
+        h(
+          'div',
+          { class: 'overview-logs', key: 'logs' },
+          h('h2', null, 'Logs'),
+          h('rp-logs', { id: 'logs', '.model': model }),
+        ),
+    )
+  }
+
+  #renderTabs() {
+    const tabs = /** @type {Tab[]} */ (Object.keys(TAB_LABELS))
+    const isViolated = Boolean(this.app.store.branch?.info.violations?.length)
+    /** @param {KeyboardEvent} event */
+    const onkeydown = event => {
+      const at = tabs.indexOf(this.#tab)
+      const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key]
+      if (to === undefined) return
+      event.preventDefault()
+      this.#selectTab(tabs[(to + tabs.length) % tabs.length])
+    }
+    return h(
+      'div',
+      { class: 'view-tabs', key: 'tabs', role: 'tablist', 'aria-label': 'Views', onkeydown },
+      tabs.map(tab =>
+        h(
+          'button',
+          {
+            role: 'tab',
+            id: `tab-${tab}`,
+            'aria-selected': String(tab === this.#tab),
+            'aria-controls': 'view',
+            tabindex: tab === this.#tab ? 0 : -1,
+            onclick: () => this.#selectTab(tab),
+          },
+          TAB_LABELS[tab],
+          tab === 'cluster' &&
+            isViolated && [icon('deviation'), h('span', { class: 'visually-hidden' }, ', invariant violated')],
+        ),
+      ),
+    )
+  }
+
+  /** @param {Tab} tab */
+  #selectTab(tab) {
+    this.#isLogsTabSelected = tab === 'logs'
+    if (tab !== 'logs') this.app.store.set({ viewMode: tab === 'cluster' ? 'cluster' : 'both' })
+    this.refresh()
+    document.getElementById(`tab-${tab}`)?.focus()
   }
 }
 defineComponent('rp-playground', Playground)

@@ -1,0 +1,82 @@
+// Chooses the one line of advice that the playground shows below the caption.
+
+import { getSectionStatuses } from './scenario-progress.js'
+import { diagnoseElectionLivelock } from '../model/leaderless.js'
+import { advanceTimeFix, diagnoseStall } from '../model/stall.js'
+
+/** @typedef {import('./store.js').Store} Store */
+/**
+ * @typedef {object} Hint
+ * @property {string} text
+ * @property {string} [prefix]  The words that introduce the text.
+ * @property {boolean} [isStall]  Whether the text explains why the cluster cannot make progress.
+ * @property {ReturnType<typeof advanceTimeFix>} [quickFix]  An action that ends the stall.
+ * @property {string} [rule]  A rule that would have prevented the stall.
+ */
+
+/**
+ * Returns the hint for the cursor, or null if there is none. A stall is explained even if hints are turned off.
+ * @param {Store} store
+ * @returns {Hint|null}
+ */
+export function chooseHint(store) {
+  const { view, atEnd } = store
+  const stall = explainStall(store)
+  if (stall) return stall
+  if (view.openedFromLink)
+    return {
+      prefix: 'Shared with you.',
+      text: atEnd
+        ? 'This is your own copy, so you can continue from here.'
+        : 'This is your own copy. Step forward, or try something else from here.',
+    }
+  return view.hints ? suggestNextAction(store) : null
+}
+
+/** Reports whether nothing has happened in a run that the user can act on. @param {Store} store */
+export const isEmptyRun = ({ branch, length, followsScript, disabledReason, view }) =>
+  length === branch?.landmarks.start && !followsScript && !disabledReason && !view.scenario?.challenge && !view.playing
+
+/** @param {Store} store @returns {Hint|null} */
+function explainStall({ branch, state, atEnd, config: { rules, timers } }) {
+  if (!branch || !state || !rules || !timers?.election || state.n < branch.landmarks.start) return null
+  const found = diagnoseStall(state, rules) ?? diagnoseElectionLivelock(branch.journal, state.n, timers.election)
+  if (found)
+    return {
+      isStall: true,
+      text: `${found.why} ${found.help}`,
+      quickFix: 'quickFix' in found ? found.quickFix : undefined,
+    }
+  const { text = '', rule, waitMs } = (atEnd && branch.info.hint) || {}
+  if (waitMs)
+    return {
+      isStall: true,
+      text: `Nodes that recently heard from a leader will not vote for another node yet. ${text}`,
+      quickFix: advanceTimeFix(waitMs),
+    }
+  return rule ? { isStall: true, text, rule } : null
+}
+
+/**
+ * Suggestions about the cluster come from the server, and stop once the user has completed a client request and
+ * created a branch.
+ * @param {Store} store
+ * @returns {Hint|null}
+ */
+function suggestNextAction(store) {
+  const { branch, atEnd, followsScript } = store
+  const { playing, access, branches, scenario } = store.view
+  if (!branch) return null
+  if (atEnd && !followsScript && scenario?.challenge) return { prefix: 'Goal:', text: scenario.challenge.goal }
+  if (playing && atEnd && access === 'act')
+    return { prefix: 'Running.', text: 'You can crash a node or drop a message while the cluster runs.' }
+  if (playing) return { prefix: 'Playing.', text: 'Press Pause to step through events.' }
+  if (access !== 'act') return { text: 'This session is read-only. Use Share to get your own copy.' }
+  if (!atEnd) return { prefix: 'Viewing history.', text: 'Press Play to continue. Any action here creates a branch.' }
+  if (followsScript) {
+    const next = getSectionStatuses(store).find(({ state }) => state === 'current' || state === 'upcoming')
+    return { prefix: 'Next:', text: `Press Play to watch ${next?.title ? `“${next.title}”` : 'the next section'}.` }
+  }
+  if (branch.landmarks.responseCount > 0 && (branches?.list().length ?? 1) > 1) return null
+  return branch.info.hint?.text ? { prefix: 'Next:', text: branch.info.hint.text } : null
+}

@@ -1,0 +1,75 @@
+// The parts of the playground's cluster overview that surround the ring: the status of the invariants, and the buttons
+// that act on the whole cluster.
+
+import { h } from '../components/vdom.js'
+import { icon } from '../components/icons.js'
+import { openDialog } from '../components/lazy.js'
+import { toSentence } from '../model/format.js'
+import { describeNetwork, linkOverridesLabel, networkLabel } from '../model/network-text.js'
+
+/** @typedef {import('../app/app.js').App} App */
+
+/** Renders the branch's first violation, which opens its explanation, or else a button for the model checker. @param {App} app */
+export function renderInvariantStatus(app) {
+  const { branch, view } = app.store
+  const { violations = [], warnings = [] } = branch?.info ?? {}
+  if (violations.length > 0) {
+    const { invariant } = violations[0]
+    return h(
+      'button',
+      { class: 'btn ghost invariant-status violated', key: 'status', onclick: () => app.explainViolation(invariant) },
+      icon('deviation'),
+      h('span', null, violations.length > 1 ? `${violations.length} invariants violated` : `${invariant} violated`),
+    )
+  }
+  const warningCount = warnings.length === 1 ? '1 warning' : `${warnings.length} warnings`
+  const content = [
+    icon('shield'),
+    h('span', null, warnings.length > 0 ? `Invariants hold, ${warningCount}` : 'All invariants hold'),
+  ]
+  // The model checker would give away the solution of a challenge.
+  if (view.scenario?.challenge) return h('p', { class: 'invariant-status', key: 'status' }, content)
+  return h(
+    'button',
+    {
+      class: 'btn ghost invariant-status',
+      key: 'status',
+      title: 'Open the model checker',
+      onclick: () => app.showPanel('search'),
+    },
+    content,
+  )
+}
+
+/** Renders "Send a command" and "Partition", and a summary of the network if any link is cut or customized. @param {App} app */
+export function renderClusterActions(app) {
+  const { state, disabledReason } = app.store
+  const network = state ? networkLabel(state) || linkOverridesLabel(state) : ''
+  return h(
+    'div',
+    { class: 'cluster-actions', key: 'actions' },
+    network &&
+      h(
+        'p',
+        { class: 'network-summary small', title: state && toSentence(describeNetwork(state)) },
+        `Network: ${network}`,
+      ),
+    h(
+      'button',
+      {
+        class: 'btn',
+        key: 'command',
+        'aria-disabled': disabledReason ? 'true' : null,
+        onclick: () => (disabledReason ? app.showToast(disabledReason, 'warn') : openDialog('rp-command-dialog')),
+      },
+      icon('plus'),
+      'Send a command',
+    ),
+    h(
+      'button',
+      { class: 'btn', key: 'network', onclick: () => openDialog('rp-network-dialog') },
+      icon('network'),
+      network ? 'Edit network' : 'Partition',
+    ),
+  )
+}

@@ -1,0 +1,122 @@
+// The playground's top bar, with the title, the branch menu, the command palette's field, Present, Settings and Share.
+
+import { h } from '../components/vdom.js'
+import { Component, defineComponent, stateKeys } from '../components/component.js'
+import { icon } from '../components/icons.js'
+import { openDialog } from '../components/lazy.js'
+import { openMenu } from '../components/menu.js'
+import { renderBrand } from '../components/site-header.js'
+import { openBranchMenu } from '../components/topbar-menus.js'
+import { setPresenting } from '../app/presentation.js'
+
+const PALETTE_LABEL = 'Search actions and settings'
+const PALETTE_SHORTCUT = /Mac|iPhone|iPad/.test(navigator.userAgent) ? '⌘ K' : 'Ctrl K'
+
+const openPalette = () => openDialog('rp-palette')
+
+class PlaygroundHeader extends Component {
+  static watchedKeys = stateKeys('scenario', 'branches', 'branch', 'revision', 'breakpoint', 'access', 'viewers')
+
+  render() {
+    const { breakpoint, viewers, access, scenario } = this.state
+    const title = scenario?.title ?? 'Playground'
+    if (breakpoint === 'phone')
+      return [
+        renderBrand(),
+        h('h1', { class: 'visually-hidden' }, title),
+        h(
+          'button',
+          {
+            class: 'btn ghost icon',
+            'aria-label': 'Menu',
+            'aria-haspopup': 'menu',
+            onclick: (/** @type {any} */ event) => this.#openMenu(event.currentTarget),
+          },
+          icon('menu'),
+        ),
+      ]
+    return [
+      h(
+        'div',
+        { class: 'header-start', key: 'start' },
+        renderBrand(),
+        h('span', { class: 'separator' }),
+        h('h1', { class: 'playground-title' }, title),
+        this.#renderBranchButton(),
+        access === 'watch' && h('span', { class: 'chip', title: this.app.store.disabledReason }, 'read-only'),
+        viewers > 1 && h('span', { class: 'chip' }, `${viewers} viewers`),
+      ),
+      breakpoint === 'wide' &&
+        h(
+          'button',
+          {
+            class: 'search-field palette-field',
+            key: 'palette',
+            'aria-haspopup': 'dialog',
+            'aria-keyshortcuts': 'Control+K Meta+K',
+            onclick: openPalette,
+          },
+          icon('search'),
+          h('span', { class: 'grow' }, PALETTE_LABEL),
+          h('kbd', { 'aria-hidden': 'true' }, PALETTE_SHORTCUT),
+        ),
+      h(
+        'div',
+        { class: 'header-end', key: 'end' },
+        breakpoint !== 'wide' && this.#renderButton('search', PALETTE_LABEL, openPalette),
+        scenario && this.#renderButton('book', returnLabel(scenario), () => this.app.showSessionScreen('player'), true),
+        this.#renderButton('present', 'Present', () => setPresenting(this.app, true)),
+        this.#renderButton('settings', 'Settings', () => this.app.showPanel('settings')),
+        h('button', { class: 'btn', key: 'share', onclick: () => openDialog('rp-share-dialog') }, 'Share'),
+      ),
+    ]
+  }
+
+  /**
+   * @param {import('../components/icons.js').IconName} name
+   * @param {string} label
+   * @param {() => void} onclick
+   * @param {boolean} [iconOnly]
+   */
+  #renderButton(name, label, onclick, iconOnly = this.state.breakpoint !== 'wide') {
+    return iconOnly
+      ? h('button', { class: 'btn ghost icon', key: name, 'aria-label': label, title: label, onclick }, icon(name))
+      : h('button', { class: 'btn ghost', key: name, onclick }, icon(name), label)
+  }
+
+  #renderBranchButton() {
+    const name = this.app.store.branch?.info.name ?? ''
+    return h(
+      'button',
+      {
+        class: 'btn ghost muted branch-button',
+        'aria-haspopup': 'menu',
+        onclick: (/** @type {any} */ event) => openBranchMenu(this.app, event.currentTarget),
+      },
+      icon('branch'),
+      !/^branch /i.test(name) && h('span', { class: 'visually-hidden' }, 'branch '),
+      h('span', { class: 'branch-name' }, name),
+      h('span', { class: 'visually-hidden' }, `, ${this.state.branches?.list().length} total`),
+      icon('down'),
+    )
+  }
+
+  /** Opens the menu that replaces the top bar's buttons on a phone. @param {HTMLElement} opener */
+  #openMenu(opener) {
+    const { app } = this
+    const { scenario } = this.state
+    const items = [
+      { label: PALETTE_LABEL, run: openPalette },
+      { label: 'Branches', note: app.store.branch?.info.name, run: () => openBranchMenu(app, opener) },
+      { label: 'Present', run: () => setPresenting(app, true) },
+      { label: 'Settings', run: () => app.showPanel('settings') },
+      { label: 'Share', run: () => openDialog('rp-share-dialog') },
+    ]
+    if (scenario) items.push({ label: returnLabel(scenario), run: () => app.showSessionScreen('player') })
+    openMenu({ title: scenario?.title ?? 'Playground', anchor: opener.getBoundingClientRect(), opener, items })
+  }
+}
+defineComponent('rp-playground-header', PlaygroundHeader)
+
+/** Returns the label of the command that returns to the player. @param {import('../net/wire.js').Scenario} scenario */
+const returnLabel = ({ challenge }) => (challenge ? 'Back to the challenge' : 'Back to the scenario')
