@@ -156,8 +156,8 @@ test('a challenge rejects disallowed actions and enforces action limits', () => 
 })
 
 test('progress keeps the first answer to a question and the best solution to a challenge', () => {
-  recordAnswer('first-election', '1.2', false, 2)
-  recordAnswer('first-election', '1.2', true, 2)
+  recordAnswer('first-election', 1, false, 2)
+  recordAnswer('first-election', 1, true, 2)
   for (const [stars, actions] of [
     [2, 5],
     [3, 4],
@@ -168,7 +168,7 @@ test('progress keeps the first answer to a question and the best solution to a c
     recordSolution('two-leaders', stars, actions)
   assert.deepEqual(readProgress(), {
     progress: {
-      'first-election': { answers: { 1.2: false }, done: false },
+      'first-election': { answers: { 1: false }, done: false },
       'two-leaders': { done: true, stars: 3, actions: 3 },
     },
     corrupted: false,

@@ -1,12 +1,19 @@
-// Stores the student's progress through lessons and challenges in localStorage.
+// Stores the student's progress through lessons and challenges in localStorage, and moves it between browsers as a file.
 
 import { saveItem, loadItem } from './prefs.js'
 
 const STORAGE_KEY = 'raftplay.progress'
 
 /**
- * @typedef {{answers?: Record<string, boolean>, done?: boolean, stars?: number, actions?: number}} ScenarioProgress  The
- *   progress in one scenario. `answers` maps each question's key to whether the first answer was correct.
+ * The progress in one scenario.
+ * @typedef {object} ScenarioProgress
+ * @property {Record<string, boolean>} [answers]  whether the first answer to each question was correct, by the
+ *   question's 1-based number
+ * @property {boolean} [done]
+ * @property {number} [stars]  the stars of the best solution to a challenge
+ * @property {number} [actions]  the number of actions in that solution
+ * @property {{step: number, total: number, time: number}} [position]  the 1-based step that the student viewed last,
+ *   the number of steps, and the time of that visit in milliseconds since the Unix epoch
  */
 /** @typedef {Record<string, ScenarioProgress>} Progress  The progress in each scenario, by scenario name. */
 
@@ -19,7 +26,8 @@ export function readProgress() {
   if (saved === null) return { progress: {}, corrupted: false }
   try {
     const progress = JSON.parse(saved)
-    if (isRecord(progress) && Object.values(progress).every(isScenarioProgress)) return { progress, corrupted: false }
+    if (isRecord(progress) && Object.values(progress).every(isScenarioProgress))
+      return { progress: upgradeProgress(progress), corrupted: false }
   } catch {
     // Invalid JSON is reset below, like any other corrupted value.
   }
@@ -33,14 +41,33 @@ const isRecord = value => typeof value === 'object' && value !== null && !Array.
 /** @param {unknown} value */
 function isScenarioProgress(value) {
   if (!isRecord(value)) return false
-  const { answers = {}, done = false, stars = 0, actions = 0 } = value
+  const { answers = {}, done = false, stars = 0, actions = 0, position = { step: 1, total: 1, time: 0 } } = value
   return (
     isRecord(answers) &&
     Object.values(answers).every(answer => typeof answer === 'boolean') &&
     typeof done === 'boolean' &&
     [0, 1, 2, 3].includes(stars) &&
-    Number.isInteger(actions)
+    Number.isInteger(actions) &&
+    actions >= 0 &&
+    isRecord(position) &&
+    [position.step, position.total, position.time].every(n => Number.isInteger(n) && n >= 0)
   )
+}
+
+/**
+ * Converts the answers that earlier releases stored under "section.step". Those positions change when a lesson is
+ * revised, so the answers are numbered in the order of their questions instead.
+ * @param {Progress} progress
+ * @returns {Progress}
+ */
+function upgradeProgress(progress) {
+  const upgraded = Object.entries(progress).map(([name, saved]) => {
+    const answers = Object.entries(saved.answers ?? {})
+    if (!answers.some(([key]) => key.includes('.'))) return [name, saved]
+    answers.sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
+    return [name, { ...saved, answers: Object.fromEntries(answers.map(([, correct], i) => [i + 1, correct])) }]
+  })
+  return Object.fromEntries(upgraded)
 }
 
 /**
@@ -60,15 +87,26 @@ function updateProgress(name, change) {
  * Records the answer to a question unless it was answered before. The scenario is complete once all `total`
  * questions are answered.
  * @param {string} name
- * @param {string} key
+ * @param {number} number  the question's position among the scenario's questions, starting at 1
  * @param {boolean} correct
  * @param {number} total
  */
-export const recordAnswer = (name, key, correct, total) =>
+export const recordAnswer = (name, number, correct, total) =>
   updateProgress(name, ({ answers = {}, done = false }) => {
-    const all = { [key]: correct, ...answers }
+    const all = { [number]: correct, ...answers }
     return { answers: all, done: done || Object.keys(all).length >= total }
   })
+
+/**
+ * Records the step of a lesson or walkthrough that the student is viewing, for "Continue" on the Learn page. The
+ * scenario is complete once the student reaches its last step. Do not call it for a challenge.
+ * @param {string} name
+ * @param {number} step  from 1 to `total`
+ * @param {number} total
+ * @param {number} [time]  in milliseconds since the Unix epoch
+ */
+export const recordStep = (name, step, total, time = Date.now()) =>
+  updateProgress(name, ({ done = false }) => ({ position: { step, total, time }, done: done || step >= total }))
 
 /**
  * Marks a challenge as solved, and records the score if it is the best so far.
@@ -77,7 +115,77 @@ export const recordAnswer = (name, key, correct, total) =>
  * @param {number} actions
  */
 export const recordSolution = (name, stars, actions) =>
-  updateProgress(name, before => {
-    const better = stars > (before.stars ?? 0) || (stars === before.stars && actions < (before.actions ?? Infinity))
-    return { done: true, ...(better ? { stars, actions } : {}) }
-  })
+  updateProgress(name, before => ({ done: true, ...bestScore(before, { stars, actions }) }))
+
+/**
+ * Returns the score with more stars, or with fewer actions if the stars are equal.
+ * @param {ScenarioProgress} a
+ * @param {ScenarioProgress} b
+ * @returns {ScenarioProgress}
+ */
+function bestScore(a, b) {
+  const margin = (b.stars ?? -1) - (a.stars ?? -1)
+  const { stars, actions } = margin > 0 || (margin === 0 && (b.actions ?? Infinity) < (a.actions ?? Infinity)) ? b : a
+  return stars === undefined ? {} : { stars, actions }
+}
+
+const FILE_FORMAT = 'raftplay-progress'
+const FILE_VERSION = 1
+
+/** The size of the largest progress file that is imported. Complete progress in the library takes about 15 KB. */
+export const MAX_PROGRESS_FILE_BYTES = 1 << 20
+
+/** Returns the saved progress as the content of a file that {@link importProgress} reads. */
+export const exportProgress = () =>
+  `${JSON.stringify({ format: FILE_FORMAT, version: FILE_VERSION, progress: readProgress().progress }, null, 2)}\n`
+
+/**
+ * Merges the content of a progress file into the saved progress. Nothing that is completed is lost, the better score
+ * and the more recent position win, and a question that was answered in this browser keeps that answer.
+ * @param {string} text
+ * @returns {number} The number of scenarios whose progress changed.
+ * @throws {Error} If the text is not a valid progress file. The saved progress is then unchanged.
+ */
+export function importProgress(text) {
+  const merged = new Map(Object.entries(readProgress().progress))
+  let changed = 0
+  for (const [name, imported] of Object.entries(parseProgressFile(text))) {
+    const saved = merged.get(name) ?? {}
+    const combined = mergeScenarioProgress(saved, imported)
+    if (JSON.stringify(combined) === JSON.stringify(mergeScenarioProgress(saved, {}))) continue
+    merged.set(name, combined)
+    changed++
+  }
+  saveItem(STORAGE_KEY, JSON.stringify(Object.fromEntries(merged)))
+  return changed
+}
+
+/** @param {string} text @returns {Progress} */
+function parseProgressFile(text) {
+  const fix = 'Choose a file that was saved with “Export progress”.'
+  let file
+  try {
+    file = JSON.parse(text)
+  } catch {
+    throw new Error(`The file is not valid JSON. ${fix}`)
+  }
+  if (!isRecord(file) || file.format !== FILE_FORMAT) throw new Error(`The file is not a progress file. ${fix}`)
+  if (file.version > FILE_VERSION)
+    throw new Error('The file is from a newer release of Raftplay. Import it on the server that exported it.')
+  const damaged = 'Export the file again.'
+  if (file.version !== FILE_VERSION || !isRecord(file.progress)) throw new Error(`The file is damaged. ${damaged}`)
+  const invalid = Object.keys(file.progress).find(name => !isScenarioProgress(file.progress[name]))
+  if (invalid !== undefined) throw new Error(`The entry for “${invalid.slice(0, 60)}” is damaged. ${damaged}`)
+  return upgradeProgress(file.progress)
+}
+
+/** @param {ScenarioProgress} saved @param {ScenarioProgress} imported @returns {ScenarioProgress} */
+function mergeScenarioProgress(saved, imported) {
+  const latest = (imported.position?.time ?? -1) > (saved.position?.time ?? -1) ? imported.position : saved.position
+  return {
+    answers: { ...imported.answers, ...saved.answers },
+    done: Boolean(saved.done || imported.done),
+    ...bestScore(saved, imported),
+    ...(latest && { position: { step: latest.step, total: latest.total, time: latest.time } }),
+  }
+}

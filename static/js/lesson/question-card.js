@@ -178,7 +178,7 @@ class QuestionCard extends Component {
       'message' in answer ? this.#getMessageReceiver(answer.message) : undefined,
     )
     const name = this.state.scenario?.name
-    if (name) recordAnswer(name, open.key, verdict.right, open.total)
+    if (name) recordAnswer(name, open.number, verdict.right, open.total)
     this.#showResult(open, verdict)
     const next = this.querySelector('.primary')
     if (next instanceof HTMLElement) next.focus()
