@@ -116,8 +116,19 @@ func (p *Player) resolveNextStep() (*Step, error) {
 // RetitleNextSection changes the title that the next step records in the run, if that step begins a
 // section. It does not modify the scenario, and it panics if the player is done.
 func (p *Player) RetitleNextSection(title string) {
-	if a := &p.steps[p.next].action; a.Do == sim.BeginSection {
-		a.Title = title
+	if p.AtSectionStart() {
+		p.steps[p.next].action.Title = title
+	}
+}
+
+// AtSectionStart reports whether the next step begins a section. It panics if the player is done.
+func (p *Player) AtSectionStart() bool { return p.steps[p.next].action.Do == sim.BeginSection }
+
+// OmitNextSection makes the next step record nothing in the run, if that step begins a section. It
+// does not modify the scenario, and it panics if the player is done.
+func (p *Player) OmitNextSection() {
+	if p.AtSectionStart() {
+		p.steps[p.next].omitted, p.steps[p.next].allowNoEffect = true, true
 	}
 }
 
@@ -194,7 +205,7 @@ func (p *Player) performActions(step *Step) error {
 // actions returns the simulator actions that the step performs in the given state. It returns an
 // error if the step selects a message that is not pending.
 func (s Step) actions(state *trace.State) ([]sim.Action, error) {
-	if s.Expect != nil || s.Question != nil {
+	if s.Expect != nil || s.Question != nil || s.omitted {
 		return nil, nil
 	}
 	a := s.action

@@ -27,6 +27,7 @@ type Step struct {
 	after    *messageSelector // for a reorder step, selects the message to move the other one behind
 	maxMoves int              // the step fails after this many moves of its scheduling policy; 0 if the step sets its own count
 
+	omitted       bool        // if true, the step performs no action; see [Player.OmitNextSection]
 	allowNoEffect bool        // if true, the step gets no warning for changing nothing
 	repeat        *repetition // the content of a repeat step, or nil
 	// resolve returns the step with its node selectors resolved. It is nil if the step has none.

@@ -12,8 +12,8 @@ import (
 // matched all of the actions. After the last action, it also evaluates the following expectations,
 // stopping at the first question so that the reader can answer it.
 //
-// Section titles need not match, because a scenario may have been retitled since the actions were
-// recorded. The script's run uses the recorded titles, so that it has the same events.
+// Sections need not match, because they may have been retitled, split or merged since the actions
+// were recorded. The script's run has the recorded sections, so that it has the same events.
 func (s *Script) FollowActions(actions []sim.Action) bool {
 	for !s.Progress.Done {
 		n, same := s.matchNextStep(actions)
@@ -33,12 +33,26 @@ func (s *Script) FollowActions(actions []sim.Action) bool {
 // matchNextStep reports whether the recorded actions begin with the actions that the scenario's
 // next step would perform, ignoring section titles. If they do, n is the number of actions in that
 // step. It does not play the step.
+//
+// The start of a section that was not recorded matches with n = 0. The start of a recorded section
+// that the scenario lacks matches with n = 1, as if it were the next step.
 func (s *Script) matchNextStep(actions []sim.Action) (n int, same bool) {
 	next, known := s.nextActions()
+	if len(next) > 0 && len(actions) > 0 && beginsSection(next) != beginsSection(actions) {
+		if beginsSection(next) {
+			return 0, true
+		}
+		return 1, true
+	}
 	if !known || len(next) > len(actions) {
 		return 0, false
 	}
 	return len(next), slices.EqualFunc(next, actions[:len(next)], equalIgnoringTitle)
+}
+
+// beginsSection reports whether the first of actions starts a section.
+func beginsSection(actions []sim.Action) bool {
+	return len(actions) > 0 && actions[0].Do == sim.BeginSection
 }
 
 // equalIgnoringTitle reports whether two actions are equal apart from their section titles.
@@ -47,11 +61,18 @@ func equalIgnoringTitle(a, b sim.Action) bool {
 	return reflect.DeepEqual(a, b)
 }
 
-// playRecordedStep plays the next step, given the recorded actions that match it. If the step
-// begins a section, it uses the recorded title.
+// playRecordedStep plays the next step, given the recorded actions that match it. The run gets the
+// recorded sections instead of the scenario's.
 func (s *Script) playRecordedStep(recorded []sim.Action) error {
-	if len(recorded) > 0 {
+	switch {
+	case !beginsSection(recorded):
+		s.player.OmitNextSection()
+	case s.player.AtSectionStart():
 		s.player.RetitleNextSection(recorded[0].Title)
+	default:
+		err := s.Run().Apply(recorded[0])
+		s.Progress.Events = s.Run().Journal().Len()
+		return err
 	}
 	return s.PlayStep()
 }

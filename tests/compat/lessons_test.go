@@ -1,0 +1,53 @@
+package compat
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+
+	"raftplay/scenarios"
+	"raftplay/server/script"
+)
+
+// A link to a lesson has the lesson's name and the actions so far. The lessons have been divided
+// into different sections since behavior version 4 was archived, but a link to any point of an
+// archived lesson must still continue in the current one.
+func TestLinksToArchivedLessonsFollowTheCurrentLessons(t *testing.T) {
+	lessons := 0
+	for _, a := range loadArchives(t) {
+		if a.name != "behavior-4" {
+			continue
+		}
+		for _, file := range a.list(scenariosDir) {
+			name, isScenario := strings.CutSuffix(strings.TrimPrefix(file, scenariosDir), ".yaml")
+			if !isScenario || scenarios.CategoryOf(name) != "lessons" {
+				continue
+			}
+			lessons++
+			archived := must[*scenarios.Scenario](t)(scenarios.Parse(file, a.files[file]))
+			current := must[*scenarios.Scenario](t)(scenarios.Load(name))
+			recorded := must[*script.Script](t)(script.New(archived))
+			for !recorded.Progress.Done {
+				if err := recorded.PlayStep(); err != nil {
+					t.Fatal(err)
+				}
+				actions := recorded.Run().Actions()
+				s := must[*script.Script](t)(script.New(current))
+				if !s.FollowActions(actions) || !reflect.DeepEqual(s.Run().Actions(), actions) {
+					t.Fatalf("%s does not follow the first %d archived actions", name, len(actions))
+				}
+				for !s.Progress.Done {
+					if err := s.PlayStep(); err != nil {
+						t.Fatalf("%s after %d archived actions: %v", name, len(actions), err)
+					}
+				}
+				if failures := s.Failures(); len(failures) > 0 {
+					t.Fatalf("%s after %d archived actions: %v", name, len(actions), failures)
+				}
+			}
+		}
+	}
+	if lessons != 12 {
+		t.Errorf("the archive has %d lessons, want 12", lessons)
+	}
+}
