@@ -1,6 +1,7 @@
 package scenarios_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -139,8 +140,8 @@ func TestLessonsExplainEveryAnswer(t *testing.T) {
 			feedback := []string{q.Explanation}
 			for _, c := range q.Choices {
 				feedback = append(feedback, c.Explanation)
-				if len(c.Text) > 80 {
-					t.Errorf("%s: the choice %q is longer than 80 bytes", name, c.Text)
+				if len(c.Text) > 45 {
+					t.Errorf("%s: the choice %q is longer than 45 bytes", name, c.Text)
 				}
 			}
 			for _, why := range q.Incorrect {
@@ -152,10 +153,66 @@ func TestLessonsExplainEveryAnswer(t *testing.T) {
 				t.Errorf("%s: %q has no feedback for incorrect answers", name, q.Prompt)
 			}
 			for i, why := range feedback {
-				if len(why) > 240 || !strings.HasSuffix(why, ".") || slices.Contains(feedback[:i], why) {
-					t.Errorf("%s: %q has feedback that is over 240 bytes, repeated or without a final period: %q", name, q.Prompt, why)
+				if len(why) > 135 || !strings.HasSuffix(why, ".") || slices.Contains(feedback[:i], why) {
+					t.Errorf("%s: %q has feedback that is over 135 bytes, repeated or without a final period: %q", name, q.Prompt, why)
 				}
 			}
+		}
+	}
+}
+
+// maxStepWords is the number of words that fit beside the stage on a phone, counting a section's
+// text and the prompt of its question.
+const maxStepWords = 50
+
+// Each section of a lesson is one screen of the player.
+func TestLessonSectionsFitOnOneScreen(t *testing.T) {
+	for _, name := range lessons() {
+		s := load(t, name)
+		if n := len(strings.Fields(s.Description)); n > maxStepWords {
+			t.Errorf("%s: the description has %d words, want at most %d", name, n, maxStepWords)
+		}
+		for _, section := range s.Sections {
+			words, questions := len(strings.Fields(section.Text)), 0
+			for _, step := range section.Steps {
+				if step.Question != nil {
+					words += len(strings.Fields(step.Question.Prompt))
+					questions++
+				}
+			}
+			if words > maxStepWords || questions > 1 {
+				t.Errorf("%s, section %q: it has %d words and %d questions, want at most %d and 1", name, section.Title, words, questions, maxStepWords)
+			}
+		}
+	}
+}
+
+func TestLessonsEndWithOneSentence(t *testing.T) {
+	sentence := regexp.MustCompile(`^[A-Z][^.?!]*\.$`)
+	for _, name := range lessons() {
+		if takeaway := load(t, name).Takeaway; !sentence.MatchString(takeaway) || len(strings.Fields(takeaway)) > 30 {
+			t.Errorf("%s: the takeaway is %q, want one sentence of at most 30 words", name, takeaway)
+		}
+	}
+}
+
+// The first lesson shows only the cluster. The second explains the sequence diagram, and from then
+// on every lesson uses both.
+func TestLessonsTeachBothStages(t *testing.T) {
+	introduced := false
+	for i, name := range lessons() {
+		sections := map[scenarios.Stage]int{}
+		for _, section := range load(t, name).Sections {
+			sections[section.Stage]++
+			if section.Stage == scenarios.StageDiagram && !introduced {
+				introduced = true
+				if !strings.Contains(section.Text, "sequence diagram") {
+					t.Errorf("%s, section %q: the first sequence diagram has no introduction", name, section.Title)
+				}
+			}
+		}
+		if sections[""] > 0 || sections[scenarios.StageCluster] == 0 || (sections[scenarios.StageDiagram] == 0) != (i == 0) {
+			t.Errorf("%s: the number of sections by stage is %v", name, sections)
 		}
 	}
 }

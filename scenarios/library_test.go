@@ -2,6 +2,7 @@ package scenarios_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"raftplay/raft/check"
@@ -50,13 +51,16 @@ func TestLibraryScenariosVerify(t *testing.T) {
 	}
 }
 
-// Every library scenario has a description and tags, and every section has a title, text and an
+// Every library scenario has a summary, a description and tags, and every section has a title, text and an
 // expectation. Every challenge has hints and a wrong solution.
 func TestLibraryScenariosAreDocumented(t *testing.T) {
 	for _, name := range scenarios.List() {
 		s := load(t, name)
 		if s.Name != name || s.Description == "" || len(s.Tags) == 0 {
 			t.Errorf("%s: name %q, description %q, tags %v", name, s.Name, s.Description, s.Tags)
+		}
+		if n := len(s.Summary); n > 40 || !strings.HasSuffix(s.Summary, ".") {
+			t.Errorf("%s: the summary is %q, want a sentence of at most 40 bytes that fits on its card", name, s.Summary)
 		}
 		for _, part := range s.Sections {
 			expects := slices.ContainsFunc(part.Steps, func(step scenarios.Step) bool { return step.Expect != nil })

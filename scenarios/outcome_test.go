@@ -55,9 +55,9 @@ func TestOutcomesAreNotReportedAsResults(t *testing.T) {
 // nonPredictions lists the prompts, by their first words, of the library's questions that ask for a
 // reason or about a run that does not happen.
 var nonPredictions = []string{
-	"Suppose N-1 had committed the entry",
-	"A no-op does not change the state machine. Why",
-	"N-1 will lose `set x 2` and `set x 3`. Does that break a guarantee",
+	"What would be wrong now?",
+	"Why does it do that?",
+	"Does that break a promise to the client?",
 }
 
 // The library has no warnings, so every question states its outcomes. Unless a question predicts

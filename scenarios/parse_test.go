@@ -30,7 +30,7 @@ func TestParseErrorsHavePositionAndHint(t *testing.T) {
 		{"empty steps in a section", "title: T\nsections:\n  - title: S\n    steps:\n", "4:5", "steps is empty", "steps: []"},
 		{"empty sections", "title: T\nsections:\n", "2:1", "sections is empty", "with a dash"},
 		{"not YAML", "title: \"T\nsteps: []\n", "1:8", "invalid YAML", "double-quoted"},
-		{"not a mapping", "- drain\n", "1:1", "must be a mapping", "title, description"},
+		{"not a mapping", "- drain\n", "1:1", "must be a mapping", "title, summary, description"},
 		{"unknown key", "title: T\nnode: 3\nsteps: []\n", "2:1", `no key "node"`, "nodes"},
 		{"too many nodes", "title: T\nnodes: 16\nsteps: []\n", "2:8", `"16"`, "1 to 15"},
 		{"unknown profile", "title: T\nprofile: papre\nsteps: []\n", "2:10", `"papre"`, "production"},

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Acknowledging entries before fsync
+summary: A crash loses an acknowledged entry.
 description: |
   Figure 2 requires a node to write its persistent state to stable storage *before* it replies. Disks are slow, so
   it is tempting to reply first. That gives up durability: a crash can lose an entry that the leader has already

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Acknowledging disk writes out of order
+summary: A crash leaves a gap in the log.
 description: |
   A disk or file system may complete a later write before an earlier one. After a crash the later write is useless,
   because a log with a gap ends at the gap. A node must therefore acknowledge an entry only when all earlier writes

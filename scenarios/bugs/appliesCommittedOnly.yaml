@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Applying uncommitted entries
+summary: An applied entry is overwritten.
 description: |
   Only committed entries are final. If a node applies an entry as soon as it receives it, the entry may later be
   overwritten, after it has already changed the state machine and been seen by clients (§5.3).

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Applying configurations only once committed
+summary: A node uses an old configuration.
 description: |
   A node uses the latest configuration in its *log*, whether or not that entry is committed (§6). Waiting for the
   commit sounds safer, but the commit index is not persisted. A restarted node would forget it and fall back to an

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Ignoring the term in replies
+summary: A leader misses a higher term.
 description: |
   A node must adopt a higher term from any message, including a reply (§5.1). A leader that checks only whether its
   entries were accepted never learns from the rejections that it has been replaced.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Skipping the AppendEntries consistency check
+summary: A follower appends to the wrong log.
 description: |
   AppendEntries identifies the entry that precedes the new ones, and a follower that lacks that entry rejects the
   request (§5.3). By induction, this check guarantees the Log Matching property. Here the follower accepts every

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Advancing the commit index too far
+summary: A follower commits a stale entry.
 description: |
   The leader sends its commit index to the followers. A follower may advance only as far as the last entry that the
   same request has verified: min(leaderCommit, index of last new entry) (§5.3). Any entries beyond that may be left

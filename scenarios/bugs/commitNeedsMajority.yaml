@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Committing without a majority
+summary: The leader commits on its own.
 description: |
   An entry is committed once a majority stores it (§5.3), because every later quorum then includes a node that has
   it. This leader commits entries that only it has.

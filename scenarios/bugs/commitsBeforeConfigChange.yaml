@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: The 2015 single-node membership change bug
+summary: Two changes have disjoint majorities.
 description: |
   Ongaro's dissertation argues that changing one node at a time needs no joint consensus, because the old and new
   majorities always overlap. In July 2015, he reported on raft-dev that this does not hold across terms. He added

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Committing old entries by counting replicas (Figure 8)
+summary: A committed entry is overwritten.
 description: |
   A leader may commit by counting replicas only for entries from its current term (§5.4.2). An entry from an earlier
   term can be stored on a majority and still be overwritten, as Figure 8 of the paper shows. This leader commits

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Serving reads without confirming leadership
+summary: A deposed leader serves a stale read.
 description: |
   A read changes nothing, so it needs no log entry. But a partitioned leader cannot know whether it has been
   replaced. To avoid a stale read, it must confirm its leadership with a majority before responding (ReadIndex; §8,

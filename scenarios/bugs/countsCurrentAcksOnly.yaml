@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Counting acknowledgments from an earlier term
+summary: A late reply counts as a replica.
 description: |
   A node can be leader, step down and be elected again. An acknowledgment from its earlier term may arrive during
   the later one. That reply may refer to entries that have since been overwritten, so it must not be counted.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Counting votes from an earlier term
+summary: A late vote decides a new election.
 description: |
   A vote is valid for only one term. A candidate that has moved on to the next term must discard late votes from the
   previous one (§5.2).

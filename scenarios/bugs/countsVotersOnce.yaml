@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Counting a duplicated vote twice
+summary: One voter is counted as two.
 description: |
   The network can duplicate any message. A candidate must therefore count distinct *voters*, not replies, when it
   checks for a majority (§5.2).

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Winning an election without a majority
+summary: Each candidate elects itself.
 description: |
   A candidate becomes leader when a majority of the voters have voted for it (§5.2). Here its own vote is enough, so
   nothing prevents a split brain with two leaders in one term.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Installing an outdated snapshot
+summary: A state machine rolls back.
 description: |
   The network can delay or duplicate an InstallSnapshot request. A node that has already applied more than the
   snapshot covers must ignore it, or its state machine will roll back. See etcd#1763 and openraft#531 for real

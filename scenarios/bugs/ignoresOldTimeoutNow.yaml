@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Obeying a stale TimeoutNow
+summary: A late message starts an election.
 description: |
   During a leadership transfer, TimeoutNow tells a node to start an election immediately. Like every message, it
   belongs to a term and must be ignored once that term is over (§5.1, dissertation §3.10).

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Truncating matching entries on a duplicate request
+summary: A delayed message erases an entry.
 description: |
   A follower deletes entries only if they conflict. If it already has the entries in a request, it keeps everything
   after them (Figure 2, AppendEntries rules 3 and 4). This follower truncates its log at the end of every request,

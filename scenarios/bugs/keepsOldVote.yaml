@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Not persisting a candidate's own vote
+summary: A candidate restarts and votes again.
 description: |
   A candidate votes for itself and must persist that vote like any other (Figure 2). Otherwise, it can vote again in
   the same term after a crash. The raftengine library records only the votes cast by followers.

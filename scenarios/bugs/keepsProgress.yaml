@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Keeping matchIndex across elections
+summary: A leader trusts outdated progress.
 description: |
   A leader must reinitialize nextIndex and matchIndex after every election (Figure 2), because the logs can change while
   another node leads. The raftengine library initializes them only the first time that a node becomes leader.

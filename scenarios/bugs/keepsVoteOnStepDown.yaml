@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Clearing votedFor on step-down
+summary: A former leader votes again.
 description: |
   votedFor belongs to a *term*, not to a role. A leader that steps down without changing terms has still voted for
   itself in that term (Figure 2).

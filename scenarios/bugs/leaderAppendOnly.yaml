@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Deleting entries from the leader's own log
+summary: A new leader deletes its own entries.
 description: |
   A leader only appends to its log and never overwrites or deletes entries (§5.3). This leader starts its term by
   deleting every entry that it does not know to be committed, although such an entry may be committed.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Adding a voter before it has caught up
+summary: An empty voter blocks commits.
 description: |
   A new node has an empty log. If it becomes a voter immediately instead of starting as a learner (non-voter), it
   increases the quorum size but cannot help commit until it has the whole log. Until then, a single crash can stop

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: A lease that ignores clock drift
+summary: A slow clock stretches a lease.
 description: |
   A follower that has heard from the leader will not vote for another node for an election timeout. During this
   lease, the leader can serve reads locally (dissertation §6.4.1). But it measures the lease with its own clock, so

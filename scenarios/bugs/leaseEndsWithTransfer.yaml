@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: A lease that outlives a leadership transfer
+summary: The old leader keeps serving reads.
 description: |
   A lease relies on followers not voting for another node for a while after they hear from the leader. The target of
   a leadership transfer is exempt and is elected immediately. A leader must therefore stop trusting its lease when

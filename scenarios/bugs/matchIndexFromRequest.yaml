@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Setting matchIndex from the leader's current log
+summary: A reply counts for too many entries.
 description: |
   A successful reply proves that the follower has the entries of *one request*: prevLogIndex plus the entries that it
   carried (§5.3). This leader sets matchIndex to the end of its own log instead, which is a common mistake in course

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Joint consensus with only one majority
+summary: One configuration decides alone.
 description: |
   The nodes cannot all switch to a new configuration at the same instant, so a membership change goes through a
   joint configuration. While it is in effect, every decision needs a majority of both the old and the new members

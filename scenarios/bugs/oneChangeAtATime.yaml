@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Two concurrent membership changes
+summary: Two majorities no longer overlap.
 description: |
   If two configurations differ by *one* node, their majorities always overlap. If they differ by two, the majorities
   may not. A leader must therefore not start a membership change until the previous one is committed (§6,

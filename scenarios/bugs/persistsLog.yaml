@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Not persisting the log
+summary: A restart erases a replica.
 description: |
   A follower must write entries to disk before it acknowledges them (Figure 2). If it loses them in a crash, the
   leader has counted a replica that no longer exists.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Not persisting currentTerm
+summary: A node restarts in an old term.
 description: |
   A node must write currentTerm to disk before it replies to a message (Figure 2). If it forgets its term in a
   crash, it can take part in an old term again.

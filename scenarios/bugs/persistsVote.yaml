@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Not persisting votedFor
+summary: A node restarts and votes again.
 description: |
   A node must write votedFor to disk before it sends its vote (Figure 2). If it forgets the vote in a crash, it can
   vote again in the same term.

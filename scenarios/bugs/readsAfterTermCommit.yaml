@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: A new leader serves reads before committing an entry from its term
+summary: A read misses a committed write.
 description: |
   A new leader has every committed entry, but it does not know which entries are committed until it commits one from
   its own term. Until then its state machine may lag, so linearizable reads must wait (§8, dissertation §6.4). See

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Accepting AppendEntries from a stale leader
+summary: A follower obeys a deposed leader.
 description: |
   A deposed leader may not know that it has been replaced, and its messages can arrive at any time. A follower must
   reject AppendEntries from an earlier term (§5.1). Here it accepts them.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Reporting unverified entries as matched
+summary: A follower vouches for stale entries.
 description: |
   A follower that accepts AppendEntries reports how far its log is *known to match*: prevLogIndex plus the entries
   in the request (§5.3). This follower reports the end of its log instead, so the leader's matchIndex counts entries

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Sending the wrong lastLogTerm in RequestVote
+summary: An outdated log looks up to date.
 description: |
   RequestVote carries the index and term of the candidate's last log *entry*. Here it carries the candidate's
   current term instead. That term has just been incremented, so even an outdated log looks up to date (§5.4.1).

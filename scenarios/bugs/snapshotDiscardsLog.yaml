@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Keeping a log that conflicts with a snapshot
+summary: Stale entries outlive a snapshot.
 description: |
   A snapshot replaces entries that a follower needs. If the follower has conflicting entries there, it must discard
   its log (Figure 13, rule 7). A follower that compares only the index keeps its log and never makes progress, which

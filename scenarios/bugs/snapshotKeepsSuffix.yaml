@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Discarding entries that follow a snapshot
+summary: A late snapshot erases newer entries.
 description: |
   A snapshot covers a prefix of the log. If InstallSnapshot arrives late, the follower may already have stored and
   acknowledged later entries, and it must keep them (§7, Figure 13, rule 6).

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Not stepping down on a higher term
+summary: A node leads a term it never won.
 description: |
   A node that sees a higher term adopts it and becomes a follower (§5.1). This leader adopts the term but does not
   step down, so it leads a term in which it was never elected.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Resetting the election timer after rejecting a vote request
+summary: A losing candidate blocks elections.
 description: |
   A follower resets its election timeout only when it hears from the leader or grants a vote (Figure 2). If every
   RequestVote resets it, a candidate that cannot win keeps delaying the nodes that could, and the cluster is stuck

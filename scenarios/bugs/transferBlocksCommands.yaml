@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Accepting commands during a leadership transfer
+summary: The target keeps falling behind.
 description: |
   A leader must stop accepting commands during a leadership transfer. Otherwise, each new command puts the target
   behind again, and the transfer may never finish (dissertation §3.10).

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Transferring leadership to a lagging node
+summary: The target loses its election.
 description: |
   Before a leadership transfer, the leader must bring the target up to date (dissertation §3.10). Otherwise, the
   voters reject the target because its log is behind.

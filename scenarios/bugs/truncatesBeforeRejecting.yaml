@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Truncating the log without a conflict
+summary: A follower deletes valid entries.
 description: |
   A follower deletes an entry only when it conflicts with a new one (§5.3). A follower that truncates its log just
   because a request *starts* at an earlier index loses entries that it has already acknowledged. The raftengine

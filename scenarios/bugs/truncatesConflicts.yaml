@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Keeping conflicting entries
+summary: A stale entry stays in the log.
 description: |
   When an existing entry conflicts with a new one, the follower must delete it and all entries after it (§5.3). This
   follower keeps the old entry and appends the later ones after it.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Keeping the entries after a conflict
+summary: A log mixes two leaders' entries.
 description: |
   A follower must delete a conflicting entry "and all that follow it" (§5.3). It is tempting to overwrite just that
   entry and keep the rest. But the later entries were written after the old entry and are not valid after the new

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Comparing a candidate's log with the commit index
+summary: A voter overlooks its newest entries.
 description: |
   A majority can store a committed entry without knowing that it is committed. A voter that compares the candidate's
   log with its commit index, instead of its last entry, can therefore elect a leader that lacks committed entries

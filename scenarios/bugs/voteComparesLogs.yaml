@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Voting without comparing logs
+summary: A node with an outdated log wins.
 description: |
   A leader must have every committed entry. Voters enforce this election restriction by rejecting a candidate whose
   log is less up to date than their own (§5.4.1). Without the comparison, even a node with an empty log can win.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Comparing logs by length only
+summary: A longer but older log wins.
 description: |
   Of two logs, the one whose last entry has the higher term is more up to date. Length matters only when those terms
   are equal (§5.4.1). A voter that compares only lengths can elect a node with a long but outdated log.

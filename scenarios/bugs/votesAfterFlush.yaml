@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Sending a vote before fsync
+summary: A crash erases a vote already sent.
 description: |
   A node may vote only once per term, even if it crashes. It must therefore make its vote durable before it sends
   the reply (Figure 2).

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Voting twice in one term
+summary: Two candidates win the same term.
 description: |
   A node votes at most once per term, first come, first served (§5.2). Here it grants every request. Two candidates
   share one voter, and the result is a split brain with two leaders in the same term.

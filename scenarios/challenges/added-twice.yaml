@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Apply a command twice
+summary: Make one request count twice.
 description: |
   A client wants to add 5 to x exactly once. Without crashing any node, make x equal 10.
 tags: [challenge, clients]

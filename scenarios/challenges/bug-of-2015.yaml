@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Reproduce the 2015 membership bug
+summary: Lose a committed membership change.
 description: |
   Changing membership one node at a time looks safe, because the old and new majorities must overlap. That argument
   stood for a year. Find the case that it missed.

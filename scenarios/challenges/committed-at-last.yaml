@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Commit an entry from an earlier term
+summary: Get an old entry committed.
 description: |
   Every log contains the entry, and the leader knows that a majority has it, yet it does not commit the entry. What
   is missing?

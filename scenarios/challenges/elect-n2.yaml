@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Elect N-2
+summary: Make N-2 the leader.
 description: |
   A new cluster has no leader, so it cannot accept commands. Make N-2 the leader.
 tags: [challenge, election]

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Propagate the commit index
+summary: Tell every node what is committed.
 description: |
   An entry can be committed before most nodes know it. Inform every node, using as few actions as you can.
 tags: [challenge, replication, commit]

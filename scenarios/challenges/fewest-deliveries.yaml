@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Commit with the fewest messages
+summary: Deliver only what the client needs.
 description: |
   A client is waiting for a response. How many messages must be delivered before a five-node cluster can respond?
 tags: [challenge, replication, commit]

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Reproduce Figure 8
+summary: Overwrite an entry on a majority.
 description: |
   Figure 8 of the Raft paper shows how an entry can be overwritten even though a majority stores it. Reproduce this
   yourself, using only three nodes.

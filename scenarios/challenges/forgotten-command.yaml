@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Overwrite an uncommitted entry
+summary: Replace an entry in a leader's log.
 description: |
   The leader has appended a client's command to its log. Make the entry disappear, using only a timeout and message
   deliveries.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Break a leader lease
+summary: Get an old value from a leaseholder.
 description: |
   A leader with a lease serves reads without contacting its followers, because no other node can be elected while
   the lease lasts. Find the exception, and cause a stale read.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Win a vote from a node with a longer log
+summary: Win although your log is shorter.
 description: |
   A node with a longer log will not vote for the candidate. That is the usual rule of thumb, and it almost always
   holds. Find the exception, with all of Raft's rules on.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Elect a node with a shorter log
+summary: Elect the node that is behind.
 description: |
   Two of the five nodes have longer logs than the rest. Elect a node with a short log.
 tags: [challenge, election, replication]

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Lose a committed entry
+summary: Elect a leader that lacks an entry.
 description: |
   A committed entry must never be lost. With one small rule missing, a single delayed message is enough to lose one.
 tags: [challenge, replication, safety]

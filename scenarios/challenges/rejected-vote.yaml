@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Get a vote rejected
+summary: Ask a node that has already voted.
 description: |
   In a fresh cluster, the first vote request is always granted. Find the shortest way to get one rejected.
 tags: [challenge, election]

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Repair a log without heartbeats
+summary: Get a missing entry to a follower.
 description: |
   An AppendEntries message was lost, and the leader does not know it. The next heartbeat would fix that, but you
   cannot send one.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Cause a stale read
+summary: Make a client read an old value.
 description: |
   A leader can serve reads from its own state machine, but only if it really is still the leader. Violate
   linearizability by making a client read an outdated value.

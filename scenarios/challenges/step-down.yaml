@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Make the leader step down
+summary: Turn the leader into a follower.
 description: |
   Raft has no message that dismisses a leader, but you can still make one step down without crashing anything.
 tags: [challenge, election, terms]

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Store three different entries at the same index
+summary: Give each node a different entry 2.
 description: |
   Logs can diverge until a leader repairs them. How far can that go? Put three different entries at the same index.
 tags: [challenge, replication, election]

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Go three terms without a leader
+summary: Split the vote three times.
 description: |
   A term has at most one leader, and it may have none. Reach term 3 without electing a leader, and make sure that no
   node can win that term.

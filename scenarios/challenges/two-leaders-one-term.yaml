@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Elect two leaders in one term
+summary: Violate Election Safety.
 description: |
   Two leaders in different terms are harmless, but two leaders in the *same* term are a true split brain. Here that
   is possible, because a node forgets its vote when it restarts.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Have two leaders at once
+summary: Get two nodes to lead at once.
 description: |
   Raft guarantees at most one leader per *term*, not one leader at a *time*. Make two nodes leaders at once, in
   different terms, and see why this is not a split brain.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: CheckQuorum
+summary: An isolated leader steps down.
 description: |
   A partitioned leader still believes that it is the leader, so its clients wait for responses that never come. With
   *CheckQuorum*, the leader checks once per election timeout whether it has heard from a quorum, and steps down if

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: How clients find the leader
+summary: A follower redirects the client.
 description: |
   A client can contact any node, but only the leader can process its request. There are three possible responses: a
   *redirect* to the leader, an instruction to *retry* later, or the *result* (§8).

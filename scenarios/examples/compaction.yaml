@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Log compaction with snapshots
+summary: A snapshot replaces old entries.
 description: |
   The log grows with every command. Eventually it fills the disk, and a restarting node takes too long to replay it.
   Each node therefore takes a *snapshot* from time to time: it saves the contents of its state machine and discards

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: A rejoining node disrupts the leader
+summary: A higher term deposes the leader.
 description: |
   A partitioned node starts one election after another, and its term increases each time. When it rejoins, its
   higher term forces a healthy leader to step down.

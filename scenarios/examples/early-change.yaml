@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Why a new leader delays membership changes
+summary: See the fix for the bug of 2015.
 description: |
   If nodes are added or removed one at a time, the old and new majorities always overlap, so joint consensus is not
   needed (dissertation §4.1). In July 2015, Diego Ongaro reported a flaw in this argument: two successive leaders

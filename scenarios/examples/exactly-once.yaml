@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../schema.json
 title: Exactly-once semantics across snapshots
+summary: A snapshot remembers request IDs.
 description: |
   A client that gets no response retries, and the nodes detect the duplicate by its request ID (see
   `client-asks-again`). But the ID is stored in the log entry, which a snapshot eventually replaces. To keep retries
   idempotent, the state machine records each client's request IDs and results, and the snapshot includes this
   session data (§8, dissertation §6.3).
 
-  Replay the scenario with the `exactlyOnce` rule turned off, and x ends up as 10.
+  If you open the scenario in the playground and replay it with the `exactlyOnce` rule turned off, x ends up as 10.
 tags: [beyond, clients, snapshots]
 rules: {exactlyOnce: true}
 sections:

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Follower reads
+summary: A follower serves a safe read.
 description: |
   Every node has a copy of the state machine, so followers can take read load off the leader. To keep a read
   linearizable, the follower first asks the leader for its commit index (ReadIndex) and waits until it has applied

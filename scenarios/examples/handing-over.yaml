@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Leadership transfer
+summary: The leader picks its successor.
 description: |
   Sometimes a leader should be replaced, because its machine needs a reboot or another node is closer to the
   clients. If it simply stopped, the cluster would be unavailable for an election timeout. Instead, it can transfer

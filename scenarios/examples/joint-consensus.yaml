@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Joint consensus
+summary: Replace two of three nodes at once.
 description: |
   This membership change replaces two of the three nodes. The nodes cannot all switch configurations at the same
   instant, so for a while some use the old one and some use the new one. If either could decide alone, there could

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Permanent learners, promotion and demotion
+summary: A node replicates without voting.
 description: |
   A *learner* receives the log but does not vote or count toward a majority (dissertation §4.2.1). It can serve as a
   standby or a read replica without slowing down commits.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Lease reads and clock drift
+summary: The leader skips a round trip.
 description: |
   Before serving a read, a leader normally confirms that it is still the leader (see `reads`). It can skip that
   round trip while it *knows* that no other node can have been elected. A follower that has just heard from the

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Adding a node as a learner
+summary: A new node catches up, then votes.
 description: |
   A membership change adds a fourth node while the cluster keeps serving requests. The new node has an empty log, so
   it joins as a *learner*, or non-voter, and becomes a voter only after it has caught up (§6, dissertation §4.2.1).

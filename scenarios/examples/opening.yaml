@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: A five-node cluster elects a leader
+summary: Watch a cluster start in slow motion.
 description: |
   In the first quarter of a second after a cluster starts, one of its five nodes becomes the leader. The timers run
   automatically here, in slow motion.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Parallel disk writes on the leader
+summary: The leader replicates while it writes.
 description: |
   To be committed, a command must be durable on two of the three disks. If the leader waits for its own fsync before
   replicating, the client waits for two disk writes in a row. The leader can safely write to its disk in parallel

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Pre-vote
+summary: A node asks before it campaigns.
 description: |
   Pre-vote (also written PreVote) prevents the problem shown in `disruptive-server`. Before a node increments its
   term, it asks the others whether they *would* vote for it (dissertation §9.6). If they have recently heard from a

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Linearizable reads (ReadIndex)
+summary: Serve a read without a log entry.
 description: |
   A read changes nothing, so it does not need a log entry. But a leader that simply read its state machine might
   have been replaced without knowing it, and a stale read would violate linearizability. With ReadIndex, the leader

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: A removed node disrupts the cluster
+summary: A former member keeps campaigning.
 description: |
   A node is removed from the cluster while it is partitioned. When it reconnects, it receives no heartbeats, so it
   times out and starts elections. It cannot win, but its higher terms keep deposing the leader (§6, dissertation

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Repairing six inconsistent logs (Figure 7)
+summary: One leader repairs six followers.
 description: |
   Figure 7 of the Raft paper shows a new leader and six followers whose logs differ from the leader's in every
   possible way: they have missing entries, extra entries or both.

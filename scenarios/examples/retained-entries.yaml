@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Retaining entries behind a snapshot
+summary: A follower avoids a full snapshot.
 description: |
   A leader that discards its log must send the whole snapshot to a follower that lacks even one of those entries (§7).
   Production systems therefore retain some entries behind the snapshot. Here, each node retains two.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Durability and fsync
+summary: Replies wait for the disk.
 description: |
   Raft survives crashes because each node persists its term, its vote and its log (Figure 2). This state must be
   durable *before* the node sends any message that depends on it. In this scenario, each disk write stays pending

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: One slow link and one slow disk
+summary: A slow minority delays nothing.
 description: |
   A command is committed as soon as a majority has stored it, so "a minority of slow servers need not impact overall
   system performance" (§2). A second slow node changes that.

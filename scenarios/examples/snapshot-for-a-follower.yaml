@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Catching up with InstallSnapshot
+summary: The leader sends its snapshot.
 description: |
   A leader normally catches a follower up by sending the missing entries. If log compaction has already discarded
   them, it sends its snapshot instead. It uses *InstallSnapshot*, the paper's third RPC after RequestVote and

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Election timeouts and heartbeats
+summary: The timers run on their own.
 description: |
   In most scenarios, timers are fired manually. Here they run in simulated time: each node picks a random election
   timeout between 150 and 300 ms, the leader sends a heartbeat every 50 ms, and messages take 5 to 15 ms.

@@ -1,19 +1,19 @@
 # yaml-language-server: $schema=../schema.json
-title: Client retries and exactly-once semantics
+title: Client retries
+summary: A response is lost in a crash.
 description: |
-  A client that gets no response cannot know whether its command was applied. The leader may have crashed before
-  receiving the command or after committing it. The client can only retry at another node.
-
-  But "add 5 to x" is not idempotent: applying it twice gives the wrong result. See how request IDs let the nodes
-  tell a duplicate from a new, identical command (§8).
+  A client that gets no response cannot know whether its command was applied, so it has to retry. This lesson shows what
+  happens when it retries a command that is not safe to apply twice (§8).
+takeaway: Every request has a unique ID, so a client can retry safely and its command is still applied exactly once.
 tags: [clients]
 rules: {exactlyOnce: true}
 clients: 2
 sections:
   - title: A command is applied
+    stage: diagram
     text: |
-      The client asks N-1 to add 5 to x. A majority stores the command, and N-1 commits and applies it, so x is 5.
-      N-1 sends a response to the client and a heartbeat to each follower.
+      A client has sent `add x 5`. N-1 has replicated, committed and applied the command, so x is 5. The client has its
+      own line in the diagram, and three messages are in flight.
     uses: [leader election, log replication]
     steps:
       - timeout: N-1
@@ -23,17 +23,16 @@ sections:
       - heartbeat: N-1
       - expect: {stateMachine: {N-1: {x: 5}}, responses: none, pending: 3}
       - question:
-          prompt: Three messages are in flight. Which one must arrive for the client to learn that x is 5?
+          prompt: Which message must arrive for the client to learn the result?
           message: {to: client}
           outcome: {responses: result x = 5}
           explanation: This is the response. If it is lost, the command has taken effect but the client does not know it.
           incorrect: That is a heartbeat. If it is lost, the next heartbeat carries the same information.
   - title: The response is lost
+    stage: diagram
     text: |
-      N-1 crashes, and its response is lost. The heartbeats did arrive, so N-2 and N-3 have also applied the
-      command.
-
-      The client cannot distinguish this from a request that never arrived, so it has to retry.
+      The heartbeats arrive, so N-2 and N-3 apply the command too. But N-1 crashes, and its response is lost. N-2 is
+      elected. To the client, this looks exactly like a request that never arrived.
     steps:
       - drain
       - crash: N-1
@@ -41,44 +40,44 @@ sections:
       - timeout: N-2
       - drain
       - expect: {leaders: N-2, responses: none, stateMachine: {N-2: {x: 5}, N-3: {x: 5}}}
-      - question:
-          prompt: N-2 is now the leader, and x is 5. The client retries the same request, "add 5 to x", at N-2. What will x be?
-          choices:
-            - incorrect: 10, because the command is applied again
-              explanation: The client meant to add 5 only once. Applying the command twice would silently corrupt its data.
-              outcome: {stateMachine: {N-2: {x: 10}}}
-            - correct: 5, because N-2 returns the saved result
-              explanation: Each request has a unique ID, and every node records the IDs and results of the requests that it has applied. N-2 recognizes this one.
-              outcome: {stateMachine: {N-2: {x: 5}}, responses: result x = 5}
-            - incorrect: 5, because N-2 rejects the request
-              explanation: Then the client would still have no result and would retry forever.
-              outcome: {stateMachine: {N-2: {x: 5}}, never: {notes: {N-2: duplicate-request}}}
-  - title: The new leader detects the duplicate
+  - title: The client retries
+    stage: cluster
     text: |
-      N-2 finds the request's ID among those it has already applied and returns the saved result. It does not apply
-      the command again.
+      N-2 is the leader, and x is 5. The client has waited long enough, and is about to send the same request,
+      `add x 5`, to N-2.
     tests: [exactly-once semantics]
     steps:
+      - question:
+          prompt: What will happen?
+          choices:
+            - incorrect: N-2 applies it again, so x is 10
+              explanation: The client meant to add 5 only once. Applying the command twice would silently corrupt its data.
+              outcome: {stateMachine: {N-2: {x: 10}}}
+            - correct: N-2 responds that x is 5
+              explanation: Every node records the ID and result of each request that it applies. N-2 recognizes this one and returns the result.
+              outcome: {stateMachine: {N-2: {x: 5}}, responses: result x = 5}
+            - incorrect: N-2 refuses the request
+              explanation: Then the client would still have no result and would retry forever.
+              outcome: {stateMachine: {N-2: {x: 5}}, never: {notes: {N-2: duplicate-request}}}
       - retry: N-2
       - drain: {allowNoEffect: true}
       - expect: {responses: result x = 5, stateMachine: {N-2: {x: 5}}}
-      - question:
-          prompt: Now a second client also sends "add 5 to x". What will x be?
-          choices:
-            - incorrect: 5, because this command was already applied
-              explanation: The command is the same, but the request is not. A request is identified by its client and its sequence number.
-              outcome: {stateMachine: {N-2: {x: 5}}}
-            - correct: "10"
-              explanation: This is a new request from a different client, so it must be applied too.
-              outcome: {stateMachine: {N-2: {x: 10}}}
-  - title: The same command from another client
+  - title: A second client
+    stage: diagram
     text: |
-      N-2 has not seen the second client's request ID, so it appends, replicates and applies the command as usual.
-
-      (Replay this lesson with the `exactlyOnce` rule turned off, and the retry in the previous section adds 5 a
-      second time.)
+      N-2 has answered the retry from its saved result, without sending a message to any other node. Now a second
+      client, C-2, is about to send `add x 5` too.
     tests: [exactly-once semantics]
     steps:
+      - question:
+          prompt: What will x be?
+          choices:
+            - incorrect: 5, since the command is a duplicate
+              explanation: The command is the same, but the request is not. A request is identified by its client and its sequence number.
+              outcome: {stateMachine: {N-2: {x: 5}}}
+            - correct: 10, since the request is new
+              explanation: The request comes from a different client and has a different ID, so N-2 applies it too.
+              outcome: {stateMachine: {N-2: {x: 10}}}
       - request: {node: N-2, client: C-2, command: add x 5}
       - drain
       - expect: {responses: {C-2: result x = 10}, stateMachine: {N-2: {x: 10}}}

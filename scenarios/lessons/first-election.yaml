@@ -1,18 +1,17 @@
 # yaml-language-server: $schema=../schema.json
 title: Leader election
+summary: A candidate collects votes to win.
 description: |
-  Three nodes start without a leader. The first node to reach its election timeout becomes a candidate and sends
-  RequestVote messages to the others.
-
-  Watch three things: the **term**, a number that only increases; the **vote**, which each node grants at most once
-  per term; and the **majority**, or quorum, which is two of the three nodes.
+  Three nodes start without a leader and elect one (§5.2). This lesson follows the election message by message, and
+  explains how to read a sequence diagram.
+takeaway: A candidate becomes the leader of a term when a majority of the nodes vote for it.
 tags: [basics, election]
 sections:
   - title: All nodes start as followers
+    stage: cluster
     text: |
-      Each node starts as a follower in term 0, with an empty log. Followers are passive: they respond to requests
-      but never send their own. Nothing happens until a node reaches its *election timeout*, the longest it will
-      wait to hear from a leader.
+      Each node starts as a follower in term 0, with an empty log. Followers only respond to requests. Nothing happens
+      until a node reaches its *election timeout*, the longest that it will wait to hear from a leader.
     steps:
       - expect:
           roles: follower
@@ -20,9 +19,10 @@ sections:
           leaders: none
           pending: 0
   - title: N-1 becomes a candidate
+    stage: cluster
     text: |
-      N-1's election timer expires. N-1 increments its term, becomes a candidate, votes for itself and sends a
-      RequestVote message to the other two nodes (§5.2). Both requests are still in flight.
+      N-1's election timer expires. N-1 moves to term 1, becomes a *candidate* and votes for itself. It then sends a
+      RequestVote message to each of the other two nodes (§5.2).
     tests: [election timeout, candidate]
     steps:
       - timeout: N-1
@@ -31,29 +31,43 @@ sections:
           term: {N-1: 1, N-2: 0, N-3: 0}
           vote: {N-1: N-1}
           pending: 2
-      - question:
-          prompt: N-1 has voted for itself. How many more votes does it need to become leader?
-          checkAfter: 2
-          choices:
-            - incorrect: None, because there is no other candidate
-              explanation: Being the only candidate is not enough. A candidate needs votes from a majority, and N-1 has only one vote out of three.
-              outcome: {always: {leaders: N-1}}
-            - correct: One
-              explanation: Two of three is a majority. Any two majorities share a node, and that node votes only once per term, so a term cannot have two leaders.
-              outcome: {elected: N-1, vote: {N-2: N-1, N-3: none}}
-            - incorrect: Two
-              explanation: A majority is enough, and that is two of three. If every vote were required, a single failed node would block every election.
-              outcome: {leaders: none}
-  - title: N-2 grants its vote
+  - title: Reading a sequence diagram
+    stage: diagram
     text: |
-      The request carries a higher term than N-2's, so N-2 moves to that term. It has not yet voted in term 1, so it
-      grants its vote to N-1. Its reply is now in flight.
+      This is the same moment as a *sequence diagram*, which shows the run's history. Each node has a vertical line, and
+      time runs downward. An arrow is a message from one node to another. N-1's two requests are at the bottom, because
+      they are still in flight.
+    steps:
+      - expect: {pending: 2}
+  - title: Counting votes
+    stage: diagram
+    text: |
+      N-1 has one vote, its own. Its request to N-2 will arrive first. Watch for a new arrow from N-1's line to N-2's.
     tests: [voting, majority]
     steps:
+      - question:
+          prompt: How many more votes does N-1 need to become leader?
+          checkAfter: 2
+          choices:
+            - incorrect: None, since it is the only candidate
+              explanation: A candidate needs votes from a majority, and N-1 has only one vote out of three.
+              outcome: {always: {leaders: N-1}}
+            - correct: One
+              explanation: Two of three is a majority. Any two majorities share a node, which votes only once, so a term cannot have two leaders.
+              outcome: {elected: N-1, vote: {N-2: N-1, N-3: none}}
+            - incorrect: Two
+              explanation: If every vote were required, a single failed node would block every election. Two of three is enough.
+              outcome: {leaders: none}
       - handle: N-2
       - expect:
           vote: {N-2: N-1}
           term: {N-2: 1}
+  - title: Two messages in flight
+    stage: diagram
+    text: |
+      N-2 has moved to term 1 and handled the request. Two messages are now in flight, and a network can deliver them in
+      either order.
+    steps:
       - question:
           prompt: Which message will make N-1 the leader when it arrives?
           message: {from: N-2, to: N-1}
@@ -65,39 +79,52 @@ sections:
           leaders: N-1
           roles: {N-3: follower}
           term: {N-3: 0}
-      - question:
-          prompt: N-1 is already the leader when its RequestVote finally reaches N-3. How will N-3 respond?
-          choices:
-            - incorrect: It rejects the request, because the election is over
-              explanation: N-3 cannot know that the election is over. It decides from its own state, and it has not voted in term 1.
-              outcome: {vote: {N-3: none}}
-            - correct: It grants its vote, because it has not voted in term 1
-              explanation: The vote arrives too late to affect the result. It is also harmless, because it goes to the node that has already won.
-              outcome: {vote: {N-3: N-1}, notes: {N-3: vote-granted}}
-            - incorrect: It does not reply, because its vote is not needed
-              explanation: N-3 does not know how the other nodes have voted, so it replies as usual.
-              outcome: {never: {notes: {N-1: vote-late}}}
-  - title: The leader announces itself
+  - title: A late request
+    stage: diagram
     text: |
-      The new leader appends a no-op, an entry without a command, and sends it to both followers in an AppendEntries
-      message. This message also tells them which node is the leader. Once a majority has stored the entry, it is
-      *committed* and can no longer be lost.
+      N-1 is now the leader, and its line has changed to show that. It has appended a no-op and sent it in AppendEntries
+      messages. But its RequestVote to N-3 is still in flight.
     uses: [log replication]
     steps:
+      - question:
+          prompt: How will N-3 respond to the request?
+          choices:
+            - incorrect: "It rejects it: the election is over"
+              explanation: N-3 cannot know that the election is over. It decides from its own state, and it has not voted in term 1.
+              outcome: {vote: {N-3: none}}
+            - correct: It grants its vote
+              explanation: N-3 has not voted in term 1. Its vote is too late to matter, and harmless because N-1 has already won.
+              outcome: {vote: {N-3: N-1}, notes: {N-3: vote-granted}}
+            - incorrect: It does not reply
+              explanation: N-3 does not know how the other nodes have voted, so it replies as usual.
+              outcome: {never: {notes: {N-1: vote-late}}}
       - drain
       - expect:
           vote: {N-3: N-1}
           leaderId: N-1
           log: [1 no-op]
+  - title: The first entry
+    stage: cluster
+    text: |
+      Back in the cluster view, the logs show that all three nodes store the no-op. An entry is *committed* once a
+      majority stores it, and it can then never be lost.
+    steps:
       - question:
-          prompt: All three nodes now store the entry. Which node knows that it is committed?
+          prompt: Which node was the first to know that the entry is committed?
           node: N-1
           outcome: {commit: {answer: 1}}
-          explanation: The followers send their acknowledgments to the leader, so only the leader knows that a majority stores the entry.
-          incorrect: That follower stores the entry but does not know which other nodes do. The leader's next message will tell it that the entry is committed.
+          explanation: The followers send their acknowledgments to the leader, so only the leader can count them.
+          incorrect: That follower stores the entry but does not know which other nodes do. The leader has to tell it.
       - heartbeat: N-1
       - expect:
           commit: {N-1: 1, N-2: 0, N-3: 0}
+  - title: Heartbeats
+    stage: diagram
+    text: |
+      The leader sends *heartbeats*, which are AppendEntries messages without entries. They tell the followers what is
+      committed, and they reset the followers' election timers. As long as heartbeats keep arriving, no follower starts
+      an election.
+    steps:
       - drain
       - expect:
           commit: 1

@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=../schema.json
-title: Repairing conflicting logs
+title: Log repair
+summary: Two leaders wrote different entries.
 description: |
-  Two successive leaders have written different entries at the same log indexes. How do the nodes detect the
-  conflict, and whose entries survive?
-
-  The AppendEntries consistency check answers both questions. The leader repeatedly asks, "Do we agree on the entry
-  before this one?" until the follower says yes (§5.3).
+  Two successive leaders have written different entries at the same log indexes. This lesson shows how the nodes detect
+  the conflict, and whose entries survive (§5.3).
+takeaway: The leader backs up to the last entry on which two logs agree, and the follower replaces everything after it.
 tags: [replication, recovery]
 sections:
   - title: An isolated leader appends entries
+    stage: cluster
     text: |
       N-1, the leader of term 1, is cut off from the other nodes. It does not notice and appends two more commands,
       which it cannot replicate.
@@ -21,9 +21,10 @@ sections:
       - request: {node: N-1, command: set x 2}
       - expect: {log: {N-1: [1 no-op, 1 set x 1, 1 set x 2], N-3: [1 no-op]}}
   - title: The logs diverge
+    stage: cluster
     text: |
-      N-2 is elected in term 2 and commits different entries at the same indexes. Then N-2 crashes, N-1 reconnects
-      and N-3 starts an election.
+      N-2 is elected in term 2 and commits different entries at the same indexes. Then N-2 crashes and N-1 reconnects.
+      The logs now conflict at indexes 2 and 3.
     steps:
       - timeout: N-2
       - drain
@@ -34,9 +35,14 @@ sections:
       - expect:
           log: {N-1: [1 no-op, 1 set x 1, 1 set x 2], N-3: [1 no-op, 2 no-op, 2 set x 7]}
           responses: result x = 7
+  - title: Another election
+    stage: cluster
+    text: |
+      N-3 has timed out and is a candidate in term 3. It has voted for itself and needs one more vote.
+    steps:
       - timeout: N-3
       - question:
-          prompt: N-3 has its own vote and needs one more. Which node will grant it?
+          prompt: Which node will grant that vote?
           node: N-1
           outcome: {vote: {answer: N-3}, notes: {answer: vote-granted}}
           explanation: Both logs have three entries, but N-3's last entry has the higher term, so N-1 grants its vote.
@@ -46,65 +52,80 @@ sections:
       - drain: {until: {elected: N-3}}
       - expect: {leaders: N-3, vote: {N-1: N-3}}
   - title: The consistency check
+    stage: cluster
     text: |
-      N-3 is now the leader. It appends a no-op at index 4 and sends it to N-1. The AppendEntries message also
-      identifies the preceding entry: index 3 (`prevLogIndex`), term 2 (`prevLogTerm`).
+      N-3 is the leader and has sent N-1 a no-op for index 4. An AppendEntries message also identifies the entry before
+      the new one. Here, that is index 3 (`prevLogIndex`) from term 2 (`prevLogTerm`).
     tests: [consistency check]
     steps:
       - question:
-          prompt: N-1 has an entry at index 3, but it is from term 1. How will N-1 respond?
+          prompt: How will N-1 respond?
           choices:
-            - incorrect: It accepts, because it has an entry at index 3
-              explanation: The index alone is not enough. N-1 would append the new entry after different entries, and the conflict would go undetected.
+            - incorrect: "It accepts: it has an entry 3"
+              explanation: The index alone is not enough. N-1 would append after different entries, and the conflict would go undetected.
               outcome: {notes: {N-1: stored}}
-            - correct: It rejects, because its entry 3 is a different entry
-              explanation: An index and a term together identify an entry. If two logs agree on both, they are identical up to that entry. This is the Log Matching property.
+            - correct: "It rejects: its entry 3 differs"
+              explanation: An index and a term identify an entry. Logs that agree on both are identical up to that entry (Log Matching).
               outcome: {notes: {N-1: prev-conflict}}
-            - incorrect: It rejects, because entries from term 1 take priority
-              explanation: Raft does not prefer an entry because it is from an earlier term. N-1 rejects the message only because the two logs have different terms at index 3.
+            - incorrect: "It rejects: older terms take priority"
+              explanation: Older entries have no priority. N-1 rejects the message only because the logs have different terms at index 3.
               outcome: {notes: {N-1: append-stale-term}}
       - deliver: {from: N-3, to: N-1, type: AppendEntries}
       - expect: {log: {N-1: [1, 1, 1]}, notes: {N-1: prev-conflict}}
+  - title: The follower rejects the entry
+    stage: diagram
+    text: |
+      N-1 has rejected entry 4, and its reply is in flight. N-3 has never seen N-1's log, so the rejection is all that
+      it has to go on.
+    tests: [log repair]
+    steps:
       - question:
-          prompt: N-1 has rejected entry 4. What will N-3 try next?
+          prompt: What will N-3 try next?
           checkAfter: 1
           choices:
             - incorrect: Send the same message again
               explanation: N-1 would reject it again, so the leader would never make progress.
               outcome: {nextIndex: {N-3: {N-1: 4}}}
-            - incorrect: Erase N-1's log and send every entry
+            - incorrect: Send its whole log
               explanation: That would be wasteful. A log can hold millions of entries, and usually only the last few differ.
               outcome: {nextIndex: {N-3: {N-1: 1}}}
             - correct: Retry one entry earlier
               explanation: N-3 decrements nextIndex and checks entry 2. It keeps backing up until it finds an entry on which the logs agree.
               outcome: {nextIndex: {N-3: {N-1: 3}}}
-  - title: The leader backs up
-    text: |
-      N-3 checks entry 2 next. The terms differ there too, so N-1 rejects again and the leader backs up one more
-      entry.
-    tests: [log repair]
-    steps:
       - deliver: {from: N-1, to: N-3, type: AppendEntriesReply}
+      - expect: {nextIndex: {N-3: {N-1: 3}}}
+  - title: The leader backs up
+    stage: diagram
+    text: |
+      N-3 checks entry 2 next. The terms differ there too, so N-1 rejects again and N-3 backs up once more. In the
+      diagram, each attempt is one round trip between the two lines.
+    steps:
       - deliver: {from: N-3, to: N-1, type: AppendEntries}
       - deliver: {from: N-1, to: N-3, type: AppendEntriesReply}
       - expect: {log: {N-1: [1, 1, 1]}, nextIndex: {N-3: {N-1: 2}}}
+  - title: The logs agree on entry 1
+    stage: cluster
+    text: |
+      N-3 has now sent entry 2 and says that it follows entry 1 from term 1. This time the check will succeed, but the
+      two logs have different entries at index 2.
+    tests: [log repair]
+    steps:
       - question:
-          prompt: The logs agree on entry 1 but conflict at index 2. Which node must delete its entry?
+          prompt: Which node must delete its entry?
           node: N-1
           outcome: {notes: {answer: conflict}}
           explanation: The leader's log is authoritative. N-1 can safely delete its conflicting entries, because they were never committed.
           incorrect:
             N-3: N-3 is the leader. A leader only appends to its log and never deletes or overwrites its own entries.
             N-2: N-2 is down, so its log does not change.
-  - title: The follower truncates its log
-    text: |
-      N-3 sends entry 2 and says that it follows entry 1 from term 1. This time the check succeeds. N-1 deletes its
-      own entries 2 and 3 and appends the leader's entry. It then receives the remaining entries one at a time,
-      until the two logs are identical.
-    tests: [log repair]
-    steps:
       - deliver: {from: N-3, to: N-1, type: AppendEntries}
       - expect: {log: {N-1: [1, 2]}}
+  - title: The logs converge
+    stage: cluster
+    text: |
+      N-1 has deleted its entries 2 and 3 and stored the leader's entry 2. It receives the remaining entries one at a
+      time, until the two logs are identical.
+    steps:
       - drain
       - expect:
           log: {N-1: [1 no-op, 2 no-op, 2 set x 7, 3 no-op], N-3: [1 no-op, 2 no-op, 2 set x 7, 3 no-op]}

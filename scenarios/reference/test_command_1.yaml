@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: A command, a redirect, a retry and a recovery
+summary: Follow a command in full detail.
 description: |
   This run follows a command in detail. Three nodes elect a leader, which appends a client's command, replicates it,
   collects the acknowledgments and responds.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Two leaders with delayed messages
+summary: An old leader's messages arrive late.
 description: |
   A leader is partitioned, and the other nodes elect a new one. For a while, two nodes believe that they are the
   leader: the old one in term 1 and the new one in term 2.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: A deposed leader receives a command
+summary: A client reaches the old leader.
 description: |
   A leader is partitioned, and the other nodes elect a new one without its knowledge. It then reconnects and
   receives a command from a client.

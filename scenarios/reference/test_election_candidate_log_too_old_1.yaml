@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: A candidate with an outdated log
+summary: The voters reject a lagging node.
 description: |
   A node misses a committed command and then starts an election. The other nodes must reject it, because as leader
   it would overwrite that command (§5.4.1).

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Two candidates ask for the same vote
+summary: Only the first request gets the vote.
 description: |
   Two nodes start an election in the same term. The third node grants the first request and rejects the second, because a
   node votes at most once per term (§5.2).

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: Overwriting a follower's log
+summary: A new leader replaces old entries.
 description: |
   A partitioned leader keeps appending commands that never reach a majority. Meanwhile, the other nodes elect a new
   leader, which writes different entries at the same indexes.

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: A minority partition misses two commands
+summary: Three of five nodes carry on.
 description: |
   A network partition cuts off two of five nodes. The leader still reaches a majority and keeps committing, while
   the other two nodes receive nothing.

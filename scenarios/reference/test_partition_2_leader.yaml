@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: A partitioned leader rejoins
+summary: The old leader learns a higher term.
 description: |
   A partition separates the leader from the other two nodes, which elect a new leader and commit a command. When the
   partition heals, the old leader learns of the higher term from a reply to its heartbeat, steps down and catches up.

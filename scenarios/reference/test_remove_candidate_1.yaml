@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: A candidate leaves the cluster
+summary: A node leaves during a pre-vote.
 description: |
   A node starts a pre-vote and then asks to be removed. In the raftengine library, such a node shuts down as soon as a message
   would make it a follower, so the other two nodes commit the new configuration without it.

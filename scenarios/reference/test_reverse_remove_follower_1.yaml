@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: A removal is rolled back
+summary: A crash undoes a membership change.
 description: |
   A follower asks to leave the cluster, but the leader crashes before it replicates the configuration entry. The next
   leader overwrites that entry, so the old leader returns to the previous configuration (diss. §4.1).

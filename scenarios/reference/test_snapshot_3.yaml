@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../schema.json
 title: A new node receives a snapshot
+summary: A snapshot replaces 101 entries.
 description: |
   The leader takes a snapshot of 101 entries. In the raftengine library, it must first transfer leadership, because only
   followers take snapshots. It is later reelected, and sends the snapshot in chunks to a node that joins the cluster (§7).
